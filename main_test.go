@@ -85,6 +85,7 @@ func TestScripts(t *testing.T) {
 			env.Values[stageKey{}] = &stage{nodes: map[string]*background{}, t: env.T().(testing.TB)}
 			docs, err := filepath.Abs("docs")
 			env.Setenv("DOCS", docs)
+			env.Setenv("GOGC", "400") // As in a node. A short command otherwise spends a fifth of its time on garbage.
 			env.Setenv("COFFER_ISOLATED", "1")
 			if filepath.Base(env.WorkDir) == "script-tour" { // The other scripts compare with the dates of other programs.
 				env.Setenv("COFFER_TEST_CLOCK_OFFSET", clocktest.Offset().String())

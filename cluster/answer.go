@@ -29,11 +29,14 @@ func (c *Cluster) receiveCalls() {
 		if err != nil {
 			return
 		}
-		if conn.protocol == protocolDonate {
+		switch conn.protocol {
+		case protocolDonate:
 			serving.Go(func() { c.serveDonation(conn) })
-			continue
+		case protocolStanding:
+			serving.Go(func() { c.serveStanding(conn) })
+		default:
+			serving.Go(func() { c.serveCalls(conn) })
 		}
-		serving.Go(func() { c.serveCalls(conn) })
 	}
 }
 
@@ -110,6 +113,8 @@ func (c *Cluster) answer(ctx context.Context, peer string, f frame) *frame {
 		return replyTo(c.answerShipped(ctx, f.body))
 	case askOpinion:
 		return replyTo(c.answerOpinion(ctx, f.body))
+	case askReport:
+		return replyTo(c.answerReport(ctx))
 	case askCertificate:
 		return replyTo(c.cfg.Certify(peer, c.Votes(peer), f.body))
 	}

@@ -58,11 +58,12 @@ type peerAuthorizer struct {
 	asking  chan struct{} // holds one while members are asked: an unknown node costs one question at a time
 
 	mu        sync.Mutex
-	confirmed map[string]standing // for whom members have spoken, until the own configuration says as much
+	confirmed map[string]standing  // for whom members have spoken, until the own configuration says as much
+	refusedAt map[string]time.Time // of each removed node that has called
 }
 
 func newPeerAuthorizer(c *Cluster) *peerAuthorizer {
-	return &peerAuthorizer{cluster: c, asking: make(chan struct{}, 1), confirmed: map[string]standing{}}
+	return &peerAuthorizer{cluster: c, asking: make(chan struct{}, 1), confirmed: map[string]standing{}, refusedAt: map[string]time.Time{}}
 }
 
 func (a *peerAuthorizer) removed(id string) bool { return a.cluster.cfg.Removed(id) }
@@ -70,6 +71,9 @@ func (a *peerAuthorizer) removed(id string) bool { return a.cluster.cfg.Removed(
 // check says why the node does not talk with another that must have a standing, as far as it can tell by itself. Before
 // raft runs nobody is served, and nobody is refused.
 func (a *peerAuthorizer) check(id string, wanted standing) error {
+	if wanted == isNobody {
+		return nil
+	}
 	if a.removed(id) {
 		return errRemoved
 	}
@@ -107,7 +111,13 @@ func (a *peerAuthorizer) selfUnknown(servers []raft.Server) bool {
 // authorize is check, but asks other members about a node that is not known.
 func (a *peerAuthorizer) authorize(ctx context.Context, id string, wanted standing) error {
 	err := a.check(id, wanted)
-	if err == nil || errors.Is(err, errRemoved) {
+	if err == nil {
+		return nil
+	}
+	if errors.Is(err, errRemoved) {
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		a.refusedAt[id] = time.Now()
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, confirmLimit)

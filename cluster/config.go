@@ -69,6 +69,10 @@ type Config struct {
 	DigestAt func(index uint64) (digest []byte, ok bool)
 	// Opinion returns what this node has computed up to an entry, for which it may wait. Optional.
 	Opinion func(ctx context.Context, index uint64) Opinion
+	// ProveEpoch returns the fields Epoch and Proof of a Standing. Optional.
+	ProveEpoch func() (epoch uint64, proof []byte)
+	// Report answers a member's AskReport. Optional.
+	Report func(ctx context.Context) ([]byte, error)
 	// Donate returns a copy of the state for a damaged member, and its length. See StateRequest for fresh. Optional.
 	Donate func(ctx context.Context, fresh bool) (state io.ReadCloser, bytes int64, err error)
 

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"crypto"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -63,6 +64,9 @@ func (c *Credentials) ClusterID() string { return c.clusterID }
 
 // NodeID returns the node that the certificate names.
 func (c *Credentials) NodeID() string { return c.nodeID }
+
+// AuthorityKey returns the public key of the authority that has signed the certificate.
+func (c *Credentials) AuthorityKey() crypto.PublicKey { return c.authority.PublicKey }
 
 // Expiry returns when the node's own certificate ends.
 func (c *Credentials) Expiry() time.Time { return c.own.Leaf.NotAfter }

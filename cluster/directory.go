@@ -153,6 +153,11 @@ func (c *Cluster) readDirectory(body []byte) {
 		if at < 0 || l.Boot == 0 && d.Index <= c.machine.membership.Load() {
 			continue
 		}
-		c.port.book.learn(l, string(servers[at].Address))
+		m := Member{ID: l.ID, Address: string(servers[at].Address)}
+		isNews := l.Address != m.Address && l.Address != c.port.book.find(m.ID, m.Address).Address
+		if isNews && c.staysAt(context.Background(), m, 2*seekEvery) {
+			continue
+		}
+		c.port.book.learn(l, m.Address)
 	}
 }

@@ -157,27 +157,13 @@ func (c *Cluster) highestTerm(ctx context.Context, without string) (term uint64,
 // FetchState asks a voter for its state, and hands the copy to receive. The caller's raft must not run.
 // Of cfg it needs Credentials, and Dial if that is not TCP.
 func FetchState(ctx context.Context, cfg PortConfig, from Member, request StateRequest, receive func(Donation, io.Reader) error) error {
-	if cfg.Dial == nil {
-		cfg.Dial = dialTCP
-	}
-	port := &Port{cfg: cfg, open: map[*portConn]struct{}{}}
-	port.credentials.Store(cfg.Credentials)
-	dialing, cancel := context.WithTimeout(ctx, handshakeLimit)
-	defer cancel()
-	conn, err := port.dialAt(dialing, protocolDonate, from.ID, from.Address)
-	if err != nil {
-		return err
-	}
-	hangUp := func() { _ = conn.Close() } // Nothing waits to be written.
-	defer hangUp()
-	defer context.AfterFunc(ctx, hangUp)()
-	conn.(*portConn).age.Stop()
-	peer := timedConn{conn}
-	donation, err := askForState(peer, request)
-	if err != nil {
-		return err
-	}
-	return receive(donation, io.LimitReader(peer, donation.Bytes))
+	return withConnection(ctx, cfg, from, protocolDonate, func(peer io.ReadWriter) error {
+		donation, err := askForState(peer, request)
+		if err != nil {
+			return err
+		}
+		return receive(donation, io.LimitReader(peer, donation.Bytes))
+	})
 }
 
 func askForState(peer io.ReadWriter, request StateRequest) (donation Donation, err error) {

@@ -30,6 +30,7 @@ type Announcement struct {
 	DataKeys    []string // fingerprints of those it was given
 	Salts       []string // ids of those it was given
 	Scrubbed    bool     // it has verified its whole state since its start
+	CanCertify  bool     // it has the key of the cluster's authority
 }
 
 // PeerStatus is what a node says about itself.

@@ -29,6 +29,9 @@ const (
 	endOfName   = 0 // behind the cluster's name, before further authorities
 )
 
+// protocolJoinExtra is protocolJoin with JoinRequest.Extra, which a node of release 0.4 would refuse to read.
+const protocolJoinExtra = "coffer-join/2"
+
 // Token lets one node join. It carries what the node must know before it may say anything: whom to believe.
 type Token struct {
 	ClusterID   string
@@ -95,6 +98,7 @@ type JoinRequest struct {
 	NodeID  string
 	Address string // host:port of its cluster port
 	Request []byte // PKCS #10 request for its key
+	Extra   []byte `json:",omitempty"` // what else the node shows; only its owner knows
 
 	From net.Addr `json:"-"` // where the connection comes from; set by the port that serves it
 }
@@ -121,7 +125,7 @@ func joinConfig(mine *Credentials) *tls.Config {
 	chain.Certificate = [][]byte{mine.own.Leaf.Raw, mine.authority.Raw}
 	return &tls.Config{
 		MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{chain}, SessionTicketsDisabled: true,
-		NextProtos: []string{protocolJoin},
+		NextProtos: []string{protocolJoinExtra, protocolJoin},
 	}
 }
 
@@ -169,7 +173,7 @@ func (p *Port) admit(ctx context.Context, request JoinRequest) (JoinReply, error
 
 // Join asks the node at an address to admit this one. The secret leaves this machine only after the node has proven that
 // the token's authority stands behind it. It returns the reply, from which ParseCredentials makes credentials.
-func Join(ctx context.Context, token Token, peer, nodeID, advertise string, key crypto.Signer) (JoinReply, error) {
+func Join(ctx context.Context, token Token, peer, nodeID, advertise string, key crypto.Signer, extra []byte) (JoinReply, error) {
 	request, err := requestCertificate(key)
 	if err != nil {
 		return JoinReply{}, fmt.Errorf("join: %w", err)
@@ -183,14 +187,17 @@ func Join(ctx context.Context, token Token, peer, nodeID, advertise string, key 
 	defer raw.Close()
 	defer context.AfterFunc(ctx, func() { raw.Close() })()
 	conn := tls.Client(raw, &tls.Config{
-		MinVersion: tls.VersionTLS13, NextProtos: []string{protocolJoin},
+		MinVersion: tls.VersionTLS13, NextProtos: []string{protocolJoinExtra, protocolJoin},
 		InsecureSkipVerify: true, // VerifyConnection does it, with the token's authority
 		VerifyConnection:   token.recognise,
 	})
 	if err := conn.HandshakeContext(ctx); err != nil {
 		return JoinReply{}, fmt.Errorf("join at %s: %w", peer, err)
 	}
-	if err := writeJoin(conn, JoinRequest{Secret: token.Secret, NodeID: nodeID, Address: advertise, Request: request}); err != nil {
+	if conn.ConnectionState().NegotiatedProtocol != protocolJoinExtra {
+		extra = nil
+	}
+	if err := writeJoin(conn, JoinRequest{Secret: token.Secret, NodeID: nodeID, Address: advertise, Request: request, Extra: extra}); err != nil {
 		return JoinReply{}, fmt.Errorf("join at %s: %w", peer, err)
 	}
 	var answer joinAnswer
@@ -222,7 +229,7 @@ func (c *Cluster) AskCertificate(ctx context.Context, m Member, key crypto.Signe
 
 // recognise accepts a node of the token's cluster only.
 func (t Token) recognise(state tls.ConnectionState) error {
-	if state.NegotiatedProtocol != protocolJoin || len(state.PeerCertificates) != 2 {
+	if state.NegotiatedProtocol == "" || len(state.PeerCertificates) != 2 {
 		return errors.New("this is no cluster port that nodes can join at")
 	}
 	root := state.PeerCertificates[1]

@@ -23,7 +23,7 @@ func TestASourceThatOnlyBeginsToJoinDoesNotStayInTheWay(t *testing.T) {
 	key, err := NewKey()
 	must(t, err)
 	join := func() error {
-		_, err := Join(t.Context(), token, port.Addr().String(), "node-2", "127.0.0.1:7002", key)
+		_, err := Join(t.Context(), token, port.Addr().String(), "node-2", "127.0.0.1:7002", key, nil)
 		return err
 	}
 	var silent []net.Conn

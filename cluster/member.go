@@ -228,6 +228,10 @@ func (c *Cluster) add(ctx context.Context, asked change, current Membership) (ui
 		if m.Address == asked.Address && m.ID != id {
 			return 0, fmt.Errorf("%w: node %s has the address %s", ErrNotEligible, m.ID, m.Address)
 		}
+		isMoving := m.ID == id && m.Address != asked.Address && id != string(c.id)
+		if isMoving && c.staysAt(ctx, m, confirmLimit) {
+			return 0, fmt.Errorf("%w: node %s still runs at %s, so the one at %s is a copy of it and must be stopped", ErrNotEligible, id, m.Address, asked.Address)
+		}
 	}
 	return c.reconfigure(ctx, func() raft.IndexFuture {
 		return c.raft().AddNonvoter(raft.ServerID(id), raft.ServerAddress(asked.Address), asked.Prev, 0)
@@ -269,13 +273,16 @@ func (c *Cluster) promote(ctx context.Context, asked change, current Membership)
 // member that nobody talks to, which the leader removes later, and never a removed node that could come back.
 func (c *Cluster) withdraw(ctx context.Context, asked change, current Membership) (uint64, error) {
 	id := asked.IDs[0]
-	if id == string(c.id) {
-		return c.withdrawSelf(ctx, asked)
-	}
 	next := slices.Clone(current.Members)
 	next = slices.DeleteFunc(next, func(m Member) bool { return m.ID == id })
-	if err := c.checkQuorum(ctx, next); err != nil {
+	if !slices.ContainsFunc(next, func(m Member) bool { return m.Voter }) {
+		return 0, fmt.Errorf("%w: no other voter is healthy", ErrNotEligible)
+	}
+	if err := c.checkQuorum(ctx, next); err != nil { // A refusal after the handover would leave the outcome in doubt.
 		return 0, err
+	}
+	if id == string(c.id) {
+		return c.withdrawSelf(ctx, asked)
 	}
 	if asked.Verb == verbDemote {
 		return c.reconfigure(ctx, func() raft.IndexFuture { return c.raft().DemoteVoter(raft.ServerID(id), asked.Prev, 0) })

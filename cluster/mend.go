@@ -9,7 +9,7 @@ import (
 	"coffer/store/osfile"
 )
 
-// These functions change the raft.db of a stopped node during a repair. Of cfg they need the ids and Dir.
+// These functions change the raft.db of a stopped node during a repair or a recovery. Of cfg they need the ids and Dir.
 
 // DropEntries removes the oldest entries of a log that is not Broken, up to one that the state durably holds.
 func DropEntries(cfg Config, through uint64) error {

@@ -309,7 +309,7 @@ func TestANodeJoinsWithAToken(t *testing.T) {
 	})
 	key, err := NewKey()
 	must(t, err)
-	reply, err := Join(t.Context(), token, port.Addr().String(), "node-2", "127.0.0.1:7002", key)
+	reply, err := Join(t.Context(), token, port.Addr().String(), "node-2", "127.0.0.1:7002", key, nil)
 	must(t, err)
 	keyPEM, err := EncodeKey(key)
 	must(t, err)
@@ -321,10 +321,10 @@ func TestANodeJoinsWithAToken(t *testing.T) {
 
 	wrong := token
 	wrong.Secret = []byte(strings.Repeat("x", secretSize))
-	if _, err := Join(t.Context(), wrong, port.Addr().String(), "node-3", "127.0.0.1:7003", key); !errors.Is(err, ErrJoinRefused) {
+	if _, err := Join(t.Context(), wrong, port.Addr().String(), "node-3", "127.0.0.1:7003", key, nil); !errors.Is(err, ErrJoinRefused) {
 		t.Errorf("a wrong secret: %v", err)
 	}
-	if _, err := Join(t.Context(), token, port.Addr().String(), "node-1", "127.0.0.1:7003", key); !errors.Is(err, ErrJoinRefused) {
+	if _, err := Join(t.Context(), token, port.Addr().String(), "node-1", "127.0.0.1:7003", key, nil); !errors.Is(err, ErrJoinRefused) {
 		t.Errorf("the id of the node itself: %v", err)
 	}
 	before := asked.Load()
@@ -335,7 +335,7 @@ func TestANodeJoinsWithAToken(t *testing.T) {
 			return JoinReply{}, nil
 		}
 	})
-	if _, err := Join(t.Context(), token, other.Addr().String(), "node-3", "127.0.0.1:7003", key); err == nil || errors.Is(err, ErrJoinRefused) {
+	if _, err := Join(t.Context(), token, other.Addr().String(), "node-3", "127.0.0.1:7003", key, nil); err == nil || errors.Is(err, ErrJoinRefused) {
 		t.Errorf("an impostor: %v", err)
 	}
 	if asked.Load() != before {

@@ -108,9 +108,9 @@ func (p *Port) handOn(conn *portConn) {
 	switch conn.protocol {
 	case protocolRaft, protocolSnapshot:
 		to = p.streams
-	case protocolCall, protocolDonate:
+	case protocolCall, protocolDonate, protocolStanding:
 		to = p.calls
-	case protocolJoin:
+	case protocolJoin, protocolJoinExtra:
 		p.serving.Go(func() { p.serveJoin(conn) })
 		return
 	default:
@@ -133,7 +133,7 @@ func (p *Port) serverConfig(ctx context.Context, peer *string) *tls.Config {
 	mine := p.credentials.Load()
 	mutual := &tls.Config{
 		MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{mine.own}, SessionTicketsDisabled: true,
-		NextProtos: []string{protocolRaft, protocolCall, protocolSnapshot, protocolDonate},
+		NextProtos: []string{protocolRaft, protocolCall, protocolSnapshot, protocolDonate, protocolStanding},
 		ClientAuth: tls.RequireAnyClientCert, // VerifyConnection does the rest
 		VerifyConnection: func(state tls.ConnectionState) error {
 			if state.NegotiatedProtocol == "" {
@@ -160,6 +160,9 @@ func (p *Port) serverConfig(ctx context.Context, peer *string) *tls.Config {
 func standingFor(protocol string) standing {
 	if protocol == protocolRaft || protocol == protocolSnapshot {
 		return isVoter
+	}
+	if protocol == protocolStanding {
+		return isNobody
 	}
 	return isMember
 }

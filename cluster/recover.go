@@ -84,6 +84,15 @@ func OpenRecovery(cfg Config, snapshots raft.SnapshotStore) (*Recovery, error) {
 // Summary tells what the node has left.
 func (r *Recovery) Summary() LogSummary { return r.summary }
 
+// Holds reports whether the node has a committed entry, and so all before it.
+func (r *Recovery) Holds(index, term uint64) bool {
+	if index <= r.cfg.State.Index {
+		return true
+	}
+	held, err := r.files.logs.termAt(index)
+	return index <= r.summary.LastIndex && err == nil && held == term
+}
+
 // LastAppliedCommand returns the data of the newest command at or below the state's index. It is nil if the log has none.
 func (r *Recovery) LastAppliedCommand() ([]byte, error) {
 	for index := r.cfg.State.Index; index >= max(1, r.summary.First) && index <= r.summary.Last; index-- {

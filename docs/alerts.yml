@@ -395,6 +395,13 @@ groups:
         annotations:
           summary: A node of {{ $labels.job }} has repaired its damaged files.
           action: Run coffer alarm list, and check the disk of that node.
+      - alert: CofferUnrecovered
+        expr: max by (job) (coffer_alarm{type="unrecovered"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: The offsite store of {{ $labels.job }} has writes that a recovery has left out.
+          action: Run coffer alarm list, and compare the books as docs/operate/recovery.md says.
       - alert: CofferVoterMissing
         expr: max by (job) (coffer_alarm{type="voter_missing"}) > 0
         for: 5m

@@ -14,6 +14,9 @@ const NotSigning = "not_signing"
 // Repaired is the kind of the alarm about a node that has found its files damaged, and has repaired them.
 const Repaired = "repaired"
 
+// Unrecovered is the kind of the alarm about writes that the offsite store has, and that a recovery has left out.
+const Unrecovered = "unrecovered"
+
 // AlarmVersion is the state-machine version from which RaiseAlarm takes a kind.
 func AlarmVersion(kind string) uint32 {
 	switch {
@@ -23,7 +26,7 @@ func AlarmVersion(kind string) uint32 {
 		return 3
 	case kind == Expiring, kind == RestartBlocked, kind == NotSigning:
 		return 4
-	case kind == Repaired:
+	case kind == Repaired, kind == Unrecovered:
 		return 5
 	}
 	return 0

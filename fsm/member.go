@@ -39,6 +39,8 @@ type joinToken struct {
 	Node    string     `cbor:"2,keyasint,omitempty"` // the only id that may use it
 	Expires store.Time `cbor:"3,keyasint"`
 	By      string     `cbor:"4,keyasint,omitempty"` // operator who made it
+
+	Key store.ID `cbor:"5,keyasint,omitempty" since:"5"` // of the machine that has used it, see spendToken
 }
 
 // EpochBegun is the permanent record of a restore or a recovery.
@@ -97,15 +99,15 @@ func Epochs(r store.Reader) []EpochBegun {
 
 // TokenAdmits tells whether a join token lets a node in, by its keyed hash. The
 // log's time decides, which a view may be behind: Admit has the last word.
-func TokenAdmits(v *store.View, hash store.ID, node string) bool {
-	t, known := tokens.Get(v, hash)
-	m, _ := MemberOf(v, node)
-	return known && t.admits(node, v.Applied().Time) || m.HasToken(hash)
+func TokenAdmits(v *store.View, a Admission) bool {
+	t, known := tokens.Get(v, a.Token)
+	m, _ := MemberOf(v, a.Node)
+	return known && t.admits(a, v.Applied().Time) || m.HasToken(a.Token)
 }
 
 // admits tells whether the token lets a node in at a time.
-func (t joinToken) admits(node string, now store.Time) bool {
-	return now < t.Expires && (t.Node == "" || t.Node == node)
+func (t joinToken) admits(a Admission, now store.Time) bool {
+	return now < t.Expires && (t.Node == "" || t.Node == a.Node) && (t.Key == "" || t.Key == a.Key)
 }
 
 // tokensExpire is an invariant: no token outlives the longest lifetime.

@@ -88,11 +88,11 @@ func TestATokenIsLookedUpAsItWillBeUsed(t *testing.T) {
 	p := founded(t)
 	fsmtest.Must(p.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "aa", Lifetime: store.Hour, Node: "node-3"})
 	p.Read(func(v *store.View) {
-		p.Equal([]bool{fsm.TokenAdmits(v, "aa", "node-2"), fsm.TokenAdmits(v, "aa", "node-3")}, []bool{false, true})
+		p.Equal([]bool{fsm.TokenAdmits(v, fsm.Admission{Token: "aa", Node: "node-2"}), fsm.TokenAdmits(v, fsm.Admission{Token: "aa", Node: "node-3"})}, []bool{false, true})
 	})
 	p.Clock = p.Clock.Add(store.Hour)
 	fsmtest.Must(p.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "bb", Lifetime: store.Hour}) // time passes in the log
-	p.Read(func(v *store.View) { p.Equal(fsm.TokenAdmits(v, "aa", "node-3"), false) })
+	p.Read(func(v *store.View) { p.Equal(fsm.TokenAdmits(v, fsm.Admission{Token: "aa", Node: "node-3"}), false) })
 }
 
 func TestATokenEnds(t *testing.T) {

@@ -37,6 +37,12 @@ func createToken(ctx *Context, c TokenCreated) (Nothing, error) {
 	if c.Lifetime <= 0 || c.Lifetime > LongestToken {
 		return Nothing{}, ErrTokenLifetime
 	}
+	isOwn := c.Node != "" && c.Node == ctx.Actor.Node // A restored node admits itself with it, and no other can.
+	if !isOwn {
+		if err := CreateToken.agreedIfGuarded(ctx, c); err != nil {
+			return Nothing{}, err
+		}
+	}
 	forgetTokens(ctx)
 	tokens.Put(ctx, joinToken{Hash: c.Hash, Node: c.Node, Expires: ctx.Now.Add(c.Lifetime), By: Signature(ctx.Actor)})
 	return Nothing{}, nil
@@ -61,7 +67,7 @@ type Admission struct {
 	Address string   `cbor:"2,keyasint"`           // of the cluster port
 	Token   store.ID `cbor:"3,keyasint,omitempty"` // keyed hash; empty for the founder
 
-	Key store.ID `cbor:"4,keyasint,omitempty" since:"4"` // only of a planned member, see Planned
+	Key store.ID `cbor:"4,keyasint,omitempty" since:"4"` // see Planned; before version 5 only of a planned member
 }
 
 // Admit makes a node known. It uses up the token; the founder of a cluster needs
@@ -88,11 +94,11 @@ func admit(ctx *Context, c Admission) (Nothing, error) {
 	admitted := Member{ID: c.Node, Address: c.Address, Admitted: ctx.Now}
 	if c.Token != "" || len(Members(ctx)) > 0 {
 		t, ok := tokens.Get(ctx, c.Token)
-		if !ok || !t.admits(c.Node, ctx.Now) {
+		if !ok || !t.admits(c, ctx.Now) {
 			return Nothing{}, ErrTokenInvalid
 		}
 		admitted.AdmittedBy = t.By
-		tokens.Delete(ctx, c.Token)
+		spendToken(ctx, t, c)
 	}
 	members.Put(ctx, admitted)
 	return Nothing{}, nil

@@ -2,12 +2,14 @@ package fsm
 
 import "coffer/store"
 
-// Planned marks a member that the founder of a cluster has named, until it has its vote. Its token does not
+// Planned marks a member that the founder of a cluster or an operator has named, until it has its vote. Its token does not
 // expire, because the machine may be started days after the founder. Removing the member ends the token.
 type Planned struct {
 	Token store.ID `cbor:"1,keyasint"` // the keyed hash, in hexadecimal
 	// Key is the fingerprint of the key with which the token was first used. Only that machine can repeat a join that broke off.
 	Key store.ID `cbor:"2,keyasint,omitempty"`
+	// Replaces is the member that the leader removes when this one takes its place.
+	Replaces string `cbor:"3,keyasint,omitempty" since:"5"`
 }
 
 // Founding is the input of PlanMembers.
@@ -51,12 +53,12 @@ func admitPlanned(ctx *Context, m Member, c Admission) error {
 		return ErrTokenInvalid
 	}
 	m.Address = c.Address
-	m.Planned = &Planned{Token: c.Token, Key: c.Key}
+	m.Planned = &Planned{Token: c.Token, Key: c.Key, Replaces: m.Planned.Replaces}
 	members.Put(ctx, m)
 	return nil
 }
 
-// PlannedMembers lists those that still wait for the vote that the founder has planned for them.
+// PlannedMembers lists those that still wait for the vote that is planned for them.
 func PlannedMembers(r store.Reader) (waiting []Member) {
 	for _, m := range members.Scan(r, store.All{}, nil) {
 		if m.Planned != nil && m.Removed == 0 {

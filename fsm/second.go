@@ -7,6 +7,8 @@ type Danger struct {
 	Command string
 	Payload []byte
 	Strict  bool // it takes two outside development, whatever the settings say
+	// OfMembers marks an act that takes two only with the guard settings.MembersTakeTwo.
+	OfMembers bool
 }
 
 // Dangerous is fired before an operator does such an act alone. A listener may refuse it.
@@ -33,4 +35,12 @@ func (c Command[In, Out]) StrictlyAgreed(ctx *Context, in In) error {
 		return nil
 	}
 	return Dangerous.Fire(ctx, Danger{Command: c.Name, Payload: store.Encode(&in), Strict: true})
+}
+
+// agreedIfGuarded is Agreed for an act that is OfMembers.
+func (c Command[In, Out]) agreedIfGuarded(ctx *Context, in In) error {
+	if ctx.Approver != "" {
+		return nil
+	}
+	return Dangerous.Fire(ctx, Danger{Command: c.Name, Payload: store.Encode(&in), OfMembers: true})
 }

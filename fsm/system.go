@@ -49,7 +49,7 @@ const ArchiveUnreadable = "archive_unreadable"
 
 // freezing tells of each kind of alarm whether it stops business writes.
 var freezing = map[string]bool{Diverged: true, NoSpace: true, ClockSkew: false, RolledBack: false, ActsAlone: false, Safeguarding: false, ArchiveUnreadable: false,
-	OffsiteBehind: false, OffsiteDamaged: false, Superseded: true, Expiring: false, RestartBlocked: false, NotSigning: false, Repaired: false}
+	OffsiteBehind: false, OffsiteDamaged: false, Superseded: true, Expiring: false, RestartBlocked: false, NotSigning: false, Repaired: false, Unrecovered: false}
 
 var (
 	clusters = store.NewTable("system.cluster", func(*Cluster) store.ID { return "cluster" })
@@ -110,6 +110,7 @@ func WithSystem(modules []Module) []Module {
 			Handle(Announce, announce), Handle(FinalizeUpgrade, finalizeUpgrade), Handle(BeginEpoch, beginEpoch),
 			Handle(RecordAction, recordAction), Handle(BeginLedger, beginLedger), Handle(FillIndexes, fillIndexes),
 			Handle(PlanMembers, planMembers), Handle(EndPlan, endPlan),
+			Handle(AddMembers, addMembers), Handle(LetDemote, letDemote), Handle(RevokeToken, revokeToken),
 		},
 		Invariants: []Invariant{
 			{Name: "the freeze counts the alarms", Check: freezeCounts},

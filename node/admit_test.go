@@ -51,7 +51,7 @@ func tryToJoin(ctx context.Context, token cluster.Token, address string) error {
 		return err
 	}
 	for ctx.Err() == nil {
-		_, err = cluster.Join(ctx, token, address, "stranger", "127.0.0.1:1", key)
+		_, err = cluster.Join(ctx, token, address, "stranger", "127.0.0.1:1", key, nil)
 		if errors.Is(err, cluster.ErrJoinRefused) {
 			return err
 		}

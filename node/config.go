@@ -89,6 +89,9 @@ type Config struct {
 	ArchiveDisk *store.ArchiveDisk `kong:"-"`
 	// PasswordCost is what a new hash takes; secret.DefaultCost when zero. Tests lower it.
 	PasswordCost secret.Cost `kong:"-"`
+	// Reread returns the configuration that the next start would have. If it is nil, that is this one.
+	Reread func() (Config, error) `kong:"-"`
+
 	// Exit ends the process after a storage failure; os.Exit when nil.
 	Exit func(code int) `kong:"-"`
 }

@@ -17,6 +17,7 @@ func (n *Node) watchCredentials() {
 		keyService := n.config.Secrets.WatchKeyService(func(text string) { n.logger.Warn(text) })
 		watcher.Sources = append(watcher.Sources, func(context.Context) []alarm.Credential { return tokenCredential(keyService.Status()) })
 		watcher.Sources = append(watcher.Sources, func(context.Context) []alarm.Credential { return signingCredential(n.keys.SigningFailure()) })
+		n.checkup.keyService = keyService
 		n.beside(keyService.Run)
 	}
 	n.credentials.Store(watcher)

@@ -89,27 +89,15 @@ func Join(ctx context.Context, f JoinFlags) (datadir.Identity, error) {
 	if err != nil {
 		return datadir.Identity{}, err
 	}
-	f.NodeID = d.Identity.NodeID
-	err = join(ctx, d, f, token)
-	var refusal *exit.RefusedError
-	if errors.As(err, &refusal) {
-		return d.Identity, errors.Join(err, d.Clear(), d.Leave())
+	hasTried := d.Has(datadir.AttemptFile)
+	err = membership.Join(ctx, d, membership.Joiner{Token: token, Peer: f.Peer, Advertise: f.Advertise, Secrets: f.Secrets})
+	if errors.Is(err, exit.ErrUnreachable) {
+		err = fmt.Errorf("%w; --peer must be the --cluster-addr of a running member, not the address of its API", err)
+	}
+	_, isRefused := errors.AsType[*exit.RefusedError](err)
+	mayHoldToken := membership.IsUndecided(err) || hasTried && !membership.IsTokenSpent(err)
+	if isRefused && !mayHoldToken {
+		return d.Identity, errors.Join(err, d.Clear(), d.ForgetAttempt(), d.Leave())
 	}
 	return d.Identity, errors.Join(err, d.Close())
-}
-
-func join(ctx context.Context, d *datadir.DataDir, f JoinFlags, token cluster.Token) error {
-	key, err := cluster.NewKey()
-	if err != nil {
-		return err
-	}
-	err = membership.Join(ctx, d, membership.Joiner{Token: token, Peer: f.Peer, Advertise: f.Advertise, Key: key, Secrets: f.Secrets})
-	if errors.Is(err, exit.ErrUnreachable) {
-		return fmt.Errorf("%w; --peer must be the --cluster-addr of a running member, not the address of its API", err)
-	}
-	if errors.Is(err, membership.ErrOtherSecrets) {
-		return fmt.Errorf("%w. The token is used up, and the cluster lists this node: run coffer cluster remove %s on a voter, "+
-			"then join with the cluster's secrets, a new token and another node id", err, f.NodeID)
-	}
-	return err
 }

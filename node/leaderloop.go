@@ -22,7 +22,7 @@ func (n *Node) leaderLoop(ctx context.Context) {
 	}
 	endInheritedAlarms := func(ctx context.Context) error { return n.site.EndInheritedAlarms(ctx, n.beginEpoch) }
 	steps := []func(context.Context) error{
-		endInheritedAlarms, n.members.BeginLedger, n.keys.BeginDataKey, n.applyFirstSettings, n.applyEnvironment, n.foundCluster, n.beginEpoch,
+		n.standing.StopIfLeftBehind, endInheritedAlarms, n.members.BeginLedger, n.keys.BeginDataKey, n.applyFirstSettings, n.applyEnvironment, n.foundCluster, n.beginEpoch,
 		n.members.PlanMembers, n.members.AdmitSelf, n.members.FinalizeAlone, n.keys.BeginOrigin,
 	}
 	for _, step := range steps {

@@ -68,13 +68,15 @@ type Node struct {
 	snaps    *snapshot.Virtual
 
 	// These parts do the work that is no request. parts.go wires them.
-	raiser  *alarm.Raiser
-	archive *archiver.Service
-	backups *backup.Maker
-	site    *site.Site
-	keys    *keyring.Keyring
-	members *membership.Manager
-	judge   repair.Judge
+	raiser   *alarm.Raiser
+	archive  *archiver.Service
+	backups  *backup.Maker
+	site     *site.Site
+	keys     *keyring.Keyring
+	members  *membership.Manager
+	judge    repair.Judge
+	standing membership.Standing
+	checkup  *checkup
 
 	invitation *console.Invitation // of a developer; nil in production
 	printed    atomic.Uint64       // mails that the developer's terminal has got, or that came before this start
@@ -187,6 +189,7 @@ func (n *Node) start(ctx context.Context) error {
 	n.beside(n.judge.Run)
 	n.beside(n.keeper().Run)
 	n.beside(n.scrubLog)
+	n.beside(func(ctx context.Context) { n.site.CompareRecovery(ctx, n.dir) })
 	n.watchCredentials()
 	if !n.gate.Rehearsal {
 		n.beside(n.backups.RunSchedule)
@@ -198,6 +201,7 @@ func (n *Node) start(ctx context.Context) error {
 	n.background.Go(func() { n.site.Follow(served) })
 	if n.port != nil {
 		// The others may not be there yet: this node serves what it can meanwhile.
+		n.beside(n.standing.Watch)
 		n.background.Go(n.probePeers)
 		n.background.Go(n.probeWithoutLeader)
 		n.background.Go(n.awaitPeers)

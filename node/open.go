@@ -9,7 +9,6 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/modules"
 	"coffer/http/console"
-	"coffer/http/secret"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"
@@ -38,10 +37,7 @@ func (n *Node) openDir() (err error) {
 	if len(made) > 0 {
 		n.logger.Info("secrets generated for development", "files", made)
 	}
-	if n.salt, n.salts, err = keystore.ParseSalts(n.config.Secrets.Salt); err != nil {
-		return err
-	}
-	if n.given, err = secret.NewDataKeys(string(n.config.Secrets.Data)); err != nil {
+	if n.salt, n.salts, n.given, err = n.config.Secrets.Parse(); err != nil {
 		return err
 	}
 	n.logger.Info("starting", "version", n.config.Version, "node", n.dir.Identity.NodeID, "cluster", n.dir.Identity.ClusterID,
@@ -102,6 +98,9 @@ func (n *Node) openState() error {
 }
 
 func (n *Node) openCluster() error {
+	if err := n.config.Secrets.UnsealSigningKeys(n.dir); err != nil {
+		n.logger.Error("this node lacks the signing keys: copy them from another", "err", err)
+	}
 	n.keys.TightenKeyFiles()
 	if err := n.keys.GenerateAuditKeys(); err != nil {
 		return err
@@ -116,6 +115,8 @@ func (n *Node) openCluster() error {
 	n.wireJudge()
 	n.wireBackups()
 	n.wireSite()
+	n.wireStanding()
+	n.checkup = newCheckup(n)
 	register := membership.Register{NodeID: n.dir.Identity.NodeID, Latest: n.db.Latest}
 	n.boot = n.dir.Identity.Boots + 1
 	n.cluster, err = cluster.Open(cluster.Config{
@@ -141,6 +142,8 @@ func (n *Node) openCluster() error {
 		DigestAt:     n.digestAt,
 		Opinion:      donor{n}.opinion,
 		Donate:       donor{n}.donate,
+		ProveEpoch:   n.standing.ProveEpoch,
+		Report:       n.checkup.answer,
 		HoldLog:      n.site.HoldsLog,
 		Shipped:      n.site.ShippedForPeers(),
 		Drained:      n.site.FinishShipping,

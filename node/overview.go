@@ -10,7 +10,7 @@ import (
 )
 
 // storeLookTimeout keeps coffer status quick while the offsite store hangs.
-const storeLookTimeout = 3 * time.Second
+const storeLookTimeout = 5 * time.Second
 
 // overview is what coffer status cannot read from the state.
 func (n *Node) overview(ctx context.Context) admin.NodeOverview {

@@ -98,7 +98,11 @@ func (n *Node) admitter() *membership.Admitter {
 		AddNonvoter: func(ctx context.Context, previous uint64, id, address string) (uint64, error) {
 			return n.cluster.AddNonvoter(ctx, previous, id, address)
 		},
-		Logger: n.logger,
+		Remove: func(ctx context.Context, previous uint64, id string) (uint64, error) {
+			return n.cluster.Remove(ctx, previous, id)
+		},
+		Members: func() []cluster.Member { return n.cluster.Membership().Members },
+		Logger:  n.logger,
 	}
 }
 
@@ -184,6 +188,21 @@ func (n *Node) wireSite() {
 		Logger:     n.logger,
 		Clock:      n.config.Clock,
 	})
+}
+
+func (n *Node) wireStanding() {
+	n.standing = membership.Standing{
+		ClusterID: n.dir.Identity.ClusterID,
+		NodeID:    n.dir.Identity.NodeID,
+		Salt:      n.salt,
+		Epoch:     n.epoch,
+		Silent:    func() []cluster.Member { return n.members.Silent() },
+		Ask: func(ctx context.Context, m cluster.Member) (cluster.Standing, error) {
+			return n.cluster.AskStanding(ctx, m)
+		},
+		Supersede: n.site.Supersede,
+		Logger:    n.logger,
+	}
 }
 
 func (n *Node) wireMembers() {

@@ -24,8 +24,8 @@ import (
 	"coffer/store"
 )
 
-func (n *Node) noMember() error {
-	return exit.Refused("%s is no member of a cluster: run coffer init or coffer join first, or omit --cluster-addr", n.config.DataDir)
+func (c *Config) noMember() error {
+	return exit.Refused("%s is no member of a cluster: run coffer init or coffer join first, or omit --cluster-addr", c.DataDir)
 }
 
 // checkMayBeMember refuses a cluster address for a missing or empty directory. It does so before
@@ -37,7 +37,7 @@ func (n *Node) checkMayBeMember() error {
 	files, err := os.ReadDir(n.config.DataDir)
 	files = slices.DeleteFunc(files, func(file os.DirEntry) bool { return file.Name() == datadir.VolumeDir })
 	if errors.Is(err, os.ErrNotExist) || (err == nil && len(files) == 0) {
-		return n.noMember()
+		return n.config.noMember()
 	}
 	return nil
 }
@@ -45,18 +45,18 @@ func (n *Node) checkMayBeMember() error {
 // stream carries the connections between nodes. A node without credentials is
 // the only one of its cluster, and so is a rehearsal, whatever credentials it was given.
 func (n *Node) stream() (raft.StreamLayer, error) {
-	switch {
-	case n.gate.Check() != nil, !pki.HasCredentials(n.dir) && n.config.Cluster == "":
+	if n.gate.Check() != nil {
 		return cluster.NoPeers(n.dir.Identity.NodeID), nil
-	case !pki.HasCredentials(n.dir):
-		return nil, n.noMember()
-	case n.config.Cluster == "":
-		return nil, exit.Refused("%s is a member of a cluster: give --cluster-addr", n.config.DataDir)
 	}
-	n.watchPeerCredentials()
-	credentials, err := peerCredentials(n.dir)
+	if n.config.Cluster != "" {
+		n.watchPeerCredentials()
+	}
+	credentials, err := n.config.portCredentials(n.dir)
 	if err != nil {
 		return nil, err
+	}
+	if credentials == nil {
+		return cluster.NoPeers(n.dir.Identity.NodeID), nil
 	}
 	listener, err := net.Listen("tcp", n.config.Cluster)
 	if err != nil {
@@ -73,6 +73,19 @@ func (n *Node) stream() (raft.StreamLayer, error) {
 	return port, nil
 }
 
+// portCredentials returns what the node shows to its peers, or nil if it has none.
+func (c *Config) portCredentials(dir *datadir.DataDir) (*cluster.Credentials, error) {
+	switch {
+	case !pki.HasCredentials(dir) && c.Cluster == "":
+		return nil, nil
+	case !pki.HasCredentials(dir):
+		return nil, c.noMember()
+	case c.Cluster == "":
+		return nil, exit.Refused("%s is a member of a cluster: give --cluster-addr", c.DataDir)
+	}
+	return peerCredentials(dir)
+}
+
 func peerCredentials(dir *datadir.DataDir) (*cluster.Credentials, error) {
 	files, err := pki.ReadCredentials(dir)
 	if err != nil {
@@ -81,6 +94,9 @@ func peerCredentials(dir *datadir.DataDir) (*cluster.Credentials, error) {
 	credentials, err := files.Credentials(time.Now())
 	if err != nil {
 		return nil, exit.Refused("the credentials do not hold: %v", err)
+	}
+	if credentials.NodeID() != dir.Identity.NodeID || credentials.ClusterID() != dir.Identity.ClusterID {
+		return nil, exit.Refused("the credentials do not hold: they are those of node %s of cluster %s", credentials.NodeID(), credentials.ClusterID())
 	}
 	return credentials, nil
 }
@@ -118,6 +134,7 @@ func (n *Node) announcement() cluster.Announcement {
 		Version: n.config.Version, MachineMin: uint64(store.VersionOf(v)), MachineMax: fsm.NewestVersion,
 		DiskFree: n.disk.free(), Boot: n.boot, Epoch: uint64(v.Applied().Epoch),
 		DataKeys: n.given.Fingerprints(), Salts: keystore.SaltIDs(n.salts), Scrubbed: isScrubbed,
+		CanCertify: n.dir.Has(pki.SecretFile(pki.AuthorityKeyFile)),
 	}
 	if index, digest, ok := n.machine.Digest(); ok {
 		a.DigestIndex, a.Digest = index, bytes.Clone(digest[:])

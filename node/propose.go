@@ -43,6 +43,9 @@ func (n *Node) Propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) 
 			return fsm.Outcome{}, fmt.Errorf("%w: the cluster is not founded yet", api.ErrNotApplied)
 		}
 	}
+	if n.standing.Survivor() != "" && !r.RunsTheCluster() { // The alarm superseded may not be in the log yet.
+		return fsm.Outcome{Index: n.machine.Applied(), Rejection: fsm.ErrWriteFrozen}, nil
+	}
 	if refusal, err := n.premature(ctx, &r); refusal != nil || err != nil {
 		return fsm.Outcome{Index: n.machine.Applied(), Rejection: refusal}, err
 	}

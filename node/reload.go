@@ -2,6 +2,7 @@ package node
 
 import (
 	"crypto/tls"
+	"errors"
 	"fmt"
 	"os"
 	"os/signal"
@@ -22,6 +23,7 @@ type reloadable struct {
 	load    func() (expires time.Time, err error)
 	expires func() time.Time
 	seen    []os.FileInfo // the files when they were last read, nil for a missing one
+	isEarly bool          // they hold a certificate that is not valid yet, and are tried again
 }
 
 // watchFiles makes a running node take something anew when its files change. It
@@ -47,7 +49,7 @@ func untouched(before, now os.FileInfo) bool {
 	if before == nil || now == nil {
 		return before == nil && now == nil
 	}
-	return os.SameFile(before, now) && before.Size() == now.Size() && before.ModTime().Equal(now.ModTime())
+	return os.SameFile(before, now) && before.Size() == now.Size() && before.Mode() == now.Mode() && before.ModTime().Equal(now.ModTime())
 }
 
 // changed tells once of every change.
@@ -88,7 +90,7 @@ func (n *Node) reloadOnce(asked bool) {
 		n.logger.Info("asked to read certificates again", "count", len(n.reloadables))
 	}
 	for _, r := range n.reloadables {
-		if changed := r.changed(); changed || asked {
+		if changed := r.changed(); changed || asked || r.isEarly {
 			n.take(r)
 		}
 	}
@@ -97,6 +99,11 @@ func (n *Node) reloadOnce(asked bool) {
 // take loads once. What changes while it is read is read again at the next look.
 func (n *Node) take(r *reloadable) {
 	expires, err := r.load()
+	wasEarly := r.isEarly
+	r.isEarly = errors.Is(err, pki.ErrNotYetValid)
+	if wasEarly && r.isEarly {
+		return
+	}
 	if err != nil && !slices.EqualFunc(r.seen, r.look(), untouched) {
 		return
 	}
@@ -148,11 +155,32 @@ func (n *Node) loadPublic() (expires time.Time, err error) {
 	if err != nil {
 		return expires, fmt.Errorf("load certificate: %w", err)
 	}
-	if now := time.Now(); now.After(certificate.Leaf.NotAfter) && n.public.Load() != nil {
-		return expires, fmt.Errorf("load certificate: it has ended at %s", certificate.Leaf.NotAfter.UTC().Format(time.RFC3339))
+	if inUse := n.public.Load(); inUse != nil {
+		if err := n.config.checkReplacement(inUse, &certificate); err != nil {
+			return expires, fmt.Errorf("load certificate: %w", err)
+		}
 	}
 	n.public.Store(&certificate)
 	return certificate.Leaf.NotAfter, nil
+}
+
+// checkReplacement keeps a certificate that clients would refuse from replacing the one in use.
+func (c *Config) checkReplacement(inUse, next *tls.Certificate) error {
+	host := c.clientHost(inUse)
+	if inUse.Leaf.VerifyHostname(host) != nil {
+		host = "" // Its clients use another name, and must still get a renewal.
+	}
+	text, err := os.ReadFile(c.TLSCert)
+	if err == nil {
+		_, err = pki.ParseChain(text)
+	}
+	if err == nil {
+		err = pki.CheckServer(next, host, time.Now())
+	}
+	if err == nil && pki.CheckServer(inUse, c.clientHost(inUse), time.Now()) == nil {
+		err = pki.CheckSuccessor(inUse, next)
+	}
+	return err
 }
 
 // publicTLS shows the newest certificate to each new client.

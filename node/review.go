@@ -20,6 +20,7 @@ import (
 	"coffer/node/datadir"
 	"coffer/node/keyring"
 	"coffer/node/keystore"
+	"coffer/node/pki"
 	"coffer/node/variables"
 	"coffer/store"
 )
@@ -36,12 +37,9 @@ type Review struct {
 func (c *Config) Review(lookup func(string) (string, bool)) Review {
 	var r Review
 	r.add(datadir.CheckRelease(c.DataDir), c.complete(settings.Production, lookup), c.checkUnused(), c.checkSurfaces(), c.checkDataDir())
-	for _, group := range variables.Groups {
-		for _, v := range group.Variables {
-			if _, err := c.Secrets.Named(v.Name); group.FromFile {
-				r.add(err)
-			}
-		}
+	for _, name := range variables.FromFiles() {
+		_, err := c.Secrets.Named(name)
+		r.add(err)
 	}
 	for _, s := range settings.All() {
 		if text := c.Environment[s.Name]; text != "" && s.Check(text) == nil {
@@ -133,6 +131,10 @@ func (r *Review) tryCertificate(n *Node) {
 	r.add(about("--tls-cert and --tls-key", err))
 	if err == nil && expires.Before(time.Now()) {
 		r.Lacks = append(r.Lacks, "the certificate of --tls-cert has expired on "+expires.UTC().Format(time.DateOnly))
+	} else if err == nil {
+		if err = pki.CheckServer(n.public.Load(), n.config.clientHost(n.public.Load()), time.Now()); err != nil {
+			r.Lacks = append(r.Lacks, "clients would refuse the certificate of --tls-cert: "+err.Error())
+		}
 	}
 }
 

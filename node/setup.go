@@ -3,14 +3,17 @@ package node
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
 	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/settings"
 	coffer "coffer/http"
+	"coffer/node/listen"
 	"coffer/node/setup"
 )
 
@@ -20,6 +23,19 @@ func (c *Config) prepareDir(ctx context.Context, logger *slog.Logger) error {
 		return nil
 	}
 	return c.Setup.Prepare(ctx, setup.Start{DataDir: c.DataDir, Listen: c.Cluster, Advertise: cmp.Or(c.Advertise, c.Cluster), Secrets: c.Secrets, Logger: logger})
+}
+
+// clientHost is the name or address under which clients reach the node itself. That is where it listens,
+// unless its certificate has the name or the outer address of a NAT that the configuration gives it.
+func (c *Config) clientHost(certificate *tls.Certificate) string {
+	public := listen.ClientHost(c.Advertise)
+	if public == "" && c.Setup != nil && net.ParseIP(c.Setup.Host) == nil {
+		public = c.Setup.Host
+	}
+	if public != "" && certificate.Leaf.VerifyHostname(public) == nil {
+		return public
+	}
+	return listen.ClientHost(c.HTTPAddr, c.Advertise, c.Cluster)
 }
 
 // ownHost is the name for links of a node that listens on every address.

@@ -29,7 +29,7 @@ func (n *Node) jobsForStaff() console.Jobs {
 func (n *Node) health() console.Health {
 	h := console.Health{Status: n.status(), Samples: n.samples.list(), Unflushed: n.db.Unflushed(), LogBudget: n.config.LogBudget}
 	if n.port == nil {
-		h.Members = n.Peers(context.Background()).Members
+		h.Members = n.members.Peers(context.Background()).Members
 	} else {
 		h.Members = n.members.LastKnown()
 	}
@@ -54,7 +54,9 @@ func (n *Node) probeWithoutLeader() {
 }
 
 func (n *Node) transferFor(ctx context.Context, by console.Requester, node string) error {
-	err := n.Transfer(fsm.NewCaller(ctx, fsm.Origin{Actor: by.Actor}), node)
+	electing, cancel := context.WithTimeout(ctx, 2*readPatience)
+	defer cancel()
+	err := members{n.members}.Transfer(fsm.NewCaller(electing, fsm.Origin{Actor: by.Actor}), node)
 	n.recordResult(ctx, by, "transfer", node, err)
 	return err
 }

@@ -15,15 +15,10 @@ import (
 // that a node reads only later. It returns the first that cannot be had. Other mistakes are left to
 // whoever reads the secret.
 func (c *Config) UnwrapSecrets(lookup func(string) (string, bool)) error {
-	for _, group := range variables.Groups {
-		if !group.FromFile {
-			continue
-		}
-		for _, v := range group.Variables {
-			_, err := keystore.LookupSecret(lookup, v.Name)
-			if errors.Is(err, keystore.ErrWrapped) {
-				return err
-			}
+	for _, name := range variables.FromFiles() {
+		_, err := keystore.LookupSecret(lookup, name)
+		if errors.Is(err, keystore.ErrWrapped) {
+			return err
 		}
 	}
 	for _, key := range []keystore.AuditKey{keystore.LogKey, keystore.SnapshotKey} {

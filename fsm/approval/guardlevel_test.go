@@ -5,9 +5,11 @@ import (
 	"testing"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/settings"
+	"coffer/store"
 )
 
 func TestOneOperatorRaisesTheGuardLevelAndTwoLowerIt(t *testing.T) {
@@ -44,4 +46,16 @@ func TestANewLedgerHasTheHighestGuardLevel(t *testing.T) {
 	for _, text := range []string{"3", "6", "", "five"} {
 		o.Equal(errors.Is(o.change(name, text), settings.ErrInvalid), true)
 	}
+}
+
+func TestOneOperatorMakesATokenBelowLevel5AndForARestoredNodeItself(t *testing.T) {
+	o := control(bank.New(t, fsmtest.Options{}))
+	o.As(fsm.Actor{Kind: fsm.Operator, ID: "restore", Node: "new"})
+	fsmtest.Must(o.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "aa", Node: "new", Lifetime: store.Hour})
+	fsmtest.Rejects(o.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "bb", Node: "other", Lifetime: store.Hour}, fsm.ErrUnknownOperator)
+	o.As(ann)
+	id := o.wants(settings.UpdateSettings.Name, func() error { return o.change(settings.GuardLevel.Name, "4") })
+	o.As(bob)
+	fsmtest.Must(o.Machine, approval.ApproveDanger, approval.Decide{ID: id})
+	fsmtest.Must(o.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "bb", Lifetime: store.Hour})
 }

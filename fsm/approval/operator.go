@@ -22,6 +22,9 @@ func secondOperator(ctx *fsm.Context, act fsm.Danger) error {
 	if !settings.DualControl.Of(ctx) && !strict {
 		return nil
 	}
+	if act.OfMembers && !settings.MembersTakeTwo.On(ctx) {
+		return nil
+	}
 	person := ctx.Actor.Person()
 	if person == "" {
 		return fsm.ErrUnknownOperator

@@ -59,7 +59,10 @@ func (o *office) value(s *settings.Setting) (text string) {
 
 func TestDangerousActsOfOperatorsNeedTwo(t *testing.T) {
 	o := control(bank.New(t, fsmtest.Options{}))
-	fsmtest.Must(o.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "aa", Lifetime: store.Hour})
+	token := fsm.TokenCreated{Hash: "aa", Lifetime: store.Hour}
+	o.wants(fsm.CreateToken.Name, func() error { return bank.Submit(o.Bank, fsm.CreateToken, token) })
+	o.As(bob)
+	fsmtest.Must(o.Machine, fsm.CreateToken, token)
 	o.AsNode(func() {
 		fsmtest.Must(o.Machine, fsm.Admit, fsm.Admission{Node: "node-1"})
 		fsmtest.Must(o.Machine, fsm.Admit, fsm.Admission{Node: "node-2", Token: "aa"})

@@ -35,6 +35,10 @@ var AlarmKinds = []AlarmKind{
 		Meaning: "Two nodes computed different states, and no majority has decided between them. Writes get 503.",
 		Remedy:  "Bring the missing voter back, which ends the alarm. Otherwise replace the node whose digest differs in `coffer cluster status`.",
 	}, {
+		Name: fsm.Unrecovered, Page: "operate/recovery.md#if-the-store-was-not-asked",
+		Meaning: "The offsite store has writes that `coffer recover` has not replayed, so the books lack them.",
+		Remedy:  "Restore a rehearsal up to the entry that the alarm names, and compare the books. Take over from there or book what is missing, and disarm the alarm.",
+	}, {
 		Name: fsm.Repaired, Page: "operate/bad-disk.md",
 		Meaning: "A node has found its files damaged within the last day, and has repaired them.",
 		Remedy:  "Check its disk and its memory. The node's log names the damage.",
@@ -76,8 +80,8 @@ var AlarmKinds = []AlarmKind{
 		Remedy:  "Remove the cause that the alarm names. The node needs no restart.",
 	}, {
 		Name: VoterMissing, Page: "operate/setup.md#when-something-goes-wrong",
-		Meaning: "A node that `coffer setup` has named has no vote yet. Until then, the first node alone keeps the data.",
-		Remedy:  "Start all nodes, and wait ten seconds after the last has joined. If a running node never joins because it is in another cluster, `coffer init` was run twice: stop this node.",
+		Meaning: "A node that `coffer setup` or `coffer cluster add` has named has no vote yet.",
+		Remedy:  "Start all nodes, and wait ten seconds after the last has joined. They vote once that makes an odd number of voters. If a running node never joins because it is in another cluster, `coffer init` was run twice: stop this node.",
 	}, {
 		Name: NoRate, Page: "accounting/chart-of-accounts.md#currencies",
 		Meaning: "A currency has no rate for limits. AEVION counts its minor unit as one tiyin, and VirtuOZ counts every amount as above all limits.",
@@ -160,7 +164,7 @@ var AlarmKinds = []AlarmKind{
 		Remedy:  "Remove the cause that the alarm names. If no node has a store any more, run `coffer alarm disarm offsite_behind` with the id that the alarm is about.",
 	}, {
 		Name: fsm.Superseded, Page: "operate/losing-a-site.md#take-over",
-		Meaning: "Another site has taken over. Writes get 503 `writes_frozen`.",
+		Meaning: "Another site has taken over, or another node has been recovered. Writes get 503 `writes_frozen`.",
 		Remedy:  "Send clients to the other site. This alarm never ends.",
 	}, {
 		Name: fsm.ArchiveUnreadable, Page: "operate/archive.md#the-scan",

@@ -100,6 +100,9 @@ func everything(b *bank.Bank) {
 	}
 	b.AsNode(func() { fsmtest.Must(b.Machine, fsm.Admit, fsm.Admission{Node: "node-2", Token: "aa"}) })
 	fsmtest.Must(b.Machine, fsm.LetVote, fsm.Voters{Nodes: []string{"node-2"}})
+	fsmtest.Must(b.Machine, fsm.LetDemote, fsm.Voters{Nodes: []string{"node-2"}})
+	fsmtest.Must(b.Machine, fsm.AddMembers, fsm.Addition{Nodes: []fsm.Admission{{Node: "d", Address: "d:7001", Token: "0d"}}, Replaces: "node-2"})
+	fsmtest.Must(b.Machine, fsm.RevokeToken, fsm.Revocation{Hash: "0d"})
 	fsmtest.Must(b.Machine, fsm.RemoveMember, fsm.Removal{Node: "node-2"})
 	checkpoints(b)
 	b.As(before)

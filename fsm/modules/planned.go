@@ -5,7 +5,7 @@ import (
 	"coffer/store"
 )
 
-// VoterMissing is the kind of the alarm about a node that coffer setup has named, and that has no vote yet.
+// VoterMissing is the kind of the alarm about a node that is planned, and has no vote yet.
 const VoterMissing = "voter_missing"
 
 // plannedAlarms also show a second founder of one setup, which the other nodes never join.

@@ -69,7 +69,22 @@ func TestEveryRejectionOfTheMachineIsReached(t *testing.T) {
 			return then(b)
 		}
 	}
+	add := func(node, replaces string) func(*bank.Bank) error {
+		return func(b *bank.Bank) error {
+			return bank.Submit(b, fsm.AddMembers, fsm.Addition{Nodes: []fsm.Admission{{Node: node}}, Replaces: replaces})
+		}
+	}
+	demote := func(b *bank.Bank) error { return bank.Submit(b, fsm.LetDemote, fsm.Voters{}) }
+	revoke := func(b *bank.Bank) error { return bank.Submit(b, fsm.RevokeToken, fsm.Revocation{}) }
 	bank.CheckRefusals(t, "system.", []bank.Refusal{
+		bank.On("system.add_members/1", "not_permitted", by(fsm.Node, add("b", ""))),
+		bank.On("system.add_members/1", "member_unknown", by(fsm.Operator, add("b", "c"))),
+		bank.On("system.add_members/1", "member_exists", after(admit, by(fsm.Operator, add("node-1", "")))),
+		bank.On("system.add_members/1", "address_taken", after(admit, by(fsm.Operator, add("b", "")))),
+		bank.On("system.add_members/1", "member_removed", after(admit, after(remove, by(fsm.Operator, add("node-1", ""))))),
+		bank.On("system.let_demote/1", "not_permitted", by(fsm.Node, demote)),
+		bank.On("system.revoke_token/1", "not_permitted", by(fsm.Node, revoke)),
+		bank.On("system.revoke_token/1", "token_unknown", by(fsm.Operator, revoke)),
 		bank.On("system.let_vote/1", "not_permitted", by(fsm.Node, vote)),
 		bank.On("system.let_vote/1", "member_unknown", by(fsm.Operator, vote)),
 		bank.On("system.plan_members/1", "not_permitted", by(fsm.Operator, plan)),

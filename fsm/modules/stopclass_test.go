@@ -91,7 +91,7 @@ var takesNothing = map[string]string{
 	"settings":   "record_configuration update",
 	"sso":        "sign_in sign_out",
 	"system": "admit announce assert begin_epoch begin_ledger begin_term create_token disarm_alarm fill_indexes finalize_upgrade found " +
-		"end_plan let_vote plan_members raise_alarm record_action remove_member restate_alarm",
+		"add_members let_demote revoke_token end_plan let_vote plan_members raise_alarm record_action remove_member restate_alarm",
 	"ticket":   "comment create link note",
 	"transfer": "add_contact fund_sandbox remove_contact report_entry",
 	"treasury": "cancel configure create provision rotate speed_up sweep",

@@ -29,8 +29,14 @@ type Guard struct {
 // so a handler that asks needs no check of the version.
 func (g Guard) On(r store.Reader) bool { return GuardLevel.Of(r) >= g.Level }
 
+// The guards of level 5.
+var (
+	MembersTakeTwo = Guard{Level: 5, Hole: "under dual control, one operator can let a node join or demote all voters but one"}
+	StatusFails    = Guard{Level: 5, Hole: "coffer status exits with 0 for a problem that raises no alarm"}
+)
+
 // Guards lists every Guard of this program.
-func Guards() []Guard { return []Guard{} }
+func Guards() []Guard { return []Guard{MembersTakeTwo, StatusFails} }
 
 // weakenedBy reports whether some changes may weaken what a setting protects. Only the values of
 // GuardLevel have an order, so any change of another setting counts.

@@ -47,7 +47,7 @@ func (a *area) approvalRoutes() []api.Route {
 			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).And(linkActs...).
 				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
 				And(screening.Switch.Rejects...).And(screening.Decide.Rejects...).
-				And(risk.ErrDecides, risk.ErrNoModel, identity.ErrHasPassword).
+				And(risk.ErrDecides, risk.ErrNoModel, identity.ErrHasPassword).And(fsm.AddMembers.Rejects...).
 				And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...).And(payment.ErrNoUnmatched, payment.ErrLineScreened),
 			Words: payoutApprovalCodes,
 		}),
@@ -112,7 +112,11 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 			words = append(words, changeOf(v, people, change))
 		}
 		return strings.Join(words, ", "), nil
-	case fsm.RemoveMember.Name, fsm.LetVote.Name:
+	case fsm.AddMembers.Name:
+		return describeAddition(approval.InputOf(act, fsm.AddMembers)), nil
+	case fsm.CreateToken.Name:
+		return describeToken(approval.InputOf(act, fsm.CreateToken)), nil
+	case fsm.RemoveMember.Name, fsm.LetVote.Name, fsm.LetDemote.Name:
 		verb, nodes, err := memberChange(act)
 		return verb + " " + strings.Join(nodes, " "), err
 	case identity.GrantRole.Name:
@@ -241,6 +245,8 @@ func memberChange(act approval.Act) (verb string, nodes []string, err error) {
 		var voters fsm.Voters
 		err = store.Decode(act.Payload, &voters)
 		return "promote", voters.Nodes, err
+	case fsm.LetDemote.Name:
+		return "demote", approval.InputOf(act, fsm.LetDemote).Nodes, nil
 	}
 	return "", nil, nil
 }

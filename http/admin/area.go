@@ -50,6 +50,8 @@ type Deps struct {
 	InvitationLink func(ctx context.Context, s identity.Subject) (string, error)
 	// Overview tells what only the node knows for coffer status.
 	Overview func(ctx context.Context) NodeOverview
+	// Examine asks the members what speaks against "All is well", and what they add to the checklist.
+	Examine func(ctx context.Context, members []Member) ([]Finding, []Todo)
 	// User names the user behind a connection as the system knows them; may be nil.
 	User func(ctx context.Context) string
 	// Describe shows the input of a command as JSON.
@@ -104,7 +106,7 @@ func Surface(deps Deps) api.Surface {
 			Name: "admin", Prefix: "/admin/v1", Tag: "Admin", StrictFields: true, NoKeys: true,
 			Envelope: api.ProblemDetails{}, ProblemMedia: api.ProblemDetailsMedia,
 			Codes: codes(), Rejections: fsm.Rejections{fsm.ErrNoVote, fsm.ErrSecondOperator, fsm.ErrUnknownOperator},
-			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.importRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes(), a.ledgerRoutes(), a.bookRoutes(), a.archiveRoutes(), a.screeningRoutes(), a.linkRoutes(), a.riskRoutes()),
+			Routes: append(slices.Concat(a.clusterRoutes(), a.tokenRoutes(), a.userRoutes(), a.keyRoutes(), a.importRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes(), a.ledgerRoutes(), a.bookRoutes(), a.archiveRoutes(), a.screeningRoutes(), a.linkRoutes(), a.riskRoutes()),
 				a.overviewRoute(), a.auditRoute(), a.auditLinesRoute(), a.snapshotRoute(),
 				api.Get("/status", a.status, api.Spec{Summary: "This node and its part in the cluster", Auth: api.Require(operator), Read: fsm.Stale}),
 				api.Get("/settings", a.list, api.Spec{Summary: "All settings with default and origin", Auth: api.Require(operator)}),

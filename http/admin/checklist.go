@@ -64,9 +64,6 @@ func guardLevelAdvice(r store.Reader, guards []settings.Guard) string {
 			holes = append(holes, guard.Hole)
 		}
 	}
-	if len(holes) == 0 {
-		return advice + " That level has no guard yet, so no program will notice."
-	}
 	return advice + " It closes these holes: " + strings.Join(holes, "; ") + "."
 }
 

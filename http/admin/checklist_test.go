@@ -23,7 +23,6 @@ func TestTheChecklistSaysWhatAHigherGuardLevelWouldClose(t *testing.T) {
 	bank.By(b, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
 	b.Read(func(v *store.View) {
 		b.Equal(isListed(v), true)
-		b.Equal(guardLevelAdvice(v, guards[:1]), "Set COFFER_GUARD_LEVEL to 5. That level has no guard yet, so no program will notice.")
 	})
 	b.Set(settings.GuardLevel.Name, "5")
 	b.Read(func(v *store.View) { b.Equal(isListed(v), false) })

@@ -23,6 +23,8 @@ type Cluster interface {
 	Transfer(caller fsm.Caller, nodeID string) error
 	Finalize(caller fsm.Caller, version uint32) error
 	NewToken(caller fsm.Caller, nodeID string, lifetime time.Duration) (string, error)
+	HashOfToken(token string) store.ID
+	Add(caller fsm.Caller, addition Addition) error
 }
 
 // Why a membership stays as it is.
@@ -47,9 +49,14 @@ var clusterCodes = api.Codes{
 	ErrMembershipChanged.Code: {Status: http.StatusConflict, Message: "The membership is no longer the one you saw."},
 	ErrUnsafeChange.Code:      {Status: http.StatusConflict, Message: "Too few healthy voters would remain."},
 	ErrNotEligible.Code:       {Status: http.StatusConflict, Message: "The node is not eligible."},
-	ErrNoPort.Code:            {Status: http.StatusConflict, Message: "This node takes no peers: make it a cluster with coffer init."},
+	ErrNoPort.Code:            {Status: http.StatusConflict, Message: "This node takes no peers: give it some with coffer cluster add."},
 	fsm.ErrTokenLifetime.Code: {Status: http.StatusUnprocessableEntity, Message: "A token is good for up to 24 hours."},
 	fsm.ErrAlarmNotFound.Code: {Status: http.StatusNotFound, Message: "There is no such alarm, or it is one that ends only with its cause. Give the columns KIND and NODE of coffer alarm list."},
+	fsm.ErrTokenUnknown.Code:  {Status: http.StatusNotFound, Message: "No such token is open: see coffer token list. If a node has used it, remove that node."},
+	fsm.ErrMemberExists.Code:  {Status: http.StatusConflict, Message: "The cluster has this node already:"},
+	fsm.ErrMemberRemoved.Code: {Status: http.StatusForbidden, Message: "A former node had this name, so choose another:"},
+	fsm.ErrMemberUnknown.Code: {Status: http.StatusNotFound, Message: "The cluster has no such node:"},
+	fsm.ErrAddressTaken.Code:  {Status: http.StatusConflict, Message: "Another node has that address. To take its place, add --replaces"},
 	fsm.ErrNotNewer.Code:      {Status: http.StatusConflict, Message: "A version only goes up."},
 	fsm.ErrMemberTooOld.Code:  {Status: http.StatusConflict, Message: "Not every member is ready for this version."},
 }
@@ -68,11 +75,13 @@ func (a *area) clusterRoutes() []api.Route {
 		api.Post("/cluster/finalize-upgrade", a.finalize, api.Spec{
 			Summary: "Put a state-machine version in force for good", Auth: auth, Rejections: fsm.FinalizeUpgrade.Rejects.And(errStranded),
 		}),
-		api.Post("/tokens", a.token, api.Spec{
-			Summary: "Let one more node join", Auth: auth, Rejections: fsm.CreateToken.Rejects.And(ErrNoPort),
-		}),
 		api.Get("/alarms", a.alarms, api.Spec{Summary: "What is raised", Auth: auth, Read: fsm.Stale}),
-		api.Post("/alarms/disarm", a.disarm, api.Spec{Summary: "End an alarm", Auth: auth, Rejections: fsm.DisarmAlarm.Rejects}),
+		api.Post("/alarms/disarm", a.disarm, api.Spec{
+			Summary: "End an alarm", Auth: auth, Rejections: fsm.DisarmAlarm.Rejects,
+			Words: api.Codes{fsm.ErrNotPermitted.Code: {
+				Status: http.StatusForbidden, Message: "Nobody can end this alarm, because two sites would pay out of the same balances. Stop these nodes.",
+			}},
+		}),
 	}
 }
 
@@ -179,22 +188,6 @@ func (a *area) finalize(c *api.Call, in Finalize) (api.Empty, error) {
 		}
 	}
 	return api.Empty{}, a.Cluster.Finalize(c, uint32(in.Version))
-}
-
-// TokenWanted asks for a join token.
-type TokenWanted struct {
-	Node    string `json:"node,omitempty" validate:"max=100" doc:"The only id that may use it"`
-	Seconds int64  `json:"seconds" validate:"min=1,max=86400"`
-}
-
-// TokenMade is a join token. It is shown once.
-type TokenMade struct {
-	Token string `json:"token"`
-}
-
-func (a *area) token(c *api.Call, in TokenWanted) (TokenMade, error) {
-	token, err := a.Cluster.NewToken(c, in.Node, time.Duration(in.Seconds)*time.Second)
-	return TokenMade{token}, err
 }
 
 // Alarm is one alarm as it stands.

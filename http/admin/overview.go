@@ -7,26 +7,43 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/screening"
+	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/store"
 )
 
 // Overview is one look at a cluster, from one of its nodes. Its lists are never null.
 type Overview struct {
-	Well     bool        `json:"well" doc:"No alarm is raised, a node leads, and every voter answers"`
-	Time     api.Time    `json:"time" doc:"By the clock of the node"`
-	Node     Status      `json:"node"`
-	Members  []Member    `json:"members"`
-	Alarms   []Alarm     `json:"alarms"`
-	Waiting  []Queue     `json:"waiting"`
-	Links    []LinkState `json:"links"`
-	Lists    []ListAge   `json:"sanctionsLists"`
-	Todo     []Todo      `json:"todo" doc:"What the production checklist still lacks"`
-	Backups  *Backups    `json:"backups,omitempty"`
-	Offsite  *Offsite    `json:"offsite,omitempty"`
-	Expiring *Expiry     `json:"nextExpiry,omitempty"`
-	Scrubs   *Scrubs     `json:"scrubs,omitempty"`
-	Salvaged bool        `json:"salvaged,omitzero" doc:"This is the rehearsal of a damaged copy, whose rows may be missing or old"`
+	Well      bool        `json:"well" doc:"No alarm is raised, a node leads, and there are no findings"`
+	Tolerated bool        `json:"tolerated,omitzero" doc:"Not all is well, but coffer status exits with 0 below guard level 5"`
+	Time      api.Time    `json:"time" doc:"By the clock of the node"`
+	Node      Status      `json:"node"`
+	Members   []Member    `json:"members"`
+	Alarms    []Alarm     `json:"alarms"`
+	Findings  []Finding   `json:"findings" doc:"The problems that are no alarms"`
+	Waiting   []Queue     `json:"waiting"`
+	Links     []LinkState `json:"links"`
+	Lists     []ListAge   `json:"sanctionsLists"`
+	Todo      []Todo      `json:"todo" doc:"What the production checklist still lacks"`
+	Backups   *Backups    `json:"backups,omitempty"`
+	Offsite   *Offsite    `json:"offsite,omitempty"`
+	Expiring  *Expiry     `json:"nextExpiry,omitempty"`
+	Scrubs    *Scrubs     `json:"scrubs,omitempty"`
+	Salvaged  bool        `json:"salvaged,omitzero" doc:"This is the rehearsal of a damaged copy, whose rows may be missing or old"`
+}
+
+// Finding is a problem that a node has found when it was asked.
+type Finding struct {
+	Name string `json:"name" doc:"A short name of its kind, which stays the same"`
+	Node string `json:"node,omitempty" doc:"Absent if it is about the whole cluster"`
+	Text string `json:"text"`
+}
+
+// Serves reports whether nothing but findings speaks against "All is well".
+func (o *Overview) Serves() bool {
+	lacksVoter := slices.ContainsFunc(o.Members, func(m Member) bool { return m.Voter && !m.Reachable })
+	isInformed := o.Node.Leader != "" && len(o.Members) > 0 && len(o.Node.Reasons) == 0 // A node that catches up has not heard of the newest alarms.
+	return isInformed && len(o.Alarms) == 0 && !lacksVoter && !o.Salvaged
 }
 
 // Scrubs says when a node has last verified each of its files whole, since its start.
@@ -91,22 +108,25 @@ func (a *area) overview(c *api.Call, _ api.Empty) (Overview, error) {
 	var asking sync.WaitGroup
 	asking.Go(func() { own = a.Overview(c.Context) })
 	members := a.Cluster.Peers(c).Members
+	findings, todo := a.Examine(c.Context, members)
 	asking.Wait()
+	if own.Offsite != nil && own.Offsite.Problem != "" && len(findings) == 0 {
+		findings = []Finding{{Name: "offsite", Text: "The offsite store has not answered every question: " + own.Offsite.Problem + "."}}
+	}
 	out := Overview{
 		Time: api.Time(store.TimeOf(c.Time())), Node: a.Status(), Members: members, Backups: own.Backups, Offsite: own.Offsite, Expiring: own.Expiry,
-		Scrubs: own.Scrubs, Salvaged: own.IsSalvaged,
+		Scrubs: own.Scrubs, Salvaged: own.IsSalvaged, Findings: findings,
 	}
 	err := c.Read(func(v *store.View) error {
 		out.Alarms = alarmsIn(v)
 		out.Waiting = queuesIn(v)
 		out.Links = linksIn(v)
 		out.Lists = listAges(v)
-		out.Todo = checklist(v, own, members)
+		out.Todo = append(todo, checklist(v, own, members)...)
+		out.Well = out.Serves() && len(findings) == 0
+		out.Tolerated = out.Serves() && !out.Well && !settings.StatusFails.On(v)
 		return nil
 	})
-	lacksVoter := slices.ContainsFunc(members, func(m Member) bool { return m.Voter && !m.Reachable })
-	isInformed := out.Node.Leader != "" && len(members) > 0 && len(out.Node.Reasons) == 0 // A node that catches up has not heard of the newest alarms.
-	out.Well = isInformed && len(out.Alarms) == 0 && !lacksVoter && !out.Salvaged
 	return out, err
 }
 

@@ -155,3 +155,8 @@ func Refusal(status int, body []byte) error {
 	}
 	return errors.New(text)
 }
+
+// HasCode reports whether an error is the Refusal with a code.
+func HasCode(err error, code string) bool {
+	return err != nil && strings.HasSuffix(err.Error(), " ("+code+")")
+}

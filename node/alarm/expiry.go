@@ -2,6 +2,7 @@ package alarm
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -133,6 +134,11 @@ func (w *ExpiryWatcher) NextToExpire(ctx context.Context) (next Credential, foun
 		}
 	}
 	return next, found
+}
+
+// Unraised returns the alarms that are due, and that the next Step would raise if this node has a vote.
+func (w *ExpiryWatcher) Unraised(ctx context.Context) []fsm.Alarm {
+	return slices.DeleteFunc(w.due(ctx, w.Leads()), func(a fsm.Alarm) bool { return w.Alarms.IsRaised(a.Kind, a.Node) })
 }
 
 // due returns the alarms that the credentials need now.

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"coffer/node/datadir"
@@ -53,6 +54,8 @@ type Maker struct {
 	Alert    func(text string, about ...any)
 	Logger   *slog.Logger
 	Clock    func() time.Time
+
+	last atomic.Pointer[outcome] // nil until the schedule has run
 }
 
 // Write writes a container of the state while the node goes on, and returns the SHA-256 of what

@@ -31,6 +31,8 @@ type backupSchedule struct {
 	prefix string // of its files: nodes may share a directory
 	period time.Time
 	next   time.Time // before which nothing is left to do in that period
+	// awaitsDir says that the directory was unusable at the last failure. The next try comes as soon as it is mended.
+	awaitsDir bool
 }
 
 func (m *Maker) newSchedule() *backupSchedule {
@@ -71,7 +73,8 @@ func (m *Maker) RunSchedule(ctx context.Context) {
 // step does what is due, and tells the operator of a failure.
 func (s *backupSchedule) step(ctx context.Context, now time.Time) {
 	period := now.Truncate(s.plan.Every)
-	if period.Equal(s.period) && now.Before(s.next) || !s.current(ctx) {
+	isMended := s.awaitsDir && s.maker.CheckDir(s.plan.Dir) == nil
+	if period.Equal(s.period) && now.Before(s.next) && !isMended || !s.current(ctx) {
 		return
 	}
 	err := s.run(ctx, now)
@@ -83,6 +86,7 @@ func (s *backupSchedule) step(ctx context.Context, now time.Time) {
 		s.next = now.Add(min(backupRetry, s.next.Sub(now)))
 		s.maker.Alert("a scheduled backup has failed on "+s.maker.Dir.Identity.NodeID, "err", err)
 	}
+	s.noteOutcome(now, err)
 	s.maker.Observe.Planned(s.next, err != nil)
 }
 

@@ -22,6 +22,7 @@ type clusterCommand struct {
 	running
 	Status   clusterStatusCommand   `cmd:"" help:"Show all members and the status that each reports."`
 	Members  clusterMembersCommand  `cmd:"" help:"Print one line per member, for scripts."`
+	Add      clusterAddCommand      `cmd:"" help:"Write the folders of further machines, from the --config of this node. Once they are started, they join and get their votes by themselves."`
 	Promote  clusterChangeCommand   `cmd:"" help:"Promote non-voters to voters, one right after another."`
 	Demote   clusterChangeCommand   `cmd:"" help:"Make a voter a non-voter."`
 	Remove   clusterChangeCommand   `cmd:"" help:"Remove a node permanently. Its id cannot be used again."`
@@ -57,10 +58,14 @@ type clusterChangeCommand struct {
 
 func (p *clusterChangeCommand) Run(ctx context.Context, parsed *kong.Context, c *clusterCommand) error {
 	done, err := c.operator().ChangeMembers(ctx, parsed.Selected().Name, p.Prev, p.Nodes...)
-	if err == nil {
-		visible.Println("membership of entry", done)
+	if err != nil {
+		return err
 	}
-	return err
+	visible.Println("membership of entry", done)
+	if c.operator().VotersAt(ctx, done) == 2 {
+		visible.Eprintln("warning: the cluster has two voters, so the failure of either stops all writes. Add or promote a third.")
+	}
+	return nil
 }
 
 type clusterTransferCommand struct {

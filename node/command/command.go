@@ -32,7 +32,7 @@ type program struct {
 	Serve  serveCommand  `cmd:"" topic:"Start a node" summary:"Run a node in production" help:"Run a node in production mode."`
 	Config configCommand `cmd:"" topic:"Start a node" summary:"Check a configuration" help:"Check the configuration of a node before it starts."`
 
-	Status statusCommand `cmd:"" topic:"Watch it" summary:"Show whether all is well" help:"Show on one screen whether all is well, and what production still lacks. It exits with 1 for an alarm or a missing voter, and with 4 if the node does not run."`
+	Status statusCommand `cmd:"" topic:"Watch it" summary:"Show whether all is well" help:"Show on one screen whether all is well, and what production still lacks. It exits with 1 for an alarm or a missing voter, at guard level 5 for any problem, and with 4 if the node does not run."`
 	Alarm  alarmCommand  `cmd:"" topic:"Watch it" summary:"List and clear alarms" help:"List and clear alarms."`
 	Watch  watchCommand  `cmd:"" topic:"Watch it" summary:"Show health and response times from outside" help:"Show health and response times of all modules of running servers."`
 	Smoke  smokeCommand  `cmd:"" topic:"Watch it" summary:"Try each API of a running server" help:"Run a smoke test of each module of a running server."`
@@ -51,7 +51,7 @@ type program struct {
 	Risk      riskCommand      `cmd:"" topic:"Money" summary:"Train and install a model for card fraud" help:"Train, try and install a model that scores the charges of virtual cards."`
 
 	Cluster clusterCommand `cmd:"" topic:"Cluster and keys" summary:"Show and change the members" help:"Show and change the members of the cluster."`
-	Token   tokenCommand   `cmd:"" topic:"Cluster and keys" summary:"Let another node join" help:"Let another node join."`
+	Token   tokenCommand   `cmd:"" topic:"Cluster and keys" summary:"Create and revoke join tokens" help:"Create, list and revoke the tokens with which nodes join."`
 	Join    joinCommand    `cmd:"" topic:"Cluster and keys" summary:"Create another node with a token" help:"Create another node of a cluster, with a join token."`
 	Cert    certCommand    `cmd:"" topic:"Cluster and keys" summary:"Renew certificates" help:"Renew the certificates of the cluster port, or replace their certificate authority."`
 	Keys    keysCommand    `cmd:"" topic:"Cluster and keys" summary:"Rotate the data key, and wrap secrets" help:"Show and rotate the key that encrypts personal data, and wrap secrets."`
@@ -82,17 +82,15 @@ type Build struct {
 // Run parses the command line and runs it; it returns the exit code.
 func Run(ctx context.Context, build Build, arguments []string) int {
 	var p program
-	parser, err := kong.New(&p,
+	parser, err := kong.New(&p, append(mappers(),
 		kong.Name("coffer"),
 		kong.Description(description),
 		kong.Help(printHelp),
 		kong.UsageOnError(),
 		kong.BindTo(ctx, (*context.Context)(nil)),
-		kong.Bind(build, &sources{}),
-		kong.NamedMapper("size", kong.MapperFunc(size)),
-		kong.TypeMapper(reflect.TypeFor[time.Duration](), kong.MapperFunc(duration)),
+		kong.Bind(build, &sources{arguments: arguments}),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
-	)
+	)...)
 	if err != nil {
 		printError(err)
 		return exit.ExitFailed
@@ -109,6 +107,11 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 		return exitCode(err)
 	}
 	return exitCode(parsed.Run())
+}
+
+// mappers read the values that kong does not know.
+func mappers() []kong.Option {
+	return []kong.Option{kong.NamedMapper("size", kong.MapperFunc(size)), kong.TypeMapper(reflect.TypeFor[time.Duration](), kong.MapperFunc(duration))}
 }
 
 // explainUsage words an error of the parser, and names the command that was probably meant.

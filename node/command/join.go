@@ -70,7 +70,8 @@ func (c *joinCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	visible.Printf("%s is node %s of cluster %s.\nStart it with coffer serve --cluster-addr %s, then, on a node with a vote, coffer cluster promote %s.\n",
+	visible.Printf("%s is node %s of cluster %s.\nStart it with coffer serve --cluster-addr %s, then, on a node with a vote, coffer cluster promote %s.\n"+
+		"If that would make two voters, let one more node join first, and promote both in one command.\n",
 		c.DataDir, id.NodeID, id.ClusterID, c.Advertise, id.NodeID)
 	return nil
 }
@@ -98,23 +99,4 @@ func (c *joinCommand) token(input io.Reader) (string, error) {
 		return "", fmt.Errorf("read token: %w", err)
 	}
 	return string(text), nil
-}
-
-type tokenCommand struct {
-	Create struct {
-		running
-		TTL    time.Duration `name:"ttl" default:"30m" help:"How long the token is valid, up to 24h."`
-		NodeID string        `name:"node-id" placeholder:"ID" help:"Id of the only node that may use the token."`
-	} `cmd:"" help:"Print a token that lets one node join. It is shown once."`
-}
-
-func (t *tokenCommand) Run(ctx context.Context) error {
-	if t.Create.TTL > day {
-		return exit.Usage{Err: errors.New("--ttl must be at most 24h")}
-	}
-	token, err := t.Create.operator().NewToken(ctx, t.Create.NodeID, t.Create.TTL)
-	if err == nil {
-		visible.Println(token)
-	}
-	return err
 }

@@ -2,22 +2,30 @@ package command
 
 import (
 	"context"
+	"errors"
 	"os"
 
 	"coffer/node/display"
 	"coffer/node/offline"
+	"coffer/store/visible"
 )
 
 type recoverCommand struct {
 	DataDir    string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
 	Inspect    bool   `xor:"what" required:"" help:"Print what the node's files hold, and change nothing."`
-	LostQuorum bool   `name:"i-have-lost-quorum" xor:"what" required:"" help:"Make this node the only voter. Writes that only the other nodes had are lost, and those nodes must never start again."`
+	LostQuorum bool   `name:"i-have-lost-quorum" xor:"what" required:"" help:"Make this node the only voter, with all that it and the offsite store have. Writes that only the other nodes had are lost."`
 	ClusterID  string `name:"cluster-id" placeholder:"ID" help:"With --i-have-lost-quorum: the id of the cluster, as a confirmation."`
 	Advertise  string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"New address of the cluster port, if it has changed."`
 	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT, or else the salt that coffer dev created."`
+
+	Offsite string `name:"offsite" env:"COFFER_OFFSITE" placeholder:"URL" help:"Offsite store of the cluster, from which the writes that this node lacks are replayed. It needs COFFER_DATA_KEY."`
+	archived
+	DryRun      bool `name:"dry-run" help:"With --i-have-lost-quorum: ask the other nodes and the store, say what would be lost, and change nothing."`
+	IgnorePeers bool `name:"ignore-peers" help:"Recover this node even if the cluster lives, or another node has more."`
+	IgnoreStore bool `name:"ignore-store" help:"Do not ask the offsite store, and give up what only it has."`
 }
 
-func (r *recoverCommand) Run(ctx context.Context) error {
+func (r *recoverCommand) Run(ctx context.Context, from *sources) error {
 	if r.Inspect {
 		left, err := offline.InspectStopped(r.DataDir)
 		if err != nil {
@@ -29,11 +37,29 @@ func (r *recoverCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	report, err := offline.Recover(ctx, offline.RecoverFlags{
-		DataDir: r.DataDir, ClusterID: r.ClusterID, Advertise: r.Advertise, Salt: salt, Terminal: os.Stderr,
-	})
+	f := offline.RecoverFlags{
+		DataDir: r.DataDir, ClusterID: r.ClusterID, Advertise: r.Advertise, Salt: salt, Terminal: os.Stderr, Messages: os.Stderr,
+		IgnorePeers: r.IgnorePeers, DryRun: r.DryRun,
+	}
+	switch {
+	case r.IgnoreStore:
+		f.NoStore = errors.New("--ignore-store is given")
+	case r.Offsite != "":
+		f.Store, f.NoStore = replayFlags(r.Offsite, r.SaltFile, r.ArchiveDir, statusRetryTimeout)
+		f.Store.Salt = salt
+	}
+	report, err := offline.Recover(ctx, f)
 	if err != nil {
 		return err
 	}
+	if r.DryRun {
+		visible.Eprintln("This was a dry run, so nothing has changed.")
+		return nil
+	}
+	flags := from.nodeFlags(r.DataDir)
+	printSteps(os.Stderr, []string{
+		"Start the node, and do what it then reports:\n  coffer serve" + flags + "\n  coffer status" + flags,
+		"This node is alone. Add two more under new names:\n  coffer cluster add NAME=HOST:PORT NAME=HOST:PORT" + flags,
+	})
 	return display.PrintJSON(os.Stdout, report)
 }

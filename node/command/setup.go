@@ -70,18 +70,42 @@ func (c *setupCommand) options() (o setup.Options, err error) {
 }
 
 func (c *setupCommand) readCertificate(o *setup.Options) (err error) {
-	if (c.TLSCert == "") != (c.TLSKey == "") {
-		return errors.New("--tls-cert and --tls-key belong together")
-	}
-	if c.TLSCert == "" {
-		return nil
-	}
-	o.Certificate, err = os.ReadFile(c.TLSCert)
-	if err != nil {
-		return err
-	}
-	o.Key, err = os.ReadFile(c.TLSKey)
+	o.Certificate, o.Key, err = readKeyPair(c.TLSCert, c.TLSKey)
 	return err
+}
+
+// readKeyPair reads the files of --tls-cert and --tls-key, and returns nothing without those flags.
+func readKeyPair(certificateFile, keyFile string) (certificate, key []byte, err error) {
+	if (certificateFile == "") != (keyFile == "") {
+		return nil, nil, errors.New("--tls-cert and --tls-key belong together")
+	}
+	if certificateFile == "" {
+		return nil, nil, nil
+	}
+	certificate, err = os.ReadFile(certificateFile)
+	if err != nil {
+		return nil, nil, err
+	}
+	key, err = os.ReadFile(keyFile)
+	return certificate, key, err
+}
+
+func wrapSecret(ctx context.Context, keyName string, secret []byte) (string, error) {
+	service, err := keystore.KeyService(os.LookupEnv)
+	if err != nil {
+		return "", exit.Usage{Err: err}
+	}
+	ctx, cancel := context.WithTimeout(ctx, transit.CallTimeout)
+	defer cancel()
+	line, err := service.Wrap(ctx, keyName, secret)
+	if err != nil {
+		return "", coded{exit.ExitUnreachable, fmt.Errorf("wrap the secrets with the key %s: %w", keyName, err)}
+	}
+	return line, nil
+}
+
+func installCommand(folder string) string {
+	return "install -C --backup=numbered -o coffer -g coffer -m 600 " + folder + "/* /etc/coffer/"
 }
 
 func (c *setupCommand) addKeyService(o *setup.Options) error {
@@ -89,19 +113,13 @@ func (c *setupCommand) addKeyService(o *setup.Options) error {
 	if address == "" {
 		return nil
 	}
-	service, err := keystore.KeyService(os.LookupEnv)
+	_, err := keystore.KeyService(os.LookupEnv)
 	err = errors.Join(err, transit.CheckName(c.TransitKey))
 	if err != nil {
 		return err
 	}
 	o.KeyService = &setup.KeyService{URL: address, Wrap: func(ctx context.Context, secret []byte) (string, error) {
-		ctx, cancel := context.WithTimeout(ctx, transit.CallTimeout)
-		defer cancel()
-		line, err := service.Wrap(ctx, c.TransitKey, secret)
-		if err != nil {
-			return "", coded{exit.ExitUnreachable, fmt.Errorf("wrap the secrets with --transit-key %s: %w", c.TransitKey, err)}
-		}
-		return line, nil
+		return wrapSecret(ctx, c.TransitKey, secret)
 	}}
 	authorities := os.Getenv(transit.CAVariable)
 	if authorities != "" {
@@ -132,7 +150,7 @@ func (c *setupCommand) steps(o setup.Options, made setup.Made) []string {
 	config := " --config /etc/coffer/" + setup.EnvironmentFile
 	steps := []string{
 		"Keep " + in(setup.RecoveryFolder) + " in a safe and at the other site. Without it no backup can be restored.",
-		"Copy each folder to its machine, and install it there as root:\n  install -C --backup=numbered -o coffer -g coffer -m 600 " + first + "/* /etc/coffer/\n" +
+		"Copy each folder to its machine, and install it there as root:\n  " + installCommand(first) + "\n" +
 			"Without the package, leave it anywhere, and give each command its --config and a --data-dir.",
 	}
 	switch {

@@ -52,6 +52,9 @@ func (c *initCommand) initWith(ctx context.Context, folder *setup.Folder, from *
 		return c.init(from)
 	case done.Before:
 		visible.Printf("%s is node %s of ledger %s already, so nothing has changed.\n", c.DataDir, done.NodeID, done.LedgerID)
+		if founding.Listen == "" {
+			visible.Println("To give it peers, start it and run coffer cluster add.")
+		}
 	default:
 		visible.Printf("%s is node %s, the first of cluster %s with ledger %s.\n", c.DataDir, done.NodeID, done.ClusterID, done.LedgerID)
 	}
@@ -81,7 +84,7 @@ func (b *backupRestoreCommand) finishWith(folder *setup.Folder, from *sources, i
 		}
 	}
 	if folder.IsRecovery() && folder.IssuesCertificate(os.Getenv("COFFER_TLS_CERT")) {
-		_, err := folder.RenewCertificate(setup.HostsOfThisMachine(), time.Now())
+		_, err := folder.RenewCertificate(append(configuredHost(), setup.HostsOfThisMachine()...), time.Now())
 		if err != nil {
 			steps = append(steps, "Renew the API's certificate for this machine, which has failed ("+err.Error()+"):\n  coffer cert renew --host HOST"+flags)
 		}
@@ -97,7 +100,7 @@ func (b *backupRestoreCommand) finishWith(folder *setup.Folder, from *sources, i
 				"\n  coffer payment link start --tenant TENANT"+flags,
 			"Repeat what was revoked, frozen or rejected since that entry: see step 7 of docs/operate/restore.md.")
 	}
-	return append(steps, "This node is alone. Add two more under new names: see step 9 of that page.")
+	return append(steps, "This node is alone. Add two more under new names:\n  coffer cluster add NAME=HOST:PORT NAME=HOST:PORT"+flags)
 }
 
 // sayRecoveryIsOutdated follows the replacement of a key. Only an operator can reach the copies, so it is said each time.

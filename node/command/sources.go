@@ -18,9 +18,10 @@ import (
 
 // sources says where the values of a command come from, and what is wrong with them.
 type sources struct {
-	file  *variables.File // empty without --config
-	names variables.Names
-	flags map[string][]string // the variables of each flag that is not on the command line
+	file      *variables.File // empty without --config
+	arguments []string
+	names     variables.Names
+	flags     map[string][]string // the variables of each flag that is not on the command line
 
 	mistakes, unknown, overridden []string
 	differences                   []string // the entries that systemd reads differently
@@ -130,6 +131,7 @@ func (s *sources) locate(messages ...string) (located []string) {
 // but it may be the cause of a mistake that does.
 func (s *sources) complete(c *node.Config, mode string) error {
 	c.File = s.file.Path
+	c.Reread = s.rereader(mode).read
 	err := c.Complete(mode, os.LookupEnv)
 	if _, wrong := errors.AsType[exit.Usage](err); wrong {
 		return exit.Usage{Err: visible.ErrorOfLines(append(s.locate(strings.Split(err.Error(), "\n")...), s.unknown...)...)}

@@ -10,7 +10,7 @@ import (
 
 type statusCommand struct {
 	running
-	JSON bool `name:"json" help:"Print all of it as JSON, with the lists members, alarms and todo."`
+	JSON bool `name:"json" help:"Print all of it as JSON, with the lists members, alarms, findings and todo."`
 }
 
 func (s *statusCommand) Run(ctx context.Context) error {
@@ -23,7 +23,7 @@ func (s *statusCommand) Run(ctx context.Context) error {
 	} else {
 		err = operator.PrintOverview(os.Stdout, &overview)
 	}
-	if err == nil && !overview.Well {
+	if err == nil && !overview.Well && !overview.Tolerated {
 		return coded{code: exit.ExitFailed}
 	}
 	return err

@@ -15,11 +15,11 @@ import (
 // BackupCheckDir is where a node verifies a scheduled backup.
 const BackupCheckDir = "backup-check"
 
-// RepairDir is where a repair builds a state.
+// RepairDir is where a repair or a recovery builds a state.
 const RepairDir = "repair-build"
 
 // SecretFiles are the files that this program writes below SecretsDir. Any other file there is the operator's.
-var SecretFiles = []string{"ca.crt", "ca.key", "node.crt", "node.key", "node.key.next", "jwt.key", "chain.salt", "data.key", "log.key", "snapshot.key"}
+var SecretFiles = []string{"ca.crt", "ca.key", "node.crt", "node.key", "node.key.next", "jwt.key", "chain.salt", "data.key", "log.key", "snapshot.key", "signing.sealed"}
 
 // restoredSecrets are the only secrets that a restore writes. It does so for a developer's backup of release 8e3049b.
 var restoredSecrets = []string{"chain.salt"}

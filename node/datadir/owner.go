@@ -17,7 +17,7 @@ import (
 // GiveToOwner gives what root has restored to the directory's owner, as whom the node will run.
 // It does nothing for any other user, and nothing in a directory of root.
 func (d *DataDir) GiveToOwner() error {
-	for _, name := range slices.Concat(attemptFiles, d.attemptSecrets(), []string{LockFile, MakingFile, AttemptFile, StandbyFile, SnapshotDir, SecretsDir}) {
+	for _, name := range slices.Concat(attemptFiles, d.attemptSecrets(), []string{LockFile, MakingFile, AttemptFile, RecoveryFile, StandbyFile, SnapshotDir, SecretsDir}) {
 		err := osfile.GiveToOwnerOf(d.Path, d.File(name))
 		if err != nil {
 			return fmt.Errorf("give %s to the owner of its directory: %w", d.File(name), err)
@@ -64,19 +64,21 @@ func (d *DataDir) tryAccess(others []string) error {
 		return err
 	}
 	for _, dir := range others {
-		probe, err := os.CreateTemp(dir, ".coffer-probe-")
-		if errors.Is(err, fs.ErrNotExist) {
-			continue
-		}
-		if err != nil {
-			return fmt.Errorf("write to %s: %w", dir, errors.Unwrap(err))
-		}
-		err = errors.Join(probe.Close(), os.Remove(probe.Name()))
-		if err != nil {
+		err = TryWriting(dir)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}
 	return nil
+}
+
+// TryWriting makes a file in a directory, and removes it again.
+func TryWriting(dir string) error {
+	probe, err := os.CreateTemp(dir, ".coffer-probe-")
+	if err != nil {
+		return fmt.Errorf("write to %s: %w", dir, errors.Unwrap(err))
+	}
+	return errors.Join(probe.Close(), os.Remove(probe.Name()))
 }
 
 func nameOf(id int) string {

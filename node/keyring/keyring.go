@@ -41,8 +41,9 @@ func (k *Keyring) TokenHash(secret []byte) string {
 }
 
 // ForJoiner returns what a node that was admitted needs to know of the keys. In production it
-// gets only the ids of the salt and the data key, and must bring those secrets itself.
-func (k *Keyring) ForJoiner() keystore.JoinSecrets {
+// gets only the ids of the salt and the data key, and must bring those secrets itself. Without the
+// data key it cannot read the signing keys either, once no node of release 0.4 can join any more.
+func (k *Keyring) ForJoiner() (keystore.JoinSecrets, error) {
 	shared := keystore.JoinSecrets{
 		LedgerID:    k.Dir.Identity.LedgerID,
 		SaltID:      k.Salt.ID(),
@@ -55,6 +56,13 @@ func (k *Keyring) ForJoiner() keystore.JoinSecrets {
 		shared.JWT = string(keystore.AsGiven(k.Secrets.JWT))
 		shared.Salt = string(keystore.AsGiven(k.Secrets.Salt))
 		shared.Data = string(keystore.AsGiven(k.Secrets.Data))
+		return shared, nil
 	}
-	return shared
+	v := k.DB.Latest()
+	defer v.Close()
+	if store.VersionOf(v) < 5 {
+		return shared, nil
+	}
+	err := shared.SealSigningKeys(k.Given)
+	return shared, err
 }

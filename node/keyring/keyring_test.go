@@ -56,9 +56,11 @@ func TestProductionNeitherMakesKeysNorHandsOutSecrets(t *testing.T) {
 	m.Equal(keys.GenerateAuditKeys(), nil)
 	_, err := keys.PublicAuditKeys()
 	m.Equal(errors.Is(err, os.ErrNotExist), true)
-	shared := keys.ForJoiner()
+	shared, err := keys.ForJoiner()
+	m.Equal(err, nil)
 	m.Equal([]any{shared.JWT + shared.Salt + shared.Data, shared.SaltID}, []any{"", keys.Salt.ID()})
-	m.Equal(newKeyring(m, settings.Development, "a").ForJoiner().JWT, "jwt")
+	shared, err = newKeyring(m, settings.Development, "a").ForJoiner()
+	m.Equal([]any{shared.JWT, err}, []any{"jwt", nil})
 }
 
 func TestOnlyTheKeysInForceSignACheckpoint(t *testing.T) {

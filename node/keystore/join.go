@@ -2,10 +2,10 @@ package keystore
 
 import (
 	"fmt"
+	"slices"
 
 	"coffer/http/secret"
 	"coffer/ledgerchain"
-	"coffer/node/exit"
 )
 
 // JoinSecrets is what a joining node needs besides a certificate.
@@ -16,30 +16,40 @@ type JoinSecrets struct {
 	DataKey  string               // fingerprint of the one in use
 	// The keys of the audit trail, where they are files of the data directory.
 	LogKey, SnapshotKey string `json:",omitempty"`
+	// SealedKeys takes their place after SealSigningKeys.
+	SealedKeys string `json:",omitempty"`
 	// What development has made up; production brings its own.
 	JWT, Salt, Data string `json:",omitempty"`
 }
 
-// Fit refuses secrets that are not the cluster's before anything is replicated.
-func (s Secrets) Fit(shared JoinSecrets) error {
+// Fingerprints name the salts and data keys that a joining node brings, and reveal none. Either list may be empty.
+type Fingerprints struct{ Salts, DataKeys []string }
+
+// Fingerprints returns those of the secrets.
+func (s Secrets) Fingerprints() (f Fingerprints, err error) {
 	if s.Data != "" {
 		given, err := secret.NewDataKeys(string(s.Data))
 		if err != nil {
-			return exit.Usage{Err: fmt.Errorf("COFFER_DATA_KEY: %w", err)}
+			return f, fmt.Errorf("COFFER_DATA_KEY: %w", err)
 		}
-		if !given.Has(shared.DataKey) {
-			return exit.Refused("COFFER_DATA_KEY has the fingerprint %s, the cluster's key has %s", given.Newest(), shared.DataKey)
-		}
+		f.DataKeys = given.Fingerprints()
 	}
-	if s.Salt == "" {
-		return nil
+	salts, err := KeyRing(s.Salt)
+	if salts != nil {
+		f.Salts = SaltIDs(salts)
 	}
-	salt, salts, err := ParseSalts(s.Salt)
-	if err != nil {
-		return err
+	return f, err
+}
+
+// Misfit says which of the secrets is not the cluster's. It is empty if all are.
+func (f Fingerprints) Misfit(shared JoinSecrets) string {
+	switch {
+	case len(f.DataKeys) > 0 && !slices.Contains(f.DataKeys, shared.DataKey):
+		return fmt.Sprintf("COFFER_DATA_KEY has the fingerprint %s, the cluster's key has %s", f.DataKeys[0], shared.DataKey)
+	case len(f.Salts) == 0:
+		return ""
+	case f.Salts[0] != shared.SaltID.String():
+		return fmt.Sprintf("VEILNETX_SALT has the fingerprint %s, the cluster's salt has %s", f.Salts[0], shared.SaltID)
 	}
-	if salt.ID() != shared.SaltID {
-		return exit.Refused("VEILNETX_SALT has the fingerprint %s, the cluster's salt has %s", salt.ID(), shared.SaltID)
-	}
-	return holdsSalts(salts, shared.Salts)
+	return missingSalt(f.Salts, shared.Salts)
 }

@@ -1,6 +1,8 @@
 package keystore
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 
 	"coffer/fsm/audit/seal"
@@ -67,10 +69,17 @@ func CheckSalts(db *store.DB, ring *ledgerchain.KeyRing) error {
 }
 
 func holdsSalts(ring *ledgerchain.KeyRing, used []ledgerchain.SaltID) error {
-	for _, id := range used {
-		if _, known := ring.Salt(id); !known {
-			return exit.Refused("the chain was rotated to salt %s, VEILNETX_SALT holds %s", id, strings.Join(SaltIDs(ring), ", "))
-		}
+	if missing := missingSalt(SaltIDs(ring), used); missing != "" {
+		return exit.Refused("%s", missing)
 	}
 	return nil
+}
+
+func missingSalt(held []string, used []ledgerchain.SaltID) string {
+	for _, id := range used {
+		if !slices.Contains(held, id.String()) {
+			return fmt.Sprintf("the chain was rotated to salt %s, VEILNETX_SALT holds %s", id, strings.Join(held, ", "))
+		}
+	}
+	return ""
 }

@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/rail/evm"
 	"coffer/http/secret"
+	"coffer/ledgerchain"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/store/osfile"
@@ -80,6 +81,15 @@ func (s *Secrets) Named(name string) (Secret, error) {
 		return "", nil
 	}
 	return ReadSecret(s.lookup, name)
+}
+
+// Parse returns the keys with which a node opens its state.
+func (s *Secrets) Parse() (first *ledgerchain.Salt, salts *ledgerchain.KeyRing, given *secret.DataKeys, err error) {
+	first, salts, err = ParseSalts(s.Salt)
+	if err == nil {
+		given, err = secret.NewDataKeys(string(s.Data))
+	}
+	return first, salts, given, err
 }
 
 // SaltNames are the variables that may hold the chain's salt.
@@ -229,7 +239,7 @@ func KeepSecrets(d *datadir.DataDir, shared JoinSecrets) error {
 	if err := datadir.MakeDir(d.File(datadir.SecretsDir)); err != nil {
 		return fmt.Errorf("make secrets: %w", err)
 	}
-	for name, text := range map[string]string{TokenKeyFile: shared.JWT, SaltFile: shared.Salt, DataKeyFile: shared.Data, LogKey.File: shared.LogKey, SnapshotKey.File: shared.SnapshotKey} {
+	for name, text := range map[string]string{TokenKeyFile: shared.JWT, SaltFile: shared.Salt, DataKeyFile: shared.Data, LogKey.File: shared.LogKey, SnapshotKey.File: shared.SnapshotKey, sealedKeysFile: shared.SealedKeys} {
 		if text == "" {
 			continue
 		}

@@ -2,6 +2,8 @@ package keystore
 
 import (
 	"cmp"
+	"context"
+	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -49,4 +51,23 @@ func WatchKeyService(lookup func(string) (string, bool), warn func(text string))
 // WatchKeyService is the function of that name for the environment from which the secrets were read.
 func (s *Secrets) WatchKeyService(warn func(text string)) *transit.Watch {
 	return WatchKeyService(s.lookup, warn)
+}
+
+// TryKeyService has one line unwrapped by the service that these secrets' environment names, as a start would.
+// It calls nobody unless a secret is wrapped. It only checks the variables if the watch may not spend a use of the token.
+func (s *Secrets) TryKeyService(ctx context.Context, watch *transit.Watch) error {
+	lines := slices.DeleteFunc(WrappedLines(), func(w transit.Wrapped) bool { return w.Line == "" })
+	if s.lookup == nil || len(lines) == 0 {
+		return nil
+	}
+	service, err := KeyService(s.lookup)
+	if err == nil && !watch.Status().Token.HasLimitedUses {
+		ctx, cancel := context.WithTimeout(ctx, transit.CallTimeout/4)
+		defer cancel()
+		_, err = service.Unwrap(ctx, lines[0].Line)
+	}
+	if err != nil {
+		return fmt.Errorf("%s %w: %w", lines[0].Source, ErrWrapped, err)
+	}
+	return nil
 }

@@ -1,8 +1,10 @@
 package listen
 
 import (
+	"context"
 	"fmt"
 	"net"
+	"strings"
 )
 
 // CheckHostPort takes an address, or none.
@@ -53,4 +55,43 @@ func ipOf(host string) net.IP {
 		return net.IPv4(127, 0, 0, 1)
 	}
 	return net.ParseIP(host)
+}
+
+// Try reports why this machine cannot listen on an address now.
+func Try(ctx context.Context, address string) error {
+	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", address)
+	if err != nil {
+		return err
+	}
+	return listener.Close()
+}
+
+// TryHost is Try for any port of an address's host.
+func TryHost(ctx context.Context, address string) error {
+	host, _, _ := net.SplitHostPort(address) // CheckHostPort names a malformed address.
+	return Try(ctx, net.JoinHostPort(host, "0"))
+}
+
+// TryInstead is Try for a process that would first give up the address on which it listens now. It takes an empty address.
+func TryInstead(ctx context.Context, address, now string) error {
+	if address == "" {
+		return nil
+	}
+	_, port, _ := net.SplitHostPort(address)
+	isOtherIP := net.ParseIP(ClientHost(address)) != nil && net.ParseIP(ClientHost(now)) != nil && address != now
+	if strings.HasSuffix(now, ":"+port) && !isOtherIP {
+		return TryHost(ctx, address)
+	}
+	return Try(ctx, address)
+}
+
+// ClientHost returns the host of the first address that has one, and is not "every address". It is empty if none is.
+func ClientHost(addresses ...string) string {
+	for _, address := range addresses {
+		host, _, _ := net.SplitHostPort(address)
+		if host != "" && !net.ParseIP(host).IsUnspecified() {
+			return host
+		}
+	}
+	return ""
 }

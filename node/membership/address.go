@@ -7,29 +7,24 @@ import (
 	"coffer/fsm"
 )
 
-// AnnounceAddress tells the cluster under which address this node is reached, if that has
-// changed. It repeats that until it is known, or the node was removed.
+// AnnounceAddress tells the cluster under which address this node is reached, whenever the cluster has another one.
+// It goes on until the context ends, because a copy may have taken the address while this node was stopped.
 func (m *Manager) AnnounceAddress(ctx context.Context) {
-	const longest = 30 * time.Second
+	const longest = 10 * time.Second
 	own, told := m.Address, ""
-	for wait := time.Second; ; wait = min(2*wait, longest) {
+	for wait := time.Second; ctx.Err() == nil; wait = min(2*wait, longest) {
 		old, moved := m.outdatedAddress(own)
 		if !moved {
-			return
-		}
-		err := m.Cluster.ChangeAddress(ctx, own)
-		if err == nil {
+			wait = time.Second
+		} else if err := m.Cluster.ChangeAddress(ctx, own); err == nil {
 			m.Logger.Info("the address of this node has changed", "old", old, "new", own)
-			return
-		}
-		if text := err.Error(); text != told && ctx.Err() == nil {
+		} else if text := err.Error(); text != told && ctx.Err() == nil {
 			told = text
 			m.Logger.Warn("the cluster keeps the old address of this node", "old", old, "new", own, "err", err)
 		}
 		select {
 		case <-time.After(wait):
 		case <-ctx.Done():
-			return
 		}
 	}
 }

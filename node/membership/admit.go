@@ -7,20 +7,24 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"time"
 
 	"coffer/cluster"
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/node/datadir"
+	"coffer/node/keystore"
 	"coffer/node/pki"
 	"coffer/store"
 )
 
 // What a node hears that was refused. Without a good token it hears nothing else.
 var (
-	errTokenInvalid = errors.New(fsm.ErrTokenInvalid.Code + ": it is not good, used up, too old or for another node")
+	errTokenInvalid = errors.New(fsm.ErrTokenInvalid.Code + ": it is not good, used up, revoked, too old or for another node")
 	errCannotSign   = errors.New("this node cannot sign certificates: join at another one")
 	errNotNow       = errors.New("the cluster cannot decide now: try again")
+	errNotApproved  = errors.New("the token waits for a second operator: see coffer approval list")
 )
 
 // Admitter answers the nodes that want to join. It exists before the cluster, because the port is open earlier.
@@ -32,6 +36,8 @@ type Admitter struct {
 	// HasOpened waits for the cluster. It returns false if there will be none, or not in time.
 	HasOpened   func(context.Context) bool
 	AddNonvoter func(ctx context.Context, previous uint64, id, address string) (uint64, error)
+	Remove      func(ctx context.Context, previous uint64, id string) (uint64, error)
+	Members     func() []cluster.Member
 	Logger      *slog.Logger
 
 	attempts attempts
@@ -39,7 +45,8 @@ type Admitter struct {
 
 // Admit lets a node in that brings a good token: it is remembered for good,
 // receives the log without a vote, and gets a certificate. Whoever has no good
-// token costs a question to the leader, and that once a second.
+// token costs a question to the leader, and that once a second. All that may refuse
+// the node is checked before its token is spent.
 func (a *Admitter) Admit(ctx context.Context, r cluster.JoinRequest) (reply cluster.JoinReply, err error) {
 	done, err := a.attempts.begin(ctx, r.From)
 	if err != nil {
@@ -49,49 +56,79 @@ func (a *Admitter) Admit(ctx context.Context, r cluster.JoinRequest) (reply clus
 	if !a.HasOpened(ctx) {
 		return reply, errNotNow
 	}
-	token := store.ID(a.Keys.TokenHash(r.Secret))
-	isPlanned, err := a.checkToken(ctx, token, r.NodeID)
+	admission := fsm.Admission{Node: r.NodeID, Address: r.Address, Token: store.ID(a.Keys.TokenHash(r.Secret)), Key: keyOf(r)}
+	replaces, err := a.checkToken(ctx, &admission)
 	if err != nil {
 		return reply, err
+	}
+	holder := a.holderOf(r)
+	if holder != "" && holder != replaces {
+		return reply, fmt.Errorf("node %s has the address %s: remove that node, and join again with the same token", holder, r.Address)
 	}
 	if reply, err = a.joinReply(r); err != nil {
 		return reply, err
 	}
-	admission := fsm.Admission{Node: r.NodeID, Address: r.Address, Token: token}
-	if isPlanned {
-		admission.Key = keyOf(r)
-	}
 	_, err = fsm.Admit.Submit(fsm.AsNode(ctx, a.Dir.Identity.NodeID), a.Proposer, admission)
+	if err == nil && holder != "" {
+		_, err = a.Remove(ctx, 0, holder)
+	}
+	if err == nil {
+		_, err = a.AddNonvoter(ctx, 0, r.NodeID, r.Address)
+	}
 	if err != nil {
 		return reply, a.joinError(r, err)
-	}
-	if _, err := a.AddNonvoter(ctx, 0, r.NodeID, r.Address); err != nil {
-		return reply, fmt.Errorf("the token is used up, but the node was not added: %w", a.joinError(r, err))
 	}
 	a.Logger.Info("a node has joined", "id", r.NodeID, "address", r.Address)
 	return reply, nil
 }
 
-// checkToken looks a token up as the cluster knows it now, and says whether it is that of a planned member.
-func (a *Admitter) checkToken(ctx context.Context, token store.ID, nodeID string) (isPlanned bool, err error) {
-	var good, hasMembers bool
+// holderOf returns the other member that has the address which a node asks for, or nothing.
+func (a *Admitter) holderOf(r cluster.JoinRequest) string {
+	for _, m := range a.Members() {
+		if m.Address == r.Address && m.ID != r.NodeID {
+			return m.ID
+		}
+	}
+	return ""
+}
+
+// checkToken looks a token up as the cluster knows it now, and returns the member that its node is planned to replace.
+// It takes the key out of an admission in which release 0.4 would have none.
+func (a *Admitter) checkToken(ctx context.Context, admission *fsm.Admission) (replaces string, err error) {
+	var refusal error
 	err = a.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
-		good = fsm.TokenAdmits(v, token, nodeID)
-		hasMembers = len(fsm.Members(v)) > 0
-		member, _ := fsm.MemberOf(v, nodeID)
-		isPlanned = member.HasToken(token)
+		member, _ := fsm.MemberOf(v, admission.Node)
+		if member.HasToken(admission.Token) {
+			replaces = member.Planned.Replaces
+		} else if store.VersionOf(v) < 5 {
+			admission.Key = ""
+		}
+		switch {
+		case fsm.TokenAdmits(v, *admission):
+		case len(fsm.Members(v)) == 0 && a.Dir.Identity.Setup != "": // The founder has not named its planned members yet.
+			refusal = errNotNow
+		case awaitsApproval(v, admission.Token):
+			refusal = errNotApproved
+		default:
+			refusal = errTokenInvalid
+		}
 		return nil
 	})
-	switch {
-	case err != nil:
-		a.Logger.Warn("the token of a node that wants to join cannot be looked up", "id", nodeID, "err", err)
-		return false, errNotNow
-	case !good && !hasMembers && a.Dir.Identity.Setup != "": // The founder has not named its planned members yet.
-		return false, errNotNow
-	case !good:
-		return false, errTokenInvalid
+	if err != nil {
+		a.Logger.Warn("the token of a node that wants to join cannot be looked up", "id", admission.Node, "err", err)
+		return "", errNotNow
 	}
-	return isPlanned, nil
+	return replaces, refusal
+}
+
+func awaitsApproval(r store.Reader, token store.ID) bool {
+	for _, w := range approval.In(r, "", approval.Waiting, nil) {
+		isAdded := slices.ContainsFunc(approval.InputOf(w.Act, fsm.AddMembers).Nodes, func(n fsm.Admission) bool { return n.Token == token })
+		if isAdded || approval.InputOf(w.Act, fsm.CreateToken).Hash == token {
+			return true
+		}
+	}
+	return false
 }
 
 // keyOf returns the fingerprint of the key for which a node asks a certificate. It is empty for a request that cannot be read.
@@ -117,7 +154,16 @@ func (a *Admitter) joinReply(r cluster.JoinRequest) (reply cluster.JoinReply, er
 	if reply.Certificate, err = authority.IssueFor(r.NodeID, r.Request, time.Now()); err != nil {
 		return reply, fmt.Errorf("certificate: %w", err)
 	}
-	reply.Extra, err = json.Marshal(a.Keys.ForJoiner())
+	shared, err := a.Keys.ForJoiner()
+	if err != nil {
+		return reply, err
+	}
+	var brought keystore.Fingerprints
+	_ = json.Unmarshal(r.Extra, &brought) // A node that names none compares them itself.
+	if misfit := brought.Misfit(shared); misfit != "" {
+		return reply, fmt.Errorf("%w: %s", ErrOtherSecrets, misfit)
+	}
+	reply.Extra, err = json.Marshal(shared)
 	return reply, err
 }
 
@@ -127,7 +173,7 @@ func (a *Admitter) joinError(r cluster.JoinRequest, err error) error {
 	if errors.Is(err, fsm.ErrTokenInvalid) {
 		return errTokenInvalid
 	}
-	if _, known := fsm.AsRejection(err); known || errors.Is(err, cluster.ErrNotEligible) {
+	if _, known := fsm.AsRejection(err); known {
 		return err
 	}
 	a.Logger.Warn("a node could not join", "id", r.NodeID, "address", r.Address, "err", err)

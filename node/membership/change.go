@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -84,6 +85,12 @@ func (m *Manager) Change(caller fsm.Caller, c admin.MemberChange) (index uint64,
 			change = m.Cluster.Remove
 		}
 		previous := uint64(c.PrevIndex)
+		if c.Verb == "demote" {
+			previous, err = m.letDemote(by, c.Nodes, previous)
+		}
+		if err != nil {
+			break
+		}
 		for _, id := range c.Nodes {
 			if c.Verb == "remove" && !m.inMembership(id) {
 				_, err = fsm.RemoveMember.Submit(by.caller(), m.Proposer, fsm.Removal{Node: id}) // admitted, but never added
@@ -114,6 +121,42 @@ func (m *Manager) letVote(by requester, nodes []string) error {
 	}
 	_, err = fsm.LetVote.Submit(by.caller(), m.Proposer, fsm.Voters{Nodes: nodes})
 	return err
+}
+
+// letDemote asks the log whether one voter may be left, where that takes two operators. It returns the index
+// of the membership that it has judged, so that two demotions at once cannot both pass.
+func (m *Manager) letDemote(by requester, nodes []string, previous uint64) (uint64, error) {
+	var isGuarded bool
+	leaving := slices.Clone(nodes)
+	err := m.Reader.Read(by, fsm.Linearizable, func(v *store.View) error {
+		isGuarded = settings.DualControl.Of(v) && settings.MembersTakeTwo.On(v)
+		for _, p := range fsm.PlannedMembers(v) {
+			leaving = append(leaving, p.Planned.Replaces)
+		}
+		return nil
+	})
+	if err != nil || !isGuarded {
+		return previous, err
+	}
+	now := m.Cluster.Membership()
+	if previous != 0 && previous != now.Index {
+		return 0, fmt.Errorf("%w: it is that of entry %d", cluster.ErrMembershipChanged, now.Index)
+	}
+	voters := votersOf(now.Members)
+	left := slices.DeleteFunc(slices.Clone(voters), func(id string) bool { return slices.Contains(leaving, id) })
+	if len(left) < 2 && len(voters) >= 2 {
+		_, err = fsm.LetDemote.Submit(by.caller(), m.Proposer, fsm.Voters{Nodes: nodes})
+	}
+	return now.Index, err
+}
+
+func votersOf(members []cluster.Member) (ids []string) {
+	for _, m := range members {
+		if m.Voter {
+			ids = append(ids, m.ID)
+		}
+	}
+	return ids
 }
 
 func (m *Manager) inMembership(id string) bool {
@@ -147,7 +190,7 @@ func changeError(err error) error {
 	if errors.Is(err, cluster.ErrNoVote) {
 		return fsm.ErrNoVote
 	}
-	if errors.Is(err, cluster.ErrNotEligible) && strings.HasSuffix(err.Error(), "is no member") {
+	if errors.Is(err, fsm.ErrMemberUnknown) || errors.Is(err, cluster.ErrNotEligible) && strings.HasSuffix(err.Error(), "is no member") {
 		err = fmt.Errorf("%w; coffer cluster members lists the ids", err)
 	}
 	for _, known := range []struct {

@@ -21,23 +21,33 @@ type Joiner struct {
 	Token     cluster.Token
 	Peer      string // host:port of a member's cluster port
 	Advertise string // host:port under which the members reach this node's
-	Key       crypto.Signer
 	Secrets   keystore.Secrets
 }
 
-// ErrOtherSecrets is part of the error about a node that was admitted, but has not the salt or the data key of the cluster.
+// ErrOtherSecrets is part of the error about a node that has not the salt or the data key of the cluster.
 var ErrOtherSecrets = errors.New("the secrets are not those of the cluster")
 
-// Join asks a member to admit the node of a directory that is being made, and completes the directory.
+// Join asks a member to admit the node of a directory that is being made, and completes the directory. It shows
+// the same key at each try in one directory, so the cluster takes the token again after a try that broke off.
 func Join(ctx context.Context, d *datadir.DataDir, j Joiner) error {
-	encoded, err := cluster.EncodeKey(j.Key)
+	key, encoded, err := keyOfAttempt(d)
 	if err != nil {
 		return err
 	}
-	reply, err := cluster.Join(ctx, j.Token, j.Peer, d.Identity.NodeID, j.Advertise, j.Key)
+	brought, err := j.Secrets.Fingerprints()
+	if err != nil {
+		return exit.Usage{Err: err}
+	}
+	extra, err := json.Marshal(brought)
+	if err != nil {
+		return err
+	}
+	reply, err := cluster.Join(ctx, j.Token, j.Peer, d.Identity.NodeID, j.Advertise, key, extra)
 	switch {
 	case errors.Is(err, cluster.ErrJoinRefused) && strings.Contains(err.Error(), fsm.ErrMemberRemoved.Code):
 		return &exit.RefusedError{Reason: err.Error() + ": a former node had this name, so choose another --node-id", Cause: err}
+	case errors.Is(err, cluster.ErrJoinRefused) && strings.Contains(err.Error(), ErrOtherSecrets.Error()):
+		return &exit.RefusedError{Reason: err.Error() + ". Correct that, and join again with the same token", Cause: ErrOtherSecrets}
 	case errors.Is(err, cluster.ErrJoinRefused):
 		return &exit.RefusedError{Reason: err.Error(), Cause: err}
 	case err != nil:
@@ -47,10 +57,15 @@ func Join(ctx context.Context, d *datadir.DataDir, j Joiner) error {
 	if err := json.Unmarshal(reply.Extra, &shared); err != nil {
 		return fmt.Errorf("read the reply of %s: %w", j.Peer, err)
 	}
-	if err := j.Secrets.Fit(shared); err != nil {
-		return fmt.Errorf("%w: %w", ErrOtherSecrets, err)
+	if misfit := brought.Misfit(shared); misfit != "" { // A member of release 0.4 has not compared them.
+		reason := fmt.Sprintf("%v: %s. The token is used up, and the cluster lists this node: run coffer cluster remove %s on a voter, "+
+			"then join with the cluster's secrets, a new token and another node id", ErrOtherSecrets, misfit, d.Identity.NodeID)
+		return &exit.RefusedError{Reason: reason, Cause: ErrOtherSecrets}
 	}
 	if err := keystore.KeepSecrets(d, shared); err != nil {
+		return err
+	}
+	if err := j.Secrets.UnsealSigningKeys(d); err != nil {
 		return err
 	}
 	files := pki.CredentialFiles{Authority: reply.Authority, Key: encoded, Certificate: reply.Certificate}
@@ -77,4 +92,33 @@ func IsTokenSpent(err error) bool {
 		}
 	}
 	return false
+}
+
+// IsUndecided reports whether Join was refused although the cluster may have bound the token to this directory.
+func IsUndecided(err error) bool {
+	return errors.Is(err, cluster.ErrJoinRefused) && strings.Contains(err.Error(), errNotNow.Error())
+}
+
+func keyOfAttempt(d *datadir.DataDir) (key crypto.Signer, encoded []byte, err error) {
+	key, err = cluster.NewKey()
+	if err == nil {
+		encoded, err = cluster.EncodeKey(key)
+	}
+	if err == nil {
+		encoded, err = d.Attempt(encoded)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	key, err = cluster.ParseKey(encoded)
+	if err != nil {
+		return nil, nil, exit.Refused("%s is not of this node: empty the directory", d.File(datadir.AttemptFile))
+	}
+	return key, encoded, nil
+}
+
+// BeginAttempt draws the key that Join will show, unless the directory has it.
+func BeginAttempt(d *datadir.DataDir) error {
+	_, _, err := keyOfAttempt(d)
+	return err
 }

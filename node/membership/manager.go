@@ -51,7 +51,7 @@ type Cluster interface {
 // Keys is what admitting a node needs of keyring.Keyring.
 type Keys interface {
 	TokenHash(secret []byte) string
-	ForJoiner() keystore.JoinSecrets
+	ForJoiner() (keystore.JoinSecrets, error)
 }
 
 // Manager works on the members on behalf of one node. Any goroutine may use it.

@@ -9,6 +9,7 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
+	"coffer/http/admin"
 	"coffer/node/task"
 	"coffer/store"
 )
@@ -31,7 +32,21 @@ func (m *Manager) PlanMembers(ctx context.Context) error {
 	return err
 }
 
-// PromotePlanned is the leader's task that gives the planned members their votes, all together, once each has caught up.
+// Add plans further members for an operator.
+func (m *Manager) Add(caller fsm.Caller, wanted admin.Addition) error {
+	addition := fsm.Addition{Replaces: wanted.Replaces}
+	var ids []string
+	for _, n := range wanted.Nodes {
+		ids = append(ids, n.ID)
+		addition.Nodes = append(addition.Nodes, fsm.Admission{Node: n.ID, Address: n.Address, Token: m.HashOfToken(n.Secret)})
+	}
+	by := requesterOf(caller)
+	_, err := fsm.AddMembers.Submit(by.caller(), m.Proposer, addition)
+	m.report(by, "add", ids, err)
+	return err
+}
+
+// PromotePlanned is the leader's task that gives the planned members their votes once they have caught up, and removes those that they replace.
 func (m *Manager) PromotePlanned() task.Task {
 	interval := &task.Interval{Length: probeInterval / 2}
 	return task.Task{
@@ -50,53 +65,84 @@ func (m *Manager) PromotePlanned() task.Task {
 }
 
 func (m *Manager) promotePlanned(ctx context.Context, lead task.Lead) error {
-	var planned []string
-	isRolledBack := false
+	var planned []fsm.Member
 	err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
-		for _, member := range fsm.PlannedMembers(v) {
-			planned = append(planned, member.ID)
-			_, raised := fsm.AlarmOf(v, fsm.RolledBack, member.ID)
-			isRolledBack = isRolledBack || raised
-		}
+		planned = fsm.PlannedMembers(v)
 		return nil
 	})
 	if err != nil {
 		return err
 	}
 	membership := m.Cluster.Membership()
-	voting, waiting, voters := sortPlanned(planned, membership.Members)
+	voters := votersOf(membership.Members)
+	voting := slices.DeleteFunc(slices.Clone(planned), func(p fsm.Member) bool { return !slices.Contains(voters, p.ID) })
 	if len(voting) > 0 {
-		_, err = fsm.EndPlan.Submit(lead.Caller(ctx), lead, fsm.Voters{Nodes: voting})
-		return err
+		return unlessEarly(m.endPlans(ctx, lead, voting))
 	}
-	// An operator has removed a planned node if the number is even. One voter more would then only add a way to fail.
-	if len(waiting) < len(planned) || (voters+len(waiting))%2 == 0 || isRolledBack {
-		return nil
+	isUnfit := func(id string) bool { return !m.inMembership(id) || m.Alarms.IsRaised(fsm.RolledBack, id) }
+	for _, group := range promotions(planned, voters) {
+		if slices.ContainsFunc(group, isUnfit) {
+			continue
+		}
+		_, err = m.Cluster.Promote(ctx, membership.Index, group...)
+		if err == nil {
+			m.Logger.Info("the planned members vote now", "nodes", group)
+			return nil
+		}
+		if unlessEarly(err) != nil {
+			return fmt.Errorf("promote the planned members: %w", err)
+		}
 	}
-	_, err = m.Cluster.Promote(ctx, membership.Index, waiting...)
-	if errors.Is(err, cluster.ErrNotEligible) || errors.Is(err, cluster.ErrUnsafeChange) || errors.Is(err, cluster.ErrMembershipChanged) {
-		return nil // One of them has not caught up yet, and the alarm voter_missing says so.
-	}
-	if err != nil {
-		return fmt.Errorf("promote the planned members: %w", err)
-	}
-	m.Logger.Info("the planned members vote now", "nodes", waiting)
 	return nil
 }
 
-// sortPlanned tells the planned members that vote from those that have joined without a vote, and counts all voters.
-func sortPlanned(planned []string, members []cluster.Member) (voting, waiting []string, voters int) {
-	for _, member := range members {
-		if member.Voter {
-			voters++
-		}
-		switch {
-		case !slices.Contains(planned, member.ID):
-		case member.Voter:
-			voting = append(voting, member.ID)
-		default:
-			waiting = append(waiting, member.ID)
+// unlessEarly drops the error of a change that needs a node to catch up first. The alarm voter_missing tells of that.
+func unlessEarly(err error) error {
+	if errors.Is(err, cluster.ErrNotEligible) || errors.Is(err, cluster.ErrUnsafeChange) || errors.Is(err, cluster.ErrMembershipChanged) {
+		return nil
+	}
+	return err
+}
+
+// promotions lists the planned members that get their votes together. One that replaces another waits for nobody, unless it would be a second voter.
+// The rest wait until they make an odd number of voters, because an even one only adds a way to fail.
+func promotions(planned []fsm.Member, voters []string) (groups [][]string) {
+	var further []string
+	for _, p := range planned {
+		old := p.Planned.Replaces
+		if slices.Contains(voters, old) || old != "" && len(voters) > 1 {
+			groups = append(groups, []string{p.ID})
+		} else {
+			further = append(further, p.ID)
 		}
 	}
-	return voting, waiting, voters
+	if len(further) > 0 && (len(voters)+len(further))%2 == 1 {
+		groups = append(groups, further)
+	}
+	return groups
+}
+
+// endPlans removes the nodes that some new voters replace, and only then ends their plans, so that the next leader can go on.
+func (m *Manager) endPlans(ctx context.Context, lead task.Lead, voting []fsm.Member) error {
+	var ids []string
+	for _, p := range voting {
+		ids = append(ids, p.ID)
+		if !m.inMembership(p.Planned.Replaces) {
+			continue
+		}
+		if m.isLastToCertify(ctx, p.Planned.Replaces) {
+			return nil // The new voter is about to fetch the authority's key from it.
+		}
+		_, err := m.Cluster.Remove(ctx, 0, p.Planned.Replaces)
+		if err != nil {
+			return fmt.Errorf("remove the replaced node: %w", err)
+		}
+	}
+	_, err := fsm.EndPlan.Submit(lead.Caller(ctx), lead, fsm.Voters{Nodes: ids})
+	return err
+}
+
+func (m *Manager) isLastToCertify(ctx context.Context, id string) bool {
+	able := slices.DeleteFunc(slices.Clone(m.AskPeers(ctx)), func(p cluster.Peer) bool { return p.Status == nil || !p.Status.CanCertify })
+	return len(able) == 1 && able[0].ID == id
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -31,6 +32,12 @@ type RecoverFlags struct {
 	Advertise string // of the cluster port; empty for the address that the membership has
 	Salt      keystore.Secret
 	Terminal  *os.File
+	Messages  io.Writer // is told what will be lost; may be nil
+
+	Store       OffsiteFlags // zero without one
+	NoStore     error        // why the store is not to be asked
+	IgnorePeers bool         // go on although the cluster lives, or another node has more
+	DryRun      bool
 }
 
 // RecoveryCandidate is what a stopped node has left, for the choice of the one to recover
@@ -68,6 +75,10 @@ type Recovered struct {
 	Lost       []string `json:"lostMembers"`
 	Digest     string   `json:"digest"`
 	Address    string   `json:"clusterAddress"`
+	// StoreFrom to StoreTo are the entries that were replayed from the offsite store.
+	StoreFrom uint64   `json:"storeFrom,omitempty"`
+	StoreTo   uint64   `json:"storeTo,omitempty"`
+	Unasked   []string `json:"unasked,omitempty"` // who may have more, and why they could not be asked
 }
 
 // InspectStopped reads what a stopped node has left. It changes nothing.
@@ -136,9 +147,9 @@ func NewestMembers(applied store.Applied, r cluster.LogSummary) (cluster.Members
 	return cluster.DecodeMembership(applied.MembershipIndex, applied.Membership)
 }
 
-// Recover makes a stopped node the sole voter of its cluster. The others must be
-// lost for good: every entry in this log counts from now on, and what only they
-// had is gone. What it refuses has changed nothing.
+// Recover makes a stopped node the sole voter of its cluster. It asks the others
+// and the offsite store first. Every entry in this log or the store's counts from now on, and what only the others
+// had is gone. What it refuses has changed nothing, unless the refusal says so.
 func Recover(ctx context.Context, f RecoverFlags) (done Recovered, err error) {
 	if err := listen.CheckHostPort("--cluster-addr", f.Advertise); err != nil {
 		return done, exit.Usage{Err: err}
@@ -174,10 +185,23 @@ func recoverDir(d *datadir.DataDir, ctx context.Context, f RecoverFlags) (done R
 		return done, err
 	}
 	err = r.run(ctx, &done)
+	return done, errors.Join(err, r.closeFiles(), os.RemoveAll(d.File(datadir.RepairDir)), d.GiveToOwner())
+}
+
+// closeFiles may be called twice.
+func (r *recovery) closeFiles() (err error) {
+	if r.store != nil && r.store.replay != nil {
+		err = r.store.replay.Close()
+	}
 	if r.log != nil {
 		err = errors.Join(err, r.log.Close())
+		r.log = nil
 	}
-	return done, errors.Join(err, r.db.Abandon())
+	if r.db != nil {
+		err = errors.Join(err, r.db.Abandon())
+		r.db = nil
+	}
+	return err
 }
 
 // recovery is a recovery under way.
@@ -189,6 +213,9 @@ type recovery struct {
 	log     *cluster.Recovery // nil once it is finished
 	failed  chan error
 	flushed chan struct{}
+
+	members []cluster.Member
+	store   *recoveryStore // nil if none has answered
 }
 
 // fail notes the first failure.

@@ -10,15 +10,29 @@ import (
 	"coffer/node/datadir"
 	"coffer/node/display"
 	"coffer/node/exit"
-	"coffer/snapshot"
 	"coffer/store"
 )
 
-// run replays the whole log, records the new membership and drops the log. Each
+// run asks who may have more, replays the whole log, records the new membership and drops the log. Each
 // step is durable before the next; the last one alone makes the node another.
 func (r *recovery) run(ctx context.Context, done *Recovered) error {
 	if err := r.before(done); err != nil {
 		return err
+	}
+	if err := r.ask(ctx, done); err != nil || r.flags.DryRun {
+		return err
+	}
+	if r.store != nil {
+		// The note tells a run after a crash that the claim in the store is this node's.
+		if err := r.noteEpoch(done); err != nil {
+			return err
+		}
+		if err := r.shutOut(ctx, done); err != nil {
+			return err
+		}
+	}
+	if r.isBehindStore() {
+		return r.installReplay(ctx, done)
 	}
 	bar := display.NewProgressBar(r.flags.Terminal)
 	commands, err := r.log.Replay(ctx, r.machine, func(replayed, all uint64) { bar.Show("replay", replayed, all) })
@@ -44,6 +58,8 @@ func (r *recovery) before(done *Recovered) (err error) {
 	if err != nil {
 		return err
 	}
+	r.members = members.Members
+	done.Epoch = done.Before.Epoch + 1
 	otherVoters := 0
 	for _, m := range members.Members {
 		if m.Voter && m.ID != id.NodeID {
@@ -74,19 +90,15 @@ func (r *recovery) record(done *Recovered, commands uint64) error {
 	applied, ledgerEnd := v.Applied(), ledgerchain.Size(v)
 	v.Close()
 	applied.Index, applied.Term = held.LastIndex, held.LastTerm
-	applied.Epoch = max(snapshot.FirstEpoch, applied.Epoch) + 1
-	applied.Membership, applied.MembershipIndex = cluster.SoleVoter(r.dir.Identity.NodeID, done.Address), held.LastIndex
-	applied.Installed = true
-	done.Epoch, done.Commands, done.Digest = applied.Epoch, commands, hex.EncodeToString(applied.Digest[:])
+	done.Commands = commands
 	if held.LastIndex > done.Before.Applied {
 		done.From, done.To = done.Before.Applied+1, held.LastIndex
 	}
 	if ledgerEnd > done.Before.LedgerEnd {
 		done.LedgerFrom, done.LedgerTo = done.Before.LedgerEnd+1, ledgerEnd
 	}
-	// The note counts only once the state is in this epoch, so it may come first.
-	r.dir.Identity.Epoch = &datadir.EpochNote{Number: applied.Epoch, Reason: done.reason(), Salvaged: r.dir.Identity.IsSalvaged()}
-	if err := r.dir.Save(); err != nil {
+	applied, err := r.beginEpoch(done, applied)
+	if err != nil {
 		return err
 	}
 	if err := r.persist(applied); err != nil {
@@ -95,6 +107,25 @@ func (r *recovery) record(done *Recovered, commands uint64) error {
 	log := r.log
 	r.log = nil
 	return log.Finish(cluster.State{Index: applied.Index, Term: applied.Term, Installed: true})
+}
+
+// beginEpoch returns the record of a sole voter in the next epoch, and leaves the notes for its first start.
+func (r *recovery) beginEpoch(done *Recovered, applied store.Applied) (store.Applied, error) {
+	applied.Epoch = done.Epoch
+	applied.Membership, applied.MembershipIndex = cluster.SoleVoter(r.dir.Identity.NodeID, done.Address), applied.Index
+	applied.Installed = true
+	done.Digest = hex.EncodeToString(applied.Digest[:])
+	err := r.dir.WriteJSON(datadir.RecoveryFile, datadir.Recovery{Epoch: done.Before.Epoch, Index: applied.Index, Term: applied.Term})
+	if err != nil {
+		return applied, err
+	}
+	return applied, r.noteEpoch(done)
+}
+
+// noteEpoch may come first, because the note counts only once the state is in its epoch.
+func (r *recovery) noteEpoch(done *Recovered) error {
+	r.dir.Identity.Epoch = &datadir.EpochNote{Number: done.Epoch, Reason: done.reason(), Salvaged: r.dir.Identity.IsSalvaged()}
+	return r.dir.Save()
 }
 
 // persist writes the new record into state.db. It may be of the very entry that
@@ -132,6 +163,9 @@ func (r *recovery) failure(err error) error {
 
 // reason is what the permanent record says.
 func (d *Recovered) reason() string {
+	if d.StoreTo != 0 {
+		return fmt.Sprintf("quorum lost; recovered at entry %d, the last one in the offsite store", d.StoreTo)
+	}
 	if d.To == 0 {
 		return fmt.Sprintf("quorum lost; recovered at entry %d of term %d, all of it proven", d.Before.LastIndex, d.Before.LastTerm)
 	}

@@ -108,6 +108,18 @@ func (s *Store) CheckWritable(ctx context.Context) error {
 			folders = append(folders, logFolder(epoch))
 		}
 	}
+	return s.tryWriting(ctx, folders...)
+}
+
+// CheckLogWritable is CheckWritable for a node that may have to ship the log of an epoch.
+func (s *Store) CheckLogWritable(ctx context.Context, epoch uint32) error {
+	if !s.isDirectory() {
+		return nil
+	}
+	return s.tryWriting(ctx, logFolder(epoch))
+}
+
+func (s *Store) tryWriting(ctx context.Context, folders ...string) error {
 	for _, folder := range folders {
 		probe := folder + "/" + place.TemporaryPrefix + "probe-" + rand.Text()
 		err := s.Place.Create(ctx, probe, strings.NewReader(""))

@@ -54,6 +54,18 @@ func (s *Store) readClaim(ctx context.Context, epoch uint32) (Claim, error) {
 	return c, err
 }
 
+// CheckClaim fails unless a cluster has claimed an epoch.
+func (s *Store) CheckClaim(ctx context.Context, epoch uint32, clusterID string) error {
+	if s.key == nil {
+		return fmt.Errorf("nothing has been shipped to %s", s.Location)
+	}
+	held, err := s.readClaim(ctx, epoch)
+	if err == nil && held.ClusterID != clusterID {
+		return fmt.Errorf("%s: %w", s.Location, ErrForeign)
+	}
+	return err
+}
+
 // errClaimDenied says that a claim is not stored, and will not appear later either.
 var errClaimDenied = errors.New("the claim is denied")
 

@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
-	"time"
 
 	"coffer/http/admin"
 	"coffer/node/adminsocket"
@@ -40,14 +39,6 @@ func (o *Operator) TransferLeadership(ctx context.Context, node string) error {
 // FinalizeUpgrade puts a state-machine version in force.
 func (o *Operator) FinalizeUpgrade(ctx context.Context, wanted admin.Finalize) error {
 	return o.Call(ctx, http.MethodPost, "/admin/v1/cluster/finalize-upgrade", wanted, &struct{}{})
-}
-
-// NewToken makes a join token.
-func (o *Operator) NewToken(ctx context.Context, node string, lifetime time.Duration) (string, error) {
-	var made admin.TokenMade
-	wanted := admin.TokenWanted{Node: node, Seconds: int64(lifetime / time.Second)}
-	err := o.Call(ctx, http.MethodPost, "/admin/v1/tokens", wanted, &made)
-	return made.Token, err
 }
 
 // Alarms lists what is raised.

@@ -20,15 +20,20 @@ import (
 	"coffer/http/admin"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/node/adminsocket"
 	"coffer/node/datadir"
 	"coffer/node/display"
 	"coffer/node/exit"
+	"coffer/node/findings"
 	"coffer/store/visible"
 )
 
 // Overview returns one look at the cluster. If no node answers in a directory that is still joining, the error says so.
 func (o *Operator) Overview(ctx context.Context, dataDir string) (all admin.Overview, err error) {
 	err = o.Call(ctx, http.MethodGet, "/admin/v1/overview", nil, &all)
+	if adminsocket.HasCode(err, "not_found") {
+		all, err = o.olderOverview(ctx)
+	}
 	all.Node.Release = fsm.ReleaseOf(all.Node.NewestMachineVersion) // A node of release 0.4 does not name it.
 	d := datadir.DataDir{Path: dataDir}
 	if errors.Is(err, exit.ErrUnreachable) && d.Has(datadir.AttemptFile) {
@@ -37,11 +42,24 @@ func (o *Operator) Overview(ctx context.Context, dataDir string) (all admin.Over
 	return all, err
 }
 
+// olderOverview puts together what a node before release 0.4 can tell, which runs on while its package is upgraded.
+func (o *Operator) olderOverview(ctx context.Context) (all admin.Overview, err error) {
+	members, noMembers := o.Members(ctx)
+	alarms, noAlarms := o.Alarms(ctx)
+	err = o.Call(ctx, http.MethodGet, "/admin/v1/status", nil, &all.Node)
+	all.Members = members.Members
+	all.Alarms = alarms.Alarms
+	all.Findings = []admin.Finding{{Name: findings.Unknown, Node: all.Node.NodeID, Text: "It runs an older release than this command, and can tell no more. Restart it."}}
+	all.Tolerated = all.Serves()
+	return all, cmp.Or(err, noMembers, noAlarms)
+}
+
 // These keep the overview to one screen.
 const (
 	maxAlarmKinds    = 4
 	maxAlarmsOfAKind = 3
 	maxListed        = 4
+	maxFindings      = 8
 )
 
 // PrintAsAPI prints an answer as the admin API has encoded it, so an empty list is a list.
@@ -57,14 +75,22 @@ func PrintAsAPI(out io.Writer, answer any) error {
 func PrintOverview(out io.Writer, o *admin.Overview) error {
 	s := screen{width: cmp.Or(display.Width(out), 100), now: o.Time.Store().Std()}
 	s.say(0, "%s Ledger %s, coffer %s, asked at node %s. It runs release %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID, o.Node.Release)
+	if isRemoved(o) { // All else that it knows is old, and its silent peers would look lost.
+		s.findings(o.Findings)
+		_, err := visible.WriteLines(out, s.text.String())
+		return err
+	}
 	s.text.WriteString("\n")
 	err := printMembers(&s.text, o)
 	if err != nil {
 		return err
 	}
 	s.alarms(o.Alarms)
-	s.text.WriteString("\n")
-	s.facts(o)
+	s.findings(o.Findings)
+	if !o.Time.IsZero() { // An older node tells no facts.
+		s.text.WriteString("\n")
+		s.facts(o)
+	}
 	if len(o.Todo) > 0 {
 		s.text.WriteString("\nFor production, with the page in docs/operate:\n")
 	}
@@ -80,12 +106,16 @@ func verdict(o *admin.Overview) string {
 	switch {
 	case o.Salvaged:
 		return "This is a salvaged copy of a damaged state, so rows may be missing or old."
-	case o.Well && slices.ContainsFunc(o.Members, isSilent):
+	case isRemoved(o):
+		return "This node was removed, and the cluster goes on without it."
+	case o.Well && slices.ContainsFunc(o.Members, isSilent): // So says a node of release 0.4.
 		return "The cluster serves, but a node without a vote does not answer."
-	case o.Well && o.Scrubs != nil && o.Scrubs.State.IsZero():
-		return "The cluster serves, but this node has not yet verified all of state.db since its start."
 	case o.Well:
 		return "All is well."
+	case o.Serves():
+		return "The cluster serves, but has " + english.Plural(len(o.Findings), "problem", "") + "."
+	case o.Node.Leader == "" && slices.ContainsFunc(o.Members, func(m admin.Member) bool { return m.State == "Leader" }):
+		return "The cluster has a leader, but this node does not hear from it."
 	case o.Node.Leader == "":
 		return "No node leads, so nothing can be written."
 	case len(o.Alarms) > 0:
@@ -94,6 +124,10 @@ func verdict(o *admin.Overview) string {
 		return "This node is not ready, so it cannot tell."
 	}
 	return "A voter is missing."
+}
+
+func isRemoved(o *admin.Overview) bool {
+	return len(o.Findings) == 1 && o.Findings[0].Name == findings.Removed
 }
 
 func printMembers(out io.Writer, o *admin.Overview) error {
@@ -159,6 +193,27 @@ func (s *screen) alarms(all []admin.Alarm) {
 	}
 	if hidden > 0 {
 		s.say(0, "coffer alarm list shows %d more.", hidden)
+	}
+}
+
+// findings shows each text once, with all nodes that it is about.
+func (s *screen) findings(all []admin.Finding) {
+	var texts []string
+	nodes := map[string][]string{}
+	for _, f := range all {
+		if nodes[f.Text] == nil {
+			texts = append(texts, f.Text)
+		}
+		nodes[f.Text] = append(nodes[f.Text], cmp.Or(f.Node, "cluster"))
+	}
+	if len(texts) > 0 {
+		s.text.WriteString("\n")
+	}
+	for _, text := range texts[:min(len(texts), maxFindings)] {
+		s.say(0, "PROBLEM %s: %s", strings.Join(nodes[text], ", "), text)
+	}
+	if len(texts) > maxFindings {
+		s.say(0, "coffer status --json shows %d more.", len(texts)-maxFindings)
 	}
 }
 

@@ -1,8 +1,11 @@
 package operator
 
 import (
+	"context"
 	"fmt"
+	"slices"
 	"strings"
+	"time"
 
 	"coffer/http/admin"
 )
@@ -33,4 +36,20 @@ func voterWarning(members []admin.Member) string {
 		outlook = "the next failure stops all writes"
 	}
 	return fmt.Sprintf("warning: no answer from %s. %d of %d voters answer: %s.\n", strings.Join(silent, ", "), answering, voters, outlook)
+}
+
+// VotersAt counts the voters of the membership of a log entry. It is 0 if the node does not show that one within a moment.
+func (o *Operator) VotersAt(ctx context.Context, index uint64) int {
+	const tries, pause = 5, 50 * time.Millisecond
+	for range tries {
+		all, err := o.Members(ctx)
+		if err != nil {
+			break
+		}
+		if all.Index >= index {
+			return len(slices.DeleteFunc(all.Members, func(m admin.Member) bool { return !m.Voter }))
+		}
+		time.Sleep(pause)
+	}
+	return 0
 }

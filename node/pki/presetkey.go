@@ -91,3 +91,40 @@ func TokenFor(ctx context.Context, address, fingerprint string, secret []byte) (
 	}
 	return cluster.Token{ClusterID: root.URIs[0].Host, Authorities: [][sha256.Size]byte{sha256.Sum256(root.Raw)}, Secret: secret}, nil
 }
+
+// NodeAuthority is the cluster's authority as one node has it, or will have it once it takes peers.
+type NodeAuthority struct {
+	Fingerprint string // of its key
+	dir         *datadir.DataDir
+	files       CredentialFiles
+}
+
+// AuthorityOf returns the authority of a node, which may be running. For a single node it draws one, which counts only after Save.
+func AuthorityOf(dir string) (a NodeAuthority, err error) {
+	a.dir = &datadir.DataDir{Path: dir}
+	a.dir.Identity, err = datadir.ReadIdentity(dir)
+	switch {
+	case err != nil:
+	case HasCredentials(a.dir):
+		a.files, err = ReadCredentials(a.dir)
+	default:
+		a.files, err = NewAuthority(a.dir.Identity, time.Now())
+	}
+	if err != nil {
+		return a, err
+	}
+	credentials, err := a.files.Credentials(time.Now())
+	if err != nil {
+		return a, err
+	}
+	a.Fingerprint, err = KeyFingerprint(credentials.AuthorityKey())
+	return a, err
+}
+
+// Save does what coffer init does for a single node, and nothing for any other.
+func (a *NodeAuthority) Save() error {
+	if HasCredentials(a.dir) {
+		return nil
+	}
+	return SaveCredentials(a.dir, a.files)
+}

@@ -16,6 +16,7 @@ import (
 
 	"coffer/cluster"
 	"coffer/node/exit"
+	"coffer/node/pki"
 )
 
 // The key of ca.pem, which the staff's browsers trust, is in the recovery folder alone. Each machine gets an
@@ -37,26 +38,34 @@ type signer struct {
 
 func (s *site) addCertificates(context.Context) error {
 	if s.Certificate != nil {
-		return s.addOwnCertificate()
+		return s.addGivenCertificate(s.Certificate, s.Key, s.machines, s.folders())
 	}
-	root, err := newSigner(authorityTemplate("Coffer "+rand.Text()[:8]+" "+s.Cluster, s.now, cluster.AuthorityValidity), nil)
+	root, err := newSigner(authorityTemplate(pki.RootPrefix+rand.Text()[:8]+" "+s.Cluster, s.now, cluster.AuthorityValidity), nil)
 	if err != nil {
 		return err
 	}
 	s.files[AuthorityFile] = file{content: encodeChain(root.certificate), isPublic: true}
 	everyHost := slices.Concat(s.Hosts, localHosts)
 	for _, m := range s.machines {
-		hosts := slices.Concat([]string{m.host}, s.Hosts, localHosts)
-		issuer, err := newSigner(issuerTemplate(m.id, hosts, s.now), &root)
-		if err == nil {
-			err = s.addCertificate(m.id, issuer, hosts)
-		}
+		err = s.addIssuer(m.id, m.id, slices.Concat([]string{m.host}, s.Hosts, localHosts), &root)
 		if err != nil {
 			return err
 		}
 		everyHost = append(everyHost, m.host)
 	}
 	return s.addCertificate(RecoveryFolder, root, everyHost)
+}
+
+// addIssuer gives a folder an issuer for some hosts, and a certificate from it. Without a root, the issuer is the folder's own ca.pem.
+func (s *site) addIssuer(folder, nodeID string, hosts []string, root *signer) error {
+	issuer, err := newSigner(issuerTemplate(nodeID, hosts, s.now), root)
+	if err != nil {
+		return err
+	}
+	if root == nil {
+		s.files[path.Join(folder, AuthorityFile)] = file{content: encodeChain(issuer.certificate), isPublic: true}
+	}
+	return s.addCertificate(folder, issuer, hosts)
 }
 
 func (s *site) addCertificate(folder string, issuer signer, hosts []string) error {
@@ -78,16 +87,16 @@ func (s *site) addCertificate(folder string, issuer signer, hosts []string) erro
 	return nil
 }
 
-// addOwnCertificate copies the operator's certificate. It may name only a load balancer, so a missing host is no error.
-func (s *site) addOwnCertificate() error {
-	pair, err := tls.X509KeyPair(s.Certificate, s.Key)
+// addGivenCertificate copies the operator's certificate. It may name only a load balancer, so a missing host is no error.
+func (s *site) addGivenCertificate(certificate, key []byte, machines []machine, folders []string) error {
+	pair, err := tls.X509KeyPair(certificate, key)
 	if err != nil {
 		return exit.Usage{Err: fmt.Errorf("--tls-cert and --tls-key: %w", err)}
 	}
 	if s.now.After(pair.Leaf.NotAfter) {
 		return exit.Usage{Err: fmt.Errorf("--tls-cert has expired on %s", pair.Leaf.NotAfter.UTC().Format(time.DateOnly))}
 	}
-	for _, m := range s.machines {
+	for _, m := range machines {
 		host := s.hostOf(m)
 		if host != "" && pair.Leaf.VerifyHostname(host) != nil {
 			s.warnings = append(s.warnings, "--tls-cert does not name "+host+", so clients cannot reach node "+m.id+" under that name")
@@ -97,9 +106,9 @@ func (s *site) addOwnCertificate() error {
 	for _, raw := range pair.Certificate {
 		chain = append(chain, encodeChain(&x509.Certificate{Raw: raw})...)
 	}
-	for _, folder := range s.folders() {
+	for _, folder := range folders {
 		s.files[path.Join(folder, certificateFile)] = file{content: chain, isPublic: true}
-		s.addSecretFile(folder, keyFile, s.Key)
+		s.addSecretFile(folder, keyFile, key)
 	}
 	return nil
 }
@@ -113,7 +122,7 @@ func authorityTemplate(name string, now time.Time, validity time.Duration) *x509
 }
 
 func issuerTemplate(node string, hosts []string, now time.Time) *x509.Certificate {
-	c := authorityTemplate("Coffer node "+node, now, issuerValidity)
+	c := authorityTemplate(pki.IssuerPrefix+node, now, issuerValidity)
 	c.MaxPathLenZero = true
 	c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 	c.PermittedDNSDomainsCritical = true

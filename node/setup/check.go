@@ -2,19 +2,20 @@ package setup
 
 import (
 	"context"
-	"net"
 
 	"coffer/node/datadir"
 	"coffer/node/exit"
+	"coffer/node/listen"
 )
 
 // adviceOnLoss ends each refusal that a missing volume may have caused.
 const adviceOnLoss = "If this machine has had the data, check --data-dir and that its volume is mounted. " +
-	"If its disk is lost, replace the node as operate/cluster.md of the manual says; if all nodes are lost, take over with the recovery folder"
+	"If its disk is lost, replace the node with coffer cluster add --replaces, on another node; if all nodes are lost, take over with the recovery folder"
 
-// checkDirectory refuses the directory of another node or another setup. It takes one that was restored, or that has joined by hand.
-func (f *Folder) checkDirectory(dataDir string, id datadir.Identity) error {
+// CheckDirectory refuses the directory of another node or another setup. It takes one that was restored, or that has joined by hand.
+func (f *Folder) CheckDirectory(dataDir string, id datadir.Identity) error {
 	switch {
+	case f == nil:
 	case id.Setup != "" && id.Setup != f.ID:
 		return exit.Refused("%s belongs to another run of coffer setup than the folder %s, which has other secrets. Use the folder that has made this directory", dataDir, f.dir)
 	case id.Setup != "" && !f.IsRecovery() && id.NodeID != f.Node:
@@ -53,7 +54,5 @@ func (f *Folder) checkMachine(ctx context.Context, listen string) error {
 func isLocal(ctx context.Context, address string) bool {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	host, _, _ := net.SplitHostPort(address) // A start names a malformed address.
-	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", net.JoinHostPort(host, "0"))
-	return err == nil && listener.Close() == nil
+	return listen.TryHost(ctx, address) == nil
 }

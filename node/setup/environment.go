@@ -29,11 +29,7 @@ func (s *site) environment(m machine) []byte {
 	e.set("COFFER_TLS_CERT", home+"/"+certificateFile)
 	e.set("COFFER_TLS_KEY", home+"/"+keyFile)
 	if m.host != "" {
-		e.comment("The port for the other nodes.")
-		e.set("COFFER_CLUSTER_ADDR", listenAddress(m.host, m.port))
-	}
-	if m.host != "" && listenAddress(m.host, m.port) != m.address() {
-		e.set("COFFER_CLUSTER_ADVERTISE", m.address())
+		e.setCluster(m)
 	}
 
 	e.comment("Backups go to the offsite store, or to a directory on another disk.")
@@ -48,6 +44,14 @@ func (s *site) environment(m machine) []byte {
 	}
 	s.addKeyService(&e)
 	return []byte(strings.TrimPrefix(e.text, "\n"))
+}
+
+func (e *entries) setCluster(m machine) {
+	e.comment("The port for the other nodes.")
+	e.set("COFFER_CLUSTER_ADDR", listenAddress(m.host, m.port))
+	if listenAddress(m.host, m.port) != m.address() {
+		e.set("COFFER_CLUSTER_ADVERTISE", m.address())
+	}
 }
 
 func (s *site) apiAddress(m machine) string {

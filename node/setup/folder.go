@@ -44,6 +44,8 @@ type Folder struct {
 	Authority string `json:"authority,omitempty"`
 	// Settings are stored once, when the cluster is founded. In the configuration they would undo an operator's change at each start.
 	Settings map[string]string `json:"settings,omitempty"`
+	// IsAdded marks a folder of coffer cluster add. Its Nodes are the members of that time, and none of them founds.
+	IsAdded bool `json:"added,omitempty"`
 
 	dir string
 }
@@ -99,7 +101,7 @@ func (f *Folder) secret(name string) ([]byte, error) {
 
 // Planned returns the nodes that a node names when it founds its cluster. There are none unless it is this folder's founder.
 func (f *Folder) Planned(nodeID string) (others []fsm.Admission) {
-	if f == nil || nodeID != f.Nodes[0].ID {
+	if f == nil || f.IsAdded || nodeID != f.Nodes[0].ID {
 		return nil
 	}
 	for _, n := range f.Nodes[1:] {

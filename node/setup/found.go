@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net"
 	"os"
 	"path/filepath"
 	"sync"
@@ -15,6 +14,7 @@ import (
 
 	"coffer/node/datadir"
 	"coffer/node/exit"
+	"coffer/node/listen"
 	"coffer/node/offsite"
 	"coffer/node/pki"
 	"coffer/store/osfile"
@@ -65,7 +65,7 @@ func (f *Folder) Found(ctx context.Context, o Founding) (Founded, error) {
 
 // foundBefore completes a founding that was killed after it had written the identity.
 func (f *Folder) foundBefore(dataDir string, id datadir.Identity) (Founded, error) {
-	err := f.checkDirectory(dataDir, id)
+	err := f.CheckDirectory(dataDir, id)
 	if err == nil {
 		err = (&datadir.DataDir{Path: dataDir}).GiveToOwner()
 	}
@@ -76,6 +76,8 @@ func (f *Folder) checkMayFound(ctx context.Context, o Founding) error {
 	switch {
 	case f.IsRecovery():
 		return exit.Refused("the recovery folder founds no bank. It goes on with one: coffer backup restore URL --take-over --config %s", f.path(EnvironmentFile))
+	case f.IsAdded:
+		return exit.Refused("%s is the folder of a further node, and founds no bank. Run coffer serve, which joins by itself", f.dir)
 	case !f.isFounder():
 		return exit.Refused("%s is the folder of node %s, and only node %s runs coffer init. Here run coffer serve, which joins by itself", f.dir, f.Node, f.Nodes[0].ID)
 	case hasData(o.DataDir):
@@ -95,15 +97,15 @@ func (f *Folder) checkMayFound(ctx context.Context, o Founding) error {
 }
 
 // checkPortFree refuses to found a node whose cluster port is taken, as it is by a running node of another setup.
-func checkPortFree(ctx context.Context, listen string) error {
-	if listen == "" {
+func checkPortFree(ctx context.Context, address string) error {
+	if address == "" {
 		return nil
 	}
-	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", listen)
+	err := listen.Try(ctx, address)
 	if err != nil {
 		return exit.Refused("nothing was founded, because the node could not listen: %v. If a node of another setup runs here, its bank exists already", err)
 	}
-	return listener.Close()
+	return nil
 }
 
 // hasData reports whether a directory without an identity holds something that neither founding nor joining has written.

@@ -108,14 +108,22 @@ func (s *site) addPlans(context.Context) error {
 	for _, m := range append(slices.Clone(s.machines), machine{apiPort: s.APIPort}) {
 		plan.Node = m.id
 		plan.Host = s.hostOf(m)
-		text, err := json.MarshalIndent(plan, "", "  ")
-		if err != nil {
-			return fmt.Errorf("encode %s: %w", variables.SetupFile, err)
-		}
 		folder := cmp.Or(m.id, RecoveryFolder)
-		s.files[path.Join(folder, variables.SetupFile)] = file{content: append(text, '\n')}
+		err := s.addPlan(folder, plan)
+		if err != nil {
+			return err
+		}
 		s.files[path.Join(folder, EnvironmentFile)] = file{content: s.environment(m)}
 	}
+	return nil
+}
+
+func (s *site) addPlan(folder string, plan Folder) error {
+	text, err := json.MarshalIndent(plan, "", "  ")
+	if err != nil {
+		return fmt.Errorf("encode %s: %w", variables.SetupFile, err)
+	}
+	s.files[path.Join(folder, variables.SetupFile)] = file{content: append(text, '\n')}
 	return nil
 }
 

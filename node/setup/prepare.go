@@ -8,10 +8,10 @@ import (
 	"log/slog"
 	"time"
 
-	"coffer/cluster"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"
+	"coffer/node/listen"
 	"coffer/node/membership"
 	"coffer/node/pki"
 )
@@ -33,7 +33,7 @@ func (f *Folder) Prepare(ctx context.Context, s Start) error {
 	id, err := datadir.ReadIdentity(s.DataDir)
 	switch {
 	case err == nil:
-		return f.checkDirectory(s.DataDir, id)
+		return f.CheckDirectory(s.DataDir, id)
 	case !errors.Is(err, fs.ErrNotExist):
 		return err
 	case hasData(s.DataDir):
@@ -66,6 +66,10 @@ func (f *Folder) join(ctx context.Context, s Start) error {
 	if s.Advertise == "" {
 		return exit.Usage{Err: fmt.Errorf("node %s needs COFFER_CLUSTER_ADDR to join", f.Node)}
 	}
+	err := listen.Try(ctx, s.Listen)
+	if err != nil { // Joining would remove a node that this one replaces, and that still runs here.
+		return fmt.Errorf("--cluster-addr: %w; if another node runs there, stop it first", err)
+	}
 	secret, err := f.secret(tokenFile)
 	if err != nil {
 		return err
@@ -78,18 +82,19 @@ func (f *Folder) join(ctx context.Context, s Start) error {
 	err = f.joinWhenReachable(ctx, d, s, secret)
 	switch {
 	case membership.IsTokenSpent(err):
-		err = exit.Refused("%s holds no node, and the token of node %s works no more: that node has joined before, or was removed. %s", s.DataDir, f.Node, adviceOnLoss)
+		err = exit.Refused("%s holds no node, and the token of node %s works no more: that node has joined before or was removed, or the token was revoked or not approved. %s", s.DataDir, f.Node, adviceOnLoss)
 		return errors.Join(err, d.Clear(), d.ForgetAttempt(), d.Leave())
 	case errors.Is(err, pki.ErrOtherAuthority):
 		err = exit.Refused("the node at %s belongs to another cluster than the folder %s. One of the two machines has the folder of another run of coffer setup. "+
-			"After a take-over or a new cluster authority, use coffer token create and coffer join instead", f.Nodes[0].Address, f.dir)
+			"After a take-over or a new cluster authority, write a new folder with coffer cluster add", f.Nodes[0].Address, f.dir)
 	}
 	return errors.Join(err, d.Close())
 }
 
 // joinWhenReachable repeats what may still succeed, and logs each new reason for waiting.
 func (f *Folder) joinWhenReachable(ctx context.Context, d *datadir.DataDir, s Start, secret []byte) error {
-	joiner, err := joinerOf(d, s)
+	joiner := membership.Joiner{Advertise: s.Advertise, Secrets: s.Secrets}
+	err := membership.BeginAttempt(d) // From it, coffer status knows that the node is still joining.
 	if err != nil {
 		return err
 	}
@@ -106,7 +111,7 @@ func (f *Folder) joinWhenReachable(ctx context.Context, d *datadir.DataDir, s St
 		const maxTold = 10 // A reason may hold the port of its try.
 		if !told[err.Error()] && len(told) < maxTold && ctx.Err() == nil {
 			told[err.Error()] = true
-			s.Logger.Warn("waiting to join the cluster, which needs coffer init and coffer serve on its first node", "first", f.Nodes[0].ID, "address", f.Nodes[0].Address, "err", err)
+			s.Logger.Warn(f.waitingText(), "first", f.Nodes[0].ID, "address", f.Nodes[0].Address, "err", err)
 		}
 		select {
 		case <-time.After(joinPause):
@@ -116,25 +121,11 @@ func (f *Folder) joinWhenReachable(ctx context.Context, d *datadir.DataDir, s St
 	}
 }
 
-// joinerOf has the same key at each try in one directory, so the cluster takes the token again after a crash.
-func joinerOf(d *datadir.DataDir, s Start) (j membership.Joiner, err error) {
-	fresh, err := cluster.NewKey()
-	if err != nil {
-		return j, err
+func (f *Folder) waitingText() string {
+	if f.IsAdded {
+		return "waiting to join the cluster"
 	}
-	encoded, err := cluster.EncodeKey(fresh)
-	if err != nil {
-		return j, err
-	}
-	encoded, err = d.Attempt(encoded)
-	if err != nil {
-		return j, err
-	}
-	key, err := cluster.ParseKey(encoded)
-	if err != nil {
-		return j, exit.Refused("%s is not of this node: empty the directory", d.File(datadir.AttemptFile))
-	}
-	return membership.Joiner{Advertise: s.Advertise, Key: key, Secrets: s.Secrets}, nil
+	return "waiting to join the cluster, which needs coffer init and coffer serve on its first node"
 }
 
 // isFinal reports whether a failure to join needs a person.
@@ -155,7 +146,7 @@ func (f *Folder) askAll(ctx context.Context, d *datadir.DataDir, j membership.Jo
 			continue
 		}
 		err := f.ask(ctx, d, j, n.Address, secret)
-		if err == nil || membership.IsTokenSpent(err) {
+		if err == nil || membership.IsTokenSpent(err) || errors.Is(err, membership.ErrOtherSecrets) {
 			return err
 		}
 	}

@@ -1,29 +1,47 @@
 package setup
 
 import (
+	"bytes"
+	"crypto"
 	"crypto/x509"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"io/fs"
 	"net"
 	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
-	"coffer/cluster"
 	"coffer/node/exit"
+	"coffer/node/pki"
+	"coffer/node/variables"
 	"coffer/store/osfile"
 )
 
 // IssuesCertificate reports whether the certificate in use is the one that Make has issued, and the folder can issue the next.
 func (f *Folder) IssuesCertificate(inUse string) bool {
-	if f == nil || inUse != f.path(certificateFile) {
+	if !f.HoldsCertificate(inUse) {
 		return false
 	}
 	_, err := os.Stat(f.path(issuerKeyFile))
 	return err == nil
 }
+
+// hasIssued reports whether the certificate in use is from coffer setup, even if the folder has lost its issuer.
+func (f *Folder) hasIssued(inUse string) bool {
+	chain, err := f.readCertificates()
+	return f.HoldsCertificate(inUse) && err == nil && strings.HasPrefix(chain[0].Issuer.CommonName, pki.RootPrefix)
+}
+
+// HoldsCertificate reports whether the certificate in use is the folder's own file.
+func (f *Folder) HoldsCertificate(inUse string) bool {
+	return f != nil && inUse == f.path(certificateFile)
+}
+
+// ErrNotCovered is the cause of the refusal to sign for a host that the folder's issuer is not made for.
+var ErrNotCovered = errors.New("the issuer does not cover the host")
 
 // RenewCertificate replaces the certificate of the API by one for the same key and names, and for further hosts.
 // Only one file changes, so a running node never finds a certificate without its key.
@@ -36,56 +54,55 @@ func (f *Folder) RenewCertificate(hosts []string, now time.Time) (expires time.T
 	if err != nil {
 		return expires, err
 	}
-	for _, ip := range present.IPAddresses {
-		hosts = append(hosts, ip.String())
-	}
-	template := serverTemplate(slices.Concat(present.DNSNames, hosts), now)
+	template := serverTemplate(slices.Concat(pki.HostsOf(present), hosts), now)
 	if issuer.certificate.NotAfter.Before(template.NotAfter) {
 		template.NotAfter = issuer.certificate.NotAfter
 	}
 	next, err := issuer.sign(template, present.PublicKey)
 	if err != nil {
-		return expires, exit.Refused("%s was not issued by %s, so renew it where it came from: %v", f.path(certificateFile), f.path(issuerKeyFile), err)
+		return expires, exit.Refused("%s was not issued by %s, so renew it where it came from, or with --recovery DIR: %v", f.path(certificateFile), f.path(issuerKeyFile), err)
 	}
 	roots := x509.NewCertPool()
 	roots.AddCert(issuer.certificate)
 	_, err = next.Verify(x509.VerifyOptions{Roots: roots, CurrentTime: now})
 	if err != nil {
-		return expires, exit.Refused("the issuer of this folder cannot sign that certificate, but the one of the recovery folder can: %v", err)
+		return expires, &exit.RefusedError{Reason: fmt.Sprintf("the issuer of this folder cannot sign that certificate (%v): %s", err, adviceOnRoot), Cause: ErrNotCovered}
 	}
-	err = osfile.Replace(f.path(certificateFile), encodeChain(next, issuer.certificate))
+	key, err := f.readKey(keyFile)
+	if err == nil && !isKeyOf(key, next) {
+		return expires, exit.Refused("%s is not the key of %s: put the right one back, or %s", f.path(keyFile), certificateFile, adviceOnRoot)
+	}
+	return next.NotAfter, replaceFile(f.path(certificateFile), file{content: encodeChain(next, issuer.certificate), isPublic: true}, f.path(variables.SetupFile))
+}
+
+func isKeyOf(key crypto.Signer, c *x509.Certificate) bool {
+	encoded, err := x509.MarshalPKIXPublicKey(key.Public())
+	return err == nil && bytes.Equal(encoded, c.RawSubjectPublicKeyInfo)
+}
+
+// replaceFile gives what root writes to the owner of a model, who runs the node.
+func replaceFile(path string, next file, model string) error {
+	err := osfile.Replace(path, next.content)
 	if errors.Is(err, fs.ErrPermission) {
-		return expires, exit.Refused("%v; run this as a user who may write to %s", err, f.dir)
+		return exit.Refused("%v; run this as a user who may write to %s", err, filepath.Dir(path))
+	}
+	if err == nil && next.isPublic {
+		err = os.Chmod(path, publicMode)
 	}
 	if err != nil {
-		return expires, err
+		return err
 	}
-	return next.NotAfter, os.Chmod(f.path(certificateFile), publicMode)
+	return osfile.GiveToOwnerOf(model, path)
 }
 
 func (f *Folder) readChain() (server *x509.Certificate, issuer signer, err error) {
-	text, err := os.ReadFile(f.path(certificateFile))
-	if err != nil {
-		return nil, issuer, err
-	}
-	var raw []byte
-	for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
-		raw = append(raw, block.Bytes...)
-	}
-	chain, err := x509.ParseCertificates(raw)
+	chain, err := f.readCertificates()
 	if err != nil || len(chain) != 2 {
-		return nil, issuer, exit.Refused("%s is not the certificate that coffer setup has issued, so renew it where it came from", f.path(certificateFile))
-	}
-	key, err := f.secret(issuerKeyFile)
-	if err != nil {
-		return nil, issuer, err
+		return nil, issuer, exit.Refused("%s is not the certificate that coffer setup has issued, so renew it where it came from, or with --recovery DIR", f.path(certificateFile))
 	}
 	issuer.certificate = chain[1]
-	issuer.key, err = cluster.ParseKey(key)
-	if err != nil {
-		return nil, issuer, fmt.Errorf("%s: %w", f.path(issuerKeyFile), err)
-	}
-	return chain[0], issuer, nil
+	issuer.key, err = f.readKey(issuerKeyFile)
+	return chain[0], issuer, err
 }
 
 // HostsOfThisMachine returns its name and its addresses, as far as a certificate can name them.
@@ -98,7 +115,7 @@ func HostsOfThisMachine() (hosts []string) {
 	addresses, _ := net.InterfaceAddrs() // Without them the operator names the hosts.
 	for _, address := range addresses {
 		network, isIP := address.(*net.IPNet)
-		if isIP && network.IP.IsGlobalUnicast() && len(hosts) < maxHosts {
+		if isIP && network.IP.IsGlobalUnicast() && len(hosts) < maxHosts-1 {
 			hosts = append(hosts, network.IP.String())
 		}
 	}

@@ -22,57 +22,71 @@ const FileVariable = "COFFER_CONFIG"
 // and child processes find them. A variable that is set already wins, under any of its names.
 // It describes the entries that are unknown or overridden, and keeps only the others.
 func (f *File) Export(names Names) (unknown, overridden []string) {
-	f.relocate()
-	f.Entries = slices.DeleteFunc(f.Entries, func(e Entry) bool {
-		winner := slices.IndexFunc(names[e.Name], func(name string) bool {
-			text, set := os.LookupEnv(name)
-			return set && (name == e.Name || text != "")
-		})
-		switch {
-		case e.Name == FileVariable:
-			f.Mistakes = append(f.Mistakes, f.at(e.Line, "%s cannot be set in a file", e.Name))
-		case names[e.Name] == nil:
-			unknown = append(unknown, f.at(e.Line, "%s", names.unknown(e.Name)))
-		case winner < 0:
-			return false
-		case names[e.Name][winner] != e.Name || os.Getenv(e.Name) != e.Value:
-			overridden = append(overridden, f.at(e.Line, "%s is not used, because the variable %s is set", e.Name, names[e.Name][winner]))
-		}
-		return true
-	})
+	unknown, overridden = f.Resolve(names, os.LookupEnv)
 	for _, e := range f.Entries {
-		if err := cmp.Or(tellRuntime(e), os.Setenv(e.Name, e.Value)); err != nil {
+		if apply, err := forRuntime(e); err == nil {
+			apply()
+		}
+		if err := os.Setenv(e.Name, e.Value); err != nil {
 			f.Mistakes = append(f.Mistakes, f.at(e.Line, "%s %v", e.Name, err))
 		}
 	}
 	return unknown, overridden
 }
 
+// Resolve is Export without its effect on the process, for any environment.
+func (f *File) Resolve(names Names, lookup func(string) (string, bool)) (unknown, overridden []string) {
+	f.relocate()
+	f.Entries = slices.DeleteFunc(f.Entries, func(e Entry) bool {
+		winner := slices.IndexFunc(names[e.Name], func(name string) bool {
+			text, set := lookup(name)
+			return set && (name == e.Name || text != "")
+		})
+		inherited, _ := lookup(e.Name)
+		switch {
+		case e.Name == FileVariable:
+			f.Mistakes = append(f.Mistakes, f.at(e.Line, "%s cannot be set in a file", e.Name))
+		case names[e.Name] == nil:
+			unknown = append(unknown, f.at(e.Line, "%s", names.unknown(e.Name)))
+		case winner < 0:
+			_, err := forRuntime(e)
+			if err != nil {
+				f.Mistakes = append(f.Mistakes, f.at(e.Line, "%s %v", e.Name, err))
+			}
+			return false
+		case names[e.Name][winner] != e.Name || inherited != e.Value:
+			overridden = append(overridden, f.at(e.Line, "%s is not used, because the variable %s is set", e.Name, names[e.Name][winner]))
+		}
+		return true
+	})
+	return unknown, overridden
+}
+
 var memoryLimit = regexp.MustCompile(`^\d+(B|[KMGT]iB)?$`)
 
-// tellRuntime applies the variables that Go has read before the program began.
-func tellRuntime(e Entry) error {
+// forRuntime checks an entry, and returns what applies it if it is one of the variables that Go has read before the program began.
+func forRuntime(e Entry) (apply func(), err error) {
 	number, err := strconv.ParseInt(e.Value, 10, 32)
 	switch {
 	case e.Value == "":
 	case e.Name == "GOMAXPROCS" && (err != nil || number < 1 || number > 1024):
-		return errors.New("is not a number from 1 to 1024")
+		return nil, errors.New("is not a number from 1 to 1024")
 	case e.Name == "GOMAXPROCS":
-		runtime.GOMAXPROCS(int(number))
+		return func() { runtime.GOMAXPROCS(int(number)) }, nil
 	case e.Name == "GOGC" && e.Value == "off":
-		debug.SetGCPercent(-1)
+		return func() { debug.SetGCPercent(-1) }, nil
 	case e.Name == "GOGC" && err != nil:
-		return errors.New("is neither a number nor off")
+		return nil, errors.New("is neither a number nor off")
 	case e.Name == "GOGC":
-		debug.SetGCPercent(int(number))
+		return func() { debug.SetGCPercent(int(number)) }, nil
 	case e.Name == "GOMEMLIMIT" && e.Value != "off":
 		bytes, err := humanize.ParseBytes(e.Value)
 		if err != nil || bytes > math.MaxInt64 || !memoryLimit.MatchString(e.Value) {
-			return errors.New("is neither a size such as 512MiB nor off")
+			return nil, errors.New("is neither a size such as 512MiB nor off")
 		}
-		debug.SetMemoryLimit(int64(bytes))
+		return func() { debug.SetMemoryLimit(int64(bytes)) }, nil
 	}
-	return nil
+	return func() {}, nil
 }
 
 var subject = regexp.MustCompile(`--[a-z][a-z-]+|\b[A-Z][A-Z0-9_]+\b`)

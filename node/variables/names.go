@@ -47,11 +47,7 @@ func (n Names) add(same ...string) {
 	}
 }
 
-func isSecret(name string) bool {
-	return slices.ContainsFunc(Groups, func(g Group) bool {
-		return g.FromFile && slices.ContainsFunc(g.Variables, func(v Variable) bool { return v.Name == name })
-	})
-}
+func isSecret(name string) bool { return slices.Contains(FromFiles(), name) }
 
 var (
 	ours = regexp.MustCompile(`(?i)^(COFFER|AEVION|QPAYNET|VEILNETX|ZTIDE|QCHAINGOV|QGOOD|QMASKCARD|QASH|VAULTSPAY|VIRTUOZ|MYPAYVERSE|SMTP|AUTH_JWT)_`)

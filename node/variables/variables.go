@@ -75,3 +75,15 @@ var Groups = []Group{
 		{"PORT", "The port of the public API on 127.0.0.1, if no address is given."},
 	}},
 }
+
+// FromFiles lists the variables of all groups that are FromFile.
+func FromFiles() (names []string) {
+	for _, group := range Groups {
+		for _, v := range group.Variables {
+			if group.FromFile {
+				names = append(names, v.Name)
+			}
+		}
+	}
+	return names
+}

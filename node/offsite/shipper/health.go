@@ -1,7 +1,9 @@
 package shipper
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"sync"
 	"time"
 
@@ -120,4 +122,27 @@ func (s *Shipper) report(ctx context.Context) {
 func (s *Shipper) isRestorable() bool {
 	current := s.session.Load()
 	return current != nil && current.progress().isRestorable()
+}
+
+// maxCheckedSegments is how many segments Check lists. The shipper looks for holes among more in its own time.
+const maxCheckedSegments = 5000
+
+// Check says why the store could not restore what has been shipped. It raises the alarm for an object that it finds missing or damaged.
+func (s *Shipper) Check(ctx context.Context) error {
+	_, cause := s.health.worst(0)
+	current := s.session.Load()
+	if cause != nil || current == nil {
+		return cmp.Or(cause, errors.New("it has not been reached yet"))
+	}
+	now := current.progress()
+	if now.next <= now.base.Segment+maxCheckedSegments {
+		cause = current.findHoles(ctx)
+	}
+	if cause == nil {
+		cause = current.readNewest(ctx)
+	}
+	if cause == nil && !s.isRestorable() {
+		return errNoBaseYet
+	}
+	return cause
 }

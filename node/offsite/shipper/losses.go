@@ -48,6 +48,25 @@ func (s *session) findHoles(ctx context.Context) error {
 	return nil
 }
 
+// maxReadSegments is how many segments readNewest opens.
+const maxReadSegments = 16
+
+// readNewest authenticates the beginning of the last segments after the newest base, and treats damage as findHoles does.
+func (s *session) readNewest(ctx context.Context) error {
+	now := s.progress()
+	first := max(now.base.Segment, now.next-min(now.next, maxReadSegments))
+	for number := first; number < now.next && now.base.Segment > 0; number++ {
+		_, err := s.store.SegmentHeader(ctx, s.epoch, number)
+		if offsite.IsDamage(err) && s.raiseDamage(ctx, err) == nil {
+			s.breakAt(number)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // breakAt notes that no restore gets past a segment, or that the base which begins at it is lost.
 // The newest base then counts no longer, unless it begins later.
 func (s *session) breakAt(segment uint64) {

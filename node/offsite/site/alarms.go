@@ -9,6 +9,14 @@ import (
 // IsSuperseded reports whether another site has taken over from this cluster.
 func (s *Site) IsSuperseded() bool { return s.isRaised(fsm.Superseded) }
 
+// Supersede stops the writes and calls of this cluster for good, unless they are stopped already.
+func (s *Site) Supersede(ctx context.Context, reason string) error {
+	if s.IsSuperseded() {
+		return nil
+	}
+	return s.raise(ctx, fsm.Superseded, reason)
+}
+
 // HoldsLog reports whether the Raft log must keep its entries, because the store lacks them.
 // All nodes keep them, since any may lead next.
 func (s *Site) HoldsLog() bool { return s.ships() && s.isRaised(fsm.OffsiteBehind) }

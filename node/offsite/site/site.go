@@ -121,7 +121,7 @@ func (s *Site) ArchiveUploader(ctx context.Context) (upload func(context.Context
 		return nil, nil, nil
 	}
 	own := offsite.Claim{ClusterID: c.ClusterID, Time: store.TimeOf(c.Clock())}
-	joined, err := offsite.Join(ctx, c.Plan.Address, c.Keys, max(c.DB.Epoch(), snapshot.FirstEpoch), own)
+	joined, err := offsite.Join(ctx, c.Plan.Address, c.Keys, s.epoch(), own)
 	if err == nil {
 		stored, err = joined.ArchiveFiles(ctx)
 	}

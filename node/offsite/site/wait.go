@@ -125,7 +125,7 @@ func (s *Site) noticeStalls(ctx context.Context) {
 // context ends. A stall ends the work as the end of a leadership does, so webhooks and mails use up no attempts.
 func (s *Site) WhileCallsMayLeave(ctx context.Context, work func(context.Context)) {
 	isHeld := func() bool { return s.IsSuperseded() || s.restorable.isStalled() }
-	if !s.ships() && !isHeld() {
+	if !s.ships() && !s.config.HasPeers && !isHeld() {
 		work(ctx)
 		return
 	}

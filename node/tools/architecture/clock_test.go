@@ -15,6 +15,7 @@ var systemDates = map[string]string{
 	"http/ledger/client/webhook.go": "the client runs in another program",
 	"http/screening/match/score.go": "the year only tells a placeholder from a date of birth",
 	"http/settings.go":              "it only asks whether a zone has summer time",
+	"node/offline/recoverystore.go": "no node runs during a recovery",
 	"node/offline/takeover.go":      "no node runs during a restore",
 	"node/operator/report.go":       "the command line is another process",
 	"node/probe/watch.go":           "the command line is another process",

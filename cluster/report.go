@@ -1,0 +1,28 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+)
+
+// askReport has no body. The reply is what Config.Report returns.
+const askReport kind = 12
+
+// AskReport returns what another member's Config.Report answers.
+func (c *Cluster) AskReport(ctx context.Context, m Member) ([]byte, error) {
+	if c.port == nil {
+		return nil, errNoPeers
+	}
+	reply, err := c.callers.call(ctx, peerLane{m.ID, m.Address, laneQuick}, askReport, nil)
+	if err == nil && reply.kind != replyDone {
+		err = decodeReason(reply.body)
+	}
+	return reply.body, err
+}
+
+func (c *Cluster) answerReport(ctx context.Context) ([]byte, error) {
+	if c.cfg.Report == nil {
+		return nil, errors.New("this node makes no reports")
+	}
+	return c.cfg.Report(ctx)
+}

@@ -1,0 +1,228 @@
+package node
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"strings"
+	"sync"
+	"time"
+
+	"coffer/cluster"
+	"coffer/fsm"
+	coffer "coffer/http"
+	"coffer/http/admin"
+	"coffer/node/findings"
+	"coffer/node/membership"
+	"coffer/node/pki"
+	"coffer/node/transit"
+)
+
+// reportTimeout is how long a node may take to examine itself. It keeps coffer status quick while a disk or a store hangs.
+const reportTimeout = 8 * time.Second
+
+// checkup examines a running node for coffer status. See package findings.
+type checkup struct {
+	node       *Node
+	shared     findings.Shared // as of the start
+	keyService *transit.Watch  // nil in a rehearsal
+	turn       chan struct{}   // holds one during an examination, so that those on a hanging disk do not pile up
+}
+
+func newCheckup(n *Node) *checkup {
+	shared, _ := n.config.shared(n.salt) // Each examination names the files that cannot be read.
+	return &checkup{node: n, shared: shared, turn: make(chan struct{}, 1)}
+}
+
+// cluster asks all members for their reports.
+func (c *checkup) cluster(ctx context.Context, members []admin.Member) (found []admin.Finding, todo []admin.Todo) {
+	if left := c.whyLeft(); left != "" {
+		return []admin.Finding{{Name: findings.Removed, Node: c.node.dir.Identity.NodeID, Text: left}}, nil
+	}
+	answers := make([]findings.Answer, len(members))
+	var asking sync.WaitGroup
+	for i, m := range members {
+		asking.Go(func() { answers[i] = findings.Answer{Member: m, Report: c.ask(ctx, m)} })
+	}
+	asking.Wait()
+	for _, a := range answers {
+		todo = append(todo, a.Todo...)
+	}
+	return findings.Of(answers), todo
+}
+
+// whyLeft is empty unless the cluster has gone on without this node.
+func (c *checkup) whyLeft() string {
+	n := c.node
+	register := membership.Register{Latest: n.db.Latest}
+	switch {
+	case n.standing.Survivor() != "":
+		return "Node " + n.standing.Survivor() + " was recovered without it. Stop it, do not recover it, and run coffer status there."
+	case n.standing.IsRemoved() || register.Removed(n.dir.Identity.NodeID):
+		return "It was removed. Stop it, do not recover it, and run coffer status on a member."
+	}
+	return ""
+}
+
+func (c *checkup) ask(ctx context.Context, m admin.Member) (report findings.Report) {
+	if m.ID == c.node.dir.Identity.NodeID {
+		return c.report(ctx)
+	}
+	if !m.Reachable || m.Release == fsm.ReleaseOf(4) {
+		return report
+	}
+	ctx, cancel := context.WithTimeout(ctx, reportTimeout+time.Second)
+	defer cancel()
+	text, err := c.node.cluster.AskReport(ctx, cluster.Member{ID: m.ID, Address: m.Address})
+	if err == nil {
+		err = json.Unmarshal(text, &report)
+	}
+	report.Add(findings.Unknown, "It has not said how it is: %s.", err)
+	return report
+}
+
+// answer is the report for another member.
+func (c *checkup) answer(ctx context.Context) ([]byte, error) { return json.Marshal(c.report(ctx)) }
+
+func (c *checkup) report(ctx context.Context) (report findings.Report) {
+	if c.node.credentials.Load() == nil || !c.node.running() {
+		report.Say(findings.Unknown, "It is starting or stopping.")
+		return report
+	}
+	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
+	defer cancel()
+	done := make(chan findings.Report, 1)
+	select {
+	case c.turn <- struct{}{}:
+		c.node.beside(func(context.Context) {
+			defer func() { <-c.turn }()
+			done <- c.examine(ctx)
+		})
+	case <-ctx.Done():
+	}
+	select {
+	case report = <-done:
+	case <-ctx.Done():
+		report.Say(findings.Unknown, "It cannot read its files in time. Check its disks and mounts.")
+	}
+	return report
+}
+
+func (c *checkup) examine(ctx context.Context) findings.Report {
+	n := c.node
+	r := findings.Report{Shared: maps.Clone(c.shared)}
+	next := c.examineNextStart(ctx, &r)
+	c.examineCertificates(&r, next)
+	c.examinePeers(ctx, &r)
+	if !n.gate.Rehearsal {
+		c.examineBackups(ctx, &r, next)
+	}
+	for _, a := range n.credentials.Load().Unraised(ctx) {
+		r.Say(findings.Credentials, "The alarm "+a.Kind+" is due: "+a.Reason+".")
+	}
+	if reasons := n.readiness().reasons(coffer.RoleAny); len(reasons) > 0 {
+		r.Say(findings.Clients, "It is not ready: "+strings.Join(reasons, "; ")+".")
+	}
+	if n.db.Scrubbed().IsZero() {
+		r.Say(findings.Unknown, "It has not yet verified all of state.db since its start. Wait for that.")
+	}
+	return r
+}
+
+// formerNodeSilence is how long a former node must not have called to count as stopped. One that runs calls every second.
+const formerNodeSilence = 5 * time.Second
+
+func (c *checkup) examinePeers(ctx context.Context, r *findings.Report) {
+	n := c.node
+	for _, m := range n.members.Peers(ctx).Members {
+		if !m.Reachable {
+			r.Silent = append(r.Silent, m.ID)
+		}
+		if m.ID == n.dir.Identity.NodeID && n.port != nil && m.Address != n.members.Address {
+			r.Say(findings.Silent, "It runs at "+n.members.Address+", and the cluster has it at "+m.Address+". If it runs there too, stop this copy.")
+		}
+	}
+	v := n.db.Latest()
+	defer v.Close()
+	epochs := fsm.Epochs(v)
+	for _, m := range fsm.Members(v) {
+		isLost := m.Removed != 0 && len(epochs) > 0 && m.Removed <= epochs[len(epochs)-1].Time
+		if isLost && time.Since(n.cluster.LastRefused(m.ID)) < formerNodeSilence {
+			r.Say(findings.FormerNode, "Node "+m.ID+" from before the recovery runs again. Stop it, and find out whether it has taken payments.")
+		}
+	}
+}
+
+func (c *checkup) examineBackups(ctx context.Context, r *findings.Report, next *Config) {
+	n := c.node
+	r.Add(findings.Backups, "Its scheduled backups cannot be relied on: %s.", n.backups.Check())
+	if next.Backups.Dir != n.config.Backups.Dir && next.Backups.Dir != "" {
+		r.Add(findings.Backups, "After a restart, its scheduled backups would fail: %s.", n.backups.CheckDir(next.Backups.Dir))
+	}
+	if n.config.Offsite.URL == "" {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, storeLookTimeout)
+	defer cancel()
+	id, err := n.site.Check(ctx)
+	r.Add(findings.Offsite, "The offsite store cannot be relied on: %s.", err)
+	if err != nil {
+		return
+	}
+	r.Shared["the store of COFFER_OFFSITE"] = id
+	if n.site.OwesComparison(n.dir) {
+		r.Say(findings.Unknown, "It has not yet compared its recovery with the offsite store.")
+	}
+	if next.Offsite.URL != "" {
+		_, err = n.site.Open(ctx, next.Offsite.Address)
+		r.Add(findings.Offsite, "After a restart, it could not use the offsite store: %s.", err)
+	}
+}
+
+func (c *checkup) examineCertificates(r *findings.Report, next *Config) {
+	n := c.node
+	if trusted, err := pki.Trusted(n.dir); err == nil {
+		r.Shared["the cluster's authorities in secrets/ca.crt"] = fmt.Sprintf("%x", sha256.Sum256(bytes.Join(trusted, nil)))
+	}
+	if n.port != nil && n.dir.Has(pki.SecretFile(pki.AuthorityKeyFile)) {
+		_, err := pki.ReadAuthority(n.dir)
+		r.Add(findings.Credentials, "It can neither admit a node nor renew: %s. If secrets/ca.key is wrong, move it away, and a voter fetches it anew.", err)
+	}
+	inUse := n.public.Load()
+	if inUse == nil {
+		return
+	}
+	const remedy = " Put the right files back, or run coffer cert renew --recovery DIR."
+	unusable := pki.CheckServer(inUse, n.config.clientHost(inUse), time.Now())
+	r.Add(findings.Clients, "Clients refuse its certificate: %s."+remedy, unusable)
+	onDisk, err := next.loadKeyPair()
+	if err != nil {
+		onDisk = *inUse // The check of the next start has said why.
+	}
+	if unusable == nil {
+		err = cmp.Or(pki.CheckServer(&onDisk, next.clientHost(&onDisk), time.Now()), pki.CheckSuccessor(inUse, &onDisk))
+		r.Add(findings.Clients, "After a restart, clients would refuse its certificate: %s."+remedy, err)
+		if err == nil {
+			inUse = &onDisk // It is loaded within seconds.
+		}
+	}
+	id := n.dir.Identity.NodeID
+	if authority, isOwn := pki.ServerAuthority(inUse); isOwn {
+		r.Todo = append(r.Todo, admin.Todo{
+			Name: "own-authority", Manual: "docs/operate/certificates.md",
+			Text: "Let clients trust the ca.pem in the folder of node " + id + ", or run coffer cert renew --recovery DIR there.",
+		})
+	} else {
+		r.Shared["the authority of the API's certificate"] = authority
+	}
+	for _, file := range next.Setup.RootKeyFiles() {
+		r.Todo = append(r.Todo, admin.Todo{
+			Name: "root-key", Manual: "docs/operate/certificates.md",
+			Text: file + " on node " + id + " is the key of ca.pem, which belongs in the safe alone: run coffer cert renew --recovery DIR there.",
+		})
+	}
+}

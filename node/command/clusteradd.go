@@ -1,0 +1,186 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/http/admin"
+	"coffer/node/adminsocket"
+	"coffer/node/exit"
+	"coffer/node/listen"
+	"coffer/node/operator"
+	"coffer/node/pki"
+	"coffer/node/setup"
+	"coffer/node/variables"
+	"coffer/store/visible"
+)
+
+type clusterAddCommand struct {
+	Nodes    []string `arg:"" name:"name=host:port" help:"Name and cluster port of each new node."`
+	Replaces string   `placeholder:"OLD" help:"The node whose place the new one takes. It is removed once the new one votes, or when that joins at its address."`
+	Out      string   `default:"." placeholder:"DIR" help:"Directory that gets a folder for each node."`
+	issuingFlags
+	APIPort int    `name:"api-port" placeholder:"PORT" help:"Port of the API of the new nodes. Default: that of this node."`
+	TLSCert string `name:"tls-cert" type:"existingfile" placeholder:"FILE" help:"Your own certificate for the API of the new nodes, PEM."`
+	TLSKey  string `name:"tls-key" type:"existingfile" placeholder:"FILE" help:"Private key of that certificate, PEM."`
+	Own     string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Cluster port for this node, if it has none yet. It is added to the configuration, and needs a restart."`
+}
+
+func (a *clusterAddCommand) Run(ctx context.Context, c *clusterCommand, from *sources) error {
+	addition, err := a.addition(from)
+	if err != nil {
+		return exit.Usage{Err: err}
+	}
+	self, members, err := c.operator().ReadyToAdd(ctx)
+	if err != nil {
+		return err
+	}
+	isSingle := len(members) == 1 && listen.CheckHostPort("", members[0].Address) != nil
+	if isSingle {
+		members[0].Address = a.Own
+		err = a.checkOwnAddress(ctx, addition.Config)
+	}
+	if err != nil {
+		return exit.Usage{Err: err}
+	}
+	for _, m := range members {
+		addition.Members = append(addition.Members, setup.Node{ID: m.ID, Address: m.Address})
+	}
+	authority, err := pki.AuthorityOf(c.DataDir)
+	if err != nil {
+		return err
+	}
+	addition.Authority = authority.Fingerprint
+	added, warnings, err := addition.Plan(ctx)
+	if err != nil {
+		return err
+	}
+	err = checkNoFolderWaits(ctx, c.operator(), added)
+	if err != nil {
+		return err
+	}
+	outcome := a.submit(ctx, c.operator(), added)
+	if outcome != nil && !isAwaitingApproval(outcome) {
+		return outcome
+	}
+	if isSingle {
+		err = errors.Join(addition.OpenPort(ctx, addition.Members[0]), authority.Save())
+	}
+	if err != nil {
+		return fmt.Errorf("%w. Run this again before you restart the node", err)
+	}
+	for _, warning := range append(warnings, a.warnOfEvenVoters(members)...) {
+		visible.Eprintln("warning:", warning)
+	}
+	printSteps(os.Stdout, a.steps(added, self, isSingle))
+	return outcome
+}
+
+func (a *clusterAddCommand) addition(from *sources) (addition setup.Addition, err error) {
+	addition = setup.Addition{Dir: a.Out, Nodes: a.Nodes, APIPort: a.APIPort, Issuing: a.issuing()}
+	switch {
+	case from.file.Path == "":
+		return addition, errors.New("the new folders are made from this node's configuration: give its --config")
+	case a.Replaces != "" && len(a.Nodes) > 1:
+		return addition, errors.New("--replaces takes one new node")
+	}
+	addition.Config, err = variables.Read(from.file.Path)
+	if err != nil {
+		return addition, err
+	}
+	addition.Config.Resolve(from.names, func(string) (string, bool) { return "", false })
+	addition.Certificate, addition.Key, err = readKeyPair(a.TLSCert, a.TLSKey)
+	if err != nil {
+		return addition, err
+	}
+	addition.Folder, err = setupFolder()
+	return addition, err
+}
+
+func (a *clusterAddCommand) checkOwnAddress(ctx context.Context, config *variables.File) error {
+	configured := cmp.Or(config.Value("COFFER_CLUSTER_ADVERTISE"), config.Value("COFFER_CLUSTER_ADDR"), a.Own)
+	switch {
+	case configured != a.Own:
+		return fmt.Errorf("%s has the cluster port %s already. To change that, delete its lines there and the new folders, and revoke their tokens", config.Path, configured)
+	case a.Own == "":
+		return errors.New("this node has no cluster port yet: give it one with --cluster-addr HOST:PORT")
+	case listen.ClientHost(a.Own) == "":
+		return fmt.Errorf("--cluster-addr %q is not the HOST:PORT at which other machines reach this one", a.Own)
+	case a.Replaces != "":
+		return errors.New("a node without a cluster port cannot be replaced: add two nodes first, or move it with a take-over")
+	case net.ParseIP(listen.ClientHost(a.Own)) == nil || a.Own == os.Getenv("COFFER_CLUSTER_ADVERTISE"):
+		return nil
+	}
+	err := listen.Try(ctx, a.Own)
+	if err != nil {
+		return fmt.Errorf("--cluster-addr: %w", err)
+	}
+	return nil
+}
+
+// checkNoFolderWaits keeps a command that is pasted again from ending the token of a folder that has been moved to its machine.
+func checkNoFolderWaits(ctx context.Context, o *operator.Operator, added []setup.Added) error {
+	open, err := o.OpenTokens(ctx)
+	for _, t := range open.Tokens {
+		if t.Expires.IsZero() && slices.ContainsFunc(added, func(n setup.Added) bool { return n.ID == t.Node && n.IsNew() }) {
+			return exit.Refused("the cluster waits for node %s with a folder that was written before. Start that, or give it up with: coffer token revoke %s", t.Node, t.ID)
+		}
+	}
+	return err
+}
+
+// submit writes the folders first, so that the cluster never waits for a token that nobody has. It removes them after a refusal.
+func (a *clusterAddCommand) submit(ctx context.Context, o *operator.Operator, added []setup.Added) error {
+	wanted := admin.Addition{Replaces: a.Replaces}
+	for _, n := range added {
+		wanted.Nodes = append(wanted.Nodes, admin.AddedNode{ID: n.ID, Address: n.Address, Secret: n.Secret})
+		err := n.Write()
+		if err != nil {
+			return err
+		}
+	}
+	err := o.AddMembers(ctx, wanted)
+	isRefused := slices.Contains([]int{exit.ExitUsage, exit.ExitRefused}, exit.CodeOf(err))
+	if !isRefused || isAwaitingApproval(err) {
+		return err
+	}
+	for _, n := range added {
+		err = errors.Join(err, n.Remove())
+	}
+	return err
+}
+
+func isAwaitingApproval(err error) bool { return adminsocket.HasCode(err, fsm.ErrSecondOperator.Code) }
+
+func (a *clusterAddCommand) warnOfEvenVoters(members []admin.Member) []string {
+	voters := len(a.Nodes)
+	for _, m := range members {
+		if m.Voter {
+			voters++
+		}
+	}
+	if voters%2 == 1 || a.Replaces != "" {
+		return nil
+	}
+	return []string{fmt.Sprintf("%d voters survive no more failures than %d, so new nodes vote only once all that are planned make an odd number", voters, voters-1)}
+}
+
+func (a *clusterAddCommand) steps(added []setup.Added, self string, isSingle bool) (steps []string) {
+	if isSingle {
+		steps = append(steps, "Restart "+self+", whose configuration now has its cluster port, and opens the API of coffer setup to other machines:\n  systemctl restart coffer")
+	}
+	for _, n := range added {
+		steps = append(steps, "Move the folder "+shellWord(n.Dir)+", which holds the secrets, to its machine. Give that the mounts of this one, and run there as root:\n  "+
+			installCommand(n.ID)+"\n  systemctl enable --now coffer      (or: coffer serve --config "+n.ID+"/"+setup.EnvironmentFile+" --data-dir DIR)")
+	}
+	if a.NewAuthority {
+		steps = append(steps, "Let browsers and clients also trust the file "+setup.AuthorityFile+" of each folder.")
+	}
+	return append(steps, "The cluster does the rest, and coffer status says when all is well.")
+}

@@ -1,0 +1,147 @@
+package command
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/alecthomas/kong"
+
+	"coffer/node"
+	"coffer/node/setup"
+	"coffer/node/variables"
+	"coffer/store/visible"
+)
+
+// packagedFile is the configuration that the package's unit hands to the node.
+const packagedFile = "/etc/coffer/environment"
+
+// rereader gives a running node the configuration that its next start would have.
+type rereader struct {
+	arguments     []string
+	mode          string
+	names         variables.Names
+	inherited     map[string]string // the variables that are not from the file
+	path          string            // of the file; empty if there is none that can be read twice
+	bySystemd     bool
+	wasUnreadable bool // at the start, so it is not known which variables are from the file
+}
+
+func environ() map[string]string {
+	all := map[string]string{}
+	for _, pair := range os.Environ() {
+		name, value, _ := strings.Cut(pair, "=")
+		all[name] = value
+	}
+	return all
+}
+
+// rereader is called at the start, while the file is still the one that the node has got.
+func (s *sources) rereader(mode string) *rereader {
+	r := &rereader{arguments: s.arguments, mode: mode, names: s.names, inherited: environ()}
+	file := s.file
+	if file.Path == "" {
+		file, r.bySystemd = handedFile()
+	}
+	info, err := os.Stat(file.Path)
+	if !r.bySystemd && (err != nil || !info.Mode().IsRegular()) {
+		return r
+	}
+	r.path = file.Path
+	_, err = variables.Read(file.Path)
+	r.wasUnreadable = err != nil
+	for _, e := range file.Entries {
+		if r.inherited[e.Name] == e.Value {
+			delete(r.inherited, e.Name)
+		}
+	}
+	return r
+}
+
+// handedFile returns the file that whoever has started the node has read for it. Its path is empty if none is known.
+func handedFile() (file *variables.File, bySystemd bool) {
+	file = &variables.File{Path: packagedFile}
+	bySystemd = os.Getenv("INVOCATION_ID") != "" && file.ReadBySystemd(os.DirFS("/"))
+	folder := os.Getenv(variables.SetupVariable)
+	if !bySystemd && folder == "" {
+		return &variables.File{}, false
+	}
+	if !bySystemd {
+		file.Path = filepath.Join(folder, setup.EnvironmentFile)
+	}
+	read, err := variables.Read(file.Path)
+	if err != nil {
+		return file, bySystemd // Each reading then says why it fails.
+	}
+	isHanded := !slices.ContainsFunc(read.Entries, func(e variables.Entry) bool {
+		_, isSet := os.LookupEnv(e.Name)
+		return !isSet
+	})
+	if !isHanded {
+		return &variables.File{}, false
+	}
+	return read, bySystemd
+}
+
+// read changes nothing in the environment of this process.
+func (r *rereader) read() (node.Config, error) {
+	values := maps.Clone(r.inherited)
+	lookup := func(name string) (string, bool) {
+		value, isSet := values[name]
+		return value, isSet
+	}
+	if r.path != "" {
+		file, err := variables.Read(r.path)
+		if r.wasUnreadable || r.bySystemd && errors.Is(err, fs.ErrPermission) {
+			return node.Config{}, fmt.Errorf("%w. Give %s the group coffer and the mode 640, and restart the node", node.ErrConfigUnknown, r.path)
+		}
+		if err != nil {
+			return node.Config{}, err
+		}
+		if r.bySystemd {
+			file.Mistakes = append(file.Mistakes, file.SystemdDifferences()...)
+		}
+		file.Resolve(r.names, lookup)
+		if len(file.Mistakes) > 0 {
+			return node.Config{}, visible.ErrorOfLines(file.Mistakes...)
+		}
+		for _, e := range file.Entries {
+			values[e.Name] = e.Value
+		}
+	}
+	config, err := r.parse(lookup)
+	if err == nil {
+		err = config.Complete(r.mode, lookup)
+	}
+	return config, err
+}
+
+// parse reads the node's command line again, with other variables than those of the process.
+func (r *rereader) parse(lookup func(string) (string, bool)) (node.Config, error) {
+	var line struct {
+		File  string     `name:"config"`
+		Start devCommand `cmd:"" name:"dev" aliases:"serve"`
+	}
+	fromVariables := kong.ResolverFunc(func(_ *kong.Context, _ *kong.Path, flag *kong.Flag) (value any, _ error) {
+		for _, name := range slices.Backward(flag.Envs) {
+			if text, isSet := lookup(name); isSet {
+				value = text
+			}
+		}
+		return value, nil
+	})
+	parser, err := kong.New(&line, append(mappers(), kong.Resolvers(fromVariables))...)
+	if err != nil {
+		return node.Config{}, err
+	}
+	for _, flag := range parser.Model.Children[0].Flags {
+		flag.Tag.Envs = nil // Kong looks these up in the process.
+	}
+	_, err = parser.Parse(r.arguments)
+	return line.Start.Config, err
+}

@@ -1,0 +1,54 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"os"
+	"strings"
+	"time"
+
+	"coffer/node/exit"
+	"coffer/store/visible"
+)
+
+type tokenCommand struct {
+	Create tokenCreateCommand `cmd:"" help:"Print a token that lets one node join. It is shown once."`
+	List   tokenListCommand   `cmd:"" help:"List the tokens that no node has used, those in folders included."`
+	Revoke tokenRevokeCommand `cmd:"" help:"End a token that no node has used. The cluster then waits no more for the node of a folder."`
+}
+
+type tokenCreateCommand struct {
+	running
+	TTL    time.Duration `name:"ttl" default:"30m" help:"How long the token is valid, up to 24h."`
+	NodeID string        `name:"node-id" placeholder:"ID" help:"Id of the only node that may use the token."`
+}
+
+func (t *tokenCreateCommand) Run(ctx context.Context) error {
+	if t.TTL > day {
+		return exit.Usage{Err: errors.New("--ttl must be at most 24h")}
+	}
+	token, err := t.operator().NewToken(ctx, t.NodeID, t.TTL)
+	if token != "" {
+		visible.Println(token)
+	}
+	return err
+}
+
+type tokenListCommand struct{ running }
+
+func (t *tokenListCommand) Run(ctx context.Context) error {
+	return t.operator().ShowTokens(ctx, os.Stdout)
+}
+
+type tokenRevokeCommand struct {
+	running
+	Token string `arg:"" name:"id" help:"Its id in coffer token list, or the token itself."`
+}
+
+func (t *tokenRevokeCommand) Run(ctx context.Context) error {
+	err := t.operator().RevokeToken(ctx, strings.TrimSpace(t.Token))
+	if err == nil {
+		visible.Println("The token is revoked.")
+	}
+	return err
+}

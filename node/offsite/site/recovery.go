@@ -1,0 +1,54 @@
+package site
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"coffer/fsm"
+	"coffer/node/datadir"
+	"coffer/node/offsite"
+)
+
+// CompareRecovery raises the alarm unrecovered if the store has writes that the last recovery of this node has left out.
+// It waits for the store for as long as the context lasts, and compares each recovery once.
+func (s *Site) CompareRecovery(ctx context.Context, dir *datadir.DataDir) {
+	at, _ := dir.ReadRecovery()
+	if !s.OwesComparison(dir) {
+		return
+	}
+	for pauseFor(ctx, s.config.Plan.Timing.Segment) {
+		if s.compareRecovery(ctx, at) == nil && dir.Remove(datadir.RecoveryFile) == nil {
+			return
+		}
+	}
+}
+
+// OwesComparison reports whether CompareRecovery has work left.
+func (s *Site) OwesComparison(dir *datadir.DataDir) bool {
+	at, exists := dir.ReadRecovery()
+	return exists && s.ships() && s.epoch() > at.Epoch
+}
+
+func (s *Site) compareRecovery(ctx context.Context, at datadir.Recovery) error {
+	opened, err := s.Open(ctx, s.config.Plan.Address) // Until the new epoch is claimed, the lost nodes may ship more.
+	if err != nil {
+		return err
+	}
+	tail, err := opened.Tail(ctx, at.Epoch, 0)
+	last := tail.Last
+	hasMore := last.Last != offsite.Unknown && (last.Last > at.Index || last.Term > at.Term)
+	if err != nil || tail.Damage == nil && !hasMore {
+		return err
+	}
+	reason := fmt.Sprintf("the recovery went on from entry %d:%d, and the offsite store reaches to %[1]d:%[3]d", at.Epoch, at.Index, last.Last)
+	if tail.Damage != nil {
+		reason = fmt.Sprintf("the recovery went on from entry %d:%d, and the offsite store may have more: %v", at.Epoch, at.Index, tail.Damage)
+	}
+	err = s.config.Alarms.Raise(ctx, fsm.Unrecovered, fmt.Sprintf("epoch-%d", at.Epoch+1), reason)
+	if errors.Is(err, fsm.ErrNotFinalized) {
+		s.config.Alert(reason)
+		return nil
+	}
+	return err
+}
