@@ -166,9 +166,12 @@ func (n *Node) loadPublic() (expires time.Time, err error) {
 
 // checkReplacement keeps a certificate that clients would refuse from replacing the one in use.
 func (c *Config) checkReplacement(inUse, next *tls.Certificate) error {
+	if pki.CheckServer(inUse, "", time.Now()) != nil { // If its clients take it all the same, they must still get a renewal.
+		return pki.CheckPeriod(next.Leaf, time.Now())
+	}
 	host := c.clientHost(inUse)
 	if inUse.Leaf.VerifyHostname(host) != nil {
-		host = "" // Its clients use another name, and must still get a renewal.
+		host = "" // Its clients use another name.
 	}
 	text, err := os.ReadFile(c.TLSCert)
 	if err == nil {

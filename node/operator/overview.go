@@ -31,7 +31,7 @@ import (
 // Overview returns one look at the cluster. If no node answers in a directory that is still joining, the error says so.
 func (o *Operator) Overview(ctx context.Context, dataDir string) (all admin.Overview, err error) {
 	err = o.Call(ctx, http.MethodGet, "/admin/v1/overview", nil, &all)
-	if adminsocket.HasCode(err, "not_found") {
+	if adminsocket.HasCode(err, api.CodeNotFound) {
 		all, err = o.olderOverview(ctx)
 	}
 	all.Node.Release = fsm.ReleaseOf(all.Node.NewestMachineVersion) // A node of release 0.4 does not name it.

@@ -1,10 +1,17 @@
 package operator
 
 import (
+	"cmp"
+	"errors"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
 	"coffer/http/admin"
+	"coffer/node/datadir"
 )
 
 func TestAllIsNotCalledWellWhileANodeWithoutAVoteIsSilent(t *testing.T) {
@@ -16,5 +23,32 @@ func TestAllIsNotCalledWellWhileANodeWithoutAVoteIsSilent(t *testing.T) {
 		if got := verdict(&overview); !strings.HasSuffix(got, want) {
 			t.Errorf("the verdict is %q, want %q", got, want)
 		}
+	}
+}
+
+func TestStatusTellsWhatANodeOfRelease03Knows(t *testing.T) {
+	answers := map[string]string{
+		"/admin/v1/status":  `{"nodeId":"a","leader":"a","newestMachineVersion":3}`,
+		"/admin/v1/cluster": `{"members":[{"id":"a","voter":true,"reachable":true}]}`,
+		"/admin/v1/alarms":  `{"alarms":[]}`,
+	}
+	t.Chdir(t.TempDir()) // The path of a socket must be short.
+	socket, err := net.Listen("unix", datadir.AdminSocket)
+	if err != nil {
+		t.Fatal(err)
+	}
+	server := &httptest.Server{Listener: socket, Config: &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if answers[r.URL.Path] == "" {
+			w.WriteHeader(http.StatusNotFound)
+		}
+		_, _ = io.WriteString(w, cmp.Or(answers[r.URL.Path], `{"code":"not_found","title":"There is no such object."}`))
+	})}}
+	server.Start()
+	defer server.Close()
+	overview, err := NewOperator(".").Overview(t.Context(), ".")
+	var screen strings.Builder
+	err = errors.Join(err, PrintOverview(&screen, &overview))
+	if err != nil || overview.Well || !overview.Tolerated || !strings.Contains(screen.String(), "PROBLEM a: It runs an older release") {
+		t.Errorf("%v:\n%s", err, &screen)
 	}
 }

@@ -63,17 +63,15 @@ func isSelfIssued(c *x509.Certificate) bool { return bytes.Equal(c.RawSubject, c
 // node's own, and may be empty. Only a certificate of coffer setup must name it: an operator's may name a load balancer alone.
 func CheckServer(server *tls.Certificate, host string, now time.Time) error {
 	_, err := x509.ParseCertificates(bytes.Join(server.Certificate, nil))
+	if err == nil {
+		err = CheckPeriod(server.Leaf, now)
+	}
 	if err != nil {
 		return err
 	}
 	path := pathOf(server)
 	top := topOf(path)
-	switch {
-	case now.Before(server.Leaf.NotBefore):
-		return fmt.Errorf("%w, but from %s on", ErrNotYetValid, server.Leaf.NotBefore.UTC().Format(time.RFC3339))
-	case now.After(server.Leaf.NotAfter):
-		return fmt.Errorf("it has ended at %s", server.Leaf.NotAfter.UTC().Format(time.RFC3339))
-	case strings.HasPrefix(top.Issuer.CommonName, IssuerPrefix) && !isSelfIssued(top):
+	if strings.HasPrefix(top.Issuer.CommonName, IssuerPrefix) && !isSelfIssued(top) {
 		return errNoIssuer
 	}
 	options := x509.VerifyOptions{Roots: x509.NewCertPool(), Intermediates: x509.NewCertPool(), CurrentTime: now}
@@ -86,6 +84,17 @@ func CheckServer(server *tls.Certificate, host string, now time.Time) error {
 	}
 	_, err = server.Leaf.Verify(options)
 	return err
+}
+
+// CheckPeriod fails for a certificate that is not valid at a time.
+func CheckPeriod(c *x509.Certificate, now time.Time) error {
+	switch {
+	case now.Before(c.NotBefore):
+		return fmt.Errorf("%w, but from %s on", ErrNotYetValid, c.NotBefore.UTC().Format(time.RFC3339))
+	case now.After(c.NotAfter):
+		return fmt.Errorf("it has ended at %s", c.NotAfter.UTC().Format(time.RFC3339))
+	}
+	return nil
 }
 
 var errNoIssuer = errors.New("the file lacks the certificate of its issuer")

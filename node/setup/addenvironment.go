@@ -106,6 +106,10 @@ func (a *Addition) OpenPort(ctx context.Context, own Node) error {
 	}
 	e := entries{text: strings.TrimSuffix(string(text), "\n") + "\n"}
 	e.setCluster(m)
+	edited := variables.Parse(a.Config.Path, []byte(e.text))
+	if len(edited.Mistakes) > 0 || edited.Value("COFFER_CLUSTER_ADDR") == "" {
+		return exit.Refused("no line can be added to %s: save it as UTF-8", a.Config.Path)
+	}
 	if a.Folder.IssuesCertificate(a.Config.Value("COFFER_TLS_CERT")) {
 		err = a.certifyOwnHost(ctx, own.ID, m.host)
 		if !isLoopback(m.host) {

@@ -37,10 +37,9 @@ func (b *verbBench) join() []string {
 }
 
 // joined starts a newcomer that has become one. Until node.json is there the
-// directory is nobody's, and the same node joins it with another token.
+// directory is nobody's, and the same node joins it with the same token.
 func (b *verbBench) joined(t *testing.T) {
 	if _, err := os.Stat(filepath.Join(b.dir, "node.json")); err != nil {
-		b.token = b.newToken(t)
 		mustRun(t, b.join()...)
 	}
 	n := &Node{ID: b.newcomer(), Dir: b.dir, HTTP: host + "240:4001", Port: host + "240:7001", t: t}

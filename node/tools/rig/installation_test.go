@@ -333,11 +333,15 @@ func (h *machine) add(added []*machine, flags ...string) {
 	}
 }
 
-// recovering returns the command that recovers this node.
-func (h *machine) recovering(flags ...string) []string {
+func (h *machine) clusterID() string {
 	id, err := datadir.ReadIdentity(h.data())
 	check(h.t, err)
-	return append([]string{"recover", "--i-have-lost-quorum", "--cluster-id", id.ClusterID}, flags...)
+	return id.ClusterID
+}
+
+// recovering returns the command that recovers this node.
+func (h *machine) recovering(flags ...string) []string {
+	return append([]string{"recover", "--i-have-lost-quorum", "--cluster-id", h.clusterID()}, flags...)
 }
 
 func (h *machine) disarm(kind string) {
