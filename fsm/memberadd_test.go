@@ -17,7 +17,7 @@ func TestAnAdditionMayBeRepeatedCorrectedAndRevoked(t *testing.T) {
 	for range 2 {
 		fsmtest.Must(p.Machine, fsm.AddMembers, replacing("a", "d", "typo:1", "0d"))
 	}
-	fsmtest.Rejects(p.Machine, fsm.AddMembers, replacing("a", "e", "e:1", "0e"), fsm.ErrMemberExists)
+	_ = fsmtest.Rejects(p.Machine, fsm.AddMembers, replacing("a", "e", "e:1", "0e"), fsm.ErrMemberExists)
 	fsmtest.Must(p.Machine, fsm.AddMembers, replacing("a", "d", "d:1", "1d"))
 	p.admit(fsm.Admission{Node: "d", Token: "0d", Key: "k"}, fsm.ErrTokenInvalid)
 	fsmtest.Must(p.Machine, fsm.RevokeToken, fsm.Revocation{Hash: "1d"})
@@ -27,7 +27,7 @@ func TestAnAdditionMayBeRepeatedCorrectedAndRevoked(t *testing.T) {
 	p.admit(fsm.Admission{Node: "d", Token: "2d", Key: "k"}) // It dies before it votes.
 	fsmtest.Must(p.Machine, fsm.AddMembers, replacing("d", "e", "d:1", "0e"))
 	p.admit(fsm.Admission{Node: "e", Token: "0e", Key: "k"})
-	fsmtest.Rejects(p.Machine, fsm.RevokeToken, fsm.Revocation{Hash: "0e"}, fsm.ErrTokenUnknown)
+	_ = fsmtest.Rejects(p.Machine, fsm.RevokeToken, fsm.Revocation{Hash: "0e"}, fsm.ErrTokenUnknown)
 	p.Read(func(v *store.View) {
 		e, _ := fsm.MemberOf(v, "e")
 		p.Equal([]any{fsm.Removed(v, "d"), e.Planned.Replaces}, []any{true, "a"})

@@ -52,7 +52,7 @@ func TestOneOperatorMakesATokenBelowLevel5AndForARestoredNodeItself(t *testing.T
 	o := control(bank.New(t, fsmtest.Options{}))
 	o.As(fsm.Actor{Kind: fsm.Operator, ID: "restore", Node: "new"})
 	fsmtest.Must(o.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "aa", Node: "new", Lifetime: store.Hour})
-	fsmtest.Rejects(o.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "bb", Node: "other", Lifetime: store.Hour}, fsm.ErrUnknownOperator)
+	_ = fsmtest.Rejects(o.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "bb", Node: "other", Lifetime: store.Hour}, fsm.ErrUnknownOperator)
 	o.As(ann)
 	id := o.wants(settings.UpdateSettings.Name, func() error { return o.change(settings.GuardLevel.Name, "4") })
 	o.As(bob)
