@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"coffer/node"
 )
@@ -106,7 +107,13 @@ func walkStreams(t *testing.T, c *apiContract) {
 	}
 
 	for range 4 {
-		listen(t, n, admin.token, "").hears("hello")
+		// The first stream counts until the node has noticed that its client is gone.
+		more := listen(t, n, admin.token, "")
+		for began := time.Now(); more.StatusCode == http.StatusTooManyRequests && time.Since(began) < patience; {
+			time.Sleep(100 * time.Millisecond)
+			more = listen(t, n, admin.token, "")
+		}
+		more.hears("hello")
 	}
 	refused := listen(t, n, admin.token, "")
 	answer, err := io.ReadAll(refused.Body)
