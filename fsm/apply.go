@@ -233,6 +233,7 @@ func (m *Machine) context(batch *store.Batch, r *Request, now store.Time, versio
 		Reason:  r.Reason,
 		Version: version,
 		Salt:    m.options.Salt,
+		sender:  &r.Actor,
 		machine: m,
 		last:    now - 1,
 	}

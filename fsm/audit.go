@@ -86,6 +86,17 @@ func AuditLength(r store.Reader) (length uint64, last [32]byte) {
 	return end.Length, end.Hash
 }
 
+// AuditHashAt is the hash that AuditLength returned when the log had so many records. It is zero beyond the log.
+func AuditHashAt(r store.Reader, length uint64) (last [32]byte) {
+	if length == 0 || length > audit.Length(r) {
+		return last
+	}
+	return hashAudit(audit.Get(r, length-1))
+}
+
+// AuditTables are those of the audit log.
+func AuditTables() []store.Shape { return []store.Shape{audit, auditEnds} }
+
 // Audit returns up to limit records from number from on, the first being 0.
 func Audit(r store.Reader, from uint64, limit int) []AuditRecord {
 	var records []AuditRecord

@@ -34,6 +34,8 @@ type Context struct {
 	elapsed store.Time // the age of the log, by which requests are forgotten
 	halt    error      // see Halt
 
+	sender     *Actor   // of the request
+	authors    Authors  // see Attribute
 	staffRoles []string // see ActsAsStaff
 	unchecked  bool     // see AwaitCheck
 }

@@ -19,7 +19,7 @@ var (
 
 // listener is a domain that follows the probe's hook.
 func listener(name string, run func(ctx *fsm.Context, event add) error, tables ...store.Shape) fsm.Module {
-	return fsm.Module{Name: name, Tables: tables, Listens: []fsm.Listener{counted.Listen(run)}}
+	return fsm.Module{Name: name, Tables: fsm.Tables{Unbound: tables}, Listens: []fsm.Listener{counted.Listen(run)}}
 }
 
 func TestListenersRunInModuleOrderInTheSameBatch(t *testing.T) {

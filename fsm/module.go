@@ -5,7 +5,7 @@ import "coffer/store"
 // Module is one domain: its tables, commands and what always holds for them.
 type Module struct {
 	Name       string
-	Tables     []store.Shape
+	Tables     Tables
 	Commands   []Handler
 	Invariants []Invariant
 	// Before runs ahead of each handler, in module order and in the same batch;
@@ -53,7 +53,7 @@ func (h Hook[T]) Fire(ctx *Context, event T) error {
 func Schema(modules []Module) (*store.Schema, error) {
 	var shapes []store.Shape
 	for _, module := range WithSystem(modules) {
-		shapes = append(shapes, module.Tables...)
+		shapes = append(shapes, module.Tables.All()...)
 	}
 	schema, err := store.NewSchema(shapes...)
 	if err != nil {

@@ -108,7 +108,7 @@ func actHandler(ctx *fsm.Context, c behave) (ticked, error) {
 func module(changes ...func(*fsm.Module)) fsm.Module {
 	m := fsm.Module{
 		Name:   "probe",
-		Tables: []store.Shape{counters, sightings},
+		Tables: fsm.Tables{Unbound: []store.Shape{counters, sightings}},
 		Commands: []fsm.Handler{
 			fsm.Handle(addTo, addHandler), fsm.Handle(survey, addHandler), fsm.Handle(act, actHandler),
 			fsm.Handle(tell, func(ctx *fsm.Context, c add) (fsm.Nothing, error) {

@@ -12,7 +12,9 @@ import (
 )
 
 // chainModule only brings the tables that a founded ledger needs.
-func chainModule() fsm.Module { return fsm.Module{Name: "chain", Tables: ledgerchain.Tables()} }
+func chainModule() fsm.Module {
+	return fsm.Module{Name: "chain", Tables: fsm.Tables{Unbound: ledgerchain.Tables()}}
+}
 
 func open(t *testing.T, modules ...fsm.Module) *store.DB {
 	t.Helper()
@@ -54,11 +56,11 @@ func TestDuplicateNamesAreRefused(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	same := fsm.Module{Name: "other", Tables: []store.Shape{store.NewJournal[counter]("probe.counters")}}
+	same := fsm.Module{Name: "other", Tables: fsm.Tables{Unbound: []store.Shape{store.NewJournal[counter]("probe.counters")}}}
 	if _, err := fsm.Schema([]fsm.Module{module(), same}); err == nil {
 		t.Error("two tables of one name are accepted")
 	}
-	if _, err := fsm.Schema([]fsm.Module{module(), {Name: "x", Tables: []store.Shape{counters}}}); err == nil {
+	if _, err := fsm.Schema([]fsm.Module{module(), {Name: "x", Tables: fsm.Tables{Unbound: []store.Shape{counters}}}}); err == nil {
 		t.Error("one table in two modules is accepted")
 	}
 }

@@ -101,8 +101,12 @@ func Alarms(r store.Reader) []Alarm {
 // checks of the whole state.
 func WithSystem(modules []Module) []Module {
 	return append([]Module{{
-		Name:   "system",
-		Tables: []store.Shape{clusters, terms, alarms, freezes, requests, requestIDs, outcomes, members, tokens, epochs, audit, auditEnds, auditStarts, mentions, beginnings},
+		Name: "system",
+		Tables: Tables{
+			Bound:   []store.Shape{audit},
+			Derived: []store.Shape{auditEnds},
+			Unbound: []store.Shape{clusters, terms, alarms, freezes, requests, requestIDs, outcomes, members, tokens, epochs, auditStarts, mentions, beginnings},
+		},
 		Commands: []Handler{
 			Handle(Found, found), Handle(BeginTerm, beginTerm), Handle(Assert, assert),
 			Handle(RaiseAlarm, raiseAlarm), Handle(DisarmAlarm, disarmAlarm), Handle(RestateAlarm, restateAlarm),

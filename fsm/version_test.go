@@ -45,7 +45,7 @@ var (
 
 func oldShop(t *testing.T) *probe {
 	return newProbe(t, fsmtest.Options{Version: 1, Modules: []fsm.Module{{
-		Name: "shop", Tables: []store.Shape{items},
+		Name: "shop", Tables: fsm.Tables{Unbound: []store.Shape{items}},
 		Commands: []fsm.Handler{fsm.Handle(list, func(ctx *fsm.Context, c item) (item, error) {
 			items.Put(ctx, c)
 			return c, nil
@@ -56,7 +56,7 @@ func oldShop(t *testing.T) *probe {
 // laterShop has handlers that never ask which version is in force.
 func laterShop(t *testing.T, version uint32) *probe {
 	return newProbe(t, fsmtest.Options{Version: version, Modules: []fsm.Module{{
-		Name: "shop", Tables: []store.Shape{laterItems, prices},
+		Name: "shop", Tables: fsm.Tables{Unbound: []store.Shape{laterItems, prices}},
 		Commands: []fsm.Handler{
 			fsm.Handle(laterList, func(ctx *fsm.Context, c laterItem) (laterItem, error) {
 				c.Listed = ctx.Now

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
+	"hash"
 	"slices"
 )
 
@@ -24,10 +25,14 @@ func (b Balance) AppendLine(dst []byte) []byte {
 
 // Leaf returns the balance's leaf: keyed, so that nobody can try out accounts and amounts against a proof.
 func (b Balance) Leaf(sealKey *[32]byte) Hash {
-	message := append([]byte(b.Currency), 0)
-	keyed := hmac.New(sha256.New, sealKey[:])
+	return b.leaf(hmac.New(sha256.New, sealKey[:]), nil)
+}
+
+func (b Balance) leaf(keyed hash.Hash, room []byte) Hash {
+	message := append(append(room, b.Currency...), 0)
+	keyed.Reset()
 	keyed.Write(append(message, b.Account...))
-	blind := keyed.Sum(nil)[:BlindSize]
+	blind := keyed.Sum(room)[:BlindSize]
 	return Leaf(b.AppendLine(blind))
 }
 
@@ -41,8 +46,10 @@ func SortBalances(balances []Balance) {
 // BalancesRoot returns the root over sorted balances.
 func BalancesRoot(balances []Balance, sealKey *[32]byte) Hash {
 	var tree Tree
+	keyed := hmac.New(sha256.New, sealKey[:])
+	room := make([]byte, 0, 256)
 	for _, b := range balances {
-		tree.Append(b.Leaf(sealKey))
+		tree.Append(b.leaf(keyed, room))
 	}
 	return tree.Root()
 }

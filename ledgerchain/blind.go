@@ -24,3 +24,9 @@ func (s *Salt) Name(identifier string) string {
 	sum := s.keys.name.sum([]byte(identifier))
 	return hex.EncodeToString(sum[:])
 }
+
+// Pseudonym stands for an operator's login in entries. Nobody without the salt can try out logins against it.
+func (s *Salt) Pseudonym(login string) string {
+	const digits = 16
+	return "opr_" + s.Blind(MaxSize, "operator\n"+login)[:digits] // No entry has this index.
+}

@@ -31,6 +31,22 @@ const (
 	KindEpoch      = "epoch"       // first entry of a new origin after a restore
 )
 
+// Kinds of entry from which package rules derives the books, beside seals and closings.
+const (
+	KindAccount  = "account-open" // gives a new account its ledger, name and type
+	KindPosting  = "posting"      // a transaction between such accounts
+	KindCalendar = "calendar"     // dates the entries of the built-in ledgers
+	KindErasure  = "erasure"      // names entries whose content is gone, from version 5 on
+)
+
+// Private members that version 5 has added.
+const (
+	SourceMember   = "source"
+	MakerMember    = "maker" // left out where it is the entry's actor
+	ApproverMember = "approver"
+	ErasedMember   = "entries" // of an erasure: a list of indexes
+)
+
 // KindScreening is the kind of every entry about sanctions screening: an import, a check, a round or a decision.
 // Only its private members say which, so a public ledger betrays no hit.
 const KindScreening = "screening"

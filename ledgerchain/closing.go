@@ -1,6 +1,8 @@
 package ledgerchain
 
 import (
+	"crypto/hmac"
+	"crypto/sha256"
 	"math/bits"
 	"strconv"
 )
@@ -28,6 +30,16 @@ func (b *ClosingBalance) Leaf(salt []byte) Hash {
 	line = AppendString(append(line, `,"ledger":`...), b.Ledger)
 	line = AppendString(append(line, `,"through":`...), b.Through)
 	return Leaf(append(line, '}'))
+}
+
+// ClosingSalts returns the salts of a closing's accounts by name, for one goroutine.
+func ClosingSalts(key string) func(account string) []byte {
+	keyed := hmac.New(sha256.New, []byte(key))
+	return func(account string) []byte {
+		keyed.Reset()
+		keyed.Write([]byte(account))
+		return keyed.Sum(nil)[:BlindSize]
+	}
 }
 
 // BalanceProof proves one closing balance to whoever has the log's policy. Nothing in it may be

@@ -20,6 +20,9 @@ var (
 // Tables lists what this package keeps in the store.
 func Tables() []store.Shape { return []store.Shape{rows, ends, tiles} }
 
+// DerivedTables lists those of them that follow from the entries.
+func DerivedTables() []store.Shape { return []store.Shape{ends, tiles} }
+
 // Journal returns the journal of the entries, for the archive.
 func Journal() *store.RawJournal { return rows }
 

@@ -88,6 +88,9 @@ func ParseString(value []byte) (s string, ok bool) {
 
 // ParseInt decodes an integer value, a number or the decimal string that stands for a large one.
 func ParseInt(value []byte) (n int64, ok bool) {
+	if n, isPlain := parsePlainInt(value); isPlain {
+		return n, true
+	}
 	quoted := len(value) >= 2 && value[0] == '"' && value[len(value)-1] == '"'
 	text := value
 	if quoted {
@@ -100,6 +103,25 @@ func ParseInt(value []byte) (n int64, ok bool) {
 	// Only the one canonical spelling counts.
 	var scratch [24]byte
 	return n, bytes.Equal(AppendInt(scratch[:0], n), value)
+}
+
+// parsePlainInt reads the usual amount: up to 15 digits, which are within MaxInteger, without a leading zero.
+func parsePlainInt(value []byte) (n int64, ok bool) {
+	sign := int64(1)
+	if len(value) > 0 && value[0] == '-' {
+		sign = -1
+		value = value[1:]
+	}
+	if len(value) == 0 || len(value) > 15 || value[0] == '0' {
+		return 0, false
+	}
+	for _, digit := range value {
+		if digit < '0' || digit > '9' {
+			return 0, false
+		}
+		n = n*10 + int64(digit-'0')
+	}
+	return sign * n, true
 }
 
 // compareNames orders two raw names of members by their decoded bytes, as RFC 8785 asks.

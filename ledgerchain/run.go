@@ -17,6 +17,7 @@ type Run struct {
 	hasher  *hasher
 	strict  bool
 	noTree  bool
+	onLeaf  func(Hash)
 	erased  uint64
 	unkeyed uint64
 	fault   *Fault
@@ -35,6 +36,9 @@ func (r *Run) RequireCanonical() { r.strict = true }
 
 // SkipTree is for a caller that hashes the leaves itself. Leaves stays empty, so Join and CheckEnd fail.
 func (r *Run) SkipTree() { r.noTree = true }
+
+// OnLeaf has the run tell the leaf of each good entry.
+func (r *Run) OnLeaf(tell func(Hash)) { r.onLeaf = tell }
 
 // Start returns the head the run started behind.
 func (r *Run) Start() Head { return r.start }
@@ -95,7 +99,11 @@ func (r *Run) add(row *Row) bool {
 	}
 	r.end = end
 	if !r.noTree {
-		r.leaves.Append(Leaf(entry))
+		leaf := Leaf(entry)
+		r.leaves.Append(leaf)
+		if r.onLeaf != nil {
+			r.onLeaf(leaf)
+		}
 	}
 	return true
 }

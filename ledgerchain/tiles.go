@@ -4,13 +4,27 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
 
 	"coffer/store"
 )
 
 // CheckTiles compares every stored tile with the rows and tiles below it, and
 // reports what is missing, wrong or too much.
-func CheckTiles(v *store.View) error {
+func CheckTiles(v *store.View) error { return CheckTilesFrom(v, nil) }
+
+// CheckLeaves compares a full tile of the lowest level with the leaves of its entries.
+func CheckLeaves(v *store.View, number uint64, leaves []Hash) error {
+	if number < firstTile(v) {
+		return nil
+	}
+	tile, _ := tiles.Get(v, store.PairOf(store.Uint64(0), store.Uint64(number)))
+	tile.Number = number // A missing one has none.
+	return tile.compare(slices.Values(leaves))
+}
+
+// CheckTilesFrom is CheckTiles for a caller who has given the first tiles to CheckLeaves, and knows their roots.
+func CheckTilesFrom(v *store.View, roots []Hash) error {
 	want := make([]uint64, maxTile+1) // full tiles of each level
 	for level, full := 0, Size(v)/TileWidth; full > 0; level, full = level+1, full/TileWidth {
 		want[level] = full
@@ -22,7 +36,14 @@ func CheckTiles(v *store.View) error {
 			return fmt.Errorf("tile %d/%d should not be there", tile.Level, tile.Number)
 		}
 		have[tile.Level]++
-		if err := checkTile(v, &tile); err != nil {
+		if tile.Level == 0 && tile.Number < uint64(len(roots)) {
+			continue
+		}
+		below := hashesBelow(v, tile.Level, tile.Number)
+		if end := (tile.Number + 1) * TileWidth; tile.Level == 1 && end <= uint64(len(roots)) {
+			below = slices.Values(roots[end-TileWidth : end])
+		}
+		if err := tile.compare(below); err != nil {
 			return err
 		}
 	}
@@ -35,11 +56,15 @@ func CheckTiles(v *store.View) error {
 }
 
 func checkTile(v *store.View, tile *storedTile) error {
+	return tile.compare(hashesBelow(v, tile.Level, tile.Number))
+}
+
+func (tile *storedTile) compare(below iter.Seq[Hash]) error {
 	if len(tile.Hashes) != TileWidth*HashSize {
 		return fmt.Errorf("tile %d/%d has %d bytes", tile.Level, tile.Number, len(tile.Hashes))
 	}
 	i := 0
-	for hash := range hashesBelow(v, tile.Level, tile.Number) {
+	for hash := range below {
 		if hash != Hash(tile.Hashes[i*HashSize:]) {
 			return fmt.Errorf("tile %d/%d: hash %d is not the one of what is below", tile.Level, tile.Number, i)
 		}

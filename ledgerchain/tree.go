@@ -163,6 +163,9 @@ func (r *Range) AppendRange(next *Range) error {
 }
 
 // push adds a perfect subtree and merges it with left siblings as far as they are in the range.
+// First returns the root of the first full subtree of a range that is not empty.
+func (r *Range) First() Hash { return r.nodes[0].hash }
+
 func (r *Range) push(level int, hash Hash) {
 	end := r.end + 1<<level
 	for n := len(r.nodes); n > 0 && r.end>>level&1 == 1 && r.nodes[n-1].level == level; n-- {

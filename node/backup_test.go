@@ -116,7 +116,7 @@ func TestANodeBacksUpByItself(t *testing.T) {
 		t.Errorf("the metrics show %v backups, and %v for failing", kept, failing)
 	}
 	files, _ := filepath.Glob(filepath.Join(plan.Dir, "*.coffer"))
-	if report, err := offline.VerifyBackup(t.Context(), files[0], []string{secret}, h.config.Secrets.Salt, offline.Archive{}, nil); err != nil || !report.Encrypted || !report.Keyed {
+	if report, err := offline.VerifyBackup(t.Context(), files[0], []string{secret}, offline.Verification{Salt: h.config.Secrets.Salt}, nil); err != nil || !report.Encrypted || !report.Keyed {
 		t.Errorf("%+v, %v", report, err)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/ledgerchain"
@@ -94,14 +95,13 @@ func (n *Node) exportOf(v *store.View, signed checkpoint.Signed) (e *audit.Expor
 		Created: n.Now(), Term: v.Applied().Term, Index: v.Index(), Signed: signed.Note,
 		Checkpoint: ledgerchain.Checkpoint{Origin: signed.Origin, Size: signed.Size, Root: signed.Root},
 		Balances:   ledger.Balances(v), BalancesAt: ledgerchain.Size(v), Rows: n.visitRows,
+		Stated: book.Stated(v), RecordsErasures: store.VersionOf(v) >= 5,
 	}
 	if e.Signer, err = n.keys.SnapshotSigner(v); err != nil {
 		return nil, noSnapshot(err.Error())
 	}
-	if seal, ok := ledger.LatestSeal(v); ok {
-		e.SealKey = seal.Key // that of all seals
-	} else if _, err := rand.Read(e.SealKey[:]); err != nil {
-		return nil, err
+	if _, isSealed := ledger.LatestSeal(v); !isSealed {
+		_, _ = rand.Read(e.Stated.SealKey[:]) // It never fails.
 	}
 	e.LedgerID, err = ledgerchain.LedgerID(v)
 	return e, err

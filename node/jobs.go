@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"coffer/cluster"
+	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/http/console"
 	"coffer/ledgerchain"
@@ -44,7 +45,7 @@ func (j *jobs) backingUp(step string, done, total int64) {
 
 // verifyFor begins to verify this node's copy of the chain, unless that is under way.
 func (n *Node) verifyFor(ctx context.Context, by console.Requester) error {
-	if err := n.recordRequest(ctx, by, "verify"); err != nil {
+	if err := n.recordRequest(ctx, by, fsm.Note{Action: "verify", About: "asked for"}); err != nil {
 		return err
 	}
 	v := n.db.Latest()

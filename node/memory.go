@@ -55,3 +55,12 @@ func availableMemory() int64 {
 	}
 	return int64(bytes)
 }
+
+// CollectLess sets the garbage collector of a command that verifies a state. That keeps all accounts in memory, so it
+// gets no limit. GOGC in the environment wins.
+func CollectLess() {
+	const percent = 200
+	if _, set := os.LookupEnv("GOGC"); !set {
+		debug.SetGCPercent(percent)
+	}
+}

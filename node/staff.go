@@ -14,7 +14,7 @@ import (
 // forStaff is what this node offers to those who work with the console.
 func (n *Node) forStaff() *console.Node {
 	return &console.Node{
-		Health: n.health, Jobs: n.jobsForStaff, Describe: n.describe, Transfer: n.transferFor, Verify: n.verifyFor, Backup: n.backupFor,
+		Health: n.health, Jobs: n.jobsForStaff, Describe: n.describe, Transfer: n.transferFor, Verify: n.verifyFor, Backup: n.backupFor, Record: n.recordRequest,
 		Beside: n.beside,
 	}
 }
@@ -62,7 +62,7 @@ func (n *Node) transferFor(ctx context.Context, by console.Requester, node strin
 }
 
 func (n *Node) backupFor(ctx context.Context, by console.Requester, to io.Writer, recipients []string) error {
-	if err := n.recordRequest(ctx, by, "backup"); err != nil {
+	if err := n.recordRequest(ctx, by, fsm.Note{Action: "backup", About: "asked for"}); err != nil {
 		return err
 	}
 	sum, err := n.Backup(ctx, to, recipients)
@@ -71,11 +71,11 @@ func (n *Node) backupFor(ctx context.Context, by console.Requester, to io.Writer
 }
 
 // recordRequest puts an action on the record before it begins, which it must not after an error.
-func (n *Node) recordRequest(ctx context.Context, by console.Requester, action string) error {
+func (n *Node) recordRequest(ctx context.Context, by console.Requester, note fsm.Note) error {
 	ctx, cancel := context.WithTimeout(ctx, readPatience)
 	defer cancel()
 	origin := fsm.Origin{Actor: by.Actor, Reason: n.personal.Reason(ctx, by.Reason)}
-	_, err := fsm.RecordAction.Submit(fsm.NewCaller(ctx, origin), n, fsm.Note{Action: action, About: "asked for"})
+	_, err := fsm.RecordAction.Submit(fsm.NewCaller(ctx, origin), n, note)
 	return err
 }
 

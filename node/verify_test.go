@@ -65,7 +65,7 @@ func tamperings(wallet string) []tampering {
 			a.Credits += 100
 			return store.Encode(&a)
 		}, offline.VerifyAccounts, "balances", wallet},
-		{"an account", "ledger.accounts", is("fees:aevion:KZT\x00"), nil, offline.VerifyAccounts, "balances", "4 accounts, 3 exist"},
+		{"an account", "ledger.accounts", is("fees:aevion:KZT\x00"), nil, offline.VerifyAccounts, "balances", "found fees:aevion:KZT in KZT"},
 		{"the freeze", "system.freeze", nil, func([]byte) []byte {
 			return store.Encode(&struct {
 				Alarms int64 `cbor:"1,keyasint"`

@@ -9,6 +9,7 @@ import (
 	"hash"
 	"hash/crc32"
 	"io"
+	"sync"
 )
 
 // The first line of a stream ends with its format.
@@ -102,13 +103,14 @@ func (w *frameWriter) frame(kind byte, payload []byte) error {
 
 // frameReader reads frames in constant memory and adds up what it has read.
 type frameReader struct {
-	from   *bufio.Reader
-	sum    hash.Hash
-	offset int64 // of what comes next
-	start  int64 // of the frame read last
-	buffer []byte
-	head   [5]byte
-	tail   [4]byte
+	from    *bufio.Reader
+	sum     hash.Hash
+	offset  int64          // of what comes next
+	start   int64          // of the frame read last
+	hashing sync.WaitGroup // of that frame, while the caller uses its rows
+	buffer  []byte
+	head    [5]byte
+	tail    [4]byte
 }
 
 func newFrameReader(from io.Reader) (*frameReader, error) {
@@ -119,6 +121,7 @@ func newFrameReader(from io.Reader) (*frameReader, error) {
 	}
 	switch {
 	case string(line) == firstLine:
+		r.sum.Write(line)
 		return r, nil
 	case string(line[:len(title)]) == title:
 		return nil, r.judgeFormat(line)
@@ -149,13 +152,19 @@ func (r *frameReader) read(b []byte) error {
 	if err != nil {
 		return readError{err}
 	}
-	r.sum.Write(b)
 	return nil
+}
+
+// hash is the SHA-256 of the stream up to the end of the frame read last.
+func (r *frameReader) hash() [sha256.Size]byte {
+	r.hashing.Wait()
+	return [sha256.Size]byte(r.sum.Sum(nil))
 }
 
 // next returns the next frame, verified against its checksum. The payload is
 // good until the call after.
 func (r *frameReader) next() (kind byte, payload []byte, err error) {
+	r.hashing.Wait()
 	r.start = r.offset
 	if err := r.read(r.head[:]); err != nil {
 		return 0, nil, r.damaged(err)
@@ -174,6 +183,12 @@ func (r *frameReader) next() (kind byte, payload []byte, err error) {
 	if binary.BigEndian.Uint32(r.tail[:]) != crc {
 		return 0, nil, r.damaged(errChecksum)
 	}
+	parts := [...][]byte{r.head[:], payload, r.tail[:]}
+	r.hashing.Go(func() {
+		for _, part := range parts {
+			r.sum.Write(part)
+		}
+	})
 	return r.head[0], payload, nil
 }
 

@@ -64,10 +64,11 @@ type Sum struct {
 
 // Summary describes a stream that was written or read to its end.
 type Summary struct {
-	Header Header
-	Footer Footer
-	SHA256 [32]byte // of everything before the last frame
-	Bytes  int64    // of the whole stream
+	Header      Header
+	Footer      Footer
+	SHA256      [32]byte // of everything before the last frame
+	WholeSHA256 [32]byte // of the whole stream
+	Bytes       int64    // of the whole stream
 }
 
 const maxClusterID = 255

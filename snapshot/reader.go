@@ -25,7 +25,8 @@ type Reader struct {
 	read   int    // bytes of the frame before them
 	full   bool   // the frame before was as long as one must be
 	bucket string
-	key    []byte // of the row before
+	check  func(store.Row) error // of that bucket
+	key    []byte                // of the row before
 	counts []Count
 }
 
@@ -61,7 +62,7 @@ func (r *Reader) Header() Header { return r.header }
 
 // Summary describes the stream; it is complete once Next has answered io.EOF.
 func (r *Reader) Summary() Summary {
-	return Summary{Header: r.header, Footer: r.footer, SHA256: r.sum, Bytes: r.frames.offset}
+	return Summary{Header: r.header, Footer: r.footer, SHA256: r.sum, WholeSHA256: r.frames.hash(), Bytes: r.frames.offset}
 }
 
 // Next returns the next row, verified against its checksum and in order. It
@@ -122,6 +123,7 @@ func (r *Reader) begin(payload []byte) error {
 			return errRowOrder
 		}
 		r.bucket, r.key = string(name), r.key[:0]
+		r.check = store.RowCheck(r.bucket)
 		r.counts = append(r.counts, Count{Bucket: r.bucket})
 	} else if !r.full {
 		return errBlock
@@ -148,7 +150,7 @@ func (r *Reader) cutRow() (row store.Row, err error) {
 	if bytes.Compare(row.Key, r.key) <= 0 {
 		return row, errRowOrder
 	}
-	if err := store.CheckRow(row); err != nil {
+	if err := r.check(row); err != nil {
 		return row, fmt.Errorf("row %x of %s: %w", row.Key, row.Bucket, err)
 	}
 	r.key = append(r.key[:0], row.Key...)
@@ -166,7 +168,7 @@ func (r *Reader) end(payload []byte) (err error) {
 	if !slices.Equal(r.footer.Counts, r.counts) {
 		return r.frames.damaged(errCounts)
 	}
-	r.frames.sum.Sum(r.sum[:0])
+	r.sum = r.frames.hash()
 	kind, stored, err := r.frames.next()
 	if err != nil {
 		return err

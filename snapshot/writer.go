@@ -107,6 +107,7 @@ func (w *writer) all(rows func(visit func(store.Row) error) error, summary *Summ
 	w.frames.sum.Sum(summary.SHA256[:0])
 	err := w.frames.frame(hashFrame, summary.SHA256[:])
 	summary.Bytes = w.frames.offset
+	w.frames.sum.Sum(summary.WholeSHA256[:0])
 	return err
 }
 

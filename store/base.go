@@ -45,6 +45,8 @@ type base struct {
 	parts   *runFile
 	runs    map[runs.Name]*runs.Reader
 
+	hasSoundPages atomic.Bool // see View.CheckParts
+
 	popular []atomic.Value // by rank: the popularRows of a table
 }
 

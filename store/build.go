@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"go.etcd.io/bbolt"
@@ -17,12 +18,13 @@ import (
 // Builder writes a new state file from rows in the order of Export.Rows. Until
 // Finish the file is at index 0 and not durable. It belongs to one goroutine.
 type Builder struct {
-	options Options
-	file    *bbolt.DB
-	tx      *bbolt.Tx
-	bytes   int // put since the transaction began
-	memory  arena
-	sums    sumWriter
+	options  Options
+	file     *bbolt.DB
+	tx       *bbolt.Tx
+	bytes    int    // put since the transaction began
+	rowCount int    // likewise, outside journals
+	memory   []byte // of the values, which bbolt needs until the commit
+	sums     sumWriter
 
 	declared *bucket
 	rows     *summedTree // of the bucket or partition
@@ -37,6 +39,10 @@ type Builder struct {
 
 // buildBytes is how much a transaction of a Builder takes: memory is bounded.
 const buildBytes = 16 << 20
+
+// buildRows is how many rows of tables a transaction takes. bbolt keeps them all in one node
+// until the commit, which it searches for each row and copies as it grows.
+const buildRows = 4096
 
 // buildFill leaves room in pages, which are written in order but grow at random
 // places later.
@@ -119,14 +125,17 @@ func (b *Builder) add(r Row) error {
 	if b.rows == nil {
 		b.fill(b.tx.Bucket([]byte(b.declared.name)))
 	}
-	sealed := append(b.memory.grow(len(r.Sealed)), r.Sealed...)
+	b.memory = append(b.memory, r.Sealed...)
+	sealed := slices.Clip(b.memory[len(b.memory)-len(r.Sealed):])
 	if b.declared.kind == journalBucket {
 		b.tail.rows = append(b.tail.rows, sealed)
 	} else if err := b.rows.Put(key, sealed); err != nil {
 		return err
+	} else {
+		b.rowCount++
 	}
 	b.last = append(b.last[:0], r.Key...)
-	if b.bytes += len(r.Key) + len(r.Sealed) + rowOverhead; b.bytes >= buildBytes {
+	if b.bytes += len(r.Key) + len(r.Sealed) + rowOverhead; b.bytes >= buildBytes || b.rowCount >= buildRows {
 		return b.commit()
 	}
 	return nil
@@ -219,7 +228,8 @@ func (b *Builder) commit() error {
 		return err
 	}
 	tx := b.tx
-	b.tx, b.rows, b.bytes, b.memory = nil, nil, 0, arena{}
+	b.tx, b.rows, b.bytes, b.memory = nil, nil, 0, b.memory[:0]
+	b.rowCount = 0
 	if err := tx.Commit(); err != nil {
 		return fmt.Errorf("commit: %w", err)
 	}

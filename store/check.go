@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -22,25 +23,42 @@ type Checked struct {
 // It reports what is wrong and goes on; progress is told after each shape. What
 // a damaged shape should hold besides is not checked.
 func (v *View) Check(report func(Problem), progress func(Checked)) {
+	for _, part := range v.CheckParts(report) {
+		if checked := part(report); checked.Name != "" {
+			progress(checked)
+		}
+	}
+}
+
+// CheckParts is Check in parts that may run side by side: one for the sorted runs, which has no name, and one for each shape.
+// It leaves out the pages that CheckPages has found sound in a file that is only inspected.
+func (v *View) CheckParts(report func(Problem)) (parts []func(report func(Problem)) Checked) {
 	trees := map[*bucket]uint64{}
-	for _, found := range v.base.pages.verifyBuckets(v.db.schema, report) {
-		trees[v.db.schema.named(found.name)] = found.root
+	if !v.base.hasSoundPages.Load() {
+		for _, found := range v.base.pages.verifyBuckets(v.db.schema, report) {
+			trees[v.db.schema.named(found.name)] = found.root
+		}
 	}
-	v.checkRuns(trees[runRows], report)
+	parts = append(parts, func(report func(Problem)) Checked {
+		v.checkRuns(trees[runRows], report)
+		return Checked{}
+	})
 	for _, shape := range v.db.schema.shapes {
-		buckets := shape.shape().buckets()
-		damaged := false
-		for _, b := range buckets {
-			if root := trees[b]; root != 0 {
-				v.base.pages.verifyBucket(b, root, func(p Problem) { damaged = true; report(p) })
+		parts = append(parts, func(report func(Problem)) Checked {
+			damaged := false
+			for _, b := range shape.shape().buckets() {
+				if root := trees[b]; root != 0 {
+					v.base.pages.verifyBucket(b, root, func(p Problem) { damaged = true; report(p) })
+				}
 			}
-		}
-		var rows uint64
-		if !damaged {
-			rows = checkShape(v, shape, report)
-		}
-		progress(Checked{Name: buckets[0].name, Rows: rows})
+			checked := Checked{Name: NameOf(shape)}
+			if !damaged {
+				checked.Rows = checkShape(v, shape, report)
+			}
+			return checked
+		})
 	}
+	return parts
 }
 
 // checkRuns verifies the pages of the sorted runs, and then the runs themselves.
@@ -68,6 +86,7 @@ func checkShape(v *View, shape Shape, report func(Problem)) (rows uint64) {
 // the first ten findings. Flushes may go on meanwhile.
 func (v *View) CheckPages(report func(error)) {
 	first := v.base.verifyWhole()
+	v.base.hasSoundPages.Store(first == nil && v.db.write == nil)
 	if first == nil {
 		return
 	}
@@ -84,15 +103,15 @@ func (v *View) CheckPages(report func(error)) {
 
 func (t *untypedTable) check(v *View, report func(Problem)) (rows uint64) {
 	entries := make([]uint64, len(t.indexes))
+	reader := rowChecker{table: t, row: t.newRow()}
 	for key, sealed := range v.scan(t.bucket, nil, nil, nil) {
 		rows++
-		row, err := t.checkRow(key, sealed)
-		if err != nil {
+		if err := reader.check(key, 0, sealed); err != nil {
 			report(Problem{Bucket: t.bucket.name, Key: bytes.Clone(key), Err: err})
 			continue
 		}
 		for i, index := range t.indexes {
-			if covers(v, t.bucket, index.bucket, key) && checkEntry(v, index, row, key, report) {
+			if covers(v, t.bucket, index.bucket, key) && checkEntry(v, index, reader.row, key, report) {
 				entries[i]++
 			}
 		}
@@ -103,19 +122,28 @@ func (t *untypedTable) check(v *View, report func(Problem)) (rows uint64) {
 	return rows
 }
 
-func (t *untypedTable) checkRow(key, sealed []byte) (any, error) {
-	value, err := t.bucket.open(key, sealed)
+// rowChecker decodes one row after the other into the same memory.
+type rowChecker struct {
+	table *untypedTable
+	row   any
+	key   []byte
+}
+
+// check wants a row under its own key, which follows so many bytes that name a partition.
+func (c *rowChecker) check(key []byte, skipped int, sealed []byte) error {
+	value, err := c.table.bucket.open(key, sealed)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	row := t.newRow()
-	if err := Decode(value, row); err != nil {
-		return nil, err
+	c.table.copy(c.row, c.table.zero)
+	if err := Decode(value, c.row); err != nil {
+		return err
 	}
-	if !bytes.Equal(t.keyOf(nil, row), key) {
-		return nil, errWrongKey
+	c.key = c.table.keyOf(c.key[:0], c.row)
+	if !bytes.Equal(c.key, key[skipped:]) {
+		return errWrongKey
 	}
-	return row, nil
+	return nil
 }
 
 // checkEntry looks a row up in one index and tells whether it belongs there.
@@ -151,6 +179,10 @@ func checkEntries(v *View, declared *bucket, want uint64, report func(Problem)) 
 }
 
 func (j *RawJournal) check(v *View, report func(Problem)) (rows uint64) {
+	return j.checkRows(v, report, func([]byte) error { return nil })
+}
+
+func (j *RawJournal) checkRows(v *View, report func(Problem), decode func([]byte) error) (rows uint64) {
 	r := v.db.schema.rank(j.bucket)
 	next := uint64(v.base.floors[r])
 	for l := v.base.rows[r].seek(nil); l.key != nil; l.next() {
@@ -159,29 +191,34 @@ func (j *RawJournal) check(v *View, report func(Problem)) (rows uint64) {
 			return rows
 		}
 		next, rows = next+1, rows+1
-		if _, err := j.bucket.open(l.key, l.value); err != nil {
+		value, err := j.bucket.open(l.key, l.value)
+		if err == nil {
+			err = decode(value)
+		}
+		if err != nil {
 			report(Problem{Bucket: j.bucket.name, Key: bytes.Clone(l.key), Err: err})
 		}
 	}
-	return rows
-}
-
-func (j *Journal[T]) check(v *View, report func(Problem)) (rows uint64) {
-	rows = j.RawJournal.check(v, report)
-	for sequence, row := range j.Scan(v, j.First(v), j.Length(v)) {
-		var value T
-		if row.Err != nil {
-			continue // reported above
-		}
-		if err := Decode(row.Bytes, &value); err != nil {
+	for sequence, unflushed := range j.Scan(v, max(next, j.First(v)), j.Length(v)) {
+		if err := cmp.Or(unflushed.Err, decode(unflushed.Bytes)); err != nil {
 			report(Problem{Bucket: j.bucket.name, Key: journalKey(sequence), Err: err})
 		}
 	}
 	return rows
 }
 
+func (j *Journal[T]) check(v *View, report func(Problem)) (rows uint64) {
+	var row, none T
+	return j.checkRows(v, report, func(value []byte) error {
+		row = none
+		return Decode(value, &row)
+	})
+}
+
 func (p untypedPartitions) check(v *View, report func(Problem)) (rows uint64) {
 	stored := v.base.rows[v.db.schema.rank(p.bucket)]
+	reader := rowChecker{table: p.rows, row: p.rows.newRow()}
+	var full []byte
 	for _, hour := range stored.hours() {
 		name := appendHour(nil, hour)
 		partition, found := stored.partition(name)
@@ -191,25 +228,11 @@ func (p untypedPartitions) check(v *View, report func(Problem)) (rows uint64) {
 		}
 		for key, sealed := range partition.all() {
 			rows++
-			if err := p.checkRow(append(bytes.Clone(name), key...), sealed); err != nil {
+			full = append(append(full[:0], name...), key...)
+			if err := reader.check(full, len(name), sealed); err != nil {
 				report(Problem{Bucket: p.bucket.name, Key: bytes.Clone(key), Err: err})
 			}
 		}
 	}
 	return rows
-}
-
-func (p untypedPartitions) checkRow(key, sealed []byte) error {
-	value, err := p.bucket.open(key, sealed)
-	if err != nil {
-		return err
-	}
-	row := p.rows.newRow()
-	if err := Decode(value, row); err != nil {
-		return err
-	}
-	if !bytes.Equal(p.rows.keyOf(nil, row), key[8:]) {
-		return errWrongKey
-	}
-	return nil
 }

@@ -157,7 +157,10 @@ func (x *exporter) rows(stored fileRows, hour []byte) error {
 }
 
 // CheckRow tells what is wrong with the checksum of a row. It needs no schema.
-func CheckRow(r Row) error {
-	b := bucket{name: r.Bucket, seed: checksumSeed(r.Bucket)}
-	return b.verify(nil, r.Key, r.Sealed)
+func CheckRow(r Row) error { return RowCheck(r.Bucket)(r) }
+
+// RowCheck is CheckRow for many rows of one bucket.
+func RowCheck(name string) func(Row) error {
+	b := &bucket{name: name, seed: checksumSeed(name)}
+	return func(r Row) error { return b.verify(nil, r.Key, r.Sealed) }
 }

@@ -42,7 +42,11 @@ func (b *bucket) verify(prefix, key, sealed []byte) error {
 	if split < 0 {
 		return errShortRow
 	}
-	sum := crc32.Update(crc32.Update(b.seed, castagnoli, prefix), castagnoli, key)
+	sum := b.seed
+	if len(prefix) > 0 {
+		sum = crc32.Update(sum, castagnoli, prefix)
+	}
+	sum = crc32.Update(sum, castagnoli, key)
 	if binary.BigEndian.Uint32(sealed[split:]) != crc32.Update(sum, castagnoli, sealed[:split]) {
 		return errChecksum
 	}

@@ -1,6 +1,7 @@
 package approval
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm"
@@ -27,6 +28,8 @@ type Call struct {
 	What     string     // equal for calls that ask for the same, whatever their notes say
 	Required int        // people, besides those who have asked
 	Askers   []store.ID // they never decide
+	// Maker is who of the staff has asked, for the chain. Without one it is the first who has agreed.
+	Maker store.ID
 	// Stands tells that somebody who has agreed may still decide. Nil takes everybody.
 	Stands func(user store.ID) bool
 }
@@ -50,6 +53,9 @@ func (c *Count) Agree(ctx *fsm.Context, call Call) (enough bool, err error) {
 		by = append(by, Agreement{User: actor, At: ctx.Now})
 	}
 	*c = Count{Call: call.What, Required: int64(call.Required), By: by}
+	if maker := cmp.Or(call.Maker, by[0].User); !c.Waits() && maker != actor {
+		ctx.Approves(fsm.Actor{Kind: fsm.User, ID: string(maker)}, false)
+	}
 	return !c.Waits(), nil
 }
 

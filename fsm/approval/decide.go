@@ -1,6 +1,7 @@
 package approval
 
 import (
+	"cmp"
 	"fmt"
 
 	"coffer/fsm"
@@ -36,6 +37,7 @@ func approve(ctx *fsm.Context, c Decide) (Wish, error) {
 	if err := w.Lapse(ctx).Err(); err != nil {
 		return Wish{}, err
 	}
+	w.attribute(ctx)
 	if w.Result, err = ctx.Perform(w.asker(), w.Act.Command, w.Act.Payload); err != nil {
 		return Wish{}, err
 	}
@@ -54,6 +56,12 @@ func reject(ctx *fsm.Context, c Decide) (Wish, error) {
 	}
 	w.Reason = c.Reason
 	return decided(ctx, w, Rejected, "approval_refused"), nil
+}
+
+// attribute lets the chain name who has asked, and who approves now.
+func (w *Wish) attribute(ctx *fsm.Context) {
+	decider := cmp.Or(ctx.Actor.Person(), ctx.Actor.ID)
+	ctx.Approves(w.asker(), identity.SamePerson(ctx, w.AskedBy, store.ID(decider)))
 }
 
 // asker is who has asked, as they did.

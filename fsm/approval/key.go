@@ -25,6 +25,8 @@ func Conclude(ctx *fsm.Context, id store.ID, s Status) error {
 		return ErrDecided.With(fsm.Text("currentStatus", string(w.Status)))
 	case ctx.Actor.Kind == fsm.Key && w.AskedBy == store.ID(ctx.Actor.ID):
 		return identity.ErrSecondPerson
+	case ctx.Actor.Kind == fsm.Key && s == Approved:
+		ctx.Approves(fsm.Actor{Kind: fsm.Key, ID: string(w.AskedBy)}, false)
 	}
 	w.Status, w.DecidedBy, w.DecidedAt = s, store.ID(cmp.Or(ctx.Actor.Person(), ctx.Actor.ID, "operator")), ctx.Now
 	wishes.Put(ctx, w)

@@ -10,7 +10,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "approval",
-		Tables: []store.Shape{wishes},
+		Tables: fsm.Tables{Bound: []store.Shape{wishes}},
 		Commands: []fsm.Handler{
 			fsm.Handle(AskFor, askFor), fsm.Handle(ApproveWish, approve), fsm.Handle(RejectWish, reject), fsm.Handle(ExpireWishes, expire),
 			fsm.Handle(ApproveDanger, approve), fsm.Handle(RejectDanger, reject), fsm.Handle(PrepareAlone, prepareAlone),

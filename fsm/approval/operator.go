@@ -32,6 +32,7 @@ func secondOperator(ctx *fsm.Context, act fsm.Danger) error {
 	w, asked := Wanted(ctx, act, ctx.Now)
 	switch {
 	case asked && w.apart(ctx) == nil:
+		w.attribute(ctx)
 		decided(ctx, w, Approved, "")
 		return nil
 	case asked:

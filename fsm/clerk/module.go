@@ -15,7 +15,7 @@ const Since = 4
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name: "clerk", Tables: []store.Shape{requests, imports, remarks},
+		Name: "clerk", Tables: fsm.Tables{Unbound: []store.Shape{requests, imports, remarks}},
 		Commands: []fsm.Handler{fsm.Handle(Do, do), fsm.Handle(EndImport, endImport)},
 		Listens:  []fsm.Listener{book.Frozen.Listen(withdrawThaw)},
 	}

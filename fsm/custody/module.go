@@ -26,8 +26,11 @@ var (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "custody",
-		Tables: []store.Shape{watches, addresses, deposits, withdrawals, attempts},
+		Name: "custody",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{addresses, deposits, withdrawals},
+			Unbound: []store.Shape{watches, attempts},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(Allocate, allocate), fsm.Handle(Request, request), fsm.Handle(Sign, sign), fsm.Handle(RollBack, rollBack),
 			fsm.Handle(Ingest, ingest), fsm.Handle(AttendDue, attendDue),

@@ -12,7 +12,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:     "file",
-		Tables:   []store.Shape{files, chunks},
+		Tables:   fsm.Tables{Unbound: []store.Shape{files, chunks}},
 		Commands: []fsm.Handler{fsm.Handle(BeginUpload, beginUpload), fsm.Handle(AddChunk, addChunk), fsm.Handle(Sweep, sweep)},
 		Listens:  []fsm.Listener{identity.Erased.Listen(ownerErased)},
 		Invariants: []fsm.Invariant{

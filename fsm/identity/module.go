@@ -11,8 +11,14 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "identity",
-		Tables: []store.Shape{tenants, users, grants, keys, credentials, factors, guessed, challenged, missed, paced, sessions, dataKeys, keyVersions, auditRows, trailEnds, censuses, statusCounts, addresses},
+		Name: "identity",
+		Tables: fsm.Tables{
+			Bound: []store.Shape{tenants, users},
+			Unbound: []store.Shape{
+				grants, keys, credentials, factors, guessed, challenged, missed, paced,
+				sessions, dataKeys, keyVersions, auditRows, trailEnds, censuses, statusCounts, addresses,
+			},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(CreateTenant, createTenant), fsm.Handle(VerifyEmail, verifyEmail),
 			fsm.Handle(GrantRole, grantRole), fsm.Handle(RevokeRole, revokeRole),

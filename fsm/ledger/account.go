@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"iter"
 	"strings"
 
 	"coffer/fsm"
@@ -99,6 +100,11 @@ var (
 
 // Get returns an account.
 func Get(r store.Reader, id store.ID) (Account, bool) { return accounts.Get(r, id) }
+
+// AllAccounts iterates over the accounts of all tenants by id.
+func AllAccounts(r store.Reader) iter.Seq2[store.Cursor, Account] {
+	return accounts.Scan(r, store.All{}, nil)
+}
 
 // debtor is an account that is overdrawn.
 type debtor struct {

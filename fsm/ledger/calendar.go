@@ -7,6 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/settings"
 	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
 	"coffer/store"
 )
 
@@ -65,7 +66,7 @@ func (c Calendar) Between(after, through store.Time) []Shift {
 }
 
 // KindCalendar is the kind of the entry that tells auditors the calendar. The latest one counts for all entries.
-const KindCalendar = "calendar"
+const KindCalendar = ledgerchain.KindCalendar
 
 // SetCalendar puts the leader's offsets for settings.Timezone in force. Another zone dates all history
 // anew. For the same zone only the future changes, so no entry gets another day.
@@ -109,15 +110,9 @@ func (f *Fact) Calendar() (c Calendar, ok bool) {
 		return c, false
 	}
 	c.Zone = f.PublicText("zone")
-	shifts, _ := ledgerchain.Member(f.Meta, "shifts")
-	for pair := range ledgerchain.Items(shifts) {
-		parts := slices.Collect(ledgerchain.Items(pair))
-		if len(parts) != 2 {
-			return c, false
-		}
-		at, _ := ledgerchain.ParseInt(parts[0])
-		offset, _ := ledgerchain.ParseInt(parts[1])
-		c.Shifts = append(c.Shifts, Shift{store.Time(at * store.Second), offset})
+	shifts, ok := rules.ParseCalendar(f.row.Payload())
+	for _, s := range shifts {
+		c.Shifts = append(c.Shifts, Shift{store.Time(s[0] * store.Second), s[1]})
 	}
-	return c, true
+	return c, ok
 }

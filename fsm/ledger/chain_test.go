@@ -39,7 +39,7 @@ func TestAnExternalEntryIsAFactWithoutMoney(t *testing.T) {
 		f, ok := ledger.FindEntry(v, got.ID)
 		b.Equal(ok, true)
 		b.Equal([]any{f.Module, f.Kind, f.Amount, f.Currency, len(f.Legs), string(f.Meta)}, []any{"external", "settlement", int64(-5), "EUR", 0, `{"a":{"b":["x"],"c":true},"quote\"d":"y","z":1}`})
-		b.Equal(string(f.Private), `{"actor":"`+ann.ID+`","from":"shop-7, hidden"}`)
+		b.Equal(string(f.Private), `{"actor":"`+ann.ID+`","from":"shop-7, hidden","source":"customer"}`)
 		from, to := f.Sides()
 		b.Equal([]string{from, to, string(f.Actor()), f.Transaction()}, []string{in.From, "", ann.ID, ""})
 		b.Equal([]any{f.Entry.Chain.String(), f.Entry.Prev.String()}, []any{got.Hash, got.PrevHash})

@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/serial"
+	"coffer/ledgerchain/rules"
 	"coffer/store"
 )
 
@@ -78,15 +79,7 @@ func TitleOf(r store.Reader, id store.ID) Title {
 }
 
 // BuiltInName returns the name of an account that its tenant has not named.
-func BuiltInName(id store.ID) string {
-	switch parts := strings.SplitN(string(id), ":", 3); len(parts) {
-	case 2:
-		return string(id) + legacySuffix
-	case 3:
-		return parts[0] + ":" + parts[2]
-	}
-	return customers + string(id)
-}
+func BuiltInName(id store.ID) string { return rules.BuiltInName(string(id)) }
 
 // NameOf is the name of TitleOf.
 func NameOf(r store.Reader, id store.ID) string { return TitleOf(r, id).Name }
@@ -186,20 +179,20 @@ func AccountsIn(order store.Order, r store.Reader, tenant, prefix string, after 
 
 // chartIsWhole wants exactly the accounts with the code Own to have a name, in their own tenant.
 func chartIsWhole(v *store.View) error {
-	unnamed := 0
+	unnamed := map[store.ID]string{}
 	for _, a := range accounts.Scan(v, store.All{}, nil) {
 		if a.Code == Own {
-			unnamed++
+			unnamed[a.ID] = a.Tenant
 		}
 	}
 	for _, t := range chart.Scan(v, store.All{}, nil) {
-		if a, _ := accounts.Get(v, t.Account); a.Code != Own || a.Tenant != t.Tenant {
+		if tenant, isOwn := unnamed[t.Account]; !isOwn || tenant != t.Tenant || !IsOwn(t.Account) {
 			return fmt.Errorf("%s of %s names %s, which is no account of that ledger", t.Name, t.Tenant, t.Account)
 		}
-		unnamed--
+		delete(unnamed, t.Account)
 	}
-	if unnamed != 0 {
-		return fmt.Errorf("%d accounts have no name", unnamed)
+	if len(unnamed) != 0 {
+		return fmt.Errorf("%d accounts have no name", len(unnamed))
 	}
 	return nil
 }

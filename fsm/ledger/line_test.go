@@ -158,7 +158,7 @@ func TestNamesOfBuiltInAccountsGoBothWays(t *testing.T) {
 		"suspense:KZT:tx:1": ledger.Clearing(identity.AEVION, ledger.Suspense, "KZT", "tx:1"), "payout:KZT:legacy": "payout:KZT",
 	}
 	for name, id := range named {
-		fsmtest.Must(w.Machine, openAccount, ledger.Account{ID: id, Code: name[:slices.Index([]byte(name), ':')], Kind: ledger.Asset, Currency: "KZT", Tenant: identity.AEVION})
+		fsmtest.Must(w.Machine, openAccount, ledger.Account{ID: id, Code: name[:slices.Index([]byte(name), ':')], Kind: ledger.KindOf(id), Currency: "KZT", Tenant: identity.AEVION})
 	}
 	named["customers:"+string(w.from)], named["customers:"+string(w.to)] = w.from, w.to
 	w.Read(func(v *store.View) {

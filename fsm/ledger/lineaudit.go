@@ -1,113 +1,230 @@
 package ledger
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
-	"sort"
+	"hash/maphash"
+	"iter"
 
+	"coffer/ledgerchain/rules"
 	"coffer/store"
 )
 
-// linesAddUp holds the index of lines against the chain: the value date of every line, the sums of
-// its stretch and day, and its mark in the tenant's journal. It reads the chain once and in order,
-// which is the only fast way through an archive.
-func linesAddUp(v *store.View) error {
-	_, erased := newestErased(v)
-	indexed := Indexed(v)
-	checks := map[store.ID]*lineCheck{}
-	for _, a := range accounts.Scan(v, store.All{}, nil) {
-		if !indexed && a.Code != Own {
-			continue
-		}
-		var all daySum
-		for d := range a.daysFrom(v, 0) {
-			if err := a.checkDay(v, d); err != nil {
-				return fmt.Errorf("account %s on %s: %w", a.ID, d.Day, err)
-			}
-			all.Debits += d.Debits
-			all.Credits += d.Credits
-			all.Stretches += d.Stretches
-		}
-		exceeds := all.Debits > a.Debits || all.Credits > a.Credits
-		differs := all.Debits != a.Debits || all.Credits != a.Credits
-		if exceeds || !erased && differs {
-			return fmt.Errorf("account %s has debits %d and credits %d, its days %d and %d", a.ID, a.Debits, a.Credits, all.Debits, all.Credits)
-		}
-		checks[a.ID] = &lineCheck{unseen: all.Stretches}
+// linesFollower holds the index of lines against the chain: the stretches and days of every account, and the journal and
+// turnovers of every tenant. It cuts the entries into stretches as the writer does. Of those it keeps only a sum of hashes
+// for each account, so the chain and the tables are each read once and in order.
+type linesFollower struct {
+	*Replay
+	isIndexed bool
+	seed      maphash.Seed // It is random, so nobody can make up other rows with the same sum.
+	lines     []accountLines
+	page      journalPage // of the latest transaction
+	marks     int
+	turnovers map[turnoverKey]Turnover
+}
+
+// accountLines is what the entries have given one account, less what the tables have.
+type accountLines struct {
+	newest  Stretch
+	hashes  uint64 // of the stretches before it
+	lastDay Day    // the latest day of those
+}
+
+func followLines(p *Replay) Follower {
+	return &linesFollower{
+		Replay: p, isIndexed: Indexed(p.View), seed: maphash.MakeSeed(),
+		lines: make([]accountLines, len(p.Books.Accounts)), turnovers: map[turnoverKey]Turnover{},
 	}
-	for index := range Size(v) {
-		f := BookedAt(v, index)
-		for _, leg := range f.Legs {
-			if err := checks[leg.Account].add(v, leg, Position{f.Day(v), index + 1}); err != nil {
-				return fmt.Errorf("account %s: %w", leg.Account, err)
-			}
-		}
+}
+
+// Add takes the lines of an entry.
+func (f *linesFollower) Add(s *Step) error {
+	if len(s.Legs) == 0 || !f.isIndexed && !s.IsNamed() {
+		return nil
 	}
-	for _, a := range accounts.Scan(v, store.All{}, nil) {
-		if c := checks[a.ID]; c != nil && c.unseen != 0 {
-			return fmt.Errorf("account %s has %d stretches that its entries do not fill", a.ID, c.unseen)
+	at := Position{Day(s.Day), s.Height()}
+	if f.page.Day != at.Day || f.page.Number != at.Height/pageEntries || f.page.Tenant != s.Ledger() {
+		f.page = journalPageOf(f.View, s.Ledger(), at)
+	}
+	if !f.page.has(at.Height) {
+		return fmt.Errorf("entry %d has another date, or is not in the journal", s.Index)
+	}
+	f.marks++
+	for _, leg := range s.Legs {
+		l := &f.lines[leg.Account.Number]
+		if l.newest.endsBefore(at.Day) {
+			f.endStretch(leg.Account, l)
 		}
+		l.newest.add(at, Amount(leg.Net))
 	}
 	return nil
 }
 
-func (a *Account) checkDay(v *store.View, d daySum) error {
-	sum, last := daySum{Day: d.Day, Stretches: d.Stretches, First: d.First, Last: d.Last}, uint64(0)
-	for number := range d.Stretches {
-		p := a.stretchOf(v, d, number)
-		s := &p.Stretch
-		inOrder := last < s.First && s.First <= s.Last && s.Last <= Size(v)
-		if s.Day != d.Day || !inOrder || p.Before != sum.Credits-sum.Debits {
-			return fmt.Errorf("stretch %d is missing or out of place", number)
+// endStretch hashes a stretch as the tables have it. They do not count the lines of a day's first one.
+func (f *linesFollower) endStretch(a *rules.Account, l *accountLines) {
+	ended := l.newest
+	isFirst := ended.Day > l.lastDay
+	if ended.Day < l.lastDay {
+		first, hasRow := stretches.Get(f.View, keyOfStretch(store.ID(a.ID), ended.Day, 0))
+		isFirst = !hasRow || first.Stretch.First == ended.First
+	}
+	if isFirst {
+		ended.Lines = 0
+	}
+	l.hashes += maphash.Comparable(f.seed, ended)
+	l.lastDay = max(l.lastDay, ended.Day)
+	l.newest = Stretch{}
+}
+
+// Finish reads accounts, days and stretches side by side, since all three are in the order of the accounts.
+func (f *linesFollower) Finish() error {
+	blocks := newPeeker(dayBlocks.Scan(f.View, store.All{}, nil), func(b *dayBlock) bool { return f.covers(b.Account) })
+	defer blocks.stop()
+	rows := newPeeker(stretches.Scan(f.View, store.All{}, nil), func(p *placed) bool { return f.covers(p.Account) })
+	defer rows.stop()
+	for _, a := range accounts.Scan(f.View, store.All{}, nil) {
+		if !f.covers(a.ID) {
+			continue
 		}
+		if err := f.compareAccount(&a, blocks, rows); err != nil {
+			return fmt.Errorf("account %s: %w", a.ID, err)
+		}
+	}
+	if blocks.hasNext || rows.hasNext {
+		return fmt.Errorf("account %s has days or stretches that are out of place", cmp.Or(blocks.next.Account, rows.next.Account))
+	}
+	return cmp.Or(f.compareJournal(), f.compareTurnovers())
+}
+
+func (f *linesFollower) covers(account store.ID) bool { return f.isIndexed || IsOwn(account) }
+
+func (f *linesFollower) compareAccount(a *Account, blocks *peeker[dayBlock], rows *peeker[placed]) error {
+	l := &f.lines[f.Books.Find(string(a.ID)).Number]
+	all := daySum{Debits: a.Newest.Debits, Credits: a.Newest.Credits}
+	f.countTurnover(a, a.Newest.Day, all)
+	for blocks.hasNext && blocks.next.Account == a.ID {
+		block := blocks.take()
+		if len(block.Days) == 0 {
+			return fmt.Errorf("its block %d has no day", block.Number)
+		}
+		for _, d := range block.Days {
+			if d.Day <= all.Day || uint64(d.Day/blockDays) != block.Number || !f.takeStretches(a.ID, d, l, rows) {
+				return fmt.Errorf("the sums of %s are out of place, or not those of its stretches", d.Day)
+			}
+			all.Day = d.Day
+			all.Debits += d.Debits
+			all.Credits += d.Credits
+			f.countTurnover(a, d.Day, d)
+		}
+	}
+	if all.Debits != a.Debits || all.Credits != a.Credits {
+		_, isAnyErased := newestErased(f.View)
+		if !isAnyErased || all.Debits > a.Debits || all.Credits > a.Credits {
+			return fmt.Errorf("it has debits %d and credits %d, its days %d and %d", a.Debits, a.Credits, all.Debits, all.Credits)
+		}
+	}
+	if f.From == 0 && (l.hashes != 0 || l.newest != a.Newest) {
+		return errors.New("its stretches are not those of its entries")
+	}
+	return nil
+}
+
+// takeStretches takes those of a day off the account's hashes, and reports whether they give the day's sums.
+func (f *linesFollower) takeStretches(account store.ID, d daySum, l *accountLines, rows *peeker[placed]) bool {
+	if d.Stretches <= 1 {
+		l.hashes -= maphash.Comparable(f.seed, d.only(Stretch{}))
+		return d.Stretches == 1 && d.First != 0 && d.First <= d.Last && d.Last <= Size(f.View)
+	}
+	sum := daySum{Day: d.Day}
+	for last := uint64(0); sum.Stretches < d.Stretches; sum.Stretches++ {
+		p := rows.take()
+		s := p.Stretch
+		isInOrder := last < s.First && s.First <= s.Last && s.Last <= Size(f.View)
+		if !isInOrder || s.Day != d.Day || p != (placed{account, sum.Stretches, sum.Credits - sum.Debits, s}) {
+			return false
+		}
+		l.hashes -= maphash.Comparable(f.seed, s)
 		sum.Debits += s.Debits
 		sum.Credits += s.Credits
 		last = s.Last
 	}
-	if sum != d {
-		return fmt.Errorf("its sums are %+v, those of its stretches %+v", d, sum)
-	}
-	return nil
+	return sum == d
 }
 
-// lineCheck follows one account through the chain.
-type lineCheck struct {
-	tenant string
-	left   Stretch // of the stretch at hand: its sums less the lines so far
-	unseen uint64  // stretches whose last line is still to come
-}
-
-// add takes the account's next line. Without a check the account is not indexed.
-func (c *lineCheck) add(v *store.View, leg Leg, at Position) error {
-	if c == nil {
-		return nil
-	}
-	if at.Height > c.left.Last {
-		a, _ := accounts.Get(v, leg.Account)
-		c.tenant = a.Tenant
-		c.left = a.stretchAt(v, at)
-		if c.left.First != at.Height {
-			return fmt.Errorf("entry %d is in no stretch of its date", at.Height-1)
+// compareJournal counts the marks, since Add has found that of each transaction.
+func (f *linesFollower) compareJournal() error {
+	marks := 0
+	for _, p := range journals.Scan(f.View, store.All{}, nil) {
+		if !f.isIndexed && !namesAccounts(f.View, p.Tenant) {
+			continue
+		}
+		if p.Marks == (journalPage{}).Marks {
+			return fmt.Errorf("the journal of %s has an empty page on %s", p.Tenant, p.Day)
+		}
+		for place := range uint64(pageEntries) {
+			if height := p.Number*pageEntries + place; p.has(height) && f.Covers(height) {
+				marks++
+			}
 		}
 	}
-	if page := journalPageOf(v, c.tenant, at); at.Day != c.left.Day || !page.has(at.Height) {
-		return fmt.Errorf("entry %d has another date, or is not in the journal", at.Height-1)
-	}
-	c.left.Debits -= max(-leg.Net, 0)
-	c.left.Credits -= max(leg.Net, 0)
-	if at.Height < c.left.Last {
-		return nil
-	}
-	if c.unseen--; c.left.Debits != 0 || c.left.Credits != 0 {
-		return fmt.Errorf("the stretch that ends with entry %d has %d more debits and %d more credits than its entries", at.Height-1, c.left.Debits, c.left.Credits)
+	if marks != f.marks {
+		return fmt.Errorf("the journals list %d transactions, the chain has %d", marks, f.marks)
 	}
 	return nil
 }
 
-// stretchAt returns the first stretch of a day that ends at or behind a height, a zero one for none.
-func (a *Account) stretchAt(r store.Reader, at Position) Stretch {
-	for d := range a.daysFrom(r, at.Day) {
-		number := sort.Search(int(d.Stretches), func(i int) bool { return a.stretchOf(r, d, uint64(i)).Stretch.Last >= at.Height })
-		return a.stretchOf(r, d, uint64(number)).Stretch
+func (f *linesFollower) countTurnover(a *Account, day Day, d daySum) {
+	if d.Debits == 0 && d.Credits == 0 {
+		return
 	}
-	return Stretch{}
+	key := (&Turnover{Tenant: a.Tenant, Currency: a.Currency, Day: day}).key()
+	t := f.turnovers[key]
+	t.count(a, d.Debits, d.Credits)
+	f.turnovers[key] = t
+}
+
+func (f *linesFollower) compareTurnovers() error {
+	if !f.isIndexed {
+		return nil
+	}
+	for _, t := range turnovers.Scan(f.View, store.All{}, nil) {
+		derived, hasLines := f.turnovers[t.key()]
+		_, tooLarge := t.Debits.Amount() // Fees are then capped in the order of booking.
+		if !hasLines || derived.Debits != t.Debits || tooLarge == nil && derived.Fees != t.Fees {
+			return fmt.Errorf("%s of %s on %s: accounts have debits of %d and fees of %d, the turnover says %d and %d",
+				t.Currency, t.Tenant, t.Day, derived.Debits, derived.Fees, t.Debits, t.Fees)
+		}
+		delete(f.turnovers, t.key())
+	}
+	if len(f.turnovers) > 0 {
+		return fmt.Errorf("%d days have lines and no turnover", len(f.turnovers))
+	}
+	return nil
+}
+
+// peeker shows the next wanted row of a scan before it is taken. Behind the last one, rows are zero.
+type peeker[T any] struct {
+	next    T
+	hasNext bool
+	pull    func() (store.Cursor, T, bool)
+	stop    func()
+	wanted  func(*T) bool
+}
+
+func newPeeker[T any](scan iter.Seq2[store.Cursor, T], wanted func(*T) bool) *peeker[T] {
+	p := &peeker[T]{wanted: wanted}
+	p.pull, p.stop = iter.Pull2(scan)
+	p.take()
+	return p
+}
+
+func (p *peeker[T]) take() T {
+	taken := p.next
+	for {
+		_, p.next, p.hasNext = p.pull()
+		if !p.hasNext || p.wanted(&p.next) {
+			return taken
+		}
+	}
 }

@@ -20,6 +20,14 @@ func LockOf(r store.Reader, tenant string) Lock {
 	return l
 }
 
+// Locks lists those of all tenants by name.
+func Locks(r store.Reader) (all []Lock) {
+	for _, l := range locks.Scan(r, store.All{}, nil) {
+		all = append(all, l)
+	}
+	return all
+}
+
 // LockThrough closes the days up to one that is over, and returns the number of this closing, from 1.
 // It covers the accounts whose Closings are below that number.
 func LockThrough(ctx *fsm.Context, tenant string, through Day) uint64 {

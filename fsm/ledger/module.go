@@ -3,16 +3,29 @@ package ledger
 import (
 	"coffer/fsm"
 	"coffer/ledgerchain"
+	"coffer/store"
 )
 
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "ledger",
-		Tables: append(ledgerchain.Tables(), accounts, owners, debtors, holds, scans, counts, kindSums, supplies, seals, erasures, chart, stretches, dayBlocks, journals, backfills, turnovers, calendars, locks),
+		Name: "ledger",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{ledgerchain.Journal(), accounts, chart, holds, erasures, supplies, calendars},
+			Derived: append(ledgerchain.DerivedTables(), owners, debtors, seals, stretches, dayBlocks, journals, turnovers, locks),
+			Unbound: []store.Shape{scans, counts, kindSums, backfills},
+			Underived: map[store.Shape]string{
+				accounts:  "the limits, freezes and reserved amounts of accounts, and the owners of those that had no balance at a seal",
+				chart:     "the times at which accounts were opened",
+				erasures:  "the ids and single amounts that are kept of erased entries",
+				supplies:  "which currencies without money have a row",
+				calendars: "the name of the time zone",
+			},
+		},
+		Listens: []fsm.Listener{fsm.Finalized.Listen(recordEarlierErasures)},
 		Commands: []fsm.Handler{fsm.Handle(ExpireHold, expireHold), fsm.Handle(RecordScan, recordScan), fsm.Handle(AppendExternal, appendExternal),
 			fsm.Handle(IndexLines, indexLines), fsm.Handle(SetCalendar, setCalendar)},
-		Invariants: []fsm.Invariant{
+		Invariants: append([]fsm.Invariant{
 			{Name: "debits equal credits for each tenant and currency", Check: booksBalance},
 			{Name: "what apps owe each other adds up to zero", Check: betweenAppsCancel},
 			{Name: "no account is overdrawn", Check: noOverdraft},
@@ -20,9 +33,12 @@ func Module() fsm.Module {
 			{Name: "reserved amounts are the sums of their holds", Check: holdsAddUp},
 			{Name: "entries are counted by hour and module", Check: countsAddUp},
 			{Name: "named accounts are those of the chart", Check: chartIsWhole},
-			{Name: "the lines of accounts are their entries", Check: linesAddUp},
-			{Name: "turnovers are the debits of their days", Check: turnoversAddUp},
-			{Name: ReplayInvariant, Check: replayAll},
-		},
+		}, Invariants(Rules(), Stated)...),
 	}
 }
+
+// LineTables are those that can be recomputed only once the history is Indexed.
+func LineTables() []store.Shape { return []store.Shape{stretches, dayBlocks, journals, turnovers} }
+
+// OwnersTable says where the history of each user goes on, which may be at an erased entry.
+func OwnersTable() store.Shape { return owners }

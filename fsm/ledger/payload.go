@@ -1,6 +1,10 @@
 package ledger
 
-import "coffer/ledgerchain"
+import (
+	"coffer/fsm"
+	"coffer/ledgerchain"
+	"coffer/store"
+)
 
 // payload writes the canonical bytes of a transaction (audit trail, section 2).
 // Members stand in the order of their names.
@@ -59,8 +63,34 @@ func (p *Poster) private(t *Transaction) []Member {
 	if t.Day != 0 {
 		members = insert(members, Text(dateMember, p.dateOf(t.Day)))
 	}
+	if p.ctx.Version >= 5 {
+		members = withAuthors(members, p.ctx.Authors(), t.Actor)
+	}
 	p.members = members
 	return members
+}
+
+func withAuthors(members []Member, authors fsm.Authors, actor store.ID) []Member {
+	if authors.Approver != "" {
+		members = insert(members, Text(ledgerchain.ApproverMember, authors.Approver))
+	}
+	if authors.Maker != string(actor) { // An empty maker says that the actor has not made it.
+		members = insert(members, Text(ledgerchain.MakerMember, authors.Maker))
+	}
+	return insert(members, Text(ledgerchain.SourceMember, authors.Source))
+}
+
+// Authors returns who has caused the entry. They are unknown if it is erased, or older than version 5.
+func (f *Fact) Authors() fsm.Authors {
+	authors := fsm.Authors{
+		Source:   f.PrivateText(ledgerchain.SourceMember),
+		Maker:    f.PrivateText(ledgerchain.MakerMember),
+		Approver: f.PrivateText(ledgerchain.ApproverMember),
+	}
+	if _, hasMaker := ledgerchain.Member(f.Private, ledgerchain.MakerMember); !hasMaker && authors.Source != "" {
+		authors.Maker = string(f.Actor())
+	}
+	return authors
 }
 
 // dateOf is the String of a day that is not zero.

@@ -2,9 +2,11 @@ package ledger
 
 import (
 	"fmt"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
 	"coffer/store"
 )
 
@@ -22,11 +24,9 @@ type Seal struct {
 var seals = store.NewTable("ledger.seals", func(s *Seal) store.Uint64 { return store.Uint64(^s.Size) })
 
 // Balances returns all balances but those of zero, by currency and account. It reads every account.
-func Balances(v *store.View) []ledgerchain.Balance { return balancesWithout(v, nil) }
-
-func balancesWithout(v *store.View, moved map[store.ID]Amount) (list []ledgerchain.Balance) {
+func Balances(v *store.View) (list []ledgerchain.Balance) {
 	for _, a := range accounts.Scan(v, store.All{}, nil) {
-		if amount := a.Balance() - moved[a.ID]; amount != 0 {
+		if amount := a.Balance(); amount != 0 {
 			list = append(list, ledgerchain.Balance{Account: string(a.ID), Amount: int64(amount), Currency: a.Currency})
 		}
 	}
@@ -34,15 +34,19 @@ func balancesWithout(v *store.View, moved map[store.ID]Amount) (list []ledgercha
 	return list
 }
 
-// SealOf computes the seal of a view under a random key. That is too slow for a command.
-func SealOf(v *store.View, key [32]byte) Seal {
-	balances := Balances(v)
-	return Seal{Size: Size(v), Balances: uint64(len(balances)), Root: ledgerchain.BalancesRoot(balances, &key), Key: key}
+// SealOf computes the seal of a view under a random key, and the hash of who owns its balances. That is too slow for a command.
+func SealOf(v *store.View, key [32]byte) (s Seal, owners ledgerchain.Hash) {
+	held := slices.DeleteFunc(Stated(v).Accounts, func(a *rules.Account) bool { return a.Stated == 0 })
+	rules.SortForSeal(held)
+	root := rules.BalancesRoot(1, len(held), &key, func(i int) ledgerchain.Balance {
+		return ledgerchain.Balance{Account: held[i].ID, Currency: held[i].Currency, Amount: held[i].Stated}
+	})
+	return Seal{Size: Size(v), Balances: uint64(len(held)), Root: root, Key: key}, rules.OwnersHash(held)
 }
 
 // AppendSeal puts a seal on the chain, without its key. It must cover more than the latest one.
-func AppendSeal(ctx *fsm.Context, s Seal) (Posted, error) {
-	posted, err := Post(ctx, &Transaction{Module: AuditModule, Kind: ledgerchain.KindSeal, Public: []Member{
+func AppendSeal(ctx *fsm.Context, s Seal, private []Member) (Posted, error) {
+	posted, err := Post(ctx, &Transaction{Module: AuditModule, Kind: ledgerchain.KindSeal, Private: private, Public: []Member{
 		Number("size", int64(s.Size)), Number("balances", int64(s.Balances)), hashMember("root", s.Root),
 	}})
 	if err != nil {
@@ -61,39 +65,26 @@ func LatestSeal(r store.Reader) (Seal, bool) {
 	return Seal{}, false
 }
 
-// BaseSeal returns the seal from which a replay starts: the first that covers all erased entries.
-// There is none while nothing is erased.
-func BaseSeal(r store.Reader) (base Seal, ok bool) {
-	newest, erased := newestErased(r)
-	for _, s := range seals.Scan(r, store.All{}, nil) {
-		if !erased || s.Size <= newest {
-			break
+// compareSeals wants a row for each seal of the chain and no other, and the audit log that each of them names.
+func (p *Replay) compareSeals() error {
+	latest, _ := LatestSeal(p.View)
+	for _, s := range p.Books.Seals {
+		row, _ := seals.Get(p.View, store.Uint64(^s.Size))
+		if row != (Seal{s.Size, s.Balances, s.Root, latest.Key, s.Index + 1, store.Time(s.Time)}) {
+			return fmt.Errorf("entry %d is a seal, and its row says something else", s.Index)
 		}
-		base, ok = s, true
-	}
-	return base, ok
-}
-
-// CheckLatestSeal compares the accounts with the latest seal and the entries since, which are never archived.
-func CheckLatestSeal(v *store.View) error {
-	if latest, sealed := LatestSeal(v); sealed {
-		return latest.check(v)
-	}
-	return nil
-}
-
-// check takes all later postings back from the accounts, which must give what the seal's entry says.
-func (s *Seal) check(v *store.View) error {
-	moved := map[store.ID]Amount{}
-	for index := s.Size; index < Size(v); index++ {
-		for _, leg := range FactAt(v, index).Legs {
-			moved[leg.Account] += leg.Net
+		if s.AuditHash != "" && ledgerchain.Hash(fsm.AuditHashAt(p.View, s.AuditRecords)).String() != s.AuditHash {
+			return fmt.Errorf("entry %d seals %d records of the audit log, which have changed since", s.Index, s.AuditRecords)
 		}
 	}
-	balances := balancesWithout(v, moved)
-	found := ledgerchain.Seal{Size: s.Size, Balances: uint64(len(balances)), Root: ledgerchain.BalancesRoot(balances, &s.Key)}
-	if sealed, err := ledgerchain.ParseSeal(ledgerchain.RowAt(v, s.Height-1).Payload()); err != nil || sealed != found {
-		return fmt.Errorf("entry %d seals %+v, accounts and later postings give %+v", s.Height-1, sealed, found)
+	rows := 0
+	for _, row := range seals.Scan(p.View, store.All{}, nil) {
+		if p.Covers(row.Height) {
+			rows++
+		}
+	}
+	if rows != len(p.Books.Seals) {
+		return fmt.Errorf("%d seals are on record, the chain has %d", rows, len(p.Books.Seals))
 	}
 	return nil
 }

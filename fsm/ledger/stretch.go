@@ -95,6 +95,10 @@ func (a *Account) index(ctx *fsm.Context, at Position, net Amount) {
 		dayBlocks.Put(ctx, b)
 		*s = Stretch{}
 	}
+	s.add(at, net)
+}
+
+func (s *Stretch) add(at Position, net Amount) {
 	s.Day = at.Day
 	s.First = cmp.Or(s.First, at.Height)
 	s.Last = at.Height

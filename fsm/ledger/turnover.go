@@ -1,7 +1,6 @@
 package ledger
 
 import (
-	"fmt"
 	"iter"
 	"math"
 
@@ -80,10 +79,14 @@ func (t *Turnover) add(ctx *fsm.Context, a *Account, day Day, net Amount) {
 		t.Currency = a.Currency
 		t.Day = day
 	}
-	t.Debits = t.Debits.Plus(Total(max(-net, 0)))
+	t.count(a, max(-net, 0), max(net, 0))
+}
+
+func (t *Turnover) count(a *Account, debits, credits Amount) {
+	t.Debits = t.Debits.Plus(Total(debits))
 	isOwnRevenue := a.Code == Own && a.Kind == Revenue
 	if a.Code == Fees || isOwnRevenue {
-		t.Fees = t.Fees.PlusCapped(net)
+		t.Fees = t.Fees.PlusCapped(credits - debits)
 	}
 }
 
@@ -96,28 +99,4 @@ func (t *Turnover) store(ctx *fsm.Context) {
 		turnovers.Put(ctx, *t)
 	}
 	*t = Turnover{}
-}
-
-func turnoversAddUp(v *store.View) error {
-	if !Indexed(v) {
-		return nil
-	}
-	debits := map[turnoverKey]Total{}
-	for _, a := range accounts.Scan(v, store.All{}, nil) {
-		for d := range a.daysFrom(v, 0) {
-			if key := (&Turnover{Tenant: a.Tenant, Currency: a.Currency, Day: d.Day}).key(); d.Debits != 0 {
-				debits[key] = debits[key].Plus(Total(d.Debits))
-			}
-		}
-	}
-	for _, t := range turnovers.Scan(v, store.All{}, nil) {
-		if debits[t.key()] != t.Debits {
-			return fmt.Errorf("%s of %s on %s: accounts have debits of %d, the turnover says %d", t.Currency, t.Tenant, t.Day, debits[t.key()], t.Debits)
-		}
-		delete(debits, t.key())
-	}
-	if len(debits) > 0 {
-		return fmt.Errorf("%d days have lines and no turnover", len(debits))
-	}
-	return nil
 }

@@ -54,7 +54,7 @@ func encodedTypes(t testing.TB) map[string]reflect.Type {
 		all[name+" input"], all[name+" result"] = reflect.TypeOf(h.Input()).Elem(), reflect.TypeOf(h.Result()).Elem()
 	}
 	for _, module := range fsm.WithSystem(modules.All()) {
-		for _, table := range module.Tables {
+		for _, table := range module.Tables.All() {
 			read, numbered := reflect.TypeOf(table).MethodByName("At")
 			if !numbered {
 				read, _ = reflect.TypeOf(table).MethodByName("Get")

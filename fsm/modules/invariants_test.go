@@ -122,7 +122,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a reversal by another entry", "book.reversals", once(anyRow, 2, uint64(1)), "the transactions of ledgers are their entries"},
 		{"a reference of another entry", "book.references", once(with(4, nil), 3, uint64(1)), "references lead to what has them"},
 		{"a stop without a party", "ledger.accounts", once(with(11, "screened"), 9, uint64(1|64)), "an account is stopped while one of its parties is not clear"},
-		{"a day with more turnover than lines", "ledger.turnovers", once(anyRow, 4, uint64(1)<<50), "turnovers are the debits of their days"},
+		{"a day with more turnover than lines", "ledger.turnovers", once(anyRow, 4, uint64(1)<<50), "the lines of accounts are their entries"},
 		{"closing balances that the lines do not give", "book.balance_blocks", once(anyRow, 5, make([]byte, 32)), "closed periods have the balances of their closing"},
 		{"a closing with another root than its entry", "book.periods", once(anyRow, 8, make([]byte, 32)), "closed periods have the balances of their closing"},
 		{"a closed period that is open again", "ledger.locks", once(anyRow, 2, uint64(1)), "closed periods have the balances of their closing"},

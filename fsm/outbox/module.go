@@ -11,8 +11,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "outbox",
-		Tables: []store.Shape{events, notices, inboxes, marks, sweeps, subscriptions, letters, deliveries, backlogs, counts, days, positions, mails, waiting, postboxes, digests, published, archive, attemptLog, postponed},
+		Name: "outbox",
+		Tables: fsm.Tables{Unbound: []store.Shape{
+			events, notices, inboxes, marks, sweeps, subscriptions, letters, deliveries, backlogs, counts,
+			days, positions, mails, waiting, postboxes, digests, published, archive, attemptLog, postponed,
+		}},
 		Commands: []fsm.Handler{
 			fsm.Handle(AddSubscription, subscribe), fsm.Handle(ChangeSubscription, changeSubscription), fsm.Handle(SetTarget, setTarget),
 			fsm.Handle(RevokeSubscription, revokeSubscription), fsm.Handle(DispatchLetters, dispatch),

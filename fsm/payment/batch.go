@@ -162,6 +162,7 @@ var ImportOutcomes = fsm.Command[Outcomes, Imported]{
 }
 
 func importOutcomes(ctx *fsm.Context, c Outcomes) (done Imported, err error) {
+	ctx.AttributeToBank()
 	if ctx.Actor.Kind != fsm.Operator {
 		return Imported{}, fsm.ErrNotPermitted
 	}

@@ -80,6 +80,7 @@ var CreditReceipts = fsm.Command[Receipts, Credits]{
 }
 
 func creditReceipts(ctx *fsm.Context, c Receipts) (done Credits, err error) {
+	ctx.AttributeToBank()
 	if !statesFacts(ctx, c.Tenant) || len(c.Rows) > MaxBatch {
 		return Credits{}, fsm.ErrNotPermitted
 	}

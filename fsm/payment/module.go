@@ -12,8 +12,13 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name: "payment",
-		Tables: []store.Shape{omissions, payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines, statements, intakes, files, aliases, standings,
-			lostPayouts, providerEntries, providerChecks, transits, heldCredits, releases, bindings, filePermits},
+		Tables: fsm.Tables{
+			Bound: []store.Shape{payments, unmatched, lines, standings, lostPayouts, heldCredits, bindings, reversals},
+			Unbound: []store.Shape{
+				omissions, sums, batches, resumptions, splits, totals, statements,
+				intakes, files, aliases, providerEntries, providerChecks, transits, releases, filePermits,
+			},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(LeaveOut, leaveOut), fsm.Handle(FailLeftOut, failLeftOut), fsm.Handle(SupplyAddress, supplyAddress),
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),

@@ -81,6 +81,7 @@ var RecordLines = fsm.Command[Step, Credits]{
 }
 
 func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
+	ctx.AttributeToBank()
 	intake := IntakeOf(ctx, c.Tenant)
 	switch {
 	case ctx.Actor.Kind != fsm.Operator || len(c.Lines) > MaxBatch:

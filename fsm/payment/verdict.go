@@ -73,6 +73,7 @@ var RecordVerdicts = fsm.Command[Verdicts, VerdictsRecorded]{
 }
 
 func recordVerdicts(ctx *fsm.Context, c Verdicts) (VerdictsRecorded, error) {
+	ctx.AttributeToBank()
 	if ctx.Actor.Kind != fsm.Operator || len(c.Rows) > MaxBatch {
 		return VerdictsRecorded{}, fsm.ErrNotPermitted
 	}

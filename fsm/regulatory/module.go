@@ -11,7 +11,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:       "regulatory",
-		Tables:     []store.Shape{reports},
+		Tables:     fsm.Tables{Unbound: []store.Shape{reports}},
 		Invariants: []fsm.Invariant{{Name: "superseded reports and their successors name each other", Check: reportsLinked}},
 	}
 }

@@ -195,5 +195,6 @@ func change(ctx *fsm.Context, c Change) error {
 	defer func() { ctx.Actor, ctx.Approver = actor, approver }()
 	ctx.Actor = fsm.Actor{Kind: fsm.Node}
 	ctx.Approver = ""
+	defer ctx.Attribute(fsm.Authors{Source: fsm.SourceSystem})()
 	return Changed.Fire(ctx, &c)
 }

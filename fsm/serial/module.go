@@ -7,5 +7,5 @@ import (
 
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
-	return fsm.Module{Name: "serial", Tables: []store.Shape{counters, aliases, places}}
+	return fsm.Module{Name: "serial", Tables: fsm.Tables{Unbound: []store.Shape{counters, aliases, places}}}
 }

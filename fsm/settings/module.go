@@ -9,7 +9,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:     "settings",
-		Tables:   []store.Shape{values, history, fixings, configurations},
+		Tables:   fsm.Tables{Unbound: []store.Shape{values, history, fixings, configurations}},
 		Commands: []fsm.Handler{fsm.Handle(UpdateSettings, update), fsm.Handle(RecordConfiguration, recordConfiguration)},
 	}
 }

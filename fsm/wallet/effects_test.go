@@ -144,7 +144,7 @@ func TestChainEntriesSayWhatTheContractSays(t *testing.T) {
 		deposit := ledger.FactAt(v, 0)
 		b.Equal(string(deposit.Meta), `{"provider":"direct"}`)
 		f := ledger.FactAt(v, 1)
-		b.Equal(string(f.Private), `{"actor":"`+string(ann)+`","memo":"secret","paymentRef":"ref"}`)
+		b.Equal(string(f.Private), `{"actor":"`+string(ann)+`","memo":"secret","paymentRef":"ref","source":"customer"}`)
 		m, ok := ledger.Find(v, sent.In)
 		b.Equal(ok, true)
 		b.Equal([]any{m.Account, m.Net, m.Sibling(0), m.Entry}, []any{to, ledger.Amount(1001), sent.Out, sent.Entry})

@@ -9,8 +9,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "wallet",
-		Tables: []store.Shape{wallets, stats, paymentRefs, chargedSums, givenBacks, refunds, refundDays, requests, requestCounts, lines, lineCounts, unclaimed},
+		Name: "wallet",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{wallets, unclaimed, refunds, givenBacks},
+			Unbound: []store.Shape{stats, paymentRefs, chargedSums, refundDays, requests, requestCounts, lines, lineCounts},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(OpenWallet, open), fsm.Handle(OpenAccount, openAccount), fsm.Handle(UpdateWallet, update), fsm.Handle(CloseWallet, closeWallet),
 			fsm.Handle(FreezeWallet, freeze), fsm.Handle(UnfreezeWallet, unfreeze),

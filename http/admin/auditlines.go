@@ -39,7 +39,9 @@ func (a *area) auditLines(c *api.Call, in AuditFilter) (out AuditLines, err erro
 		return out, err
 	}
 	err = c.Read(func(v *store.View) error {
-		page := auditReader(v, a.Personal.In(v)).Read(filter, in.Below, in.Limit)
+		reader := auditReader(v, a.Personal.In(v))
+		reader.Pseudonym = a.Services.Pseudonym
+		page := reader.Read(filter, in.Below, in.Limit)
 		out = AuditLines{Lines: []auditlog.Row{}, Next: page.Next, Incomplete: page.Unreadable != nil}
 		for _, line := range page.Lines {
 			out.Lines = append(out.Lines, line.Row())

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/ledger"
+	"coffer/fsm/modules"
 	"coffer/http/api"
 	"coffer/store"
 )
@@ -44,16 +45,20 @@ type Sealed struct {
 	Balances uint64 `json:"balances" doc:"How many are not zero"`
 }
 
+// Respond answers however long the seal has taken.
+func (s Sealed) Respond(c *api.Call, w http.ResponseWriter) error { return api.Flow{}.Answer(c, w, s) }
+
 func (a *area) sealBalances(c *api.Call, _ api.Empty) (Sealed, error) {
 	var period seal.Period
 	_, _ = rand.Read(period.Key[:]) // it never fails
 	err := c.Read(func(v *store.View) error {
-		period = seal.PeriodOf(v, period.Key)
+		period = seal.PeriodOf(v, period.Key, modules.All())
 		return nil
 	})
 	if err != nil {
 		return Sealed{}, err
 	}
+	c.Insist() // Reading a large ledger may have used up the time of the call.
 	done, err := seal.ClosePeriod.Submit(c, a.Proposer, period)
 	return Sealed{done.Entry, period.Size, period.Balances}, err
 }

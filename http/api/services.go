@@ -34,6 +34,7 @@ type Services struct {
 	// MakeSecret makes one up and tells the developer where it lies; nil in production.
 	MakeSecret func(name string) string
 	Name       func(identifier string) string // hides what a client made up before the chain holds it
+	Pseudonym  func(login string) string      // by which the chain names an operator
 	ChainKeys  *ledgerchain.KeyRing           // with which entries of the chain are verified
 
 	// Egress is the only way to call others. It checks where calls go.

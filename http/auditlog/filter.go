@@ -85,12 +85,16 @@ func (p *people) means(id string) bool {
 	if asked {
 		return fits
 	}
-	fits = strings.ToLower(id) == p.wanted.lower
+	fits = strings.ToLower(id) == p.wanted.lower || p.hasPseudonym(id)
 	if u, isUser := p.findUser(store.ID(usable(id))); isUser && !fits {
 		fits = p.meansUser(u)
 	}
 	p.fits[id] = fits
 	return fits
+}
+
+func (p *people) hasPseudonym(name string) bool {
+	return p.Pseudonym != nil && (p.Pseudonym(name) == p.wanted.lower || p.Pseudonym(fsm.ClaimedName(name)) == p.wanted.lower)
 }
 
 // meansUser takes only a whole address, because a part such as the domain would fit everybody.

@@ -25,6 +25,9 @@ type Reader struct {
 	// Secret means that the reader may not know who has asked for a command. It may be nil.
 	Secret func(command string) bool
 
+	// Pseudonym is ledgerchain.Salt.Pseudonym, by which Filter.Person finds an operator whom the chain names. It may be nil.
+	Pseudonym func(login string) string
+
 	staffByName map[string][]string // see staffCalled
 }
 

@@ -28,12 +28,20 @@ type Source interface {
 	Today() (ledger.Day, error)
 }
 
+// PartialSource is a Source that has no lines of erased entries.
+type PartialSource interface {
+	// ErasedEntries counts those that may belong to a scope.
+	ErasedEntries(s Scope) int
+}
+
 // Scope is what a report covers.
 type Scope struct {
 	Ledger   string     // empty for all
 	From, To ledger.Day // both included; zero for the beginning, and for today
 	// BalanceDays asks for those of each Row. It needs both days, and only Live tells them.
 	BalanceDays bool
+	// WithBookings asks for that of each Transaction.
+	WithBookings bool
 }
 
 // Last is the last day that counts. Nothing is dated after today.
@@ -94,7 +102,8 @@ type Entry struct {
 type Transaction struct {
 	Entry
 	Legs     []Leg
-	Reverses string // the id of the transaction that it reverses; only Live tells it
+	Reverses string  // the id of the transaction that it reverses; only Live tells it
+	Booking  Booking // see Scope.WithBookings
 }
 
 // Leg is the net effect of a transaction on one account. Debits are positive, and it is never 0.

@@ -51,13 +51,18 @@ func journalCSV(out *bufio.Writer, books Source, r Request) error {
 func (t Transaction) rows() (rows [][]string) {
 	date, reference, description := t.Day.String(), api.Cell(t.Reference), api.Cell(t.Description)
 	for _, leg := range t.Legs {
-		debit, credit := leg.Decimal(max(leg.Debit, -leg.Debit)), ""
-		if leg.Debit < 0 {
-			debit, credit = credit, debit
-		}
+		debit, credit := leg.sides()
 		rows = append(rows, []string{date, t.ID, reference, description, leg.Name, leg.Currency, debit, credit})
 	}
 	return rows
+}
+
+// sides returns the cells of debit and credit, of which one is empty.
+func (l Leg) sides() (debit, credit string) {
+	if l.Debit < 0 {
+		return "", l.Decimal(-l.Debit)
+	}
+	return l.Decimal(l.Debit), ""
 }
 
 func statementCSV(out *bufio.Writer, s *Statement) error {

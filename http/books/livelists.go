@@ -75,6 +75,9 @@ func (b *Live) Transactions(s Scope) iter.Seq2[Transaction, error] {
 				}
 				f := ledger.BookedAt(v, after.Height-1)
 				t := Transaction{Entry: EntryOf(v, b.keys, &f), Reverses: book.OriginalOf(&f)}
+				if s.WithBookings {
+					t.Booking = BookingOf(&f)
+				}
 				for _, leg := range f.Legs {
 					if _, known := shown[leg.Account]; !known {
 						a, _ := ledger.Get(v, leg.Account)

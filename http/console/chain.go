@@ -16,6 +16,8 @@ func (c *Console) chainPages() []Page {
 	return c.withNode(
 		Page{Path: "/ledger", Title: "Hash chain", Menu: Money, Roles: auditors, Show: c.showChain, Do: c.verifyChain},
 		Page{Path: "/backup", Under: "/ledger", Roles: auditors, Do: c.downloadBackup},
+		Page{Path: "/snapshot", Under: "/ledger", Roles: auditors, Do: c.downloadSnapshot},
+		Page{Path: "/snapshot-token", Under: "/ledger", Roles: auditors, Do: c.showSnapshotToken},
 	)
 }
 
@@ -54,8 +56,9 @@ func (c *Console) showChain(v *Visit) (Content, error) {
 		}),
 		Titled("Chain and tree", end),
 		Titled("Checkpoint", v.checkpointState(size)...),
+		Titled("Snapshot", v.snapshotOffer()...),
 		Titled("Backup", append(v.backupState(jobs),
-			Paragraph(Text("%v recomputes chain, tree and books on your own machine; the keyed hashes only with the salt.", Mono("coffer backup verify FILE"))), Acts{backupAsk()})...),
+			Paragraph(Text("%v recomputes chain, tree and books on your own machine; the keyed hashes only with the salt.", Mono("coffer backup verify FILE --policy POLICY"))), Acts{backupAsk()})...),
 	)
 	return content, err
 }

@@ -68,17 +68,21 @@ func (v *Visit) curl(a fsm.Answered) (string, bool) {
 		if c.id != a.RequestID || c.index != a.Index || v.wroteErased(a) {
 			continue
 		}
-		origin := "http://" + v.Request.Host
-		if v.Request.TLS != nil {
-			origin = "https://" + v.Request.Host
-		}
-		lines := []string{"curl -X " + c.method + " " + shellWord(origin+c.path), `-H "Authorization: Bearer $TOKEN"`}
+		lines := []string{"curl -X " + c.method + " " + shellWord(v.ownOrigin()+c.path), `-H "Authorization: Bearer $TOKEN"`}
 		if c.key != "" {
 			lines = append(lines, "-H "+shellWord("Idempotency-Key: "+c.key))
 		}
 		return strings.Join(append(lines, "-H 'Content-Type: application/json'", "--data-raw "+shellWord(readableBody(c.body))), " \\\n  "), true
 	}
 	return "", false
+}
+
+// ownOrigin is the scheme and host under which the reader has reached this node.
+func (v *Visit) ownOrigin() string {
+	if v.Request.TLS != nil || strings.HasPrefix(v.Request.Header.Get("Origin"), "https://") { // A proxy may have ended TLS.
+		return "https://" + v.Request.Host
+	}
+	return "http://" + v.Request.Host
 }
 
 // readableBody puts each member on a line. To an idempotency key it stays the same body.

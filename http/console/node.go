@@ -31,6 +31,8 @@ type Node struct {
 	Verify func(ctx context.Context, by Requester) error
 	// Backup writes a copy of the state, once the record says who gets it.
 	Backup func(ctx context.Context, by Requester, to io.Writer, recipients []string) error
+	// Record puts an action into the audit log. After an error, the action must not happen.
+	Record func(ctx context.Context, by Requester, note fsm.Note) error
 	// Beside starts work that may outlast its request. The context ends when the node stops, which waits for the work.
 	Beside func(work func(context.Context))
 }

@@ -88,7 +88,8 @@ func (offices recordOffices) address(v *Visit, u identity.User) string {
 func recordReader(v *Visit) *auditlog.Reader {
 	offices := recordOfficesOf(v)
 	return &auditlog.Reader{
-		View: v.View, Sees: offices.sees, Secret: v.console.trunk.keepsSecret,
+		Pseudonym: v.console.Pseudonym,
+		View:      v.View, Sees: offices.sees, Secret: v.console.trunk.keepsSecret,
 		Name:    func(u identity.User) string { return offices.name(v, u) },
 		Address: func(u identity.User) string { return offices.address(v, u) },
 		Text: func(platform, stored string) string {

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -28,7 +29,27 @@ func ledgerAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	if name == "ann" {
 		return signUp(t, n, name).inScripts(name)
 	}
+	if name == identity.Auditor {
+		who := signUp(t, n, "ledgerauditor")
+		operate(t, n, identity.GrantRole, identity.RoleChange{Subject: subject(who), Role: identity.Auditor})
+		return apitest.User{Header: http.Header{"Authorization": {snapshotBearer(t, who, n.Now())}}}
+	}
 	return apitest.User{Header: http.Header{"Authorization": {"Bearer " + ledgerKey(t, n, name)}}}
+}
+
+// takesSnapshotToken reports whether this is the route of the ledger API that a person calls, and no key.
+func (e *endpoint) takesSnapshotToken() bool { return e.ofLedgers() && len(e.route.Spec.Roles) > 0 }
+
+func snapshotBearer(t testing.TB, who apiUser, issued time.Time) string {
+	return "Bearer " + auth.SnapshotToken(keyHashes(t), fsm.Actor{ID: who.id, Session: who.session}, issued)
+}
+
+// bearerOf returns the Authorization header with which a user of AEVION calls a route that asks for a role.
+func (e *endpoint) bearerOf(t testing.TB, n *node.Node, who apiUser) string {
+	if e.takesSnapshotToken() {
+		return snapshotBearer(t, who, n.Now())
+	}
+	return "Bearer " + who.token
 }
 
 func ledgerKey(t testing.TB, n *node.Node, name string) string {
@@ -76,9 +97,18 @@ func walkLedgerCredentials(r *apiRoad, e *endpoint) {
 		refusals[wrong] = api.CodeAuthRequired
 	}
 	for _, scope := range []string{book.Read, book.Write, book.Close, book.Screen, book.BookLines, book.Pay} {
-		if scope != e.route.Spec.Scope {
+		switch {
+		case e.takesSnapshotToken():
+			refusals[of("shop."+scope)] = api.CodeAuthRequired
+		case scope != e.route.Spec.Scope:
 			refusals[of("shop."+scope)] = api.CodeForbidden
 		}
+	}
+	if e.takesSnapshotToken() {
+		expired := snapshotBearer(r.t, signUp(r.t, r.node, "late"), r.node.Now().Add(-2*auth.SnapshotTokenLifetime))
+		refusals[expired] = api.CodeAuthRequired
+	} else {
+		refusals[of(identity.Auditor)] = api.CodeAuthRequired
 	}
 	for authorization, code := range refusals {
 		request, body := r.request(e)

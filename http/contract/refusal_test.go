@@ -158,7 +158,7 @@ func walkLimits(t *testing.T, c *apiContract) {
 			if e.route.Spec.Scope == "network" || c.good[e].user == machine { // only strangers are limited
 				request.Header.Del("Authorization")
 			}
-			if e.ofLedgers() { // The limit is that of a key.
+			if e.ofLedgers() && !e.takesSnapshotToken() { // The limit is that of a key.
 				request.Header.Set("Authorization", r.user(e.surface.Name, "shop.slow").Header.Get("Authorization"))
 			}
 			response, answer := r.send(request, body)

@@ -36,7 +36,7 @@ func walkRoles(t *testing.T, c *apiContract) {
 	request := func(e *endpoint, who apiUser) (*http.Request, string) {
 		asked, body := r.request(e)
 		asked.Header.Del("X-Ztide-Service-Key")
-		asked.Header.Set("Authorization", "Bearer "+who.token)
+		asked.Header.Set("Authorization", e.bearerOf(t, r.node, who))
 		return asked, body
 	}
 	reads := func(e *endpoint) {
@@ -64,7 +64,7 @@ func walkRoles(t *testing.T, c *apiContract) {
 		walked++
 		asked, body := strict.request(e)
 		asked.Header.Del("X-Ztide-Service-Key")
-		asked.Header.Set("Authorization", "Bearer "+weak.token)
+		asked.Header.Set("Authorization", e.bearerOf(t, strict.node, weak))
 		strict.refused(e, asked, body, api.CodeWeakSession)
 		appendsNothing(t, r.node, func() {
 			asked, body := request(e, plain)

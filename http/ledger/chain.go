@@ -5,7 +5,9 @@ import (
 	"coffer/http/chainlog"
 )
 
-// chainPart serves the checkpoint and its proofs to everybody. All APIs share one hash chain, so
+const snapshotScheme = "snapshotToken"
+
+// chainPart serves the checkpoint and its proofs to everybody, and snapshots to auditors. All APIs share one hash chain, so
 // these routes stay when COFFER_SURFACES leaves the ledger API out.
 func chainPart(s api.Services) api.Area {
 	operations := map[string]string{
@@ -17,5 +19,9 @@ func chainPart(s api.Services) api.Area {
 	for i := range a.Routes {
 		a.Routes[i].Spec.Operation = operations[a.Routes[i].Pattern]
 	}
+	snapshot := chainlog.SnapshotRoute(s.Export, api.Require(snapshotScheme))
+	snapshot.Spec.Operation = "getSnapshot"
+	snapshot.Spec.Words[api.CodeAuthRequired] = api.Answer{Code: "unauthorized", Message: "Send an auditor's token as Authorization: Bearer st.… The console's page Hash chain has one."}
+	a.Routes = append(a.Routes, snapshot)
 	return a
 }

@@ -48,7 +48,7 @@ func (a *area) download(c *api.Call, p period, pages paging, r books.Request) (f
 
 type journalRequest struct {
 	period
-	Format string `query:"format" validate:"omitempty,oneof=csv hledger" doc:"csv unless given"`
+	Format string `query:"format" validate:"omitempty,oneof=csv hledger audit" doc:"csv unless given; audit adds who booked when, and control totals"`
 }
 
 func (a *area) journal(c *api.Call, in journalRequest) (api.Flow, error) {

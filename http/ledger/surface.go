@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -19,6 +20,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/auth"
 	"coffer/http/books"
+	"coffer/http/clock"
 	"coffer/http/openapi"
 	"coffer/store"
 )
@@ -58,7 +60,7 @@ func New(s api.Services) api.Surface {
 	parts[3].Tellers = map[string]api.Teller{book.Published: a.webhookMessages}
 	surface := api.Surface{
 		Name: book.Platform, Title: "Coffer ledger API", Tenant: book.Platform, Areas: parts, Limits: a.limit, Webhooks: webhooks,
-		Schemes: []api.Scheme{auth.LedgerKeys(s.Tokens).Scheme(scheme)},
+		Schemes: []api.Scheme{auth.LedgerKeys(s.Tokens).Scheme(scheme), auth.SnapshotScheme(snapshotScheme, s.Tokens, func() time.Time { return clock.Now(s.Reader) })},
 	}
 	introduce(&surface)
 	openapi.Serve(&surface, openapi.Served{Area: "ledger-documents", Pattern: "/openapi.json", Options: func(string) openapi.Options {
@@ -78,7 +80,7 @@ var tags = []openapi.Tag{
 	{Name: "books", Description: "Trial balance, financial statements, journal, closed periods and the proofs of their balances"},
 	{Name: "screening", Description: "Parties and payees that are checked against sanctions lists, and the cases that follow"},
 	{Name: "bank", Description: "The lines, payouts and reconciliation of a ledger that coffer payment bind has given a bank account"},
-	{Name: "chain", Description: "The signed checkpoint of the installation's hash chain and its proofs, which need no key"},
+	{Name: "chain", Description: "The signed checkpoint of the installation's hash chain and its proofs, which need no key, and an auditor's snapshot"},
 	{Name: "documents", Description: "This document, and the health of the API"},
 }
 

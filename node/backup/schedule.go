@@ -188,7 +188,7 @@ func (s *backupSchedule) publish(ctx context.Context, aside, path string, secret
 	if err := os.MkdirAll(scratch, 0o700); err != nil {
 		return err
 	}
-	report, err := offline.VerifyBackupIn(ctx, scratch, aside, secrets, m.Salt, offline.Archive{Optional: true}, nil)
+	report, err := offline.VerifyBackupIn(ctx, scratch, aside, secrets, offline.InBackground(m.Salt), nil)
 	if err != nil {
 		return fmt.Errorf("verify the backup: %w", err)
 	}

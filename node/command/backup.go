@@ -9,6 +9,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"coffer/node"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/offline"
@@ -94,17 +95,25 @@ func (b *backupInspectCommand) Run() error {
 	return report.Print(os.Stdout)
 }
 
-type backupVerifyCommand struct{ verifiable }
+type backupVerifyCommand struct {
+	verifiable
+	signedBy
+}
 
 func (b *backupVerifyCommand) Run(ctx context.Context) error {
+	policy, err := b.policy()
+	if err != nil {
+		return err
+	}
 	if place.IsURL(b.File) {
-		return b.verifyOffsite(ctx)
+		return b.verifyOffsite(ctx, policy)
 	}
 	secrets, salt, err := b.read()
 	if err != nil {
 		return err
 	}
-	report, err := offline.VerifyBackup(ctx, b.File, secrets, salt, offline.Archive{Dir: b.ArchiveDir}, os.Stderr)
+	node.CollectLess()
+	report, err := offline.VerifyBackup(ctx, b.File, secrets, offline.Verification{Salt: salt, Archive: offline.Archive{Dir: b.ArchiveDir}, Policy: policy}, os.Stderr)
 	if err != nil {
 		code, verdict := offline.VerifyCode(err), "FAILED"
 		if code == offline.VerifyUsage {
@@ -146,6 +155,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 		return err
 	}
 	dataKeys, _ := readDataKeys() // A backup file is restored without them, and the node's start names what is wrong with them.
+	node.CollectLess()
 	report, err := offline.RestoreBackup(ctx, offline.RestoreFlags{
 		DataDir: b.DataDir, File: b.File, Secrets: secrets, Salt: salt, SameCluster: b.SameCluster, Epoch: b.Epoch, Rehearsal: b.Rehearsal,
 		Advertise: b.Advertise, ArchiveDir: b.ArchiveDir, Terminal: os.Stderr, Lookup: os.LookupEnv, DataKeys: dataKeys,
@@ -171,7 +181,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	} else {
 		printSteps(os.Stderr, b.stepsAfterRestore(from))
 	}
-	return report.Print(os.Stdout)
+	return printReport(os.Stdout, report)
 }
 
 type backupKeyCommand struct {

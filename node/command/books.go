@@ -129,7 +129,7 @@ func (c statementCommand) Run(ctx context.Context, b *booksCommand) error {
 type journalCommand struct {
 	Ledger string `placeholder:"NAME" help:"Ledger to report on. Default: all ledgers, with the ledger's name as the first segment of each account."`
 	reportFlags
-	Format string `default:"csv" enum:"csv,hledger,copy" help:"csv, hledger, or copy, which is a whole ledger for coffer ledger import."`
+	Format string `default:"csv" enum:"csv,hledger,audit,copy" help:"csv; hledger; audit, which adds who booked when, and control totals; or copy, which is a whole ledger for coffer ledger import."`
 }
 
 func (c journalCommand) Run(ctx context.Context, b *booksCommand) error {

@@ -123,7 +123,7 @@ func explainUsage(err error) string {
 		return cause + `, did you mean "coffer backup restore"?`
 	case cause == "unexpected argument help":
 		return cause + `, did you mean "--help"?`
-	case isVerifyingNode(err) && (cause == "unknown flag --policy" || strings.HasPrefix(cause, "unexpected argument")):
+	case isVerifyingNode(err) && strings.HasPrefix(cause, "unexpected argument"):
 		return message + "\nSay what to verify, as in coffer verify snapshot FOLDER, receipt FILE or balance FILE; a stopped node takes --data-dir DIR."
 	}
 	return message

@@ -115,6 +115,7 @@ func (b *backupRestoreCommand) stepsAfterRestore(from *sources) []string {
 
 // printVerdict says in words what a report on a sound backup says.
 func printVerdict(out io.Writer, verdict string, r *offline.BackupReport) {
+	printCoverage(out, r)
 	keyed := "checked"
 	if !r.Keyed {
 		keyed = "not checked; give --salt-file or VEILNETX_SALT for that"
@@ -129,10 +130,21 @@ func printVerdict(out io.Writer, verdict string, r *offline.BackupReport) {
 	}
 }
 
+// printCoverage writes the lines that stand above the verdict on a state.
+func printCoverage(out io.Writer, r *offline.BackupReport) {
+	if r.Signed != "" {
+		_, _ = visible.Fprintln(out, "checkpoint: "+r.Signed)
+	}
+	for _, line := range offline.DescribeGaps(r.NotCovered) {
+		_, _ = visible.Fprintln(out, line)
+	}
+}
+
 // printReport leaves the long list of tables out on a terminal, where it would push the verdict off the screen.
 func printReport(out *os.File, r offline.BackupReport) error {
 	if isTerminal(out) {
 		r.Sums, r.Rows = nil, nil
+		r.NotCovered = nil
 	}
 	return r.Print(out)
 }

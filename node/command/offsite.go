@@ -20,6 +20,7 @@ import (
 	"coffer/node/offline"
 	"coffer/node/offsite"
 	"coffer/node/offsite/place"
+	"coffer/snapshot/audit"
 	"coffer/store/visible"
 )
 
@@ -221,15 +222,17 @@ func (b *backupFollowCommand) Run(ctx context.Context) error {
 	return offsiteError(offline.Follow(ctx, f, b.DataDir, os.Stdout))
 }
 
-func (b *backupVerifyCommand) verifyOffsite(ctx context.Context) error {
+func (b *backupVerifyCommand) verifyOffsite(ctx context.Context, policy *audit.Policy) error {
 	f, err := replayFlags(b.File, b.SaltFile, "", b.RetryTimeout)
 	if err != nil {
 		return err
 	}
+	f.Policy = policy
 	report, err := offline.VerifyOffsite(ctx, f)
 	if err != nil {
 		return offsiteError(err)
 	}
+	printCoverage(os.Stderr, &report.BackupReport)
 	printOffsiteVerdict("verified", &report)
 	return display.PrintJSON(os.Stdout, report)
 }

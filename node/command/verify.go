@@ -2,9 +2,12 @@ package command
 
 import (
 	"context"
+	"fmt"
 	"os"
 
+	"coffer/node"
 	"coffer/node/offline"
+	"coffer/snapshot/audit"
 	"coffer/store/visible"
 )
 
@@ -22,8 +25,26 @@ func (verifyCommand) Help() string {
 	return "Exit codes: 0 ok, 1 usage or I/O, 2 signature or policy, 3 tree, 4 chain or commitment, 5 accounts, 6 rollback or fork, 7 damaged file."
 }
 
+// signedBy lets a command that verifies a state also check who has signed it.
+type signedBy struct {
+	Policy *string `placeholder:"FILE" help:"The auditor's policy. With it, the entries must be those of a checkpoint that its keys and witnesses have signed."`
+}
+
+// policy is nil without the flag.
+func (s signedBy) policy() (*audit.Policy, error) {
+	if s.Policy == nil {
+		return nil, nil
+	}
+	policy, report := audit.ReadPolicy(*s.Policy)
+	if policy == nil {
+		return nil, coded{report.ExitCode, fmt.Errorf("--policy: %s", report.Finding)}
+	}
+	return policy, nil
+}
+
 type verifyNodeCommand struct {
 	archived
+	signedBy
 	DataDir  string   `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
 	SaltFile string   `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT, or else the salt that coffer dev created."`
 	Only     []string `placeholder:"CHECK" help:"Checks to run: pages, rows, log, chain, tree, balances, invariants. Default all."`
@@ -33,8 +54,14 @@ type verifyNodeCommand struct {
 }
 
 func (v *verifyNodeCommand) Run(ctx context.Context) error {
+	policy, err := v.policy()
+	if err != nil {
+		return err
+	}
+	node.CollectLess()
 	code, err := offline.VerifyCommand(ctx, offline.VerifyFlags{
-		DataDir: v.DataDir, SaltFile: v.SaltFile, Archive: offline.Archive{Dir: v.ArchiveDir, Optional: v.quick}, Only: v.Only, JSON: v.JSON, Out: os.Stdout, Progress: os.Stderr,
+		DataDir: v.DataDir, SaltFile: v.SaltFile, Archive: offline.Archive{Dir: v.ArchiveDir, Optional: v.quick}, Policy: policy,
+		Only: v.Only, JSON: v.JSON, Out: os.Stdout, Progress: os.Stderr,
 	}, os.LookupEnv)
 	if err != nil || code != 0 {
 		return coded{code, err}

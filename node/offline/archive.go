@@ -5,10 +5,8 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strings"
 
 	"coffer/fsm/audit/archive"
-	"coffer/fsm/ledger"
 	"coffer/ledgerchain"
 	"coffer/snapshot"
 	"coffer/store"
@@ -54,6 +52,7 @@ func (v *verifier) lacks(lacking *store.ArchiveError, done *Check) error {
 	switch {
 	case v.skipsArchive():
 		done.Note = "not complete without " + lacking.File
+		done.Skipped = true
 	case lacking.Damaged():
 		done.Code = VerifyDamaged
 		done.add(lacking)
@@ -63,20 +62,12 @@ func (v *verifier) lacks(lacking *store.ArchiveError, done *Check) error {
 	return nil
 }
 
-// unarchivedChain verifies the entries that the state holds, their tiles, and the stored end of the chain.
-func (v *verifier) unarchivedChain(done *Check) error {
-	found, err := ledger.Verify(v.view, v.salts, ledger.FirstUnarchived(v.view), ledgerchain.Size(v.view))
-	if err != nil {
-		return err
+// firstEntry is the index of the first entry that is verified.
+func (v *verifier) firstEntry() uint64 {
+	if v.skipsArchive() {
+		return ledgerchain.Journal().First(v.view)
 	}
-	if found.Fault == nil {
-		found.Fault = ledgerchain.VerifyTree(v.view, found.From, found.To)
-	}
-	if found.Fault != nil {
-		done.addFault(found.Fault)
-	}
-	done.Rows, done.Note = found.To-found.From, fmt.Sprintf("the first %d entries are archived and were not checked", found.From)
-	return nil
+	return 0
 }
 
 // archiveFiles reads every file whole before the chain is verified: the checks leave out rows that nothing refers to.
@@ -94,7 +85,7 @@ func (v *verifier) archiveFiles(done *Check) error {
 		}
 	}
 	if files > 0 {
-		done.Note = strings.TrimPrefix(fmt.Sprintf("%s; %d archive files have their SHA-256", done.Note, files), "; ")
+		done.addNote(fmt.Sprintf("%d archive files have their SHA-256", files))
 	}
 	return v.ctx.Err()
 }

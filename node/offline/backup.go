@@ -14,6 +14,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/modules"
+	"coffer/ledgerchain/rules"
 	"coffer/node/datadir"
 	"coffer/node/display"
 	"coffer/node/exit"
@@ -56,6 +57,11 @@ type BackupReport struct {
 	// Damage is what was wrong with the state of a salvaged copy.
 	Damage string `json:"damage,omitempty"`
 
+	// Signed says how many entries a policy has accepted, and by whom they are signed.
+	Signed string `json:"signed,omitempty"`
+	// NotCovered is what could be false although the backup is verified.
+	NotCovered []rules.Gap `json:"notCovered,omitempty"`
+
 	FileSHA256 string `json:"-"` // as sha256sum and coffer backup create print it
 }
 
@@ -87,12 +93,12 @@ func InspectBackup(path string, secrets []string) (r BackupReport, err error) {
 // VerifyBackup recomputes everything in a container that can be: the frames, the
 // rows, the chain, the books and the invariants. It needs neither a node nor,
 // but for keyed hashes, a key.
-func VerifyBackup(ctx context.Context, path string, secrets []string, salt keystore.Secret, archive Archive, terminal *os.File) (BackupReport, error) {
-	return VerifyBackupIn(ctx, filepath.Dir(path), path, secrets, salt, archive, terminal)
+func VerifyBackup(ctx context.Context, path string, secrets []string, given Verification, terminal *os.File) (BackupReport, error) {
+	return VerifyBackupIn(ctx, filepath.Dir(path), path, secrets, given, terminal)
 }
 
 // VerifyBackupIn builds the state of the container in a scratch directory.
-func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string, salt keystore.Secret, archive Archive, terminal *os.File) (r BackupReport, err error) {
+func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string, given Verification, terminal *os.File) (r BackupReport, err error) {
 	schema, err := fsm.Schema(modules.All())
 	if err != nil {
 		return r, err
@@ -109,22 +115,43 @@ func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string,
 	if err != nil {
 		return BackupReport{File: path, Encrypted: encrypted}, errors.Join(containerError(err), file.Close())
 	}
-	bar, whole := display.NewProgressBar(terminal), sha256.New()
-	read := io.TeeReader(file, whole)
+	bar := display.NewProgressBar(terminal)
+	given.Progress = bar.Show
+	var checked VerifyReport
+	read, hashOfFile := hashing(file, encrypted)
 	summary, err := snapshot.Verify(ctx, read, snapshot.Verification{
 		Dir: scratch, Schema: schema, Sums: Sums, Newest: fsm.NewestVersion, Secrets: secrets,
 		Progress: func(step string, done, total int64) { bar.Show(step, uint64(done), uint64(max(0, total))) },
-		Check:    checkState(ctx, salt, archive), Legacy: (&conversion{progress: display.NewProgressLines(nil)}).migration(ctx),
+		Check:    CheckState(ctx, given, &checked), Legacy: (&conversion{progress: display.NewProgressLines(nil)}).migration(ctx),
 	})
 	bar.Clear()
 	if err == nil {
 		_, err = io.Copy(io.Discard, read) // what encryption has behind the end
 	}
 	r = reportOf(path, summary.Header, encrypted)
-	r.SHA256, r.Bytes, r.Sums, r.Rows = hex.EncodeToString(whole.Sum(nil)), summary.Bytes, summary.Footer.Sums, summary.Footer.Counts
+	r.SHA256, r.Bytes, r.Sums, r.Rows = hashOfFile(summary), summary.Bytes, summary.Footer.Sums, summary.Footer.Counts
 	r.FileSHA256, r.Verified, r.Archives = r.SHA256, err == nil, archives
-	r.Keyed, r.WithoutArchives = r.Verified && salt != "", len(archives) > 0 && archive.Dir == ""
+	r.Keyed, r.WithoutArchives = r.Verified && given.Salt != "", len(archives) > 0 && given.Archive.Dir == ""
+	r.takeCoverage(&checked)
 	return r, errors.Join(containerError(err), file.Close())
+}
+
+// hashing returns a reader of a container, and its SHA-256 once all is read. Only an encrypted file needs a hash beside that of its stream.
+func hashing(file io.Reader, encrypted bool) (io.Reader, func(snapshot.Summary) string) {
+	if !encrypted {
+		return file, func(s snapshot.Summary) string { return hex.EncodeToString(s.WholeSHA256[:]) }
+	}
+	whole := sha256.New()
+	return io.TeeReader(file, whole), func(snapshot.Summary) string { return hex.EncodeToString(whole.Sum(nil)) }
+}
+
+func (r *BackupReport) takeCoverage(checked *VerifyReport) {
+	r.NotCovered = checked.NotCovered
+	for _, c := range checked.Checks {
+		if c.Code == VerifyPolicy {
+			r.Signed = c.Note
+		}
+	}
 }
 
 // Print writes the report as JSON, for people and programs alike.
@@ -132,16 +159,17 @@ func (r BackupReport) Print(out io.Writer) error {
 	return display.PrintJSON(out, r)
 }
 
-// checkState is what a container's rows mean, checked as `coffer verify` does.
-func checkState(ctx context.Context, salt keystore.Secret, archive Archive) func(*store.DB) error {
+// CheckState checks what the rows of a state mean, as `coffer verify` does, and fills in the report.
+func CheckState(ctx context.Context, given Verification, report *VerifyReport) func(*store.DB) error {
+	given.Only = checksOfMeaning
 	return func(db *store.DB) error {
-		salts, err := keystore.KeyRing(salt)
+		salts, err := keystore.KeyRing(given.Salt)
 		if err != nil {
 			return err
 		}
-		db.Mount(archive.Dir)
-		v := &verifier{ctx: ctx, given: Verification{Archive: archive, Only: []string{"chain", "tree", "balances", "invariants"}},
-			db: db, view: db.Latest(), salts: salts, report: &VerifyReport{}}
+		db.Mount(given.Archive.Dir)
+		*report = VerifyReport{}
+		v := &verifier{ctx: ctx, given: given, db: db, view: db.Latest(), salts: salts, report: report}
 		defer v.view.Close()
 		if founded, ok := fsm.ClusterOf(v.view); ok {
 			v.identity = datadir.Identity{ClusterID: founded.ID, LedgerID: founded.LedgerID}

@@ -140,6 +140,16 @@ func (b *exportedBooks) learn() error {
 	return err
 }
 
+// ErasedEntries implements books.PartialSource. An entry of the ledger API is never emptied.
+func (b *exportedBooks) ErasedEntries(s books.Scope) int {
+	for id, a := range b.chart {
+		if s.Ledger != "" && a.in(s) && ledger.IsOwn(id) {
+			return 0
+		}
+	}
+	return len(b.export.Erased)
+}
+
 // introduce refuses a ledger that the export does not show, and says where the report can differ from a node's.
 func (b *exportedBooks) introduce(s books.Scope, terminal io.Writer) error {
 	if !slices.Contains([]string{"", identity.AEVION, identity.VirtuOZ}, s.Ledger) &&
@@ -147,7 +157,7 @@ func (b *exportedBooks) introduce(s books.Scope, terminal io.Writer) error {
 		return fmt.Errorf("the export has no account of a ledger %q", s.Ledger)
 	}
 	remarks, unplaced := "", 0
-	if erased := len(b.export.Erased); erased > 0 {
+	if erased := b.ErasedEntries(s); erased > 0 {
 		remarks = fmt.Sprintf("Erased entries: %d. They have no lines. What they have moved is in the opening balances of every period, "+
 			"and is taken on trust from balances.jsonl.\n", erased)
 	}

@@ -97,6 +97,9 @@ func (b *exportedBooks) transactions(s books.Scope, wanted func(*exportedAccount
 				return
 			}
 			t := books.Transaction{Entry: books.Entry{ID: f.TransactionID(), Day: at.Day, Reference: book.ReferenceOf(&f)}}
+			if s.WithBookings {
+				t.Booking = books.BookingOf(&f)
+			}
 			if !ledger.IsOwn(f.Legs[0].Account) {
 				t.Description = f.Kind
 			}

@@ -14,6 +14,7 @@ import (
 	"coffer/node/offsite"
 	"coffer/node/offsite/replay"
 	"coffer/snapshot"
+	"coffer/snapshot/audit"
 	"coffer/store"
 )
 
@@ -22,15 +23,26 @@ type OffsiteFlags struct {
 	Address    offsite.Address
 	Keys       *secret.DataKeys
 	Salt       keystore.Secret
-	ArchiveDir string    // into which the archive is fetched; empty for none
-	Messages   io.Writer // progress and warnings, for people
+	ArchiveDir string        // into which the archive is fetched; empty for none
+	Policy     *audit.Policy // for VerifyOffsite; may be nil
+	Messages   io.Writer     // progress and warnings, for people
 	// RetryTimeout is how long a command waits for a store that fails in the middle of its work. With 0 it does not wait.
 	RetryTimeout time.Duration
 }
 
 // CheckWithoutArchive returns the checks of a backup that need no archive file.
 func CheckWithoutArchive(ctx context.Context, salt keystore.Secret) func(*store.DB) error {
-	return checkState(ctx, salt, Archive{Optional: true})
+	return CheckState(ctx, Verification{Salt: salt, Archive: Archive{Optional: true}}, new(VerifyReport))
+}
+
+// InBackground is the verification of a running node's own copies. It needs no archive, and leaves the other cores to the payments.
+func InBackground(salt keystore.Secret) Verification {
+	return Verification{Salt: salt, Archive: Archive{Optional: true}, Cores: 1}
+}
+
+// CheckInBackground returns the checks of a backup as InBackground describes them.
+func CheckInBackground(ctx context.Context, salt keystore.Secret) func(*store.DB) error {
+	return CheckState(ctx, InBackground(salt), new(VerifyReport))
 }
 
 // OffsiteReport is the report on a state that was replayed from an offsite store.
@@ -97,11 +109,14 @@ func VerifyOffsite(ctx context.Context, f OffsiteFlags) (report OffsiteReport, e
 		return report, err
 	}
 	o.Progress("verify the state", 0, 0)
-	err = checkState(ctx, f.Salt, Archive{Dir: archiveDir})(r.DB())
+	var checked VerifyReport
+	err = CheckState(ctx, Verification{Salt: f.Salt, Archive: Archive{Dir: archiveDir}, Policy: f.Policy}, &checked)(r.DB())
 	if err != nil {
 		return report, containerError(err)
 	}
-	return reportOn(r, from.store)
+	report, err = reportOn(r, from.store)
+	report.takeCoverage(&checked)
+	return report, err
 }
 
 // IsInvalidState reports whether an error is what a check has found in a state. VerifyCode then tells which check.

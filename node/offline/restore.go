@@ -2,7 +2,6 @@ package offline
 
 import (
 	"context"
-	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -127,12 +126,11 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 		bar := display.NewProgressBar(f.Terminal)
 		show, finish = bar.Show, bar.Clear
 	}
-	whole := sha256.New()
-	read := io.TeeReader(file, whole)
+	read, hashOfFile := hashing(file, r.Encrypted)
 	summary, applied, err := snapshot.Restore(ctx, read, snapshot.Restoration{
 		DataDir: d.Path, Ignore: []string{datadir.LockFile, datadir.MakingFile, datadir.VolumeDir}, Schema: schema, Stamp: d.Identity.Stamp(), Sums: Sums, Newest: fsm.NewestVersion,
 		Secrets: f.Secrets, ClusterID: d.Identity.ClusterID, SameCluster: f.SameCluster, Epoch: f.Epoch,
-		NodeID: d.Identity.NodeID, Address: address, Check: f.checkRestored(ctx, r), Legacy: c.migration(ctx), TakesDamaged: f.Rehearsal,
+		NodeID: d.Identity.NodeID, Address: address, Check: f.checkRestored(ctx, r, show), Legacy: c.migration(ctx), TakesDamaged: f.Rehearsal,
 		Progress: func(step string, done, total int64) { show(step, uint64(done), uint64(max(0, total))) },
 	})
 	finish()
@@ -143,16 +141,18 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 		err = c.keepSalt(f.Salt)
 	}
 	r.SHA256, r.Bytes, r.Verified = hex.EncodeToString(summary.SHA256[:]), summary.Bytes, err == nil && r.Damage == ""
-	r.FileSHA256, r.Keyed = hex.EncodeToString(whole.Sum(nil)), r.Verified && f.Salt != ""
+	r.FileSHA256, r.Keyed = hashOfFile(summary), r.Verified && f.Salt != ""
 	r.WithoutArchives = len(r.Archives) > 0 && f.ArchiveDir == ""
 	return applied, errors.Join(containerError(err), file.Close())
 }
 
 // checkRestored verifies the restored state, and notes in the report a data key that it needs.
-func (f *RestoreFlags) checkRestored(ctx context.Context, r *BackupReport) func(*store.DB) error {
-	verify := checkState(ctx, f.Salt, Archive{Dir: f.ArchiveDir, Optional: true})
+func (f *RestoreFlags) checkRestored(ctx context.Context, r *BackupReport, progress func(string, uint64, uint64)) func(*store.DB) error {
+	var checked VerifyReport
+	verify := CheckState(ctx, Verification{Salt: f.Salt, Archive: Archive{Dir: f.ArchiveDir, Optional: true}, Progress: progress}, &checked)
 	return func(db *store.DB) error {
 		err := verify(db)
+		r.takeCoverage(&checked)
 		if err != nil || f.DataKeys == nil {
 			return err
 		}

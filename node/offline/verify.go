@@ -7,20 +7,21 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
 
 	"coffer/cluster"
 	"coffer/fsm"
-	"coffer/fsm/ledger"
+	"coffer/fsm/audit/archive"
 	"coffer/fsm/modules"
 	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/snapshot"
+	"coffer/snapshot/audit"
 	"coffer/store"
 )
 
@@ -28,6 +29,7 @@ import (
 const (
 	VerifyOK       = 0
 	VerifyUsage    = 1 // usage or I/O
+	VerifyPolicy   = 2 // signature or policy
 	VerifyTree     = 3
 	VerifyChain    = 4 // chain or commitment
 	VerifyAccounts = 5
@@ -41,6 +43,8 @@ type Verification struct {
 	Only     []string                               // names of checks; empty for all
 	Progress func(check string, done, total uint64) // may be nil
 	Archive  Archive
+	Policy   *audit.Policy // without it no signature is checked
+	Cores    int           // all when zero
 }
 
 // Check is one line of a verification.
@@ -51,6 +55,8 @@ type Check struct {
 	Seconds float64 `json:"seconds"`
 	Note    string  `json:"note,omitempty"`
 	Code    int     `json:"-"` // exit code when it fails
+	// Skipped says that the check was made only in part. OK is true then, unless that part has failed.
+	Skipped bool `json:"skipped,omitzero"`
 	// Problems are what is wrong, the first few of them.
 	Problems []string `json:"problems,omitempty"`
 	// Fault is the first bad entry of the chain.
@@ -77,6 +83,8 @@ type VerifyReport struct {
 	OK       bool    `json:"ok"`
 	ExitCode int     `json:"exitCode"`
 	Checks   []Check `json:"checks"`
+
+	NotCovered []rules.Gap `json:"notCovered,omitempty"` // unless a check has failed
 }
 
 // Code is the exit code: the first failed check decides.
@@ -106,6 +114,9 @@ var checks = []check{
 	{"invariants", VerifyDamaged, (*verifier).invariants},
 }
 
+// checksOfMeaning are those that say whether the rows follow from the chain, whatever file holds them.
+var checksOfMeaning = []string{"rows", "chain", "tree", "balances", "invariants"}
+
 // CheckNames lists what can be verified.
 func CheckNames() []string {
 	names := make([]string, len(checks))
@@ -123,7 +134,10 @@ type verifier struct {
 	view   *store.View
 	salts  *ledgerchain.KeyRing
 	report *VerifyReport
-	end    *ledgerchain.Run // of the chain check
+	pass   *pass  // see readChain
+	signed uint64 // how many entries the policy has accepted
+
+	lacksArchive bool // something was left out that needs the archive
 
 	identity datadir.Identity // as node.json has it
 }
@@ -202,14 +216,16 @@ func (r *VerifyReport) unreadable(err error) error {
 
 func (v *verifier) run() error {
 	v.describe()
-	for _, c := range checks {
-		if !v.wanted(c.name) {
-			continue
-		}
+	v.lacksArchive = v.skipsArchive() && slices.ContainsFunc(archive.Histories(), func(h store.History) bool { return h.Journal.First(v.view) > 0 })
+	wanted := slices.DeleteFunc(slices.Clone(checks), func(c check) bool { return !v.wanted(c.name) })
+	if v.given.Policy != nil {
+		wanted = slices.Insert(wanted, 0, check{"checkpoint", VerifyPolicy, (*verifier).signatures})
+	}
+	for _, c := range wanted {
 		v.progress(c.name, 0, 0)
 		done := Check{Name: c.name, OK: true, Code: c.code}
 		started := time.Now()
-		err := v.guarded(c, &done)
+		err := v.judge(&done, catch(func() error { return c.run(v, &done) }))
 		done.Seconds = time.Since(started).Seconds()
 		if err != nil {
 			return err
@@ -217,7 +233,13 @@ func (v *verifier) run() error {
 		done.OK = len(done.Problems) == 0
 		v.report.Checks = append(v.report.Checks, done)
 	}
-	return v.ctx.Err()
+	if v.ctx.Err() != nil || v.report.Code() != VerifyOK {
+		return v.ctx.Err()
+	}
+	return catch(func() error {
+		v.report.NotCovered = v.notCovered()
+		return nil
+	})
 }
 
 // describe fills in what the file says about itself, as far as it can be read;
@@ -235,24 +257,12 @@ func (v *verifier) wanted(name string) bool {
 	return len(v.given.Only) == 0 || slices.Contains(v.given.Only, name)
 }
 
-// guarded turns damage that a check runs into into a finding: a panic of ours
-// or of bbolt, or a page that the disk does not give.
-func (v *verifier) guarded(c check, done *Check) (err error) {
-	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
-	defer func() {
-		if fault := recover(); fault != nil {
-			done.add(fmt.Errorf("%v", fault))
-		}
-	}()
-	return v.withArchive(done, func() error { return c.run(v, done) })
-}
-
-// withArchive runs a part of a check that may need an archive file.
-func (v *verifier) withArchive(done *Check, part func() error) error {
-	err := func() (err error) {
-		defer store.CatchArchiveError(&err)
-		return part()
-	}()
+// judge notes what a part of a check has found. It returns the errors that leave the files without a verdict.
+func (v *verifier) judge(done *Check, err error) error {
+	if found, ok := errors.AsType[finding](err); ok {
+		done.add(found)
+		return nil
+	}
 	if lacking, ok := errors.AsType[*store.ArchiveError](err); ok {
 		return v.lacks(lacking, done)
 	}
@@ -265,6 +275,8 @@ func (c *Check) addFault(f *ledgerchain.Fault) {
 	c.Fault = &BadEntry{Index: f.Index, Reason: f.Reason, Expected: f.Expected, Found: f.Found}
 	c.add(f)
 }
+
+func (c *Check) addNote(note string) { c.Note = strings.TrimPrefix(c.Note+"; "+note, "; ") }
 
 func (c *Check) add(err error) {
 	if len(c.Problems) < shownProblems {
@@ -284,11 +296,23 @@ func (v *verifier) pages(done *Check) error {
 }
 
 func (v *verifier) rows(done *Check) error {
-	v.view.Check(func(p store.Problem) { done.add(p) }, func(c store.Checked) {
-		done.Rows += c.Rows
-		v.progress(done.Name, done.Rows, 0)
-	})
-	return nil
+	parts := v.view.CheckParts(func(p store.Problem) { done.add(p) })
+	results := make([]Check, len(parts))
+	var tasks []func() error
+	for i, part := range parts {
+		tasks = append(tasks, func() error {
+			results[i].Rows = part(func(p store.Problem) { results[i].add(p) }).Rows
+			return nil
+		})
+	}
+	err := v.sideBySide(done, tasks)
+	for _, result := range results {
+		done.Rows += result.Rows
+		for _, problem := range result.Problems {
+			done.add(errors.New(problem))
+		}
+	}
+	return err
 }
 
 // log reads raft.db: that it belongs to the node and the state, and that every
@@ -316,65 +340,3 @@ func (v *verifier) log(done *Check) error {
 	v.progress(done.Name, done.Rows, done.Rows)
 	return nil
 }
-
-// invariants checks what every entry preserves, and that the state is that of
-// the ledger in node.json.
-func (v *verifier) invariants(done *Check) error {
-	restored := v.view.Applied().Epoch > 0 // a restored state keeps the row of its first cluster
-	if founded, ok := fsm.ClusterOf(v.view); ok && (founded.LedgerID != v.identity.LedgerID || founded.ID != v.identity.ClusterID && !restored) {
-		done.add(fmt.Errorf("the state is of ledger %s in cluster %s, %s names ledger %s in cluster %s",
-			founded.LedgerID, founded.ID, datadir.IdentityFile, v.identity.LedgerID, v.identity.ClusterID))
-	}
-	for _, module := range fsm.WithSystem(modules.All()) {
-		for _, invariant := range module.Invariants {
-			if invariant.Name == ledger.ReplayInvariant {
-				continue // the balances check reads the chain itself
-			}
-			done.Rows++
-			err := v.withArchive(done, func() error {
-				if err := invariant.Check(v.view); err != nil {
-					done.add(fmt.Errorf("%s: %s: %w", module.Name, invariant.Name, err))
-				}
-				return nil
-			})
-			if err != nil {
-				return err
-			}
-			v.progress(done.Name, done.Rows, 0)
-		}
-	}
-	return nil
-}
-
-// balances adds the books up again from the postings of the whole chain.
-func (v *verifier) balances(done *Check) error {
-	if v.skipsArchive() && ledger.FirstUnarchived(v.view) > 0 {
-		if err := ledger.CheckLatestSeal(v.view); err != nil {
-			done.add(err)
-		}
-		return nil
-	}
-	replay := ledger.NewReplay(v.view)
-	total := ledgerchain.Size(v.view)
-	for index := range total {
-		f := ledger.FactAt(v.view, index)
-		if err := replay.Add(&f); err != nil {
-			done.add(err)
-			return nil
-		}
-		done.Rows++
-		if index%progressStep == 0 {
-			v.progress(done.Name, index, total)
-			if v.ctx.Err() != nil {
-				return v.ctx.Err()
-			}
-		}
-	}
-	v.progress(done.Name, total, total)
-	if err := replay.Compare(v.view); err != nil {
-		done.add(err)
-	}
-	return nil
-}
-
-const progressStep = 16 << 10

@@ -14,6 +14,7 @@ import (
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/node/keystore"
+	"coffer/snapshot/audit"
 	"coffer/store/visible"
 )
 
@@ -22,6 +23,7 @@ type VerifyFlags struct {
 	DataDir  string
 	SaltFile string
 	Archive  Archive
+	Policy   *audit.Policy
 	Only     []string
 	JSON     bool
 	Out      io.Writer // the report
@@ -41,7 +43,7 @@ func VerifyCommand(ctx context.Context, f VerifyFlags, lookup func(string) (stri
 		return VerifyUsage, err
 	}
 	bar := display.NewProgressBar(f.Progress)
-	report, err := Verify(ctx, Verification{DataDir: f.DataDir, Salt: salt, Archive: f.Archive, Only: f.Only, Progress: bar.Show})
+	report, err := Verify(ctx, Verification{DataDir: f.DataDir, Salt: salt, Archive: f.Archive, Policy: f.Policy, Only: f.Only, Progress: bar.Show})
 	bar.Clear()
 	if err != nil {
 		return VerifyUsage, err
@@ -86,12 +88,11 @@ func (r *VerifyReport) print(out io.Writer) error {
 	var text strings.Builder
 	visible.Fprintf(&text, "%s: ledger %s, node %s\n", r.DataDir, display.OrDash(r.LedgerID), display.OrDash(r.NodeID))
 	visible.Fprintf(&text, "state of log index %d: %d entries, head %s, root %s\n", r.Index, r.Entries, display.OrDash(r.HeadHash), display.OrDash(r.RootHash))
+	for _, line := range DescribeGaps(r.NotCovered) {
+		visible.Fprintln(&text, line)
+	}
 	for _, c := range r.Checks {
-		verdict := "ok"
-		if !c.OK {
-			verdict = "FAILED"
-		}
-		line := visible.Sprintf("%-11s %-7s %12d rows %9.2f s  %s", c.Name, verdict, c.Rows, c.Seconds, c.Note)
+		line := visible.Sprintf("%-11s %-7s %12d rows %9.2f s  %s", c.Name, audit.Verdict(c.OK, c.Skipped), c.Rows, c.Seconds, c.Note)
 		visible.Fprintln(&text, strings.TrimRight(line, " "))
 		for _, problem := range c.Problems {
 			visible.Fprintf(&text, "            %s\n", problem)

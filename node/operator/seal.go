@@ -9,6 +9,7 @@ import (
 
 // Seal commits all balances to the chain.
 func (o *Operator) Seal(ctx context.Context) (done admin.Sealed, err error) {
+	o.Client.Timeout = 0 // The node reads all accounts and bound tables first.
 	return done, o.Call(ctx, http.MethodPost, "/admin/v1/audit/seal", nil, &done)
 }
 

@@ -31,7 +31,7 @@ func TestTheLeaderFillsANewIndexOnceTheUpgradeIsFinalized(t *testing.T) {
 		}
 		return fsm.Nothing{}, nil
 	})
-	b := bank.New(t, fsmtest.Options{Version: 1}, fsm.Module{Name: "post", Tables: []store.Shape{crates}, Commands: []fsm.Handler{take}})
+	b := bank.New(t, fsmtest.Options{Version: 1}, fsm.Module{Name: "post", Tables: fsm.Tables{Unbound: []store.Shape{crates}}, Commands: []fsm.Handler{take}})
 	fsmtest.Must(b.Machine, takeCrates, rows)
 	fill := Indexes(slog.New(slog.DiscardHandler))
 	due := func() (is bool) {

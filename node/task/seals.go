@@ -7,6 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/audit/seal"
+	"coffer/fsm/modules"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -31,7 +32,7 @@ func closePeriod(ctx context.Context, lead Lead) error {
 	var period seal.Period
 	_, _ = rand.Read(period.Key[:]) // it never fails
 	err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
-		period = seal.PeriodOf(v, period.Key)
+		period = seal.PeriodOf(v, period.Key, modules.All())
 		return nil
 	})
 	if err != nil {

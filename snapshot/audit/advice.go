@@ -29,6 +29,10 @@ var meanings = map[string]string{
 	"commitment_mismatch": "The content of this entry is not what the company has signed. It was changed or damaged afterwards.",
 	"file_mismatch":       "This file is not the one that the company has signed. It was changed or damaged afterwards.",
 	"fork":                "The two histories are not shown to be one: the later does not begin with the earlier. Keep all files as evidence.",
+	"opening_needed":      "The content of this entry is missing, and no node ever erases one of its kind. Somebody has emptied it.",
+	"erasure_unsigned":    "The content of this entry is missing, and the company has signed no erasure of it. Somebody has emptied it.",
+	"period_closed":       "This entry was booked into a period that an earlier entry had closed.",
+	"closing_mismatch":    "This closing proves other balances than the postings give.",
 	"rollback":            "This history is shorter than the one that you have seen before. Either these files are older, or entries were removed.",
 }
 

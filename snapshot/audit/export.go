@@ -4,11 +4,13 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"golang.org/x/mod/sumdb/note"
 
 	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
 )
 
 // Export is a ledger at a signed checkpoint, ready to be written as a snapshot.
@@ -21,13 +23,15 @@ type Export struct {
 	Balances    []ledgerchain.Balance
 	// BalancesAt is the size at which Balances were read. Postings beyond the checkpoint are taken back.
 	BalancesAt uint64
-	SealKey    [32]byte
-	Signer     note.Signer // the snapshot key
+	Stated     rules.Stated
+	// RecordsErasures says that version 5 is in force, so that an entry must name each erasure.
+	RecordsErasures bool
+	Signer          note.Signer // the snapshot key
 	// Rows visits entries in order. Nothing is sent meanwhile, so a slow reader holds no view open.
 	Rows func(from, to uint64, visit func(ledgerchain.Row)) error
 }
 
-var errErasedMeanwhile = errors.New("openings were erased under a seal that is newer than the checkpoint: export again")
+var errErasedMeanwhile = errors.New("openings were erased after the checkpoint: export again")
 
 // exporter writes one snapshot.
 type exporter struct {
@@ -37,6 +41,7 @@ type exporter struct {
 	entries, openings, hashes []byte
 	leaves, roots             []ledgerchain.Hash
 	erasedBelow, sealedBelow  uint64
+	unrecorded                int // erased openings, less those that entries record
 }
 
 // Write hands each file to put, which keeps no content. The manifest comes last: what is cut off is no snapshot.
@@ -45,7 +50,7 @@ func (e *Export) Write(put func(path string, content []byte) error) error {
 		ledgerID: e.LedgerID, created: uint64(e.Created.Unix()), term: e.Term, index: e.Index,
 		size: e.Checkpoint.Size, root: e.Checkpoint.Root, head: ledgerchain.Genesis(e.LedgerID),
 	}}
-	for _, write := range []func() error{x.writeListed, x.writeTiles, x.noteHead, x.writeManifest} {
+	for _, write := range []func() error{x.writeListed, x.writeStated, x.writeTiles, x.noteHead, x.writeManifest} {
 		if err := write(); err != nil {
 			return fmt.Errorf("export snapshot: %w", err)
 		}
@@ -59,8 +64,8 @@ func (x *exporter) writeListed() error {
 		return err
 	}
 	m := &x.manifest
-	m.balances, m.balancesRoot, m.totals = uint64(len(balances)), ledgerchain.BalancesRoot(balances, &x.SealKey), totalsOf(balances)
-	return errors.Join(x.list(balancesFile, balanceLines(balances)), x.list(checkpointFile, x.Signed), x.list(sealKeyFile, x.SealKey[:]))
+	m.balances, m.balancesRoot, m.totals = uint64(len(balances)), ledgerchain.BalancesRoot(balances, &x.Stated.SealKey), totalsOf(balances)
+	return errors.Join(x.list(balancesFile, balanceLines(balances)), x.list(checkpointFile, x.Signed), x.list(sealKeyFile, x.Stated.SealKey[:]))
 }
 
 func (x *exporter) list(path string, content []byte) error {
@@ -69,19 +74,26 @@ func (x *exporter) list(path string, content []byte) error {
 }
 
 func (x *exporter) balancesAtCheckpoint() ([]ledgerchain.Balance, error) {
-	var since stretch
+	all := slices.Clone(x.Balances)
+	var later rules.Entry
 	index := x.Checkpoint.Size
 	err := x.Rows(index, x.BalancesAt, func(row ledgerchain.Row) {
-		since.post(index, row.Opening)
+		later.Read(index, row)
+		for _, leg := range later.Legs {
+			all = append(all, ledgerchain.Balance{Account: string(leg.ID), Currency: string(leg.Currency), Amount: -leg.Net})
+		}
 		if index++; row.Erased() {
 			x.erasedBelow = index
 		}
 	})
-	all := booksOf(x.Balances)
-	if wrong := all.undoAll([]*stretch{&since}); wrong != nil {
-		return nil, errors.New(wrong.String())
+	ledgerchain.SortBalances(all)
+	for i := 1; i < len(all); i++ {
+		if compareBalances(all[i-1], all[i]) == 0 {
+			all[i].Amount += all[i-1].Amount
+			all[i-1].Amount = 0
+		}
 	}
-	return all.balances(), err
+	return slices.DeleteFunc(all, func(b ledgerchain.Balance) bool { return b.Amount == 0 }), err
 }
 
 func (x *exporter) writeTiles() error {
@@ -118,10 +130,19 @@ func (x *exporter) add(row ledgerchain.Row) {
 	x.leaves = append(x.leaves, ledgerchain.Leaf(row.Entry))
 	if row.Erased() {
 		x.erasedBelow = max(x.erasedBelow, uint64(len(x.roots)*tileWidth+len(x.leaves)))
-	} else if isSeal(row.Entry) {
+		x.unrecorded++
+	} else if hasKind(row.Entry, ledgerchain.KindErasure) {
+		x.unrecorded -= len(rules.ErasedBy(row.Payload()))
+	} else if hasKind(row.Entry, ledgerchain.KindSeal) {
 		seal, _ := ledgerchain.ParseSeal(row.Payload()) // a malformed one is for the auditor to see
 		x.sealedBelow = max(x.sealedBelow, seal.Size)
 	}
+}
+
+// hasKind reads the kind of a well-formed entry in place.
+func hasKind(entry []byte, kind string) bool {
+	const kindAt = 25
+	return string(entry[kindAt:len(entry)-3*ledgerchain.HashSize]) == kind
 }
 
 func (x *exporter) putHashes(tile ledgerchain.Tile, hashes []ledgerchain.Hash) error {
@@ -145,7 +166,7 @@ func (x *exporter) noteHead() (malformed error) {
 }
 
 func (x *exporter) writeManifest() error {
-	if x.erasedBelow > x.sealedBelow {
+	if x.erasedBelow > x.sealedBelow || x.RecordsErasures && x.unrecorded > 0 {
 		return errErasedMeanwhile
 	}
 	if root := rootOf(x.roots); root != x.Checkpoint.Root {

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
 )
 
 const (
@@ -140,7 +141,7 @@ func (h *history) export(size int) *Export {
 	c := ledgerchain.Checkpoint{Origin: h.origin, Size: tree.Size(), Root: tree.Root()}
 	return &Export{
 		LedgerID: ledgerID, Created: time.Unix(1790000003, 0), Term: 2, Index: 9, Checkpoint: c, Signed: must(c.Sign(signers...)),
-		Balances: h.balances(), BalancesAt: uint64(len(h.rows)), SealKey: sealKey, Signer: signerOf(ledgerID + "/snapshot"),
+		Balances: h.balances(), BalancesAt: uint64(len(h.rows)), Stated: rules.Stated{SealKey: sealKey}, Signer: signerOf(ledgerID + "/snapshot"),
 		Rows: func(from, to uint64, visit func(ledgerchain.Row)) error {
 			for _, row := range h.rows[from:to] {
 				visit(row)

@@ -74,24 +74,3 @@ func FuzzPayload(f *testing.F) {
 		}
 	})
 }
-
-// FuzzPostings holds the fast reader against the one that checks: what a client writes into meta is no posting.
-func FuzzPostings(f *testing.F) {
-	const postings = `"postings":[["a\\",1],["b\"],",-1]]`
-	whole := `{"a":"\\","b":"\",\"postings\":[","currency":"KZT","meta":{"currency":"USD","postings":[["x",5]]},` + postings + `}`
-	for end := len(whole); end > 0; end -= 5 {
-		f.Add([]byte(whole[:end]))
-	}
-	f.Add([]byte(`{"kind":"postings","private":{` + postings + `}}`))
-	f.Fuzz(func(t *testing.T, payload []byte) {
-		if new(books).post(payload); ledgerchain.CheckCanonical(payload) != nil {
-			return
-		}
-		currency, rest := postingsOf(payload)
-		got, _ := cutValue(rest)
-		want, posts := ledgerchain.Member(payload, "postings")
-		if wantCurrency, _ := ledgerchain.Member(payload, "currency"); !bytes.Equal(got, want) || posts && !bytes.Equal(currency, wantCurrency) {
-			t.Errorf("postings %s in %s, want %s in %s", got, currency, want, wantCurrency)
-		}
-	})
-}

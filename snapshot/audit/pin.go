@@ -38,7 +38,7 @@ func (v *verification) checkPin() (string, *Finding) {
 	case v.badPin != nil:
 		return "", v.badPin
 	case v.Pin == "":
-		return "none given: a rollback would not be seen", nil
+		return "none given: a rollback would not be seen", notMade
 	case v.pinned.Origin == "":
 		note = fmt.Sprintf("none yet: set to %d", v.manifest.size)
 	case v.pinned.Size > v.manifest.size:
@@ -50,6 +50,9 @@ func (v *verification) checkPin() (string, *Finding) {
 	}
 	if err := osfile.Replace(v.Pin, v.signed); err != nil {
 		return "", failedIO(err)
+	}
+	if v.pinned.Origin == "" {
+		return note, notMade
 	}
 	return note, nil
 }
@@ -64,11 +67,7 @@ func (v *verification) adviceOnPin() string {
 
 // pinnedRoot is the root that the entries give at the size of the pin.
 func (v *verification) pinnedRoot() ledgerchain.Hash {
-	roots := slices.Clip(v.roots[:v.pinned.Size/tileWidth])
-	for _, s := range v.stretches {
-		roots = append(roots, s.pinnedPart...)
-	}
-	return rootOf(roots)
+	return rootOf(slices.Concat(v.roots[:v.pinned.Size/tileWidth], v.pinnedPart))
 }
 
 func rollback(earlier, later uint64) *Finding {

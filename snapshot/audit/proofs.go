@@ -62,7 +62,7 @@ func (c *receiptCheck) checkInclusion() (string, *Finding) {
 func (c *receiptCheck) checkContent() (string, *Finding) {
 	row := ledgerchain.Row{Opening: c.Opening}
 	if row.Erased() {
-		return "content not shown", nil
+		return "content not shown", notMade
 	}
 	if commit := ledgerchain.Commitment(row.Blind(), row.Payload()); commit != c.entry.Commit {
 		return "", found(ExitChain, string(ledgerchain.CommitmentMismatch), c.entry.Commit, commit).at(c.Index)

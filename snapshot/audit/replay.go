@@ -4,65 +4,81 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"slices"
 
 	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
 )
 
-// sealEntry is a seal with its place in the chain.
-type sealEntry struct {
-	ledgerchain.Seal
-	index uint64
-}
-
-// kindOf reads the kind of a well-formed entry in place.
-func kindOf(entry []byte) []byte {
-	const kindAt = 25
-	return entry[kindAt : len(entry)-3*ledgerchain.HashSize]
-}
-
-func isSeal(entry []byte) bool { return string(kindOf(entry)) == ledgerchain.KindSeal }
-
-// noteErased refuses what no node erases: without a true seal, a false one behind it would be believed.
-func (s *stretch) noteErased(index uint64, entry []byte) {
-	s.erased, s.erasedBelow = append(s.erased, index), index+1
-	switch kind := kindOf(entry); string(kind) {
-	case ledgerchain.KindSeal, ledgerchain.KindSaltRotate, ledgerchain.KindEpoch:
-		s.postings = cmp.Or(s.postings, found(ExitAccounts, "opening_needed", "the content of every "+string(kind), "none").at(index))
+// openBooks reads what the snapshot states, ahead of the entries. What is wrong with it waits for the check of the balances.
+func (v *verification) openBooks() {
+	v.balances, v.faults.stated = v.readBalances()
+	stated, wrong := v.readStated()
+	v.faults.stated = cmp.Or(v.faults.stated, wrong)
+	v.books = rules.NewBooks(rules.Given{Stated: stated, Reread: v.reread, Cores: v.Cores})
+	for _, balance := range v.balances {
+		v.books.State(balance)
 	}
 }
 
-func (s *stretch) noteSeal(index uint64, payload []byte) {
-	seal, err := ledgerchain.ParseSeal(payload)
-	if err != nil || seal.Size > index {
-		s.postings = cmp.Or(s.postings, found(ExitAccounts, "malformed_seal", "the balances root of earlier entries", "something else").at(index))
-		return
+// reread visits entries whose hashes have been checked.
+func (v *verification) reread(from, to uint64, visit func(*rules.Entry)) {
+	files := Verified{Size: v.manifest.size, Erased: v.books.Erased, dir: v.Dir, roots: v.roots}
+	var e rules.Entry
+	for index := from; index < to && v.faults.stated == nil; index++ {
+		row, err := files.Row(index)
+		if err = cmp.Or(err, v.ctx.Err()); err != nil {
+			v.faults.stated = failedIO(err)
+			return
+		}
+		e.Read(index, row)
+		visit(&e)
 	}
-	s.seals = append(s.seals, sealEntry{seal, index})
 }
 
-// checkBalances replays backwards, so that a snapshot needs no balances but its own. Without
-// later postings they must be those of each seal, and without any they must be zero.
+func brokenRule(f *rules.Fault) *Finding {
+	if f == nil {
+		return nil
+	}
+	wrong := found(ExitAccounts, f.Reason, f.Expected, f.Found)
+	wrong.Index = f.Index
+	if f.Reason == "balance_mismatch" {
+		wrong.File = balancesFile
+	}
+	return wrong
+}
+
+// checkBalances reports what the rules have found.
 func (v *verification) checkBalances() (string, *Finding) {
-	stated, wrong := v.readBalances()
-	if wrong = cmp.Or(v.faults.postings, wrong); wrong != nil {
+	broken := brokenRule(v.books.Finish())
+	if wrong := cmp.Or(v.faults.stated, broken); wrong != nil {
 		return "", wrong
 	}
-	v.balances = stated
-	seals, erasedBelow := v.reachableSeals()
-	from := "the start"
-	switch {
-	case erasedBelow == 0:
-		wrong = v.replayAll(stated)
-	case len(seals) == 0:
-		wrong = found(ExitAccounts, "erased_without_seal", "a seal that covers the erased opening", "none").at(erasedBelow - 1)
-	default:
-		from = fmt.Sprint("the seal at entry ", seals[0].index, ", which is taken on trust")
+	if seal, isTrusted := v.books.TrustedSeal(); isTrusted {
+		return fmt.Sprintf("in part: %d accounts, replayed from the seal at entry %d, which is taken on trust", len(v.balances), seal.Index), notMade
 	}
-	if wrong != nil {
-		return "", wrong
+	return fmt.Sprintf("%d accounts, replayed from the start", len(v.balances)), nil
+}
+
+// checkClosings wants the key of each closing, unless release 0.4 or an earlier one can have made the snapshot.
+func (v *verification) checkClosings() (string, *Finding) {
+	hasKeys := v.manifest.lists(accountsFile)
+	if !hasKeys && v.books.RecordsErasures {
+		return "", unlisted(accountsFile)
 	}
-	return fmt.Sprintf("%d accounts, replayed from %s", len(stated), from), v.checkSeals(stated, seals)
+	derived := 0
+	for _, c := range v.books.Closings {
+		if hasKeys && !c.HasKey {
+			return "", found(ExitAccounts, "closing_key_missing", "the key of every closing", "none").in(closingsFile).at(c.Index)
+		}
+		if c.IsDerived {
+			derived++
+		}
+	}
+	note := fmt.Sprintf("%d of %d recomputed, and no posting into a closed period", derived, len(v.books.Closings))
+	if derived < len(v.books.Closings) {
+		return "in part: " + note, notMade
+	}
+	return note, nil
 }
 
 // readBalances returns balances.jsonl if it has the root and the totals of the manifest.
@@ -102,67 +118,4 @@ func checkTotals(totals, stated []total) *Finding {
 		}
 	}
 	return nil
-}
-
-// reachableSeals are those after which no opening is erased, the earliest first.
-func (v *verification) reachableSeals() (seals []sealEntry, erasedBelow uint64) {
-	for _, s := range v.stretches {
-		seals, erasedBelow = append(seals, s.seals...), max(erasedBelow, s.erasedBelow)
-	}
-	seals = slices.DeleteFunc(seals, func(s sealEntry) bool { return s.Size < erasedBelow })
-	slices.SortStableFunc(seals, func(a, b sealEntry) int { return cmp.Compare(a.Size, b.Size) })
-	return seals, erasedBelow
-}
-
-func (v *verification) replayAll(stated []ledgerchain.Balance) *Finding {
-	left := booksOf(stated)
-	if wrong := left.undoAll(v.stretches); wrong != nil {
-		return wrong
-	}
-	unexplained := left.balances()
-	if len(unexplained) == 0 {
-		return nil
-	}
-	first := unexplained[0]
-	amount := *booksOf(stated).accountOf(first)
-	return found(ExitAccounts, "balance_mismatch", fmt.Sprintf("%d %s on %s", amount-first.Amount, first.Currency, first.Account), amount).in(balancesFile)
-}
-
-func (b *books) undoAll(stretches []*stretch) (wrong *Finding) {
-	for _, s := range stretches {
-		wrong = cmp.Or(wrong, s.postings, b.undo(&s.books))
-	}
-	return wrong
-}
-
-// checkSeals checks every seal while it can: after an erasure a false one would be believed.
-func (v *verification) checkSeals(stated []ledgerchain.Balance, seals []sealEntry) *Finding {
-	earlier, to := booksOf(stated), v.manifest.size
-	v.done.Store(0)
-	for _, seal := range slices.Backward(seals) {
-		since := v.spread(seal.Size/tileWidth, tileCount(to), func(s *stretch, first, end uint64) {
-			s.replay(max(seal.Size, first*tileWidth), min(to, end*tileWidth))
-		})
-		if wrong := earlier.undoAll(since); wrong != nil {
-			return wrong
-		}
-		if wrong := checkRoot(earlier.balances(), &v.sealKey, seal.Balances, seal.Root); wrong != nil {
-			return wrong.at(seal.index)
-		}
-		to = seal.Size
-	}
-	return nil
-}
-
-// replay posts entries whose openings have been checked.
-func (s *stretch) replay(from, to uint64) {
-	v := s.of
-	for from < to && s.postings == nil {
-		openings, wrong := s.openings.openings(v.Dir, from/tileWidth, v.manifest.size)
-		end := min(to, (from/tileWidth+1)*tileWidth)
-		s.postings = cmp.Or(wrong, v.advance("seals", int(end-from)))
-		for ; from < end; from++ {
-			s.post(from, openings[from%tileWidth])
-		}
-	}
 }

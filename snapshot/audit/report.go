@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
 	"coffer/store/visible"
 )
 
@@ -37,6 +38,8 @@ type Report struct {
 	Entry     *Proven  `json:"entry,omitempty"` // of a receipt
 	Finding   *Finding `json:"finding,omitempty"`
 
+	NotCovered []rules.Gap `json:"notCovered,omitempty"` // of a snapshot that is verified
+
 	Balance *ledgerchain.ClosingBalance `json:"balance,omitempty"` // of a proof of a balance
 
 	Screened []Screened `json:"screened,omitempty"` // of a proof of screening
@@ -47,6 +50,8 @@ type Check struct {
 	Name string `json:"name"`
 	OK   bool   `json:"ok"`
 	Note string `json:"note,omitempty"`
+	// Skipped says that the check was not made, or only in part. OK is true then, because nothing has failed.
+	Skipped bool `json:"skipped,omitzero"`
 }
 
 // Proven is the entry of a receipt.
@@ -118,15 +123,29 @@ type step struct {
 	check func() (note string, wrong *Finding)
 }
 
+// notMade is what a step returns that is skipped.
+var notMade = new(Finding)
+
+// Verdict is the word for a check in a report.
+func Verdict(ok, skipped bool) string {
+	switch {
+	case !ok:
+		return "FAILED"
+	case skipped:
+		return "skipped"
+	}
+	return "ok"
+}
+
 func (r *Report) run(steps []step) *Report {
 	for _, s := range steps {
 		note, wrong := s.check()
-		if wrong != nil {
+		if wrong != nil && wrong != notMade {
 			r.Checks = append(r.Checks, Check{Name: s.name, Note: wrong.String()})
 			r.Finding, r.ExitCode = wrong, wrong.code
 			return r
 		}
-		r.Checks = append(r.Checks, Check{Name: s.name, OK: true, Note: note})
+		r.Checks = append(r.Checks, Check{Name: s.name, OK: true, Note: note, Skipped: wrong == notMade})
 	}
 	r.OK = true
 	return r
@@ -143,11 +162,10 @@ func (r *Report) signers() string {
 func (r *Report) Print(out io.Writer) error {
 	var text strings.Builder
 	for _, c := range r.Checks {
-		verdict := "ok"
-		if !c.OK {
-			verdict = "FAILED"
-		}
-		visible.Fprintf(&text, "%-11s %-6s %s\n", c.Name, verdict, c.Note)
+		visible.Fprintf(&text, "%-11s %-6s %s\n", c.Name, Verdict(c.OK, c.Skipped), c.Note)
+	}
+	for _, gap := range r.NotCovered {
+		visible.Fprintln(&text, "not covered: "+gap.What)
 	}
 	if e := r.Entry; e != nil {
 		visible.Fprintln(&text, strings.TrimSpace(fmt.Sprintf("%s %s %s %s", e.ID, e.Time, e.Kind, string(e.Payload))))

@@ -76,7 +76,7 @@ func (c *screeningCheck) checkOneLedger() *Finding {
 func (c *screeningCheck) each(check func(*receiptCheck) (string, *Finding), claim string) func() (string, *Finding) {
 	return func() (string, *Finding) {
 		for i := range c.receipts {
-			if _, wrong := check(&c.receipts[i]); wrong != nil {
+			if _, wrong := check(&c.receipts[i]); wrong != nil && wrong != notMade { // The last check refuses an entry without content.
 				return "", wrong
 			}
 		}

@@ -2,78 +2,76 @@ package audit
 
 import (
 	"cmp"
-	"runtime"
-	"sync"
 
 	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
 )
 
 // faults holds the first finding of each check that reads the entries. One pass serves
 // them all, so a finding must not end the checks that rank before it.
-type faults struct{ tree, chain, opening, keyed, postings *Finding }
+type faults struct{ tree, chain, opening, keyed, stated *Finding }
 
 func (f *faults) join(later faults) {
 	*f = faults{
 		cmp.Or(f.tree, later.tree), cmp.Or(f.chain, later.chain), cmp.Or(f.opening, later.opening),
-		cmp.Or(f.keyed, later.keyed), cmp.Or(f.postings, later.postings),
+		cmp.Or(f.keyed, later.keyed), cmp.Or(f.stated, later.stated),
 	}
 }
 
-// stretch is what one core learns of consecutive tiles.
+// stretch is what one core learns of one tile.
 type stretch struct {
 	faults
-	of          *verification
-	run         *ledgerchain.Run
-	roots       []ledgerchain.Hash // of its tiles
-	pinnedPart  []ledgerchain.Hash // the root of what the pin covers of a tile, if it ends inside one
-	books       books
-	seals       []sealEntry
-	erased      []uint64 // indexes, rising
-	erasedBelow uint64   // the index after the last erased opening
+	of         *verification
+	number     uint64
+	run        *ledgerchain.Run
+	root       ledgerchain.Hash
+	pinnedPart []ledgerchain.Hash // the root of what the pin covers of the tile, if it ends inside it
+	read       [tileWidth]rules.Entry
 
 	entries, openings, hashes tileReader
 	leaves                    []ledgerchain.Hash
 }
 
-// spread shares out the tiles from first up to end among the cores, and returns their stretches in order.
-func (v *verification) spread(first, end uint64, work func(s *stretch, first, end uint64)) []*stretch {
-	cores := uint64(cmp.Or(v.Cores, runtime.GOMAXPROCS(0)))
-	share := (end - first + cores - 1) / cores
-	var stretches []*stretch
-	var workers sync.WaitGroup
-	for begin := first; begin < end; begin += share {
-		s := &stretch{of: v}
-		stretches = append(stretches, s)
-		workers.Go(func() { work(s, begin, min(end, begin+share)) })
-	}
-	workers.Wait()
-	return stretches
-}
-
-func (s *stretch) scan(first, end uint64) {
-	s.startRun(s.headBefore(first))
-	for number := first; number < end && s.tree == nil; number++ {
+// scan hashes the tiles on all cores, and hands their entries to the rules in order.
+func (v *verification) scan() {
+	v.head = ledgerchain.GenesisHead(v.manifest.ledgerID)
+	prepare := func(s *stretch, number uint64) {
+		s.of = v
+		s.number = number
+		s.faults = faults{}
+		s.pinnedPart = nil
 		s.tree = s.scanTile(number)
 	}
+	rules.InOrder(v.Cores, 0, tileCount(v.manifest.size), prepare, v.join)
 }
 
-// headBefore takes the entry before a tile at its word. What is wrong there, the stretch before finds.
-func (s *stretch) headBefore(number uint64) ledgerchain.Head {
-	v := s.of
-	if number == 0 {
-		return ledgerchain.GenesisHead(v.manifest.ledgerID)
+// join takes the next tile, whose run has taken its first entry at its word.
+func (v *verification) join(s *stretch) (goOn bool) {
+	v.faults.tree = cmp.Or(s.tree, v.advance("entries", len(s.leaves)))
+	if v.faults.tree != nil {
+		return false
 	}
-	entries, _ := s.entries.entries(v.Dir, number-1, v.manifest.size)
-	openings, _ := s.openings.openings(v.Dir, number-1, v.manifest.size)
-	if len(entries) != tileWidth {
-		return ledgerchain.Head{}
+	if link := ledgerchain.NewRun(v.head, nil); !link.AddEntry(s.number*tileWidth, s.entries.items[0], nil) {
+		s.chain = brokenChain(link.Fault())
 	}
-	last, _ := ledgerchain.ParseEntry(entries[tileWidth-1])
-	run := ledgerchain.NewRun(ledgerchain.Head{Size: last.Index, Chain: last.Prev, AnySalt: true}, nil)
-	if run.AddEntry(last.Index, entries[tileWidth-1], openings[tileWidth-1]) {
-		return run.End()
+	v.faults.join(s.faults)
+	v.head = s.run.End()
+	v.unkeyed += s.run.Unkeyed()
+	v.erased += s.run.Erased()
+	v.roots = append(v.roots, s.root)
+	v.pinnedPart = append(v.pinnedPart, s.pinnedPart...)
+	for i := 0; i < len(s.leaves) && v.faults == (faults{}); i++ {
+		_ = v.books.Add(&s.read[i]) // Finish returns the fault again.
 	}
-	return ledgerchain.Head{Size: last.Index + 1, Chain: last.Chain, Time: last.Time, AnySalt: true}
+	return true
+}
+
+func brokenChain(fault *ledgerchain.Fault) *Finding {
+	code := ExitChain
+	if fault.Reason == ledgerchain.DamagedRow {
+		code = ExitDamaged
+	}
+	return found(code, string(fault.Reason), fault.Expected, fault.Found).at(fault.Index)
 }
 
 func (s *stretch) startRun(head ledgerchain.Head) {
@@ -94,10 +92,12 @@ func (s *stretch) scanTile(number uint64) *Finding {
 	}
 	openings, wrong := s.openings.openings(v.Dir, number, v.manifest.size)
 	s.opening = cmp.Or(s.opening, wrong)
+	first, _ := ledgerchain.ParseEntry(entries[0]) // The run finds a malformed one.
+	s.startRun(ledgerchain.Head{Size: number * tileWidth, Chain: first.Prev, AnySalt: true})
 	for i := 0; i < len(entries) && s.chain == nil; i++ {
 		s.add(number*tileWidth+uint64(i), entries[i], openings[i])
 	}
-	return v.advance("entries", len(entries))
+	return nil
 }
 
 func (s *stretch) hash(number uint64, entries [][]byte) *Finding {
@@ -106,7 +106,7 @@ func (s *stretch) hash(number uint64, entries [][]byte) *Finding {
 	for _, entry := range entries {
 		s.leaves = append(s.leaves, ledgerchain.Leaf(entry))
 	}
-	s.roots = append(s.roots, rootOf(s.leaves))
+	s.root = rootOf(s.leaves)
 	if part := int(v.pinned.Size % tileWidth); number == v.pinned.Size/tileWidth && part > 0 && part <= len(s.leaves) {
 		s.pinnedPart = []ledgerchain.Hash{rootOf(s.leaves[:part])}
 	}
@@ -117,33 +117,17 @@ func (s *stretch) hash(number uint64, entries [][]byte) *Finding {
 func (s *stretch) add(index uint64, entry, opening []byte) {
 	for !s.run.AddEntry(index, entry, opening) {
 		fault := s.run.Fault()
-		wrong := found(ExitChain, string(fault.Reason), fault.Expected, fault.Found).at(index)
+		wrong := brokenChain(fault)
 		switch fault.Reason {
 		case ledgerchain.CommitmentMismatch, ledgerchain.PayloadNotCanonical:
 			s.opening, opening = cmp.Or(s.opening, wrong), nil
 		case ledgerchain.EntryHashMismatch:
 			s.keyed = wrong
-		case ledgerchain.DamagedRow:
-			wrong.code = ExitDamaged
-			fallthrough
 		default:
 			s.chain = wrong
 			return
 		}
 		s.startRun(s.run.End())
 	}
-	if len(opening) == 0 {
-		s.noteErased(index, entry)
-		return
-	}
-	s.post(index, opening)
-	if isSeal(entry) {
-		s.noteSeal(index, opening[ledgerchain.BlindSize:])
-	}
-}
-
-func (s *stretch) post(index uint64, opening []byte) {
-	if wrong := s.books.post(ledgerchain.Row{Opening: opening}.Payload()); wrong != nil && s.postings == nil {
-		s.postings = wrong.at(index)
-	}
+	s.read[index%tileWidth].Read(index, ledgerchain.Row{Entry: entry, Opening: opening})
 }

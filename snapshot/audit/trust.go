@@ -2,6 +2,7 @@ package audit
 
 import (
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -73,6 +74,19 @@ func (p *Policy) accept(r *Report, file string, signed []byte) (ledgerchain.Chec
 		return c.Checkpoint, found(ExitSignature, "no_quorum", "the quorum "+p.quorum, r.signers()).in(file).advise(adviceOnQuorum)
 	}
 	return c.Checkpoint, nil
+}
+
+// Accept returns a checkpoint of a ledger if its signatures meet the policy, and says in words whose they are.
+func (p *Policy) Accept(ledgerID string, signed []byte) (c ledgerchain.Checkpoint, signers string, err error) {
+	var r Report
+	c, wrong := p.accept(&r, checkpointFile, signed)
+	if wrong == nil && !isOriginOf(ledgerID, c.Origin) {
+		wrong = found(ExitSignature, "wrong_origin", ledgerID, c.Origin)
+	}
+	if wrong != nil {
+		return c, "", errors.New(wrong.String())
+	}
+	return c, r.signers(), nil
 }
 
 // cosigners names the witnesses who have signed, and tells whether they make the quorum.

@@ -35,9 +35,7 @@ func (s Snapshot) Open(ctx context.Context) (*Verified, *Report) {
 		return nil, &report
 	}
 	verified := &Verified{Created: time.Unix(int64(v.manifest.created), 0), Size: v.manifest.size, Balances: v.balances, dir: s.Dir, roots: v.roots}
-	for _, s := range v.stretches {
-		verified.Erased = append(verified.Erased, s.erased...)
-	}
+	verified.Erased = v.books.Erased
 	return verified, &report
 }
 

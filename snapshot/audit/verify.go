@@ -5,9 +5,9 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
-	"sync/atomic"
 
 	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
 )
 
 // Snapshot says what to verify, and against what.
@@ -18,44 +18,53 @@ type Snapshot struct {
 	Cosigned string               // file of the same checkpoint with later cosignatures; may be empty
 	Salts    *ledgerchain.KeyRing // nil leaves keyed hashes unchecked
 	Cores    int                  // all when zero
-	// Progress is called from several goroutines; may be nil.
+	// Progress may be nil.
 	Progress func(check string, done, all uint64)
 }
 
 // verification is what the checks of one snapshot hand on to each other.
 type verification struct {
 	Snapshot
-	ctx       context.Context
-	report    Report
-	manifest  manifest
-	signed    []byte // the checkpoint
-	pinned    ledgerchain.Checkpoint
-	sealKey   [32]byte
-	balances  []ledgerchain.Balance
-	badPin    *Finding
-	stretches []*stretch
-	faults    faults
-	roots     []ledgerchain.Hash // of the tiles of level 0
-	done      atomic.Uint64
+	ctx        context.Context
+	report     Report
+	manifest   manifest
+	signed     []byte // the checkpoint
+	pinned     ledgerchain.Checkpoint
+	sealKey    [32]byte
+	balances   []ledgerchain.Balance
+	badPin     *Finding
+	books      *rules.Books
+	head       ledgerchain.Head
+	pinnedPart []ledgerchain.Hash
+	unkeyed    uint64
+	erased     uint64
+	faults     faults
+	roots      []ledgerchain.Hash // of the tiles of level 0
+	done       uint64
 }
 
-// Verify runs the seven checks in their order. It writes nothing but the pin.
+// Verify runs the checks in their order. It writes nothing but the pin.
 func (s Snapshot) Verify(ctx context.Context) *Report {
 	return (&verification{Snapshot: s, ctx: ctx}).run()
 }
 
 func (v *verification) run() *Report {
 	v.pinned, v.badPin = v.readPin()
-	return v.report.run([]step{
+	v.report.run([]step{
 		{"manifest", v.checkManifest}, {"checkpoint", v.checkCheckpoint}, {"entries", v.checkEntries}, {"pin", v.checkPin},
-		{"openings", v.checkOpenings}, {"keyed", v.checkKeyed}, {"balances", v.checkBalances},
+		{"openings", v.checkOpenings}, {"keyed", v.checkKeyed}, {"balances", v.checkBalances}, {"closings", v.checkClosings},
 	})
+	if v.report.OK {
+		v.report.NotCovered = v.gaps()
+	}
+	return &v.report
 }
 
 // advance counts entries as done, and tells when the auditor has given up.
 func (v *verification) advance(check string, entries int) *Finding {
+	v.done += uint64(entries)
 	if v.Progress != nil {
-		v.Progress(check, v.done.Add(uint64(entries)), v.manifest.size)
+		v.Progress(check, v.done, v.manifest.size)
 	}
 	if err := v.ctx.Err(); err != nil {
 		return found(ExitUsage, "interrupted", "time to finish", err)
@@ -71,9 +80,14 @@ func (v *verification) checkManifest() (string, *Finding) {
 	if _, err := fs.Stat(v.Dir, stateFile); err == nil {
 		needed = append(needed, stateFile)
 	}
+	for _, path := range statedFiles {
+		if _, err := fs.Stat(v.Dir, path); err == nil {
+			needed = append(needed, statedFiles...)
+		}
+	}
 	for _, path := range needed {
 		if !v.manifest.lists(path) {
-			return "", found(ExitDamaged, "unlisted_file", "a line in the manifest", "none").in(path)
+			return "", unlisted(path)
 		}
 	}
 	for _, file := range v.manifest.files {
@@ -82,6 +96,10 @@ func (v *verification) checkManifest() (string, *Finding) {
 		}
 	}
 	return fmt.Sprintf("ledger %s, %d files", v.manifest.ledgerID, len(v.manifest.files)), nil
+}
+
+func unlisted(path string) *Finding {
+	return found(ExitDamaged, "unlisted_file", "a line in the manifest", "none").in(path)
 }
 
 func (v *verification) openManifest() *Finding {
@@ -130,12 +148,9 @@ func describeTree(size uint64, root ledgerchain.Hash) string {
 
 func (v *verification) checkEntries() (string, *Finding) {
 	m := &v.manifest
-	head := ledgerchain.GenesisHead(m.ledgerID)
-	v.stretches = v.spread(0, tileCount(m.size), (*stretch).scan)
-	for _, s := range v.stretches {
-		v.faults.join(s.faults)
-		v.roots, head = append(v.roots, s.roots...), s.run.End()
-	}
+	v.openBooks()
+	v.scan()
+	head := v.head
 	if wrong := v.checkTree(); wrong != nil {
 		return "", wrong
 	}
@@ -165,26 +180,21 @@ func (v *verification) checkOpenings() (string, *Finding) {
 	if v.faults.opening != nil {
 		return "", v.faults.opening
 	}
-	for _, s := range v.stretches {
-		v.report.Erased += uint64(len(s.erased))
-	}
+	v.report.Erased = v.erased
 	return fmt.Sprintf("%d match, %d erased", v.manifest.size-v.report.Erased, v.report.Erased), nil
 }
 
 func (v *verification) checkKeyed() (string, *Finding) {
-	var unkeyed uint64
-	for _, s := range v.stretches {
-		unkeyed += s.run.Unkeyed()
-	}
+	unkeyed := v.unkeyed
 	switch {
 	case v.faults.keyed != nil:
 		return "", v.faults.keyed
 	case v.Salts == nil:
-		return "keyed check not done", nil
+		return "keyed check not done", notMade
 	case unkeyed == 0:
 		return fmt.Sprintf("%d recomputed", v.manifest.size), nil
 	case unkeyed == v.manifest.size:
 		return "", found(ExitChain, "salt_mismatch", "a salt of this ledger, such as "+v.manifest.saltID.String(), "one that no entry names").at(0)
 	}
-	return fmt.Sprintf("%d recomputed, keyed check not done for %d under other salts", v.manifest.size-unkeyed, unkeyed), nil
+	return fmt.Sprintf("%d recomputed, keyed check not done for %d under other salts", v.manifest.size-unkeyed, unkeyed), notMade
 }

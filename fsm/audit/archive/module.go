@@ -14,7 +14,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:       "archive",
-		Tables:     append(store.ArchiveTables(), permits, superseded, keepings),
+		Tables:     fsm.Tables{Unbound: append(store.ArchiveTables(), permits, superseded, keepings)},
 		Commands:   []fsm.Handler{fsm.Handle(Permit, permitArchiving), fsm.Handle(AddFile, addFile), fsm.Handle(Release, release), fsm.Handle(Keep, keep)},
 		Invariants: []fsm.Invariant{{Name: "every row that has left the state is in an archive file", Check: filesCover}},
 	}

@@ -14,7 +14,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "checkpoint",
-		Tables: []store.Shape{signers, notes, heads, witnesses},
+		Tables: fsm.Tables{Unbound: []store.Shape{signers, notes, heads, witnesses}},
 		Commands: []fsm.Handler{
 			fsm.Handle(Publish, publish), fsm.Handle(Cosign, cosign), fsm.Handle(BeginOrigin, beginOrigin), fsm.Handle(RotateKeys, rotateKeys),
 		},

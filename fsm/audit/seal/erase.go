@@ -51,12 +51,19 @@ func eraseOpenings(ctx *fsm.Context, c Erasure) (Erased, error) {
 	if err := EraseOpenings.Agreed(ctx, c); err != nil {
 		return Erased{}, err
 	}
-	for _, index := range indexes {
-		if !book.EraseTexts(ctx, index) {
-			ledger.Erase(ctx, index)
-		}
+	if len(indexes) == 0 {
+		return Erased{}, nil
 	}
-	return Erased{Count: int64(len(indexes))}, nil
+	var openings, texts []uint64
+	for _, index := range indexes {
+		if book.EraseTexts(ctx, index) {
+			texts = append(texts, index)
+			continue
+		}
+		ledger.Erase(ctx, index)
+		openings = append(openings, index)
+	}
+	return Erased{Count: int64(len(indexes))}, ledger.RecordErasure(ctx, openings, texts)
 }
 
 func erasable(r store.Reader, id string) (ledger.Fact, error) {

@@ -11,7 +11,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:     "seal",
-		Tables:   []store.Shape{rotations},
+		Tables:   fsm.Tables{Unbound: []store.Shape{rotations}},
 		Commands: []fsm.Handler{fsm.Handle(ClosePeriod, closePeriod), fsm.Handle(EraseOpenings, eraseOpenings), fsm.Handle(RotateSalt, rotateSalt)},
 	}
 }

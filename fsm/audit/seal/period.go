@@ -1,6 +1,8 @@
 package seal
 
 import (
+	"cmp"
+
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/ledgerchain"
@@ -17,16 +19,41 @@ type Period struct {
 	Balances uint64           `cbor:"2,keyasint"`
 	Root     ledgerchain.Hash `cbor:"3,keyasint" json:"-"`
 	Key      [32]byte         `cbor:"4,keyasint" json:"-"`
+
+	Owners string `cbor:"5,keyasint,omitempty" since:"5" json:"-"` // see rules.OwnersHash
+	Tables string `cbor:"6,keyasint,omitempty" since:"5" json:"-"` // a canonical JSON object with the hash of each bound table
 }
 
-// PeriodOf reads all balances of a view. The random key is for the first seal; the others keep
+// PeriodOf reads all balances and bound tables of a view. The random key is for the first seal; the others keep
 // that one, so that the seal key of a snapshot opens them all.
-func PeriodOf(v *store.View, key [32]byte) Period {
+func PeriodOf(v *store.View, key [32]byte, modules []fsm.Module) Period {
 	if latest, sealed := ledger.LatestSeal(v); sealed {
 		key = latest.Key
 	}
-	s := ledger.SealOf(v, key)
-	return Period{Size: s.Size, Balances: s.Balances, Root: s.Root, Key: s.Key}
+	s, owners := ledger.SealOf(v, key)
+	p := Period{Size: s.Size, Balances: s.Balances, Root: s.Root, Key: s.Key}
+	if store.VersionOf(v) < 5 {
+		return p
+	}
+	var hashes []ledger.Member
+	for _, table := range fsm.SealedTables(modules) {
+		hashes = append(hashes, ledger.Text(store.NameOf(table), ledgerchain.Hash(v.HashRows(table)).String()))
+	}
+	p.Owners = owners.String()
+	p.Tables = string(ledger.WithMembers(nil, hashes...))
+	return p
+}
+
+// commitments are the private members of a seal's entry.
+func (p Period) commitments(ctx *fsm.Context) []ledger.Member {
+	if ctx.Version < 5 {
+		return nil
+	}
+	records, last := fsm.AuditLength(ctx)
+	return []ledger.Member{
+		ledger.Number("auditRecords", int64(records)), ledger.Text("auditHash", ledgerchain.Hash(last).String()),
+		ledger.Text("owners", p.Owners), ledger.Value("tables", cmp.Or(p.Tables, "{}")),
+	}
 }
 
 // ClosePeriod writes an entry of kind seal. Payments go on while its root is computed.
@@ -42,7 +69,7 @@ func closePeriod(ctx *fsm.Context, c Period) (Appended, error) {
 	if c.Size < latest.Height || c.Size > ledger.Size(ctx) || sealed && c.Key != latest.Key || !c.plausible() {
 		return Appended{}, ErrStale
 	}
-	posted, err := ledger.AppendSeal(ctx, ledger.Seal{Size: c.Size, Balances: c.Balances, Root: c.Root, Key: c.Key})
+	posted, err := ledger.AppendSeal(ctx, ledger.Seal{Size: c.Size, Balances: c.Balances, Root: c.Root, Key: c.Key}, c.commitments(ctx))
 	if err != nil {
 		return Appended{}, err
 	}
@@ -51,6 +78,9 @@ func closePeriod(ctx *fsm.Context, c Period) (Appended, error) {
 
 // plausible tells that no entries make no balances, and that only these have the empty root.
 func (p Period) plausible() bool {
+	if p.Tables != "" && ledgerchain.CheckCanonical([]byte(p.Tables)) != nil {
+		return false
+	}
 	none := p.Balances == 0
 	return none == (p.Root == ledgerchain.BalancesRoot(nil, &p.Key)) && (none || p.Size > 0)
 }

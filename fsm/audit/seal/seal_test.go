@@ -12,9 +12,11 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
+	"coffer/fsm/modules"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
 	"coffer/store"
 )
 
@@ -29,7 +31,7 @@ func payer(b *bank.Bank) func(memo string) string {
 	b.Register("bob@example.org")
 	to := b.Open("KZT", "", 0)
 	ann := b.Register("ann@example.org")
-	from := b.Open("KZT", "", 10_000)
+	from := b.Open("KZT", "", 100_000)
 	return func(memo string) string {
 		return bank.By(b, ann, wallet.TransferFunds, wallet.Transfer{From: from, To: to, Amount: 100, Memo: memo}).Entry
 	}
@@ -118,10 +120,34 @@ func TestTwoOperatorsEraseAnOpeningAndAllElseStays(t *testing.T) {
 	pay("afterwards")
 	b.Equal([]any{verifies(b).Erased(), stored()}, []any{uint64(1), false})
 	b.Read(func(v *store.View) {
-		base, _ := ledger.BaseSeal(v)
-		b.Equal(base.Size, period.Size)
+		erased, _ := ledger.FindEntry(v, entry)
+		record := ledger.FactAt(v, ledger.Size(v)-2)
+		authors := record.Authors()
+		b.Equal(rules.ErasedBy(ledgerchain.RowAt(v, record.Entry.Index).Payload()), []uint64{erased.Entry.Index})
+		b.Equal([]any{authors.Source, authors.Maker[:4], authors.Approver[:4], authors.Maker == authors.Approver}, []any{"operator", "opr_", "opr_", false})
 	})
 	b.CheckInvariants()
+}
+
+func TestFinalizingRecordsEarlierErasures(t *testing.T) {
+	for _, count := range []int{0, 1, 300} {
+		b := bank.New(t, fsmtest.Options{Version: 4})
+		pay := payer(b)
+		var entries []string
+		for range count {
+			entries = append(entries, pay(""))
+		}
+		b.Seal()
+		bank.By(b, carol, seal.EraseOpenings, erasure(entries...))
+		bank.By(b, carol, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 5})
+		b.Read(func(v *store.View) {
+			recorded := 0
+			for index := range ledger.Size(v) {
+				recorded += len(rules.ErasedBy(ledgerchain.RowAt(v, index).Payload()))
+			}
+			b.Equal([]any{recorded, ledger.FactAt(v, ledger.Size(v)-1).Kind}, []any{count, ledgerchain.KindErasure})
+		})
+	}
 }
 
 func TestAReplayFindsASealOfOtherBalances(t *testing.T) {
@@ -131,12 +157,7 @@ func TestAReplayFindsASealOfOtherBalances(t *testing.T) {
 	period.Size++
 	bank.By(b, carol, seal.ClosePeriod, period)
 	wrong := func(v *store.View) {
-		replay := ledger.NewReplay(v)
-		for index := range ledger.Size(v) {
-			f := ledger.FactAt(v, index)
-			b.Equal(replay.Add(&f), nil)
-		}
-		if err := replay.Compare(v); !strings.Contains(fmt.Sprint(err), "entry 2 seals") {
+		if err := fsmtest.Broken(v, modules.All()); !strings.Contains(fmt.Sprint(err), "entry 2: balances_root_mismatch") {
 			t.Errorf("the replay says %v", err)
 		}
 	}

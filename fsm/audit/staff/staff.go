@@ -23,7 +23,7 @@ func Module() fsm.Module {
 const Rejected = "approval_rejected"
 
 // FromConsole is fsm.Actor.From of a user who acts as an operator in the console.
-const FromConsole = "console"
+const FromConsole = fsm.FromConsole
 
 // UserBehind returns the user who has acted, also as an operator. It trusts an operator's id only where
 // the console or a platform has vouched for it, because at the admin socket a name is a claim.
@@ -31,7 +31,7 @@ func UserBehind(r store.Reader, who fsm.Actor) (identity.User, bool) {
 	switch {
 	case who.Kind == fsm.User:
 		return identity.Get(r, who.Tenant, store.ID(who.ID))
-	case who.Kind == fsm.Operator && (who.From == FromConsole || who.Tenant != ""):
+	case who.Kind == fsm.Operator && who.IsVouchedFor():
 		return identity.Get(r, identity.AEVION, store.ID(who.ID))
 	}
 	return identity.User{}, false

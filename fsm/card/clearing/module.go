@@ -12,8 +12,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "clearing",
-		Tables: []store.Shape{unlisted, allRules, disputes, earlies},
+		Name: "clearing",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{disputes},
+			Unbound: []store.Shape{unlisted, allRules, earlies},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(Authorize, authorize), fsm.Handle(Decide, decide), fsm.Handle(Expire, expire),
 			fsm.Handle(Clear, clearOnce), fsm.Handle(Reverse, reverseOrWait), fsm.Handle(Refund, once(refund)),

@@ -58,6 +58,7 @@ func decideDispute(ctx *fsm.Context, c Ruling) (Dispute, error) {
 		return Dispute{}, identity.ErrSecondPerson
 	}
 	if c.Status.favoursHolder() {
+		ctx.Approves(fsm.Actor{Kind: fsm.Key, ID: d.OpenedBy}, false)
 		if err := d.deductRefunds(ctx); err != nil {
 			return Dispute{}, err
 		}

@@ -11,8 +11,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "issuing",
-		Tables: []store.Shape{cards, stocks, allTries, reports, links},
+		Name: "issuing",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{cards, links},
+			Unbound: []store.Shape{stocks, allTries, reports},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(IssueCard, issue), change(ChangeAccount, changeAccount), change(EnrolCard, enrol),
 			change(ProduceCard, produce), change(TrackManufacturing, trackManufacturing), change(TrackDelivery, trackDelivery),

@@ -9,8 +9,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "card",
-		Tables: []store.Shape{cards, usages, charges, refundeds, references, stats, reports},
+		Name: "card",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{cards},
+			Unbound: []store.Shape{usages, charges, refundeds, references, stats, reports},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(IssueCard, issue), fsm.Handle(RevokeCard, revoke), fsm.Handle(RenewCard, renew),
 			fsm.Handle(ChargeCard, charge), fsm.Handle(RefundCharge, refund),

@@ -16,7 +16,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:     "risk",
-		Tables:   []store.Shape{owners, merchants, installed, tallies},
+		Tables:   fsm.Tables{Unbound: []store.Shape{owners, merchants, installed, tallies}},
 		Commands: []fsm.Handler{fsm.Handle(Install, install), fsm.Handle(Remove, remove)},
 		Listens:  []fsm.Listener{identity.AccountDeleted.Listen(forget)},
 	}

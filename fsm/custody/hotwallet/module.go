@@ -14,8 +14,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "hotwallet",
-		Tables: []store.Shape{customers, wallets, fingerprints, transactions, slots, sums, checkpoints},
+		Name: "hotwallet",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{customers, wallets, transactions, sums},
+			Unbound: []store.Shape{fingerprints, slots, checkpoints},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(Pin, pin), fsm.Handle(Observe, observe), fsm.Handle(Rewind, rewind),
 			fsm.Handle(Note, note), fsm.Handle(Sign, sign), fsm.Handle(Expire, expire),

@@ -15,7 +15,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "treasury",
-		Tables: []store.Shape{profiles},
+		Tables: fsm.Tables{Unbound: []store.Shape{profiles}},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(Configure, configure),
 			fsm.Handle(Provision, provision), fsm.Handle(Sweep, sweep), fsm.Handle(Rotate, rotate),

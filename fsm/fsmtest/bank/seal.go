@@ -4,6 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/fsmtest"
+	"coffer/fsm/modules"
 	"coffer/ledgerchain"
 	"coffer/store"
 )
@@ -13,7 +14,7 @@ var NextSalt, _ = ledgerchain.NewSalt([]byte("the-second-salt-of-all-test-banks"
 
 // Period is what a seal would commit to now.
 func (b *Bank) Period() (p seal.Period) {
-	b.Read(func(v *store.View) { p = seal.PeriodOf(v, [32]byte{byte(v.Index())}) })
+	b.Read(func(v *store.View) { p = seal.PeriodOf(v, [32]byte{byte(v.Index())}, modules.All()) })
 	return p
 }
 

@@ -13,8 +13,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:       "access",
-		Tables:     []store.Shape{grants, proposed, sponsors},
+		Name: "access",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{grants},
+			Unbound: []store.Shape{proposed, sponsors},
+		},
 		Commands:   []fsm.Handler{fsm.Handle(GrantAccess, grant), fsm.Handle(RevokeAccess, revoke), fsm.Handle(ClaimAccount, claimAccount)},
 		Invariants: []fsm.Invariant{{Name: "roles in customers belong to people or to their own keys", Check: grantsHeld}},
 	}

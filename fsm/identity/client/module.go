@@ -16,7 +16,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "client",
-		Tables: []store.Shape{foundings, logins, nonces, keyRings},
+		Tables: fsm.Tables{Unbound: []store.Shape{foundings, logins, nonces, keyRings}},
 		Commands: []fsm.Handler{
 			fsm.Handle(FoundApp, foundApp), fsm.Handle(CreateApp, createApp), fsm.Handle(ChangeApp, changeApp),
 			fsm.Handle(CreateCredential, createCredential), fsm.Handle(DeleteCredential, deleteCredential),

@@ -11,8 +11,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "holder",
-		Tables: []store.Shape{holders, profiles},
+		Name: "holder",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{holders},
+			Unbound: []store.Shape{profiles},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(Register, register), fsm.Handle(Update, update), fsm.Handle(Delete, remove),
 			fsm.Handle(StatePersonal, statePersonal), fsm.Handle(StateAddress, stateAddress),

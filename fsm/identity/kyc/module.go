@@ -13,7 +13,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "kyc",
-		Tables: []store.Shape{cases, standings, claims},
+		Tables: fsm.Tables{Unbound: []store.Shape{cases, standings, claims}},
 		Commands: []fsm.Handler{
 			fsm.Handle(SubmitCase, submit), fsm.Handle(DecideSubmission, decideSubmission),
 			fsm.Handle(OpenCase, openCase), fsm.Handle(AddDocuments, addDocuments),

@@ -11,7 +11,7 @@ import (
 )
 
 func BenchmarkFirstPageOf100000Applications(b *testing.B) {
-	cases := kyc.Module().Tables[0].(*store.Table[store.ID, kyc.Case])
+	cases := kyc.Module().Tables.Unbound[0].(*store.Table[store.ID, kyc.Case])
 	schema, err := store.NewSchema(cases)
 	if err != nil {
 		b.Fatal(err)

@@ -11,8 +11,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "member",
-		Tables: []store.Shape{accounts, nominations},
+		Name: "member",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{accounts},
+			Unbound: []store.Shape{nominations},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(Register, register), fsm.Handle(ConfirmEmail, confirmEmail), fsm.Handle(ResetPassword, resetPassword),
 			fsm.Handle(LogIn, logIn), fsm.Handle(FinishLogin, finishLogin), fsm.Handle(Refresh, refresh),

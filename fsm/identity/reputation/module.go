@@ -11,7 +11,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:     "reputation",
-		Tables:   []store.Shape{scores, totals, events, days, closed},
+		Tables:   fsm.Tables{Unbound: []store.Shape{scores, totals, events, days, closed}},
 		Commands: []fsm.Handler{fsm.Handle(IngestEvent, ingest), fsm.Handle(ClaimStreak, claimStreak), fsm.Handle(CloseDays, closeDays)},
 		Invariants: []fsm.Invariant{
 			{Name: "scores are the sums of their events", Check: scoresAddUp},

@@ -17,7 +17,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:       "sso",
-		Tables:     []store.Shape{tokens},
+		Tables:     fsm.Tables{Unbound: []store.Shape{tokens}},
 		Commands:   []fsm.Handler{fsm.Handle(SignIn, signIn), fsm.Handle(SignOut, signOut)},
 		Listens:    []fsm.Listener{identity.Suspended.Listen(suspended)},
 		Invariants: []fsm.Invariant{{Name: "sessions of single sign-on end before their tokens are forgotten", Check: sessionsEnd}},

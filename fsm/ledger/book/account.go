@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/ledgerchain"
 	"coffer/store"
 )
 
@@ -156,7 +157,7 @@ func (o *Opening) ceiling() ledger.Amount {
 }
 
 // openingEntry is the kind of the entry that records the name and type of a new account for auditors.
-const openingEntry = "account-open"
+const openingEntry = ledgerchain.KindAccount
 
 // OpenAccount adds an account to the acting key's ledger. If the account already exists with the same type, currency,
 // limits and metadata, OpenAccount returns it.

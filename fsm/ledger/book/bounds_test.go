@@ -32,9 +32,8 @@ func audited(b *bank.Bank) {
 	b.Equal(err, nil)
 	id, err := ledgerchain.LedgerID(v)
 	b.Equal(err, nil)
-	seal, _ := ledger.LatestSeal(v)
 	export := audit.Export{
-		LedgerID: id, Created: time.Now(), Term: 1, Index: v.Index(), Balances: ledger.Balances(v), BalancesAt: ledger.Size(v), SealKey: seal.Key,
+		LedgerID: id, Created: time.Now(), Term: 1, Index: v.Index(), Balances: ledger.Balances(v), BalancesAt: ledger.Size(v), Stated: book.Stated(v),
 		Checkpoint: ledgerchain.Checkpoint{Origin: id, Size: state.Tree.Size(), Root: state.Tree.Root()},
 		Rows: func(from, to uint64, visit func(ledgerchain.Row)) error {
 			for index := from; index < to; index++ {

@@ -50,12 +50,17 @@ var (
 
 // DetailsHistory moves details to the archive together with their entries.
 var DetailsHistory = store.History{Journal: &allDetails.RawJournal, Before: func(r store.Reader, at store.Time) uint64 {
-	for height := range heightsOf(r, Platform, ledger.EntriesHistory.Before(r, at)) {
+	return firstDetailsAbove(r, ledger.EntriesHistory.Before(r, at))
+}}
+
+// firstDetailsAbove returns the number of the details of the first transaction above a height, or of the next one to be booked.
+func firstDetailsAbove(r store.Reader, above uint64) uint64 {
+	for height := range heightsOf(r, Platform, above) {
 		number, _ := detailsNumber(r, height)
 		return number
 	}
 	return allDetails.Length(r)
-}}
+}
 
 func pageKey(name string, number uint64) store.Pair[store.Text, store.Uint64] {
 	return store.PairOf(store.Text(name), store.Uint64(number))

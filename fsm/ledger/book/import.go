@@ -23,9 +23,10 @@ type Import struct {
 
 // importPermit records an import that has begun.
 type importPermit struct {
-	Import Import     `cbor:"1,keyasint"`
-	Until  store.Time `cbor:"2,keyasint"`
-	Added  uint64     `cbor:"3,keyasint,omitempty"` // number of accounts and transactions added so far
+	Import  Import      `cbor:"1,keyasint"`
+	Until   store.Time  `cbor:"2,keyasint"`
+	Added   uint64      `cbor:"3,keyasint,omitempty"`           // number of accounts and transactions added so far
+	Authors fsm.Authors `cbor:"4,keyasint,omitempty" since:"5"` // who has begun it, and who has agreed
 }
 
 var importPermits = store.NewTable("book.imports", func(p *importPermit) nameKey { return nameIn(p.Import.Ledger, p.Import.File) }).Since(2)
@@ -49,7 +50,7 @@ func beginImport(ctx *fsm.Context, c Import) (fsm.Nothing, error) {
 	if err := BeginImport.Agreed(ctx, c); err != nil {
 		return fsm.Nothing{}, err
 	}
-	importPermits.Put(ctx, importPermit{Import: c, Until: ctx.Now.Add(ImportLifetime)})
+	importPermits.Put(ctx, importPermit{Import: c, Until: ctx.Now.Add(ImportLifetime), Authors: ctx.Authors()})
 	return fsm.Nothing{}, nil
 }
 
@@ -116,6 +117,8 @@ func importStep(ctx *fsm.Context, s Step) (done Stepped, err error) {
 	if err := checkOperatorMayWrite(ctx, s.Ledger); err != nil {
 		return done, err
 	}
+	p, _ := importPermits.Get(ctx, nameIn(s.Ledger, s.File))
+	ctx.Attribute(p.authorsOfStep(ctx))
 	if err := done.apply(ctx, &s); err != nil {
 		return done, err
 	}
@@ -126,13 +129,22 @@ func importStep(ctx *fsm.Context, s Step) (done Stepped, err error) {
 	if ctx.DryRun {
 		return done, nil
 	}
-	p, _ := importPermits.Get(ctx, nameIn(s.Ledger, s.File))
 	p.Added += done.Opened + done.Booked
 	if ctx.Now >= p.Until || p.Added > p.Import.Accounts+p.Import.Transactions {
 		return Stepped{}, ErrNoImport
 	}
 	importPermits.Put(ctx, p)
 	return done, nil
+}
+
+// authorsOfStep names the two who have agreed on the import. Without an approval it names who sends the step.
+func (p *importPermit) authorsOfStep(ctx *fsm.Context) fsm.Authors {
+	authors := p.Authors
+	if authors.Approver == "" {
+		authors = ctx.Authors()
+	}
+	authors.Source = fsm.SourceImport
+	return authors
 }
 
 func (done *Stepped) apply(ctx *fsm.Context, s *Step) error {

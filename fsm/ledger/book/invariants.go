@@ -2,111 +2,193 @@ package book
 
 import (
 	"fmt"
+	"hash/maphash"
+	"maps"
 	"slices"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
+	"coffer/ledgerchain/rules"
 	"coffer/store"
 )
 
-// These checks read entries in chain order, which is the only fast way to read an archive.
+// detailsFollower checks that each transaction between named accounts has its details, its marks and its reversal.
+type detailsFollower struct {
+	*ledger.Replay
+	number    uint64 // of the next details
+	booked    int
+	reversing int
+	pages     map[string]page // by ledger: that of its latest transaction
+}
 
-// checkDetails checks that each transaction in a ledger's journal has details whose postings add up to
-// the legs of its entry.
-func checkDetails(v *store.View) error {
-	var booked, listed, marked, reversing uint64
-	for height := range heightsOf(v, Platform, 0) {
-		number, _ := detailsNumber(v, height)
-		hasDetails := number == booked && number < allDetails.Length(v)
-		if !hasDetails || height > ledger.Size(v) {
-			return fmt.Errorf("entry %d is transaction %d, and has no details of that number", height-1, booked)
+func followDetails(p *ledger.Replay) ledger.Follower {
+	f := &detailsFollower{Replay: p, pages: map[string]page{}}
+	if p.From > 0 {
+		f.number = firstDetailsAbove(p.View, p.From)
+	}
+	return f
+}
+
+// Add takes the next entry.
+func (f *detailsFollower) Add(s *ledger.Step) error {
+	if !s.IsNamed() {
+		return nil
+	}
+	if !f.isMarked(s.Ledger(), s.Height()) || !f.isMarked(Platform, s.Height()) || f.number >= allDetails.Length(f.View) {
+		return fmt.Errorf("entry %d is transaction %d, and has no details of that number", s.Index, f.number)
+	}
+	if !f.SkipsArchive || f.number >= allDetails.First(f.View) {
+		d := allDetails.At(f.View, f.number)
+		if !d.hasLegs(s.Legs) || f.From == 0 && !d.hasBalances(s.Legs) {
+			return fmt.Errorf("the details of transaction %d do not say what entry %d says", f.number, s.Index)
 		}
-		f := ledger.FactAt(v, height-1)
-		if d := allDetails.At(v, booked); !d.matches(&f) || !isTransactionOf(v, ledgerOf(v, &f), height) {
-			return fmt.Errorf("the details of transaction %d do not say what entry %d says", booked, height-1)
+	}
+	f.number++
+	f.booked++
+	if len(s.Reverses) > 0 {
+		return f.addReversal(s, string(s.Reverses))
+	}
+	return nil
+}
+
+func (f *detailsFollower) isMarked(name string, height uint64) bool {
+	p, isKnown := f.pages[name]
+	if isKnown && p.Number == height/pageHeights {
+		return p.has(height)
+	}
+	p, _ = pages.Get(f.View, pageKey(name, height/pageHeights))
+	f.pages[name] = p
+	return p.has(height) && (p.First == f.number || !f.Covers(p.Number*pageHeights))
+}
+
+func (f *detailsFollower) addReversal(s *ledger.Step, id string) error {
+	height := ledger.HeightOf(id)
+	if f.Covers(height) {
+		original, _ := ledger.Find(f.View, id)
+		height = original.Height
+	}
+	if r, _ := reversals.Get(f.View, store.Uint64(height)); r.By != s.Height() {
+		return fmt.Errorf("entry %d is a reversal, and its original does not know", s.Index)
+	}
+	f.reversing++
+	return nil
+}
+
+// Finish looks for rows that no entry has asked for.
+func (f *detailsFollower) Finish() error {
+	marks := 0
+	for _, p := range pages.Scan(f.View, store.All{}, nil) {
+		if p.Marks == (page{}).Marks {
+			return fmt.Errorf("page %d of %s marks no transaction", p.Number, p.Ledger)
 		}
-		booked++
-		if f.PrivateText(reversesMember) != "" {
-			original, _ := ledger.Find(v, f.PrivateText(reversesMember))
-			if r, _ := reversals.Get(v, store.Uint64(original.Height)); r.By != height {
-				return fmt.Errorf("entry %d is a reversal, and its original does not know", height-1)
+		for place := range uint64(pageHeights) {
+			if height := p.Number*pageHeights + place; p.has(height) && f.Covers(height) {
+				marks++
 			}
-			reversing++
 		}
 	}
-	for _, l := range ledgers.Scan(v, store.All{}, nil) {
-		for range ledger.Journal(v, l.Name, ledger.Position{}, ledger.LastDay) {
-			listed++
-		}
-		for range heightsOf(v, l.Name, 0) {
-			marked++
+	for _, r := range reversals.Scan(f.View, store.All{}, nil) {
+		if f.Covers(r.By) {
+			f.reversing--
 		}
 	}
-	for range reversals.Scan(v, store.All{}, nil) {
-		reversing--
+	if length := allDetails.Length(f.View); length != f.number || marks != 2*f.booked || f.reversing != 0 {
+		return fmt.Errorf("%d transactions have %d details and %d marks, or a reversal has no entry", f.number, length, marks)
 	}
-	length := allDetails.Length(v)
-	countsAgree := length == booked && listed == booked && marked == booked
-	if !countsAgree || reversing != 0 {
-		return fmt.Errorf("%d transactions have %d details, ledgers list %d by date and %d by booking, or a reversal has no entry", booked, length, listed, marked)
+	return f.compareLedgers()
+}
+
+// compareLedgers wants the ledger and the decimals with which each named account was opened.
+func (f *detailsFollower) compareLedgers() error {
+	decimalsOf := decimalsIn(f.View)
+	for _, a := range f.Books.Accounts {
+		if a.IsNamed() && (a.Decimals != decimalsOf(a) || !ledgers.Has(f.View, store.Text(a.Ledger))) {
+			return fmt.Errorf("account %s was opened in %s with %d decimals, and that ledger is missing or has others", a.ID, a.Ledger, a.Decimals)
+		}
+	}
+	return nil
+}
+
+func (d *details) hasLegs(legs []rules.Leg) bool {
+	if len(d.Balances) != len(legs) {
+		return false
+	}
+	if len(d.Splits) == 0 && len(legs) == 2 {
+		return true
+	}
+	left := slices.Clone(legs)
+	for _, s := range d.Splits {
+		if max(s.Debit, s.Credit) >= uint64(len(left)) {
+			return false
+		}
+		left[s.Debit].Net += int64(s.Amount)
+		left[s.Credit].Net -= int64(s.Amount)
+	}
+	return !slices.ContainsFunc(left, func(l rules.Leg) bool { return l.Net != 0 })
+}
+
+// hasBalances takes the legs of the entry that was replayed last.
+func (d *details) hasBalances(legs []rules.Leg) bool {
+	return slices.EqualFunc(d.Balances, legs, func(balance ledger.Amount, leg rules.Leg) bool {
+		a := leg.Account
+		return int64(balance) == a.Signed(a.Credits-a.Debits)
+	})
+}
+
+// referencesFollower compares the references of the entries with their table. References are in no useful order, so it
+// adds up the hashes of both sides under a random seed, and looks none of them up.
+type referencesFollower struct {
+	*ledger.Replay
+	seed maphash.Seed
+	sums map[string]uint64 // by ledger
+}
+
+func followReferences(p *ledger.Replay) ledger.Follower {
+	return &referencesFollower{p, maphash.MakeSeed(), map[string]uint64{}}
+}
+
+func (f *referencesFollower) hash(ofText, height uint64) uint64 {
+	return maphash.Comparable(f.seed, [2]uint64{ofText, height})
+}
+
+// Add takes the next entry.
+func (f *referencesFollower) Add(s *ledger.Step) error {
+	if s.IsNamed() && len(s.Reference) > 0 {
+		f.sums[s.Ledger()] += f.hash(maphash.Bytes(f.seed, s.Reference), s.Height())
+	}
+	return nil
+}
+
+// Finish reads the table.
+func (f *referencesFollower) Finish() error {
+	for _, u := range references.Scan(f.View, store.All{}, nil) {
+		if u.Hold != "" {
+			if h, _ := ledger.HoldOf(f.View, u.Hold); h.Tenant != u.Ledger || h.Reference != u.Reference.Text {
+				return fmt.Errorf("a reference of %s leads to hold %s, which has another", u.Ledger, u.Hold)
+			}
+		} else if f.Covers(u.Height) {
+			f.sums[u.Ledger] -= f.hash(maphash.String(f.seed, u.Reference.Text), u.Height)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(f.sums)) {
+		if f.sums[name] != 0 {
+			return fmt.Errorf("the references of %s do not lead to the entries that have them", name)
+		}
 	}
 	return nil
 }
 
 func checkStoppedAccounts(v *store.View) error {
-	for _, l := range ledgers.Scan(v, store.All{}, nil) {
-		for _, a := range ledger.Accounts(v, l.Name, "", nil) {
-			if stopped := a.Flags&ledger.Stopped != 0; stopped != hasStoppedParty(v, a.ID) {
-				return fmt.Errorf("account %s is stopped: %t, and its parties say otherwise", a.ID, stopped)
-			}
+	hasStop := map[store.ID]bool{}
+	for _, h := range holdings.Scan(v, store.All{}, nil) {
+		if screening.Stops(v, h.Party) {
+			hasStop[h.Account] = true
 		}
 	}
-	return nil
-}
-
-func ledgerOf(r store.Reader, f *ledger.Fact) string {
-	if len(f.Legs) == 0 {
-		return ""
-	}
-	a, _ := ledger.Get(r, f.Legs[0].Account)
-	return a.Tenant
-}
-
-func (d *details) matches(f *ledger.Fact) bool {
-	left := slices.Clone(f.Legs)
-	for _, s := range d.Splits {
-		if max(s.Debit, s.Credit) >= uint64(len(left)) {
-			return false
+	for _, a := range ledger.AllAccounts(v) {
+		if stopped := a.Flags&ledger.Stopped != 0; a.Code == ledger.Own && stopped != hasStop[a.ID] {
+			return fmt.Errorf("account %s is stopped: %t, and its parties say otherwise", a.ID, stopped)
 		}
-		left[s.Debit].Net += s.Amount
-		left[s.Credit].Net -= s.Amount
-	}
-	isSinglePosting := len(d.Splits) == 0 && len(left) == 2
-	balanced := isSinglePosting || !slices.ContainsFunc(left, func(l ledger.Leg) bool { return l.Net != 0 })
-	return balanced && len(d.Balances) == len(f.Legs)
-}
-
-func checkReferences(v *store.View) error {
-	unmatched := 0
-	for _, u := range references.Scan(v, store.All{}, nil) {
-		if u.Hold == "" {
-			unmatched++
-		} else if h, _ := ledger.HoldOf(v, u.Hold); h.Tenant != u.Ledger || h.Reference != u.Reference.Text {
-			return fmt.Errorf("a reference of %s leads to hold %s, which has another", u.Ledger, u.Hold)
-		}
-	}
-	for height := range heightsOf(v, Platform, 0) {
-		f := ledger.FactAt(v, min(height, ledger.Size(v))-1)
-		text := f.PrivateText(referenceMember)
-		if text == "" {
-			continue
-		}
-		if found, _ := ByReference(v, ledgerOf(v, &f), text); found != height {
-			return fmt.Errorf("the reference of entry %d does not lead to it", height-1)
-		}
-		unmatched--
-	}
-	if unmatched != 0 {
-		return fmt.Errorf("%d references lead to entries that do not have them", unmatched)
 	}
 	return nil
 }

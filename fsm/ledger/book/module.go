@@ -24,9 +24,18 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name: "book",
-		Tables: []store.Shape{
-			ledgers, keyRates, currencies, accountTexts, accountTags, events, allDetails, pages, reversals, transactionTags, references, importPermits, periods, blocks, payees, keyPermits,
-			revisions, holdDetails, holdTags, parties, holdings, endedHoldings, screenings, screeningEvents, banks, listedLines, approvedSums,
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{ledgers, currencies, periods, parties, holdings, banks, listedLines},
+			Derived: []store.Shape{pages, reversals, blocks},
+			Unbound: []store.Shape{
+				keyRates, accountTexts, accountTags, events, allDetails, transactionTags, references, importPermits, payees,
+				keyPermits, revisions, holdDetails, holdTags, endedHoldings, screenings, screeningEvents, approvedSums,
+			},
+			Underived: map[store.Shape]string{
+				periods:    "the times of closings, and closings that have no entry yet",
+				allDetails: "descriptions, metadata, and how the legs of a transaction divide into postings",
+				references: "the fingerprints by which a reference tells a repeated request, and the references of holds",
+			},
 		},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(IssueKey, issueKey), fsm.Handle(RevokeKey, revokeKey), fsm.Handle(AllowKey, allowKey),
@@ -45,14 +54,11 @@ func Module() fsm.Module {
 			ledger.HoldExpired.Listen(onHoldExpired), screening.Changed.Listen(onScreeningChanged),
 			payment.Offered.Listen(onLineOffered), payment.LineTouched.Listen(onLineTouched), payment.Advanced.Listen(onPayoutAdvanced), payment.Concluded.Listen(onPaymentConcluded),
 		},
-		Invariants: []fsm.Invariant{
-			{Name: "the transactions of ledgers are their entries", Check: checkDetails},
-			{Name: "references lead to what has them", Check: checkReferences},
+		Invariants: append([]fsm.Invariant{
 			{Name: "an account is stopped while one of its parties is not clear", Check: checkStoppedAccounts},
-			{Name: "closed periods have the balances of their closing", Check: checkClosedPeriods},
 			{Name: "the lines of a ledger's bank are listed in their state", Check: checkListedLines},
 			{Name: "the transaction of a line moves the bound account by its amount", Check: checkLineTransactions},
 			{Name: "the hold of a payout ends with it", Check: checkPayoutHolds},
-		},
+		}, ledger.Invariants(Rules(), Stated)...),
 	}
 }

@@ -1,16 +1,14 @@
 package book
 
 import (
-	"crypto/hmac"
-	"crypto/sha256"
 	"encoding/hex"
-	"fmt"
 	"slices"
 	"sort"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
 	"coffer/store"
 )
 
@@ -18,8 +16,7 @@ import (
 // because they can be computed from the account lines at any time. Only the root of each block of leaves is stored, so
 // a proof recomputes one block.
 
-// blockLeaves is a power of two, so that each block is a subtree.
-const blockLeaves = 256
+const blockLeaves = rules.BlockLeaves
 
 type block struct {
 	Ledger  string           `cbor:"1,keyasint"`
@@ -51,6 +48,7 @@ func rootsOf(all []block) []ledgerchain.Hash {
 // leaves returns up to limit closing balances and their hashes, starting at the account name first.
 func (p *Period) leaves(r store.Reader, first string, limit uint64) (balances []ledgerchain.ClosingBalance, hashes []ledgerchain.Hash) {
 	b := ledgerchain.ClosingBalance{Ledger: p.Ledger, Through: p.Through.String()}
+	saltOf := ledgerchain.ClosingSalts(p.Key)
 	for name, a := range ledger.Chart(r, p.Ledger, first) {
 		if a.Closings >= p.Number {
 			continue // The account was opened after the closing.
@@ -63,18 +61,12 @@ func (p *Period) leaves(r store.Reader, first string, limit uint64) (balances []
 		b.Currency = a.Currency
 		b.Balance = int64(a.Signed(credits - debits))
 		balances = append(balances, b)
-		hashes = append(hashes, b.Leaf(p.salt(name)))
+		hashes = append(hashes, b.Leaf(saltOf(name)))
 		if uint64(len(hashes)) == limit {
 			break
 		}
 	}
 	return balances, hashes
-}
-
-func (p *Period) salt(name string) []byte {
-	keyed := hmac.New(sha256.New, []byte(p.Key))
-	keyed.Write([]byte(name))
-	return keyed.Sum(nil)[:ledgerchain.BlindSize]
 }
 
 // addBlock hashes the next block of balances, and reports whether more may follow.
@@ -101,34 +93,9 @@ func (p *Period) Prove(r store.Reader, name string) (proof ledgerchain.BalancePr
 	if at < 0 {
 		return proof, false
 	}
-	proof = ledgerchain.BalanceProof{ClosingBalance: balances[at], Salt: hex.EncodeToString(p.salt(name)), Index: uint64(number*blockLeaves + at), Path: []string{}}
+	proof = ledgerchain.BalanceProof{ClosingBalance: balances[at], Salt: hex.EncodeToString(ledgerchain.ClosingSalts(p.Key)(name)), Index: uint64(number*blockLeaves + at), Path: []string{}}
 	for _, hash := range append(ledgerchain.PathIn(hashes, at), ledgerchain.PathIn(rootsOf(all), number)...) {
 		proof.Path = append(proof.Path, hash.String())
 	}
 	return proof, true
-}
-
-// checkClosedPeriods recomputes every closing from the current account lines, so it also detects a
-// posting into a closed period.
-func checkClosedPeriods(v *store.View) error {
-	for _, p := range periods.Scan(v, store.All{}, nil) {
-		all, first := p.blocks(v), ""
-		for _, b := range all {
-			balances, hashes := p.leaves(v, first, blockLeaves)
-			if uint64(len(hashes)) != b.Leaves || ledgerchain.RootOf(hashes) != b.Root {
-				return fmt.Errorf("the balances of %s through %s have changed since the closing, from %s on", p.Ledger, p.Through, b.First)
-			}
-			first = ledger.NameAfter(balances[len(balances)-1].Account)
-		}
-		if p.Height == 0 {
-			continue
-		}
-		f := ledger.FactAt(v, min(p.Height, ledger.Size(v))-1)
-		root := ledgerchain.RootOf(rootsOf(all))
-		rootsAgree := root == p.Root && f.PrivateText("root") == root.String()
-		if !rootsAgree || ledger.LockOf(v, p.Ledger).Through < p.Through {
-			return fmt.Errorf("the closing of %s through %s is not that of entry %d, or its days are not locked", p.Ledger, p.Through, p.Height-1)
-		}
-	}
-	return nil
 }

@@ -12,7 +12,7 @@ import (
 
 // These are the kind of a transaction's entry, and the names of its private members other than the date.
 const (
-	transactionEntry = "posting"
+	transactionEntry = ledgerchain.KindPosting
 	referenceMember  = "reference"
 	reversesMember   = "reverses"
 	holdMember       = "hold"
@@ -69,7 +69,7 @@ func summary(r store.Reader, f *ledger.Fact) (Transaction, details) {
 	t.Reference = f.PrivateText(referenceMember)
 	t.Reverses = f.PrivateText(reversesMember)
 	t.Hold = store.ID(f.PrivateText(holdMember))
-	t.Forced = f.PrivateText(forceMember) != ""
+	t.Forced = IsForced(f)
 	t.Screening = screeningOfEntry(f)
 	t.Texts = e.Texts.Sealed
 	if reversed, ok := reversals.Get(r, store.Uint64(f.Entry.Index+1)); ok {
@@ -91,6 +91,9 @@ func OriginalOf(f *ledger.Fact) string {
 	}
 	return f.PrivateText(reversesMember)
 }
+
+// IsForced reports whether a transaction was allowed to override limits and freezes by its field force.
+func IsForced(f *ledger.Fact) bool { return f.PrivateText(forceMember) != "" }
 
 // OpenedBy returns the account that an entry opened. It is for callers that have the hash chain but
 // not the table of accounts.

@@ -12,7 +12,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:       "history",
-		Tables:     []store.Shape{events, heads, marks},
+		Tables:     fsm.Tables{Unbound: []store.Shape{events, heads, marks}},
 		Invariants: []fsm.Invariant{{Name: "the events of an object follow each other", Check: trailsWhole}},
 	}
 }

@@ -17,7 +17,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:       "exchange",
-		Tables:     []store.Shape{published, positions, trades},
+		Tables:     fsm.Tables{Unbound: []store.Shape{published, positions, trades}},
 		Commands:   []fsm.Handler{fsm.Handle(RecordRates, recordRates), fsm.Handle(ExecuteQuote, execute)},
 		Invariants: []fsm.Invariant{{Name: "accounts of exchanges hold what trades have left", Check: tradesAddUp}},
 	}

@@ -18,7 +18,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "link",
-		Tables: []store.Shape{links, batches, files, backlogs},
+		Tables: fsm.Tables{Unbound: []store.Shape{links, batches, files, backlogs}},
 		Commands: []fsm.Handler{
 			fsm.Handle(Set, set), fsm.Handle(Start, start), fsm.Handle(Stop, stop), fsm.Handle(Run, run),
 			fsm.Handle(Halt, halt), fsm.Handle(RecordAttempt, recordAttempt), fsm.Handle(RecordSilence, recordSilence),

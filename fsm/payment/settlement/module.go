@@ -9,7 +9,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:       "settlement",
-		Tables:     []store.Shape{creditLimits, deposits},
+		Tables:     fsm.Tables{Bound: []store.Shape{creditLimits, deposits}},
 		Commands:   []fsm.Handler{fsm.Handle(DepositFunds, deposit), fsm.Handle(ReverseDeposit, reverse)},
 		Invariants: []fsm.Invariant{{Name: "statements add up to settlement balances", Check: statementsAddUp}},
 	}

@@ -20,7 +20,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "transfer",
-		Tables: []store.Shape{contacts, entries},
+		Tables: fsm.Tables{Bound: []store.Shape{entries}, Unbound: []store.Shape{contacts}},
 		Commands: []fsm.Handler{
 			fsm.Handle(AddContact, addContact), fsm.Handle(RemoveContact, removeContact), fsm.Handle(Send, send),
 			fsm.Handle(ReportEntry, reportEntry), fsm.Handle(DecideEntry, decideEntry), fsm.Handle(FundSandbox, fundSandbox),

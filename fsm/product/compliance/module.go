@@ -18,7 +18,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "compliance",
-		Tables: []store.Shape{transfers},
+		Tables: fsm.Tables{Unbound: []store.Shape{transfers}},
 		Commands: []fsm.Handler{
 			fsm.Handle(SubmitKYC, submitKYC), fsm.Handle(DecideKYC, decideKYC), fsm.Handle(ViewKYC, viewKYC),
 			fsm.Handle(AddReport, addReport), fsm.Handle(ExportReport, exportReport), fsm.Handle(SaveTransfer, saveTransfer),

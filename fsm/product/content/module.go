@@ -14,7 +14,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:     "content",
-		Tables:   []store.Shape{documents, versions, contents},
+		Tables:   fsm.Tables{Unbound: []store.Shape{documents, versions, contents}},
 		Commands: []fsm.Handler{fsm.Handle(Save, save), fsm.Handle(Move, move), fsm.Handle(RollBack, rollBack), fsm.Handle(SendTrial, sendTrial)},
 		Invariants: []fsm.Invariant{
 			{Name: "readers see the approved version that the events of a document lead to", Check: editionsApproved},

@@ -9,8 +9,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "donation",
-		Tables: []store.Shape{campaigns, donations, pools, tallies, raised, supporters},
+		Name: "donation",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{campaigns, donations, pools},
+			Unbound: []store.Shape{tallies, raised, supporters},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(StartCampaign, start), fsm.Handle(ApproveCampaign, approve), fsm.Handle(RejectCampaign, reject),
 			fsm.Handle(CloseCampaign, closeCampaign), fsm.Handle(Donate, donate), fsm.Handle(DisburseCampaign, disburse),

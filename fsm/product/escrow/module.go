@@ -14,8 +14,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "escrow",
-		Tables: []store.Shape{contracts, evidence},
+		Name: "escrow",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{contracts},
+			Unbound: []store.Shape{evidence},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(Fund, fund), fsm.Handle(Release, release), fsm.Handle(Cancel, cancel), fsm.Handle(Expire, expire),
 			fsm.Handle(OpenDispute, openDispute), fsm.Handle(RejectDispute, rejectDispute), fsm.Handle(Resolve, resolve),

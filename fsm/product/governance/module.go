@@ -9,7 +9,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "governance",
-		Tables: []store.Shape{proposals, bodies, lists, lengths, ballots, bundles, voters, polls, stats},
+		Tables: fsm.Tables{Unbound: []store.Shape{proposals, bodies, lists, lengths, ballots, bundles, voters, polls, stats}},
 		Commands: []fsm.Handler{
 			fsm.Handle(Propose, propose), fsm.Handle(OpenVote, openVote), fsm.Handle(CastVote, castVote),
 			fsm.Handle(CloseVote, closeVote), fsm.Handle(DecideVote, decideVote),

@@ -14,7 +14,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "platform",
-		Tables: []store.Shape{states, texts, nonces},
+		Tables: fsm.Tables{Unbound: []store.Shape{states, texts, nonces}},
 		Commands: []fsm.Handler{
 			fsm.Handle(ReloadTexts, reloadTexts), fsm.Handle(ReloadPolicy, reloadPolicy), fsm.Handle(RaiseEpoch, raiseEpoch),
 		},

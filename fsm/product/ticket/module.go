@@ -11,7 +11,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "ticket",
-		Tables: []store.Shape{tickets, entries},
+		Tables: fsm.Tables{Unbound: []store.Shape{tickets, entries}},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(AddComment, addComment), fsm.Handle(AddNote, addNote), fsm.Handle(AddLink, addLink),
 		},

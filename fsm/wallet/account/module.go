@@ -13,8 +13,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:     "account",
-		Tables:   []store.Shape{accounts, transactions, lines, overdrafts, days, calendars, allowances, references},
+		Name: "account",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{accounts, transactions, overdrafts},
+			Unbound: []store.Shape{lines, days, calendars, allowances, references},
+		},
 		Commands: []fsm.Handler{fsm.Handle(OpenAccount, open), fsm.Handle(UpdateAccount, update), fsm.Handle(CloseDays, closeDays)},
 		Listens:  []fsm.Listener{holder.Leaving.Listen(holderLeaves), wallet.Closing.Listen(walletCloses)},
 		Invariants: []fsm.Invariant{

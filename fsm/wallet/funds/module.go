@@ -19,8 +19,11 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "funds",
-		Tables: []store.Shape{positions, payIns, transactions, lines},
+		Name: "funds",
+		Tables: fsm.Tables{
+			Bound:   []store.Shape{positions, payIns, transactions},
+			Unbound: []store.Shape{lines},
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(Enter, enter),
 			fsm.Handle(Flag, flag), fsm.Handle(Resolve, resolve), fsm.Handle(Reconcile, reconcile),

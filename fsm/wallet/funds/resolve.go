@@ -105,6 +105,12 @@ func (t *Transaction) agree(ctx *fsm.Context, o Outcome) (enough bool, err error
 	call := approval.Call{What: string(o), Required: 1, Askers: t.Askers(), Stands: func(user store.ID) bool {
 		return rbac.ResolveTransaction.HeldBy(ctx, user)
 	}}
+	switch {
+	case o == Reverse:
+		call.Maker = t.Review.By
+	case o == Approve && (t.Type == ManualCredit || t.Type == ManualDebit):
+		call.Maker = t.CreatedBy
+	}
 	if o == Clear || o == Reverse || t.Submitted() {
 		return new(approval.Count).Agree(ctx, call)
 	}

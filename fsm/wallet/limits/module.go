@@ -9,7 +9,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "limits",
-		Tables: []store.Shape{volumes, deposits, windows},
+		Tables: fsm.Tables{Unbound: []store.Shape{volumes, deposits, windows}},
 		Invariants: []fsm.Invariant{
 			{Name: "days of a month ascend", Check: daysAscend},
 			{Name: "deposit windows add up", Check: windowsAddUp},

@@ -5,6 +5,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/chainlog"
 	"coffer/store"
 )
 
@@ -18,7 +19,7 @@ func (a *Area) chainRoutes() []api.Route {
 				"plus everything after it; from and to verify a stretch of at most 65,536 entries.",
 			Auth: api.Public,
 		}),
-		a.snapshotRoute(),
+		chainlog.SnapshotRoute(a.Export, api.Bearer),
 		a.statsRoute("/stats", "getLedgerStats"),
 		a.healthRoute("/health", "getLedgerHealth"),
 	}

@@ -59,7 +59,7 @@ type filter struct {
 }
 
 // platformKinds are the kinds that only the platform writes.
-var platformKinds = []string{"mask-charge", "governance-decision", "match", "seal", "salt-rotate", "epoch", "period-close", "calendar"}
+var platformKinds = []string{"mask-charge", "governance-decision", "match", "seal", "salt-rotate", "epoch", "period-close", "calendar", "erasure"}
 
 // count tells how many entries match, if that is known without looking at them.
 func (f *filter) count(v *store.View) (all uint64, known bool) {

@@ -40,6 +40,7 @@ func reportLinks(s books.Scope, depth int) console.Paragraph {
 		console.Link(reportPath(s, books.TrialBalanceReport, "csv", depth), "Trial balance as CSV"),
 		console.Link(reportPath(s, books.JournalReport, "csv", 0), "Journal as CSV"),
 		console.Link(reportPath(s, books.JournalReport, "hledger", 0), "Journal for hledger"),
+		console.Link(reportPath(s, books.JournalReport, "audit", 0), "Journal for auditors"),
 	}))
 }
 

@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/identity"
+	"coffer/fsm/modules"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 	"coffer/store"
@@ -13,7 +14,7 @@ import (
 
 func sealAndErase(b *pagetest.Bank, entry string) {
 	var period seal.Period
-	if err := b.Node.Read(b.T.Context(), fsm.Linearizable, func(v *store.View) error { period = seal.PeriodOf(v, [32]byte{1}); return nil }); err != nil {
+	if err := b.Node.Read(b.T.Context(), fsm.Linearizable, func(v *store.View) error { period = seal.PeriodOf(v, [32]byte{1}, modules.All()); return nil }); err != nil {
 		b.T.Fatal(err)
 	}
 	for _, r := range []fsm.Request{

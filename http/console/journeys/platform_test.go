@@ -27,7 +27,7 @@ func TestAnAuditorVerifiesAndReadsTheRecord(t *testing.T) {
 	dana := b.Hires("dana", identity.Auditor)
 	b.Wallet(dana, 100)
 	operatorSets(b, "COFFER_HOST_QASH", pagetest.Hostile)
-	b.Enters(dana).Get("/console/ledger").Presses("Download", "reason", "Year end "+pagetest.Hostile)
+	b.Enters(dana).Get("/console/ledger").Presses("Download the whole state", "reason", "Year end "+pagetest.Hostile)
 
 	r := pagetest.NewReader(t)
 	r.Open(b.URL + "/console/ledger")
@@ -59,16 +59,16 @@ func TestADownloadedBackupVerifiesAndIsOnTheRecord(t *testing.T) {
 	b.Wallet(dana, 100)
 	c := b.Enters(dana)
 	ledger := c.Get("/console/ledger")
-	if refused := ledger.Presses("Download", "recipient", "nobody").Reads("No backup was made", "invalid_recipient"); refused.Header.Get("Content-Disposition") != "" {
+	if refused := ledger.Presses("Download the whole state", "recipient", "nobody").Reads("No backup was made", "invalid_recipient"); refused.Header.Get("Content-Disposition") != "" {
 		t.Error("a refusal is saved as a backup")
 	}
 	c.Get("/console/cluster").Reads("completed no backup file", "has no schedule").Lacks("Step 1")
 
 	file := filepath.Join(t.TempDir(), "backup")
-	if err := os.WriteFile(file, []byte(ledger.Presses("Download", "reason", "Year end").Body), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(ledger.Presses("Download the whole state", "reason", "Year end").Body), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	report, err := offline.VerifyBackup(t.Context(), file, nil, "", offline.Archive{}, nil)
+	report, err := offline.VerifyBackup(t.Context(), file, nil, offline.Verification{}, nil)
 	if err != nil || report.Entries == 0 {
 		t.Fatalf("the backup has %d entries: %v", report.Entries, err)
 	}

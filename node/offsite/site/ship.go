@@ -118,6 +118,6 @@ func (s *Site) proveBase(ctx context.Context, from *offsite.Store, b offsite.Bas
 		Scratch: scratch,
 		Salt:    s.config.Salt,
 		Sums:    offline.Sums,
-		Check:   offline.CheckWithoutArchive(ctx, s.config.Salt),
+		Check:   offline.CheckInBackground(ctx, s.config.Salt),
 	}, b)
 }

@@ -129,9 +129,9 @@ var prohibitions = []prohibition{
 	},
 	{
 		name:   "small verifier",
-		from:   "snapshot/audit/...",
+		from:   "snapshot/audit/... ledgerchain/rules",
 		to:     "... LIBRARIES",
-		except: "ledgerchain store/osfile store/visible golang.org/x/mod/sumdb/note github.com/go-json-experiment/json",
+		except: "ledgerchain/... store/osfile store/visible golang.org/x/mod/sumdb/note github.com/go-json-experiment/json",
 		reason: "An auditor must be able to read the verifier, without trusting the code that it checks.",
 	},
 	{

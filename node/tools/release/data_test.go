@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -35,15 +37,16 @@ func (s *server) ask(c call) answer {
 // release has answered, and verifies the directory afterwards. The calls read from
 // all five APIs with old credentials, repeat an idempotency key, and make a new transfer.
 // Further steps run on the started node, before the calls.
-func (p program) serveAndCompare(folder, dir string, first ...func()) {
+func (p program) serveAndCompare(folder, dir string) {
 	p.t.Helper()
 	s := p.start("serve", dir)
-	for _, step := range first {
-		step()
-	}
-	s.compare(decode[[]exchange](p.t, read(p.t, filepath.Join(folder, "answers.json.gz"))))
+	s.compare(answersOf(p.t, folder))
 	s.stop()
 	p.run("verify", "--data-dir", dir)
+}
+
+func answersOf(t *testing.T, folder string) []exchange {
+	return decode[[]exchange](t, read(t, filepath.Join(folder, "answers.json.gz")))
 }
 
 // compare repeats calls, and fails for each member of their answers that is gone or changed.
@@ -104,16 +107,40 @@ func TestAFinalizedDirectoryHasEverything(t *testing.T) {
 		dir := unpack(t, filepath.Join(folder, "stopped.tar.gz"))
 		p := programFor(t, folder)
 		operator := p.with("COFFER_DATA_DIR="+dir, "COFFER_REASON=all-nodes-are-upgraded")
-		p.serveAndCompare(folder, dir, func() {
-			if versionOf(t, folder) == fsm.NewestVersion {
-				return
-			}
+		s := p.start("serve", dir)
+		answers := answersOf(t, folder)
+		if versionOf(t, folder) < fsm.NewestVersion {
 			operator.run("cluster", "finalize-upgrade")
 			if record := operator.run("audit", "list"); !finalized.Match(record) {
 				t.Errorf("the record of operators has no upgrade with its reason:\n%s", record)
 			}
-		})
+		}
+		if version := versionOf(t, folder); version >= 2 && version < 5 { // Their fixtures have an erased payment.
+			expectErasureEntry(t, answers)
+		}
+		s.compare(answers)
+		s.stop()
+		p.run("verify", "--data-dir", dir)
 	})
+}
+
+// expectErasureEntry moves the chain's head in a release's answers by the one entry in which version 5 records earlier erasures.
+func expectErasureEntry(t *testing.T, answers []exchange) {
+	for _, e := range answers {
+		if !strings.HasPrefix(e.Request, "GET /api/veilnetx-ledger/chain/") {
+			continue
+		}
+		for name, value := range e.Answer {
+			switch name {
+			case "hash", "headHash", "rootHash":
+				delete(e.Answer, name)
+			case "height", "treeSize", "checkpointSize", "to":
+				size, err := strconv.Atoi(value)
+				check(t, err)
+				e.Answer[name] = strconv.Itoa(size + 1)
+			}
+		}
+	}
 }
 
 var finalized = regexp.MustCompile(`finalize_upgrade.*all-nodes-are-upgraded`)

@@ -53,7 +53,7 @@ func stored(t *testing.T) schema {
 		for _, r := range module.Refusals {
 			s.add(fsm.FirstVersion, "rejection * %s of kind %d", r.Code, r.Kind)
 		}
-		for _, table := range module.Tables {
+		for _, table := range module.Tables.All() {
 			s.addTable(table)
 		}
 	}

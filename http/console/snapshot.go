@@ -1,0 +1,76 @@
+package console
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+
+	"coffer/fsm"
+	"coffer/fsm/audit/checkpoint"
+	"coffer/fsm/settings"
+	"coffer/http/api"
+	"coffer/http/auth"
+)
+
+// snapshotOffer is the part of the page "Hash chain" from which an auditor takes the books home.
+func (v *Visit) snapshotOffer() []Block {
+	download := Ask{
+		Open: "Download a snapshot…", Button: "Download the snapshot", To: Path("snapshot"),
+		Question: "The file has all entries and balances of all ledgers, signed. It is not encrypted.", Fields: []Field{recordedReason},
+	}
+	if count := len(settings.Witnesses.Of(v.View)); count > 0 {
+		download.Fields = append(download.Fields, Field{
+			Name: "witnesses", Label: "Cosignatures", Value: strconv.Itoa(count), Hint: "How many witnesses must have cosigned it. Your policy decides that.",
+		})
+	}
+	return []Block{
+		Paragraph(Text("Unpack it with %v, and check the folder on your own machine with %v.", Mono("tar -xf"), Mono("coffer verify snapshot"))),
+		Acts{download, {Button: "Get a token for a script", To: Path("snapshot-token")}},
+	}
+}
+
+func (c *Console) downloadSnapshot(v *Visit) (api.Responder, error) {
+	refuse := func(err error) api.Responder { return v.NotDone("No snapshot was made", Path("ledger"), err) }
+	by, err := v.requester()
+	if err != nil {
+		return refuse(err), nil
+	}
+	witnesses, err := strconv.Atoi(cmp.Or(v.Request.PostFormValue("witnesses"), "0"))
+	if err != nil || witnesses < 0 || witnesses > checkpoint.MaxWitnesses {
+		return refuse(api.Invalid("witnesses", fmt.Sprint("must be a number from 0 to ", checkpoint.MaxWitnesses))), nil
+	}
+	archive := api.Archive{Witnesses: witnesses, Export: func(ctx context.Context, witnesses int, to io.Writer) error {
+		err := c.Node.Record(ctx, by, fsm.Note{Action: "export", About: "snapshot of the ledger"})
+		if err != nil {
+			return err
+		}
+		return c.Export(ctx, witnesses, to)
+	}}
+	return ResponderFunc(func(w http.ResponseWriter) error {
+		w.Header().Set("Content-Disposition", "attachment; filename=snapshot-"+v.Call.Time().UTC().Format("20060102T150405Z")+".tar")
+		err := archive.Respond(v.Call, w) // It returns an error only before its first byte.
+		if err == nil {
+			return nil
+		}
+		w.Header().Del("Content-Disposition")
+		if refusal, ok := fsm.AsRejection(err); ok && api.ErrUnsigned.Is(refusal) {
+			reason, _ := refusal.Detail("reason")
+			blocks := []Block{Paragraph(Text("It cannot be signed now: %v.", reason.Text)), Paragraph(Link(Path("ledger"), "Back"))}
+			return v.Answer(http.StatusConflict, Content{Headline: "No snapshot was made", Blocks: blocks}).Respond(v.Call, w)
+		}
+		return refuse(err).Respond(v.Call, w)
+	}), nil
+}
+
+func (c *Console) showSnapshotToken(v *Visit) (api.Responder, error) {
+	token := auth.SnapshotToken(c.Tokens, v.who, v.Call.Time())
+	command := "curl -f -o snapshot.tar -H " + shellWord("Authorization: Bearer "+token) + " " + shellWord(v.ownOrigin()+"/ledger/v1/snapshot")
+	return v.Answer(http.StatusOK, Content{
+		Headline: "Your token for snapshots",
+		Lead:     "It downloads snapshots in your name, and does nothing else. It ends after an hour, or when you sign out.",
+		Blocks:   []Block{Code{Text: command}, Paragraph(Link(Path("ledger"), "Back"))},
+	}), nil
+}

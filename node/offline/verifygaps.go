@@ -1,0 +1,162 @@
+package offline
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/modules"
+	"coffer/ledgerchain"
+	"coffer/ledgerchain/rules"
+	"coffer/store"
+)
+
+// coverage gathers what a good verdict on a state leaves open. A table that it does not name cannot differ
+// from what the chain says of it.
+type coverage struct {
+	*verifier
+	books *rules.Books
+	seal  rules.Seal // the latest one that counts; zero for none
+	gaps  []rules.Gap
+}
+
+// notCovered is for a state in which no check has found anything.
+func (v *verifier) notCovered() []rules.Gap {
+	leftOut := slices.DeleteFunc(slices.Clone(checksOfMeaning), v.wanted)
+	if len(leftOut) > 0 {
+		return []rules.Gap{rules.Gapf("whether the state follows from its hash chain, because these checks were left out: %s", strings.Join(leftOut, ", "))}
+	}
+	c := &coverage{verifier: v, books: v.pass.replay.Books}
+	for _, s := range c.books.Seals {
+		isSigned := v.given.Policy == nil || s.Index < v.signed // Anybody can append a seal to the signed entries.
+		if isSigned && s.AuditHash != "" {
+			c.seal = s
+		}
+	}
+	c.addChain()
+	c.addAuditLog()
+	c.addTables()
+	return c.gaps
+}
+
+// add names tables under a reason, together with those that have the same one.
+func (c *coverage) add(what string, tables ...store.Shape) {
+	at := slices.IndexFunc(c.gaps, func(g rules.Gap) bool { return g.What == what })
+	if at < 0 {
+		at = len(c.gaps)
+		c.gaps = append(c.gaps, rules.Gap{What: what})
+	}
+	for _, table := range tables {
+		c.gaps[at].Tables = append(c.gaps[at].Tables, store.NameOf(table))
+	}
+	slices.Sort(c.gaps[at].Tables)
+}
+
+func (c *coverage) addChain() {
+	switch unsigned := c.report.Entries - c.signed; {
+	case c.given.Policy == nil:
+		c.add("who has written this history, which only a verification with --policy checks")
+	case unsigned > 0:
+		c.add(fmt.Sprintf("the entries after the signed checkpoint (%d), and all that they have moved or erased", unsigned), ledgerchain.Journal())
+	}
+	c.add("a rollback: an older copy verifies too")
+	if c.salts == nil {
+		c.add("keyed hashes, because no salt was given")
+	}
+	c.gaps = append(c.gaps, c.books.Gaps()...)
+	if len(c.books.Erased) > 0 {
+		c.add("in whose history an erased entry stood", ledger.OwnersTable())
+	}
+	if !ledger.Indexed(c.view) {
+		c.add("the lines of the built-in ledgers, which are being indexed", ledger.LineTables()...)
+	}
+}
+
+func (c *coverage) addAuditLog() {
+	if records, _ := fsm.AuditLength(c.view); c.seal.AuditHash == "" {
+		c.add("the audit log, because no signed seal commits to it", fsm.AuditTables()...)
+	} else {
+		// Also without later records, since the last ones can be cut off.
+		c.add(fmt.Sprintf("the audit log after record %d of %d, which is the last that a seal commits to", c.seal.AuditRecords, records), fsm.AuditTables()...)
+	}
+}
+
+func (c *coverage) addTables() {
+	unbound := c.view.Shapes()
+	for _, module := range fsm.WithSystem(modules.All()) {
+		declared := module.Tables
+		if c.lacksArchive {
+			c.add("archived history and what follows from it, because no --archive-dir was given", declared.Derived...)
+		}
+		for _, table := range slices.Concat(declared.Bound, declared.Unbound) {
+			isBound := slices.Contains(declared.Bound, table)
+			switch part := declared.Underived[table]; {
+			case isBound && store.IsJournal(table): // It has a hash chain of its own.
+			case isBound && c.isSealed(table):
+				c.addSealed(table)
+			case isBound && (part == "" || c.lacksArchive):
+				c.add(c.whyUnsealed(), table)
+			case part != "" && !c.lacksArchive:
+				c.add(part, table)
+			default:
+				continue
+			}
+			unbound = slices.DeleteFunc(unbound, func(s store.Shape) bool { return s == table })
+		}
+		unbound = slices.DeleteFunc(unbound, func(s store.Shape) bool { return slices.Contains(declared.Derived, s) })
+	}
+	c.add("tables to which nothing signed commits", unbound...)
+}
+
+// isSealed reports whether a bound table has the rows that it had at the seal.
+func (c *coverage) isSealed(table store.Shape) bool {
+	if c.seal.AuditHash == "" {
+		return false
+	}
+	sealed := rules.TableHash(ledgerchain.RowAt(c.view, c.seal.Index).Payload(), store.NameOf(table))
+	return sealed == ledgerchain.Hash(c.view.HashRows(table)).String()
+}
+
+// addSealed takes a table that is as at the seal. If entries follow that, a forger may have taken its later changes back.
+func (c *coverage) addSealed(table store.Shape) {
+	if c.report.Entries > c.seal.Size+1 {
+		c.add(fmt.Sprintf("changes that were taken back from tables which are exactly as at the seal at entry %d", c.seal.Index), table)
+	}
+}
+
+func (c *coverage) whyUnsealed() string {
+	if c.seal.AuditHash == "" {
+		return "tables that a seal would commit to (coffer audit seal, from version 5 on)"
+	}
+	return fmt.Sprintf("tables that differ from the seal at entry %d, by later business or by tampering", c.seal.Index)
+}
+
+// DescribeGaps words each gap for a line of a report. A name such as outbox.* stands for all tables that begin so.
+func DescribeGaps(gaps []rules.Gap) (lines []string) {
+	families := map[string][]string{}
+	for _, module := range fsm.WithSystem(modules.All()) {
+		for _, table := range module.Tables.All() {
+			family, _, _ := strings.Cut(store.NameOf(table), ".")
+			families[family] = append(families[family], store.NameOf(table))
+		}
+	}
+	for _, gap := range gaps {
+		var names []string
+		for _, name := range gap.Tables {
+			family, _, _ := strings.Cut(name, ".")
+			isWhole := !slices.ContainsFunc(families[family], func(other string) bool { return !slices.Contains(gap.Tables, other) })
+			if isWhole && len(families[family]) > 1 {
+				name = family + ".*"
+			}
+			names = append(names, name)
+		}
+		line := "not covered: " + gap.What
+		if len(names) > 0 {
+			line += ": " + strings.Join(slices.Compact(names), " ")
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
