@@ -45,6 +45,7 @@ var names = map[string]string{
 	"P36": "full-ledger",
 	"P37": "ten-million",
 	"P38": "warehouse",
+	"P40": "audit",
 	"P39": "risk-models",
 }
 

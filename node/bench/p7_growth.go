@@ -41,11 +41,13 @@ var growth = benchmark{id: "P7", measure: func(ctx context.Context, b *bank) ([]
 }}
 
 // watchMemory keeps the highest anonymous memory of the process until ctx ends.
-func (n *node) watchMemory(ctx context.Context) *atomic.Uint64 {
+func (n *node) watchMemory(ctx context.Context) *atomic.Uint64 { return watchMemoryOf(ctx, n.pid) }
+
+func watchMemoryOf(ctx context.Context, pid func() int) *atomic.Uint64 {
 	var peak atomic.Uint64
 	go func() {
 		for ; ctx.Err() == nil; pause(ctx, 100*time.Millisecond) {
-			peak.Store(max(peak.Load(), memory(n.pid())))
+			peak.Store(max(peak.Load(), memory(pid())))
 		}
 	}()
 	return &peak
