@@ -126,6 +126,7 @@ func useUpAllowance(r *apiRoad, e *endpoint) {
 		request, _ := r.request(e)
 		head := request.Clone(request.Context())
 		head.Method = http.MethodHead
+		head.Header.Del("Authorization")
 		for range allowance {
 			if _, _, err := apiSend(head, ""); err != nil {
 				r.t.Fatal(err)

@@ -149,7 +149,7 @@ func walkLimits(t *testing.T, c *apiContract) {
 	const attempts = 3 // two are enough, unless a new minute begins between them
 	for _, e := range c.reached() {
 		isHealth := e.route.Spec.Operation == api.HealthRoute().Spec.Operation && e.route.Spec.Rate == api.RatePublic
-		if isHealth || e.ofLedgers() && !e.protected() {
+		if isHealth || e.ofLedgers() && !e.protected() || e.takesSnapshotToken() {
 			useUpAllowance(r, e)
 			continue
 		}
@@ -158,7 +158,7 @@ func walkLimits(t *testing.T, c *apiContract) {
 			if e.route.Spec.Scope == "network" || c.good[e].user == machine { // only strangers are limited
 				request.Header.Del("Authorization")
 			}
-			if e.ofLedgers() && !e.takesSnapshotToken() { // The limit is that of a key.
+			if e.ofLedgers() { // The limit is that of a key.
 				request.Header.Set("Authorization", r.user(e.surface.Name, "shop.slow").Header.Get("Authorization"))
 			}
 			response, answer := r.send(request, body)
