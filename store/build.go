@@ -228,7 +228,10 @@ func (b *Builder) commit() error {
 		return err
 	}
 	tx := b.tx
-	b.tx, b.rows, b.bytes, b.memory = nil, nil, 0, b.memory[:0]
+	b.tx = nil
+	b.rows = nil
+	b.bytes = 0
+	b.memory = b.memory[:0]
 	b.rowCount = 0
 	if err := tx.Commit(); err != nil {
 		return fmt.Errorf("commit: %w", err)
