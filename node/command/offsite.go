@@ -232,7 +232,6 @@ func (b *backupVerifyCommand) verifyOffsite(ctx context.Context, policy *audit.P
 	if err != nil {
 		return offsiteError(err)
 	}
-	printCoverage(os.Stderr, &report.BackupReport)
 	printOffsiteVerdict("verified", &report)
 	return display.PrintJSON(os.Stdout, report)
 }
@@ -291,6 +290,7 @@ func (b *backupRestoreCommand) checkOffsiteFlags() (offsite.Point, error) {
 }
 
 func printOffsiteVerdict(verdict string, r *offline.OffsiteReport) {
+	printCoverage(os.Stderr, &r.BackupReport)
 	visible.Eprintf("%s: %s\n  ledger:   %s\n  state of: %s, entry %s\n  entries:  %d\n", r.File, verdict, r.LedgerID, r.AtTime.Format(time.RFC3339Nano), r.At, r.Entries)
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/secret"
+	"coffer/ledgerchain/rules"
 	"coffer/node/keystore"
 	"coffer/node/offsite"
 	"coffer/node/offsite/replay"
@@ -67,6 +68,9 @@ func reportOn(r *replay.Replay, s *offsite.Store) (OffsiteReport, error) {
 	report := OffsiteReport{BackupReport: reportOf(s.Location, h, true), At: r.At(), AtTime: r.Time()}
 	report.Verified = true
 	report.Keyed = true
+	report.NotCovered = []rules.Gap{
+		rules.Gapf("the replayed state, because only its starting point was verified; coffer verify --data-dir checks it, and names what else is not covered"),
+	}
 	all, _ := recordedFiles(r.DB())
 	report.Archives = listedFiles(all)
 	return report, nil
