@@ -25,9 +25,11 @@ type Builder struct {
 	rowCount int    // likewise, outside journals
 	memory   []byte // of the values, which bbolt needs until the commit
 	sums     sumWriter
+	sorted   runLoader
 
 	declared *bucket
 	rows     *summedTree // of the bucket or partition
+	treeRows int         // put into that tree so far
 	hour     []byte      // of the partition
 	last     []byte      // key of the row before, in the same bucket
 	tail     tail        // of a journal: rows that are not put yet
@@ -68,13 +70,14 @@ func Build(o Options) (*Builder, error) {
 	}
 	b := &Builder{options: o, file: file, first: map[*bucket]int64{}, floors: map[*bucket]int64{}}
 	b.sums = sumWriter{sums: fileSums{Complete: true}, onlyAppends: true}
+	b.sorted.builder = b
 	if err := file.Update(func(tx *bbolt.Tx) error { return initialise(tx, o) }); err != nil {
 		return nil, errors.Join(fmt.Errorf("build %s: %w", o.Path, err), b.Discard())
 	}
 	return b, nil
 }
 
-// Expect says before the first row which version Finish will record, so that journals take the
+// Expect says before the first row which version Finish will record, so that journals and large tables take the
 // smaller form of that version.
 func (b *Builder) Expect(version uint32) { b.version, b.needs = version, version }
 
@@ -125,20 +128,30 @@ func (b *Builder) add(r Row) error {
 	if b.rows == nil {
 		b.fill(b.tx.Bucket([]byte(b.declared.name)))
 	}
-	b.memory = append(b.memory, r.Sealed...)
-	sealed := slices.Clip(b.memory[len(b.memory)-len(r.Sealed):])
-	if b.declared.kind == journalBucket {
-		b.tail.rows = append(b.tail.rows, sealed)
-	} else if err := b.rows.Put(key, sealed); err != nil {
+	if err := b.put(key, r.Sealed); err != nil {
 		return err
-	} else {
-		b.rowCount++
 	}
 	b.last = append(b.last[:0], r.Key...)
 	if b.bytes += len(r.Key) + len(r.Sealed) + rowOverhead; b.bytes >= buildBytes || b.rowCount >= buildRows {
 		return b.commit()
 	}
 	return nil
+}
+
+// put copies a row to the run, the tail or the tree of its bucket.
+func (b *Builder) put(key, sealed []byte) error {
+	if b.takesRun() {
+		return b.sorted.add(key, sealed)
+	}
+	b.memory = append(b.memory, sealed...)
+	sealed = slices.Clip(b.memory[len(b.memory)-len(sealed):])
+	if b.declared.kind == journalBucket {
+		b.tail.rows = append(b.tail.rows, sealed)
+		return nil
+	}
+	b.rowCount++
+	b.treeRows++
+	return b.rows.Put(key, sealed)
 }
 
 // enter finds the bucket of a row and makes sure that it follows the one before.
@@ -156,7 +169,7 @@ func (b *Builder) enter(r Row) error {
 	if declared == nil || declared == runRows {
 		return errUnknownBucket
 	}
-	err := b.putTail()
+	err := errors.Join(b.putTail(), b.endTree())
 	b.declared, b.rows, b.hour, b.last, b.tail = declared, nil, nil, b.last[:0], tail{}
 	return err
 }
@@ -184,6 +197,11 @@ func (b *Builder) openPartition(key []byte) (err error) {
 	}
 	if b.rows != nil && bytes.Equal(b.hour, key[:8]) {
 		return nil
+	}
+	if !bytes.Equal(b.hour, key[:8]) {
+		if err := b.endTree(); err != nil {
+			return err
+		}
 	}
 	if _, known := b.first[b.declared]; !known {
 		b.first[b.declared] = int64(binary.BigEndian.Uint64(key))
@@ -258,6 +276,9 @@ func (b *Builder) Finish(applied Applied) (err error) {
 		return fmt.Errorf("a state of version %d has rows of version %d", applied.Version, b.needs)
 	}
 	if err := b.begin(); err != nil {
+		return err
+	}
+	if err := b.endTree(); err != nil {
 		return err
 	}
 	if err := putVersion(b.tx, b.options, applied.Version); err != nil {

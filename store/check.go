@@ -136,7 +136,7 @@ func (c *rowChecker) check(key []byte, skipped int, sealed []byte) error {
 		return err
 	}
 	c.table.copy(c.row, c.table.zero)
-	if err := Decode(value, c.row); err != nil {
+	if err := decodeBorrowed(value, c.row); err != nil {
 		return err
 	}
 	c.key = c.table.keyOf(c.key[:0], c.row)
@@ -211,7 +211,7 @@ func (j *Journal[T]) check(v *View, report func(Problem)) (rows uint64) {
 	var row, none T
 	return j.checkRows(v, report, func(value []byte) error {
 		row = none
-		return Decode(value, &row)
+		return decodeBorrowed(value, &row)
 	})
 }
 

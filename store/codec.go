@@ -144,6 +144,17 @@ func Decode(data []byte, value any) error {
 	return decodeByLibrary(data, to.Elem())
 }
 
+// decodeBorrowed is Decode for a value that is dropped before the data changes, so that its texts need no copy.
+func decodeBorrowed(data []byte, value any) error {
+	to := reflect.ValueOf(value)
+	if p := planOf(to.Type()); p != nil {
+		if rest, ok := p.read(data, to.UnsafePointer(), 0, true); ok && len(rest) == 0 {
+			return nil
+		}
+	}
+	return decodeByLibrary(data, to.Elem())
+}
+
 // decodeByLibrary reads what is not as Encode writes it, or says why it cannot be.
 func decodeByLibrary(data []byte, to reflect.Value) error {
 	value := reflect.New(to.Type())

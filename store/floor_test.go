@@ -68,14 +68,14 @@ func (d *diary) holdsFrom(t *testing.T, want [][]byte, first uint64) {
 }
 
 // copied builds a new file of the flushed state.
-func (d *diary) copied(t *testing.T) (path string) {
+func (db *DB) copied(t *testing.T) (path string) {
 	t.Helper()
-	e, err := d.Export()
+	e, err := db.Export()
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer e.Close()
-	o := d.options
+	o := db.options
 	o.Path = filepath.Join(t.TempDir(), "state.db")
 	b, err := Build(o)
 	if err == nil {
