@@ -66,6 +66,9 @@ func ParseEntry(b []byte) (Entry, error) {
 // Body returns the part of a parsed entry's bytes that ChainHash covers.
 func Body(entry []byte) []byte { return storedEntry(entry).body() }
 
+// HasKind reads the kind of a well-formed entry in place.
+func HasKind(entry []byte, kind string) bool { return string(storedEntry(entry).kind()) == kind }
+
 // Genesis returns what the first entry of a ledger names as the entry before it.
 func Genesis(ledgerID string) Hash {
 	return sha256.Sum256([]byte(genesisLabel + ledgerID + "\n"))

@@ -28,7 +28,7 @@ const (
 // exporter writes snapshots that hold every write answered before, on any node.
 func (n *Node) exporter() api.Exporter {
 	running := make(chan struct{}, maxExports)
-	return func(ctx context.Context, witnesses int, to io.Writer) error {
+	return func(ctx context.Context, options api.ExportOptions, to io.Writer) error {
 		select {
 		case running <- struct{}{}:
 			defer func() { <-running }()
@@ -39,10 +39,11 @@ func (n *Node) exporter() api.Exporter {
 		if err != nil {
 			return err
 		}
-		export, err := n.awaitExport(ctx, size, witnesses)
+		export, err := n.awaitExport(ctx, size, options.Witnesses)
 		if err != nil {
 			return err
 		}
+		export.UsesTileNames = options.ForRelease04
 		return export.WriteArchive(to)
 	}
 }

@@ -52,7 +52,7 @@ type DamageError struct {
 }
 
 func (e *DamageError) Error() string {
-	return fmt.Sprintf("the snapshot is damaged at byte %d: %v", e.Offset, e.Err)
+	return fmt.Sprintf("the copy of the state is damaged at byte %d: %v", e.Offset, e.Err)
 }
 
 func (e *DamageError) Unwrap() error { return e.Err }

@@ -15,9 +15,15 @@ const TarMedia = "application/x-tar"
 // ErrUnsigned says that no snapshot can be signed now; its field reason says why.
 var ErrUnsigned = fsm.Reject(fsm.Conflict, "snapshot_unsigned")
 
-// Exporter writes a snapshot of the ledger whose checkpoint so many witnesses have cosigned.
-// The context bounds the wait for it, not the writing.
-type Exporter func(ctx context.Context, witnesses int, to io.Writer) error
+// Exporter writes a snapshot of the ledger. The context bounds the wait for it, not the writing.
+type Exporter func(ctx context.Context, options ExportOptions, to io.Writer) error
+
+// ExportOptions say which snapshot is wanted.
+type ExportOptions struct {
+	Witnesses int // who must have cosigned its checkpoint
+	// ForRelease04 asks for file names that coffer audit export of that release unpacks.
+	ForRelease04 bool
+}
 
 // ExportQuery asks for a snapshot.
 type ExportQuery struct {
@@ -26,8 +32,8 @@ type ExportQuery struct {
 
 // Archive is a result of any length: a snapshot of the ledger as tar.
 type Archive struct {
-	Export    Exporter
-	Witnesses int
+	Export  Exporter
+	Options ExportOptions
 }
 
 // Respond streams the archive. A failure halfway cuts the connection, so that no client takes it for whole.
@@ -38,7 +44,7 @@ func (a Archive) Respond(c *Call, w http.ResponseWriter) error {
 	}
 	clearWriteTimeout(w)
 	defer setWriteTimeout(w, archiveStall)
-	err := a.Export(c, a.Witnesses, pusher{w})
+	err := a.Export(c, a.Options, pusher{w})
 	if err != nil && c.sent {
 		c.cause = err
 		panic(http.ErrAbortHandler)

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"strconv"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/audit/checkpoint"
@@ -38,16 +39,19 @@ func (c *Console) downloadSnapshot(v *Visit) (api.Responder, error) {
 	if err != nil {
 		return refuse(err), nil
 	}
+	if strings.TrimSpace(by.Reason) == "" {
+		return refuse(api.Invalid(recordedReason.Name, "is required")), nil
+	}
 	witnesses, err := strconv.Atoi(cmp.Or(v.Request.PostFormValue("witnesses"), "0"))
 	if err != nil || witnesses < 0 || witnesses > checkpoint.MaxWitnesses {
 		return refuse(api.Invalid("witnesses", fmt.Sprint("must be a number from 0 to ", checkpoint.MaxWitnesses))), nil
 	}
-	archive := api.Archive{Witnesses: witnesses, Export: func(ctx context.Context, witnesses int, to io.Writer) error {
+	archive := api.Archive{Options: api.ExportOptions{Witnesses: witnesses}, Export: func(ctx context.Context, options api.ExportOptions, to io.Writer) error {
 		err := c.Node.Record(ctx, by, fsm.Note{Action: "export", About: "snapshot of the ledger"})
 		if err != nil {
 			return err
 		}
-		return c.Export(ctx, witnesses, to)
+		return c.Export(ctx, options, to)
 	}}
 	return ResponderFunc(func(w http.ResponseWriter) error {
 		w.Header().Set("Content-Disposition", "attachment; filename=snapshot-"+v.Call.Time().UTC().Format("20060102T150405Z")+".tar")

@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/modules"
 	"coffer/ledgerchain"
 	"coffer/ledgerchain/rules"
+	"coffer/node/display"
 	"coffer/store"
 )
 
@@ -133,7 +134,7 @@ func (c *coverage) whyUnsealed() string {
 	return fmt.Sprintf("tables that differ from the seal at entry %d, by later business or by tampering", c.seal.Index)
 }
 
-// DescribeGaps words each gap for a line of a report. A name such as outbox.* stands for all tables that begin so.
+// DescribeGaps words each gap for a report, with its tables below it. A name such as outbox.* stands for all tables that begin so.
 func DescribeGaps(gaps []rules.Gap) (lines []string) {
 	families := map[string][]string{}
 	for _, module := range fsm.WithSystem(modules.All()) {
@@ -152,11 +153,14 @@ func DescribeGaps(gaps []rules.Gap) (lines []string) {
 			}
 			names = append(names, name)
 		}
-		line := "not covered: " + gap.What
-		if len(names) > 0 {
-			line += ": " + strings.Join(slices.Compact(names), " ")
+		if len(names) == 0 {
+			lines = append(lines, "not covered: "+gap.What)
+			continue
 		}
-		lines = append(lines, line)
+		lines = append(lines, "not covered: "+gap.What+":")
+		for line := range strings.Lines(display.Wrap(strings.Join(slices.Compact(names), " "), 120, 4, 4)) {
+			lines = append(lines, strings.TrimSuffix(line, "\n"))
+		}
 	}
 	return lines
 }

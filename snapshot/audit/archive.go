@@ -51,7 +51,7 @@ func Unpack(from io.Reader, dir string) error {
 }
 
 func unpackFile(content io.Reader, dir, name string) error {
-	if _, err := ledgerchain.ParseTile(name); err != nil && !slices.Contains([]string{manifestFile, checkpointFile, balancesFile, sealKeyFile}, name) && !slices.Contains(statedFiles, name) {
+	if _, err := ledgerchain.ParseTile(name); err != nil && !slices.Contains([]string{manifestFile, checkpointFile, balancesFile, sealKeyFile}, name) && !slices.Contains(plainNames.all(), name) {
 		return fmt.Errorf("%q is no file of a snapshot", name)
 	}
 	path := filepath.Join(dir, filepath.FromSlash(name))

@@ -26,7 +26,9 @@ type Export struct {
 	Stated     rules.Stated
 	// RecordsErasures says that version 5 is in force, so that an entry must name each erasure.
 	RecordsErasures bool
-	Signer          note.Signer // the snapshot key
+	// UsesTileNames lets coffer audit export of release 0.4 unpack the archive.
+	UsesTileNames bool
+	Signer        note.Signer // the snapshot key
 	// Rows visits entries in order. Nothing is sent meanwhile, so a slow reader holds no view open.
 	Rows func(from, to uint64, visit func(ledgerchain.Row)) error
 }
@@ -131,18 +133,12 @@ func (x *exporter) add(row ledgerchain.Row) {
 	if row.Erased() {
 		x.erasedBelow = max(x.erasedBelow, uint64(len(x.roots)*tileWidth+len(x.leaves)))
 		x.unrecorded++
-	} else if hasKind(row.Entry, ledgerchain.KindErasure) {
+	} else if ledgerchain.HasKind(row.Entry, ledgerchain.KindErasure) {
 		x.unrecorded -= len(rules.ErasedBy(row.Payload()))
-	} else if hasKind(row.Entry, ledgerchain.KindSeal) {
+	} else if ledgerchain.HasKind(row.Entry, ledgerchain.KindSeal) {
 		seal, _ := ledgerchain.ParseSeal(row.Payload()) // a malformed one is for the auditor to see
 		x.sealedBelow = max(x.sealedBelow, seal.Size)
 	}
-}
-
-// hasKind reads the kind of a well-formed entry in place.
-func hasKind(entry []byte, kind string) bool {
-	const kindAt = 25
-	return string(entry[kindAt:len(entry)-3*ledgerchain.HashSize]) == kind
 }
 
 func (x *exporter) putHashes(tile ledgerchain.Tile, hashes []ledgerchain.Hash) error {

@@ -15,7 +15,7 @@ func (v *verification) gaps() []rules.Gap {
 	if v.Salts == nil || v.unkeyed > 0 {
 		gaps = append(gaps, rules.Gapf("keyed hashes, which only the company can recompute"))
 	}
-	if !v.manifest.lists(accountsFile) {
+	if _, isListed := v.manifest.statedFiles(); !isListed {
 		gaps = append(gaps, rules.Gapf("who owns a wallet, which snapshots up to release 0.4 do not say"))
 	} else if slices.ContainsFunc(v.books.Accounts, (*rules.Account).HasUnsealedOwner) {
 		gaps = append(gaps, rules.Gapf("the owners of wallets that had no balance at a seal: the manifest signs them, but no entry does"))

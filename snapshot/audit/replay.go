@@ -61,14 +61,14 @@ func (v *verification) checkBalances() (string, *Finding) {
 
 // checkClosings wants the key of each closing, unless release 0.4 or an earlier one can have made the snapshot.
 func (v *verification) checkClosings() (string, *Finding) {
-	hasKeys := v.manifest.lists(accountsFile)
+	names, hasKeys := v.manifest.statedFiles()
 	if !hasKeys && v.books.RecordsErasures {
 		return "", unlisted(accountsFile)
 	}
 	derived := 0
 	for _, c := range v.books.Closings {
 		if hasKeys && !c.HasKey {
-			return "", found(ExitAccounts, "closing_key_missing", "the key of every closing", "none").in(closingsFile).at(c.Index)
+			return "", found(ExitAccounts, "closing_key_missing", "the key of every closing", "none").in(names.closings).at(c.Index)
 		}
 		if c.IsDerived {
 			derived++

@@ -15,7 +15,24 @@ import (
 
 // statedFiles hold a rules.Stated as lines of JSON. The manifest lists all or none of them. The verifier of
 // release 0.4 compares their hashes, and reads no further.
-var statedFiles = []string{accountsFile, calendarFile, closingsFile}
+type statedFiles struct{ accounts, calendar, closings string }
+
+var (
+	plainNames = statedFiles{accountsFile, calendarFile, closingsFile}
+	// tileNames are for coffer audit export of release 0.4, which unpacks no further file unless its name is
+	// that of a tile. No tree reaches these tiles.
+	tileNames = statedFiles{"tile/7/001", "tile/7/002", "tile/7/003"}
+)
+
+func (s statedFiles) all() []string { return []string{s.accounts, s.calendar, s.closings} }
+
+// statedFiles returns the names that the snapshot uses, and whether it has such files.
+func (m *manifest) statedFiles() (names statedFiles, isListed bool) {
+	if !m.lists(accountsFile) && m.lists(tileNames.accounts) {
+		return tileNames, true
+	}
+	return plainNames, m.lists(accountsFile)
+}
 
 // writeStated leaves the named accounts out, because their entries describe them.
 func (x *exporter) writeStated() error {
@@ -28,7 +45,11 @@ func (x *exporter) writeStated() error {
 			titles = append(titles, &a.Title)
 		}
 	}
-	return errors.Join(listLines(x, accountsFile, titles), listLines(x, calendarFile, x.Stated.Calendar), listLines(x, closingsFile, x.Stated.Closings))
+	names := plainNames
+	if x.UsesTileNames {
+		names = tileNames
+	}
+	return errors.Join(listLines(x, names.accounts, titles), listLines(x, names.calendar, x.Stated.Calendar), listLines(x, names.closings, x.Stated.Closings))
 }
 
 func listLines[T any](x *exporter, path string, values []T) error {
@@ -44,14 +65,15 @@ func listLines[T any](x *exporter, path string, values []T) error {
 }
 
 func (v *verification) readStated() (rules.Stated, *Finding) {
-	stated := rules.Stated{SealKey: v.sealKey, ListsAccounts: v.manifest.lists(accountsFile)}
+	names, isListed := v.manifest.statedFiles()
+	stated := rules.Stated{SealKey: v.sealKey, ListsAccounts: isListed}
 	if !stated.ListsAccounts {
 		return stated, nil
 	}
 	wrong := cmp.Or(
-		readLines(v.Dir, accountsFile, func(t rules.Title) { stated.Accounts = append(stated.Accounts, &rules.Account{Title: t}) }),
-		readLines(v.Dir, calendarFile, func(shift [2]int64) { stated.Calendar = append(stated.Calendar, shift) }),
-		readLines(v.Dir, closingsFile, func(key rules.ClosingKey) { stated.Closings = append(stated.Closings, key) }),
+		readLines(v.Dir, names.accounts, func(t rules.Title) { stated.Accounts = append(stated.Accounts, &rules.Account{Title: t}) }),
+		readLines(v.Dir, names.calendar, func(shift [2]int64) { stated.Calendar = append(stated.Calendar, shift) }),
+		readLines(v.Dir, names.closings, func(key rules.ClosingKey) { stated.Closings = append(stated.Closings, key) }),
 	)
 	return stated, wrong
 }

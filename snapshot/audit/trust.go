@@ -84,6 +84,7 @@ func (p *Policy) Accept(ledgerID string, signed []byte) (c ledgerchain.Checkpoin
 		wrong = found(ExitSignature, "wrong_origin", ledgerID, c.Origin)
 	}
 	if wrong != nil {
+		wrong.File = "" // The checkpoint is a row here.
 		return c, "", errors.New(wrong.String())
 	}
 	return c, r.signers(), nil

@@ -80,9 +80,11 @@ func (v *verification) checkManifest() (string, *Finding) {
 	if _, err := fs.Stat(v.Dir, stateFile); err == nil {
 		needed = append(needed, stateFile)
 	}
-	for _, path := range statedFiles {
-		if _, err := fs.Stat(v.Dir, path); err == nil {
-			needed = append(needed, statedFiles...)
+	for _, names := range []statedFiles{plainNames, tileNames} {
+		for _, path := range names.all() {
+			if _, err := fs.Stat(v.Dir, path); err == nil {
+				needed = append(needed, names.all()...)
+			}
 		}
 	}
 	for _, path := range needed {

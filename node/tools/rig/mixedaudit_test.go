@@ -33,6 +33,11 @@ func TestT23ThePreviousReleaseVerifiesAndWitnessesTodaysFiles(t *testing.T) {
 	h.must("audit", "export", snapshot)
 	policy := save("policy", h.must("audit", "policy"))
 
+	byPrevious := s.dir + "/by-previous"
+	previous("audit", "export", byPrevious, "--data-dir", h.data())
+	previous("verify", "snapshot", "--policy", policy, byPrevious)
+	h.expect(0, "1 of 1 recomputed", "verify", "snapshot", "--policy", policy, byPrevious)
+
 	previous("verify", "receipt", "--policy", policy, save("receipt", h.call("/ledger/v1/transactions/"+paid.ID+"/receipt", s.key, "")))
 	previous("verify", "balance", "--policy", policy, save("proof", h.must("books", "proof", "bank", "--ledger", "shop", "--through", "2025-11-30")))
 	journal := []string{"books", "journal", "--ledger", "shop", "--snapshot", snapshot, "--policy", policy}
