@@ -113,6 +113,11 @@ func (b *Bank) Reverse(credit Movement) {
 	b.bookAndPerhapsNotify(Movement{Amount: -credit.Amount, Reference: credit.Reference, Text: "Reversal", Reversal: true})
 }
 
+// ReverseByID takes a credit back under a reference of its own, and with the payer's end-to-end id.
+func (b *Bank) ReverseByID(credit Movement) {
+	b.bookAndPerhapsNotify(Movement{Amount: -credit.Amount, EndToEnd: credit.EndToEnd, Text: "Reversal", Reversal: true})
+}
+
 // TakeBack debits a credit without saying which.
 func (b *Bank) TakeBack(credit Movement) {
 	b.bookAndPerhapsNotify(Movement{Amount: -credit.Amount, Text: "Recall by the payer"})

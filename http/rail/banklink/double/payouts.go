@@ -11,12 +11,14 @@ import (
 
 // Handling is how the bank treats a file of payouts.
 type Handling struct {
-	AsOneSum     bool
-	RejectsFirst bool   // the first payee's account is closed
-	BooksGross   bool   // it debits that payout all the same, and credits it again at once
-	IDLength     int    // how many characters of an id its statements have, or zero for all
-	HidesBatch   bool   // a sum has no id at all
-	CopyReason   Status // for a file that the bank has had before; DuplicateFile if empty
+	AsOneSum      bool
+	RejectsFirst  bool   // the first payee's account is closed
+	BooksGross    bool   // it debits that payout all the same, and credits it again at once
+	IDLength      int    // how many characters of an id its statements have, or zero for all
+	HidesBatch    bool   // a sum has no id at all
+	Acknowledges  bool   // it accepts the whole file first, whatever it says later
+	QuestionsName bool   // the first payee has nearly the name, and the sender releases the file
+	CopyReason    Status // for a file that the bank has had before; DuplicateFile if empty
 }
 
 // Receipt says what the bank has done with a file of payouts.
@@ -36,10 +38,17 @@ func (b *Bank) Receive(pain001 []byte, h Handling) (Receipt, error) {
 	for _, debit := range debits {
 		b.Given[debit.EndToEnd]++
 	}
-	switch {
-	case b.Received[id] > 1:
+	if b.Received[id] > 1 {
 		b.Report(id, cmp.Or(h.CopyReason, DuplicateFile))
 		return Receipt{ID: id}, nil
+	}
+	if h.Acknowledges {
+		b.send(File{Name: "pain.002-receipt.xml", Text: b.pain002(id, acknowledgement)})
+	}
+	if h.QuestionsName {
+		b.send(File{Name: "pain.002-names.xml", Text: b.pain002(id, closeMatch(debits[0].EndToEnd))})
+	}
+	switch {
 	case h.RejectsFirst:
 		b.Report(id, closedAccount(debits[0].EndToEnd))
 		b.Rejected[debits[0].EndToEnd] = true
@@ -48,7 +57,7 @@ func (b *Bank) Receive(pain001 []byte, h Handling) (Receipt, error) {
 			b.Book(returnOf(debits[0]))
 		}
 		debits = debits[1:]
-	case !b.byChance():
+	case h.QuestionsName, !b.byChance():
 		b.send(File{Name: "pain.002-acceptance.xml", Text: b.pain002(id, acceptance), Accepts: id})
 	}
 	return Receipt{ID: id, Paid: b.pay(id, debits, h)}, nil
@@ -64,6 +73,18 @@ func (b *Bank) BringBack(endToEnd string) Movement {
 	debit := b.Paid[endToEnd]
 	delete(b.Paid, endToEnd)
 	return b.bookAndPerhapsNotify(returnOf(debit), debit)
+}
+
+// BringBackOvernight is BringBack with a notice that has the date of the evening before.
+func (b *Bank) BringBackOvernight(endToEnd string) Movement {
+	debit := b.Paid[endToEnd]
+	delete(b.Paid, endToEnd)
+	m := b.Book(returnOf(debit))
+	today := b.Today
+	b.Today = today.AddDate(0, 0, -1)
+	b.Notify(m, debit)
+	b.Today = today
+	return m
 }
 
 func returnOf(debit Movement) Movement {

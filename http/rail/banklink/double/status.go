@@ -19,7 +19,8 @@ var (
 	// NoFunds does not say that it is about a copy. Only an earlier acceptance shows that.
 	NoFunds = rejection("AM04", "")
 
-	acceptance = Status{file: tag("GrpSts", "ACSP")}
+	acknowledgement = Status{file: tag("GrpSts", "ACCP")}
+	acceptance      = Status{file: tag("GrpSts", "ACSP")}
 )
 
 func rejection(code, words string) Status {
@@ -29,6 +30,11 @@ func rejection(code, words string) Status {
 func closedAccount(endToEnd string) Status {
 	payout := tag("TxInfAndSts", textTag("OrgnlEndToEndId", endToEnd), tag("TxSts", "RJCT"), statusReason("AC04", ""))
 	return Status{file: tag("GrpSts", "PART"), block: payout}
+}
+
+func closeMatch(endToEnd string) Status {
+	payout := tag("TxInfAndSts", textTag("OrgnlEndToEndId", endToEnd), tag("TxSts", "RVMC"), statusReason("", "A. Example"))
+	return Status{file: tag("GrpSts", "RVCM"), block: payout}
 }
 
 func statusReason(code, words string) string {
