@@ -24,3 +24,14 @@ var duplicateWords = regexp.MustCompile(strings.Join([]string{
 func saysDuplicate(text string) bool {
 	return duplicateWords.MatchString(strings.ToLower(oneLine(text)) + " ")
 }
+
+// outrightWords are those of duplicateWords that cannot be about anything else, as "already" is in "already closed".
+var outrightWords = regexp.MustCompile(`(?i)dupl|\bdupe?s?\b|du0[1-5]|am05|rf01|doubl|dubl|twice|doppel|zweimal|deux fois|doppi|due volte|doble|dos veces|duas vezes|` +
+	`dubbe?l|dobbel|kaksois|tupla|podw[oó]jn|m[uü]kerrer|дубл|διπλ|مكرر|重复|重複|二重|중복`)
+
+func (s *Status) lookForDuplicate(text string) {
+	if saysDuplicate(text) {
+		s.Duplicate = true
+		s.Outright = s.Outright || outrightWords.MatchString(oneLine(text))
+	}
+}

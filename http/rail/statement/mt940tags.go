@@ -62,3 +62,31 @@ func bankTags(text string) [][]int {
 	}
 	return tags
 }
+
+// mtLineSize is how many characters fill a line of :86:, so that the next one continues it.
+const mtLineSize = 65
+
+// plainEndToEnd returns what follows EREF+ in a :86: that has SEPA tags and no subfields. It may begin with a code of transaction.
+func plainEndToEnd(lines []string) string {
+	var whole strings.Builder
+	for _, line := range lines {
+		whole.WriteString(line)
+		if len(line) < mtLineSize-len(":86:") {
+			whole.WriteString("\n")
+		}
+	}
+	text := strings.TrimLeft(whole.String(), "0123456789 \n")
+	tags := bankTags(text)
+	for i, tag := range tags {
+		if text[tag[0]:tag[1]] != "EREF+" {
+			continue
+		}
+		if i+1 < len(tags) {
+			return strings.ReplaceAll(text[tag[1]:tags[i+1][0]], "\n", "")
+		}
+		if words := strings.Fields(text[tag[1]:]); len(words) > 0 { // Text without a tag may follow the id.
+			return words[0]
+		}
+	}
+	return ""
+}

@@ -48,3 +48,16 @@ func TestAnEntryMayLackItsKindOrHaveASpaceBeforeIt(t *testing.T) {
 		wantEntries(t, mtWith(":61:260302"+line), "", Entry{Day: 20260302, ValueDay: 20260302, Amount: 100, Currency: "EUR", Reference: "B-1", Detail: Detail{Code: code}})
 	}
 }
+
+func TestTheEndToEndIDIsReadWithoutSubfields(t *testing.T) {
+	for field, want := range map[string]string{
+		"EREF+deposit-2 SVWZ+Rent":             "deposit-2",
+		"166KREF+RUN EREF+order 17\nSVWZ+Rent": "order 17",
+		"EREF+deposit-2\nThank you":            "deposit-2",
+		"EREF+NOTPROVIDED SVWZ+Rent":           "",
+		"SVWZ+Rent EREF+typed-by-the-payer":    "",
+		"EREF+":                                "",
+	} {
+		noDiff(t, want, describedBy(t, field).EndToEnd)
+	}
+}

@@ -52,6 +52,8 @@ func (d *Detail) readField86(lines []string, lossless bool) {
 		lines = d.readNumbered(joined[len(form[0])-3:], form[2], lossless)
 	} else if at := mtCodeWord.FindStringIndex(joined); at != nil && strings.TrimSpace(joined[:at[0]]) == "" {
 		lines = d.readCodeWords(joined)
+	} else if lossless {
+		d.describe(plainEndToEnd(lines), "", "")
 	}
 	// The payer's text goes before the details of :61:.
 	d.Text = freeText(slices.Concat(lines, strings.Split(d.Text, "\n"))...)

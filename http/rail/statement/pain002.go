@@ -3,6 +3,7 @@ package statement
 import (
 	"cmp"
 	"strings"
+	"time"
 )
 
 // isoStatus is what a pain.002 says of a file, a block or a payment, with all that names it.
@@ -20,6 +21,8 @@ func (x *xmlReader) statusReport() StatusReport {
 	found := false
 	for path := range x.elements() {
 		switch string(path) {
+		case "GrpHdr/CreDtTm":
+			r.Created = instantOf(x.text())
 		case "OrgnlGrpInfAndSts", "OrgnlGrpRefInfAndSts":
 			s := x.status(&r)
 			r.Message = s.message
@@ -65,7 +68,7 @@ func (x *xmlReader) status(r *StatusReport) (s isoStatus) {
 		case "StsRsnInf":
 			code, words := x.reason()
 			s.Code = cmp.Or(s.Code, code)
-			s.Duplicate = s.Duplicate || saysDuplicate(code)
+			s.lookForDuplicate(code)
 			explanation.add(words)
 		case "StsRsn":
 			s.Code = x.code()
@@ -78,6 +81,17 @@ func (x *xmlReader) status(r *StatusReport) (s isoStatus) {
 	}
 	s.Words = field(explanation.words())
 	// Banks break their lines inside words as well as between them.
-	s.Duplicate = s.Duplicate || saysDuplicate(s.Code+" "+explanation.words()) || saysDuplicate(strings.Join(explanation.texts, ""))
+	s.lookForDuplicate(s.Code + " " + explanation.words())
+	s.lookForDuplicate(strings.Join(explanation.texts, ""))
 	return s
+}
+
+// instantOf takes a time without a zone as UTC, which keeps the reports of one bank in their order.
+func instantOf(text string) time.Time {
+	for _, zone := range []string{"", "Z"} {
+		if t, err := time.Parse(time.RFC3339, text+zone); err == nil && t.Year() > 1970 {
+			return t.UTC()
+		}
+	}
+	return time.Time{}
 }

@@ -4,7 +4,10 @@
 // what is new, and fsm/payment what it means for the books.
 package statement
 
-import "fmt"
+import (
+	"fmt"
+	"time"
+)
 
 // Format is a kind of file. A bank names a booking in the same way in all files of one format.
 type Format string
@@ -157,10 +160,11 @@ type Outcome struct {
 // StatusReport is a pain.002: what the bank says of a file of payouts that it was sent.
 type StatusReport struct {
 	Place
-	Message  string   // the MsgId of that file
-	Status            // of the whole file; empty if the report gives none
-	Groups   []Status // of its PmtInf blocks, each named by its PmtInfId
-	Payments []Status // of single payments, each named by its EndToEndId
+	Created  time.Time // zero if the report does not say
+	Message  string    // the MsgId of that file
+	Status             // of the whole file; empty if the report gives none
+	Groups   []Status  // of its PmtInf blocks, each named by its PmtInfId
+	Payments []Status  // of single payments, each named by its EndToEndId
 }
 
 // Status is the bank's verdict on a file, a block or a payment.
@@ -171,6 +175,8 @@ type Status struct {
 	Words   string // the bank's explanation; may be personal
 	// Duplicate says that one of its codes or words may mean that the bank has had the order before.
 	Duplicate bool
+	// Outright says that it does so in a code or a word that has no other meaning.
+	Outright bool
 }
 
 // Error refuses a whole file for its first fault.
