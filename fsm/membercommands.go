@@ -234,5 +234,11 @@ func beginEpoch(ctx *Context, c EpochReason) (Nothing, error) {
 		return Nothing{}, ErrEpochExists
 	}
 	epochs.Put(ctx, EpochBegun{Epoch: c.Epoch, Reason: c.Reason, Node: c.Node, Index: ctx.Index, Time: ctx.Now, Complete: c.Complete})
-	return Nothing{}, nil
+	if c.Complete {
+		return Nothing{}, nil
+	}
+	return Nothing{}, StateRestored.Fire(ctx, Nothing{})
 }
+
+// StateRestored is fired when an epoch begins that may have forgotten something. Its listeners must not fail.
+var StateRestored = NewHook[Nothing]("system.state_restored")

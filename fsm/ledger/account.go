@@ -42,6 +42,8 @@ type Account struct {
 	Closings uint64 `cbor:"14,keyasint,omitempty" since:"2"`
 	// Ceiling is the highest balance of an account that is Capped, on the side on which it grows.
 	Ceiling Amount `cbor:"15,keyasint,omitempty" since:"3"`
+	// Recalled is what the bank has taken back of its credits, and nobody has booked yet. See Withheld.
+	Recalled Amount `cbor:"16,keyasint,omitempty" since:"5"`
 }
 
 // Flags restrict an account.

@@ -126,6 +126,11 @@ func (p *Poster) Prepare(t *Transaction) error {
 		if err := l.apply(forced); err != nil {
 			return err
 		}
+		if l.account.Recalled != 0 && !forced && !t.IsFact {
+			if err := l.checkRecalled(p.ctx); err != nil {
+				return err
+			}
+		}
 	}
 	if err := p.prepareSupply(t); err != nil {
 		return err

@@ -35,7 +35,7 @@ func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 		return refuse(ErrClosed)
 	case err != nil || after == math.MinInt64: // A debt and holds may each fit, and not together.
 		return refuse(ErrTooLarge)
-	case change > 0 && a.Flags&Capped != 0 && !forced && change > a.Room(1, 0, false):
+	case change > 0 && a.Flags&Capped != 0 && !forced && change > a.Room(r, 1, 0, false):
 		return refuse(ErrCeiling)
 	case change < 0 && a.Flags&Stopped != 0:
 		return refuse(ErrFrozen)
@@ -43,8 +43,8 @@ func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 		return nil
 	case a.Flags&Frozen != 0:
 		return refuse(ErrFrozen)
-	case a.Flags&NoOverdraft != 0 && a.Free() < -change-a.CreditLimit:
-		return refuse(ErrFunds).With(fsm.Number("available", int64(a.Free())))
+	case a.Flags&NoOverdraft != 0 && a.Spendable(r) < -change-a.CreditLimit:
+		return refuse(ErrFunds).With(fsm.Number("available", int64(a.Spendable(r))))
 	}
 	return nil
 }
@@ -52,13 +52,13 @@ func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 // Room is how far a named account can be raised (sign 1) or lowered (sign -1), after a change that the
 // same transaction has made already. A frozen account gives only what that change has brought, unless it is thawed.
 // A stopped one gives nothing.
-func (a *Account) Room(sign, change Amount, thawed bool) Amount {
+func (a *Account) Room(r store.Reader, sign, change Amount, thawed bool) Amount {
 	room := Amount(math.MaxInt64)
 	if sign > 0 && a.Flags&Capped != 0 {
 		room = a.Ceiling.PlusCapped(-a.Signed(a.Balance())).PlusCapped(-change)
 	}
 	if sign < 0 && a.Flags&NoOverdraft != 0 {
-		room = a.Free().PlusCapped(change).PlusCapped(a.CreditLimit)
+		room = a.Spendable(r).PlusCapped(change).PlusCapped(a.CreditLimit)
 	}
 	if sign < 0 && a.Flags&Frozen != 0 && !thawed {
 		room = min(room, change)

@@ -32,6 +32,8 @@ type Transaction struct {
 	Overdraft bool
 	// Covered is an account for which alone that holds, because a hold has set the money aside.
 	Covered store.ID
+	// IsFact lets a wallet give what recalls withhold: the money was held before, or has left already.
+	IsFact bool
 	// Day is the value date of a transaction between named accounts, which must have one. Without a
 	// Currency it may hold several.
 	Day Day

@@ -108,8 +108,12 @@ var AlarmKinds = []AlarmKind{
 		Remedy:  "Look at `coffer risk status`. Unless it is a wave of fraud, train again or run `coffer risk remove`.",
 	}, {
 		Name: PayoutInDoubt, Page: "operate/bank-payouts.md#status-reports",
-		Meaning: "A status report leaves open whether the bank pays.",
+		Meaning: "A status report leaves open whether the bank pays, or questions a payee's name.",
 		Remedy:  "Ask the bank. Import the debit, or fail the payout by a CSV of outcomes.",
+	}, {
+		Name: PayoutRestored, Page: "operate/bank-payouts-restored.md#revived-payouts",
+		Meaning: "A restored backup has a payout as approved, and it may have been cancelled since.",
+		Remedy:  "After `coffer payment resume`, decide each with `coffer payment approve` or `reject`.",
 	}, {
 		Name: PayoutOverdue, Page: "operate/bank-payouts.md#status-reports",
 		Meaning: "No statement has debited a payout in time.",

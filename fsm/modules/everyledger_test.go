@@ -75,6 +75,16 @@ func boundLedger(b *bank.Bank) {
 	bank.By(b, bank.Root, payment.ExportPayouts, payment.Export{Tenant: "bakery"})
 	b.StateLine(-201, bank.Naming(rent, false))
 	b.StateLine(201, bank.Naming(rent, true))
+
+	unsent := b.PayOut("pay-4", "ann", 1)
+	var ann store.ID
+	b.Read(func(v *store.View) {
+		p, _ := payment.LedgerPayout(v, unsent.ID)
+		ann = p.Wallet
+	})
+	const lost = "RF18123456789"
+	bank.By(b, bank.Root, payment.EnterReference, payment.Standing{Tenant: "bakery", Wallet: ann, Reference: lost})
+	b.StateLine(-2, payment.Receipt{Reference: lost, Reversal: true})
 }
 
 // closedPeriods dates the built-in ledgers in another zone, and closes one of them and the bakery.

@@ -19,4 +19,9 @@ func directTransfers(b *bank.Bank) {
 	sent := fsmtest.Must(b.Machine, transfer.Send, transfer.Order{Sender: from.Number, Amount: 4321, To: to, Narration: "sealed", Reference: "rent", Facts: "hash"})
 	entry := fsmtest.Must(b.Machine, transfer.ReportEntry, transfer.Report{Type: transfer.Settled, Transaction: sent.UUID, Amount: 4321, Currency: "AED", Reference: "line"})
 	bank.By(b, app.Second, transfer.DecideEntry, transfer.Decision{Entry: entry.Number, Approve: true, Remarks: "sealed"})
+
+	b.Set("COFFER_SANDBOX", "0")
+	b.Set("VAULTSPAY_BANK_ACCOUNT", "Example Ltd;AE070331234567890123456;BOMLAEAD")
+	fsmtest.Must(b.Machine, transfer.Send, transfer.Order{Sender: from.Number, Amount: 1, To: to}) // The restore revives it, which is an event.
+	b.Set("COFFER_SANDBOX", "1")
 }

@@ -16,16 +16,26 @@ const (
 	PayoutAcceptedLate = payment.AcceptedLate
 	PayoutInDoubt      = "payout_in_doubt"
 	PayoutPaidTwice    = "payout_paid_twice"
+	PayoutRestored     = "payout_restored"
 	PayoutOverdue      = "payout_overdue"
 )
 
-// payoutAlarms names each bank account with a payout in doubt or a payout that was paid twice. An
+// payoutAlarms names each bank account with a payout that needs attention or was paid twice. An
 // alarm names the newest such payout, so it is cheap however many there are.
 func payoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	for _, tenant := range payment.BankTenants(r) {
 		for _, p := range payment.PayoutsInDoubt(r, tenant) {
+			remedy := "ask it, then import the statement or a CSV of outcomes"
+			if p.Attention() == payment.NameCheck {
+				remedy = "check the payee's name, and release or cancel the payout at the bank"
+			}
 			alarms = append(alarms, fsm.Alarm{Kind: PayoutInDoubt, Node: tenant, Reason: fmt.Sprintf(
-				"the bank may or may not pay payout %s of batch %d (%s); ask it, then import the statement or a CSV of outcomes", p.ID, p.Out.Batch, p.Out.Doubt)})
+				"the bank may or may not pay payout %s of batch %d (%s); %s", p.ID, p.Out.Batch, p.Out.Doubt, remedy)})
+			break
+		}
+		for _, p := range payment.RevivedPayouts(r, tenant) {
+			alarms = append(alarms, fsm.Alarm{Kind: PayoutRestored, Node: tenant, Reason: fmt.Sprintf(
+				"payout %s may have been cancelled since the backup; see coffer payment waiting --tenant %s, and approve or reject each such payout", p.ID, tenant)})
 			break
 		}
 		for u := range payment.PaidTwice(r, tenant) {

@@ -119,14 +119,20 @@ func exportPayouts(ctx *fsm.Context, c Export) (Batch, error) {
 	return b, nil
 }
 
-// Payable tells of the payouts of a tenant which may be given to the bank now, and have not
-// been yet. One that an operator says is paid stays here until the second has decided.
 func Payable(r store.Reader, tenant string) func(*Payment) bool {
+	byHand := paidByHand(r, tenant)
+	return func(p *Payment) bool {
+		return p.Status == Approved && p.Rail == Bank && !p.Out.Revived && !byHand[p.ID] && !p.stopped(r)
+	}
+}
+
+// paidByHand has the payouts about whose end a request waits for its second person.
+func paidByHand(r store.Reader, tenant string) map[store.ID]bool {
 	byHand := map[store.ID]bool{}
 	for _, w := range approval.In(r, tenant, approval.Waiting, nil) {
 		byHand[approval.InputOf(w.Act, BookByHand).Payout], byHand[approval.InputOf(w.Act, SettlePayout).ID] = true, true
 	}
-	return func(p *Payment) bool { return p.Status == Approved && p.Rail == Bank && !byHand[p.ID] && !p.stopped(r) }
+	return byHand
 }
 
 // InBatch visits the payouts of a batch, always in the same order.
@@ -196,26 +202,6 @@ func (o *Outcome) book(ctx *fsm.Context, tenant string) (known bool, err error) 
 		p.Out.SettledBy = ByOutcome
 	}
 	return p.conclude(ctx, o)
-}
-
-// conclude books what became of a payout, unless it is known. The bank may be ahead of
-// our own record: what is only approved was paid by hand, or before a restore.
-func (p *Payment) conclude(ctx *fsm.Context, o *Outcome) (known bool, err error) {
-	switch {
-	case o.Returned && p.Out.ReturnedBy == o.External, !o.Returned && p.External == o.External:
-		return true, nil
-	case (p.Status == Settled || p.Status == Returned || p.Out.Bounced) && p.External == "" && p.Out.SettledBy != ByLine && !o.Returned: // a person or the return was faster
-		if err := p.name(ctx, o.External); err != nil {
-			return false, err
-		}
-		p.save(ctx)
-		return true, nil
-	case p.mayLeave() && !o.Returned:
-		return false, p.settle(ctx, o.External)
-	case p.mayLeave(), p.Status == Settled && o.Returned:
-		return false, p.release(ctx, o.Reason, o.External)
-	}
-	return false, ErrPayoutState.With(fsm.Text("currentStatus", string(p.Status)))
 }
 
 // mayLeave tells that a bank may have the payout, and has not said what became of it.

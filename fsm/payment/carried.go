@@ -94,6 +94,7 @@ func (f *Fact) Book(ctx *fsm.Context) (err error) {
 	case p.Direction == In:
 		err = p.recall(ctx, f.id())
 	default:
+		p.expectDebit(ctx, f.Debit)
 		_, err = p.conclude(ctx, &Outcome{Returned: !f.Debit, External: f.id(), Reason: ReturnedByBank})
 	}
 	if err != nil {

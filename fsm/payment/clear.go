@@ -41,6 +41,8 @@ type Clear struct {
 	// Payouts and Amounts are the parts of a split.
 	Payouts []Share         `cbor:"7,keyasint,omitempty" since:"4"`
 	Amounts []ledger.Amount `cbor:"8,keyasint,omitempty" since:"4"`
+	// NoPayout states that a line which goes to a customer charges or refunds none of their payouts again.
+	NoPayout bool `cbor:"9,keyasint,omitempty" since:"5"`
 }
 
 // Rejections of ClearLine.
@@ -56,7 +58,7 @@ var (
 var ClearLine = fsm.Command[Clear, Unmatched]{
 	Name: "payment.clear_line/1", Since: 2,
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineUnfit, ErrNoPayee, ErrLineScreened,
-		ErrMayBePayout, ErrAwaitsNoDebit, ErrPartsMisfitted, wallet.ErrInactive, wallet.ErrRefConflict, ledger.ErrCurrency, ledger.ErrTooLarge},
+		ErrMayBePayout, ErrRecallOpen, ErrAwaitsNoDebit, ErrPartsMisfitted, wallet.ErrInactive, wallet.ErrRefConflict, ledger.ErrCurrency, ledger.ErrTooLarge},
 }
 
 // Clearers returns who clears the lines of a tenant's bank account: the users of home who have one
@@ -121,6 +123,7 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 	if err := u.closedByHand(ctx); err != nil {
 		return Unmatched{}, err
 	}
+	FollowRecalls(ctx, u.Tenant)
 	concerns := u.EndedBy
 	if p.Tenant == ctx.Actor.Tenant {
 		concerns = cmp.Or(p.Owner, concerns)
@@ -134,7 +137,7 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 	switch {
 	case c.As == AsDismissed:
-		return Payment{}, nil
+		return Payment{}, u.checkDismissal(ctx)
 	case u.Amount < 1 || u.Amount > ledger.MaxAmount:
 		return Payment{}, ledger.ErrTooLarge
 	case c.As != AsReturn && u.ReturnWasSent(ctx):
@@ -142,9 +145,12 @@ func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 	case c.As == AsCharge, c.As == AsInterest:
 		return Payment{}, u.bookOwn(ctx, c.As)
 	case c.As == AsCredit && !u.Debit:
+		if err := c.checkNotPayout(ctx, u); err != nil {
+			return Payment{}, err
+		}
 		return u.creditTo(ctx, c.To)
 	case c.As == AsDebit && ctx.Version >= DebitVersion && u.MayBeTaken(ctx):
-		return u.takeFrom(ctx, c.To)
+		return u.takeFrom(ctx, c)
 	case c.As == AsPayout && ctx.Version >= PayoutVersion:
 		return u.endPayout(ctx)
 	case c.As == AsSplit && ctx.Version >= PayoutVersion:
@@ -153,4 +159,11 @@ func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 		return u.sendBack(ctx, c.Payer)
 	}
 	return Payment{}, ErrLineUnfit
+}
+
+func (c *Clear) checkNotPayout(ctx *fsm.Context, u *Unmatched) error {
+	if c.NoPayout {
+		return nil
+	}
+	return u.CheckNotPayout(ctx, c.To, u.Amount)
 }

@@ -26,11 +26,8 @@ func (u *Unmatched) creditTo(ctx *fsm.Context, to store.ID) (Payment, error) {
 	if line := (Payment{Tenant: u.Tenant, Rail: Bank}); line.taken(ctx, u.External) {
 		return Payment{}, wallet.ErrRefConflict
 	}
-	// The staff may be users of another tenant than the payee, so the line is booked as an import is.
-	staff := ctx.Actor
-	ctx.Actor = fsm.Actor{Kind: fsm.Operator, ID: staff.ID}
+	defer asImport(ctx)()
 	credit, err := u.matchTo(ctx, to, &r)
-	ctx.Actor = staff
 	if err != nil {
 		return Payment{}, err
 	}

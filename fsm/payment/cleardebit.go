@@ -5,7 +5,6 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
-	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -39,44 +38,25 @@ func (u *Unmatched) MayBeTaken(r store.Reader) bool {
 
 // takeFrom takes a debit from a customer or a partner. The money has left the bank, so neither a limit nor
 // a lack of funds refuses it. Only a partner's debit is a payment; of another, the result has just the owner.
-func (u *Unmatched) takeFrom(ctx *fsm.Context, from store.ID) (Payment, error) {
+func (u *Unmatched) takeFrom(ctx *fsm.Context, c *Clear) (Payment, error) {
+	from := c.To
 	line := Payment{Tenant: u.Tenant, Rail: Bank}
 	if line.taken(ctx, u.External) {
 		return Payment{}, wallet.ErrRefConflict
 	}
-	if err := u.checkNotPayoutOf(ctx, from); err != nil {
+	if err := c.checkNotPayout(ctx, u); err != nil {
 		return Payment{}, err
 	}
 	if u.Tenant == identity.AEVION {
 		return u.takeFromWallet(ctx, from)
 	}
-	// The staff may be users of another tenant than the customer, so the line is booked as an import is.
-	staff := ctx.Actor
-	ctx.Actor = fsm.Actor{Kind: fsm.Operator, ID: staff.ID}
-	defer func() { ctx.Actor = staff }()
+	defer asImport(ctx)()
 	if len(Currencies(u.Tenant)) > 0 {
 		return u.takeFromPartner(ctx, from)
 	}
 	taking := Taking{Line: *u, From: from}
 	err := DebitTaken.Fire(ctx, &taking)
 	return Payment{Tenant: u.Tenant, Owner: taking.Owner}, err
-}
-
-// checkNotPayoutOf refuses a debit that names no payout, if it may be the debit of a submitted payout
-// of the same wallet, customer or partner, or the sum of a batch that has such a payout.
-func (u *Unmatched) checkNotPayoutOf(r store.Reader, from store.ID) error {
-	l, _ := LineOf(r, u.Tenant, u.External)
-	if !settings.CheckPayouts.Of(r) || l.Reversal || u.Payment != "" || from == "" {
-		return nil
-	}
-	var theirs []Payment
-	for _, p := range ByStatus(r, u.Tenant, Out, Submitted, nil) {
-		isTheirs := p.Wallet == from || p.Owner == from || p.Tenant == string(from)
-		if isTheirs && p.Currency == u.Currency {
-			theirs = append(theirs, p)
-		}
-	}
-	return CheckNotPayout(r, u.Amount, theirs)
 }
 
 // takeFromWallet refuses the wallet of somebody who asks or approves. Clear.book calls it only since DebitVersion.

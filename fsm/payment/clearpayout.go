@@ -31,6 +31,10 @@ func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, f
 	hasEnded := p.Status == Settled || p.Status == Returned
 	wasEndedByOtherLine := hasLine && endedBy != u.External
 	wasEndedByHand := hasEnded && !wasEndedByOtherLine
+	hasAttachedLine := u.Debit && p.Out.SettledBy == ByLine || !u.Debit && p.Out.RefundedBy == ByLine
+	if hasAttachedLine && store.VersionOf(r) >= 5 {
+		return p, charge, false
+	}
 	mayEndPayout := isOpen && charge >= 0
 	mayAddCharge := wasEndedByHand && charge > 0
 	if !mayEndPayout && !mayAddCharge {
@@ -62,44 +66,21 @@ func (u *Unmatched) endPayout(ctx *fsm.Context) (Payment, error) {
 		return Payment{}, err
 	}
 	l, _ := LineOf(ctx, u.Tenant, u.External)
-	if charge == 0 {
+	if charge != 0 {
+		parts := []Line{{Amount: l.Amount + charge, Names: l.Names}, {Amount: -charge}}
+		l.divide(ctx, parts)
+		fee := parts[1].closed(ctx, AsCharge)
+		unmatched.Put(ctx, fee)
+		if err := fee.bookOwn(ctx, AsCharge); err != nil {
+			return Payment{}, err
+		}
+		l = parts[0]
+		p.passIDToPart(ctx, &l)
+	}
+	if ctx.Version < 5 {
 		return p, l.endPayout(ctx, &p)
 	}
-	parts := []Line{{Amount: l.Amount + charge, Names: l.Names}, {Amount: -charge}}
-	l.divide(ctx, parts)
-	fee := parts[1].closed(ctx, AsCharge)
-	unmatched.Put(ctx, fee)
-	if err := fee.bookOwn(ctx, AsCharge); err != nil {
-		return Payment{}, err
-	}
-	// A file of outcomes may have given the payout the id of the whole line.
-	if p.External == l.External {
-		p.External = parts[0].External
-		p.save(ctx)
-	} else if p.Out.ReturnedBy == l.External {
-		p.Out.ReturnedBy = parts[0].External
-		p.save(ctx)
-	}
-	return p, parts[0].endPayout(ctx, &p)
-}
-
-// endPayout ends a payout by a line of its amount. If people have ended it already, the line is closed.
-func (l *Line) endPayout(ctx *fsm.Context, p *Payment) error {
-	closed := l.closed(ctx, AsDismissed)
-	// The staff may be users of another tenant than the customer, so the line is booked as an import is.
-	staff := ctx.Actor
-	ctx.Actor = fsm.Actor{Kind: fsm.Operator, ID: staff.ID}
-	defer func() { ctx.Actor = staff }()
-	credit, err := p.matchPayout(ctx, &Receipt{External: l.External, Amount: p.Amount, Currency: p.Currency, Debit: l.Amount < 0, Reversal: l.Amount > 0})
-	switch {
-	case err != nil || credit.Reason == "":
-		return err
-	case credit.Reason != OtherState:
-		return refusalFor(credit.Reason)
-	}
-	closed.Payment = p.ID
-	unmatched.Put(ctx, closed)
-	return nil
+	return p, l.Attach(ctx, p.ID)
 }
 
 // closed returns the row of a part that the actor clears.

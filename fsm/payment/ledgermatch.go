@@ -38,6 +38,9 @@ func (l *Line) offer(ctx *fsm.Context, r *Receipt, verdict Credit) (Credit, erro
 		ID: l.ID(), Tenant: l.Tenant, Rail: Bank, External: l.External, Reference: r.Reference, Amount: r.Amount, Currency: r.Currency, At: l.At, Debit: r.Debit,
 	}
 	endWait(ctx, externalOf(l.Tenant, Bank, l.External), r.Amount, r.Currency)
+	if len(o.References) > 0 {
+		u.NoteCredited(ctx, o.Transaction)
+	}
 	u.Posted(ctx, o.Transaction)
 	return Credit{Transaction: o.Transaction}, nil
 }

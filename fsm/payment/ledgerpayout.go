@@ -11,13 +11,13 @@ import (
 	"coffer/store"
 )
 
-// Cancelled is why a payout of a ledger has failed that its program or an operator has taken back.
+// Cancelled is why a payout has failed that its program or an operator has taken back.
 const Cancelled = "cancelled"
 
 // OfLedger reports whether a ledger's program has ordered the payout. Its Wallet is a named account, and it has no Owner.
 func (p *Payment) OfLedger() bool { return p.Out.Hold != "" }
 
-// Advanced is fired when a payout of a ledger is new or has another status.
+// Advanced is fired when a payout of a ledger is new, or has another status or BankState.
 var Advanced = fsm.NewHook[Advance]("payment.advanced")
 
 // Advance is a payout as it has just been stored.
@@ -134,7 +134,7 @@ func (p *Payment) Approve(ctx *fsm.Context) {
 	p.save(ctx)
 }
 
-// Cancel frees the money of a ledger's payout that is Undispatched.
+// Cancel frees the money of a payout that is Undispatched.
 func (p *Payment) Cancel(ctx *fsm.Context) error { return p.release(ctx, Cancelled, "") }
 
 // EndBy settles or returns a ledger's payout by a waiting line whose money the caller has posted.

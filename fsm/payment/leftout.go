@@ -82,6 +82,7 @@ func failLeftOut(ctx *fsm.Context, c Omitted) (Payment, error) {
 	}
 	_, left := CauseOfOmission(ctx, c.Tenant, c.Payout)
 	p, _ := Get(ctx, c.Tenant, c.Payout)
+	p.Out.Revived = false // Failing it is a decision too.
 	if !left || !Payable(ctx, c.Tenant)(&p) {
 		return Payment{}, ErrNotLeftOut
 	}

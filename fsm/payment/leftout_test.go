@@ -79,10 +79,11 @@ func TestAPayoutThatAnotherFileHasTakenIsLeftOutNoMore(t *testing.T) {
 func TestAPayoutFromBeforeARestoreFailsOnlyOnceItIsKnownWhatTheBankHas(t *testing.T) {
 	c := open(bank.New(t, fsmtest.Options{}), true)
 	c.Set("COFFER_PAUSE_EXPORTS", "0")
-	other := c.approved(200)
 	left := c.leftOut(100)
 	c.restored(2)
 	c.Advance(store.Hour)
+	other := c.approved(200)
+	c.As(operator)
 	fsmtest.Must(c.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.AEVION, Only: []store.ID{other}})
 	_ = fsmtest.Rejects(c.Machine, payment.FailLeftOut, left, payment.ErrPaused)
 	fsmtest.Must(c.Machine, payment.ResumeExports, payment.Resume{Tenant: identity.AEVION, Epoch: 2})

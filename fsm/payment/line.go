@@ -75,6 +75,8 @@ type Line struct {
 	Stripe   bool   `cbor:"26,keyasint,omitempty"` // its other party or its text names Stripe
 	// TxID is a keyed hash of the id that the payer's bank has given to the transaction.
 	TxID uint64 `cbor:"27,keyasint,omitempty" since:"4"`
+	// EndToEnd is a keyed hash of the payer's own id. Only a credit or a recall has it.
+	EndToEnd uint64 `cbor:"28,keyasint,omitempty" since:"5"`
 }
 
 // Mention is how the first file of one format has stated a line. Formats word one booking
@@ -151,6 +153,10 @@ func (l *Line) Learn(again *Line) (learnt bool) {
 	}
 	if l.TxID == 0 && again.TxID != 0 {
 		l.TxID = again.TxID
+		learnt = true
+	}
+	if l.EndToEnd == 0 && again.EndToEnd != 0 {
+		l.EndToEnd = again.EndToEnd
 		learnt = true
 	}
 	if l.Names == 0 && again.Names != 0 {

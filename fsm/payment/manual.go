@@ -109,7 +109,8 @@ func (c *Manual) mayRepeatLine(ctx *fsm.Context, platform string) bool {
 // mayWithdraw tells that the partner has the money, and owes none in another currency.
 func (c *Manual) mayWithdraw(ctx *fsm.Context) bool {
 	tenant := string(c.Partner)
-	return wallet.Balance(ctx, settlement.Account(tenant, c.Currency)) >= c.Amount && (settlement.Covered(ctx, tenant) || settings.Sandbox.Of(ctx))
+	a, _ := ledger.Get(ctx, settlement.Account(tenant, c.Currency))
+	return a.Spendable(ctx) >= c.Amount && (settlement.Covered(ctx, tenant) || settings.Sandbox.Of(ctx))
 }
 
 func (c *Manual) ofPayout(ctx *fsm.Context) error {
@@ -130,6 +131,7 @@ func (c *Manual) ofPayout(ctx *fsm.Context) error {
 			return ErrStatedBefore
 		}
 	}
+	p.expectDebit(ctx, c.Kind == PayoutSettled)
 	if _, err := p.conclude(ctx, &Outcome{Returned: c.Kind == PayoutReturned, External: c.External, Reason: ReturnedByBank}); err != nil {
 		return err
 	}
@@ -140,13 +142,14 @@ func (c *Manual) ofPayout(ctx *fsm.Context) error {
 func (p *Payment) explains(ctx *fsm.Context, external string, debit bool) error {
 	u, stated := unmatched.Get(ctx, externalOf(p.holder(), p.Rail, external))
 	switch {
-	case !stated:
+	case !stated, u.isAttachedTo(p):
 		return nil
 	case !u.fits(ctx, p, debit):
 		return wallet.ErrRefConflict
 	}
 	u.Payment, u.EndedAt, u.EndedBy = p.ID, ctx.Now, store.ID(ctx.Actor.ID)
 	unmatched.Put(ctx, u)
+	FollowRecalls(ctx, u.Tenant)
 	return nil
 }
 

@@ -13,7 +13,7 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name: "payment",
 		Tables: fsm.Tables{
-			Bound: []store.Shape{payments, unmatched, lines, standings, lostPayouts, heldCredits, bindings, reversals},
+			Bound: []store.Shape{payments, unmatched, lines, standings, lostPayouts, heldCredits, bindings, reversals, openRecalls},
 			Unbound: []store.Shape{
 				omissions, sums, batches, resumptions, splits, totals, statements,
 				intakes, files, aliases, providerEntries, providerChecks, transits, releases, filePermits,
@@ -24,6 +24,7 @@ func Module() fsm.Module {
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
 			fsm.Handle(SettlePayout, settlePayout), fsm.Handle(RejectPayout, rejectPayout),
 			fsm.Handle(ExportPayouts, exportPayouts), fsm.Handle(ResumeExports, resumeExports), fsm.Handle(ImportOutcomes, importOutcomes),
+			fsm.Handle(DecideRevived, decideRevived), fsm.Handle(EnterReference, enterReference),
 			fsm.Handle(RecordVerdicts, recordVerdicts), fsm.Handle(AllowFile, allowFile),
 			fsm.Handle(RecordLines, recordLines), fsm.Handle(GiveReference, giveReference),
 			fsm.Handle(OpenCheckout, openCheckout), fsm.Handle(ExpireCheckouts, expireCheckouts),
@@ -34,10 +35,11 @@ func Module() fsm.Module {
 			fsm.Handle(PayUnclaimed, payUnclaimed), fsm.Handle(ClearLine, clearLine), fsm.Handle(BookProvider, bookProvider),
 		},
 		Listens: []fsm.Listener{identity.AccountDeleted.Listen(ownerDeleted), wallet.Closing.Listen(walletCloses),
-			wallet.Returning.Listen(returns), wallet.Returned.Listen(returned), screening.Changed.Listen(screened)},
+			wallet.Returning.Listen(returns), wallet.Returned.Listen(returned), screening.Changed.Listen(screened), fsm.StateRestored.Listen(markRevived)},
 		Invariants: []fsm.Invariant{
 			{Name: "what is on its way out is the sum of open payouts", Check: leavingAddsUp},
 			{Name: "each line of a statement is booked, waits or was dealt with", Check: linesAddUp},
+			{Name: "what accounts have as recalled is what waiting recalls withhold", Check: recallsAddUp},
 			{Name: "payouts are counted by state", Check: sumsAddUp},
 			{Name: "what limits expect is what open checkouts are for", Check: expectedAddsUp},
 			{Name: "totals of rails are the sums of their payments", Check: totalsAddUp},

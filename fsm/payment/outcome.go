@@ -16,6 +16,37 @@ import (
 // refuses that.
 var ErrWalletClosed = fsm.Reject(fsm.Conflict, "wallet_closed")
 
+// conclude applies the OutcomeRules. It reports as known what has moved no money.
+func (p *Payment) conclude(ctx *fsm.Context, o *Outcome) (known bool, err error) {
+	a := answer{Verdict: Verdict{Finding: debited, External: o.External}, payout: p}
+	if o.Returned {
+		a.Finding = cameBack
+	}
+	var l Line
+	if ctx.Version >= 5 && !p.mayLeave() {
+		l, a.isAwaitedLine = p.awaitedLine(ctx, o)
+	}
+	switch ruleFor(OutcomeRules, &a).Result {
+	case ChangesNothing:
+		return true, nil
+	case BecomesSettled:
+		return false, p.settle(ctx, o.External)
+	case BecomesFailed, BecomesReturned:
+		return false, p.release(ctx, o.Reason, o.External)
+	case TakesReference:
+		if err := p.name(ctx, o.External); err != nil {
+			return false, err
+		}
+		p.save(ctx)
+		return true, nil
+	case TakesLine:
+		p.takeLine(ctx, &l)
+		return true, nil
+	default:
+		return false, ErrPayoutState.With(fsm.Text("currentStatus", string(p.Status)))
+	}
+}
+
 // name takes the rail's id of a payout, which is good for this one only, for ever.
 func (p *Payment) name(ctx *fsm.Context, external string) error {
 	if p.taken(ctx, external) {

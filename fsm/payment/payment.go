@@ -117,6 +117,12 @@ type Outgoing struct {
 	SettledBy Evidence `cbor:"21,keyasint,omitempty" since:"4"`
 	// Address is the payee's as staff have supplied it. It is a money.Address, encrypted like Destination.
 	Address string `cbor:"22,keyasint,omitempty" since:"4"`
+	// Report is the latest that the bank's status reports have said while the payout was Submitted.
+	Report Report `cbor:"23,keyasint,omitempty" since:"5"`
+	// RefundedBy is ByLine once a line is attached to a payout that had come back under another id.
+	RefundedBy Evidence `cbor:"24,keyasint,omitempty" since:"5"`
+	// Revived says that a restored backup had the payout as approved, and that nobody has confirmed it since.
+	Revived bool `cbor:"25,keyasint,omitempty" since:"5"`
 }
 
 // Incoming is what only money in has.

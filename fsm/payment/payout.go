@@ -137,7 +137,9 @@ func OfEvent(r store.Reader, e *outbox.Event) Payment {
 		return p
 	}
 	p.Status, p.External, p.EndedAt = Approved, "", 0
-	if e.Kind == ApprovedEvent {
+	p.Status = cmp.Or(Status(e.Text("status")), p.Status)
+	p.RewindTo(BankStateOf(e))
+	if e.Kind == ApprovedEvent || e.Kind == UpdatedEvent {
 		return p
 	}
 	p.Status, p.ApprovedAt = Requested, 0

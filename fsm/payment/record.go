@@ -106,6 +106,7 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 			}
 		}
 	}
+	FollowRecalls(ctx, c.Tenant)
 	if c.File != 0 {
 		files.Put(ctx, file{c.Tenant, c.File})
 	}
@@ -211,6 +212,9 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	case l.Doubt != "":
 		like, _ := LineAt(ctx, l.Tenant, l.Like)
 		p, _, _ := booked(ctx, externalOf(l.Tenant, Bank, like.External))
+		if p.ID == "" && ctx.Version >= 5 && l.Doubt == Doubtful {
+			p, _ = PayoutByDigits(ctx, l.Tenant, r.Payout)
+		}
 		credit = Credit{Payment: p.ID, Reason: l.Doubt}
 	case l.Batch:
 		credit = Credit{Reason: BatchTotal}
@@ -250,6 +254,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		unmatched.Put(ctx, u)
 	}
 	credit.Line = l.External
+	l.openRecall(ctx)
 	return credit, l.followRecall(ctx, false)
 }
 

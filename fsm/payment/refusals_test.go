@@ -14,7 +14,7 @@ import (
 )
 
 func TestRefusals(t *testing.T) {
-	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), verdictRefusals(), leftOutRefusals(), restoreRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals(), claimRefusals(), clearRefusals(), splitRefusals(),
+	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), verdictRefusals(), leftOutRefusals(), restoreRefusals(), revivalRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals(), claimRefusals(), clearRefusals(), splitRefusals(),
 		statementRefusals(), providerRefusals(), screeningRefusals()))
 }
 

@@ -158,6 +158,7 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 			lostPayouts.Put(ctx, lost)
 		} else if p.Unsent() {
 			p.Status = Submitted
+			p.Out.Revived = false
 			p.ApprovedAt = cmp.Or(p.ApprovedAt, ctx.Now)
 			p.Out.Batch = b.Number
 			p.save(ctx)

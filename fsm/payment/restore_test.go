@@ -58,6 +58,7 @@ func restoreRefusals() []bank.Refusal {
 
 func TestWhatTheBankHasHadSinceTheBackupIsNeverExportedAgain(t *testing.T) {
 	c := open(bank.New(t, fsmtest.Options{}), true)
+	c.Set("COFFER_GUARD_LEVEL", "4") // TestARevivedPayoutWaitsForAPerson has level 5.
 	before, approved, requested, unsent := c.submitted(1), c.approved(2), c.request(3), c.approved(4)
 	c.restored(2)
 	_ = fsmtest.Rejects(c.Machine, payment.ExportPayouts, exportAll, payment.ErrPaused)

@@ -73,6 +73,7 @@ func settlePayout(ctx *fsm.Context, c Review) (Payment, error) {
 	if p.Status == Approved && p.stopped(ctx) {
 		return Payment{}, wallet.ErrInactive
 	}
+	p.expectDebit(ctx, true)
 	err = p.settle(ctx, c.External)
 	return p, err
 }

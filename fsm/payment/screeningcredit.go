@@ -45,6 +45,9 @@ func (u *Unmatched) Held(r store.Reader, as ClearAs) bool {
 func dropLine(ctx *fsm.Context, id externalID) {
 	u, _ := unmatched.Get(ctx, id)
 	unmatched.Delete(ctx, id)
+	if u.Debit {
+		u.EndRecall(ctx)
+	}
 	if heldCredits.Has(ctx, u.ID) {
 		heldCredits.Delete(ctx, u.ID)
 	}
@@ -110,6 +113,7 @@ func screenedCredit(ctx *fsm.Context, c *screening.Change) error {
 	case c.Rejects() && c.WayBack != "":
 		return u.returnRejected(ctx, c.WayBack)
 	case c.Standing == screening.Clear:
+		defer FollowRecalls(ctx, u.Tenant)
 		return u.goOn(ctx)
 	case u.Reason != Screening:
 		heldCredits.Put(ctx, heldCredit{ID: u.ID, Reason: u.Reason})

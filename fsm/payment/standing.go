@@ -13,11 +13,13 @@ type Standing struct {
 	Reference string   `cbor:"1,keyasint"`
 	Tenant    string   `cbor:"2,keyasint"`
 	Wallet    store.ID `cbor:"3,keyasint"`
+	// Further counts, from 1, the references that were entered beside a wallet's own. At VirtuOZ, Wallet is a customer.
+	Further uint64 `cbor:"4,keyasint,omitempty" since:"5"`
 }
 
 var (
 	standings        = store.NewTable("payment.standing_references", func(s *Standing) store.Text { return store.Text(s.Reference) }).Since(2)
-	standingOfWallet = store.AddUnique(standings, "wallet", func(s *Standing) (store.ID, bool) { return s.Wallet, true })
+	standingOfWallet = store.AddUnique(standings, "wallet", func(s *Standing) (store.ID, bool) { return slotOf(s.Wallet, s.Further), true })
 )
 
 // PayIn is where a customer sends money, and what the transfer has to say.
@@ -99,4 +101,13 @@ func OwnersReference(r store.Reader, p *Payment) string {
 	}
 	s, _ := standingOfWallet.Get(r, p.Wallet)
 	return s.Reference
+}
+
+// HolderOfReference returns the wallet, account or customer of a tenant that has a standing reference, or nothing.
+func HolderOfReference(r store.Reader, tenant, reference string) store.ID {
+	s, _ := standings.Get(r, store.Text(reference))
+	if s.Tenant != tenant {
+		return ""
+	}
+	return s.Wallet
 }

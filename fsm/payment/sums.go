@@ -42,9 +42,7 @@ func (p *Payment) save(ctx *fsm.Context) {
 	p.screenPayee(ctx, &before)
 	p.count(ctx, 1)
 	payments.Put(ctx, *p)
-	if p.OfLedger() && p.Status != before.Status {
-		_ = Advanced.Fire(ctx, Advance{Payout: p, IsNew: !known}) // Its listener only records.
-	}
+	p.announce(ctx, &before)
 }
 
 // countedFor names the sums that a payout is in.

@@ -36,6 +36,8 @@ type Unmatched struct {
 	Cleared ClearAs `cbor:"15,keyasint,omitempty" since:"2"`
 	// Transaction stands for it in its ledger: see AsPosted.
 	Transaction string `cbor:"16,keyasint,omitempty" since:"3"`
+	// Credited is where that transaction has taken a credit, unless its pay-in reference alone has decided that.
+	Credited []Portion `cbor:"17,keyasint,omitempty" since:"5"`
 }
 
 // Waits tells that a person still has to look.
@@ -108,7 +110,7 @@ var ErrNoUnmatched = fsm.Reject(fsm.NotFound, "unmatched_not_found")
 // EndUnmatched says what a person has done about money that nobody was credited for. No
 // balance changes: the money has been sent back, or it is sent in another way.
 var EndUnmatched = fsm.Command[Ending, Unmatched]{
-	Name: "payment.end_unmatched/1", Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineScreened},
+	Name: "payment.end_unmatched/1", Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineScreened, ErrRecallOpen},
 }
 
 func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
@@ -123,6 +125,9 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 	if u.Held(ctx, AsDismissed) {
 		return Unmatched{}, ErrLineScreened
 	}
+	if err := u.checkDismissal(ctx); err != nil {
+		return Unmatched{}, err
+	}
 	if settings.StrictDualControl.Of(ctx) { // A recall that is dismissed no longer holds payouts back.
 		if err := EndUnmatched.Agreed(ctx, c); err != nil {
 			return Unmatched{}, err
@@ -131,6 +136,7 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 	u.EndedAt, u.EndedBy, u.Ending = ctx.Now, store.ID(ctx.Actor.ID), c.Reason
 	unmatched.Put(ctx, u)
 	touchLine(ctx, u.Tenant, u.External)
+	u.EndRecall(ctx)
 	if err := u.closedByHand(ctx); err != nil {
 		return Unmatched{}, err
 	}

@@ -3,6 +3,7 @@ package payment
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/wallet"
@@ -19,7 +20,9 @@ const (
 	Rejected  Finding = "rejected" // for any other reason that is stated and is not "duplicate"
 
 	Checked  Finding = "checked"  // its file was taken, and the bank may still reject single payouts
-	Accepted Finding = "accepted" // the bank will pay it, or has
+	Accepted Finding = "accepted" // the bank will pay it; up to version 4, it may have
+	Paid     Finding = "paid"     // the bank has paid it; since version 5
+	Noted    Finding = "noted"    // a status that decides nothing, such as "pending"; likewise
 
 	Duplicate    Finding = "duplicate"     // rejected, perhaps as a second copy of one that is paid
 	Unexplained  Finding = "unexplained"   // rejected or stopped, and the report does not say why
@@ -28,7 +31,10 @@ const (
 )
 
 // Accepts reports whether the bank has taken the payout.
-func (f Finding) Accepts() bool { return f == Checked || f == Accepted }
+func (f Finding) Accepts() bool { return f.firmness() > 0 }
+
+// firmness orders the acceptances from 1 on. It is 0 for any other finding.
+func (f Finding) firmness() int { return 1 + slices.Index([]Finding{Checked, Accepted, Paid}, f) }
 
 // Fails reports whether the bank will not pay the payout.
 func (f Finding) Fails() bool { return f == Unpayable || f == Rejected }
@@ -40,6 +46,13 @@ type Verdict struct {
 	// External and Reason are those of the Outcome if the payout fails.
 	External string `cbor:"3,keyasint,omitempty"`
 	Reason   string `cbor:"4,keyasint,omitempty"`
+
+	Report Report `cbor:"5,keyasint,omitempty" since:"5"`
+	// The following describe a rejection.
+	HasISOCause  bool `cbor:"6,keyasint,omitempty" since:"5"`
+	HintsAtCopy  bool `cbor:"7,keyasint,omitempty" since:"5"` // in words such as "already"
+	OfFile       bool `cbor:"8,keyasint,omitempty" since:"5"` // the whole file is rejected
+	FileWasTaken bool `cbor:"9,keyasint,omitempty" since:"5"` // an earlier report has accepted a part of that file
 }
 
 // Verdicts is the input of RecordVerdicts.
@@ -65,9 +78,7 @@ type VerdictsRecorded struct {
 // rejection had given the money back. It stops no write, and an operator disarms it.
 const AcceptedLate = "payout_accepted_late"
 
-// RecordVerdicts remembers what a bank has accepted, and fails what it certainly will not pay.
-// Money that may have left is never given back: any other rejection leaves its payout under way
-// and in doubt, until a statement or a person ends it. The same verdicts once more change nothing.
+// RecordVerdicts applies the Rules to what a bank's status reports say. The same verdicts once more change nothing.
 var RecordVerdicts = fsm.Command[Verdicts, VerdictsRecorded]{
 	Name: "payment.record_verdicts/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayout, wallet.ErrRefConflict},
 }
@@ -83,51 +94,70 @@ func recordVerdicts(ctx *fsm.Context, c Verdicts) (VerdictsRecorded, error) {
 		if !ok || p.Direction != Out || p.Rail != Bank {
 			return VerdictsRecorded{}, ErrNoPayout
 		}
-		v.Finding = p.weigh(v.Finding)
-		done.Rows[i] = Heeded{Before: p.Status, Finding: v.Finding, Late: p.acceptedLate(v.Finding)}
-		if err := p.heed(ctx, v); err != nil {
+		heeded, err := p.takeVerdict(ctx, v)
+		if err != nil {
 			return VerdictsRecorded{}, err
 		}
+		done.Rows[i] = heeded
 	}
 	return done, nil
 }
 
-// weigh turns a rejection into a doubt if earlier reports say that another copy may be paid.
-func (p *Payment) weigh(f Finding) Finding {
-	switch {
-	case !f.Fails():
-		return f
-	case p.Out.Doubt != "" && p.Out.Doubt != NameMismatch:
-		return p.Out.Doubt
-	case p.Out.Taken == Accepted, p.Out.Taken == Checked && f != Unpayable:
-		return Contradicted
+// Copies says how often the bank may have the file of a batch. Of a file that a person has carried, nothing is known.
+type Copies struct {
+	Tenant string
+	Batch  uint64
+
+	SentOnce          bool // the link has uploaded it, and there was no resend, export or restore since
+	Resent            bool
+	MayHaveLostResend bool // in a restore
+}
+
+// CopiesAsked lets the link fill in what it knows of a batch.
+var CopiesAsked = fsm.NewHook[*Copies]("payment.copies_asked")
+
+func (p *Payment) takeVerdict(ctx *fsm.Context, v Verdict) (Heeded, error) {
+	if ctx.Version < 5 {
+		return p.takeVerdictInVersion4(ctx, v)
 	}
-	return f
-}
-
-func (p *Payment) acceptedLate(f Finding) bool {
-	return f == Accepted && p.Out.Taken != Accepted && p.Status == Failed && !p.Out.Bounced
-}
-
-// heed applies a verdict to its payout. The caller has already decided which finding counts.
-func (p *Payment) heed(ctx *fsm.Context, v Verdict) error {
-	mayReplaceDoubt := p.Out.Doubt == "" || p.Out.Doubt == NameMismatch
-	switch {
-	case p.acceptedLate(v.Finding):
-		p.Out.Taken = Accepted
-		fsm.Raise(ctx, fsm.Alarm{Kind: AcceptedLate, Node: fmt.Sprintf("%s/%d", p.holder(), p.Out.Batch),
-			Reason: fmt.Sprintf("the bank has accepted payout %s, whose money was given back; ask it which payouts of the batch it pays", p.ID)})
-	case p.Status != Submitted:
-		return nil
-	case v.Finding.Fails():
-		return p.release(ctx, cmp.Or(v.Reason, ReturnedByBank), v.External)
-	case v.Finding.Accepts() && p.Out.Taken != Accepted:
-		p.Out.Taken = v.Finding
-	case !v.Finding.Accepts() && mayReplaceDoubt:
-		p.Out.Doubt = v.Finding
+	a := answer{Verdict: v, payout: p, copies: Copies{Tenant: p.holder(), Batch: p.Out.Batch}}
+	if v.Finding.Fails() || p.Status == Failed {
+		_ = CopiesAsked.Fire(ctx, &a.copies) // Its listener only reads.
+	}
+	rule := ruleFor(ReportRules, &a)
+	heeded := Heeded{Before: p.Status, Finding: cmp.Or(rule.doubt, v.Finding), Late: rule.Result == RaisesAlarm}
+	before := *p
+	switch rule.Result {
+	case ChangesNothing:
+		return heeded, nil
+	case RaisesAlarm:
+		p.raiseAcceptedLate(ctx)
+	case BecomesFailed:
+		p.Out.Report.update(v.Report)
+		return heeded, p.release(ctx, cmp.Or(v.Reason, ReturnedByBank), v.External)
+	case GetsDoubt:
+		if p.Attention() != InDoubt {
+			p.Out.Doubt = heeded.Finding
+		}
+		heeded.Finding = p.Out.Doubt
+	case GetsNameCheck:
+		p.Out.Doubt = NameMismatch
+	case EndsNameCheck:
+		p.Out.Doubt = ""
 	default:
-		return nil
 	}
-	payments.Put(ctx, *p)
-	return nil
+	if v.Finding.firmness() > p.Out.Taken.firmness() {
+		p.Out.Taken = v.Finding
+	}
+	p.Out.Report.update(v.Report)
+	if p.Out.Report != before.Out.Report || p.Out.Taken != before.Out.Taken || p.Out.Doubt != before.Out.Doubt {
+		payments.Put(ctx, *p)
+		p.announce(ctx, &before)
+	}
+	return heeded, nil
+}
+
+func (p *Payment) raiseAcceptedLate(ctx *fsm.Context) {
+	fsm.Raise(ctx, fsm.Alarm{Kind: AcceptedLate, Node: fmt.Sprintf("%s/%d", p.holder(), p.Out.Batch),
+		Reason: fmt.Sprintf("the bank has accepted payout %s, whose money was given back; ask it which payouts of the batch it pays", p.ID)})
 }

@@ -62,6 +62,8 @@ func accountOf(name, doc string, plain bool) BankOf {
 	})}
 }
 
+var errBICLength = errors.New("has a BIC that has neither 8 nor 11 characters")
+
 func checkAccount(text string, national func(number string) bool) error {
 	if text == "" {
 		return nil
@@ -74,7 +76,7 @@ func checkAccount(text string, national func(number string) bool) error {
 		return errors.New("has an IBAN whose check digits are wrong")
 	}
 	if length := len(parts[2]); length != 8 && length != 11 {
-		return errors.New("has a BIC that has neither 8 nor 11 characters")
+		return errBICLength
 	}
 	return printable(text)
 }
@@ -105,6 +107,20 @@ func ParseAccount(text string) (Account, error) {
 		err = checkAccount(text, isNational)
 	}
 	return Account{Name: parts[0], Number: parts[1], BIC: parts[2]}, err
+}
+
+// ParseLedgerAccount is ParseAccount, and also takes a US routing number in place of the BIC.
+func ParseLedgerAccount(text string) (Account, error) {
+	a, err := ParseAccount(text)
+	switch {
+	case !errors.Is(err, errBICLength) || !accountNumber.MatchString(a.BIC):
+		return a, err
+	case !money.IsRoutingNumber(a.BIC):
+		return a, errors.New("has a routing number that is not nine digits with a fitting check digit")
+	case !isNational(a.Number):
+		return a, errors.New("has an IBAN, which needs a BIC and no routing number")
+	}
+	return a, printable(text)
 }
 
 // CheckNew refuses what an operator may not set any more. Check still takes such a value, so that

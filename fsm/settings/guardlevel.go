@@ -33,10 +33,16 @@ func (g Guard) On(r store.Reader) bool { return GuardLevel.Of(r) >= g.Level }
 var (
 	MembersTakeTwo = Guard{Level: 5, Hole: "under dual control, one operator can let a node join or demote all voters but one"}
 	StatusFails    = Guard{Level: 5, Hole: "coffer status exits with 0 for a problem that raises no alarm"}
+
+	PayoutsCountOnce   = Guard{Level: 5, Hole: "a statement line can charge or refund a payout a second time"}
+	RecallsWithhold    = Guard{Level: 5, Hole: "money that the bank has recalled can be spent while the recall waits"}
+	RevivedPayoutsWait = Guard{Level: 5, Hole: "after a restore, a payout that was cancelled since the backup is sent"}
 )
 
 // Guards lists every Guard of this program.
-func Guards() []Guard { return []Guard{MembersTakeTwo, StatusFails} }
+func Guards() []Guard {
+	return []Guard{MembersTakeTwo, StatusFails, PayoutsCountOnce, RecallsWithhold, RevivedPayoutsWait}
+}
 
 // weakenedBy reports whether some changes may weaken what a setting protects. Only the values of
 // GuardLevel have an order, so any change of another setting counts.

@@ -265,7 +265,7 @@ func (m *mover) transaction(c *Transfer, fee ledger.Amount) *ledger.Transaction 
 		Actor:    cmp.Or(m.user, m.caps.user), // what a node or a key does is the customer's
 		Postings: append(t.Postings[:0], ledger.Posting{Debit: m.from.ID, Credit: m.to.ID, Amount: c.Amount}),
 		Public:   append(t.Public[:0], m.op.Public...),
-		Private:  append(t.Private[:0], m.op.Private...), Overdraft: m.op.Overdraft,
+		Private:  append(t.Private[:0], m.op.Private...), Overdraft: m.op.Overdraft, IsFact: m.op.Payer.Unstoppable,
 	}
 	if m.op.Payer.System != "" {
 		t.Actor = m.caps.user // and so is what comes in, whoever confirms it

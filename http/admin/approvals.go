@@ -48,7 +48,8 @@ func (a *area) approvalRoutes() []api.Route {
 				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
 				And(screening.Switch.Rejects...).And(screening.Decide.Rejects...).
 				And(risk.ErrDecides, risk.ErrNoModel, identity.ErrHasPassword).And(fsm.AddMembers.Rejects...).
-				And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...).And(payment.ErrNoUnmatched, payment.ErrLineScreened),
+				And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...).And(payment.ErrNoUnmatched, payment.ErrLineScreened).
+				And(payment.ErrRecallOpen, payment.ErrNoPayee, payment.ErrReferenceRefused),
 			Words: payoutApprovalCodes,
 		}),
 		api.Post("/approvals/reject", a.reject, api.Spec{Summary: "End the wish of another operator", Auth: auth, Rejections: decisions}),
@@ -140,6 +141,10 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		return describeBinding(approval.InputOf(act, book.Bind)), nil
 	case book.ApprovePayout.Name:
 		return describeApproval(v, people, approval.InputOf(act, book.ApprovePayout)), nil
+	case payment.DecideRevived.Name:
+		return describeRevival(v, approval.InputOf(act, payment.DecideRevived)), nil
+	case payment.EnterReference.Name:
+		return describeReference(v, approval.InputOf(act, payment.EnterReference)), nil
 	case book.AllowKey.Name:
 		return describeKey(approval.InputOf(act, book.AllowKey)), nil
 	case archive.Permit.Name:

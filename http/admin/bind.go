@@ -51,7 +51,7 @@ type BoundAccount struct {
 
 func (in *Bind) command() (c book.Binding, err error) {
 	c = book.Binding{Ledger: in.Tenant, Accounts: in.Accounts, Safeguard: in.Safeguard}
-	c.Bank, err = settings.ParseAccount(in.Bank)
+	c.Bank, err = settings.ParseLedgerAccount(in.Bank)
 	if err != nil {
 		return c, api.Invalid("bank", err.Error())
 	}

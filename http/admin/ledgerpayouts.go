@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"fmt"
 
 	"coffer/fsm"
@@ -10,20 +11,30 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/personal"
+	"coffer/http/rail/bankexport"
 	"coffer/store"
 )
 
 func (a *area) ledgerPayoutRoutes() []api.Route {
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
-		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: book.BankVersion, Rejections: rejections, Words: decisionCodes}
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: book.BankVersion, Rejections: rejections.And(payment.ErrPaused, payment.ErrNoRestore), Words: decisionCodes}
 	}
 	return []api.Route{
-		api.Post("/payouts/approve", a.decidePayout(book.ApprovePayout), spec("Let a ledger's payout above the daily limit go to the bank", book.ApprovePayout.Rejects)),
-		api.Post("/payouts/reject", a.decidePayout(book.RejectPayout), spec("Cancel a ledger's payout that is in no batch yet", book.RejectPayout.Rejects)),
+		api.Post("/payouts/approve", a.decidePayout(book.ApprovePayout), spec("Let a ledger's payout above the daily limit, or a revived payout, go to the bank", book.ApprovePayout.Rejects)),
+		api.Post("/payouts/reject", a.decidePayout(book.RejectPayout), spec("Cancel a ledger's payout that is in no batch yet, or a revived payout", book.RejectPayout.Rejects)),
+		api.Post("/payouts/approve-restored", a.confirmAllRevived, api.Spec{
+			Summary: "Let the payouts that a restore has revived go to the bank", Auth: api.Require(operator),
+			Version: payment.DecideRevived.Since, Rejections: payment.DecideRevived.Rejects, Words: revivalCodes,
+		}),
+		api.Post("/payments/reference", a.enterReference, api.Spec{
+			Summary: "Enter a pay-in reference again that a restore has lost", Auth: api.Require(operator),
+			Version: payment.EnterReference.Since, Rejections: payment.EnterReference.Rejects, Words: referenceCodes,
+		}),
 	}
 }
 
 var decisionCodes = api.Codes{
+	payment.ErrPaused.Code:      revivalCodes[payment.ErrPaused.Code],
 	payment.ErrNoPayout.Code:    {Message: "No ledger has such a payout: see coffer payment waiting --tenant LEDGER. Those of the payment APIs are decided in the console."},
 	payment.ErrPayoutState.Code: {Message: "The payout does not wait for this decision."},
 	ledger.ErrFrozen.Code:       {Message: "The payout waits for screening, or its account is frozen:"},
@@ -31,8 +42,10 @@ var decisionCodes = api.Codes{
 
 // payoutApprovalCodes leaves out payment.ErrPayoutState, whose code also says that an approval is decided.
 var payoutApprovalCodes = api.Codes{
-	payment.ErrNoPayout.Code: decisionCodes[payment.ErrNoPayout.Code],
-	ledger.ErrFrozen.Code:    decisionCodes[ledger.ErrFrozen.Code],
+	payment.ErrNoPayee.Code:          referenceCodes[payment.ErrNoPayee.Code],
+	payment.ErrReferenceRefused.Code: referenceCodes[payment.ErrReferenceRefused.Code],
+	payment.ErrNoPayout.Code:         decisionCodes[payment.ErrNoPayout.Code],
+	ledger.ErrFrozen.Code:            decisionCodes[ledger.ErrFrozen.Code],
 }
 
 // DecidedPayout is a ledger's payout after an operator's decision.
@@ -45,20 +58,26 @@ type DecidedPayout struct {
 
 func (a *area) decidePayout(command fsm.Command[book.OfPayout, book.Payout]) func(*api.Call, decision) (DecidedPayout, error) {
 	return func(c *api.Call, in decision) (DecidedPayout, error) {
+		revived, err := a.decideIfRevived(c, in.ID, command.Name == book.RejectPayout.Name)
+		if err != nil || revived.ID != "" {
+			return revived, err
+		}
 		p, err := command.Submit(c, a.Proposer, book.OfPayout{ID: in.ID})
 		return DecidedPayout{ID: p.State.ID, Status: p.Status(), Amount: p.State.Amount, Currency: p.State.Currency}, err
 	}
 }
 
-// requestedPayouts returns the oldest payouts of a ledger that wait for an operator, at most as many as a batch has.
+// requestedPayouts returns the payouts that wait for an operator: the oldest of a ledger that are above its limit, and
+// those of any tenant that a restore has revived. Of each kind it has at most as many as a batch.
 func requestedPayouts(v *store.View, people *personal.Reader, tenant string) (waiting []WaitingLine) {
-	if !payment.IsBound(v, tenant) {
-		return nil
+	payouts, _ := store.Collect(payment.RevivedPayouts(v, tenant), payment.MaxBatch)
+	if payment.IsBound(v, tenant) {
+		oldest, _ := store.Collect(payment.PayoutsIn(store.Ascending, v, tenant, payment.Requested, nil), payment.MaxBatch)
+		payouts = append(oldest, payouts...)
 	}
-	oldest, _ := store.Collect(payment.PayoutsIn(store.Ascending, v, tenant, payment.Requested, nil), payment.MaxBatch)
-	for _, p := range oldest {
-		to := personal.Value[payment.BankAccount](people, p.Destination)
-		sum := Waiting{Reference: p.Out.Reference, Amount: -p.Amount, Currency: p.Currency, Reason: string(payment.Requested), Payment: p.ID}
+	for _, p := range payouts {
+		to := bankexport.PayeeOf(v, people, &p)
+		sum := Waiting{Reference: p.Out.Reference, Amount: -p.Amount, Currency: p.Currency, Reason: cmp.Or(string(p.Attention()), string(p.Status)), Payment: p.ID}
 		waiting = append(waiting, WaitingLine{Waiting: sum, ID: p.ID, Rail: p.Rail, Since: api.Time(p.CreatedAt), Name: to.Owner + ", " + to.Number, Text: to.Note})
 	}
 	return waiting

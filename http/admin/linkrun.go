@@ -190,7 +190,16 @@ func (a *area) recheckMadeBatch(c *api.Call, tenant string, number uint64) error
 // takeFromLink makes sure that the link does not send a batch whose file a person is about to get.
 // It returns what that person has to know.
 func (a *area) takeFromLink(c *api.Call, b link.Batch, epoch uint32) (warning string, err error) {
-	if b.Status == link.Made || b.Status == link.Sending {
+	var recordsCopies bool
+	err = c.Read(func(v *store.View) error {
+		recordsCopies = store.VersionOf(v) >= 5
+		return nil
+	})
+	if err != nil {
+		return "", err
+	}
+	isFirstCopy := recordsCopies && b.Number != 0 && !b.WrittenOut
+	if b.Status == link.Made || b.Status == link.Sending || isFirstCopy {
 		written := b.Count
 		b, err = link.WriteOut.Submit(c.Aside(), a.Proposer, link.Numbered{Tenant: b.Tenant, Number: b.Number})
 		if err == nil && b.Count != written {

@@ -28,6 +28,7 @@ var payoutCodes = api.Codes{
 	errPartner.Code:                 {Status: http.StatusUnprocessableEntity, Message: "A partner has no bank account of its own: say --tenant"},
 	errNoBank.Code:                  {Status: http.StatusUnprocessableEntity, Message: "A ledger has no bank files before coffer payment bind, and MyPayVerse cannot have a bank account."},
 	payment.ErrNoUnmatched.Code:     {Message: "No such line of a statement waits: see coffer payment waiting. Unclaimed money is paid out, not dismissed."},
+	payment.ErrRecallOpen.Code:      {Message: payment.RecallAdvice},
 	payment.ErrLineScreened.Code:    {Message: "The line waits for screening. Only the decision on its case lets it go on."},
 	payment.ErrUnbindable.Code:      {Message: "Nothing has changed:"},
 	errNoBatch.Code:                 {Message: "There is no such batch."},
@@ -60,7 +61,7 @@ func (a *area) payoutRoutes() []api.Route {
 			Summary: "Money that fits no payment and waits for a person, newest first", Auth: auth, Rejections: fsm.Rejections{errNoTenant, errPartner, errNoBank},
 		}),
 		api.Post("/payments/dismiss", a.dismissLine, api.Spec{
-			Summary: "Say what was done about a line that waits; no balance changes", Auth: auth, Rejections: fsm.Rejections{payment.ErrNoUnmatched},
+			Summary: "Say what was done about a line that waits; no balance changes", Auth: auth, Rejections: fsm.Rejections{payment.ErrNoUnmatched, payment.ErrLineScreened, payment.ErrRecallOpen},
 		}),
 	)
 }

@@ -47,6 +47,7 @@ type Resumed struct {
 	Gaps       []uint64   `json:"gaps,omitempty" doc:"Batches after which the numbers leap, so that a file may be missing"`
 	Other      []store.ID `json:"other,omitempty" doc:"Payouts of a ledger that the bank has had with another amount or payee"`
 	PassedOver []store.ID `json:"passedOver,omitempty" doc:"Payouts that the backup has as approved, and that none of the files has: they may have been cancelled since"`
+	Restored   []store.ID `json:"restored,omitempty" doc:"Such payouts that wait until an operator approves or rejects them"`
 	OfLedger   bool       `json:"ofLedger,omitzero" doc:"The tenant is a ledger"`
 }
 
@@ -67,7 +68,7 @@ func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
 			return payment.ErrNoRestore
 		}
 		out, err = compareSent(v, command)
-		out.PassedOver = passedOver(v, command)
+		out.PassedOver, out.Restored = passedOver(v, command)
 		out.OfLedger = payment.IsBound(v, in.Tenant)
 		out.Other = in.withOtherTerms(v, a.Personal.In(v))
 		return err
@@ -132,7 +133,8 @@ func compareSent(v *store.View, command payment.Resume) (out Resumed, err error)
 }
 
 // passedOver finds the payouts of the backup that were ready to leave, and that no batch after it has taken.
-func passedOver(v *store.View, command payment.Resume) (ids []store.ID) {
+// The first list is empty unless there is such a batch. The second has those that wait for an operator.
+func passedOver(v *store.View, command payment.Resume) (ids, revived []store.ID) {
 	sent, isLater := map[string]bool{}, false
 	for _, file := range command.Sent {
 		b, known := payment.BatchOf(v, command.Tenant, file.Number)
@@ -141,17 +143,17 @@ func passedOver(v *store.View, command payment.Resume) (ids []store.ID) {
 			sent[digits] = true
 		}
 	}
-	if !isLater {
-		return nil
-	}
 	restored := payment.RestoreOf(v, command.Tenant).Time
 	for _, p := range payment.PayoutsIn(store.Ascending, v, command.Tenant, payment.Approved, nil) {
 		_, digits, _ := strings.Cut(string(p.ID), "_")
-		if p.Unsent() && p.ApprovedAt < restored && !sent[digits] {
+		if p.Attention() == payment.Restored && !sent[digits] {
+			revived = append(revived, p.ID)
+		}
+		if isLater && p.Unsent() && p.ApprovedAt < restored && !sent[digits] {
 			ids = append(ids, p.ID)
 		}
 	}
-	return ids
+	return ids, revived
 }
 
 // count says what a payout is that the bank has had in the batch of a number.

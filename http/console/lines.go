@@ -62,6 +62,7 @@ var whyUnmatched = map[string]string{
 	payment.WalletClosed:  "The wallet has been closed",
 	payment.OtherFacts:    "The bank’s id came before, with other facts",
 	payment.RefundFailed:  "A refund did not reach the card",
+	payment.Attached:      "Its payout had ended before, so nothing was posted",
 	payment.NoPayout:      "It names no payout",
 	payment.OtherState:    "Its payout has ended in another way",
 	payment.NoReturn:      "It names a payout, but the bank does not call it a return",
@@ -142,3 +143,8 @@ func (v *Visit) CheckLine(platform string, typed Line, c *Card) {
 	says := Text("A statement has a %v of %v under this id", Side(u.Debit), Sum(u.Amount, u.Currency))
 	c.Check(typed != Line{typed.External, u.Debit, u.Amount, u.Currency}, says+", which is not what would be booked", says)
 }
+
+// NoPayoutField lets staff book a line that payment.Unmatched.CheckNotPayout would refuse.
+var NoPayoutField = Field{Name: "noPayout", Label: "If the account has a payout of about as much", Flag: true, Choices: []Choice{
+	{Value: "false", Label: "Book nothing"}, {Value: "true", Label: "Book it, because the line is not that payout"},
+}}

@@ -2,6 +2,7 @@ package console
 
 import (
 	"slices"
+	"strings"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
@@ -59,6 +60,7 @@ func (v *Visit) PayoutTimeline(p *payment.Payment) (t Timeline) {
 var findingSteps = map[payment.Finding]HTML{
 	payment.Checked:      "The bank has taken its file",
 	payment.Accepted:     "The bank has accepted it",
+	payment.Paid:         "The bank has paid it",
 	payment.Duplicate:    "The bank has rejected it as a duplicate, so another copy may be paid",
 	payment.Unexplained:  "The bank has rejected or stopped it without a reason, so it may still be paid",
 	payment.Contradicted: "The bank has rejected it after taking it, so it may still be paid",
@@ -79,11 +81,25 @@ func (v *Visit) RailTimeline(p *payment.Payment) (t Timeline) {
 			t.Append(findingSteps[finding])
 		}
 	}
+	if name := v.People.Text(p.Out.Report.Name); name != "" {
+		t.Append(Text("The name of the account is %v", name))
+	}
+	if p.Out.Report.Status != "" {
+		t.Append(Text("The bank’s latest status is %v", Mono(strings.TrimSpace(p.Out.Report.Status+" "+p.Out.Report.Reason))))
+	}
+	if p.Attention() == payment.Restored {
+		t.Append(RevivedAdvice(p))
+	}
 	if p.Status == payment.Settled || p.Status == payment.Returned {
 		t.Add(p.EndedAt, "Settled"+underID(p.External))
 	}
 	t.Add(p.Out.ReturnedAt, v.payoutFailure(p))
 	return t
+}
+
+// RevivedAdvice says what a payout waits for that a restore has revived.
+func RevivedAdvice(p *payment.Payment) HTML {
+	return Text("It may have been cancelled since the backup, so it waits for %v", Mono("coffer payment approve "+p.ID))
 }
 
 // payoutFailure says how a payout has come back, and why.

@@ -22,6 +22,7 @@ func walkStopped(t *testing.T, c *apiContract) {
 	stoppedAtQash(bareRoad(t, c, startAPI(t, nil)))
 	stoppedAtVirtuOZ(bareRoad(t, c, startAPI(t, map[string]string{"VIRTUOZ_OPENING_BALANCE": "USD:1000,BTC:1"})))
 	stoppedAtAEVION(bareRoad(t, c, startAPI(t, nil)))
+	recallAtAEVION(bareRoad(t, c, startAPI(t, map[string]string{"QPAYNET_BANK_ACCOUNT": bank})))
 	heldLineAtAEVION(bareRoad(t, c, startAPI(t, map[string]string{"QPAYNET_BANK_ACCOUNT": bank})))
 }
 
@@ -158,4 +159,16 @@ func heldLineAtAEVION(r *apiRoad) {
 			r.t.Errorf("%s answers %s", path, answer)
 		}
 	}
+}
+
+func recallAtAEVION(r *apiRoad) {
+	wallet := firstMember(r.postToQPayNet("ann", "wallets", `{}`, http.StatusCreated), "id")
+	reference := firstMember(r.postToQPayNet("ann", "wallets/"+wallet+"/bank-reference", `{}`, http.StatusOK), "reference")
+	submit(r.t, r.node, ledgerOperator, payment.RecordLines, payment.Step{Tenant: identity.AEVION, Lines: []payment.Stated{{
+		Line: payment.Line{Number: 1, Undated: true, Amount: -5, Currency: "KZT", Reversal: true}, Receipt: payment.Receipt{External: "R", Reference: reference},
+	}}})
+	var line payment.Unmatched
+	look(r.t, r.node, func(v *store.View) { line, _ = payment.FindUnmatched(v, identity.AEVION, payment.Bank, "R") })
+	answer := r.postToQPayNet("admin", "admin/unmatched/"+string(line.ID)+"/end", `{"reason":"Not ours"}`, http.StatusConflict)
+	wantUsualRefusal(r.t, answer, payment.ErrRecallOpen.Code)
 }

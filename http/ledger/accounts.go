@@ -49,6 +49,7 @@ type accountView struct {
 	Balance   ledger.Amount `json:"balance" doc:"On the side on which the account grows"`
 	Held      ledger.Amount `json:"held" doc:"Today, whatever date is asked for"`
 	Available ledger.Amount `json:"available" doc:"Today's balance less held"`
+	Recalled  ledger.Amount `json:"recalled,omitzero" doc:"What the bank has taken back by lines that wait. At guard level 5, so much of available cannot be spent"`
 	Metadata  api.JSON      `json:"metadata" validate:"object"`
 	CreatedAt api.Time      `json:"createdAt" nullable:"true" doc:"Null in a built-in ledger"`
 }
@@ -60,7 +61,7 @@ func showAccount(a *book.Account, t texts) accountView {
 	return accountView{
 		Name: a.Name, ID: s.ID, Type: book.KindNames[s.Kind], Currency: s.Currency, Status: book.StatusOf(s),
 		Overdraft: showLimit(book.OverdraftOf(s)), Ceiling: showLimit(book.CeilingOf(s)),
-		Debits: s.Debits, Credits: s.Credits, Balance: s.Signed(s.Balance()), Held: s.Pending, Available: s.Free(),
+		Debits: s.Debits, Credits: s.Credits, Balance: s.Signed(s.Balance()), Held: s.Pending, Available: s.Free(), Recalled: s.Recalled,
 		Metadata: t.shown(), CreatedAt: api.Time(a.CreatedAt),
 	}
 }

@@ -7,13 +7,14 @@ import (
 	"coffer/http/api"
 	"coffer/http/books"
 	"coffer/http/books/safeguarding"
+	"coffer/http/rail/statement"
 	"coffer/store"
 )
 
 func (a *area) bankRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/accounts/{name}/bank-reference", a.bankReference, api.Spec{
-			Summary: "Tell where and with which reference to pay into an account", Operation: "getBankReference", Description: "The reference is always the same.",
+			Summary: "Tell where and with which reference to pay into an account", Operation: "getBankReference", Description: "The reference is always the same, unless the request names a lost one.",
 			Scope: book.BookLines, Version: book.BankVersion, Rejections: book.GiveReference.Rejects,
 		}),
 		api.Get("/bank/reconciliation", a.reconciliation, api.Spec{
@@ -41,8 +42,13 @@ type bankReferenceView struct {
 	BIC       string `json:"bic"`
 }
 
-func (a *area) bankReference(c *api.Call, in named) (bankReferenceView, error) {
-	to, err := book.GiveReference.Submit(c, a.Proposer, book.OfAccount{Name: in.Name})
+type bankReferenceRequest struct {
+	named
+	Reference string `json:"reference,omitempty" validate:"max=40" doc:"One that the account had before a restore, and is to have again"`
+}
+
+func (a *area) bankReference(c *api.Call, in bankReferenceRequest) (bankReferenceView, error) {
+	to, err := book.GiveReference.Submit(c, a.Proposer, book.OfAccount{Name: in.Name, Reference: statement.Compact(in.Reference)})
 	return bankReferenceView{Reference: to.Reference, Name: to.Name, IBAN: to.IBAN, BIC: to.BIC}, err
 }
 

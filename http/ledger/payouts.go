@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -48,6 +49,7 @@ type payoutView struct {
 	Transaction *string       `json:"transactionId" doc:"That has settled it"`
 	Return      *string       `json:"returnTransactionId" doc:"That has credited it back"`
 	CreatedAt   api.Time      `json:"createdAt"`
+	payee.BankState
 }
 
 // showPayout converts a payout for a response. It decrypts the payee and the reason with open.
@@ -57,8 +59,8 @@ func showPayout(p book.Payout, open func(sealed string) string) payoutView {
 	to.Address = cmp.Or(personal.Parse[money.Address](open(s.Out.Address)), to.Address)
 	view := payoutView{
 		ID: s.ID, Reference: s.Out.Reference, Debit: p.Debit, Amount: s.Amount, Currency: s.Currency, Text: to.Note, Status: p.Status(),
-		Payee: payeeOf(to),
-		Hold:  s.Out.Hold, Transaction: orNull(s.Transaction), Return: orNull(s.Out.ReturnTransaction), CreatedAt: api.Time(s.CreatedAt),
+		Payee: payeeOf(to), BankState: payee.ShowBankState(s.BankState(), open),
+		Hold: s.Out.Hold, Transaction: orNull(s.Transaction), Return: orNull(s.Out.ReturnTransaction), CreatedAt: api.Time(s.CreatedAt),
 	}
 	if s.Reason != payment.Cancelled {
 		view.Reason = orNull(open(s.Reason))
@@ -94,9 +96,10 @@ func (a *area) payout(c *api.Call, in payoutID) (out payoutView, err error) {
 }
 
 type payoutsRequest struct {
-	Debit     string `query:"debit" validate:"max=200" doc:"The account from which they are paid"`
-	Reference string `query:"reference" validate:"max=200"`
-	Status    string `query:"status" validate:"omitempty,oneof=requested approved submitted settled cancelled failed returned"`
+	Debit     string            `query:"debit" validate:"max=200" doc:"The account from which they are paid"`
+	Reference string            `query:"reference" validate:"max=200"`
+	Status    string            `query:"status" validate:"omitempty,oneof=requested approved submitted settled cancelled failed returned"`
+	Attention payment.Attention `query:"attention" validate:"omitempty,oneof=in_doubt name_check restored"`
 	ordered
 	paging
 }
@@ -118,6 +121,10 @@ func (r *payoutsRequest) candidates(v *store.View, l book.Ledger, account store.
 		}
 	case account != "":
 		return payment.PayoutsOfAccount(r.order(), v, l.Name, account, r.Cursor.Store())
+	case r.Attention == payment.Restored:
+		return payment.PayoutsIn(r.order(), v, l.Name, payment.Approved, r.Cursor.Store())
+	case r.Attention != "":
+		return payment.PayoutsIn(r.order(), v, l.Name, payment.Submitted, r.Cursor.Store())
 	case r.Status == payment.Cancelled:
 		return payment.PayoutsIn(r.order(), v, l.Name, payment.Failed, r.Cursor.Store())
 	}
@@ -128,6 +135,7 @@ func (r *payoutsRequest) fits(p *book.Payout) bool {
 	switch {
 	case r.Debit != "" && p.Debit != r.Debit,
 		r.Reference != "" && p.State.Out.Reference != r.Reference,
+		r.Attention != "" && p.State.Attention() != r.Attention,
 		r.Status != "" && p.Status() != r.Status:
 		return false
 	}

@@ -94,6 +94,10 @@ func (d *document) inline(schema *jsonschema.Schema, t, inner reflect.Type) erro
 	if reflected.Type != nil {
 		reflected.AddType(jsonschema.Null)
 	}
+	if reflected.Ref != nil && inner.Kind() == reflect.Struct {
+		value := reflected
+		reflected = jsonschema.Schema{AnyOf: []jsonschema.SchemaOrBool{jsonschema.Null.ToSchemaOrBool(), value.ToSchemaOrBool()}}
+	}
 	*schema = reflected
 	return nil
 }

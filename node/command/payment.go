@@ -14,12 +14,15 @@ type paymentCommand struct {
 	Export  paymentExportCommand  `cmd:"" help:"Write the approved payouts to a file for the bank. From then on they count as sent."`
 	Resume  paymentResumeCommand  `cmd:"" help:"Resume payout exports after a restore, given the files that were sent to the bank since the backup. Without arguments, list the payouts that may have been sent."`
 	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A damaged file changes nothing, and neither does importing a file twice."`
-	Waiting paymentWaitingCommand `cmd:"" help:"List the statement lines that match no payment and need a decision, the payouts that are overdue, and a ledger's payouts that need approval."`
+	Waiting paymentWaitingCommand `cmd:"" help:"List the statement lines that match no payment and need a decision, the payouts that are overdue, and the payouts that need an operator's approval."`
 	Dismiss paymentDismissCommand `cmd:"" help:"Close an unmatched statement line permanently, without changing any balance."`
 
 	Bind    paymentBindCommand    `cmd:"" help:"Give the ledger that --tenant names a bank account, or change its terms."`
-	Approve paymentApproveCommand `cmd:"" help:"Let a ledger's payout above the daily limit go to the bank."`
-	Reject  paymentRejectCommand  `cmd:"" help:"Cancel a ledger's payout that is in no batch yet, and free its money."`
+	Approve paymentApproveCommand `cmd:"" help:"Let a ledger's payout above the daily limit go to the bank, or any payout that a restore has revived."`
+	Reject  paymentRejectCommand  `cmd:"" help:"Cancel a ledger's payout that is in no batch yet, or any payout that a restore has revived, and free its money."`
+
+	ApproveRestored paymentApproveRestoredCommand `cmd:"" name:"approve-restored" help:"Let all payouts that a restore has revived go to the bank, up to 5,000 at a time. Reject the cancelled ones first."`
+	Reference       paymentReferenceCommand       `cmd:"" help:"Give an account a pay-in reference again that a restore has lost."`
 
 	LeftOut paymentLeftOutCommand `cmd:"" name:"left-out" help:"List the approved payouts that an export could not write, with the causes."`
 	Address paymentAddressCommand `cmd:"" help:"Give the payee of a payout an address, while the payout is in no batch."`

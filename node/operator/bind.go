@@ -13,8 +13,20 @@ func (o *Operator) Bind(ctx context.Context, wanted admin.Bind) (bound admin.Bou
 	return bound, err
 }
 
-// DecidePayout decides on a payout of a ledger. The verb is "approve" or "reject".
+// DecidePayout decides on a payout of a ledger, or on one that a restore has revived. The verb is "approve" or "reject".
 func (o *Operator) DecidePayout(ctx context.Context, verb, id string) (decided admin.DecidedPayout, err error) {
 	err = o.Call(ctx, http.MethodPost, "/admin/v1/payouts/"+verb, map[string]string{"id": id}, &decided)
 	return decided, err
+}
+
+// ApproveRestored lets up to a batch of the payouts go to the bank that a restore has revived.
+func (o *Operator) ApproveRestored(ctx context.Context, tenant string) (done admin.Confirmed, err error) {
+	err = o.Call(ctx, http.MethodPost, "/admin/v1/payouts/approve-restored", map[string]string{"tenant": tenant}, &done)
+	return done, err
+}
+
+// EnterReference gives an account a pay-in reference again that a restore has lost.
+func (o *Operator) EnterReference(ctx context.Context, lost admin.PayInReference) (entered admin.PayInReference, err error) {
+	err = o.Call(ctx, http.MethodPost, "/admin/v1/payments/reference", lost, &entered)
+	return entered, err
 }

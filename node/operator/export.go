@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"coffer/http/admin"
@@ -126,7 +127,13 @@ func describeResumed(r *admin.Resumed) string {
 	for _, id := range r.Twice {
 		text.WriteString(visible.Sprintf("twice: %s is in another batch too: have the bank stop one of them\n", id))
 	}
+	for _, id := range r.Restored {
+		text.WriteString(visible.Sprintf("restored: %s may have been cancelled since the backup: it waits for coffer payment approve or reject\n", id))
+	}
 	for _, id := range r.PassedOver {
+		if slices.Contains(r.Restored, id) {
+			continue
+		}
 		text.WriteString(visible.Sprintf("passed over: %s was approved before the backup, and no later file has it: if it was cancelled since, cancel it again, or the next batch pays it\n", id))
 	}
 	for _, number := range r.Gaps {

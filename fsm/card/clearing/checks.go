@@ -135,5 +135,5 @@ func withinLimits(a *attempt) Decline {
 
 func fundsCover(a *attempt) Decline {
 	amount, open := a.needs()
-	return when(open && !a.account.Funds(a.ctx).Covers(amount), Decline{"51", "INSUFFICIENT_FUNDS"})
+	return when(open && !a.account.MaySpend(a.ctx, amount), Decline{"51", "INSUFFICIENT_FUNDS"})
 }

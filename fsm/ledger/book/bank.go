@@ -175,3 +175,11 @@ func (b *Bank) add(r store.Reader, name string) error {
 	b.Accounts = append(b.Accounts, BoundAccount{Currency: a.Currency, ID: a.ID})
 	return nil
 }
+
+// VersionNeeded keeps a routing number out of the log until every node writes it into its files.
+func (c Binding) VersionNeeded() uint32 {
+	if money.IsRoutingNumber(c.Bank.BIC) {
+		return 5
+	}
+	return 0
+}

@@ -56,9 +56,11 @@ func bookLine(ctx *fsm.Context, c LineBooking) (ListedLine, error) {
 	if w.row.Held(ctx, payment.AsCredit) {
 		return ListedLine{}, payment.ErrLineScreened.With(field("id"))
 	}
+	w.row.EndRecall(ctx) // The booking may take what the recall has withheld.
 	if err := w.book(ctx, &c); err != nil {
 		return ListedLine{}, err
 	}
+	payment.FollowRecalls(ctx, b.Ledger)
 	return FindLine(ctx, b.Ledger, c.Line)
 }
 
@@ -78,6 +80,9 @@ func (w *waitingLine) book(ctx *fsm.Context, c *LineBooking) error {
 		if w.row.Debit {
 			return w.line.Pay(ctx, c.Payouts)
 		}
+		if named[0].Status == payment.Returned {
+			return w.line.Attach(ctx, named[0].ID)
+		}
 		bound, _ := w.bank.In(w.line.Currency)
 		c.Postings = []Posting{{Debit: ledger.NameOf(ctx, bound.ID), Credit: ledger.NameOf(ctx, named[0].Wallet), Amount: w.line.Amount}}
 	}
@@ -88,6 +93,7 @@ func (w *waitingLine) book(ctx *fsm.Context, c *LineBooking) error {
 		transaction, err = w.match(ctx, c)
 	}
 	if err == nil {
+		w.row.NoteCredited(ctx, transaction)
 		w.row.Posted(ctx, transaction)
 	}
 	return err
@@ -113,11 +119,11 @@ func (w *waitingLine) match(ctx *fsm.Context, c *LineBooking) (transaction strin
 	if !w.bank.Moves(f.Legs, w.line.Amount, w.line.Currency) {
 		return "", w.mismatch(ctx, member)
 	}
-	if payment.NamedIn(&f) != "" || !w.needsPayoutCheck(ctx, c) {
+	if payment.NamedIn(&f) != "" {
 		return f.TransactionID(), nil
 	}
 	for _, leg := range f.Legs {
-		if err := checkNotPayout(ctx, leg.Account, -leg.Net); err != nil {
+		if err := w.checkNotPayout(ctx, c, leg.Account, leg.Net); err != nil {
 			return "", err
 		}
 	}

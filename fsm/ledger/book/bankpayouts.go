@@ -12,6 +12,10 @@ import (
 
 const payoutsMember = "payoutIds"
 
+func init() {
+	payment.SetLineLookup(func(r store.Reader, transaction string) bool { return IsUnstated(r, ledger.HeightOf(transaction)) })
+}
+
 func wrongPayouts(format string, values ...any) error {
 	return ErrLineMismatch.With(field(payoutsMember), fsm.Text("reason", fmt.Sprintf(format, values...)))
 }
@@ -54,12 +58,14 @@ func (w *waitingLine) checkMayEnd(r store.Reader, p *payment.Payment, c *LineBoo
 	described := Payout{State: *p}
 	hasPostings := len(c.Postings) > 0
 	failedAtBank := p.Status == payment.Failed && p.Out.Batch != 0 && p.External == ""
-	lacksLine := p.Transaction != "" && IsUnstated(r, ledger.HeightOf(p.Transaction))
+	lacksLine := p.Transaction != "" && p.AwaitsDebit(r)
 	namesSeveral := len(c.Payouts) > 1
 	mayBeDebited := p.Out.Bounced || namesSeveral // although the payout has failed
 	switch {
 	case p.Currency != w.line.Currency && !hasPostings:
 		return wrongPayouts("names %s, which is in %s", p.ID, p.Currency)
+	case !w.row.Debit && !hasPostings && p.AwaitsReturn(r) && store.VersionOf(r) >= 5:
+		return nil
 	case !w.row.Debit && p.Status != payment.Settled:
 		return wrongPayouts("names %s, which is %s; only a settled payout can be returned", p.ID, described.Status())
 	case !w.row.Debit, p.Status == payment.Submitted, lacksLine && !hasPostings:
@@ -85,16 +91,28 @@ func (w *waitingLine) payoutsEndedBy(ctx *fsm.Context, c *LineBooking, named []p
 		reason := fmt.Sprintf("would return %s, whose debit is not booked yet; book that first, or send noPayout", p.ID)
 		return nil, ErrLineMismatch.With(field("postings"), fsm.Text("reason", reason))
 	}
-	if !w.needsPayoutCheck(ctx, c) {
-		return nil, nil
-	}
 	for _, posting := range c.Postings {
-		account, _ := ledger.OwnID(ctx, w.bank.Ledger, posting.Debit)
-		if err := checkNotPayout(ctx, account, netDebit(c.Postings, posting.Debit)); err != nil {
+		name := posting.Credit
+		if w.row.Debit {
+			name = posting.Debit
+		}
+		account, _ := ledger.OwnID(ctx, w.bank.Ledger, name)
+		if err := w.checkNotPayout(ctx, c, account, -netDebit(c.Postings, name)); err != nil {
 			return nil, err
 		}
 	}
 	return nil, nil
+}
+
+// checkNotPayout takes the credits less the debits that a booking gives to an account.
+func (w *waitingLine) checkNotPayout(ctx *fsm.Context, c *LineBooking, account store.ID, net ledger.Amount) error {
+	if c.NoPayout {
+		return nil
+	}
+	if w.row.Debit {
+		net = -net
+	}
+	return w.row.CheckNotPayout(ctx, account, net)
 }
 
 // checkCovered checks that the postings for a debit take the amount of each payout from that payout's account. The
@@ -139,25 +157,4 @@ func (w *waitingLine) endsPayout(ctx *fsm.Context, p *payment.Payment, postings 
 func (w *waitingLine) returnsUndebited(r store.Reader, p *payment.Payment) bool {
 	isReturn := !w.row.Debit && w.line.Reversal && w.line.MayReturn(r, p)
 	return isReturn && p.Status == payment.Submitted && settings.CheckPayouts.Of(r)
-}
-
-// needsPayoutCheck reports whether a booking has to pass checkNotPayout. A debit that the bank marks as a reversal
-// never belongs to a payout.
-func (w *waitingLine) needsPayoutCheck(r store.Reader, c *LineBooking) bool {
-	return w.row.Debit && !w.line.Reversal && !c.NoPayout && settings.CheckPayouts.Of(r)
-}
-
-// checkNotPayout refuses to take an amount from an account if one of the account's payouts will take,
-// or has taken, the same money.
-func checkNotPayout(ctx *fsm.Context, account store.ID, taken ledger.Amount) error {
-	if taken <= 0 || account == "" {
-		return nil
-	}
-	var awaited []payment.Payment
-	for p := range payment.AwaitingDebit(ctx, account, ctx.Now) {
-		if p.Transaction == "" || IsUnstated(ctx, ledger.HeightOf(p.Transaction)) {
-			awaited = append(awaited, p)
-		}
-	}
-	return payment.CheckNotPayout(ctx, taken, awaited)
 }

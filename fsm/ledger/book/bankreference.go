@@ -1,6 +1,8 @@
 package book
 
 import (
+	"cmp"
+
 	"coffer/fsm"
 	"coffer/fsm/payment"
 )
@@ -8,12 +10,14 @@ import (
 // OfAccount is the input of GiveReference.
 type OfAccount struct {
 	Name string `cbor:"1,keyasint"`
+	// Reference is one that the account had before a restore. It is empty to ask for the account's own.
+	Reference string `cbor:"2,keyasint,omitempty" since:"5"`
 }
 
 // GiveReference returns the details that payers put on a bank transfer so that the money reaches an account. The first
 // call for an account generates its reference.
 var GiveReference = fsm.Command[OfAccount, payment.PayIn]{
-	Name: "book.give_reference/1", Since: BankVersion, Rejects: fsm.Rejections{ErrReadOnly, ErrNoBank, ErrNoAccount, ErrInvalid},
+	Name: "book.give_reference/1", Since: BankVersion, Rejects: fsm.Rejections{ErrReadOnly, ErrNoBank, ErrNoAccount, ErrInvalid, payment.ErrReferenceRefused},
 }
 
 func giveReference(ctx *fsm.Context, c OfAccount) (payment.PayIn, error) {
@@ -28,5 +32,13 @@ func giveReference(ctx *fsm.Context, c OfAccount) (payment.PayIn, error) {
 	if bound, _ := b.In(a.Currency); bound.ID == a.ID {
 		return payment.PayIn{}, invalid("name", "must not be the account that is bound to the bank")
 	}
-	return payment.StandingPayIn(ctx, b.Ledger, a.ID, a.Currency)
+	if c.Reference != "" {
+		lost := payment.Standing{Reference: c.Reference, Tenant: b.Ledger, Wallet: a.ID}
+		if err := lost.Enter(ctx); err != nil {
+			return payment.PayIn{}, err
+		}
+	}
+	to, err := payment.StandingPayIn(ctx, b.Ledger, a.ID, a.Currency)
+	to.Reference = cmp.Or(c.Reference, to.Reference)
+	return to, err
 }

@@ -116,8 +116,9 @@ func bankRefusals() []bank.Refusal {
 			"cannot_bind":      func(s *shop) book.Binding { return bank.Binding(openShop(s.Bank, "other").Actor.Tenant) },
 		})),
 		refusals(book.GiveReference, "read_only", whenBound(cases[book.OfAccount]{
-			"account_not_found": func(*shop) book.OfAccount { return book.OfAccount{Name: "nobody"} },
-			"invalid_request":   func(*shop) book.OfAccount { return book.OfAccount{Name: "cash"} },
+			"account_not_found":      func(*shop) book.OfAccount { return book.OfAccount{Name: "nobody"} },
+			"invalid_request":        func(*shop) book.OfAccount { return book.OfAccount{Name: "cash"} },
+			"bank_reference_refused": func(*shop) book.OfAccount { return book.OfAccount{Name: "ann", Reference: "RF1"} },
 		})))
 }
 

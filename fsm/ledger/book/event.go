@@ -64,6 +64,8 @@ type Event struct {
 	PayoutStatus payment.Status `cbor:"16,keyasint,omitempty" since:"3"` // the payout's status after the event
 
 	Capture string `cbor:"17,keyasint,omitempty" since:"4"` // the id of the transaction that a capture posted
+
+	BankState *payment.BankState `cbor:"18,keyasint,omitempty" since:"5"` // the payout's, unless it is zero
 }
 
 // AccountState holds the properties of an account that can change.

@@ -32,7 +32,7 @@ func (c *postingContext) fitAmounts(asked []Posting, forced bool) (amounts []led
 			if side.account.Flags&ledger.Closed != 0 {
 				return nil, nil, ledger.ErrClosed.With(c.nameOf(side.account), field("postings"))
 			}
-			room := side.account.Room(side.sign, changes[side.account.ID], forced)
+			room := side.account.Room(c.ctx, side.sign, changes[side.account.ID], forced)
 			if room == 0 && firstFull == nil {
 				firstFull = side.account
 			}
@@ -45,7 +45,7 @@ func (c *postingContext) fitAmounts(asked []Posting, forced bool) (amounts []led
 	}
 	left = Fitted(asked, amounts)
 	if len(left) == 0 {
-		return nil, nil, ledger.ErrFunds.With(c.nameOf(firstFull), fsm.Number("available", int64(firstFull.Free())), field("postings"))
+		return nil, nil, ledger.ErrFunds.With(c.nameOf(firstFull), fsm.Number("available", int64(firstFull.Spendable(c.ctx))), field("postings"))
 	}
 	return amounts, left, nil
 }

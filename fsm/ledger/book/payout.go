@@ -1,6 +1,7 @@
 package book
 
 import (
+	"cmp"
 	"encoding/hex"
 
 	"coffer/fsm"
@@ -120,6 +121,9 @@ func (a *BoundAccount) useLimit(ctx *fsm.Context, today ledger.Day, amount ledge
 
 func onPayoutAdvanced(ctx *fsm.Context, a payment.Advance) error {
 	e := Event{Ledger: a.Payout.Tenant, At: ctx.Tick(), Type: PayoutUpdated, Subject: a.Payout.ID, PayoutStatus: a.Payout.Status}
+	if state := a.Payout.BankState(); state != (payment.BankState{}) {
+		e.BankState = &state
+	}
 	if a.IsNew {
 		e.Type = PayoutCreated
 	}
@@ -130,6 +134,7 @@ func onPayoutAdvanced(ctx *fsm.Context, a payment.Advance) error {
 // Payout returns the event's payout as it was right after the event.
 func (e *Event) Payout(r store.Reader) Payout {
 	p, _ := payment.LedgerPayout(r, e.Subject)
+	p.RewindTo(*cmp.Or(e.BankState, &payment.BankState{}))
 	if p.Status == e.PayoutStatus {
 		return DescribePayout(r, p)
 	}

@@ -41,6 +41,8 @@ type Batch struct {
 	Format   string   `cbor:"13,keyasint,omitempty" since:"4"` // as the link had it when the batch was made
 	// DirectSize is how many bytes the upload has if it is written under Name. No file is called Part then.
 	DirectSize int64 `cbor:"14,keyasint,omitempty" since:"4"`
+	// WrittenOut says that a person has got its file after the link had sent it.
+	WrittenOut bool `cbor:"15,keyasint,omitempty" since:"5"`
 }
 
 type batchKey = store.Pair[store.Text, store.Uint64]

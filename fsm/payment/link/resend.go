@@ -84,6 +84,17 @@ func MayHaveLostResend(r store.Reader, tenant string, number uint64) bool {
 	return entered.Forgotten && links.Has(r, store.Text(tenant))
 }
 
+// countCopies takes no batch from before version 5 as sent once, because nothing has recorded who wrote it out.
+func countCopies(ctx *fsm.Context, c *payment.Copies) error {
+	b, _ := BatchOf(ctx, c.Tenant, c.Batch)
+	made, _ := payment.BatchOf(ctx, c.Tenant, c.Batch)
+	c.Resent = b.Resends > 0
+	c.MayHaveLostResend = MayHaveLostResend(ctx, c.Tenant, c.Batch)
+	onlyLinkHadIt := b.SHA256 != "" && b.Status != Exported && !b.WrittenOut && made.Version >= 5
+	c.SentOnce = onlyLinkHadIt && !c.Resent && !c.MayHaveLostResend
+	return nil
+}
+
 // WriteOut comes before a person gets the file of a batch. A batch that is only made is theirs from
 // then on. One whose upload may be renamed at any moment is refused.
 var WriteOut = fsm.Command[Numbered, Batch]{Name: "link.write_out/1", Since: 3, Rejects: ofLink.And(ErrBatchState)}
@@ -97,6 +108,10 @@ func writeOut(ctx *fsm.Context, c Numbered) (Batch, error) {
 		return Batch{}, refuseBatch("the link is sending it, and the bank may have it")
 	}
 	if b.Status != Made {
+		if ctx.Version >= 5 && b.Number != 0 {
+			b.WrittenOut = true
+			batches.Put(ctx, b)
+		}
 		return b, nil
 	}
 	if err := b.CheckStops(ctx); err != nil {

@@ -74,7 +74,8 @@ func Covered(r store.Reader, tenant string) bool {
 
 // covers tells that the balance is within its limit.
 func (l creditLimit) covers(r store.Reader) bool {
-	return wallet.Balance(r, Account(l.Tenant, l.Currency)) >= -l.Amount
+	a, _ := ledger.Get(r, Account(l.Tenant, l.Currency))
+	return a.Spendable(r) >= -l.Amount
 }
 
 // AddLine puts a transaction that has just moved a settlement balance on its statement.

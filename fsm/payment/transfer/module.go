@@ -25,7 +25,7 @@ func Module() fsm.Module {
 			fsm.Handle(AddContact, addContact), fsm.Handle(RemoveContact, removeContact), fsm.Handle(Send, send),
 			fsm.Handle(ReportEntry, reportEntry), fsm.Handle(DecideEntry, decideEntry), fsm.Handle(FundSandbox, fundSandbox),
 		},
-		Listens: []fsm.Listener{payment.Arriving.Listen(arriving), payment.Concluded.Listen(concluded), holder.Leaving.Listen(holderLeaves),
+		Listens: []fsm.Listener{payment.Arriving.Listen(arriving), payment.Concluded.Listen(concluded), payment.Updated.Listen(payoutUpdated), holder.Leaving.Listen(holderLeaves),
 			payment.DebitTaken.Listen(debitTaken), screening.Changed.Listen(screened)},
 		Invariants: []fsm.Invariant{{Name: "transactions follow their payments", Check: transactionsFollow}},
 	}

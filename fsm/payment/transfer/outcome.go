@@ -52,7 +52,7 @@ func concluded(ctx *fsm.Context, p *payment.Payment) error {
 		t.Charges = nil
 	}
 	finish(ctx, &t, a.Owner, state)
-	if ctx.Actor.Kind != fsm.Operator || p.Reason == payment.Unwritable { // no bank has said anything
+	if ctx.Actor.Kind != fsm.Operator || p.Reason == payment.Unwritable || p.Reason == payment.Cancelled { // no bank has said anything
 		return nil
 	}
 	return listLine(ctx, t.Tenant, Report{
@@ -71,4 +71,16 @@ func outcomeOf(p *payment.Payment) (Type, account.Posting) {
 		return CreditReversed, account.Posting{Movement: account.DepositReversed, Amount: p.Amount, Rail: p.Rail}
 	}
 	return Returned, account.Posting{Movement: account.TransferReturned}
+}
+
+// UpdatedEvent says that a pending transfer has another payment.BankState. Its facts are that state's and "transaction".
+const UpdatedEvent = "transfer.updated"
+
+func payoutUpdated(ctx *fsm.Context, p *payment.Payment) error {
+	if p.Platform == identity.VaultsPay {
+		t := recordOf(ctx, p)
+		facts := append(p.BankState().Facts(), fsm.Text("transaction", t.UUID()))
+		outbox.Publish(ctx, outbox.Event{Kind: UpdatedEvent, Tenant: t.Tenant, Users: []store.ID{p.Owner}, Facts: facts})
+	}
+	return nil
 }

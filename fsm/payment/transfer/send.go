@@ -82,7 +82,7 @@ func (way *route) withinApp(ctx *fsm.Context, t *account.Transaction) error {
 
 // toOtherApp gives each app a record of its own: neither learns the other's ids.
 func (way *route) toOtherApp(ctx *fsm.Context, t *account.Transaction, to *Destination) error {
-	if !way.from.Funds(ctx).Covers(t.Amount) {
+	if !way.from.MaySpend(ctx, t.Amount) {
 		return ledger.ErrInsufficient
 	}
 	t.Payee = to.Payee

@@ -133,6 +133,12 @@ func (a *Account) Funds(r store.Reader) Funds {
 	return Funds{l.Available(), l.Pending, l.CreditLimit}
 }
 
+// MaySpend is Covers without the money that the bank has recalled.
+func (a *Account) MaySpend(r store.Reader, amount ledger.Amount) bool {
+	l, _ := ledger.Get(r, a.Wallet)
+	return l.Spendable(r) >= amount-l.CreditLimit
+}
+
 // Covers tells that so much may be spent.
 func (f Funds) Covers(amount ledger.Amount) bool { return f.Available >= amount-f.CreditLimit }
 

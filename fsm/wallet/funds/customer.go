@@ -1,7 +1,10 @@
 package funds
 
 import (
+	"cmp"
+
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/identity/member"
 	"coffer/fsm/ledger"
 	"coffer/fsm/money/asset"
@@ -31,7 +34,18 @@ func PayInReference(r store.Reader, user store.ID) string {
 // OwnerOfReference is the user who has a PayInReference, or nobody.
 func OwnerOfReference(r store.Reader, reference string) store.ID {
 	p, _ := byReference.Get(r, store.Text(reference))
-	return p.User
+	return cmp.Or(p.User, payment.HolderOfReference(r, identity.VirtuOZ, reference))
+}
+
+func referenceEntered(ctx *fsm.Context, s payment.Standing) error {
+	owner := OwnerOfReference(ctx, s.Reference)
+	switch {
+	case s.Tenant == identity.VirtuOZ && !isCustomer(ctx, s.Wallet):
+		return payment.ErrNoPayee
+	case owner != "" && owner != s.Wallet:
+		return payment.ErrReferenceTaken
+	}
+	return nil
 }
 
 // isCustomer tells that a user may own money. A suspended customer may.
@@ -45,7 +59,7 @@ func registered(ctx *fsm.Context, user store.ID) error {
 	p := payIn{User: user}
 	for taken := true; taken; {
 		p.Reference = payment.DrawReference(ctx)
-		_, taken = byReference.Get(ctx, store.Text(p.Reference))
+		taken = OwnerOfReference(ctx, p.Reference) != ""
 	}
 	payIns.Put(ctx, p)
 	if !settings.Sandbox.Of(ctx) || !isCustomer(ctx, user) {

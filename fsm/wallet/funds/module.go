@@ -31,6 +31,7 @@ func Module() fsm.Module {
 		Listens: []fsm.Listener{
 			member.Registered.Listen(registered), member.Leaving.Listen(leaving), member.Left.Listen(left),
 			payment.Arriving.Listen(arriving), payment.Concluded.Listen(concluded), kyc.Stepped.Listen(identityJudged),
+			payment.Updated.Listen(payoutUpdated), payment.ReferenceEntered.Listen(referenceEntered),
 			payment.Missed.Listen(missed), payment.DebitTaken.Listen(debitTaken), screening.Changed.Listen(screened),
 		},
 		Invariants: []fsm.Invariant{

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
 	"coffer/fsm/money/asset"
+	"coffer/fsm/outbox/history"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
@@ -116,5 +117,21 @@ func identityJudged(ctx *fsm.Context, k kyc.Case) error {
 	for _, t := range approved {
 		t.raise(ctx, "")
 	}
+	return nil
+}
+
+// payoutUpdated leaves the name of a close match out, because this history holds no personal data.
+func payoutUpdated(ctx *fsm.Context, p *payment.Payment) error {
+	if p.Tenant != identity.VirtuOZ {
+		return nil
+	}
+	t, _ := OfPayment(ctx, p)
+	state := p.BankState()
+	state.Report.Name = ""
+	e := t.event()
+	e.Kind = history.PayoutUpdated
+	e.Status = string(t.PayoutStatus())
+	e.Facts = state.Facts()
+	history.Record(ctx, e)
 	return nil
 }

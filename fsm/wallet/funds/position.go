@@ -82,7 +82,8 @@ func available(r store.Reader, account store.ID) ledger.Amount {
 
 // covers refuses more than an account has available.
 func covers(r store.Reader, account store.ID, amount ledger.Amount, currency string) error {
-	if has := available(r, account); has < amount {
+	a, _ := ledger.Get(r, account)
+	if has := a.Available() - a.Withheld(r); has < amount {
 		return ErrInsufficient.With(fsm.Number("required", int64(amount)), fsm.Number("balance", int64(has)), fsm.Text("currency", currency))
 	}
 	return nil

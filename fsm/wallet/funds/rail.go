@@ -59,10 +59,9 @@ func arriving(ctx *fsm.Context, in *payment.Arrival) (err error) {
 		Type: BankDeposit, Amount: r.Amount, Currency: r.Currency, Reference: Reference{Type: OfDeposit}, External: r.External,
 		Reconciliation: Reconciliation{Status: Matched, External: r.External},
 	}
-	named, _ := byReference.Get(ctx, store.Text(r.Reference))
-	named.User = cmp.Or(in.To, named.User)
-	if _, active := member.ActiveCustomer(ctx, named.User); active {
-		t.User = named.User
+	named := cmp.Or(in.To, OwnerOfReference(ctx, r.Reference))
+	if _, active := member.ActiveCustomer(ctx, named); active {
+		t.User = named
 	}
 	if t.User == "" && !settings.VirtuOZSuspense.Of(ctx) {
 		in.Reason = payment.NoAccount

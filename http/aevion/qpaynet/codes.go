@@ -3,6 +3,7 @@ package qpaynet
 import (
 	"net/http"
 
+	"coffer/fsm/payment"
 	"coffer/http/api"
 )
 
@@ -80,6 +81,7 @@ var codes = api.Codes{
 
 	"checkout_not_found":                 {Status: missing, Message: "There is no such checkout."},
 	"line_waits_for_screening":           {Status: http.StatusConflict, Message: "The line waits for screening. Only the decision on its case lets it go on."},
+	payment.ErrRecallOpen.Code:           {Message: payment.RecallAdvice},
 	"unmatched_not_found":                {Status: missing, Message: "No such money waits for a person."},
 	"unclaimed_not_found":                {Status: missing, Message: "That wallet is empty, or its owner can still use it."},
 	"already_paid":                       {Status: refused, Message: "The checkout is paid already."},

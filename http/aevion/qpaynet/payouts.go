@@ -76,6 +76,7 @@ type payoutView struct {
 	ApprovedAt     api.Time `json:"approvedAt" nullable:"true"`
 	PaidAt         api.Time `json:"paidAt" nullable:"true"`
 	RejectedAt     api.Time `json:"rejectedAt" nullable:"true"`
+	payee.BankState
 }
 
 // payoutOf shows a payout. Texts are read by text.
@@ -84,6 +85,7 @@ func payoutOf(p *payment.Payment, text func(stored string) string) payoutView {
 		ID: p.ID, WalletID: p.Wallet, Currency: p.Currency, Method: p.Method, Destination: lastFour(text(p.Destination)), Status: words[p.Status],
 		AmountSum: wire.AmountSum(wire.In(p.Currency, p.Amount)), FeeSum: wire.FeeSum(wire.In(p.Currency, p.Fee)),
 		CreatedAt: api.Time(p.CreatedAt), ApprovedAt: api.Time(p.ApprovedAt), PaidAt: api.Time(p.EndedAt), RejectedAt: api.Time(p.Out.ReturnedAt),
+		BankState: payee.ShowBankState(p.BankState(), text),
 	}
 	if reason := text(p.Reason); reason != "" {
 		view.RejectedReason = &reason

@@ -35,6 +35,7 @@ func (a *Area) tellers() map[string]api.Teller {
 
 		payment.RequestedEvent: a.tellPayout,
 		payment.ApprovedEvent:  a.tellPayout,
+		payment.UpdatedEvent:   a.tellPayout,
 		payment.PaidEvent:      a.tellPayout,
 		payment.RejectedEvent:  a.tellPayout,
 	}

@@ -15,7 +15,7 @@ var Webhooks = api.Webhooks{Types: eventTypes, Write: writeLetter, Sign: signLet
 // eventTypes are what a subscription may name (contract, section 11).
 var eventTypes = []string{
 	"transfer.completed", "deposit.completed", "withdrawal.completed", "balance.updated", "refund.issued",
-	"payout.requested", "payout.approved", "payout.paid", "payout.rejected", "request.paid", "request.expired", "request.cancelled",
+	"payout.requested", "payout.approved", "payout.paid", "payout.rejected", "payout.updated", "request.paid", "request.expired", "request.cancelled",
 	"merchant.charge.success", "wallet.frozen", "wallet.unfrozen", "kyc.verified", "kyc.rejected",
 	"mask.created", "mask.revoked", "charge.authorized", "charge.declined", "proposal.opened", "proposal.passed", "proposal.rejected",
 	"campaign.approved", "donation.received", "campaign.goal_reached", "rank.promoted", "rank.demoted",

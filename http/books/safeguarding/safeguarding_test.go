@@ -108,10 +108,6 @@ func TestAPayoutThatIsConfirmedBeforeItsDebitIsInTransit(t *testing.T) {
 		d.books(2, -1000, naming(id, reference, false))
 		d.on(3)
 		d.state(2)
-		if reference != "out" {
-			d.wantsOn(2, figures{9000, 8999, 1, -1000, 1000})
-			d.dismiss(reference)
-		}
 		d.wants(figures{10_000, 8999, 1, 0, 1000}, figures{9000, 8999, 1})
 	}
 }

@@ -64,6 +64,10 @@ func clearAsk(v *console.Visit, u payment.Unmatched, as payment.ClearAs, open st
 	if act := (payment.Clear{Tenant: u.Tenant, As: as}).Act(); act.TakesTwo(v.View) {
 		counts = "A second person has to agree."
 	}
+	reachesCustomer := as == payment.AsCredit || as == payment.AsDebit
+	if reachesCustomer && store.VersionOf(v.View) >= 5 {
+		fields = append(fields, console.NoPayoutField)
+	}
 	note := console.Field{Name: "reason", Label: "Note", Hint: "Staff and auditors will read this.", Optional: true}
 	if as == payment.AsDismissed {
 		note.Label = "What was done"

@@ -30,9 +30,10 @@ var clearingCodes = api.Codes{
 	approval.ErrNotFound.Code:      {Message: "There is no such request."},
 	approval.ErrDecided.Code:       {Message: "The request has been decided, or has expired."},
 	payment.ErrNoUnmatched.Code:    {Message: "The line waits no more."},
+	payment.ErrRecallOpen.Code:     {Message: payment.RecallAdvice},
 	payment.ErrLineScreened.Code:   {Message: "The line waits for screening. Only the decision on its case lets it go on."},
 	payment.ErrLineUnfit.Code:      {Message: "Only a credit can be credited or returned, and only a debit that names no open payout can be taken from a customer. A line can be booked as a payout only while that awaits it."},
-	payment.ErrMayBePayout.Code:    {Message: "The customer has a payout at the bank, and would pay for it twice: this line has about its amount, or that of its batch. If the line is that debit, split it into its payouts."},
+	payment.ErrMayBePayout.Code:    {Message: "The customer has a payout, and would pay for it twice or get it back twice: this line has about its amount, or that of its batch. If the line is that debit, split it into its payouts. If the books have this money already, close the line. If it is other money, say so in the form."},
 	payment.ErrAwaitsNoDebit.Code:  {Message: "One of the payouts is unknown, is named twice, is in another currency, or awaits no debit."},
 	payment.ErrPartsMisfitted.Code: {Message: "Name at least one payout or a part of the amount. Each part must be above zero, together they may not exceed the line, and there may be 1,000. If the bank has rejected a payout of the batch, import that report first."},
 	payment.ErrNoPayee.Code:        {Message: "No such customer, wallet, account or partner can take this currency."},
@@ -67,18 +68,19 @@ func clearingAreas(c *console.Console) []api.Area {
 type clearer struct{ *console.Console }
 
 type clearRequest struct {
-	Tenant  string          `json:"tenant" validate:"required,max=100"`
-	ID      store.ID        `json:"id" validate:"required,max=100"`
-	As      payment.ClearAs `json:"as" validate:"required,oneof=credit return charge interest dismiss debit payout split"`
-	Payee   string          `json:"payee,omitempty" mod:"trim" validate:"max=254"`
-	Name    string          `json:"name,omitempty" mod:"trim" validate:"max=140"`
-	Account string          `json:"account,omitempty" mod:"trim" validate:"max=100"`
-	BIC     string          `json:"bic,omitempty" mod:"trim" validate:"max=30"`
-	Message string          `json:"message,omitempty" mod:"trim" validate:"max=140"`
-	Address *payee.Address  `json:"address,omitempty"`
-	Payouts []string        `json:"payouts,omitempty" validate:"max=1000,dive,max=100"`
-	Amounts string          `json:"amounts,omitempty" validate:"max=30000"`
-	Reason  string          `json:"reason,omitempty" mod:"trim" validate:"max=500"`
+	Tenant   string          `json:"tenant" validate:"required,max=100"`
+	ID       store.ID        `json:"id" validate:"required,max=100"`
+	As       payment.ClearAs `json:"as" validate:"required,oneof=credit return charge interest dismiss debit payout split"`
+	Payee    string          `json:"payee,omitempty" mod:"trim" validate:"max=254"`
+	Name     string          `json:"name,omitempty" mod:"trim" validate:"max=140"`
+	Account  string          `json:"account,omitempty" mod:"trim" validate:"max=100"`
+	BIC      string          `json:"bic,omitempty" mod:"trim" validate:"max=30"`
+	Message  string          `json:"message,omitempty" mod:"trim" validate:"max=140"`
+	Address  *payee.Address  `json:"address,omitempty"`
+	Payouts  []string        `json:"payouts,omitempty" validate:"max=1000,dive,max=100"`
+	NoPayout bool            `json:"noPayout,omitzero"`
+	Amounts  string          `json:"amounts,omitempty" validate:"max=30000"`
+	Reason   string          `json:"reason,omitempty" mod:"trim" validate:"max=500"`
 }
 
 // Check wants what the way of clearing needs, and an account that a bank can read.
@@ -128,7 +130,7 @@ func (c clearer) clearLine(call *api.Call, in clearRequest) (clearAnswer, error)
 	if err != nil {
 		return clearAnswer{}, err
 	}
-	order := payment.Clear{Tenant: in.Tenant, ID: in.ID, As: in.As, Note: key.Seal(in.Reason)}
+	order := payment.Clear{Tenant: in.Tenant, ID: in.ID, As: in.As, NoPayout: in.NoPayout, Note: key.Seal(in.Reason)}
 	switch in.As {
 	case payment.AsReturn:
 		order.Payer = personal.SealValue(key, payment.BankAccount{

@@ -65,6 +65,7 @@ func fillClearing(v *console.Visit, w approval.Wish, c *console.Card) {
 		return
 	}
 	words, to := clearingWords(u, order.As), describeClearing(v, u, order, c)
+	c.Check(order.NoPayout, "The first person says that it is not the debit or the return of a payout", "")
 	c.Facts = append(c.Facts, console.F("Note", v.People.Text(order.Note)))
 	c.Acts = append([]console.Ask{{
 		Open: "Approve…", Question: console.Text("<b>%v</b>%v? %v", words.button, to, words.next), Button: words.button,

@@ -93,6 +93,8 @@ func (v ledgerVisit) payoutSteps(p *payment.Payment) []console.Block {
 	isTreasurer := tasks.May(v.Visit, book.ApprovePayout)
 	var step console.Block
 	switch {
+	case p.Attention() == payment.Restored:
+		step = console.Paragraph(console.RevivedAdvice(p) + ".")
 	case p.InDoubt():
 		step = console.Paragraph(console.Look("The bank’s report leaves open whether it pays. Its money stays held until that is known."))
 	case p.Status == payment.Submitted:

@@ -32,10 +32,9 @@ func lineActs(v *console.Visit, u *payment.Unmatched, suggestions []suggestion) 
 	transaction := console.Field{Name: "transaction", Label: "Transaction", Value: firstOf(suggestions, "transaction"), Hint: "Its id or its reference."}
 	payouts := console.Field{Name: "payouts", Label: "Payouts", List: true, Value: firstOf(suggestions, "payouts"), Hint: "Their ids or references, separated by commas."}
 	effect := "It is debited to the bank account, and credited to the account that you name." + safeguardedWords(v.View, u.Tenant)
-	fields := []console.Field{account}
+	fields := []console.Field{account, console.NoPayoutField}
 	if u.Debit {
 		effect = "It is debited to the account that you name, and credited to the bank account."
-		fields = append(fields, noPayoutField)
 	}
 	dismissal := clerk.TaskOf(u.Tenant, payment.EndUnmatched, payment.Ending{ID: u.ID})
 	return []console.Ask{
@@ -54,10 +53,6 @@ func safeguardedWords(r store.Reader, name string) console.HTML {
 	}
 	return console.Text(" It counts as your own money, unless that is a liability whose name begins with %v.", console.Mono(strings.Join(bank.Safeguard, " or ")))
 }
-
-var noPayoutField = console.Field{Name: "noPayout", Label: "If the account has a payout of about as much", Flag: true, Choices: []console.Choice{
-	{Value: "false", Label: "Book nothing"}, {Value: "true", Label: "Book it, because the line is not that payout"},
-}}
 
 // aboutLine is the part of a description that all tasks about a line share.
 func aboutLine(v *console.Visit, t *clerk.Task, title string) (payment.Unmatched, tasks.Description) {
@@ -107,7 +102,7 @@ func describeBooking(v *console.Visit, t *clerk.Task) tasks.Description {
 }
 
 func fillBooking(v *console.Visit, name string, booking *book.LineBooking, c *console.Card) {
-	c.Check(booking.NoPayout, "The first person says that it is not the debit of a payout", "")
+	c.Check(booking.NoPayout, "The first person says that it is not the debit or the return of a payout", "")
 	if len(booking.Postings) > 0 {
 		c.Blocks = previewTables(v, name, booking.Postings)
 		for _, warning := range safeguardingWarnings(v.View, name, booking.Postings) {

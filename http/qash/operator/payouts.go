@@ -5,6 +5,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/http/qash/wire"
 	"coffer/store"
@@ -39,6 +40,7 @@ type payout struct {
 	Batch         int64            `json:"batch,omitzero" doc:"Number of the file that has"`
 	FailureReason string           `json:"failureReason,omitzero"`
 	CreatedAt     api.Time         `json:"createdAt"`
+	payee.BankState
 }
 
 type payoutList struct {
@@ -59,6 +61,7 @@ func (a *area) payouts(c *api.Call, in payoutsRequest) (wire.Data[payoutList], e
 				ID: p.ID, PaymentID: p.ID, Reference: p.Out.Reference, Partner: p.Tenant, User: p.Owner, Status: wire.StatusOf(p), Amount: p.Amount, Asset: p.Currency,
 				Destination: wire.DestinationOf(personal.Value[payment.BankAccount](people, p.Destination)),
 				Payable:     payable(&p), Batch: int64(p.Out.Batch), FailureReason: people.Text(p.Reason), CreatedAt: api.Time(p.CreatedAt),
+				BankState: payee.ShowBankState(p.BankState(), people.Text),
 			}
 		})
 		return nil

@@ -30,6 +30,7 @@ func New(s api.Services) api.Area {
 		settlement.DepositEvent: a.tellTransaction, settlement.ReversalEvent: a.tellTransaction,
 		wallet.TransferredEvent: a.tellTransaction, exchange.TradedEvent: a.tellTransaction,
 		payment.PaidEvent: a.tellPayout("payout.completed"), payment.RejectedEvent: a.tellPayout("payout.failed"),
+		payment.UpdatedEvent: a.tellPayout("payout.updated"),
 	}
 	return made
 }

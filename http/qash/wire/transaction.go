@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -39,6 +40,7 @@ type Transaction struct {
 	Destination   string               `json:"destination,omitzero" doc:"Last four digits"`
 	FailureReason api.Optional[string] `json:"failureReason,omitzero"`
 	UpdatedAt     api.Time             `json:"updatedAt,omitzero"`
+	payee.BankState
 }
 
 // TransactionOf shows a user one of their lines.
@@ -91,6 +93,7 @@ func PayoutOf(people *personal.Reader, p payment.Payment) Transaction {
 		Reference: p.Out.Reference, Destination: number[max(0, len(number)-4):],
 		FailureReason: api.Optional[string]{Value: people.Text(p.Reason), Set: true, Null: p.Reason == ""},
 		UpdatedAt:     api.Time(max(p.CreatedAt, p.EndedAt, p.Out.ReturnedAt)),
+		BankState:     payee.ShowBankState(p.BankState(), people.Text),
 	}
 }
 

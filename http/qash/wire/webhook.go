@@ -11,7 +11,7 @@ import (
 
 // Webhooks is how this surface writes and signs events (contract, section 7).
 var Webhooks = api.Webhooks{Write: writeEvent, Sign: signEvent, Types: []string{
-	"user.status_changed", "kyc.updated", "transaction.completed", "payout.completed", "payout.failed", "settlement.funded",
+	"user.status_changed", "kyc.updated", "transaction.completed", "payout.completed", "payout.failed", "payout.updated", "settlement.funded",
 }}
 
 type event struct {

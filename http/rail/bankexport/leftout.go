@@ -7,6 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/payment"
+	"coffer/fsm/settings"
 	"coffer/http/rail/bankfile"
 	"coffer/store"
 )
@@ -54,4 +55,23 @@ func omissionsAfter(v *store.View, tenant string, judged []payment.Payment, unfi
 		return nil
 	}
 	return &payment.Omissions{Tenant: tenant, Payouts: after}
+}
+
+func checksRoutingNumbers(v *store.View) bool {
+	return store.VersionOf(v) >= 5 && settings.StrictRequests.Of(v)
+}
+
+// dropUnroutable takes the payouts with a wrong routing number out of a trial batch, in every format, and returns them.
+func dropUnroutable(v *store.View, trial *bankfile.Batch) (unfit []bankfile.Unfit) {
+	if !checksRoutingNumbers(v) {
+		return nil
+	}
+	trial.Payouts = slices.DeleteFunc(trial.Payouts, func(p bankfile.Payout) bool {
+		isWrong := trial.HasWrongRoutingNumber(&p)
+		if isWrong {
+			unfit = append(unfit, bankfile.Unfit{Payout: p.ID, Reason: "has a bank code that is no US routing number of nine digits with a fitting check digit"})
+		}
+		return isWrong
+	})
+	return unfit
 }

@@ -51,11 +51,12 @@ func (o Order) Plan(v *store.View, keys *personal.Keys, now store.Time) (Plan, e
 		plan.Unfit = append(plan.Unfit, bankfile.Unfit{Payout: string(p.ID), Reason: uncovered})
 	}
 	isSelectivePacs := o.Format == bankfile.Pacs008 && trial.Version >= 3
-	leavesOut := bankfile.IsPain(o.Format) || isSelectivePacs
+	leavesOut := bankfile.IsPain(o.Format) || isSelectivePacs || checksRoutingNumbers(v)
 	if leavesOut {
 		slices.Reverse(ready)
 		judged = slices.Concat(short, ready)
 		trial.Payouts = inClear(v, keys, ready)
+		plan.Unfit = append(plan.Unfit, dropUnroutable(v, &trial)...)
 		plan.Unfit = append(plan.Unfit, choose(v, &trial, o.Format)...)
 	} else {
 		trial.Payouts = inClear(v, keys, ready[:min(len(ready), payment.MaxBatch)])

@@ -11,6 +11,9 @@ func (b *Batch) routedInstruction(version string) instruction {
 	if !r.sepa {
 		order.ChargeBearer = r.chargeBearer()
 	}
+	if b.Version >= 5 && b.Payouts[0].isACH(r) {
+		order.Level = given(nonUrgent)
+	}
 	onlyBIC := r.sepa && !isSwiss(r.from)
 	order.DebtorAgent = *cmp.Or(r.holderBank(b.Debtor.Number, b.Debtor.BIC).in(version, onlyBIC), &agent{Other: given(notProvided)})
 	for _, p := range b.Payouts {

@@ -29,6 +29,9 @@ type route struct {
 // the account holder's country.
 func (p *Payout) routeFrom(debtor settings.Account) route {
 	from := cmp.Or(bankCountry(debtor.Number, debtor.BIC), debtor.Address.Country)
+	if money.IsRoutingNumber(debtor.BIC) {
+		from = unitedStates
+	}
 	if !p.isToAccount() {
 		return route{from: from, to: from}
 	}

@@ -58,6 +58,9 @@ var fitPayouts = map[string]struct {
 		[]string{"<InitgPty><Nm>Muller GmbH</Nm></InitgPty>", "<Dbtr><Nm>Muller GmbH</Nm><PstlAdr><TwnNm>Koln</TwnNm><Ctry>DE<", "<ChrgBr>DEBT<",
 			"<Nm>Eva</Nm><PstlAdr><StrtNm>Grosse Strasse</StrtNm><BldgNb>4a</BldgNb><PstCd>1000</PstCd><TwnNm>Almaty</TwnNm><Ctry>KZ<"}, nil,
 	},
+	"dollars within the US go by ACH, from a routing number": {
+		withinTheUS(), []string{"<SvcLvl><Cd>NURG<", "<DbtrAgt><FinInstnId><ClrSysMmbId><ClrSysId><Cd>USABA</Cd></ClrSysId><MmbId>123456780<"}, nil,
+	},
 	"charges are shared within the EEA in any currency": {
 		single(inGermany, "USD", payment.BankAccount{Number: frenchIBAN, Address: home}), []string{"<ChrgBr>SHAR<"}, []string{"SEPA"},
 	},
@@ -116,7 +119,8 @@ func TestEveryRouteFollowsThePublishedSchemas(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			schema := schemaOf(t, folders, name)
 			for rule, c := range fitPayouts {
-				if format != Pain09 && strings.HasPrefix(c.batch.Debtor.Number, "CH") {
+				lacksBIC := format == Pacs008 && money.IsRoutingNumber(c.batch.Debtor.BIC)
+				if lacksBIC || format != Pain09 && strings.HasPrefix(c.batch.Debtor.Number, "CH") {
 					continue
 				}
 				if said, err := validate(schema, written(t, format, c.batch)); err != nil {
@@ -194,6 +198,24 @@ func TestABatchOfVersion2KeepsItsBytes(t *testing.T) {
 		files := written(t, format, sepaBatch()) + written(t, format, nationalBatch())
 		if got := fmt.Sprintf("%.8x", sha256.Sum256([]byte(files))); got != want {
 			t.Errorf("%s has changed:\n%s", format, files)
+		}
+	}
+}
+
+func withinTheUS() *Batch {
+	from, _ := settings.ParseLedgerAccount("Example Inc;0012345678;123456780")
+	b := single(from, "USD", payment.BankAccount{Number: "123456789", BankCode: "0210-00021"})
+	b.Version = 5
+	return b
+}
+
+func TestARoutingNumberHasNineDigitsAndAChecksum(t *testing.T) {
+	for code, isWrong := range map[string]bool{"0210-00021": false, "123456789": true, "12345678": true, "000000000": true, "ABC": true} {
+		b := withinTheUS()
+		b.Payouts[0].To.BankCode = code
+		_, err := settings.ParseLedgerAccount("Example Inc;0012345678;" + code)
+		if b.HasWrongRoutingNumber(&b.Payouts[0]) != isWrong || len(code) == 9 && err == nil {
+			t.Errorf("%s is wrong: %t, and as the holder's: %v", code, !isWrong, err)
 		}
 	}
 }

@@ -25,7 +25,7 @@ type item struct {
 
 	named                    *named // nil if it names nobody
 	uetr, names, party, text uint64 // keyed hashes; zero where there is none
-	txID                     uint64 // likewise
+	txID, endToEnd           uint64 // likewise
 	day                      payment.Day
 	occurrence               uint32
 
@@ -181,6 +181,10 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 		if s.version >= 4 && !isCounter(d.TxID) {
 			it.txID = h.of(d.TxID)
 		}
+		isCreditOrRecall := it.amount() > 0 || it.reversal()
+		if s.version >= 5 && isCreditOrRecall && !isCounter(d.EndToEnd) {
+			it.endToEnd = h.of(d.EndToEnd)
+		}
 		it.text = h.of(words(d))
 		if it.part == nil && e.Former != nil {
 			it.text = h.of(words(e.Former))
@@ -219,7 +223,7 @@ func (s *source) line(it *item) payment.Line {
 		Amount: it.amount(), Currency: it.entry.Currency, Batch: it.part == nil && it.entry.Batch, UETR: it.uetr, Names: it.names,
 		References: slices.DeleteFunc([]string{best, other}, func(r string) bool { return r == "" }),
 		Mentions:   []payment.Mention{{Format: string(s.Format), Source: s.id, Text: it.text, Day: it.day, Paper: s.paper, Page: s.page}},
-		Party:      it.party, TxID: it.txID, Reversal: it.reversal(), Stripe: strings.Contains(words(it.detail()), "STRIPE"),
+		Party:      it.party, TxID: it.txID, EndToEnd: it.endToEnd, Reversal: it.reversal(), Stripe: strings.Contains(words(it.detail()), "STRIPE"),
 	}
 	if it.part != nil {
 		l.Entry = it.whole.number

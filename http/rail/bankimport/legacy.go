@@ -2,7 +2,9 @@ package bankimport
 
 import (
 	"coffer/fsm/payment"
+	"coffer/fsm/payment/link"
 	"coffer/http/rail/statement"
+	"coffer/store"
 )
 
 // recordInVersion1 books a file in one command of the release before, which knows a booking by
@@ -54,4 +56,41 @@ func (r *recorder) recordInVersion1() error {
 	}
 	r.result.note("The upgrade is not finalized, so a booking is known by its reference alone, and lines, balances and columns are not stored. Import the file again afterwards.")
 	return err
+}
+
+// recordVerdictsInVersion2 fails payouts by the command of the release before, which remembers no verdict.
+func (j *job) recordVerdictsInVersion2(verdicts []verdict) error {
+	var failures []statement.Outcome
+	for _, found := range verdicts {
+		j.tell(&found, payment.Heeded{Before: found.before, Finding: found.Finding})
+		switch {
+		case found.before != payment.Submitted:
+		case found.Finding.Fails():
+			failures = append(failures, found.outcome())
+		default:
+			j.result.note("The upgrade is not finalized, so an acceptance is not remembered and a doubt raises no alarm. Import the report again afterwards.")
+		}
+	}
+	return j.conclude(failures)
+}
+
+// findingInVersion4 decides what payment.ReportRules decide from version 5 on, because the older command knows nothing of copies.
+func (j *job) findingInVersion4(v *store.View, found *verdict) payment.Finding {
+	b, _ := link.BatchOf(v, j.Tenant, found.batch)
+	holdsForBothCopies := found.Finding == payment.Unpayable && !found.OfFile
+	switch {
+	case found.Finding == payment.Noted, found.Report.NameCheck == payment.UnknownMatch:
+		return ""
+	case found.Finding == payment.Paid:
+		return payment.Accepted
+	case found.HintsAtCopy:
+		return payment.Duplicate
+	case !found.Finding.Fails(), holdsForBothCopies:
+		return found.Finding
+	case found.FileWasTaken:
+		return payment.Contradicted
+	case b.Resends > 0, found.OfFile && link.MayHaveLostResend(v, j.Tenant, found.batch):
+		return payment.Duplicate
+	}
+	return found.Finding
 }

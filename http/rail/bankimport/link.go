@@ -2,7 +2,6 @@ package bankimport
 
 import (
 	"slices"
-	"strings"
 
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
@@ -79,23 +78,4 @@ func (j *job) confirmBatches() error {
 		}
 	}
 	return nil
-}
-
-// afterResend turns a rejection into Duplicate if the bank may have the batch twice. Only a fault in a payee's
-// details holds for both copies, and only if the bank has not refused the whole file.
-func (j *job) afterResend(v *store.View, batch uint64, f payment.Finding, whole statement.Status) payment.Finding {
-	ofFile := strings.EqualFold(whole.Verdict, rejects)
-	holdsForBothCopies := f == payment.Unpayable && !ofFile
-	if !f.Fails() || holdsForBothCopies {
-		return f
-	}
-	b, _ := link.BatchOf(v, j.Tenant, batch)
-	wasResent := b.Resends > 0
-	if wasResent {
-		return payment.Duplicate
-	}
-	if ofFile && link.MayHaveLostResend(v, j.Tenant, batch) {
-		return payment.Duplicate
-	}
-	return f
 }

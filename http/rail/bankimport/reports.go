@@ -12,16 +12,16 @@ import (
 
 // verdict is what one report says of one payout.
 type verdict struct {
-	payout  store.ID
-	owner   store.ID
-	batch   uint64
-	before  payment.Status
-	finding payment.Finding
-	status  statement.Status
-	place   statement.Place
+	payment.Verdict
+	owner    store.ID
+	batch    uint64
+	before   payment.Status
+	status   statement.Status
+	place    statement.Place
+	isListed bool // the report names the payout, and not only its file
 }
 
-func (v *verdict) digits() string { return statement.FindPayout(string(v.payout)) }
+func (v *verdict) digits() string { return statement.FindPayout(string(v.Payout)) }
 
 // outcome is the failure of the payout. No statement will ever show it, so its reference is made up.
 func (v *verdict) outcome() statement.Outcome {
@@ -43,9 +43,9 @@ func (j *job) reports() error {
 		}
 		for i := range j.file.Reports {
 			for _, found := range j.verdictsOf(v, &j.file.Reports[i]) {
-				if found.finding.Fails() {
+				if found.Finding.Fails() {
 					rejections = append(rejections, found)
-				} else if found.finding != "" {
+				} else if found.Finding != "" {
 					others = append(others, found)
 				}
 			}
@@ -66,15 +66,21 @@ func (j *job) reports() error {
 	return nil
 }
 
-// verdictsOf returns what a report says of each payout that it lists, and of the other payouts of its batches.
 func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdicts []verdict) {
-	add := func(p *payment.Payment, s statement.Status, f payment.Finding) {
-		f = j.afterDeposit(v, p, f)
-		verdicts = append(verdicts, verdict{payout: p.ID, owner: p.Owner, batch: p.Out.Batch, before: p.Status, finding: f, status: s, place: report.Place})
+	listed := map[store.ID]bool{}
+	add := func(p *payment.Payment, s statement.Status, read payment.Verdict) {
+		found := verdict{Verdict: read, owner: p.Owner, batch: p.Out.Batch, before: p.Status, status: s, place: report.Place, isListed: listed[p.ID]}
+		if store.VersionOf(v) < 5 {
+			found.Verdict = payment.Verdict{Finding: j.findingInVersion4(v, &found)}
+		}
+		found.Payout = p.ID
+		found.Finding = j.afterDeposit(v, p, found.Finding)
+		verdicts = append(verdicts, found)
 	}
 	batches, statuses := j.batchesOf(v, report)
-	hasCopy := slices.ContainsFunc(report.Payments, func(s statement.Status) bool { return s.Duplicate })
-	listed := map[store.ID]bool{}
+	hintsAtCopy := slices.ContainsFunc(report.Payments, func(s statement.Status) bool { return s.Duplicate })
+	hasCopy := slices.ContainsFunc(report.Payments, func(s statement.Status) bool { return rejectionOf(s) == payment.Duplicate })
+	listsMismatch := false
 	for _, own := range report.Payments {
 		p, known := payment.PayoutByDigits(v, j.Tenant, statement.FindPayout(own.Of))
 		whole := cmp.Or(statuses[p.Out.Batch], wholeOf(report, report.Groups))
@@ -85,26 +91,33 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 			}
 			continue
 		}
-		f := j.afterResend(v, p.Out.Batch, findingOf(s), whole)
+		read := readStatus(report, s, whole)
 		switch {
-		case f == payment.Rejected && hasCopy:
-			f = payment.Duplicate
+		case read.Finding == payment.Rejected && hasCopy:
+			read.Finding = payment.Duplicate
+		case read.Finding == payment.Rejected && hintsAtCopy:
+			read.HintsAtCopy = true
 		case s.Verdict == "PART" && own.Code+own.Words != "": // it is singled out, without a status of its own
-			f = payment.Unexplained
+			read.Finding = payment.Unexplained
 		}
 		listed[p.ID] = true
-		add(&p, s, f)
+		listsMismatch = listsMismatch || read.Finding == payment.NameMismatch
+		add(&p, s, read)
 	}
 	for _, b := range batches {
 		s, payouts := statuses[b.Number], payoutsOf(v, b)
-		s.Duplicate = s.Duplicate || hasCopy
-		f := j.afterResend(v, b.Number, findingOfBatch(s, payouts), s)
+		s.Duplicate = s.Duplicate || hintsAtCopy
+		s.Outright = s.Outright || hasCopy
+		read := readStatusOfBatch(report, s, payouts)
+		if read.Finding == payment.NameMismatch && listsMismatch {
+			continue // The report has said which names are wrong.
+		}
 		// An acceptance of the file does not speak of a payout that was rejected singly.
-		ofRest := f.Accepts() && slices.ContainsFunc(payouts, func(p payment.Payment) bool { return p.Status != payment.Failed })
+		ofRest := read.Finding.Accepts() && slices.ContainsFunc(payouts, func(p payment.Payment) bool { return p.Status != payment.Failed })
 		for _, p := range payouts {
 			wasRejectedSingly := ofRest && p.Status == payment.Failed
 			if !listed[p.ID] && !wasRejectedSingly {
-				add(&p, s, f)
+				add(&p, s, read)
 			}
 		}
 	}
@@ -122,21 +135,6 @@ func (j *job) afterDeposit(v *store.View, p *payment.Payment, f payment.Finding)
 	}
 	j.result.note("The line %q has credited the amount of the rejected payout %s to its owner, and may be its return.", l.External, p.ID)
 	return payment.Contradicted
-}
-
-// findingOfBatch is findingOf for a whole file. The rejection of a file of which the bank has taken
-// or paid a part is that of a copy. So may be one that has only words for its cause, since no list
-// knows all the ways to say "duplicate".
-func findingOfBatch(s statement.Status, payouts []payment.Payment) payment.Finding {
-	f := findingOf(s)
-	taken := func(p payment.Payment) bool { return p.Out.Taken != "" || p.External != "" || p.Out.Bounced }
-	if f.Fails() && slices.ContainsFunc(payouts, taken) {
-		return payment.Contradicted
-	}
-	if f.Fails() && !isoReason.MatchString(s.Code) {
-		return payment.Unexplained
-	}
-	return f
 }
 
 // batchesOf returns the batches that a report names by MsgId or PmtInfId, and their statuses by number.
@@ -190,13 +188,18 @@ func (j *job) recordVerdicts(verdicts []verdict) error {
 	rows := make([]payment.Verdict, len(verdicts))
 	err := j.view(func(v *store.View) error {
 		for i, found := range verdicts {
-			rows[i] = payment.Verdict{Payout: found.payout, Finding: found.finding}
-			if !found.finding.Fails() {
+			rows[i] = found.Verdict
+			hasName := found.Report.NameCheck == payment.CloseMatch && found.isListed
+			if !found.Finding.Fails() && !hasName {
 				continue
 			}
 			key, err := j.Personal.Find(v, found.owner) // whom the reason is about
 			if err != nil {
 				return err
+			}
+			if hasName {
+				rows[i].Report.Name = key.Seal(found.status.Words)
+				continue
 			}
 			failure := found.outcome()
 			rows[i].External = failure.Reference
@@ -217,22 +220,6 @@ func (j *job) recordVerdicts(verdicts []verdict) error {
 	return err
 }
 
-// recordVerdictsInVersion2 fails payouts by the command of the release before, which remembers no verdict.
-func (j *job) recordVerdictsInVersion2(verdicts []verdict) error {
-	var failures []statement.Outcome
-	for _, found := range verdicts {
-		j.tell(&found, payment.Heeded{Before: found.before, Finding: found.finding})
-		switch {
-		case found.before != payment.Submitted:
-		case found.finding.Fails():
-			failures = append(failures, found.outcome())
-		default:
-			j.result.note("The upgrade is not finalized, so an acceptance is not remembered and a doubt raises no alarm. Import the report again afterwards.")
-		}
-	}
-	return j.conclude(failures)
-}
-
 // doubts say why a rejection fails nothing.
 var doubts = map[payment.Finding]string{
 	payment.Duplicate:    "for a reason that may mean a duplicate",
@@ -245,16 +232,18 @@ func (j *job) tell(v *verdict, h payment.Heeded) {
 	said := strings.TrimSpace(v.status.Verdict + " " + v.status.Code)
 	switch {
 	case h.Late:
-		j.result.note("The bank has accepted payout %s, whose money was given back. If the bank pays it, the customer has the money twice.", v.payout)
-	case h.Finding.Accepts(), h.Finding == payment.NameMismatch && h.Before != payment.Submitted:
+		j.result.note("The bank has accepted payout %s, whose money was given back. If the bank pays it, the customer has the money twice.", v.Payout)
+	case h.Finding.Accepts(), h.Finding == payment.Noted, h.Finding == payment.NameMismatch && h.Before != payment.Submitted:
+	case v.Report.NameCheck == payment.UnknownMatch:
+		j.result.note("Batch %d has payees whose names do not match, and the report does not say which. Release or cancel it at the bank.", v.batch)
 	case h.Finding == payment.NameMismatch:
-		j.result.note("The payee's name of payout %s does not match the account (%s). It stays under way: release or cancel it at the bank.", v.payout, said)
+		j.result.note("The payee's name of payout %s does not match the account (%s). It stays under way: release or cancel it at the bank.", v.Payout, said)
 	case h.Before == payment.Failed, h.Before == payment.Returned:
 		j.result.Known++
 	case h.Before != payment.Submitted:
-		j.result.note("The bank has rejected payout %s, which is %s and stays so. If it was debited, a statement will show its return.", v.payout, h.Before)
+		j.result.note("The bank has rejected payout %s, which is %s and stays so. If it was debited, a statement will show its return.", v.Payout, h.Before)
 	case h.Finding.Fails():
-		j.result.note("The bank has rejected payout %s (%s), so it fails and its money goes back.", v.payout, cmp.Or(v.status.Code, "no code"))
+		j.result.note("The bank has rejected payout %s (%s), so it fails and its money goes back.", v.Payout, cmp.Or(v.status.Code, "no code"))
 	default:
 		j.result.note("The bank has refused payouts of batch %d (%s) %s. They stay under way, because it may pay them from another copy. "+
 			"Ask the bank, and fail those that it will not pay by a CSV of outcomes.", v.batch, said, doubts[h.Finding])

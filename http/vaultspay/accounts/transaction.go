@@ -6,7 +6,9 @@ import (
 	"coffer/fsm/card/issuing"
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
+	"coffer/fsm/payment"
 	"coffer/fsm/wallet/account"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
@@ -30,6 +32,7 @@ type transactionView struct {
 	Sender       *party            `json:"senderAccount"`
 	Receiver     *party            `json:"receiverAccount"`
 	Merchant     *account.Merchant `json:"merchant"`
+	payee.BankState
 }
 
 type transactionCard struct {
@@ -67,6 +70,11 @@ func showTransaction(v *store.View, people *personal.Reader, t *account.Transact
 		out.Receiver = showParty(v, people, t.Tenant, t.Receiver)
 	case iban != "":
 		out.Receiver = &party{Title: people.Text(t.Payee.Title), LastFour: lastFour(iban), IBAN: &iban}
+	}
+	if t.Type == account.Transfer {
+		if p, goesToBank := payment.OfRecord(v, t.Tenant, t.Number); goesToBank {
+			out.BankState = payee.ShowBankState(p.BankState(), people.Text)
+		}
 	}
 	if card, ok := issuing.Get(v, t.Tenant, t.Card.Number); ok {
 		out.Card = &transactionCard{card.Number, card.PAN.LastFour, card.Type}

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/account"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/secret"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
@@ -48,7 +49,7 @@ var words = wire.Words{
 func New(s api.Services) []api.Area {
 	a := &area{s}
 	sending := wire.Area("transfers", "/tc/api/v1", "Transfers", words, a.sendRoutes())
-	sending.Tellers = map[string]api.Teller{transfer.PerformedEvent: tellPerformed}
+	sending.Tellers = map[string]api.Teller{transfer.PerformedEvent: tellPerformed, transfer.UpdatedEvent: a.tellUpdated}
 	return []api.Area{
 		wire.Area("bank", "/be/api/v1", "Bank entries", words, a.entryRoutes()),
 		wire.Area("funding", wire.Simulator, "Sandbox", words, a.fundingRoutes()),
@@ -83,4 +84,18 @@ func tellPerformed(v *store.View, e outbox.Event) []api.Message {
 	t, _ := account.FindTransaction(v, e.Tenant, e.Text("transaction"))
 	data := performed{t.UUID(), int64(t.Amount), t.Currency, e.Text("state"), wire.OrNull(t.Reference)}
 	return []api.Message{{User: e.Users[0], Type: "TRANSACTION_PERFORMED", Data: data}}
+}
+
+type updated struct {
+	performed
+	payee.BankState
+}
+
+func (a *area) tellUpdated(v *store.View, e outbox.Event) []api.Message {
+	t, _ := account.FindTransaction(v, e.Tenant, e.Text("transaction"))
+	data := updated{
+		performed: performed{t.UUID(), int64(t.Amount), t.Currency, string(account.Pending), wire.OrNull(t.Reference)},
+		BankState: payee.ShowBankState(payment.BankStateOf(&e), a.Personal.In(v).Text),
+	}
+	return []api.Message{{User: e.Users[0], Type: payment.UpdatedEvent, Data: data}}
 }

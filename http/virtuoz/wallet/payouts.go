@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 
+	"coffer/fsm/identity"
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/money"
 	"coffer/fsm/money/asset"
@@ -68,13 +69,15 @@ type payout struct {
 	Approvals *wire.Approvals `json:"approvals"`
 	CreatedAt api.Time        `json:"created_at"`
 	UpdatedAt api.Time        `json:"updated_at"`
+	payee.SnakeBankState
 }
 
-func showPayout(t *funds.Transaction, to payment.BankAccount, staff bool) payout {
+func showPayout(t *funds.Transaction, to payment.BankAccount, bank payee.BankState, staff bool) payout {
 	return payout{
 		ID: t.ID, Amount: wire.Format(t.Amount, t.Currency), Currency: t.Currency, Name: wire.Text(to.Owner), Account: wire.Text(to.Number),
 		BankCode: wire.Text(cmp.Or(to.BIC, to.BankCode)), Country: wire.Text(to.Country), Reference: wire.Text(to.Note),
 		Status: t.PayoutStatus(), Approvals: wire.ApprovalsOf(t.Approvals, staff), CreatedAt: api.Time(t.CreatedAt), UpdatedAt: api.Time(t.UpdatedAt),
+		SnakeBankState: payee.SnakeBankState(bank),
 	}
 }
 
@@ -93,7 +96,7 @@ func (a *area) requestPayout(c *api.Call, in payoutRequest) (payout, error) {
 	t, err := funds.RequestPayout.Submit(c, a.Proposer, funds.Payout{
 		Amount: in.Minor(), Currency: in.Currency, Destination: personal.SealValue(key, to), Description: key.Seal(in.Reference),
 	})
-	return showPayout(&t, to, false), err
+	return showPayout(&t, to, payee.ShowBankState(payment.BankState{}, key.Text), false), err
 }
 
 func (a *area) payouts(c *api.Call, in listRequest) (out wire.List[payout], err error) {
@@ -104,7 +107,8 @@ func (a *area) payouts(c *api.Call, in listRequest) (out wire.List[payout], err 
 		}
 		people, staff := a.Personal.In(v), rbac.IsStaff(v, c.Actor())
 		out = wire.ListOf(funds.PayoutsOf(v, user, in.Cursor.Store()), in.Page, func(t funds.Transaction) payout {
-			return showPayout(&t, personal.Value[payment.BankAccount](people, t.Destination), staff)
+			p, _ := payment.Get(v, identity.VirtuOZ, t.ID)
+			return showPayout(&t, personal.Value[payment.BankAccount](people, t.Destination), payee.ShowBankState(p.BankState(), people.Text), staff)
 		})
 		return nil
 	})

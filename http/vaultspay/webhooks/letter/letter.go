@@ -21,7 +21,7 @@ var Webhooks = api.Webhooks{Write: write, Sign: sign, ID: ulid, Types: []string{
 	"card.status.pending", "card.status.issuance_in_progress", "card.status.pending_verification", "card.status.active",
 	"card.status.freeze", "card.status.block", "card.status.closed", "card.status.expired", "card.pin_set",
 	"card.transaction.authorised", "card.transaction.declined", "card.transaction.posted", "card.transaction.reversed", "card.transaction.refunded",
-	"TRANSACTION_PERFORMED", "user.kyc.status_changed", "dispute.status_changed", "settlement.ready", Ping,
+	"TRANSACTION_PERFORMED", "user.kyc.status_changed", "dispute.status_changed", "settlement.ready", "payout.updated", Ping,
 }}
 
 // Head is what every body begins with.

@@ -1,0 +1,92 @@
+package book_test
+
+import (
+	"testing"
+
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+// withID imports a line with one end-to-end id. A debit is a recall.
+func (s *shop) withID(amount ledger.Amount) store.ID {
+	return s.ImportLine(payment.Line{Day: payment.DayOf(s.Clock), Amount: amount, Currency: "EUR", EndToEnd: 7, Reversal: amount < 0}, payment.Receipt{})
+}
+
+func TestRecalledMoneyStaysOnItsAccountWhicheverLineComesFirst(t *testing.T) {
+	for _, order := range [][]string{{"credit", "book", "recall"}, {"credit", "recall", "book"}, {"recall", "credit", "book"}} {
+		s := boundShop(t)
+		var credit, recall store.ID
+		for _, step := range order {
+			switch step {
+			case "credit":
+				credit = s.withID(60)
+			case "recall":
+				recall = s.withID(-40)
+			default:
+				fsmtest.Must(s.Machine, book.BookLine, posting(credit, move("cash", "bob", 60)))
+			}
+		}
+		_ = fsmtest.Rejects(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("bob", "ann", 21)}}, ledger.ErrFunds)
+		_ = fsmtest.Rejects(s.Machine, book.PlaceHold, book.Placing{Posting: move("bob", "ann", 21)}, ledger.ErrFunds)
+		_ = fsmtest.Rejects(s.Machine, book.OrderPayout, bank.PayoutOrder("rent", "bob", 21), ledger.ErrFunds)
+		s.Book(book.Posting{Debit: "bob", Credit: "ann", Amount: 60, UpTo: true})
+		s.has("bob", 40, 0)
+
+		fsmtest.Must(s.Machine, book.BookLine, posting(recall, move("bob", "cash", 40)))
+		s.Book(move("ann", "bob", 5))
+		s.Book(move("bob", "ann", 5))
+		s.has("bob", 0, 0)
+	}
+}
+
+func TestARecallIsDismissedOnlyAfterItsCredit(t *testing.T) {
+	s := boundShop(t)
+	credit, recall := s.withID(60), s.withID(-60)
+	s.As(bank.Root)
+	_ = fsmtest.Rejects(s.Machine, payment.EndUnmatched, payment.Ending{ID: recall}, payment.ErrRecallOpen)
+	fsmtest.Must(s.Machine, payment.EndUnmatched, payment.Ending{ID: credit})
+	fsmtest.Must(s.Machine, payment.EndUnmatched, payment.Ending{ID: recall})
+}
+
+func TestAtGuardLevel4ARecallWithholdsNothing(t *testing.T) {
+	s := boundShop(t)
+	fsmtest.Must(s.Machine, book.BookLine, posting(s.withID(60), move("cash", "bob", 60)))
+	recall := s.withID(-60)
+	s.Set("COFFER_GUARD_LEVEL", "4")
+	s.Book(move("bob", "ann", 60))
+	bank.By(s.Bank, bank.Root, payment.EndUnmatched, payment.Ending{ID: recall})
+	s.has("bob", 0, 0)
+}
+
+func TestAReturnThatPeopleHaveBookedTakesOneLineAndNoRefund(t *testing.T) {
+	s := boundShop(t)
+	p := s.submitted("ann", 50)
+	s.StateLine(-50, bank.Naming(p, false))
+	bank.By(s.Bank, bank.Root, payment.ImportOutcomes, payment.Outcomes{Tenant: "shop", Rows: []payment.Outcome{{Payout: p.ID, Returned: true, External: "PORTAL"}}})
+	nameless := s.StateLine(50, payment.Receipt{})
+	s.refusesBooking(posting(nameless, move("cash", "ann", 50)), payment.ErrMayBePayout)
+	fsmtest.Must(s.Machine, book.BookLine, paying(nameless, p))
+	s.Equal(s.line(nameless).State.Transaction, s.payout(p).State.Out.ReturnTransaction)
+
+	again := s.StateLine(50, bank.Naming(p, true))
+	s.refusesBooking(paying(again, p), book.ErrLineMismatch)
+	s.refusesBooking(posting(again, move("cash", "ann", 50)), payment.ErrMayBePayout)
+	s.has("ann", 1000, 300)
+}
+
+func TestALostReferenceCreditsItsAccountBesideANewOne(t *testing.T) {
+	const lost = "RF18123456789"
+	s := boundShop(t)
+	drawn := s.payIn("bob")
+	for range 2 {
+		s.Equal(fsmtest.Must(s.Machine, book.GiveReference, book.OfAccount{Name: "bob", Reference: lost}).Reference, lost)
+	}
+	_ = fsmtest.Rejects(s.Machine, book.GiveReference, book.OfAccount{Name: "ann", Reference: lost}, payment.ErrReferenceRefused)
+	s.StateLine(1, drawn)
+	s.StateLine(2, payment.Receipt{Reference: lost})
+	s.has("bob", 3, 0)
+}

@@ -1,0 +1,184 @@
+package payment
+
+import (
+	"cmp"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// This file has what only the entries up to version 4, and ledgers at guard level 4, need. It must not change what they write.
+
+func (p *Payment) takeVerdictInVersion4(ctx *fsm.Context, v Verdict) (Heeded, error) {
+	v.Finding = p.weigh(v.Finding)
+	heeded := Heeded{Before: p.Status, Finding: v.Finding, Late: p.acceptedLate(v.Finding)}
+	return heeded, p.heed(ctx, v)
+}
+
+func (l *Line) attachInVersion4(ctx *fsm.Context, payout store.ID) error {
+	if IsBound(ctx, l.Tenant) {
+		return l.payInLedger(ctx, payout)
+	}
+	whole, _ := LineAt(ctx, l.Tenant, l.Entry)
+	return l.payShare(ctx, payout, whole.External)
+}
+
+// checkNotPayoutAtLevel4 guards only debits, and only in a ledger those of settled payouts.
+func (u *Unmatched) checkNotPayoutAtLevel4(ctx *fsm.Context, bearer store.ID, amount ledger.Amount) error {
+	if !u.Debit || u.Payment != "" && !IsBound(ctx, u.Tenant) {
+		return nil
+	}
+	awaited := u.submittedPayoutsOf(ctx, bearer)
+	if settledByOutcome.Ready(ctx) {
+		for _, p := range settledByOutcome.Scan(ctx, bearer, nil) {
+			if p.EndedAt < ctx.Now.Add(-debitDays*store.Day) {
+				break
+			}
+			if p.AwaitsDebit(ctx) {
+				awaited = append(awaited, p)
+			}
+		}
+	}
+	return checkNotDebitOf(ctx, amount, awaited)
+}
+
+// weigh turns a rejection into a doubt if earlier reports say that another copy may be paid.
+func (p *Payment) weigh(f Finding) Finding {
+	switch {
+	case !f.Fails():
+		return f
+	case p.Out.Doubt != "" && p.Out.Doubt != NameMismatch:
+		return p.Out.Doubt
+	case p.Out.Taken == Accepted, p.Out.Taken == Checked && f != Unpayable:
+		return Contradicted
+	}
+	return f
+}
+
+func (p *Payment) acceptedLate(f Finding) bool {
+	return f == Accepted && p.Out.Taken != Accepted && p.Status == Failed && !p.Out.Bounced
+}
+
+// heed applies a verdict to its payout. The caller has already decided which finding counts.
+func (p *Payment) heed(ctx *fsm.Context, v Verdict) error {
+	mayReplaceDoubt := p.Out.Doubt == "" || p.Out.Doubt == NameMismatch
+	switch {
+	case p.acceptedLate(v.Finding):
+		p.Out.Taken = Accepted
+		p.raiseAcceptedLate(ctx)
+	case p.Status != Submitted:
+		return nil
+	case v.Finding.Fails():
+		return p.release(ctx, cmp.Or(v.Reason, ReturnedByBank), v.External)
+	case v.Finding.Accepts() && p.Out.Taken != Accepted:
+		p.Out.Taken = v.Finding
+	case !v.Finding.Accepts() && mayReplaceDoubt:
+		p.Out.Doubt = v.Finding
+	default:
+		return nil
+	}
+	payments.Put(ctx, *p)
+	return nil
+}
+
+// settledByOutcome holds few rows, because most payouts are settled by their lines.
+var settledByOutcome = store.AddIndex(payments, "settled_by_outcome", func(p *Payment) (store.Pair[store.ID, store.Newest], bool) {
+	return store.PairOf(p.Wallet, store.Newest(p.EndedAt)), p.OfLedger() && p.Out.SettledBy == ByOutcome
+}).Since(4)
+
+func (l *Line) payInLedger(ctx *fsm.Context, payout store.ID) error {
+	p, _ := payments.Get(ctx, payout)
+	if p.Status == Failed { // Its debit cancels its return, or waits as if it had named the payout.
+		matched, err := p.matchPayout(ctx, l.receipt())
+		l.follow(ctx, matched)
+		return err
+	}
+	p.Out.SettledBy = ByLine
+	external := l.External
+	if p.taken(ctx, external) {
+		external = "" // A file of outcomes has used the line's id.
+	}
+	if p.Status != Submitted {
+		p.save(ctx)
+	} else if err := p.settle(ctx, external); err != nil {
+		return err
+	}
+	u := l.unmatched()
+	u.Payment = p.ID
+	u.Posted(ctx, p.Transaction)
+	return nil
+}
+
+// payShare takes a part of the line whole for a payout's debit.
+func (l *Line) payShare(ctx *fsm.Context, payout store.ID, whole string) error {
+	p, _ := payments.Get(ctx, payout)
+	if p.External == whole { // A file of outcomes has given it the id of the whole line.
+		p.External = l.External
+		p.save(ctx)
+	}
+	if err := l.endPayout(ctx, &p); err != nil {
+		return err
+	}
+	p, _ = payments.Get(ctx, payout)
+	p.Out.SettledBy = ByLine
+	p.save(ctx)
+	return nil
+}
+
+// endPayout ends a payout by a line of its amount. If people have ended it already, the line is closed.
+func (l *Line) endPayout(ctx *fsm.Context, p *Payment) error {
+	closed := l.closed(ctx, AsDismissed)
+	defer asImport(ctx)()
+	credit, err := p.matchPayout(ctx, &Receipt{External: l.External, Amount: p.Amount, Currency: p.Currency, Debit: l.Amount < 0, Reversal: l.Amount > 0})
+	switch {
+	case err != nil || credit.Reason == "":
+		return err
+	case credit.Reason != OtherState:
+		return refusalFor(credit.Reason)
+	}
+	closed.Payment = p.ID
+	unmatched.Put(ctx, closed)
+	return nil
+}
+
+// recalled is what the bank has taken back by debits that wait.
+type recalled struct {
+	from  map[store.ID]ledger.Amount // by the account that was credited
+	lines map[string]bool            // the ids of the credits
+}
+
+// waitingRecalls also finds the recalls that were imported before version 5, which withhold nothing.
+func waitingRecalls(r store.Reader, tenant string) recalled {
+	all := recalled{from: map[store.ID]ledger.Amount{}, lines: map[string]bool{}}
+	for _, u := range AllUnmatched(r, tenant, true, nil) {
+		if !u.Debit || u.Rail != Bank || u.Reason == Doubtful {
+			continue
+		}
+		l, _ := LineOf(r, tenant, u.External)
+		if !l.Reversal {
+			continue
+		}
+		account := HolderOfReference(r, tenant, u.Reference)
+		credit, found := l.recalledCredit(r)
+		if found {
+			account = credit.creditedAccount(r)
+			all.lines[credit.External] = true
+		}
+		all.from[account] = min(all.from[account]+u.Amount, ledger.MaxAmount)
+	}
+	return all
+}
+
+// creditedAccount is empty for a credit that waits, or that was booked without a reference or a payment.
+func (l *Line) creditedAccount(r store.Reader) store.ID {
+	deposit, isDeposit := Find(r, l.Tenant, Bank, l.External)
+	u, _ := FindUnmatched(r, l.Tenant, Bank, l.External)
+	switch {
+	case isDeposit:
+		return deposit.Wallet
+	case u.Cleared == AsPosted:
+		return HolderOfReference(r, l.Tenant, u.Reference)
+	}
+	return ""
+}

@@ -1,0 +1,106 @@
+package payment
+
+import (
+	"iter"
+
+	"coffer/fsm"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+var revived = store.AddIndex(payments, "revived", func(p *Payment) (all, bool) {
+	return store.PairOf(store.Text(p.holder()), store.Newest(p.CreatedAt)), p.Attention() == Restored
+}).Since(5)
+
+// RevivedPayouts iterates over the payouts of a bank account that wait for DecideRevived, newest first.
+func RevivedPayouts(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payment] {
+	if !revived.Ready(r) {
+		return func(func(store.Cursor, Payment) bool) {}
+	}
+	return revived.Scan(r, store.Text(tenant), nil)
+}
+
+// RevivedPayout returns such a payout of any tenant, and the tenant of its bank account.
+func RevivedPayout(r store.Reader, id store.ID) (p Payment, tenant string, isRevived bool) {
+	p, _ = payments.Get(r, id)
+	return p, p.holder(), p.Attention() == Restored
+}
+
+// markRevived holds back the approved payouts of a backup, because each may have been cancelled and replaced since.
+func markRevived(ctx *fsm.Context, _ fsm.Nothing) error {
+	if !settings.RevivedPayoutsWait.On(ctx) {
+		return nil
+	}
+	var approved []Payment
+	for _, tenant := range BankTenants(ctx) {
+		for _, p := range ByStatus(ctx, tenant, Out, Approved, nil) {
+			if p.Rail == Bank {
+				approved = append(approved, p)
+			}
+		}
+	}
+	for _, p := range approved {
+		p.Out.Revived = true
+		p.save(ctx)
+	}
+	return nil
+}
+
+// Revival is the input of DecideRevived.
+type Revival struct {
+	Tenant string   `cbor:"1,keyasint"`
+	Epoch  uint32   `cbor:"2,keyasint"`           // of the restore, so that an approval does not count for a later one
+	Payout store.ID `cbor:"3,keyasint,omitempty"` // empty to confirm all, up to MaxBatch
+	Cancel bool     `cbor:"4,keyasint,omitempty"`
+}
+
+// DecideRevived lets revived payouts go to the bank, or cancels one, and returns how many it has decided. It waits for
+// ResumeExports, because the bank may have them. Under dual control, letting them go takes a second operator.
+var DecideRevived = fsm.Command[Revival, int64]{
+	Name: "payment.decide_revived/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoRestore, ErrPaused, ErrPayoutState},
+}
+
+func decideRevived(ctx *fsm.Context, c Revival) (int64, error) {
+	switch restore := RestoreOf(ctx, c.Tenant); {
+	case ctx.Actor.Kind != fsm.Operator:
+		return 0, fsm.ErrNotPermitted
+	case c.Epoch == 0 || c.Epoch != restore.Epoch:
+		return 0, ErrNoRestore
+	case !restore.Resumed:
+		return 0, ErrPaused.With(fsm.Text("reason", "First run coffer payment resume --tenant "+c.Tenant))
+	}
+	chosen := c.Payouts(ctx)
+	if len(chosen) == 0 {
+		return 0, ErrPayoutState
+	}
+	if c.Cancel {
+		return 1, chosen[0].cancelRevived(ctx)
+	}
+	if err := DecideRevived.Agreed(ctx, c); err != nil {
+		return 0, err
+	}
+	for _, p := range chosen {
+		p.Out.Revived = false
+		p.save(ctx)
+	}
+	return int64(len(chosen)), nil
+}
+
+// Payouts returns those that the command would decide.
+func (c *Revival) Payouts(r store.Reader) []Payment {
+	if c.Payout == "" && !c.Cancel {
+		newest, _ := store.Collect(RevivedPayouts(r, c.Tenant), MaxBatch)
+		return newest
+	}
+	if p, tenant, isRevived := RevivedPayout(r, c.Payout); isRevived && tenant == c.Tenant {
+		return []Payment{p}
+	}
+	return nil
+}
+
+func (p *Payment) cancelRevived(ctx *fsm.Context) error {
+	if p.Held(ctx) || p.Out.Claims > 0 || paidByHand(ctx, p.holder())[p.ID] {
+		return ErrPayoutState.With(fsm.Text("reason", "Screening, a flag or a request of staff holds it."))
+	}
+	return p.Cancel(ctx)
+}

@@ -1,0 +1,167 @@
+package payment
+
+import (
+	"slices"
+)
+
+// This file decides what an answer of the bank does to a payout. Money that may have left is never given back.
+// The manual's tables are made from these rules: run make golden after a change.
+
+// Rule is one row of those tables. The first row that fits counts, and the last one fits all.
+type Rule struct {
+	State  State
+	Answer string // what the bank says, in the manual's words
+	Result Result
+
+	fits  func(*answer) bool
+	doubt Finding // why the payout is in doubt, unless the answer says that itself
+}
+
+// State names the statuses to which a Rule applies.
+type State struct {
+	Name     string
+	statuses []Status // empty for all
+}
+
+var (
+	inAnyState     = State{Name: "any"}
+	whileSubmitted = State{"submitted", []Status{Submitted}}
+	// The bank may be ahead of the books: what is only approved was paid by hand, or before a restore.
+	whileUnderWay = State{"approved, submitted", []Status{Approved, Submitted}}
+	onceSettled   = State{"settled", []Status{Settled}}
+	onceFailed    = State{"failed", []Status{Failed}}
+	onceEnded     = State{"settled, failed, returned", []Status{Settled, Failed, Returned}}
+)
+
+// Result is what a Rule does, in the manual's words.
+type Result string
+
+// The results.
+const (
+	ChangesNothing  Result = "nothing changes"
+	StaysSubmitted  Result = "it stays submitted"
+	GetsDoubt       Result = "`in_doubt`"
+	GetsNameCheck   Result = "`name_check`"
+	EndsNameCheck   Result = "`name_check` ends"
+	RaisesAlarm     Result = "the alarm `" + AcceptedLate + "` rises"
+	BecomesFailed   Result = "failed; amount and fee go back"
+	BecomesSettled  Result = "settled"
+	BecomesReturned Result = "returned; amount and fee go back"
+	TakesReference  Result = "it gets that reference, and nothing is posted"
+	TakesLine       Result = "the line is attached, and nothing is posted"
+	IsRefused       Result = "a line waits, and a row of outcomes is refused"
+)
+
+// ReportRules are for status reports.
+var ReportRules = []Rule{
+	{State: onceFailed, Answer: "accepted, which is news", fits: (*answer).acceptsLate, Result: RaisesAlarm},
+	{State: whileSubmitted, Answer: "accepted, or the name matches, after a mismatch", fits: (*answer).endsNameCheck, Result: EndsNameCheck},
+	{State: whileSubmitted, Answer: "a new mismatch of the name: `RVNM`, `RVMC`, or `RVCM` without a list of payouts", fits: (*answer).beginsNameCheck, Result: GetsNameCheck},
+	{State: whileSubmitted, Answer: "accepted, pending, or any other result of the name check", fits: finds(Checked, Accepted, Paid, Noted, NameMismatch), Result: StaysSubmitted},
+	{State: whileSubmitted, Answer: "rejected as a duplicate, such as `AM05`", fits: finds(Duplicate), Result: GetsDoubt},
+	{State: whileSubmitted, Answer: "rejected without a cause, such as a bare `MS03`, or as a whole file in words alone; `CANC`, `BLCK` or an unknown status", fits: finds(Unexplained), Result: GetsDoubt},
+	{State: whileSubmitted, Answer: "rejected after a credit that may be its refund, or as a whole file of which a part is paid", fits: finds(Contradicted), Result: GetsDoubt},
+	{State: whileSubmitted, Answer: "rejected while it is `in_doubt`, or after `ACSC` or `ACCC`", fits: (*answer).mayBePaid, Result: GetsDoubt, doubt: Contradicted},
+	{State: whileSubmitted, Answer: "rejected with an ISO cause, and it was sent once", fits: (*answer).rejectsOnlyCopy, Result: BecomesFailed},
+	{State: whileSubmitted, Answer: `rejected after a resend, or in words such as "already", unless singly for the payee's details`, fits: (*answer).mayRejectCopy, Result: GetsDoubt, doubt: Duplicate},
+	{State: whileSubmitted, Answer: "rejected after an acceptance, unless that was only `ACTC` or `PART` and the payee's details are wrong", fits: (*answer).contradictsAcceptance, Result: GetsDoubt, doubt: Contradicted},
+	{State: whileSubmitted, Answer: "any other rejection", fits: finds(Unpayable, Rejected), Result: BecomesFailed},
+	{State: inAnyState, Answer: "anything else", Result: ChangesNothing},
+}
+
+// OutcomeRules are for debits and returns, whether a statement line, a CSV of outcomes or a person tells of them.
+var OutcomeRules = []Rule{
+	{State: inAnyState, Answer: "a debit or return under the reference that it has", fits: (*answer).isKnown, Result: ChangesNothing},
+	{State: whileUnderWay, Answer: "debit", fits: finds(debited), Result: BecomesSettled},
+	{State: whileUnderWay, Answer: "return, before any debit", fits: finds(cameBack), Result: BecomesFailed},
+	{State: onceSettled, Answer: "return", fits: finds(cameBack), Result: BecomesReturned},
+	{State: onceEnded, Answer: "the debit that follows its return, or a settlement by hand without a reference", fits: (*answer).namesDebit, Result: TakesReference},
+	{State: onceEnded, Answer: "the first line for an outcome that is booked under another reference", fits: (*answer).isAwaited, Result: TakesLine},
+	{State: inAnyState, Answer: "anything else", Result: IsRefused},
+}
+
+// The findings of OutcomeRules. They are never stored.
+const (
+	debited  Finding = "debited"
+	cameBack Finding = "came_back"
+)
+
+// answer is what the bank says of a payout, with all that the rules ask about.
+type answer struct {
+	Verdict
+	payout        *Payment
+	copies        Copies
+	isAwaitedLine bool // it is a statement line, and the payout lacks one in that direction
+}
+
+func ruleFor(rules []Rule, a *answer) *Rule {
+	for i := range rules[:len(rules)-1] {
+		rule := &rules[i]
+		applies := len(rule.State.statuses) == 0 || slices.Contains(rule.State.statuses, a.payout.Status)
+		if applies && rule.fits(a) {
+			return rule
+		}
+	}
+	return &rules[len(rules)-1]
+}
+
+func finds(findings ...Finding) func(*answer) bool {
+	return func(a *answer) bool { return slices.Contains(findings, a.Finding) }
+}
+
+// isOutdated reports whether the bank has written a later report, which was imported first.
+func (a *answer) isOutdated() bool { return a.Report.isOlderThan(&a.payout.Out.Report) }
+
+func (a *answer) acceptsFirmly() bool { return a.Finding == Accepted || a.Finding == Paid }
+
+func (a *answer) acceptsLate() bool {
+	out := &a.payout.Out
+	cameBeforeRejection := a.Finding == Accepted && a.copies.SentOnce && a.isOutdated()
+	isNews := a.Finding.firmness() > out.Taken.firmness() || out.Report.isOlderThan(&a.Report)
+	return a.acceptsFirmly() && isNews && !cameBeforeRejection && !out.Bounced
+}
+
+func (a *answer) endsNameCheck() bool {
+	releases := a.acceptsFirmly() || a.Report.NameCheck == Match
+	return a.payout.Attention() == NameCheck && releases && !a.isOutdated()
+}
+
+func (a *answer) beginsNameCheck() bool {
+	out := &a.payout.Out
+	isReleased := out.Taken == Paid || out.Taken == Accepted && a.isOutdated()
+	return a.Finding == NameMismatch && out.Doubt == "" && out.Report.learnsNameCheck(&a.Report) && !isReleased
+}
+
+func (a *answer) mayBePaid() bool {
+	return a.Finding.Fails() && (a.payout.Attention() == InDoubt || a.payout.Out.Taken == Paid)
+}
+
+func (a *answer) rejectsOnlyCopy() bool {
+	return a.Finding.Fails() && a.HasISOCause && a.copies.SentOnce && !a.isOutdated()
+}
+
+func (a *answer) mayRejectCopy() bool {
+	holdsForEveryCopy := a.Finding == Unpayable && !a.OfFile
+	mayHaveCopy := a.HintsAtCopy || a.copies.Resent || a.OfFile && a.copies.MayHaveLostResend
+	return a.Finding.Fails() && mayHaveCopy && !holdsForEveryCopy
+}
+
+func (a *answer) contradictsAcceptance() bool {
+	taken := a.payout.Out.Taken
+	wasAccepted := a.FileWasTaken || taken == Accepted || taken == Checked && a.Finding != Unpayable
+	return a.Finding.Fails() && wasAccepted
+}
+
+func (a *answer) isKnown() bool {
+	if a.Finding == cameBack {
+		return a.External == a.payout.Out.ReturnedBy
+	}
+	return a.External == a.payout.External
+}
+
+func (a *answer) namesDebit() bool {
+	p := a.payout
+	return a.Finding == debited && p.hasLeft() && p.External == "" && p.Out.SettledBy != ByLine
+}
+
+func (a *answer) isAwaited() bool { return a.isAwaitedLine }

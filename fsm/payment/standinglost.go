@@ -1,0 +1,86 @@
+package payment
+
+import (
+	"fmt"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// maxReferencesOfWallet is how many standing references one wallet or account can have.
+const maxReferencesOfWallet = 8
+
+// slotOf is the key under which a wallet has one of its references.
+func slotOf(wallet store.ID, further uint64) store.ID {
+	if further == 0 {
+		return wallet
+	}
+	return store.ID(fmt.Sprint(wallet, " ", further))
+}
+
+// ErrReferenceRefused refuses a pay-in reference that somebody enters. Its detail "reason" says why.
+var ErrReferenceRefused = fsm.Reject(fsm.Conflict, "bank_reference_refused")
+
+func refuseReference(reason string) *fsm.Rejection {
+	return ErrReferenceRefused.With(fsm.Text("field", "reference"), fsm.Text("reason", reason))
+}
+
+// ErrReferenceTaken is ErrReferenceRefused for a reference that somebody else has.
+var ErrReferenceTaken = refuseReference("belongs to another account")
+
+// ReferenceEntered lets a domain with references of its own refuse one, or refuse an unknown customer of its tenant.
+var ReferenceEntered = fsm.NewHook[Standing]("payment.reference_entered")
+
+// Enter gives a wallet a reference that a restore has lost. One that it has drawn meanwhile works too. The caller has checked the wallet.
+func (s Standing) Enter(ctx *fsm.Context) error {
+	if err := s.check(ctx); err != nil || standings.Has(ctx, store.Text(s.Reference)) {
+		return err
+	}
+	for s.Further = range uint64(maxReferencesOfWallet) {
+		if _, isUsed := standingOfWallet.Get(ctx, slotOf(s.Wallet, s.Further)); !isUsed {
+			standings.Put(ctx, s)
+			return nil
+		}
+	}
+	return refuseReference(fmt.Sprintf("would be more than the %d that an account can have", maxReferencesOfWallet))
+}
+
+func (s Standing) check(ctx *fsm.Context) error {
+	read, isReference := FindReference(s.Reference)
+	if !isReference || read != s.Reference {
+		return refuseReference("must be RF and 11 digits, with fitting check digits")
+	}
+	known, isStanding := standings.Get(ctx, store.Text(s.Reference))
+	_, isCheckouts := byReference.Get(ctx, store.Text(s.Reference))
+	_, isPartners := payingPartner(ctx, identity.Qash, s.Reference)
+	if isCheckouts || isPartners || isStanding && known.Wallet != s.Wallet {
+		return ErrReferenceTaken
+	}
+	return ReferenceEntered.Fire(ctx, s)
+}
+
+// EnterReference is Standing.Enter for operators. Under dual control it takes two, because it decides who gets payers' money.
+var EnterReference = fsm.Command[Standing, fsm.Nothing]{
+	Name: "payment.enter_reference/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayee, ErrReferenceRefused},
+}
+
+func enterReference(ctx *fsm.Context, s Standing) (fsm.Nothing, error) {
+	a, _ := ledger.Get(ctx, s.Wallet)
+	isWallet := s.Tenant == identity.AEVION && a.Code == ledger.Customer
+	isAccount := a.Tenant == s.Tenant && (isWallet || IsBound(ctx, s.Tenant))
+	switch {
+	case ctx.Actor.Kind != fsm.Operator:
+		return fsm.Nothing{}, fsm.ErrNotPermitted
+	case !isAccount && s.Tenant != identity.VirtuOZ:
+		return fsm.Nothing{}, ErrNoPayee
+	}
+	if err := s.check(ctx); err != nil {
+		return fsm.Nothing{}, err
+	}
+	if err := EnterReference.Agreed(ctx, s); err != nil {
+		return fsm.Nothing{}, err
+	}
+	return fsm.Nothing{}, s.Enter(ctx)
+}

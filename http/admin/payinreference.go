@@ -1,0 +1,46 @@
+package admin
+
+import (
+	"fmt"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/http/api"
+	"coffer/http/rail/statement"
+	"coffer/store"
+)
+
+// PayInReference is one that a restore has lost, with whom it belongs to.
+type PayInReference struct {
+	Tenant    string `json:"tenant" validate:"required,max=100"`
+	Account   string `json:"account" validate:"required,max=200" doc:"The name of a ledger's account, or the id of a wallet of AEVION or of a customer of VirtuOZ"`
+	Reference string `json:"reference" validate:"required,max=40"`
+}
+
+var referenceCodes = api.Codes{
+	payment.ErrNoPayee.Code:          {Message: "The tenant has no such account. Name an account of a ledger with a bank, a wallet of aevion or a customer of virtuoz."},
+	payment.ErrReferenceRefused.Code: {Message: "The account cannot get this reference:"},
+}
+
+func (a *area) enterReference(c *api.Call, in PayInReference) (PayInReference, error) {
+	in.Reference = statement.Compact(in.Reference)
+	lost := payment.Standing{Tenant: in.Tenant, Wallet: store.ID(in.Account), Reference: in.Reference}
+	err := c.Read(func(v *store.View) error {
+		if id, isNamed := ledger.OwnID(v, in.Tenant, in.Account); isNamed {
+			lost.Wallet = id
+		}
+		return nil
+	})
+	if err == nil {
+		_, err = payment.EnterReference.Submit(c, a.Proposer, lost)
+	}
+	return in, err
+}
+
+func describeReference(v *store.View, s payment.Standing) string {
+	account := string(s.Wallet)
+	if ledger.IsOwn(s.Wallet) {
+		account = ledger.NameOf(v, s.Wallet)
+	}
+	return fmt.Sprintf("credit all transfers with the reference %s to %s of %s", s.Reference, account, s.Tenant)
+}

@@ -1,0 +1,76 @@
+package admin
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/http/api"
+	"coffer/store"
+)
+
+// Confirmed counts the revived payouts that may now go to the bank.
+type Confirmed struct {
+	Count int64 `json:"count"`
+}
+
+type revivedOf struct {
+	Tenant string `json:"tenant" validate:"required,max=100"`
+}
+
+var revivalCodes = api.Codes{
+	payment.ErrPaused.Code:      {Message: "The bank may have had the payout since the backup."},
+	payment.ErrPayoutState.Code: {Message: "No payout of this tenant waits since a restore."},
+}
+
+func (a *area) confirmAllRevived(c *api.Call, in revivedOf) (out Confirmed, err error) {
+	revival := payment.Revival{Tenant: in.Tenant}
+	err = c.Read(func(v *store.View) error {
+		revival.Epoch = payment.RestoreOf(v, in.Tenant).Epoch
+		return nil
+	})
+	if err == nil {
+		out.Count, err = payment.DecideRevived.Submit(c, a.Proposer, revival)
+	}
+	return out, err
+}
+
+// decideIfRevived decides a payout of any tenant that a restore has revived. For any other it returns zero.
+func (a *area) decideIfRevived(c *api.Call, id store.ID, cancels bool) (out DecidedPayout, err error) {
+	var revival payment.Revival
+	err = c.Read(func(v *store.View) error {
+		if p, tenant, isRevived := payment.RevivedPayout(v, id); isRevived {
+			revival = payment.Revival{Tenant: tenant, Epoch: payment.RestoreOf(v, tenant).Epoch, Payout: id, Cancel: cancels}
+			out = DecidedPayout{ID: id, Status: string(payment.Approved), Amount: p.Amount, Currency: p.Currency}
+		}
+		return nil
+	})
+	if err != nil || out.ID == "" {
+		return out, err
+	}
+	if cancels {
+		out.Status = payment.Cancelled
+	}
+	_, err = payment.DecideRevived.Submit(c, a.Proposer, revival)
+	return out, err
+}
+
+// describeRevival says in words what a second operator is asked to let go to the bank.
+func describeRevival(v *store.View, c payment.Revival) string {
+	payouts := c.Payouts(v)
+	sums := map[string]ledger.Amount{}
+	for _, p := range payouts {
+		sums[p.Currency] = sums[p.Currency].PlusCapped(p.Amount)
+	}
+	words := fmt.Sprintf("send all payouts of %s that the restore has revived (%d)", c.Tenant, len(payouts))
+	if c.Payout != "" {
+		words = fmt.Sprintf("send payout %s of %s, which the restore has revived", c.Payout, c.Tenant)
+	}
+	for _, currency := range slices.Sorted(maps.Keys(sums)) {
+		words += fmt.Sprintf(", %s %s", money.Format(sums[currency], currency), currency)
+	}
+	return words
+}

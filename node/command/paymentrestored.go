@@ -1,0 +1,33 @@
+package command
+
+import (
+	"context"
+
+	"coffer/http/admin"
+	"coffer/store/visible"
+)
+
+type paymentApproveRestoredCommand struct{}
+
+// Run says how many payouts will go to the bank.
+func (*paymentApproveRestoredCommand) Run(ctx context.Context, p *paymentCommand) error {
+	done, err := p.operator().ApproveRestored(ctx, p.Tenant)
+	if err == nil {
+		visible.Printf("approved: %d\n", done.Count)
+	}
+	return err
+}
+
+type paymentReferenceCommand struct {
+	Account   string `arg:"" help:"The name of a ledger's account, or the id of a wallet of AEVION or of a customer of VirtuOZ."`
+	Reference string `arg:"" help:"The reference as payers write it, which begins with RF."`
+}
+
+// Run says who gets the transfers with the reference from now on.
+func (r *paymentReferenceCommand) Run(ctx context.Context, p *paymentCommand) error {
+	entered, err := p.operator().EnterReference(ctx, admin.PayInReference{Tenant: p.Tenant, Account: r.Account, Reference: r.Reference})
+	if err == nil {
+		visible.Printf("%s now credits %s\n", entered.Reference, entered.Account)
+	}
+	return err
+}
