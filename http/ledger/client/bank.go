@@ -93,6 +93,11 @@ func (c *Client) BankReference(ctx context.Context, name string, options ...Opti
 	return call[BankReference](ctx, c, http.MethodPost, pathOf("/accounts", name, "/bank-reference"), nil, options)
 }
 
+// RestoreBankReference gives an account a reference again that a restore has lost. It needs the scope bank.
+func (c *Client) RestoreBankReference(ctx context.Context, name, reference string, options ...Option) (BankReference, error) {
+	return call[BankReference](ctx, c, http.MethodPost, pathOf("/accounts", name, "/bank-reference"), map[string]string{"reference": reference}, options)
+}
+
 // BankLine returns a line by its id.
 func (c *Client) BankLine(ctx context.Context, id string) (BankLine, error) {
 	return call[BankLine](ctx, c, http.MethodGet, pathOf("/bank/lines", id, ""), nil, nil)

@@ -42,6 +42,17 @@ type Payout struct {
 	TransactionID       string    `json:"transactionId"`       // the transaction that settled it
 	ReturnTransactionID string    `json:"returnTransactionId"` // the transaction that credited it back
 	CreatedAt           time.Time `json:"createdAt"`
+
+	Attention  string    `json:"attention"`  // why it waits for a person: in_doubt, name_check, restored, or empty
+	BankStatus string    `json:"bankStatus"` // the code in the bank's latest status report
+	BankReason string    `json:"bankReason"`
+	NameCheck  NameCheck `json:"nameCheck,omitzero"`
+}
+
+// NameCheck is how the bank has compared the payee's name with that of the account. It is zero until then.
+type NameCheck struct {
+	Result string `json:"result"` // match, close_match, no_match, not_possible or unknown
+	Name   string `json:"name"`   // that of the account, for a close match
 }
 
 // OrderPayout orders a payout, and holds its money until the bank has paid it. Repeating a reference
@@ -60,7 +71,7 @@ func (c *Client) Payout(ctx context.Context, id string) (Payout, error) {
 	return call[Payout](ctx, c, http.MethodGet, pathOf("/payouts", id, ""), nil, nil)
 }
 
-// Payouts lists payouts, oldest first. The query may name a status, a debit account or a reference.
+// Payouts lists payouts, oldest first. The query may name a status, an attention, a debit account or a reference.
 func (c *Client) Payouts(ctx context.Context, query url.Values) iter.Seq2[Payout, error] {
 	return List[Payout](ctx, c, "/payouts", query)
 }

@@ -60,6 +60,7 @@ type Account struct {
 	Balance   int64             `json:"balance"`
 	Held      int64             `json:"held"`
 	Available int64             `json:"available"`
+	Recalled  int64             `json:"recalled,omitempty"` // the part of Available that the bank has taken back
 	Metadata  map[string]string `json:"metadata"`
 	CreatedAt time.Time         `json:"createdAt"`
 }

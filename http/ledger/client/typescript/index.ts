@@ -148,6 +148,11 @@ export class Ledger {
     return this.request("POST", pathOf("/accounts", name, "/bank-reference"), {}, options);
   }
 
+  /** Gives an account a reference again that a restore has lost. It needs the scope bank. */
+  restoreBankReference(name: string, reference: string, options?: Options): Promise<BankReference> {
+    return this.request("POST", pathOf("/accounts", name, "/bank-reference"), { reference }, options);
+  }
+
   bankLine(id: string, options?: Options): Promise<BankLine> {
     return this.request("GET", pathOf("/bank/lines", id), undefined, options);
   }

@@ -1,6 +1,6 @@
 """The client of Coffer's ledger API. It needs only the standard library. Begin with Ledger."""
 
-from .bank import BankLine, BankReference, Counterparty, LineBooking, NewPayout, OpenItem, Payee, Payout, Reconciliation, ReconciliationItem
+from .bank import BankLine, BankReference, Counterparty, LineBooking, NameCheck, NewPayout, OpenItem, Payee, Payout, Reconciliation, ReconciliationItem
 from .errors import LedgerError
 from .ledger import Ledger, Options
 from .models import (
@@ -60,6 +60,7 @@ __all__ = [
     "Line",
     "LineBooking",
     "Metadata",
+    "NameCheck",
     "NewAccount",
     "NewBatch",
     "NewHold",

@@ -82,7 +82,21 @@ class NewPayout(_NewPayout, total=False):
     text: str  # for the payee's statement
 
 
-class Payout(TypedDict):
+class NameCheck(TypedDict):
+    """How the bank has compared the payee's name with that of the account."""
+
+    result: Literal["match", "close_match", "no_match", "not_possible", "unknown"]
+    name: str | None  # that of the account, for a close match
+
+
+class _BankState(TypedDict, total=False):  # A node of release 0.4 lacks these.
+    attention: Literal["in_doubt", "name_check", "restored"] | None  # why the payout waits for a person
+    bankStatus: str | None  # the code in the bank's latest status report
+    bankReason: str | None
+    nameCheck: NameCheck | None
+
+
+class Payout(_BankState):
     """A payout that was ordered."""
 
     id: str

@@ -182,6 +182,10 @@ class Ledger:
         """Returns the details for paying into an account. Every call returns the same reference. It needs the scope bank."""
         return cast(BankReference, self.request("POST", _path("/accounts", name, "/bank-reference"), {}, **options))
 
+    def restore_bank_reference(self, name: str, reference: str, **options: Unpack[Options]) -> BankReference:
+        """Gives an account a reference again that a restore has lost. It needs the scope bank."""
+        return cast(BankReference, self.request("POST", _path("/accounts", name, "/bank-reference"), {"reference": reference}, **options))
+
     def bank_line(self, id: str, **options: Unpack[Options]) -> BankLine:
         """Returns a line of the bank's statements by its id."""
         return cast(BankLine, self.request("GET", _path("/bank/lines", id), **options))
@@ -211,7 +215,7 @@ class Ledger:
         return cast(Payout, self.request("GET", _path("/payouts", id), **options))
 
     def payouts(self, query: Query | None = None, **options: Unpack[Options]) -> Iterator[Payout]:
-        """Lists payouts, oldest first. The query may name a status, a debit account or a reference."""
+        """Lists payouts, oldest first. The query may name a status, an attention, a debit account or a reference."""
         return self.list("/payouts", query, **options)
 
     def events(self, after: str | None = None, **options: Unpack[Options]) -> Iterator[LedgerEvent]:

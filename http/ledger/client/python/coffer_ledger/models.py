@@ -34,7 +34,11 @@ class AccountChange(TypedDict, total=False):
     metadata: Metadata  # replaces all pairs
 
 
-class Account(TypedDict):
+class _Recalled(TypedDict, total=False):
+    recalled: int  # the part of available that the bank has taken back
+
+
+class Account(_Recalled):
     """An account. Its balance is positive on its normal side, such as the debit side of an asset."""
 
     name: str

@@ -80,6 +80,9 @@ class Ledger {
     bankReference(name, options) {
         return this.request("POST", pathOf("/accounts", name, "/bank-reference"), {}, options);
     }
+    restoreBankReference(name, reference, options) {
+        return this.request("POST", pathOf("/accounts", name, "/bank-reference"), { reference }, options);
+    }
     bankLine(id, options) {
         return this.request("GET", pathOf("/bank/lines", id), undefined, options);
     }

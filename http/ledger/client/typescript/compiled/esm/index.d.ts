@@ -58,6 +58,8 @@ export declare class Ledger {
     cases(query?: Query, options?: Options): AsyncGenerator<Case>;
     /** Returns the details for paying into an account. Every call returns the same reference. It needs the scope bank. */
     bankReference(name: string, options?: Options): Promise<BankReference>;
+    /** Gives an account a reference again that a restore has lost. It needs the scope bank. */
+    restoreBankReference(name: string, reference: string, options?: Options): Promise<BankReference>;
     bankLine(id: string, options?: Options): Promise<BankLine>;
     bankLines(query?: Query, options?: Options): AsyncGenerator<BankLine>;
     /** Posts an unmatched line, or matches it with a transaction. It needs the scope bank. */

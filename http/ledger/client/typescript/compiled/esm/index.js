@@ -88,6 +88,10 @@ export class Ledger {
     bankReference(name, options) {
         return this.request("POST", pathOf("/accounts", name, "/bank-reference"), {}, options);
     }
+    /** Gives an account a reference again that a restore has lost. It needs the scope bank. */
+    restoreBankReference(name, reference, options) {
+        return this.request("POST", pathOf("/accounts", name, "/bank-reference"), { reference }, options);
+    }
     bankLine(id, options) {
         return this.request("GET", pathOf("/bank/lines", id), undefined, options);
     }

@@ -30,6 +30,8 @@ export interface Account extends Required<NewAccount> {
     balance: Amount;
     held: Amount;
     available: Amount;
+    /** The part of available that the bank has taken back. */
+    recalled?: Amount;
     createdAt: string | null;
 }
 export interface Posting {
@@ -302,6 +304,18 @@ export interface Payout extends Required<NewPayout> {
     /** The transaction that credited the payout back. */
     returnTransactionId: string | null;
     createdAt: string;
+    /** Why the payout waits for a person. A node of release 0.4 lacks this member and the following. */
+    attention?: "in_doubt" | "name_check" | "restored" | null;
+    /** The code in the bank's latest status report. */
+    bankStatus?: string | null;
+    bankReason?: string | null;
+    nameCheck?: NameCheck | null;
+}
+/** How the bank has compared the payee's name with that of the account. */
+export interface NameCheck {
+    result: "match" | "close_match" | "no_match" | "not_possible" | "unknown";
+    /** That of the account, for a close match. */
+    name: string | null;
 }
 /** The bank's balance and the books at the end of a day. */
 export interface Reconciliation {
