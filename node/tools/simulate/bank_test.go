@@ -117,7 +117,7 @@ func (t *tenant) bookCredit(customer string, m double.Movement) {
 }
 
 func (t *tenant) recall(s step) {
-	mayBeRecalled := func(c *credit) bool { return !c.isRecalled && !c.goesBack }
+	mayBeRecalled := func(c *credit) bool { return !c.isRecalled && !c.goesBack && c.recalledPart == 0 }
 	c, _, found := fromNewest(those(t.credits[len(customerNames):], mayBeRecalled), s.number(0))
 	if !found {
 		return
@@ -193,6 +193,7 @@ func (t *tenant) importAll() {
 		t.importNew(files)
 	}
 	t.readOutcomes()
+	t.judgeReports()
 	t.judgeAgreement()
 }
 

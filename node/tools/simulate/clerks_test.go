@@ -3,13 +3,10 @@ package simulate
 import (
 	"bytes"
 	"fmt"
-	"net/http"
-	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
-
-	"coffer/http/admin"
 )
 
 // clerks are the two members of staff who clear the statement lines of a payment API in the console.
@@ -59,19 +56,6 @@ func (c *clerks) browserOf(clerk int) *browser {
 	return c.browsers[clerk]
 }
 
-// waiting returns what coffer payment waiting shows.
-func (c *clerks) waiting() (all []admin.WaitingLine) {
-	for query := (url.Values{"tenant": {c.name}}); ; {
-		var page admin.WaitingLines
-		c.must(c.first.Call(c.ctx, http.MethodGet, "/admin/v1/payments/waiting?"+query.Encode(), nil, &page))
-		all = append(all, page.Lines...)
-		if page.Next == "" {
-			return all
-		}
-		query.Set("after", page.Next)
-	}
-}
-
 func (c *clerks) waitingLines() (lines []line) {
 	for _, l := range c.waiting() {
 		if l.Reason != "unclaimed" && l.ID != l.Payment {
@@ -82,7 +66,7 @@ func (c *clerks) waitingLines() (lines []line) {
 }
 
 // mayRefuseLine are the words of the refusals after which a line waits, or needs another remedy.
-var mayRefuseLine = []string{"The wallet is closed", "No such customer", "waits for screening", "would pay for it twice", "The account is frozen"}
+var mayRefuseLine = []string{"The wallet is closed", "No such customer", "waits for screening", "it twice", "The account is frozen"}
 
 // ask has the first clerk ask for a line to be cleared, and returns the page of that request.
 func (c *clerks) ask(l line, button string, fields ...string) (request string, isAsked bool) {
@@ -158,7 +142,7 @@ func (c *clerks) book(l line, p purpose) bool {
 	case p.credit != nil && p.credit.goesBack:
 		return c.giveBack(l, p.credit)
 	}
-	if c.decide(l, "Credit ", "payee", c.payees[p.customer]) {
+	if c.decide(l, "Credit ", "payee", c.payees[p.customer], "noPayout", strconv.FormatBool(!c.isUnfinalized)) {
 		return true
 	}
 	if !c.gone[p.customer] {
@@ -170,9 +154,18 @@ func (c *clerks) book(l line, p purpose) bool {
 	return c.bookForHeir(l, p)
 }
 
+func (c *clerks) bookBlindly(l line, customer string) bool {
+	button := "Credit "
+	if l.Amount < 0 {
+		button = "Take "
+	}
+	isOffered := bytes.Contains(c.browserOf(0).open(c.console+"/waiting/"+l.ID).body, []byte(button))
+	return isOffered && c.decide(l, button, "payee", c.payees[customer], "noPayout", "false")
+}
+
 // take takes a debit from a customer, or from the heir of one who has no account any more.
 func (c *clerks) take(l line, p purpose) bool {
-	if !c.decide(l, "Take ", "payee", c.payees[p.customer]) {
+	if !c.decide(l, "Take ", "payee", c.payees[p.customer], "noPayout", strconv.FormatBool(!c.isUnfinalized)) {
 		return c.gone[p.customer] && c.bookForHeir(l, p)
 	}
 	c.noteFirstBooking(l, p)
@@ -228,7 +221,7 @@ func (c *clerks) returnCredit(s step) {
 		return
 	}
 	back := c.purposes[c.movementOf(l).Number].credit
-	if back != nil && !back.isRecalled {
+	if back != nil && !back.isRecalled && back.recalledPart == 0 {
 		c.giveBack(l, back)
 	}
 }

@@ -95,6 +95,9 @@ func (t *tenant) compareBankAccount(waiting []line) error {
 		explained = with(explained, l.Amount, l.Reason == "maybe_repeat")
 	}
 	for _, o := range t.allOrders {
+		if o.isReported && len(waiting) > 0 { // The books have its debit, which may be part of a line that waits.
+			explained = with(explained, o.amount, true)
+		}
 		if o.isReturned && o.isGivenBack && len(waiting) > 0 { // Its return has come before its debit, which may be part of a line that waits.
 			explained = with(explained, o.amount, true)
 		}

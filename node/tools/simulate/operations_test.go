@@ -174,6 +174,8 @@ func bankOperations() []operation {
 		essential(onTenant(bankAPIs, "import", deposits, 20, (*tenant).importFiles, oneOf("in-order", "reversed", "newest-only"))),
 		onTenant(bankAPIs, "import-again", bankHabits, 4, (*tenant).importAgain, aPosition),
 		onTenant(bankAPIs, "bank-returns-payout", bankHabits, 5, (*tenant).returnPayout, aPosition),
+		onTenant(bankAPIs, "bank-returns-overnight", bankHabits, 2, (*tenant).returnPayoutOvernight, aPosition),
+		onTenant(bankAPIs, "spend-recalled-money", recalls, 1, (*tenant).spendRecalledMoney, anAmount, oneOf("whole", "half"), oneOf("by-reference", "by-end-to-end-id")),
 		onTenant(bankAPIs, "bank-charges", bankHabits, 3, (*tenant).charge, oneOf("the-account", "a-payout")),
 		onTenant(bankAPIs, "bank-misstates", corrections, 2, (*tenant).misstate, oneOf(misstatements...), aCustomer, anAmount),
 		onTenant(bankAPIs, "bank-recalls", recalls, 4, (*tenant).recall, aPosition, oneOf("by-reference", "silently")),
@@ -192,6 +194,8 @@ func staffOperations() []operation {
 		essential(onTenant(allAPIs, "work-queue", staffWork, 14, func(t *tenant, _ step) { t.workQueue() })),
 		onTenant([]string{aevion, qash, vaultsPay}, "return-credit", returns, 3, returnCredit, aPosition),
 		onAPI(ledgerName, "credit-wrong-customer", mistakes, 2, (*shop).creditWrongCustomer, aPosition, aCustomer),
+		onTenant(bankAPIs, "report-outcome", staffWork, 5, (*tenant).reportOutcome, aPosition),
+		onTenant(bankAPIs, "book-carelessly", mistakes, 6, (*tenant).bookCarelessly),
 		onTenant(allAPIs, "try-alone", dualControl, 3, (*tenant).tryAlone, aCustomer),
 		onTenant(bankAPIs, "customer", suspensions, 4, (*tenant).suspendCustomer, aCustomer, oneOf("resume", "suspend")),
 

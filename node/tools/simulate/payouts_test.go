@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"coffer/http/rail/banklink/double"
+	"coffer/node/operator"
 )
 
 func (t *tenant) orderPayout(s step) {
@@ -51,16 +52,33 @@ func (t *tenant) noteGivenBack(o *order) {
 	}
 }
 
-// repeatForgottenOrders cancels again what a restore has forgotten, and a ledger's program orders its lost payouts again.
-// What is refused waits for the next attempt.
+// repeatForgottenOrders lets a ledger's program order its lost payouts again. What is refused waits for the next attempt.
 func (t *tenant) repeatForgottenOrders() {
 	for _, o := range t.allOrders {
 		if o.isLost && t.name == ledgerName {
 			o.isLost = !t.api.submit(o)
 		}
-		if o.mustCancel {
-			t.cancelOrder(o)
+	}
+}
+
+// decideRevivedPayouts cancels again what a restore has revived, and confirms the other payouts of its backup.
+// Batches may have left meanwhile.
+func (t *tenant) decideRevivedPayouts() {
+	for _, o := range those(t.allOrders, func(o *order) bool { return o.mustCancel }) {
+		t.cancelOrder(o)
+	}
+	if t.bank == nil || t.restores == 0 {
+		return
+	}
+	for _, l := range t.waiting() {
+		o := t.orderOf(string(l.ID))
+		if l.Reason != "restored" || o != nil && o.mustCancel {
+			continue
 		}
+		t.must(t.together(func(by *operator.Operator) error {
+			_, err := by.DecidePayout(t.ctx, "approve", string(l.ID))
+			return err
+		}))
 	}
 }
 
@@ -106,12 +124,14 @@ var handlings = map[string]handling{
 	"first-rejected":         {Handling: double.Handling{RejectsFirst: true}},
 	"first-rejected-in-sum":  {Handling: double.Handling{RejectsFirst: true, AsOneSum: true}},
 	"first-debited-and-back": {Handling: double.Handling{RejectsFirst: true, BooksGross: true}},
+	"accepted-then-rejected": {Handling: double.Handling{Acknowledges: true, RejectsFirst: true}},
+	"name-questioned":        {Handling: double.Handling{QuestionsName: true}},
 	"lost-on-the-way":        {isLost: true},
 }
 
 var handlingNames = []string{
 	"paid-singly", "paid-as-one-sum", "paid-as-a-nameless-sum", "paid-with-cut-ids", "first-rejected", "first-rejected-in-sum", "first-debited-and-back",
-	"lost-on-the-way",
+	"lost-on-the-way", "accepted-then-rejected", "name-questioned",
 }
 
 func (t *tenant) sendBatch(s step) {
@@ -144,6 +164,7 @@ func (t *tenant) send(h handling) {
 func (t *tenant) handOver(file []byte, h handling) {
 	orders := t.ordersInFile(file)
 	for _, o := range orders {
+		o.failsAlone = o == orders[0] && h.RejectsFirst && !h.comesTwice && !o.isSent && o.returns == nil && t.link != nil && !t.isUnfinalized
 		t.judgeSent(o)
 		if h != (handling{}) {
 			t.meetings.note(o.reference, bankHabits)
@@ -235,6 +256,16 @@ func (t *tenant) returnPayout(s step) {
 	if found {
 		o.isReturned = true
 		t.bank.BringBack(o.digits())
+		t.meetings.note(o.reference, bankHabits)
+	}
+}
+
+func (t *tenant) returnPayoutOvernight(s step) {
+	o, _, found := fromNewest(those(t.allOrders, func(o *order) bool { return o.timesPaid > 0 && !o.isReturned && o.returns == nil }), s.number(0))
+	if found {
+		o.isReturned = true
+		o.isRestated = true
+		t.bank.BringBackOvernight(o.digits())
 		t.meetings.note(o.reference, bankHabits)
 	}
 }

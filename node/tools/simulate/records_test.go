@@ -48,6 +48,9 @@ type order struct {
 	isLost      bool // a restore has forgotten it, and it has not been ordered again
 	mustCancel  bool // a restore has forgotten that it was cancelled
 	mustFail    bool // a restore may have forgotten that it has failed at the bank
+	isReported  bool // staff have entered its outcome ahead of the statement
+	isRestated  bool // the bank has stated its return under two dates
+	failsAlone  bool // a link has sent it once, and the bank has rejected it plainly
 	isReleased  bool // an officer has let it go to a listed payee
 }
 
@@ -66,11 +69,12 @@ func (o *order) cost() int64 {
 
 // credit is money that a payer has sent to the bank or to a deposit address.
 type credit struct {
-	reference  string // the bank's
-	customer   string // whom the payer meant
-	amount     int64
-	isRecalled bool // or it has never come, and only a wrong file has it
-	goesBack   bool // staff have decided to return it to its payer
+	reference    string // the bank's
+	customer     string // whom the payer meant
+	amount       int64
+	isRecalled   bool // or it has never come, and only a wrong file has it
+	recalledPart int64
+	goesBack     bool // staff have decided to return it to its payer
 }
 
 // cardPayment is what the card network has cleared.
@@ -198,7 +202,7 @@ func (r *records) balanceOf(customer string) int64 {
 	balance := r.moved[customer]
 	for _, c := range r.credits {
 		if c.customer == customer && !c.isRecalled && !c.goesBack {
-			balance += c.amount
+			balance += c.amount - c.recalledPart
 		}
 	}
 	for _, o := range r.allOrders {

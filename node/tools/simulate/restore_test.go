@@ -153,6 +153,7 @@ func (t *tenant) forget(m mark) {
 		}
 		hasReachedABank := o.isSent && t.bank != nil // The blockchain forgets a transaction that another one has replaced.
 		wasCancelled := o.isGivenBack && !hasReachedABank
+		o.failsAlone = false
 		o.isLost = isUnknown && !wasCancelled
 		o.mustCancel = !isUnknown && wasCancelled && !slices.Contains(m.givenBack, o)
 		o.mustFail = o.isGivenBack && hasReachedABank && o.returns == nil && (!isUnknown || t.name == ledgerName)

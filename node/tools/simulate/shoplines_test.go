@@ -25,11 +25,19 @@ func (s *shop) book(l line, p purpose) bool {
 	if needsNoForce && s.treasurers != nil {
 		return s.treasurers.decide(l, "Book ", "account", account)
 	}
-	postings := posting("bank", account, l.Amount)
+	return s.program.post("/bank/lines/"+l.ID+"/book", object{"postings": l.postingsWith(account), "force": true, "noPayout": s.hasGuards}, nil, mayWait...)
+}
+
+func (l line) postingsWith(account string) any {
 	if l.Amount < 0 {
-		postings = posting(account, "bank", -l.Amount)
+		return posting(account, "bank", -l.Amount)
 	}
-	return s.program.post("/bank/lines/"+l.ID+"/book", object{"postings": postings, "force": true, "noPayout": s.hasGuards}, nil, mayWait...)
+	return posting("bank", account, l.Amount)
+}
+
+func (s *shop) bookBlindly(l line, customer string) bool {
+	in := object{"postings": l.postingsWith(accountOf(customer)), "force": true}
+	return s.program.post("/bank/lines/"+l.ID+"/book", in, nil, append([]string{"line_may_be_payout"}, mayWait...)...)
 }
 
 func (s *shop) bookPayouts(l line, orders []*order) {

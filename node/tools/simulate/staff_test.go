@@ -2,6 +2,8 @@ package simulate
 
 import (
 	"fmt"
+	"net/http"
+	"net/url"
 	"regexp"
 	"slices"
 	"strings"
@@ -34,8 +36,22 @@ func (w *world) alarms() []admin.Alarm {
 	return those(all.Alarms, func(a admin.Alarm) bool { return !w.isInherited(a) })
 }
 
+// waiting returns what coffer payment waiting shows.
+func (t *tenant) waiting() (all []admin.WaitingLine) {
+	for query := (url.Values{"tenant": {t.name}}); ; {
+		var page admin.WaitingLines
+		t.must(t.first.Call(t.ctx, http.MethodGet, "/admin/v1/payments/waiting?"+query.Encode(), nil, &page))
+		all = append(all, page.Lines...)
+		if page.Next == "" {
+			return all
+		}
+		query.Set("after", page.Next)
+	}
+}
+
 func (t *tenant) workQueue() {
 	t.repeatForgottenOrders()
+	t.decideRevivedPayouts()
 	t.approvePayouts()
 	if t.bank != nil {
 		t.clearLines()
@@ -159,6 +175,10 @@ func (t *tenant) clearPayoutLine(l line, m double.Movement) {
 		t.meetings.note(o.reference, staffWork)
 		t.logEvent("  it is about the payout %+v", *o)
 		orders = append(orders, o)
+	}
+	if l.Amount > 0 && l.Reason == "maybe_repeat" && orders[0].isRestated {
+		t.dismiss(l)
+		return
 	}
 	if !t.bank.Rejected[orders[0].digits()] {
 		t.bankAPI().bookPayouts(l, orders)

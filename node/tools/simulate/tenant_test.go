@@ -68,6 +68,8 @@ type bankProduct interface {
 	waitingLines() []line
 	// book clears a line for its purpose.
 	book(l line, p purpose) bool
+	// bookBlindly books a line to a customer, and does not say that it belongs to no payout.
+	bookBlindly(l line, customer string) bool
 	// bookPayouts clears the debit or the return of some payouts.
 	bookPayouts(l line, orders []*order)
 }

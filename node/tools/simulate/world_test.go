@@ -23,6 +23,8 @@ const (
 	paidOnce      rule = "the bank pays each payout at most once, and never one that was given back"
 	depositsReach rule = "each deposit reaches the customer whom its payer meant, once, or waits visibly"
 	stopsHold     rule = "nothing leaves for a party that is stopped"
+	countsOnce    rule = "no customer pays for a payout twice, or gets it back twice"
+	recallsHold   rule = "recalled money does not leave"
 	nobodyAlone   rule = "no single operator, and no key beyond its scope, moves money"
 	booksAgree    rule = "bank and books agree, or an alarm is up"
 	nothingStuck  rule = "once the outside is calm and staff have followed the manual, nothing is stuck"
