@@ -95,9 +95,8 @@ func pend(ctx *fsm.Context, account store.ID, more Amount) (err error) {
 	if !ok {
 		panic("ledger: account " + string(account) + " is unknown")
 	}
-	available := a.Available() - a.Withheld(ctx)
-	if more > 0 && a.Flags&NoOverdraft != 0 && available < more-a.CreditLimit {
-		return ErrInsufficient.With(fsm.Number("required", int64(more)), fsm.Number("balance", int64(available)))
+	if more > 0 && a.Flags&NoOverdraft != 0 && a.Available() < more-a.CreditLimit {
+		return ErrInsufficient.With(fsm.Number("required", int64(more)), fsm.Number("balance", int64(a.Available())))
 	}
 	if a.Pending, err = a.Pending.Plus(more); err != nil {
 		return ErrTooLarge

@@ -2,6 +2,7 @@ package payment
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/ledger"
 	"coffer/store"
 )
 
@@ -39,6 +40,8 @@ func (p *Payment) matchRecall(ctx *fsm.Context, r *Receipt) (Credit, error) {
 		return Credit{Payment: p.ID, Reason: OtherAmount}, nil
 	case p.Status != Credited:
 		return Credit{Payment: p.ID, Reason: OtherState}, nil
+	case len(p.In.Assigned) > 0 && ledger.WithholdsRecalls(ctx): // Suspense no longer has the money, so staff take it from the customer.
+		return Credit{Payment: p.ID, Reason: NoPayout}, nil
 	}
 	return Credit{Payment: p.ID}, p.recall(ctx, r.External)
 }

@@ -123,7 +123,7 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 	if err := u.closedByHand(ctx); err != nil {
 		return Unmatched{}, err
 	}
-	FollowRecalls(ctx, u.Tenant)
+	FollowRecalls(ctx, u.Tenant, u.External)
 	concerns := u.EndedBy
 	if p.Tenant == ctx.Actor.Tenant {
 		concerns = cmp.Or(p.Owner, concerns)

@@ -15,7 +15,8 @@ const PayoutVersion = 4
 func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, fits bool) {
 	p, _ = payments.Get(r, u.Payment)
 	l, stated := LineOf(r, u.Tenant, u.External)
-	isUndoubted := stated && l.Doubt == ""
+	// A payout takes one line each way, so staff may settle the doubt about a line that names it.
+	isUndoubted := stated && (l.Doubt == "" || l.Doubt == Doubtful && store.VersionOf(r) >= 5)
 	namesPayoutInCurrency := p.Direction == Out && p.Currency == u.Currency
 	reversesCredit := u.Debit && l.Reversal
 	if !isUndoubted || !namesPayoutInCurrency || u.Reason == ReturnFailed || reversesCredit {

@@ -17,10 +17,11 @@ var (
 	ErrPartsMisfitted = fsm.Reject(fsm.Conflict, "parts_do_not_fit_line")
 )
 
-// MayBeSplit reports whether a line can be the sum of several payments: a plain debit that names no payout.
+// MayBeSplit reports whether a line can be the sum of several payments: a plain debit that names no payout, or is in doubt.
 func (u *Unmatched) MayBeSplit(r store.Reader) bool {
 	l, stated := LineOf(r, u.Tenant, u.External)
-	return stated && u.Debit && !l.Reversal && u.Payment == ""
+	namesNone := u.Payment == "" || l.Doubt == Doubtful && store.VersionOf(r) >= 5
+	return stated && u.Debit && !l.Reversal && namesNone
 }
 
 // PartsOf returns the payouts of a split, and what remains of the line beside them and the further amounts.

@@ -54,7 +54,7 @@ func confirmCheckout(ctx *fsm.Context, c Confirm) (Payment, error) {
 		return Payment{}, wallet.ErrInactive
 	}
 	p.Amount, p.DecidedBy = c.Amount, store.ID(ctx.Actor.ID)
-	defer FollowRecalls(ctx, p.Tenant)
+	defer FollowRecalls(ctx, p.Tenant, c.External)
 	return p.credit(ctx, c.External)
 }
 

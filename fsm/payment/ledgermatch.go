@@ -59,5 +59,5 @@ func (u *Unmatched) Posted(ctx *fsm.Context, transaction string) {
 func (l *Line) wasDepositedTo(r store.Reader, p *Payment) bool {
 	u, _ := unmatched.Get(r, externalOf(l.Tenant, Bank, l.External))
 	isLater := u.Cleared == AsPosted && u.EndedAt >= p.CreatedAt
-	return isLater && u.Reference != "" && u.Reference == OwnersReference(r, p)
+	return isLater && u.Reference != "" && HolderOfReference(r, l.Tenant, u.Reference) == p.Wallet
 }

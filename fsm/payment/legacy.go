@@ -182,3 +182,16 @@ func (l *Line) creditedAccount(r store.Reader) store.ID {
 	}
 	return ""
 }
+
+// recalledCredit returns the latest credit that has the UETR or a reference of a recall.
+func (l *Line) recalledCredit(r store.Reader) (credit Line, found bool) {
+	for _, c := range l.opposites() {
+		for earlier := range Lines(r, c, 0, l.Day) {
+			credit, found = earlier, true
+		}
+		if found {
+			break
+		}
+	}
+	return credit, found
+}

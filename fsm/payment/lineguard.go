@@ -23,25 +23,38 @@ func (u *Unmatched) CheckNotPayout(ctx *fsm.Context, bearer store.ID, amount led
 	case !settings.PayoutsCountOnce.On(ctx):
 		return u.checkNotPayoutAtLevel4(ctx, bearer, amount)
 	}
-	if named, _ := payments.Get(ctx, u.Payment); named.Direction == Out {
-		if named.bearer() == bearer && u.mayRepeat(ctx, &l, &named, amount) {
-			return ErrMayBePayout.With(fsm.Text(payoutID, string(named.ID)))
-		}
-		return nil
+	named, _ := payments.Get(ctx, u.Payment)
+	if named.Direction == Out && named.bearer() == bearer && u.mayRepeat(ctx, &l, &named, amount) {
+		return named.refuseAgain()
 	}
 	ended := u.endedPayoutsOf(ctx, bearer, &l)
 	if u.Debit {
 		ended = slices.DeleteFunc(ended, func(p Payment) bool { return !p.AwaitsDebit(ctx) })
 		return checkNotDebitOf(ctx, amount, append(u.submittedPayoutsOf(ctx, bearer), ended...))
 	}
+	if l.Reversal {
+		ended = slices.Concat(ended, u.submittedPayoutsOf(ctx, bearer), l.debitedBefore(ctx, bearer))
+	}
 	for _, p := range ended {
 		mayBeReturn := p.Status == Returned && u.Amount == p.Amount
 		isMarkedReturn := l.Reversal && u.Amount <= p.Amount && l.MayReturn(ctx, &p)
-		if p.Status != Settled && !p.hasReturnLine(ctx) && (mayBeReturn || isMarkedReturn) {
-			return ErrMayBePayout.With(fsm.Text(payoutID, string(p.ID)))
+		if (mayBeReturn || isMarkedReturn) && !p.hasReturnLine(ctx) {
+			return p.refuseAgain()
 		}
 	}
 	return nil
+}
+
+func (p *Payment) refuseAgain() error { return ErrMayBePayout.With(fsm.Text(payoutID, string(p.ID))) }
+
+// debitedBefore returns a bearer's payouts that the bank has debited with the amount of a credit, in the debitDays before it.
+func (l *Line) debitedBefore(r store.Reader, bearer store.ID) (debited []Payment) {
+	for debit := range Lines(r, Clue{Tenant: l.Tenant, Currency: l.Currency, Amount: -l.Amount}, l.Day.Plus(-debitDays), l.Day) {
+		if p, _ := Find(r, l.Tenant, Bank, debit.External); p.Direction == Out && p.bearer() == bearer {
+			debited = append(debited, p)
+		}
+	}
+	return debited
 }
 
 // mayRepeat reports whether a line would do to the customer what the payout that it names has done, or will do.
@@ -50,8 +63,7 @@ func (u *Unmatched) mayRepeat(r store.Reader, l *Line, p *Payment, amount ledger
 	if u.Debit {
 		return (p.open() || p.hasLeft()) && amount >= p.Amount-p.Amount/10
 	}
-	isRefunded := p.Status == Returned || p.Status == Failed
-	return (isRefunded || l.Reversal) && l.MayReturn(r, p)
+	return l.MayReturn(r, p)
 }
 
 func (p *Payment) bearer() store.ID {
@@ -128,13 +140,13 @@ func checkNotDebitOf(r store.Reader, taken ledger.Amount, payouts []Payment) err
 	}
 	for _, p := range payouts {
 		if mayPay(taken, p.Amount) || mayPay(taken, ofBatch[p.Out.Batch]) {
-			return ErrMayBePayout.With(fsm.Text(payoutID, string(p.ID)))
+			return p.refuseAgain()
 		}
 	}
 	isSummed := map[uint64]bool{}
 	for _, p := range payouts {
 		if !isSummed[p.Out.Batch] && mayPay(taken, p.awaitedInItsBatch(r)) {
-			return ErrMayBePayout.With(fsm.Text(payoutID, string(p.ID)))
+			return p.refuseAgain()
 		}
 		isSummed[p.Out.Batch] = true
 	}

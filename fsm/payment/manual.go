@@ -149,7 +149,7 @@ func (p *Payment) explains(ctx *fsm.Context, external string, debit bool) error 
 	}
 	u.Payment, u.EndedAt, u.EndedBy = p.ID, ctx.Now, store.ID(ctx.Actor.ID)
 	unmatched.Put(ctx, u)
-	FollowRecalls(ctx, u.Tenant)
+	FollowRecalls(ctx, u.Tenant, u.External)
 	return nil
 }
 

@@ -134,6 +134,8 @@ type Incoming struct {
 	ExpiresAt store.Time     `cbor:"5,keyasint,omitempty"`
 	Record    uint64         `cbor:"6,keyasint,omitempty"` // see Carried
 	Account   string         `cbor:"7,keyasint,omitempty"` // number of its wallet, where that has one
+	// Assigned is where staff have taken a deposit that went to suspense.
+	Assigned []Portion `cbor:"8,keyasint,omitempty" since:"5"`
 }
 
 type (

@@ -1,6 +1,7 @@
 package payment
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm"
@@ -26,6 +27,27 @@ func (u *Unmatched) NoteCredited(ctx *fsm.Context, transaction string) {
 	}
 }
 
+// NoteAssigned keeps that staff have moved money of a deposit from suspense to a wallet, or with an amount below zero back.
+func (p Payment) NoteAssigned(ctx *fsm.Context, wallet store.ID, amount ledger.Amount) {
+	if p.Direction != In || ctx.Version < 5 {
+		return
+	}
+	var assigned []Portion
+	for _, portion := range p.In.Assigned {
+		if portion.Account == wallet {
+			amount += portion.Amount
+		} else {
+			assigned = append(assigned, portion)
+		}
+	}
+	if amount > 0 {
+		assigned = append(assigned, Portion{wallet, amount})
+	}
+	p.In.Assigned = assigned
+	payments.Put(ctx, p)
+	FollowRecalls(ctx, p.holder(), p.External)
+}
+
 // portions says where a credit has gone. There are none for one that waits, or that no customer has got.
 func (l *Line) portions(r store.Reader) []Portion {
 	id := externalOf(l.Tenant, Bank, l.External)
@@ -34,6 +56,8 @@ func (l *Line) portions(r store.Reader) []Portion {
 	switch {
 	case len(u.Credited) > 0:
 		return u.Credited
+	case len(p.In.Assigned) > 0:
+		return p.In.Assigned
 	case isPayment && p.Status != Reversed:
 		return []Portion{{p.Wallet, l.Amount}}
 	case u.Reason == Attached:
@@ -45,67 +69,94 @@ func (l *Line) portions(r store.Reader) []Portion {
 	return nil
 }
 
-var creditsByEndToEnd = store.AddIndex(lines, "end_to_end", func(l *Line) (numbered, bool) {
-	return lineAt(l.Tenant, l.EndToEnd), l.EndToEnd != 0 && l.Amount > 0
+var linesByEndToEnd = store.AddIndex(lines, "end_to_end", func(l *Line) (numbered, bool) {
+	return lineAt(l.Tenant, l.EndToEnd), l.EndToEnd != 0
 }).Since(5)
 
-// findCredit returns the credit that a recall takes back. Banks and payers use ids again, so among those with one id it
-// takes the latest of the recall's amount, and a larger one only if there is no other.
-func (l *Line) findCredit(r store.Reader) (credit Line, found bool) {
-	if credit, found = l.recalledCredit(r); found {
-		return credit, true
-	}
+// maxRecalled is for how many credits one recall withholds money.
+const maxRecalled = 8
+
+// findCredits returns the ids of the credits that a recall may take back. Banks and payers use ids again, and nobody
+// may guess whose money can leave, so there may be several. A recall is spare if earlier ones have taken all that came under its id.
+func (l *Line) findCredits(r store.Reader) (credits []string, isSpare bool) {
 	for _, kin := range l.linesWithItsIDs(r) {
-		kin = slices.DeleteFunc(kin, func(c Line) bool { return !l.mayRecall(r, &c) })
-		if at := slices.IndexFunc(kin, func(c Line) bool { return c.Amount == -l.Amount }); at >= 0 {
-			return kin[at], true
+		fitting := slices.DeleteFunc(slices.Clone(kin), func(c Line) bool { return !l.mayRecall(&c) })
+		if len(fitting) == 0 {
+			continue
 		}
-		if len(kin) == 1 {
-			return kin[0], true
+		if len(kin) < maxUndone && l.leftBefore(r, kin) <= 0 {
+			return nil, true
+		}
+		fitting = prefer(fitting, func(c Line) bool { return l.Names != 0 && c.Names == l.Names })
+		fitting = prefer(fitting, func(c Line) bool { return l.EndToEnd != 0 && c.EndToEnd == l.EndToEnd })
+		fitting = prefer(fitting, func(c Line) bool { return l.Party != 0 && c.Party == l.Party })
+		fitting = prefer(fitting, func(c Line) bool { return c.Amount == -l.Amount })
+		slices.SortFunc(fitting, func(a, b Line) int { return cmp.Compare(b.Number, a.Number) })
+		for _, credit := range fitting[:min(len(fitting), maxRecalled)] {
+			credits = append(credits, credit.External)
+		}
+		break
+	}
+	return credits, false
+}
+
+// prefer returns the lines that fit, or all if none does.
+func prefer(all []Line, fits func(Line) bool) []Line {
+	if !slices.ContainsFunc(all, fits) {
+		return all
+	}
+	return slices.DeleteFunc(all, func(l Line) bool { return !fits(l) })
+}
+
+// mayRecall allows for a part of the credit, and for the bank's charges on top of it.
+func (l *Line) mayRecall(credit *Line) bool {
+	hasOwnMoney := credit.Amount > 0 && (credit.Parts == 0 || credit.Whole)
+	covers := -l.Amount-credit.Amount <= MaxCharges(credit.Amount)
+	return hasOwnMoney && covers && credit.Currency == l.Currency && credit.stated() <= l.Day
+}
+
+// leftBefore adds up the credits among some lines, less the earlier recalls that count.
+func (l *Line) leftBefore(r store.Reader, kin []Line) (left ledger.Amount) {
+	for _, other := range kin {
+		u, _ := FindUnmatched(r, l.Tenant, Bank, other.External)
+		isEarlierRecall := other.Reversal && other.Number < l.Number && other.Parts == 0 && u.Reason != Doubtful && !u.isDismissed()
+		if other.Amount > 0 || isEarlierRecall {
+			left = left.PlusCapped(other.Amount)
 		}
 	}
-	return Line{}, false
+	return left
 }
 
-func (l *Line) mayRecall(r store.Reader, credit *Line) bool {
-	u, _ := FindUnmatched(r, l.Tenant, Bank, credit.External)
-	mayBeRepeat := u.Reason == Doubtful && len(credit.portions(r)) == 0
-	hasOwnMoney := credit.Parts == 0 || credit.Whole
-	hasOtherPayer := l.Party != 0 && credit.Party != 0 && l.Party != credit.Party
-	covers := credit.Currency == l.Currency && credit.Amount >= -l.Amount && credit.stated() <= l.Day
-	return covers && hasOwnMoney && !hasOtherPayer && !mayBeRepeat
+func (u *Unmatched) isDismissed() bool {
+	return !u.Waits() && cmp.Or(u.Cleared, AsDismissed) == AsDismissed
 }
 
-// linesWithItsIDs returns up to maxUndone lines for each id of a line, the most telling id first.
+// isUndone reports whether the bank has reversed a recall, and staff have dismissed that line.
+func (l *Line) isUndone(r store.Reader) bool {
+	return slices.ContainsFunc(slices.Concat(l.linesWithItsIDs(r)...), func(other Line) bool {
+		u, _ := FindUnmatched(r, l.Tenant, Bank, other.External)
+		return other.Reversal && other.Amount == -l.Amount && other.Number > l.Number && u.isDismissed()
+	})
+}
+
+// linesWithItsIDs returns up to maxUndone lines for each id of a recall, the most telling id first.
 func (l *Line) linesWithItsIDs(r store.Reader) (byID [][]Line) {
 	for _, c := range l.opposites() {
-		var kin []Line
-		for number := range LinesOfAnyAmount(r, c) {
-			other, _ := LineAt(r, l.Tenant, number)
-			if kin = append(kin, other); len(kin) == maxUndone {
-				break
-			}
+		index := linesByReference
+		if c.UETR != 0 {
+			index = linesByUETR
+		}
+		kin, more := store.Collect(index.Scan(r, c.key().First, nil), maxUndone)
+		if more != nil { // The bank uses the id for many lines, so only the amount tells them apart.
+			kin, _ = store.Collect(index.ScanIn(store.Descending, r, c.key(), nil), maxUndone)
 		}
 		byID = append(byID, kin)
 	}
 	kin, _ := store.Collect(LinesOfTxID(r, l.Tenant, l.TxID), maxUndone)
 	byID = append(byID, kin)
-	if creditsByEndToEnd.Ready(r) {
-		kin, _ = store.Collect(creditsByEndToEnd.ScanIn(store.Descending, r, lineAt(l.Tenant, l.EndToEnd), nil), maxUndone)
+	if linesByEndToEnd.Ready(r) {
+		kin, _ = store.Collect(linesByEndToEnd.ScanIn(store.Descending, r, lineAt(l.Tenant, l.EndToEnd), nil), maxUndone)
 		byID = append(byID, kin)
 	}
 	return byID
-}
-
-// recalledCredit returns the latest credit that has the UETR or a reference of a recall.
-func (l *Line) recalledCredit(r store.Reader) (credit Line, found bool) {
-	for _, c := range l.opposites() {
-		for earlier := range Lines(r, c, 0, l.Day) {
-			credit, found = earlier, true
-		}
-		if found {
-			break
-		}
-	}
-	return credit, found
 }

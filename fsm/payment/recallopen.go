@@ -2,6 +2,7 @@ package payment
 
 import (
 	"fmt"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -12,8 +13,9 @@ import (
 type openRecall struct {
 	Tenant   string    `cbor:"1,keyasint"`
 	External string    `cbor:"2,keyasint"`
-	Credit   string    `cbor:"3,keyasint,omitempty"` // the id of that line, once it is found
+	Credits  []string  `cbor:"3,keyasint,omitempty"` // the ids of the lines that it may take back
 	Withheld []Portion `cbor:"4,keyasint,omitempty"`
+	IsSpare  bool      `cbor:"5,keyasint,omitempty"` // see findCredits
 }
 
 type lineKey = store.Pair[store.Text, store.Text]
@@ -24,7 +26,7 @@ func lineNamed(tenant, external string) lineKey {
 
 var openRecalls = store.NewTable("payment.open_recalls", func(o *openRecall) lineKey { return lineNamed(o.Tenant, o.External) }).Since(5)
 
-// openRecall is for a line that waits. FollowRecalls does the rest.
+// openRecall is for a line that waits. findRecalledCredits does the rest.
 func (l *Line) openRecall(ctx *fsm.Context) {
 	isRecall := l.Amount < 0 && l.Reversal && l.Doubt != Doubtful
 	if isRecall && ctx.Version >= 5 && !openRecalls.Has(ctx, lineNamed(l.Tenant, l.External)) {
@@ -32,43 +34,61 @@ func (l *Line) openRecall(ctx *fsm.Context) {
 	}
 }
 
-// FollowRecalls ends each command that may have booked a credit or a recall, in whichever order the two come.
-// It frees what ended recalls have withheld, and withholds the credits of those that wait.
-func FollowRecalls(ctx *fsm.Context, tenant string) {
-	var all []openRecall
-	for _, o := range openRecalls.Scan(ctx, store.Text(tenant), nil) {
-		all = append(all, o)
+// findRecalledCredits ends each step of an import, because a credit and its recall may come in either order.
+func findRecalledCredits(ctx *fsm.Context, tenant string) {
+	for _, o := range openRecallsOf(ctx, tenant) {
+		if len(o.Credits) == 0 && !o.IsSpare {
+			l, _ := LineOf(ctx, tenant, o.External)
+			o.Credits, o.IsSpare = l.findCredits(ctx)
+		}
+		o.follow(ctx)
 	}
-	for _, o := range all {
-		u, isSetAside := FindUnmatched(ctx, tenant, Bank, o.External)
-		switch {
-		case !isSetAside || !u.Waits():
-			o.end(ctx)
-		case len(o.Withheld) == 0:
-			o.withhold(ctx, &u)
+}
+
+// FollowRecalls ends each other command that has booked a line. If that is a recall, it frees what was withheld. If it is
+// a recalled credit, it withholds the money where that has gone.
+func FollowRecalls(ctx *fsm.Context, tenant, external string) {
+	for _, o := range openRecallsOf(ctx, tenant) {
+		if o.External == external || slices.Contains(o.Credits, external) {
+			o.follow(ctx)
 		}
 	}
 }
 
-func (o openRecall) withhold(ctx *fsm.Context, u *Unmatched) {
-	l, _ := LineOf(ctx, o.Tenant, o.External)
-	portions := []Portion{{HolderOfReference(ctx, o.Tenant, u.Reference), u.Amount}}
-	credit, found := l.findCredit(ctx)
-	if found {
-		portions = credit.portions(ctx)
+func openRecallsOf(r store.Reader, tenant string) (all []openRecall) {
+	for _, o := range openRecalls.Scan(r, store.Text(tenant), nil) {
+		all = append(all, o)
 	}
+	return all
+}
+
+// follow works out anew what a recall withholds.
+func (o openRecall) follow(ctx *fsm.Context) {
+	o.end(ctx)
+	u, isSetAside := FindUnmatched(ctx, o.Tenant, Bank, o.External)
+	if !isSetAside || !u.Waits() {
+		return
+	}
+	var portions []Portion
+	for _, external := range o.Credits {
+		credit, _ := LineOf(ctx, o.Tenant, external)
+		portions = append(portions, credit.portions(ctx)...)
+	}
+	if len(o.Credits) == 0 && !o.IsSpare {
+		portions = []Portion{{HolderOfReference(ctx, o.Tenant, u.Reference), u.Amount}}
+	}
+	o.Withheld = nil
+	ofAccount := map[store.ID]ledger.Amount{}
 	for _, portion := range portions {
 		a, _ := ledger.Get(ctx, portion.Account)
-		portion.Amount = min(portion.Amount, u.Amount, ledger.MaxAmount-a.Recalled)
+		portion.Amount = min(portion.Amount, u.Amount-ofAccount[a.ID], ledger.MaxAmount-a.Recalled)
 		if a.Currency == u.Currency && a.Signed(portion.Amount) > 0 {
 			ledger.AddRecalled(ctx, a.ID, portion.Amount)
+			ofAccount[a.ID] += portion.Amount
 			o.Withheld = append(o.Withheld, portion)
 		}
 	}
-	if len(o.Withheld) > 0 || o.Credit != credit.External {
-		o.Credit = credit.External
-		openRecalls.Put(ctx, o)
-	}
+	openRecalls.Put(ctx, o)
 }
 
 func (o openRecall) end(ctx *fsm.Context) {
@@ -89,13 +109,17 @@ func (u *Unmatched) EndRecall(ctx *fsm.Context) {
 var ErrRecallOpen = fsm.Reject(fsm.Conflict, "recall_must_be_booked")
 
 // RecallAdvice is what every surface says with ErrRecallOpen.
-const RecallAdvice = "The bank has taken a credit back, so somebody has to bear this line. Book it to the customer or as a charge. If the credit still waits, close that first."
+const RecallAdvice = "The bank has taken a credit back, so somebody has to bear this line. Book it to the customer or as a charge. If its credit still waits, or the bank has undone the recall, close that line first."
 
 func (u *Unmatched) checkDismissal(r store.Reader) error {
 	o, _ := openRecalls.Get(r, lineNamed(u.Tenant, u.External))
-	credit, isSetAside := FindUnmatched(r, u.Tenant, Bank, o.Credit)
-	mayBeSpent := len(o.Withheld) > 0 || isSetAside && credit.Waits()
-	if u.Rail == Bank && mayBeSpent && ledger.WithholdsRecalls(r) {
+	creditWaits := slices.ContainsFunc(o.Credits, func(external string) bool {
+		credit, isSetAside := FindUnmatched(r, u.Tenant, Bank, external)
+		return isSetAside && credit.Waits()
+	})
+	mayBeSpent := len(o.Withheld) > 0 || creditWaits
+	l, _ := LineOf(r, u.Tenant, u.External)
+	if u.Rail == Bank && mayBeSpent && ledger.WithholdsRecalls(r) && !l.isUndone(r) {
 		return ErrRecallOpen
 	}
 	return nil
@@ -104,7 +128,7 @@ func (u *Unmatched) checkDismissal(r store.Reader) error {
 // isRecalled reports whether a recall of a credit waits, and holds its return to the payer back.
 func isRecalled(r store.Reader, tenant, credit string) bool {
 	for _, o := range openRecalls.Scan(r, store.Text(tenant), nil) {
-		if o.Credit == credit {
+		if slices.Contains(o.Credits, credit) {
 			return ledger.WithholdsRecalls(r)
 		}
 	}

@@ -106,7 +106,7 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 			}
 		}
 	}
-	FollowRecalls(ctx, c.Tenant)
+	findRecalledCredits(ctx, c.Tenant)
 	if c.File != 0 {
 		files.Put(ctx, file{c.Tenant, c.File})
 	}
@@ -212,8 +212,8 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	case l.Doubt != "":
 		like, _ := LineAt(ctx, l.Tenant, l.Like)
 		p, _, _ := booked(ctx, externalOf(l.Tenant, Bank, like.External))
-		if p.ID == "" && ctx.Version >= 5 && l.Doubt == Doubtful {
-			p, _ = PayoutByDigits(ctx, l.Tenant, r.Payout)
+		if named, namesPayout := PayoutByDigits(ctx, l.Tenant, r.Payout); namesPayout && ctx.Version >= 5 && l.Doubt == Doubtful {
+			p = named
 		}
 		credit = Credit{Payment: p.ID, Reason: l.Doubt}
 	case l.Batch:

@@ -113,7 +113,7 @@ func screenedCredit(ctx *fsm.Context, c *screening.Change) error {
 	case c.Rejects() && c.WayBack != "":
 		return u.returnRejected(ctx, c.WayBack)
 	case c.Standing == screening.Clear:
-		defer FollowRecalls(ctx, u.Tenant)
+		defer FollowRecalls(ctx, u.Tenant, u.External)
 		return u.goOn(ctx)
 	case u.Reason != Screening:
 		heldCredits.Put(ctx, heldCredit{ID: u.ID, Reason: u.Reason})

@@ -127,14 +127,15 @@ func describeResumed(r *admin.Resumed) string {
 	for _, id := range r.Twice {
 		text.WriteString(visible.Sprintf("twice: %s is in another batch too: have the bank stop one of them\n", id))
 	}
+	for _, id := range r.PassedOver {
+		advice := "if it was cancelled since, cancel it again, or the next batch pays it"
+		if slices.Contains(r.Restored, id) {
+			advice = "it has probably been cancelled since"
+		}
+		text.WriteString(visible.Sprintf("passed over: %s was approved before the backup, and no later file has it: %s\n", id, advice))
+	}
 	for _, id := range r.Restored {
 		text.WriteString(visible.Sprintf("restored: %s may have been cancelled since the backup: it waits for coffer payment approve or reject\n", id))
-	}
-	for _, id := range r.PassedOver {
-		if slices.Contains(r.Restored, id) {
-			continue
-		}
-		text.WriteString(visible.Sprintf("passed over: %s was approved before the backup, and no later file has it: if it was cancelled since, cancel it again, or the next batch pays it\n", id))
 	}
 	for _, number := range r.Gaps {
 		text.WriteString(visible.Sprintf("gap: no file of batch %d was given: if the bank has one, resume with it before you export\n", number+1))

@@ -60,7 +60,7 @@ func bookLine(ctx *fsm.Context, c LineBooking) (ListedLine, error) {
 	if err := w.book(ctx, &c); err != nil {
 		return ListedLine{}, err
 	}
-	payment.FollowRecalls(ctx, b.Ledger)
+	payment.FollowRecalls(ctx, b.Ledger, w.line.External)
 	return FindLine(ctx, b.Ledger, c.Line)
 }
 

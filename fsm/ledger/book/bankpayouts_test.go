@@ -148,6 +148,10 @@ func TestOnlyAReturnReturnsAPayout(t *testing.T) {
 			fsmtest.Must(s.Machine, book.BookLine, posting(charge, move("ann", "cash", 30)))
 			credit := s.StateLine(c.amount, bank.Naming(p, c.reversal))
 			booking := posting(credit, move("cash", "ann", c.amount))
+			if c.amount == 50 { // Its return could follow, and refund it again.
+				s.refusesBooking(booking, payment.ErrMayBePayout)
+				booking.NoPayout = true
+			}
 			if c.named {
 				booking = paying(credit, p)
 			}

@@ -90,3 +90,47 @@ func TestALostReferenceCreditsItsAccountBesideANewOne(t *testing.T) {
 	s.StateLine(2, payment.Receipt{Reference: lost})
 	s.has("bob", 3, 0)
 }
+
+func (s *shop) recalled(names ...string) (amounts []ledger.Amount) {
+	s.Read(func(v *store.View) {
+		for _, name := range names {
+			a, _ := ledger.Named(v, "shop", name)
+			amounts = append(amounts, a.Recalled)
+		}
+	})
+	return amounts
+}
+
+func TestARecallOfOneOfTwoCreditsWithOneIDWithholdsBothUntilItIsBooked(t *testing.T) {
+	s := boundShop(t)
+	for _, name := range []string{"bob", "ann"} {
+		fsmtest.Must(s.Machine, book.BookLine, posting(s.withID(60), move("cash", name, 60)))
+	}
+	recall := s.withID(-60)
+	s.Equal(s.recalled("ann", "bob"), []ledger.Amount{60, 60})
+	fsmtest.Must(s.Machine, book.BookLine, posting(recall, move("bob", "cash", 60)))
+	s.Equal(s.recalled("ann", "bob"), []ledger.Amount{0, 0})
+}
+
+func TestARecallWithChargesThatIsRepeatedAndUndone(t *testing.T) {
+	s := boundShop(t)
+	fsmtest.Must(s.Machine, book.BookLine, posting(s.withID(60), move("cash", "bob", 60)))
+	recall, repeat := s.withID(-65), s.withID(-65)
+	undoing := s.ImportLine(payment.Line{Day: payment.DayOf(s.Clock), Amount: 65, Currency: "EUR", EndToEnd: 7, Reversal: true}, payment.Receipt{})
+	s.Equal(s.recalled("bob"), []ledger.Amount{60})
+	for _, line := range []store.ID{repeat, undoing, recall} {
+		bank.By(s.Bank, bank.Root, payment.EndUnmatched, payment.Ending{ID: line})
+	}
+	s.Equal(s.recalled("bob"), []ledger.Amount{0})
+}
+
+func TestALineThatNamesNoPayoutOrAFailedOneIsComparedWithTheOthers(t *testing.T) {
+	s := boundShop(t)
+	cancelled := s.PayOut("first try", "ann", 50)
+	fsmtest.Must(s.Machine, book.CancelPayout, cancelled)
+	retry := s.submitted("ann", 50)
+	debit := s.StateLine(-50, bank.Naming(cancelled, false))
+	s.refusesBooking(posting(debit, move("ann", "cash", 50)), payment.ErrMayBePayout)
+	fsmtest.Must(s.Machine, book.BookLine, paying(debit, retry))
+	s.refusesBooking(posting(s.StateLine(50, payment.Receipt{Reversal: true}), move("cash", "ann", 50)), payment.ErrMayBePayout)
+}

@@ -66,6 +66,9 @@ func (way *route) toBank(ctx *fsm.Context, t *account.Transaction, to *Destinati
 	if err := t.Hold(ctx, t.Amount+t.Charges.Total()); err != nil {
 		return payment.Payment{}, err
 	}
+	if !way.from.MaySpend(ctx, 0) { // The hold has taken recalled money.
+		return payment.Payment{}, ledger.ErrInsufficient
+	}
 	t.Save(ctx)
 	p := paymentOf(&way.from, way.rail, t.Amount)
 	p.Fee, p.Destination, p.Out = t.Charges.Total(), to.Sealed, payment.Outgoing{Record: t.Number, Fails: to.Fails}

@@ -105,8 +105,12 @@ func (t *Transaction) creditByHand(ctx *fsm.Context) error {
 // assign credits money out of suspense. With the last of it, its review is over.
 func (t *Transaction) assign(ctx *fsm.Context) error {
 	source, _ := transactions.Get(ctx, t.Source)
-	if err := t.credit(ctx, source.suspense()); err != nil || source.InSuspense(ctx) > 0 {
+	if err := t.credit(ctx, source.suspense()); err != nil {
 		return err
+	}
+	source.carrier(ctx).NoteAssigned(ctx, t.wallet(ctx), t.Amount)
+	if source.InSuspense(ctx) > 0 {
+		return nil
 	}
 	return source.endReview(ctx, Clear, "")
 }

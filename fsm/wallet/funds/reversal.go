@@ -37,6 +37,7 @@ func (t *Transaction) reverse(ctx *fsm.Context, amount ledger.Amount) error {
 		back.raise(ctx, "")
 	}
 	if source, ok := transactions.Get(ctx, t.Source); ok && to == source.suspense() {
+		source.carrier(ctx).NoteAssigned(ctx, from, -amount)
 		source.raise(ctx, "")
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/http/personal"
 	"coffer/http/rail/bankfile"
@@ -44,6 +45,9 @@ func (o Order) Plan(v *store.View, keys *personal.Keys, now store.Time) (Plan, e
 	trial.Debtor, _ = payment.BankOf(v, o.Tenant) // a format that needs it says so
 	ready, short, all := o.readyPayouts(v)
 	if len(ready)+len(short) == 0 {
+		for range payment.RevivedPayouts(v, o.Tenant) {
+			return plan, payment.ErrNothingApproved.With(fsm.Text("reason", "Payouts that the restore has revived wait for an operator: see coffer payment waiting."))
+		}
 		return plan, payment.ErrNothingApproved
 	}
 	judged := short

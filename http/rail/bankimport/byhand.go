@@ -123,5 +123,8 @@ func (p *planner) mayReturn(it *item, payout *payment.Payment) bool {
 		a, _ := account.ByDigits(p.view, it.named.account)
 		return a.Owner == payout.Owner
 	}
+	if holder := payment.HolderOfReference(p.view, p.tenant, it.named.reference); holder != "" {
+		return holder == payout.Wallet || holder == payout.Owner
+	}
 	return it.named.reference == cmp.Or(payment.OwnersReference(p.view, payout), funds.PayInReference(p.view, payout.Owner))
 }

@@ -101,7 +101,6 @@ func readStatusOfBatch(report *statement.StatusReport, s statement.Status, payou
 	if !v.Finding.Fails() {
 		return v
 	}
-	isPaid := func(p payment.Payment) bool { return p.Out.Taken == payment.Paid || p.External != "" || p.Out.Bounced }
 	v.FileWasTaken = slices.ContainsFunc(payouts, func(p payment.Payment) bool { return p.Out.Taken != "" })
 	switch {
 	case slices.ContainsFunc(payouts, isPaid), v.FileWasTaken && !v.HasISOCause:
@@ -110,4 +109,8 @@ func readStatusOfBatch(report *statement.StatusReport, s statement.Status, payou
 		v.Finding = payment.Unexplained
 	}
 	return v
+}
+
+func isPaid(p payment.Payment) bool {
+	return p.Out.Taken == payment.Paid || p.External != "" || p.Out.Bounced
 }

@@ -80,6 +80,12 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 	batches, statuses := j.batchesOf(v, report)
 	hintsAtCopy := slices.ContainsFunc(report.Payments, func(s statement.Status) bool { return s.Duplicate })
 	hasCopy := slices.ContainsFunc(report.Payments, func(s statement.Status) bool { return rejectionOf(s) == payment.Duplicate })
+	payoutsIn := map[uint64][]payment.Payment{}
+	isPartlyPaid := map[uint64]bool{}
+	for _, b := range batches {
+		payoutsIn[b.Number] = payoutsOf(v, b)
+		isPartlyPaid[b.Number] = slices.ContainsFunc(payoutsIn[b.Number], isPaid)
+	}
 	listsMismatch := false
 	for _, own := range report.Payments {
 		p, known := payment.PayoutByDigits(v, j.Tenant, statement.FindPayout(own.Of))
@@ -93,6 +99,8 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 		}
 		read := readStatus(report, s, whole)
 		switch {
+		case read.Finding == payment.Rejected && read.OfFile && isPartlyPaid[p.Out.Batch] && store.VersionOf(v) >= 5:
+			read.Finding = payment.Contradicted
 		case read.Finding == payment.Rejected && hasCopy:
 			read.Finding = payment.Duplicate
 		case read.Finding == payment.Rejected && hintsAtCopy:
@@ -105,7 +113,7 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 		add(&p, s, read)
 	}
 	for _, b := range batches {
-		s, payouts := statuses[b.Number], payoutsOf(v, b)
+		s, payouts := statuses[b.Number], payoutsIn[b.Number]
 		s.Duplicate = s.Duplicate || hintsAtCopy
 		s.Outright = s.Outright || hasCopy
 		read := readStatusOfBatch(report, s, payouts)

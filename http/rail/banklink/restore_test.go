@@ -32,6 +32,12 @@ func (s *site) resume() {
 		resume.Sent = append(resume.Sent, sent)
 	}
 	order(s, payment.ResumeExports, resume)
+	revival := payment.Revival{Tenant: tenant, Epoch: 2}
+	var revived []payment.Payment
+	s.Read(func(v *store.View) { revived = revival.Payouts(v) })
+	if len(revived) > 0 {
+		order(s, payment.DecideRevived, revival)
+	}
 	s.start()
 }
 

@@ -5,6 +5,7 @@ package rig
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"coffer/http/rail/banklink/double"
 )
@@ -60,7 +61,12 @@ func (s *shop) catchUp(lost []*ordered, fetched []string) {
 				s.mustCommand("import", path)
 			}
 		},
-		func() { s.mustCommand("link", "start") },
+		func() {
+			if strings.Contains(s.mustCommand("waiting"), "restored") {
+				s.mustCommand("approve-restored")
+			}
+			s.mustCommand("link", "start")
+		},
 	}
 	moment := s.random.IntN(len(steps) + 1)
 	s.round += fmt.Sprint(", ordered again after step ", moment)

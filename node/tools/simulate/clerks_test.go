@@ -154,13 +154,16 @@ func (c *clerks) book(l line, p purpose) bool {
 	return c.bookForHeir(l, p)
 }
 
+func (c *clerks) offers(l line, button string) bool {
+	return bytes.Contains(c.browserOf(0).open(c.console+"/waiting/"+l.ID).body, []byte(button))
+}
+
 func (c *clerks) bookBlindly(l line, customer string) bool {
 	button := "Credit "
 	if l.Amount < 0 {
 		button = "Take "
 	}
-	isOffered := bytes.Contains(c.browserOf(0).open(c.console+"/waiting/"+l.ID).body, []byte(button))
-	return isOffered && c.decide(l, button, "payee", c.payees[customer], "noPayout", "false")
+	return c.offers(l, button) && c.decide(l, button, "payee", c.payees[customer], "noPayout", "false")
 }
 
 // take takes a debit from a customer, or from the heir of one who has no account any more.
@@ -233,6 +236,10 @@ func (c *clerks) bookPayouts(l line, orders []*order) {
 		c.book(l, purpose{customer: first.customer})
 	case l.Amount < 0 && !c.isUnfinalized:
 		c.split(l, orders)
+	case l.Reason == "maybe_repeat" && c.offers(l, "Return the payout"):
+		c.decide(l, "Return the payout")
+	case l.Reason == "maybe_repeat" && first.isReported:
+		c.dismiss(l)
 	}
 }
 

@@ -176,7 +176,8 @@ func (t *tenant) clearPayoutLine(l line, m double.Movement) {
 		t.logEvent("  it is about the payout %+v", *o)
 		orders = append(orders, o)
 	}
-	if l.Amount > 0 && l.Reason == "maybe_repeat" && orders[0].isRestated {
+	isSecondMention := orders[0].isRestated && strings.Contains(l.BankReference, "~")
+	if l.Amount > 0 && l.Reason == "maybe_repeat" && isSecondMention {
 		t.dismiss(l)
 		return
 	}

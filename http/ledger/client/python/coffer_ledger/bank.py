@@ -1,9 +1,12 @@
 """The lines and payouts of a ledger with a bank account, with the members of the API."""
 
 from collections.abc import Sequence
-from typing import Literal, TypedDict
+from typing import TYPE_CHECKING, Literal, TypedDict
 
 from .models import Metadata, Posting
+
+if TYPE_CHECKING:
+    from typing_extensions import NotRequired
 
 
 class BankReference(TypedDict):
@@ -89,14 +92,7 @@ class NameCheck(TypedDict):
     name: str | None  # that of the account, for a close match
 
 
-class _BankState(TypedDict, total=False):  # A node of release 0.4 lacks these.
-    attention: Literal["in_doubt", "name_check", "restored"] | None  # why the payout waits for a person
-    bankStatus: str | None  # the code in the bank's latest status report
-    bankReason: str | None
-    nameCheck: NameCheck | None
-
-
-class Payout(_BankState):
+class Payout(TypedDict):
     """A payout that was ordered."""
 
     id: str
@@ -112,6 +108,11 @@ class Payout(_BankState):
     transactionId: str | None  # that has settled it
     returnTransactionId: str | None  # that has credited it back
     createdAt: str
+    # A node of release 0.4 lacks the following.
+    attention: "NotRequired[Literal['in_doubt', 'name_check', 'restored'] | None]"  # why it waits for a person
+    bankStatus: "NotRequired[str | None]"  # the code in the bank's latest status report
+    bankReason: "NotRequired[str | None]"
+    nameCheck: "NotRequired[NameCheck | None]"
 
 
 class _OpenItem(TypedDict):

@@ -1,7 +1,10 @@
 """Accounts, transactions, holds and events, with the members of the API. Amounts are minor units, such as cents."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Literal, TypedDict
+from typing import TYPE_CHECKING, Any, Literal, TypedDict
+
+if TYPE_CHECKING:
+    from typing_extensions import NotRequired
 
 Limit = int | Literal["unlimited"]
 Metadata = dict[str, str]
@@ -34,11 +37,7 @@ class AccountChange(TypedDict, total=False):
     metadata: Metadata  # replaces all pairs
 
 
-class _Recalled(TypedDict, total=False):
-    recalled: int  # the part of available that the bank has taken back
-
-
-class Account(_Recalled):
+class Account(TypedDict):
     """An account. Its balance is positive on its normal side, such as the debit side of an asset."""
 
     name: str
@@ -53,6 +52,7 @@ class Account(_Recalled):
     balance: int
     held: int
     available: int
+    recalled: "NotRequired[int]"  # the part of available that the bank has taken back
     metadata: Metadata
     createdAt: str | None
 
