@@ -1,6 +1,7 @@
 package ledgerchain
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -24,6 +25,9 @@ type Appender struct {
 type rebuiltTiles struct {
 	root Hash
 	open [][]Hash
+	// ofTiles has the roots of the full tiles below them, by each tile's last hash. That commits to all entries before it,
+	// so it names one tile in any chain. Each step of an import causes a rebuild, which then hashes only the new tiles.
+	ofTiles map[Hash]Hash
 }
 
 // Open starts appending under a salt.
@@ -45,7 +49,18 @@ func (a *Appender) Open(w store.Writer, salt *Salt) error {
 // restart would compute up to 65,000 hashes for each level again.
 func (a *Appender) rebuild(r store.Reader, state *State) [][]Hash {
 	if root := state.Tree.Root(); a.rebuilt == nil || a.rebuilt.root != root {
-		a.rebuilt = &rebuiltTiles{root: root, open: openTiles(r, state.Head.Size)}
+		before := cmp.Or(a.rebuilt, &rebuiltTiles{})
+		next := &rebuiltTiles{root: root, ofTiles: map[Hash]Hash{}}
+		next.open = openTiles(r, state.Head.Size, func(hashes []byte) Hash {
+			last := Hash(hashes[len(hashes)-HashSize:])
+			ofTile, isKnown := before.ofTiles[last]
+			if !isKnown {
+				ofTile = rootOfTile(hashes)
+			}
+			next.ofTiles[last] = ofTile
+			return ofTile
+		})
+		a.rebuilt = next
 	}
 	open := make([][]Hash, len(a.rebuilt.open))
 	for level, hashes := range a.rebuilt.open {
@@ -71,7 +86,7 @@ func (a *Appender) FollowRotation(ring *KeyRing) error {
 
 // openTiles reads the hashes of the unfinished tiles back, after a restart:
 // leaves of stored rows, above them the roots of stored tiles.
-func openTiles(r store.Reader, size uint64) [][]Hash {
+func openTiles(r store.Reader, size uint64, rootOf func(hashes []byte) Hash) [][]Hash {
 	open := [][]Hash{make([]Hash, 0, TileWidth)}
 	for index := size / TileWidth * TileWidth; index < size; index++ {
 		open[0] = append(open[0], Leaf(RowAt(r, index).Entry))
@@ -79,7 +94,7 @@ func openTiles(r store.Reader, size uint64) [][]Hash {
 	for level, full := uint64(0), size/TileWidth; full > 0; level, full = level+1, full/TileWidth {
 		hashes := make([]Hash, 0, TileWidth)
 		for number := full / TileWidth * TileWidth; number < full; number++ {
-			hashes = append(hashes, tileRoot(r, level, number))
+			hashes = append(hashes, tileRoot(r, level, number, rootOf))
 		}
 		open = append(open, hashes)
 	}
@@ -133,7 +148,7 @@ func (a *Appender) setOpen(level int, hashes []Hash) {
 }
 
 // tileRoot is the root of the subtree that a stored full tile covers.
-func tileRoot(r store.Reader, level, number uint64) Hash {
+func tileRoot(r store.Reader, level, number uint64, rootOf func(hashes []byte) Hash) Hash {
 	if level == 0 && number < firstTile(r) {
 		return archivedTileRoot(r, number)
 	}
@@ -141,9 +156,13 @@ func tileRoot(r store.Reader, level, number uint64) Hash {
 	if !ok || len(tile.Hashes) != TileWidth*HashSize {
 		store.Corrupt("ledgerchain.tiles", nil, fmt.Errorf("tile %d/%d is missing or cut", level, number))
 	}
+	return rootOf(tile.Hashes)
+}
+
+func rootOfTile(hashes []byte) Hash {
 	var tree Tree
 	for i := range TileWidth {
-		tree.Append(Hash(tile.Hashes[i*HashSize:]))
+		tree.Append(Hash(hashes[i*HashSize:]))
 	}
 	return tree.Root()
 }

@@ -45,7 +45,7 @@ func TestRefusedCommandsAfterARestartHashTheTilesOnce(t *testing.T) {
 		if err := a.Open(b, salt); err != nil {
 			t.Fatal(err)
 		}
-		if !slices.EqualFunc(a.end.open, openTiles(b, a.Next()), slices.Equal) {
+		if !slices.EqualFunc(a.end.open, openTiles(b, a.Next(), rootOfTile), slices.Equal) {
 			t.Errorf("the open tiles at size %d are not those of the stored rows", a.Next())
 		}
 		for range TileWidth {

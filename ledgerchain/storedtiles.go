@@ -42,7 +42,7 @@ func (s StoredTiles) ReadTile(level int, index uint64, width int) ([]Hash, error
 		if below := index*TileWidth + uint64(i); level == 0 {
 			hashes[i] = Leaf(RowAt(s.State, below).Entry)
 		} else {
-			hashes[i] = tileRoot(s.State, uint64(level-1), below)
+			hashes[i] = tileRoot(s.State, uint64(level-1), below, rootOfTile)
 		}
 	}
 	if s.Cache != nil && known < width && (level > 0 || index >= firstTile(s.State)) {

@@ -79,7 +79,7 @@ func hashesBelow(v *store.View, level, number uint64) iter.Seq[Hash] {
 		first := number * TileWidth
 		if level > 0 {
 			for below := first; below < first+TileWidth; below++ {
-				if !yield(tileRoot(v, level-1, below)) {
+				if !yield(tileRoot(v, level-1, below, rootOfTile)) {
 					return
 				}
 			}
