@@ -35,6 +35,7 @@ var variants = map[string]string{
 	trailCommand: "Action",
 
 	"book.change_account":      "Status",
+	"payment.decide_revived":   "Cancel",
 	"client.change_app":        "Suspend",
 	"funds.enter":              "Debit",
 	"holder.decide":            "Verify",
@@ -128,6 +129,9 @@ var moneyActs = map[string]string{
 	"payment.record_lines":                 "import {lines:Lines} for {Tenant}{lineSums:Lines}",
 	"payment.record_verdicts":              "import the bank’s answers on {payouts:Rows} of {Tenant}{returns:Rows}",
 	"payment.reject_payout":                "reject {payout:ID}",
+	"payment.decide_revived":               "approve revived payouts of {Tenant}: {orAll:Payout}",
+	"payment.decide_revived=true":          "cancel the revived payout {Payout} of {Tenant}",
+	"payment.enter_reference":              "give {party:Wallet} of {Tenant} the pay-in reference {Reference}",
 	"payment.resume_exports":               "resume the files of {Tenant} for the bank after a restore",
 	"payment.settle_payout":                "mark {payout:ID} as paid",
 	"payment.supply_address":               "give the payee of {payout:Payout} an address",

@@ -21,6 +21,7 @@ var writers = map[string]func(s *sentence, path string){
 	"words":   func(s *sentence, path string) { s.plain(spaced(s.in.text(path))) },
 	"sum":     func(s *sentence, path string) { s.plain(sum(s.in.number(path), s.in.text("Currency"))) },
 	"changes": writeChanges,
+	"orAll":   func(s *sentence, path string) { s.plain(cmp.Or(s.in.text(path), "all")) },
 	"refunds": writeRefunds,
 	"entries": writeEntries,
 	"lines":   writeImported,

@@ -110,7 +110,9 @@ func TestAWebhookHearsOfLinesAndPayoutsAsTheyWereThen(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		"hold.created held", "payout.created approved", "payout.updated submitted", "transaction.created", "hold.captured captured",
+		"hold.created held", "payout.created approved", "payout.updated submitted",
+		"payout.updated submitted", // The bank has accepted it.
+		"transaction.created", "hold.captured captured",
 		"payout.updated settled", "line.created booked", "line.created waiting", "transaction.created", "line.updated booked",
 	}
 	eventually(t, "the shop hears", func() bool { return len(shop.at("/shop")) >= len(want) })

@@ -3,6 +3,7 @@ package simulate
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"coffer/http/rail/banklink/double"
 	"coffer/node/operator"
@@ -52,7 +53,9 @@ func (t *tenant) reportOutcome(s step) {
 		_, err := by.ImportFile(t.ctx, t.name, path)
 		return err
 	})
-	if !isRefusedAs(err, "invalid_state_transition") { // A statement was faster.
+	mayBeDeposited := isRefusedAs(err, "invalid_file") && strings.Contains(err.Error(), "may be this return")
+	wasStatedBefore := isRefusedAs(err, "invalid_state_transition")
+	if !mayBeDeposited && !wasStatedBefore {
 		t.must(err)
 	}
 }

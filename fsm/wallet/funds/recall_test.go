@@ -1,0 +1,53 @@
+package funds_test
+
+import (
+	"testing"
+
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/outbox/history"
+	"coffer/fsm/payment"
+	"coffer/fsm/wallet/funds"
+	"coffer/store"
+)
+
+func TestARecallFollowsMoneyOutOfSuspenseAndBack(t *testing.T) {
+	f := start(t)
+	importLine := func(amount ledger.Amount) {
+		f.As(f.operator)
+		l := payment.Line{Day: payment.DayOf(f.Clock), Amount: amount, Currency: "USD", References: []string{"B-1"}, Reversal: amount < 0}
+		f.ImportLine(l, payment.Receipt{External: "B-1"})
+	}
+	withheld := func() (sum ledger.Amount) {
+		f.Read(func(v *store.View) {
+			for _, a := range ledger.AllAccounts(v) {
+				if a.Owner == f.user {
+					sum += a.Withheld(v)
+				}
+			}
+		})
+		return sum
+	}
+	importLine(50)
+	credit := f.resolve(f.enter(50, "by hand", f.waiting()[0].ID), funds.Approve)
+	importLine(-50)
+	f.Equal(withheld(), ledger.Amount(50))
+	f.resolve(f.flag(credit), funds.Reverse)
+	f.Equal(withheld(), ledger.Amount(0))
+}
+
+func TestAChangeOfWhatTheBankSaysIsOneEventWithoutAName(t *testing.T) {
+	f := start(t)
+	id := f.resolve(f.payout(100), funds.Approve)
+	bank.By(f.Bank, bank.Root, payment.ExportPayouts, payment.Export{Tenant: identity.VirtuOZ})
+	var before uint64
+	f.Read(func(v *store.View) { before = history.Length(v) })
+	verdict := payment.Verdict{Payout: id, Finding: payment.NameMismatch, Report: payment.Report{Status: "RVMC", NameCheck: payment.CloseMatch, Name: "sealed"}}
+	bank.By(f.Bank, bank.Root, payment.RecordVerdicts, payment.Verdicts{Tenant: identity.VirtuOZ, Rows: []payment.Verdict{verdict, verdict}})
+	f.Read(func(v *store.View) {
+		e := history.At(v, before)
+		f.Equal(history.Length(v), before+1)
+		f.Equal([]string{string(e.Kind), e.Status, e.Fact("attention").Text, e.Fact("name").Text}, []string{"payout.updated", "submitted", "name_check", ""})
+	})
+}
