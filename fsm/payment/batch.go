@@ -119,6 +119,8 @@ func exportPayouts(ctx *fsm.Context, c Export) (Batch, error) {
 	return b, nil
 }
 
+// Payable tells of the payouts of a tenant which may be given to the bank now, and have not
+// been yet. One that an operator says is paid stays here until the second has decided.
 func Payable(r store.Reader, tenant string) func(*Payment) bool {
 	byHand := paidByHand(r, tenant)
 	return func(p *Payment) bool {

@@ -54,6 +54,7 @@ func (u *Unmatched) PartsOf(r store.Reader, c *Clear) (payouts []Payment, rest l
 	return payouts, rest, nil
 }
 
+// split checks the parts that staff have named, and hands them to Line.Pay.
 func (u *Unmatched) split(ctx *fsm.Context, c *Clear) error {
 	payouts, _, err := u.PartsOf(ctx, c)
 	if err != nil {

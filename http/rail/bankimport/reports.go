@@ -66,6 +66,7 @@ func (j *job) reports() error {
 	return nil
 }
 
+// verdictsOf returns what a report says of each payout that it lists, and of the other payouts of its batches.
 func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdicts []verdict) {
 	listed := map[store.ID]bool{}
 	add := func(p *payment.Payment, s statement.Status, read payment.Verdict) {
