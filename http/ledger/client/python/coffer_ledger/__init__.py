@@ -1,6 +1,18 @@
 """The client of Coffer's ledger API. It needs only the standard library. Begin with Ledger."""
 
-from .bank import BankLine, BankReference, Counterparty, LineBooking, NameCheck, NewPayout, OpenItem, Payee, Payout, Reconciliation, ReconciliationItem
+from .bank import (
+    BankLine,
+    BankReference,
+    Counterparty,
+    LineBooking,
+    NameCheck,
+    NewPayout,
+    OpenItem,
+    Payee,
+    Payout,
+    Reconciliation,
+    ReconciliationItem,
+)
 from .errors import LedgerError
 from .ledger import Ledger, Options
 from .models import (
