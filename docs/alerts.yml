@@ -193,6 +193,13 @@ groups:
         annotations:
           summary: A bank may pay a payout of {{ $labels.job }} twice, or not at all ({{ $labels.type }}). Payments go on.
           action: Run coffer alarm list, ask the bank about the payout that it names, and follow docs/operate/bank-payouts.md.
+      - alert: CofferRecallWaits
+        expr: max by (job) (coffer_alarm{type="recall_waits"}) > 0
+        labels:
+          severity: ticket
+        annotations:
+          summary: A bank has taken a credit of {{ $labels.job }} back, and nobody has booked that. Other payments go on.
+          action: Run coffer alarm list, and clear the line that it names as docs/operate/bank-unmatched-lines.md says.
       - alert: CofferStatementOverdue
         expr: max by (job) (coffer_alarm{type="statement_overdue"}) > 0
         labels:

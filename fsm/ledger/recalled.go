@@ -36,5 +36,14 @@ func (l *leg) checkRecalled(r store.Reader) error {
 	if l.net >= 0 || a.Flags&NoOverdraft == 0 || a.Spendable(r) >= -a.CreditLimit {
 		return nil
 	}
-	return ErrInsufficient.With(fsm.Number("required", int64(-l.net)), fsm.Number("balance", int64(a.Spendable(r)-l.net)), fsm.Text("currency", a.Currency))
+	refusal := ErrInsufficient.With(fsm.Number("required", int64(-l.net)), fsm.Number("balance", int64(a.Spendable(r)-l.net)), fsm.Text("currency", a.Currency))
+	return NamingRecall(refusal, a.Withheld(r))
+}
+
+// NamingRecall adds to a refusal for lack of funds why less can be spent than the balance shows, if anything is withheld.
+func NamingRecall(refusal *fsm.Rejection, withheld Amount) *fsm.Rejection {
+	if withheld == 0 {
+		return refusal
+	}
+	return refusal.With(fsm.Text("cause", "credit_recalled"))
 }

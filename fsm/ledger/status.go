@@ -44,7 +44,7 @@ func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 	case a.Flags&Frozen != 0:
 		return refuse(ErrFrozen)
 	case a.Flags&NoOverdraft != 0 && a.Spendable(r) < -change-a.CreditLimit:
-		return refuse(ErrFunds).With(fsm.Number("available", int64(a.Spendable(r))))
+		return NamingRecall(refuse(ErrFunds).With(fsm.Number("available", int64(a.Spendable(r)))), a.Withheld(r))
 	}
 	return nil
 }

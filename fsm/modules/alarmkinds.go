@@ -115,6 +115,10 @@ var AlarmKinds = []AlarmKind{
 		Meaning: "A restored backup has a payout as approved, and it may have been cancelled since.",
 		Remedy:  "After `coffer payment resume`, decide each with `coffer payment approve` or `reject`.",
 	}, {
+		Name: RecallWaits, Page: "operate/bank-unmatched-lines.md#recalls",
+		Meaning: "The bank has taken a credit back, and nobody has booked that. A customer's money may be withheld.",
+		Remedy:  "Take the line from the customer whom its card names, or book it as a charge.",
+	}, {
 		Name: PayoutOverdue, Page: "operate/bank-payouts.md#status-reports",
 		Meaning: "No statement has debited a payout in time.",
 		Remedy:  "Ask the bank. Import the debit, or end the payout by a CSV of outcomes.",

@@ -13,7 +13,7 @@ import (
 // switched off. Such an alarm is not stored. It stops no write, cannot be disarmed, and ends with
 // its cause. Its Raised is when the cause that it names arose, or zero if the state has no such time.
 var standing = []func(store.Reader) []fsm.Alarm{
-	rateAlarms, entryAlarms, keyAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms,
+	rateAlarms, entryAlarms, keyAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms, recallAlarms,
 	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,
 	disagreementAlarms, overduePayoutAlarms, payoutGuardAlarms, strictAlarms,
 	factorAlarms, screening.Alarms, link.Alarms, risk.Alarms, plannedAlarms, openEntryAlarms,

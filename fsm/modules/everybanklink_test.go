@@ -52,6 +52,7 @@ func bankLinks(b *bank.Bank) {
 	fsmtest.Must(b.Machine, link.Confirm, batch)
 	fsmtest.Must(b.Machine, link.Resend, link.Resending{Tenant: tenant, Number: batch.Number})
 	fsmtest.Must(b.Machine, link.WriteOut, batch)
+	fsmtest.Must(b.Machine, link.NoteCopy, batch)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, link.RecordImport, link.File{Tenant: tenant, SHA256: hash, Status: link.Imported, Name: "sealed"})
 		fsmtest.Must(b.Machine, link.Halt, link.Halting{Link: l.Ref(), Number: 99})

@@ -76,7 +76,7 @@ var takesNothing = map[string]string{
 	"kyc":    "add_documents decide decide_submission expire open submit",
 	"ledger": "append_external expire_hold index_lines record_scan set_calendar",
 	"link": "recheck accept begin_sending begin_upload cancel_upload confirm dismiss finish_sending halt record_attempt record_backlog record_import record_silence resend retry_upload run set " +
-		"start stop write_out",
+		"note_copy start stop write_out",
 	"member": "appoint confirm_email disable_factor end_session end_sessions enrol_factor finish_login log_in refresh register remove_factor " +
 		"reset_password show_code",
 	"outbox": "add_endpoint change_endpoint change_subscription dispatch dispatch_postponed forget mail_news prefer read_notice read_notices " +

@@ -5,6 +5,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -33,7 +34,7 @@ func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, f
 	wasEndedByOtherLine := hasLine && endedBy != u.External
 	wasEndedByHand := hasEnded && !wasEndedByOtherLine
 	hasAttachedLine := u.Debit && p.Out.SettledBy == ByLine || !u.Debit && p.Out.RefundedBy == ByLine
-	if hasAttachedLine && store.VersionOf(r) >= 5 {
+	if hasAttachedLine && settings.PayoutsCountOnce.On(r) {
 		return p, charge, false
 	}
 	mayEndPayout := isOpen && charge >= 0

@@ -27,13 +27,13 @@ func (u *Unmatched) CheckNotPayout(ctx *fsm.Context, bearer store.ID, amount led
 	if named.Direction == Out && named.bearer() == bearer && u.mayRepeat(ctx, &l, &named, amount) {
 		return named.refuseAgain()
 	}
-	ended := u.endedPayoutsOf(ctx, bearer, &l)
+	ended := u.endedPayoutsOf(ctx, mayLackLine, bearer, &l)
 	if u.Debit {
 		ended = slices.DeleteFunc(ended, func(p Payment) bool { return !p.AwaitsDebit(ctx) })
 		return checkNotDebitOf(ctx, amount, append(u.submittedPayoutsOf(ctx, bearer), ended...))
 	}
 	if l.Reversal {
-		ended = slices.Concat(ended, u.submittedPayoutsOf(ctx, bearer), l.debitedBefore(ctx, bearer))
+		ended = slices.Concat(ended, u.submittedPayoutsOf(ctx, bearer), u.endedPayoutsOf(ctx, mayComeBack, bearer, &l))
 	}
 	for _, p := range ended {
 		mayBeReturn := p.Status == Returned && u.Amount == p.Amount
@@ -46,16 +46,6 @@ func (u *Unmatched) CheckNotPayout(ctx *fsm.Context, bearer store.ID, amount led
 }
 
 func (p *Payment) refuseAgain() error { return ErrMayBePayout.With(fsm.Text(payoutID, string(p.ID))) }
-
-// debitedBefore returns a bearer's payouts that the bank has debited with the amount of a credit, in the debitDays before it.
-func (l *Line) debitedBefore(r store.Reader, bearer store.ID) (debited []Payment) {
-	for debit := range Lines(r, Clue{Tenant: l.Tenant, Currency: l.Currency, Amount: -l.Amount}, l.Day.Plus(-debitDays), l.Day) {
-		if p, _ := Find(r, l.Tenant, Bank, debit.External); p.Direction == Out && p.bearer() == bearer {
-			debited = append(debited, p)
-		}
-	}
-	return debited
-}
 
 // mayRepeat reports whether a line would do to the customer what the payout that it names has done, or will do.
 // It is false for the debit of a rejected payout, because the customer has that money back.
@@ -76,20 +66,30 @@ func (p *Payment) bearer() store.ID {
 	return p.Wallet
 }
 
+type endedKey = store.Pair[store.ID, store.Newest]
+
+func (p *Payment) isCustomersPayout() bool {
+	return p.Direction == Out && p.Rail == Bank && !p.ReturnsLine()
+}
+
+// mayComeBack holds most payouts, so only the guard of a marked return reads it.
+var mayComeBack = store.AddIndex(payments, "may_come_back", func(p *Payment) (endedKey, bool) {
+	return store.PairOf(p.bearer(), store.Newest(p.EndedAt)), p.isCustomersPayout() && p.Status == Settled
+}).Since(5)
+
 // mayLackLine holds few rows, because most payouts are settled by their lines and do not come back.
-var mayLackLine = store.AddIndex(payments, "may_lack_line", func(p *Payment) (store.Pair[store.ID, store.Newest], bool) {
+var mayLackLine = store.AddIndex(payments, "may_lack_line", func(p *Payment) (endedKey, bool) {
 	cameBack := p.Status == Returned || p.Status == Failed && p.Out.Batch != 0
-	isCustomers := p.Direction == Out && p.Rail == Bank && !p.ReturnsLine()
-	return store.PairOf(p.bearer(), store.Newest(max(p.EndedAt, p.Out.ReturnedAt))), isCustomers && (cameBack || p.Out.SettledBy == ByOutcome)
+	return store.PairOf(p.bearer(), store.Newest(max(p.EndedAt, p.Out.ReturnedAt))), p.isCustomersPayout() && (cameBack || p.Out.SettledBy == ByOutcome)
 }).Since(5)
 
 // endedPayoutsOf goes back debitDays from the line's own day, so that the guard does not lapse while the line waits.
-func (u *Unmatched) endedPayoutsOf(r store.Reader, bearer store.ID, l *Line) (ended []Payment) {
+func (u *Unmatched) endedPayoutsOf(r store.Reader, index *store.Index[store.ID, Payment, endedKey], bearer store.ID, l *Line) (ended []Payment) {
 	since := cmp.Or(l.Day, DayOf(u.At)).Plus(-debitDays)
-	isIndexed := mayLackLine.Ready(r)
+	isIndexed := index.Ready(r)
 	candidates := All(r, u.Tenant, Out, nil) // for the moments after finalizing
 	if isIndexed {
-		candidates = mayLackLine.Scan(r, bearer, nil)
+		candidates = index.Scan(r, bearer, nil)
 	}
 	for _, p := range candidates {
 		isRecent := DayOf(max(p.EndedAt, p.Out.ReturnedAt)) >= since

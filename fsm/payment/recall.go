@@ -14,6 +14,9 @@ func (l *Line) match(ctx *fsm.Context, r *Receipt, former string) (Credit, error
 	if !r.Reversal || r.Payout != "" {
 		return matchText(ctx, l.Tenant, Bank, r)
 	}
+	if l.overdrawsFunding(ctx) {
+		return Credit{Reason: NoPayout}, nil
+	}
 	undone := l.undoes(ctx, r, former)
 	if undone.ID != "" && !r.mayMean(ctx, &undone) {
 		return Credit{Payment: undone.ID, Reason: OtherFacts}, nil

@@ -100,6 +100,15 @@ func (l *Line) findCredits(r store.Reader) (credits []string, isSpare bool) {
 	return credits, false
 }
 
+// overdrawsFunding reports whether a line is a spare recall on a bank account whose recalls a partner's reference alone would book.
+func (l *Line) overdrawsFunding(r store.Reader) bool {
+	if l.Amount >= 0 || len(Currencies(l.Tenant)) == 0 || !ledger.WithholdsRecalls(r) {
+		return false
+	}
+	_, isSpare := l.findCredits(r)
+	return isSpare
+}
+
 // prefer returns the lines that fit, or all if none does.
 func prefer(all []Line, fits func(Line) bool) []Line {
 	if !slices.ContainsFunc(all, fits) {

@@ -28,7 +28,7 @@ var openRecalls = store.NewTable("payment.open_recalls", func(o *openRecall) lin
 
 // openRecall is for a line that waits. findRecalledCredits does the rest.
 func (l *Line) openRecall(ctx *fsm.Context) {
-	isRecall := l.Amount < 0 && l.Reversal && l.Doubt != Doubtful
+	isRecall := l.Amount < 0 && l.Reversal
 	if isRecall && ctx.Version >= 5 && !openRecalls.Has(ctx, lineNamed(l.Tenant, l.External)) {
 		openRecalls.Put(ctx, openRecall{Tenant: l.Tenant, External: l.External})
 	}
@@ -40,6 +40,9 @@ func findRecalledCredits(ctx *fsm.Context, tenant string) {
 		if len(o.Credits) == 0 && !o.IsSpare {
 			l, _ := LineOf(ctx, tenant, o.External)
 			o.Credits, o.IsSpare = l.findCredits(ctx)
+			if len(o.Credits) > 0 || o.IsSpare {
+				openRecalls.Put(ctx, o)
+			}
 		}
 		o.follow(ctx)
 	}
@@ -62,33 +65,48 @@ func openRecallsOf(r store.Reader, tenant string) (all []openRecall) {
 	return all
 }
 
-// follow works out anew what a recall withholds.
+// follow works out anew what a recall withholds. It writes only if that has changed.
 func (o openRecall) follow(ctx *fsm.Context) {
-	o.end(ctx)
 	u, isSetAside := FindUnmatched(ctx, o.Tenant, Bank, o.External)
 	if !isSetAside || !u.Waits() {
+		o.end(ctx)
 		return
 	}
-	var portions []Portion
-	for _, external := range o.Credits {
-		credit, _ := LineOf(ctx, o.Tenant, external)
-		portions = append(portions, credit.portions(ctx)...)
+	claims := o.claims(ctx, &u)
+	if slices.Equal(claims, o.Withheld) {
+		return
 	}
-	if len(o.Credits) == 0 && !o.IsSpare {
-		portions = []Portion{{HolderOfReference(ctx, o.Tenant, u.Reference), u.Amount}}
-	}
+	o.end(ctx)
 	o.Withheld = nil
-	ofAccount := map[store.ID]ledger.Amount{}
-	for _, portion := range portions {
-		a, _ := ledger.Get(ctx, portion.Account)
-		portion.Amount = min(portion.Amount, u.Amount-ofAccount[a.ID], ledger.MaxAmount-a.Recalled)
-		if a.Currency == u.Currency && a.Signed(portion.Amount) > 0 {
-			ledger.AddRecalled(ctx, a.ID, portion.Amount)
-			ofAccount[a.ID] += portion.Amount
-			o.Withheld = append(o.Withheld, portion)
-		}
+	for _, claim := range claims {
+		a, _ := ledger.Get(ctx, claim.Account)
+		claim.Amount = min(claim.Amount, ledger.MaxAmount-a.Recalled)
+		ledger.AddRecalled(ctx, a.ID, claim.Amount)
+		o.Withheld = append(o.Withheld, claim)
 	}
 	openRecalls.Put(ctx, o)
+}
+
+// claims returns what a recall has to withhold. No account bears more than the recall's amount.
+func (o openRecall) claims(r store.Reader, u *Unmatched) (claims []Portion) {
+	var portions []Portion
+	for _, external := range o.Credits {
+		credit, _ := LineOf(r, o.Tenant, external)
+		portions = append(portions, credit.portions(r)...)
+	}
+	if len(o.Credits) == 0 && !o.IsSpare {
+		portions = []Portion{{HolderOfReference(r, o.Tenant, u.Reference), u.Amount}}
+	}
+	ofAccount := map[store.ID]ledger.Amount{}
+	for _, portion := range portions {
+		a, _ := ledger.Get(r, portion.Account)
+		portion.Amount = min(portion.Amount, u.Amount-ofAccount[a.ID])
+		if a.Currency == u.Currency && a.Signed(portion.Amount) > 0 {
+			ofAccount[a.ID] += portion.Amount
+			claims = append(claims, portion)
+		}
+	}
+	return claims
 }
 
 func (o openRecall) end(ctx *fsm.Context) {
@@ -105,6 +123,20 @@ func (u *Unmatched) EndRecall(ctx *fsm.Context) {
 	}
 }
 
+// Withheld returns the accounts that have got the credit which a waiting line recalls, each with the part that it has to bear.
+func (u *Unmatched) Withheld(r store.Reader) []Portion {
+	o, _ := openRecalls.Get(r, lineNamed(u.Tenant, u.External))
+	return o.Withheld
+}
+
+// AnyOpenRecall returns one of the recalls that wait on a bank account.
+func AnyOpenRecall(r store.Reader, tenant string) (Unmatched, bool) {
+	for _, o := range openRecalls.Scan(r, store.Text(tenant), nil) {
+		return FindUnmatched(r, tenant, Bank, o.External)
+	}
+	return Unmatched{}, false
+}
+
 // ErrRecallOpen refuses to dismiss a recall whose credit is booked or still waits. Its money could leave then, and nobody would bear the loss.
 var ErrRecallOpen = fsm.Reject(fsm.Conflict, "recall_must_be_booked")
 
@@ -112,6 +144,9 @@ var ErrRecallOpen = fsm.Reject(fsm.Conflict, "recall_must_be_booked")
 const RecallAdvice = "The bank has taken a credit back, so somebody has to bear this line. Book it to the customer or as a charge. If its credit still waits, or the bank has undone the recall, close that line first."
 
 func (u *Unmatched) checkDismissal(r store.Reader) error {
+	if u.Reason == Doubtful { // Only a person can tell whether the bank has stated one recall twice.
+		return nil
+	}
 	o, _ := openRecalls.Get(r, lineNamed(u.Tenant, u.External))
 	creditWaits := slices.ContainsFunc(o.Credits, func(external string) bool {
 		credit, isSetAside := FindUnmatched(r, u.Tenant, Bank, external)

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/screening"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -212,7 +213,8 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	case l.Doubt != "":
 		like, _ := LineAt(ctx, l.Tenant, l.Like)
 		p, _, _ := booked(ctx, externalOf(l.Tenant, Bank, like.External))
-		if named, namesPayout := PayoutByDigits(ctx, l.Tenant, r.Payout); namesPayout && ctx.Version >= 5 && l.Doubt == Doubtful {
+		named, namesPayout := PayoutByDigits(ctx, l.Tenant, r.Payout)
+		if namesPayout && l.Doubt == Doubtful && settings.PayoutsCountOnce.On(ctx) {
 			p = named
 		}
 		credit = Credit{Payment: p.ID, Reason: l.Doubt}

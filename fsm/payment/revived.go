@@ -1,7 +1,9 @@
 package payment
 
 import (
+	"bytes"
 	"iter"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/settings"
@@ -52,6 +54,22 @@ type Revival struct {
 	Epoch  uint32   `cbor:"2,keyasint"`           // of the restore, so that an approval does not count for a later one
 	Payout store.ID `cbor:"3,keyasint,omitempty"` // empty to confirm all, up to MaxBatch
 	Cancel bool     `cbor:"4,keyasint,omitempty"`
+	// Through is where "all" ends in RevivedPayouts. The list only shrinks, so no payout can join a request that waits.
+	Through store.Cursor `cbor:"5,keyasint,omitempty"`
+}
+
+// AllRevived returns the input that lets the newest revived payouts of a bank account go. The limit is at most MaxBatch.
+func AllRevived(r store.Reader, tenant string, limit int) Revival {
+	c := Revival{Tenant: tenant, Epoch: RestoreOf(r, tenant).Epoch}
+	count := 0
+	for cursor := range RevivedPayouts(r, tenant) {
+		count++
+		if count == limit {
+			c.Through = slices.Clone(cursor)
+			break
+		}
+	}
+	return c
 }
 
 // DecideRevived lets revived payouts go to the bank, or cancels one, and returns how many it has decided. It waits for
@@ -89,13 +107,23 @@ func decideRevived(ctx *fsm.Context, c Revival) (int64, error) {
 // Payouts returns those that the command would decide.
 func (c *Revival) Payouts(r store.Reader) []Payment {
 	if c.Payout == "" && !c.Cancel {
-		newest, _ := store.Collect(RevivedPayouts(r, c.Tenant), MaxBatch)
-		return newest
+		return c.all(r)
 	}
 	if p, tenant, isRevived := RevivedPayout(r, c.Payout); isRevived && tenant == c.Tenant {
 		return []Payment{p}
 	}
 	return nil
+}
+
+func (c *Revival) all(r store.Reader) (newest []Payment) {
+	for cursor, p := range RevivedPayouts(r, c.Tenant) {
+		isBeyond := len(c.Through) > 0 && bytes.Compare(cursor, c.Through) > 0
+		if isBeyond || len(newest) == MaxBatch {
+			break
+		}
+		newest = append(newest, p)
+	}
+	return newest
 }
 
 func (p *Payment) cancelRevived(ctx *fsm.Context) error {

@@ -79,3 +79,11 @@ func TestOperatorsEnterALostReferenceOfAWalletOrACustomer(t *testing.T) {
 		d.Equal(d.Balance(d.payment(credit.Payment).Wallet), ledger.Amount(700))
 	}
 }
+
+func TestARecallRaisesAnAlarmUntilItIsBooked(t *testing.T) {
+	c := open(bank.New(t, fsmtest.Options{}), true)
+	recall := c.recall()
+	c.Equal(c.alarms(), []string{"recall_waits aevion"})
+	fsmtest.Must(c.Machine, payment.ClearLine, payment.Clear{Tenant: identity.AEVION, ID: recall, As: payment.AsCharge})
+	c.Equal(len(c.alarms()), 0)
+}

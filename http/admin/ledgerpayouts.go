@@ -68,11 +68,12 @@ func (a *area) decidePayout(command fsm.Command[book.OfPayout, book.Payout]) fun
 }
 
 // requestedPayouts returns the payouts that wait for an operator: the oldest of a ledger that are above its limit, and
-// those of any tenant that a restore has revived. Of each kind it has at most as many as a batch.
+// those of any tenant that a restore has revived. It has a page of the first kind, and all that approve-restored would let go.
 func requestedPayouts(v *store.View, people *personal.Reader, tenant string) (waiting []WaitingLine) {
-	payouts, _ := store.Collect(payment.RevivedPayouts(v, tenant), payment.MaxBatch)
+	revival := payment.Revival{Tenant: tenant}
+	payouts := revival.Payouts(v)
 	if payment.IsBound(v, tenant) {
-		oldest, _ := store.Collect(payment.PayoutsIn(store.Ascending, v, tenant, payment.Requested, nil), payment.MaxBatch)
+		oldest, _ := store.Collect(payment.PayoutsIn(store.Ascending, v, tenant, payment.Requested, nil), store.MaxLimit)
 		payouts = append(oldest, payouts...)
 	}
 	for _, p := range payouts {

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -190,20 +191,18 @@ func (a *area) recheckMadeBatch(c *api.Call, tenant string, number uint64) error
 // takeFromLink makes sure that the link does not send a batch whose file a person is about to get.
 // It returns what that person has to know.
 func (a *area) takeFromLink(c *api.Call, b link.Batch, epoch uint32) (warning string, err error) {
-	var recordsCopies bool
-	err = c.Read(func(v *store.View) error {
-		recordsCopies = store.VersionOf(v) >= 5
-		return nil
-	})
-	if err != nil {
-		return "", err
-	}
-	isFirstCopy := recordsCopies && b.Number != 0 && !b.WrittenOut
-	if b.Status == link.Made || b.Status == link.Sending || isFirstCopy {
+	numbered := link.Numbered{Tenant: b.Tenant, Number: b.Number}
+	switch {
+	case b.Status == link.Made || b.Status == link.Sending:
 		written := b.Count
-		b, err = link.WriteOut.Submit(c.Aside(), a.Proposer, link.Numbered{Tenant: b.Tenant, Number: b.Number})
+		b, err = link.WriteOut.Submit(c.Aside(), a.Proposer, numbered)
 		if err == nil && b.Count != written {
 			err = link.ErrBatchState.With(fsm.Text("reason", "payouts were taken out of it meanwhile; write it again"))
+		}
+	case b.Number != 0 && !b.WrittenOut:
+		_, err = link.NoteCopy.Submit(c.Aside(), a.Proposer, numbered)
+		if errors.Is(err, fsm.ErrNotFinalized) { // No batch of an earlier version counts as sent once.
+			err = nil
 		}
 	}
 	switch {

@@ -27,9 +27,9 @@ var revivalCodes = api.Codes{
 }
 
 func (a *area) confirmAllRevived(c *api.Call, in revivedOf) (out Confirmed, err error) {
-	revival := payment.Revival{Tenant: in.Tenant}
+	var revival payment.Revival
 	err = c.Read(func(v *store.View) error {
-		revival.Epoch = payment.RestoreOf(v, in.Tenant).Epoch
+		revival = payment.AllRevived(v, in.Tenant, payment.MaxBatch)
 		return nil
 	})
 	if err == nil {

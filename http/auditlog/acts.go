@@ -93,6 +93,7 @@ var moneyActs = map[string]string{
 	"link.set":                             "set the bank link of {Tenant} to send to {Send} and fetch from {Fetch}",
 	"link.start":                           "start the bank link of {Tenant}",
 	"link.stop":                            "stop the bank link of {Tenant}",
+	"link.note_copy":                       "take a copy of batch {Number} of {Tenant}, which the bank link has sent",
 	"link.write_out":                       "take batch {Number} of {Tenant} from the bank link",
 	"payment.allow_file":                   "allow the import of the bank file {SHA256} for {Tenant}{fileSums:Sums}",
 	"payment.approve_payout":               "approve {payout:ID}",

@@ -134,3 +134,34 @@ func TestALineThatNamesNoPayoutOrAFailedOneIsComparedWithTheOthers(t *testing.T)
 	fsmtest.Must(s.Machine, book.BookLine, paying(debit, retry))
 	s.refusesBooking(posting(s.StateLine(50, payment.Receipt{Reversal: true}), move("cash", "ann", 50)), payment.ErrMayBePayout)
 }
+
+func TestAReturnLessChargesWithoutAnIDRefundsASettledPayoutOnlyAsItsReturn(t *testing.T) {
+	s := boundShop(t)
+	p := s.submitted("ann", 50)
+	s.StateLine(-50, bank.Naming(p, false))
+	back := s.StateLine(45, payment.Receipt{Reversal: true})
+	s.refusesBooking(posting(back, move("cash", "ann", 45)), payment.ErrMayBePayout)
+	booking := paying(back, p)
+	booking.Postings = []book.Posting{move("cash", "ann", 45)}
+	fsmtest.Must(s.Machine, book.BookLine, booking)
+	s.Equal(s.payout(p).State.Status, payment.Returned)
+}
+
+func TestARecallThatMayBeARepeatWithholdsUntilItIsDismissed(t *testing.T) {
+	s := boundShop(t)
+	fsmtest.Must(s.Machine, book.BookLine, posting(s.withID(60), move("cash", "bob", 60)))
+	s.withID(-20)
+	again := payment.Line{Day: payment.DayOf(s.Clock), Amount: -20, Currency: "EUR", EndToEnd: 7, Reversal: true, Doubt: payment.Doubtful}
+	doubtful := s.ImportLine(again, payment.Receipt{})
+	s.Equal(s.recalled("bob"), []ledger.Amount{40})
+	bank.By(s.Bank, bank.Root, payment.EndUnmatched, payment.Ending{ID: doubtful})
+	s.Equal(s.recalled("bob"), []ledger.Amount{20})
+}
+
+func TestTheBoundAccountGetsNoLostReference(t *testing.T) {
+	s := boundShop(t)
+	lost := payment.Standing{Tenant: "shop", Reference: "RF18123456789"}
+	s.Read(func(v *store.View) { lost.Wallet, _ = ledger.OwnID(v, "shop", "cash") })
+	s.As(bank.Root)
+	_ = fsmtest.Rejects(s.Machine, payment.EnterReference, lost, payment.ErrReferenceRefused)
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"coffer/fsm"
+	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 )
 
@@ -41,4 +42,14 @@ func giveReference(ctx *fsm.Context, c OfAccount) (payment.PayIn, error) {
 	to, err := payment.StandingPayIn(ctx, b.Ledger, a.ID, a.Currency)
 	to.Reference = cmp.Or(c.Reference, to.Reference)
 	return to, err
+}
+
+// onReferenceEntered refuses the account that is bound to the bank, which a credit would both debit and credit.
+func onReferenceEntered(ctx *fsm.Context, s payment.Standing) error {
+	b, _ := BankOf(ctx, s.Tenant) // A payment API has no bound accounts.
+	a, _ := ledger.Get(ctx, s.Wallet)
+	if bound, isBound := b.In(a.Currency); isBound && bound.ID == a.ID {
+		return payment.ErrReferenceRefused.With(fsm.Text("reason", "the account is bound to the bank"))
+	}
+	return nil
 }

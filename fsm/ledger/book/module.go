@@ -51,7 +51,7 @@ func Module() fsm.Module {
 			fsm.Handle(OrderPayout, orderPayout), fsm.Handle(CancelPayout, cancelPayout), fsm.Handle(ApprovePayout, approvePayout), fsm.Handle(RejectPayout, rejectPayout),
 		},
 		Listens: []fsm.Listener{
-			ledger.HoldExpired.Listen(onHoldExpired), screening.Changed.Listen(onScreeningChanged),
+			ledger.HoldExpired.Listen(onHoldExpired), screening.Changed.Listen(onScreeningChanged), payment.ReferenceEntered.Listen(onReferenceEntered),
 			payment.Offered.Listen(onLineOffered), payment.LineTouched.Listen(onLineTouched), payment.Advanced.Listen(onPayoutAdvanced), payment.Concluded.Listen(onPaymentConcluded),
 		},
 		Invariants: append([]fsm.Invariant{

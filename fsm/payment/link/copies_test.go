@@ -3,6 +3,7 @@ package link_test
 import (
 	"testing"
 
+	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/payment"
@@ -17,7 +18,13 @@ func TestOnlyWhatWasSentOnceFailsAfterAnAcceptance(t *testing.T) {
 		"sent once":   {func(*linked) {}, payment.Rejected},
 		"resent":      {func(l *linked) { fsmtest.Must(l.Machine, link.Resend, again) }, payment.Duplicate},
 		"written out": {func(l *linked) { fsmtest.Must(l.Machine, link.WriteOut, first) }, payment.Contradicted},
-		"restored":    {(*linked).restore, payment.Contradicted},
+		"copied while writes are frozen": {func(l *linked) {
+			full := fsm.AlarmChange{Kind: fsm.NoSpace, Node: "node-1"}
+			l.AsNode(func() { fsmtest.Must(l.Machine, fsm.RaiseAlarm, full) })
+			fsmtest.Must(l.Machine, link.NoteCopy, first)
+			fsmtest.Must(l.Machine, fsm.DisarmAlarm, full)
+		}, payment.Contradicted},
+		"restored": {(*linked).restore, payment.Contradicted},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := open(bank.New(t, fsmtest.Options{}))

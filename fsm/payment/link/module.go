@@ -23,7 +23,7 @@ func Module() fsm.Module {
 			fsm.Handle(Set, set), fsm.Handle(Start, start), fsm.Handle(Stop, stop), fsm.Handle(Run, run),
 			fsm.Handle(Halt, halt), fsm.Handle(RecordAttempt, recordAttempt), fsm.Handle(RecordSilence, recordSilence),
 			fsm.Handle(MakeBatch, makeBatch), fsm.Handle(BeginSending, beginSending), fsm.Handle(FinishSending, finishSending),
-			fsm.Handle(Confirm, confirm), fsm.Handle(Resend, resend), fsm.Handle(WriteOut, writeOut),
+			fsm.Handle(Confirm, confirm), fsm.Handle(Resend, resend), fsm.Handle(WriteOut, writeOut), fsm.Handle(NoteCopy, noteCopy),
 			fsm.Handle(RecordBacklog, recordBacklog), fsm.Handle(Accept, accept), fsm.Handle(RecordImport, recordImport),
 			fsm.Handle(BeginUpload, beginUpload), fsm.Handle(CancelUpload, cancelUpload), fsm.Handle(RetryUpload, retryUpload),
 			fsm.Handle(Dismiss, dismiss), fsm.Handle(Recheck, recheck),

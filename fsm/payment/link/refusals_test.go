@@ -42,7 +42,7 @@ func TestEveryRefusalIsReached(t *testing.T) {
 	cases := slices.Concat(
 		empty(link.Set, root, invalid), empty(link.Start, root, missing), empty(link.Stop, root, missing), empty(link.Run, root, missing),
 		empty(link.Accept, root, missing), empty(link.Resend, root, missing), empty(link.WriteOut, root, missing), empty(link.Confirm, root, missing),
-		empty(link.Halt, node, changed), empty(link.RecordAttempt, node, changed), empty(link.RecordBacklog, node, changed),
+		empty(link.NoteCopy, root, missing), empty(link.Halt, node, changed), empty(link.RecordAttempt, node, changed), empty(link.RecordBacklog, node, changed),
 		empty(link.MakeBatch, node, changed), empty(link.BeginSending, node, changed),
 		empty(link.BeginUpload, node, changed), empty(link.CancelUpload, node, missing), empty(link.RetryUpload, node, missing), empty(link.Dismiss, root, missing),
 		[]bank.Refusal{

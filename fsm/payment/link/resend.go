@@ -108,10 +108,7 @@ func writeOut(ctx *fsm.Context, c Numbered) (Batch, error) {
 		return Batch{}, refuseBatch("the link is sending it, and the bank may have it")
 	}
 	if b.Status != Made {
-		if ctx.Version >= 5 && b.Number != 0 {
-			b.WrittenOut = true
-			batches.Put(ctx, b)
-		}
+		b.noteCopy(ctx)
 		return b, nil
 	}
 	if err := b.CheckStops(ctx); err != nil {
@@ -119,4 +116,24 @@ func writeOut(ctx *fsm.Context, c Numbered) (Batch, error) {
 	}
 	b.become(ctx, Exported)
 	return b, nil
+}
+
+// NoteCopy comes before a person gets the file of a batch that the link has sent, so that the batch no longer counts
+// as sent once. It works while writes are frozen, because people may need the file most then.
+var NoteCopy = fsm.Command[Numbered, fsm.Nothing]{Name: "link.note_copy/1", Since: 5, System: true, Rejects: ofLink}
+
+func noteCopy(ctx *fsm.Context, c Numbered) (fsm.Nothing, error) {
+	if _, err := linkFor(ctx, fsm.Operator, c.Tenant); err != nil {
+		return fsm.Nothing{}, err
+	}
+	b, _ := BatchOf(ctx, c.Tenant, c.Number)
+	b.noteCopy(ctx)
+	return fsm.Nothing{}, nil
+}
+
+func (b *Batch) noteCopy(ctx *fsm.Context) {
+	if ctx.Version >= 5 && b.Number != 0 {
+		b.WrittenOut = true
+		batches.Put(ctx, *b)
+	}
 }

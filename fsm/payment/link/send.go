@@ -41,7 +41,7 @@ func makeBatch(ctx *fsm.Context, c Making) (Batch, error) {
 	return b, nil
 }
 
-// Numbered is the input of Confirm, Recheck and WriteOut.
+// Numbered is the input of Confirm, NoteCopy, Recheck and WriteOut.
 type Numbered struct {
 	Tenant string `cbor:"1,keyasint"`
 	Number uint64 `cbor:"2,keyasint"`

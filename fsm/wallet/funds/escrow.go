@@ -36,7 +36,7 @@ type Booked struct {
 // Lock moves a stake from its buyer into escrow, or answers ErrInsufficient.
 func Lock(ctx *fsm.Context, s Stake) (Booked, error) {
 	p := positionOf(ctx, s.Buyer, s.Currency)
-	if err := covers(ctx, p.Wallet, s.Amount, s.Currency); err != nil {
+	if err := coversBeside(ctx, p.Wallet, p.withheldForDebt(ctx), s.Amount, s.Currency); err != nil {
 		return Booked{}, err
 	}
 	p.InEscrow += s.Amount

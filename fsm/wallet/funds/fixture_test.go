@@ -28,7 +28,7 @@ type step struct {
 
 var (
 	verify      = fsm.Command[step, fsm.Nothing]{Name: "test.verify/1"}
-	split       = fsm.Command[step, fsm.Nothing]{Name: "test.split/1"}
+	split       = fsm.Command[step, fsm.Nothing]{Name: "test.split/1", Rejects: fsm.Rejections{funds.ErrInsufficient}}
 	resetFactor = fsm.Command[step, member.Member]{Name: "test.reset_factor/1"}
 	setStatus   = fsm.Command[step, member.Member]{Name: "test.set_status/1", Rejects: fsm.Rejections{member.ErrState}}
 )

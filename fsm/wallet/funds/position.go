@@ -82,9 +82,16 @@ func available(r store.Reader, account store.ID) ledger.Amount {
 
 // covers refuses more than an account has available.
 func covers(r store.Reader, account store.ID, amount ledger.Amount, currency string) error {
+	return coversBeside(r, account, 0, amount, currency)
+}
+
+// coversBeside is covers for an account on which a further sum is withheld.
+func coversBeside(r store.Reader, account store.ID, further, amount ledger.Amount, currency string) error {
 	a, _ := ledger.Get(r, account)
-	if has := a.Available() - a.Withheld(r); has < amount {
-		return ErrInsufficient.With(fsm.Number("required", int64(amount)), fsm.Number("balance", int64(has)), fsm.Text("currency", currency))
+	withheld := a.Withheld(r).PlusCapped(further)
+	if has := a.Available() - withheld; has < amount {
+		refusal := ErrInsufficient.With(fsm.Number("required", int64(amount)), fsm.Number("balance", int64(has)), fsm.Text("currency", currency))
+		return ledger.NamingRecall(refusal, withheld)
 	}
 	return nil
 }

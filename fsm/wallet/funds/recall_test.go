@@ -3,6 +3,7 @@ package funds_test
 import (
 	"testing"
 
+	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
@@ -50,4 +51,17 @@ func TestAChangeOfWhatTheBankSaysIsOneEventWithoutAName(t *testing.T) {
 		f.Equal(history.Length(v), before+1)
 		f.Equal([]string{string(e.Kind), e.Status, e.Fact("attention").Text, e.Fact("name").Text}, []string{"payout.updated", "submitted", "name_check", ""})
 	})
+}
+
+func TestADebtorOfARecallFundsEscrowOnlyWithWhatTheyHaveBeyondTheDebt(t *testing.T) {
+	f := start(t)
+	f.resolve(f.enter(-600, "cash", ""), funds.Approve)
+	f.state(payment.Receipt{External: "first", Amount: 1000, Debit: true, Reversal: true})
+	f.state(payment.Receipt{External: "second", Amount: 1399, Reference: f.reference()})
+	escrowOf800 := step{User: f.user, Seller: store.ID(f.Customer("bob").ID)}
+	cause, _ := fsmtest.Rejects(f.Machine, split, escrowOf800, funds.ErrInsufficient).Detail("cause")
+	f.Equal(cause.Text, "credit_recalled")
+
+	f.state(payment.Receipt{External: "third", Amount: 1, Reference: f.reference()})
+	fsmtest.Must(f.Machine, split, escrowOf800)
 }

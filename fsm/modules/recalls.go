@@ -1,0 +1,27 @@
+package modules
+
+import (
+	"fmt"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+// RecallWaits is the kind of the standing alarm about a recall that nobody has booked.
+const RecallWaits = "recall_waits"
+
+// recallAlarms names one recall of each bank account, so it is cheap however many there are.
+func recallAlarms(r store.Reader) (alarms []fsm.Alarm) {
+	if !ledger.WithholdsRecalls(r) {
+		return nil
+	}
+	for _, tenant := range payment.BankTenants(r) {
+		if u, waits := payment.AnyOpenRecall(r, tenant); waits {
+			reason := fmt.Sprintf("the bank has taken a credit back by line %s; take it from its customer, or book it as a charge", u.ID)
+			alarms = append(alarms, fsm.Alarm{Kind: RecallWaits, Node: tenant, Raised: u.At, Reason: reason})
+		}
+	}
+	return alarms
+}
