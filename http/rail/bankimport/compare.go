@@ -243,6 +243,9 @@ func (s *source) unsure(it *item, l *stored) bool {
 		return false
 	case otherParty, known && s.relate(m) == disjoint:
 		return true
+	// A credit, its recall and the undoing of that on one day leave two statements with equal balances.
+	case known && it.reversal() != l.Reversal && otherReference(it, l):
+		return true
 	// A batch may be the sum under its first payer's text, or a single payment of the same amount.
 	case batchAgainstNamedLine, namedItemAgainstBatch:
 		return true

@@ -83,6 +83,22 @@ func (it *item) stated() (best, other string) {
 	return best, other
 }
 
+// recallID is the payer's id as it joins a credit and its recall. Many payers use the same short numbers, so such an
+// id counts only together with the amount, and not for a recall that names its customer.
+func (it *item) recallID() string {
+	id, amount := it.detail().EndToEnd, it.amount()
+	isCreditOrRecall := amount > 0 || it.reversal()
+	switch {
+	case id == "" || !isCreditOrRecall:
+		return ""
+	case !isCounter(id):
+		return id
+	case amount < 0 && it.named != nil:
+		return ""
+	}
+	return fmt.Sprintf("%s\n%d", id, max(amount, -amount))
+}
+
 // former is the id under which version 1 books the item. It is empty if the bank gives none.
 func (it *item) former() string {
 	if it.withdraws != nil {
@@ -181,10 +197,6 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 		if s.version >= 4 && !isCounter(d.TxID) {
 			it.txID = h.of(d.TxID)
 		}
-		isCreditOrRecall := it.amount() > 0 || it.reversal()
-		if s.version >= 5 && isCreditOrRecall && !isCounter(d.EndToEnd) {
-			it.endToEnd = h.of(d.EndToEnd)
-		}
 		it.text = h.of(words(d))
 		if it.part == nil && e.Former != nil {
 			it.text = h.of(words(e.Former))
@@ -197,6 +209,9 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 		if n != (named{}) && !isSumOfBatch {
 			it.named = &n
 			it.names = h.of(n.key(tenant))
+		}
+		if s.version >= 5 {
+			it.endToEnd = h.of(it.recallID())
 		}
 		s.items = append(s.items, it)
 		return &s.items[len(s.items)-1]
