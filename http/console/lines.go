@@ -117,7 +117,8 @@ func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 	} else if ok {
 		c.Facts = append(c.Facts, F("Belongs to", Text("%v<br>%v", Sum(p.Amount, p.Currency), Mono(p.ID))), F("The bank’s reason", v.People.Text(p.Reason)))
 	}
-	c.Unusual = append(c.Unusual, Plain(WhyItWaits(u.Reason)))
+	c.Unusual = append(c.Unusual, Plain(cmp.Or(v.WhyReversalWaits(&u), WhyItWaits(u.Reason))))
+	c.Facts = append(c.Facts, v.RecallFacts(&u)...)
 	if u.Rail == payment.Bank && u.Waits() && u.ReturnWasSent(v.View) {
 		c.Unusual = append(c.Unusual, "Its return went to the bank before a restore. Return it again: that books it, and sends nothing")
 	}

@@ -55,7 +55,7 @@ func suggest(v *console.Visit, u *payment.Unmatched) []suggestion {
 // suggestAccounts looks for the standing reference of an account, with at most one typing error.
 func suggestAccounts(v *console.Visit, u *payment.Unmatched, said payment.Details) (found []suggestion) {
 	if u.Debit {
-		return nil
+		return suggestRecalled(v, u)
 	}
 	for _, reference := range bank.NearReferences(strings.Join([]string{u.Reference, said.Text, said.EndToEnd}, "\n")) {
 		standing, _ := payment.FindStanding(v.View, reference)
@@ -64,6 +64,14 @@ func suggestAccounts(v *console.Visit, u *payment.Unmatched, said payment.Detail
 			words := console.Text("%v, because the text resembles its reference %v", statementLink(v, a.ID), console.Mono(reference))
 			found = append(found, suggestion{"account", ledger.NameOf(v.View, a.ID), words})
 		}
+	}
+	return found
+}
+
+func suggestRecalled(v *console.Visit, u *payment.Unmatched) (found []suggestion) {
+	for _, portion := range u.Withheld(v.View) {
+		words := console.Text("%v, because the bank takes its credit back", statementLink(v, portion.Account))
+		found = append(found, suggestion{"account", ledger.NameOf(v.View, portion.Account), words})
 	}
 	return found
 }

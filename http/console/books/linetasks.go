@@ -1,6 +1,7 @@
 package books
 
 import (
+	"cmp"
 	"strings"
 
 	"coffer/fsm/clerk"
@@ -74,7 +75,9 @@ func fillLine(v *console.Visit, u *payment.Unmatched, c *console.Card) {
 		console.F("Booked on", stated.Day.String()), console.F(party, said.Name), console.F(party+"’s account", said.Account),
 		console.F("Text", console.Typed(said.Text)), console.F("Payout that it names", payoutLink(v, u.Payment)), console.F("Line", lineLink(&stated)),
 	)
-	c.Check(u.Waits(), console.Plain(whyNotBooked(payment.LineState{Status: payment.LineWaiting, Reason: u.Reason})), "")
+	c.Facts = append(c.Facts, v.RecallFacts(u)...)
+	why := cmp.Or(v.WhyReversalWaits(u), whyNotBooked(payment.LineState{Status: payment.LineWaiting, Reason: u.Reason}))
+	c.Check(u.Waits(), console.Plain(why), "")
 }
 
 func describeBooking(v *console.Visit, t *clerk.Task) tasks.Description {
