@@ -35,6 +35,18 @@ func (l *strayLines) addDismissal(d *dismissal) {
 	l.bySum[key] = append(l.bySum[key], d)
 }
 
+// addClosed keeps a line for the payment that it names. A line that is attached to a payout stands for that payout
+// before any other does, such as a dismissed repeat, and for nothing else of its amount.
+func (l *strayLines) addClosed(u *payment.Unmatched, d *dismissal) {
+	if u.Reason == payment.Attached {
+		l.dismissed = append(l.dismissed, d)
+		l.byPayment[u.Payment] = slices.Insert(l.byPayment[u.Payment], 0, d)
+		return
+	}
+	l.addDismissal(d)
+	l.byPayment[u.Payment] = append(l.byPayment[u.Payment], d)
+}
+
 type lineID struct{ api, external string }
 
 type sum struct {
@@ -122,8 +134,7 @@ func (s *survey) addLine(v *store.View, u *payment.Unmatched) {
 		s.pair(u.Currency, "", line, s.inBooks(line.amount, u.EndedAt))
 	case u.Cleared != payment.AsReturn && !bookedAs(v, u) && !s.countsElsewhere(v, &l, false):
 		d := &dismissal{booking: line, currency: u.Currency, doubtful: u.Reason == payment.Doubtful, excess: excessOf(v, u)}
-		s.lines.addDismissal(d)
-		s.lines.byPayment[u.Payment] = append(s.lines.byPayment[u.Payment], d)
+		s.lines.addClosed(u, d)
 	case u.Cleared != payment.AsReturn && bookedAs(v, u) && line.day <= s.day:
 		f := s.of(u.Currency)
 		f.explained = s.sum(f.explained, excessOf(v, u))

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/http/books/safeguarding"
 	"coffer/store"
 )
 
@@ -138,4 +139,19 @@ func TestALineWithChargesThatIsBookedAsItsPayoutLeavesNoDifference(t *testing.T)
 			d.wantsOn(30, figures{9977, 10_000, -23})
 		})
 	}
+}
+
+func TestAPayoutsAttachedLineCountsBeforeItsDismissedRepeat(t *testing.T) {
+	d := funded(t)
+	id := d.payout()
+	d.on(2)
+	d.settleByHand(id)
+	d.books(2, -1000, naming(id, "debit", false))
+	d.state(2)
+	d.Actor.Tenant = d.api
+	repeat := payment.Line{Day: d.bankDay(2), Amount: -1000, Currency: d.currency, Doubt: payment.Doubtful}
+	d.ImportLine(repeat, naming(id, "again", false))
+	d.dismiss("again")
+	d.wantsOn(2, figures{9000, 8999, 1})
+	d.Equal(d.item(2).Between, []safeguarding.Entry{})
 }
