@@ -148,8 +148,9 @@ func TestAPayoutsAttachedLineCountsBeforeItsDismissedRepeat(t *testing.T) {
 	d.settleByHand(id)
 	d.books(2, -1000, naming(id, "debit", false))
 	d.state(2)
+	d.on(3)
 	d.Actor.Tenant = d.api
-	repeat := payment.Line{Day: d.bankDay(2), Amount: -1000, Currency: d.currency, Doubt: payment.Doubtful}
+	repeat := payment.Line{Day: d.bankDay(3), Amount: -1000, Currency: d.currency, Doubt: payment.Doubtful}
 	d.ImportLine(repeat, naming(id, "again", false))
 	d.dismiss("again")
 	d.wantsOn(2, figures{9000, 8999, 1})
