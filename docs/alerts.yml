@@ -196,7 +196,7 @@ groups:
       - alert: CofferRecallWaits
         expr: max by (job) (coffer_alarm{type="recall_waits"}) > 0
         labels:
-          severity: ticket
+          severity: page
         annotations:
           summary: A bank has taken a credit of {{ $labels.job }} back, and nobody has booked that. Other payments go on.
           action: Run coffer alarm list, and clear the line that it names as docs/operate/bank-unmatched-lines.md says.
