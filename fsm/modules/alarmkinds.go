@@ -117,7 +117,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: RecallWaits, Page: "operate/bank-unmatched-lines.md#recalls",
 		Meaning: "The bank has taken a credit back, and nobody has booked that. A customer's money may be withheld.",
-		Remedy:  "Take the line from the customer whom its card names, or book it as a charge.",
+		Remedy:  "Ask the bank if the line may repeat an earlier recall. Otherwise take it from the customer, or book it as a charge.",
 	}, {
 		Name: PayoutOverdue, Page: "operate/bank-payouts.md#status-reports",
 		Meaning: "No statement has debited a payout in time.",

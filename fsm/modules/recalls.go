@@ -19,7 +19,7 @@ func recallAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	}
 	for _, tenant := range payment.BankTenants(r) {
 		if u, waits := payment.AnyOpenRecall(r, tenant); waits {
-			reason := fmt.Sprintf("the bank has taken a credit back by line %s; take it from its customer, or book it as a charge", u.ID)
+			reason := fmt.Sprintf("the bank has taken a credit back by line %s; unless it repeats an earlier recall, take it from its customer, or book it as a charge", u.ID)
 			alarms = append(alarms, fsm.Alarm{Kind: RecallWaits, Node: tenant, Raised: u.At, Reason: reason})
 		}
 	}
