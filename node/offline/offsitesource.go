@@ -36,6 +36,7 @@ type source struct {
 	store   *offsite.Store
 	retry   place.Retry
 	lines   *display.ProgressLines
+	wasBusy bool // see firstTimeout
 
 	noteInterval time.Duration
 	mu           sync.Mutex
@@ -85,13 +86,15 @@ func (s *source) open(ctx context.Context) error {
 	})
 }
 
-// firstTimeout lets a command with a wrong URL or wrong credentials end soon. A server that asks for another attempt is the right one.
+// firstTimeout lets a command with a wrong URL or wrong credentials end soon. A server that has once asked for
+// another attempt is the right one, so the command also outlasts a connection that breaks after that.
 func (s *source) firstTimeout(err error) time.Duration {
+	s.wasBusy = s.wasBusy || errors.Is(err, place.ErrBusy)
 	switch {
-	case errors.Is(err, place.ErrBusy):
-		return s.flags.RetryTimeout
 	case errors.Is(err, place.ErrDenied), errors.Is(err, place.ErrAbsent):
 		return 0
+	case s.wasBusy:
+		return s.flags.RetryTimeout
 	}
 	return min(firstContactTimeout, s.flags.RetryTimeout)
 }
