@@ -129,6 +129,12 @@ func (u *Unmatched) Withheld(r store.Reader) []Portion {
 	return o.Withheld
 }
 
+// KnowsCredit reports whether exactly one credit fits a waiting recall. If not, Withheld names who may have got it.
+func (u *Unmatched) KnowsCredit(r store.Reader) bool {
+	o, _ := openRecalls.Get(r, lineNamed(u.Tenant, u.External))
+	return len(o.Credits) == 1
+}
+
 // AnyOpenRecall returns one of the recalls that wait on a bank account.
 func AnyOpenRecall(r store.Reader, tenant string) (Unmatched, bool) {
 	for _, o := range openRecalls.Scan(r, store.Text(tenant), nil) {

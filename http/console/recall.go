@@ -24,8 +24,12 @@ func (v *Visit) WhyReversalWaits(u *payment.Unmatched) string {
 
 // RecallFacts say who has got the credit that a waiting line takes back.
 func (v *Visit) RecallFacts(u *payment.Unmatched) (facts Facts) {
+	label := "The credit may have gone to"
+	if u.KnowsCredit(v.View) {
+		label = "The credit went to"
+	}
 	for _, portion := range u.Withheld(v.View) {
-		facts = append(facts, F("The credit went to", Text("%v<br>Recalled: %v", v.holderOf(u.Tenant, portion.Account), Sum(portion.Amount, u.Currency))))
+		facts = append(facts, F(label, Text("%v<br>Recalled: %v", v.holderOf(u.Tenant, portion.Account), Sum(portion.Amount, u.Currency))))
 	}
 	return facts
 }
@@ -45,12 +49,14 @@ func (v *Visit) holderOf(platform string, account store.ID) HTML {
 	return Mono(account)
 }
 
-// CheckRecallBearer warns if a recall would be taken from a wallet, a customer or a partner that has not got its credit.
-func (v *Visit) CheckRecallBearer(u *payment.Unmatched, bearer store.ID, c *Card) {
+// CheckRecallBearer warns if a recall would be taken only from accounts, customers or partners that have not got its credit.
+func (v *Visit) CheckRecallBearer(u *payment.Unmatched, c *Card, bearers ...store.ID) {
 	portions := u.Withheld(v.View)
 	hasGotIt := slices.ContainsFunc(portions, func(portion payment.Portion) bool {
 		a, _ := ledger.Get(v.View, portion.Account)
-		return slices.Contains([]store.ID{a.ID, a.Owner, store.ID(a.Tenant)}, bearer)
+		return slices.ContainsFunc(bearers, func(bearer store.ID) bool {
+			return bearer == a.ID || bearer == a.Owner || bearer == store.ID(a.Tenant)
+		})
 	})
-	c.Check(len(portions) > 0 && !hasGotIt, "The recalled credit went to somebody else, who would keep it", "")
+	c.Check(len(portions) > 0 && len(bearers) > 0 && !hasGotIt, "The recall points to somebody else, who would keep the credit", "")
 }

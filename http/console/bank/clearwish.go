@@ -99,7 +99,7 @@ func describeClearing(v *console.Visit, u payment.Unmatched, order payment.Clear
 	case payment.AsDebit:
 		name, facts := describePayee(v, order)
 		c.Facts = append(c.Facts, facts...)
-		v.CheckRecallBearer(&u, order.To, c)
+		v.CheckRecallBearer(&u, c, order.To)
 		named, _ := payment.Get(v.View, u.Tenant, u.Payment)
 		if named.Direction == payment.Out && named.Status == payment.Settled {
 			c.Unusual = append(c.Unusual, "It names a payout that the customer has paid for. Agree only if the bank has paid it twice")

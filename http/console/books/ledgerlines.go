@@ -43,14 +43,19 @@ func showLine(v ledgerVisit) (console.Content, error) {
 	if l.Amount < 0 {
 		party = "Payee"
 	}
+	why := whyNotBooked(l.State)
+	u, _ := payment.FindUnmatched(v.View, stated.Tenant, payment.Bank, stated.External)
+	if l.State.Status == payment.LineWaiting {
+		why = cmp.Or(v.WhyReversalWaits(&u), why)
+	}
 	page := console.Content{
 		Headline: console.LineTitle(&stated), Lead: v.bankTrail(),
 		Blocks: []console.Block{
 			console.Figures{console.F("Amount", console.Change(l.Amount, l.Currency)), console.F("Status", lineStatus(l.State.Status))},
-			console.Facts{
-				console.F("Why", whyNotBooked(l.State)), console.F("Booked on", l.Day.String()), console.F(party, said.Name),
+			append(console.Facts{
+				console.F("Why", why), console.F("Booked on", l.Day.String()), console.F(party, said.Name),
 				console.F(party+"’s account", said.Account), console.F("Text", console.Typed(said.Text)), console.F("End-to-end id", said.EndToEnd),
-			},
+			}, v.RecallFacts(&u)...),
 		},
 		Aside: console.Facts{
 			console.F("Transaction", transactionLink(v.Visit, l.State.Transaction)), console.F("Accounts", v.accountLinks(l.State.Transaction)),

@@ -100,8 +100,18 @@ func describeBooking(v *console.Visit, t *clerk.Task) tasks.Description {
 	words.Fill = func(c *console.Card) {
 		fillLine(v, &u, c)
 		fillBooking(v, t.Ledger, &booking, c)
+		v.CheckRecallBearer(&u, c, debitedBy(v.View, t.Ledger, booking.Postings)...)
 	}
 	return words
+}
+
+func debitedBy(r store.Reader, name string, postings []book.Posting) (accounts []store.ID) {
+	for _, p := range postings {
+		if a, found := ledger.Named(r, name, p.Debit); found {
+			accounts = append(accounts, a.ID)
+		}
+	}
+	return accounts
 }
 
 func fillBooking(v *console.Visit, name string, booking *book.LineBooking, c *console.Card) {
