@@ -28,12 +28,18 @@ func (u *Unmatched) CheckNotPayout(ctx *fsm.Context, bearer store.ID, amount led
 		return named.refuseAgain()
 	}
 	ended := u.endedPayoutsOf(ctx, mayLackLine, bearer, &l)
+	if l.Reversal {
+		ended = append(ended, u.endedPayoutsOf(ctx, mayComeBack, bearer, &l)...)
+	}
+	if len(ended) > MaxEndedCompared {
+		return ended[0].refuseAgain()
+	}
 	if u.Debit {
 		ended = slices.DeleteFunc(ended, func(p Payment) bool { return !p.AwaitsDebit(ctx) })
 		return checkNotDebitOf(ctx, amount, append(u.submittedPayoutsOf(ctx, bearer), ended...))
 	}
 	if l.Reversal {
-		ended = slices.Concat(ended, u.submittedPayoutsOf(ctx, bearer), u.endedPayoutsOf(ctx, mayComeBack, bearer, &l))
+		ended = append(ended, u.submittedPayoutsOf(ctx, bearer)...)
 	}
 	for _, p := range ended {
 		mayBeReturn := p.Status == Returned && u.Amount == p.Amount
@@ -83,6 +89,9 @@ var mayLackLine = store.AddIndex(payments, "may_lack_line", func(p *Payment) (en
 	return store.PairOf(p.bearer(), store.Newest(max(p.EndedAt, p.Out.ReturnedAt))), p.isCustomersPayout() && (cameBack || p.Out.SettledBy == ByOutcome)
 }).Since(5)
 
+// MaxEndedCompared is how many ended payouts a line is compared with. If its bearer has more, the line may belong to any of them.
+const MaxEndedCompared = 500
+
 // endedPayoutsOf goes back debitDays from the line's own day, so that the guard does not lapse while the line waits.
 func (u *Unmatched) endedPayoutsOf(r store.Reader, index *store.Index[store.ID, Payment, endedKey], bearer store.ID, l *Line) (ended []Payment) {
 	since := cmp.Or(l.Day, DayOf(u.At)).Plus(-debitDays)
@@ -93,7 +102,7 @@ func (u *Unmatched) endedPayoutsOf(r store.Reader, index *store.Index[store.ID, 
 	}
 	for _, p := range candidates {
 		isRecent := DayOf(max(p.EndedAt, p.Out.ReturnedAt)) >= since
-		if isIndexed && !isRecent {
+		if isIndexed && !isRecent || len(ended) > MaxEndedCompared {
 			break
 		}
 		if isRecent && p.bearer() == bearer && (p.OfLedger() || p.Currency == u.Currency) {

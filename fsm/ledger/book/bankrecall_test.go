@@ -1,6 +1,7 @@
 package book_test
 
 import (
+	"strconv"
 	"testing"
 
 	"coffer/fsm/fsmtest"
@@ -164,4 +165,27 @@ func TestTheBoundAccountGetsNoLostReference(t *testing.T) {
 	s.Read(func(v *store.View) { lost.Wallet, _ = ledger.OwnID(v, "shop", "cash") })
 	s.As(bank.Root)
 	_ = fsmtest.Rejects(s.Machine, payment.EnterReference, lost, payment.ErrReferenceRefused)
+}
+
+func TestAMarkedReturnMayBeAnyOfMorePayoutsThanAreCompared(t *testing.T) {
+	s := boundShop(t)
+	fsmtest.Must(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("cash", "ann", payment.MaxEndedCompared)}})
+	var payouts []book.OfPayout
+	for i := range payment.MaxEndedCompared + 1 {
+		p := s.PayOut(strconv.Itoa(i), "ann", 1)
+		if s.payout(p).State.Status == payment.Requested {
+			bank.By(s.Bank, bank.Root, book.ApprovePayout, p)
+		}
+		payouts = append(payouts, p)
+	}
+	s.export()
+	for _, p := range payouts[1:] {
+		s.StateLine(-1, bank.Naming(p, false))
+	}
+	fsmtest.Must(s.Machine, book.BookLine, posting(s.StateLine(45, payment.Receipt{Reversal: true}), move("cash", "ann", 45)))
+	s.StateLine(-1, bank.Naming(payouts[0], false))
+	booking := posting(s.StateLine(46, payment.Receipt{Reversal: true}), move("cash", "ann", 46))
+	s.refusesBooking(booking, payment.ErrMayBePayout)
+	booking.NoPayout = true
+	fsmtest.Must(s.Machine, book.BookLine, booking)
 }
