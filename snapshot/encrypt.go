@@ -3,6 +3,7 @@ package snapshot
 import (
 	"bufio"
 	"bytes"
+	"crypto/fips140"
 	"errors"
 	"fmt"
 	"io"
@@ -24,6 +25,9 @@ const encryptedTitle = "age-encryption.org/"
 // the secret decrypts and must be kept away from the nodes. It also holds
 // against quantum computers.
 func GenerateKey() (secret, recipient string, err error) {
+	if fips140.Enforced() { // The library would draw keys for ever, because Go refuses each.
+		return "", "", errors.New("encrypted backups need X25519, which GODEBUG=fips140=only forbids: use fips140=on")
+	}
 	key, err := age.GenerateHybridIdentity()
 	if err != nil {
 		return "", "", fmt.Errorf("generate a backup key: %w", err)
