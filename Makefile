@@ -91,7 +91,7 @@ bench: build ## Measure. BENCH=--help lists the options.
 	$(GO) run ./node/tools/measure $(BENCH)
 
 ## Publish
-dist: ## Build programs, Debian packages, an OCI image and the clients into bin/dist, reproducibly.
+dist: ## Build programs, Debian packages, an OCI image, SBOMs and the clients into bin/dist, reproducibly.
 	rm -rf bin/dist
 	GOFLAGS='$(GIVEN_FLAGS)' $(GO) run -trimpath ./node/tools/dist -version $(VERSION) -tags $(TAGS) -time $(SOURCE_DATE_EPOCH) -out bin/dist
 screenshots: ## Picture every page into screenshots/. Needs Chromium.

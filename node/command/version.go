@@ -1,6 +1,7 @@
 package command
 
 import (
+	_ "embed"
 	"os"
 
 	"coffer/fsm"
@@ -8,8 +9,14 @@ import (
 	"coffer/store/visible"
 )
 
+// notices is the file NOTICES of make dist. It is written by make golden.
+//
+//go:embed notices.txt
+var notices string
+
 type versionCommand struct {
-	JSON bool `name:"json" help:"Print JSON, which also has the number of the release."`
+	JSON    bool `name:"json" help:"Print JSON, which also has the number of the release." xor:"form"`
+	Notices bool `help:"Print the licences of the program and of all that it contains." xor:"form"`
 }
 
 // versionReport names its fields as the status of a node does.
@@ -20,6 +27,10 @@ type versionReport struct {
 }
 
 func (c versionCommand) Run(build Build) error {
+	if c.Notices {
+		_, err := visible.WriteLines(os.Stdout, notices)
+		return err
+	}
 	if !c.JSON {
 		visible.Println("coffer", build.Version)
 		return nil

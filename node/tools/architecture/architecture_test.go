@@ -215,7 +215,7 @@ var skips = map[string]string{
 	"node/offsite/offsitetest/servers.go Program":                                     "needs SeaweedFS or Vault",
 	"http/contract/ledgerscreening_test.go runTypeScript":                             "needs tsc, which make typescript installs",
 	"node/promtool_test.go promtool":                                                  "needs promtool",
-	"node/tools/dist/main_test.go built":                                              "needs the licence of Go, which some distributions move",
+	"node/tools/dist/main_test.go needsLicenceOfGo":                                   "needs the licence of Go, which some distributions move",
 	"node/tools/dist/main_test.go TestDebianReadsThePackage":                          "needs dpkg-deb",
 	"node/tools/dist/main_test.go TestThePackageHasWhatDebianPolicyAsksFor":           "needs dpkg-deb",
 	"node/tools/dist/image_test.go needs":                                             "needs skopeo, umoci, groff, zsh or fish",

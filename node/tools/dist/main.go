@@ -25,10 +25,13 @@ type release struct {
 	time          time.Time
 	architectures []string
 	extras        tree // further files, which the sums cover too
+	hasSBOMs      bool // false in most tests, because the tool takes a minute to compile
 }
 
+var architectures = []string{"amd64", "arm64"}
+
 func main() {
-	r := release{architectures: []string{"amd64", "arm64"}}
+	r := release{architectures: architectures, hasSBOMs: true}
 	flag.StringVar(&r.version, "version", "dev", "version of the program")
 	flag.StringVar(&r.tags, "tags", "", "build tags")
 	seconds := flag.Int64("time", 0, "time of the packaged files, in Unix seconds")
@@ -86,6 +89,13 @@ func (r release) build() (tree, error) {
 		programs[architecture] = program
 		files[name+"_linux_"+architecture] = file{0o755, program}
 		files[name+"_"+architecture+".deb"] = file{0o644, deb}
+		if r.hasSBOMs {
+			sbom, err := r.sbom(program)
+			if err != nil {
+				return nil, err
+			}
+			files[name+"_linux_"+architecture+".cdx.json"] = file{0o644, sbom}
+		}
 	}
 	image, err := r.image(programs, notices)
 	if err != nil {

@@ -35,11 +35,16 @@ func enterModule(t *testing.T) {
 	}
 }
 
-func built(t *testing.T) tree {
+func needsLicenceOfGo(t *testing.T) {
 	t.Helper()
 	if root, _ := example.runGo(runtime.GOARCH, "env", "GOROOT"); !exists(filepath.Join(root, "LICENSE")) {
 		t.Skip("this Go was installed without its licence")
 	}
+}
+
+func built(t *testing.T) tree {
+	t.Helper()
+	needsLicenceOfGo(t)
 	enterModule(t)
 	files, err := example.build()
 	if err != nil {

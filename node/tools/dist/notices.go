@@ -16,6 +16,9 @@ var preface string
 
 var licenceName = regexp.MustCompile(`^(?i:licen[cs]e|copying|notice|patents)([-.].*)?$`)
 
+// plainSpace replaces the white space that coffer version --notices would print as escapes.
+var plainSpace = strings.NewReplacer("\r", "", "\f", "", "\t", "    ")
+
 // notices holds the licence texts of all that is linked. A package without one is an error.
 func (r release) notices() ([]byte, error) {
 	linked, err := r.linked()
@@ -30,8 +33,15 @@ func (r release) notices() ([]byte, error) {
 		}
 	}
 	out := []byte(preface)
+	firstWith := map[string]string{}
 	for _, name := range texts.paths() {
-		out = fmt.Appendf(out, "\n======== %s\n\n%s", name, texts[name].content)
+		text := plainSpace.Replace(string(texts[name].content))
+		if first, isRepeated := firstWith[text]; isRepeated {
+			text = "The same text as " + first + " above.\n"
+		} else {
+			firstWith[text] = name
+		}
+		out = fmt.Appendf(out, "\n======== %s\n\n%s", name, text)
 	}
 	return out, nil
 }
@@ -39,11 +49,11 @@ func (r release) notices() ([]byte, error) {
 // linked has a line for each package, and one for Go: module, its directory, that of the package.
 func (r release) linked() ([]string, error) {
 	const format = "{{with .Module}}{{.Path}}{{with .Version}}@{{.}}{{end}}\t{{.Dir}}\t{{$.Dir}}{{end}}"
-	toolchain, err := r.runGo(r.architectures[0], "env", "GOVERSION", "GOROOT", "GOROOT")
+	toolchain, err := r.runGo(r.architectures[0], "env", "GOROOT", "GOROOT")
 	if err != nil {
 		return nil, err
 	}
-	lines := []string{strings.ReplaceAll(toolchain, "\n", "\t")}
+	lines := []string{"Go\t" + strings.ReplaceAll(toolchain, "\n", "\t")}
 	for _, architecture := range r.architectures {
 		listed, err := r.runGo(architecture, "list", "-deps", "-f", format, ".")
 		if err != nil {
