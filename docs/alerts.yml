@@ -192,14 +192,14 @@ groups:
           severity: page
         annotations:
           summary: A bank may pay a payout of {{ $labels.job }} twice, or not at all ({{ $labels.type }}). Payments go on.
-          action: Run coffer alarm list, ask the bank about the payout that it names, and follow docs/operate/bank-payouts.md.
+          action: Run coffer alarm list, ask the bank about the payout that it names, and follow docs/treasury/payouts.md.
       - alert: CofferRecallWaits
         expr: max by (job) (coffer_alarm{type="recall_waits"}) > 0
         labels:
           severity: page
         annotations:
           summary: A bank has taken a credit of {{ $labels.job }} back, and nobody has booked that. Other payments go on.
-          action: Run coffer alarm list, and clear the line that it names as docs/operate/bank-unmatched-lines.md says.
+          action: Run coffer alarm list, and clear the line that it names as docs/treasury/unmatched-lines.md says.
       - alert: CofferStatementOverdue
         expr: max by (job) (coffer_alarm{type="statement_overdue"}) > 0
         labels:
@@ -220,7 +220,7 @@ groups:
           severity: page
         annotations:
           summary: A sanctions list of {{ $labels.job }} is old, or its screening is late ({{ $labels.type }}).
-          action: Run coffer alarm list and coffer screening status, and follow docs/operate/screening.md.
+          action: Run coffer alarm list and coffer screening status, and follow docs/compliance/screening.md.
       - alert: CofferScreeningWaiting
         expr: max by (job) (coffer_alarm{type="screening_waiting"}) > 0
         for: 15m
@@ -228,7 +228,7 @@ groups:
           severity: page
         annotations:
           summary: A case or a report of screening has waited at {{ $labels.job }} for 15 minutes. Route this alert to the officers.
-          action: Tell the screening officers. See docs/operate/screening-cases.md.
+          action: Tell the screening officers. See docs/compliance/cases.md.
       - alert: CofferSettingsDisagree
         expr: max by (job) (coffer_alarm{type="settings_disagree"}) > 0
         for: 15m
@@ -243,7 +243,7 @@ groups:
           severity: page
         annotations:
           summary: A bank has withdrawn an entry that {{ $labels.job }} has imported as booked. Payments go on.
-          action: Run coffer alarm list, check the entry at the bank, and clear the line that the alarm names as docs/operate/bank-unmatched-lines.md says.
+          action: Run coffer alarm list, check the entry at the bank, and clear the line that the alarm names as docs/treasury/unmatched-lines.md says.
       - alert: CofferPayoutsLeftOut
         expr: max by (job) (coffer_alarm{type="payouts_left_out"}) > 0
         labels:

@@ -59,7 +59,7 @@ var AlarmKinds = []AlarmKind{
 		Meaning: "An object of the offsite store is missing or damaged.",
 		Remedy:  "Verify the store.",
 	}, {
-		Name: PayoutAcceptedLate, NeedsDisarming: true, Page: "operate/bank-payouts.md#status-reports",
+		Name: PayoutAcceptedLate, NeedsDisarming: true, Page: "treasury/payouts.md#status-reports",
 		Meaning: "The bank accepted a payout after its money was given back.",
 		Remedy:  "Ask the bank whether it pays, and have it stop the payout.",
 	}, {
@@ -99,15 +99,15 @@ var AlarmKinds = []AlarmKind{
 		Meaning: "After a restore or a recovery, the bank may have payouts that Coffer has forgotten.",
 		Remedy:  "Find out which batches the bank has, and resume the exports with `coffer payment resume`.",
 	}, {
-		Name: PayoutsLeftOut, Page: "operate/bank-payouts.md#payouts-that-are-left-out",
+		Name: PayoutsLeftOut, Page: "treasury/payouts.md#payouts-that-are-left-out",
 		Meaning: "An export left out payouts that a bank would refuse, or that are not covered. Their money is held.",
 		Remedy:  "Remove the cause, or fail the payouts.",
 	}, {
-		Name: risk.DeclinesTooMany, Page: "operate/risk.md#watch-a-model",
+		Name: risk.DeclinesTooMany, Page: "compliance/risk.md#watch-a-model",
 		Meaning: "Since yesterday, a risk model has declined over three times its share of card charges in training.",
 		Remedy:  "Look at `coffer risk status`. Unless it is a wave of fraud, train again or run `coffer risk remove`.",
 	}, {
-		Name: PayoutInDoubt, Page: "operate/bank-payouts.md#status-reports",
+		Name: PayoutInDoubt, Page: "treasury/payouts.md#status-reports",
 		Meaning: "A status report leaves open whether the bank pays, or questions a payee's name.",
 		Remedy:  "Ask the bank. Import the debit, or fail the payout by a CSV of outcomes.",
 	}, {
@@ -115,15 +115,15 @@ var AlarmKinds = []AlarmKind{
 		Meaning: "A restored backup has a payout as approved, and it may have been cancelled since.",
 		Remedy:  "After `coffer payment resume`, decide each with `coffer payment approve` or `reject`.",
 	}, {
-		Name: RecallWaits, Page: "operate/bank-unmatched-lines.md#recalls",
+		Name: RecallWaits, Page: "treasury/unmatched-lines.md#recalls",
 		Meaning: "The bank has taken a credit back, and nobody has booked that. A customer's money may be withheld.",
 		Remedy:  "Ask the bank if the line may repeat an earlier recall. Otherwise take it from the customer, or book it as a charge.",
 	}, {
-		Name: PayoutOverdue, Page: "operate/bank-payouts.md#status-reports",
+		Name: PayoutOverdue, Page: "treasury/payouts.md#status-reports",
 		Meaning: "No statement has debited a payout in time.",
 		Remedy:  "Ask the bank. Import the debit, or end the payout by a CSV of outcomes.",
 	}, {
-		Name: PayoutPaidTwice, Page: "operate/bank-unmatched-lines.md",
+		Name: PayoutPaidTwice, Page: "treasury/unmatched-lines.md",
 		Meaning: "The bank debited a payout that was given back or debited before.",
 		Remedy:  "Recover the money, and clear the statement line.",
 	}, {
@@ -139,11 +139,11 @@ var AlarmKinds = []AlarmKind{
 		Meaning: "A fetched file is held or refused.",
 		Remedy:  "Accept or dismiss the file.",
 	}, {
-		Name: StatementOverdue, Page: "operate/bank-statements.md#what-only-a-balance-shows",
+		Name: StatementOverdue, Page: "treasury/statements.md#what-only-a-balance-shows",
 		Meaning: "No balance confirms statement lines after `COFFER_STATEMENT_DAYS`.",
 		Remedy:  "Import a statement with a closing balance.",
 	}, {
-		Name: LineWithdrawn, Page: "operate/bank-statements.md#entries-that-the-bank-withdraws",
+		Name: LineWithdrawn, Page: "treasury/statements.md#entries-that-the-bank-withdraws",
 		Meaning: "The bank has withdrawn a booked entry.",
 		Remedy:  "Check the entry at the bank, and clear the statement line.",
 	}, {
@@ -151,15 +151,15 @@ var AlarmKinds = []AlarmKind{
 		Meaning: "A bank holds less than is owed, or the books do not explain its balance.",
 		Remedy:  "Find the cause with `coffer books safeguarding`.",
 	}, {
-		Name: screening.ListStale, Page: "operate/screening.md#import-lists",
+		Name: screening.ListStale, Page: "compliance/screening.md#import-lists",
 		Meaning: "An authority's list was not imported for 48 hours, or has not changed for 45 days.",
 		Remedy:  "Check the download, and import the list.",
 	}, {
-		Name: screening.Behind, Page: "operate/screening.md",
+		Name: screening.Behind, Page: "compliance/screening.md",
 		Meaning: "Re-screening or monitoring is an hour late, or a check is five minutes late.",
 		Remedy:  "Read the leader's log.",
 	}, {
-		Name: screening.Waiting, Page: "operate/screening-cases.md",
+		Name: screening.Waiting, Page: "compliance/cases.md",
 		Meaning: "A case is open, or its report is not filed.",
 		Remedy:  "Decide the case, or file the report.",
 	}, {

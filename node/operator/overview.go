@@ -92,10 +92,10 @@ func PrintOverview(out io.Writer, o *admin.Overview) error {
 		s.facts(o)
 	}
 	if len(o.Todo) > 0 {
-		s.text.WriteString("\nFor production, with the page in docs/operate:\n")
+		s.text.WriteString("\nFor production, with the page in docs:\n")
 	}
 	for _, todo := range o.Todo {
-		s.say(2, "%s (%s)", todo.Text, path.Base(todo.Manual))
+		s.say(2, "%s (%s)", todo.Text, strings.TrimPrefix(todo.Manual, "docs/"))
 	}
 	_, err = visible.WriteLines(out, s.text.String())
 	return err
