@@ -126,6 +126,7 @@ func (a *application) request(ordinal uint32, encoded store.Raw) (Outcome, error
 	batch := m.db.Begin()
 	if outcome, seen := m.remembered(batch, r); seen {
 		batch.Discard()
+		a.ctx = Context{}
 		a.answered(ordinal, r, now, outcome)
 		return outcome, nil
 	}
@@ -154,7 +155,7 @@ func (a *application) answered(ordinal uint32, r *Request, at store.Time, o Outc
 	if observe := a.machine.options.Observe.Answered; observe != nil {
 		observe(Answered{
 			Index: a.index, Ordinal: ordinal, Command: r.Command, Actor: r.Actor, RequestID: r.RequestID,
-			At: at, Until: a.machine.applied.Time, Rejection: o.Rejection, Replayed: o.Replayed,
+			At: at, Until: a.machine.applied.Time, Rejection: o.Rejection, Replayed: o.Replayed, Title: a.ctx.title, Waits: a.ctx.waits,
 		})
 	}
 }

@@ -21,6 +21,8 @@ type Command[In, Out any] struct {
 	Configures bool // changes settings, of which others keep copies
 	Performs   bool // runs other commands, and answers what they do
 	Unrecorded bool // stays off the record of operators: a bulky step of what another command has put there
+
+	Guard Guarded // a Guard[In], if the command may take a second person
 }
 
 // Origin is where a request comes from and how it is to be treated.
@@ -94,6 +96,7 @@ type Handler struct {
 	configures bool
 	performs   bool
 	unrecorded bool
+	guard      *UntypedGuard
 	handle     func(ctx *Context, in any) (out any, err error) // from a pointer to a pointer
 	input      reflect.Type
 	result     reflect.Type
@@ -132,6 +135,9 @@ func newHandler(c untypedCommand, input, result reflect.Type, handle func(*Conte
 		inputSince:  store.NewestMember(input),
 		resultSince: store.NewestMember(result),
 	}
+	if c.Guard != nil {
+		h.guard = new(c.Guard.Untyped())
+	}
 	h.inspect = h.inputSince > 0 || needsInspection(h.Input())
 	return h
 }
@@ -149,6 +155,9 @@ func (h *Handler) run(ctx *Context, payload []byte) (result []byte, err error) {
 		if needed := store.VersionNeeded(in); needed > ctx.Version {
 			return nil, notFinalized(needed)
 		}
+	}
+	if err := h.enforceGuard(ctx, in); err != nil {
+		return nil, err
 	}
 	out, err := h.handle(ctx, in)
 	if err != nil {

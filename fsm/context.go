@@ -25,6 +25,8 @@ type Context struct {
 	Approver store.ID
 	// Check is the sanctions check that the next chain entries name, as canonical JSON. It is usually empty.
 	Check string
+	// BooksLine says that the next postings stand for a booking of a bank, which has an id of its own.
+	BooksLine bool
 
 	machine *Machine
 	seed    [16]byte
@@ -38,6 +40,10 @@ type Context struct {
 	authors    Authors  // see Attribute
 	staffRoles []string // see ActsAsStaff
 	unchecked  bool     // see AwaitCheck
+
+	recording *recording // see EffectsOf
+	title     string     // see Announce
+	waits     bool       // see AnnounceRequest
 }
 
 // AwaitCheck says that the command has left something for the leader to screen. The node that has
@@ -80,7 +86,7 @@ func (ctx *Context) random() [32]byte {
 
 // NewID returns a new id of 128 random bits: the prefix, "_" and 32 hex digits.
 func (ctx *Context) NewID(prefix string) store.ID {
-	return idOf(prefix, ctx.random())
+	return ctx.drew(idOf(prefix, ctx.random()))
 }
 
 // NewOrderedID is NewID with 48 bits of log time first, as in UUID version 7. Rows made
@@ -88,7 +94,7 @@ func (ctx *Context) NewID(prefix string) store.ID {
 func (ctx *Context) NewOrderedID(prefix string) store.ID {
 	bits := ctx.random()
 	binary.BigEndian.PutUint64(bits[:], uint64(ctx.Now/1000)<<16|uint64(binary.BigEndian.Uint16(bits[6:])))
-	return idOf(prefix, bits)
+	return ctx.drew(idOf(prefix, bits))
 }
 
 func idOf(prefix string, bits [32]byte) store.ID {

@@ -31,3 +31,19 @@ func (m *Machine) Try(v *store.View, r Request, at store.Time, seed [16]byte) (o
 	}
 	return Outcome{Index: applied.Index, Result: result}, err
 }
+
+// Previewer is Machine.Preview.
+type Previewer func(v *store.View, at store.Time, run func(*Context) error) error
+
+// Preview lends a context over a view, in which commands can be performed and nothing is committed. It works in every
+// version, and checks no credential.
+func (m *Machine) Preview(v *store.View, at store.Time, run func(*Context) error) (err error) {
+	defer func() { err = Unarchived(err) }()
+	defer store.CatchArchiveError(&err)
+	applied := v.Applied()
+	ctx := m.context(v.Try(), &Request{}, max(at, applied.Time+1), max(applied.Version, FirstVersion))
+	ctx.Index = applied.Index
+	ctx.Clock = at
+	ctx.DryRun = true
+	return run(ctx)
+}

@@ -54,6 +54,9 @@ type Answered struct {
 	At, Until store.Time
 	Rejection *Rejection
 	Replayed  bool
+	// Title is that of the guarded command which this one asks for or decides on. Waits says that it was only asked for.
+	Title string
+	Waits bool
 }
 
 // Machine applies log entries to the store. Raft calls it from one goroutine;

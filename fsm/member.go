@@ -119,3 +119,12 @@ func tokensExpire(v *store.View) error {
 	}
 	return nil
 }
+
+// Show is what a second person sees of it.
+func (m *Member) Show() Object {
+	return Object{Kind: "node", ID: m.ID, Fields: []Field{
+		{Name: "address", Value: m.Address},
+		Flag("may vote", m.MayVote),
+		Flag("removed", m.Removed != 0),
+	}}
+}

@@ -1,5 +1,9 @@
 package fsm
 
+import (
+	"strings"
+)
+
 // ErrAddressTaken refuses a node whose cluster port would be that of another member.
 var ErrAddressTaken = Reject(Conflict, "address_taken")
 
@@ -16,6 +20,10 @@ type Addition struct {
 var AddMembers = Command[Addition, Nothing]{
 	Name: "system.add_members/1", Since: 5, System: true,
 	Rejects: Rejections{ErrNotPermitted, ErrMemberExists, ErrMemberRemoved, ErrMemberUnknown, ErrAddressTaken},
+	Guard: Guard[Addition]{
+		Words: Words{Title: "New nodes", Act: "add nodes to the cluster, with votes"},
+		Group: "cluster",
+	},
 }
 
 func addMembers(ctx *Context, c Addition) (Nothing, error) {
@@ -91,11 +99,18 @@ func (m *Member) IsExpected() bool {
 
 // LetDemote lets an operator take so many votes away that one voter is left, where that takes two operators.
 // It changes nothing. Raft's membership changes afterwards.
-var LetDemote = Command[Voters, Nothing]{Name: "system.let_demote/1", Since: 5, System: true, Rejects: Rejections{ErrNotPermitted}}
+var LetDemote = Command[Voters, Nothing]{
+	Name: "system.let_demote/1", Since: 5, System: true, Rejects: Rejections{ErrNotPermitted},
+	Guard: Guard[Voters]{
+		Words: Words{Title: "Demotion of voters", Act: "demote {Nodes}, which leaves one voter"},
+		Group: "cluster",
+	},
+}
 
 func letDemote(ctx *Context, c Voters) (Nothing, error) {
 	if ctx.Actor.Kind != Operator {
 		return Nothing{}, ErrNotPermitted
 	}
+	ctx.NoteChange("cluster", "", "demoted nodes", strings.Join(c.Nodes, ", "))
 	return Nothing{}, LetDemote.agreedIfGuarded(ctx, c)
 }

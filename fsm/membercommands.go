@@ -1,6 +1,10 @@
 package fsm
 
-import "coffer/store"
+import (
+	"cmp"
+
+	"coffer/store"
+)
 
 // Rejections of the commands about members.
 var (
@@ -28,6 +32,10 @@ type TokenCreated struct {
 // CreateToken lets one more node join. Only an operator may.
 var CreateToken = Command[TokenCreated, Nothing]{
 	Name: "system.create_token/1", System: true, Rejects: Rejections{ErrNotPermitted, ErrTokenLifetime},
+	Guard: Guard[TokenCreated]{
+		Words: Words{Title: "Join token", Act: "create a token with which a node can join"},
+		Group: "cluster",
+	},
 }
 
 func createToken(ctx *Context, c TokenCreated) (Nothing, error) {
@@ -43,6 +51,7 @@ func createToken(ctx *Context, c TokenCreated) (Nothing, error) {
 			return Nothing{}, err
 		}
 	}
+	ctx.NoteChange("join token", "", "admits", cmp.Or(c.Node, "any one node"))
 	forgetTokens(ctx)
 	tokens.Put(ctx, joinToken{Hash: c.Hash, Node: c.Node, Expires: ctx.Now.Add(c.Lifetime), By: Signature(ctx.Actor)})
 	return Nothing{}, nil
@@ -113,6 +122,10 @@ type Removal struct {
 // membership; it comes before that change, so that the id cannot come back.
 var RemoveMember = Command[Removal, Nothing]{
 	Name: "system.remove_member/1", System: true, Audited: true, Rejects: Rejections{ErrNotPermitted, ErrMemberUnknown},
+	Guard: Guard[Removal]{
+		Words: Words{Title: "Removal of a node", Act: "remove the node {Node} for good"},
+		Group: "cluster",
+	},
 }
 
 func removeMember(ctx *Context, c Removal) (Nothing, error) {

@@ -9,6 +9,8 @@ type Danger struct {
 	Strict  bool // it takes two outside development, whatever the settings say
 	// OfMembers marks an act that takes two only with the guard settings.MembersTakeTwo.
 	OfMembers bool
+	// Unchecked says that the handler has not run yet, so it may still refuse the act.
+	Unchecked bool
 }
 
 // Dangerous is fired before an operator does such an act alone. A listener may refuse it.

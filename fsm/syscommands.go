@@ -124,6 +124,25 @@ func Raise(ctx *Context, a Alarm) {
 // DisarmAlarm ends an alarm; an operator does it once the cause is gone.
 var DisarmAlarm = Command[AlarmChange, Nothing]{
 	Name: "system.disarm_alarm/1", System: true, Rejects: Rejections{ErrNotPermitted, ErrAlarmNotFound},
+	Guard: Guard[AlarmChange]{
+		Words: Words{
+			Title:   "Disarming of an alarm",
+			Act:     "disarm the alarm {Kind}",
+			Button:  "Disarm the alarm",
+			Warning: "Do this only once its cause is gone. If the alarm has frozen writes, they go on.",
+		},
+		Group: "cluster",
+		Roles: []string{"on-call"},
+		Staff: disarmingRule,
+	},
+}
+
+func disarmingRule(_ store.Reader, _ string, c AlarmChange) (Rule, error) {
+	rule := Rule{Subject: "alarm " + c.Kind + " " + c.Node, People: One}
+	if c.Kind == ActsAlone {
+		rule.People = TwoUnderDualControl
+	}
+	return rule, nil
 }
 
 func disarmAlarm(ctx *Context, c AlarmChange) (Nothing, error) {

@@ -123,3 +123,10 @@ func WithSystem(modules []Module) []Module {
 		},
 	}}, modules...)
 }
+
+// Show is what a second person sees of it.
+func (a *Alarm) Show() Object {
+	return Object{Kind: "alarm", ID: a.Kind + " " + a.Node, Fields: []Field{
+		Flag("raised", true),
+	}}
+}

@@ -42,6 +42,10 @@ type Wish struct {
 	Session   string     `cbor:"13,keyasint,omitempty"` // in which it was asked: an act needs its second factor
 	AloneFrom store.Time `cbor:"14,keyasint,omitempty"` // when who has asked may decide as well, see PrepareAlone
 	Operator  bool       `cbor:"15,keyasint,omitempty"` // one has asked, and another one decides
+
+	Ending Ending `cbor:"16,keyasint,omitempty" since:"5"`
+	// FirstAskedBy has written the notes of an act that was asked for anew.
+	FirstAskedBy store.ID `cbor:"17,keyasint,omitempty" since:"5"`
 }
 
 // Act is what is to be done, as its surface asks for it.

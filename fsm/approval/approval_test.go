@@ -242,6 +242,22 @@ func TestRefusals(t *testing.T) {
 	for _, command := range []fsm.Command[approval.Decide, approval.Wish]{approval.ApproveWish, approval.ApproveDanger} {
 		cases = append(cases, bank.On(command.Name, approval.ErrLapsed.Code, by(command, second, suspended)))
 	}
+	for _, command := range []fsm.Command[approval.Decide, approval.Wish]{approval.WithdrawWish, approval.RenewWish} {
+		cases = append(cases,
+			bank.On(command.Name, "approval_not_found", by(command, customer)),
+			bank.On(command.Name, "invalid_state_transition", by(command, second, decided)),
+		)
+	}
+	for _, command := range []fsm.Command[approval.Decide, approval.Wish]{approval.ApproveWish, approval.ApproveDanger} {
+		cases = append(cases, bank.On(command.Name, "approval_stale", func(b *bank.Bank) error {
+			_, id := staleFee(b)
+			return bank.Submit(b, command, approval.Decide{ID: id})
+		}))
+	}
+	cases = append(cases,
+		bank.On(approval.WithdrawWish.Name, "not_the_requester", by(approval.WithdrawWish, second)),
+		bank.On(approval.RenewWish.Name, "approval_not_stale", by(approval.RenewWish, second)),
+	)
 	bank.CheckRefusals(t, "approval.", cases)
 }
 

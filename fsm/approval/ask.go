@@ -43,32 +43,48 @@ func askFor(ctx *fsm.Context, c Act) (Asked, error) {
 	if ctx.Actor.Kind != fsm.User && !operator {
 		return Asked{}, identity.ErrAuthRequired
 	}
+	ctx.Announce(c.Carried())
 	result, err := ctx.Perform(ctx.Actor, c.Command, c.Payload)
 	if err != nil || !c.TakesTwo(ctx) && !operator {
 		return Asked{Result: result}, err
 	}
 	ctx.Undo()
-	return Asked{Wish: Keep(ctx, c)}, nil
+	w, err := Keep(ctx, c)
+	return Asked{Wish: w}, err
 }
 
-// Keep stores an act as a wish of the actor. The caller has tried the act, and has undone it.
-func Keep(ctx *fsm.Context, c Act) Wish {
-	operator := ctx.Actor.Kind == fsm.Operator
-	w := Wish{
-		ID: ctx.NewID("apr"), Tenant: ctx.Actor.Tenant, Status: Waiting, Act: c, Operator: operator,
-		AskedBy: store.ID(ctx.Actor.ID), From: ctx.Actor.From, Session: ctx.Actor.Session, CreatedAt: ctx.Now, ExpiresAt: ctx.Now.Add(Lifetime),
+// Keep stores an act as a wish of the actor. The caller has tried the act and undone it, and has written nothing since.
+func Keep(ctx *fsm.Context, c Act) (w Wish, err error) {
+	w = newWish(ctx, c)
+	var effects fsm.Effects
+	if ctx.Version >= CardVersion {
+		effects, err = w.try(ctx)
+		if err != nil {
+			return Wish{}, err
+		}
 	}
-	wishes.Put(ctx, w)
-	if operator {
-		return w // it stands on the record of operators
+	w.begin(ctx, effects)
+	if w.Operator {
+		return w, nil // it stands on the record of operators
 	}
 	identity.Audit(ctx, identity.MoneyTrail, w.AskedBy, "approval_asked", fsm.Text("approvalId", string(w.ID)), fsm.Text("kind", c.Kind))
-	return w
+	return w, nil
 }
 
-// Withdraw ends a wish that waits, because a later request has taken its place.
-func Withdraw(ctx *fsm.Context, w Wish) {
-	w.Status = Expired
-	w.DecidedAt = ctx.Now
-	wishes.Put(ctx, w)
+// WishOf returns the wish that an actor would make at a time. It has no id yet.
+func WishOf(who fsm.Actor, c Act, now store.Time) Wish {
+	lifetime := int64(Lifetime)
+	if who.Tenant == "" {
+		lifetime = OperatorLifetime
+	}
+	return Wish{
+		Tenant: who.Tenant, Status: Waiting, Act: c, Operator: who.Kind == fsm.Operator,
+		AskedBy: authorOf(who), From: who.From, Session: who.Session, CreatedAt: now, ExpiresAt: now.Add(lifetime),
+	}
+}
+
+func newWish(ctx *fsm.Context, c Act) Wish {
+	w := WishOf(ctx.Actor, c, ctx.Now)
+	w.ID = ctx.NewID("apr")
+	return w
 }

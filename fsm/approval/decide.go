@@ -25,7 +25,7 @@ type Decide struct {
 // ApproveWish does what was asked for, as the person who has asked. A refusal of the
 // act is the answer, and the wish goes on waiting. The result is that of the act.
 var ApproveWish = fsm.Command[Decide, Wish]{
-	Name: "approval.approve/1", Rejects: fsm.Rejections{ErrNotFound, ErrDecided, identity.ErrSecondPerson, ErrLapsed},
+	Name: "approval.approve/1", Rejects: fsm.Rejections{ErrNotFound, ErrDecided, identity.ErrSecondPerson, ErrLapsed, ErrStale},
 	Performs: true, Configures: true,
 }
 
@@ -38,7 +38,11 @@ func approve(ctx *fsm.Context, c Decide) (Wish, error) {
 		return Wish{}, err
 	}
 	w.attribute(ctx)
-	if w.Result, err = ctx.Perform(w.asker(), w.Act.Command, w.Act.Payload); err != nil {
+	err = w.CarryOut(ctx, func() (err error) {
+		w.Result, err = ctx.Perform(w.asker(), w.Act.Command, w.Act.Payload)
+		return err
+	})
+	if err != nil {
 		return Wish{}, err
 	}
 	return decided(ctx, w, Approved, "approval_given"), nil
@@ -100,6 +104,7 @@ func open(ctx *fsm.Context, id store.ID) (Wish, error) {
 	if err := Opening.Fire(ctx, &w); err != nil {
 		return Wish{}, err
 	}
+	ctx.Announce(w.Act.Carried())
 	if w.Status == Waiting && w.ExpiresAt <= ctx.Now {
 		w.Status = Expired
 	}
@@ -114,7 +119,7 @@ func decided(ctx *fsm.Context, w Wish, s Status, action string) Wish {
 	if ctx.Actor.Kind == fsm.Operator {
 		return decidedByOperator(ctx, w)
 	}
-	wishes.Put(ctx, w)
+	w.end(ctx)
 	identity.Audit(ctx, identity.MoneyTrail, w.AskedBy, action, fsm.Text("approvalId", string(w.ID)), fsm.Text("kind", w.Act.Kind))
 	return w
 }
@@ -137,24 +142,14 @@ func expire(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 		due = append(due, w)
 	}
 	for _, w := range due {
-		w.Status, w.DecidedAt = Expired, ctx.Now
-		wishes.Put(ctx, w)
+		w.Expire(ctx)
 	}
 	return fsm.Nothing{}, nil
 }
 
 // askerDeleted ends what somebody who leaves has asked for: nobody could read it.
 func askerDeleted(ctx *fsm.Context, user store.ID) error {
-	var left []Wish
-	for _, w := range In(ctx, ctx.Actor.Tenant, Waiting, nil) {
-		if w.AskedBy == user {
-			left = append(left, w)
-		}
-	}
-	for _, w := range left {
-		w.Status, w.DecidedAt = Expired, ctx.Now
-		wishes.Put(ctx, w)
-	}
+	Void(ctx, ctx.Actor.Tenant, func(w *Wish) bool { return w.AskedBy == user || w.FirstAskedBy == user })
 	return nil
 }
 

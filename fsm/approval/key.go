@@ -8,17 +8,25 @@ import (
 	"coffer/store"
 )
 
-// Await keeps the wish of an API key, whose act stands in a row of the caller's domain.
-// It never expires.
-func Await(ctx *fsm.Context, kind string) Wish {
-	w := Wish{ID: ctx.NewID("apr"), Tenant: ctx.Actor.Tenant, Status: Waiting, Act: Act{Kind: kind}, AskedBy: store.ID(ctx.Actor.ID), CreatedAt: ctx.Now}
-	wishes.Put(ctx, w)
-	return w
+// Await keeps the wish of an API key, whose act stands in a row of the caller's domain. It never expires.
+// It tries the act for the card, so the caller must not have written anything.
+func Await(ctx *fsm.Context, kind string, act func() error) (w Wish, err error) {
+	w = Wish{ID: ctx.NewID("apr"), Tenant: ctx.Actor.Tenant, Status: Waiting, Act: Act{Kind: kind}, AskedBy: store.ID(ctx.Actor.ID), CreatedAt: ctx.Now}
+	if !w.Binds(ctx) {
+		wishes.Put(ctx, w)
+		return w, nil
+	}
+	effects, err := ctx.Trial(act)
+	if err != nil {
+		return Wish{}, err
+	}
+	w.begin(ctx, effects)
+	return w, nil
 }
 
 // Conclude decides what Await has kept, once, and never for who has asked. The caller has
-// checked that the actor may, and does the act.
-func Conclude(ctx *fsm.Context, id store.ID, s Status) error {
+// checked that the actor may. The act is nil unless the decision carries it out.
+func Conclude(ctx *fsm.Context, id store.ID, s Status, act func() error) error {
 	w, _ := wishes.Get(ctx, id)
 	switch {
 	case w.Status != Waiting:
@@ -28,7 +36,12 @@ func Conclude(ctx *fsm.Context, id store.ID, s Status) error {
 	case ctx.Actor.Kind == fsm.Key && s == Approved:
 		ctx.Approves(fsm.Actor{Kind: fsm.Key, ID: string(w.AskedBy)}, false)
 	}
+	if act != nil {
+		if err := w.CarryOut(ctx, act); err != nil {
+			return err
+		}
+	}
 	w.Status, w.DecidedBy, w.DecidedAt = s, store.ID(cmp.Or(ctx.Actor.Person(), ctx.Actor.ID, "operator")), ctx.Now
-	wishes.Put(ctx, w)
+	w.end(ctx)
 	return nil
 }

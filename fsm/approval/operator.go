@@ -16,7 +16,7 @@ const (
 )
 
 // secondOperator keeps a dangerous act as a wish and refuses it, unless another operator
-// has asked for the very same: then two want it.
+// has asked for the very same: then two want it. A stale wish is replaced by the new one.
 func secondOperator(ctx *fsm.Context, act fsm.Danger) error {
 	strict := act.Strict && settings.Mode.Of(ctx) != settings.Development
 	if !settings.DualControl.Of(ctx) && !strict {
@@ -25,24 +25,34 @@ func secondOperator(ctx *fsm.Context, act fsm.Danger) error {
 	if act.OfMembers && !settings.MembersTakeTwo.On(ctx) {
 		return nil
 	}
-	person := ctx.Actor.Person()
-	if person == "" {
+	ctx.Announce(act.Command, act.Payload)
+	who := fsm.Actor{Kind: fsm.Operator, From: ctx.Actor.From}
+	w := WishOf(who, Act{Kind: "operator", Request: ctx.Reason, Command: act.Command, Payload: act.Payload}, ctx.Now)
+	var effects fsm.Effects
+	if act.Unchecked || ctx.Version >= CardVersion {
+		var err error
+		effects, err = w.try(ctx)
+		if err != nil {
+			return err
+		}
+	}
+	if w.AskedBy == "" {
 		return fsm.ErrUnknownOperator
 	}
-	w, asked := Wanted(ctx, act, ctx.Now)
+	earlier, asked := Wanted(ctx, act, ctx.Now)
 	switch {
-	case asked && w.apart(ctx) == nil:
-		w.attribute(ctx)
-		decided(ctx, w, Approved, "")
+	case asked && earlier.Binds(ctx) && earlier.isStale(ctx, effects):
+		earlier.Ending = Stale
+		earlier.Expire(ctx)
+	case asked && earlier.apart(ctx) == nil:
+		earlier.attribute(ctx)
+		decided(ctx, earlier, Approved, "")
 		return nil
 	case asked:
-		return w.Refusal()
+		return earlier.Refusal()
 	}
-	w = Wish{
-		ID: ctx.NewID("apr"), Status: Waiting, Operator: true, Act: Act{Kind: "operator", Request: ctx.Reason, Command: act.Command, Payload: act.Payload},
-		AskedBy: store.ID(person), From: ctx.Actor.From, CreatedAt: ctx.Now, ExpiresAt: ctx.Now.Add(OperatorLifetime),
-	}
-	wishes.Put(ctx, w)
+	w.ID = ctx.NewID("apr")
+	w.begin(ctx, effects)
 	return fsm.Declined(w.Refusal())
 }
 
@@ -77,7 +87,7 @@ func (w *Wish) apart(ctx *fsm.Context) error {
 // decidedByOperator keeps what became of a wish, and puts it on the record under both names.
 func decidedByOperator(ctx *fsm.Context, w Wish) Wish {
 	w.DecidedBy = store.ID(ctx.Actor.Person())
-	wishes.Put(ctx, w)
+	w.end(ctx)
 	row := fsm.AuditRecord{Actor: w.asker(), Reason: w.Act.Request, Command: w.Act.Command, Input: w.Act.Payload, Second: ctx.Actor.From}
 	if w.Status == Rejected {
 		row.Refused = "approval_rejected"

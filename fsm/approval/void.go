@@ -11,8 +11,13 @@ func Void(ctx *fsm.Context, tenant string, fits func(*Wish) bool) {
 		}
 	}
 	for _, w := range void {
-		w.Status = Expired
-		w.DecidedAt = ctx.Now
-		wishes.Put(ctx, w)
+		w.Expire(ctx)
 	}
+}
+
+// Expire ends a waiting wish without a decision.
+func (w *Wish) Expire(ctx *fsm.Context) {
+	w.Status = Expired
+	w.DecidedAt = ctx.Now
+	w.end(ctx)
 }

@@ -27,7 +27,7 @@ type FileID struct {
 // ID names the file.
 func (i *Import) ID() FileID { return FileID{Tenant: i.File.Tenant, SHA256: i.File.SHA256} }
 
-func (id FileID) key() store.Text { return store.Text(FileSubject(id.Tenant, id.SHA256)) }
+func (id FileID) key() store.Text { return store.Text(payment.FileSubject(id.Tenant, id.SHA256)) }
 
 var imports = store.NewTable("clerk.imports", func(i *Import) store.Text { return i.ID().key() }).Since(Since)
 

@@ -5,6 +5,7 @@ package clerk
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/ledger/book"
 	"coffer/store"
 )
@@ -17,6 +18,6 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name: "clerk", Tables: fsm.Tables{Unbound: []store.Shape{requests, imports, remarks}},
 		Commands: []fsm.Handler{fsm.Handle(Do, do), fsm.Handle(EndImport, endImport)},
-		Listens:  []fsm.Listener{book.Frozen.Listen(withdrawThaw)},
+		Listens:  []fsm.Listener{book.Frozen.Listen(withdrawThaw), approval.Renewed.Listen(followRenewal)},
 	}
 }

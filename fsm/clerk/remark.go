@@ -5,7 +5,7 @@ import "coffer/store"
 // Remark is why one member of staff has frozen an account or rejected a payout. Such a task has no wish that would keep its note,
 // and the colleagues who deal with the object next may not read the audit log.
 type Remark struct {
-	Subject string     `cbor:"1,keyasint"` // see Rule
+	Subject string     `cbor:"1,keyasint"` // see fsm.Rule
 	By      store.ID   `cbor:"2,keyasint"`
 	At      store.Time `cbor:"3,keyasint"`
 	Note    string     `cbor:"4,keyasint,omitempty"` // encrypted under the appliance's key

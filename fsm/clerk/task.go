@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/store"
@@ -45,11 +46,13 @@ type Done struct {
 	Wish store.ID `cbor:"1,keyasint,omitempty"` // empty unless the task waits for a second person
 }
 
-// Rejections of Do.
+// Rejections of Do, and of the rules of its commands.
 var (
-	ErrNoTask      = fsm.Reject(fsm.Forbidden, "no_task_of_staff")
-	ErrSwitchedOff = fsm.Reject(fsm.Forbidden, "staff_tasks_off")
-	ErrAsked       = fsm.Reject(fsm.Conflict, "already_asked")
+	ErrNoTask       = fsm.ErrNoTask
+	ErrAccountState = book.ErrAccountState
+	ErrNamesLine    = payment.ErrNamesLine
+	ErrSwitchedOff  = fsm.Reject(fsm.Forbidden, "staff_tasks_off")
+	ErrAsked        = fsm.Reject(fsm.Conflict, "already_asked")
 )
 
 // Do carries a task out, or keeps it as a wish if its rule wants a second person. What would be refused now is refused, and no wish.
@@ -62,11 +65,12 @@ var Do = fsm.Command[Task, Done]{
 }
 
 func do(ctx *fsm.Context, t Task) (Done, error) {
+	ctx.Announce(t.Carried())
 	rule, err := t.permittedRule(ctx)
 	if err != nil {
 		return Done{}, err
 	}
-	if rule.TakesTwo && ctx.Approver == "" {
+	if TakesTwo(ctx, &rule) && ctx.Approver == "" {
 		return t.ask(ctx, &rule)
 	}
 	err = t.perform(ctx, &rule, ctx.Approver)
@@ -76,7 +80,7 @@ func do(ctx *fsm.Context, t Task) (Done, error) {
 	if ctx.Approver != "" {
 		requests.Delete(ctx, store.Text(rule.Subject))
 	}
-	if rule.keepsNote {
+	if rule.KeepsNote {
 		remarks.Put(ctx, Remark{Subject: rule.Subject, By: store.ID(ctx.Actor.ID), At: ctx.Now, Note: t.Note})
 	}
 	if t.Command == payment.AllowFile.Name {
@@ -86,22 +90,23 @@ func do(ctx *fsm.Context, t Task) (Done, error) {
 }
 
 // permittedRule checks the role first, so that nobody learns from a refusal what state an object is in.
-func (t *Task) permittedRule(ctx *fsm.Context) (Rule, error) {
-	all, allowed := rolesOf(t.Command), RolesFor(ctx, t.Command)
+func (t *Task) permittedRule(ctx *fsm.Context) (fsm.Rule, error) {
+	guard := t.guard(ctx)
+	all, allowed := guard.Roles, RolesFor(ctx, guard)
 	switch {
 	case len(all) == 0:
-		return Rule{}, ErrNoTask
+		return fsm.Rule{}, ErrNoTask
 	case ctx.Actor.Tenant != identity.AEVION || !identity.Holds(ctx, ctx.Actor, all...):
-		return Rule{}, identity.ErrForbidden
+		return fsm.Rule{}, identity.ErrForbidden
 	case !identity.Holds(ctx, ctx.Actor, allowed...) || !approverHolds(ctx, allowed):
-		return Rule{}, ErrSwitchedOff
+		return fsm.Rule{}, ErrSwitchedOff
 	}
-	return t.Rule(ctx)
+	return guard.Staff(ctx, t.Ledger, t.Payload)
 }
 
 // approverHolds is true without an approver. A wish names the roles of the time at which it was made, and a setting may have ended one.
 func approverHolds(ctx *fsm.Context, roles []string) bool {
-	if ctx.Approver == "" {
+	if ctx.Approver == "" || ctx.Approver == fsm.AnyApprover {
 		return true
 	}
 	approver, _ := identity.RoleHolder(ctx, identity.AEVION, ctx.Approver)
@@ -109,9 +114,8 @@ func approverHolds(ctx *fsm.Context, roles []string) bool {
 }
 
 // ask tries the task as if it were approved, and keeps it as a wish.
-func (t *Task) ask(ctx *fsm.Context, rule *Rule) (Done, error) {
-	const anybody = "trial"
-	err := t.perform(ctx, rule, anybody)
+func (t *Task) ask(ctx *fsm.Context, rule *fsm.Rule) (Done, error) {
+	err := t.perform(ctx, rule, fsm.AnyApprover)
 	if err != nil {
 		return Done{}, err
 	}
@@ -120,24 +124,27 @@ func (t *Task) ask(ctx *fsm.Context, rule *Rule) (Done, error) {
 	if waits && earlier.AskedBy != store.ID(ctx.Actor.ID) {
 		return Done{}, ErrAsked.With(fsm.Text("approvalId", string(earlier.ID)))
 	}
-	if waits {
-		approval.Withdraw(ctx, earlier)
-	}
 	act := approval.ActOf("task", Do, *t)
-	act.Roles = RolesFor(ctx, t.Command)
+	act.Roles = RolesFor(ctx, t.guard(ctx))
 	act.Strict = true
-	wish := approval.Keep(ctx, act)
+	wish, err := approval.Keep(ctx, act)
+	if err != nil {
+		return Done{}, err
+	}
+	if waits {
+		earlier.Expire(ctx)
+	}
 	requests.Put(ctx, request{Subject: rule.Subject, Wish: wish.ID})
 	return Done{Wish: wish.ID}, nil
 }
 
 // perform runs the command as the kind of actor that it expects. Without an approver, a command that wants a second
 // operator is refused, so a rule that forgets the second person cannot get around dual control.
-func (t *Task) perform(ctx *fsm.Context, rule *Rule, approver store.ID) error {
+func (t *Task) perform(ctx *fsm.Context, rule *fsm.Rule, approver store.ID) error {
 	user := ctx.Actor
 	defer func() { ctx.Actor = user }()
 	as := fsm.Actor{Kind: fsm.Operator, ID: user.ID}
-	if rule.needsKey {
+	if rule.AsKey {
 		as = fsm.Actor{Kind: fsm.Key, ID: user.ID, Tenant: t.Ledger}
 	}
 	ctx.Actor = fsm.Actor{Kind: fsm.Operator, ID: user.ID, From: string(approver)} // Perform takes an operator's approver from here.
@@ -165,9 +172,23 @@ func Waiting(r store.Reader, subject string, now store.Time) (approval.Wish, boo
 
 // withdrawThaw ends a waiting request to thaw an account. Its author has not seen the reason for the newer freeze.
 func withdrawThaw(ctx *fsm.Context, account store.ID) error {
-	thaw, waits := Waiting(ctx, AccountSubject(account), ctx.Now)
+	thaw, waits := Waiting(ctx, book.AccountSubject(account), ctx.Now)
 	if waits {
-		approval.Withdraw(ctx, thaw)
+		thaw.Expire(ctx)
 	}
+	return nil
+}
+
+// followRenewal lets the subject of a task lead to the wish that has replaced a stale one.
+func followRenewal(ctx *fsm.Context, w *approval.Wish) error {
+	if w.Act.Command != Do.Name {
+		return nil
+	}
+	t := approval.InputOf(w.Act, Do)
+	rule, err := t.permittedRule(ctx)
+	if err != nil {
+		return err
+	}
+	requests.Put(ctx, request{Subject: rule.Subject, Wish: w.ID})
 	return nil
 }

@@ -148,6 +148,11 @@ func removeFactor(ctx *fsm.Context, c Delete) (fsm.Nothing, error) {
 // ResetFactor ends the second factor of a user who has lost it, on the operator's word.
 var ResetFactor = fsm.Command[Subject, Standing]{
 	Name: "identity.reset_factor/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser},
+	Guard: fsm.Guard[Subject]{
+		Words:     fsm.Words{Title: "Removal of a second factor", Act: "remove the second factor of {user:User}"},
+		Group:     "access",
+		Operators: fsm.Always[Subject],
+	},
 }
 
 func resetFactor(ctx *fsm.Context, c Subject) (Standing, error) {
@@ -155,9 +160,7 @@ func resetFactor(ctx *fsm.Context, c Subject) (Standing, error) {
 	if err != nil {
 		return Standing{}, err
 	}
-	if err := ResetFactor.Agreed(ctx, c); err != nil {
-		return Standing{}, err
-	}
+	noteRoles(ctx, u)
 	ForgetFactor(ctx, u.ID)
 	return StandingOf(ctx, u), nil
 }

@@ -44,6 +44,11 @@ func openAccount(ctx *fsm.Context, c Invitee) (User, error) {
 // choosing one. It ends the links of earlier invitations.
 var Invite = fsm.Command[RoleChange, Standing]{
 	Name: "identity.invite/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrUnknownRole, ErrHasPassword},
+	Guard: fsm.Guard[RoleChange]{
+		Words:     fsm.Words{Title: "Invitation", Act: "invite {user:Subject.User} with the role {Role} in {Subject.Tenant}"},
+		Group:     "access",
+		Operators: fsm.Always[RoleChange],
+	},
 }
 
 func invite(ctx *fsm.Context, c RoleChange) (Standing, error) {
@@ -59,13 +64,10 @@ func invite(ctx *fsm.Context, c RoleChange) (Standing, error) {
 	if !isLocal || credential.Hash != "" {
 		return Standing{}, ErrHasPassword
 	}
-	err = Invite.Agreed(ctx, c)
-	if err != nil {
-		return Standing{}, err
-	}
 	if !isGranted(ctx, u.ID, c.Role) {
 		giveRole(ctx, u.ID, c.Role)
 	}
+	noteRoles(ctx, u)
 	credential.Version++
 	credentials.Put(ctx, credential)
 	Audit(ctx, AuthTrail, u.ID, ResetPassword+".offer")

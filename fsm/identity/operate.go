@@ -56,6 +56,10 @@ func (c RoleChange) VersionNeeded() uint32 { return RoleSince(c.Role) }
 // GrantRole gives a user a role, whatever the lists in the settings say.
 var GrantRole = fsm.Command[RoleChange, Standing]{
 	Name: "identity.grant_role/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrUnknownRole, ErrLinked},
+	Guard: fsm.Guard[RoleChange]{
+		Words: fsm.Words{Title: "New role", Act: "give {user:Subject.User} the role {Role} in {Subject.Tenant}"},
+		Group: "access",
+	},
 }
 
 func grantRole(ctx *fsm.Context, c RoleChange) (Standing, error) {
@@ -136,6 +140,10 @@ func forgetGrants(ctx *fsm.Context, user store.ID) {
 // VerifyEmail notes that a user's address is proved, on the operator's word.
 var VerifyEmail = fsm.Command[Subject, Standing]{
 	Name: "identity.verify_email/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrLinked},
+	Guard: fsm.Guard[Subject]{
+		Words: fsm.Words{Title: "E-mail confirmation", Act: "confirm the e-mail address of {user:User}"},
+		Group: "access",
+	},
 }
 
 func verifyEmail(ctx *fsm.Context, c Subject) (Standing, error) {
@@ -153,6 +161,7 @@ func verifyEmail(ctx *fsm.Context, c Subject) (Standing, error) {
 		}
 	}
 	proveAddress(ctx, &u)
+	noteRoles(ctx, u)
 	return StandingOf(ctx, u), nil
 }
 
@@ -160,6 +169,10 @@ func verifyEmail(ctx *fsm.Context, c Subject) (Standing, error) {
 // is the way back in for whom no mail reaches.
 var OfferReset = fsm.Command[Subject, Standing]{
 	Name: "identity.offer_reset/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrLinked},
+	Guard: fsm.Guard[Subject]{
+		Words: fsm.Words{Title: "Link for a new password", Act: "make a link that resets the password of {user:User}"},
+		Group: "access",
+	},
 }
 
 func offerReset(ctx *fsm.Context, c Subject) (Standing, error) {
@@ -172,6 +185,7 @@ func offerReset(ctx *fsm.Context, c Subject) (Standing, error) {
 			return Standing{}, err
 		}
 	}
+	noteRoles(ctx, u)
 	Audit(ctx, AuthTrail, u.ID, ResetPassword+".offer")
 	return StandingOf(ctx, u), nil
 }

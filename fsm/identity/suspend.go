@@ -49,6 +49,10 @@ func SetSuspended(ctx *fsm.Context, u User, suspended bool) (Standing, error) {
 // ResumeUser ends a suspension, but no ban. The user signs in anew.
 var ResumeUser = fsm.Command[Subject, Standing]{
 	Name: "identity.resume_user/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser},
+	Guard: fsm.Guard[Subject]{
+		Words: fsm.Words{Title: "End of a suspension", Act: "end the suspension of {user:User}"},
+		Group: "customers",
+	},
 }
 
 func resumeUser(ctx *fsm.Context, c Subject) (Standing, error) {
@@ -61,6 +65,7 @@ func resumeUser(ctx *fsm.Context, c Subject) (Standing, error) {
 			return Standing{}, err
 		}
 	}
+	noteRoles(ctx, u)
 	Audit(ctx, AuthTrail, u.ID, "account.resume")
 	return SetSuspended(ctx, u, false)
 }

@@ -66,6 +66,11 @@ const (
 	Capped Flags = 32
 	// Stopped marks a named account of a party that screening stops. It is like Frozen, and nothing forces it.
 	Stopped Flags = 64
+	// FrozenByStaff is like Frozen, and stands beside it. See settings.StaffFreezesHold.
+	FrozenByStaff Flags = 128
+
+	// Freezes are both kinds of freeze.
+	Freezes = Frozen | FrozenByStaff
 )
 
 // Balance is credits less debits. It is negative on accounts of assets and expenses.

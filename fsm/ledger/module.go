@@ -13,7 +13,7 @@ func Module() fsm.Module {
 		Tables: fsm.Tables{
 			Bound:   []store.Shape{ledgerchain.Journal(), accounts, chart, holds, erasures, supplies, calendars},
 			Derived: append(ledgerchain.DerivedTables(), owners, debtors, seals, stretches, dayBlocks, journals, turnovers, locks),
-			Unbound: []store.Shape{scans, counts, kindSums, backfills},
+			Unbound: []store.Shape{scans, counts, kindSums, backfills, watches, watchFilters},
 			Underived: map[store.Shape]string{
 				accounts:  "the limits, freezes and reserved amounts of accounts, and the owners of those that had no balance at a seal",
 				chart:     "the times at which accounts were opened",

@@ -28,8 +28,9 @@ type Poster struct {
 	calendar Calendar
 	turnover Turnover
 	page     journalPage
-	day      Day    // the latest value date
-	date     string // its text, which nearly all transactions share
+	watched  []uint64 // see watchFilter
+	day      Day      // the latest value date
+	date     string   // its text, which nearly all transactions share
 }
 
 // leg is what one transaction does to one account, all its postings together.
@@ -80,6 +81,7 @@ func Append(ctx *fsm.Context, work func(*Poster) error) error {
 	}
 	p.ctx, p.tallies, p.indexed = ctx, p.tallies[:0], Indexed(ctx)
 	p.calendar, p.turnover, p.page = CalendarOf(ctx), Turnover{}, journalPage{}
+	p.watched = watchedHashes(ctx)
 	err = work(p)
 	if len(p.tallies) > 0 {
 		p.turnover.store(ctx)
@@ -118,6 +120,9 @@ func (p *Poster) Prepare(t *Transaction) error {
 	for i := range p.legs {
 		l := &p.legs[i]
 		forced := t.Overdraft || l.account.ID == t.Covered
+		if l.account.Flags&FrozenByStaff != 0 && l.account.ID != t.Covered && p.paysCustomerFrom(l) {
+			forced = false
+		}
 		if t.Day != 0 {
 			if err := l.account.admits(p.ctx, l.account.Signed(l.net), forced); err != nil {
 				return err
@@ -259,7 +264,11 @@ func (p *Poster) Commit() (Posted, error) {
 		supplies.Put(p.ctx, p.supply)
 	}
 	p.count(t)
-	return Posted{Height: index + 1, At: store.Time(sealed.Entry.Time), tag: ledgerchain.TransactionTag(blind), leaf: sealed.Leaf}, nil
+	posted := Posted{Height: index + 1, At: store.Time(sealed.Entry.Time), tag: ledgerchain.TransactionTag(blind), leaf: sealed.Leaf}
+	if len(p.watched) > 0 || p.ctx.IsRecording() {
+		p.observe(t, posted)
+	}
+	return posted, nil
 }
 
 // link ties each leg to the latest rows before of its account and of the

@@ -2,8 +2,10 @@ package ledger
 
 import (
 	"math"
+	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -41,7 +43,7 @@ func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 		return refuse(ErrFrozen)
 	case change >= 0 || forced:
 		return nil
-	case a.Flags&Frozen != 0:
+	case a.Flags&Freezes != 0:
 		return refuse(ErrFrozen)
 	case a.Flags&NoOverdraft != 0 && a.Spendable(r) < -change-a.CreditLimit:
 		return NamingRecall(refuse(ErrFunds).With(fsm.Number("available", int64(a.Spendable(r)))), a.Withheld(r))
@@ -60,7 +62,7 @@ func (a *Account) Room(r store.Reader, sign, change Amount, thawed bool) Amount 
 	if sign < 0 && a.Flags&NoOverdraft != 0 {
 		room = a.Spendable(r).PlusCapped(change).PlusCapped(a.CreditLimit)
 	}
-	if sign < 0 && a.Flags&Frozen != 0 && !thawed {
+	if sign < 0 && a.Flags&Freezes != 0 && !thawed {
 		room = min(room, change)
 	}
 	if sign < 0 && a.Flags&Stopped != 0 {
@@ -87,4 +89,11 @@ func SetStopped(ctx *fsm.Context, id store.ID, stopped bool) {
 		a.Flags ^= Stopped
 		accounts.Put(ctx, a)
 	}
+}
+
+// paysCustomerFrom reports whether the prepared transaction lowers an account and raises a liability, while force may not do that
+// to an account that staff have frozen. Force still books what the bank has taken.
+func (p *Poster) paysCustomerFrom(from *leg) bool {
+	gains := func(l leg) bool { return l.account.Kind == Liability && l.net > 0 }
+	return from.account.Signed(from.net) < 0 && slices.ContainsFunc(p.legs, gains) && settings.StaffFreezesHold.On(p.ctx)
 }

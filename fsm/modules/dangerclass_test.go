@@ -33,6 +33,7 @@ var takesTwo = map[string]guarded{
 	"ledger create":            {credits, "book.create"},
 	"ledger import":            {credits, "book.begin_import"},
 	"ledger key create":        {credits, "book.issue_key"},
+	"payment address":          {releases, "payment.supply_address"},
 	"payment approve":          {releases, "book.approve_payout"},
 	"payment bind":             {releases, "book.bind"},
 	"payment dismiss":          {releases, "payment.end_unmatched"},
@@ -69,7 +70,7 @@ var onFiles = []string{
 // takesOne lists, by the reason why one operator is enough, those that have no danger.
 var takesOne = map[string][]string{
 	"it only reads": {
-		"alarm list", "approval list", "archive list", "audit export", "audit list", "audit policy", "backup create", "backup inspect", "backup key",
+		"alarm list", "approval list", "approval show", "archive list", "audit export", "audit list", "audit policy", "backup create", "backup inspect", "backup key",
 		"backup salvage", "backup status", "backup verify", "books balance-sheet", "books income-statement", "books journal", "books periods", "books proof",
 		"books safeguarding", "books statement", "books trial-balance", "check", "cluster members", "cluster status", "config check", "keys list",
 		"client", "ledger export", "ledger key list", "ledger list", "payment left-out", "payment link status", "payment statements", "payment waiting", "report", "roles",
@@ -79,12 +80,12 @@ var takesOne = map[string][]string{
 		"verify receipt", "verify screening", "verify snapshot", "version", "witness request", "witness status",
 	},
 	"it only forbids, seals or ends something": {
-		"approval reject", "audit seal", "books close", "ledger key revoke", "payment link stop", "token revoke", "user revoke", "user suspend",
+		"approval reject", "approval withdraw", "audit seal", "books close", "ledger key revoke", "payment link stop", "token revoke", "user revoke", "user suspend",
 	},
 	"it sends only what was approved, and checks its stops": {"payment export", "payment link run"},
 	"it gives a customer back money that cannot have left":  {"payment fail", "payment reject"},
-	"it records a fact that moves no money":                 {"ledger currency", "payment address", "screening case filed", "witness accept"},
-	"it is the second operator's own, or raises an alarm":   {"approval alone", "approval approve"},
+	"it records a fact that moves no money":                 {"ledger currency", "screening case filed", "witness accept"},
+	"it is the second operator's own, or raises an alarm":   {"approval alone", "approval approve", "approval renew"},
 	"it keeps the cluster running, and changes no rule": {
 		"backup init", "cert renew", "cluster finalize-upgrade", "cluster transfer", "compact", "keys rotate", "upgrade",
 	},

@@ -115,7 +115,7 @@ func invitations(b *bank.Bank) {
 	fsmtest.Must(b.Machine, identity.Invite, identity.RoleChange{Subject: identity.Subject{Tenant: identity.AEVION, User: invitee.ID}, Role: identity.OnCall})
 }
 
-// staffTasks leaves one request that waits, and one import that has not ended.
+// staffTasks leaves two requests that wait, and one import that has not ended.
 func staffTasks(b *bank.Bank) {
 	defer b.As(b.Actor)
 	treasurer := b.Register("treasurer@example.org")
@@ -128,6 +128,14 @@ func staffTasks(b *bank.Bank) {
 	bank.By(b, bank.Root, clerk.EndImport, clerk.FileID{Tenant: identity.AEVION, SHA256: "ended"})
 	b.Set("AEVION_FOUR_EYES", "1")
 	bank.By(b, treasurer, clerk.Do, upload("asked"))
+	bank.By(b, treasurer, approval.WithdrawWish, approval.Decide{ID: bank.By(b, treasurer, clerk.Do, upload("withdrawn")).Wish})
+	bank.By(b, bank.Root, identity.GrantRole, identity.RoleChange{Subject: identity.Subject{Tenant: identity.AEVION, User: store.ID(treasurer.ID)}, Role: identity.Accountant})
+	b.CreateLedger("corrected")
+	b.OpenAccounts(ledger.Liability, "EUR", book.Unlimited, "one", "other")
+	mistake := bank.Move("one", "other", 5)
+	stale := bank.By(b, treasurer, clerk.Do, clerk.TaskOf("corrected", book.Post, book.Draft{Postings: []book.Posting{mistake}, Day: ledger.DayOf(b.Clock)})).Wish
+	b.Book(mistake)
+	bank.By(b, treasurer, approval.RenewWish, approval.Decide{ID: stale})
 	b.Set("AEVION_FOUR_EYES", "0")
 }
 

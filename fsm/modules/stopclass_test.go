@@ -46,7 +46,7 @@ var obeysStops = map[string]string{
 var takesNothing = map[string]string{
 	"access":   "claim_account grant revoke",
 	"account":  "close_days open update",
-	"approval": "approve approve_danger ask_for expire prepare_alone reject reject_danger",
+	"approval": "approve approve_danger ask_for expire prepare_alone reject reject_danger renew withdraw",
 	"archive":  "add_file keep permit release",
 	"book": "allow_key annotate_account annotate_transaction ask_screening begin_import bind cancel_payout change_account close_period create define_currency " +
 		"define_currency_in give_reference hash_balances issue_key open_account put_party reject_payout release_hold revoke_key",

@@ -32,3 +32,6 @@ func Format[U ~int64](units U, currency string) string {
 	}
 	return FormatDecimal(int64(units), Decimals(currency))
 }
+
+// Text is Format with the currency behind it, such as "1250.50 EUR".
+func Text[U ~int64](units U, currency string) string { return Format(units, currency) + " " + currency }

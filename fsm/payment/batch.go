@@ -2,9 +2,11 @@ package payment
 
 import (
 	"iter"
+	"strconv"
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
+	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
@@ -154,12 +156,16 @@ type Outcome struct {
 type Outcomes struct {
 	Tenant string    `cbor:"1,keyasint"`
 	Rows   []Outcome `cbor:"2,keyasint"`
+
+	Plan Plan `cbor:"3,keyasint,omitempty" since:"5"`
 }
 
 // Imported counts the outcomes that were new, and those that were known.
 type Imported struct {
 	New   int64 `cbor:"1,keyasint"`
 	Known int64 `cbor:"2,keyasint"`
+
+	Followed Followed `cbor:"3,keyasint,omitempty" since:"5"`
 }
 
 // ImportOutcomes books what a bank says, all or nothing. A refusal names the index of
@@ -167,6 +173,37 @@ type Imported struct {
 var ImportOutcomes = fsm.Command[Outcomes, Imported]{
 	Name:    "payment.import/1",
 	Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayout, ErrPayoutState, ErrWalletClosed, wallet.ErrRefConflict},
+	Guard: fsm.Guard[Outcomes]{
+		Words: fsm.Words{
+			Title:   "Outcome of a payout",
+			Act:     "import the bank’s answers on {payouts:Rows} of {Tenant}{returns:Rows}",
+			Button:  "Settle {sum}",
+			Warning: "Do this only on the bank’s word.",
+			Grave:   true,
+		},
+		Group:   "money",
+		Variant: func(in Outcomes) string { return strconv.FormatBool(len(in.Rows) == 1 && in.Rows[0].Returned) },
+		Variants: map[string]fsm.Words{
+			"true": {Button: "Give {sum} back", Warning: "If the bank pays after all, the money has left twice."},
+		},
+		Roles: []string{identity.Treasurer},
+		Staff: outcomeRule,
+	},
+}
+
+// ErrNamesLine refuses to end a doubt under the bank's id of a waiting line. The command would end that line's wait too, even under screening.
+var ErrNamesLine = fsm.Reject(fsm.Conflict, "reference_of_waiting_line")
+
+// outcomeRule lets staff end the doubt about one payout.
+func outcomeRule(r store.Reader, name string, c Outcomes) (fsm.Rule, error) {
+	if len(c.Rows) != 1 {
+		return fsm.Rule{}, fsm.ErrNoTask
+	}
+	line, _ := FindUnmatched(r, name, Bank, c.Rows[0].External)
+	if line.ID != "" && line.Waits() {
+		return fsm.Rule{}, ErrNamesLine
+	}
+	return PayoutRule(r, name, c.Rows[0].Payout, (*Payment).InDoubt)
 }
 
 func importOutcomes(ctx *fsm.Context, c Outcomes) (done Imported, err error) {
@@ -174,21 +211,29 @@ func importOutcomes(ctx *fsm.Context, c Outcomes) (done Imported, err error) {
 	if ctx.Actor.Kind != fsm.Operator {
 		return Imported{}, fsm.ErrNotPermitted
 	}
-	for i := range c.Rows {
-		known, err := c.Rows[i].book(ctx, c.Tenant)
-		if rejection, refused := fsm.AsRejection(err); refused {
-			return Imported{}, rejection.With(fsm.Number("index", int64(i)))
+	followed, err := c.Plan.follow(ctx, len(c.Rows), func(row int, departs bool) (func(*RowEffect), error) {
+		if row == 0 {
+			done = Imported{}
 		}
-		if err != nil {
-			return Imported{}, err
+		o := c.Rows[row]
+		before, _ := Get(ctx, c.Tenant, o.Payout)
+		complete := func(e *RowEffect) { e.completeForPayout(ctx, &before) }
+		if departs {
+			return complete, nil
+		}
+		known, err := o.book(ctx, c.Tenant)
+		if rejection, refused := fsm.AsRejection(err); refused {
+			return nil, rejection.With(fsm.Number("index", int64(row)))
 		}
 		if known {
 			done.Known++
 		} else {
 			done.New++
 		}
-	}
-	return done, nil
+		return complete, err
+	})
+	done.Followed = followed
+	return done, err
 }
 
 // book books one outcome, unless it is known.

@@ -43,6 +43,9 @@ type Clear struct {
 	Amounts []ledger.Amount `cbor:"8,keyasint,omitempty" since:"4"`
 	// NoPayout states that a line which goes to a customer charges or refunds none of their payouts again.
 	NoPayout bool `cbor:"9,keyasint,omitempty" since:"5"`
+	// Portions take the place of To, and share a credit or a debit among several. Any rest waits, or with ChargeRest is booked as a charge.
+	Portions   []Portion `cbor:"10,keyasint,omitempty" since:"5"`
+	ChargeRest bool      `cbor:"11,keyasint,omitempty" since:"5"`
 }
 
 // Rejections of ClearLine.
@@ -59,6 +62,45 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 	Name: "payment.clear_line/1", Since: 2,
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineUnfit, ErrNoPayee, ErrLineScreened,
 		ErrMayBePayout, ErrRecallOpen, ErrAwaitsNoDebit, ErrPartsMisfitted, wallet.ErrInactive, wallet.ErrRefConflict, ledger.ErrCurrency, ledger.ErrTooLarge},
+	Guard: fsm.Guard[Clear]{
+		Words:   fsm.Words{Title: "Clearing of a bank line", Act: "clear {line:ID}"},
+		Group:   "money",
+		Variant: func(in Clear) string { return string(in.As) },
+		Variants: map[string]fsm.Words{
+			"credit": {Act: "credit {lineSum:ID} to {party:To} (bank line {lineName:ID})", Button: "Credit {sum}", Warning: "It can be spent at once."},
+			"debit": {
+				Act:     "debit {lineSum:ID} from {party:To} (bank line {lineName:ID})",
+				Button:  "Take {sum}",
+				Warning: "What the balance does not cover becomes a debt.",
+			},
+			"return": {
+				Title:   "Return of a credit",
+				Act:     "return {line:ID} to its payer",
+				Button:  "Return {sum}",
+				Done:    "Approved the return of {sum}",
+				Warning: "It leaves with the next file for the bank.",
+			},
+			"payout": {
+				Act:     "end the payout that {line:ID} names, and book the rest as a charge",
+				Button:  "Match {sum}",
+				Warning: "What the banks have charged is booked as a charge, and not to the customer.",
+			},
+			"split": {Act: "split {line:ID} into its payouts and further lines", Button: "Match {sum}", Warning: "Any rest waits as a line of its own."},
+			"charge": {
+				Act:     "book {line:ID} as a charge of the bank",
+				Button:  "Book {sum} as a charge",
+				Warning: "What customers are owed does not change.",
+			},
+			"interest": {Act: "book {line:ID} as interest", Button: "Book {sum} as interest", Warning: "What customers are owed does not change."},
+			"dismiss": {
+				Title:   "Dismissal of a bank line",
+				Act:     "close {line:ID} without a booking",
+				Button:  "Dismiss the line",
+				Warning: "No balance changes, and the line can never be booked.",
+				Grave:   true,
+			},
+		},
+	},
 }
 
 // Clearers returns who clears the lines of a tenant's bank account: the users of home who have one
@@ -108,6 +150,20 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 		return Unmatched{}, ErrLineScreened
 	}
 	defer screening.Cite(ctx, u.ID)()
+	ctx.BooksLine = true
+	NoteNoPayout(ctx, c.NoPayout)
+	return c.end(ctx, u)
+}
+
+// NoteNoPayout tells the second person if the first one has waived the check for a payout.
+func NoteNoPayout(ctx *fsm.Context, isWaived bool) {
+	if isWaived {
+		ctx.NoteChange("warning", "", "waived check", "the author says that the line is not the debit or the return of a payout")
+	}
+}
+
+// end books a line or a piece of one, and ends its wait.
+func (c *Clear) end(ctx *fsm.Context, u Unmatched) (Unmatched, error) {
 	p, err := c.book(ctx, &u)
 	if err != nil {
 		return Unmatched{}, err
@@ -119,6 +175,9 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 	u.EndedBy = store.ID(ctx.Actor.ID)
 	u.Ending = c.Note
 	u.Cleared = c.As
+	if len(c.Portions) > 0 {
+		u.Cleared = AsSplit
+	}
 	unmatched.Put(ctx, u)
 	if err := u.closedByHand(ctx); err != nil {
 		return Unmatched{}, err
@@ -142,6 +201,8 @@ func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 		return Payment{}, ledger.ErrTooLarge
 	case c.As != AsReturn && u.ReturnWasSent(ctx):
 		return Payment{}, ErrLineUnfit
+	case len(c.Portions) > 0:
+		return Payment{}, c.share(ctx, u)
 	case c.As == AsCharge, c.As == AsInterest:
 		return Payment{}, u.bookOwn(ctx, c.As)
 	case c.As == AsCredit && !u.Debit:
@@ -152,6 +213,10 @@ func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 	case c.As == AsDebit && ctx.Version >= DebitVersion && u.MayBeTaken(ctx):
 		return u.takeFrom(ctx, c)
 	case c.As == AsPayout && ctx.Version >= PayoutVersion:
+		if len(c.Payouts) == 1 && u.Payment == "" && ctx.Version >= 5 {
+			chosen, _ := Get(ctx, u.Tenant, c.Payouts[0].Payout)
+			u.Payment = chosen.ID
+		}
 		return u.endPayout(ctx)
 	case c.As == AsSplit && ctx.Version >= PayoutVersion:
 		return Payment{}, u.split(ctx, c)

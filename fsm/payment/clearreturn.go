@@ -124,3 +124,22 @@ func (p *Payment) failReturn(ctx *fsm.Context, reason, external string) error {
 	touchLine(ctx, p.Tenant, p.Out.Line)
 	return nil
 }
+
+func (u *Unmatched) endByReturn(ctx *fsm.Context, payer string) error {
+	p, err := u.sendBack(ctx, payer)
+	u.Payment = p.ID
+	u.EndedAt = ctx.Now
+	u.Cleared = AsReturn
+	unmatched.Put(ctx, *u)
+	heldCredits.Delete(ctx, u.ID)
+	return err
+}
+
+// Return sends a waiting credit of a ledger back to its payer, who is given as in Clear.Payer.
+func (u *Unmatched) Return(ctx *fsm.Context, payer string) error {
+	if u.Debit || u.Amount > ledger.MaxAmount {
+		return ErrLineUnfit
+	}
+	defer touchLine(ctx, u.Tenant, u.External)
+	return u.endByReturn(ctx, payer)
+}

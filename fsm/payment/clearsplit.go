@@ -1,9 +1,11 @@
 package payment
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/store"
 )
@@ -67,4 +69,37 @@ func (u *Unmatched) split(ctx *fsm.Context, c *Clear) error {
 	}
 	l, _ := LineOf(ctx, u.Tenant, u.External)
 	return l.Pay(ctx, c.Payouts, c.Amounts...)
+}
+
+// share cuts a line into its portions, and clears each as a line of its own, behind the same guards.
+func (c *Clear) share(ctx *fsm.Context, u *Unmatched) error {
+	l, _ := LineOf(ctx, u.Tenant, u.External)
+	sign := ledger.Amount(cmp.Compare(l.Amount, 0))
+	var amounts []ledger.Amount
+	var orders []Clear
+	rest := l.Amount
+	for _, portion := range c.Portions {
+		order := Clear{Tenant: c.Tenant, As: c.As, To: portion.Account, Note: c.Note, NoPayout: c.NoPayout}
+		if order.concernsStaff(ctx) {
+			return identity.ErrSecondPerson
+		}
+		if err := order.checkNotPayout(ctx, u); err != nil {
+			return err
+		}
+		orders = append(orders, order)
+		amounts = append(amounts, sign*portion.Amount)
+		rest -= sign * portion.Amount
+	}
+	if c.ChargeRest && rest != 0 {
+		if max(rest, -rest) > MaxCharges(u.Amount) {
+			return ErrPartsMisfitted
+		}
+		orders = append(orders, Clear{Tenant: c.Tenant, As: AsCharge, Note: c.Note})
+		amounts = append(amounts, rest)
+	}
+	pieces, err := l.Cut(ctx, u, amounts)
+	for i := 0; i < len(pieces) && err == nil; i++ {
+		_, err = orders[i].end(ctx, pieces[i].Row)
+	}
+	return err
 }

@@ -35,6 +35,8 @@ type Receipts struct {
 // Credits has a verdict for each receipt, in order.
 type Credits struct {
 	Rows []Credit `cbor:"1,keyasint"`
+
+	Followed Followed `cbor:"2,keyasint,omitempty" since:"5"`
 }
 
 // Credit is what became of a receipt: a transaction, or why a person has to look.

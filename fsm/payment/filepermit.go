@@ -4,6 +4,8 @@ import (
 	"bytes"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/store"
 )
@@ -11,7 +13,7 @@ import (
 // FilePermitLifetime is for how long a file may be imported once two operators have agreed on it.
 const FilePermitLifetime = store.Day
 
-// WantedFile is the input of AllowFile. It follows from the file alone, so two operators who import the same file want the same.
+// WantedFile is the input of AllowFile. Except for Plan, it follows from the file alone, so two operators who import the same file want the same.
 type WantedFile struct {
 	Tenant  string    `cbor:"1,keyasint"`
 	SHA256  string    `cbor:"2,keyasint"`           // of its bytes, in hexadecimal
@@ -20,6 +22,8 @@ type WantedFile struct {
 	// Outcomes counts its rows that settle or return a payout, and Reports its status reports.
 	Outcomes int64 `cbor:"5,keyasint,omitempty"`
 	Reports  int64 `cbor:"6,keyasint,omitempty"`
+	// Plan names the stored list of what each line would book. See PlanOf.
+	Plan PlanID `cbor:"7,keyasint,omitempty" since:"5"`
 }
 
 // FileSum is what the statements of a file have in one currency.
@@ -43,12 +47,34 @@ var filePermits = store.NewTable("payment.file_permits", func(p *filePermit) fil
 
 // AllowFile comes before an operator's import while settings.WantsTwoStrictly. The file itself is not stored, so after
 // an approval the operator imports it again, and this command then passes.
-var AllowFile = fsm.Command[WantedFile, fsm.Nothing]{Name: "payment.allow_file/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var AllowFile = fsm.Command[WantedFile, fsm.Nothing]{
+	Name: "payment.allow_file/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Guard: fsm.Guard[WantedFile]{
+		Words: fsm.Words{
+			Title:   "Import of a bank file",
+			Act:     "allow the import of the bank file {SHA256} for {Tenant}{fileSums:Sums}",
+			Button:  "Import the file",
+			Done:    "The import has begun",
+			Warning: "Its credits become money that can be spent, and it settles or fails the payouts that it names. Lines that were imported before are skipped.",
+		},
+		Group: "money",
+		Roles: []string{identity.Treasurer},
+		Staff: uploadRule,
+	},
+}
+
+// FileSubject is the subject of the requests about a file of a bank.
+func FileSubject(tenant, sha256 string) string { return "file " + tenant + " " + sha256 }
+
+func uploadRule(_ store.Reader, _ string, c WantedFile) (fsm.Rule, error) {
+	return fsm.Rule{Subject: FileSubject(c.Tenant, c.SHA256)}, nil
+}
 
 func allowFile(ctx *fsm.Context, c WantedFile) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Operator {
 		return fsm.Nothing{}, fsm.ErrNotPermitted
 	}
+	ctx.NoteChange("bank file", c.SHA256, "may be imported for", c.Tenant)
 	permit, _ := filePermits.Get(ctx, c.key())
 	if permit.Until > ctx.Now && bytes.Equal(store.Encode(&permit.File), store.Encode(&c)) {
 		return fsm.Nothing{}, nil
@@ -71,4 +97,20 @@ func forgetExpiredFilePermits(ctx *fsm.Context) {
 	for _, key := range expired {
 		filePermits.Delete(ctx, key)
 	}
+}
+
+// PlanOf returns the plan with which a file was allowed, or with which an operator has asked for that. The plan may be empty.
+func PlanOf(r store.Reader, file WantedFile, now store.Time) (plan PlanID, found bool) {
+	isSame := func(other *WantedFile) bool { return other.key() == file.key() && other.Columns == file.Columns }
+	permit, _ := filePermits.Get(r, file.key())
+	if permit.Until > now && isSame(&permit.File) {
+		return permit.File.Plan, true
+	}
+	for _, w := range approval.In(r, "", approval.Waiting, nil) {
+		wanted := approval.InputOf(w.Act, AllowFile)
+		if w.ExpiresAt > now && isSame(&wanted) {
+			return wanted.Plan, true
+		}
+	}
+	return "", false
 }

@@ -124,7 +124,7 @@ func matchLost(ctx *fsm.Context, r *Receipt) Credit {
 // accountWaits reports whether the account of a ledger's payout is frozen or stopped.
 func (p *Payment) accountWaits(r store.Reader) bool {
 	a, _ := ledger.Get(r, p.Wallet)
-	return a.Flags&(ledger.Frozen|ledger.Stopped) != 0
+	return a.Flags&(ledger.Freezes|ledger.Stopped) != 0
 }
 
 // Approve lets a Requested payout of a ledger go into the next batch. The caller has checked who may.
@@ -156,4 +156,26 @@ func (p *Payment) EndBy(ctx *fsm.Context, u *Unmatched, transaction string) {
 		p.Out.ReturnedAt = ctx.Now
 	}
 	p.save(ctx)
+}
+
+// PayoutRule is the rule for a task of staff about a ledger's payout. It refuses a payout whose state does not fit.
+func PayoutRule(r store.Reader, name string, id store.ID, fits func(*Payment) bool) (fsm.Rule, error) {
+	rule := fsm.Rule{Subject: string(id)}
+	p, found := LedgerPayout(r, id)
+	switch {
+	case !found || p.Tenant != name:
+		return rule, ErrNoPayout.With(fsm.Text("field", "id"))
+	case !fits(&p):
+		return rule, ErrPayoutState.With(fsm.Text("currentStatus", p.LedgerStatus()))
+	}
+	return rule, nil
+}
+
+// LedgerStatus returns the status of the payment, except that a payout which failed because it was cancelled
+// has the status "cancelled".
+func (p *Payment) LedgerStatus() string {
+	if p.Status == Failed && p.Reason == Cancelled {
+		return Cancelled
+	}
+	return string(p.Status)
 }

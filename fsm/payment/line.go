@@ -77,6 +77,9 @@ type Line struct {
 	TxID uint64 `cbor:"27,keyasint,omitempty" since:"4"`
 	// EndToEnd is a keyed hash of the payer's own id. Only a credit or a recall has it.
 	EndToEnd uint64 `cbor:"28,keyasint,omitempty" since:"5"`
+	// Pieces are the numbers of the lines into which staff have cut it, and IsPiece marks those. See Cut.
+	Pieces  []uint64 `cbor:"29,keyasint,omitempty" since:"5"`
+	IsPiece bool     `cbor:"30,keyasint,omitempty" since:"5"`
 }
 
 // Mention is how the first file of one format has stated a line. Formats word one booking
@@ -224,7 +227,7 @@ var (
 		if len(l.References) > 0 {
 			key.Second = store.Uint64(l.Day)
 		}
-		return key, true
+		return key, !l.IsPiece
 	})
 	linesByReference = store.AddIndex(lines, "reference", func(l *Line) (cluedOn, bool) {
 		if len(l.References) == 0 {

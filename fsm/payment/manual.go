@@ -49,6 +49,16 @@ var ErrStatedBefore = fsm.Reject(fsm.Conflict, "stated_before")
 var BookByHand = fsm.Command[Manual, fsm.Nothing]{
 	Name:    "payment.book_by_hand/1",
 	Rejects: fsm.Rejections{identity.ErrNoPartner, ErrNoPayout, ErrPayoutState, ErrOtherAmount, wallet.ErrRefConflict, wallet.ErrInactive, settlement.ErrUncovered, ErrStatedBefore},
+	Guard: fsm.Guard[Manual]{
+		Words:   fsm.Words{Title: "Entry by hand", Act: "book {sum:Amount} as “{words:Kind}” for {party:Partner}", Button: "Book {sum}"},
+		Group:   "money",
+		Variant: func(in Manual) string { return string(in.Kind) },
+		Variants: map[string]fsm.Words{
+			"credit_limit":    {Title: "Credit limit", Act: "set the credit limit of {party:Partner} to {sum:Amount}"},
+			"payout_returned": {Act: "mark payout {Payout} as returned"},
+			"payout_settled":  {Act: "mark payout {Payout} as paid"},
+		},
+	},
 }
 
 func bookByHand(ctx *fsm.Context, c Manual) (fsm.Nothing, error) {

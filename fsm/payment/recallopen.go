@@ -52,7 +52,7 @@ func findRecalledCredits(ctx *fsm.Context, tenant string) {
 // a recalled credit, it withholds the money where that has gone.
 func FollowRecalls(ctx *fsm.Context, tenant, external string) {
 	for _, o := range openRecallsOf(ctx, tenant) {
-		if o.External == external || slices.Contains(o.Credits, external) {
+		if o.External == external || slices.Contains(withPieces(ctx, tenant, o.Credits), external) {
 			o.follow(ctx)
 		}
 	}
@@ -90,7 +90,7 @@ func (o openRecall) follow(ctx *fsm.Context) {
 // claims returns what a recall has to withhold. No account bears more than the recall's amount.
 func (o openRecall) claims(r store.Reader, u *Unmatched) (claims []Portion) {
 	var portions []Portion
-	for _, external := range o.Credits {
+	for _, external := range withPieces(r, o.Tenant, o.Credits) {
 		credit, _ := LineOf(r, o.Tenant, external)
 		portions = append(portions, credit.portions(r)...)
 	}
@@ -154,7 +154,7 @@ func (u *Unmatched) checkDismissal(r store.Reader) error {
 		return nil
 	}
 	o, _ := openRecalls.Get(r, lineNamed(u.Tenant, u.External))
-	creditWaits := slices.ContainsFunc(o.Credits, func(external string) bool {
+	creditWaits := slices.ContainsFunc(withPieces(r, u.Tenant, o.Credits), func(external string) bool {
 		credit, isSetAside := FindUnmatched(r, u.Tenant, Bank, external)
 		return isSetAside && credit.Waits()
 	})
@@ -169,7 +169,7 @@ func (u *Unmatched) checkDismissal(r store.Reader) error {
 // isRecalled reports whether a recall of a credit waits, and holds its return to the payer back.
 func isRecalled(r store.Reader, tenant, credit string) bool {
 	for _, o := range openRecalls.Scan(r, store.Text(tenant), nil) {
-		if slices.Contains(o.Credits, credit) {
+		if slices.Contains(withPieces(r, tenant, o.Credits), credit) {
 			return ledger.WithholdsRecalls(r)
 		}
 	}

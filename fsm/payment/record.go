@@ -69,6 +69,8 @@ type Step struct {
 
 	Basis  screening.Basis `cbor:"7,keyasint,omitempty" since:"3"`
 	Offset int64           `cbor:"8,keyasint,omitempty" since:"3"` // replaces that of a Binding
+
+	Plan Plan `cbor:"9,keyasint,omitempty" since:"5"`
 }
 
 // ErrOtherImport answers a step that another import of the same bank account has overtaken.
@@ -91,15 +93,12 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 		return Credits{}, ErrOtherImport
 	}
 	ctx.Bulk()
-	c.followZone(ctx)
-	done := Credits{Rows: make([]Credit, len(c.Lines))}
+	done, err := c.recordLines(ctx)
+	if err != nil {
+		return Credits{}, err
+	}
 	for i := range c.Lines {
-		var err error
 		s := &c.Lines[i]
-		done.Rows[i], err = s.record(ctx, c.Tenant, c.Basis)
-		if err != nil {
-			return Credits{}, err
-		}
 		intake.Lines = max(intake.Lines, s.Line.Number)
 		for _, m := range s.Line.Mentions {
 			if !slices.Contains(intake.Formats, m.Format) {
@@ -124,8 +123,22 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 	return done, nil
 }
 
+func (c *Step) recordLines(ctx *fsm.Context) (done Credits, err error) {
+	done.Rows = make([]Credit, len(c.Lines))
+	c.followZone(ctx)
+	done.Followed, err = c.Plan.follow(ctx, len(c.Lines), func(row int, departs bool) (_ func(*RowEffect), err error) {
+		if row == 0 && c.Plan.Agreed != nil { // A pass may have been undone.
+			c.followZone(ctx)
+		}
+		s := c.Lines[row]
+		done.Rows[row], err = s.record(ctx, c.Tenant, c.Basis, departs)
+		return func(e *RowEffect) { e.completeForLine(ctx, &done.Rows[row]) }, err
+	})
+	return done, err
+}
+
 // record stores one line, or what is new about it, and books it unless its money counts already.
-func (s *Stated) record(ctx *fsm.Context, tenant string, basis screening.Basis) (Credit, error) {
+func (s *Stated) record(ctx *fsm.Context, tenant string, basis screening.Basis, departs bool) (Credit, error) {
 	l, stored := LineAt(ctx, tenant, s.Line.Number)
 	if stored != s.Known { // a dry run has not kept its earlier steps
 		return Credit{Repeated: true}, nil
@@ -172,6 +185,9 @@ func (s *Stated) record(ctx *fsm.Context, tenant string, basis screening.Basis) 
 		return Credit{Repeated: stored || l.Amount != 0}, nil
 	}
 	r.Reversal = l.Reversal
+	if departs {
+		return l.waitUnplanned(ctx, r), nil
+	}
 	credit, err := l.bookScreened(ctx, r, basis, s.Check)
 	credit.Twice = twice && credit.Repeated
 	return credit, err
@@ -184,7 +200,7 @@ func (l *Line) split(ctx *fsm.Context, parts int64) {
 	id := externalOf(l.Tenant, Bank, l.External)
 	u, stated := unmatched.Get(ctx, id)
 	_, _, used := booked(ctx, id)
-	l.Whole = used || u.Cleared == AsPosted
+	l.Whole = used || u.Cleared == AsPosted || len(l.Pieces) > 0
 	if l.Whole {
 		return
 	}
@@ -198,6 +214,7 @@ func (l *Line) split(ctx *fsm.Context, parts int64) {
 
 // book matches a line that is new or still waits.
 func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
+	ctx.BooksLine = true
 	id := externalOf(l.Tenant, Bank, l.External)
 	if p, _, used := booked(ctx, id); used || splits.Has(ctx, id) {
 		return Credit{Payment: p.ID, Transaction: p.Transaction, Repeated: true}, nil

@@ -63,6 +63,15 @@ func (p *Payment) Lapse(r store.Reader) approval.Lapse {
 // SettlePayout confirms by hand that the money has arrived.
 var SettlePayout = fsm.Command[Review, Payment]{
 	Name: "payment.settle_payout/1", Rejects: reviewRejections.And(wallet.ErrInactive, wallet.ErrRefConflict),
+	Guard: fsm.Guard[Review]{
+		Words: fsm.Words{
+			Title:   "Payout paid by hand",
+			Act:     "mark {payout:ID} as paid",
+			Button:  "Mark {sum} paid",
+			Warning: "The customer is told that the money has arrived.",
+		},
+		Group: "money",
+	},
 }
 
 func settlePayout(ctx *fsm.Context, c Review) (Payment, error) {

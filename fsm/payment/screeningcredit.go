@@ -146,13 +146,7 @@ func (u *Unmatched) park(ctx *fsm.Context, c *screening.Change) error {
 
 func (u *Unmatched) returnRejected(ctx *fsm.Context, payer string) error {
 	screening.Exempt(ctx, screening.Ref{ID: u.returnID(ctx), Kind: screening.Payout, Tenant: u.Tenant})
-	p, err := u.sendBack(ctx, payer)
-	u.Payment = p.ID
-	u.EndedAt = ctx.Now
-	u.Cleared = AsReturn
-	unmatched.Put(ctx, *u)
-	heldCredits.Delete(ctx, u.ID)
-	return err
+	return u.endByReturn(ctx, payer)
 }
 
 // goOn matches a line that is clear now, as its import would have, or lets it wait for what it had waited before.

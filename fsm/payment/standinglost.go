@@ -64,6 +64,11 @@ func (s Standing) check(ctx *fsm.Context) error {
 // EnterReference is Standing.Enter for operators. Under dual control it takes two, because it decides who gets payers' money.
 var EnterReference = fsm.Command[Standing, fsm.Nothing]{
 	Name: "payment.enter_reference/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayee, ErrReferenceRefused},
+	Guard: fsm.Guard[Standing]{
+		Words:     fsm.Words{Title: "Entry of a pay-in reference", Act: "give {party:Wallet} of {Tenant} the pay-in reference {Reference}"},
+		Group:     "money",
+		Operators: fsm.Always[Standing],
+	},
 }
 
 func enterReference(ctx *fsm.Context, s Standing) (fsm.Nothing, error) {
@@ -77,9 +82,6 @@ func enterReference(ctx *fsm.Context, s Standing) (fsm.Nothing, error) {
 		return fsm.Nothing{}, ErrNoPayee
 	}
 	if err := s.check(ctx); err != nil {
-		return fsm.Nothing{}, err
-	}
-	if err := EnterReference.Agreed(ctx, s); err != nil {
 		return fsm.Nothing{}, err
 	}
 	return fsm.Nothing{}, s.Enter(ctx)

@@ -111,6 +111,31 @@ var ErrNoUnmatched = fsm.Reject(fsm.NotFound, "unmatched_not_found")
 // balance changes: the money has been sent back, or it is sent in another way.
 var EndUnmatched = fsm.Command[Ending, Unmatched]{
 	Name: "payment.end_unmatched/1", Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineScreened, ErrRecallOpen},
+	Guard: fsm.Guard[Ending]{
+		Words: fsm.Words{
+			Title:   "Dismissal of a bank line",
+			Act:     "close {line:ID} without a booking",
+			Button:  "Dismiss the line",
+			Warning: "No balance changes, and the line can never be booked.",
+			Grave:   true,
+		},
+		Group: "money",
+		Roles: []string{identity.Treasurer},
+		Staff: dismissalRule,
+	},
+}
+
+func dismissalRule(r store.Reader, name string, c Ending) (fsm.Rule, error) {
+	return LineRule(r, name, UnmatchedByID(r, c.ID))
+}
+
+// LineRule is the rule for a task of staff about a waiting line of a ledger.
+func LineRule(r store.Reader, name string, u Unmatched) (fsm.Rule, error) {
+	rule := fsm.Rule{Subject: string(u.ID)}
+	if u.Tenant != name || !IsBound(r, name) || !u.Waits() {
+		return rule, ErrNoUnmatched
+	}
+	return rule, nil
 }
 
 func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {

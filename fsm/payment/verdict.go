@@ -59,6 +59,8 @@ type Verdict struct {
 type Verdicts struct {
 	Tenant string    `cbor:"1,keyasint"`
 	Rows   []Verdict `cbor:"2,keyasint"`
+
+	Plan Plan `cbor:"3,keyasint,omitempty" since:"5"`
 }
 
 // Heeded is what one verdict has met, and how it was taken.
@@ -72,6 +74,8 @@ type Heeded struct {
 // VerdictsRecorded has a row for each verdict, in order.
 type VerdictsRecorded struct {
 	Rows []Heeded `cbor:"1,keyasint"`
+
+	Followed Followed `cbor:"2,keyasint,omitempty" since:"5"`
 }
 
 // AcceptedLate is the kind of the alarm about a batch that the bank has accepted after its
@@ -89,18 +93,21 @@ func recordVerdicts(ctx *fsm.Context, c Verdicts) (VerdictsRecorded, error) {
 		return VerdictsRecorded{}, fsm.ErrNotPermitted
 	}
 	done := VerdictsRecorded{Rows: make([]Heeded, len(c.Rows))}
-	for i, v := range c.Rows {
+	followed, err := c.Plan.follow(ctx, len(c.Rows), func(row int, departs bool) (_ func(*RowEffect), err error) {
+		v := c.Rows[row]
 		p, ok := Get(ctx, c.Tenant, v.Payout)
 		if !ok || p.Direction != Out || p.Rail != Bank {
-			return VerdictsRecorded{}, ErrNoPayout
+			return nil, ErrNoPayout
 		}
-		heeded, err := p.takeVerdict(ctx, v)
-		if err != nil {
-			return VerdictsRecorded{}, err
+		if departs { // Nobody has agreed to give this money back, so the payout is in doubt.
+			v.Finding = Unexplained
 		}
-		done.Rows[i] = heeded
-	}
-	return done, nil
+		before := p
+		done.Rows[row], err = p.takeVerdict(ctx, v)
+		return func(e *RowEffect) { e.completeForPayout(ctx, &before) }, err
+	})
+	done.Followed = followed
+	return done, err
 }
 
 // Copies says how often the bank may have the file of a batch. Of a file that a person has carried, nothing is known.

@@ -3,6 +3,7 @@ package screening
 import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
 	"coffer/store"
@@ -40,6 +41,9 @@ func addChunk(ctx *fsm.Context, c Chunk) (fsm.Nothing, error) {
 	}
 	if known, found := chunks.Get(ctx, numberIn(c.Hash, c.Number)); !found || known.Until != 0 {
 		c.Until = ctx.Now.Add(2 * approval.OperatorLifetime)
+		if ctx.Version >= 5 { // It outlasts any request of staff about it.
+			c.Until = c.Until.Add(approval.Lifetime)
+		}
 		chunks.Put(ctx, c)
 	}
 	return fsm.Nothing{}, nil
@@ -58,6 +62,36 @@ type Import struct {
 // under dual control. While settings.WantsTwoStrictly, the losses of several imports add up.
 var Switch = fsm.Command[Import, Version]{
 	Name: "screening.switch/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOtherImport, ErrShrinks, ErrTooManyLists, ledger.ErrUnfounded},
+	Guard: fsm.Guard[Import]{
+		Words: fsm.Words{
+			Title:   "Import of a sanctions list",
+			Act:     "import the sanctions list {Version.List} with {Version.Entries} entries and the effect “{Version.Effect}”{losses:Version}",
+			Button:  "Import the list",
+			Warning: "From then on all customers and payments are screened against it. Entries that it has lost raise no more hits.",
+		},
+		Group: "settings",
+		Roles: []string{identity.ScreeningOfficer},
+		Staff: listRule,
+	},
+}
+
+// ListSubject is the subject of the request that imports a list.
+func ListSubject(name string) string { return "list " + name }
+
+// listRule is stricter than the command, which lets an operator's daily job remove a few entries. An officer could choose which.
+func listRule(r store.Reader, _ string, in Import) (fsm.Rule, error) {
+	next := &in.Version
+	before, _ := VersionOf(r, next.List, 0)
+	losses := next.Removed + next.Weakened + next.Narrowed + next.LostAliases + next.LostAddresses
+	endsStops := before.Effect == Stop && next.Effect != Stop
+	rule := fsm.Rule{Subject: ListSubject(next.List), People: fsm.One}
+	if losses > 0 || endsStops || in.Older {
+		rule.People = fsm.Two
+	}
+	if next.Number != before.Number+1 {
+		return rule, ErrOtherImport
+	}
+	return rule, nil
 }
 
 func switchList(ctx *fsm.Context, in Import) (Version, error) {

@@ -63,7 +63,13 @@ func NextToJudge(r store.Reader) (rules Rules, through uint64) {
 }
 
 // SetRules replaces all rules, for the entries from now on. It takes two operators under dual control. The same rules make no version.
-var SetRules = fsm.Command[Rules, Rules]{Name: "screening.set_rules/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var SetRules = fsm.Command[Rules, Rules]{
+	Name: "screening.set_rules/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Guard: fsm.Guard[Rules]{
+		Words: fsm.Words{Title: "Rules of monitoring", Act: "replace the rules of monitoring by {rules:Rules}"},
+		Group: "settings",
+	},
+}
 
 func setRules(ctx *fsm.Context, in Rules) (Rules, error) {
 	if ctx.Actor.Kind != fsm.Operator {

@@ -37,11 +37,15 @@ var (
 	PayoutsCountOnce   = Guard{Level: 5, Hole: "a statement line can charge or refund a payout a second time"}
 	RecallsWithhold    = Guard{Level: 5, Hole: "money that the bank has recalled can be spent while the recall waits"}
 	RevivedPayoutsWait = Guard{Level: 5, Hole: "after a restore, a payout that was cancelled since the backup is sent"}
+
+	ApprovalsBind    = Guard{Level: 5, Hole: "an operator or a program can approve a request whose facts have changed"}
+	StaffFreezesHold = Guard{Level: 5, Hole: "a ledger's key can end a freeze by staff"}
+	AddressesTakeTwo = Guard{Level: 5, Hole: "under dual control, one operator can replace the address of a payee"}
 )
 
 // Guards lists every Guard of this program.
 func Guards() []Guard {
-	return []Guard{MembersTakeTwo, StatusFails, PayoutsCountOnce, RecallsWithhold, RevivedPayoutsWait}
+	return []Guard{MembersTakeTwo, StatusFails, PayoutsCountOnce, RecallsWithhold, RevivedPayoutsWait, ApprovalsBind, StaffFreezesHold, AddressesTakeTwo}
 }
 
 // weakenedBy reports whether some changes may weaken what a setting protects. Only the values of

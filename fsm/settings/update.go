@@ -66,6 +66,10 @@ var UpdateSettings = fsm.Command[Update, Updated]{
 	Name:    "settings.update/1",
 	Rejects: fsm.Rejections{ErrUnknown, ErrInvalid, fsm.ErrNotPermitted},
 	System:  true, Configures: true,
+	Guard: fsm.Guard[Update]{
+		Words: fsm.Words{Title: "Change of settings", Act: "set {changes:Changes}"},
+		Group: "settings",
+	},
 }
 
 func update(ctx *fsm.Context, c Update) (Updated, error) {
@@ -193,4 +197,13 @@ func History(r store.Reader, limit int) []Changed {
 		changes = append(changes, history.At(r, i-1))
 	}
 	return changes
+}
+
+// Show is what a second person sees of it.
+func (v *value) Show() fsm.Object {
+	return fsm.Object{Kind: "setting", ID: v.Name, Fields: []fsm.Field{
+		fsm.Flag("set", true),
+		{Name: "value", Value: v.Text, Format: fsm.AsSetting},
+		{Name: "addresses", Value: v.Shown, Format: fsm.AsEncrypted},
+	}}
 }

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet/limits"
 	"coffer/store"
@@ -122,6 +123,8 @@ func giveBack(ctx *fsm.Context, op Operation, m *ledger.Movement, c Transfer) (R
 	if err := Returning.Fire(ctx, &way); err != nil {
 		return Refunded{}, err
 	}
+	left := fsm.Field{Name: "not refunded so far", Value: money.Text(way.Left, m.Currency)}
+	ctx.NoteObject(fsm.Object{Kind: fsm.TransactionKind, ID: m.ID, Fields: []fsm.Field{left}})
 	if way.Left <= 0 {
 		return Refunded{}, ErrRefunded
 	}

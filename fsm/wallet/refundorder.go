@@ -41,6 +41,10 @@ var IssueRefunds = fsm.Command[RefundOrders, IssuedRefunds]{
 	Name: "wallet.issue_refunds/1",
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoTransaction, ErrNotRefundable, ErrRefunded, ErrRefundExceeds, ErrInactive,
 		ledger.ErrInsufficient, ledger.ErrCurrency, ledger.ErrTooLarge},
+	Guard: fsm.Guard[RefundOrders]{
+		Words: fsm.Words{Title: "Refund", Act: "refund {refunds:Rows}", Button: "Refund {sum}", Warning: "The money moves at once."},
+		Group: "money",
+	},
 }
 
 func issueRefunds(ctx *fsm.Context, c RefundOrders) (IssuedRefunds, error) {

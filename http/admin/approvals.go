@@ -8,6 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/audit/archive"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/card/risk"
 	"coffer/fsm/identity"
@@ -31,6 +32,9 @@ var approvalCodes = api.Codes{
 	approval.ErrNotFound.Code:   {Message: "There is no such approval: see coffer approval list."},
 	approval.ErrDecided.Code:    {Message: "The approval waits no more: it was decided, has expired after a day, or its case has changed. Ask again if it is still needed."},
 	approval.ErrNeverAlone.Code: {Status: http.StatusForbidden, Message: "Nobody ends dual control, or the alarm about who acts alone, by themselves: it takes another operator."},
+	approval.ErrStale.Code:      {Message: "Nothing was done, because the facts have changed since the request. See coffer approval show, and ask anew with coffer approval renew."},
+	approval.ErrNotStale.Code:   {Message: "The request is not stale: approve, reject or withdraw it."},
+	approval.ErrNotAuthor.Code:  {Message: "Only who has asked withdraws a request. You can reject it."},
 	errNoReason.Code:            {Status: http.StatusUnprocessableEntity, Message: "Say why, for the record: COFFER_REASON='…' coffer approval alone …"},
 }
 
@@ -40,19 +44,26 @@ var errNoReason = fsm.Reject(fsm.Invalid, "reason_required")
 func (a *area) approvalRoutes() []api.Route {
 	auth := api.Require(operator)
 	decisions := approval.RejectDanger.Rejects
+	acts := changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).And(linkActs...).
+		And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
+		And(screening.Switch.Rejects...).And(screening.Decide.Rejects...).
+		And(risk.ErrDecides, risk.ErrNoModel, identity.ErrHasPassword).And(fsm.AddMembers.Rejects...).
+		And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...).And(payment.ErrNoUnmatched, payment.ErrLineScreened).
+		And(payment.ErrRecallOpen, payment.ErrNoPayee, payment.ErrReferenceRefused)
 	return []api.Route{
 		api.Get("/approvals", a.approvals, api.Spec{Summary: "Dangerous acts that wait for a second operator", Auth: auth}),
 		api.Post("/approvals/approve", a.approve, api.Spec{
-			Summary: "Let an act of another operator happen", Auth: auth, Rejections: decisions,
-			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).And(linkActs...).
-				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
-				And(screening.Switch.Rejects...).And(screening.Decide.Rejects...).
-				And(risk.ErrDecides, risk.ErrNoModel, identity.ErrHasPassword).And(fsm.AddMembers.Rejects...).
-				And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...).And(payment.ErrNoUnmatched, payment.ErrLineScreened).
-				And(payment.ErrRecallOpen, payment.ErrNoPayee, payment.ErrReferenceRefused),
-			Words: payoutApprovalCodes,
+			Summary: "Let an act of another operator happen", Auth: auth, Rejections: decisions.And(approval.ErrStale),
+			Acts: acts, Words: payoutApprovalCodes,
 		}),
-		api.Post("/approvals/reject", a.reject, api.Spec{Summary: "End the wish of another operator", Auth: auth, Rejections: decisions}),
+		api.Post("/approvals/reject", a.decider(approval.RejectDanger), api.Spec{Summary: "End the wish of another operator", Auth: auth, Rejections: decisions}),
+		api.Get("/approvals/{id}", a.showApproval, api.Spec{Summary: "One request, with each line of its bank file", Auth: auth, Rejections: fsm.Rejections{approval.ErrNotFound}}),
+		api.Post("/approvals/withdraw", a.decider(approval.WithdrawWish), api.Spec{
+			Summary: "End one's own request", Auth: auth, Version: approval.CardVersion, Rejections: approval.WithdrawWish.Rejects,
+		}),
+		api.Post("/approvals/renew", a.decider(approval.RenewWish), api.Spec{
+			Summary: "Ask anew for a stale request", Auth: auth, Version: approval.CardVersion, Rejections: approval.RenewWish.Rejects, Acts: acts, Words: payoutApprovalCodes,
+		}),
 		api.Post("/approvals/alone", a.alone, api.Spec{
 			Summary: "Raise an alarm, and decide alone an hour later", Auth: auth, Rejections: approval.PrepareAlone.Rejects.And(errNoReason),
 		}),
@@ -69,6 +80,10 @@ type Approval struct {
 	ExpiresAt api.Time        `json:"expiresAt"`
 	AloneFrom api.Time        `json:"aloneFrom,omitzero" doc:"When who has asked may decide as well"`
 	Link      string          `json:"link,omitempty" doc:"What was asked for, if it is a link"`
+
+	Ending  approval.Ending `json:"ending,omitempty" doc:"Why it has expired early: withdrawn or stale"`
+	Effects []string        `json:"effects,omitempty" doc:"What its approval does, in words that may change between releases"`
+	Changed []string        `json:"changed,omitempty" doc:"What has changed since the request"`
 }
 
 // Approvals lists what waits, newest first.
@@ -84,6 +99,7 @@ func (a *area) approvals(c *api.Call, _ api.Empty) (Approvals, error) {
 			if err != nil {
 				return err
 			}
+			a.addCard(c, v, &w, &shown, listedFileRows)
 			out.Approvals = append(out.Approvals, shown)
 		}
 		return nil
@@ -96,11 +112,12 @@ func (a *area) approvalOf(v *store.View, w approval.Wish) (Approval, error) {
 	act, err := a.describeAct(v, people, w.Act)
 	return Approval{
 		ID: w.ID, Status: w.Status, Act: act, AskedBy: w.From, Reason: people.Text(w.Act.Request),
-		ExpiresAt: api.Time(w.ExpiresAt), AloneFrom: api.Time(w.AloneFrom),
+		ExpiresAt: api.Time(w.ExpiresAt), AloneFrom: api.Time(w.AloneFrom), Ending: w.Ending,
 	}, err
 }
 
-// describeAct says in words what an approval would let happen: who decides has to know.
+// describeAct says in words what an approval would let happen: who decides has to know. Its cases keep
+// the words that releases have answered. Any other command has those of its guard.
 func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.Act) (string, error) {
 	switch act.Command {
 	case settings.UpdateSettings.Name:
@@ -171,9 +188,12 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 			identity.OfferReset.Name: "make a link that replaces the password of ", identity.ResumeUser.Name: "end the suspension of ",
 		}[act.Command]
 		return verb + subjectOf(v, people, subject), err
+	case fsm.DisarmAlarm.Name, checkpoint.BeginOrigin.Name, checkpoint.RotateKeys.Name:
+		input, err := a.Describe(act.Command, act.Payload)
+		return act.Command + " " + string(input), err
 	}
-	input, err := a.Describe(act.Command, act.Payload)
-	return act.Command + " " + string(input), err
+	words, _ := auditReader(v, people).Request(&approval.Wish{Act: act})
+	return words, nil
 }
 
 func changeOf(v *store.View, people *personal.Reader, c settings.Change) string {
@@ -209,6 +229,11 @@ func (a *area) approve(c *api.Call, in decision) (out Approval, err error) {
 			return approval.ErrNotFound
 		}
 		waits = w.Status == approval.Waiting && w.ExpiresAt > v.Applied().Time
+		if verb, _, _ := memberChange(w.Act); verb != "" && waits && w.Binds(v) { // Repeating a stale act would ask anew.
+			if review := w.Review(v, store.TimeOf(c.Time()), a.Services.Preview); review.IsStale() {
+				return approval.ErrStale
+			}
+		}
 		out, err = a.approvalOf(v, w)
 		return err
 	})
@@ -256,12 +281,15 @@ func memberChange(act approval.Act) (verb string, nodes []string, err error) {
 	return "", nil, nil
 }
 
-func (a *area) reject(c *api.Call, in decision) (Approval, error) {
-	w, err := approval.RejectDanger.Submit(c, a.Proposer, approval.Decide{ID: in.ID})
-	if err != nil {
-		return Approval{}, err
+// decider is the handler that submits a command about a wish, and shows the wish that results.
+func (a *area) decider(command fsm.Command[approval.Decide, approval.Wish]) func(*api.Call, decision) (Approval, error) {
+	return func(c *api.Call, in decision) (Approval, error) {
+		w, err := command.Submit(c, a.Proposer, approval.Decide{ID: in.ID})
+		if err != nil {
+			return Approval{}, err
+		}
+		return a.approval(c, w)
 	}
-	return a.approval(c, w)
 }
 
 func (a *area) alone(c *api.Call, in decision) (Approval, error) {

@@ -16,6 +16,7 @@ import (
 // and knows no other way to the node.
 type Services struct {
 	Proposer fsm.Proposer       // takes commands to the log
+	Preview  fsm.Previewer      // tries commands in a view
 	Reader   fsm.Reader         // for reads outside a request; handlers use Call.Read
 	Latest   func() *store.View // the newest state of this node, to be closed
 	// Revision rises whenever settings may have changed; see Settings.

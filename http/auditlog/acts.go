@@ -1,8 +1,12 @@
 package auditlog
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/modules"
 )
 
 // Group is a kind of acts that a filter can ask for.
@@ -10,6 +14,7 @@ type Group struct {
 	Name, Label string
 	// acts has what somebody does with each command, as it would follow "asked to". The first word is a
 	// verb. Braces hold a member of the input, behind the name of one of the writers if it needs one.
+	// A guarded command has its words in its fsm.Guard instead.
 	// A key with "=" is for one value of the member that variants names.
 	acts map[string]string
 }
@@ -34,8 +39,6 @@ var groups = []Group{
 var variants = map[string]string{
 	trailCommand: "Action",
 
-	"book.change_account":      "Status",
-	"payment.decide_revived":   "Cancel",
 	"client.change_app":        "Suspend",
 	"funds.enter":              "Debit",
 	"holder.decide":            "Verify",
@@ -43,10 +46,7 @@ var variants = map[string]string{
 	"identity.suspend_partner": "Suspend",
 	"kyc.decide":               "Verify",
 	"kyc.decide_submission":    "Verify",
-	"payment.book_by_hand":     "Kind",
 	"payment.clear_line":       "As",
-	"risk.install":             "Shadow",
-	"risk.remove":              "OnlyShadow",
 	"system.record_action":     "Action",
 	"transfer.decide_entry":    "Approve",
 	"treasury.decide":          "Approve",
@@ -66,87 +66,48 @@ var moneyActs = map[string]string{
 	trailCommand + "=payout_rejected":      "reject a payout of {user:User}",
 	trailCommand + "=refund_issued":        "refund a payment of {user:User}",
 
-	"card.dismiss_report":                  "dismiss the fraud report of charge {Charge}",
-	"clearing.decide_dispute":              "set card dispute {Dispute} to {words:Status}",
-	"custody.roll_back":                    "take back withdrawal {withdrawal:ID}",
-	"custody.sign":                         "sign withdrawal {withdrawal:ID}",
-	"donation.disburse":                    "pay {sum:Amount} out of campaign {campaign:ID}",
-	"donation.open_pool":                   "open a matching pool from {party:Wallet}",
-	"donation.pause_pool":                  "pause matching pool {ID}",
-	"donation.refund":                      "refund donation {ID}",
-	"donation.resume_pool":                 "resume matching pool {ID}",
-	"escrow.reject_dispute":                "reject the dispute about contract {contract:ID}",
-	"escrow.resolve":                       "resolve the dispute about contract {contract:ID} as “{words:Outcome}”",
-	"funds.enter":                          "enter a manual credit of {sum:Amount} to {user:User}",
-	"funds.enter=true":                     "enter a manual debit of {sum:Amount} from {user:User}",
-	"funds.flag":                           "flag transaction {transaction:ID}",
-	"funds.reconcile":                      "match transaction {transaction:ID} with {sum:Amount} at the bank",
-	"funds.resolve":                        "give the verdict “{words:Outcome}” on transaction {transaction:ID}",
-	"link.accept":                          "accept the bank’s file {Hash} for {Tenant}",
-	"link.confirm":                         "record that the bank has batch {Number} of {Tenant}",
-	"link.dismiss":                         "dismiss the bank’s file {Hash} for {Tenant}",
-	"link.halt":                            "stop the bank link of {Link.Tenant} at the unknown batch {Number}",
-	"link.make_batch":                      "export {payouts:Only} of {Link.Tenant} for the bank link",
-	"link.recheck":                         "check the payouts of batch {Number} of {Tenant} again before they leave",
-	"link.resend":                          "let the bank link of {Tenant} send batch {Number} again",
-	"link.run":                             "let the bank link of {Tenant} send and fetch now",
-	"link.set":                             "set the bank link of {Tenant} to send to {Send} and fetch from {Fetch}",
-	"link.start":                           "start the bank link of {Tenant}",
-	"link.stop":                            "stop the bank link of {Tenant}",
-	"link.note_copy":                       "take a copy of batch {Number} of {Tenant}, which the bank link has sent",
-	"link.write_out":                       "take batch {Number} of {Tenant} from the bank link",
-	"payment.allow_file":                   "allow the import of the bank file {SHA256} for {Tenant}{fileSums:Sums}",
-	"payment.approve_payout":               "approve {payout:ID}",
-	"payment.book_by_hand":                 "book {sum:Amount} as “{words:Kind}” for {party:Partner}",
-	"payment.book_by_hand=credit_limit":    "set the credit limit of {party:Partner} to {sum:Amount}",
-	"payment.book_by_hand=payout_returned": "mark payout {Payout} as returned",
-	"payment.book_by_hand=payout_settled":  "mark payout {Payout} as paid",
-	"book.approve_payout":                  "approve {ledgerPayout:ID}",
-	"book.book_line":                       "book {ledgerLine:Line} in the ledger {ledger:Ledger}{lineBooking:Postings}",
-	"book.change_account":                  "freeze the account {Name} in the ledger {ledger:Ledger}",
-	"book.change_account=0":                "thaw the account {Name} in the ledger {ledger:Ledger}",
-	"book.post":                            "book a correction in the ledger {ledger:Ledger} on {Day}{postings:Postings}",
-	"book.reverse":                         "reverse transaction {transaction:ID} in the ledger {ledger:Ledger} on {Draft.Day}{postings:Draft.Postings}",
-	"clerk.do":                             "carry out a task in the console",
-	"clerk.end_import":                     "end the import of the bank file {SHA256} for {Tenant}",
-	"book.reject_payout":                   "reject {ledgerPayout:ID}",
-	"payment.clear_line":                   "clear {line:ID}",
-	"payment.clear_line=charge":            "book {line:ID} as a charge of the bank",
-	"payment.clear_line=credit":            "credit {lineSum:ID} to {party:To} (bank line {lineName:ID})",
-	"payment.clear_line=debit":             "debit {lineSum:ID} from {party:To} (bank line {lineName:ID})",
-	"payment.clear_line=dismiss":           "close {line:ID} without a booking",
-	"payment.clear_line=interest":          "book {line:ID} as interest",
-	"payment.clear_line=payout":            "end the payout that {line:ID} names, and book the rest as a charge",
-	"payment.clear_line=return":            "return {line:ID} to its payer",
-	"payment.clear_line=split":             "split {line:ID} into its payouts and further lines",
-	"payment.confirm":                      "credit {sum:Amount} by hand for {deposit:ID}",
-	"payment.credit":                       "import {receipts:Rows} for {Tenant}{lineSums:Rows}",
-	"payment.end_unmatched":                "close {line:ID} without a booking",
-	"payment.export":                       "export the payouts of {Tenant} for the bank",
-	"payment.fail_left_out":                "give up {payout:Payout}, which no file for the bank could take",
-	"payment.import":                       "import the bank’s answers on {payouts:Rows} of {Tenant}{returns:Rows}",
-	"payment.leave_out":                    "leave {payouts:Payouts} of {Tenant} out of the file for the bank",
-	"payment.pay_unclaimed":                "pay out the unclaimed money in {party:Wallet}",
-	"payment.record_lines":                 "import {lines:Lines} for {Tenant}{lineSums:Lines}",
-	"payment.record_verdicts":              "import the bank’s answers on {payouts:Rows} of {Tenant}{returns:Rows}",
-	"payment.reject_payout":                "reject {payout:ID}",
-	"payment.decide_revived":               "approve revived payouts of {Tenant}: {orAll:Payout}",
-	"payment.decide_revived=true":          "cancel the revived payout {Payout} of {Tenant}",
-	"payment.enter_reference":              "give {party:Wallet} of {Tenant} the pay-in reference {Reference}",
-	"payment.resume_exports":               "resume the files of {Tenant} for the bank after a restore",
-	"payment.settle_payout":                "mark {payout:ID} as paid",
-	"payment.supply_address":               "give the payee of {payout:Payout} an address",
-	"payment.take_back":                    "take back the receipt {External} of {Tenant}",
-	"settlement.reverse":                   "reverse deposit {Transaction}",
-	"transfer.decide_entry":                "reject reported entry {Entry}",
-	"transfer.decide_entry=true":           "approve reported entry {Entry}",
-	"treasury.cancel":                      "cancel payout {transaction:ID}",
-	"treasury.decide":                      "reject payout {transaction:Subject.ID}",
-	"treasury.decide=true":                 "approve payout {transaction:Subject.ID}",
-	"treasury.pay":                         "order a payout for {customer:Customer}",
-	"treasury.speed_up":                    "raise the fee of transfer {transaction:ID}",
-	"treasury.sweep":                       "sweep the wallets of {customer:Customer}",
-	"wallet.issue_refunds":                 "refund {refunds:Rows}",
+	"card.dismiss_report":        "dismiss the fraud report of charge {Charge}",
+	"clearing.decide_dispute":    "set card dispute {Dispute} to {words:Status}",
+	"custody.roll_back":          "take back withdrawal {withdrawal:ID}",
+	"custody.sign":               "sign withdrawal {withdrawal:ID}",
+	"donation.open_pool":         "open a matching pool from {party:Wallet}",
+	"donation.pause_pool":        "pause matching pool {ID}",
+	"donation.resume_pool":       "resume matching pool {ID}",
+	"escrow.reject_dispute":      "reject the dispute about contract {contract:ID}",
+	"escrow.resolve":             "resolve the dispute about contract {contract:ID} as “{words:Outcome}”",
+	"funds.enter":                "enter a manual credit of {sum:Amount} to {user:User}",
+	"funds.enter=true":           "enter a manual debit of {sum:Amount} from {user:User}",
+	"funds.flag":                 "flag transaction {transaction:ID}",
+	"funds.reconcile":            "match transaction {transaction:ID} with {sum:Amount} at the bank",
+	"funds.resolve":              "give the verdict “{words:Outcome}” on transaction {transaction:ID}",
+	"link.confirm":               "record that the bank has batch {Number} of {Tenant}",
+	"link.halt":                  "stop the bank link of {Link.Tenant} at the unknown batch {Number}",
+	"link.make_batch":            "export {payouts:Only} of {Link.Tenant} for the bank link",
+	"link.recheck":               "check the payouts of batch {Number} of {Tenant} again before they leave",
+	"link.run":                   "let the bank link of {Tenant} send and fetch now",
+	"link.note_copy":             "take a copy of batch {Number} of {Tenant}, which the bank link has sent",
+	"link.write_out":             "take batch {Number} of {Tenant} from the bank link",
+	"payment.approve_payout":     "approve {payout:ID}",
+	"clerk.do":                   "carry out a task in the console",
+	"clerk.end_import":           "end the import of the bank file {SHA256} for {Tenant}",
+	"payment.credit":             "import {receipts:Rows} for {Tenant}{lineSums:Rows}",
+	"payment.export":             "export the payouts of {Tenant} for the bank",
+	"payment.fail_left_out":      "give up {payout:Payout}, which no file for the bank could take",
+	"payment.leave_out":          "leave {payouts:Payouts} of {Tenant} out of the file for the bank",
+	"payment.pay_unclaimed":      "pay out the unclaimed money in {party:Wallet}",
+	"payment.record_lines":       "import {lines:Lines} for {Tenant}{lineSums:Lines}",
+	"payment.record_verdicts":    "import the bank’s answers on {payouts:Rows} of {Tenant}{returns:Rows}",
+	"payment.reject_payout":      "reject {payout:ID}",
+	"payment.take_back":          "take back the receipt {External} of {Tenant}",
+	"settlement.reverse":         "reverse deposit {Transaction}",
+	"transfer.decide_entry":      "reject reported entry {Entry}",
+	"transfer.decide_entry=true": "approve reported entry {Entry}",
+	"treasury.cancel":            "cancel payout {transaction:ID}",
+	"treasury.decide":            "reject payout {transaction:Subject.ID}",
+	"treasury.decide=true":       "approve payout {transaction:Subject.ID}",
+	"treasury.pay":               "order a payout for {customer:Customer}",
+	"treasury.speed_up":          "raise the fee of transfer {transaction:ID}",
+	"treasury.sweep":             "sweep the wallets of {customer:Customer}",
 }
 
 var customerActs = map[string]string{
@@ -172,7 +133,6 @@ var customerActs = map[string]string{
 	"identity.change_status":        "set the status of {user:User} to {words:Status}",
 	"identity.judge_user":           "end the suspension of {user:User}",
 	"identity.judge_user=true":      "suspend {user:User}",
-	"identity.resume_user":          "end the suspension of {user:User}",
 	"identity.suspend_partner":      "end the suspension of {party:Partner}",
 	"identity.suspend_partner=true": "suspend {party:Partner}",
 	"identity.suspend_user":         "suspend {user:User}",
@@ -185,7 +145,6 @@ var customerActs = map[string]string{
 	"member.change_status":          "set the status of {user:Order.User} to {words:Status}",
 	"outbox.resend":                 "send webhook delivery {Delivery} again",
 	"reputation.ingest":             "change the reputation of {user:User}",
-	"screening.decide":              "give the verdict “{Verdict}” on screening case {Case}",
 	"screening.file_report":         "record that the report of screening case {Case} is filed",
 	"system.record_action=look":     "look at {About}",
 	"ticket.comment":                "answer ticket {ticket:Addition.Ticket}",
@@ -202,22 +161,16 @@ var customerActs = map[string]string{
 var accessActs = map[string]string{
 	"access.grant":                "grant the role {Role} at {customer:Customer}",
 	"access.revoke":               "revoke the access {Grant} at {customer:Customer}",
-	"book.allow_key":              "make a key{scopes:Scopes} for the ledger {Ledger}",
 	"book.issue_key":              "issue {ledgerKey:Ledger}{scopes:Key.Scopes} for the ledger {ledger:Ledger}",
 	"book.revoke_key":             "revoke the ledger key {ID}",
 	"system.record_action=denied": "try what their roles do not allow ({About})",
 	"identity.create_tenant":      "create the tenant {ID}",
-	"identity.grant_role":         "give {user:Subject.User} the role {Role} in {Subject.Tenant}",
 	"identity.issue_partner_key":  "issue {partnerKey:Partner}{scopes:Key.Scopes} for {party:Partner}",
-	"identity.invite":             "invite {user:Subject.User} with the role {Role} in {Subject.Tenant}",
 	"identity.open_account":       "open an account without a password in {Tenant}",
-	"identity.offer_reset":        "make a link that resets the password of {user:User}",
-	"identity.reset_factor":       "remove the second factor of {user:User}",
 	"identity.revoke_partner_key": "revoke the key {Key} of {party:Partner}",
 	"identity.revoke_role":        "take the role {Role} in {Subject.Tenant} from {user:Subject.User}",
 	"identity.rewrap_data_keys":   "encrypt the keys of personal data with the new data key",
 	"identity.use_key_version":    "switch to a new data key",
-	"identity.verify_email":       "confirm the e-mail address of {user:User}",
 	"member.appoint":              "give {user:Order.User} the role {Role}",
 	"member.remove_factor":        "remove the second factor of {user:User}",
 	"platform.raise_epoch":        "raise the epoch of roles",
@@ -225,21 +178,14 @@ var accessActs = map[string]string{
 }
 
 var bookActs = map[string]string{
-	"archive.permit":               "permit the archiving of closed periods",
-	"book.begin_import":            "start an import of {transactions:Transactions} into the ledger {ledger:Ledger}",
-	"book.bind":                    "give the ledger {ledger:Ledger} the bank account {Bank.Number}{dailyLimits:Limits}",
 	"book.close_period":            "close the books of {ledger:Ledger} through {Through}",
 	"book.create":                  "create the ledger {ledger:Name} and {ledgerKey:Name}{scopes:Key.Scopes}",
 	"book.define_currency_in":      "define the currency {Code} in the ledger {ledger:Ledger}",
 	"book.define_currency":         "define the currency {Code} in the ledger {ledger:Ledger}",
-	"checkpoint.begin_origin":      "start a new origin for checkpoints",
 	"checkpoint.cosign":            "add a witness’s signature to a checkpoint",
 	"checkpoint.publish":           "publish a checkpoint",
-	"checkpoint.rotate_keys":       "replace the keys that sign checkpoints and snapshots",
 	"ledger.record_scan":           "check the hash chain up to entry {To}",
 	"seal.close_period":            "seal the hash chain at entry {Size}",
-	"seal.erase_openings":          "erase the details of {entries:Entries}",
-	"seal.rotate_salt":             "replace the salt of the hash chain",
 	"system.record_action=archive": "archive the {About}",
 	"system.record_action=export":  "export a {About}",
 }
@@ -257,29 +203,17 @@ var contentActs = map[string]string{
 var settingActs = map[string]string{
 	"platform.reload_policy":        "load a signed policy",
 	"platform.reload_texts":         "load a signed bundle of texts",
-	"risk.install":                  "let the risk model {Model.ID} decide on card charges in {Model.Currency}",
-	"risk.install=true":             "try the risk model {Model.ID} on card charges in {Model.Currency}, without effect",
-	"risk.remove":                   "remove risk models",
-	"risk.remove=true":              "remove risk models that decide nothing",
-	"screening.set_rules":           "replace the rules of monitoring by {rules:Rules}",
-	"screening.switch":              "import the sanctions list {Version.List} with {Version.Entries} entries and the effect “{Version.Effect}”{losses:Version}",
 	"settings.record_configuration": "record the configuration of {Node}",
-	"settings.update":               "set {changes:Changes}",
 }
 
 var clusterActs = map[string]string{
 	"system.admit":                    "admit the node {Node}",
 	"system.announce":                 "announce the address of the node {Node}",
 	"system.begin_epoch":              "start epoch {Epoch} on {Node}",
-	"system.create_token":             "create a token with which a node can join",
-	"system.disarm_alarm":             "disarm the alarm {Kind}",
 	"system.finalize_upgrade":         "finalize the upgrade to version {Version}",
 	"system.plan_members":             "found the cluster on the node {Founder.Node}, with the names of its other nodes",
 	"system.end_plan":                 "note that {Nodes} vote, as planned",
-	"system.add_members":              "add nodes to the cluster, with votes",
-	"system.let_demote":               "demote {Nodes}, which leaves one voter",
 	"system.revoke_token":             "revoke a join token",
-	"system.let_vote":                 "let {Nodes} vote",
 	"system.restate_alarm":            "restate the cause of the alarm {Kind}",
 	"system.raise_alarm":              "raise the alarm {Kind}",
 	"system.record_action":            "record “{words:Action}” ({About})",
@@ -290,7 +224,6 @@ var clusterActs = map[string]string{
 	"system.record_action=remove":     "remove a node ({About})",
 	"system.record_action=transfer":   "change the leader ({About})",
 	"system.record_action=verify":     "verify the hash chain ({About})",
-	"system.remove_member":            "remove the node {Node} for good",
 }
 
 // otherActs have what operators say to a request. The act itself has a line of its own, with both names.
@@ -301,6 +234,8 @@ var otherActs = map[string]string{
 	"approval.approve_danger": "approve request {ID}",
 	"approval.ask_for":        "ask for “{words:Kind}”",
 	"approval.prepare_alone":  "announce that they will approve their own request {ID}",
+	"approval.renew":          "ask anew for the stale request {ID}",
+	"approval.withdraw":       "withdraw request {ID}",
 	"approval.reject":         "reject request {ID}",
 	"approval.reject_danger":  "reject request {ID}",
 }
@@ -310,6 +245,9 @@ type wording struct{ group, verb, noun string }
 
 // wordingOf finds the words for a command without its version. One that has none is named as it is.
 func wordingOf(command string, in input) wording {
+	if guard := modules.GuardOf(command + "/1"); guard.Words.Act != "" {
+		return guardedWording(command, guard, in)
+	}
 	keys := []string{command}
 	if member, varies := variants[command]; varies {
 		keys = []string{command + "=" + in.text(member), command}
@@ -324,15 +262,25 @@ func wordingOf(command string, in input) wording {
 	return wording{group: otherGroup, verb: "run the command " + command}
 }
 
+// guardedWording takes the words from the declaration of a command. A row of a user's trail has only texts in place of an input.
+func guardedWording(command string, guard *fsm.UntypedGuard, in input) wording {
+	variant := in.text(variants[command])
+	if guard.Variant != nil && in.encoded != nil {
+		variant = guard.Variant(in.encoded)
+	}
+	verb := cmp.Or(guard.Variants[variant].Act, guard.Words.Act)
+	return wording{group: guard.Group, verb: verb, noun: cmp.Or(nouns[command+"="+variant], nouns[command])}
+}
+
 var irregular = map[string]string{
-	"carry": "carried", "try": "tried",
+	"carry": "carried", "supply": "supplied", "try": "tried", "split": "split", "withdraw": "withdrew",
 	"admit": "admitted", "cancel": "cancelled", "flag": "flagged", "freeze": "froze", "give": "gave", "leave": "left", "let": "let",
 	"make": "made", "pay": "paid", "permit": "permitted", "run": "ran", "send": "sent", "set": "set", "stop": "stopped", "sweep": "swept",
 	"take": "took", "unfreeze": "unfroze", "verify": "verified", "write": "wrote",
 }
 
-// past puts the first word of a wording into the past tense.
-func past(words string) string {
+// Past puts the first word of a wording into the past tense.
+func Past(words string) string {
 	verb, rest, _ := strings.Cut(words, " ")
 	if form, found := irregular[verb]; found {
 		return form + " " + rest

@@ -1,6 +1,7 @@
 package auditlog
 
 import (
+	"maps"
 	"reflect"
 	"regexp"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"testing"
 
 	"coffer/fsm/audit/staff"
+	"coffer/fsm/modules"
 	"coffer/store"
 )
 
@@ -50,11 +52,29 @@ var unrecorded = map[string]string{
 }
 
 func hasSentence(command string) bool {
-	return slices.ContainsFunc(groups, func(g Group) bool { return g.acts[command] != "" })
+	return allSentences()[command] != ""
+}
+
+// allSentences has those of the groups and those of the guards, by command or by "command=variant".
+func allSentences() map[string]string {
+	all := map[string]string{}
+	for _, g := range groups {
+		maps.Copy(all, g.acts)
+	}
+	for name, h := range modules.Handlers() {
+		guard := h.Guard()
+		if guard.Words.Act != "" {
+			all[unversioned(name)] = guard.Words.Act
+		}
+		for variant, words := range guard.Variants {
+			all[unversioned(name)+"="+variant] = words.Act
+		}
+	}
+	return all
 }
 
 func TestEveryCommandOfStaffOrOperatorsHasASentence(t *testing.T) {
-	for name := range handlers() {
+	for name := range modules.Handlers() {
 		command := unversioned(name)
 		domain, verb, _ := strings.Cut(command, ".")
 		listed := slices.Contains(strings.Fields(unrecorded[domain]), verb)
@@ -73,44 +93,42 @@ var braces = regexp.MustCompile(`\{(?:(\w+):)?([\w.]+)\}`)
 var ofTasks = []string{"book.book_line", "book.change_account", "book.post", "book.reverse"}
 
 func TestSentencesNameOnlyWhatARecordHolds(t *testing.T) {
-	for _, g := range groups {
-		for key, words := range g.acts {
-			command, _, varied := strings.Cut(key, "=")
-			if command == trailCommand {
+	for key, words := range allSentences() {
+		command, _, varied := strings.Cut(key, "=")
+		if command == trailCommand {
+			continue
+		}
+		h, known := modules.Handlers()[command+"/1"]
+		if !known || varied && variants[command] == "" && h.Guard().Variant == nil {
+			t.Errorf("%s is no command, or one without variants", key)
+			continue
+		}
+		paths := strings.Fields(variants[command])
+		for _, found := range braces.FindAllStringSubmatch(words+nouns[key], -1) {
+			paths = append(paths, found[2])
+			if found[1] != "" && writers[found[1]] == nil {
+				t.Errorf("%s: there is no writer %s", key, found[1])
+			}
+			if found[1] == "sum" {
+				paths = append(paths, "Currency")
+			}
+		}
+		kept := staff.Kept(h.Name())
+		for _, path := range paths {
+			if path == "Ledger" && slices.Contains(ofTasks, command) {
 				continue
 			}
-			h, known := handlers()[command+"/1"]
-			if !known || varied && variants[command] == "" {
-				t.Errorf("%s is no command, or one without variants", key)
-				continue
-			}
-			paths := strings.Fields(variants[command])
-			for _, found := range braces.FindAllStringSubmatch(words+nouns[key], -1) {
-				paths = append(paths, found[2])
-				if found[1] != "" && writers[found[1]] == nil {
-					t.Errorf("%s: there is no writer %s", key, found[1])
-				}
-				if found[1] == "sum" {
-					paths = append(paths, "Currency")
-				}
-			}
-			kept := staff.Kept(h.Name())
-			for _, path := range paths {
-				if path == "Ledger" && slices.Contains(ofTasks, command) {
-					continue
-				}
-				outer, _, _ := strings.Cut(path, ".")
-				isKept := len(kept) == 0 || slices.Contains(kept, path) || slices.Contains(kept, outer)
-				if !staff.Member(reflect.ValueOf(h.Input()).Elem(), path).IsValid() || !isKept {
-					t.Errorf("%s: its record has no %s", key, path)
-				}
+			outer, _, _ := strings.Cut(path, ".")
+			isKept := len(kept) == 0 || slices.Contains(kept, path) || slices.Contains(kept, outer)
+			if !staff.Member(reflect.ValueOf(h.Input()).Elem(), path).IsValid() || !isKept {
+				t.Errorf("%s: its record has no %s", key, path)
 			}
 		}
 	}
 }
 
 func TestWhatIsKeptOfAnInputExistsAndCanBeReadAgain(t *testing.T) {
-	for name, h := range handlers() {
+	for name, h := range modules.Handlers() {
 		for _, path := range staff.Kept(name) {
 			if !staff.Member(reflect.ValueOf(h.Input()).Elem(), path).IsValid() {
 				t.Errorf("the input of %s has no %s", name, path)
@@ -134,7 +152,7 @@ func TestVerbsGoIntoThePast(t *testing.T) {
 	for words, want := range map[string]string{
 		"approve it": "approved it", "credit it": "credited it", "freeze it": "froze it", "verify it": "verified it", "set it": "set it",
 	} {
-		if got := past(words); got != want {
+		if got := Past(words); got != want {
 			t.Errorf("%q is %q", words, got)
 		}
 	}

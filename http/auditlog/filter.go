@@ -7,6 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/modules"
 	"coffer/http/names"
 	"coffer/store"
 )
@@ -25,7 +26,7 @@ func IsAct(text string) bool {
 	if text == "" || slices.ContainsFunc(groups, func(g Group) bool { return g.Name == text }) {
 		return true
 	}
-	for name := range handlers() {
+	for name := range modules.Handlers() {
 		if unversioned(name) == text {
 			return true
 		}

@@ -5,9 +5,7 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
-	"sync"
 
-	"coffer/fsm"
 	"coffer/fsm/audit/staff"
 	"coffer/fsm/modules"
 	"coffer/store"
@@ -16,22 +14,13 @@ import (
 // input has the members of what a command was given. The zero input has none.
 type input struct {
 	decoded reflect.Value
+	encoded []byte
 	texts   map[string]string // in its place, for a row of a user's trail
 }
 
-var handlers = sync.OnceValue(func() map[string]fsm.Handler {
-	byName := map[string]fsm.Handler{}
-	for _, module := range fsm.WithSystem(modules.All()) {
-		for _, h := range module.Commands {
-			byName[h.Name()] = h
-		}
-	}
-	return byName
-})
-
 // decode returns the zero input for what this program cannot read, such as the forged request of a node.
 func decode(command string, payload []byte) input {
-	h, known := handlers()[command]
+	h, known := modules.Handlers()[command]
 	if !known {
 		return input{}
 	}
@@ -39,7 +28,7 @@ func decode(command string, payload []byte) input {
 	if store.Decode(payload, in) != nil {
 		return input{}
 	}
-	return input{decoded: reflect.ValueOf(in).Elem()}
+	return input{decoded: reflect.ValueOf(in).Elem(), encoded: payload}
 }
 
 // value is the member at a path such as "Subject.User", or nil.

@@ -5,6 +5,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
+	"coffer/store"
 )
 
 // writePostings names the amounts and the accounts of a transaction that staff have booked.
@@ -44,6 +45,13 @@ func writeLineBooking(s *sentence, path string) {
 	if id := s.in.text("Transaction"); id != "" {
 		s.plain(" as transaction ")
 		s.object("transaction", usable(id), id)
+	}
+	if ids := s.in.text("Transactions"); ids != "" {
+		s.plain(" as the transactions " + ids)
+	}
+	if ids, _ := s.in.value("OtherLines").([]store.ID); len(ids) > 0 {
+		s.plain(", together with ")
+		writeCount("other line", "other lines")(s, "OtherLines")
 	}
 	if s.in.number("Payouts") > 0 {
 		s.plain(" as ")

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/store"
 )
@@ -156,4 +157,16 @@ func (s *search) examine(a *act) (l Line, fits bool) {
 	s.word(a, &l)
 	s.spent += a.keysRead
 	return l, l.has(s.words)
+}
+
+// Request words what a wish asks for, as it would follow "asked to". The note is what its author has written into the input.
+func (r *Reader) Request(w *approval.Wish) (words, note string) {
+	a := act{AuditRecord: fsm.AuditRecord{Actor: fsm.Actor{Tenant: w.Tenant}, Command: w.Act.Command, Input: w.Act.Payload}}
+	a.open()
+	s := sentence{Reader: r, act: &a, platform: w.Tenant}
+	s.write(a.words.verb)
+	for _, part := range s.parts {
+		words += part.Text
+	}
+	return words, s.notes(s.storedNotes()...)
 }

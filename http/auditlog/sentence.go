@@ -151,12 +151,16 @@ func (r *Reader) word(a *act, l *Line) {
 	switch l.Outcome {
 	case Done:
 		s.person(l.Who)
-		s.write(" " + past(a.words.verb))
+		s.write(" " + Past(a.words.verb))
 	case Waiting:
 		s.person(l.Who)
 		s.write(" asked to " + a.words.verb)
 	case Refused:
 		s.person(l.Who)
+		if a.Refused == approval.WithdrawnRecord {
+			s.write(" withdrew their request to " + a.words.verb)
+			break
+		}
 		s.write(" tried to " + a.words.verb)
 		s.plain(fate(a.Refused))
 	default:

@@ -120,7 +120,20 @@ func (s *sentence) user(id store.ID) {
 
 // writeParty names a wallet by its owner, a partner of Qash, or a user.
 func writeParty(s *sentence, path string) {
-	id := s.id(path)
+	portions, _ := s.in.value("Portions").([]payment.Portion)
+	if len(portions) == 0 {
+		s.party(s.id(path))
+	}
+	for i, portion := range portions {
+		if i > 0 {
+			s.plain(", ")
+		}
+		s.party(portion.Account)
+		s.plain(" (" + sum(portion.Amount, s.bankLine("ID").Currency) + ")")
+	}
+}
+
+func (s *sentence) party(id store.ID) {
 	if p, isPartner := identity.Partner(s.View, identity.Qash, id); isPartner {
 		s.object("partner", string(id), p.Name)
 		return

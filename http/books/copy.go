@@ -56,7 +56,7 @@ func (a chartedAccount) cells() []string {
 	status := "open"
 	if a.flags&ledger.Closed != 0 {
 		status = "closed"
-	} else if a.flags&(ledger.Frozen|ledger.Stopped|ledger.Inactive) != 0 {
+	} else if a.flags&(ledger.Freezes|ledger.Stopped|ledger.Inactive) != 0 {
 		status = "frozen"
 	}
 	return []string{"", "", "", "", a.Name, a.Currency, "", "", "", a.Type(), limit(a.overdraft), status, limit(a.ceiling)}

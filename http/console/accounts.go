@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm/identity"
@@ -44,4 +45,16 @@ func ChangeOn(r store.Reader, a *ledger.Account, units ledger.Amount) HTML {
 		return "+" + AmountOn(r, a, units)
 	}
 	return AmountOn(r, a, units)
+}
+
+// AccountOptions returns the first open accounts of a created ledger whose names begin with a text, for Field.Options.
+// The currency may be empty. It looks at a bounded number of accounts, however many the ledger has.
+func AccountOptions(r store.Reader, name, prefix, currency string) (names []string) {
+	accounts, _ := store.Collect(ledger.Accounts(r, name, prefix, nil), PageRows)
+	for _, a := range accounts {
+		if a.ID != "" && a.Flags&ledger.Closed == 0 && cmp.Or(currency, a.Currency) == a.Currency {
+			names = append(names, ledger.NameOf(r, a.ID))
+		}
+	}
+	return names
 }

@@ -17,19 +17,10 @@ type Clearing struct {
 	// Named returns the payee who has a reference, or on a platform with account numbers such a number,
 	// where the surface keeps these in rows of its own. It is asked for many that nobody has.
 	Named func(r store.Reader, reference string) store.ID
-	// DescribePayee reports whether an order names a payee that the surface keeps in rows of its own.
-	DescribePayee func(v *Visit, order payment.Clear) (Payee, bool)
 	// Dismisses says that the surface offers its own act to close a line without a posting.
 	Dismisses bool
 	// Guard adds to the checks of the routes that clear lines. All platforms of one console share these routes.
 	Guard func(*api.Spec)
-}
-
-// Payee is the user who gets a credit or bears a debit, and the facts of their account.
-type Payee struct {
-	Tenant string
-	Owner  store.ID
-	Facts  Facts
 }
 
 // LineQueues stands for the queues of a platform's bank. New has the bank's part make them.

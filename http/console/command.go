@@ -7,6 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/modules"
 	"coffer/ledgerchain"
 	"coffer/store"
 )
@@ -16,33 +17,16 @@ const exactTime = "on 2 January 2006 at 15:04:05.000 MST"
 
 func commandID(a fsm.Answered) string { return fmt.Sprintf("%d-%d", a.Index, a.Ordinal) }
 
-var commandTitles = map[string]string{
-	"wallet.transfer": "Transfer", "wallet.transfer_many": "Batch of transfers", "wallet.deposit": "Deposit", "wallet.withdraw": "Withdrawal",
-	"wallet.open": "New wallet", "wallet.open_account": "New wallet", "wallet.charge": "Charge", "wallet.issue_refunds": "Refund",
-	"identity.register": "Registration", "identity.enrol": "Registration", "identity.start_session": "Sign-in",
-	"identity.record_failure": "Wrong password or code", "identity.revoke_session": "Sign-out",
-	"payment.request_payout": "Payout request", "payment.order_payout": "Payout request", "exchange.execute": "Exchange",
-	"payment.approve_payout": "Payout approval", "payment.reject_payout": "Payout rejection", "payment.export": "File for the bank",
-	"payment.record_lines": "Bank file", "payment.open_checkout": "New checkout", "identity.grant_role": "New role", "identity.verify_email": "E-mail confirmation",
-	"approval.ask_for": "Request of staff", "approval.approve": "Approval", "approval.reject": "Rejection",
-	"identity.offer_factor": "Key for a second factor", "identity.confirm_factor": "New second factor",
-	"book.create": "New ledger", "book.open_account": "New account", "book.change_account": "Change of an account", "book.define_currency": "New currency",
-	"book.post": "Transaction", "book.post_batch": "Batch of transactions", "book.reverse": "Reversal",
-	"book.place_hold": "New hold", "book.capture_hold": "Capture of a hold", "book.release_hold": "Release of a hold",
-	"book.close_period": "Closing of a period", "account.open": "New account", "transfer.send": "Transfer", "settlement.deposit": "Deposit",
-	"clearing.authorize": "Card authorization", "clearing.decide": "Decision on an authorization", "clearing.clear": "Card clearing", "clearing.reverse": "Card reversal", "clearing.refund": "Card refund",
-	"issuing.issue": "New card", "holder.register": "Registration", "holder.decide": "KYC decision", "holder.hand_in": "KYC application", "kyc.decide": "KYC decision",
-	"client.found_app": "New app", "client.log_in": "Sign-in", "client.refresh": "New token", "outbox.subscribe": "New webhook", "outbox.test": "Test of a webhook",
-	"screening.add_chunk": "Part of a sanctions list", "screening.record_checks": "Screening", "screening.record_alerts": "Monitoring",
-	"screening.decide": "Decision on a case", "screening.file_report": "Filing of a report", "screening.set_rules": "Rules of monitoring",
-	"outbox.prefer": "Change of preferences", "wallet.request": "Payment request", "donation.donate": "Donation", "governance.propose": "New proposal", "governance.vote": "Vote",
-}
-
 // commandTitle is what a command is called, with its fate unless that is the normal one.
 func commandTitle(a fsm.Answered) string {
 	name, _, _ := strings.Cut(a.Command, "/")
-	title := cmp.Or(commandTitles[name], plainWords(verbFirst(name)))
+	_, verb, _ := strings.Cut(name, ".")
+	title := cmp.Or(a.Title, commandTitles[name], modules.GuardOf(a.Command).Words.Title, plainWords(verb))
 	switch {
+	case a.Waits:
+		return title + " requested"
+	case a.Title != "" && a.Rejection == nil && endsOfRequests[name] != "":
+		return title + endsOfRequests[name]
 	case a.Rejection != nil:
 		return title + " refused"
 	case a.Replayed:
@@ -51,14 +35,10 @@ func commandTitle(a fsm.Answered) string {
 	return title
 }
 
-// verbFirst reads the name of a command as an order. A verb alone gets its domain as the
-// object: wallet.close is close_wallet.
-func verbFirst(name string) string {
-	domain, verb, _ := strings.Cut(name, ".")
-	if strings.Contains(verb, "_") {
-		return verb
-	}
-	return verb + "_" + domain
+var endsOfRequests = map[string]string{
+	"approval.approve": " approved", "approval.approve_danger": " approved",
+	"approval.reject": " rejected", "approval.reject_danger": " rejected",
+	"approval.withdraw": " withdrawn", "approval.prepare_alone": " announced by one operator",
 }
 
 var abbreviations = strings.NewReplacer("Kyc", "KYC", "kyc", "KYC")
@@ -68,6 +48,8 @@ func plainWords(code string) string { return abbreviations.Replace(Words(code)) 
 // commandFate explains a title that is not the normal one.
 func commandFate(a fsm.Answered) string {
 	switch {
+	case a.Waits:
+		return "It waits for a second person."
 	case a.Rejection != nil:
 		return plainWords(a.Rejection.Code) + ". Nothing moved."
 	case a.Replayed:

@@ -87,3 +87,12 @@ function live(line) {
 }
 
 document.querySelectorAll("[data-live]").forEach(live);
+
+// The difference on the page for reconciling follows the ticks.
+addEventListener("change", () => {
+  const output = document.querySelector("output[data-units]");
+  if (!output) return;
+  const { units, decimals, currency } = output.dataset;
+  const rest = [...document.querySelectorAll(".ticks :checked")].reduce((sum, box) => sum - Number(box.dataset.units), Number(units));
+  output.textContent = `${(rest / 10 ** decimals).toLocaleString("en", { minimumFractionDigits: decimals })} ${currency}`;
+});

@@ -169,7 +169,8 @@ type Card struct {
 	Checked []HTML  // shown when nothing is unusual
 	Blocks  []Block // below the facts, as wide as the card
 	Acts    []Ask
-	Note    HTML // what happens without a decision
+	OwnActs []Ask // the queue offers these also to a reader who may not decide
+	Note    HTML  // what happens without a decision
 
 	Timeline  Timeline // of a payout
 	Suggested store.ID // the payee with whom the forms for a bank's credit are filled in
@@ -206,9 +207,29 @@ type Field struct {
 	Multiple bool     `json:",omitzero"` // it takes several files
 	Wrong    string   `json:"-"`         // why the value was refused
 
+	Options []string `json:"-"`         // are offered while it is typed
+	Ticks   []Tick   `json:",omitzero"` // it is sent as the list of those that are ticked
+	InRow   bool     `json:",omitzero"` // it takes half the width, beside the next such field
+
 	CurrencyIn string `json:",omitzero"` // names the field in which the Currency of this one is chosen
 	Decimal    bool   `json:",omitzero"` // an amount is sent as a text such as "12.50", not in minor units
 }
+
+// Tick is one box of a field.
+type Tick struct {
+	Value         string
+	Label, Amount HTML
+	Units         int64 // of the amount, which the script adds up
+	On            bool
+}
+
+// Sides are two columns of blocks. A narrow screen has one below the other.
+type Sides struct{ Left, Right []Block }
+
+func (Sides) name() string { return "sides" }
+
+// AllActs are the card's buttons.
+func (c Card) AllActs() []Ask { return slices.Concat(c.Acts, c.OwnActs) }
 
 // Choice is one value that a field may have.
 type Choice struct{ Value, Label string }

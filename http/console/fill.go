@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"net/url"
+	"slices"
 	"strings"
 
 	"coffer/fsm/money"
@@ -17,6 +18,9 @@ func (a *act) fill(form url.Values) (r Request, err error) {
 	maps.Copy(r.Body, a.Request.Body)
 	for i := range a.Fields {
 		f := &a.Fields[i]
+		for j := range f.Ticks {
+			f.Ticks[j].On = slices.Contains(form[f.Name], f.Ticks[j].Value)
+		}
 		if f.Value = form.Get(f.Name); f.Value == "" && (f.Optional || !f.IsAmount()) {
 			continue // not an amount: without one, the API may take all
 		}
@@ -41,6 +45,8 @@ func (f *Field) member(form url.Values) (value any, err error) {
 			return money.Format(units, currency), err
 		}
 		return units, err
+	case f.Ticks != nil:
+		return form[f.Name], nil
 	case f.Flag:
 		return f.Value == "true", nil
 	case f.List:

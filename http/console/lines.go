@@ -59,7 +59,7 @@ var whyUnmatched = map[string]string{
 	payment.PaidBefore:    "Other money has paid its deposit before",
 	payment.OtherAmount:   "The amount is not the expected one",
 	payment.OtherCurrency: "The currency is not the expected one",
-	payment.WalletClosed:  "The wallet has been closed",
+	payment.WalletClosed:  "The wallet or account has been closed",
 	payment.OtherFacts:    "The bank’s id came before, with other facts",
 	payment.RefundFailed:  "A refund did not reach the card",
 	payment.Attached:      "Its payout had ended before, so nothing was posted",
@@ -73,10 +73,11 @@ var whyUnmatched = map[string]string{
 	payment.PayoutLost:    "It names a payout that a restore has lost. The ledger’s program has to order that again",
 	payment.ReturnFailed:  "It was sent back to its payer, and the bank has refused or returned that",
 
-	payment.Doubtful:   "This may be a second mention of money that is booked already. If it is the same money, close or dismiss the line: anything else counts it twice",
-	payment.Recalled:   "The bank has taken this money back by a debit that waits too. Close both",
+	payment.Doubtful:   "This may be a second mention of money that is booked already. If it is the same money, dismiss the line: anything else counts it twice",
+	payment.Recalled:   "The bank has taken this money back by a debit that waits too. Dismiss both",
 	payment.BatchTotal: "This is the sum of a batch, whose parts may come in another file. Import that first: they could count a second time",
 
+	payment.Unplanned:     "It would have booked something else than two people have approved with its file",
 	payment.SeveralPayees: "It has several references. Credit it only if all of it is for one of them",
 	bankimport.Withdrawn:  "The bank has withdrawn an entry that an earlier file had as booked, and this is its opposite. Check it at the bank, then undo what that entry has booked",
 }
@@ -112,7 +113,9 @@ func (v *Visit) statedFacts(u payment.Unmatched) (facts Facts) {
 func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 	c.Facts = append(c.Facts, v.statedFacts(u)...)
 	c.Facts = append(c.Facts, F("Rail", Words(u.Rail)), F("External id", Mono(u.External)), F("Reference", u.Reference))
-	if p, ok := payment.Get(v.View, u.Tenant, u.Payment); ok && p.Owner != "" {
+	if p, ofLedger := payment.LedgerPayout(v.View, u.Payment); ofLedger {
+		c.Facts = append(c.Facts, F("Payout that it names", Link(PayoutPath(&p), p.Out.Reference)))
+	} else if p, ok := payment.Get(v.View, u.Tenant, u.Payment); ok && p.Owner != "" {
 		c.Facts = append(c.Facts, F("Possible match", Text("%v that %v asked for %v", Sum(p.Amount, p.Currency), v.Person(p.Tenant, p.Owner), v.When(p.CreatedAt))))
 	} else if ok {
 		c.Facts = append(c.Facts, F("Belongs to", Text("%v<br>%v", Sum(p.Amount, p.Currency), Mono(p.ID))), F("The bank’s reason", v.People.Text(p.Reason)))

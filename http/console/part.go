@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
@@ -53,6 +55,10 @@ type Common struct {
 	Wallet func(*Visit, *ledger.Account) []Block
 	// Alarm adds to the card of an alarm.
 	Alarm func(*Visit, fsm.Alarm, *Card)
+	// Request adds warnings and context to the card of a request of staff, whose effects are given.
+	Request func(*Visit, *approval.Wish, *fsm.Effects, *Card)
+	// CarriedOut is told of a task that has taken effect.
+	CarriedOut func(c *Console, by fsm.Actor, t *clerk.Task)
 	// LineQueues makes the queues that a surface has asked for with the function LineQueues.
 	LineQueues func(platform string, offer func(*Visit, payment.Unmatched, *Card)) []Queue
 }
@@ -123,6 +129,9 @@ func (c *Console) addCommonPages() {
 		}
 	}
 }
+
+// Commons returns what the parts about all platforms add.
+func (c *Console) Commons() []Common { return c.trunk.common }
 
 // Tenant is that of the users who sign in to the console.
 func (c *Console) Tenant() string { return c.tenant }

@@ -217,6 +217,8 @@ func (it *item) card(recorded bool) Card {
 		c.Acts = nil
 	}
 	c.AtStake(Stake{Reader: it.Own})
+	c.Acts = c.AllActs()
+	c.OwnActs = nil
 	for i := range c.Acts {
 		c.Acts[i].by = it.by
 		if !c.Acts[i].LeadsOn {

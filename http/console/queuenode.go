@@ -3,6 +3,7 @@ package console
 import (
 	"cmp"
 	"iter"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
@@ -26,7 +27,7 @@ func alarmQueue() Queue {
 			}
 		},
 		Matter: func(v *Visit, a fsm.Alarm) Matter {
-			return Matter{ID: store.ID(a.Kind + "-" + a.Node), Since: cmp.Or(a.Raised, store.TimeOf(v.Call.Time()))}
+			return Matter{ID: store.ID(a.Kind + "-" + strings.ReplaceAll(a.Node, "/", "~")), Since: cmp.Or(a.Raised, store.TimeOf(v.Call.Time()))}
 		},
 		Head: func(v *Visit, a fsm.Alarm) Card {
 			c := Card{Title: Text("Alarm: %v", Words(a.Kind)), Asked: "It stands until its cause is gone."}
@@ -60,10 +61,10 @@ func dangerQueue() Queue {
 			return Matter{ID: w.ID, Since: w.CreatedAt, Others: true}
 		},
 		Head: func(v *Visit, w approval.Wish) Card {
-			return Card{Title: Text("Dangerous act of %v", w.From), Asked: Text("Asked for %v. A second operator decides, at a node.", v.When(w.CreatedAt))}
+			return Card{Title: Text("Dangerous act of %v: %v", w.From, modules.GuardOf(w.Act.Command).WordsFor(w.Act.Payload).Title), Asked: Text("Asked for %v. A second operator decides, at a node.", v.When(w.CreatedAt))}
 		},
 		Fill: func(v *Visit, w approval.Wish, c *Card) {
-			c.Facts = Facts{F("Command", Mono(w.Act.Command)), F("To review", Mono("coffer approval list")), F("To approve", Mono("coffer approval approve "+w.ID))}
+			c.Facts = Facts{F("Command", Mono(w.Act.Command)), F("To review", Mono("coffer approval show "+w.ID)), F("To approve", Mono("coffer approval approve "+w.ID))}
 			c.Note = v.WishEnds(w)
 		},
 	}

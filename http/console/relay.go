@@ -74,7 +74,12 @@ func (v *Visit) credential(d Desk) (api.Credential, error) {
 	case !v.Holds(d.Role):
 		return api.Credential{}, identity.ErrForbidden
 	}
-	return api.Credential{Scheme: d.Scheme, Actor: fsm.Actor{Kind: fsm.Operator, ID: v.who.ID, From: v.who.ID + "@" + d.Platform, Tenant: d.Platform}}, nil
+	return api.Credential{Scheme: d.Scheme, Actor: OperatorOf(d.Platform, v.who)}, nil
+}
+
+// OperatorOf is a user as an operator of a platform. The caller has checked their role.
+func OperatorOf(platform string, user fsm.Actor) fsm.Actor {
+	return fsm.Actor{Kind: fsm.Operator, ID: user.ID, From: user.ID + "@" + platform, Tenant: platform}
 }
 
 // recorder keeps an answer of the API.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
@@ -43,9 +44,9 @@ func (v *Visit) hidesCaseWork(a *fsm.Answered) bool {
 	return slices.Contains(identity.RolesOf(v.View, u), identity.ScreeningOfficer)
 }
 
-// isOutdatedDecision reports whether a case has changed since its form was made.
+// isOutdatedDecision reports whether a case or a request has changed since its form was made.
 func isOutdatedDecision(r *api.Refusal) bool {
-	return slices.Contains([]string{screening.ErrRevised.Code, screening.ErrUnfit.Code, screening.ErrNoDraft.Code}, r.Problem.Code)
+	return slices.Contains([]string{approval.ErrStale.Code, screening.ErrRevised.Code, screening.ErrUnfit.Code, screening.ErrNoDraft.Code}, r.Problem.Code)
 }
 
 // AwaitScreening says on a card that screening holds its matter, and leaves it only the acts that

@@ -55,6 +55,7 @@ func (s Staff) show(v *Visit) (Content, error) {
 	for _, m := range shown {
 		latest := latestSession(v.View, &m.user)
 		table.Add(s.person(v, &m.user), dutyLines(v, m.duties), cmp.Or(v.Time(latest.CreatedAt), "Never"), factorState(v, &m.user, &latest), staffState(v, &m.user))
+		table.Offer(suspensionActs(v, &m.user)...)
 	}
 	page := Content{
 		Headline: Count(len(members), "person has", "people have") + " a role",

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"os"
 
@@ -12,10 +13,13 @@ import (
 
 type approvalCommand struct {
 	running
-	List    approvalListCommand   `cmd:"" help:"List the pending requests, who made them and when they expire."`
-	Approve approvalDecideCommand `cmd:"" help:"Approve another operator's request and carry it out."`
-	Reject  approvalDecideCommand `cmd:"" help:"Reject a request without carrying it out."`
-	Alone   approvalDecideCommand `cmd:"" help:"For an emergency without a second operator. Raises an alarm now, and lets you approve your own request an hour later. COFFER_REASON must say why."`
+	List     approvalListCommand   `cmd:"" help:"List the pending requests, who made them and when they expire."`
+	Show     approvalShowCommand   `cmd:"" help:"Show what a request does, with each line of a bank file, and what has changed since."`
+	Approve  approvalDecideCommand `cmd:"" help:"Approve another operator's request and carry it out."`
+	Reject   approvalDecideCommand `cmd:"" help:"Reject a request without carrying it out."`
+	Withdraw approvalDecideCommand `cmd:"" help:"End your own request."`
+	Renew    approvalDecideCommand `cmd:"" help:"Ask anew for a request whose facts have changed. You become its author."`
+	Alone    approvalDecideCommand `cmd:"" help:"For an emergency without a second operator. Raises an alarm now, and lets you approve your own request an hour later. COFFER_REASON must say why."`
 }
 
 type approvalListCommand struct{}
@@ -33,7 +37,10 @@ func (d *approvalDecideCommand) Run(ctx context.Context, parsed *kong.Context, a
 	if err != nil {
 		return err
 	}
-	visible.Printf("%s: %s, asked by %s\n", done.Status, done.Act, done.AskedBy)
+	visible.Printf("%s: %s, asked by %s\n", cmp.Or(string(done.Ending), string(done.Status)), done.Act, done.AskedBy)
+	if string(done.ID) != d.ID {
+		visible.Printf("another operator has to run coffer approval approve %s\n", done.ID)
+	}
 	if done.AloneFrom != 0 && done.Status == "waiting" {
 		visible.Printf("an alarm is raised; from %s on: coffer approval approve %s\n", done.AloneFrom.Store(), done.ID)
 	}
@@ -41,4 +48,10 @@ func (d *approvalDecideCommand) Run(ctx context.Context, parsed *kong.Context, a
 		visible.Println(done.Link)
 	}
 	return nil
+}
+
+type approvalShowCommand approvalDecideCommand
+
+func (s *approvalShowCommand) Run(ctx context.Context, a *approvalCommand) error {
+	return operator.ShowApproval(ctx, a.DataDir, s.ID, os.Stdout)
 }

@@ -1,9 +1,12 @@
 package operator
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"net/http"
+	"net/url"
+	"os"
 
 	"coffer/http/admin"
 	"coffer/node/display"
@@ -21,7 +24,7 @@ func (o *Operator) DecideApproval(ctx context.Context, verb, id string) (a admin
 	return a, o.Call(ctx, http.MethodPost, "/admin/v1/approvals/"+verb, map[string]string{"id": id}, &a)
 }
 
-// ShowApprovals prints what waits for a second operator.
+// ShowApprovals prints what waits for a second operator. Scripts read one row for each request, so the cards go to standard error.
 func ShowApprovals(ctx context.Context, dataDir string, out io.Writer) error {
 	all, err := NewOperator(dataDir).Approvals(ctx)
 	if err != nil {
@@ -32,5 +35,32 @@ func ShowApprovals(ctx context.Context, dataDir string, out io.Writer) error {
 	for _, a := range all.Approvals {
 		table.Printf("%s\t%s\t%s\t%s\t%s\n", a.ID, a.AskedBy, a.ExpiresAt.Store(), a.Act, display.OrDash(a.Reason))
 	}
-	return table.Flush()
+	if err := table.Flush(); err != nil {
+		return err
+	}
+	for _, a := range all.Approvals {
+		visible.Fprintf(os.Stderr, "\nThe request to %s:\n", a.Act)
+		printCard(os.Stderr, &a)
+	}
+	return nil
+}
+
+// ShowApproval prints one request with all its effects.
+func ShowApproval(ctx context.Context, dataDir, id string, out io.Writer) error {
+	var a admin.Approval
+	if err := NewOperator(dataDir).Call(ctx, http.MethodGet, "/admin/v1/approvals/"+url.PathEscape(id), nil, &a); err != nil {
+		return err
+	}
+	visible.Fprintf(out, "%s: %s, asked by %s\n", cmp.Or(string(a.Ending), string(a.Status)), a.Act, a.AskedBy)
+	printCard(out, &a)
+	return nil
+}
+
+func printCard(out io.Writer, a *admin.Approval) {
+	for _, line := range a.Effects {
+		visible.Fprintf(out, "  %s\n", line)
+	}
+	for _, line := range a.Changed {
+		visible.Fprintf(out, "  STALE: %s\n", line)
+	}
 }

@@ -3,6 +3,7 @@ package archive
 import (
 	"crypto/sha256"
 	"encoding/binary"
+	"fmt"
 	"hash"
 
 	"coffer/fsm"
@@ -34,7 +35,13 @@ type Permission struct {
 
 // Permit lets the chain's first entries, and the rows of other journals that are as old, move to
 // the archive. Under dual control it takes a second operator, unless an earlier permit covers them.
-var Permit = fsm.Command[Permission, fsm.Nothing]{Name: "archive.permit/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOpen}}
+var Permit = fsm.Command[Permission, fsm.Nothing]{
+	Name: "archive.permit/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOpen},
+	Guard: fsm.Guard[Permission]{
+		Words: fsm.Words{Title: "Permit for archiving", Act: "permit the archiving of closed periods"},
+		Group: "books",
+	},
+}
 
 func permitArchiving(ctx *fsm.Context, c Permission) (fsm.Nothing, error) {
 	if !byOperator(ctx) {
@@ -150,3 +157,10 @@ func (d Digest) Add(row []byte) {
 
 // Sum is the digest of the rows so far.
 func (d Digest) Sum() [32]byte { return [32]byte(d.hash.Sum(nil)) }
+
+// Show is what a second person sees of it.
+func (p *permit) Show() fsm.Object {
+	return fsm.Object{Kind: "archive", Fields: []fsm.Field{
+		{Name: "may take entries", Value: fmt.Sprint(p.Entries)},
+	}}
+}

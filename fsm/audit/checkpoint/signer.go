@@ -1,6 +1,7 @@
 package checkpoint
 
 import (
+	"encoding/hex"
 	"fmt"
 
 	"coffer/fsm"
@@ -114,3 +115,12 @@ func (s Signer) open(note []byte) (Signed, error) {
 }
 
 func signatureLine(name, value string) string { return "— " + name + " " + value + "\n" }
+
+// Show is what a second person sees of it.
+func (s *Signer) Show() fsm.Object {
+	return fsm.Object{Kind: "signer", ID: fmt.Sprint(s.Number), Fields: []fsm.Field{
+		{Name: "origin", Value: s.Origin()},
+		{Name: "key for checkpoints", Value: hex.EncodeToString(s.Keys.Log[:])},
+		{Name: "key for snapshots", Value: hex.EncodeToString(s.Keys.Snapshot[:])},
+	}}
+}

@@ -1,6 +1,7 @@
 package seal
 
 import (
+	"fmt"
 	"slices"
 
 	"coffer/fsm"
@@ -32,6 +33,10 @@ type Erased struct {
 // EraseOpenings destroys blinds and payloads for good, all or none. Every hash and balance stays.
 var EraseOpenings = fsm.Command[Erasure, Erased]{
 	Name: "seal.erase_openings/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoEntry, ErrUnsealed, ErrNeeded},
+	Guard: fsm.Guard[Erasure]{
+		Words: fsm.Words{Title: "Erasure of details", Act: "erase the details of {entries:Entries}"},
+		Group: "books",
+	},
 }
 
 func eraseOpenings(ctx *fsm.Context, c Erasure) (Erased, error) {
@@ -56,6 +61,7 @@ func eraseOpenings(ctx *fsm.Context, c Erasure) (Erased, error) {
 	}
 	var openings, texts []uint64
 	for _, index := range indexes {
+		ctx.NoteChange("entry", fmt.Sprint(index), "details", "erased")
 		if book.EraseTexts(ctx, index) {
 			texts = append(texts, index)
 			continue

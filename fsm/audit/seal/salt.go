@@ -1,6 +1,7 @@
 package seal
 
 import (
+	"fmt"
 	"slices"
 
 	"coffer/fsm"
@@ -39,6 +40,10 @@ type NextSalt struct {
 // RotateSalt lets the chain go on under another salt. Every node that lacks it stops here.
 var RotateSalt = fsm.Command[NextSalt, Appended]{
 	Name: "seal.rotate_salt/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrSaltUsed, ledger.ErrUnfounded},
+	Guard: fsm.Guard[NextSalt]{
+		Words: fsm.Words{Title: "New salt of the hash chain", Act: "replace the salt of the hash chain"},
+		Group: "books",
+	},
 }
 
 func rotateSalt(ctx *fsm.Context, c NextSalt) (Appended, error) {
@@ -51,6 +56,10 @@ func rotateSalt(ctx *fsm.Context, c NextSalt) (Appended, error) {
 	}
 	if err := RotateSalt.Agreed(ctx, c); err != nil {
 		return Appended{}, err
+	}
+	ctx.NoteChange("hash chain", "", fmt.Sprint("salt ", len(Salts(ctx))+1), c.ID)
+	if ctx.Approver == fsm.AnyApprover { // A mere request must not stop a node that lacks the salt.
+		return Appended{}, nil
 	}
 	posted, err := ledger.AppendRotation(ctx, next)
 	if err != nil {

@@ -55,7 +55,7 @@ var kept = map[string]string{
 	"member.remove_factor/1":      "User Reason",
 	"outbox.resend/1":             "Delivery",
 	"payment.approve_payout/1":    "ID Reason",
-	"payment.clear_line/1":        "Tenant ID As To Note",
+	"payment.clear_line/1":        "Tenant ID As To Note Portions",
 	"payment.confirm/1":           "ID Amount Currency",
 	"payment.end_unmatched/1":     "ID Reason",
 	"payment.pay_unclaimed/1":     "Wallet",

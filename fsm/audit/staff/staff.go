@@ -53,7 +53,7 @@ func record(ctx *fsm.Context, act fsm.StaffAct) (err error) {
 	switch act.Command {
 	case approval.AskFor.Name:
 		result, err = unwrapRequest(&row, act)
-	case approval.ApproveWish.Name, approval.RejectWish.Name:
+	case approval.ApproveWish.Name, approval.RejectWish.Name, approval.WithdrawWish.Name, approval.RenewWish.Name:
 		result, err = unwrapDecision(&row, act)
 	}
 	if err != nil {
@@ -99,8 +99,13 @@ func unwrapDecision(row *fsm.AuditRecord, act fsm.StaffAct) (result []byte, err 
 		Actor: bare(w.Tenant, string(w.AskedBy)), Second: act.Actor.ID, SecondRoles: act.Roles,
 		Command: w.Act.Command, Input: w.Act.Payload, Reason: w.Reason,
 	}
-	if w.Status == approval.Rejected {
+	switch act.Command {
+	case approval.RejectWish.Name:
 		row.Refused = Rejected
+	case approval.WithdrawWish.Name:
+		*row = fsm.AuditRecord{Actor: row.Actor, Roles: act.Roles, Command: row.Command, Input: row.Input, Refused: approval.WithdrawnRecord}
+	case approval.RenewWish.Name:
+		*row = fsm.AuditRecord{Actor: row.Actor, Roles: act.Roles, Command: row.Command, Input: row.Input, Waits: true}
 	}
 	return w.Result, nil
 }

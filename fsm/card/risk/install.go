@@ -1,6 +1,8 @@
 package risk
 
 import (
+	"strconv"
+
 	"coffer/fsm"
 	"coffer/store"
 )
@@ -62,6 +64,14 @@ type Installation struct {
 // is installed to decide stops being the shadow. It takes two operators under dual control.
 var Install = fsm.Command[Installation, fsm.Nothing]{
 	Name: "risk.install/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrBadModel, ErrDecides},
+	Guard: fsm.Guard[Installation]{
+		Words:   fsm.Words{Title: "New risk model", Act: "let the risk model {Model.ID} decide on card charges in {Model.Currency}"},
+		Group:   "settings",
+		Variant: func(in Installation) string { return strconv.FormatBool(in.Shadow) },
+		Variants: map[string]fsm.Words{
+			"true": {Act: "try the risk model {Model.ID} on card charges in {Model.Currency}, without effect"},
+		},
+	},
 }
 
 func install(ctx *fsm.Context, in Installation) (fsm.Nothing, error) {
@@ -105,7 +115,17 @@ type Removal struct {
 
 // Remove takes models away, so that the fixed rules decide again. It takes two operators under dual control, unless
 // none of them decides.
-var Remove = fsm.Command[Removal, fsm.Nothing]{Name: "risk.remove/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoModel}}
+var Remove = fsm.Command[Removal, fsm.Nothing]{
+	Name: "risk.remove/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoModel},
+	Guard: fsm.Guard[Removal]{
+		Words:   fsm.Words{Title: "Removal of risk models", Act: "remove risk models"},
+		Group:   "settings",
+		Variant: func(in Removal) string { return strconv.FormatBool(in.OnlyShadow) },
+		Variants: map[string]fsm.Words{
+			"true": {Act: "remove risk models that decide nothing"},
+		},
+	},
+}
 
 func remove(ctx *fsm.Context, in Removal) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Operator {
@@ -143,4 +163,19 @@ func (in Removal) affects(r store.Reader) (affected []Models, weakens bool) {
 		}
 	}
 	return affected, weakens
+}
+
+// Show is what a second person sees of it.
+func (m *Models) Show() fsm.Object {
+	return fsm.Object{Kind: "risk models in", ID: m.Currency, Fields: []fsm.Field{
+		{Name: "deciding", Value: m.Deciding.id()},
+		{Name: "shadow", Value: m.Shadow.id()},
+	}}
+}
+
+func (i *Installed) id() string {
+	if i == nil {
+		return ""
+	}
+	return i.Model.ID
 }

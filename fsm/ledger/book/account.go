@@ -3,8 +3,10 @@ package book
 import (
 	"iter"
 	"slices"
+	"strconv"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -60,7 +62,7 @@ func StatusOf(a *ledger.Account) string {
 	switch {
 	case a.Flags&ledger.Closed != 0:
 		return "closed"
-	case a.Flags&(ledger.Frozen|ledger.Stopped|ledger.Inactive) != 0:
+	case a.Flags&(ledger.Freezes|ledger.Stopped|ledger.Inactive) != 0:
 		return "frozen"
 	}
 	return "open"
@@ -237,6 +239,26 @@ type Change struct {
 // stopped stays stopped, and cannot be closed.
 var ChangeAccount = fsm.Command[Change, Account]{
 	Name: "book.change_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ledger.ErrNotEmpty, ledger.ErrFrozen},
+	Guard: fsm.Guard[Change]{
+		Words: fsm.Words{
+			Title:   "Freeze of an account",
+			Act:     "freeze the account {Name} in the ledger {ledger:Ledger}",
+			Button:  "Freeze the account",
+			Warning: "No money can leave it, and its payouts that are in no batch wait. Money can still come in. Thawing takes two people.",
+		},
+		Group:   "money",
+		Variant: func(in Change) string { return strconv.Itoa(int(in.Status)) },
+		Variants: map[string]fsm.Words{
+			"0": {
+				Title:   "Thaw of an account",
+				Act:     "thaw the account {Name} in the ledger {ledger:Ledger}",
+				Button:  "Thaw the account",
+				Warning: "Money can leave it again, and its payouts go on. Another freeze, or a stop by screening, stays.",
+			},
+		},
+		Roles: []string{identity.Treasurer, identity.ScreeningOfficer},
+		Staff: freezeRule,
+	},
 }
 
 // Frozen is fired for each order to freeze an account, also if the account is frozen already.
@@ -264,8 +286,10 @@ func changeAccount(ctx *fsm.Context, c Change) (Account, error) {
 	if closes && a.Flags&ledger.Stopped != 0 {
 		return Account{}, ledger.ErrFrozen.With(fsm.Text("account", c.Name), field("status"))
 	}
-	if statuses := ledger.Frozen | ledger.Closed; c.SetStatus {
-		a.Flags = a.Flags&^statuses | c.Status&statuses
+	if c.SetStatus {
+		if err := c.setStatus(ctx, &a); err != nil {
+			return Account{}, err
+		}
 	}
 	if c.SetOverdraft {
 		setOverdraft(&a, c.Overdraft)

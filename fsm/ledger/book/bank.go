@@ -94,6 +94,11 @@ type DailyLimit struct {
 // address and the safeguarded prefixes also stay unchanged unless the input has new ones.
 var Bind = fsm.Command[Binding, Bank]{
 	Name: "book.bind/1", Since: BankVersion, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly, payment.ErrUnbindable},
+	Guard: fsm.Guard[Binding]{
+		Words:     fsm.Words{Title: "Bank account of a ledger", Act: "give the ledger {ledger:Ledger} the bank account {Bank.Number}{dailyLimits:Limits}"},
+		Group:     "books",
+		Operators: fsm.Always[Binding],
+	},
 }
 
 func bind(ctx *fsm.Context, c Binding) (Bank, error) {
@@ -110,9 +115,6 @@ func bind(ctx *fsm.Context, c Binding) (Bank, error) {
 	}
 	b, err := c.buildBank(ctx)
 	if err != nil {
-		return Bank{}, err
-	}
-	if err := Bind.Agreed(ctx, c); err != nil {
 		return Bank{}, err
 	}
 	account.Save(ctx)
@@ -182,4 +184,16 @@ func (c Binding) VersionNeeded() uint32 {
 		return 5
 	}
 	return 0
+}
+
+// Show is what a second person sees of it.
+func (b *Bank) Show() fsm.Object {
+	var limits []string
+	for _, a := range b.Accounts {
+		limits = append(limits, money.Text(a.DailyLimit, a.Currency))
+	}
+	return fsm.Object{Kind: "ledger", ID: b.Ledger, Fields: []fsm.Field{
+		{Name: "daily limits", Value: strings.Join(limits, ", ")},
+		{Name: "safeguards only", Value: strings.Join(b.Safeguard, ", ")},
+	}}
 }

@@ -4,9 +4,11 @@ import (
 	"fmt"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -29,33 +31,80 @@ type LineBooking struct {
 	// that the line belongs to no payout.
 	Payouts  []payment.Share `cbor:"7,keyasint,omitempty" since:"4"`
 	NoPayout bool            `cbor:"8,keyasint,omitempty" since:"4"`
+
+	// Cut lets each of Transactions, and the postings together, account for a piece of the line. Any rest waits.
+	Cut          bool     `cbor:"9,keyasint,omitempty" since:"5"`
+	Transactions []string `cbor:"10,keyasint,omitempty" since:"5"`
+	// OtherLines are matched with Transaction too, which moves their sum.
+	OtherLines []store.ID `cbor:"11,keyasint,omitempty" since:"5"`
+	// Payer gets the credit back, and nothing is posted. See payment.Clear.
+	Payer string `cbor:"12,keyasint,omitempty" since:"5"`
 }
 
 // BookLine resolves an unmatched statement line. It posts a new transaction for the line, or matches the line to a
 // transaction that has no line yet, or to the payouts that the line pays.
-var BookLine = fsm.Command[LineBooking, ListedLine]{Name: "book.book_line/1", Since: BankVersion, Rejects: fsm.Rejections{
-	ErrReadOnly, ErrNoBank, ErrNoLine, ErrLineEnded, payment.ErrLineScreened, ErrLineMismatch, ErrNoTransaction, ErrHasLine,
-	payment.ErrNoPayout, payment.ErrMayBePayout, ErrBeyondLine,
-	ErrNoAccount, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,
-}}
+var BookLine = fsm.Command[LineBooking, ListedLine]{
+	Name: "book.book_line/1", Since: BankVersion, Rejects: fsm.Rejections{
+		ErrReadOnly, ErrNoBank, ErrNoLine, ErrLineEnded, payment.ErrLineScreened, ErrLineMismatch, ErrNoTransaction, ErrHasLine,
+		payment.ErrNoPayout, payment.ErrMayBePayout, ErrBeyondLine,
+		ErrNoAccount, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,
+	},
+	Guard: fsm.Guard[LineBooking]{
+		Words: fsm.Words{
+			Title:   "Booking of a bank line",
+			Act:     "book {ledgerLine:Line} in the ledger {ledger:Ledger}{lineBooking:Postings}",
+			Button:  "Book {sum}",
+			Warning: "It is booked on the bank’s date, or on the first day that is not closed.",
+		},
+		Group:   "money",
+		Variant: func(in LineBooking) string { return in.way() },
+		Variants: map[string]fsm.Words{
+			"return": {
+				Title:   "Return of a credit",
+				Act:     "return {ledgerLine:Line} in the ledger {ledger:Ledger} to its payer",
+				Button:  "Return {sum}",
+				Done:    "Approved the return of {sum}",
+				Warning: "It leaves with the next file for the bank.",
+			},
+			"match": {Title: "Match of a bank line", Button: "Match {sum}", Warning: "A match cannot be undone."},
+		},
+		Roles: []string{identity.Treasurer},
+		Staff: bookingRule,
+	},
+}
+
+func (c *LineBooking) way() string {
+	switch {
+	case c.Payer != "":
+		return "return"
+	case len(c.Postings) == 0:
+		return "match"
+	}
+	return "post"
+}
+
+func bookingRule(r store.Reader, name string, c LineBooking) (fsm.Rule, error) {
+	if c.Force {
+		return fsm.Rule{}, fsm.ErrNoTask
+	}
+	stated, _ := payment.LineByID(r, name, c.Line)
+	u, _ := payment.FindUnmatched(r, name, payment.Bank, stated.External)
+	rule, err := payment.LineRule(r, name, u)
+	rule.AsKey = true
+	return rule, err
+}
 
 func bookLine(ctx *fsm.Context, c LineBooking) (ListedLine, error) {
 	b, err := writableBank(ctx)
 	if err != nil {
 		return ListedLine{}, err
 	}
-	listed, err := FindLine(ctx, b.Ledger, c.Line)
+	w, err := c.findWaiting(ctx, &b, c.Line)
 	if err != nil {
 		return ListedLine{}, err
 	}
-	if listed.State.Status != payment.LineWaiting {
-		return ListedLine{}, ErrLineEnded.With(field("id"), fsm.Text("lineStatus", string(listed.State.Status)))
-	}
-	w := waitingLine{bank: b, line: listed.Stated(ctx)}
-	w.row, _ = payment.FindUnmatched(ctx, b.Ledger, payment.Bank, w.line.External)
-	if w.row.Held(ctx, payment.AsCredit) {
-		return ListedLine{}, payment.ErrLineScreened.With(field("id"))
-	}
+	payment.NoteNoPayout(ctx, c.NoPayout)
+	ctx.BooksLine = true
 	w.row.EndRecall(ctx) // The booking may take what the recall has withheld.
 	if err := w.book(ctx, &c); err != nil {
 		return ListedLine{}, err
@@ -71,7 +120,38 @@ type waitingLine struct {
 	row  payment.Unmatched
 }
 
+func (c *LineBooking) findWaiting(ctx *fsm.Context, b *Bank, id store.ID) (waitingLine, error) {
+	listed, err := FindLine(ctx, b.Ledger, id)
+	if err != nil {
+		return waitingLine{}, err
+	}
+	if listed.State.Status != payment.LineWaiting {
+		return waitingLine{}, ErrLineEnded.With(field("id"), fsm.Text("lineStatus", string(listed.State.Status)))
+	}
+	w := waitingLine{bank: *b, line: listed.Stated(ctx)}
+	w.row, _ = payment.FindUnmatched(ctx, b.Ledger, payment.Bank, w.line.External)
+	as := payment.AsCredit
+	if c.Payer != "" {
+		as = payment.AsReturn
+	}
+	if w.row.Held(ctx, as) {
+		return waitingLine{}, payment.ErrLineScreened.With(field("id"))
+	}
+	if c.Payer == "" && w.row.ReturnWasSent(ctx) && settings.PayoutsCountOnce.On(ctx) {
+		return waitingLine{}, ErrLineMismatch.With(field("id"), fsm.Text("reason", "went back to its payer before a restore, and can only be returned again"))
+	}
+	return w, nil
+}
+
 func (w *waitingLine) book(ctx *fsm.Context, c *LineBooking) error {
+	switch {
+	case c.Payer != "":
+		return asMismatch(w.row.Return(ctx, c.Payer))
+	case c.Cut:
+		return w.bookPieces(ctx, c)
+	case len(c.OtherLines) > 0:
+		return w.matchTogether(ctx, c)
+	}
 	named, err := w.namedPayouts(ctx, c)
 	if err != nil {
 		return err
@@ -119,6 +199,7 @@ func (w *waitingLine) match(ctx *fsm.Context, c *LineBooking) (transaction strin
 	if !w.bank.Moves(f.Legs, w.line.Amount, w.line.Currency) {
 		return "", w.mismatch(ctx, member)
 	}
+	noteMatch(ctx, &f)
 	if payment.NamedIn(&f) != "" {
 		return f.TransactionID(), nil
 	}

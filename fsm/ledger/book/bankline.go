@@ -122,14 +122,15 @@ func checkListedLines(v *store.View) error {
 	return nil
 }
 
-// checkLineTransactions checks that the transaction of each line moves the bound account by the line's amount, and has
+// checkLineTransactions checks that the transaction of each line moves the bound account by the amount of its lines, and has
 // the value date that is listed. It reads the entries in chain order.
 func checkLineTransactions(v *store.View) error {
 	for _, l := range linesByHeight.Scan(v, store.All{}, nil) {
 		stated := l.Stated(v)
 		b, _ := banks.Get(v, store.Text(l.Ledger))
 		f, err := FindEntry(v, l.Ledger, l.State.Transaction)
-		if err != nil || !b.Moves(f.Legs, stated.Amount, stated.Currency) || f.Day(v) != l.PostedOn {
+		fits := b.Moves(f.Legs, stated.Amount, stated.Currency) || b.Moves(f.Legs, matchedSum(v, l.State.Transaction, l.Currency), l.Currency)
+		if err != nil || !fits || f.Day(v) != l.PostedOn {
 			return fmt.Errorf("line %d of %s has a transaction of another amount or day", l.Number, l.Ledger)
 		}
 	}

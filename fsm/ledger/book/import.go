@@ -38,6 +38,10 @@ var ErrNoImport = fsm.Reject(fsm.Conflict, "import_not_begun")
 // but only once: repeating the same import continues under the first approval, until that expires.
 var BeginImport = fsm.Command[Import, fsm.Nothing]{
 	Name: "book.begin_import/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly},
+	Guard: fsm.Guard[Import]{
+		Words: fsm.Words{Title: "Import into a ledger", Act: "start an import of {transactions:Transactions} into the ledger {ledger:Ledger}"},
+		Group: "books",
+	},
 }
 
 func beginImport(ctx *fsm.Context, c Import) (fsm.Nothing, error) {
@@ -50,6 +54,7 @@ func beginImport(ctx *fsm.Context, c Import) (fsm.Nothing, error) {
 	if err := BeginImport.Agreed(ctx, c); err != nil {
 		return fsm.Nothing{}, err
 	}
+	ctx.NoteChange("ledger", c.Ledger, "may import the file", c.File)
 	importPermits.Put(ctx, importPermit{Import: c, Until: ctx.Now.Add(ImportLifetime), Authors: ctx.Authors()})
 	return fsm.Nothing{}, nil
 }

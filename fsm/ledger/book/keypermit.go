@@ -2,6 +2,7 @@ package book
 
 import (
 	"slices"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -33,7 +34,13 @@ var keyPermits = store.NewTable("book.key_permits", func(p *keyPermit) nameKey {
 // AllowKey is the command that waits for a second operator's approval when Create or IssueKey is refused under dual
 // control. After the approval, the first operator repeats the original command and gets the key. So no secret is stored
 // during the wait, and the approver never sees it.
-var AllowKey = fsm.Command[WantedKey, fsm.Nothing]{Name: "book.allow_key/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var AllowKey = fsm.Command[WantedKey, fsm.Nothing]{
+	Name: "book.allow_key/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Guard: fsm.Guard[WantedKey]{
+		Words: fsm.Words{Title: "Permit for a ledger’s key", Act: "make a key{scopes:Scopes} for the ledger {Ledger}"},
+		Group: "access",
+	},
+}
 
 func allowKey(ctx *fsm.Context, c WantedKey) (fsm.Nothing, error) {
 	if !identity.Operates(ctx, ctx.Actor, Platform) {
@@ -42,6 +49,7 @@ func allowKey(ctx *fsm.Context, c WantedKey) (fsm.Nothing, error) {
 	if err := AllowKey.Agreed(ctx, c); err != nil {
 		return fsm.Nothing{}, err
 	}
+	ctx.NoteChange("ledger", c.Ledger, "may get a key for", strings.Join(c.Scopes, ", "))
 	deleteExpiredKeyPermits(ctx)
 	keyPermits.Put(ctx, keyPermit{Wanted: c, Operator: ctx.Actor.Person(), Until: ctx.Now.Add(KeyPermitLifetime)})
 	return fsm.Nothing{}, nil

@@ -22,14 +22,8 @@ func DescribePayout(r store.Reader, p payment.Payment) Payout {
 	return Payout{State: p, Debit: ledger.NameOf(r, p.Wallet)}
 }
 
-// Status returns the status of the payment, except that a payout which failed because it was cancelled
-// has the status "cancelled".
-func (p *Payout) Status() string {
-	if p.State.Status == payment.Failed && p.State.Reason == payment.Cancelled {
-		return payment.Cancelled
-	}
-	return string(p.State.Status)
-}
+// Status is the status that the ledger API shows.
+func (p *Payout) Status() string { return p.State.LedgerStatus() }
 
 // FindPayout returns a payout of a ledger.
 func FindPayout(r store.Reader, name string, id store.ID) (Payout, error) {

@@ -17,7 +17,30 @@ var decisionRejections = fsm.Rejections{payment.ErrNoPayout, payment.ErrPayoutSt
 
 // ApprovePayout lets a payout above the daily limit go to the bank. Only operators may call it. Under
 // dual control it needs a second operator.
-var ApprovePayout = fsm.Command[OfPayout, Payout]{Name: "book.approve_payout/1", Since: BankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted)}
+var ApprovePayout = fsm.Command[OfPayout, Payout]{
+	Name: "book.approve_payout/1", Since: BankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted),
+	Guard: fsm.Guard[OfPayout]{
+		Words: fsm.Words{
+			Title:   "Approval of a payout",
+			Act:     "approve {ledgerPayout:ID}",
+			Button:  "Pay {sum}",
+			Done:    "Approved {sum}",
+			Warning: "It goes to the bank with the next batch, and is then debited from its account.",
+		},
+		Group:     "money",
+		Operators: fsm.Always[OfPayout],
+		Roles:     []string{identity.Treasurer},
+		Staff:     approvalRule,
+	},
+}
+
+// approvalRule counts the ledger's program, which has ordered the payout, as the first person. Dual control wants two people beside it.
+func approvalRule(r store.Reader, name string, c OfPayout) (fsm.Rule, error) {
+	isRequested := func(p *payment.Payment) bool { return p.Status == payment.Requested }
+	rule, err := payment.PayoutRule(r, name, c.ID, isRequested)
+	rule.People = fsm.TwoUnderDualControl
+	return rule, err
+}
 
 func approvePayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
 	p, err := findPayoutAsOperator(ctx, c.ID)
@@ -29,9 +52,6 @@ func approvePayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
 	case p.State.Waits(ctx):
 		return Payout{}, p.frozenError()
 	}
-	if err := ApprovePayout.Agreed(ctx, c); err != nil {
-		return Payout{}, err
-	}
 	p.State.Approve(ctx)
 	return p, nil
 }
@@ -39,6 +59,21 @@ func approvePayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
 // RejectPayout is like CancelPayout, but an operator calls it. It needs no second operator.
 var RejectPayout = fsm.Command[OfPayout, Payout]{
 	Name: "book.reject_payout/1", Since: BankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted),
+	Guard: fsm.Guard[OfPayout]{
+		Words: fsm.Words{
+			Title:   "Rejection of a payout",
+			Act:     "reject {ledgerPayout:ID}",
+			Button:  "Reject {sum}",
+			Warning: "The money is free again on its account.",
+		},
+		Group: "money",
+		Roles: []string{identity.Treasurer},
+		Staff: rejectionRule,
+	},
+}
+
+func rejectionRule(_ store.Reader, _ string, c OfPayout) (fsm.Rule, error) {
+	return fsm.Rule{Subject: string(c.ID), People: fsm.One, KeepsNote: true}, nil
 }
 
 func rejectPayout(ctx *fsm.Context, c OfPayout) (Payout, error) {

@@ -2,9 +2,12 @@ package book
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"fmt"
 	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
@@ -71,7 +74,35 @@ var (
 )
 
 // Post books a transaction in the acting key's ledger, completely or not at all.
-var Post = fsm.Command[Draft, Booked]{Name: "book.post/1", Since: 2, Rejects: postingRejections}
+var Post = fsm.Command[Draft, Booked]{
+	Name: "book.post/1", Since: 2, Rejects: postingRejections,
+	Guard: fsm.Guard[Draft]{
+		Words: fsm.Words{
+			Title:  "Correcting entry",
+			Act:    "book a correction in the ledger {ledger:Ledger} on {Day}{postings:Postings}",
+			Button: "Book {sum}",
+		},
+		Group: "money",
+		Roles: []string{identity.Accountant},
+		Staff: correctionRule,
+	},
+}
+
+// correctionRule gives equal postings on one day the same subject, so that two accountants who find one mistake correct it once.
+func correctionRule(r store.Reader, name string, d Draft) (fsm.Rule, error) {
+	if d.Force || len(d.Postings) == 0 || d.Day == 0 {
+		return fsm.Rule{}, fsm.ErrNoTask
+	}
+	sum := sha256.Sum256(store.Encode(&Draft{Postings: d.Postings, Day: d.Day}))
+	return fsm.Rule{Subject: fmt.Sprintf("correction %s %x", name, sum), AsKey: true}, checkDayOpen(r, name, d.Day)
+}
+
+func checkDayOpen(r store.Reader, name string, day ledger.Day) error {
+	if day <= ledger.LockOf(r, name).Through {
+		return ErrPeriodClosed
+	}
+	return nil
+}
 
 func post(ctx *fsm.Context, d Draft) (done Booked, err error) {
 	err = withPostingContext(ctx, func(c *postingContext) error {

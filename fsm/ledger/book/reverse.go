@@ -4,7 +4,9 @@ import (
 	"cmp"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/store"
 )
 
 // Reversal is the input of Reverse. Its draft has neither postings nor assertions.
@@ -19,10 +21,33 @@ var ErrReversed = fsm.Reject(fsm.Conflict, "already_reversed")
 
 // Reverse books the postings of a transaction with debit and credit swapped. The reversal has its own value date. A
 // transaction can be reversed only once.
-var Reverse = fsm.Command[Reversal, Transaction]{Name: "book.reverse/1", Since: 2, Rejects: fsm.Rejections{
-	ErrReadOnly, ErrNoTransaction, ErrReversed, ErrInvalid, ErrReference, ErrFuture, ErrPeriodClosed, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
-	ledger.ErrCeiling, ErrHasLine,
-}}
+var Reverse = fsm.Command[Reversal, Transaction]{
+	Name: "book.reverse/1", Since: 2, Rejects: fsm.Rejections{
+		ErrReadOnly, ErrNoTransaction, ErrReversed, ErrInvalid, ErrReference, ErrFuture, ErrPeriodClosed, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+		ledger.ErrCeiling, ErrHasLine,
+	},
+	Guard: fsm.Guard[Reversal]{
+		Words: fsm.Words{
+			Title:   "Reversal",
+			Act:     "reverse transaction {transaction:ID} in the ledger {ledger:Ledger} on {Draft.Day}{postings:Draft.Postings}",
+			Button:  "Reverse the transaction",
+			Warning: "A transaction can be reversed only once.",
+		},
+		Group: "money",
+		Roles: []string{identity.Accountant},
+		Staff: reversalRule,
+	},
+}
+
+// ReversalSubject is the subject of the request that reverses a transaction.
+func ReversalSubject(transaction string) string { return "reversal " + transaction }
+
+func reversalRule(r store.Reader, name string, c Reversal) (fsm.Rule, error) {
+	if c.Force || c.Draft.Day == 0 {
+		return fsm.Rule{}, fsm.ErrNoTask
+	}
+	return fsm.Rule{Subject: ReversalSubject(c.ID), AsKey: true}, checkDayOpen(r, name, c.Draft.Day)
+}
 
 func reverse(ctx *fsm.Context, r Reversal) (reversal Transaction, err error) {
 	var done Booked

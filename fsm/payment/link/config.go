@@ -107,6 +107,11 @@ func (c *Calendar) check() error {
 // checks addresses, keys and the zone.
 var Set = fsm.Command[Config, Link]{
 	Name: "link.set/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrInvalid},
+	Guard: fsm.Guard[Config]{
+		Words:     fsm.Words{Title: "Settings of a bank link", Act: "set the bank link of {Tenant} to send to {Send} and fetch from {Fetch}"},
+		Group:     "money",
+		Operators: fsm.Always[Config],
+	},
 }
 
 func set(ctx *fsm.Context, c Config) (Link, error) {
@@ -122,9 +127,6 @@ func set(ctx *fsm.Context, c Config) (Link, error) {
 	l, known := Of(ctx, c.Tenant)
 	if !known && len(All(ctx)) >= MaxLinks {
 		return Link{}, Invalid("a cluster may have %d links", MaxLinks)
-	}
-	if err := Set.Agreed(ctx, c); err != nil {
-		return Link{}, err
 	}
 	if !bytes.Equal(store.Encode(&c.Calendar), store.Encode(&l.Config.Calendar)) {
 		l.Served = ctx.Clock // The past cut-offs of a new calendar were not missed.

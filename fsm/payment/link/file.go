@@ -1,10 +1,14 @@
 package link
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -49,6 +53,8 @@ type File struct {
 	DebitWaits bool `cbor:"7,keyasint,omitempty"`
 	// Preview says what a held file would have booked when it was fetched. It is encrypted.
 	Preview string `cbor:"8,keyasint,omitempty" since:"4"`
+	// Plan says that line by line. An accepted file has it only if its import is tied to it.
+	Plan payment.PlanID `cbor:"9,keyasint,omitempty" since:"5"`
 }
 
 func (f *File) fits() bool {
@@ -78,6 +84,22 @@ var (
 func StatusOf(r store.Reader, tenant string, h Hash) FileStatus {
 	f, _ := files.Get(r, fileAt(tenant, h))
 	return f.Status
+}
+
+// AgreedPlan returns the plan to which the import of an accepted content is tied, if there is one.
+func AgreedPlan(r store.Reader, tenant string, h Hash) payment.PlanID {
+	f, _ := files.Get(r, fileAt(tenant, h))
+	return f.Plan
+}
+
+// WaitingFile returns a content that is held or refused. It is zero for any other.
+func WaitingFile(r store.Reader, c Acceptance) File {
+	for _, f := range Waiting(r, c.Tenant) {
+		if f.SHA256 == c.Hash {
+			return f
+		}
+	}
+	return File{}
 }
 
 // LatestImports returns up to so many imported files, the newest first.
@@ -117,7 +139,30 @@ type Acceptance struct {
 }
 
 // Accept allows the import of exactly one content that is held, and asks for a fetch.
-var Accept = fsm.Command[Acceptance, Link]{Name: "link.accept/1", Since: 3, Rejects: ofLink.And(ErrNotHeld)}
+var Accept = fsm.Command[Acceptance, Link]{
+	Name: "link.accept/1", Since: 3, Rejects: ofLink.And(ErrNotHeld),
+	Guard: fsm.Guard[Acceptance]{
+		Words: fsm.Words{
+			Title:   "Acceptance of a bank file",
+			Act:     "accept the bank’s file {Hash} for {Tenant}",
+			Button:  "Accept the file",
+			Warning: "The link imports it with its next fetch. Its credits become money that can be spent.",
+		},
+		Group:     "money",
+		Operators: fsm.Always[Acceptance],
+		Roles:     []string{identity.Treasurer},
+		Staff:     waitingFileRule,
+	},
+}
+
+func waitingFileRule(r store.Reader, _ string, c Acceptance) (fsm.Rule, error) {
+	rule := fsm.Rule{Subject: payment.FileSubject(c.Tenant, string(c.Hash))}
+	isListed := slices.ContainsFunc(Waiting(r, c.Tenant), func(f File) bool { return f.SHA256 == c.Hash })
+	if !isListed || StatusOf(r, c.Tenant, c.Hash) == Accepted {
+		return rule, ErrNotWaiting
+	}
+	return rule, nil
+}
 
 func accept(ctx *fsm.Context, c Acceptance) (Link, error) {
 	l, err := linkFor(ctx, fsm.Operator, c.Tenant)
@@ -125,13 +170,19 @@ func accept(ctx *fsm.Context, c Acceptance) (Link, error) {
 		return Link{}, err
 	}
 	isMeant := func(f File) bool { return f.SHA256 == c.Hash && f.Status == Held }
-	if !slices.ContainsFunc(Waiting(ctx, c.Tenant), isMeant) {
+	waiting := Waiting(ctx, c.Tenant)
+	at := slices.IndexFunc(waiting, isMeant)
+	if at < 0 {
 		return Link{}, ErrNotHeld
 	}
-	if err := Accept.Agreed(ctx, c); err != nil {
-		return Link{}, err
+	accepted := File{Tenant: c.Tenant, SHA256: c.Hash, Status: Accepted}
+	byTwo := ctx.Approver != "" || settings.DualControl.Of(ctx)
+	if byTwo && settings.ApprovalsBind.On(ctx) {
+		accepted.Plan = waiting[at].Plan
 	}
-	files.Put(ctx, File{Tenant: c.Tenant, SHA256: c.Hash, Status: Accepted})
+	// An operator who repeats an acceptance does not free the file from its plan.
+	accepted.Plan = cmp.Or(AgreedPlan(ctx, c.Tenant, c.Hash), accepted.Plan)
+	files.Put(ctx, accepted)
 	l.Fetching.Asked++
 	links.Put(ctx, l)
 	return l, nil
@@ -139,7 +190,22 @@ func accept(ctx *fsm.Context, c Acceptance) (Link, error) {
 
 // Dismiss ends the wait of one content that is held or refused, and asks for a fetch, which removes its
 // original. It takes two people under dual control, because the file may state money that nobody books then.
-var Dismiss = fsm.Command[Acceptance, Link]{Name: "link.dismiss/1", Since: 4, Rejects: ofLink.And(ErrNotWaiting)}
+var Dismiss = fsm.Command[Acceptance, Link]{
+	Name: "link.dismiss/1", Since: 4, Rejects: ofLink.And(ErrNotWaiting),
+	Guard: fsm.Guard[Acceptance]{
+		Words: fsm.Words{
+			Title:   "Dismissal of a bank file",
+			Act:     "dismiss the bank’s file {Hash} for {Tenant}",
+			Button:  "Dismiss the file",
+			Warning: "Nothing in it is booked, and the link removes it from the bank’s folder.",
+			Grave:   true,
+		},
+		Group:     "money",
+		Operators: fsm.Always[Acceptance],
+		Roles:     []string{identity.Treasurer},
+		Staff:     waitingFileRule,
+	},
+}
 
 func dismiss(ctx *fsm.Context, c Acceptance) (Link, error) {
 	l, err := linkFor(ctx, fsm.Operator, c.Tenant)
@@ -149,9 +215,6 @@ func dismiss(ctx *fsm.Context, c Acceptance) (Link, error) {
 	isMeant := func(f File) bool { return f.SHA256 == c.Hash }
 	if !c.Hash.Valid() || !slices.ContainsFunc(Waiting(ctx, c.Tenant), isMeant) {
 		return Link{}, ErrNotWaiting
-	}
-	if err := Dismiss.Agreed(ctx, c); err != nil {
-		return Link{}, err
 	}
 	files.Put(ctx, File{Tenant: c.Tenant, SHA256: c.Hash, Status: Dismissed})
 	l.Fetching.Asked++
@@ -171,6 +234,7 @@ func recordImport(ctx *fsm.Context, f File) (fsm.Nothing, error) {
 	}
 	if StatusOf(ctx, f.Tenant, f.SHA256) != Imported {
 		f.At = ctx.Now
+		f.Plan = AgreedPlan(ctx, f.Tenant, f.SHA256)
 		files.Put(ctx, f)
 	}
 	return fsm.Nothing{}, nil

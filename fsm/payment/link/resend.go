@@ -42,7 +42,14 @@ type Resending struct {
 }
 
 // Resend lets a batch leave once more, with the same content, as soon as the link runs.
-var Resend = fsm.Command[Resending, Batch]{Name: "link.resend/1", Since: 3, Rejects: ofLink.And(ErrChanged, ErrBatchState)}
+var Resend = fsm.Command[Resending, Batch]{
+	Name: "link.resend/1", Since: 3, Rejects: ofLink.And(ErrChanged, ErrBatchState),
+	Guard: fsm.Guard[Resending]{
+		Words:     fsm.Words{Title: "Second sending of a batch", Act: "let the bank link of {Tenant} send batch {Number} again"},
+		Group:     "money",
+		Operators: fsm.Always[Resending],
+	},
+}
 
 func resend(ctx *fsm.Context, c Resending) (Batch, error) {
 	if _, err := linkFor(ctx, fsm.Operator, c.Tenant); err != nil {
@@ -65,8 +72,8 @@ func resend(ctx *fsm.Context, c Resending) (Batch, error) {
 	if err := cmp.Or(b.CheckPayouts(ctx), refuseStopped(&stops)); err != nil {
 		return Batch{}, err
 	}
-	if err := Resend.Agreed(ctx, c); err != nil {
-		return Batch{}, err
+	for _, p := range payment.InBatch(ctx, c.Tenant, c.Number) {
+		ctx.NoteObject(p.Show())
 	}
 	b.Resends++
 	b.Epoch = c.Epoch

@@ -2,6 +2,7 @@ package link
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/store"
 )
@@ -19,6 +20,11 @@ type Starting struct {
 // restore it waits for payment.ResumeExports, also where exports by hand do not.
 var Start = fsm.Command[Starting, Link]{
 	Name: "link.start/1", Since: 3, Rejects: ofLink.And(ErrChanged, ErrInvalid, payment.ErrPaused),
+	Guard: fsm.Guard[Starting]{
+		Words:     fsm.Words{Title: "Start of a bank link", Act: "start the bank link of {Tenant}"},
+		Group:     "money",
+		Operators: fsm.Always[Starting],
+	},
 }
 
 func start(ctx *fsm.Context, c Starting) (Link, error) {
@@ -32,9 +38,6 @@ func start(ctx *fsm.Context, c Starting) (Link, error) {
 		return Link{}, payment.ErrPaused.With(fsm.Text("reason", "First run coffer payment resume --tenant "+c.Tenant))
 	case len(c.Lost) > MaxLost:
 		return Link{}, Invalid("a start takes up to %d batches that a restore has lost", MaxLost)
-	}
-	if err := Start.Agreed(ctx, c); err != nil {
-		return Link{}, err
 	}
 	for _, lost := range c.Lost {
 		b, isLost := lost.batch(ctx, c.Tenant)
@@ -69,7 +72,21 @@ type Named struct {
 }
 
 // Stop takes one person, and works while writes are frozen. A batch that is Sending may still leave.
-var Stop = fsm.Command[Named, Link]{Name: "link.stop/1", Since: 3, System: true, Rejects: ofLink}
+var Stop = fsm.Command[Named, Link]{
+	Name: "link.stop/1", Since: 3, System: true, Rejects: ofLink,
+	Guard: fsm.Guard[Named]{
+		Words: fsm.Words{
+			Title:   "Stop of a bank link",
+			Act:     "stop the bank link of {Tenant}",
+			Button:  "Stop the link",
+			Warning: "It sends and fetches nothing more, but a batch that is being sent may still leave. Only operators start it again.",
+			Grave:   true,
+		},
+		Group: "money",
+		Roles: []string{identity.Treasurer},
+		Staff: func(store.Reader, string, Named) (fsm.Rule, error) { return fsm.Rule{People: fsm.One}, nil },
+	},
+}
 
 func stop(ctx *fsm.Context, c Named) (Link, error) {
 	l, err := linkFor(ctx, fsm.Operator, c.Tenant)

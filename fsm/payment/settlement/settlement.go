@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -18,6 +19,12 @@ type creditLimit struct {
 	Tenant   string        `cbor:"1,keyasint"`
 	Currency string        `cbor:"2,keyasint"`
 	Amount   ledger.Amount `cbor:"3,keyasint,omitempty"`
+}
+
+// Show is what a second person sees of it.
+func (l *creditLimit) Show() fsm.Object {
+	limit := fsm.Field{Name: "credit limit", Value: money.Text(l.Amount, l.Currency)}
+	return fsm.Object{Kind: fsm.AccountKind, ID: string(Account(l.Tenant, l.Currency)), Fields: []fsm.Field{limit}}
 }
 
 type ofTenant = store.Pair[store.Text, store.Text]

@@ -95,7 +95,7 @@ func listLine(ctx *fsm.Context, tenant string, line Report) error {
 	}
 	e.Status, e.Report.Transaction = approval.Approved, line.Transaction
 	entries.Put(ctx, e)
-	return approval.Conclude(ctx, e.Wish, e.Status)
+	return approval.Conclude(ctx, e.Wish, e.Status, nil)
 }
 
 // Decision is the input of DecideEntry.
@@ -121,17 +121,18 @@ func decideEntry(ctx *fsm.Context, c Decision) (Entry, error) {
 		return Entry{}, ErrNoEntry
 	}
 	e.Status, e.DecidedBy, e.Remarks = approval.Rejected, serial.Of(ctx, store.ID(ctx.Actor.ID)), c.Remarks
+	var act func() error
 	if c.Approve {
 		e.Status = approval.Approved
-	}
-	if err := approval.Conclude(ctx, e.Wish, e.Status); err != nil {
-		return Entry{}, err
+		act = func() error { return e.Report.book(ctx) }
 	}
 	payment.Withhold(ctx, e.Payment, -1)
-	if c.Approve {
-		if err := e.Report.book(ctx); err != nil {
-			return Entry{}, err
-		}
+	err := approval.Conclude(ctx, e.Wish, e.Status, act)
+	if approval.ErrStale.Is(err) { // The contract has one answer for an entry that can only be rejected.
+		err = approval.ErrDecided
+	}
+	if err != nil {
+		return Entry{}, err
 	}
 	entries.Put(ctx, e)
 	return e, nil

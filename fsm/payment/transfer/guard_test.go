@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
@@ -112,4 +113,18 @@ func TestTheTreasuryOfAnAppTakesOverWhatComesBackToADeletedHolder(t *testing.T) 
 	f.Equal(bank.Submit(f.Bank, transfer.Send, order), error(holder.ErrNotActive))
 	bank.By(f.Bank, f.Server, transfer.Send, order)
 	f.Equal([]any{f.Funds(own).Available, listed()}, []any{ledger.Amount(110), 0})
+}
+
+func TestAnEntryIsStaleOnceTheBankHasAnsweredOnItsPayout(t *testing.T) {
+	f := start(t)
+	sent := f.send()
+	bank.By(f.Bank, operator, payment.ExportPayouts, payment.Export{Tenant: identity.VaultsPay})
+	entry := bank.By(f.Bank, f.Server, transfer.ReportEntry, f.says(transfer.Returned, sent.UUID, "letter"))
+	paid := payment.Verdict{Payout: entry.Payment, Finding: payment.Paid}
+	bank.By(f.Bank, operator, payment.RecordVerdicts, payment.Verdicts{Tenant: identity.VaultsPay, Rows: []payment.Verdict{paid}})
+
+	f.As(f.Second)
+	_ = fsmtest.Rejects(f.Machine, transfer.DecideEntry, transfer.Decision{Entry: entry.Number, Approve: true}, approval.ErrDecided)
+	f.Equal(f.Funds(f.ann.Number).Available, ledger.Amount(890))
+	f.Equal(f.decide(transfer.Decision{Entry: entry.Number}).Status, approval.Rejected)
 }

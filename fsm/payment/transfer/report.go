@@ -34,7 +34,11 @@ func reportEntry(ctx *fsm.Context, c Report) (Entry, error) {
 	if err != nil {
 		return Entry{}, err
 	}
-	w := approval.Await(ctx, string(c.Type))
+	tried := c
+	w, err := approval.Await(ctx, string(c.Type), func() error { return tried.book(ctx) })
+	if err != nil {
+		return Entry{}, err
+	}
 	e := Entry{Tenant: a.Tenant, Report: c, Status: w.Status, Wish: w.ID, Payment: fact.Of.ID, RequestedBy: serial.Of(ctx, w.AskedBy)}
 	e.add(ctx)
 	payment.Withhold(ctx, e.Payment, 1)

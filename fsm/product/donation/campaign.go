@@ -9,6 +9,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/store"
 )
 
@@ -167,3 +168,11 @@ var (
 	ErrNoActivePool   = fsm.Reject(fsm.NotFound, "active_pool_not_found")
 	ErrNoPausedPool   = fsm.Reject(fsm.NotFound, "paused_pool_not_found_or_empty")
 )
+
+// Show leaves out what was raised, so further donations make no request stale.
+func (k *Campaign) Show() fsm.Object {
+	return fsm.Object{Kind: "campaign", ID: string(k.ID), Fields: []fsm.Field{
+		{Name: "title", Value: k.Texts.Title, Format: fsm.AsEncrypted},
+		{Name: "paid out", Value: money.Text(k.PaidOut, k.Currency)},
+	}}
+}

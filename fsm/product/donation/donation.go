@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/store"
 )
 
@@ -62,3 +63,11 @@ func (d *Donation) members() []ledger.Member {
 
 // whole is the donation with what a pool has added.
 func (d *Donation) whole() ledger.Amount { return d.Amount + d.Match }
+
+// Show is what a second person sees of it.
+func (d *Donation) Show() fsm.Object {
+	return fsm.Object{Kind: "donation", ID: string(d.ID), Fields: []fsm.Field{
+		{Name: "amount", Value: money.Text(d.Amount, d.Currency)},
+		fsm.Flag("refunded", d.RefundedAt != 0),
+	}}
+}

@@ -55,8 +55,8 @@ func offerForLine(v *console.Visit, u payment.Unmatched, c *console.Card) {
 		c.Note = "If a customer has announced it, credit their deposit under “Waiting for the bank”."
 	}
 	c.Acts = append(c.Acts, console.Ask{
-		Open: "Close…", Question: console.Text("Close this line? No balance changes, and it can never be credited. %v", whenItCounts(v)),
+		Open: "Dismiss…", Question: console.Text("Dismiss this line? No balance changes, and it can never be credited. %v", whenItCounts(v)),
 		Fields: []console.Field{{Name: "reason", Label: "What was done", Hint: "Such as: sent back to the payer. Staff and auditors will read this."}},
-		Button: "Close line", Request: decision("unmatched", u.ID, "end", nil), Done: "<b>Closed the line.</b>", Refused: "Not closed",
+		Button: "Dismiss the line", Request: decision("unmatched", u.ID, "end", nil), Done: "<b>Dismissed the line.</b>", Refused: "Not dismissed",
 	})
 }

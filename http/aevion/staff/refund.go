@@ -79,7 +79,7 @@ func (r *refund) fee() ledger.Amount { return -r.paid.Legs[0].Net - r.paid.Legs[
 
 func (r *refund) fill(v *console.Visit, c *console.Card) {
 	original := entryOf(r.Transaction, console.Words(r.paid.Kind)+" of "+console.Sum(r.paid.Amount, r.Currency))
-	c.Facts = console.Facts{console.F("Reason", v.People.Text(r.Reason)), console.F("Payment", console.Text("%v %v", original, v.When(r.paid.At)))}
+	c.Facts = append(c.Facts, console.F("Payment", console.Text("%v %v", original, v.When(r.paid.At))))
 	before := wallet.RefundedOf(v.View, &r.paid)
 	c.Check(before > 0, console.Text("%v of this payment were refunded before", console.Sum(before, r.Currency)), "Nothing of this payment was refunded before")
 	c.Check(r.left == 0 || r.Amount > r.left, "This much can no longer be refunded", "")
@@ -139,27 +139,15 @@ func (r *refund) ask(v *console.Visit, open, what string, fields ...console.Fiel
 	}
 }
 
-func refundWish(v *console.Visit, act approval.Act) wish {
+func checkRefunds(v *console.Visit, act approval.Act, c *console.Card) {
 	in := approval.InputOf(act, wallet.IssueRefunds)
-	if in.Each {
-		return bulkWish(v, in.Rows)
+	if !in.Each {
+		r, _ := refundOf(v, in.Rows[0]) // an unknown one would not have become a wish
+		r.fill(v, c)
+		return
 	}
-	r, _ := refundOf(v, in.Rows[0]) // an unknown one would not have become a wish
-	return wish{
-		title: r.title(v), sum: console.ValueOf(r.Amount, r.Currency), button: "Refund " + r.sum(), done: "Refunded " + r.sum(), rest: r.way(v), next: movesAtOnce,
-		parties: r.parties(), fill: func(c *console.Card) { r.fill(v, c) },
-	}
-}
-
-func bulkWish(v *console.Visit, orders []wallet.RefundOrder) wish {
-	count := console.Count(len(orders), "refund", "refunds")
-	return wish{
-		title: "List of " + count, button: "Approve " + count, done: "Approved " + count, rest: "as far as each can be made", next: movesAtOnce,
-		fill: func(c *console.Card) {
-			for i, order := range orders {
-				listRefund(v, "Refund "+console.Number(i+1), order, c)
-			}
-		},
+	for i, order := range in.Rows {
+		listRefund(v, "Refund "+console.Number(i+1), order, c)
 	}
 }
 

@@ -49,33 +49,19 @@ func fillReview(v *console.Visit, k donation.Campaign, c *console.Card) {
 	c.Note = "Nobody can donate until someone decides."
 }
 
-func disbursementWish(v *console.Visit, act approval.Act) wish {
+func checkDisbursement(v *console.Visit, act approval.Act, c *console.Card) {
 	in := approval.InputOf(act, donation.DisburseCampaign)
 	k, _ := donation.Find(v.View, v.Actor(), in.ID)
-	sum := console.Sum(in.Amount, k.Currency)
-	return wish{
-		title: "Payment out of “" + v.People.Text(k.Texts.Title) + "”", sum: console.ValueOf(in.Amount, k.Currency),
-		button: "Pay " + sum, done: "Paid " + sum, rest: console.Text("to %v", publicPerson(v, k.Organizer)), next: movesAtOnce,
-		fill: func(c *console.Card) {
-			c.Facts = console.Facts{console.F("Organizer", publicPerson(v, k.Organizer)), console.F("Memo", v.People.Text(in.Memo))}
-			checkTreasury(&k, in.Amount, c)
-		},
-	}
+	c.Facts = append(c.Facts, console.F("Organizer", publicPerson(v, k.Organizer)))
+	checkTreasury(&k, in.Amount, c)
 }
 
-func donationWish(v *console.Visit, act approval.Act) wish {
+func checkDonation(v *console.Visit, act approval.Act, c *console.Card) {
 	in := approval.InputOf(act, donation.RefundDonation)
 	d, k, _ := donation.Receipt(v.View, v.Actor(), in.ID)
-	sum := console.Sum(d.Amount, d.Currency)
-	return wish{
-		title: "Refund of a donation to “" + v.People.Text(k.Texts.Title) + "”", sum: console.ValueOf(d.Amount, d.Currency),
-		button: "Refund " + sum, done: "Refunded " + sum, rest: "to the donor", next: movesAtOnce,
-		fill: func(c *console.Card) {
-			c.Facts = console.Facts{console.F("Reason", v.People.Text(in.Reason)), console.F("Donation", console.Text("%v, given %v", console.Mono(d.ID), v.When(d.CreatedAt)))}
-			c.Check(d.RefundedAt != 0, "It has been refunded since", "It was not refunded before")
-			checkTreasury(&k, d.Amount+d.Match, c)
-		},
-	}
+	c.Facts = append(c.Facts, console.F("Donation", console.Text("%v, given %v", console.Mono(d.ID), v.When(d.CreatedAt))))
+	c.Check(d.RefundedAt != 0, "It has been refunded since", "It was not refunded before")
+	checkTreasury(&k, d.Amount+d.Match, c)
 }
 
 func checkTreasury(k *donation.Campaign, leaving ledger.Amount, c *console.Card) {

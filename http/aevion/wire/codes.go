@@ -24,6 +24,7 @@ var Codes = api.Codes{
 	"kyc_required":            {Status: http.StatusForbidden, Message: "This month's outgoing sum needs a completed KYC."},
 	"payment_ref_conflict":    {Status: http.StatusConflict, Message: "The reference was used for another payment."},
 	"unsupported_currency":    {Status: http.StatusBadRequest, Message: "Wallets of this currency are not offered."},
+	"approval_stale":          {Status: http.StatusConflict, Message: "The facts have changed since this was asked for. Reject it, and ask anew."},
 	"requester_not_permitted": {Status: http.StatusForbidden, Message: "The person who has asked for this is suspended, or has lost the role or the second factor for it. It can only be rejected."},
 	"second_person_required":  {Status: http.StatusForbidden, Message: "Somebody else has to decide this."},
 

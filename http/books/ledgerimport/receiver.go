@@ -184,7 +184,7 @@ func (f *sorting) hasAccount(a *Account) (known bool, fault Fault) {
 		fault = faultOf("%s has another overdraft in the ledger, and an import changes no account", a.Name)
 	case a.Ceiling != nil && *a.Ceiling != book.CeilingOf(&has):
 		fault = faultOf("%s has another ceiling in the ledger, and an import changes no account", a.Name)
-	case a.Frozen && has.Flags&(ledger.Frozen|ledger.Closed) == 0:
+	case a.Frozen && has.Flags&(ledger.Freezes|ledger.Closed) == 0:
 		fault = faultOf("%s is open in the ledger, and an import changes no account: freeze it first", a.Name)
 	}
 	return known, fault

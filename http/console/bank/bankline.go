@@ -1,58 +1,118 @@
 package bank
 
 import (
+	"cmp"
 	"iter"
+	"slices"
 
+	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/clerk"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
+	"coffer/fsm/payment/link"
 	"coffer/http/console"
+	"coffer/http/console/tasks"
+	"coffer/http/personal"
 	"coffer/store"
 )
 
+// offerer adds a surface's own acts to the card of a line.
+type offerer = func(*console.Visit, payment.Unmatched, *console.Card)
+
 // LineQueues are the lines of a platform's statements that fit no payment, the requests to clear
 // them, and their returns. A surface may offer more on the card of a line; offer may be nil.
-func LineQueues(platform string, offer func(*console.Visit, payment.Unmatched, *console.Card)) []console.Queue {
+func LineQueues(platform string, offer offerer) []console.Queue {
 	home, roles := payment.Clearers(platform)
-	return []console.Queue{lineQueue(platform, roles, offer), clearingQueue(platform, home, roles), returnQueue(platform, roles)}
+	scan := func(v *console.Visit, after store.Cursor) iter.Seq2[store.Cursor, payment.Unmatched] {
+		return payment.AllUnmatched(v.View, platform, true, after)
+	}
+	clears := func(w *approval.Wish) bool { return approval.InputOf(w.Act, payment.ClearLine).Tenant == platform }
+	return []console.Queue{LineQueue(roles, offer, scan), tasks.Queue(home, roles, clears), returnQueue(platform, roles)}
 }
 
-func lineQueue(platform string, roles []string, offer func(*console.Visit, payment.Unmatched, *console.Card)) console.Queue {
+// LineQueue is the waiting lines that a scan visits, the newest first.
+func LineQueue(roles []string, offer offerer, scan func(*console.Visit, store.Cursor) iter.Seq2[store.Cursor, payment.Unmatched]) console.Queue {
 	return console.QueueOf[payment.Unmatched]{
-		Kind: "Unmatched lines", Roles: roles,
+		Kind: "Unmatched lines", Roles: roles, Head: lineHead,
 		Index: &console.Dated[payment.Unmatched]{
-			Scan: func(v *console.Visit, after store.Cursor) iter.Seq2[store.Cursor, payment.Unmatched] {
-				return payment.AllUnmatched(v.View, platform, true, after)
-			},
-			At: func(u payment.Unmatched) store.Time { return u.At },
+			Scan: scan,
+			At:   func(u payment.Unmatched) store.Time { return u.At },
 			Get: func(v *console.Visit, id store.ID) (payment.Unmatched, bool) {
-				return payment.GetUnmatched(v.View, platform, id)
+				u := payment.UnmatchedByID(v.View, id)
+				return u, u.ID != ""
 			},
 		},
 		Value: func(_ *console.Visit, u payment.Unmatched) console.Value {
 			return console.ValueOf(u.Amount, u.Currency)
 		},
 		Matter: func(v *console.Visit, u payment.Unmatched) console.Matter {
-			if v.Booking(platform, u.ID) || v.Booking(platform, store.ID(u.External)) {
+			if isAsked(v, &u) {
 				return console.Matter{}
 			}
 			return console.Matter{ID: u.ID, Since: u.At, Others: u.Held(v.View, payment.AsReturn)}
 		},
-		Head: func(v *console.Visit, u payment.Unmatched) console.Card {
-			return console.Card{
-				Title: console.Text("Unmatched %v %v", console.Side(u.Debit), u.External), Sum: console.Amount(u.Amount, u.Currency),
-				Asked: console.Text("Stated %v. No balance has changed.", v.When(u.At)),
-			}
-		},
 		Fill: func(v *console.Visit, u payment.Unmatched, c *console.Card) {
-			v.DescribeLine(u, c)
-			if u.Held(v.View, payment.AsCredit) {
-				offerWhileHeld(v, u, c)
-				return
-			}
-			Suggest(v, u, c)
-			offerClearing(v, u, c)
-			if offer != nil {
+			fillLine(v, u, c, formOptions{rows: 1})
+			if offer != nil && !u.Held(v.View, payment.AsCredit) {
 				offer(v, u, c)
 			}
+			if u.Rail == payment.Bank && slices.Contains(bankAccounts(v), u.Tenant) {
+				c.Note += console.Text(" %v", console.Link(ReconcilePath(v, u.Tenant, u.ID), "Search, split or combine it"))
+			}
 		},
+	}
+}
+
+func isAsked(v *console.Visit, u *payment.Unmatched) bool {
+	return tasks.IsAsked(v, string(u.ID)) || v.Booking(u.Tenant, u.ID) || v.Booking(u.Tenant, store.ID(u.External))
+}
+
+func lineHead(v *console.Visit, u payment.Unmatched) console.Card {
+	title := "Unmatched " + console.Side(u.Debit) + " " + u.External
+	if payment.IsBound(v.View, u.Tenant) {
+		title += " of " + u.Tenant
+	}
+	if _, said := v.Stated(u); said.Name != "" {
+		title += ": " + said.Name
+	}
+	return console.Card{
+		Title: console.Plain(title), Sum: console.Amount(u.Amount, u.Currency), Asked: console.Text("Stated %v. No balance has changed.", v.When(u.At)),
+	}
+}
+
+// checkRequest adds what the bank has stated to the card of a request about a file or a line.
+func checkRequest(v *console.Visit, w *approval.Wish, e *fsm.Effects, c *console.Card) {
+	t := tasks.TaskIn(w)
+	held := link.WaitingFile(v.View, cmp.Or(clerk.InputOf(&t, link.Accept), clerk.InputOf(&t, link.Dismiss)))
+	subject, _ := tasks.Subject(e)
+	u, isLine := payment.FindUnmatched(v.View, subject.Tenant, payment.Bank, subject.ID)
+	switch {
+	case t.Command == payment.AllowFile.Name:
+		fillUpload(v, &t, c)
+	case held.SHA256 != "":
+		fillHeldFile(v, &held, c)
+	case isLine:
+		v.DescribeLine(u, c)
+		checkClearing(v, &u, &t, e, c)
+	}
+}
+
+func checkClearing(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm.Effects, c *console.Card) {
+	var debited []store.ID
+	for _, m := range e.Postings {
+		debited = append(debited, m.Debit)
+	}
+	v.CheckRecallBearer(u, c, debited...)
+	order := clerk.InputOf(t, payment.ClearLine)
+	named, _ := payment.Get(v.View, u.Tenant, u.Payment)
+	isPaid := named.Direction == payment.Out && named.Status == payment.Settled
+	c.Check(isPaid && order.As == payment.AsDebit, "It names a payout that the customer has paid for. Agree only if the bank has paid it twice", "")
+	if payer := cmp.Or(order.Payer, clerk.InputOf(t, book.BookLine).Payer); payer != "" {
+		_, said := v.Stated(*u)
+		from, _, _ := money.ReadAccount(said.Account) // One that cannot be read equals none.
+		isOther := from != personal.Value[payment.BankAccount](v.People, payer).Number
+		c.Check(isOther, "The bank has not stated that the money came from this account. Check it before you agree", "")
 	}
 }

@@ -34,15 +34,15 @@ func TestTwoPeopleCreditALineToACustomer(t *testing.T) {
 	if _, err := o.Operator.ChangeUser(t.Context(), "verify", identity.AEVION, o.Ann.ID, ""); err != nil {
 		t.Fatal(err)
 	}
-	form.Presses("Credit 7.00 KZT", "payee", " Ann@Example.org", "reason", pagetest.Hostile).Reads("A second person has to agree", "Nothing waits for you").
-		Follows("Clearing credit GIFT").Reads("This waits for another person").Lacks("Approve…")
+	form.Presses("Credit 7.00 KZT", "payee", " Ann@Example.org", "note", pagetest.Hostile).Reads("A second person has to agree", "Nothing waits for you").
+		Follows("Clearing of a bank line: GIFT").Reads("This waits for another person").Lacks("Approve…")
 	if list := string(o.Send(http.MethodGet, o.Timur, "/api/qpaynet/admin/approvals", nil)); strings.Contains(list, "apr_") {
 		t.Errorf("the API lists what only the console can show: %s", list)
 	}
 	timur.Get(consoletest.WaitingPath).Reads("1 decision waits").Presses("Reject request").Reads("Unmatched credit GIFT").Presses("Credit 7.00 KZT", "payee", o.Ann.ID)
-	card := dana.Get(consoletest.WaitingPath).Reads("timur asked", "Credit to ann "+o.Ann.Email, o.WalletID)
+	card := dana.Get(consoletest.WaitingPath).Reads("timur asked", "funding:aevion:KZT:bank ann ("+o.WalletID+") 7.00 KZT")
 	for range 2 {
-		card.Presses("Credit 7.00 KZT").Reads("Credited 7.00 KZT to ann", "Nothing waits for you")
+		card.Presses("Credit 7.00 KZT").Reads("Credited 7.00 KZT", "GIFT", "Nothing waits for you")
 	}
 	consoletest.BankStates(o.Bank, identity.AEVION, "GIFT,700,KZT,for Ann")
 	dana.Get(consoletest.WaitingPath).Reads("Nothing waits for you")
@@ -58,7 +58,7 @@ func TestTwoOperatorsCreditALineToAPartnerWhateverAEVIONAllows(t *testing.T) {
 	consoletest.BankStates(b, identity.Qash, "WIRE-1,5000000,COP,no reference")
 
 	ana.Get(consoletest.WaitingPath).Presses("Credit 50,000.00 COP", "payee", partner).Reads("Nothing waits for you").Follows("Clearing").Lacks("Approve…")
-	ben.Get(consoletest.WaitingPath).Reads("ana asked", "The settlement balance of "+pagetest.Hostile).Presses("Credit 50,000.00 COP").Reads("Credited", "Nothing waits for you")
+	ben.Get(consoletest.WaitingPath).Reads("ana asked", pagetest.Hostile+" (settlement:"+partner+":COP) 50,000.00 COP").Presses("Credit 50,000.00 COP").Reads("Credited", "Nothing waits for you")
 	ben.Get("/console/partners/" + partner).Reads("50,000.00")
 }
 
@@ -70,8 +70,8 @@ func TestAReturnedLineLeavesInTheNextFileAndWaitsAgainIfItComesBack(t *testing.T
 	dana.Get(consoletest.WaitingPath).Presses("Return 7.00 KZT", "name", "Eva Example", "account", "DE89 3704 0044 0532 0130 01").Reads("Not cleared", "check digits").
 		Presses("Return 7.00 KZT", "account", "de89 3704 0044 0532 0130 00", "bic", "no").Reads("Not cleared", "must be a BIC").
 		Presses("Return 7.00 KZT", "bic", "").Reads("A second person has to agree")
-	timur.Get(consoletest.WaitingPath).Reads("Return to Eva Example", payerIBAN, "Return of your transfer", "has not stated that the money came from this account").
-		Presses("Return 7.00 KZT").Reads("Approved the return of 7.00 KZT to Eva Example", "Waiting for the bank").
+	timur.Get(consoletest.WaitingPath).Reads("Payee: Eva Example", payerIBAN, "Return of your transfer", "has not stated that the money came from this account").
+		Presses("Return 7.00 KZT").Reads("Approved the return of 7.00 KZT", "Waiting for the bank").
 		Follows("Return of credit STRAY").Reads("It leaves with the next")
 	if list := string(o.Send(http.MethodGet, o.Dana, "/api/qpaynet/admin/payouts", nil)); strings.Contains(list, "po_") {
 		t.Errorf("a return is among the payouts of customers: %s", list)
@@ -95,9 +95,9 @@ func TestChargesAndInterestAreBookedForThreeBankAccounts(t *testing.T) {
 	for _, tenant := range []string{identity.AEVION, identity.Qash, identity.VaultsPay} {
 		consoletest.BankStates(o.Bank, tenant, "FEE,-900,USD,account fee\nINTEREST,50,USD,interest\nNOTHING,-1,USD,a test of the bank")
 		dana.Get(consoletest.WaitingPath).Follows("Unmatched debit FEE").Lacks("Return…", "Credit to").Presses("Book 9.00 USD as a charge").
-			Presses("Book 0.50 USD as interest earned").Presses("Close line", "reason", "taken back").Reads("Nothing waits for you")
-		timur.Get(consoletest.WaitingPath).Reads("3 decisions wait", "Debit bank-charges:"+tenant+":USD Credit bank:"+tenant+":USD", "taken back").
-			Presses("Book 9.00 USD").Presses("Book 0.50 USD").Presses("Close line").Reads("Nothing waits for you")
+			Presses("Book 0.50 USD as interest").Presses("Dismiss the line", "note", "taken back", "reason", "taken back").Reads("Nothing waits for you")
+		timur.Get(consoletest.WaitingPath).Reads("3 decisions wait", "bank-charges:"+tenant+":USD bank:"+tenant+":USD 9.00 USD", "taken back").
+			Presses("Book 9.00 USD").Presses("Book 0.50 USD").Presses("Dismiss the line").Reads("Nothing waits for you")
 	}
 	supply := dana.Get("/console/supply").Reads("The books hold what we owe")
 	if got := strings.Count(supply.Text, "less charges and card fees USD −8.50"); got != 3 {

@@ -1,172 +1,187 @@
 package bank
 
 import (
-	"cmp"
-	"iter"
+	"fmt"
+	"slices"
+	"strings"
 
+	"coffer/fsm"
+	"coffer/fsm/clerk"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/http/console"
-	"coffer/http/personal"
+	"coffer/http/console/tasks"
 	"coffer/store"
 )
 
-// maxMessageLength is what is left for a payer to read of the 140 characters of a transfer's text,
-// which begins with the id of the payout.
-const maxMessageLength = 100
+// asMatch is the way of clearing whose command follows from what was ticked.
+const asMatch payment.ClearAs = "match"
 
-// offerClearing adds the ways in which a line can be cleared.
-func offerClearing(v *console.Visit, u payment.Unmatched, c *console.Card) {
-	if u.Rail != payment.Bank {
-		return
-	}
-	if store.VersionOf(v.View) < payment.ClearLine.Since {
-		c.Note = console.Text(
-			"It can be cleared here once the upgrade is finalized. An operator dismisses it with %v.",
-			console.Mono("coffer payment dismiss "+u.ID),
-		)
-		return
-	}
-	if _, _, fits := u.AsPayout(v.View); fits && store.VersionOf(v.View) >= payment.PayoutVersion {
-		c.Acts = append(c.Acts, clearAsk(v, u, payment.AsPayout, "Book as payout…"))
-	}
-	if store.VersionOf(v.View) >= payment.PayoutVersion && u.MayBeSplit(v.View) {
-		c.Acts = append(c.Acts, clearAsk(v, u, payment.AsSplit, "Split into payouts…", splitFields()...))
-	}
-	if !u.Debit {
-		payee, noun := payeeField(v, u)
-		payee.Value = string(c.Suggested)
-		c.Acts = append(
-			c.Acts, clearAsk(v, u, payment.AsCredit, "Credit to "+noun+"…", payee),
-			clearAsk(v, u, payment.AsReturn, "Return…", payerFields(v, u)...),
-		)
-	}
-	if store.VersionOf(v.View) >= payment.DebitVersion && u.MayBeTaken(v.View) {
-		customer, noun := payeeField(v, u)
-		c.Acts = append(c.Acts, clearAsk(v, u, payment.AsDebit, "Take from "+noun+"…", customer))
-	}
-	c.Acts = append(c.Acts, clearAsk(v, u, payment.AsCharge, "Book as charge…"), clearAsk(v, u, payment.AsInterest, "Book as interest…"))
-	if !rulesOf(v.Console(), u.Tenant).Dismisses {
-		c.Acts = append(c.Acts, clearAsk(v, u, payment.AsDismissed, "Close…"))
-	}
+// formOptions are what the page for reconciling adds to the forms of a line.
+type formOptions struct {
+	rows   int                 // of account and amount
+	search string              // for accounts, transactions and payouts
+	browse bool                // it offers what has another amount too
+	others []payment.Unmatched // lines that are matched together with it
 }
 
-// offerWhileHeld offers nothing for a line that screening holds, unless it has to go back and names no account for that.
-func offerWhileHeld(v *console.Visit, u payment.Unmatched, c *console.Card) {
-	v.AwaitScreening(c, "")
-	if !u.Held(v.View, payment.AsReturn) {
+// lineForms makes the forms of one waiting line, of a ledger or a payment API.
+type lineForms struct {
+	formOptions
+	v        *console.Visit
+	u        payment.Unmatched
+	ofLedger bool
+}
+
+// fillLine describes a line, and offers each way to clear it. One that screening holds can at most go back.
+func fillLine(v *console.Visit, u payment.Unmatched, c *console.Card, options formOptions) {
+	f := lineForms{options, v, u, payment.IsBound(v.View, u.Tenant)}
+	v.DescribeLine(u, c)
+	version := store.VersionOf(v.View)
+	mayReturn := !u.Debit && (!f.ofLedger || version >= 5)
+	switch {
+	case u.Held(v.View, payment.AsReturn), u.Held(v.View, payment.AsCredit) && !mayReturn:
+		v.AwaitScreening(c, "")
+	case u.Held(v.View, payment.AsCredit):
 		c.Unusual = []console.HTML{"It can only be returned to its payer"}
-		c.Acts = []console.Ask{clearAsk(v, u, payment.AsReturn, "Return…", payerFields(v, u)...)}
+		c.Acts = []console.Ask{f.ask(payment.AsReturn, "Return…", payerFields(v, u)...)}
+	case u.Rail != payment.Bank:
+	case version < payment.ClearLine.Since:
+		c.Note = console.Text("It can be cleared here once the upgrade is finalized. An operator dismisses it with %v.", console.Mono("coffer payment dismiss "+u.ID))
+	case len(f.others) > 0:
+		c.Acts = []console.Ask{f.match()}
+	default:
+		Suggest(v, u, c)
+		c.Acts = f.all(string(c.Suggested), mayReturn)
 	}
 }
 
-func clearAsk(v *console.Visit, u payment.Unmatched, as payment.ClearAs, open string, fields ...console.Field) console.Ask {
-	words, counts := clearingWords(u, as), "It counts at once."
-	if act := (payment.Clear{Tenant: u.Tenant, As: as}).Act(); act.TakesTwo(v.View) {
-		counts = "A second person has to agree."
+func (f *lineForms) all(suggested string, mayReturn bool) (acts []console.Ask) {
+	version := store.VersionOf(f.v.View)
+	if version >= payment.PayoutVersion {
+		acts = append(acts, f.match())
 	}
-	reachesCustomer := as == payment.AsCredit || as == payment.AsDebit
-	if reachesCustomer && store.VersionOf(v.View) >= 5 {
+	if f.ofLedger || !f.u.Debit || version >= payment.DebitVersion && f.u.MayBeTaken(f.v.View) {
+		acts = append(acts, f.assign(suggested))
+	}
+	if mayReturn {
+		acts = append(acts, f.ask(payment.AsReturn, "Return…", payerFields(f.v, f.u)...))
+	}
+	if !f.ofLedger { // A ledger has accounts of its own for these.
+		acts = append(acts, f.ask(payment.AsCharge, "Book as charge…"), f.ask(payment.AsInterest, "Book as interest…"))
+	}
+	if f.browse || !rulesOf(f.v.Console(), f.u.Tenant).Dismisses {
+		acts = append(acts, f.ask(payment.AsDismissed, "Dismiss…"))
+	}
+	return acts
+}
+
+// sum is that of all chosen lines, below zero for debits.
+func (f *lineForms) sum() ledger.Amount {
+	sum := f.u.Amount
+	for _, other := range f.others {
+		sum = sum.PlusCapped(other.Amount)
+	}
+	if f.u.Debit {
+		return -sum
+	}
+	return sum
+}
+
+func (f *lineForms) ask(as payment.ClearAs, open string, fields ...console.Field) console.Ask {
+	order := payment.Clear{Tenant: f.u.Tenant, As: as}
+	words := tasks.WordsOf(new(clerk.TaskOf("", payment.ClearLine, order)))
+	assigns := as == payment.AsCredit || as == payment.AsDebit
+	switch {
+	case as == asMatch:
+		words = fsm.Words{Button: "Match {sum}", Warning: "A debit settles payouts, and a credit returns one. A transaction is not booked again."}
+	case assigns && f.ofLedger:
+		words = modules.GuardOf(book.BookLine.Name).Words
+	}
+	if assigns && (f.ofLedger || store.VersionOf(f.v.View) >= 5) || as == asMatch && f.ofLedger {
 		fields = append(fields, console.NoPayoutField)
 	}
-	note := console.Field{Name: "reason", Label: "Note", Hint: "Staff and auditors will read this.", Optional: true}
+	note := tasks.NoteField("Note", true)
 	if as == payment.AsDismissed {
-		note.Label = "What was done"
-		note.Optional = false
+		note = tasks.NoteField("What was done", false)
 	}
-	return console.Ask{
-		Open: open, Question: console.Text("<b>%v</b>? %v %v", words.button, words.next, counts), Fields: append(fields, note), Button: words.button,
-		Request: console.Post(v.Console().Root()+linesPath+"/clear", map[string]any{"tenant": u.Tenant, "id": u.ID, "as": as}),
-		Done:    console.Text("<b>%v.</b>", words.done), Refused: "Not cleared",
+	others := []store.ID{}
+	for _, other := range f.others {
+		others = append(others, other.ID)
 	}
+	request := console.Post(f.v.Console().Root()+linesPath+"/clear", map[string]any{"tenant": f.u.Tenant, "id": f.u.ID, "others": others, "as": as})
+	ask := tasks.Question(words, console.ValueOf(max(f.sum(), -f.sum()), f.u.Currency), request)
+	ask.Open = open
+	ask.Refused = "Not cleared"
+	ask.Fields = append(fields, note)
+	ask.Question += tasks.Counts(new(order.Act()).TakesTwo(f.v.View))
+	return ask
 }
 
-// clearing is the words for one way to clear a line.
-type clearing struct {
-	button, done string // "Return 7.00 KZT", "Returned 7.00 KZT"
-	next         string // what a yes brings about
+func (f *lineForms) match() console.Ask {
+	fields := []console.Field{{Name: "ids", Label: "Ids or references", List: true, Optional: true, Hint: "Of what is not listed, or the number of a batch."}}
+	if ticks := f.candidates(); len(ticks) > 0 {
+		fields = slices.Insert(fields, 0, console.Field{Name: "matches", Label: "Transactions and payouts without a line", Ticks: ticks})
+	}
+	if f.ofLedger && f.browse && len(f.others) == 0 {
+		rest := f.accountField()
+		rest.Label = "Account for the difference"
+		rest.Hint = "Such as one for charges. Without one, the rest of the line stays open."
+		rest.Optional = true
+		fields = append(fields, rest)
+	}
+	if !f.ofLedger && f.u.MayBeSplit(f.v.View) {
+		hint := "Each waits as a line of its own, such as that of a payout which a restore has lost. Put semicolons between them."
+		fields = append(fields, console.Field{Name: "further", Label: "Further amounts", Optional: true, Hint: hint})
+	}
+	return f.ask(asMatch, "Match…", fields...)
 }
 
-func clearingWords(u payment.Unmatched, as payment.ClearAs) clearing {
-	sum := console.Sum(u.Amount, u.Currency)
-	own := func(what string) clearing {
-		return clearing{"Book " + sum + " as " + what, "Booked " + sum + " as " + what, "What customers are owed does not change."}
-	}
-	switch {
-	case as == payment.AsCredit:
-		return clearing{"Credit " + sum, "Credited " + sum, "It can be spent at once."}
-	case as == payment.AsDebit:
-		return clearing{"Take " + sum, "Took " + sum, "What the balance does not cover becomes a debt."}
-	case as == payment.AsReturn:
-		return clearing{"Return " + sum, "Approved the return of " + sum, "It leaves with the next file for the bank."}
-	case as == payment.AsPayout && u.Debit:
-		return clearing{"Settle the payout", "Settled the payout", "What the bank has debited beyond its amount is booked as a charge."}
-	case as == payment.AsPayout:
-		return clearing{"Return the payout", "Returned the payout", "The customer gets all of it back, and what the banks have kept is booked as a charge."}
-	case as == payment.AsSplit:
-		return clearing{"Split " + sum, "Split " + sum, "Its payouts are settled. Each further amount, and any rest, waits as a line of its own."}
-	case as == payment.AsCharge && u.Debit:
-		return own("a charge")
-	case as == payment.AsCharge:
-		return own("a refunded charge")
-	case as == payment.AsInterest && u.Debit:
-		return own("interest paid")
-	case as == payment.AsInterest:
-		return own("interest earned")
-	}
-	return clearing{"Close line", "Closed the line", "No balance changes, and it can never be booked."}
+func (f *lineForms) accountField() console.Field {
+	return console.Field{Name: "account", Label: "Account", Options: console.AccountOptions(f.v.View, f.u.Tenant, f.search, f.u.Currency)}
 }
 
-// payerFields are filled in with what the bank has stated.
-func payerFields(v *console.Visit, u payment.Unmatched) []console.Field {
-	line, details := v.Stated(u)
-	text := "Return of your transfer"
-	if line.Day != 0 {
-		text += " of " + line.Day.String()
+// safeguardingHint is empty for a ledger whose liabilities are all safeguarded.
+func (f *lineForms) safeguardingHint() string {
+	bank, _ := book.BankOf(f.v.View, f.u.Tenant) // A ledger with lines has a bank account.
+	if len(bank.Safeguard) == 0 || f.u.Debit {
+		return ""
 	}
-	message := []rune(text + ", reference " + cmp.Or(details.EndToEnd, u.Reference, details.Text, u.External))
-	return append([]console.Field{
-		{Name: "name", Label: "Payer’s name", Value: details.Name},
-		{Name: "account", Label: "Payer’s account", Value: details.Account, Hint: "An IBAN, or a national number."},
-		{Name: "bic", Label: "BIC of the payer’s bank", Optional: true},
-		{Name: "message", Label: "Text for the payer", Value: string(message[:min(len(message), maxMessageLength)])},
-	}, console.AddressFields("address")...)
+	return "It counts as your own money, unless this is a liability whose name begins with " + strings.Join(bank.Safeguard, " or ")
 }
 
-func payerFacts(to payment.BankAccount) console.Facts {
-	return console.Facts{
-		console.F("Return to", to.Owner), console.F("To account", to.Number), console.F("BIC", to.BIC),
-		console.F("Address", to.Address.String()), console.F("Text for the payer", to.Note),
+// assign gives the line to one or several accounts.
+func (f *lineForms) assign(suggested string) console.Ask {
+	to, noun := payeeField(f.v, f.u)
+	as, open := payment.AsCredit, "Credit to "+noun+"…"
+	if f.u.Debit {
+		as = payment.AsDebit
+		open = "Take from " + noun + "…"
 	}
-}
-
-// returnQueue is the returns that are on their way to payers.
-func returnQueue(platform string, roles []string) console.Queue {
-	return console.QueueOf[payment.Payment]{
-		Kind: "Returns to payers", Roles: roles, Bank: true, Value: console.PaymentValue,
-		Rows: func(v *console.Visit) iter.Seq2[store.Cursor, payment.Payment] {
-			return payment.OpenReturns(v.View, platform)
-		},
-		Matter: func(_ *console.Visit, p payment.Payment) console.Matter {
-			return console.Matter{ID: p.ID, Since: p.CreatedAt}
-		},
-		Head: func(v *console.Visit, p payment.Payment) console.Card {
-			return console.Card{
-				Title: console.Text("Return of credit %v", p.Out.Line), Sum: console.Amount(p.Amount, p.Currency),
-				Asked: console.Text("Approved %v.", v.When(p.ApprovedAt)),
-			}
-		},
-		Fill: func(v *console.Visit, p payment.Payment, c *console.Card) {
-			c.Facts = append(payerFacts(personal.Value[payment.BankAccount](v.People, p.Destination)), console.F("Payout", console.Mono(p.ID)))
-			c.Checked = []console.HTML{console.Text("It leaves with the next %v", console.Mono("coffer payment export --tenant "+platform))}
-			if p.Out.Batch != 0 {
-				c.Checked = []console.HTML{console.Text("File %v has taken it to the bank", p.Out.Batch)}
-			}
-			v.CheckLeftOut(platform, p.ID, c)
-			c.Timeline = v.PayoutTimeline(&p)
-			c.Note = "Only the bank’s answer ends it. If it fails or comes back, its line waits again."
-			if p.Held(v.View) {
-				v.AwaitScreening(c, "")
-			}
-		},
+	if f.ofLedger {
+		to = f.accountField()
+		to.Hint = f.safeguardingHint()
+		open = "Book…"
 	}
+	to.Value = suggested
+	if f.rows == 1 {
+		return f.ask(as, open, to)
+	}
+	var fields []console.Field
+	to.InRow = true
+	amount := console.Field{Label: "Amount", Currency: f.u.Currency, Decimal: true, Optional: true, InRow: true, Hint: "Empty for all that is left."}
+	for row := range f.rows {
+		amount.Name = fmt.Sprint("amounts.", row)
+		fields = append(fields, to, amount)
+		to = console.Field{Name: fmt.Sprint("parts.", row+1), Label: fmt.Sprint(fields[0].Label, " ", row+2), Options: to.Options, Choices: to.Choices, Optional: true, InRow: true}
+		amount.Label = fmt.Sprint("Amount ", row+2)
+		amount.Hint = ""
+	}
+	if !f.ofLedger {
+		choices := []console.Choice{{Value: "false", Label: "Stays open"}, {Value: "true", Label: "Is a charge of the bank"}}
+		fields = append(fields, console.Field{Name: "chargeRest", Label: "Any difference", Flag: true, Choices: choices})
+	}
+	return f.ask(as, open, fields...)
 }

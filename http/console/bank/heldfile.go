@@ -4,6 +4,7 @@ import (
 	"iter"
 
 	"coffer/fsm/clerk"
+	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
@@ -21,7 +22,7 @@ func waitingFiles(r store.Reader, tenant string) (waiting []link.File) {
 	return waiting
 }
 
-func subjectOf(file *link.File) string { return clerk.FileSubject(file.Tenant, string(file.SHA256)) }
+func subjectOf(file *link.File) string { return payment.FileSubject(file.Tenant, string(file.SHA256)) }
 
 func heldFileID(file *link.File) store.ID { return store.ID("file-" + string(file.SHA256)) }
 
@@ -63,9 +64,9 @@ func allWaitingFiles(v *console.Visit) iter.Seq2[store.Cursor, link.File] {
 func (f *files) heldFileActs(v *console.Visit, file *link.File) (acts []console.Ask) {
 	named := link.Acceptance{Tenant: file.Tenant, Hash: file.SHA256}
 	if file.Status == link.Held {
-		acts = append(acts, f.desk.Ask(v, "Accept…", clerk.TaskOf("", link.Accept, named), tasks.NoteField("How it was checked", true)))
+		acts = append(acts, tasks.Ask(v, "Accept…", clerk.TaskOf("", link.Accept, named), tasks.NoteField("How it was checked", true)))
 	}
-	return append(acts, f.desk.Ask(v, "Dismiss…", clerk.TaskOf("", link.Dismiss, named), tasks.NoteField("Reason", false)))
+	return append(acts, tasks.Ask(v, "Dismiss…", clerk.TaskOf("", link.Dismiss, named), tasks.NoteField("Reason", false)))
 }
 
 func fillHeldFile(v *console.Visit, file *link.File, c *console.Card) {
@@ -75,34 +76,6 @@ func fillHeldFile(v *console.Visit, file *link.File, c *console.Card) {
 		return
 	}
 	c.Facts = append(c.Facts, console.F("When it was fetched", v.People.Text(file.Preview)))
-	c.Check(true, "Nothing proves that the bank has written it. Compare its sums with what the bank itself shows you", "")
-}
-
-func describeHeldFile(v *console.Visit, t *clerk.Task) tasks.Description {
-	named := clerk.HeldFileOf(t)
-	words := tasks.Description{
-		Title: "Accepting a bank file for " + named.Tenant, Button: "Accept the file", Done: "Accepted the file",
-		Effect: "The link imports it with its next fetch. Its credits become money that can be spent.",
-	}
-	if t.Command == link.Dismiss.Name {
-		words = tasks.Description{
-			Title: "Dismissing a bank file for " + named.Tenant, Button: "Dismiss the file", Done: "Dismissed the file", Grave: true,
-			Effect: "Nothing in it is booked, and the link removes it from the bank’s folder.",
-		}
-	}
-	words.Fill = func(c *console.Card) {
-		for _, file := range waitingFiles(v.View, named.Tenant) {
-			if file.SHA256 == named.Hash {
-				fillHeldFile(v, &file, c)
-			}
-		}
-	}
-	return words
-}
-
-func describeStop(_ *console.Visit, t *clerk.Task) tasks.Description {
-	return tasks.Description{
-		Title: "Stopping the link of " + clerk.InputOf(t, link.Stop).Tenant, Button: "Stop the link", Done: "Stopped the link", Grave: true,
-		Effect: "It sends and fetches nothing more, but a batch that is being sent may still leave. Only operators start it again.",
-	}
+	c.Blocks = append(c.Blocks, planBlocks(v, file.Tenant, string(file.SHA256), file.Plan, 0, cardRows)...)
+	c.Check(true, "Nothing proves that the bank has written it. Compare its lines with what the bank itself shows you", "")
 }

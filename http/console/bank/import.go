@@ -75,6 +75,9 @@ func (r *runs) update(id clerk.FileID, now run) {
 
 // importApproved starts the import of a file once its task has taken effect.
 func (f *files) importApproved(c *console.Console, by fsm.Actor, t *clerk.Task) {
+	if t.Command != payment.AllowFile.Name {
+		return
+	}
 	file := clerk.InputOf(t, payment.AllowFile)
 	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()

@@ -25,7 +25,7 @@ func (f *files) linkBlocks(v *console.Visit, tenant string) []console.Block {
 	blocks := []console.Block{console.Paragraph(state)}
 	if l.Running(v.View) && tasks.May(v, link.Stop) {
 		stop := clerk.TaskOf("", link.Stop, link.Named{Tenant: tenant})
-		blocks = append(blocks, console.Acts{f.desk.Ask(v, "Stop the link…", stop, tasks.NoteField("Reason", false))})
+		blocks = append(blocks, console.Acts{tasks.Ask(v, "Stop the link…", stop, tasks.NoteField("Reason", false))})
 	}
 	for _, alarm := range l.Alarms(v.View) {
 		blocks = append(blocks, console.Notice{Tone: console.Failed, Title: "Somebody has to act", Text: console.Plain(alarm.Reason)})
@@ -56,7 +56,7 @@ func (f *files) heldFileCards(v *console.Visit, tenant string) (blocks []console
 	waiting := waitingFiles(v.View, tenant)
 	for _, file := range waiting[:min(len(waiting), maxCards)] {
 		if tasks.IsAsked(v, subjectOf(&file)) {
-			blocks = append(blocks, f.desk.Blocks(v, subjectOf(&file))...)
+			blocks = append(blocks, tasks.Blocks(v, subjectOf(&file))...)
 			continue
 		}
 		card := console.Card{ID: string(heldFileID(&file)), Title: console.Text("%v file", console.Words(file.Status)), Acts: f.heldFileActs(v, &file)}

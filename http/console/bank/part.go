@@ -6,9 +6,6 @@ package bank
 
 import (
 	"coffer/fsm/identity"
-	"coffer/fsm/payment"
-	"coffer/fsm/payment/link"
-	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
 	"coffer/http/rail/statement"
@@ -16,21 +13,14 @@ import (
 
 var treasurers = []string{identity.Treasurer}
 
-// files has the tasks about the files of banks, and the imports that this node runs.
+// files has the imports that this node runs.
 type files struct {
-	desk *tasks.Desk
 	runs runs
 }
 
 // Part is what the bank adds to the console. A surface lists its lines with LineQueues.
 func Part() console.Part {
 	f := &files{}
-	f.desk = &tasks.Desk{Path: "/bank-tasks", Roles: treasurers, Kinds: map[string]tasks.Kind{
-		payment.AllowFile.Name: {Describe: describeUpload, CarriedOut: f.importApproved},
-		link.Accept.Name:       {Describe: describeHeldFile},
-		link.Dismiss.Name:      {Describe: describeHeldFile},
-		link.Stop.Name:         {Describe: describeStop},
-	}}
 	return console.Part{
 		Pages: []console.Page{{
 			Path: "/bank-files", Title: "Bank files", Menu: console.Money, After: "/books", Roles: []string{identity.OnCall, identity.Treasurer},
@@ -39,10 +29,12 @@ func Part() console.Part {
 			Path: "/bank-files/{tenant}/{sha256}", Title: "Import", Under: "/bank-files", Roles: treasurers, Show: f.showImport, Do: f.continueImport,
 		}, {
 			Path: "/bank-files/{tenant}/{sha256}/preview", Title: "Preview", Under: "/bank-files", Roles: treasurers, Serve: f.previewAgain,
+		}, {
+			Path: "/bank-files/{tenant}/{sha256}/lines", Title: "Lines of a file", Under: "/bank-files", Roles: treasurers, Show: showPlan,
 		}},
 		Common: console.Common{
-			Areas: func(c *console.Console) []api.Area { return append(clearingAreas(c), f.desk.Areas(c)...) }, LineQueues: LineQueues,
-			Label: "Bank files", Queues: tasks.MainQueues(f.heldFileQueue(), importQueue(), f.desk.Queue()),
+			Areas: clearingAreas, Pages: reconcilePages, Request: checkRequest, CarriedOut: f.importApproved, LineQueues: LineQueues,
+			Label: "Bank files", Queues: tasks.MainQueues(f.heldFileQueue(), importQueue()),
 		},
 	}
 }

@@ -14,7 +14,7 @@ func TestTheCardOfARecallNamesWhoHasGotTheCredit(t *testing.T) {
 	dana.Get(consoletest.WaitingPath).Presses("Credit 7.00 KZT", "payee", o.Ann.ID)
 	consoletest.BankSays(o.Bank, identity.AEVION, noticeOf("DBIT", "true"))
 	dana.Get(consoletest.WaitingPath).Reads("It is a recall", "The credit went to ann", o.WalletID).Presses("Take 7.00 KZT", "payee", o.Ann.ID)
-	o.Enters(o.Timur).Get(consoletest.WaitingPath).Reads("The credit went to ann", "Take from ann").Lacks("somebody else")
+	o.Enters(o.Timur).Get(consoletest.WaitingPath).Reads("The credit went to ann", "Debit 7.00 KZT from ann").Lacks("somebody else")
 }
 
 func noticeOf(side, isReversal string) string {

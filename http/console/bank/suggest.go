@@ -59,17 +59,21 @@ type suggester struct {
 // sets Card.Suggested for the forms. It books nothing: a payer can write any reference.
 func Suggest(v *console.Visit, u payment.Unmatched, c *console.Card) {
 	stated, details := v.Stated(u)
+	s := suggester{v: v, line: u, rules: rulesOf(v.Console(), u.Tenant)}
+	defer s.show(c)
+	for _, portion := range u.Withheld(v.View) {
+		a, _ := ledger.Get(v.View, portion.Account)
+		s.add(s.payeeOf(&payment.Payment{Wallet: a.ID, Owner: a.Owner}), "The bank takes their credit back")
+	}
 	isCustomersMoney := !u.Debit && u.Rail == payment.Bank && !stated.Stripe
 	if !isCustomersMoney || MayCountTwice(&u) {
 		return
 	}
-	s := suggester{v: v, line: u, rules: rulesOf(v.Console(), u.Tenant)}
 	s.byText(strings.Join([]string{u.Reference, details.Text, details.EndToEnd}, "\n"))
 	for _, p := range payment.CreditedFrom(v.View, &stated) {
 		s.add(s.payeeOf(&p), "The payer’s account has paid in for them before")
 	}
 	s.byOpenDeposit()
-	s.show(c)
 }
 
 // byText looks for references and account numbers with at most one typing error.
@@ -131,6 +135,8 @@ func (s *suggester) byOpenDeposit() {
 // payeeOf is whom a deposit or a funding is for, as the form takes it.
 func (s *suggester) payeeOf(p *payment.Payment) store.ID {
 	switch {
+	case ledger.IsOwn(p.Wallet):
+		return p.Wallet
 	case p.Direction == payment.Funding:
 		return store.ID(p.Tenant)
 	case s.rules.FindPayee != nil:
@@ -162,9 +168,11 @@ func (s *suggester) show(c *console.Card) {
 		label = "Suggested"
 		c.Suggested = s.found[0].payee
 	}
+	if ledger.IsOwn(c.Suggested) {
+		c.Suggested = store.ID(ledger.NameOf(s.v.View, c.Suggested))
+	}
 	for _, found := range s.found[:min(len(s.found), maxSuggested)] {
-		name, _ := describePayee(s.v, payment.Clear{Tenant: s.line.Tenant, To: found.payee})
-		text := console.Text("%v<br>%v", name, console.Mono(found.payee))
+		text := describePayee(s.v, s.line.Tenant, found.payee)
 		for _, reason := range found.reasons {
 			text += console.Text("<br>%v.", reason)
 		}

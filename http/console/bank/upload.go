@@ -21,6 +21,8 @@ import (
 	"coffer/http/console/tasks"
 	"coffer/http/rail/bankimport"
 	"coffer/http/rail/statement"
+	"coffer/http/screening/screener"
+	"coffer/store"
 )
 
 // maxPackedBytes bounds an upload once it is compressed, because every node stores it until a second person has decided.
@@ -74,7 +76,7 @@ func (f *files) previewUpload(v *console.Visit) (api.Responder, error) {
 		found, packed, err := readUpload(v, form)
 		var upload screening.Bundle
 		if err == nil && v.Holds(treasurers...) {
-			upload, err = v.Console().Screener.Keep(v.Request.Context(), v.Console().Proposer, fsm.Origin{Actor: v.AsOperator()}, packed)
+			upload, err = screener.Keep(v.Request.Context(), v.Console().Proposer, v.Console().Personal, fsm.Origin{Actor: v.AsOperator()}, packed)
 		}
 		return v.AnswerLate(func() (int, console.Content) {
 			if err != nil {
@@ -102,7 +104,15 @@ func readUpload(v *console.Visit, form *tasks.Upload) (found trial, packed []byt
 	if err != nil {
 		return found, nil, err
 	}
+	latest := v.Console().Latest()
+	if store.VersionOf(latest) >= approval.CardVersion && v.Holds(treasurers...) {
+		request.Planned = new(bankimport.Plan)
+	}
+	latest.Close()
 	found, err = dryRun(v, request)
+	if err == nil && request.Planned != nil {
+		found.file.Plan, err = importerOf(v.Console()).Keep(v.Request.Context(), v.AsOperator(), *request.Planned)
+	}
 	return found, kept.Bytes(), err
 }
 
@@ -126,7 +136,7 @@ func (b *limitedBuffer) Write(p []byte) (int, error) {
 	return b.Buffer.Write(p)
 }
 
-// errGone means that the chunks of an upload were removed, which happens after two days.
+// errGone means that the chunks of an upload were removed, which happens after nine days.
 var errGone = bankimport.ErrFile.With(fsm.Text("reason", "the file is no longer stored: upload it again"))
 
 // openUpload returns a request for the import of a file that was kept.
@@ -143,14 +153,14 @@ func openUpload(ctx context.Context, c *console.Console, file *payment.WantedFil
 
 func unpack(file *payment.WantedFile, packed []byte) (bankimport.Request, error) {
 	content, err := gzip.NewReader(bytes.NewReader(packed))
-	return bankimport.Request{Tenant: file.Tenant, Columns: file.Columns, File: content}, err
+	return bankimport.Request{Tenant: file.Tenant, Columns: file.Columns, File: content, Follows: file.Plan}, err
 }
 
 // previewAgain answers: what would the file that waits for a second person book now?
 func (f *files) previewAgain(v *console.Visit) (api.Responder, error) {
 	var t clerk.Task
 	err := v.Read(func() error {
-		w, waits := clerk.Waiting(v.View, clerk.FileSubject(v.Param("tenant"), v.Param("sha256")), v.Now())
+		w, waits := clerk.Waiting(v.View, payment.FileSubject(v.Param("tenant"), v.Param("sha256")), v.Now())
 		t = approval.InputOf(w.Act, clerk.Do)
 		if !waits || t.Command != payment.AllowFile.Name {
 			return console.ErrNotFound
@@ -205,40 +215,41 @@ func (f *files) previewPage(v *console.Visit, found *trial, upload screening.Bun
 		Headline: console.Count(int(found.result.New), "line", "lines") + " would be booked", Blocks: resultBlocks(&found.result, wouldWords),
 		Lead: console.Text("Nothing has changed. A treasurer imports the file here, or an operator with %v.", console.Mono("coffer payment import --tenant "+found.file.Tenant+" FILE")),
 	}
-	subject := clerk.FileSubject(found.file.Tenant, found.file.SHA256)
+	subject := payment.FileSubject(found.file.Tenant, found.file.SHA256)
 	if !tasks.May(v, payment.AllowFile) {
 		page.Blocks = append(page.Blocks, console.Paragraph(console.Link(bankFilesPath, "Back")))
 		return page
 	}
 	page.Lead = "Nothing has changed."
 	if tasks.IsAsked(v, subject) {
-		page.Blocks = append(page.Blocks, f.desk.Blocks(v, subject)...)
+		page.Blocks = append(page.Blocks, tasks.Blocks(v, subject)...)
 		return page
 	}
 	t := clerk.TaskOf("", payment.AllowFile, found.file)
 	t.Upload = upload
 	t.Seen = found.summary
-	page.Blocks = append(page.Blocks, v.Confirm(f.desk.Ask(v, "", t, tasks.NoteField("Where the file is from", true)), bankFilesPath))
+	ask := tasks.Ask(v, "", t, tasks.NoteField("Where the file is from", true))
+	if !tasks.TakesTwo(v, &t) {
+		ask.Then = importPath(clerk.FileID{Tenant: found.file.Tenant, SHA256: found.file.SHA256})
+	}
+	page.Blocks = append(page.Blocks, planBlocks(v, found.file.Tenant, found.file.SHA256, found.file.Plan, 0, cardRows)...)
+	page.Blocks = append(page.Blocks, v.Confirm(ask, bankFilesPath))
 	return page
 }
 
-func describeUpload(v *console.Visit, t *clerk.Task) tasks.Description {
+func fillUpload(v *console.Visit, t *clerk.Task, c *console.Card) {
 	file := clerk.InputOf(t, payment.AllowFile)
 	path := importPath(clerk.FileID{Tenant: file.Tenant, SHA256: file.SHA256})
-	return tasks.Description{
-		Title: "Import of a bank file for " + file.Tenant, Button: "Import the file", Done: "The import has begun", Then: path,
-		Effect: "Its credits become money that can be spent, and it settles or fails the payouts that it names. Lines that were imported before are skipped.",
-		Fill: func(c *console.Card) {
-			for _, sum := range file.Sums {
-				c.Facts = append(c.Facts, console.F("Credits", console.Amount(sum.Credits, sum.Currency)), console.F("Debits", console.Amount(sum.Debits, sum.Currency)))
-			}
-			c.Facts = append(c.Facts,
-				console.F("Now", console.Link(path+"/preview", "See what it would book")),
-				console.F("Columns", file.Columns), console.F("SHA-256", console.Mono(file.SHA256)),
-			)
-			c.Check(t.Seen != "", console.Text("At the upload: %v", v.People.Text(t.Seen)), "")
-			c.Check(file.Outcomes+file.Reports > 0, "It settles payouts or fails them. If the bank pays one that the file fails, the money leaves twice", "")
-			c.Check(true, "Anybody can write such a file. Compare its sums with what the bank itself shows you", "")
-		},
+	if len(c.Acts) > 1 { // The first one is the approval.
+		c.Acts[0].Then = path
+		c.Acts[0].LeadsOn = true
 	}
+	c.Blocks = planBlocks(v, file.Tenant, file.SHA256, file.Plan, 0, cardRows)
+	c.Facts = append(c.Facts,
+		console.F("Now", console.Link(path+"/preview", "See what it would book")),
+		console.F("Columns", file.Columns),
+	)
+	c.Check(t.Seen != "", console.Text("At the upload: %v", v.People.Text(t.Seen)), "")
+	c.Check(file.Outcomes+file.Reports > 0, "It settles payouts or fails them. If the bank pays one that the file fails, the money leaves twice", "")
+	c.Check(true, "Anybody can write such a file. Compare its lines with what the bank itself shows you", "")
 }

@@ -38,7 +38,7 @@ func TestTwoPeopleDecideOnARefundAndAPayout(t *testing.T) {
 
 	card := timur.Get(consoletest.WaitingPath).Reads("Waiting for you 1", "dana asked today", pagetest.Hostile, "bob, who then has 599.50 KZT")
 	for range 2 {
-		card.Presses("Refund 400.50 KZT").Reads("Refunded 400.50 KZT from bob to ann")
+		card.Presses("Refund 400.50 KZT").Reads("Refunded 400.50 KZT")
 	}
 	timur.Get("/console/refund/" + paid).Reads("Nothing of this payment can be refunded")
 	if _, err := o.Operator.ExportPayouts(t.Context(), identity.AEVION, "csv", 0, io.Discard); err != nil {
@@ -46,11 +46,11 @@ func TestTwoPeopleDecideOnARefundAndAPayout(t *testing.T) {
 	}
 	card = timur.Get(payout).Reads("keeps 7,397.50 KZT", "File 1 has taken it").Lacks("Reject…")
 	card.Presses("Mark 2,000.00 KZT paid", "externalRef", "BANK-7")
-	card.Presses("Mark 2,000.00 KZT paid", "externalRef", "BANK-7").Follows("Paid by hand").Reads("This waits for another person", "You asked").Lacks("Approve…", "Reject…")
+	card.Presses("Mark 2,000.00 KZT paid", "externalRef", "BANK-7").Follows("Payout paid by hand").Reads("This waits for another person", "You asked").Lacks("Approve…", "Reject…")
 
 	r.Open(o.URL + consoletest.WaitingPath)
 	r.Reads("1 decision waits for you")
-	r.Presses("Paid by hand")
+	r.Presses("Payout paid by hand")
 	r.Reads("This waits for you", "BANK-7", "No imported statement shows this")
 	r.Presses("Approve…")
 	r.Looks("waiting-card")
@@ -65,9 +65,9 @@ func TestEveryQueueIsWorkedOff(t *testing.T) {
 
 	consoletest.BankStates(o.Bank, identity.AEVION, "LESS,40000,KZT,"+o.Announce(50_000)+"\nSTRAY,700,KZT,gift")
 	dana.Get(consoletest.WaitingPath).Reads("The amount is not the expected one").Presses("Credit 400.00 KZT").
-		Presses("Close line", "reason", pagetest.Hostile).Reads("Nothing waits for you")
+		Presses("Dismiss the line", "reason", pagetest.Hostile).Reads("Nothing waits for you")
 	timur.Get(consoletest.WaitingPath).Reads("2 decisions wait", "The customer announced 500.00 KZT", pagetest.Hostile).
-		Presses("Credit 400.00 KZT").Reads("Credited 400.00 KZT to ann").Presses("Close line").Reads("Nothing waits for you")
+		Presses("Credit 400.00 KZT").Reads("Credited 400.00 KZT").Presses("Dismiss the line").Reads("Nothing waits for you")
 	deposit := "Deposit " + o.Announce(30_000)
 	dana.Get(consoletest.WaitingPath).Follows(deposit).Presses("Credit", "externalRef", "SEEN", "amount", "300").Lacks(deposit)
 	timur.Get(consoletest.WaitingPath).Reads("Credit 300.00 KZT").Presses("Reject request", "reason", "not on the statement").Reads(deposit)
@@ -155,7 +155,7 @@ func TestThePageOfALineLeadsToTheApprovalThatClearsIt(t *testing.T) {
 	line := consoletest.Matters(dana.Get(consoletest.WaitingPath))[0]
 	dana.Get(line).Presses("Credit 7.00 KZT", "payee", o.WalletID)
 
-	dana.Get(line).Reads("This waits for another person", "Clearing credit STRAY")
+	dana.Get(line).Reads("This waits for another person", "Clearing of a bank line: STRAY")
 	o.Enters(o.Hires("olga", identity.OnCall)).Get(line).Reads("This does not wait for you")
 	timur.Get(line).Reads("This waits for you").Presses("Credit 7.00 KZT").Reads("Credited")
 	timur.Get(line).Reads("This does not wait for you")

@@ -26,9 +26,9 @@ var ofAccountants = []string{
 	"GET /console/ledgers/{ledger}/payouts", "GET /console/ledgers/{ledger}/payouts/{id}",
 	"POST /console/closings",
 	"GET /console/waiting/{id}", "GET /console/ledgers/{ledger}/correction", "GET /console/ledgers/{ledger}/reversals/{id}",
-	// The routes of a desk share their roles. Package clerk lets an accountant ask only for corrections and reversals.
-	"POST /console/ledger-tasks/ask", "POST /console/ledger-tasks/decide", "POST /console/ledger-tasks/correction", "POST /console/ledger-tasks/address",
-	"POST /console/ledger-tasks/outcome", "POST /console/ledger-tasks/booking", "POST /console/ledger-tasks/dismissal",
+	// The routes of tasks share their roles. Package clerk lets an accountant ask only for corrections and reversals.
+	"POST /console/tasks/ask", "POST /console/tasks/decide", "POST /console/tasks/renew", "POST /console/tasks/withdraw",
+	"POST /console/ledger-tasks/correction", "POST /console/ledger-tasks/address", "POST /console/ledger-tasks/outcome",
 }
 
 func TestAnAccountantOpensTheBooksAndNothingElse(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 	"coffer/http/books"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/store"
 )
 
 // correctionLink leads to the form of a correcting entry, if the reader may ask for one.
@@ -23,7 +22,7 @@ func (v ledgerVisit) correctionLink(query url.Values) console.HTML {
 	return console.Link(console.WithQuery(console.Path("ledgers", v.books.Name, "correction"), query), "Book a correcting entry")
 }
 
-// showCorrection answers: what would this correcting entry do to the balances?
+// showCorrection answers: what would this correcting entry book?
 func showCorrection(v ledgerVisit) (console.Content, error) {
 	if v.books.BuiltIn() {
 		return console.Content{}, console.ErrNotFound
@@ -44,7 +43,7 @@ func showCorrection(v ledgerVisit) (console.Content, error) {
 	return page, nil
 }
 
-// showReversal answers: what would reversing this transaction do to the balances?
+// showReversal answers: what would reversing this transaction book?
 func showReversal(v ledgerVisit) (console.Content, error) {
 	f, err := book.FindEntry(v.View, v.books.Name, v.Param("id"))
 	if err != nil || v.books.BuiltIn() {
@@ -62,11 +61,11 @@ func showReversal(v ledgerVisit) (console.Content, error) {
 	}
 	form := v.Filter(date)
 	form.Button = "Preview"
-	page.Blocks = append(desk.Blocks(v.Visit, clerk.ReversalSubject(original.ID)), form)
+	page.Blocks = append(tasks.Blocks(v.Visit, book.ReversalSubject(original.ID)), form)
 	if date.Wrong != "" {
 		return page, nil
 	}
-	// The command reads the postings from the original. These let a card show them without the archive.
+	// The command reads the postings from the original. These let the audit log show them without the archive.
 	for _, p := range original.Postings {
 		draft.Postings = append(draft.Postings, book.Posting{Debit: p.Credit, Credit: p.Debit, Amount: p.Amount})
 	}
@@ -97,6 +96,8 @@ func (v ledgerVisit) datedDraft() (book.Draft, console.Field, error) {
 func (v ledgerVisit) typedPosting() (book.Posting, []console.Field) {
 	debit, from := v.accountField("debit", "Debit account")
 	credit, to := v.accountField("credit", "Credit account")
+	debit.Options = console.AccountOptions(v.View, v.books.Name, debit.Value, "")
+	credit.Options = console.AccountOptions(v.View, v.books.Name, credit.Value, from.Currency)
 	amount := console.Field{Name: "amount", Label: "Amount", Value: v.Param("amount"), Currency: from.Currency}
 	posting := book.Posting{Debit: debit.Value, Credit: credit.Value}
 	switch {
@@ -139,18 +140,20 @@ func (v ledgerVisit) accountField(name, label string) (console.Field, ledger.Acc
 }
 
 // confirmation shows what a task would book, above the form that asks for it.
-func (v ledgerVisit) confirmation(t clerk.Task, postings []book.Posting) console.Section {
-	t.Seen = balancesOf(v.View, v.books.Name, postings)
-	section := console.Titled("What will be booked", previewTables(v.Visit, v.books.Name, postings)...)
-	for _, warning := range warningsOf(v.View, v.books.Name, postings) {
-		section.Blocks = append(section.Blocks, console.Notice{Tone: console.LookAt, Title: "Look at this first", Text: warning + "."})
-	}
+func (v ledgerVisit) confirmation(t clerk.Task, postings []book.Posting) console.Block {
 	if !tasks.May(v.Visit, book.Post) {
-		section.Blocks = append(section.Blocks, console.Paragraph("An accountant can book it while the setting COFFER_STAFF_TASKS is on."))
+		return console.Paragraph("An accountant can book it while the setting COFFER_STAFF_TASKS is on.")
+	}
+	blocks, sum, e := tasks.Preview(v.Visit, t)
+	section := console.Titled("What will be booked", blocks...)
+	if e == nil {
 		return section
 	}
+	for _, warning := range postingWarnings(v.View, v.books.Name, e) {
+		section.Blocks = append(section.Blocks, console.Notice{Tone: console.LookAt, Title: "Look at this first", Text: warning + "."})
+	}
 	why := console.Field{Name: "note", Label: "Description", Hint: "It stands on the accounts’ statements, and in the audit log."}
-	ask := desk.AskAt(v.Visit, "/correction", "", t, why)
+	ask := tasks.AskAt(v.Visit, formsPath+"/correction", "", t, sum, why)
 	ask.Then = console.Path("ledgers", v.books.Name, "accounts", postings[0].Debit)
 	section.Blocks = append(section.Blocks, v.Confirm(ask, console.Path("ledgers", v.books.Name)))
 	return section
@@ -162,42 +165,6 @@ func draftOf(t *clerk.Task) book.Draft {
 		return clerk.InputOf(t, book.Reverse).Draft
 	}
 	return clerk.InputOf(t, book.Post)
-}
-
-func balancesSeen(r store.Reader, t *clerk.Task) string {
-	return balancesOf(r, t.Ledger, draftOf(t).Postings)
-}
-
-func fillPostings(v *console.Visit, name string, postings []book.Posting, c *console.Card) {
-	c.Blocks = previewTables(v, name, postings)
-	c.Unusual = append(c.Unusual, warningsOf(v.View, name, postings)...)
-}
-
-func describeCorrection(v *console.Visit, t *clerk.Task) tasks.Description {
-	draft := draftOf(t)
-	value := valueOn(v.View, t.Ledger, draft.Postings[0])
-	return tasks.Description{
-		Title: "Correcting entry in " + t.Ledger, Value: value, Button: "Book " + value.String(), Done: "Booked " + value.String(),
-		Effect: console.Text("It is booked with the value date %v.", draft.Day),
-		Fill:   func(c *console.Card) { fillPostings(v, t.Ledger, draft.Postings, c) },
-	}
-}
-
-func describeReversal(v *console.Visit, t *clerk.Task) tasks.Description {
-	reversal := clerk.InputOf(t, book.Reverse)
-	postings := reversal.Draft.Postings
-	words := tasks.Description{
-		Title: "Reversal in " + t.Ledger, Button: "Reverse the transaction", Done: "Reversed the transaction",
-		Effect: console.Text("It is booked with the value date %v. A transaction can be reversed only once.", reversal.Draft.Day),
-		Fill: func(c *console.Card) {
-			fillPostings(v, t.Ledger, postings, c)
-			c.Facts = append(c.Facts, console.F("Reverses", transactionLink(v, reversal.ID)))
-		},
-	}
-	if len(postings) == 1 {
-		words.Value = valueOn(v.View, t.Ledger, postings[0])
-	}
-	return words
 }
 
 // completeCorrection gives a correction or a reversal its description.
@@ -215,6 +182,5 @@ func (f forms) completeCorrection(call *api.Call, in tasks.Form) (clerk.Task, er
 	if t.Command == book.Reverse.Name {
 		complete = clerk.TaskOf(t.Ledger, book.Reverse, book.Reversal{ID: clerk.InputOf(&t, book.Reverse).ID, Draft: draft})
 	}
-	complete.Seen = t.Seen
 	return complete, err
 }

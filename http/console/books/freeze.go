@@ -17,24 +17,29 @@ import (
 func freezeBlocks(v *console.Visit, l book.Ledger, name string, a *ledger.Account) []console.Block {
 	var acts []console.Ask
 	if !l.BuiltIn() && a.Flags&ledger.Closed == 0 && tasks.May(v, book.ChangeAccount) {
-		open, change := "Freeze…", book.Change{Name: name, SetStatus: true, Status: ledger.Frozen}
-		if a.Flags&ledger.Frozen != 0 {
-			open, change.Status = "Thaw…", 0
+		ask := func(open string, status ledger.Flags) console.Ask {
+			change := book.Change{Name: name, SetStatus: true, Status: status}
+			return tasks.Ask(v, open, clerk.TaskOf(l.Name, book.ChangeAccount, change), tasks.NoteField("Reason", false))
 		}
-		acts = append(acts, desk.Ask(v, open, clerk.TaskOf(l.Name, book.ChangeAccount, change), tasks.NoteField("Reason", false)))
+		if a.Flags&book.StaffFreeze(v.View) == 0 {
+			acts = append(acts, ask("Freeze…", ledger.Frozen))
+		}
+		if a.Flags&ledger.Freezes != 0 {
+			acts = append(acts, ask("Thaw…", 0))
+		}
 	}
 	blocks := stopNotices(v, a)
-	if why := lastFreeze(v, a); why.Value != "" && !tasks.IsAsked(v, clerk.AccountSubject(a.ID)) { // The card of a request has it too.
+	if why := lastFreeze(v, a); why.Value != "" && !tasks.IsAsked(v, book.AccountSubject(a.ID)) { // The card of a request has it too.
 		blocks = append(blocks, console.Facts{why})
 	}
-	return append(blocks, desk.Blocks(v, clerk.AccountSubject(a.ID), acts...)...)
+	return append(blocks, tasks.Blocks(v, book.AccountSubject(a.ID), acts...)...)
 }
 
 // lastFreeze has no value unless the account is frozen, and staff have frozen it at some time.
 func lastFreeze(v *console.Visit, a *ledger.Account) console.Fact {
 	fact := console.Fact{Label: "Last freeze by staff"}
-	if a.Flags&ledger.Frozen != 0 {
-		fact.Value = tasks.Remark(v, clerk.AccountSubject(a.ID), book.ChangeAccount)
+	if a.Flags&ledger.Freezes != 0 {
+		fact.Value = tasks.Remark(v, book.AccountSubject(a.ID), book.ChangeAccount)
 	}
 	return fact
 }
@@ -51,25 +56,6 @@ func stopNotices(v *console.Visit, a *ledger.Account) (notices []console.Block) 
 		notices = append(notices, console.Notice{Tone: console.LookAt, Title: "Screening stops this account", Text: console.Text("Only a decision on its case ends that. %v", link)})
 	}
 	return notices
-}
-
-func describeFreeze(v *console.Visit, t *clerk.Task) tasks.Description {
-	change := clerk.InputOf(t, book.ChangeAccount)
-	words := tasks.Description{
-		Title: "Freezing " + change.Name + " in " + t.Ledger, Button: "Freeze the account", Done: "Froze the account",
-		Effect: "No money can leave it, and its payouts that are in no batch wait. Money can still come in. Thawing takes two people.",
-	}
-	if change.Status == 0 {
-		words = tasks.Description{
-			Title: "Thawing " + change.Name + " in " + t.Ledger, Button: "Thaw the account", Done: "Thawed the account",
-			Effect: "Money can leave it again, and its payouts go on. A stop by screening stays.",
-		}
-	}
-	words.Fill = func(c *console.Card) {
-		a, _ := ledger.Named(v.View, t.Ledger, change.Name)
-		c.Facts = append(c.Facts, console.F("Available", console.AmountOn(v.View, &a, a.Free())), lastFreeze(v, &a))
-	}
-	return words
 }
 
 // isFreezeListed keeps the page out of the menu of who has an account's own page for it, and of who may not freeze.

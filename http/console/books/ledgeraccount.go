@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/http/books"
 	"coffer/http/console"
+	"coffer/http/console/tasks"
 )
 
 // accountStatus is empty for an account that is open.
@@ -19,7 +20,7 @@ func accountStatus(a *ledger.Account) string {
 	switch {
 	case a.Flags&ledger.Closed != 0:
 		return "Closed"
-	case a.Flags&(ledger.Frozen|ledger.Stopped) != 0:
+	case a.Flags&(ledger.Freezes|ledger.Stopped) != 0:
 		return "Frozen"
 	case a.Flags&ledger.Inactive != 0:
 		return "Inactive"
@@ -58,7 +59,7 @@ func showAccount(v ledgerVisit) (console.Content, error) {
 				console.F("Balance", console.AmountOn(v.View, &a, a.Signed(a.Balance()))), console.F("Held", console.AmountOn(v.View, &a, a.Pending)),
 				console.F("Available", console.AmountOn(v.View, &a, a.Free())),
 			},
-		}, freezeBlocks(v.Visit, v.books, described.Name, &a), []console.Block{
+		}, freezeBlocks(v.Visit, v.books, described.Name, &a), tasks.PostingOn(v.Visit, a.ID), []console.Block{
 			console.Section{Title: "Statement", Note: console.Text("By value date in %v, oldest first", v.books.Zone), Blocks: v.statementOrFilter(&a)},
 		}, metadataBlocks(texts)),
 		Aside: console.Facts{

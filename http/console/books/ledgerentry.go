@@ -3,7 +3,6 @@ package books
 import (
 	"slices"
 
-	"coffer/fsm/clerk"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/console"
@@ -70,7 +69,7 @@ func bookEntry(v *console.Visit, f *ledger.Fact) console.Content {
 	accounts := console.Section{Title: "Accounts", Note: "Balances as in their statements", Blocks: []console.Block{v.PostingTable(f)}}
 	return console.Content{
 		Headline: "Transaction in " + tenant,
-		Blocks:   slices.Concat([]console.Block{console.Titled("Postings", postings), accounts}, desk.Blocks(v, clerk.ReversalSubject(t.ID)), metadataBlocks(texts)),
+		Blocks:   slices.Concat([]console.Block{console.Titled("Postings", postings), accounts}, tasks.Blocks(v, book.ReversalSubject(t.ID)), metadataBlocks(texts)),
 		Aside:    append(facts, console.F("Transaction", console.Mono(t.ID)), console.F("Ledger entry", console.Mono(f.ID))),
 	}
 }

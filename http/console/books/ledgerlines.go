@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/console"
+	"coffer/http/console/bank"
 	"coffer/http/console/tasks"
 	"coffer/http/personal"
 	"coffer/store"
@@ -45,6 +46,9 @@ func showLine(v ledgerVisit) (console.Content, error) {
 	}
 	why := whyNotBooked(l.State)
 	u, _ := payment.FindUnmatched(v.View, stated.Tenant, payment.Bank, stated.External)
+	if l.State.Status == payment.LineWaiting && tasks.May(v.Visit, book.BookLine) {
+		return console.Content{Redirect: bank.ReconcilePath(v.Visit, u.Tenant, u.ID)}, nil
+	}
 	if l.State.Status == payment.LineWaiting {
 		why = cmp.Or(v.WhyReversalWaits(&u), why)
 	}
@@ -83,19 +87,12 @@ func lineStatus(s payment.LineStatus) console.HTML {
 	return console.Plain(console.Words(s))
 }
 
-// ledgerReasons stand in place of those words of console.WhyItWaits that speak of wallets or of the queue's buttons.
-var ledgerReasons = map[string]string{
-	payment.WalletClosed: "The account of its payout is closed",
-	payment.Doubtful:     "This may be a second mention of money that is booked already. If it is the same money, dismiss it: booking counts it twice",
-	payment.Recalled:     "The bank has taken this money back by a debit that waits too. Dismiss both",
-}
-
 func whyNotBooked(s payment.LineState) string {
 	switch {
 	case s.Status == payment.LineWaiting:
-		return cmp.Or(ledgerReasons[s.Reason], console.WhyItWaits(s.Reason))
+		return console.WhyItWaits(s.Reason)
 	case s.Reason == payment.Split:
-		return "It is the sum of a batch, whose parts count in its place"
+		return "It was split, and its parts count in its place"
 	case s.Reason == payment.ReturnedToPayer:
 		return "The money goes back to its payer, and the books never have it"
 	case s.Status == payment.LineDismissed:
@@ -117,15 +114,11 @@ func (v ledgerVisit) accountLinks(transaction string) (links console.HTML) {
 
 func (v ledgerVisit) lineDecisions(l *payment.Line) []console.Block {
 	u, _ := payment.FindUnmatched(v.View, l.Tenant, payment.Bank, l.External)
-	switch {
-	case u.Held(v.View, payment.AsCredit):
+	if u.Held(v.View, payment.AsCredit) {
 		return []console.Block{console.Paragraph("Nobody can book or dismiss it while screening holds it.")}
-	case tasks.May(v.Visit, book.BookLine):
-		suggestions := suggest(v.Visit, &u)
-		return append([]console.Block{suggestionFacts(suggestions)}, desk.Blocks(v.Visit, string(u.ID), lineActs(v.Visit, &u, suggestions)...)...)
 	}
-	return append(desk.Blocks(v.Visit, string(u.ID)), console.Titled("To decide it",
-		console.Paragraph("A treasurer decides it on this page."),
+	return append(tasks.Blocks(v.Visit, string(u.ID)), console.Titled("To decide it",
+		console.Paragraph("A treasurer decides it under Reconciliation."),
 		console.Code{Label: "The ledger’s program books it, with the scope bank", Text: "POST /ledger/v1/bank/lines/" + string(l.ID()) + "/book"},
 		console.Code{Label: "An operator closes it without a posting", Text: "coffer payment dismiss " + string(u.ID) + " --reason TEXT"},
 	))

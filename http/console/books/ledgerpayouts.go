@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/personal"
+	"coffer/http/rail/bankexport"
 	"coffer/store"
 )
 
@@ -77,7 +77,7 @@ func showPayout(v ledgerVisit) (console.Content, error) {
 	figures := console.Figures{console.F("Amount", console.Amount(p.Amount, p.Currency)), console.F("Status", payoutStatus(&found))}
 	return console.Content{
 		Headline: "Payout " + p.Out.Reference, Lead: v.bankTrail(),
-		Blocks: slices.Concat([]console.Block{figures, facts}, v.payoutSteps(p), desk.Blocks(v.Visit, string(p.ID), payoutActs(v.Visit, p)...)),
+		Blocks: slices.Concat([]console.Block{figures, facts}, v.payoutSteps(p), tasks.Blocks(v.Visit, string(p.ID), payoutActs(v.Visit, p)...)),
 		Aside: console.Facts{
 			console.F("From", statementLink(v.Visit, p.Wallet)), console.F("Settled by", transactionLink(v.Visit, p.Transaction)),
 			console.F("Credited back by", transactionLink(v.Visit, p.Out.ReturnTransaction)),
@@ -122,7 +122,10 @@ func (v ledgerVisit) payoutSteps(p *payment.Payment) []console.Block {
 }
 
 func (v ledgerVisit) payee(p *payment.Payment) payment.BankAccount {
-	return personal.Parse[payment.BankAccount](v.personal(p.Destination))
+	if v.personal(p.Destination) == "" {
+		return payment.BankAccount{}
+	}
+	return bankexport.PayeeOf(v.View, v.People, p)
 }
 
 // payoutLink is the reference of a ledger's payout, which leads to its page. It is nothing for any other id.

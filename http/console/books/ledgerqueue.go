@@ -48,7 +48,7 @@ func ledgerQueues(c *console.Console) []console.Queue {
 	if c.Tenant() != identity.AEVION {
 		return nil
 	}
-	return append(treasuryQueues(), waitingLines.queue(), requestedPayouts.queue(), desk.Queue())
+	return append(treasuryQueues(), waitingLines.queue(), requestedPayouts.queue())
 }
 
 // path is that of the list of what waits in a ledger.

@@ -21,7 +21,7 @@ func Part(s api.Services, surfaces []console.Part) console.Part {
 	periods := func(v *console.Visit) (console.Content, error) { return showPeriods(v, checks) }
 	return console.Part{
 		Pages: []console.Page{
-			{Path: "/supply", Title: "Reconciliation", Menu: console.Money, After: "/transactions", Roles: staff, Needs: console.CustomerPlatforms, Show: showSupply},
+			{Path: "/supply", Title: "Money supply", Menu: console.Money, After: "/transactions", Roles: staff, Needs: console.CustomerPlatforms, Show: showSupply},
 			{Path: "/books", Title: "Financial reports", Menu: console.Money, After: "/supply", Roles: accountants, Serve: new(keptTrials).serve},
 			{Path: "/books/income-statement", Title: "Income statement", Under: "/books", Roles: accountants, Serve: financial.serve(books.IncomeStatementReport)},
 			{Path: "/books/balance-sheet", Title: "Balance sheet", Under: "/books", Roles: accountants, Serve: financial.serve(books.BalanceSheetReport)},
@@ -46,6 +46,6 @@ func Part(s api.Services, surfaces []console.Part) console.Part {
 			{Path: "/ledgers/{ledger}/reversals/{id}", Title: "Reversal", Under: "/ledgers", Roles: accountants, Show: inLedger(showReversal)},
 			{Path: "/freeze", Title: "Freeze an account", Menu: console.Money, Listed: isFreezeListed, Roles: freezers, Needs: []string{book.Platform}, Show: showFreeze},
 		},
-		Common: console.Common{Areas: areas, Overview: first.blocks, Entry: entryContent, Wallet: walletFiles, Queues: ledgerQueues, Label: "Ledger API"},
+		Common: console.Common{Areas: areas, Overview: first.blocks, Entry: entryContent, Wallet: walletFiles, Queues: ledgerQueues, Request: checkRequest, Label: "Ledger API"},
 	}
 }

@@ -97,7 +97,7 @@ func (v ledgerVisit) severalTable(chosen []payment.Payment) console.Table {
 		if waits {
 			what += console.Text(" <small>%v has approved it</small>", v.Name(w.Tenant, w.AskedBy))
 		}
-		table.Add(what, to.Owner, to.Number, ledger.NameOf(v.View, p.Wallet), console.Amount(p.Amount, p.Currency))
+		table.Add(what, console.Text("%v <small>%v</small>", to.Owner, to.Address.String()), to.Number, ledger.NameOf(v.View, p.Wallet), console.Amount(p.Amount, p.Currency))
 	}
 	return table
 }
@@ -122,13 +122,13 @@ func (v ledgerVisit) severalActs(chosen []payment.Payment) console.Acts {
 	var approvals, rejections []console.Item
 	for _, p := range chosen {
 		label := console.Text("%v, %v", payoutLink(v.Visit, p.ID), console.Sum(p.Amount, p.Currency))
-		request := desk.Request("/ask", approvalOf(&p))
+		request := tasks.Request(tasks.AskRoute, approvalOf(&p))
 		w, waits := clerk.Waiting(v.View, string(p.ID), v.Now())
 		if waits {
-			request = desk.Decision(&w, true)
+			request = tasks.Decision(v.Visit, &w, true)
 		}
 		approvals = append(approvals, console.Item{Label: label, Request: request})
-		rejections = append(rejections, console.Item{Label: label, Request: desk.Request("/ask", rejectionOf(&p))})
+		rejections = append(rejections, console.Item{Label: label, Request: tasks.Request(tasks.AskRoute, rejectionOf(&p))})
 	}
 	count := console.Count(len(chosen), "payout", "payouts")
 	back := requestedPayouts.path(v.books.Name)

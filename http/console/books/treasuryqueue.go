@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/http/console"
+	"coffer/http/console/bank"
 	"coffer/http/console/tasks"
 	"coffer/store"
 )
@@ -67,40 +68,9 @@ func ofBoundLedgers[T any](scan func(store.Reader, string, store.Cursor) iter.Se
 }
 
 func lineQueue() console.Queue {
-	return console.QueueOf[payment.Unmatched]{
-		Kind: "Unmatched lines", Roles: treasurers,
-		Index: &console.Dated[payment.Unmatched]{
-			Scan: ofBoundLedgers(func(r store.Reader, name string, after store.Cursor) iter.Seq2[store.Cursor, payment.Unmatched] {
-				return payment.AllUnmatched(r, name, true, after)
-			}),
-			At: func(u payment.Unmatched) store.Time { return u.At },
-			Get: func(v *console.Visit, id store.ID) (payment.Unmatched, bool) {
-				u := payment.UnmatchedByID(v.View, id)
-				return u, u.ID != ""
-			},
-		},
-		Value: func(_ *console.Visit, u payment.Unmatched) console.Value {
-			return console.ValueOf(u.Amount, u.Currency)
-		},
-		Matter: func(v *console.Visit, u payment.Unmatched) console.Matter {
-			if tasks.IsAsked(v, string(u.ID)) {
-				return console.Matter{}
-			}
-			return console.Matter{ID: u.ID, Since: u.At, Others: u.Held(v.View, payment.AsCredit)}
-		},
-		Head: func(v *console.Visit, u payment.Unmatched) console.Card {
-			return console.Card{
-				Title: console.Text("Unmatched %v %v of %v", console.Side(u.Debit), u.External, u.Tenant), Sum: console.Amount(u.Amount, u.Currency),
-				Asked: console.Text("Stated %v. No balance has changed.", v.When(u.At)),
-			}
-		},
-		Fill: func(v *console.Visit, u payment.Unmatched, c *console.Card) {
-			suggestions := suggest(v, &u)
-			c.Acts = lineActs(v, &u, suggestions)
-			fillLine(v, &u, c)
-			c.Facts = append(c.Facts, suggestionFacts(suggestions)...)
-		},
-	}
+	return bank.LineQueue(treasurers, nil, ofBoundLedgers(func(r store.Reader, name string, after store.Cursor) iter.Seq2[store.Cursor, payment.Unmatched] {
+		return payment.AllUnmatched(r, name, true, after)
+	}))
 }
 
 // payoutQueue is a queue of payouts without its rows.

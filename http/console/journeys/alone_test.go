@@ -210,3 +210,18 @@ func TestAnInvitedPersonSignsInWithABrowser(t *testing.T) {
 	r.Reads("Nothing waits for you")
 	r.Looks("overview-of-the-ledger-api-alone")
 }
+
+func TestStaffAreSuspendedWhileOnlyTheLedgerAPIIsOn(t *testing.T) {
+	t.Parallel()
+	b := pagetest.OpenProduction(t)
+	tess := b.Enters(b.Hires("tess", identity.Treasurer))
+	tess.Get(waiting).Reads("Nothing waits for you")
+	dana := b.Enters(b.Hires("dana", identity.MoneyAdmin))
+	_, err := b.Operator.Change(t.Context(), "COFFER_SURFACES", new("ledger"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	staff := dana.Get("/console/staff").Presses("Suspend the account", "reason", "has left").Reads("Suspended the account")
+	tess.Get(waiting).Reads("Sign in").Lacks("Nothing waits for you")
+	staff.Presses("Restore the account", "reason", "is back").Reads("Restored the account")
+}

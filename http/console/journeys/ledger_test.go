@@ -26,7 +26,7 @@ func TestADeveloperFollowsAPayment(t *testing.T) {
 	r.Presses("Transactions")
 	r.Reads("The latest transactions", pagetest.Hostile)
 	r.Looks("transactions")
-	r.Presses("Reconciliation")
+	r.Presses("Money supply")
 	r.Reads("The books hold what we owe", "19,996.30")
 	r.Looks("supply")
 	r.Presses("Overview")

@@ -18,6 +18,6 @@ func TestTheCardOfARecallWarnsOfAnAccountThatHasNotGotTheCredit(t *testing.T) {
 	}, "\n"))
 	line := o.tess.Get("/console/ledgers/shop/lines").Follows("Debit B2").Reads("It is a recall", "The credit may have gone to customers:ann")
 	line = line.Presses("Book 7.00 EUR", "account", "customers:ann").Reads(asked).Lacks(warning)
-	line.Presses("Book 7.00 EUR", "account", "fees").Reads(asked)
+	line.Presses("Withdraw the request").Presses("Book 7.00 EUR", "account", "fees").Reads(asked)
 	o.theo.Get(waiting).Reads(warning)
 }

@@ -15,7 +15,7 @@ import (
 func TestTheAuditLogTellsOfAnApprovedCreditAfterItsAskerHasLeft(t *testing.T) {
 	r, o := pagetest.NewReader(t), consoletest.OpenOffice(t, "AEVION_RATE_STRICT", "0")
 	consoletest.BankStates(o.Bank, identity.AEVION, "GIFT,1700,KZT,for Ann")
-	o.Enters(o.Dana).Get(consoletest.WaitingPath).Presses("Credit 17.00 KZT", "payee", o.Ann.ID, "reason", "=She has called")
+	o.Enters(o.Dana).Get(consoletest.WaitingPath).Presses("Credit 17.00 KZT", "payee", o.Ann.ID, "note", "=She has called")
 	o.Enters(o.Timur).Get(consoletest.WaitingPath).Presses("Credit 17.00 KZT")
 	o.Send(http.MethodPost, o.Timur, "/api/qpaynet/admin/wallets/"+o.WalletID+"/freeze", object{"reason": pagetest.Hostile})
 	for _, role := range []string{identity.MoneyAdmin, identity.QGoodAdmin} {

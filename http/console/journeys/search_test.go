@@ -36,8 +36,8 @@ func TestComplaintsAreTracedInAEVION(t *testing.T) {
 		dana.Searches(text).Reads("Nothing was found")
 	}
 	dana.Searches("1.250 "+today).Reads("Nothing was found", "The amount is ambiguous")
-	dana.Get(consoletest.WaitingPath).Follows("Unmatched credit").Presses("Close", "reason", "sent back by hand")
-	o.Enters(o.Timur).Searches("STRAY").Reads("dana asked", "STRAY").Presses("Close")
+	dana.Get(consoletest.WaitingPath).Follows("Unmatched credit").Presses("Dismiss", "reason", "sent back by hand")
+	o.Enters(o.Timur).Searches("STRAY").Reads("dana asked", "STRAY").Presses("Dismiss")
 	dana.Searches("STRAY").Reads("Unmatched credit STRAY", "cleared on "+today)
 	o.Enters(o.Hires("olga", identity.OnCall)).Searches(paid).Reads("for another role")
 	o.Stranger().Searches(paid).Reads("Sign in to Coffer")

@@ -3,6 +3,7 @@ package journeys_test
 import (
 	"context"
 	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -94,13 +95,13 @@ func TestTwoTreasurersTakeAStatementToAReconciledDay(t *testing.T) {
 	o.tess.Get(waiting).Reads("Waiting for another person").Lacks("Approve…")
 	o.has("customers:ann", 100_00)
 
-	card := o.theo.Get(waiting).Reads("Import of a bank file for shop", "Credits 27.00 EUR", "Debits 1.50 EUR", "It would book 20.00 EUR")
+	card := o.theo.Get(waiting).Reads("Import of a bank file for shop", "credits of 27.00 EUR, debits of 1.50 EUR", "20.00 EUR from bank to customers:ann", "It would book 20.00 EUR")
 	card.Follows("See what it would book").Reads("1 line would be booked")
 	card.Presses("Import the file").Reads("1 line was booked", "What waits for a person")
 	card.Presses("Import the file").Reads("1 line was booked")
 	o.has("customers:ann", 120_00)
 
-	lines := o.tess.Get(waiting).Reads("2 decisions wait", "because the text resembles its reference")
+	lines := o.tess.Get(waiting).Reads("2 decisions wait", "The text nearly fits their reference")
 	stale := o.theo.Get(waiting)
 	lines.Presses("Book 1.50 EUR", "account", "nobody", "note", "March").Reads("must be the name of an account").
 		Presses("Book 1.50 EUR", "account", "fees").Reads(asked)
@@ -132,7 +133,9 @@ func TestTheSecondTreasurerSeesAGapAndWhatAFileGivesBack(t *testing.T) {
 func TestACorrectionWarnsOfTheBankAccountAndOfAnOverdraft(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Accountant)
-	o.tess.Get("/console/ledgers/shop/correction?debit=customers:ann&credit=bank&amount=101").Reads("the books will differ from the bank", "has only 100.00 EUR available")
+	const form = "/console/ledgers/shop/correction?debit=customers:ann&credit=bank&amount="
+	o.tess.Get(form + "100").Reads("the books will differ from the bank")
+	o.tess.Get(form+"101").Reads("This would be refused", "too little available")
 }
 
 func TestACreditToALiabilityThatIsNotSafeguardedIsFlagged(t *testing.T) {
@@ -147,8 +150,9 @@ func TestACreditToALiabilityThatIsNotSafeguardedIsFlagged(t *testing.T) {
 	consoletest.BankSays(o.Bank, "shop", o.morning())
 	const warning = "is not safeguarded, so its money counts as your own"
 	line := o.tess.Get("/console/ledgers/shop/lines").Follows("Credit B3").Reads("a liability whose name begins with customers:")
-	line = line.Presses("Book 7.00 EUR", "account", "customers:ann").Reads(asked).Lacks(warning)
-	line.Presses("Book 7.00 EUR", "account", "suspense").Reads(asked)
+	line.Presses("Book 7.00 EUR", "account", "customers:ann").Reads(asked)
+	o.theo.Get(waiting).Reads("from bank to customers:ann").Lacks(warning)
+	o.tess.Get(line.Path).Presses("Withdraw the request").Presses("Book 7.00 EUR", "account", "suspense").Reads(asked)
 	o.theo.Get(waiting).Reads("suspense " + warning)
 }
 
@@ -192,14 +196,14 @@ func TestARequestAboutALineEndsWhenTheProgramBooksIt(t *testing.T) {
 	o := openTreasury(t, identity.Treasurer)
 	consoletest.BankSays(o.Bank, "shop", o.morning())
 	line := o.tess.Get("/console/ledgers/shop/lines").Follows("Debit B4")
-	line.Presses("Dismiss the line", "note", "a test of the bank").Reads(asked, "Dismissing debit B4", "it replaces your request").
-		Presses("Book 1.50 EUR", "account", "fees").Reads(asked, "Booking debit B4").Lacks("Dismissing")
-	card := o.theo.Get(line.Path).Lacks("Match payouts…")
+	line.Presses("Dismiss the line", "note", "a test of the bank").Reads(asked)
+	line.Presses("Book 1.50 EUR", "account", "fees").Reads(asked)
+	card := o.theo.Get(line.Path).Reads("Booking of a bank line in shop: B4").Lacks("Dismissal", "Match…")
 
-	id := line.Path[strings.LastIndex(line.Path, "/")+1:]
+	id := regexp.MustCompile(`lin_\w+`).FindString(line.Path)
 	o.shop.Posts("/bank/lines/"+id+"/book", map[string]any{"postings": []any{consoletest.Posting("fees", "bank", 1_50)}})
 	card.Presses("Book 1.50 EUR").Reads("Not approved", "has been booked or dismissed since")
-	o.theo.Get(waiting).Reads("So this can only be rejected").Presses("Reject request").Reads("Rejected the request")
+	o.theo.Get(waiting).Reads("So this cannot be approved now").Presses("Reject request").Reads("Rejected the request")
 	o.has("fees", 1_50)
 }
 
@@ -209,7 +213,7 @@ func TestALineIsMatchedWithASuggestedTransactionOrDismissed(t *testing.T) {
 	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-02", "postings": []any{consoletest.Posting("fees", "bank", 1_50)}})
 	consoletest.BankSays(o.Bank, "shop", o.morning())
 	lines := o.tess.Get("/console/ledgers/shop/lines")
-	lines.Follows("Debit B4").Reads("which has this amount and no line").Presses("Match with the transaction").Reads(asked)
+	lines.Follows("Debit B4").Reads("Suggested: It has this amount").Presses("Match 1.50 EUR").Reads(asked)
 	lines.Follows("Credit B3").Presses("Dismiss the line", "note", "sent back by the bank").Reads(asked)
 	o.theo.Get(waiting).Presses("Match 1.50 EUR").Presses("Dismiss the line").Reads("Nothing waits for you")
 	o.has("fees", 1_50)
@@ -280,9 +284,8 @@ func TestTwoAccountantsCorrectAndReverse(t *testing.T) {
 
 	card := o.theo.Get(waiting).Reads("1 decision waits", "tess asked", "Fee of March")
 	moved := o.shop.Posts("/transactions", map[string]any{"postings": []any{consoletest.Posting("customers:ann", "fees", 10_00)}})
-	card.Presses("Book 2.50 EUR").Reads("Not approved", "The balances have changed")
-	o.has("customers:ann", 90_00)
-	o.theo.Get(waiting).Reads("90.00 EUR −2.50 EUR 87.50 EUR").Presses("Book 2.50 EUR", "anyway", "true").Reads("Booked 2.50 EUR")
+	o.theo.Get(waiting).Reads("90.00 EUR −2.50 EUR 87.50 EUR")
+	card.Presses("Book 2.50 EUR").Reads("Booked 2.50 EUR")
 	o.has("customers:ann", 87_50)
 
 	o.tess.Get("/console/ledgers/shop/reversals/"+moved).Reads("87.50 EUR +10.00 EUR 97.50 EUR").Presses("Reverse the transaction", "note", "Charged twice").Reads(asked)
@@ -310,7 +313,7 @@ func TestOnePersonFreezesAnAccountAndTwoThawIt(t *testing.T) {
 	officer.Get(officer.Get(waiting).Follows("Freeze an account").Path+"?account=customers:ann").Lacks("100.00").
 		Presses("Freeze the account", "note", "a court order").Reads("Froze the account", "Status Frozen")
 	o.tess.Get(annsPage).Reads("Last freeze by staff olga", "a court order").Presses("Thaw the account", "note", "lifted").Reads(asked, "Status Frozen")
-	officer.Get(waiting).Reads("Thawing customers:ann in shop", "lifted", "a court order").Presses("Thaw the account").Reads("Thawed the account")
+	officer.Get(waiting).Reads("Thaw of an account in shop: customers:ann", "lifted", "a court order").Presses("Thaw the account").Reads("Thawed the account")
 	o.tess.Get(annsPage).Reads("Status Open").Lacks("a court order")
 	o.auditLog().Reads("olga froze the account customers:ann in the ledger shop", "a court order", "request to thaw the account customers:ann")
 }
@@ -378,7 +381,7 @@ func TestADaysWorkInABrowser(t *testing.T) {
 	r.Enters(b, b.Hires("rita", identity.Treasurer, identity.Accountant, identity.ScreeningOfficer))
 	for _, page := range [][2]string{
 		{"treasury-queue", waiting}, {"treasury-payout", "/console/ledgers/shop/payouts/" + payout}, {"treasury-several", "/console/ledgers/shop/several-payouts"},
-		{"treasury-files", bankFiles}, {"treasury-lists", "/console/sanctions-lists"},
+		{"treasury-reconcile", reconciliation}, {"treasury-files", bankFiles}, {"treasury-lists", "/console/sanctions-lists"},
 		{"treasury-correction", "/console/ledgers/shop/correction?debit=customers:ann&credit=fees&amount=3"},
 	} {
 		r.Open(b.URL + page[1])

@@ -105,7 +105,7 @@ func TestTwoTreasurersEndTheDoubtAboutAPayout(t *testing.T) {
 	o.tess.Get(payouts+paid).Presses("Settle 5.00 EUR", "reference", "DEBIT-1", "note", "by letter").Reads(asked)
 	o.tess.Get(payouts+unpaid).Presses("Give 7.00 EUR back", "reference", "LETTER-2", "note", "by letter").Reads(asked)
 	o.has("customers:ann", 100_00)
-	o.theo.Get(waiting).Reads("LETTER-2", "it has left twice").Presses("Settle 5.00 EUR").Presses("Give 7.00 EUR back").Reads("Nothing waits for you")
+	o.theo.Get(waiting).Reads("LETTER-2", "the money has left twice").Presses("Settle 5.00 EUR").Presses("Give 7.00 EUR back").Reads("Nothing waits for you")
 	o.payoutIs(paid, "settled")
 	o.payoutIs(unpaid, "failed")
 	o.has("customers:ann", 95_00)

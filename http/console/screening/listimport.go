@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
 	"coffer/fsm/screening"
@@ -27,15 +28,11 @@ const (
 	maxListFiles = 8
 )
 
-var listDesk = &tasks.Desk{
-	Path: "/list-tasks", Roles: []string{identity.ScreeningOfficer}, Kinds: map[string]tasks.Kind{screening.Switch.Name: {Describe: describeImport}},
-}
-
 // showLists answers: which lists count, and how does a new one come in?
 func showLists(v *console.Visit) (console.Content, error) {
 	page := console.Content{Headline: "Sanctions lists", Blocks: []console.Block{statusSection(v)}}
 	for l := range screening.Lists(v.View) {
-		page.Blocks = append(page.Blocks, listDesk.Blocks(v, clerk.ListSubject(l.Name))...)
+		page.Blocks = append(page.Blocks, tasks.Blocks(v, screening.ListSubject(l.Name))...)
 	}
 	var upload console.Block = console.Paragraph("A screening officer can upload a list here while the setting COFFER_STAFF_TASKS is on.")
 	if tasks.May(v, screening.Switch) {
@@ -160,7 +157,7 @@ func listPreview(v *console.Visit, p *screener.Prepared, removed string) console
 		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "Files of this list are missing", Text: console.Plain(strings.Join(p.Missing, ", "))})
 	}
 	facts := append(importFacts(next), console.F("Rows that were skipped", p.Skipped))
-	ask := listDesk.Ask(v, "", t, tasks.NoteField("Where the files are from", true))
+	ask := tasks.Ask(v, "", t, tasks.NoteField("Where the files are from", true))
 	page.Blocks = slices.Concat(page.Blocks, []console.Block{facts}, nameTable("Added", p.Added), nameTable("Removed", p.Removed), nameTable("Weakened", p.Weakened))
 	if len(p.Weakened) > 0 {
 		page.Blocks = append(page.Blocks, console.Paragraph("A weakened entry stays listed, but its main name, an identifier, a date of birth or its type has been replaced or removed. What matched the old one may now pass."))
@@ -189,19 +186,18 @@ func nameTable(what string, names []string) []console.Block {
 	return []console.Block{table}
 }
 
-func describeImport(v *console.Visit, t *clerk.Task) tasks.Description {
-	in := clerk.InputOf(t, screening.Switch)
-	next := &in.Version
-	return tasks.Description{
-		Title: "Import of the list " + next.List, Button: "Import the list", Done: "Imported the list",
-		Effect: "From then on all customers and payments are screened against it. Entries that it has lost raise no more hits.",
-		Fill: func(c *console.Card) {
-			before, _ := screening.VersionOf(v.View, next.List, 0)
-			c.Facts = append(c.Facts, importFacts(next)...)
-			c.Blocks = nameTable("Removed or weakened", strings.FieldsFunc(v.People.Text(t.Seen), func(r rune) bool { return r == '\n' }))
-			c.Check(true, "It weakens the list. Compare it with what its authority has published", "")
-			c.Check(cmp.Or(before.Effect, next.Effect) != next.Effect, "It changes what a hit does", "")
-			c.Check(in.Older, "Its files are older than those of the list", "")
-		},
+// checkImport adds what a list loses to the card of its import.
+func checkImport(v *console.Visit, w *approval.Wish, _ *fsm.Effects, c *console.Card) {
+	t := tasks.TaskIn(w)
+	if t.Command != screening.Switch.Name {
+		return
 	}
+	in := clerk.InputOf(&t, screening.Switch)
+	next := &in.Version
+	before, _ := screening.VersionOf(v.View, next.List, 0)
+	c.Facts = append(c.Facts, importFacts(next)...)
+	c.Blocks = append(c.Blocks, nameTable("Removed or weakened", strings.FieldsFunc(v.People.Text(t.Seen), func(r rune) bool { return r == '\n' }))...)
+	c.Check(true, "It weakens the list. Compare it with what its authority has published", "")
+	c.Check(cmp.Or(before.Effect, next.Effect) != next.Effect, "It changes what a hit does", "")
+	c.Check(in.Older, "Its files are older than those of the list", "")
 }

@@ -9,7 +9,6 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/screening"
-	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
 	"coffer/http/screening/list"
@@ -20,13 +19,7 @@ const casesPath = "/cases"
 
 // Part is what screening adds to the console.
 func Part() console.Part {
-	return console.Part{Common: console.Common{
-		Label: "Screening", Pages: pages,
-		Queues: func(c *console.Console) []console.Queue {
-			return append(queues(c), tasks.MainQueues(listDesk.Queue())(c)...)
-		},
-		Areas: func(c *console.Console) []api.Area { return append(areas(c), listDesk.Areas(c)...) },
-	}}
+	return console.Part{Common: console.Common{Label: "Screening", Pages: pages, Queues: queues, Areas: areas, Request: checkImport}}
 }
 
 // officersOf lists the roles that decide cases in a console. MyPayVerse's has none, because its users are customers.

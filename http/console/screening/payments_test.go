@@ -60,12 +60,12 @@ func TestAHeldLineOffersNoClearing(t *testing.T) {
 		consoletest.BankSays(b.Bank, identity.AEVION, consoletest.Notice("CRDT", reference, "<RltdPties><Dbtr><Pty><Nm>Ilse Quandrill</Nm></Pty></Dbtr></RltdPties>"))
 	}
 	line := dana.Get(waiting).Reads("Nothing waits for you").Follows("Unmatched credit FIRST-HIT").Reads("It waits for screening").
-		Lacks("Credit to", "Return…", "Close…", "Book as")
+		Lacks("Credit to", "Return…", "Dismiss…", "Book as")
 	b.decide("Credit FIRST-HIT", "Clear as a false alarm")
 	dana.Get(line.Path).Reads("Credit to a customer…").Lacks("screening")
 
 	b.decide("Credit SECOND-HIT", "Reject the payment") // The bank has stated no account to send it back to.
-	dana.Get(waiting).Follows("Unmatched credit SECOND-HIT").Reads("It can only be returned").Lacks("Credit to", "Close…", "screening").
+	dana.Get(waiting).Follows("Unmatched credit SECOND-HIT").Reads("It can only be returned").Lacks("Credit to", "Dismiss…", "screening").
 		Presses("Return 7.00 KZT", "account", iban).Reads("A second person has to agree")
 	b.Enters(b.Timur).Get(waiting + "?kind=second-approvals").Presses("Return 7.00 KZT").Reads("Approved the return")
 }

@@ -22,6 +22,7 @@ var codes = api.Codes{
 	rbac.ErrStepUp.Code:           {Message: "Give a new code of your second factor."},
 	approval.ErrLapsed.Code:       {Message: "The officer who has asked for this is suspended, or has lost the role or the second factor for it. It can only be rejected."},
 	approval.ErrNotFound.Code:     {Message: "There is no such request."},
+	approval.ErrStale.Code:        {Message: "The facts have changed since this was asked for. Look at the request again."},
 	approval.ErrDecided.Code:      {Message: "The request has been decided, or has expired."},
 	screening.ErrNoCase.Code:      {Message: "There is no such case."},
 	screening.ErrUnfit.Code:       {Message: "The case has been decided since, or its money cannot follow this decision."},

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/screening"
 	"coffer/http/console"
+	"coffer/http/console/tasks"
 )
 
 // decisionOf is zero for a wish of another kind.
@@ -60,7 +61,6 @@ func fillWish(v *console.Visit, c *screening.Case, w *approval.Wish, card *conso
 	card.Facts = append(console.Facts{
 		console.F("Decision", console.Text("<b>%v</b>", words.button)), console.F("Reason", reasonOf(v, w)), console.F("Effect", effectOf(c, d.Verdict)),
 	}, card.Facts...)
-	card.Note = v.WishEnds(*w)
 	reject := console.Ask{
 		Open: "Reject…", Question: "The case stays as it is, and can be decided anew.", Fields: []console.Field{reasonField("The first officer reads it.")},
 		Button: "Reject request", Request: request(v, "/second", map[string]any{"id": w.ID}), Done: "<b>Rejected the request.</b>", Refused: "Not rejected",
@@ -69,7 +69,7 @@ func fillWish(v *console.Visit, c *screening.Case, w *approval.Wish, card *conso
 		Open: "Approve…", Question: console.Text("<b>%v?</b> %v", words.button, effectOf(c, d.Verdict)), Button: words.button, Grave: d.Verdict == screening.Reject,
 		Request: request(v, "/second", map[string]any{"id": w.ID, "approve": true}), Done: console.Text("<b>%v.</b>", words.done), Refused: "Not approved",
 	}, reject}
-	card.Lapsed(w.Lapse(v.View))
+	tasks.AddEffects(v, w, card)
 }
 
 // wishCard shows a wish of the reader's own office on the page of its case.
@@ -102,6 +102,8 @@ func addEndedWish(v *console.Visit, t *console.Timeline, w *approval.Wish) {
 		end = console.Text("%v rejected that request<br>%v", officerName(v, string(w.DecidedBy)), console.Typed(v.People.Text(w.Reason)))
 	case w.Status != approval.Expired:
 		return
+	case w.Ending == approval.Withdrawn:
+		end = "Its author withdrew that request"
 	case w.DecidedAt < w.ExpiresAt:
 		end = "That request became void: the case has changed, or its author has left"
 	default:

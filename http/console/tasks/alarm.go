@@ -4,21 +4,17 @@ import (
 	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
-	"coffer/fsm/modules"
-	"coffer/http/api"
 	"coffer/http/console"
 )
 
-var alarmDesk = &Desk{Path: "/alarm-tasks", Roles: []string{identity.OnCall}, Kinds: map[string]Kind{fsm.DisarmAlarm.Name: {Describe: describeDisarming}}}
-
-// Part lets on-call disarm an alarm on its card.
+// Part has the routes and the queue of all tasks, and lets on-call disarm an alarm on its card.
 func Part() console.Part {
-	return console.Part{Common: console.Common{
-		Label: "Cluster", Alarm: offerDisarming, Queues: MainQueues(alarmDesk.Queue()),
-		Areas: func(c *console.Console) []api.Area { return alarmDesk.Areas(c) },
-	}}
+	isTask := func(w *approval.Wish) bool { return w.Act.Command == clerk.Do.Name }
+	queue := Queue(identity.AEVION, taskRoles(), isTask)
+	return console.Part{Common: console.Common{Label: "Requests", Alarm: offerDisarming, Queues: MainQueues(queue), Areas: areas}}
 }
 
 // MainQueues gives some queues to the main console, and none to the others. It is for console.Common.Queues.
@@ -38,16 +34,5 @@ func offerDisarming(v *console.Visit, a fsm.Alarm, c *console.Card) {
 		return
 	}
 	t := clerk.TaskOf("", fsm.DisarmAlarm, fsm.AlarmChange{Kind: a.Kind, Node: a.Node})
-	c.Acts = append(c.Acts, alarmDesk.Ask(v, "Disarm…", t, NoteField("What was done about its cause", false)))
-}
-
-func describeDisarming(_ *console.Visit, t *clerk.Task) Description {
-	a := clerk.InputOf(t, fsm.DisarmAlarm)
-	return Description{
-		Title: "Disarming the alarm " + a.Kind, Button: "Disarm the alarm", Done: "Disarmed the alarm",
-		Effect: "Do this only once its cause is gone. If the alarm has frozen writes, they go on.",
-		Fill: func(c *console.Card) {
-			c.Facts = append(c.Facts, console.F("About", a.Node), console.F("What to do", modules.AlarmKindOf(a.Kind).RemedyFor(a.Node)))
-		},
-	}
+	c.Acts = append(c.Acts, Ask(v, "Disarm…", t, NoteField("What was done about its cause", false)))
 }

@@ -1,30 +1,22 @@
 package tasks
 
 import (
+	"cmp"
 	"encoding/base64"
+	"slices"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/clerk"
+	"coffer/fsm/modules"
+	"coffer/http/auditlog"
 	"coffer/http/console"
 	"coffer/store"
 )
 
-// Description is a task in the words of its forms, and of the card of its second person.
-type Description struct {
-	Title  string        // names the task, such as "Correction in shop"
-	Value  console.Value // zero if it moves no single amount
-	Button string        // such as "Book 7.00 EUR"
-	Done   string        // such as "Booked 7.00 EUR"
-	Effect console.HTML  // says in whole sentences what a yes brings about
-	Grave  bool          // it harms and cannot be undone
-	Then   string        // the path of the page that follows its effect; the page of the form if it is empty
-	// Fill adds the facts to a card. Only it may read archived history. It may be nil.
-	Fill func(*console.Card)
-}
-
 // May reports whether the reader may ask for a command now.
 func May[In, Out any](v *console.Visit, command fsm.Command[In, Out]) bool {
-	return v.Holds(clerk.RolesFor(v.View, command.Name)...)
+	return v.Holds(clerk.RolesFor(v.View, modules.GuardOf(command.Name))...)
 }
 
 // NoteField asks for the words of who asks, which the audit log keeps.
@@ -32,49 +24,79 @@ func NoteField(label string, isOptional bool) console.Field {
 	return console.Field{Name: "note", Label: label, Hint: "Staff and auditors will read this.", Optional: isOptional}
 }
 
-// Request is the call of one of the desk's routes with a task. The route "/ask" takes the task as it is.
-func (d *Desk) Request(route string, t clerk.Task) console.Request {
-	return console.Post(console.Prefix+d.Path+route, map[string]any{"task": base64.StdEncoding.EncodeToString(store.Encode(&t))})
+// taskRoles lists the roles that some guard lets carry out a task.
+func taskRoles() (roles []string) {
+	for _, h := range modules.Handlers() {
+		roles = append(roles, h.Guard().Roles...)
+	}
+	slices.Sort(roles)
+	return slices.Compact(roles)
 }
 
-// Ask is the form of a task that is complete but for its note.
-func (d *Desk) Ask(v *console.Visit, open string, t clerk.Task, fields ...console.Field) console.Ask {
-	return d.AskAt(v, "/ask", open, t, fields...)
+// AskRoute takes a task as it is. Other routes complete one with what is typed.
+const AskRoute = path + "/ask"
+
+// Request is the call of a route below console.Prefix with a task.
+func Request(route string, t clerk.Task) console.Request {
+	return console.Post(console.Prefix+route, map[string]any{"task": base64.StdEncoding.EncodeToString(store.Encode(&t))})
 }
 
-// AskAt is the form of a task that a route of the desk completes with what is typed into the fields.
-func (d *Desk) AskAt(v *console.Visit, route, open string, t clerk.Task, fields ...console.Field) console.Ask {
-	words := d.Kinds[t.Command].Describe(v, &t)
-	ask := console.Ask{
-		Open: open, Fields: fields, Button: words.Button, Grave: words.Grave, Request: d.Request(route, t),
-		Question: console.Text("<b>%v?</b> %v %v", words.Button, words.Effect, Counts(v, &t)),
-		Done:     console.Text("<b>%v.</b>", words.Done), Refused: "Nothing was done",
-	}
-	if !takesTwo(v, &t) {
-		ask.Then = words.Then
-		ask.LeadsOn = words.Then != ""
-	}
+// Ask is the form of a task that moves no amount, and is complete but for its note.
+func Ask(v *console.Visit, open string, t clerk.Task, fields ...console.Field) console.Ask {
+	return AskAt(v, AskRoute, open, t, console.Value{}, fields...)
+}
+
+// AskAt is the form of a task about an amount, which it sends to a route.
+func AskAt(v *console.Visit, route, open string, t clerk.Task, sum console.Value, fields ...console.Field) console.Ask {
+	ask := Question(WordsOf(&t), sum, Request(route, t))
+	ask.Open = open
+	ask.Fields = fields
+	ask.Question += Counts(TakesTwo(v, &t))
 	return ask
 }
 
-func takesTwo(v *console.Visit, t *clerk.Task) bool {
-	rule, _ := t.Rule(v.View) // Submitting the task tells of a refusal.
-	return rule.TakesTwo
+// WordsOf returns what the guard of a task's command calls it.
+func WordsOf(t *clerk.Task) fsm.Words { return modules.GuardOf(t.Command).WordsFor(t.Payload) }
+
+// Question asks whether a guarded command is to be carried out.
+func Question(words fsm.Words, sum console.Value, r console.Request) console.Ask {
+	amount := "the money"
+	if sum != (console.Value{}) {
+		amount = sum.String()
+	}
+	button := strings.ReplaceAll(cmp.Or(words.Button, "Approve the request"), "{sum}", amount)
+	done := auditlog.Past(strings.ToLower(button[:1]) + button[1:])
+	if words.Done != "" {
+		done = strings.ReplaceAll(words.Done, "{sum}", amount)
+	}
+	return console.Ask{
+		Button: button, Grave: words.Grave, Request: r, Question: console.Text("<b>%v?</b> %v", button, words.Warning),
+		Done: console.Text("<b>%v.</b>", capitalized(done)),
+	}
 }
 
-// Counts says when a task would take effect.
-func Counts(v *console.Visit, t *clerk.Task) string {
-	if takesTwo(v, t) {
-		return "A second person has to agree."
+// capitalized takes a text that begins with a word of ours.
+func capitalized(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
+
+// TakesTwo reports whether a task would wait for a second person.
+func TakesTwo(v *console.Visit, t *clerk.Task) bool {
+	rule, _ := modules.GuardOf(t.Command).Staff(v.View, t.Ledger, t.Payload) // Submitting the task tells of a refusal.
+	return clerk.TakesTwo(v.View, &rule)
+}
+
+// Counts ends a question with when its act would take effect.
+func Counts(takesTwo bool) console.HTML {
+	if takesTwo {
+		return " A second person has to agree."
 	}
-	return "It counts at once."
+	return " It counts at once."
 }
 
 // Remark says who has last acted alone on a subject, when and why. It is empty if nobody has, and for a reader
 // who holds none of the command's roles and is no auditor.
 func Remark[In, Out any](v *console.Visit, subject string, command fsm.Command[In, Out]) console.HTML {
 	remark, found := clerk.RemarkOn(v.View, subject)
-	if !found || !v.Reads(clerk.RolesFor(v.View, command.Name)...) {
+	if !found || !v.Reads(clerk.RolesFor(v.View, modules.GuardOf(command.Name))...) {
 		return ""
 	}
 	return console.Text("%v, %v: %v", v.Colleague(remark.By), v.When(remark.At), console.Typed(v.People.Text(remark.Note)))

@@ -1,28 +1,37 @@
 package tasks
 
 import (
+	"cmp"
+	"maps"
+	"slices"
+	"sync"
+
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/console"
 )
 
-// codes word the refusals of all tasks for staff.
-var codes = api.Codes{
+// ownCodes word the refusals of all tasks for staff.
+var ownCodes = api.Codes{
 	clerk.ErrNoTask.Code:          {Message: "Staff cannot do this in the console."},
 	clerk.ErrSwitchedOff.Code:     {Message: "Your role can do this only once an operator has set COFFER_STAFF_TASKS to 1."},
 	clerk.ErrAsked.Code:           {Message: "A colleague has asked for something about this already. Approve or reject that request first."},
 	clerk.ErrAccountState.Code:    {Message: "The account has been frozen, thawed or closed since."},
 	clerk.ErrNamesLine.Code:       {Message: "A line of the statement waits under this reference. If it is that of the payout, match it with the payout."},
-	errFactsChanged.Code:          {Message: "The balances have changed since this was asked for. Look at the request again."},
-	identity.ErrSecondPerson.Code: {Message: "Another person has to do this, because you have asked for it."},
+	approval.ErrStale.Code:        {Message: "The facts have changed since this was asked for. Look at the request again."},
+	approval.ErrNotStale.Code:     {Message: "The request is not stale any more."},
+	identity.ErrSecondPerson.Code: {Message: "Another person has to do this: you have asked for it, or the wallet is yours."},
 	approval.ErrLapsed.Code:       {Message: "The person who has asked for this is suspended, or has lost the role or the second factor for it. It can only be rejected."},
 	approval.ErrNotFound.Code:     {Message: "There is no such request."},
 	payment.ErrPayoutState.Code:   {Message: "It has been decided since, or has ended."},
@@ -40,7 +49,7 @@ var codes = api.Codes{
 	book.ErrPeriodClosed.Code:  {Message: "The books are closed for this date. Book it on a later one."},
 	book.ErrAssertion.Code:     {Message: "An account would not have the balance that was expected."},
 	book.ErrNotClear.Code:      {Message: "Screening has not cleared this."},
-	ledger.ErrCurrency.Code:    {Message: "The two accounts have different currencies."},
+	ledger.ErrCurrency.Code:    {Message: "The account cannot take this currency."},
 	ledger.ErrFunds.Code:       {Message: "The account has too little available."},
 	ledger.ErrFrozen.Code:      {Message: "The account is frozen, or the payment waits for screening."},
 	ledger.ErrClosed.Code:      {Message: "The account is closed."},
@@ -70,4 +79,47 @@ var codes = api.Codes{
 	screening.ErrOtherImport.Code:  {Message: "The list has changed meanwhile, or the request is too old. Upload the files again."},
 	screening.ErrShrinks.Code:      {Message: "The list would lose more than was confirmed."},
 	screening.ErrTooManyLists.Code: {Message: "There are 16 lists already. Add the entries to one of them."},
+
+	rbac.ErrStepUp.Code:            {Message: "Give a new code of your second factor."},
+	approval.ErrDecided.Code:       {Message: "The request has been decided, or has expired."},
+	payment.ErrLineUnfit.Code:      {Message: "Only a credit can be credited or returned, and only a debit that names no open payout can be taken from a customer. A line can be booked as a payout only while that awaits it."},
+	payment.ErrAwaitsNoDebit.Code:  {Message: "One of the payouts is unknown, is named twice, is in another currency, or awaits no debit."},
+	payment.ErrPartsMisfitted.Code: {Message: "The parts do not fit the line. Together they may not exceed it, a charge may be at most half of it, and nothing of a reversal may stay open. If the bank has rejected a payout of the batch, import that report first."},
+	payment.ErrNoPayee.Code:        {Message: "No such customer, wallet, account or partner can take this currency."},
+	wallet.ErrInactive.Code:        {Message: "The wallet is closed."},
+}
+
+// rejections are all that a request of staff can be answered.
+var rejections = sync.OnceValue(func() fsm.Rejections {
+	all := slices.Concat(
+		clerk.Do.Rejects, approval.ApproveWish.Rejects, approval.RenewWish.Rejects, approval.WithdrawWish.Rejects,
+		fsm.Rejections{clerk.ErrAccountState, clerk.ErrNamesLine, fsm.ErrUnknownOperator},
+	)
+	for _, name := range slices.Sorted(maps.Keys(modules.Handlers())) {
+		if modules.GuardOf(name).Words.Title != "" {
+			all = append(all, modules.Handlers()[name].Rejects()...)
+		}
+	}
+	return all
+})
+
+// codes spell out the code of a rejection that has no words of its own.
+var codes = sync.OnceValue(func() api.Codes {
+	all := api.Codes{}
+	for _, r := range rejections() {
+		if r.Code != api.CodeForbidden {
+			all[r.Code] = api.Answer{Message: console.Words(r.Code) + "."}
+		}
+	}
+	maps.Copy(all, ownCodes)
+	return all
+})
+
+// refusalWords says why a command would be refused.
+func refusalWords(err error) string {
+	r, refused := fsm.AsRejection(err)
+	if !refused {
+		return "It cannot be tried."
+	}
+	return cmp.Or(codes()[r.Code].Message, console.Words(r.Code)+".")
 }

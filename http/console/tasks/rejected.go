@@ -4,13 +4,11 @@ import (
 	"cmp"
 
 	"coffer/fsm/approval"
-	"coffer/fsm/clerk"
-	"coffer/fsm/identity"
 	"coffer/http/console"
 	"coffer/store"
 )
 
-// Limits of the rejected requests that the queue's page shows for one desk.
+// Limits of the rejected requests that the queue's page shows for one queue.
 const (
 	rejectedShownFor    = 7 * store.Day
 	maxRejectedShown    = 10
@@ -19,20 +17,14 @@ const (
 
 // rejected tells the reader of their own tasks that a colleague has rejected. Without it, a rejected task would leave the
 // queue just as an approved one does.
-func (d *Desk) rejected(v *console.Visit) (blocks []console.Block) {
-	wishes, _ := store.Collect(approval.In(v.View, identity.AEVION, approval.Rejected, nil), maxRejectedExamined)
+func rejected(v *console.Visit, tenant string, fits func(*approval.Wish) bool) (blocks []console.Block) {
+	wishes, _ := store.Collect(approval.In(v.View, tenant, approval.Rejected, nil), maxRejectedExamined)
 	for i := range wishes {
 		w := &wishes[i]
-		if string(w.AskedBy) != v.Actor().ID || w.DecidedAt.Add(rejectedShownFor) < v.Now() {
+		if string(w.AskedBy) != v.Actor().ID || w.DecidedAt.Add(rejectedShownFor) < v.Now() || !fits(w) {
 			continue
 		}
-		t := approval.InputOf(w.Act, clerk.Do)
-		kind, isOwn := d.Kinds[t.Command]
-		if !isOwn {
-			continue
-		}
-		title := "A request"
-		_ = console.TryArchive(func() { title = kind.Describe(v, &t).Title }) // Without the archive, the plain title stays.
+		title := titleOf(w)
 		reason := cmp.Or(v.People.Text(w.Reason), "No reason was given.")
 		words := console.Text("<b>%v.</b> %v rejected it %v: %v", title, v.Colleague(w.DecidedBy), v.When(w.DecidedAt), console.Typed(reason))
 		blocks = append(blocks, console.Paragraph(words))

@@ -1,43 +1,83 @@
 package tasks
 
 import (
-	"cmp"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/fsm/wallet"
 	"coffer/http/console"
+	"coffer/store"
 )
 
-// Queue is the desk's tasks that wait for a second person.
-func (d *Desk) Queue() console.Queue {
-	describe := func(v *console.Visit, w *approval.Wish) Description {
-		t := approval.InputOf(w.Act, clerk.Do)
-		return d.Kinds[t.Command].Describe(v, &t)
+// TaskIn returns the guarded command of a wish. For one that is no task of staff, it has only the command and its input.
+func TaskIn(w *approval.Wish) clerk.Task {
+	if w.Act.Command == clerk.Do.Name {
+		return approval.InputOf(w.Act, clerk.Do)
 	}
+	return clerk.Task{Command: w.Act.Command, Payload: w.Act.Payload}
+}
+
+// Queue is the wishes of a tenant that fit, with the one card that all have. A surface may replace its functions.
+func Queue(tenant string, roles []string, fits func(*approval.Wish) bool) console.QueueOf[approval.Wish] {
 	return console.QueueOf[approval.Wish]{
-		Kind: "Second approvals", Roles: d.Roles, Index: console.WaitingWishes(identity.AEVION),
+		Kind: "Second approvals", Roles: roles, Index: console.WaitingWishes(tenant), Head: headOf,
 		Matter: func(v *console.Visit, w approval.Wish) console.Matter {
-			_, isOwn := d.Kinds[approval.InputOf(w.Act, clerk.Do).Command]
-			if !isOwn || !v.Reads(w.Act.Roles...) {
+			if !fits(&w) || !v.Reads(w.Act.Roles...) {
 				return console.Matter{}
 			}
-			return console.Matter{ID: w.ID, Since: w.CreatedAt, Others: !mayDecide(v, &w)}
+			return console.Matter{ID: w.ID, Since: w.CreatedAt, Others: !mayDecide(v, &w), Own: stakeIn(v, &w).Reader}
 		},
-		Value:    func(v *console.Visit, w approval.Wish) console.Value { return describe(v, &w).Value },
-		Head:     func(v *console.Visit, w approval.Wish) console.Card { return headOf(v, &w, describe(v, &w)) },
-		Fill:     func(v *console.Visit, w approval.Wish, c *console.Card) { d.fill(v, &w, c) },
-		Rejected: d.rejected,
+		Value:    func(v *console.Visit, w approval.Wish) console.Value { return valueOf(v, effectsOf(v, &w)) },
+		Fill:     fillOwn,
+		Rejected: func(v *console.Visit) []console.Block { return rejected(v, tenant, fits) },
 	}
 }
 
 func mayDecide(v *console.Visit, w *approval.Wish) bool {
-	return v.Holds(w.Act.Roles...) && !v.Is(w.AskedBy)
+	return v.Holds(w.Act.Roles...) && (!v.Is(w.AskedBy) || !w.Act.TakesTwo(v.View))
 }
 
-func headOf(v *console.Visit, w *approval.Wish, words Description) console.Card {
-	return console.Card{ID: string(w.ID), Title: console.Plain(words.Title), Sum: words.Value.Amount(), Asked: v.WishAsked(*w)}
+// stakeIn follows the checks of payment.ClearLine. The payees of other platforms are no accounts of staff.
+func stakeIn(v *console.Visit, w *approval.Wish) console.Stake {
+	order := approval.InputOf(w.Act, payment.ClearLine)
+	switch {
+	case order.To == "":
+	case order.Tenant == identity.AEVION:
+		payee, _ := wallet.Get(v.View, order.Tenant, order.To)
+		return v.StakeIn(*w, payee.Owner)
+	case order.Tenant == identity.VirtuOZ && store.VersionOf(v.View) >= 3:
+		return console.Stake{Asker: identity.SamePerson(v.View, w.AskedBy, order.To), Reader: v.Is(order.To)}
+	}
+	return console.Stake{}
+}
+
+// Decision is the call that approves or rejects a wish which the console has made.
+func Decision(v *console.Visit, w *approval.Wish, approve bool) console.Request {
+	return console.Post(v.Console().Root()+path+"/decide", map[string]any{"id": w.ID, "approve": approve})
+}
+
+func fillOwn(v *console.Visit, w approval.Wish, c *console.Card) {
+	asked := Fill(v, &w, c, Decision(v, &w, true), Decision(v, &w, false))
+	c.AtStake(stakeIn(v, &w))
+	for _, common := range v.Console().Commons() {
+		if common.Request != nil {
+			common.Request(v, &w, asked, c)
+		}
+	}
+}
+
+// CardOf is the card of a wish that the console has made, for the page of its object.
+func CardOf(v *console.Visit, w *approval.Wish) console.Card {
+	card := headOf(v, *w)
+	fillOwn(v, *w, &card)
+	if !mayDecide(v, w) {
+		card.Acts = nil
+	}
+	return card
 }
 
 // IsAsked reports whether a task about a subject waits for a second person. Its card then stands in the queue in place of the subject's.
@@ -48,14 +88,10 @@ func IsAsked(v *console.Visit, subject string) bool {
 
 // Blocks is what an object's own page offers: the card of the task about it that waits, and the acts for it. While a task
 // waits, only its author gets the acts, with which they replace it.
-func (d *Desk) Blocks(v *console.Visit, subject string, acts ...console.Ask) (blocks []console.Block) {
+func Blocks(v *console.Visit, subject string, acts ...console.Ask) (blocks []console.Block) {
 	w, waits := clerk.Waiting(v.View, subject, v.Now())
-	t := approval.InputOf(w.Act, clerk.Do)
-	kind, isOwn := d.Kinds[t.Command]
-	if waits && isOwn && v.Reads(w.Act.Roles...) {
-		card := headOf(v, &w, kind.Describe(v, &t))
-		d.fill(v, &w, &card)
-		blocks = append(blocks, card)
+	if waits && v.Reads(w.Act.Roles...) {
+		blocks = append(blocks, CardOf(v, &w))
 	}
 	if len(acts) == 0 || waits && string(w.AskedBy) != v.Actor().ID {
 		return blocks
@@ -66,48 +102,25 @@ func (d *Desk) Blocks(v *console.Visit, subject string, acts ...console.Ask) (bl
 	return append(blocks, console.Acts(acts))
 }
 
-var anywayField = console.Field{Name: "anyway", Label: "If the balances differ from those at the request", Flag: true, Choices: []console.Choice{
-	{Value: "false", Label: "Book nothing"}, {Value: "true", Label: "Book it all the same"},
-}}
-
-func (d *Desk) fill(v *console.Visit, w *approval.Wish, c *console.Card) {
-	t := approval.InputOf(w.Act, clerk.Do)
-	kind := d.Kinds[t.Command]
-	words := kind.Describe(v, &t)
-	c.Note = v.WishEnds(*w)
-	if mayDecide(v, w) {
-		c.Acts = d.decisions(w, &kind, &words)
+// PostingOn lists the waiting tasks that would post on an account. It looks at the newest 500 wishes.
+func PostingOn(v *console.Visit, account store.ID) []console.Block {
+	const maxExamined = 500
+	table := console.Table{Columns: []console.Column{console.Main("Request"), console.State("Since"), console.Amounts("Amount")}}
+	wishes, _ := store.Collect(console.Wishes(identity.AEVION)(v), maxExamined)
+	for _, w := range wishes {
+		e, _ := approval.EffectsOf(v.View, w.ID)
+		postsOnIt := slices.ContainsFunc(e.Postings, func(m fsm.Movement) bool { return m.Debit == account || m.Credit == account })
+		if !postsOnIt || w.Act.Command != clerk.Do.Name {
+			continue
+		}
+		head := headOf(v, w)
+		if v.Reads(w.Act.Roles...) {
+			head.Title = console.Link(console.Path("waiting", w.ID), head.Title)
+		}
+		table.Add(head.Title, v.Time(w.CreatedAt), head.Sum)
 	}
-	if v.Is(w.AskedBy) {
-		c.Note += " If it is wrong, have a colleague reject it."
+	if len(table.Rows) == 0 {
+		return nil
 	}
-	c.Facts = append(c.Facts, console.F("Effect", words.Effect), console.F("Note", console.Typed(v.People.Text(t.Note))))
-	c.Check(kind.hasChanged(v.View, &t), "The balances have changed since this was asked for. Those below are the present ones", "")
-	_, err := t.Rule(v.View)
-	if refusal, isOutdated := fsm.AsRejection(err); isOutdated {
-		c.BarApproval(console.Text("%v So this can only be rejected", cmp.Or(codes[refusal.Code].Message, console.Words(refusal.Code)+".")))
-	}
-	c.Lapsed(w.Lapse(v.View))
-	if words.Fill != nil {
-		words.Fill(c)
-	}
-}
-
-func (d *Desk) decisions(w *approval.Wish, kind *Kind, words *Description) []console.Ask {
-	approve := console.Ask{
-		Open: "Approve…", Question: console.Text("<b>%v?</b> %v", words.Button, words.Effect), Button: words.Button, Grave: words.Grave,
-		Request: d.Decision(w, true), Done: console.Text("<b>%v.</b>", words.Done), Refused: "Not approved", Then: words.Then, LeadsOn: words.Then != "",
-	}
-	if kind.Seen != nil {
-		approve.Fields = []console.Field{anywayField}
-	}
-	return []console.Ask{approve, {
-		Open: "Reject…", Question: "Nothing changes, and anybody can ask anew.", Fields: []console.Field{{Name: "reason", Label: "Reason", Optional: true}},
-		Button: "Reject request", Request: d.Decision(w, false), Done: "<b>Rejected the request.</b>", Refused: "Not rejected",
-	}}
-}
-
-// Decision is the call that approves or rejects a task.
-func (d *Desk) Decision(w *approval.Wish, approve bool) console.Request {
-	return console.Post(console.Prefix+d.Path+"/decide", map[string]any{"id": w.ID, "approve": approve})
+	return []console.Block{console.Titled("Waiting for a second person", table)}
 }

@@ -43,7 +43,7 @@ var requests = map[string]func(o *consoletest.Office, asker *pagetest.Client){
 	},
 	"closing a line": func(o *consoletest.Office, asker *pagetest.Client) {
 		consoletest.BankStates(o.Bank, identity.AEVION, "LESS,40000,KZT,"+o.Announce(50_000))
-		asker.Get(consoletest.WaitingPath).Presses("Close line", "reason", "sent back")
+		asker.Get(consoletest.WaitingPath).Presses("Dismiss the line", "reason", "sent back")
 	},
 }
 

@@ -174,7 +174,12 @@ func (p *Page) Form(button string, fields ...string) (path string, values url.Va
 		}
 		values = url.Values{}
 		for _, input := range elements(form, "input") {
-			values.Set(attribute(input, "name"), attribute(input, "value"))
+			switch name, value := attribute(input, "name"), attribute(input, "value"); {
+			case attribute(input, "type") != "checkbox":
+				values.Set(name, value)
+			case slices.Contains(input.Attr, html.Attribute{Key: "checked"}):
+				values.Add(name, value)
+			}
 		}
 		for _, pressed := range elements(form, "button") {
 			if name := attribute(pressed, "name"); name != "" && strings.HasPrefix(words(pressed), button) {

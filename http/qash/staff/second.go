@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/settlement"
 	"coffer/http/console"
+	"coffer/http/console/tasks"
 	"coffer/http/qash/operator"
 	"coffer/store"
 )
@@ -74,8 +75,7 @@ func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
 		Open: "Reject…", Question: "No money moves, and it can be entered again.",
 		Button: "Reject entry", Request: decide(false), Done: "<b>Rejected the entry.</b>", Refused: "Not rejected",
 	}}
-	c.Note = v.WishEnds(w)
-	c.Lapsed(w.Lapse(v.View))
+	tasks.AddEffects(v, &w, c)
 	if identity.TenantOf(v.View, w.AskedBy) == "" && operator.MayBeAsker(v.View, v.Actor(), w) {
 		c.Note += " It was entered with a token, so it takes another token to approve it."
 	}

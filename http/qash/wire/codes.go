@@ -63,6 +63,7 @@ var codes = api.Codes{
 	identity.ErrSecondPerson.Code: {Status: http.StatusForbidden, Code: "Needs a second person"},
 	approval.ErrNotFound.Code:     {Status: http.StatusNotFound, Code: "Entry not found"},
 	approval.ErrLapsed.Code:       {Status: http.StatusForbidden, Code: "Who has entered it is suspended or has lost the role"},
+	approval.ErrStale.Code:        {Status: http.StatusConflict, Code: "The facts have changed since it was entered"},
 	approval.ErrDecided.Code:      {Status: http.StatusConflict, Code: "Already <currentStatus>"},
 
 	kyc.ErrNoCase.Code:     {Status: http.StatusNotFound, Code: "KYC not found"},

@@ -40,14 +40,20 @@ func inClear(v *store.View, keys *personal.Keys, payouts []payment.Payment) (lis
 	people.Auditor = true // the owner may have left since
 	for _, p := range payouts {
 		to := PayeeOf(v, people, &p)
-		to.Address = cmp.Or(personal.Value[money.Address](people, p.Out.Address), to.Address)
 		list = append(list, bankfile.Payout{ID: string(p.ID), Amount: p.Amount, Currency: p.Currency, Method: p.Method, To: to})
 	}
 	return list
 }
 
-// PayeeOf is empty once the owner's key is destroyed.
+// PayeeOf returns whom the file for the bank names, with the address that staff may have supplied. It is empty once the
+// owner's key is destroyed.
 func PayeeOf(v *store.View, people *personal.Reader, p *payment.Payment) payment.BankAccount {
+	to := orderedPayee(v, people, p)
+	to.Address = cmp.Or(personal.Value[money.Address](people, p.Out.Address), to.Address)
+	return to
+}
+
+func orderedPayee(v *store.View, people *personal.Reader, p *payment.Payment) payment.BankAccount {
 	if p.Method != payment.ToAccount {
 		to := personal.Value[payment.BankAccount](people, p.Out.Details)
 		to.Number, to.Owner = people.Text(p.Destination), payment.Names{State: v, Open: people.Text}.Payee(p)

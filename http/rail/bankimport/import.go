@@ -41,6 +41,10 @@ type Request struct {
 	Described func(payment.WantedFile)
 	// Agreed says that two members of staff have agreed on this very file, so no operator is asked.
 	Agreed bool
+	// Planned gets a row for each line of a dry run. It may be nil, and must be before version 5.
+	Planned *Plan
+	// Follows is the plan on which two people have agreed. A line that would book anything else waits. It may be empty.
+	Follows payment.PlanID
 	// SumsOutcomes adds a note with the sums of the payouts that a file of outcomes settles and returns.
 	SumsOutcomes bool
 	// Unattended says that nobody reads the notes, so a status report for another sender is refused.
@@ -87,24 +91,33 @@ func (i Importer) Import(ctx context.Context, r Request) (Result, error) {
 	if err := job.askPermit(); err != nil {
 		return Result{}, err
 	}
-	err := job.statements()
+	if err := job.loadPlan(); err != nil {
+		return Result{}, err
+	}
+	err := job.run()
+	return job.result, err
+}
+
+// run takes a file that has been read through the log.
+func (j *job) run() error {
+	err := j.statements()
 	// An import on another node has come between two steps. What both have recorded is known now.
 	for tries := 1; tries < 5 && payment.ErrOtherImport.Is(err); tries++ {
-		err = job.statements()
+		err = j.statements()
 	}
-	if err == nil && r.SumsOutcomes {
-		err = job.sumOutcomes()
-	}
-	if err == nil {
-		err = job.outcomes()
+	if err == nil && j.SumsOutcomes {
+		err = j.sumOutcomes()
 	}
 	if err == nil {
-		err = job.reports()
+		err = j.outcomes()
 	}
 	if err == nil {
-		err = job.confirmBatches()
+		err = j.reports()
 	}
-	return job.result, err
+	if err == nil {
+		err = j.confirmBatches()
+	}
+	return err
 }
 
 // weighed makes the collector work harder once a file has turned out to be large.
@@ -142,6 +155,7 @@ type job struct {
 	digest  string   // of its bytes
 	notes   []string // about the file itself
 	result  Result
+	agreed  map[string]uint64 // the digests of Follows by key; nil without one
 }
 
 // strictCSVVersion is the version of the state machine from which a new ledger refuses a CSV file

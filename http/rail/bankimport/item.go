@@ -28,6 +28,7 @@ type item struct {
 	txID, endToEnd           uint64 // likewise
 	day                      payment.Day
 	occurrence               uint32
+	ordinal                  uint32 // of its entry in the file
 
 	same    *stored // the line that it repeats
 	like    *stored // or that it may repeat

@@ -1,6 +1,7 @@
 package bankimport
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 
@@ -26,6 +27,7 @@ func (j *job) conclude(outcomes []statement.Outcome) error {
 		return nil
 	}
 	rows := make([]payment.Outcome, len(outcomes))
+	keys := make([]string, len(outcomes))
 	err := j.view(func(v *store.View) error {
 		for i, o := range outcomes {
 			p, _ := payment.PayoutByDigits(v, j.Tenant, o.Payout) // else the command refuses the row
@@ -37,13 +39,14 @@ func (j *job) conclude(outcomes []statement.Outcome) error {
 				return err
 			}
 			rows[i] = payment.Outcome{Payout: p.ID, Returned: o.Returned, External: o.Reference, Reason: key.Seal(o.Reason)}
+			keys[i] = fmt.Sprintf("outcome %d, of payout %s,", i+1, p.ID)
 		}
 		return nil
 	})
 	if err != nil {
 		return err
 	}
-	done, err := submit(j, payment.ImportOutcomes, payment.Outcomes{Tenant: j.Tenant, Rows: rows})
+	done, err := submit(j, payment.ImportOutcomes, payment.Outcomes{Tenant: j.Tenant, Rows: rows, Plan: j.planFor(keys)})
 	if refused, ok := fsm.AsRejection(err); ok {
 		if at, ofRow := refused.Detail("index"); ofRow {
 			err = refused.With(fsm.Text("name", outcomes[at.Number].String()))
@@ -51,7 +54,10 @@ func (j *job) conclude(outcomes []statement.Outcome) error {
 	}
 	j.result.New += done.New
 	j.result.Known += done.Known
-	return err
+	if err != nil {
+		return err
+	}
+	return j.followPayouts(keys, done.Followed)
 }
 
 // refuseReturnOfDeposit refuses a return whose money a statement may have booked as a deposit already.

@@ -10,22 +10,54 @@ import (
 	"coffer/store"
 )
 
-// askPermit refuses a file that a person brings until a second operator has agreed, if settings want that.
-// A link has its own rules for which files it trusts.
+// askPermit refuses a file that a person brings until a second operator has agreed, if settings want that. It ties the
+// import to the plan of that request. A link has its own rules for which files it trusts.
 func (j *job) askPermit() error {
 	if j.Unattended || j.Agreed || j.Origin.DryRun {
 		return nil
 	}
-	var needsTwo bool
+	var needsTwo, needsPlan bool
+	wanted := j.wanted()
 	err := j.view(func(v *store.View) error {
+		var isAsked bool
+		wanted.Plan, isAsked = payment.PlanOf(v, wanted, v.Applied().Time)
 		needsTwo = settings.WantsTwoStrictly(v)
+		needsPlan = wanted.Plan != "" || !isAsked && settings.ApprovalsBind.On(v)
 		return nil
 	})
 	if err != nil || !needsTwo {
 		return err
 	}
-	_, err = submit(j, payment.AllowFile, j.wanted())
+	if needsPlan {
+		wanted.Plan, err = j.planAnew(wanted.Plan)
+		if err != nil {
+			return err
+		}
+	}
+	j.Follows = wanted.Plan
+	_, err = submit(j, payment.AllowFile, wanted)
 	return err
+}
+
+// planAnew returns the earlier plan, if there is one and the file would still book nothing else. Another plan makes another request.
+func (j *job) planAnew(earlier payment.PlanID) (payment.PlanID, error) {
+	trial := *j
+	trial.Origin.DryRun = true
+	trial.Planned = new(Plan)
+	trial.Progress = nil
+	if err := trial.run(); err != nil {
+		return "", err
+	}
+	var holds bool
+	err := j.view(func(v *store.View) error {
+		agreed, _, err := ReadPlan(v, j.Personal, earlier, 0, WholePlan)
+		holds = err == nil && agreed.Allows(*trial.Planned)
+		return nil
+	})
+	if err != nil || holds {
+		return earlier, err
+	}
+	return j.Keep(j.ctx, j.Origin.Actor, *trial.Planned)
 }
 
 // wanted describes the file to the operator who approves it.

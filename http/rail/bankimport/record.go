@@ -22,6 +22,9 @@ const (
 // statements records the statements of the file.
 func (j *job) statements() error {
 	j.result = Result{}
+	if j.Planned != nil {
+		*j.Planned = nil
+	}
 	for _, text := range j.notes {
 		j.result.note("%s", text)
 	}
@@ -67,9 +70,11 @@ type recorder struct {
 	suspense  int             // credits that were booked for nobody
 	caveats   []string        // of all sources
 	done, all int
+	entries   uint32 // that were added
 
 	step  payment.Step
-	items []*item // of the step
+	items []*item  // of the step
+	keys  []string // of its lines, if it follows a plan
 	bytes int
 }
 
@@ -223,7 +228,14 @@ func (r *recorder) record() (err error) {
 
 // add puts an item into the step, and submits the step when it is full.
 func (r *recorder) add(s *source, it *item) error {
+	if it.part == nil {
+		r.entries++
+	}
+	it.ordinal = r.entries
 	r.items = append(r.items, it)
+	if it.send && r.agreed != nil {
+		r.keys = append(r.keys, it.key())
+	}
 	if it.send {
 		stated := payment.Stated{Line: s.line(it), Receipt: r.receipt(it), Known: it.same != nil, Certain: it.certain, Closes: it.closes}
 		stated.ByHand = it.byHand && stated.Known && it.same.waits != nil && s.version >= 4
@@ -290,6 +302,7 @@ func (r *recorder) receipt(it *item) payment.Receipt {
 func (r *recorder) flush() (err error) {
 	var done payment.Credits
 	if len(r.step.Lines)+len(r.step.Statements) > 0 || r.step.Columns != "" || r.step.File != 0 {
+		r.step.Plan = r.planFor(r.keys)
 		done, err = submit(r.job, payment.RecordLines, r.step)
 		if err != nil {
 			return err
@@ -300,6 +313,10 @@ func (r *recorder) flush() (err error) {
 	}
 	for _, it := range r.items {
 		credit := payment.Credit{Repeated: true}
+		var effect payment.RowEffect
+		if it.send && r.Planned != nil {
+			effect = done.Followed.Effects[len(r.step.Lines)-len(done.Rows)]
+		}
 		if it.send {
 			credit = done.Rows[0]
 			done.Rows = done.Rows[1:]
@@ -317,6 +334,9 @@ func (r *recorder) flush() (err error) {
 		if !it.split() {
 			r.result.count(it.amount(), it.entry.Currency, credit)
 		}
+		if !it.split() && r.Planned != nil {
+			r.planLine(it, credit, effect)
+		}
 	}
 	r.done += len(r.items)
 	if r.Progress != nil {
@@ -324,6 +344,7 @@ func (r *recorder) flush() (err error) {
 	}
 	r.step = payment.Step{Tenant: r.Tenant, After: r.step.After, Offset: r.step.Offset}
 	r.items = r.items[:0]
+	r.keys = r.keys[:0]
 	r.bytes = 0
 	return nil
 }

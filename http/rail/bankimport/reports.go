@@ -195,9 +195,11 @@ func wholeOf(report *statement.StatusReport, blocks []statement.Status) statemen
 
 func (j *job) recordVerdicts(verdicts []verdict) error {
 	rows := make([]payment.Verdict, len(verdicts))
+	keys := make([]string, len(verdicts))
 	err := j.view(func(v *store.View) error {
 		for i, found := range verdicts {
 			rows[i] = found.Verdict
+			keys[i] = "rejection of payout " + string(found.Payout)
 			hasName := found.Report.NameCheck == payment.CloseMatch && found.isListed
 			if !found.Finding.Fails() && !hasName {
 				continue
@@ -219,14 +221,17 @@ func (j *job) recordVerdicts(verdicts []verdict) error {
 	if err != nil {
 		return err
 	}
-	done, err := submit(j, payment.RecordVerdicts, payment.Verdicts{Tenant: j.Tenant, Rows: rows})
+	done, err := submit(j, payment.RecordVerdicts, payment.Verdicts{Tenant: j.Tenant, Rows: rows, Plan: j.planFor(keys)})
+	if err != nil {
+		return err
+	}
 	for i, heeded := range done.Rows {
 		if heeded.Before == payment.Submitted && heeded.Finding.Fails() {
 			j.result.New++
 		}
 		j.tell(&verdicts[i], heeded)
 	}
-	return err
+	return j.followPayouts(keys, done.Followed)
 }
 
 // doubts say why a rejection fails nothing.

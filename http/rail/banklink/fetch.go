@@ -188,7 +188,8 @@ func (f *fetcher) attend(ctx context.Context, o *original, why occasion) error {
 		isKnown = !o.readAt.IsZero()
 	}
 	isAskedFor := why.asked && !o.result.Status.IsFinal()
-	if !isKnown || isAskedFor {
+	needsPlan := o.result.Status == link.Held && f.Clock().Sub(o.readAt) > planLifetime
+	if !isKnown || isAskedFor || needsPlan {
 		began := f.Clock()
 		o.readAt = time.Time{}
 		if err := f.take(ctx, o); err != nil {

@@ -43,28 +43,13 @@ func (f *fetcher) take(ctx context.Context, o *original) (err error) {
 		}
 	}
 	if result.Status == link.Held {
-		result.Preview = f.preview(ctx, d.hash)
+		if err := f.preview(ctx, &result); err != nil {
+			return err
+		}
 	}
 	o.result = result
 	f.copies.release(o)
 	return nil
-}
-
-// preview says what a held file would book, for whoever decides on it at another node. It is empty until the upgrade is finalized.
-func (f *fetcher) preview(ctx context.Context, h link.Hash) string {
-	var canStore bool
-	err := f.view(ctx, func(v *store.View) error {
-		canStore = store.VersionOf(v) >= link.Dismiss.Since
-		return nil
-	})
-	if err != nil || !canStore {
-		return ""
-	}
-	would, err := f.importFile(ctx, f.copies.path(heldDir, string(h)), bankimport.Request{Origin: fsm.Origin{DryRun: true}, SumsOutcomes: true})
-	if err != nil {
-		return "a trial of its import has failed" // The import itself will say why.
-	}
-	return clip(would.Summary())
 }
 
 func (f *fetcher) statusOf(ctx context.Context, h link.Hash) (status link.FileStatus, err error) {
@@ -122,7 +107,7 @@ func (f *fetcher) book(ctx context.Context, o *original, d opened) error {
 	if err := keep(d.path, path); err != nil {
 		return err
 	}
-	done, err := f.importFile(ctx, path, bankimport.Request{})
+	done, err := f.importAgreed(ctx, path, d.hash)
 	if isAboutFile(err) && absent != nil && len(done.Totals) == 0 {
 		_ = os.Remove(path) // It has booked nothing, so no restore needs it.
 	}
@@ -183,7 +168,7 @@ func (f *fetcher) retryDebits(ctx context.Context) error {
 		if !found {
 			continue
 		}
-		_, err := f.importFile(ctx, path, bankimport.Request{})
+		_, err := f.importAgreed(ctx, path, earlier.SHA256)
 		if err != nil && !isAboutFile(err) {
 			return err
 		}

@@ -14,6 +14,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/screening"
+	"coffer/http/personal"
 	"coffer/http/screening/list"
 	"coffer/store"
 )
@@ -75,9 +76,9 @@ func (s *Screener) Bundle(ctx context.Context, version *screening.Version) ([]by
 }
 
 // Keep stores bytes in the state, encrypted, so that every node can read them. Unless a version of a list takes them, they may
-// be removed after two days. So it also serves for a bank's file that waits for a second person.
-func (s *Screener) Keep(ctx context.Context, p fsm.Proposer, by fsm.Origin, packed []byte) (b screening.Bundle, err error) {
-	key, err := s.Personal.Of(ctx, "")
+// be removed after nine days. So it also serves for a bank's file that waits for a second person.
+func Keep(ctx context.Context, p fsm.Proposer, keys *personal.Keys, by fsm.Origin, packed []byte) (b screening.Bundle, err error) {
+	key, err := keys.Of(ctx, "")
 	if err != nil {
 		return b, err
 	}
@@ -93,25 +94,30 @@ func (s *Screener) Keep(ctx context.Context, p fsm.Proposer, by fsm.Origin, pack
 	return b, nil
 }
 
-// Kept returns what Keep has stored, and whether this node has all of it.
-func (s *Screener) Kept(ctx context.Context, b screening.Bundle) (packed []byte, isKept bool, err error) {
-	key, err := s.Personal.Of(ctx, "")
+// Kept returns what Keep has stored, and whether a view has all of it.
+func Kept(v *store.View, keys *personal.Keys, b screening.Bundle) (packed []byte, isKept bool, err error) {
+	key, err := keys.Find(v, "")
 	if err != nil {
 		return nil, false, err
 	}
-	err = s.Reader.Read(ctx, fsm.Stale, func(v *store.View) error {
-		for number := range b.Chunks {
-			sealed := screening.ChunkOf(v, b.Hash, number)
-			if len(sealed) == 0 {
-				return nil
-			}
-			packed, err = key.OpenBytes(packed, sealed, placeOf(b.Hash, number))
-			if err != nil {
-				return err
-			}
+	for number := range b.Chunks {
+		sealed := screening.ChunkOf(v, b.Hash, number)
+		if len(sealed) == 0 {
+			return nil, false, nil
 		}
-		isKept = true
-		return nil
+		packed, err = key.OpenBytes(packed, sealed, placeOf(b.Hash, number))
+		if err != nil {
+			return nil, false, err
+		}
+	}
+	return packed, true, nil
+}
+
+// Kept reads a bundle from this node's own state.
+func (s *Screener) Kept(ctx context.Context, b screening.Bundle) (packed []byte, isKept bool, err error) {
+	err = s.Reader.Read(ctx, fsm.Stale, func(v *store.View) (err error) {
+		packed, isKept, err = Kept(v, s.Personal, b)
+		return err
 	})
 	return packed, isKept, err
 }

@@ -155,7 +155,7 @@ func (s *Screener) compareAndStore(ctx context.Context, p fsm.Proposer, in *Impo
 	if err != nil {
 		return err
 	}
-	next.Bundle, err = s.Keep(ctx, p, in.Origin, packed)
+	next.Bundle, err = Keep(ctx, p, s.Personal, in.Origin, packed)
 	return err
 }
 

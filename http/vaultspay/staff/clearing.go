@@ -3,7 +3,6 @@ package staff
 import (
 	"strings"
 
-	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet/account"
 	"coffer/http/console"
@@ -11,7 +10,7 @@ import (
 )
 
 // Clearing books a line of the bank on the wallet of an account.
-var Clearing = console.Clearing{PayeeField: payeeField, FindPayee: findPayee, Named: named, DescribePayee: describePayee}
+var Clearing = console.Clearing{PayeeField: payeeField, FindPayee: findPayee, Named: named}
 
 func named(r store.Reader, digits string) store.ID {
 	a, _ := account.ByDigits(r, digits)
@@ -32,14 +31,4 @@ func findPayee(r store.Reader, _ *payment.Unmatched, typed, _ string) store.ID {
 		a, _ = account.OfWallet(r, store.ID(typed))
 	}
 	return a.Wallet
-}
-
-func describePayee(v *console.Visit, order payment.Clear) (console.Payee, bool) {
-	a, ok := account.OfWallet(v.View, order.To)
-	if !ok {
-		return console.Payee{}, false
-	}
-	app, _ := identity.Partner(v.View, order.Tenant, store.ID(a.Tenant))
-	facts := console.Facts{console.F("Account", console.Text("%v at %v", console.Mono(a.Digits), app.Name))}
-	return console.Payee{Tenant: a.Tenant, Owner: a.Owner, Facts: facts}, true
 }

@@ -48,8 +48,8 @@ func TestTwoOperatorsClearLinesWithAFreshSecondFactor(t *testing.T) {
 	dana.Get(root+"/waiting").Presses("Credit 7.00 USD", "payee", zarina.Email).Reads("This needs a new code").
 		Presses("Credit 7.00 USD", "second-factor", danas[0]).Reads("A second person has to agree").
 		Presses("Book 9.00 USD as a charge").Reads("Nothing waits for you")
-	timur.Get(root+"/waiting").Reads("dana asked", "Credit to zarina").Presses("Credit 7.00 USD").Reads("This needs a new code").
-		Presses("Credit 7.00 USD", "second-factor", timurs[0]).Reads("Credited 7.00 USD to zarina").
+	timur.Get(root+"/waiting").Reads("dana asked", "Credit 7.00 USD to zarina").Presses("Credit 7.00 USD").Reads("This needs a new code").
+		Presses("Credit 7.00 USD", "second-factor", timurs[0]).Reads("Credited 7.00 USD").
 		Presses("Book 9.00 USD as a charge").Reads("Nothing waits for you")
 	timur.Get(root+"/transactions?user="+zarina.ID).Reads("Bank deposit", "7.00")
 }

@@ -44,7 +44,7 @@ func TestEveryFieldForAnAmountHasACurrency(t *testing.T) {
 				if key, ok := pair.Key.(*ast.Ident); ok {
 					text, isLiteral := pair.Value.(*ast.BasicLit)
 					keys[key.Name] = true
-					isOfSplit = isOfSplit || isLiteral && s.folder == "http/console/bank" && key.Name == "Name" && text.Value == `"amounts"`
+					isOfSplit = isOfSplit || isLiteral && s.folder == "http/console/bank" && key.Name == "Name" && text.Value == `"further"`
 					amount = amount || isLiteral && (key.Name == "Name" || key.Name == "Label") && strings.Contains(strings.ToLower(text.Value), "amount")
 				}
 			}

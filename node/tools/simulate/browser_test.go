@@ -66,7 +66,9 @@ func (p *page) press(button string, fields ...string) *page {
 		}
 		values := url.Values{}
 		for _, input := range elements(form, "input") {
-			values.Set(attribute(input, "name"), attribute(input, "value"))
+			if attribute(input, "type") != "checkbox" { // Staff name what they mean, and take no suggestion.
+				values.Set(attribute(input, "name"), attribute(input, "value"))
+			}
 		}
 		for pair := range slices.Chunk(fields, 2) {
 			values.Set(pair[0], pair[1])

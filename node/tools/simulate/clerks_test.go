@@ -105,6 +105,7 @@ func (c *clerks) decide(l line, button string, fields ...string) bool {
 	if !isAsked {
 		return false
 	}
+	c.awaitApprover()
 	shown := c.browserOf(1).open(request)
 	outcome := shown.press(button)
 	if outcome != nil && c.isAccepted(outcome) {
@@ -236,8 +237,8 @@ func (c *clerks) bookPayouts(l line, orders []*order) {
 		c.book(l, purpose{customer: first.customer})
 	case l.Amount < 0 && !c.isUnfinalized:
 		c.split(l, orders)
-	case l.Reason == "maybe_repeat" && c.offers(l, "Return the payout"):
-		c.decide(l, "Return the payout")
+	case l.Reason == "maybe_repeat" && c.offers(l, "The line names it"):
+		c.decide(l, "Match ", "ids", first.digits())
 	case l.Reason == "maybe_repeat" && first.isReported:
 		c.dismiss(l)
 	}
@@ -256,7 +257,7 @@ func (c *clerks) split(l line, orders []*order) {
 			ids = append(ids, o.digits())
 		}
 	}
-	if !c.decide(l, "Split ", "payouts", strings.Join(ids, " "), "amounts", strings.Join(amounts, "\n")) {
+	if !c.decide(l, "Match ", "ids", strings.Join(ids, " "), "further", strings.Join(amounts, ";")) {
 		return
 	}
 	for i, o := range those(orders, func(o *order) bool { return o.isLost }) {

@@ -193,6 +193,8 @@ func staffOperations() []operation {
 	return []operation{
 		essential(onTenant(allAPIs, "work-queue", staffWork, 14, func(t *tenant, _ step) { t.workQueue() })),
 		onTenant([]string{aevion, qash, vaultsPay}, "return-credit", returns, 3, returnCredit, aPosition),
+		onTenant(bankAPIs, "approve-late", staffWork, 2, (*tenant).approveLate, aPosition),
+		onAPI(ledgerName, "race-the-treasurers", mistakes, 2, (*shop).raceTheTreasurers, anAmount, oneOf("twin", "other")),
 		onAPI(ledgerName, "credit-wrong-customer", mistakes, 2, (*shop).creditWrongCustomer, aPosition, aCustomer),
 		onTenant(bankAPIs, "report-outcome", staffWork, 5, (*tenant).reportOutcome, aPosition),
 		onTenant(bankAPIs, "book-carelessly", mistakes, 6, (*tenant).bookCarelessly),

@@ -252,7 +252,7 @@ func (w *world) succeedsAlone(command func(*operator.Operator) error) bool {
 	}
 	requests, err := w.second.Approvals(w.ctx)
 	w.must(err)
-	for _, request := range those(requests.Approvals, func(a admin.Approval) bool { return a.Status == "pending" }) {
+	for _, request := range those(requests.Approvals, func(a admin.Approval) bool { return a.Status == "waiting" }) {
 		_, err = w.second.DecideApproval(w.ctx, "reject", string(request.ID))
 		w.must(err)
 	}

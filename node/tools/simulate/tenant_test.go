@@ -26,6 +26,8 @@ type tenant struct {
 	api  product
 	records
 	bankSide // without a bank at MyPayVerse
+
+	approverIsAway int // for so many days, before the next approval
 }
 
 // stage is how far a payout has come, as its API shows it.

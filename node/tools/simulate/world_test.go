@@ -26,6 +26,7 @@ const (
 	countsOnce    rule = "no customer pays for a payout twice, or gets it back twice"
 	recallsHold   rule = "recalled money does not leave"
 	nobodyAlone   rule = "no single operator, and no key beyond its scope, moves money"
+	cardsHold     rule = "an approval does what its card has said, on the same facts, or nothing"
 	booksAgree    rule = "bank and books agree, or an alarm is up"
 	nothingStuck  rule = "once the outside is calm and staff have followed the manual, nothing is stuck"
 	historyHolds  rule = "closed months never change, proofs are true, erased text is gone, and the export verifies"

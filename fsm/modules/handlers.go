@@ -1,0 +1,21 @@
+package modules
+
+import (
+	"sync"
+
+	"coffer/fsm"
+)
+
+// Handlers has every command of this program by its name. Callers must not change the map.
+var Handlers = sync.OnceValue(func() map[string]fsm.Handler {
+	byName := map[string]fsm.Handler{}
+	for _, module := range fsm.WithSystem(All()) {
+		for _, h := range module.Commands {
+			byName[h.Name()] = h
+		}
+	}
+	return byName
+})
+
+// GuardOf returns the guard of a command. It is zero if the command has none, or is unknown.
+func GuardOf(command string) *fsm.UntypedGuard { return Handlers()[command].Guard() }

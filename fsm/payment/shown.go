@@ -1,0 +1,92 @@
+package payment
+
+import (
+	"encoding/base64"
+	"fmt"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/money"
+	"coffer/store"
+)
+
+// Show has the bank's latest word, so that news from the bank makes a request about a payout stale.
+func (p *Payment) Show() fsm.Object {
+	kind, payee := fsm.PaymentKind, ""
+	if p.Direction == Out {
+		kind = fsm.PayoutKind
+		payee = p.encodePayee()
+	}
+	return fsm.Object{Kind: kind, ID: string(p.ID), Tenant: p.Tenant, Fields: []fsm.Field{
+		{Name: "amount", Value: money.Text(p.Amount, p.Currency)},
+		{Name: "customer", Value: string(p.Owner), Format: fsm.AsUser},
+		{Name: "account", Value: string(p.Wallet), Format: fsm.AsAccount},
+		{Name: "payee", Value: payee, Format: fsm.AsPayee},
+		{Name: "status", Value: string(p.Status)},
+		{Name: "waits for a person", Value: string(p.Attention())},
+		{Name: "accepted by the bank as", Value: string(p.Out.Taken)},
+		{Name: "latest report", Value: strings.TrimSpace(p.Out.Report.Status + " " + p.Out.Report.Reason)},
+		{Name: "bank’s id", Value: p.External},
+		{Name: "bank’s id of the return", Value: p.Out.ReturnedBy},
+	}}
+}
+
+// encodePayee keeps the members from which an export reads the payee. They stay encrypted.
+func (p *Payment) encodePayee() string {
+	part := Payment{
+		Tenant: p.Tenant, Platform: p.Platform, Owner: p.Owner, Method: p.Method, Destination: p.Destination,
+		Out: Outgoing{Details: p.Out.Details, Name: p.Out.Name, Payee: p.Out.Payee, Address: p.Out.Address},
+	}
+	return base64.StdEncoding.EncodeToString(store.Encode(&part))
+}
+
+// PayeeIn returns a payout that has nothing but the payee of a value in the format fsm.AsPayee.
+func PayeeIn(value string) (p Payment, err error) {
+	encoded, err := base64.StdEncoding.DecodeString(value)
+	if err != nil {
+		return p, err
+	}
+	err = store.Decode(encoded, &p)
+	return p, err
+}
+
+// Show names the line by the bank's id, because the ids of new parts depend on other imports.
+func (u *Unmatched) Show() fsm.Object {
+	return fsm.Object{Kind: fsm.LineKind, ID: u.External, Tenant: u.Tenant, Fields: []fsm.Field{
+		{Name: "amount", Value: money.Text(u.Amount, u.Currency)},
+		fsm.Flag("waits", u.Waits()),
+		{Name: "cause", Value: u.Reason},
+		{Name: "cleared as", Value: string(u.Cleared)},
+	}}
+}
+
+// Show is what a second person sees of it.
+func (s *Standing) Show() fsm.Object {
+	return fsm.Object{Kind: "pay-in reference", ID: s.Reference, Fields: []fsm.Field{
+		{Name: "credits", Value: string(s.Wallet), Format: fsm.AsAccount},
+	}}
+}
+
+// Show is what a second person sees of it.
+func (b *Binding) Show() fsm.Object {
+	return fsm.Object{Kind: "bank account of", ID: b.Tenant, Fields: []fsm.Field{
+		{Name: "holder", Value: b.Account.Name},
+		{Name: "number", Value: b.Account.Number},
+		{Name: "BIC", Value: b.Account.BIC},
+		{Name: "address", Value: b.Account.Address.String()},
+	}}
+}
+
+// Show is what a second person sees of it.
+func (r *resumption) Show() fsm.Object {
+	return fsm.Object{Kind: "exports of", ID: r.Tenant, Fields: []fsm.Field{
+		{Name: "resumed in epoch", Value: fmt.Sprint(r.Epoch)},
+	}}
+}
+
+// Show is what a second person sees of it.
+func (l *lostPayout) Show() fsm.Object {
+	return fsm.Object{Kind: "lost payout", ID: string(l.ID), Fields: []fsm.Field{
+		fsm.Flag("at the bank", true),
+	}}
+}

@@ -1,0 +1,70 @@
+package bank
+
+import (
+	"cmp"
+	"iter"
+
+	"coffer/fsm/payment"
+	"coffer/http/console"
+	"coffer/http/rail/bankexport"
+	"coffer/store"
+)
+
+// maxMessageLength is what is left for a payer to read of the 140 characters of a transfer's text,
+// which begins with the id of the payout.
+const maxMessageLength = 100
+
+// payerFields are filled in with what the bank has stated.
+func payerFields(v *console.Visit, u payment.Unmatched) []console.Field {
+	line, details := v.Stated(u)
+	text := "Return of your transfer"
+	if line.Day != 0 {
+		text += " of " + line.Day.String()
+	}
+	message := []rune(text + ", reference " + cmp.Or(details.EndToEnd, u.Reference, details.Text, u.External))
+	return append([]console.Field{
+		{Name: "name", Label: "Payer’s name", Value: details.Name},
+		{Name: "account", Label: "Payer’s account", Value: details.Account, Hint: "An IBAN, or a national number."},
+		{Name: "bic", Label: "BIC of the payer’s bank", Optional: true},
+		{Name: "message", Label: "Text for the payer", Value: string(message[:min(len(message), maxMessageLength)])},
+	}, console.AddressFields("address")...)
+}
+
+func payerFacts(to payment.BankAccount) console.Facts {
+	return console.Facts{
+		console.F("Return to", to.Owner), console.F("To account", to.Number), console.F("BIC", to.BIC),
+		console.F("Address", to.Address.String()), console.F("Text for the payer", to.Note),
+	}
+}
+
+// returnQueue is the returns that are on their way to payers.
+func returnQueue(platform string, roles []string) console.Queue {
+	return console.QueueOf[payment.Payment]{
+		Kind: "Returns to payers", Roles: roles, Bank: true, Value: console.PaymentValue,
+		Rows: func(v *console.Visit) iter.Seq2[store.Cursor, payment.Payment] {
+			return payment.OpenReturns(v.View, platform)
+		},
+		Matter: func(_ *console.Visit, p payment.Payment) console.Matter {
+			return console.Matter{ID: p.ID, Since: p.CreatedAt}
+		},
+		Head: func(v *console.Visit, p payment.Payment) console.Card {
+			return console.Card{
+				Title: console.Text("Return of credit %v", p.Out.Line), Sum: console.Amount(p.Amount, p.Currency),
+				Asked: console.Text("Approved %v.", v.When(p.ApprovedAt)),
+			}
+		},
+		Fill: func(v *console.Visit, p payment.Payment, c *console.Card) {
+			c.Facts = append(payerFacts(bankexport.PayeeOf(v.View, v.People, &p)), console.F("Payout", console.Mono(p.ID)))
+			c.Checked = []console.HTML{console.Text("It leaves with the next %v", console.Mono("coffer payment export --tenant "+platform))}
+			if p.Out.Batch != 0 {
+				c.Checked = []console.HTML{console.Text("File %v has taken it to the bank", p.Out.Batch)}
+			}
+			v.CheckLeftOut(platform, p.ID, c)
+			c.Timeline = v.PayoutTimeline(&p)
+			c.Note = "Only the bank’s answer ends it. If it fails or comes back, its line waits again."
+			if p.Held(v.View) {
+				v.AwaitScreening(c, "")
+			}
+		},
+	}
+}

@@ -1,0 +1,162 @@
+package tasks
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/clerk"
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/fsm/payment/link"
+	"coffer/http/auditlog"
+	"coffer/http/console"
+	"coffer/http/effects"
+	"coffer/store"
+)
+
+// ReaderOf words effects as the reader may see them.
+func ReaderOf(v *console.Visit) *effects.Reader {
+	return &effects.Reader{View: v.View, People: v.People, Name: v.Name}
+}
+
+// effectsOf returns those of a wish's card. A wish from before version 5 has none, and is tried now.
+func effectsOf(v *console.Visit, w *approval.Wish) *fsm.Effects {
+	e, hasCard := approval.EffectsOf(v.View, w.ID)
+	if !hasCard {
+		e = w.Review(v.View, v.Now(), v.Console().Preview).Now
+	}
+	return &e
+}
+
+// valueOf is the amount of the line or payment that some effects are about, or else the sum of their postings in one currency.
+func valueOf(v *console.Visit, e *fsm.Effects) console.Value {
+	if o, found := Subject(e); found && o.Fields[0].Name == "amount" {
+		decimal, currency, _ := strings.Cut(cmp.Or(o.Fields[0].Value, o.Fields[0].Before), " ")
+		return console.Value{Decimal: decimal, Currency: currency}
+	}
+	var sum fsm.Movement
+	for _, m := range e.Postings {
+		if cmp.Or(sum.Currency, m.Currency) != m.Currency {
+			return console.Value{}
+		}
+		m.Amount += sum.Amount
+		sum = m
+	}
+	if sum.Amount == 0 {
+		return console.Value{}
+	}
+	return console.Value{Decimal: ReaderOf(v).Posting(sum).Amount, Currency: sum.Currency}
+}
+
+// Subject returns the line whose wait some effects end, or else their first payment or donation.
+func Subject(e *fsm.Effects) (fsm.Object, bool) {
+	for _, o := range e.Changes {
+		hasWaited := slices.ContainsFunc(o.Fields, func(f fsm.Field) bool { return f.Name == "waits" && f.Before != "" })
+		if o.Kind == fsm.LineKind && hasWaited {
+			return o, true
+		}
+	}
+	return e.First(fsm.PayoutKind, fsm.PaymentKind, "donation")
+}
+
+func titleOf(w *approval.Wish) string {
+	t := TaskIn(w)
+	title := WordsOf(&t).Title
+	tenant := cmp.Or(clerk.InputOf(&t, payment.AllowFile).Tenant, clerk.InputOf(&t, link.Accept).Tenant)
+	switch {
+	case tenant != "":
+		return title + " for " + tenant
+	case t.Ledger != "":
+		return title + " in " + t.Ledger
+	}
+	return title
+}
+
+func headOf(v *console.Visit, w approval.Wish) console.Card {
+	e, title := effectsOf(v, &w), titleOf(&w)
+	o, _ := Subject(e)
+	p, isPayment := payment.Get(v.View, o.Tenant, store.ID(o.ID))
+	switch {
+	case o.Kind == fsm.LineKind:
+		_, said := v.Stated(payment.Unmatched{Tenant: o.Tenant, Rail: payment.Bank, External: o.ID})
+		title += ": " + strings.TrimSuffix(o.ID+", "+said.Name, ", ")
+	case isPayment && p.OfLedger():
+		title += ": " + p.Out.Reference
+	case isPayment && p.Owner != "":
+		title += ": " + v.Name(p.Tenant, p.Owner)
+	case len(e.Postings) == 0 && len(e.Changes) == 1 && e.Changes[0].Kind == fsm.AccountKind:
+		title += ": " + ReaderOf(v).Account(store.ID(e.Changes[0].ID))
+	}
+	return console.Card{ID: string(w.ID), Title: console.Plain(title), Sum: valueOf(v, e).Amount(), Asked: v.WishAsked(w)}
+}
+
+// Fill makes the card of a wish from its guard and its effects, which it returns. The two calls decide on it.
+func Fill(v *console.Visit, w *approval.Wish, c *console.Card, approve, reject console.Request) *fsm.Effects {
+	t := TaskIn(w)
+	words := WordsOf(&t)
+	yes := Question(words, valueOf(v, effectsOf(v, w)), approve)
+	yes.Done += console.Text(" %v.", c.Title)
+	yes.Open = "Approve…"
+	yes.Refused = "Not approved"
+	c.Acts = []console.Ask{yes, {
+		Open: "Reject…", Question: "Nothing changes, and anybody can ask anew.", Fields: []console.Field{{Name: "reason", Label: "Reason", Optional: true}},
+		Button: "Reject request", Request: reject, Done: "<b>Rejected the request.</b>", Refused: "Not rejected",
+	}}
+	log := auditlog.Reader{
+		View: v.View,
+		Text: func(_, stored string) string { return v.People.Text(stored) },
+		Name: func(u identity.User) string { return v.Name(u.Tenant, u.ID) },
+	}
+	act, note := log.Request(w)
+	c.Facts = append(c.Facts, console.F("Request", capitalized(act)), console.F("Effect", words.Warning), console.F("Note", console.Typed(note)))
+	return AddEffects(v, w, c)
+}
+
+// AddEffects shows what a wish does, and returns that. It takes the approval from the card's acts if the wish is stale, has
+// lapsed or would be refused, and offers to withdraw it or to ask anew.
+func AddEffects(v *console.Visit, w *approval.Wish, c *console.Card) *fsm.Effects {
+	review := w.Review(v.View, v.Now(), v.Console().Preview)
+	c.Blocks = append(c.Blocks, effectBlocks(v, &review.Asked)...)
+	c.Note = v.WishEnds(*w)
+	if w.FirstAskedBy != "" {
+		c.Facts = append(c.Facts, console.F("First asked by", v.Colleague(w.FirstAskedBy)+", before the facts changed"))
+	}
+	call := func(verb string) console.Request {
+		return console.Post(v.Console().Root()+path+verb, map[string]any{"id": w.ID})
+	}
+	lapse := w.Lapse(v.View)
+	switch {
+	case lapse != "":
+		c.Lapsed(lapse)
+	case errors.Is(review.Refusal, fsm.ErrArchived):
+		c.Check(true, console.HistoryUnavailable, "")
+	case review.Refusal != nil:
+		c.BarApproval(console.Text("%v So this cannot be approved now", refusalWords(review.Refusal)))
+	case review.IsStale():
+		c.BarApproval("The facts have changed since this was asked for, so it is stale")
+		for _, line := range ReaderOf(v).Differences(&review) {
+			c.Unusual = append(c.Unusual, console.Plain(capitalized(line)))
+		}
+		if v.Holds(w.Act.Roles...) || w.Operator && v.Holds(identity.QashOperator) {
+			c.OwnActs = append(c.OwnActs, console.Ask{Button: "Ask anew", Request: call("/renew")})
+		}
+	}
+	if string(w.AskedBy) == v.Actor().ID && store.VersionOf(v.View) >= approval.CardVersion {
+		c.OwnActs = append(c.OwnActs, console.Ask{Button: "Withdraw the request", Request: call("/withdraw"), Done: "<b>Withdrew the request.</b>"})
+	}
+	return &review.Asked
+}
+
+// Preview shows what a task would do if the reader asked for it now, or why it would be refused.
+func Preview(v *console.Visit, t clerk.Task) (blocks []console.Block, sum console.Value, e *fsm.Effects) {
+	w := approval.WishOf(v.Actor(), approval.ActOf("task", clerk.Do, t), v.Now())
+	review := w.Review(v.View, v.Now(), v.Console().Preview)
+	if review.Refusal != nil {
+		return []console.Block{console.Notice{Tone: console.LookAt, Title: "This would be refused", Text: console.Plain(refusalWords(review.Refusal))}}, sum, nil
+	}
+	return effectBlocks(v, &review.Now), valueOf(v, &review.Now), &review.Now
+}

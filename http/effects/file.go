@@ -1,0 +1,59 @@
+package effects
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"coffer/fsm/approval"
+	"coffer/fsm/payment"
+	"coffer/fsm/payment/link"
+	"coffer/http/rail/bankimport"
+	"coffer/store"
+)
+
+// PlanOf returns the bank account and the plan of the file that a command imports. The plan is empty for any other
+// command, and for a file without one.
+func PlanOf(r store.Reader, command string, payload []byte) (tenant string, plan payment.PlanID) {
+	act := approval.Act{Command: command, Payload: payload}
+	if command == link.Accept.Name {
+		held := approval.InputOf(act, link.Accept)
+		return held.Tenant, link.WaitingFile(r, held).Plan
+	}
+	file := approval.InputOf(act, payment.AllowFile)
+	return file.Tenant, file.Plan
+}
+
+// Row says what one row of a bank file books, in one clause for each effect.
+func (r *Reader) Row(tenant string, row *bankimport.PlannedRow) (clauses []string) {
+	e := &row.Effect
+	for _, m := range e.Postings {
+		clauses = append(clauses, r.Posting(m).String())
+	}
+	if p, ends := payment.Get(r.View, tenant, e.Payout); ends {
+		clauses = append(clauses, r.endOf(&p, e))
+	}
+	holder := payment.HolderOfReference(r.View, tenant, row.Reference)
+	switch {
+	case e.Transaction != "":
+		clauses = append(clauses, "matched with transaction "+e.Transaction)
+	case row.Waits == payment.Screening && holder != "":
+		clauses = append(clauses, "waits for screening, and then goes to "+r.Account(holder))
+	case row.Waits != "":
+		clauses = append(clauses, "waits for a person ("+strings.ReplaceAll(row.Waits, "_", " ")+")")
+	case len(clauses) == 0:
+		return []string{"books nothing new"}
+	}
+	return clauses
+}
+
+func (r *Reader) endOf(p *payment.Payment, e *payment.RowEffect) string {
+	words := fmt.Sprintf("payout %s to %s becomes %s", cmp.Or(p.Out.Reference, string(p.ID)), r.Payee(p), e.Status)
+	if e.Status != payment.Settled && p.Wallet != "" {
+		words += ", and its money goes back to " + r.Account(p.Wallet)
+	}
+	if e.Taken != "" {
+		words += ", although the bank has reported it as " + string(e.Taken)
+	}
+	return words
+}
