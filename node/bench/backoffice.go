@@ -161,9 +161,8 @@ func (b *bank) linesOf(tenant, currency string) func(context.Context, int) error
 	}
 }
 
-// fillTreasury binds a ledger without a daily limit, so that each of its payouts waits. Half of the count are unmatched lines.
-func (b *bank) fillTreasury(ctx context.Context, count int) error {
-	const name = "treasury"
+// bindLedger creates a bound ledger without a daily limit, so that each of its payouts waits.
+func (b *bank) bindLedger(ctx context.Context, name string) (key string, err error) {
 	operate := func(arguments ...string) (string, error) {
 		out, err := b.execute(ctx, append(arguments, "--data-dir", b.nodes[0].dir)...)
 		return strings.TrimSpace(string(out)), err
@@ -171,18 +170,25 @@ func (b *bank) fillTreasury(ctx context.Context, count int) error {
 	_, errLedger := operate("ledger", "create", name)
 	key, errKey := operate("ledger", "key", "create", name, "--scope", "write", "--scope", "payout")
 	if err := errors.Join(errLedger, errKey); err != nil {
-		return err
+		return "", err
 	}
-	err := b.each(ctx, 1, func(c *client, _ int) error {
+	err = b.each(ctx, 1, func(c *client, _ int) error {
 		return errors.Join(
 			c.call("POST", "/ledger/v1/accounts", key, object{"name": "bank", "type": "asset", "currency": "EUR"}, new(any)),
 			c.call("POST", "/ledger/v1/accounts", key, object{"name": "suppliers", "type": "revenue", "currency": "EUR"}, new(any)),
 		)
 	})
 	if err != nil {
-		return err
+		return "", err
 	}
 	_, err = operate("payment", "bind", "--tenant", name, "--bank", "Example Ltd;DE89370400440532013000;COBADEFF", "--account", "bank")
+	return key, err
+}
+
+// fillTreasury lets payouts and unmatched lines of a bound ledger wait, half of the count each.
+func (b *bank) fillTreasury(ctx context.Context, count int) error {
+	const name = "treasury"
+	key, err := b.bindLedger(ctx, name)
 	if err != nil {
 		return err
 	}

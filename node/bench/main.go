@@ -68,7 +68,7 @@ type benchmark struct {
 // benchmarks stand in the order in which they run.
 var benchmarks = []benchmark{
 	fullAgainstEmpty, transfers, floor, postgres, latency, reads, batches, growth, backups, restarts, verification, snapshots, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
-	postings, history, monthEnd, transferCosts, postingCosts, tenMonths, pages, offsite, builders, screening, bankDay, warehouse, riskModels, wholeAudit, tenTimesAsFull,
+	postings, history, monthEnd, transferCosts, postingCosts, tenMonths, pages, reconciliation, offsite, builders, screening, bankDay, warehouse, riskModels, wholeAudit, tenTimesAsFull,
 	clusterTransfers, clusterBatches, clusterTransferCosts, clusterPostingCosts, failover, rejoin, rescreening,
 }
 
