@@ -16,12 +16,14 @@ const planLifetime = 24 * time.Hour
 
 // preview adds to a held file what it would book, for whoever decides on it at another node, as far as the version can store that.
 // The file keeps its earlier plan unless it would now book more, so that a request to accept it does not go stale without cause.
-func (f *fetcher) preview(ctx context.Context, held *link.File) error {
+// Only with prolong is such a plan stored again, so a new leader writes nothing for it.
+func (f *fetcher) preview(ctx context.Context, held *link.File, prolong bool) error {
 	var version uint32
 	var earlier, plan bankimport.Plan
 	err := f.view(ctx, func(v *store.View) error {
 		version = store.VersionOf(v)
 		listed := link.WaitingFile(v, link.Acceptance{Tenant: held.Tenant, Hash: held.SHA256})
+		held.Plan = listed.Plan
 		earlier, _, _ = bankimport.ReadPlan(v, f.Personal, listed.Plan, 0, bankimport.WholePlan) // A new one replaces one that is gone.
 		return nil
 	})
@@ -41,6 +43,9 @@ func (f *fetcher) preview(ctx context.Context, held *link.File) error {
 		return nil
 	}
 	if earlier != nil && earlier.Allows(plan) {
+		if !prolong {
+			return nil
+		}
 		plan = earlier
 	}
 	held.Plan, err = f.Keep(ctx, link.Operator, plan)

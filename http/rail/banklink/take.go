@@ -43,7 +43,7 @@ func (f *fetcher) take(ctx context.Context, o *original) (err error) {
 		}
 	}
 	if result.Status == link.Held {
-		if err := f.preview(ctx, &result); err != nil {
+		if err := f.preview(ctx, &result, o.result.Plan != ""); err != nil {
 			return err
 		}
 	}
