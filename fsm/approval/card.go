@@ -14,6 +14,7 @@ const CardVersion = 5
 type card struct {
 	Wish    store.ID    `cbor:"1,keyasint"`
 	Effects fsm.Effects `cbor:"2,keyasint"`
+	Known   []string    `cbor:"3,keyasint,omitempty"` // see Review
 }
 
 var cards = store.NewTable("approval.cards", func(c *card) store.ID { return c.Wish }).Since(CardVersion)
@@ -38,11 +39,11 @@ func (w *Wish) try(ctx *fsm.Context) (fsm.Effects, error) {
 }
 
 // begin stores a new wish with its card.
-func (w *Wish) begin(ctx *fsm.Context, effects fsm.Effects) {
+func (w *Wish) begin(ctx *fsm.Context, effects fsm.Effects, knownTwins ...string) {
 	wishes.Put(ctx, *w)
 	ctx.AnnounceRequest()
 	if ctx.Version >= CardVersion {
-		cards.Put(ctx, card{Wish: w.ID, Effects: effects})
+		cards.Put(ctx, card{Wish: w.ID, Effects: effects, Known: knownTwins})
 		ledger.Watch(ctx, w.ID, effects.Postings, booksLine(&effects))
 	}
 }
@@ -89,6 +90,7 @@ type Review struct {
 	Asked   fsm.Effects // of its card, or Now if it has none
 	Now     fsm.Effects
 	Twins   []string // see ledger.Twins
+	Known   []string // the twins that have made its forerunners stale
 	Refusal error    // of the act now, which then has no effects
 }
 
@@ -98,7 +100,9 @@ func (r *Review) IsStale() bool {
 }
 
 func (w *Wish) beginReview(r store.Reader) (review Review, hasCard bool) {
-	review.Asked, hasCard = EffectsOf(r, w.ID)
+	c, hasCard := cards.Get(r, w.ID)
+	review.Asked = c.Effects
+	review.Known = c.Known
 	review.Twins = ledger.Twins(r, w.ID, review.Asked.Postings)
 	return review, hasCard
 }

@@ -2,6 +2,7 @@ package approval
 
 import (
 	"cmp"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/store"
@@ -80,8 +81,9 @@ func renew(ctx *fsm.Context, c Decide) (Wish, error) {
 	if !old.isStale(ctx, effects) {
 		return Wish{}, ErrNotStale
 	}
+	review, _ := old.beginReview(ctx)
 	old.Ending = Stale
 	old.Expire(ctx)
-	w.begin(ctx, effects)
+	w.begin(ctx, effects, slices.Concat(review.Known, review.Twins)...)
 	return w, Renewed.Fire(ctx, &w)
 }

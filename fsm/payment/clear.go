@@ -152,6 +152,7 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 	defer screening.Cite(ctx, u.ID)()
 	ctx.BooksLine = true
 	NoteNoPayout(ctx, c.NoPayout)
+	u.NoteRecall(ctx)
 	return c.end(ctx, u)
 }
 

@@ -47,6 +47,7 @@ func (l *Line) Cut(ctx *fsm.Context, u *Unmatched, amounts []ledger.Amount) (pie
 }
 
 // restAfter refuses to leave a part of a reversal open, because its money is withheld only while the line itself waits.
+// The exception is the part of a recalled credit that nobody has got.
 func (l *Line) restAfter(r store.Reader, u *Unmatched, amounts []ledger.Amount) (ledger.Amount, error) {
 	isUnfit := func(amount ledger.Amount) bool {
 		return amount == 0 || amount > ledger.MaxAmount || amount < -ledger.MaxAmount
@@ -62,10 +63,25 @@ func (l *Line) restAfter(r store.Reader, u *Unmatched, amounts []ledger.Amount) 
 		rest -= amount
 	}
 	isPart := min(l.Amount, 0) < rest && rest < max(l.Amount, 0)
-	if rest != 0 && (!isPart || l.Reversal) {
+	if rest != 0 && (!isPart || l.Reversal && rest != -l.dismissedOfCredit(r)) {
 		return 0, ErrPartsMisfitted
 	}
 	return rest, nil
+}
+
+// dismissedOfCredit adds up the dismissed pieces of the one credit that a recall takes back.
+func (l *Line) dismissedOfCredit(r store.Reader) (sum ledger.Amount) {
+	credits, _ := l.findCredits(r)
+	if len(credits) != 1 {
+		return 0
+	}
+	for _, external := range withPieces(r, l.Tenant, credits)[1:] {
+		piece, isSetAside := FindUnmatched(r, l.Tenant, Bank, external)
+		if isSetAside && !piece.Debit && piece.isDismissed() {
+			sum += piece.Amount
+		}
+	}
+	return sum
 }
 
 func (l *Line) addPiece(ctx *fsm.Context, u *Unmatched, intake *Intake, amount ledger.Amount) Piece {

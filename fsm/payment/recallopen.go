@@ -143,22 +143,22 @@ func AnyOpenRecall(r store.Reader, tenant string) (Unmatched, bool) {
 	return Unmatched{}, false
 }
 
-// ErrRecallOpen refuses to dismiss a recall whose credit is booked or still waits. Its money could leave then, and nobody would bear the loss.
+// ErrRecallOpen refuses to dismiss a recall whose credit is booked, returned or still waits. Its money could leave then, and nobody would bear the loss.
 var ErrRecallOpen = fsm.Reject(fsm.Conflict, "recall_must_be_booked")
 
 // RecallAdvice is what every surface says with ErrRecallOpen.
-const RecallAdvice = "The bank has taken a credit back, so somebody has to bear this line. Book it to the customer or as a charge. If its credit still waits, or the bank has undone the recall, close that line first."
+const RecallAdvice = "The bank has taken a credit back, so somebody has to bear this line. Book it to the customer or as a charge. If its credit still waits, or the bank has undone the recall, dismiss that line first."
 
 func (u *Unmatched) checkDismissal(r store.Reader) error {
 	if u.Reason == Doubtful { // Only a person can tell whether the bank has stated one recall twice.
 		return nil
 	}
 	o, _ := openRecalls.Get(r, lineNamed(u.Tenant, u.External))
-	creditWaits := slices.ContainsFunc(withPieces(r, u.Tenant, o.Credits), func(external string) bool {
+	creditIsOpen := slices.ContainsFunc(withPieces(r, u.Tenant, o.Credits), func(external string) bool {
 		credit, isSetAside := FindUnmatched(r, u.Tenant, Bank, external)
-		return isSetAside && credit.Waits()
+		return isSetAside && (credit.Waits() || credit.Cleared == AsReturn)
 	})
-	mayBeSpent := len(o.Withheld) > 0 || creditWaits
+	mayBeSpent := len(o.Withheld) > 0 || creditIsOpen
 	l, _ := LineOf(r, u.Tenant, u.External)
 	if u.Rail == Bank && mayBeSpent && ledger.WithholdsRecalls(r) && !l.isUndone(r) {
 		return ErrRecallOpen
@@ -174,6 +174,16 @@ func isRecalled(r store.Reader, tenant, credit string) bool {
 		}
 	}
 	return false
+}
+
+// RecallKind is the kind of the effect that says that the bank is taking a cleared credit back.
+const RecallKind = "recall of the line"
+
+// NoteRecall makes a waiting recall a ground of the decision on its credit.
+func (u *Unmatched) NoteRecall(ctx *fsm.Context) {
+	if ctx.IsRecording() && isRecalled(ctx, u.Tenant, u.External) {
+		ctx.NoteObject(fsm.Object{Kind: RecallKind, ID: u.External, Fields: []fsm.Field{fsm.Flag("waits", true)}})
+	}
 }
 
 func recallsAddUp(v *store.View) error {

@@ -266,7 +266,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		return credit, l.followRecall(ctx, true)
 	case !stated:
 		setAside(ctx, l.Tenant, Bank, r, credit)
-	case doubtEnds, learnsReason && u.Reason != credit.Reason, learnsPayment, u.Reason == Screening:
+	case doubtEnds, learnsReason && u.Reason != credit.Reason, learnsPayment, u.Reason == Screening, u.Reason == Unplanned:
 		u.Reason = credit.Reason
 		u.Payment = credit.Payment
 		u.Reference = r.Reference

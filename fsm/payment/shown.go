@@ -55,7 +55,7 @@ func (u *Unmatched) Show() fsm.Object {
 	return fsm.Object{Kind: fsm.LineKind, ID: u.External, Tenant: u.Tenant, Fields: []fsm.Field{
 		{Name: "amount", Value: money.Text(u.Amount, u.Currency)},
 		fsm.Flag("waits", u.Waits()),
-		{Name: "cause", Value: u.Reason},
+		{Name: "cause", Value: strings.ReplaceAll(u.Reason, "_", " ")},
 		{Name: "cleared as", Value: string(u.Cleared)},
 	}}
 }

@@ -96,7 +96,7 @@ func TestOnlyTheFilesOfAVersionAreKept(t *testing.T) {
 	in := b.NextVersion("own", screening.Stop)
 	in.Version.Bundle = screening.Bundle{Hash: "kept", Chunks: 1}
 	bank.By(b, bank.Root, screening.Switch, in)
-	b.Advance(3 * approval.OperatorLifetime)
+	b.Advance(approval.Lifetime + 3*approval.OperatorLifetime)
 	add("kept", "replaced")
 	b.Read(func(v *store.View) {
 		b.Equal([]string{string(screening.ChunkOf(v, "kept", 0)), string(screening.ChunkOf(v, "abandoned", 0))}, []string{"first", ""})

@@ -130,6 +130,7 @@ func (c *LineBooking) findWaiting(ctx *fsm.Context, b *Bank, id store.ID) (waiti
 	}
 	w := waitingLine{bank: *b, line: listed.Stated(ctx)}
 	w.row, _ = payment.FindUnmatched(ctx, b.Ledger, payment.Bank, w.line.External)
+	w.row.NoteRecall(ctx)
 	as := payment.AsCredit
 	if c.Payer != "" {
 		as = payment.AsReturn

@@ -1,20 +1,13 @@
 package bank
 
 import (
-	"cmp"
 	"iter"
 	"slices"
 
-	"coffer/fsm"
 	"coffer/fsm/approval"
-	"coffer/fsm/clerk"
-	"coffer/fsm/ledger/book"
-	"coffer/fsm/money"
 	"coffer/fsm/payment"
-	"coffer/fsm/payment/link"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/personal"
 	"coffer/store"
 )
 
@@ -79,40 +72,5 @@ func lineHead(v *console.Visit, u payment.Unmatched) console.Card {
 	}
 	return console.Card{
 		Title: console.Plain(title), Sum: console.Amount(u.Amount, u.Currency), Asked: console.Text("Stated %v. No balance has changed.", v.When(u.At)),
-	}
-}
-
-// checkRequest adds what the bank has stated to the card of a request about a file or a line.
-func checkRequest(v *console.Visit, w *approval.Wish, e *fsm.Effects, c *console.Card) {
-	t := tasks.TaskIn(w)
-	held := link.WaitingFile(v.View, cmp.Or(clerk.InputOf(&t, link.Accept), clerk.InputOf(&t, link.Dismiss)))
-	subject, _ := tasks.Subject(e)
-	u, isLine := payment.FindUnmatched(v.View, subject.Tenant, payment.Bank, subject.ID)
-	switch {
-	case t.Command == payment.AllowFile.Name:
-		fillUpload(v, &t, c)
-	case held.SHA256 != "":
-		fillHeldFile(v, &held, c)
-	case isLine:
-		v.DescribeLine(u, c)
-		checkClearing(v, &u, &t, e, c)
-	}
-}
-
-func checkClearing(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm.Effects, c *console.Card) {
-	var debited []store.ID
-	for _, m := range e.Postings {
-		debited = append(debited, m.Debit)
-	}
-	v.CheckRecallBearer(u, c, debited...)
-	order := clerk.InputOf(t, payment.ClearLine)
-	named, _ := payment.Get(v.View, u.Tenant, u.Payment)
-	isPaid := named.Direction == payment.Out && named.Status == payment.Settled
-	c.Check(isPaid && order.As == payment.AsDebit, "It names a payout that the customer has paid for. Agree only if the bank has paid it twice", "")
-	if payer := cmp.Or(order.Payer, clerk.InputOf(t, book.BookLine).Payer); payer != "" {
-		_, said := v.Stated(*u)
-		from, _, _ := money.ReadAccount(said.Account) // One that cannot be read equals none.
-		isOther := from != personal.Value[payment.BankAccount](v.People, payer).Number
-		c.Check(isOther, "The bank has not stated that the money came from this account. Check it before you agree", "")
 	}
 }

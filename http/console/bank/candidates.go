@@ -29,6 +29,7 @@ type candidate struct {
 	amount ledger.Amount // with the sign of a line
 	reason string        // why it is suggested, if it is
 	label  func() console.HTML
+	height uint64 // of a transaction
 }
 
 // candidates puts the suggestions first, and ticks one that is alone. Nothing is booked on a suggestion, because a payer can write any reference.
@@ -57,12 +58,23 @@ func (f *lineForms) candidates() (ticks []console.Tick) {
 			tick.Label += console.Text(" <small>Suggested: %v</small>", c.reason)
 			tick.On = suggested == 1 && !MayCountTwice(&f.u)
 		}
-		text := strings.ToLower(c.id + " " + string(tick.Label) + " " + money.Format(c.amount, f.u.Currency))
-		if strings.Contains(text, strings.ToLower(string(console.Plain(f.search)))) {
+		if f.searchFinds(&c, tick.Label) {
 			ticks = append(ticks, tick)
 		}
 	}
 	return ticks
+}
+
+func (f *lineForms) searchFinds(c *candidate, label console.HTML) bool {
+	text := strings.ToLower(c.id + " " + string(label))
+	if strings.Contains(text, strings.ToLower(string(console.Plain(f.search)))) {
+		return true
+	}
+	if height, isReference := book.ByReference(f.v.View, f.u.Tenant, f.search); isReference {
+		return height == c.height
+	}
+	amount, err := money.ReadAmount(f.search, f.u.Currency)
+	return err == nil && ledger.Amount(amount) == max(c.amount, -c.amount)
 }
 
 // transactions are those of the days around the line that move a ledger's bank account.
@@ -83,7 +95,7 @@ func (f *lineForms) transactions() (found []candidate) {
 			label := func() console.HTML {
 				return console.Text("%v, %v", f.v.EntryLine(new(ledger.FactAt(view, height-1))), day)
 			}
-			found = append(found, candidate{id: line.Fact.TransactionID(), amount: -line.Net, label: label})
+			found = append(found, candidate{id: line.Fact.TransactionID(), amount: -line.Net, label: label, height: height})
 		}
 		compared++
 		if compared == maxCompared {
@@ -99,7 +111,7 @@ func (f *lineForms) payouts() (found []candidate) {
 		label := func() console.HTML {
 			return console.Text("Payout %v to %v", cmp.Or(p.Out.Reference, string(p.ID)), bankexport.PayeeOf(f.v.View, f.v.People, &p).Owner)
 		}
-		found = append(found, candidate{string(p.ID), p.Amount * ledger.Amount(cmp.Compare(f.sum(), 0)), reason, label})
+		found = append(found, candidate{id: string(p.ID), amount: p.Amount * ledger.Amount(cmp.Compare(f.sum(), 0)), reason: reason, label: label})
 	}
 	named, _ := payment.Get(f.v.View, f.u.Tenant, f.u.Payment)
 	_, _, fits := f.u.AsPayout(f.v.View)

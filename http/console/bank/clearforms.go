@@ -140,7 +140,11 @@ func (f *lineForms) match() console.Ask {
 }
 
 func (f *lineForms) accountField() console.Field {
-	return console.Field{Name: "account", Label: "Account", Options: console.AccountOptions(f.v.View, f.u.Tenant, f.search, f.u.Currency)}
+	bank, _ := book.BankOf(f.v.View, f.u.Tenant) // A ledger with lines has a bank account.
+	bound, isBound := bank.In(f.u.Currency)
+	names := console.AccountOptions(f.v.View, f.u.Tenant, f.search, f.u.Currency)
+	names = slices.DeleteFunc(names, func(name string) bool { return isBound && name == ledger.NameOf(f.v.View, bound.ID) })
+	return console.Field{Name: "account", Label: "Account", Options: names}
 }
 
 // safeguardingHint is empty for a ledger whose liabilities are all safeguarded.

@@ -69,6 +69,9 @@ func (o *order) addDifference(v *store.View, rest ledger.Amount) error {
 	if len(ofPayouts) >= payment.MaxPieces {
 		return api.Invalid("account", "must stay empty for so many payouts: the difference then waits as a line of its own")
 	}
+	if -rest > payment.MaxCharges(o.line.Amount) {
+		return api.Invalid("account", "cannot take "+console.Sum(-rest, o.line.Currency)+", which is more than half of the line")
+	}
 	if rest != 0 {
 		o.Portions = append(ofPayouts, payment.Portion{Account: account, Amount: rest})
 	}

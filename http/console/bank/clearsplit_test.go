@@ -25,5 +25,5 @@ func TestTwoPeopleSplitASumIntoThePayoutsOfItsBatch(t *testing.T) {
 		Presses("Match 10.05 KZT", "ids", "1", "further", "4.00").Reads("Not cleared", "may not exceed it").
 		Presses("Match 10.05 KZT", "ids", batch, "further", "3.00\r\n").Reads("A second person has to agree")
 	timur.Get(consoletest.WaitingPath).Reads("submitted → settled", "B-77#2 Amount: 3.00 KZT", "B-77#3 Amount: 0.05 KZT").
-		Presses("Split 10.05 KZT").Reads("Unmatched debit B-77#2", "Unmatched debit B-77#3")
+		Presses("Match 7.00 KZT").Reads("Unmatched debit B-77#2", "Unmatched debit B-77#3")
 }

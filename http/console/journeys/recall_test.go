@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/console/consoletest"
+	"coffer/http/page/pagetest"
 )
 
 func TestTheCardOfARecallWarnsOfAnAccountThatHasNotGotTheCredit(t *testing.T) {
@@ -20,4 +21,52 @@ func TestTheCardOfARecallWarnsOfAnAccountThatHasNotGotTheCredit(t *testing.T) {
 	line = line.Presses("Book 7.00 EUR", "account", "customers:ann").Reads(asked).Lacks(warning)
 	line.Presses("Withdraw the request").Presses("Book 7.00 EUR", "account", "fees").Reads(asked)
 	o.theo.Get(waiting).Reads(warning)
+}
+
+// statesCredit imports a credit of 30.00 EUR that names nobody, and statesRecall its recall.
+func (o *treasury) statesCredit() { o.states("130,00", "C30,00NTRFNONREF//B-77001") }
+
+func (o *treasury) statesRecall() {
+	o.shop.States(":28C:3", ":60F:C260303EUR130,00", ":61:260304RC30,00NTRFNONREF//B-77001", ":86:Recall", ":62F:C260304EUR100,00")
+}
+
+func (o *treasury) line(title string) *pagetest.Page {
+	return o.tess.Get("/console/ledgers/shop/lines").Follows(title)
+}
+
+func TestARecallMakesTheReturnOfItsCreditStaleAndCannotBeDismissedAfterIt(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.statesCredit()
+	o.tess.Get(reconciliation).Presses("Return 30.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN).Reads(asked)
+	o.statesRecall()
+	o.theo.Get(waiting).Reads("it is stale").Presses("Ask anew")
+	o.tess.Get(waiting).Reads("The bank has taken this credit back").Presses("Return 30.00 EUR")
+	o.line("Debit B-77001").Presses("Dismiss the line", "note", "is returned").Reads("recall_must_be_booked")
+}
+
+func TestTheRecallOfAPartlyBookedCreditTakesOnlyThatPart(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.statesCredit()
+	bookPart := func(line *pagetest.Page) *pagetest.Page {
+		return line.Presses("Book 30.00 EUR", "account", "customers:ann", "amounts.0", "20")
+	}
+	dismiss := func(line *pagetest.Page) {
+		line.Presses("Dismiss the line", "note", "recalled").Reads(asked)
+		o.theo.Get(line.Path).Presses("Dismiss the line")
+	}
+	bookPart(o.tess.Get(reconciliation)).Reads(asked)
+	o.theo.Get(waiting).Presses("Book 20.00 EUR")
+	o.statesRecall()
+
+	o.line("Debit B-77001").Presses("Book 30.00 EUR").Reads(asked)
+	o.theo.Get(waiting).Reads("customers:ann has got only 20.00 EUR").Presses("Reject request")
+	bookPart(o.line("Debit B-77001")).Reads("line_mismatch")
+	dismiss(o.line("Credit B-77001+2"))
+	bookPart(o.line("Debit B-77001")).Reads(asked)
+	o.theo.Get(waiting).Presses("Book 20.00 EUR")
+	dismiss(o.tess.Get(reconciliation))
+	o.has("customers:ann", 100_00)
+	o.isReconciledAt("100.00 EUR")
 }

@@ -39,7 +39,7 @@ func TestALineIsSharedAmongAccountsAndItsRestWaits(t *testing.T) {
 	o.tess.Get(reconciliation).
 		Presses("Book 30.00 EUR", "account", "customers:ann", "amounts.0", "25", "parts.1", "customers:bob", "amounts.1", "8").Reads("take more than the line has").
 		Presses("Book 30.00 EUR", "amounts.0", "12,50").Reads(asked)
-	o.theo.Get(waiting).Reads("bank customers:ann 12.50 EUR", "bank customers:bob 8.00 EUR").Presses("Book 30.00 EUR")
+	o.theo.Get(waiting).Reads("bank customers:ann 12.50 EUR", "bank customers:bob 8.00 EUR").Presses("Book 20.50 EUR")
 	o.has("customers:ann", 112_50)
 	o.has("customers:bob", 8_00)
 
@@ -107,7 +107,7 @@ func TestAStaleRequestSaysWhatHasChangedAndIsAskedAnew(t *testing.T) {
 	card.Presses("Book 30.00 EUR").Reads("Nothing was changed", "The facts have changed")
 	o.theo.Get(waiting).Reads("it is stale", twin).Lacks("Approve…").Presses("Ask anew").Reads(asked).Lacks("Approve…")
 	o.has("customers:ann", 131_00)
-	o.tess.Get(waiting).Reads("theo asked", "First asked by tess").Presses("Book 30.00 EUR")
+	o.tess.Get(waiting).Reads("theo asked", "First asked by tess", twin, "The books may have this money already").Presses("Book 30.00 EUR")
 	o.has("customers:ann", 161_00)
 }
 

@@ -10,6 +10,8 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/http/auditlog"
@@ -34,6 +36,9 @@ func effectsOf(v *console.Visit, w *approval.Wish) *fsm.Effects {
 
 // valueOf is the amount of the line or payment that some effects are about, or else the sum of their postings in one currency.
 func valueOf(v *console.Visit, e *fsm.Effects) console.Value {
+	if cleared, currency := clearedBy(e); cleared > 0 {
+		return console.ValueOf(cleared, currency)
+	}
 	if o, found := Subject(e); found && o.Fields[0].Name == "amount" {
 		decimal, currency, _ := strings.Cut(cmp.Or(o.Fields[0].Value, o.Fields[0].Before), " ")
 		return console.Value{Decimal: decimal, Currency: currency}
@@ -50,6 +55,24 @@ func valueOf(v *console.Visit, e *fsm.Effects) console.Value {
 		return console.Value{}
 	}
 	return console.Value{Decimal: ReaderOf(v).Posting(sum).Amount, Currency: sum.Currency}
+}
+
+// clearedBy is by how much some effects lower the sum of the waiting lines.
+func clearedBy(e *fsm.Effects) (sum ledger.Amount, currency string) {
+	for _, o := range e.Changes {
+		at := slices.IndexFunc(o.Fields, func(f fsm.Field) bool { return f.Name == "waits" && f.Changes })
+		if o.Kind != fsm.LineKind || at < 0 {
+			continue
+		}
+		var decimal string
+		decimal, currency, _ = strings.Cut(cmp.Or(o.Fields[0].Value, o.Fields[0].Before), " ")
+		units, _ := money.ParseDecimal(decimal, money.Decimals(currency)) // The state machine has written it.
+		if o.Fields[at].Value != "" {
+			units = -units
+		}
+		sum += ledger.Amount(units)
+	}
+	return sum, currency
 }
 
 // Subject returns the line whose wait some effects end, or else their first payment or donation.
@@ -125,6 +148,9 @@ func AddEffects(v *console.Visit, w *approval.Wish, c *console.Card) *fsm.Effect
 	if w.FirstAskedBy != "" {
 		c.Facts = append(c.Facts, console.F("First asked by", v.Colleague(w.FirstAskedBy)+", before the facts changed"))
 	}
+	for _, twin := range review.Known {
+		c.Unusual = append(c.Unusual, console.Text("Transaction %v has moved the same amount between the same accounts. Agree only if that was other money", console.Mono(twin)))
+	}
 	call := func(verb string) console.Request {
 		return console.Post(v.Console().Root()+path+verb, map[string]any{"id": w.ID})
 	}
@@ -137,6 +163,7 @@ func AddEffects(v *console.Visit, w *approval.Wish, c *console.Card) *fsm.Effect
 	case review.Refusal != nil:
 		c.BarApproval(console.Text("%v So this cannot be approved now", refusalWords(review.Refusal)))
 	case review.IsStale():
+		c.Asked = console.Text("%v %v", console.Look("Stale."), c.Asked)
 		c.BarApproval("The facts have changed since this was asked for, so it is stale")
 		for _, line := range ReaderOf(v).Differences(&review) {
 			c.Unusual = append(c.Unusual, console.Plain(capitalized(line)))

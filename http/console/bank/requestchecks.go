@@ -1,0 +1,90 @@
+package bank
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/clerk"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/fsm/payment/link"
+	"coffer/http/console"
+	"coffer/http/console/tasks"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+// checkRequest adds what the bank has stated to the card of a request about a file or a line.
+func checkRequest(v *console.Visit, w *approval.Wish, e *fsm.Effects, c *console.Card) {
+	t := tasks.TaskIn(w)
+	held := link.WaitingFile(v.View, cmp.Or(clerk.InputOf(&t, link.Accept), clerk.InputOf(&t, link.Dismiss)))
+	subject, _ := tasks.Subject(e)
+	u, isLine := payment.FindUnmatched(v.View, subject.Tenant, payment.Bank, subject.ID)
+	switch {
+	case t.Command == payment.AllowFile.Name:
+		fillUpload(v, &t, c)
+	case held.SHA256 != "":
+		fillHeldFile(v, &held, c)
+	case isLine:
+		v.DescribeLine(u, c)
+		checkClearing(v, &u, &t, e, c)
+	}
+}
+
+func checkClearing(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm.Effects, c *console.Card) {
+	checkRecall(v, u, e, c)
+	checkTransactions(v, u, t, e, c)
+	order := clerk.InputOf(t, payment.ClearLine)
+	named, _ := payment.Get(v.View, u.Tenant, u.Payment)
+	isPaid := named.Direction == payment.Out && named.Status == payment.Settled
+	c.Check(isPaid && order.As == payment.AsDebit, "It names a payout that the customer has paid for. Agree only if the bank has paid it twice", "")
+	if payer := cmp.Or(order.Payer, clerk.InputOf(t, book.BookLine).Payer); payer != "" {
+		_, said := v.Stated(*u)
+		from, _, _ := money.ReadAccount(said.Account) // One that cannot be read equals none.
+		isOther := from != personal.Value[payment.BankAccount](v.People, payer).Number
+		c.Check(isOther, "The bank has not stated that the money came from this account. Check it before you agree", "")
+	}
+}
+
+func checkRecall(v *console.Visit, u *payment.Unmatched, e *fsm.Effects, c *console.Card) {
+	_, isRecalled := e.First(payment.RecallKind)
+	c.Check(isRecalled, "The bank has taken this credit back, and its recall waits", "")
+	debited := map[store.ID]ledger.Amount{}
+	for _, m := range e.Postings {
+		debited[m.Debit] += ledger.Amount(m.Amount)
+	}
+	v.CheckRecallBearer(u, c, slices.Collect(maps.Keys(debited))...)
+	got := map[store.ID]ledger.Amount{}
+	for _, portion := range u.Withheld(v.View) {
+		got[portion.Account] += portion.Amount
+	}
+	for _, account := range slices.Sorted(maps.Keys(got)) {
+		warning := console.Text("%v has got only %v of the credit", tasks.ReaderOf(v).Account(account), console.Sum(got[account], u.Currency))
+		c.Check(debited[account] > got[account], warning, "")
+	}
+}
+
+// checkTransactions warns of a match with a reversed transaction, and of a booking that a ledger may have already.
+func checkTransactions(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm.Effects, c *console.Card) {
+	for _, o := range e.Changes {
+		isReversed := o.Kind == fsm.TransactionKind && slices.Contains(o.Fields, fsm.Flag("reversed", true))
+		c.Check(isReversed, "A matched transaction has been reversed, so nobody has this money", "")
+	}
+	booking := clerk.InputOf(t, book.BookLine)
+	if len(booking.Postings) == 0 && booking.Payer == "" {
+		return
+	}
+	f := lineForms{v: v, u: *u}
+	_ = console.TryArchive(func() { // Without the archive, there is no such hint.
+		unmatched := f.transactions()
+		at := slices.IndexFunc(unmatched, func(other candidate) bool { return other.amount == f.sum() })
+		if at >= 0 {
+			c.Unusual = append(c.Unusual, console.Text("The books may have this money already. This has the same amount, and no line: %v", unmatched[at].label()))
+		}
+	})
+}
