@@ -17,7 +17,11 @@ func (p *Payment) Show() fsm.Object {
 		kind = fsm.PayoutKind
 		payee = p.encodePayee()
 	}
-	return fsm.Object{Kind: kind, ID: string(p.ID), Tenant: p.Tenant, Fields: []fsm.Field{
+	id := string(p.ID)
+	if p.Direction == Back { // It is named after its transaction, whose id differs between runs.
+		id = fsm.NewObjectID
+	}
+	return fsm.Object{Kind: kind, ID: id, Tenant: p.Tenant, Fields: []fsm.Field{
 		{Name: "amount", Value: money.Text(p.Amount, p.Currency)},
 		{Name: "customer", Value: string(p.Owner), Format: fsm.AsUser},
 		{Name: "account", Value: string(p.Wallet), Format: fsm.AsAccount},
