@@ -43,6 +43,9 @@ func checkClearing(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm
 	if order.To != "" && order.As == payment.AsCredit {
 		c.Facts = append(c.Facts, console.F("Credit to", describePayee(v, u.Tenant, order.To)))
 	}
+	if numberOf := rulesOf(v.Console(), u.Tenant).AccountNumber; numberOf != nil && order.To != "" {
+		c.Facts = append(c.Facts, console.F("Account", numberOf(v.View, order.To)))
+	}
 	named, _ := payment.Get(v.View, u.Tenant, u.Payment)
 	isPaid := named.Direction == payment.Out && named.Status == payment.Settled
 	c.Check(isPaid && order.As == payment.AsDebit, "It names a payout that the customer has paid for. Agree only if the bank has paid it twice", "")

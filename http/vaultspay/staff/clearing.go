@@ -3,6 +3,7 @@ package staff
 import (
 	"strings"
 
+	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet/account"
 	"coffer/http/console"
@@ -10,7 +11,7 @@ import (
 )
 
 // Clearing books a line of the bank on the wallet of an account.
-var Clearing = console.Clearing{PayeeField: payeeField, FindPayee: findPayee, Named: named}
+var Clearing = console.Clearing{PayeeField: payeeField, FindPayee: findPayee, Named: named, AccountNumber: accountNumber}
 
 func named(r store.Reader, digits string) store.ID {
 	a, _ := account.ByDigits(r, digits)
@@ -31,4 +32,10 @@ func findPayee(r store.Reader, _ *payment.Unmatched, typed, _ string) store.ID {
 		a, _ = account.OfWallet(r, store.ID(typed))
 	}
 	return a.Wallet
+}
+
+func accountNumber(r store.Reader, wallet store.ID) string {
+	a, _ := account.OfWallet(r, wallet)
+	app, _ := identity.Partner(r, identity.VaultsPay, store.ID(a.Tenant))
+	return a.Digits + " at " + app.Name
 }
