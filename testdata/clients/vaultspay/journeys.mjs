@@ -1,8 +1,9 @@
 // What a partner does with cards, from the first customer on. See testdata/script/cards.txtar.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
+import { promisify } from 'node:util';
 import { Client, pinBlock, seal, signed } from './client.mjs';
 import { app, cards, colleague, has, network, pay, production, purchase, receive, refused, reveal, until, visitor } from './partner.mjs';
 
@@ -56,10 +57,11 @@ async function transfer() {
   const sent = await app.post('/tc/api/v1/direct-transfer', { senderAccountId: accountId, paymentContactId: contact.id, purpose: 'RENT', description: 'May', amount: 20000 });
   if (production) {
     await funds(80000, 20000);
-    const bank = (...words) => execFileSync('coffer', ['payment', ...words, '--tenant', 'vaultspay']).toString();
-    assert.match(bank('export', '--format', 'pacs.008'), new RegExp(`${sent.gatewayRefId}.*${iban}`, 's'));
+    // This process also receives the webhooks, so it must not block while a command runs.
+    const bank = async (...words) => (await promisify(execFile)('coffer', ['payment', ...words, '--tenant', 'vaultspay'])).stdout;
+    assert.match(await bank('export', '--format', 'pacs.008'), new RegExp(`${sent.gatewayRefId}.*${iban}`, 's'));
     fs.writeFileSync('statement.csv', `reference,amount_minor,currency,details\nline-2,-20000,AED,${sent.gatewayRefId}\n`);
-    bank('import', 'statement.csv');
+    await bank('import', 'statement.csv');
   }
   await until(async () => (await app.get(`/tme/api/v1/transactions/${sent.id}`)).status === 'SUCCESS');
   await funds(80000, 0);
@@ -178,8 +180,9 @@ async function events() {
   for (const type of ['TRANSACTION_PERFORMED', 'card.pin_set', 'card.status.freeze', 'card.transaction.posted']) assert(listed.some(event => event.type === type), type);
   const verified = inbox.events.find(event => event.type === 'user.kyc.status_changed');
   has(verified, { user: { id: userId }, status: { previous: 'PENDING', current: 'VERIFIED', reason: null } });
+  const before = arrivals(verified);
   await app.post(`/v1/webhooks/events/${verified.id}/resend`, {});
-  await until(() => arrivals(verified) === 2);
+  await until(() => arrivals(verified) === before + 1);
 }
 
 // mistakes put card numbers where errors, logs and stored answers might repeat them.

@@ -36,6 +36,7 @@ export async function until(holds) {
 export async function receive(settings, reply) {
   const secret = randomUUID(), events = [];
   const server = production ? https.createServer({ cert: fs.readFileSync('cert.pem'), key: fs.readFileSync('key.pem') }) : http.createServer();
+  server.keepAliveTimeout = 0; // A delivery that meets the end of an idle connection would fail, and be retried much later.
   server.on('request', async (request, response) => {
     const body = await text(request), event = JSON.parse(body);
     assert(signed(secret, request.headers['vaultspay-signature'], body));
