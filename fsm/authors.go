@@ -46,7 +46,7 @@ func (ctx *Context) Attribute(authors Authors) (undo func()) {
 func (ctx *Context) AttributeToBank() {
 	ctx.authors = ctx.Authors()
 	ctx.authors.Source = SourceBank
-	ctx.BooksLine = true
+	ctx.Evidence = StatedByBank
 }
 
 // Approves says that the rest of the command does what somebody has asked for, and that its sender agrees.

@@ -25,8 +25,8 @@ type Context struct {
 	Approver store.ID
 	// Check is the sanctions check that the next chain entries name, as canonical JSON. It is usually empty.
 	Check string
-	// BooksLine says that the next postings stand for a booking of a bank, which has an id of its own.
-	BooksLine bool
+	// Evidence is what tells the money of the next postings from other money of the same amount.
+	Evidence Evidence
 
 	machine *Machine
 	seed    [16]byte

@@ -31,6 +31,27 @@ type Movement struct {
 	Tenant   string   `cbor:"5,keyasint"`
 }
 
+// Evidence is the kind of id that tells one payment from an equal one. Zero is none. Ids of different kinds prove
+// nothing, because a person may mistype what the bank states later. The numbers are stored.
+type Evidence uint8
+
+// The kinds of evidence.
+const (
+	StatedByBank Evidence = 1 // the id of a line, or of a payout
+	TypedByHand  Evidence = 2
+)
+
+// Evidence returns what the postings of these effects rest on.
+func (e *Effects) Evidence() Evidence {
+	if _, found := e.First(LineKind, PayoutKind); found {
+		return StatedByBank
+	}
+	if _, found := e.First(PaymentKind); found {
+		return TypedByHand
+	}
+	return 0
+}
+
 // Shown is a row whose changes are effects. Its fields that a command leaves alone are the grounds of the decision.
 //
 // Show returns the same fields in the same order for every row of one key. A row that does not exist counts as one with
@@ -43,6 +64,9 @@ type Object struct {
 	ID     string  `cbor:"2,keyasint,omitempty"`
 	Tenant string  `cbor:"3,keyasint,omitempty"`
 	Fields []Field `cbor:"4,keyasint,omitempty"`
+	// Amount is in minor units of Currency. Only an object that stands for money has one, such as a payout or a line.
+	Amount   int64  `cbor:"5,keyasint,omitempty"`
+	Currency string `cbor:"6,keyasint,omitempty"`
 }
 
 // These kinds of Object have ids that readers look up. Any other id is printed as it is.
@@ -89,6 +113,16 @@ func Flag(name string, isSet bool) Field {
 		f.Value = "yes"
 	}
 	return f
+}
+
+// Field returns the field of a name. It is zero if the object has none.
+func (o *Object) Field(name string) Field {
+	for _, f := range o.Fields {
+		if f.Name == name {
+			return f
+		}
+	}
+	return Field{}
 }
 
 // Equal reports whether two runs have done the same, on the same grounds.

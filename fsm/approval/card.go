@@ -44,7 +44,7 @@ func (w *Wish) begin(ctx *fsm.Context, effects fsm.Effects, knownTwins ...string
 	ctx.AnnounceRequest()
 	if ctx.Version >= CardVersion {
 		cards.Put(ctx, card{Wish: w.ID, Effects: effects, Known: knownTwins})
-		ledger.Watch(ctx, w.ID, effects.Postings, booksLine(&effects))
+		ledger.Watch(ctx, w.ID, effects.Postings, effects.Evidence())
 	}
 }
 
@@ -55,11 +55,6 @@ func (w *Wish) end(ctx *fsm.Context) {
 		cards.Delete(ctx, w.ID)
 		ledger.Unwatch(ctx, w.ID, effects.Postings)
 	}
-}
-
-func booksLine(e *fsm.Effects) bool {
-	_, found := e.First(fsm.LineKind, fsm.PaymentKind, fsm.PayoutKind)
-	return found
 }
 
 // Binds reports whether a stale wish is refused. Only the console asks for staff without a request of an API, and no
@@ -77,7 +72,7 @@ func (w *Wish) CarryOut(ctx *fsm.Context, act func() error) (err error) {
 		return act()
 	}
 	binds := w.Binds(ctx) // The act may lower the guard level.
-	ctx.BooksLine = booksLine(&review.Asked)
+	ctx.Evidence = review.Asked.Evidence()
 	review.Now, err = ctx.EffectsOf(act)
 	if err == nil && binds && review.IsStale() {
 		return ErrStale

@@ -15,6 +15,7 @@ type Ending string
 const (
 	Withdrawn Ending = "withdrawn" // by its author
 	Stale     Ending = "stale"     // and somebody has asked anew
+	Overtaken Ending = "overtaken" // by an act that its author has not seen
 )
 
 // WithdrawnRecord is fsm.AuditRecord.Refused of an act whose request was withdrawn.

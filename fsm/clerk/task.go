@@ -173,9 +173,13 @@ func Waiting(r store.Reader, subject string, now store.Time) (approval.Wish, boo
 // withdrawThaw ends a waiting request to thaw an account. Its author has not seen the reason for the newer freeze.
 func withdrawThaw(ctx *fsm.Context, account store.ID) error {
 	thaw, waits := Waiting(ctx, book.AccountSubject(account), ctx.Now)
-	if waits {
-		thaw.Expire(ctx)
+	if !waits {
+		return nil
 	}
+	if ctx.Version >= approval.CardVersion {
+		thaw.Ending = approval.Overtaken
+	}
+	thaw.Expire(ctx)
 	return nil
 }
 

@@ -10,10 +10,10 @@ import (
 // watch is a posting that a waiting request would make. Its twin is another posting with the same accounts and amount,
 // which may have moved the same money already.
 type watch struct {
-	Request store.ID     `cbor:"1,keyasint"`
-	Posting fsm.Movement `cbor:"2,keyasint"`
-	OfLine  bool         `cbor:"3,keyasint,omitempty"` // it books a line of a bank, so the posting of another line is no twin
-	Twin    string       `cbor:"4,keyasint,omitempty"` // the transaction of the first one
+	Request  store.ID     `cbor:"1,keyasint"`
+	Posting  fsm.Movement `cbor:"2,keyasint"`
+	Evidence fsm.Evidence `cbor:"3,keyasint,omitempty"` // a posting with another id of the same kind is no twin
+	Twin     string       `cbor:"4,keyasint,omitempty"` // the transaction of the first one
 }
 
 // watchFilter has the sorted hashes of the watches without a twin. The writer keeps this one row in memory, so a posting
@@ -56,10 +56,10 @@ func watchedHashes(r store.Reader) []uint64 {
 
 // Watch looks out for twins of a request's postings until Unwatch. It leaves out postings between two built-in accounts,
 // because those are the same for all customers.
-func Watch(ctx *fsm.Context, request store.ID, postings []fsm.Movement, ofLine bool) {
+func Watch(ctx *fsm.Context, request store.ID, postings []fsm.Movement, evidence fsm.Evidence) {
 	var added []uint64
 	for _, m := range postings {
-		w := watch{Request: request, Posting: m, OfLine: ofLine}
+		w := watch{Request: request, Posting: m, Evidence: evidence}
 		isShared := IsSystem(m.Debit) && IsSystem(m.Credit) && !IsOwn(m.Debit)
 		if !isShared && !watches.Has(ctx, w.key()) {
 			watches.Put(ctx, w)
@@ -126,8 +126,8 @@ func (p *Poster) observe(t *Transaction, posted Posted) {
 func markTwins(ctx *fsm.Context, posting Posting, transaction string) {
 	var twinned []watch
 	for _, w := range watches.Scan(ctx, store.Uint64(posting.hash()), nil) {
-		isOtherLine := w.OfLine && ctx.BooksLine
-		if w.Twin == "" && w.posting() == posting && !isOtherLine {
+		isOtherMoney := w.Evidence != 0 && w.Evidence == ctx.Evidence
+		if w.Twin == "" && w.posting() == posting && !isOtherMoney {
 			twinned = append(twinned, w)
 		}
 	}

@@ -1,6 +1,8 @@
 package modules
 
 import (
+	"maps"
+	"slices"
 	"sync"
 
 	"coffer/fsm"
@@ -19,3 +21,13 @@ var Handlers = sync.OnceValue(func() map[string]fsm.Handler {
 
 // GuardOf returns the guard of a command. It is zero if the command has none, or is unknown.
 func GuardOf(command string) *fsm.UntypedGuard { return Handlers()[command].Guard() }
+
+// GuardedRejections are all that a guarded command can be refused with, and so its approval too. Callers must not change the list.
+var GuardedRejections = sync.OnceValue(func() (all fsm.Rejections) {
+	for _, name := range slices.Sorted(maps.Keys(Handlers())) {
+		if GuardOf(name).Words.Title != "" {
+			all = append(all, Handlers()[name].Rejects()...)
+		}
+	}
+	return all
+})

@@ -33,5 +33,17 @@ func Format[U ~int64](units U, currency string) string {
 	return FormatDecimal(int64(units), Decimals(currency))
 }
 
-// Text is Format with the currency behind it, such as "1250.50 EUR".
-func Text[U ~int64](units U, currency string) string { return Format(units, currency) + " " + currency }
+// Text is an amount for people, with its thousands apart and its currency, such as "1,250.50 EUR".
+func Text[U ~int64](units U, currency string) string {
+	return strings.TrimSpace(Grouped(Format(units, currency)) + " " + currency)
+}
+
+// Grouped sets commas between the thousands of a decimal.
+func Grouped(decimal string) string {
+	whole, _, _ := strings.Cut(decimal, ".")
+	first := len(whole) - len(strings.TrimPrefix(whole, "-"))
+	for at := len(whole) - 3; at > first; at -= 3 {
+		decimal = decimal[:at] + "," + decimal[at:]
+	}
+	return decimal
+}

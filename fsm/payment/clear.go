@@ -65,9 +65,11 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 	Guard: fsm.Guard[Clear]{
 		Words:   fsm.Words{Title: "Clearing of a bank line", Act: "clear {line:ID}"},
 		Group:   "money",
-		Variant: func(in Clear) string { return string(in.As) },
+		Variant: Clear.variant,
 		Variants: map[string]fsm.Words{
-			"credit": {Act: "credit {lineSum:ID} to {party:To} (bank line {lineName:ID})", Button: "Credit {sum}", Warning: "It can be spent at once."},
+			"credit":          {Act: "credit {lineSum:ID} to {party:To} (bank line {lineName:ID})", Button: "Credit {sum}", Warning: "It can be spent at once."},
+			"credit in parts": {Act: "credit {party:To} out of {line:ID}", Button: "Credit {sum}", Warning: "It can be spent at once."},
+			"debit in parts":  {Act: "debit {party:To} for {line:ID}", Button: "Take {sum}", Warning: "What a balance does not cover becomes a debt."},
 			"debit": {
 				Act:     "debit {lineSum:ID} from {party:To} (bank line {lineName:ID})",
 				Button:  "Take {sum}",
@@ -101,6 +103,13 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 			},
 		},
 	},
+}
+
+func (c Clear) variant() string {
+	if len(c.Portions) > 0 {
+		return string(c.As) + " in parts"
+	}
+	return string(c.As)
 }
 
 // Clearers returns who clears the lines of a tenant's bank account: the users of home who have one
@@ -150,7 +159,7 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 		return Unmatched{}, ErrLineScreened
 	}
 	defer screening.Cite(ctx, u.ID)()
-	ctx.BooksLine = true
+	ctx.Evidence = fsm.StatedByBank
 	NoteNoPayout(ctx, c.NoPayout)
 	u.NoteRecall(ctx)
 	return c.end(ctx, u)
@@ -221,7 +230,7 @@ func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 		return u.endPayout(ctx)
 	case c.As == AsSplit && ctx.Version >= PayoutVersion:
 		return Payment{}, u.split(ctx, c)
-	case c.As == AsReturn && !u.Debit && c.Payer != "":
+	case c.As == AsReturn && u.MayGoBack(ctx) && c.Payer != "":
 		return u.sendBack(ctx, c.Payer)
 	}
 	return Payment{}, ErrLineUnfit

@@ -97,3 +97,10 @@ func (u *Unmatched) takeFromPartner(ctx *fsm.Context, id store.ID) (Payment, err
 	p, _ := payments.Get(ctx, debit.Payment)
 	return p, nil
 }
+
+// IsDebitBorne reports whether a customer or a payout bears the bank's debit of an id already.
+func IsDebitBorne(r store.Reader, tenant, external string) bool {
+	_, isDebit, isBooked := booked(r, externalOf(tenant, Bank, external))
+	u, _ := FindUnmatched(r, tenant, Bank, external)
+	return isBooked && isDebit || u.Debit && (u.Cleared == AsDebit || u.Cleared == AsSplit)
+}

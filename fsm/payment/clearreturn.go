@@ -121,6 +121,11 @@ func (p *Payment) failReturn(ctx *fsm.Context, reason, external string) error {
 	unmatched.Delete(ctx, id)
 	line := Receipt{External: p.Out.Line, Reference: u.Reference, Amount: p.Amount, Currency: p.Currency}
 	setAside(ctx, p.Tenant, Bank, &line, Credit{Payment: p.ID, Reason: ReturnFailed})
+	if u.RecallIsBooked {
+		u, _ = unmatched.Get(ctx, id)
+		u.RecallIsBooked = true
+		unmatched.Put(ctx, u)
+	}
 	touchLine(ctx, p.Tenant, p.Out.Line)
 	return nil
 }
@@ -137,7 +142,7 @@ func (u *Unmatched) endByReturn(ctx *fsm.Context, payer string) error {
 
 // Return sends a waiting credit of a ledger back to its payer, who is given as in Clear.Payer.
 func (u *Unmatched) Return(ctx *fsm.Context, payer string) error {
-	if u.Debit || u.Amount > ledger.MaxAmount {
+	if !u.MayGoBack(ctx) || u.Amount > ledger.MaxAmount {
 		return ErrLineUnfit
 	}
 	defer touchLine(ctx, u.Tenant, u.External)

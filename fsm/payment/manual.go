@@ -54,9 +54,16 @@ var BookByHand = fsm.Command[Manual, fsm.Nothing]{
 		Group:   "money",
 		Variant: func(in Manual) string { return string(in.Kind) },
 		Variants: map[string]fsm.Words{
-			"credit_limit":    {Title: "Credit limit", Act: "set the credit limit of {party:Partner} to {sum:Amount}"},
-			"payout_returned": {Act: "mark payout {Payout} as returned"},
-			"payout_settled":  {Act: "mark payout {Payout} as paid"},
+			string(Funded):          {Warning: "The partner can give it to its users at once."},
+			string(FundingReversed): {Warning: "It leaves the settlement balance at once."},
+			string(Withdrawn):       {Warning: "It leaves the settlement balance at once."},
+			string(PayoutReturned):  {Act: "mark payout {Payout} as returned", Warning: "The money goes back to the user at once."},
+			string(PayoutSettled):   {Act: "mark payout {Payout} as paid", Warning: "The partner is told that the money has arrived."},
+			string(CreditLimit): {
+				Title:   "Credit limit",
+				Act:     "set the credit limit of {party:Partner} to {sum:Amount}",
+				Warning: "The settlement balance may then fall that far below zero.",
+			},
 		},
 	},
 }

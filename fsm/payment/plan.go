@@ -27,6 +27,9 @@ type RowEffect struct {
 	Payout      store.ID       `cbor:"3,keyasint,omitempty" json:",omitempty"` // that it ends
 	Status      Status         `cbor:"4,keyasint,omitempty" json:",omitempty"` // of that payout afterwards
 	Taken       Finding        `cbor:"5,keyasint,omitempty" json:",omitempty"` // the bank's acceptance of a payout whose money goes back
+	// ByReport says that the table of the bank's answers has weighed Taken, so that is shown and not compared.
+	// A bank's acknowledgement and its rejection often wait for approval together.
+	ByReport bool `cbor:"6,keyasint,omitempty" json:",omitempty"`
 }
 
 // Digest is zero for a row that books nothing.
@@ -34,7 +37,11 @@ func (e *RowEffect) Digest() uint64 {
 	if len(e.Postings) == 0 && e.Transaction == "" && e.Payout == "" {
 		return 0
 	}
-	sum := sha256.Sum256(store.Encode(e))
+	compared := *e
+	if e.ByReport {
+		compared.Taken = ""
+	}
+	sum := sha256.Sum256(store.Encode(&compared))
 	return binary.BigEndian.Uint64(sum[:]) | 1
 }
 

@@ -69,7 +69,7 @@ func openRecallsOf(r store.Reader, tenant string) (all []openRecall) {
 func (o openRecall) follow(ctx *fsm.Context) {
 	u, isSetAside := FindUnmatched(ctx, o.Tenant, Bank, o.External)
 	if !isSetAside || !u.Waits() {
-		o.end(ctx)
+		o.conclude(ctx, &u)
 		return
 	}
 	claims := o.claims(ctx, &u)
@@ -119,8 +119,31 @@ func (o openRecall) end(ctx *fsm.Context) {
 // EndRecall frees what a line withholds, if it is a recall. The caller books the line in the same command.
 func (u *Unmatched) EndRecall(ctx *fsm.Context) {
 	if o, isOpen := openRecalls.Get(ctx, lineNamed(u.Tenant, u.External)); isOpen {
-		o.end(ctx)
+		o.conclude(ctx, u)
 	}
+}
+
+// conclude ends a recall for good. Unless it is dismissed, the return of its credit stays held back.
+// Of several credits that fit, that holds only for those whose return is approved already.
+func (o openRecall) conclude(ctx *fsm.Context, recall *Unmatched) {
+	o.end(ctx)
+	if recall.isDismissed() {
+		return
+	}
+	for _, external := range withPieces(ctx, o.Tenant, o.Credits) {
+		credit, isSetAside := FindUnmatched(ctx, o.Tenant, Bank, external)
+		mayGoBack := credit.Cleared == AsReturn || credit.Waits() && len(o.Credits) == 1
+		if isSetAside && mayGoBack {
+			credit.RecallIsBooked = true
+			unmatched.Put(ctx, credit)
+		}
+	}
+}
+
+// MayGoBack reports whether staff may return a line to its payer. Entering a return that a restore has lost sends nothing.
+func (u *Unmatched) MayGoBack(r store.Reader) bool {
+	isBack := u.RecallIsBooked && ledger.WithholdsRecalls(r)
+	return !u.Debit && (!isBack || u.ReturnWasSent(r))
 }
 
 // Withheld returns the accounts that have got the credit which a waiting line recalls, each with the part that it has to bear.
@@ -166,23 +189,24 @@ func (u *Unmatched) checkDismissal(r store.Reader) error {
 	return nil
 }
 
-// isRecalled reports whether a recall of a credit waits, and holds its return to the payer back.
-func isRecalled(r store.Reader, tenant, credit string) bool {
+// IsRecalled reports whether a recall of a credit waits or is booked, and holds its return to the payer back.
+func IsRecalled(r store.Reader, tenant, credit string) bool {
 	for _, o := range openRecalls.Scan(r, store.Text(tenant), nil) {
 		if slices.Contains(withPieces(r, tenant, o.Credits), credit) {
 			return ledger.WithholdsRecalls(r)
 		}
 	}
-	return false
+	u, _ := FindUnmatched(r, tenant, Bank, credit)
+	return u.RecallIsBooked && ledger.WithholdsRecalls(r)
 }
 
 // RecallKind is the kind of the effect that says that the bank is taking a cleared credit back.
 const RecallKind = "recall of the line"
 
-// NoteRecall makes a waiting recall a ground of the decision on its credit.
+// NoteRecall makes a recall a ground of the decision on its credit.
 func (u *Unmatched) NoteRecall(ctx *fsm.Context) {
-	if ctx.IsRecording() && isRecalled(ctx, u.Tenant, u.External) {
-		ctx.NoteObject(fsm.Object{Kind: RecallKind, ID: u.External, Fields: []fsm.Field{fsm.Flag("waits", true)}})
+	if ctx.IsRecording() && IsRecalled(ctx, u.Tenant, u.External) {
+		ctx.NoteObject(fsm.Object{Kind: RecallKind, ID: u.External, Fields: []fsm.Field{fsm.Flag("booked", u.RecallIsBooked)}})
 	}
 }
 

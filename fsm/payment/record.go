@@ -214,7 +214,7 @@ func (l *Line) split(ctx *fsm.Context, parts int64) {
 
 // book matches a line that is new or still waits.
 func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
-	ctx.BooksLine = true
+	ctx.Evidence = fsm.StatedByBank
 	id := externalOf(l.Tenant, Bank, l.External)
 	if p, _, used := booked(ctx, id); used || splits.Has(ctx, id) {
 		return Credit{Payment: p.ID, Transaction: p.Transaction, Repeated: true}, nil

@@ -26,7 +26,7 @@ func Short(r store.Reader, tenant string) func(*Payment) bool {
 	recalls := sync.OnceValue(func() recalled { return waitingRecalls(r, tenant) })
 	return func(p *Payment) bool {
 		if p.ReturnsLine() {
-			return recalls().lines[p.Out.Line] || isRecalled(r, tenant, p.Out.Line)
+			return recalls().lines[p.Out.Line] || IsRecalled(r, tenant, p.Out.Line)
 		}
 		for _, owes := range debtorChecks {
 			if p.Owner != "" && owes(r, p.Owner) {

@@ -21,7 +21,7 @@ func (p *Payment) Show() fsm.Object {
 	if p.Direction == Back { // It is named after its transaction, whose id differs between runs.
 		id = fsm.NewObjectID
 	}
-	return fsm.Object{Kind: kind, ID: id, Tenant: p.Tenant, Fields: []fsm.Field{
+	return fsm.Object{Kind: kind, ID: id, Tenant: p.Tenant, Amount: int64(p.Amount), Currency: p.Currency, Fields: []fsm.Field{
 		{Name: "amount", Value: money.Text(p.Amount, p.Currency)},
 		{Name: "customer", Value: string(p.Owner), Format: fsm.AsUser},
 		{Name: "account", Value: string(p.Wallet), Format: fsm.AsAccount},
@@ -56,7 +56,7 @@ func PayeeIn(value string) (p Payment, err error) {
 
 // Show names the line by the bank's id, because the ids of new parts depend on other imports.
 func (u *Unmatched) Show() fsm.Object {
-	return fsm.Object{Kind: fsm.LineKind, ID: u.External, Tenant: u.Tenant, Fields: []fsm.Field{
+	return fsm.Object{Kind: fsm.LineKind, ID: u.External, Tenant: u.Tenant, Amount: int64(u.Amount), Currency: u.Currency, Fields: []fsm.Field{
 		{Name: "amount", Value: money.Text(u.Amount, u.Currency)},
 		fsm.Flag("waits", u.Waits()),
 		{Name: "cause", Value: strings.ReplaceAll(u.Reason, "_", " ")},

@@ -104,7 +104,10 @@ func recordVerdicts(ctx *fsm.Context, c Verdicts) (VerdictsRecorded, error) {
 		}
 		before := p
 		done.Rows[row], err = p.takeVerdict(ctx, v)
-		return func(e *RowEffect) { e.completeForPayout(ctx, &before) }, err
+		return func(e *RowEffect) {
+			e.ByReport = true
+			e.completeForPayout(ctx, &before)
+		}, err
 	})
 	done.Followed = followed
 	return done, err

@@ -2,8 +2,10 @@ package admin
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 
+	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/money"
@@ -70,4 +72,16 @@ func (a *area) addCard(c *api.Call, v *store.View, w *approval.Wish, out *Approv
 	if all > len(rows) {
 		out.Effects = append(out.Effects, fmt.Sprintf("%d smaller lines: see coffer approval show", all-len(rows)))
 	}
+}
+
+// wordsFor spells out the code of each rejection that has no words yet, so that guarding a further command changes nothing here.
+func wordsFor(acts fsm.Rejections) api.Codes {
+	words, ofArea := maps.Clone(payoutApprovalCodes), codes()
+	for _, r := range acts {
+		problem := &api.Problem{Kind: r.Kind, Code: r.Code}
+		if words.Answer(problem).Message == "" && ofArea.Answer(problem).Message == "" {
+			words[r.Code] = api.Answer{Message: "Nothing was done: " + strings.ReplaceAll(r.Code, "_", " ") + "."}
+		}
+	}
+	return words
 }

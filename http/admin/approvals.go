@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/card/risk"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/screening"
@@ -44,17 +45,12 @@ var errNoReason = fsm.Reject(fsm.Invalid, "reason_required")
 func (a *area) approvalRoutes() []api.Route {
 	auth := api.Require(operator)
 	decisions := approval.RejectDanger.Rejects
-	acts := changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).And(linkActs...).
-		And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
-		And(screening.Switch.Rejects...).And(screening.Decide.Rejects...).
-		And(risk.ErrDecides, risk.ErrNoModel, identity.ErrHasPassword).And(fsm.AddMembers.Rejects...).
-		And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...).And(payment.ErrNoUnmatched, payment.ErrLineScreened).
-		And(payment.ErrRecallOpen, payment.ErrNoPayee, payment.ErrReferenceRefused)
+	acts := changeRejections.And(errSaltMissing).And(modules.GuardedRejections()...)
 	return []api.Route{
 		api.Get("/approvals", a.approvals, api.Spec{Summary: "Dangerous acts that wait for a second operator", Auth: auth}),
 		api.Post("/approvals/approve", a.approve, api.Spec{
 			Summary: "Let an act of another operator happen", Auth: auth, Rejections: decisions.And(approval.ErrStale),
-			Acts: acts, Words: payoutApprovalCodes,
+			Acts: acts, Words: wordsFor(acts),
 		}),
 		api.Post("/approvals/reject", a.decider(approval.RejectDanger), api.Spec{Summary: "End the wish of another operator", Auth: auth, Rejections: decisions}),
 		api.Get("/approvals/{id}", a.showApproval, api.Spec{Summary: "One request, with each line of its bank file", Auth: auth, Rejections: fsm.Rejections{approval.ErrNotFound}}),
@@ -62,7 +58,7 @@ func (a *area) approvalRoutes() []api.Route {
 			Summary: "End one's own request", Auth: auth, Version: approval.CardVersion, Rejections: approval.WithdrawWish.Rejects,
 		}),
 		api.Post("/approvals/renew", a.decider(approval.RenewWish), api.Spec{
-			Summary: "Ask anew for a stale request", Auth: auth, Version: approval.CardVersion, Rejections: approval.RenewWish.Rejects, Acts: acts, Words: payoutApprovalCodes,
+			Summary: "Ask anew for a stale request", Auth: auth, Version: approval.CardVersion, Rejections: approval.RenewWish.Rejects, Acts: acts, Words: wordsFor(acts),
 		}),
 		api.Post("/approvals/alone", a.alone, api.Spec{
 			Summary: "Raise an alarm, and decide alone an hour later", Auth: auth, Rejections: approval.PrepareAlone.Rejects.And(errNoReason),

@@ -32,9 +32,6 @@ var linkCodes = api.Codes{
 	errUnknownBatch.Code:    {Message: "The bank may have batches that the ledger does not know. Make sure that no other cluster sends, and give coffer payment resume"},
 }
 
-// linkActs are the rejections of what a second operator may approve.
-var linkActs = link.Start.Rejects.And(link.ErrBatchState, link.ErrNotHeld, link.ErrNotWaiting)
-
 func (a *area) linkRoutes() []api.Route {
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
 		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 3, Rejections: rejections.And(errNoTenant, errPartner, errNoBank, link.ErrNoLink)}

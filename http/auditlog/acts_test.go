@@ -10,6 +10,7 @@ import (
 
 	"coffer/fsm/audit/staff"
 	"coffer/fsm/modules"
+	"coffer/fsm/money"
 	"coffer/store"
 )
 
@@ -160,7 +161,7 @@ func TestVerbsGoIntoThePast(t *testing.T) {
 
 func TestSumsHaveTheirThousandsApart(t *testing.T) {
 	for units, want := range map[int64]string{1700: "17.00 KZT", 123456789: "1,234,567.89 KZT", -12345600: "-123,456.00 KZT"} {
-		if got := sum(units, "KZT"); got != want {
+		if got := money.Text(units, "KZT"); got != want {
 			t.Errorf("%d is %q", units, got)
 		}
 	}

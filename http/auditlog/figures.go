@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/store"
@@ -26,7 +27,7 @@ func (all sums) add(amount ledger.Amount, currency string) {
 func (all sums) named(words string) []string {
 	var texts []string
 	for _, currency := range slices.Sorted(maps.Keys(all)) {
-		texts = append(texts, sum(all[currency], currency))
+		texts = append(texts, money.Text(all[currency], currency))
 	}
 	if len(texts) == 0 {
 		return nil

@@ -25,7 +25,7 @@ func (s *sentence) amountOf(p book.Posting) string {
 	debit, _ := ledger.Named(s.View, name, usable(p.Debit))
 	decimals, _ := book.Decimals(s.View, name, debit.Currency)
 	if decimals == money.Decimals(debit.Currency) {
-		return sum(p.Amount, debit.Currency)
+		return money.Text(p.Amount, debit.Currency)
 	}
 	return money.FormatDecimal(int64(p.Amount), decimals) + " " + debit.Currency
 }
@@ -36,7 +36,7 @@ func writeLedgerLine(s *sentence, path string) {
 		s.plain("the bank line " + string(s.id(path)))
 		return
 	}
-	s.plain("the bank line " + l.External + " of " + sum(l.Amount, l.Currency))
+	s.plain("the bank line " + l.External + " of " + money.Text(l.Amount, l.Currency))
 }
 
 // writeLineBooking says what stands for a line in the books.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
-	"strings"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
@@ -19,7 +18,7 @@ import (
 // writers put a member of the input into a sentence.
 var writers = map[string]func(s *sentence, path string){
 	"words":   func(s *sentence, path string) { s.plain(spaced(s.in.text(path))) },
-	"sum":     func(s *sentence, path string) { s.plain(sum(s.in.number(path), s.in.text("Currency"))) },
+	"sum":     func(s *sentence, path string) { s.plain(money.Text(s.in.number(path), s.in.text("Currency"))) },
 	"changes": writeChanges,
 	"orAll":   func(s *sentence, path string) { s.plain(cmp.Or(s.in.text(path), "all")) },
 	"refunds": writeRefunds,
@@ -94,17 +93,6 @@ func writeImported(s *sentence, path string) {
 	}
 }
 
-// sum is an amount with its thousands apart, such as "1,201.20 KZT".
-func sum[U ~int64](units U, currency string) string {
-	text := money.Format(units, currency)
-	whole, _, _ := strings.Cut(text, ".")
-	first := len(whole) - len(strings.TrimPrefix(whole, "-"))
-	for at := len(whole) - 3; at > first; at -= 3 {
-		text = text[:at] + "," + text[at:]
-	}
-	return strings.TrimSpace(text + " " + currency)
-}
-
 func (r *Reader) findUser(id store.ID) (identity.User, bool) {
 	return identity.Get(r.View, identity.TenantOf(r.View, id), id)
 }
@@ -129,7 +117,7 @@ func writeParty(s *sentence, path string) {
 			s.plain(", ")
 		}
 		s.party(portion.Account)
-		s.plain(" (" + sum(portion.Amount, s.bankLine("ID").Currency) + ")")
+		s.plain(" (" + money.Text(portion.Amount, s.bankLine("ID").Currency) + ")")
 	}
 }
 
@@ -171,7 +159,7 @@ func writePayment(noun string) func(*sentence, string) {
 			if p, found := payment.Get(s.View, tenant, id); found {
 				s.user(p.Owner)
 				s.plain("’s ")
-				s.object("payment", string(id), noun+" of "+sum(p.Amount, p.Currency))
+				s.object("payment", string(id), noun+" of "+money.Text(p.Amount, p.Currency))
 				return
 			}
 		}
@@ -182,7 +170,7 @@ func writePayment(noun string) func(*sentence, string) {
 func writeLedgerPayout(s *sentence, path string) {
 	s.plain("payout " + string(s.id(path)))
 	if p, found := payment.LedgerPayout(s.View, s.id(path)); found {
-		s.plain(" of " + sum(p.Amount, p.Currency) + " in the ledger ")
+		s.plain(" of " + money.Text(p.Amount, p.Currency) + " in the ledger ")
 		s.object("ledger", p.Tenant, p.Tenant)
 	}
 }
@@ -206,7 +194,7 @@ func writeLine(s *sentence, path string) {
 	s.plain("the bank line ")
 	s.lineName(u)
 	if u.Currency != "" {
-		s.plain(" of " + sum(u.Amount, u.Currency))
+		s.plain(" of " + money.Text(u.Amount, u.Currency))
 	}
 }
 
@@ -216,7 +204,7 @@ func writeLineSum(s *sentence, path string) {
 		s.plain("money")
 		return
 	}
-	s.plain(sum(u.Amount, u.Currency))
+	s.plain(money.Text(u.Amount, u.Currency))
 }
 
 func refundOrders(in input, path string) []wallet.RefundOrder {
@@ -234,7 +222,7 @@ func writeRefunds(s *sentence, path string) {
 			s.plain(", ")
 		}
 		if o.Amount != ledger.Amount(0) {
-			s.plain(sum(o.Amount, o.Currency) + " of ")
+			s.plain(money.Text(o.Amount, o.Currency) + " of ")
 		}
 		s.plain("transaction ")
 		s.object("payment", usable(o.Transaction), o.Transaction)

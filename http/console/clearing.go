@@ -9,8 +9,6 @@ import (
 // Clearing is where a surface departs from the usual way in which staff clear the lines of its bank.
 // With the zero value a line goes to a partner by its id, or to a user by their address or id.
 type Clearing struct {
-	// AccountNumber returns the number under which payers know a payee. It may be nil.
-	AccountNumber func(r store.Reader, payee store.ID) string
 	// PayeeField is the field of a name that asks for the payee. Its noun is such as "a partner".
 	PayeeField func(v *Visit, line payment.Unmatched, name string) (f Field, noun string)
 	// FindPayee turns what was typed into payment.Clear.To. Email is its keyed hash if it is an address.

@@ -221,6 +221,7 @@ type Tick struct {
 	Label, Amount HTML
 	Units         int64 // of the amount, which the script adds up
 	On            bool
+	IsSure        bool `json:"-"` // one click may choose it
 }
 
 // Sides are two columns of blocks. A narrow screen has one below the other.

@@ -4,7 +4,9 @@ import (
 	"cmp"
 
 	"coffer/fsm/approval"
+	"coffer/fsm/clerk"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/http/personal"
@@ -41,6 +43,9 @@ func bookings(v *Visit, tenant string) map[store.ID]store.ID {
 	wishes, _ = store.Collect(Wishes(v.console.tenant)(v), mostQueued)
 	for _, w := range wishes {
 		ids[cmp.Or(approval.InputOf(w.Act, payment.ClearLine).ID, approval.InputOf(w.Act, screening.Decide).Case)] = w.ID
+		for _, line := range clerk.InputOf(new(approval.InputOf(w.Act, clerk.Do)), book.BookLine).OtherLines {
+			ids[line] = w.ID
+		}
 	}
 	return ids
 }

@@ -58,7 +58,7 @@ func showWaiting(v *Visit) (Content, error) {
 		rejected = append(rejected, q.rejected(q.by)...)
 	}
 	if len(rejected) > 0 {
-		page.Blocks = append(page.Blocks, Titled("Your requests that were rejected", rejected...))
+		page.Blocks = append(page.Blocks, Titled("Your requests that were not carried out", rejected...))
 	}
 	return page, nil
 }

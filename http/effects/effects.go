@@ -16,6 +16,7 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
+	"coffer/fsm/wallet/account"
 	"coffer/http/auditlog"
 	"coffer/http/personal"
 	"coffer/http/rail/bankexport"
@@ -35,7 +36,7 @@ type Reader struct {
 type Posting struct{ Debit, Credit, Amount, Currency string }
 
 func (p Posting) String() string {
-	return fmt.Sprintf("%s %s from %s to %s", p.Amount, p.Currency, p.Debit, p.Credit)
+	return fmt.Sprintf("%s %s from %s to %s", money.Grouped(p.Amount), p.Currency, p.Debit, p.Credit)
 }
 
 // Posting names the two accounts.
@@ -47,10 +48,14 @@ func (r *Reader) Posting(m fsm.Movement) Posting {
 	return Posting{Debit: r.Account(m.Debit), Credit: r.Account(m.Credit), Amount: money.FormatDecimal(m.Amount, decimals), Currency: m.Currency}
 }
 
-// Account tells an account from all others. Users choose their names, so a wallet has its id too.
+// Account tells an account from all others. Users choose their names, so a wallet has its number or id too.
 func (r *Reader) Account(id store.ID) string {
 	a, _ := ledger.Get(r.View, id)
+	numbered, hasNumber := account.OfWallet(r.View, id)
 	switch {
+	case hasNumber:
+		app, _ := identity.Partner(r.View, identity.VaultsPay, store.ID(numbered.Tenant))
+		return fmt.Sprintf("%s (%s at %s)", r.Name(numbered.Tenant, numbered.Owner), numbered.Digits, app.Name)
 	case id == fsm.NewObjectID:
 		return "a new wallet"
 	case ledger.IsOwn(id):

@@ -28,7 +28,7 @@ func TestTwoOfTheStaffCreditALineToAnAccount(t *testing.T) {
 		Presses("Credit 8.00 USD", "payee", account.IBAN[:4]+" "+account.IBAN[4:]).
 		Presses("Credit 9.00 EUR", "payee", account.AccountNumber).Reads("Not cleared", "cannot take this currency")
 	omar.Get("/console/waiting").Reads("Credit to Lina Example", account.AccountNumber+" at Operator").
-		Presses("Credit 7.00 USD").Presses("Credit 8.00 USD").Reads("Credited 8.00 USD", "L2")
+		Presses("Credit 7.00 USD").Presses("Credit 8.00 USD").Reads("Credited 8.00 USD to Lina Example", "L2")
 	omar.Get("/console/search?q=lina@example.org").Reads("15.00 USD")
 }
 

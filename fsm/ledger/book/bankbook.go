@@ -104,7 +104,7 @@ func bookLine(ctx *fsm.Context, c LineBooking) (ListedLine, error) {
 		return ListedLine{}, err
 	}
 	payment.NoteNoPayout(ctx, c.NoPayout)
-	ctx.BooksLine = true
+	ctx.Evidence = fsm.StatedByBank
 	w.row.EndRecall(ctx) // The booking may take what the recall has withheld.
 	if err := w.book(ctx, &c); err != nil {
 		return ListedLine{}, err

@@ -35,7 +35,7 @@ func noteMatch(ctx *fsm.Context, f *ledger.Fact) {
 		if leg.Net < 0 {
 			side = "has debited"
 		}
-		amount := money.FormatDecimal(int64(max(leg.Net, -leg.Net)), decimals)
+		amount := money.Grouped(money.FormatDecimal(int64(max(leg.Net, -leg.Net)), decimals))
 		o.Fields = append(o.Fields, fsm.Field{Name: side, Value: fmt.Sprintf("%s with %s %s", ledger.NameOf(ctx, a.ID), amount, a.Currency)})
 	}
 	if reversals.Has(ctx, store.Uint64(f.Entry.Index+1)) {

@@ -128,3 +128,19 @@ func TestAnEntryIsStaleOnceTheBankHasAnsweredOnItsPayout(t *testing.T) {
 	f.Equal(f.Funds(f.ann.Number).Available, ledger.Amount(890))
 	f.Equal(f.decide(transfer.Decision{Entry: entry.Number}).Status, approval.Rejected)
 }
+
+func TestACreditWithATypedReferenceIsStaleOnceAStatementBringsAsMuch(t *testing.T) {
+	f := start(t)
+	enter := func(reference string) transfer.Decision {
+		report := f.says(transfer.Credit, "", reference)
+		report.Account = f.ann.Number
+		return transfer.Decision{Entry: bank.By(f.Bank, f.Server, transfer.ReportEntry, report).Number, Approve: true}
+	}
+	first, second, mistyped := enter("one"), enter("two"), enter("B-1")
+	f.Equal(f.decide(first).Status, approval.Approved)
+	f.Equal(f.decide(second).Status, approval.Approved)
+	f.Equal(f.state(payment.Receipt{External: "B1", Account: f.ann.Digits}).Reason, "")
+
+	f.As(f.Second)
+	_ = fsmtest.Rejects(f.Machine, transfer.DecideEntry, mistyped, approval.ErrDecided)
+}

@@ -66,7 +66,7 @@ func (d *Donation) whole() ledger.Amount { return d.Amount + d.Match }
 
 // Show is what a second person sees of it.
 func (d *Donation) Show() fsm.Object {
-	return fsm.Object{Kind: "donation", ID: string(d.ID), Fields: []fsm.Field{
+	return fsm.Object{Kind: "donation", ID: string(d.ID), Amount: int64(d.Amount), Currency: d.Currency, Fields: []fsm.Field{
 		{Name: "amount", Value: money.Text(d.Amount, d.Currency)},
 		fsm.Flag("refunded", d.RefundedAt != 0),
 	}}

@@ -6,6 +6,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/payment"
+	"coffer/fsm/wallet"
 )
 
 // debitTaken books a waiting debit as a reversal. It takes what the customer has available. The rest becomes
@@ -17,6 +18,9 @@ func debitTaken(ctx *fsm.Context, taking *payment.Taking) error {
 	}
 	if !isCustomer(ctx, taking.From) {
 		return payment.ErrNoPayee
+	}
+	if isDebitedByHand(ctx, line) {
+		return wallet.ErrRefConflict
 	}
 	_, known := asset.Find(line.Currency)
 	if !known {

@@ -56,6 +56,9 @@ func enter(ctx *fsm.Context, c Entry) (t Transaction, err error) {
 	if err != nil {
 		return t, err
 	}
+	if t.isStale(ctx) {
+		return t, ErrReference
+	}
 	t.Approvals.Required = int64(t.people(ctx))
 	t.become(ctx, Pending, 0)
 	return t, nil

@@ -88,6 +88,7 @@ func (t *Transaction) post(ctx *fsm.Context, postings ...ledger.Posting) (err er
 	t.Height = ledger.Size(ctx)
 	t.Legs = legsOf(ctx, ledger.FactAt(ctx, t.Height-1).Legs)
 	t.become(ctx, Posted, t.Height)
+	t.markTwins(ctx, postings[0].Credit)
 	return nil
 }
 

@@ -22,6 +22,9 @@ const (
 	Reverse Outcome = "reversed"
 )
 
+// Withdraw is the outcome with which its author ends a pending manual entry. It is declined then.
+const Withdraw Outcome = "withdrawn"
+
 // Decision is the input of Resolve.
 type Decision struct {
 	ID      store.ID `cbor:"1,keyasint"`
@@ -42,6 +45,13 @@ func resolve(ctx *fsm.Context, c Decision) (Transaction, error) {
 	}
 	if !t.Allows(ctx, c.Outcome, ctx.Now) {
 		return t, t.wrongState()
+	}
+	if c.Outcome == Withdraw {
+		err = t.withdraw(ctx, c.Note)
+		return t, err
+	}
+	if c.Outcome == Approve && t.isStale(ctx) {
+		return t, member.InState(t.Status).With(fsm.Text("cause", string(t.Staleness(ctx))))
 	}
 	if lapse := t.Lapse(ctx); lapse != "" && c.Outcome == Approve {
 		return t, lapse.Err()
@@ -70,6 +80,8 @@ func (t *Transaction) Allows(r store.Reader, o Outcome, now store.Time) bool {
 	switch {
 	case !t.screeningAllows(r, o):
 		return false
+	case o == Withdraw:
+		return t.Type.Manual() && isPending(t) && !isFlagged(t) && store.VersionOf(r) >= approval.CardVersion
 	case o == Clear:
 		return isFlagged(t) && t.InSuspense(r) == 0
 	case o == Reverse:

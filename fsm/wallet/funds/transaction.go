@@ -98,6 +98,9 @@ type Transaction struct {
 	Source         store.ID       `cbor:"19,keyasint,omitempty"` // whose money in suspense it credits
 	Destination    string         `cbor:"20,keyasint,omitempty"` // of a payout: a payment.BankAccount, encrypted
 	Counted        ledger.Amount  `cbor:"21,keyasint,omitempty"` // US cents, for the limit of money out
+
+	// Twin has moved the same amount for the same customer while this manual entry waited.
+	Twin store.ID `cbor:"22,keyasint,omitempty" since:"5"`
 }
 
 var (

@@ -22,7 +22,8 @@ func LineQueues(platform string, offer offerer) []console.Queue {
 		return payment.AllUnmatched(v.View, platform, true, after)
 	}
 	clears := func(w *approval.Wish) bool { return approval.InputOf(w.Act, payment.ClearLine).Tenant == platform }
-	return []console.Queue{LineQueue(roles, offer, scan), tasks.Queue(home, roles, clears), returnQueue(platform, roles)}
+	returns := ReturnQueues(roles, func(*console.Visit) []string { return []string{platform} })
+	return append([]console.Queue{LineQueue(roles, offer, scan), tasks.Queue(home, roles, clears)}, returns...)
 }
 
 // LineQueue is the waiting lines that a scan visits, the newest first.

@@ -23,6 +23,9 @@ const (
 	nearDays    = 14
 )
 
+// namedByLine is the one reason that is more than an equal amount.
+const namedByLine = "The line names it"
+
 // candidate is a transaction, a payout or a batch without a line.
 type candidate struct {
 	id     string
@@ -32,21 +35,19 @@ type candidate struct {
 	height uint64 // of a transaction
 }
 
-// candidates puts the suggestions first, and ticks one that is alone. Nothing is booked on a suggestion, because a payer can write any reference.
+// candidates puts the suggestions first, and ticks one that alone has the best reason. Nothing is booked on a suggestion, because a payer can write any reference.
 func (f *lineForms) candidates() (ticks []console.Tick) {
 	var all []candidate
 	if len(f.others) == 0 {
 		all = f.payouts()
 	}
 	_ = console.TryArchive(func() { all = append(all, f.transactions()...) }) // The form takes ids too.
-	suggested := 0
+	suggested := map[string]int{}
 	for i := range all {
 		if all[i].amount == f.sum() {
 			all[i].reason = cmp.Or(all[i].reason, "It has this amount")
 		}
-		if all[i].reason != "" {
-			suggested++
-		}
+		suggested[all[i].reason]++
 	}
 	slices.SortStableFunc(all, func(a, b candidate) int { return cmp.Compare(b.reason, a.reason) })
 	for _, c := range all {
@@ -56,7 +57,8 @@ func (f *lineForms) candidates() (ticks []console.Tick) {
 		tick := console.Tick{Value: c.id, Label: c.label(), Amount: console.Change(c.amount, f.u.Currency), Units: int64(c.amount)}
 		if c.reason != "" {
 			tick.Label += console.Text(" <small>Suggested: %v</small>", c.reason)
-			tick.On = suggested == 1 && !MayCountTwice(&f.u)
+			tick.On = c.reason == all[0].reason && suggested[c.reason] == 1 && !MayCountTwice(&f.u)
+			tick.IsSure = tick.On && c.reason == namedByLine && c.amount == f.sum()
 		}
 		if f.searchFinds(&c, tick.Label) {
 			ticks = append(ticks, tick)
@@ -88,6 +90,7 @@ func (f *lineForms) transactions() (found []candidate) {
 		return nil
 	}
 	a, _ := ledger.Get(view, bound.ID)
+	reasons := f.namedTransactions()
 	compared := 0
 	for line := range a.Lines(view, ledger.Position{Day: day - nearDays}, ledger.LastDay) {
 		if !line.Fact.Erased && book.IsUnstated(view, line.Height) {
@@ -95,7 +98,7 @@ func (f *lineForms) transactions() (found []candidate) {
 			label := func() console.HTML {
 				return console.Text("%v, %v", f.v.EntryLine(new(ledger.FactAt(view, height-1))), day)
 			}
-			found = append(found, candidate{id: line.Fact.TransactionID(), amount: -line.Net, label: label, height: height})
+			found = append(found, candidate{id: line.Fact.TransactionID(), amount: -line.Net, reason: reasons[height], label: label, height: height})
 		}
 		compared++
 		if compared == maxCompared {
@@ -103,6 +106,20 @@ func (f *lineForms) transactions() (found []candidate) {
 		}
 	}
 	return found
+}
+
+// namedTransactions has namedByLine for the height of each transaction whose reference is a word of the line.
+func (f *lineForms) namedTransactions() map[uint64]string {
+	const maxWords = 50
+	_, said := f.v.Stated(f.u)
+	words := append([]string{said.EndToEnd, said.Text}, strings.Fields(said.Text)...)
+	reasons := map[uint64]string{}
+	for _, word := range words[:min(len(words), maxWords)] {
+		if height, found := book.ByReference(f.v.View, f.u.Tenant, console.Key(strings.Trim(word, ".,;:()"))); found {
+			reasons[height] = namedByLine
+		}
+	}
+	return reasons
 }
 
 // payouts returns the one that the line names, or else for a debit those that are at the bank, and their batches.
@@ -116,7 +133,7 @@ func (f *lineForms) payouts() (found []candidate) {
 	named, _ := payment.Get(f.v.View, f.u.Tenant, f.u.Payment)
 	_, _, fits := f.u.AsPayout(f.v.View)
 	if fits || named.OfLedger() {
-		offer(named, "The line names it")
+		offer(named, namedByLine)
 	}
 	if len(found) > 0 || !f.u.Debit {
 		return found

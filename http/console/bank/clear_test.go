@@ -40,9 +40,9 @@ func TestTwoPeopleCreditALineToACustomer(t *testing.T) {
 		t.Errorf("the API lists what only the console can show: %s", list)
 	}
 	timur.Get(consoletest.WaitingPath).Reads("1 decision waits").Presses("Reject request").Reads("Unmatched credit GIFT").Presses("Credit 7.00 KZT", "payee", o.Ann.ID)
-	card := dana.Get(consoletest.WaitingPath).Reads("timur asked", "funding:aevion:KZT:bank ann ("+o.WalletID+") 7.00 KZT")
+	card := dana.Get(consoletest.WaitingPath).Reads("timur asked", "Credit to ann "+o.Ann.Email, "funding:aevion:KZT:bank ann ("+o.WalletID+") 7.00 KZT")
 	for range 2 {
-		card.Presses("Credit 7.00 KZT").Reads("Credited 7.00 KZT", "GIFT", "Nothing waits for you")
+		card.Presses("Credit 7.00 KZT").Reads("Credited 7.00 KZT to ann", "GIFT", "Nothing waits for you")
 	}
 	consoletest.BankStates(o.Bank, identity.AEVION, "GIFT,700,KZT,for Ann")
 	dana.Get(consoletest.WaitingPath).Reads("Nothing waits for you")
@@ -71,7 +71,7 @@ func TestAReturnedLineLeavesInTheNextFileAndWaitsAgainIfItComesBack(t *testing.T
 		Presses("Return 7.00 KZT", "account", "de89 3704 0044 0532 0130 00", "bic", "no").Reads("Not cleared", "must be a BIC").
 		Presses("Return 7.00 KZT", "bic", "").Reads("A second person has to agree")
 	timur.Get(consoletest.WaitingPath).Reads("Payee: Eva Example", payerIBAN, "Return of your transfer", "has not stated that the money came from this account").
-		Presses("Return 7.00 KZT").Reads("Approved the return of 7.00 KZT", "Waiting for the bank").
+		Presses("Return 7.00 KZT").Reads("Approved the return of 7.00 KZT to Eva Example", "Waiting for the bank").
 		Follows("Return of credit STRAY").Reads("It leaves with the next")
 	if list := string(o.Send(http.MethodGet, o.Dana, "/api/qpaynet/admin/payouts", nil)); strings.Contains(list, "po_") {
 		t.Errorf("a return is among the payouts of customers: %s", list)

@@ -39,8 +39,9 @@ type lineForms struct {
 func fillLine(v *console.Visit, u payment.Unmatched, c *console.Card, options formOptions) {
 	f := lineForms{options, v, u, payment.IsBound(v.View, u.Tenant)}
 	v.DescribeLine(u, c)
+	c.Check(u.RecallIsBooked, "The bank has taken this credit back, and that is booked. Book this line where its recall has gone", "")
 	version := store.VersionOf(v.View)
-	mayReturn := !u.Debit && (!f.ofLedger || version >= 5)
+	mayReturn := u.MayGoBack(v.View) && (!f.ofLedger || version >= 5)
 	switch {
 	case u.Held(v.View, payment.AsReturn), u.Held(v.View, payment.AsCredit) && !mayReturn:
 		v.AwaitScreening(c, "")
@@ -112,7 +113,7 @@ func (f *lineForms) ask(as payment.ClearAs, open string, fields ...console.Field
 		others = append(others, other.ID)
 	}
 	request := console.Post(f.v.Console().Root()+linesPath+"/clear", map[string]any{"tenant": f.u.Tenant, "id": f.u.ID, "others": others, "as": as})
-	ask := tasks.Question(words, console.ValueOf(max(f.sum(), -f.sum()), f.u.Currency), request)
+	ask := tasks.Question(words, console.ValueOf(max(f.sum(), -f.sum()), f.u.Currency), "", request)
 	ask.Open = open
 	ask.Refused = "Not cleared"
 	ask.Fields = append(fields, note)

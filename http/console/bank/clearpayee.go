@@ -49,3 +49,17 @@ func describePayee(v *console.Visit, tenant string, id store.ID) console.HTML {
 	partner, _ := identity.Partner(v.View, tenant, id)
 	return console.Text("%v<br>%v", cmp.Or(partner.Name, v.Name(cmp.Or(a.Tenant, tenant), cmp.Or(a.Owner, id))), console.Mono(id))
 }
+
+// customerFact tells the customer of an order from namesakes. It is zero if the order names none.
+func customerFact(v *console.Visit, order *payment.Clear) console.Fact {
+	a, _ := ledger.Get(v.View, order.To)
+	u, found := identity.Get(v.View, cmp.Or(a.Tenant, order.Tenant), cmp.Or(a.Owner, order.To))
+	if !found {
+		return console.Fact{}
+	}
+	label := "Credit to"
+	if order.As == payment.AsDebit {
+		label = "Take from"
+	}
+	return console.F(label, console.Text("%v %v", v.Person(u.Tenant, u.ID), console.Quiet(v.ProfileOf(&u).Email)))
+}

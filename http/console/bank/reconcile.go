@@ -3,12 +3,14 @@ package bank
 import (
 	"cmp"
 	"encoding/hex"
+	"maps"
 	"net/url"
 	"slices"
 	"strconv"
 
 	"coffer/fsm/clerk"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/console"
@@ -76,19 +78,44 @@ func showReconciliation(v *console.Visit) (console.Content, error) {
 		account, _ := payment.BankOf(v.View, name)
 		accounts = append(accounts, console.Link(v.Console().Root()+reconcilePath+"?of="+url.QueryEscape(name), name+", "+account.Number))
 	}
-	page := console.Content{Headline: "Reconciliation of " + tenant, Lead: console.Dotted(accounts)}
+	page := console.Content{Headline: "Reconciliation of " + tenant, Lead: console.Dotted(accounts), Blocks: balances(v, tenant)}
 	waiting, next := store.Collect(payment.AllUnmatched(v.View, tenant, true, v.After()), listedLines)
+	slices.SortFunc(waiting, func(a, b payment.Unmatched) int {
+		first, _ := payment.LineOf(v.View, tenant, a.External)
+		second, _ := payment.LineOf(v.View, tenant, b.External)
+		return cmp.Or(cmp.Compare(b.At, a.At), cmp.Compare(first.Number, second.Number))
+	})
 	chosen := chosenLines(v, tenant, waiting)
 	if len(chosen) == 0 {
-		page.Blocks = []console.Block{console.Paragraph("No line waits.")}
+		page.Blocks = append(page.Blocks, console.Paragraph("No line waits."))
 		return page, nil
 	}
 	table := lineTable(v, waiting, chosen)
 	if next != nil {
 		table.Older = console.WithQuery(v.Console().Root()+reconcilePath, url.Values{}, "of", tenant, "after", hex.EncodeToString(next))
 	}
-	page.Blocks = []console.Block{console.Sides{Left: []console.Block{table}, Right: workplace(v, chosen)}}
+	page.Blocks = append(page.Blocks, console.Sides{Left: []console.Block{table}, Right: workplace(v, chosen)})
 	return page, nil
+}
+
+// balances are the latest that the bank has stated in each currency, and those of a ledger's books.
+func balances(v *console.Visit, tenant string) (blocks []console.Block) {
+	latest := map[string]payment.Balance{}
+	for _, s := range payment.Statements(v.View, tenant) {
+		if !s.Interim && s.Closing.Day >= latest[s.Currency].Day {
+			latest[s.Currency] = s.Closing
+		}
+	}
+	bank, _ := book.BankOf(v.View, tenant) // A payment API has none.
+	for _, currency := range slices.Sorted(maps.Keys(latest)) {
+		figures := console.Figures{console.F("At the bank on "+latest[currency].Day.String(), console.Amount(latest[currency].Amount, currency))}
+		if bound, isBound := bank.In(currency); isBound {
+			a, _ := ledger.Get(v.View, bound.ID)
+			figures = append(figures, console.F("In the books now", console.Amount(a.Signed(a.Balance()), currency)))
+		}
+		blocks = append(blocks, figures)
+	}
+	return blocks
 }
 
 // chosenLines are the waiting lines that the query names, or else the first for which nobody has asked yet.
@@ -165,8 +192,24 @@ func workplace(v *console.Visit, chosen []payment.Unmatched) []console.Block {
 	for i := range card.Acts {
 		card.Acts[i].Then = ReconcilePath(v, u.Tenant)
 	}
+	section.Blocks = append(section.Blocks, shortcut(card.Acts[0])...)
 	more := console.Paragraph(console.Link(v.With("rows", strconv.Itoa(options.rows+3)), "More rows for a split"))
 	return slices.Concat([]console.Block{section, v.Filter(search...)}, openLikeliest(v, card.Acts), []console.Block{more})
+}
+
+// shortcut offers one click for what a line names and equals.
+func shortcut(match console.Ask) []console.Block {
+	for _, tick := range match.Fields[0].Ticks {
+		if tick.IsSure {
+			match.Open = ""
+			match.Button = "Accept the suggestion"
+			match.Fields = nil
+			match.Request.Body = maps.Clone(match.Request.Body)
+			match.Request.Body["matches"] = []string{tick.Value}
+			return []console.Block{console.Paragraph(tick.Label), console.Acts{match}}
+		}
+	}
+	return nil
 }
 
 // openLikeliest shows the form for matching if it has a suggestion or a search has found something, and else the next one.

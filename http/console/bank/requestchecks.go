@@ -40,12 +40,7 @@ func checkClearing(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm
 	checkRecall(v, u, e, c)
 	checkTransactions(v, u, t, e, c)
 	order := clerk.InputOf(t, payment.ClearLine)
-	if order.To != "" && order.As == payment.AsCredit {
-		c.Facts = append(c.Facts, console.F("Credit to", describePayee(v, u.Tenant, order.To)))
-	}
-	if numberOf := rulesOf(v.Console(), u.Tenant).AccountNumber; numberOf != nil && order.To != "" {
-		c.Facts = append(c.Facts, console.F("Account", numberOf(v.View, order.To)))
-	}
+	c.Facts = append(c.Facts, customerFact(v, &order))
 	named, _ := payment.Get(v.View, u.Tenant, u.Payment)
 	isPaid := named.Direction == payment.Out && named.Status == payment.Settled
 	c.Check(isPaid && order.As == payment.AsDebit, "It names a payout that the customer has paid for. Agree only if the bank has paid it twice", "")
@@ -59,7 +54,7 @@ func checkClearing(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm
 
 func checkRecall(v *console.Visit, u *payment.Unmatched, e *fsm.Effects, c *console.Card) {
 	_, isRecalled := e.First(payment.RecallKind)
-	c.Check(isRecalled, "The bank has taken this credit back, and its recall waits", "")
+	c.Check(isRecalled, "The bank has taken this credit back", "")
 	debited := map[store.ID]ledger.Amount{}
 	for _, m := range e.Postings {
 		debited[m.Debit] += ledger.Amount(m.Amount)
@@ -78,8 +73,13 @@ func checkRecall(v *console.Visit, u *payment.Unmatched, e *fsm.Effects, c *cons
 // checkTransactions warns of a match with a reversed transaction, and of a booking that a ledger may have already.
 func checkTransactions(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm.Effects, c *console.Card) {
 	for _, o := range e.Changes {
-		isReversed := o.Kind == fsm.TransactionKind && slices.Contains(o.Fields, fsm.Flag("reversed", true))
+		isReversed := o.Kind == fsm.TransactionKind && o.Field("reversed").Value != ""
 		c.Check(isReversed, "A matched transaction has been reversed, so nobody has this money", "")
+		if o.Kind == fsm.TransactionKind {
+			_ = console.TryArchive(func() { // The card has its id in any case.
+				c.Facts = append(c.Facts, console.F("Matched with", v.EntryLine(new(ledger.FactAt(v.View, ledger.HeightOf(o.ID)-1)))))
+			})
+		}
 	}
 	booking := clerk.InputOf(t, book.BookLine)
 	if len(booking.Postings) == 0 && booking.Payer == "" {

@@ -3,6 +3,7 @@ package bank
 import (
 	"cmp"
 	"iter"
+	"strings"
 
 	"coffer/fsm/payment"
 	"coffer/http/console"
@@ -21,7 +22,12 @@ func payerFields(v *console.Visit, u payment.Unmatched) []console.Field {
 	if line.Day != 0 {
 		text += " of " + line.Day.String()
 	}
-	message := []rune(text + ", reference " + cmp.Or(details.EndToEnd, u.Reference, details.Text, u.External))
+	external := u.External
+	if line.IsPiece { // Only the books know the number of a piece.
+		external, _, _ = strings.Cut(external, "+")
+		text = strings.Replace(text, "Return", "Partial return", 1)
+	}
+	message := []rune(text + ", reference " + cmp.Or(details.EndToEnd, u.Reference, details.Text, external))
 	return append([]console.Field{
 		{Name: "name", Label: "Payer’s name", Value: details.Name},
 		{Name: "account", Label: "Payer’s account", Value: details.Account, Hint: "An IBAN, or a national number."},
@@ -37,14 +43,29 @@ func payerFacts(to payment.BankAccount) console.Facts {
 	}
 }
 
-// returnQueue is the returns that are on their way to payers.
-func returnQueue(platform string, roles []string) console.Queue {
+// ReturnQueues are the returns of some bank accounts: those on their way to payers, and those that an export has left out.
+func ReturnQueues(roles []string, tenants func(*console.Visit) []string) []console.Queue {
+	return []console.Queue{returnQueue(roles, tenants, false), returnQueue(roles, tenants, true)}
+}
+
+func returnQueue(roles []string, tenants func(*console.Visit) []string, ofStuck bool) console.Queue {
 	return console.QueueOf[payment.Payment]{
-		Kind: "Returns to payers", Roles: roles, Bank: true, Value: console.PaymentValue,
+		Kind: "Returns to payers", Roles: roles, Bank: !ofStuck, Value: console.PaymentValue,
 		Rows: func(v *console.Visit) iter.Seq2[store.Cursor, payment.Payment] {
-			return payment.OpenReturns(v.View, platform)
+			return func(yield func(store.Cursor, payment.Payment) bool) {
+				for _, tenant := range tenants(v) {
+					for at, p := range payment.OpenReturns(v.View, tenant) {
+						if !yield(at, p) {
+							return
+						}
+					}
+				}
+			}
 		},
-		Matter: func(_ *console.Visit, p payment.Payment) console.Matter {
+		Matter: func(v *console.Visit, p payment.Payment) console.Matter {
+			if _, isStuck := payment.CauseOfOmission(v.View, p.Tenant, p.ID); isStuck != ofStuck {
+				return console.Matter{}
+			}
 			return console.Matter{ID: p.ID, Since: p.CreatedAt}
 		},
 		Head: func(v *console.Visit, p payment.Payment) console.Card {
@@ -55,13 +76,17 @@ func returnQueue(platform string, roles []string) console.Queue {
 		},
 		Fill: func(v *console.Visit, p payment.Payment, c *console.Card) {
 			c.Facts = append(payerFacts(bankexport.PayeeOf(v.View, v.People, &p)), console.F("Payout", console.Mono(p.ID)))
-			c.Checked = []console.HTML{console.Text("It leaves with the next %v", console.Mono("coffer payment export --tenant "+platform))}
+			c.Checked = []console.HTML{console.Text("It leaves with the next %v", console.Mono("coffer payment export --tenant "+p.Tenant))}
 			if p.Out.Batch != 0 {
 				c.Checked = []console.HTML{console.Text("File %v has taken it to the bank", p.Out.Batch)}
 			}
-			v.CheckLeftOut(platform, p.ID, c)
+			v.CheckLeftOut(p.Tenant, p.ID, c)
 			c.Timeline = v.PayoutTimeline(&p)
 			c.Note = "Only the bank’s answer ends it. If it fails or comes back, its line waits again."
+			if ofStuck {
+				c.Checked = nil
+				c.Note = "To stop it, import the outcome “returned” for this payout. Its line then waits again."
+			}
 			if p.Held(v.View) {
 				v.AwaitScreening(c, "")
 			}

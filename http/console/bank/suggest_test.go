@@ -62,7 +62,7 @@ func TestAnAccountThatHasPaidBeforeSuggestsItsCustomer(t *testing.T) {
 		return dana.Get(consoletest.WaitingPath).Follows("Unmatched credit " + reference)
 	}
 	pays("MAY", payerIBAN).Lacks("Suggested").Presses("Credit 7.00 KZT", "payee", o.WalletID)
-	timur.Get(consoletest.WaitingPath).Presses("Credit 7.00 KZT").Reads("Credited 7.00 KZT")
+	timur.Get(consoletest.WaitingPath).Presses("Credit 7.00 KZT").Reads("Credited 7.00 KZT to ann")
 	pays("OTHER", "GB82WEST12345698765432").Lacks("Suggested")
 	pays("JUNE", payerIBAN).Reads("Suggested ann", "has paid in for them before").Presses("Credit 7.00 KZT").Reads("A second person has to agree")
 	timur.Get(consoletest.WaitingPath).Reads("Credit 7.00 KZT to ann")

@@ -38,7 +38,7 @@ func TestTwoPeopleDecideOnARefundAndAPayout(t *testing.T) {
 
 	card := timur.Get(consoletest.WaitingPath).Reads("Waiting for you 1", "dana asked today", pagetest.Hostile, "bob, who then has 599.50 KZT")
 	for range 2 {
-		card.Presses("Refund 400.50 KZT").Reads("Refunded 400.50 KZT")
+		card.Presses("Refund 400.50 KZT").Reads("Refunded 400.50 KZT from bob to ann")
 	}
 	timur.Get("/console/refund/" + paid).Reads("Nothing of this payment can be refunded")
 	if _, err := o.Operator.ExportPayouts(t.Context(), identity.AEVION, "csv", 0, io.Discard); err != nil {
@@ -67,7 +67,7 @@ func TestEveryQueueIsWorkedOff(t *testing.T) {
 	dana.Get(consoletest.WaitingPath).Reads("The amount is not the expected one").Presses("Credit 400.00 KZT").
 		Presses("Dismiss the line", "reason", pagetest.Hostile).Reads("Nothing waits for you")
 	timur.Get(consoletest.WaitingPath).Reads("2 decisions wait", "The customer announced 500.00 KZT", pagetest.Hostile).
-		Presses("Credit 400.00 KZT").Reads("Credited 400.00 KZT").Presses("Dismiss the line").Reads("Nothing waits for you")
+		Presses("Credit 400.00 KZT").Reads("Credited 400.00 KZT to ann").Presses("Dismiss the line").Reads("Nothing waits for you")
 	deposit := "Deposit " + o.Announce(30_000)
 	dana.Get(consoletest.WaitingPath).Follows(deposit).Presses("Credit", "externalRef", "SEEN", "amount", "300").Lacks(deposit)
 	timur.Get(consoletest.WaitingPath).Reads("Credit 300.00 KZT").Presses("Reject request", "reason", "not on the statement").Reads(deposit)

@@ -45,7 +45,10 @@ func TestTwoOperatorsOfQashWorkOffTheirQueues(t *testing.T) {
 	card.Presses("Verify user", "reason", "it is her").Reads("Verified the user", "Nothing waits for you")
 
 	consoletest.BankStates(b, identity.Qash, "WIRE-1,5000000,COP,no reference")
-	ana.Get(consoletest.WaitingPath).Presses("Enter 50,000.00 COP", "partnerId", partner).Reads("Nothing waits for you").Follows("Funding").Lacks("Approve…")
+	ana.Get(consoletest.WaitingPath).Presses("Enter 50,000.00 COP", "partnerId", partner).Reads("Nothing waits for you").Follows("Funding").Lacks("Approve…").
+		Presses("Withdraw the request").Reads("Withdrew the request")
+	ben.Get(consoletest.WaitingPath).Lacks("ana asked")
+	ana.Get(consoletest.WaitingPath).Presses("Enter 50,000.00 COP", "partnerId", partner)
 	ben.Get(consoletest.WaitingPath).Reads("ana asked", "A statement has a credit of 50,000.00 COP").Presses("Book 50,000.00 COP").Reads("Booked", "Nothing waits for you")
 
 	s.Header.Set("Authorization", "Bearer "+s.Postf("/partner/auth/token", `{"userId":%q}`, user).AccessToken)

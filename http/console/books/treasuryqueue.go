@@ -25,7 +25,7 @@ func treasuryQueues() []console.Queue {
 	}
 	stuck := payoutQueue("Stuck payout")
 	stuck.Rows = stuckPayouts
-	return []console.Queue{lineQueue(), requested, stuck}
+	return append([]console.Queue{lineQueue(), requested, stuck}, bank.ReturnQueues(treasurers, ledgersOfTreasurer)...)
 }
 
 // ledgersOfTreasurer lists the ledgers whose matters a reader gets one by one. Others get a backlog for each ledger.

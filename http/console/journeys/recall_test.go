@@ -70,3 +70,39 @@ func TestTheRecallOfAPartlyBookedCreditTakesOnlyThatPart(t *testing.T) {
 	o.has("customers:ann", 100_00)
 	o.isReconciledAt("100.00 EUR")
 }
+
+func TestTheReturnOfACreditDoesNotLeaveOnceItsRecallIsBooked(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.statesCredit()
+	o.tess.Get(reconciliation).Presses("Return 30.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN)
+	o.theo.Get(waiting).Presses("Return 30.00 EUR").Reads("Approved the return of 30.00 EUR to Eva Example")
+	o.statesRecall()
+	o.line("Debit B-77001").Presses("Book 30.00 EUR", "account", "fees")
+	o.theo.Get(waiting).Presses("Book 30.00 EUR").Reads("Booked 30.00 EUR")
+
+	o.shop.PaysOut("rent", "Ida Example", 5_00)
+	var file strings.Builder
+	_, err := o.Operator.ExportPayouts(t.Context(), "shop", "csv", 0, &file)
+	if !strings.Contains(file.String(), "Ida Example") || strings.Contains(file.String(), "Eva Example") {
+		t.Errorf("the file must have the rent alone: %v\n%s", err, file.String())
+	}
+	o.tess.Get(waiting).Reads("Return of credit B-77001", "The export has left it out")
+}
+
+func TestACreditWhoseRecallIsBookedCannotBeReturned(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.statesCredit()
+	form := o.tess.Get(reconciliation)
+	o.statesRecall()
+	recall := o.line("Debit B-77001")
+	recall.Presses("Book 30.00 EUR", "account", "fees")
+	o.theo.Get(recall.Path).Presses("Book 30.00 EUR").Reads("Booked 30.00 EUR")
+
+	form.Presses("Return 30.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN).Reads("Not cleared")
+	o.tess.Get(reconciliation).Reads("and that is booked").Lacks("Return…").Presses("Book 30.00 EUR", "account", "fees")
+	o.theo.Get(waiting).Presses("Book 30.00 EUR")
+	o.has("fees", 0)
+	o.isReconciledAt("100.00 EUR")
+}

@@ -75,9 +75,48 @@ func TestSeveralLinesAreMatchedWithOneTransaction(t *testing.T) {
 		}
 	}
 	o.tess.Get(both).Reads("2 lines +30.00 EUR", "Suggested: It has this amount").Presses("Match 30.00 EUR").Reads(asked)
-	o.theo.Get(waiting).Reads("Bank line B2", "Bank line B3").Presses("Match 30.00 EUR")
+	o.theo.Get(waiting).Lacks("Unmatched credit").Reads("Bank line B2", "Bank line B3").Presses("Match 30.00 EUR")
 	o.has("customers:ann", 130_00)
 	o.isReconciledAt("130.00 EUR")
+}
+
+func TestOneClickAsksForTheSuggestedMatch(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	for _, reference := range []string{"inv-16", "inv-17"} {
+		o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": reference, "postings": []any{consoletest.Posting("bank", "customers:ann", 30_00)}})
+	}
+	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//Z-FIRST", ":86:For inv-17, thanks",
+		":61:260303C30,00NTRFNONREF//A-SECOND", ":86:For inv-99", ":61:260303C7,00NTRFNONREF//THIRD", ":62F:C260303EUR167,00")
+
+	o.tess.Get(reconciliation).Reads("At the bank on 2026-03-03 167.00 EUR", "In the books now 160.00 EUR", "Credit Z-FIRST").
+		Presses("Accept the suggestion").Reads(asked, "Credit A-SECOND").Lacks("Accept the suggestion")
+	o.theo.Get(reconciliation).Follows("Z-FIRST").Reads("Matched with Transaction shop: inv-17").Presses("Match 30.00 EUR").Reads("Matched 30.00 EUR")
+	o.has("customers:ann", 160_00)
+	o.Enters(o.Hires("audrey", identity.Auditor)).Get("/console").Reads("Match of a bank line requested", "Match of a bank line approved").Lacks("clerk")
+}
+
+func TestTheSearchFindsATransactionByItsReferenceOrAmount(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "inv-17", "postings": []any{consoletest.Posting("bank", "customers:ann", 12_50)}})
+	o.posts("bank", "customers:ann", 44_00)
+	o.states("130,00", "C30,00NTRFNONREF//B2")
+	for _, typed := range []string{"inv-17", "12,50", "12.5"} {
+		o.tess.Get(reconciliation + "&q=" + typed).Reads("+12.50 EUR").Lacks("+44.00 EUR")
+	}
+}
+
+func TestAMatchRefusesAHugeDifferenceAndWarnsOfAReversal(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	large, reversed := o.posts("bank", "customers:ann", 900_00), o.posts("bank", "customers:ann", 30_00)
+	o.shop.Posts("/transactions/"+reversed+"/reverse", map[string]any{})
+	o.states("130,00", "C30,00NTRFNONREF//B2")
+
+	o.tess.Get(reconciliation).Presses("Match 30.00 EUR", "ids", large, "account", "fees").Reads("more than half of the line")
+	o.tess.Get(reconciliation).Presses("Match 30.00 EUR", "ids", reversed).Reads(asked)
+	o.theo.Get(waiting).Reads("A matched transaction has been reversed")
 }
 
 func TestALedgersCreditGoesBackToItsPayer(t *testing.T) {

@@ -184,7 +184,7 @@ func TestTheNoteOfABookingStaysOffTheCustomersStatement(t *testing.T) {
 
 func TestTheAuthorOfARejectedRequestLearnsWhy(t *testing.T) {
 	t.Parallel()
-	const heading = "Your requests that were rejected"
+	const heading = "Your requests that were not carried out"
 	o := openTreasury(t, identity.Treasurer)
 	upload(o.tess, bankFiles, "tenant", "shop", "@day.sta", o.morning()).Presses("Import the file").Reads(asked)
 	o.theo.Get(waiting).Presses("Reject request", "reason", "wrong file").Lacks(heading)
@@ -316,6 +316,16 @@ func TestOnePersonFreezesAnAccountAndTwoThawIt(t *testing.T) {
 	officer.Get(waiting).Reads("Thaw of an account in shop: customers:ann", "lifted", "a court order").Presses("Thaw the account").Reads("Thawed the account")
 	o.tess.Get(annsPage).Reads("Status Open").Lacks("a court order")
 	o.auditLog().Reads("olga froze the account customers:ann in the ledger shop", "a court order", "request to thaw the account customers:ann")
+}
+
+func TestTheAuthorOfAThawLearnsThatANewerFreezeHasEndedIt(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.Send("PATCH", o.shop.Key, "/ledger/v1/accounts/customers:ann", map[string]any{"status": "frozen"})
+	account := o.theo.Get(annsPage)
+	o.tess.Get(annsPage).Presses("Thaw the account", "note", "lifted").Reads(asked)
+	account.Presses("Freeze the account", "note", "a court order")
+	o.tess.Get(waiting).Reads("Thaw of an account in shop. A newer freeze ended it")
 }
 
 // ownList has some invented companies.

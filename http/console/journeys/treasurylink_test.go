@@ -4,12 +4,14 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
 	"coffer/fsm/identity"
 	"coffer/http/admin"
 	"coffer/http/console/consoletest"
+	"coffer/http/page/pagetest"
 	"coffer/http/rail/banklink/double"
 )
 
@@ -55,7 +57,7 @@ func TestTwoTreasurersAcceptOrDismissAFileThatTheLinkHolds(t *testing.T) {
 	o.tess.Get(waiting).Reads("Held file day.sta of shop", "20.00 EUR", "Nothing in it is booked").Presses("Accept the file", "note", "compared online").Reads(asked)
 	o.runsLink()
 	o.has("customers:ann", 100_00)
-	o.theo.Get(bankFiles).Reads("compared online").Presses("Accept the file").Reads("Accepted the file")
+	o.theo.Get(bankFiles).Reads("compared online", "20.00 EUR from bank to customers:ann").Presses("Accept the file").Reads("Accepted the file")
 	o.runsLink()
 	o.has("customers:ann", 120_00)
 
@@ -67,6 +69,24 @@ func TestTwoTreasurersAcceptOrDismissAFileThatTheLinkHolds(t *testing.T) {
 	if !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("the dismissed file is still in the bank's folder: %v", err)
 	}
+}
+
+func TestAHeldFileCreditsNobodyWhomItsCardHasNotNamed(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.shop.Opens("liability", "EUR", "customers:bob")
+	const bob = "/ledger/v1/accounts/customers:bob"
+	reference := pagetest.Call[struct{ Reference string }](o.Bank, o.shop.Key, bob+"/bank-reference", map[string]any{}).Reference
+	o.Send("PATCH", o.shop.Key, bob, map[string]any{"status": "closed"})
+	o.fetches(o.links(""), "day.sta", strings.ReplaceAll(o.morning(), o.reference, reference))
+	o.tess.Get(waiting).Presses("Accept the file").Reads(asked)
+	card := o.theo.Get(waiting).Lacks("to customers:bob")
+
+	o.Send("PATCH", o.shop.Key, bob, map[string]any{"status": "open"})
+	card.Presses("Accept the file").Reads("Accepted the file")
+	o.runsLink()
+	o.has("customers:bob", 0)
+	o.tess.Get(waiting).Reads("something else than two people have approved")
 }
 
 func TestOneTreasurerStopsTheLink(t *testing.T) {

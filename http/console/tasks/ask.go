@@ -48,7 +48,7 @@ func Ask(v *console.Visit, open string, t clerk.Task, fields ...console.Field) c
 
 // AskAt is the form of a task about an amount, which it sends to a route.
 func AskAt(v *console.Visit, route, open string, t clerk.Task, sum console.Value, fields ...console.Field) console.Ask {
-	ask := Question(WordsOf(&t), sum, Request(route, t))
+	ask := Question(WordsOf(&t), sum, "", Request(route, t))
 	ask.Open = open
 	ask.Fields = fields
 	ask.Question += Counts(TakesTwo(v, &t))
@@ -58,8 +58,8 @@ func AskAt(v *console.Visit, route, open string, t clerk.Task, sum console.Value
 // WordsOf returns what the guard of a task's command calls it.
 func WordsOf(t *clerk.Task) fsm.Words { return modules.GuardOf(t.Command).WordsFor(t.Payload) }
 
-// Question asks whether a guarded command is to be carried out.
-func Question(words fsm.Words, sum console.Value, r console.Request) console.Ask {
+// Question asks whether a guarded command is to be carried out. The parties are those of effects.Reader.Parties, or empty.
+func Question(words fsm.Words, sum console.Value, parties string, r console.Request) console.Ask {
 	amount := "the money"
 	if sum != (console.Value{}) {
 		amount = sum.String()
@@ -70,8 +70,8 @@ func Question(words fsm.Words, sum console.Value, r console.Request) console.Ask
 		done = strings.ReplaceAll(words.Done, "{sum}", amount)
 	}
 	return console.Ask{
-		Button: button, Grave: words.Grave, Request: r, Question: console.Text("<b>%v?</b> %v", button, words.Warning),
-		Done: console.Text("<b>%v.</b>", capitalized(done)),
+		Button: button, Grave: words.Grave, Request: r, Question: console.Text("<b>%v?</b> %v", button+parties, words.Warning),
+		Done: console.Text("<b>%v.</b>", capitalized(done)+parties),
 	}
 }
 

@@ -3,7 +3,6 @@ package tasks
 import (
 	"cmp"
 	"errors"
-	"slices"
 	"strings"
 
 	"coffer/fsm"
@@ -11,7 +10,6 @@ import (
 	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/http/auditlog"
@@ -39,9 +37,8 @@ func valueOf(v *console.Visit, e *fsm.Effects) console.Value {
 	if cleared, currency := clearedBy(e); cleared > 0 {
 		return console.ValueOf(cleared, currency)
 	}
-	if o, found := Subject(e); found && o.Fields[0].Name == "amount" {
-		decimal, currency, _ := strings.Cut(cmp.Or(o.Fields[0].Value, o.Fields[0].Before), " ")
-		return console.Value{Decimal: decimal, Currency: currency}
+	if o, found := Subject(e); found {
+		return console.ValueOf(ledger.Amount(o.Amount), o.Currency)
 	}
 	var sum fsm.Movement
 	for _, m := range e.Postings {
@@ -60,17 +57,14 @@ func valueOf(v *console.Visit, e *fsm.Effects) console.Value {
 // clearedBy is by how much some effects lower the sum of the waiting lines.
 func clearedBy(e *fsm.Effects) (sum ledger.Amount, currency string) {
 	for _, o := range e.Changes {
-		at := slices.IndexFunc(o.Fields, func(f fsm.Field) bool { return f.Name == "waits" && f.Changes })
-		if o.Kind != fsm.LineKind || at < 0 {
-			continue
+		switch waits := o.Field("waits"); {
+		case o.Kind != fsm.LineKind || !waits.Changes:
+		case waits.Value == "":
+			sum += ledger.Amount(o.Amount)
+			currency = o.Currency
+		default:
+			sum -= ledger.Amount(o.Amount)
 		}
-		var decimal string
-		decimal, currency, _ = strings.Cut(cmp.Or(o.Fields[0].Value, o.Fields[0].Before), " ")
-		units, _ := money.ParseDecimal(decimal, money.Decimals(currency)) // The state machine has written it.
-		if o.Fields[at].Value != "" {
-			units = -units
-		}
-		sum += ledger.Amount(units)
 	}
 	return sum, currency
 }
@@ -78,8 +72,7 @@ func clearedBy(e *fsm.Effects) (sum ledger.Amount, currency string) {
 // Subject returns the line whose wait some effects end, or else their first payment or donation.
 func Subject(e *fsm.Effects) (fsm.Object, bool) {
 	for _, o := range e.Changes {
-		hasWaited := slices.ContainsFunc(o.Fields, func(f fsm.Field) bool { return f.Name == "waits" && f.Before != "" })
-		if o.Kind == fsm.LineKind && hasWaited {
+		if o.Kind == fsm.LineKind && o.Field("waits").Before != "" {
 			return o, true
 		}
 	}
@@ -121,7 +114,8 @@ func headOf(v *console.Visit, w approval.Wish) console.Card {
 func Fill(v *console.Visit, w *approval.Wish, c *console.Card, approve, reject console.Request) *fsm.Effects {
 	t := TaskIn(w)
 	words := WordsOf(&t)
-	yes := Question(words, valueOf(v, effectsOf(v, w)), approve)
+	asked := effectsOf(v, w)
+	yes := Question(words, valueOf(v, asked), ReaderOf(v).Parties(asked), approve)
 	yes.Done += console.Text(" %v.", c.Title)
 	yes.Open = "Approve…"
 	yes.Refused = "Not approved"
@@ -143,7 +137,7 @@ func Fill(v *console.Visit, w *approval.Wish, c *console.Card, approve, reject c
 // lapsed or would be refused, and offers to withdraw it or to ask anew.
 func AddEffects(v *console.Visit, w *approval.Wish, c *console.Card) *fsm.Effects {
 	review := w.Review(v.View, v.Now(), v.Console().Preview)
-	c.Blocks = append(c.Blocks, effectBlocks(v, &review.Asked)...)
+	c.Blocks = append(c.Blocks, EffectBlocks(v, &review.Asked)...)
 	c.Note = v.WishEnds(*w)
 	if w.FirstAskedBy != "" {
 		c.Facts = append(c.Facts, console.F("First asked by", v.Colleague(w.FirstAskedBy)+", before the facts changed"))
@@ -185,5 +179,5 @@ func Preview(v *console.Visit, t clerk.Task) (blocks []console.Block, sum consol
 	if review.Refusal != nil {
 		return []console.Block{console.Notice{Tone: console.LookAt, Title: "This would be refused", Text: console.Plain(refusalWords(review.Refusal))}}, sum, nil
 	}
-	return effectBlocks(v, &review.Now), valueOf(v, &review.Now), &review.Now
+	return EffectBlocks(v, &review.Now), valueOf(v, &review.Now), &review.Now
 }

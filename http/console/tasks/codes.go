@@ -62,7 +62,7 @@ var ownCodes = api.Codes{
 	book.ErrNoLine.Code:          {Message: "The ledger has no such line."},
 	book.ErrLineEnded.Code:       {Message: "The line has been booked or dismissed since."},
 	payment.ErrNoUnmatched.Code:  {Message: "The line has been booked or dismissed since."},
-	book.ErrLineMismatch.Code:    {Message: "This does not explain the line’s amount. Each payout must still await its line, and a recall must be booked as far as its credit was."},
+	book.ErrLineMismatch.Code:    {Message: "This does not explain the line’s amount. Each payout must still await its line, and a recall must be booked as far as its credit was. A credit whose recall is booked cannot be returned."},
 	book.ErrBeyondLine.Code:      {Message: "This would move more than the line explains."},
 	book.ErrHasLine.Code:         {Message: "The transaction stands for a booking of the bank. It cannot be matched again, and is corrected by an entry between other accounts."},
 	payment.ErrRecallOpen.Code:   {Message: payment.RecallAdvice},
@@ -70,7 +70,8 @@ var ownCodes = api.Codes{
 	payment.ErrMayBePayout.Code:  {Message: "The account has a payout of about this amount, and would pay for it twice or get it back twice. Match the line with that payout, or say that it is none."},
 	payment.ErrNoPayout.Code:     {Message: "The ledger has no such payout."},
 	payment.ErrWalletClosed.Code: {Message: "The account to which the money returns is closed."},
-	wallet.ErrRefConflict.Code:   {Message: "The bank’s reference is that of another payment."},
+	wallet.ErrRefConflict.Code:   {Message: "The bank’s reference is booked already, or is that of a line with another amount."},
+	payment.ErrStatedBefore.Code: {Message: "A statement may have booked this money under another reference."},
 
 	link.ErrNoLink.Code:     {Message: "This bank account has no link."},
 	link.ErrNotHeld.Code:    {Message: "The file is not held any more."},
@@ -91,16 +92,10 @@ var ownCodes = api.Codes{
 
 // rejections are all that a request of staff can be answered.
 var rejections = sync.OnceValue(func() fsm.Rejections {
-	all := slices.Concat(
+	return slices.Concat(
 		clerk.Do.Rejects, approval.ApproveWish.Rejects, approval.RenewWish.Rejects, approval.WithdrawWish.Rejects,
-		fsm.Rejections{clerk.ErrAccountState, clerk.ErrNamesLine, fsm.ErrUnknownOperator},
+		fsm.Rejections{clerk.ErrAccountState, clerk.ErrNamesLine, fsm.ErrUnknownOperator}, modules.GuardedRejections(),
 	)
-	for _, name := range slices.Sorted(maps.Keys(modules.Handlers())) {
-		if modules.GuardOf(name).Words.Title != "" {
-			all = append(all, modules.Handlers()[name].Rejects()...)
-		}
-	}
-	return all
 })
 
 // codes spell out the code of a rejection that has no words of its own.

@@ -10,7 +10,8 @@ import (
 	"coffer/store"
 )
 
-func effectBlocks(v *console.Visit, e *fsm.Effects) (blocks []console.Block) {
+// EffectBlocks are the tables of some postings, of the balances that they change, and of the other changes.
+func EffectBlocks(v *console.Visit, e *fsm.Effects) (blocks []console.Block) {
 	reader := ReaderOf(v)
 	postings := console.Table{Columns: []console.Column{console.Free("Debit"), console.Free("Credit"), console.Numeric("Amount")}}
 	for _, m := range e.Postings {

@@ -103,5 +103,5 @@ func onePersonIsOneHalf(t *testing.T, b bank) {
 
 	enters("Dana Married", said{"sub": "id-of-dana", "email": "married@example.org"}).Get(waiting).Reads("Nothing waits for you").
 		Follows("Clearing of a bank line: GIFT").Reads("This waits for another person").Lacks("Approve…", "Credit 7.00 KZT…")
-	enters("timur", nil).Get(waiting).Reads("Dana Married asked").Presses("Credit 7.00 KZT").Reads("Credited 7.00 KZT", "GIFT")
+	enters("timur", nil).Get(waiting).Reads("Dana Married asked").Presses("Credit 7.00 KZT").Reads("Credited 7.00 KZT to ann", "GIFT")
 }

@@ -42,15 +42,6 @@ func manualOf(v *console.Visit, w approval.Wish) payment.Manual {
 	return m
 }
 
-var consequences = map[payment.ManualKind]string{
-	payment.Funded:          "The partner can give it to its users at once.",
-	payment.FundingReversed: "It leaves the settlement balance at once.",
-	payment.Withdrawn:       "It leaves the settlement balance at once.",
-	payment.CreditLimit:     "The settlement balance may then fall that far below zero.",
-	payment.PayoutSettled:   "The partner is told that the money has arrived.",
-	payment.PayoutReturned:  "The money goes back to the user at once.",
-}
-
 func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
 	m := manualOf(v, w)
 	partner, sum := console.Link(console.Path("partners"), nameOfPartner(v, string(m.Partner))), console.Sum(m.Amount, m.Currency)
@@ -69,7 +60,7 @@ func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
 		return asOperator(http.MethodPost, "/entries/"+string(w.ID)+"/decision", map[string]any{"approve": approve})
 	}
 	c.Acts = []console.Ask{{
-		Open: "Approve…", Question: console.Text("Book <b>%v</b> as “%v” for %v? %v", sum, console.Words(m.Kind), partner, consequences[m.Kind]),
+		Open: "Approve…", Question: console.Text("Book <b>%v</b> as “%v” for %v? %v", sum, console.Words(m.Kind), partner, tasks.WordsOf(new(tasks.TaskIn(&w))).Warning),
 		Button: "Book " + sum, Request: decide(true), Done: console.Text("<b>Booked %v</b> for %v.", sum, partner), Refused: "Not booked",
 	}, {
 		Open: "Reject…", Question: "No money moves, and it can be entered again.",

@@ -3,7 +3,6 @@ package staff
 import (
 	"strings"
 
-	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet/account"
 	"coffer/http/console"
@@ -11,7 +10,7 @@ import (
 )
 
 // Clearing books a line of the bank on the wallet of an account.
-var Clearing = console.Clearing{PayeeField: payeeField, FindPayee: findPayee, Named: named, AccountNumber: accountNumber}
+var Clearing = console.Clearing{PayeeField: payeeField, FindPayee: findPayee, Named: named}
 
 func named(r store.Reader, digits string) store.ID {
 	a, _ := account.ByDigits(r, digits)
@@ -32,10 +31,4 @@ func findPayee(r store.Reader, _ *payment.Unmatched, typed, _ string) store.ID {
 		a, _ = account.OfWallet(r, store.ID(typed))
 	}
 	return a.Wallet
-}
-
-func accountNumber(r store.Reader, wallet store.ID) string {
-	a, _ := account.OfWallet(r, wallet)
-	app, _ := identity.Partner(r, identity.VaultsPay, store.ID(a.Tenant))
-	return a.Digits + " at " + app.Name
 }

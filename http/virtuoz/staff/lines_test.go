@@ -49,7 +49,7 @@ func TestTwoOperatorsClearLinesWithAFreshSecondFactor(t *testing.T) {
 		Presses("Credit 7.00 USD", "second-factor", danas[0]).Reads("A second person has to agree").
 		Presses("Book 9.00 USD as a charge").Reads("Nothing waits for you")
 	timur.Get(root+"/waiting").Reads("dana asked", "Credit 7.00 USD to zarina").Presses("Credit 7.00 USD").Reads("This needs a new code").
-		Presses("Credit 7.00 USD", "second-factor", timurs[0]).Reads("Credited 7.00 USD").
+		Presses("Credit 7.00 USD", "second-factor", timurs[0]).Reads("Credited 7.00 USD to zarina").
 		Presses("Book 9.00 USD as a charge").Reads("Nothing waits for you")
 	timur.Get(root+"/transactions?user="+zarina.ID).Reads("Bank deposit", "7.00")
 }

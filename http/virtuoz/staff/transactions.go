@@ -128,6 +128,7 @@ func fillTransaction(v *console.Visit, t funds.Transaction, c *console.Card) {
 	checkCustomer(v, t.User, c)
 	c.Acts = slices.Concat(resolveActs(v, &t), flagActs(v, &t), reconcileActs(v, &t), suspenseActs(v, &t, c.Suggested))
 	c.Lapsed(t.Lapse(v.View))
+	addEntry(v, &t, c)
 	if isHeldPayout(v, &t) || t.Type == funds.BankPayout && t.Undecided() && screening.Stops(v.View, t.User) {
 		v.AwaitScreening(c, t.User, c.Acts...)
 	}

@@ -46,7 +46,7 @@ func (a *area) flag(c *api.Call, in flagRequest) (Transaction, error) {
 
 type resolveRequest struct {
 	byID
-	Outcome funds.Outcome `json:"outcome" validate:"required,oneof=approved declined cleared reversed" doc:"The first two for a pending transaction, the others for a flagged one"`
+	Outcome funds.Outcome `json:"outcome" validate:"required,oneof=approved declined cleared reversed withdrawn" doc:"The first two for a pending transaction, the next two for a flagged one. With the last, its author declines a manual entry"`
 	Note    string        `json:"note" mod:"trim" validate:"required,max=4000"`
 }
 

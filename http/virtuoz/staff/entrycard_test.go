@@ -1,0 +1,80 @@
+package staff_test
+
+import (
+	"strings"
+	"testing"
+
+	"coffer/fsm/identity/rbac"
+	"coffer/http/page/pagetest"
+)
+
+// entryDesk has two operators, and a customer with 100.00 USD.
+type entryDesk struct {
+	house
+	dana, timur *pagetest.Client
+	zarina      pagetest.Person
+}
+
+func openEntryDesk(t *testing.T) *entryDesk {
+	h := open(t, "AEVION_FOUR_EYES", "1", "VIRTUOZ_SUSPENSE", "0", "VIRTUOZ_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
+	d := &entryDesk{house: h, zarina: h.registers("zarina", rbac.Customer)}
+	d.dana = h.enters(h.registers("dana", rbac.Operator))
+	d.timur = h.enters(h.registers("timur", rbac.Operator))
+	d.enter("manual_credit", "100", "opening")
+	d.timur.Get(root).Reads("funding:virtuoz:USD:bank").Presses("Approve 100.00", "note", "Seen").Reads("Approved")
+	return d
+}
+
+func (d *entryDesk) enter(kind, amount, reference string) *pagetest.Page {
+	return d.dana.Get(root+"/users/"+d.zarina.ID).
+		Presses("Make the entry", "type", kind, "amount", amount, "currency", "USD", "external_reference", reference, "description", "By hand")
+}
+
+// states imports one line of 7.00 USD under the bank's id BACK.
+func (d *entryDesk) states(side, isReversal string) {
+	d.imports(strings.NewReplacer("CRDT", side, ">true<", ">"+isReversal+"<").Replace(reversedDebit))
+}
+
+func (d *entryDesk) clears(button string) {
+	d.dana.Get(root+"/reconcile").Presses(button, "payee", d.zarina.Email).Reads("A second person has to agree")
+	d.timur.Get(root).Presses(button)
+}
+
+func TestAManualEntryIsStaleOnceItsGroundsAreGone(t *testing.T) {
+	for name, c := range map[string]struct {
+		side, kind, reference string
+		happens               func(*entryDesk)
+		says, balance         string
+	}{
+		"its line is taken":           {"DBIT", "manual_debit", "BACK", func(d *entryDesk) { d.clears("Take 7.00") }, "has moved the same amount", "93.00 USD"},
+		"a mistyped line is credited": {"CRDT", "manual_credit", "BAKC", func(d *entryDesk) { d.clears("Credit 7.00") }, "has moved the same amount", "107.00 USD"},
+		"its line is recalled":        {"CRDT", "manual_credit", "BACK", func(d *entryDesk) { d.states("DBIT", "true") }, "has taken this credit back", "100.00 USD"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := openEntryDesk(t)
+			d.states(c.side, "false")
+			d.enter(c.kind, "7", c.reference)
+			card := d.timur.Get(root).Lacks("stale")
+			c.happens(d)
+			card.Presses("Approve 7.00", "note", "Seen").Reads("invalid_state")
+			d.timur.Get(root).Reads("It is stale", c.says).Lacks("Approve…", "Withdraw the entry")
+			d.dana.Get(root).Follows("Manual").Presses("Withdraw the entry").Reads("Withdrew the entry")
+			d.dana.Get(root + "/users/" + d.zarina.ID).Reads(c.balance + " 0.00 USD")
+		})
+	}
+}
+
+func TestTheLineOfAManualDebitIsNotTakenAgain(t *testing.T) {
+	d := openEntryDesk(t)
+	d.states("DBIT", "false")
+	d.enter("manual_debit", "7", "BACK")
+	d.timur.Get(root).Reads("A statement has a debit of 7.00 USD").Presses("Approve 7.00", "note", "Seen")
+	d.dana.Get(root+"/reconcile").Presses("Take 7.00", "payee", d.zarina.Email).Reads("is booked already")
+}
+
+func TestALineThatWasTakenIsNotDebitedByHand(t *testing.T) {
+	d := openEntryDesk(t)
+	d.states("DBIT", "false")
+	d.clears("Take 7.00")
+	d.enter("manual_debit", "7", "BACK").Reads("Not entered", "external_reference_used")
+}
