@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"slices"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/store"
@@ -54,14 +55,14 @@ func watchedHashes(r store.Reader) []uint64 {
 	return filter.Hashes
 }
 
-// Watch looks out for twins of a request's postings until Unwatch. It leaves out postings between two built-in accounts,
-// because those are the same for all customers.
+// Watch looks out for twins of a request's postings until Unwatch. It leaves out postings between two accounts
+// that are the same for all customers.
 func Watch(ctx *fsm.Context, request store.ID, postings []fsm.Movement, evidence fsm.Evidence) {
 	var added []uint64
 	for _, m := range postings {
 		w := watch{Request: request, Posting: m, Evidence: evidence}
-		isShared := IsSystem(m.Debit) && IsSystem(m.Credit) && !IsOwn(m.Debit)
-		if !isShared && !watches.Has(ctx, w.key()) {
+		namesNobody := isShared(m.Debit) && isShared(m.Credit)
+		if !namesNobody && !watches.Has(ctx, w.key()) {
 			watches.Put(ctx, w)
 			added = append(added, w.posting().hash())
 		}
@@ -71,6 +72,10 @@ func Watch(ctx *fsm.Context, request store.ID, postings []fsm.Movement, evidence
 		slices.Sort(all)
 		watchFilters.Put(ctx, watchFilter{Hashes: all})
 	}
+}
+
+func isShared(account store.ID) bool {
+	return IsSystem(account) && !IsOwn(account) && !strings.HasPrefix(string(account), Settlement+":")
 }
 
 func watchOf(r store.Reader, request store.ID, m fsm.Movement) (watch, bool) {
@@ -117,13 +122,14 @@ func (p *Poster) observe(t *Transaction, posted Posted) {
 			p.ctx.NotePosting(fsm.Movement{Debit: posting.Debit, Credit: posting.Credit, Amount: int64(posting.Amount), Currency: currency, Tenant: t.Tenant})
 		}
 		if _, isWatched := slices.BinarySearch(p.watched, posting.hash()); isWatched {
-			markTwins(p.ctx, posting, posted.Transaction(0))
+			MarkTwins(p.ctx, posting, posted.Transaction(0))
 			p.watched = watchedHashes(p.ctx)
 		}
 	}
 }
 
-func markTwins(ctx *fsm.Context, posting Posting, transaction string) {
+// MarkTwins tells the requests that watch a posting that a transaction has made it, or has done the same through other accounts.
+func MarkTwins(ctx *fsm.Context, posting Posting, transaction string) {
 	var twinned []watch
 	for _, w := range watches.Scan(ctx, store.Uint64(posting.hash()), nil) {
 		isOtherMoney := w.Evidence != 0 && w.Evidence == ctx.Evidence

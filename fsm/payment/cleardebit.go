@@ -100,6 +100,7 @@ func (u *Unmatched) takeFromPartner(ctx *fsm.Context, id store.ID) (Payment, err
 
 // IsDebitBorne reports whether a customer or a payout bears the bank's debit of an id already.
 func IsDebitBorne(r store.Reader, tenant, external string) bool {
+	external = bookingID(r, tenant, external, true)
 	_, isDebit, isBooked := booked(r, externalOf(tenant, Bank, external))
 	u, _ := FindUnmatched(r, tenant, Bank, external)
 	return isBooked && isDebit || u.Debit && (u.Cleared == AsDebit || u.Cleared == AsSplit)

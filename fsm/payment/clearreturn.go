@@ -121,11 +121,7 @@ func (p *Payment) failReturn(ctx *fsm.Context, reason, external string) error {
 	unmatched.Delete(ctx, id)
 	line := Receipt{External: p.Out.Line, Reference: u.Reference, Amount: p.Amount, Currency: p.Currency}
 	setAside(ctx, p.Tenant, Bank, &line, Credit{Payment: p.ID, Reason: ReturnFailed})
-	if u.RecallIsBooked {
-		u, _ = unmatched.Get(ctx, id)
-		u.RecallIsBooked = true
-		unmatched.Put(ctx, u)
-	}
+	addTakenBack(ctx, p.Tenant, p.Out.Line, u.TakenBack)
 	touchLine(ctx, p.Tenant, p.Out.Line)
 	return nil
 }

@@ -1,6 +1,8 @@
 package payment
 
 import (
+	"strings"
+
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/store"
@@ -58,3 +60,6 @@ func endWait(ctx *fsm.Context, id externalID, amount ledger.Amount, currency str
 		dropLine(ctx, id)
 	}
 }
+
+// BanksID returns the id of a line as its bank has written it, also for a reversal under the id of what it reverses.
+func (u *Unmatched) BanksID() string { return strings.TrimSuffix(u.External, reversalMark) }

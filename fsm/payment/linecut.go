@@ -34,6 +34,9 @@ func (l *Line) Cut(ctx *fsm.Context, u *Unmatched, amounts []ledger.Amount) (pie
 	if rest != 0 {
 		open := l.addPiece(ctx, u, &intake, rest)
 		open.Line.follow(ctx, Credit{Reason: u.Reason, Payment: u.Payment})
+		if u.TakenBack > 0 { // What is booked makes up for the recall first.
+			addTakenBack(ctx, l.Tenant, open.Line.External, u.TakenBack-(l.Amount-rest))
+		}
 	}
 	intake.Steps++ // An import that has been planned would use the same numbers.
 	intakes.Put(ctx, intake)

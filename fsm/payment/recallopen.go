@@ -130,19 +130,29 @@ func (o openRecall) conclude(ctx *fsm.Context, recall *Unmatched) {
 	if recall.isDismissed() {
 		return
 	}
+	stated, _ := LineOf(ctx, o.Tenant, o.External)
 	for _, external := range withPieces(ctx, o.Tenant, o.Credits) {
 		credit, isSetAside := FindUnmatched(ctx, o.Tenant, Bank, external)
 		mayGoBack := credit.Cleared == AsReturn || credit.Waits() && len(o.Credits) == 1
 		if isSetAside && mayGoBack {
-			credit.RecallIsBooked = true
-			unmatched.Put(ctx, credit)
+			addTakenBack(ctx, o.Tenant, external, -stated.Amount)
 		}
 	}
 }
 
+// addTakenBack raises TakenBack of a stored credit, at most to all of it.
+func addTakenBack(ctx *fsm.Context, tenant, external string, amount ledger.Amount) {
+	if amount <= 0 {
+		return
+	}
+	credit, _ := FindUnmatched(ctx, tenant, Bank, external)
+	credit.TakenBack = min(credit.TakenBack.PlusCapped(amount), credit.Amount)
+	unmatched.Put(ctx, credit)
+}
+
 // MayGoBack reports whether staff may return a line to its payer. Entering a return that a restore has lost sends nothing.
 func (u *Unmatched) MayGoBack(r store.Reader) bool {
-	isBack := u.RecallIsBooked && ledger.WithholdsRecalls(r)
+	isBack := u.TakenBack > 0 && ledger.WithholdsRecalls(r)
 	return !u.Debit && (!isBack || u.ReturnWasSent(r))
 }
 
@@ -197,7 +207,7 @@ func IsRecalled(r store.Reader, tenant, credit string) bool {
 		}
 	}
 	u, _ := FindUnmatched(r, tenant, Bank, credit)
-	return u.RecallIsBooked && ledger.WithholdsRecalls(r)
+	return u.TakenBack > 0 && ledger.WithholdsRecalls(r)
 }
 
 // RecallKind is the kind of the effect that says that the bank is taking a cleared credit back.
@@ -206,7 +216,7 @@ const RecallKind = "recall of the line"
 // NoteRecall makes a recall a ground of the decision on its credit.
 func (u *Unmatched) NoteRecall(ctx *fsm.Context) {
 	if ctx.IsRecording() && IsRecalled(ctx, u.Tenant, u.External) {
-		ctx.NoteObject(fsm.Object{Kind: RecallKind, ID: u.External, Fields: []fsm.Field{fsm.Flag("booked", u.RecallIsBooked)}})
+		ctx.NoteObject(fsm.Object{Kind: RecallKind, ID: u.External, Fields: []fsm.Field{fsm.Flag("booked", u.TakenBack > 0)}})
 	}
 }
 

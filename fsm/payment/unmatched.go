@@ -38,8 +38,8 @@ type Unmatched struct {
 	Transaction string `cbor:"16,keyasint,omitempty" since:"3"`
 	// Credited is where that transaction has taken a credit, unless its pay-in reference alone has decided that.
 	Credited []Portion `cbor:"17,keyasint,omitempty" since:"5"`
-	// RecallIsBooked says that the payer has this credit back through the bank, so no return of it may leave.
-	RecallIsBooked bool `cbor:"18,keyasint,omitempty" since:"5"`
+	// TakenBack is how much of a credit its payer has got back through recalls that are booked. No return of the line may leave then.
+	TakenBack ledger.Amount `cbor:"18,keyasint,omitempty" since:"5"`
 }
 
 // Waits tells that a person still has to look.

@@ -76,7 +76,7 @@ var whyUnmatched = map[string]string{
 	payment.NoMatch:       "It names no payout, transaction or account that fits",
 	payment.Conflicting:   "It names two transactions, or a transaction and another account",
 	payment.PayoutLost:    "It names a payout that a restore has lost. The ledger’s program has to order that again",
-	payment.ReturnFailed:  "It was sent back to its payer, and the bank has refused or returned that",
+	payment.ReturnFailed:  "Its return to the payer was stopped, or the bank has refused or returned that",
 
 	payment.Doubtful:   "This may be a second mention of money that is booked already. If it is the same money, dismiss the line: anything else counts it twice",
 	payment.Recalled:   "The bank has taken this money back by a debit that waits too. Dismiss both",
@@ -125,7 +125,11 @@ func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 	} else if ok {
 		c.Facts = append(c.Facts, F("Belongs to", Text("%v<br>%v", Sum(p.Amount, p.Currency), Mono(p.ID))), F("The bank’s reason", v.People.Text(p.Reason)))
 	}
-	c.Unusual = append(c.Unusual, Plain(cmp.Or(v.WhyReversalWaits(&u), WhyItWaits(u.Reason))))
+	why := Plain(cmp.Or(v.WhyReversalWaits(&u), WhyItWaits(u.Reason)))
+	if u.TakenBack > 0 {
+		why = Text("The bank has taken %v of it back, and that is booked. Book as much where the recall has gone. Any rest can then be returned", Sum(u.TakenBack, u.Currency))
+	}
+	c.Unusual = append(c.Unusual, why)
 	c.Facts = append(c.Facts, v.RecallFacts(&u)...)
 	if u.Rail == payment.Bank && u.Waits() && u.ReturnWasSent(v.View) {
 		c.Unusual = append(c.Unusual, "Its return went to the bank before a restore. Return it again: that books it, and sends nothing")

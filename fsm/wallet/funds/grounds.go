@@ -3,6 +3,7 @@ package funds
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/store"
@@ -40,7 +41,14 @@ func (t *Transaction) isStale(r store.Reader) bool {
 // markTwins tells the waiting manual entries of a customer that a deposit or a reversal has done what they would do.
 // The watches of package ledger cannot, because the accounts of the house differ, and a wallet may not exist yet.
 func (t *Transaction) markTwins(ctx *fsm.Context, credited store.ID) {
-	if t.Type != BankDeposit && t.Type != Reversal || t.User == "" || ctx.Version < 5 {
+	if t.User == "" || ctx.Version < 5 {
+		return
+	}
+	if t.Type == ManualDebit { // A request to take a line would post to the bank's own account.
+		taking := ledger.Posting{Debit: t.wallet(ctx), Credit: house(ledger.Payout, t.Currency, payment.Bank), Amount: t.Amount}
+		ledger.MarkTwins(ctx, taking, string(t.ID))
+	}
+	if t.Type != BankDeposit && t.Type != Reversal {
 		return
 	}
 	like := ManualDebit
@@ -61,7 +69,10 @@ func (t *Transaction) markTwins(ctx *fsm.Context, credited store.ID) {
 
 // isDebitedByHand reports whether a manual debit has taken the money of a line from a customer already.
 func isDebitedByHand(r store.Reader, line *payment.Unmatched) bool {
-	entry, _ := byExternal.Get(r, store.Text(line.External))
+	entry, found := byExternal.Get(r, store.Text(line.External))
+	if !found {
+		entry, _ = byExternal.Get(r, store.Text(line.BanksID()))
+	}
 	return entry.Type == ManualDebit && entry.Status == Posted && settings.ApprovalsBind.On(r)
 }
 

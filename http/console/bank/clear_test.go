@@ -62,6 +62,21 @@ func TestTwoOperatorsCreditALineToAPartnerWhateverAEVIONAllows(t *testing.T) {
 	ben.Get("/console/partners/" + partner).Reads("50,000.00")
 }
 
+func TestAMistypedFundingMakesTheCreditOfItsLineStale(t *testing.T) {
+	const token, second = "7f3a9c1e5b8d2046e1c7a5930b6d4f28", "e1c7a5930b6d4f287f3a9c1e5b8d2046"
+	b := pagetest.OpenProduction(t, "QASH_ADMIN_TOKEN", "root:"+token+",rita:"+second, "QASH_BANK_ACCOUNT", "Qash SAS;0012345678;COLOCOBM")
+	ana, ben := b.Enters(b.Hires("ana", identity.QashOperator)), b.Enters(b.Hires("ben", identity.QashOperator))
+	s := consoletest.PartnerServer{Bank: b, Header: http.Header{"X-Admin-Token": {token}}}
+	partner := s.Postf("/admin/qash/partners", `{"name":"Example Wallet"}`).Data.Partner.ID
+	consoletest.BankStates(b, identity.Qash, "WIRE-1,5000000,COP,no reference")
+	ana.Get(consoletest.WaitingPath).Presses("Credit 50,000.00 COP", "payee", partner)
+
+	entry := s.Postf("/admin/qash/entries", `{"type":"FUNDING","partnerId":%q,"amount":5000000,"asset":"COP","bankReference":"WIRE1"}`, partner).Data.Entry.ID
+	s.Header.Set("X-Admin-Token", second)
+	s.Postf("/admin/qash/entries/"+entry+"/decision", `{"approve":true}`)
+	ben.Get(consoletest.WaitingPath).Reads("it is stale", "has moved the same amount").Lacks("Approve…")
+}
+
 func TestAReturnedLineLeavesInTheNextFileAndWaitsAgainIfItComesBack(t *testing.T) {
 	o := consoletest.OpenOffice(t)
 	dana, timur := o.Enters(o.Dana), o.Enters(o.Timur)

@@ -1,6 +1,7 @@
 package bank
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -39,7 +40,6 @@ type lineForms struct {
 func fillLine(v *console.Visit, u payment.Unmatched, c *console.Card, options formOptions) {
 	f := lineForms{options, v, u, payment.IsBound(v.View, u.Tenant)}
 	v.DescribeLine(u, c)
-	c.Check(u.RecallIsBooked, "The bank has taken this credit back, and that is booked. Book this line where its recall has gone", "")
 	version := store.VersionOf(v.View)
 	mayReturn := u.MayGoBack(v.View) && (!f.ofLedger || version >= 5)
 	switch {
@@ -113,7 +113,11 @@ func (f *lineForms) ask(as payment.ClearAs, open string, fields ...console.Field
 		others = append(others, other.ID)
 	}
 	request := console.Post(f.v.Console().Root()+linesPath+"/clear", map[string]any{"tenant": f.u.Tenant, "id": f.u.ID, "others": others, "as": as})
-	ask := tasks.Question(words, console.ValueOf(max(f.sum(), -f.sum()), f.u.Currency), "", request)
+	sum := max(f.sum(), -f.sum())
+	if as == payment.AsCharge {
+		sum = cmp.Or(f.u.TakenBack, sum)
+	}
+	ask := tasks.Question(words, console.ValueOf(sum, f.u.Currency), "", request)
 	ask.Open = open
 	ask.Refused = "Not cleared"
 	ask.Fields = append(fields, note)

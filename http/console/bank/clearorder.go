@@ -44,6 +44,8 @@ func (o *order) resolve(v *store.View) error {
 		return o.resolveMatches(v)
 	case o.As == payment.AsCredit, o.As == payment.AsDebit:
 		return o.resolveRows(v)
+	case o.As == payment.AsCharge && 0 < o.line.TakenBack && o.line.TakenBack < o.line.Amount:
+		o.Portions = []payment.Portion{{Amount: o.line.TakenBack}}
 	}
 	return nil
 }

@@ -85,7 +85,8 @@ func returnQueue(roles []string, tenants func(*console.Visit) []string, ofStuck 
 			c.Note = "Only the bank’s answer ends it. If it fails or comes back, its line waits again."
 			if ofStuck {
 				c.Checked = nil
-				c.Note = "To stop it, import the outcome “returned” for this payout. Its line then waits again."
+				c.Note = console.Text("To stop it, import this as a bank file. Its line then waits again.<br>%v<br>%v",
+					console.Mono("payout_id,outcome,reference,reason"), console.Mono(p.ID+",returned,stopped-"+p.ID+","))
 			}
 			if p.Held(v.View) {
 				v.AwaitScreening(c, "")

@@ -19,9 +19,9 @@ type PartnerServer struct {
 type PartnerAnswer struct {
 	ID, AccessToken, InquiryID, VerificationURL string
 	Data                                        struct {
-		Partner, User     struct{ ID, Reference string }
-		APIKey, APISecret string
-		Signature         string
+		Partner, User, Entry struct{ ID, Reference string }
+		APIKey, APISecret    string
+		Signature            string
 	}
 }
 

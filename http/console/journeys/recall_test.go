@@ -1,6 +1,7 @@
 package journeys_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -87,7 +88,13 @@ func TestTheReturnOfACreditDoesNotLeaveOnceItsRecallIsBooked(t *testing.T) {
 	if !strings.Contains(file.String(), "Ida Example") || strings.Contains(file.String(), "Eva Example") {
 		t.Errorf("the file must have the rent alone: %v\n%s", err, file.String())
 	}
-	o.tess.Get(waiting).Reads("Return of credit B-77001", "The export has left it out")
+	card := o.tess.Get(waiting).Reads("Return of credit B-77001", "The export has left it out")
+	row := regexp.MustCompile(`po_\w+,returned,stopped-po_\w+,`).FindString(card.Body)
+	consoletest.BankSays(o.Bank, "shop", "payout_id,outcome,reference,reason\n"+row+"\n")
+
+	o.tess.Get(reconciliation).Lacks("Return…").Presses("Book 30.00 EUR", "account", "fees", "amounts.0", "1")
+	o.theo.Get(waiting).Presses("Book 1.00 EUR")
+	o.tess.Get(reconciliation).Reads("has taken 29.00 EUR of it back").Lacks("Return…")
 }
 
 func TestACreditWhoseRecallIsBookedCannotBeReturned(t *testing.T) {

@@ -14,7 +14,7 @@ func addEntry(v *console.Visit, t *funds.Transaction, c *console.Card) {
 	if !t.Type.Manual() || t.Status != funds.Pending {
 		return
 	}
-	if t.Source == "" {
+	if t.Source == "" && t.Staleness(v.View) == "" {
 		v.CheckLine(identity.VirtuOZ, console.Line{External: t.External, Debit: t.Type == funds.ManualDebit, Amount: t.Amount, Currency: t.Currency}, c)
 	}
 	refusal := v.Console().Preview(v.View, v.Now(), func(ctx *fsm.Context) error {

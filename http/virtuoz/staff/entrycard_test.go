@@ -78,3 +78,31 @@ func TestALineThatWasTakenIsNotDebitedByHand(t *testing.T) {
 	d.clears("Take 7.00")
 	d.enter("manual_debit", "7", "BACK").Reads("Not entered", "external_reference_used")
 }
+
+func TestARecallThatIsBookedIsNotDebitedByHandUnderTheIDOfItsCredit(t *testing.T) {
+	d := openEntryDesk(t)
+	d.states("CRDT", "false")
+	d.clears("Credit 7.00")
+	d.states("DBIT", "true")
+	d.enter("manual_debit", "7", "BACK").Reads("external_reference_used")
+}
+
+func TestAMistypedManualDebitMakesTheTakingOfItsLineStale(t *testing.T) {
+	d := openEntryDesk(t)
+	d.states("DBIT", "false")
+	d.dana.Get(root+"/reconcile").Presses("Take 7.00", "payee", d.zarina.Email)
+	d.enter("manual_debit", "7", "BAKC")
+	d.timur.Get(root).Lacks("stale").Presses("Approve 7.00", "note", "Seen").Reads("it is stale").Lacks("Approve…")
+}
+
+func TestThePayerGetsWhatTheBankHasNotRecalled(t *testing.T) {
+	d := openEntryDesk(t)
+	d.states("CRDT", "false")
+	d.imports(strings.NewReplacer("CRDT", "DBIT", "7.00", "3.00").Replace(reversedDebit))
+	for range 2 { // The first is the recall, and the second that part of the credit.
+		d.dana.Get(root).Presses("Book 3.00 USD as a charge")
+		d.timur.Get(root).Presses("Book 3.00 USD as a charge").Reads("Booked 3.00 USD")
+	}
+	d.dana.Get(root).Presses("Return 4.00 USD", "name", "Eva Example", "account", "DE89370400440532013000")
+	d.timur.Get(root).Reads("Partial return of your transfer of 2026-03-02, reference BACK”").Presses("Return 4.00 USD").Reads("Approved the return")
+}

@@ -14,6 +14,7 @@ import (
 	"coffer/http/api/binding"
 	"coffer/http/api/budget"
 	"coffer/http/console"
+	"coffer/http/rail/statement"
 	"coffer/http/virtuoz/cms"
 )
 
@@ -38,7 +39,7 @@ func requestLimits(p *page) {
 	}
 	size("Form of the console", console.MaxForm)
 	size("Form of the console with a text in the editor", cms.DraftLimit)
-	size("Form of the console with a bank file", api.MaxBodyLimit)
+	size("Form of the console with a bank file", statement.MaxBytes)
 	size("A write as a command of the log, without its files", api.MaxCommand)
 	count("Nesting of JSON", binding.MaxDepth)
 	count("Members of all objects in a body of JSON", binding.MaxMembers)
