@@ -9,12 +9,16 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
 
 // ReturnFailed is why a line waits again: its return has not reached the payer.
 const ReturnFailed = "return_failed"
+
+// ReturnSent is why a credit waits whose return has gone to the bank before a restore.
+const ReturnSent = "return_sent"
 
 // ReturnsLine reports whether a payout sends a line of a statement back to its payer. It has neither
 // owner nor wallet, and goes to the bank like any other. Payouts and PayoutsLike leave it out.
@@ -55,6 +59,16 @@ func (u *Unmatched) returnID(r store.Reader) store.ID {
 // has lost this. The line can only be returned, which sends nothing again, or dismissed.
 func (u *Unmatched) ReturnWasSent(r store.Reader) bool {
 	return !u.Debit && lostPayouts.Has(r, u.returnID(r))
+}
+
+// MustGoBack is ReturnWasSent as a guard. Every way of booking a credit asks it, because the payer has that money again.
+func (u *Unmatched) MustGoBack(r store.Reader) bool {
+	return u.Rail == Bank && settings.PayoutsCountOnce.On(r) && len(fsm.Restores(r)) > 0 && u.ReturnWasSent(r)
+}
+
+func (l *Line) mustGoBack(r store.Reader) bool {
+	u := l.unmatched()
+	return u.MustGoBack(r)
 }
 
 // sendBack makes an approved payout of a credit, which is owed to its payer from now on.

@@ -56,12 +56,16 @@ func confirmCheckout(ctx *fsm.Context, c Confirm) (Payment, error) {
 	if p.taken(ctx, c.External) || known && (!stated.Waits() || stated.Debit || stated.Amount != c.Amount || stated.Currency != p.Currency) {
 		return Payment{}, wallet.ErrRefConflict
 	}
+	if stated.MustGoBack(ctx) {
+		return Payment{}, wallet.ErrRefConflict
+	}
 	if stated.Held(ctx, AsCredit) {
 		return Payment{}, ErrLineScreened
 	}
 	if closed(ctx, &p) {
 		return Payment{}, wallet.ErrInactive
 	}
+	stated.NoteRecall(ctx)
 	p.Amount, p.DecidedBy = c.Amount, store.ID(ctx.Actor.ID)
 	defer FollowRecalls(ctx, p.Tenant, c.External)
 	return p.credit(ctx, c.External)

@@ -164,6 +164,7 @@ func (p *Payment) explains(ctx *fsm.Context, external string, debit bool) error 
 	case !u.fits(ctx, p, debit):
 		return wallet.ErrRefConflict
 	}
+	u.NoteRecall(ctx)
 	u.Payment, u.EndedAt, u.EndedBy = p.ID, ctx.Now, store.ID(ctx.Actor.ID)
 	unmatched.Put(ctx, u)
 	FollowRecalls(ctx, u.Tenant, u.External)
@@ -173,5 +174,5 @@ func (p *Payment) explains(ctx *fsm.Context, external string, debit bool) error 
 // fits tells that a line waits for people, and says the same as a payment. Only for a payout that it
 // names may the bank have kept charges.
 func (u *Unmatched) fits(r store.Reader, p *Payment, debit bool) bool {
-	return u.Waits() && !u.Held(r, AsCredit) && u.Debit == debit && (p.Direction == Out && u.Payment == p.ID || u.Amount == p.Amount && u.Currency == p.Currency)
+	return u.Waits() && !u.Held(r, AsCredit) && !u.MustGoBack(r) && u.Debit == debit && (p.Direction == Out && u.Payment == p.ID || u.Amount == p.Amount && u.Currency == p.Currency)
 }

@@ -114,6 +114,8 @@ func earlier(ctx *fsm.Context, tenant, rail string, r *Receipt) (credit Credit, 
 		return Credit{Payment: u.Payment, Reason: u.Reason, Ended: true}, true
 	case u.Held(ctx, AsCredit):
 		return Credit{Reason: Screening}, true
+	case u.MustGoBack(ctx):
+		return Credit{Reason: ReturnSent}, true
 	}
 	return Credit{Payment: p.ID, Reason: OtherFacts}, used
 }

@@ -235,6 +235,8 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 			p = named
 		}
 		credit = Credit{Payment: p.ID, Reason: l.Doubt}
+	case l.mustGoBack(ctx):
+		credit = Credit{Reason: ReturnSent}
 	case l.Batch:
 		credit = Credit{Reason: BatchTotal}
 	default:

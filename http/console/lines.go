@@ -76,6 +76,7 @@ var whyUnmatched = map[string]string{
 	payment.NoMatch:       "It names no payout, transaction or account that fits",
 	payment.Conflicting:   "It names two transactions, or a transaction and another account",
 	payment.PayoutLost:    "It names a payout that a restore has lost. The ledger’s program has to order that again",
+	payment.ReturnSent:    "Its payer has this money again",
 	payment.ReturnFailed:  "Its return to the payer was stopped, or the bank has refused or returned that",
 
 	payment.Doubtful:   "This may be a second mention of money that is booked already. If it is the same money, dismiss the line: anything else counts it twice",

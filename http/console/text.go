@@ -122,9 +122,7 @@ func Decimal(digits string, decimals int) string {
 	if decimals > 0 {
 		digits = digits[:point] + "." + digits[point:]
 	}
-	for at := point - 3; at > 0; at -= 3 {
-		digits = digits[:at] + "," + digits[at:]
-	}
+	digits = money.Grouped(digits)
 	if negative {
 		return "−" + digits
 	}

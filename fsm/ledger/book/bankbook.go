@@ -8,7 +8,6 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -138,7 +137,7 @@ func (c *LineBooking) findWaiting(ctx *fsm.Context, b *Bank, id store.ID) (waiti
 	if w.row.Held(ctx, as) {
 		return waitingLine{}, payment.ErrLineScreened.With(field("id"))
 	}
-	if c.Payer == "" && w.row.ReturnWasSent(ctx) && settings.PayoutsCountOnce.On(ctx) {
+	if c.Payer == "" && w.row.MustGoBack(ctx) {
 		return waitingLine{}, ErrLineMismatch.With(field("id"), fsm.Text("reason", "went back to its payer before a restore, and can only be returned again"))
 	}
 	return w, nil
