@@ -104,8 +104,14 @@ func LostTerms(r store.Reader, id store.ID) Terms {
 	return lost.Terms
 }
 
-// maxLostLines is how many lines are kept for a lost payout. It has a debit and perhaps a return.
-const maxLostLines = 4
+// maxLostLines is how many lines are kept for a lost payout: its debit, perhaps a return, and charges that name it.
+// A further line is matched when its statement is imported again.
+func maxLostLines(ctx *fsm.Context) int {
+	if ctx.Version < 5 {
+		return 4
+	}
+	return 100
+}
 
 // matchLost is the verdict on a ledger's line that names no known payout. A line of a lost one is kept for Enter.
 func matchLost(ctx *fsm.Context, r *Receipt) Credit {
@@ -114,7 +120,7 @@ func matchLost(ctx *fsm.Context, r *Receipt) Credit {
 		return Credit{Reason: NoMatch}
 	}
 	isKept := slices.ContainsFunc(lost.Lines, func(kept Receipt) bool { return kept.External == r.External })
-	if !isKept && len(lost.Lines) < maxLostLines {
+	if !isKept && len(lost.Lines) < maxLostLines(ctx) {
 		lost.Lines = append(slices.Clip(lost.Lines), *r)
 		lostPayouts.Put(ctx, lost)
 	}

@@ -147,6 +147,9 @@ func TestAPayoutThatARestoreHasLostIsNotSentAgain(t *testing.T) {
 	file := payment.Sent{Number: 1, Payouts: []string{bank.Naming(paid, false).Payout, bank.Naming(underWay, false).Payout}}
 	bank.By(s.Bank, bank.Root, payment.ResumeExports, payment.Resume{Tenant: "shop", Epoch: 2, Sent: []payment.Sent{file}})
 	fsmtest.Must(s.Machine, book.CancelPayout, known)
+	for range 5 { // Charges that name the payout leave room for its debit.
+		s.StateLine(-1, bank.Naming(paid, false))
+	}
 	debit := s.StateLine(-50, bank.Naming(paid, false))
 	s.Equal(s.fate(debit), "waiting payout_lost")
 
