@@ -67,9 +67,19 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 		Group:   "money",
 		Variant: Clear.variant,
 		Variants: map[string]fsm.Words{
-			"credit":          {Act: "credit {lineSum:ID} to {party:To} (bank line {lineName:ID})", Button: "Credit {sum}", Warning: "It can be spent at once."},
-			"credit in parts": {Act: "credit {party:To} out of {line:ID}", Button: "Credit {sum}", Warning: "It can be spent at once."},
-			"debit in parts":  {Act: "debit {party:To} for {line:ID}", Button: "Take {sum}", Warning: "What a balance does not cover becomes a debt."},
+			"credit": {Act: "credit {lineSum:ID} to {party:To} (bank line {lineName:ID})", Button: "Credit {sum}", Warning: "It can be spent at once."},
+			"credit in parts": {
+				Act:     "credit {party:To} out of {line:ID}",
+				Button:  "Credit {sum}",
+				Done:    "Credited parts of {sum}",
+				Warning: "It can be spent at once.",
+			},
+			"debit in parts": {
+				Act:     "debit {party:To} for {line:ID}",
+				Button:  "Take {sum}",
+				Done:    "Took parts of {sum}",
+				Warning: "What a balance does not cover becomes a debt.",
+			},
 			"charge in parts": {Act: "book the recalled part of {line:ID} as a refunded charge", Button: "Book {sum} as a charge", Warning: "Its rest can then be returned."},
 			"debit": {
 				Act:     "debit {lineSum:ID} from {party:To} (bank line {lineName:ID})",
