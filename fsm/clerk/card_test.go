@@ -108,6 +108,9 @@ func TestEachTaskDoesWhatItsCardSaysOrNothing(t *testing.T) {
 		})
 	}
 	for name, h := range modules.Handlers() {
+		if len(h.Guard().Roles) > 0 && h.Guard().Staff == nil {
+			t.Errorf("the guard of %s has Roles, and so needs Staff", name)
+		}
 		if h.Guard().Staff != nil && !walked[name] {
 			t.Errorf("%s is a task of staff, and has no row in guards", name)
 		}

@@ -123,7 +123,7 @@ func TestOneOperatorCannotCarryOutADangerousCommand(t *testing.T) {
 		}
 	}
 	for command := range unproven {
-		t.Errorf("%s waits for no second operator: call Agreed in its handler, and let dangers or everything submit it", command)
+		t.Errorf("%s waits for no second operator: set Operators in its guard, and let dangers or everything submit it", command)
 	}
 }
 
