@@ -78,6 +78,12 @@ func (c *clerks) ask(l line, button string, fields ...string) (request string, i
 	if queue == nil {
 		c.fail(manualWorks, "the line %+v has no button %q: %s", l, button, shown)
 	}
+	if button == "Credit " && bytes.Contains(shown.body, []byte("Its return went to the bank before a restore")) {
+		if queue.isGood() {
+			c.fail(paidOnce, "the line %+v has gone back to its payer, and can still be credited", l)
+		}
+		return "", false
+	}
 	if !c.isAccepted(queue) {
 		return "", false
 	}

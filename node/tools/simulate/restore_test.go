@@ -189,6 +189,15 @@ func (t *tenant) catchUpWithTheBank(m mark, ordersFirst bool) {
 	}
 	t.repeatForgottenOrders()
 	t.clearLines()
+	t.forgetUnsentReturns()
+}
+
+// forgetUnsentReturns is for a return that a restore has lost before it left. Its credit may since have found its customer, whom the backup still has.
+func (t *tenant) forgetUnsentReturns() {
+	isForgotten := func(c *credit) bool { return c.goesBack && t.timesReturned[c] == 0 && len(t.returnsOf(c)) == 0 }
+	for _, c := range those(t.credits, isForgotten) {
+		c.goesBack = slices.ContainsFunc(t.bankAPI().waitingLines(), func(l line) bool { return l.atBank() == c.reference })
+	}
 }
 
 // redo is step 7 of the runbook, and the start of the links in step 8.
