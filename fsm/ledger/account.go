@@ -209,6 +209,9 @@ const (
 	Returning      = "returning" // owed to payers whose transfers go back
 )
 
+// Capital is what the company has paid into the bank account, less what it has drawn, since version 5. Bank is its other side.
+const Capital = "capital"
+
 // The accounts that follow the balance at a card provider, since version 2. That balance is Provider
 // together with the provider's part of Funding.
 const (
@@ -269,7 +272,7 @@ var systemKinds = []struct {
 	{Escrow, Liability, NoOverdraft}, {Suspense, Liability, NoOverdraft}, {Receivable, Liability, 0},
 	{Bank, Asset, 0}, {BankCharges, Expense, 0}, {InterestPaid, Expense, 0}, {InterestEarned, Revenue, 0}, {Returning, Liability, 0},
 	{Provider, Asset, 0}, {ProviderFees, Expense, 0}, {ProviderOther, Asset, 0}, {InTransit, Asset, 0}, {Converted, Asset, 0},
-	{BetweenApps, Asset, 0}, {Blocked, Liability, NoOverdraft},
+	{BetweenApps, Asset, 0}, {Blocked, Liability, NoOverdraft}, {Capital, Equity, 0},
 }
 
 // KindOf returns the type of a built-in account by its id, for whoever has the chain and no accounts.

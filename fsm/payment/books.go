@@ -49,7 +49,7 @@ type Books struct {
 	Refunded ledger.Amount // of that, what went back the same way
 	// Withdrawn went out at once, PaidOut over a rail; less what came back.
 	Withdrawn, PaidOut ledger.Amount
-	// Own and Returning are the parts of Supply that never were a customer's: the bank's interest
+	// Own and Returning are the parts of Supply that never were a customer's: capital and the bank's interest
 	// less its charges and Stripe's fees, and what goes back to payers. BankIn and BankOut are their outer side.
 	Own, Returning, BankIn, BankOut ledger.Amount
 	// FromApps came from the other apps of VaultsPay, less what went to them.
@@ -91,6 +91,7 @@ func BooksOf(r store.Reader, tenant string) (list []Books) {
 		}
 		balance := func(code string) ledger.Amount { return ledger.SystemBalance(r, tenant, code, s.Currency) }
 		b.Own, b.Returning = balance(ledger.InterestEarned)+balance(ledger.InterestPaid)+balance(ledger.BankCharges), balance(ledger.Returning)
+		b.Own += balance(ledger.Capital)
 		blocked, _ := ledger.Get(r, blockedCredits(tenant, s.Currency))
 		b.Returning += blocked.Balance()
 		b.FromApps = -balance(ledger.BetweenApps)

@@ -26,6 +26,7 @@ const (
 	AsDebit     ClearAs = "debit"    // from a customer or a partner; for debits only, since version 3
 	AsPayout    ClearAs = "payout"   // it settles or returns the payout that it names, and the rest is a charge; since version 4
 	AsSplit     ClearAs = "split"    // a debit is the sum of some payouts and of further amounts; since version 4
+	AsCapital   ClearAs = "capital"  // the company pays its own money in, or draws it; since version 5
 )
 
 // Clear is the input of ClearLine.
@@ -105,6 +106,11 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 				Warning: "What customers are owed does not change.",
 			},
 			"interest": {Act: "book {line:ID} as interest", Button: "Book {sum} as interest", Warning: "What customers are owed does not change."},
+			"capital": {
+				Act:     "book {line:ID} as the company’s own capital",
+				Button:  "Book {sum} as capital",
+				Warning: "Neither the result nor what customers are owed changes.",
+			},
 			"dismiss": {
 				Title:   "Dismissal of a bank line",
 				Act:     "close {line:ID} without a booking",
@@ -224,7 +230,9 @@ func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 		return Payment{}, ErrLineUnfit
 	case len(c.Portions) > 0:
 		return Payment{}, c.share(ctx, u)
-	case c.As == AsCharge, c.As == AsInterest:
+	case c.As == AsCapital && ctx.Version < CapitalVersion:
+		return Payment{}, ErrLineUnfit
+	case c.As.IsOwn():
 		return Payment{}, u.bookOwn(ctx, c.As)
 	case c.As == AsCredit && !u.Debit:
 		if err := c.checkNotPayout(ctx, u); err != nil {

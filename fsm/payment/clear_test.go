@@ -317,3 +317,20 @@ func clearRefusals() []bank.Refusal {
 		}),
 	}
 }
+
+func TestCapitalAndDrawingsAreEquityAndLeaveTheResultAlone(t *testing.T) {
+	onEveryBankAccount(t, func(d *clearingDesk) {
+		d.clear(strayLine("paid in", 5000), payment.AsCapital)
+		d.clear(strayLine("drawn", -2000), payment.AsCapital)
+		books := d.books(d.tenant)
+		d.Equal([]ledger.Amount{d.own(ledger.Capital), d.own(ledger.Bank), books.Own, books.Actual()}, []ledger.Amount{3000, -3000, 3000, 0})
+		d.Equal(ledger.KindOf(ledger.System(d.tenant, ledger.Capital, "USD")), ledger.Equity)
+	})
+}
+
+func TestCapitalWaitsForVersion5(t *testing.T) {
+	d := openClearing(bank.New(t, fsmtest.Options{Version: 4}), identity.AEVION)
+	order := d.order(strayLine("paid in", 5000), payment.AsCapital)
+	d.As(d.first)
+	_ = fsmtest.Rejects(d.Machine, payment.ClearLine, order, payment.ErrLineUnfit)
+}

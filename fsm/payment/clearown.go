@@ -9,30 +9,38 @@ import (
 const (
 	chargeEntry   = "bank-charge"
 	interestEntry = "bank-interest"
+	capitalEntry  = "bank-capital"
 	returnEntry   = "bank-return"
 )
 
 // unmatchedID is the member of a chain entry or an audit row that names a line.
 const unmatchedID = "unmatchedId"
 
-// OwnAccount is the code of the account that takes a line as a charge or as interest.
+// CapitalVersion is the state-machine version from which a line can be cleared AsCapital.
+const CapitalVersion = 5
+
+// ownEntries has the kind of chain entry for each way of booking a line as the company's own money.
+var ownEntries = map[ClearAs]string{AsCharge: chargeEntry, AsInterest: interestEntry, AsCapital: capitalEntry}
+
+// IsOwn reports whether a line that is cleared in this way is the company's own money.
+func (as ClearAs) IsOwn() bool { return ownEntries[as] != "" }
+
+// OwnAccount is the code of the account that takes a line as the company's own money.
 func (u *Unmatched) OwnAccount(as ClearAs) string {
 	switch {
 	case as == AsCharge:
 		return ledger.BankCharges
+	case as == AsCapital:
+		return ledger.Capital
 	case u.Debit:
 		return ledger.InterestPaid
 	}
 	return ledger.InterestEarned
 }
 
-// bookOwn posts a line as the operator's own expense or revenue.
+// bookOwn posts a line as the operator's own expense, revenue or equity.
 func (u *Unmatched) bookOwn(ctx *fsm.Context, as ClearAs) error {
-	kind := interestEntry
-	if as == AsCharge {
-		kind = chargeEntry
-	}
-	e := bankEntry{kind: kind, tenant: u.Tenant, currency: u.Currency, against: u.OwnAccount(as), amount: u.Amount, debit: u.Debit}
+	e := bankEntry{kind: ownEntries[as], tenant: u.Tenant, currency: u.Currency, against: u.OwnAccount(as), amount: u.Amount, debit: u.Debit}
 	_, err := e.post(ctx, ledger.Text(unmatchedID, string(u.ID)))
 	return err
 }

@@ -105,7 +105,7 @@ func TestACreditWithoutACurrentCheckWaitsForTheLeaders(t *testing.T) {
 func TestACreditWithAHitCannotBeCreditedReturnedOrDismissed(t *testing.T) {
 	onEveryInbound(t, func(in *inbound) {
 		id := in.hit("sealed")
-		for _, as := range []payment.ClearAs{payment.AsCredit, payment.AsReturn, payment.AsDismissed, payment.AsInterest, payment.AsCharge} {
+		for _, as := range []payment.ClearAs{payment.AsCredit, payment.AsReturn, payment.AsDismissed, payment.AsInterest, payment.AsCharge, payment.AsCapital} {
 			in.Equal(payment.ErrLineScreened.Is(in.clears(as)), true)
 		}
 		in.As(bank.Root)

@@ -36,7 +36,7 @@ func (v *Visit) seesEntry(f *ledger.Fact) bool {
 
 var entryKinds = map[string]string{
 	"escrow-lock": "Payout requested", "escrow-release": "Payout taken back",
-	"bank-charge": "Bank charge", "bank-interest": "Interest", "bank-return": "Return to a payer",
+	"bank-charge": "Bank charge", "bank-interest": "Interest", "bank-capital": "Capital or drawing", "bank-return": "Return to a payer",
 	"provider-fee": "Stripe’s fee", "provider-payout": "Stripe’s payout", "provider-exchange": "Converted by Stripe", "provider-other": "Other money at Stripe",
 	"posting": "Transaction", "account-open": "New account", "period-close": "Closing",
 	ledgerchain.KindScreening: "Record of screening",
@@ -94,6 +94,7 @@ var systemAccounts = map[string]string{
 	ledger.Funding: "External account", ledger.Payout: "External account", ledger.Leaving: "Pending payouts", ledger.Treasury: "Campaign",
 	ledger.Matching: "Matching pool", ledger.Waiting: "Waiting for a wallet", ledger.Settlement: "Settlement balance",
 	ledger.BankCharges: "Bank charges", ledger.InterestPaid: "Interest paid", ledger.InterestEarned: "Interest earned", ledger.Returning: "Pending returns",
+	ledger.Capital:  "Capital",
 	ledger.Provider: "Stripe", ledger.ProviderFees: "Stripe’s fees", ledger.ProviderOther: "External account", ledger.InTransit: "In transit to the bank", ledger.Converted: "Conversion",
 	ledger.Blocked: "Blocked money",
 }

@@ -130,7 +130,7 @@ func (s *survey) addLine(v *store.View, u *payment.Unmatched) {
 			s.noteUnclaimed(v, u, &l)
 		}
 	case u.Cleared == payment.AsPayout, u.Cleared == payment.AsSplit: // Its payout accounts for it, or its parts do.
-	case u.Cleared == payment.AsCharge, u.Cleared == payment.AsInterest, u.Cleared == payment.AsBlocked, u.Cleared == payment.AsDebit && !bookedAs(v, u):
+	case u.Cleared.IsOwn(), u.Cleared == payment.AsBlocked, u.Cleared == payment.AsDebit && !bookedAs(v, u):
 		s.pair(u.Currency, "", line, s.inBooks(line.amount, u.EndedAt))
 	case u.Cleared != payment.AsReturn && !bookedAs(v, u) && !s.countsElsewhere(v, &l, false):
 		d := &dismissal{booking: line, currency: u.Currency, doubtful: u.Reason == payment.Doubtful, excess: excessOf(v, u)}

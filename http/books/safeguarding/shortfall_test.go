@@ -77,7 +77,7 @@ func TestTakingADebitLeavesShortWhatTheCustomerHasSpent(t *testing.T) {
 }
 
 func TestAChargeIsAShortfallHoweverItIsClearedUntilItIsPaidIn(t *testing.T) {
-	for _, as := range []payment.ClearAs{payment.AsCharge, payment.AsInterest, payment.AsDismissed} {
+	for _, as := range []payment.ClearAs{payment.AsCharge, payment.AsInterest, payment.AsCapital, payment.AsDismissed} {
 		d := funded(t)
 		d.books(1, -30, payment.Receipt{External: "fee"})
 		d.on(2)

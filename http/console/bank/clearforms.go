@@ -73,6 +73,9 @@ func (f *lineForms) all(suggested string, mayReturn bool) (acts []console.Ask) {
 	if !f.ofLedger { // A ledger has accounts of its own for these.
 		acts = append(acts, f.ask(payment.AsCharge, "Book as charge…"), f.ask(payment.AsInterest, "Book as interest…"))
 	}
+	if !f.ofLedger && version >= payment.CapitalVersion {
+		acts = append(acts, f.ask(payment.AsCapital, "Book as capital…"))
+	}
 	if f.browse || !rulesOf(f.v.Console(), f.u.Tenant).Dismisses {
 		acts = append(acts, f.ask(payment.AsDismissed, "Dismiss…"))
 	}

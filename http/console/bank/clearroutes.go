@@ -50,7 +50,7 @@ type clearer struct{ *console.Console }
 type clearRequest struct {
 	Tenant   string          `json:"tenant" validate:"required,max=100"`
 	ID       store.ID        `json:"id" validate:"required,max=100"`
-	As       payment.ClearAs `json:"as" validate:"required,oneof=credit return charge interest dismiss debit match"`
+	As       payment.ClearAs `json:"as" validate:"required,oneof=credit return charge interest capital dismiss debit match"`
 	Payee    string          `json:"payee,omitempty" mod:"trim" validate:"max=254"`
 	Name     string          `json:"name,omitempty" mod:"trim" validate:"max=140"`
 	Account  string          `json:"account,omitempty" mod:"trim" validate:"max=200"` // of a payer, or in a ledger

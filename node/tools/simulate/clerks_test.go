@@ -142,6 +142,8 @@ func (c *clerks) clearsAlone(customer string) (success string) {
 
 func (c *clerks) book(l line, p purpose) bool {
 	switch {
+	case p.kind == ownMoney && !c.isUnfinalized:
+		return c.decide(l, "capital")
 	case p.kind != customersMoney:
 		return c.decide(l, "charge")
 	case l.Amount < 0:
