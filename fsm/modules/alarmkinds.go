@@ -148,7 +148,7 @@ var AlarmKinds = []AlarmKind{
 		Remedy:  "Check the entry at the bank, and clear the statement line.",
 	}, {
 		Name: fsm.Safeguarding, Page: "accounting/safeguarding.md#a-shortfall",
-		Meaning: "A bank holds less than is owed, or the books do not explain its balance.",
+		Meaning: "A bank holds less than is owed, the books do not explain its balance, or nothing covers a currency.",
 		Remedy:  "Find the cause with `coffer books safeguarding`.",
 	}, {
 		Name: screening.ListStale, Page: "compliance/screening.md#import-lists",

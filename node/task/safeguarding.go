@@ -23,7 +23,7 @@ const (
 	maxCompareRest = 10 * time.Minute
 )
 
-// Safeguarding raises an alarm while a bank holds less than is owed, or the books do not explain its latest balance.
+// Safeguarding raises an alarm while a bank holds less than is owed, the books do not explain its latest balance, or money lacks cover.
 // It ends the alarm with its cause.
 func Safeguarding() Task { return SafeguardingWith(nil) }
 
@@ -38,7 +38,7 @@ func SafeguardingWith(alarms *alarm.Raiser) Task {
 		Name: "safeguarding",
 		Next: func(r store.Reader, now store.Time) (store.Time, bool) {
 			imports, rest := safeguarding.Imports(r), min(max(changeRest*compared.took, minCompareRest), maxCompareRest)
-			isUnused := imports == 0 && !slices.ContainsFunc(fsm.Alarms(r), isSafeguarding)
+			isUnused := imports == 0 && !safeguarding.NeedsCover(r) && !slices.ContainsFunc(fsm.Alarms(r), isSafeguarding)
 			if isUnused || !ledger.Ready(r) {
 				return 0, false
 			}

@@ -46,9 +46,9 @@ func numberedOf(s *payment.Statement) numbered {
 
 func accountsOf(r store.Reader, tenants []string) (all []*account) {
 	for _, api := range tenants {
-		bank, _ := payment.BankOf(r, api) // BankTenants lists those that have one.
+		bank, _ := payment.BankOf(r, api) // An API without one gets an account without a number.
 		at := slices.IndexFunc(all, func(a *account) bool { return a.number == bank.Number })
-		if at < 0 || payment.IsBound(r, api) {
+		if at < 0 || bank.Number == "" || payment.IsBound(r, api) {
 			at, all = len(all), append(all, &account{
 				number: bank.Number, stated: map[closing]payment.Statement{}, lowest: map[numbered]ledger.Amount{}, linesSince: map[string]store.Time{},
 			})

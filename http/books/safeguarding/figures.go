@@ -60,13 +60,17 @@ type survey struct {
 	currencies map[string]*figures
 	lines      strayLines
 	err        error // of the first sum that is too large
+
+	hasPositions bool
 }
 
 // figures are those of one currency.
 type figures struct {
 	owed, own, assets ledger.Amount
 	elsewhere         ledger.Amount // assets of the sandbox and on chains
+	onChain           ledger.Amount // the latter
 	ownAtStripe       ledger.Amount // what conversions and other movements at Stripe have brought
+	unlocated         ledger.Amount // assets of a kind that this package does not know
 	atStripe          ledger.Amount // in the books and not at the bank
 	paid, refunded    ledger.Amount // without a payment that the bank's line could name
 	doubtful          []Entry       // waiting lines that may be repeats
@@ -74,6 +78,7 @@ type figures struct {
 	atBank      bool                         // money has moved on the bank account, or a line says so
 	explained   ledger.Amount                // the bank's balance according to the books and the lines
 	assumed     map[ledger.Day]ledger.Amount // what is added to that until a statement closes the day
+	overdue     ledger.Amount                // of that, what staff have confirmed and the bank should have stated by now
 	earlyDebits []Entry                      // of payments that the books have recorded on a later day
 	paidOut     ledger.Amount                // the payouts among those
 	unclaimed   ledger.Amount                // credits that wait, and so are somebody else's money
@@ -124,6 +129,7 @@ func (s *survey) sum(amounts ...ledger.Amount) (sum ledger.Amount) {
 }
 
 // addAsset sorts an asset account by where its money is. Its name is code:currency:rail.
+// What is not known to be elsewhere has to be at the bank, so a new kind of asset covers nothing by mistake.
 func (s *survey) addAsset(api string, row books.Row) {
 	f, parts := s.of(row.Currency), append(strings.SplitN(row.Name, ":", 3), "")
 	f.assets = s.sum(f.assets, row.Closing)
@@ -135,9 +141,20 @@ func (s *survey) addAsset(api string, row books.Row) {
 		f.atStripe = s.sum(f.atStripe, row.Closing)
 	case rail == payment.Network, api == identity.VirtuOZ && code == ledger.Payout && rail == "":
 		f.paid, f.refunded = s.sum(f.paid, row.Credits, max(-row.Opening, 0)), s.sum(f.refunded, row.Debits, max(row.Opening, 0))
-	case code != ledger.Bank && rail != payment.Bank: // What apps owe each other adds up to zero.
+	case rail == payment.Custody:
+		f.onChain = s.sum(f.onChain, row.Closing)
 		f.elsewhere = s.sum(f.elsewhere, row.Closing)
+	case isPlayMoney(code, rail), code == ledger.BetweenApps: // What apps owe each other adds up to zero.
+		f.elsewhere = s.sum(f.elsewhere, row.Closing)
+	case code != ledger.Bank && rail != payment.Bank:
+		f.unlocated = s.sum(f.unlocated, row.Closing)
 	}
+}
+
+// isPlayMoney reports whether an asset account is the sandbox's. Instant deposits and withdrawals have no rail, nor has format 0.
+func isPlayMoney(code, rail string) bool {
+	hasNoRail := rail == "" || rail == "legacy"
+	return rail == payment.Sandbox || hasNoRail && (code == ledger.Funding || code == ledger.Payout)
 }
 
 func (s *survey) add(currency string, e Entry) {

@@ -18,6 +18,8 @@ type LatestItem struct {
 	Day ledger.Day
 	// StatedLater means that a statement closes after the day that was asked for.
 	StatedLater bool
+	// Uncovered is that of the currency's Cover.
+	Uncovered ledger.Amount
 }
 
 // Standing is the former name of LatestItem.
@@ -25,6 +27,9 @@ type Standing = LatestItem
 
 // APIs lists those that share the bank account.
 func (i *Item) APIs() []string { return strings.Split(i.API, "+") }
+
+// IsHeldInDollars reports whether it is Qash's USDC, for which the statements in dollars count.
+func (i *Item) IsHeldInDollars() bool { return i.Currency == usdc && i.Bank == nil && i.Books == nil }
 
 // Only leaves out the bank accounts that an API does not use.
 func (c *Comparison) Only(api string) {
@@ -48,6 +53,9 @@ func (c *Comparison) LatestItems(until ledger.Day) (all []LatestItem, err error)
 func (c *Comparison) Standings(until ledger.Day) ([]LatestItem, error) { return c.LatestItems(until) }
 
 func (c *Comparison) latestItemsOf(a *account, until ledger.Day) (all []LatestItem, err error) {
+	if a.number == "" {
+		return nil, nil
+	}
 	dayOfCurrency := func(currency string) ledger.Day { return cmp.Or(a.lastDayUntil(currency, until), until) }
 	lastDays := a.lastDays()
 	days := []ledger.Day{until}
@@ -55,14 +63,23 @@ func (c *Comparison) latestItemsOf(a *account, until ledger.Day) (all []LatestIt
 		days = append(days, dayOfCurrency(currency))
 	}
 	slices.Sort(days)
+	surveys := c.surveysOf(a)
+	uncovered := map[string]ledger.Amount{}
+	covers, err := surveys.covers()
+	if err != nil {
+		return nil, err
+	}
+	for _, cover := range covers {
+		uncovered[cover.Currency] = cover.Uncovered
+	}
 	for _, day := range slices.Compact(days) {
-		items, err := c.surveysOf(a).items(day)
+		items, err := surveys.items(day)
 		if err != nil {
 			return nil, err
 		}
 		for _, item := range items {
 			if dayOfCurrency(item.Currency) == day {
-				all = append(all, LatestItem{Item: item, Day: day, StatedLater: lastDays[item.Currency] > until})
+				all = append(all, LatestItem{Item: item, Day: day, StatedLater: lastDays[item.Currency] > until, Uncovered: uncovered[item.Currency]})
 			}
 		}
 	}

@@ -26,6 +26,8 @@ type Report struct {
 	Items []Item `json:"items"`
 	// NotCovered names the ledgers of the ledger API that have no bank account, so that nothing compares their money.
 	NotCovered []string `json:"notCovered,omitempty"`
+	// Cover is of the present, whatever the date.
+	Cover []Cover `json:"cover,omitempty"`
 }
 
 // Item is one bank account in one currency. Amounts are minor units.
@@ -64,28 +66,35 @@ type Comparison struct {
 	calendar   ledger.Calendar
 	version    uint32
 	notCovered []string
+	needsCover bool
 }
 
 // Open fixes the moment of a view, which must be closed before the comparison is read. It answers books.Rejections.
+// It starts from the books, so it also has the payment APIs that hold money without a bank account.
 func Open(ctx context.Context, v *store.View, reader fsm.Reader) (*Comparison, error) {
-	c, err := OpenFor(ctx, v, reader, payment.BankTenants(v)...)
+	tenants := payment.BankTenants(v)
+	var notCovered []string
+	for l := range book.All(v) {
+		switch {
+		case slices.Contains(tenants, BankTenant(l)):
+		case !l.BuiltIn():
+			notCovered = append(notCovered, l.Name)
+		case NeedsCover(v) && len(slices.Collect(ledger.Supplies(v, l.Name))) > 0:
+			tenants = append(tenants, l.API)
+		}
+	}
+	c, err := OpenFor(ctx, v, reader, tenants...)
 	if err != nil {
 		return nil, err
 	}
-	for l := range book.All(v) {
-		if l.BuiltIn() { // The created ledgers come first.
-			break
-		}
-		if !payment.IsBound(v, l.Name) {
-			c.notCovered = append(c.notCovered, l.Name)
-		}
-	}
+	c.notCovered = notCovered
 	return c, nil
 }
 
-// OpenFor is Open for some of payment.BankTenants, which share their bank accounts with no others.
+// OpenFor is Open for some tenants, which share their bank accounts with no others.
 func OpenFor(ctx context.Context, v *store.View, reader fsm.Reader, tenants ...string) (c *Comparison, err error) {
 	c = &Comparison{accounts: accountsOf(v, tenants), moment: v.Applied().Time, calendar: ledger.CalendarOf(v), version: store.VersionOf(v)}
+	c.needsCover = NeedsCover(v)
 	for _, a := range c.accounts {
 		if a.books, err = books.OpenGroup(ctx, v, reader, a.apis...); err != nil {
 			return nil, err
@@ -122,7 +131,13 @@ func (c *Comparison) UsualDay(now time.Time) (day ledger.Day) {
 func (c *Comparison) Report(day ledger.Day) (Report, error) {
 	r := Report{Date: day.String(), Items: []Item{}, NotCovered: c.notCovered}
 	for _, a := range c.accounts {
-		items, err := c.surveysOf(a).items(day)
+		surveys := c.surveysOf(a)
+		covers, err := surveys.covers()
+		if err != nil {
+			return r, err
+		}
+		r.Cover = append(r.Cover, covers...)
+		items, err := surveys.items(day)
 		if err != nil {
 			return r, err
 		}
@@ -133,6 +148,9 @@ func (c *Comparison) Report(day ledger.Day) (Report, error) {
 
 // items returns the figures of each currency that is worth listing.
 func (all surveys) items(day ledger.Day) (items []Item, err error) {
+	if all.account.number == "" {
+		return nil, nil
+	}
 	now, err := all.present()
 	if err != nil {
 		return nil, err
@@ -166,19 +184,20 @@ func known(amounts map[string]ledger.Amount, currency string) *ledger.Amount {
 	return &amount
 }
 
-// listed leaves out a currency in which nothing is held, and tokens, which lie on a chain.
+// listed leaves out a currency in which nothing is held, and tokens unless they count against the bank.
 func (i *Item) listed() bool {
 	if i.Bank != nil || i.Books != nil || i.IsShort() {
 		return true
 	}
 	isISOCurrency := money.Of(i.Currency).Numeric != ""
 	holdsMoney := i.Owed != 0 || i.Own != 0 || len(i.Between) > 0
-	return isISOCurrency && holdsMoney
+	countsAgainstBank := i.Shortfall != nil && i.Owed > 0
+	return isISOCurrency && holdsMoney || countsAgainstBank
 }
 
 // Alarms names each bank account and currency in which the bank holds less than is owed now, or whose latest
-// statement has a difference or an issue with a lower balance.
-// It reads the accounts and payments of the bank accounts that have imports.
+// statement has a difference or an issue with a lower balance, and each currency that lacks cover.
+// It reads all accounts and payments. In a sandbox, it reads only those of bank accounts that have imports.
 func (c *Comparison) Alarms() (alarms []fsm.Alarm, err error) {
 	for _, a := range c.accounts {
 		reasons, err := c.surveysOf(a).reasons()
@@ -214,6 +233,15 @@ func (all surveys) reasons() (map[string]string, error) {
 	}
 	if all.version < shortfallVersion {
 		return reasons, nil
+	}
+	covers, err := all.covers()
+	if err != nil && !errors.Is(err, ledger.ErrOverflow) {
+		return nil, err
+	}
+	for _, c := range covers {
+		if c.Uncovered > 0 {
+			reasons[c.Currency] = uncoveredReason
+		}
 	}
 	short, err := all.present()
 	overflows := short != nil && errors.Is(err, ledger.ErrOverflow)

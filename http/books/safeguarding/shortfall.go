@@ -3,8 +3,8 @@ package safeguarding
 import (
 	"cmp"
 
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/store"
 )
@@ -42,25 +42,37 @@ func (all surveys) withPositions(day ledger.Day) (*survey, error) {
 	if all.account.ledger != nil {
 		return s, s.splitLedgerBooks()
 	}
+	if s.hasPositions {
+		return s, nil
+	}
 	positions, err := all.account.books.Positions(day)
 	for _, p := range positions {
 		f := s.of(p.Currency)
 		f.owed, f.own = p.Owed, p.Own
+		if all.account.name() == identity.MyPayVerse { // Its books mirror addresses, so a balance below zero is no debt but a rounding.
+			f.owed = s.sum(f.owed, min(f.own, 0))
+		}
 	}
+	s.hasPositions = err == nil
 	return s, err
 }
 
-// present returns what the bank lacks now, by currency. The survey is of a day that lies ahead, because a bank
+// now returns the survey of the present with its positions. It is of a day that lies ahead, because a bank
 // dates the lines of a weekend with its next business day.
-func (all surveys) present() (map[string]ledger.Amount, error) {
-	if !all.account.imported {
-		return nil, nil
-	}
+func (all surveys) now() (*survey, error) {
 	day := all.calendar.DayAt(all.moment)
 	for _, last := range all.account.lastDays() {
 		day = max(day, last)
 	}
-	s, err := all.withPositions(day + payment.NearDays)
+	return all.withPositions(day + payment.NearDays)
+}
+
+// present returns what the bank lacks now, by currency.
+func (all surveys) present() (map[string]ledger.Amount, error) {
+	if !all.account.imported {
+		return nil, nil
+	}
+	s, err := all.now()
 	if err != nil {
 		return nil, err
 	}
@@ -70,22 +82,15 @@ func (all surveys) present() (map[string]ledger.Amount, error) {
 // shortfalls returns by how much the bank holds less than is owed at the end of a survey's day. It leaves out
 // the currencies of which the bank has said nothing. The survey must have its positions.
 func (all surveys) shortfalls(s *survey) (map[string]ledger.Amount, error) {
-	short := map[string]ledger.Amount{}
-	for currency := range all.account.lastDays() {
-		s.of(currency)
+	balances, err := all.balances(s)
+	if err != nil {
+		return nil, err
 	}
-	for currency, f := range s.currencies {
-		stated := all.account.lastDayUntil(currency, s.day)
-		hasLines := all.account.imported && f.atBank && money.Of(currency).Numeric != ""
-		if stated == 0 && !hasLines {
-			continue
+	short := map[string]ledger.Amount{}
+	for currency, b := range balances {
+		if b.isAtBank {
+			short[currency] = b.shortfall()
 		}
-		held, err := all.held(s, currency, stated)
-		if err != nil {
-			return nil, err
-		}
-		owed := s.sum(max(s.sum(f.owed, -f.elsewhere, -f.paidOut), 0), f.unclaimed)
-		short[currency] = max(s.sum(owed, -max(held, 0)), 0) // An overdraft holds nothing, and is owed to no customer.
 	}
 	return short, s.err
 }
@@ -124,7 +129,7 @@ func (s *survey) explain() error {
 		}
 	}
 	for _, f := range s.currencies {
-		inBooks := s.sum(f.assets, -f.elsewhere, f.ownAtStripe, -f.atStripe, f.paid, -f.refunded)
+		inBooks := s.sum(f.assets, -f.elsewhere, -f.unlocated, f.ownAtStripe, -f.atStripe, f.paid, -f.refunded)
 		f.explained = s.sum(f.explained, inBooks, f.sums[Unmatched], f.sums[InTransit], f.sums[Difference])
 	}
 	return s.account.books.Part(s.countPaidOut)
@@ -162,6 +167,9 @@ func (s *survey) noteForShortfall(currency string, e Entry) {
 		if !lineWaits {
 			day, _ := ledger.ParseDay(e.Date) // An entry's date is that of a Day.
 			s.assume(currency, day, -e.Amount)
+		}
+		if e.Kind == Overdue {
+			f.overdue = s.sum(f.overdue, -e.Amount)
 		}
 	default:
 	}

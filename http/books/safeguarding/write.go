@@ -14,7 +14,7 @@ import (
 )
 
 // Write writes the report as "json", as "csv" with decimal amounts, or else as tables for a terminal.
-// CSV has the figures without their entries, and without the ledgers that are not covered.
+// CSV has the figures without their entries, without the cover, and without the ledgers that are not covered.
 func (r Report) Write(to io.Writer, format string) error {
 	switch format {
 	case "json":
@@ -32,6 +32,7 @@ func (r Report) Write(to io.Writer, format string) error {
 	}
 	table := visible.NewTable(to)
 	r.addFigures(table)
+	r.addCover(table)
 	r.addRemarks(table)
 	return table.Flush()
 }
@@ -71,11 +72,26 @@ func (r Report) addFigures(table *visible.Table) {
 	}
 }
 
+func (r Report) addCover(table *visible.Table) {
+	if len(r.Cover) > 0 {
+		table.Printf("\nNow, in currencies without a balance from a bank\n\nAPI\tCURRENCY\tOWED\tON CHAIN\tIN DOLLARS\tUNCOVERED\n")
+	}
+	for _, c := range r.Cover {
+		format := func(amount ledger.Amount) string { return money.Format(amount, c.Currency) }
+		table.Row(c.API, c.Currency, format(c.Owed), format(c.OnChain), format(c.InDollars), format(c.Uncovered))
+	}
+}
+
 // addRemarks says in words what must not be overlooked among the figures.
 func (r Report) addRemarks(table *visible.Table) {
 	for _, i := range r.Items {
 		if i.IsShort() {
 			table.Printf("\nThe bank now holds %s %s less than %s owes.\n", money.Format(*i.ShortfallNow, i.Currency), i.Currency, i.API)
+		}
+	}
+	for _, c := range r.Cover {
+		if c.Uncovered > 0 {
+			table.Printf("\nNothing covers %s %s that %s owes.\n", money.Format(c.Uncovered, c.Currency), c.Currency, c.API)
 		}
 	}
 	if len(r.NotCovered) > 0 {

@@ -125,6 +125,8 @@ func differenceResult(all []safeguarding.LatestItem) (lines console.HTML) {
 		day := underlined(safeguardingPath(s.Day), s.Day.String())
 		line := console.Text("None in %v on %v", s.Currency, day)
 		switch {
+		case s.IsHeldInDollars():
+			line = console.Plain(s.Currency + " counts against the dollars")
 		case s.Bank == nil:
 			line = console.Look("Unknown in " + s.Currency + ", without a statement")
 		case s.Differs():
@@ -144,6 +146,7 @@ func statementResult(r store.Reader, l book.Ledger, all []safeguarding.LatestIte
 	var missing []string
 	for _, s := range all {
 		switch {
+		case s.IsHeldInDollars():
 		case s.Bank == nil:
 			missing = append(missing, "No statement in "+s.Currency+" closes on or before this day")
 		case s.Day < through && !s.StatedLater:

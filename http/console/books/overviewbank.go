@@ -102,6 +102,10 @@ func bankResult(s *safeguarding.LatestItem) console.HTML {
 		return console.Fail("Now short by " + console.Sum(*s.ShortfallNow, s.Currency))
 	case s.Differs():
 		return console.Fail("Differs by " + console.Sum(*s.Difference, s.Currency))
+	case s.Uncovered > 0:
+		return console.Fail("Nothing covers " + console.Sum(s.Uncovered, s.Currency))
+	case s.IsHeldInDollars():
+		return "Covered"
 	case s.Bank == nil:
 		return console.Quiet("No statement yet")
 	case s.WasShort():

@@ -85,12 +85,17 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 		Headline: "No bank has stated a balance for " + report.Date, Blocks: slices.Concat(notices, []console.Block{table}, between),
 		Lead: "The bank's closing balance must equal what is owed, our own money, the lines that wait and the money in transit. It must never be less than what is owed.",
 	}
+	if len(report.Cover) > 0 {
+		content.Blocks = append(content.Blocks, coverTable(report.Cover))
+	}
 	if len(report.NotCovered) > 0 {
 		content.Blocks = append(content.Blocks, console.Paragraph(console.Plain(report.NotCoveredText())))
 	}
 	switch {
 	case len(notices) > 0:
 		content.Headline = "A bank holds less than is owed"
+	case slices.ContainsFunc(report.Cover, func(c safeguarding.Cover) bool { return c.Uncovered > 0 }):
+		content.Headline = "Some of what is owed has no cover"
 	case differs:
 		content.Headline = "A bank's balance differs from the books"
 	case wasShort:
@@ -99,6 +104,20 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 		content.Headline = "The books explain every stated balance"
 	}
 	return content
+}
+
+func coverTable(covers []safeguarding.Cover) console.Block {
+	table := console.Table{Columns: []console.Column{
+		console.Main("API"), console.Numeric("Owed"), console.Numeric("On a blockchain"), console.Numeric("Held as dollars"), console.Numeric("Uncovered"),
+	}}
+	for _, c := range covers {
+		uncovered := console.Quiet("None")
+		if c.Uncovered > 0 {
+			uncovered = console.Fail(console.Amount(c.Uncovered, c.Currency))
+		}
+		table.Add(strings.ToUpper(c.API), console.Amount(c.Owed, c.Currency), console.Amount(c.OnChain, c.Currency), console.Amount(c.InDollars, c.Currency), uncovered)
+	}
+	return console.Titled("Now, in currencies without a balance from a bank", table)
 }
 
 // isOfLedger reports whether the bank account is that of a bound ledger, and not of payment APIs.

@@ -71,3 +71,14 @@ func TestTheReportOnAnAPIAddsUpItsPartners(t *testing.T) {
 		t.Errorf("before any money came: moved %v, books %v: %v", r.Moved, r.Books, err)
 	}
 }
+
+func TestMoneyWithoutCoverIsShownToThoseWhoSeeItsAPI(t *testing.T) {
+	b := pagetest.OpenProduction(t, "QASH_ADMIN_TOKEN", "root:"+qashToken, "QASH_BANK_ACCOUNT", "Qash SAS;0012345678;COLOCOBM")
+	consoletest.BankStates(b, identity.Qash, "IN,5000000,USDC,"+partnerReference(b, "Acme"))
+	ana := b.Enters(b.Hires("ana", identity.QashOperator))
+	ana.Get("/console/books/safeguarding").Lacks("has no cover")
+
+	consoletest.BankStates(b, identity.Qash, "OUT,-2000000,USDC,gone")
+	ana.Get("/console/books/safeguarding").Reads("Some of what is owed has no cover", "QASH 5.000000 USDC", "2.000000 USDC")
+	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console/books/safeguarding").Lacks("USDC")
+}

@@ -3,6 +3,7 @@ package books
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"coffer/fsm/ledger"
@@ -61,6 +62,9 @@ func seenPart(report safeguarding.Report, sees func(api string) bool) safeguardi
 	}
 	report.Items = slices.DeleteFunc(slices.Clone(report.Items), func(i safeguarding.Item) bool {
 		return slices.ContainsFunc(i.APIs(), func(api string) bool { return !sees(api) })
+	})
+	report.Cover = slices.DeleteFunc(slices.Clone(report.Cover), func(c safeguarding.Cover) bool {
+		return slices.ContainsFunc(strings.Split(c.API, "+"), func(api string) bool { return !sees(api) })
 	})
 	return report
 }

@@ -140,7 +140,7 @@ func supplyTables(books map[string]*platformBooks) []console.Block {
 	rails := console.Table{Columns: []console.Column{
 		console.Main("Paid in by"), console.Numeric("Per statement"), console.Numeric("Per ledger"), console.Numeric("Difference"),
 	}}
-	own := console.Table{Columns: []console.Column{console.Main("Currency"), console.Numeric("Interest less charges and card fees")}}
+	own := console.Table{Columns: []console.Column{console.Main("Currency"), console.Numeric("Capital and interest, less charges and card fees")}}
 	for _, currency := range slices.Sorted(maps.Keys(books)) {
 		b := books[currency]
 		if b.own.Sign() != 0 {

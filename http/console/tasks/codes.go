@@ -83,7 +83,7 @@ var ownCodes = api.Codes{
 
 	rbac.ErrStepUp.Code:            {Message: "Give a new code of your second factor."},
 	approval.ErrDecided.Code:       {Message: "The request has been decided, or has expired."},
-	payment.ErrLineUnfit.Code:      {Message: "Only a credit can be credited or returned, and only a debit that names no open payout can be taken from a customer. A line can be booked as a payout only while that awaits it."},
+	payment.ErrLineUnfit.Code:      {Message: "Only a credit can be credited or returned, and only a debit that names no open payout can be taken from a customer. A line can be booked as a payout only while that awaits it. A credit whose return has left before a restore can only be returned again."},
 	payment.ErrAwaitsNoDebit.Code:  {Message: "One of the payouts is unknown, is named twice, is in another currency, or awaits no debit."},
 	payment.ErrPartsMisfitted.Code: {Message: "The parts do not fit the line. Together they may not exceed it, a charge may be at most half of it, and nothing of a reversal may stay open. If the bank has rejected a payout of the batch, import that report first."},
 	payment.ErrNoPayee.Code:        {Message: "No such customer, wallet, account or partner can take this currency."},
