@@ -45,14 +45,14 @@ func walletOf(who, wallet string) []api.Check {
 
 var wallets = slices.Concat(walletOf(payer, "WALLET"), walletOf(payee, "TILL"))
 
-var authWalk = api.Walk{Module: "auth", Health: "/api/auth/health", Checks: []api.Check{
+var authWalk = api.Walk{Module: "auth", Health: "/api/auth/health", Locked: "/api/auth/me", Checks: []api.Check{
 	{Step: api.Step{Say: "read the profile", Method: "GET", Path: "/api/auth/me", As: payer, Keep: "SELF", Member: "user.id"}},
 	{Want: "sub=$SELF", Step: api.Step{Say: "prove the session", Method: "GET", Path: "/api/auth/whoami-strict", As: payer}},
 }}
 
 const payment = `{"fromWalletId":"$WALLET","toWalletId":"$TILL","amountKzt":1,"memo":"smoke test"}`
 
-var moneyWalk = api.Walk{Module: "qpaynet", Health: "/api/qpaynet/health", Checks: append(slices.Clip(wallets), []api.Check{
+var moneyWalk = api.Walk{Module: "qpaynet", Health: "/api/qpaynet/health", Locked: "/api/qpaynet/wallets", Checks: append(slices.Clip(wallets), []api.Check{
 	{Step: api.Step{Say: "transfer", Method: "POST", Path: "/api/qpaynet/transfer", As: payer, Key: "smoke-$RUN",
 		Body: payment, Keep: "TRANSFER", Member: "transactionId"}},
 	{Want: "transactionId=$TRANSFER", Step: api.Step{Say: "repeat it under the same key: nothing moves twice", Method: "POST",
@@ -65,20 +65,20 @@ var moneyWalk = api.Walk{Module: "qpaynet", Health: "/api/qpaynet/health", Check
 }...)}
 
 var chainWalk = api.Walk{Module: "veilnetx-ledger", Health: "/api/veilnetx-ledger/health", Checks: []api.Check{
-	{Step: api.Step{Say: "read the head", Method: "GET", Path: "/api/veilnetx-ledger/chain/head"}},
+	{Step: api.Step{Say: "read the head", Method: "GET", Path: "/api/veilnetx-ledger/chain/head", Keep: "HEIGHT", Member: "height"}},
 	{Want: "valid=true", Step: api.Step{Say: "verify the chain", Method: "GET", Path: "/api/veilnetx-ledger/chain/verify"}},
 	{Fresh: true, Declined: "only staff append entries", Step: api.Step{Say: "append an entry", Method: "POST", Path: "/api/veilnetx-ledger/entries", As: payer,
 		Body: `{"module":"external","kind":"transfer","fromIdentifier":"smoke","amountCents":1}`, Keep: "NOTE", Member: "id"}},
 	{Fresh: true, Want: "integrity=ok", Step: api.Step{Say: "read it", Method: "GET", Path: "/api/veilnetx-ledger/entries/$NOTE", As: payer}},
 }}
 
-var scoreWalk = api.Walk{Module: "ztide", Health: "/api/ztide/health", Checks: []api.Check{
+var scoreWalk = api.Walk{Module: "ztide", Health: "/api/ztide/health", Locked: "/api/ztide/me", Checks: []api.Check{
 	{Unless: wire.ErrPrivate.Code, Step: api.Step{Say: "read the leaderboard", Method: "GET", Path: "/api/ztide/leaderboard?limit=1"}},
 	{Step: api.Step{Say: "read the own score", Method: "GET", Path: "/api/ztide/me", As: payer, Keep: "USER", Member: "userId"}},
 	{Want: "userId=$USER", Unless: wire.ErrPrivate.Code, Step: api.Step{Say: "read it as others do", Method: "GET", Path: "/api/ztide/rank/$USER"}},
 }}
 
-var maskWalk = api.Walk{Module: "qmaskcard", Health: "/api/qmaskcard/health", Checks: append(slices.Clip(wallets), []api.Check{
+var maskWalk = api.Walk{Module: "qmaskcard", Health: "/api/qmaskcard/health", Locked: "/api/qmaskcard/masks", Checks: append(slices.Clip(wallets), []api.Check{
 	{Step: api.Step{Say: "issue a mask for an hour", Method: "POST", Path: "/api/qmaskcard/masks", As: payer,
 		Body: `{"label":"smoke test","kind":"recurring","currency":"KZT","spendLimitCents":100,"ttlHours":1,"walletId":"$WALLET"}`,
 		Keep: "MASK", Member: "id"}},
@@ -91,7 +91,7 @@ var maskWalk = api.Walk{Module: "qmaskcard", Health: "/api/qmaskcard/health", Ch
 
 // The administrator votes: whoever was registered a moment ago has not proved an address.
 var voteWalk = api.Walk{Module: "qchaingov", Health: "/api/qchaingov/health", Checks: []api.Check{
-	{Step: api.Step{Say: "list proposals", Method: "GET", Path: "/api/qchaingov/proposals?limit=1"}},
+	{Step: api.Step{Say: "list proposals", Method: "GET", Path: "/api/qchaingov/proposals?limit=1", Keep: "PROPOSALS", Member: "proposals"}},
 	{Fresh: true, Step: api.Step{Say: "read the profile", Method: "GET", Path: "/api/auth/me", As: admin}},
 	{Fresh: true, Step: api.Step{Say: "propose", Method: "POST", Path: "/api/qchaingov/proposals", As: payer,
 		Body: `{"title":"Smoke test","summary":"Whether votes are counted","body":"This proposal tries the vote and decides nothing."}`,
@@ -103,7 +103,7 @@ var voteWalk = api.Walk{Module: "qchaingov", Health: "/api/qchaingov/health", Ch
 }}
 
 var giftWalk = api.Walk{Module: "qgood", Health: "/api/qgood/health", Checks: slices.Concat([]api.Check{
-	{Step: api.Step{Say: "list campaigns", Method: "GET", Path: "/api/qgood/campaigns?limit=1"}},
+	{Step: api.Step{Say: "list campaigns", Method: "GET", Path: "/api/qgood/campaigns?limit=1", Keep: "CAMPAIGNS", Member: "campaigns"}},
 	{Fresh: true, Step: api.Step{Say: "read the profile", Method: "GET", Path: "/api/auth/me", As: admin}},
 	{Fresh: true, Step: api.Step{Say: "start a campaign", Method: "POST", Path: "/api/qgood/campaigns", As: payee,
 		Body: `{"title":"Smoke test","description":"This campaign tries donations and ends at once.","targetKzt":100000}`,

@@ -15,12 +15,15 @@ type watchCommand struct {
 	Base  []string      `required:"" env:"COFFER_BASE,SMOKE_BASE" placeholder:"URL,..." help:"Base URLs of the servers, such as https://a.bank.example,https://b.bank.example."`
 	Every time.Duration `default:"5s" help:"Time between two requests to a module, at least a second. They count towards the rate limit of reads."`
 	Once  bool          `help:"Send ten requests and print the table. If something is not healthy, print it at once and exit with 1."`
+
+	Modules []string `arg:"" optional:"" name:"module" help:"What to watch, named as for coffer smoke. A module that you name must be present. Default: all."`
 }
 
 // Help says what the times are.
 func (watchCommand) Help() string {
 	return `The modules are ledger, qash, vaultspay, virtuoz, mypayverse and those of AEVION. A server that has none
-of them ends the command with 1.
+of them ends the command with 1. A proxy's own 404 is a fault, so name the modules if your proxy
+passes only some of them on.
 
 The command sends each module a small read that a majority of the cluster confirms, and reports it
 if there is no majority. The times cover the latest 100 responses. They are measured on this machine,
@@ -34,7 +37,7 @@ func (w *watchCommand) Run(ctx context.Context) error {
 		return exit.Usage{Err: errors.New("--every must be at least 1s")}
 	}
 	info, err := os.Stdout.Stat()
-	watch := probe.Watch{Every: w.Every, Out: os.Stdout, Terminal: err == nil && info.Mode()&os.ModeCharDevice != 0}
+	watch := probe.Watch{Modules: w.Modules, Every: w.Every, Out: os.Stdout, Terminal: err == nil && info.Mode()&os.ModeCharDevice != 0}
 	for _, base := range w.Base {
 		watch.Bases = append(watch.Bases, strings.TrimRight(base, "/"))
 	}

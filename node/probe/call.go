@@ -2,7 +2,6 @@ package probe
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,7 +10,6 @@ import (
 	"net/http"
 	"os"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -67,20 +65,6 @@ func get(ctx context.Context, base, path, level string) answer {
 	return send(request)
 }
 
-// isRefusal reports whether the API itself has turned a caller without a credential away.
-func (a *answer) isRefusal() bool {
-	refusals := []int{http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden, http.StatusTooManyRequests}
-	return a.err == nil && slices.Contains(refusals, a.status) && json.Valid(a.body)
-}
-
-// lockFault says what is wrong with the answer to a Walk's Locked; it is empty if nothing is.
-func (a *answer) lockFault() string {
-	if a.isRefusal() {
-		return ""
-	}
-	return cmp.Or(a.fault(""), "answered without asking for a credential")
-}
-
 func send(request *http.Request) (a answer) {
 	began := time.Now()
 	response, err := client.Do(request)
@@ -103,6 +87,8 @@ func (a *answer) fault(want string) string {
 		return a.err.Error()
 	case a.status >= http.StatusMultipleChoices:
 		return fmt.Sprintf("answered %d %s", a.status, http.StatusText(a.status))
+	case a.status != http.StatusNoContent && !json.Valid(a.body):
+		return unlikeCoffer(a.status)
 	case want == "":
 	case !found:
 		return "there is no " + name

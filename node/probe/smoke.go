@@ -114,6 +114,11 @@ func walks() (all []api.Walk) {
 	return all
 }
 
+// isAmong reports whether the names choose a walk, by its module or by its API.
+func isAmong(names []string, t *api.Trial, w *api.Walk) bool {
+	return slices.Contains(names, w.Module) || slices.Contains(names, t.Surface)
+}
+
 // known refuses modules of which no walk is known.
 func known(modules []string) error {
 	var names []string

@@ -45,7 +45,7 @@ func (t *trial) fresh() bool {
 func (t *trial) run(ctx context.Context) error {
 	for i := range t.Walks {
 		w := &t.Walks[i]
-		isNamed := slices.Contains(t.smoke.Modules, w.Module) || slices.Contains(t.smoke.Modules, t.Surface)
+		isNamed := isAmong(t.smoke.Modules, t.Trial, w)
 		if len(t.smoke.Modules) > 0 && !isNamed {
 			continue
 		}
@@ -68,12 +68,12 @@ func (t *trial) greet(ctx context.Context, w *api.Walk, m *Module) (bool, error)
 	if a.err != nil && len(t.report.Modules) == 1 && ctx.Err() == nil {
 		return false, fmt.Errorf("%w: %w", exit.ErrUnreachable, a.err)
 	}
-	locked := answer{status: http.StatusNotFound}
-	if w.Locked != "" && (a.status == http.StatusOK || a.status == http.StatusNotFound) {
+	t.hasHealth = !a.isAbsent()
+	locked := a
+	if w.Locked != "" && (a.status == http.StatusOK || !t.hasHealth) {
 		locked = get(ctx, t.smoke.Base, w.Locked, "stale")
 	}
-	t.hasHealth = a.status != http.StatusNotFound
-	if !t.hasHealth && locked.status == http.StatusNotFound {
+	if !t.hasHealth && locked.isAbsent() {
 		t.smoke.end(m, Absent, "this server does not have the module")
 		return false, nil
 	}
@@ -82,7 +82,7 @@ func (t *trial) greet(ctx context.Context, w *api.Walk, m *Module) (bool, error)
 		return false, nil
 	}
 	refuse := api.Check{Step: api.Step{Say: "refuse a stranger", Method: http.MethodGet, Path: w.Locked}}
-	return w.Locked == "" || t.note(m, refuse, locked, locked.lockFault()), nil
+	return w.Locked == "" || t.note(m, refuse, locked, everydayRouteOf(w).fault(&locked)), nil
 }
 
 // lendCredential keeps the words of a module's line. It reports false if the file has none.
@@ -133,7 +133,7 @@ func (t *trial) walk(ctx context.Context, w *api.Walk, m *Module) error {
 // check makes one step, and reports whether the walk goes on.
 func (t *trial) check(ctx context.Context, m *Module, c api.Check) bool {
 	a := t.ask(ctx, c.Step)
-	if c.Declined != "" && a.status == http.StatusForbidden && a.isRefusal() {
+	if c.Declined != "" && a.isOwn(http.StatusForbidden) {
 		t.smoke.end(m, Partly, c.Declined)
 		return false
 	}
@@ -202,7 +202,7 @@ func (t *trial) leave(ctx context.Context) {
 // judge notes how a step has ended, and keeps what it is to keep.
 func (t *trial) judge(m *Module, c api.Check, a answer) bool {
 	fault := a.fault(t.kept.fill(c.Want, asIs))
-	if code, refused := member(a.body, "error"); refused && code == c.Unless {
+	if c.Unless != "" && a.has("error="+c.Unless) {
 		fault = ""
 	}
 	if c.Keep != "" && fault == "" {

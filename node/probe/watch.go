@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	coffer "coffer/http"
 	"coffer/store/visible"
 )
 
@@ -19,6 +20,7 @@ import (
 // the cluster confirms what is read, so a time is that of a customer's read from here.
 type Watch struct {
 	Bases    []string
+	Modules  []string      // The servers must have these. Without any, all are asked and may be absent.
 	Every    time.Duration // between two rounds
 	Terminal bool          // the table is drawn over the last one
 	Out      io.Writer
@@ -35,7 +37,9 @@ const (
 // health is how a module of a server has answered.
 type health struct {
 	base, module, path string
-	locked, lockFault  string // see api.Walk
+	isNamed            bool
+	everyday           everydayRoute
+	lockFault          string // of the everyday route
 	cause              string // of no answer, in brackets
 	lockAskedAt        time.Time
 	isLockAbsent       bool
@@ -43,14 +47,25 @@ type health struct {
 	times              []time.Duration // of good answers, the latest last
 }
 
-// healthy also holds for a module that a server does not have.
-func (h *health) healthy() bool { return h.state == string(Passed) || h.state == string(Absent) }
+// healthy also holds for a module that a server does not have, unless the operator has named it.
+func (h *health) healthy() bool {
+	return h.state == string(Passed) || h.state == string(Absent) && !h.isNamed
+}
+
+// isFound reports whether the module's paths have got anything but a 404, from Coffer or from another server.
+func (h *health) isFound() bool {
+	return h.state != string(Absent) && h.state != unlikeCoffer(http.StatusNotFound)
+}
 
 var errUnhealthy = errors.New("not everything is healthy")
 
 // Once prints how all modules stand after a few rounds. The first one that finds fault is
 // the last: whoever is silent would be waited for each time.
 func (w *Watch) Once(ctx context.Context) error {
+	err := known(w.Modules)
+	if err != nil {
+		return err
+	}
 	all := w.modules()
 	var fault error
 	for round := 0; round <= onceRounds && fault == nil; round++ {
@@ -85,15 +100,23 @@ func (w *Watch) checkHealthy(all []*health) error {
 // checkPresent fails for a server that has no module at all, as when its URL leads elsewhere.
 func (w *Watch) checkPresent(all []*health) error {
 	for _, base := range w.Bases {
-		if !slices.ContainsFunc(all, func(h *health) bool { return h.base == base && h.state != string(Absent) }) {
-			return fmt.Errorf("%s answers, and has no module of Coffer", base)
+		if slices.ContainsFunc(all, func(h *health) bool { return h.base == base && h.isFound() }) {
+			continue
 		}
+		if len(w.Modules) > 0 {
+			return fmt.Errorf("%s answers, and has none of these modules", base)
+		}
+		return fmt.Errorf("%s answers, and has no module of Coffer", base)
 	}
 	return nil
 }
 
 // Run prints how all modules stand after each round, until the context ends.
 func (w *Watch) Run(ctx context.Context) error {
+	err := known(w.Modules)
+	if err != nil {
+		return err
+	}
 	ticker := time.NewTicker(w.Every)
 	defer ticker.Stop()
 	all := w.modules()
@@ -120,8 +143,13 @@ func (w *Watch) Run(ctx context.Context) error {
 
 func (w *Watch) modules() (all []*health) {
 	for _, base := range w.Bases {
-		for _, walk := range walks() {
-			all = append(all, &health{base: base, module: walk.Module, path: walk.Health, locked: walk.Locked})
+		for _, t := range coffer.Trials {
+			for _, walk := range t.Walks {
+				isNamed := isAmong(w.Modules, &t, &walk)
+				if isNamed || len(w.Modules) == 0 {
+					all = append(all, &health{base: base, module: walk.Module, path: walk.Health, isNamed: isNamed, everyday: everydayRouteOf(&walk)})
+				}
+			}
 		}
 	}
 	return all
@@ -165,7 +193,7 @@ func (h *health) ask(ctx context.Context) (silent string) {
 		return h.state
 	}
 	h.state = a.health()
-	if h.locked != "" && h.healthy() {
+	if h.state == string(Passed) || h.state == string(Absent) {
 		h.tryLock(ctx)
 	}
 	if connected && a.status == http.StatusOK { // the first answer had to open the connection
@@ -177,10 +205,10 @@ func (h *health) ask(ctx context.Context) (silent string) {
 // tryLock lets a path of everyday use decide on the state, if its health has found no fault.
 func (h *health) tryLock(ctx context.Context) {
 	if time.Since(h.lockAskedAt) >= lockInterval {
-		a := h.get(ctx, h.locked, "stale")
+		a := h.get(ctx, h.everyday.path, "stale")
 		h.lockAskedAt = time.Now()
-		h.isLockAbsent = a.status == http.StatusNotFound
-		h.lockFault = a.lockFault()
+		h.isLockAbsent = a.isAbsent()
+		h.lockFault = h.everyday.fault(&a)
 	}
 	if h.state != string(Absent) || !h.isLockAbsent {
 		h.state = cmp.Or(h.lockFault, string(Passed))
@@ -198,25 +226,32 @@ func (a *answer) healthFault() string {
 	if a.err == nil && a.health() == string(Passed) {
 		return ""
 	}
+	if a.err == nil && a.health() == unlikeCoffer(a.status) {
+		return a.health()
+	}
 	return a.fault("status=ok")
 }
 
 // health is what an answer says of a module, or the code of a refusal.
 func (a *answer) health() string {
-	if a.status == http.StatusNotFound {
+	if a.isAbsent() {
 		return string(Absent)
 	}
 	status, hasStatus := member(a.body, "status")
-	_, isPing := member(a.body, "data.message") // VaultsPay's contract has no status.
+	hasTime := a.has("time") || a.has("timestamp")
+	isPing := a.has("data.message") // VaultsPay's contract has no status.
 	switch {
-	case a.status != http.StatusOK:
-	case hasStatus:
+	case a.status == http.StatusOK && hasStatus && hasTime:
 		return status
-	case isPing:
+	case a.status == http.StatusOK && isPing:
 		return string(Passed)
+	case a.status == http.StatusOK, a.status == http.StatusNotFound:
+		return unlikeCoffer(a.status)
 	}
 	for _, name := range []string{"error.code", "error", "message", "code"} {
-		if text, said := member(a.body, name); said {
+		text, said := member(a.body, name)
+		soundsHealthy := text == string(Passed) || text == string(Absent)
+		if said && !soundsHealthy {
 			return text
 		}
 	}
