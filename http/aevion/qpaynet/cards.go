@@ -49,6 +49,10 @@ func (a *Area) cardEvent(c *api.Call, _ api.Empty) (eventResponse, error) {
 	case errors.Is(err, stripe.ErrAmount):
 		a.Logger.Error("an event of stripe is not booked", "event", event.ID, "err", err)
 		return eventResponse{Received: true, Reason: stripe.Inexpressible}, nil
+	case errors.Is(err, stripe.ErrUnreadable):
+		// The contract has no other code for this, and a refusal makes Stripe send the event again.
+		a.Logger.Error("an event of stripe is not booked", "err", err)
+		return eventResponse{}, &api.Problem{Kind: fsm.Invalid, Code: codeSignature, Cause: err}
 	case err != nil:
 		return eventResponse{}, &api.Problem{Kind: fsm.Invalid, Code: codeSignature, Cause: err}
 	}

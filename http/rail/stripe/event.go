@@ -26,6 +26,8 @@ type Event struct {
 var (
 	ErrUnsigned  = errors.New("the event is not signed")
 	ErrSignature = errors.New("the signature of the event does not hold")
+	// ErrUnreadable is for an event whose signature holds.
+	ErrUnreadable = errors.New("the event is well signed, but its API version or payload style cannot be read")
 )
 
 // Read checks the signature over the bytes of an event, at most 300 seconds old, and
@@ -36,19 +38,38 @@ func (r *Rail) Read(body []byte, signature string) (Event, error) {
 	}
 	why := ErrSignature
 	for _, secret := range r.signing {
-		// The version of an event is that of the account; what is read here is in all.
-		e, err := webhook.ConstructEventWithOptions(body, signature, secret, webhook.ConstructEventOptions{IgnoreAPIVersionMismatch: true, Tolerance: r.guard.tolerance()})
+		err := webhook.ValidatePayloadWithTolerance(body, signature, secret, r.guard.tolerance())
 		if err == nil {
-			return r.believe(&e, body)
+			return r.readSigned(body)
 		}
 		why = fmt.Errorf("%w: %w", ErrSignature, err)
 	}
 	return Event{}, why
 }
 
+// readSigned reads an event of any API version. It decodes only the members that count, because others have changed
+// their type: before the version 2017-05-25, request was a string.
+func (r *Rail) readSigned(body []byte) (Event, error) {
+	var e struct {
+		Object  string            `json:"object"`
+		ID      string            `json:"id"`
+		Type    stripe.EventType  `json:"type"`
+		Created int64             `json:"created"`
+		Data    *stripe.EventData `json:"data"`
+	}
+	err := json.Unmarshal(body, &e)
+	if err != nil {
+		return Event{}, fmt.Errorf("%w: %w", ErrUnreadable, err)
+	}
+	if e.Object != "event" {
+		return Event{}, fmt.Errorf("%w: %s is no snapshot event", ErrUnreadable, e.ID)
+	}
+	return r.believe(&stripe.Event{ID: e.ID, Type: e.Type, Created: e.Created, Data: e.Data}, body)
+}
+
 func (r *Rail) believe(e *stripe.Event, body []byte) (Event, error) {
 	if e.Data == nil {
-		return Event{}, fmt.Errorf("%w: event %s has no data", ErrSignature, e.ID)
+		return Event{}, fmt.Errorf("%w: event %s has no data", ErrUnreadable, e.ID)
 	}
 	if err := r.ended(ForEvents, r.checkMode(inTestMode(body) || inTestMode(e.Data.Raw))); err != nil {
 		return Event{ID: e.ID}, err
@@ -108,7 +129,7 @@ func (r *Rail) translate(e *stripe.Event, u *units) (Event, error) {
 		}
 	}
 	if err != nil {
-		return Event{}, fmt.Errorf("%w: event %s cannot be read: %w", ErrSignature, e.ID, err)
+		return Event{}, fmt.Errorf("%w: event %s: %w", ErrUnreadable, e.ID, err)
 	}
 	return event, nil
 }

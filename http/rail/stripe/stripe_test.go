@@ -137,3 +137,22 @@ func TestWhatAnEventSays(t *testing.T) {
 		}
 	}
 }
+
+func TestAWellSignedEventIsNotCalledForged(t *testing.T) {
+	const old = `{"object":"event","id":"evt_1","api_version":"2016-07-06","request":"req_1","type":"payment_intent.succeeded",
+		"data":{"object":{"id":"pi_1","amount_received":500,"currency":"kzt","metadata":{"checkout":"chk_1"}}}}`
+	r := rail(t, "")
+	read := func(body string) (stripe.Event, error) {
+		return r.Read([]byte(body), double.Sign([]byte(body), "whsec_new", time.Now()))
+	}
+	e, err := read(old)
+	if err != nil || e.Received == nil || e.Received.Amount != 500 {
+		t.Errorf("an event of an old version is %+v, %v", e, err)
+	}
+	for _, body := range []string{"{", `{"object":"v2.core.event"}`, `{"object":"event"}`, strings.Replace(old, "500", "[]", 1)} {
+		_, err = read(body)
+		if !errors.Is(err, stripe.ErrUnreadable) {
+			t.Errorf("%s gives %v", body, err)
+		}
+	}
+}
