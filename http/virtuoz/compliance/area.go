@@ -56,7 +56,7 @@ func New(s api.Services) []api.Area {
 		}),
 		api.Get("/compliance/travel-rule/recent", a.transfers, api.Spec{Summary: "List the latest Travel Rule exchanges", Permission: rbac.ReadCompliance}),
 		api.Get("/compliance/travel-rule/{transfer_id}/ivms101", a.exportTransfer, api.Spec{
-			Summary: "Export the parties of a transfer as IVMS101.2023", Permission: rbac.ReadCompliance, Media: []string{mediaJSON},
+			Summary: "Export the parties of a transfer as IVMS101", Permission: rbac.ReadCompliance, Media: []string{mediaJSON},
 			Rejections: fsm.Rejections{compliance.ErrNoTransfer}, NotFound: compliance.ErrNoTransfer, Codes: []string{codeIncomplete},
 		}),
 	)}

@@ -30,6 +30,7 @@ type dossier struct {
 
 	filing regulatory.Filing
 	listed []regulatory.Transaction
+	others map[store.ID]otherParty
 	zone   *time.Location
 	reader fsm.Reader
 }
@@ -38,15 +39,18 @@ func (a area) openDossier(v *store.View, r regulatory.Report, now store.Time) (*
 	people := a.Personal.In(v)
 	d := &dossier{Frozen: r.Frozen != nil, filing: r.Filing, reader: a.Reader}
 	e := r.Frozen
+	var named reported
 	if d.Frozen {
 		// A later report must not change this one's export.
 		r.Status = regulatory.Filed
 		r.SupersededBy = ""
-		d.Subject = personal.Value[*identified.Subject](people, r.Filing.Identity)
+		named = personal.Value[reported](people, r.Filing.Identity)
 	} else {
 		e = compliance.EvidenceOf(v, &r.Filing)
-		d.Subject = identified.Of(v, a.Personal, r.Filing.Subject, now)
+		named = a.reportedIn(v, &r.Filing, now)
 	}
+	d.Subject = named.Subject
+	d.others = named.Counterparties
 	d.Report = ShowReport(r, people.Text, now)
 	d.Height = e.Height
 	d.listed = e.Listed
@@ -65,6 +69,8 @@ type evidence struct {
 	Currency  string   `json:"currency"`
 	CreatedAt api.Time `json:"created_at"`
 	Entry     *entry   `json:"entry"` // nil if no money has moved
+
+	Counterparty otherParty `json:"counterparty,omitzero"`
 }
 
 // entry is what the chain holds of a transaction.
@@ -141,6 +147,7 @@ func (d *dossier) readListed(v *store.View) (all []evidence) {
 		shown := evidence{
 			ID: string(t.ID), Type: t.Type, Status: t.Status, User: wire.Text(t.User),
 			Amount: wire.Format(ledger.Amount(t.Amount), t.Currency), Currency: t.Currency, CreatedAt: api.Time(t.CreatedAt),
+			Counterparty: d.others[t.ID],
 		}
 		if t.Height != 0 {
 			shown.Entry = d.entryOf(v, new(ledger.FactAt(v, t.Height-1)))

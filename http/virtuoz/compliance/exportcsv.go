@@ -11,7 +11,7 @@ import (
 )
 
 // csvColumns are those of one table for all rows. The first says what a row is: a field of the report or of its
-// subject, a transaction, one of its postings, or a total.
+// subject, a transaction, one of its postings, a field of its counterparty, or a total.
 var csvColumns = []string{
 	"record", "field", "value", "tx_id", "type", "status", "user_id", "created_at", "date", "height", "entry_id", "entry_hash",
 	"account", "side", "amount", "currency",
@@ -34,6 +34,7 @@ func (d *dossier) writeCSV(ctx context.Context, out io.Writer) error {
 	err := d.each(ctx, func(part []evidence) error {
 		for i := range part {
 			rows = append(rows, part[i].rows()...)
+			rows = append(rows, part[i].counterpartyRows()...)
 			err := sums.add(part[i].Entry)
 			if err != nil {
 				return err
@@ -116,6 +117,20 @@ func (t *evidence) rows() [][]string {
 	rows := [][]string{csvRow("transaction", cells...)}
 	for _, p := range e.Postings {
 		rows = append(rows, csvRow("posting", "tx_id", t.ID, "date", e.Date, "account", p.Account, "side", p.Side, "amount", p.Amount, "currency", p.Currency))
+	}
+	return rows
+}
+
+func (t *evidence) counterpartyRows() (rows [][]string) {
+	p := &t.Counterparty
+	fields := []string{
+		"role", p.Role, "user_id", string(p.User), "name", p.Name, "account", p.Account, "institution", p.Institution,
+		"address", p.Address, "country", p.Country, "network", p.Network, "txid", p.TxID,
+	}
+	for field := range slices.Chunk(fields, 2) {
+		if field[1] != "" {
+			rows = append(rows, csvRow("counterparty", "tx_id", t.ID, "field", field[0], "value", field[1]))
+		}
 	}
 	return rows
 }

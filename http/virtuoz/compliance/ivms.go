@@ -159,11 +159,12 @@ func (p *parties) message(own settings.VASP) (m ivms101.Message, missing []strin
 	return m, missing
 }
 
-type transferPath struct {
+type messageRequest struct {
 	Transfer store.ID `path:"transfer_id" validate:"id"`
+	Edition  string   `query:"edition" validate:"omitempty,oneof=2020 2023" doc:"2023 by default"`
 }
 
-func (a area) exportTransfer(c *api.Call, in transferPath) (api.Download, error) {
+func (a area) exportTransfer(c *api.Call, in messageRequest) (api.Download, error) {
 	var m ivms101.Message
 	var missing []string
 	err := c.Read(func(v *store.View) error {
@@ -173,6 +174,10 @@ func (a area) exportTransfer(c *api.Call, in transferPath) (api.Download, error)
 		}
 		p := partiesOf(v, a.Personal.In(v), &t)
 		m, missing = p.message(settings.OwnVASP.Of(v))
+		paid := PaidAddress(v, &t)
+		if paid != "" {
+			m.Beneficiary.Accounts = []string{paid}
+		}
 		return nil
 	})
 	if err != nil {
@@ -182,7 +187,11 @@ func (a area) exportTransfer(c *api.Call, in transferPath) (api.Download, error)
 		return api.Download{}, &api.Problem{Kind: fsm.Invalid, Code: codeIncomplete, Fields: []api.Field{{Name: "missing", Value: missing}}}
 	}
 	c.SetHeader("Cache-Control", "no-store")
-	body, err := binding.AppendJSON(nil, m.Payload())
+	var payload any = m.Payload()
+	if in.Edition == "2020" {
+		payload = m.Payload2020()
+	}
+	body, err := binding.AppendJSON(nil, payload)
 	return api.Download{Content: api.Content{Media: mediaJSON, Body: body}, Name: string(in.Transfer) + ".json"}, err
 }
 

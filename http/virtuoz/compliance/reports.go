@@ -4,7 +4,7 @@ import (
 	"coffer/fsm/product/compliance"
 	"coffer/fsm/regulatory"
 	"coffer/http/api"
-	"coffer/http/screening/identified"
+	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )
@@ -77,8 +77,15 @@ func (a area) addReport(c *api.Call, in reportRequest) (Report, error) {
 		Subject: in.Subject, Transactions: in.Transactions, DetectedAt: in.DetectedAt.Store(),
 		PeriodFrom: in.PeriodFrom, PeriodTo: in.PeriodTo, Reference: key.Seal(in.Reference), Supersedes: in.Supersedes,
 	}
-	if filing.Filed && filing.Subject != "" {
-		filing.Identity, err = identified.Seal(c, a.Personal, filing.Subject)
+	if filing.Filed {
+		err = c.Read(func(v *store.View) error {
+			named := a.reportedIn(v, &filing, store.TimeOf(c.Time()))
+			namesAnybody := named.Subject != nil || len(named.Counterparties) > 0
+			if namesAnybody && store.VersionOf(v) >= 4 {
+				filing.Identity = personal.SealValue(key, named)
+			}
+			return nil
+		})
 		if err != nil {
 			return Report{}, err
 		}

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/product/compliance"
+	"coffer/http/api"
 	"coffer/http/console"
 	complianceapi "coffer/http/virtuoz/compliance"
 	"coffer/store"
@@ -19,8 +20,16 @@ func travelPages() []console.Page {
 	return []console.Page{
 		{Path: "/travel-rule", Title: "Travel Rule", Menu: console.Money, Roles: roles, Show: showTransfers},
 		{Path: "/travel-rule/{id}", Title: "Transfer", Under: "/travel-rule", Roles: roles, Show: showTransfer},
-		{Path: "/travel-rule/{id}/{file}", Under: "/travel-rule", Roles: roles, Serve: download("/compliance/travel-rule/%v/%v")},
+		{Path: "/travel-rule/{id}/{file}", Under: "/travel-rule", Roles: roles, Serve: downloadMessage},
 	}
+}
+
+func downloadMessage(v *console.Visit) (api.Responder, error) {
+	pattern := "/compliance/travel-rule/%v/%v"
+	if v.Param("edition") == "2020" {
+		pattern += "?edition=2020"
+	}
+	return download(pattern)(v)
 }
 
 func travelQueue() console.Queue {
@@ -92,18 +101,25 @@ func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
 	if t.Stated != nil {
 		c.Facts = append(c.Facts, console.F("Our customer, as the other side names them", *t.Stated))
 	}
-	export := console.Link(path("travel-rule", row.ID, "ivms101"), "Download")
+	file := path("travel-rule", row.ID, "ivms101")
+	export := console.Dotted([]console.HTML{console.Link(file, "Download"), console.Link(file+"?edition=2020", "Edition of 2020")})
 	if missing := complianceapi.MissingForIVMS101(v.View, v.People, &row); len(missing) > 0 {
 		export = console.Text("Needs %v", strings.Join(missing, ", "))
 	}
 	c.Facts = append(c.Facts, console.F("IVMS101", export))
-	if t.To != nil {
-		c.Facts = append(c.Facts, console.F("Address paid", console.Mono(*t.To)))
+	paid := complianceapi.PaidAddress(v.View, &row)
+	if paid != "" {
+		c.Facts = append(c.Facts, console.F("Address paid", console.Mono(paid)))
 	}
 	if row.USD != asset.Unrated {
 		c.Facts = append(c.Facts, console.F("Value", console.Sum(row.USD, "USD")))
 	}
 	c.Check(t.Originator == nil || t.Beneficiary == nil, "It needs name and account of both sides to be accepted", "Both sides are named")
+	namesAnother := t.To != nil && t.Beneficiary != nil && !sameOnChain(t.Beneficiary.Account, paid)
+	c.Check(namesAnother, "The beneficiary’s account is not the address paid. IVMS101 has the address paid", "")
+	from := given(t.Originator)
+	losesAddress := t.To != nil && from.Address != nil && (from.Town == "" || from.Country == "")
+	c.Check(losesAddress, "IVMS101 leaves out the originator’s postal address until it has a town and a country", "")
 	c.Acts = offer(v, rbac.WriteCompliance, transferActs(&t)...)
 }
 

@@ -1,5 +1,5 @@
-// Package ivms101 reads and writes the interVASP Messaging Standard as JSON. It writes the edition of 2023, and reads
-// that and the one of 2020, whose members have other names, in any capitalization.
+// Package ivms101 reads and writes the interVASP Messaging Standard as JSON. It knows the edition of 2023 and
+// the one of 2020, whose members have other names. It reads them in any capitalization.
 package ivms101
 
 import (
