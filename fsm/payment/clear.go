@@ -109,7 +109,7 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 			"capital": {
 				Act:     "book {line:ID} as the company’s own capital",
 				Button:  "Book {sum} as capital",
-				Warning: "Neither the result nor what customers are owed changes.",
+				Warning: "A debit is a drawing. Beyond the company’s own money it takes what customers are owed, so check Safeguarding first.",
 			},
 			"dismiss": {
 				Title:   "Dismissal of a bank line",

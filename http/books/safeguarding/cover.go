@@ -21,6 +21,8 @@ type Cover struct {
 	OnChain ledger.Amount `json:"onChain"`
 	// InDollars is how much of Qash's USDC is covered by dollars at the bank that are owed to nobody.
 	InDollars ledger.Amount `json:"inDollars"`
+	// ByHand is what only the word of staff covers, until its statement line comes or is overdue.
+	ByHand ledger.Amount `json:"byHand"`
 	// Uncovered is what nothing stands behind, apart from what an Item has as its shortfall.
 	Uncovered ledger.Amount `json:"uncovered"`
 }
@@ -43,6 +45,7 @@ type balance struct {
 	owed ledger.Amount
 	// held trusts what staff have confirmed. proven does so only until the statement line is overdue.
 	held, proven ledger.Amount
+	byHand       ledger.Amount // of proven, what is needed and has no line yet
 	inDollars    ledger.Amount
 	// isAtBank says that the bank has stated a balance or a line for it, so that a lack is a shortfall.
 	isAtBank bool
@@ -78,6 +81,8 @@ func (all surveys) balances(s *survey) (map[string]*balance, error) {
 		b.proven = b.held
 		if stated == 0 {
 			b.proven = max(b.held-max(f.overdue, 0), 0)
+			withLines := max(b.proven-max(f.confirmed, 0), 0)
+			b.byHand = max(min(b.owed, b.proven)-withLines, 0)
 		}
 		balances[currency] = b
 	}
@@ -99,7 +104,7 @@ func backWithDollars(tokens, cents *balance) {
 	}
 }
 
-// covers lists the currencies of the payment APIs that a blockchain or dollars cover, or that lack cover.
+// covers lists the currencies of the payment APIs that a blockchain, dollars or the word of staff cover, or that lack cover.
 func (all surveys) covers() (covers []Cover, err error) {
 	if !all.needsCover || all.account.ledger != nil {
 		return nil, nil
@@ -114,9 +119,9 @@ func (all surveys) covers() (covers []Cover, err error) {
 	}
 	for _, currency := range slices.Sorted(maps.Keys(balances)) {
 		f, b := s.of(currency), balances[currency]
-		c := Cover{API: all.account.name(), Currency: currency, OnChain: f.onChain, InDollars: b.inDollars, Uncovered: b.uncovered()}
+		c := Cover{API: all.account.name(), Currency: currency, OnChain: f.onChain, InDollars: b.inDollars, ByHand: b.byHand, Uncovered: b.uncovered()}
 		c.Owed = s.sum(max(s.sum(f.owed, f.onChain, -f.elsewhere), 0), f.unclaimed)
-		if c.Owed > 0 && (c.OnChain > 0 || c.InDollars > 0 || c.Uncovered > 0) {
+		if c.Owed > 0 && (c.OnChain > 0 || c.InDollars > 0 || c.ByHand > 0 || c.Uncovered > 0) {
 			covers = append(covers, c)
 		}
 	}

@@ -78,6 +78,7 @@ func TestAConfirmedDepositCoversItselfForSevenDays(t *testing.T) {
 	p.Book(payment.Funded, 900, "typed")
 	d.on(8)
 	d.Set("COFFER_SANDBOX", "0") // The books learn the time from a command.
+	d.Equal(d.report(1).Cover, []safeguarding.Cover{{API: "qash", Currency: "COP", Owed: 900, ByHand: 900}})
 	d.Equal(d.causes(), "")
 	d.on(9)
 	d.Set("COFFER_SANDBOX", "0")

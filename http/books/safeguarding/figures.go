@@ -79,6 +79,7 @@ type figures struct {
 	explained   ledger.Amount                // the bank's balance according to the books and the lines
 	assumed     map[ledger.Day]ledger.Amount // what is added to that until a statement closes the day
 	overdue     ledger.Amount                // of that, what staff have confirmed and the bank should have stated by now
+	confirmed   ledger.Amount                // and what it may still state
 	earlyDebits []Entry                      // of payments that the books have recorded on a later day
 	paidOut     ledger.Amount                // the payouts among those
 	unclaimed   ledger.Amount                // credits that wait, and so are somebody else's money

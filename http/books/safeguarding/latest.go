@@ -18,8 +18,8 @@ type LatestItem struct {
 	Day ledger.Day
 	// StatedLater means that a statement closes after the day that was asked for.
 	StatedLater bool
-	// Uncovered is that of the currency's Cover.
-	Uncovered ledger.Amount
+	// Cover is zero for a currency that needs none beside the bank's.
+	Cover Cover
 }
 
 // Standing is the former name of LatestItem.
@@ -64,13 +64,13 @@ func (c *Comparison) latestItemsOf(a *account, until ledger.Day) (all []LatestIt
 	}
 	slices.Sort(days)
 	surveys := c.surveysOf(a)
-	uncovered := map[string]ledger.Amount{}
+	coverOf := map[string]Cover{}
 	covers, err := surveys.covers()
 	if err != nil {
 		return nil, err
 	}
 	for _, cover := range covers {
-		uncovered[cover.Currency] = cover.Uncovered
+		coverOf[cover.Currency] = cover
 	}
 	for _, day := range slices.Compact(days) {
 		items, err := surveys.items(day)
@@ -79,7 +79,7 @@ func (c *Comparison) latestItemsOf(a *account, until ledger.Day) (all []LatestIt
 		}
 		for _, item := range items {
 			if dayOfCurrency(item.Currency) == day {
-				all = append(all, LatestItem{Item: item, Day: day, StatedLater: lastDays[item.Currency] > until, Uncovered: uncovered[item.Currency]})
+				all = append(all, LatestItem{Item: item, Day: day, StatedLater: lastDays[item.Currency] > until, Cover: coverOf[item.Currency]})
 			}
 		}
 	}

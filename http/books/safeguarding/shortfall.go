@@ -170,6 +170,8 @@ func (s *survey) noteForShortfall(currency string, e Entry) {
 		}
 		if e.Kind == Overdue {
 			f.overdue = s.sum(f.overdue, -e.Amount)
+		} else if !lineWaits {
+			f.confirmed = s.sum(f.confirmed, -e.Amount)
 		}
 	default:
 	}

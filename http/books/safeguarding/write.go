@@ -74,11 +74,11 @@ func (r Report) addFigures(table *visible.Table) {
 
 func (r Report) addCover(table *visible.Table) {
 	if len(r.Cover) > 0 {
-		table.Printf("\nNow, in currencies without a balance from a bank\n\nAPI\tCURRENCY\tOWED\tON CHAIN\tIN DOLLARS\tUNCOVERED\n")
+		table.Printf("\nNow, in currencies without a balance from a bank\n\nAPI\tCURRENCY\tOWED\tON CHAIN\tIN DOLLARS\tBY HAND\tUNCOVERED\n")
 	}
 	for _, c := range r.Cover {
 		format := func(amount ledger.Amount) string { return money.Format(amount, c.Currency) }
-		table.Row(c.API, c.Currency, format(c.Owed), format(c.OnChain), format(c.InDollars), format(c.Uncovered))
+		table.Row(c.API, c.Currency, format(c.Owed), format(c.OnChain), format(c.InDollars), format(c.ByHand), format(c.Uncovered))
 	}
 }
 
@@ -87,6 +87,9 @@ func (r Report) addRemarks(table *visible.Table) {
 	for _, i := range r.Items {
 		if i.IsShort() {
 			table.Printf("\nThe bank now holds %s %s less than %s owes.\n", money.Format(*i.ShortfallNow, i.Currency), i.Currency, i.API)
+		}
+		if i.IsShort() && i.IsHeldInDollars() {
+			table.Printf("Pay in as many dollars, because they cover it.\n")
 		}
 	}
 	for _, c := range r.Cover {

@@ -102,9 +102,9 @@ func bankResult(s *safeguarding.LatestItem) console.HTML {
 		return console.Fail("Now short by " + console.Sum(*s.ShortfallNow, s.Currency))
 	case s.Differs():
 		return console.Fail("Differs by " + console.Sum(*s.Difference, s.Currency))
-	case s.Uncovered > 0:
-		return console.Fail("Nothing covers " + console.Sum(s.Uncovered, s.Currency))
-	case s.IsHeldInDollars():
+	case s.Cover.Uncovered > 0:
+		return console.Fail("Nothing covers " + console.Sum(s.Cover.Uncovered, s.Currency))
+	case s.IsHeldInDollars() && s.Cover.ByHand == 0:
 		return "Covered"
 	case s.Bank == nil:
 		return console.Quiet("No statement yet")
@@ -114,10 +114,11 @@ func bankResult(s *safeguarding.LatestItem) console.HTML {
 	return "Covered"
 }
 
-// bankNotices is one notice about the first account that is short and the first that differs, or none.
+// bankNotices is one notice about the first account that is short, the first that differs and the first without cover, or none.
 func bankNotices(all []safeguarding.LatestItem) []console.Block {
 	short := slices.IndexFunc(all, func(s safeguarding.LatestItem) bool { return s.IsShort() })
 	differing := slices.IndexFunc(all, func(s safeguarding.LatestItem) bool { return s.Differs() })
+	uncovered := slices.IndexFunc(all, func(s safeguarding.LatestItem) bool { return s.Cover.Uncovered > 0 })
 	var title string
 	switch {
 	case short >= 0 && differing >= 0:
@@ -126,11 +127,13 @@ func bankNotices(all []safeguarding.LatestItem) []console.Block {
 		title = "A bank holds less than is owed"
 	case differing >= 0:
 		title = "A bank's balance differs from the books"
+	case uncovered >= 0:
+		title = "Some of what is owed has no cover"
 	default:
 		return nil
 	}
 	var links []console.HTML
-	for _, i := range slices.Compact([]int{short, differing}) {
+	for _, i := range slices.Compact([]int{short, differing, uncovered}) {
 		if i >= 0 {
 			links = append(links, console.Link(safeguardingPath(all[i].Day), "See the figures of "+accountLabel(&all[i].Item)))
 		}

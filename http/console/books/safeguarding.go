@@ -108,14 +108,16 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 
 func coverTable(covers []safeguarding.Cover) console.Block {
 	table := console.Table{Columns: []console.Column{
-		console.Main("API"), console.Numeric("Owed"), console.Numeric("On a blockchain"), console.Numeric("Held as dollars"), console.Numeric("Uncovered"),
+		console.Main("API"), console.Numeric("Owed"), console.Numeric("On a blockchain"), console.Numeric("Held as dollars"),
+		console.Numeric("Only confirmed by staff"), console.Numeric("Uncovered, besides a shortfall"),
 	}}
 	for _, c := range covers {
 		uncovered := console.Quiet("None")
 		if c.Uncovered > 0 {
 			uncovered = console.Fail(console.Amount(c.Uncovered, c.Currency))
 		}
-		table.Add(strings.ToUpper(c.API), console.Amount(c.Owed, c.Currency), console.Amount(c.OnChain, c.Currency), console.Amount(c.InDollars, c.Currency), uncovered)
+		table.Add(strings.ToUpper(c.API), console.Amount(c.Owed, c.Currency), console.Amount(c.OnChain, c.Currency), console.Amount(c.InDollars, c.Currency),
+			console.Amount(c.ByHand, c.Currency), uncovered)
 	}
 	return console.Titled("Now, in currencies without a balance from a bank", table)
 }
