@@ -104,7 +104,7 @@ func bankResult(s *safeguarding.LatestItem) console.HTML {
 		return console.Fail("Differs by " + console.Sum(*s.Difference, s.Currency))
 	case s.Cover.Uncovered > 0:
 		return console.Fail("Nothing covers " + console.Sum(s.Cover.Uncovered, s.Currency))
-	case s.IsHeldInDollars() && s.Cover.ByHand == 0:
+	case s.Bank == nil && s.Cover.InDollars > 0 && s.Cover.ByHand == 0:
 		return "Covered"
 	case s.Bank == nil:
 		return console.Quiet("No statement yet")
