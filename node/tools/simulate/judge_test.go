@@ -36,7 +36,10 @@ func (t *tenant) judgeAgreement() {
 		if err == nil && t.isAllBooked(waiting) {
 			err = t.compareBalances()
 		}
-		isAboutTenant := func(a admin.Alarm) bool { return a.Kind == "safeguarding" && strings.Contains(a.Node, t.name) }
+		isAboutTenant := func(a admin.Alarm) bool {
+			tellsOfTheBank := a.Kind == "safeguarding" && !strings.HasPrefix(a.Reason, "uncovered")
+			return tellsOfTheBank && strings.Contains(a.Node, t.name)
+		}
 		if err != nil && slices.ContainsFunc(t.alarms(), isAboutTenant) {
 			return nil
 		}
