@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/settings"
@@ -58,4 +59,18 @@ func (n *Node) beginEpoch(ctx context.Context) error {
 	}
 	n.logger.Warn("a new epoch has begun", "epoch", epoch, "reason", reason, "removed", gone)
 	return nil
+}
+
+// isEpochRecorded reports whether beginEpoch has nothing left to do. Customers' writes wait for that,
+// so that none comes before the precautions and the events of a restore.
+func (n *Node) isEpochRecorded() bool {
+	if n.epochKnown.Load() {
+		return true
+	}
+	v := n.db.Latest()
+	defer v.Close()
+	epoch := v.Applied().Epoch
+	recorded := epoch <= snapshot.FirstEpoch || slices.ContainsFunc(fsm.Epochs(v), func(e fsm.EpochBegun) bool { return e.Epoch == epoch })
+	n.epochKnown.Store(recorded)
+	return recorded
 }

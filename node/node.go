@@ -86,6 +86,7 @@ type Node struct {
 	reloadables []*reloadable
 	hangups     chan os.Signal
 
+	epochKnown  atomic.Bool      // see isEpochRecorded
 	prepared    atomic.Bool      // this leader has founded the ledger and applied its environment
 	founded     atomic.Bool      // the cluster has its name
 	untold      [3]atomic.Uint64 // events of which subscribers have not heard yet, by lane
