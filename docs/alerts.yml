@@ -409,6 +409,20 @@ groups:
         annotations:
           summary: The offsite store of {{ $labels.job }} has writes that a recovery has left out.
           action: Run coffer alarm list, and compare the books as docs/operate/recovery.md says.
+      - alert: CofferWebhookLost
+        expr: max by (job) (coffer_alarm{type="webhook_lost"}) > 0
+        labels:
+          severity: ticket
+        annotations:
+          summary: A subscriber of {{ $labels.job }} has missed a webhook.
+          action: Run coffer alarm list, and tell the subscriber.
+      - alert: CofferWebhookFailing
+        expr: max by (job) (coffer_alarm{type="webhook_failing"}) > 0
+        labels:
+          severity: ticket
+        annotations:
+          summary: A ledger's webhook on {{ $labels.job }} keeps failing.
+          action: Run coffer alarm list, and have the builder mend the receiver.
       - alert: CofferVoterMissing
         expr: max by (job) (coffer_alarm{type="voter_missing"}) > 0
         for: 5m

@@ -17,6 +17,9 @@ const Repaired = "repaired"
 // Unrecovered is the kind of the alarm about writes that the offsite store has, and that a recovery has left out.
 const Unrecovered = "unrecovered"
 
+// WebhookLost is the kind of the alarm about a tenant with a webhook that was given up, or was never queued.
+const WebhookLost = "webhook_lost"
+
 // AlarmVersion is the state-machine version from which RaiseAlarm takes a kind.
 func AlarmVersion(kind string) uint32 {
 	switch {
@@ -26,7 +29,7 @@ func AlarmVersion(kind string) uint32 {
 		return 3
 	case kind == Expiring, kind == RestartBlocked, kind == NotSigning:
 		return 4
-	case kind == Repaired, kind == Unrecovered:
+	case kind == Repaired, kind == Unrecovered, kind == WebhookLost:
 		return 5
 	}
 	return 0

@@ -49,7 +49,8 @@ const ArchiveUnreadable = "archive_unreadable"
 
 // freezing tells of each kind of alarm whether it stops business writes.
 var freezing = map[string]bool{Diverged: true, NoSpace: true, ClockSkew: false, RolledBack: false, ActsAlone: false, Safeguarding: false, ArchiveUnreadable: false,
-	OffsiteBehind: false, OffsiteDamaged: false, Superseded: true, Expiring: false, RestartBlocked: false, NotSigning: false, Repaired: false, Unrecovered: false}
+	OffsiteBehind: false, OffsiteDamaged: false, Superseded: true, Expiring: false, RestartBlocked: false, NotSigning: false, Repaired: false, Unrecovered: false,
+	WebhookLost: false}
 
 var (
 	clusters = store.NewTable("system.cluster", func(*Cluster) store.ID { return "cluster" })

@@ -12,7 +12,7 @@ import (
 // callingTasks name the leader's work that consists of calls to others. The gate would refuse each
 // call, so a rehearsal leaves this work undone: it would only fail, retry and alert. The tasks of
 // Stripe are left out where they are made.
-var callingTasks = []string{"deliver", "mail", "alerts", "rates", "chains", "witnesses", "links"}
+var callingTasks = []string{"deliver", "deliver feeds", "mail", "alerts", "rates", "chains", "witnesses", "links"}
 
 // setGate sets the guard of all ways out by the mark of the directory. No configuration has a say.
 func (n *Node) setGate() error {

@@ -9,7 +9,9 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/outbox"
+	"coffer/http/ledger"
 	"coffer/node/task"
 	"coffer/store/visible"
 )
@@ -18,11 +20,12 @@ import (
 func (n *Node) webhooks() []task.Task {
 	failures := &rate.Sometimes{Interval: time.Minute}
 	courier := task.Courier{
-		Surfaces: n.server.api.On, Personal: n.personal, Client: n.egress, Alert: n.alert,
+		Surfaces: n.server.api.On, Personal: n.personal, Client: n.egress, Alert: n.alert, EventBody: ledger.EventBody,
 		Lag:       func(lane outbox.Lane, events uint64) { n.untold[lane].Store(events) },
 		Attempted: func(sent task.Sent) { n.noteWebhook(sent, failures) },
 	}
-	return []task.Task{courier.Tell(outbox.Singles), courier.Tell(outbox.Batches), courier.Tell(outbox.Published), courier.TellPostponed(), courier.Deliver(), task.Forget()}
+	return []task.Task{courier.Tell(outbox.Singles), courier.Tell(outbox.Batches), courier.Tell(outbox.Published), courier.TellPostponed(), courier.Deliver(),
+		courier.DeliverFeeds(), task.Forget()}
 }
 
 // noteWebhook counts an attempt to deliver, logs some of the failures, and shows it to a developer.
@@ -58,7 +61,7 @@ func (m *metrics) watchWebhooks(n *Node) {
 		v := n.db.Latest()
 		defer v.Close()
 		for _, c := range outbox.AllCounts(v) {
-			export(waiting, float64(c.Waiting), c.Tenant)
+			export(waiting, float64(webhook.WithBacklogs(v, c).Waiting), c.Tenant)
 			export(dead, float64(c.Dead), c.Tenant)
 			export(refused, float64(c.Refused), c.Tenant)
 		}

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/card/risk"
 	"coffer/fsm/identity/access"
+	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet/account"
@@ -114,6 +115,14 @@ var AlarmKinds = []AlarmKind{
 		Name: PayoutRestored, Page: "operate/bank-payouts-restored.md#revived-payouts",
 		Meaning: "A restored backup has a payout as approved, and it may have been cancelled since.",
 		Remedy:  "After `coffer payment resume`, decide each with `coffer payment approve` or `reject`.",
+	}, {
+		Name: fsm.WebhookLost, NeedsDisarming: true, Page: "api/conventions.md#webhooks",
+		Meaning: "A subscriber has missed a webhook, which was given up or found its queue full.",
+		Remedy:  "Find the deliveries under Mails and webhooks in the console. Tell the subscriber to mend its receiver, and to fetch what it has missed.",
+	}, {
+		Name: webhook.Failing, Page: "api/ledger-events.md#when-the-receiver-fails",
+		Meaning: "An event has not reached a ledger's webhook for half an hour. Nothing is lost, and the retries go on.",
+		Remedy:  "Have the builder mend the receiver and ask for a retry, or remove the webhook.",
 	}, {
 		Name: RecallWaits, Page: "treasury/unmatched-lines.md#recalls",
 		Meaning: "The bank has taken a credit back, and nobody has booked that. A customer's money may be withheld.",

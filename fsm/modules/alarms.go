@@ -4,6 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/card/risk"
 	"coffer/fsm/identity/access"
+	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/screening"
 	"coffer/store"
@@ -16,7 +17,7 @@ var standing = []func(store.Reader) []fsm.Alarm{
 	rateAlarms, entryAlarms, keyAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms, recallAlarms,
 	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,
 	disagreementAlarms, overduePayoutAlarms, payoutGuardAlarms, strictAlarms,
-	factorAlarms, screening.Alarms, link.Alarms, risk.Alarms, plannedAlarms, openEntryAlarms,
+	factorAlarms, screening.Alarms, link.Alarms, risk.Alarms, plannedAlarms, openEntryAlarms, webhook.Alarms,
 }
 
 // Alarms returns all that an operator has to look at: the alarms that were raised, then the

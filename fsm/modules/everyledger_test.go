@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	"coffer/store"
@@ -39,10 +40,11 @@ func ownLedgers(b *bank.Bank) {
 	fsmtest.Must(b.Machine, book.Reverse, book.Reversal{ID: first.ID})
 	stay := fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 300), Reference: book.Reference{Facts: []byte{1}, Text: "stay-4"}})
 	fsmtest.Must(b.Machine, book.CaptureHold, book.Capture{ID: stay.State.ID, Amount: 120, Partial: true})
-	fsmtest.Must(b.Machine, outbox.AddEndpoint, outbox.Endpoint{Surface: book.Platform, URL: "sealed", Secret: "sealed"})
+	hook := fsmtest.Must(b.Machine, outbox.AddEndpoint, outbox.Endpoint{Surface: book.Platform, URL: "sealed", Secret: "sealed"})
 	fsmtest.Must(b.Machine, book.ReleaseHold, book.Releasing{ID: stay.State.ID})
 	fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 10)})                           // It stays open.
 	fsmtest.Must(b.Machine, book.Post, book.Draft{Postings: []book.Posting{bank.Move("cash", "hotel", 1)}, Day: first.Day}) // It ends a second stretch of today.
+	failedWebhook(b, &hook)
 	laterChanges(b, first.ID)
 	boundLedger(b)
 	closedPeriods(b)
@@ -94,4 +96,16 @@ func closedPeriods(b *bank.Bank) {
 	b.CloseThrough("bakery", ledger.DayOf(b.Clock)-30)
 	b.CloseThrough(identity.AEVION, ledger.DayOf(b.Clock)-1)
 	b.AsNode(func() { fsmtest.Must(b.Machine, book.HashBalances, fsm.Nothing{}) })
+}
+
+// failedWebhook lets all events of a webhook fail once, and asks for a retry.
+func failedWebhook(b *bank.Bank, hook *outbox.Subscription) {
+	var span webhook.Span
+	b.Read(func(v *store.View) {
+		p, _ := webhook.ProgressOf(v, hook.ID)
+		span = webhook.Span{After: p.Position, Until: book.PositionAt(v, v.Applied().Time)}
+	})
+	report := webhook.Report{Endpoint: hook.ID, Passes: []webhook.Pass{{Span: span, Failed: []webhook.Span{span}}}, Failure: webhook.Failure{Reason: "status 500"}}
+	b.AsNode(func() { fsmtest.Must(b.Machine, webhook.Record, report) })
+	fsmtest.Must(b.Machine, webhook.Resend, webhook.Resending{Number: hook.Number, Span: &span})
 }

@@ -27,6 +27,7 @@ import (
 	"coffer/fsm/identity/sso"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/outbox"
 	"coffer/fsm/outbox/history"
 	"coffer/fsm/payment"
@@ -97,6 +98,7 @@ func All() []fsm.Module {
 		treasury.Module(),
 		checkpoint.Module(),
 		book.Module(),
+		webhook.Module(),
 		sso.Module(),
 		archive.Module(),
 		link.Module(),

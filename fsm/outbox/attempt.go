@@ -25,6 +25,11 @@ type Attempt struct {
 // MaxJitterPermille is by how much the pause between two attempts is lengthened at most.
 const MaxJitterPermille = 100
 
+// Jittered lengthens a pause by a jitter of at most MaxJitterPermille.
+func Jittered(pause, permille int64) int64 {
+	return pause + pause/1000*min(max(permille, 0), MaxJitterPermille)
+}
+
 // statusGone is the HTTP status of a target that asks not to be called again.
 const statusGone = 410
 
@@ -67,6 +72,9 @@ func recordAttempts(ctx *fsm.Context, c Attempts) (done Recorded, err error) {
 		advanceLine(ctx, &d)
 		if d.Status == Dead {
 			done.Dead = append(done.Dead, d.ID)
+		}
+		if d.Status == Dead && a.Answer != statusGone {
+			raiseLost(ctx, d.Tenant, "the delivery "+string(d.ID)+" was given up after its last retry")
 		}
 		if s, ok := subscriptions.Get(ctx, d.Subscription); ok {
 			s.heard(&d, a.Silent, ctx.Now)
@@ -119,7 +127,7 @@ func (d *Delivery) try(a Attempt, now store.Time, pauses []int64) {
 		d.Status = Dead
 	default:
 		pause := pauses[d.Attempts-1]
-		d.Status, d.NextAt = Retrying, now.Add(pause+pause/1000*min(max(a.JitterPermille, 0), MaxJitterPermille))
+		d.Status, d.NextAt = Retrying, now.Add(Jittered(pause, a.JitterPermille))
 	}
 }
 

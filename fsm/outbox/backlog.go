@@ -48,6 +48,7 @@ func recount(ctx *fsm.Context, d *Delivery, from, to Status) {
 // refuse notes that a subscription had no room for a delivery. Its newest one says so.
 func refuse(ctx *fsm.Context, s *Subscription) {
 	tally(ctx, s.Tenant, func(c *Counts) { c.Refused++ })
+	raiseLost(ctx, s.Tenant, "the subscription "+string(s.ID)+" has missed events, because its queue was full")
 	var newest Delivery
 	for _, newest = range Deliveries(ctx, s.ID, nil) {
 		break

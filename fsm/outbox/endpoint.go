@@ -92,7 +92,13 @@ type Endpoint struct {
 	TimeoutMillis    int64    `cbor:"10,keyasint,omitempty"`
 	SetOnTimeout     bool     `cbor:"11,keyasint,omitempty"`
 	ApproveOnTimeout bool     `cbor:"12,keyasint,omitempty"`
+
+	// OverlapSeconds is how long the secret that Secret replaces goes on signing. The default is SecretOverlap.
+	OverlapSeconds *int64 `cbor:"13,keyasint,omitempty" since:"5"`
 }
+
+// EndpointChanged is fired when an endpoint has been added, changed or removed. Its listeners must not fail.
+var EndpointChanged = fsm.NewHook[*Subscription]("outbox.endpoint_changed")
 
 // AddEndpoint gives the acting partner an endpoint, and greets it.
 var AddEndpoint = fsm.Command[Endpoint, Subscription]{
@@ -143,8 +149,11 @@ func configure(ctx *fsm.Context, s Subscription, c Endpoint) (Subscription, erro
 	}
 	s.TimeoutMillis, s.RestsUntil = cmp.Or(c.TimeoutMillis, s.TimeoutMillis), 0
 	s = s.change(ctx, Change{URL: c.URL, Secret: c.Secret, SetEvents: len(c.Events) > 0, Events: c.Events})
+	if c.Secret != "" && c.OverlapSeconds != nil {
+		s.PreviousUntil = ctx.Now.Add(*c.OverlapSeconds * store.Second)
+	}
 	reschedule(ctx, s)
-	return s, nil
+	return s, EndpointChanged.Fire(ctx, &s)
 }
 
 // RemoveEndpoint ends an endpoint of the acting partner. What waits for it is dropped.
@@ -158,5 +167,5 @@ func removeEndpoint(ctx *fsm.Context, c Endpoint) (fsm.Nothing, error) {
 	s.Disabled, s.RevokedAt = false, ctx.Now // the queue of a disabled one would never be emptied
 	revoke(ctx, s)
 	reschedule(ctx, s)
-	return fsm.Nothing{}, nil
+	return fsm.Nothing{}, EndpointChanged.Fire(ctx, &s)
 }

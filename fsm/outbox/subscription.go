@@ -41,6 +41,9 @@ type Subscription struct {
 	SwitchedAt       store.Time `cbor:"20,keyasint,omitempty"` // on or off
 	TimeoutMillis    int64      `cbor:"21,keyasint,omitempty"` // how long a decision may take
 	ApproveOnTimeout bool       `cbor:"22,keyasint,omitempty"`
+
+	// PreviousUntil is when Previous stops signing, if the owner has chosen another time than SecretOverlap gives.
+	PreviousUntil store.Time `cbor:"23,keyasint,omitempty" since:"5"`
 }
 
 // SecretOverlap is how long a secret that was replaced signs beside the new one.
@@ -56,7 +59,7 @@ func (s *Subscription) Wants(kind string) bool {
 
 // Secrets are those that sign at a time, the newest first, as open decrypts them.
 func (s *Subscription) Secrets(now store.Time, open func(string) string) []string {
-	if s.Previous != "" && s.ChangedAt.Add(SecretOverlap) > now {
+	if s.Previous != "" && cmp.Or(s.PreviousUntil, s.ChangedAt.Add(SecretOverlap)) > now {
 		return []string{open(s.Secret), open(s.Previous)}
 	}
 	return []string{open(s.Secret)}
@@ -189,6 +192,7 @@ func (s Subscription) change(ctx *fsm.Context, c Change) Subscription {
 	}
 	if c.Secret != "" {
 		s.Previous, s.Secret, s.ChangedAt = s.Secret, c.Secret, ctx.Now
+		s.PreviousUntil = 0
 	}
 	if c.SetEvents {
 		s.Events = c.Events

@@ -32,6 +32,7 @@ func (g Guard) On(r store.Reader) bool { return GuardLevel.Of(r) >= g.Level }
 // The guards of level 5.
 var (
 	MembersTakeTwo = Guard{Level: 5, Hole: "under dual control, one operator can let a node join or demote all voters but one"}
+	EventIDsExist  = Guard{Level: 5, Hole: "the list of events goes on after the id of an event that a restore has cut off"}
 	StatusFails    = Guard{Level: 5, Hole: "coffer status exits with 0 for a problem that raises no alarm"}
 
 	PayoutsCountOnce   = Guard{Level: 5, Hole: "a statement line can charge or refund a payout a second time"}
@@ -51,6 +52,7 @@ var (
 // Guards lists every Guard of this program.
 func Guards() []Guard {
 	return []Guard{
+		EventIDsExist,
 		MembersTakeTwo, StatusFails, PayoutsCountOnce, RecallsWithhold, RevivedPayoutsWait, ApprovalsBind, StaffFreezesHold, AddressesTakeTwo,
 		FreezesHoldUnclaimed, UnclaimedTokensTakeTwo, TravelRuleScreened,
 	}

@@ -9,6 +9,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/outbox"
 	"coffer/store"
 )
@@ -61,7 +62,7 @@ func (v *Visit) deliverySummary(tenants []Choice) Content {
 	page := Content{Headline: "No webhook waits or was given up"}
 	var dead, waiting int64
 	for _, tenant := range tenants {
-		counts := outbox.CountsOf(v.View, tenant.Value)
+		counts := webhook.WithBacklogs(v.View, outbox.CountsOf(v.View, tenant.Value))
 		dead, waiting = dead+counts.Dead, waiting+counts.Waiting
 		list := OfTenant("deliveries", tenant.Value)
 		page.Lead += undelivered(tenant.Label, list, list+"&state=dead", counts)
@@ -106,6 +107,7 @@ const ledgersInSummary = 20
 // given up most first. It leaves out the ones that are counted already, and all if the reader may not see them.
 func (v *Visit) troubledLedgers(counted []Choice) (ledgers []outbox.Counts) {
 	for _, counts := range outbox.AllCounts(v.View) {
+		counts = webhook.WithBacklogs(v.View, counts)
 		if counts.Dead+counts.Waiting+counts.Refused == 0 || identity.PlatformOf(v.View, counts.Tenant) != book.Platform {
 			continue
 		}
@@ -154,7 +156,7 @@ func (v *Visit) Webhook(tenant string, s *outbox.Subscription) HTML {
 	if s.Number == 0 || identity.PlatformOf(v.View, tenant) != book.Platform {
 		return Plain(v.Receiver(s))
 	}
-	return Text("%v <small>whk_%v</small>", v.Receiver(s), s.Number)
+	return Text("%v <small>%v</small>", v.Receiver(s), webhook.ID(s))
 }
 
 func (v *Visit) deliveryState(d *outbox.Delivery) HTML {

@@ -2,7 +2,7 @@ package ledger
 
 import (
 	"encoding/binary"
-	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -10,7 +10,9 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
+	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -20,24 +22,33 @@ func (a *area) eventRoutes() []api.Route {
 		Summary: "List all that has happened, in its order", Operation: "listEvents",
 		Description: "Events are kept for good. Ask again with the last id as after, and none is missed. " +
 			"Only a key that also has the scope screening sees party.updated and screening.updated.",
-		Rejections: fsm.Rejections{ledger.ErrNotReady},
+		Rejections: fsm.Rejections{ledger.ErrNotReady, book.ErrDiverged},
 	})}
 }
 
 type eventView struct {
 	ID        store.ID `json:"id"`
-	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired hold.adjusted transaction.updated party.updated screening.updated line.created line.updated payout.created payout.updated"`
+	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired hold.adjusted transaction.updated party.updated screening.updated line.created line.updated payout.created payout.updated transaction.erased ledger.restored"`
 	CreatedAt api.Time `json:"createdAt"`
 	Data      any      `json:"data" holds:"object" doc:"The transaction, hold, account, line or payout, or the status of a party or a screening, as the event has left it"`
 }
 
-const eventPrefix = "evt_"
+type restoreView struct {
+	LastEventID store.ID `json:"lastEventId" doc:"Every event whose id sorts after this one and before that of the restore is lost"`
+}
+
+// EventBody returns the JSON of an event, which is the same in the list of events and in a webhook.
+func EventBody(v *store.View, e *book.Event, people *personal.Reader) ([]byte, error) {
+	return binding.AppendJSON(nil, showEvent(v, e, people))
+}
 
 func showEvent(v *store.View, e *book.Event, people *personal.Reader) eventView {
 	open := textsOf(people)
-	view := eventView{ID: store.ID(fmt.Sprintf("%s%016x", eventPrefix, int64(e.At))), Type: book.EventNames[e.Type], CreatedAt: api.Time(e.At)}
+	view := eventView{ID: book.EventID(e.At), Type: book.EventNames[e.Type], CreatedAt: api.Time(e.At)}
 	switch e.Type {
-	case book.TransactionCreated, book.TransactionUpdated:
+	case book.LedgerRestored:
+		view.Data = restoreView{book.EventID(book.LastBefore(v, e.Ledger, book.Position{At: e.At - 1, Height: e.Height}))}
+	case book.TransactionCreated, book.TransactionUpdated, book.TransactionErased:
 		t := e.Transaction(v)
 		view.Data = showTransaction(&t, open(t.Texts))
 	case book.AccountCreated, book.AccountUpdated:
@@ -66,26 +77,69 @@ func showEvent(v *store.View, e *book.Event, people *personal.Reader) eventView 
 
 type eventsRequest struct {
 	After string `query:"after" doc:"The id of the last event that you have"`
+	Types string `query:"types" validate:"max=1000" doc:"Only the events of these types, with commas between them"`
 	paging
 
-	at store.Time
+	at    store.Time
+	types []string
 }
 
 // Check finds the time after which the page begins.
 func (r *eventsRequest) Check() *api.Violation {
-	digits, prefixed := strings.CutPrefix(r.After, eventPrefix)
-	at, err := strconv.ParseUint(digits, 16, 62)
-	isEventID := prefixed && len(digits) == 16 && err == nil
-	if r.After != "" && !isEventID {
-		return &api.Violation{Field: "after", Reason: "must be the id of an event"}
+	at, violation := parseEventID("after", r.After)
+	if violation != nil {
+		return violation
 	}
 	if len(r.Cursor) == 8 && r.Cursor[0] < 1<<6 {
-		at = max(at, binary.BigEndian.Uint64(r.Cursor))
+		at = max(at, store.Time(binary.BigEndian.Uint64(r.Cursor)))
 	} else if len(r.Cursor) > 0 {
 		return &api.Violation{Field: "cursor", Reason: "must be the nextCursor of this list"}
 	}
-	r.at = store.Time(at)
+	r.at = at
+	if r.Types != "" {
+		r.types = strings.Split(r.Types, ",")
+	}
+	return checkEventTypes(r.types)
+}
+
+func (r *eventsRequest) wants(e *book.Event) bool {
+	isAlwaysWanted := len(r.types) == 0 || e.Type == book.LedgerRestored
+	return isAlwaysWanted || slices.Contains(r.types, outbox.AllTypes) || slices.Contains(r.types, book.EventNames[e.Type])
+}
+
+// parseEventID returns the time of an event, or zero for an empty id.
+func parseEventID(field, id string) (store.Time, *api.Violation) {
+	digits, prefixed := strings.CutPrefix(id, book.EventPrefix)
+	at, err := strconv.ParseUint(digits, 16, 62)
+	isEventID := prefixed && len(digits) == 16 && err == nil
+	if id != "" && !isEventID {
+		return 0, &api.Violation{Field: field, Reason: "must be the id of an event"}
+	}
+	return store.Time(at), nil
+}
+
+func checkEventTypes(types []string) *api.Violation {
+	for _, name := range types {
+		if name != outbox.AllTypes && !slices.Contains(book.EventNames[:], name) {
+			return &api.Violation{Field: "types", Reason: "must be * or among " + strings.Join(book.EventNames[:], ", ")}
+		}
+	}
 	return nil
+}
+
+// checkEventExists refuses the time of an event that the ledger does not have, and names the last event before it. Zero is the beginning.
+func checkEventExists(v *store.View, l book.Ledger, at store.Time) error {
+	if at == 0 {
+		return nil
+	}
+	if _, found := (book.Feed{Ledger: l, WithScreening: true}).At(v, at); found {
+		return nil
+	}
+	if l.BuiltIn() {
+		return book.ErrDiverged
+	}
+	last := book.EventID(book.LastBefore(v, l.Name, book.PositionAt(v, at)))
+	return book.ErrDiverged.With(fsm.Text("lastEventId", string(last)))
 }
 
 type eventList struct {
@@ -95,26 +149,35 @@ type eventList struct {
 
 func (a *area) events(c *api.Call, in eventsRequest) (out eventList, err error) {
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
-		visible := book.Events
-		if hasScreeningScope(c, v) {
-			visible = book.EventsWithScreening
+		if settings.EventIDsExist.On(v) {
+			if err := checkEventExists(v, l, in.at); err != nil {
+				return err
+			}
 		}
+		feed := book.Feed{Ledger: l, WithScreening: hasScreeningScope(c, v)}
 		rows := func(yield func(store.Time, book.Event) bool) {
-			visible(v, l, in.at)(func(e book.Event) bool { return yield(e.At, e) })
+			feed.After(v, book.PositionAt(v, in.at))(func(e book.Event) bool { return yield(e.At, e) })
 		}
 		cursor := func(at store.Time) api.Cursor { return binary.BigEndian.AppendUint64(nil, uint64(at)) }
 		people := a.Personal.In(v)
-		out.Items, out.Next = page(c, in.paging, rows, cursor, func(e book.Event) (eventView, bool) { return showEvent(v, &e, people), true })
+		out.Items, out.Next = page(c, in.paging, rows, cursor, func(e book.Event) (eventView, bool) {
+			isErased := l.BuiltIn() && e.Type == book.TransactionCreated && ledger.ErasedAt(v, e.Height)
+			if isErased || !in.wants(&e) {
+				return eventView{}, false
+			}
+			return showEvent(v, &e, people), true
+		})
 		return nil
 	})
 	return out, err
 }
 
-// webhookMessages returns the webhook message for an event. The message has the same id and body as
+// webhookMessages returns the webhook message for an event from before version 5. The message has the same id and body as
 // the event has in the list of events.
 func (a *area) webhookMessages(v *store.View, published outbox.Event) []api.Message {
 	at, _ := published.Number("at")
-	e, ok := book.EventAt(v, published.Tenant, store.Time(at))
+	l, _ := book.Find(v, published.Tenant)
+	e, ok := book.Feed{Ledger: l, WithScreening: true}.At(v, store.Time(at))
 	if !ok {
 		return nil
 	}

@@ -49,7 +49,7 @@ func New(s api.Services) api.Surface {
 		part("accounts", a.accountRoutes(), a.statementRoutes(), a.balanceRoutes(), a.currencyRoutes()),
 		part("transactions", a.postingRoutes(), a.transactionRoutes()),
 		part("holds", a.holdRoutes()),
-		part("events", a.eventRoutes(), a.changeRoutes(), a.webhookRoutes()),
+		part("events", a.eventRoutes(), a.changeRoutes(), a.webhookRoutes(), a.webhookChangeRoutes()),
 		part("books", a.reportRoutes(), a.financialRoutes(), a.periodRoutes()),
 		part("screening", a.partyRoutes(), a.screeningRoutes(), a.caseRoutes()),
 		part("bank", a.bankRoutes(), a.lineRoutes(), a.payoutRoutes()),

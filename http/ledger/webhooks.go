@@ -12,7 +12,9 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
 	"coffer/http/api/binding"
@@ -20,10 +22,7 @@ import (
 	"coffer/store"
 )
 
-const (
-	secretPrefix  = "whsec_"
-	webhookPrefix = "whk_"
-)
+const secretPrefix = "whsec_"
 
 // webhooks encodes and signs events as the Standard Webhooks specification says.
 var webhooks = api.Webhooks{
@@ -33,7 +32,7 @@ var webhooks = api.Webhooks{
 		timestamp := strconv.FormatInt(s.At.Unix(), 10)
 		var signatures []string
 		for _, secret := range s.Secrets {
-			key, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, secretPrefix)) // addWebhook has encoded it.
+			key, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, secretPrefix)) // newSecret has encoded it.
 			mac := hmac.New(sha256.New, key)
 			mac.Write([]byte(string(s.ID) + "." + timestamp + "."))
 			mac.Write(s.Body)
@@ -54,6 +53,9 @@ func (a *area) webhookRoutes() []api.Route {
 			Status: http.StatusCreated, Rejections: fsm.Rejections{fsm.ErrNotPermitted, outbox.ErrTooMany},
 		}),
 		api.Get("/webhooks", a.listWebhooks, api.Spec{Summary: "List the webhooks", Operation: "listWebhooks"}),
+		api.Get("/webhooks/{id}", a.getWebhook, api.Spec{
+			Summary: "Show a webhook with its lag and its last error", Operation: "getWebhook", Rejections: fsm.Rejections{outbox.ErrNoSubscription},
+		}),
 		api.Delete("/webhooks/{id}", a.removeWebhook, api.Spec{
 			Summary: "End a webhook, and drop what waits for it", Operation: "removeWebhook", Status: http.StatusNoContent, Rejections: outbox.RemoveEndpoint.Rejects,
 		}),
@@ -61,7 +63,18 @@ func (a *area) webhookRoutes() []api.Route {
 }
 
 type webhookRequest struct {
-	URL string `json:"url" validate:"required,max=2000"`
+	URL   string   `json:"url" validate:"required,max=2000"`
+	Types []string `json:"types" validate:"max=32" doc:"The types of events to send. Without it, or with *, all are sent. ledger.restored always is"`
+}
+
+// Check refuses an unknown type.
+func (r *webhookRequest) Check() *api.Violation { return checkWebhookTypes(r.Types) }
+
+func checkWebhookTypes(types []string) *api.Violation {
+	if types != nil && len(types) == 0 {
+		return &api.Violation{Field: "types", Reason: "must name a type, or * for all"}
+	}
+	return checkEventTypes(types)
 }
 
 type webhookView struct {
@@ -69,29 +82,100 @@ type webhookView struct {
 	URL       string   `json:"url"`
 	Secret    string   `json:"secret,omitempty" doc:"Shown only by the answer that has made it, and by its repeats under the same Idempotency-Key"`
 	CreatedAt api.Time `json:"createdAt"`
+	Types     []string `json:"types" doc:"* stands for all but party.updated and screening.updated"`
+
+	PreviousSecretExpiresAt api.Time      `json:"previousSecretExpiresAt,omitzero" doc:"Until then the secret that was replaced signs too"`
+	Delivery                *deliveryView `json:"delivery,omitempty" doc:"Only reads have it. For a webhook that hears of screening, the key needs that scope"`
+}
+
+type deliveryView struct {
+	Waiting         int64              `json:"waiting" doc:"How many events have not arrived. A count above 10,000 may be too low"`
+	LagSeconds      int64              `json:"lagSeconds" doc:"The age of the oldest of them"`
+	LastDeliveredAt api.Time           `json:"lastDeliveredAt,omitzero"`
+	NextRetryAt     api.Time           `json:"nextRetryAt,omitzero" doc:"Absent if no event waits to be sent again"`
+	LastError       *deliveryErrorView `json:"lastError,omitempty" doc:"It stays after later successes"`
+}
+
+type deliveryErrorView struct {
+	At      api.Time `json:"at"`
+	EventID store.ID `json:"eventId,omitempty"`
+	Reason  string   `json:"reason" doc:"Such as status 500"`
 }
 
 func showWebhook(s *outbox.Subscription, url string) webhookView {
-	return webhookView{ID: webhookPrefix + strconv.FormatUint(s.Number, 10), URL: url, CreatedAt: api.Time(s.CreatedAt)}
+	return webhookView{ID: webhook.ID(s), URL: url, CreatedAt: api.Time(s.CreatedAt), Types: s.Events, PreviousSecretExpiresAt: api.Time(s.PreviousUntil)}
+}
+
+// showWithDelivery leaves the delivery out where it would tell a key of events that it may not see.
+func (a *area) showWithDelivery(c *api.Call, v *store.View, s *outbox.Subscription) webhookView {
+	view := showWebhook(s, a.Personal.In(v).Text(s.URL))
+	p, found := webhook.ProgressOf(v, s.ID)
+	if !found || namesScreening(s.Events) && !hasScreeningScope(c, v) {
+		return view
+	}
+	backlog := p.Backlog(v)
+	view.Delivery = &deliveryView{Waiting: backlog.Events + outbox.Backlog(v, s.ID), LastDeliveredAt: api.Time(p.TakenAt), NextRetryAt: api.Time(p.NextRetryAt(v))}
+	if backlog.Events > 0 {
+		view.Delivery.LagSeconds = max(0, int64(store.TimeOf(c.Time())-backlog.Oldest)/store.Second)
+	}
+	if p.FailedAt != 0 {
+		view.Delivery.LastError = &deliveryErrorView{At: api.Time(p.FailedAt), Reason: p.Failure.Reason}
+	}
+	if p.Failure.Event != 0 {
+		view.Delivery.LastError.EventID = book.EventID(p.Failure.Event)
+	}
+	return view
+}
+
+func namesScreening(types []string) bool {
+	return slices.Contains(types, outbox.PartyUpdated) || slices.Contains(types, outbox.ScreeningUpdated)
+}
+
+// storedTypes returns the types to store for those that the caller has asked for. "All" means all that its key may see.
+func (a *area) storedTypes(c *api.Call, types []string) ([]string, error) {
+	v := a.Latest() // The scopes of a key never change.
+	defer v.Close()
+	screens := hasScreeningScope(c, v)
+	wantsAll := len(types) == 0 || slices.Contains(types, outbox.AllTypes)
+	switch {
+	case namesScreening(types) && !screens:
+		return nil, scopeMissing(book.Screen)
+	case wantsAll && screens:
+		return []string{outbox.AllTypes, outbox.PartyUpdated, outbox.ScreeningUpdated}, nil
+	}
+	return slices.Compact(slices.Sorted(slices.Values(types))), nil
+}
+
+func scopeMissing(scope string) error {
+	return identity.ErrScopeMissing.With(fsm.Text("required", scope))
+}
+
+func (a *area) checkTarget(url string) error {
+	if !egress.Admits(url, *a.privateTargets()) {
+		return api.Invalid("url", "must be a public https address")
+	}
+	return nil
+}
+
+func newSecret() string {
+	var random [32]byte
+	_, _ = rand.Read(random[:]) // It never fails.
+	return secretPrefix + base64.StdEncoding.EncodeToString(random[:])
 }
 
 func (a *area) addWebhook(c *api.Call, in webhookRequest) (webhookView, error) {
-	if !egress.Admits(in.URL, *a.privateTargets()) {
-		return webhookView{}, api.Invalid("url", "must be a public https address")
+	if err := a.checkTarget(in.URL); err != nil {
+		return webhookView{}, err
+	}
+	types, err := a.storedTypes(c, in.Types)
+	if err != nil {
+		return webhookView{}, err
 	}
 	key, err := a.Personal.Of(c, "")
 	if err != nil {
 		return webhookView{}, err
 	}
-	var random [32]byte
-	_, _ = rand.Read(random[:]) // It never fails.
-	secret := secretPrefix + base64.StdEncoding.EncodeToString(random[:])
-	endpoint := outbox.Endpoint{Surface: book.Platform, URL: key.Seal(in.URL), Secret: key.Seal(secret)}
-	v := a.Latest() // The scopes of a key never change.
-	if hasScreeningScope(c, v) {
-		endpoint.Events = []string{outbox.AllTypes, outbox.PartyUpdated, outbox.ScreeningUpdated}
-	}
-	v.Close()
+	endpoint := outbox.Endpoint{Surface: book.Platform, URL: key.Seal(in.URL), Secret: key.Seal(newSecret()), Events: types}
 	s, err := outbox.AddEndpoint.Submit(c, a.Proposer, endpoint)
 	view := showWebhook(&s, in.URL)
 	view.Secret = key.Text(s.Secret) // For a repeated Idempotency-Key, that is the secret of the first request.
@@ -106,7 +190,7 @@ func (a *area) listWebhooks(c *api.Call, _ api.Empty) (webhookList, error) {
 	out := webhookList{[]webhookView{}}
 	err := c.Read(func(v *store.View) error {
 		for _, s := range slices.Backward(outbox.Endpoints(v, c.Actor().Tenant)) {
-			out.Items = append(out.Items, showWebhook(&s, a.Personal.In(v).Text(s.URL)))
+			out.Items = append(out.Items, a.showWithDelivery(c, v, &s))
 		}
 		return nil
 	})
@@ -117,9 +201,25 @@ type webhookID struct {
 	ID string `path:"id" validate:"max=200"`
 }
 
+func (id webhookID) number() uint64 {
+	number, _ := strconv.ParseUint(strings.TrimPrefix(id.ID, webhook.Prefix), 10, 64) // No webhook has the number 0.
+	return number
+}
+
+func (a *area) getWebhook(c *api.Call, in webhookID) (out webhookView, err error) {
+	err = c.Read(func(v *store.View) error {
+		s, found := outbox.FindEndpoint(v, c.Actor().Tenant, in.number())
+		if !found {
+			return unknownInPath["webhooks"]
+		}
+		out = a.showWithDelivery(c, v, &s)
+		return nil
+	})
+	return out, err
+}
+
 func (a *area) removeWebhook(c *api.Call, in webhookID) (api.Empty, error) {
-	number, _ := strconv.ParseUint(strings.TrimPrefix(in.ID, webhookPrefix), 10, 64) // No webhook has the number 0.
-	_, err := outbox.RemoveEndpoint.Submit(c, a.Proposer, outbox.Endpoint{Number: number})
+	_, err := outbox.RemoveEndpoint.Submit(c, a.Proposer, outbox.Endpoint{Number: in.number()})
 	if errors.Is(err, outbox.ErrNoSubscription) {
 		err = unknownInPath["webhooks"]
 	}

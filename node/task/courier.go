@@ -3,9 +3,11 @@ package task
 import (
 	"net/http"
 
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
 	"coffer/http/personal"
+	"coffer/store"
 )
 
 // Courier brings events to those who have subscribed to them. Tell makes letters of
@@ -14,6 +16,8 @@ type Courier struct {
 	Surfaces func() []*api.Surface // those that are on
 	Personal *personal.Keys
 	Client   *http.Client // which checks where letters go
+	// EventBody returns the JSON of a ledger's event.
+	EventBody func(v *store.View, e *book.Event, people *personal.Reader) ([]byte, error)
 	// Alert tells the operator of what needs a person.
 	Alert func(text string, about ...any)
 	// Attempted hears of each attempt.

@@ -27,17 +27,15 @@ const (
 // Deliver sends letters. Whoever answers slowly delays nobody else.
 func (c *Courier) Deliver() Task {
 	return Task{Name: "deliver", Work: func(ctx context.Context, lead Lead, retry *Retry) {
-		d := delivering{Courier: c, lead: lead, retry: retry, reports: make(chan report, reportMost), lanes: map[store.ID]int{}, slow: map[store.ID]bool{}}
+		d := delivering{sender: sender{c, lead, make(chan report, reportMost)}, retry: retry, lanes: map[store.ID]int{}, slow: map[store.ID]bool{}}
 		d.work(ctx)
 	}}
 }
 
 // delivering is the work of one leadership.
 type delivering struct {
-	*Courier
-	lead    Lead
+	sender
 	retry   *Retry
-	reports chan report
 	lanes   map[store.ID]int  // deliveries under way or not yet recorded, by subscription
 	slow    map[store.ID]bool // subscriptions that did not answer promptly last
 	sending sync.WaitGroup
@@ -48,6 +46,7 @@ type delivering struct {
 type report struct {
 	outbox.Attempt
 	subscription store.ID
+	parcel       int  // its index in the lane
 	unsent       bool // it stays where it is
 	slow         bool // the target took longer than promptly
 }
@@ -124,7 +123,7 @@ func (d *delivering) start(ctx context.Context) (next time.Duration, err error) 
 		return nil
 	})
 	for _, l := range lanes {
-		d.sending.Go(func() { l.send(ctx, d) })
+		d.sending.Go(func() { l.send(ctx, &d.sender) })
 	}
 	if err == nil {
 		d.retry.Succeeded()

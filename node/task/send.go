@@ -23,6 +23,13 @@ const (
 	answerRead   = 4 << 10         // bytes: a short one leaves the connection open for the next
 )
 
+// sender is what a lane sends with, and where it reports each parcel.
+type sender struct {
+	*Courier
+	lead    Lead
+	reports chan report
+}
+
 // lane is what is sent to one subscription now.
 type lane struct {
 	subscription outbox.Subscription
@@ -79,7 +86,7 @@ func (d *delivering) load(v *store.View, s outbox.Subscription, now store.Time, 
 
 // send sends all parcels. Once the target does not answer promptly, the others stay in
 // the queue: it could hold a lane for minutes, and take all of them under many names.
-func (l *lane) send(ctx context.Context, d *delivering) {
+func (l *lane) send(ctx context.Context, d *sender) {
 	var next atomic.Int64
 	var slow atomic.Bool
 	var workers sync.WaitGroup
@@ -87,7 +94,7 @@ func (l *lane) send(ctx context.Context, d *delivering) {
 		workers.Go(func() {
 			for at := next.Add(1); at <= int64(len(l.parcels)); at = next.Add(1) {
 				p := &l.parcels[at-1]
-				r := report{subscription: l.subscription.ID, Attempt: outbox.Attempt{Delivery: p.ID, Before: p.Attempts}}
+				r := report{parcel: int(at - 1), subscription: l.subscription.ID, Attempt: outbox.Attempt{Delivery: p.ID, Before: p.Attempts}}
 				switch {
 				case l.gone || p.erased:
 					r.Gone = true

@@ -29,7 +29,7 @@ func TestASlowAnswerEndsTheLane(t *testing.T) {
 	for pause, want := range map[time.Duration]int{9 * time.Second: laneWorkers, time.Second: laneLength} {
 		synctest.Test(t, func(t *testing.T) {
 			c := &Courier{Client: &http.Client{Transport: lazy(pause)}, Attempted: func(Sent) {}}
-			d := &delivering{Courier: c, reports: make(chan report, laneLength)}
+			d := &sender{Courier: c, reports: make(chan report, laneLength)}
 			surface := &api.Surface{Webhooks: api.Webhooks{Sign: func(http.Header, api.Signing) {}}}
 			l := lane{surface: surface, url: "http://shop.example", parcels: make([]parcel, laneLength)}
 			l.send(t.Context(), d)
@@ -52,7 +52,7 @@ func TestASlowAnswerEndsTheLane(t *testing.T) {
 
 func TestOnlyAVersionThatTakesItGetsAJitter(t *testing.T) {
 	for _, jitters := range []bool{false, true} {
-		d := &delivering{Courier: &Courier{Attempted: func(Sent) {}}, reports: make(chan report, laneLength)}
+		d := &sender{Courier: &Courier{Attempted: func(Sent) {}}, reports: make(chan report, laneLength)}
 		l := lane{surface: &api.Surface{}, url: "://no address", parcels: make([]parcel, laneLength), jitters: jitters}
 		l.send(t.Context(), d)
 		close(d.reports)

@@ -62,6 +62,7 @@ func eraseOpenings(ctx *fsm.Context, c Erasure) (Erased, error) {
 	var openings, texts []uint64
 	for _, index := range indexes {
 		ctx.NoteChange("entry", fmt.Sprint(index), "details", "erased")
+		book.RecordErasure(ctx, index)
 		if book.EraseTexts(ctx, index) {
 			texts = append(texts, index)
 			continue

@@ -119,7 +119,7 @@ func TestTheEventsOfALineShowItAsItWas(t *testing.T) {
 func (s *shop) bankEvents() (told []string) {
 	s.Read(func(v *store.View) {
 		l, _ := book.Find(v, "shop")
-		for e := range book.Events(v, l, 0) {
+		for e := range eventsAfter(v, l, 0) {
 			if e.Line != nil {
 				told = append(told, book.EventNames[e.Type]+" "+string(e.Line.State.Status))
 			} else if e.PayoutStatus != "" {

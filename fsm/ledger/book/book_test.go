@@ -52,7 +52,7 @@ func TestOneLedgerNeverSeesAnothers(t *testing.T) {
 			b.Equal(h.ID, second.hold)
 		}
 		l, _ := book.Find(v, "sho")
-		b.Equal(len(slices.Collect(book.Events(v, l, 0))), 6+1+1)
+		b.Equal(len(slices.Collect(eventsAfter(v, l, 0))), 6+1+1)
 	})
 	reader := bank.By(b, bank.Root, book.IssueKey, book.KeyOrder{Ledger: identity.AEVION, Key: bank.LedgerKey})
 	b.As(reader.Actor())
@@ -106,7 +106,7 @@ func TestErasingATransactionTakesItsLaterMetadataFromSearchAndEvents(t *testing.
 	s.Read(func(v *store.View) {
 		l, _ := book.Find(v, "shop")
 		var texts []string
-		for e := range book.Events(v, l, 0) {
+		for e := range eventsAfter(v, l, 0) {
 			if e.Type == book.TransactionUpdated {
 				texts = append(texts, e.Transaction(v).Texts)
 			}
@@ -155,10 +155,10 @@ func TestTheEventsOfABuiltInLedgerAreItsTransactions(t *testing.T) {
 	b.Open("KZT", "second", 20)
 	b.Read(func(v *store.View) {
 		l, _ := book.Find(v, identity.AEVION)
-		all := slices.Collect(book.Events(v, l, 0))
+		all := slices.Collect(eventsAfter(v, l, 0))
 		b.Equal(len(all), 2)
 		b.Equal([]uint64{all[0].Height, all[1].Height}, []uint64{1, ledger.Size(v)})
-		b.Equal(slices.Collect(book.Events(v, l, all[0].At)), all[1:])
+		b.Equal(slices.Collect(eventsAfter(v, l, all[0].At)), all[1:])
 	})
 }
 

@@ -56,7 +56,7 @@ func TestAHoldNamesItsLatestCapturesAndEachEventThoseUpToItsTime(t *testing.T) {
 	s.Read(func(v *store.View) {
 		l, _ := book.Find(v, "shop")
 		count := 0
-		for e := range book.Events(v, l, 0) {
+		for e := range eventsAfter(v, l, 0) {
 			if e.Type == book.HoldCaptured {
 				count++
 				s.Equal(e.Hold(v).Captures, all[max(0, count-book.MaxCaptures):count])

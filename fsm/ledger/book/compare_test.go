@@ -137,7 +137,7 @@ func (t *trial) compareSearch(v *store.View, name string, sorted []*booking, fil
 func (t *trial) compareEvents(v *store.View) {
 	l, _ := book.Find(v, t.name)
 	read := func(after store.Time) (events []event, times []store.Time) {
-		for e := range book.Events(v, l, after) {
+		for e := range eventsAfter(v, l, after) {
 			events, times = append(events, event{e.Type, e.Height, e.Taken, e.Status}), append(times, e.At)
 		}
 		return events, times
@@ -145,7 +145,7 @@ func (t *trial) compareEvents(v *store.View) {
 	all, times := read(0)
 	same(t, "events", all, t.events)
 	var bodies []string
-	for e := range book.Events(v, l, 0) {
+	for e := range eventsAfter(v, l, 0) {
 		bodies = append(bodies, bodyOf(v, &e))
 	}
 	same(t, "bodies of events", bodies, t.bodies)

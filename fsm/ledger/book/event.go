@@ -2,8 +2,8 @@ package book
 
 import (
 	"cmp"
-	"iter"
-	"math"
+	"fmt"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -33,13 +33,15 @@ const (
 	LineUpdated
 	PayoutCreated
 	PayoutUpdated
+	TransactionErased // since version 5
+	LedgerRestored    // since version 5; its Height is the size of the chain then
 )
 
 // EventNames holds the names that clients see, indexed by EventType.
 var EventNames = [...]string{
 	"transaction.created", "account.created", "account.updated", "hold.created", "hold.captured", "hold.released", "hold.expired",
 	"hold.adjusted", "transaction.updated", outbox.PartyUpdated, outbox.ScreeningUpdated,
-	"line.created", "line.updated", "payout.created", "payout.updated",
+	"line.created", "line.updated", "payout.created", "payout.updated", "transaction.erased", "ledger.restored",
 }
 
 // Event is one change of a ledger. The event for a new transaction is not stored, because it can be
@@ -85,14 +87,43 @@ func (e *Event) key() eventKey { return store.PairOf(store.Text(e.Ledger), e.At)
 
 var events = store.NewTable("book.events", (*Event).key).Since(2)
 
-// Published is the kind of the outbox event that is published for each Event of a ledger with webhooks. Its fact "at"
-// is the time by which EventAt finds the Event.
-const Published = "book.event"
-
 func record(ctx *fsm.Context, e Event) {
 	events.Insert(ctx, e) // Its time is a tick, which no other event has.
 	publish(ctx, e.Ledger, e.At)
 }
+
+// onRestored tells the readers of every created ledger that events may be lost.
+func onRestored(ctx *fsm.Context, _ fsm.Nothing) error {
+	if ctx.Version < 5 {
+		return nil
+	}
+	for _, l := range slices.Collect(All(ctx)) {
+		if l.BuiltIn() {
+			continue
+		}
+		record(ctx, Event{Ledger: l.Name, At: ctx.Tick(), Type: LedgerRestored, Height: ledger.Size(ctx)})
+	}
+	return nil
+}
+
+// RecordErasure tells the readers of a ledger, built in or not, that the entry at an index has lost its texts.
+func RecordErasure(ctx *fsm.Context, index uint64) {
+	if ctx.Version < 5 {
+		return
+	}
+	f := ledger.BookedAt(ctx, index)
+	if len(f.Legs) == 0 {
+		return
+	}
+	a, _ := ledger.Get(ctx, f.Legs[0].Account)
+	record(ctx, Event{Ledger: a.Tenant, At: ctx.Tick(), Type: TransactionErased, Height: index + 1})
+}
+
+// EventPrefix begins the id of every event.
+const EventPrefix = "evt_"
+
+// EventID returns the id of the event at a time. Ids sort in the order of their events.
+func EventID(at store.Time) store.ID { return store.ID(fmt.Sprintf("%s%016x", EventPrefix, int64(at))) }
 
 // recordAccount records an event with a copy of the account's state, so that later changes and
 // postings need not keep any history.
@@ -100,68 +131,6 @@ func recordAccount(ctx *fsm.Context, what EventType, a *Account) {
 	s := &a.State
 	left := AccountState{Flags: s.Flags, CreditLimit: s.CreditLimit, Debits: s.Debits, Credits: s.Credits, Pending: s.Pending, Texts: a.Texts, Ceiling: s.Ceiling}
 	record(ctx, Event{Ledger: s.Tenant, At: ctx.Tick(), Type: what, Subject: s.ID, Left: &left})
-}
-
-func publish(ctx *fsm.Context, name string, at store.Time) {
-	if outbox.CountsOf(ctx, name).Endpoints > 0 {
-		outbox.Publish(ctx, outbox.Event{Kind: Published, Tenant: name, Facts: []fsm.Detail{fsm.Number("at", int64(at))}})
-	}
-}
-
-// EventAt returns the ledger's event with exactly the given time.
-func EventAt(r store.Reader, name string, at store.Time) (Event, bool) {
-	if e, ok := events.Get(r, store.PairOf(store.Text(name), at)); ok {
-		return e, true
-	}
-	if e, ok := screeningEvents.Get(r, store.PairOf(store.Text(name), at)); ok {
-		return e, true
-	}
-	e, ok := nextTransaction(r, name, ledger.HeightAfter(r, at-1)-1)
-	return e, ok && e.At == at
-}
-
-// nextTransaction returns the event of a ledger's first transaction above a height.
-func nextTransaction(r store.Reader, name string, above uint64) (Event, bool) {
-	for height := range heightsOf(r, name, above) {
-		entry, _ := ledgerchain.EntryAt(r, height-1)
-		return Event{Ledger: name, At: store.Time(entry.Time), Height: height}, true
-	}
-	return Event{}, false
-}
-
-// ownEvents merges a ledger's transactions with its other events.
-func ownEvents(r store.Reader, name string, after store.Time, yield func(Event) bool) {
-	next, more := nextTransaction(r, name, ledger.HeightAfter(r, after)-1)
-	transactionsBefore := func(at store.Time) bool {
-		for ; more && next.At < at; next, more = nextTransaction(r, name, next.Height) {
-			if !yield(next) {
-				return false
-			}
-		}
-		return true
-	}
-	for _, e := range events.Scan(r, store.Text(name), store.CursorBefore(after)) {
-		if !transactionsBefore(e.At) || !yield(e) {
-			return
-		}
-	}
-	transactionsBefore(math.MaxInt64)
-}
-
-// Events iterates over a ledger's events after the given time, oldest first. The only events of a built-in ledger are
-// its transactions, and reading them requires ledger.Ready.
-func Events(r store.Reader, l Ledger, after store.Time) iter.Seq[Event] {
-	return func(yield func(Event) bool) {
-		if !l.BuiltIn() {
-			ownEvents(r, l.Name, after, yield)
-			return
-		}
-		for at := range ledger.Journal(r, l.Name, ledger.Position{Day: ledger.CalendarOf(r).DayAt(after), Height: ledger.HeightAfter(r, after) - 1}, ledger.LastDay) {
-			if f := ledger.FactAt(r, at.Height-1); !f.Erased && !yield(Event{Ledger: l.Name, At: store.Time(f.Entry.Time), Height: at.Height}) {
-				return
-			}
-		}
-	}
 }
 
 // Hold returns the event's hold as it was right after the event.
@@ -200,13 +169,16 @@ func (e *Event) Account(r store.Reader) Account {
 
 // Transaction returns the event's transaction as it was right after the event.
 func (e *Event) Transaction(r store.Reader) Transaction {
-	f := ledger.FactAt(r, e.Height-1)
+	f := ledger.BookedAt(r, e.Height-1)
 	t := asBooked(r, &f)
 	if e.Type == TransactionCreated {
 		t.ReversedBy = ""
 		return t
 	}
-	t.Texts = revisedAt(r, e.Height, e.At).Sealed
+	t.Texts = ""
+	if e.Type == TransactionUpdated {
+		t.Texts = revisedAt(r, e.Height, e.At).Sealed
+	}
 	if reversed, ok := reversals.Get(r, store.Uint64(e.Height)); ok {
 		reversal, _ := ledgerchain.EntryAt(r, reversed.By-1)
 		if store.Time(reversal.Time) > e.At {

@@ -1,6 +1,7 @@
 package book_test
 
 import (
+	"iter"
 	"testing"
 
 	"coffer/fsm"
@@ -22,7 +23,7 @@ func (s *shop) eventsOf(name string) (all []shownAccount) {
 	s.Read(func(v *store.View) {
 		l, _ := book.Find(v, "shop")
 		id, _ := ledger.OwnID(v, "shop", name)
-		for e := range book.Events(v, l, 0) {
+		for e := range eventsAfter(v, l, 0) {
 			if e.Subject != id {
 				continue
 			}
@@ -71,7 +72,7 @@ func TestAReversalLeavesTheEventOfItsOriginalAsItWas(t *testing.T) {
 	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
 	shown := func() (t book.Transaction) {
 		s.Read(func(v *store.View) {
-			e, _ := book.EventAt(v, "shop", s.paid.At)
+			e, _ := eventAt(v, "shop", s.paid.At)
 			t = e.Transaction(v)
 		})
 		return t
@@ -80,4 +81,17 @@ func TestAReversalLeavesTheEventOfItsOriginalAsItWas(t *testing.T) {
 	s.Equal(before.ID, s.paid.ID)
 	fsmtest.Must(s.Machine, book.Reverse, book.Reversal{ID: s.paid.ID, Force: true})
 	s.Equal(shown(), before)
+}
+
+func eventsAfter(v *store.View, l book.Ledger, at store.Time) iter.Seq[book.Event] {
+	return book.Feed{Ledger: l}.After(v, book.PositionAt(v, at))
+}
+
+func allEventsAfter(v *store.View, l book.Ledger, at store.Time) iter.Seq[book.Event] {
+	return book.Feed{Ledger: l, WithScreening: true}.After(v, book.PositionAt(v, at))
+}
+
+func eventAt(v *store.View, name string, at store.Time) (book.Event, bool) {
+	l, _ := book.Find(v, name)
+	return book.Feed{Ledger: l, WithScreening: true}.At(v, at)
 }

@@ -159,14 +159,14 @@ func TestEventsOfScreeningStandApart(t *testing.T) {
 	s.Decide(ann.Subject, screening.FalseAlarm)
 	s.Read(func(v *store.View) {
 		l, _ := book.Find(v, "shop")
-		usual := slices.Collect(book.Events(v, l, s.paid.At))
-		all := slices.Collect(book.EventsWithScreening(v, l, s.paid.At))
+		usual := slices.Collect(eventsAfter(v, l, s.paid.At))
+		all := slices.Collect(allEventsAfter(v, l, s.paid.At))
 		var types []book.EventType
 		for i, e := range all {
 			types = append(types, e.Type)
-			found, _ := book.EventAt(v, "shop", e.At)
+			found, _ := eventAt(v, "shop", e.At)
 			s.Equal(found, e)
-			s.Equal(len(slices.Collect(book.EventsWithScreening(v, l, e.At))), len(all)-i-1)
+			s.Equal(len(slices.Collect(allEventsAfter(v, l, e.At))), len(all)-i-1)
 		}
 		s.Equal(types, []book.EventType{book.HoldCreated, book.PartyUpdated, book.TransactionCreated, book.ScreeningUpdated, book.PartyUpdated})
 		s.Equal(usual, []book.Event{all[0], all[2]})

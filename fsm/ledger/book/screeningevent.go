@@ -1,9 +1,6 @@
 package book
 
 import (
-	"iter"
-	"math"
-
 	"coffer/fsm"
 	"coffer/fsm/screening"
 	"coffer/store"
@@ -56,33 +53,4 @@ func onScreeningChanged(ctx *fsm.Context, c *screening.Change) error {
 	screeningEvents.Put(ctx, e)
 	publish(ctx, e.Ledger, e.At)
 	return nil
-}
-
-func nextScreeningEvent(r store.Reader, name string, after store.Time) (Event, bool) {
-	for _, e := range screeningEvents.Scan(r, store.Text(name), store.CursorBefore(after)) {
-		return e, true
-	}
-	return Event{}, false
-}
-
-// EventsWithScreening is like Events, but includes the events of parties and screenings. It is for
-// keys with the scope Screen.
-func EventsWithScreening(r store.Reader, l Ledger, after store.Time) iter.Seq[Event] {
-	return func(yield func(Event) bool) {
-		next, more := nextScreeningEvent(r, l.Name, after)
-		screenedBefore := func(at store.Time) bool {
-			for ; more && next.At < at; next, more = nextScreeningEvent(r, l.Name, next.At) {
-				if !yield(next) {
-					return false
-				}
-			}
-			return true
-		}
-		for e := range Events(r, l, after) {
-			if !screenedBefore(e.At) || !yield(e) {
-				return
-			}
-		}
-		screenedBefore(math.MaxInt64)
-	}
 }

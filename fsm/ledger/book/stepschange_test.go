@@ -79,7 +79,7 @@ func (t *trial) adjustOne() {
 // noteEvents keeps the body of each new event, as a webhook would have it.
 func (t *trial) noteEvents(v *store.View) {
 	l, _ := book.Find(v, t.name)
-	for e := range book.Events(v, l, t.lastEvent) {
+	for e := range eventsAfter(v, l, t.lastEvent) {
 		t.bodies = append(t.bodies, bodyOf(v, &e))
 		t.lastEvent = e.At
 	}

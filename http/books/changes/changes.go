@@ -67,7 +67,7 @@ type Posting struct {
 }
 
 // ErrDiverged refuses a cursor whose last change the ledger does not have. A restore has cut it off, or the cursor is another ledger's.
-var ErrDiverged = fsm.Reject(fsm.Conflict, "history_diverged")
+var ErrDiverged = book.ErrDiverged
 
 // Codes words ErrDiverged.
 var Codes = api.Codes{ErrDiverged.Code: {
@@ -98,7 +98,7 @@ func Read(v *store.View, keys *personal.Keys, l book.Ledger, q Query) (Page, err
 	}
 	count := 0
 	var last book.Event
-	for e := range at.eventsAfter(v, l) {
+	for e := range (book.Feed{Ledger: l}).After(v, at.Position) {
 		if count == MaxEvents || p.bytes > maxBytes {
 			p.HasMore = true
 			break
@@ -106,13 +106,13 @@ func Read(v *store.View, keys *personal.Keys, l book.Ledger, q Query) (Page, err
 		p.add(&e)
 		count++
 		last = e
-		at.advance(&e)
+		at.Position = at.Past(&e)
 	}
 	p.Cursor = q.After
 	if count > 0 {
 		at.digest = digestOf(v, &last)
 		p.Cursor = at.String()
 	}
-	p.Height = at.height
+	p.Height = at.Height
 	return p.Page, nil
 }

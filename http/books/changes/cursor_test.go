@@ -51,7 +51,7 @@ func FuzzOnlyACursorOfTheLedgerIsTaken(f *testing.F) {
 	pay(b.Machine, 1)
 	whole, _ := readAfter(b.Machine, "shop", "")
 	f.Add(whole.Cursor)
-	f.Add(cursor{time: 1<<62 - 1, height: 1<<64 - 1}.String())
+	f.Add(cursor{Position: book.Position{At: 1<<62 - 1, Height: 1<<64 - 1}}.String())
 	f.Add(cursor{}.String())
 	f.Fuzz(func(t *testing.T, after string) {
 		for _, name := range []string{"shop", "aevion"} {

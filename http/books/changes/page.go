@@ -29,7 +29,7 @@ func newPageWriter(v *store.View, l book.Ledger) *pageWriter {
 // add ignores the events that concern neither an account nor a transaction.
 func (p *pageWriter) add(e *book.Event) {
 	switch {
-	case p.ledger.BuiltIn():
+	case p.ledger.BuiltIn() && e.Type == book.TransactionCreated:
 		p.addBuiltIn(e)
 	case e.Type == book.AccountCreated, e.Type == book.AccountUpdated:
 		p.addAccount(e.Account(p.view), e, int64(e.At))

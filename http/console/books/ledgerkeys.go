@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/outbox"
 	"coffer/http/console"
 )
@@ -28,8 +29,10 @@ func showKeys(v ledgerVisit) (console.Content, error) {
 	page.Blocks = append(failureNotices(v),
 		console.Titled("Keys", page.Blocks...),
 		console.Titled("Webhooks", webhookTable(v)),
-		v.Deliveries("Deliveries", v.books.Name),
 	)
+	if queued, _ := outbox.LatestDeliveries(v.View, v.books.Name, nil, 1); len(queued) > 0 { // Only events from before version 5 have such rows.
+		page.Blocks = append(page.Blocks, v.Deliveries("Deliveries", v.books.Name))
+	}
 	return page, nil
 }
 
@@ -65,10 +68,22 @@ func keyTable(v ledgerVisit, keys []identity.Key) console.Table {
 
 func webhookTable(v ledgerVisit) console.Table {
 	table := console.Table{Empty: "It has no webhook. A key that can write adds one.", Columns: []console.Column{
-		console.Main("To"), console.Free("Added"), console.Free("Last arrival"), console.Free("Next attempt"), console.Numeric("Waiting"),
+		console.Main("To"), console.Free("Added"), console.Free("Last arrival"), console.Free("Last error"), console.Free("Next attempt"), console.Numeric("Waiting"),
 	}}
 	for _, s := range outbox.Endpoints(v.View, v.books.Name) {
-		table.Add(v.Webhook(v.books.Name, &s), v.Time(s.CreatedAt), cmp.Or(v.Time(s.TakenAt), "Never"), cmp.Or(v.Time(s.NextAt), "None"), console.Number(outbox.Backlog(v.View, s.ID)))
+		waiting := outbox.Backlog(v.View, s.ID)
+		next := s.NextAt
+		p, readsFeed := webhook.ProgressOf(v.View, s.ID)
+		if readsFeed {
+			waiting += p.Backlog(v.View).Events
+			next = cmp.Or(p.NextRetryAt(v.View), next)
+		}
+		lastError := console.HTML("None")
+		if p.FailedAt != 0 {
+			lastError = console.Text("%v <small>%v</small>", p.Failure.Reason, v.Time(p.FailedAt))
+		}
+		arrived := cmp.Or(v.Time(max(s.TakenAt, p.TakenAt)), "Never")
+		table.Add(v.Webhook(v.books.Name, &s), v.Time(s.CreatedAt), arrived, lastError, cmp.Or(v.Time(next), "None"), console.Number(waiting))
 	}
 	return table
 }

@@ -33,16 +33,14 @@ func TestALedgerShowsItsKeysAndFailedWebhooksButNoSecret(t *testing.T) {
 
 	dana := b.Hires("dana", identity.MoneyAdmin)
 	c, keys := b.Enters(dana), "/console/ledgers/shop/keys"
-	// A webhook gets its events in order, so the transaction is the last to be given up.
-	settled(c, keys+"?state=dead", "transaction.created")
+	settled(c, keys, "status 502")
 	page := c.Get("/console/ledgers/shop").Follows("Keys and webhooks").
-		Reads(reading.ID+" read 1,200", "Revoked", "No limit", "Active", strings.TrimPrefix(receiver.URL, "http://")+" "+hook.ID, "given up", "502").Lacks(builtIn.ID)
+		Reads(reading.ID+" read 1,200", "Revoked", "No limit", "Active", strings.TrimPrefix(receiver.URL, "http://")+" "+hook.ID, "Never status 502").Lacks(builtIn.ID)
 	for _, secret := range []string{shop.Key.Token[len(shop.Key.Token)-20:], reading.Key[len(reading.Key)-20:], hook.Secret, "private-path"} {
 		if strings.Contains(page.Body, secret) {
 			t.Errorf("the page has %s", secret)
 		}
 	}
-	page.Follows("Show them").Follows("transaction.created").Reads("did not arrive", "502")
 	c.Get("/console/ledgers/other/keys").Reads("It has no webhook").Lacks(reading.ID, "502")
 	c.Get("/console/ledgers/aevion").Follows("Keys").Reads(builtIn.ID).Lacks(reading.ID, "Deliveries")
 	c.Get("/console/ledgers/virtuoz/keys").Reads("There is no such page")
@@ -68,12 +66,12 @@ func TestFailingWebhooksOfALedgerAreFoundAndToldApart(t *testing.T) {
 	var rows []string
 	for _, path := range []string{"/one", "/other"} {
 		hook := pagetest.Call[struct{ ID string }](b, shop.Key, "/ledger/v1/webhooks", object{"url": receiver.URL + path})
-		rows = append(rows, "transaction.created "+strings.TrimPrefix(receiver.URL, "http://")+" "+hook.ID)
+		rows = append(rows, strings.TrimPrefix(receiver.URL, "http://")+" "+hook.ID)
 	}
 	shop.Posts("/transactions", object{"postings": []any{consoletest.Posting("bank", "ann", 5_00)}})
 
 	c := b.Enters(b.Hires("dana", identity.MoneyAdmin))
-	settled(c, "/console/deliveries", "2 webhooks did not arrive").Reads("Ledger shop").Follows("2 given up").Reads(rows...)
-	c.Get("/console/deliveries?tenant=shop").Reads("2 webhooks did not arrive")
+	settled(c, "/console/deliveries", "2 webhooks have not arrived yet").Follows("Ledger shop").Reads(rows...)
+	c.Get("/console/deliveries?tenant=shop").Reads("2 webhooks have not arrived yet")
 	b.Enters(b.Hires("quim", identity.QashOperator)).Get("/console/deliveries").Reads("No webhook waits").Lacks("shop")
 }

@@ -1,0 +1,19 @@
+package book
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/outbox"
+	"coffer/store"
+)
+
+// Published is the kind of the outbox event that stands for an Event of a ledger with webhooks before version 5.
+// Its fact "at" is the time by which Feed.At finds the Event.
+const Published = "book.event"
+
+// publish queues an event for the webhooks of its ledger. From version 5 on they read the Feed instead.
+func publish(ctx *fsm.Context, name string, at store.Time) {
+	if ctx.Version >= 5 || outbox.CountsOf(ctx, name).Endpoints == 0 {
+		return
+	}
+	outbox.Publish(ctx, outbox.Event{Kind: Published, Tenant: name, Facts: []fsm.Detail{fsm.Number("at", int64(at))}})
+}

@@ -1,0 +1,166 @@
+package ledger
+
+import (
+	"net/http"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/ledger/webhook"
+	"coffer/fsm/outbox"
+	"coffer/http/api"
+	"coffer/store"
+)
+
+func (a *area) webhookChangeRoutes() []api.Route {
+	const scopes = " The key also needs the scope read, and the scope screening for a webhook that hears of screening."
+	unknown := fsm.Rejections{outbox.ErrNoSubscription}
+	return []api.Route{
+		api.Patch("/webhooks/{id}", a.changeWebhook, api.Spec{
+			Summary: "Change the URL or the types of a webhook", Operation: "changeWebhook", Version: webhook.Since, Rejections: unknown,
+			Description: "The change also applies to the events that wait, which are tried again at once." + scopes,
+		}),
+		api.Post("/webhooks/{id}/secret", a.rotateSecret, api.Spec{
+			Summary: "Replace the secret of a webhook", Operation: "rotateWebhookSecret", Version: webhook.Since, Rejections: unknown,
+			Description: "During the overlap, each delivery is signed with the new secret and with the one before it." + scopes,
+		}),
+		api.Post("/webhooks/{id}/resend", a.resendEvents, api.Spec{
+			Summary: "Send events to a webhook again", Operation: "resendEvents", Version: webhook.Since, Status: http.StatusNoContent,
+			Description: "Without from, the events that have failed are tried again at once." + scopes,
+			Rejections:  fsm.Rejections{outbox.ErrNoSubscription, book.ErrDiverged},
+		}),
+	}
+}
+
+// checkMayChange refuses a key that may not read what a webhook gets, because a change could bring it those events.
+func checkMayChange(c *api.Call, v *store.View, id webhookID) error {
+	s, found := outbox.FindEndpoint(v, c.Actor().Tenant, id.number())
+	key, _ := identity.FindKey(v, store.ID(c.Actor().ID))
+	switch {
+	case !slices.Contains(key.Scopes, book.Read):
+		return scopeMissing(book.Read)
+	case !found:
+		return unknownInPath["webhooks"]
+	case namesScreening(s.Events) && !hasScreeningScope(c, v):
+		return scopeMissing(book.Screen)
+	}
+	return nil
+}
+
+// changeEndpoint seals the URL and the secret of a change, and submits it.
+func (a *area) changeEndpoint(c *api.Call, id webhookID, change outbox.Endpoint) (webhookView, error) {
+	if err := c.Read(func(v *store.View) error { return checkMayChange(c, v, id) }); err != nil {
+		return webhookView{}, err
+	}
+	key, err := a.Personal.Of(c, "")
+	if err != nil {
+		return webhookView{}, err
+	}
+	change.Number = id.number()
+	if change.URL != "" {
+		change.URL = key.Seal(change.URL)
+	}
+	if change.Secret != "" {
+		change.Secret = key.Seal(change.Secret)
+	}
+	s, err := outbox.ChangeEndpoint.Submit(c, a.Proposer, change)
+	view := showWebhook(&s, key.Text(s.URL))
+	if change.Secret != "" {
+		view.Secret = key.Text(s.Secret) // For a repeated Idempotency-Key, that is the secret of the first request.
+	}
+	return view, err
+}
+
+type webhookChange struct {
+	webhookID
+	URL   string   `json:"url" validate:"max=2000"`
+	Types []string `json:"types" validate:"max=32" doc:"Replaces the types. * stands for all"`
+}
+
+// Check refuses an unknown type, and a request that changes nothing.
+func (r *webhookChange) Check() *api.Violation {
+	if r.URL == "" && r.Types == nil {
+		return &api.Violation{Field: "url", Reason: "or types must be given"}
+	}
+	return checkWebhookTypes(r.Types)
+}
+
+func (a *area) changeWebhook(c *api.Call, in webhookChange) (out webhookView, err error) {
+	change := outbox.Endpoint{URL: in.URL}
+	if in.URL != "" {
+		err = a.checkTarget(in.URL)
+	}
+	if err == nil && in.Types != nil {
+		change.Events, err = a.storedTypes(c, in.Types)
+	}
+	if err != nil {
+		return out, err
+	}
+	return a.changeEndpoint(c, in.webhookID, change)
+}
+
+type secretRotation struct {
+	webhookID
+	OverlapSeconds *int64 `json:"overlapSeconds" validate:"omitempty,min=0,max=604800" doc:"How long the old secret goes on signing. A day unless given"`
+}
+
+func (a *area) rotateSecret(c *api.Call, in secretRotation) (webhookView, error) {
+	if in.OverlapSeconds == nil {
+		in.OverlapSeconds = new(int64(outbox.SecretOverlap / store.Second))
+	}
+	return a.changeEndpoint(c, in.webhookID, outbox.Endpoint{Secret: newSecret(), OverlapSeconds: in.OverlapSeconds})
+}
+
+type resendRequest struct {
+	webhookID
+	From    string `json:"from" validate:"max=200" doc:"The id of the first event to send. It may be older than the webhook"`
+	Through string `json:"through" validate:"max=200" doc:"The id of the last event to send. Without it, all later ones are sent"`
+
+	from, through store.Time
+}
+
+// Check finds the times of the two events.
+func (r *resendRequest) Check() (violation *api.Violation) {
+	r.from, violation = parseEventID("from", r.From)
+	if violation != nil {
+		return violation
+	}
+	r.through, violation = parseEventID("through", r.Through)
+	if violation == nil && r.Through != "" && (r.From == "" || r.through < r.from) {
+		return &api.Violation{Field: "through", Reason: "needs a from that is no later"}
+	}
+	return violation
+}
+
+// span returns nil for a request that names no event.
+func (r *resendRequest) span(v *store.View) *webhook.Span {
+	if r.From == "" {
+		return nil
+	}
+	span := webhook.Span{After: book.PositionAt(v, max(0, r.from-1)), Until: book.End}
+	if r.Through != "" {
+		span.Until = book.PositionAt(v, r.through)
+	}
+	return &span
+}
+
+func (a *area) resendEvents(c *api.Call, in resendRequest) (api.Empty, error) {
+	resending := webhook.Resending{Number: in.number()}
+	err := read(c, func(v *store.View, l book.Ledger) error {
+		if err := checkMayChange(c, v, in.webhookID); err != nil {
+			return err
+		}
+		for _, at := range [...]store.Time{in.from, in.through} {
+			if err := checkEventExists(v, l, at); err != nil {
+				return err
+			}
+		}
+		resending.Span = in.span(v)
+		return nil
+	})
+	if err == nil {
+		_, err = webhook.Resend.Submit(c, a.Proposer, resending)
+	}
+	return api.Empty{}, err
+}
