@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
 	"coffer/store"
 )
@@ -45,4 +46,9 @@ func TestAnAnswerOf410EndsTheAttemptsOnceTheUpgradeIsFinalized(t *testing.T) {
 	d, err = failedOnce(b, s, outbox.Attempt{Answer: 410})
 	b.Equal([]any{err, d.Status, d.Attempts}, []any{nil, outbox.Dead, int64(2)})
 	b.Equal(fsmtest.Must(b.Machine, outbox.ResendDelivery, outbox.Resend{Delivery: d.ID, Subscription: s}).Status, outbox.Pending)
+}
+
+func isLossRaised(b *bank.Bank) (raised bool) {
+	b.Read(func(v *store.View) { _, raised = fsm.AlarmOf(v, fsm.WebhookLost, identity.AEVION) })
+	return raised
 }

@@ -63,7 +63,9 @@ func TestADeliveryIsRetriedThenDeadThenSentAgain(t *testing.T) {
 	b.Equal([]any{first.Status, first.Attempts, first.LastError, first.NextAt}, []any{outbox.Retrying, int64(1), "status 500", b.Clock.Add(store.Second)})
 	second, _ := attempt(b, s, "no answer in time")
 	b.Equal([]any{second.Status, second.NextAt}, []any{outbox.Retrying, b.Clock.Add(2 * store.Hour)})
+	b.Equal(isLossRaised(b), false)
 	third, done := attempt(b, s, "status 500")
+	b.Equal(isLossRaised(b), true)
 	b.Equal([]any{third.Status, third.NextAt, done.Dead}, []any{outbox.Dead, store.Time(0), []store.ID{third.ID}})
 
 	b.Equal(fsmtest.Must(b.Machine, outbox.ResendDelivery, outbox.Resend{Delivery: third.ID, Subscription: s}).Status, outbox.Pending)
@@ -116,6 +118,7 @@ func TestASubscriptionThatIsFullHearsOfNoMore(t *testing.T) {
 		t.Helper()
 		b.Read(func(v *store.View) {
 			b.Equal([]int64{outbox.Backlog(v, s), outbox.CountsOf(v, identity.AEVION).Refused}, []int64{want, refused})
+			b.Equal(isLossRaised(b), refused > 0)
 		})
 	}
 	tell(b, "evt_1", slices.Repeat([]store.ID{s}, outbox.MaxWaiting)...)

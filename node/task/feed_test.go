@@ -165,6 +165,18 @@ func TestARefusedEventHoldsUpNoOtherAnd410EndsIt(t *testing.T) {
 	h.waits(0, 0)
 }
 
+func TestARoundThatFailsWhileTheWebhookIsChangedIsRetriedAtOnce(t *testing.T) {
+	h := newHooked(t)
+	h.respond = always(http.StatusNotFound)
+	paid := h.pay()
+	late := h.attempt(false)
+	fsmtest.Must(h.Machine, outbox.ChangeEndpoint, outbox.Endpoint{Number: h.endpoint.Number})
+	h.respond = always(http.StatusOK)
+	h.record(late)
+	h.deliver()
+	h.Equal(h.taken, map[store.ID]int{paid: 1})
+}
+
 func TestArchivedEventsWaitForTheArchiveAndNewOnesDoNot(t *testing.T) {
 	h := newHooked(t)
 	h.payMany(3)

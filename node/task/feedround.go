@@ -25,6 +25,7 @@ const (
 type round struct {
 	*Courier
 	lane     lane
+	wokenAt  store.Time
 	people   *personal.Reader
 	items    []roundItem
 	itemOf   []int // the index of each parcel's item
@@ -61,6 +62,7 @@ func (r *round) load(v *store.View, name feedLane, now store.Time) error {
 	}
 	s, _ := outbox.GetSubscription(v, p.Endpoint)
 	r.lane = lane{subscription: s, surface: surface, url: key.Text(s.URL), secrets: s.Secrets(now, key.Text)}
+	r.wokenAt = p.WokenAt
 	r.people = r.Personal.In(v)
 	if !name.retries {
 		r.loadPass(v, p.Feed(), webhook.Span{After: p.Position, Until: book.End})
@@ -176,7 +178,7 @@ func (r *round) send(ctx context.Context, lead Lead) webhook.Report {
 
 // report covers the items before the first that was not sent. The next round begins with that one.
 func (r *round) report() webhook.Report {
-	report := webhook.Report{Endpoint: r.lane.subscription.ID, JitterPermille: rand.Int64N(outbox.MaxJitterPermille + 1)}
+	report := webhook.Report{Endpoint: r.lane.subscription.ID, WokenAt: r.wokenAt, JitterPermille: rand.Int64N(outbox.MaxJitterPermille + 1)}
 	for _, item := range r.items {
 		if item.unsent {
 			break

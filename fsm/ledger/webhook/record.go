@@ -17,6 +17,8 @@ type Report struct {
 	Failure  Failure  `cbor:"4,keyasint,omitempty"` // the last one of the round
 	// JitterPermille lengthens the pause before the retries, as in outbox.Attempt.
 	JitterPermille int64 `cbor:"5,keyasint,omitempty"`
+	// WokenAt is that of the webhook when the round began. If it has changed since, the failures may be those of an old address, and are retried at once.
+	WokenAt store.Time `cbor:"6,keyasint,omitempty"`
 }
 
 // Pass says that the events of a span have been tried. The span begins at the webhook's position, or where a retry begins.
@@ -51,6 +53,9 @@ func record(ctx *fsm.Context, c Report) (fsm.Nothing, error) {
 		}
 	}
 	for _, retry := range failed {
+		if c.WokenAt != p.WokenAt {
+			retry.makeDue(ctx.Now)
+		}
 		p.addRetry(ctx, retry)
 	}
 	p.noteOutcome(ctx, &c)

@@ -109,13 +109,18 @@ func joined(a, b Retry) Retry {
 	return a
 }
 
-// wake makes retries due now. The extra attempt does not lengthen their next pause.
+// makeDue grants an extra attempt, which does not lengthen the next pause.
+func (r *Retry) makeDue(now store.Time) {
+	r.NextAt = now
+	r.Attempts = max(0, r.Attempts-1)
+}
+
+// wake makes retries due now.
 func (p *Progress) wake(ctx *fsm.Context, waiting []Retry) {
 	p.WokenAt = ctx.Now
 	for _, retry := range waiting {
 		if retry.NextAt > ctx.Now {
-			retry.NextAt = ctx.Now
-			retry.Attempts = max(0, retry.Attempts-1)
+			retry.makeDue(ctx.Now)
 			retries.Put(ctx, retry)
 		}
 	}

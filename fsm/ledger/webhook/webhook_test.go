@@ -3,8 +3,10 @@ package webhook_test
 import (
 	"testing"
 
+	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/outbox"
@@ -57,4 +59,18 @@ func TestAFailureBeyondTheLimitJoinsTheRetryBeforeIt(t *testing.T) {
 	})
 	fsmtest.Must(b.Machine, outbox.RemoveEndpoint, outbox.Endpoint{Number: hook.Number})
 	b.Read(func(v *store.View) { b.Equal(p.NextRetryAt(v), store.Time(0)) })
+}
+
+func TestFinalizingHandsAWebhookFromTheQueueToTheFeedWithoutAGap(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{Version: 4})
+	b.CreateLedger("shop")
+	hook := fsmtest.Must(b.Machine, outbox.AddEndpoint, outbox.Endpoint{Surface: book.Platform})
+	b.OpenAccounts(ledger.Liability, "EUR", book.Unlimited, "ann", "bob")
+	bank.By(b, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: webhook.Since})
+	paid := fsmtest.Must(b.Machine, book.Post, book.Draft{Postings: []book.Posting{bank.Move("ann", "bob", 1)}})
+	b.Read(func(v *store.View) {
+		p, _ := webhook.ProgressOf(v, hook.ID)
+		b.Equal(outbox.Published.Length(v), uint64(1+2)) // The first is the endpoint's greeting.
+		b.Equal(p.Backlog(v), webhook.Backlog{Events: 1, Oldest: paid.At})
+	})
 }
