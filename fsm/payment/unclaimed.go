@@ -32,7 +32,7 @@ var ErrNotUnclaimed = fsm.Reject(fsm.NotFound, "unclaimed_not_found")
 // the money is unclaimed again.
 var PayUnclaimed = fsm.Command[Claim, Payment]{
 	Name: "payment.pay_unclaimed/1", Since: 2,
-	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNotUnclaimed, wallet.ErrNoRail, wallet.ErrInactive},
+	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNotUnclaimed, wallet.ErrNoRail, wallet.ErrInactive, ErrUnclaimedHeld},
 }
 
 func payUnclaimed(ctx *fsm.Context, c Claim) (Payment, error) {
@@ -58,6 +58,11 @@ func payUnclaimed(ctx *fsm.Context, c Claim) (Payment, error) {
 		return Payment{}, wallet.ErrInactive
 	}
 	p := c.draft(ctx, rail, amount)
+	if rail == Bank && settings.RestoresHoldUnclaimed.On(ctx) {
+		if err := HoldAfterRestore(ctx, p.Tenant, p.Currency, ctx.Now).Err(); err != nil {
+			return Payment{}, err
+		}
+	}
 	p.ID = ctx.NewID("po")
 	err = p.lockUnclaimed(ctx)
 	return p, err

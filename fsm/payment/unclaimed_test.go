@@ -36,6 +36,13 @@ func (c *counter) unclaimed() (sum ledger.Amount) {
 	return sum
 }
 
+func (c *counter) isRestored() {
+	c.Advance(store.Minute)
+	c.AsNode(func() {
+		fsmtest.Must(c.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored", Node: "node-1"})
+	})
+}
+
 func claimRefusals() []bank.Refusal {
 	on := func(code string, spoil func(*counter)) bank.Refusal {
 		return bank.On(payment.PayUnclaimed.Name, code, func(b *bank.Bank) error {
@@ -53,6 +60,7 @@ func claimRefusals() []bank.Refusal {
 			c.Register("second@example.org")
 			return bank.Submit(b, payment.ApprovePayout, review)
 		}),
+		on("unclaimed_money_held", (*counter).isRestored),
 		on("forbidden", func(c *counter) { c.As(c.ann) }),
 		on("rail_unavailable", func(c *counter) { c.Set("QPAYNET_BANK_ACCOUNT", "") }),
 		on("unclaimed_not_found", func(c *counter) { bank.By(c.Bank, c.ann, wallet.OpenWallet, wallet.Open{Currency: "KZT"}) }),
@@ -79,6 +87,41 @@ func TestStaffPayOutWhatHasComeBackToAClosedWallet(t *testing.T) {
 	c.Equal(bank.By(c.Bank, operator, payment.ExportPayouts, payment.Export{Tenant: identity.AEVION}).Count, int64(1))
 	bank.By(c.Bank, operator, payment.ImportOutcomes, outcomes(payment.Outcome{Payout: second.ID, External: "again"}))
 	c.Equal([]any{c.status(second.ID), c.unclaimed(), c.Balance(c.wallet)}, []any{payment.Settled, ledger.Amount(0), ledger.Amount(0)})
+}
+
+func TestAtGuardLevel5ARestoreHoldsTheReleasedPayoutOfUnclaimedMoney(t *testing.T) {
+	resume := func(c *counter, sent ...payment.Sent) {
+		bank.By(c.Bank, operator, payment.ResumeExports, payment.Resume{Tenant: identity.AEVION, Epoch: 2, Sent: sent})
+	}
+	debitIn := func(currency string) func(*counter) {
+		return func(c *counter) {
+			resume(c)
+			lost := payment.Receipt{External: "lost", Amount: 10_000, Currency: currency, Debit: true}
+			bank.By(c.Bank, operator, payment.CreditReceipts, payment.Receipts{Tenant: identity.AEVION, Rail: payment.Bank, Rows: []payment.Receipt{lost}})
+		}
+	}
+	for name, test := range map[string]struct {
+		then func(*counter)
+		want payment.UnclaimedHold
+	}{
+		"exports are not resumed":     {func(*counter) {}, payment.NotResumed},
+		"a file has a lost payout":    {func(c *counter) { resume(c, payment.Sent{Number: 2, Payouts: []string{"0"}}) }, payment.LostFile},
+		"a debit waits":               {debitIn("KZT"), payment.LostDebit},
+		"a debit in another currency": {debitIn("USD"), ""},
+		"nothing is lost":             {func(c *counter) { resume(c) }, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := open(bank.New(t, fsmtest.Options{}), true)
+			claim := c.comesBackLate()
+			c.isRestored()
+			test.then(c)
+			if test.want != "" {
+				c.Equal(bank.Submit(c.Bank, payment.PayUnclaimed, claim), test.want.Err())
+				c.Set("COFFER_GUARD_LEVEL", "4")
+			}
+			c.Equal(fsmtest.Must(c.Machine, payment.PayUnclaimed, claim).Amount, ledger.Amount(10_000))
+		})
+	}
 }
 
 func TestUnderDualControlNobodyApprovesThePayoutOfUnclaimedMoneyThatTheyAskedFor(t *testing.T) {

@@ -47,6 +47,7 @@ var (
 	TravelRuleScreened   = Guard{Level: 5, Hole: "a Travel Rule record can name a listed person without a case"}
 
 	UnclaimedTokensTakeTwo = Guard{Level: 5, Hole: "one administrator of MyPayVerse can pay out the tokens of a customer that has lost its people"}
+	RestoresHoldUnclaimed  = Guard{Level: 5, Hole: "after a restore, AEVION's API can pay out unclaimed money a second time"}
 )
 
 // Guards lists every Guard of this program.
@@ -54,7 +55,7 @@ func Guards() []Guard {
 	return []Guard{
 		EventIDsExist,
 		MembersTakeTwo, StatusFails, PayoutsCountOnce, RecallsWithhold, RevivedPayoutsWait, ApprovalsBind, StaffFreezesHold, AddressesTakeTwo,
-		FreezesHoldUnclaimed, UnclaimedTokensTakeTwo, TravelRuleScreened,
+		FreezesHoldUnclaimed, UnclaimedTokensTakeTwo, TravelRuleScreened, RestoresHoldUnclaimed,
 	}
 }
 

@@ -73,6 +73,7 @@ func playScript(t *testing.T, path string, contract *apiContract) {
 		offerTestPair(t, n)
 	}
 	stateFunding(t, n, path)
+	stateRestore(t, n, path)
 	server := apiServer(n, surface, contract)
 	server.Client = &http.Client{
 		Transport:     payloadSigner{signer{&apiWitness{t: t, contract: contract, node: n, surface: surface, origin: originOf(path, environment), once: limited(environment)}}},

@@ -46,3 +46,17 @@ func stateFunding(t *testing.T, n *node.Node, path string) {
 	}
 	submit(t, n, fsm.Actor{Kind: fsm.Operator, ID: "root"}, payment.RecordLines, payment.Step{Tenant: identity.Qash, Lines: []payment.Stated{line}})
 }
+
+var restoredForm = regexp.MustCompile(`(?m)^# a backup was restored$`)
+
+// stateRestore records a restore for a script that asks for one, as a restored node does at its start.
+func stateRestore(t *testing.T, n *node.Node, path string) {
+	t.Helper()
+	source, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if restoredForm.Match(source) {
+		submit(t, n, fsm.Actor{Kind: fsm.Node, ID: "restored"}, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored"})
+	}
+}

@@ -85,5 +85,5 @@ func TestACampaignStaysWhileItsOrganizerIsActiveOrStopped(t *testing.T) {
 	o.refuses(restOf(campaign).Act(), payment.ErrNotUnclaimed)
 	o.Suspend(organizer, true)
 	o.Stop(bank.CustomerRef(organizer))
-	o.refuses(restOf(campaign).Act(), unclaimed.ErrHeld)
+	o.refuses(restOf(campaign).Act(), payment.ErrUnclaimedHeld)
 }

@@ -27,13 +27,10 @@ func Module() fsm.Module {
 	return fsm.Module{Name: "unclaimed", Commands: []fsm.Handler{fsm.Handle(Pay, pay), fsm.Handle(GiveBack, giveBack)}}
 }
 
-// Rejections of Pay and GiveBack. ErrHeld has the Hold as its detail "reason".
-var (
-	ErrHeld   = fsm.Reject(fsm.Conflict, "unclaimed_money_held")
-	ErrAmount = fsm.Reject(fsm.Conflict, "unclaimed_amount_not_free")
+// ErrAmount answers an Order of nothing, or of more than is free.
+var ErrAmount = fsm.Reject(fsm.Conflict, "unclaimed_amount_not_free")
 
-	rejections = fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, payment.ErrNotUnclaimed, ErrHeld}
-)
+var rejections = fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, payment.ErrNotUnclaimed, payment.ErrUnclaimedHeld}
 
 // Order is the input of Pay. Its texts are encrypted under the appliance's key, because the owner's may be gone.
 type Order struct {
@@ -74,11 +71,18 @@ var Pay = fsm.Command[Order, payment.Payment]{
 }
 
 // Act is the input of approval.AskFor. In production it takes two people, whatever the settings say.
-func (o Order) Act(platform string) approval.Act {
+// They are the staff of the account's platform, so who asks cannot choose who approves.
+// Its only error is payment.ErrNotUnclaimed, for an unknown account.
+func (o Order) Act(r store.Reader) (approval.Act, error) {
+	a, found := ledger.Get(r, o.Account)
+	if !found {
+		return approval.Act{}, payment.ErrNotUnclaimed
+	}
+	platform := identity.PlatformOf(r, a.Tenant)
 	act := approval.ActOf(KindOf(platform), Pay, o)
 	_, act.Roles = Deciders(platform, ToBank)
 	act.Strict = true
-	return act
+	return act, nil
 }
 
 // KindOf is the kind of the requests about a platform's unclaimed money.
@@ -115,7 +119,7 @@ func claim(ctx *fsm.Context, id store.ID, passes Hold, exits ...Exit) (Money, er
 		return m, identity.ErrSecondPerson
 	}
 	if hold := m.Hold(ctx, ctx.Now); hold != "" && hold != passes {
-		return m, ErrHeld.With(fsm.Text("reason", string(hold)))
+		return m, hold.Err()
 	}
 	ctx.NoteObject(m.show())
 	return m, nil
@@ -124,7 +128,7 @@ func claim(ctx *fsm.Context, id store.ID, passes Hold, exits ...Exit) (Money, er
 func pay(ctx *fsm.Context, o Order) (payment.Payment, error) {
 	var passes Hold
 	if o.Debit != "" {
-		passes = LostDebit
+		passes = payment.LostDebit
 	}
 	m, err := claim(ctx, o.Account, passes, ToBank, AsDollars)
 	if err != nil {

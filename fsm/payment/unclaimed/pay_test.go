@@ -68,7 +68,7 @@ func TestScreeningStopsUnclaimedMoneyBeforeAndAfterItsApproval(t *testing.T) {
 		}
 		o.Stop(subject)
 		o.exportsNothing()
-		o.refuses(o.payout(m.Account, 500), unclaimed.ErrHeld)
+		o.refuses(o.payout(m.Account, 500), payment.ErrUnclaimedHeld)
 	})
 }
 
@@ -77,18 +77,18 @@ func TestAfterARestoreNothingIsPaidOutUntilTheDebitOfALostPayoutIsBooked(t *test
 		o.AsNode(func() {
 			fsmtest.Must(o.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored", Node: "node-1"})
 		})
-		o.refuses(o.payout(m.Account, 900), unclaimed.ErrHeld)
+		o.refuses(o.payout(m.Account, 900), payment.ErrUnclaimedHeld)
 		bank.By(o.Bank, bank.Root, payment.ResumeExports, payment.Resume{Tenant: o.platform, Epoch: 2})
 		lost := payment.Receipt{External: "lost", Amount: 400, Currency: m.Currency, Debit: true}
 		bank.By(o.Bank, bank.Root, payment.CreditReceipts, payment.Receipts{Tenant: o.platform, Rail: payment.Bank, Rows: []payment.Receipt{lost}})
-		o.refuses(o.payout(m.Account, 900), unclaimed.ErrHeld)
+		o.refuses(o.payout(m.Account, 900), payment.ErrUnclaimedHeld)
 
 		paid := unclaimed.Order{Account: m.Account, Amount: 401}
 		o.Read(func(v *store.View) { paid.Debit = m.LostDebits(v)[0].ID })
-		o.refuses(paid.Act(o.platform), unclaimed.ErrNoDebit)
+		o.refuses(o.act(paid), unclaimed.ErrNoDebit)
 		paid.Amount = 400
-		o.agree(paid.Act(o.platform))
-		o.refuses(paid.Act(o.platform), unclaimed.ErrNoDebit)
+		o.agree(o.act(paid))
+		o.refuses(o.act(paid), unclaimed.ErrNoDebit)
 		o.exportsNothing()
 		o.Equal(o.Balance(m.Account), ledger.Amount(500))
 		o.agree(o.payout(m.Account, 500))
@@ -110,6 +110,20 @@ func TestStaffOfAnotherAPIPayNothingOut(t *testing.T) {
 	o.refuses(o.payout(suspendedAtAEVION(o), 900), identity.ErrForbidden)
 }
 
+func TestTheAccountDecidesWhoApprovesItsPayout(t *testing.T) {
+	o := newOffice(t, identity.AEVION)
+	id := suspendedAtAEVION(o)
+	o.second = (&office{Bank: o.Bank, platform: identity.Qash}).hire("other")
+	o.goLive()
+	act := o.payout(id, 900)
+	o.Equal([]any{act.Kind, act.Roles}, []any{"unclaimed_aevion", []string{identity.MoneyAdmin}})
+	o.Equal(o.approve(o.ask(act)), error(approval.ErrNotFound))
+	o.Read(func(v *store.View) {
+		_, err := unclaimed.Order{Account: "unknown"}.Act(v)
+		o.Equal(err, error(payment.ErrNotUnclaimed))
+	})
+}
+
 func TestAFreezeOutlastsTheDeletionOfItsOwnerOnBothRoutes(t *testing.T) {
 	o := newOffice(t, identity.AEVION)
 	o.Register("ann@example.org")
@@ -117,7 +131,7 @@ func TestAFreezeOutlastsTheDeletionOfItsOwnerOnBothRoutes(t *testing.T) {
 	bank.By(o.Bank, o.first, wallet.FreezeWallet, freeze)
 	fsmtest.Must(o.Machine, identity.DeleteAccount, identity.Delete{Version: 1})
 	o.goLive()
-	o.refuses(o.payout(freeze.ID, 900), unclaimed.ErrHeld)
+	o.refuses(o.payout(freeze.ID, 900), payment.ErrUnclaimedHeld)
 	_ = fsmtest.Rejects(o.Machine, payment.PayUnclaimed, payment.Claim{Wallet: freeze.ID}, wallet.ErrInactive)
 	bank.By(o.Bank, o.first, wallet.UnfreezeWallet, freeze)
 	o.agree(o.payout(freeze.ID, 900))
@@ -132,7 +146,7 @@ func TestNeitherACreditLimitNorABlockedAccountIsPaidOut(t *testing.T) {
 	o.goLive()
 	o.refuses(o.payout(a.Wallet, 901), unclaimed.ErrAmount)
 	bank.By(o.Bank, app.Server, account.UpdateAccount, account.Update{Account: a.Number, Status: account.Blocked})
-	o.refuses(o.payout(a.Wallet, 900), unclaimed.ErrHeld)
+	o.refuses(o.payout(a.Wallet, 900), payment.ErrUnclaimedHeld)
 }
 
 func TestABannedUsersOwnPayoutIsListedUntilItIsRejected(t *testing.T) {
@@ -157,7 +171,7 @@ func TestUSDCOfABannedUserLeavesAsDollars(t *testing.T) {
 	p.Deposit(tokens, 12_345_678)
 	ban(p)
 	o.goLive()
-	o.refuses(o.payout(tokens, 12_345_678), unclaimed.ErrHeld) // The partner has not paid for them.
+	o.refuses(o.payout(tokens, 12_345_678), payment.ErrUnclaimedHeld) // The partner has not paid for them.
 	bank.By(o.Bank, bank.Ana, payment.BookByHand, payment.Manual{Kind: payment.Funded, Partner: p.Tenant.ID, Amount: 12_345_678, Currency: "USDC", External: "in"})
 	o.agree(o.payout(tokens, 12_345_678))
 	sent := o.export()
@@ -186,7 +200,7 @@ func TestAFileWithALostPayoutHoldsUnclaimedMoneyUntilALaterStatementOrForAWeek(t
 			file := payment.Sent{Number: 1, Payouts: []string{"0"}}
 			bank.By(o.Bank, bank.Root, payment.ResumeExports, payment.Resume{Tenant: o.platform, Epoch: 2, Sent: []payment.Sent{file}})
 			state(o, 0)
-			o.refuses(o.payout(id, 900), unclaimed.ErrHeld)
+			o.refuses(o.payout(id, 900), payment.ErrUnclaimedHeld)
 			end(o)
 			o.first = o.hire("third")
 			o.second = o.hire("fourth")

@@ -57,7 +57,7 @@ func TestEveryRejectionIsReached(t *testing.T) {
 	bank.CheckRefusals(t, "unclaimed.", slices.Concat(
 		refusalsOfBoth(identity.ErrForbidden, func(o *office, _ fsm.Actor) { o.Register("stranger@example.org") }),
 		refusalsOfBoth(payment.ErrNotUnclaimed, func(o *office, owner fsm.Actor) { o.Suspend(owner, false) }),
-		refusalsOfBoth(unclaimed.ErrHeld, func(o *office, owner fsm.Actor) { o.Stop(bank.CustomerRef(owner)) }),
+		refusalsOfBoth(payment.ErrUnclaimedHeld, func(o *office, owner fsm.Actor) { o.Stop(bank.CustomerRef(owner)) }),
 		refusalsOfBoth(identity.ErrSecondPerson, func(o *office, _ fsm.Actor) {
 			o.identify() // It is the organizer's identity.
 			o.goLive()

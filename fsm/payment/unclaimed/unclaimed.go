@@ -50,17 +50,14 @@ const (
 )
 
 // Hold says in a clause what keeps all of some money from leaving now.
-type Hold string
+type Hold = payment.UnclaimedHold
 
-// The holds.
+// The holds, beside those of payment.HoldAfterRestore.
 const (
 	Screening   Hold = "screening stops it"
 	Freeze      Hold = "its account is frozen or blocked"
 	Reserved    Hold = "a payment, a review or a recall holds all of it"
 	PartnerDebt Hold = "its partner is beyond a credit limit"
-	Restore     Hold = "exports are not resumed since the last restore"
-	LostDebit   Hold = "a debit waits that may have paid it before a restore"
-	LostFile    Hold = "no statement shows yet what the bank has paid of a file from before the restore"
 )
 
 // Money is what one account holds for an owner who cannot reach it.
@@ -207,7 +204,6 @@ func causeOfPartner(r store.Reader, platform, tenant string) (Cause, store.Time)
 func (m *Money) Hold(r store.Reader, now store.Time) Hold {
 	rail, _ := payment.RailOf(r, m.Tenant) // Pay tells of a missing bank account.
 	usesBank := rail == payment.Bank && (m.Exit == ToBank || m.Exit == AsDollars)
-	restore := payment.RestoreOf(r, m.Platform)
 	switch {
 	case screening.StopsCustomer(r, m.Tenant, m.Owner):
 		return Screening
@@ -217,12 +213,8 @@ func (m *Money) Hold(r store.Reader, now store.Time) Hold {
 		return Reserved
 	case usesBank && !settlement.Covered(r, m.Tenant):
 		return PartnerDebt
-	case usesBank && restore.Epoch != 0 && !restore.Resumed && !restore.Exported:
-		return Restore
-	case usesBank && len(m.LostDebits(r)) > 0:
-		return LostDebit
-	case usesBank && restore.Epoch != 0 && m.awaitsStatement(r, now):
-		return LostFile
+	case usesBank:
+		return payment.HoldAfterRestore(r, m.Platform, m.leavesIn(), now)
 	}
 	return ""
 }

@@ -73,7 +73,14 @@ func (o *office) only() unclaimed.Money {
 }
 
 func (o *office) payout(from store.ID, amount ledger.Amount) approval.Act {
-	return unclaimed.Order{Account: from, Amount: amount, Payee: "sealed", Name: "sealed", Number: "sealed", Note: "sealed"}.Act(o.platform)
+	return o.act(unclaimed.Order{Account: from, Amount: amount, Payee: "sealed", Name: "sealed", Number: "sealed", Note: "sealed"})
+}
+
+func (o *office) act(order unclaimed.Order) (act approval.Act) {
+	var err error
+	o.Read(func(v *store.View) { act, err = order.Act(v) })
+	o.Equal(err, error(nil))
+	return act
 }
 
 func (o *office) ask(act approval.Act) store.ID {

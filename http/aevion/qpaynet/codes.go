@@ -84,6 +84,7 @@ var codes = api.Codes{
 	payment.ErrRecallOpen.Code:           {Message: payment.RecallAdvice},
 	"unmatched_not_found":                {Status: missing, Message: "No such money waits for a person."},
 	"unclaimed_not_found":                {Status: missing, Message: "That wallet is empty, or its owner can still use it."},
+	payment.ErrUnclaimedHeld.Code:        {Status: http.StatusConflict, Message: "A backup was restored, and the bank may have paid this money already."},
 	"already_paid":                       {Status: refused, Message: "The checkout is paid already."},
 	"already_expired":                    {Status: refused, Message: "The checkout has expired."},
 	codeRejected:                         {Status: unsuitable, Message: "The provider does not take this payment."},

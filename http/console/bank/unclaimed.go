@@ -109,7 +109,7 @@ func fillUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card, offer 
 		if offer != nil {
 			offer(v, m, c)
 		}
-	case unclaimed.LostDebit:
+	case payment.LostDebit:
 		c.Unusual = append(c.Unusual, "A debit waits that may have paid this money. Book it here if it has, and otherwise clear its line first")
 		c.Acts = debitForms(v, m)
 	case unclaimed.Screening:

@@ -33,6 +33,11 @@ func unclaimedForm(v *console.Visit, act *approval.Act, route string, body map[s
 	return ask
 }
 
+func orderForm(v *console.Visit, o unclaimed.Order, body map[string]any) console.Ask {
+	act, _ := o.Act(v.View) // This view has listed the account.
+	return unclaimedForm(v, &act, "/pay", body)
+}
+
 func returnForm(v *console.Visit, m *unclaimed.Money, open string) console.Ask {
 	ask := unclaimedForm(v, new(unclaimed.Return{}.Act()), "/return", map[string]any{"from": m.Account})
 	ask.Open = open
@@ -46,8 +51,8 @@ func debitForms(v *console.Visit, m *unclaimed.Money) (forms []console.Ask) {
 		if m.AmountOf(&u) > m.Free || len(forms) == console.PageRows || store.VersionOf(v.View) < unclaimed.Since {
 			continue
 		}
-		body := map[string]any{"platform": m.Platform, "from": m.Account, "debit": u.ID, "amount": m.AmountOf(&u)}
-		ask := unclaimedForm(v, new(unclaimed.Order{Debit: u.ID}.Act(m.Platform)), "/pay", body)
+		body := map[string]any{"from": m.Account, "debit": u.ID, "amount": m.AmountOf(&u)}
+		ask := orderForm(v, unclaimed.Order{Account: m.Account, Debit: u.ID}, body)
 		_, stated := v.Stated(u)
 		ask.Open = "Paid by debit " + u.External + " of " + console.Sum(u.Amount, u.Currency) + "…"
 		ask.Fields = []console.Field{
@@ -61,7 +66,7 @@ func debitForms(v *console.Visit, m *unclaimed.Money) (forms []console.Ask) {
 }
 
 func payoutForm(v *console.Visit, m *unclaimed.Money) console.Ask {
-	ask := unclaimedForm(v, new(unclaimed.Order{}.Act(m.Platform)), "/pay", map[string]any{"platform": m.Platform, "from": m.Account})
+	ask := orderForm(v, unclaimed.Order{Account: m.Account}, map[string]any{"from": m.Account})
 	ask.Open = "Pay out…"
 	ask.Fields = []console.Field{
 		{Name: "amount", Label: "Amount in " + m.Currency, Currency: m.Currency, Value: money.Editable(m.Free, m.Currency)},
@@ -92,7 +97,6 @@ type unclaimedRequest struct {
 type unclaimedPayout struct {
 	unclaimedRequest
 	Debit          store.ID       `json:"debit,omitempty" validate:"max=100"`
-	Platform       string         `json:"platform" validate:"required,max=100"`
 	Amount         ledger.Amount  `json:"amount"`
 	Name           string         `json:"name" mod:"trim" validate:"required,max=140"`
 	Account        string         `json:"account" mod:"trim" validate:"required,max=200"`
@@ -143,7 +147,15 @@ func (c clearer) payUnclaimed(call *api.Call, in unclaimedPayout) (tasks.Answer,
 		Account: in.From, Amount: in.Amount, Debit: in.Debit, Note: key.Seal(in.Note),
 		Payee: personal.SealValue(key, to), Name: key.Seal(to.Owner), Number: key.Seal(to.Number),
 	}
-	return c.askFor(call, o.Act(in.Platform))
+	var act approval.Act
+	err = call.Read(func(v *store.View) (err error) {
+		act, err = o.Act(v)
+		return err
+	})
+	if err != nil {
+		return tasks.Answer{}, err
+	}
+	return c.askFor(call, act)
 }
 
 func (c clearer) returnUnclaimed(call *api.Call, in unclaimedRequest) (tasks.Answer, error) {

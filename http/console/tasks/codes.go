@@ -74,11 +74,11 @@ var ownCodes = api.Codes{
 	wallet.ErrRefConflict.Code:   {Message: "The bank’s reference is booked already, or is that of a line with another amount."},
 	payment.ErrStatedBefore.Code: {Message: "A statement may have booked this money under another reference."},
 
-	payment.ErrNotUnclaimed.Code: {Message: "The money has left, or its owner can use it again."},
-	unclaimed.ErrHeld.Code:       {Message: "Screening, a freeze, a hold, a partner’s debt or a restore keeps this money from leaving."},
-	unclaimed.ErrNoDebit.Code:    {Message: "The debit has been booked since, or may be that of a payout which the books have."},
-	unclaimed.ErrAmount.Code:     {Message: "That is more than is free to leave."},
-	wallet.ErrNoRail.Code:        {Message: "This API has no bank account yet."},
+	payment.ErrNotUnclaimed.Code:  {Message: "The money has left, or its owner can use it again."},
+	payment.ErrUnclaimedHeld.Code: {Message: "Screening, a freeze, a hold, a partner’s debt or a restore keeps this money from leaving."},
+	unclaimed.ErrNoDebit.Code:     {Message: "The debit has been booked since, or may be that of a payout which the books have."},
+	unclaimed.ErrAmount.Code:      {Message: "That is more than is free to leave."},
+	wallet.ErrNoRail.Code:         {Message: "This API has no bank account yet."},
 
 	link.ErrNoLink.Code:     {Message: "This bank account has no link."},
 	link.ErrNotHeld.Code:    {Message: "The file is not held any more."},
