@@ -68,7 +68,7 @@ func New(o Options) (*Server, error) {
 	s.mux, err = api.NewMux(api.Options{
 		Surfaces: append(able, s.console()), Reader: o.Reader, Proposer: o.Proposer, Authorise: authoriser(o.Reader), BodyHash: o.BodyHash, From: o.Personal.From, Reason: o.Personal.Reason, Epoch: o.Epoch,
 		Proxies: api.Proxies{LastHop: o.TrustProxy}, Hosts: o.Hosts, Logger: o.Access, Observe: o.Observe, Fatal: o.Fatal, Strict: o.Strict, Legacy: o.Legacy,
-		RefuseUnknown: func() bool { return *strict() }, Retention: settings.RequestKeep.Of, BodyBudget: o.BodyBudget, KeyView: o.KeyView,
+		StrictRequests: func() bool { return *strict() }, Retention: settings.RequestKeep.Of, BodyBudget: o.BodyBudget, KeyView: o.KeyView,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("routes: %w", err)

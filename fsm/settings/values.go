@@ -64,7 +64,7 @@ var SSOTwoFactors = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("COFFER_O
 	"at single sign-on, a one-time code or a hardware key alone does not count as two factors")))
 
 // StrictRequests refuses what would otherwise be ignored in the body of a request.
-var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "a request is refused if its JSON body has an unknown field, which the header Coffer-Ignored otherwise names; bank files of every format also leave out a payout with a wrong US routing number"))
+var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "a request is refused if its JSON body has an unknown field, which the header Coffer-Ignored otherwise names, or null where an absent field means all or no limit; bank files of every format also leave out a payout with a wrong US routing number"))
 
 // RequirePayeeName refuses a payout to a bank account while no name of its payee is known.
 var RequirePayeeName = Since(2, boolean("COFFER_REQUIRE_PAYEE_NAME", false, false, "a payout to a bank account needs the name of its payee; otherwise one without a name goes out as NOTPROVIDED"))

@@ -145,7 +145,7 @@ func BenchmarkBatchDecode(b *testing.B) {
 		in := new(batchRequest)
 		v := reflect.ValueOf(in).Elem()
 		var seen binding.Found
-		_, err := (&binder{plan: p}).decode(&Call{body: string(body)}, body, v, &seen, false)
+		err := (&binder{plan: p}).decode(&Call{body: string(body)}, body, v, &seen, &tolerance{})
 		if violation, _ := p.Check(v, seen); violation != nil || err != nil {
 			b.Fatal(violation, err)
 		}

@@ -51,16 +51,30 @@ func (b *binder) readBody(c *Call, v reflect.Value, f *binding.Found) *Problem {
 		return &Problem{Kind: fsm.Invalid, Code: CodeMediaType}
 	}
 	c.body = string(body)
-	ignored, err := b.decode(c, body, v, f, b.strict && !b.pairs)
-	if err == nil && ignored != nil && !b.pairs {
-		refuses, unsure := c.refusesUnknown()
+	return b.readJSON(c, body, v, f)
+}
+
+// tolerance says what one decoding refuses, and tells afterwards what it has let pass.
+type tolerance struct {
+	refuseUnknown bool
+	ignored       binding.Ignored
+	nulls         binding.Nulls
+}
+
+// readJSON asks whether the call is strict only if the body has something that a strict one must not have.
+func (b *binder) readJSON(c *Call, body []byte, v reflect.Value, f *binding.Found) *Problem {
+	t := tolerance{refuseUnknown: b.strict && !b.pairs}
+	err := b.decode(c, body, v, f, &t)
+	hasUnknown := t.ignored != nil && !b.pairs
+	if err == nil && (hasUnknown || t.nulls.Passed) {
+		strict, unsure := c.isStrict()
 		switch {
 		case unsure != nil:
 			return ProblemOf(unsure, false)
-		case refuses:
-			_, err = b.decode(c, body, v, f, true)
-		default:
-			c.set(HeaderIgnored, ignored.String())
+		case strict:
+			err = b.decode(c, body, v, f, &tolerance{refuseUnknown: true, nulls: binding.Nulls{Refuse: true}})
+		case hasUnknown:
+			c.set(HeaderIgnored, t.ignored.String())
 		}
 	}
 	if err != nil {
@@ -79,12 +93,12 @@ func (c *Call) malformed(body []byte, err error) *Problem {
 
 // decode refuses bodies that are not strict JSON objects. It builds nothing of one that is
 // too deep or has too many members.
-func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found, strict bool) (ignored binding.Ignored, err error) {
+func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found, t *tolerance) (err error) {
 	if err := binding.CheckShape(body); err != nil {
-		return nil, err
+		return err
 	}
 	c.parse(func() {
-		if b.readInOnePass(c, body, v, f, strict) {
+		if b.readInOnePass(c, body, v, f, t) {
 			return
 		}
 		checked := c.key != "" // the canonical form refuses both
@@ -93,25 +107,27 @@ func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found,
 				return
 			}
 		}
-		r := binding.Reading{Plan: b.plan, Into: v, Text: c.body, Strict: strict}
+		r := binding.Reading{Plan: b.plan, Into: v, Text: c.body, Strict: t.refuseUnknown, Nulls: t.nulls}
 		if err = json.Unmarshal(body, &r, jsontext.AllowDuplicateNames(checked), jsontext.AllowInvalidUTF8(checked)); err == nil {
-			*f, ignored = r.Found, r.Ignored
+			*f, t.ignored, t.nulls = r.Found, r.Ignored, r.Nulls
 		}
 	})
-	return ignored, err
+	return err
 }
 
 // readInOnePass decodes and fingerprints a body that has no fault and no unknown member. It reports whether it has.
-func (b *binder) readInOnePass(c *Call, body []byte, v reflect.Value, f *binding.Found, strict bool) (ok bool) {
-	pass := binding.Pass{Body: body, Text: c.body, Strict: strict}
+func (b *binder) readInOnePass(c *Call, body []byte, v reflect.Value, f *binding.Found, t *tolerance) (ok bool) {
+	pass := binding.Pass{Body: body, Text: c.body, Strict: t.refuseUnknown, Nulls: t.nulls}
 	if c.key == "" && !b.plan.MayHaveKeyedRows(c.body) {
 		*f, ok = pass.Read(b.plan, v)
+		t.nulls = pass.Nulls
 		return ok
 	}
 	buffer := buffers.Get().(*[]byte)
 	defer buffers.Put(buffer)
 	pass.Canonical = slices.Grow(c.appendTarget((*buffer)[:0]), len(body))
 	*f, ok = pass.Read(b.plan, v)
+	t.nulls = pass.Nulls
 	if ok {
 		c.keyedRows = pass.KeyedRows
 	}

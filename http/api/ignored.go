@@ -9,14 +9,14 @@ import (
 // that reads JSON sets it, so that none that moves money can be left out.
 const HeaderIgnored = "Coffer-Ignored"
 
-// refusesUnknown tells whether the unknown members of this call are refused. What was
+// isStrict tells whether Options.StrictRequests applies to this call. What was
 // accepted before the setting changed stays accepted: a request that waits for its
 // approval, and the repetition of one that the log remembers. A refusal would tell that
 // client that money has not moved which has. The console's own calls are never refused.
-func (c *Call) refusesUnknown() (refuses bool, err error) {
+func (c *Call) isStrict() (refuses bool, err error) {
 	o := &c.mux.options
 	switch {
-	case o.RefuseUnknown == nil || !o.RefuseUnknown() || c.again != nil || c.relay != nil:
+	case o.StrictRequests == nil || !o.StrictRequests() || c.again != nil || c.relay != nil:
 		return false, nil
 	case c.key == "" || c.dryRun: // A dry run looks at no keys.
 		return true, nil

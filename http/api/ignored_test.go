@@ -60,7 +60,7 @@ func TestTheListOfUnknownMembersIsBoundedAndBrowsersMayReadIt(t *testing.T) {
 
 func TestTheSettingRefusesUnknownMembersAndIsAskedOnlyForThem(t *testing.T) {
 	b, asked := newBank(t), 0
-	b.options.RefuseUnknown = func() bool { asked++; return true }
+	b.options.StrictRequests = func() bool { asked++; return true }
 	m := b.mux()
 	post := func(path, body string) answer {
 		return do(t, m, "POST", "/api/money"+path, body, as("usr_ann"))
@@ -75,5 +75,49 @@ func TestTheSettingRefusesUnknownMembersAndIsAskedOnlyForThem(t *testing.T) {
 	post("/transfer", goodTransfer).is(t, http.StatusOK)
 	if asked != 3 {
 		t.Errorf("the setting was read %d times for 3 bodies with unknown members", asked)
+	}
+}
+
+type partRequest struct {
+	Amount Integer       `json:"amount" null:"strict,unless=cents"`
+	Cents  Optional[int] `json:"cents" null:"strict,unless=amount"`
+	Memo   string        `json:"memo"`
+}
+
+func TestTheSettingRefusesNullForAllAndIsAskedOnlyForThat(t *testing.T) {
+	type partsRequest struct {
+		partRequest
+		Rest *partRequest  `json:"rest"`
+		Rows []partRequest `json:"rows" validate:"max=3"`
+	}
+	b := newBank(t, Post("/parts", takes[partsRequest], fine))
+	strict, asked := false, false
+	b.options.StrictRequests = func() bool { asked = true; return strict }
+	m := b.mux()
+	for body, refusal := range map[string][]any{
+		`{}`:                                     nil,
+		`{"memo":null,"rest":null}`:              nil,
+		`{"amount":null,"cents":5}`:              nil,
+		`{"amount":5,"cents":null}`:              nil,
+		`{"amount" : null}`:                      {"field", "amount", "error", CodeValidation},
+		`{"\u0061mount":null}`:                   {"field", "amount"},
+		`{"cents":null,"amount":null}`:           {"field", "amount"},
+		`{"amount":5,"rest":{"cents":null}}`:     {"field", "rest.cents"},
+		`{"rows":[{"cents":5},{"amount":null}]}`: {"field", "amount", "index", 1.0},
+	} {
+		t.Run(body, func(t *testing.T) {
+			strict, asked = false, false
+			a := do(t, m, "POST", "/api/money/parts", body, as("usr_ann"))
+			a.is(t, http.StatusOK)
+			if asked != (refusal != nil) || a.Header()[HeaderIgnored] != nil {
+				t.Errorf("asking the setting is %t, and %q is ignored", asked, a.Header()[HeaderIgnored])
+			}
+			strict = true
+			status := http.StatusOK
+			if refusal != nil {
+				status = http.StatusBadRequest
+			}
+			do(t, m, "POST", "/api/money/parts", body, as("usr_ann")).is(t, status, refusal...)
+		})
 	}
 }

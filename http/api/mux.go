@@ -41,11 +41,11 @@ type Options struct {
 	// Legacy tells whether a request of release 8e3049b is remembered under an id; may be nil.
 	// The id is a hash, so it asks for it only while there are such requests.
 	Legacy func(id func() fsm.RequestID) bool
-	// RefuseUnknown tells that all areas refuse unknown members now; nil for never. It is
+	// StrictRequests tells that all areas refuse unknown members now, and the nulls of binding.Nulls; nil for never. It is
 	// asked only when a body has one. It needs Retention, which is how long the log
 	// remembers idempotency keys, in microseconds.
-	RefuseUnknown func() bool
-	Retention     func(store.Reader) int64
+	StrictRequests func() bool
+	Retention      func(store.Reader) int64
 	// From encrypts where a user asks from; nil keeps it out of the log.
 	From func(ctx context.Context, user store.ID, address, program string) string
 	// Reason encrypts why an operator asks; nil takes it as it is.

@@ -67,7 +67,9 @@ func TestStrictRequestsLeaveAloneWhatWasAcceptedBefore(t *testing.T) {
 	}
 	asAnn, deposit := ann.inScripts("ann").Header, fmt.Sprintf(`{"walletId":%q,"amount":5000,"capture":false}`, wallet)
 	made := post(asAnn, "/deposit", "first", deposit, http.StatusOK, "capture")
-	refund := fmt.Sprintf(`{"txId":%q,"reason":"a mistake","notify":false}`, made.TransactionID)
+	refund := fmt.Sprintf(`{"txId":%q,"reason":"a mistake","notify":false,"amount":null}`, made.TransactionID)
+	ask := fmt.Sprintf(`{"toWalletId":%q,"amount":100,"expiresAt":null}`, wallet)
+	post(asAnn, "/requests", "ask", ask, http.StatusCreated, "")
 	wish := post(admin.Header, "/admin/refund", "refund", refund, http.StatusAccepted, "notify")
 
 	if _, err := operator.NewOperator(dir).Change(t.Context(), settings.StrictRequests.Name, new("1")); err != nil {
@@ -77,6 +79,8 @@ func TestStrictRequestsLeaveAloneWhatWasAcceptedBefore(t *testing.T) {
 	if again := post(asAnn, "/deposit", "first", deposit, http.StatusOK, "capture"); again != made || c.balance(t, ann.token, wallet) != 5000 {
 		t.Errorf("the repetition answers %v, the first request %v", again, made)
 	}
+	post(asAnn, "/requests", "ask", ask, http.StatusCreated, "")
+	post(asAnn, "/requests", "ask-anew", ask, http.StatusBadRequest, "")
 	post(admin.Header, "/admin/refund", "another", refund, http.StatusBadRequest, "")
 	post(second.Header, "/admin/approvals/"+wish.ApprovalID+"/approve", "approve", "", http.StatusOK, "")
 	if left := c.balance(t, ann.token, wallet); left != 0 {

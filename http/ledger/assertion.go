@@ -11,9 +11,9 @@ import (
 
 type assertion struct {
 	Account string         `json:"account" validate:"required,max=200"`
-	Balance *ledger.Amount `json:"balance" doc:"That the account must have afterwards"`
-	AtLeast *ledger.Amount `json:"atLeast" doc:"The lowest balance that it may have afterwards"`
-	AtMost  *ledger.Amount `json:"atMost" doc:"The highest"`
+	Balance *ledger.Amount `json:"balance" null:"strict,unless=atLeast atMost" doc:"That the account must have afterwards"`
+	AtLeast *ledger.Amount `json:"atLeast" null:"strict,unless=balance" doc:"The lowest balance that it may have afterwards"`
+	AtMost  *ledger.Amount `json:"atMost" null:"strict,unless=balance" doc:"The highest"`
 }
 
 // Check requires a balance or a bound, and refuses an upper bound that is below the lower one.

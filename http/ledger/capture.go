@@ -12,8 +12,8 @@ import (
 
 type captureRequest struct {
 	holdID
-	Amount   api.Optional[ledger.Amount] `json:"amount,omitzero" validate:"min=1,max=9007199254740991" doc:"All that remains, unless this or postings is given"`
-	Postings []posting                   `json:"postings,omitempty" validate:"max=128" doc:"A split, of which each debits the held account"`
+	Amount   api.Optional[ledger.Amount] `json:"amount,omitzero" null:"refused" validate:"min=1,max=9007199254740991" doc:"All that remains, unless this or postings is given"`
+	Postings []posting                   `json:"postings,omitempty" null:"strict,unless=amount" validate:"max=128" doc:"A split, of which each debits the held account"`
 	Also     []posting                   `json:"also,omitempty" validate:"max=127" doc:"Further postings of the same transaction, which do not draw on the hold"`
 	Final    *bool                       `json:"final,omitempty" doc:"Frees the rest; true unless given"`
 	dated
@@ -23,9 +23,6 @@ type captureRequest struct {
 
 // Check accepts an amount, postings or neither, but not both.
 func (r *captureRequest) Check() *api.Violation {
-	if r.Amount.Null { // A client's unset variable must not take the whole hold.
-		return &api.Violation{Field: "amount", Reason: "must be an integer, or left out to capture all that remains"}
-	}
 	if r.Postings != nil && r.Amount.Set {
 		return &api.Violation{Field: "postings", Reason: "cannot stand beside amount: give one of them, not both"}
 	}

@@ -91,7 +91,7 @@ func showStored(v *store.View, h ledger.Hold, open func(string) texts) holdView 
 
 type placeRequest struct {
 	posting
-	ExpiresAt api.Optional[api.Time] `json:"expiresAt,omitzero" doc:"Never, unless given"`
+	ExpiresAt api.Optional[api.Time] `json:"expiresAt,omitzero" null:"strict" doc:"Never, unless given"`
 	Reference string                 `json:"reference,omitempty" validate:"max=200" doc:"Unique among the ledger's holds for ever"`
 	described
 	screened
@@ -149,14 +149,13 @@ type holdID struct {
 
 type adjustRequest struct {
 	holdID
-	Amount    api.Optional[ledger.Amount] `json:"amount,omitzero" validate:"min=1,max=9007199254740991" doc:"The new whole amount, at least what was captured"`
+	Amount    api.Optional[ledger.Amount] `json:"amount,omitzero" null:"refused" validate:"min=1,max=9007199254740991" doc:"The new whole amount, at least what was captured"`
 	ExpiresAt api.Optional[api.Time]      `json:"expiresAt,omitzero" doc:"Null for never"`
 }
 
-// Check requires an amount or an expiry, and refuses an amount of null.
+// Check requires an amount or an expiry.
 func (r *adjustRequest) Check() *api.Violation {
-	changesNothing := !r.Amount.Set && !r.ExpiresAt.Set
-	if r.Amount.Null || changesNothing {
+	if !r.Amount.Set && !r.ExpiresAt.Set {
 		return &api.Violation{Field: "amount", Reason: "must be an integer, or left out to change only expiresAt"}
 	}
 	return nil

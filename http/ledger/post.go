@@ -82,7 +82,7 @@ type draft struct {
 	described
 	screened
 	Postings []posting   `json:"postings" validate:"required,min=1,max=128"`
-	Assert   []assertion `json:"assert,omitempty" validate:"max=256"`
+	Assert   []assertion `json:"assert,omitempty" null:"strict" validate:"max=256"`
 	Force    bool        `json:"force,omitempty" doc:"Passes overdrafts, ceilings and freezes, as a fee or a chargeback may"`
 	Key      *string     `json:"idempotencyKey,omitempty" rowkey:"true" doc:"Only in a batch: what the header Idempotency-Key is to a single request. The two share their keys"`
 }

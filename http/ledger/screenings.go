@@ -27,7 +27,7 @@ func (a *area) screeningRoutes() []api.Route {
 
 // screened is the screening that a transaction, a hold or a capture names.
 type screened struct {
-	Screening *store.ID `json:"screening,omitempty" validate:"omitempty,max=200" doc:"The id of a screening, which must be clear under the current set"`
+	Screening *store.ID `json:"screening,omitempty" null:"strict" validate:"omitempty,max=200" doc:"The id of a screening, which must be clear under the current set"`
 }
 
 // Check refuses an empty id, so that a client's unset variable does not let a payment pass unscreened.

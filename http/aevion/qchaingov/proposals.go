@@ -50,7 +50,7 @@ type proposeRequest struct {
 
 // endRequest says when a vote ends.
 type endRequest struct {
-	VotesCloseAt api.Time `json:"votesCloseAt,omitzero"`
+	VotesCloseAt api.Time `json:"votesCloseAt,omitzero" null:"strict"`
 }
 
 // future refuses an end that has passed.

@@ -42,8 +42,8 @@ const (
 type issueRequest struct {
 	Label            string `json:"label" mod:"trim" validate:"required,max=80"`
 	Kind             string `json:"kind,omitempty" validate:"omitempty,oneof=single-use recurring merchant-locked category-locked" code:"invalid_kind" doc:"Default single-use"`
-	LockedToMerchant string `json:"lockedToMerchant,omitempty" mod:"trim" validate:"max=100" doc:"Only this merchantName can charge it; letter case does not count"`
-	LockedToCategory string `json:"lockedToCategory,omitempty" mod:"trim" validate:"max=50" doc:"The same for merchantCategory"`
+	LockedToMerchant string `json:"lockedToMerchant,omitempty" null:"strict" mod:"trim" validate:"max=100" doc:"Only this merchantName can charge it; letter case does not count"`
+	LockedToCategory string `json:"lockedToCategory,omitempty" null:"strict" mod:"trim" validate:"max=50" doc:"The same for merchantCategory"`
 	currency
 	SpendLimit      api.Integer `json:"spendLimitCents" validate:"required,min=100,max=100000000" doc:"Minor units"`
 	LimitPeriod     mask.Window `json:"limitPeriod,omitempty" validate:"omitempty,oneof=total month" doc:"month starts anew on the first, in UTC; default total"`

@@ -221,7 +221,7 @@ type decisionRequest struct {
 
 type verifyRequest struct {
 	decisionRequest
-	LastDay string `json:"documentExpiresOn,omitempty" validate:"max=10" doc:"YYYY-MM-DD; the verification ends after that day"`
+	LastDay string `json:"documentExpiresOn,omitempty" null:"strict" validate:"max=10" doc:"YYYY-MM-DD; the verification ends after that day"`
 }
 
 func (a *Area) verifyKYC(c *api.Call, in verifyRequest) (okResponse, error) {

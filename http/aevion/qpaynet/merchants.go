@@ -31,7 +31,7 @@ func (a *Area) merchantRoutes() []api.Route {
 type merchantKeyRequest struct {
 	WalletID         store.ID `json:"walletId" validate:"required,id" doc:"Gets what the key charges; must belong to the caller"`
 	Name             string   `json:"name,omitempty" mod:"trim" validate:"max=80"`
-	Scopes           []string `json:"scopes,omitempty" validate:"max=3,unique,dive,oneof=charge read refund" doc:"Without it charge and read; a key for refunds names refund"`
+	Scopes           []string `json:"scopes,omitempty" null:"strict" validate:"max=3,unique,dive,oneof=charge read refund" doc:"Without it charge and read; a key for refunds names refund"`
 	RequireSignature bool     `json:"requireSignature,omitempty" doc:"Charges and refunds carry X-Aevion-Timestamp (Unix seconds) and X-Aevion-Signature: sha256= and the hex HMAC-SHA-256, keyed with the API key, of the timestamp, a dot and the raw body"`
 }
 

@@ -45,7 +45,7 @@ type askRequest struct {
 	wire.Amount
 	Memo        string   `json:"memo,omitempty" validate:"max=500" doc:"Shown to whoever has the link"`
 	Description string   `json:"description,omitempty" validate:"max=500" doc:"The same as memo"`
-	ExpiresAt   api.Time `json:"expiresAt,omitzero" doc:"Never without it"`
+	ExpiresAt   api.Time `json:"expiresAt,omitzero" null:"strict" doc:"Never without it"`
 	NotifyURL   string   `json:"notifyUrl,omitempty" validate:"omitempty,max=2000,http_url" code:"http_url=notifyUrl_must_be_http_or_https"`
 }
 

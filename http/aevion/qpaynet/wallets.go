@@ -188,8 +188,8 @@ func (r *updateRequest) Check() *api.Violation {
 // allowedMerchant is a merchant who may charge a wallet.
 type allowedMerchant struct {
 	WalletID   store.ID    `json:"walletId" validate:"required,id" doc:"Wallet of the merchant"`
-	LimitKzt   api.Integer `json:"monthlyLimitKzt,omitzero" validate:"min=1" doc:"Most in a calendar month (UTC), in tiyin; none without it"`
-	LimitCents api.Integer `json:"monthlyLimitCents,omitzero" validate:"min=1" doc:"The same for a wallet in another currency"`
+	LimitKzt   api.Integer `json:"monthlyLimitKzt,omitzero" null:"strict,unless=monthlyLimitCents" validate:"min=1" doc:"Most in a calendar month (UTC), in tiyin; none without it"`
+	LimitCents api.Integer `json:"monthlyLimitCents,omitzero" null:"strict,unless=monthlyLimitKzt" validate:"min=1" doc:"The same for a wallet in another currency"`
 }
 
 // Check wants at most one limit.

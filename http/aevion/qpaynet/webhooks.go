@@ -60,7 +60,7 @@ const allEvents = "*"
 
 // eventChoice is a list of types, or "*".
 type eventChoice struct {
-	Events jsontext.Value `json:"events,omitzero" holds:"array string" doc:"List of event types, or * for all"`
+	Events jsontext.Value `json:"events,omitzero" null:"strict" holds:"array string" doc:"List of event types, or * for all"`
 
 	types []string // empty for all
 }

@@ -17,6 +17,7 @@ type Reading struct {
 	Into   reflect.Value
 	Text   string // the body, whose memory strings share
 	Strict bool   // refuse unknown members
+	Nulls  Nulls
 	Found  Found
 
 	Ignored Ignored // unknown members, unless they are refused
@@ -56,6 +57,7 @@ func (r *Reading) object(p *Plan, v reflect.Value, f *Found) error {
 	if _, err := r.ReadToken(); err != nil {
 		return err
 	}
+	var nulls []int
 	for r.PeekKind() != '}' {
 		name, err := r.ReadValue()
 		if err != nil {
@@ -77,12 +79,16 @@ func (r *Reading) object(p *Plan, v reflect.Value, f *Found) error {
 			}
 		}
 		m := &p.Steps[i].Member
+		if m.onNull != nil && r.PeekKind() == 'n' {
+			nulls = append(nulls, i)
+		}
 		violation, err := r.member(m, At(v, m.Index))
 		if err != nil {
 			return err
 		}
 		f.Note(i, violation)
 	}
+	r.Nulls.judge(p, nulls, f)
 	_, err := r.ReadToken()
 	return err
 }

@@ -12,6 +12,7 @@ type Pass struct {
 	Body   []byte // that CheckShape has accepted
 	Text   string // the same bytes, whose memory strings share
 	Strict bool   // as in Reading
+	Nulls  Nulls
 
 	// Canonical gets what CanonicalJSON would append to it, unless it is nil.
 	Canonical []byte
@@ -44,6 +45,7 @@ func (p *Pass) object(plan *Plan, v reflect.Value, f *Found) bool {
 	}
 	p.depth++
 	members := make([]span, 0, usualMembers)
+	var nulls []int
 	for more := true; more; more = p.take(',') {
 		start := len(p.Canonical)
 		i, known := p.name(plan)
@@ -51,11 +53,17 @@ func (p *Pass) object(plan *Plan, v reflect.Value, f *Found) bool {
 			return false
 		}
 		m := &plan.Steps[i].Member
+		if m.onNull != nil && p.isAtNull() {
+			nulls = append(nulls, i)
+		}
 		if !p.member(m, At(v, m.Index)) {
 			return false
 		}
 		f.Note(i, nil)
 		members = append(members, span{m.Name, start, len(p.Canonical)})
+	}
+	if nulls != nil {
+		p.Nulls.judge(plan, nulls, f)
 	}
 	p.depth--
 	if p.Canonical != nil && plan.rowKey != "" && p.depth > 0 {
@@ -64,7 +72,12 @@ func (p *Pass) object(plan *Plan, v reflect.Value, f *Found) bool {
 	if p.Canonical != nil {
 		p.Canonical = sortMembers(p.Canonical, members)
 	}
-	return p.take('}')
+	return f.fault == nil && p.take('}')
+}
+
+func (p *Pass) isAtNull() bool {
+	p.skipBlanks()
+	return strings.HasPrefix(p.Text[p.at:], "null")
 }
 
 // name reads up to the value of a member, and returns its step.

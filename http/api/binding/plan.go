@@ -33,6 +33,7 @@ type Member struct {
 	limit  int                      // most items of a list, 0 for other types
 	scalar scalar                   // of the value, or of the items of a list
 	nulls  bool                     // null is a value, not an absent one
+	onNull *nullRule                // nil unless null may be refused
 	rules  string                   // for the validator library
 	idle   bool                     // the rules hold for an absent value
 	sure   func(reflect.Value) bool // tells at once that the rules hold; may be nil
@@ -87,6 +88,9 @@ func (c compiler) plan(t reflect.Type) (*Plan, error) {
 	c[t] = nil
 	p := &Plan{Of: t, byName: map[string]int{}}
 	if err := c.add(p, t, nil); err != nil {
+		return nil, err
+	}
+	if err := p.checkNullRules(); err != nil {
 		return nil, err
 	}
 	c[t] = p
@@ -174,6 +178,9 @@ func (c compiler) complete(m *Member, p *Plan, owner reflect.Type, f reflect.Str
 		return err
 	}
 	if m.Clamp, err = parseClamp(f); err != nil {
+		return err
+	}
+	if m.onNull, err = parseNullRule(f.Tag.Get("null")); err != nil {
 		return err
 	}
 	return m.try(p, owner, f)

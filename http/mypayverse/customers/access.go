@@ -28,7 +28,7 @@ type grantRequest struct {
 	Email     string      `json:"email,omitempty" validate:"required_without=Name,omitempty,mail" mod:"mail" doc:"Of a person"`
 	Name      string      `json:"name,omitempty" validate:"excluded_with=Email,max=200" mod:"trim" doc:"Of a key"`
 	Role      access.Role `json:"role" validate:"required,oneof=viewer payer approver owner" doc:"Only people are owners. The last two take a second person"`
-	ExpiresAt api.Time    `json:"expiresAt,omitzero" doc:"Of a key"`
+	ExpiresAt api.Time    `json:"expiresAt,omitzero" null:"strict" doc:"Of a key"`
 }
 
 type grant struct {

@@ -73,7 +73,7 @@ func (a *area) status(c *api.Call, in named) (wire.Reply[status], error) {
 
 type sweepRequest struct {
 	named
-	Minimum api.JSON `json:"minimum,omitzero" holds:"number string" doc:"Tokens that a wallet has to hold; default 0"`
+	Minimum api.JSON `json:"minimum,omitzero" null:"strict" holds:"number string" doc:"Tokens that a wallet has to hold; default 0"`
 }
 
 type swept struct {

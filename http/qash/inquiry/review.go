@@ -117,7 +117,7 @@ func (a *area) document(c *api.Call, in documentRequest) (api.Download, error) {
 type decisionRequest struct {
 	inquiryRequest
 	Decision string `json:"decision" validate:"required,oneof=approve fail withdraw" doc:"withdraw fails an approved inquiry, and its user is pending again"`
-	LastDay  string `json:"documentExpiresOn,omitempty" validate:"max=10" doc:"YYYY-MM-DD; an approval ends after that day"`
+	LastDay  string `json:"documentExpiresOn,omitempty" null:"strict" validate:"max=10" doc:"YYYY-MM-DD; an approval ends after that day"`
 	Reason   string `json:"reason" mod:"trim" validate:"required,min=1,max=500" doc:"For operators only"`
 }
 

@@ -31,7 +31,7 @@ type entryRequest struct {
 	Type      string   `json:"type" validate:"required,oneof=FUNDING FUNDING_REVERSED WITHDRAWN CREDIT_LIMIT PAYOUT_SETTLED PAYOUT_RETURNED"`
 	Partner   store.ID `json:"partnerId,omitempty" validate:"max=100" doc:"For all but payouts"`
 	Payment   store.ID `json:"paymentId,omitempty" validate:"max=100" doc:"For payouts"`
-	Amount    *int64   `json:"amount,omitzero" validate:"min=0,max=9007199254740991" code:"invalid_amount" doc:"In the smallest unit; for a payout its own when absent, like the asset"`
+	Amount    *int64   `json:"amount,omitzero" null:"strict" validate:"min=0,max=9007199254740991" code:"invalid_amount" doc:"In the smallest unit; for a payout its own when absent, like the asset"`
 	Asset     string   `json:"asset,omitempty" validate:"omitempty,oneof=USD COP USDC"`
 	Reference string   `json:"bankReference,omitempty" mod:"trim" validate:"max=100,printascii" doc:"The bank's own id of the booking, as statements have it. It counts once; a credit limit needs none"`
 }

@@ -36,7 +36,7 @@ func appOf(a client.App) appView {
 
 type appRequest struct {
 	Name   string   `json:"name" mod:"trim" validate:"required,max=120"`
-	Scopes []string `json:"scopes" validate:"omitempty,min=1,max=11,unique,dive,oneof=read issuing transfer reveal cardpage fulfilment kyc treasury network admin platform" doc:"All but treasury, network and platform unless given"`
+	Scopes []string `json:"scopes" null:"strict" validate:"omitempty,min=1,max=11,unique,dive,oneof=read issuing transfer reveal cardpage fulfilment kyc treasury network admin platform" doc:"All but treasury, network and platform unless given"`
 }
 
 func (d *Door) createApp(c *api.Call, in appRequest) (appView, error) {

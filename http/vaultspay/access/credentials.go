@@ -43,7 +43,7 @@ func (d *Door) credentialOf(c client.Credential, secret string) credentialView {
 type credentialRequest struct {
 	Name      string    `json:"name" mod:"trim" validate:"required,max=120"`
 	Scopes    []string  `json:"scopes" validate:"required,min=1,max=11,unique,dive,oneof=read issuing transfer reveal cardpage fulfilment kyc treasury network admin platform"`
-	ExpiresAt wire.Time `json:"expiresAt"`
+	ExpiresAt wire.Time `json:"expiresAt" null:"strict"`
 }
 
 const secretPrefix = "vp_secret_"

@@ -9,12 +9,12 @@ import (
 )
 
 type controls struct {
-	AllowedMCCs      []string `json:"mccAllowlist" validate:"max=200,dive,number,len=4"`
-	BlockedMCCs      []string `json:"mccBlocklist" validate:"max=200,dive,number,len=4"`
-	AllowedCountries []string `json:"countryAllowlist" validate:"max=200,dive,iso3166_1_alpha3"`
-	BlockedCountries []string `json:"countryBlocklist" validate:"max=200,dive,iso3166_1_alpha3"`
-	AllowedMerchants []string `json:"merchantAllowlist" validate:"max=200,dive,printascii,min=1,max=120" doc:"Acceptor ids"`
-	BlockedMerchants []string `json:"merchantBlocklist" validate:"max=200,dive,printascii,min=1,max=120"`
+	AllowedMCCs      []string `json:"mccAllowlist" null:"strict" validate:"max=200,dive,number,len=4"`
+	BlockedMCCs      []string `json:"mccBlocklist" null:"strict" validate:"max=200,dive,number,len=4"`
+	AllowedCountries []string `json:"countryAllowlist" null:"strict" validate:"max=200,dive,iso3166_1_alpha3"`
+	BlockedCountries []string `json:"countryBlocklist" null:"strict" validate:"max=200,dive,iso3166_1_alpha3"`
+	AllowedMerchants []string `json:"merchantAllowlist" null:"strict" validate:"max=200,dive,printascii,min=1,max=120" doc:"Acceptor ids"`
+	BlockedMerchants []string `json:"merchantBlocklist" null:"strict" validate:"max=200,dive,printascii,min=1,max=120"`
 }
 
 type controlsQuery struct {
@@ -32,7 +32,7 @@ func showControls(c *api.Call, in controlsQuery) (controls, error) {
 }
 
 type controlsRequest struct {
-	Card wire.ID `json:"cardId,omitempty" doc:"Without it they hold for every card of the app, beside its own"`
+	Card wire.ID `json:"cardId,omitempty" null:"strict" doc:"Without it they hold for every card of the app, beside its own"`
 	controls
 }
 

@@ -32,7 +32,7 @@ func (a *area) contactRoutes() []api.Route {
 type contactRequest struct {
 	Title string `json:"title" mod:"trim" validate:"required,max=120"`
 	ibanRequest
-	User    wire.ID        `json:"userId,omitempty" doc:"Without one it serves all accounts of the app"`
+	User    wire.ID        `json:"userId,omitempty" null:"strict" doc:"Without one it serves all accounts of the app"`
 	BIC     string         `json:"swiftCode,omitempty" mod:"trim" validate:"max=30" doc:"Counts for a bank that is not in the directory"`
 	Address *payee.Address `json:"address,omitempty" doc:"Of the payee; banks need it for most transfers abroad"`
 	Birth   string         `json:"dob,omitempty" mod:"trim" validate:"max=10" doc:"A date such as 1980-02-01, or a year. Only screening reads it, and no bank gets it"`

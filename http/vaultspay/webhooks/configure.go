@@ -35,7 +35,7 @@ const defaultTimeoutMillis = 2000
 
 // Options are what a new endpoint may leave out.
 type Options struct {
-	Events      []string             `json:"events" validate:"max=32" doc:"Types, or * for all but card.authorization.request"`
+	Events      []string             `json:"events" null:"strict" validate:"max=32" doc:"Types, or * for all but card.authorization.request"`
 	Description api.Optional[string] `json:"description" validate:"min=1,max=120"`
 	Enabled     api.Optional[bool]   `json:"enabled"`
 	TimeoutMs   api.Integer          `json:"timeoutMs" validate:"min=200,max=2000" doc:"For decisions; 2000 at first"`

@@ -54,7 +54,7 @@ func (a *area) listEvents(c *api.Call, in eventQuery) (out wire.List[event], err
 
 type resendRequest struct {
 	ID         string  `path:"id" validate:"alphanum,max=26"`
-	EndpointID wire.ID `json:"endpointId" doc:"All that subscribe unless given"`
+	EndpointID wire.ID `json:"endpointId" null:"strict" doc:"All that subscribe unless given"`
 }
 
 type resent struct {

@@ -50,8 +50,8 @@ type reportRequest struct {
 	Subject      store.ID                `json:"subject_user_id" validate:"omitempty,id"`
 	Transactions []store.ID              `json:"transaction_ids" validate:"max=200,dive,id"`
 	DetectedAt   api.Time                `json:"detected_at"`
-	PeriodFrom   string                  `json:"period_from" validate:"omitempty,datetime=2006-01-02" doc:"YYYY-MM-DD"`
-	PeriodTo     string                  `json:"period_to" validate:"omitempty,datetime=2006-01-02" doc:"YYYY-MM-DD"`
+	PeriodFrom   string                  `json:"period_from" null:"strict" validate:"omitempty,datetime=2006-01-02" doc:"YYYY-MM-DD"`
+	PeriodTo     string                  `json:"period_to" null:"strict" validate:"omitempty,datetime=2006-01-02" doc:"YYYY-MM-DD"`
 	Reference    string                  `json:"reference" mod:"trim" validate:"max=64" doc:"The authority's number"`
 	Supersedes   store.ID                `json:"supersedes_report_id" validate:"omitempty,id"`
 }

@@ -20,7 +20,10 @@ import (
 
 // routes are those of all six APIs.
 var routes = sync.OnceValue(func() (all []api.Route) {
-	for _, surface := range coffer.Surfaces(api.Services{Secret: func(string) string { return strings.Repeat("s", 32) }}) {
+	for _, surface := range coffer.Surfaces(api.Services{Secret: func(string) string { return strings.Repeat("5a", 32) }}) {
+		if surface.Off != "" {
+			panic(surface.Name + " has no routes: " + surface.Off)
+		}
 		for _, area := range surface.Areas {
 			all = append(all, area.Routes...)
 		}
@@ -58,13 +61,13 @@ func compareReading(t *testing.T, plan *binding.Plan, body []byte, strict, keyed
 	if binding.CheckShape(body) != nil {
 		return false
 	}
-	pass := binding.Pass{Body: bytes.Clone(body), Text: string(body), Strict: strict}
+	pass := binding.Pass{Body: bytes.Clone(body), Text: string(body), Strict: strict, Nulls: binding.Nulls{Refuse: strict}}
 	if keyed {
 		pass.Canonical = []byte("path")
 	}
 	value := reflect.New(plan.Of).Elem()
 	found, taken := pass.Read(plan, value)
-	general := binding.Reading{Plan: plan, Into: reflect.New(plan.Of).Elem(), Text: string(body), Strict: strict}
+	general := binding.Reading{Plan: plan, Into: reflect.New(plan.Of).Elem(), Text: string(body), Strict: strict, Nulls: binding.Nulls{Refuse: strict}}
 	err := json.Unmarshal(body, &general)
 	canonical, errCanonical := binding.CanonicalJSON([]byte("path"), body)
 	isSound := err == nil && general.Ignored == nil && !general.Found.HasFault() && (errCanonical == nil || !keyed)
@@ -77,7 +80,7 @@ func compareReading(t *testing.T, plan *binding.Plan, body []byte, strict, keyed
 	case !taken:
 	case !isSound:
 		t.Fatalf("%s: takes %q despite %v, %v, %+v", plan.Of, body, err, general.Ignored, general.Found)
-	case found != general.Found || !reflect.DeepEqual(value.Interface(), general.Into.Interface()):
+	case found != general.Found || pass.Nulls != general.Nulls || !reflect.DeepEqual(value.Interface(), general.Into.Interface()):
 		t.Fatalf("%s: %q is %+v, want %+v", plan.Of, body, value, general.Into)
 	case keyed && !bytes.Equal(pass.Canonical, canonical):
 		t.Fatalf("%s: %q has the canonical form %q, want %q", plan.Of, body, pass.Canonical, canonical)
