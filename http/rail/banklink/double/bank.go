@@ -9,11 +9,13 @@ import (
 	"time"
 )
 
-// Bank holds one account, in a currency with two decimals. It is for one goroutine at a time, and can be stored as JSON.
+// Bank holds one account. It is for one goroutine at a time, and can be stored as JSON.
 type Bank struct {
 	IBAN     string
 	Currency string
 	Swift    bool // its statements are MT940, and otherwise camt.053
+	// ExtraDecimals is how many decimals the currency has beyond two, such as -2 for yen. Receive needs it to be zero.
+	ExtraDecimals int
 
 	// Random makes the bank give notice of every other booking, and accept every other file without a word.
 	// Without it the bank gives no notice by itself, and answers every file.

@@ -25,10 +25,12 @@ func (b *Bank) isoDocument(message, root, content string) string {
 	return `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:` + message + `">` + tag(root, header, content) + "</Document>\n"
 }
 
-// unsigned writes an amount without its sign, and with two decimals.
-func unsigned(amount int64, separator string) string {
-	amount = max(amount, -amount)
-	return fmt.Sprintf("%d%s%02d", amount/100, separator, amount%100)
+// unsigned writes an amount without its sign, and with the decimals of the currency.
+func (b *Bank) unsigned(amount int64, separator string) string {
+	decimals := 2 + b.ExtraDecimals
+	digits := fmt.Sprintf("%0*d", decimals+1, max(amount, -amount))
+	whole := len(digits) - decimals
+	return strings.TrimSuffix(digits[:whole]+separator+digits[whole:], ".")
 }
 
 func (b *Bank) camtAmount(amount int64) string {
@@ -36,7 +38,7 @@ func (b *Bank) camtAmount(amount int64) string {
 	if amount < 0 {
 		side = "DBIT"
 	}
-	return `<Amt Ccy="` + b.Currency + `">` + unsigned(amount, ".") + "</Amt>" + tag("CdtDbtInd", side)
+	return `<Amt Ccy="` + b.Currency + `">` + b.unsigned(amount, ".") + "</Amt>" + tag("CdtDbtInd", side)
 }
 
 func (b *Bank) camtEntry(m Movement) string {
@@ -83,7 +85,9 @@ func swiftMark(amount int64, reversal bool) string {
 
 func (b *Bank) mt940(closing int64, bookings []Movement) string {
 	date := b.Today.Format("060102")
-	balance := func(amount int64) string { return swiftMark(amount, false) + date + b.Currency + unsigned(amount, ",") }
+	balance := func(amount int64) string {
+		return swiftMark(amount, false) + date + b.Currency + b.unsigned(amount, ",")
+	}
 	lines := []string{fmt.Sprint(":20:S", b.Statement), ":25:" + b.IBAN, fmt.Sprint(":28C:", b.Statement), ":60F:" + balance(b.Opening)}
 	for _, m := range bookings {
 		text := "SVWZ+" + m.Text
@@ -93,7 +97,7 @@ func (b *Bank) mt940(closing int64, bookings []Movement) string {
 		if m.Batch != "" {
 			text = "KREF+" + m.Batch + "?21" + text
 		}
-		lines = append(lines, ":61:"+date+swiftMark(m.Amount, m.Reversal)+unsigned(m.Amount, ",")+"NTRFNONREF//"+m.Reference, ":86:166?00TRANSFER?20"+text)
+		lines = append(lines, ":61:"+date+swiftMark(m.Amount, m.Reversal)+b.unsigned(m.Amount, ",")+"NTRFNONREF//"+m.Reference, ":86:166?00TRANSFER?20"+text)
 	}
 	return strings.Join(append(lines, ":62F:"+balance(closing), "-", ""), "\r\n")
 }

@@ -9,6 +9,9 @@ import (
 	"strconv"
 )
 
+// closedAccount is the code of ISO 20022 with which the bank usually rejects and returns.
+const closedAccount = "AC04"
+
 // Handling is how the bank treats a file of payouts.
 type Handling struct {
 	AsOneSum      bool
@@ -50,8 +53,7 @@ func (b *Bank) Receive(pain001 []byte, h Handling) (Receipt, error) {
 	}
 	switch {
 	case h.RejectsFirst:
-		b.Report(id, closedAccount(debits[0].EndToEnd))
-		b.Rejected[debits[0].EndToEnd] = true
+		b.Reject(id, debits[0].EndToEnd, closedAccount)
 		if h.BooksGross {
 			b.Book(debits[0])
 			b.Book(returnOf(debits[0]))
@@ -68,11 +70,27 @@ func (b *Bank) Report(id string, rejection Status) {
 	b.send(File{Name: "pain.002-rejection.xml", Text: b.pain002(id, rejection)})
 }
 
+// Pay debits one payout without reading its file.
+func (b *Bank) Pay(endToEnd string, amount int64) {
+	b.pay("", []Movement{{Amount: -amount, EndToEnd: endToEnd, Text: "Transfer"}}, Handling{})
+}
+
+// Reject reports, with a code of ISO 20022, that the bank will not pay one payout of the file with a MsgId.
+func (b *Bank) Reject(id, endToEnd, code string) {
+	b.Report(id, rejectedPayout(endToEnd, code))
+	b.Rejected[endToEnd] = true
+}
+
 // BringBack credits a payout that the payee's bank has returned.
-func (b *Bank) BringBack(endToEnd string) Movement {
+func (b *Bank) BringBack(endToEnd string) Movement { return b.BringBackFor(endToEnd, closedAccount) }
+
+// BringBackFor is BringBack with a code of ISO 20022 as its reason.
+func (b *Bank) BringBackFor(endToEnd, code string) Movement {
 	debit := b.Paid[endToEnd]
 	delete(b.Paid, endToEnd)
-	return b.bookAndPerhapsNotify(returnOf(debit), debit)
+	credit := returnOf(debit)
+	credit.Reason = code
+	return b.bookAndPerhapsNotify(credit, debit)
 }
 
 // BringBackOvernight is BringBack with a notice that has the date of the evening before.
@@ -88,7 +106,7 @@ func (b *Bank) BringBackOvernight(endToEnd string) Movement {
 }
 
 func returnOf(debit Movement) Movement {
-	return Movement{Amount: -debit.Amount, EndToEnd: debit.EndToEnd, Text: "Returned", Reversal: true, Reason: "AC04"}
+	return Movement{Amount: -debit.Amount, EndToEnd: debit.EndToEnd, Text: "Returned", Reversal: true, Reason: closedAccount}
 }
 
 // Charge books a charge for a payout in a line of its own, or its refund if the amount is below zero.

@@ -27,8 +27,8 @@ func rejection(code, words string) Status {
 	return Status{file: tag("GrpSts", "RJCT") + statusReason(code, words)}
 }
 
-func closedAccount(endToEnd string) Status {
-	payout := tag("TxInfAndSts", textTag("OrgnlEndToEndId", endToEnd), tag("TxSts", "RJCT"), statusReason("AC04", ""))
+func rejectedPayout(endToEnd, code string) Status {
+	payout := tag("TxInfAndSts", textTag("OrgnlEndToEndId", endToEnd), tag("TxSts", "RJCT"), statusReason(code, ""))
 	return Status{file: tag("GrpSts", "PART"), block: payout}
 }
 
