@@ -1,6 +1,7 @@
 import { LedgerError } from "./error.js";
 import type { BalanceSheet, IncomeStatement, Sum, TrialBalance, TrialRow } from "./reports.js";
 import { Nodes } from "./retry.js";
+import { Testbed } from "./testbed.js";
 import { byFetch, trusting } from "./transport.js";
 import type {
   Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, LedgerEvent, Line, LineBooking, NewAccount,
@@ -10,6 +11,7 @@ import type {
 
 export { LedgerError, type Problem } from "./error.js";
 export type * from "./reports.js";
+export type { Deposit, Testbed } from "./testbed.js";
 export type * from "./types.js";
 export { verifyWebhook, type WebhookHeaders } from "./webhook.js";
 
@@ -63,6 +65,11 @@ export class Ledger {
       throw new TypeError("ca must be the text of a certificate, which begins with -----BEGIN CERTIFICATE-----");
     }
     this.#nodes = new Nodes(urls, key, config.retryTimeoutMs ?? config.patienceMs ?? 60_000, config.ca ? trusting(config.ca) : byFetch);
+  }
+
+  /** Returns the test clock and the test bank of coffer dev. */
+  test(): Testbed {
+    return new Testbed(this);
   }
 
   /** Opens an account. If the same account exists already, returns it. */

@@ -42,6 +42,7 @@ from .models import (
 )
 from .reports import BalanceSheet, BalanceTotal, Figure, IncomeStatement, IncomeTotal, Sum, TrialBalance, TrialRow, TrialTotal
 from .screening import Case, Hit, NewParty, NewScreening, Party, Screening, Standing, Who
+from .testbed import Deposit, Testbed
 from .webhook import WebhookHeaders, verify_webhook
 
 __all__ = [
@@ -60,6 +61,7 @@ __all__ = [
     "Capture",
     "Case",
     "Counterparty",
+    "Deposit",
     "Figure",
     "Hit",
     "Hold",
@@ -93,6 +95,7 @@ __all__ = [
     "Screening",
     "Standing",
     "Sum",
+    "Testbed",
     "Transaction",
     "TrialBalance",
     "TrialRow",

@@ -36,6 +36,7 @@ from .models import (
 )
 from .reports import BalanceSheet, IncomeStatement, Sum, TrialBalance
 from .screening import Case, NewParty, NewScreening, Party, Screening, Standing
+from .testbed import Testbed
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -78,6 +79,10 @@ class Ledger:
         tls = ssl.create_default_context(cadata=ca or None) if has_tls else None
         self._cluster = Cluster([Node(url.rstrip("/").removesuffix(_PREFIX) + _PREFIX, tls) for url in urls], key)
         self._retry_timeout = retry_timeout
+
+    def test(self) -> Testbed:
+        """Returns the test clock and the test bank of coffer dev."""
+        return Testbed(self)
 
     def close(self) -> None:
         """Closes the idle connections. A later call opens new ones."""

@@ -3,6 +3,7 @@ Object.defineProperty(exports, "__esModule", { value: true });
 exports.Ledger = exports.verifyWebhook = exports.LedgerError = void 0;
 const error_js_1 = require("./error.js");
 const retry_js_1 = require("./retry.js");
+const testbed_js_1 = require("./testbed.js");
 const transport_js_1 = require("./transport.js");
 var error_js_2 = require("./error.js");
 Object.defineProperty(exports, "LedgerError", { enumerable: true, get: function () { return error_js_2.LedgerError; } });
@@ -22,6 +23,9 @@ class Ledger {
             throw new TypeError("ca must be the text of a certificate, which begins with -----BEGIN CERTIFICATE-----");
         }
         this.#nodes = new retry_js_1.Nodes(urls, key, config.retryTimeoutMs ?? config.patienceMs ?? 60_000, config.ca ? (0, transport_js_1.trusting)(config.ca) : transport_js_1.byFetch);
+    }
+    test() {
+        return new testbed_js_1.Testbed(this);
     }
     openAccount(account, options) {
         return this.request("POST", "/accounts", account, options);

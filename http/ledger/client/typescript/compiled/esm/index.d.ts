@@ -1,7 +1,9 @@
 import type { BalanceSheet, IncomeStatement, Sum, TrialBalance } from "./reports.js";
+import { Testbed } from "./testbed.js";
 import type { Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, LedgerEvent, Line, LineBooking, NewAccount, NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing, Transaction, Webhook } from "./types.js";
 export { LedgerError, type Problem } from "./error.js";
 export type * from "./reports.js";
+export type { Deposit, Testbed } from "./testbed.js";
 export type * from "./types.js";
 export { verifyWebhook, type WebhookHeaders } from "./webhook.js";
 export interface Config {
@@ -32,6 +34,8 @@ export interface Options {
 export declare class Ledger {
     #private;
     constructor(config: Config);
+    /** Returns the test clock and the test bank of coffer dev. */
+    test(): Testbed;
     /** Opens an account. If the same account exists already, returns it. */
     openAccount(account: NewAccount, options?: Options): Promise<Account>;
     account(name: string, options?: Options): Promise<Account>;

@@ -1,5 +1,6 @@
 import { LedgerError } from "./error.js";
 import { Nodes } from "./retry.js";
+import { Testbed } from "./testbed.js";
 import { byFetch, trusting } from "./transport.js";
 export { LedgerError } from "./error.js";
 export { verifyWebhook } from "./webhook.js";
@@ -23,6 +24,10 @@ export class Ledger {
             throw new TypeError("ca must be the text of a certificate, which begins with -----BEGIN CERTIFICATE-----");
         }
         this.#nodes = new Nodes(urls, key, config.retryTimeoutMs ?? config.patienceMs ?? 60_000, config.ca ? trusting(config.ca) : byFetch);
+    }
+    /** Returns the test clock and the test bank of coffer dev. */
+    test() {
+        return new Testbed(this);
     }
     /** Opens an account. If the same account exists already, returns it. */
     openAccount(account, options) {

@@ -1,0 +1,40 @@
+import type { Ledger, Options } from "./index.js";
+import type { BankLine, Payout } from "./types.js";
+/** A transfer that reaches the test bank. */
+export interface Deposit {
+    amount: number;
+    /** Needed if the ledger is bound in several currencies. */
+    currency?: string;
+    payer?: string;
+    /** What the payer writes, such as the bank reference of an account. */
+    text?: string;
+    endToEndId?: string;
+}
+/**
+ * Testbed calls the test clock and the test bank, which only coffer dev has. Each call returns when its effects can be
+ * read. Moving the clock needs the scope write, and the calls of the bank need the scope bank.
+ */
+export declare class Testbed {
+    #private;
+    constructor(ledger: Ledger);
+    /** Returns the time of the node. */
+    now(options?: Options): Promise<Date>;
+    /** Moves the time of all ledgers forward, and returns the new time. */
+    advance(seconds: number, options?: Options): Promise<Date>;
+    /** Moves the time of all ledgers forward to an instant, and returns the new time. */
+    advanceTo(to: Date | string, options?: Options): Promise<Date>;
+    /** Binds an asset account to the test bank, and returns the ledger's IBAN. */
+    bindBank(account: string, options?: Options): Promise<string>;
+    /** Pays money in, and returns its statement line. */
+    deposit(deposit: Deposit, options?: Options): Promise<BankLine>;
+    /** Has the bank take the deposit of a line back, and returns the line of that debit. */
+    recallDeposit(lineId: string, options?: Options): Promise<BankLine>;
+    /** Sends an approved payout to the bank, which does not answer yet. */
+    submitPayout(id: string, options?: Options): Promise<Payout>;
+    /** Has the bank pay an approved or submitted payout. */
+    settlePayout(id: string, options?: Options): Promise<Payout>;
+    /** Has the bank reject an approved or submitted payout. The reason is a code of ISO 20022, and AC04 by default. */
+    rejectPayout(id: string, reason?: string, options?: Options): Promise<Payout>;
+    /** Has the payee's bank return a settled payout. The reason is as for rejectPayout. */
+    returnPayout(id: string, reason?: string, options?: Options): Promise<Payout>;
+}

@@ -1,0 +1,83 @@
+import type { Ledger, Options } from "./index.js";
+import type { BankLine, Payout } from "./types.js";
+
+/** A transfer that reaches the test bank. */
+export interface Deposit {
+  amount: number;
+  /** Needed if the ledger is bound in several currencies. */
+  currency?: string;
+  payer?: string;
+  /** What the payer writes, such as the bank reference of an account. */
+  text?: string;
+  endToEndId?: string;
+}
+
+/**
+ * Testbed calls the test clock and the test bank, which only coffer dev has. Each call returns when its effects can be
+ * read. Moving the clock needs the scope write, and the calls of the bank need the scope bank.
+ */
+export class Testbed {
+  readonly #ledger: Ledger;
+
+  constructor(ledger: Ledger) {
+    this.#ledger = ledger;
+  }
+
+  /** Returns the time of the node. */
+  async now(options?: Options): Promise<Date> {
+    return new Date((await this.#ledger.request<{ now: string }>("GET", "/test/clock", undefined, options)).now);
+  }
+
+  /** Moves the time of all ledgers forward, and returns the new time. */
+  advance(seconds: number, options?: Options): Promise<Date> {
+    return this.#advance({ seconds }, options);
+  }
+
+  /** Moves the time of all ledgers forward to an instant, and returns the new time. */
+  advanceTo(to: Date | string, options?: Options): Promise<Date> {
+    return this.#advance({ to }, options);
+  }
+
+  /** Binds an asset account to the test bank, and returns the ledger's IBAN. */
+  async bindBank(account: string, options?: Options): Promise<string> {
+    return (await this.#ledger.request<{ iban: string }>("POST", "/test/bank", { account }, options)).iban;
+  }
+
+  /** Pays money in, and returns its statement line. */
+  deposit(deposit: Deposit, options?: Options): Promise<BankLine> {
+    return this.#ledger.request("POST", "/test/deposits", deposit, options);
+  }
+
+  /** Has the bank take the deposit of a line back, and returns the line of that debit. */
+  recallDeposit(lineId: string, options?: Options): Promise<BankLine> {
+    return this.#ledger.request("POST", `/test/deposits/${encodeURIComponent(lineId)}/recall`, undefined, options);
+  }
+
+  /** Sends an approved payout to the bank, which does not answer yet. */
+  submitPayout(id: string, options?: Options): Promise<Payout> {
+    return this.#movePayout(id, "submit", undefined, options);
+  }
+
+  /** Has the bank pay an approved or submitted payout. */
+  settlePayout(id: string, options?: Options): Promise<Payout> {
+    return this.#movePayout(id, "settle", undefined, options);
+  }
+
+  /** Has the bank reject an approved or submitted payout. The reason is a code of ISO 20022, and AC04 by default. */
+  rejectPayout(id: string, reason?: string, options?: Options): Promise<Payout> {
+    return this.#movePayout(id, "reject", { reason }, options);
+  }
+
+  /** Has the payee's bank return a settled payout. The reason is as for rejectPayout. */
+  returnPayout(id: string, reason?: string, options?: Options): Promise<Payout> {
+    return this.#movePayout(id, "return", { reason }, options);
+  }
+
+  async #advance(move: object, options: Options | undefined): Promise<Date> {
+    return new Date((await this.#ledger.request<{ now: string }>("POST", "/test/clock/advance", move, options)).now);
+  }
+
+  #movePayout(id: string, step: string, body: object | undefined, options: Options | undefined): Promise<Payout> {
+    return this.#ledger.request("POST", `/test/payouts/${encodeURIComponent(id)}/${step}`, body, options);
+  }
+}
