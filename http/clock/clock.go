@@ -31,3 +31,13 @@ func Now(node fsm.Reader) time.Time {
 func Of(node fsm.Reader) func() time.Time {
 	return func() time.Time { return Now(node) }
 }
+
+// Real returns Now without the moves of a test clock. It dates the signatures of webhooks, which
+// receivers compare with their own clocks.
+func Real(node fsm.Reader) time.Time {
+	source, mayBeMoved := node.(interface{ RealNow() time.Time })
+	if !mayBeMoved {
+		return Now(node)
+	}
+	return source.RealNow()
+}

@@ -102,7 +102,7 @@ func (l *lane) send(ctx context.Context, d *sender) {
 					r.unsent = true
 				default:
 					begun := time.Now()
-					r.Error, r.Silent = l.post(ctx, d.Client, p, clock.Now(d.lead))
+					r.Error, r.Silent = l.post(ctx, d.Client, p, clock.Real(d.lead))
 					r.Answer, r.DurationMillis = int64(p.answer), time.Since(begun).Milliseconds()
 					if r.Error != "" && l.jitters {
 						r.JitterPermille = rand.Int64N(outbox.MaxJitterPermille + 1)

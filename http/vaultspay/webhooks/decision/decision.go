@@ -41,7 +41,7 @@ func Ask(ctx context.Context, s api.Services, subscription store.ID, data any) V
 	err := s.Reader.Read(reading, fsm.Linearizable, func(v *store.View) error {
 		key, err := s.Personal.Find(v, "")
 		if e, ok := outbox.GetSubscription(v, subscription); ok && err == nil {
-			to = target{key.Text(e.URL), e.Secrets(now, key.Text), time.Duration(e.TimeoutMillis) * time.Millisecond}
+			to = target{key.Text(e.URL), e.Secrets(now, key.Text), time.Duration(e.TimeoutMillis) * time.Millisecond, clock.Real(s.Reader)}
 		}
 		return err
 	})
@@ -54,9 +54,10 @@ func Ask(ctx context.Context, s api.Services, subscription store.ID, data any) V
 
 // target is an endpoint in the clear.
 type target struct {
-	url     string
-	secrets []string
-	timeout time.Duration
+	url      string
+	secrets  []string
+	timeout  time.Duration
+	signedAt time.Time
 }
 
 func (t target) ask(ctx context.Context, client *http.Client, now store.Time, data any) Verdict {
@@ -85,7 +86,7 @@ func (t target) request(ctx context.Context, now store.Time, data any) (*http.Re
 	if err != nil {
 		return nil, err
 	}
-	return letter.Webhooks.Request(ctx, t.url, api.Signing{ID: l.ID, Type: l.Type, At: now.Std(), Secrets: t.secrets, Body: body})
+	return letter.Webhooks.Request(ctx, t.url, api.Signing{ID: l.ID, Type: l.Type, At: t.signedAt, Secrets: t.secrets, Body: body})
 }
 
 func read(body io.Reader) Verdict {

@@ -35,13 +35,13 @@ func TestOnlyAClearAnswerInTimeDecides(t *testing.T) {
 				return
 			}
 			at, mac, _ := strings.Cut(strings.TrimPrefix(r.Header.Get("VaultsPay-Signature"), "t="), ",v1=")
-			if mac != api.MAC("secret", at, body) || r.Header.Get("VaultsPay-Event") != "card.authorization.request" {
+			if at != "1700" || mac != api.MAC("secret", at, body) || r.Header.Get("VaultsPay-Event") != "card.authorization.request" {
 				t.Errorf("asked with %v", r.Header)
 			}
 			w.WriteHeader(c.status)
 			_, _ = io.WriteString(w, c.body)
 		}))
-		to := target{partner.URL, []string{"secret"}, time.Minute}
+		to := target{partner.URL, []string{"secret"}, time.Minute, time.Unix(1700, 0)}
 		if c.status == 0 {
 			to.timeout = 20 * time.Millisecond
 		}
