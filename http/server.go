@@ -13,6 +13,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/clock"
 	"coffer/http/console"
+	"coffer/http/testbed"
 	"coffer/store"
 )
 
@@ -31,6 +32,7 @@ type Options struct {
 	Reasons    func(Role) []string // why the node is not ready; empty means ready
 	Metrics    http.Handler        // nil keeps them off this listener
 	Mails      http.Handler        // the latest, for developers; nil in production
+	Testbed    testbed.Testbed     // nil except under coffer dev
 	Access     *slog.Logger        // log of requests
 	Observe    api.Observer
 	Fatal      func(error)
@@ -50,7 +52,7 @@ type Server struct {
 // New makes the public handler. A surface whose secrets are missing is off, and
 // the log says why.
 func New(o Options) (*Server, error) {
-	s := &Server{surfaces: Surfaces(o.Services), options: o, health: Health(o.Reasons)}
+	s := &Server{surfaces: surfacesWith(o.Services, o.Testbed), options: o, health: Health(o.Reasons)}
 	s.sandbox = api.Settings(o.Services, func(v *store.View) bool { return settings.Sandbox.Of(v) })
 	chosen := api.Settings(o.Services, func(v *store.View) []string { return settings.Surfaces.Of(v) })
 	strict := api.Settings(o.Services, func(v *store.View) bool { return settings.StrictRequests.Of(v) })

@@ -1,6 +1,7 @@
 package http
 
 import (
+	"coffer/fsm/ledger/book"
 	"coffer/http/aevion"
 	"coffer/http/api"
 	"coffer/http/console"
@@ -11,6 +12,7 @@ import (
 	"coffer/http/ledger"
 	"coffer/http/mypayverse"
 	"coffer/http/qash"
+	"coffer/http/testbed"
 	"coffer/http/vaultspay"
 	"coffer/http/virtuoz"
 )
@@ -34,10 +36,16 @@ var surfaces = []struct {
 var Trials = []api.Trial{aevion.Trial, ledger.Trial, qash.Trial, vaultspay.Trial, virtuoz.Trial, mypayverse.Trial}
 
 // Surfaces makes every surface, those that are off included.
-func Surfaces(s api.Services) []api.Surface {
+func Surfaces(s api.Services) []api.Surface { return surfacesWith(s, nil) }
+
+// surfacesWith gives the ledger API its test routes, unless tests is nil.
+func surfacesWith(s api.Services, tests testbed.Testbed) []api.Surface {
 	all := make([]api.Surface, len(surfaces))
 	for i, surface := range surfaces {
 		all[i] = surface.api(s)
+		if tests != nil && all[i].Name == book.Platform {
+			all[i] = ledger.NewWithTestbed(s, tests)
+		}
 		all[i].Purpose = surface.purpose
 	}
 	return all

@@ -79,6 +79,7 @@ type Config struct {
 	Logger      *slog.Logger      `kong:"-"` // made from LogLevel when nil
 	Version     string            `kong:"-"` // of the program
 	Finalize    bool              `kong:"-"` // an upgrade is finalized without an operator, as soon as all members can
+	Testbed     bool              `kong:"-"` // a node in development without peers has the test clock and the test bank
 	Strict      bool              `kong:"-"` // for tests: answers that a route does not declare are failures
 	EagerRuns   bool              `kong:"-"` // for tests: even a small ledger has sorted runs
 	File        string            `kong:"-"` // path of the configuration file; empty for none

@@ -5,7 +5,11 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"time"
 
+	"coffer/fsm/settings"
+	"coffer/http/rail/bankimport"
+	"coffer/http/testbed"
 	"coffer/node/dev"
 )
 
@@ -39,12 +43,46 @@ func tourHost(n *Node) dev.Host {
 		Version:    n.machine.Version,
 		AwaitMails: n.awaitMails,
 		Node:       n,
+		Testbed:    n.testbed,
 	}
 }
 
 // PlayBank plays the bank of the tour's ledger, if there is one, until the node stops.
 func PlayBank(ctx context.Context, n *Node) {
-	n.background.Go(func() { dev.PlayBankOn(ctx, n.Now, n.config.DataDir, n.logger, n.every) })
+	every := func(interval time.Duration, work func()) {
+		n.every(interval, func() { n.testbed.Exclusively(work) })
+	}
+	n.background.Go(func() { dev.PlayBankOn(ctx, n.Now, n.config.DataDir, n.logger, every) })
+}
+
+// addTestbed puts the test clock in the place of Config.Clock. A node with peers gets none, because their clocks must agree.
+func addTestbed(n *Node) {
+	c := &n.config
+	if !c.Testbed || c.Mode != settings.Development || c.Cluster != "" {
+		return
+	}
+	n.testbed = &dev.Testbed{DataDir: c.DataDir, Clock: &dev.Clock{Real: c.Clock}, ClockMoved: n.ClockMoved, Node: lead{n}}
+	c.Clock = n.testbed.Clock.Now
+}
+
+func loadTestClock(n *Node) error {
+	if n.testbed == nil {
+		return nil
+	}
+	err := n.testbed.Clock.Load(n.config.DataDir)
+	if n.testbed.Clock.Ahead() != 0 {
+		n.logger.Warn("tests have moved the clock of this directory", "now", n.Now().UTC().Format(time.RFC3339))
+	}
+	return err
+}
+
+// wireTestbed completes the node's testbed once the state is open. It returns nil if the node has none.
+func wireTestbed(n *Node) testbed.Testbed {
+	if n.testbed == nil {
+		return nil
+	}
+	n.testbed.Importer = bankimport.Importer{Reader: n, Proposer: n, Personal: n.personal, Screener: n.screener}
+	return n.testbed
 }
 
 // RunLocalCluster starts a cluster of so many nodes and serves until the context ends.

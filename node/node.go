@@ -27,6 +27,7 @@ import (
 	"coffer/node/archiver"
 	"coffer/node/backup"
 	"coffer/node/datadir"
+	"coffer/node/dev"
 	"coffer/node/exit"
 	"coffer/node/keyring"
 	"coffer/node/logging"
@@ -79,6 +80,7 @@ type Node struct {
 	checkup  *checkup
 
 	invitation *console.Invitation // of a developer; nil in production
+	testbed    *dev.Testbed        // nil except under coffer dev
 	printed    atomic.Uint64       // mails that the developer's terminal has got, or that came before this start
 
 	public      atomic.Pointer[tls.Certificate]     // of the public API, nil without TLS
@@ -148,6 +150,7 @@ func newNode(c Config) *Node {
 	if n.config.Clock == nil {
 		n.config.Clock = defaultClock()
 	}
+	addTestbed(n)
 	n.hearHangups()
 	if n.logger == nil {
 		n.logger, n.flushLog = logging.NewLogger(os.Stderr, c.LogLevel)
@@ -176,7 +179,8 @@ func (n *Node) start(ctx context.Context) error {
 		_, err := n.repairFiles(ctx, repair.Options{})
 		return err
 	}
-	for _, step := range []func() error{n.openDir, n.setGate, repairFiles, n.openState, n.openCluster, n.openServer} {
+	loadClock := func() error { return loadTestClock(n) }
+	for _, step := range []func() error{n.openDir, loadClock, n.setGate, repairFiles, n.openState, n.openCluster, n.openServer} {
 		if err := step(); err != nil {
 			return err
 		}

@@ -89,7 +89,7 @@ func (n *Node) publicHandler(metrics http.Handler) (*coffer.Server, error) {
 		Services: services, Epoch: n.epoch, BodyHash: func(message []byte) [32]byte { return n.salt.BodyHash(message) },
 		TrustProxy: n.config.TrustProxy, Reasons: n.Reasons, Access: access, Fatal: n.fatal, Strict: n.config.Strict, Legacy: n.legacyRequests(),
 		Observe: api.Observer{Started: n.metrics.httpInflight.Inc, Finished: n.metrics.answered}, BodyBudget: n.config.bodyBudget(),
-		KeyView: n.db.LatestOf(identity.KeyTables()...),
+		KeyView: n.db.LatestOf(identity.KeyTables()...), Testbed: wireTestbed(n),
 	}
 	if !services.Production {
 		o.Metrics, o.Mails = metrics, n.office

@@ -22,6 +22,7 @@ import (
 	"coffer/http/books"
 	"coffer/http/clock"
 	"coffer/http/openapi"
+	"coffer/http/testbed"
 	"coffer/store"
 )
 
@@ -35,6 +36,7 @@ const anonymousRate = 600
 
 type area struct {
 	api.Services
+	testbed        testbed.Testbed
 	privateTargets func() *bool
 	prover         books.Prover
 	mergeLocks     *stripedLock
@@ -43,8 +45,11 @@ type area struct {
 }
 
 // New makes the surface.
-func New(s api.Services) api.Surface {
-	a := &area{Services: s, mergeLocks: newStripedLock(), prover: books.Prover{Services: s}, privateTargets: api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
+func New(s api.Services) api.Surface { return NewWithTestbed(s, nil) }
+
+// NewWithTestbed makes the surface with the routes below /test, unless tests is nil.
+func NewWithTestbed(s api.Services, tests testbed.Testbed) api.Surface {
+	a := &area{Services: s, testbed: tests, mergeLocks: newStripedLock(), prover: books.Prover{Services: s}, privateTargets: api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
 	parts := []api.Area{
 		part("accounts", a.accountRoutes(), a.statementRoutes(), a.balanceRoutes(), a.currencyRoutes()),
 		part("transactions", a.postingRoutes(), a.transactionRoutes()),
@@ -58,13 +63,18 @@ func New(s api.Services) api.Surface {
 	}
 	parts[len(parts)-1].Routes = []api.Route{api.HealthRoute()}
 	parts[3].Tellers = map[string]api.Teller{book.Published: a.webhookMessages}
+	served := tags
+	if tests != nil {
+		parts = append(parts, a.testPart())
+		served = append(slices.Clip(tags), testTag)
+	}
 	surface := api.Surface{
 		Name: book.Platform, Title: "Coffer ledger API", Tenant: book.Platform, Areas: parts, Limits: a.limit, Webhooks: webhooks,
 		Schemes: []api.Scheme{auth.LedgerKeys(s.Tokens).Scheme(scheme), auth.SnapshotScheme(snapshotScheme, s.Tokens, func() time.Time { return clock.Now(s.Reader) })},
 	}
 	introduce(&surface)
 	openapi.Serve(&surface, openapi.Served{Area: "ledger-documents", Pattern: "/openapi.json", Options: func(string) openapi.Options {
-		return openapi.Options{Title: surface.Title, Version: s.Version, Description: description + otherAPIs, Tags: tags, Servers: []string{"/"}}
+		return openapi.Options{Title: surface.Title, Version: s.Version, Description: description + otherAPIs, Tags: served, Servers: []string{"/"}}
 	}})
 	return surface
 }

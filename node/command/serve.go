@@ -26,6 +26,7 @@ func (d *devCommand) Run(ctx context.Context, build Build, from *sources) error 
 	}
 	d.Version = build.Version
 	d.Finalize = d.Mode == operator.Development
+	d.Testbed = true
 	d.Terminal = os.Stdout
 	if d.Brief && !d.Tour {
 		return exit.Usage{Err: errors.New("--brief needs --tour")}

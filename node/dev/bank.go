@@ -27,14 +27,17 @@ const (
 )
 
 const (
-	tourIBAN  = "DE35000000000007007007" // No bank has this code, so no other ledger wants the account.
-	bankEvery = 500 * time.Millisecond
+	tourIBAN     = "DE35000000000007007007" // No bank has this code, so no other ledger wants the account.
+	tourCurrency = "EUR"
+	bankEvery    = 500 * time.Millisecond
 )
 
-// playedBank is the bank of the tour's ledger.
+// playedBank is a ledger's bank account in one currency. Only that of the tour has a link, and works by itself.
 type playedBank struct {
 	Account  *double.Bank
-	LinkedAt string // its directory as the link knows it
+	LinkedAt string    // its directory as the link knows it
+	Calls    doneCalls `json:",omitempty"`
+	Recalled []string  `json:",omitempty"` // the references of deposits
 
 	dataDir string
 	dir     string
@@ -60,7 +63,7 @@ func PlayBank(ctx context.Context, dataDir string, logger *slog.Logger, every fu
 
 // PlayBankOn is PlayBank with the clock that dates the statements.
 func PlayBankOn(ctx context.Context, now func() time.Time, dataDir string, logger *slog.Logger, every func(time.Duration, func())) {
-	b, err := loadBank(dataDir)
+	_, err := loadBank(dataDir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return
 	}
@@ -70,7 +73,10 @@ func PlayBankOn(ctx context.Context, now func() time.Time, dataDir string, logge
 	}
 	reported := ""
 	every(bankEvery, func() {
-		err := b.work(ctx, now())
+		b, err := loadBank(dataDir) // A call to the test bank may have changed it.
+		if err == nil {
+			err = b.work(ctx, now())
+		}
 		if err != nil && err.Error() != reported && ctx.Err() == nil {
 			logger.Warn("the bank of the tour has a problem", "err", err)
 		}
@@ -80,7 +86,7 @@ func PlayBankOn(ctx context.Context, now func() time.Time, dataDir string, logge
 
 func bankIn(dataDir string, now time.Time) (*playedBank, error) {
 	dir, err := filepath.Abs(filepath.Join(dataDir, bankDir))
-	return &playedBank{Account: double.New(tourIBAN, "EUR", now.UTC()), dataDir: dataDir, dir: dir}, err
+	return &playedBank{Account: double.New(tourIBAN, tourCurrency, now.UTC()), dataDir: dataDir, dir: dir}, err
 }
 
 func loadBank(dataDir string) (*playedBank, error) {
@@ -88,11 +94,22 @@ func loadBank(dataDir string) (*playedBank, error) {
 	if err != nil {
 		return nil, err
 	}
+	return b, b.load()
+}
+
+func (b *playedBank) load() error {
 	state, err := os.ReadFile(b.path(stateFile))
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return b, json.Unmarshal(state, b)
+	return json.Unmarshal(state, b)
+}
+
+// setTime dates what the bank writes next, in the zone of now.
+func (b *playedBank) setTime(now time.Time) (isNewDay bool) {
+	isNewDay = now.Format(time.DateOnly) > b.Account.Today.Format(time.DateOnly)
+	b.Account.Today = now
+	return isNewDay
 }
 
 // work takes what has come, and writes a statement if money has moved or a day has begun.
@@ -102,8 +119,7 @@ func (b *playedBank) work(ctx context.Context, now time.Time) error {
 			return err
 		}
 	}
-	isNewDay := now.UTC().Format(time.DateOnly) > b.Account.Today.Format(time.DateOnly)
-	b.Account.Today = now.UTC()
+	isNewDay := b.setTime(now.UTC())
 	gateway := double.Gateway{Bank: b.Account, In: b.path("in"), Out: b.path("out")}
 	_, unread := gateway.Collect(double.Handling{})
 	unread = errors.Join(unread, b.takeDeposits())

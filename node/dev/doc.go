@@ -1,3 +1,3 @@
-// Package dev is what coffer dev adds to a node: the tour, and a cluster on one machine. Both use a
-// node from outside, through its API and its admin socket. Package node has their entry points.
+// Package dev is what coffer dev adds to a node: the tour, a cluster on one machine, and the test clock and test bank. The first
+// two use a node from outside, through its API and its admin socket. Package node has their entry points.
 package dev

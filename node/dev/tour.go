@@ -29,6 +29,7 @@ type Host struct {
 	Version    func() uint32 // of the state machine
 	AwaitMails func(context.Context)
 	Node       fsm.Reader // whose clock the played bank follows; may be nil
+	Testbed    *Testbed   // which shares that bank; may be nil
 }
 
 // Tour walks the main job of each surface once through the node's own API and
@@ -126,7 +127,7 @@ func (t *tour) visit(h Host, surface *api.Surface) error {
 		return err
 	}
 	if noBank == nil {
-		noBank = t.visitBank(h.DataDir)
+		h.Testbed.Exclusively(func() { noBank = t.visitBank(h.DataDir) })
 	}
 	if noBank != nil { // Settings such as dual control keep the bank from working, but must not stop the node.
 		t.say("The tour goes on without the bank: %v", noBank)

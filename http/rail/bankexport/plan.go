@@ -19,6 +19,7 @@ type Order struct {
 	Tenant     string
 	Format     string
 	Currency   string     // in upper case; empty for any
+	Payout     store.ID   // leaves all others out, unless it is empty
 	ApprovedBy store.Time // leaves later approvals out, unless it is zero
 	Date       store.Time // start of the day on which the bank is to pay; zero for the first business day
 	Today      store.Time // from which that day is counted; zero for today in UTC
@@ -77,7 +78,7 @@ func (o Order) Plan(v *store.View, keys *personal.Keys, now store.Time) (Plan, e
 	plan.Payouts = trial.Payouts
 	plan.Left = all - len(trial.Payouts)
 	finalized := trial.Version >= 2
-	selective := leavesOut || o.Currency != "" || o.ApprovedBy != 0
+	selective := leavesOut || o.Currency != "" || o.ApprovedBy != 0 || o.Payout != ""
 	mayListPayouts := finalized || plan.Left > 0
 	if selective && mayListPayouts {
 		for _, p := range trial.Payouts {
@@ -101,8 +102,9 @@ func (o Order) readyPayouts(v *store.View) (ready, short []payment.Payment, all 
 		all++
 		inTime := o.ApprovedBy == 0 || p.ApprovedAt <= o.ApprovedBy
 		inCurrency := o.Currency == "" || p.Currency == o.Currency
+		isMeant := o.Payout == "" || p.ID == o.Payout
 		switch {
-		case !inTime || !inCurrency:
+		case !inTime || !inCurrency || !isMeant:
 		case isShort(&p):
 			short = append(short, p)
 		default:

@@ -48,7 +48,7 @@ type Request struct {
 	// SumsOutcomes adds a note with the sums of the payouts that a file of outcomes settles and returns.
 	SumsOutcomes bool
 	// Unattended says that nobody reads the notes, so a status report for another sender is refused.
-	// Only a link may set it, because no second operator is asked for such a file.
+	// Only a link and the test bank may set it, because no second operator is asked for such a file.
 	Unattended bool
 	// ReadOnly ends the import once the file has proved whole and of this account.
 	ReadOnly bool

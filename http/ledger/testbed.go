@@ -1,0 +1,221 @@
+package ledger
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"net/http"
+	"regexp"
+	"time"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
+	"coffer/http/api"
+	"coffer/http/clock"
+	"coffer/http/openapi"
+	"coffer/http/testbed"
+	"coffer/store"
+)
+
+var testTag = openapi.Tag{Name: "test", Description: "The test clock and the test bank, which only coffer dev has"}
+
+// testPart exists only on a node with a Testbed.
+func (a *area) testPart() api.Area {
+	tests := part(testTag.Name, a.testRoutes())
+	tests.Codes = api.Codes{
+		testbed.ErrRefused.Code:    {Message: "The test bank cannot do this."},
+		book.ErrNoLedger.Code:      {Message: "There is no such ledger."},
+		payment.ErrUnbindable.Code: {Message: "The account cannot be bound."},
+		payment.ErrPaused.Code:     {Message: "After a restore, payouts wait for coffer payment resume."},
+	}
+	maps.Copy(tests.Codes, codes)
+	return tests
+}
+
+func (a *area) testRoutes() []api.Route {
+	ofBank := fsm.Rejections{book.ErrNoBank, testbed.ErrRefused}
+	ofPayout := func(operation, summary string) api.Spec {
+		return api.Spec{
+			Summary: summary, Operation: operation, Scope: book.BookLines, NotFound: unknownInPath["payouts"],
+			Rejections: ofBank.And(payment.ErrNoPayout, payment.ErrPayoutState, payment.ErrPaused),
+		}
+	}
+	routes := []api.Route{
+		api.Get("/test/clock", a.testClock, api.Spec{Summary: "Show the time of the node", Operation: "getTestClock"}),
+		api.Post("/test/clock/advance", a.advanceClock, api.Spec{
+			Summary: "Move the time of all ledgers forward, and wait for what falls due", Operation: "advanceTestClock",
+		}),
+		api.Post("/test/bank", a.bindTestBank, api.Spec{
+			Summary: "Bind an asset account to the test bank, without a daily limit", Operation: "bindTestBank",
+			Scope: book.BookLines, Rejections: book.Bind.Rejects.And(book.ErrNoAccount, testbed.ErrRefused),
+		}),
+		api.Post("/test/deposits", a.testDeposit, api.Spec{
+			Summary: "Pay money in, and show its statement line", Operation: "makeTestDeposit",
+			Scope: book.BookLines, Status: http.StatusCreated, Rejections: ofBank,
+		}),
+		api.Post("/test/deposits/{id}/recall", a.recallDeposit, api.Spec{
+			Summary: "Have the bank take a deposit back, and show the line of that debit", Operation: "recallTestDeposit",
+			Scope: book.BookLines, Status: http.StatusCreated, NotFound: unknownInPath["bank"], Rejections: ofBank.And(book.ErrNoLine),
+		}),
+		api.Post("/test/payouts/{id}/submit", a.passPayout(testbed.SubmitPayout), ofPayout("submitTestPayout", "Send an approved payout to the bank")),
+		api.Post("/test/payouts/{id}/settle", a.passPayout(testbed.SettlePayout), ofPayout("settleTestPayout", "Have the bank pay an approved or submitted payout")),
+		api.Post("/test/payouts/{id}/reject", a.failPayout(testbed.RejectPayout), ofPayout("rejectTestPayout", "Have the bank reject an approved or submitted payout")),
+		api.Post("/test/payouts/{id}/return", a.failPayout(testbed.ReturnPayout), ofPayout("returnTestPayout", "Have the payee's bank return a settled payout")),
+	}
+	for i := range routes {
+		routes[i].Spec.NoDryRun = routes[i].Writes()
+	}
+	return routes
+}
+
+// onTestbed checks the caller's key, acts, and shows the state after the act.
+func (a *area) onTestbed(c *api.Call, act func(testbed.Call) error, show func(v *store.View, l book.Ledger) error) error {
+	call := testbed.Call{Context: c}
+	err := read(c, func(_ *store.View, l book.Ledger) error {
+		call.Ledger = l.Name
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	call.Origin = c.Origin()
+	if err := act(call); err != nil {
+		return err
+	}
+	if err := a.readAgain(c, show); err != nil {
+		return fmt.Errorf("%w: read the result: %s", api.ErrOutcomeUnknown, err.Error())
+	}
+	return nil
+}
+
+type clockView struct {
+	Now api.Time `json:"now"`
+}
+
+func (a *area) testClock(c *api.Call, _ struct{}) (clockView, error) {
+	err := read(c, func(*store.View, book.Ledger) error { return nil })
+	return clockView{Now: api.Time(store.TimeOf(c.Time()))}, err
+}
+
+type advanceRequest struct {
+	Seconds int64                  `json:"seconds,omitempty" validate:"min=0,max=2000000000"`
+	To      api.Optional[api.Time] `json:"to,omitzero" doc:"An instant in the node's future, in place of seconds"`
+}
+
+// Check requires either a duration or an instant.
+func (r *advanceRequest) Check() *api.Violation {
+	if (r.Seconds > 0) == r.To.Set {
+		return &api.Violation{Field: "seconds", Reason: "must be at least 1, or left out if to is given"}
+	}
+	return nil
+}
+
+func (a *area) advanceClock(c *api.Call, in advanceRequest) (out clockView, err error) {
+	to := in.To.Value.Store().Std()
+	advance := func(call testbed.Call) error {
+		return a.testbed.Advance(call, time.Duration(in.Seconds)*time.Second, to)
+	}
+	err = a.onTestbed(c, advance, func(*store.View, book.Ledger) error {
+		out.Now = api.Time(store.TimeOf(clock.Now(a.Reader)))
+		return nil
+	})
+	return out, err
+}
+
+type testBankRequest struct {
+	Account string `json:"account" validate:"required,max=200" doc:"An asset account. Bind one for each currency"`
+}
+
+type testBankView struct {
+	IBAN string `json:"iban"`
+}
+
+func (a *area) bindTestBank(c *api.Call, in testBankRequest) (out testBankView, err error) {
+	var account ledger.Account
+	err = read(c, func(v *store.View, l book.Ledger) (err error) {
+		account, err = find(v, l, "account", in.Account)
+		return err
+	})
+	if err != nil {
+		return out, err
+	}
+	bind := func(call testbed.Call) error { return a.testbed.Bind(call, account) }
+	err = a.onTestbed(c, bind, func(v *store.View, l book.Ledger) error {
+		binding, _ := payment.BindingOf(v, l.Name)
+		out.IBAN = binding.Account.Number
+		return nil
+	})
+	return out, err
+}
+
+type testDepositRequest struct {
+	Amount   ledger.Amount `json:"amount" validate:"min=1,max=99999999999"`
+	Currency string        `json:"currency,omitempty" validate:"max=3" doc:"Needed if the ledger is bound in several"`
+	Payer    string        `json:"payer,omitempty" validate:"max=140" doc:"The payer's name"`
+	Text     string        `json:"text,omitempty" validate:"max=140" doc:"What the payer writes, such as the bank reference of an account"`
+	EndToEnd string        `json:"endToEndId,omitempty" validate:"max=35"`
+}
+
+func (a *area) testDeposit(c *api.Call, in testDepositRequest) (bankLineView, error) {
+	return a.testLine(c, func(call testbed.Call) (store.ID, error) { return a.testbed.Deposit(call, testbed.Deposit(in)) })
+}
+
+func (a *area) recallDeposit(c *api.Call, in bankLineID) (bankLineView, error) {
+	return a.testLine(c, func(call testbed.Call) (store.ID, error) { return a.testbed.Recall(call, in.ID) })
+}
+
+// testLine shows the line that an act of the test bank adds.
+func (a *area) testLine(c *api.Call, add func(testbed.Call) (store.ID, error)) (out bankLineView, err error) {
+	var id store.ID
+	act := func(call testbed.Call) (err error) {
+		id, err = add(call)
+		return err
+	}
+	err = a.onTestbed(c, act, func(v *store.View, l book.Ledger) error {
+		line, err := book.FindLine(v, l.Name, id)
+		if err == nil {
+			out = showBankLine(v, &line, a.Personal.In(v))
+		}
+		return err
+	})
+	return out, err
+}
+
+type failPayoutRequest struct {
+	payoutID
+	Reason string `json:"reason,omitempty" validate:"max=200" doc:"A code of ISO 20022. The default is AC04, a closed account"`
+}
+
+var reasonCode = regexp.MustCompile(`^[A-Z0-9]{4}$`)
+
+// Check requires a reason to have the form of a code.
+func (r *failPayoutRequest) Check() *api.Violation {
+	if r.Reason != "" && !reasonCode.MatchString(r.Reason) {
+		return &api.Violation{Field: "reason", Reason: "must be a code of ISO 20022, such as AC04"}
+	}
+	return nil
+}
+
+func (a *area) passPayout(step testbed.PayoutStep) func(*api.Call, payoutID) (payoutView, error) {
+	return func(c *api.Call, in payoutID) (payoutView, error) { return a.movePayout(c, in.ID, step, "") }
+}
+
+func (a *area) failPayout(step testbed.PayoutStep) func(*api.Call, failPayoutRequest) (payoutView, error) {
+	return func(c *api.Call, in failPayoutRequest) (payoutView, error) {
+		return a.movePayout(c, in.ID, step, cmp.Or(in.Reason, "AC04"))
+	}
+}
+
+func (a *area) movePayout(c *api.Call, id store.ID, step testbed.PayoutStep, reason string) (out payoutView, err error) {
+	move := func(call testbed.Call) error { return a.testbed.MovePayout(call, id, step, reason) }
+	err = a.onTestbed(c, move, func(v *store.View, l book.Ledger) error {
+		p, err := book.FindPayout(v, l.Name, id)
+		if err == nil {
+			out = showPayout(p, a.Personal.In(v).Text)
+		}
+		return err
+	})
+	return out, err
+}

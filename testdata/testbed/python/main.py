@@ -1,0 +1,21 @@
+"""Makes each call of the test clock and the test bank."""
+
+import os
+from datetime import timedelta
+
+from coffer_ledger import Ledger, Payee
+
+ledger = Ledger([os.environ["URL"]], os.environ["KEY"])
+test = ledger.test()
+ledger.open_account({"name": "bank", "type": "asset", "currency": "EUR"})
+ledger.open_account({"name": "ann", "type": "liability", "currency": "EUR"})
+print(test.bind_bank("bank")[:2])
+line = test.deposit({"amount": 900, "text": ledger.bank_reference("ann")["reference"]})
+start = test.now()
+print((test.advance_to(test.advance(86400) + timedelta(days=2)) - start).days)
+payee: Payee = {"name": "Ann", "iban": "DE02120300000000202051"}
+first = ledger.order_payout({"reference": "1", "debit": "ann", "amount": 100, "payee": payee})["id"]
+second = ledger.order_payout({"reference": "2", "debit": "ann", "amount": 100, "payee": payee})["id"]
+for payout in test.submit_payout(first), test.settle_payout(first), test.return_payout(first), test.reject_payout(second, "AC01"):
+    print(payout["status"], (payout["reason"] or "-")[:4])
+print(test.recall_deposit(line["id"])["amount"])

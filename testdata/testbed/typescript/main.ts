@@ -1,0 +1,23 @@
+// Makes each call of the test clock and the test bank.
+import { Ledger } from "coffer-ledger";
+
+declare const process: { env: { URL: string; KEY: string } };
+
+const dayMs = 86_400_000;
+const ledger = new Ledger({ urls: [process.env.URL], key: process.env.KEY });
+const test = ledger.test();
+await ledger.openAccount({ name: "bank", type: "asset", currency: "EUR" });
+await ledger.openAccount({ name: "ann", type: "liability", currency: "EUR" });
+console.log((await test.bindBank("bank")).slice(0, 2));
+const line = await test.deposit({ amount: 900, text: (await ledger.bankReference("ann")).reference });
+const start = await test.now();
+const tomorrow = await test.advance(86_400);
+const end = await test.advanceTo(new Date(tomorrow.getTime() + 2 * dayMs));
+console.log(Math.floor((end.getTime() - start.getTime()) / dayMs));
+const payee = { name: "Ann", iban: "DE02120300000000202051" };
+const { id: first } = await ledger.orderPayout({ reference: "1", debit: "ann", amount: 100, payee });
+const { id: second } = await ledger.orderPayout({ reference: "2", debit: "ann", amount: 100, payee });
+for (const payout of [await test.submitPayout(first), await test.settlePayout(first), await test.returnPayout(first), await test.rejectPayout(second, "AC01")]) {
+  console.log(payout.status, (payout.reason ?? "-").slice(0, 4));
+}
+console.log((await test.recallDeposit(line.id)).amount);
