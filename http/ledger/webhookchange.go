@@ -75,7 +75,7 @@ func (a *area) changeEndpoint(c *api.Call, id webhookID, change outbox.Endpoint)
 type webhookChange struct {
 	webhookID
 	URL   string   `json:"url" validate:"max=2000"`
-	Types []string `json:"types" validate:"max=32" doc:"Replaces the types. * stands for all"`
+	Types []string `json:"types" null:"strict" validate:"max=32" doc:"Replaces the types. * stands for all"`
 }
 
 // Check refuses an unknown type, and a request that changes nothing.
@@ -102,7 +102,7 @@ func (a *area) changeWebhook(c *api.Call, in webhookChange) (out webhookView, er
 
 type secretRotation struct {
 	webhookID
-	OverlapSeconds *int64 `json:"overlapSeconds" validate:"omitempty,min=0,max=604800" doc:"How long the old secret goes on signing. A day unless given"`
+	OverlapSeconds *int64 `json:"overlapSeconds" null:"strict" validate:"omitempty,min=0,max=604800" doc:"How long the old secret goes on signing. A day unless given"`
 }
 
 func (a *area) rotateSecret(c *api.Call, in secretRotation) (webhookView, error) {
@@ -114,8 +114,8 @@ func (a *area) rotateSecret(c *api.Call, in secretRotation) (webhookView, error)
 
 type resendRequest struct {
 	webhookID
-	From    string `json:"from" validate:"max=200" doc:"The id of the first event to send. It may be older than the webhook"`
-	Through string `json:"through" validate:"max=200" doc:"The id of the last event to send. Without it, all later ones are sent"`
+	From    string `json:"from" null:"strict" validate:"max=200" doc:"The id of the first event to send. It may be older than the webhook"`
+	Through string `json:"through" null:"strict" validate:"max=200" doc:"The id of the last event to send. Without it, all later ones are sent"`
 
 	from, through store.Time
 }

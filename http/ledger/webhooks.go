@@ -64,7 +64,7 @@ func (a *area) webhookRoutes() []api.Route {
 
 type webhookRequest struct {
 	URL   string   `json:"url" validate:"required,max=2000"`
-	Types []string `json:"types" validate:"max=32" doc:"The types of events to send. Without it, or with *, all are sent. ledger.restored always is"`
+	Types []string `json:"types" null:"strict" validate:"max=32" doc:"The types of events to send. Without it, or with *, all are sent. ledger.restored always is"`
 }
 
 // Check refuses an unknown type.
