@@ -20,6 +20,6 @@ func (a *area) changes(c *api.Call, in changes.Query) (out changes.Page, err err
 		out, err = changes.Read(v, a.Personal, l, in)
 		return err
 	})
-	c.Examined(len(out.Accounts) + len(out.Transactions))
+	c.Examined(len(out.Accounts) + len(out.Transactions) + len(out.Holds) + len(out.Limits))
 	return out, err
 }

@@ -76,6 +76,16 @@ func (f Feed) After(r store.Reader, p Position) iter.Seq[Event] {
 	}
 }
 
+// StoredAfter iterates over the events after a time that are not new transactions. It needs no archive.
+func (f Feed) StoredAfter(r store.Reader, at store.Time) iter.Seq[Event] {
+	return func(yield func(Event) bool) {
+		e, found := f.nextStored(r, at)
+		for found && yield(e) {
+			e, found = f.nextStored(r, e.At)
+		}
+	}
+}
+
 // At returns the event with exactly the given time.
 func (f Feed) At(r store.Reader, at store.Time) (Event, bool) {
 	if e, found := f.nextStored(r, at-1); found && e.At == at {

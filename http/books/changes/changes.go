@@ -1,4 +1,4 @@
-// Package changes lists the versions of a ledger's accounts and transactions in the order of booking, a page at a
+// Package changes lists the versions of a ledger's accounts, transactions and holds in the order of booking, a page at a
 // time. A reader that keeps the last cursor gets each version once, and learns if a restore has cut what it has read.
 // The ledger API and the admin socket serve it to coffer ledger export.
 package changes
@@ -14,8 +14,10 @@ import (
 
 // Query asks for a page.
 type Query struct {
-	After   string `query:"after" validate:"max=100" doc:"The cursor of the last page that you have"`
-	NoTexts bool   `query:"noTexts" doc:"Leaves out descriptions and metadata"`
+	After     string `query:"after" validate:"max=100" doc:"The cursor of the last page that you have"`
+	NoTexts   bool   `query:"noTexts" doc:"Leaves out descriptions and metadata"`
+	Include   string `query:"include" validate:"max=100" doc:"Further lists, with commas between them: holds, limits, erasures"`
+	CatchUpTo string `query:"catchUpTo" validate:"max=100" doc:"A cursor that you have reached without include. The pages then have only what include adds, and end with that cursor"`
 }
 
 // Page has the changes that follow a cursor.
@@ -25,6 +27,9 @@ type Page struct {
 	TimeZone     string        `json:"timeZone" doc:"Of its dates. That of a built-in ledger can change, and all its dates with it"`
 	Accounts     []Account     `json:"accounts"`
 	Transactions []Transaction `json:"transactions"`
+	Holds        []Hold        `json:"holds,omitzero" doc:"Only with include. Empty for a built-in ledger"`
+	Limits       []Limits      `json:"limits,omitzero" doc:"Only with include. Empty for a built-in ledger"`
+	Erasures     []Erasure     `json:"erasures,omitzero" doc:"Only with include"`
 	Cursor       string        `json:"cursor" doc:"Send it as after, now or on another day"`
 	HasMore      bool          `json:"hasMore"`
 	Height       uint64        `json:"height" doc:"The place in the hash chain of the last transaction up to the cursor"`
@@ -88,7 +93,7 @@ func Read(v *store.View, keys *personal.Keys, l book.Ledger, q Query) (Page, err
 	if !l.Ready(v) {
 		return Page{}, ledger.ErrNotReady
 	}
-	at, err := resume(v, l, q.After)
+	at, err := resume(v, l, "after", q.After)
 	if err != nil {
 		return Page{}, err
 	}
@@ -96,23 +101,69 @@ func Read(v *store.View, keys *personal.Keys, l book.Ledger, q Query) (Page, err
 	if !q.NoTexts {
 		p.people = keys.In(v)
 	}
+	if err := p.include(q.Include); err != nil {
+		return Page{}, err
+	}
+	p.Cursor = q.After
+	if q.CatchUpTo == "" {
+		p.readOn(at)
+		return p.Page, nil
+	}
+	end, err := resume(v, l, "catchUpTo", q.CatchUpTo)
+	switch {
+	case err != nil:
+		return Page{}, err
+	case q.Include == "":
+		return Page{}, api.Invalid("catchUpTo", "needs include")
+	case end.At < at.At:
+		return Page{}, api.Invalid("catchUpTo", "must not be an earlier cursor than after")
+	}
+	p.catchUp(at, end)
+	return p.Page, nil
+}
+
+// readOn fills the page with the events after a cursor.
+func (p *pageWriter) readOn(at cursor) {
 	count := 0
 	var last book.Event
-	for e := range (book.Feed{Ledger: l}).After(v, at.Position) {
-		if count == MaxEvents || p.bytes > maxBytes {
+	for e := range (book.Feed{Ledger: p.ledger}).After(p.view, at.Position) {
+		// A capture stays on the page of its transaction, or a reader would count the money as both spent and held.
+		completesLast := p.Holds != nil && e.Type == book.HoldCaptured
+		if p.isFull(count) && !completesLast {
 			p.HasMore = true
 			break
 		}
 		p.add(&e)
+		p.addIncluded(&e)
 		count++
 		last = e
 		at.Position = at.Past(&e)
 	}
-	p.Cursor = q.After
 	if count > 0 {
-		at.digest = digestOf(v, &last)
+		at.digest = digestOf(p.view, &last)
 		p.Cursor = at.String()
 	}
 	p.Height = at.Height
-	return p.Page, nil
 }
+
+// catchUp fills the page with the included rows between two cursors. It skips the new transactions, which the
+// reader has up to the end, so its cursors have the height of the end.
+func (p *pageWriter) catchUp(at, end cursor) {
+	p.Cursor = end.String()
+	p.Height = end.Height
+	count := 0
+	for e := range (book.Feed{Ledger: p.ledger}).StoredAfter(p.view, at.At) {
+		if e.At > end.At {
+			return
+		}
+		p.addIncluded(&e)
+		count++
+		if p.isFull(count) && e.At < end.At {
+			p.HasMore = true
+			p.Cursor = cursor{Position: end.Past(&e), digest: digestOf(p.view, &e)}.String()
+			return
+		}
+	}
+}
+
+func (p *pageWriter) isFull(events int) bool { return events >= MaxEvents || p.bytes > maxBytes }

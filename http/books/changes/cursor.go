@@ -27,13 +27,13 @@ func (c cursor) String() string {
 }
 
 // resume returns the cursor that a text stands for, if the ledger has its event. An empty text is the beginning.
-func resume(v *store.View, l book.Ledger, text string) (cursor, error) {
+func resume(v *store.View, l book.Ledger, field, text string) (cursor, error) {
 	if text == "" {
 		return cursor{Position: book.Position{At: max(0, l.CreatedAt-1)}}, nil
 	}
 	raw, err := base64.RawURLEncoding.DecodeString(text)
 	if err != nil || len(raw) != cursorBytes || raw[0] >= 1<<6 {
-		return cursor{}, api.Invalid("after", "must be the cursor of a page of this list")
+		return cursor{}, api.Invalid(field, "must be the cursor of a page of this list")
 	}
 	c := cursor{digest: [8]byte(raw[16:])}
 	c.At = store.Time(binary.BigEndian.Uint64(raw))
