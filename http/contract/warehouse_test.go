@@ -89,6 +89,10 @@ func (b *randomBooks) doBusiness() {
 		_, errCapture := b.books.CaptureHold(ctx, hold.ID, ledgerclient.Capture{Also: []ledgerclient.Posting{b.posting()}})
 		b.check(errors.Join(errReverse, errMerge, errHold, errCapture))
 	}
+	open, err := b.books.PlaceHold(ctx, ledgerclient.NewHold{Debit: "liability:JPY", Credit: "revenue:JPY", Amount: 900, Description: b.text()})
+	b.check(err)
+	_, err = b.books.CaptureHold(ctx, open.ID, ledgerclient.Capture{Amount: new(1 + b.random.Int64N(800)), Final: new(false)})
+	b.check(err)
 	_, err = b.books.ChangeAccount(ctx, "equity:JPY", ledgerclient.AccountChange{Ceiling: new(ledgerclient.Limit(1<<53 - 1 - b.random.Int64N(1000)))})
 	b.check(err)
 }
@@ -183,6 +187,26 @@ func (b *randomBooks) compareWithTheTrialBalance(through string) {
 	}
 }
 
+func (b *randomBooks) compareWithTheAccounts() {
+	type account struct {
+		Name                     string
+		Held, Overdraft, Ceiling int64
+	}
+	var want []account
+	for a, err := range b.books.Accounts(b.t.Context(), nil) {
+		b.check(err)
+		want = append(want, account{a.Name, a.Held, int64(a.Overdraft), int64(a.Ceiling)})
+	}
+	got := askDuckDB[account](b.t, b.tables, fmt.Sprintf(`
+		WITH holds AS (FROM 'holds/*.parquet' QUALIFY rank() OVER (PARTITION BY id ORDER BY sequence DESC) = 1)
+		SELECT account AS name, (SELECT sum(remaining)::BIGINT FROM holds WHERE debit = account) AS held,
+			coalesce(overdraft, %[1]d) AS overdraft, coalesce(ceiling, %[1]d) AS ceiling
+		FROM 'limits/*.parquet' QUALIFY rank() OVER (PARTITION BY account ORDER BY sequence DESC) = 1 ORDER BY name`, ledgerclient.Unlimited))
+	if diff := cmp.Diff(want, got); diff != "" {
+		b.t.Errorf("the accounts (-ledger +DuckDB):\n%s", diff)
+	}
+}
+
 type latestVersion struct {
 	ID, Date, Description, Reverses string
 	Metadata                        map[string]string
@@ -227,6 +251,7 @@ func TestDuckDBReadsTheBooksFromTheirTables(t *testing.T) {
 		b.compareWithTheTrialBalance(b.clock.Now().UTC().AddDate(0, 0, -daysBack).Format(time.DateOnly))
 	}
 	b.compareWithTheTransactions()
+	b.compareWithTheAccounts()
 	var types []string
 	for _, column := range askDuckDB[map[string]string](t, b.tables, `SELECT column_name, column_type FROM (DESCRIBE postings)`) {
 		types = append(types, fmt.Sprint(column["column_name"], " ", column["column_type"]))

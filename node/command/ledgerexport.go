@@ -23,8 +23,9 @@ type ledgerExportCommand struct {
 
 // Help says what a run leaves.
 func (ledgerExportCommand) Help() string {
-	return `The directory gets the folders postings, transactions and accounts. Each run adds files with what was booked
-since the last one, whatever its value date. A run that was killed can be repeated, and loses and doubles no row.`
+	return `The directory gets the folders postings, transactions, accounts, holds, limits and erasures.
+Each run adds files with what was booked since the last one, whatever its value date.
+A run that was killed can be repeated, and loses and doubles no row.`
 }
 
 func (c ledgerExportCommand) Run(ctx context.Context, l *ledgerCommand) error {
@@ -54,5 +55,9 @@ func (c ledgerExportCommand) source(l *ledgerCommand) (warehouse.Source, error) 
 
 func printAdded(out io.Writer, added warehouse.Added) error {
 	_, err := visible.Fprintf(out, "new rows: %d postings, %d transactions, %d accounts\n", added.Postings, added.Transactions, added.Accounts)
+	if err != nil || added.Holds+added.Limits+added.Erasures == 0 {
+		return err
+	}
+	_, err = visible.Fprintf(out, "and %d holds, %d limits, %d erasures\n", added.Holds, added.Limits, added.Erasures)
 	return err
 }

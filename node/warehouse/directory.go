@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"coffer/node/exit"
 	"coffer/store/osfile"
@@ -23,12 +24,19 @@ const (
 	postingsTable     = "postings"
 	transactionsTable = "transactions"
 	accountsTable     = "accounts"
+	holdsTable        = "holds"
+	limitsTable       = "limits"
+	erasuresTable     = "erasures"
 )
 
-var tableNames = [...]string{postingsTable, transactionsTable, accountsTable}
+// tableNames has each table before those to which its rows refer.
+var tableNames = [...]string{postingsTable, erasuresTable, transactionsTable, holdsTable, limitsTable, accountsTable}
 
-// stateFormat is the only format of export.json so far.
-const stateFormat = 1
+// The formats of export.json. Release 0.4 refuses the second, which is right because it would drop IncludedCursor.
+const (
+	formatPlain    = 1 // postings, transactions and accounts
+	formatIncluded = 2 // also the included tables: holds, limits and erasures
+)
 
 // state is the content of export.json. Every later release must read it.
 type state struct {
@@ -39,7 +47,11 @@ type state struct {
 	NoTexts   bool   `json:"noTexts"`
 	Part      int64  `json:"part"` // the number of the last part that was committed
 	Cursor    string `json:"cursor"`
+	// IncludedCursor says how far the included tables have come. It lags where the command or the server was release 0.4.
+	IncludedCursor string `json:"includedCursor,omitempty"`
 }
+
+func (s *state) includedLag() bool { return s.IncludedCursor != s.Cursor }
 
 // directory is that of an export, locked by this run.
 type directory struct {
@@ -100,7 +112,7 @@ func (d *directory) readState() error {
 		return err
 	case json.Unmarshal(text, &d.state) != nil || d.state.Format < 1 || d.state.Ledger == "" || d.state.Part < 1:
 		return exit.Refused("%s is damaged, or not that of an export: export into a new directory", path)
-	case d.state.Format > stateFormat:
+	case d.state.Format > formatIncluded:
 		return exit.Refused("%s was written by a later release: run that one", path)
 	}
 	return nil
@@ -153,13 +165,14 @@ func (d *directory) partialFile(table string, part int64) string {
 }
 
 // commit makes a part durable, together with the state after it. A part without rows only moves the cursor,
-// except that the first part gives every table a file, so that a query of an empty table works.
+// except that every table gets a file when it begins, so that a query of an empty table works.
 func (d *directory) commit(p *part, next state) error {
-	next.Format = stateFormat
+	next.Format = max(next.Format, formatPlain)
 	next.Part = d.state.Part
-	if p.rows != (Added{}) || d.state.Part == 0 {
+	beginsIncluded := next.Format == formatIncluded && d.state.Format != formatIncluded
+	if p.rows != (Added{}) || d.state.Part == 0 || beginsIncluded {
 		next.Part = p.number
-		if err := p.finish(); err != nil {
+		if err := p.finish(beginsIncluded); err != nil {
 			return err
 		}
 	}
@@ -187,7 +200,7 @@ func (d *directory) commit(p *part, next state) error {
 // publish moves the files of the last committed part into their folders, unless they are there.
 // Postings come last, so a query that runs meanwhile finds the accounts and the transaction of each.
 func (d *directory) publish() error {
-	for _, table := range [...]string{accountsTable, transactionsTable, postingsTable} {
+	for _, table := range slices.Backward(tableNames[:]) {
 		waiting := d.partialFile(table, d.state.Part)
 		if _, err := os.Stat(waiting); errors.Is(err, fs.ErrNotExist) {
 			continue

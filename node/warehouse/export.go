@@ -5,6 +5,9 @@
 // their name. The files are first written to the folder .partial. Replacing export.json with the part's number and
 // cursor then commits the part, and only after that its files move into place. So the next run after a kill either
 // discards a part that was not committed, or moves the rest of one that was.
+//
+// Release 0.4 knew no holds, limits or erasures, so those tables have a cursor of their own. Where it lags, a run
+// first adds to the other tables and then lets these catch up.
 package warehouse
 
 import (
@@ -19,6 +22,7 @@ import (
 	"coffer/http/books/changes"
 	"coffer/node/display"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 // Export is one run.
@@ -27,7 +31,7 @@ type Export struct {
 	Dir     string
 	NoTexts bool
 	Source  Source
-	// Progress gets a line every second once the run takes more than one page. It may be nil.
+	// Progress gets a line every second once the run takes more than one page, and the warnings at its end. It may be nil.
 	Progress io.Writer
 	// PartRows is after how many rows of one table a part ends. The default is defaultPartRows.
 	PartRows int64
@@ -41,10 +45,20 @@ type Added struct {
 	Postings     int64 `json:"postings"`
 	Transactions int64 `json:"transactions"`
 	Accounts     int64 `json:"accounts"`
+	Holds        int64 `json:"holds"`
+	Limits       int64 `json:"limits"`
+	Erasures     int64 `json:"erasures"`
 }
 
 func (a Added) plus(b Added) Added {
-	return Added{a.Postings + b.Postings, a.Transactions + b.Transactions, a.Accounts + b.Accounts}
+	return Added{
+		a.Postings + b.Postings, a.Transactions + b.Transactions, a.Accounts + b.Accounts,
+		a.Holds + b.Holds, a.Limits + b.Limits, a.Erasures + b.Erasures,
+	}
+}
+
+func (a Added) most() int64 {
+	return max(a.Postings, a.Transactions, a.Accounts, a.Holds, a.Limits, a.Erasures)
 }
 
 // Run adds at least all that was booked before it began. After an error, the parts that it has committed stay.
@@ -69,6 +83,7 @@ func (e Export) run(ctx context.Context) (added Added, err error) {
 		return added, err
 	}
 	pages := &reader{Export: e, state: dir.state, progress: display.NewProgressLines(e.Progress)}
+	defer pages.warn()
 	for !pages.isDone {
 		rows, err := e.writePart(ctx, dir, pages)
 		if err != nil {
@@ -83,7 +98,7 @@ func (e Export) writePart(ctx context.Context, dir *directory, pages *reader) (A
 	p := dir.newPart()
 	defer p.abandon()
 	maxRows := cmp.Or(e.PartRows, defaultPartRows)
-	for !pages.isDone && max(p.rows.Postings, p.rows.Transactions, p.rows.Accounts) < maxRows {
+	for !pages.isDone && p.rows.most() < maxRows {
 		page, err := pages.next(ctx)
 		if err == nil {
 			err = p.add(&page)
@@ -102,9 +117,14 @@ type reader struct {
 	progress *display.ProgressLines
 	isDone   bool
 
+	isCatchingUp bool // only the included tables have rows left to get
+	isOldServer  bool // a node has refused to include them
+	keepsErased  bool // an erasure has come for which the directory may have the texts
+
 	pages       int
 	firstHeight uint64
 	goal        uint64 // the size of the chain when the run began
+	emptyAt     uint64 // a size of the chain at which the directory had no rows
 	chainSize   uint64 // at the last page
 	busySince   time.Time
 }
@@ -123,7 +143,13 @@ func (r *reader) next(ctx context.Context) (changes.Page, error) {
 		}
 	}
 	began := time.Now()
-	page, err := r.Source(ctx, changes.Query{After: r.state.Cursor, NoTexts: r.NoTexts})
+	query := r.query()
+	page, err := r.Source(ctx, query)
+	if errors.Is(err, errNoInclude) && !r.isOldServer {
+		r.isOldServer = true
+		r.isCatchingUp = false
+		return r.next(ctx)
+	}
 	if errors.Is(err, errDiverged) {
 		return page, r.explainDivergence(ctx)
 	}
@@ -144,16 +170,70 @@ func (r *reader) next(ctx context.Context) (changes.Page, error) {
 		r.busySince = began
 	}
 	r.chainSize = page.ChainSize
+	r.noteErasures(&page)
+	r.advance(query, &page)
+	if !r.isDone && !r.isCatchingUp {
+		r.progress.Show("exporting, by entries of the hash chain", page.Height-r.firstHeight, r.goal-r.firstHeight)
+	}
+	return page, nil
+}
+
+// query asks for the next page.
+func (r *reader) query() changes.Query {
+	switch {
+	case r.isCatchingUp:
+		return changes.Query{After: r.state.IncludedCursor, NoTexts: r.NoTexts, Include: changes.IncludeAll, CatchUpTo: r.state.Cursor}
+	case r.isOldServer, r.state.includedLag():
+		return changes.Query{After: r.state.Cursor, NoTexts: r.NoTexts}
+	}
+	return changes.Query{After: r.state.Cursor, NoTexts: r.NoTexts, Include: changes.IncludeAll}
+}
+
+// advance moves the state past the page that has answered a query.
+func (r *reader) advance(query changes.Query, page *changes.Page) {
 	r.state.Ledger = page.Ledger
 	r.state.CreatedAt = int64(page.CreatedAt)
 	r.state.TimeZone = page.TimeZone
 	r.state.NoTexts = r.NoTexts
-	r.state.Cursor = page.Cursor
-	r.isDone = !page.HasMore || page.Height > r.goal
-	if !r.isDone {
-		r.progress.Show("exporting, by entries of the hash chain", page.Height-r.firstHeight, r.goal-r.firstHeight)
+	if query.Include != "" {
+		r.state.Format = formatIncluded
+		r.state.IncludedCursor = page.Cursor
 	}
-	return page, nil
+	if r.isCatchingUp {
+		r.isDone = !page.HasMore
+		return
+	}
+	r.state.Cursor = page.Cursor
+	if !page.HasMore || page.Height > r.goal {
+		r.isCatchingUp = r.state.includedLag() && !r.isOldServer
+		r.isDone = !r.isCatchingUp
+	}
+}
+
+// noteErasures ignores the erasures from before the directory's first page, whose texts it has never had.
+func (r *reader) noteErasures(page *changes.Page) {
+	if r.state.Cursor == "" {
+		r.emptyAt = page.ChainSize
+	}
+	hasErasableTexts := !r.NoTexts || page.CreatedAt == 0 // A built-in ledger also erases references.
+	for _, e := range page.Erasures {
+		if hasErasableTexts && e.Height > r.emptyAt {
+			r.keepsErased = true
+		}
+	}
+}
+
+// warn says what the tables lack, and what they should no longer have. A warning that cannot be printed fails no run.
+func (r *reader) warn() {
+	out := cmp.Or(r.Progress, io.Discard)
+	if r.isOldServer {
+		_, _ = visible.Fprintf(out, "warning: the server is an earlier release, which lists no holds, limits or erasures. "+
+			"The first run after its upgrade adds them.\n")
+	}
+	if r.keepsErased {
+		_, _ = visible.Fprintf(out, "warning: texts have been erased that earlier files in %s may still have. "+
+			"Export into a new directory, and delete this one (docs/accounting/warehouse.md#personal-data).\n", r.Dir)
+	}
 }
 
 func (r *reader) checkLedger(page *changes.Page) error {

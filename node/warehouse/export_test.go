@@ -70,10 +70,10 @@ func run(t *testing.T, e Export) Added {
 	return added
 }
 
-// expectRows wants the sequences from 1 on in both tables, each once, and no file that is half written.
-func expectRows(t *testing.T, dir string, count int) {
+// expectRows wants the sequences from 1 on in the postings, the transactions and any further tables, each once, and no file that is half written.
+func expectRows(t *testing.T, dir string, count int, further ...string) {
 	t.Helper()
-	for _, table := range []string{postingsTable, transactionsTable} {
+	for _, table := range append(further, postingsTable, transactionsTable) {
 		entries, err := os.ReadDir(filepath.Join(dir, table))
 		check(t, err)
 		var got, want []int64
@@ -105,7 +105,7 @@ func TestAnEmptyLedgerGivesEveryTableAFile(t *testing.T) {
 	expectRows(t, e.Dir, 0)
 	files, err := fs.Glob(os.DirFS(e.Dir), "*/*")
 	check(t, err)
-	if got := strings.Join(files, " "); got != "accounts/00000001.parquet postings/00000001.parquet transactions/00000001.parquet" {
+	if got := strings.ReplaceAll(strings.Join(files, " "), "/00000001.parquet", ""); got != "accounts erasures holds limits postings transactions" {
 		t.Errorf("the files are %s", got)
 	}
 }
@@ -200,7 +200,7 @@ func TestADirectoryThatDoesNotFitIsRefusedWithItsCause(t *testing.T) {
 		"does not know of postings/00000002":   writeState(`{"format":1,"ledger":"shop","ledgerCreatedAt":1000,"part":1,"cursor":"2"}`),
 		"was begun with --no-texts":            writeState(`{"format":1,"ledger":"shop","ledgerCreatedAt":1000,"part":2,"cursor":"3","noTexts":true}`),
 		"is damaged, or not that of an export": writeState(`{"format":1,"led`),
-		"was written by a later release":       writeState(`{"format":2,"ledger":"shop","part":2}`),
+		"was written by a later release":       writeState(`{"format":3,"ledger":"shop","part":2}`),
 		"another export is writing to": func(e *Export, _ *script) error {
 			other, err := openDirectory(e.Dir)
 			t.Cleanup(func() { check(t, other.close()) })

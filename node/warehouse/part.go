@@ -16,6 +16,9 @@ type part struct {
 	postings     tableFile[postingRow]
 	transactions tableFile[transactionRow]
 	accounts     tableFile[accountRow]
+	holds        tableFile[holdRow]
+	limits       tableFile[limitsRow]
+	erasures     tableFile[erasureRow]
 }
 
 func (d *directory) newPart() *part {
@@ -23,6 +26,9 @@ func (d *directory) newPart() *part {
 	p.postings = tableFile[postingRow]{path: d.partialFile(postingsTable, p.number), scratch: d.partial("")}
 	p.transactions = tableFile[transactionRow]{path: d.partialFile(transactionsTable, p.number), scratch: d.partial("")}
 	p.accounts = tableFile[accountRow]{path: d.partialFile(accountsTable, p.number), scratch: d.partial("")}
+	p.holds = tableFile[holdRow]{path: d.partialFile(holdsTable, p.number), scratch: d.partial("")}
+	p.limits = tableFile[limitsRow]{path: d.partialFile(limitsTable, p.number), scratch: d.partial("")}
+	p.erasures = tableFile[erasureRow]{path: d.partialFile(erasuresTable, p.number), scratch: d.partial("")}
 	return p
 }
 
@@ -31,14 +37,23 @@ func (p *part) add(page *changes.Page) error {
 	if err != nil {
 		return err
 	}
-	p.rows = p.rows.plus(Added{int64(len(rows.postings)), int64(len(rows.transactions)), int64(len(rows.accounts))})
-	return errors.Join(p.postings.write(rows.postings), p.transactions.write(rows.transactions), p.accounts.write(rows.accounts))
+	p.rows = p.rows.plus(Added{
+		int64(len(rows.postings)), int64(len(rows.transactions)), int64(len(rows.accounts)),
+		int64(len(rows.holds)), int64(len(rows.limits)), int64(len(rows.erasures)),
+	})
+	return errors.Join(
+		p.postings.write(rows.postings), p.transactions.write(rows.transactions), p.accounts.write(rows.accounts),
+		p.holds.write(rows.holds), p.limits.write(rows.limits), p.erasures.write(rows.erasures),
+	)
 }
 
-// finish puts the files on disk. A table without rows gets a file only in the first part.
-func (p *part) finish() error {
+// finish puts the files on disk. A table without rows gets a file only in the part that begins it.
+func (p *part) finish(beginsIncluded bool) error {
 	isFirst := p.number == 1
-	return errors.Join(p.postings.finish(isFirst), p.transactions.finish(isFirst), p.accounts.finish(isFirst))
+	return errors.Join(
+		p.postings.finish(isFirst), p.transactions.finish(isFirst), p.accounts.finish(isFirst),
+		p.holds.finish(beginsIncluded), p.limits.finish(beginsIncluded), p.erasures.finish(beginsIncluded),
+	)
 }
 
 // abandon closes the files that are not finished.
@@ -46,6 +61,9 @@ func (p *part) abandon() {
 	p.postings.abandon()
 	p.transactions.abandon()
 	p.accounts.abandon()
+	p.holds.abandon()
+	p.limits.abandon()
+	p.erasures.abandon()
 }
 
 // The pages of a row group wait in scratch files, so that the memory of a run does not grow with the ledger.

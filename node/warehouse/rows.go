@@ -8,7 +8,7 @@ import (
 	"coffer/http/books/changes"
 )
 
-// The rows of the three tables. A later release may add columns, and changes none.
+// The rows of the tables. A later release may add columns, and changes none.
 // An optional column is a pointer, because the library writes some empty strings of such a column as values.
 // Times are milliseconds, and dates are days since 1970.
 type (
@@ -47,12 +47,47 @@ type (
 		Status    string  `parquet:"status"`
 		Metadata  *string `parquet:"metadata,optional,json"`
 	}
+
+	holdRow struct {
+		ID          string  `parquet:"id"`
+		Sequence    int64   `parquet:"sequence"`
+		ChangedAt   int64   `parquet:"changed_at,timestamp(millisecond)"`
+		Debit       string  `parquet:"debit"`
+		Credit      string  `parquet:"credit"`
+		Amount      int64   `parquet:"amount"`
+		Captured    int64   `parquet:"captured"`
+		Remaining   int64   `parquet:"remaining"`
+		Currency    string  `parquet:"currency"`
+		Status      string  `parquet:"status"`
+		ExpiresAt   *int64  `parquet:"expires_at,optional,timestamp(millisecond)"`
+		Reference   *string `parquet:"reference,optional"`
+		Description *string `parquet:"description,optional"`
+		Metadata    *string `parquet:"metadata,optional,json"`
+	}
+
+	// The limits are no columns of the accounts, because the rows that release 0.4 has written could not get them.
+	limitsRow struct {
+		Account   string `parquet:"account"`
+		Sequence  int64  `parquet:"sequence"`
+		ChangedAt int64  `parquet:"changed_at,timestamp(millisecond)"`
+		Overdraft *int64 `parquet:"overdraft,optional"`
+		Ceiling   *int64 `parquet:"ceiling,optional"`
+	}
+
+	erasureRow struct {
+		TransactionID string `parquet:"transaction_id"`
+		Sequence      int64  `parquet:"sequence"`
+		ErasedAt      int64  `parquet:"erased_at,timestamp(millisecond)"`
+	}
 )
 
 type pageRows struct {
 	postings     []postingRow
 	transactions []transactionRow
 	accounts     []accountRow
+	holds        []holdRow
+	limits       []limitsRow
+	erasures     []erasureRow
 }
 
 func rowsOf(page *changes.Page) (rows pageRows, err error) {
@@ -79,7 +114,30 @@ func rowsOf(page *changes.Page) (rows pageRows, err error) {
 			})
 		}
 	}
+	for _, h := range page.Holds {
+		rows.holds = append(rows.holds, rowOfHold(&h))
+	}
+	for _, l := range page.Limits {
+		rows.limits = append(rows.limits, limitsRow{
+			Account: l.Account, Sequence: l.Sequence, ChangedAt: milliseconds(l.ChangedAt), Overdraft: l.Overdraft, Ceiling: l.Ceiling,
+		})
+	}
+	for _, e := range page.Erasures {
+		rows.erasures = append(rows.erasures, erasureRow{TransactionID: e.Transaction, Sequence: e.Sequence, ErasedAt: milliseconds(e.ErasedAt)})
+	}
 	return rows, nil
+}
+
+func rowOfHold(h *changes.Hold) holdRow {
+	row := holdRow{
+		ID: string(h.ID), Sequence: h.Sequence, ChangedAt: milliseconds(h.ChangedAt), Debit: h.Debit, Credit: h.Credit,
+		Amount: int64(h.Amount), Captured: int64(h.Captured), Remaining: int64(h.Remaining), Currency: h.Currency, Status: h.Status,
+		Reference: orNull(h.Reference), Description: orNull(h.Description), Metadata: orNull(string(h.Metadata)),
+	}
+	if h.ExpiresAt != 0 {
+		row.ExpiresAt = new(milliseconds(h.ExpiresAt))
+	}
+	return row
 }
 
 func orNull(text string) *string {

@@ -44,7 +44,7 @@ func TestAKilledExportIsRepeatedAsTheManualSays(t *testing.T) {
 	}
 
 	got := p.Shell(t, strings.Join(blocksOf(t, "docs/accounting/warehouse.md", "sh"), ""))
-	for _, want := range []string{"new rows: 3500 postings, 3500 transactions, 2 accounts\n", "2025-10,EUR,3000\n2025-11,EUR,4000\n", "bank,EUR,7000\nfees,EUR,-7000\n", "NULL,EUR,7000\n"} {
+	for _, want := range []string{"new rows: 3500 postings, 3500 transactions, 2 accounts\n", "2025-10,EUR,3000\n2025-11,EUR,4000\n", "bank,EUR,7000\nfees,EUR,-7000\n", "NULL,EUR,7000\n", "bank,7000\nfees,7000\n"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is not in:\n%s", want, got)
 		}
@@ -55,7 +55,7 @@ func TestAKilledExportIsRepeatedAsTheManualSays(t *testing.T) {
 		coffer ledger export club --to other --url "$URL" 2>&1 || echo "exit $?"
 		coffer ledger export shop --to tables --url "$URL" --key ck_wrong 2>&1 || echo "exit $?"`)
 	want := `new rows: 0 postings, 0 transactions, 0 accounts
-{"postings":3500,"transactions":3500,"accounts":2}
+{"postings":3500,"transactions":3500,"accounts":2,"holds":0,"limits":2,"erasures":0}
 0,0
 coffer: refused: the key is one of the ledger shop, not of club
 exit 3
