@@ -90,7 +90,7 @@ func TestACursorOutlivesAnErasureInEveryLedger(t *testing.T) {
 		post := func() { pay(b.Machine, 1) }
 		if name == "aevion" {
 			b.Register("ann@example.org")
-			post = func() { b.Open("KZT", "", 100) }
+			post = func() { b.Open("KZT", fmt.Sprint("wallet ", len(b.History())), 100) }
 		}
 		post()
 		before := mustRead(b, name, Query{})
