@@ -97,7 +97,25 @@ func (c *Client) Holds(ctx context.Context, query url.Values) iter.Seq2[Hold, er
 // Events lists the events that follow the one with the id after, or all events if after is empty. The
 // list ends at the newest event.
 func (c *Client) Events(ctx context.Context, after string) iter.Seq2[Event, error] {
-	query := url.Values{"limit": {"1000"}}
+	return c.events(ctx, after, url.Values{})
+}
+
+// EventsOfTypes is Events for some types, and for ledger.restored. It needs at least one type.
+func (c *Client) EventsOfTypes(ctx context.Context, types []string, after string) iter.Seq2[Event, error] {
+	names := strings.Join(types, ",")
+	if names == "" {
+		return func(yield func(Event, error) bool) { yield(Event{}, noTypesError()) }
+	}
+	return c.events(ctx, after, url.Values{"types": {names}})
+}
+
+// noTypesError refuses an empty filter, which the API would read as all types.
+func noTypesError() error {
+	return &Error{Code: "invalid_request", Field: "types", Detail: "types must name a type, or * for all"}
+}
+
+func (c *Client) events(ctx context.Context, after string, query url.Values) iter.Seq2[Event, error] {
+	query.Set("limit", "1000")
 	if after != "" {
 		query.Set("after", after)
 	}

@@ -30,6 +30,8 @@ type Error struct {
 	// Final means that the ledger itself has refused the call, so no earlier call with the same key and
 	// body has taken effect either. Repeat an unknown outcome until it succeeds or its error is final.
 	Final bool `json:"-"`
+	// LastEventID comes with the code history_diverged. It is the last event that the ledger has before the one that it lacks.
+	LastEventID string `json:"lastEventId"`
 
 	cause error
 	// retryable means that another attempt may succeed.

@@ -199,10 +199,15 @@ type Hold struct {
 }
 
 // Event is one change of a ledger. The first word of its type says whether Data is a Transaction, an Account, a Hold,
-// a BankLine or a Payout. For a party or a screening it is a Standing.
+// a BankLine or a Payout. For a party or a screening it is a Standing, and for ledger.restored a Restore.
 type Event struct {
 	ID        string          `json:"id"`
 	Type      string          `json:"type"`
 	CreatedAt time.Time       `json:"createdAt"`
 	Data      json.RawMessage `json:"data"`
+}
+
+// Restore is the data of the event ledger.restored.
+type Restore struct {
+	LastEventID string `json:"lastEventId"` // the events whose ids sort between this one and that of the restore are lost
 }

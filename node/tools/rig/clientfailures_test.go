@@ -203,11 +203,14 @@ type callOrder struct {
 	Transaction    ledger.NewTransaction `json:"transaction"`
 	IdempotencyKey string                `json:"idempotencyKey"`
 	TimeoutMs      int64                 `json:"timeoutMs"`
+	Receiver       string                `json:"receiver,omitempty"`
+	Verify         *signedWebhook        `json:"verify,omitempty"`
 }
 
 type callResult struct {
 	Code, Key, Message string
 	Final              bool
+	Secrets            []string
 }
 
 // startCaller starts such a program, and returns the function that gives it an order.
@@ -257,6 +260,7 @@ func TestEveryClientHasTheSameCallsAndGetsThroughTheSameFailures(t *testing.T) {
 			if want := `["invalid_request",true,201,"insufficient_funds",450,4,1507,57,1000,"whsec_",1,0,2,true,"%PDF"]`; toured.Message != want {
 				t.Errorf("the calls give %+v, want %s", toured, want)
 			}
+			checkWebhookCalls(t, c, l, call)
 
 			leader := c.Leader()
 			follower := c.Others(leader)[0]

@@ -7,8 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net/http"
-	"net/http/httptest"
 	"net/url"
 	"os/exec"
 	"regexp"
@@ -16,7 +14,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	ledger "coffer/http/ledger/client"
 )
@@ -83,42 +80,17 @@ func createLedger(t *testing.T, c *Cluster, name string) (key string, urls []str
 
 // catchWebhook returns a webhook of the cluster with its secret, as JSON.
 func catchWebhook(t *testing.T, c *Cluster) string {
-	var hook struct {
-		Secret  string            `json:"secret"`
-		Headers map[string]string `json:"headers"`
-		Body    string            `json:"body"`
-	}
-	type delivery struct {
-		header http.Header
-		body   []byte
-	}
-	caught := make(chan delivery, 1)
-	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		body, _ := io.ReadAll(r.Body) // A cut body fails its signature.
-		select {
-		case caught <- delivery{r.Header, body}:
-		default:
-		}
-	}))
-	defer receiver.Close()
+	address, next := receiveWebhooks(t)
 	_, _, books := createLedger(t, c, "hooks")
-	err := books.Do(t.Context(), "POST", "/webhooks", map[string]string{"url": receiver.URL}, &hook)
+	added, err := books.AddWebhook(t.Context(), address)
 	if err == nil {
 		_, err = books.OpenAccount(t.Context(), ledger.NewAccount{Name: "a", Type: "asset", Currency: "EUR", Metadata: map[string]string{"name": "Zoë"}})
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	select {
-	case d := <-caught:
-		hook.Body = string(d.body)
-		hook.Headers = map[string]string{}
-		for _, name := range []string{"Webhook-Id", "Webhook-Timestamp", "Webhook-Signature"} {
-			hook.Headers[name] = d.header.Get(name)
-		}
-	case <-time.After(Patience):
-		t.Fatal("no webhook has come")
-	}
+	hook := next()
+	hook.Secret = added.Secret
 	encoded, _ := json.Marshal(hook) // Texts cannot fail.
 	return string(encoded)
 }

@@ -6,7 +6,9 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"iter"
 	"log"
+	"net/http"
 	"net/url"
 	"os"
 	"slices"
@@ -22,6 +24,13 @@ type call struct {
 	Tour                    bool
 	Transaction             client.NewTransaction
 	TimeoutMs               int
+	Receiver                string
+	Verify                  *signed
+}
+
+type signed struct {
+	Secret, Body string
+	Headers      map[string]string
 }
 
 func must[T any](value T, err error) T {
@@ -71,9 +80,65 @@ func tour(ctx context.Context, ledger *client.Client) []any {
 	}
 }
 
+func collect(events iter.Seq2[client.Event, error]) (all []client.Event, failure *client.Error) {
+	for e, err := range events {
+		if !errors.As(err, &failure) {
+			all = append(all, must(e, err))
+		}
+	}
+	return all, failure
+}
+
+// mendWebhook takes a webhook through an outage. It returns what it has seen, and the three secrets that the webhook has had.
+func mendWebhook(ctx context.Context, ledger *client.Client, receiver string) (seen []any, secrets []string) {
+	hook := must(ledger.AddWebhookOfTypes(ctx, receiver+"/down", []string{"hold.created"}))
+	delivery := func() *client.Delivery {
+		time.Sleep(20 * time.Millisecond)
+		return must(ledger.Webhook(ctx, hook.ID)).Delivery
+	}
+	must(ledger.OpenAccount(ctx, client.NewAccount{Name: "seller", Type: "liability", Currency: "EUR"}))
+	must(ledger.PlaceHold(ctx, client.NewHold{Debit: "ann", Credit: "seller", Amount: 5}))
+	failing := delivery()
+	for failing.LastError == nil {
+		failing = delivery()
+	}
+	second := must(ledger.RotateWebhookSecret(ctx, hook.ID, client.SecretRotation{}))
+	changed := must(ledger.ChangeWebhook(ctx, hook.ID, client.WebhookChange{URL: receiver + "/up", Types: []string{"hold.created", "transaction.erased"}}))
+	for delivery().Waiting > 0 {
+		must(0, ledger.ResendEvents(ctx, hook.ID, client.EventRange{}))
+	}
+	third := must(ledger.RotateWebhookSecret(ctx, hook.ID, client.SecretRotation{OverlapSeconds: new(int64)}))
+	events, _ := collect(ledger.EventsOfTypes(ctx, changed.Types, ""))
+	id := events[0].ID
+	must(0, ledger.ResendEvents(ctx, hook.ID, client.EventRange{From: id, Through: id}))
+	_, empty := collect(ledger.EventsOfTypes(ctx, nil, ""))
+	_, lost := collect(ledger.EventsOfTypes(ctx, changed.Types, "evt_0fffffffffffffff"))
+	seen = []any{failing.Waiting, failing.LastError.Reason, failing.LastError.EventID == id, changed.Types, len(events), empty.Code, lost.Code, lost.LastEventID == id}
+	return seen, []string{hook.Secret, second.Secret, third.Secret}
+}
+
+func verify(s *signed) map[string]any {
+	header := http.Header{}
+	for name, value := range s.Headers {
+		header.Set(name, value)
+	}
+	event, err := client.VerifyWebhook(s.Secret, header, []byte(s.Body))
+	if err != nil {
+		return map[string]any{"code": client.Code(err)}
+	}
+	return map[string]any{"code": "ok", "message": event.Type}
+}
+
 func run(ledger *client.Client, c call) map[string]any {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Duration(c.TimeoutMs)*time.Millisecond)
 	defer cancel()
+	if c.Verify != nil {
+		return verify(c.Verify)
+	}
+	if c.Receiver != "" {
+		seen, secrets := mendWebhook(ctx, ledger, c.Receiver)
+		return map[string]any{"code": "ok", "message": string(must(json.Marshal(seen))), "secrets": secrets}
+	}
 	if c.Tour {
 		return map[string]any{"code": "ok", "message": string(must(json.Marshal(tour(ctx, ledger))))}
 	}

@@ -2,9 +2,10 @@
 
 import json
 import sys
+import time
 from typing import Any
 
-from coffer_ledger import Ledger, LedgerError, NewTransaction
+from coffer_ledger import Delivery, Ledger, LedgerError, NewTransaction, verify_webhook
 
 
 def tour(ledger: Ledger) -> list[object]:
@@ -40,8 +41,57 @@ def tour(ledger: Ledger) -> list[object]:
     ]
 
 
+def refusal(ledger: Ledger, types: list[str], after: str | None = None) -> LedgerError:
+    try:
+        events = [*ledger.events_of_types(types, after)]
+    except LedgerError as error:
+        return error
+    raise AssertionError(f"the ledger lists {events}")
+
+
+def mend_webhook(ledger: Ledger, receiver: str, deadline: float) -> tuple[list[object], list[str]]:
+    """Takes a webhook through an outage. Returns what it has seen, and the three secrets that the webhook has had."""
+    hook = ledger.add_webhook_of_types(receiver + "/down", ["hold.created"])
+
+    def delivery() -> Delivery:
+        time.sleep(0.02)
+        assert time.monotonic() < deadline
+        return ledger.webhook(hook["id"])["delivery"]
+
+    ledger.open_account({"name": "seller", "type": "liability", "currency": "EUR"})
+    ledger.place_hold({"debit": "ann", "credit": "seller", "amount": 5})
+    failing = delivery()
+    while "lastError" not in failing:
+        failing = delivery()
+    second = ledger.rotate_webhook_secret(hook["id"])
+    changed = ledger.change_webhook(hook["id"], {"url": receiver + "/up", "types": ["hold.created", "transaction.erased"]})
+    while delivery()["waiting"] > 0:
+        ledger.resend_events(hook["id"])
+    third = ledger.rotate_webhook_secret(hook["id"], {"overlapSeconds": 0})
+    events = [*ledger.events_of_types(changed["types"])]
+    id = events[0]["id"]
+    ledger.resend_events(hook["id"], {"from": id, "through": id})
+    lost = refusal(ledger, changed["types"], "evt_0fffffffffffffff")
+    seen = [
+        failing["waiting"],
+        failing["lastError"]["reason"],
+        failing["lastError"]["eventId"] == id,
+        changed["types"],
+        len(events),
+        refusal(ledger, []).code,
+        lost.code,
+        lost.last_event_id == id,
+    ]
+    return seen, [hook["secret"], second["secret"], third["secret"]]
+
+
 def run(ledger: Ledger, call: dict[str, Any]) -> dict[str, object]:
     try:
+        if "verify" in call:
+            return {"code": "ok", "message": verify_webhook(**call["verify"])["type"]}
+        if "receiver" in call:
+            seen, secrets = mend_webhook(ledger, call["receiver"], time.monotonic() + call["timeoutMs"] / 1000)
+            return {"code": "ok", "message": json.dumps(seen, separators=(",", ":")), "secrets": secrets}
         if call["tour"]:
             return {"code": "ok", "message": json.dumps(tour(ledger), separators=(",", ":"))}
         ledger.post(call["transaction"], idempotency_key=call["idempotencyKey"] or None, timeout=call["timeoutMs"] / 1000)

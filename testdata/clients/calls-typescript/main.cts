@@ -1,6 +1,6 @@
 // This program makes the call that each line of its standard input describes, and prints a line with its result.
 // It is a CommonJS module, whereas the other programs load the client as an ES module.
-import { Ledger, LedgerError, type NewTransaction } from "coffer-ledger";
+import { type Delivery, Ledger, LedgerError, type LedgerEvent, type NewTransaction, verifyWebhook } from "coffer-ledger";
 
 declare const process: { stdin: object };
 declare function require(name: "node:readline"): { createInterface(options: { input: object }): AsyncIterable<string> };
@@ -13,6 +13,8 @@ interface Call {
   transaction: NewTransaction;
   idempotencyKey: string;
   timeoutMs: number;
+  receiver?: string;
+  verify?: { secret: string; headers: Record<string, string>; body: string };
 }
 
 async function tour(ledger: Ledger): Promise<unknown[]> {
@@ -48,8 +50,51 @@ async function tour(ledger: Ledger): Promise<unknown[]> {
   ];
 }
 
+function refusal(events: AsyncGenerator<LedgerEvent>): Promise<LedgerError | undefined> {
+  return events.next().then(() => undefined, (error: LedgerError) => error);
+}
+
+/** Takes a webhook through an outage. Returns what it has seen, and the three secrets that the webhook has had. */
+async function mendWebhook(ledger: Ledger, receiver: string, signal: AbortSignal): Promise<{ seen: unknown[]; secrets: string[] }> {
+  const hook = await ledger.addWebhookOfTypes(`${receiver}/down`, ["hold.created"]);
+  const delivery = async (): Promise<Delivery> => {
+    await new Promise((resolve) => setTimeout(resolve, 20));
+    return (await ledger.webhook(hook.id, { signal })).delivery!;
+  };
+  await ledger.openAccount({ name: "seller", type: "liability", currency: "EUR" });
+  await ledger.placeHold({ debit: "ann", credit: "seller", amount: 5 });
+  let failing = await delivery();
+  while (!failing.lastError) {
+    failing = await delivery();
+  }
+  const second = await ledger.rotateWebhookSecret(hook.id);
+  const changed = await ledger.changeWebhook(hook.id, { url: `${receiver}/up`, types: ["hold.created", "transaction.erased"] });
+  while ((await delivery()).waiting > 0) {
+    await ledger.resendEvents(hook.id);
+  }
+  const third = await ledger.rotateWebhookSecret(hook.id, { overlapSeconds: 0 });
+  const ids: string[] = [];
+  for await (const event of ledger.eventsOfTypes(changed.types)) {
+    ids.push(event.type === "ledger.restored" ? event.data.lastEventId : event.id);
+  }
+  const [id] = ids;
+  await ledger.resendEvents(hook.id, { from: id, through: id });
+  const empty = await refusal(ledger.eventsOfTypes([]));
+  const lost = await refusal(ledger.eventsOfTypes(changed.types, "evt_0fffffffffffffff"));
+  const { reason, eventId } = failing.lastError;
+  const seen = [failing.waiting, reason, eventId === id, changed.types, ids.length, empty?.code, lost?.code, lost?.problem.lastEventId === id];
+  return { seen, secrets: [hook.secret, second.secret, third.secret] };
+}
+
 async function run(ledger: Ledger, call: Call): Promise<object> {
   try {
+    if (call.verify) {
+      return { code: "ok", message: (await verifyWebhook(call.verify.secret, call.verify.headers, call.verify.body)).type };
+    }
+    if (call.receiver) {
+      const { seen, secrets } = await mendWebhook(ledger, call.receiver, AbortSignal.timeout(call.timeoutMs));
+      return { code: "ok", message: JSON.stringify(seen), secrets };
+    }
     if (call.tour) {
       return { code: "ok", message: JSON.stringify(await tour(ledger)) };
     }

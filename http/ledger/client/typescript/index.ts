@@ -1,15 +1,17 @@
 import { LedgerError } from "./error.js";
+import type { EventFilter, EventRange, LedgerEvent, SecretRotation, Webhook, WebhookChange, WebhookDetails } from "./events.js";
 import type { BalanceSheet, IncomeStatement, Sum, TrialBalance, TrialRow } from "./reports.js";
 import { Nodes } from "./retry.js";
 import { Testbed } from "./testbed.js";
 import { byFetch, trusting } from "./transport.js";
 import type {
-  Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, LedgerEvent, Line, LineBooking, NewAccount,
+  Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount,
   NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing,
-  Transaction, Webhook,
+  Transaction,
 } from "./types.js";
 
 export { LedgerError, type Problem } from "./error.js";
+export type * from "./events.js";
 export type * from "./reports.js";
 export type { Deposit, Testbed } from "./testbed.js";
 export type * from "./types.js";
@@ -221,9 +223,39 @@ export class Ledger {
     return this.list("/events", { after, limit: 1000 }, options);
   }
 
+  /** Lists the events of some types, and ledger.restored. */
+  async *eventsOfTypes(types: EventFilter, after?: string, options?: Options): AsyncGenerator<LedgerEvent> {
+    yield* this.list<LedgerEvent>("/events", { types: requireTypes(types).join(","), after, limit: 1000 }, options);
+  }
+
   /** Has all later events sent to an address. Keep the secret for verifyWebhook, because no other call returns it. */
   addWebhook(url: string, options?: Options): Promise<Webhook & { secret: string }> {
     return this.request("POST", "/webhooks", { url }, options);
+  }
+
+  /** Adds a webhook for some types of events, and for ledger.restored. */
+  async addWebhookOfTypes(url: string, types: EventFilter, options?: Options): Promise<WebhookDetails & { secret: string }> {
+    return this.request("POST", "/webhooks", { url, types: requireTypes(types) }, options);
+  }
+
+  /** Returns a webhook with its lag and its last error. */
+  webhook(id: string, options?: Options): Promise<WebhookDetails> {
+    return this.request("GET", pathOf("/webhooks", id), undefined, options);
+  }
+
+  /** Sets the address or the types of a webhook, also for the events that wait. */
+  changeWebhook(id: string, change: WebhookChange, options?: Options): Promise<WebhookDetails> {
+    return this.request("PATCH", pathOf("/webhooks", id), change, options);
+  }
+
+  /** Returns a webhook with its new secret. During the overlap, verifyWebhook works with either secret. */
+  rotateWebhookSecret(id: string, rotation: SecretRotation = {}, options?: Options): Promise<WebhookDetails & { secret: string }> {
+    return this.request("POST", pathOf("/webhooks", id, "/secret"), rotation, options);
+  }
+
+  /** Has events sent to a webhook again. Without a range, the events that have failed are tried again at once. */
+  async resendEvents(id: string, events: EventRange = {}, options?: Options): Promise<void> {
+    await this.request("POST", pathOf("/webhooks", id, "/resend"), events, options);
   }
 
   async webhooks(options?: Options): Promise<Webhook[]> {
@@ -315,6 +347,14 @@ function checkOptions(options: Options): void {
       throw new TypeError(`the option ${name} must be written ${meant}`);
     }
   }
+}
+
+/** Refuses an empty filter, which the API would read as all types. */
+function requireTypes(types: EventFilter): EventFilter {
+  if (!Array.isArray(types) || !types.some(Boolean)) {
+    throw new LedgerError({ code: "invalid_request", field: "types", detail: "types must be a list that names a type, or * for all" });
+  }
+  return types;
 }
 
 /** Refuses numbers that are not safe integers. JSON would send NaN as null, which the API reads as "no limit given". */

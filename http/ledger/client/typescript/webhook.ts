@@ -1,5 +1,5 @@
 import { LedgerError } from "./error.js";
-import type { LedgerEvent } from "./types.js";
+import type { LedgerEvent } from "./events.js";
 
 /** How far the timestamp of a webhook may be from this machine's clock. It keeps an attacker from replaying an old webhook. */
 const toleranceSeconds = 300;

@@ -19,6 +19,7 @@ class LedgerError(Exception):
         idempotency_key: That of a write.
         final: The ledger itself has refused the call, so no earlier call with the same key and body has taken effect
             either. Repeat an unknown outcome until it succeeds or its error is final.
+        last_event_id: With the code history_diverged, the last event that the ledger has before the one that it lacks.
     """
 
     def __init__(self, problem: Mapping[str, object], idempotency_key: str | None = None, final: bool = False) -> None:
@@ -30,6 +31,7 @@ class LedgerError(Exception):
         self.problem: Mapping[str, object] = problem
         self.idempotency_key: str | None = idempotency_key
         self.final: bool = final
+        self.last_event_id: str | None = str(problem["lastEventId"]) if "lastEventId" in problem else None
 
     def __str__(self) -> str:
         return f"{self.code}: {self.detail}"

@@ -22,6 +22,7 @@ from .models import (
     Adjustment,
     BatchResult,
     Capture,
+    EventRange,
     Hold,
     LedgerEvent,
     Line,
@@ -31,8 +32,12 @@ from .models import (
     NewTransaction,
     Query,
     Reversal,
+    SecretRotation,
     Transaction,
     Webhook,
+    WebhookChange,
+    WebhookDetails,
+    WebhookWithSecret,
 )
 from .reports import BalanceSheet, IncomeStatement, Sum, TrialBalance
 from .screening import Case, NewParty, NewScreening, Party, Screening, Standing
@@ -227,9 +232,34 @@ class Ledger:
         """Lists the events that follow the one with the given id, or else all events. The list ends at the newest event."""
         return self.list("/events", {"after": after, "limit": 1000}, **options)
 
+    def events_of_types(self, types: Sequence[str], after: str | None = None, **options: Unpack[Options]) -> Iterator[LedgerEvent]:
+        """Lists the events of some types, and ledger.restored. It needs at least one type."""
+        return self.list("/events", {"types": ",".join(_require_types(types)), "after": after, "limit": 1000}, **options)
+
     def add_webhook(self, url: str, **options: Unpack[Options]) -> AddedWebhook:
         """Has all later events sent to an address. Keep the secret for verify_webhook, because no other call returns it."""
         return cast(AddedWebhook, self.request("POST", "/webhooks", {"url": url}, **options))
+
+    def add_webhook_of_types(self, url: str, types: Sequence[str], **options: Unpack[Options]) -> WebhookWithSecret:
+        """Adds a webhook for some types of events, and for ledger.restored. It needs at least one type."""
+        return cast(WebhookWithSecret, self.request("POST", "/webhooks", {"url": url, "types": _require_types(types)}, **options))
+
+    def webhook(self, id: str, **options: Unpack[Options]) -> WebhookDetails:
+        """Returns a webhook with its lag and its last error."""
+        return cast(WebhookDetails, self.request("GET", _path("/webhooks", id), **options))
+
+    def change_webhook(self, id: str, change: WebhookChange, **options: Unpack[Options]) -> WebhookDetails:
+        """Sets the address or the types of a webhook, also for the events that wait."""
+        return cast(WebhookDetails, self.request("PATCH", _path("/webhooks", id), change, **options))
+
+    def rotate_webhook_secret(self, id: str, rotation: SecretRotation | None = None, **options: Unpack[Options]) -> WebhookWithSecret:
+        """Returns a webhook with its new secret. During the overlap, verify_webhook works with either secret."""
+        body = {} if rotation is None else rotation  # A bare 0 by mistake must not leave the old secret valid for a day.
+        return cast(WebhookWithSecret, self.request("POST", _path("/webhooks", id, "/secret"), body, **options))
+
+    def resend_events(self, id: str, events: EventRange | None = None, **options: Unpack[Options]) -> None:
+        """Has events sent to a webhook again. Without a range, the events that have failed are tried again at once."""
+        self.request("POST", _path("/webhooks", id, "/resend"), events or {}, **options)
 
     def webhooks(self, **options: Unpack[Options]) -> builtins.list[Webhook]:
         """Returns the webhooks of the ledger."""
@@ -309,6 +339,13 @@ class Ledger:
         if dry_run:
             path = _with_query(path, {"dryRun": True})
         return Call(method, path, seconds, _encode(body), key, dry_run)
+
+
+def _require_types(types: Sequence[str]) -> Sequence[str]:
+    """Refuses an empty filter, which the API would read as all types."""
+    if isinstance(types, str) or not any(types):
+        raise LedgerError({"code": "invalid_request", "field": "types", "detail": "types must be a list that names a type, or * for all"})
+    return types
 
 
 def _encode(body: object) -> bytes | None:

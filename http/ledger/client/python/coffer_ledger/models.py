@@ -236,6 +236,61 @@ class AddedWebhook(Webhook):
     secret: str
 
 
+class DeliveryFailure(TypedDict):
+    """A failed attempt to send an event."""
+
+    at: str
+    eventId: "NotRequired[str]"
+    reason: str  # such as status 500
+
+
+class Delivery(TypedDict):
+    """Says how far a webhook is behind its ledger."""
+
+    waiting: int  # how many events have not arrived; a count above 10,000 may be too low
+    lagSeconds: int  # the age of the oldest of them
+    lastDeliveredAt: "NotRequired[str]"
+    nextRetryAt: "NotRequired[str]"
+    lastError: "NotRequired[DeliveryFailure]"  # it stays after later successes
+
+
+class WebhookDetails(Webhook):
+    """A webhook with its filter and the state of its deliveries."""
+
+    types: list[str]  # * stands for all but party.updated and screening.updated
+    previousSecretExpiresAt: "NotRequired[str]"  # when the secret that was replaced stops signing
+    delivery: "NotRequired[Delivery]"  # absent after a write, and if the webhook gets events that the key may not read
+
+
+class WebhookWithSecret(WebhookDetails):
+    """A webhook with the secret that the call has made."""
+
+    secret: str
+
+
+class WebhookChange(TypedDict, total=False):
+    """Changes the members that are given, and leaves the others as they are."""
+
+    url: str
+    types: Sequence[str]  # * stands for all
+
+
+class SecretRotation(TypedDict, total=False):
+    """Says how long the old secret of a webhook goes on signing beside the new one."""
+
+    overlapSeconds: int  # at most a week; a day unless given
+
+
+# Names events by their ids, and includes both ends. Without through, it has all later events.
+EventRange = TypedDict("EventRange", {"from": str, "through": str}, total=False)
+
+
+class Restore(TypedDict):
+    """The data of the event ledger.restored."""
+
+    lastEventId: str  # the events whose ids sort between this one and that of the restore are lost
+
+
 class LedgerEvent(TypedDict):
     """One change of a ledger. The first word of its type says what its data is, so cast that to Transaction, Hold and so on."""
 

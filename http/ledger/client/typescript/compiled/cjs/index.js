@@ -127,8 +127,26 @@ class Ledger {
     events(after, options) {
         return this.list("/events", { after, limit: 1000 }, options);
     }
+    async *eventsOfTypes(types, after, options) {
+        yield* this.list("/events", { types: requireTypes(types).join(","), after, limit: 1000 }, options);
+    }
     addWebhook(url, options) {
         return this.request("POST", "/webhooks", { url }, options);
+    }
+    async addWebhookOfTypes(url, types, options) {
+        return this.request("POST", "/webhooks", { url, types: requireTypes(types) }, options);
+    }
+    webhook(id, options) {
+        return this.request("GET", pathOf("/webhooks", id), undefined, options);
+    }
+    changeWebhook(id, change, options) {
+        return this.request("PATCH", pathOf("/webhooks", id), change, options);
+    }
+    rotateWebhookSecret(id, rotation = {}, options) {
+        return this.request("POST", pathOf("/webhooks", id, "/secret"), rotation, options);
+    }
+    async resendEvents(id, events = {}, options) {
+        await this.request("POST", pathOf("/webhooks", id, "/resend"), events, options);
     }
     async webhooks(options) {
         return (await this.request("GET", "/webhooks", undefined, options)).items;
@@ -195,6 +213,12 @@ function checkOptions(options) {
             throw new TypeError(`the option ${name} must be written ${meant}`);
         }
     }
+}
+function requireTypes(types) {
+    if (!Array.isArray(types) || !types.some(Boolean)) {
+        throw new error_js_1.LedgerError({ code: "invalid_request", field: "types", detail: "types must be a list that names a type, or * for all" });
+    }
+    return types;
 }
 function requireIntegers(field, value) {
     if (typeof value === "number" && !Number.isSafeInteger(value)) {

@@ -6,6 +6,8 @@ export interface Problem {
     field?: string;
     account?: string;
     available?: number;
+    /** With the code history_diverged, the last event that the ledger has before the one that it lacks. */
+    lastEventId?: string;
     [member: string]: unknown;
 }
 /**

@@ -1,7 +1,9 @@
+import type { EventFilter, EventRange, LedgerEvent, SecretRotation, Webhook, WebhookChange, WebhookDetails } from "./events.js";
 import type { BalanceSheet, IncomeStatement, Sum, TrialBalance } from "./reports.js";
 import { Testbed } from "./testbed.js";
-import type { Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, LedgerEvent, Line, LineBooking, NewAccount, NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing, Transaction, Webhook } from "./types.js";
+import type { Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount, NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing, Transaction } from "./types.js";
 export { LedgerError, type Problem } from "./error.js";
+export type * from "./events.js";
 export type * from "./reports.js";
 export type { Deposit, Testbed } from "./testbed.js";
 export type * from "./types.js";
@@ -85,10 +87,26 @@ export declare class Ledger {
     holds(query?: Query, options?: Options): AsyncGenerator<Hold>;
     /** Lists the events that follow the one with the given id, or else all events. The list ends at the newest event. */
     events(after?: string, options?: Options): AsyncGenerator<LedgerEvent>;
+    /** Lists the events of some types, and ledger.restored. */
+    eventsOfTypes(types: EventFilter, after?: string, options?: Options): AsyncGenerator<LedgerEvent>;
     /** Has all later events sent to an address. Keep the secret for verifyWebhook, because no other call returns it. */
     addWebhook(url: string, options?: Options): Promise<Webhook & {
         secret: string;
     }>;
+    /** Adds a webhook for some types of events, and for ledger.restored. */
+    addWebhookOfTypes(url: string, types: EventFilter, options?: Options): Promise<WebhookDetails & {
+        secret: string;
+    }>;
+    /** Returns a webhook with its lag and its last error. */
+    webhook(id: string, options?: Options): Promise<WebhookDetails>;
+    /** Sets the address or the types of a webhook, also for the events that wait. */
+    changeWebhook(id: string, change: WebhookChange, options?: Options): Promise<WebhookDetails>;
+    /** Returns a webhook with its new secret. During the overlap, verifyWebhook works with either secret. */
+    rotateWebhookSecret(id: string, rotation?: SecretRotation, options?: Options): Promise<WebhookDetails & {
+        secret: string;
+    }>;
+    /** Has events sent to a webhook again. Without a range, the events that have failed are tried again at once. */
+    resendEvents(id: string, events?: EventRange, options?: Options): Promise<void>;
     webhooks(options?: Options): Promise<Webhook[]>;
     /** Ends a webhook, and drops the events that wait for it. */
     removeWebhook(id: string, options?: Options): Promise<void>;

@@ -145,9 +145,33 @@ export class Ledger {
     events(after, options) {
         return this.list("/events", { after, limit: 1000 }, options);
     }
+    /** Lists the events of some types, and ledger.restored. */
+    async *eventsOfTypes(types, after, options) {
+        yield* this.list("/events", { types: requireTypes(types).join(","), after, limit: 1000 }, options);
+    }
     /** Has all later events sent to an address. Keep the secret for verifyWebhook, because no other call returns it. */
     addWebhook(url, options) {
         return this.request("POST", "/webhooks", { url }, options);
+    }
+    /** Adds a webhook for some types of events, and for ledger.restored. */
+    async addWebhookOfTypes(url, types, options) {
+        return this.request("POST", "/webhooks", { url, types: requireTypes(types) }, options);
+    }
+    /** Returns a webhook with its lag and its last error. */
+    webhook(id, options) {
+        return this.request("GET", pathOf("/webhooks", id), undefined, options);
+    }
+    /** Sets the address or the types of a webhook, also for the events that wait. */
+    changeWebhook(id, change, options) {
+        return this.request("PATCH", pathOf("/webhooks", id), change, options);
+    }
+    /** Returns a webhook with its new secret. During the overlap, verifyWebhook works with either secret. */
+    rotateWebhookSecret(id, rotation = {}, options) {
+        return this.request("POST", pathOf("/webhooks", id, "/secret"), rotation, options);
+    }
+    /** Has events sent to a webhook again. Without a range, the events that have failed are tried again at once. */
+    async resendEvents(id, events = {}, options) {
+        await this.request("POST", pathOf("/webhooks", id, "/resend"), events, options);
     }
     async webhooks(options) {
         return (await this.request("GET", "/webhooks", undefined, options)).items;
@@ -228,6 +252,13 @@ function checkOptions(options) {
             throw new TypeError(`the option ${name} must be written ${meant}`);
         }
     }
+}
+/** Refuses an empty filter, which the API would read as all types. */
+function requireTypes(types) {
+    if (!Array.isArray(types) || !types.some(Boolean)) {
+        throw new LedgerError({ code: "invalid_request", field: "types", detail: "types must be a list that names a type, or * for all" });
+    }
+    return types;
 }
 /** Refuses numbers that are not safe integers. JSON would send NaN as null, which the API reads as "no limit given". */
 function requireIntegers(field, value) {

@@ -354,32 +354,3 @@ export interface OpenItem {
     /** The id of a payout. */
     payment?: string;
 }
-/** An address to which a ledger sends its events. */
-export interface Webhook {
-    id: string;
-    url: string;
-    createdAt: string;
-}
-/** One change of a ledger. A later release may add types. */
-export type LedgerEvent = {
-    id: string;
-    createdAt: string;
-} & ({
-    type: "transaction.created" | "transaction.updated";
-    data: Transaction;
-} | {
-    type: "account.created" | "account.updated";
-    data: Account;
-} | {
-    type: "hold.created" | "hold.adjusted" | "hold.captured" | "hold.released" | "hold.expired";
-    data: Hold;
-} | {
-    type: "party.updated" | "screening.updated";
-    data: Standing;
-} | {
-    type: "line.created" | "line.updated";
-    data: BankLine;
-} | {
-    type: "payout.created" | "payout.updated";
-    data: Payout;
-});

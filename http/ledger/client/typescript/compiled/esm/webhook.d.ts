@@ -1,4 +1,4 @@
-import type { LedgerEvent } from "./types.js";
+import type { LedgerEvent } from "./events.js";
 /** The headers of a request, as fetch or node:http gives them. */
 export type WebhookHeaders = {
     get(name: string): string | null;
