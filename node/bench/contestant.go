@@ -38,6 +38,8 @@ type sample struct {
 	latencies []time.Duration
 }
 
+func (s *sample) rate() float64 { return s.payments / s.loaded.Seconds() }
+
 func newContestant(ctx context.Context, b *bank, l workload) (*contestant, error) {
 	if err := b.found(ctx, l.nodes); err != nil {
 		return nil, err

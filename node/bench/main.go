@@ -37,7 +37,7 @@ type options struct {
 	Duration  time.Duration `default:"20s" help:"Of a timed phase; P3 takes three times as long."`
 	Clients   int           `default:"64" help:"Connections with one request each under way; batches take 4."`
 	Wallets   int           `default:"10000" help:"Wallets, of 4 owners."`
-	Transfers int64         `default:"10000000" help:"Transfers on disk for P7, P8 and P37; P36 takes a twentieth; P6, P9, P21, P23, P24, P30, P32, P40 and each month of P29 take a tenth, P16 a hundredth as contracts, P30, P32 and P34 as customers, and P35 as lines."`
+	Transfers int64         `default:"10000000" help:"Transfers on disk for P7, P8 and P37; P36 takes a twentieth; P6, P9, P21, P23, P24, P30, P32, P40, P42 and each month of P29 take a tenth, P16 a hundredth as contracts, P30, P32 and P34 as customers, and P35 as lines."`
 	State     int64         `default:"1073741824" help:"Bytes of state that a follower lacks when it joins again."`
 	Kills     int           `default:"10" help:"How often the leader is killed."`
 	Lists     []string      `placeholder:"DIR" type:"existingdir" help:"Folders with the files of one sanctions list each, for P33 and P34. Default a made-up list."`
@@ -69,7 +69,7 @@ type benchmark struct {
 var benchmarks = []benchmark{
 	fullAgainstEmpty, transfers, floor, postgres, latency, reads, batches, growth, backups, restarts, verification, snapshots, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
 	postings, history, monthEnd, transferCosts, postingCosts, tenMonths, pages, reconciliation, offsite, builders, screening, bankDay, warehouse, riskModels, wholeAudit, tenTimesAsFull,
-	clusterTransfers, clusterBatches, clusterTransferCosts, clusterPostingCosts, failover, rejoin, rescreening,
+	clusterTransfers, clusterBatches, clusterTransferCosts, clusterPostingCosts, failover, rejoin, rescreening, webhookOutage, webhookBacklog,
 }
 
 // Main is the command line of `make bench`.

@@ -47,6 +47,8 @@ var names = map[string]string{
 	"P38": "warehouse",
 	"P40": "audit",
 	"P39": "risk-models",
+	"P41": "webhook-outage",
+	"P42": "webhook-backlog",
 }
 
 func (b benchmark) name() string { return cmp.Or(names[b.id], b.id) }

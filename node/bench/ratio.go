@@ -11,7 +11,7 @@ var burstFigures = []struct {
 	what, unit string
 	of         func(*sample) float64
 }{
-	{"rate", "/s", func(s *sample) float64 { return s.payments / s.loaded.Seconds() }},
+	{"rate", "/s", (*sample).rate},
 	{"processor time", "us", func(s *sample) float64 { return s.processor.Seconds() * 1e6 / s.payments }},
 	{"allocations", "", func(s *sample) float64 { return s.allocations / s.payments }},
 	{"latency, p50", "ms", func(s *sample) float64 { return millis(percentile(s.latencies, 50)) }},
