@@ -34,6 +34,7 @@ type eventView struct {
 }
 
 type restoreView struct {
+	ID          string   `json:"id" doc:"The name of the ledger"`
 	LastEventID store.ID `json:"lastEventId" doc:"Every event whose id sorts after this one and before that of the restore is lost"`
 }
 
@@ -47,7 +48,7 @@ func showEvent(v *store.View, e *book.Event, people *personal.Reader) eventView 
 	view := eventView{ID: book.EventID(e.At), Type: book.EventNames[e.Type], CreatedAt: api.Time(e.At)}
 	switch e.Type {
 	case book.LedgerRestored:
-		view.Data = restoreView{book.EventID(book.LastBefore(v, e.Ledger, book.Position{At: e.At - 1, Height: e.Height}))}
+		view.Data = restoreView{e.Ledger, book.EventID(book.LastBefore(v, e.Ledger, book.Position{At: e.At - 1, Height: e.Height}))}
 	case book.TransactionCreated, book.TransactionUpdated, book.TransactionErased:
 		t := e.Transaction(v)
 		view.Data = showTransaction(&t, open(t.Texts))

@@ -3,7 +3,6 @@ package task
 import (
 	"context"
 	"fmt"
-	"slices"
 	"sync"
 	"time"
 
@@ -14,17 +13,13 @@ import (
 	"coffer/store"
 )
 
-// A receiver that takes nothing of a whole round gets a pause of a tenth of the time for which it has done so, within these limits.
-const (
-	minOutagePause = 250 * time.Millisecond
-	maxOutagePause = time.Minute
-)
-
 // DeliverFeeds sends the events of ledgers to their webhooks. A webhook has one lane for new events and one for
 // retries, so neither waits for the other. A lane has one round under way at a time.
 func (c *Courier) DeliverFeeds() Task {
 	return Task{Name: "deliver feeds", Work: func(ctx context.Context, lead Lead, retry *Retry) {
-		f := feeding{Courier: c, lead: lead, retry: retry, slots: make(chan struct{}, lanesMost), ended: make(chan struct{}, 1)}
+		f := feeding{Courier: c, lead: lead, retry: retry, ended: make(chan struct{}, 1)}
+		f.slots = make(chan struct{}, lanesMost-slowLanes)
+		f.slowSlots = make(chan struct{}, slowLanes)
 		f.work(ctx)
 	}}
 }
@@ -32,10 +27,11 @@ func (c *Courier) DeliverFeeds() Task {
 // feeding is the work of one leadership.
 type feeding struct {
 	*Courier
-	lead    Lead
-	slots   chan struct{} // a round holds one, and lanes get them in turn
-	ended   chan struct{} // a lane has stopped running
-	running sync.WaitGroup
+	lead      Lead
+	slots     chan struct{} // a round holds one, and lanes get them in turn
+	slowSlots chan struct{} // likewise, for the lanes whose receiver was slow last
+	ended     chan struct{} // a lane has stopped running
+	running   sync.WaitGroup
 
 	mu    sync.Mutex // guards retry, lanes and their states
 	retry *Retry
@@ -50,8 +46,11 @@ type feedLane struct {
 type laneState struct {
 	isRunning bool
 	wokenAt   store.Time // that of the webhook when the lane last began
-	downSince time.Time
 	resumeAt  time.Time
+
+	// Only the running lane uses these.
+	outage outage
+	isSlow bool
 }
 
 func (f *feeding) work(ctx context.Context) {
@@ -142,17 +141,15 @@ func (f *feeding) now(v *store.View) store.Time {
 // run sends rounds until the lane has caught up, or has to pause.
 func (f *feeding) run(ctx context.Context, name feedLane, state *laneState) {
 	for goesOn := true; goesOn; {
-		r, err := f.sendRound(ctx, name)
-		var wait time.Duration
+		hasMore, wait, err := f.sendRound(ctx, name, state)
 		if err != nil {
 			wait = f.failed(ctx, err)
 		}
 		f.mu.Lock()
 		if err == nil {
 			f.retry.Succeeded()
-			wait = state.pauseAfter(r)
 		}
-		goesOn = err == nil && wait == 0 && r.isFull()
+		goesOn = err == nil && wait == 0 && hasMore
 		state.isRunning = goesOn
 		state.resumeAt = time.Now().Add(wait)
 		f.mu.Unlock()
@@ -163,31 +160,22 @@ func (f *feeding) run(ctx context.Context, name feedLane, state *laneState) {
 	}
 }
 
-// pauseAfter returns no pause for a few failures, because they may be due to their events alone.
-func (s *laneState) pauseAfter(r *round) time.Duration {
-	isUnsent := func(item roundItem) bool { return item.unsent }
-	if r.ended > 0 || r.failed < laneWorkers && !slices.ContainsFunc(r.items, isUnsent) {
-		s.downSince = time.Time{}
-		return 0
-	}
-	if s.downSince.IsZero() {
-		s.downSince = time.Now()
-	}
-	return min(max(time.Since(s.downSince)/10, minOutagePause), maxOutagePause)
-}
-
 // sendRound reads, sends and records one round. Until the report is in the log, this leader sends none of its events again.
-func (f *feeding) sendRound(ctx context.Context, name feedLane) (*round, error) {
+func (f *feeding) sendRound(ctx context.Context, name feedLane, state *laneState) (hasMore bool, wait time.Duration, err error) {
+	slots := f.slots
+	if state.isSlow {
+		slots = f.slowSlots
+	}
 	select {
-	case f.slots <- struct{}{}:
-		defer func() { <-f.slots }()
+	case slots <- struct{}{}:
+		defer func() { <-slots }()
 	case <-ctx.Done():
-		return nil, ctx.Err()
+		return false, 0, ctx.Err()
 	}
 	r := &round{Courier: f.Courier}
-	err := f.lead.Read(ctx, fsm.Stale, func(v *store.View) error { return r.load(v, name, f.now(v)) })
+	err = f.lead.Read(ctx, fsm.Stale, func(v *store.View) error { return r.load(v, name, f.now(v)) })
 	if err != nil {
-		return nil, err
+		return false, 0, err
 	}
 	report := r.send(ctx, f.lead)
 	for len(report.Passes) > 0 && ctx.Err() == nil {
@@ -197,7 +185,8 @@ func (f *feeding) sendRound(ctx context.Context, name feedLane) (*round, error) 
 		}
 		pause(ctx, f.failed(ctx, err))
 	}
-	return r, ctx.Err()
+	state.isSlow = r.isSlow
+	return r.isFull(), state.outage.pauseAfter(ctx, f.lead, r), ctx.Err()
 }
 
 func (f *feeding) failed(ctx context.Context, err error) time.Duration {

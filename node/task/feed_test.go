@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 	"testing"
+	"time"
 
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
@@ -175,6 +176,49 @@ func TestARoundThatFailsWhileTheWebhookIsChangedIsRetriedAtOnce(t *testing.T) {
 	h.record(late)
 	h.deliver()
 	h.Equal(h.taken, map[store.ID]int{paid: 1})
+}
+
+func TestALongRunOfRefusedEventsIsNoOutageIfTheNewestIsTaken(t *testing.T) {
+	h := newHooked(t, "transaction.created")
+	h.payMany(3 * laneLength)
+	f := feeding{Courier: h.courier, lead: bankLead{b: h.Bank}, slots: make(chan struct{}, 1)}
+	var state laneState
+	nextPause := func() time.Duration {
+		_, wait, err := f.sendRound(h.Context(), feedLane{endpoint: h.endpoint.ID}, &state)
+		h.Equal(err, nil)
+		return wait
+	}
+	h.respond = always(http.StatusInternalServerError)
+	h.Equal(nextPause() >= minOutagePause, true)
+
+	welcome := h.pay()
+	h.hold()
+	h.respond = func(id store.ID) int {
+		if id == welcome {
+			return http.StatusOK
+		}
+		return http.StatusInternalServerError
+	}
+	h.Equal([]time.Duration{nextPause(), nextPause()}, []time.Duration{0, 0})
+	h.Equal(h.taken, map[store.ID]int{welcome: 1})
+}
+
+func TestASecondOutageEndsLikeTheFirstButARefusedEventKeepsItsDelays(t *testing.T) {
+	h := newHooked(t)
+	h.respond = always(http.StatusInternalServerError)
+	refused := h.pay()
+	h.deliver()
+	h.respond = func(id store.ID) int {
+		if id == refused {
+			return http.StatusInternalServerError
+		}
+		return http.StatusOK
+	}
+	for _, calls := range []int{2, 3, 4, 4, 4} {
+		h.pay()
+		h.deliver()
+		h.Equal(h.calls[refused], calls)
+	}
 }
 
 func TestArchivedEventsWaitForTheArchiveAndNewOnesDoNot(t *testing.T) {

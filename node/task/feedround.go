@@ -25,7 +25,7 @@ const (
 type round struct {
 	*Courier
 	lane     lane
-	wokenAt  store.Time
+	progress webhook.Progress // when the round began
 	people   *personal.Reader
 	items    []roundItem
 	itemOf   []int // the index of each parcel's item
@@ -33,6 +33,7 @@ type round struct {
 	bytes    int
 
 	ended, failed int // how many events need no further attempt, and how many do
+	isSlow        bool
 }
 
 // roundItem is one event, together with the unwanted events around it. The items of a pass leave no gap.
@@ -62,7 +63,7 @@ func (r *round) load(v *store.View, name feedLane, now store.Time) error {
 	}
 	s, _ := outbox.GetSubscription(v, p.Endpoint)
 	r.lane = lane{subscription: s, surface: surface, url: key.Text(s.URL), secrets: s.Secrets(now, key.Text)}
-	r.wokenAt = p.WokenAt
+	r.progress = p
 	r.people = r.Personal.In(v)
 	if !name.retries {
 		r.loadPass(v, p.Feed(), webhook.Span{After: p.Position, Until: book.End})
@@ -171,6 +172,7 @@ func (r *round) send(ctx context.Context, lead Lead) webhook.Report {
 		item := &r.items[r.itemOf[attempt.parcel]]
 		item.unsent = attempt.unsent
 		item.failure = attempt.Error
+		r.isSlow = r.isSlow || attempt.slow
 		item.isGone = attempt.Answer == http.StatusGone
 	}
 	return r.report()
@@ -178,7 +180,7 @@ func (r *round) send(ctx context.Context, lead Lead) webhook.Report {
 
 // report covers the items before the first that was not sent. The next round begins with that one.
 func (r *round) report() webhook.Report {
-	report := webhook.Report{Endpoint: r.lane.subscription.ID, WokenAt: r.wokenAt, JitterPermille: rand.Int64N(outbox.MaxJitterPermille + 1)}
+	report := webhook.Report{Endpoint: r.lane.subscription.ID, WokenAt: r.progress.WokenAt, JitterPermille: rand.Int64N(outbox.MaxJitterPermille + 1)}
 	for _, item := range r.items {
 		if item.unsent {
 			break

@@ -65,8 +65,10 @@ func Alarms(r store.Reader) (alarms []fsm.Alarm) {
 }
 
 func (p *Progress) failingSince(r store.Reader) store.Time {
-	for _, retry := range byFailure.Scan(r, p.Endpoint, nil) {
-		return retry.OldestFailedAt
+	for _, retry := range retries.Scan(r, p.Endpoint, nil) {
+		if retry.FirstFailedAt != 0 {
+			return retry.FirstFailedAt
+		}
 	}
 	return 0
 }

@@ -41,7 +41,7 @@ func record(ctx *fsm.Context, c Report) (fsm.Nothing, error) {
 	}
 	var failed []Retry
 	for _, pass := range c.Passes {
-		tried, fits := p.advance(ctx, pass.Span)
+		tried, fits := p.advance(ctx, &pass)
 		if !fits {
 			continue
 		}
@@ -64,7 +64,8 @@ func record(ctx *fsm.Context, c Report) (fsm.Nothing, error) {
 }
 
 // advance takes a span off the new events, or off the retry with which it begins. It returns that retry, or one without attempts.
-func (p *Progress) advance(ctx *fsm.Context, span Span) (tried Retry, fits bool) {
+func (p *Progress) advance(ctx *fsm.Context, pass *Pass) (tried Retry, fits bool) {
+	span := pass.Span
 	if span.After.At == p.Position.At {
 		p.Position = span.Until
 		return Retry{Endpoint: p.Endpoint}, true
@@ -74,6 +75,9 @@ func (p *Progress) advance(ctx *fsm.Context, span Span) (tried Retry, fits bool)
 		return tried, false
 	}
 	p.removeRetry(ctx, tried)
+	if len(pass.Failed) == 0 || pass.Failed[0] != span {
+		tried.Recoveries = 0
+	}
 	if span.Until.At < tried.Span.Until.At {
 		rest := tried
 		rest.Span.After = span.Until
@@ -100,7 +104,7 @@ func (r *Retry) failedAgain(ctx *fsm.Context, span Span, jitterPermille int64) R
 	}
 	return Retry{
 		Endpoint: r.Endpoint, Span: span, Attempts: r.Attempts + 1, NextAt: ctx.Now.Add(outbox.Jittered(pause, jitterPermille)),
-		OldestFailedAt: cmp.Or(r.OldestFailedAt, ctx.Now), NewestFailedAt: cmp.Or(r.NewestFailedAt, ctx.Now),
+		FirstFailedAt: cmp.Or(r.FirstFailedAt, ctx.Now), LastFailedAt: ctx.Now, Recoveries: r.Recoveries,
 	}
 }
 
@@ -108,6 +112,9 @@ func (r *Retry) failedAgain(ctx *fsm.Context, span Span, jitterPermille int64) R
 func (p *Progress) noteOutcome(ctx *fsm.Context, c *Report) {
 	if c.Taken > 0 && p.FailedAt > p.TakenAt {
 		missed := collect(byFailure.Scan(ctx, p.Endpoint, store.CursorBefore(p.TakenAt)))
+		for i := range missed {
+			missed[i].Recoveries++
+		}
 		if len(missed) > 0 {
 			p.wake(ctx, missed)
 		}

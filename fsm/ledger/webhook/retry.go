@@ -25,10 +25,15 @@ type Retry struct {
 	Span     Span       `cbor:"2,keyasint"`
 	Attempts int64      `cbor:"3,keyasint,omitempty"` // which selects the next pause
 	NextAt   store.Time `cbor:"4,keyasint"`
-	// These say when its oldest and its newest event first failed. They are zero if the span only waits because of Resend.
-	OldestFailedAt store.Time `cbor:"5,keyasint,omitempty"`
-	NewestFailedAt store.Time `cbor:"6,keyasint,omitempty"`
+	// These are the times of its first and its last failure. They are zero if the span only waits because of Resend.
+	FirstFailedAt store.Time `cbor:"5,keyasint,omitempty"`
+	LastFailedAt  store.Time `cbor:"6,keyasint,omitempty"`
+	// Recoveries counts how often the end of an outage has woken the span since a part of it last arrived.
+	Recoveries int64 `cbor:"7,keyasint,omitempty"`
 }
+
+// maxRecoveries keeps an event that the receiver refuses from being retried after every other event that it takes.
+const maxRecoveries = 3
 
 type retryKey = store.Pair[store.ID, store.Time]
 
@@ -39,7 +44,7 @@ var (
 	byDue   = store.AddIndex(retries, "due", func(r *Retry) (retryKey, bool) { return store.PairOf(r.Endpoint, r.NextAt), true })
 
 	byFailure = store.AddIndex(retries, "failed", func(r *Retry) (retryKey, bool) {
-		return store.PairOf(r.Endpoint, r.NewestFailedAt), r.NewestFailedAt != 0
+		return store.PairOf(r.Endpoint, r.LastFailedAt), r.LastFailedAt != 0 && r.Recoveries < maxRecoveries
 	})
 )
 
@@ -100,10 +105,11 @@ func joined(a, b Retry) Retry {
 	if b.Span.Until.At > a.Span.Until.At {
 		a.Span.Until = b.Span.Until
 	}
-	if a.OldestFailedAt == 0 || b.OldestFailedAt != 0 && b.OldestFailedAt < a.OldestFailedAt {
-		a.OldestFailedAt = b.OldestFailedAt
+	if a.FirstFailedAt == 0 || b.FirstFailedAt != 0 && b.FirstFailedAt < a.FirstFailedAt {
+		a.FirstFailedAt = b.FirstFailedAt
 	}
-	a.NewestFailedAt = max(a.NewestFailedAt, b.NewestFailedAt)
+	a.LastFailedAt = max(a.LastFailedAt, b.LastFailedAt)
+	a.Recoveries = min(a.Recoveries, b.Recoveries)
 	a.Attempts = min(a.Attempts, b.Attempts)
 	a.NextAt = min(a.NextAt, b.NextAt)
 	return a
@@ -121,8 +127,8 @@ func (p *Progress) wake(ctx *fsm.Context, waiting []Retry) {
 	for _, retry := range waiting {
 		if retry.NextAt > ctx.Now {
 			retry.makeDue(ctx.Now)
-			retries.Put(ctx, retry)
 		}
+		retries.Put(ctx, retry)
 	}
 }
 

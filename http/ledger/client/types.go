@@ -209,5 +209,6 @@ type Event struct {
 
 // Restore is the data of the event ledger.restored.
 type Restore struct {
+	ID          string `json:"id"`          // the name of the ledger
 	LastEventID string `json:"lastEventId"` // the events whose ids sort between this one and that of the restore are lost
 }

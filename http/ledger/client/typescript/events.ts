@@ -58,8 +58,8 @@ export interface EventRange {
 export interface Restore {
   /** The events whose ids sort between this one and that of the restore are lost. */
   lastEventId: string;
-  /** A restore has none. This lets a program read data.id without asking for the type of the event. */
-  id?: undefined;
+  /** The name of the ledger. */
+  id: string;
 }
 
 export type EventType = LedgerEvent["type"];

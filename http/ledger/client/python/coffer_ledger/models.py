@@ -288,6 +288,7 @@ EventRange = TypedDict("EventRange", {"from": str, "through": str}, total=False)
 class Restore(TypedDict):
     """The data of the event ledger.restored."""
 
+    id: str  # the name of the ledger
     lastEventId: str  # the events whose ids sort between this one and that of the restore are lost
 
 
