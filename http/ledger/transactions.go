@@ -36,7 +36,7 @@ type transactionView struct {
 	Description string    `json:"description" doc:"In a built-in ledger the kind of the entry"`
 	Metadata    api.JSON  `json:"metadata" validate:"object"`
 	Postings    []posting `json:"postings"`
-	Balances    api.JSON  `json:"balances" validate:"object" doc:"By account, as this booking has left them. Empty in a built-in ledger"`
+	Balances    api.JSON  `json:"balances" validate:"object" values:"integer" doc:"By account, as this booking has left them. Empty in a built-in ledger"`
 	Entry       string    `json:"entry" doc:"The id of its entry in the hash chain"`
 	CreatedAt   api.Time  `json:"createdAt"`
 	Reverses    string    `json:"reverses,omitempty"`

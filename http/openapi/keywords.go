@@ -11,8 +11,11 @@ import (
 // idPattern is what the validate tag id accepts.
 const idPattern = "^([a-z]{2,5}_[0-9a-f]{8,64}|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})$"
 
-// keywords writes the tags doc, holds, validate and clamp of a member as keywords of
+var wideFormats = map[jsonschema.SimpleType]string{jsonschema.Integer: "int64", jsonschema.Number: "double"}
+
+// keywords writes the tags doc, holds, values, validate and clamp of a member as keywords of
 // its schema. The tag holds lists JSON types, of which array means one of strings.
+// The tag values says whether the members of a raw object are of the type integer or number.
 func keywords(p jsonschema.InterceptPropParams) error {
 	if !p.Processed {
 		return nil
@@ -33,6 +36,9 @@ func keywords(p jsonschema.InterceptPropParams) error {
 		if kind == "array" {
 			p.PropertySchema.ItemsEns().WithSchemaOrBool(jsonschema.String.ToSchemaOrBool())
 		}
+	}
+	if kind := jsonschema.SimpleType(p.Field.Tag.Get("values")); kind != "" {
+		p.PropertySchema.WithAdditionalProperties(new(jsonschema.Schema).WithType(kind.Type()).WithFormat(wideFormats[kind]).ToSchemaOrBool())
 	}
 	if usual, most, clamped := strings.Cut(p.Field.Tag.Get("clamp"), ","); clamped {
 		if err := clamp(p.PropertySchema, usual, most); err != nil {

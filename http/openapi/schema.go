@@ -72,6 +72,10 @@ func (d *document) known(p jsonschema.InterceptSchemaParams) (stop bool, err err
 		p.Schema.AddType(jsonschema.String)
 	case t == rawType:
 		p.Schema.Type = nil
+	case t.Kind() == reflect.String:
+		// Otherwise all members of a named type share one list of types, and a pointer among them lets the others be null.
+		d.reflector.InlineDefinition(reflect.Zero(t).Interface())
+		return false, nil
 	default:
 		if t.Kind() == reflect.Struct {
 			if inner, ok := reflect.Zero(t).Interface().(optional); ok {

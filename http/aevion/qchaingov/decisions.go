@@ -44,7 +44,7 @@ func tallyOf(options []string, poll *governance.Poll) []optionView {
 }
 
 type roundView struct {
-	Tally      jsontext.Value `json:"tally" validate:"object"`
+	Tally      jsontext.Value `json:"tally" validate:"object" values:"number"`
 	Eliminated *string        `json:"eliminated" doc:"Option that goes out after this round"`
 }
 
@@ -143,7 +143,7 @@ func (a *Area) decided(c *api.Call, id store.ID) (governance.Proposal, error) {
 type proposalResponse struct {
 	Proposal       wholeProposal  `json:"proposal"`
 	Tally          []optionView   `json:"tally"`
-	TallyNow       jsontext.Value `json:"tallyNow" validate:"object"`
+	TallyNow       jsontext.Value `json:"tallyNow" validate:"object" values:"number"`
 	QuorumMet      bool           `json:"quorumMet"`
 	Passing        bool           `json:"passing"`
 	EligibleVoters int64          `json:"eligibleVoters"`

@@ -39,7 +39,7 @@ type voteRequest struct {
 
 type voteResponse struct {
 	VoteID    store.ID       `json:"voteId"`
-	TallyNow  jsontext.Value `json:"tallyNow" validate:"object" doc:"Votes by option; first choices of a ranked one, sums of shares of a weighted one"`
+	TallyNow  jsontext.Value `json:"tallyNow" validate:"object" values:"number" doc:"Votes by option; first choices of a ranked one, sums of shares of a weighted one"`
 	QuorumMet bool           `json:"quorumMet"`
 	Passing   bool           `json:"passing"`
 }

@@ -134,7 +134,7 @@ type statsResponse struct {
 	TotalMasks        int64          `json:"total_masks"`
 	AuthorizedCharges int64          `json:"authorized_charges" doc:"Those that were refunded later, too"`
 	DeclinedCharges   int64          `json:"declined_charges"`
-	Spend             jsontext.Value `json:"spend" validate:"object" doc:"Minor units by currency, less refunds"`
+	Spend             jsontext.Value `json:"spend" validate:"object" values:"integer" doc:"Minor units by currency, less refunds"`
 	DeclineRate       float64        `json:"decline_rate"`
 	MeanRiskScore     float64        `json:"mean_risk_score"`
 }

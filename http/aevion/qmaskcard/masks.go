@@ -147,7 +147,7 @@ type maskView struct {
 	LimitPeriod      mask.Window   `json:"limitPeriod"`
 	RemainingCents   ledger.Amount `json:"remainingCents"`
 	ExpectedCountry  *string       `json:"expectedCountry"`
-	WalletID         *string       `json:"walletId"` // With *store.ID, the OpenAPI document would let ID be null too.
+	WalletID         *store.ID     `json:"walletId"`
 	Status           mask.Status   `json:"status"`
 	ExpiresAt        api.Time      `json:"expiresAt"`
 	RevokedAt        api.Time      `json:"revokedAt" nullable:"true"`
@@ -161,7 +161,7 @@ func maskOf(m *mask.Card, used *mask.Usage, now store.Time, text func(string) st
 		ID: m.ID, Label: text(t.Label), VirtualPAN: text(t.Number), Kind: t.Kind,
 		LockedToMerchant: wire.Given(text(t.Shown(mask.Merchant))), LockedToCategory: wire.Given(text(t.Shown(mask.Category))),
 		Currency: t.Currency, SpendLimitCents: t.Limits[0].Amount, LimitPeriod: t.Limits[0].Window, RemainingCents: left,
-		ExpectedCountry: wire.Given(t.Country), WalletID: wire.Given(string(t.Wallet)), Status: m.StatusAt(left, now),
+		ExpectedCountry: wire.Given(t.Country), WalletID: wire.Given(t.Wallet), Status: m.StatusAt(left, now),
 		ExpiresAt: api.Time(m.ExpiresAt), RevokedAt: api.Time(m.RevokedAt), CreatedAt: api.Time(m.CreatedAt),
 	}
 }

@@ -60,21 +60,17 @@ type requestView struct {
 	NotifyURL *string              `json:"notifyUrl"`
 	ExpiresAt api.Time             `json:"expiresAt" nullable:"true"`
 	PaidAt    api.Time             `json:"paidAt" nullable:"true"`
-	PaidBy    *string              `json:"paidBy" doc:"Wallet that has paid"`
+	PaidBy    *store.ID            `json:"paidBy" doc:"Wallet that has paid"`
 	CreatedAt api.Time             `json:"createdAt"`
 }
 
 // requestOf shows a payment request to its owner, whose texts are read by text.
 func requestOf(r wallet.PaymentRequest, now store.Time, text func(string) string) requestView {
-	view := requestView{
+	return requestView{
 		ID: r.ID, Token: text(r.Shown), ToWalletID: r.Wallet, AmountSum: wire.AmountSum(wire.In(r.Currency, r.Amount)), Currency: r.Currency,
 		Memo: text(r.Memo), Status: r.StatusAt(now), NotifyURL: given(text(r.NotifyURL)),
-		ExpiresAt: api.Time(r.ExpiresAt), PaidAt: paidAt(&r), CreatedAt: api.Time(r.CreatedAt),
+		ExpiresAt: api.Time(r.ExpiresAt), PaidAt: paidAt(&r), PaidBy: wire.Given(r.PaidBy), CreatedAt: api.Time(r.CreatedAt),
 	}
-	if r.PaidBy != "" {
-		view.PaidBy = new(string(r.PaidBy))
-	}
-	return view
 }
 
 func paidAt(r *wallet.PaymentRequest) api.Time {
