@@ -99,6 +99,10 @@ type Webhooks struct {
 	Signature string
 	Write     func(l Letter) ([]byte, error)
 	Sign      func(h http.Header, s Signing)
+	// Body is a value of the type that Write encodes. If that has no member "data", the members of the data stand beside its own.
+	Body any
+	// Headers describe those that Sign sets.
+	Headers []Parameter
 	// ID makes the id of a letter where a contract shows its own form; may be nil.
 	ID func(at store.Time, random [32]byte) store.ID
 }

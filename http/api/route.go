@@ -55,6 +55,10 @@ type Spec struct {
 	Prefixed  string
 	AnyOrigin bool // every web origin may read it, whatever the area says
 	Hidden    bool // not in OpenAPI
+	// Reads describes what the handler takes from the request itself, and Sets the headers that it answers.
+	Reads, Sets []Parameter
+	// Streams has a value of the data of each server-sent event, by the event's type.
+	Streams map[string]any
 }
 
 // rejections are those of the handler, of its acts and of the credential.

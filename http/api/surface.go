@@ -90,6 +90,10 @@ type Area struct {
 	RequestHeaders string
 	// Parameters are those of the query that every route takes beside its own.
 	Parameters []string
+	// Reads and Sets are as in Spec, for all its routes.
+	Reads, Sets []Parameter
+	// Events describe the webhooks that it sends.
+	Events []Event
 	// Tellers say what the area tells outside, by the kind of event.
 	Tellers map[string]Teller
 	Routes  []Route

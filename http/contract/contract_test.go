@@ -174,6 +174,7 @@ func (c *apiContract) saw(t testing.TB, origin string, sent *http.Request, body 
 	for _, e := range found {
 		answered, err := e.judge(got, answer)
 		if err == nil {
+			e.checkDescribed(t, sent, got, answer)
 			c.note(e, answered, got.StatusCode, apiExchange{
 				origin: origin, user: c.userOf(sent), path: sent.URL.RequestURI(), header: sent.Header.Clone(), body: body,
 			})

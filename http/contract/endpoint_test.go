@@ -26,6 +26,7 @@ type endpoint struct {
 	area      *api.Area
 	route     api.Route
 	described *openapi3.Operation
+	document  *openapi3.T
 	schemas   *schemas
 	answers   func() []api.Answer // every refusal that the route declares
 }
@@ -43,7 +44,7 @@ func endpointsOf(document func(path string) *openapi3.T) (all []*endpoint) {
 					continue
 				}
 				path := strings.ReplaceAll(area.Prefix+route.Pattern, "...}", "}")
-				e := &endpoint{name: route.Method + " " + path, surface: &surface, area: area, route: route, schemas: schemas}
+				e := &endpoint{name: route.Method + " " + path, surface: &surface, area: area, route: route, document: described, schemas: schemas}
 				e.answers = sync.OnceValue(e.declared)
 				if item := described.Paths.Value(path); item != nil {
 					e.described = item.GetOperation(route.Method)
@@ -107,7 +108,7 @@ func (e *endpoint) judge(got *http.Response, body []byte) (answered string, err 
 	if success := e.described.Responses.Value("200"); isDown(got.StatusCode, body) && success != nil {
 		return "", e.fits(success.Value.Content[media].Schema, body)
 	}
-	if media == "application/json" {
+	if media == "application/json" || media == api.ProblemDetailsMedia {
 		if err := e.fits(content.Schema, body); err != nil {
 			return "", err
 		}

@@ -2,6 +2,7 @@ package contract
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -48,7 +49,7 @@ func walkFilters(t *testing.T, c *apiContract) {
 // an array.
 func (e *endpoint) isList() bool {
 	for _, p := range e.described.Parameters {
-		if p.Value.In == "query" {
+		if p.Value.In == "query" && !slices.Contains(e.area.Parameters, p.Value.Name) {
 			return true
 		}
 	}

@@ -46,6 +46,7 @@ func (s payloadSigner) RoundTrip(r *http.Request) (*http.Response, error) {
 			return nil, err
 		}
 		r = r.Clone(r.Context())
+		r.Header.Del("Sign")
 		r.Body = io.NopCloser(strings.NewReader(signPayload(r.URL.Path, string(members))))
 	}
 	return s.next.RoundTrip(r)

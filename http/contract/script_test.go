@@ -82,6 +82,7 @@ func playScript(t *testing.T, path string, contract *apiContract) {
 	server.Client.Transport = newOutside(t, dir, server.Client.Transport)
 	apitest.RunFile(t, path, server)
 	checkHealth(t, n)
+	contract.checkWebhooks(t, n, surface)
 }
 
 // originOf orders scripts: those of a usual environment come first.

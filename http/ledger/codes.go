@@ -127,6 +127,5 @@ type problem struct {
 	Index     *int64 `json:"index,omitempty" doc:"Of the item at fault, from 0"`
 	Account   string `json:"account,omitempty"`
 	Available *int64 `json:"available,omitempty" doc:"On that account before the request"`
-
-	LastEventID string `json:"lastEventId,omitempty" doc:"The last event that the ledger has before the one that it lacks"`
+	errorDetails
 }

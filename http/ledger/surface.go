@@ -63,6 +63,7 @@ func NewWithTestbed(s api.Services, tests testbed.Testbed) api.Surface {
 	}
 	parts[len(parts)-1].Routes = []api.Route{api.HealthRoute()}
 	parts[3].Tellers = map[string]api.Teller{book.Published: a.webhookMessages}
+	parts[3].Events = describedEvents
 	served := tags
 	if tests != nil {
 		parts = append(parts, a.testPart())

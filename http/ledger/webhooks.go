@@ -26,8 +26,10 @@ const secretPrefix = "whsec_"
 
 // webhooks encodes and signs events as the Standard Webhooks specification says.
 var webhooks = api.Webhooks{
-	Types: book.EventNames[:],
-	Write: func(l api.Letter) ([]byte, error) { return binding.AppendJSON(nil, l.Data) },
+	Types:   book.EventNames[:],
+	Body:    eventView{},
+	Headers: webhookHeaders,
+	Write:   func(l api.Letter) ([]byte, error) { return binding.AppendJSON(nil, l.Data) },
 	Sign: func(h http.Header, s api.Signing) {
 		timestamp := strconv.FormatInt(s.At.Unix(), 10)
 		var signatures []string

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/go-json-experiment/json/jsontext"
+	"github.com/swaggest/jsonschema-go"
 	"github.com/swaggest/openapi-go/openapi31"
 
 	"coffer/http/api"
@@ -46,6 +47,9 @@ func Document(s api.Surface, o Options) ([]byte, error) {
 	if err := d.describe(); err != nil {
 		return nil, err
 	}
+	if err := d.addWebhooks(); err != nil {
+		return nil, err
+	}
 	if err := d.routes(d.countResponses); err != nil {
 		return nil, err
 	}
@@ -60,13 +64,20 @@ func Document(s api.Surface, o Options) ([]byte, error) {
 	return d.bytes()
 }
 
-// routes runs a function for each route of the document.
-func (d *document) routes(each func(area *api.Area, route api.Route, path string) error) error {
+// areas returns those that the document describes.
+func (d *document) areas() (chosen []*api.Area) {
 	for i := range d.surface.Areas {
 		area := &d.surface.Areas[i]
-		if len(d.options.Areas) > 0 && !slices.Contains(d.options.Areas, area.Name) {
-			continue
+		if len(d.options.Areas) == 0 || slices.Contains(d.options.Areas, area.Name) {
+			chosen = append(chosen, area)
 		}
+	}
+	return chosen
+}
+
+// routes runs a function for each route of the document.
+func (d *document) routes(each func(area *api.Area, route api.Route, path string) error) error {
+	for _, area := range d.areas() {
 		for _, route := range area.Routes {
 			path, ok := d.path(area, route)
 			if !ok {
@@ -88,6 +99,7 @@ type document struct {
 	operations map[string]string // ids and who has them
 	tags       []string          // seen
 	shared     map[string]*response
+	eventData  []jsonschema.SchemaOrBool // of all webhooks
 }
 
 var errExtra = errors.New("extra members begin with x-")

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"net/http"
 	"reflect"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -57,6 +59,10 @@ func (d *document) add(area *api.Area, route api.Route, path string) error {
 		o.WithMapOfAnythingItem("x-roles", route.Spec.Roles)
 	}
 	if err := d.addRequest(o, area, route); err != nil {
+		return err
+	}
+	d.addUnbound(o, area, route)
+	if err := d.addStreamed(o, route.Spec.Streams); err != nil {
 		return err
 	}
 	if err := d.addResponses(o, area, route); err != nil {
@@ -121,6 +127,32 @@ func (d *document) addRequest(o *openapi31.Operation, area *api.Area, route api.
 		return err
 	}
 	return d.addBody(o, route.In, mediaForm, "form")
+}
+
+// addUnbound describes the parameters that are read outside the input type.
+func (d *document) addUnbound(o *openapi31.Operation, area *api.Area, route api.Route) {
+	if route.Spec.Prefixed != "" {
+		o.Parameters = append(o.Parameters, prefixedFilter(route.Spec.Prefixed))
+	}
+	d.addDescribed(o, "", slices.Concat(route.Spec.Reads, area.Reads))
+	// The first parameter outside the path adds an argument to a generated method. This header is not worth breaking its callers.
+	if slices.ContainsFunc(o.Parameters, isOutsidePath) {
+		d.addSent(o, "X-Request-Id")
+	}
+}
+
+func isOutsidePath(p openapi31.ParameterOrReference) bool {
+	return p.Parameter == nil || p.Parameter.In != openapi31.ParameterInPath
+}
+
+// prefixedFilter describes the parameters whose names have a prefix. OpenAPI has no style that joins
+// names by a dot, so the keys of the object carry the prefix themselves.
+func prefixedFilter(prefix string) openapi31.ParameterOrReference {
+	filter := parameter(strings.TrimSuffix(prefix, "."), "query",
+		"Keeps the items that have all these pairs. Each is sent as `"+prefix+"NAME=value`, so begin each key with `"+prefix+"`.",
+		map[string]any{"type": "object", "additionalProperties": isText, "propertyNames": map[string]any{"pattern": "^" + regexp.QuoteMeta(prefix) + "."}})
+	filter.Parameter.WithStyle(openapi31.ParameterStyleForm).WithExplode(true)
+	return filter
 }
 
 // undecoded describes a body that no Go type has: its parts, its pairs, or any bytes.

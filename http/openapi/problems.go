@@ -97,6 +97,7 @@ func (d *document) describeProblem(area *api.Area, answers []api.Answer) (*opena
 		media = mediaJSON
 	}
 	described := &openapi31.Response{Content: map[string]openapi31.MediaType{media: {Schema: schema}}}
+	d.addShared(described, refusalHeaders[answers[0].Status]...)
 	var lines []string
 	codes := []any{}
 	for _, answer := range answers {

@@ -52,6 +52,9 @@ func (d *document) known(p jsonschema.InterceptSchemaParams) (stop bool, err err
 		t = t.Elem()
 	}
 	if p.Processed {
+		if t == reflect.TypeOf(d.surface.Webhooks.Body) {
+			d.anyEventData(p.Schema)
+		}
 		if t.Kind() == reflect.Int64 && p.Schema.HasType(jsonschema.Integer) {
 			p.Schema.WithFormat("int64") // else generated clients may have 32 bits
 		}

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"maps"
 	"slices"
 
 	"coffer/fsm"
@@ -119,6 +120,9 @@ func whenReused(e Event, _ store.ID) bool { return e.Fact("reason").Text == Toke
 func whenIn(states ...string) func(Event, store.ID) bool {
 	return func(e Event, _ store.ID) bool { return slices.Contains(states, e.Status) }
 }
+
+// Kinds returns all kinds, sorted.
+func Kinds() []Kind { return slices.Sorted(maps.Keys(audiences)) }
 
 // Aggregate is the type of the objects to which events of this kind happen.
 func (k Kind) Aggregate() Aggregate { return audiences[k].aggregate }

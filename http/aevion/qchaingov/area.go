@@ -34,7 +34,8 @@ var administrators = []string{identity.QChainGovAdmin}
 func New(s api.Services) api.Area {
 	a := &Area{s}
 	return api.Area{
-		Name: name, Prefix: "/api/qchaingov", Tag: "QChainGov", Codes: codes, Tellers: a.tellers(),
+		Events: describedEvents,
+		Name:   name, Prefix: "/api/qchaingov", Tag: "QChainGov", Codes: codes, Tellers: a.tellers(),
 		Rejections: fsm.Rejections{identity.ErrAuthRequired},
 		Routes:     slices.Concat(a.proposalRoutes(), a.voteRoutes(), a.decisionRoutes(), a.statsRoutes()),
 	}

@@ -28,3 +28,11 @@ func (a *Area) tell(kind string) api.Teller {
 		return []api.Message{{User: e.Users[0], Type: kind, Data: a.read(v, &p)}}
 	}
 }
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{
+		Name: "Proposal", Summary: "A vote has begun or ended", Data: wholeProposal{},
+		Types: []string{"proposal.opened", "proposal.passed", "proposal.rejected"},
+	},
+}

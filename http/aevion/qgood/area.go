@@ -45,6 +45,7 @@ func New(s api.Services) api.Area {
 	return api.Area{
 		Name: module, Prefix: "/api/qgood", Tag: "QGood", Codes: codes, Routes: routes,
 		Rejections: fsm.Rejections{identity.ErrAuthRequired},
+		Events:     describedEvents,
 		Tellers:    map[string]api.Teller{donation.ApprovedEvent: a.tellCampaign, donation.GivenEvent: a.tellDonation},
 	}
 }

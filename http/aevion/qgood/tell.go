@@ -27,3 +27,12 @@ func (a *Area) tellDonation(v *store.View, e outbox.Event) []api.Message {
 	}
 	return told
 }
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{
+		Name: "Campaign", Summary: "A campaign was approved or has reached its goal", Data: campaignView{},
+		Types: []string{"campaign.approved", "campaign.goal_reached"},
+	},
+	{Name: "Donation", Summary: "A donation has arrived", Data: donationView{}, Types: []string{"donation.received"}},
+}

@@ -37,6 +37,7 @@ func New(s api.Services) api.Area {
 	}
 	return api.Area{
 		Name: name, Prefix: "/api/qmaskcard", Tag: "QMaskCard", Codes: codes, Routes: slices.Concat(routes, a.maskRoutes(), a.chargeRoutes(), a.reportRoutes()),
+		Events: describedEvents,
 		Tellers: map[string]api.Teller{
 			mask.IssuedEvent: a.tellIssued, mask.RevokedEvent: a.tellRevoked,
 			mask.AuthorizedEvent: a.tellCharge, mask.DeclinedEvent: a.tellCharge,

@@ -38,3 +38,9 @@ func (a *Area) tellCharge(v *store.View, e outbox.Event) []api.Message {
 	}
 	return told
 }
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{Name: "Mask", Summary: "A mask was issued or has ended", Data: maskView{}, Types: []string{"mask.created", revoked}},
+	{Name: "Charge", Summary: "A charge was decided", Data: chargeView{}, Types: []string{"charge.authorized", "charge.declined"}},
+}

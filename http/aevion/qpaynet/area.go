@@ -77,7 +77,8 @@ func New(s api.Services, keys *auth.Keys) api.Area {
 	}
 	routes = append(routes, a.approvalRoutes(routes)...)
 	return api.Area{
-		Name: "qpaynet", Prefix: "/api/qpaynet", Tag: "QPayNet", Codes: codes, Routes: routes, Tellers: a.tellers(),
+		Events: describedEvents,
+		Name:   "qpaynet", Prefix: "/api/qpaynet", Tag: "QPayNet", Codes: codes, Routes: routes, Tellers: a.tellers(),
 	}
 }
 

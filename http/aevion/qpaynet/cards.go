@@ -14,6 +14,7 @@ func (a *Area) cardRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/deposit/webhook", a.cardEvent, api.Spec{
 			Summary: "Signed events of Stripe", Auth: api.Public, Rate: wire.RateEvents, RawBody: true, NoDryRun: true,
+			Reads:       []api.Parameter{{Name: "Stripe-Signature", Doc: "Stripe's signature of the body. An event without it is refused."}},
 			Description: "Stripe-Signature is checked over the bytes of the body, which may be 300 seconds old. What counts is credited or taken back once, whatever comes again.",
 			Codes:       []string{codeNoSecret, codeUnsigned, codeSignature},
 		}),

@@ -16,6 +16,7 @@ func (a *Area) chargeRoutes() []api.Route {
 			Summary:     "Charge a customer's wallet, 0.1% fee",
 			Description: "The wallet must let the merchant: see merchantCharges. There is no dry run: it would tell the customer's balance, and the customer nothing.",
 			Auth:        byKey, Scope: wallet.ScopeCharge, Rate: api.RateMoney, Codes: wire.SignatureCodes, NoDryRun: true,
+			Reads:      wire.SignatureHeaders,
 			Rejections: wallet.ChargeCustomer.Rejects.And(identity.ErrInvalidKey),
 		}),
 		api.Get("/merchant/charges", a.charges, api.Spec{
@@ -27,6 +28,7 @@ func (a *Area) chargeRoutes() []api.Route {
 			Summary:     "Give a customer money of a charge back",
 			Description: "In parts or at once, in all never more than was paid. The fee stays.",
 			Auth:        byKey, Scope: wallet.ScopeRefund, Rate: api.RateMoney, Codes: wire.SignatureCodes,
+			Reads:      wire.SignatureHeaders,
 			Rejections: wallet.RefundCharge.Rejects.And(identity.ErrInvalidKey),
 		}),
 	}

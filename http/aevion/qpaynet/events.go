@@ -23,6 +23,7 @@ func (a *Area) eventRoutes() []api.Route {
 		api.Get("/admin/events", a.events, api.Spec{
 			Summary: "Live stream of what all users hear of", Auth: api.Bearer, Roles: administrators,
 			Media: []string{"text/event-stream"}, Codes: []string{codeStreams},
+			Reads: []api.Parameter{api.LastEventID}, Streams: map[string]any{"hello": greeting{}, "drift_alert": driftAlert{}},
 			Description: "Server-sent events: first hello, then those of webhooks, with the same bodies. Last-Event-ID goes on behind an event; what was sent with it may come again. " +
 				"drift_alert comes as long as the answer of /admin/reconcile is not ok: at the beginning, and when its reasons change.",
 		}),
@@ -106,6 +107,11 @@ func (s *eventStream) news(v *store.View, dst []byte) (text []byte, more bool, e
 		s.next = behind
 	}
 	return dst, s.next.Event < length, nil
+}
+
+// greeting describes the data of the event hello.
+type greeting struct {
+	Service string `json:"service"`
 }
 
 // driftAlert is the data of an event that stands in no log: everybody who listens sees

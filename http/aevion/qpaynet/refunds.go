@@ -29,6 +29,7 @@ func (a *Area) refundRoutes() []api.Route {
 			Summary:     "Refunds as CSV, at most 50,000 rows",
 			Description: "If more follow, the file name ends in -part and Coffer-Next-Cursor has the cursor to go on with.",
 			Auth:        api.Bearer, Roles: administrators, Rate: api.RateCSV, Media: []string{"text/csv"}, Codes: []string{api.CodeInvalidCursor},
+			Sets: []api.Parameter{api.NextCursor},
 		}),
 	}
 }

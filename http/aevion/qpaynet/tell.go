@@ -101,3 +101,25 @@ func (a *Area) tellWallet(kind string) api.Teller {
 		return []api.Message{{User: e.Users[0], Type: kind, Data: viewOf(w, wallet.Balance(v, w.ID), a.Personal.In(v).Text)}}
 	}
 }
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{
+		Name: "Transaction", Summary: "Money has moved", Data: transactionView{},
+		Types: []string{"transfer.completed", "deposit.completed", "withdrawal.completed", "merchant.charge.success", "refund.issued"},
+	},
+	{
+		Name: "Wallet", Summary: "A wallet has another balance or status", Data: walletView{},
+		Types: []string{"balance.updated", "wallet.frozen", "wallet.unfrozen"},
+	},
+	{
+		Name: "Payout", Summary: "A payout was requested or has changed", Data: payoutView{},
+		Types: []string{"payout.requested", "payout.approved", "payout.paid", "payout.rejected", "payout.updated"},
+	},
+	{
+		Name: "Request", Summary: "A payment request has ended", Data: requestView{},
+		Types: []string{requestPaid, "request.expired", "request.cancelled"},
+	},
+	{Name: "KYC", Summary: "An identity check was decided", Data: kycStatusResponse{}, Types: []string{"kyc.verified", "kyc.rejected"}},
+	{Name: "Test", Summary: "The subscriber has asked for a test", Data: testData{}, Types: []string{"test"}},
+}

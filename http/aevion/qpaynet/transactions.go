@@ -25,6 +25,7 @@ func (a *Area) transactionRoutes() []api.Route {
 			Summary:     "History as CSV, at most 50,000 rows",
 			Description: "If more follow, the file name ends in -part and Coffer-Next-Cursor has the cursor to go on with. Excel wants excel=1.",
 			Auth:        api.Bearer, Rate: api.RateCSV, Media: []string{"text/csv"}, Codes: []string{api.CodeInvalidCursor},
+			Sets:       []api.Parameter{api.NextCursor},
 			Rejections: fsm.Rejections{wallet.ErrNotFound},
 		}),
 		api.Get("/transactions/{id}", a.transaction, api.Spec{

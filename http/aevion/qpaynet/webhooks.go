@@ -250,13 +250,13 @@ func (a *Area) testSubscription(c *api.Call, in subscriptionRequest) (sentAgain,
 
 // Webhooks is the contract of deliveries as partners read it.
 func Webhooks() map[string]any {
+	headers := map[string]string{}
+	for _, header := range wire.Webhooks.Headers {
+		headers[header.Name] = header.Doc
+	}
 	return map[string]any{
-		"eventTypes": wire.Webhooks.Types,
-		"headers": map[string]string{
-			wire.HeaderEvent: "type of the event", wire.HeaderEventID: "id of the event: drop those seen before",
-			wire.HeaderTimestamp: "Unix seconds of this attempt: refuse what is older than 300", wire.HeaderSignature: "sha256= and the signature in hex",
-			wire.HeaderPrevious: "the same by the secret before, for a day after a change",
-		},
+		"eventTypes":   wire.Webhooks.Types,
+		"headers":      headers,
 		"retries":      []string{"5m", "30m", "2h", "8h", "24h", "37h"},
 		"verification": `HMAC-SHA-256 with the secret over the timestamp, "." and the raw body`,
 	}

@@ -74,4 +74,5 @@ type Error struct {
 	Message string `json:"message" doc:"Text for people"`
 	Field   string `json:"field,omitempty" doc:"Member that is not valid"`
 	Reason  string `json:"reason,omitempty" doc:"Why it is not"`
+	errorDetails
 }

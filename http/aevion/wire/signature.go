@@ -16,6 +16,12 @@ const MaxDrift = 300 * time.Second
 // SignatureCodes are those of the problems of VerifySignature.
 var SignatureCodes = []string{"signature_required", "signature_timestamp_drift", "signature_mismatch"}
 
+// SignatureHeaders are those that VerifySignature reads.
+var SignatureHeaders = []api.Parameter{
+	{Name: HeaderTimestamp, Doc: "For a key that must sign: Unix seconds, at most 300 from the node's time."},
+	{Name: HeaderSignature, Doc: "For a key that must sign: `sha256=` and the hexadecimal HMAC-SHA-256, under the key, of the timestamp, a dot and the raw body."},
+}
+
 // VerifySignature checks that a request is signed with its own API key. It takes the
 // same time for all wrong signatures.
 func VerifySignature(r *http.Request, body []byte, now time.Time) error {

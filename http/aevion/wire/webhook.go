@@ -10,7 +10,7 @@ import (
 )
 
 // Webhooks is how this surface writes and signs what it tells outside.
-var Webhooks = api.Webhooks{Types: eventTypes, Write: writeLetter, Sign: signLetter}
+var Webhooks = api.Webhooks{Types: eventTypes, Write: writeLetter, Sign: signLetter, Body: letter{}, Headers: letterHeaders}
 
 // eventTypes are what a subscription may name (contract, section 11).
 var eventTypes = []string{
@@ -42,6 +42,14 @@ const (
 	// HeaderPrevious is a signature by the secret before, for a day after a change.
 	HeaderPrevious = "X-Aevion-Signature-Previous"
 )
+
+var letterHeaders = []api.Parameter{
+	{Name: HeaderEvent, Doc: "type of the event"},
+	{Name: HeaderEventID, Doc: "id of the event: drop those seen before"},
+	{Name: HeaderTimestamp, Doc: "Unix seconds of this attempt: refuse what is older than 300"},
+	{Name: HeaderSignature, Doc: "sha256= and the signature in hex"},
+	{Name: HeaderPrevious, Doc: "the same by the secret before, for a day after a change"},
+}
 
 func signLetter(h http.Header, s api.Signing) {
 	timestamp := strconv.FormatInt(s.At.Unix(), 10)

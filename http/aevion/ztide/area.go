@@ -30,6 +30,7 @@ func New(s api.Services) api.Area {
 	routes := append(a.eventRoutes(), a.boardRoutes()...)
 	return api.Area{
 		Name: "ztide", Prefix: "/api/ztide", Tag: "Z-Tide", Codes: codes, Routes: routes,
+		Events:     describedEvents,
 		Rejections: fsm.Rejections{identity.ErrAuthRequired}, Tellers: map[string]api.Teller{"reputation.rank_changed": tellRank},
 	}
 }

@@ -30,3 +30,8 @@ func tellRank(v *store.View, e outbox.Event) []api.Message {
 	}
 	return []api.Message{{User: change.UserID, Type: kind, Data: change}}
 }
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{Name: "Rank", Summary: "A user has another rank", Data: rankChange{}, Types: []string{"rank.promoted", "rank.demoted"}},
+}

@@ -33,6 +33,7 @@ func New(s api.Services, keys *auth.Keys, rail *evm.Rail) api.Area {
 		return mode{settings.Mode.Of(v) == settings.Production, settings.Sandbox.Of(v), settings.PrivateTargets.Of(v)}
 	})}
 	made := wire.Area("customers", "Customers", a.createRoutes(), a.readRoutes(), a.settingRoutes(), a.hotRoutes(), a.accessRoutes(), a.walletRoutes())
+	made.Events = describedEvents
 	made.Tellers = map[string]api.Teller{hotwallet.ProblemEvent: tellProblem}
 	return made
 }

@@ -103,3 +103,8 @@ func (a *area) rotate(c *api.Call, in named) (out wire.Reply[rotated], err error
 	done, err := treasury.Rotate.Submit(c, a.Proposer, treasury.NewWallet{Customer: in.ID, For: name, Key: a.derive(in.ID, name)})
 	return wire.Agreed(done.Waiting, rotated{done.Customer.Custody.Hot}), err
 }
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{Name: "Problem", Summary: "A customer has a problem that needs attention", Data: problem{}, Types: []string{"customer.problem"}},
+}

@@ -29,6 +29,7 @@ func New(s api.Services, rail *evm.Rail) api.Area {
 		return time.Duration(settings.MyPayVerseWait.Of(v)) * time.Microsecond
 	})}
 	made := wire.Area("assetsTransaction", "Transactions", a.withdrawRoutes(), listRoutes())
+	made.Events = describedEvents
 	made.Tellers = map[string]api.Teller{hotwallet.TransactionEvent: tell}
 	return made
 }
@@ -36,4 +37,15 @@ func New(s api.Services, rail *evm.Rail) api.Area {
 func tell(v *store.View, e outbox.Event) []api.Message {
 	t := hotwallet.TransactionIn(v, &e)
 	return []api.Message{{Type: e.Text("type"), Data: wire.TransactionOf(treasury.CustomerOf(v, t).Show(t))}}
+}
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{
+		Name: "Transaction", Summary: "A deposit or a withdrawal has another status", Data: wire.Transaction{},
+		Types: []string{
+			"withdraw.waiting", "withdraw.completed", "withdraw.rejected", "withdraw.cancelled",
+			"deposit.pending", "deposit.completed", "deposit.cancelled",
+		},
+	},
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // Webhooks is how this surface writes and signs events (contract, section 8).
-var Webhooks = api.Webhooks{Write: writeEvent, Sign: signEvent, Types: []string{
+var Webhooks = api.Webhooks{Write: writeEvent, Sign: signEvent, Body: event{}, Headers: signatureHeaders, Types: []string{
 	"deposit.pending", "deposit.completed", "deposit.cancelled",
 	"withdraw.waiting", "withdraw.completed", "withdraw.rejected", "withdraw.cancelled", "customer.problem",
 }}
@@ -26,10 +26,15 @@ func writeEvent(l api.Letter) ([]byte, error) {
 	return binding.AppendJSON(nil, event{l.ID, l.Type, api.Time(l.At), l.Data})
 }
 
+var signatureHeaders = []api.Parameter{
+	{Name: "X-MyPayVerse-Signature", Doc: "`t=` and Unix seconds, then `,v1=` and the hexadecimal HMAC-SHA-256 of that time, a dot and the raw body."},
+	{Name: "X-MyPayVerse-Signature-Previous", Doc: "The same under the previous secret, while that is still valid."},
+}
+
 // signEvent signs with the newest secret, and in a header of its own with one that was replaced lately.
 func signEvent(h http.Header, s api.Signing) {
 	timestamp := strconv.FormatInt(s.At.Unix(), 10)
-	for i, header := range []string{"X-MyPayVerse-Signature", "X-MyPayVerse-Signature-Previous"}[:len(s.Secrets)] {
-		h.Set(header, "t="+timestamp+",v1="+api.MAC(s.Secrets[i], timestamp, s.Body))
+	for i, header := range signatureHeaders[:len(s.Secrets)] {
+		h.Set(header.Name, "t="+timestamp+",v1="+api.MAC(s.Secrets[i], timestamp, s.Body))
 	}
 }

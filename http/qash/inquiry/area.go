@@ -24,6 +24,7 @@ type area struct {
 func New(s api.Services) []api.Area {
 	a := &area{Services: s, origin: api.Settings(s, func(v *store.View) string { return originOf(s.Production, settings.QashHosts.Of(v)) })}
 	partner := wire.Area("qash-kyc", "/api/v1/partner", Tag, a.startRoutes())
+	partner.Events = describedEvents
 	partner.Tellers = map[string]api.Teller{kyc.Created.Event(): tell, kyc.Pending.Event(): tell, kyc.Verified.Event(): tell, kyc.Rejected.Event(): tell}
 	return []api.Area{
 		partner,

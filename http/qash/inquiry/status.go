@@ -48,3 +48,8 @@ func tell(_ *store.View, e outbox.Event) []api.Message {
 	then := statusOf(store.ID(e.Text("case")), kyc.Status(e.Text("status")), e.At)
 	return []api.Message{{User: e.Users[0], Type: "kyc.updated", Data: update{then, e.Users[0]}}}
 }
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{Name: "KYC", Summary: "An identity check has another status", Data: update{}, Types: []string{"kyc.updated"}},
+}

@@ -18,6 +18,13 @@ type area struct {
 func New(s api.Services, tokens *auth.Tokens) api.Area {
 	a := &area{s, tokens}
 	made := wire.Area("qash-partner", "/api/v1/partner", "Partner", a.userRoutes(), a.settlementRoutes(), a.statementRoutes(), a.webhookRoutes())
+	made.Events = describedEvents
 	made.Tellers = map[string]api.Teller{outbox.StatusEvent: a.tellStatus, payment.FundedEvent: a.tellFunding}
 	return made
+}
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{Name: "User", Summary: "A user has another status", Data: wire.UserView{}, Types: []string{"user.status_changed"}},
+	{Name: "Settlement", Summary: "A settlement balance was funded", Data: movement{}, Types: []string{"settlement.funded"}},
 }

@@ -22,6 +22,7 @@ import (
 func (a *area) statementRoutes() []api.Route {
 	return []api.Route{api.Get("/statement", a.statement, api.Spec{
 		Summary: "Movements of a settlement balance, oldest first", Auth: wire.Partner, Media: []string{"application/json", "text/csv"},
+		Sets:        []api.Parameter{api.NextCursor},
 		Description: "An answer has at most 5,000 movements. If there are more, nextCursor and the header Coffer-Next-Cursor lead on.",
 	})}
 }

@@ -26,6 +26,7 @@ func New(s api.Services) api.Area {
 		sandbox: api.Settings(s, func(v *store.View) bool { return settings.Sandbox.Of(v) }),
 	}
 	made := wire.Area("qash-user", "/api/v1/user", "User", a.accountRoutes(), a.moneyRoutes(), a.payoutRoutes(), a.historyRoutes(), a.exchangeRoutes())
+	made.Events = describedEvents
 	made.Tellers = map[string]api.Teller{
 		settlement.DepositEvent: a.tellTransaction, settlement.ReversalEvent: a.tellTransaction,
 		wallet.TransferredEvent: a.tellTransaction, exchange.TradedEvent: a.tellTransaction,
@@ -36,3 +37,11 @@ func New(s api.Services) api.Area {
 }
 
 func self(c *api.Call) store.ID { return store.ID(c.Actor().ID) }
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{
+		Name: "Transaction", Summary: "Money has moved, or a payout has changed", Data: wire.Transaction{},
+		Types: []string{"transaction.completed", "payout.completed", "payout.failed", "payout.updated"},
+	},
+}

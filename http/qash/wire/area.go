@@ -23,6 +23,9 @@ func Area(name, prefix, tag string, routes ...[]api.Route) api.Area {
 	for i := range a.Routes {
 		spec := &a.Routes[i].Spec
 		spec.Rate = Surface
+		if a.Routes[i].Writes() && slices.Contains(spec.Auth.Schemes(), operatorScheme) {
+			spec.Reads = append(spec.Reads, api.Parameter{Name: api.HeaderReason, Doc: "Why the operator does this, for the audit log."})
+		}
 		if spec.Auth.Missing() == codeNoKey {
 			spec.Scope = Scope
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 // Webhooks is how this surface writes and signs events (contract, section 7).
-var Webhooks = api.Webhooks{Write: writeEvent, Sign: signEvent, Types: []string{
+var Webhooks = api.Webhooks{Write: writeEvent, Sign: signEvent, Body: event{}, Headers: signatureHeaders, Types: []string{
 	"user.status_changed", "kyc.updated", "transaction.completed", "payout.completed", "payout.failed", "payout.updated", "settlement.funded",
 }}
 
@@ -25,11 +25,16 @@ func writeEvent(l api.Letter) ([]byte, error) {
 	return binding.AppendJSON(nil, event{l.ID, l.Type, api.Time(l.At), l.Data})
 }
 
+var signatureHeaders = []api.Parameter{
+	{Name: "X-Qash-Signature", Doc: "`t=` and Unix seconds, then `,v1=` and the hexadecimal HMAC-SHA-256 of that time, a dot and the raw body."},
+	{Name: "X-Qash-Signature-Previous", Doc: "The same under the previous secret, while that is still valid."},
+}
+
 // signEvent signs with the newest secret, and in a header of its own with one that was
 // replaced lately.
 func signEvent(h http.Header, s api.Signing) {
 	timestamp := strconv.FormatInt(s.At.Unix(), 10)
-	for i, header := range []string{"X-Qash-Signature", "X-Qash-Signature-Previous"}[:len(s.Secrets)] {
-		h.Set(header, "t="+timestamp+",v1="+api.MAC(s.Secrets[i], timestamp, s.Body))
+	for i, header := range signatureHeaders[:len(s.Secrets)] {
+		h.Set(header.Name, "t="+timestamp+",v1="+api.MAC(s.Secrets[i], timestamp, s.Body))
 	}
 }

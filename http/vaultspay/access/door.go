@@ -102,8 +102,12 @@ func (d *Door) Guard(surface *api.Surface) {
 	for i := range surface.Areas {
 		area := &surface.Areas[i]
 		area.Guard, area.Codec = d.checkTransport, api.Codec{Open: d.open}
+		area.Sets = answeredHeaders
 		for j, route := range area.Routes {
 			route.Spec.Rejections = slices.Concat(route.Spec.Rejections, refusals(route))
+			if !unguarded(route) {
+				route.Spec.Reads = slices.Concat(route.Spec.Reads, encryptionHeaders)
+			}
 			area.Routes[j] = route
 		}
 		for code, answer := range wire.Saying(words, api.Route{}).Spec.Words {

@@ -22,6 +22,16 @@ const (
 	headerEncryption = "X-Enable-Encryption"
 )
 
+var encryptionHeaders = []api.Parameter{
+	{Name: headerKey, Doc: "For an encrypted call: its session key, encrypted with the node's public key, in Base64."},
+	{Name: headerNonce, Doc: "For an encrypted call: 12 new random bytes in Base64."},
+}
+
+var answeredHeaders = []api.Parameter{
+	{Name: headerEncryption, Doc: "true if the body is encrypted, and otherwise false."},
+	{Name: headerNonce, Doc: "The nonce of an encrypted body, in Base64."},
+}
+
 var (
 	errNoTLS      = fsm.Reject(fsm.Forbidden, "https_required")
 	errNoHeader   = fsm.Reject(fsm.Invalid, "missing_header")

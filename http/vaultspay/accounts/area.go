@@ -26,6 +26,7 @@ var words = wire.Words{
 func New(s api.Services) []api.Area {
 	a := &area{s}
 	history := wire.Area("transactions", "/tme/api/v1", "Transactions", words, a.transactionRoutes(), settlementRoutes())
+	history.Events = describedEvents
 	history.Tellers = map[string]api.Teller{account.ReadyEvent: tellReady}
 	return []api.Area{wire.Area("accounts", "/be/api/v1", "Accounts", words, currencyRoutes(), a.accountRoutes(), a.ledgerRoutes()), history}
 }

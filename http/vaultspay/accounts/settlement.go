@@ -118,8 +118,15 @@ func cell[N uint64 | ledger.Amount](number N) string {
 	return fmt.Sprint(number)
 }
 
+type settlementReady struct {
+	Date string `json:"date"`
+}
+
 func tellReady(_ *store.View, e outbox.Event) []api.Message {
-	return []api.Message{{Type: account.ReadyEvent, Data: struct {
-		Date string `json:"date"`
-	}{e.Text("date")}}}
+	return []api.Message{{Type: account.ReadyEvent, Data: settlementReady{e.Text("date")}}}
+}
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{Name: "Settlement", Summary: "A day's settlement can be read", Data: settlementReady{}, Types: []string{account.ReadyEvent}},
 }

@@ -29,6 +29,7 @@ func New(s api.Services) []api.Area {
 	a := &area{s, api.Settings(s, func(v *store.View) []string { return settings.IssuerHosts.Of(v) })}
 	cards := wire.Area("cards", prefix, tag, words,
 		a.issueRoutes(), a.readRoutes(), a.plasticRoutes(), a.activationRoutes(), a.linkRoutes(), a.controlRoutes(), a.reportRoutes(), a.conversionRoutes())
+	cards.Events = describedEvents
 	cards.Tellers = map[string]api.Teller{issuing.StatusChanged: a.tellStatus, issuing.PINSet: tellPIN}
 	data := wire.Area("card-data", prefix, tag, words, a.revealRoutes())
 	data.NoKeys = true

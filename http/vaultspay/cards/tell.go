@@ -42,3 +42,14 @@ func tell(v *store.View, e outbox.Event, kind string, change *statusChange) []ap
 	card.Type = issuing.Type(e.Text("type")) // it may have been converted since
 	return []api.Message{{User: card.User, Type: kind, Data: cardEvent{change, carddata.BriefOf(&card)}}}
 }
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{
+		Name: "Card", Summary: "A card has another status or PIN", Data: cardEvent{},
+		Types: []string{
+			"card.status.pending", "card.status.issuance_in_progress", "card.status.pending_verification", "card.status.active",
+			"card.status.freeze", "card.status.block", "card.status.closed", "card.status.expired", "card.pin_set",
+		},
+	},
+}

@@ -38,6 +38,7 @@ func New(s api.Services) []api.Area {
 			Description: "LOST and WITHDRAWN take a credit back. CREDITED and WON need another credential than the one that has opened it.",
 		}),
 	})
+	made.Events = describedEvents
 	made.Tellers = map[string]api.Teller{clearing.DisputeEvent: a.tell}
 	return []api.Area{made}
 }
@@ -68,4 +69,9 @@ func (a *area) tell(v *store.View, e outbox.Event) []api.Message {
 	d, _ := clearing.DisputeOf(v, e.Tenant, uint64(number))
 	d.Status, d.UpdatedAt = clearing.DisputeStatus(e.Text("status")), e.At
 	return []api.Message{{User: d.User, Type: "dispute.status_changed", Data: news{disputeOf(d, a.Personal.In(v).Text(d.Description))}}}
+}
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{Name: "Dispute", Summary: "A dispute has another status", Data: news{}, Types: []string{"dispute.status_changed"}},
 }

@@ -38,6 +38,7 @@ func New(s api.Services) []api.Area {
 		}),
 		api.Post("/refunds", a.refund, api.Spec{Summary: "Post what a merchant gives back", Scope: wire.Network, Rejections: clearing.Refund.Rejects}),
 	})
+	made.Events = describedEvents
 	made.Tellers = map[string]api.Teller{
 		clearing.AuthorisedEvent: a.tell("authorised"), clearing.DeclinedEvent: a.tell("declined"), clearing.PostedEvent: a.tell("posted"),
 		clearing.ReversedEvent: a.tell("reversed"), clearing.RefundedEvent: a.tell("refunded"),

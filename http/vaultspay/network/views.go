@@ -12,6 +12,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/carddata"
+	"coffer/http/vaultspay/webhooks/decision"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )
@@ -122,4 +123,19 @@ func (a *area) tell(what string) api.Teller {
 		}
 		return []api.Message{{User: card.User, Type: "card.transaction." + what, Data: news{told, carddata.BriefOf(&card)}}}
 	}
+}
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{
+		Name: "CardTransaction", Summary: "A card payment has another status", Data: news{},
+		Types: []string{
+			"card.transaction.authorised", "card.transaction.declined", "card.transaction.posted", "card.transaction.reversed",
+			"card.transaction.refunded",
+		},
+	},
+	{
+		Name: "Decision", Summary: "The partner is asked to approve a card payment", Data: question{}, Reply: decision.Reply{},
+		Types: []string{outbox.DecisionRequest},
+	},
 }

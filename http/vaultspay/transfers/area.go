@@ -49,6 +49,7 @@ var words = wire.Words{
 func New(s api.Services) []api.Area {
 	a := &area{s}
 	sending := wire.Area("transfers", "/tc/api/v1", "Transfers", words, a.sendRoutes())
+	sending.Events = describedEvents
 	sending.Tellers = map[string]api.Teller{transfer.PerformedEvent: tellPerformed, transfer.UpdatedEvent: a.tellUpdated}
 	return []api.Area{
 		wire.Area("bank", "/be/api/v1", "Bank entries", words, a.entryRoutes()),
@@ -98,4 +99,10 @@ func (a *area) tellUpdated(v *store.View, e outbox.Event) []api.Message {
 		BankState: payee.ShowBankState(payment.BankStateOf(&e), a.Personal.In(v).Text),
 	}
 	return []api.Message{{User: e.Users[0], Type: payment.UpdatedEvent, Data: data}}
+}
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{Name: "Transfer", Summary: "A transfer was performed", Data: performed{}, Types: []string{"TRANSACTION_PERFORMED"}},
+	{Name: "Payout", Summary: "The bank has reported on a payout", Data: updated{}, Types: []string{payment.UpdatedEvent}},
 }

@@ -34,6 +34,7 @@ var words = wire.Words{
 func New(s api.Services) []api.Area {
 	a := &area{s}
 	records := wire.Area("kyc", "/us/api/v1", "KYC", words, a.personalRoutes(), a.addressRoutes(), a.documentRoutes(), a.reviewRoutes())
+	records.Events = describedEvents
 	records.Tellers = map[string]api.Teller{kyc.Reassessed: a.tell}
 	return []api.Area{wire.Area("users", "/as/api/v1", "Users", words, a.userRoutes()), records}
 }

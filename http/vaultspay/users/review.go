@@ -166,3 +166,8 @@ func (a *area) tell(v *store.View, e outbox.Event) []api.Message {
 	told.Status.Reason = wire.OrNull(a.Personal.In(v).Text(e.Text("reason")))
 	return []api.Message{{User: h.User, Type: "user.kyc.status_changed", Data: told}}
 }
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{Name: "KYC", Summary: "An identity check has another status", Data: statusChanged{}, Types: []string{"user.kyc.status_changed"}},
+}

@@ -32,10 +32,16 @@ var words = wire.Words{
 func New(s api.Services) []api.Area {
 	a := &area{s, api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
 	made := wire.Area("webhooks", "/v1/webhooks", "Webhooks", words, a.configureRoutes(), a.endpointRoutes(), a.eventRoutes())
+	made.Events = describedEvents
 	made.Tellers = map[string]api.Teller{outbox.EndpointAdded: tellPing}
 	return []api.Area{made}
 }
 
 func tellPing(*store.View, outbox.Event) []api.Message {
 	return []api.Message{{Type: letter.Ping, Data: api.Empty{}}}
+}
+
+// describedEvents are the webhooks of this package, for the OpenAPI document.
+var describedEvents = []api.Event{
+	{Name: "Ping", Summary: "An endpoint was added", Data: api.Empty{}, Types: []string{letter.Ping}},
 }

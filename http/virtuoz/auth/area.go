@@ -39,6 +39,7 @@ func New(s api.Services) ([]api.Area, []api.Scheme, error) {
 	a := &area{s, tokens, auth.NewDoor(s), api.Settings(s, func(v *store.View) []string { return settings.VirtuOZOrigins.Of(v) })}
 	secrets := wire.Area("auth", "Auth", codes, slices.Concat(a.accountRoutes(), a.loginRoutes(), a.logoutRoutes(), a.factorRoutes(), a.passwordRoutes())...)
 	secrets.NoKeys = true // a repeated guess has to count again
+	secrets.Sets = []api.Parameter{{Name: "Set-Cookie", Doc: "Sets vtz_access and vtz_refresh when tokens are issued, and clears them at a logout."}}
 	return []api.Area{secrets, wire.Area("sessions", "Auth", codes, a.sessionRoutes()...)}, a.schemes(), nil
 }
 

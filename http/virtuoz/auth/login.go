@@ -23,6 +23,7 @@ func (a *area) loginRoutes() []api.Route {
 			Summary:     "Exchange the refresh token for a new pair",
 			Description: "For 10 seconds the token before gets the same new one. Any older one ends the session.",
 			Auth:        api.Public, NoDryRun: true, Rejections: member.Refresh.Rejects.And(errNobody, identity.ErrForbidden),
+			Reads: []api.Parameter{{In: "cookie", Name: refreshCookie.name, Doc: "The refresh token of a browser. Over TLS the name begins with __Secure-."}},
 		}),
 	}
 }

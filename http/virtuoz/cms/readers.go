@@ -13,6 +13,7 @@ func (a area) readerRoutes() []api.Route {
 		return api.Spec{
 			Summary: summary, Auth: api.Public, Rejections: fsm.Rejections{content.ErrNoDocument}, Media: append([]string{"application/json"}, media...),
 			Description: "In the language of vtoz_locale or Accept-Language. A missing one falls back from tr-TR to tr to en.",
+			Sets:        []api.Parameter{{Name: "Content-Language", Doc: "The language of the text."}},
 		}
 	}
 	return []api.Route{

@@ -20,6 +20,7 @@ func New(s api.Services) []api.Area {
 	return []api.Area{wire.Area("events", "Events", api.Codes{errNoObject.Code: wire.NotFound},
 		api.Get("/notifications/stream", a.listen, api.Spec{
 			Summary: "Live notifications as server-sent events", Auth: wire.Session, Permission: rbac.HearEvents, Media: []string{"text/event-stream"},
+			Reads: []api.Parameter{api.LastEventID}, Streams: streamed(),
 			Description: "It begins with stream.ready. The header Last-Event-ID goes on behind an event, at any node; one that is no longer kept gives " +
 				"stream.reset: load your state again. An expired token will do while its session lives, and the stream ends with the session.",
 		}),

@@ -44,7 +44,7 @@ var (
 func Area(name, tag string, words api.Codes, routes ...api.Route) api.Area {
 	a := api.Area{
 		Name: Surface + "-" + name, Prefix: Prefix, Tag: tag, Routes: slices.Clone(routes),
-		Envelope: envelope{}, Codes: codes(), StrictFields: true, Parameters: []string{localeParameter},
+		Envelope: envelope{}, Codes: codes(), StrictFields: true, Parameters: []string{localeParameter}, Reads: localeSources,
 	}
 	maps.Copy(a.Codes, words)
 	for i := range a.Routes {

@@ -21,7 +21,7 @@ type fault struct {
 	Code      string         `json:"code" doc:"Stable"`
 	Message   string         `json:"message" doc:"For people, in the language of vtoz_locale or Accept-Language"`
 	RequestID string         `json:"request_id" doc:"Also in X-Request-Id"`
-	Details   map[string]any `json:"details" doc:"Text, numbers, flags and lists of text"`
+	Details   map[string]any `json:"details" doc:"Text, numbers, flags and lists of text. cause says more than the code, such as credit_recalled if money is withheld for a recall"`
 }
 
 // envelope leaves results as they are. Problems depend on the request: a refuser writes them.

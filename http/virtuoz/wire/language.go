@@ -9,12 +9,19 @@ import (
 	"strings"
 
 	"coffer/fsm/product/platform"
+
+	"coffer/http/api"
 )
 
 const (
 	localeParameter = "vtoz_locale"
 	maxLanguages    = 10
 )
+
+var localeSources = []api.Parameter{
+	{In: "query", Name: localeParameter, Doc: "The language of texts and refusals. It wins over Accept-Language."},
+	{Name: "Accept-Language", Doc: "The languages that the caller prefers for texts and refusals."},
+}
 
 // Locales lists the languages that a request asks for, the dearest first.
 func Locales(r *http.Request) (locales []string) {

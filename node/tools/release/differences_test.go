@@ -55,10 +55,11 @@ var keyWithSpaces = difference{"`Idempotency-Key` from " + regexp.QuoteMeta("`^[
 
 // apiDifferences are by release. The document for partners has the paths of QPayNet without their prefix.
 var apiDifferences = map[string][]difference{
-	"a5479d73": {wideNumbers},
-	"38a5aa41": {wideNumbers},
+	"a5479d73": {wideNumbers, typedEvents},
+	"38a5aa41": {wideNumbers, typedEvents},
 	"55a99afe": {
 		wideNumbers,
+		typedEvents,
 		{"/import: response-property-max-length-increased: the `options`", "the answer repeats the request, which may now be longer"},
 	},
 	"b52b99c": {
@@ -81,4 +82,9 @@ var apiDifferences = map[string][]difference{
 var wideNumbers = difference{
 	"request-property-type-changed: the `(matchRatio|amount|fromAmount|autoLimit|daily(User)?Limit|(sweepM|m)inimum|.*(latitude|longitude))` .* from `none` to `double`",
 	"only the document has changed: it gave these numbers no width",
+}
+
+var typedEvents = difference{
+	"^GET /ledger/v1/events: response-property-any-of-added: .*data`",
+	"only the document has changed: it allowed any object as the data of an event",
 }

@@ -117,8 +117,8 @@ export type QchaingovBallotView = {
   createdAt: string;
   ranking: Array<string>;
   reason: null | string;
-  voteId: string | null;
-  voterUserId: string | null;
+  voteId: string;
+  voterUserId: null | string;
 };
 
 export type QchaingovCategoryCount = {
@@ -134,7 +134,7 @@ export type QchaingovDecisionView = {
   eligibleVoters: number;
   ledgerEntryId: null | string;
   ok: boolean;
-  outcome: null | "passed" | "rejected" | "tie" | "no_quorum" | "withdrawn";
+  outcome: "passed" | "rejected" | "tie" | "no_quorum" | "withdrawn";
   passed: boolean;
   proposal: QchaingovWholeProposal;
   quorumMet: boolean;
@@ -181,7 +181,7 @@ export type QchaingovProposalResponse = {
   /** What closing has answered */
   result: null | QchaingovDecisionView;
   tally: Array<QchaingovOptionView>;
-  tallyNow: Record<string, unknown>;
+  tallyNow: Record<string, number>;
 };
 
 export type QchaingovProposalView = {
@@ -237,7 +237,7 @@ export type QchaingovProposeResponse = {
 export type QchaingovRoundView = {
   /** Option that goes out after this round */
   eliminated: null | string;
-  tally: Record<string, unknown>;
+  tally: Record<string, number>;
 };
 
 export type QchaingovStatsResponse = {
@@ -275,7 +275,7 @@ export type QchaingovVoteResponse = {
   passing: boolean;
   quorumMet: boolean;
   /** Votes by option; first choices of a ranked one, sums of shares of a weighted one */
-  tallyNow: Record<string, unknown>;
+  tallyNow: Record<string, number>;
   voteId: string;
 };
 
@@ -650,7 +650,7 @@ export type QmaskcardStatsResponse = {
   mean_risk_score: number;
   service: string;
   /** Minor units by currency, less refunds */
-  spend: Record<string, unknown>;
+  spend: Record<string, number>;
   total_masks: number;
 };
 
@@ -885,7 +885,7 @@ export type QpaynetStatsResponse = {
 export type QpaynetTransactionView = {
   amountCents?: null | number;
   amountKzt?: null | number;
-  counterpartyWalletId: string | null;
+  counterpartyWalletId: null | string;
   createdAt: string;
   currency: string;
   direction: string;
@@ -901,7 +901,7 @@ export type QpaynetTransactionView = {
   refTxId: null | string;
   status: string;
   type: string;
-  walletId: string | null;
+  walletId: string;
 };
 
 export type QpaynetTransferRequest = {

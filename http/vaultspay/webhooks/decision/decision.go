@@ -89,11 +89,14 @@ func (t target) request(ctx context.Context, now store.Time, data any) (*http.Re
 	return letter.Webhooks.Request(ctx, t.url, api.Signing{ID: l.ID, Type: l.Type, At: t.signedAt, Secrets: t.secrets, Body: body})
 }
 
+// Reply is the body with which a partner answers.
+type Reply struct {
+	Approved *bool `json:"approved" nullable:"false"`
+	Reason   any   `json:"reason,omitempty" holds:"string"` // a refusal counts whatever it gives as its reason
+}
+
 func read(body io.Reader) Verdict {
-	var said struct {
-		Approved *bool `json:"approved"`
-		Reason   any   `json:"reason"` // a refusal counts whatever it gives as its reason
-	}
+	var said Reply
 	if json.UnmarshalRead(io.LimitReader(body, maxAnswerBytes), &said) != nil || said.Approved == nil {
 		return Verdict{}
 	}

@@ -17,7 +17,7 @@ import (
 const Ping = "ping"
 
 // Webhooks are those of the surface.
-var Webhooks = api.Webhooks{Write: write, Sign: sign, ID: ulid, Types: []string{
+var Webhooks = api.Webhooks{Write: write, Sign: sign, ID: ulid, Body: Head{}, Headers: headers, Types: []string{
 	"card.status.pending", "card.status.issuance_in_progress", "card.status.pending_verification", "card.status.active",
 	"card.status.freeze", "card.status.block", "card.status.closed", "card.status.expired", "card.pin_set",
 	"card.transaction.authorised", "card.transaction.declined", "card.transaction.posted", "card.transaction.reversed", "card.transaction.refunded",
@@ -46,6 +46,12 @@ func write(l api.Letter) ([]byte, error) {
 		Head
 		Members api.JSON `json:",embed"`
 	}{HeadOf(l.ID, l.Type, l.At), members})
+}
+
+var headers = []api.Parameter{
+	{Name: "VaultsPay-Event-Id", Doc: "The id of the event. Drop an event that you have seen before."},
+	{Name: "VaultsPay-Event", Doc: "The type of the event."},
+	{Name: "VaultsPay-Signature", Doc: "`t=` and Unix seconds, then for each valid secret `,v1=` and the hexadecimal HMAC-SHA-256 of that time, a dot and the raw body."},
 }
 
 func sign(h http.Header, s api.Signing) {
