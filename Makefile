@@ -51,6 +51,8 @@ golangci: ## Run golangci-lint on the Go files added after the release b52b99c.
 	GOGC=400 GOMEMLIMIT=3GiB .ci/golangci
 lint-python: ## Run ruff and mypy on the client for Python, after .ci/install python.
 	.ci/clients lint-python
+lint-openapi: ## Run Redocly on the OpenAPI documents, after .ci/install redocly.
+	.ci/clients lint-openapi
 compiled-client: typescript ## Compile the clients for TypeScript. Commit the result.
 	.ci/clients compile-typescript
 flags: ## Print the GOFLAGS with which your own go commands reuse what make has compiled.
