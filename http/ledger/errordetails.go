@@ -5,7 +5,7 @@ type errorDetails struct {
 	Reason            string   `json:"reason,omitzero" doc:"What is wrong with the field"`
 	Cause             string   `json:"cause,omitzero" doc:"credit_recalled if funds are short because money is withheld for a recall"`
 	Allowed           []string `json:"allowed,omitzero" doc:"The values or parameters that would be accepted"`
-	Required          any      `json:"required,omitzero" holds:"string integer" doc:"The scope that the key lacks, or the amount that is needed"`
+	Required          any      `json:"required,omitzero" either:"string integer" doc:"The scope that the key lacks, or the amount that is needed"`
 	Granted           string   `json:"granted,omitzero" doc:"The scopes of the key, with spaces between them"`
 	CurrentStatus     string   `json:"currentStatus,omitzero" doc:"The status that forbids the change"`
 	Max               int64    `json:"max,omitzero" doc:"The limit that is reached"`

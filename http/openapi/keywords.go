@@ -13,8 +13,9 @@ const idPattern = "^([a-z]{2,5}_[0-9a-f]{8,64}|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3
 
 var wideFormats = map[jsonschema.SimpleType]string{jsonschema.Integer: "int64", jsonschema.Number: "double"}
 
-// keywords writes the tags doc, holds, values, validate and clamp of a member as keywords of
+// keywords writes the tags doc, holds, either, values, validate and clamp of a member as keywords of
 // its schema. The tag holds lists JSON types, of which array means one of strings.
+// The tag either lists them as alternatives, for ogen, which refuses a list of types.
 // The tag values says whether the members of a raw object are of the type integer or number.
 func keywords(p jsonschema.InterceptPropParams) error {
 	if !p.Processed {
@@ -32,10 +33,12 @@ func keywords(p jsonschema.InterceptPropParams) error {
 		p.PropertySchema.WithDescription(doc)
 	}
 	for kind := range strings.FieldsSeq(p.Field.Tag.Get("holds")) { // of raw JSON that the handler reads itself
-		p.PropertySchema.AddType(jsonschema.SimpleType(kind))
-		if kind == "array" {
-			p.PropertySchema.ItemsEns().WithSchemaOrBool(jsonschema.String.ToSchemaOrBool())
-		}
+		allowType(p.PropertySchema, kind)
+	}
+	for kind := range strings.FieldsSeq(p.Field.Tag.Get("either")) {
+		var alternative jsonschema.Schema
+		allowType(&alternative, kind)
+		p.PropertySchema.AnyOf = append(p.PropertySchema.AnyOf, alternative.ToSchemaOrBool())
 	}
 	if kind := jsonschema.SimpleType(p.Field.Tag.Get("values")); kind != "" {
 		p.PropertySchema.WithAdditionalProperties(new(jsonschema.Schema).WithType(kind.Type()).WithFormat(wideFormats[kind]).ToSchemaOrBool())
@@ -72,6 +75,13 @@ func keywords(p jsonschema.InterceptPropParams) error {
 		schema.WithFormat("double") // Generators may otherwise choose 32 bits, which round amounts.
 	}
 	return nil
+}
+
+func allowType(schema *jsonschema.Schema, kind string) {
+	schema.AddType(jsonschema.SimpleType(kind))
+	if kind == "array" {
+		schema.ItemsEns().WithSchemaOrBool(jsonschema.String.ToSchemaOrBool())
+	}
 }
 
 // clamp describes a number that is brought into its range, never refused.

@@ -60,7 +60,7 @@ const allEvents = "*"
 
 // eventChoice is a list of types, or "*".
 type eventChoice struct {
-	Events jsontext.Value `json:"events,omitzero" null:"strict" holds:"array string" doc:"List of event types, or * for all"`
+	Events jsontext.Value `json:"events,omitzero" null:"strict" either:"array string" doc:"List of event types, or * for all"`
 
 	types []string // empty for all
 }
@@ -107,7 +107,7 @@ func (r *subscribeRequest) Check() *api.Violation { return checkTarget(r.URL) }
 type subscriptionView struct {
 	ID     store.ID       `json:"id"`
 	URL    string         `json:"url"`
-	Events jsontext.Value `json:"events" holds:"array string" doc:"List of event types, or *"`
+	Events jsontext.Value `json:"events" either:"array string" doc:"List of event types, or *"`
 	Secret string         `json:"secret,omitzero" doc:"Only once, when it is created"`
 	Active bool           `json:"active"`
 

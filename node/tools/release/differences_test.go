@@ -55,17 +55,19 @@ var keyWithSpaces = difference{"`Idempotency-Key` from " + regexp.QuoteMeta("`^[
 
 // apiDifferences are by release. The document for partners has the paths of QPayNet without their prefix.
 var apiDifferences = map[string][]difference{
-	"a5479d73": {wideNumbers, typedEvents},
-	"38a5aa41": {wideNumbers, typedEvents},
+	"a5479d73": {wideNumbers, typedEvents, listOrText},
+	"38a5aa41": {wideNumbers, typedEvents, listOrText},
 	"55a99afe": {
 		wideNumbers,
 		typedEvents,
+		listOrText,
 		{"/import: response-property-max-length-increased: the `options`", "the answer repeats the request, which may now be longer"},
 	},
 	"b52b99c": {
 		keyWithSpaces,
-		{"request-property-type-changed: the `(matchRatio|events|amount|fromAmount|autoLimit|daily(User)?Limit|hotwallet\\w+|(sweepM|m)inimum|.*(latitude|longitude))` .* from `any` to",
+		{"request-property-type-changed: the `(matchRatio|amount|fromAmount|autoLimit|daily(User)?Limit|hotwallet\\w+|(sweepM|m)inimum|.*(latitude|longitude))` .* from `any` to",
 			"only the document has changed: it gave these members no type"},
+		{"/webhook-subs\\S*: (response-property-any-of-added|request-property-(became-not-nullable|type-changed)): .*events`", "only the document has changed: it gave this member no type"},
 	},
 	"8e3049b": {
 		keyWithSpaces,
@@ -87,4 +89,9 @@ var wideNumbers = difference{
 var typedEvents = difference{
 	"^GET /ledger/v1/events: response-property-any-of-added: .*data`",
 	"only the document has changed: it allowed any object as the data of an event",
+}
+
+var listOrText = difference{
+	"/webhook-subs\\S*: response-property-list-of-types-widened: .*events` .* `string`",
+	"only the document has changed: it writes the same two types as alternatives",
 }
