@@ -31,6 +31,7 @@ func (a *area) testPart() api.Area {
 		payment.ErrPaused.Code:     {Message: "After a restore, payouts wait for coffer payment resume."},
 	}
 	maps.Copy(tests.Codes, codes)
+	tests.Codes[book.ErrNoBank.Code] = api.Answer{Message: "The ledger has no bank account. POST /test/bank gives it one."}
 	return tests
 }
 
@@ -100,7 +101,7 @@ func (a *area) testClock(c *api.Call, _ struct{}) (clockView, error) {
 }
 
 type advanceRequest struct {
-	Seconds int64                  `json:"seconds,omitempty" validate:"min=0,max=2000000000"`
+	Seconds int64                  `json:"seconds,omitempty" validate:"omitempty,min=1,max=2000000000"`
 	To      api.Optional[api.Time] `json:"to,omitzero" doc:"An instant in the node's future, in place of seconds"`
 }
 

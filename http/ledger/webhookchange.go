@@ -114,32 +114,43 @@ func (a *area) rotateSecret(c *api.Call, in secretRotation) (webhookView, error)
 
 type resendRequest struct {
 	webhookID
-	From    string `json:"from" null:"strict" validate:"max=200" doc:"The id of the first event to send. It may be older than the webhook"`
-	Through string `json:"through" null:"strict" validate:"max=200" doc:"The id of the last event to send. Without it, all later ones are sent"`
+	From    *string `json:"from" null:"strict" validate:"omitempty,max=200" doc:"The id of the first event to send. It may be older than the webhook"`
+	Through *string `json:"through" null:"strict" validate:"omitempty,max=200" doc:"The id of the last event to send. Without it, all later ones are sent"`
 
 	from, through store.Time
 }
 
 // Check finds the times of the two events.
 func (r *resendRequest) Check() (violation *api.Violation) {
-	r.from, violation = parseEventID("from", r.From)
+	r.from, violation = parseBound("from", r.From)
 	if violation != nil {
 		return violation
 	}
-	r.through, violation = parseEventID("through", r.Through)
-	if violation == nil && r.Through != "" && (r.From == "" || r.through < r.from) {
+	r.through, violation = parseBound("through", r.Through)
+	if violation == nil && r.Through != nil && (r.From == nil || r.through < r.from) {
 		return &api.Violation{Field: "through", Reason: "needs a from that is no later"}
 	}
 	return violation
 }
 
+// parseBound refuses an empty id, which an unset variable would give, because no bound means all events.
+func parseBound(field string, id *string) (store.Time, *api.Violation) {
+	switch {
+	case id == nil:
+		return 0, nil
+	case *id == "":
+		return 0, &api.Violation{Field: field, Reason: "must be the id of an event, or left out"}
+	}
+	return parseEventID(field, *id)
+}
+
 // span returns nil for a request that names no event.
 func (r *resendRequest) span(v *store.View) *webhook.Span {
-	if r.From == "" {
+	if r.From == nil {
 		return nil
 	}
 	span := webhook.Span{After: book.PositionAt(v, max(0, r.from-1)), Until: book.End}
-	if r.Through != "" {
+	if r.Through != nil {
 		span.Until = book.PositionAt(v, r.through)
 	}
 	return &span

@@ -178,9 +178,9 @@ func TestARoundThatFailsWhileTheWebhookIsChangedIsRetriedAtOnce(t *testing.T) {
 	h.Equal(h.taken, map[store.ID]int{paid: 1})
 }
 
-func TestALongRunOfRefusedEventsIsNoOutageIfTheNewestIsTaken(t *testing.T) {
+func TestALongRunOfRefusedEventsIsNoOutage(t *testing.T) {
 	h := newHooked(t, "transaction.created")
-	h.payMany(3 * laneLength)
+	h.payMany(4 * laneLength)
 	f := feeding{Courier: h.courier, lead: bankLead{b: h.Bank}, slots: make(chan struct{}, 1)}
 	var state laneState
 	nextPause := func() time.Duration {
@@ -189,6 +189,8 @@ func TestALongRunOfRefusedEventsIsNoOutageIfTheNewestIsTaken(t *testing.T) {
 		return wait
 	}
 	h.respond = always(http.StatusInternalServerError)
+	h.Equal(nextPause(), time.Duration(0))
+	h.respond = always(http.StatusServiceUnavailable)
 	h.Equal(nextPause() >= minOutagePause, true)
 
 	welcome := h.pay()
@@ -197,7 +199,7 @@ func TestALongRunOfRefusedEventsIsNoOutageIfTheNewestIsTaken(t *testing.T) {
 		if id == welcome {
 			return http.StatusOK
 		}
-		return http.StatusInternalServerError
+		return http.StatusServiceUnavailable
 	}
 	h.Equal([]time.Duration{nextPause(), nextPause()}, []time.Duration{0, 0})
 	h.Equal(h.taken, map[store.ID]int{welcome: 1})

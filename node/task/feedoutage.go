@@ -2,10 +2,12 @@ package task
 
 import (
 	"context"
+	"net/http"
 	"slices"
 	"time"
 
 	"coffer/fsm"
+	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/ledger/webhook"
 	"coffer/store"
@@ -25,7 +27,8 @@ type outage struct {
 	probed store.Time
 }
 
-// pauseAfter returns no pause for a few failures, because they may be due to their events alone.
+// pauseAfter returns no pause for a few failures, because they may be due to their events alone. So may many refusals of
+// new events, which therefore get the shortest pause, and only while postings need the processor.
 func (o *outage) pauseAfter(ctx context.Context, lead Lead, r *round) time.Duration {
 	isCutShort := slices.ContainsFunc(r.items, func(item roundItem) bool { return item.unsent })
 	if r.ended > 0 || r.failed < laneWorkers && !isCutShort {
@@ -34,17 +37,37 @@ func (o *outage) pauseAfter(ctx context.Context, lead Lead, r *round) time.Durat
 	}
 	reached := r.items[len(r.items)-1].span.Until.At
 	hasRefusedNewEvents := !isCutShort && reached > r.progress.Position.At
+	mayBeUp := hasRefusedNewEvents && !r.isUnavailable
+	if mayBeUp && !r.competesWithPostings(ctx, lead) {
+		return 0
+	}
 	if hasRefusedNewEvents && o.probed <= reached {
 		o.probed = r.probe(ctx, lead, reached)
 	}
 	if hasRefusedNewEvents && o.probed > reached {
 		return 0
 	}
-	if o.since.IsZero() || o.takenAt != r.progress.TakenAt {
+	if mayBeUp || o.since.IsZero() || o.takenAt != r.progress.TakenAt {
 		o.since = time.Now()
 		o.takenAt = r.progress.TakenAt
 	}
 	return min(max(time.Since(o.since)/10, minOutagePause), maxOutagePause)
+}
+
+// competesWithPostings reports whether the chain has grown by more than a trickle during the round.
+func (r *round) competesWithPostings(ctx context.Context, lead Lead) bool {
+	const trickle = 3
+	var size uint64
+	err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
+		size = ledger.Size(v)
+		return nil
+	})
+	return err != nil || size > r.chainSize+trickle
+}
+
+// saysUnavailable reports whether a status is about the receiver, and not about the event.
+func saysUnavailable(status int64) bool {
+	return status == http.StatusTooManyRequests || status >= http.StatusBadGateway && status <= http.StatusGatewayTimeout
 }
 
 // probe sends the newest wanted event, if that lies after a time, and returns its time if the receiver takes it.

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 
+	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/outbox"
@@ -24,16 +25,18 @@ const (
 // round is the events that one lane of a ledger's webhook sends together.
 type round struct {
 	*Courier
-	lane     lane
-	progress webhook.Progress // when the round began
-	people   *personal.Reader
-	items    []roundItem
-	itemOf   []int // the index of each parcel's item
-	examined int
-	bytes    int
+	lane      lane
+	progress  webhook.Progress // when the round began
+	chainSize uint64           // likewise
+	people    *personal.Reader
+	items     []roundItem
+	itemOf    []int // the index of each parcel's item
+	examined  int
+	bytes     int
 
 	ended, failed int // how many events need no further attempt, and how many do
 	isSlow        bool
+	isUnavailable bool // the receiver has not responded, or has said that it is down
 }
 
 // roundItem is one event, together with the unwanted events around it. The items of a pass leave no gap.
@@ -64,6 +67,7 @@ func (r *round) load(v *store.View, name feedLane, now store.Time) error {
 	s, _ := outbox.GetSubscription(v, p.Endpoint)
 	r.lane = lane{subscription: s, surface: surface, url: key.Text(s.URL), secrets: s.Secrets(now, key.Text)}
 	r.progress = p
+	r.chainSize = ledger.Size(v)
 	r.people = r.Personal.In(v)
 	if !name.retries {
 		r.loadPass(v, p.Feed(), webhook.Span{After: p.Position, Until: book.End})
@@ -173,6 +177,7 @@ func (r *round) send(ctx context.Context, lead Lead) webhook.Report {
 		item.unsent = attempt.unsent
 		item.failure = attempt.Error
 		r.isSlow = r.isSlow || attempt.slow
+		r.isUnavailable = r.isUnavailable || attempt.Silent || saysUnavailable(attempt.Answer)
 		item.isGone = attempt.Answer == http.StatusGone
 	}
 	return r.report()
