@@ -39,16 +39,17 @@ type restoreView struct {
 }
 
 // EventBody returns the JSON of an event, which is the same in the list of events and in a webhook.
-func EventBody(v *store.View, e *book.Event, people *personal.Reader) ([]byte, error) {
-	return binding.AppendJSON(nil, showEvent(v, e, people))
+// The feed is what the reader may see.
+func EventBody(v *store.View, feed book.Feed, e *book.Event, people *personal.Reader) ([]byte, error) {
+	return binding.AppendJSON(nil, showEvent(v, feed, e, people))
 }
 
-func showEvent(v *store.View, e *book.Event, people *personal.Reader) eventView {
+func showEvent(v *store.View, feed book.Feed, e *book.Event, people *personal.Reader) eventView {
 	open := textsOf(people)
 	view := eventView{ID: book.EventID(e.At), Type: book.EventNames[e.Type], CreatedAt: api.Time(e.At)}
 	switch e.Type {
 	case book.LedgerRestored:
-		view.Data = restoreView{e.Ledger, book.EventID(book.LastBefore(v, e.Ledger, book.Position{At: e.At - 1, Height: e.Height}))}
+		view.Data = restoreView{e.Ledger, book.EventID(feed.LastBefore(v, book.Position{At: e.At - 1, Height: e.Height}))}
 	case book.TransactionCreated, book.TransactionUpdated, book.TransactionErased:
 		t := e.Transaction(v)
 		view.Data = showTransaction(&t, open(t.Texts))
@@ -129,7 +130,7 @@ func checkEventTypes(types []string) *api.Violation {
 }
 
 // checkEventExists refuses the time of an event that the ledger does not have, and names the last event before it. Zero is the beginning.
-func checkEventExists(v *store.View, l book.Ledger, at store.Time) error {
+func checkEventExists(c *api.Call, v *store.View, l book.Ledger, at store.Time) error {
 	if at == 0 {
 		return nil
 	}
@@ -139,7 +140,8 @@ func checkEventExists(v *store.View, l book.Ledger, at store.Time) error {
 	if l.BuiltIn() {
 		return book.ErrDiverged
 	}
-	last := book.EventID(book.LastBefore(v, l.Name, book.PositionAt(v, at)))
+	visible := book.Feed{Ledger: l, WithScreening: hasScreeningScope(c, v)}
+	last := book.EventID(visible.LastBefore(v, book.PositionAt(v, at)))
 	return book.ErrDiverged.With(fsm.Text("lastEventId", string(last)))
 }
 
@@ -151,7 +153,7 @@ type eventList struct {
 func (a *area) events(c *api.Call, in eventsRequest) (out eventList, err error) {
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
 		if settings.EventIDsExist.On(v) {
-			if err := checkEventExists(v, l, in.at); err != nil {
+			if err := checkEventExists(c, v, l, in.at); err != nil {
 				return err
 			}
 		}
@@ -166,7 +168,7 @@ func (a *area) events(c *api.Call, in eventsRequest) (out eventList, err error) 
 			if isErased || !in.wants(&e) {
 				return eventView{}, false
 			}
-			return showEvent(v, &e, people), true
+			return showEvent(v, feed, &e, people), true
 		})
 		return nil
 	})
@@ -178,10 +180,11 @@ func (a *area) events(c *api.Call, in eventsRequest) (out eventList, err error) 
 func (a *area) webhookMessages(v *store.View, published outbox.Event) []api.Message {
 	at, _ := published.Number("at")
 	l, _ := book.Find(v, published.Tenant)
-	e, ok := book.Feed{Ledger: l, WithScreening: true}.At(v, store.Time(at))
+	feed := book.Feed{Ledger: l, WithScreening: true}
+	e, ok := feed.At(v, store.Time(at))
 	if !ok {
 		return nil
 	}
-	view := showEvent(v, &e, a.Personal.In(v))
+	view := showEvent(v, feed, &e, a.Personal.In(v))
 	return []api.Message{{ID: view.ID, Type: view.Type, Data: view}}
 }

@@ -163,7 +163,7 @@ func (a *area) resendEvents(c *api.Call, in resendRequest) (api.Empty, error) {
 			return err
 		}
 		for _, at := range [...]store.Time{in.from, in.through} {
-			if err := checkEventExists(v, l, at); err != nil {
+			if err := checkEventExists(c, v, l, at); err != nil {
 				return err
 			}
 		}

@@ -16,8 +16,8 @@ type Courier struct {
 	Surfaces func() []*api.Surface // those that are on
 	Personal *personal.Keys
 	Client   *http.Client // which checks where letters go
-	// EventBody returns the JSON of a ledger's event.
-	EventBody func(v *store.View, e *book.Event, people *personal.Reader) ([]byte, error)
+	// EventBody returns the JSON of a ledger's event, for a reader of the feed.
+	EventBody func(v *store.View, feed book.Feed, e *book.Event, people *personal.Reader) ([]byte, error)
 	// Alert tells the operator of what needs a person.
 	Alert func(text string, about ...any)
 	// Attempted hears of each attempt.

@@ -42,7 +42,7 @@ func newHooked(t *testing.T, types ...string) *hooked {
 	surface.Webhooks.Sign = func(header http.Header, s api.Signing) { header.Set("Webhook-Id", string(s.ID)) }
 	c.Client = &http.Client{Transport: h}
 	c.Attempted = func(Sent) {}
-	c.EventBody = func(*store.View, *book.Event, *personal.Reader) ([]byte, error) { return []byte("{}"), nil }
+	c.EventBody = func(*store.View, book.Feed, *book.Event, *personal.Reader) ([]byte, error) { return []byte("{}"), nil }
 	b.CreateLedger("shop")
 	b.OpenAccounts(ledger.Liability, "EUR", book.Unlimited, "ann", "bob")
 	h.endpoint = fsmtest.Must(b.Machine, outbox.AddEndpoint, outbox.Endpoint{Surface: book.Platform, Events: types})

@@ -73,19 +73,19 @@ func saysUnavailable(status int64) bool {
 // probe sends the newest wanted event, if that lies after a time, and returns its time if the receiver takes it.
 // Nothing is recorded, so the event comes again in its turn.
 func (r *round) probe(ctx context.Context, lead Lead, after store.Time) store.Time {
-	one := &round{Courier: r.Courier, lane: r.lane}
+	one := &round{Courier: r.Courier, lane: r.lane, visible: r.visible}
 	one.lane.parcels = nil
 	var at store.Time
 	err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
 		one.people = r.Personal.In(v)
 		until := book.PositionAt(v, v.Applied().Time)
 		for !one.isFull() && len(one.lane.parcels) == 0 {
-			at = book.LastBefore(v, r.progress.Ledger, until)
+			at = r.visible.LastBefore(v, until)
 			if at <= after {
 				break
 			}
 			span := webhook.Span{After: book.PositionAt(v, at-1), Until: until}
-			one.loadPass(v, r.progress.Feed(), span)
+			one.loadPass(v, r.visible, span)
 			until = span.After
 		}
 		return nil

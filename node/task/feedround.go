@@ -28,6 +28,7 @@ type round struct {
 	lane      lane
 	progress  webhook.Progress // when the round began
 	chainSize uint64           // likewise
+	visible   book.Feed        // without the events of screening, unless the webhook hears of them
 	people    *personal.Reader
 	items     []roundItem
 	itemOf    []int // the index of each parcel's item
@@ -68,6 +69,8 @@ func (r *round) load(v *store.View, name feedLane, now store.Time) error {
 	r.lane = lane{subscription: s, surface: surface, url: key.Text(s.URL), secrets: s.Secrets(now, key.Text)}
 	r.progress = p
 	r.chainSize = ledger.Size(v)
+	r.visible = p.Feed()
+	r.visible.WithScreening = webhook.Wants(&s, book.PartyUpdated) || webhook.Wants(&s, book.ScreeningUpdated)
 	r.people = r.Personal.In(v)
 	if !name.retries {
 		r.loadPass(v, p.Feed(), webhook.Span{After: p.Position, Until: book.End})
@@ -164,7 +167,7 @@ func (r *round) bodyOf(v *store.View, e *book.Event) (body []byte, err error) {
 			err = fmt.Errorf("%v", fault)
 		}
 	}()
-	return r.EventBody(v, e, r.people)
+	return r.EventBody(v, r.visible, e, r.people)
 }
 
 // send makes the attempts, and returns their report.

@@ -107,13 +107,20 @@ func (f Feed) HasAfter(r store.Reader, p Position) bool {
 }
 
 // LastBefore returns the time of the last event before a position, or zero without one.
-// It leaves out the events of screening, and is not for a built-in ledger.
-func LastBefore(r store.Reader, name string, p Position) (at store.Time) {
-	for _, e := range events.ScanIn(store.Descending, r, store.Text(name), store.CursorBefore(p.At+1)) {
+// It is not for a built-in ledger.
+func (f Feed) LastBefore(r store.Reader, p Position) (at store.Time) {
+	name := store.Text(f.Ledger.Name)
+	for _, e := range events.ScanIn(store.Descending, r, name, store.CursorBefore(p.At+1)) {
 		at = e.At
 		break
 	}
-	for _, marked := range pages.ScanIn(store.Descending, r, store.Text(name), store.CursorBefore(store.Uint64(p.Height/pageHeights+1))) {
+	if f.WithScreening {
+		for _, e := range screeningEvents.ScanIn(store.Descending, r, name, store.CursorBefore(p.At+1)) {
+			at = max(at, e.At)
+			break
+		}
+	}
+	for _, marked := range pages.ScanIn(store.Descending, r, name, store.CursorBefore(store.Uint64(p.Height/pageHeights+1))) {
 		first := marked.Number * pageHeights
 		for height := min(p.Height, first+pageHeights-1); height >= max(first, 1); height-- {
 			if marked.has(height) {

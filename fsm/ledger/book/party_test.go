@@ -174,6 +174,19 @@ func TestEventsOfScreeningStandApart(t *testing.T) {
 	})
 }
 
+func TestTheLastEventIsTheLastThatItsReaderSees(t *testing.T) {
+	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
+	s.Stop(s.party("ann", "Ann", "ann").Ref())
+	s.Read(func(v *store.View) {
+		l, _ := book.Find(v, "shop")
+		all := slices.Collect(allEventsAfter(v, l, s.paid.At))
+		hold, stop := all[0].At, all[1].At
+		s.Equal(book.Feed{Ledger: l, WithScreening: true}.LastBefore(v, book.PositionAt(v, stop)), stop)
+		s.Equal(book.Feed{Ledger: l, WithScreening: true}.LastBefore(v, book.PositionAt(v, stop-1)), hold)
+		s.Equal(book.Feed{Ledger: l}.LastBefore(v, book.PositionAt(v, stop)), hold)
+	})
+}
+
 func TestTheScopeScreeningWaitsForItsVersion(t *testing.T) {
 	s := openShop(bank.New(t, fsmtest.Options{Version: 2}), "shop")
 	s.As(bank.Root)
