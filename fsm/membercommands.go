@@ -250,8 +250,15 @@ func beginEpoch(ctx *Context, c EpochReason) (Nothing, error) {
 	if c.Complete {
 		return Nothing{}, nil
 	}
+	if err := HistoryCut.Fire(ctx, Nothing{}); err != nil {
+		return Nothing{}, err
+	}
 	return Nothing{}, StateRestored.Fire(ctx, Nothing{})
 }
+
+// HistoryCut is fired just before StateRestored, so that its listeners can mark where the restored history ends
+// before any precaution adds to it. They must not fail.
+var HistoryCut = NewHook[Nothing]("system.history_cut")
 
 // StateRestored is fired when an epoch begins that may have forgotten something. Its listeners must not fail.
 var StateRestored = NewHook[Nothing]("system.state_restored")

@@ -29,3 +29,18 @@ func TestNoPayoutJoinsARequestToLetAllRevivedOnesGo(t *testing.T) {
 	fsmtest.Must(s.Machine, payment.DecideRevived, payment.Revival{Tenant: "shop", Epoch: 2, Payout: newest.ID, Cancel: true})
 	s.Equal(fsmtest.Must(s.Machine, payment.DecideRevived, asked), int64(2))
 }
+
+func TestTheEventOfARestoreComesBeforeThoseOfRevivedPayouts(t *testing.T) {
+	s := boundShop(t)
+	s.PayOut("rent", "ann", 1)
+	last := fsmtest.Must(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("ann", "bob", 1)}})
+	s.AsNode(func() { fsmtest.Must(s.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored"}) })
+	var types []book.EventType
+	s.Read(func(v *store.View) {
+		l, _ := book.Find(v, "shop")
+		for e := range eventsAfter(v, l, last.At) {
+			types = append(types, e.Type)
+		}
+	})
+	s.Equal(types, []book.EventType{book.LedgerRestored, book.PayoutUpdated})
+}

@@ -93,6 +93,7 @@ func record(ctx *fsm.Context, e Event) {
 }
 
 // onRestored tells the readers of every created ledger that events may be lost.
+// Its event must be the first after the restore, because the one before it is named as the last that has survived.
 func onRestored(ctx *fsm.Context, _ fsm.Nothing) error {
 	if ctx.Version < 5 {
 		return nil

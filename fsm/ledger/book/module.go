@@ -53,7 +53,7 @@ func Module() fsm.Module {
 		Listens: []fsm.Listener{
 			ledger.HoldExpired.Listen(onHoldExpired), screening.Changed.Listen(onScreeningChanged), payment.ReferenceEntered.Listen(onReferenceEntered),
 			payment.Offered.Listen(onLineOffered), payment.LineTouched.Listen(onLineTouched), payment.Advanced.Listen(onPayoutAdvanced), payment.Concluded.Listen(onPaymentConcluded),
-			fsm.StateRestored.Listen(onRestored),
+			fsm.HistoryCut.Listen(onRestored),
 		},
 		Invariants: append([]fsm.Invariant{
 			{Name: "an account is stopped while one of its parties is not clear", Check: checkStoppedAccounts},
