@@ -137,6 +137,7 @@ func (s *shop) judgeTexts() {
 func (w *world) judgeHistory() {
 	w.archive()
 	w.judgeClosings(w.closings)
+	w.withShop((*shop).judgeConsumers)
 	w.exportTables()
 	var policyText bytes.Buffer
 	w.must(operator.ShowPolicy(w.ctx, w.dataDir, &policyText))

@@ -41,6 +41,7 @@ const (
 	offsiteCopy  feature = "offsite"
 	restores     feature = "restore"
 	upgrades     feature = "upgrade"
+	feed         feature = "feed"
 )
 
 // operation is a kind of step.
@@ -114,7 +115,7 @@ var someDays = argument{draw: func(r *rand.Rand) int64 { return 1 + r.Int64N(5) 
 var operations []operation
 
 func init() {
-	operations = slices.Concat(beginnings(), customerOperations(), cardOperations(), bankOperations(), staffOperations(), siteOperations())
+	operations = slices.Concat(beginnings(), customerOperations(), cardOperations(), bankOperations(), staffOperations(), siteOperations(), feedOperations())
 }
 
 func beginnings() []operation {
@@ -220,6 +221,15 @@ func siteOperations() []operation {
 		onSite("offsite-store", offsiteCopy, 2, (*world).moveStore, oneOf("back", "away")),
 		onSite("back-up", restores, 3, (*world).backUp),
 		onSite("restore", restores, 2, (*world).restore, oneOf("from-file", "from-store"), oneOf("orders-first", "statements-first")),
+	}
+}
+
+func feedOperations() []operation {
+	return []operation{
+		onAPI(ledgerName, "hold-until-expiry", holds, 2, (*shop).holdUntilExpiry, anAmount, someDays, oneOf("partly-captured", "adjusted", "untouched")),
+		onAPI(ledgerName, "break-receiver", feed, 2, func(s *shop, next step) { s.receiver.setState(next.arguments[0]) }, oneOf(receiverStates...)),
+		onAPI(ledgerName, "mend-receiver", feed, 3, func(s *shop, _ step) { s.receiver.setState(receiverUp) }),
+		onAPI(ledgerName, "consume", feed, 8, func(s *shop, next step) { s.judgeConsumer(next.arguments[0]) }, oneOf(consumerNames...)),
 	}
 }
 

@@ -119,6 +119,7 @@ func (w *world) finalize() {
 	w.set("COFFER_GUARD_LEVEL", "5")
 	w.hasGuards = true
 	w.meetings.noteOnAllOpen(upgrades)
+	w.withShop((*shop).awaitLegacyWebhooks)
 }
 
 // isInherited reports whether an alarm is only about the business that an earlier release has left.

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"coffer/http/admin"
 	"coffer/node/operator"
@@ -18,6 +19,17 @@ type shop struct {
 	program, bankKey, readKey caller
 	references                map[string]string // that payers write, by customer
 	treasurers                *clerks           // nil in a ledger that an earlier release has founded
+
+	receiver       *receiver
+	polled         []event // what the consumer of /events has
+	restoresAtPoll int     // how many the site had had when that consumer last got an answer
+}
+
+// withShop does nothing unless the ledger is open.
+func (w *world) withShop(do func(*shop)) {
+	if t := w.tenantOf(ledgerName); t != nil {
+		do(t.api.(*shop))
+	}
 }
 
 func accountOf(customer string) string { return "customers:" + customer }
@@ -52,6 +64,8 @@ func (s *shop) open() {
 	s.program = s.issueKey("read write close bank payout screening")
 	s.bankKey = s.issueKey("read bank")
 	s.readKey = s.issueKey("read")
+	s.addWebhook()
+	s.program.post("/accounts", object{"name": "budget", "type": "equity", "currency": "EUR", "overdraft": "unlimited"}, nil)
 	open := func(name, kind string) {
 		s.program.post("/accounts", object{"name": name, "type": kind, "currency": "EUR"}, nil)
 	}
@@ -150,6 +164,20 @@ func (s *shop) placeHold(next step) {
 		s.holds = append(s.holds, h)
 		s.move(h.customer, "", h.amount)
 		s.meetings.begin(h.id, ledgerName, holds)
+	}
+}
+
+// holdUntilExpiry reserves the shop's own money, so the records of customers need not know when the node ends the hold.
+func (s *shop) holdUntilExpiry(next step) {
+	amount := 2 + next.number(0)
+	expiry := s.clock.Now().Add(time.Hour).AddDate(0, 0, int(next.number(1))).UTC().Truncate(time.Second)
+	var placed struct{ ID string }
+	s.program.post("/holds", object{"debit": "budget", "credit": "sales", "amount": amount, "expiresAt": expiry}, &placed)
+	switch next.arguments[2] {
+	case "adjusted":
+		s.program.post("/holds/"+placed.ID+"/adjust", object{"amount": 2 * amount, "expiresAt": expiry.AddDate(0, 0, 1)}, nil)
+	case "partly-captured":
+		s.program.post("/holds/"+placed.ID+"/capture", object{"amount": amount / 2, "final": false}, nil)
 	}
 }
 
@@ -269,6 +297,7 @@ func (s *shop) work() { s.correctMisbookings() }
 func (*shop) undone() error { return nil }
 
 func (s *shop) calmDown() {
+	s.receiver.setState(receiverUp)
 	for _, h := range slices.Clone(s.holds) {
 		s.endThisHold(h, "release", 0)
 	}

@@ -2,6 +2,7 @@ package simulate
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -78,7 +79,7 @@ func report(t *testing.T, s story, broken *violation, seconds uint64) {
 	deadline := time.Now().Add(time.Duration(seconds) * time.Second)
 	usual := waitTimeout
 	defer func() { waitTimeout = usual }()
-	if broken.rule == nothingStuck || broken.rule == booksAgree || broken.rule == allCanLeave {
+	if broken.rule == nothingStuck || broken.rule == booksAgree || broken.rule == allCanLeave || broken.rule == noEventLost {
 		waitTimeout = time.Second // Such a story waits that long each time it fails.
 	}
 	s = shrink(s[:min(len(s), broken.step)], func(shorter story) bool {
@@ -138,6 +139,32 @@ func TestTheJudgeNoticesAKindThatTheQueueLacks(t *testing.T) {
 	want := fmt.Sprintf("aevion still owes %d in waiting:KZT:", smallSum)
 	if broken == nil || broken.rule != allCanLeave || !strings.HasPrefix(broken.detail, want) {
 		t.Errorf("the story ends with %v, want: %s", broken, want)
+	}
+}
+
+func TestTheJudgeNoticesAnEventThatAConsumerHasLost(t *testing.T) {
+	s, err := parseStory("open shop\nhold ann 10\nconsume tables\nend-hold 0 release\nborrow ann 5\nconsume webhooks\nconsume events\nconsume tables")
+	if err != nil {
+		t.Fatal(err)
+	}
+	isRelease := func(e event) bool { return e.Type == "hold.released" }
+	for name, loseRelease := range map[string]func(*shop){
+		fromWebhooks: func(s *shop) {
+			s.receiver.mu.Lock()
+			defer s.receiver.mu.Unlock()
+			maps.DeleteFunc(s.receiver.taken, func(_ string, e event) bool { return isRelease(e) })
+		},
+		fromEvents: func(s *shop) { s.polled = slices.DeleteFunc(s.polled, isRelease) },
+		fromTables: func(s *shop) {
+			files := s.readFiles(filepath.Join(s.tables[ledgerName].dir, "holds"))
+			s.must(os.Remove(slices.Max(slices.Collect(maps.Keys(files)))))
+		},
+	} {
+		broken := play(t.Context(), s, options{afterSteps: func(w *world) { w.withShop(loseRelease) }})
+		want := name + " give a wrong copy"
+		if broken == nil || broken.rule != noEventLost || broken.step <= len(s) || !strings.HasPrefix(broken.detail, want) {
+			t.Errorf("the story ends with %v, want after its last step: %s", broken, want)
+		}
 	}
 }
 

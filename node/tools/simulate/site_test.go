@@ -257,7 +257,7 @@ func (w *world) setArchiveAway(isAway bool) {
 	w.meetings.noteOnAllOpen(archive)
 }
 
-// crash goes on with the files as they were at one moment. The store and the blockchain see nothing of the old node after that moment.
+// crash goes on with the files as they were at one moment. The store, the blockchain and the receiver see nothing of the old node after that moment.
 func (w *world) crash(step) {
 	if w.store != nil {
 		w.store.Set(offsitetest.Down)
@@ -266,6 +266,11 @@ func (w *world) crash(step) {
 		blockchain := t.api.(*myPayVerseAPI).chain
 		defer blockchain.setAway(blockchain.isAway)
 		blockchain.setAway(true)
+	}
+	if t := w.tenantOf(ledgerName); t != nil {
+		r := t.api.(*shop).receiver
+		defer r.setState(r.state)
+		r.setState(receiverDown)
 	}
 	var image map[string][]byte
 	w.await(manualWorks, func() error {

@@ -1,11 +1,14 @@
 package simulate
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/parquet-go/parquet-go"
 
@@ -28,26 +31,69 @@ func (w *world) exportTables() {
 	w.must(err)
 	for _, l := range all.Items {
 		w.await(historyHolds, func() error { // The node may book between the export and the report.
-			return w.compareTables(l.Name, w.addToTables(l.Name))
+			dir, err := w.addToTables(l.Name)
+			w.must(err)
+			return w.compareTables(l.Name, dir)
 		})
 	}
 }
 
 // addToTables begins a new directory if the export says that a restore has cut the old one's history.
-func (w *world) addToTables(name string) (dir string) {
+func (w *world) addToTables(name string) (dir string, err error) {
 	t, hasBegun := w.tables[name]
 	if !hasBegun {
 		t.dir = w.newDir("tables")
 	}
 	export := warehouse.Export{Ledger: name, Dir: t.dir, Source: warehouse.FromSocket(w.first.Call, name)}
-	_, err := export.Run(w.ctx)
+	_, err = export.Run(w.ctx)
 	if err != nil && t.restores != w.restores && strings.Contains(err.Error(), "a restore has cut them off") {
+		w.logEvent("  the tables of %s begin anew", name)
 		export.Dir = w.newDir("tables")
 		_, err = export.Run(w.ctx)
 	}
-	w.must(err)
-	w.tables[name] = tables{export.Dir, w.restores}
-	return export.Dir
+	if err == nil {
+		w.tables[name] = tables{export.Dir, w.restores}
+	}
+	return export.Dir, err
+}
+
+type accountRow struct {
+	Name string `parquet:"name"`
+}
+
+type holdRow struct {
+	ID        string `parquet:"id"`
+	Sequence  int64  `parquet:"sequence"`
+	Debit     string `parquet:"debit"`
+	Credit    string `parquet:"credit"`
+	Status    string `parquet:"status"`
+	Amount    int64  `parquet:"amount"`
+	Captured  int64  `parquet:"captured"`
+	Remaining int64  `parquet:"remaining"`
+	ExpiresAt *int64 `parquet:"expires_at,optional"` // in milliseconds
+}
+
+func (s *shop) copyFromTables() (ledgerCopy, error) {
+	dir, err := s.addToTables(ledgerName)
+	if s.isArchiveAway && isRefusedAs(err, "archive_unavailable") {
+		return ledgerCopy{}, fmt.Errorf("%w: %w", errExcused, err)
+	}
+	s.must(err)
+	c := newLedgerCopy()
+	for _, a := range rowsOfTable[accountRow](s.world, dir, "accounts") {
+		c.add(a.Name, copiedAccount{})
+	}
+	c.post(rowsOfTable[copiedPosting](s.world, dir, "postings"))
+	versions := rowsOfTable[holdRow](s.world, dir, "holds")
+	slices.SortFunc(versions, func(a, b holdRow) int { return cmp.Compare(a.Sequence, b.Sequence) })
+	for _, row := range versions {
+		h := copiedHold{ID: row.ID, Debit: row.Debit, Credit: row.Credit, Status: row.Status, Amount: row.Amount, Captured: row.Captured, Remaining: row.Remaining}
+		if row.ExpiresAt != nil {
+			h.ExpiresAt = time.UnixMilli(*row.ExpiresAt).UTC()
+		}
+		c.putHold(h)
+	}
+	return c, nil
 }
 
 func rowsOfTable[Row any](w *world, dir, table string) (all []Row) {
@@ -61,17 +107,11 @@ func rowsOfTable[Row any](w *world, dir, table string) (all []Row) {
 
 func (w *world) compareTables(name, dir string) error {
 	isListed := map[string]bool{}
-	for _, account := range rowsOfTable[struct {
-		Name string `parquet:"name"`
-	}](w, dir, "accounts") {
+	for _, account := range rowsOfTable[accountRow](w, dir, "accounts") {
 		isListed[account.Name] = true
 	}
 	sums := map[string]int64{}
-	for _, p := range rowsOfTable[struct {
-		Debit  string `parquet:"debit"`
-		Credit string `parquet:"credit"`
-		Amount int64  `parquet:"amount"`
-	}](w, dir, "postings") {
+	for _, p := range rowsOfTable[copiedPosting](w, dir, "postings") {
 		if !isListed[p.Debit] || !isListed[p.Credit] {
 			w.fail(historyHolds, "the tables of %s lack an account of the posting %+v", name, p)
 		}

@@ -166,6 +166,7 @@ func (w *world) judgeWindUp() {
 			t.judgeShares()
 		}
 	}
+	w.withShop((*shop).judgeConsumers)
 	w.stop()
 	var report strings.Builder
 	flags := offline.VerifyFlags{DataDir: w.dataDir, SaltFile: w.write("salt", []byte(w.salt())), Archive: offline.Archive{Dir: w.path("archive")}, Out: &report}

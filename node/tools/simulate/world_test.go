@@ -31,6 +31,7 @@ const (
 	nothingStuck  rule = "once the outside is calm and staff have followed the manual, nothing is stuck"
 	historyHolds  rule = "closed months never change, proofs are true, erased text is gone, and the export verifies"
 	allCanLeave   rule = "when the bank is wound up, every balance leaves once, or names the case that holds it"
+	noEventLost   rule = "each consumer of the feed agrees with the ledger, or has been told why not"
 	manualWorks   rule = "each request gets an answer that the manual foresees"
 )
 
@@ -94,6 +95,7 @@ type options struct {
 	keepIn      string            // a directory for the files of a story that fails
 	keepsAlways bool              // also if it holds
 	hiddenKind  string            // a prefix of the accounts that the clerks do not see in the queue of unclaimed money
+	afterSteps  func(*world)      // runs before the calm at the end
 }
 
 // play runs a story to its end, lets everything calm down, and judges it. It returns nil if all rules hold.
@@ -132,6 +134,9 @@ func play(ctx context.Context, s story, o options) (broken *violation) {
 		}
 		known.do(w, next)
 		w.settle()
+	}
+	if o.afterSteps != nil {
+		o.afterSteps(w)
 	}
 	w.steps++
 	w.during = "the calm at the end"
