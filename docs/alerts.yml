@@ -412,14 +412,14 @@ groups:
       - alert: CofferWebhookLost
         expr: max by (job) (coffer_alarm{type="webhook_lost"}) > 0
         labels:
-          severity: ticket
+          severity: page
         annotations:
           summary: A subscriber of {{ $labels.job }} has missed a webhook.
           action: Run coffer alarm list, and tell the subscriber.
       - alert: CofferWebhookFailing
         expr: max by (job) (coffer_alarm{type="webhook_failing"}) > 0
         labels:
-          severity: ticket
+          severity: page
         annotations:
           summary: A ledger's webhook on {{ $labels.job }} keeps failing.
           action: Run coffer alarm list, and have the builder mend the receiver.

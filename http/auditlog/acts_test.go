@@ -42,6 +42,7 @@ var unrecorded = map[string]string{
 	"link":       "begin_sending begin_upload cancel_upload finish_sending record_attempt record_backlog record_import record_silence retry_upload",
 	"member":     "confirm_email disable_factor end_session end_sessions enrol_factor finish_login log_in refresh register reset_password show_code",
 	"outbox":     "add_endpoint change_endpoint change_subscription dispatch dispatch_postponed forget mail_news prefer read_notice read_notices record_attempts record_mails remove_endpoint resend_letter revoke_subscription set_target subscribe test",
+	"webhook":    "record resend",
 	"payment":    "book_provider close_refund expire_checkouts give_reference open_checkout order_payout play_sandbox request_payout settle_sandbox",
 	"reputation": "claim_streak close_days",
 	"screening":  "add_chunk record_alerts record_checks",

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"coffer/fsm/ledger/book"
 	coffer "coffer/http"
 	"coffer/http/api"
 )
@@ -53,7 +54,7 @@ func TestEveryEventIsToldOrSilent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	emitted := map[string]bool{}
+	emitted := map[string]bool{book.Published: true} // Only versions before 5 emit it, which package webhook tests.
 	for _, row := range regexp.MustCompile(`(?m)^outbox\.(?:events|published) \w+ = \{1: "\w+", 2: "([^"]+)"`).FindAllSubmatch(rows, -1) {
 		emitted[string(row[1])] = true
 	}

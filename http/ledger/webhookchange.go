@@ -33,31 +33,33 @@ func (a *area) webhookChangeRoutes() []api.Route {
 	}
 }
 
-// checkMayChange refuses a key that may not read what a webhook gets, because a change could bring it those events.
-func checkMayChange(c *api.Call, v *store.View, id webhookID) error {
-	s, found := outbox.FindEndpoint(v, c.Actor().Tenant, id.number())
+// changeable returns the number of a webhook, or zero for an unknown one, which the commands refuse. It refuses a key
+// that may not read what the webhook gets, because a change could bring it those events.
+func changeable(c *api.Call, v *store.View, id webhookID) (uint64, error) {
+	s, _ := outbox.FindEndpoint(v, c.Actor().Tenant, id.number())
 	key, _ := identity.FindKey(v, store.ID(c.Actor().ID))
 	switch {
 	case !slices.Contains(key.Scopes, book.Read):
-		return scopeMissing(book.Read)
-	case !found:
-		return unknownInPath["webhooks"]
+		return 0, scopeMissing(book.Read)
 	case namesScreening(s.Events) && !hasScreeningScope(c, v):
-		return scopeMissing(book.Screen)
+		return 0, scopeMissing(book.Screen)
 	}
-	return nil
+	return s.Number, nil
 }
 
 // changeEndpoint seals the URL and the secret of a change, and submits it.
 func (a *area) changeEndpoint(c *api.Call, id webhookID, change outbox.Endpoint) (webhookView, error) {
-	if err := c.Read(func(v *store.View) error { return checkMayChange(c, v, id) }); err != nil {
+	err := c.Read(func(v *store.View) (err error) {
+		change.Number, err = changeable(c, v, id)
+		return err
+	})
+	if err != nil {
 		return webhookView{}, err
 	}
 	key, err := a.Personal.Of(c, "")
 	if err != nil {
 		return webhookView{}, err
 	}
-	change.Number = id.number()
 	if change.URL != "" {
 		change.URL = key.Seal(change.URL)
 	}
@@ -69,7 +71,7 @@ func (a *area) changeEndpoint(c *api.Call, id webhookID, change outbox.Endpoint)
 	if change.Secret != "" {
 		view.Secret = key.Text(s.Secret) // For a repeated Idempotency-Key, that is the secret of the first request.
 	}
-	return view, err
+	return view, blameID(err)
 }
 
 type webhookChange struct {
@@ -157,9 +159,10 @@ func (r *resendRequest) span(v *store.View) *webhook.Span {
 }
 
 func (a *area) resendEvents(c *api.Call, in resendRequest) (api.Empty, error) {
-	resending := webhook.Resending{Number: in.number()}
-	err := read(c, func(v *store.View, l book.Ledger) error {
-		if err := checkMayChange(c, v, in.webhookID); err != nil {
+	var resending webhook.Resending
+	err := read(c, func(v *store.View, l book.Ledger) (err error) {
+		resending.Number, err = changeable(c, v, in.webhookID)
+		if err != nil || resending.Number == 0 {
 			return err
 		}
 		for _, at := range [...]store.Time{in.from, in.through} {
@@ -173,5 +176,5 @@ func (a *area) resendEvents(c *api.Call, in resendRequest) (api.Empty, error) {
 	if err == nil {
 		_, err = webhook.Resend.Submit(c, a.Proposer, resending)
 	}
-	return api.Empty{}, err
+	return api.Empty{}, blameID(err)
 }

@@ -222,8 +222,13 @@ func (a *area) getWebhook(c *api.Call, in webhookID) (out webhookView, err error
 
 func (a *area) removeWebhook(c *api.Call, in webhookID) (api.Empty, error) {
 	_, err := outbox.RemoveEndpoint.Submit(c, a.Proposer, outbox.Endpoint{Number: in.number()})
+	return api.Empty{}, blameID(err)
+}
+
+// blameID names the field at fault in the rejection of an unknown webhook.
+func blameID(err error) error {
 	if errors.Is(err, outbox.ErrNoSubscription) {
-		err = unknownInPath["webhooks"]
+		return unknownInPath["webhooks"]
 	}
-	return api.Empty{}, err
+	return err
 }
