@@ -152,6 +152,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a line that stands still", "outbox.deliveries", once(func(row fields) bool { return row[4] == "01b" }, 12, "usr_2"), "the first delivery of a line is due"},
 		{"a letter in no list", "outbox.archive", once(anyRow, 4, "ping"), "archived letters are listed"},
 		{"a backlog too long", "outbox.backlogs", once(anyRow, 2, uint64(99)), "what waits for a subscription is counted"},
+		{"a retry too many", "webhook.progress", once(anyRow, 4, uint64(99)), "the retries of a webhook lie apart, before its position"},
 		{"a day on which nothing was told", "outbox.days", once(anyRow, 3, uint64(0)), "deliveries are counted by day"},
 		{"a user who is verified without a case", "kyc.standings", once(with(4, "rejected"), 4, "verified"), "users stand as their latest case says"},
 		{"a second published version", "content.versions", once(with(3, "superseded"), 3, "published"), "readers see the approved version that the events of a document lead to"},
