@@ -61,7 +61,7 @@ func (n *Node) beginEpoch(ctx context.Context) error {
 	return nil
 }
 
-// isEpochRecorded reports whether beginEpoch has nothing left to do. Customers' writes wait for that,
+// isEpochRecorded reports whether beginEpoch has nothing left to do. The writes of customers and operators wait for that,
 // so that none comes before the precautions and the events of a restore.
 func (n *Node) isEpochRecorded() bool {
 	if n.epochKnown.Load() {
@@ -71,6 +71,6 @@ func (n *Node) isEpochRecorded() bool {
 	defer v.Close()
 	epoch := v.Applied().Epoch
 	recorded := epoch <= snapshot.FirstEpoch || slices.ContainsFunc(fsm.Epochs(v), func(e fsm.EpochBegun) bool { return e.Epoch == epoch })
-	n.epochKnown.Store(recorded)
+	n.epochKnown.Store(recorded && n.isFounded()) // A node that joins has no state yet.
 	return recorded
 }

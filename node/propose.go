@@ -42,9 +42,9 @@ func (n *Node) Propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) 
 		if !n.isFounded() {
 			return fsm.Outcome{}, fmt.Errorf("%w: the cluster is not founded yet", api.ErrNotApplied)
 		}
-		if !n.isEpochRecorded() {
-			return fsm.Outcome{}, fmt.Errorf("%w: the restore is not on record yet", api.ErrNotApplied)
-		}
+	}
+	if r.Actor.Kind != fsm.Node && !n.isEpochRecorded() && !r.RunsTheCluster() {
+		return fsm.Outcome{}, fmt.Errorf("%w: the restore is not on record yet", api.ErrNotApplied)
 	}
 	if n.standing.Survivor() != "" && !r.RunsTheCluster() { // The alarm superseded may not be in the log yet.
 		return fsm.Outcome{Index: n.machine.Applied(), Rejection: fsm.ErrWriteFrozen}, nil
