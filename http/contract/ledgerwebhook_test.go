@@ -84,6 +84,7 @@ func TestNoChangeOfAWebhookBringsAKeyWhatItMayNotRead(t *testing.T) {
 	b.responds(b.key, "PATCH "+plain, `{"types":["party.updated"]}`, 403, "scope screening")
 	b.responds(b.key, "PATCH "+plain, `{"types":["hold.gone"]}`, 400, "hold.expired")
 	b.responds(b.key, "PATCH "+plain, `{"types":[]}`, 400, "must name a type")
+	b.responds(ledgerKey(t, b.node, "shop.all"), "PATCH "+plain, `{"types":["*"]}`, 200, `"types":["*"]`)
 	b.responds(b.key, "POST "+plain+"/resend", `{"from":"evt_0000000000000000","through":""}`, 400, "through must be the id")
 	if d := must[ledgerWebhook](t, b.client, "GET", screened, b.key, "").Delivery; d != nil {
 		t.Errorf("a key without the scope sees %+v", d)

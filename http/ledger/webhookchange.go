@@ -77,7 +77,7 @@ func (a *area) changeEndpoint(c *api.Call, id webhookID, change outbox.Endpoint)
 type webhookChange struct {
 	webhookID
 	URL   string   `json:"url" validate:"max=2000"`
-	Types []string `json:"types" null:"strict" validate:"max=32" doc:"Replaces the types. * stands for all"`
+	Types []string `json:"types" null:"strict" validate:"max=32" doc:"Replaces the types. * stands for all but party.updated and screening.updated"`
 }
 
 // Check refuses an unknown type, and a request that changes nothing.
@@ -94,7 +94,7 @@ func (a *area) changeWebhook(c *api.Call, in webhookChange) (out webhookView, er
 		err = a.checkTarget(in.URL)
 	}
 	if err == nil && in.Types != nil {
-		change.Events, err = a.storedTypes(c, in.Types)
+		change.Events, err = a.storedTypes(c, in.Types, false)
 	}
 	if err != nil {
 		return out, err

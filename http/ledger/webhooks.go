@@ -91,7 +91,7 @@ type webhookView struct {
 }
 
 type deliveryView struct {
-	Waiting         int64              `json:"waiting" doc:"How many events have not arrived. A count above 10,000 may be too low"`
+	Waiting         int64              `json:"waiting" doc:"How many events have not arrived. It may be too low if the webhook is more than 10,000 events behind"`
 	LagSeconds      int64              `json:"lagSeconds" doc:"The age of the oldest of them"`
 	LastDeliveredAt api.Time           `json:"lastDeliveredAt,omitzero"`
 	NextRetryAt     api.Time           `json:"nextRetryAt,omitzero" doc:"Absent if no event waits to be sent again"`
@@ -133,8 +133,9 @@ func namesScreening(types []string) bool {
 	return slices.Contains(types, outbox.PartyUpdated) || slices.Contains(types, outbox.ScreeningUpdated)
 }
 
-// storedTypes returns the types to store for those that the caller has asked for. "All" means all that its key may see.
-func (a *area) storedTypes(c *api.Call, types []string) ([]string, error) {
+// storedTypes returns the types to store for those that the caller has asked for. For a new webhook, "all" means all that the key
+// may see. A change must name the types of screening, because another key may have chosen the address.
+func (a *area) storedTypes(c *api.Call, types []string, isNew bool) ([]string, error) {
 	v := a.Latest() // The scopes of a key never change.
 	defer v.Close()
 	screens := hasScreeningScope(c, v)
@@ -142,7 +143,7 @@ func (a *area) storedTypes(c *api.Call, types []string) ([]string, error) {
 	switch {
 	case namesScreening(types) && !screens:
 		return nil, scopeMissing(book.Screen)
-	case wantsAll && screens:
+	case isNew && wantsAll && screens:
 		return []string{outbox.AllTypes, outbox.PartyUpdated, outbox.ScreeningUpdated}, nil
 	}
 	return slices.Compact(slices.Sorted(slices.Values(types))), nil
@@ -169,7 +170,7 @@ func (a *area) addWebhook(c *api.Call, in webhookRequest) (webhookView, error) {
 	if err := a.checkTarget(in.URL); err != nil {
 		return webhookView{}, err
 	}
-	types, err := a.storedTypes(c, in.Types)
+	types, err := a.storedTypes(c, in.Types, true)
 	if err != nil {
 		return webhookView{}, err
 	}

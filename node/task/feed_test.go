@@ -223,6 +223,16 @@ func TestASecondOutageEndsLikeTheFirstButARefusedEventKeepsItsDelays(t *testing.
 	}
 }
 
+func TestAResendCountsWhileItsEventIsStillUnderWay(t *testing.T) {
+	h := newHooked(t)
+	paid := h.pay()
+	late := h.attempt(false)
+	fsmtest.Must(h.Machine, webhook.Resend, webhook.Resending{Number: h.endpoint.Number, Span: &late.Passes[0].Span})
+	h.record(late)
+	h.deliver()
+	h.Equal(h.taken, map[store.ID]int{paid: 2})
+}
+
 func TestArchivedEventsWaitForTheArchiveAndNewOnesDoNot(t *testing.T) {
 	h := newHooked(t)
 	h.payMany(3)

@@ -36,8 +36,8 @@ func (o *outage) pauseAfter(ctx context.Context, lead Lead, r *round) time.Durat
 		return 0
 	}
 	reached := r.items[len(r.items)-1].span.Until.At
-	hasRefusedNewEvents := !isCutShort && reached > r.progress.Position.At
-	mayBeUp := hasRefusedNewEvents && !r.isUnavailable
+	hasRefusedNewEvents := reached > r.progress.Position.At
+	mayBeUp := hasRefusedNewEvents && !isCutShort && !r.isUnavailable
 	if mayBeUp && !r.competesWithPostings(ctx, lead) {
 		return 0
 	}

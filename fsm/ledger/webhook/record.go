@@ -36,7 +36,7 @@ func record(ctx *fsm.Context, c Report) (fsm.Nothing, error) {
 		return fsm.Nothing{}, fsm.ErrNotPermitted
 	}
 	p, exists := progress.Get(ctx, c.Endpoint)
-	if !exists {
+	if !exists || c.WokenAt < p.ResentAt {
 		return fsm.Nothing{}, nil
 	}
 	var failed []Retry
@@ -96,11 +96,15 @@ func (p *Progress) skipUnwanted(ctx *fsm.Context, span Span) {
 	}
 }
 
-// failedAgain returns the retry for a part of r that has just failed. The last pause of the setting repeats without end.
+// failedAgain returns the retry for a part of r that has just failed. The last pause of the setting repeats without end,
+// but at most once a second.
 func (r *Retry) failedAgain(ctx *fsm.Context, span Span, jitterPermille int64) Retry {
 	pause := int64(store.Day)
 	if pauses := settings.WebhookPauses.Of(ctx); len(pauses) > 0 {
 		pause = pauses[min(r.Attempts, int64(len(pauses)-1))]
+		if r.Attempts >= int64(len(pauses)) {
+			pause = max(pause, store.Second)
+		}
 	}
 	return Retry{
 		Endpoint: r.Endpoint, Span: span, Attempts: r.Attempts + 1, NextAt: ctx.Now.Add(outbox.Jittered(pause, jitterPermille)),

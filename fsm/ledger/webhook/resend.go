@@ -38,6 +38,7 @@ func (p *Progress) resendSpan(ctx *fsm.Context, span Span) {
 	p.WokenAt = ctx.Now
 	if span.Until.At > p.Position.At {
 		span.Until = p.Position
+		p.ResentAt = ctx.Now
 	}
 	if span.After.At >= span.Until.At {
 		return
@@ -46,6 +47,7 @@ func (p *Progress) resendSpan(ctx *fsm.Context, span Span) {
 	for _, retry := range p.allRetries(ctx) {
 		overlaps := retry.Span.After.At < span.Until.At && span.After.At < retry.Span.Until.At
 		if overlaps {
+			p.ResentAt = ctx.Now
 			wanted = joined(wanted, retry)
 			p.removeRetry(ctx, retry)
 		}

@@ -35,6 +35,8 @@ type Progress struct {
 	FailedAt store.Time    `cbor:"7,keyasint,omitempty"`
 	// WokenAt is when there was last a reason to think that the receiver works again. The leader then ends its pauses.
 	WokenAt store.Time `cbor:"8,keyasint,omitempty"`
+	// ResentAt is when Resend last asked for events that may have been under way. A round that began earlier does not count.
+	ResentAt store.Time `cbor:"9,keyasint,omitempty"`
 }
 
 // Failure is one attempt that the receiver did not take.
