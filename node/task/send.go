@@ -98,7 +98,7 @@ func (l *lane) send(ctx context.Context, d *sender) {
 				switch {
 				case l.gone || p.erased:
 					r.Gone = true
-				case slow.Load():
+				case slow.Load() && at > 1: // The first always goes, or a round of a feed could end without progress.
 					r.unsent = true
 				default:
 					begun := time.Now()
