@@ -180,7 +180,8 @@ func (c compiler) complete(m *Member, p *Plan, owner reflect.Type, f reflect.Str
 	if m.Clamp, err = parseClamp(f); err != nil {
 		return err
 	}
-	if m.onNull, err = parseNullRule(f.Tag.Get("null")); err != nil {
+	m.onNull, err = parseNullRule(f.Tag.Get("null"))
+	if err != nil {
 		return err
 	}
 	return m.try(p, owner, f)
