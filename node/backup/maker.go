@@ -20,6 +20,12 @@ import (
 // catchUpTimeout is how long a scheduled backup waits for the newest state before it tries again later.
 const catchUpTimeout = 5 * time.Second
 
+// A backup on request waits for the copying of a scheduled one, whose moment the operator does not choose.
+const (
+	scheduleTimeout = 10 * time.Second
+	retryInterval   = 50 * time.Millisecond
+)
+
 // Source writes a container of a node's state. It returns snapshot.ErrBusy while it writes another.
 type Source interface {
 	Backup(ctx context.Context, to io.Writer, recipients []string, progress snapshot.Progress) (snapshot.Summary, error)
@@ -55,7 +61,8 @@ type Maker struct {
 	Logger   *slog.Logger
 	Clock    func() time.Time
 
-	last atomic.Pointer[outcome] // nil until the schedule has run
+	last     atomic.Pointer[outcome] // nil until the schedule has run
+	requests atomic.Int32            // calls of Write that have not returned
 }
 
 // Write writes a container of the state while the node goes on, and returns the SHA-256 of what
@@ -66,7 +73,7 @@ func (m *Maker) Write(ctx context.Context, to io.Writer, recipients []string) (s
 		m.Logger.Warn("the backup may lack the latest writes", "err", err)
 	}
 	hash := sha256.New()
-	summary, err := m.Source.Backup(ctx, io.MultiWriter(to, hash), recipients, m.Observe.Progress)
+	summary, err := m.copyAfterSchedule(ctx, io.MultiWriter(to, hash), recipients)
 	if !errors.Is(err, snapshot.ErrBusy) {
 		m.Observe.Copied()
 	}
@@ -76,4 +83,23 @@ func (m *Maker) Write(ctx context.Context, to io.Writer, recipients []string) (s
 	m.Observe.Made(m.Clock(), summary.Bytes)
 	m.Logger.Info("backup made", "index", summary.Header.Index, "bytes", summary.Bytes, "sha256", hex.EncodeToString(summary.SHA256[:]))
 	return hex.EncodeToString(hash.Sum(nil)), nil
+}
+
+// copyAfterSchedule returns snapshot.ErrBusy at once beside another request, and after scheduleTimeout beside a scheduled backup.
+func (m *Maker) copyAfterSchedule(ctx context.Context, to io.Writer, recipients []string) (snapshot.Summary, error) {
+	isOnlyRequest := m.requests.Add(1) == 1
+	defer m.requests.Add(-1)
+	waiting, cancel := context.WithTimeout(ctx, scheduleTimeout)
+	defer cancel()
+	for {
+		summary, err := m.Source.Backup(ctx, to, recipients, m.Observe.Progress)
+		if !isOnlyRequest || !errors.Is(err, snapshot.ErrBusy) {
+			return summary, err
+		}
+		select {
+		case <-waiting.Done():
+			return summary, err
+		case <-time.After(retryInterval):
+		}
+	}
 }

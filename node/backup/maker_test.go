@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
+	"io"
 	"log/slog"
 	"os"
 	"testing"
@@ -96,5 +97,29 @@ func TestAFailedBackupIsNotReportedAsMade(t *testing.T) {
 	_, err := h.Write(t.Context(), new(bytes.Buffer), []string{"no recipient"})
 	if !errors.Is(err, snapshot.ErrRecipient) || h.made > 0 {
 		t.Errorf("%d backups are reported: %v", h.made, err)
+	}
+}
+
+// busySource is a Source that the schedule occupies for some attempts.
+type busySource struct {
+	Source
+	attempts int
+}
+
+func (s *busySource) Backup(ctx context.Context, to io.Writer, recipients []string, progress snapshot.Progress) (snapshot.Summary, error) {
+	if s.attempts > 0 {
+		s.attempts--
+		return snapshot.Summary{}, snapshot.ErrBusy
+	}
+	return s.Source.Backup(ctx, to, recipients, progress)
+}
+
+func TestARequestedBackupWaitsForAScheduledOne(t *testing.T) {
+	t.Parallel()
+	h := newHost(t, Plan{})
+	h.Source = &busySource{Source: h.Source, attempts: 2}
+	h.container(t)
+	if h.made != 1 {
+		t.Errorf("%d backups are reported", h.made)
 	}
 }
