@@ -75,6 +75,7 @@ func (m *Machine) applyEntry(log *raft.Log) ([][]byte, error) {
 	if own := m.options.Salt.ID(); entry.SaltID != own {
 		return nil, fmt.Errorf("the entry was sealed under chain salt %x, this node has %x", entry.SaltID, own)
 	}
+	entryHash := store.HashAside(log.Data)
 	m.keepTime(entry.Time)
 	a := application{machine: m, entry: &entry, index: log.Index}
 	outcomes := make([][]byte, len(entry.Requests))
@@ -87,7 +88,7 @@ func (m *Machine) applyEntry(log *raft.Log) ([][]byte, error) {
 	}
 	writes := sha256.New()
 	m.db.WriteSet(writes)
-	m.extendDigest(log, writes)
+	m.extendDigest(log, entryHash(), writes)
 	m.db.Commit(m.applied)
 	if a.configures {
 		m.revision.Add(1)

@@ -12,8 +12,7 @@ import (
 
 // extendDigest makes m.applied the state after an entry that held requests:
 // digest = SHA-256(previous || u64 index || SHA-256(entry) || SHA-256(writes)).
-func (m *Machine) extendDigest(log *raft.Log, writes hash.Hash) {
-	entry := sha256.Sum256(log.Data)
+func (m *Machine) extendDigest(log *raft.Log, entry [sha256.Size]byte, writes hash.Hash) {
 	sum := sha256.New()
 	sum.Write(m.applied.Digest[:])
 	sum.Write(binary.BigEndian.AppendUint64(nil, log.Index))

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"encoding/binary"
 	"hash"
 	"slices"
 
@@ -33,6 +32,8 @@ type Batch struct {
 
 	tables   []*cells      // by rank, of tables and partitions; nil until touched
 	cached   int64         // bytes of the known rows of all tables
+	overflow *encodedCache // nil until the known rows have outgrown their memory
+	passing  []passingCell // see admit
 	touched  []rank        // those with rows of this entry
 	changed  []rank        // those with rows of this command; may repeat
 	order    []rank        // those of the last write set
@@ -45,7 +46,7 @@ type Batch struct {
 	attached []ArchivedRow // see Attach
 
 	memory  arena                                                   // of rows of journals
-	scratch []byte                                                  // the write set, as the digest sees it
+	digest  writeDigest                                             // the write set, as the digest sees it
 	encoded []byte                                                  // one row at a time
 	near    btree.PathHint                                          // where the row before went: rows come sorted
 	room    [8]byte                                                 // for the key of a journal row
@@ -140,7 +141,9 @@ func (b *Batch) forget() {
 	for _, r := range b.appended {
 		b.journals[r].cut(journalMark{})
 	}
+	b.dropPassing()
 	if b.bulk {
+		b.overflow = nil
 		clear(b.tables)
 		b.cached = 0
 		b.bulk = false
@@ -164,26 +167,13 @@ func (db *DB) WriteSet(sum hash.Hash) {
 		panic("store: a command is still open")
 	}
 	db.beginEntry()
-	b.scratch = b.scratch[:0]
 	b.order = b.writeOrder()
 	for _, r := range b.order {
 		b.writeRank(r)
-		if len(b.scratch) > scratchLimit {
-			b.digest(sum)
-		}
+		b.digest.handOver(sum)
 	}
-	b.digest(sum)
 	b.forget()
-}
-
-// scratchLimit is how much of the write set is gathered before it is hashed.
-const scratchLimit = 32 << 10
-
-func (b *Batch) digest(sum hash.Hash) {
-	if sum != nil {
-		sum.Write(b.scratch)
-	}
-	b.scratch = b.scratch[:0]
+	b.digest.finish(sum)
 }
 
 // writeOrder lists the ranks with writes, in order.
@@ -217,32 +207,17 @@ func (b *Batch) writeRank(r rank) {
 
 // set puts one row into the generation and into the write set. The value is
 // sealed here.
-func (b *Batch) set(r rank, declared *bucket, key, value []byte) {
+func (b *Batch) set(r rank, declared *bucket, key, value []byte) (sealed []byte) {
 	g := b.db.live.active
 	memory := append(g.memory.grow(len(key)+len(value)+checksumLength), key...)
 	memory = declared.appendSealed(memory, key, value)
 	g.set(b.under.base, r, itemOf(textOf(memory[:len(key)]), slices.Clip(memory[len(key):])), &b.near)
 	b.record(opPut, declared, key, value)
+	return memory[len(key):]
 }
 
 func (b *Batch) remove(r rank, declared *bucket, key []byte) {
 	g := b.db.live.active
 	g.set(b.under.base, r, itemOf(textOf(append(g.memory.grow(len(key)), key...)), nil), &b.near)
 	b.record(opDelete, declared, key, nil)
-}
-
-// The operations of a write set, as the digest sees them.
-const (
-	opPut    = 'p'
-	opDelete = 'd'
-	opDrop   = 'x'
-)
-
-// record adds one write to the write set: every part carries its length, so no
-// two write sets have the same bytes.
-func (b *Batch) record(op byte, declared *bucket, key, value []byte) {
-	s := append(b.scratch, op, byte(len(declared.name)))
-	s = append(s, declared.name...)
-	s = append(binary.BigEndian.AppendUint32(s, uint32(len(key))), key...)
-	b.scratch = append(binary.BigEndian.AppendUint32(s, uint32(len(value))), value...)
 }

@@ -1,10 +1,13 @@
 package store
 
-import "unsafe"
+import (
+	"math/rand/v2"
+	"unsafe"
+)
 
 // The writer keeps decoded rows between entries, so that a busy row is not read and decoded for each
 // command. All tables share Options.CacheBytes. When they need more, the table whose memory has spared
-// the fewest reads of late forgets some rows at random.
+// the fewest reads of late forgets some rows at random, and most further rows stay only in the encodedCache.
 const (
 	// cellOverhead is a cell with its place in the map, without its row.
 	cellOverhead = int64(unsafe.Sizeof(cell{})) + 48
@@ -14,6 +17,10 @@ const (
 	smallShare = 128
 	// hitDecay is the part of its hits that a table forgets with each eviction.
 	hitDecay = 64
+	// A full cache keeps one in admittedShare of the rows that it reads. So a busy row soon stays, and the others cause few evictions.
+	admittedShare = 32
+	// overflowShare is how many times Options.CacheBytes the rows of the encodedCache may take.
+	overflowShare = 2
 )
 
 // weight is about the memory of a cell: its row has about as many bytes of texts and lists as its encoding.
@@ -31,6 +38,49 @@ func (s *cells) count(bytes int64) {
 func (s *cells) resize(c *cell, encoded int) {
 	s.count(int64(encoded) - int64(c.encoded))
 	c.encoded = int32(encoded)
+}
+
+// passingCell is a cell that may have to be forgotten when the entry ends.
+type passingCell struct {
+	set  *cells
+	cell *cell
+}
+
+// admit makes a filled cell known. The caller passes what fillCell has returned.
+func (s *cells) admit(key []byte, c *cell, uncached []byte) {
+	s.add(key, c)
+	b := s.owner
+	limit := b.db.options.CacheBytes
+	isFull := b.cached > limit-2*limit/evictedShare
+	if !isFull || !b.isLive || b.bulk {
+		return
+	}
+	if rand.Uint32N(admittedShare) != 0 && len(b.passing) < maxPassing {
+		c.isPassing = true
+		b.passing = append(b.passing, passingCell{s, c})
+	}
+	if uncached == nil {
+		return
+	}
+	if b.overflow == nil {
+		b.overflow = newEncodedCache(limit * overflowShare)
+	}
+	s.overflow = b.overflow
+	s.overflow.add(s.rank, c.key, uncached)
+}
+
+// maxPassing bounds the list of passing cells, since one entry may read any number of rows.
+const maxPassing = 64 << 10
+
+// dropPassing forgets the rows that were not admitted. Their entry is written.
+func (b *Batch) dropPassing() {
+	for _, p := range b.passing {
+		if p.cell.isPassing {
+			p.set.drop(p.cell)
+		}
+	}
+	clear(b.passing)
+	b.passing = b.passing[:0]
 }
 
 // noteHit records that the command has asked for a row that the writer knew.

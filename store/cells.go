@@ -12,8 +12,9 @@ type cell struct {
 	room [48]byte // holds a usual key, so that who has compared the key has the cell in the processor's cache
 	row  any      // points to the cell's own row, which means nothing unless it exists
 	cellState
-	asked   uint64 // the command that has read it last
-	encoded int32  // bytes of the row when it was last read or written
+	asked     uint64 // the command that has read it last
+	encoded   int32  // bytes of the row when it was last read or written
+	isPassing bool   // it is forgotten when the entry ends, see admit
 }
 
 // cellState is what a command changes in a cell besides its row, and an undo brings back.
@@ -43,12 +44,13 @@ type cells struct {
 	incoming any // the row that is being put, so that a put allocates nothing
 	owner    *Batch
 	known    map[string]*cell
-	bytes    int64    // of memory that the known cells take, see weight
-	hits     float64  // how often a command has found a row that an earlier one has left, see trimCache
-	misses   uint64   // has a bit for each of the last lookups, which is set if the row was not known
-	last     [2]*cell // that were found last; most rows are put soon after they are read, and a posting has two
-	changed  []*cell  // written by this entry
-	mark     int      // of changed, those before this command
+	overflow *encodedCache // the owner's, once it has had a row of this table
+	bytes    int64         // of memory that the known cells take, see weight
+	hits     float64       // how often a command has found a row that an earlier one has left, see trimCache
+	misses   uint64        // has a bit for each of the last lookups, which is set if the row was not known
+	last     [2]*cell      // that were found last; most rows are put soon after they are read, and a posting has two
+	changed  []*cell       // written by this entry
+	mark     int           // of changed, those before this command
 	undo     []saved
 	pool     []*cell
 	spares   []any    // rows for the undo list
@@ -189,6 +191,7 @@ func (s *cells) drop(c *cell) {
 	delete(s.known, textOf(c.key))
 	s.count(-s.weight(c))
 	s.last = [2]*cell{}
+	c.isPassing = false
 	if len(s.pool) < keptCells {
 		s.kind.copy(c.row, s.kind.zero)
 		c.cellState = cellState{}
@@ -229,11 +232,13 @@ func (s *cells) write(b *Batch, declared *bucket) {
 	for _, c := range s.sorted() {
 		if !c.exists {
 			b.remove(s.rank, declared, c.key)
+			s.overflow.update(s.rank, c.key, nil)
 			continue
 		}
 		b.encoded = appendEncoded(b.encoded[:0], c.row)
 		s.resize(c.cell, len(b.encoded))
-		b.set(s.rank, declared, c.key, b.encoded)
+		sealed := b.set(s.rank, declared, c.key, b.encoded)
+		s.overflow.update(s.rank, c.key, sealed)
 		if declared.kind == partitionBucket {
 			b.db.filters[s.rank].add(int64(binary.BigEndian.Uint64(c.key)), c.key[8:])
 		}

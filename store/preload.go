@@ -37,11 +37,13 @@ func (t *untypedTable) preload(b *Batch, count int, appendKey func(dst []byte, i
 		c.key = append(c.key[:0], key...)
 		missing = append(missing, c)
 	}
-	inParallel(len(missing), func(i int) { t.fillCell(missing[i], b.under, missing[i].key) })
-	for _, c := range missing {
+	uncached := make([][]byte, len(missing))
+	inParallel(len(missing), func(i int) { uncached[i] = t.fillCell(missing[i], set, missing[i].key) })
+	for i, c := range missing {
 		isRepeated := set.find(c.key) != nil
 		if !isRepeated {
-			set.noteMiss(set.add(c.key, c))
+			set.admit(c.key, c, uncached[i])
+			set.noteMiss(c)
 		}
 	}
 }

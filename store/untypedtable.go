@@ -48,7 +48,7 @@ func (t *untypedTable) get(r Reader, key []byte) any {
 	set := t.cells(b)
 	c := set.find(key)
 	if c == nil {
-		c = set.add(key, t.loadCell(b.under, set, key))
+		c = t.loadCell(set, key)
 		set.noteMiss(c)
 	} else {
 		set.noteHit(c)
@@ -56,21 +56,28 @@ func (t *untypedTable) get(r Reader, key []byte) any {
 	return c.value()
 }
 
-// loadCell returns a blank cell that has the row of the layers, if they have one.
-func (t *untypedTable) loadCell(v *View, set *cells, key []byte) *cell {
+// loadCell returns a new known cell that has the row of the layers, if they have one.
+func (t *untypedTable) loadCell(set *cells, key []byte) *cell {
 	c := set.blank()
-	t.fillCell(c, v, key)
+	uncached := t.fillCell(c, set, key)
+	set.admit(key, c, uncached)
 	return c
 }
 
 // fillCell changes nothing but a blank cell, so several goroutines may each fill one at once.
-func (t *untypedTable) fillCell(c *cell, v *View, key []byte) {
-	sealed, found := v.get(t.bucket, key)
+// It returns the sealed row if it had to read it from the layers.
+func (t *untypedTable) fillCell(c *cell, set *cells, key []byte) (uncached []byte) {
+	sealed, found := set.overflow.get(set.rank, key)
+	if !found {
+		sealed, found = set.owner.under.get(t.bucket, key)
+		uncached = sealed
+	}
 	if found {
 		t.decodeInto(c.row, key, sealed)
 		c.exists = true
 		c.encoded = int32(len(sealed))
 	}
+	return uncached
 }
 
 func (t *untypedTable) load(v *View, key []byte) any {
@@ -150,7 +157,7 @@ func (t *untypedTable) open(b *Batch, set *cells, key []byte, kind changeKind) *
 	}
 	switch {
 	case absent && len(t.indexes) > 0 && kind != unusedKey:
-		c = set.add(key, t.loadCell(b.under, set, key))
+		c = t.loadCell(set, key)
 		c.read = c.exists // a new row may never be asked for
 	case absent:
 		c = set.add(key, set.blank())
