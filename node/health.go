@@ -56,7 +56,9 @@ func (n *Node) awaitReady(ctx context.Context, limit time.Duration) error {
 	if err := n.keys.CheckDataKeys(ctx); err != nil {
 		return err
 	}
-	n.caughtUp.Store(true)
+	if !n.caughtUp.Swap(true) {
+		close(n.replayed)
+	}
 	signal, stop := n.machine.Watch()
 	defer stop()
 	ticker := time.NewTicker(10 * time.Millisecond)

@@ -92,6 +92,7 @@ type Node struct {
 	prepared    atomic.Bool      // this leader has founded the ledger and applied its environment
 	founded     atomic.Bool      // the cluster has its name
 	untold      [3]atomic.Uint64 // events of which subscribers have not heard yet, by lane
+	replayed    chan struct{}    // closed when caughtUp is set
 	caughtUp    atomic.Bool      // it has applied what was committed when it started
 	draining    atomic.Bool
 	broken      atomic.Pointer[error]
@@ -145,7 +146,8 @@ func Start(ctx context.Context, c Config) (*Node, error) {
 func newNode(c Config) *Node {
 	n := &Node{
 		config: c, logger: c.Logger, flushLog: func() {}, metrics: newMetrics(c.Version),
-		hangups: make(chan os.Signal, 1), opened: make(chan struct{}), alerts: make(chan string, 64), stopping: make(chan struct{}), ended: make(chan error, 1),
+		replayed: make(chan struct{}),
+		hangups:  make(chan os.Signal, 1), opened: make(chan struct{}), alerts: make(chan string, 64), stopping: make(chan struct{}), ended: make(chan error, 1),
 	}
 	if n.config.Clock == nil {
 		n.config.Clock = defaultClock()

@@ -72,7 +72,7 @@ func (n *Node) openState() error {
 	n.db, err = store.Open(store.Options{
 		Path: n.dir.File(datadir.StateFile), Schema: schema, Stamp: n.dir.Identity.Stamp(), Program: n.config.Version,
 		FlushBytes: n.config.FlushBytes, FlushInterval: interval, CacheBytes: n.config.cacheBytes(), EagerRuns: n.config.EagerRuns || eagerRuns,
-		Damaged: n.damaged, ScrubInterval: n.config.ScrubEvery,
+		Damaged: n.damaged, ScrubInterval: n.config.ScrubEvery, Replayed: n.replayed,
 		Logger: n.logger, Fatal: n.fatal, Observe: func(f store.Flushed) { n.metrics.flushed(f, n.Now()) },
 	})
 	if err != nil {

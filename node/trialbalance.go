@@ -20,6 +20,7 @@ const (
 // watchTrialBalance adds up all accounts at the start and every few minutes, until the
 // node stops. It reads views like anybody and changes nothing.
 func (n *Node) watchTrialBalance() {
+	n.db.AwaitReplay(n.stopping)
 	for {
 		began := time.Now()
 		n.trialBalance()

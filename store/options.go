@@ -28,6 +28,9 @@ type Options struct {
 	Damaged func(error)
 	// ScrubInterval is how often the whole file is read from the disk and verified; a day when zero.
 	ScrubInterval time.Duration
+	// Replayed is closed once the log has been replayed. The first scrub of a large file waits for that, so
+	// that it does not slow the start. It may be nil, and then nothing waits.
+	Replayed <-chan struct{}
 	// Observe is told of each flush that reached the disk; may be nil.
 	Observe func(Flushed)
 	// EagerRuns gives scattered tables sorted runs however small they are. It is for tests.

@@ -38,17 +38,30 @@ func (p *pages) readBetween(buffer *[]byte, id uint64, low, high []byte) (boltpa
 }
 
 // recallBetween is readBetween for lookups in the sorted runs, which pass the same branches again and again.
-func (p *pages) recallBetween(buffer *[]byte, id uint64, low, high []byte) (boltpage.Page, error) {
+// The page may lie in the mapped file.
+func (p *pages) recallBetween(id uint64, low, high []byte) (boltpage.Page, error) {
 	slot := &p.branches[id%uint64(len(p.branches))]
 	known := slot.Load()
 	if known != nil && known.page.ID() == id && bytes.Equal(known.low, low) && bytes.Equal(known.high, high) {
 		return known.page, nil
 	}
-	page, err := p.readBetween(buffer, id, low, high)
-	if err == nil && page.Kind() == boltpage.Branch {
+	page, err := p.mappedPage(id)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := p.VerifyLayout(page); err != nil {
+		return nil, err
+	}
+	if page.Count() == 0 {
+		return nil, boltpage.At(id, boltpage.ErrKind)
+	}
+	if err := page.VerifyKeys(low, high); err != nil {
+		return nil, boltpage.At(id, err)
+	}
+	if page.Kind() == boltpage.Branch {
 		slot.Store(&branch{page: bytes.Clone(page), low: bytes.Clone(low), high: bytes.Clone(high)})
 	}
-	return page, err
+	return page, nil
 }
 
 // read returns a branch or leaf page, verified but for its keys and rows. The

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"time"
 )
 
 // scrubStep is how many leaves are verified before the scrub rests.
@@ -45,6 +46,7 @@ func withoutPanic(work func() error) (err error) {
 func (db *DB) scrub(filters []filterWork) error {
 	sound := db.account()
 	close(db.accounted)
+	db.AwaitReplay(db.stop)
 	for _, w := range filters {
 		db.buildFilter(w)
 		if db.stopping() {
@@ -55,6 +57,25 @@ func (db *DB) scrub(filters []filterWork) error {
 		return nil
 	}
 	return (&scrubPass{db: db}).run()
+}
+
+// maxReplayWait keeps a node that finds no leader from never verifying its file.
+const maxReplayWait = 10 * time.Second
+
+// AwaitReplay holds work that reads much of a large file back until Options.Replayed or stop is
+// closed, for ten seconds at most. It returns at once for a file that has been verified whole.
+func (db *DB) AwaitReplay(stop <-chan struct{}) {
+	b := db.hold()
+	isSound := b.file.sound.Load()
+	db.release(b)
+	if isSound || db.options.Replayed == nil {
+		return
+	}
+	select {
+	case <-db.options.Replayed:
+	case <-stop:
+	case <-time.After(maxReplayWait):
+	}
 }
 
 // account makes sure that a flush finds only pages free that are, unless the

@@ -75,8 +75,8 @@ func (w *walk) fail(key []byte, err error) {
 // read returns a page whose layout and keys are verified. If it is known, so are its rows.
 func (w *walk) read(depth int, id uint64, low, high []byte) (page boltpage.Page, isKnown bool, err error) {
 	if w.isLookup && w.bucket == runRows {
-		page, err = w.pages.recallBetween(&w.buffers[depth], id, low, high)
-		return page, false, err
+		page, err = w.pages.recallBetween(id, low, high)
+		return page, true, err // Whoever uses a part of a run verifies its checksum.
 	}
 	if w.isLookup {
 		page, err = w.pages.known(id, w.seed, w.tick)

@@ -72,6 +72,18 @@ func (f *File) Whole(buffer *[]byte, id uint64) (Page, error) {
 	return p, f.fill(p[f.PageSize:], id, uint64(f.PageSize))
 }
 
+// VerifyLayout verifies a branch or a leaf by its first page, and returns where its last element ends.
+func (f *File) VerifyLayout(p Page) (end uint64, err error) {
+	if p.Kind() != Branch && p.Kind() != Leaf {
+		return 0, At(p.ID(), ErrKind)
+	}
+	end, err = p[:f.PageSize].end()
+	if err != nil || (end-1)/uint64(f.PageSize) != p.Overflow() {
+		return 0, At(p.ID(), ErrLayout)
+	}
+	return end, nil
+}
+
 // Node reads a branch or a leaf and verifies its layout, but not the order of its keys.
 // It also returns the bytes that fill the page up behind the last element. Without
 // values, those in the overflow are not read: only their lengths may be used.
@@ -79,14 +91,11 @@ func (f *File) Node(buffer *[]byte, id uint64, values bool) (p Page, padding []b
 	if p, err = f.First(buffer, id); err != nil {
 		return nil, nil, err
 	}
-	if p.Kind() != Branch && p.Kind() != Leaf {
-		return nil, nil, At(id, ErrKind)
+	end, err := f.VerifyLayout(p)
+	if err != nil {
+		return nil, nil, err
 	}
 	size := uint64(f.PageSize)
-	end, err := p.end()
-	if err != nil || (end-1)/size != p.Overflow() {
-		return nil, nil, At(id, ErrLayout)
-	}
 	p = f.grow(buffer)
 	if values || p.Overflow() == 0 {
 		return p, p[end:], f.fill(p[size:], id, size)
