@@ -3,11 +3,7 @@ package bench
 import (
 	"context"
 	"errors"
-	"io"
-	"net/http"
-	"regexp"
 	"slices"
-	"strconv"
 	"sync"
 	"time"
 )
@@ -118,7 +114,7 @@ func (c *contestant) account(ctx context.Context, s *sample) error {
 	var now cost
 	for _, n := range c.nodes {
 		used, errTime := processorTime(n.pid())
-		allocated, errCount := n.allocations(ctx)
+		allocated, errCount := n.metric(ctx, "go_memstats_mallocs_total")
 		if err := errors.Join(errTime, errCount); err != nil {
 			return err
 		}
@@ -129,27 +125,4 @@ func (c *contestant) account(ctx context.Context, s *sample) error {
 	c.spent = now
 	slices.Sort(s.latencies)
 	return nil
-}
-
-var allocationsMetric = regexp.MustCompile(`(?m)^go_memstats_mallocs_total (\S+)$`)
-
-// allocations is how many objects a node has put on its heap so far.
-func (n *node) allocations(ctx context.Context) (float64, error) {
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+n.address+"/metrics", nil)
-	if err != nil {
-		return 0, err
-	}
-	answer, err := http.DefaultClient.Do(request)
-	if err != nil {
-		return 0, err
-	}
-	metrics, err := io.ReadAll(answer.Body)
-	if err := errors.Join(err, answer.Body.Close()); err != nil {
-		return 0, err
-	}
-	found := allocationsMetric.FindSubmatch(metrics)
-	if found == nil {
-		return 0, errors.New("the metrics do not count allocations")
-	}
-	return strconv.ParseFloat(string(found[1]), 64)
 }

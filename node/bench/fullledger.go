@@ -51,7 +51,8 @@ type fullLedger struct {
 
 // openFullLedger fills the node of a bank. Its memory is watched until ctx ends.
 func (b *bank) openFullLedger(ctx context.Context, size ledgerSize) (_ *fullLedger, err error) {
-	l := &fullLedger{size: size, memory: b.nodes[0].watchMemory(ctx)}
+	pid := b.nodes[0].pid() // The watch must not look at a node that is being started again.
+	l := &fullLedger{size: size, memory: watchMemoryOf(ctx, func() int { return pid })}
 	b.Wallets = size.accounts
 	firstDay := size.days + size.measuredDays - 1
 	l.books, l.customers, err = b.fundedBooks(ctx, daysAgo(firstDay+1))
@@ -88,14 +89,22 @@ func (w *work) perSecond() float64       { return float64(w.postings) / w.elapse
 func (w *work) processorMicros() float64 { return w.processorSeconds * 1e6 / float64(w.postings) }
 func (w *work) writtenEach() float64     { return float64(w.written) / float64(w.postings) }
 
-func (l *fullLedger) sendSingles(ctx context.Context, postings int, date string) error {
+func (l *fullLedger) singlesOn(date string) phase {
 	singles := func() stream { return l.bankPostings(date) }
-	return l.send(ctx, &l.singles, phase{clients: l.Clients, stream: singles, weight: 1}, postings)
+	return phase{clients: l.Clients, stream: singles, weight: 1, at: l.nodes[:1]}
+}
+
+func (l *fullLedger) batchesOn(date string) phase {
+	batches := func() stream { return l.bankBatches(date) }
+	return phase{clients: cmp.Or(l.batchClients, 4), stream: batches, weight: bankBatchRows, at: l.nodes[:1]}
+}
+
+func (l *fullLedger) sendSingles(ctx context.Context, postings int, date string) error {
+	return l.send(ctx, &l.singles, l.singlesOn(date), postings)
 }
 
 func (l *fullLedger) sendBatches(ctx context.Context, w *work, postings int, date string) error {
-	batches := func() stream { return l.bankBatches(date) }
-	return l.send(ctx, w, phase{clients: cmp.Or(l.batchClients, 4), stream: batches, weight: bankBatchRows}, postings)
+	return l.send(ctx, w, l.batchesOn(date), postings)
 }
 
 // send books about so many postings, and fails unless the chain has grown by them.

@@ -37,9 +37,9 @@ type options struct {
 	Duration  time.Duration `default:"20s" help:"Of a timed phase; P3 takes three times as long."`
 	Clients   int           `default:"64" help:"Connections with one request each under way; batches take 4."`
 	Wallets   int           `default:"10000" help:"Wallets, of 4 owners."`
-	Transfers int64         `default:"10000000" help:"Transfers on disk for P7, P8 and P37; P36 takes a twentieth; P6, P9, P21, P23, P24, P30, P32, P40, P42 and each month of P29 take a tenth, P16 a hundredth as contracts, P30, P32 and P34 as customers, and P35 as lines."`
+	Transfers int64         `default:"10000000" help:"Transfers on disk for P7, P8, P37 and P44; P36 and P43 take a twentieth; P6, P9, P21, P23, P24, P30, P32, P40, P42 and each month of P29 take a tenth, P16 a hundredth as contracts, P30, P32 and P34 as customers, and P35 as lines."`
 	State     int64         `default:"1073741824" help:"Bytes of state that a follower lacks when it joins again."`
-	Kills     int           `default:"10" help:"How often the leader is killed."`
+	Kills     int           `default:"10" help:"How often the leader is killed, and the node of P43."`
 	Lists     []string      `placeholder:"DIR" type:"existingdir" help:"Folders with the files of one sanctions list each, for P33 and P34. Default a made-up list."`
 	Verify    bool          `help:"After each benchmark, kill its nodes and run coffer verify on their files."`
 	Dir       string        `placeholder:"DIR" type:"existingdir" help:"Where temporary files go. Default the system's directory, or the working one if that is in memory."`
@@ -65,10 +65,14 @@ type benchmark struct {
 	measure     func(context.Context, *bank) ([]figure, error)
 }
 
+// errSkipped marks a benchmark that this system does not allow. The report gives the reason, and the run goes on.
+var errSkipped = errors.New("skipped")
+
 // benchmarks stand in the order in which they run.
 var benchmarks = []benchmark{
 	fullAgainstEmpty, transfers, floor, postgres, latency, reads, batches, growth, backups, restarts, verification, snapshots, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
 	postings, history, monthEnd, transferCosts, postingCosts, tenMonths, pages, reconciliation, offsite, builders, screening, bankDay, warehouse, riskModels, wholeAudit, tenTimesAsFull,
+	fullOperations, coldState,
 	clusterTransfers, clusterBatches, clusterTransferCosts, clusterPostingCosts, failover, rejoin, rescreening, webhookOutage, webhookBacklog,
 }
 
@@ -109,6 +113,10 @@ func (o options) run(ctx context.Context, w io.Writer) error {
 			break
 		}
 		figures, err := o.measure(ctx, b, o.Program)
+		if errors.Is(err, errSkipped) {
+			_, _ = fmt.Fprintf(w, "%-9s %v\n", b.id, err)
+			continue
+		}
 		if err != nil {
 			failures = append(failures, fmt.Errorf("%s: %w", b.id, err))
 			continue

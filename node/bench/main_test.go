@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"errors"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -47,7 +48,7 @@ func small(t *testing.T, flags ...string) options {
 func TestBenchmarksRunOnTheRealProgram(t *testing.T) {
 	rows := "P1,floor,P5,P6,P8,P9,P10,P12,P13,P15,P16,P17,P21,P22,P23,P24,P26,P35,P36,P38,failover"
 	if os.Getenv("FAULTS") != "" {
-		rows += ",P29,P33,P34,P37,P41,P42" // Each of these takes long to prepare its data.
+		rows += ",P29,P33,P34,P37,P41,P42,P43,P44" // Each of these takes long to prepare its data.
 	}
 	o := small(t, "--only", rows)
 	chosen, err := o.chosen()
@@ -59,6 +60,9 @@ func TestBenchmarksRunOnTheRealProgram(t *testing.T) {
 			t.Run(b.id, func(t *testing.T) {
 				t.Parallel()
 				figures, err := o.measure(t.Context(), b, o.Program)
+				if errors.Is(err, errSkipped) {
+					t.Skip(err)
+				}
 				if err != nil || len(figures) == 0 {
 					t.Fatalf("%d figures, %v", len(figures), err)
 				}

@@ -49,6 +49,8 @@ var names = map[string]string{
 	"P39": "risk-models",
 	"P41": "webhook-outage",
 	"P42": "webhook-backlog",
+	"P43": "full-operations",
+	"P44": "cold-state",
 }
 
 func (b benchmark) name() string { return cmp.Or(names[b.id], b.id) }

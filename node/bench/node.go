@@ -140,13 +140,25 @@ func (p *process) tail() string {
 
 // status is what a node says on its admin socket.
 type status struct {
-	Leader            string
-	LogFirst, LogLast uint64
+	Leader                     string
+	LogFirst, LogLast          uint64
+	AppliedIndex, FlushedIndex uint64
 }
 
 func (n *node) status(ctx context.Context) (s status, err error) {
 	err = ask(ctx, filepath.Join(n.dir, "admin.sock"), "/admin/v1/status", &s)
 	return s, err
+}
+
+// flushed waits until state.db has all that the node has applied.
+func (n *node) flushed(ctx context.Context) error {
+	return n.await(ctx, func(ctx context.Context) error {
+		s, err := n.status(ctx)
+		if err == nil && s.FlushedIndex < s.AppliedIndex {
+			err = fmt.Errorf("state.db has entry %d of %d", s.FlushedIndex, s.AppliedIndex)
+		}
+		return err
+	})
 }
 
 // processorSeconds that a process has used so far; zero where the system does not tell.

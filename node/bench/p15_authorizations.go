@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	random "math/rand/v2"
+	"time"
 )
 
 // authorizations is P15: online purchases with number, CVV and 3-D Secure, on one card and
@@ -44,8 +45,18 @@ var authorizations = benchmark{id: "P15", environment: issuerEnvironment, measur
 		beside), app.checkHolds(ctx)
 }}
 
+// cardsPerSecond is the steady rate of authorizations, and of the transfers beside them.
+const cardsPerSecond = 2_000
+
 func (app *issuer) besideTransfers(ctx context.Context) (figure, error) {
-	const perSecond = 2_000
+	latencies, err := app.latenciesBesideTransfers(ctx, cardsPerSecond)
+	return figure{
+		what: "2,000/s of them beside 2,000 transfers/s, p99", value: millis(percentile(latencies, 99)), unit: "ms", atMost: 10,
+		note: fmt.Sprintf("p50 %.2f ms", millis(percentile(latencies, 50))),
+	}, err
+}
+
+func (app *issuer) latenciesBesideTransfers(ctx context.Context, perSecond int) ([]time.Duration, error) {
 	transferred := make(chan error)
 	go func() {
 		_, err := app.steady(ctx, perSecond, app.singleTransfers)
@@ -53,10 +64,7 @@ func (app *issuer) besideTransfers(ctx context.Context) (figure, error) {
 	}()
 	latencies, err := app.steady(ctx, perSecond, app.plain)
 	app.approved += int64(len(latencies))
-	return figure{
-		what: "2,000/s of them beside 2,000 transfers/s, p99", value: millis(percentile(latencies, 99)), unit: "ms", atMost: 10,
-		note: fmt.Sprintf("p50 %.2f ms", millis(percentile(latencies, 50))),
-	}, errors.Join(err, <-transferred)
+	return latencies, errors.Join(err, <-transferred)
 }
 
 const (

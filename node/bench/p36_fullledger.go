@@ -15,19 +15,12 @@ var fullAgainstEmpty = benchmark{id: "P36", verb: "ledger", empty: true, served:
 	size := b.fullSize()
 	none := ledgerSize{accounts: max(2, size.accounts/100), measuredDays: 1}
 	empty, full, err := b.compareLedgers(ctx, none, size, rounds, func(l *fullLedger, _ int) error {
-		if err := l.sendSingles(ctx, size.postings/10/rounds, ""); err != nil {
-			return err
-		}
-		return l.sendBatches(ctx, &l.batches, size.postings/5/rounds, "")
+		return l.takeTurn(ctx, size)
 	})
 	if err != nil {
 		return nil, err
 	}
-	balances, err := b.load(ctx, full.readsOf("", `"balance":`))
-	if err != nil {
-		return nil, err
-	}
-	statements, err := b.load(ctx, full.readsOf("/statement?from="+daysAgo(size.days), `"closing":`))
+	reads, err := full.readRates(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -35,10 +28,32 @@ var fullAgainstEmpty = benchmark{id: "P36", verb: "ledger", empty: true, served:
 		costsAgainst("single postings", &full.singles, &empty.singles, 1.5, 1.8),
 		costsAgainst("batches", &full.batches, &empty.batches, 2, 2.2),
 		full.steadiness(),
+		reads,
+	), nil
+}}
+
+// takeTurn sends one round of single postings and one of batches, in proportion to the size of the full ledger.
+func (l *fullLedger) takeTurn(ctx context.Context, size ledgerSize) error {
+	if err := l.sendSingles(ctx, size.postings/10/rounds, ""); err != nil {
+		return err
+	}
+	return l.sendBatches(ctx, &l.batches, size.postings/5/rounds, "")
+}
+
+func (l *fullLedger) readRates(ctx context.Context) ([]figure, error) {
+	balances, err := l.load(ctx, l.readsOf("", `"balance":`))
+	if err != nil {
+		return nil, err
+	}
+	statements, err := l.load(ctx, l.readsOf("/statement?from="+daysAgo(l.size.days), `"closing":`))
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat(
 		balances.rate("reads of a balance, full ledger", 0),
 		statements.rate("reads of a statement, full ledger", 0),
 	), nil
-}}
+}
 
 func (b *bank) fullSize() ledgerSize {
 	return ledgerSize{accounts: max(2, int(b.Transfers/50)), postings: int(b.Transfers / 20), days: 4, measuredDays: 1}

@@ -21,15 +21,13 @@ func (o options) compare(ctx context.Context, chosen []benchmark, w io.Writer) e
 			_, _ = fmt.Fprintf(w, "%-9s skipped: one of the builds has no `coffer %s`\n", b.id, b.verb)
 			continue
 		}
-		var turns [2][][]figure
-		for range o.Pairs {
-			for side, program := range []string{o.Program, o.Against} {
-				figures, err := o.measure(ctx, b, program)
-				if err != nil {
-					return fmt.Errorf("%s of %s: %w", b.id, program, err)
-				}
-				turns[side] = append(turns[side], figures)
-			}
+		turns, err := o.takeTurns(ctx, b)
+		if errors.Is(err, errSkipped) {
+			_, _ = fmt.Fprintln(w, err)
+			continue
+		}
+		if err != nil {
+			return err
 		}
 		for i, f := range turns[0][0] {
 			a, all := median(turns[0], i)
@@ -38,6 +36,20 @@ func (o options) compare(ctx context.Context, chosen []benchmark, w io.Writer) e
 		}
 	}
 	return nil
+}
+
+// takeTurns returns the figures of each turn of each build.
+func (o options) takeTurns(ctx context.Context, b benchmark) (turns [2][][]figure, err error) {
+	for range o.Pairs {
+		for side, program := range []string{o.Program, o.Against} {
+			figures, err := o.measure(ctx, b, program)
+			if err != nil {
+				return turns, fmt.Errorf("%s of %s: %w", b.id, program, err)
+			}
+			turns[side] = append(turns[side], figures)
+		}
+	}
+	return turns, nil
 }
 
 // lacks tells whether a program takes a verb for a mistake of usage.

@@ -16,6 +16,9 @@ func (b *bank) steady(ctx context.Context, perSecond int, of func() stream) ([]t
 		streams[i] = of()
 	}
 	interval, from := time.Second/time.Duration(perSecond), time.Now().Add(100*time.Millisecond) // all have connected by then
+	if b.served {
+		from = from.Add(min(warmUp, b.Duration)) // The handshakes of TLS would otherwise be the slowest hundredth.
+	}
 	latencies := make([]time.Duration, b.Duration/interval)
 	err := b.each(ctx, len(latencies), func(c *client, i int) error {
 		request, wanted := streams[i%b.Clients]()

@@ -1,0 +1,139 @@
+package bench
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+)
+
+// fullOperations is P43: what two builds are compared by on the full ledger of P36, from one filling. Those are
+// its size, the rates of P36, bare postings, the latency of P15, and a start after kill -9. The figures are
+// meant for --against. Under `serve`, only the sandbox gives money to cards and wallets.
+var fullOperations = benchmark{
+	id: "P43", verb: "archive", empty: true, served: true, measure: measureOperations,
+	environment: slices.Concat(issuerEnvironment, []string{"COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1"}),
+}
+
+func measureOperations(ctx context.Context, b *bank) (figures []figure, err error) {
+	ctx, cancel := context.WithCancel(ctx) // This ends the watch on the node's memory.
+	defer cancel()
+	wallets := b.Wallets
+	l, err := b.openFullLedger(ctx, b.fullSize())
+	if err != nil {
+		return nil, err
+	}
+	b.Wallets = wallets
+	// The kills come last: a faster build books more between them, and each start begins a scrub.
+	for _, step := range []func(context.Context) ([]figure, error){
+		l.storedBytes, l.postingRates, l.readRates, l.bareRate, l.cardLatency, l.readyAfterKills,
+	} {
+		more, err := step(ctx)
+		if err != nil {
+			return nil, err
+		}
+		figures = append(figures, more...)
+	}
+	return figures, nil
+}
+
+func (l *fullLedger) postingRates(ctx context.Context) ([]figure, error) {
+	for range rounds {
+		if err := l.takeTurn(ctx, l.size); err != nil {
+			return nil, err
+		}
+	}
+	return slices.Concat(l.batches.rate("a bank's postings in batches"), l.singles.rate("a bank's single postings")), nil
+}
+
+func (l *fullLedger) bareRate(ctx context.Context) ([]figure, error) {
+	var bare work
+	p := l.single(func() transaction { return between(l.customers) })
+	err := l.send(ctx, &bare, p, l.size.postings/10)
+	return bare.rate("bare single postings"), err
+}
+
+// rate gives the processor time a figure of its own, since --against prints no notes.
+func (w *work) rate(what string) []figure {
+	return []figure{w.figure(what), {what: "  processor time of the program for each", value: w.processorMicros(), unit: "us"}}
+}
+
+// cardLatency adds the wallets and cards of P15 to the node, and measures its first phase. A machine that cannot
+// keep that rate shows only its backlog, so a quarter of the rate follows.
+func (l *fullLedger) cardLatency(ctx context.Context) ([]figure, error) {
+	if err := l.open(ctx, l.Wallets); err != nil {
+		return nil, err
+	}
+	app, err := newIssuer(ctx, l.bank)
+	if err != nil {
+		return nil, err
+	}
+	var figures []figure
+	for _, perSecond := range []int{cardsPerSecond, cardsPerSecond / 4} {
+		latencies, err := app.latenciesBesideTransfers(ctx, perSecond)
+		if err != nil {
+			return nil, err
+		}
+		what := fmt.Sprintf("%s/s card authorizations beside transfers, p99", whole(float64(perSecond)))
+		figures = append(figures,
+			figure{what: what, value: millis(percentile(latencies, 99)), unit: "ms"},
+			figure{what: "  p50", value: millis(percentile(latencies, 50)), unit: "ms"})
+	}
+	return figures, app.checkHolds(ctx)
+}
+
+func (l *fullLedger) readyAfterKills(ctx context.Context) ([]figure, error) {
+	var times []time.Duration
+	for range l.Kills {
+		height, err := l.killUnderBatches(ctx)
+		if err != nil {
+			return nil, err
+		}
+		took, err := l.timeUntilReady(ctx, height)
+		if err != nil {
+			return nil, err
+		}
+		times = append(times, took)
+	}
+	slices.Sort(times)
+	return []figure{
+		{what: "ready after kill -9 under batches, median", value: percentile(times, 50).Seconds(), unit: "s", note: fmt.Sprint(l.Kills, " kills")},
+		{what: "  slowest", value: percentile(times, 100).Seconds(), unit: "s"},
+	}, nil
+}
+
+// killUnderBatches kills the node at a random moment, and so anywhere between two flushes. It returns
+// the height of a chain with all postings that were acknowledged.
+func (l *fullLedger) killUnderBatches(ctx context.Context) (height int64, err error) {
+	n := l.nodes[0]
+	height, err = n.height(ctx)
+	if err != nil {
+		return 0, err
+	}
+	end := unrest(ctx, l.batchesOn(""))
+	err = n.reaches(ctx, height+bankBatchRows)
+	pause(ctx, l.Duration/10+rand.N(l.Duration/5+1))
+	n.kill()
+	return height + end(), err
+}
+
+// timeUntilReady starts the node, and waits until it says that it is ready, has a chain of
+// that height and has booked a new posting.
+func (l *fullLedger) timeUntilReady(ctx context.Context, height int64) (time.Duration, error) {
+	n := l.nodes[0]
+	began := time.Now()
+	if err := l.start(n); err != nil {
+		return 0, err
+	}
+	if err := n.ready(ctx); err != nil {
+		return 0, err
+	}
+	if err := n.reaches(ctx, height); err != nil {
+		return 0, err
+	}
+	lone := l.singlesOn("")
+	lone.clients = 1
+	err := new(work).exchange(ctx, n.address, lone, 1)
+	return time.Since(began), err
+}
