@@ -38,6 +38,7 @@ type bankLine struct {
 	amount  ledger.Amount
 	receipt payment.Receipt
 	doubt   string
+	amend   func(*payment.Line) // adds what an import would have found out
 }
 
 func (d *desk) Read(_ context.Context, _ fsm.Level, read func(*store.View) error) (err error) {
@@ -107,6 +108,9 @@ func (d *desk) state(through int) {
 		l := payment.Line{
 			Number: intake.Lines + uint64(len(step.Lines)+1), Account: iban, Day: d.bankDay(b.day), Undated: b.day == 0, Amount: b.amount, Currency: d.currency,
 			Reversal: b.receipt.Reversal, References: []string{b.receipt.External}, Doubt: b.doubt, Stripe: b.receipt.External == "stripe",
+		}
+		if b.amend != nil {
+			b.amend(&l)
 		}
 		step.Lines = append(step.Lines, payment.Stated{Line: l, Receipt: b.receipt})
 		if b.day == 0 {

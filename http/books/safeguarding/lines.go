@@ -20,12 +20,14 @@ type strayLines struct {
 	dismissed []*dismissal
 	bySum     map[sum][]*dismissal
 	byPayment map[store.ID][]*dismissal
+	alike     lookalikes
 }
 
 func newStrayLines() strayLines {
 	return strayLines{
 		waiting: map[lineID]bool{}, awaited: map[sum]bool{}, named: map[store.ID]bool{},
 		bySum: map[sum][]*dismissal{}, byPayment: map[store.ID][]*dismissal{},
+		alike: lookalikes{restated: map[original]bool{}, returns: map[sum][]statedReturn{}},
 	}
 }
 
@@ -96,6 +98,7 @@ func (s *survey) readLines() error {
 			}
 		}
 	}
+	s.lines.addLookalikes()
 	return nil
 }
 
@@ -118,6 +121,7 @@ func (s *survey) addLine(v *store.View, u *payment.Unmatched) {
 	if u.Debit && waitsOrWasDismissed {
 		s.lines.named[u.Payment] = true
 	}
+	s.lines.alike.note(v, u, &l)
 	switch {
 	case u.Cleared == payment.AsProviderPayout && !s.lines.waiting[id]:
 		if f := s.of(u.Currency); line.day <= s.day {
@@ -134,7 +138,7 @@ func (s *survey) addLine(v *store.View, u *payment.Unmatched) {
 		s.pair(u.Currency, "", line, s.inBooks(line.amount, u.EndedAt))
 	case u.Cleared != payment.AsReturn && !bookedAs(v, u) && !s.countsElsewhere(v, &l, false):
 		d := &dismissal{booking: line, currency: u.Currency, doubtful: u.Reason == payment.Doubtful, excess: excessOf(v, u)}
-		s.lines.addClosed(u, d)
+		s.lines.addClosedOrLookalike(v, u, &l, d)
 	case u.Cleared != payment.AsReturn && bookedAs(v, u) && line.day <= s.day:
 		f := s.of(u.Currency)
 		f.explained = s.sum(f.explained, excessOf(v, u))
