@@ -50,9 +50,7 @@ type passingCell struct {
 func (s *cells) admit(key []byte, c *cell, uncached []byte) {
 	s.add(key, c)
 	b := s.owner
-	limit := b.db.options.CacheBytes
-	isFull := b.cached > limit-2*limit/evictedShare
-	if !isFull || !b.isLive || b.bulk {
+	if !b.isCacheFull() || !b.isLive || b.bulk {
 		return
 	}
 	if rand.Uint32N(admittedShare) != 0 && len(b.passing) < maxPassing {
@@ -63,21 +61,28 @@ func (s *cells) admit(key []byte, c *cell, uncached []byte) {
 		return
 	}
 	if b.overflow == nil {
-		b.overflow = newEncodedCache(limit * overflowShare)
+		b.overflow = newEncodedCache(b.db.options.CacheBytes * overflowShare)
 	}
 	s.overflow = b.overflow
 	s.overflow.add(s.rank, c.key, uncached)
 }
 
+// isCacheFull is true also just after an eviction.
+func (b *Batch) isCacheFull() bool {
+	limit := b.db.options.CacheBytes
+	return b.cached > limit-2*limit/evictedShare
+}
+
 // maxPassing bounds the list of passing cells, since one entry may read any number of rows.
 const maxPassing = 64 << 10
 
-// dropPassing forgets the rows that were not admitted. Their entry is written.
+// dropPassing forgets the rows that were not admitted, unless there is room for them. Their entry is written.
 func (b *Batch) dropPassing() {
 	for _, p := range b.passing {
-		if p.cell.isPassing {
+		if p.cell.isPassing && b.isCacheFull() {
 			p.set.drop(p.cell)
 		}
+		p.cell.isPassing = false
 	}
 	clear(b.passing)
 	b.passing = b.passing[:0]
