@@ -29,6 +29,7 @@ import (
 	"coffer/http/secret"
 	"coffer/node/offsite/offsitetest"
 	"coffer/node/tools/testenv"
+	"coffer/snapshot"
 )
 
 var update = flag.Bool("update", false, "write what scripts compare into the scripts")
@@ -70,7 +71,8 @@ func stripe() {
 //	mailed NAME WHO REGEXP  wait for a mail to somebody; set a variable to what the first group finds in it
 //	app-code NAME SECRET N  set a variable to the code of a second factor, N steps from now
 //	mode OCTAL FILE...      compare permissions
-//	absent TEXT PATH...     look for a text in files and below directories
+//	absent TEXT PATH...     look for a text in files and below directories, and in the rows of backups
+//	unpack BACKUP FILE      write a backup and its decompressed rows to a file, to search them
 //	bucket NAME             run SeaweedFS until the script ends; set a variable to the URL of an empty store
 //	vault [stop]            run Vault with the transit key "coffer" until the script ends, or stop it
 //
@@ -107,7 +109,7 @@ func TestScripts(t *testing.T) {
 			"take-line": positive(takeLine), "try": positive(try), "unset": positive(unset), "signal": positive(sendSignal), "exits": positive(exits), "status": positive(status),
 			"call": positive(call), "take": positive(take), "await": positive(await),
 			"post": positive(post), "mailed": positive(mailed), "app-code": positive(appCode), "mode": positive(mode), "absent": positive(absent),
-			"bucket": positive(bucket), "vault": positive(vault),
+			"bucket": positive(bucket), "vault": positive(vault), "unpack": positive(unpack),
 		},
 	})
 }
@@ -488,7 +490,7 @@ func absent(ts *testscript.TestScript, args []string) {
 				return err
 			}
 			files++
-			content, err := os.ReadFile(path)
+			content, err := readUnpacked(path)
 			if bytes.Contains(content, []byte(args[0])) {
 				err = fmt.Errorf("%s holds %q", path, args[0])
 			}
@@ -497,6 +499,35 @@ func absent(ts *testscript.TestScript, args []string) {
 	}
 	if files == 0 {
 		ts.Fatalf("there are no files in %v", args[1:])
+	}
+}
+
+func unpack(ts *testscript.TestScript, args []string) {
+	arguments(ts, args, 2, "unpack BACKUP FILE")
+	content, err := readUnpacked(ts.MkAbs(args[0]))
+	ts.Check(err)
+	ts.Check(os.WriteFile(ts.MkAbs(args[1]), content, 0o600))
+}
+
+// readUnpacked reads a file. To a backup it appends its rows, because compression hides them from a search.
+func readUnpacked(path string) ([]byte, error) {
+	content, err := os.ReadFile(path)
+	if err != nil || !bytes.HasPrefix(content, []byte("coffer snapshot ")) {
+		return content, err
+	}
+	rows, err := snapshot.NewReader(bytes.NewReader(content))
+	if err != nil {
+		return nil, err
+	}
+	for {
+		row, err := rows.Next()
+		if errors.Is(err, io.EOF) {
+			return content, nil
+		}
+		if err != nil {
+			return nil, err
+		}
+		content = append(append(content, row.Key...), row.Sealed...)
 	}
 }
 

@@ -13,8 +13,9 @@ import (
 )
 
 // snapshotScale makes one RPC timeout last for this many bytes of a snapshot;
-// with raft's default a gigabyte would get eleven hours.
-const snapshotScale = 4 << 20
+// with raft's default a gigabyte would get eleven hours. The bytes are
+// compressed, and the receiver builds about twice as many in that time.
+const snapshotScale = 2 << 20
 
 // maxPool is how many idle connections to one peer are kept.
 const maxPool = 3

@@ -120,6 +120,8 @@ type Verification struct {
 	Check func(*store.DB) error
 	// Legacy converts a container of LegacyRelease, which is refused without it.
 	Legacy *Migration
+	// CheckRoom is asked at each frame while the file grows, and its error ends the build. It may be nil.
+	CheckRoom func() error
 }
 
 // Verify reads a container to its end and builds its state aside: frames,
@@ -138,8 +140,9 @@ func Verify(ctx context.Context, from io.Reader, o Verification) (summary Summar
 	p := &plan{
 		options: store.Options{Path: filepath.Join(dir, "state.db"), Schema: o.Schema, Stamp: []byte("verify")},
 		source:  Source{Sums: o.Sums}, newest: o.Newest, check: o.Check, legacy: o.Legacy,
-		admit:    func(h Header) (store.Applied, error) { return h.applied(), nil },
-		progress: o.Progress.bytes("read"),
+		admit:     func(h Header) (store.Applied, error) { return h.applied(), nil },
+		progress:  o.Progress.bytes("read"),
+		checkRoom: o.CheckRoom,
 	}
 	return p.build(stream)
 }

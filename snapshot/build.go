@@ -17,10 +17,11 @@ type plan struct {
 	source  Source        // its cluster id does not count
 	newest  uint32        // state-machine version this program can run
 	// admit refuses a state by its header, or says what the file will record.
-	admit    func(Header) (store.Applied, error)
-	progress func(bytes int64)     // may be nil
-	check    func(*store.DB) error // of the finished file; may be nil
-	legacy   *Migration            // nil refuses a legacy stream
+	admit     func(Header) (store.Applied, error)
+	progress  func(bytes int64)     // may be nil
+	check     func(*store.DB) error // of the finished file; may be nil
+	legacy    *Migration            // nil refuses a legacy stream
+	checkRoom func() error          // as in Verification; may be nil
 
 	takesDamaged bool // a salvaged copy is built too, without any check of what its rows mean
 }
@@ -92,8 +93,14 @@ func (p *plan) fill(file *store.Builder, r *Reader) error {
 		if err := file.Add(row); err != nil {
 			return err
 		}
-		if p.progress != nil && r.frames.offset != told {
-			told = r.frames.offset
+		if r.frames.offset == told {
+			continue
+		}
+		told = r.frames.offset
+		if err := ask(p.checkRoom); err != nil {
+			return err
+		}
+		if p.progress != nil {
 			p.progress(told)
 		}
 	}

@@ -94,7 +94,7 @@ func (c *compaction) fill(file *store.Builder, e *store.Export) error {
 				return err
 			}
 			if c.given.Progress != nil {
-				c.given.Progress("copy", done, c.before)
+				c.given.Progress("copy", done, max(done, c.before)) // Rows can be larger than the file that compresses them.
 			}
 		}
 		return file.Add(r)

@@ -59,12 +59,13 @@ func Load(ctx context.Context, from io.Reader, path string, stamp []byte, o Veri
 	}
 	aside := filepath.Join(o.Dir, stateFile)
 	p := &plan{
-		options:  store.Options{Path: aside, Schema: o.Schema, Stamp: stamp},
-		source:   Source{Sums: o.Sums},
-		newest:   o.Newest,
-		check:    o.Check,
-		admit:    func(h Header) (store.Applied, error) { return h.applied(), nil },
-		progress: o.Progress.bytes("read"),
+		options:   store.Options{Path: aside, Schema: o.Schema, Stamp: stamp},
+		source:    Source{Sums: o.Sums},
+		newest:    o.Newest,
+		check:     o.Check,
+		admit:     func(h Header) (store.Applied, error) { return h.applied(), nil },
+		progress:  o.Progress.bytes("read"),
+		checkRoom: o.CheckRoom,
 	}
 	summary, err := p.build(untilDone(ctx, from))
 	if err != nil {

@@ -1,7 +1,8 @@
 // Package snapshot makes whole copies of the state and installs them. There is
 // one form for all of them, the canonical stream: what a follower far behind
 // receives, what a backup holds and what an auditor reads. Equal state gives
-// equal bytes, so two nodes at one index give streams of one SHA-256.
+// equal bytes, so two nodes of one program at one index give streams of one
+// SHA-256.
 //
 //	"coffer snapshot 1\n" | header | rows ... | footer | SHA-256 of all before
 //
@@ -15,6 +16,13 @@
 // From state-machine version 2 on the header names the program that wrote it, so
 // that an older one can say whose stream is too new for it. A backup of release
 // 8e3049b is read through a Migration.
+//
+// From version 5 on a frame of rows (kind R) of up to 1 MiB is replaced by one
+// whose payload is its Zstandard form (kind C), if that is shorter. Checksums and
+// the SHA-256 cover the bytes as they are stored, so no damaged frame reaches the
+// decompressor. Another program may compress otherwise, just as it writes another
+// name into the header. To compare across programs, use the digest or the rows.
+// The length of a stream does not bound the size of its state.
 //
 // To raft state.db is the snapshot: what raft lists is what the file says about
 // itself, and there is no second index that could disagree with it.

@@ -20,10 +20,11 @@ const (
 
 // The kinds of frames, in the order in which they may stand.
 const (
-	headerFrame = 'H'
-	rowsFrame   = 'R'
-	footerFrame = 'F'
-	hashFrame   = 'Z'
+	headerFrame     = 'H'
+	rowsFrame       = 'R'
+	compressedFrame = 'C' // in the place of a frame of rows
+	footerFrame     = 'F'
+	hashFrame       = 'Z'
 )
 
 // What a reader accepts at most; a writer refuses to write more.
@@ -40,6 +41,7 @@ const (
 // payloadLimits are the shortest and the longest payload of each kind.
 var payloadLimits = map[byte][2]int64{
 	headerFrame: {1, maxPart}, rowsFrame: {1, maxRows}, footerFrame: {1, maxPart}, hashFrame: {sha256.Size, sha256.Size},
+	compressedFrame: {1, maxUnpacked},
 }
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)

@@ -62,7 +62,8 @@ type Sum struct {
 	Negative int64  `cbor:"3,keyasint"` // of those below, zero or less
 }
 
-// Summary describes a stream that was written or read to its end.
+// Summary describes a stream that was written or read to its end. Hashes and length
+// are those of its bytes as they are stored: compressed, but not encrypted.
 type Summary struct {
 	Header      Header
 	Footer      Footer

@@ -28,6 +28,8 @@ type Reader struct {
 	check  func(store.Row) error // of that bucket
 	key    []byte                // of the row before
 	counts []Count
+
+	unpacked []byte // what the last compressed frame held
 }
 
 var (
@@ -100,6 +102,8 @@ func (r *Reader) nextFrame() error {
 	switch kind {
 	case rowsFrame:
 		err = r.begin(payload)
+	case compressedFrame:
+		err = r.beginCompressed(payload)
 	case footerFrame:
 		return r.end(payload)
 	default:
@@ -109,6 +113,18 @@ func (r *Reader) nextFrame() error {
 		return r.frames.damaged(err)
 	}
 	return nil
+}
+
+// beginCompressed starts the frame of rows that a compressed frame holds.
+func (r *Reader) beginCompressed(payload []byte) (err error) {
+	if r.header.Version < firstCompressed {
+		return errOrder
+	}
+	r.unpacked, err = decompress(payload, r.unpacked)
+	if err != nil {
+		return err
+	}
+	return r.begin(r.unpacked)
 }
 
 // begin starts a frame of rows.

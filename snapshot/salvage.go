@@ -44,11 +44,10 @@ func (s Salvage) WriteDamaged(ctx context.Context, to io.Writer, from *store.Sal
 	if err != nil {
 		return err
 	}
-	frames, err := newFrameWriter(sealed)
+	w, err := newWriter(ctx, sealed, summary.Header.Version, unpaced)
 	if err != nil {
 		return err
 	}
-	w := &writer{ctx: ctx, frames: frames}
 	err = w.all(func(visit func(store.Row) error) error { return from.Rows(visit, report) }, &summary)
 	if err != nil {
 		return err

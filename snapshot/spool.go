@@ -71,7 +71,7 @@ func (c *Config) spool(ctx context.Context, rate int64, progress func(done, tota
 			return nil, fmt.Errorf("spool the snapshot: %w", err)
 		}
 	}
-	if s.summary, err = c.write(ctx, paced(ctx, file, rate), e, used, progress); err != nil {
+	if s.summary, err = c.write(ctx, file, e, used, rate, progress); err != nil {
 		return nil, err
 	}
 	if err := ask(c.Distrust); err != nil {
@@ -83,12 +83,12 @@ func (c *Config) spool(ctx context.Context, rate int64, progress func(done, tota
 	return s, nil
 }
 
-func (c *Config) write(ctx context.Context, to io.Writer, e *store.Export, used int64, progress func(done, total int64)) (Summary, error) {
+func (c *Config) write(ctx context.Context, to io.Writer, e *store.Export, used, rate int64, progress func(done, total int64)) (Summary, error) {
 	if progress != nil {
 		to = &meter{to: to, tell: func(done int64) { progress(done, used) }}
 	}
 	buffered := bufio.NewWriterSize(to, 1<<20)
-	summary, err := Write(ctx, buffered, e, c.Source)
+	summary, err := writeAtRate(ctx, buffered, e, c.Source, rate)
 	if err != nil {
 		return Summary{}, err
 	}
@@ -98,7 +98,8 @@ func (c *Config) write(ctx context.Context, to io.Writer, e *store.Export, used 
 	return summary, nil
 }
 
-// roomFor makes sure that a copy fits: the stream is no larger than the pages.
+// roomFor makes sure that a copy fits: the stream is no larger than the pages. Where
+// the file compresses its rows, the stream does so too, in longer blocks.
 func (c *Config) roomFor(bytes int64) error {
 	free, err := osfile.Free(c.Dir)
 	if c.free != nil {

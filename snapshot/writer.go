@@ -24,15 +24,19 @@ var ErrEmpty = errors.New("nothing was applied yet")
 
 // Write streams a state in its canonical form.
 func Write(ctx context.Context, to io.Writer, e *store.Export, source Source) (Summary, error) {
+	return writeAtRate(ctx, to, e, source, unpaced)
+}
+
+// writeAtRate is Write for at most so many bytes of rows a second. They count before compression, because the work grows with those.
+func writeAtRate(ctx context.Context, to io.Writer, e *store.Export, source Source, rate int64) (Summary, error) {
 	summary, err := source.describe(e)
 	if err != nil {
 		return Summary{}, err
 	}
-	frames, err := newFrameWriter(to)
+	w, err := newWriter(ctx, to, summary.Header.Version, rate)
 	if err != nil {
 		return Summary{}, fmt.Errorf("write the snapshot: %w", err)
 	}
-	w := &writer{ctx: ctx, frames: frames}
 	if err := w.all(e.Rows, &summary); err != nil {
 		return Summary{}, fmt.Errorf("write the snapshot: %w", err)
 	}
@@ -88,6 +92,22 @@ type writer struct {
 	frames *frameWriter
 	counts []Count
 	block  []byte
+
+	compressor compressor
+	pace       io.Writer // takes each block as slowly as the rate demands
+}
+
+// newWriter begins a stream in the form of a state-machine version.
+func newWriter(ctx context.Context, to io.Writer, version uint32, rate int64) (*writer, error) {
+	c, err := newCompressor(version)
+	if err != nil {
+		return nil, err
+	}
+	frames, err := newFrameWriter(to)
+	if err != nil {
+		return nil, err
+	}
+	return &writer{ctx: ctx, frames: frames, compressor: c, pace: paced(ctx, io.Discard, rate)}, nil
 }
 
 func (w *writer) all(rows func(visit func(store.Row) error) error, summary *Summary) error {
@@ -149,7 +169,10 @@ func (w *writer) flush() error {
 	if err := w.ctx.Err(); err != nil {
 		return err
 	}
-	err := w.frames.frame(rowsFrame, w.block)
+	if _, err := w.pace.Write(w.block); err != nil {
+		return err
+	}
+	err := w.frames.frame(w.compressor.frameOf(w.block))
 	w.block = w.block[:0]
 	return err
 }

@@ -222,7 +222,7 @@ var libraries = map[string]string{
 	"github.com/hashicorp/go-msgpack":  "cluster",
 	"github.com/hashicorp/raft":        "cluster fsm snapshot node node/keyring node/offline node/offsite/...",
 	"github.com/hashicorp/raft-boltdb": "cluster",
-	"github.com/klauspost/compress":    "store/...",
+	"github.com/klauspost/compress":    "snapshot store/...",
 	"go.etcd.io/bbolt":                 "cluster store node/bench",
 
 	// Cryptography and credentials stay in few places, where they can be reviewed.
