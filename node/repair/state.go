@@ -78,6 +78,15 @@ func (r *repair) checkRoom(stateBytes int64) error {
 	return nil
 }
 
+// checkReserve stops a new state that grows into the reserve. The length of a compressed copy is only an estimate of its state.
+func (r *repair) checkReserve() error {
+	err := r.checkRoom(0)
+	if err != nil {
+		return fmt.Errorf("with only a part of the new state built: %w", err)
+	}
+	return nil
+}
+
 // newAside returns the path of a state in an empty folder.
 func (r *repair) newAside() (path string, err error) {
 	dir := r.Dir.File(datadir.RepairDir)
@@ -93,7 +102,7 @@ func (r *repair) load(ctx context.Context, stream io.Reader, bytes int64, path s
 	}
 	summary, err := snapshot.Load(ctx, stream, path, r.Dir.Identity.Stamp(), snapshot.Verification{
 		Dir: r.Dir.File(datadir.SnapshotDir), Schema: r.schema, Sums: offline.Sums, Newest: fsm.NewestVersion, Secrets: r.BackupKeys,
-		Check: offline.CheckWithoutArchive(ctx, r.Salt),
+		Check: offline.CheckWithoutArchive(ctx, r.Salt), CheckRoom: r.checkReserve,
 	})
 	if err != nil {
 		return err
