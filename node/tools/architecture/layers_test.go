@@ -116,7 +116,7 @@ var prohibitions = []prohibition{
 		name:   "state through fsm",
 		from:   "fsm/... http/...",
 		exempt: "fsm",
-		to:     "cluster/... snapshot/... store/boltpage store/runs",
+		to:     "cluster/... snapshot/... store/boltpage store/rowpack store/runs",
 		reason: "State is read through tables and changed by commands. Only the node joins it to Raft, and only fsm to snapshots.",
 	},
 	{
