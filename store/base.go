@@ -184,7 +184,7 @@ func (f *fileRows) get(key []byte) (value []byte, found bool) {
 	}
 	leaf, next := f.leaf(key)
 	value = leaf.Value(key)
-	if value == nil && f.bucket.scattered == ByKey {
+	if value == nil && (f.bucket.scattered == ByKey || f.bucket.scattered == ByKeyOnce) {
 		f.proveAbsent(key, leaf, next)
 	}
 	return slices.Clip(value), value != nil

@@ -1,11 +1,14 @@
 package store
 
 import (
+	"bytes"
 	"encoding/binary"
 	"iter"
 	"math"
 	"runtime/debug"
 	"slices"
+
+	"coffer/store/rowpack"
 )
 
 // A busy journal is stored in blocks: bbolt pays for each key, and makes a system
@@ -38,10 +41,7 @@ func pack(rows *[blockRows][]byte) block { return appendBlock(nil, rows) }
 
 // appendBlock appends that block, and returns nil if the rows are too large.
 func appendBlock(dst []byte, rows *[blockRows][]byte) []byte {
-	size := blockHeader
-	for _, row := range rows {
-		size += len(row)
-	}
+	size := blockSize(rows)
 	if size > math.MaxUint16 {
 		return nil
 	}
@@ -52,6 +52,14 @@ func appendBlock(dst []byte, rows *[blockRows][]byte) []byte {
 		binary.BigEndian.PutUint16(dst[start+2*i:], uint16(len(dst)-start))
 	}
 	return dst
+}
+
+func blockSize(rows *[blockRows][]byte) int {
+	size := blockHeader
+	for _, row := range rows {
+		size += len(row)
+	}
+	return size
 }
 
 // row returns a sealed row. Where the header is damaged it is empty, and so fails its checksum.
@@ -75,26 +83,62 @@ func (b block) end(place uint64) int { return int(binary.BigEndian.Uint16(b[2*pl
 // packed is the rows under one key of a journal's bbolt bucket. It has none for a single row.
 type packed struct {
 	first, rows uint64
-	bytes       []byte // a block, or an expanded bundle
+	form        journalForm
+	bytes       []byte // a block, an expanded bundle, or what follows packedMark
+
+	section    []byte // of a compressed block: the one that was expanded last
+	sectionEnd uint64 // the number behind its rows; 0 before the first
 }
 
 func packedUnder(key, value []byte) packed {
+	rest, isMarked := bytes.CutPrefix(value, []byte(packedMark))
 	if first, ok := blockStart(key); ok {
-		return packed{first, blockRows, value}
+		if isMarked {
+			return packed{first: first, rows: blockRows, form: compressedBlocks, bytes: rest}
+		}
+		return packed{first: first, rows: blockRows, form: plainBlocks, bytes: value}
 	}
 	if first, ok := bundleStart(key); ok {
-		return packed{first, bundleRows, expand(value)}
+		if isMarked {
+			return packed{first: first, rows: bundleRows, form: packedBundles, bytes: rest}
+		}
+		return packed{first: first, rows: bundleRows, form: compressedBundles, bytes: expand(value, bundleLimit)}
 	}
 	return packed{}
 }
 
 func (p *packed) has(sequence uint64) bool { return sequence-p.first < p.rows }
 
-func (p *packed) row(sequence uint64) []byte {
-	if p.rows == bundleRows {
-		return bundle(p.bytes).block(sequence).row(sequence)
+// isReady reports whether row would leave p as it is, so that goroutines may share it.
+func (p *packed) isReady(sequence uint64) bool {
+	return p.form != compressedBlocks || p.sectionEnd == (sequence|(sectionRows-1))+1
+}
+
+// prepare makes p ready for a row that it has.
+func (p *packed) prepare(sequence uint64) {
+	if !p.isReady(sequence) {
+		p.section = expandSection(p.bytes, sequence)
+		p.sectionEnd = (sequence | (sectionRows - 1)) + 1
 	}
-	return block(p.bytes).row(sequence)
+}
+
+// row returns a sealed row, which later calls leave alone. One that cannot be unpacked is empty.
+func (p *packed) row(sequence uint64) []byte {
+	switch p.form {
+	case compressedBlocks:
+		p.prepare(sequence)
+		return sizedAt(p.section, sequence%sectionRows)
+	case compressedBundles:
+		return bundle(p.bytes).block(sequence).row(sequence)
+	case packedBundles:
+		row, ok := rowpack.Pack(p.bytes).AppendRow([]byte{}, int(sequence%bundleRows))
+		if !ok {
+			return []byte{}
+		}
+		return row
+	default:
+		return block(p.bytes).row(sequence)
+	}
 }
 
 // Unpack visits the sealed rows under one key of a journal's bbolt bucket: one, or
@@ -117,10 +161,10 @@ func Unpack(key, value []byte) iter.Seq2[[]byte, []byte] {
 }
 
 // putTail appends rows to the bucket of a journal.
-func putTail(to *summedTree, t tail, bundled bool) error {
+func putTail(to *summedTree, t tail, form journalForm) error {
 	to.rows.FillPercent = appendFill
 	for len(t.rows) > 0 {
-		key, value, count := t.front(bundled)
+		key, value, count := t.front(form)
 		if err := to.Put(key, value); err != nil {
 			return err
 		}
@@ -130,14 +174,14 @@ func putTail(to *summedTree, t tail, bundled bool) error {
 }
 
 // front is what the file gets next, and how many rows that are.
-func (t tail) front(bundled bool) (key, value []byte, count int) {
-	if bundled && t.first%bundleRows == 0 && len(t.rows) >= bundleRows {
-		if value := compress((*[bundleRows][]byte)(t.rows)); value != nil {
+func (t tail) front(form journalForm) (key, value []byte, count int) {
+	if form.unitRows() == bundleRows && t.first%bundleRows == 0 && len(t.rows) >= bundleRows {
+		if value := form.bundleOf((*[bundleRows][]byte)(t.rows)); value != nil {
 			return bundleKey(t.first), value, bundleRows
 		}
 	}
 	if t.first%blockRows == 0 && len(t.rows) >= blockRows {
-		if b := pack((*[blockRows][]byte)(t.rows)); b != nil {
+		if b := form.blockOf((*[blockRows][]byte)(t.rows)); b != nil {
 			return blockKey(t.first), b, blockRows
 		}
 	}
@@ -145,7 +189,7 @@ func (t tail) front(bundled bool) (key, value []byte, count int) {
 }
 
 // putRewritten replaces a row in the bucket of a journal by one that is not longer.
-func putRewritten(to *summedTree, journal *bucket, sequence uint64, sealed []byte) error {
+func putRewritten(to *summedTree, journal *bucket, version uint32, sequence uint64, sealed []byte) error {
 	for _, under := range [][]byte{blockKey(sequence), bundleKey(sequence)} {
 		before := to.rows.Get(under)
 		if before == nil {
@@ -157,7 +201,7 @@ func putRewritten(to *summedTree, journal *bucket, sequence uint64, sealed []byt
 			t.rows = append(t.rows, row)
 		}
 		t.rows[sequence%uint64(len(t.rows))] = sealed
-		_, value, _ := t.front(true)
+		_, value, _ := t.front(journal.journalForm(max(version, bundleVersion)))
 		return to.Put(under, value)
 	}
 	return to.Put(journalKey(sequence), sealed)
@@ -166,7 +210,7 @@ func putRewritten(to *summedTree, journal *bucket, sequence uint64, sealed []byt
 // journalRow reads one sealed row of a journal from the file, nil for none. The block
 // is remembered, since most readers ask for a neighbour next.
 func (b *base) journalRow(r rank, sequence uint64) []byte {
-	if last := b.blocks[r].Load(); last != nil && last.has(sequence) {
+	if last := b.blocks[r].Load(); last != nil && last.has(sequence) && last.isReady(sequence) {
 		return last.row(sequence)
 	}
 	stored := &b.rows[r]
@@ -190,6 +234,7 @@ func (f *fileRows) packedWith(sequence uint64) *packed {
 	for _, key := range keys {
 		if value, found := f.get(key); found {
 			rows := packedUnder(key, value)
+			rows.prepare(sequence)
 			return &rows
 		}
 	}

@@ -72,7 +72,7 @@ func exampleBlock(journal *bucket) (key, value []byte) {
 	for i := range blockRows {
 		rows.rows = append(rows.rows, journal.appendSealed(nil, journalKey(rows.end()), make([]byte, i%3)))
 	}
-	key, value, _ = rows.front(false)
+	key, value, _ = rows.front(plainBlocks)
 	return key, value
 }
 
@@ -107,7 +107,7 @@ func FuzzBlock(f *testing.F) {
 	key, value := exampleBlock(journal)
 	f.Add(key, value)
 	f.Fuzz(func(t *testing.T, key, value []byte) {
-		if soundRows(journal, key, value) < blockRows {
+		if soundRows(journal, key, value) < blockRows || packedUnder(key, value).form != plainBlocks {
 			return
 		}
 		var rows [][]byte

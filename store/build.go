@@ -181,7 +181,7 @@ func (b *Builder) putTail() error {
 		return nil
 	}
 	b.tail = tail{first: gathered.end()}
-	return putTail(b.rows, gathered, b.declared.bundled(b.version))
+	return putTail(b.rows, gathered, b.declared.journalForm(b.version))
 }
 
 func (b *Builder) begin() (err error) {

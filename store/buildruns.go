@@ -10,6 +10,9 @@ import (
 // one sorted run, which takes a put for each block instead of each row. A table of that size soon has runs anyway.
 const buildTreeRows = 1 << 15
 
+// packedTreeRows is buildTreeRows for rows that flushes pack too. They are seldom read, and a tree takes three times their room.
+const packedTreeRows = 1 << 11
+
 // runLoader is the part of a Builder that writes sorted runs. It implements runs.WritableFile, and has nothing to read.
 type runLoader struct {
 	runFile
@@ -21,7 +24,11 @@ type runLoader struct {
 
 // takesRun reports whether the next row belongs into a run.
 func (b *Builder) takesRun() bool {
-	isLarge := b.treeRows >= buildTreeRows || b.options.EagerRuns
+	limit := buildTreeRows
+	if b.version >= packedVersion && b.declared.scattered != ByKey {
+		limit = packedTreeRows
+	}
+	isLarge := b.treeRows >= limit || b.options.EagerRuns
 	return isLarge && b.declared.scattered != 0 && b.version >= runsVersion
 }
 
@@ -29,7 +36,7 @@ func (l *runLoader) add(key, sealed []byte) error {
 	if l.open == nil {
 		declared := l.builder.declared
 		name := fileRows{bucket: declared, hour: l.builder.hour}.runName()
-		l.open = l.catalog.Load(l, name, declared.scattered != ByScan)
+		l.open = l.catalog.Load(l, name, declared.runForm(l.builder.hour, l.builder.version))
 	}
 	l.open.Add(key, sealed)
 	return l.err

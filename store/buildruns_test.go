@@ -18,6 +18,8 @@ func TestABuiltFileWithRunsReadsAndChangesLikeItsOriginal(t *testing.T) {
 	}{
 		"one large table":         {buildTreeRows + 5000, runsVersion, false, 1},
 		"each table and hour":     {1200, runsVersion, true, 10},
+		"one large packed table":  {packedTreeRows + 5000, packedVersion, false, 1},
+		"each one packed":         {1200, packedVersion, true, 10},
 		"a version without a run": {1200, runsVersion - 1, true, 0},
 	} {
 		t.Run(name, func(t *testing.T) {

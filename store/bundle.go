@@ -4,12 +4,15 @@ import (
 	"bytes"
 	"encoding/binary"
 	"slices"
+	"sync"
 
 	"github.com/klauspost/compress/s2"
+
+	"coffer/store/rowpack"
 )
 
 // From version 2 on, the blocks of a journal are compressed four at a time: its rows repeat their
-// ids and names. The chain is left as it is, because it is read at random and is half hashes.
+// ids and names. The chain has no bundles, because it is read at random: see compressBlock.
 const (
 	bundleVersion = 2
 	bundleRows    = 4 * blockRows // from a multiple of it on
@@ -19,9 +22,6 @@ const (
 
 // bundle is blocks, one behind the other. The file has them compressed with S2.
 type bundle []byte
-
-// bundled reports whether a state of a version may hold bundles of a journal.
-func (b *bucket) bundled(version uint32) bool { return version >= bundleVersion && !b.chained }
 
 // bundleKey is the key of the bundle that would hold a row.
 func bundleKey(sequence uint64) []byte {
@@ -52,16 +52,37 @@ func compress(rows *[bundleRows][]byte) []byte {
 	return bytes.Clone(s2.Encode(room, blocks)) //nolint:staticcheck // S2 is the stored format, whatever has superseded it.
 }
 
-// expand reverses compress. What is damaged gives an empty bundle, whose rows fail their checksums.
-func expand(stored []byte) bundle {
-	if size, err := s2.DecodedLen(stored); err != nil || size > bundleLimit {
-		return bundle{}
+var packers = sync.Pool{New: func() any { return new(rowpack.Packer) }}
+
+// packBundle is compress from packedVersion on. It prefers packedMark and a rowpack.Pack, of which a read
+// unpacks only one row. But S2 does better with rows of many lengths.
+func packBundle(rows *[bundleRows][]byte) []byte {
+	compressed := compress(rows)
+	if compressed == nil {
+		return nil
 	}
-	blocks, err := s2.Decode(nil, stored)
-	if err != nil || blocks == nil {
-		return bundle{}
+	packer := packers.Get().(*rowpack.Packer)
+	defer packers.Put(packer)
+	buffer := scratch.Get().(*[]byte)
+	defer scratch.Put(buffer)
+	stored, count := packer.Append(append((*buffer)[:0], packedMark...), rows[:], rowpack.MaxSize)
+	*buffer = stored
+	if count < bundleRows || len(stored) > len(compressed)+len(compressed)/16 {
+		return compressed
 	}
-	return blocks
+	return bytes.Clone(stored)
+}
+
+// expand reverses S2, up to a limit of bytes. What is damaged gives none, so its rows fail their checksums.
+func expand(stored []byte, limit int) []byte {
+	if size, err := s2.DecodedLen(stored); err != nil || size > limit {
+		return nil
+	}
+	expanded, err := s2.Decode(nil, stored)
+	if err != nil {
+		return nil
+	}
+	return expanded
 }
 
 // block returns the block of a row, an empty one if its place cannot be found.
@@ -77,14 +98,15 @@ func (u bundle) block(sequence uint64) block {
 	return found
 }
 
-// completeBundle joins the last rows of the file with the first of a tail, so that the size of a
+// completeUnit joins the last rows of the file with the first of a tail, so that the size of a
 // journal does not depend on how many rows a flush brings. It returns the rest of the tail.
-func completeBundle(to *summedTree, stored fileRows, t tail) (rest tail, err error) {
-	held := int(t.first % bundleRows)
-	if held == 0 || held+len(t.rows) < bundleRows {
+func completeUnit(to *summedTree, stored fileRows, t tail, form journalForm) (rest tail, err error) {
+	unit := form.unitRows()
+	held := int(t.first % uint64(unit))
+	if held == 0 || held+len(t.rows) < unit {
 		return t, nil
 	}
-	var rows [bundleRows][]byte
+	rows := make([][]byte, unit)
 	var keys [][]byte
 	l := stored.seek(journalKey(t.first - uint64(held)))
 	for i := range held {
@@ -101,8 +123,8 @@ func completeBundle(to *summedTree, stored fileRows, t tail) (rest tail, err err
 		l.next()
 	}
 	taken := copy(rows[held:], t.rows)
-	value := compress(&rows)
-	if value == nil {
+	under, value, count := tail{t.first - uint64(held), rows}.front(form)
+	if count < unit {
 		return t, nil
 	}
 	stored.cover(keys[0], allLeaves, true) // Leaves that become small are merged with the one before.
@@ -111,5 +133,5 @@ func completeBundle(to *summedTree, stored fileRows, t tail) (rest tail, err err
 			return t, err
 		}
 	}
-	return tail{t.first + uint64(taken), t.rows[taken:]}, to.Put(bundleKey(t.first), value)
+	return tail{t.first + uint64(taken), t.rows[taken:]}, to.Put(under, value)
 }

@@ -12,17 +12,24 @@ import (
 	"coffer/node/tools/testenv"
 )
 
-// A journal passes from version 1 to 2, so bundles meet blocks and single rows. Drops and rewrites
-// meet all three, in memory, in the file and in a copy of it.
+// A journal passes from version 1 to 5, so bundles and blocks of each form meet single rows. Drops and rewrites
+// meet them all, in memory, in the file and in a copy of it.
 func TestAJournalKeepsItsNewerRowsThroughBundlesAndDrops(t *testing.T) {
 	skipIfShort(t)
+	t.Run("a journal", func(t *testing.T) { appendRewriteAndDrop(t, false) })
+	t.Run("the chain", func(t *testing.T) { appendRewriteAndDrop(t, true) })
+}
+
+func appendRewriteAndDrop(t *testing.T, isChained bool) {
 	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 1))
 	path := filepath.Join(t.TempDir(), "state.db")
 	var want [][]byte
 	var first uint64
 	for round := range 40 {
-		d := openDiary(t, path, Options{FlushInterval: time.Hour, Logger: slog.New(slog.DiscardHandler), verifyLimit: -1})
+		pages := NewRawJournal("diary.pages")
+		pages.bucket.chained = isChained
+		d := openDiaryOf(t, pages, path, Options{FlushInterval: time.Hour, Logger: slog.New(slog.DiscardHandler), verifyLimit: -1})
 		for range 1 + random.IntN(3) {
 			b := d.Begin()
 			for range []int{1, 5, 31, 100, 130, 700}[random.IntN(6)] {
@@ -37,7 +44,7 @@ func TestAJournalKeepsItsNewerRowsThroughBundlesAndDrops(t *testing.T) {
 				first = max(first, min(below, uint64(len(want)))/DropRows*DropRows)
 			}
 			b.Merge()
-			d.Commit(Applied{Index: d.Published() + 1, Version: uint32(min(1+round/3, 2))})
+			d.Commit(Applied{Index: d.Published() + 1, Version: uint32(min(1+round/4, packedVersion))})
 			d.holdsFrom(t, want, first)
 		}
 		if err := d.Flush(); err != nil {
@@ -116,7 +123,7 @@ func exampleBundle(journal *bucket) (key, value []byte, rows tail) {
 	for i := range bundleRows {
 		rows.rows = append(rows.rows, journal.appendSealed(nil, journalKey(rows.end()), make([]byte, i%3)))
 	}
-	key, value, _ = rows.front(true)
+	key, value, _ = rows.front(compressedBundles)
 	return key, value, rows
 }
 

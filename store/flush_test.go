@@ -21,7 +21,11 @@ type diary struct {
 }
 
 func openDiary(t testing.TB, path string, o Options) *diary {
-	d := &diary{pages: NewRawJournal("diary.pages"), fatal: make(chan error, 10)}
+	return openDiaryOf(t, NewRawJournal("diary.pages"), path, o)
+}
+
+func openDiaryOf(t testing.TB, pages *RawJournal, path string, o Options) *diary {
+	d := &diary{pages: pages, fatal: make(chan error, 10)}
 	schema, err := NewSchema(d.pages)
 	if err != nil {
 		t.Fatal(err)

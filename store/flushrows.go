@@ -60,7 +60,7 @@ func (db *DB) writeTree(tx *bbolt.Tx, sums *sumWriter, sorted *runWriter, g *gen
 	if stored.bucket.dense {
 		rows.FillPercent = appendFill
 	}
-	w := treeWriter{sorted: sorted, startsRuns: db.startsRuns(g, r)}
+	w := treeWriter{sorted: sorted, startsRuns: db.startsRuns(g, r), version: g.applied.Version}
 	if !stored.parent {
 		return w.write(sums.tree(rows, stored.bucket, nil), stored, g.below(r, nil))
 	}
@@ -85,6 +85,7 @@ func (db *DB) writeTree(tx *bbolt.Tx, sums *sumWriter, sorted *runWriter, g *gen
 type treeWriter struct {
 	sorted     *runWriter
 	startsRuns bool
+	version    uint32
 }
 
 // write stores the rows of one table or partition, which stored shows as it is before. Once it has runs
@@ -92,7 +93,7 @@ type treeWriter struct {
 func (w treeWriter) write(to *summedTree, stored fileRows, rows iter.Seq2[[]byte, []byte]) error {
 	inRuns := w.startsRuns || stored.runs != nil
 	if inRuns {
-		if err := w.sorted.write(stored.runName(), stored.bucket.scattered, rows); err != nil {
+		if err := w.sorted.write(stored.runName(), stored.bucket.flushedRunForm(stored.hour, w.version), rows); err != nil {
 			return err
 		}
 	}
@@ -105,7 +106,7 @@ func (w treeWriter) write(to *summedTree, stored fileRows, rows iter.Seq2[[]byte
 			err = to.Delete(key)
 		case !inRuns:
 			covered.put(key)
-			err = putRow(to, stored, key, sealed)
+			err = w.putRow(to, stored, key, sealed)
 		}
 		if err != nil {
 			return err
@@ -114,14 +115,14 @@ func (w treeWriter) write(to *summedTree, stored fileRows, rows iter.Seq2[[]byte
 	return nil
 }
 
-func putRow(to *summedTree, stored fileRows, key, sealed []byte) error {
+func (w treeWriter) putRow(to *summedTree, stored fileRows, key, sealed []byte) error {
 	if stored.bucket.kind != journalBucket {
 		return to.Put(key, sealed) // bbolt copies the key.
 	}
 	sequence := binary.BigEndian.Uint64(key)
 	stored.cover(blockKey(sequence), 1, false)
 	stored.cover(bundleKey(sequence), 1, false)
-	return putRewritten(to, stored.bucket, sequence, sealed)
+	return putRewritten(to, stored.bucket, w.version, sequence, sealed)
 }
 
 // coverage verifies the leaves that are about to change, in key order.
@@ -153,13 +154,13 @@ func writeTail(tx *bbolt.Tx, sums *sumWriter, stored fileRows, t tail, version u
 	}
 	stored.cover(lastJournalKey, 1, false)
 	to := sums.tree(tx.Bucket([]byte(stored.bucket.name)), stored.bucket, nil)
-	bundled := stored.bucket.bundled(version)
-	if bundled {
-		if t, err = completeBundle(to, stored, t); err != nil {
+	form := stored.bucket.journalForm(version)
+	if form != plainBlocks {
+		if t, err = completeUnit(to, stored, t, form); err != nil {
 			return err
 		}
 	}
-	return putTail(to, t, bundled)
+	return putTail(to, t, form)
 }
 
 // writeFloor deletes the partitions, or the rows of a journal, below the floor.

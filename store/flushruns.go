@@ -44,7 +44,7 @@ func (w *runWriter) use(rows *bbolt.Bucket) {
 
 // write puts the rows of one table or partition into a new run, and deletes its removed keys from
 // all runs. The caller deletes those from the tree.
-func (w *runWriter) write(name runs.Name, access Access, rows iter.Seq2[[]byte, []byte]) error {
+func (w *runWriter) write(name runs.Name, form runs.Form, rows iter.Seq2[[]byte, []byte]) error {
 	if w.rows == nil {
 		created, err := w.tx.CreateBucket([]byte(runsBucket))
 		if err != nil {
@@ -53,7 +53,7 @@ func (w *runWriter) write(name runs.Name, access Access, rows iter.Seq2[[]byte, 
 		w.use(created)
 	}
 	before := w.catalog.Find(name)
-	w.catalog.Append(w, name, access != ByScan, func(yield func(key, sealed []byte) bool) {
+	w.catalog.Append(w, name, form, func(yield func(key, sealed []byte) bool) {
 		for key, sealed := range rows {
 			if sealed == nil && before != nil {
 				before.Delete(w, key)

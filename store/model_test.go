@@ -37,6 +37,7 @@ type atlas struct {
 	visits    *Partitioned[ID, visit]
 	schema    *Schema
 	version   uint32 // of its entries, see scatter
+	packsFrom uint64 // the index at which the model passes to packedVersion; 0 for never
 	unproven  bool   // open it as a large file, of which nothing is verified before, and keep few rows decoded
 }
 
@@ -287,6 +288,9 @@ func (a *atlas) putCity(random *rand.Rand, b *Batch, m *model, name string) {
 func (a *atlas) entry(t testing.TB, random *rand.Rand, db *DB, m *model) [32]byte {
 	sum := sha256.New()
 	m.index++
+	if m.index == a.packsFrom {
+		a.version = packedVersion
+	}
 	for range 1 + random.IntN(3) {
 		b := db.Begin()
 		if m.index%5 == 0 {
@@ -339,6 +343,7 @@ func FuzzModel(f *testing.F) {
 		a := newAtlas(t)
 		if seed%4 >= 2 {
 			a.scatter()
+			a.packsFrom = seed / 4 % 100
 		}
 		a.runModel(t, seed, int(entries%400))
 	})

@@ -9,6 +9,9 @@ const (
 	ByKey Access = 1 + iota
 	// ByScan is for rows that are only scanned. A deleted key leaves nothing.
 	ByScan
+	// ByKeyOnce is ByKey for rows that are written once and seldom found. Flushes pack their runs, like those of
+	// ByScan. The rows of ByKey are read and written again too often for that to pay, so only a Builder packs them.
+	ByKeyOnce
 )
 
 // runsVersion is the first version whose files may hold sorted runs.
@@ -28,12 +31,12 @@ func (t *Table[K, T]) Scattered(access Access) *Table[K, T] {
 
 // Scattered is Table.Scattered for an index. It suits an index whose entries never move.
 func (x *Unique[K, T, X]) Scattered() *Unique[K, T, X] {
-	x.bucket.scattered = ByKey
+	x.bucket.scattered = ByKeyOnce
 	return x
 }
 
 // Scattered is Table.Scattered for each partition.
 func (p *Partitioned[K, T]) Scattered() *Partitioned[K, T] {
-	p.bucket.scattered = ByKey
+	p.bucket.scattered = ByKeyOnce
 	return p
 }

@@ -21,7 +21,7 @@ func (a *atlas) scatter() {
 	a.cities.Scattered(ByScan)
 	a.byCountry.bucket.scattered = ByScan
 	a.byCode.Scattered()
-	a.notes.Scattered(ByKey)
+	a.notes.Scattered(ByKeyOnce)
 	a.visits.Scattered()
 	a.version = runsVersion
 }
@@ -44,21 +44,28 @@ func TestScatteredTablesReadLikeTheModel(t *testing.T) {
 	for i := range uint64(longCount(4)) {
 		a := newAtlas(t)
 		a.scatter()
+		a.log.bucket.chained = i%2 == 0
+		a.packsFrom = []uint64{1, 40, 80, 0}[i%4]
 		a.runModel(t, seed+i, 200)
 	}
 }
 
 // mergingArchive returns an open file whose oldest rows are in trees, and in which a merge of runs is under way.
+// It has passed to packedVersion, so its runs and its chain have both forms.
 func mergingArchive(t testing.TB, seed uint64) (a *archive, db *DB, path string) {
 	random := rand.New(rand.NewPCG(seed, 9))
 	a = &archive{atlas: newAtlas(t), notesCount: 1200, states: map[uint64]string{}}
 	path = filepath.Join(t.TempDir(), "state.db")
+	a.log.bucket.chained = true
 	db = a.open(t, path, 1<<30)
 	a.fill(db, random)
 	a.note(t, db)
 	a.scatter()
 	db.options.EagerRuns = true
-	for range 100 {
+	for flush := range 100 {
+		if flush == 2 {
+			a.version = packedVersion
+		}
 		a.churn(db, random, 400)
 		a.note(t, db)
 		if isMerging(db) {
@@ -180,7 +187,10 @@ func TestAStateInRunsIsExportedLikeOneInTrees(t *testing.T) {
 		db := a.open(t, filepath.Join(t.TempDir(), "state.db"), 1<<30)
 		random := newRandom()
 		a.fill(db, random)
-		for range 12 {
+		for flush := range 12 {
+			if side == 1 && flush == 6 {
+				a.version = packedVersion
+			}
 			a.churn(db, random, 400)
 			a.note(t, db)
 		}

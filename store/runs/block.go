@@ -9,7 +9,7 @@ import (
 // puts two such values into a leaf, and then they fill two pages of 4 KiB.
 const blockSize = 4<<10 - 24
 
-// block is sorted rows. Its payload is the rows, each as the length of its key (u16), its key and
+// block is sorted rows in the plain form. Its payload is the rows, each as the length of its key (u16), its key and
 // its value; then where each row starts (u16); then their number (u16). The end of a series has
 // no payload.
 type block struct {
@@ -30,18 +30,7 @@ func parseBlock(payload []byte) (b block, ok bool) {
 	return block{rows: payload[:startsAt], starts: payload[startsAt:countAt]}, true
 }
 
-func (s series) blockOf(p *part) block {
-	b, ok := parseBlock(p.payload)
-	if !ok {
-		s.file.Damaged(s.keyOf(p), errBlock)
-	}
-	return b
-}
-
 func (b *block) count() int { return len(b.starts) / 2 }
-
-// size is the bytes of all keys and values.
-func (b *block) size() int { return len(b.rows) - 2*b.count() }
 
 // start is where row i begins, and the end of the rows if i is their number.
 func (b *block) start(i int) int {

@@ -29,6 +29,9 @@ type Run struct {
 	Filtered bool   `cbor:"4,keyasint,omitempty"`
 	// Inputs is how many of the runs that follow it in the set are being merged into it.
 	Inputs int `cbor:"5,keyasint,omitempty"`
+	// Packed and Seed are those of its Form.
+	Packed bool   `cbor:"6,keyasint,omitempty"`
+	Seed   uint32 `cbor:"7,keyasint,omitempty"`
 }
 
 // Rows counts the rows of all runs of the set. A key that is in several counts in each.
@@ -71,7 +74,7 @@ func (c *Catalog) Expire(table string, below int64) {
 	c.Sets = kept
 }
 
-func (c *Catalog) newRun(filtered bool) Run {
+func (c *Catalog) newRun(form Form) Run {
 	c.LastID++
-	return Run{ID: c.LastID, Filtered: filtered}
+	return Run{ID: c.LastID, Filtered: form.Filtered, Packed: form.Packed, Seed: form.Seed}
 }

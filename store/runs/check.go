@@ -29,9 +29,9 @@ func (r *Run) check(file File) {
 	var last []byte
 	for c := seek(file, []Run{*r}, nil); c.Key != nil; c.Next() {
 		in := &c.runs[0]
-		endsBlock := in.at == in.block.count()-1
-		if bytes.Compare(last, c.Key) >= 0 || endsBlock != bytes.Equal(c.Key, in.part.high) {
-			file.Damaged(in.blocks.keyOf(&in.part), errOrder)
+		endsBlock := in.at == in.block.count-1
+		if bytes.Compare(last, c.Key) >= 0 || endsBlock != bytes.Equal(c.Key, in.block.high) {
+			file.Damaged(in.blocks.keyOf(&in.block.part), errOrder)
 		}
 		hash := hashOf(c.Key)
 		if r.Filtered && !filters.passes(index.find(c.Key).lineFor(hash), hash) {

@@ -21,6 +21,17 @@ func seek(file File, runs []Run, start []byte) *Cursor {
 	return c
 }
 
+// seekForMerge starts at the first key. Its values are as the output stores them, and a row is only good until the next.
+func seekForMerge(file File, inputs []Run, output *Run) *Cursor {
+	c := &Cursor{runs: openRuns(file, inputs, nil)}
+	for i := range c.runs {
+		c.runs[i].output = output
+		c.runs[i].settleForward()
+	}
+	c.choose()
+	return c
+}
+
 // seekBefore starts at the last key that is before end, and goes backward.
 func seekBefore(file File, runs []Run, end []byte) *Cursor {
 	c := &Cursor{runs: openRuns(file, runs, end), backward: true}
@@ -35,9 +46,10 @@ func seekBefore(file File, runs []Run, end []byte) *Cursor {
 // openRuns finds in each run the place of the first row that is not before a key.
 func openRuns(file File, runs []Run, key []byte) []runCursor {
 	cursors := make([]runCursor, len(runs))
-	for i, r := range runs {
+	for i := range runs {
 		c := &cursors[i]
-		c.blocks = series{file: file, run: r.ID, kind: rowKind}
+		c.run = &runs[i]
+		c.blocks = c.run.blocksIn(file)
 		c.enter(c.blocks.find(key))
 		c.at, _ = c.block.search(key)
 	}
@@ -99,39 +111,57 @@ type runCursor struct {
 	key, value []byte
 	isCurrent  bool // it stands at the key of the Cursor
 
+	run    *Run
+	output *Run // of the merge that reads, or nil
 	blocks series
-	part   part
-	block  block
+	block  storedBlock
 	at     int
+	room   []byte // holds the latest rows that were unpacked
 }
 
-func (c *runCursor) enter(p part) {
-	c.part = p
-	c.block = c.blocks.blockOf(&c.part)
+func (c *runCursor) enter(p part) { c.block = c.run.blockOf(c.blocks.file, p) }
+
+// maxRoom is the most memory that a cursor takes at once for its next rows.
+const maxRoom = 16 << 10
+
+// read takes the row at the cursor's place.
+func (c *runCursor) read() {
+	if c.output != nil && c.output.Packed && c.run.Packed {
+		c.room = c.block.unpack(c.room[:0], c.at)
+		c.key, c.value = splitRow(c.room)
+		return
+	}
+	if size := c.block.roomFor(c.at); size > cap(c.room)-len(c.room) {
+		c.room = make([]byte, 0, size+min(2*cap(c.room), maxRoom))
+	}
+	c.key, c.value, c.room = c.block.row(c.at, c.room)
+	if c.output != nil {
+		c.value = c.output.strip(c.blocks.file, c.key, c.value)
+	}
 }
 
 // settleForward reads the row at the cursor's place, which may be the first of the next block.
 func (c *runCursor) settleForward() {
-	for c.at == c.block.count() {
-		if c.part.isEnd() {
+	for c.at == c.block.count {
+		if c.block.isEnd() {
 			c.key = nil
 			return
 		}
-		c.enter(c.blocks.after(&c.part))
+		c.enter(c.blocks.after(&c.block.part))
 		c.at = 0
 	}
-	c.key, c.value = c.block.row(c.at)
+	c.read()
 }
 
 // settleBackward reads the row at the cursor's place, which may be the last of the block before.
 func (c *runCursor) settleBackward() {
 	for c.at < 0 {
-		if len(c.part.low) == 0 {
+		if len(c.block.low) == 0 {
 			c.key = nil
 			return
 		}
-		c.enter(c.blocks.before(&c.part))
-		c.at = c.block.count() - 1
+		c.enter(c.blocks.before(&c.block.part))
+		c.at = c.block.count - 1
 	}
-	c.key, c.value = c.block.row(c.at)
+	c.read()
 }

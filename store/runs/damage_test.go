@@ -73,8 +73,13 @@ func onlyFilters(keys []string) (filters []string) {
 
 func TestDamageNeverHidesARowOrShowsAnOldOne(t *testing.T) {
 	t.Parallel()
+	harmAtRandom(t, plainForm)
+	harmAtRandom(t, packedForm)
+}
+
+func harmAtRandom(t *testing.T, form Form) {
 	random := rand.New(rand.NewPCG(testenv.Seed(t), 0))
-	b := mergingTable(t, true, damagedKeys)
+	b := mergingTable(t, form, damagedKeys)
 	tries, found := repeats(36), 0
 	for kind := range uint(tries) {
 		if readDamaged(t, b, kind, random.Uint(), random.Uint(), byte(random.Uint())) {
@@ -87,15 +92,19 @@ func TestDamageNeverHidesARowOrShowsAnOldOne(t *testing.T) {
 }
 
 func FuzzDamage(f *testing.F) {
-	b := mergingTable(f, true, damagedKeys)
+	tables := []*table{mergingTable(f, plainForm, damagedKeys), mergingTable(f, packedForm, damagedKeys)}
 	f.Add(uint(2), uint(0), uint(100), byte(1))
-	f.Fuzz(func(t *testing.T, kind, part, place uint, bits byte) { readDamaged(t, b, kind, part, place, bits) })
+	f.Fuzz(func(t *testing.T, kind, part, place uint, bits byte) {
+		for _, b := range tables {
+			readDamaged(t, b, kind, part, place, bits)
+		}
+	})
 }
 
 // A filter that has lost a bit would let a reference book twice, if nothing noticed.
 func TestEveryLostBitOfAFilterIsDamage(t *testing.T) {
 	t.Parallel()
-	b := newTable(true)
+	b := newTable(plainForm)
 	b.flush(map[string]string{"reference": "booked"})
 	key := onlyFilters(b.file.values.Keys())[0]
 	sound, _ := b.file.values.Get(key)
@@ -124,7 +133,7 @@ func TestACheckFindsWhatNoChecksumShows(t *testing.T) {
 			seriesIn(b.file, 1, rowKind).put(part{high: []byte("b"), payload: twice.payload()})
 		},
 	} {
-		b := newTable(true)
+		b := newTable(plainForm)
 		b.flush(map[string]string{"a": "1", "b": "2"})
 		spoil(b)
 		if got := damageOf(func() { b.catalog.Check(b.file) }); !errors.Is(got, want) {

@@ -24,24 +24,21 @@ func (r *Run) delete(file WritableFile, key []byte, hash uint64) {
 		}
 	}
 	blocks := seriesIn(file, r.ID, rowKind)
-	p := blocks.find(key)
-	b := blocks.blockOf(&p)
+	b := r.blockOf(file, blocks.find(key))
 	at, found := b.search(key)
 	if !found {
 		return
 	}
-	_, value := b.row(at)
+	_, value, _ := b.row(at, nil)
 	r.Rows--
 	r.Bytes -= int64(len(key) + len(value))
-	p.payload = b.without(at, at+1)
-	before := p.low
+	p := b.putWithout(blocks, at, at+1)
+	before := b.low
 	if at > 0 {
-		before = b.key(at - 1)
+		before, _, _ = b.row(at-1, nil)
 	}
 	if bytes.Equal(key, p.high) {
 		blocks.lowerHigh(p, before)
-	} else {
-		blocks.put(p)
 	}
 	if bytes.Equal(key, covering.high) {
 		filters.lowerHigh(covering, before)

@@ -13,6 +13,9 @@
 // every key has exactly one part, which says so itself under a checksum. A lookup that finds any
 // other part has found damage: a lost or damaged part never reads as an absent row.
 //
+// The blocks of one run are all plain or all packed: see Form. A lookup unpacks only the keys that it
+// compares and the row that it finds. A merge takes inputs of both forms.
+//
 // Filters are read from the file, one cache line at a time, and each line has a checksum of its own.
 // Memory holds only the Catalog, and for a busy run the place of each filter: one for 4,000 keys.
 //

@@ -29,6 +29,7 @@ var (
 	errMissingPart = errors.New("a part of a run is missing")
 	errHeader      = errors.New("the header of a part of a run is damaged")
 	errBlock       = errors.New("a block of a run is malformed")
+	errRowChecksum = errors.New("a row for a run fails its checksum")
 	errFilter      = errors.New("the filter of a run is damaged")
 	errUnfiltered  = errors.New("the filter of a run lacks one of its keys")
 	errOrder       = errors.New("the keys of a run are out of order")

@@ -90,14 +90,26 @@ var tableName = Name{Table: "table"}
 
 // table is one set beside the plain map that it must equal.
 type table struct {
-	file     *memoryFile
-	catalog  Catalog
-	filtered bool
-	rows     map[string]string
+	file    *memoryFile
+	catalog Catalog
+	form    Form
+	rows    map[string]string
 }
 
-func newTable(filtered bool) *table {
-	return &table{file: new(memoryFile), filtered: filtered, rows: map[string]string{}}
+var (
+	plainForm  = Form{Filtered: true}
+	packedForm = Form{Filtered: true, Packed: true, Seed: 7}
+	allForms   = []Form{plainForm, packedForm, {}, {Packed: true, Seed: packedForm.Seed}}
+)
+
+// sealed is a value with the checksum that a packed run expects.
+func sealed(key, value string) string {
+	sum := crc32.Update(packedForm.Seed, castagnoli, []byte(key+value))
+	return string(binary.BigEndian.AppendUint32([]byte(value), sum))
+}
+
+func newTable(form Form) *table {
+	return &table{file: new(memoryFile), form: form, rows: map[string]string{}}
 }
 
 // keyOf returns one of many keys, none of which contains another.
@@ -116,8 +128,11 @@ func sorted(rows map[string]string) iter.Seq2[[]byte, []byte] {
 }
 
 func (b *table) flush(rows map[string]string) {
+	for key, value := range rows {
+		rows[key] = sealed(key, value)
+	}
 	maps.Copy(b.rows, rows)
-	b.catalog.Append(b.file, tableName, b.filtered, sorted(rows))
+	b.catalog.Append(b.file, tableName, b.form, sorted(rows))
 }
 
 // flushRandom writes up to so many rows under keys of a range. A few of them are larger than a block.

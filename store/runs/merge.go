@@ -35,13 +35,13 @@ func (s *Set) mergeBudget(flushed int64) int64 {
 func (s *Set) Cost() float64 { return 1 + float64(s.mergeBudget(usualFlushBytes))/usualFlushBytes }
 
 // beginMerges puts an empty output in front of each group of idle runs that is due.
-func (c *Catalog) beginMerges(file WritableFile, s *Set, filtered bool) {
+func (c *Catalog) beginMerges(file WritableFile, s *Set, form Form) {
 	for at := 0; at < len(s.Runs); at += 1 + s.Runs[at].Inputs {
 		inputs := dueForMerge(s.Runs[at:])
 		if inputs == 0 {
 			continue
 		}
-		output := c.newRun(filtered)
+		output := c.newRun(form.forMerge(s.Runs[at : at+inputs]))
 		output.Inputs = inputs
 		newAppender(file, &output, nil).close()
 		s.Runs = slices.Insert(s.Runs, at, output)
@@ -87,11 +87,11 @@ func (s *Set) advanceMerges(file WritableFile, flushed int64) {
 // mergeStep moves about so many bytes of the smallest keys from the inputs to the output. When the
 // inputs are empty it deletes them, and reports that the merge is done.
 func mergeStep(file WritableFile, output *Run, inputs []Run, budget int64) (isDone bool) {
-	end := series{file: file, run: output.ID, kind: rowKind}.end()
+	end := output.blocksIn(file).end()
 	out := newAppender(file, output, end.low)
-	in := seek(file, inputs, nil)
+	in := seekForMerge(file, inputs, output)
 	for limit := output.Bytes + budget; in.Key != nil && output.Bytes < limit; in.Next() {
-		out.add(in.Key, in.Value)
+		out.addStripped(in.Key, in.Value)
 	}
 	out.close()
 	if in.Key == nil {
@@ -110,16 +110,17 @@ func mergeStep(file WritableFile, output *Run, inputs []Run, budget int64) (isDo
 func (r *Run) cutBefore(file WritableFile, key []byte) {
 	blocks := seriesIn(file, r.ID, rowKind)
 	first := blocks.deleteBefore(key, func(deleted *part) {
-		b := blocks.blockOf(deleted)
-		r.Rows -= int64(b.count())
-		r.Bytes -= int64(b.size())
+		b := r.blockOf(file, *deleted)
+		r.Rows -= int64(b.count)
+		r.Bytes -= b.sizeBefore(b.count)
 	})
-	b := blocks.blockOf(&first)
+	b := r.blockOf(file, first)
 	cut, _ := b.search(key)
 	if cut > 0 || len(first.low) > 0 {
 		r.Rows -= int64(cut)
-		r.Bytes -= int64(b.start(cut) - 2*cut)
-		blocks.put(part{high: first.high, payload: b.without(0, cut)})
+		r.Bytes -= b.sizeBefore(cut)
+		b.low = nil
+		b.putWithout(blocks, 0, cut)
 	}
 	if !r.Filtered {
 		return

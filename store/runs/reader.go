@@ -33,11 +33,9 @@ func (r *Reader) Get(key []byte) (value []byte, found bool) {
 		if run.Filtered && !filters.passes(lines[i], hash) {
 			continue
 		}
-		blocks := series{file: r.file, run: run.ID, kind: rowKind}
-		p := blocks.find(key)
-		b := blocks.blockOf(&p)
+		b := run.blockOf(r.file, run.blocksIn(r.file).find(key))
 		if at, found := b.search(key); found {
-			_, value = b.row(at)
+			_, value, _ = b.row(at, make([]byte, 0, b.roomFor(at)))
 			return value, true
 		}
 	}

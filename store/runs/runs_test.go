@@ -21,12 +21,13 @@ func TestRunsReadLikeAMap(t *testing.T) {
 	t.Parallel()
 	seed := testenv.Seed(t)
 	stepsInMerges := 0
-	for round := range uint64(repeats(4)) {
+	for round := range uint64(repeats(8)) {
 		random := rand.New(rand.NewPCG(seed, round))
-		b := newTable(round%4 != 3)
+		b := newTable(Form{Filtered: round%4 != 3, Seed: packedForm.Seed})
 		keys := []int{20_000, 40, 3_000, 12_000}[round%4]
 		b.flushRandom(random, keys/4, keys)
 		for step := range 100 {
+			b.form.Packed = round%8 >= 4 && step >= 10
 			b.flushRandom(random, random.IntN(2<<(5+random.IntN(6))), keys)
 			deleteSome(b, random, keys)
 			if b.isMerging() {
@@ -54,9 +55,9 @@ func deleteSome(b *table, random *rand.Rand, keys int) {
 }
 
 // mergingTable has a merge under way, and each key in several runs.
-func mergingTable(t testing.TB, filtered bool, keys int) *table {
+func mergingTable(t testing.TB, form Form, keys int) *table {
 	random := rand.New(rand.NewPCG(1, 1))
-	b := newTable(filtered)
+	b := newTable(form)
 	for range 3 {
 		b.flushRandom(random, keys, keys)
 	}
@@ -73,9 +74,15 @@ func mergingTable(t testing.TB, filtered bool, keys int) *table {
 func TestADeletedKeyIsNowhereInTheFile(t *testing.T) {
 	t.Parallel()
 	const keys = 9000
-	for _, filtered := range []bool{true, false} {
-		b := mergingTable(t, filtered, keys)
-		for _, key := range b.bounds() {
+	for _, form := range allForms {
+		b := mergingTable(t, form, keys)
+		doomed := b.bounds()
+		for _, run := range b.set().Runs {
+			if first := seek(b.file, []Run{run}, nil); first.Key != nil { // In a packed run that is a template.
+				doomed = append(doomed, string(first.Key))
+			}
+		}
+		for _, key := range doomed {
 			b.delete(key)
 			if b.file.holds([]byte(key)) {
 				t.Fatalf("the file still holds %s", key)
@@ -88,8 +95,13 @@ func TestADeletedKeyIsNowhereInTheFile(t *testing.T) {
 
 func TestRunsWhoseRowsAreAllDeletedAreMergedAway(t *testing.T) {
 	t.Parallel()
+	deleteAllAndMerge(t, plainForm)
+	deleteAllAndMerge(t, packedForm)
+}
+
+func deleteAllAndMerge(t *testing.T, form Form) {
 	const keys = 9000
-	b := mergingTable(t, true, keys)
+	b := mergingTable(t, form, keys)
 	for number := range keys {
 		b.delete(keyOf(number))
 	}
@@ -107,9 +119,9 @@ func TestRunsWhoseRowsAreAllDeletedAreMergedAway(t *testing.T) {
 
 func TestExpiredRunsAreSweptInSteps(t *testing.T) {
 	t.Parallel()
-	b := mergingTable(t, true, 9000)
+	b := mergingTable(t, plainForm, 9000)
 	kept := Name{Table: tableName.Table, Partition: 1}
-	b.catalog.Append(b.file, kept, true, sorted(map[string]string{"key": "value"}))
+	b.catalog.Append(b.file, kept, plainForm, sorted(map[string]string{"key": "value"}))
 	b.catalog.Expire("another table", 2)
 	b.catalog.Expire(tableName.Table, 1)
 	if b.set() != nil || b.catalog.Find(kept) == nil {
@@ -134,12 +146,12 @@ func TestRunsStayFewAndNoFlushWritesMuch(t *testing.T) {
 	const flushes, rowsEach, rowSize = 300, 1000, 118
 	for name, keyCount := range map[string]int{"new keys": 1 << 40, "the same keys again": 20_000} {
 		random := rand.New(rand.NewPCG(2, 2))
-		b := newTable(true)
+		b := newTable(plainForm)
 		maxRuns := 0
 		for range flushes {
 			rows := map[string]string{}
 			for range rowsEach {
-				rows[keyOf(random.IntN(keyCount))] = fmt.Sprintf("%0100d", 0)
+				rows[keyOf(random.IntN(keyCount))] = fmt.Sprintf("%096d", 0)
 			}
 			before := b.file.written
 			b.flush(rows)
@@ -181,8 +193,8 @@ func TestAFilterPassesFewAbsentKeys(t *testing.T) {
 // A file outlives the program that wrote it, so neither the hash nor the layout may ever change.
 func TestTheFormatStaysTheSame(t *testing.T) {
 	t.Parallel()
-	b := newTable(true)
-	b.flush(map[string]string{"ann": "1", "bob": "22"})
+	b := newTable(plainForm)
+	b.catalog.Append(b.file, tableName, b.form, sorted(map[string]string{"ann": "1", "bob": "22"}))
 	var got string
 	b.file.values.Scan(func(key string, value []byte) bool {
 		got += fmt.Sprintf("%x = %x\n", key, value[:len(value)-ChecksumSize])

@@ -34,7 +34,7 @@ func referenceKey(name, text string, ofHold bool) store.Pair[store.Text, nameKey
 
 var references = store.NewTable("book.references", func(u *usedReference) store.Pair[store.Text, nameKey] {
 	return referenceKey(u.Ledger, u.Reference.Text, u.Hold != "")
-}).Since(2).Scattered(store.ByKey)
+}).Since(2).Scattered(store.ByKeyOnce)
 
 // ErrReference refuses a reference that a different request has already used.
 var ErrReference = fsm.Reject(fsm.Conflict, "reference_conflict")
