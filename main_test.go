@@ -30,6 +30,7 @@ import (
 	"coffer/node/offsite/offsitetest"
 	"coffer/node/tools/testenv"
 	"coffer/snapshot"
+	"coffer/store/storetest"
 )
 
 var update = flag.Bool("update", false, "write what scripts compare into the scripts")
@@ -71,8 +72,8 @@ func stripe() {
 //	mailed NAME WHO REGEXP  wait for a mail to somebody; set a variable to what the first group finds in it
 //	app-code NAME SECRET N  set a variable to the code of a second factor, N steps from now
 //	mode OCTAL FILE...      compare permissions
-//	absent TEXT PATH...     look for a text in files and below directories, and in the rows of backups
-//	unpack BACKUP FILE      write a backup and its decompressed rows to a file, to search them
+//	absent TEXT PATH...     look for a text in files and below directories, compressed rows included
+//	unpack FILE...          write FILE.rows, in which other programs can search the rows of a backup or a state.db
 //	bucket NAME             run SeaweedFS until the script ends; set a variable to the URL of an empty store
 //	vault [stop]            run Vault with the transit key "coffer" until the script ends, or stop it
 //
@@ -503,17 +504,19 @@ func absent(ts *testscript.TestScript, args []string) {
 }
 
 func unpack(ts *testscript.TestScript, args []string) {
-	arguments(ts, args, 2, "unpack BACKUP FILE")
-	content, err := readUnpacked(ts.MkAbs(args[0]))
-	ts.Check(err)
-	ts.Check(os.WriteFile(ts.MkAbs(args[1]), content, 0o600))
+	arguments(ts, args, 1, "unpack FILE...")
+	for _, name := range args {
+		content, err := readUnpacked(ts.MkAbs(name))
+		ts.Check(err)
+		ts.Check(os.WriteFile(ts.MkAbs(name+".rows"), content, 0o600))
+	}
 }
 
-// readUnpacked reads a file. To a backup it appends its rows, because compression hides them from a search.
+// readUnpacked reads a file. To a backup or a state.db it appends its rows, because compression hides them from a search.
 func readUnpacked(path string) ([]byte, error) {
 	content, err := os.ReadFile(path)
 	if err != nil || !bytes.HasPrefix(content, []byte("coffer snapshot ")) {
-		return content, err
+		return storetest.Searchable(content), err
 	}
 	rows, err := snapshot.NewReader(bytes.NewReader(content))
 	if err != nil {

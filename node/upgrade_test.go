@@ -26,6 +26,7 @@ import (
 	"coffer/node/pki"
 	"coffer/snapshot/audit"
 	"coffer/store"
+	"coffer/store/storetest"
 )
 
 // legacyEntries is the length of the chain in the files of dev and of serve.
@@ -67,11 +68,12 @@ func wantUnchanged(t *testing.T, dir string, before dirImage) {
 func (l *legacyNode) goOn(t *testing.T, dir string) {
 	t.Helper()
 	files := treeOf(t, dir)
+	state := storetest.Searchable(append(files[datadir.StateFile].content, make([]byte, os.Getpagesize())...)) // The image lacks its last zeros.
 	for _, text := range []string{
 		"ann@example.org", "leo@example.org", "Archer", "Departed", "Evelyn", "900101300123", "Abay", "N0123456", "passport", "Blurred",
 		"Holiday", "Lisbon", "Court order", "Harbour", "referrer", "Fixture Browser", "enc:v1:",
 	} {
-		if bytes.Contains(files[datadir.StateFile].content, []byte(text)) || bytes.Contains(files[datadir.LogFile].content, []byte(text)) {
+		if bytes.Contains(state, []byte(text)) || bytes.Contains(files[datadir.LogFile].content, []byte(text)) {
 			t.Errorf("%q is stored in clear", text)
 		}
 	}

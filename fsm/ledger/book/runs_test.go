@@ -12,13 +12,14 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger/book"
 	"coffer/store"
+	"coffer/store/storetest"
 )
 
 // runsHold reports whether a key or a value of the file's sorted runs contains some bytes.
 func runsHold(m *fsmtest.Machine, text []byte) (found bool) {
 	m.Edit(func(tx *bbolt.Tx) error {
 		return tx.Bucket([]byte("store.runs")).ForEach(func(key, value []byte) error {
-			found = found || bytes.Contains(key, text) || bytes.Contains(value, text)
+			found = found || bytes.Contains(key, text) || bytes.Contains(storetest.AppendRows(nil, key, value), text)
 			return nil
 		})
 	})

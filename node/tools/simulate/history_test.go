@@ -18,6 +18,7 @@ import (
 	"coffer/node/offline"
 	"coffer/node/operator"
 	"coffer/snapshot/audit"
+	"coffer/store/storetest"
 )
 
 // closeMonth closes all ledgers through the last month that is over.
@@ -208,6 +209,7 @@ func (w *world) judgeErasures(dirs ...string) {
 			if filepath.Base(path) == datadir.LogFile || filepath.Base(filepath.Dir(path)) == "superseded" {
 				continue
 			}
+			content = storetest.Searchable(content)
 			for _, text := range erased {
 				if bytes.Contains(content, []byte(text)) {
 					w.fail(historyHolds, "%s still has the erased text %q", path, text)
