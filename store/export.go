@@ -43,8 +43,8 @@ func (e *Export) Applied() Applied { return e.view.Applied() }
 // Size is how many bytes of the file this state occupies, free pages included.
 func (e *Export) Size() int64 { return e.view.base.tx.Size() }
 
-// Used is how many bytes of the file hold something: no copy of the rows is
-// larger.
+// Used is how many bytes of the file hold something: a compacted file or a
+// compressed stream of the rows is about as large at most.
 func (e *Export) Used() (int64, error) {
 	b := e.view.base
 	used := e.Size() - int64(b.free.count())*int64(b.pages.PageSize)
