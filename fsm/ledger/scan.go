@@ -28,9 +28,13 @@ func Verify(v *store.View, salts *ledgerchain.KeyRing, from, to uint64) (found V
 		return found, nil
 	}
 	run := ledgerchain.NewRun(start, salts)
+	isWhole := from == 0 && to == ledgerchain.Size(v)
+	if !isWhole {
+		run.SkipTree() // Only the whole chain has a root to compare.
+	}
 	ledgerchain.VerifyRows(v, run, to)
 	found.Fault, found.Head = run.Fault(), run.End().Chain
-	if found.Fault != nil || from > 0 || to != ledgerchain.Size(v) {
+	if found.Fault != nil || !isWhole {
 		return found, nil
 	}
 	state, err := ledgerchain.StateOf(v)

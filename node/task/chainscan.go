@@ -14,7 +14,7 @@ import (
 
 // stepEntries is how many entries are verified on one view; between steps
 // others get the processor, and pages of the file are let go.
-const stepEntries = 32 << 10
+const stepEntries = 2 << 10
 
 // scanPause keeps a chain that grows fast from being verified all the time.
 const scanPause = 30 * store.Second
