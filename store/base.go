@@ -280,12 +280,12 @@ func (f fileRows) seekSumming(start []byte, sum *uint64) *fileLayer {
 }
 
 func (l *fileLayer) next() {
+	defer l.rows.catch(l.key)
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	if l.packed.has(l.sequence + 1) {
 		l.unpack(l.sequence + 1)
 		return
 	}
-	defer l.rows.catch(l.key)
-	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	l.arrive(l.cursor.Next())
 }
 

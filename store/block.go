@@ -210,10 +210,12 @@ func putRewritten(to *summedTree, journal *bucket, version uint32, sequence uint
 // journalRow reads one sealed row of a journal from the file, nil for none. The block
 // is remembered, since most readers ask for a neighbour next.
 func (b *base) journalRow(r rank, sequence uint64) []byte {
+	stored := &b.rows[r]
+	defer stored.catch(nil) // A packed bundle is unpacked from the mapped file.
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	if last := b.blocks[r].Load(); last != nil && last.has(sequence) && last.isReady(sequence) {
 		return last.row(sequence)
 	}
-	stored := &b.rows[r]
 	if found := stored.packedWith(sequence); found != nil {
 		b.blocks[r].Store(found)
 		return found.row(sequence)

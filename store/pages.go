@@ -58,10 +58,21 @@ func (p *pages) recallBetween(id uint64, low, high []byte) (boltpage.Page, error
 	if err := page.VerifyKeys(low, high); err != nil {
 		return nil, boltpage.At(id, err)
 	}
-	if page.Kind() == boltpage.Branch {
-		slot.Store(&branch{page: bytes.Clone(page), low: bytes.Clone(low), high: bytes.Clone(high)})
+	if page.Kind() == boltpage.Leaf {
+		return page, verifyFlags(page)
 	}
+	slot.Store(&branch{page: bytes.Clone(page), low: bytes.Clone(low), high: bytes.Clone(high)})
 	return page, nil
+}
+
+// verifyFlags makes sure that a leaf has only rows. No checksum covers the flags of its elements.
+func verifyFlags(leaf boltpage.Page) error {
+	for i := range leaf.Count() {
+		if flags, _, _ := leaf.Item(i); flags != boltpage.RowElement {
+			return boltpage.At(leaf.ID(), boltpage.ErrElement)
+		}
+	}
+	return nil
 }
 
 // read returns a branch or leaf page, verified but for its keys and rows. The

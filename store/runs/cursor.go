@@ -116,10 +116,19 @@ type runCursor struct {
 	blocks series
 	block  storedBlock
 	at     int
+	copied []byte // see enter
 	room   []byte // holds the latest rows that were unpacked
 }
 
-func (c *runCursor) enter(p part) { c.block = c.run.blockOf(c.blocks.file, p) }
+// enter copies a packed block that has just passed its checksum. The cursor may stay for long, and if the
+// disk gave other bytes meanwhile, its rows would get good checksums for them.
+func (c *runCursor) enter(p part) {
+	if c.run.Packed {
+		c.copied = append(c.copied[:0], p.payload...)
+		p.payload = c.copied
+	}
+	c.block = c.run.blockOf(c.blocks.file, p)
+}
 
 // maxRoom is the most memory that a cursor takes at once for its next rows.
 const maxRoom = 16 << 10
