@@ -84,8 +84,9 @@ func (c *Config) spool(ctx context.Context, rate int64, progress func(done, tota
 }
 
 func (c *Config) write(ctx context.Context, to io.Writer, e *store.Export, used, rate int64, progress func(done, total int64)) (Summary, error) {
+	to = &roomWriter{to: to, config: c, room: used}
 	if progress != nil {
-		to = &meter{to: to, tell: func(done int64) { progress(done, used) }}
+		to = &meter{to: to, tell: func(done int64) { progress(done, max(done, used)) }}
 	}
 	buffered := bufio.NewWriterSize(to, 1<<20)
 	summary, err := writeAtRate(ctx, buffered, e, c.Source, rate)
@@ -98,8 +99,26 @@ func (c *Config) write(ctx context.Context, to io.Writer, e *store.Export, used,
 	return summary, nil
 }
 
-// roomFor makes sure that a copy fits: the stream is no larger than the pages. Where
-// the file compresses its rows, the stream does so too, in longer blocks.
+// roomWriter asks for more room once a stream outgrows its estimate. That is rare, but
+// a stream has a checksum for each row, which packed runs leave out.
+type roomWriter struct {
+	to     io.Writer
+	config *Config
+	room   int64 // that is known to be left
+}
+
+func (w *roomWriter) Write(b []byte) (int, error) {
+	const margin = 16 << 20
+	w.room -= int64(len(b))
+	if w.room < 0 {
+		if err := w.config.roomFor(int64(len(b)) + margin); err != nil {
+			return 0, err
+		}
+	}
+	return w.to.Write(b)
+}
+
+// roomFor makes sure that so many bytes fit.
 func (c *Config) roomFor(bytes int64) error {
 	free, err := osfile.Free(c.Dir)
 	if c.free != nil {
