@@ -4,6 +4,7 @@ package rig
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -25,7 +26,6 @@ type filler struct {
 	client  *client
 	token   string
 	wallets [2]string
-	memo    string
 }
 
 // fillRows is how many transfers a request of a filler has: 60 KiB of log.
@@ -34,7 +34,7 @@ const fillRows = 200
 // newFiller gives the states of a cluster so many requests to hold.
 func newFiller(t testing.TB, c *Cluster, seed uint64, requests int) *filler {
 	t.Helper()
-	f := &filler{cluster: c, client: newClient(Patience), memo: strings.Repeat("filling ", 24)}
+	f := &filler{cluster: c, client: newClient(Patience)}
 	n := c.Leader()
 	f.token = must[struct{ Token string }](t, f.client, n, call{method: "POST", path: "/api/auth/register",
 		body: fmt.Appendf(nil, `{"email":"filler%d@example.org","password":%q}`, seed, password)}).Token
@@ -53,8 +53,13 @@ func newFiller(t testing.TB, c *Cluster, seed uint64, requests int) *filler {
 }
 
 func (f *filler) request(amount int) call {
-	row := fmt.Sprintf(`{"fromWalletId":%q,"toWalletId":%q,"amountKzt":%d,"description":%q}`, f.wallets[0], f.wallets[1], amount, f.memo)
-	body := `{"atomic":true,"transfers":[` + strings.Repeat(row+",", fillRows-1) + row + `]}`
+	rows := make([]string, fillRows)
+	for i := range rows {
+		var memo [96]byte
+		_, _ = rand.Read(memo[:]) // It never fails. A text that repeats would be compressed to nothing.
+		rows[i] = fmt.Sprintf(`{"fromWalletId":%q,"toWalletId":%q,"amountKzt":%d,"description":"%x"}`, f.wallets[0], f.wallets[1], amount, memo)
+	}
+	body := `{"atomic":true,"transfers":[` + strings.Join(rows, ",") + `]}`
 	return call{method: "POST", path: "/api/qpaynet/transfers/batch", token: f.token, body: []byte(body)}
 }
 
