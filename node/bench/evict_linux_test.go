@@ -13,6 +13,9 @@ import (
 // mappedFile writes a file to the disk, maps it, and touches all its pages.
 func mappedFile(t *testing.T, content []byte) (*os.File, []byte) {
 	t.Helper()
+	if os.Getenv("FAULTS") == "" {
+		t.Skip("like the benchmark cold-state, it needs special rights and a disk: run it with make faults")
+	}
 	file, err := os.Create(filepath.Join(t.TempDir(), "state.db"))
 	if err != nil {
 		t.Fatal(err)
@@ -30,7 +33,7 @@ func mappedFile(t *testing.T, content []byte) (*os.File, []byte) {
 	return file, mapping
 }
 
-func TestEvictionTakesOneMappedFileAndLeavesOthers(t *testing.T) {
+func TestEvictionTakesOnlyItsFile(t *testing.T) {
 	content := randomBytes(1 << 20)
 	evicted, mapping := mappedFile(t, content)
 	other, _ := mappedFile(t, content)
@@ -59,7 +62,7 @@ func TestEvictionTakesOneMappedFileAndLeavesOthers(t *testing.T) {
 	}
 }
 
-func TestAPageThatStaysInMemoryFailsTheEviction(t *testing.T) {
+func TestALockedPageFailsTheEviction(t *testing.T) {
 	t.Parallel()
 	file, mapping := mappedFile(t, randomBytes(os.Getpagesize()))
 	if err := unix.Mlock(mapping); err != nil {
