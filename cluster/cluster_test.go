@@ -180,8 +180,7 @@ func TestMeasurementsAreObserved(t *testing.T) {
 	n := start(t, cfg, &stateFile{}, testHooks{})
 	n.propose(t, "a")
 	n.propose(t, "b")
-	must(t, n.raft().ReloadConfig(smallest(n)))
-	must(t, n.Truncate())
+	truncateAll(t, n)
 	mu.Lock()
 	defer mu.Unlock()
 	// the membership, raft's no-op, begin_term and two proposals; all but one are truncated

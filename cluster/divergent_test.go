@@ -318,8 +318,7 @@ func TestT11ACutOffLeaderConvergesAndLeadsAgain(t *testing.T) {
 	}
 	for _, m := range rest {
 		eventually(t, m.id+" has caught up", func() bool { return m.machine.visible.Load() == fresh.machine.visible.Load() })
-		must(t, m.raft().ReloadConfig(smallest(m.node)))
-		must(t, m.Truncate())
+		truncateAll(t, m.node)
 	}
 	if first, _, _ := fresh.storage.logs.measure(); first <= before {
 		t.Fatalf("the log still begins at %d, the test shows nothing", first)

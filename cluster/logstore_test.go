@@ -288,6 +288,15 @@ func TestStorageErrorsEndTheNode(t *testing.T) {
 	}
 }
 
+// truncateAll truncates everything that the state contains. The budget would otherwise renew its own plan at any moment.
+func truncateAll(t testing.TB, n *node) {
+	t.Helper()
+	n.reloading.Lock()
+	defer n.reloading.Unlock()
+	must(t, n.raft().ReloadConfig(smallest(n)))
+	must(t, n.Truncate())
+}
+
 // smallest makes raft truncate everything that the state contains.
 func smallest(n *node) raft.ReloadableConfig {
 	config := n.raft().ReloadableConfig()

@@ -77,8 +77,7 @@ func TestALaggingNodeIsSentTheState(t *testing.T) {
 		g.leader().propose(t, fmt.Sprint("once many ", i))
 	}
 	for _, m := range g.followers(late) {
-		must(t, m.raft().ReloadConfig(smallest(m.node)))
-		must(t, m.Truncate())
+		truncateAll(t, m.node)
 	}
 	g.start(late, false)
 	g.agree()
