@@ -71,7 +71,8 @@ func (c *Config) spool(ctx context.Context, rate int64, progress func(done, tota
 			return nil, fmt.Errorf("spool the snapshot: %w", err)
 		}
 	}
-	if s.summary, err = c.write(ctx, file, e, used, rate, progress); err != nil {
+	s.summary, err = c.write(ctx, file, e, used, rate, progress)
+	if err != nil {
 		return nil, err
 	}
 	if err := ask(c.Distrust); err != nil {
