@@ -2,6 +2,7 @@ package store
 
 import (
 	"math/rand/v2"
+	"slices"
 	"unsafe"
 )
 
@@ -9,7 +10,7 @@ import (
 // command. All tables share Options.CacheBytes. When they need more, the table whose memory has spared
 // the fewest reads of late forgets some rows at random, and most further rows stay only in the encodedCache.
 const (
-	// cellOverhead is a cell with its place in the map, without its row.
+	// cellOverhead is a cell with its place in the index, without its row.
 	cellOverhead = int64(unsafe.Sizeof(cell{})) + 48
 	// evictedShare is the part of a table's rows that it forgets at once.
 	evictedShare = 8
@@ -17,7 +18,10 @@ const (
 	smallShare = 128
 	// hitDecay is the part of its hits that a table forgets with each eviction.
 	hitDecay = 64
-	// A full cache keeps one in admittedShare of the rows that it reads. So a busy row soon stays, and the others cause few evictions.
+	// A table is large if it takes more than 1/largeShare of the cache.
+	largeShare = 16
+	// A full cache keeps one in admittedShare of the rows that it reads of a large table. So a busy
+	// row soon stays, and the others cause few evictions.
 	admittedShare = 32
 	// overflowShare is how many times Options.CacheBytes the rows of the encodedCache may take.
 	overflowShare = 2
@@ -53,7 +57,8 @@ func (s *cells) admit(key []byte, c *cell, uncached []byte) {
 	if !b.isCacheFull() || !b.isLive || b.bulk {
 		return
 	}
-	if rand.Uint32N(admittedShare) != 0 && len(b.passing) < maxPassing {
+	isLarge := s.bytes > b.db.options.CacheBytes/largeShare
+	if isLarge && rand.Uint32N(admittedShare) != 0 && len(b.passing) < maxPassing {
 		c.isPassing = true
 		b.passing = append(b.passing, passingCell{s, c})
 	}
@@ -109,14 +114,11 @@ func (s *cells) noteAsked(c *cell) {
 }
 
 // evict forgets some of the rows, at least one. No row of the table may be written by the entry.
-// It takes them from all over the map, which would otherwise empty some of its parts and grow the others.
+// It takes them from all over the index, which would otherwise empty some of its parts and crowd the others.
 func (s *cells) evict() {
-	visited := 0
-	for _, c := range s.known {
-		if visited%evictedShare == 0 {
-			s.drop(c)
-		}
-		visited++
+	known := slices.AppendSeq(make([]*cell, 0, s.known.count), s.known.all())
+	for group := range slices.Chunk(known, evictedShare) {
+		s.drop(group[rand.IntN(len(group))])
 	}
 }
 

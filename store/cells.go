@@ -8,10 +8,11 @@ import (
 // cell is one row as the writer knows it: as the layers hold it, or what the
 // commands of this entry have made of it.
 type cell struct {
-	key  []byte   // encoded; the maps of cells share its memory
+	key  []byte   // encoded
 	room [48]byte // holds a usual key, so that who has compared the key has the cell in the processor's cache
 	row  any      // points to the cell's own row, which means nothing unless it exists
 	cellState
+	hash      uint64 // of the key, see cellIndex
 	asked     uint64 // the command that has read it last
 	encoded   int32  // bytes of the row when it was last read or written
 	isPassing bool   // it is forgotten when the entry ends, see admit
@@ -43,7 +44,7 @@ type cells struct {
 	kind     *rowKind
 	incoming any // the row that is being put, so that a put allocates nothing
 	owner    *Batch
-	known    map[string]*cell
+	known    cellIndex
 	overflow *encodedCache // the owner's, once it has had a row of this table
 	bytes    int64         // of memory that the known cells take, see weight
 	hits     float64       // how often a command has found a row that an earlier one has left, see trimCache
@@ -67,7 +68,7 @@ type saved struct {
 }
 
 func newCells(b *Batch, r rank, kind *rowKind) *cells {
-	return &cells{rank: r, kind: kind, incoming: kind.newRow(), owner: b, known: map[string]*cell{}}
+	return &cells{rank: r, kind: kind, incoming: kind.newRow(), owner: b, known: newCellIndex()}
 }
 
 // find returns the cell for key, nil for a row the writer does not know.
@@ -77,7 +78,7 @@ func (s *cells) find(key []byte) *cell {
 			return c
 		}
 	}
-	c := s.known[string(key)]
+	c := s.known.find(key)
 	s.last = [2]*cell{c, s.last[0]}
 	return c
 }
@@ -101,7 +102,7 @@ func (s *cells) add(key []byte, c *cell) *cell {
 	if len(s.changed) == 0 && s.bytes > s.owner.db.options.CacheBytes {
 		s.evict() // One entry may read any number of rows.
 	}
-	s.known[textOf(c.key)] = c
+	s.known.add(c)
 	s.count(s.weight(c))
 	return c
 }
@@ -188,7 +189,7 @@ func (s *cells) takeSpare() any {
 
 // drop forgets a row, and keeps its cell for another.
 func (s *cells) drop(c *cell) {
-	delete(s.known, textOf(c.key))
+	s.known.remove(c)
 	s.count(-s.weight(c))
 	s.last = [2]*cell{}
 	c.isPassing = false

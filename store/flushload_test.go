@@ -114,11 +114,11 @@ func TestTheWriterKeepsItsRowsWithinCacheBytes(t *testing.T) {
 	for number := range largeTableRows {
 		a.notes.Get(b, noteID(number))
 	}
-	withinEntry := len(b.tables[notes].known)
+	withinEntry := b.tables[notes].known.count
 	b.Merge()
 	db.Commit(Applied{Index: db.Published() + 1})
 	var weight int64
-	for _, c := range b.tables[notes].known {
+	for c := range b.tables[notes].known.all() {
 		weight += b.tables[notes].weight(c)
 	}
 	if withinEntry > 5000 || weight != b.cached || weight > db.options.CacheBytes || weight < db.options.CacheBytes/2 {

@@ -20,8 +20,8 @@ func TestPreloadedRowsAreThoseThatGetWouldRead(t *testing.T) {
 	}
 	a.notes.Preload(b, keys)
 	set := a.notes.untyped.cells(b)
-	if len(set.known) != len(keys)/2 {
-		t.Errorf("the writer knows %d rows, want %d", len(set.known), len(keys)/2)
+	if set.known.count != len(keys)/2 {
+		t.Errorf("the writer knows %d rows, want %d", set.known.count, len(keys)/2)
 	}
 	for number := 0; number < largeTableRows+1000; number += 100 {
 		want := fmt.Sprintf("%0100d", number)

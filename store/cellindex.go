@@ -1,0 +1,98 @@
+package store
+
+import (
+	"hash/maphash"
+	"iter"
+)
+
+// cellIndex finds the cells of a table by key. It is a hash table with linear probing. On a full ledger
+// each entry adds and removes thousands of cells, and a Go map would then fill with tombstones that
+// every lookup has to pass. Here a removal leaves none, and a lookup mostly reads one cache line.
+type cellIndex struct {
+	slots []cellSlot // Their number is a power of two, and at most half are used.
+	count int
+}
+
+type cellSlot struct {
+	hash uint64
+	cell *cell // nil in a free slot
+}
+
+const minCellSlots = 8
+
+var cellSeed = maphash.MakeSeed()
+
+func newCellIndex() cellIndex { return cellIndex{slots: make([]cellSlot, minCellSlots)} }
+
+// wrap turns a hash, or a place behind the last slot, into a place.
+func (x *cellIndex) wrap(at uint64) uint64 { return at & uint64(len(x.slots)-1) }
+
+// find returns nil for an unknown key.
+func (x *cellIndex) find(key []byte) *cell {
+	hash := maphash.Bytes(cellSeed, key)
+	for at := x.wrap(hash); ; at = x.wrap(at + 1) {
+		slot := x.slots[at]
+		if slot.cell == nil || slot.hash == hash && string(slot.cell.key) == string(key) {
+			return slot.cell
+		}
+	}
+}
+
+// add takes a cell whose key is unknown.
+func (x *cellIndex) add(c *cell) {
+	x.count++
+	if x.count > len(x.slots)/2 {
+		x.resize(2 * len(x.slots))
+	}
+	c.hash = maphash.Bytes(cellSeed, c.key)
+	x.place(cellSlot{c.hash, c})
+}
+
+func (x *cellIndex) place(slot cellSlot) {
+	at := x.wrap(slot.hash)
+	for x.slots[at].cell != nil {
+		at = x.wrap(at + 1)
+	}
+	x.slots[at] = slot
+}
+
+func (x *cellIndex) resize(slots int) {
+	old := x.slots
+	x.slots = make([]cellSlot, slots)
+	for _, slot := range old {
+		if slot.cell != nil {
+			x.place(slot)
+		}
+	}
+}
+
+// remove takes out a known cell. The cells behind it move up, so that no lookup ends early at the gap.
+func (x *cellIndex) remove(c *cell) {
+	gap := x.wrap(c.hash)
+	for x.slots[gap].cell != c {
+		if x.slots[gap].cell == nil {
+			panic("store: the writer forgets a row that it does not know")
+		}
+		gap = x.wrap(gap + 1)
+	}
+	for at := x.wrap(gap + 1); x.slots[at].cell != nil; at = x.wrap(at + 1) {
+		passesGap := x.wrap(at-x.slots[at].hash) >= x.wrap(at-gap)
+		if passesGap {
+			x.slots[gap] = x.slots[at]
+			gap = at
+		}
+	}
+	x.slots[gap] = cellSlot{}
+	x.count--
+}
+
+// all iterates over the cells in the order of their slots. The caller must not add or remove any meanwhile.
+func (x *cellIndex) all() iter.Seq[*cell] {
+	return func(yield func(*cell) bool) {
+		for _, slot := range x.slots {
+			if slot.cell != nil && !yield(slot.cell) {
+				return
+			}
+		}
+	}
+}
