@@ -226,13 +226,12 @@ func (b *base) journalRow(r rank, sequence uint64) []byte {
 
 // packedWith returns the bundle or block that holds a row, or nil. It looks their keys up, because
 // a cursor would also compare the neighbouring leaves with their hashes, and those of a journal are large.
+// The caller defers catch.
 func (f *fileRows) packedWith(sequence uint64) *packed {
 	keys := [][]byte{bundleKey(sequence), blockKey(sequence)}
 	if f.bucket.chained {
 		keys = keys[1:]
 	}
-	defer f.catch(journalKey(sequence))
-	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	for _, key := range keys {
 		if value, found := f.get(key); found {
 			rows := packedUnder(key, value)

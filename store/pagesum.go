@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"coffer/store/boltpage"
+	"coffer/store/osfile"
 )
 
 // The system may drop a page from its cache at any time, and read something else from the disk. So memory
@@ -23,6 +24,9 @@ const (
 	// defaultRecheckInterval is how long a comparison counts, so that a busy page is not hashed for each read.
 	defaultRecheckInterval = 16 * time.Millisecond
 	pagesPerChunk          = 2048
+	// minPrefetched is the size from which a leaf is read in one request. bbolt turns readahead off, so
+	// the large leaf of a journal would otherwise wait for the disk once for each of its pages.
+	minPrefetched = 16 << 10
 )
 
 // pageSum is what is known of one page.
@@ -102,6 +106,9 @@ func (p *pages) known(id, seed uint64, tick uint32) (boltpage.Page, error) {
 	stamp := tick + uint32(seed)
 	if tick != noTick && sum.checked.Load() == stamp {
 		return page, nil
+	}
+	if len(page) >= minPrefetched {
+		osfile.Prefetch(page)
 	}
 	if pageHash(page, seed) != hash {
 		return nil, boltpage.At(id, errPageChanged)
