@@ -11,6 +11,9 @@ import (
 // NearDays is how far two records of one booking may differ in its day.
 const NearDays = 7
 
+// LateEntryDays is how long after the bank's booking a person may have entered it by hand.
+const LateEntryDays = 31
+
 // name gives a new line its id. If a person or version 1 has booked the same money under the
 // bank's reference, the line takes that id and so is known. If that is only likely, it waits.
 func (l *Line) name(ctx *fsm.Context, r *Receipt) {

@@ -7,9 +7,6 @@ import (
 	"coffer/store"
 )
 
-// lateEntryDays is how long before the entry of a return by hand an import takes a credit for that return.
-const lateEntryDays = 31
-
 // lookalikes finds the dismissed credits that repeat nothing, because the bank has stated the money that they
 // resemble in another line of their format. The card network's credit is one if a notice or a return happens to
 // have its amount. A debit, or a credit that names somebody, keeps its doubt, so that cards never explain it away.
@@ -74,7 +71,7 @@ func (a *lookalikes) isNoRepeat(l *payment.Line) bool {
 	}
 	return slices.ContainsFunc(a.returns[sum{l.Currency, l.Amount}], func(back statedReturn) bool {
 		_, hasFormat := back.line.In(l.Mentions[0].Format)
-		inTime := back.entered.Plus(-lateEntryDays) <= l.Day && l.Day <= back.entered.Plus(payment.NearDays)
+		inTime := back.entered.Plus(-payment.LateEntryDays) <= l.Day && l.Day <= back.entered.Plus(payment.NearDays)
 		return back.line.Tenant == l.Tenant && hasFormat && inTime && back.line.Like != l.Number
 	})
 }

@@ -11,9 +11,6 @@ import (
 	"coffer/http/rail/statement"
 )
 
-// lateEntryDays is how long after the bank's booking a person may have entered it by hand.
-const lateEntryDays = 31
-
 // sum is an amount in its currency.
 type sum struct {
 	currency string
@@ -49,7 +46,7 @@ func (p *planner) doubtManualEntries(sources []*source) {
 			continue
 		}
 		items := fresh[sum{e.Currency, e.Amount}]
-		earliest, latest := e.Day.Plus(-lateEntryDays), e.Day.Plus(payment.NearDays)
+		earliest, latest := e.Day.Plus(-payment.LateEntryDays), e.Day.Plus(payment.NearDays)
 		for _, reference := range []string{e.Reference, ""} {
 			at := slices.IndexFunc(items, func(it *item) bool {
 				day := cmp.Or(it.day, p.today)
@@ -113,7 +110,7 @@ func (p *planner) doubtManualReturns(sources []*source) {
 func (p *planner) mayReturn(it *item, payout *payment.Payment) bool {
 	day := cmp.Or(it.day, p.today)
 	entered := payment.DayOf(payout.Out.ReturnedAt)
-	inTime := entered.Plus(-lateEntryDays) <= day && day <= entered.Plus(payment.NearDays)
+	inTime := entered.Plus(-payment.LateEntryDays) <= day && day <= entered.Plus(payment.NearDays)
 	switch {
 	case !inTime, it.entry.Currency != payout.Currency:
 		return false
