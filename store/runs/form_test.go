@@ -3,6 +3,7 @@ package runs
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -145,4 +146,13 @@ func FuzzPackedBlock(f *testing.F) {
 			t.Fatal(err)
 		}
 	})
+}
+
+func TestACursorKeepsThePackedBlockThatPassedItsChecksum(t *testing.T) {
+	t.Parallel()
+	b := newTable(packedForm)
+	b.flushRandom(rand.New(rand.NewPCG(1, 0)), 5, 1000)
+	cursor := NewReader(b.file, b.set()).Seek(nil)
+	clear(b.set().Runs[0].blocksIn(b.file).find(nil).payload)
+	b.compareCursor(t, cursor, slices.Sorted(maps.Keys(b.rows)))
 }
