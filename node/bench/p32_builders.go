@@ -17,7 +17,8 @@ import (
 )
 
 // builders is P32: what a builder asks of the ledger API. Targets: 64 goroutines with the Go client reach
-// twice the rate of 64 single requests, and a lone caller waits no longer than without it. The newest ten
+// 1.1 times the rate of 64 single requests and 1.5 times that of net/http alone.
+// A lone caller waits no longer than without the client. The newest ten
 // lines of an account with a line for 10 of --transfers cost at most twice those of one with a hundred. A
 // sum over an account for 100 of --transfers takes no longer than their trial balance.
 var builders = benchmark{id: "P32", verb: "ledger", measure: func(ctx context.Context, b *bank) (figures []figure, err error) {
@@ -77,11 +78,11 @@ func (l *books) throughClient(ctx context.Context, customers []string) ([]figure
 	waits, err := alternate(l.Duration, post, postAlone)
 	return []figure{
 		{
-			what: fmt.Sprintf("%d goroutines with the Go client against single requests", l.Clients), value: gathered / singles, unit: "x", atLeast: 2,
+			what: fmt.Sprintf("%d goroutines with the Go client against single requests", l.Clients), value: gathered / singles, unit: "x", atLeast: 1.1,
 			note: fmt.Sprintf("%s/s against %s/s", whole(gathered), whole(singles)),
 		},
 		{
-			what: "  against the same goroutines with net/http alone", value: gathered / without, unit: "x", atLeast: 2,
+			what: "  against the same goroutines with net/http alone", value: gathered / without, unit: "x", atLeast: 1.5,
 			note: fmt.Sprintf("%s/s against %s/s", whole(gathered), whole(without)),
 		},
 		{

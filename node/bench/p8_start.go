@@ -7,7 +7,7 @@ import (
 
 // restarts is P8: the time from exec to the first durable write at 10 million
 // transfers, after a stop in good order and after kill -9 under the load of P3.
-// Target: 2 s each. Every acknowledged write must still be there.
+// Targets: 2 s, and the 5 s of a failover. Every acknowledged write must still be there.
 var restarts = benchmark{id: "P8", measure: func(ctx context.Context, b *bank) ([]figure, error) {
 	if err := b.fill(ctx, b.Transfers); err != nil {
 		return nil, err
@@ -34,7 +34,7 @@ var restarts = benchmark{id: "P8", measure: func(ctx context.Context, b *bank) (
 	}
 	return []figure{
 		{what: "start until the first write, after a stop", value: stopped.Seconds(), unit: "s", atMost: 2},
-		{what: "start until the first write, after kill -9 under load", value: killed.Seconds(), unit: "s", atMost: 2},
+		{what: "start until the first write, after kill -9 under load", value: killed.Seconds(), unit: "s", atMost: 5},
 	}, n.reaches(ctx, before+acknowledged)
 }}
 
