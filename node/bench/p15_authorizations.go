@@ -16,7 +16,7 @@ import (
 
 // authorizations is P15: online purchases with number, CVV and 3-D Secure, on one card and
 // account for each wallet. Three settings, three lists and four limits judge each, and its
-// hold is durable before the answer. Targets: 3,000/s alone; p99 of 10 ms at 2,000/s beside
+// hold is durable before the answer. Targets: 8,000/s alone; p99 of 10 ms at 2,000/s beside
 // as many transfers; 250 us more for an encrypted call, or 10 ms if its key needs RSA.
 var authorizations = benchmark{id: "P15", environment: issuerEnvironment, measure: func(ctx context.Context, b *bank) ([]figure, error) {
 	app, err := newIssuer(ctx, b)
@@ -40,7 +40,7 @@ var authorizations = benchmark{id: "P15", environment: issuerEnvironment, measur
 	cost := func(what string, m measured, maxMicros float64) figure {
 		return figure{what: what, value: m.server - phases[0].server, unit: "us", atMost: maxMicros, note: number(m.perSecond) + "/s"}
 	}
-	return append(phases[0].rate("card authorizations, durable", 3_000),
+	return append(phases[0].rate("card authorizations, durable", 8_000),
 		cost("  more when encrypted, with a kept key", phases[1], 250), cost("  more when encrypted, with a fresh key each", phases[2], 10_000),
 		beside), app.checkHolds(ctx)
 }}
