@@ -126,6 +126,38 @@ func TestTheWriterKeepsItsRowsWithinCacheBytes(t *testing.T) {
 	}
 }
 
+func TestAFullCacheKeepsEveryRowOfASmallTable(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	const cities = 10
+	a, db := largeTable(t)
+	db.options.CacheBytes = 1 << 20
+	inEntry := func(command func(b *Batch)) {
+		b := db.Begin()
+		command(b)
+		b.Merge()
+		db.Commit(Applied{Index: db.Published() + 1})
+	}
+	inEntry(func(b *Batch) {
+		for number := range cities {
+			a.cities.Put(b, city{Name: fmt.Sprint("city ", number)})
+		}
+		b.Bulk() // The writer forgets them.
+	})
+	for number := 0; !db.write.isCacheFull(); number++ {
+		inEntry(func(b *Batch) { a.notes.Get(b, noteID(number)) })
+	}
+	inEntry(func(b *Batch) {
+		for number := range cities {
+			a.cities.Get(b, Text(fmt.Sprint("city ", number)))
+		}
+	})
+	kept := db.write.tables[a.schema.rank(a.cities.bucket)].known.count
+	if kept != cities || !db.write.isCacheFull() {
+		t.Errorf("the writer keeps %d of %d rows, in a cache of %d bytes", kept, cities, db.write.cached)
+	}
+}
+
 func TestTheWriterDoesNotKeepARowThatItAskedForOnlyToCreateIt(t *testing.T) {
 	t.Parallel()
 	a := newAtlas(t)
