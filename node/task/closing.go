@@ -10,8 +10,12 @@ import (
 	"coffer/store"
 )
 
-// betweenBlocks is the rest after a step of a closing while payments are being made. A step takes a few milliseconds.
-const betweenBlocks = 20 * time.Millisecond
+// No payment is applied during a step of a closing. So while payments are being made, a closing rests
+// closingRestFactor times as long as its step has taken, up to maxClosingRest.
+const (
+	closingRestFactor = 3
+	maxClosingRest    = 300 * time.Millisecond
+)
 
 // Closings hashes the balances of periods that have too many accounts for one command.
 func Closings() Task {
@@ -27,10 +31,12 @@ func Closings() Task {
 			return now, left
 		},
 		Pass: func(ctx context.Context, lead Lead) error {
+			began := time.Now()
+			err := submit(ctx, lead, book.HashBalances, fsm.Nothing{})
 			if busy {
-				defer pause(ctx, betweenBlocks)
+				pause(ctx, min(closingRestFactor*time.Since(began), maxClosingRest))
 			}
-			return submit(ctx, lead, book.HashBalances, fsm.Nothing{})
+			return err
 		},
 	}
 }
