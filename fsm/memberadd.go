@@ -55,16 +55,22 @@ func addMembers(ctx *Context, c Addition) (Nothing, error) {
 	return Nothing{}, nil
 }
 
-// newMembers leaves out the nodes that are planned with the same token already, so that the command may be repeated.
+// newMembers leaves out the nodes that are planned in the same way already, so that the command may be repeated.
 func (c Addition) newMembers(ctx *Context) (added []Member, err error) {
 	for _, n := range c.Nodes {
 		before, known := MemberOf(ctx, n.Node)
+		isPlanned := before.HasToken(n.Token)
 		switch {
-		case before.HasToken(n.Token):
+		case isPlanned && c.keepsPlan(ctx, before.Planned):
 			continue
+		case isPlanned && !before.IsExpected():
+			advice := "has joined without replacing " + c.Replaces + ". To give it that place, run: coffer cluster remove " + c.Replaces
+			return nil, ErrMemberExists.With(Text("name", n.Node), Text("reason", advice))
+		case n.Node == c.Replaces && before.Removed == 0:
+			return nil, ErrMemberExists.With(Text("name", n.Node), Text("reason", "is the old node, and the new one needs another name"))
 		case before.Removed != 0:
 			return nil, ErrMemberRemoved.With(Text("name", n.Node))
-		case known && !before.IsExpected(), n.Node == c.Replaces:
+		case known && !before.IsExpected():
 			return nil, ErrMemberExists.With(Text("name", n.Node))
 		}
 		err = c.checkBeside(n, append(Members(ctx), added...))
@@ -76,6 +82,11 @@ func (c Addition) newMembers(ctx *Context) (added []Member, err error) {
 		})
 	}
 	return added, nil
+}
+
+// keepsPlan reports whether the addition asks for no removal that an earlier plan lacks.
+func (c Addition) keepsPlan(ctx *Context, earlier *Planned) bool {
+	return c.Replaces == "" || c.Replaces == earlier.Replaces || Removed(ctx, c.Replaces)
 }
 
 // checkBeside refuses a node that wants the address of a member that stays, or a place that another node is to take.

@@ -34,6 +34,23 @@ func TestAnAdditionMayBeRepeatedCorrectedAndRevoked(t *testing.T) {
 	})
 }
 
+func TestARepeatedAdditionDoesNotDropTheNodeThatItReplaces(t *testing.T) {
+	p := planned(t)
+	fsmtest.Must(p.Machine, fsm.AddMembers, replacing("", "d", "d:1", "0d"))
+	fsmtest.Must(p.Machine, fsm.AddMembers, replacing("a", "d", "d:1", "0d"))
+	p.Read(func(v *store.View) {
+		d, _ := fsm.MemberOf(v, "d")
+		p.Equal(d.Planned.Replaces, "a")
+	})
+
+	fsmtest.Must(p.Machine, fsm.AddMembers, replacing("", "e", "e:1", "0e"))
+	p.admit(fsm.Admission{Node: "e", Token: "0e", Key: "k"})
+	fsmtest.Must(p.Machine, fsm.AddMembers, replacing("", "e", "e:1", "0e"))
+	refusal := fsmtest.Rejects(p.Machine, fsm.AddMembers, replacing("b", "e", "e:1", "0e"), fsm.ErrMemberExists)
+	reason, _ := refusal.Detail("reason")
+	p.Equal(reason.Text, "has joined without replacing b. To give it that place, run: coffer cluster remove b")
+}
+
 func TestOnlyTheSameMachineRepeatsAJoinThatBrokeOff(t *testing.T) {
 	p := planned(t)
 	fsmtest.Must(p.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "aa", Lifetime: store.Hour})

@@ -26,7 +26,7 @@ type clusterAddCommand struct {
 	Replaces string   `placeholder:"OLD" help:"The node whose place the new one takes. It is removed once the new one votes, or when that joins at its address."`
 	Out      string   `default:"." placeholder:"DIR" help:"Directory that gets a folder for each node."`
 	issuingFlags
-	APIPort int    `name:"api-port" placeholder:"PORT" help:"Port of the API of the new nodes. Default: that of this node."`
+	APIPort int    `name:"api-port" placeholder:"PORT" help:"Port of the API of the new nodes. Default: that of this node, plus one for each member on the same host."`
 	TLSCert string `name:"tls-cert" type:"existingfile" placeholder:"FILE" help:"Your own certificate for the API of the new nodes, PEM."`
 	TLSKey  string `name:"tls-key" type:"existingfile" placeholder:"FILE" help:"Private key of that certificate, PEM."`
 	Own     string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Cluster port for this node, if it has none yet. It is added to the configuration, and needs a restart."`
@@ -75,7 +75,7 @@ func (a *clusterAddCommand) Run(ctx context.Context, c *clusterCommand, from *so
 	if err != nil {
 		return fmt.Errorf("%w. Run this again before you restart the node", err)
 	}
-	for _, warning := range append(warnings, a.warnOfEvenVoters(members)...) {
+	for _, warning := range slices.Concat(warnings, a.warnOfEvenVoters(members), a.warnOfSilentVoters(members)) {
 		visible.Eprintln("warning:", warning)
 	}
 	printSteps(os.Stdout, a.steps(added, self, isSingle))
@@ -169,6 +169,16 @@ func (a *clusterAddCommand) warnOfEvenVoters(members []admin.Member) []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("%d voters survive no more failures than %d, so new nodes vote only once all that are planned make an odd number", voters, voters-1)}
+}
+
+// warnOfSilentVoters is for an operator who has forgotten --replaces.
+func (a *clusterAddCommand) warnOfSilentVoters(members []admin.Member) (warnings []string) {
+	for _, m := range members {
+		if a.Replaces == "" && m.Voter && !m.Reachable {
+			warnings = append(warnings, fmt.Sprintf("%[1]s does not answer. If the new node takes its place, run this again with --replaces %[1]s", m.ID))
+		}
+	}
+	return warnings
 }
 
 func (a *clusterAddCommand) steps(added []setup.Added, self string, isSingle bool) (steps []string) {

@@ -70,7 +70,7 @@ func Of(answers []Answer) (all []admin.Finding) {
 			voters++
 		}
 		if !a.Reachable {
-			a.Say(Silent, "It does not answer. Start it, or replace it with coffer cluster add --replaces. If its successor has joined already, remove it.")
+			a.Say(Silent, "It does not answer. Start it, or replace it with coffer cluster add --replaces. If a successor has joined already, run: coffer cluster remove "+a.ID)
 		}
 		for _, other := range answers {
 			if other.Reachable && slices.Contains(a.Silent, other.ID) {

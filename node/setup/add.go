@@ -60,6 +60,7 @@ func (a *Addition) Plan(ctx context.Context) (all []Added, warnings []string, er
 		s := a.Folder.newSite(a.Issuing)
 		if checkEmpty(added.Dir) != nil {
 			added.Secret, err = a.earlierToken(added)
+			s.warnings = append(s.warnings, "the folder "+added.Dir+" was written before, and keeps its ports and certificate")
 		} else {
 			added.Secret = rand.Text() + rand.Text()
 			added.files = s.files
