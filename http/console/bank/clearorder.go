@@ -78,8 +78,10 @@ func (o *order) resolveRows(v *store.View) error {
 		rest -= amount
 	}
 	switch {
-	case open >= 0 && rest <= 0, rest < 0 && !o.in.ChargeRest:
-		return api.Invalid("amounts.0", "and the other amounts take more than the line has")
+	case rest < 0 && (open >= 0 || !o.in.ChargeRest):
+		return api.Invalid("amounts.0", "and the other amounts take "+console.Sum(-rest, o.line.Currency)+" more than the line has")
+	case open >= 0 && rest == 0:
+		return api.Invalid("amounts.0", "and the other amounts leave nothing for the row without an amount")
 	case open >= 0:
 		o.Portions[open].Amount = rest
 	}

@@ -37,8 +37,9 @@ func TestALineIsSharedAmongAccountsAndItsRestWaits(t *testing.T) {
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
 	o.tess.Get(reconciliation).
-		Presses("Book 30.00 EUR", "account", "customers:ann", "amounts.0", "25", "parts.1", "customers:bob", "amounts.1", "8").Reads("take more than the line has").
-		Presses("Book 30.00 EUR", "amounts.0", "12,50").Reads(asked)
+		Presses("Book 30.00 EUR", "account", "customers:ann", "amounts.0", "25", "parts.1", "customers:bob", "amounts.1", "8").Reads("take 3.00 EUR more than the line has").
+		Presses("Book 30.00 EUR", "amounts.0", "30", "amounts.1", "").Reads("leave nothing for the row without an amount").
+		Presses("Book 30.00 EUR", "amounts.0", "12,50", "amounts.1", "8").Reads(asked)
 	o.theo.Get(waiting).Reads("bank customers:ann 12.50 EUR", "bank customers:bob 8.00 EUR").Presses("Book 20.50 EUR")
 	o.has("customers:ann", 112_50)
 	o.has("customers:bob", 8_00)
