@@ -2,6 +2,7 @@ package snapshot
 
 import (
 	"bufio"
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
@@ -128,7 +129,19 @@ func newFrameReader(from io.Reader) (*frameReader, error) {
 	case string(line[:len(title)]) == title:
 		return nil, r.judgeFormat(line)
 	}
-	return nil, r.damaged(errForm)
+	return nil, r.damaged(foreignForm(line))
+}
+
+// foreignForm is errForm, with advice if the first bytes are those of a tool with which people pack their backups.
+func foreignForm(first []byte) error {
+	for _, packer := range []struct{ name, magic string }{
+		{"gzip", "\x1f\x8b"}, {"zstd", "\x28\xb5\x2f\xfd"}, {"xz", "\xfd7zXZ"}, {"bzip2", "BZh"}, {"ZIP", "PK\x03\x04"},
+	} {
+		if bytes.HasPrefix(first, []byte(packer.magic)) {
+			return fmt.Errorf("%w, but like a file of %s: unpack it first", errForm, packer.name)
+		}
+	}
+	return errForm
 }
 
 // damaged places an error at the frame read last. What the system did not give

@@ -2,6 +2,7 @@ package snapshot
 
 import (
 	"bytes"
+	"compress/gzip"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -248,6 +249,20 @@ func TestAnotherFormatIsNamed(t *testing.T) {
 		t.Errorf("%v", err)
 	}
 	if _, _, err := readAll(strings.NewReader("PK\x03\x04 something else entirely")); !errors.Is(err, errForm) {
+		t.Errorf("%v", err)
+	}
+}
+
+func TestABackupThatWasPackedAgainIsNamed(t *testing.T) {
+	_, stream, _ := sample(t, 20)
+	var packed bytes.Buffer
+	packer := gzip.NewWriter(&packed)
+	_, errWrite := packer.Write(stream)
+	if err := errors.Join(errWrite, packer.Close()); err != nil {
+		t.Fatal(err)
+	}
+	_, _, err := readAll(&packed)
+	if !errors.Is(err, errForm) || !strings.Contains(err.Error(), "like a file of gzip: unpack it first") {
 		t.Errorf("%v", err)
 	}
 }

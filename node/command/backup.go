@@ -1,10 +1,13 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
+	"syscall"
 	"time"
 
 	"github.com/alecthomas/kong"
@@ -98,6 +101,7 @@ func (b *backupInspectCommand) Run() error {
 type backupVerifyCommand struct {
 	verifiable
 	signedBy
+	WorkDir string `name:"work-dir" type:"existingdir" placeholder:"DIR" help:"Where the state is built, which takes as much room as state.db. Default: beside the file, or for a URL the temporary directory."`
 }
 
 func (b *backupVerifyCommand) Run(ctx context.Context) error {
@@ -113,7 +117,12 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 		return err
 	}
 	node.CollectLess()
-	report, err := offline.VerifyBackup(ctx, b.File, secrets, offline.Verification{Salt: salt, Archive: offline.Archive{Dir: b.ArchiveDir}, Policy: policy}, os.Stderr)
+	workDir := cmp.Or(b.WorkDir, filepath.Dir(b.File))
+	verification := offline.Verification{Salt: salt, Archive: offline.Archive{Dir: b.ArchiveDir}, Policy: policy}
+	report, err := offline.VerifyBackupIn(ctx, workDir, b.File, secrets, verification, os.Stderr)
+	if errors.Is(err, syscall.EROFS) || errors.Is(err, syscall.ENOSPC) {
+		err = fmt.Errorf("%w. The state is built in %s: give --work-dir another directory", err, workDir)
+	}
 	if err != nil {
 		code, verdict := offline.VerifyCode(err), "FAILED"
 		if code == offline.VerifyUsage {

@@ -228,6 +228,7 @@ func (b *backupVerifyCommand) verifyOffsite(ctx context.Context, policy *audit.P
 		return err
 	}
 	f.Policy = policy
+	f.WorkDir = b.WorkDir
 	report, err := offline.VerifyOffsite(ctx, f)
 	if err != nil {
 		return offsiteError(err)

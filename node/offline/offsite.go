@@ -26,6 +26,7 @@ type OffsiteFlags struct {
 	Salt       keystore.Secret
 	ArchiveDir string        // into which the archive is fetched; empty for none
 	Policy     *audit.Policy // for VerifyOffsite; may be nil
+	WorkDir    string        // in which VerifyOffsite builds the state; the temporary directory when empty
 	Messages   io.Writer     // progress and warnings, for people
 	// RetryTimeout is how long a command waits for a store that fails in the middle of its work. With 0 it does not wait.
 	RetryTimeout time.Duration
@@ -87,7 +88,7 @@ func VerifyOffsite(ctx context.Context, f OffsiteFlags) (report OffsiteReport, e
 	if err != nil {
 		return report, err
 	}
-	scratch, err := os.MkdirTemp("", "coffer-verify-")
+	scratch, err := os.MkdirTemp(f.WorkDir, "coffer-verify-")
 	if err != nil {
 		return report, err
 	}
