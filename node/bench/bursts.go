@@ -26,6 +26,7 @@ var workloads = []workload{
 	{"bank-batches", 1, batchedBankPostings},
 	{"full-postings", 1, postingsOnFullLedger},
 	{"full-batches", 1, batchesOnFullLedger},
+	{"full-balances", 1, balancesOnFullLedger},
 	{holdsAndCaptures, 1, placedHolds},
 	{"charges", 1, func(ctx context.Context, b *bank) (phase, error) {
 		err := b.open(ctx, b.Wallets)
@@ -72,6 +73,14 @@ func postingsOnFullLedger(ctx context.Context, b *bank) (phase, error) {
 func batchesOnFullLedger(ctx context.Context, b *bank) (phase, error) {
 	l, err := b.openFullLedger(ctx, b.fullSize())
 	return phase{clients: 4, stream: func() stream { return l.bankBatches("") }, weight: bankBatchRows}, err
+}
+
+func balancesOnFullLedger(ctx context.Context, b *bank) (phase, error) {
+	l, err := b.openFullLedger(ctx, b.fullSize())
+	if err != nil {
+		return phase{}, err
+	}
+	return l.readsOf("", `"balance":`), nil
 }
 
 // burstsInBlock is how many bursts of each build give one sample. That spans several flushes and collections of garbage.

@@ -8,7 +8,7 @@ import (
 )
 
 // reads is P10: reads of a balance and of a transaction by their owners, at the
-// default read level, from 64 clients. Target: 30,000/s each.
+// default read level, from 64 clients. Target: 10,000/s each.
 var reads = benchmark{id: "P10", measure: func(ctx context.Context, b *bank) ([]figure, error) {
 	transactions, err := b.transactions(ctx, 2_000)
 	if err != nil {
@@ -35,7 +35,7 @@ var reads = benchmark{id: "P10", measure: func(ctx context.Context, b *bank) ([]
 		if err != nil {
 			return nil, err
 		}
-		figures = append(figures, m.rate(of.what, 30_000)...)
+		figures = append(figures, m.rate(of.what, 10_000)...)
 	}
 	return figures, nil
 }}

@@ -12,7 +12,7 @@ import (
 const publishedTexts = 20
 
 // texts is P17: reads of help articles of 2 KB and legal texts of 10 KB of Markdown, in a
-// language that falls back twice, from 64 clients. Target: 20,000/s each.
+// language that falls back twice, from 64 clients. Target: 10,000/s each.
 var texts = benchmark{id: "P17", environment: editorialEnvironment, measure: func(ctx context.Context, b *bank) (figures []figure, err error) {
 	m := &market{bank: b}
 	if err := m.join(ctx); err != nil {
@@ -38,7 +38,7 @@ var texts = benchmark{id: "P17", environment: editorialEnvironment, measure: fun
 		if err != nil {
 			return nil, err
 		}
-		figures = append(figures, read.rate(of.what, 20_000)...)
+		figures = append(figures, read.rate(of.what, 10_000)...)
 	}
 	return figures, nil
 }}

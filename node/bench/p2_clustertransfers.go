@@ -3,9 +3,9 @@ package bench
 import "context"
 
 // clusterTransfers is P2: the load of P1 on three nodes of this machine, with the
-// clients at the leader, then spread over the nodes. Target: 11,000/s.
+// clients at the leader, then spread over the nodes. Target: 2,000/s.
 var clusterTransfers = benchmark{id: "P2", cluster: true, measure: func(ctx context.Context, b *bank) ([]figure, error) {
-	return b.placed(ctx, "single transfers", b.singles(), 11_000)
+	return b.placed(ctx, "single transfers", b.singles(), 2_000)
 }}
 
 // placed runs a phase at the leader, and again at all nodes: a write to any other

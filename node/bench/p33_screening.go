@@ -10,7 +10,8 @@ import (
 )
 
 // screening is P33: what screening costs one node. It cannot be switched off again, so a second node without
-// lists takes turns with it. Targets: 0.97 of the rate of P1, 1 ms for a name, and 150 MiB more.
+// lists takes turns with it. Targets: 0.97 of the rate of P1, 1 ms for a name, and 300 MiB more.
+// That is 60 MiB in use, since a node below its --max-memory lets the heap grow to five times what is in use.
 var screening = benchmark{id: "P33", verb: "screening", measure: func(ctx context.Context, b *bank) ([]figure, error) {
 	dir, err := os.MkdirTemp(b.Dir, "coffer-plain-")
 	if err != nil {
@@ -55,7 +56,7 @@ func screeningCosts(ctx context.Context, plain, screened *bank) ([]figure, error
 	}
 	return []figure{
 		{what: "single transfers with screening, rate", value: rate[1] / rate[0], unit: "x", atLeast: 0.97, note: fmt.Sprintf("processor time %.2f x", cost[1]/cost[0])},
-		{what: "more memory under that load", value: peak[1] - peak[0], unit: "MiB", atMost: 150, note: fmt.Sprintf("%.0f MiB against %.0f MiB", peak[1], peak[0])},
+		{what: "more memory under that load", value: peak[1] - peak[0], unit: "MiB", atMost: 300, note: fmt.Sprintf("%.0f MiB against %.0f MiB", peak[1], peak[0])},
 	}, nil
 }
 

@@ -59,8 +59,7 @@ func (w *work) rate(what string) []figure {
 	return []figure{w.figure(what), {what: "  processor time of the program for each", value: w.processorMicros(), unit: "us"}}
 }
 
-// cardLatency adds the wallets and cards of P15 to the node, and measures its first phase. A machine that cannot
-// keep that rate shows only its backlog, so a quarter of the rate follows.
+// cardLatency adds the wallets and cards of P15 to the node, and measures them beside transfers.
 func (l *fullLedger) cardLatency(ctx context.Context) ([]figure, error) {
 	if err := l.open(ctx, l.Wallets); err != nil {
 		return nil, err
@@ -69,16 +68,9 @@ func (l *fullLedger) cardLatency(ctx context.Context) ([]figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	var figures []figure
-	for _, perSecond := range []int{cardsPerSecond, cardsPerSecond / 4} {
-		latencies, err := app.latenciesBesideTransfers(ctx, perSecond)
-		if err != nil {
-			return nil, err
-		}
-		what := fmt.Sprintf("%s/s card authorizations beside transfers, p99", whole(float64(perSecond)))
-		figures = append(figures,
-			figure{what: what, value: millis(percentile(latencies, 99)), unit: "ms"},
-			figure{what: "  p50", value: millis(percentile(latencies, 50)), unit: "ms"})
+	figures, err := app.besideTransfers(ctx)
+	if err != nil {
+		return nil, err
 	}
 	return figures, app.checkHolds(ctx)
 }
