@@ -85,7 +85,7 @@ type eventKey = store.Pair[store.Text, store.Time]
 
 func (e *Event) key() eventKey { return store.PairOf(store.Text(e.Ledger), e.At) }
 
-var events = store.NewTable("book.events", (*Event).key).Since(2)
+var events = store.NewTable("book.events", (*Event).key).Since(2).Dense()
 
 func record(ctx *fsm.Context, e Event) {
 	events.Insert(ctx, e) // Its time is a tick, which no other event has.
