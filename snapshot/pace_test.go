@@ -4,9 +4,12 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"io"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"coffer/store"
 )
 
 func TestAPacedCopyTakesItsTime(t *testing.T) {
@@ -52,4 +55,23 @@ func TestAPacedCopyEndsWithItsContext(t *testing.T) {
 			t.Errorf("after %d bytes: %v", n, err)
 		}
 	})
+}
+
+func TestRowsThatAreCompressedCountTwiceAgainstTheRate(t *testing.T) {
+	const bytesPerSecond, rows = 1 << 20, 8 << 10
+	row := store.Row{Bucket: "notes", Key: []byte("key"), Sealed: make([]byte, 1<<10)}
+	for version, want := range map[uint32]time.Duration{firstCompressed - 1: 8 * time.Second, firstCompressed: 16 * time.Second} {
+		synctest.Test(t, func(t *testing.T) {
+			began := time.Now()
+			w, err := newWriter(t.Context(), io.Discard, version, bytesPerSecond)
+			must(t, err)
+			for range rows {
+				must(t, w.row(row))
+			}
+			must(t, w.flush())
+			if took := time.Since(began).Round(time.Second); took != want {
+				t.Errorf("8 MiB of version %d took %v, want %v", version, took, want)
+			}
+		})
+	}
 }

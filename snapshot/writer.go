@@ -28,6 +28,7 @@ func Write(ctx context.Context, to io.Writer, e *store.Export, source Source) (S
 }
 
 // writeAtRate is Write for at most so many bytes of rows a second. They count before compression, because the work grows with those.
+// A stream that is compressed gets half the rate, because each row then takes twice the work.
 func writeAtRate(ctx context.Context, to io.Writer, e *store.Export, source Source, rate int64) (Summary, error) {
 	summary, err := source.describe(e)
 	if err != nil {
@@ -106,6 +107,9 @@ func newWriter(ctx context.Context, to io.Writer, version uint32, rate int64) (*
 	frames, err := newFrameWriter(to)
 	if err != nil {
 		return nil, err
+	}
+	if version >= firstCompressed {
+		rate -= rate / 2
 	}
 	return &writer{ctx: ctx, frames: frames, compressor: c, pace: paced(ctx, io.Discard, rate)}, nil
 }
