@@ -9,7 +9,7 @@ import (
 
 // coldState is P44: what a request reads from the disk when none of state.db is in memory. One ledger of
 // 200,000 accounts is measured after one day of a million postings, and again after ten such days. Target: a
-// posting then reads at most one filter more for each level that its history has gained.
+// posting then reads at most one filter more for each sorted run that its history has gained.
 var coldState = benchmark{
 	id: "P44", verb: "ledger", empty: true, served: true, measure: measureColdState,
 	environment: []string{"COFFER_SCRUB_INTERVAL=8760h"}, // The node starts only once, so no scrub reads beside the requests.
@@ -19,7 +19,10 @@ const (
 	coldDays = 10
 	// gainedLevels is for ten times the rows, since a merge of store/runs makes a run 3.5 times as large.
 	gainedLevels = 2
-	filterKiB    = 8
+	// runsPerLevel is one less than a merge takes.
+	runsPerLevel = 3
+	// filterKiB includes the branch page that leads to the filter.
+	filterKiB = 8 + 4
 )
 
 func measureColdState(ctx context.Context, b *bank) ([]figure, error) {
@@ -55,7 +58,7 @@ func measureColdState(ctx context.Context, b *bank) ([]figure, error) {
 func readsGained(what string, short, long coldReads) figure {
 	return figure{
 		what: what + ", more read at tenfold history", value: (long.request.bytes - short.request.bytes) / (1 << 10), unit: "KiB",
-		atMost: gainedLevels * filterKiB, note: fmt.Sprintf("%+.1f reads", long.request.count-short.request.count),
+		atMost: gainedLevels * runsPerLevel * filterKiB, note: fmt.Sprintf("%+.1f reads", long.request.count-short.request.count),
 	}
 }
 

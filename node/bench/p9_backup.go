@@ -10,7 +10,8 @@ import (
 
 // backups is P9: the load of P1 before, beside and after hot backups of the same
 // node, made without a pause between them. Targets: 0.8 of the rate, three times the p99.
-var backups = benchmark{id: "P9", measure: func(ctx context.Context, b *bank) ([]figure, error) {
+// The scan of the chain is off, because that of the filling would fall into one of the three phases.
+var backups = benchmark{id: "P9", environment: []string{"AEVION_CHAIN_VERIFY_INTERVAL=0"}, measure: func(ctx context.Context, b *bank) ([]figure, error) {
 	if err := b.fill(ctx, b.Transfers/10); err != nil {
 		return nil, err
 	}
