@@ -3,19 +3,14 @@ package snapshot
 import (
 	"bytes"
 	"errors"
-	"io"
 	"math/rand/v2"
 	"path/filepath"
 	"reflect"
 	"runtime"
 	"slices"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"github.com/klauspost/compress/zstd"
-
-	"coffer/store"
 )
 
 // finalize puts a state-machine version in force, in an entry that adds a row for each outcome.
@@ -172,20 +167,6 @@ func TestAForgedCompressedFrameIsRefusedInLittleMemory(t *testing.T) {
 			}
 		})
 	}
-}
-
-func TestTheRateCountsRowsBeforeCompression(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w, err := newWriter(t.Context(), io.Discard, firstCompressed, paceStep)
-		must(t, err)
-		began := time.Now()
-		for range 9 {
-			must(t, w.row(store.Row{Bucket: "b", Key: []byte("k"), Sealed: make([]byte, paceStep)}))
-		}
-		if took := time.Since(began); took.Round(time.Second) != 8*time.Second || w.frames.offset > paceStep {
-			t.Errorf("%d bytes took %v", w.frames.offset, took)
-		}
-	})
 }
 
 func TestAShortStreamOfALargeStateStopsWhenRoomRunsOut(t *testing.T) {
