@@ -11,7 +11,7 @@ import (
 
 // screening is P33: what screening costs one node. It cannot be switched off again, so a second node without
 // lists takes turns with it. Targets: 0.97 of the rate of P1, 1 ms for a name, and 300 MiB more.
-// That is 60 MiB in use, since a node below its --max-memory lets the heap grow to five times what is in use.
+// That includes garbage, since a node below its --max-memory lets the heap grow to five times what is in use.
 var screening = benchmark{id: "P33", verb: "screening", measure: func(ctx context.Context, b *bank) ([]figure, error) {
 	dir, err := os.MkdirTemp(b.Dir, "coffer-plain-")
 	if err != nil {
