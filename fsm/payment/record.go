@@ -239,7 +239,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		credit = Credit{Reason: ReturnSent}
 	case l.Batch:
 		credit = Credit{Reason: BatchTotal}
-	case l.ReturnSum != 0 && r.Payout == "":
+	case l.ReturnSum != 0:
 		credit, err = l.matchACHReturn(ctx, r)
 	default:
 		credit, err = l.match(ctx, r, former)

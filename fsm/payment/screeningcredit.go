@@ -30,10 +30,9 @@ func (u *Unmatched) Ref() screening.Ref {
 	return screening.Ref{ID: u.ID, Kind: screening.Credit, Tenant: u.Tenant}
 }
 
-// IsScreened reports whether a line is of those that screening checks: a credit of a bank that waits. A credit for
-// ACH returns is none, because the file of returns moves its money, and blocking the line would move it a second time.
+// IsScreened reports whether a line is of those that screening checks: a credit of a bank that waits.
 func (u *Unmatched) IsScreened() bool {
-	return u.Rail == Bank && !u.Debit && u.Waits() && u.Reason != ACHReturn
+	return u.Rail == Bank && !u.Debit && u.Waits()
 }
 
 // Held reports whether screening keeps people from clearing a line. They may return one that it has rejected.
@@ -58,7 +57,7 @@ func dropLine(ctx *fsm.Context, id externalID) {
 }
 
 // bookScreened is book for a line of a file. A credit is matched only if its check is current and has found nobody.
-// Otherwise it waits, for people or for the leader's check.
+// Otherwise it waits, for people or for the leader's check. A credit for ACH returns is matched at once, because that moves no money.
 func (l *Line) bookScreened(ctx *fsm.Context, r *Receipt, basis screening.Basis, check *screening.Check) (Credit, error) {
 	id := externalOf(l.Tenant, Bank, l.External)
 	u, stated := unmatched.Get(ctx, id)
@@ -100,8 +99,10 @@ func (l *Line) bookScreened(ctx *fsm.Context, r *Receipt, basis screening.Basis,
 func screenedCredit(ctx *fsm.Context, c *screening.Change) error {
 	u, found := unmatchedByID.Get(ctx, c.Ref.ID)
 	defer touchLine(ctx, u.Tenant, u.External)
+	// The file of returns moves the money of a credit for ACH returns, so blocking or rejecting the credit would move it twice.
+	awaitsReturns := u.Reason == ACHReturn
 	if c.Blocks() || c.Rejects() {
-		if !found || !u.Waits() || u.Amount > ledger.MaxAmount {
+		if !found || !u.Waits() || u.Amount > ledger.MaxAmount || awaitsReturns {
 			return screening.ErrUnfit
 		}
 	}
@@ -111,7 +112,7 @@ func screenedCredit(ctx *fsm.Context, c *screening.Change) error {
 		}
 	}
 	switch {
-	case !found || !u.Waits():
+	case !found || !u.Waits() || awaitsReturns:
 		return nil
 	case c.Rejects() && c.WayBack != "":
 		return u.returnRejected(ctx, c.WayBack)

@@ -159,6 +159,30 @@ func TestAPayoutThatARestoreHasLostIsNotSentAgain(t *testing.T) {
 	s.has("ann", 950, 310)
 }
 
+func TestALostReturnToAPayerTakesTheAnswerThatHasComeMeanwhile(t *testing.T) {
+	sendBack := func(s *shop) (line, payout store.ID) {
+		line = s.StateLine(70, payment.Receipt{External: "L1"})
+		fsmtest.Must(s.Machine, book.BookLine, book.LineBooking{Line: line, Payer: "sealed"})
+		listed := s.line(line)
+		s.Read(func(v *store.View) {
+			u, _ := payment.FindUnmatched(v, "shop", payment.Bank, listed.Stated(v).External)
+			payout = u.Payment
+		})
+		return line, payout
+	}
+	_, sent := sendBack(boundShop(t))
+
+	s := boundShop(t)
+	s.AsNode(func() { fsmtest.Must(s.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored"}) })
+	file := payment.Sent{Number: 1, Payouts: []string{bank.Naming(book.OfPayout{ID: sent}, false).Payout}}
+	bank.By(s.Bank, bank.Root, payment.ResumeExports, payment.Resume{Tenant: "shop", Epoch: 2, Sent: []payment.Sent{file}})
+	answers := payment.ACHAnswers{Tenant: "shop", Rows: []payment.ACHAnswer{{Payout: sent, Code: "R03", Amount: 70}}}
+	s.Equal(bank.By(s.Bank, bank.Root, payment.RecordACHAnswers, answers).Rows, []payment.ACHResult{payment.ACHKept})
+
+	line, _ := sendBack(s)
+	s.Equal(s.fate(line), "waiting "+payment.ReturnFailed)
+}
+
 func TestBindingAndApprovingAreUnderDualControl(t *testing.T) {
 	s := boundShop(t)
 	p := s.PayOut("p", "ann", 200)

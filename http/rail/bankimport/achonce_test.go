@@ -1,13 +1,17 @@
 package bankimport_test
 
 import (
+	"strings"
 	"testing"
 
+	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
+	"coffer/fsm/screening"
 	"coffer/http/payee"
 	"coffer/http/rail/bankfile"
 	"coffer/http/rail/banklink/double"
@@ -118,4 +122,78 @@ func TestOnlyAUsableCorrectionStopsAnAccountUntilTheBankTakesItBack(t *testing.T
 	s.Equal(isStoppedAfter(double.Correction{Routing: "555555551"}), false)
 	s.Equal(isStoppedAfter(double.Correction{Account: "0" + usPayee(10).Number}), true)
 	s.Equal(isStoppedAfter(double.Correction{Account: usPayee(10).Number}), false)
+}
+
+func TestACreditThatNamesAPayoutsWholeIDWaitsForTheFileOfReturns(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	returns, statement := s.bringBack(10)
+	s.ImportList()
+	s.takeAll(strings.Replace(statement, "IND ID "+s.id(0), string(s.payouts[0]), 1))
+	s.shows("settled ach_return:10")
+	s.has("ann", -10)
+	s.takeAll(returns)
+	s.shows("returned")
+	s.has("ann", 0)
+}
+
+func TestScreeningKeepsPeopleFromBookingASumOfReturnsAndCannotMoveItsMoney(t *testing.T) {
+	s := newUSShop(t, double.US{SumsReturns: true})
+	returns, statement := s.bringBack(10, 20)
+	s.ImportList()
+	external := s.takeAll(statement).Waiting[0].Reference
+	var waiting payment.Unmatched
+	var line payment.Line
+	s.Read(func(v *store.View) {
+		line, _ = payment.LineOf(v, "shop", external)
+		waiting, _ = payment.FindUnmatched(v, "shop", payment.Bank, external)
+	})
+	booking := book.LineBooking{Line: line.ID(), NoPayout: true, Postings: []book.Posting{{Debit: "cash", Credit: "ann", Amount: 30}}}
+	_ = fsmtest.Rejects(s.Machine, book.BookLine, booking, payment.ErrLineScreened)
+	open := s.Stop(waiting.Ref())
+	_ = fsmtest.Rejects(s.Machine, book.BookLine, booking, payment.ErrLineScreened)
+	for _, verdict := range []screening.Verdict{screening.Block, screening.Reject} {
+		_, err := s.DecideAs(bank.Root, bank.Decision(open, verdict))
+		s.Equal(screening.ErrUnfit.Is(err), true)
+	}
+	s.takeAll(returns)
+	s.shows("returned returned")
+	s.has("ann", 0)
+}
+
+func TestACreditThatNamesSeveralPayoutsIsRefusedInTheWordsOfVersion4(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.send(double.Handling{}, 10, 20)
+	s.takeAll(s.night()...)
+	s.bank.Credit(30, "for nobody")
+	external := s.takeAll(s.night()...).Waiting[0].Reference
+	var line payment.Line
+	s.Read(func(v *store.View) { line, _ = payment.LineOf(v, "shop", external) })
+	booking := book.LineBooking{Line: line.ID(), Payouts: []payment.Share{{Payout: s.payouts[0]}, {Payout: s.payouts[1]}}}
+	refusal := fsmtest.Rejects(s.Machine, book.BookLine, booking, book.ErrLineMismatch)
+	reason, _ := refusal.Detail("reason")
+	s.Equal(reason, fsm.Text("reason", "must name up to 5000 payouts for a debit, and one for a credit"))
+}
+
+func TestAnEarlierEventShowsNeitherALaterCorrectionNorTheCodeOfAReturn(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.send(double.Handling{}, 10)
+	s.takeAll(s.night()...)
+	s.bank.Correct(s.id(0), double.Correction{Account: "99"})
+	s.bank.BringBack(s.id(0))
+	s.takeAll(s.night()...)
+	s.Equal([]string{s.payout(0).Out.ACH.Correction.Code, s.payout(0).Out.Report.Reason}, []string{"C01", "R02"})
+	paid := outbox.Event{Kind: payment.PaidEvent, Facts: []fsm.Detail{fsm.Text("payoutId", string(s.payouts[0]))}}
+	s.Read(func(v *store.View) {
+		then := payment.OfEvent(v, &paid)
+		s.Equal([]any{then.Status, then.Out.ACH.Correction.Code, then.Out.Report.Reason}, []any{payment.Settled, "", ""})
+	})
+}
+
+func TestAnExportOfOnlyCorrectedPayoutsDoesNotBlameTheFormat(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.send(double.Handling{}, 10)
+	s.order(10)
+	s.bank.Correct(s.id(0), double.Correction{Account: "99"})
+	s.takeAll(s.night()...)
+	s.Equal(payment.ErrNothingApproved.Is(s.plan(bankfile.NACHA).NoneFit), true)
 }

@@ -185,7 +185,16 @@ func (a *achSums) markReturns(s *source) {
 			continue
 		}
 		const maxInText = 4
-		for _, word := range achID.FindAllString(it.entry.EndToEnd+" "+it.entry.Text, maxInText) {
+		ids := achID.FindAllString(it.entry.EndToEnd+" "+it.entry.Text, maxInText)
+		if it.namesPayout() {
+			named, found := payment.PayoutByDigits(a.view, a.tenant, it.named.payout)
+			if found && named.Out.ACH.Trace == "" { // No file of returns tells of a payout that has left in another format.
+				it.isACHReturn = false
+				continue
+			}
+			ids = append(ids, it.named.payout[:payment.ACHDigits])
+		}
+		for _, word := range ids {
 			digits := strings.ToLower(word)
 			p, found := payment.PayoutByDigits(a.view, a.tenant, digits)
 			if found && p.Amount == it.amount() || !found && payment.IsLost(a.view, digits) {
