@@ -23,6 +23,15 @@ func (c *Call) isRepeat() bool {
 	return c.key != "" && len(values) == 1 && values[0] == "true"
 }
 
+func (c *Call) looksAtKey() bool { return c.key != "" && !c.dryRun }
+
+// IsRemembered reports whether the log will answer the call as it has answered its idempotency key before. A handler skips
+// its own checks of the state then, because a refusal would tell the client that money has not moved which has.
+func (c *Call) IsRemembered(v *store.View) bool {
+	retention := c.mux.options.Retention
+	return c.looksAtKey() && retention != nil && fsm.Remembers(v, c.keyedID(), retention(v))
+}
+
 // MaxKey is the longest idempotency key, in characters.
 const MaxKey = 255
 

@@ -18,11 +18,11 @@ func (c *Call) isStrict() (refuses bool, err error) {
 	switch {
 	case o.StrictRequests == nil || !o.StrictRequests() || c.again != nil || c.relay != nil:
 		return false, nil
-	case c.key == "" || c.dryRun: // A dry run looks at no keys.
+	case !c.looksAtKey():
 		return true, nil
 	}
 	err = o.Reader.Read(c, fsm.Linearizable, func(v *store.View) error {
-		refuses = !fsm.Remembers(v, c.keyedID(), o.Retention(v))
+		refuses = !c.IsRemembered(v)
 		return nil
 	})
 	return refuses, err

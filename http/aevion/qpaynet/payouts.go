@@ -178,7 +178,7 @@ func (a *Area) submitPayout(c *api.Call, key *secret.Key, in *payoutCommand) (pa
 // checkOrder leaves an unknown wallet, and the repeat of an order, to the command.
 func (a *Area) checkOrder(c *api.Call, v *store.View, in *payoutCommand, destination, name string) error {
 	w, isOwned := wallet.Owned(v, user(c), in.from)
-	if !isOwned || payment.IsOrdered(v, in.from, in.reference) {
+	if !isOwned || payment.IsOrdered(v, in.from, in.reference) || c.IsRemembered(v) {
 		return nil
 	}
 	order := bankfile.Payout{

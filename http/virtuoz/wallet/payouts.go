@@ -102,6 +102,9 @@ func (a *area) requestPayout(c *api.Call, in payoutRequest) (payout, error) {
 	to := in.destination()
 	order := bankfile.Payout{Amount: in.Minor(), Currency: in.Currency, Method: payment.ToAccount, To: to, Speed: payee.ReadSpeed(in.Speed)}
 	err = c.Read(func(v *store.View) error {
+		if c.IsRemembered(v) {
+			return nil
+		}
 		return payee.CheckOrder(v, a.Personal, identity.VirtuOZ, &order, "bank_code")
 	})
 	if err != nil {
