@@ -37,6 +37,8 @@ type Plan struct {
 	Unfit     []bankfile.Unfit   // those of them that the format cannot carry
 	Omissions *payment.Omissions // nil if the state has them already
 	NoneFit   error              // the refusal, if all payouts are left out
+
+	byFormat bool // a payout was left for the format to judge
 }
 
 // Plan chooses the payouts of a new batch and tries its file, because a batch cannot be taken back. At
@@ -75,7 +77,7 @@ func (o Order) planOf(v *store.View, keys *personal.Keys, now store.Time, c cand
 		return plan, err
 	}
 	if len(trial.Payouts) == 0 {
-		plan.NoneFit = noneFit(plan.Unfit, len(c.ready) > 0)
+		plan.NoneFit = noneFit(plan.Unfit, plan.byFormat)
 		return plan, nil
 	}
 	plan.Export.Unaddressed = trial.Unaddressed
@@ -123,6 +125,7 @@ func (o Order) fill(v *store.View, keys *personal.Keys, c candidates, trial *ban
 	}
 	plan.Unfit = append(plan.Unfit, corrected...)
 	plan.Unfit = append(plan.Unfit, dropUnroutable(v, trial)...)
+	plan.byFormat = len(trial.Payouts) > 0
 	plan.Unfit = append(plan.Unfit, choose(v, trial, o.Format)...)
 	if o.Format == bankfile.NACHA {
 		plan.Unfit = append(plan.Unfit, o.numberACH(v, trial, &plan.Export)...)
