@@ -92,3 +92,17 @@ func TestAnInstantPayoutThatTheFormatCannotCarryIsLeftOutOnce(t *testing.T) {
 		s.Equal(s.sending.hasInstantWork(v), false)
 	})
 }
+
+func TestALinkPlansNoInstantPayoutsTwiceForOneState(t *testing.T) {
+	s := newInstantShop(t, "")
+	s.order(payment.Instant, 101)
+	s.look()
+	s.Read(func(v *store.View) { s.Equal(s.sending.idleAt, v.Applied().Index) })
+
+	s.order(payment.Instant, 7)
+	s.Read(func(v *store.View) {
+		s.Equal(s.sending.looksForInstant(v), true)
+		s.sending.idleAt = v.Applied().Index
+		s.Equal(s.sending.looksForInstant(v), false)
+	})
+}

@@ -75,6 +75,8 @@ func TestANACHAFileReadsTheSameHoweverItIsSaved(t *testing.T) {
 		"one line end":         paddedRecords(answers, "") + "\r\n",
 		"trimmed, no filler":   strings.Join(answers, "\n"),
 		"blanks after records": paddedRecords(answers, "  \n"),
+		"padded with NUL":      paddedRecords(answers, "\n") + strings.Repeat("\x00", 200),
+		"one line, then NUL":   paddedRecords(answers, "") + strings.Repeat("\x00", 200),
 		"a mark and a SUB":     "\ufeff" + paddedRecords(answers, "\r\n") + "\x1a",
 	} {
 		if diff := cmp.Diff(want, readACHText(t, text)); diff != "" {
