@@ -171,9 +171,9 @@ func (p *Payment) takeACHAnswer(ctx *fsm.Context, a *ACHAnswer) (ACHResult, erro
 		p.save(ctx)
 		return ACHKnown, nil
 	}
-	if l, found := DepositLike(ctx, p, DayOf(ctx.Now)); found {
+	if l, found := p.creditBookedAlready(ctx, a.File); found {
 		p.save(ctx)
-		return p.leaveUnbooked(ctx, a, fmt.Sprintf("a deposit of its amount on %s may be this return", l.Day)), nil
+		return p.leaveUnbooked(ctx, a, fmt.Sprintf("a credit of %s, which is booked already, may be this return", l.Day)), nil
 	}
 	p.Out.ACH.ReturnedIn = a.File
 	// No statement has this id, so the bank's credit is attached when it comes.

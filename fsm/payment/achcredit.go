@@ -2,6 +2,8 @@ package payment
 
 import (
 	"iter"
+	"slices"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -105,6 +107,37 @@ func (l *Line) matchACHReturn(ctx *fsm.Context, r *Receipt) (Credit, error) {
 		return Credit{Reason: ACHReturn}, nil
 	}
 	return payouts[0].matchPayout(ctx, r)
+}
+
+// creditBookedAlready returns a line that may be the bank's credit for a payout's return, and whose money is in the books
+// already. The file of returns would bring that money in a second time.
+func (p *Payment) creditBookedAlready(r store.Reader, file ACHReturnFile) (Line, bool) {
+	if l, found := DepositLike(r, p, file.Day); found {
+		return l, true
+	}
+	first := max(file.Day.Plus(-NearDays), DayOf(p.CreatedAt).Plus(-1))
+	for _, amount := range slices.Compact([]ledger.Amount{p.Amount, file.Sum}) {
+		clue := Clue{Tenant: p.holder(), Currency: p.Currency, Amount: amount}
+		for l := range Lines(r, clue, first, file.Day.Plus(NearDays)) {
+			if l.wasBookedInPlaceOfReturn(r, p) {
+				return l, true
+			}
+		}
+	}
+	return Line{}, false
+}
+
+// wasBookedInPlaceOfReturn reports whether people have booked a credit of a payout's amount to its wallet, or a credit
+// for ACH returns to any account, without naming a payout.
+func (l *Line) wasBookedInPlaceOfReturn(r store.Reader, p *Payment) bool {
+	u, _ := FindUnmatched(r, l.Tenant, Bank, l.External)
+	hasMovedMoney := u.Cleared != "" && u.Cleared != AsDismissed && u.EndedAt >= p.CreatedAt
+	named, _ := payments.Get(r, u.Payment)
+	isOfAnother := named.Direction == Out && named.ID != p.ID || !strings.Contains(string(p.ID), l.ReturnOf)
+	if !hasMovedMoney || isOfAnother {
+		return false
+	}
+	return l.ReturnSum != 0 || slices.Contains(l.portions(r), Portion{p.Wallet, p.Amount})
 }
 
 // CreditOfReturns is the input of AttachReturns.

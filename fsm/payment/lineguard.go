@@ -95,8 +95,12 @@ var mayLackLine = store.AddIndex(payments, "may_lack_line", func(p *Payment) (en
 const MaxEndedCompared = 500
 
 // endedPayoutsOf goes back debitDays from the line's own day, so that the guard does not lapse while the line waits.
+// For a credit of ACH returns it has no first day, because a payee may refuse an ACH credit at any time.
 func (u *Unmatched) endedPayoutsOf(r store.Reader, index *store.Index[store.ID, Payment, endedKey], bearer store.ID, l *Line) (ended []Payment) {
 	since := cmp.Or(l.Day, DayOf(u.At)).Plus(-debitDays)
+	if l.ReturnSum != 0 {
+		since = 0
+	}
 	isIndexed := index.Ready(r)
 	candidates := All(r, u.Tenant, Out, nil) // for the moments after finalizing
 	if isIndexed {

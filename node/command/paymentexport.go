@@ -32,7 +32,7 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error
 		for _, unfit := range made.Unfit {
 			visible.Eprintln("left out:", unfit)
 		}
-		if made.Left > 0 {
+		if made.Left > len(made.Unfit) {
 			visible.Eprintf("%d other payouts still wait: export again for those of another currency or kind\n", made.Left)
 		}
 		if made.Warning != "" {

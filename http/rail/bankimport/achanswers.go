@@ -257,7 +257,7 @@ func (j *job) tellACH(row *achRow, result payment.ACHResult) {
 	case payment.ACHBooked:
 		j.result.New++
 		if row.IsChange() {
-			j.result.note("The bank has corrected the details of payout %s (%s). The payout shows the new ones.", row.Payout, row.Code)
+			j.result.note("The bank has sent a notification of change for payout %s (%s). The payout shows it as its correction.", row.Payout, row.Code)
 		} else {
 			j.result.note("The bank has returned payout %s (%s), so its money goes back.", row.Payout, row.Code)
 		}

@@ -15,6 +15,7 @@ import (
 	"coffer/http/payee"
 	"coffer/http/rail/bankfile"
 	"coffer/http/rail/banklink/double"
+	"coffer/http/screening/cases"
 	"coffer/store"
 )
 
@@ -41,6 +42,55 @@ func TestASumOfReturnsGoesNeitherToACustomerNorBack(t *testing.T) {
 	})
 	booking := book.LineBooking{Line: line.ID(), Postings: []book.Posting{{Debit: "cash", Credit: "ann", Amount: 30}}}
 	_ = fsmtest.Rejects(s.Machine, book.BookLine, booking, payment.ErrMayBePayout)
+}
+
+func TestALateReturnDoesNotGoToItsCustomerBeforeItsFile(t *testing.T) {
+	s := newUSShop(t, double.US{SumsReturns: true})
+	s.send(double.Handling{}, 10)
+	s.takeAll(s.night()...)
+	for range 100 {
+		s.night()
+	}
+	s.bank.BringBack(s.id(0))
+	external := s.takeAll(s.night()[1]).Waiting[0].Reference
+	var line payment.Line
+	s.Read(func(v *store.View) { line, _ = payment.LineOf(v, "shop", external) })
+	booking := book.LineBooking{Line: line.ID(), Postings: []book.Posting{{Debit: "cash", Credit: "ann", Amount: 10}}}
+	_ = fsmtest.Rejects(s.Machine, book.BookLine, booking, payment.ErrMayBePayout)
+}
+
+// bookWaiting imports a statement, and books the line that waits to an account.
+func (s *usShop) bookWaiting(statement, account string) {
+	external := s.takeAll(statement).Waiting[0].Reference
+	var line payment.Line
+	s.Read(func(v *store.View) { line, _ = payment.LineOf(v, "shop", external) })
+	postings := []book.Posting{{Debit: "cash", Credit: account, Amount: line.Amount}}
+	fsmtest.Must(s.Machine, book.BookLine, book.LineBooking{Line: line.ID(), Postings: postings})
+}
+
+func TestAReturnWhoseCreditPeopleHaveBookedMovesNoMoney(t *testing.T) {
+	const alarm = " " + payment.ACHReturnUnclear
+	for name, c := range map[string]struct {
+		amounts       []ledger.Amount
+		code, account string
+		want          string
+		cash          ledger.Amount
+	}{
+		"a plain credit to the owner":   {[]ledger.Amount{10}, "142", "ann", "settled" + alarm, 0},
+		"a plain credit to another":     {[]ledger.Amount{10}, "142", "suspense", "returned", -10},
+		"a credit for returns, parked":  {[]ledger.Amount{10}, "168", "suspense", "settled" + alarm, 0},
+		"the sum of two returns parked": {[]ledger.Amount{10, 20}, "168", "suspense", "settled settled" + alarm + alarm, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newUSShop(t, double.US{SumsReturns: true})
+			s.OpenAccounts(ledger.Liability, "USD", book.Unlimited, "suspense")
+			returns, statement := s.bringBack(c.amounts...)
+			s.bookWaiting(strings.Replace(statement, "16,168,", "16,"+c.code+",", 1), c.account)
+			s.takeAll(returns)
+			s.shows(c.want)
+			s.has("cash", c.cash)
+		})
+	}
 }
 
 func TestASingleCreditFindsItsReturnInEveryFormat(t *testing.T) {
@@ -155,6 +205,7 @@ func TestScreeningKeepsPeopleFromBookingASumOfReturnsAndCannotMoveItsMoney(t *te
 		_, err := s.DecideAs(bank.Root, bank.Decision(open, verdict))
 		s.Equal(screening.ErrUnfit.Is(err), true)
 	}
+	s.Read(func(v *store.View) { s.Equal(cases.Takes(v, &open), []screening.Verdict{screening.FalseAlarm}) })
 	s.takeAll(returns)
 	s.shows("returned returned")
 	s.has("ann", 0)

@@ -24,12 +24,15 @@ func IsAtBank(p *payment.Payment) bool {
 	return p.Direction == payment.Out && p.Rail == payment.Bank && p.Status == payment.Submitted
 }
 
-// Takes returns the verdicts that a case takes now. Neither a block nor a rejection reaches the money of a payout that IsAtBank.
+// Takes returns the verdicts that a case takes now. Neither a block nor a rejection reaches the money of a payout that IsAtBank,
+// or that of a credit for ACH returns.
 func Takes(r store.Reader, c *screening.Case) []screening.Verdict {
 	p, _ := payment.Get(r, c.Subject.Tenant, c.Subject.ID)
+	line, _ := payment.GetUnmatched(r, c.Subject.Tenant, c.Subject.ID)
+	isOutOfReach := IsAtBank(&p) || line.Reason == payment.ACHReturn
 	return slices.DeleteFunc(slices.Clone(screening.Verdicts), func(v screening.Verdict) bool {
 		needsMoney := v == screening.Block || v == screening.Reject
-		return !c.Allows(v) || needsMoney && IsAtBank(&p)
+		return !c.Allows(v) || needsMoney && isOutOfReach
 	})
 }
 
