@@ -258,7 +258,7 @@ func (c *clerks) bookPayouts(l line, orders []*order) {
 		c.importFilesAbout(first)
 	case l.Amount < 0 && !c.isUnfinalized:
 		c.split(l, orders)
-	case l.Reason == "maybe_repeat" && c.offers(l, "The line names it"):
+	case l.Reason == "ach_return", l.Reason == "maybe_repeat" && c.offers(l, "The line names it"):
 		c.decide(l, "Match ", "ids", first.digits())
 	case l.Reason == "maybe_repeat" && first.isReported:
 		c.dismiss(l)

@@ -73,6 +73,11 @@ func (t *tenant) remedy(a admin.Alarm) {
 		}
 	case "acts_alone", "payout_accepted_late":
 		t.must(t.together(func(o *operator.Operator) error { return o.Disarm(t.ctx, a.Kind, a.Node) }))
+	case "ach_return_unclear": // It comes after staff have matched the line with its payout.
+		isTheirs := strings.HasPrefix(a.Node, t.name+"/")
+		if isTheirs && slices.Contains(t.ordersAt(givenBack), t.orderOf(payoutID.FindString(a.Node))) {
+			t.must(t.together(func(o *operator.Operator) error { return o.Disarm(t.ctx, a.Kind, a.Node) }))
+		}
 	case "safeguarding":
 		if t.bank != nil && strings.Contains(a.Node, t.name) {
 			t.withdrawMistakes()

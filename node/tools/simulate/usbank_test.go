@@ -205,7 +205,16 @@ func (t *tenant) clearACHCredit(l line, m double.Movement) {
 		t.bankAPI().book(l, purpose{customer: first.customer})
 	case slices.Contains(t.ordersAt(givenBack), first):
 		t.dismiss(l)
+	case t.isReturnUnclear(first):
+		t.bankAPI().bookPayouts(l, orders)
 	}
+}
+
+// isReturnUnclear reports whether a deposit of the same amount has kept a file of returns from giving a payout back.
+func (t *tenant) isReturnUnclear(o *order) bool {
+	return slices.ContainsFunc(t.alarms(), func(a admin.Alarm) bool {
+		return a.Kind == "ach_return_unclear" && t.orderOf(payoutID.FindString(a.Node)) == o
+	})
 }
 
 func subsetsWithSum(orders []*order, sum int64) (found [][]*order) {
