@@ -21,7 +21,7 @@ var exportCodes = api.Codes{
 	payment.ErrPaused.Code:     {Message: "No file was made, because the bank may have payouts that a restore or a recovery has forgotten."},
 	payment.ErrNoRestore.Code:  {Message: "No restore or recovery is on record, or there was another one since this was asked for."},
 	errForgotten.Code:          {Message: "This batch went to the bank before a restore, and only its file has all of it."},
-	payment.ErrNotLeftOut.Code: {Message: "No such payout is left out: see coffer payment left-out. A file may have taken it, or somebody may be paying it by hand."},
+	payment.ErrNotLeftOut.Code: {Message: "No such payout is left out: see coffer payment left-out. A file may have taken it, somebody may be paying it by hand, or screening or a stopped customer may hold it."},
 	errStranded.Code:           {Message: "Nothing has changed, because no pain.001 would take some payouts afterwards. Export or reject them first, or finalize with --strand-payouts:"},
 	errSent.Code:               {Status: http.StatusUnprocessableEntity, Message: "Nothing has changed:"},
 }
