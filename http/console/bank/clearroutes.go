@@ -62,6 +62,7 @@ type clearRequest struct {
 	Account  string          `json:"account,omitempty" mod:"trim" validate:"max=200"` // of a payer, or in a ledger
 	BIC      string          `json:"bic,omitempty" mod:"trim" validate:"max=30"`
 	BankCode string          `json:"bankCode,omitempty" mod:"trim" validate:"omitempty,alphanum,max=11"`
+	Savings  bool            `json:"savings,omitzero"`
 	Message  string          `json:"message,omitempty" mod:"trim" validate:"max=140"`
 	Address  *payee.Address  `json:"address,omitempty"`
 	NoPayout bool            `json:"noPayout,omitzero"`
@@ -160,7 +161,9 @@ func (c clearer) newOrder(call *api.Call, in *clearRequest) (*order, error) {
 		shareOf: func(id store.ID) payment.Share { return bankimport.ShareOf(hashes, id) },
 	}
 	if in.As == payment.AsReturn {
-		payer := payment.BankAccount{Owner: in.Name, Number: in.Account, BIC: in.BIC, BankCode: in.BankCode, Note: in.Message, Address: in.Address.Stored()}
+		payer := payment.BankAccount{
+			Owner: in.Name, Number: in.Account, BIC: in.BIC, BankCode: in.BankCode, Savings: in.Savings, Note: in.Message, Address: in.Address.Stored(),
+		}
 		o.Payer = personal.SealValue(key, payer.Electronic())
 	}
 	for _, typed := range append(slices.Collect(maps.Values(in.Parts)), in.Payee) {

@@ -28,18 +28,31 @@ func payerFields(v *console.Visit, u payment.Unmatched) []console.Field {
 		text = strings.Replace(text, "Return", "Partial return", 1)
 	}
 	message := []rune(text + ", reference " + cmp.Or(details.EndToEnd, u.Reference, details.Text, external))
-	return append([]console.Field{
+	fields := []console.Field{
 		{Name: "name", Label: "Payer’s name", Value: details.Name},
 		{Name: "account", Label: "Payer’s account", Value: details.Account, Hint: "An IBAN, or a national number."},
 		{Name: "bic", Label: "BIC of the payer’s bank", Optional: true, InRow: true},
 		{Name: "bankCode", Label: "National code of that bank", Optional: true, InRow: true},
 		{Name: "message", Label: "Text for the payer", Value: string(message[:min(len(message), maxMessageLength)])},
-	}, console.AddressFields("address")...)
+	}
+	if _, sendsACH := payment.OriginatorOf(v.View, u.Tenant); sendsACH {
+		fields = append(fields, savingsField())
+	}
+	return append(fields, console.AddressFields("address")...)
+}
+
+func savingsField() console.Field {
+	kinds := []console.Choice{{Value: "false", Label: "Checking"}, {Value: "true", Label: "Savings"}}
+	return console.Field{Name: "savings", Label: "Kind of account", Choices: kinds, Flag: true, Optional: true}
 }
 
 func payerFacts(to payment.BankAccount) console.Facts {
+	account := to.Number
+	if to.Savings {
+		account += " (savings)"
+	}
 	return console.Facts{
-		console.F("Return to", to.Owner), console.F("To account", to.Number), console.F("BIC", to.BIC), console.F("Bank code", to.BankCode),
+		console.F("Return to", to.Owner), console.F("To account", account), console.F("BIC", to.BIC), console.F("Bank code", to.BankCode),
 		console.F("Address", to.Address.String()), console.F("Text for the payer", to.Note),
 	}
 }

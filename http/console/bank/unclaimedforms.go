@@ -78,8 +78,7 @@ func payoutForm(v *console.Visit, m *unclaimed.Money) console.Ask {
 	}
 	_, sendsACH := payment.OriginatorOf(v.View, m.Platform)
 	if m.Platform == identity.Qash || sendsACH {
-		kinds := []console.Choice{{Value: "false", Label: "Checking"}, {Value: "true", Label: "Savings"}}
-		ask.Fields = append(ask.Fields, console.Field{Name: "savings", Label: "Kind of account", Choices: kinds, Flag: true, Optional: true})
+		ask.Fields = append(ask.Fields, savingsField())
 	}
 	if m.Platform == identity.Qash {
 		ask.Fields = append(ask.Fields,
