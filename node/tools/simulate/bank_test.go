@@ -32,6 +32,7 @@ type bankSide struct {
 	sent        []string          // paths of the files that an operator has carried
 	imported    []string          // likewise, in the order of their first import
 	corrections map[string]int    // how many the program has followed, by payee in the US
+	returnIDs   map[string]string // of returns to payers in the US, by their identification numbers
 }
 
 type purposeKind int

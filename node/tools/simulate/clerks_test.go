@@ -214,12 +214,14 @@ func (c *clerks) bookForHeir(l line, p purpose) bool {
 
 // giveBack returns a credit to its payer.
 func (c *clerks) giveBack(l line, back *credit) bool {
-	isApproved := c.decide(l, "Return ", "name", fullNames[back.customer], "account", payeeAccounts["garage"], "bic", "BYLADEM1001",
-		"message", returnText(back), "address.town", "Berlin", "address.country", "DE")
-	if !isApproved {
+	fields := append([]string{"name", fullNames[back.customer], "message", returnText(back)}, c.payerFields()...)
+	if !c.decide(l, "Return ", fields...) {
 		return false
 	}
 	back.goesBack = true
+	if c.isInUS() {
+		c.noteReturnIDs()
+	}
 	earlier := c.returnsOf(back)[min(c.timesReturned[back], len(c.returnsOf(back))):]
 	c.timesReturned[back]++
 	if len(earlier) > 0 { // A restore has lost this return, and it has got its former id.
@@ -228,6 +230,14 @@ func (c *clerks) giveBack(l line, back *credit) bool {
 	}
 	c.meetings.note(c.objectOf(back), returns)
 	return true
+}
+
+// noteReturnIDs reads the ids of open returns from their queue, because a NACHA file has only their first digits.
+func (c *clerks) noteReturnIDs() {
+	queue := c.browserOf(0).open(c.console + "/waiting?kind=returns-to-payers")
+	for _, id := range payoutID.FindAllString(string(queue.body), -1) {
+		c.returnIDs[id[len("po_"):][:15]] = id
+	}
 }
 
 // isReturnOpen looks a return up in the console, because no API lists it.

@@ -155,9 +155,6 @@ func (t *tenant) send(h handling) {
 	if isRefusedAs(err, "nothing_to_export") {
 		return
 	}
-	if isRefusedAs(err, "format_unfit") && strings.Contains(err.Error(), "its bank has corrected") {
-		return // Their alarm tells staff.
-	}
 	t.must(err)
 	t.sent = append(t.sent, t.write("batch.xml", file.Bytes()))
 	t.handOver(file.Bytes(), h)
@@ -230,7 +227,7 @@ func returnText(c *credit) string { return "Return of " + c.reference + "." }
 
 func (t *tenant) orderOfReturn(digits, text string) *order {
 	for _, c := range t.credits {
-		if c.goesBack && strings.Contains(text, returnText(c)) {
+		if c.goesBack && strings.Contains(strings.ToLower(text), strings.ToLower(returnText(c))) {
 			o := &order{reference: "return-" + digits, id: "po_" + digits, amount: c.amount, payee: c.customer, returns: c}
 			t.addOrder(o)
 			t.meetings.note(o.reference, returns)

@@ -85,6 +85,9 @@ func (t *tenant) remedy(a admin.Alarm) {
 	case "payouts_left_out":
 		if a.Node == t.name && len(t.bankAPI().waitingLines()) == 0 { // Clearing a line might yet cover it.
 			_, err := t.first.FailLeftOut(t.ctx, t.name, payoutID.FindString(a.Reason))
+			if isRefusedAs(err, "payout_not_left_out") && t.isInUS() { // A corrected payout has been stopped since, and the alarm stays.
+				return
+			}
 			t.must(err)
 			t.readOutcomes()
 			t.failNextLeftOut()

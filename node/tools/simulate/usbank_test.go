@@ -89,6 +89,7 @@ func (t *tenant) enrolForACH() {
 	us := t.usBanks[t.name]
 	double.NewUS(t.bank, us).BAI2 = true
 	t.corrections = map[string]int{}
+	t.returnIDs = map[string]string{}
 	t.must(t.together(func(o *operator.Operator) error {
 		_, err := o.SetACHProfile(t.ctx, t.name, admin.ACHProfile{Routing: us.Routing, CompanyID: us.CompanyID, Balanced: us.WantsBalance})
 		return err
@@ -148,6 +149,17 @@ func (t *tenant) lastPayeeFields(o *order) []string {
 	return []string{"account", usAccountOf(lastPayee, neverCorrected), "bankCode", fmt.Sprint(payee["bankCode"]), "savings", fmt.Sprint(payee["accountType"] == "savings")}
 }
 
+// payerBank is the payee at whose bank all payers have their account.
+const payerBank = "garage"
+
+// payerFields fills in the clerks' form for the return of a credit.
+func (t *tenant) payerFields() []string {
+	if !t.isInUS() {
+		return []string{"account", payeeAccounts[payerBank], "bic", "BYLADEM1001", "address.town", "Berlin", "address.country", "DE"}
+	}
+	return []string{"account", usAccountOf(payerBank, neverCorrected), "bankCode", fmt.Sprint(usPayees[payerBank]["bankCode"]), "savings", "true"}
+}
+
 // ordersInNACHA has the bank read a file, and compares each entry with its order.
 func (t *tenant) ordersInNACHA(file []byte) (orders []*order) {
 	read, err := t.bank.ReadOrder(file)
@@ -158,11 +170,18 @@ func (t *tenant) ordersInNACHA(file []byte) (orders []*order) {
 			o = t.orderOfUnclaimed(strings.ToLower(e.ID), strings.ToLower(e.Addendum))
 		}
 		if o == nil {
-			t.fail(paidOnce, "a file of %s has the entry %+v, which nobody has ordered", t.name, e)
+			o = t.orderOfReturn(strings.ToLower(e.ID), e.Addendum)
+			o.isACH = true
+			o.id = t.returnIDs[o.digits()]
+			o.corrections = neverCorrected
 		}
-		payee := usPayees[o.payee]
+		account := o.payee
+		if o.returns != nil {
+			account = payerBank
+		}
+		payee := usPayees[account]
 		got := fmt.Sprintln(e.Amount, e.Routing, e.Account, e.Name, e.Code == 32, e.Class == "CCD")
-		want := fmt.Sprintln(o.amount, payee["bankCode"], usAccountOf(o.payee, o.corrections), strings.ToUpper(fullNames[o.payee]),
+		want := fmt.Sprintln(o.amount, payee["bankCode"], usAccountOf(account, o.corrections), strings.ToUpper(fullNames[o.payee]),
 			payee["accountType"] == "savings", payee["holderType"] == "business")
 		if got != want {
 			t.fail(paidOnce, "a file has %s as %q, and it was ordered as %q", o.reference, got, want)
@@ -178,7 +197,7 @@ func (t *tenant) answerByACH(o *order, h handling) {
 	case h.RejectsFirst:
 		o.isReturned = true
 		t.bank.BringBack(o.digits())
-	case h.QuestionsName:
+	case h.QuestionsName && o.returns == nil:
 		t.bank.Correct(o.digits(), double.Correction{Account: usAccountOf(o.payee, o.corrections+1)})
 		t.meetings.note(o.reference, corrections)
 	}
@@ -201,7 +220,7 @@ func (t *tenant) clearACHCredit(l line, m double.Movement) {
 				t.bankAPI().bookPayouts(l, some)
 			}
 		}
-	case first.isLost:
+	case first.isLost && first.returns == nil:
 		t.bankAPI().book(l, purpose{customer: first.customer})
 	case slices.Contains(t.ordersAt(givenBack), first):
 		t.dismiss(l)
