@@ -45,7 +45,8 @@ func (s *shop) bookPayouts(l line, orders []*order) {
 	for _, o := range orders {
 		ids = append(ids, o.id)
 	}
-	s.program.post("/bank/lines/"+l.ID+"/book", object{"payoutIds": ids}, nil, mayWait...)
+	isBooked := s.program.post("/bank/lines/"+l.ID+"/book", object{"payoutIds": ids}, nil, mayWait...)
+	s.logEvent("  the program books %s with %v: %t", l.BankReference, ids, isBooked)
 }
 
 // creditWrongCustomer is a mistake that the payer's complaint brings to light before the next work on the queue.

@@ -215,9 +215,10 @@ func (t *tenant) clearACHCredit(l line, m double.Movement) {
 	first := orders[0]
 	switch {
 	case t.name == ledgerName:
-		for _, some := range subsetsWithSum(orders, l.Amount) {
-			if slices.ContainsFunc(t.bankAPI().waitingLines(), func(now line) bool { return now.ID == l.ID }) {
-				t.bankAPI().bookPayouts(l, some)
+		for _, some := range append(subsetsWithSum(orders, l.Amount), t.returnsLike(l, orders)...) {
+			t.bankAPI().bookPayouts(l, some)
+			if !slices.ContainsFunc(t.bankAPI().waitingLines(), func(now line) bool { return now.ID == l.ID }) {
+				return
 			}
 		}
 	case first.isLost && first.returns == nil:
@@ -227,6 +228,19 @@ func (t *tenant) clearACHCredit(l line, m double.Movement) {
 	case t.isReturnUnclear(first):
 		t.bankAPI().bookPayouts(l, orders)
 	}
+}
+
+// returnsLike lists the other returns that a line may credit. Once its own payout has come back, another credit of the
+// same amount may have been attached to that payout, and nobody can tell the two credits apart.
+func (t *tenant) returnsLike(l line, own []*order) (found [][]*order) {
+	isLike := func(o *order) bool { return o.amount == l.Amount && o.isReturned && o.isGivenBack }
+	if !slices.ContainsFunc(own, isLike) {
+		return nil
+	}
+	for _, o := range slices.Backward(those(t.allOrders, isLike)) {
+		found = append(found, []*order{o})
+	}
+	return found
 }
 
 // isReturnUnclear reports whether a deposit of the same amount has kept a file of returns from giving a payout back.
