@@ -233,8 +233,8 @@ func (t *tenant) clearACHCredit(l line, m double.Movement) {
 // returnsLike lists the other returns that a line may credit. Once its own payout has come back, another credit of the
 // same amount may have been attached to that payout, and nobody can tell the two credits apart.
 func (t *tenant) returnsLike(l line, own []*order) (found [][]*order) {
-	isLike := func(o *order) bool { return o.amount == l.Amount && o.isReturned && o.isGivenBack }
-	if !slices.ContainsFunc(own, isLike) {
+	isLike := func(o *order) bool { return o.amount == l.Amount && o.isReturned }
+	if !slices.ContainsFunc(own, func(o *order) bool { return isLike(o) && o.isGivenBack }) {
 		return nil
 	}
 	for _, o := range slices.Backward(those(t.allOrders, isLike)) {
