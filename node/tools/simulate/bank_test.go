@@ -229,13 +229,22 @@ func (t *tenant) importAgain(s step) {
 }
 
 // importFilesAbout imports again what the bank has said about a payout that the books did not know then.
+// Such an import matches waiting lines anew, so a credit whose return has failed may reach a customer whom the backup still has.
 func (t *tenant) importFilesAbout(o *order) {
+	failed := those(t.bankAPI().waitingLines(), func(l line) bool { return l.Reason == "return_failed" })
 	for _, path := range t.filesFromTheBank() {
 		file, err := os.ReadFile(path)
 		t.must(err)
 		isAbout := o.isACH || bytes.Contains(file, []byte(o.digits()[:16])) // The debit of a NACHA file names no payout.
 		if isAbout && !strings.HasSuffix(path, ".csv") {
 			t.importFile(path)
+		}
+	}
+	waiting := t.bankAPI().waitingLines()
+	for _, l := range failed {
+		isBooked := !slices.ContainsFunc(waiting, func(now line) bool { return now.ID == l.ID })
+		if c := t.purposes[t.movementOf(l).Number].credit; c != nil && isBooked {
+			c.goesBack = false
 		}
 	}
 }
