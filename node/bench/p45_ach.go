@@ -18,26 +18,30 @@ import (
 var achFiles = benchmark{id: "P45", verb: "payment", empty: true, measure: func(ctx context.Context, b *bank) ([]figure, error) {
 	b.kill() // Each run has a node of its own.
 	payouts := max(1, int(b.Transfers/1000))
-	runs := [...]struct {
-		payouts int
-		isACH   bool
-		cost    dayCost
-	}{{payouts: payouts}, {payouts: payouts, isACH: true}, {payouts: 10 * payouts, isACH: true}, {payouts: payouts, isACH: true}, {payouts: payouts}}
-	for i := range runs {
-		node := &bank{options: b.options, cluster: cluster{program: b.program, dir: filepath.Join(b.dir, fmt.Sprint("files-", i))}}
-		var err error
-		runs[i].cost, err = node.payAndReturn(ctx, runs[i].payouts, runs[i].isACH)
+	runs := 0
+	measure := func(payouts int, isACH bool) (dayCost, error) {
+		runs++
+		node := &bank{options: b.options, cluster: cluster{program: b.program, dir: filepath.Join(b.dir, fmt.Sprint("files-", runs))}}
+		return node.payAndReturn(ctx, payouts, isACH)
+	}
+	// The formats take turns, because one run can be off by a tenth. The large run comes last, so that its files slow no other.
+	const turns = 4
+	seconds, steps := map[bool]float64{}, map[bool]string{}
+	for _, isACH := range slices.Repeat([]bool{false, true, true, false}, turns/2) {
+		cost, err := measure(payouts, isACH)
 		if err != nil {
 			return nil, err
 		}
+		seconds[isACH] += cost.took.Seconds() / turns
+		steps[isACH] = cost.steps
 	}
-	pain := (runs[0].cost.took + runs[4].cost.took).Seconds() / 2
-	nacha := (runs[1].cost.took + runs[3].cost.took).Seconds() / 2
+	large, err := measure(10*payouts, true)
+	nacha, pain := seconds[true], seconds[false]
 	return []figure{
-		{what: fmt.Sprintf("%s ACH payouts and their returns", whole(float64(payouts))), value: nacha, unit: "s", note: runs[3].cost.steps},
-		{what: "  times those of pain.001", value: nacha / pain, unit: "x", atMost: 1, note: runs[4].cost.steps},
-		{what: "  ten times as many", value: runs[2].cost.took.Seconds() / nacha, unit: "x", atMost: 12, note: runs[2].cost.steps},
-	}, nil
+		{what: fmt.Sprintf("%s ACH payouts and their returns", whole(float64(payouts))), value: nacha, unit: "s", note: steps[true]},
+		{what: "  times those of pain.001", value: nacha / pain, unit: "x", atMost: 1, note: steps[false]},
+		{what: "  ten times as many", value: large.took.Seconds() / nacha, unit: "x", atMost: 12, note: large.steps},
+	}, err
 }}
 
 // payAndReturn times the runs of the link alone. The orders are the same for both formats.
