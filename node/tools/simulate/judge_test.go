@@ -96,10 +96,8 @@ func (t *tenant) compareBankAccount(waiting []line) error {
 	explained := []int64{books}
 	for _, l := range waiting {
 		explained = with(explained, l.Amount, l.Reason == "maybe_repeat")
-		if m := t.movementOf(l); isACHCredit(m) {
-			for _, share := range m.Shares { // A file of returns or of outcomes may have booked it.
-				explained = with(explained, -share.Amount, true)
-			}
+		for _, o := range t.returnsBookedBefore(l) { // The rest of a sum may lack it.
+			explained = with(explained, -o.amount, true)
 		}
 	}
 	for _, o := range t.allOrders {

@@ -206,6 +206,17 @@ func (t *tenant) answerByACH(o *order, h handling) {
 // isACHCredit reports whether a movement is the credit of one or more ACH returns.
 func isACHCredit(m double.Movement) bool { return m.Amount > 0 && len(m.Shares) > 0 }
 
+// returnsBookedBefore lists the payouts of an ACH credit that a file of returns or of outcomes has given back already.
+func (t *tenant) returnsBookedBefore(l line) []*order {
+	m := t.movementOf(l)
+	if !isACHCredit(m) {
+		return nil
+	}
+	return those(t.ordersAt(givenBack), func(o *order) bool {
+		return slices.ContainsFunc(m.Shares, func(share double.Movement) bool { return t.orderOf(share.EndToEnd) == o })
+	})
+}
+
 // clearACHCredit deals with a credit, or with the rest of one, that no import has attached.
 func (t *tenant) clearACHCredit(l line, m double.Movement) {
 	var orders []*order
