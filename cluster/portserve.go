@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"time"
 )
 
@@ -205,4 +206,9 @@ func guardTCP(conn net.Conn) error {
 		return fmt.Errorf("guard connection: %w", err)
 	}
 	return nil
+}
+
+// offers says whether a client speaks a protocol.
+func offers(hello *tls.ClientHelloInfo, protocol string) bool {
+	return slices.Contains(hello.SupportedProtos, protocol)
 }
