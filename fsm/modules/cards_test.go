@@ -130,6 +130,7 @@ func TestEachGuardedCommandDoesWhatItsCardSaysOrNothing(t *testing.T) {
 			request, _ := firstRequest(l)
 			command := actOf(request).Command
 			if unwalked[command] && request.Actor.Kind != fsm.Node {
+				unwalked[command] = false // It stays so if -run leaves this command out.
 				t.Run(command, func(t *testing.T) { unwalked[command] = !walkCard(t, recorded.History(), at) })
 			}
 		}
