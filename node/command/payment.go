@@ -8,6 +8,8 @@ import (
 	"coffer/store/visible"
 )
 
+const dryRunNotice = "This was a dry run: nothing has changed."
+
 type paymentCommand struct {
 	running
 	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose bank account is used: aevion (default), qash, vaultspay, virtuoz, or the name of a ledger."`
@@ -57,7 +59,7 @@ func (i *paymentImportCommand) Run(ctx context.Context, p *paymentCommand) error
 		visible.Eprintln(note)
 	}
 	if i.DryRun {
-		visible.Eprintln("This was a dry run: nothing has changed.")
+		visible.Eprintln(dryRunNotice)
 	}
 	return nil
 }

@@ -95,8 +95,13 @@ func (r *paymentResumeCommand) Run(ctx context.Context, p *paymentCommand) error
 		return p.operator().ShowPause(ctx, p.Tenant, os.Stdout)
 	}
 	done, err := p.operator().ResumeExports(ctx, p.Tenant, r.Files, r.DryRun, os.Stdout)
-	if err == nil && !r.DryRun {
-		visible.Printf("resumed: %d payouts are marked as sent, and exports go on\n", done.Marked)
+	if err != nil {
+		return err
 	}
-	return err
+	if r.DryRun {
+		visible.Eprintln(dryRunNotice)
+		return nil
+	}
+	visible.Printf("resumed: %d payouts are marked as sent, and exports go on\n", done.Marked)
+	return nil
 }

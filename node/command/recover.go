@@ -53,7 +53,7 @@ func (r *recoverCommand) Run(ctx context.Context, from *sources) error {
 		return err
 	}
 	if r.DryRun {
-		visible.Eprintln("This was a dry run, so nothing has changed.")
+		visible.Eprintln(dryRunNotice)
 		return nil
 	}
 	flags := from.nodeFlags(r.DataDir)
