@@ -45,8 +45,9 @@ func (u *Unmatched) CheckNotPayout(ctx *fsm.Context, bearer store.ID, amount led
 	for _, p := range ended {
 		mayBeReturn := p.Status == Returned && u.Amount == p.Amount
 		isMarkedReturn := l.Reversal && u.Amount <= p.Amount && l.MayReturn(ctx, &p)
+		// The credit that an ACH return has may be that of another payout, because credits are attached by their amounts.
 		mayBeInSum := l.ReturnSum != 0 && p.Out.ACH.Trace != "" && p.Amount <= u.Amount
-		if (mayBeReturn || isMarkedReturn || mayBeInSum) && !p.hasReturnLine(ctx) {
+		if mayBeInSum || (mayBeReturn || isMarkedReturn) && !p.hasReturnLine(ctx) {
 			return p.refuseAgain()
 		}
 	}

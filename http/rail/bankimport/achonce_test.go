@@ -59,6 +59,20 @@ func TestALateReturnDoesNotGoToItsCustomerBeforeItsFile(t *testing.T) {
 	_ = fsmtest.Rejects(s.Machine, book.BookLine, booking, payment.ErrMayBePayout)
 }
 
+func TestASecondCreditOfAReturnsAmountGoesToItsCustomerOnlyOnPurpose(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.takeAll(s.bringBack(10))
+	s.bank.Book(double.Movement{Amount: 10, Code: "257", Text: "ACH RETURN"})
+	external := s.takeAll(s.night()...).Waiting[0].Reference
+	var line payment.Line
+	s.Read(func(v *store.View) { line, _ = payment.LineOf(v, "shop", external) })
+	booking := book.LineBooking{Line: line.ID(), Postings: []book.Posting{{Debit: "cash", Credit: "ann", Amount: 10}}}
+	_ = fsmtest.Rejects(s.Machine, book.BookLine, booking, payment.ErrMayBePayout)
+	booking.NoPayout = true
+	fsmtest.Must(s.Machine, book.BookLine, booking)
+	s.has("ann", 10)
+}
+
 // bookWaiting imports a statement, and books the line that waits to an account.
 func (s *usShop) bookWaiting(statement, account string) {
 	external := s.takeAll(statement).Waiting[0].Reference
