@@ -25,6 +25,8 @@ func recordSite(t *testing.T, folder string) {
 	p.run("init")
 	s := startSite(p, home, time.Now())
 	bindLedger(p, s)
+	recordACH(p, s, folder)
+	recordWebhookBacklog(p, s)
 	// Each stop flushes, and so adds a run to each scattered table.
 	for run := range siteRuns {
 		for n := range siteRunRows {
@@ -47,6 +49,7 @@ func recordSite(t *testing.T, folder string) {
 	for _, c := range []call{
 		ledgerCall("GET", "/accounts", ""), ledgerCall("GET", "/payouts", ""), ledgerCall("GET", "/transactions?limit=100", ""),
 		siteDeposit(0), siteDeposit(siteRuns*siteRunRows - 1),
+		payCall("GET", "/accounts", ""), payCall("GET", "/payouts", ""), payCall("GET", "/transactions?limit=5", ""),
 		{Request: "GET /api/v1/admin/qash/entries", Header: qashStaff("ana")},
 	} {
 		recorded.Exchanges = append(recorded.Exchanges, exchange{call: c, Answer: s.ask(c)})

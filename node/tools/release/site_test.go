@@ -21,6 +21,9 @@ const (
 	siteAnswersFixture = "site-answers.json.gz"
 )
 
+// siteACHFixture is the NACHA file that the site has sent. Releases before 6d008242 have none.
+const siteACHFixture = "site-payouts.ach"
+
 const staffPassword = "Plum-Orchard-in-May-7"
 
 // siteAnswers is what a release answered about its site, and when.

@@ -126,11 +126,19 @@ func main() {
 	urls := []string{"http://node.invalid"}
 	before := reflect.ValueOf(must(released.New(released.Config{URLs: urls, Key: "ck_none", Transport: &r})))
 	now := reflect.ValueOf(must(today.New(today.Config{URLs: urls, Key: "ck_none", Transport: &r})))
-	random := rand.New(rand.NewSource(1))
+	r.compare(rand.New(rand.NewSource(1)), before, now)
+}
+
+// compare calls each method of two clients, and prints the calls whose requests differ.
+func (r *recorder) compare(random *rand.Rand, before, now reflect.Value) {
 	for i := range before.NumMethod() {
 		name := before.Type().Method(i).Name
 		if name == "Do" {
 			continue // Its caller makes the request.
+		}
+		if name == "Test" { // It makes no request, but returns the client for the test bank and the test clock.
+			r.compare(random, before.Method(i).Call(nil)[0], now.MethodByName(name).Call(nil)[0])
+			continue
 		}
 		for range rounds {
 			ofBefore, ofNow := argumentsFor(random, before.Method(i).Type(), now.MethodByName(name).Type())
