@@ -125,7 +125,7 @@ func NewMachine(o Options) (*Machine, error) {
 // stops the node before it is applied.
 const (
 	FirstVersion  = store.FirstVersion
-	NewestVersion = 5
+	NewestVersion = 6
 )
 
 func (m *Machine) add(module Module) error {

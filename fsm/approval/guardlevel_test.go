@@ -41,9 +41,9 @@ func TestOneOperatorRaisesTheGuardLevelAndTwoLowerIt(t *testing.T) {
 func TestANewLedgerHasTheHighestGuardLevel(t *testing.T) {
 	o := control(bank.New(t, fsmtest.Options{}))
 	name := settings.GuardLevel.Name
-	o.Equal(o.value(settings.GuardLevel.Setting), "5")
-	o.wants(settings.UpdateSettings.Name, func() error { return o.change(name, "4") })
-	for _, text := range []string{"3", "6", "", "five"} {
+	o.Equal(o.value(settings.GuardLevel.Setting), "6")
+	o.wants(settings.UpdateSettings.Name, func() error { return o.change(name, "5") })
+	for _, text := range []string{"3", "7", "", "five"} {
 		o.Equal(errors.Is(o.change(name, text), settings.ErrInvalid), true)
 	}
 }

@@ -30,6 +30,8 @@ type Statement struct {
 	Entries  int64      `cbor:"9,keyasint,omitempty"`
 	Interim  bool       `cbor:"10,keyasint,omitempty"` // it is a report during the day
 	At       store.Time `cbor:"11,keyasint,omitempty"` // of recording
+	// Reissued says that the bank has marked it as a copy or a correction, so its number does not tell when its bookings were made.
+	Reissued bool `cbor:"12,keyasint,omitempty" since:"6"`
 }
 
 type statementKey = store.Pair[store.Text, store.Pair[store.Uint64, store.Uint64]]

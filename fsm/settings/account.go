@@ -59,6 +59,7 @@ func accountOf(name, doc string, plain bool) BankOf {
 		Name: name, Doc: doc, account: true,
 		check:      func(text string) error { return checkAccount(text, isNational) },
 		checkFirst: func(text string) error { return checkAccount(text, digits) },
+		widenedIn:  2,
 	})}
 }
 

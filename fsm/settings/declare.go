@@ -40,15 +40,20 @@ func declare(s Setting) *Setting {
 }
 
 func integer(name string, value, low, high int64, doc string) Int {
-	inRange := between(low, high)
 	text := strconv.FormatInt(value, 10)
-	return Int{declare(Setting{Name: name, Doc: doc, development: text, production: text, normal: normalNumber, check: func(text string) error {
+	return Int{declare(Setting{Name: name, Doc: doc, development: text, production: text, normal: normalNumber, check: wholeNumber(low, high)})}
+}
+
+// wholeNumber returns the check of a text that must be a number from low to high.
+func wholeNumber(low, high int64) func(text string) error {
+	inRange := between(low, high)
+	return func(text string) error {
 		n, err := strconv.ParseInt(text, 10, 64)
 		if err != nil {
 			return errors.New("is not a whole number")
 		}
 		return inRange(n)
-	}})}
+	}
 }
 
 // boolean declares a switch with its defaults in development and production.

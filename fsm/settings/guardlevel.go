@@ -10,13 +10,23 @@ import (
 const (
 	minGuardLevel = 4
 	// MaxGuardLevel has all guards of this program. A new ledger begins with it.
-	MaxGuardLevel = 5
+	MaxGuardLevel = 6
 )
 
-// GuardLevel is the one switch for all guards that refuse what release 0.4 allowed. An upgraded ledger
-// keeps level 4 until an operator raises it, so that its programs keep working.
-var GuardLevel = DefaultForNewLedgers(5, "5", "5", Since(5, integer("COFFER_GUARD_LEVEL", minGuardLevel, minGuardLevel, MaxGuardLevel,
-	"which stricter guards apply: 4 allows what release 0.4 allowed, and 5 adds the guards of release 0.5")))
+// GuardLevel is the one switch for all guards that refuse what an earlier release allowed. An upgraded ledger
+// keeps its level until an operator raises it, so that its programs keep working.
+var GuardLevel = declareGuardLevel()
+
+func declareGuardLevel() Int {
+	const doc = "which stricter guards apply: 4 allows what release 0.4 allowed, 5 adds the guards of release 0.5, and 6 those of release 0.6"
+	level := Since(5, integer("COFFER_GUARD_LEVEL", minGuardLevel, minGuardLevel, MaxGuardLevel, doc))
+	// While version 5 is in force, every node must refuse a value in the words of release 0.5.
+	level.checkFirst = wholeNumber(minGuardLevel, 5)
+	level.widenedIn = 6
+	DefaultForNewLedgers(5, "5", "5", level)
+	DefaultForNewLedgers(6, "6", "6", level)
+	return level
+}
 
 // Guard is a refusal that closes a hole of an earlier release.
 type Guard struct {

@@ -27,3 +27,27 @@ func TestOnlyTheGuardLevelTellsANewLedgerFromOneOfVersion4(t *testing.T) {
 	}
 	fresh.Equal(switches, []string{"COFFER_GUARD_LEVEL"})
 }
+
+func TestAnUpgradedLedgerKeepsItsGuardLevel(t *testing.T) {
+	for began, want := range map[uint32]int64{4: 4, 5: 5, 6: 6} {
+		m := ledgerAt(t, began)
+		if began < fsm.NewestVersion {
+			fsmtest.Must(m, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
+		}
+		m.Read(func(v *store.View) { m.Equal(settings.GuardLevel.Of(v), want) })
+	}
+}
+
+func TestGuardLevel6WaitsUntilTheUpgradeIsFinalized(t *testing.T) {
+	level := func(text string) settings.Update { return updateOf(settings.GuardLevel.Name, text) }
+	m := ledgerAt(t, 5)
+	m.Equal([]uint32{level("5").VersionNeeded(), level("6").VersionNeeded()}, []uint32{5, 6})
+	// A node of release 0.5 applies this refusal too, and must store the same words.
+	refusal := fsmtest.Rejects(m, settings.UpdateSettings, level("7"), settings.ErrInvalid)
+	reason, _ := refusal.Detail("reason")
+	m.Equal(reason, fsm.Text("reason", "must be between 4 and 5"))
+
+	fsmtest.Must(m, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 6})
+	fsmtest.Must(m, settings.UpdateSettings, level("6"))
+	m.Read(func(v *store.View) { m.Equal(settings.GuardLevel.Of(v), int64(6)) })
+}

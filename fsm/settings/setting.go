@@ -20,7 +20,8 @@ type Setting struct {
 	development string
 	production  string
 	check       func(text string) error
-	checkFirst  func(text string) error  // takes its place in version 1, where that took fewer values
+	checkFirst  func(text string) error  // takes its place before the version widenedIn, where that took fewer values
+	widenedIn   uint32                   // the version from which check applies, if there is a checkFirst
 	normal      func(text string) string // one spelling of all that mean the same; nil if each text means another value
 	addresses   bool                     // its items begin with an e-mail address
 	account     bool                     // it names a bank account
@@ -50,7 +51,7 @@ func (s *Setting) checkIn(version uint32, text string) error {
 	if len(text) > longest {
 		return fmt.Errorf("is longer than %d bytes", longest)
 	}
-	if version < 2 && s.checkFirst != nil {
+	if version < s.widenedIn && s.checkFirst != nil {
 		return s.checkFirst(text)
 	}
 	return s.check(text)

@@ -83,7 +83,7 @@ func (c Change) Since() uint32 {
 	case !known:
 		return 0
 	case s.checkFirst != nil && !c.Reset && s.checkFirst(c.Text) != nil && s.Check(c.Text) == nil:
-		return max(s.Since(), 2)
+		return max(s.Since(), s.widenedIn)
 	}
 	return s.Since()
 }

@@ -73,6 +73,9 @@ func guardLevelAdvice(r store.Reader, guards []settings.Guard) string {
 			holes = append(holes, guard.Hole)
 		}
 	}
+	if len(holes) == 0 {
+		return advice + " In this release, that level refuses nothing more than yours."
+	}
 	return advice + " It closes these holes: " + strings.Join(holes, "; ") + "."
 }
 

@@ -16,10 +16,10 @@ import (
 )
 
 // previousRelease is the commit that make previous builds.
-const previousRelease = "a5479d73"
+const previousRelease = "6d008242"
 
 // previousVersion is the state-machine version of that release.
-const previousVersion = 4
+const previousVersion = 5
 
 // release is one of the two programs of a mixed cluster.
 type release struct {

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// An auditor need not upgrade with the bank. The files have every kind of entry and member that version 5 adds.
+// An auditor need not upgrade with the bank. The files have every kind of entry and member that this version writes.
 func TestT23ThePreviousReleaseVerifiesAndWitnessesTodaysFiles(t *testing.T) {
 	needsTime(t)
 	previous := func(arguments ...string) string { return mustRunProgram(t, previousProgram(t), arguments...) }

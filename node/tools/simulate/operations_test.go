@@ -120,7 +120,7 @@ func init() {
 
 func beginnings() []operation {
 	return []operation{
-		essential(onSite(beginWithName, upgrades, 0, (*world).beginWith, oneOf("0.3", "0.2", "0.1", "0.4"))),
+		essential(onSite(beginWithName, upgrades, 0, (*world).beginWith, oneOf("0.3", "0.2", "0.1", "0.4", "0.5"))),
 		essential(onSite(inTheUSName, bankHabits, 0, (*world).planUSBank, slices.Concat([]argument{oneOf(usAPIs...)}, usHabits)...)),
 		essential(onSite(openName, deposits, 0, (*world).open, oneOf(allAPIs...))),
 		essential(onTenant(bankAPIs, "bank-writes-mt940", bankHabits, 0, (*tenant).useSwift)),

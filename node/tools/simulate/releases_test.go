@@ -8,9 +8,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/settings"
 	"coffer/http/admin"
 )
 
@@ -31,6 +33,7 @@ var releases = map[string]release{
 	"0.2": {commit: "55a99afe", data: "stopped.tar.gz", archive: "archive.tar.gz", inherited: []string{qash, vaultsPay, virtuOZ, myPayVerse}},
 	"0.3": {commit: "38a5aa41", data: "bound.tar.gz", inherited: []string{"rent"}, mayWait: true, hasList: true},
 	"0.4": {commit: "a5479d73", data: "bound.tar.gz", inherited: []string{"rent"}, mayWait: true, hasList: true, hasGuards: true},
+	"0.5": {commit: "6d008242", data: "bound.tar.gz", inherited: []string{"rent"}, mayWait: true, hasList: true, hasGuards: true},
 }
 
 // beginWith replaces the new installation by one of an earlier release. It does nothing once the story has begun.
@@ -116,7 +119,7 @@ func (w *world) finalize() {
 	}
 	w.set("COFFER_PAYOUTS_WITHOUT_ADDRESS", "0")
 	w.set("VAULTSPAY_RATE_LIMIT_NO_TOKEN", "30")
-	w.set("COFFER_GUARD_LEVEL", "5")
+	w.set("COFFER_GUARD_LEVEL", strconv.Itoa(settings.MaxGuardLevel))
 	w.hasGuards = true
 	w.meetings.noteOnAllOpen(upgrades)
 	w.withShop((*shop).awaitLegacyWebhooks)
