@@ -241,7 +241,7 @@ func (s *source) unsure(it *item, l *stored) bool {
 	switch {
 	case statedHere, it.sharesUETR(l) && !known:
 		return false
-	case otherParty, known && s.relate(m) == disjoint:
+	case otherParty, known && s.relate(m) == disjoint, known && s.mayBeAnotherBooking(it, l, m):
 		return true
 	// A credit, its recall and the undoing of that on one day leave two statements with equal balances.
 	case known && it.reversal() != l.Reversal && otherReference(it, l):

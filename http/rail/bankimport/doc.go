@@ -23,6 +23,8 @@
 //   - Two CSV or two BAI2 files have the same day and text under different references.
 //   - Two camt.054 files have the same text without a reference, or one reference with two texts.
 //   - A CSV file is imported again with other columns, which make a line look new.
+//   - Two statements of one day share a balance and have lines that look the same, but nothing shows
+//     whether the bank has issued one again or the account has returned to that balance. See succession.go.
 //   - Two lines within a week have one amount and one transaction id.
 //   - The bank may have stated a stored credit or recall again, with another amount, day or customer.
 //

@@ -73,6 +73,11 @@ func (it *item) references() (best, other string) {
 	return payment.PlainReference(best), payment.PlainReference(other)
 }
 
+func (it *item) hasNoReference() bool {
+	best, _ := it.stated()
+	return best == ""
+}
+
 // stated are the references as the bank has written them.
 func (it *item) stated() (best, other string) {
 	best = it.entry.Reference
@@ -128,6 +133,9 @@ type source struct {
 	days  map[ledger.Amount]bool
 	chain map[uint64]*payment.Statement
 	seen  bool // the same bytes were imported before, so a new line comes of other columns
+	// succession orders the statements of chain. Few imports need it, so the first call computes it.
+	succession        func() *succession
+	hasBothDirections bool // it has balances, a credit and a debit
 	// version is the state machine's, which says whether a line may wait for a reason of version 3.
 	version uint32
 }
@@ -282,6 +290,7 @@ func (s *source) balances(account string) (payment.Statement, bool) {
 		Account: account, Currency: s.Closing.Currency, Source: s.id, Format: string(s.Format), Sequence: s.Sequence,
 		Closing: payment.Balance{Day: payment.Day(s.Closing.Day), Amount: ledger.Amount(s.Closing.Amount)},
 		Entries: int64(len(s.Entries)), Interim: s.Format == statement.Camt052,
+		Reissued: s.version >= 6 && (s.Copy || s.Correction),
 	}
 	if s.Opening != nil {
 		b.Opening = payment.Balance{Day: payment.Day(s.Opening.Day), Amount: ledger.Amount(s.Opening.Amount)}

@@ -39,6 +39,9 @@ func (s *source) place(h hasher) {
 	sums := map[statement.Day]int64{}
 	for i := range s.Entries {
 		sums[cmp.Or(s.Entries[i].Day, s.Entries[i].ValueDay)] += s.Entries[i].Amount
+		if (s.Entries[i].Amount < 0) != (s.Entries[0].Amount < 0) {
+			s.hasBothDirections = true
+		}
 	}
 	balance, days := s.Opening.Amount, slices.Sorted(maps.Keys(sums))
 	s.days = map[ledger.Amount]bool{}
@@ -105,7 +108,7 @@ func (s *source) reissues(m payment.Mention) bool {
 	case followsOther, precedesOther: // one of them adds up to nothing
 		return sameNumber && own.Opening.Day == other.Opening.Day
 	}
-	return true
+	return !s.isInRunWith(other)
 }
 
 // relation is what the balances say of two statements in one format that have a day in common.
@@ -144,7 +147,8 @@ func (s *source) relate(m payment.Mention) relation {
 	otherClosesWithin := s.days[other.Closing.Amount]
 	otherEncloses := other.Opening.Day < own.Opening.Day && other.Closing.Day > own.Closing.Day
 	sharesBalance := opensAlike || closesAlike || otherOpensWithin || otherClosesWithin
-	if sharesBalance || otherEncloses {
+	seemsToOverlap := sharesBalance || otherEncloses
+	if seemsToOverlap && !s.isInRunWith(other) {
 		return overlaps
 	}
 	return disjoint

@@ -35,11 +35,14 @@ func TestAShortEndToEndIDFindsOnlyTheCreditOfItsAmount(t *testing.T) {
 }
 
 func TestTheUndoingOfARecallOnItsDayIsNotTakenForTheCredit(t *testing.T) {
-	b := newBooks(t, fsmtest.Options{})
-	b.take(statementOf(1, 5000, entry{day: 2, amount: 500, ref: "C", endToEnd: "INV-17", text: "PAYIN"}))
-	b.take(statementOf(2, 5500, entry{day: 2, amount: -500, ref: "R", endToEnd: "INV-17", text: "PAYIN", reversal: true}))
-	for range 2 {
-		b.take(statementOf(3, 5000, entry{day: 2, amount: 500, ref: "U", endToEnd: "INV-17", text: "PAYIN", reversal: true}))
-		b.Equal(b.standing(), standing{Waiting: waits{payment.Doubtful: 500}})
+	files := func() []string {
+		return []string{
+			statementOf(1, 5000, entry{day: 2, amount: 500, ref: "C", endToEnd: "INV-17", text: "PAYIN"}),
+			statementOf(2, 5500, entry{day: 2, amount: -500, ref: "R", endToEnd: "INV-17", text: "PAYIN", reversal: true}),
+			statementOf(3, 5000, entry{day: 2, amount: 500, ref: "U", endToEnd: "INV-17", text: "PAYIN", reversal: true}),
+		}
 	}
+	// The numbers prove that the line is new, so it waits only because a reversal is no deposit.
+	expectAfterEachImport(t, files(), standing{Waiting: waits{payment.NoPartner: 500}})
+	expectAfterEachImport(t, renumbered("", files()...), standing{Waiting: waits{payment.Doubtful: 500}})
 }

@@ -3,6 +3,7 @@ package bankimport
 import (
 	"slices"
 	"strings"
+	"sync"
 
 	"coffer/fsm/payment"
 	"coffer/http/personal"
@@ -124,11 +125,13 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	for i := range chain {
 		bySource[chain[i].Source] = &chain[i]
 	}
+	order := sync.OnceValue(func() *succession { return newSuccession(chain) })
 	hash := h.of("file " + r.digest)
 	seen := payment.HasFile(v, r.Tenant, hash)
 	withdraws := store.VersionOf(v) >= withdrawalVersion && slices.ContainsFunc(r.sources, (*source).takesBack)
 	for i, s := range r.sources {
 		s.chain = bySource
+		s.succession = order
 		needsFileHash := s.Format == statement.CSV || withdraws
 		if needsFileHash && !seen {
 			r.fileHash = hash
