@@ -163,7 +163,7 @@ func TestAVersionIsPutInForceWhenAllCanRunIt(t *testing.T) {
 	})
 	// All others can: this program, which cannot, stops instead of going on alone.
 	p.Deliver(p.Sealed(fsmtest.Request(p.Machine, fsm.FinalizeUpgrade, next)))
-	p.halted("this program knows up to 5")
+	p.halted("this program knows up to 6")
 }
 
 func TestAnEpochIsRecordedOnce(t *testing.T) {
