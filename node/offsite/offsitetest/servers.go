@@ -243,7 +243,7 @@ type Vault struct {
 func StartVault(t testing.TB) *Vault {
 	t.Helper()
 	program := Program(t, "vault")
-	address := testenv.Address(t)
+	address := "127.0.0.1:" + freePorts(t, 2)[0] // Vault also listens on the next port, for its cluster.
 	s := start(t, program, nil, "server", "-dev", "-dev-no-store-token", "-dev-root-token-id="+VaultToken, "-dev-listen-address="+address)
 	v := &Vault{server: s, Endpoint: "http://" + address, URL: "http://" + address + "/v1/transit"}
 	v.Post("sys/mounts/transit", `{"type":"transit"}`)
