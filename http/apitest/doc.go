@@ -29,7 +29,8 @@
 // digits.
 //
 // Of a kept secret of a second factor, $name:now is the code that an app shows now;
-// $name:before and $name:after are those beside it.
+// $name:before and $name:after are those beside it. Of a kept card number, or its
+// end, $name:pin is a PIN that the card accepts.
 //
 // With the flag -update answers are rewritten as they came. Placeholders and
 // variables that still fit are kept, and new ids and times become placeholders.

@@ -6,16 +6,18 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/clock/clocktest"
 	"coffer/http/secret"
 )
 
 // variables are the values that placeholders have kept.
-type variables map[string]string
+type variables struct {
+	values map[string]string
+	now    func() time.Time // the server's clock, which dates one-time codes
+}
 
 var (
 	placeholderForm = regexp.MustCompile(`<([a-z]+)(?:=([a-zA-Z][a-zA-Z0-9]*))?>`)
-	variableForm    = regexp.MustCompile(`\$(\$|[a-zA-Z][a-zA-Z0-9]*(?::(?:before|now|after)\b)?)`)
+	variableForm    = regexp.MustCompile(`\$(\$|[a-zA-Z][a-zA-Z0-9]*(?::(?:before|now|after|pin)\b)?)`)
 )
 
 // kinds are the placeholders that are no prefix of an id.
@@ -48,15 +50,18 @@ func (v variables) expand(text string) (string, error) {
 		if reference == "$$" {
 			return "$"
 		}
-		name, when, isCode := strings.Cut(reference[1:], ":")
-		value, known := v[name]
+		name, derived, _ := strings.Cut(reference[1:], ":")
+		value, known := v.values[name]
 		if !known {
 			unknown = append(unknown, reference)
 		}
-		if isCode {
-			value = v.code(value, when)
+		switch derived {
+		case "":
+			return value
+		case "pin":
+			return PINFor(value)
 		}
-		return value
+		return v.code(value, derived)
 	})
 	if len(unknown) > 0 {
 		return "", fmt.Errorf("no placeholder before has kept %s", strings.Join(unknown, ", "))
@@ -64,19 +69,26 @@ func (v variables) expand(text string) (string, error) {
 	return expanded, nil
 }
 
+// PINFor returns a PIN that a card accepts. Card numbers are random, and the end of its own number is refused as a card's PIN.
+func PINFor(cardNumber string) string {
+	if strings.HasSuffix(cardNumber, "4071") {
+		return "8305"
+	}
+	return "4071"
+}
+
 // code returns the same code each time a script names it, so a code that is sent again is
 // still the used one when the authenticator has moved on meanwhile.
 func (v variables) code(appSecret, when string) string {
 	name := appSecret + ":" + when
-	if v[name] == "" {
-		v[name] = codeOf(appSecret, when)
+	if v.values[name] == "" {
+		v.values[name] = codeOf(appSecret, when, v.now())
 	}
-	return v[name]
+	return v.values[name]
 }
 
 // codeOf is what an authenticator shows, or has shown before, or will after that.
-func codeOf(appSecret, when string) string {
-	at := clocktest.Now()
+func codeOf(appSecret, when string, at time.Time) string {
 	switch when {
 	case "before":
 		at = at.Add(-30 * time.Second)
@@ -103,7 +115,7 @@ func (v variables) matches(template, got string) (bool, error) {
 	}
 	for i, name := range names {
 		if name != "" {
-			v[name] = found[i+1]
+			v.values[name] = found[i+1]
 		}
 	}
 	return true, nil
@@ -152,7 +164,7 @@ func isTemplate(text string) bool {
 // placeholder of its kind.
 func (v variables) generalize(got string) string {
 	best := ""
-	for name, value := range v {
+	for name, value := range v.values {
 		if value == got && (best == "" || name < best) {
 			best = name
 		}

@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"coffer/http/clock/clocktest"
+
 	"github.com/google/go-cmp/cmp"
 )
 
@@ -24,6 +26,8 @@ type Server struct {
 	Vars map[string]string
 	// Client sends the requests; one without redirects when nil.
 	Client *http.Client
+	// Now is the server's clock, which dates one-time codes; clocktest.Now when nil.
+	Now func() time.Time
 }
 
 // User is a signed-in user of a script.
@@ -100,9 +104,12 @@ type player struct {
 }
 
 func newPlayer(t testing.TB, server *Server) *player {
-	p := &player{t: t, server: server, client: server.Client, vars: variables{}, users: map[string]User{}}
+	p := &player{t: t, server: server, client: server.Client, vars: variables{values: map[string]string{}, now: server.Now}, users: map[string]User{}}
+	if server.Now == nil {
+		p.vars.now = clocktest.Now
+	}
 	for name, value := range server.Vars {
-		p.vars[name] = value
+		p.vars.values[name] = value
 	}
 	if p.client == nil {
 		p.client = &http.Client{
@@ -237,7 +244,7 @@ func (p *player) user(name string) User {
 	u := p.server.As(p.t, name)
 	p.users[name] = u
 	for variable, value := range u.Vars {
-		p.vars[variable] = value
+		p.vars.values[variable] = value
 	}
 	return u
 }

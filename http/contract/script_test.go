@@ -65,7 +65,7 @@ func playScript(t *testing.T, path string, contract *apiContract) {
 	dir := t.TempDir()
 	clock := &clocktest.Clock{}
 	n := startAPIOn(t, clock, dir, environment)
-	if limited(environment) {
+	if limited(environment) || usesAnOldCode(t, path) {
 		clock.Pause()
 	}
 	surface := filepath.Base(filepath.Dir(filepath.Dir(path)))
@@ -75,6 +75,7 @@ func playScript(t *testing.T, path string, contract *apiContract) {
 	stateFunding(t, n, path)
 	stateRestore(t, n, path)
 	server := apiServer(n, surface, contract)
+	server.Now = clock.Now
 	server.Client = &http.Client{
 		Transport:     payloadSigner{signer{&apiWitness{t: t, contract: contract, node: n, surface: surface, origin: originOf(path, environment), once: limited(environment)}}},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
@@ -101,6 +102,16 @@ func limited(environment map[string]string) bool {
 		}
 	}
 	return false
+}
+
+// usesAnOldCode reports whether a script sends the one-time code of the step before. On a running
+// clock, that code may expire on its way to the node.
+func usesAnOldCode(t *testing.T, path string) bool {
+	source, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Contains(string(source), ":before")
 }
 
 var wishForm = regexp.MustCompile(`(?m)^# with ([A-Z][A-Z0-9_]*)=(.*)$`)

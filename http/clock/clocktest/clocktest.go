@@ -70,10 +70,19 @@ func (c *Clock) Now() time.Time {
 
 // Pause keeps real time from counting, so that a slow test stays within one window of a rate limit.
 // Each reading still adds a microsecond, since a node expects its clock to reach its log's time.
+// If a minute or a step of one-time codes is about to end, the clock pauses at the start of the next one,
+// so that those microseconds cannot cross into it.
 func (c *Clock) Pause() {
+	const codeStep = 30 * time.Second
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.paused = cmp.Or(c.paused, Now())
+	at := Now()
+	shown := at.Add(c.ahead)
+	left := shown.Truncate(codeStep).Add(codeStep).Sub(shown)
+	if left < time.Second {
+		at = at.Add(left)
+	}
+	c.paused = cmp.Or(c.paused, at)
 }
 
 // Advance moves the clock, backwards for a negative duration, and then calls the functions of OnMove.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"coffer/http/apitest"
 	"coffer/http/page/pagetest"
 )
 
@@ -57,10 +58,7 @@ func TestAHolderSetsThePINActivatesAndSeesTheCardOnce(t *testing.T) {
 		t.Errorf("the policy is %s", policy)
 	}
 	p.orderCard()
-	r, pin := pagetest.NewReader(t), "4071"
-	if strings.HasSuffix(p.Data.PAN, pin) {
-		pin = "4072"
-	}
+	r, pin := pagetest.NewReader(t), apitest.PINFor(p.Data.PAN)
 	open := func(link string) {
 		r.Open("about:blank") // links differ in their fragments only
 		r.Open(link)

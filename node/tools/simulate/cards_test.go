@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"coffer/http/apitest"
 	"coffer/http/rail/banklink/double"
 )
 
@@ -71,7 +72,7 @@ func (v *vaultsPayAPI) issueCard(customer string) {
 
 // deliver takes a plastic card from wherever it is to its activation.
 func (v *vaultsPayAPI) deliver(id int64) {
-	v.onCard(id, "set-pin", object{"pin": "4071"})
+	v.onCard(id, "set-pin", object{"pin": apitest.PINFor(v.reveal(id).number)})
 	v.onCard(id, "process-card-request", object{"status": "ISSUANCE_IN_PROGRESS"})
 	v.onCard(id, "update-card-manufacturing", object{"manufacturingStatus": "MANUFACTURED"})
 	v.onCard(id, "update-delivery-status", object{"deliveryStatus": "DELIVERED"})
