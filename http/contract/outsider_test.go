@@ -62,7 +62,8 @@ func TestAnOutsiderCannotFollowAPayer(t *testing.T) {
 	total := fmt.Sprint(c.balance(t, ann.token, from))
 	for question, answer := range (outsider{t, c, eve.token}).reads() {
 		for what, secret := range map[string]string{"the payer": ann.id, "another receiver": shop.id, "another wallet": other, "the payer's balance": total} {
-			if strings.Contains(answer, secret) {
+			// The digits of the balance may also stand within a random hash.
+			if strings.Contains(answer, secret) && regexp.MustCompile(`(^|[^0-9a-f])`+regexp.QuoteMeta(secret)+`($|[^0-9a-f])`).MatchString(answer) {
 				t.Errorf("%s tells %s: %.500s", question, what, answer)
 			}
 		}

@@ -7,7 +7,6 @@ import (
 	"path"
 	"strings"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity"
 	"coffer/http/clock/clocktest"
@@ -40,14 +39,7 @@ func openBoundShop(t *testing.T) (s boundShop) {
 
 // whenCompared opens a page when its comparison with the bank is done.
 func whenCompared(c *pagetest.Client, address string) *pagetest.Page {
-	deadline := time.Now().Add(time.Minute)
-	for {
-		page := c.Get(address)
-		if !strings.Contains(page.Text, "being compared") || time.Now().After(deadline) {
-			return page
-		}
-		time.Sleep(10 * time.Millisecond)
-	}
+	return c.Get(address).After("being compared")
 }
 
 func TestALedgersBankPagesFitAndKeepTextsAsTexts(t *testing.T) {

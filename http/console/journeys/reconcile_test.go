@@ -163,12 +163,12 @@ func TestALineOfAnApprovedFileBooksWhatItsCardSaysOrWaits(t *testing.T) {
 	card := o.theo.Get(waiting).Reads("20.00 EUR from bank to customers:ann", "waits for a person").Lacks("to customers:bob")
 
 	o.Send("PATCH", o.shop.Key, bob, map[string]any{"status": "open"})
-	card.Presses("Import the file").Reads("1 line was booked")
+	card.Presses("Import the file").After(importing).Reads("1 line was booked")
 	o.has("customers:ann", 120_00)
 	o.has("customers:bob", 0)
 
 	upload(o.tess, bankFiles, "tenant", "shop", "@day.csv", file).Presses("Import the file").Reads(asked)
-	o.theo.Get(waiting).Reads("7.00 EUR from bank to customers:bob").Presses("Import the file").Reads("1 line was booked")
+	o.theo.Get(waiting).Reads("7.00 EUR from bank to customers:bob").Presses("Import the file").After(importing).Reads("1 line was booked")
 	o.has("customers:ann", 120_00)
 	o.has("customers:bob", 7_00)
 }

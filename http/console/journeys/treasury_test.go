@@ -19,6 +19,7 @@ const (
 	bankFiles = "/console/bank-files"
 	annsPage  = "/console/ledgers/shop/accounts/customers:ann"
 	asked     = "A second person has to agree"
+	importing = "is being imported"
 )
 
 // treasury is a bank in production with the bound ledger shop, and two people with each role that they need.
@@ -97,8 +98,8 @@ func TestTwoTreasurersTakeAStatementToAReconciledDay(t *testing.T) {
 
 	card := o.theo.Get(waiting).Reads("Import of a bank file for shop", "credits of 27.00 EUR, debits of 1.50 EUR", "20.00 EUR from bank to customers:ann", "It would book 20.00 EUR")
 	card.Follows("See what it would book").Reads("1 line would be booked")
-	card.Presses("Import the file").Reads("1 line was booked", "What waits for a person")
-	card.Presses("Import the file").Reads("1 line was booked")
+	card.Presses("Import the file").After(importing).Reads("1 line was booked", "What waits for a person")
+	card.Presses("Import the file").After(importing).Reads("1 line was booked")
 	o.has("customers:ann", 120_00)
 
 	lines := o.tess.Get(waiting).Reads("2 decisions wait", "The text nearly fits their reference")
@@ -374,8 +375,8 @@ func TestAnImportThatHasStoppedGoesOnAtAnotherNode(t *testing.T) {
 	leader, follower := pagetest.OpenPair(t, "AEVION_FOUR_EYES", "1")
 	o := treasuryOf(leader, identity.Treasurer)
 	upload(o.tess, bankFiles, "tenant", "shop", "@day.sta", o.morning()).Presses("Import the file").Reads(asked)
-	o.theo.At(follower).Get(waiting).Presses("Import the file").Reads("The import has not ended")
-	o.tess.Get(waiting).Reads("Unfinished import for shop").Presses("Go on").Reads("1 line was booked")
+	o.theo.At(follower).Get(waiting).Presses("Import the file").After(importing).Reads("The import has not ended")
+	o.tess.Get(waiting).Reads("Unfinished import for shop").Presses("Go on").After(importing).Reads("1 line was booked")
 	o.tess.Get(waiting).Lacks("Unfinished import")
 	o.has("customers:ann", 120_00)
 }
