@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -227,10 +228,10 @@ func TestOnlyAProofAllowsDeleting(t *testing.T) {
 	if proven := s.scrape(t)["coffer_offsite_proven_timestamp_seconds"]; proven < float64(time.Now().Add(47*time.Hour).Unix()) {
 		t.Errorf("the last proof is of %v", proven)
 	}
-	count := len(s.objects("log"))
+	newest := slices.Max(s.objects("log")) // Their number may still fall, because old ones are being deleted.
 	_, err := fsm.RecordAction.Submit(fsm.NewCaller(t.Context(), fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "root"}}), s, fsm.Note{Action: "backup"})
 	noError(t, err)
-	eventually(t, "one more segment", func() bool { return len(s.objects("log")) > count })
+	eventually(t, "one more segment", func() bool { return slices.Max(s.objects("log")) > newest })
 	segments := s.objects("log")
 	noError(t, os.WriteFile(segments[len(segments)-1], []byte("rotten"), 0o600))
 	s.nextDay()

@@ -151,14 +151,11 @@ func (h *hosted) hasAlarm(kind string) bool {
 
 func (h *hosted) awaitAlarm(t *testing.T, kind, cause string) {
 	t.Helper()
-	var reason string
-	eventually(t, kind, func() (raised bool) {
-		reason, raised = h.siteAlarm(kind)
-		return raised
+	// On a busy machine the alarm may be up already for another cause, such as a slow first base.
+	eventually(t, kind+" names "+cause, func() bool {
+		reason, raised := h.siteAlarm(kind)
+		return raised && strings.Contains(reason, cause)
 	})
-	if !strings.Contains(reason, cause) {
-		t.Errorf("%s says %q, want %q", kind, reason, cause)
-	}
 }
 
 func (s *shippingSite) flags() offline.OffsiteFlags {

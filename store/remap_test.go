@@ -96,10 +96,10 @@ func TestRemap(t *testing.T) {
 	}
 	close(written)
 	readers.Wait()
-	mapped := db.mapped
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
+	mapped := db.mapped
 	if mapped < 4<<20 {
 		t.Fatalf("only %d bytes are mapped: it was not mapped anew", mapped)
 	}

@@ -110,7 +110,7 @@ func TestHistoriesComeInPages(t *testing.T) {
 			}
 			even := func(m *ledger.Movement) bool { return m.Height%2 == 0 }
 			odd := slices.DeleteFunc(slices.Clone(places), func(p place) bool { return p.Height%2 != 0 })
-			b.Equal(read(t, history(v, name), nil, 2, even), odd)
+			b.Equal(read(t, history(v, name), nil, 2, even), append([]place(nil), odd...)) // An empty history is read as nil.
 			if page, next, err := history(v, name).Page(nil, len(places), every); err != nil || next != nil || len(page) != len(places) {
 				t.Errorf("%s: a page of the whole history gives %d of %d, a next %v, %v", name, len(page), len(places), next, err)
 			}
