@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -41,7 +42,7 @@ type Tag struct{ Name, Description string }
 func Document(s api.Surface, o Options) ([]byte, error) {
 	d := &document{
 		options: o, surface: s, reflector: openapi31.NewReflector(),
-		operations: map[string]string{}, shared: map[string]*response{},
+		operations: map[string]string{}, shared: map[string]*response{}, problems: map[reflect.Type]map[string]any{},
 	}
 	d.prepare()
 	if err := d.describe(); err != nil {
@@ -99,7 +100,8 @@ type document struct {
 	operations map[string]string // ids and who has them
 	tags       []string          // seen
 	shared     map[string]*response
-	eventData  []jsonschema.SchemaOrBool // of all webhooks
+	problems   map[reflect.Type]map[string]any // see problemSchema
+	eventData  []jsonschema.SchemaOrBool       // of all webhooks
 }
 
 var errExtra = errors.New("extra members begin with x-")

@@ -2,6 +2,7 @@ package openapi
 
 import (
 	"fmt"
+	"reflect"
 	"regexp"
 	"strings"
 
@@ -88,7 +89,7 @@ func (d *document) responseName(area *api.Area, status int, answers []api.Answer
 }
 
 func (d *document) describeProblem(area *api.Area, answers []api.Answer) (*openapi31.Response, error) {
-	schema, err := d.answerSchema(area.Envelope.ProblemSchema())
+	schema, err := d.problemSchema(area.Envelope.ProblemSchema())
 	if err != nil {
 		return nil, fmt.Errorf("schema of problems: %w", err)
 	}
@@ -107,4 +108,18 @@ func (d *document) describeProblem(area *api.Area, answers []api.Answer) (*opena
 	described.WithDescription(strings.Join(lines, "\n\n"))
 	described.WithMapOfAnythingItem("x-codes", codes)
 	return described, nil
+}
+
+// problemSchema returns the schema of an area's refusals. It reflects on each type once, because
+// a document has hundreds of refusals and they would take half of its time.
+func (d *document) problemSchema(t reflect.Type) (map[string]any, error) {
+	if schema, known := d.problems[t]; known {
+		return schema, nil
+	}
+	schema, err := d.answerSchema(t)
+	if err != nil {
+		return nil, err
+	}
+	d.problems[t] = schema
+	return schema, nil
 }
