@@ -20,6 +20,9 @@ endif
 # Tiers and their parts run in turn also under make -j: they share a budget of memory, or need an idle machine.
 EACH = $(MAKE) --no-print-directory --keep-going --assume-old=program --jobs=1
 
+# make test has two parts, whose results it adds up. The smoke tests mostly wait, so they run beside the others.
+QUICK_RESULTS = bin/test/results/test-packages.json bin/test/results/test-smoke.json
+
 # No target is a file.
 .PHONY: $(shell sed -n 's/^\([a-z][a-z0-9-]*\):.*/\1/p' Makefile)
 .DEFAULT_GOAL := help
@@ -31,8 +34,10 @@ run: build ## Build, start one node on 127.0.0.1:4001 and make first payments.
 # Few programs run at once, each with a limit, so that 4 GB are enough on any number of cores.
 test: export GOMEMLIMIT ?= 800MiB
 test: export GOMAXPROCS ?= 2
-test: program ## Check format, vet, and test every domain and API, all releases' data, the tour and a failover.
-	@$(EACH) format vet test-packages test-releases test-smoke
+test: export REPLAYS ?= one
+test: program ## Check format, and test every domain and API, all releases' data, the tour and a failover.
+	@rm -f $(QUICK_RESULTS)
+	@REPORT=part $(EACH) --jobs=2 test-packages format test-smoke; status=$$?; bin/testreport total $(QUICK_RESULTS) && exit $$status
 build: ## Build bin/coffer.
 	GOGC=400 $(GO) build -ldflags "-s -w -X main.version=$(VERSION)" -o bin/ .
 cluster: build ## Build and run three nodes on loopback; Ctrl-C stops all.
@@ -41,6 +46,7 @@ help: ## Show the targets.
 	@awk -F '(:.*)?## ' '/^## / { print gap $$2; gap = "\n" } /^[a-z0-9-]+:.*## / { printf "  %-16s %s\n", $$1, $$2 }' Makefile
 
 ## Change the code
+check: export REPLAYS ?= one
 check: ## Test only the domains and the APIs without pages.
 	@.ci/test $@
 golden: ## Rewrite the golden files, except those of releases. Read the diff.
@@ -72,7 +78,7 @@ test-deadlines: program ## Judge deadlines, such as that of a failover. Needs an
 test-faults: program previous ## Run one round each of three faults. Needs an idle machine.
 	@$(EACH) --jobs=2 test-mixed-releases test-other-faults
 test-all: program ## Run make test, the five tiers above and the checks of make lint.
-	@$(EACH) TESTFLAGS=-count=1 test test-system test-dates test-race vet-others test-deadlines test-faults
+	@$(EACH) TESTFLAGS=-count=1 REPLAYS=all test test-system test-dates test-race lint test-deadlines test-faults
 test-image: dist ## Set up three nodes from the image. Needs skopeo and umoci.
 	@.ci/test $@
 clients: ## Generate clients for Go and TypeScript, and move money with them.
@@ -130,7 +136,7 @@ test-summer-time:     program; @.ci/test $@
 test-mixed-releases:  program; @.ci/test $@
 test-other-faults:    program; @.ci/test $@
 tests: program
-	@$(EACH) TESTFLAGS=-count=1 test-packages test-releases test-system test-race
+	@$(EACH) TESTFLAGS=-count=1 test-packages test-system test-race
 check-faults:
 	@.ci/faults check
 soak: faults

@@ -2,6 +2,7 @@ package fsmtest
 
 import (
 	"fmt"
+	"os"
 	"testing"
 
 	"coffer/fsm"
@@ -31,10 +32,15 @@ func (m *Machine) finish() {
 		return // The run with the race detector leaves the replays to make test.
 	}
 	rows := m.fileRows(m.file())
-	for _, variant := range []struct {
+	variants := []struct {
 		batch      int
 		flushBytes int64
-	}{{1, 1}, {7, 4 << 10}, {len(m.history) + 1, 1 << 30}} {
+	}{{7, 4 << 10}, {1, 1}, {len(m.history) + 1, 1 << 30}}
+	// The three replays cost three times as much as the test itself, so make test asks for the first alone.
+	if os.Getenv("REPLAYS") == "one" {
+		variants = variants[:1]
+	}
+	for _, variant := range variants {
 		m.replay(variant.batch, variant.flushBytes, want, rows)
 	}
 }

@@ -64,7 +64,7 @@ func (p program) command(arguments []string) *exec.Cmd {
 		login := fmt.Sprintf(`echo %d >/proc/self/loginuid && exec "$@"`, p.login)
 		command = exec.Command("sh", append([]string{"-c", login, "sh"}, command.Args...)...)
 	}
-	command.Env = p.environment
+	command.Env = append([]string{"GOGC=400"}, p.environment...) // A short command otherwise spends a fifth of its time on garbage.
 	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	return command
 }

@@ -24,7 +24,9 @@ const programVariable = "COFFER_TEST_PROGRAM"
 // program that is broken, not the test.
 var build = sync.OnceValues(func() (string, error) {
 	if path := os.Getenv(programVariable); path != "" {
-		return path, nil
+		// Go notes the files that a test looks at, so it does not reuse a result once the program has changed.
+		_, err := os.Stat(path)
+		return path, err
 	}
 	dir, err := keep()
 	if err != nil {

@@ -2,6 +2,8 @@
 //
 //	testreport run FILE COMMAND...   run a go test -json, keep its output in FILE, and print a line for
 //	                                 each package and all that a failed test has said
+//	testreport part FILE COMMAND...  do the same without the closing count, for one of several runs
+//	testreport total FILE...         name the tests that have failed in these runs, and print one count for all
 //	testreport slowest FILE...       print the twenty slowest packages and tests
 //	testreport skipped FILE...       list the tests that every run has skipped, and fail for an unexpected one
 package main
@@ -16,7 +18,7 @@ import (
 	"path/filepath"
 )
 
-var errUsage = errors.New("usage: testreport run FILE COMMAND... | slowest FILE... | skipped FILE")
+var errUsage = errors.New("usage: testreport run|part FILE COMMAND... | total|slowest|skipped FILE...")
 
 func main() {
 	log.SetFlags(0)
@@ -31,9 +33,12 @@ func execute(out io.Writer, arguments []string) error {
 	}
 	verb := arguments[0]
 	if verb == "run" && len(arguments) > 2 {
-		return run(out, arguments[1], arguments[2:])
+		return run(out, out, arguments[1], arguments[2:])
 	}
-	report := map[string]func([]result) (string, error){"slowest": slowest, "skipped": skipped}[verb]
+	if verb == "part" && len(arguments) > 2 {
+		return run(out, io.Discard, arguments[1], arguments[2:])
+	}
+	report := map[string]func([]result) (string, error){"total": total, "slowest": slowest, "skipped": skipped}[verb]
 	if report == nil {
 		return errUsage
 	}
@@ -47,7 +52,7 @@ func execute(out io.Writer, arguments []string) error {
 }
 
 // run fails if the command does. It also fails if no test has passed, as after a pattern that matches nothing.
-func run(out io.Writer, path string, words []string) (err error) {
+func run(out, closing io.Writer, path string, words []string) (err error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return err
 	}
@@ -71,7 +76,7 @@ func run(out io.Writer, path string, words []string) (err error) {
 		return errors.Join(err, command.Process.Kill(), command.Wait())
 	}
 	counts := count(results)
-	_, err = fmt.Fprintln(out, counts)
+	_, err = fmt.Fprintln(closing, counts)
 	if counts.passed == 0 {
 		err = errors.Join(err, errors.New("no test has passed"))
 	}

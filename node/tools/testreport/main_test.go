@@ -101,3 +101,24 @@ func TestTheSlowestComeFirstWithoutSubtests(t *testing.T) {
 		t.Errorf("got %v after\n%s", err, got)
 	}
 }
+
+func TestSeveralPartsEndWithOneTotal(t *testing.T) {
+	good, _, _ := runSample(t, sample, "Good|Long")
+	bad, _, _ := runSample(t, sample, "Good|Bad")
+	broken, _, _ := runSample(t, sample+"var _ = missing", "Good")
+	for want, files := range map[string][]string{
+		"2 passed, 0 failed, 2 skipped\n":                        {good, good},
+		"FAILED sample TestBad\n2 passed, 1 failed, 1 skipped\n": {good, bad},
+		"FAILED sample\n1 passed, 1 failed, 1 skipped\n":         {good, broken},
+	} {
+		printed, err := printedBy(append([]string{"total"}, files...)...)
+		if err != nil || printed != want {
+			t.Errorf("got %v after\n%swant\n%s", err, printed, want)
+		}
+	}
+
+	printed, err := printedBy("part", filepath.Join(t.TempDir(), "part.json"), "cat", good)
+	if err != nil || !strings.HasPrefix(printed, "ok ") || strings.Contains(printed, "passed") {
+		t.Errorf("a part gives %v after\n%s", err, printed)
+	}
+}

@@ -38,6 +38,27 @@ func count(results []result) counts {
 	return counts{byAction[pass], byAction[fail], byAction[skip]}
 }
 
+// total names what has failed, because its output may have scrolled away, and then counts all tests.
+// A package that fails without a failed test, for example because it does not compile, counts as one failure.
+func total(results []result) (string, error) {
+	all := count(results)
+	var text strings.Builder
+	hasFailedTest := map[string]bool{}
+	for _, r := range results {
+		isPackage := r.Test == ""
+		if r.Action != fail || isPackage && hasFailedTest[r.Package] {
+			continue
+		}
+		if isPackage {
+			all.failed++
+		}
+		hasFailedTest[r.Package] = true
+		fmt.Fprintln(&text, "FAILED", r.name())
+	}
+	fmt.Fprintln(&text, all)
+	return text.String(), nil
+}
+
 // skipped lists the tests that no run has run. It returns an error if one has an unexpected reason.
 func skipped(results []result) (string, error) {
 	tests := merge(results)
