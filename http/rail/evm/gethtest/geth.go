@@ -22,6 +22,7 @@ import (
 const (
 	version  = "1.16.9" // .ci/install reads this line.
 	patience = time.Minute
+	logTail  = 20_000 // bytes of geth's log that a failed test shows
 )
 
 // Chain is one process of geth. It seals a block for each transaction, and none while idle.
@@ -53,9 +54,17 @@ func Start(t testing.TB, flags ...string) *Chain {
 	}, flags...)...)
 	log, err := os.Create(filepath.Join(t.TempDir(), "geth.log"))
 	c.check(err)
-	command.Stderr, command.Env = log, []string{"HOME=" + t.TempDir(), "TMPDIR=" + t.TempDir()}
+	// geth panics if debug_setHead deletes a block before its log indexer has heard of it. On one thread,
+	// the system cannot leave the indexer waiting while geth goes on answering calls.
+	command.Stderr, command.Env = log, []string{"HOME=" + t.TempDir(), "TMPDIR=" + t.TempDir(), "GOMAXPROCS=1"}
 	c.check(command.Start())
-	t.Cleanup(func() { _, _, _ = command.Process.Kill(), command.Wait(), log.Close() })
+	t.Cleanup(func() {
+		_, _, _ = command.Process.Kill(), command.Wait(), log.Close()
+		if t.Failed() {
+			text, _ := os.ReadFile(log.Name()) // Without it, the state of the process still helps.
+			t.Logf("geth has ended with %v. Its log ends:\n%s", command.ProcessState, text[max(0, len(text)-logTail):])
+		}
+	})
 	c.await("geth listens", func() bool {
 		text, err := os.ReadFile(log.Name())
 		if c.check(err); bytes.Contains(text, []byte("Fatal:")) {
@@ -67,8 +76,30 @@ func Start(t testing.TB, flags ...string) *Chain {
 		return c.URL != ""
 	})
 	c.Issuer = Ask[[]string](c, "eth_accounts")[0]
+	c.awaitSealer()
 	c.Token = c.deploy()
 	return c
+}
+
+// awaitSealer waits until geth seals blocks. It may answer calls before its sealer listens for
+// transactions, and one that arrives that early stays in the pool without a receipt.
+func (c *Chain) awaitSealer() {
+	c.t.Helper()
+	var asked time.Time
+	c.await("the first block", func() bool {
+		if c.Head() > 0 {
+			return true
+		}
+		if time.Since(asked) > time.Second {
+			c.askForBlock()
+			asked = time.Now()
+		}
+		return false
+	})
+}
+
+func (c *Chain) askForBlock() {
+	Ask[any](c, "dev_addWithdrawal", map[string]string{"index": "0x0", "validatorIndex": "0x0", "address": c.Issuer, "amount": "0x1"})
 }
 
 // program is where make geth has put it.
@@ -129,7 +160,7 @@ func (c *Chain) Mine(blocks int) {
 	c.t.Helper()
 	for range blocks {
 		head := c.Head()
-		Ask[any](c, "dev_addWithdrawal", map[string]string{"index": "0x0", "validatorIndex": "0x0", "address": c.Issuer, "amount": "0x1"})
+		c.askForBlock()
 		c.await("a block", func() bool { return c.Head() > head })
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math/big"
 	"strings"
-	"time"
 )
 
 //go:embed Token.bin
@@ -112,10 +111,6 @@ func (c *Chain) call(data string, arguments ...any) map[string]string {
 
 type receipt struct{ Status, TransactionHash, ContractAddress string }
 
-// sealTimeout is how long send waits before it asks for a block. geth seals one only when something
-// new arrives, so a transaction that has missed its block would otherwise wait in the pool for good.
-const sealTimeout = 10 * time.Second
-
 // send has a transaction of the issuer mined with success.
 func (c *Chain) send(tx map[string]string) (r receipt) {
 	c.t.Helper()
@@ -124,16 +119,8 @@ func (c *Chain) send(tx map[string]string) (r receipt) {
 	nonce := c.Nonce(c.Issuer)
 	tx["from"], tx["nonce"] = c.Issuer, fmt.Sprintf("%#x", nonce)
 	hash := Ask[string](c, "eth_sendTransaction", tx)
-	waitingSince := time.Now()
 	c.await("a receipt", func() bool {
-		if json.Unmarshal(c.Try("eth_getTransactionReceipt", hash).Result, &r) == nil && r.Status != "" {
-			return c.Nonce(c.Issuer) > nonce
-		}
-		if time.Since(waitingSince) > sealTimeout {
-			c.Mine(1)
-			waitingSince = time.Now()
-		}
-		return false
+		return json.Unmarshal(c.Try("eth_getTransactionReceipt", hash).Result, &r) == nil && r.Status != "" && c.Nonce(c.Issuer) > nonce
 	})
 	if r.Status != "0x1" {
 		c.t.Fatalf("%v was reverted", tx)
