@@ -98,8 +98,9 @@ func (c *Chain) awaitSealer() {
 	})
 }
 
+// askForBlock orders a withdrawal to a new address. The issuer begins with nearly the largest balance, which one would overflow.
 func (c *Chain) askForBlock() {
-	Ask[any](c, "dev_addWithdrawal", map[string]string{"index": "0x0", "validatorIndex": "0x0", "address": c.Issuer, "amount": "0x1"})
+	Ask[any](c, "dev_addWithdrawal", map[string]string{"index": "0x0", "validatorIndex": "0x0", "address": NewAddress(), "amount": "0x1"})
 }
 
 // program is where make geth has put it.
