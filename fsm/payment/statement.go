@@ -105,6 +105,10 @@ func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
 			return true
 		}
 	}
+	// Under a later number, equal balances may mean that a missing statement has led back to the opening balance.
+	if s.Opening == last.Opening && s.Closing == last.Closing && s.skipsNumbers(last) {
+		return false
+	}
 	// Another format or a longer period has opened with the same balance: any gap lies before that one.
 	if slices.ContainsFunc(before, func(o Statement) bool {
 		sameAccount := o.Account == s.Account && o.Currency == s.Currency

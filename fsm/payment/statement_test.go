@@ -28,6 +28,8 @@ func TestGapsBetweenStatements(t *testing.T) {
 		"a weekend lies between":         {[]payment.Statement{of(camt, "1", 6, 0, 6, 5), of(camt, "2", 9, 5, 9, 7)}, 0},
 		"a day is left out":              {[]payment.Statement{of(camt, "", 2, 0, 2, 5), of(camt, "", 4, 6, 4, 7)}, 1},
 		"a number is left out":           {[]payment.Statement{of(camt, "1", 2, 0, 2, 5), of(camt, "3", 4, 5, 4, 7)}, 1},
+		"the one left out has led back":  {[]payment.Statement{of(camt, "1", 2, 0, 2, 5), of(camt, "3", 2, 0, 2, 5)}, 1},
+		"a statement is issued again":    {[]payment.Statement{of(camt, "1", 2, 0, 2, 5), of(camt, "2", 2, 0, 2, 5)}, 0},
 		"a new year begins with one":     {[]payment.Statement{of(camt, "250", 2, 0, 2, 5), of(camt, "1", 3, 5, 3, 7)}, 0},
 		"numbers are a day and a run":    {[]payment.Statement{of(mt, "6801", 9, 0, 9, 5), of(mt, "6901", 9, 5, 10, 7)}, 0},
 		"numbers are a year and a count": {[]payment.Statement{of(camt, "2025248", 2, 0, 2, 5), of(camt, "2026001", 3, 5, 3, 7)}, 0},

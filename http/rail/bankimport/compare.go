@@ -152,7 +152,7 @@ func (s *source) apart(it *item, l *stored) bool {
 		return false
 	case differ(m.Day, it.day), s.isOtherPage(m):
 		return true
-	case !renamed(it, l) || it.sharesUETR(l) || s.relate(m) == overlaps:
+	case !renamed(it, l) || it.sharesUETR(l) || s.relate(m) == overlaps || s.mayRepeatZeroSum(m):
 		return false
 	case eitherIsCopy && m.Source != s.id:
 		return false // a copy may have references of its own

@@ -105,16 +105,21 @@ func haveSameBalances(a, b *payment.Statement) bool {
 	return a.Opening.Amount == b.Opening.Amount && a.Closing.Amount == b.Closing.Amount
 }
 
+// positionsInRun returns the positions of the source and of another statement, and whether they are two places of one run.
+func (s *source) positionsInRun(other uint64) (own, theirs position, sharesRun bool) {
+	positions := s.succession().positions
+	own, hasOwn := positions[s.id]
+	theirs, hasTheirs := positions[other]
+	// Before version 6 is in force, only the file itself says that it is a copy.
+	isOriginal := !s.Copy && !s.Correction
+	return own, theirs, isOriginal && hasOwn && hasTheirs && own.run == theirs.run && own.index != theirs.index
+}
+
 // isInRunWith reports whether the statements prove that the source and another statement share no
 // booking: the balances lead from one to the other without a break, under rising numbers.
 func (s *source) isInRunWith(other *payment.Statement) bool {
-	if s.Copy || s.Correction {
-		return false
-	}
-	positions := s.succession().positions
-	own, hasOwn := positions[s.id]
-	theirs, hasTheirs := positions[other.Source]
-	if !hasOwn || !hasTheirs || own.run != theirs.run || own.index == theirs.index {
+	own, theirs, sharesRun := s.positionsInRun(other.Source)
+	if !sharesRun {
 		return false
 	}
 	// The later one may be a summary that states the earlier one again, with all that lay between them.
@@ -143,13 +148,33 @@ func (s *source) mayBeAnotherBooking(it *item, l *stored, m payment.Mention) boo
 	switch {
 	case s.succession().leadsBack(earlier, later):
 		return true
-	case hasSameNumber, later.Interim: // The day's final statement brings what a report has lost.
+	case hasSameNumber:
 		return false
+	case later.Interim: // Most banks repeat the whole day in each report, and its final statement brings what a report has lost.
+		return !hasNoReference && haveSameBalances(earlier, later) && s.succession().lacksOneBetween(earlier, later)
 	case s.succession().lacksOneBetween(earlier, later):
 		return true
 	}
 	// The id of a payout says more than a reference, and a doubt about its debit would raise an alarm.
 	return !hasNoReference && !it.debitsPayout()
+}
+
+// mayRepeatZeroSum reports whether the source may be the statement of a mention again, although it opens with
+// that one's closing balance. Two statements whose entries add up to nothing fit behind each other either way.
+func (s *source) mayRepeatZeroSum(m payment.Mention) bool {
+	if s.relate(m) != disjoint {
+		return false
+	}
+	earlier, later := s.chain[m.Source], s.chain[s.id]
+	addsUpToNothing := later.Opening.Amount == later.Closing.Amount
+	if !addsUpToNothing || !haveSameBalances(earlier, later) || earlier.Closing.Day != later.Closing.Day {
+		return false
+	}
+	if compareNumbers(earlier, later) > 0 {
+		earlier, later = later, earlier
+	}
+	_, _, sharesRun := s.positionsInRun(m.Source)
+	return !sharesRun || s.succession().lacksOneBetween(earlier, later)
 }
 
 // leadsBack reports whether a third statement of the day may lie between two, and closes with the

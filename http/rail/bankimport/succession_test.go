@@ -67,6 +67,7 @@ func TestASecondEqualDepositIsNeverDropped(t *testing.T) {
 		"the one between is imported later":  {[]string{first, again, out, again}, booked},
 		"only the opening balance is equal":  {[]string{first, out, statementOf(3, 0, deposit("B"), topUp(2, 7, "C"))}, standing{207, booked.Waiting}},
 		"the third goes on to the next day":  {[]string{first, out, statementOf(3, 0, deposit("B"), topUp(3, 7, "C"))}, standing{207, booked.Waiting}},
+		"the report between comes later":     {asReports(first, again, out, again), booked},
 		"the statement between is missing":   {[]string{first, again}, standing{100, waits{payment.Doubtful: 100}}},
 		"the statements have no numbers":     {renumbered("", first, out, again), waiting},
 		"every statement has the number one": {renumbered("1", first, out, again), waiting},
@@ -109,6 +110,35 @@ func TestAStatementThatIsIssuedAgainIsNotBookedTwice(t *testing.T) {
 			asReports(first, statementOf(4, 0, deposit("B"), topUp(2, 7, "C"))), standing{Credited: 107}},
 	} {
 		t.Run(name, func(t *testing.T) { expectAfterEachImport(t, c.files, c.want) })
+	}
+}
+
+func TestStatementsThatAddUpToNothingAreToldApartByTheirNumbers(t *testing.T) {
+	swept := func(number int, in, out string) string {
+		return statementOf(number, 0, topUp(2, 100, in), entry{day: 2, amount: -100, ref: out, text: "Sweep " + out})
+	}
+	first, duplicate := swept(1, "A", "S"), markedAsDuplicate(swept(2, "B", "T"))
+	for name, c := range map[string]struct {
+		files           []string
+		booked, waiting ledger.Amount
+	}{
+		"the second has the next number":  {[]string{first, swept(2, "B", "T")}, 200, 0},
+		"a third follows":                 {[]string{first, swept(2, "B", "T"), swept(3, "C", "U")}, 300, 0},
+		"numbers between are missing":     {[]string{first, swept(7, "B", "T")}, 100, 100},
+		"the second is a duplicate":       {[]string{first, duplicate}, 100, 100},
+		"the duplicate is imported first": {[]string{duplicate, first}, 100, 100},
+		"they have no numbers":            {renumbered("", first, swept(2, "B", "T")), 100, 100},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newBooks(t, fsmtest.Options{})
+			for range 2 {
+				for _, file := range c.files {
+					b.take(file)
+				}
+				got := b.standing()
+				b.Equal([]ledger.Amount{got.Credited, got.Waiting[payment.Doubtful]}, []ledger.Amount{c.booked, c.waiting})
+			}
+		})
 	}
 }
 
