@@ -18,7 +18,7 @@ import (
 	"path/filepath"
 )
 
-var errUsage = errors.New("usage: testreport run|part FILE COMMAND... | total|slowest|skipped FILE...")
+var errUsage = errors.New("usage: testreport run|part FILE COMMAND... | total|slowest|skipped FILES")
 
 func main() {
 	log.SetFlags(0)
