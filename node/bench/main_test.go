@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/alecthomas/kong"
+
+	_ "coffer/node/tools/testenv" // It keeps parallel tests from closing each other's connections.
 )
 
 func TestMain(m *testing.M) {

@@ -12,6 +12,7 @@ import (
 	"coffer/http/admin"
 	"coffer/http/ledger/client"
 	"coffer/node"
+	_ "coffer/node/tools/testenv" // It keeps parallel tests from closing each other's connections.
 )
 
 func TestEachStepOfAPayoutFromEachStatus(t *testing.T) {

@@ -1,4 +1,5 @@
-// Package testenv reads the environment variables that steer the tests of all packages, and reserves their ports.
+// Package testenv reads the environment variables that steer the tests of all packages, reserves their ports,
+// and keeps parallel tests from closing each other's HTTP connections.
 // It imports only the standard library, so that any test can use it.
 package testenv
 
