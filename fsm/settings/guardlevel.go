@@ -60,12 +60,23 @@ var (
 	RestoresHoldUnclaimed  = Guard{Level: 5, Hole: "after a restore, AEVION's API can pay out unclaimed money a second time"}
 )
 
+// The guards of level 6.
+var (
+	OwnMoneyCoversPayouts   = Guard{Level: 6, Hole: "a payout that overdraws a revenue or equity account leaves without an approval"}
+	CapBoundsAllPayments    = Guard{Level: 6, Hole: "a customer of AEVION can exceed the limit of one payment with a virtual card or a donation"}
+	EntriesCountOnce        = Guard{Level: 6, Hole: "a deposit can be credited twice, by its statement line and by a ledger's own posting or a later manual entry"}
+	UnmarkedRecallsWithhold = Guard{Level: 6, Hole: "a credit can be spent although the bank has taken it back by a debit that is not marked as a reversal"}
+	ExchangesAreWhole       = Guard{Level: 6, Hole: "upTo can lower one side of an exchange and leave the other side whole"}
+	AmountsAreNotNull       = Guard{Level: 6, Hole: "an amount that is null refunds or captures everything"}
+)
+
 // Guards lists every Guard of this program.
 func Guards() []Guard {
 	return []Guard{
 		EventIDsExist,
 		MembersTakeTwo, StatusFails, PayoutsCountOnce, RecallsWithhold, RevivedPayoutsWait, ApprovalsBind, StaffFreezesHold, AddressesTakeTwo,
 		FreezesHoldUnclaimed, UnclaimedTokensTakeTwo, TravelRuleScreened, RestoresHoldUnclaimed,
+		OwnMoneyCoversPayouts, CapBoundsAllPayments, EntriesCountOnce, UnmarkedRecallsWithhold, ExchangesAreWhole, AmountsAreNotNull,
 	}
 }
 
