@@ -115,6 +115,11 @@ func (t *tenant) bookCredit(customer string, m double.Movement) {
 	if t.bank.Random != nil && m.Number%2 == 0 {
 		t.bank.Notify(m)
 	}
+	t.noteCredit(customer, m)
+}
+
+// noteCredit enters a credit that the bank has booked into the records.
+func (t *tenant) noteCredit(customer string, m double.Movement) {
 	c := &credit{reference: m.Reference, customer: customer, amount: m.Amount}
 	t.credits = append(t.credits, c)
 	t.explain(m, purpose{customer: customer, credit: c})
@@ -160,15 +165,20 @@ func (w *world) passDays(days int64) {
 		if cards, hasCards := t.api.(*vaultsPayAPI); hasCards {
 			cards.settleWithTheNetwork()
 		}
-		for _, m := range t.bank.Bookings {
-			w.logEvent("  the bank of %s has booked %+v", t.name, m)
-		}
-		t.past = t.movements()
-		t.bank.State()
-		t.isMisstated = false
+		t.writeStatement()
 		t.bank.Today = w.today
 	}
 	w.clock.Advance(max(time.Hour, w.today.Sub(w.clock.Now())))
+}
+
+// writeStatement has the bank state all that it has booked since its last statement.
+func (t *tenant) writeStatement() {
+	for _, m := range t.bank.Bookings {
+		t.logEvent("  the bank of %s has booked %+v", t.name, m)
+	}
+	t.past = append(t.past, t.bank.Bookings...)
+	t.bank.State()
+	t.isMisstated = false
 }
 
 // night lets days pass.

@@ -79,7 +79,11 @@ var mayRefuseLine = []string{"The wallet is closed", "No such customer", "waits 
 
 // ask has the first clerk ask for a line to be cleared, and returns the page of that request.
 func (c *clerks) ask(l line, button string, fields ...string) (request string, isAsked bool) {
-	shown := c.browserOf(0).open(c.console + "/waiting/" + l.ID)
+	return c.askOn(c.browserOf(0).open(c.console+"/waiting/"+l.ID), l, button, fields...)
+}
+
+// askOn is ask with a page that shows the line.
+func (c *clerks) askOn(shown *page, l line, button string, fields ...string) (request string, isAsked bool) {
 	queue := shown.press(button, fields...)
 	if queue == nil && bytes.Contains(shown.body, []byte("It waits for screening")) {
 		return "", false
@@ -117,14 +121,19 @@ func (c *clerks) isAccepted(p *page) bool {
 // decide clears a line with two people, and reports whether it is cleared. A request that cannot be approved is rejected.
 func (c *clerks) decide(l line, button string, fields ...string) bool {
 	request, isAsked := c.ask(l, button, fields...)
-	if !isAsked {
+	if !isAsked || !c.secondRequest(request, button) {
 		return false
 	}
+	c.logEvent("  clerks clear %s %d: %s %q", l.BankReference, l.Amount, button, fields)
+	return true
+}
+
+// secondRequest has the second clerk approve a request, or reject it if that fails.
+func (c *clerks) secondRequest(request, button string) bool {
 	c.awaitApprover()
 	shown := c.browserOf(1).open(request)
 	outcome := shown.press(button)
 	if outcome != nil && c.isAccepted(outcome) {
-		c.logEvent("  clerks clear %s %d: %s %q", l.BankReference, l.Amount, button, fields)
 		return true
 	}
 	c.isAccepted(shown.press("Reject request"))

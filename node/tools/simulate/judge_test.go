@@ -92,7 +92,7 @@ func (t *tenant) compareBankAccount(waiting []line) error {
 	if !isLedger {
 		return nil
 	}
-	books := ledger.availableOn("bank")
+	books := ledger.availableOn("bank") - ledger.inTransit()
 	explained := []int64{books}
 	for _, l := range waiting {
 		explained = with(explained, l.Amount, l.Reason == "maybe_repeat")

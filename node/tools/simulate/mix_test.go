@@ -28,10 +28,16 @@ func newMix(seed uint64, inUS bool) *mix {
 			return m.random.IntN(2) == 0 && mayOpen
 		})
 	}
+	m.drawHabits(seed, inUS)
+	return m
+}
+
+// drawHabits decides where the banks are, how often each operation comes, and which words it gets.
+func (m *mix) drawHabits(seed uint64, inUS bool) {
 	m.inUS = usSteps(seed, m.apis, inUS)
 	factors := map[feature]int{}
 	for _, o := range operations {
-		if o.name == windUpName || o.name == inTheUSName { // They are drawn apart.
+		if o.name == windUpName || o.name == inTheUSName || o.name == busyDayName { // They are drawn apart.
 			m.weights = append(m.weights, 0)
 			continue
 		}
@@ -54,7 +60,6 @@ func newMix(seed uint64, inUS bool) *mix {
 		}
 		m.weights = append(m.weights, o.weight*factor)
 	}
-	return m
 }
 
 func (m *mix) openAmong(apis []string) []string {
@@ -97,7 +102,7 @@ func (m *mix) beginning() (s story) {
 		s = append(s, step{name: openName, arguments: []string{api}})
 	}
 	isTrait := func(o operation) bool {
-		return o.weight == 0 && !slices.Contains([]string{beginWithName, inTheUSName, openName, nightName, windUpName}, o.name)
+		return o.weight == 0 && !slices.Contains([]string{beginWithName, inTheUSName, openName, nightName, windUpName, busyDayName}, o.name)
 	}
 	for _, o := range those(operations, isTrait) {
 		if len(o.apis) == 0 && m.random.IntN(2) == 0 {

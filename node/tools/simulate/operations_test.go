@@ -130,6 +130,7 @@ func beginnings() []operation {
 		essential(onSite("switch-dual-control-on", dualControl, 0, (*world).switchDualControlOn)),
 		essential(onSite("ship-offsite", offsiteCopy, 0, (*world).shipOffsite)),
 		essential(onSite(nightName, bankHabits, 0, (*world).night, someDays)),
+		onAPI(ledgerName, busyDayName, deposits, 0, (*shop).haveBusyDay, aPosition),
 		essential(onTenant(allAPIs, windUpName, leaving, 0, (*tenant).planWindUp, aCustomer, oneOf(departures...), oneOf(obstacles...))),
 	}
 }

@@ -20,6 +20,7 @@ type shop struct {
 	program, bankKey, readKey caller
 	references                map[string]string // that payers write, by customer
 	treasurers                *clerks           // nil in a ledger that an earlier release has founded
+	invoices                  []*invoice        // of busy days, until they are paid and have a line
 
 	receiver       *receiver
 	polled         []event // what the consumer of /events has
@@ -310,6 +311,7 @@ func (*shop) undone() error { return nil }
 
 func (s *shop) calmDown() {
 	s.receiver.setState(receiverUp)
+	s.payLastInvoices()
 	for _, h := range slices.Clone(s.holds) {
 		s.endThisHold(h, "release", 0)
 	}

@@ -43,9 +43,18 @@ func TestYears(t *testing.T) {
 		if dir := os.Getenv("KEEP"); isWished && dir != "" {
 			o.keepIn = filepath.Join(dir, fmt.Sprint(seed))
 		}
-		tell(t, fmt.Sprint("SEED=", seed), newMix(seed, isWished && wish("US", 0) != 0).story(int64(days)), o)
+		inUS := isWished && wish("US", 0) != 0
+		s := newMix(seed, inUS).story(int64(days))
+		if isWished && wish("BUSY", 0) != 0 {
+			s = busyStoryOf(seed, int64(days), inUS)
+		}
+		tell(t, fmt.Sprint("SEED=", seed), s, o)
 	}
 	t.Log(met)
+}
+
+func TestAWeekOfTheBusyFirm(t *testing.T) {
+	tell(t, "BUSY=1 DAYS=7 SEED=1", busyStoryOf(1, 7, false), options{})
 }
 
 // tell plays a story, and reports how it has ended.
@@ -169,7 +178,7 @@ func TestTheJudgeNoticesAnEventThatAConsumerHasLost(t *testing.T) {
 }
 
 func TestASeedHasOneStoryWhichIsReadAsItIsWritten(t *testing.T) {
-	used := map[string]bool{}
+	used := map[string]bool{busyDayName: true} // Only the busy firm has it.
 	for seed := range uint64(20) {
 		s := storyOf(seed, 365)
 		read, err := parseStory("\ufeff# A comment.\n\n" + strings.ReplaceAll(s.String(), "\n", " # Another.\r\n"))

@@ -28,6 +28,7 @@ var Years = Variables{
 	"COUNT":  {1, 9999},
 	"DAYS":   {1, 9999},
 	"US":     {0, 1},
+	"BUSY":   {0, 1},
 	"WAIT":   {1, 9999},
 	"SHRINK": {0, 999_999_999},
 }
