@@ -147,11 +147,21 @@ func (m *mover) permit(c *Transfer) error {
 
 // capped refuses more than one movement of the customer may carry.
 func (m *mover) capped(c *Transfer) error {
-	if m.op.Cap == nil || m.booking.Exempt {
+	refusal := m.op.Cap
+	if refusal == nil && m.isCustomersPayment() && settings.CapBoundsAllPayments.On(m.ctx) {
+		refusal = ErrAboveCap
+	}
+	if refusal == nil || m.booking.Exempt {
 		return nil
 	}
 	currency := cmp.Or(m.from.Currency, c.Currency, limits.CapCurrency) // the amount is meant in, even without a wallet
-	return m.caps.single(m.ctx, m.op.Cap, c.Amount, currency)
+	return m.caps.single(m.ctx, refusal, c.Amount, currency)
+}
+
+// isCustomersPayment reports whether the movement counts for the monthly sum of a paying customer. The cap of one
+// payment then applies too, so that a new operation cannot miss it.
+func (m *mover) isCustomersPayment() bool {
+	return m.from.Owner != "" && !m.op.Uncounted && !m.booking.Exempt
 }
 
 // maxTurnover ends the movements of a wallet that no cap bounds, long before its sums are

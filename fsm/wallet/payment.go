@@ -49,7 +49,7 @@ func deposit(ctx *fsm.Context, c Payment) (Moved, error) {
 // comes on top. No bank hears of it, so only test installations do it.
 var WithdrawFunds = fsm.Command[Payment, Moved]{
 	Name: "wallet.withdraw/1",
-	Rejects: fsm.Rejections{ErrNoRail, ErrNotFound, ErrInactive, ErrKYCRequired, ErrRefConflict, ledger.ErrInsufficient,
+	Rejects: fsm.Rejections{ErrNoRail, ErrNotFound, ErrInactive, ErrAboveCap, ErrKYCRequired, ErrRefConflict, ledger.ErrInsufficient,
 		ledger.ErrCurrency, ledger.ErrTooLarge, ledger.ErrUnfounded, identity.ErrAuthRequired},
 }
 

@@ -34,7 +34,7 @@ type Given struct {
 var Donate = fsm.Command[Gift, Given]{
 	Name: "donation.donate/1",
 	Rejects: fsm.Rejections{identity.ErrAuthRequired, ErrNoCampaign, ErrNotActive, ErrWalletRequired, wallet.ErrNotFound, wallet.ErrInactive,
-		wallet.ErrKYCRequired, wallet.ErrRefConflict, ledger.ErrInsufficient, ledger.ErrCurrency},
+		wallet.ErrAboveCap, wallet.ErrKYCRequired, wallet.ErrRefConflict, ledger.ErrInsufficient, ledger.ErrCurrency},
 }
 
 func donate(ctx *fsm.Context, c Gift) (Given, error) {

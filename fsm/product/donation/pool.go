@@ -72,7 +72,7 @@ type Funding struct {
 // OpenPool moves money of an administrator into a new pool.
 var OpenPool = fsm.Command[Funding, Pool]{
 	Name: "donation.open_pool/1",
-	Rejects: fsm.Rejections{identity.ErrForbidden, wallet.ErrNotFound, wallet.ErrInactive, wallet.ErrKYCRequired,
+	Rejects: fsm.Rejections{identity.ErrForbidden, wallet.ErrNotFound, wallet.ErrInactive, wallet.ErrAboveCap, wallet.ErrKYCRequired,
 		ledger.ErrInsufficient},
 }
 

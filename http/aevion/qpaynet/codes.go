@@ -23,7 +23,6 @@ var codes = api.Codes{
 	"to_wallet_inactive":             {Status: refused, Message: "The receiving wallet is frozen or closed."},
 	"recipient_not_found":            {Status: missing, Message: "Nobody has verified this e-mail."},
 	"cannot_transfer_to_same_wallet": {Status: refused, Message: "Both wallets are the same."},
-	"transfer_amount_exceeds_max":    {Status: refused, Message: "The amount is above your limit."},
 	"daily_deposit_cap_exceeded":     {Status: refused, Message: "The deposits of the last 24 hours are at your limit."},
 	"rail_unavailable":               {Status: unsuitable, Message: "This way of payment is not set up here."},
 	"stub_deposit_disabled":          {Status: forbidden, Message: "Deposits without a payment provider are switched off."},
