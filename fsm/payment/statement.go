@@ -45,10 +45,12 @@ func Statements(r store.Reader, tenant string) (all []Statement) {
 	for _, s := range statements.Scan(r, store.Text(tenant), nil) {
 		all = append(all, s)
 	}
-	slices.SortStableFunc(all, func(a, b Statement) int {
-		return cmp.Or(cmp.Compare(a.Closing.Day, b.Closing.Day), cmp.Compare(a.Number(), b.Number()), cmp.Compare(a.At, b.At))
-	})
+	slices.SortStableFunc(all, compareStatements)
 	return all
+}
+
+func compareStatements(a, b Statement) int {
+	return cmp.Or(cmp.Compare(a.Closing.Day, b.Closing.Day), cmp.Compare(a.Number(), b.Number()), cmp.Compare(a.At, b.At))
 }
 
 // Number is the sequence number without its page, or zero.

@@ -3,6 +3,7 @@ package admin
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -78,6 +79,9 @@ func requestedPayouts(v *store.View, people *personal.Reader, tenant string) (wa
 	}
 	for _, p := range payouts {
 		to := bankexport.PayeeOf(v, people, &p)
+		if warning := uncoveredWarning(v, &p); warning != "" {
+			to.Note = strings.TrimSuffix(warning+"; "+to.Note, "; ")
+		}
 		sum := Waiting{Reference: p.Out.Reference, Amount: -p.Amount, Currency: p.Currency, Reason: cmp.Or(string(p.Attention()), string(p.Status)), Payment: p.ID}
 		waiting = append(waiting, WaitingLine{Waiting: sum, ID: p.ID, Rail: p.Rail, Since: api.Time(p.CreatedAt), Name: to.Owner + ", " + to.Number, Text: to.Note})
 	}
@@ -88,6 +92,19 @@ func requestedPayouts(v *store.View, people *personal.Reader, tenant string) (wa
 func describeApproval(v *store.View, people *personal.Reader, c book.OfPayout) string {
 	p, _ := payment.LedgerPayout(v, c.ID)
 	to := personal.Value[payment.BankAccount](people, p.Destination)
-	return fmt.Sprintf("pay %s %s from %s of the ledger %s to %q, %s (%s)",
+	text := fmt.Sprintf("pay %s %s from %s of the ledger %s to %q, %s (%s)",
 		money.Format(p.Amount, p.Currency), p.Currency, ledger.NameOf(v, p.Wallet), p.Tenant, to.Owner, to.Number, p.ID)
+	if warning := uncoveredWarning(v, &p); warning != "" {
+		text += "; " + warning
+	}
+	return text
+}
+
+// uncoveredWarning is empty unless a payout waits for its approval, and overdraws a revenue or equity account.
+func uncoveredWarning(v *store.View, p *payment.Payment) string {
+	lacking := book.Uncovered(v, p)
+	if lacking == 0 || p.Status != payment.Requested {
+		return ""
+	}
+	return fmt.Sprintf("it overdraws %s by %s %s, which may be customers' money", ledger.NameOf(v, p.Wallet), money.Format(lacking, p.Currency), p.Currency)
 }

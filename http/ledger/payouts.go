@@ -20,7 +20,7 @@ func (a *area) payoutRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/payouts", a.orderPayout, api.Spec{
 			Summary: "Hold money, and have the bank pay it", Operation: "orderPayout",
-			Description: "The same reference with the same facts answers 200 with the first payout. Above the daily limit a payout waits for an operator.",
+			Description: "The same reference with the same facts answers 200 with the first payout. A payout waits for an operator if it is above the daily limit, or overdraws a revenue or equity account.",
 			Scope:       book.Pay, Version: book.BankVersion, Status: http.StatusCreated, Repeats: true, Rejections: book.OrderPayout.Rejects.And(payment.ErrPayeeCorrected),
 		}),
 		api.Post("/payouts/{id}/cancel", a.cancelPayout, api.Spec{

@@ -118,6 +118,7 @@ func bind(ctx *fsm.Context, c Binding) (Bank, error) {
 		return Bank{}, err
 	}
 	account.Save(ctx)
+	b.dropIndexOfReplaced(ctx)
 	banks.Put(ctx, b)
 	return b, nil
 }

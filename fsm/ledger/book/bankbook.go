@@ -236,7 +236,7 @@ func (w *waitingLine) post(ctx *fsm.Context, c *LineBooking, named []payment.Pay
 	}
 	defer screening.Cite(ctx, subject)()
 	d := Draft{Postings: c.Postings, Day: valueDay(ctx, &w.line, c.Offset), Texts: c.Texts, Force: c.Force, Offset: c.Offset}
-	done, err := postIn(ctx, w.bank.Ledger, &d, t)
+	done, err := postFor(ctx, &w.line, &d, t)
 	if err != nil {
 		return "", err
 	}

@@ -99,6 +99,7 @@ func onLineTouched(ctx *fsm.Context, stated *payment.Line) error {
 	if l.State.Transaction != "" && l.PostedOn == 0 {
 		f := ledger.FactAt(ctx, ledger.HeightOf(l.State.Transaction)-1)
 		l.PostedOn = f.Day(ctx)
+		endUnstated(ctx, l.Ledger, l.PostedOn, f.Entry.Index+1)
 	}
 	listedLines.Put(ctx, l)
 	e := Event{Ledger: l.Ledger, At: ctx.Tick(), Type: LineCreated, Line: &l}

@@ -107,13 +107,14 @@ func postBankMovement(ctx *fsm.Context, l *payment.Line, p ledger.Posting, priva
 	d := Draft{Offset: Offset(binding.Offset)}
 	d.Day = valueDay(ctx, l, d.Offset)
 	d.Postings = []Posting{{Debit: ledger.NameOf(ctx, p.Debit), Credit: ledger.NameOf(ctx, p.Credit), Amount: p.Amount}}
-	return postIn(ctx, l.Tenant, &d, ledger.Transaction{Overdraft: true, Private: private})
+	return postFor(ctx, l, &d, ledger.Transaction{Overdraft: true, Private: private})
 }
 
-// postIn books one draft in the named ledger. It does not check who the actor is.
-func postIn(ctx *fsm.Context, name string, d *Draft, t ledger.Transaction) (done Booked, err error) {
+// postFor books one draft in the ledger of a line. The line has no number if only a file of outcomes has told of the
+// movement. It does not check who the actor is.
+func postFor(ctx *fsm.Context, l *payment.Line, d *Draft, t ledger.Transaction) (done Booked, err error) {
 	err = ledger.Append(ctx, func(poster *ledger.Poster) error {
-		c := postingContext{ctx: ctx, ledger: name, poster: poster}
+		c := postingContext{ctx: ctx, ledger: l.Tenant, poster: poster, hasLine: l.Number != 0}
 		done, err = c.book(d, t)
 		return err
 	})

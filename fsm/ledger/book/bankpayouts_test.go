@@ -118,6 +118,7 @@ func TestADebitThatMayBeAPayoutIsNotTakenFromItsAccountAgain(t *testing.T) {
 
 func TestTheSumOfABatchIsNotTakenFromOneOfItsAccounts(t *testing.T) {
 	s := boundShop(t)
+	s.Book(move("cash", "owner", 25))
 	s.PayOut("the owner's", "owner", 25)
 	s.submitted("ann", 20)
 	sum := s.StateLine(-45, payment.Receipt{})

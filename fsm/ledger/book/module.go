@@ -30,6 +30,7 @@ func Module() fsm.Module {
 			Unbound: []store.Shape{
 				keyRates, accountTexts, accountTags, events, allDetails, transactionTags, references, importPermits, payees,
 				keyPermits, revisions, holdDetails, holdTags, endedHoldings, screenings, screeningEvents, approvedSums,
+				unstated, indexStarts,
 			},
 			Underived: map[store.Shape]string{
 				periods:    "the times of closings, and closings that have no entry yet",
@@ -59,6 +60,7 @@ func Module() fsm.Module {
 			{Name: "an account is stopped while one of its parties is not clear", Check: checkStoppedAccounts},
 			{Name: "the lines of a ledger's bank are listed in their state", Check: checkListedLines},
 			{Name: "the transaction of a line moves the bound account by its amount", Check: checkLineTransactions},
+			{Name: "a transaction that is listed as unstated has no line and no reversal", Check: checkUnstated},
 			{Name: "the hold of a payout ends with it", Check: checkPayoutHolds},
 		}, ledger.Invariants(Rules(), Stated)...),
 	}

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -83,11 +84,22 @@ func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 	p.Wallet = debit.ID
 	p.Currency = debit.Currency
 	p.Out.Hold = hold.State.ID
-	if bound.useLimit(ctx, c.Offset.today(ctx), c.Amount) {
+	needsApproval := settings.OwnMoneyCoversPayouts.On(ctx) && Uncovered(ctx, &p) > 0
+	if !needsApproval && bound.useLimit(ctx, c.Offset.today(ctx), c.Amount) {
 		p.Status = payment.Approved
 	}
 	p, err = payment.Enter(ctx, p)
 	return Payout{State: p, Debit: c.Debit}, err
+}
+
+// Uncovered returns how much of a payout its revenue or equity account lacks while the payout's money is held. That
+// part would be paid from other money at the bank, which may be the customers'. It is zero for any other kind of account.
+func Uncovered(r store.Reader, p *payment.Payment) ledger.Amount {
+	a, _ := ledger.Get(r, p.Wallet)
+	if a.Kind != ledger.Revenue && a.Kind != ledger.Equity {
+		return 0
+	}
+	return min(max(-a.Free(), 0), p.Amount)
 }
 
 // approvedSum is the sum of the automatically approved payouts on the latest day that had any.

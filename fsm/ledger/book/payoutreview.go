@@ -15,7 +15,7 @@ type OfPayout struct {
 
 var decisionRejections = fsm.Rejections{payment.ErrNoPayout, payment.ErrPayoutState, ledger.ErrFrozen}
 
-// ApprovePayout lets a payout above the daily limit go to the bank. Only operators may call it. Under
+// ApprovePayout lets a payout go to the bank that is above the daily limit, or Uncovered. Only operators may call it. Under
 // dual control it needs a second operator.
 var ApprovePayout = fsm.Command[OfPayout, Payout]{
 	Name: "book.approve_payout/1", Since: BankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted),

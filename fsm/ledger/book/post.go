@@ -130,6 +130,10 @@ type postingContext struct {
 	poster  *ledger.Poster
 	posted  ledger.Posted      // the transaction posted last
 	current ledger.Transaction // the transaction being booked
+	hasLine bool               // the transaction is posted for a statement line
+
+	bound     []BoundAccount // see boundAccounts
+	knowsBank bool
 }
 
 func withPostingContext(ctx *fsm.Context, work func(*postingContext) error) error {
@@ -181,6 +185,7 @@ func (c *postingContext) bookWithoutIDs(d *Draft, t ledger.Transaction) (Booked,
 		return Booked{}, err
 	}
 	c.posted = posted
+	c.indexUnstated()
 	storeDetails(c.ctx, c.ledger, posted.Height, details{Splits: splitsOf(c.current.Postings), Balances: balances, Texts: d.Texts})
 	publish(c.ctx, c.ledger, posted.At)
 	for _, tag := range d.Texts.Tags {

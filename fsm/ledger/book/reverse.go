@@ -90,6 +90,7 @@ func (c *postingContext) reverse(r *Reversal) (Booked, error) {
 	done, err := c.book(d, ledger.Transaction{Overdraft: r.Force, Private: []ledger.Member{ledger.Text(reversesMember, original.ID)}})
 	if err == nil {
 		reversals.Put(c.ctx, reversal{Height: f.Entry.Index + 1, By: c.posted.Height})
+		endUnstated(c.ctx, c.ledger, original.Day, f.Entry.Index+1)
 	}
 	return done, err
 }

@@ -118,9 +118,9 @@ func (v ledgerVisit) payoutSteps(p *payment.Payment) []console.Block {
 	case p.Waits(v.View):
 		step = console.Paragraph("It waits while its account is frozen.")
 	case p.Status == payment.Requested && isTreasurer:
-		step = console.Paragraph("It did not fit into the daily limit, so it needs an approval.")
+		step = console.Paragraph(console.Text("%v, so it needs an approval.", whyRequested(v.Visit, p)))
 	case p.Status == payment.Requested:
-		step = console.Code{Label: "It did not fit into the daily limit, so a treasurer or an operator approves it", Text: "coffer payment approve " + string(p.ID)}
+		step = console.Code{Label: whyRequested(v.Visit, p) + ", so a treasurer or an operator approves it", Text: "coffer payment approve " + string(p.ID)}
 	case isLeftOut:
 		step = console.Paragraph(console.Look("The export has left it out, because it " + cause))
 	default:

@@ -2,6 +2,7 @@ package books
 
 import (
 	"coffer/fsm/clerk"
+	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/api"
@@ -62,6 +63,7 @@ func checkPayout(v *console.Visit, p *payment.Payment, c *console.Card) {
 	c.Facts = append(c.Facts, console.F("Payout", payoutLink(v, p.ID)))
 	c.Check(p.Held(v.View), "It waits for screening", "")
 	c.Check(!p.Held(v.View) && p.Undispatched() && p.Waits(v.View), "Its account is frozen", "")
+	c.Check(isUncovered(v, p), uncoveredWarning(v, p), "")
 	c.Check(p.InDoubt(), "The bank’s report leaves open whether it pays. Ask the bank, and never guess", "")
 	v.CheckLeftOut(p.Tenant, p.ID, c)
 }
@@ -105,4 +107,25 @@ func (f forms) completeOutcome(call *api.Call, in outcomeForm) (clerk.Task, erro
 		row.Reason, err = tasks.Seal(call, f.Console, in.Note)
 	}
 	return clerk.TaskOf(t.Ledger, payment.ImportOutcomes, outcomes), err
+}
+
+func isUncovered(v *console.Visit, p *payment.Payment) bool {
+	return p.Status == payment.Requested && book.Uncovered(v.View, p) > 0
+}
+
+func uncoveredWarning(v *console.Visit, p *payment.Payment) console.HTML {
+	return console.Text("It overdraws %v by %v. That part is paid from other money at the bank, which may be your customers’",
+		ledger.NameOf(v.View, p.Wallet), console.Sum(book.Uncovered(v.View, p), p.Currency))
+}
+
+// whyRequested is a clause that says why a payout needs an approval. A customer's payout has only one reason.
+func whyRequested(v *console.Visit, p *payment.Payment) string {
+	a, _ := ledger.Get(v.View, p.Wallet)
+	switch {
+	case isUncovered(v, p):
+		return "It overdraws its account"
+	case a.Kind == ledger.Liability:
+		return "It did not fit into the daily limit"
+	}
+	return "It did not fit into the daily limit or into the balance of its account"
 }

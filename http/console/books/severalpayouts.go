@@ -97,6 +97,9 @@ func (v ledgerVisit) severalTable(chosen []payment.Payment) console.Table {
 		if waits {
 			what += console.Text(" <small>%v has approved it</small>", v.Name(w.Tenant, w.AskedBy))
 		}
+		if isUncovered(v.Visit, &p) {
+			what += console.Text("<br>%v", console.Look(uncoveredWarning(v.Visit, &p)))
+		}
 		table.Add(what, console.Text("%v <small>%v</small>", to.Owner, to.Address.String()), to.Number, ledger.NameOf(v.View, p.Wallet), console.Amount(p.Amount, p.Currency))
 	}
 	return table

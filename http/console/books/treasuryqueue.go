@@ -93,7 +93,7 @@ func payoutQueue(noun string) console.QueueOf[payment.Payment] {
 			c.Acts = payoutActs(v, &p)
 			fillPayout(v, &p, c)
 			if p.Status == payment.Requested {
-				c.Note = console.Text("It did not fit into the daily limit. %v", console.Link(severalPath(p.Tenant), "Decide several at once"))
+				c.Note = console.Text("%v. %v", whyRequested(v, &p), console.Link(severalPath(p.Tenant), "Decide several at once"))
 			}
 		},
 	}

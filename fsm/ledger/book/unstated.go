@@ -1,0 +1,147 @@
+package book
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// A transaction on a bound account is "unstated" until a statement line is matched to it, or until it is reversed.
+// This file keeps an index of those transactions, so that finding them does not depend on how many have a line.
+
+// Unstated is a transaction that has moved a bound account, and has neither a statement line nor a reversal.
+type Unstated struct {
+	Account store.ID      `cbor:"1,keyasint"` // the bound account
+	Day     ledger.Day    `cbor:"2,keyasint"`
+	Height  uint64        `cbor:"3,keyasint"`
+	Amount  ledger.Amount `cbor:"4,keyasint"` // with the sign of a line: above zero for money that comes in
+}
+
+// indexStart says where the index of a bound account begins. It lacks the transactions that were posted before
+// the account was bound, or before version 6.
+type indexStart struct {
+	Account store.ID `cbor:"1,keyasint"`
+	Height  uint64   `cbor:"2,keyasint"` // of the first transaction that the index covers
+	// LastDayBefore is the latest value date that an earlier transaction can have. It is zero if there is none.
+	LastDayBefore ledger.Day `cbor:"3,keyasint,omitempty"`
+}
+
+type (
+	unstatedKey = store.Pair[store.ID, store.Pair[store.Uint64, store.Uint64]]
+	amountKey   = store.Pair[store.ID, store.Uint64]
+)
+
+func (u *Unstated) key() unstatedKey {
+	return store.PairOf(u.Account, store.PairOf(store.Uint64(u.Day), store.Uint64(u.Height)))
+}
+
+func amountOn(account store.ID, amount ledger.Amount) amountKey {
+	return store.PairOf(account, store.Uint64(amount))
+}
+
+var (
+	unstated         = store.NewTable("book.unstated", (*Unstated).key).Since(6)
+	unstatedByAmount = store.AddIndex(unstated, "amount", func(u *Unstated) (amountKey, bool) { return amountOn(u.Account, u.Amount), true })
+	indexStarts      = store.NewTable("book.unstated_starts", func(s *indexStart) store.ID { return s.Account }).Since(6).Popular()
+)
+
+// indexUnstated enters the transaction that was posted last, if it has moved a bound account.
+func (c *postingContext) indexUnstated() {
+	if c.ctx.Version < 6 {
+		return
+	}
+	for _, bound := range c.boundAccounts() {
+		amount := netDebitOf(c.current.Postings, bound.ID)
+		if amount == 0 {
+			continue
+		}
+		if !indexStarts.Has(c.ctx, bound.ID) {
+			c.startIndex(bound.ID, amount)
+		}
+		if !c.hasLine {
+			unstated.Put(c.ctx, Unstated{Account: bound.ID, Day: c.current.Day, Height: c.posted.Height, Amount: amount})
+		}
+	}
+}
+
+// boundAccounts reads the ledger's Bank only once for all transactions of a command.
+func (c *postingContext) boundAccounts() []BoundAccount {
+	if !c.knowsBank {
+		bank, _ := banks.Get(c.ctx, store.Text(c.ledger))
+		c.bound = bank.Accounts
+		c.knowsBank = true
+	}
+	return c.bound
+}
+
+func (c *postingContext) startIndex(account store.ID, amount ledger.Amount) {
+	start := indexStart{Account: account, Height: c.posted.Height}
+	a := c.poster.Account(account)
+	isFirstMovement := a.Debits == max(amount, 0) && a.Credits == max(-amount, 0)
+	if !isFirstMovement {
+		start.LastDayBefore = ledger.DayOf(c.ctx.Now) + 1 // The ledger's zone may be a day ahead.
+	}
+	indexStarts.Put(c.ctx, start)
+}
+
+func netDebitOf(postings []ledger.Posting, account store.ID) (net ledger.Amount) {
+	for i := range postings {
+		if postings[i].Debit == account {
+			net += postings[i].Amount
+		}
+		if postings[i].Credit == account {
+			net -= postings[i].Amount
+		}
+	}
+	return net
+}
+
+// endUnstated takes a transaction out of the index once it has a line or a reversal.
+func endUnstated(ctx *fsm.Context, name string, day ledger.Day, height uint64) {
+	bank, _ := banks.Get(ctx, store.Text(name))
+	for _, bound := range bank.Accounts {
+		row := Unstated{Account: bound.ID, Day: day, Height: height}
+		if unstated.Has(ctx, row.key()) {
+			unstated.Delete(ctx, row.key())
+		}
+	}
+}
+
+// dropIndexOfReplaced forgets the accounts that a new binding replaces, because nothing keeps their index complete from now on.
+func (b *Bank) dropIndexOfReplaced(ctx *fsm.Context) {
+	before, _ := banks.Get(ctx, store.Text(b.Ledger))
+	for _, old := range before.Accounts {
+		now, _ := b.In(old.Currency)
+		if now.ID == old.ID || !indexStarts.Has(ctx, old.ID) {
+			continue
+		}
+		indexStarts.Delete(ctx, old.ID)
+		for _, row := range slices.Collect(old.indexedFrom(ctx, 0)) {
+			unstated.Delete(ctx, row.key())
+		}
+	}
+}
+
+// indexedFrom iterates over the rows of the index from a day on, the oldest first.
+func (a *BoundAccount) indexedFrom(r store.Reader, first ledger.Day) iter.Seq[Unstated] {
+	return func(yield func(Unstated) bool) {
+		for _, u := range unstated.Scan(r, a.ID, store.CursorBefore(store.Uint64(max(first, 0)))) {
+			if !yield(u) {
+				return
+			}
+		}
+	}
+}
+
+func checkUnstated(v *store.View) error {
+	for _, u := range unstated.Scan(v, store.All{}, nil) {
+		if !IsUnstated(v, u.Height) {
+			return fmt.Errorf("the transaction at height %d has a line or a reversal, and is still listed as unstated", u.Height)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,115 @@
+package book
+
+import (
+	"iter"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+// UnstatedSearch finds the transactions that a statement line may stand for. It has no cap, and its cost does not grow
+// with the transactions that have a line. Its iterators panic with a store.ArchiveError if they need a missing archive,
+// which they do only for transactions from before the index began.
+type UnstatedSearch struct {
+	r       store.Reader
+	account BoundAccount
+	near    ledger.Day // from which on all transactions count
+	// oldest is the day from which on those in the index count. The money of earlier ones is in the first opening balance.
+	oldest ledger.Day
+}
+
+// SearchUnstated prepares the search for a line of a currency and a day. It finds nothing if no account is bound in that currency.
+func SearchUnstated(r store.Reader, name, currency string, day payment.Day) UnstatedSearch {
+	bank, _ := BankOf(r, name) // A ledger without a bank has no bound account.
+	s := UnstatedSearch{r: r, near: ledgerDay(day.Plus(-payment.LateEntryDays))}
+	s.account, _ = bank.In(currency)
+	s.oldest = s.near
+	if first, isStated := payment.FirstStatedDay(r, name); isStated {
+		s.oldest = min(s.near, ledgerDay(first))
+	}
+	return s
+}
+
+func ledgerDay(day payment.Day) ledger.Day { return max(ledger.DayOf(store.TimeOf(day.Time())), 1) }
+
+// Near iterates over the transactions that are dated at most payment.LateEntryDays before the line, or later.
+func (s UnstatedSearch) Near() iter.Seq[Unstated] {
+	return func(yield func(Unstated) bool) {
+		for u := range s.account.indexedFrom(s.r, s.near) {
+			if !yield(u) {
+				return
+			}
+		}
+		s.walkUnindexed(yield)
+	}
+}
+
+// All iterates over Near, and then over the older transactions.
+func (s UnstatedSearch) All() iter.Seq[Unstated] {
+	return func(yield func(Unstated) bool) {
+		for u := range s.Near() {
+			if !yield(u) {
+				return
+			}
+		}
+		for u := range s.account.indexedFrom(s.r, s.oldest) {
+			if u.Day >= s.near || !yield(u) {
+				return
+			}
+		}
+	}
+}
+
+// OfAmount iterates over those of All that have an amount.
+func (s UnstatedSearch) OfAmount(amount ledger.Amount) iter.Seq[Unstated] {
+	return func(yield func(Unstated) bool) {
+		for _, u := range unstatedByAmount.Scan(s.r, amountOn(s.account.ID, amount), nil) {
+			if u.Day >= s.oldest && !yield(u) {
+				return
+			}
+		}
+		s.walkUnindexed(func(u Unstated) bool { return u.Amount != amount || yield(u) })
+	}
+}
+
+// walkUnindexed reads the account itself for the near transactions that the index lacks. A month after the index
+// has begun, no new line has any such days left.
+func (s UnstatedSearch) walkUnindexed(yield func(Unstated) bool) {
+	a, isBound := ledger.Get(s.r, s.account.ID)
+	if !isBound || !ledger.Listed(s.r) {
+		return
+	}
+	start, hasIndex := indexStarts.Get(s.r, a.ID)
+	last := ledger.LastDay
+	if hasIndex {
+		last = start.LastDayBefore
+	}
+	for after := (ledger.Position{Day: s.near}); after.Day <= last; {
+		var nextDay ledger.Day
+		for line := range a.Lines(s.r, after, last) {
+			if hasIndex && line.Height >= start.Height { // The index has the rest of this day.
+				nextDay = line.Day + 1
+				break
+			}
+			isOpen := !line.Fact.Erased && IsUnstated(s.r, line.Height)
+			if isOpen && !yield(Unstated{Account: a.ID, Day: line.Day, Height: line.Height, Amount: -line.Net}) {
+				return
+			}
+		}
+		if nextDay == 0 {
+			return
+		}
+		after.Day = nextDay
+	}
+}
+
+// Moves reports whether the transaction has moved an account. It panics with a store.ArchiveError without its archive.
+func (u *Unstated) Moves(r store.Reader, account store.ID) bool {
+	for _, leg := range ledger.FactAt(r, u.Height-1).Legs {
+		if leg.Account == account {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,34 @@
+package payment
+
+import (
+	"slices"
+
+	"coffer/store"
+)
+
+// FirstStatedDay returns the first day that a statement of a tenant covers.
+func FirstStatedDay(r store.Reader, tenant string) (day Day, isStated bool) {
+	for _, s := range statements.Scan(r, store.Text(tenant), nil) {
+		return s.FirstDay(), true
+	}
+	return 0, false
+}
+
+// LatestStatements is the end of Statements, from the last day on which each of some currencies has a final statement.
+// Without any currency it returns all statements.
+func LatestStatements(r store.Reader, tenant string, currencies []string) (latest []Statement) {
+	lacking := slices.Clone(currencies)
+	for _, s := range statements.ScanIn(store.Descending, r, store.Text(tenant), nil) {
+		hasAll := len(currencies) > 0 && len(lacking) == 0
+		if hasAll && s.Closing.Day < latest[len(latest)-1].Closing.Day {
+			break
+		}
+		latest = append(latest, s)
+		if !s.Interim {
+			lacking = slices.DeleteFunc(lacking, func(currency string) bool { return currency == s.Currency })
+		}
+	}
+	slices.Reverse(latest)
+	slices.SortStableFunc(latest, compareStatements)
+	return latest
+}
