@@ -28,9 +28,12 @@ var openRecalls = store.NewTable("payment.open_recalls", func(o *openRecall) lin
 
 // openRecall is for a line that waits. findRecalledCredits does the rest.
 func (l *Line) openRecall(ctx *fsm.Context) {
-	isRecall := l.Amount < 0 && l.Reversal
-	if isRecall && ctx.Version >= 5 && !openRecalls.Has(ctx, lineNamed(l.Tenant, l.External)) {
+	switch {
+	case l.Amount >= 0, ctx.Version < 5, openRecalls.Has(ctx, lineNamed(l.Tenant, l.External)):
+	case l.Reversal:
 		openRecalls.Put(ctx, openRecall{Tenant: l.Tenant, External: l.External})
+	default:
+		l.openUnmarkedRecall(ctx)
 	}
 }
 
@@ -194,7 +197,7 @@ func (u *Unmatched) checkDismissal(r store.Reader) error {
 	})
 	mayBeSpent := len(o.Withheld) > 0 || creditIsOpen
 	l, _ := LineOf(r, u.Tenant, u.External)
-	if u.Rail == Bank && mayBeSpent && ledger.WithholdsRecalls(r) && !l.isUndone(r) {
+	if u.Rail == Bank && l.Reversal && mayBeSpent && ledger.WithholdsRecalls(r) && !l.isUndone(r) {
 		return ErrRecallOpen
 	}
 	return nil

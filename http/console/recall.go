@@ -14,6 +14,8 @@ func (v *Visit) WhyReversalWaits(u *payment.Unmatched) string {
 	l, _ := payment.LineOf(v.View, u.Tenant, u.External)
 	fitsNothing := slices.Contains([]string{payment.NoPayout, payment.NoPartner, payment.NoMatch}, u.Reason)
 	switch {
+	case !l.Reversal && fitsNothing && len(u.Withheld(v.View)) > 0:
+		return "It may be a recall: it has the pay-in reference and the amount of an earlier credit. That money is withheld until this line is cleared"
 	case !l.Reversal || !fitsNothing:
 		return ""
 	case u.Debit:

@@ -3,6 +3,7 @@ package statement
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -305,10 +306,18 @@ func (r *bai2Reader) entry(record bai2Record) error {
 	e.Text = freeText(strings.Split(d.text, "\n")...)
 	e.Code = shared(d.typeCode)
 	e.Returned = slices.Contains(bai2Returns, e.Code)
-	e.Reversal = e.Returned || slices.Contains(bai2Reversals, e.Code)
+	e.Reversal = e.Returned || slices.Contains(bai2Reversals, e.Code) || isReversingACHDebit(&e)
 	r.open.Entries = append(r.open.Entries, e)
 	r.sum.add(amount)
 	return r.budget.line(record.line)
+}
+
+// reversalDescription is the entry description that Nacha's rules prescribe for a reversal, as banks label it in their texts.
+var reversalDescription = regexp.MustCompile(`(?i)\bDES(C|CR|CRIPTION)? ?[:=] ?REVERSAL`)
+
+// isReversingACHDebit recognises a reversal at a bank that gives all ACH debits the type code 451 or 455.
+func isReversingACHDebit(e *Entry) bool {
+	return (e.Code == "451" || e.Code == "455") && reversalDescription.MatchString(e.Text)
 }
 
 // refuseAccount notes the entry of a loan, which has no direction. A file often has a company's loans beside its other accounts.

@@ -140,3 +140,17 @@ func TestOnlyAControlTotalOfZeroMayBeEmpty(t *testing.T) {
 	noDiff(t, []string{"4711"}, mustReadText(t, quiet, "").Statements[0].Accounts)
 	wantTextRefused(t, strings.Replace(bai2With("195"), "49,100", "49,", 1), "", "line 5: the amounts of the account add up to 100")
 }
+
+func TestAnACHDebitIsAReversalByItsEntryDescription(t *testing.T) {
+	for detail, want := range map[string]bool{
+		"451,100,,A,,ORIG CO NAME:MILL CO ENTRY DESCR:REVERSAL SEC:PPD": true,
+		"455,100,,A,,MILL DES:REVERSAL ID:7":                            true,
+		"451,100,,A,,ORIG CO NAME:REVERSAL LTD CO ENTRY DESCR:PAYROLL":  false,
+		"165,100,,A,,ORIG CO NAME:MILL CO ENTRY DESCR:REVERSAL":         false,
+	} {
+		file := strings.Replace(bai2With("451"), "451,100/", detail, 1)
+		if got := mustReadText(t, file, "").Statements[0].Entries[0].Reversal; got != want {
+			t.Errorf("%s is a reversal: %v", detail, got)
+		}
+	}
+}
