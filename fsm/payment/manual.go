@@ -41,7 +41,7 @@ type Manual struct {
 // ErrOtherAmount answers a fact that names a payout, but not its amount or currency.
 var ErrOtherAmount = fsm.Reject(fsm.Conflict, OtherAmount)
 
-// ErrStatedBefore answers a fact about a partner that a statement may have booked under another reference.
+// ErrStatedBefore answers a credit by hand, or a fact about a partner, that a statement may have booked under another reference.
 var ErrStatedBefore = fsm.Reject(fsm.Conflict, "stated_before")
 
 // BookByHand books one fact about a partner, as an act that a second operator approves. The
@@ -94,6 +94,12 @@ func (c *Manual) ofPartner(ctx *fsm.Context) error {
 		return settlement.ErrUncovered
 	case settings.QashCheckEntries.Of(ctx) && c.mayRepeatLine(ctx, partner.Platform):
 		return ErrStatedBefore
+	}
+	if c.Kind == Funded && settings.QashCheckEntries.Of(ctx) {
+		credit := CreditByHand{Holder: partner.Platform, To: c.Partner, Amount: c.Amount, Currency: c.Currency, External: c.External}
+		if err := credit.Check(ctx, DayOf(ctx.Now)); err != nil {
+			return err
+		}
 	}
 	p, err := fund(ctx, partner, fundingStates[c.Kind], &Receipt{External: c.External, Amount: c.Amount, Currency: c.Currency})
 	if err != nil {

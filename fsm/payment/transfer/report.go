@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/serial"
@@ -19,7 +20,7 @@ import (
 var ReportEntry = fsm.Command[Report, Entry]{
 	Name: "transfer.report_entry/1",
 	Rejects: fsm.Rejections{account.ErrNotFound, account.ErrNoTransaction, account.ErrReference, account.ErrCurrency, account.ErrInactive,
-		payment.ErrOtherAmount, payment.ErrPayoutState, wallet.ErrRefConflict, ledger.ErrTooLarge},
+		payment.ErrOtherAmount, payment.ErrPayoutState, wallet.ErrRefConflict, ledger.ErrTooLarge, payment.ErrStatedBefore},
 }
 
 func reportEntry(ctx *fsm.Context, c Report) (Entry, error) {
@@ -33,6 +34,12 @@ func reportEntry(ctx *fsm.Context, c Report) (Entry, error) {
 	fact, err := c.fact(ctx, &a)
 	if err != nil {
 		return Entry{}, err
+	}
+	if c.Type == Credit {
+		credit := payment.CreditByHand{Holder: identity.VaultsPay, To: a.Wallet, Amount: c.Amount, Currency: c.Currency, External: c.Reference}
+		if err := credit.Check(ctx, payment.DayOf(ctx.Now)); err != nil {
+			return Entry{}, err
+		}
 	}
 	tried := c
 	w, err := approval.Await(ctx, string(c.Type), func() error { return tried.book(ctx) })

@@ -27,7 +27,7 @@ var byExternal = store.AddUnique(transactions, "external", func(t *Transaction) 
 // Enter makes a manual credit or debit, which waits for a second person. A credit from outside
 // counts as the bank's line of its reference, so no statement credits it again.
 var Enter = fsm.Command[Entry, Transaction]{
-	Name: "funds.enter/1", Rejects: rbac.Rejections.And(ErrNoCustomer, ErrNotFound, ErrReference, ErrInsufficient, wallet.ErrInactive),
+	Name: "funds.enter/1", Rejects: rbac.Rejections.And(ErrNoCustomer, ErrNotFound, ErrReference, ErrInsufficient, wallet.ErrInactive, payment.ErrStatedBefore),
 }
 
 func enter(ctx *fsm.Context, c Entry) (t Transaction, err error) {
@@ -53,6 +53,9 @@ func enter(ctx *fsm.Context, c Entry) (t Transaction, err error) {
 		t.Type, t.Source = ManualCredit, c.Source
 		err = t.checkCredit(ctx)
 	}
+	if err == nil && t.Type == ManualCredit && t.Source == "" {
+		err = new(t.CreditByHand()).Check(ctx, payment.DayOf(ctx.Now))
+	}
 	if err != nil {
 		return t, err
 	}
@@ -62,6 +65,11 @@ func enter(ctx *fsm.Context, c Entry) (t Transaction, err error) {
 	t.Approvals.Required = int64(t.people(ctx))
 	t.become(ctx, Pending, 0)
 	return t, nil
+}
+
+// CreditByHand is a manual credit from outside, as it is compared with statement lines.
+func (t *Transaction) CreditByHand() payment.CreditByHand {
+	return payment.CreditByHand{Holder: identity.VirtuOZ, To: t.User, Amount: t.Amount, Currency: t.Currency, External: t.External}
 }
 
 // Lapse says why a manual entry that waits cannot be approved. It is empty for all other transactions.

@@ -71,6 +71,7 @@ func checkDeposit(v *console.Visit, act approval.Act, c *console.Card) {
 	p, _ := payment.Get(v.View, identity.AEVION, in.ID)
 	c.Facts = append(c.Facts, depositFacts(v, &p)...)
 	v.CheckLine(p.Tenant, console.Line{External: in.External, Amount: in.Amount, Currency: p.Currency}, c)
+	v.CheckNotBooked(payment.CreditByHand{Holder: p.Tenant, To: p.Wallet, Amount: in.Amount, Currency: p.Currency, External: in.External}, c)
 	c.Check(in.Amount != p.Amount, console.Text("The customer announced %v", console.Sum(p.Amount, p.Currency)), "The customer announced this amount")
 }
 

@@ -54,6 +54,9 @@ func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
 		debit := m.Kind != payment.Funded && m.Kind != payment.PayoutReturned
 		v.CheckLine(identity.Qash, console.Line{External: m.External, Debit: debit, Amount: m.Amount, Currency: m.Currency}, c)
 	}
+	if m.Kind == payment.Funded {
+		v.CheckNotBooked(payment.CreditByHand{Holder: identity.Qash, To: m.Partner, Amount: m.Amount, Currency: m.Currency, External: m.External}, c)
+	}
 	c.Check(m.Kind == payment.CreditLimit && m.Amount > position.CreditLimit, "The platform would lend more than before", "")
 	c.Check(m.Kind == payment.FundingReversed && m.Amount > position.Balance, "The balance would fall below zero", "")
 	decide := func(approve bool) console.Request {

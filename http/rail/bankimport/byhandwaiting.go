@@ -53,7 +53,11 @@ func (p *planner) enteredByHand(since store.Time) map[sum]int {
 	bank, err := book.BankOf(p.view, p.tenant)
 	if err == nil {
 		for _, bound := range bank.Accounts {
-			_ = p.countTransactions(entered, bound, ledger.DayOf(since)) // What is archived was booked long before.
+			for _, u := range p.unstatedNear(bound.Currency, payment.DayOf(since)) {
+				if u.Day >= ledger.DayOf(since) {
+					entered[sum{bound.Currency, u.Amount}]++
+				}
+			}
 		}
 		return entered
 	}
@@ -69,16 +73,4 @@ func (p *planner) enteredByHand(since store.Time) map[sum]int {
 		}
 	}
 	return entered
-}
-
-// countTransactions reads those of a bound account backwards, so that a missing archive hides only the oldest.
-func (p *planner) countTransactions(entered map[sum]int, bound book.BoundAccount, since ledger.Day) (err error) {
-	defer store.CatchArchiveError(&err)
-	account, _ := ledger.Get(p.view, bound.ID)
-	for posted := range account.LinesBack(p.view, ledger.Position{Day: ledger.LastDay}, since) {
-		if book.IsUnstated(p.view, posted.Height) {
-			entered[sum{bound.Currency, -posted.Net}]++
-		}
-	}
-	return nil
 }

@@ -35,10 +35,13 @@
 //
 // Such a payment is recognised by the bank's reference and the amount. Its line is doubtful if
 // the bank's date is later than that booking. A line of that amount under another reference is
-// doubtful in two cases, unless it names somebody else:
+// doubtful in these cases, unless it names somebody else:
 //
 //   - It is dated from 31 days before a partner's manual entry to 7 days after it, and no line
 //     accounts for that entry.
+//   - It names a customer whom staff have credited by hand in that time, or by a row that they have typed into a CSV file.
+//   - It names an account of a ledger that a transaction without a line has credited from the bound account,
+//     at most 31 days before the file's first day. This needs guard level 6.
 //   - It may be a payout's return that was entered by hand or as an outcome. If the credit came
 //     first, the outcome is refused for seven days.
 //

@@ -145,6 +145,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	p.doubtRestatements(r.sources)
 	p.doubtManualEntries(r.sources)
 	p.doubtManualReturns(r.sources)
+	p.doubtDeposits(r.sources)
 	p.doubtWaitingLines(r.sources)
 	r.noteLeftOut()
 	for _, gap := range payment.Gaps(chain) {

@@ -164,13 +164,16 @@ func TestAReferenceBehindOtherSEPATagsIsFound(t *testing.T) {
 
 func TestAManualEntryThatMayRepeatALineIsRefused(t *testing.T) {
 	b := newBooks(t, fsmtest.Options{})
-	b.take(b.onDay(-1, notice("N1", topUp(2, 100, "A"), entry{day: 2, amount: 100, ref: "WAITS"})) + b.onDay(-4, notice("N2", topUp(2, 70, "B"))))
+	b.take(b.onDay(-1, notice("N1", topUp(2, 100, "A"), entry{day: 2, amount: 100, ref: "WAITS"})) + b.onDay(-8, notice("N2", topUp(2, 70, "B"))))
+	b.take(b.onDay(-7, notice("N3", topUp(2, 9, "C"))))
 	b.As(bank.Ana)
 	repeat := payment.Manual{Kind: payment.Funded, Partner: b.Tenant.ID, Amount: 100, Currency: "COP", External: "PORTAL"}
 	_ = fsmtest.Rejects(b.Machine, payment.BookByHand, repeat, payment.ErrStatedBefore)
+	repeat.Amount = 9
+	_ = fsmtest.Rejects(b.Machine, payment.BookByHand, repeat, payment.ErrStatedBefore)
 	b.Book(payment.Funded, 100, "WAITS")
 	b.Book(payment.Funded, 70, "LATER")
-	b.Equal(b.standing(), standing{Credited: 340})
+	b.Equal(b.standing(), standing{Credited: 349})
 }
 
 func TestAnUpgradedLedgerChecksManualEntriesOnceItIsToldTo(t *testing.T) {

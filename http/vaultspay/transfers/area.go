@@ -37,6 +37,7 @@ var words = wire.Words{
 	account.ErrReference:      wire.ReferenceConflict,
 	payment.ErrOtherAmount:    wire.InvalidPayload.At("amount", "must be that of the transaction"),
 	payment.ErrPayoutState:    wire.InvalidState,
+	payment.ErrStatedBefore:   wire.ReferenceConflict.At("amount", "was credited to this account by a statement within a week; a second payment is credited by its own statement"),
 	wallet.ErrRefConflict:     wire.ReferenceConflict,
 	wallet.ErrSameWallet:      wire.InvalidPayload.At("receiverAccountId", "must not be the sender"),
 	wallet.ErrNoRail:          wire.RailUnavailable.At("<missing>", "is not set"),

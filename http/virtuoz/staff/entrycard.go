@@ -16,6 +16,9 @@ func addEntry(v *console.Visit, t *funds.Transaction, c *console.Card) {
 	}
 	if t.Source == "" && t.Staleness(v.View) == "" {
 		v.CheckLine(identity.VirtuOZ, console.Line{External: t.External, Debit: t.Type == funds.ManualDebit, Amount: t.Amount, Currency: t.Currency}, c)
+		if t.Type == funds.ManualCredit {
+			v.CheckNotBooked(t.CreditByHand(), c)
+		}
 	}
 	refusal := v.Console().Preview(v.View, v.Now(), func(ctx *fsm.Context) error {
 		effects, err := t.TryApproval(ctx)

@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity/rbac"
+	"coffer/fsm/payment"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/personal"
@@ -17,7 +18,13 @@ import (
 
 type area struct{ api.Services }
 
-var words = api.Codes{funds.ErrNotFound.Code: wire.NotFound, funds.ErrNoCustomer.Code: wire.NotFound, funds.ErrReference.Code: wire.AlreadyExists}
+var words = api.Codes{
+	funds.ErrNotFound.Code: wire.NotFound, funds.ErrNoCustomer.Code: wire.NotFound, funds.ErrReference.Code: wire.AlreadyExists,
+	payment.ErrStatedBefore.Code: {
+		Status: wire.AlreadyExists.Status, Code: wire.AlreadyExists.Code,
+		Message: "A statement has credited this amount to the customer within a week. A second payment is credited by its own statement.",
+	},
+}
 
 // New makes the area.
 func New(s api.Services) []api.Area {
