@@ -100,13 +100,17 @@ func showReconciliation(v *console.Visit) (console.Content, error) {
 
 // balances are the latest that the bank has stated in each currency, and those of a ledger's books.
 func balances(v *console.Visit, tenant string) (blocks []console.Block) {
+	bank, _ := book.BankOf(v.View, tenant) // A payment API has none.
+	var currencies []string
+	for _, bound := range bank.Accounts {
+		currencies = append(currencies, bound.Currency)
+	}
 	latest := map[string]payment.Balance{}
-	for _, s := range payment.Statements(v.View, tenant) {
+	for _, s := range payment.LatestStatements(v.View, tenant, currencies) {
 		if !s.Interim && s.Closing.Day >= latest[s.Currency].Day {
 			latest[s.Currency] = s.Closing
 		}
 	}
-	bank, _ := book.BankOf(v.View, tenant) // A payment API has none.
 	for _, currency := range slices.Sorted(maps.Keys(latest)) {
 		figures := console.Figures{console.F("At the bank on "+latest[currency].Day.String(), console.Amount(latest[currency].Amount, currency))}
 		if bound, isBound := bank.In(currency); isBound {

@@ -45,6 +45,7 @@ func checkRequest(v *console.Visit, w *approval.Wish, e *fsm.Effects, c *console
 func checkClearing(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm.Effects, c *console.Card) {
 	checkRecall(v, u, e, c)
 	checkTransactions(v, u, t, e, c)
+	checkNotCreditedByHand(v, u, e, c)
 	order := clerk.InputOf(t, payment.ClearLine)
 	c.Facts = append(c.Facts, customerFact(v, &order))
 	named, _ := payment.Get(v.View, u.Tenant, u.Payment)
@@ -88,15 +89,7 @@ func checkTransactions(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e 
 		}
 	}
 	booking := clerk.InputOf(t, book.BookLine)
-	if len(booking.Postings) == 0 && booking.Payer == "" {
-		return
+	if len(booking.Postings) > 0 || booking.Payer != "" {
+		checkNotPosted(v, u, booking.Postings, c)
 	}
-	f := lineForms{v: v, u: *u}
-	_ = console.TryArchive(func() { // Without the archive, there is no such hint.
-		unmatched := f.transactions()
-		at := slices.IndexFunc(unmatched, func(other candidate) bool { return other.amount == f.sum() })
-		if at >= 0 {
-			c.Unusual = append(c.Unusual, console.Text("The books may have this money already. This has the same amount, and no line: %v", unmatched[at].label()))
-		}
-	})
 }

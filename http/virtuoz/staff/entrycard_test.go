@@ -3,6 +3,7 @@ package staff_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"coffer/fsm/identity/rbac"
 	"coffer/http/page/pagetest"
@@ -105,4 +106,33 @@ func TestThePayerGetsWhatTheBankHasNotRecalled(t *testing.T) {
 	}
 	d.dana.Get(root).Presses("Return 4.00 USD", "name", "Eva Example", "account", "DE89370400440532013000")
 	d.timur.Get(root).Reads("Partial return of your transfer of 2026-03-02, reference BACK”").Presses("Return 4.00 USD").Reads("Approved the return")
+}
+
+func TestTheApproverOfALineReadsThatItsAmountWasCreditedByHand(t *testing.T) {
+	d := openEntryDesk(t)
+	d.enter("manual_credit", "7", "PORTAL")
+	d.timur.Get(root).Presses("Approve 7.00", "note", "Seen")
+	d.states("CRDT", "false")
+	d.dana.Get(root+"/reconcile").Presses("Credit 7.00", "payee", d.zarina.Email)
+	d.timur.Get(root).Reads("Staff have credited the same amount by hand under the reference PORTAL")
+}
+
+func TestALineThatWasCreditedIsNotCreditedByHandUnderAnotherReference(t *testing.T) {
+	d := openEntryDesk(t)
+	d.creditsLineOf(7)
+	d.enter("manual_credit", "7", "PORTAL").Reads("Not entered", "A statement has credited this amount to the customer within a week")
+}
+
+func TestTheApproverOfAManualCreditReadsOfAnOlderLineWithItsAmount(t *testing.T) {
+	d := openEntryDesk(t)
+	d.creditsLineOf(8)
+	d.enter("manual_credit", "7", "PORTAL")
+	d.timur.Get(root).Reads("A statement has credited them the same amount", "under the reference BACK")
+}
+
+// creditsLineOf imports a credit of 7.00 USD that the bank has booked some days ago, and gives it to the customer.
+func (d *entryDesk) creditsLineOf(daysAgo int) {
+	day := d.Clock.Now().UTC().AddDate(0, 0, -daysAgo).Format(time.DateOnly)
+	d.imports(strings.NewReplacer(">true<", ">false<", "2026-03-02", day).Replace(reversedDebit))
+	d.clears("Credit 7.00")
 }

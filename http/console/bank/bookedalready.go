@@ -1,0 +1,65 @@
+package bank
+
+import (
+	"cmp"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
+	"coffer/http/console"
+)
+
+// checkNotPosted warns the approver of a booking or a return if the ledger has a transaction of the line's amount without
+// a line. It names one that has moved an account of the booking, if there is any.
+func checkNotPosted(v *console.Visit, u *payment.Unmatched, postings []book.Posting, c *console.Card) {
+	f := lineForms{v: v, u: *u}
+	var alike []book.Unstated
+	unreadable := console.TryArchive(func() {
+		for other := range f.unstated().OfAmount(f.sum()) {
+			alike = append(alike, other)
+		}
+	})
+	c.Check(unreadable != nil, "Older transactions could not be compared with this line, because the archive is not mounted. The books may have its money already", "")
+	if len(alike) == 0 {
+		return
+	}
+	label := console.Text("a transaction of %v", alike[0].Day)
+	_ = console.TryArchive(func() { // Without the archive, its day has to do.
+		at := slices.IndexFunc(alike, func(other book.Unstated) bool { return movesBookedAccount(v, u.Tenant, &other, postings) })
+		_, label = f.transaction(alike[max(at, 0)], hasAmount).describe()
+	})
+	if len(alike) > 1 {
+		label += console.Text(", and %v", console.Count(len(alike)-1, "other transaction", "other transactions"))
+	}
+	c.Unusual = append(c.Unusual, console.Text("The books may have this money already. This has the same amount, and no line: %v", label))
+}
+
+func movesBookedAccount(v *console.Visit, name string, u *book.Unstated, postings []book.Posting) bool {
+	for _, p := range postings {
+		for _, side := range []string{p.Debit, p.Credit} {
+			a, _ := ledger.Named(v.View, name, side)
+			if a.ID != u.Account && u.Moves(v.View, a.ID) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// checkNotCreditedByHand warns the approver of a credit on a payment API if staff have given its customer the same amount by hand.
+func checkNotCreditedByHand(v *console.Visit, u *payment.Unmatched, e *fsm.Effects, c *console.Card) {
+	stated, _ := v.Stated(*u)
+	since := cmp.Or(stated.Day, payment.DayOf(u.At)).Plus(-payment.NearDays)
+	for _, m := range e.Postings {
+		a, _ := ledger.Get(v.View, m.Credit)
+		if a.Owner == "" {
+			continue
+		}
+		for _, p := range payment.UnstatedDepositsOf(v.View, a.Owner, since) {
+			warning := console.Text("The customer may have this money already. Staff have credited the same amount by hand under the reference %v, which no line has", console.Mono(p.External))
+			c.Check(p.Amount == ledger.Amount(m.Amount) && p.Currency == u.Currency, warning, "")
+		}
+	}
+}

@@ -1,0 +1,65 @@
+package bank
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
+	"coffer/http/console"
+)
+
+// unstated searches the transactions that the line may stand for. On a payment API it finds none.
+func (f *lineForms) unstated() book.UnstatedSearch {
+	stated, _ := payment.LineOf(f.v.View, f.u.Tenant, f.u.External)
+	return book.SearchUnstated(f.v.View, f.u.Tenant, f.u.Currency, cmp.Or(stated.Day, payment.DayOf(f.u.At)))
+}
+
+func (f *lineForms) transaction(u book.Unstated, why fit) candidate {
+	describe := func() (string, console.HTML) {
+		fact := ledger.FactAt(f.v.View, u.Height-1)
+		return fact.TransactionID(), console.Text("%v, %v", f.v.EntryLine(&fact), u.Day)
+	}
+	return candidate{amount: u.Amount, fit: why, height: u.Height, describe: describe}
+}
+
+// suggestTransactions adds those that the line names, and those with its amount. What it has added stays if the archive is missing.
+func (f *lineForms) suggestTransactions(suggested *[]candidate) {
+	view := f.v.View
+	bank, err := book.BankOf(view, f.u.Tenant)
+	if err != nil {
+		return
+	}
+	named := f.namedHeights()
+	for _, height := range named {
+		fact := ledger.FactAt(view, height-1)
+		u := book.Unstated{Day: fact.Day(view), Height: height, Amount: bank.Movement(fact.Legs, f.u.Currency)}
+		if u.Amount != 0 {
+			*suggested = append(*suggested, f.transaction(u, namedByLine))
+		}
+	}
+	account := payment.HolderOfReference(view, f.u.Tenant, f.u.Reference)
+	for u := range f.unstated().OfAmount(f.sum()) {
+		switch {
+		case slices.Contains(named, u.Height):
+		case account != "" && u.Moves(view, account):
+			*suggested = append(*suggested, f.transaction(u, hasAmountAndAccount))
+		default:
+			*suggested = append(*suggested, f.transaction(u, hasAmount))
+		}
+	}
+}
+
+// namedHeights returns the transactions without a line whose reference is a word of the line.
+func (f *lineForms) namedHeights() (heights []uint64) {
+	_, said := f.v.Stated(f.u)
+	for _, word := range append([]string{said.EndToEnd, said.Text}, strings.Fields(said.Text)...) {
+		height, found := book.ByReference(f.v.View, f.u.Tenant, console.Key(strings.Trim(word, ".,;:()")))
+		if found && book.IsUnstated(f.v.View, height) && !slices.Contains(heights, height) {
+			heights = append(heights, height)
+		}
+	}
+	return heights
+}

@@ -1,0 +1,96 @@
+package journeys_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"coffer/fsm/identity"
+	"coffer/http/console/consoletest"
+	"coffer/http/page/pagetest"
+)
+
+// postsMany posts transactions of one amount on the bank account, under the references PREFIX-0 and so on.
+func (o *treasury) postsMany(prefix string, count, amount int) {
+	var rows []any
+	for i := range count {
+		rows = append(rows, map[string]any{
+			"date": "2026-03-02", "reference": fmt.Sprint(prefix, "-", i), "postings": []any{consoletest.Posting("bank", "customers:ann", amount)},
+		})
+	}
+	o.shop.Posts("/transactions/batch", map[string]any{"atomic": true, "transactions": rows})
+}
+
+func TestOnABusyAccountTheMatchIsOfferedAndTheApproverIsWarned(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.postsMany("other", 301, 1_00)
+	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "inv-9", "postings": []any{consoletest.Posting("bank", "customers:ann", 30_00)}})
+	o.states("130,00", "C30,00NTRFNONREF//B2")
+
+	o.tess.Get(reconciliation+"&q=other-300").Reads("shop: other-300").Lacks("More fit than are listed")
+	o.tess.Get(reconciliation).Reads("shop: inv-9", "Suggested: It has this amount", "More fit than are listed").
+		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
+	o.theo.Get(waiting).Reads("The books may have this money already", "shop: inv-9")
+}
+
+func TestTheWarningNamesTheTransactionOfTheBookedAccountAmongManyOfOneAmount(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.shop.Opens("liability", "EUR", "customers:bob")
+	o.postsMany("other", 21, 30_00)
+	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "inv-9", "postings": []any{consoletest.Posting("bank", "customers:bob", 30_00)}})
+	o.states("130,00", "C30,00NTRFNONREF//B2")
+
+	o.tess.Get(reconciliation).Reads("More fit than are listed").Presses("Book 30.00 EUR", "account", "customers:bob").Reads(asked)
+	o.theo.Get(waiting).Reads("shop: inv-9", "and 21 other transactions")
+}
+
+func TestAnEqualAmountIsTickedOnlyIfNoOtherLineHasIt(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.posts("bank", "customers:ann", 100_00) // The first statement has this amount too.
+	o.states("200,00", "C100,00NTRFNONREF//B2")
+	o.tess.Get(reconciliation).Reads("Suggested: It has this amount", "Not matched 100.00 EUR")
+}
+
+func TestADepositThatTheProgramHasPostedIsMatchedInsteadOfCreditedAgain(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	posted := o.posts("bank", "customers:ann", 30_00)
+	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
+
+	o.tess.Get(reconciliation).Reads("If a transaction without a line has it, match the two", "It has this amount, and the account that the line names").
+		Presses("Match 30.00 EUR", "ids", posted).Reads(asked)
+	o.theo.Get(waiting).Presses("Match 30.00 EUR")
+	o.has("customers:ann", 130_00)
+	o.isReconciledAt("130.00 EUR")
+}
+
+func TestABatchOfMoreThan300PayoutsIsOfferedForItsDebit(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	for i := range 301 {
+		o.shop.PaysOut(fmt.Sprint("pay-", i), "Eva Example", 1)
+	}
+	_, err := o.Operator.ExportPayouts(t.Context(), "shop", "csv", 0, new(strings.Builder))
+	if err != nil {
+		t.Fatal(err)
+	}
+	o.states("96,99", "D3,01NTRFNONREF//B2")
+	o.tess.Get(reconciliation).Reads("The 301 payouts of batch 1 Suggested: It has this amount")
+}
+
+func TestTheApproverOfAPayoutReadsThatItOverdrawsTheFees(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.shop.Opens("revenue", "EUR", "commission")
+	o.posts("customers:ann", "commission", 7_00)
+	order := map[string]any{"reference": "march", "debit": "commission", "amount": 10_00, "payee": map[string]any{"name": "Example Ltd", "iban": consoletest.PayeeIBAN}}
+	if got := pagetest.Call[struct{ Status string }](o.Bank, o.shop.Key, "/ledger/v1/payouts", order).Status; got != "requested" {
+		t.Fatalf("the payout is %s", got)
+	}
+	const warning = "It overdraws commission by 3.00 EUR"
+	o.tess.Get(waiting).Reads(warning)
+	o.tess.Get("/console/ledgers/shop/several-payouts").Reads(warning)
+}
