@@ -24,7 +24,8 @@ func (l *Line) match(ctx *fsm.Context, r *Receipt, former string) (Credit, error
 	return matchUndone(ctx, l.Tenant, Bank, r, undone)
 }
 
-// maxUndone is how many earlier lines with its reference a reversal is compared with.
+// maxUndone is among how many lines a reference may still choose the payment that a reversal undoes. With more, it is ambiguous.
+// Before version 6 the searches for the credit of a recall end there too.
 const maxUndone = 100
 
 // undoes returns the payment that a reversal takes back, by their UETR or their reference. Banks
@@ -102,7 +103,7 @@ func (l *Line) waitingOpposite(r store.Reader) (Line, Unmatched, bool) {
 				return other, u, true
 			}
 			seen++
-			if seen == maxUndone {
+			if seen == maxUndone && store.VersionOf(r) < 6 {
 				break
 			}
 		}

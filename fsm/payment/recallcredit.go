@@ -2,6 +2,7 @@ package payment
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 
 	"coffer/fsm"
@@ -73,26 +74,34 @@ var linesByEndToEnd = store.AddIndex(lines, "end_to_end", func(l *Line) (numbere
 	return lineAt(l.Tenant, l.EndToEnd), l.EndToEnd != 0
 }).Since(5)
 
-// maxRecalled is for how many credits one recall withholds money.
-const maxRecalled = 8
+// legacyMaxRecalled is for how many credits one recall withholds money before version 6.
+const legacyMaxRecalled = 8
 
 // findCredits returns the ids of the credits that a recall may take back. Banks and payers use ids again, and nobody
 // may guess whose money can leave, so there may be several. A recall is spare if earlier ones have taken all that came under its id.
 func (l *Line) findCredits(r store.Reader) (credits []string, isSpare bool) {
+	isLegacy := store.VersionOf(r) < 6
 	for _, kin := range l.linesWithItsIDs(r) {
 		fitting := slices.DeleteFunc(slices.Clone(kin), func(c Line) bool { return !l.mayRecall(&c) })
 		if len(fitting) == 0 {
 			continue
 		}
-		if len(kin) < maxUndone && l.leftBefore(r, kin) <= 0 {
+		mayBeCut := isLegacy && len(kin) >= maxUndone
+		if !mayBeCut && l.leftBefore(r, kin) <= 0 {
 			return nil, true
 		}
 		fitting = prefer(fitting, func(c Line) bool { return l.Names != 0 && c.Names == l.Names })
+		if !isLegacy {
+			fitting = prefer(fitting, func(c Line) bool { return l.TxID != 0 && c.TxID == l.TxID })
+		}
 		fitting = prefer(fitting, func(c Line) bool { return l.EndToEnd != 0 && c.EndToEnd == l.EndToEnd })
 		fitting = prefer(fitting, func(c Line) bool { return l.Party != 0 && c.Party == l.Party })
 		fitting = prefer(fitting, func(c Line) bool { return c.Amount == -l.Amount })
 		slices.SortFunc(fitting, func(a, b Line) int { return cmp.Compare(b.Number, a.Number) })
-		for _, credit := range fitting[:min(len(fitting), maxRecalled)] {
+		if isLegacy {
+			fitting = fitting[:min(len(fitting), legacyMaxRecalled)]
+		}
+		for _, credit := range fitting {
 			credits = append(credits, credit.External)
 		}
 		break
@@ -127,13 +136,20 @@ func (l *Line) mayRecall(credit *Line) bool {
 // leftBefore adds up the credits among some lines, less the earlier recalls that count.
 func (l *Line) leftBefore(r store.Reader, kin []Line) (left ledger.Amount) {
 	for _, other := range kin {
-		u, _ := FindUnmatched(r, l.Tenant, Bank, other.External)
-		isEarlierRecall := other.Reversal && other.Number < l.Number && other.Parts == 0 && u.Reason != Doubtful && !u.isDismissed()
-		if other.Amount > 0 || isEarlierRecall {
+		if other.Amount > 0 || l.followsRecall(r, &other) {
 			left = left.PlusCapped(other.Amount)
 		}
 	}
 	return left
+}
+
+// followsRecall reports whether another line is an earlier recall that counts.
+func (l *Line) followsRecall(r store.Reader, other *Line) bool {
+	if !other.Reversal || other.Number >= l.Number || other.Parts != 0 {
+		return false
+	}
+	u, _ := FindUnmatched(r, l.Tenant, Bank, other.External)
+	return u.Reason != Doubtful && !u.isDismissed()
 }
 
 func (u *Unmatched) isDismissed() bool {
@@ -148,13 +164,42 @@ func (l *Line) isUndone(r store.Reader) bool {
 	})
 }
 
-// linesWithItsIDs returns up to maxUndone lines for each id of a recall, the most telling id first.
+// linesWithItsIDs returns all lines for each id of a recall, the most telling id first.
 func (l *Line) linesWithItsIDs(r store.Reader) (byID [][]Line) {
+	if store.VersionOf(r) < 6 {
+		return l.legacyLinesWithItsIDs(r)
+	}
 	for _, c := range l.opposites() {
-		index := linesByReference
-		if c.UETR != 0 {
-			index = linesByUETR
-		}
+		byID = append(byID, allLines(c.indexOfID().Scan(r, c.key().First, nil)))
+	}
+	byID = append(byID, allLines(LinesOfTxID(r, l.Tenant, l.TxID)))
+	if linesByEndToEnd.Ready(r) {
+		byID = append(byID, allLines(linesByEndToEnd.Scan(r, lineAt(l.Tenant, l.EndToEnd), nil)))
+	}
+	return byID
+}
+
+// indexOfID is the index that has the UETR of a clue, or else its reference.
+func (c Clue) indexOfID() *store.Index[numbered, Line, cluedOn] {
+	if c.UETR != 0 {
+		return linesByUETR
+	}
+	return linesByReference
+}
+
+// allLines leaves out the details, which are the largest part of a line.
+func allLines(rows iter.Seq2[store.Cursor, Line]) (all []Line) {
+	for _, l := range rows {
+		l.Details = ""
+		all = append(all, l)
+	}
+	return all
+}
+
+// legacyLinesWithItsIDs returns up to maxUndone lines for each id, as the versions before 6 do.
+func (l *Line) legacyLinesWithItsIDs(r store.Reader) (byID [][]Line) {
+	for _, c := range l.opposites() {
+		index := c.indexOfID()
 		kin, more := store.Collect(index.Scan(r, c.key().First, nil), maxUndone)
 		if more != nil { // The bank uses the id for many lines, so only the amount tells them apart.
 			kin, _ = store.Collect(index.ScanIn(store.Descending, r, c.key(), nil), maxUndone)

@@ -205,6 +205,15 @@ func topUp(day int, amount int64, ref string, text ...string) entry {
 	return entry{day: day, amount: amount, ref: ref, text: cmp.Or(strings.Join(text, " "), "Top-up") + " PAYIN"}
 }
 
+// numbered repeats an entry under references that count from 1 behind a prefix.
+func numbered(prefix string, count int, e entry) (entries []entry) {
+	for i := range count {
+		e.ref = fmt.Sprint(prefix, i+1)
+		entries = append(entries, e)
+	}
+	return entries
+}
+
 func csv(rows ...string) string {
 	return "reference,amount_minor,currency,details\n" + strings.Join(rows, "\n") + "\n"
 }
