@@ -18,6 +18,8 @@ type rule struct {
 	// holds decides among those whose keys are equal, and that nothing tells apart.
 	holds  func(*source, *item, *stored) bool
 	doubts bool // the pair is left to a person
+	// ofOtherFormats confines the rule to the lines that the source's format has not stated.
+	ofOtherFormats bool
 }
 
 type key struct {
@@ -47,17 +49,17 @@ var sameDay = []rule{
 			return known && s.relate(m) == overlaps
 		}},
 	// Another format words the text differently, but names the same customer or payout.
-	{item: itemHash(func(_ *source, it *item) uint64 { return it.names }), line: lineHashes((*stored).names),
+	{item: itemHash(func(_ *source, it *item) uint64 { return it.names }), line: lineHashes((*stored).names), ofOtherFormats: true,
 		holds: func(s *source, it *item, l *stored) bool {
-			if it.names == 0 || s.knows(l) || l.dismissed {
+			if it.names == 0 || l.dismissed {
 				return false
 			}
 			return !otherReference(it, l) || s.payoutIdentifies(it, l)
 		}},
 	// One file has only the sum of a batch, and the other its parts.
-	{item: itemHash(nothing), line: lineHashes(none), holds: func(s *source, it *item, l *stored) bool {
+	{item: itemHash(nothing), line: lineHashes(none), ofOtherFormats: true, holds: func(_ *source, it *item, l *stored) bool {
 		bothAreBatches := it.part == nil && it.entry.Batch && l.Batch
-		return bothAreBatches && it.split() != (l.Parts > 0) && !s.knows(l) && !otherReference(it, l)
+		return bothAreBatches && it.split() != (l.Parts > 0) && !otherReference(it, l)
 	}},
 }
 
@@ -95,7 +97,7 @@ var (
 				isNamedOutsideNotice := it.names != 0 && s.Format != statement.Camt054
 				return !s.knows(l) || isNamedOutsideNotice
 			}},
-		{item: itemHash(nothing), line: lineHashes(none), doubts: true, holds: func(s *source, _ *item, l *stored) bool { return !s.knows(l) }},
+		{item: itemHash(nothing), line: lineHashes(none), doubts: true, ofOtherFormats: true, holds: always},
 	}
 	doubtOtherDays = []rule{{item: itemHash(nothing), line: lineHashes(none), holds: always, doubts: true}}
 	doubtNearDays  = []rule{
@@ -139,10 +141,12 @@ func mayBeBookedLater(it *item, l *stored) bool {
 func (s *source) apart(it *item, l *stored) bool {
 	m, known := l.In(string(s.Format))
 	eitherIsCopy := s.paper == copyPaper || m.Paper == copyPaper
+	// An earlier release may have overlooked the id of the payout in the same text, and stored the line under a reference.
+	hasUnreadPayout := known && m.Text == it.text && it.entry.Former == nil && it.namesPayout()
 	switch {
 	case differ(it.uetr, l.UETR):
 		return true
-	case differ(it.names, l.Names) && !s.mayBeOneReturn(it, l):
+	case differ(it.names, l.Names) && !s.mayBeOneReturn(it, l) && !hasUnreadPayout:
 		return true
 	case s.oneUndoesReturn(it, l):
 		return true
@@ -317,7 +321,3 @@ func lineReferences(hashes func(*stored) []uint64) func(*stored) []key {
 		return keys
 	}
 }
-
-// maxTried is how many items with one key are tried on a line. It keeps the time linear where
-// thousands of payments have one day and amount. Rules with closer keys have paired those before.
-const maxTried = 64
