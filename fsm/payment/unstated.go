@@ -37,14 +37,14 @@ func UnstatedFundings(r store.Reader, platform string, since Day) (found []Unsta
 	return found
 }
 
-// UnstatedReturns lists the payouts of a bank account that the bank has had and that have come back, although
-// no stored line says so. A person, a status report or a file of outcomes has reported them. It reads the failed and the returned
-// payouts that were asked for on a day or later, so it is for an import and not for a command.
+// UnstatedReturns lists the payouts of a bank account that the bank has had and that have come back on a day or later, although
+// no stored line says so. A person, a status report or a file of outcomes has reported them. A payout of any age may come back,
+// so it reads all failed and returned ones. It is for an import and not for a command.
 func UnstatedReturns(r store.Reader, tenant string, since Day) (found []Payment) {
 	for _, status := range []Status{Returned, Failed} {
 		for _, p := range ByStatus(r, tenant, Out, status, nil) {
-			if DayOf(p.CreatedAt) < since {
-				break
+			if DayOf(p.Out.ReturnedAt) < since {
+				continue
 			}
 			_, stated := LineOf(r, tenant, p.Out.ReturnedBy)
 			stated = stated || p.Out.ACH.ReturnedIn.ID != 0 && !p.AwaitsReturn(r)

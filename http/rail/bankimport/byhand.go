@@ -75,7 +75,7 @@ const lateReturnDays = 120
 // an outcome or a rejection. Such a line often quotes the reference of the payout's owner, and would be a
 // deposit. Each return casts doubt on one item of the file.
 func (p *planner) doubtManualReturns(sources []*source) {
-	returned := payment.UnstatedReturns(p.view, p.tenant, p.today.Plus(-lateReturnDays))
+	returned := payment.UnstatedReturns(p.view, p.tenant, p.firstDayOf(sources).Plus(-payment.NearDays))
 	if len(returned) == 0 {
 		return
 	}

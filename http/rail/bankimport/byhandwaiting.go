@@ -67,7 +67,7 @@ func (p *planner) enteredByHand(since store.Time) map[sum]int {
 	for _, deposit := range payment.UnstatedDeposits(p.view, p.tenant, since) {
 		entered[sum{deposit.Currency, deposit.Amount}]++
 	}
-	for _, payout := range payment.UnstatedReturns(p.view, p.tenant, p.today.Plus(-lateReturnDays)) {
+	for _, payout := range payment.UnstatedReturns(p.view, p.tenant, payment.DayOf(since)) {
 		if payout.Status == payment.Returned && payout.Out.ReturnedAt >= since {
 			entered[sum{payout.Currency, payout.Amount}]++
 		}

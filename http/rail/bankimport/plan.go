@@ -307,6 +307,15 @@ func (p *planner) remember(s *source) {
 	}
 }
 
+// firstDayOf is the earliest day of a file's items, and today at the latest.
+func (p *planner) firstDayOf(sources []*source) payment.Day {
+	first := p.today
+	for _, s := range sources {
+		first = min(first, cmp.Or(s.firstDay, first))
+	}
+	return first
+}
+
 // oldestFirst orders the statements of a file, so that a recall comes after its credit.
 func oldestFirst(statements []statement.Statement) {
 	day := func(s statement.Statement) statement.Day {
