@@ -87,9 +87,7 @@ func (r *restatements) noteEarlier(s *source) {
 			continue
 		}
 		for _, key := range append(it.identifiers(), it.customerKey()) {
-			if len(r.earlier[key]) < maxKin {
-				r.earlier[key] = append(r.earlier[key], r.lines[it.number])
-			}
+			r.earlier[key] = append(r.earlier[key], r.lines[it.number])
 		}
 	}
 }

@@ -94,7 +94,7 @@ func (r *restatements) doubtNearest(items []*item, lacking []*stored) {
 	for _, l := range lacking {
 		var nearest *item
 		distance := func(it *item) ledger.Amount { return max(it.amount()-l.Amount, l.Amount-it.amount()) }
-		for _, it := range items[:min(len(items), maxKin)] {
+		for _, it := range items {
 			if it.like != nil || !r.mayReplace(it, l) {
 				continue
 			}

@@ -6,9 +6,6 @@ import (
 	"coffer/fsm/payment"
 )
 
-// maxKin is how many stored lines of one reference, or of one customer and day, are looked at.
-const maxKin = 1000
-
 // commonDays is on how many other days a reference must have stood to count as that of a standing order.
 const commonDays = 3
 
@@ -44,9 +41,6 @@ func (r *restatements) kin(key kinKey) []*stored {
 	if !loaded {
 		found = r.load(key)
 	}
-	if len(found) > 0 {
-		r.loaded[key] = found
-	}
 	found = slices.Concat(found, r.earlier[key])
 	if key.reference == "" || len(r.earlier) == 0 {
 		return found
@@ -59,41 +53,41 @@ func (r *restatements) kin(key kinKey) []*stored {
 	return found
 }
 
+// load reads all lines of a key. It remembers the answer if the key has any, so that they are read once for a file.
 func (r *restatements) load(key kinKey) (found []*stored) {
-	seen := 0
 	if key.names != 0 || key.txID != 0 {
 		lines := payment.LinesOfTxID(r.view, r.tenant, key.txID)
 		if key.names != 0 {
 			lines = payment.LinesNaming(r.view, r.tenant, key.names, key.day)
 		}
+		hasLines := false
 		for _, l := range lines {
+			hasLines = true
 			if !r.stated[l.Number] {
 				found = append(found, r.keep(l))
 			}
-			seen++
-			if seen == maxKin {
-				break
-			}
+		}
+		if hasLines {
+			r.loaded[key] = found
 		}
 		return found
 	}
 	days := map[payment.Day]bool{}
+	first, last := key.day.Plus(-payment.NearDays), key.day.Plus(payment.NearDays)
 	for number, day := range payment.LinesOfAnyAmount(r.view, payment.Clue{Tenant: r.tenant, Reference: key.reference, UETR: key.uetr}) {
-		isWithinNearDays := key.day.Plus(-payment.NearDays) <= day && day <= key.day.Plus(payment.NearDays)
-		isNear := day == 0 || isWithinNearDays
+		isNear := day == 0 || first <= day && day <= last
 		days[day] = true
 		mayBeRelated := key.uetr != 0 || isNear
 		if !r.stated[number] && mayBeRelated {
 			l, _ := payment.LineAt(r.view, r.tenant, number)
 			found = append(found, r.keep(l))
 		}
-		seen++
-		if seen == maxKin {
-			break
-		}
 	}
 	if key.reference != "" && len(days) >= commonDays && !days[key.day] {
 		r.common[key] = true
+	}
+	if len(days) > 0 {
+		r.loaded[key] = found
 	}
 	return found
 }
