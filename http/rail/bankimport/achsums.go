@@ -184,8 +184,7 @@ func (a *achSums) markReturns(s *source) {
 		if !it.isACHReturn {
 			continue
 		}
-		const maxInText = 4
-		ids := achID.FindAllString(it.entry.EndToEnd+" "+it.entry.Text, maxInText)
+		ids := achID.FindAllString(it.entry.EndToEnd+" "+it.entry.Text, -1)
 		if it.namesPayout() {
 			named, found := payment.PayoutByDigits(a.view, a.tenant, it.named.payout)
 			if found && named.Out.ACH.Trace == "" { // No file of returns tells of a payout that has left in another format.

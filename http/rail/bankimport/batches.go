@@ -19,9 +19,8 @@ var batchIDEnd = regexp.MustCompile(`-\d{8}-([1-9]\d{0,11})`)
 
 // batchesIn returns the batches whose ids stand in a text.
 func batchesIn(v *store.View, tenant, text string) (batches []payment.Batch) {
-	const maxInText = 8
 	text = strings.ToUpper(text)
-	for _, at := range batchIDEnd.FindAllStringSubmatchIndex(text, maxInText) {
+	for _, at := range batchIDEnd.FindAllStringSubmatchIndex(text, -1) {
 		number, err := strconv.ParseUint(text[at[2]:at[3]], 10, 64)
 		b, known := payment.BatchOf(v, tenant, number)
 		if err == nil && known && strings.HasSuffix(text[:at[1]], strings.ToUpper(bankfile.MessageID(b))) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"coffer/fsm/payment"
 	"coffer/http/rail/statement"
@@ -14,6 +15,7 @@ import (
 // balances of all statements, stored or in this file.
 func (s *source) caveats(chain []payment.Statement, today payment.Day) []string {
 	notes := append(slices.Clone(s.Caveats), s.caveatsOfDates(today)...)
+	notes = append(notes, s.caveatsOfTexts()...)
 	if s.Correction {
 		notes = append(notes, "The file corrects an earlier one. Its lines that are not known wait: compare the two.")
 	}
@@ -62,6 +64,22 @@ func (s *source) caveatsOfDates(today payment.Day) (notes []string) {
 		notes = append(notes, fmt.Sprintf("Entries that are dated more than %d days from now count at once: %d. Ask the bank about its dates.", payment.NearDays, postdated))
 	}
 	return notes
+}
+
+// caveatsOfTexts counts the credits whose text fills all that is kept of one.
+func (s *source) caveatsOfTexts() []string {
+	full := 0
+	for i := range s.items {
+		it := &s.items[i]
+		if it.amount() > 0 && utf8.RuneCountInString(it.detail().Text) >= statement.MaxText {
+			full++
+		}
+	}
+	if full == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("Credits whose text has %d characters or more: %d. The rest of such a text is neither screened nor searched for a reference. Read it at the bank.",
+		statement.MaxText, full)}
 }
 
 // dropPostdatedBalances takes the balances from a statement that closes well after today. Kept, they would stand

@@ -37,13 +37,8 @@ func nameOf(v *store.View, tenant string, d *statement.Detail, debit bool) (n na
 		n.several = hasOtherReference(n.reference, d.Structured, d.Text, d.EndToEnd)
 	}
 	for _, text := range append([]string{d.EndToEnd}, free...) {
-		if digits := statement.FindPayout(text); digits != "" && n.payout == "" {
-			if p, ok := payment.PayoutByDigits(v, tenant, digits); ok {
-				n.payout = digits
-				n.owner = p.Owner
-			} else if payment.IsBound(v, tenant) && payment.IsLost(v, digits) {
-				n.payout = digits
-			}
+		if n.payout == "" {
+			n.payout, n.owner = payoutByDigits(v, tenant, text)
 		}
 	}
 	if n.payout == "" {
@@ -55,13 +50,26 @@ func nameOf(v *store.View, tenant string, d *statement.Detail, debit bool) (n na
 	return n
 }
 
+// payoutByDigits returns the first 32 digits of a text that are those of a payout, and its owner. A lost payout has none.
+func payoutByDigits(v *store.View, tenant, text string) (string, store.ID) {
+	for digits := range statement.Payouts(text) {
+		p, found := payment.PayoutByDigits(v, tenant, digits)
+		if found {
+			return digits, p.Owner
+		}
+		if payment.IsBound(v, tenant) && payment.IsLost(v, digits) {
+			return digits, ""
+		}
+	}
+	return "", ""
+}
+
 // cutID is the id of a payout as a field of 16 characters or more has left it.
 var cutID = regexp.MustCompile(`\b[0-9a-fA-F]{16,31}\b`)
 
 // payoutByPrefix returns all 32 digits and the owner of the payout whose id a bank has cut short.
 func payoutByPrefix(v *store.View, tenant, text string) (digits string, owner store.ID) {
-	const maxInText = 4
-	for _, word := range cutID.FindAllString(text, maxInText) {
+	for _, word := range cutID.FindAllString(text, -1) {
 		p, found := payment.PayoutByPrefix(v, tenant, strings.ToLower(word))
 		if found {
 			return statement.FindPayout(string(p.ID)), p.Owner
@@ -104,9 +112,8 @@ var accountForm = regexp.MustCompile(`(?i)\b(AE(?: ?\d){21}|\d{14})\b`)
 // onlyAccount returns the number of the one account of ours that texts name by its IBAN or its
 // number. Between two a person has to choose.
 func onlyAccount(v *store.View, texts ...string) (digits string) {
-	const maxInText = 8
 	for _, text := range texts {
-		for _, number := range accountForm.FindAllString(strings.ReplaceAll(text, "\n", " "), maxInText) {
+		for _, number := range accountForm.FindAllString(strings.ReplaceAll(text, "\n", " "), -1) {
 			a, ok := account.ByIBAN(v, statement.Compact(number))
 			if !ok {
 				a, ok = account.ByDigits(v, number)

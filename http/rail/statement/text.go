@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"iter"
 	"slices"
 	"strings"
 	"unicode"
@@ -62,11 +63,20 @@ func bankID(text string) string {
 // FindPayout returns the first 32 hexadecimal digits that stand alone, in lower case. Banks
 // carry no more of the id of a payout.
 func FindPayout(text string) string {
-	const length = 32
-	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return !strings.ContainsRune("0123456789abcdefABCDEF", r) }) {
-		if len(word) == length {
-			return strings.ToLower(word)
-		}
+	for digits := range Payouts(text) {
+		return digits
 	}
 	return ""
+}
+
+// Payouts iterates over all that FindPayout would take for the id of a payout. A bank's own ids may look the same.
+func Payouts(text string) iter.Seq[string] {
+	const length = 32
+	return func(yield func(string) bool) {
+		for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return !strings.ContainsRune("0123456789abcdefABCDEF", r) }) {
+			if len(word) == length && !yield(strings.ToLower(word)) {
+				return
+			}
+		}
+	}
 }
