@@ -1,6 +1,7 @@
 package payment_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -118,4 +119,16 @@ func TestAPayoutThatHasFailedAwaitsNoLine(t *testing.T) {
 	bookProvider(b, payoutEntry("txn_2", 700), payoutEntry("txn_1", -700)) // the newest first
 	stateLine(b, 700, true)
 	b.Equal([]any{len(unmatched(b)), providerBooks(b)}, []any{1, []payment.ProviderBooks{{Currency: "KZT", Balance: 1000}}})
+}
+
+func TestAPayoutFindsItsLineBehindAThousandOfItsAmount(t *testing.T) {
+	for version, atBank := range map[uint32]ledger.Amount{5: 0, 6: 700} {
+		b := bank.New(t, fsmtest.Options{Version: version})
+		b.Register("ann@example.org")
+		credit(b, payment.Stripe, paid(cards(b, b.Open("KZT", "", 0), 1000), "pi_1"))
+		recordLines(b, slices.Repeat([]payment.Stated{{Line: payment.Line{Amount: 700}}}, 1000)...)
+		stateLine(b, 700, true)
+		bookProvider(b, payoutEntry("txn_1", -700))
+		b.Equal(providerBooks(b)[0].AtBank, atBank)
+	}
 }

@@ -30,8 +30,8 @@ func (t *transit) clue() Clue { return Clue{Tenant: t.Tenant, Currency: t.Curren
 const (
 	// A bank books a payout at most transitDays after Stripe, or by its time zone one day before.
 	transitDays = 14
-	// maxCandidates is how many lines with its amount a payout is compared with.
-	maxCandidates = 1000
+	// legacyMaxCandidates is how many lines with its amount a payout is compared with before version 6.
+	legacyMaxCandidates = 1000
 )
 
 // AsProviderPayout marks a line that is a payout of Stripe. No person can ask for it.
@@ -45,7 +45,8 @@ func (e *ProviderEntry) await(ctx *fsm.Context) error {
 	transits.Put(ctx, t)
 	seen := 0
 	for l := range Lines(ctx, t.clue(), t.Day.Plus(-1), t.Day.Plus(transitDays)) {
-		if seen++; seen > maxCandidates {
+		seen++
+		if seen > legacyMaxCandidates && ctx.Version < 6 {
 			break
 		}
 		if u, ok := unmatched.Get(ctx, externalOf(l.Tenant, Bank, l.External)); ok && l.mayBePayout(&u) {

@@ -1,6 +1,7 @@
 package payment_test
 
 import (
+	"slices"
 	"testing"
 
 	"coffer/fsm"
@@ -193,4 +194,16 @@ func TestTheSandboxPlaysNoPayoutOfASuspendedUser(t *testing.T) {
 	p.Suspend(p.User, false)
 	status, _ = play()
 	p.Equal(status, payment.Settled)
+}
+
+func TestALostDebitHoldsUnclaimedMoneyBehind5000WaitingLines(t *testing.T) {
+	c := open(bank.New(t, fsmtest.Options{}), true)
+	c.restored(2)
+	fsmtest.Must(c.Machine, payment.ResumeExports, payment.Resume{Tenant: identity.AEVION, Epoch: 2})
+	recordLines(c.Bank, payment.Stated{Line: payment.Line{Amount: -400}})
+	c.Advance(store.Minute)
+	recordLines(c.Bank, slices.Repeat([]payment.Stated{{Line: payment.Line{Amount: 1}}}, 5000)...)
+	c.Read(func(v *store.View) {
+		c.Equal(payment.HoldAfterRestore(v, identity.AEVION, "KZT", c.Clock), payment.LostDebit)
+	})
 }

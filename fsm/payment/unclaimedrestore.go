@@ -46,11 +46,11 @@ func HoldAfterRestore(r store.Reader, platform, currency string, now store.Time)
 	return ""
 }
 
-// maxLinesExamined limits the search for debits.
-const maxLinesExamined = 5000
+// legacyMaxLinesExamined is how many waiting lines the search for debits reads before version 6.
+const legacyMaxLinesExamined = 5000
 
 // LostDebits returns the waiting debits that may have paid unclaimed money before a restore, newest first.
-// One of any amount counts, because it may be the sum of a batch. Only the newest 5,000 waiting lines are read.
+// One of any amount counts, because it may be the sum of a batch.
 func LostDebits(r store.Reader, platform, currency string) (debits []Unmatched) {
 	if len(fsm.Restores(r)) == 0 {
 		return nil
@@ -61,7 +61,7 @@ func LostDebits(r store.Reader, platform, currency string) (debits []Unmatched) 
 			debits = append(debits, u)
 		}
 		examined++
-		if examined == maxLinesExamined {
+		if examined == legacyMaxLinesExamined && store.VersionOf(r) < 6 {
 			break
 		}
 	}
