@@ -6,13 +6,58 @@ import (
 	"coffer/store"
 )
 
-// linesSampled is how many lines Unconfirmed looks at. The answer is wanted at every look for alarms.
-const linesSampled = 100
+// currencyDay is a currency and a day, in that order.
+type currencyDay = store.Pair[store.Text, store.Uint64]
+
+// linesByDay has each line that a balance of its currency can confirm, under the day which that balance has to reach.
+var linesByDay = store.AddIndex(lines, "day", func(l *Line) (store.Pair[store.Text, currencyDay], bool) {
+	day := min(l.Day, DayOf(l.At))
+	return store.PairOf(store.Text(l.Tenant), store.PairOf(store.Text(l.Currency), store.Uint64(day))), l.Doubt != OtherCurrency
+}).Since(6)
 
 // Unconfirmed returns a line that was recorded by a time, and whose day no final balance of its
 // currency has reached. Only such a balance shows that the bank's files have counted nothing twice.
-// It looks at the last lines that were recorded by then.
+// The answer is wanted at every look for alarms, so it reads only the first line of each day that is not confirmed.
 func Unconfirmed(r store.Reader, tenant string, by store.Time) (Line, bool) {
+	if !linesByDay.Ready(r) {
+		return unconfirmedInSample(r, tenant, by)
+	}
+	l, found := firstLineAfter(r, tenant, nil)
+	for found {
+		day := min(l.Day, DayOf(l.At))
+		closed := confirmedThrough(r, tenant, l.Currency)
+		if day > closed && l.At <= by {
+			return l, true
+		}
+		next := store.PairOf(store.Text(l.Currency), store.Uint64(max(day, closed)+1))
+		l, found = firstLineAfter(r, tenant, store.CursorBefore(next))
+	}
+	return Line{}, false
+}
+
+// firstLineAfter returns the first line behind a place in linesByDay. The lines of one day stand in the order of recording.
+func firstLineAfter(r store.Reader, tenant string, after store.Cursor) (Line, bool) {
+	for _, l := range linesByDay.Scan(r, store.Text(tenant), after) {
+		return l, true
+	}
+	return Line{}, false
+}
+
+// confirmedThrough is the day of the latest final balance in a currency, or zero.
+func confirmedThrough(r store.Reader, tenant, currency string) Day {
+	for _, s := range statements.ScanIn(store.Descending, r, store.Text(tenant), nil) {
+		if s.Currency == currency && !s.Interim {
+			return s.Closing.Day
+		}
+	}
+	return 0
+}
+
+// linesSampled is how many lines unconfirmedInSample looks at.
+const linesSampled = 100
+
+// unconfirmedInSample stands in for Unconfirmed until the lines are indexed. It looks at the last lines that were recorded by a time.
+func unconfirmedInSample(r store.Reader, tenant string, by store.Time) (Line, bool) {
 	recorded := sort.Search(int(IntakeOf(r, tenant).Lines), func(before int) bool {
 		l, found := LineAt(r, tenant, uint64(before+1))
 		return !found || l.At > by
