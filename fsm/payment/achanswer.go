@@ -112,7 +112,7 @@ func recordACHAnswers(ctx *fsm.Context, c ACHAnswers) (ACHAnswered, error) {
 	return done, err
 }
 
-// maxAnswers is how many answers are kept for a lost payout, and after how many a payout takes no further notification.
+// maxAnswers is after how many answers a payout takes no further notification. Before version 6 no more are kept for a lost payout.
 const maxAnswers = 10
 
 // keepForLost keeps an answer for Enter.
@@ -122,7 +122,8 @@ func (a *ACHAnswer) keepForLost(ctx *fsm.Context, tenant string) (ACHResult, err
 		return "", ErrNoPayout
 	}
 	isKept := slices.ContainsFunc(lost.Answers, func(kept ACHAnswer) bool { return kept.mark() == a.mark() })
-	if !isKept && len(lost.Answers) < maxAnswers {
+	hasRoom := ctx.Version >= 6 || len(lost.Answers) < maxAnswers
+	if !isKept && hasRoom {
 		lost.Answers = append(slices.Clip(lost.Answers), *a)
 		lostPayouts.Put(ctx, lost)
 	}
