@@ -164,3 +164,16 @@ func TestAConfiguredNetworkFallsSilent(t *testing.T) {
 		d.Equal([][]string{before, after}, [][]string{nil, {bitcoin}})
 	})
 }
+
+func TestCoinsThatGoFlagEachOf501OpenWithdrawals(t *testing.T) {
+	for version, want := range map[uint32]bool{5: false, 6: true} {
+		d := open(bank.New(t, fsmtest.Options{Version: version}))
+		oldest := d.request(100)
+		d.Advance(store.Minute)
+		for range 500 {
+			d.request(100)
+		}
+		d.report(gone(2, "first"))
+		d.Equal(d.flagged(oldest.Transaction), want)
+	}
+}

@@ -72,12 +72,26 @@ func RevokeDeposit(ctx *fsm.Context, id store.ID) (owed ledger.Amount, err error
 
 // doubtWithdrawals flags the open withdrawals that may hold the coins of a revoked deposit.
 func (t *Transaction) doubtWithdrawals(ctx *fsm.Context) {
-	latest, _ := store.Collect(outgoing.Scan(ctx, t.User, nil), maxOutgoing)
-	for _, out := range latest {
+	for _, out := range withdrawalsToDoubt(ctx, t.User) {
 		if isPending(&out) && out.Currency == t.Currency {
 			out.raise(ctx, "")
 		}
 	}
+}
+
+// withdrawalsToDoubt returns all pending withdrawals and payouts of a customer. Before version 6
+// it returns the newest 500, whether they are pending or posted.
+func withdrawalsToDoubt(ctx *fsm.Context, user store.ID) (found []Transaction) {
+	if ctx.Version < 6 {
+		found, _ = store.Collect(outgoing.Scan(ctx, user, nil), store.MaxLimit)
+		return found
+	}
+	for _, t := range WaitingOf(ctx, user, PendingQueue, nil) {
+		if t.Type == BankPayout || t.Type == CryptoWithdrawal {
+			found = append(found, t)
+		}
+	}
+	return found
 }
 
 func (t *Transaction) receivable() store.ID {
