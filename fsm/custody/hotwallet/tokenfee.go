@@ -16,8 +16,8 @@ var debitsTo = store.AddIndex(transactions, "recipient", func(t *Transaction) (d
 	return t.in(path(t.Customer, t.To)), t.Kind == Debit && t.Remark == ""
 }).Since(2)
 
-// maxCompared is with how many of the newest debits to its recipient a payout is compared.
-const maxCompared = 100
+// legacyMaxCompared is with how many of the newest debits to its recipient a payout is compared before version 6.
+const legacyMaxCompared = 100
 
 // mayArriveAs reports whether an amount may be what a token's fee has left of a transaction, if the fee is at most a tenth.
 func (t Transaction) mayArriveAs(arrived custody.Native) bool {
@@ -25,14 +25,21 @@ func (t Transaction) mayArriveAs(arrived custody.Native) bool {
 	return arrived.Compare(t.Amount) <= 0 && tenFees.Cmp(t.Amount.Big()) <= 0
 }
 
-// debitLessFee returns the newest debit that may be a payout less the token's fee.
+// debitLessFee returns the newest debit within doubtSpan that may be a payout less the token's fee.
 func (b *books) debitLessFee(t Transaction) (Transaction, bool) {
 	if b.ctx.Version < 2 || !debitsTo.Ready(b.ctx) {
 		return Transaction{}, false
 	}
-	debits, _ := store.Collect(debitsTo.Scan(b.ctx, path(t.Customer, t.To), nil), maxCompared)
-	if at := slices.IndexFunc(debits, func(d Transaction) bool { return t.mayArriveAs(d.Amount) }); at >= 0 {
-		return debits[at], true
+	compared := 0
+	for _, debit := range debitsTo.Scan(b.ctx, path(t.Customer, t.To), nil) {
+		isTooOld := b.ctx.Now > debit.CreatedAt.Add(doubtSpan)
+		if isTooOld || compared == legacyMaxCompared && b.ctx.Version < 6 {
+			break
+		}
+		if t.mayArriveAs(debit.Amount) {
+			return debit, true
+		}
+		compared++
 	}
 	return Transaction{}, false
 }

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/fsmtest"
+	"coffer/store"
 )
 
 // taxed has the report show a transaction as a token does that keeps a fee. Without a collector the fee has no log.
@@ -60,6 +62,21 @@ func TestAForgottenPayoutOfATokenWithAFeeIsNotPaidAgain(t *testing.T) {
 		s.observe(taxed(forgotten, "0.05", collector))
 		s.shows(id, hotwallet.Waiting, "")
 		s.Equal(s.get(id).Remark, "May have been paid already by "+forgotten.hash)
+	}
+}
+
+func TestAForgottenPayoutIsFoundBehindAHundredToItsAddress(t *testing.T) {
+	for version, isDoubted := range map[uint32]bool{5: false, 6: true} {
+		s := fundedShop(t, fsmtest.Options{Version: version})
+		forgotten := s.transfer(hot, payee, tokens("49.95"))
+		s.settle(forgotten)
+		s.Advance(store.Minute)
+		var later []sent
+		for range 100 {
+			later = append(later, s.transfer(hot, payee, tokens("1")))
+		}
+		s.settle(later...)
+		s.Equal(s.get(s.pay("50")).Remark == "May have been paid already by "+forgotten.hash, isDoubted)
 	}
 }
 
