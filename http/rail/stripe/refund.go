@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 
 	"github.com/stripe/stripe-go/v85"
 
@@ -44,17 +43,43 @@ func (r *Rail) Refund(ctx context.Context, refund, of *payment.Payment) (payment
 // findRefund looks for one that an earlier call has made. Stripe forgets keys of calls
 // after a day, and an outage may last longer.
 func (r *Rail) findRefund(ctx context.Context, refund, of *payment.Payment) (*stripe.Refund, error) {
-	query := url.Values{"payment_intent": {of.External}, "limit": {"100"}}
-	var list stripe.RefundList
-	if err := r.get(ctx, "/v1/refunds", query, &list); err != nil {
+	refunds, err := r.refundsOf(ctx, of.External, "")
+	if err != nil {
 		return nil, err
 	}
-	for _, known := range list.Data {
+	for _, known := range refunds {
 		if known.Metadata[refundTag] == string(refund.ID) {
 			return known, nil
 		}
 	}
 	return nil, nil
+}
+
+// refundsOf reads all pages of a payment's refunds, the newest first. Expand may name a member that Stripe is to show in full.
+func (r *Rail) refundsOf(ctx context.Context, intent, expand string) (all []*stripe.Refund, err error) {
+	after := ""
+	for {
+		query := pageAfter(after)
+		query.Set("payment_intent", intent)
+		if expand != "" {
+			query.Set("expand[]", expand)
+		}
+		var list stripe.RefundList
+		if err := r.get(ctx, "/v1/refunds", query, &list); err != nil {
+			return nil, err
+		}
+		if err := checkPage(list.Data); err != nil {
+			return nil, err
+		}
+		all = append(all, list.Data...)
+		if !list.HasMore {
+			return all, nil
+		}
+		if len(list.Data) == 0 || list.Data[len(list.Data)-1].ID == after {
+			return nil, errors.New("the list of refunds has more, but its next page brings none")
+		}
+		after = list.Data[len(list.Data)-1].ID
+	}
 }
 
 func (r *Rail) newRefund(ctx context.Context, refund, of *payment.Payment) (*stripe.Refund, error) {

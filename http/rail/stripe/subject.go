@@ -84,21 +84,14 @@ func (r *Rail) partOf(ctx context.Context, of *stripe.PaymentIntent, amount int6
 	return s, nil
 }
 
-// addRefunds states the refunds of a payment, the failed ones included. Of more than a page, it
-// states the newest: that takes too little from the wallet, never too much.
+// addRefunds states the refunds of a payment, the failed ones included.
 func (r *Rail) addRefunds(ctx context.Context, t *payment.Taken, u *units) error {
-	query := pageAfter("")
-	query.Set("payment_intent", t.External)
-	query.Set("expand[]", "data.failure_balance_transaction")
-	var list stripe.RefundList
-	if err := r.get(ctx, "/v1/refunds", query, &list); err != nil {
-		return err
-	}
-	if err := checkPage(list.Data); err != nil {
+	refunds, err := r.refundsOf(ctx, t.External, "data.failure_balance_transaction")
+	if err != nil {
 		return err
 	}
 	t.Gross = true
-	for _, f := range list.Data {
+	for _, f := range refunds {
 		t.Refunded += u.of(f.Amount, f.Currency)
 		t.At = max(t.At, timeOf(f.Created))
 		if !hasFailed(f) {
