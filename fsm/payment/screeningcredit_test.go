@@ -1,6 +1,7 @@
 package payment_test
 
 import (
+	"fmt"
 	"testing"
 
 	"coffer/fsm/fsmtest"
@@ -179,4 +180,18 @@ func TestALineThatHasWaitedForPeopleDoesSoAgainAfterAFalseAlarm(t *testing.T) {
 		d.Equal(d.line("L1"), before)
 		d.Equal(d.clear(strayLine("L1", 700), payment.AsCredit).Cleared, payment.AsCredit)
 	})
+}
+
+func TestTheCaseOfAPaymentKeepsMoreThanAHundredStops(t *testing.T) {
+	for version, want := range map[uint32]int{5: 100, 6: 101} {
+		c := open(bank.New(t, fsmtest.Options{Version: version}), true)
+		c.ImportList()
+		payout := c.Subject(c.request(100)).Ref
+		var hits []screening.Finding
+		for i := range 100 {
+			hits = append(hits, bank.Hit(fmt.Sprint(i)))
+		}
+		c.Check(payout, bank.Hit("listed"))
+		c.Equal(len(c.Check(payout, hits...).Findings), want)
+	}
 }

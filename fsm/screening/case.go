@@ -45,7 +45,7 @@ type Case struct {
 	Platform  string    `cbor:"16,keyasint"`           // of its tenant
 }
 
-// maxKept bounds each list of a case.
+// maxKept bounds each list of a case, except for the hits that stop a payment.
 const maxKept = 100
 
 // Stops reports whether a finding is on a list with the effect Stop.
@@ -145,13 +145,31 @@ func (s *Subject) addFindings(ctx *fsm.Context, fresh []Finding, wayBack string)
 	c.Findings = slices.Concat(fresh, c.Findings)
 	if len(c.Findings) > maxKept { // Those that are dropped are not cleared with the case, and so come again.
 		slices.SortStableFunc(c.Findings, stoppingFirst)
-		c.Findings = c.Findings[:maxKept]
+		c.Findings = c.Findings[:c.findingsToKeep(ctx)]
 	}
 	c.Set = s.Basis.Set
 	c.WayBack = wayBack
 	c.revise(ctx)
 	s.Case = c.ID
 	s.Standing = c.standing()
+}
+
+// findingsToKeep is how many of more than maxKept sorted findings stay. A decision lets a payment go at once, so its case
+// keeps all hits that stop. A customer can add hits without end by changing their name, and is checked again instead.
+func (c *Case) findingsToKeep(ctx *fsm.Context) int {
+	kept := maxKept
+	if ctx.Version < 6 || !c.Subject.Kind.IsPayment() {
+		return kept
+	}
+	for kept < len(c.Findings) && c.Findings[kept].Stops {
+		kept++
+	}
+	return kept
+}
+
+// mayLackStop reports whether addFindings may have dropped a hit that stops the subject.
+func (c *Case) mayLackStop() bool {
+	return !c.Subject.Kind.IsPayment() && len(c.Findings) == maxKept && c.Findings[maxKept-1].Stops
 }
 
 func stoppingFirst(a, b Finding) int {

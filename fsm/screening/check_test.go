@@ -115,3 +115,24 @@ func TestACaseOutlastsItsCustomer(t *testing.T) {
 	o.Equal(o.annsCase(), opened)
 	o.Read(func(v *store.View) { o.Equal(wallet.Screened(v, o.anns), true) })
 }
+
+// hundredStops are as many hits as a case of a customer keeps.
+func hundredStops() (hits []screening.Finding) {
+	for i := range 100 {
+		hits = append(hits, bank.Hit(fmt.Sprint(i)))
+	}
+	return hits
+}
+
+func TestACustomerWithMoreStopsThanACaseKeepsIsCheckedAgainBeforePaying(t *testing.T) {
+	for version, paysAtOnce := range map[uint32]bool{5: true, 6: false} {
+		o := open(bank.New(t, fsmtest.Options{Version: version}))
+		o.Check(o.annsRef(), bank.Hit("listed"))
+		o.Check(o.annsRef(), hundredStops()...)
+		o.Decide(o.annsRef().ID, screening.FalseAlarm)
+		o.Equal(o.annPays(), paysAtOnce)
+		o.Equal(o.Check(o.annsRef(), append(hundredStops(), bank.Hit("listed"))...).Findings, []screening.Finding{bank.Hit("listed")})
+		o.Decide(o.annsRef().ID, screening.FalseAlarm)
+		o.Equal(o.annPays(), true)
+	}
+}

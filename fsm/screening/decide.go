@@ -175,6 +175,9 @@ func (c *Case) tellSubject(ctx *fsm.Context) error {
 	if c.Subject.Kind == Alert {
 		return nil
 	}
+	if ctx.Version >= 6 && c.standing() == Clear && c.mayLackStop() {
+		Ask(ctx, c.Subject) // The subject stays stopped until that check has opened a case for the dropped hits.
+	}
 	s, _ := subjects.Get(ctx, c.Subject.ID)
 	was := s.Standing
 	s.Standing = c.standing()

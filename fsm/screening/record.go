@@ -57,7 +57,7 @@ func isInRounds(r store.Reader, subject Ref, height uint64) bool {
 // later round; the decisions on it; and the imports that have begun their sets. It is empty if nothing had screened the subject.
 func Evidence(r store.Reader, subject Ref, height uint64) (heights []uint64) {
 	for _, earlier := range recordsBelow(r, subject.ID, height) {
-		if earlier.Set == 0 && len(heights) < maxKept {
+		if earlier.Set == 0 {
 			heights = append(heights, earlier.Height)
 		}
 	}

@@ -73,3 +73,14 @@ func TestThePublicSideOfTheChainTellsNoHitFromAnImport(t *testing.T) {
 		}
 	})
 }
+
+func TestEvidenceHasEveryDecision(t *testing.T) {
+	o := start(t)
+	for range 101 {
+		o.Stop(o.annsRef())
+		o.Decide(o.annsRef().ID, screening.FalseAlarm)
+	}
+	o.Equal(o.annPays(), true)
+	const checkAndImport = 2
+	o.Equal(len(o.evidence(o.annsRef(), chainSize(o.Bank))), 101+checkAndImport)
+}

@@ -75,7 +75,8 @@ func (s *Screener) checker(ctx context.Context, level fsm.Level) (c checker, err
 	return c, err
 }
 
-// maxFindings is how many hits one check has. Those that stop come first.
+// maxFindings is how many findings one check has, so that it fits into a command. Those that stop come first,
+// and the last one stands for all further hits.
 const maxFindings = 100
 
 func (c *checker) check(s *subject, among func(list, id string) bool) screening.Check {
@@ -103,6 +104,9 @@ func (c *checker) check(s *subject, among func(list, id string) bool) screening.
 		}
 	}
 	all := slices.Concat(stopping, others)
+	if len(all) > maxFindings && c.version >= 6 {
+		all[maxFindings-1] = c.combine(all[maxFindings-1:])
+	}
 	made := screening.Check{Ref: s.ref, Asked: s.asked, Findings: all[:min(len(all), maxFindings)]}
 	if len(all) > 0 && s.wayBack != nil {
 		made.WayBack = personal.SealValue(c.key, s.wayBack)
