@@ -12,7 +12,7 @@ import (
 // Bounds of what is remembered for an authorization that has not come.
 const (
 	awaitedFor      = 30 * store.Day // at least
-	maxEarly        = 16             // reversals, and as many refunds
+	maxEarly        = 16             // reversals, and before version 6 as many refunds
 	forgottenAtOnce = 2              // for each row that is written, so the table shrinks without a task
 )
 
@@ -101,7 +101,8 @@ func (m *Message) awaitCurrency(ctx *fsm.Context) {
 
 // awaitRefund remembers the record of a refund, so that it counts for its payment later.
 func (m *Message) awaitRefund(ctx *fsm.Context, record uint64) {
-	if e := earlyFor(ctx, m.Follows); len(e.Refunds) < maxEarly {
+	e := earlyFor(ctx, m.Follows)
+	if ctx.Version >= 6 || len(e.Refunds) < maxEarly {
 		e.Refunds = append(slices.Clip(e.Refunds), record)
 		e.keep(ctx)
 	}

@@ -101,6 +101,20 @@ func TestWhatWaitsForAnAuthorizationIsBounded(t *testing.T) {
 	s.Equal([]ledger.Amount{s.authorize(forgotten).Standing.Held, s.authorize(awaited).Standing.Held}, []ledger.Amount{5000, 84})
 }
 
+func TestSeventeenEarlyRefundsAllCountForTheirPayment(t *testing.T) {
+	s := newShop(t)
+	r := s.purchase(1000, "AED")
+	for range 17 {
+		refund := s.byPAN(10, "AED")
+		refund.Follows = r.Message.Reference
+		must(s, clearing.Refund, refund)
+	}
+	paid := must(s, clearing.Clear, s.after(s.authorize(r).Number, 1000)).Posting.Record
+	_ = fsmtest.Rejects(s.Machine, clearing.Refund, s.after(paid, 831), clearing.ErrMessage)
+	must(s, clearing.Refund, s.after(paid, 830))
+	s.has(0, 0)
+}
+
 func TestAClearingInAnotherCurrencyThatOvertakesItsAuthorizationLeavesNoHold(t *testing.T) {
 	s := newShop(t)
 	r := s.purchase(20_000, "USD") // which the account cannot pay twice
