@@ -7,8 +7,8 @@ import (
 	"coffer/store"
 )
 
-// maxAddresses is how many addresses are kept of one linked user. A further one replaces the oldest.
-const maxAddresses = 16
+// legacyMaxAddresses is how many addresses are kept of one linked user before version 6. A further one replaces the oldest.
+const legacyMaxAddresses = 16
 
 // linkedAddresses has the addresses that the identity provider has given for a linked user.
 // Earlier ones stay, so that a change of address does not make somebody a second person.
@@ -64,7 +64,10 @@ func noteAddress(ctx *fsm.Context, user store.ID, hash string) {
 		return
 	}
 	hashes := append(slices.Clone(known.Hashes), hash)
-	addresses.Put(ctx, linkedAddresses{User: user, Hashes: hashes[max(0, len(hashes)-maxAddresses):]})
+	if ctx.Version < 6 {
+		hashes = hashes[max(0, len(hashes)-legacyMaxAddresses):]
+	}
+	addresses.Put(ctx, linkedAddresses{User: user, Hashes: hashes})
 }
 
 func forgetAddresses(ctx *fsm.Context, user store.ID) {

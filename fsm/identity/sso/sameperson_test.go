@@ -1,6 +1,7 @@
 package sso_test
 
 import (
+	"fmt"
 	"testing"
 
 	"coffer/fsm"
@@ -66,6 +67,19 @@ func TestAConfirmedAddressMakesTwoAccountsOnePerson(t *testing.T) {
 	b.Equal(samePerson(b, staff, customer), true)
 	b.Equal(samePerson(b, staff, withAddress(b, "her second subject", "married@example.org")[identity.AEVION]), true)
 	b.Equal(samePerson(b, withAddress(b, "bob", "")[identity.AEVION], withAddress(b, "carl", "")[identity.AEVION]), false)
+}
+
+func TestTheFirstOfSeventeenAddressesStillMakesOnePerson(t *testing.T) {
+	for version, want := range map[uint32]bool{5: false, 6: true} {
+		b := bank.New(t, fsmtest.Options{Version: version})
+		customer := b.Register("alma@example.org")
+		confirm(b, customer)
+		staff := withAddress(b, "alma", "alma@example.org")[identity.AEVION]
+		for i := range 16 {
+			withAddress(b, "alma", fmt.Sprintf("alma%d@example.org", i))
+		}
+		b.Equal(samePerson(b, staff, customer), want)
+	}
 }
 
 func TestStaffOfAEVIONDecideNothingAboutTheirOwnCustomerAccount(t *testing.T) {
