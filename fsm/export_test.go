@@ -6,3 +6,6 @@ func Waiting(m *Machine) int {
 	defer m.mu.Unlock()
 	return len(m.waiters)
 }
+
+// Truncate leaves of some effects what a card lists.
+func Truncate(e *Effects) { e.truncate() }

@@ -1,8 +1,11 @@
 package payment_test
 
 import (
+	"fmt"
 	"testing"
 
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 )
@@ -26,6 +29,29 @@ func TestAPartlyWonDisputeReturnsOnlyItsPart(t *testing.T) {
 				takeBack(b, fact)
 			}
 			b.Equal(b.Balance(w), want)
+		})
+	}
+}
+
+func TestAPaymentRefusesItsHundredAndFirstDisputeOrFailure(t *testing.T) {
+	for name, fact := range map[string]func(id string) payment.Taken{
+		"dispute": func(id string) payment.Taken {
+			return payment.Taken{External: "pi_1", Currency: "KZT", Dispute: payment.Dispute{ID: id, Amount: 1}}
+		},
+		"failure": func(id string) payment.Taken {
+			return failureStated(payment.FailedRefund{ID: id, Amount: 1, MadeAt: 1, FailedAt: 2})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b, w := customer(t)
+			credit(b, payment.Stripe, paid(cards(b, w, 1000), "pi_1"))
+			for i := range 100 {
+				takeBack(b, fact(fmt.Sprint(i)))
+			}
+			further := fact("further")
+			further.Tenant = identity.AEVION
+			further.Rail = payment.Stripe
+			asRail(b, payment.Stripe, func() { _ = fsmtest.Rejects(b.Machine, payment.TakeBack, further, ledger.ErrTooLarge) })
 		})
 	}
 }

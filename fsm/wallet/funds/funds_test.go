@@ -169,3 +169,14 @@ func TestAnApprovedPayoutReachesNoBankOnceKYCIsWithdrawn(t *testing.T) {
 	f.resolve(id, funds.Decline)
 	f.has(1000, 0)
 }
+
+func TestMoneyLeavesAtMostAThousandTimesInADay(t *testing.T) {
+	f := start(t)
+	f.state(payment.Receipt{External: "second", Amount: 1, Reference: f.reference()})
+	for range 1000 {
+		f.payout(1)
+	}
+	f.As(f.ann)
+	_ = fsmtest.Rejects(f.Machine, funds.RequestPayout, payout(1), funds.ErrLimit)
+	f.has(1, 1000)
+}

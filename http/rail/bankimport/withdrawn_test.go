@@ -242,3 +242,13 @@ func TestACorrectedAmountLeavesNoAlarmOnceBothLinesAreCleared(t *testing.T) {
 	b.Equal(b.standing(), standing{Credited: 100})
 	b.wantsNoAlarm()
 }
+
+func TestFailedRowsBeyond50000AreCountedAsNotCompared(t *testing.T) {
+	b := newBooks(t, fsmtest.Options{})
+	rows := append(slices.Repeat([]string{topUpRow("F", "Failed")}, 50_001), topUpRow("A", "Completed"))
+	r := b.request(exportWithStatus(rows...))
+	r.Columns = "date=Date,reference=Ref,amount=Amount,text=Text,currency=COP"
+	done, err := b.importer.Import(b.Context(), r)
+	b.must(err)
+	b.Equal(strings.Contains(strings.Join(done.Notes, " "), "could not be compared with earlier files: 1."), true)
+}

@@ -1,6 +1,8 @@
 package screener
 
 import (
+	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -32,6 +34,21 @@ func TestAnotherBirthOrTypeNarrowsAnEntry(t *testing.T) {
 		compare(ownList(t, c.before), ownList(t, c.after), &v)
 		if v.Changed != 1 || v.Narrowed != c.narrowed {
 			t.Errorf("%q after %q has changed %d and narrowed %d", c.after, c.before, v.Changed, v.Narrowed)
+		}
+	}
+}
+
+func TestMoreNewEntriesThanAVersionNamesMakeAllFresh(t *testing.T) {
+	before := ownList(t, "0,person,Temur Vorlane,,")
+	for added, isAllFresh := range map[int]bool{screening.MaxFresh: false, screening.MaxFresh + 1: true} {
+		after := slices.Clone(before)
+		for i := range added {
+			after = append(after, list.Entry{ID: strconv.Itoa(i + 1)})
+		}
+		var v screening.Version
+		compare(before, after, &v)
+		if v.AllFresh != isAllFresh || !isAllFresh && len(v.Fresh) != added {
+			t.Errorf("of %d new entries %d are fresh; all: %t", added, len(v.Fresh), v.AllFresh)
 		}
 	}
 }
