@@ -12,7 +12,7 @@ import (
 const (
 	// MaxTransactions is how many transactions an alert names: the latest of those that it is about.
 	MaxTransactions = 20
-	// MaxAlerts is how many alerts one entry raises. Earlier rules come first.
+	// MaxAlerts is how many alerts one entry raises. The first of each customer come first, and then those of earlier rules.
 	MaxAlerts = 800
 	// Enough is the number of alerts from which a step judges no further entry.
 	Enough = 128
@@ -78,9 +78,27 @@ func (j *Judge) next(r *reader) (out judged) {
 		j.judge(r, &f, c, &out)
 	}
 	slices.SortStableFunc(out.alerts, func(a, b alert) int { return a.rule - b.rule })
+	if len(out.alerts) > MaxAlerts && store.VersionOf(r.view) >= 6 {
+		out.alerts = eachCustomerFirst(out.alerts)
+	}
 	out.alerts = out.alerts[:min(len(out.alerts), MaxAlerts)]
 	j.height++
 	return out
+}
+
+// eachCustomerFirst moves the first alert of each customer to the front, so that the further alerts of others cost nobody their case.
+func eachCustomerFirst(alerts []alert) []alert {
+	var first, further []alert
+	seen := map[store.ID]bool{}
+	for _, a := range alerts {
+		if seen[a.customer.ref.ID] {
+			further = append(further, a)
+		} else {
+			first = append(first, a)
+		}
+		seen[a.customer.ref.ID] = true
+	}
+	return append(first, further...)
 }
 
 // judge adds what the rules make of the payments of one customer in an entry.

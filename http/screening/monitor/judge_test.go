@@ -105,6 +105,24 @@ func TestTheAlertsOfAStepFitIntoACommand(t *testing.T) {
 	}
 }
 
+func TestACustomerWithTheAlertBeyondThoseOfAnEntryIsStillNamed(t *testing.T) {
+	b := openLedger(t)
+	var postings []book.Posting
+	for _, name := range openMany(b.Bank, 100) {
+		postings = append(postings, bank.Move(outside, name, 1000))
+	}
+	b.Book(append(postings, bank.Move(outside, "ann", 10))...)
+	small := large1000
+	small.Amount = 10
+	rules := append(slices.Repeat([]screening.Rule{large1000}, 8), small)
+	raised := judgeAll(b.Bank, NewJudge(screening.Rules{Rules: rules}, 0))
+	customers := map[store.ID]bool{}
+	for _, alert := range raised {
+		customers[alert.Customer.ID] = true
+	}
+	b.Equal([]int{len(raised), len(customers)}, []int{MaxAlerts, 101})
+}
+
 func TestABacktestCountsTheDaysOfTheCalendarAndLooksBackBeyondThem(t *testing.T) {
 	b := openLedger(t)
 	b.SetZone("Asia/Almaty", ledger.Shift{At: 1, Offset: 5 * 3600})
