@@ -85,3 +85,33 @@ func TestOnlyANumberInTwoSpellingsIsATwin(t *testing.T) {
 		t.Error(diff)
 	}
 }
+
+// sharing is a node in which every account has other transactions already.
+type sharing struct{}
+
+func (sharing) Begin(Beginning) error { return nil }
+
+func (sharing) Take(s Step, _ bool) (out Outcome, err error) {
+	for i := range s.Accounts {
+		out.Shared = append(out.Shared, i)
+	}
+	out.Booked = len(s.Transactions)
+	return out, nil
+}
+
+func TestEveryAccountThatWouldBeMergedIsNamed(t *testing.T) {
+	p := read(t, large(maxSharedWarnings), Options{})
+	for i := range p.Accounts {
+		p.Accounts[i].Original = "Old " + p.Accounts[i].Name
+	}
+	sum, err := p.Run(sharing{}, true, func(string, uint64, uint64) {})
+	if err != nil || len(p.Accounts) != maxSharedWarnings+1 {
+		t.Fatalf("got %d accounts, %v", len(p.Accounts), err)
+	}
+	warnings := strings.Join(sum.Warnings, "\n")
+	for _, a := range p.Accounts {
+		if !strings.Contains(warnings, `"`+a.Original+`"`) {
+			t.Errorf("no warning names %s:\n%s", a.Original, warnings)
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strconv"
 	"strings"
 
 	"coffer/fsm/ledger/book"
@@ -107,13 +108,20 @@ func (p *Plan) pass(n Node, dryRun bool, progress func(done, all uint64)) (sum S
 	return sum, nil
 }
 
-// maxSharedWarnings keeps the warnings of a large chart of accounts readable.
+// maxSharedWarnings keeps the warnings of a large chart of accounts readable. The further accounts of a step share one warning.
 const maxSharedWarnings = 20
 
 func (p *Plan) warnOfShared(accounts []Account, shared []int) {
 	for _, item := range shared[:min(len(shared), maxSharedWarnings)] {
 		a := &accounts[item]
 		p.Warnings = append(p.Warnings, fmt.Sprintf("%q is booked to %s, which has other transactions: if that is another account, rename one with hledger's --alias", a.Original, a.Name))
+	}
+	var others []string
+	for _, item := range shared[min(len(shared), maxSharedWarnings):] {
+		others = append(others, strconv.Quote(accounts[item].Original))
+	}
+	if len(others) > 0 {
+		p.Warnings = append(p.Warnings, "these are also booked to accounts that have other transactions: "+strings.Join(others, ", "))
 	}
 }
 

@@ -43,8 +43,8 @@ type lineless struct {
 	requested ledger.Day
 }
 
-// maxLineless is how many such transactions are read one by one. The rest counts as one sum for each day.
-const maxLineless = 10_000
+// unreadDay is the reference of the sum that stands for the transactions of a day which cannot be read one by one.
+const unreadDay = "sum of the day, because the archive cannot be read"
 
 // ledgerOf returns nil for a payment API.
 func ledgerOf(r store.Reader, tenant string) *boundLedger {
@@ -121,13 +121,17 @@ func (l *boundLedger) findLineless(s *survey, bound book.BoundAccount, day ledge
 		sums = a.Sums(v, day, day, l.height)
 	})
 	w := dayWalk{bound: bound, after: ledger.Position{Day: day}, debits: sums.Debits - matched.Debits, credits: sums.Credits - matched.Credits}
-	for err == nil && w.goesOn() && len(l.lineless) < maxLineless {
+	rest := booking{day: day}
+	for err == nil && w.goesOn() {
 		err = s.account.books.Part(func(v *store.View) {
-			_ = l.walk(v, &w) // Without its archive a day counts as a sum.
+			if l.walk(v, &w) != nil {
+				rest.reference = unreadDay
+			}
 		})
 	}
 	if w.debits != w.credits {
-		l.lineless = append(l.lineless, lineless{booking: booking{day: day, amount: w.credits - w.debits}, currency: bound.Currency})
+		rest.amount = w.credits - w.debits
+		l.lineless = append(l.lineless, lineless{booking: rest, currency: bound.Currency})
 	}
 	return err
 }
