@@ -3,6 +3,7 @@ package admin
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"strings"
 
 	"coffer/fsm"
@@ -68,24 +69,32 @@ func (a *area) decidePayout(command fsm.Command[book.OfPayout, book.Payout]) fun
 	}
 }
 
-// requestedPayouts returns the payouts that wait for an operator: the oldest of a ledger that are above its limit, and
-// those of any tenant that a restore has revived. It has a page of the first kind, and all that approve-restored would let go.
-func requestedPayouts(v *store.View, people *personal.Reader, tenant string) (waiting []WaitingLine) {
-	revival := payment.Revival{Tenant: tenant}
-	payouts := revival.Payouts(v)
-	if payment.IsBound(v, tenant) {
-		oldest, _ := store.Collect(payment.PayoutsIn(store.Ascending, v, tenant, payment.Requested, nil), store.MaxLimit)
-		payouts = append(oldest, payouts...)
-	}
+// addPayouts lists payouts that wait for an operator, as many as a batch has. If there are more, it adds a sentence that says so.
+func (w *WaitingLines) addPayouts(v *store.View, people *personal.Reader, payouts iter.Seq2[store.Cursor, payment.Payment], more string) {
+	count := 0
 	for _, p := range payouts {
+		if count == payment.MaxBatch {
+			w.More = append(w.More, more)
+			return
+		}
+		count++
 		to := bankexport.PayeeOf(v, people, &p)
 		if warning := uncoveredWarning(v, &p); warning != "" {
 			to.Note = strings.TrimSuffix(warning+"; "+to.Note, "; ")
 		}
 		sum := Waiting{Reference: p.Out.Reference, Amount: -p.Amount, Currency: p.Currency, Reason: cmp.Or(string(p.Attention()), string(p.Status)), Payment: p.ID}
-		waiting = append(waiting, WaitingLine{Waiting: sum, ID: p.ID, Rail: p.Rail, Since: api.Time(p.CreatedAt), Name: to.Owner + ", " + to.Number, Text: to.Note})
+		w.Lines = append(w.Lines, WaitingLine{Waiting: sum, ID: p.ID, Rail: p.Rail, Since: api.Time(p.CreatedAt), Name: to.Owner + ", " + to.Number, Text: to.Note})
 	}
-	return waiting
+}
+
+// addRequestedPayouts lists the oldest payouts of a ledger that need an approval, and then the payouts of any tenant
+// that approve-restored would let go.
+func (w *WaitingLines) addRequestedPayouts(v *store.View, people *personal.Reader, tenant string) {
+	if payment.IsBound(v, tenant) {
+		requested := payment.PayoutsIn(store.Ascending, v, tenant, payment.Requested, nil)
+		w.addPayouts(v, people, requested, "More payouts need an approval. Decide those that are listed to see the rest.")
+	}
+	w.addPayouts(v, people, payment.RevivedPayouts(v, tenant), "The restore has revived more payouts. Decide those that are listed to see the rest.")
 }
 
 // describeApproval says in words what a second operator is asked to let go to the bank.

@@ -14,7 +14,8 @@ import (
 
 // Confirmed counts the revived payouts that may now go to the bank.
 type Confirmed struct {
-	Count int64 `json:"count"`
+	Count     int64 `json:"count"`
+	Remaining int64 `json:"remaining,omitzero" doc:"Revived payouts that still wait, because one call takes at most 5,000"`
 }
 
 type revivedOf struct {
@@ -30,12 +31,20 @@ func (a *area) confirmAllRevived(c *api.Call, in revivedOf) (out Confirmed, err 
 	var revival payment.Revival
 	err = c.Read(func(v *store.View) error {
 		revival = payment.AllRevived(v, in.Tenant, payment.MaxBatch)
+		out.Remaining = int64(max(countRevived(v, in.Tenant)-payment.MaxBatch, 0))
 		return nil
 	})
 	if err == nil {
 		out.Count, err = payment.DecideRevived.Submit(c, a.Proposer, revival)
 	}
 	return out, err
+}
+
+func countRevived(r store.Reader, tenant string) (count int) {
+	for range payment.RevivedPayouts(r, tenant) {
+		count++
+	}
+	return count
 }
 
 // decideIfRevived decides a payout of any tenant that a restore has revived. For any other it returns zero.
@@ -66,8 +75,11 @@ func describeRevival(v *store.View, c payment.Revival) string {
 		sums[p.Currency] = sums[p.Currency].PlusCapped(p.Amount)
 	}
 	words := fmt.Sprintf("send all payouts of %s that the restore has revived (%d)", c.Tenant, len(payouts))
-	if c.Payout != "" {
+	switch {
+	case c.Payout != "":
 		words = fmt.Sprintf("send payout %s of %s, which the restore has revived", c.Payout, c.Tenant)
+	case countRevived(v, c.Tenant) > len(payouts):
+		words = fmt.Sprintf("send the newest payouts of %s that the restore has revived (%d), while older ones go on waiting", c.Tenant, len(payouts))
 	}
 	for _, currency := range slices.Sorted(maps.Keys(sums)) {
 		words += fmt.Sprintf(", %s %s", money.Format(sums[currency], currency), currency)

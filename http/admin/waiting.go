@@ -32,6 +32,7 @@ type WaitingLine struct {
 type WaitingLines struct {
 	Lines []WaitingLine `json:"lines"`
 	Next  string        `json:"next,omitempty" doc:"As after, it gives the next page"`
+	More  []string      `json:"more,omitempty" doc:"On the last page, a sentence for each kind of payouts of which it does not list all"`
 }
 
 const linesPerPage = 200
@@ -62,8 +63,8 @@ func (a *area) waitingLines(c *api.Call, in waitingRequest) (out WaitingLines, e
 				return nil
 			}
 		}
-		out.Lines = append(out.Lines, requestedPayouts(v, people, in.Tenant)...)
-		out.Lines = append(out.Lines, overduePayouts(v, in.Tenant, store.TimeOf(c.Time()))...)
+		out.addRequestedPayouts(v, people, in.Tenant)
+		out.addOverduePayouts(v, in.Tenant, store.TimeOf(c.Time()))
 		out.Lines = append(out.Lines, unclaimedMoney(v, in.Tenant, store.TimeOf(c.Time()))...)
 		return nil
 	})
@@ -88,16 +89,18 @@ func unclaimedMoney(v *store.View, platform string, now store.Time) (waiting []W
 	return waiting
 }
 
-// overduePayouts returns the oldest payouts that the bank should have debited, at most as many as a batch has.
-func overduePayouts(v *store.View, tenant string, now store.Time) (waiting []WaitingLine) {
+// addOverduePayouts lists the oldest payouts that the bank should have debited, at most as many as a batch has.
+func (w *WaitingLines) addOverduePayouts(v *store.View, tenant string, now store.Time) {
+	count := 0
 	for p := range payment.OverduePayouts(v, tenant, now) {
-		sum := Waiting{Reference: p.Out.Reference, Amount: -p.Amount, Currency: p.Currency, Reason: payment.Overdue, Payment: p.ID}
-		waiting = append(waiting, WaitingLine{Waiting: sum, ID: p.ID, Rail: p.Rail, Since: api.Time(p.CreatedAt), Text: fmt.Sprint("batch ", p.Out.Batch)})
-		if len(waiting) == payment.MaxBatch {
-			break
+		if count == payment.MaxBatch {
+			w.More = append(w.More, "More payouts are overdue. Import the statements with the debits of those that are listed to see the rest.")
+			return
 		}
+		count++
+		sum := Waiting{Reference: p.Out.Reference, Amount: -p.Amount, Currency: p.Currency, Reason: payment.Overdue, Payment: p.ID}
+		w.Lines = append(w.Lines, WaitingLine{Waiting: sum, ID: p.ID, Rail: p.Rail, Since: api.Time(p.CreatedAt), Text: fmt.Sprint("batch ", p.Out.Batch)})
 	}
-	return waiting
 }
 
 type dismissRequest struct {

@@ -12,10 +12,14 @@ type paymentApproveRestoredCommand struct{}
 // Run says how many payouts will go to the bank.
 func (*paymentApproveRestoredCommand) Run(ctx context.Context, p *paymentCommand) error {
 	done, err := p.operator().ApproveRestored(ctx, p.Tenant)
-	if err == nil {
-		visible.Printf("approved: %d\n", done.Count)
+	if err != nil {
+		return err
 	}
-	return err
+	visible.Printf("approved: %d\n", done.Count)
+	if done.Remaining > 0 {
+		visible.Printf("still waiting: %d. Check them with coffer payment waiting, and then run this command again.\n", done.Remaining)
+	}
+	return nil
 }
 
 type paymentReferenceCommand struct {

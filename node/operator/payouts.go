@@ -48,6 +48,9 @@ func (o *Operator) ShowWaiting(ctx context.Context, tenant string, out io.Writer
 				w.Amount, w.Currency, w.Reason, display.OrDash(string(w.Payment)),
 				display.OrDash(w.Day), display.OrDash(w.Name), display.OrDash(strings.ReplaceAll(w.Text, "\n", " ")))
 		}
+		for _, sentence := range page.More {
+			table.Printf("\n%s\n", sentence)
+		}
 		if page.Next == "" {
 			return table.Flush()
 		}
