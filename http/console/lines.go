@@ -26,27 +26,35 @@ func (v *Visit) bookingWish(tenant string, id store.ID) store.ID {
 	if v.bookings[tenant] == nil {
 		v.bookings[tenant] = bookings(v, tenant)
 	}
-	return v.bookings[tenant][id]
+	if v.clearings == nil {
+		v.clearings = clearings(v)
+	}
+	return cmp.Or(v.clearings[id], v.bookings[tenant][id])
 }
 
-// mostQueued is how many of the newest wishes are searched for those that clear a line or decide a case.
-const mostQueued = 500
-
+// bookings has the waiting wishes of a tenant by the payments and lines that they would book. It reads all of them,
+// because staff would pay a payout again whose wish it has missed.
 func bookings(v *Visit, tenant string) map[store.ID]store.ID {
 	ids := map[store.ID]store.ID{}
-	wishes, _ := store.Collect(Wishes(tenant)(v), mostCounted)
-	for _, w := range wishes {
+	for _, w := range Wishes(tenant)(v) {
 		deposit, manual := approval.InputOf(w.Act, payment.ConfirmCheckout), approval.InputOf(w.Act, payment.BookByHand)
 		ids[cmp.Or(deposit.ID, manual.Payout, approval.InputOf(w.Act, payment.SettlePayout).ID, approval.InputOf(w.Act, payment.EndUnmatched).ID)] = w.ID
 		ids[store.ID(cmp.Or(deposit.External, manual.External))] = w.ID
 	}
-	wishes, _ = store.Collect(Wishes(v.console.tenant)(v), mostQueued)
-	for _, w := range wishes {
+	delete(ids, "")
+	return ids
+}
+
+// clearings has the waiting wishes of the console's own staff by the lines that they would clear and the cases that they would decide.
+func clearings(v *Visit) map[store.ID]store.ID {
+	ids := map[store.ID]store.ID{}
+	for _, w := range Wishes(v.console.tenant)(v) {
 		ids[cmp.Or(approval.InputOf(w.Act, payment.ClearLine).ID, approval.InputOf(w.Act, screening.Decide).Case)] = w.ID
 		for _, line := range clerk.InputOf(new(approval.InputOf(w.Act, clerk.Do)), book.BookLine).OtherLines {
 			ids[line] = w.ID
 		}
 	}
+	delete(ids, "")
 	return ids
 }
 

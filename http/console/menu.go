@@ -17,6 +17,7 @@ type menuGroup struct {
 type menuItem struct {
 	Title, Path string
 	Count       int
+	AtLeast     bool // the count has stopped before the end of a queue
 	Current     bool
 }
 
@@ -49,7 +50,8 @@ func (v *Visit) wholeMenu() []menuGroup {
 	}
 	if waits {
 		current := v.page.Path == queuePath || v.page.Under == queuePath
-		groups[Top].Items = append(groups[Top].Items, menuItem{queueTitle, Prefix + queuePath, waitingCount(v), current})
+		count, cut := waitingCount(v)
+		groups[Top].Items = append(groups[Top].Items, menuItem{Title: queueTitle, Path: Prefix + queuePath, Count: count, AtLeast: cut, Current: current})
 	}
 	return slices.Insert(groups, int(Platform), branches...)
 }

@@ -30,8 +30,9 @@ func showOverview(v *Visit) (Content, error) {
 	var pages HTML
 	for _, group := range v.menu {
 		for _, item := range group.Items {
-			if item.Path == Path("waiting") && item.Count > 0 {
-				content.Headline, content.Lead = decisionsWaiting(item.Count), Link(item.Path, "See what waits, with the facts to decide")
+			mayWait := item.Count > 0 || item.AtLeast && !warns
+			if item.Path == Path("waiting") && mayWait {
+				content.Headline, content.Lead = decisionsWaiting(item), Link(item.Path, "See what waits, with the facts to decide")
 			}
 			if !item.Current {
 				pages += Text("<li>%v</li>", Link(item.Path, item.Title))
@@ -70,11 +71,17 @@ func overviewBlocks(v *Visit) []Block {
 }
 
 // decisionsWaiting counts as far as the menu does.
-func decisionsWaiting(count int) string {
-	if count > 99 {
+func decisionsWaiting(queue menuItem) string {
+	words := Count(queue.Count, "decision waits", "decisions wait") + " for you"
+	switch {
+	case queue.Count > 99:
 		return "More than 99 decisions wait for you"
+	case !queue.AtLeast:
+		return words
+	case queue.Count == 0:
+		return "The queue is too long to count your decisions here"
 	}
-	return Count(count, "decision waits", "decisions wait") + " for you"
+	return "At least " + words
 }
 
 // ChainFigures say how many entries the chain has and what its last check has found.

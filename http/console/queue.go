@@ -167,31 +167,34 @@ func (c *Console) queuesOf(parts []Part) (all []labelled) {
 // mostCounted is how many rows of one queue are read for the menu.
 const mostCounted = 100
 
-// countYours counts the reader's decisions among the first rows of a queue.
-func countYours(v *Visit, q Queue) (count int) {
+// countYours counts the reader's decisions among the first rows of a queue, and reports whether more rows follow.
+func countYours(v *Visit, q Queue) (count int, cut bool) {
 	examined := 0
 	for it := range q.items(v) {
+		if examined == mostCounted {
+			return count, true
+		}
+		examined++
 		if it.ID != "" && !it.Others && !it.Own {
 			count++
 		}
-		examined++
-		if examined == mostCounted {
-			break
-		}
 	}
-	return count
+	return count, false
 }
 
-// waitingCount is how many decisions wait for the reader in all their offices, up to 100.
-func waitingCount(v *Visit) (count int) {
+// waitingCount is how many decisions wait for the reader in all their offices, up to 100. It reports whether
+// a queue has rows that it has not read, among which more may wait.
+func waitingCount(v *Visit) (count int, cut bool) {
 	for _, o := range v.offices() {
 		for _, q := range o.console.queues() {
 			if count < mostCounted && q.counted() && o.Holds(q.deciders()...) {
-				count += countYours(o, q)
+				found, hasMore := countYours(o, q)
+				count += found
+				cut = cut || hasMore
 			}
 		}
 	}
-	return min(count, mostCounted)
+	return min(count, mostCounted), cut
 }
 
 // decidable tells that the reader may decide it.

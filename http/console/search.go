@@ -36,6 +36,8 @@ type findings struct {
 	nameSteps    int  // that the index of names has taken for this search
 	namesCurrent bool // it knows all names of the view
 	lacksNames   bool // a search by name may have missed somebody
+
+	lacksTenants bool // a platform has more partners than the search has read
 }
 
 // Hit is one thing that was found. Its Path is empty if it has no page.
@@ -172,7 +174,7 @@ func (s *Search) run() {
 // settled tells that the only hit is the answer. It is none while cards or amounts remain to be
 // read, but nobody has to read the whole chain to open an entry by its number.
 func (s *Search) settled() bool {
-	if s.found.lacksNames {
+	if s.found.lacksNames || s.found.lacksTenants {
 		return false
 	}
 	unfinished := len(s.found.places)
@@ -201,6 +203,9 @@ func (s *Search) content() Content {
 	}
 	if s.found.lacksNames {
 		content.Lead += namesIncomplete
+	}
+	if s.found.lacksTenants {
+		content.Lead += Text(" The search has read only the oldest %v partners, apps or ledgers of each API. For a newer one, search by an id or open its own page.", Number(MaxSummed))
 	}
 	content.Blocks = []Block{table}
 	return content

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"iter"
 	"net/url"
 	"slices"
 	"strings"
@@ -70,10 +71,11 @@ func (s *Search) AddCustomer(id store.ID) {
 	case ok && s.Sees(u.Tenant):
 		s.Add(s.customerHit(&u))
 	case ok && s.SeesBooks(u.Tenant):
-		wallets, _ := store.Collect(wallet.ByOwner(s.View, id, nil), PageRows)
-		for _, w := range wallets {
-			s.AddAccount(w.ID)
+		owned := func(after store.Cursor) iter.Seq2[store.Cursor, wallet.Wallet] {
+			return wallet.ByOwner(s.View, id, after)
 		}
+		wallets := func(after string) iter.Seq2[string, wallet.Wallet] { return Behind(after, owned) }
+		Scan(s, "wallets", wallets, func(w wallet.Wallet) { s.AddAccount(w.ID) })
 	}
 }
 
@@ -84,9 +86,12 @@ func (s *Search) AddAccount(id store.ID) {
 	}
 }
 
-// Tenants lists a platform and its oldest partners, which are those that a search reads.
+// Tenants lists a platform and its oldest partners, which are those that a search reads. If there are more, the page says so.
 func (s *Search) Tenants(platform string) []string {
-	tenants, _ := TenantsOn(s.View, platform)
+	tenants, complete := TenantsOn(s.View, platform)
+	if !complete {
+		s.found.lacksTenants = true
+	}
 	return tenants
 }
 

@@ -42,6 +42,7 @@ type Visit struct {
 	signedIn    []*Visit // see offices
 	environment string
 	bookings    map[string]map[store.ID]store.ID // by tenant, see Booking
+	clearings   map[store.ID]store.ID            // see Booking
 }
 
 func (c *Console) visit(call *api.Call, r *http.Request, p *Page) *Visit {

@@ -118,12 +118,10 @@ func showRefund(v *console.Visit) (console.Content, error) {
 	return console.Content{Headline: r.sum() + " can be refunded", Blocks: []console.Block{card}}, nil
 }
 
-// noteWishes warns of the newest requests that wait to refund the same payment.
+// noteWishes warns of the requests that wait to refund the same payment.
 func (r *refund) noteWishes(v *console.Visit, c *console.Card) {
-	const examined = 100
-	wishes, _ := store.Collect(console.Wishes(identity.AEVION)(v), examined)
 	same := func(order wallet.RefundOrder) bool { return order.Transaction == r.Transaction }
-	for _, w := range wishes {
+	for _, w := range console.Wishes(identity.AEVION)(v) {
 		if slices.ContainsFunc(approval.InputOf(w.Act, wallet.IssueRefunds).Rows, same) {
 			c.Unusual = append(c.Unusual, console.Text("%v. %v", console.Link(console.Path("waiting", w.ID), "A refund of this payment waits already"), v.WishAsked(w)))
 		}

@@ -13,11 +13,8 @@ import (
 	"coffer/store"
 )
 
-// Limits of the suggestions for one line.
-const (
-	maxSuggested = 3
-	maxDeposits  = 1000 // open ones that are compared with its amount, from the newest
-)
+// maxSuggested is how many payees the card of a line names.
+const maxSuggested = 3
 
 // How many digits payers write to name a payee.
 const (
@@ -118,16 +115,12 @@ func (s *suggester) named(reference string) store.ID {
 	return partner.ID
 }
 
-// byOpenDeposit looks for transfers of the line's amount that customers have announced.
+// byOpenDeposit looks for transfers of the line's amount that customers have announced. It reads all open
+// deposits, because a payee is filled in only if no other one fits. They expire after a day.
 func (s *suggester) byOpenDeposit() {
-	examined := 0
 	for _, p := range payment.ByStatus(s.v.View, s.line.Tenant, payment.In, payment.Requested, nil) {
 		if p.Rail == payment.Bank && p.Amount == s.line.Amount && p.Currency == s.line.Currency {
 			s.add(s.payeeOf(&p), "They have announced a deposit of this amount, which is still open")
-		}
-		examined++
-		if examined == maxDeposits {
-			return
 		}
 	}
 }

@@ -57,12 +57,10 @@ func unclaimedRows(v *console.Visit, platform string) iter.Seq2[store.Cursor, un
 	}
 }
 
-// askedAccounts looks at the newest 500 requests. A second request about the same money is stale once the first is approved.
+// askedAccounts has the accounts about whose money a request waits. A second request about the same money is stale once the first is approved.
 func askedAccounts(v *console.Visit) map[store.ID]bool {
-	const maxExamined = 500
 	asked := map[store.ID]bool{}
-	wishes, _ := store.Collect(console.Wishes(v.Console().Tenant())(v), maxExamined)
-	for _, w := range wishes {
+	for _, w := range console.Wishes(v.Console().Tenant())(v) {
 		asked[unclaimed.AccountIn(w.Act)] = true
 	}
 	return asked
@@ -102,6 +100,10 @@ func fillUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card, offer 
 	for _, p := range m.Stalled[:min(len(m.Stalled), console.PageRows)] {
 		c.Unusual = append(c.Unusual, console.Text("The owner’s payout %v of %v waits. Reject it to free its money", console.Mono(p.ID), console.Sum(p.Amount, p.Currency)))
 	}
+	if len(m.Stalled) > console.PageRows {
+		more := console.Count(len(m.Stalled)-console.PageRows, "more payout of the owner waits", "more payouts of the owner wait")
+		c.Unusual = append(c.Unusual, console.Text("%v. Reject those above to see the rest", more))
+	}
 	checkUnclaimed(v, m, c)
 	switch hold := m.Hold(v.View, v.Now()); hold {
 	case "":
@@ -111,7 +113,7 @@ func fillUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card, offer 
 		}
 	case payment.LostDebit:
 		c.Unusual = append(c.Unusual, "A debit waits that may have paid this money. Book it here if it has, and otherwise clear its line first")
-		c.Acts = debitForms(v, m)
+		offerDebits(v, m, c)
 	case unclaimed.Screening:
 		v.AwaitScreening(c, m.Owner)
 	default:

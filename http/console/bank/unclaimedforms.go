@@ -1,6 +1,9 @@
 package bank
 
 import (
+	"cmp"
+	"slices"
+
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
@@ -45,24 +48,34 @@ func returnForm(v *console.Visit, m *unclaimed.Money, open string) console.Ask {
 	return ask
 }
 
-// debitForms has a form for each of the newest debits that the money covers. The payee is filled in as the bank has stated it.
-func debitForms(v *console.Visit, m *unclaimed.Money) (forms []console.Ask) {
-	for _, u := range m.LostDebits(v.View) {
-		if m.AmountOf(&u) > m.Free || len(forms) == console.PageRows || store.VersionOf(v.View) < unclaimed.Since {
-			continue
-		}
-		body := map[string]any{"from": m.Account, "debit": u.ID, "amount": m.AmountOf(&u)}
-		ask := orderForm(v, unclaimed.Order{Account: m.Account, Debit: u.ID}, body)
-		_, stated := v.Stated(u)
-		ask.Open = "Paid by debit " + u.External + " of " + console.Sum(u.Amount, u.Currency) + "…"
-		ask.Fields = []console.Field{
-			{Name: "name", Label: "Payee’s name", Value: stated.Name},
-			{Name: "account", Label: "Payee’s account", Value: stated.Account},
-			tasks.NoteField("How it was checked", false),
-		}
-		forms = append(forms, ask)
+// offerDebits adds a form for each of the largest debits that the money covers, so one that has paid all of it comes first.
+func offerDebits(v *console.Visit, m *unclaimed.Money, c *console.Card) {
+	if store.VersionOf(v.View) < unclaimed.Since {
+		return
 	}
-	return forms
+	debits := slices.DeleteFunc(m.LostDebits(v.View), func(u payment.Unmatched) bool { return m.AmountOf(&u) > m.Free })
+	slices.SortStableFunc(debits, func(a, b payment.Unmatched) int { return cmp.Compare(b.Amount, a.Amount) })
+	for _, u := range debits[:min(len(debits), console.PageRows)] {
+		c.Acts = append(c.Acts, debitForm(v, m, u))
+	}
+	if len(debits) > console.PageRows {
+		more := console.Count(len(debits)-console.PageRows, "more debit waits", "more debits wait")
+		c.Unusual = append(c.Unusual, console.Text("%v, but only the largest %v are offered here. Clear those that have not paid this money, and then look here again", more, console.PageRows))
+	}
+}
+
+// debitForm has the payee filled in as the bank has stated it.
+func debitForm(v *console.Visit, m *unclaimed.Money, u payment.Unmatched) console.Ask {
+	body := map[string]any{"from": m.Account, "debit": u.ID, "amount": m.AmountOf(&u)}
+	ask := orderForm(v, unclaimed.Order{Account: m.Account, Debit: u.ID}, body)
+	_, stated := v.Stated(u)
+	ask.Open = "Paid by debit " + u.External + " of " + console.Sum(u.Amount, u.Currency) + "…"
+	ask.Fields = []console.Field{
+		{Name: "name", Label: "Payee’s name", Value: stated.Name},
+		{Name: "account", Label: "Payee’s account", Value: stated.Account},
+		tasks.NoteField("How it was checked", false),
+	}
+	return ask
 }
 
 func payoutForm(v *console.Visit, m *unclaimed.Money) console.Ask {

@@ -66,17 +66,15 @@ func isFreezeListed(v *console.Visit) bool {
 // showFreeze answers: is this account frozen? It is for screening officers, who cannot open the ledgers.
 func showFreeze(v *console.Visit) (console.Content, error) {
 	page := console.Content{Headline: "Freeze an account", Lead: "This is for the accounts of created ledgers."}
-	created, _ := store.Collect(identity.Partners(v.View, book.Platform, nil), console.PartnersOffered)
-	if len(created) == 0 {
+	chosen, l := ledgerToFreezeIn(v)
+	switch {
+	case chosen.Value == "":
 		page.Lead = "No ledger has been created."
 		return page, nil
+	case chosen.Wrong != "":
+		page.Blocks = []console.Block{v.Filter(chosen, console.Field{Name: "account", Label: "Account", Value: v.Param("account")})}
+		return page, nil
 	}
-	var choices []console.Choice
-	for _, t := range created {
-		choices = append(choices, console.Choice{Value: string(t.ID), Label: string(t.ID)})
-	}
-	chosen := v.Choose("ledger", "Ledger", choices...)
-	l, _ := book.Find(v.View, chosen.Value)
 	field, a := ledgerVisit{v, l}.accountField("account", "Account")
 	page.Blocks = []console.Block{v.Filter(chosen, field)}
 	if a.ID != "" {
@@ -84,4 +82,26 @@ func showFreeze(v *console.Visit) (console.Content, error) {
 		page.Blocks = append(page.Blocks, freezeBlocks(v, l, field.Value, &a)...)
 	}
 	return page, nil
+}
+
+// ledgerToFreezeIn offers the created ledgers, or asks for a name where they are too many. It refuses an unknown name,
+// because another ledger may have an account of the same name. Without any ledger the field has no value.
+func ledgerToFreezeIn(v *console.Visit) (console.Field, book.Ledger) {
+	field := console.Field{Name: "ledger", Label: "Ledger"}
+	created, next := store.Collect(identity.Partners(v.View, book.Platform, nil), console.PartnersOffered)
+	if len(created) == 0 {
+		return field, book.Ledger{}
+	}
+	field.Value = cmp.Or(v.Param("ledger"), string(created[0].ID))
+	l, found := book.Find(v.View, field.Value)
+	if !found || l.BuiltIn() {
+		field.Wrong = "No created ledger has this name."
+		return field, book.Ledger{}
+	}
+	if next == nil {
+		for _, t := range created {
+			field.Choices = append(field.Choices, console.Choice{Value: string(t.ID), Label: string(t.ID)})
+		}
+	}
+	return field, l
 }

@@ -42,22 +42,41 @@ func (v ledgerVisit) choiceBlocks() []console.Block {
 }
 
 // chosenPayouts are the requested payouts that the query names, or else the oldest that the reader can decide.
-func (v ledgerVisit) chosenPayouts() (chosen []payment.Payment, leftOut int) {
+// The notices tell of those that the form does not take.
+func (v ledgerVisit) chosenPayouts() (chosen []payment.Payment, notices []console.Block) {
 	ids := slices.Compact(slices.Sorted(slices.Values(v.Request.URL.Query()["payout"])))
-	candidates, _ := store.Collect(payment.PayoutsIn(store.Ascending, v.View, v.books.Name, payment.Requested, nil), console.MaxExamined)
-	if len(ids) > 0 {
-		candidates = nil
+	if len(ids) == 0 {
+		return v.oldestPayouts()
 	}
 	for _, id := range ids[:min(len(ids), maxSeveral)] {
 		p, _ := book.FindPayout(v.View, v.books.Name, store.ID(console.Key(id)))
-		candidates = append(candidates, p.State)
-	}
-	for _, p := range candidates {
-		if len(chosen) < maxSeveral && p.Status == payment.Requested && v.canDecide(&p) {
-			chosen = append(chosen, p)
+		if p.State.Status == payment.Requested && v.canDecide(&p.State) {
+			chosen = append(chosen, p.State)
 		}
 	}
-	return chosen, max(len(ids)-len(chosen), 0)
+	if len(chosen) == len(ids) {
+		return chosen, nil
+	}
+	return chosen, []console.Block{console.Notice{
+		Tone: console.LookAt, Title: console.Count(len(ids)-len(chosen), "payout is", "payouts are") + " left out",
+		Text: console.Text("One form takes up to %v. It takes none that is decided, frozen, screened, or waits for another person.", maxSeveral),
+	}}
+}
+
+// oldestPayouts reads past any number of payouts that the reader cannot decide, such as those that they have approved.
+func (v ledgerVisit) oldestPayouts() (oldest []payment.Payment, notices []console.Block) {
+	for _, p := range payment.PayoutsIn(store.Ascending, v.View, v.books.Name, payment.Requested, nil) {
+		if !v.canDecide(&p) {
+			continue
+		}
+		if len(oldest) == maxSeveral {
+			return oldest, []console.Block{console.Notice{
+				Tone: console.LookAt, Title: "More payouts wait", Text: console.Text("One form takes up to %v. Decide these, and then open this page again.", maxSeveral),
+			}}
+		}
+		oldest = append(oldest, p)
+	}
+	return oldest, nil
 }
 
 // canDecide is false for a payout that cannot leave now, and for one about which another request waits.
@@ -69,14 +88,8 @@ func (v ledgerVisit) canDecide(p *payment.Payment) bool {
 
 // showSeveral answers: may all these payouts go to the bank?
 func showSeveral(v ledgerVisit) (console.Content, error) {
-	chosen, leftOut := v.chosenPayouts()
-	page := console.Content{Headline: console.Count(len(chosen), "payout waits", "payouts wait") + " for your decision", Lead: v.bankTrail()}
-	if leftOut > 0 {
-		page.Blocks = append(page.Blocks, console.Notice{
-			Tone: console.LookAt, Title: console.Count(leftOut, "payout is", "payouts are") + " left out",
-			Text: console.Text("One form takes up to %v. It takes none that is decided, frozen, screened, or waits for another person.", maxSeveral),
-		})
-	}
+	chosen, notices := v.chosenPayouts()
+	page := console.Content{Headline: console.Count(len(chosen), "payout waits", "payouts wait") + " for your decision", Lead: v.bankTrail(), Blocks: notices}
 	if len(chosen) == 0 {
 		return page, nil
 	}

@@ -57,6 +57,7 @@ type several struct {
 	items   []console.Item
 	leftOut console.Table
 	isGrave bool
+	hasMore bool // more decisions wait for the reader than the form takes
 }
 
 func (s *several) add(v *console.Visit, c *screening.Case, card console.Card, verdict screening.Verdict, r console.Request) {
@@ -123,15 +124,20 @@ func (s *several) addDecisions(v *console.Visit, chosen []screening.Case, verdic
 }
 
 // addWishes adds the decisions that the reader may approve: those on the chosen cases, or else the newest of all.
-// It looks at the newest console.MaxExamined wishes that wait.
 func (s *several) addWishes(v *console.Visit, chosen []screening.Case, takesAll bool) {
-	wishes, _ := store.Collect(approval.In(v.View, v.Console().Tenant(), approval.Waiting, nil), console.MaxExamined)
-	for _, w := range wishes {
+	for _, w := range approval.In(v.View, v.Console().Tenant(), approval.Waiting, nil) {
 		d := decisionOf(&w)
+		if d.Case == "" {
+			continue
+		}
 		c, seen := visibleCase(v, d.Case)
 		isChosen := takesAll || slices.ContainsFunc(chosen, func(other screening.Case) bool { return other.ID == c.ID })
-		if !seen || !isChosen || isAsker(v, &w) || slices.Contains(s.cases, c.ID) || len(s.items) == maxConcurrent {
+		if !seen || !isChosen || isAsker(v, &w) || slices.Contains(s.cases, c.ID) {
 			continue
+		}
+		if len(s.items) == maxConcurrent {
+			s.hasMore = true
+			break
 		}
 		card := headOf(v, &c, verdicts[d.Verdict].button, v.WishAsked(w))
 		card.ID = string(w.ID)
@@ -173,6 +179,9 @@ func (s *several) secondAsks(v *console.Visit) []console.Ask {
 // content has the buttons below the cards, so that an officer passes every case on the way to them.
 func (s *several) content(v *console.Visit, headline string, asks ...console.Ask) console.Content {
 	page := console.Content{Headline: headline, Lead: console.Text("One form takes up to %v cases. A case that changes meanwhile is not decided.", maxConcurrent)}
+	if s.hasMore {
+		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "More decisions wait", Text: "Decide these, and then open this page again."})
+	}
 	if len(s.leftOut.Rows) > 0 {
 		page.Blocks = append(page.Blocks, console.Titled("Left out", s.leftOut))
 	}

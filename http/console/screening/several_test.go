@@ -106,7 +106,9 @@ func TestAFullPageOfCasesIsDecidedAtOnceAndNoMore(t *testing.T) {
 	ids, last := idsOn(first), idsOn(first.Follows("Next page").Reads("Credit R0"))
 	reviews(b.olga, "/console", "clear", slices.Concat(ids, last)...).Reads("at most 50")
 	reviews(b.olga, "/console", "clear", ids...).Presses("Clear as a false alarm", "reason", "Licensed").Reads("50 of 50 done")
-	b.omar.Get("/console/several-cases").Presses("Approve all").Reads("50 of 50 done")
+	b.omar.Get("/console/several-cases").Lacks("More decisions wait")
+	reviews(b.olga, "/console", "clear", last...).Presses("Clear as a false alarm", "reason", "Licensed").Reads("1 of 1 done")
+	b.omar.Get("/console/several-cases").Reads("More decisions wait").Presses("Approve all").Reads("50 of 50 done")
 }
 
 func TestSeveralCasesAndSearchesShowOnlyWhatTheReaderMaySee(t *testing.T) {

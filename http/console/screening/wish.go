@@ -19,17 +19,17 @@ func decisionOf(w *approval.Wish) screening.Decision {
 // homes are the tenants that have wishes about cases. Those of operators belong to none.
 var homes = [...]string{identity.AEVION, identity.VirtuOZ, ""}
 
-// wishesOn lists the wishes about a case, the oldest first. It looks at the newest console.MaxExamined of each home.
+// wishesOn lists the wishes about a case that have not been approved, the oldest first. The case itself has its decisions.
 func wishesOn(v *console.Visit, c *screening.Case) (all []approval.Wish) {
 	for _, home := range homes {
-		examined := 0
-		for _, w := range approval.All(v.View, home, nil) {
-			if w.CreatedAt < c.OpenedAt || examined == console.MaxExamined {
-				break
-			}
-			examined++
-			if decisionOf(&w).Case == c.ID {
-				all = append(all, w)
+		for _, status := range []approval.Status{approval.Waiting, approval.Rejected, approval.Expired} {
+			for _, w := range approval.In(v.View, home, status, nil) {
+				if w.CreatedAt < c.OpenedAt {
+					break
+				}
+				if decisionOf(&w).Case == c.ID {
+					all = append(all, w)
+				}
 			}
 		}
 	}

@@ -2,32 +2,43 @@ package tasks
 
 import (
 	"cmp"
+	"slices"
 
 	"coffer/fsm/approval"
 	"coffer/http/console"
 	"coffer/store"
 )
 
-// Limits of the rejected requests that the queue's page shows for one queue.
-const (
-	rejectedShownFor    = 7 * store.Day
-	maxRejectedShown    = 10
-	maxRejectedExamined = 200
-)
+// rejectedShownFor is how long the queue's page tells the author of a request that it has ended without effect.
+const rejectedShownFor = 7 * store.Day
 
 // rejected tells the reader of their own tasks that have ended without effect, unless they have ended them. Without it,
-// such a task would leave the queue just as an approved one does.
+// such a task would leave the queue just as an approved one does. It names as many as one form rejects, and counts the rest.
 func rejected(v *console.Visit, tenant string, fits func(*approval.Wish) bool) (blocks []console.Block) {
+	ended := slices.DeleteFunc(endedLately(v, tenant), func(w approval.Wish) bool { return !fits(&w) || endOf(v, &w) == "" })
+	for _, w := range ended[:min(len(ended), console.PageRows)] {
+		blocks = append(blocks, console.Paragraph(console.Text("<b>%v.</b> %v", titleOf(&w), endOf(v, &w))))
+	}
+	if len(ended) > console.PageRows {
+		more := console.Count(len(ended)-console.PageRows, "more request of yours was", "more requests of yours were")
+		blocks = append(blocks, console.Paragraph(console.Text("%v not carried out either. An auditor finds all in the audit log.", more)))
+	}
+	return blocks
+}
+
+// endedLately lists the reader's wishes that were rejected or have expired within rejectedShownFor.
+func endedLately(v *console.Visit, tenant string) (ended []approval.Wish) {
 	for _, status := range []approval.Status{approval.Rejected, approval.Expired} {
-		wishes, _ := store.Collect(approval.In(v.View, tenant, status, nil), maxRejectedExamined)
-		for _, w := range wishes {
-			isRecent := string(w.AskedBy) == v.Actor().ID && w.DecidedAt.Add(rejectedShownFor) >= v.Now()
-			if isRecent && fits(&w) && len(blocks) < maxRejectedShown && endOf(v, &w) != "" {
-				blocks = append(blocks, console.Paragraph(console.Text("<b>%v.</b> %v", titleOf(&w), endOf(v, &w))))
+		for _, w := range approval.In(v.View, tenant, status, nil) {
+			if w.CreatedAt.Add(approval.Lifetime+rejectedShownFor) < v.Now() {
+				break
+			}
+			if string(w.AskedBy) == v.Actor().ID && w.DecidedAt.Add(rejectedShownFor) >= v.Now() {
+				ended = append(ended, w)
 			}
 		}
 	}
-	return blocks
+	return ended
 }
 
 func endOf(v *console.Visit, w *approval.Wish) console.HTML {

@@ -102,15 +102,16 @@ func Blocks(v *console.Visit, subject string, acts ...console.Ask) (blocks []con
 	return append(blocks, console.Acts(acts))
 }
 
-// PostingOn lists the waiting tasks that would post on an account. It looks at the newest 500 wishes.
+// PostingOn lists the waiting tasks that would post on an account.
 func PostingOn(v *console.Visit, account store.ID) []console.Block {
-	const maxExamined = 500
 	table := console.Table{Columns: []console.Column{console.Main("Request"), console.State("Since"), console.Amounts("Amount")}}
-	wishes, _ := store.Collect(console.Wishes(identity.AEVION)(v), maxExamined)
-	for _, w := range wishes {
+	for _, w := range console.Wishes(identity.AEVION)(v) {
+		if w.Act.Command != clerk.Do.Name {
+			continue
+		}
 		e, _ := approval.EffectsOf(v.View, w.ID)
 		postsOnIt := slices.ContainsFunc(e.Postings, func(m fsm.Movement) bool { return m.Debit == account || m.Credit == account })
-		if !postsOnIt || w.Act.Command != clerk.Do.Name {
+		if !postsOnIt {
 			continue
 		}
 		head := headOf(v, w)

@@ -26,12 +26,7 @@ func offerForUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	if m.Exit != unclaimed.ToChain {
 		return
 	}
-	wishes, _ := store.Collect(console.Wishes(identity.Qash)(v), store.MaxLimit)
-	booksIt := func(w approval.Wish) bool {
-		entry := approval.InputOf(w.Act, payment.BookByHand)
-		return entry.Kind == payment.Withdrawn && string(entry.Partner) == m.Tenant && entry.Currency == m.Currency
-	}
-	if slices.ContainsFunc(wishes, booksIt) {
+	if withdrawalWaits(v, m) {
 		c.Note = "A withdrawal of it waits for a second person. Do not send it again."
 		return
 	}
@@ -43,6 +38,17 @@ func offerForUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 		Request: asOperator(http.MethodPost, "/entries", map[string]any{"type": "WITHDRAWN", "partnerId": m.Tenant, "amount": m.Free, "asset": m.Currency}),
 		Done:    console.Text("<b>Asked to book %v.</b>", sum), Refused: "Not booked",
 	}}
+}
+
+// withdrawalWaits reports whether an operator has asked to book a withdrawal of the money.
+func withdrawalWaits(v *console.Visit, m *unclaimed.Money) bool {
+	for _, w := range console.Wishes(identity.Qash)(v) {
+		entry := approval.InputOf(w.Act, payment.BookByHand)
+		if entry.Kind == payment.Withdrawn && string(entry.Partner) == m.Tenant && entry.Currency == m.Currency {
+			return true
+		}
+	}
+	return false
 }
 
 var deciders = []string{identity.QashOperator}
