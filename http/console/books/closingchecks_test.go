@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
+	"coffer/http/admin"
+	"coffer/http/books/safeguarding"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 )
@@ -90,5 +92,31 @@ func TestClosedPeriodsOffersEveryLedgerThatItLists(t *testing.T) {
 		if offered := strings.Count(page.Body, `<option value="`+name+`"`); offered != 1 {
 			t.Errorf("%s is offered %d times", name, offered)
 		}
+	}
+}
+
+func TestTheChecksBeforeAClosingSayThatMoreLinesWaitThanTheyRead(t *testing.T) {
+	t.Parallel()
+	b := pagetest.OpenProduction(t, "QPAYNET_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
+	consoletest.BankSays(b, identity.AEVION, strayCredit(1, 10, 0))
+	consoletest.StrayLines(b, identity.AEVION, "KZT", 1, safeguarding.MaxWaitingLines)
+	b.Enters(b.Hires("alma", identity.Accountant)).Get(closingPath("aevion", 9)).Reads("More than 10,000 lines wait").Lacks("None up to this day")
+
+	var closed admin.ClosedPeriod
+	err := b.Operator.Call(t.Context(), http.MethodPost, "/admin/v1/ledgers/aevion/periods", object{"through": dateAgo(9)}, &closed)
+	if err != nil || !strings.HasPrefix(closed.Warning, "more than 10000 statement lines wait") {
+		t.Errorf("the closing warns %q, %v", closed.Warning, err)
+	}
+}
+
+func TestTheChecksBeforeAClosingCountTheGapsThatTheyDoNotName(t *testing.T) {
+	t.Parallel()
+	b := pagetest.OpenProduction(t, "QPAYNET_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
+	for i := range 7 {
+		consoletest.BankSays(b, identity.AEVION, strayCredit(1+2*i, 20-2*i, 1000*i))
+	}
+	page := settled(b.Enters(b.Hires("alma", identity.Accountant)), closingPath("aevion", 8), "and 1 more")
+	if named := strings.Count(page.Text, "is missing between"); named != 5 {
+		t.Errorf("the page names %d gaps, want 5", named)
 	}
 }

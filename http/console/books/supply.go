@@ -96,11 +96,18 @@ func showSupply(v *console.Visit) (console.Content, error) {
 		}
 		content.Blocks = append(content.Blocks, console.Titled(v.TenantLabel(platform), append(notices, supplyTables(books)...)...))
 	}
-	content.Blocks = append(
-		content.Blocks,
-		console.Paragraph(console.Quiet(coverage(v, seenPlatforms(v))+" An accountant finds all of them in the trial balance.")),
-	)
+	covered := coverage(v, seenPlatforms(v))
+	if slices.ContainsFunc(seenPlatforms(v), func(platform string) bool { return lacksPartners(v.View, platform) }) {
+		covered = "These sums leave out some ledgers."
+	}
+	content.Blocks = append(content.Blocks, console.Paragraph(console.Quiet(covered+" An accountant finds all of them in the trial balance.")))
 	return content, nil
+}
+
+// lacksPartners reports whether a platform has more partners than reconcile adds up.
+func lacksPartners(r store.Reader, platform string) bool {
+	_, complete := console.TenantsOn(r, platform)
+	return !complete
 }
 
 // reconcile adds up a platform by currency, and says what is wrong with it.

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
+	"coffer/http/console"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 )
@@ -45,4 +46,16 @@ func TestTheSupplyOfAPlatformHasWhatItsPartnersUsersBought(t *testing.T) {
 
 	consoletest.BankStates(b, identity.Qash, "WIRE-2,5000000,COP,no reference")
 	ana.Get("/console/supply").Reads("The books need a look", "fits no payment")
+}
+
+func TestTheSupplyDoesNotVouchForPartnersThatItHasNotAddedUp(t *testing.T) {
+	t.Parallel()
+	b := pagetest.OpenProduction(t, append(consoletest.NoRateLimits(), "QASH_ADMIN_TOKEN", "root:"+qashToken)...)
+	ana := b.Enters(b.Hires("ana", identity.QashOperator))
+	for range console.MaxSummed {
+		partnerReference(b, "Acme")
+	}
+	ana.Get("/console/supply").Reads("The books hold what we owe", "These sums cover")
+	partnerReference(b, "Acme")
+	ana.Get("/console/supply").Reads("The books need a look", "Only the oldest 300 partners", "leave out some ledgers").Lacks("These sums cover")
 }
