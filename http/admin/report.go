@@ -98,8 +98,8 @@ type ChainReport struct {
 	Reason     string   `json:"reason,omitzero"`
 }
 
-// mostNewUsers keeps a report from reading all users.
-const mostNewUsers = 100_000
+// MaxNewUsers keeps a report from reading all users.
+const MaxNewUsers = 100_000
 
 func (a *area) report(c *api.Call, in reportRequest) (out Report, err error) {
 	if err := in.check(c); err != nil {
@@ -139,7 +139,7 @@ func (a *area) report(c *api.Call, in reportRequest) (out Report, err error) {
 // count adds the users of one tenant who came within a period, and its wallets, deliveries and payouts.
 func (r *Report) count(v *store.View, tenant string, first, last store.Time) {
 	for _, u := range identity.Users(v, tenant, nil) {
-		if u.CreatedAt < first || r.NewUsers == mostNewUsers {
+		if u.CreatedAt < first || r.NewUsers == MaxNewUsers {
 			break
 		}
 		if last == 0 || u.CreatedAt <= last {

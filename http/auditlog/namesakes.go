@@ -51,7 +51,10 @@ func (r *Reader) isMistakable(l *Line, p Part) bool {
 		return false
 	}
 	staff := r.staffCalled(p.Text)
-	return len(staff) > 0 && !slices.Contains(staff, shorten(p.ID))
+	if len(staff) == 0 {
+		return r.lacksStaff // Somebody of this name may be among those who were not read.
+	}
+	return !slices.Contains(staff, shorten(p.ID))
 }
 
 // staffCalled lists the short ids of the users of a name who have acted or decided. It knows the first maxPeople of the index.
@@ -69,13 +72,14 @@ func (r *Reader) readStaff() map[string][]string {
 	}
 	seen := 0
 	for id := range fsm.AuditPeople(r.View) {
+		if seen == maxPeople {
+			r.lacksStaff = true
+			break
+		}
+		seen++
 		if u, isUser := r.findUser(store.ID(usable(id))); isUser {
 			name := folded(r.name(u))
 			byName[name] = append(byName[name], shorten(id))
-		}
-		seen++
-		if seen == maxPeople {
-			break
 		}
 	}
 	return byName

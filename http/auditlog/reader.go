@@ -30,6 +30,7 @@ type Reader struct {
 	Pseudonym func(login string) string
 
 	staffByName map[string][]string // see staffCalled
+	lacksStaff  bool                // the log has more people than staffByName knows
 }
 
 // Page is a part of the log, newest first.

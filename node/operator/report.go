@@ -92,7 +92,11 @@ func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
 	for _, b := range r.Books {
 		visible.Fprintf(&text, "| %s | %s | %s | %s |\n", b.Currency, format(b.Owed, b.Currency), format(b.Drift, b.Currency), format(b.Cards, b.Currency))
 	}
-	visible.Fprintf(&text, "\n* New users: %d\n", r.NewUsers)
+	orMore := ""
+	if r.NewUsers == admin.MaxNewUsers {
+		orMore = " or more"
+	}
+	visible.Fprintf(&text, "\n* New users: %d%s\n", r.NewUsers, orMore)
 	visible.Fprintf(&text, "* Wallets: %d active, %d frozen, %d in all\n", r.Wallets.Active, r.Wallets.Frozen, r.Wallets.Total)
 	visible.Fprintf(&text, "* Payouts that wait: %d for an administrator, %d for a file, %d for the bank\n",
 		r.Payouts.Requested, r.Payouts.Approved, r.Payouts.Submitted)

@@ -26,7 +26,10 @@ func (a *Area) webhookRoutes() []api.Route {
 			Description: "The secret is shown only here. Each delivery has X-Aevion-Signature: sha256= and the hex HMAC-SHA-256, keyed with the secret, of X-Aevion-Timestamp, a dot and the raw body. x-webhook-contract of this document says more.",
 			Auth:        api.Bearer, Status: http.StatusCreated, Rejections: outbox.AddSubscription.Rejects,
 		}),
-		api.Get("/webhook-subs", a.subscriptions, api.Spec{Summary: "List own subscriptions", Auth: api.Bearer}),
+		api.Get("/webhook-subs", a.subscriptions, api.Spec{
+			Summary: "List own subscriptions", Auth: api.Bearer,
+			Description: "It lists all active ones, and then ended ones until it has 200.",
+		}),
 		api.Patch("/webhook-subs/{id}", a.changeSubscription, api.Spec{
 			Summary:     "Change URL, events or secret",
 			Description: "The next attempt uses them. For a day, deliveries carry a signature by the secret before, too.",

@@ -42,17 +42,10 @@ func unchangedOr(name, label string, others []console.Choice) console.Field {
 	return console.Field{Name: name, Label: label, Optional: true, Choices: append([]console.Choice{{Label: "Unchanged"}}, others...)}
 }
 
-// maxAgents bounds how many people of one role are looked at for a choice.
-const maxAgents = 200
-
 // agents are those to whom a ticket can be assigned.
 func agents(v *console.Visit) (all []console.Choice) {
 	for _, role := range rolesOf(rbac.WorkTickets) {
-		seen := 0
 		for _, m := range member.WithRole(v.View, role, nil) {
-			if seen++; seen > maxAgents {
-				break
-			}
 			if m.Status == member.Active {
 				all = append(all, console.Choice{Value: string(m.User.ID), Label: nameOf(v, m.User.ID) + ", " + role})
 			}
