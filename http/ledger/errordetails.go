@@ -3,7 +3,7 @@ package ledger
 // errorDetails describes, for the OpenAPI document, the members that only some errors have.
 type errorDetails struct {
 	Reason            string   `json:"reason,omitzero" doc:"What is wrong with the field"`
-	Cause             string   `json:"cause,omitzero" doc:"credit_recalled if funds are short because money is withheld for a recall"`
+	Cause             string   `json:"cause,omitzero" doc:"credit_recalled if funds are short because money is withheld for a recall, and exchange if upTo would lower a posting beside one in another currency"`
 	Allowed           []string `json:"allowed,omitzero" doc:"The values or parameters that would be accepted"`
 	Required          any      `json:"required,omitzero" either:"string integer" doc:"The scope that the key lacks, or the amount that is needed"`
 	Granted           string   `json:"granted,omitzero" doc:"The scopes of the key, with spaces between them"`

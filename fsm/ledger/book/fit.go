@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -13,14 +14,18 @@ func isUpTo(p Posting) bool { return p.UpTo }
 // fitAmounts lowers each UpTo posting to the amount that its accounts allow after the earlier postings. It returns the
 // amounts of all postings, and the postings whose amount is not zero. With forced, money may leave a frozen account,
 // but the limits still apply: a request for "whatever is there" must not create a debt.
+//
+// Under settings.ExchangesAreWhole it refuses to lower a posting beside one in another currency, which would change the rate.
 func (c *postingContext) fitAmounts(asked []Posting, forced bool) (amounts []ledger.Amount, left []Posting, err error) {
 	changes := map[store.ID]ledger.Amount{} // positive if the account's balance grows
-	var firstFull *ledger.Account
+	var firstFull, firstShort *ledger.Account
+	currencies := map[string]bool{}
 	for _, p := range asked {
 		debit, credit, err := c.sides(&p)
 		if err != nil {
 			return nil, nil, err
 		}
+		currencies[debit.Currency] = true
 		sides := [...]struct {
 			account *ledger.Account
 			sign    ledger.Amount
@@ -36,6 +41,9 @@ func (c *postingContext) fitAmounts(asked []Posting, forced bool) (amounts []led
 			if room == 0 && firstFull == nil {
 				firstFull = side.account
 			}
+			if room < p.Amount && firstShort == nil {
+				firstShort = side.account
+			}
 			p.Amount = min(p.Amount, room)
 		}
 		for _, side := range sides {
@@ -45,9 +53,17 @@ func (c *postingContext) fitAmounts(asked []Posting, forced bool) (amounts []led
 	}
 	left = Fitted(asked, amounts)
 	if len(left) == 0 {
-		return nil, nil, ledger.ErrFunds.With(c.nameOf(firstFull), fsm.Number("available", int64(firstFull.Spendable(c.ctx))), field("postings"))
+		return nil, nil, c.lackOfFunds(firstFull)
+	}
+	lowersExchange := firstShort != nil && len(currencies) > 1
+	if lowersExchange && settings.ExchangesAreWhole.On(c.ctx) {
+		return nil, nil, c.lackOfFunds(firstShort).With(fsm.Text("cause", "exchange"))
 	}
 	return amounts, left, nil
+}
+
+func (c *postingContext) lackOfFunds(a *ledger.Account) *fsm.Rejection {
+	return ledger.ErrFunds.With(c.nameOf(a), fsm.Number("available", int64(a.Spendable(c.ctx))), field("postings"))
 }
 
 func (c *postingContext) nameOf(a *ledger.Account) fsm.Detail {

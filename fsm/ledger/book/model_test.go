@@ -99,6 +99,7 @@ func (m *model) against(name string, change ledger.Amount, forced bool) []string
 
 // fitted finds the amount of each posting that is UpTo by trying one after the other, from the largest down.
 func (m *model) fitted(d book.Draft) (postings []book.Posting, codes []string) {
+	currencies := map[string]bool{}
 	for _, p := range d.Postings {
 		tooMuch := func(name string) bool {
 			a := m.accounts[name]
@@ -114,13 +115,16 @@ func (m *model) fitted(d book.Draft) (postings []book.Posting, codes []string) {
 			p.Amount--
 		}
 		debit, credit := m.accounts[p.Debit], m.accounts[p.Credit]
+		currencies[debit.currency] = true
 		codes = slices.Concat(codes, when(debit.currency != credit.currency, "currency_mismatch"),
 			when(debit.status == ledger.Closed || credit.status == ledger.Closed, "account_closed"))
 		if p.Amount > 0 {
 			postings = append(postings, move(p.Debit, p.Credit, p.Amount))
 		}
 	}
-	return postings, append(codes, when(len(postings) == 0, "insufficient_funds")...)
+	isLowered := !slices.EqualFunc(postings, d.Postings, func(a, b book.Posting) bool { return a.Amount == b.Amount })
+	lowersExchange := isLowered && len(currencies) > 1
+	return postings, append(codes, when(len(postings) == 0 || lowersExchange, "insufficient_funds")...)
 }
 
 // earlier returns the booking that a draft repeats, or the refusal of its reference.
