@@ -67,12 +67,14 @@ func (b *binder) readJSON(c *Call, body []byte, v reflect.Value, f *binding.Foun
 	err := b.decode(c, body, v, f, &t)
 	hasUnknown := t.ignored != nil && !b.pairs
 	if err == nil && (hasUnknown || t.nulls.Passed) {
-		strict, unsure := c.isStrict()
+		strict, guardsMoney, unsure := c.strictness(t.nulls.PassedMoney)
 		switch {
 		case unsure != nil:
 			return ProblemOf(unsure, false)
 		case strict:
 			err = b.decode(c, body, v, f, &tolerance{refuseUnknown: true, nulls: binding.Nulls{Refuse: true}})
+		case guardsMoney:
+			err = b.decode(c, body, v, f, &tolerance{refuseUnknown: t.refuseUnknown, nulls: binding.Nulls{RefuseMoney: true}})
 		case hasUnknown:
 			c.set(HeaderIgnored, t.ignored.String())
 		}

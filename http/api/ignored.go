@@ -9,14 +9,26 @@ import (
 // that reads JSON sets it, so that none that moves money can be left out.
 const HeaderIgnored = "Coffer-Ignored"
 
-// isStrict tells whether Options.StrictRequests applies to this call. What was
+// strictness tells whether Options.StrictRequests and Options.AmountsAreNotNull refuse this call.
+func (c *Call) strictness(hasNullAmount bool) (strict, guardsMoney bool, err error) {
+	o := &c.mux.options
+	strict = o.StrictRequests != nil && o.StrictRequests()
+	guardsMoney = hasNullAmount && o.AmountsAreNotNull != nil && o.AmountsAreNotNull()
+	if !strict && !guardsMoney {
+		return false, false, nil
+	}
+	refuses, err := c.mayBeRefused()
+	return strict && refuses, guardsMoney && refuses, err
+}
+
+// mayBeRefused tells whether a stricter setting applies to this call. What was
 // accepted before the setting changed stays accepted: a request that waits for its
 // approval, and the repetition of one that the log remembers. A refusal would tell that
 // client that money has not moved which has. The console's own calls are never refused.
-func (c *Call) isStrict() (refuses bool, err error) {
+func (c *Call) mayBeRefused() (refuses bool, err error) {
 	o := &c.mux.options
 	switch {
-	case o.StrictRequests == nil || !o.StrictRequests() || c.again != nil || c.relay != nil:
+	case c.again != nil || c.relay != nil:
 		return false, nil
 	case !c.looksAtKey():
 		return true, nil

@@ -43,8 +43,17 @@ func walkIgnored(t *testing.T, c *apiContract) {
 // what was accepted before it was switched on.
 func TestStrictRequestsLeaveAloneWhatWasAcceptedBefore(t *testing.T) {
 	t.Parallel()
+	refusesOnlyNewRequests(t, settings.StrictRequests.Name, "1")
+}
+
+func TestGuardLevel6RefusesANullRefundUnlessItWasAcceptedBefore(t *testing.T) {
+	t.Parallel()
+	refusesOnlyNewRequests(t, settings.GuardLevel.Name, "6")
+}
+
+func refusesOnlyNewRequests(t *testing.T, setting, value string) {
 	dir := t.TempDir()
-	n := startAPIIn(t, dir, map[string]string{"AEVION_FOUR_EYES": "1", "QPAYNET_ADMIN_EMAILS": "admin@example.org,second@example.org"})
+	n := startAPIIn(t, dir, map[string]string{"AEVION_FOUR_EYES": "1", "QPAYNET_ADMIN_EMAILS": "admin@example.org,second@example.org", settings.GuardLevel.Name: "5"})
 	c := newClient(n.URL())
 	t.Cleanup(c.close)
 	ann, admin, second := signUp(t, n, "ann"), account(t, n, "aevion", "admin"), account(t, n, "aevion", "second")
@@ -72,15 +81,20 @@ func TestStrictRequestsLeaveAloneWhatWasAcceptedBefore(t *testing.T) {
 	post(asAnn, "/requests", "ask", ask, http.StatusCreated, "")
 	wish := post(admin.Header, "/admin/refund", "refund", refund, http.StatusAccepted, "notify")
 
-	if _, err := operator.NewOperator(dir).Change(t.Context(), settings.StrictRequests.Name, new("1")); err != nil {
+	if _, err := operator.NewOperator(dir).Change(t.Context(), setting, &value); err != nil {
 		t.Fatal(err)
 	}
-	post(asAnn, "/deposit", "second", deposit, http.StatusBadRequest, "")
+	if setting == settings.StrictRequests.Name {
+		post(asAnn, "/deposit", "second", deposit, http.StatusBadRequest, "")
+		post(asAnn, "/requests", "ask-anew", ask, http.StatusBadRequest, "")
+	} else {
+		post(asAnn, "/requests", "ask-anew", ask, http.StatusCreated, "")
+	}
 	if again := post(asAnn, "/deposit", "first", deposit, http.StatusOK, "capture"); again != made || c.balance(t, ann.token, wallet) != 5000 {
 		t.Errorf("the repetition answers %v, the first request %v", again, made)
 	}
 	post(asAnn, "/requests", "ask", ask, http.StatusCreated, "")
-	post(asAnn, "/requests", "ask-anew", ask, http.StatusBadRequest, "")
+	post(admin.Header, "/admin/refund", "refund", refund, http.StatusAccepted, "notify")
 	post(admin.Header, "/admin/refund", "another", refund, http.StatusBadRequest, "")
 	post(second.Header, "/admin/approvals/"+wish.ApprovalID+"/approve", "approve", "", http.StatusOK, "")
 	if left := c.balance(t, ann.token, wallet); left != 0 {

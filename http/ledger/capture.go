@@ -13,7 +13,7 @@ import (
 type captureRequest struct {
 	holdID
 	Amount   api.Optional[ledger.Amount] `json:"amount,omitzero" null:"refused" validate:"min=1,max=9007199254740991" doc:"All that remains, unless this or postings is given"`
-	Postings []posting                   `json:"postings,omitempty" null:"strict,unless=amount" validate:"max=128" doc:"A split, of which each debits the held account"`
+	Postings []posting                   `json:"postings,omitempty" null:"money,unless=amount" validate:"max=128" doc:"A split, of which each debits the held account"`
 	Also     []posting                   `json:"also,omitempty" validate:"max=127" doc:"Further postings of the same transaction, which do not draw on the hold"`
 	Final    *bool                       `json:"final,omitempty" doc:"Frees the rest; true unless given"`
 	dated

@@ -7,9 +7,9 @@ import (
 // amounts are the three names that an amount of a request may have. All mean minor
 // units; amountKzt also says which currency is meant.
 type amounts struct {
-	AmountKzt   api.Integer `json:"amountKzt,omitzero" null:"strict,unless=amountCents amount" validate:"min=1" doc:"Minor units (tiyin) of a KZT wallet"`
-	AmountCents api.Integer `json:"amountCents,omitzero" null:"strict,unless=amountKzt amount" validate:"min=1" doc:"Minor units of any currency"`
-	Amount      api.Integer `json:"amount,omitzero" null:"strict,unless=amountKzt amountCents" validate:"min=1" doc:"Minor units of any currency"`
+	AmountKzt   api.Integer `json:"amountKzt,omitzero" null:"money,unless=amountCents amount" validate:"min=1" doc:"Minor units (tiyin) of a KZT wallet"`
+	AmountCents api.Integer `json:"amountCents,omitzero" null:"money,unless=amountKzt amount" validate:"min=1" doc:"Minor units of any currency"`
+	Amount      api.Integer `json:"amount,omitzero" null:"money,unless=amountKzt amountCents" validate:"min=1" doc:"Minor units of any currency"`
 }
 
 // Amount is the amount of a request under any one of its three names.

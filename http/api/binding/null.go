@@ -11,22 +11,27 @@ import (
 //
 //	null:"strict"              an absent member means "all" or "no limit", so strict requests refuse null
 //	null:"strict,unless=a b"   the same, but null passes if a or b has a value, which then sets the limit
+//	null:"money"               an absent member means "all the money", so guard level 6 refuses null too; it also takes unless
 //	null:"refused"             null is always refused
 type nullRule struct {
-	always bool
-	unless []string // members of the same object, which have such a tag too
+	always  bool
+	isMoney bool
+	unless  []string // members of the same object, which have such a tag too
 }
 
 // parseNullRule returns nil for an empty tag.
 func parseNullRule(tag string) (rule *nullRule, err error) {
-	others, hasOthers := strings.CutPrefix(tag, "strict,unless=")
+	kind, others, hasOthers := strings.Cut(tag, ",unless=")
 	switch {
-	case hasOthers:
-		rule = &nullRule{unless: strings.Split(others, " ")}
-	case tag == "strict", tag == "refused":
-		rule = &nullRule{always: tag == "refused"}
+	case kind == "strict", kind == "money":
+		rule = &nullRule{isMoney: kind == "money"}
+		if hasOthers {
+			rule.unless = strings.Split(others, " ")
+		}
+	case tag == "refused":
+		rule = &nullRule{always: true}
 	case tag != "":
-		err = fmt.Errorf("tag null %q is not refused, strict or strict,unless=members", tag)
+		err = fmt.Errorf("tag null %q is not refused, strict, money, or one of the last two with ,unless=members", tag)
 	}
 	return rule, err
 }
@@ -51,10 +56,14 @@ func (p *Plan) checkNullRules() error {
 	return nil
 }
 
-// Nulls is what a Pass or a Reading does about a null that only strict requests refuse.
+// Nulls is what a Pass or a Reading does about a null that is not always refused.
 type Nulls struct {
 	Refuse bool // such a null is a fault
 	Passed bool // the body has one that Refuse would have refused
+
+	// These two are the same for only the members that are tagged as money.
+	RefuseMoney bool
+	PassedMoney bool
 }
 
 // judge notes the faults of an object that has been read. Of its members with a nullRule, the steps nulls were null.
@@ -70,8 +79,11 @@ func (n *Nulls) judge(p *Plan, nulls []int, f *Found) {
 		case slices.ContainsFunc(rule.unless, hasValue):
 		case n.Refuse:
 			f.Note(i, Wrong("must not be null while COFFER_STRICT_REQUESTS is on"))
+		case n.RefuseMoney && rule.isMoney:
+			f.Note(i, Wrong("must not be null: give a value, or leave it out to take the whole amount"))
 		default:
 			n.Passed = true
+			n.PassedMoney = n.PassedMoney || rule.isMoney
 		}
 	}
 }

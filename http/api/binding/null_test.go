@@ -8,7 +8,7 @@ import (
 
 func TestAWrongTagNullIsRefused(t *testing.T) {
 	for tag, want := range map[reflect.StructTag]string{
-		`json:"a" null:"never"`:           "is not refused, strict or",
+		`json:"a" null:"never"`:           "is not refused, strict, money",
 		`query:"a" null:"strict"`:         "is no member of the body",
 		`json:"a" null:"strict,unless=b"`: `names "b"`,
 		`json:"a" null:"strict,unless=c"`: `names "c"`,

@@ -16,7 +16,7 @@ import (
 type openRequest struct {
 	Transaction wire.TransactionID `json:"transactionId" validate:"required,max=36"`
 	Reason      string             `json:"reason" validate:"required,oneof=FRAUD NOT_RECEIVED NOT_AS_DESCRIBED DUPLICATE CANCELLED OTHER"`
-	Amount      api.Integer        `json:"amount,omitempty" null:"strict" validate:"min=1" doc:"All that is cleared and not refunded, unless given"`
+	Amount      api.Integer        `json:"amount,omitempty" null:"money" validate:"min=1" doc:"All that is cleared and not refunded, unless given"`
 	Description string             `json:"description" validate:"required,max=120"`
 }
 

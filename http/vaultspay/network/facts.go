@@ -48,7 +48,7 @@ func (a *area) post(c *api.Call, command fsm.Command[clearing.Message, clearing.
 
 type clearRequest struct {
 	fact
-	Amount   api.Integer `json:"amount,omitzero" null:"strict" validate:"min=1" doc:"Unless given, the authorized amount less partial reversals and partial clearings"`
+	Amount   api.Integer `json:"amount,omitzero" null:"money" validate:"min=1" doc:"Unless given, the authorized amount less partial reversals and partial clearings"`
 	Currency string      `json:"currencyCode,omitempty" validate:"omitempty,len=3,alpha,uppercase" doc:"That of the authorization unless given, else the card's"`
 	Final    *bool       `json:"final,omitempty" doc:"Releases the rest of the hold; true unless given"`
 }
@@ -74,7 +74,7 @@ func (a *area) refund(c *api.Call, in refundRequest) (posting, error) {
 type reverseRequest struct {
 	named
 	original
-	Amount api.Integer `json:"amount,omitzero" null:"strict" validate:"min=1" doc:"In the merchant's currency; all unless given"`
+	Amount api.Integer `json:"amount,omitzero" null:"money" validate:"min=1" doc:"In the merchant's currency; all unless given"`
 }
 
 // Check wants an authorization.

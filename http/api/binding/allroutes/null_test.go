@@ -145,8 +145,10 @@ func TestNullIsRefusedExactlyWhereAMemberSaysSo(t *testing.T) {
 			}
 			compareReading(t, m.object, []byte(alone), strict, true)
 		}
-		if got := readNull(t, m.request, m.body, false).Nulls.Passed; got != strings.HasPrefix(rule, "strict") {
-			t.Errorf("%s: asking the setting about %s is %t", m.request.Of, m.body, got)
+		isMoney := strings.HasPrefix(rule, "money")
+		want := binding.Nulls{Passed: isMoney || strings.HasPrefix(rule, "strict"), PassedMoney: isMoney}
+		if got := readNull(t, m.request, m.body, false).Nulls; got != want {
+			t.Errorf("%s: asking the settings about %s is %+v", m.request.Of, m.body, got)
 		}
 	}
 }
