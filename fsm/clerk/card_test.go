@@ -43,6 +43,7 @@ var meanwhile = map[string]struct {
 	}, approval.ErrStale},
 	"thaw":           {func(o *office, _ *clerk.Task) { bank.By(o.Bank, o.second, clerk.Do, freezing("ann", ledger.Frozen)) }, approval.ErrDecided},
 	"dismiss a line": {doneByOperators, payment.ErrNoUnmatched},
+	"reopen a line":  {doneByOperators, payment.ErrNotDismissed},
 	"accept a file":  {doneByOperators, link.ErrNotWaiting},
 	"dismiss a file": {doneByOperators, link.ErrNotWaiting},
 	"weaken a list":  {doneByOperators, screening.ErrOtherImport},

@@ -108,6 +108,11 @@ var guards = map[string]guard{
 	"dismiss a line": {identity.Treasurer, true, func(o *office) clerk.Task {
 		return clerk.TaskOf("shop", payment.EndUnmatched, payment.Ending{ID: o.StateLine(70, payment.Receipt{}), Reason: "sealed"})
 	}},
+	"reopen a line": {identity.Treasurer, true, func(o *office) clerk.Task {
+		line := o.StateLine(70, payment.Receipt{})
+		bank.By(o.Bank, bank.Root, payment.EndUnmatched, payment.Ending{ID: line, Reason: "sealed"})
+		return clerk.TaskOf("shop", payment.ReopenLine, payment.Reopening{ID: line})
+	}},
 	"import a file": {identity.Treasurer, true, func(*office) clerk.Task {
 		return clerk.TaskOf("", payment.AllowFile, payment.WantedFile{Tenant: "shop", SHA256: "hash"})
 	}},

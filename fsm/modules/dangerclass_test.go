@@ -46,6 +46,7 @@ var takesTwo = map[string]guarded{
 	"payment link start":       {releases, "link.start"},
 	"payment approve-restored": {releases, "payment.decide_revived"},
 	"payment reference":        {credits, "payment.enter_reference"},
+	"payment reopen":           {credits, "payment.reopen_line"},
 	"payment resume":           {releases, "payment.resume_exports"},
 	"risk install":             {weakens, "risk.install"},
 	"risk remove":              {weakens, "risk.remove"},

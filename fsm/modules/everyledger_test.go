@@ -87,6 +87,10 @@ func boundLedger(b *bank.Bank) {
 	const lost = "RF18123456789"
 	bank.By(b, bank.Root, payment.EnterReference, payment.Standing{Tenant: "bakery", Wallet: ann, Reference: lost})
 	b.StateLine(-2, payment.Receipt{Reference: lost, Reversal: true})
+
+	stray := b.StateLine(3, payment.Receipt{})
+	bank.By(b, bank.Root, payment.EndUnmatched, payment.Ending{ID: stray, Reason: "sealed"})
+	bank.By(b, bank.Root, payment.ReopenLine, payment.Reopening{ID: stray})
 }
 
 // closedPeriods dates the built-in ledgers in another zone, and closes one of them and the bakery.

@@ -115,7 +115,7 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 				Title:   "Dismissal of a bank line",
 				Act:     "close {line:ID} without a booking",
 				Button:  "Dismiss the line",
-				Warning: "No balance changes, and the line can never be booked.",
+				Warning: "No balance changes, and the line cannot be booked unless it is reopened.",
 				Grave:   true,
 			},
 		},

@@ -31,7 +31,7 @@ func Module() fsm.Module {
 			fsm.Handle(OpenCheckout, openCheckout), fsm.Handle(ExpireCheckouts, expireCheckouts),
 			fsm.Handle(CreditReceipts, creditReceipts), fsm.Handle(ConfirmCheckout, confirmCheckout),
 			fsm.Handle(SettleSandbox, settleSandbox), fsm.Handle(TakeBack, takeBack),
-			fsm.Handle(CloseRefund, closeRefund), fsm.Handle(EndUnmatched, endUnmatched),
+			fsm.Handle(CloseRefund, closeRefund), fsm.Handle(EndUnmatched, endUnmatched), fsm.Handle(ReopenLine, reopenLine),
 			fsm.Handle(OrderPayout, orderPayout), fsm.Handle(PlaySandbox, playSandbox), fsm.Handle(BookByHand, bookByHand),
 			fsm.Handle(PayUnclaimed, payUnclaimed), fsm.Handle(ClearLine, clearLine), fsm.Handle(BookProvider, bookProvider),
 		},

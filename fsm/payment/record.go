@@ -206,7 +206,8 @@ func (l *Line) split(ctx *fsm.Context, parts int64) {
 	}
 	if stated && u.Waits() {
 		dropLine(ctx, id)
-	} else if stated {
+	}
+	if stated && !u.Waits() || u.Reopened {
 		l.Doubt = Doubtful
 	}
 	splits.Put(ctx, split{Tenant: l.Tenant, External: l.External, Debit: l.Amount < 0})
@@ -223,6 +224,9 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	if stated && !u.Waits() {
 		_, err := l.bookAsPayout(ctx, u) // it may have been closed under version 1, which stored no lines
 		return Credit{Payment: u.Payment, Reason: u.Reason, Ended: true}, err
+	}
+	if u.Reopened {
+		return Credit{Payment: u.Payment, Reason: u.Reason, Line: l.External}, nil
 	}
 	former := r.External
 	r.External = l.External

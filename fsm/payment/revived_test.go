@@ -31,7 +31,7 @@ func revivalRefusals() []bank.Refusal {
 			return bank.Submit(b, payment.EnterReference, lost)
 		})
 	}
-	return []bank.Refusal{
+	return append(reopeningRefusals(),
 		decide("not_permitted", 2, func(c *counter) { c.As(c.admin) }),
 		decide("not_restored", 1, func(*counter) {}),
 		decide("exports_paused", 2, func(*counter) {}),
@@ -45,7 +45,7 @@ func revivalRefusals() []bank.Refusal {
 		bank.On(payment.EndUnmatched.Name, "recall_must_be_booked", func(b *bank.Bank) error {
 			return bank.Submit(b, payment.EndUnmatched, payment.Ending{ID: open(b, true).recall()})
 		}),
-	}
+	)
 }
 
 // recall imports one with Ann's reference, and hands over to the administrator.

@@ -63,7 +63,7 @@ func (l *Line) bookScreened(ctx *fsm.Context, r *Receipt, basis screening.Basis,
 	u, stated := unmatched.Get(ctx, id)
 	_, _, used := booked(ctx, id)
 	waitHasEnded := stated && !u.Waits()
-	if r.Debit || l.ReturnSum != 0 || !screening.On(ctx) || used || splits.Has(ctx, id) || waitHasEnded {
+	if r.Debit || l.ReturnSum != 0 || !screening.On(ctx) || used || splits.Has(ctx, id) || waitHasEnded || u.Reopened {
 		return l.book(ctx, r)
 	}
 	isChecked := check != nil && basis.IsCurrent(ctx)

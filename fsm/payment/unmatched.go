@@ -40,6 +40,8 @@ type Unmatched struct {
 	Credited []Portion `cbor:"17,keyasint,omitempty" since:"5"`
 	// TakenBack is how much of a credit its payer has got back through recalls that are booked. No return of the line may leave then.
 	TakenBack ledger.Amount `cbor:"18,keyasint,omitempty" since:"5"`
+	// Reopened says that it was dismissed once. People may have booked its money in another way since, so no import books it.
+	Reopened bool `cbor:"19,keyasint,omitempty" since:"6"`
 }
 
 // Waits tells that a person still has to look.
@@ -118,7 +120,7 @@ var EndUnmatched = fsm.Command[Ending, Unmatched]{
 			Title:   "Dismissal of a bank line",
 			Act:     "close {line:ID} without a booking",
 			Button:  "Dismiss the line",
-			Warning: "No balance changes, and the line can never be booked.",
+			Warning: "No balance changes, and the line cannot be booked unless it is reopened.",
 			Grave:   true,
 		},
 		Group: "money",

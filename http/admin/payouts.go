@@ -54,6 +54,7 @@ func (a *area) payoutRoutes() []api.Route {
 			Rejections: bankimport.Rejections.And(errNoTenant, errPartner, errNoBank), Words: outcomeCodes,
 		}),
 		a.uploadRoute(),
+		a.reopenRoute(),
 		api.Get("/payments/statements", a.statements, api.Spec{
 			Summary: "The balances of imported statements, and where one is missing", Auth: auth, Rejections: fsm.Rejections{errNoTenant, errPartner, errNoBank},
 		}),

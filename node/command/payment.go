@@ -17,7 +17,8 @@ type paymentCommand struct {
 	Resume  paymentResumeCommand  `cmd:"" help:"Resume payout exports after a restore, given the files that were sent to the bank since the backup. Without arguments, list the payouts that may have been sent."`
 	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A damaged file changes nothing, and neither does importing a file twice."`
 	Waiting paymentWaitingCommand `cmd:"" help:"List the statement lines that match no payment and need a decision, the payouts that are overdue, and the payouts that need an operator's approval."`
-	Dismiss paymentDismissCommand `cmd:"" help:"Close an unmatched statement line permanently, without changing any balance."`
+	Dismiss paymentDismissCommand `cmd:"" help:"Close an unmatched statement line, without changing any balance."`
+	Reopen  paymentReopenCommand  `cmd:"" help:"Let a dismissed statement line wait again, without changing any balance."`
 
 	Bind    paymentBindCommand    `cmd:"" help:"Give the ledger that --tenant names a bank account, or change its terms."`
 	ACH     paymentACHCommand     `cmd:"" name:"ach" help:"Set how a bank in the US knows the sender of NACHA files. Without flags, show that."`
@@ -85,6 +86,19 @@ func (d *paymentDismissCommand) Run(ctx context.Context, p *paymentCommand) erro
 	line, err := p.operator().DismissLine(ctx, d.ID, d.Reason)
 	if err == nil {
 		visible.Printf("dismissed: %s, %d %s\n", line.Reference, line.Amount, line.Currency)
+	}
+	return err
+}
+
+type paymentReopenCommand struct {
+	Line   string `arg:"" help:"Id of the line, or the bank's reference of it, as coffer audit list and coffer books safeguarding show it."`
+	Reason string `name:"reason" env:"COFFER_REASON" required:"" placeholder:"TEXT" help:"Why the dismissal was wrong."`
+}
+
+func (r *paymentReopenCommand) Run(ctx context.Context, p *paymentCommand) error {
+	line, err := p.operator().ReopenLine(ctx, p.Tenant, r.Line, r.Reason)
+	if err == nil {
+		visible.Printf("reopened: %s, %d %s\n", line.Reference, line.Amount, line.Currency)
 	}
 	return err
 }

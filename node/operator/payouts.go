@@ -64,3 +64,11 @@ func (o *Operator) DismissLine(ctx context.Context, id, reason string) (line adm
 	signed.Reason = reason // so that the record of operators shows it
 	return line, signed.Call(ctx, http.MethodPost, "/admin/v1/payments/dismiss", map[string]string{"id": id, "reason": reason}, &line)
 }
+
+// ReopenLine lets a dismissed line wait again. The name is the line's id, or the reference that the tenant's bank has given it.
+func (o *Operator) ReopenLine(ctx context.Context, tenant, name, reason string) (line admin.WaitingLine, err error) {
+	signed := *o
+	signed.Reason = reason // so that the record of operators shows it
+	err = signed.Call(ctx, http.MethodPost, "/admin/v1/payments/reopen", map[string]string{"tenant": tenant, "line": name}, &line)
+	return line, err
+}

@@ -62,6 +62,7 @@ var kept = map[string]string{
 	"unclaimed.pay/1":             "Account Amount Note Debit",
 	"payment.pay_unclaimed/1":     "Wallet",
 	"payment.reject_payout/1":     "ID Reason",
+	"payment.reopen_line/1":       "ID",
 	"payment.settle_payout/1":     "ID Reason",
 	"platform.raise_epoch/1":      "Reason",
 	"reputation.ingest/1":         "User Weight",

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 
+	"coffer/fsm/clerk"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
@@ -69,6 +70,9 @@ func showLine(v ledgerVisit) (console.Content, error) {
 	if l.State.Status == payment.LineWaiting {
 		page.Blocks = append(page.Blocks, v.lineDecisions(&stated)...)
 	}
+	if u.MayReopen(v.View) {
+		page.Blocks = append(page.Blocks, v.reopening(&u)...)
+	}
 	return page, nil
 }
 
@@ -122,4 +126,17 @@ func (v ledgerVisit) lineDecisions(l *payment.Line) []console.Block {
 		console.Code{Label: "The ledger’s program books it, with the scope bank", Text: "POST /ledger/v1/bank/lines/" + string(l.ID()) + "/book"},
 		console.Code{Label: "An operator closes it without a posting", Text: "coffer payment dismiss " + string(u.ID) + " --reason TEXT"},
 	))
+}
+
+// reopening offers to let a dismissed line wait again, and shows the request for that if one waits.
+func (v ledgerVisit) reopening(u *payment.Unmatched) []console.Block {
+	if store.VersionOf(v.View) < payment.ReopenLine.Since {
+		return nil
+	}
+	var acts []console.Ask
+	if tasks.May(v.Visit, payment.ReopenLine) {
+		task := clerk.TaskOf(u.Tenant, payment.ReopenLine, payment.Reopening{ID: u.ID})
+		acts = append(acts, tasks.Ask(v.Visit, "Reopen…", task, tasks.NoteField("Reason", false)))
+	}
+	return tasks.Blocks(v.Visit, string(u.ID), acts...)
 }

@@ -67,6 +67,8 @@ var ownCodes = api.Codes{
 	book.ErrBeyondLine.Code:      {Message: "This would move more than the line explains."},
 	book.ErrHasLine.Code:         {Message: "The transaction stands for a booking of the bank. It cannot be matched again, and is corrected by an entry between other accounts."},
 	payment.ErrRecallOpen.Code:   {Message: payment.RecallAdvice},
+	payment.ErrNotDismissed.Code: {Message: "The line is not dismissed any more, or a payment has taken its place."},
+	payment.ErrRecallEnded.Code:  {Message: payment.RecallEndedAdvice},
 	payment.ErrLineScreened.Code: {Message: "The line waits for screening. Only the decision on its case lets it go on."},
 	payment.ErrMayBePayout.Code:  {Message: "The account has a payout of about this amount, and would pay for it twice or get it back twice. Match the line with that payout, or say that it is none."},
 	payment.ErrNoPayout.Code:     {Message: "The ledger has no such payout."},

@@ -1,0 +1,124 @@
+package payment
+
+import (
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/screening"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// Reopening is the input of ReopenLine.
+type Reopening struct {
+	ID store.ID `cbor:"1,keyasint"` // of the Unmatched
+}
+
+// Rejections of ReopenLine.
+var (
+	ErrNotDismissed = fsm.Reject(fsm.Conflict, "line_not_dismissed")
+	// ErrRecallEnded refuses to reopen a credit that the bank has taken back, because nothing would withhold its money.
+	ErrRecallEnded = fsm.Reject(fsm.Conflict, "recall_has_ended")
+)
+
+// RecallEndedAdvice is what every surface says with ErrRecallEnded.
+const RecallEndedAdvice = "The line belongs to a recall that is dismissed or booked, so its money may have left the bank. If the recall is dismissed, reopen the recall first."
+
+// ReopenLine lets a bank's line that a person has dismissed wait again, under the same id. It posts nothing, and
+// it takes the same people as the dismissal.
+var ReopenLine = fsm.Command[Reopening, Unmatched]{
+	Name: "payment.reopen_line/1", Since: 6, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotDismissed, ErrRecallEnded},
+	Guard: fsm.Guard[Reopening]{
+		Words: fsm.Words{
+			Title:   "Reopening of a bank line",
+			Act:     "reopen {line:ID}",
+			Button:  "Reopen the line",
+			Warning: "No balance changes, and the line waits for a person again. If the books have its money already, booking it counts that money twice.",
+		},
+		Group:     "money",
+		Operators: func(r store.Reader, _ Reopening) bool { return settings.StrictDualControl.Of(r) },
+		Roles:     []string{identity.Treasurer},
+		Staff:     reopeningRule,
+	},
+}
+
+func reopeningRule(r store.Reader, name string, c Reopening) (fsm.Rule, error) {
+	u := UnmatchedByID(r, c.ID)
+	rule := fsm.Rule{Subject: string(u.ID)}
+	if u.Tenant != name || !IsBound(r, name) || !u.MayReopen(r) {
+		return rule, ErrNotDismissed
+	}
+	return rule, nil
+}
+
+// MayReopen reports whether a person has dismissed a bank's line, and no payment and no parts have taken its place since.
+// Only a dismissal leaves a note: a line that a payout or a manual entry has closed has none.
+func (u *Unmatched) MayReopen(r store.Reader) bool {
+	if u.Rail != Bank || !u.isDismissed() || u.Ending == "" {
+		return false
+	}
+	id := externalOf(u.Tenant, Bank, u.External)
+	_, _, isBooked := booked(r, id)
+	return !isBooked && !splits.Has(r, id)
+}
+
+func reopenLine(ctx *fsm.Context, c Reopening) (Unmatched, error) {
+	if ctx.Actor.Kind != fsm.Operator {
+		return Unmatched{}, fsm.ErrNotPermitted
+	}
+	u := UnmatchedByID(ctx, c.ID)
+	if !identity.Operates(ctx, ctx.Actor, u.Tenant) || !u.MayReopen(ctx) {
+		return Unmatched{}, ErrNotDismissed
+	}
+	l, _ := LineOf(ctx, u.Tenant, u.External)
+	if !u.Debit && l.hasEndedRecall(ctx) {
+		return Unmatched{}, ErrRecallEnded
+	}
+	u.EndedAt = 0
+	u.EndedBy = ""
+	u.Ending = ""
+	u.Cleared = ""
+	u.Reopened = true
+	unmatched.Put(ctx, u)
+	if u.IsScreened() { // No round has screened the payer while the line was dismissed.
+		screening.Ask(ctx, u.Ref())
+	}
+	l.openRecall(ctx)
+	findRecalledCredits(ctx, u.Tenant)
+	touchLine(ctx, u.Tenant, u.External)
+	return u, nil
+}
+
+// hasEndedRecall reports whether a recall that no longer waits has taken a credit back. For a credit that undoes a
+// recall, it reports whether that recall is dismissed, because the two lines then cancel each other.
+func (l *Line) hasEndedRecall(r store.Reader) bool {
+	credit := l.uncut(r)
+	for _, other := range slices.Concat(credit.linesWithItsIDs(r)...) {
+		recall, isSetAside := FindUnmatched(r, l.Tenant, Bank, other.External)
+		isRecall := other.Amount < 0 && other.Reversal
+		waits := isSetAside && recall.Waits()
+		if !isRecall || waits {
+			continue
+		}
+		if credit.Reversal && recall.isDismissed() && other.Amount == -credit.Amount {
+			return true
+		}
+		recalled, _ := other.findCredits(r)
+		if !credit.Reversal && slices.Contains(recalled, credit.External) {
+			return true
+		}
+	}
+	return false
+}
+
+// uncut returns the line of the statement that a piece was cut from, and any other line itself. See addPiece for the ids.
+func (l *Line) uncut(r store.Reader) Line {
+	whole := *l
+	for whole.IsPiece {
+		end := strings.LastIndex(whole.External, "+")
+		whole, _ = LineOf(r, l.Tenant, whole.External[:end])
+	}
+	return whole
+}

@@ -1,0 +1,26 @@
+package books_test
+
+import (
+	"path"
+	"testing"
+
+	"coffer/fsm/identity"
+)
+
+func TestTwoTreasurersReopenADismissedLine(t *testing.T) {
+	s := openBoundShop(t)
+	if _, err := s.Operator.Change(t.Context(), "AEVION_FOUR_EYES", new("1")); err != nil {
+		t.Fatal(err)
+	}
+	reader := s.Enters(s.Hires("dana", identity.MoneyAdmin))
+	first, second := s.Enters(s.Hires("tess", identity.Treasurer)), s.Enters(s.Hires("theo", identity.Treasurer))
+	line := reader.Get(shopPath + "/bank").Follows("Bank lines").Follows("Credit B2").Path
+	if _, err := s.Operator.DismissLine(t.Context(), path.Base(line), "A repeat"); err != nil {
+		t.Fatal(err)
+	}
+	first.Get(line).Reads("It was closed without a posting").Presses("Reopen the line", "note", "Bob has paid twice").Reads("A second person has to agree")
+	reader.Get(line).Reads("It was closed without a posting")
+	second.Get("/console/waiting").Reads("Bob has paid twice").Presses("Reopen the line").Reads("Reopened the line")
+	reader.Get(line).Reads("To decide it")
+	whenCompared(reader, shopPath+"/bank").Reads("Unmatched 7.00 EUR")
+}
