@@ -31,5 +31,5 @@ func TestEveryEntryNamesItsAuthorsByID(t *testing.T) {
 		}
 	})
 	slices.Sort(approved)
-	b.Equal(slices.Compact(approved), strings.Fields("qash/settlement:staff vaultspay/refund:api vaultspay/withdrawal:api virtuoz/deposit:staff"))
+	b.Equal(slices.Compact(approved), strings.Fields("qash/settlement:staff vaultspay/refund:api vaultspay/withdrawal:api virtuoz/bank-interest:staff virtuoz/deposit:staff"))
 }

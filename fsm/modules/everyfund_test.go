@@ -2,14 +2,16 @@ package modules_test
 
 import (
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/identity/rbac"
+	"coffer/fsm/payment"
 	"coffer/fsm/product/compliance"
 	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 
-// customerFunds enters, reconciles and flags a credit, some of which is to be paid out.
+// customerFunds enters, reconciles and flags a credit, some of which is to be paid out. It also books interest out of suspense.
 func customerFunds(b *bank.Bank) {
 	defer b.As(b.Actor)
 	operator, officer, customer := b.Staff("Otto", rbac.Operator), b.Staff("Olga", rbac.Compliance), b.Customer("Fay")
@@ -22,4 +24,14 @@ func customerFunds(b *bank.Bank) {
 	bank.By(b, officer, compliance.DecideKYC, compliance.Decision{User: user, Status: kyc.Verified})
 	bank.By(b, customer, funds.RequestPayout, funds.Payout{Amount: 300, Currency: "EUR", Destination: "sealed", Description: "sealed"})
 	bank.By(b, officer, funds.Flag, funds.Doubt{ID: credit.ID, Reason: "fraud", Note: "sealed", Hold: true})
+
+	interest := payment.Receipt{External: "interest", Amount: 4, Currency: "EUR"}
+	bank.By(b, bank.Root, payment.CreditReceipts, payment.Receipts{Tenant: identity.VirtuOZ, Rail: payment.Bank, Rows: []payment.Receipt{interest}})
+	var deposit funds.Transaction
+	b.Read(func(v *store.View) {
+		p, _ := payment.Find(v, identity.VirtuOZ, payment.Bank, interest.External)
+		deposit, _ = funds.OfPayment(v, &p)
+	})
+	own := bank.By(b, operator, funds.EnterOwn, funds.OwnEntry{Source: deposit.ID, Type: funds.Interest, Description: "sealed"})
+	bank.By(b, officer, funds.Resolve, funds.Decision{ID: own.ID, Outcome: funds.Approve, Note: "sealed"})
 }

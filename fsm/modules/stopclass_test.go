@@ -63,6 +63,7 @@ var takesNothing = map[string]string{
 	"escrow":     "add_evidence cancel create delete_evidence expire open_dispute reject_dispute",
 	"exchange":   "record_rates",
 	"file":       "add_chunk begin_upload sweep",
+	"funds":      "enter_own",
 	"governance": "close decide open propose vote",
 	"holder":     "decide delete hand_in register state_address state_personal update view_file",
 	"hotwallet":  "expire note pin rewind",

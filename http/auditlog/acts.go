@@ -77,6 +77,7 @@ var moneyActs = map[string]string{
 	"escrow.resolve":             "resolve the dispute about contract {contract:ID} as “{words:Outcome}”",
 	"funds.enter":                "enter a manual credit of {sum:Amount} to {user:User}",
 	"funds.enter=true":           "enter a manual debit of {sum:Amount} from {user:User}",
+	"funds.enter_own":            "enter the money in suspense of transaction {transaction:Source} as {words:Type}",
 	"funds.flag":                 "flag transaction {transaction:ID}",
 	"funds.reconcile":            "match transaction {transaction:ID} with {sum:Amount} at the bank",
 	"funds.resolve":              "give the verdict “{words:Outcome}” on transaction {transaction:ID}",

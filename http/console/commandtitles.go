@@ -29,7 +29,7 @@ var commandTitles = map[string]string{
 	"exchange.execute": "Exchange",
 	"file.sweep":       "Removal of unused files",
 	"funds.enter":      "Manual entry", "funds.flag": "Flag on a transaction", "funds.reconcile": "Match with the bank",
-	"funds.resolve":    "Decision on a transaction",
+	"funds.resolve": "Decision on a transaction", "funds.enter_own": "Entry of own money",
 	"governance.close": "End of a vote", "governance.decide": "Result of a vote", "governance.open": "Start of a vote",
 	"governance.propose": "New proposal", "governance.vote": "Vote",
 	"holder.decide": "KYC decision", "holder.delete": "Deletion of a holder", "holder.hand_in": "KYC application",

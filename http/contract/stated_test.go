@@ -15,9 +15,10 @@ import (
 	"coffer/store"
 )
 
-var statedForm = regexp.MustCompile(`(?m)^# the bank has stated (\d+) ([A-Z]{3}) for the partner$`)
+var statedForm = regexp.MustCompile(`(?m)^# the bank has stated (\d+) ([A-Z]{3}) for (the partner|nobody)$`)
 
-// stateFunding records the line that a script of Qash asks for, since no route of an API imports a statement.
+// stateFunding records the line that a script asks for, since no route of an API imports a statement.
+// The partner is that of Qash, and a line for nobody goes to the suspense of VirtuOZ.
 func stateFunding(t *testing.T, n *node.Node, path string) {
 	source, err := os.ReadFile(path)
 	if err != nil {
@@ -31,11 +32,16 @@ func stateFunding(t *testing.T, n *node.Node, path string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	partner, _ := qashPartner(t, n, "partner")
 	line := payment.Stated{
 		Line:    payment.Line{Number: 1, Day: payment.DayOf(store.TimeOf(clocktest.Now())), Amount: ledger.Amount(amount), Currency: wish[2]},
 		Receipt: payment.Receipt{External: "stated"},
 	}
+	root := fsm.Actor{Kind: fsm.Operator, ID: "root"}
+	if wish[3] == "nobody" {
+		submit(t, n, root, payment.RecordLines, payment.Step{Tenant: identity.VirtuOZ, Lines: []payment.Stated{line}})
+		return
+	}
+	partner, _ := qashPartner(t, n, "partner")
 	err = n.Read(t.Context(), fsm.Linearizable, func(v *store.View) error {
 		tenant, _ := identity.Partner(v, identity.Qash, store.ID(partner.Tenant))
 		line.Receipt.Reference = payment.PayInReference(tenant)
@@ -44,7 +50,7 @@ func stateFunding(t *testing.T, n *node.Node, path string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	submit(t, n, fsm.Actor{Kind: fsm.Operator, ID: "root"}, payment.RecordLines, payment.Step{Tenant: identity.Qash, Lines: []payment.Stated{line}})
+	submit(t, n, root, payment.RecordLines, payment.Step{Tenant: identity.Qash, Lines: []payment.Stated{line}})
 }
 
 var restoredForm = regexp.MustCompile(`(?m)^# a backup was restored$`)

@@ -124,6 +124,7 @@ var who = map[string]string{
 	"GET admin/transactions/{tx_id}":                            "compliance, operator",
 	"POST admin/transactions/{tx_id}/flag":                      "compliance, operator",
 	"POST admin/transactions/{tx_id}/resolve":                   "compliance, operator (2F)",
+	"POST admin/transactions/{tx_id}/own-money":                 "operator (2F)",
 	"POST admin/transactions/{tx_id}/reconcile":                 "operator",
 	"GET admin/compliance/reports/{report_id}/export":           "compliance",
 	"GET compliance/travel-rule/{transfer_id}/ivms101":          "compliance",

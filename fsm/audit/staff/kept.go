@@ -43,6 +43,7 @@ var kept = map[string]string{
 	"escrow.reject_dispute/1":     "ID Note",
 	"escrow.resolve/1":            "ID Outcome Buyer Seller Note",
 	"funds.enter/1":               "Debit User Amount Currency",
+	"funds.enter_own/1":           "Source Type",
 	"funds.flag/1":                "ID Note Hold",
 	"funds.reconcile/1":           "ID Amount Currency",
 	"funds.resolve/1":             "ID Outcome Note",

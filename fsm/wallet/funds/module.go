@@ -25,7 +25,7 @@ func Module() fsm.Module {
 			Unbound: []store.Shape{lines},
 		},
 		Commands: []fsm.Handler{
-			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(Enter, enter),
+			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(Enter, enter), fsm.Handle(EnterOwn, enterOwn),
 			fsm.Handle(Flag, flag), fsm.Handle(Resolve, resolve), fsm.Handle(Reconcile, reconcile),
 		},
 		Listens: []fsm.Listener{
@@ -63,7 +63,7 @@ var carriedAs = map[payment.Status]Status{
 func transactionsAgree(v *store.View) error {
 	for _, t := range transactions.Scan(v, store.All{}, nil) {
 		want := t.Review.Held
-		if t.Status == Pending && t.Type != ManualCredit && t.Type != CryptoDeposit && !screening.IsBlocked(v, t.Reference.ID) {
+		if t.Status == Pending && t.Type != ManualCredit && !t.Type.isOwn() && t.Type != CryptoDeposit && !screening.IsBlocked(v, t.Reference.ID) {
 			want += t.Amount
 		}
 		switch p := t.carrier(v); {

@@ -26,6 +26,7 @@ var kinds = map[Type]string{
 	EscrowFund: "contract-funding", EscrowRelease: "contract-release", EscrowRefund: "contract-refund", EscrowSplit: "contract-split",
 	BankDeposit: "deposit", ManualCredit: "deposit", Opening: "deposit", BankPayout: "withdrawal", ManualDebit: "withdrawal", Reversal: "refund",
 	CryptoDeposit: "deposit", CryptoWithdrawal: "withdrawal", NetworkFee: "fee",
+	Interest: "bank-interest", Capital: "bank-capital",
 }
 
 // house returns one of the tenant's own accounts, or a part of it.

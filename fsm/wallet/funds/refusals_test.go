@@ -47,6 +47,7 @@ func TestRefusals(t *testing.T) {
 	bank.CheckRefusals(t, "funds.", slices.Concat(
 		unpermitted(funds.RequestPayout, rbac.RequestPayout), unpermitted(funds.Enter, rbac.EnterTransaction), unpermitted(funds.Flag, rbac.FlagTransaction),
 		unpermitted(funds.Resolve, rbac.ResolveTransaction), unpermitted(funds.Reconcile, rbac.ReconcileTransaction), refusals,
+		unpermitted(funds.EnterOwn, rbac.EnterTransaction), ownRefusals,
 	), later)
 }
 

@@ -120,7 +120,7 @@ func (t *Transaction) agree(ctx *fsm.Context, o Outcome) (enough bool, err error
 	switch {
 	case o == Reverse:
 		call.Maker = t.Review.By
-	case o == Approve && (t.Type == ManualCredit || t.Type == ManualDebit):
+	case o == Approve && t.Type.Manual():
 		call.Maker = t.CreatedBy
 	}
 	if o == Clear || o == Reverse || t.Submitted() {
@@ -142,6 +142,8 @@ func (t *Transaction) carryOut(ctx *fsm.Context, o Outcome) error {
 		return t.decline(ctx)
 	case t.Type == ManualCredit:
 		return t.creditByHand(ctx)
+	case t.Type.isOwn():
+		return t.bookOwn(ctx)
 	case t.Type == ManualDebit:
 		return t.capture(ctx, "")
 	}
@@ -152,7 +154,7 @@ func (t *Transaction) carryOut(ctx *fsm.Context, o Outcome) error {
 // decline ends a pending transaction. Its customer hears only of what they have asked for.
 func (t *Transaction) decline(ctx *fsm.Context) error {
 	t.become(ctx, Declined, 0)
-	if t.Type == ManualCredit {
+	if t.Type == ManualCredit || t.Type.isOwn() {
 		return nil
 	}
 	err := t.release(ctx)

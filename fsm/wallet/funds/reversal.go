@@ -29,7 +29,14 @@ func (t *Transaction) reverse(ctx *fsm.Context, amount ledger.Amount) error {
 		there = min(amount, available(ctx, from))
 	}
 	owed := ledger.Posting{Debit: t.receivable(), Credit: to, Amount: amount - there}
-	if err := back.post(ctx, ledger.Posting{Debit: from, Credit: to, Amount: there}, owed); err != nil {
+	postings := []ledger.Posting{{Debit: from, Credit: to, Amount: there}, owed}
+	holder := from
+	if t.Type.isOwn() {
+		own := t.ownPosting()
+		postings = append(postings, ledger.Posting{Debit: own.Credit, Credit: own.Debit, Amount: amount})
+		holder = own.Credit
+	}
+	if err := back.post(ctx, postings...); err != nil {
 		return err
 	}
 	t.become(ctx, Reversed, back.Height)
@@ -37,7 +44,7 @@ func (t *Transaction) reverse(ctx *fsm.Context, amount ledger.Amount) error {
 		back.raise(ctx, "")
 	}
 	if source, ok := transactions.Get(ctx, t.source()); ok && to == source.suspense() {
-		source.carrier(ctx).NoteAssigned(ctx, from, -amount)
+		source.carrier(ctx).NoteAssigned(ctx, holder, -amount)
 		source.raise(ctx, "")
 	}
 	return nil

@@ -34,13 +34,16 @@ const (
 	CryptoDeposit    Type = "crypto_deposit"
 	CryptoWithdrawal Type = "crypto_withdrawal" // its amount includes the fee
 	NetworkFee       Type = "network_fee"
+
+	Interest Type = "interest" // from suspense to the company's revenue, since version 6
+	Capital  Type = "capital"  // from suspense to its equity, likewise
 )
 
 // onChain tells that a chain concludes such transactions, never a decision on them.
 func (t Type) onChain() bool { return t == CryptoDeposit || t == CryptoWithdrawal }
 
 // Manual tells that staff enter such transactions.
-func (t Type) Manual() bool { return t == ManualCredit || t == ManualDebit }
+func (t Type) Manual() bool { return t == ManualCredit || t == ManualDebit || t.isOwn() }
 
 // Status is the state of a transaction.
 type Status string

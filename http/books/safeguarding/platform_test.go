@@ -7,8 +7,10 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/books"
 	"coffer/store"
 )
@@ -133,4 +135,19 @@ func TestSuspenseIsOwedAndOpeningMoneyOfVirtuOZIsNot(t *testing.T) {
 	d.on(3)
 	d.state(3)
 	d.wants(figures{800, 800}, figures{0, 800, 0, 0, -800}, figures{})
+}
+
+func TestCapitalOutOfSuspenseIsOwnAndNoLongerOwed(t *testing.T) {
+	d := newDesk(bank.New(t, fsmtest.Options{}), identity.VirtuOZ, "USD")
+	operator, officer := d.Staff("otto", rbac.Operator), d.Staff("cora", rbac.Compliance)
+	d.Set("COFFER_SANDBOX", "0")
+	d.Set("VIRTUOZ_BANK_ACCOUNT", "VirtuOZ;"+iban+";COBADEFFXXX")
+	d.books(1, 800, payment.Receipt{External: "a"})
+	d.state(1)
+	d.wants(figures{800, 800})
+	var flagged []funds.Transaction
+	d.Bank.Read(func(v *store.View) { flagged, _ = store.Collect(funds.Waiting(v, funds.AllWaiting, nil), 1) })
+	entry := bank.By(d.Bank, operator, funds.EnterOwn, funds.OwnEntry{Source: flagged[0].ID, Type: funds.Capital})
+	bank.By(d.Bank, officer, funds.Resolve, funds.Decision{ID: entry.ID, Outcome: funds.Approve})
+	d.wants(figures{800, 0, 800})
 }

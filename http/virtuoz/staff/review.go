@@ -82,6 +82,21 @@ func suspenseActs(v *console.Visit, t *funds.Transaction, suggested store.ID) []
 		console.Field{Name: "amount", Label: "Amount in " + t.Currency, Value: money.Editable(waiting, t.Currency), Currency: t.Currency, Decimal: true})
 }
 
+func ownMoneyActs(v *console.Visit, t *funds.Transaction) []console.Ask {
+	if !t.MayBeOwn(v.View) || store.VersionOf(v.View) < funds.EnterOwn.Since {
+		return nil
+	}
+	return offer(v, rbac.EnterTransaction, console.Ask{
+		Open: "Book as interest or capital…", Question: "The money is then the company’s own, and no longer owed. It is booked once another person approves it.",
+		Fields: []console.Field{
+			{Name: "type", Label: "Type", Choices: choices(funds.Interest, funds.Capital)},
+			{Name: "description", Label: "Why it is no customer’s money", Hint: "Only staff read it."},
+		},
+		Button: "Enter it as own money", Request: console.Post(route("/admin/transactions/%v/own-money", t.ID), nil),
+		Done: "<b>Made the entry.</b> Another person has to approve it.", Refused: "Not entered", Then: path("transactions") + "?status=" + waitingStatus,
+	})
+}
+
 func manualActs(v *console.Visit, customer store.ID) []console.Ask {
 	return entryActs(v, "Manual entry…", body{"user_id": customer},
 		console.Field{Name: "type", Label: "Type", Choices: choices(funds.ManualCredit, funds.ManualDebit)},

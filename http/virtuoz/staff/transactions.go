@@ -126,7 +126,7 @@ func fillTransaction(v *console.Visit, t funds.Transaction, c *console.Card) {
 	}
 	addReview(v, &t, c)
 	checkCustomer(v, t.User, c)
-	c.Acts = slices.Concat(resolveActs(v, &t), flagActs(v, &t), reconcileActs(v, &t), suspenseActs(v, &t, c.Suggested))
+	c.Acts = slices.Concat(resolveActs(v, &t), flagActs(v, &t), reconcileActs(v, &t), suspenseActs(v, &t, c.Suggested), ownMoneyActs(v, &t))
 	c.Lapsed(t.Lapse(v.View))
 	addEntry(v, &t, c)
 	if isHeldPayout(v, &t) || t.Type == funds.BankPayout && t.Undecided() && screening.Stops(v.View, t.User) {
@@ -139,6 +139,9 @@ func fillTransaction(v *console.Visit, t funds.Transaction, c *console.Card) {
 
 // externalFact is the id that the bank or the chain has given.
 func externalFact(t *funds.Transaction) console.Fact {
+	if t.External == string(t.ID) { // Own money out of suspense has no reference but its id.
+		return console.F("Bank’s reference", "")
+	}
 	if a, _ := asset.Find(t.Currency); a.Crypto() && t.External != "" {
 		return console.F("On the chain", console.Mono(t.External))
 	}

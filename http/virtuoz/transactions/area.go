@@ -43,7 +43,12 @@ func New(s api.Services) []api.Area {
 		}),
 		api.Post(one+"/resolve", a.resolve, api.Spec{
 			Summary: "Decide a pending or flagged transaction", Permission: rbac.ResolveTransaction, Rate: api.RateMoney, Rejections: funds.Resolve.Rejects,
-			Description: "Money in suspense is not cleared: it is reversed, or given to a customer by a manual credit.",
+			Description: "Money in suspense is not cleared: it is reversed, given to a customer by a manual credit, or entered as own money.",
+		}),
+		api.Post(one+"/own-money", a.enterOwn, api.Spec{
+			Summary: "Enter a bank deposit in suspense as interest or capital", Permission: rbac.EnterTransaction, Status: http.StatusCreated, Rate: api.RateMoney,
+			Description: "The entry takes all that the deposit has in suspense, and waits for a second person.",
+			Version:     funds.EnterOwn.Since, Rejections: funds.EnterOwn.Rejects,
 		}),
 		api.Post(one+"/reconcile", a.reconcile, api.Spec{
 			Summary: "Compare a transaction with a line of a statement", Permission: rbac.ReconcileTransaction, Rejections: funds.Reconcile.Rejects,

@@ -42,3 +42,15 @@ func (a *area) enter(c *api.Call, in entryRequest) (Transaction, error) {
 	})
 	return Show(t, key.Text), err
 }
+
+type ownEntryRequest struct {
+	byID
+	Type        funds.Type `json:"type" validate:"required,oneof=interest capital"`
+	Description string     `json:"description" mod:"trim" validate:"required,max=500" doc:"Why it is no customer's money. Only staff read it"`
+}
+
+func (a *area) enterOwn(c *api.Call, in ownEntryRequest) (Transaction, error) {
+	return act(a, c, in.ID, funds.EnterOwn, func(key *secret.Key) funds.OwnEntry {
+		return funds.OwnEntry{Source: in.ID, Type: in.Type, Description: key.Seal(in.Description)}
+	})
+}

@@ -32,7 +32,7 @@ type Transaction struct {
 }
 
 type posting struct {
-	Account string `json:"account" doc:"customer:<user_id>, escrow, fees, clearing, suspense, receivable, custody, network_fees or sandbox"`
+	Account string `json:"account" doc:"customer:<user_id>, escrow, fees, clearing, suspense, receivable, custody, network_fees, bank, interest-earned, capital or sandbox"`
 	Side    string `json:"side" validate:"oneof=debit credit"`
 	Amount  string `json:"amount"`
 }
