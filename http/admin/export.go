@@ -171,6 +171,7 @@ func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) 
 
 // warningsOf says what speaks against sending the file of a batch.
 func warningsOf(v *store.View, b *payment.Batch) (warnings []string) {
+	warnings = repeatWarnings(v, b)
 	if b.Unaddressed {
 		warnings = append(warnings, bankexport.UnaddressedWarning)
 	}
@@ -180,6 +181,28 @@ func warningsOf(v *store.View, b *payment.Batch) (warnings []string) {
 	}
 	if len(stops.Outdated) > 0 {
 		warnings = append(warnings, "The sanctions lists have changed since its payees were screened.")
+	}
+	return warnings
+}
+
+// repeatWarnings name the payouts of a batch that its file would pay a second time, or pay although their money is back.
+func repeatWarnings(v *store.View, b *payment.Batch) (warnings []string) {
+	var taken, undone []store.ID
+	for _, p := range payment.InBatch(v, b.Tenant, b.Number) {
+		switch {
+		case p.Status == payment.Failed, p.Status == payment.Returned:
+			undone = append(undone, p.ID)
+		case p.Status == payment.Settled, p.Out.Taken.Accepts():
+			taken = append(taken, p.ID)
+		}
+	}
+	if len(taken) > 0 {
+		const text = "The bank has already accepted or paid payout %s of this batch (%d in all). Do not send this file, or the bank may pay twice."
+		warnings = append(warnings, fmt.Sprintf(text, taken[0], len(taken)))
+	}
+	if len(undone) > 0 {
+		const text = "Payout %s of this batch has failed or come back (%d in all), and its money was given back. Do not send this file, or the bank may pay it all the same."
+		warnings = append(warnings, fmt.Sprintf(text, undone[0], len(undone)))
 	}
 	return warnings
 }
