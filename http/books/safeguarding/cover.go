@@ -47,6 +47,7 @@ type balance struct {
 	held, proven ledger.Amount
 	byHand       ledger.Amount // of proven, what is needed and has no line yet
 	inDollars    ledger.Amount
+	behindUSDC   ledger.Amount // see Item
 	// isAtBank says that the bank has stated a balance or a line for it, so that a lack is a shortfall.
 	isAtBank bool
 }
@@ -98,6 +99,10 @@ func backWithDollars(tokens, cents *balance) {
 	}
 	tokens.isAtBank = tokens.isAtBank || cents.isAtBank
 	tokens.inDollars = max(tokens.owed-tokens.proven, 0)
+	cents.behindUSDC = tokens.inDollars / usdcPerCent
+	if tokens.inDollars%usdcPerCent > 0 {
+		cents.behindUSDC++
+	}
 	spare := max(cents.proven-cents.owed, 0)
 	if spare <= tokens.inDollars/usdcPerCent {
 		tokens.inDollars = spare * usdcPerCent

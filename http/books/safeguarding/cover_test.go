@@ -65,6 +65,20 @@ func TestUSDCFromAnExchangeNeedsItsDollarsAtTheBank(t *testing.T) {
 	d.Equal(d.causes(), "qash/USDC shortfall")
 }
 
+func TestTheDollarsBehindUSDCAreNotToBeDrawn(t *testing.T) {
+	d := exchanged(t, "USDC", 39_590_001)
+	dollars := d.item(1)
+	d.Equal([]ledger.Amount{dollars.Own, dollars.BehindUSDC, dollars.Drawable()}, []ledger.Amount{4000, 3960, 40})
+	var text strings.Builder
+	d.must(d.report(1).Write(&text, "table"))
+	d.Equal(strings.Contains(text.String(), "39.60 USD must stay at the bank for the USDC that qash owes, so only 0.40 USD of the own money may be drawn."), true)
+
+	d.books(2, -40, payment.Receipt{External: "drawn"})
+	d.on(2)
+	d.state(2)
+	d.Equal(d.causes(), "")
+}
+
 func TestPesosFromAnExchangeAreUncoveredWithoutAStatement(t *testing.T) {
 	d := exchanged(t, "COP", 16_000_000)
 	d.Equal(d.causes(), "qash/COP uncovered")

@@ -48,7 +48,12 @@ type Item struct {
 	// it does at present. They are nil if the bank has stated neither a balance nor a line.
 	Shortfall    *ledger.Amount `json:"shortfall"`
 	ShortfallNow *ledger.Amount `json:"shortfallNow"`
+	// BehindUSDC is how many of Qash's dollars have to stay at the bank for the USDC that it owes. Own includes them.
+	BehindUSDC ledger.Amount `json:"behindUsdc,omitzero"`
 }
+
+// Drawable is how much of Own is needed for no USDC.
+func (i *Item) Drawable() ledger.Amount { return max(max(i.Own, 0)-i.BehindUSDC, 0) }
 
 // WasShort reports whether the bank held less than was owed at the end of the day.
 func (i *Item) WasShort() bool { return i.Shortfall != nil && *i.Shortfall > 0 }
@@ -159,16 +164,20 @@ func (all surveys) items(day ledger.Day) (items []Item, err error) {
 	if err != nil {
 		return nil, err
 	}
-	then, err := all.shortfalls(s)
+	balances, err := all.balances(s)
 	if err != nil {
 		return nil, err
 	}
+	then := shortfallsOf(balances)
 	for currency := range now {
 		s.of(currency)
 	}
 	for _, currency := range slices.Sorted(maps.Keys(s.currencies)) {
 		item := s.item(currency)
 		item.Shortfall, item.ShortfallNow = known(then, currency), known(now, currency)
+		if b := balances[currency]; b != nil {
+			item.BehindUSDC = b.behindUSDC
+		}
 		if item.listed() {
 			items = append(items, item)
 		}

@@ -86,13 +86,17 @@ func (all surveys) shortfalls(s *survey) (map[string]ledger.Amount, error) {
 	if err != nil {
 		return nil, err
 	}
+	return shortfallsOf(balances), s.err
+}
+
+func shortfallsOf(balances map[string]*balance) map[string]ledger.Amount {
 	short := map[string]ledger.Amount{}
 	for currency, b := range balances {
 		if b.isAtBank {
 			short[currency] = b.shortfall()
 		}
 	}
-	return short, s.err
+	return short
 }
 
 // held returns what the bank holds at the end of a survey's day: the closing balance of the stated day, and what

@@ -2,6 +2,7 @@ package safeguarding
 
 import (
 	"encoding/csv"
+	"fmt"
 	"io"
 	"strings"
 
@@ -91,6 +92,9 @@ func (r Report) addRemarks(table *visible.Table) {
 		if i.IsShort() && i.IsHeldInDollars() {
 			table.Printf("Pay in as many dollars, because they cover it.\n")
 		}
+		if i.BehindUSDC > 0 {
+			table.Printf("\n%s\n", i.DrawableText())
+		}
 	}
 	for _, c := range r.Cover {
 		if c.Uncovered > 0 {
@@ -105,4 +109,10 @@ func (r Report) addRemarks(table *visible.Table) {
 // NotCoveredText is the sentence that names the ledgers in NotCovered.
 func (r Report) NotCoveredText() string {
 	return "Not covered, because the ledger has no bank account: " + strings.Join(r.NotCovered, ", ") + "."
+}
+
+// DrawableText is the sentence that tells the dollars behind USDC from those that may be drawn.
+func (i *Item) DrawableText() string {
+	const text = "%s USD must stay at the bank for the USDC that %s owes, so only %s USD of the own money may be drawn."
+	return fmt.Sprintf(text, money.Format(i.BehindUSDC, i.Currency), i.API, money.Format(i.Drawable(), i.Currency))
 }

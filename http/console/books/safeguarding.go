@@ -59,6 +59,7 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 	}}
 	var between []console.Block
 	var notices []console.Block
+	var drawable []console.Block
 	stated, differs, wasShort := false, false, false
 	for _, i := range report.Items {
 		bank, rest := console.Quiet("No statement"), console.HTML("")
@@ -74,6 +75,9 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 		if i.IsShort() {
 			notices = append(notices, shortfallNotice(&i))
 		}
+		if i.BehindUSDC > 0 {
+			drawable = append(drawable, console.Paragraph(console.Plain(i.DrawableText())))
+		}
 		wasShort = wasShort || i.WasShort()
 		table.Add(console.Text("%v<br>%v", holderLink(&i), console.Quiet(i.Account)), bank, console.Amount(i.Owed, i.Currency), console.Amount(i.Own, i.Currency),
 			console.Amount(i.Unmatched, i.Currency), console.Amount(i.InTransit, i.Currency), rest, shortfallCell(&i))
@@ -82,7 +86,7 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 		}
 	}
 	content := console.Content{
-		Headline: "No bank has stated a balance for " + report.Date, Blocks: slices.Concat(notices, []console.Block{table}, between),
+		Headline: "No bank has stated a balance for " + report.Date, Blocks: slices.Concat(notices, []console.Block{table}, drawable, between),
 		Lead: "The bank's closing balance must equal what is owed, our own money, the lines that wait and the money in transit. It must never be less than what is owed.",
 	}
 	if len(report.Cover) > 0 {
