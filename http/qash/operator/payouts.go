@@ -14,7 +14,7 @@ import (
 func (a *area) payoutRoutes() []api.Route {
 	return []api.Route{api.Get("/payouts", a.payouts, api.Spec{
 		Summary: "List payouts with their whole destinations, pending ones first", Auth: wire.Operator, Audited: true,
-		Description: "Pay by hand only what is payable, and book it before the next file is exported.",
+		Description: "To pay by hand, first make the entry for a payable payout, which keeps it out of files. Pay only if it then has no batch.",
 	})}
 }
 
