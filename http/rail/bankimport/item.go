@@ -165,9 +165,10 @@ func newSource(v *store.View, tenant string, h hasher, s *statement.Statement) *
 		count += len(s.Entries[i].Parts)
 	}
 	src := &source{Statement: s, version: store.VersionOf(v), items: make([]item, 0, count)} // never grows: parts point to their entry
-	for round := range reversalRound + 1 {
+	mayBeRecall := recallsBeforeTheirCredits(s.Entries)
+	for _, reversals := range []bool{false, true} {
 		for i := range s.Entries {
-			if e := &s.Entries[i]; roundOf(e) == round {
+			if e := &s.Entries[i]; (e.Reversal || e.Returned || mayBeRecall[e]) == reversals {
 				src.add(v, tenant, h, e)
 			}
 		}
@@ -194,26 +195,6 @@ func newSource(v *store.View, tenant string, h hasher, s *statement.Statement) *
 	src.id = h.of(fmt.Sprintln(s.Format, s.ID, s.Sequence, s.Opening, s.Closing, sum))
 	src.place(h)
 	return src
-}
-
-// The rounds in which the entries of a statement are recorded.
-const (
-	plainRound = iota
-	unmarkedRecallRound
-	reversalRound
-)
-
-func roundOf(e *statement.Entry) int {
-	if e.Reversal || e.Returned {
-		return reversalRound
-	}
-	if e.Amount >= 0 {
-		return plainRound
-	}
-	if _, hasPayInReference := payment.FindReference(e.Structured + "\n" + e.Text); hasPayInReference {
-		return unmarkedRecallRound
-	}
-	return plainRound
 }
 
 // add appends an entry and its parts.
