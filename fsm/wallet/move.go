@@ -147,21 +147,20 @@ func (m *mover) permit(c *Transfer) error {
 
 // capped refuses more than one movement of the customer may carry.
 func (m *mover) capped(c *Transfer) error {
-	refusal := m.op.Cap
-	if refusal == nil && m.isCustomersPayment() && settings.CapBoundsAllPayments.On(m.ctx) {
-		refusal = ErrAboveCap
-	}
-	if refusal == nil || m.booking.Exempt {
+	if m.op.Cap == nil || m.booking.Exempt {
 		return nil
 	}
 	currency := cmp.Or(m.from.Currency, c.Currency, limits.CapCurrency) // the amount is meant in, even without a wallet
-	return m.caps.single(m.ctx, refusal, c.Amount, currency)
+	return m.caps.single(m.ctx, m.op.Cap, c.Amount, currency)
 }
 
-// isCustomersPayment reports whether the movement counts for the monthly sum of a paying customer. The cap of one
-// payment then applies too, so that a new operation cannot miss it.
-func (m *mover) isCustomersPayment() bool {
-	return m.from.Owner != "" && !m.op.Uncounted && !m.booking.Exempt
+// cappedByDefault is capped for a counted movement whose operation has no Cap. Whatever counts for the monthly sum
+// of a paying customer meets the cap of one payment too, so that a new operation cannot miss it.
+func (m *mover) cappedByDefault(c *Transfer) error {
+	if m.op.Cap != nil || m.from.Owner == "" || !settings.CapBoundsAllPayments.On(m.ctx) {
+		return nil
+	}
+	return m.caps.single(m.ctx, ErrAboveCap, c.Amount, m.from.Currency)
 }
 
 // maxTurnover ends the movements of a wallet that no cap bounds, long before its sums are
@@ -234,7 +233,7 @@ func (m *mover) post(c *Transfer) (Moved, error) {
 	var counted int64
 	if !m.op.Uncounted && !m.booking.Exempt {
 		counted = limits.CapAmount(m.ctx, int64(c.Amount), m.from.Currency)
-		if err := m.sums(counted); err != nil {
+		if err := cmp.Or(m.cappedByDefault(c), m.sums(counted)); err != nil {
 			return Moved{}, err
 		}
 	}
