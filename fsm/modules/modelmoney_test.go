@@ -222,6 +222,9 @@ func (m *model) withdraw(p *person, w *purse, in wallet.Payment, now store.Time)
 	if w.balance-w.pending < int64(in.Amount)+fee {
 		return "insufficient_balance", 0
 	}
+	if counted(int64(in.Amount), w.currency) > m.capped(p, "QPAYNET_MAX_TRANSFER") {
+		return "transfer_amount_exceeds_max", 0
+	}
 	if code := m.monthly(p, int64(in.Amount), w.currency, now); code != "" {
 		return code, 0
 	}

@@ -80,7 +80,10 @@ func TestTransfersUpToTheCapPass(t *testing.T) {
 	fsmtest.Rejects(b.Machine, wallet.TransferFunds, send(dollars, toDollars, 20_001), ledger.ErrInsufficient)
 	b.Set("QPAYNET_CAP_RATES", "EUR:9") // a currency without a rate counts as it is
 	fsmtest.Must(b.Machine, wallet.TransferFunds, send(dollars, toDollars, 19_000))
-	fsmtest.Must(b.Machine, wallet.WithdrawFunds, wallet.Payment{Wallet: from, Amount: 10_000_001}) // no cap of its own
+	withdrawal := wallet.Payment{Wallet: from, Amount: 10_000_001}
+	fsmtest.Rejects(b.Machine, wallet.WithdrawFunds, withdrawal, wallet.ErrAboveCap)
+	b.Set("COFFER_GUARD_LEVEL", "5") // Below level 6, an operation without a cap of its own has none.
+	fsmtest.Must(b.Machine, wallet.WithdrawFunds, withdrawal)
 	b.Set("QPAYNET_MAX_TRANSFER", "0")
 	b.As(bob)
 	fsmtest.Rejects(b.Machine, wallet.TransferFunds, send(to, from, 1), wallet.ErrAboveCap)

@@ -203,6 +203,11 @@ func limitRefusals() []bank.Refusal {
 			from, _ := two(b)
 			return bank.Submit(b, wallet.WithdrawFunds, wallet.Payment{Wallet: from, Amount: 50_000_000})
 		}),
+		bank.On("wallet.withdraw/1", "transfer_amount_exceeds_max", func(b *bank.Bank) error {
+			from, _ := two(b)
+			b.Set("QPAYNET_MAX_TRANSFER", "1")
+			return bank.Submit(b, wallet.WithdrawFunds, wallet.Payment{Wallet: from, Amount: 101})
+		}),
 		bank.On("wallet.withdraw/1", "kyc_required", func(b *bank.Bank) error {
 			from, _ := two(b)
 			b.Set("QPAYNET_KYC_THRESHOLD", "1")

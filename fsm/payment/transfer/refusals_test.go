@@ -87,6 +87,12 @@ var ofReports = refusals(transfer.ReportEntry, func(f *fixture) transfer.Report 
 	payment.ErrPayoutState:   func(_ *fixture, r *transfer.Report) { r.Type = transfer.CreditReversed },
 	wallet.ErrRefConflict:    func(f *fixture, _ *transfer.Report) { f.state(payment.Receipt{External: "B1"}) },
 	ledger.ErrTooLarge:       func(_ *fixture, r *transfer.Report) { r.Type, r.Amount = transfer.Credit, ledger.MaxAmount },
+	payment.ErrStatedBefore: func(f *fixture, r *transfer.Report) {
+		line := payment.Line{Number: 1, Day: payment.DayOf(f.Clock), Amount: 100, Currency: "AED"}
+		stated := payment.Stated{Line: line, Receipt: payment.Receipt{External: "B2", Account: f.ann.Digits}}
+		bank.By(f.Bank, operator, payment.RecordLines, payment.Step{Tenant: identity.VaultsPay, Lines: []payment.Stated{stated}})
+		r.Type = transfer.Credit
+	},
 })
 
 var ofDecisions = refusals(transfer.DecideEntry, func(f *fixture) transfer.Decision {

@@ -88,6 +88,10 @@ func TestEveryRejectionIsReached(t *testing.T) {
 		return give(c, c.donor, c.gift(id, 1))
 	})
 	on("donate", "insufficient_balance", func(c *charity, id, _ store.ID) error { return give(c, c.donor, c.gift(id, 1_000_000)) })
+	on("donate", "transfer_amount_exceeds_max", func(c *charity, id, _ store.ID) error {
+		c.Set("QPAYNET_MAX_TRANSFER", "5")
+		return give(c, c.donor, c.gift(id, 501))
+	})
 	on("donate", "kyc_required", func(c *charity, id, _ store.ID) error {
 		c.Set("QPAYNET_KYC_THRESHOLD", "10")
 		return give(c, c.donor, c.gift(id, 501)) // 5 KZT were given before
@@ -174,6 +178,10 @@ func TestEveryRejectionIsReached(t *testing.T) {
 		return ask(c, c.admin, donation.OpenPool, donation.Funding{Wallet: c.wallet, Total: 1})
 	})
 	on("open_pool", "insufficient_balance", func(c *charity, _, _ store.ID) error { return fund(c, 2, 1) })
+	on("open_pool", "transfer_amount_exceeds_max", func(c *charity, _, _ store.ID) error {
+		c.Set("QPAYNET_MAX_TRANSFER", "0")
+		return fund(c, 1, 1)
+	})
 	on("open_pool", "kyc_required", func(c *charity, _, _ store.ID) error {
 		c.Set("QPAYNET_KYC_THRESHOLD", "0")
 		return fund(c, 1, 1)

@@ -62,6 +62,12 @@ var refusals = []bank.Refusal{
 	on(funds.Enter, funds.ErrNoCustomer, func(f *fixture) funds.Entry { f.user = store.ID(f.operator.ID); return f.entry(1, "A", "") }),
 	on(funds.Enter, funds.ErrNotFound, func(f *fixture) funds.Entry { return f.entry(1, "A", "pay_0") }),
 	on(funds.Enter, funds.ErrReference, func(f *fixture) funds.Entry { return f.entry(1, "first", "") }),
+	on(funds.Enter, payment.ErrStatedBefore, func(f *fixture) funds.Entry {
+		line := payment.Line{Number: 1, Day: payment.DayOf(f.Clock), Amount: 7, Currency: "USD"}
+		stated := payment.Stated{Line: line, Receipt: payment.Receipt{External: "B", Reference: f.reference()}}
+		bank.By(f.Bank, bank.Root, payment.RecordLines, payment.Step{Tenant: identity.VirtuOZ, Lines: []payment.Stated{stated}})
+		return f.entry(7, "A", "")
+	}),
 	on(funds.Enter, funds.ErrInsufficient, func(f *fixture) funds.Entry { return f.entry(1, "A", f.deposit) }),
 
 	on(funds.Flag, funds.ErrNotFound, func(*fixture) funds.Doubt { return funds.Doubt{ID: "pay_0"} }),

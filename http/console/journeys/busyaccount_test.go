@@ -28,7 +28,7 @@ func TestOnABusyAccountTheMatchIsOfferedAndTheApproverIsWarned(t *testing.T) {
 	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "inv-9", "postings": []any{consoletest.Posting("bank", "customers:ann", 30_00)}})
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation+"&q=other-300").Reads("shop: other-300").Lacks("More fit than are listed")
+	o.tess.Get(reconciliation + "&q=other-300").Reads("shop: other-300").Lacks("More fit than are listed")
 	o.tess.Get(reconciliation).Reads("shop: inv-9", "Suggested: It has this amount", "More fit than are listed").
 		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
 	o.theo.Get(waiting).Reads("The books may have this money already", "shop: inv-9")

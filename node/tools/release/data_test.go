@@ -201,11 +201,27 @@ func reports(t *testing.T, folder string) map[string]answer {
 	return all
 }
 
+var uncoveredTable = regexp.MustCompile(`^(.*notCovered\.\d+\.tables\.)(\d+|#)$`)
+
+// withTablesByName makes sets of the lists of tables that a verification does not cover, because each version adds tables to them.
+func (a answer) withTablesByName() answer {
+	byName := answer{}
+	for path, value := range a {
+		parts := uncoveredTable.FindStringSubmatch(path)
+		if parts == nil {
+			byName[path] = value
+		} else if parts[2] != "#" {
+			byName[parts[1]+value] = "listed"
+		}
+	}
+	return byName
+}
+
 func TestOfflineCommandsReportWhatTheReleaseReported(t *testing.T) {
 	eachWithData(t, func(t *testing.T, folder string) {
 		today := reports(t, folder)
 		for name, released := range decode[map[string]answer](t, read(t, filepath.Join(folder, "reports.json.gz"))) {
-			for _, change := range released.changedIn(today[name]) {
+			for _, change := range released.withTablesByName().changedIn(today[name].withTablesByName()) {
 				t.Errorf("%s: %s", name, change)
 			}
 		}
