@@ -16,6 +16,8 @@ type openRecall struct {
 	Credits  []string  `cbor:"3,keyasint,omitempty"` // the ids of the lines that it may take back
 	Withheld []Portion `cbor:"4,keyasint,omitempty"`
 	IsSpare  bool      `cbor:"5,keyasint,omitempty"` // see findCredits
+	// IsUnmarked says that the bank has not called the debit a reversal. It is no recall until it has Credits.
+	IsUnmarked bool `cbor:"6,keyasint,omitempty" since:"6"`
 }
 
 type lineKey = store.Pair[store.Text, store.Text]
@@ -28,12 +30,16 @@ var openRecalls = store.NewTable("payment.open_recalls", func(o *openRecall) lin
 
 // openRecall is for a line that waits. findRecalledCredits does the rest.
 func (l *Line) openRecall(ctx *fsm.Context) {
-	switch {
-	case l.Amount >= 0, ctx.Version < 5, openRecalls.Has(ctx, lineNamed(l.Tenant, l.External)):
-	case l.Reversal:
-		openRecalls.Put(ctx, openRecall{Tenant: l.Tenant, External: l.External})
-	default:
-		l.openUnmarkedRecall(ctx)
+	if l.Amount >= 0 || ctx.Version < 5 {
+		return
+	}
+	o, isOpen := openRecalls.Get(ctx, lineNamed(l.Tenant, l.External))
+	if o.IsUnmarked && l.Reversal { // A later file has the mark.
+		o.end(ctx)
+		isOpen = false
+	}
+	if !isOpen && (l.Reversal || l.mayBeUnmarkedRecall(ctx)) {
+		openRecalls.Put(ctx, openRecall{Tenant: l.Tenant, External: l.External, IsUnmarked: !l.Reversal})
 	}
 }
 
@@ -42,7 +48,11 @@ func findRecalledCredits(ctx *fsm.Context, tenant string) {
 	for _, o := range openRecallsOf(ctx, tenant) {
 		if len(o.Credits) == 0 && !o.IsSpare {
 			l, _ := LineOf(ctx, tenant, o.External)
-			o.Credits, o.IsSpare = l.findCredits(ctx)
+			if o.IsUnmarked {
+				o.Credits = l.findUnmarkedCredit(ctx)
+			} else {
+				o.Credits, o.IsSpare = l.findCredits(ctx)
+			}
 			if len(o.Credits) > 0 || o.IsSpare {
 				openRecalls.Put(ctx, o)
 			}
@@ -97,7 +107,7 @@ func (o openRecall) claims(r store.Reader, u *Unmatched) (claims []Portion) {
 		credit, _ := LineOf(r, o.Tenant, external)
 		portions = append(portions, credit.portions(r)...)
 	}
-	if len(o.Credits) == 0 && !o.IsSpare {
+	if len(o.Credits) == 0 && !o.IsSpare && !o.IsUnmarked {
 		portions = []Portion{{HolderOfReference(r, o.Tenant, u.Reference), u.Amount}}
 	}
 	ofAccount := map[store.ID]ledger.Amount{}
@@ -175,7 +185,9 @@ func (u *Unmatched) KnowsCredit(r store.Reader) bool {
 // AnyOpenRecall returns one of the recalls that wait on a bank account.
 func AnyOpenRecall(r store.Reader, tenant string) (Unmatched, bool) {
 	for _, o := range openRecalls.Scan(r, store.Text(tenant), nil) {
-		return FindUnmatched(r, tenant, Bank, o.External)
+		if !o.IsUnmarked || len(o.Credits) > 0 {
+			return FindUnmatched(r, tenant, Bank, o.External)
+		}
 	}
 	return Unmatched{}, false
 }
@@ -197,7 +209,7 @@ func (u *Unmatched) checkDismissal(r store.Reader) error {
 	})
 	mayBeSpent := len(o.Withheld) > 0 || creditIsOpen
 	l, _ := LineOf(r, u.Tenant, u.External)
-	if u.Rail == Bank && l.Reversal && mayBeSpent && ledger.WithholdsRecalls(r) && !l.isUndone(r) {
+	if u.Rail == Bank && !o.IsUnmarked && mayBeSpent && ledger.WithholdsRecalls(r) && !l.isUndone(r) {
 		return ErrRecallOpen
 	}
 	return nil

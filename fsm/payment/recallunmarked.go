@@ -6,31 +6,31 @@ import (
 	"coffer/store"
 )
 
-// openUnmarkedRecall treats a waiting debit as a recall although the bank has not marked it as one, which a CSV file
-// never does. That needs the pay-in reference and the amount of an earlier credit. The money is only withheld,
-// and staff may dismiss the line.
-func (l *Line) openUnmarkedRecall(ctx *fsm.Context) {
+// A waiting debit may be a recall although the bank has not marked it as one, which a CSV file never does. It counts as
+// one if it has the pay-in reference and the amount of a credit. The money is only withheld, and staff may dismiss the line.
+
+// mayBeUnmarkedRecall is asked for a waiting debit without a mark. Its credit may come in a later file.
+func (l *Line) mayBeUnmarkedRecall(ctx *fsm.Context) bool {
 	// A debit with a partner's reference is usually a withdrawal, whose entry needs the money to be free.
 	holdsPartnersMoney := len(Currencies(l.Tenant)) > 0
 	if l.Names == 0 || holdsPartnersMoney || !settings.UnmarkedRecallsWithhold.On(ctx) {
-		return
+		return false
 	}
 	u, _ := FindUnmatched(ctx, l.Tenant, Bank, l.External)
-	if u.Payment != "" || u.Reference == "" || !u.Waits() {
-		return
-	}
-	credit, found := l.latestCreditWithItsNames(ctx)
-	if found {
-		openRecall{Tenant: l.Tenant, External: l.External, Credits: []string{credit.External}}.follow(ctx)
-	}
+	return u.Payment == "" && u.Reference != "" && u.Waits()
 }
 
-func (l *Line) latestCreditWithItsNames(r store.Reader) (Line, bool) {
+// findUnmarkedCredit returns the id of the latest credit with the pay-in reference and the amount of a debit, or none.
+func (l *Line) findUnmarkedCredit(r store.Reader) []string {
 	credits := Clue{Tenant: l.Tenant, Currency: l.Currency, Amount: -l.Amount}
 	for _, credit := range linesByAmount.ScanIn(store.Descending, r, credits.key(), nil) {
-		if credit.Names == l.Names && !credit.Reversal && l.mayRecall(&credit) && len(credit.portions(r)) > 0 {
-			return credit, true
+		if credit.Names != l.Names || credit.Reversal || !l.mayRecall(&credit) {
+			continue
+		}
+		u, isSetAside := FindUnmatched(r, l.Tenant, Bank, credit.External)
+		if !isSetAside || !u.isDismissed() {
+			return []string{credit.External}
 		}
 	}
-	return Line{}, false
+	return nil
 }

@@ -165,10 +165,9 @@ func newSource(v *store.View, tenant string, h hasher, s *statement.Statement) *
 		count += len(s.Entries[i].Parts)
 	}
 	src := &source{Statement: s, version: store.VersionOf(v), items: make([]item, 0, count)} // never grows: parts point to their entry
-	mayBeRecall := recallsBeforeTheirCredits(s.Entries)
 	for _, reversals := range []bool{false, true} {
 		for i := range s.Entries {
-			if e := &s.Entries[i]; (e.Reversal || e.Returned || mayBeRecall[e]) == reversals {
+			if e := &s.Entries[i]; (e.Reversal || e.Returned) == reversals {
 				src.add(v, tenant, h, e)
 			}
 		}
