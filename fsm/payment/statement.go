@@ -97,15 +97,16 @@ const nearStatements = 50
 
 // follows reports whether nothing is missing before a statement that opens when the last has closed.
 func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
-	for _, other := range slices.Concat(before, behind) {
+	leadsToIt := func(other Statement) bool {
 		sameAccount := other.Account == s.Account && other.Currency == s.Currency
 		if other.Source == s.Source || !sameAccount || other.Closing.Day < last.Closing.Day {
-			continue
+			return false
 		}
 		leadsToOpening := other.Closing.Amount == s.Opening.Amount && other.Closing.Day <= s.Opening.Day
-		if leadsToOpening && !s.skipsNumbers(&other) {
-			return true
-		}
+		return leadsToOpening && !s.skipsNumbers(&other)
+	}
+	if slices.ContainsFunc(before, leadsToIt) || slices.ContainsFunc(behind, leadsToIt) {
+		return true
 	}
 	// Under a later number, equal balances may mean that a missing statement has led back to the opening balance.
 	if s.Opening == last.Opening && s.Closing == last.Closing && s.skipsNumbers(last) {
