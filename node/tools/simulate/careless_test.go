@@ -23,10 +23,20 @@ func (t *tenant) bookCarelessly(step) {
 		}
 		o := t.orderOf(m.EndToEnd)
 		isCustomersPayout := !o.isLost && !o.isDropped && o.returns == nil
-		if isCustomersPayout && t.bankAPI().bookBlindly(l, o.customer) {
+		if !isCustomersPayout {
+			continue
+		}
+		// A ledger takes the postings for a line that names its payout as that payout's own debit or return.
+		before := t.stagesOf(o)
+		if t.bankAPI().bookBlindly(l, o.customer) && t.stagesOf(o) == before {
 			t.fail(countsOnce, "at %s, the line %+v was booked to the customer of the payout %+v", t.name, l, *o)
 		}
 	}
+}
+
+// stagesOf says whether the API lists an order as under way, and whether as given back.
+func (t *tenant) stagesOf(o *order) [2]bool {
+	return [2]bool{slices.Contains(t.ordersAt(underWay), o), slices.Contains(t.ordersAt(givenBack), o)}
 }
 
 // reportOutcome lets staff enter what the bank's portal shows of a payout, ahead of the statement.

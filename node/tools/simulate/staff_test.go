@@ -139,8 +139,9 @@ func (t *tenant) clearLines() {
 
 // movementOf looks a line up at the bank.
 func (t *tenant) movementOf(l line) double.Movement {
+	reference := l.atBank()
 	for _, m := range t.movements() {
-		if m.Reference != l.atBank() {
+		if m.Reference != reference {
 			continue
 		}
 		if m.Amount == l.Amount || isACHCredit(m) {
