@@ -136,7 +136,7 @@ func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 		c.Facts = append(c.Facts, F("Belongs to", Text("%v<br>%v", Sum(p.Amount, p.Currency), Mono(p.ID))), F("The bank’s reason", v.People.Text(p.Reason)))
 	}
 	why := Plain(cmp.Or(v.WhyReversalWaits(&u), WhyItWaits(u.Reason)))
-	if line, _ := v.Stated(u); u.Reason == payment.Doubtful && line.Like == 0 && payment.IsBound(v.View, u.Tenant) {
+	if v.MayBePosted(&u) {
 		why = "This may be a second mention of money that is booked already. If a transaction without a line has it, match the two. If another line has it, dismiss this one"
 	}
 	if u.TakenBack > 0 {

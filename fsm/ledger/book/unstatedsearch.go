@@ -104,12 +104,13 @@ func (s UnstatedSearch) walkUnindexed(yield func(Unstated) bool) {
 	}
 }
 
-// Moves reports whether the transaction has moved an account. It panics with a store.ArchiveError without its archive.
-func (u *Unstated) Moves(r store.Reader, account store.ID) bool {
+// Net returns the credits less the debits that the transaction has given to an account. It panics with a
+// store.ArchiveError without its archive.
+func (u *Unstated) Net(r store.Reader, account store.ID) ledger.Amount {
 	for _, leg := range ledger.FactAt(r, u.Height-1).Legs {
 		if leg.Account == account {
-			return true
+			return leg.Net
 		}
 	}
-	return false
+	return 0
 }

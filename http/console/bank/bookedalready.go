@@ -9,16 +9,24 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/console"
+	"coffer/store"
 )
 
-// checkNotPosted warns the approver of a booking or a return if the ledger has a transaction of the line's amount without
-// a line. It names one that has moved an account of the booking, if there is any.
+// checkNotPosted warns the approver of a booking or a return if a transaction without a line has the line's amount, in all
+// or on an account of the booking. It names one that has moved such an account, if there is any.
 func checkNotPosted(v *console.Visit, u *payment.Unmatched, postings []book.Posting, c *console.Card) {
 	f := lineForms{v: v, u: *u}
+	accounts := accountsOf(v, u.Tenant, postings)
 	var alike []book.Unstated
 	unreadable := console.TryArchive(func() {
 		for other := range f.unstated().OfAmount(f.sum()) {
 			alike = append(alike, other)
+		}
+		for other := range f.unstated().Near() {
+			hasAmountAsPart := func(id store.ID) bool { return id != other.Account && other.Net(v.View, id) == f.sum() }
+			if other.Amount != f.sum() && slices.ContainsFunc(accounts, hasAmountAsPart) {
+				alike = append(alike, other)
+			}
 		}
 	})
 	c.Check(unreadable != nil, "Older transactions could not be compared with this line, because the archive is not mounted. The books may have its money already", "")
@@ -27,7 +35,9 @@ func checkNotPosted(v *console.Visit, u *payment.Unmatched, postings []book.Post
 	}
 	label := console.Text("a transaction of %v", alike[0].Day)
 	_ = console.TryArchive(func() { // Without the archive, its day has to do.
-		at := slices.IndexFunc(alike, func(other book.Unstated) bool { return movesBookedAccount(v, u.Tenant, &other, postings) })
+		at := slices.IndexFunc(alike, func(other book.Unstated) bool {
+			return slices.ContainsFunc(accounts, func(id store.ID) bool { return id != other.Account && other.Net(v.View, id) != 0 })
+		})
 		_, label = f.transaction(alike[max(at, 0)], hasAmount).describe()
 	})
 	if len(alike) > 1 {
@@ -36,16 +46,15 @@ func checkNotPosted(v *console.Visit, u *payment.Unmatched, postings []book.Post
 	c.Unusual = append(c.Unusual, console.Text("The books may have this money already. This has the same amount, and no line: %v", label))
 }
 
-func movesBookedAccount(v *console.Visit, name string, u *book.Unstated, postings []book.Posting) bool {
+func accountsOf(v *console.Visit, name string, postings []book.Posting) (accounts []store.ID) {
 	for _, p := range postings {
 		for _, side := range []string{p.Debit, p.Credit} {
-			a, _ := ledger.Named(v.View, name, side)
-			if a.ID != u.Account && u.Moves(v.View, a.ID) {
-				return true
+			if id, found := ledger.OwnID(v.View, name, side); found && !slices.Contains(accounts, id) {
+				accounts = append(accounts, id)
 			}
 		}
 	}
-	return false
+	return accounts
 }
 
 // checkNotCreditedByHand warns the approver of a credit on a payment API if staff have given its customer the same amount by hand.

@@ -21,12 +21,14 @@ type fit int
 const (
 	noFit fit = iota
 	hasAmount
+	hasAccount
 	hasAmountAndAccount
 	namedByLine
 )
 
 var fitWords = map[fit]string{
 	hasAmount:           "It has this amount",
+	hasAccount:          "It has given this amount to the account that the line names",
 	hasAmountAndAccount: "It has this amount, and the account that the line names",
 	namedByLine:         "The line names it",
 }
@@ -47,8 +49,8 @@ type offer struct {
 	lacksArchive bool
 }
 
-// hint tells the reader what the list leaves out.
-func (o *offer) hint() string {
+// caveat tells the reader what the list leaves out.
+func (o *offer) caveat() string {
 	switch {
 	case o.lacksArchive:
 		return " Older transactions could not be compared, because the archive is not mounted."
@@ -84,7 +86,9 @@ func (f *lineForms) candidates() (o offer) {
 // amount is not enough if other lines have that amount too, because the candidate may then wait for another payer's line.
 func (f *lineForms) isClear(suggested []candidate) bool {
 	switch {
-	case len(suggested) == 0, MayCountTwice(&f.u):
+	case len(suggested) == 0, suggested[0].fit == hasAccount:
+		return false
+	case MayCountTwice(&f.u) && (suggested[0].fit != hasAmountAndAccount || !f.v.MayBePosted(&f.u)):
 		return false
 	case len(suggested) > 1 && suggested[1].fit == suggested[0].fit:
 		return false
@@ -142,7 +146,7 @@ func (f *lineForms) list(o *offer, c *candidate, isTicked bool) {
 	}
 	o.ticks = append(o.ticks, console.Tick{
 		Value: id, Label: label, Amount: console.Change(c.amount, f.u.Currency), Units: int64(c.amount),
-		On: isTicked, IsSure: isTicked && c.fit == namedByLine && c.amount == f.sum(),
+		On: isTicked, IsSure: isTicked && c.fit >= hasAmountAndAccount && c.amount == f.sum(),
 	})
 }
 
@@ -154,6 +158,6 @@ func (f *lineForms) searchFinds(c *candidate, id string, label console.HTML) boo
 	if height, isReference := book.ByReference(f.v.View, f.u.Tenant, f.search); isReference {
 		return height == c.height
 	}
-	amount, err := money.ReadAmount(f.search, f.u.Currency)
+	amount, err := money.ReadAmount(strings.TrimLeft(f.search, "+-−"), f.u.Currency)
 	return err == nil && ledger.Amount(amount) == max(c.amount, -c.amount)
 }

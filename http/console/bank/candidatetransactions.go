@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/console"
+	"coffer/store"
 )
 
 // unstated searches the transactions that the line may stand for. On a payment API it finds none.
@@ -20,9 +21,25 @@ func (f *lineForms) unstated() book.UnstatedSearch {
 func (f *lineForms) transaction(u book.Unstated, why fit) candidate {
 	describe := func() (string, console.HTML) {
 		fact := ledger.FactAt(f.v.View, u.Height-1)
-		return fact.TransactionID(), console.Text("%v, %v", f.v.EntryLine(&fact), u.Day)
+		return fact.TransactionID(), console.Text("%v, %v, %v", f.v.EntryLine(&fact), u.Day, f.otherAccounts(&fact, u.Account))
 	}
 	return candidate{amount: u.Amount, fit: why, height: u.Height, describe: describe}
+}
+
+// otherAccounts names the first accounts of a transaction beside the bound one, because its text may be that of many others.
+func (f *lineForms) otherAccounts(fact *ledger.Fact, bound store.ID) string {
+	const maxNamed = 3
+	var names []string
+	for _, leg := range fact.Legs {
+		if leg.Account == bound {
+			continue
+		}
+		if len(names) == maxNamed {
+			return strings.Join(names, ", ") + " and more"
+		}
+		names = append(names, ledger.NameOf(f.v.View, leg.Account))
+	}
+	return strings.Join(names, ", ")
 }
 
 // suggestTransactions adds those that the line names, and those with its amount. What it has added stays if the archive is missing.
@@ -32,10 +49,11 @@ func (f *lineForms) suggestTransactions(suggested *[]candidate) {
 	if err != nil {
 		return
 	}
+	bound, _ := bank.In(f.u.Currency)
 	named := f.namedHeights()
 	for _, height := range named {
 		fact := ledger.FactAt(view, height-1)
-		u := book.Unstated{Day: fact.Day(view), Height: height, Amount: bank.Movement(fact.Legs, f.u.Currency)}
+		u := book.Unstated{Account: bound.ID, Day: fact.Day(view), Height: height, Amount: bank.Movement(fact.Legs, f.u.Currency)}
 		if u.Amount != 0 {
 			*suggested = append(*suggested, f.transaction(u, namedByLine))
 		}
@@ -44,10 +62,19 @@ func (f *lineForms) suggestTransactions(suggested *[]candidate) {
 	for u := range f.unstated().OfAmount(f.sum()) {
 		switch {
 		case slices.Contains(named, u.Height):
-		case account != "" && u.Moves(view, account):
+		case account != "" && u.Net(view, account) != 0:
 			*suggested = append(*suggested, f.transaction(u, hasAmountAndAccount))
 		default:
 			*suggested = append(*suggested, f.transaction(u, hasAmount))
+		}
+	}
+	if account == "" {
+		return
+	}
+	for u := range f.unstated().Near() {
+		isLargerOrSmaller := u.Amount != f.sum() && !slices.Contains(named, u.Height)
+		if isLargerOrSmaller && u.Net(view, account) == f.sum() {
+			*suggested = append(*suggested, f.transaction(u, hasAccount))
 		}
 	}
 }

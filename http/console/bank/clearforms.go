@@ -130,9 +130,11 @@ func (f *lineForms) ask(as payment.ClearAs, open string, fields ...console.Field
 
 func (f *lineForms) match() console.Ask {
 	offered := f.candidates()
-	fields := []console.Field{{Name: "ids", Label: "Ids or references", List: true, Optional: true, Hint: "Of what is not listed, or the number of a batch." + offered.hint()}}
-	if len(offered.ticks) > 0 {
-		fields = slices.Insert(fields, 0, console.Field{Name: "matches", Label: "Transactions and payouts without a line", Ticks: offered.ticks})
+	fields := []console.Field{{Name: "ids", Label: "Ids or references", List: true, Optional: true, Hint: "Of what is not listed, or the number of a batch."}}
+	if len(offered.ticks) == 0 {
+		fields[0].Hint += offered.caveat()
+	} else {
+		fields = slices.Insert(fields, 0, console.Field{Name: "matches", Label: "Transactions and payouts without a line." + offered.caveat(), Ticks: offered.ticks})
 	}
 	if f.ofLedger && f.browse && len(f.others) == 0 {
 		rest := f.accountField()

@@ -114,7 +114,7 @@ func isUncovered(v *console.Visit, p *payment.Payment) bool {
 }
 
 func uncoveredWarning(v *console.Visit, p *payment.Payment) console.HTML {
-	return console.Text("It overdraws %v by %v. That part is paid from other money at the bank, which may be your customers’",
+	return console.Text("It overdraws %v by %v, counting that account’s other open payouts and holds. That part is paid from other money at the bank, which may be your customers’",
 		ledger.NameOf(v.View, p.Wallet), console.Sum(book.Uncovered(v.View, p), p.Currency))
 }
 

@@ -57,14 +57,27 @@ func TestAnEqualAmountIsTickedOnlyIfNoOtherLineHasIt(t *testing.T) {
 func TestADepositThatTheProgramHasPostedIsMatchedInsteadOfCreditedAgain(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
-	posted := o.posts("bank", "customers:ann", 30_00)
+	o.posts("bank", "customers:ann", 30_00)
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
 
 	o.tess.Get(reconciliation).Reads("If a transaction without a line has it, match the two", "It has this amount, and the account that the line names").
-		Presses("Match 30.00 EUR", "ids", posted).Reads(asked)
+		Presses("Accept the suggestion").Reads(asked)
 	o.theo.Get(waiting).Presses("Match 30.00 EUR")
 	o.has("customers:ann", 130_00)
 	o.isReconciledAt("130.00 EUR")
+}
+
+func TestADepositWithinALargerTransactionIsPointedOut(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.shop.Opens("liability", "EUR", "customers:bob")
+	both := []any{consoletest.Posting("bank", "customers:ann", 30_00), consoletest.Posting("bank", "customers:bob", 5_00)}
+	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "both", "postings": both})
+	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
+
+	o.tess.Get(reconciliation+"&q=customers:bob").Reads("shop: both", "It has given this amount to the account that the line names").Lacks("Accept the suggestion").
+		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
+	o.theo.Get(waiting).Reads("The books may have this money already", "shop: both")
 }
 
 func TestABatchOfMoreThan300PayoutsIsOfferedForItsDebit(t *testing.T) {

@@ -2,13 +2,11 @@ package bankimport
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
-	"coffer/fsm/settings"
 	"coffer/fsm/wallet/account"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/rail/statement"
@@ -74,12 +72,13 @@ func (p *planner) newDepositsOf(sources []*source) *newDeposits {
 	return d
 }
 
-// doubtOne marks the first of some items that has no doubt yet and for which a claim holds.
-func doubtOne(items []*item, fits func(*item) bool) {
+// doubtOne marks the first of some items that has no doubt yet and for which a claim holds. It reports whether there is one.
+func doubtOne(items []*item, fits func(*item) bool) bool {
 	at := slices.IndexFunc(items, func(it *item) bool { return !it.byHand && fits(it) })
 	if at >= 0 {
 		items[at].byHand = true
 	}
+	return at >= 0
 }
 
 // mayBeEnteredOn reports whether a person may have entered an item's money on a day.
@@ -127,63 +126,6 @@ func (p *planner) customerOf(n *named) (owner, wallet store.ID) {
 		return a.Owner, a.ID
 	}
 	return funds.OwnerOfReference(p.view, n.reference), ""
-}
-
-// doubtPostedDeposits compares with the transactions that a ledger's program or its accountants have posted on the bound account.
-func (p *planner) doubtPostedDeposits(d *newDeposits) {
-	if !settings.EntriesCountOnce.On(p.view) {
-		return
-	}
-	byAccount := map[sum]map[store.ID][]*item{}
-	var currencies []string
-	for _, key := range d.order {
-		if byAccount[key.sum] == nil {
-			byAccount[key.sum] = map[store.ID][]*item{}
-		}
-		named := payment.HolderOfReference(p.view, p.tenant, d.items[key][0].named.reference)
-		byAccount[key.sum][named] = d.items[key]
-		currencies = append(currencies, key.currency)
-	}
-	for _, currency := range slices.Compact(slices.Sorted(slices.Values(currencies))) {
-		for _, u := range p.unstatedNear(currency, d.first) {
-			alike := byAccount[sum{currency, u.Amount}]
-			if alike != nil && !d.namedHeights[u.Height] {
-				p.doubtDepositsTo(&u, alike)
-			}
-		}
-	}
-}
-
-// unstatedNear leaves out what is archived and older than the index, because that was posted long before.
-func (p *planner) unstatedNear(currency string, day payment.Day) (found []book.Unstated) {
-	var unreadable error
-	defer store.CatchArchiveError(&unreadable)
-	for u := range book.SearchUnstated(p.view, p.tenant, currency, day).Near() {
-		found = append(found, u)
-	}
-	return found
-}
-
-// doubtDepositsTo marks one deposit for each account that a transaction has credited. If the archive with that
-// transaction is missing, it may have credited any of them.
-func (p *planner) doubtDepositsTo(u *book.Unstated, byAccount map[store.ID][]*item) {
-	credited, err := p.accountsCreditedBy(u)
-	if err != nil {
-		credited = slices.Collect(maps.Keys(byAccount))
-	}
-	for _, id := range credited {
-		doubtOne(byAccount[id], func(*item) bool { return id != "" })
-	}
-}
-
-func (p *planner) accountsCreditedBy(u *book.Unstated) (credited []store.ID, err error) {
-	defer store.CatchArchiveError(&err)
-	for _, leg := range ledger.FactAt(p.view, u.Height-1).Legs {
-		if leg.Net > 0 {
-			credited = append(credited, leg.Account)
-		}
-	}
-	return credited, nil
 }
 
 // doubtTypedDeposits compares with the rows without a date that people have typed into a CSV file. Only a dated item

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/transfer"
 	"coffer/fsm/wallet/funds"
@@ -35,6 +36,10 @@ func TestAPostedDepositIsNotCreditedAgainByItsLine(t *testing.T) {
 		"it has taken a fee off": {func(s shop) {
 			s.Bank.Book(bank.Move("cash", "ann", 490), bank.Move("cash", "bob", 10))
 		}, []string{payment.Doubtful}, 1060},
+		"one transaction has several deposits": {func(s shop) {
+			s.Bank.Book(bank.Move("cash", "ann", 500), bank.Move("cash", "bob", 20))
+		}, []string{payment.Doubtful}, 1070},
+		"the third line names a transaction of another amount": {func(s shop) { s.post(0, "C", bank.Move("cash", "ann", 71)) }, []string{payment.Doubtful}, 1071},
 		"the guard level is 5": {func(s shop) {
 			s.Set("COFFER_GUARD_LEVEL", "5")
 			s.post(0, "portal", bank.Move("cash", "ann", 500))
@@ -49,6 +54,25 @@ func TestAPostedDepositIsNotCreditedAgainByItsLine(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAPostedDepositHoldsUpOnlyOneLineHoweverLongThatWaits(t *testing.T) {
+	s := newShop(t)
+	s.post(0, "portal", bank.Move("cash", "ann", 500))
+	s.Equal(s.state(s.onDay(0, statementOf(1, 0, topUp(2, 500, "A")))), []string{payment.Doubtful})
+	s.Equal(s.state(s.onDay(0, statementOf(2, 500, topUp(2, 500, "B")))), []string(nil))
+	s.has("ann", 1000)
+}
+
+func TestAnUnmarkedRecallWithholdsACreditThatIsMatchedLater(t *testing.T) {
+	s := newShop(t)
+	posted := s.Bank.Book(bank.Move("cash", "ann", 500))
+	s.state(csv("A,500,COP,PAYIN"))
+	s.state(csv("B,-500,COP,Back PAYIN"))
+	var credit payment.Unmatched
+	s.Read(func(v *store.View) { credit, _ = payment.FindUnmatched(v, "shop", payment.Bank, "A") })
+	fsmtest.Must(s.Machine, book.BookLine, book.LineBooking{Line: credit.ID, Transaction: posted.ID})
+	s.Equal(s.recalled("ann"), ledger.Amount(500))
 }
 
 func TestWithoutTheArchiveAPostedDepositMayBeAnybodys(t *testing.T) {
@@ -158,6 +182,7 @@ func TestADebitWithTheReferenceAndAmountOfACreditWithholdsIt(t *testing.T) {
 	}{
 		"a later CSV has it":                {[]string{csv("A,500,COP,PAYIN"), csv("B,-500,COP,Back PAYIN")}, "6", 500},
 		"one CSV has the newest row first":  {[]string{csv("B,-500,COP,Back PAYIN", "A,500,COP,PAYIN")}, "6", 500},
+		"its file is imported first":        {[]string{csv("B,-500,COP,Back PAYIN"), csv("A,500,COP,PAYIN")}, "6", 500},
 		"a camt.053 lacks the mark":         {[]string{statementOf(1, 0, topUp(2, 500, "A"), topUp(3, -500, "B"))}, "6", 500},
 		"it is a charge that quotes a text": {[]string{csv("A,500,COP,PAYIN", "B,-5,COP,Charge for PAYIN")}, "6", 0},
 		"it has no reference":               {[]string{csv("A,500,COP,PAYIN", "B,-500,COP,Rent")}, "6", 0},

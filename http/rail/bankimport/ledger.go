@@ -60,7 +60,7 @@ func (f *transactionFinder) find(it *item) {
 		isTypedByPayer := it.amount() > 0 && id != best && id != other
 		isWeak := fits && isTypedByPayer && day < f.firstDays[it.entry.Currency]
 		switch {
-		case err != nil, isWeak:
+		case err != nil, isWeak, !fits && f.creditsNamedAccount(height, it):
 			it.byHand = !it.namesPayout()
 		case fits:
 			it.transactions = append(it.transactions, id)
