@@ -194,6 +194,7 @@ func UnpackBlocks(tx *bbolt.Tx) error {
 func (m *Machine) Rot(stored []byte) {
 	m.Helper()
 	m.Reopen(true)
+	m.isRotten.Store(true)
 	content, err := os.ReadFile(m.file())
 	if err != nil {
 		m.Fatal(err)

@@ -14,6 +14,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -42,6 +44,8 @@ type Machine struct {
 	history []*raft.Log
 	index   uint64
 	keyed   uint64
+
+	isRotten atomic.Bool // see Rot
 }
 
 // Options vary what must not make a difference.
@@ -122,6 +126,15 @@ func (m *Machine) halted(err error) {
 	m.Errorf("the machine halted: %v", err)
 }
 
+// failedInBackground fails the test, unless the store has found the damage of Rot. It may do so at any time, because it
+// reads the file in the background to build its filters.
+func (m *Machine) failedInBackground(err error) {
+	isDamage := strings.Contains(err.Error(), "damaged data in ")
+	if !isDamage || !m.isRotten.Load() {
+		m.Error(err)
+	}
+}
+
 // open starts a machine on a store of its own; it is not founded.
 func (m *Machine) open() {
 	m.Helper()
@@ -137,7 +150,7 @@ func (m *Machine) open() {
 	m.db, err = store.Open(store.Options{
 		Path: filepath.Join(m.dir, "state.db"), Schema: schema, Stamp: []byte("test"),
 		FlushBytes: m.options.FlushBytes, FlushInterval: interval, EagerRuns: m.options.EagerRuns, CacheBytes: m.options.CacheBytes,
-		Fatal: func(err error) { m.Error(err) },
+		Fatal: m.failedInBackground,
 	})
 	if err != nil {
 		m.Fatal(err)
