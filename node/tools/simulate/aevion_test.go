@@ -255,7 +255,7 @@ func (a *aevionAPI) work() {
 		}
 		o := &order{reference: fmt.Sprint("unclaimed-", len(a.allOrders)), customer: customerNames[at], payee: "school", amount: u.AmountKzt}
 		var ordered struct{ ID string }
-		if a.admin(1).post("/unclaimed/"+u.WalletID+"/payout", payeeAtAEVION(o), &ordered, payoutMustWait...) {
+		if a.admin(1).post("/unclaimed/"+u.WalletID+"/payout", payeeAtAEVION(o), &ordered, slices.Concat(payoutMustWait, []string{"unclaimed_money_held"})...) {
 			o.id = ordered.ID
 			a.addOrder(o)
 			a.meetings.note(o.reference, leaving)
