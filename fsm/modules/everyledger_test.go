@@ -91,6 +91,8 @@ func boundLedger(b *bank.Bank) {
 	stray := b.StateLine(3, payment.Receipt{})
 	bank.By(b, bank.Root, payment.EndUnmatched, payment.Ending{ID: stray, Reason: "sealed"})
 	bank.By(b, bank.Root, payment.ReopenLine, payment.Reopening{ID: stray})
+
+	b.Book(bank.Move("cash", "ann", 6)) // No statement line ever shows this transaction.
 }
 
 // closedPeriods dates the built-in ledgers in another zone, and closes one of them and the bakery.

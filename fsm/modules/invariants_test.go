@@ -80,6 +80,11 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 	sound := bank.New(t, fsmtest.Options{Unchecked: true})
 	everything(sound)
 	sound.CheckInvariants()
+	var withLine any // the height of the first transaction on the bakery's bound account, which a statement line has booked
+	doctor(&bank.Bank{Machine: sound.Copy(t)}, "book.unstated_starts", func(f fields) bool {
+		withLine = f[2]
+		return false
+	})
 	for _, c := range []struct {
 		name, bucket string
 		change       func(f fields) bool
@@ -118,6 +123,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a transaction that its ledger does not list", "book.pages", once(with(1, "bakery"), 4, make([]byte, 32)), "the transactions of ledgers are their entries"},
 		{"a booked line that is listed as waiting", "book.lines", once(anyRow, 4, fields{1: "waiting"}), "the lines of a ledger's bank are listed in their state"},
 		{"a line of another amount than its transaction", "payment.lines", once(with(1, "bakery"), 7, uint64(9)), "the transaction of a line moves the bound account by its amount"},
+		{"a transaction with a line that is listed as unstated", "book.unstated", once(anyRow, 3, withLine), "a transaction that is listed as unstated has no line and no reversal"},
 		{"a payout under way without its hold", "payment.payments", once(with(16, "cancelled"), 5, "submitted"), "the hold of a payout ends with it"},
 		{"recalled money that is free again", "ledger.accounts", once(with(16, uint64(2)), 16, uint64(1)), "what accounts have as recalled is what waiting recalls withhold"},
 		{"a reversal by another entry", "book.reversals", once(anyRow, 2, uint64(1)), "the transactions of ledgers are their entries"},
