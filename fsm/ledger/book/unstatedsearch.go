@@ -41,11 +41,11 @@ func (s UnstatedSearch) Near() iter.Seq[Unstated] {
 				return
 			}
 		}
-		s.walkUnindexed(yield)
+		s.walkUnindexed(s.near, ledger.LastDay, yield)
 	}
 }
 
-// All iterates over Near, and then over the older transactions.
+// All iterates over Near, and then over the older transactions. Of those that the index lacks, it has the year before Near.
 func (s UnstatedSearch) All() iter.Seq[Unstated] {
 	return func(yield func(Unstated) bool) {
 		for u := range s.Near() {
@@ -54,14 +54,18 @@ func (s UnstatedSearch) All() iter.Seq[Unstated] {
 			}
 		}
 		for u := range s.account.indexedFrom(s.r, s.oldest) {
-			if u.Day >= s.near || !yield(u) {
+			if u.Day >= s.near {
+				break
+			}
+			if !yield(u) {
 				return
 			}
 		}
+		s.walkUnindexed(max(s.oldest, s.near-unindexedDays), s.near-1, yield)
 	}
 }
 
-// OfAmount iterates over those of All that have an amount.
+// OfAmount iterates over those of All that have an amount. It is the quick search, so it leaves out those that are neither in the index nor near.
 func (s UnstatedSearch) OfAmount(amount ledger.Amount) iter.Seq[Unstated] {
 	return func(yield func(Unstated) bool) {
 		for _, u := range unstatedByAmount.Scan(s.r, amountOn(s.account.ID, amount), nil) {
@@ -69,23 +73,24 @@ func (s UnstatedSearch) OfAmount(amount ledger.Amount) iter.Seq[Unstated] {
 				return
 			}
 		}
-		s.walkUnindexed(func(u Unstated) bool { return u.Amount != amount || yield(u) })
+		s.walkUnindexed(s.near, ledger.LastDay, func(u Unstated) bool { return u.Amount != amount || yield(u) })
 	}
 }
 
-// walkUnindexed reads the account itself for the near transactions that the index lacks. A month after the index
-// has begun, no new line has any such days left.
-func (s UnstatedSearch) walkUnindexed(yield func(Unstated) bool) {
+// unindexedDays is how far All reads the account itself. It covers a cheque that is cashed late, and lets that work end a year after the index has begun.
+const unindexedDays = 366
+
+// walkUnindexed reads the account itself for those transactions of some days that the index lacks.
+func (s UnstatedSearch) walkUnindexed(first, last ledger.Day, yield func(Unstated) bool) {
 	a, isBound := ledger.Get(s.r, s.account.ID)
 	if !isBound || !ledger.Listed(s.r) {
 		return
 	}
 	start, hasIndex := indexStarts.Get(s.r, a.ID)
-	last := ledger.LastDay
 	if hasIndex {
-		last = start.LastDayBefore
+		last = min(last, start.LastDayBefore)
 	}
-	for after := (ledger.Position{Day: s.near}); after.Day <= last; {
+	for after := (ledger.Position{Day: first}); after.Day <= last; {
 		var nextDay ledger.Day
 		for line := range a.Lines(s.r, after, last) {
 			if hasIndex && line.Height >= start.Height { // The index has the rest of this day.
@@ -102,6 +107,15 @@ func (s UnstatedSearch) walkUnindexed(yield func(Unstated) bool) {
 		}
 		after.Day = nextDay
 	}
+}
+
+// Parts has the transactions of Near. It panics with a store.ArchiveError if one of them is in a missing archive.
+func (s UnstatedSearch) Parts() *Parts {
+	parts := NewParts()
+	for u := range s.Near() {
+		parts.Add(s.r, u, ledger.FactAt(s.r, u.Height-1).Legs)
+	}
+	return parts
 }
 
 // Net returns the credits less the debits that the transaction has given to an account. It panics with a

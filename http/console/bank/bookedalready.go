@@ -19,8 +19,10 @@ func checkNotPosted(v *console.Visit, u *payment.Unmatched, postings []book.Post
 	accounts := accountsOf(v, u.Tenant, postings)
 	var alike []book.Unstated
 	unreadable := console.TryArchive(func() {
-		for other := range f.unstated().OfAmount(f.sum()) {
-			alike = append(alike, other)
+		for other := range f.unstated().All() {
+			if other.Amount == f.sum() {
+				alike = append(alike, other)
+			}
 		}
 		for other := range f.unstated().Near() {
 			hasAmountAsPart := func(id store.ID) bool { return id != other.Account && other.Net(v.View, id) == f.sum() }
@@ -31,6 +33,7 @@ func checkNotPosted(v *console.Visit, u *payment.Unmatched, postings []book.Post
 	})
 	c.Check(unreadable != nil, "Older transactions could not be compared with this line, because the archive is not mounted. The books may have its money already", "")
 	if len(alike) == 0 {
+		f.checkNotPostedInParts(accounts, c)
 		return
 	}
 	label := console.Text("a transaction of %v", alike[0].Day)
@@ -44,6 +47,23 @@ func checkNotPosted(v *console.Visit, u *payment.Unmatched, postings []book.Post
 		label += console.Text(", and %v", console.Count(len(alike)-1, "other transaction", "other transactions"))
 	}
 	c.Unusual = append(c.Unusual, console.Text("The books may have this money already. This has the same amount, and no line: %v", label))
+}
+
+// checkNotPostedInParts warns if several transactions of one of the accounts have the line's amount together.
+func (f *lineForms) checkNotPostedInParts(accounts []store.ID, c *console.Card) {
+	_ = console.TryArchive(func() { // checkNotPosted has said so if the archive is missing.
+		all := f.unstated().Parts()
+		for _, account := range accounts {
+			parts := all.Take(account, f.sum())
+			if parts == nil {
+				continue
+			}
+			_, label := f.transaction(parts[0], isPart).describe()
+			const text = "The books may have this money already. %v transactions without a line have its amount together, and the first is %v"
+			c.Unusual = append(c.Unusual, console.Text(text, len(parts), label))
+			return
+		}
+	})
 }
 
 func accountsOf(v *console.Visit, name string, postings []book.Posting) (accounts []store.ID) {

@@ -21,6 +21,7 @@ type fit int
 const (
 	noFit fit = iota
 	hasAmount
+	isPart
 	hasAccount
 	hasAmountAndAccount
 	namedByLine
@@ -28,6 +29,7 @@ const (
 
 var fitWords = map[fit]string{
 	hasAmount:           "It has this amount",
+	isPart:              "It is one of several that have this amount together",
 	hasAccount:          "It has given this amount to the account that the line names",
 	hasAmountAndAccount: "It has this amount, and the account that the line names",
 	namedByLine:         "The line names it",

@@ -42,7 +42,7 @@ func (f *lineForms) otherAccounts(fact *ledger.Fact, bound store.ID) string {
 	return strings.Join(names, ", ")
 }
 
-// suggestTransactions adds those that the line names, and those with its amount. What it has added stays if the archive is missing.
+// suggestTransactions adds those that the line names, and those with its amount, alone or together. What it has added stays if the archive is missing.
 func (f *lineForms) suggestTransactions(suggested *[]candidate) {
 	view := f.v.View
 	bank, err := book.BankOf(view, f.u.Tenant)
@@ -75,6 +75,12 @@ func (f *lineForms) suggestTransactions(suggested *[]candidate) {
 		isLargerOrSmaller := u.Amount != f.sum() && !slices.Contains(named, u.Height)
 		if isLargerOrSmaller && u.Net(view, account) == f.sum() {
 			*suggested = append(*suggested, f.transaction(u, hasAccount))
+		}
+	}
+	for _, u := range f.unstated().Parts().Take(account, f.sum()) {
+		isSuggested := slices.ContainsFunc(*suggested, func(c candidate) bool { return c.height == u.Height })
+		if !isSuggested {
+			*suggested = append(*suggested, f.transaction(u, isPart))
 		}
 	}
 }

@@ -80,6 +80,32 @@ func TestADepositWithinALargerTransactionIsPointedOut(t *testing.T) {
 	o.theo.Get(waiting).Reads("The books may have this money already", "shop: both")
 }
 
+func TestADepositWhoseFeeWasPostedSeparatelyIsNotCreditedAgain(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.shop.Opens("revenue", "EUR", "commission")
+	o.posts("bank", "customers:ann", 29_00)
+	o.posts("bank", "commission", 1_00)
+	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
+	o.has("customers:ann", 129_00)
+
+	o.tess.Get(reconciliation).Reads("It is one of several that have this amount together").Lacks("Accept the suggestion").
+		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
+	o.theo.Get(waiting).Reads("The books may have this money already", "2 transactions without a line have its amount together")
+}
+
+func TestOnePaymentForTwoPostedInvoicesIsMatchedWithBoth(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.postsMany("inv", 2, 15_00)
+	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
+
+	o.tess.Get(reconciliation).Reads("shop: inv-0", "shop: inv-1").Presses("Match 30.00 EUR", "ids", "inv-0 inv-1").Reads(asked)
+	o.theo.Get(waiting).Presses("Match 30.00 EUR")
+	o.has("customers:ann", 130_00)
+	o.isReconciledAt("130.00 EUR")
+}
+
 func TestABatchOfMoreThan300PayoutsIsOfferedForItsDebit(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)

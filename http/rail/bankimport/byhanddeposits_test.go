@@ -39,6 +39,14 @@ func TestAPostedDepositIsNotCreditedAgainByItsLine(t *testing.T) {
 		"one transaction has several deposits": {func(s shop) {
 			s.Bank.Book(bank.Move("cash", "ann", 500), bank.Move("cash", "bob", 20))
 		}, []string{payment.Doubtful}, 1070},
+		"it has posted one deposit in two parts": {func(s shop) {
+			s.Bank.Book(bank.Move("cash", "ann", 300))
+			s.Bank.Book(bank.Move("cash", "ann", 200))
+		}, []string{payment.Doubtful}, 1070},
+		"one of the parts is another customer's": {func(s shop) {
+			s.Bank.Book(bank.Move("cash", "ann", 300))
+			s.Bank.Book(bank.Move("cash", "bob", 200))
+		}, nil, 1370},
 		"the third line names a transaction of another amount": {func(s shop) { s.post(0, "C", bank.Move("cash", "ann", 71)) }, []string{payment.Doubtful}, 1071},
 		"the guard level is 5": {func(s shop) {
 			s.Set("COFFER_GUARD_LEVEL", "5")

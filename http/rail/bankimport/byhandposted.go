@@ -23,6 +23,8 @@ type postedDeposits struct {
 	items map[accountCredit][]*item
 	// waiting counts the lines that earlier imports have doubted for this reason. Each of them accounts for one transaction.
 	waiting map[accountCredit]int
+	credits []accountCredit // the keys of items, in the order of the file
+	parts   *book.Parts     // of one currency, the transactions that fit no deposit alone
 }
 
 func (p *planner) doubtPostedDeposits(d *newDeposits) {
@@ -44,14 +46,19 @@ func (p *planner) doubtPostedDeposits(d *newDeposits) {
 			}
 			posted.compare(&u, currency)
 		}
+		if posted != nil {
+			posted.compareParts(currency)
+		}
 	}
 }
 
 func (p *planner) newPostedDeposits(d *newDeposits) *postedDeposits {
-	posted := &postedDeposits{planner: p, items: map[accountCredit][]*item{}, waiting: map[accountCredit]int{}}
+	posted := &postedDeposits{planner: p, items: map[accountCredit][]*item{}, waiting: map[accountCredit]int{}, parts: book.NewParts()}
 	for _, key := range d.order {
 		if account := payment.HolderOfReference(p.view, p.tenant, d.items[key][0].named.reference); account != "" {
-			posted.items[accountCredit{key.sum, account}] = d.items[key]
+			credit := accountCredit{key.sum, account}
+			posted.credits = append(posted.credits, credit)
+			posted.items[credit] = append(posted.items[credit], d.items[key]...) // An account may have several references.
 		}
 	}
 	for _, u := range payment.AllUnmatched(p.view, p.tenant, true, nil) {
@@ -77,12 +84,29 @@ func (d *postedDeposits) compare(u *book.Unstated, currency string) {
 		}
 		return
 	}
+	fitsAlone := false
 	for _, leg := range legs {
-		if leg.Net <= 0 || d.doubt(accountCredit{sum{currency, u.Amount}, leg.Account}) {
+		if leg.Net <= 0 {
 			continue
 		}
-		d.doubt(accountCredit{sum{currency, leg.Net}, leg.Account})
+		if d.doubt(accountCredit{sum{currency, u.Amount}, leg.Account}) || d.doubt(accountCredit{sum{currency, leg.Net}, leg.Account}) {
+			fitsAlone = true
+		}
 	}
+	if !fitsAlone {
+		d.parts.Add(d.view, *u, legs)
+	}
+}
+
+// compareParts marks the deposits that several of the remaining transactions add up to.
+func (d *postedDeposits) compareParts(currency string) {
+	for _, credit := range d.credits {
+		mayHaveMore := credit.currency == currency
+		for mayHaveMore {
+			mayHaveMore = d.parts.Take(credit.account, credit.amount) != nil && d.doubt(credit)
+		}
+	}
+	d.parts = book.NewParts()
 }
 
 // doubt reports whether a waiting line or a new deposit may be the credit.

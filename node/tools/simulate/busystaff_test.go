@@ -22,7 +22,7 @@ func (d *busyDay) clearAsSuggested() {
 func (d *busyDay) clearLineAsSuggested(l line, payer string) {
 	shown := d.treasurers.browserOf(0).open("/console/reconcile?of=" + ledgerName + "&line=" + l.ID)
 	button, fields := "Book ", []string{"account", accountOf(payer)}
-	match := d.chosenInvoice(shown, payer)
+	match := d.chosenInvoice(shown, payer, l.Amount)
 	if match != nil {
 		button, fields = "Match ", []string{"matches", match.id}
 	}
@@ -39,8 +39,8 @@ func (d *busyDay) clearLineAsSuggested(l line, payer string) {
 	}
 }
 
-// chosenInvoice returns the ticked invoice, or else the first suggested one of the payer. It may be nil.
-func (d *busyDay) chosenInvoice(shown *page, payer string) (chosen *invoice) {
+// chosenInvoice returns the ticked invoice, or else the first suggested one of the payer that has the amount. It may be nil.
+func (d *busyDay) chosenInvoice(shown *page, payer string, amount int64) (chosen *invoice) {
 	for _, label := range elements(shown.root, "label") {
 		boxes := elements(label, "input")
 		if len(boxes) != 1 || attribute(boxes[0], "name") != "matches" || !strings.Contains(wordsOf(label), "Suggested") {
@@ -54,7 +54,7 @@ func (d *busyDay) chosenInvoice(shown *page, payer string) (chosen *invoice) {
 		if isTicked {
 			return d.invoices[at]
 		}
-		if chosen == nil && d.invoices[at].customer == payer {
+		if chosen == nil && d.invoices[at].customer == payer && d.invoices[at].amount == amount {
 			chosen = d.invoices[at]
 		}
 	}
