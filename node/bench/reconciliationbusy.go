@@ -42,8 +42,9 @@ func measureBusyReconciliation(ctx context.Context, b *bank) ([]figure, error) {
 	var figures []figure
 	for _, statements := range []int{max(1, all/100), all} {
 		errMatch := a.matchUpTo(ctx, statements)
+		errFlush := b.nodes[0].flushed(ctx) // Writing the import to the disk would slow the page for a second.
 		took, errPage := s.timeReconciliation(busyLedger)
-		if err := errors.Join(errMatch, errPage); err != nil {
+		if err := errors.Join(errMatch, errFlush, errPage); err != nil {
 			return nil, err
 		}
 		figures = append(figures, figure{what: fmt.Sprintf("  with %d matched transactions", statements*linesOfStatement), value: millis(took), unit: "ms"})
