@@ -24,6 +24,8 @@ type subject struct {
 	// only tells a payment without an account from all others, so that its name is not cleared for everybody.
 	only    string
 	wayBack *payment.BankAccount
+	// isLegacy says that its addresses are divided as match.LegacyVersion did.
+	isLegacy bool
 }
 
 // add leaves out what is empty or known.
@@ -84,7 +86,7 @@ func (c *checker) check(s *subject, among func(list, id string) bool) screening.
 	seen := map[string]bool{}
 	for i := range s.names {
 		n := &s.names[i]
-		for _, h := range c.match(n, c.basis.Threshold, among) {
+		for _, h := range c.match(n, c.basis, among) {
 			pair := c.hashes.Hash(fmt.Sprintf("pair %s %s %x", s.side(n), h.List, h.Entry.Digest()))[:32]
 			if seen[pair] {
 				continue

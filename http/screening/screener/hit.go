@@ -83,18 +83,18 @@ func hitOf(h *match.Hit) Hit {
 }
 
 // match looks at all of a name, however long it is: one beyond the matcher's limit is read as a text, in overlapping parts.
-func (l *lists) match(n *Name, threshold int64, among func(list, id string) bool) (hits []match.Hit) {
+func (l *lists) match(n *Name, basis screening.Basis, among func(list, id string) bool) (hits []match.Hit) {
 	const overlap = 200 // characters, which hold any usual name
-	q := match.Query{Type: cmp.Or(n.Type, list.Any), Identifiers: n.Identifiers}
+	q := match.Query{Type: cmp.Or(n.Type, list.Any), Identifiers: n.Identifiers, IsLegacy: basis.Matcher == match.LegacyVersion}
 	q.Birth, _ = list.ParseBirth(n.Birth) // An unknown one lowers no score.
 	rest := []rune(n.Name)
 	q.IsText = n.Field == textField || len(rest) > match.MaxName
 	for {
 		q.Name = string(rest[:min(len(rest), match.MaxText)])
-		found := l.lookUp(q, int(threshold), among)
+		found := l.lookUp(q, int(basis.Threshold), among)
 		if n.isClaimed && n.Birth != "" {
 			const exact = 100
-			found = append(found, l.lookUp(match.Query{Name: q.Name, Type: q.Type, IsText: q.IsText}, exact, among)...)
+			found = append(found, l.lookUp(match.Query{Name: q.Name, Type: q.Type, IsText: q.IsText, IsLegacy: q.IsLegacy}, exact, among)...)
 		}
 		for _, h := range found {
 			isKnown := slices.ContainsFunc(hits, func(known match.Hit) bool { return known.Entry == h.Entry })
@@ -131,15 +131,16 @@ func (s *Screener) Try(ctx context.Context, names []Name, threshold int64) (set 
 	if err != nil {
 		return 0, nil, err
 	}
+	basis.Threshold = cmp.Or(threshold, basis.Threshold)
 	for _, name := range names {
-		results = append(results, l.try(name, cmp.Or(threshold, basis.Threshold)))
+		results = append(results, l.try(name, basis))
 	}
 	return basis.Set, results, nil
 }
 
-func (l *lists) try(name Name, threshold int64) Tried {
+func (l *lists) try(name Name, basis screening.Basis) Tried {
 	result := Tried{Hits: []Hit{}, ClearedByBirth: []Hit{}}
-	hits := l.match(&name, threshold, nil)
+	hits := l.match(&name, basis, nil)
 	for _, h := range hits {
 		result.Hits = append(result.Hits, hitOf(&h))
 	}
@@ -147,7 +148,7 @@ func (l *lists) try(name Name, threshold int64) Tried {
 		return result
 	}
 	name.Birth = ""
-	for _, h := range l.match(&name, threshold, nil) {
+	for _, h := range l.match(&name, basis, nil) {
 		if !slices.ContainsFunc(hits, func(kept match.Hit) bool { return kept.Entry == h.Entry }) {
 			result.ClearedByBirth = append(result.ClearedByBirth, hitOf(&h))
 		}

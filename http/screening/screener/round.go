@@ -16,7 +16,6 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/clock"
-	"coffer/http/screening/match"
 	"coffer/store"
 )
 
@@ -202,7 +201,7 @@ func NextRound(r store.Reader, now store.Time) (due store.Time, ok bool) {
 	if !screening.On(r) {
 		return 0, false
 	}
-	_, due = screening.NextRound(r, match.Version, now)
+	_, due = screening.NextRound(r, matcherOf(r), now)
 	return due, true
 }
 
@@ -217,7 +216,7 @@ func (s *Screener) CheckRound(ctx context.Context) (screening.Checks, error) {
 	var among func(list, id string) bool
 	now := store.TimeOf(clock.Now(s.Reader))
 	err = s.read(ctx, func(r *reading) {
-		round, _ := screening.NextRound(r.view, match.Version, now)
+		round, _ := screening.NextRound(r.view, matcherOf(r.view), now)
 		step = screening.Step{Since: round.Since, From: round.Place}
 		rows, step.To = r.from(round.Place)
 		among = c.listed.freshSince(round.Since)
