@@ -25,7 +25,7 @@ const Since = 3
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "screening",
-		Tables: fsm.Tables{Unbound: []store.Shape{states, lists, versions, chunks, subjects, cases, clearances, records, ruleSets, monitors}},
+		Tables: fsm.Tables{Unbound: []store.Shape{states, lists, versions, chunks, subjects, cases, clearances, records, ruleSets, monitors, notices}},
 		Commands: []fsm.Handler{
 			fsm.Handle(AddChunk, addChunk), fsm.Handle(Switch, switchList), fsm.Handle(RecordChecks, recordChecks),
 			fsm.Handle(Decide, decide), fsm.Handle(FileReport, fileReport), fsm.Handle(SetRules, setRules), fsm.Handle(RecordAlerts, recordAlerts),

@@ -101,6 +101,7 @@ type Raised struct {
 }
 
 // Alerts is the input of RecordAlerts: all that the entries above one height and up to another have raised.
+// If the next entry has too many alerts for one command, a part of those may follow.
 type Alerts struct {
 	From   uint64   `cbor:"1,keyasint,omitempty"`
 	To     uint64   `cbor:"2,keyasint"`
@@ -140,6 +141,10 @@ func recordAlerts(ctx *fsm.Context, in Alerts) (fsm.Nothing, error) {
 // addAlerts stores a case once, however many alerts it gets.
 func addAlerts(ctx *fsm.Context, customer Ref, alerts []Raised) {
 	c, open := openAlerts.Get(ctx, customer.ID)
+	alerts = withoutKnownNotices(ctx, alerts, maxKept-len(c.Alerts))
+	if len(alerts) == 0 {
+		return
+	}
 	if !open {
 		c = newCase(ctx, customer)
 		c.Subject.Kind = Alert

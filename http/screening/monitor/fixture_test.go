@@ -49,7 +49,7 @@ func rulesOf(rules ...screening.Rule) screening.Rules { return screening.Rules{R
 // alertsOn returns the heights of the transactions of each alert on a customer.
 func alertsOn(b *bank.Bank, customer store.ID, rule screening.Rule) (alerts [][]uint64) {
 	for _, raised := range judgeAll(b, NewJudge(rulesOf(rule), 0)) {
-		if raised.Customer.ID == customer {
+		if raised.Customer.ID == customer && raised.Rule == rule {
 			alerts = append(alerts, heightsOf(raised))
 		}
 	}

@@ -103,18 +103,18 @@ func (r *reader) latestBefore(f *ledger.Fact, id store.ID) uint64 {
 }
 
 // wasSilent reports whether a customer has existed for some days before a payment, without any other in its currency.
-// Whoever has MaxPayments other entries in that time is not silent.
-func (r *reader) wasSilent(f *ledger.Fact, c *customer, p *payment, days int64) bool {
+// Whoever has MaxPayments other entries in that time is not silent, and hasStopped says that this is the only reason.
+func (r *reader) wasSilent(f *ledger.Fact, c *customer, p *payment, days int64) (isSilent, hasStopped bool) {
 	since := p.at.Add(-days * store.Day)
 	if !r.existedAt(c, since) {
-		return false
+		return false, false
 	}
 	entries := 0
 	for earlier := range r.history(c, r.allLinks(f, c), 0, since) {
 		if earlier.amount != 0 && earlier.currency == p.currency {
-			return false
+			return false, false
 		}
 		entries++
 	}
-	return entries < MaxPayments
+	return entries < MaxPayments, entries >= MaxPayments
 }

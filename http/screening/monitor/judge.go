@@ -12,7 +12,7 @@ import (
 const (
 	// MaxTransactions is how many transactions an alert names: the latest of those that it is about.
 	MaxTransactions = 20
-	// MaxAlerts is how many alerts one entry raises. The first of each customer come first, and then those of earlier rules.
+	// MaxAlerts is how many alerts of one entry a step returns. The next steps return the others. Before version 6 those are dropped.
 	MaxAlerts = 800
 	// Enough is the number of alerts from which a step judges no further entry.
 	Enough = 128
@@ -28,19 +28,30 @@ type Judge struct {
 	height  uint64
 	windows windows
 	seen    map[store.ID]struct{} // for fan
+	// waiting has the alerts of the entry at height that no step has returned yet.
+	waiting []alert
+	// quietUntil says for each customer from when on they get another notice.
+	quietUntil map[store.ID]store.Time
 }
 
 // NewJudge returns a judge of the entries above a height. The rules must have passed Check.
 func NewJudge(rules screening.Rules, height uint64) *Judge {
 	j := &Judge{rules: rules, height: height, windows: windows{most: maxWeight, kept: map[key]window{}}, seen: map[store.ID]struct{}{}}
+	j.quietUntil = map[store.ID]store.Time{}
 	for _, r := range rules.Rules {
 		j.windows.hours = max(j.windows.hours, r.Hours)
 	}
 	return j
 }
 
-// Height is that of the last entry that was judged.
-func (j *Judge) Height() uint64 { return j.height }
+// Height is that of the last entry of which all alerts were returned. So a judge that takes over in the midst of an
+// entry's alerts repeats some of them, and misses none.
+func (j *Judge) Height() uint64 {
+	if len(j.waiting) > 0 {
+		return j.height - 1
+	}
+	return j.height
+}
 
 // Version is that of its rules.
 func (j *Judge) Version() uint64 { return j.rules.Version }
@@ -51,10 +62,16 @@ func (j *Judge) Step(v *store.View, through uint64, raised []screening.Raised) [
 	if len(j.rules.Rules) == 0 {
 		j.height = max(j.height, through)
 	}
-	for j.height < through && r.work < stepWork && len(raised) < Enough {
-		for _, a := range j.next(r).alerts {
+	for j.Height() < through && r.work < stepWork && len(raised) < Enough {
+		if len(j.waiting) == 0 {
+			entry := j.next(r)
+			j.waiting = append(entry.alerts, entry.notices...)
+		}
+		count := min(len(j.waiting), MaxAlerts)
+		for _, a := range j.waiting[:count] {
 			raised = append(raised, j.raise(r, &a))
 		}
+		j.waiting = j.waiting[count:]
 	}
 	return raised
 }
@@ -63,6 +80,7 @@ func (j *Judge) Step(v *store.View, through uint64, raised []screening.Raised) [
 type judged struct {
 	currencies []string // of its payments
 	alerts     []alert
+	notices    []alert
 }
 
 // alert is one firing.
@@ -70,6 +88,7 @@ type alert struct {
 	rule     int
 	customer *customer
 	payments []payment
+	isNotice bool // the rule has not seen all that it should have
 }
 
 func (j *Judge) next(r *reader) (out judged) {
@@ -78,27 +97,11 @@ func (j *Judge) next(r *reader) (out judged) {
 		j.judge(r, &f, c, &out)
 	}
 	slices.SortStableFunc(out.alerts, func(a, b alert) int { return a.rule - b.rule })
-	if len(out.alerts) > MaxAlerts && store.VersionOf(r.view) >= 6 {
-		out.alerts = eachCustomerFirst(out.alerts)
+	if store.VersionOf(r.view) < 6 {
+		out.alerts = out.alerts[:min(len(out.alerts), MaxAlerts)]
 	}
-	out.alerts = out.alerts[:min(len(out.alerts), MaxAlerts)]
 	j.height++
 	return out
-}
-
-// eachCustomerFirst moves the first alert of each customer to the front, so that the further alerts of others cost nobody their case.
-func eachCustomerFirst(alerts []alert) []alert {
-	var first, further []alert
-	seen := map[store.ID]bool{}
-	for _, a := range alerts {
-		if seen[a.customer.ref.ID] {
-			further = append(further, a)
-		} else {
-			first = append(first, a)
-		}
-		seen[a.customer.ref.ID] = true
-	}
-	return append(first, further...)
 }
 
 // judge adds what the rules make of the payments of one customer in an entry.
@@ -113,7 +116,10 @@ func (j *Judge) judge(r *reader, f *ledger.Fact, c *customer, out *judged) {
 		}
 		window := j.windows.follow(r, f, c, &p, needsWindow)
 		for i := range j.rules.Rules {
-			found := j.find(r, &j.rules.Rules[i], f, c, &p, window)
+			found, hasStopped := j.find(r, &j.rules.Rules[i], f, c, &p, window)
+			if hasStopped {
+				j.notice(r, i, c, &p, out)
+			}
 			if len(found) == 0 {
 				continue
 			}
@@ -126,27 +132,32 @@ func (j *Judge) judge(r *reader, f *ledger.Fact, c *customer, out *judged) {
 	}
 }
 
-// find returns the payments that make a rule fire on p, or none.
-func (j *Judge) find(r *reader, rule *screening.Rule, f *ledger.Fact, c *customer, p *payment, window []payment) []*payment {
+// find returns the payments that make a rule fire on p, or none. It also reports whether the rule has stopped looking at MaxPayments.
+func (j *Judge) find(r *reader, rule *screening.Rule, f *ledger.Fact, c *customer, p *payment, window []payment) (found []*payment, hasStopped bool) {
 	if !concerns(rule, p) {
-		return nil
+		return nil, false
 	}
 	switch rule.Name {
 	case Structuring:
-		return structuring(rule, window)
+		return structuring(rule, window), isCut(window, rule.Hours)
 	case PassThrough:
-		return passThrough(rule, window)
+		return passThrough(rule, window), isCut(window, rule.Hours)
 	case Fan:
-		return fan(rule, window, j.seen)
+		return fan(rule, window, j.seen), isCut(window, rule.Hours)
+	case Dormant:
+		isSilent, hasStopped := r.wasSilent(f, c, p, rule.Days)
+		if !isSilent {
+			return nil, hasStopped
+		}
 	}
-	if rule.Name == Dormant && !r.wasSilent(f, c, p, rule.Days) {
-		return nil
-	}
-	return []*payment{p}
+	return []*payment{p}, false
 }
 
 func (j *Judge) raise(r *reader, a *alert) screening.Raised {
 	raised := screening.Raised{Rule: j.rules.Rules[a.rule], Version: j.rules.Version, Customer: a.customer.ref}
+	if a.isNotice {
+		raised.Rule = noticeOf(raised.Rule)
+	}
 	for _, p := range a.payments {
 		raised.Transactions = append(raised.Transactions, r.transactionOf(a.customer, &p))
 	}

@@ -40,12 +40,12 @@ func openMany(b *bank.Bank, count int) (names []string) {
 }
 
 func TestARuleLooksAtTheLatestThousandEntries(t *testing.T) {
-	for between, want := range map[int]int{MaxPayments - 3: 1, MaxPayments - 2: 0} {
+	for between, want := range map[int]screening.Rule{MaxPayments - 3: threeBelow, MaxPayments - 2: noticeOf(threeBelow)} {
 		b := openLedger(t)
 		below, small := bank.Move(outside, "ann", 950), bank.Move(outside, "ann", 1)
 		bookEach(b.Bank, slices.Concat([]book.Posting{below, below}, slices.Repeat([]book.Posting{small}, between), []book.Posting{below}))
-		b.Equal(len(judgeAll(b.Bank, NewJudge(rulesOf(threeBelow), 0))), want)
-		b.Equal(len(judgeAll(b.Bank, NewJudge(rulesOf(threeBelow), sizeOf(b.Bank)-1))), want)
+		b.Equal(firedRules(b.Bank, NewJudge(rulesOf(threeBelow), 0)), []screening.Rule{want})
+		b.Equal(firedRules(b.Bank, NewJudge(rulesOf(threeBelow), sizeOf(b.Bank)-1)), []screening.Rule{want})
 	}
 }
 
@@ -97,8 +97,8 @@ func TestTheAlertsOfAStepFitIntoACommand(t *testing.T) {
 	}
 	rule := screening.Rule{Name: Structuring, Currency: "KZT", Amount: ledger.MaxAmount / 100, Count: MaxTransactions, Hours: maxHours}
 	raised := judgeAll(b.Bank, NewJudge(screening.Rules{Rules: slices.Repeat([]screening.Rule{rule}, 9), Version: math.MaxUint64}, 0))
-	b.Equal(len(raised), MaxAlerts)
-	most := screening.Alerts{Raised: append(raised, raised[:Enough]...)}
+	b.Equal(len(raised), 900)
+	most := screening.Alerts{Raised: slices.Concat(raised[:MaxAlerts], raised[:Enough])}
 	const roomForLongerIDs = 128
 	if size := len(store.Encode(&most)) + roomForLongerIDs*len(most.Raised); size > 1<<20 {
 		t.Errorf("%d bytes", size)
@@ -120,7 +120,7 @@ func TestACustomerWithTheAlertBeyondThoseOfAnEntryIsStillNamed(t *testing.T) {
 	for _, alert := range raised {
 		customers[alert.Customer.ID] = true
 	}
-	b.Equal([]int{len(raised), len(customers)}, []int{MaxAlerts, 101})
+	b.Equal([]int{len(raised), len(customers)}, []int{901, 101})
 }
 
 func TestABacktestCountsTheDaysOfTheCalendarAndLooksBackBeyondThem(t *testing.T) {
