@@ -40,13 +40,20 @@ func CompleteFiling(c *api.Call, keys *personal.Keys, f *screening.Filing) error
 
 // TransactionsOf returns the transactions that a report lists. For the draft of one of VirtuOZ's cases, those are its
 // payment, or the first 200 that its alerts name.
-func TransactionsOf(v *store.View, r *regulatory.Report) (all []store.ID) {
+func TransactionsOf(v *store.View, r *regulatory.Report) []store.ID {
+	listed, _ := listTransactions(v, r)
+	return listed
+}
+
+// listTransactions is TransactionsOf, and also counts the transactions of a draft's case that it leaves out.
+func listTransactions(v *store.View, r *regulatory.Report) (listed []store.ID, omitted int) {
 	c, _ := screening.CaseOf(v, r.Case)
 	if c.Platform != identity.VirtuOZ || r.Filing.Filed {
-		return r.Filing.Transactions
+		return r.Filing.Transactions, 0
 	}
+	var all []store.ID
 	add := func(id store.ID) {
-		if id != "" && len(all) < maxTransactions && !slices.Contains(all, id) {
+		if id != "" && !slices.Contains(all, id) {
 			all = append(all, id)
 		}
 	}
@@ -60,7 +67,8 @@ func TransactionsOf(v *store.View, r *regulatory.Report) (all []store.ID) {
 			}
 		}
 	}
-	return all
+	count := min(len(all), maxTransactions)
+	return all[:count], len(all) - count
 }
 
 // transactionOf returns the transaction of a subject of screening, in whichever domain that is. It is empty if there is none.

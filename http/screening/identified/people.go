@@ -30,6 +30,8 @@ type People struct {
 	OfCase Counterparty `json:"of_case,omitzero"`
 	// OmittedFrom is the first height of the chain that the filing of a periodic report has not read.
 	OmittedFrom uint64 `json:"omitted_from,omitempty"`
+	// OmittedTransactions is how many transactions the report's case names beyond those that the report lists. It is zero before version 6.
+	OmittedTransactions int `json:"omitted_transactions,omitempty"`
 
 	periodBytes int
 }
@@ -39,6 +41,9 @@ func PeopleOf(v *store.View, keys *personal.Keys, r *regulatory.Report, now stor
 	finder := newFinder(v, keys, r.Filing.Subject)
 	all := People{Subject: subjectOf(v, keys, r.Filing.Subject, now), Counterparties: map[store.ID]Counterparty{}}
 	all.OfCase = finder.ofCase(r).known()
+	if store.VersionOf(v) >= 6 {
+		_, all.OmittedTransactions = listTransactions(v, r)
+	}
 	for _, id := range r.Filing.Transactions {
 		party := finder.ofTransaction(id).known()
 		if party != (Counterparty{}) {
@@ -83,6 +88,7 @@ func SealPeople(c *api.Call, keys *personal.Keys, r *regulatory.Report) (string,
 		})
 	}
 	isEmpty := named.Subject == nil && len(named.Counterparties) == 0 && named.OfCase == Counterparty{} && named.OmittedFrom == 0
+	isEmpty = isEmpty && named.OmittedTransactions == 0
 	if err != nil || isEmpty {
 		return "", err
 	}
