@@ -14,14 +14,15 @@ import (
 const monitoringPace = time.Second
 
 // Monitoring judges new entries by the rules of monitoring, and records their alerts together with its height. So a
-// successor neither repeats an alert nor misses one. The record adds nothing to the chain, and so does not wake the task.
+// successor misses no alert, and repeats only some of an entry with more than monitor.MaxAlerts.
+// The record adds nothing to the chain, and so does not wake the task.
 func Monitoring() Task {
 	m := &monitoring{interval: Interval{Length: monitoringPace}}
 	return Task{Name: "monitoring", Next: m.next, Pass: m.pass}
 }
 
 type monitoring struct {
-	judge    *monitor.Judge // nil unless all that it has found is recorded
+	judge    *monitor.Judge // nil unless all that its steps have returned is recorded
 	interval Interval
 	behind   bool // the last pass has left entries that were there when it began
 }

@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/screening"
 	"coffer/http/console"
 	"coffer/http/screening/cases"
 	"coffer/http/screening/monitor"
@@ -28,6 +29,11 @@ func ruleWords(v *console.Visit, tenant string, r cases.Rule) string {
 		return console.Number(r.Count) + " or more different payers or payees" + within
 	case monitor.Dormant:
 		return "A payment of " + sum + " or more after " + console.Count(r.Days, "day", "days") + " without any"
+	case screening.TooManyEntries:
+		if r.Days != 0 {
+			within = " within " + console.Count(r.Days, "day", "days")
+		}
+		return "A rule has looked only at the latest " + console.Number(r.Count) + " entries" + within
 	}
 	return console.Words(r.Name)
 }

@@ -28,6 +28,8 @@ type dossier struct {
 	Subject *identified.Subject `json:"subject"`
 
 	Counterparty identified.Counterparty `json:"counterparty,omitzero"`
+	// OmittedTransactions is how many transactions the report's case names beyond those that the report lists.
+	OmittedTransactions int `json:"transactions_omitted,omitzero"`
 
 	filing regulatory.Filing
 	listed []regulatory.Transaction
@@ -53,6 +55,7 @@ func (a area) openDossier(v *store.View, r regulatory.Report, now store.Time) (*
 	}
 	d.Subject = d.named.Subject
 	d.Counterparty = d.named.OfCase
+	d.OmittedTransactions = d.named.OmittedTransactions
 	d.Report = ShowReport(r, people.Text, now)
 	d.Height = e.Height
 	d.listed = e.Listed

@@ -64,7 +64,7 @@ func fieldRows(record string, fields ...string) (rows [][]string) {
 
 func (d *dossier) reportRows() [][]string {
 	r := &d.Report
-	return fieldRows("report",
+	rows := fieldRows("report",
 		"report_id", string(r.ID),
 		"jurisdiction", r.Jurisdiction,
 		"type", r.Type,
@@ -81,6 +81,10 @@ func (d *dossier) reportRows() [][]string {
 		"frozen", strconv.FormatBool(d.Frozen),
 		"chain_height", strconv.FormatUint(d.Height, 10),
 	)
+	if d.OmittedTransactions > 0 {
+		rows = append(rows, fieldRows("report", "transactions_omitted", strconv.Itoa(d.OmittedTransactions))...)
+	}
+	return rows
 }
 
 func (d *dossier) subjectRows() [][]string {
