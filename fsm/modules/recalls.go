@@ -21,7 +21,7 @@ func recallAlarms(r store.Reader) (alarms []fsm.Alarm) {
 		if u, waits := payment.AnyOpenRecall(r, tenant); waits {
 			reason := fmt.Sprintf("the bank has taken a credit back by line %s; unless it repeats an earlier recall, take it from its customer, or book it as a charge", u.ID)
 			if l, _ := payment.LineOf(r, tenant, u.External); !l.Reversal {
-				reason = fmt.Sprintf("the debit %s has the pay-in reference and the amount of an earlier credit, so the bank may have taken that back; clear the line to free the money", u.ID)
+				reason = fmt.Sprintf("the debit %s has the pay-in reference and about the amount of an earlier credit, so the bank may have taken that back; clear the line to free the money", u.ID)
 			}
 			alarms = append(alarms, fsm.Alarm{Kind: RecallWaits, Node: tenant, Raised: u.At, Reason: reason})
 		}

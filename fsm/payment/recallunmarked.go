@@ -7,7 +7,7 @@ import (
 )
 
 // A waiting debit may be a recall although the bank has not marked it as one, which a CSV file never does. It counts as
-// one if it has the pay-in reference and the amount of a credit. The money is only withheld, and staff may dismiss the line.
+// one if it has the pay-in reference and about the amount of a credit. The money is only withheld, and staff may dismiss the line.
 
 // mayBeUnmarkedRecall is asked for a waiting debit without a mark. Its credit may come in a later file.
 func (l *Line) mayBeUnmarkedRecall(ctx *fsm.Context) bool {
@@ -21,16 +21,29 @@ func (l *Line) mayBeUnmarkedRecall(ctx *fsm.Context) bool {
 }
 
 // findUnmarkedCredit returns the id of the latest credit with the pay-in reference and the amount of a debit, or none.
+// A credit of the last LateEntryDays days also counts if the debit has charges on top, or takes at least half of it.
+// A smaller debit is probably the bank's charge for that credit.
 func (l *Line) findUnmarkedCredit(r store.Reader) []string {
 	credits := Clue{Tenant: l.Tenant, Currency: l.Currency, Amount: -l.Amount}
 	for _, credit := range linesByAmount.ScanIn(store.Descending, r, credits.key(), nil) {
-		if credit.Names != l.Names || credit.Reversal || !l.mayRecall(&credit) {
-			continue
-		}
-		u, isSetAside := FindUnmatched(r, l.Tenant, Bank, credit.External)
-		if !isSetAside || !u.isDismissed() {
+		if l.mayTakeBackUnmarked(r, &credit) {
 			return []string{credit.External}
 		}
 	}
+	for age := range LateEntryDays + 1 {
+		for _, credit := range LinesNaming(r, l.Tenant, l.Names, l.Day.Plus(-age)) {
+			if -l.Amount >= credit.Amount/2 && l.mayTakeBackUnmarked(r, &credit) {
+				return []string{credit.External}
+			}
+		}
+	}
 	return nil
+}
+
+func (l *Line) mayTakeBackUnmarked(r store.Reader, credit *Line) bool {
+	if credit.Names != l.Names || credit.Reversal || !l.mayRecall(credit) {
+		return false
+	}
+	u, isSetAside := FindUnmatched(r, l.Tenant, Bank, credit.External)
+	return !isSetAside || !u.isDismissed()
 }

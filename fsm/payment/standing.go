@@ -56,6 +56,12 @@ func giveReference(ctx *fsm.Context, c OfWallet) (PayIn, error) {
 	return StandingPayIn(ctx, w.Tenant, w.ID, w.Currency)
 }
 
+// HasStandingReference reports whether a wallet or a ledger's account has been given a pay-in reference.
+func HasStandingReference(r store.Reader, id store.ID) bool {
+	_, found := standingOfWallet.Get(r, id)
+	return found
+}
+
 // StandingPayIn returns the standing reference of a wallet or of a ledger's account, and draws it if there is none.
 func StandingPayIn(ctx *fsm.Context, tenant string, id store.ID, currency string) (PayIn, error) {
 	account, err := BankOf(ctx, tenant)

@@ -1,20 +1,25 @@
 package admin
 
 import (
+	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/store"
 )
 
+var errLineWaits = fsm.Reject(fsm.Conflict, "line_waits")
+
 var reopeningCodes = api.Codes{
-	payment.ErrNotDismissed.Code: {Message: "No person has dismissed such a line of a statement, or a payment has taken its place since. Give the line's id, or its bank's reference with --tenant."},
+	payment.ErrNoUnmatched.Code:  {Message: "No line with this id or reference has ever waited. Give the line's id, or its bank's reference with --tenant."},
+	errLineWaits.Code:            {Message: "The line is waiting, so it needs no reopening. Clear it in the console."},
+	payment.ErrNotDismissed.Code: {Message: "The line was booked, split or returned, or a payment has taken its place. Only a line that a person has dismissed can be reopened."},
 	payment.ErrRecallEnded.Code:  {Message: payment.RecallEndedAdvice},
 }
 
 func (a *area) reopenRoute() api.Route {
 	return api.Post("/payments/reopen", a.reopenLine, api.Spec{
 		Summary: "Let a dismissed line wait again; no balance changes", Auth: api.Require(operator),
-		Version: payment.ReopenLine.Since, Rejections: payment.ReopenLine.Rejects, Words: reopeningCodes,
+		Version: payment.ReopenLine.Since, Rejections: payment.ReopenLine.Rejects.And(payment.ErrNoUnmatched, errLineWaits), Words: reopeningCodes,
 	})
 }
 
@@ -30,6 +35,13 @@ func (a *area) reopenLine(c *api.Call, in reopenRequest) (WaitingLine, error) {
 		referenced, isReference := payment.FindUnmatched(v, in.Tenant, payment.Bank, in.Line)
 		if isReference {
 			reopening.ID = referenced.ID
+		}
+		u := payment.UnmatchedByID(v, reopening.ID)
+		switch {
+		case u.ID == "":
+			return payment.ErrNoUnmatched
+		case u.Waits():
+			return errLineWaits
 		}
 		return nil
 	})

@@ -15,7 +15,7 @@ func (v *Visit) WhyReversalWaits(u *payment.Unmatched) string {
 	fitsNothing := slices.Contains([]string{payment.NoPayout, payment.NoPartner, payment.NoMatch}, u.Reason)
 	switch {
 	case !l.Reversal && fitsNothing && len(u.Withheld(v.View)) > 0:
-		return "It may be a recall: it has the pay-in reference and the amount of an earlier credit. That money is withheld until this line is cleared"
+		return "It may be a recall: it has the pay-in reference and about the amount of an earlier credit. That money is withheld until this line is cleared"
 	case !l.Reversal || !fitsNothing:
 		return ""
 	case u.Debit:

@@ -98,32 +98,6 @@ func TestATransactionFromBeforeTheUpgradeIsFoundForAYear(t *testing.T) {
 	s.Equal(s.unstated(book.UnstatedSearch.All), []uint64{ledger.HeightOf(s.paid.ID), ledger.HeightOf(cheque), ledger.HeightOf(later)})
 }
 
-func TestPartsAreConsecutiveTransactionsOfAnAccountOrOneWithTheFeeOfItsDay(t *testing.T) {
-	s := boundShop(t)
-	s.OpenAccounts(ledger.Revenue, "EUR", book.Unlimited, "fees")
-	for i, p := range []book.Posting{
-		move("cash", "bob", 11), move("cash", "ann", 40), move("cash", "bob", 20), move("bob", "cash", 5), move("cash", "bob", 30), move("cash", "fees", 3),
-	} {
-		s.postsDaysAgo(0, fmt.Sprint("today-", i), p)
-	}
-	s.postsDaysAgo(1, "yesterday", move("cash", "fees", 4))
-	for amount, want := range map[ledger.Amount][]ledger.Amount{
-		31: {11, 20}, 50: {20, 30}, 61: {11, 20, 30}, 33: {30, 3}, -2: {-5, 3},
-		20: nil, 41: nil, 34: nil, 60: nil, 15: nil, -31: nil,
-	} {
-		s.Read(func(v *store.View) {
-			bob, _ := ledger.OwnID(v, "shop", "bob")
-			parts := book.SearchUnstated(v, "shop", "EUR", payment.DayOf(s.Clock)).Parts()
-			var got []ledger.Amount
-			for _, u := range parts.Take(bob, amount) {
-				got = append(got, u.Amount)
-			}
-			s.Equal(got, want)
-			s.Equal(parts.Take(bob, amount), []book.Unstated(nil))
-		})
-	}
-}
-
 func TestAnAccountThatIsBoundAgainHasAllItsTransactions(t *testing.T) {
 	s := boundShop(t)
 	want := []uint64{ledger.HeightOf(s.postsDaysAgo(0, "before", move("cash", "bob", 7)))}

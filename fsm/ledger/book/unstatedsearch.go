@@ -45,27 +45,32 @@ func (s UnstatedSearch) Near() iter.Seq[Unstated] {
 	}
 }
 
-// All iterates over Near, and then over the older transactions. Of those that the index lacks, it has the year before Near.
-func (s UnstatedSearch) All() iter.Seq[Unstated] {
+// Older iterates over the transactions before Near that are in the index. It needs no archive.
+func (s UnstatedSearch) Older() iter.Seq[Unstated] {
 	return func(yield func(Unstated) bool) {
-		for u := range s.Near() {
-			if !yield(u) {
+		for u := range s.account.indexedFrom(s.r, s.oldest) {
+			if u.Day >= s.near || !yield(u) {
 				return
 			}
 		}
-		for u := range s.account.indexedFrom(s.r, s.oldest) {
-			if u.Day >= s.near {
-				break
-			}
-			if !yield(u) {
-				return
+	}
+}
+
+// All iterates over Near, over Older, and then over those of the year before Near that the index lacks.
+func (s UnstatedSearch) All() iter.Seq[Unstated] {
+	return func(yield func(Unstated) bool) {
+		for _, part := range []iter.Seq[Unstated]{s.Near(), s.Older()} {
+			for u := range part {
+				if !yield(u) {
+					return
+				}
 			}
 		}
 		s.walkUnindexed(max(s.oldest, s.near-unindexedDays), s.near-1, yield)
 	}
 }
 
-// OfAmount iterates over those of All that have an amount. It is the quick search, so it leaves out those that are neither in the index nor near.
+// OfAmount iterates over those of Near and Older that have an amount.
 func (s UnstatedSearch) OfAmount(amount ledger.Amount) iter.Seq[Unstated] {
 	return func(yield func(Unstated) bool) {
 		for _, u := range unstatedByAmount.Scan(s.r, amountOn(s.account.ID, amount), nil) {
@@ -107,15 +112,6 @@ func (s UnstatedSearch) walkUnindexed(first, last ledger.Day, yield func(Unstate
 		}
 		after.Day = nextDay
 	}
-}
-
-// Parts has the transactions of Near. It panics with a store.ArchiveError if one of them is in a missing archive.
-func (s UnstatedSearch) Parts() *Parts {
-	parts := NewParts()
-	for u := range s.Near() {
-		parts.Add(s.r, u, ledger.FactAt(s.r, u.Height-1).Legs)
-	}
-	return parts
 }
 
 // Net returns the credits less the debits that the transaction has given to an account. It panics with a

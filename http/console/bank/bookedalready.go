@@ -12,58 +12,79 @@ import (
 	"coffer/store"
 )
 
-// checkNotPosted warns the approver of a booking or a return if a transaction without a line has the line's amount, in all
-// or on an account of the booking. It names one that has moved such an account, if there is any.
+// checkNotPosted warns the approver of a booking or a return if a transaction without a line may be the line's money.
+// It names the likeliest: one of the booking's own accounts, or else one that only has the amount.
 func checkNotPosted(v *console.Visit, u *payment.Unmatched, postings []book.Posting, c *console.Card) {
 	f := lineForms{v: v, u: *u}
-	accounts := accountsOf(v, u.Tenant, postings)
-	var alike []book.Unstated
-	unreadable := console.TryArchive(func() {
-		for other := range f.unstated().All() {
-			if other.Amount == f.sum() {
-				alike = append(alike, other)
-			}
-		}
-		for other := range f.unstated().Near() {
-			hasAmountAsPart := func(id store.ID) bool { return id != other.Account && other.Net(v.View, id) == f.sum() }
-			if other.Amount != f.sum() && slices.ContainsFunc(accounts, hasAmountAsPart) {
-				alike = append(alike, other)
-			}
-		}
-	})
+	var found postedAlready
+	unreadable := console.TryArchive(func() { f.findPosted(accountsOf(v, u.Tenant, postings), &found) })
 	c.Check(unreadable != nil, "Older transactions could not be compared with this line, because the archive is not mounted. The books may have its money already", "")
-	if len(alike) == 0 {
-		f.checkNotPostedInParts(accounts, c)
-		return
+	switch {
+	case len(found.ofAccount) > 0:
+		c.Unusual = append(c.Unusual, console.Text("The books may have this money already. This has the same account, and no line: %v", f.firstOf(found.ofAccount)))
+	case len(found.ofAmount) > 0:
+		c.Unusual = append(c.Unusual, console.Text("The books may have this money already. This has the same amount, and no line: %v", f.firstOf(found.ofAmount)))
+	case len(found.ofOthers) > 0:
+		c.Facts = append(c.Facts, console.F("The same amount for another customer, without a line", f.firstOf(found.ofOthers)))
 	}
-	label := console.Text("a transaction of %v", alike[0].Day)
-	_ = console.TryArchive(func() { // Without the archive, its day has to do.
-		at := slices.IndexFunc(alike, func(other book.Unstated) bool {
-			return slices.ContainsFunc(accounts, func(id store.ID) bool { return id != other.Account && other.Net(v.View, id) != 0 })
-		})
-		_, label = f.transaction(alike[max(at, 0)], hasAmount).describe()
-	})
-	if len(alike) > 1 {
-		label += console.Text(", and %v", console.Count(len(alike)-1, "other transaction", "other transactions"))
-	}
-	c.Unusual = append(c.Unusual, console.Text("The books may have this money already. This has the same amount, and no line: %v", label))
 }
 
-// checkNotPostedInParts warns if several transactions of one of the accounts have the line's amount together.
-func (f *lineForms) checkNotPostedInParts(accounts []store.ID, c *console.Card) {
-	_ = console.TryArchive(func() { // checkNotPosted has said so if the archive is missing.
-		all := f.unstated().Parts()
-		for _, account := range accounts {
-			parts := all.Take(account, f.sum())
-			if parts == nil {
-				continue
-			}
-			_, label := f.transaction(parts[0], isPart).describe()
-			const text = "The books may have this money already. %v transactions without a line have its amount together, and the first is %v"
-			c.Unusual = append(c.Unusual, console.Text(text, len(parts), label))
-			return
+// postedAlready has the transactions without a line that may be the money of a booking.
+type postedAlready struct {
+	ofAccount []book.Unstated // have moved one of its accounts, those with its amount first
+	ofAmount  []book.Unstated // have its amount
+	ofOthers  []book.Unstated // have its amount, but the booking and they are for different customers
+}
+
+// findPosted takes a liability for a customer's account, on which any amount counts. What it has found stays if the archive is missing.
+func (f *lineForms) findPosted(accounts []store.ID, found *postedAlready) {
+	isCustomer := func(id store.ID) bool {
+		a, _ := ledger.Get(f.v.View, id)
+		return a.Kind == ledger.Liability
+	}
+	for u := range f.unstated().All() {
+		if u.Amount != f.sum() {
+			continue
 		}
-	})
+		isOwn := func(id store.ID) bool { return isCustomer(id) && f.goesTheSameWay(&u, id) }
+		_, isForOther := f.otherPayee(u.Height)
+		switch {
+		case slices.ContainsFunc(accounts, isOwn):
+			found.ofAccount = append(found.ofAccount, u)
+		case isForOther && slices.ContainsFunc(accounts, isCustomer):
+			found.ofOthers = append(found.ofOthers, u)
+		default:
+			found.ofAmount = append(found.ofAmount, u)
+		}
+	}
+	for u := range f.unstated().Near() {
+		hasPart := func(id store.ID) bool {
+			return f.goesTheSameWay(&u, id) && (isCustomer(id) || u.Net(f.v.View, id) == f.sum())
+		}
+		if u.Amount != f.sum() && slices.ContainsFunc(accounts, hasPart) {
+			found.ofAccount = append(found.ofAccount, u)
+		}
+	}
+}
+
+// firstOf describes the first of some transactions, and counts the others.
+func (f *lineForms) firstOf(all []book.Unstated) console.HTML {
+	_, label := f.transaction(all[0], noFit).describe()
+	label += console.Text(", %v", console.Sum(max(all[0].Amount, -all[0].Amount), f.u.Currency))
+	if len(all) > 1 {
+		label += console.Text(", and %v", console.Count(len(all)-1, "other transaction", "other transactions"))
+	}
+	return label
+}
+
+// checkPayer warns the approver of a match if nothing but the amount says that a line is a customer's deposit.
+func checkPayer(v *console.Visit, u *payment.Unmatched, height uint64, c *console.Card) {
+	f := lineForms{v: v, u: *u}
+	account, isOther := f.otherPayee(height)
+	if isOther && !slices.Contains(f.namedHeights(), height) {
+		const text = "The line names neither this transaction nor %v. Agree only if that customer is its payer, because their own line would credit them again"
+		c.Unusual = append(c.Unusual, console.Text(text, ledger.NameOf(v.View, account)))
+	}
 }
 
 func accountsOf(v *console.Visit, name string, postings []book.Posting) (accounts []store.ID) {

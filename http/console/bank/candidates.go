@@ -21,7 +21,6 @@ type fit int
 const (
 	noFit fit = iota
 	hasAmount
-	isPart
 	hasAccount
 	hasAmountAndAccount
 	namedByLine
@@ -29,8 +28,7 @@ const (
 
 var fitWords = map[fit]string{
 	hasAmount:           "It has this amount",
-	isPart:              "It is one of several that have this amount together",
-	hasAccount:          "It has given this amount to the account that the line names",
+	hasAccount:          "It has another amount, but the account that the line names",
 	hasAmountAndAccount: "It has this amount, and the account that the line names",
 	namedByLine:         "The line names it",
 }
@@ -95,7 +93,16 @@ func (f *lineForms) isClear(suggested []candidate) bool {
 	case len(suggested) > 1 && suggested[1].fit == suggested[0].fit:
 		return false
 	}
-	return suggested[0].fit > hasAmount || !f.isAmountCommon()
+	return suggested[0].fit > hasAmount || !f.isAmountCommon() && !f.mayAwaitOtherLine(&suggested[0])
+}
+
+// mayAwaitOtherLine reports whether a candidate is a deposit whose own line would have a pay-in reference that this line lacks.
+func (f *lineForms) mayAwaitOtherLine(c *candidate) (found bool) {
+	if c.height == 0 {
+		return false
+	}
+	unreadable := console.TryArchive(func() { _, found = f.otherPayee(c.height) })
+	return found || unreadable != nil
 }
 
 func (f *lineForms) isAmountCommon() bool {

@@ -42,7 +42,7 @@ func (f *lineForms) otherAccounts(fact *ledger.Fact, bound store.ID) string {
 	return strings.Join(names, ", ")
 }
 
-// suggestTransactions adds those that the line names, and those with its amount, alone or together. What it has added stays if the archive is missing.
+// suggestTransactions adds those that the line names, those with its amount, and those of the account that it names. What it has added stays if the archive is missing.
 func (f *lineForms) suggestTransactions(suggested *[]candidate) {
 	view := f.v.View
 	bank, err := book.BankOf(view, f.u.Tenant)
@@ -73,16 +73,31 @@ func (f *lineForms) suggestTransactions(suggested *[]candidate) {
 	}
 	for u := range f.unstated().Near() {
 		isLargerOrSmaller := u.Amount != f.sum() && !slices.Contains(named, u.Height)
-		if isLargerOrSmaller && u.Net(view, account) == f.sum() {
+		if isLargerOrSmaller && f.goesTheSameWay(&u, account) {
 			*suggested = append(*suggested, f.transaction(u, hasAccount))
 		}
 	}
-	for _, u := range f.unstated().Parts().Take(account, f.sum()) {
-		isSuggested := slices.ContainsFunc(*suggested, func(c candidate) bool { return c.height == u.Height })
-		if !isSuggested {
-			*suggested = append(*suggested, f.transaction(u, isPart))
+}
+
+// goesTheSameWay reports whether a transaction has credited an account if the line is a credit, or debited it if the line is a debit.
+func (f *lineForms) goesTheSameWay(u *book.Unstated, account store.ID) bool {
+	net := u.Net(f.v.View, account)
+	return account != u.Account && net != 0 && (net < 0) == f.u.Debit
+}
+
+// otherPayee returns an account with a pay-in reference that a transaction has credited, unless the line has that
+// reference. A match would let that payer's own line credit the account again.
+func (f *lineForms) otherPayee(height uint64) (account store.ID, found bool) {
+	named := payment.HolderOfReference(f.v.View, f.u.Tenant, f.u.Reference)
+	for _, leg := range ledger.FactAt(f.v.View, height-1).Legs {
+		if leg.Account == named {
+			return "", false
+		}
+		if leg.Net > 0 && payment.HasStandingReference(f.v.View, leg.Account) {
+			account = leg.Account
 		}
 	}
+	return account, account != "" && !f.u.Debit
 }
 
 // namedHeights returns the transactions without a line whose reference is a word of the line.

@@ -85,6 +85,7 @@ func checkTransactions(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e 
 		if o.Kind == fsm.TransactionKind {
 			_ = console.TryArchive(func() { // The card has its id in any case.
 				c.Facts = append(c.Facts, console.F("Matched with", v.EntryLine(new(ledger.FactAt(v.View, ledger.HeightOf(o.ID)-1)))))
+				checkPayer(v, u, ledger.HeightOf(o.ID), c)
 			})
 		}
 	}

@@ -43,13 +43,35 @@ func TestTheWarningNamesTheTransactionOfTheBookedAccountAmongManyOfOneAmount(t *
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
 	o.tess.Get(reconciliation).Reads("More fit than are listed").Presses("Book 30.00 EUR", "account", "customers:bob").Reads(asked)
-	o.theo.Get(waiting).Reads("shop: inv-9", "and 21 other transactions")
+	o.theo.Get(waiting).Reads("The books may have this money already", "shop: inv-9").Lacks("shop: other-0")
+}
+
+func TestAnotherCustomersEqualDepositIsNamedWithoutAWarning(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.shop.Opens("liability", "EUR", "customers:bob")
+	o.postsMany("inv", 2, 30_00)
+	o.states("130,00", "C30,00NTRFNONREF//B2")
+
+	o.tess.Get(reconciliation).Presses("Book 30.00 EUR", "account", "customers:bob").Reads(asked)
+	o.theo.Get(waiting).Reads("The same amount for another customer", "shop: inv-0", "and 1 other transaction").Lacks("The books may have this money already")
+}
+
+func TestALineWithoutTheReferenceIsNotTakenForACustomersPostedDeposit(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	posted := o.posts("bank", "customers:ann", 30_00)
+	o.states("130,00", "C30,00NTRFNONREF//B2")
+
+	o.tess.Get(reconciliation).Reads("Suggested: It has this amount", "Not matched 30.00 EUR").Presses("Match 30.00 EUR", "ids", posted).Reads(asked)
+	o.theo.Get(waiting).Reads("The line names neither this transaction nor customers:ann")
 }
 
 func TestAnEqualAmountIsTickedOnlyIfNoOtherLineHasIt(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
-	o.posts("bank", "customers:ann", 100_00) // The first statement has this amount too.
+	o.shop.Opens("revenue", "EUR", "sales")
+	o.posts("bank", "sales", 100_00) // The first statement has this amount too.
 	o.states("200,00", "C100,00NTRFNONREF//B2")
 	o.tess.Get(reconciliation).Reads("Suggested: It has this amount", "Not matched 100.00 EUR")
 }
@@ -75,7 +97,7 @@ func TestADepositWithinALargerTransactionIsPointedOut(t *testing.T) {
 	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "both", "postings": both})
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
 
-	o.tess.Get(reconciliation+"&q=customers:bob").Reads("shop: both", "It has given this amount to the account that the line names").Lacks("Accept the suggestion").
+	o.tess.Get(reconciliation+"&q=customers:bob").Reads("shop: both", "It has another amount, but the account that the line names").Lacks("Accept the suggestion").
 		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
 	o.theo.Get(waiting).Reads("The books may have this money already", "shop: both")
 }
@@ -86,12 +108,13 @@ func TestADepositWhoseFeeWasPostedSeparatelyIsNotCreditedAgain(t *testing.T) {
 	o.shop.Opens("revenue", "EUR", "commission")
 	o.posts("bank", "customers:ann", 29_00)
 	o.posts("bank", "commission", 1_00)
+	o.posts("bank", "commission", 30_00) // Its equal amount must not hide the deposit.
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
 	o.has("customers:ann", 129_00)
 
-	o.tess.Get(reconciliation).Reads("It is one of several that have this amount together").Lacks("Accept the suggestion").
+	o.tess.Get(reconciliation).Reads("It has another amount, but the account that the line names").Lacks("Accept the suggestion").
 		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
-	o.theo.Get(waiting).Reads("The books may have this money already", "2 transactions without a line have its amount together")
+	o.theo.Get(waiting).Reads("The books may have this money already", "This has the same account", "29.00 EUR")
 }
 
 func TestOnePaymentForTwoPostedInvoicesIsMatchedWithBoth(t *testing.T) {

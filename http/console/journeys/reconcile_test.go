@@ -66,7 +66,7 @@ func TestALineIsMatchedWithSeveralTransactionsLessACharge(t *testing.T) {
 func TestSeveralLinesAreMatchedWithOneTransaction(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
-	o.posts("bank", "customers:ann", 30_00)
+	posted := o.posts("bank", "customers:ann", 30_00)
 	o.states("130,00", "C10,00NTRFNONREF//B2", "C20,00NTRFNONREF//B3")
 
 	var both string
@@ -75,7 +75,7 @@ func TestSeveralLinesAreMatchedWithOneTransaction(t *testing.T) {
 			both = link
 		}
 	}
-	o.tess.Get(both).Reads("2 lines +30.00 EUR", "Suggested: It has this amount").Presses("Match 30.00 EUR").Reads(asked)
+	o.tess.Get(both).Reads("2 lines +30.00 EUR", "Suggested: It has this amount").Presses("Match 30.00 EUR", "matches", posted).Reads(asked)
 	o.theo.Get(waiting).Lacks("Unmatched credit").Reads("Bank line B2", "Bank line B3").Presses("Match 30.00 EUR")
 	o.has("customers:ann", 130_00)
 	o.isReconciledAt("130.00 EUR")

@@ -31,7 +31,7 @@ func TestAPostedDepositIsNotCreditedAgainByItsLine(t *testing.T) {
 		"the program has posted one of two":     {func(s shop) { s.post(0, "portal", bank.Move("cash", "ann", 500)) }, []string{payment.Doubtful}, 1070},
 		"it has posted that a month ago":        {func(s shop) { s.post(31, "portal", bank.Move("cash", "ann", 500)) }, []string{payment.Doubtful}, 1070},
 		"it has posted another customer's":      {func(s shop) { s.post(0, "portal", bank.Move("cash", "bob", 500)) }, nil, 1070},
-		"it has posted another amount":          {func(s shop) { s.post(0, "portal", bank.Move("cash", "ann", 501)) }, nil, 1571},
+		"it has posted much less":               {func(s shop) { s.post(0, "portal", bank.Move("cash", "ann", 40)) }, nil, 1110},
 		"the second line names the transaction": {func(s shop) { s.post(0, "B", bank.Move("cash", "ann", 500)) }, nil, 1070},
 		"it has taken a fee off": {func(s shop) {
 			s.Bank.Book(bank.Move("cash", "ann", 490), bank.Move("cash", "bob", 10))
@@ -39,14 +39,6 @@ func TestAPostedDepositIsNotCreditedAgainByItsLine(t *testing.T) {
 		"one transaction has several deposits": {func(s shop) {
 			s.Bank.Book(bank.Move("cash", "ann", 500), bank.Move("cash", "bob", 20))
 		}, []string{payment.Doubtful}, 1070},
-		"it has posted one deposit in two parts": {func(s shop) {
-			s.Bank.Book(bank.Move("cash", "ann", 300))
-			s.Bank.Book(bank.Move("cash", "ann", 200))
-		}, []string{payment.Doubtful}, 1070},
-		"one of the parts is another customer's": {func(s shop) {
-			s.Bank.Book(bank.Move("cash", "ann", 300))
-			s.Bank.Book(bank.Move("cash", "bob", 200))
-		}, nil, 1370},
 		"the third line names a transaction of another amount": {func(s shop) { s.post(0, "C", bank.Move("cash", "ann", 71)) }, []string{payment.Doubtful}, 1071},
 		"the guard level is 5": {func(s shop) {
 			s.Set("COFFER_GUARD_LEVEL", "5")
@@ -62,6 +54,43 @@ func TestAPostedDepositIsNotCreditedAgainByItsLine(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestADepositWaitsIfItWasPostedWithAnotherAmount(t *testing.T) {
+	for name, c := range map[string]struct {
+		posted, stated []ledger.Amount
+		booked         ledger.Amount
+	}{
+		"the bank has taken charges off":   {[]ledger.Amount{1000}, []ledger.Amount{20, 980, 5000}, 5020},
+		"the program has kept a fee":       {[]ledger.Amount{800}, []ledger.Amount{20, 1000, 5000}, 5020},
+		"two lines are about as large":     {[]ledger.Amount{800}, []ledger.Amount{790, 810}, 0},
+		"the payer has paid in two parts":  {[]ledger.Amount{1200}, []ledger.Amount{20, 500, 700, 5000}, 5020},
+		"one payment is for three":         {[]ledger.Amount{300, 300, 400}, []ledger.Amount{20, 1000, 5000}, 5020},
+		"the exact amount explains it all": {[]ledger.Amount{1000}, []ledger.Amount{20, 980, 1000}, 1000},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newShop(t)
+			want := c.booked
+			for _, amount := range c.posted {
+				s.Bank.Book(bank.Move("cash", "ann", amount))
+				want += amount
+			}
+			var rows []string
+			for i, amount := range c.stated {
+				rows = append(rows, fmt.Sprintf("B%d,%d,COP,PAYIN", i, amount))
+			}
+			s.state(csv(rows...))
+			s.has("ann", want)
+		})
+	}
+}
+
+func TestADepositWaitsIfItWasPostedMonthsBeforeItsLine(t *testing.T) {
+	s := newShop(t)
+	s.state(s.onDay(-100, statementOf(1, 0, topUp(2, 10, "FIRST"))))
+	s.post(90, "portal", bank.Move("cash", "ann", 500))
+	s.Equal(s.state(csv("A,500,COP,PAYIN", "B,490,COP,PAYIN")), []string{payment.Doubtful})
+	s.has("ann", 1000)
 }
 
 func TestAPostedDepositHoldsUpOnlyOneLineHoweverLongThatWaits(t *testing.T) {
@@ -193,6 +222,8 @@ func TestADebitWithTheReferenceAndAmountOfACreditWithholdsIt(t *testing.T) {
 		"its file is imported first":        {[]string{csv("B,-500,COP,Back PAYIN"), csv("A,500,COP,PAYIN")}, "6", 500},
 		"a camt.053 lacks the mark":         {[]string{statementOf(1, 0, topUp(2, 500, "A"), topUp(3, -500, "B"))}, "6", 500},
 		"it is a charge that quotes a text": {[]string{csv("A,500,COP,PAYIN", "B,-5,COP,Charge for PAYIN")}, "6", 0},
+		"it takes a part back":              {[]string{csv("A,500,COP,PAYIN"), csv("B,-300,COP,Back PAYIN")}, "6", 300},
+		"it has charges on top":             {[]string{csv("A,500,COP,PAYIN"), csv("B,-503,COP,Back PAYIN")}, "6", 500},
 		"it has no reference":               {[]string{csv("A,500,COP,PAYIN", "B,-500,COP,Rent")}, "6", 0},
 		"the guard level is 5":              {[]string{csv("A,500,COP,PAYIN", "B,-500,COP,Back PAYIN")}, "5", 0},
 	} {

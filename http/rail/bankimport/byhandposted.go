@@ -1,6 +1,8 @@
 package bankimport
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 
 	"coffer/fsm/ledger"
@@ -10,112 +12,161 @@ import (
 	"coffer/store"
 )
 
-// accountCredit is an amount that goes to one account of a ledger.
-type accountCredit struct {
-	sum
-	account store.ID
+// A ledger's program or its accountants may have posted a deposit before its line comes, and not always with the line's
+// amount: the bank takes charges off, the program posts its fee separately, and payers join or divide their payments.
+// So this file compares the new deposits of each account with what transactions without a line have given to it.
+// A transaction holds up only the deposits that may be its money, so that it cannot stop all those of a busy account.
+
+// arrival is a credit of the bank that names an account and is not booked.
+type arrival struct {
+	amount ledger.Amount
+	item   *item // nil for a line that an earlier import has left waiting
 }
 
-// postedDeposits compares the new deposits of a ledger with the transactions that its program or its accountants
-// have posted on the bound account, and that have no line yet.
+// postedDeposits makes that comparison for one currency.
 type postedDeposits struct {
 	*planner
-	items map[accountCredit][]*item
-	// waiting counts the lines that earlier imports have doubted for this reason. Each of them accounts for one transaction.
-	waiting map[accountCredit]int
-	credits []accountCredit // the keys of items, in the order of the file
-	parts   *book.Parts     // of one currency, the transactions that fit no deposit alone
+	arrivals map[store.ID][]arrival       // that no transaction accounts for yet, the waiting lines first
+	credits  map[store.ID][]ledger.Amount // from the transactions for which no arrival has the exact amount
 }
 
 func (p *planner) doubtPostedDeposits(d *newDeposits) {
 	if !settings.EntriesCountOnce.On(p.view) {
 		return
 	}
-	var currencies []string
+	amounts := map[string]map[ledger.Amount]bool{} // by currency
 	for _, key := range d.order {
-		currencies = append(currencies, key.currency)
-	}
-	var posted *postedDeposits
-	for _, currency := range slices.Compact(slices.Sorted(slices.Values(currencies))) {
-		for _, u := range p.unstatedNear(currency, d.first) {
-			if d.namedHeights[u.Height] {
-				continue
-			}
-			if posted == nil { // Most imports meet no such transaction.
-				posted = p.newPostedDeposits(d)
-			}
-			posted.compare(&u, currency)
+		if amounts[key.currency] == nil {
+			amounts[key.currency] = map[ledger.Amount]bool{}
 		}
-		if posted != nil {
-			posted.compareParts(currency)
+		amounts[key.currency][key.amount] = true
+	}
+	for _, currency := range slices.Sorted(maps.Keys(amounts)) {
+		isNamed := func(u book.Unstated) bool { return d.namedHeights[u.Height] }
+		near := slices.DeleteFunc(p.unstatedNear(currency, d.first), isNamed)
+		var older []book.Unstated
+		for u := range book.SearchUnstated(p.view, p.tenant, currency, d.first).Older() {
+			if amounts[currency][u.Amount] && !isNamed(u) {
+				older = append(older, u)
+			}
+		}
+		if len(near)+len(older) > 0 { // Most imports meet no such transaction.
+			p.newPostedDeposits(d, currency).compare(near, older)
 		}
 	}
 }
 
-func (p *planner) newPostedDeposits(d *newDeposits) *postedDeposits {
-	posted := &postedDeposits{planner: p, items: map[accountCredit][]*item{}, waiting: map[accountCredit]int{}, parts: book.NewParts()}
-	for _, key := range d.order {
-		if account := payment.HolderOfReference(p.view, p.tenant, d.items[key][0].named.reference); account != "" {
-			credit := accountCredit{key.sum, account}
-			posted.credits = append(posted.credits, credit)
-			posted.items[credit] = append(posted.items[credit], d.items[key]...) // An account may have several references.
+func (p *planner) newPostedDeposits(d *newDeposits, currency string) *postedDeposits {
+	posted := &postedDeposits{planner: p, arrivals: map[store.ID][]arrival{}, credits: map[store.ID][]ledger.Amount{}}
+	add := func(reference string, a arrival) {
+		account := payment.HolderOfReference(p.view, p.tenant, reference)
+		if account != "" {
+			posted.arrivals[account] = append(posted.arrivals[account], a)
 		}
 	}
 	for _, u := range payment.AllUnmatched(p.view, p.tenant, true, nil) {
-		if u.Reason != payment.Doubtful || u.Debit {
+		if u.Reason != payment.Doubtful || u.Debit || u.Currency != currency {
 			continue
 		}
 		if l, _ := payment.LineOf(p.view, p.tenant, u.External); l.Like == 0 {
-			posted.waiting[accountCredit{sum{u.Currency, u.Amount}, payment.HolderOfReference(p.view, p.tenant, u.Reference)}]++
+			add(u.Reference, arrival{amount: u.Amount})
+		}
+	}
+	for _, key := range d.order {
+		for _, it := range d.items[key] {
+			if key.currency == currency {
+				add(it.named.reference, arrival{key.amount, it})
+			}
 		}
 	}
 	return posted
 }
 
-// compare marks one deposit for each account that a transaction has credited. That deposit has the amount that the account
-// has got, as when one transaction has several deposits, or the amount that has come to the bank, as when a fee was taken off.
-func (d *postedDeposits) compare(u *book.Unstated, currency string) {
-	legs, err := legsOf(d.view, u.Height)
-	if err != nil { // Without its archive, it may have credited anybody.
-		for credit := range d.items {
-			if credit.sum == (sum{currency, u.Amount}) {
-				d.doubt(credit)
+// compare marks the deposits that the transactions may be. The older ones count only with their exact amount.
+func (d *postedDeposits) compare(near, older []book.Unstated) {
+	for _, u := range near {
+		for _, leg := range d.holdEqual(&u) {
+			d.credits[leg.Account] = append(d.credits[leg.Account], leg.Net)
+		}
+	}
+	for _, u := range older {
+		d.holdEqual(&u)
+	}
+	for account, credits := range d.credits { // The accounts are independent, so their order does not matter.
+		var rest ledger.Amount
+		for _, credit := range credits {
+			if !d.holdSimilar(account, credit) {
+				rest = rest.PlusCapped(credit)
 			}
 		}
-		return
+		d.holdUpTo(account, rest)
 	}
-	fitsAlone := false
+}
+
+// holdEqual holds one deposit for each account that a transaction has credited, and returns the credits for which there is none.
+// That deposit has the amount that has come to the bank, or the amount that the account has got, as when one transaction has several deposits.
+func (d *postedDeposits) holdEqual(u *book.Unstated) (unexplained []ledger.Leg) {
+	if u.Amount <= 0 {
+		return nil
+	}
+	legs, err := legsOf(d.view, u.Height)
+	if err != nil { // Without its archive, it may have credited anybody.
+		for account := range d.arrivals {
+			d.holdAmount(account, u.Amount)
+		}
+		return nil
+	}
 	for _, leg := range legs {
-		if leg.Net <= 0 {
-			continue
-		}
-		if d.doubt(accountCredit{sum{currency, u.Amount}, leg.Account}) || d.doubt(accountCredit{sum{currency, leg.Net}, leg.Account}) {
-			fitsAlone = true
+		if leg.Net > 0 && !d.holdAmount(leg.Account, u.Amount) && !d.holdAmount(leg.Account, leg.Net) {
+			unexplained = append(unexplained, leg)
 		}
 	}
-	if !fitsAlone {
-		d.parts.Add(d.view, *u, legs)
+	return unexplained
+}
+
+func (d *postedDeposits) holdAmount(account store.ID, amount ledger.Amount) bool {
+	return d.holdFirst(account, func(a arrival) bool { return a.amount == amount })
+}
+
+// holdSimilar holds the deposits that may be a credit less the bank's charges, or with the fee that the program has kept.
+// It holds all of them, because nothing says which one it is.
+func (d *postedDeposits) holdSimilar(account store.ID, credit ledger.Amount) (found bool) {
+	isSimilar := func(a arrival) bool { return credit-credit/10 <= a.amount && a.amount <= withFee(credit) }
+	for d.holdFirst(account, isSimilar) {
+		found = true
+	}
+	return found
+}
+
+// holdUpTo holds deposits that may be parts or sums of the remaining credits, the largest first, until they have the total of those.
+func (d *postedDeposits) holdUpTo(account store.ID, total ledger.Amount) {
+	slices.SortStableFunc(d.arrivals[account], func(a, b arrival) int { return cmp.Compare(b.amount, a.amount) })
+	for _, a := range d.arrivals[account] {
+		if total > 0 && a.amount <= withFee(total) {
+			a.hold()
+			total -= a.amount
+		}
 	}
 }
 
-// compareParts marks the deposits that several of the remaining transactions add up to.
-func (d *postedDeposits) compareParts(currency string) {
-	for _, credit := range d.credits {
-		mayHaveMore := credit.currency == currency
-		for mayHaveMore {
-			mayHaveMore = d.parts.Take(credit.account, credit.amount) != nil && d.doubt(credit)
-		}
+// withFee is the most that a payer may have sent for a credit, if the fee is at most a third of that.
+func withFee(credit ledger.Amount) ledger.Amount { return credit.PlusCapped(credit / 2) }
+
+// holdFirst holds the first deposit of an account that fits, and reports whether there is one.
+func (d *postedDeposits) holdFirst(account store.ID, fits func(arrival) bool) bool {
+	at := slices.IndexFunc(d.arrivals[account], fits)
+	if at < 0 {
+		return false
 	}
-	d.parts = book.NewParts()
+	d.arrivals[account][at].hold()
+	d.arrivals[account] = slices.Delete(d.arrivals[account], at, at+1)
+	return true
 }
 
-// doubt reports whether a waiting line or a new deposit may be the credit.
-func (d *postedDeposits) doubt(credit accountCredit) bool {
-	if d.waiting[credit] > 0 {
-		d.waiting[credit]--
-		return true
+func (a arrival) hold() {
+	if a.item != nil {
+		a.item.byHand = true
 	}
-	return doubtOne(d.items[credit], func(*item) bool { return true })
 }
 
 func legsOf(r store.Reader, height uint64) (legs []ledger.Leg, err error) {

@@ -100,6 +100,7 @@ func (m *myPayVerseAPI) fund() {
 		m.chain.model.Give(strings.ToLower(m.hot), "10000000")
 	})
 	m.mine(step{})
+	m.awaitScreening() // No payout may spend the tokens until their sender is screened.
 }
 
 type chainStatus struct {

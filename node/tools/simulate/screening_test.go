@@ -6,9 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"coffer/fsm"
 	productscreening "coffer/fsm/screening"
 	"coffer/http/admin"
 	"coffer/node/operator"
+	"coffer/store"
 )
 
 // list puts a customer or a payee on the bank's own list. Without two officers no case could ever end, so it then does nothing.
@@ -74,6 +76,18 @@ func (w *world) importList() {
 	for _, t := range w.tenants {
 		t.letFormerCustomersGo()
 	}
+}
+
+// awaitScreening returns when no customer and no payment waits for a check.
+func (w *world) awaitScreening() {
+	w.await(nothingStuck, func() error {
+		return w.node.Read(w.ctx, fsm.Linearizable, func(v *store.View) error {
+			for _, s := range productscreening.Due(v) {
+				return fmt.Errorf("%s is not screened", s.Ref.ID)
+			}
+			return nil
+		})
+	})
 }
 
 // letFormerCustomersGo ends the stop of those who have left, are off the list and have no case.
