@@ -1,6 +1,7 @@
 package book
 
 import (
+	"cmp"
 	"iter"
 
 	"coffer/fsm/ledger"
@@ -17,6 +18,7 @@ type UnstatedSearch struct {
 	near    ledger.Day // from which on all transactions count
 	// oldest is the day from which on those in the index count. The money of earlier ones is in the first opening balance.
 	oldest ledger.Day
+	opened ledger.Day // the first day that the bank has stated
 }
 
 // SearchUnstated prepares the search for a line of a currency and a day. It finds nothing if no account is bound in that currency.
@@ -25,11 +27,20 @@ func SearchUnstated(r store.Reader, name, currency string, day payment.Day) Unst
 	s := UnstatedSearch{r: r, near: ledgerDay(day.Plus(-payment.LateEntryDays))}
 	s.account, _ = bank.In(currency)
 	s.oldest = s.near
-	if first, isStated := payment.FirstStatedDay(r, name); isStated {
+	first, isStated := payment.FirstStatedDay(r, name)
+	if isStated {
 		s.oldest = min(s.near, ledgerDay(first))
+	} else { // A bank whose files have no balances has only lines.
+		firstLine, _ := payment.LineAt(r, name, 1)
+		first = cmp.Or(firstLine.Day, day)
 	}
+	s.opened = ledgerDay(min(first, day))
 	return s
 }
+
+// IsOpening reports whether a transaction is dated before the bank's first statement. It is then probably a part of
+// the opening balance, such as what a customer had when the ledger began, and no line will come for it.
+func (s UnstatedSearch) IsOpening(u *Unstated) bool { return u.Day < s.opened }
 
 func ledgerDay(day payment.Day) ledger.Day { return max(ledger.DayOf(store.TimeOf(day.Time())), 1) }
 

@@ -42,7 +42,8 @@ func (f *lineForms) findPosted(accounts []store.ID, found *postedAlready) {
 		a, _ := ledger.Get(f.v.View, id)
 		return a.Kind == ledger.Liability
 	}
-	for u := range f.unstated().All() {
+	search := f.unstated()
+	for u := range search.All() {
 		if u.Amount != f.sum() {
 			continue
 		}
@@ -57,11 +58,11 @@ func (f *lineForms) findPosted(accounts []store.ID, found *postedAlready) {
 			found.ofAmount = append(found.ofAmount, u)
 		}
 	}
-	for u := range f.unstated().Near() {
+	for u := range search.Near() {
 		hasPart := func(id store.ID) bool {
 			return f.goesTheSameWay(&u, id) && (isCustomer(id) || u.Net(f.v.View, id) == f.sum())
 		}
-		if u.Amount != f.sum() && slices.ContainsFunc(accounts, hasPart) {
+		if u.Amount != f.sum() && !search.IsOpening(&u) && slices.ContainsFunc(accounts, hasPart) {
 			found.ofAccount = append(found.ofAccount, u)
 		}
 	}

@@ -59,7 +59,8 @@ func (f *lineForms) suggestTransactions(suggested *[]candidate) {
 		}
 	}
 	account := payment.HolderOfReference(view, f.u.Tenant, f.u.Reference)
-	for u := range f.unstated().OfAmount(f.sum()) {
+	search := f.unstated()
+	for u := range search.OfAmount(f.sum()) {
 		switch {
 		case slices.Contains(named, u.Height):
 		case account != "" && u.Net(view, account) != 0:
@@ -71,9 +72,9 @@ func (f *lineForms) suggestTransactions(suggested *[]candidate) {
 	if account == "" {
 		return
 	}
-	for u := range f.unstated().Near() {
+	for u := range search.Near() {
 		isLargerOrSmaller := u.Amount != f.sum() && !slices.Contains(named, u.Height)
-		if isLargerOrSmaller && f.goesTheSameWay(&u, account) {
+		if isLargerOrSmaller && !search.IsOpening(&u) && f.goesTheSameWay(&u, account) {
 			*suggested = append(*suggested, f.transaction(u, hasAccount))
 		}
 	}

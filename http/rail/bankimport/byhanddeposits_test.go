@@ -29,7 +29,7 @@ func TestAPostedDepositIsNotCreditedAgainByItsLine(t *testing.T) {
 		ann     ledger.Amount
 	}{
 		"the program has posted one of two":     {func(s shop) { s.post(0, "portal", bank.Move("cash", "ann", 500)) }, []string{payment.Doubtful}, 1070},
-		"it has posted that a month ago":        {func(s shop) { s.post(31, "portal", bank.Move("cash", "ann", 500)) }, []string{payment.Doubtful}, 1070},
+		"it has posted that a week ago":         {func(s shop) { s.post(7, "portal", bank.Move("cash", "ann", 500)) }, []string{payment.Doubtful}, 1070},
 		"it has posted another customer's":      {func(s shop) { s.post(0, "portal", bank.Move("cash", "bob", 500)) }, nil, 1070},
 		"it has posted much less":               {func(s shop) { s.post(0, "portal", bank.Move("cash", "ann", 40)) }, nil, 1110},
 		"the second line names the transaction": {func(s shop) { s.post(0, "B", bank.Move("cash", "ann", 500)) }, nil, 1070},
@@ -83,6 +83,15 @@ func TestADepositWaitsIfItWasPostedWithAnotherAmount(t *testing.T) {
 			s.has("ann", want)
 		})
 	}
+}
+
+func TestACustomersOpeningBalanceHoldsUpNoDeposit(t *testing.T) {
+	s := newShop(t)
+	s.post(1, "opening", bank.Move("cash", "ann", 1000))
+	s.post(8, "history", bank.Move("cash", "ann", 500))
+	s.Equal(s.state(s.onDay(0, statementOf(1, 1500, topUp(2, 500, "A"), topUp(2, 990, "B")))), []string(nil))
+	s.Equal(s.state(s.onDay(1, statementOf(2, 2990, topUp(2, 70, "C")))), []string(nil))
+	s.has("ann", 3060)
 }
 
 func TestADepositWaitsIfItWasPostedMonthsBeforeItsLine(t *testing.T) {

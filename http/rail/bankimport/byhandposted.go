@@ -42,18 +42,33 @@ func (p *planner) doubtPostedDeposits(d *newDeposits) {
 		amounts[key.currency][key.amount] = true
 	}
 	for _, currency := range slices.Sorted(maps.Keys(amounts)) {
-		isNamed := func(u book.Unstated) bool { return d.namedHeights[u.Height] }
-		near := slices.DeleteFunc(p.unstatedNear(currency, d.first), isNamed)
-		var older []book.Unstated
-		for u := range book.SearchUnstated(p.view, p.tenant, currency, d.first).Older() {
-			if amounts[currency][u.Amount] && !isNamed(u) {
-				older = append(older, u)
-			}
-		}
+		near, older := p.postedFor(d, currency, amounts[currency])
 		if len(near)+len(older) > 0 { // Most imports meet no such transaction.
 			p.newPostedDeposits(d, currency).compare(near, older)
 		}
 	}
+}
+
+// postedFor returns the transactions without a line that no item names. The older ones have one of the file's amounts.
+// Those of the opening balance count as older for a week, in which their money may still have been on its way.
+func (p *planner) postedFor(d *newDeposits, currency string, amounts map[ledger.Amount]bool) (near, older []book.Unstated) {
+	search := book.SearchUnstated(p.view, p.tenant, currency, d.first)
+	lastWeek := ledger.DayOf(store.TimeOf(d.first.Plus(-payment.NearDays).Time()))
+	for _, u := range p.unstatedNear(currency, d.first) {
+		switch {
+		case d.namedHeights[u.Height]:
+		case !search.IsOpening(&u):
+			near = append(near, u)
+		case u.Day >= lastWeek && amounts[u.Amount]:
+			older = append(older, u)
+		}
+	}
+	for u := range search.Older() {
+		if amounts[u.Amount] && !d.namedHeights[u.Height] {
+			older = append(older, u)
+		}
+	}
+	return near, older
 }
 
 func (p *planner) newPostedDeposits(d *newDeposits, currency string) *postedDeposits {
