@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sync/atomic"
 
 	"coffer/store"
 )
@@ -17,9 +18,11 @@ type Appender struct {
 	salt   *Salt
 	row    []byte
 	copied bool // the list of open tiles is our own
-
-	rebuilt *rebuiltTiles // outlives the command, which may be refused
 }
+
+// lastRebuilt outlives the command, which may be refused, and its Appender, which the garbage collector takes from a pool.
+// It is only a cache: what it holds is named by hashes, so it serves any chain.
+var lastRebuilt atomic.Pointer[rebuiltTiles]
 
 // rebuiltTiles are the unfinished tiles of the tree with a root. They never change.
 type rebuiltTiles struct {
@@ -37,19 +40,20 @@ func (a *Appender) Open(w store.Writer, salt *Salt) error {
 		return ErrNotFounded
 	}
 	if e.open == nil {
-		e.open = a.rebuild(w, e.State)
+		e.open = rebuild(w, e.State)
 	}
 	state := *e.State
-	*a = Appender{w: w, end: e, state: &state, salt: salt, row: a.row, rebuilt: a.rebuilt}
+	*a = Appender{w: w, end: e, state: &state, salt: salt, row: a.row}
 	return nil
 }
 
 // rebuild returns a copy of the unfinished tiles. The state keeps them only with an
 // entry that is appended, so without this memory every refused command after a
 // restart would compute up to 65,000 hashes for each level again.
-func (a *Appender) rebuild(r store.Reader, state *State) [][]Hash {
-	if root := state.Tree.Root(); a.rebuilt == nil || a.rebuilt.root != root {
-		before := cmp.Or(a.rebuilt, &rebuiltTiles{})
+func rebuild(r store.Reader, state *State) [][]Hash {
+	rebuilt := lastRebuilt.Load()
+	if root := state.Tree.Root(); rebuilt == nil || rebuilt.root != root {
+		before := cmp.Or(rebuilt, &rebuiltTiles{})
 		next := &rebuiltTiles{root: root, ofTiles: map[Hash]Hash{}}
 		next.open = openTiles(r, state.Head.Size, func(hashes []byte) Hash {
 			last := Hash(hashes[len(hashes)-HashSize:])
@@ -60,10 +64,11 @@ func (a *Appender) rebuild(r store.Reader, state *State) [][]Hash {
 			next.ofTiles[last] = ofTile
 			return ofTile
 		})
-		a.rebuilt = next
+		rebuilt = next
+		lastRebuilt.Store(next)
 	}
-	open := make([][]Hash, len(a.rebuilt.open))
-	for level, hashes := range a.rebuilt.open {
+	open := make([][]Hash, len(rebuilt.open))
+	for level, hashes := range rebuilt.open {
 		open[level] = append(make([]Hash, 0, TileWidth), hashes...)
 	}
 	return open

@@ -53,7 +53,7 @@ func TestRefusedCommandsAfterARestartHashTheTilesOnce(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		return a.rebuilt
+		return lastRebuilt.Load()
 	}
 	db := restartedLedger(t, salt, 3*TileWidth+5)
 	first := refuse(db)
