@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"regexp"
 	"unicode"
+	"unicode/utf8"
 )
 
 // rightToLeft has the blocks of Unicode whose letters and digits run from right to left.
@@ -21,10 +22,10 @@ var withoutMarkup = regexp.MustCompile(`^<(title|textarea|option|svg)[\s>]`)
 //
 // The page must come from the templates, which escape every < and > that is not part of a tag.
 func keepDirection(page []byte) []byte {
-	page = bytes.Map(undirected, page)
-	if !bytes.ContainsFunc(page, mayRunRightToLeft) {
+	if !mayHaveDirection(page) {
 		return page
 	}
+	page = bytes.Map(undirected, page)
 	kept := make([]byte, 0, len(page))
 	for len(page) > 0 {
 		textEnd := bytes.IndexByte(page, '<')
@@ -41,6 +42,21 @@ func keepDirection(page []byte) []byte {
 		page = page[markupEnd:]
 	}
 	return kept
+}
+
+// mayHaveDirection spares most pages a copy. It decodes only what is not ASCII.
+func mayHaveDirection(page []byte) bool {
+	for i := 0; i < len(page); i++ {
+		if page[i] < utf8.RuneSelf {
+			continue
+		}
+		r, size := utf8.DecodeRune(page[i:])
+		if mayRunRightToLeft(r) || undirected(r) != r {
+			return true
+		}
+		i += size - 1
+	}
+	return false
 }
 
 // mayRunRightToLeft is a quick test that holds for all of rightToLeft, but for no usual punctuation.
