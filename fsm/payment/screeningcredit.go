@@ -59,11 +59,14 @@ func dropLine(ctx *fsm.Context, id externalID) {
 // bookScreened is book for a line of a file. A credit is matched only if its check is current and has found nobody.
 // Otherwise it waits, for people or for the leader's check. A credit for ACH returns is matched at once, because that moves no money.
 func (l *Line) bookScreened(ctx *fsm.Context, r *Receipt, basis screening.Basis, check *screening.Check) (Credit, error) {
+	if r.Debit || l.ReturnSum != 0 || !screening.On(ctx) {
+		return l.book(ctx, r)
+	}
 	id := externalOf(l.Tenant, Bank, l.External)
 	u, stated := unmatched.Get(ctx, id)
 	_, _, used := booked(ctx, id)
 	waitHasEnded := stated && !u.Waits()
-	if r.Debit || l.ReturnSum != 0 || !screening.On(ctx) || used || splits.Has(ctx, id) || waitHasEnded || u.Reopened {
+	if used || splits.Has(ctx, id) || waitHasEnded || u.Reopened {
 		return l.book(ctx, r)
 	}
 	isChecked := check != nil && basis.IsCurrent(ctx)
