@@ -77,7 +77,7 @@ func stripe() {
 //	bucket NAME             run SeaweedFS until the script ends; set a variable to the URL of an empty store
 //	vault [stop]            run Vault with the transit key "coffer" until the script ends, or stop it
 //
-// and the conditions [weed] and [vault] for those servers, and [logins]: two people can be logged in. $DOCS is the folder of the manuals.
+// and the conditions [weed] and [vault] for those servers, [root], and [logins]: two people can be logged in. $DOCS is the folder of the manuals.
 func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
 		Dir:                 filepath.Join("testdata", "script"),
@@ -98,6 +98,9 @@ func TestScripts(t *testing.T) {
 		Condition: func(name string) (bool, error) {
 			if name == "weed" || name == "vault" {
 				return offsitetest.Find(name) != "", nil
+			}
+			if name == "root" {
+				return os.Geteuid() == 0, nil
 			}
 			if name != "logins" {
 				return false, fmt.Errorf("unknown condition %s", name)

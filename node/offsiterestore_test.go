@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"coffer/http/secret"
+	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/offline"
 	"coffer/node/offsite"
@@ -140,8 +141,10 @@ func TestWhatATakeOverMakesBelongsToTheOwnerOfTheDirectory(t *testing.T) {
 		isRefusedFor("write to " + s.root)
 		noError(t, filepath.WalkDir(s.root, func(path string, _ fs.DirEntry, _ error) error { return os.Chown(path, owner, owner) }))
 	}
+	handover := datadir.BeginHandover(a.DataDir)
 	_, err := a.run()
 	noError(t, err)
+	noError(t, handover.Finish())
 	var paths []string
 	for _, dir := range []string{a.DataDir, a.ArchiveDir, s.root} {
 		noError(t, filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {

@@ -82,13 +82,14 @@ type Build struct {
 // Run parses the command line and runs it; it returns the exit code.
 func Run(ctx context.Context, build Build, arguments []string) int {
 	var p program
+	from := &sources{arguments: arguments}
 	parser, err := kong.New(&p, append(mappers(),
 		kong.Name("coffer"),
 		kong.Description(description),
 		kong.Help(printHelp),
 		kong.UsageOnError(),
 		kong.BindTo(ctx, (*context.Context)(nil)),
-		kong.Bind(build, &sources{arguments: arguments}),
+		kong.Bind(build, from),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
 	)...)
 	if err != nil {
@@ -106,7 +107,7 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 	if err := checkSystem(runtime.GOOS, parsed.Command()); err != nil {
 		return exitCode(err)
 	}
-	return exitCode(parsed.Run())
+	return runAndHandOver(parsed, from)
 }
 
 // mappers read the values that kong does not know.

@@ -22,6 +22,7 @@ type sources struct {
 	arguments []string
 	names     variables.Names
 	flags     map[string][]string // the variables of each flag that is not on the command line
+	exit      func(code int)      // ends the process for a node that cannot stop gracefully
 
 	mistakes, unknown, overridden []string
 	differences                   []string // the entries that systemd reads differently
@@ -132,6 +133,7 @@ func (s *sources) locate(messages ...string) (located []string) {
 func (s *sources) complete(c *node.Config, mode string) error {
 	c.File = s.file.Path
 	c.Reread = s.rereader(mode).read
+	c.Exit = s.exit
 	err := c.Complete(mode, os.LookupEnv)
 	if _, wrong := errors.AsType[exit.Usage](err); wrong {
 		return exit.Usage{Err: visible.ErrorOfLines(append(s.locate(strings.Split(err.Error(), "\n")...), s.unknown...)...)}

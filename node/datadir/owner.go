@@ -7,32 +7,19 @@ import (
 	"os"
 	"os/user"
 	"path/filepath"
-	"slices"
 	"strconv"
 
 	"coffer/node/exit"
 	"coffer/store/osfile"
 )
 
-// GiveToOwner gives what root has restored to the directory's owner, as whom the node will run.
-// It does nothing for any other user, and nothing in a directory of root.
-func (d *DataDir) GiveToOwner() error {
-	for _, name := range slices.Concat(attemptFiles, d.attemptSecrets(), []string{LockFile, MakingFile, AttemptFile, RecoveryFile, StandbyFile, SnapshotDir, SecretsDir}) {
-		err := osfile.GiveToOwnerOf(d.Path, d.File(name))
-		if err != nil {
-			return fmt.Errorf("give %s to the owner of its directory: %w", d.File(name), err)
-		}
-	}
-	return nil
-}
-
 // CheckOwner refuses a directory that is being made, if its owner could not open the files in it.
 // It goes by a file of this attempt and not by the process, since a network file system may map users.
 // Root has more rights than the node will have, so root also tries whether the owner can write to the other directories.
 func (d *DataDir) CheckOwner(others ...string) error {
-	err := d.GiveToOwner()
+	err := osfile.GiveToOwnerOf(d.Path, d.File(MakingFile)) // This shows that the Handover will work.
 	if err != nil {
-		return exit.Refused("%v: run this command as that user", err)
+		return exit.Refused("give %s to the owner of its directory: %v: run this command as that user", d.File(MakingFile), err)
 	}
 	owner, err := osfile.Owner(d.Path)
 	if err != nil {

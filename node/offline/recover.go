@@ -185,7 +185,7 @@ func recoverDir(d *datadir.DataDir, ctx context.Context, f RecoverFlags) (done R
 		return done, err
 	}
 	err = r.run(ctx, &done)
-	return done, errors.Join(err, r.closeFiles(), os.RemoveAll(d.File(datadir.RepairDir)), d.GiveToOwner())
+	return done, errors.Join(err, r.closeFiles(), os.RemoveAll(d.File(datadir.RepairDir)))
 }
 
 // closeFiles may be called twice.

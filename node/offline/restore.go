@@ -176,11 +176,7 @@ func begin(d *datadir.DataDir, applied store.Applied, note datadir.EpochNote) er
 	d.Identity.Started = true
 	note.Number = applied.Epoch
 	d.Identity.Epoch = &note
-	err = d.Finish()
-	if err != nil {
-		return err
-	}
-	return d.GiveToOwner()
+	return d.Finish()
 }
 
 // containerError gives what is wrong with a container the class that decides the

@@ -39,9 +39,6 @@ func SaveCredentials(d *datadir.DataDir, f CredentialFiles) error {
 	if err := datadir.MakeDir(d.File(datadir.SecretsDir)); err != nil {
 		return fmt.Errorf("save credentials: %w", err)
 	}
-	if err := osfile.GiveToOwnerOf(d.Path, d.File(datadir.SecretsDir)); err != nil {
-		return fmt.Errorf("save credentials: %w", err)
-	}
 	for _, file := range []struct {
 		name    string
 		content []byte
@@ -62,7 +59,7 @@ func WriteSecret(d *datadir.DataDir, name string, content []byte) error {
 	if err != nil {
 		return err
 	}
-	return osfile.GiveToOwnerOf(d.Path, d.File(SecretFile(name))) // The node must be able to read what root has renewed.
+	return osfile.GiveToOwnerOf(d.Path, d.File(SecretFile(name))) // A running node may read it before the command ends.
 }
 
 // ReadCredentials reads what a node shows and whom it trusts. Of two keys it

@@ -43,7 +43,7 @@ type Founded struct {
 func (f *Folder) Found(ctx context.Context, o Founding) (Founded, error) {
 	id, err := datadir.ReadIdentity(o.DataDir)
 	if err == nil {
-		return f.foundBefore(o.DataDir, id)
+		return Founded{Identity: id, Before: true}, f.CheckDirectory(o.DataDir, id)
 	}
 	if !errors.Is(err, fs.ErrNotExist) {
 		return Founded{}, err
@@ -60,16 +60,7 @@ func (f *Folder) Found(ctx context.Context, o Founding) (Founded, error) {
 	if errors.Is(err, errFounded) {
 		return Founded{}, errors.Join(err, d.Clear(), d.ForgetAttempt(), d.Leave())
 	}
-	return done, errors.Join(err, d.GiveToOwner(), d.Close())
-}
-
-// foundBefore completes a founding that was killed after it had written the identity.
-func (f *Folder) foundBefore(dataDir string, id datadir.Identity) (Founded, error) {
-	err := f.CheckDirectory(dataDir, id)
-	if err == nil {
-		err = (&datadir.DataDir{Path: dataDir}).GiveToOwner()
-	}
-	return Founded{Identity: id, Before: true}, err
+	return done, errors.Join(err, d.Close())
 }
 
 func (f *Folder) checkMayFound(ctx context.Context, o Founding) error {

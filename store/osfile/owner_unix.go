@@ -48,3 +48,12 @@ func GiveToOwnerOf(dir, path string) error {
 	}
 	return os.Lchown(path, user, group)
 }
+
+// OwnershipOf returns whose a file is, from what the system has said of it.
+func OwnershipOf(info fs.FileInfo) Ownership {
+	system, ok := info.Sys().(*syscall.Stat_t)
+	if !ok {
+		return Ownership{}
+	}
+	return Ownership{User: int(system.Uid), Group: int(system.Gid), Links: uint64(system.Nlink)}
+}

@@ -227,6 +227,7 @@ var skips = map[string]string{
 	"node/tools/release/record_test.go TestRecord":                                    "it runs once for each release",
 	"http/contract/warehouse_test.go findDuckDB":                                      "needs DuckDB",
 	"node/tools/release/unfinished_test.go TestASecondOperatorApprovesAfterAnUpgrade": "needs root, to log in as two operators",
+	"node/datadir/handover_test.go newServicesDir":                                    "needs root, to make a directory for another user",
 	"node/tools/rig/project.go require":                                               "needs npm, tsc, Python with mypy, or DuckDB",
 	"node/tools/rig/rig_test.go needsTime":                                            "make faults runs what calls it",
 	"node/tools/rig/disk_test.go diskErrors":                                          "needs strace",

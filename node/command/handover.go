@@ -1,0 +1,29 @@
+package command
+
+import (
+	"cmp"
+	"os"
+
+	"github.com/alecthomas/kong"
+
+	"coffer/node/datadir"
+)
+
+// runAndHandOver runs a command and returns its exit code. What root has written to the command's
+// data directory then belongs to that directory's owner, also if a node ends the process itself.
+func runAndHandOver(parsed *kong.Context, from *sources) int {
+	handover := datadir.BeginHandover(dataDirIn(parsed.Flags()))
+	finish := func(code int) int { return cmp.Or(code, exitCode(handover.Finish())) }
+	from.exit = func(code int) { os.Exit(finish(code)) }
+	return finish(exitCode(parsed.Run()))
+}
+
+// dataDirIn returns the data directory that the flags of a command name. It is empty for a command without one.
+func dataDirIn(flags []*kong.Flag) string {
+	for _, flag := range flags {
+		if flag.Name == "data-dir" {
+			return flag.Target.String()
+		}
+	}
+	return ""
+}
