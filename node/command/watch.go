@@ -37,7 +37,7 @@ func (w *watchCommand) Run(ctx context.Context) error {
 		return exit.Usage{Err: errors.New("--every must be at least 1s")}
 	}
 	info, err := os.Stdout.Stat()
-	watch := probe.Watch{Modules: w.Modules, Every: w.Every, Out: os.Stdout, Terminal: err == nil && info.Mode()&os.ModeCharDevice != 0}
+	watch := probe.Watch{Modules: w.Modules, Every: w.Every, Out: os.Stdout, Notes: os.Stderr, Terminal: err == nil && info.Mode()&os.ModeCharDevice != 0}
 	for _, base := range w.Base {
 		watch.Bases = append(watch.Bases, strings.TrimRight(base, "/"))
 	}

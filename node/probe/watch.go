@@ -24,6 +24,7 @@ type Watch struct {
 	Every    time.Duration // between two rounds
 	Terminal bool          // the table is drawn over the last one
 	Out      io.Writer
+	Notes    io.Writer // is told why Once pauses; may be nil
 }
 
 const (
@@ -45,6 +46,9 @@ type health struct {
 	isLockAbsent       bool
 	state              string          // as the module says, or why it says nothing
 	times              []time.Duration // of good answers, the latest last
+	isJudged           bool            // further questions only measure times, so a rate limit changes no state
+	isLimited          bool            // the state is the refusal of Coffer's own rate limit
+	retryAfter         time.Duration   // when that limit ends
 }
 
 // healthy also holds for a module that a server does not have, unless the operator has named it.
@@ -67,9 +71,18 @@ func (w *Watch) Once(ctx context.Context) error {
 		return err
 	}
 	all := w.modules()
-	var fault error
-	for round := 0; round <= onceRounds && fault == nil; round++ {
+	w.round(ctx, all)
+	if w.awaitLimits(ctx, all) {
 		w.round(ctx, all)
+	}
+	fault := cmp.Or(w.checkPresent(all), w.checkHealthy(all))
+	// An absent module has no times, and each question about it counts towards a rate limit.
+	present := slices.DeleteFunc(slices.Clone(all), func(h *health) bool { return h.state == string(Absent) })
+	for _, h := range present {
+		h.isJudged = true
+	}
+	for round := 0; round < onceRounds && fault == nil; round++ {
+		w.round(ctx, present)
 		fault = cmp.Or(w.checkPresent(all), w.checkHealthy(all))
 	}
 	return cmp.Or(w.table(all), fault)
@@ -180,7 +193,12 @@ func (w *Watch) round(ctx context.Context, all []*health) {
 // ask puts one question. What it returns is why the server need not be asked more.
 func (h *health) ask(ctx context.Context) (silent string) {
 	connected := h.state != ""
+	h.isLimited = false
 	a := h.get(ctx, h.path, "strong")
+	if a.isLimited() {
+		h.noteLimit(&a)
+		return ""
+	}
 	if a.err != nil || a.status == http.StatusServiceUnavailable {
 		if alone := h.get(ctx, h.path, "stale"); alone.err == nil && alone.status == http.StatusOK {
 			h.state = "no majority"
@@ -206,6 +224,10 @@ func (h *health) ask(ctx context.Context) (silent string) {
 func (h *health) tryLock(ctx context.Context) {
 	if time.Since(h.lockAskedAt) >= lockInterval {
 		a := h.get(ctx, h.everyday.path, "stale")
+		if h.state == string(Absent) && a.isLimited() { // Coffer limits the paths of an absent module too.
+			h.noteLimit(&a)
+			return
+		}
 		h.lockAskedAt = time.Now()
 		h.isLockAbsent = a.isAbsent()
 		h.lockFault = h.everyday.fault(&a)
