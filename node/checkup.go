@@ -127,6 +127,7 @@ func (c *checkup) report(ctx context.Context) (report findings.Report) {
 
 func (c *checkup) examine(ctx context.Context) findings.Report {
 	n := c.node
+	awaitTerm(ctx, n.readiness)
 	r := findings.Report{Shared: maps.Clone(c.shared)}
 	next := c.examineNextStart(ctx, &r)
 	c.examineCertificates(&r, next)
@@ -144,6 +145,25 @@ func (c *checkup) examine(ctx context.Context) findings.Report {
 		r.Say(findings.Unknown, "It has not yet verified all of state.db since its start. Wait for that.")
 	}
 	return r
+}
+
+// termTimeout is how long a new leader may take to begin its term before that is a finding.
+// It leaves the rest of reportTimeout to the offsite store.
+const termTimeout = 2 * time.Second
+
+// awaitTerm lets a node that has just been elected begin its term, because it is not ready until then.
+func awaitTerm(ctx context.Context, look func() readiness) {
+	ctx, cancel := context.WithTimeout(ctx, termTimeout)
+	defer cancel()
+	ticker := time.NewTicker(10 * time.Millisecond)
+	defer ticker.Stop()
+	for now := look(); now.leads && !now.prepared; now = look() {
+		select {
+		case <-ticker.C:
+		case <-ctx.Done():
+			return
+		}
+	}
 }
 
 // formerNodeSilence is how long a former node must not have called to count as stopped. One that runs calls every second.

@@ -124,6 +124,13 @@ func (s *Shipper) isRestorable() bool {
 	return current != nil && current.progress().isRestorable()
 }
 
+// HasVerdict reports whether this leader has read how far the store is, or has failed to.
+func (s *Shipper) HasVerdict() bool {
+	_, cause := s.health.worst(0)
+	current := s.session.Load()
+	return cause != nil || current != nil && current.progress().next > 0
+}
+
 // maxCheckedSegments is how many segments Check lists. The shipper looks for holes among more in its own time.
 const maxCheckedSegments = 5000
 
@@ -131,7 +138,7 @@ const maxCheckedSegments = 5000
 func (s *Shipper) Check(ctx context.Context) error {
 	_, cause := s.health.worst(0)
 	current := s.session.Load()
-	if cause != nil || current == nil {
+	if cause != nil || current == nil || current.progress().next == 0 {
 		return cmp.Or(cause, errors.New("it has not been reached yet"))
 	}
 	now := current.progress()

@@ -27,8 +27,8 @@ func (s *Site) Check(ctx context.Context) (id string, err error) {
 	if err == nil {
 		err = opened.CheckLogWritable(ctx, s.epoch())
 	}
-	if current := s.shipper.Load(); err == nil && current != nil && s.leads.Load() {
-		err = current.Check(ctx)
+	if err == nil {
+		err = s.checkShipper(ctx)
 	}
 	if err != nil {
 		return "", err
@@ -43,4 +43,17 @@ func (s *Site) Check(ctx context.Context) (id string, err error) {
 		return "", fmt.Errorf("it is %v behind", status.Lag.Round(time.Second))
 	}
 	return opened.ID, nil
+}
+
+// checkShipper is nil on a node that does not lead. A new leader first has to read the store, so it waits for that.
+func (s *Site) checkShipper(ctx context.Context) error {
+	for {
+		current := s.shipper.Load()
+		if current == nil || !s.leads.Load() {
+			return nil
+		}
+		if current.HasVerdict() || !pauseFor(ctx, pollInterval) {
+			return current.Check(ctx)
+		}
+	}
 }

@@ -9,31 +9,42 @@ import (
 	"coffer/node/offsite"
 )
 
-// Look is Status with the lag and the last proof on any node. One that does not lead reads them from the store.
+// Look is Status with the lag and the last proof on any node. One that does not lead reads them from the store,
+// and so does a new leader with the proof, until its shipper has recalled that.
 func (s *Site) Look(ctx context.Context) (Status, error) {
 	status := s.Status()
-	if status.Location == "" || status.Leads {
+	knowsAll := status.Leads && !status.Proven.IsZero()
+	if status.Location == "" || knowsAll {
 		return status, nil
 	}
 	opened, err := offsite.Open(ctx, s.config.Plan.Address, s.config.Keys)
 	if err != nil {
 		return status, err
 	}
-	last, err := opened.LastEntry(ctx)
+	if !status.Leads {
+		status.Lag, err = s.lagOf(ctx, opened)
+	}
 	if err != nil {
 		return status, err
 	}
-	if last.Index < s.config.Machine.Applied() {
-		oldest, err := s.config.Entry(last.Index + 1)
-		if err != nil {
-			return status, errLagUnknown
-		}
-		if !oldest.AppendedAt.IsZero() {
-			status.Lag = max(0, time.Since(oldest.AppendedAt))
-		}
-	}
 	status.Proven, err = lastProof(ctx, opened)
 	return status, err
+}
+
+// lagOf returns the age of the oldest applied entry that a store lacks.
+func (s *Site) lagOf(ctx context.Context, opened *offsite.Store) (time.Duration, error) {
+	last, err := opened.LastEntry(ctx)
+	if err != nil || last.Index >= s.config.Machine.Applied() {
+		return 0, err
+	}
+	oldest, err := s.config.Entry(last.Index + 1)
+	if err != nil {
+		return 0, errLagUnknown
+	}
+	if oldest.AppendedAt.IsZero() {
+		return 0, nil
+	}
+	return max(0, time.Since(oldest.AppendedAt)), nil
 }
 
 var errLagUnknown = errors.New("it lacks entries that are older than this node's log")
