@@ -96,6 +96,10 @@ func (s *site) addGivenCertificate(certificate, key []byte, machines []machine, 
 	if s.now.After(pair.Leaf.NotAfter) {
 		return exit.Usage{Err: fmt.Errorf("--tls-cert has expired on %s", pair.Leaf.NotAfter.UTC().Format(time.DateOnly))}
 	}
+	if s.now.Before(pair.Leaf.NotBefore) {
+		begins := pair.Leaf.NotBefore.UTC().Format(time.RFC3339)
+		s.warnings = append(s.warnings, "--tls-cert is not valid before "+begins+", so clients refuse it until then. Check this machine's clock, or give another certificate")
+	}
 	for _, m := range machines {
 		host := s.hostOf(m)
 		if host != "" && pair.Leaf.VerifyHostname(host) != nil {
