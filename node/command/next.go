@@ -135,7 +135,11 @@ func printCoverage(out io.Writer, r *offline.BackupReport) {
 	if r.Signed != "" {
 		_, _ = visible.Fprintln(out, "checkpoint: "+r.Signed)
 	}
-	for _, line := range offline.DescribeGaps(r.NotCovered) {
+	describe := offline.SummarizeGaps
+	if r.Signed != "" {
+		describe = offline.DescribeGaps // Who gives a policy is an auditor, and needs the names of the tables.
+	}
+	for _, line := range describe(r.NotCovered) {
 		_, _ = visible.Fprintln(out, line)
 	}
 }

@@ -134,6 +134,19 @@ func (c *coverage) whyUnsealed() string {
 	return fmt.Sprintf("tables that differ from the seal at entry %d, by later business or by tampering", c.seal.Index)
 }
 
+// SummarizeGaps words each gap in one line, and leaves the names of its tables to the JSON of the report.
+func SummarizeGaps(gaps []rules.Gap) (lines []string) {
+	hasTables := false
+	for _, gap := range gaps {
+		lines = append(lines, "not covered: "+gap.What)
+		hasTables = hasTables || len(gap.Tables) > 0
+	}
+	if hasTables {
+		lines = append(lines, "    To see these tables, send the standard output to a file, and read notCovered there.")
+	}
+	return lines
+}
+
 // DescribeGaps words each gap for a report, with its tables below it. A name such as outbox.* stands for all tables that begin so.
 func DescribeGaps(gaps []rules.Gap) (lines []string) {
 	families := map[string][]string{}
