@@ -129,7 +129,7 @@ groups:
           severity: page
         annotations:
           summary: The files of a node of {{ $labels.job }} are older than what it reported before. It loses its vote.
-          action: Run coffer alarm list, remove the node that it names, and let it join under a new name. Then disarm the alarm.
+          action: Run coffer alarm list, and replace the node that it names with coffer cluster add --replaces. Then disarm the alarm.
       - alert: CofferClockSkew
         expr: max by (job) (coffer_alarm{type="clock_skew"}) > 0
         labels:

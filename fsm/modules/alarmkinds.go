@@ -47,7 +47,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: fsm.RolledBack, NeedsDisarming: true, Page: "operate/cluster.md#replace-a-dead-node",
 		Meaning: "A node's files are older than what it reported before.",
-		Remedy:  "Remove the node, and let it join under a new name.",
+		Remedy:  "Replace the node under a new name, with `coffer cluster add --replaces` and the recovery folder.",
 	}, {
 		Name: account.Overdrawn, NeedsDisarming: true,
 		Meaning: "An account of a VaultsPay app exceeds its credit limit.",

@@ -290,7 +290,9 @@ func (d *DataDir) CheckIdentity(ledgerID string) error {
 		return exit.Refused("the ledger is %s and never gets another name, --ledger-id says %s", d.Identity.LedgerID, ledgerID)
 	}
 	if d.Identity.Started && !d.Has(LogFile) {
-		return exit.Refused("%s has vanished from %s: this node has forgotten what it promised and must not come back under its id. If it has no peers, coffer backup salvage copies its state for a restore", LogFile, d.Path)
+		return exit.Refused("%s has vanished from %s: this node has forgotten what it promised and must not come back under its id. "+
+			"If it has peers, move the directory aside and replace the node from a voter: coffer cluster add NEW=HOST:PORT --replaces %s --recovery DIR. "+
+			"If it has no peers, coffer backup salvage copies its state for a restore", LogFile, d.Path, d.Identity.NodeID)
 	}
 	return nil
 }
