@@ -175,7 +175,7 @@ func (a *clusterAddCommand) warnOfEvenVoters(members []admin.Member) []string {
 func (a *clusterAddCommand) warnOfSilentVoters(members []admin.Member) (warnings []string) {
 	for _, m := range members {
 		if a.Replaces == "" && m.Voter && !m.Reachable {
-			warnings = append(warnings, fmt.Sprintf("%[1]s does not answer. If the new node takes its place, run this again with --replaces %[1]s", m.ID))
+			warnings = append(warnings, fmt.Sprintf("%[1]s does not answer. If the new node takes its place, run this again with --replaces %[1]s before you start the new node", m.ID))
 		}
 	}
 	return warnings
