@@ -31,7 +31,7 @@ func declareGuardLevel() Int {
 // Guard is a refusal that closes a hole of an earlier release.
 type Guard struct {
 	Level int64
-	// Hole says in a clause what is possible without the guard. Operators read it in coffer status.
+	// Hole says in a clause what is possible without the guard. Operators read it in docs/reference/guard-levels.md.
 	Hole string
 }
 

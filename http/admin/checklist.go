@@ -3,7 +3,8 @@ package admin
 import (
 	"fmt"
 	"slices"
-	"strings"
+
+	"github.com/dustin/go-humanize/english"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
@@ -32,7 +33,7 @@ func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
 	lacks(settings.Mode.Of(r) != settings.Production, "production", "docs/operate/install.md", "Run coffer serve: this cluster is in development mode.")
 	lacks(settings.Sandbox.Of(r), "sandbox", "docs/operate/checklist.md", "Set COFFER_SANDBOX to 0: payments settle without money.")
 	lacks(!settings.RequireFactor.Of(r), "second-factor", "docs/operate/staff.md", "Set AEVION_ADMIN_REQUIRE_MFA to 1.")
-	lacks(settings.GuardLevel.Of(r) < settings.MaxGuardLevel, "guard-level", "upgrading", guardLevelAdvice(r, settings.Guards()))
+	lacks(settings.GuardLevel.Of(r) < settings.MaxGuardLevel, "guard-level", "docs/reference/guard-levels.md", guardLevelAdvice(r, settings.Guards()))
 	lacks(!node.HasTLS, "tls", "docs/operate/network.md", "Give the API a certificate, or put it behind a proxy.")
 	lacks(voters < 3, "three-voters", "docs/operate/cluster.md", "Run three voters, to survive the loss of a machine.")
 	lacks(node.Offsite == nil && node.Backups == nil, "backups", "docs/operate/backups.md", "Ship to an offsite store, or schedule backups.")
@@ -60,23 +61,23 @@ func sharesLogin(r store.Reader) bool {
 	return !hasHost && settings.Serves(r, identity.AEVION) && settings.Serves(r, identity.MyPayVerse)
 }
 
-// guardLevelAdvice says how to reach the highest guard level, and which holes that would close.
+// guardLevelAdvice says how to reach the highest guard level, and how many guards that would add. The manual lists them.
 func guardLevelAdvice(r store.Reader, guards []settings.Guard) string {
 	verb := "Set"
 	if store.VersionOf(r) < settings.MaxGuardLevel {
 		verb = "After finalizing, set"
 	}
-	advice := fmt.Sprintf("%s %s to %d.", verb, settings.GuardLevel.Name, settings.MaxGuardLevel)
-	var holes []string
+	advice := fmt.Sprintf("%s %s to %d", verb, settings.GuardLevel.Name, settings.MaxGuardLevel)
+	off := 0
 	for _, guard := range guards {
 		if !guard.On(r) {
-			holes = append(holes, guard.Hole)
+			off++
 		}
 	}
-	if len(holes) == 0 {
-		return advice + " In this release, that level refuses nothing more than yours."
+	if off == 0 {
+		return advice + ". In this release, that level refuses nothing more than yours."
 	}
-	return advice + " It closes these holes: " + strings.Join(holes, "; ") + "."
+	return advice + " for " + english.Plural(off, "more guard", "") + "."
 }
 
 // administrators are the roles that can be the second person in a decision about money.

@@ -11,14 +11,14 @@ import (
 	"coffer/store"
 )
 
-func TestTheChecklistSaysWhatAHigherGuardLevelWouldClose(t *testing.T) {
+func TestTheChecklistSaysInOneLineWhatAHigherGuardLevelWouldAdd(t *testing.T) {
 	guards := []settings.Guard{{Level: 4, Hole: "an old hole"}, {Level: 5, Hole: "one hole"}, {Level: 6, Hole: "another"}}
 	b := bank.New(t, fsmtest.Options{Version: 4})
 	isListed := func(v *store.View) bool {
 		return slices.ContainsFunc(checklist(v, NodeOverview{}, nil), func(todo Todo) bool { return todo.Name == "guard-level" })
 	}
 	b.Read(func(v *store.View) {
-		b.Equal(guardLevelAdvice(v, guards), "After finalizing, set COFFER_GUARD_LEVEL to 6. It closes these holes: one hole; another.")
+		b.Equal(guardLevelAdvice(v, guards), "After finalizing, set COFFER_GUARD_LEVEL to 6 for 2 more guards.")
 	})
 	bank.By(b, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
 	b.Read(func(v *store.View) {
@@ -26,7 +26,7 @@ func TestTheChecklistSaysWhatAHigherGuardLevelWouldClose(t *testing.T) {
 	})
 	b.Set(settings.GuardLevel.Name, "5")
 	b.Read(func(v *store.View) {
-		b.Equal(guardLevelAdvice(v, guards), "Set COFFER_GUARD_LEVEL to 6. It closes these holes: another.")
+		b.Equal(guardLevelAdvice(v, guards), "Set COFFER_GUARD_LEVEL to 6 for 1 more guard.")
 		b.Equal(guardLevelAdvice(v, guards[:2]), "Set COFFER_GUARD_LEVEL to 6. In this release, that level refuses nothing more than yours.")
 	})
 	b.Set(settings.GuardLevel.Name, "6")
