@@ -115,6 +115,8 @@ func (c *Cluster) answer(ctx context.Context, peer string, f frame) *frame {
 		return replyTo(c.answerOpinion(ctx, f.body))
 	case askReport:
 		return replyTo(c.answerReport(ctx))
+	case askHistory:
+		return replyTo(c.answerHistory(f.body))
 	case askCertificate:
 		return replyTo(c.cfg.Certify(peer, c.Votes(peer), f.body))
 	}

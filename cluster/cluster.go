@@ -47,6 +47,7 @@ type Cluster struct {
 	budget     *budget
 	reloading  sync.Mutex
 	donatesTo  atomic.Pointer[string] // the member that is copying the state
+	refused    atomic.Pointer[refusedTerm]
 
 	stop     chan struct{} // closed when waits end
 	retired  chan struct{} // closed when no leadership begins any more

@@ -20,6 +20,7 @@
 //   - forward.go, caller.go, answer.go: a follower forwards what it is given, and knows whether it was sent.
 //   - round.go: a read index needs the terms of a majority of voters, asked for after the read arrived.
 //   - install.go, instance.go: an installed state leaves no old entries behind; a log that contradicts it is dropped.
+//   - fork.go: a leader that lacks committed entries, because a majority was rolled back, overwrites nobody.
 //   - flowcontrol.go: a slow machine does not keep a follower from answering heartbeats.
 //   - authorizer.go: a certificate proves a name; whether its node belongs here is asked of the membership, or of a member.
 //   - directory.go: members that have all moved at once find each other again.

@@ -30,6 +30,7 @@ type guardedMachine struct {
 	divergent atomic.Bool   // since then, until raft is replaced
 
 	membership atomic.Uint64 // index of the last membership applied or installed
+	installs   atomic.Uint64 // rises when an install begins, and when it ends
 
 	mu     sync.Mutex
 	points map[*point]struct{} // local snapshots taken and not released
@@ -81,6 +82,8 @@ func (m *guardedMachine) Restore(source io.ReadCloser) error {
 		return err
 	}
 	m.void()
+	m.installs.Add(1)
+	defer m.installs.Add(1)
 	if err := m.BatchingFSM.Restore(received.ReadCloser); err != nil {
 		return fmt.Errorf("install state at entry %d: %w", received.index, err)
 	}
@@ -88,6 +91,12 @@ func (m *guardedMachine) Restore(source io.ReadCloser) error {
 	err = m.clearLog(received.index, received.term)
 	m.flow.advance()
 	return err
+}
+
+// mayContradictLog reports whether the log may have uncommitted entries below the applied one, or may have had them
+// since installs had a value. That is so only between an install and the dropping of the old log.
+func (m *guardedMachine) mayContradictLog(installs uint64) bool {
+	return installs%2 == 1 || m.installs.Load() != installs || m.divergent.Load()
 }
 
 // clearLog drops the log unless it holds the installed entry. Raft would keep the entries below it with a hole above,

@@ -39,6 +39,7 @@ func (c *Cluster) newInstance(cfg Config) (*instance, error) {
 	s := &instance{cache: cache, inFlight: make(chan *entry, maxEntries)}
 	s.network = newTransport(cfg, c.flow)
 	s.network.skipHeld = func(call *raft.AppendEntriesRequest) { c.skipHeldEntries(call, cfg.State) }
+	s.network.history = &historyGuard{c, cache}
 	c.machine.cache = cache
 	c.machine.divergent.Store(false)
 	s.raft, err = raft.NewRaft(cfg.raftConfig(c.notify), c.machine, cache, c.storage.votes, c.snapshots, s.network)

@@ -15,6 +15,9 @@ type Observe struct {
 	Forward   func(err error)                       // each proposal forwarded to the leader, nil for an outcome
 	Round     func(took time.Duration, err error)   // each question to the voters for read indexes
 	Rebuilt   func()                                // raft was replaced because an install contradicted the log
+
+	Forked       func(Fork) // this node refuses a leader that lacks its committed entries; the refusal waits for it
+	Contradicted func(Fork) // a member has refused this leader for that reason
 }
 
 func (o Observe) complete() Observe {
@@ -44,6 +47,12 @@ func (o Observe) complete() Observe {
 	}
 	if o.Round == nil {
 		o.Round = func(time.Duration, error) {}
+	}
+	if o.Forked == nil {
+		o.Forked = func(Fork) {}
+	}
+	if o.Contradicted == nil {
+		o.Contradicted = func(Fork) {}
 	}
 	if o.Rebuilt == nil {
 		o.Rebuilt = func() {}

@@ -19,9 +19,12 @@ type Opinion struct {
 	Program string // empty if the node does not answer
 	// Copied says that the node has its state from another one, and so may only repeat that node's mistake.
 	Copied bool
+	// Entry is the checksum of that entry in the node's log, or zero if it does not tell.
+	Entry uint32
 }
 
 // Opinions asks all other voters about an entry at once. The end of ctx ends the wait for those that are silent.
+// A voter that has another entry there has computed something else for a good reason, so its digest is left out.
 func (c *Cluster) Opinions(ctx context.Context, index uint64) []Opinion {
 	others := slices.DeleteFunc(c.Membership().Members, func(m Member) bool { return !m.Voter || m.ID == string(c.id) })
 	opinions := make([]Opinion, len(others))
@@ -30,7 +33,21 @@ func (c *Cluster) Opinions(ctx context.Context, index uint64) []Opinion {
 		asking.Go(func() { opinions[i] = c.opinionOf(ctx, m, index) })
 	}
 	asking.Wait()
+	own := c.sumOfEntry(index)
+	for i, o := range opinions {
+		if own != 0 && o.Entry != 0 && o.Entry != own {
+			opinions[i].Digest = nil
+		}
+	}
 	return opinions
+}
+
+func (c *Cluster) sumOfEntry(index uint64) uint32 {
+	entry, err := c.Entry(index)
+	if err != nil {
+		return 0
+	}
+	return logSum(entry)
 }
 
 func (c *Cluster) opinionOf(ctx context.Context, m Member, index uint64) Opinion {
@@ -49,5 +66,8 @@ func (c *Cluster) answerOpinion(ctx context.Context, body []byte) ([]byte, error
 	if len(body) != 8 || c.cfg.Opinion == nil {
 		return nil, errors.New("this node has no opinion on that")
 	}
-	return json.Marshal(c.cfg.Opinion(ctx, binary.BigEndian.Uint64(body)))
+	index := binary.BigEndian.Uint64(body)
+	opinion := c.cfg.Opinion(ctx, index)
+	opinion.Entry = c.sumOfEntry(index)
+	return json.Marshal(opinion)
 }

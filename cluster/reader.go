@@ -69,6 +69,9 @@ func (r *reader) pump() {
 		if !r.transport.flow.wait(rpc, r.closed) || !r.transport.stickiness.prepare(rpc, r.closed) {
 			return
 		}
+		if r.refusesHistory(rpc) {
+			continue
+		}
 		if call, ok := rpc.Command.(*raft.AppendEntriesRequest); ok && r.transport.skipHeld != nil {
 			r.transport.skipHeld(call)
 		}
@@ -78,6 +81,19 @@ func (r *reader) pump() {
 			return
 		}
 	}
+}
+
+// refusesHistory answers a call whose leader lacks committed entries of this node, and reports whether it has.
+func (r *reader) refusesHistory(rpc raft.RPC) bool {
+	call, ok := rpc.Command.(*raft.AppendEntriesRequest)
+	if !ok || r.transport.history == nil {
+		return false
+	}
+	err := r.transport.history.check(call)
+	if err != nil {
+		rpc.Respond(new(raft.AppendEntriesResponse), err)
+	}
+	return err != nil
 }
 
 // check refuses a call in another node's name, and one that raft would stumble over.

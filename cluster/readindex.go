@@ -19,6 +19,7 @@ func (c *Cluster) ReadIndex(ctx context.Context) (uint64, error) {
 	if c.port == nil || c.raft().State() == raft.Leader {
 		return c.leaderIndex(ctx)
 	}
+	applied, term := c.applied(), c.raft().CurrentTerm()
 	f, err := c.askLeader(ctx, laneQuick, askIndex, nil)
 	switch {
 	case errors.Is(err, errNotSent), errors.Is(err, errLeaderChanged), errors.Is(err, errLost):
@@ -26,7 +27,11 @@ func (c *Cluster) ReadIndex(ctx context.Context) (uint64, error) {
 	case err != nil:
 		return 0, fmt.Errorf("ask the leader for a read index: %w", err)
 	}
-	return bodyNumber(f)
+	index, err := bodyNumber(f)
+	if err == nil && index < applied { // A quorum has confirmed that leader after this node had applied more.
+		return 0, fmt.Errorf("%w: %w", ErrNotLeader, c.refuseTerm(term))
+	}
+	return index, err
 }
 
 // leaderIndex returns a read index if this node leads.

@@ -20,7 +20,7 @@ const snapshotScale = 2 << 20
 // maxPool is how many idle connections to one peer are kept.
 const maxPool = 3
 
-// transport is raft's network transport, with eight differences.
+// transport is raft's network transport, with nine differences.
 //
 //   - Heartbeats take the same path as every other call. Beside raft's main goroutine they change term and state under a
 //     running leader or candidate, and logs diverge. The embedded type keeps pre-vote and close.
@@ -28,6 +28,7 @@ const maxPool = 3
 //   - A call is refused unless it names the node that its connection proved. So each accepted connection has its own reader.
 //   - Calls that bring entries are under flow control.
 //   - Entries that a repaired state holds are taken out of them.
+//   - A leader of another history is refused, and learns of it.
 //   - A candidate is not refused for the sake of a leader that is silent.
 //   - A pipeline ends with its first refusal.
 //   - What decides an election has a fresh connection: a pooled one may have been closed by its idle peer, and a candidate
@@ -39,6 +40,7 @@ type transport struct {
 	named                  bool                   // targets carry the peer's id
 	flow                   *flowControl
 	skipHeld               func(*raft.AppendEntriesRequest) // may be nil
+	history                *historyGuard                    // may be nil
 	stickiness             leaderStickiness
 	settings               raft.NetworkTransportConfig // of readers
 	logger                 hclog.Logger
@@ -108,7 +110,18 @@ func (t *transport) AppendEntriesPipeline(id raft.ServerID, address raft.ServerA
 
 // AppendEntries sends entries or a heartbeat.
 func (t *transport) AppendEntries(id raft.ServerID, address raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	return t.NetworkTransport.AppendEntries(id, t.target(id, address), args, resp)
+	if t.history != nil {
+		t.history.stamp(args)
+	}
+	return t.heard(id, t.NetworkTransport.AppendEntries(id, t.target(id, address), args, resp))
+}
+
+// heard passes on the error of a leader's call, after looking whether the peer has another history.
+func (t *transport) heard(id raft.ServerID, err error) error {
+	if err != nil && t.history != nil {
+		t.history.hearRefusal(id, err)
+	}
+	return err
 }
 
 // RequestVote asks for a vote.
@@ -150,9 +163,9 @@ func (t *transport) TimeoutNow(id raft.ServerID, address raft.ServerAddress, arg
 // InstallSnapshot streams the state, over a connection of its own.
 func (t *transport) InstallSnapshot(id raft.ServerID, address raft.ServerAddress, args *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader) error {
 	if t.snapshots == nil {
-		return t.NetworkTransport.InstallSnapshot(id, address, args, resp, data)
+		return t.heard(id, t.NetworkTransport.InstallSnapshot(id, address, args, resp, data))
 	}
-	return t.snapshots.InstallSnapshot(id, t.target(id, address), args, resp, data)
+	return t.heard(id, t.snapshots.InstallSnapshot(id, t.target(id, address), args, resp, data))
 }
 
 // receive takes over an accepted connection. The peer is what it proved, empty where connections prove nothing.

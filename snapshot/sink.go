@@ -52,6 +52,7 @@ func (s *sink) Write(b []byte) (int, error) {
 func (s *sink) begin() {
 	s.receipt = s.virtual.newReceipt(s.meta)
 	p := s.virtual.config.plan(s.receipt.path)
+	p.check = s.virtual.config.Check
 	p.admit = func(h Header) (applied store.Applied, err error) {
 		applied, err = s.virtual.admit(h, &s.meta)
 		s.receipt.applied = applied

@@ -30,6 +30,8 @@ type Config struct {
 	Observe    Observe
 	// Distrust says why the state must not be copied now, or returns nil. It may be nil.
 	Distrust func() error
+	// Check may refuse a state that was received whole. It may be nil.
+	Check func(*store.DB) error
 	// Installing is told before a received state takes the place of this one. Its error ends that. It may be nil.
 	Installing func() error
 
