@@ -51,7 +51,7 @@ groups:
           severity: page
         annotations:
           summary: The disk of a voter of {{ $labels.job }} is nearly full. Business writes are refused.
-          action: Run coffer alarm list, free space on the node that it names, then run coffer alarm disarm no_space NODE.
+          action: Run coffer alarm list, and free space on the node that it names.
       - alert: CofferDiskLow
         expr: coffer_disk_free_bytes < 2^30 or coffer_disk_free_bytes < 8 * coffer_disk_reserve_bytes
         for: 1m
@@ -294,6 +294,13 @@ groups:
         annotations:
           summary: Another site has taken over from {{ $labels.job }}, which takes no writes any more.
           action: Send clients to the new site, and stop these nodes. See docs/operate/losing-a-site.md.
+      - alert: CofferHistoryLost
+        expr: max by (job) (coffer_alarm{type="history_lost"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: Nodes of {{ $labels.job }} were rolled back, and it takes no writes until you choose a history.
+          action: Run coffer status, and then coffer recover with --use-newest or --accept-loss. See docs/operate/rollback.md.
       - alert: CofferBackupOld
         expr: time() - max by (job) (max_over_time(coffer_backup_last_success_timestamp_seconds[26h])) > 26 * 3600
         for: 10m

@@ -1,6 +1,10 @@
 package fsm
 
-import "coffer/store"
+import (
+	"slices"
+
+	"coffer/store"
+)
 
 // Expiring is the kind of the alarm about a certificate, key or token that expires soon, or has expired.
 const Expiring = "expiring"
@@ -31,12 +35,19 @@ func AlarmVersion(kind string) uint32 {
 		return 4
 	case kind == Repaired, kind == Unrecovered, kind == WebhookLost:
 		return 5
+	case kind == HistoryLost:
+		return 6
 	}
 	return 0
 }
 
-// StopsWrites reports whether business writes are refused while an alarm of a kind is raised.
+// StopsWrites reports whether an alarm of a kind can stop business writes. StopWrites says whether it does.
 func StopsWrites(kind string) bool { return freezing[kind] }
+
+// StopWrites reports whether business writes are refused while some alarms are raised.
+func StopWrites(raised []Alarm) bool {
+	return slices.ContainsFunc(raised, func(a Alarm) bool { return freezing[a.Kind] && a.Kind != NoSpace }) || LacksSpace(raised)
+}
 
 // AlarmOf returns the stored alarm of a kind about a node, or about whatever else the kind names.
 func AlarmOf(r store.Reader, kind, about string) (Alarm, bool) {
@@ -58,6 +69,7 @@ func restateAlarm(ctx *Context, c AlarmChange) (Nothing, error) {
 		return Nothing{}, ErrAlarmNotFound
 	}
 	alarm.Reason = c.Reason
+	alarm.Voters = c.Voters
 	alarms.Put(ctx, alarm)
 	return Nothing{}, nil
 }

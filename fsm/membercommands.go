@@ -145,8 +145,18 @@ func removeMember(ctx *Context, c Removal) (Nothing, error) {
 			m.RemovedBy = Signature(ctx.Actor)
 		}
 		members.Put(ctx, m)
+		endNoSpace(ctx, m.ID)
 	}
 	return Nothing{}, nil
+}
+
+// endNoSpace ends the alarm of a node that is removed, which would otherwise count as a voter without room.
+func endNoSpace(ctx *Context, node string) {
+	key := store.PairOf(store.ID(NoSpace), store.ID(node))
+	if ctx.Version >= 6 && alarms.Has(ctx, key) {
+		alarms.Delete(ctx, key)
+		countAlarms(ctx, -1)
+	}
 }
 
 // Announcement is the input of Announce.

@@ -90,6 +90,7 @@ type AlarmChange struct {
 	Kind   string `cbor:"1,keyasint"`
 	Node   string `cbor:"2,keyasint"`
 	Reason string `cbor:"3,keyasint,omitempty"`
+	Voters int64  `cbor:"4,keyasint,omitempty" since:"6"` // see Alarm
 }
 
 // RaiseAlarm records a condition of a node. While one of a freezing kind is
@@ -105,7 +106,7 @@ func raiseAlarm(ctx *Context, c AlarmChange) (Nothing, error) {
 	if _, known := freezing[c.Kind]; !known || ctx.Version < AlarmVersion(c.Kind) {
 		return Nothing{}, ErrUnknownAlarm
 	}
-	Raise(ctx, Alarm{Kind: c.Kind, Node: c.Node, Reason: c.Reason})
+	Raise(ctx, Alarm{Kind: c.Kind, Node: c.Node, Reason: c.Reason, Voters: c.Voters})
 	return Nothing{}, nil
 }
 
@@ -155,6 +156,9 @@ func disarmAlarm(ctx *Context, c AlarmChange) (Nothing, error) {
 	}
 	if c.Kind == Superseded && ctx.Actor.Kind != Node {
 		return Nothing{}, ErrNotPermitted // Two sites would pay out of the same balances.
+	}
+	if c.Kind == HistoryLost && ctx.Actor.Kind != Node {
+		return Nothing{}, ErrNotPermitted // Only a recovery pauses the exports, whose payouts the lost history may have sent.
 	}
 	if c.Kind == ActsAlone {
 		if err := DisarmAlarm.Agreed(ctx, c); err != nil {

@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"math"
+
 	"coffer/ledgerchain"
 	"coffer/store"
 )
@@ -29,6 +31,8 @@ type Alarm struct {
 	Node   string     `cbor:"2,keyasint"`
 	Reason string     `cbor:"3,keyasint,omitempty"`
 	Raised store.Time `cbor:"4,keyasint"`
+	// Voters is how many voters the cluster has, as the node of a NoSpace has last said. Zero counts as one.
+	Voters int64 `cbor:"5,keyasint,omitempty" since:"6"`
 }
 
 // The kinds of alarm.
@@ -50,7 +54,7 @@ const ArchiveUnreadable = "archive_unreadable"
 // freezing tells of each kind of alarm whether it stops business writes.
 var freezing = map[string]bool{Diverged: true, NoSpace: true, ClockSkew: false, RolledBack: false, ActsAlone: false, Safeguarding: false, ArchiveUnreadable: false,
 	OffsiteBehind: false, OffsiteDamaged: false, Superseded: true, Expiring: false, RestartBlocked: false, NotSigning: false, Repaired: false, Unrecovered: false,
-	WebhookLost: false}
+	WebhookLost: false, HistoryLost: true}
 
 var (
 	clusters = store.NewTable("system.cluster", func(*Cluster) store.ID { return "cluster" })
@@ -69,7 +73,19 @@ type freeze struct {
 
 func frozen(r store.Reader) bool {
 	row, _ := freezes.Get(r, "freeze")
-	return row.Alarms > 0
+	return row.Alarms > 0 && StopWrites(Alarms(r))
+}
+
+// LacksSpace reports whether alarms say that the voters with room on their disks are no majority.
+func LacksSpace(raised []Alarm) bool {
+	full, voters := int64(0), int64(math.MaxInt64)
+	for _, a := range raised {
+		if a.Kind == NoSpace {
+			full++
+			voters = min(voters, max(a.Voters, 1))
+		}
+	}
+	return full > (voters-1)/2
 }
 
 // freezeReason says why business writes are stopped. A state that may be wrong is

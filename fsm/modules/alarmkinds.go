@@ -29,9 +29,13 @@ type AlarmKind struct {
 // and for a listed one without a rule in docs/alerts.yml.
 var AlarmKinds = []AlarmKind{
 	{
-		Name: fsm.NoSpace, NeedsDisarming: true,
-		Meaning: "A node has less than four times `--disk-reserve` free. Writes get 507.",
-		Remedy:  "Free some space on that node, unless the alarm says that it has room again.",
+		Name:    fsm.NoSpace,
+		Meaning: "A voter has less than four times `--disk-reserve` free. Writes get 507 unless a majority of the voters has room.",
+		Remedy:  "Free some space on that node, which ends the alarm. If the alarm says that the disk has room again, run `coffer alarm disarm no_space` with the node's name.",
+	}, {
+		Name: fsm.HistoryLost, Page: "operate/rollback.md",
+		Meaning: "Nodes have returned to an earlier copy of their files, and a member or the offsite store has writes that the cluster lacks. Writes get 503, and nothing is sent to a bank.",
+		Remedy:  "Stop the node that has the writes, and run `coffer recover --use-newest` there, or on any stopped node if the store has them. `coffer recover --accept-loss` gives them up.",
 	}, {
 		Name: fsm.Diverged, NeedsDisarming: true, Page: "operate/bad-disk.md#when-nodes-disagree",
 		Meaning: "Two nodes computed different states, and no majority has decided between them. Writes get 503.",

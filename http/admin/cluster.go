@@ -79,7 +79,7 @@ func (a *area) clusterRoutes() []api.Route {
 		api.Post("/alarms/disarm", a.disarm, api.Spec{
 			Summary: "End an alarm", Auth: auth, Rejections: fsm.DisarmAlarm.Rejects,
 			Words: api.Codes{fsm.ErrNotPermitted.Code: {
-				Status: http.StatusForbidden, Message: "Nobody can end this alarm, because two sites would pay out of the same balances. Stop these nodes.",
+				Status: http.StatusForbidden, Message: "Nobody can end this alarm, because money could be paid out twice. For superseded, stop these nodes. For history_lost, see coffer recover --help.",
 			}},
 		}),
 	}

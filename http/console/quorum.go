@@ -55,7 +55,7 @@ func (h Health) verdict(alarms []fsm.Alarm) (headline string, outlook HTML) {
 		return "This node reaches no leader", "It accepts no payment until most voters reach each other. Nothing that was confirmed is lost."
 	case len(alarms) > 0 && !slices.ContainsFunc(alarms, func(a fsm.Alarm) bool { return a.Kind != fsm.OffsiteBehind && a.Kind != fsm.OffsiteDamaged }):
 		return Count(len(alarms), "alarm is raised", "alarms are raised"), "The offsite store needs attention. Payments go on, unless the nodes are told to wait for it."
-	case slices.ContainsFunc(alarms, func(a fsm.Alarm) bool { return fsm.StopsWrites(a.Kind) }):
+	case fsm.StopWrites(alarms):
 		return Count(len(alarms), "alarm is raised", "alarms are raised"), "No payment is accepted while a disk is full, a node has diverged, or another site has taken over."
 	case len(alarms) > 0:
 		return Count(len(alarms), "alarm is raised", "alarms are raised"), "No alarm has frozen writes."

@@ -11,8 +11,9 @@ var ErrRehearsal = errors.New("this node is a rehearsal, which calls nobody and 
 
 // Why a node that is no rehearsal holds a call back.
 var (
-	ErrSuperseded = errors.New("another site has taken over, so this one calls nobody")
-	ErrUnshipped  = errors.New("calls wait until the offsite store has the writes that led to them")
+	ErrHistoryLost = errors.New("this cluster was rolled back, so it calls nobody until it is recovered")
+	ErrSuperseded  = errors.New("another site has taken over, so this one calls nobody")
+	ErrUnshipped   = errors.New("calls wait until the offsite store has the writes that led to them")
 )
 
 // Gate is the one guard of all ways out of a node: calls, mails, peers, and directories that it

@@ -15,7 +15,7 @@ func Reason(err error) string {
 	var timeout net.Error
 	var name *net.DNSError
 	var certificate *tls.CertificateVerificationError
-	for _, known := range []error{ErrRehearsal, ErrSuperseded, ErrUnshipped, errProxyAway, errProxyLogin, errProxyTarget} {
+	for _, known := range []error{ErrRehearsal, ErrSuperseded, ErrHistoryLost, ErrUnshipped, errProxyAway, errProxyLogin, errProxyTarget} {
 		if errors.Is(err, known) {
 			return known.Error()
 		}

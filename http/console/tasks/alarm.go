@@ -30,7 +30,7 @@ func MainQueues(queues ...console.Queue) func(*console.Console) []console.Queue 
 // offerDisarming offers nothing for an alarm that follows from the state, because that ends with its cause.
 func offerDisarming(v *console.Visit, a fsm.Alarm, c *console.Card) {
 	isStored := slices.ContainsFunc(fsm.Alarms(v.View), func(other fsm.Alarm) bool { return other.Kind == a.Kind && other.Node == a.Node })
-	if !isStored || a.Kind == fsm.Superseded || !May(v, fsm.DisarmAlarm) {
+	if !isStored || a.Kind == fsm.Superseded || a.Kind == fsm.HistoryLost || !May(v, fsm.DisarmAlarm) {
 		return
 	}
 	t := clerk.TaskOf("", fsm.DisarmAlarm, fsm.AlarmChange{Kind: a.Kind, Node: a.Node})
