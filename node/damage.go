@@ -67,6 +67,10 @@ func (n *Node) repairFiles(ctx context.Context, o repair.Options) (source string
 	if !n.dir.Has(datadir.DamageFile) {
 		return "", nil
 	}
+	if n.dir.Has(datadir.ForkFile) {
+		return "", exit.Refused("the files of this node are damaged, and are not repaired, because it has committed entries that its leader lacks. "+
+			"Save them with coffer backup salvage. To give them up, remove %s", n.dir.File(datadir.ForkFile))
+	}
 	o.Dir = n.dir
 	o.Salt = n.config.Secrets.Salt
 	o.Logger = n.logger

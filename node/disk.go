@@ -109,8 +109,8 @@ func (d *disk) removeBallast() error {
 	return err
 }
 
-// guardDisk watches the disk until the node stops: first it stops business
-// writes everywhere, then this node.
+// guardDisk watches the disk until the node stops: first it raises an alarm,
+// then it stops this node.
 func (n *Node) guardDisk() {
 	ticker := time.NewTicker(diskStep)
 	defer ticker.Stop()
@@ -129,6 +129,7 @@ func (n *Node) guardDisk() {
 			n.background.Go(func() { // the disk goes on filling meanwhile
 				defer raising.Store(false)
 				n.disk.report(n.raiser)
+				n.handOverIfFull()
 			})
 		}
 	}

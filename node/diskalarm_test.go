@@ -10,10 +10,11 @@ import (
 	"coffer/node/alarm/alarmtest"
 )
 
-func TestTheAlarmOfAFullDiskSaysWhenItHasRoomAgain(t *testing.T) {
+func TestBeforeVersion6TheAlarmOfAFullDiskSaysWhenItHasRoomAgain(t *testing.T) {
 	t.Parallel()
-	m := fsmtest.New(t, fsmtest.Options{Modules: modules.All()})
+	m := fsmtest.New(t, fsmtest.Options{Modules: modules.All(), Version: 5})
 	alarms := alarmtest.Raiser(m, "a", "a")
+	alarms.Voters = func() int { return 3 }
 	d := newDisk(t.TempDir(), 100, slog.New(slog.DiscardHandler))
 	const low = "the disk has less than 400 B free, which is four times --disk-reserve"
 	for _, step := range []struct {
@@ -24,5 +25,23 @@ func TestTheAlarmOfAFullDiskSaysWhenItHasRoomAgain(t *testing.T) {
 		d.report(alarms)
 		alarm, _ := alarms.Find(fsm.NoSpace, "a")
 		m.Equal(alarm.Reason, step.want)
+	}
+}
+
+func TestTheAlarmOfAFullDiskCountsTheVotersAndEndsByItself(t *testing.T) {
+	t.Parallel()
+	m := fsmtest.New(t, fsmtest.Options{Modules: modules.All()})
+	alarms := alarmtest.Raiser(m, "a", "a")
+	d := newDisk(t.TempDir(), 100, slog.New(slog.DiscardHandler))
+	for _, step := range []struct {
+		free            int64
+		voters          int
+		isRaised, stops bool
+	}{{900, 3, false, false}, {399, 3, true, false}, {399, 2, true, true}, {411, 2, true, true}, {412, 2, false, false}} {
+		d.ask = func(string) (int64, error) { return step.free, nil }
+		alarms.Voters = func() int { return step.voters }
+		d.report(alarms)
+		m.Equal(alarms.IsRaised(fsm.NoSpace, "a"), step.isRaised)
+		m.Equal(fsm.StopWrites(alarms.Stored()), step.stops)
 	}
 }

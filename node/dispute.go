@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,16 +19,16 @@ func (n *Node) distrust() error {
 	if broken != nil {
 		return *broken
 	}
-	return n.judge.Err()
+	return cmp.Or(n.history.Err(), n.judge.Err())
 }
 
 // trusted is the node as its public API sees it. Operators still reach a node that is distrusted.
 type trusted struct{ *Node }
 
-// check refuses for a state that is damaged or disputed. A machine that has stopped for another cause says so itself.
+// check refuses for a state that is damaged, disputed or of another history than the leader's. A machine that has stopped for another cause says so itself.
 func (t trusted) check() error {
 	_, isDamaged := damageOf(t.distrust())
-	if isDamaged || t.judge.Err() != nil {
+	if isDamaged || t.judge.Err() != nil || t.history.Err() != nil {
 		return fmt.Errorf("%w: this node cannot use its state", api.ErrNotApplied)
 	}
 	return nil

@@ -29,6 +29,7 @@ import (
 	"coffer/node/datadir"
 	"coffer/node/dev"
 	"coffer/node/exit"
+	"coffer/node/history"
 	"coffer/node/keyring"
 	"coffer/node/logging"
 	"coffer/node/membership"
@@ -76,6 +77,7 @@ type Node struct {
 	keys     *keyring.Keyring
 	members  *membership.Manager
 	judge    repair.Judge
+	history  history.Keeper
 	standing membership.Standing
 	checkup  *checkup
 
@@ -194,6 +196,7 @@ func (n *Node) start(ctx context.Context) error {
 	n.background.Go(n.watchTrialBalance)
 	n.beside(n.archive.Watch)
 	n.beside(n.judge.Run)
+	n.beside(n.history.Run)
 	n.beside(n.keeper().Run)
 	n.beside(n.scrubLog)
 	n.beside(func(ctx context.Context) { n.site.CompareRecovery(ctx, n.dir) })

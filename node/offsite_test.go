@@ -325,7 +325,7 @@ func TestNeitherAnotherClusterNorACopyWritesIntoTheStore(t *testing.T) {
 	s.end(t)
 	before := contentsOf(t, s.root)
 	s.host(t.TempDir()).awaitAlarm(t, fsm.OffsiteBehind, "belongs to another cluster")
-	s.host(clone).awaitAlarm(t, fsm.OffsiteBehind, "another history")
+	s.host(clone).awaitAlarm(t, fsm.HistoryLost, "the offsite store has acknowledged writes")
 	if !maps.Equal(before, contentsOf(t, s.root)) {
 		t.Error("the store has changed")
 	}

@@ -113,12 +113,16 @@ func (n *Node) openCluster() error {
 		return errors.Join(err, stream.Close())
 	}
 	n.wireJudge()
+	n.wireHistory()
 	n.wireBackups()
 	n.wireSite()
 	n.wireStanding()
 	n.checkup = newCheckup(n)
 	register := membership.Register{NodeID: n.dir.Identity.NodeID, Latest: n.db.Latest}
 	n.boot = n.dir.Identity.Boots + 1
+	observe := n.metrics.cluster()
+	observe.Forked = n.history.Keep
+	observe.Contradicted = n.history.Hear
 	n.cluster, err = cluster.Open(cluster.Config{
 		NodeID:       n.dir.Identity.NodeID,
 		ClusterID:    n.dir.Identity.ClusterID,
@@ -144,6 +148,7 @@ func (n *Node) openCluster() error {
 		Donate:       donor{n}.donate,
 		ProveEpoch:   n.standing.ProveEpoch,
 		Report:       n.checkup.answer,
+		History:      n.chainPage,
 		HoldLog:      n.site.HoldsLog,
 		Shipped:      n.site.ShippedForPeers(),
 		Drained:      n.site.FinishShipping,
@@ -152,7 +157,7 @@ func (n *Node) openCluster() error {
 		Clock:        n.config.Clock,
 		Peers:        n.config.Peers,
 		Timing:       n.timing(),
-		Observe:      n.metrics.cluster(),
+		Observe:      observe,
 	}, n.machine, n.snaps, n.seal)
 	if err != nil {
 		return err

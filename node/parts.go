@@ -15,6 +15,7 @@ import (
 	"coffer/node/archiver"
 	"coffer/node/backup"
 	"coffer/node/datadir"
+	"coffer/node/history"
 	"coffer/node/keyring"
 	"coffer/node/membership"
 	"coffer/node/offsite/site"
@@ -35,6 +36,7 @@ func (n *Node) wireAlarms() {
 		},
 		Proposer: n,
 		Votes:    func(id string) bool { return n.cluster.Votes(id) },
+		Voters:   func() int { return len(n.voters()) },
 		Logger:   n.logger,
 	}
 }
@@ -134,6 +136,17 @@ func (n *Node) wireJudge() {
 	n.judge.Resume()
 }
 
+func (n *Node) wireHistory() {
+	n.history = history.Keeper{
+		Dir:     n.dir,
+		Applied: n.machine.Applied,
+		Alarms:  n.raiser,
+		CatchUp: func(ctx context.Context) error { return n.catchUp(ctx, fsm.Linearizable) },
+		Logger:  n.logger,
+	}
+	n.history.Open()
+}
+
 func (n *Node) keeper() *repair.Keeper {
 	return &repair.Keeper{
 		Dir:         n.dir,
@@ -178,6 +191,7 @@ func (n *Node) wireSite() {
 		Archive:    n.archive.Disk,
 		Copy:       n.snaps.Copy,
 		CatchUp:    n.backups.CatchUp,
+		StopFor:    n.history.StopFor,
 		CheckRoom:  func() error { return n.backups.CheckRoom(n.config.DataDir) },
 		Entry:      func(index uint64) (*raft.Log, error) { return n.cluster.Entry(index) },
 		RaftStatus: func() cluster.Status { return n.cluster.Status() },

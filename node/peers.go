@@ -112,7 +112,7 @@ func (n *Node) exchange() (*snapshot.Virtual, error) {
 		DB: n.db, Schema: schema, Stamp: n.dir.Identity.Stamp(), Dir: n.dir.File(datadir.SnapshotDir),
 		Source: snapshot.Source{ClusterID: n.dir.Identity.ClusterID, Program: n.config.Version, Sums: offline.Sums}, Newest: fsm.NewestVersion, BackupRate: n.config.BackupRate,
 		Logger: n.logger, Observe: n.metrics.exchange(), Distrust: n.distrust,
-		Installing: func() error { return repair.NoteCopied(n.dir) },
+		Check: n.checkReceived, Installing: func() error { return repair.NoteCopied(n.dir) },
 	}), nil
 }
 

@@ -95,11 +95,14 @@ func (v readiness) blocks(alarm fsm.Alarm, role coffer.Role) bool {
 	if alarm.Kind == fsm.Superseded {
 		return true
 	}
+	if alarm.IsAboutLostHistory() {
+		return true // Its balances are not the newest ones.
+	}
 	own := alarm.Node == v.node && alarm.Kind != fsm.ArchiveUnreadable // Payments need no archive.
 	if role == coffer.RoleStaleRead {
 		return own && (alarm.Kind == fsm.Diverged || alarm.Kind == fsm.RolledBack)
 	}
-	return own || alarm.Kind == fsm.NoSpace || alarm.Kind == fsm.Diverged
+	return own || alarm.Kind == fsm.NoSpace && fsm.LacksSpace(v.alarms) || alarm.Kind == fsm.Diverged
 }
 
 // leaderProbe is what the peers have said when they were asked last.

@@ -28,7 +28,9 @@ type Raiser struct {
 	Read     func(func(*store.View)) // runs a function on the newest state of this node
 	Proposer fsm.Proposer
 	Votes    func(nodeID string) bool
-	Logger   *slog.Logger
+	// Voters counts the voters for no_space, which stops writes only if most of them lack room. It may be nil.
+	Voters func() int
+	Logger *slog.Logger
 }
 
 // Find returns the alarm of a kind about something, as far as this node knows it.
@@ -51,7 +53,7 @@ func (r *Raiser) IsRaised(kind, about string) bool {
 // version that is not in force.
 func (r *Raiser) Raise(ctx context.Context, kind, about, reason string) error {
 	present, raised := r.Find(kind, about)
-	if raised && present.Reason == reason {
+	if raised && r.isCurrent(present, reason) {
 		return nil
 	}
 	if raised && r.mustRaiseAnew(kind) {
@@ -64,12 +66,24 @@ func (r *Raiser) Raise(ctx context.Context, kind, about, reason string) error {
 	if r.version() < fsm.AlarmVersion(kind) {
 		return fmt.Errorf("raise the alarm %s: %w", kind, fsm.ErrNotFinalized)
 	}
-	err := r.submit(ctx, fsm.RaiseAlarm, fsm.AlarmChange{Kind: kind, Node: about, Reason: reason})
+	err := r.submit(ctx, fsm.RaiseAlarm, r.change(kind, about, reason))
 	if err != nil {
 		return fmt.Errorf("raise the alarm %s: %w", kind, err)
 	}
 	r.Logger.Error("alarm raised", "kind", kind, "about", about, "reason", reason)
 	return nil
+}
+
+func (r *Raiser) change(kind, about, reason string) fsm.AlarmChange {
+	change := fsm.AlarmChange{Kind: kind, Node: about, Reason: reason}
+	if kind == fsm.NoSpace && r.Voters != nil && r.version() >= 6 {
+		change.Voters = int64(r.Voters())
+	}
+	return change
+}
+
+func (r *Raiser) isCurrent(present fsm.Alarm, reason string) bool {
+	return present.Reason == reason && present.Voters == r.change(present.Kind, present.Node, reason).Voters
 }
 
 // mustRaiseAnew reports whether an alarm gets a new reason by being ended and raised again, which loses its start.
@@ -83,10 +97,10 @@ func (r *Raiser) mustRaiseAnew(kind string) bool {
 // Restate gives a raised alarm a new reason, and never raises one. It does nothing until version 4 is in force.
 func (r *Raiser) Restate(ctx context.Context, kind, about, reason string) error {
 	present, raised := r.Find(kind, about)
-	if !raised || present.Reason == reason || r.version() < fsm.RestateAlarm.Since {
+	if !raised || r.isCurrent(present, reason) || r.version() < fsm.RestateAlarm.Since {
 		return nil
 	}
-	err := r.submit(ctx, fsm.RestateAlarm, fsm.AlarmChange{Kind: kind, Node: about, Reason: reason})
+	err := r.submit(ctx, fsm.RestateAlarm, r.change(kind, about, reason))
 	if errors.Is(err, fsm.ErrAlarmNotFound) {
 		return nil // An operator has just disarmed it.
 	}

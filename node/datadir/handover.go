@@ -56,7 +56,7 @@ func (h *Handover) Finish() (failure error) {
 // isNodesFile reports whether a node or a command writes a file or a folder of that name.
 func isNodesFile(name string) bool {
 	top, _, _ := strings.Cut(name, string(filepath.Separator))
-	others := []string{LockFile, MakingFile, AttemptFile, RecoveryFile, StandbyFile, DamageFile, SecretsDir, "ballast"}
+	others := []string{LockFile, MakingFile, AttemptFile, RecoveryFile, StandbyFile, DamageFile, ForkFile, SecretsDir, "ballast"}
 	files := slices.Concat(attemptFiles, others, secretPaths(SecretFiles, ""))
 	return slices.Contains(scratchDirs, top) || slices.Contains(files, strings.TrimSuffix(name, Unfinished))
 }

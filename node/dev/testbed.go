@@ -45,7 +45,7 @@ func (t *Testbed) read(ctx context.Context, read func(*store.View) error) error 
 // checkWritable refuses a call before it acts, if the ledger could not follow.
 func (t *Testbed) checkWritable(ctx context.Context) error {
 	return t.read(ctx, func(v *store.View) error {
-		if slices.ContainsFunc(fsm.Alarms(v), func(a fsm.Alarm) bool { return fsm.StopsWrites(a.Kind) }) {
+		if fsm.StopWrites(fsm.Alarms(v)) {
 			return fsm.ErrWriteFrozen
 		}
 		return ctx.Err()

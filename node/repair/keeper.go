@@ -101,7 +101,7 @@ func (k *Keeper) report(ctx context.Context, now time.Time) error {
 func (k *Keeper) dropEvidence(now time.Time) error {
 	state, log := datadir.StateFile+evidenceSuffix, datadir.LogFile+evidenceSuffix
 	isDue := len(k.records) > 0 && now.Sub(k.records[len(k.records)-1].At) > evidenceLifetime
-	if !isDue || !k.Dir.Has(state) && !k.Dir.Has(log) {
+	if !isDue || k.Dir.Has(datadir.ForkFile) || !k.Dir.Has(state) && !k.Dir.Has(log) {
 		return nil
 	}
 	return k.Dir.Remove(state, log)

@@ -102,6 +102,9 @@ func (s *session) run(ctx context.Context) {
 	for first := true; ctx.Err() == nil; first = false {
 		err := s.look(ctx)
 		s.note(ctx, looking, err)
+		if first && err == nil && !s.superseded.Load() {
+			s.readTail(ctx)
+		}
 		s.once.Do(func() { close(s.looked) })
 		if errors.Is(err, offsite.ErrReplaced) {
 			return
@@ -117,6 +120,13 @@ func (s *session) run(ctx context.Context) {
 			pause(ctx, 2*s.config.Timing.Look)
 		}
 	}
+}
+
+// readTail finds a rollback before the leader's tasks begin. Shipping meets any error again, and reports it.
+func (s *session) readTail(ctx context.Context) {
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	_ = s.findTail(ctx)
 }
 
 // look makes sure that the store is still there, and that nobody has claimed a later epoch.

@@ -3,7 +3,6 @@ package shipper
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -134,7 +133,7 @@ func (s *session) findTail(ctx context.Context) error {
 	case tail.Damage != nil:
 		err = s.raiseDamage(ctx, tail.Damage)
 	case tail.Next > 1 && !tail.Last.IsEnd():
-		err = s.checkHistory(tail)
+		err = s.checkHistory(ctx, tail)
 	}
 	if err != nil {
 		return err
@@ -161,29 +160,6 @@ func (s *session) hasDivergedDigest(h offsite.Header) bool {
 	}
 	at, err := fsm.TimeOfEntry(entry.Data)
 	return err == nil && entry.Term == h.Term && at == h.Time
-}
-
-// checkHistory makes sure that the store's last segment is part of this node's own log. A copy of a
-// node, or one that was rolled back, has the cluster's id and another history.
-func (s *session) checkHistory(tail offsite.Tail) error {
-	h := tail.Last
-	v := s.config.DB.Latest()
-	defer v.Close()
-	later, hasLater := fsm.TermAfter(v, h.Term)
-	term, hasTerm := fsm.TermOf(v, h.Term)
-	differs := hasLater && later.Index <= h.Last
-	differs = differs || hasTerm && h.TermBegan != 0 && h.TermBegan != term.Time
-	if !differs && h.Last > v.Index() { // A deposed leader meets the segments of its successor.
-		return fmt.Errorf("%s ends at entry %d, and this node has only %d", s.store.Path(offsite.SegmentName(s.epoch, tail.Next-1)), h.Last, v.Index())
-	}
-	differs = differs || !hasTerm && h.TermBegan != 0
-	digest, known := s.config.Machine.DigestAt(h.Last)
-	differs = differs || known && h.Digest != [32]byte{} && h.Digest != digest
-	if differs {
-		s.forked = fmt.Errorf("%s is of another history: this node is a copy or was rolled back. Restore from the store, or give this cluster a new one",
-			s.store.Path(offsite.SegmentName(s.epoch, tail.Next-1)))
-	}
-	return s.forked
 }
 
 var errInterrupted = errors.New("the log of the offsite store cannot be continued, and needs a new base")

@@ -54,6 +54,10 @@ type Config struct {
 	// Raise and End change an alarm of the cluster. Both may be repeated.
 	Raise func(ctx context.Context, kind, reason string) error
 	End   func(ctx context.Context, kind string) error
+	// CatchUp waits until the node has applied all that is committed.
+	CatchUp func(context.Context) error
+	// StopFor stops the cluster, because the holder has committed entries up to an index which the cluster lacks.
+	StopFor func(ctx context.Context, holder string, last uint64) error
 	// Alert tells the operator of a failure that is no alarm.
 	Alert  func(text string, about ...any)
 	Logger *slog.Logger
@@ -92,7 +96,7 @@ func New(c Config) *Shipper {
 	return &Shipper{config: c, epoch: max(c.DB.Epoch(), snapshot.FirstEpoch), health: newHealth(), looked: make(chan struct{})}
 }
 
-// Looked is closed after the first attempt to find a take-over in the store. If that found one, the
+// Looked is closed after the first attempt to find a take-over or another history in the store. If that found one, the
 // alarm is raised by then.
 func (s *Shipper) Looked() <-chan struct{} { return s.looked }
 

@@ -4,10 +4,20 @@ import (
 	"context"
 
 	"coffer/fsm"
+	"coffer/store"
 )
 
 // IsSuperseded reports whether another site has taken over from this cluster.
 func (s *Site) IsSuperseded() bool { return s.isRaised(fsm.Superseded) }
+
+// hasLostHistory reports whether the cluster lacks acknowledged writes, and so might repeat the calls that those have led to.
+func (s *Site) hasLostHistory() (isLost bool) {
+	s.config.Alarms.Read(func(v *store.View) { _, isLost = fsm.LostHistory(v) })
+	return isLost
+}
+
+// isStopped reports whether this cluster takes no writes and calls nobody.
+func (s *Site) isStopped() bool { return s.IsSuperseded() || s.hasLostHistory() }
 
 // Supersede stops the writes and calls of this cluster for good, unless they are stopped already.
 func (s *Site) Supersede(ctx context.Context, reason string) error {

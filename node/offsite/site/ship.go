@@ -97,6 +97,8 @@ func (s *Site) ShipperConfig() shipper.Config {
 		Restorable: s.restorable.advance,
 		Raise:      s.raise,
 		End:        s.end,
+		CatchUp:    c.CatchUp,
+		StopFor:    c.StopFor,
 		Alert:      c.Alert,
 		Logger:     c.Logger,
 		Clock:      c.Clock,

@@ -54,6 +54,8 @@ type Config struct {
 	Copy    func(context.Context) (*snapshot.Copy, error)
 	// CatchUp waits until the node has applied all that is committed.
 	CatchUp func(context.Context) error
+	// StopFor is that of the node's history.Keeper.
+	StopFor func(ctx context.Context, holder string, last uint64) error
 	// CheckRoom refuses to copy or to restore the state when that would endanger the node's disk.
 	CheckRoom func() error
 

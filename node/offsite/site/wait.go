@@ -41,7 +41,7 @@ func (p waitingProposer) Propose(ctx context.Context, r fsm.Request) (fsm.Outcom
 		return p.Proposer.Propose(ctx, r)
 	}
 	if p.site.restorable.isStalled() {
-		if p.site.IsSuperseded() { // Its store stalls permanently, and a client must not try again.
+		if p.site.isStopped() { // Its store stalls permanently, and a client must not try again.
 			return fsm.Outcome{Index: p.site.config.Machine.Applied(), Rejection: fsm.ErrWriteFrozen}, nil
 		}
 		return fsm.Outcome{}, fmt.Errorf("%w: %w", api.ErrNotApplied, errUnshipped)
@@ -57,11 +57,14 @@ func (p waitingProposer) Propose(ctx context.Context, r fsm.Request) (fsm.Outcom
 
 // AdmitCall is asked by the gate before a call leaves. Whatever led to the call is applied by then.
 func (s *Site) AdmitCall(ctx context.Context) error {
-	if s.waitsForStore() && !s.IsSuperseded() && !s.restorable.cover(ctx, s.config.Machine.Applied()) {
+	if s.waitsForStore() && !s.isStopped() && !s.restorable.cover(ctx, s.config.Machine.Applied()) {
 		return egress.ErrUnshipped
 	}
 	if s.IsSuperseded() {
 		return egress.ErrSuperseded
+	}
+	if s.hasLostHistory() {
+		return egress.ErrHistoryLost
 	}
 	return nil
 }
@@ -124,7 +127,7 @@ func (s *Site) noticeStalls(ctx context.Context) {
 // WhileCallsMayLeave runs work whenever this site is in service and its store does not stall, until the
 // context ends. A stall ends the work as the end of a leadership does, so webhooks and mails use up no attempts.
 func (s *Site) WhileCallsMayLeave(ctx context.Context, work func(context.Context)) {
-	isHeld := func() bool { return s.IsSuperseded() || s.restorable.isStalled() }
+	isHeld := func() bool { return s.isStopped() || s.restorable.isStalled() }
 	if !s.ships() && !s.config.HasPeers && !isHeld() {
 		work(ctx)
 		return
