@@ -59,7 +59,7 @@ type program struct {
 	Backup  backupCommand  `cmd:"" topic:"Backups and repair" summary:"Make, verify and restore backups; take over" help:"Make, inspect, verify and restore backups."`
 	Archive archiveCommand `cmd:"" topic:"Backups and repair" summary:"Move old history into files" help:"Move the history of closed periods out of state.db into compressed files, and list them."`
 	Repair  repairCommand  `cmd:"" topic:"Backups and repair" summary:"Rebuild a damaged node from a backup and its log" help:"Repair a stopped node whose files are damaged, if it cannot do that itself. It loses nothing, or changes nothing. It takes the configuration of coffer serve."`
-	Recover recoverCommand `cmd:"" topic:"Backups and repair" summary:"Go on after a lost quorum" help:"After a lost quorum, inspect a stopped node or continue with it alone."`
+	Recover recoverCommand `cmd:"" topic:"Backups and repair" summary:"Go on after a lost quorum or a rollback" help:"After a lost quorum or a rollback of nodes, inspect a stopped node or continue with it alone."`
 	Check   checkCommand   `cmd:"" topic:"Backups and repair" summary:"Check a stopped node's files" help:"Check the files of a stopped node: pages, rows, log and invariants."`
 	Compact compactCommand `cmd:"" topic:"Backups and repair" summary:"Shrink a stopped node's state file" help:"Shrink the state file of a stopped node by rewriting it without its free pages."`
 	Upgrade upgradeCommand `cmd:"" topic:"Backups and repair" summary:"Convert a directory of the first release" help:"Convert the directory of a stopped node of release 8e3049b."`

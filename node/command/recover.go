@@ -6,21 +6,24 @@ import (
 	"os"
 
 	"coffer/node/display"
+	"coffer/node/exit"
 	"coffer/node/offline"
 	"coffer/store/visible"
 )
 
 type recoverCommand struct {
 	DataDir    string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
-	Inspect    bool   `xor:"what" required:"" help:"Print what the node's files hold, and change nothing."`
-	LostQuorum bool   `name:"i-have-lost-quorum" xor:"what" required:"" help:"Make this node the only voter, with all that it and the offsite store have. Writes that only the other nodes had are lost."`
-	ClusterID  string `name:"cluster-id" placeholder:"ID" help:"With --i-have-lost-quorum: the id of the cluster, as a confirmation."`
+	Inspect    bool   `xor:"what,newest,loss" help:"Print what the node's files hold, and change nothing."`
+	LostQuorum bool   `name:"i-have-lost-quorum" xor:"what,newest,loss" help:"Make this node the only voter, with all that it and the offsite store have. Writes that only the other nodes had are lost."`
+	UseNewest  bool   `name:"use-newest" xor:"newest" help:"After a rollback: make this node the only voter, with the newest copy, which is its own or the offsite store's."`
+	AcceptLoss bool   `name:"accept-loss" xor:"loss" help:"After a rollback: give up the writes that only other copies have. Without --use-newest, this node goes on alone with what it has."`
+	ClusterID  string `name:"cluster-id" placeholder:"ID" help:"The id of the cluster, as a confirmation. Only --inspect needs none."`
 	Advertise  string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"New address of the cluster port, if it has changed."`
 	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT, or else the salt that coffer dev created."`
 
 	Offsite string `name:"offsite" env:"COFFER_OFFSITE" placeholder:"URL" help:"Offsite store of the cluster, from which the writes that this node lacks are replayed. It needs COFFER_DATA_KEY."`
 	archived
-	DryRun      bool `name:"dry-run" help:"With --i-have-lost-quorum: ask the other nodes and the store, say what would be lost, and change nothing."`
+	DryRun      bool `name:"dry-run" help:"Ask the other nodes and the store, say what would be lost, and change nothing."`
 	IgnorePeers bool `name:"ignore-peers" help:"Recover this node even if the cluster lives, or another node has more."`
 	IgnoreStore bool `name:"ignore-store" help:"Do not ask the offsite store, and give up what only it has."`
 }
@@ -33,13 +36,16 @@ func (r *recoverCommand) Run(ctx context.Context, from *sources) error {
 		}
 		return display.PrintJSON(os.Stdout, left)
 	}
+	if !r.LostQuorum && !r.UseNewest && !r.AcceptLoss {
+		return exit.Usage{Err: errors.New("missing flags: --inspect or --i-have-lost-quorum, or after a rollback --use-newest or --accept-loss")}
+	}
 	salt, err := offline.StoredSalt(r.DataDir, r.SaltFile, os.LookupEnv)
 	if err != nil {
 		return err
 	}
 	f := offline.RecoverFlags{
 		DataDir: r.DataDir, ClusterID: r.ClusterID, Advertise: r.Advertise, Salt: salt, Terminal: os.Stderr, Messages: os.Stderr,
-		IgnorePeers: r.IgnorePeers, DryRun: r.DryRun,
+		IgnorePeers: r.IgnorePeers, DryRun: r.DryRun, UseNewest: r.UseNewest, AcceptLoss: r.AcceptLoss,
 	}
 	switch {
 	case r.IgnoreStore:

@@ -16,6 +16,7 @@ import (
 	"coffer/ledgerchain"
 	"coffer/node/datadir"
 	"coffer/node/exit"
+	"coffer/node/history"
 	"coffer/node/keystore"
 	"coffer/node/listen"
 	"coffer/snapshot"
@@ -38,6 +39,10 @@ type RecoverFlags struct {
 	NoStore     error        // why the store is not to be asked
 	IgnorePeers bool         // go on although the cluster lives, or another node has more
 	DryRun      bool
+
+	// After a rollback, UseNewest goes on from the store if that has what this node lacks. AcceptLoss gives up the writes of other
+	// histories. Without UseNewest, it keeps this node's.
+	UseNewest, AcceptLoss bool
 }
 
 // RecoveryCandidate is what a stopped node has left, for the choice of the one to recover
@@ -79,6 +84,10 @@ type Recovered struct {
 	StoreFrom uint64   `json:"storeFrom,omitempty"`
 	StoreTo   uint64   `json:"storeTo,omitempty"`
 	Unasked   []string `json:"unasked,omitempty"` // who may have more, and why they could not be asked
+	// Losses has the entries of the ledger that other histories had, and that a recovery after a rollback has given up.
+	Losses []history.Surplus `json:"losses,omitempty"`
+
+	isAfterRollback bool
 }
 
 // InspectStopped reads what a stopped node has left. It changes nothing.
@@ -216,6 +225,11 @@ type recovery struct {
 
 	members []cluster.Member
 	store   *recoveryStore // nil if none has answered
+	port    cluster.PortConfig
+
+	// These two are for a recovery after a rollback.
+	takesStore bool // the store's history is kept, and not this node's
+	hasProof   bool // some copy has shown that history was lost
 }
 
 // fail notes the first failure.

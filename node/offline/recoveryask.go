@@ -15,6 +15,12 @@ import (
 
 // ask finds out what the other nodes and the offsite store still have, and says what will be lost. It changes nothing.
 func (r *recovery) ask(ctx context.Context, done *Recovered) error {
+	if r.flags.afterRollback() {
+		return r.chooseHistory(ctx, done)
+	}
+	if _, isLost := r.lostHistory(); isLost {
+		return exit.Refused("this node was rolled back, and another copy has writes that it lacks. Choose with --use-newest or --accept-loss in place of --i-have-lost-quorum")
+	}
 	answers := r.askPeers(ctx, done, r.members)
 	err := r.askStore(ctx, done)
 	if err == nil {
@@ -71,6 +77,9 @@ func (r *recovery) checkPeers(done *Recovered, answers []peerAnswer) error {
 	if reason == "" && r.store != nil && r.store.isGrowing {
 		reason = "the cluster lives, since a leader still ships to the offsite store. Mend the network between the nodes"
 	}
+	if r.hasProof {
+		reason = rollbackObjection(&done.Before, answers)
+	}
 	switch {
 	case reason == "":
 		return nil
@@ -83,6 +92,9 @@ func (r *recovery) checkPeers(done *Recovered, answers []peerAnswer) error {
 
 // isBehindStore reports whether the replay of the store has reached an entry that the node lacks.
 func (r *recovery) isBehindStore() bool {
+	if r.flags.afterRollback() {
+		return r.takesStore
+	}
 	if r.store == nil || r.store.replay == nil {
 		return false
 	}

@@ -1,6 +1,7 @@
 package offline
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -27,10 +28,13 @@ type peerAnswer struct {
 
 // askPeers asks some members at once, and notes those that do not answer.
 func (r *recovery) askPeers(ctx context.Context, done *Recovered, members []cluster.Member) []peerAnswer {
-	var port cluster.PortConfig
+	others := slices.DeleteFunc(slices.Clone(members), func(m cluster.Member) bool { return m.ID == r.dir.Identity.NodeID })
+	if len(others) == 0 {
+		return nil
+	}
 	files, err := pki.ReadCredentials(r.dir)
 	if err == nil {
-		port.Credentials, err = files.Credentials(time.Now())
+		r.port.Credentials, err = files.Credentials(time.Now())
 	}
 	if err != nil {
 		r.noteUnasked(done, "the other nodes", err)
@@ -38,11 +42,10 @@ func (r *recovery) askPeers(ctx context.Context, done *Recovered, members []clus
 	}
 	ctx, cancel := context.WithTimeout(ctx, peersTimeout)
 	defer cancel()
-	others := slices.DeleteFunc(slices.Clone(members), func(m cluster.Member) bool { return m.ID == r.dir.Identity.NodeID })
 	answers := make([]peerAnswer, len(others))
 	var asking sync.WaitGroup
 	for i, m := range others {
-		asking.Go(func() { answers[i] = askPeer(ctx, port, m) })
+		asking.Go(func() { answers[i] = askPeer(ctx, r.port, m) })
 	}
 	asking.Wait()
 	for _, a := range answers {
@@ -68,13 +71,10 @@ func askPeer(ctx context.Context, port cluster.PortConfig, m cluster.Member) pee
 func objection(own *RecoveryCandidate, members []cluster.Member, answers []peerAnswer, hasMore func(peerAnswer) bool) string {
 	var left []string
 	for _, a := range answers {
+		reason := goneOnElsewhere(own, a)
 		switch {
-		case max(a.status.Epoch, a.standing.Epoch) > uint64(own.Epoch):
-			return fmt.Sprintf("node %s at %s was recovered already, and runs. Add this machine to it with coffer cluster add", a.ID, a.Address)
-		case slices.Contains(a.status.Alarms, fsm.Superseded+" "+own.ClusterID):
-			return fmt.Sprintf("node %s at %s says that another node or site has taken over from this cluster. Go on with that one", a.ID, a.Address)
-		case a.standing.IsRemoved:
-			return fmt.Sprintf("%s was removed from its cluster, whose node %s runs at %s. Run coffer status there", own.NodeID, a.ID, a.Address)
+		case reason != "":
+			return reason
 		case a.status.State == "Leader" || a.standing.HasLeader:
 			return fmt.Sprintf("the cluster lives, as node %s at %s says. Start %s, and it catches up", a.ID, a.Address, own.NodeID)
 		case a.Voter:
@@ -94,6 +94,27 @@ func objection(own *RecoveryCandidate, members []cluster.Member, answers []peerA
 		}
 	}
 	return ""
+}
+
+// goneOnElsewhere says that a member knows of a recovery, a take-over or a removal that has ended this node. It is empty otherwise.
+func goneOnElsewhere(own *RecoveryCandidate, a peerAnswer) string {
+	switch {
+	case max(a.status.Epoch, a.standing.Epoch) > uint64(own.Epoch):
+		return fmt.Sprintf("node %s at %s was recovered already, and runs. Add this machine to it with coffer cluster add", a.ID, a.Address)
+	case slices.Contains(a.status.Alarms, fsm.Superseded+" "+own.ClusterID):
+		return fmt.Sprintf("node %s at %s says that another node or site has taken over from this cluster. Go on with that one", a.ID, a.Address)
+	case a.standing.IsRemoved:
+		return fmt.Sprintf("%s was removed from its cluster, whose node %s runs at %s. Run coffer status there", own.NodeID, a.ID, a.Address)
+	}
+	return ""
+}
+
+// rollbackObjection is objection for a cluster that has lost history. Its nodes may run, because they take no writes.
+func rollbackObjection(own *RecoveryCandidate, answers []peerAnswer) (reason string) {
+	for _, a := range answers {
+		reason = cmp.Or(reason, goneOnElsewhere(own, a))
+	}
+	return reason
 }
 
 // hasMore reports whether a member has an entry that may have been acknowledged, and that neither this node nor the store has.

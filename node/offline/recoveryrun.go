@@ -1,6 +1,7 @@
 package offline
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"fmt"
@@ -60,6 +61,7 @@ func (r *recovery) before(done *Recovered) (err error) {
 	}
 	r.members = members.Members
 	done.Epoch = done.Before.Epoch + 1
+	done.isAfterRollback = r.flags.afterRollback()
 	otherVoters := 0
 	for _, m := range members.Members {
 		if m.Voter && m.ID != id.NodeID {
@@ -75,7 +77,7 @@ func (r *recovery) before(done *Recovered) (err error) {
 		done.Address = r.flags.Advertise
 	}
 	switch {
-	case otherVoters == 0 && done.Address != "":
+	case otherVoters == 0 && done.Address != "" && !done.isAfterRollback:
 		return exit.Refused("%s is the only voter of its cluster: it has lost no quorum, just start it", id.NodeID)
 	case done.Address == "":
 		return exit.Refused("the membership does not say where %s is reached: give --cluster-addr", id.NodeID)
@@ -115,6 +117,9 @@ func (r *recovery) beginEpoch(done *Recovered, applied store.Applied) (store.App
 	applied.Membership, applied.MembershipIndex = cluster.SoleVoter(r.dir.Identity.NodeID, done.Address), applied.Index
 	applied.Installed = true
 	done.Digest = hex.EncodeToString(applied.Digest[:])
+	if done.isAfterRollback && r.store != nil && r.store.replay != nil { // The operator has seen what the store has.
+		return applied, r.noteEpoch(done)
+	}
 	err := r.dir.WriteJSON(datadir.RecoveryFile, datadir.Recovery{Epoch: done.Before.Epoch, Index: applied.Index, Term: applied.Term})
 	if err != nil {
 		return applied, err
@@ -163,6 +168,9 @@ func (r *recovery) failure(err error) error {
 
 // reason is what the permanent record says.
 func (d *Recovered) reason() string {
+	if d.isAfterRollback {
+		return fmt.Sprintf("nodes were rolled back; recovered at entry %d", cmp.Or(d.StoreTo, d.Before.LastIndex))
+	}
 	if d.StoreTo != 0 {
 		return fmt.Sprintf("quorum lost; recovered at entry %d, the last one in the offsite store", d.StoreTo)
 	}

@@ -96,10 +96,13 @@ func (s *recoveryStore) look(ctx context.Context, id datadir.Identity) (later ui
 // catchUp replays the store's log to its end, unless the node has all of it. The store has only committed entries.
 // So if the node lacks the last one, whatever else its own log has was never committed.
 func (r *recovery) catchUp(ctx context.Context) error {
+	if r.flags.afterRollback() && !r.takesStore {
+		return nil
+	}
 	s := r.store
 	last := s.tail.Last
 	hasLog := s.tail.Damage == nil && (last.Last == offsite.Unknown && s.tail.Next <= 2 || r.log.Holds(last.Last, last.Term)) // An empty log may have an end mark.
-	if hasLog && s.newestBase <= r.log.Summary().LastIndex {
+	if hasLog && !r.takesStore && s.newestBase <= r.log.Summary().LastIndex {
 		return nil
 	}
 	err := r.replayStore(ctx)
@@ -184,8 +187,15 @@ func (r *recovery) installReplay(ctx context.Context, done *Recovered) error {
 	if err == nil {
 		err = cluster.RaiseTerm(ClusterFiles(r.dir.Path, r.dir.Identity, applied), applied.Term)
 	}
+	if err == nil && r.takesStore {
+		err = r.keepAbandonedState()
+	}
 	if err == nil {
 		err = os.Rename(file.Path, r.dir.File(datadir.StateFile))
 	}
-	return errors.Join(err, osfile.SyncDir(r.dir.Path))
+	err = errors.Join(err, osfile.SyncDir(r.dir.Path))
+	if err == nil && r.takesStore { // The log of another history may have the same terms, and so seem to lead to that state.
+		err = cluster.DropLog(ClusterFiles(r.dir.Path, r.dir.Identity, applied))
+	}
+	return err
 }
