@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"fmt"
 	"math/rand/v2"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -99,9 +98,9 @@ func (s *stamped) Write(p []byte) (int, error) {
 	return s.text.Write(p)
 }
 
-// TestT12DiskFull fills the small disk of one node: business writes stop before
-// it is full, reads go on, the node leaves before anything fails, and with room
-// again everything goes on without an operator's repair.
+// TestT12DiskFull fills the small disk of one node: payments go on, the node does
+// not lead, it leaves before anything fails, and with room again the alarm ends
+// without an operator.
 func TestT12DiskFull(t *testing.T) {
 	t.Parallel()
 	const size, reserve = 160 << 20, 8 << 20
@@ -117,16 +116,17 @@ func TestT12DiskFull(t *testing.T) {
 	}
 	l := NewLoad(t, c, seed)
 	for round := range rounds(1, 50) {
+		Eventually(t, "the node leads whose disk will be full", func() bool {
+			return c.leading() == victim || c.leading().Operator().TransferLeadership(t.Context(), victim.ID) == nil
+		})
 		l.Start(4, 1)
 		l.AwaitProgress(50)
 		stuffing := filepath.Join(victim.Dir, "stuffing")
 		fill(t, stuffing, victim.Dir, 3*reserve)
 		Eventually(t, "the alarm no_space", func() bool { return c.alarmed("no_space") })
+		Eventually(t, "a node with room leads", func() bool { return c.leading() != victim })
+		l.AwaitProgress(50)
 		l.Stop()
-		r, err := l.client.doWhenAvailable(t.Context(), c.leading(), l.next(random).call)
-		if err != nil || r.status != http.StatusInsufficientStorage || !bytes.Contains(r.body, []byte("no_space")) {
-			t.Fatalf("seed %d: a write with the alarm: %d %s %v", seed, r.status, r.body, err)
-		}
 		if !within(Patience, func() bool { return l.read(t.Context(), random, c.leading(), l.client) }) {
 			t.Errorf("seed %d: no reads with the alarm", seed)
 		}
@@ -140,13 +140,7 @@ func TestT12DiskFull(t *testing.T) {
 		if !victim.Running() {
 			victim.Launch()
 		}
-		Eventually(t, "the alarm is disarmed", func() bool {
-			leader := c.leading()
-			if err := leader.Operator().Disarm(t.Context(), "no_space", victim.ID); err != nil && c.alarmed("no_space") {
-				return false
-			}
-			return !c.alarmed("no_space")
-		})
+		Eventually(t, "the alarm ends", func() bool { return !c.alarmed("no_space") })
 		for _, n := range c.Nodes {
 			n.AwaitReady()
 		}
