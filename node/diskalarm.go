@@ -6,6 +6,7 @@ import (
 
 	"github.com/dustin/go-humanize"
 
+	"coffer/cluster"
 	"coffer/fsm"
 	"coffer/node/alarm"
 )
@@ -42,16 +43,16 @@ func (n *Node) handOverIfFull() {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), readPatience)
 	defer cancel()
-	for _, voter := range n.voters() {
+	for _, voter := range votersOf(n.cluster) {
 		if !n.raiser.IsRaised(fsm.NoSpace, voter) && n.cluster.Transfer(ctx, voter) == nil {
 			return
 		}
 	}
 }
 
-// voters lists the ids of the members with a vote.
-func (n *Node) voters() (ids []string) {
-	for _, m := range n.cluster.Membership().Members {
+// votersOf lists the ids of the members with a vote.
+func votersOf(c *cluster.Cluster) (ids []string) {
+	for _, m := range c.Membership().Members {
 		if m.Voter {
 			ids = append(ids, m.ID)
 		}

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 
 	"coffer/cluster"
@@ -20,13 +19,4 @@ func (n *Node) checkReceived(db *store.DB) error {
 		return n.cluster.RefuseLeader()
 	}
 	return err
-}
-
-// chainPage answers the recovery of another node, which lists what each of the two would lose.
-func (n *Node) chainPage(height uint64) ([]byte, error) {
-	page, err := history.ChainOf(n.db)(height)
-	if err != nil {
-		return nil, err
-	}
-	return json.Marshal(page)
 }

@@ -11,6 +11,7 @@ import (
 	"coffer/http/console"
 	"coffer/node/datadir"
 	"coffer/node/exit"
+	"coffer/node/history"
 	"coffer/node/keystore"
 	"coffer/node/membership"
 	"coffer/snapshot"
@@ -148,7 +149,7 @@ func (n *Node) openCluster() error {
 		Donate:       donor{n}.donate,
 		ProveEpoch:   n.standing.ProveEpoch,
 		Report:       n.checkup.answer,
-		History:      n.chainPage,
+		History:      history.ChainOf(n.db).Answer,
 		HoldLog:      n.site.HoldsLog,
 		Shipped:      n.site.ShippedForPeers(),
 		Drained:      n.site.FinishShipping,

@@ -36,7 +36,7 @@ func (n *Node) wireAlarms() {
 		},
 		Proposer: n,
 		Votes:    func(id string) bool { return n.cluster.Votes(id) },
-		Voters:   func() int { return len(n.voters()) },
+		Voters:   func() int { return len(votersOf(n.cluster)) },
 		Logger:   n.logger,
 	}
 }

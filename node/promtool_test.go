@@ -30,14 +30,14 @@ func promtool(t *testing.T, input string, arguments ...string) {
 	}
 }
 
-// history holds series by "INSTANCE NAME{LABELS}". Their values are in promtool's notation, in which
+// seriesSet holds series by "INSTANCE NAME{LABELS}". Their values are in promtool's notation, in which
 // "1+2x3" is 1 3 5 7 and "_" is a missing sample. A series without values does not exist.
-type history map[string]string
+type seriesSet map[string]string
 
 // incident is what happens to one cluster, and the rules that fire at its end. No other rule may.
 type incident struct {
 	job     string
-	changes history
+	changes seriesSet
 	fires   string // names of rules, separated by spaces
 }
 
@@ -49,12 +49,12 @@ func (l timeline) steady(value float64) string { return fmt.Sprintf("%f+0x%d", v
 
 // run lets promtool evaluate alerts.yml. Each incident is a job of its own in one Prometheus, and has
 // the series of a healthy cluster except for its changes.
-func (l timeline) run(t *testing.T, healthy history, incidents ...incident) {
+func (l timeline) run(t *testing.T, healthy seriesSet, incidents ...incident) {
 	t.Helper()
 	type object = map[string]any
 	var series, checks []object
 	for _, in := range incidents {
-		all := history{}
+		all := seriesSet{}
 		maps.Copy(all, healthy)
 		maps.Copy(all, in.changes)
 		for key, values := range all {
@@ -82,7 +82,7 @@ func (l timeline) run(t *testing.T, healthy history, incidents ...incident) {
 	promtool(t, string(input), "test", "rules")
 }
 
-// seriesName adds the labels of a target to a key of a history.
+// seriesName adds the labels of a target to a key of a seriesSet.
 func seriesName(job, key string) string {
 	instance, metric, _ := strings.Cut(key, " ")
 	name, labels, _ := strings.Cut(strings.TrimSuffix(metric, "}"), "{")

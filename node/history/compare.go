@@ -2,6 +2,7 @@ package history
 
 import (
 	"encoding/hex"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"time"
@@ -43,6 +44,15 @@ const pageLength = 100
 
 // Chain reads the page of one copy at a height.
 type Chain func(height uint64) (Page, error)
+
+// Answer returns a page as JSON, for the recovery of another node.
+func (c Chain) Answer(height uint64) ([]byte, error) {
+	page, err := c(height)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(page)
+}
 
 // ChainOf reads the chain of a state. It fails for entries that are in a missing archive.
 func ChainOf(db *store.DB) Chain {
