@@ -81,7 +81,7 @@ func (g historyGuard) stamp(call *raft.AppendEntriesRequest) {
 	if call.PrevLogEntry == 0 || len(call.Addr) == 0 || g.log.GetLog(call.PrevLogEntry, &previous) != nil {
 		return
 	}
-	call.Leader = binary.BigEndian.AppendUint32([]byte(stampPrefix), logSum(&previous))
+	call.Leader = binary.BigEndian.AppendUint32([]byte(stampPrefix), logSum(&previous)) //nolint:staticcheck // See stampPrefix.
 }
 
 // entryClaim is what a call says about one entry of its leader's log.
@@ -112,7 +112,7 @@ func (g historyGuard) check(call *raft.AppendEntriesRequest) error {
 func (g historyGuard) contradicts(call *raft.AppendEntriesRequest) bool {
 	applied := g.applied()
 	previous := entryClaim{index: call.PrevLogEntry, term: call.PrevLogTerm}
-	stamp, isStamped := strings.CutPrefix(string(call.Leader), stampPrefix)
+	stamp, isStamped := strings.CutPrefix(string(call.Leader), stampPrefix) //nolint:staticcheck // See stampPrefix.
 	if isStamped && len(stamp) == checksumSize {
 		previous.sum = func() uint32 { return binary.BigEndian.Uint32([]byte(stamp)) }
 	}
