@@ -66,6 +66,9 @@ func RestoreOf(r store.Reader, tenant string) Restore {
 // Open reports whether nobody has said which batches the bank has, nor gone on without that.
 func (r Restore) Open() bool { return r.Epoch != 0 && !r.Resumed && !r.Exported }
 
+// FirstNumber is the lowest number that a new batch gets after the restore. See nextNumber.
+func (r Restore) FirstNumber() uint64 { return uint64(int64(r.Time) / store.Second) }
+
 // Paused reports whether a tenant can make no new batch before ResumeExports. It is false at version 1.
 func Paused(r store.Reader, tenant string) bool {
 	return settings.PauseExports.Of(r) && RestoreOf(r, tenant).Open()
@@ -87,7 +90,7 @@ func BankTenants(r store.Reader) (tenants []string) {
 func nextNumber(ctx *fsm.Context, tenant string) uint64 {
 	next := lastBatch(ctx, tenant).Number + 1
 	if restore := RestoreOf(ctx, tenant); ctx.Version >= 2 && !restore.Exported {
-		return max(next, uint64(int64(restore.Time)/store.Second))
+		return max(next, restore.FirstNumber())
 	}
 	return next
 }

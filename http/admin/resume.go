@@ -46,6 +46,7 @@ type Resumed struct {
 	GivenBack  []store.ID `json:"givenBack,omitempty" doc:"Payouts that were rejected here: the money has left, and is back in the wallet"`
 	Twice      []store.ID `json:"twice,omitempty" doc:"Payouts that are in another batch too"`
 	Gaps       []uint64   `json:"gaps,omitempty" doc:"Batches after which the numbers leap, so that a file may be missing"`
+	Reused     []uint64   `json:"reused,omitempty" doc:"Numbers of batches under which different files were made, as by nodes that were rolled back"`
 	Other      []store.ID `json:"other,omitempty" doc:"Payouts of a ledger that the bank has had with another amount or payee"`
 	PassedOver []store.ID `json:"passedOver,omitempty" doc:"Payouts that the backup has as approved, and that none of the files has: they may have been cancelled since"`
 	Restored   []store.ID `json:"restored,omitempty" doc:"Such payouts that wait until an operator approves or rejects them"`
@@ -68,8 +69,10 @@ func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
 		if command.Epoch = payment.RestoreOf(v, in.Tenant).Epoch; command.Epoch == 0 {
 			return payment.ErrNoRestore
 		}
-		out, err = compareSent(v, command)
+		out = Resumed{Gaps: gapsOf(v, command), Reused: reusedNumbers(v, command)}
 		out.PassedOver, out.Restored = passedOver(v, command)
+		renumber(v, &command)
+		err = out.compareSent(v, command)
 		out.OfLedger = payment.IsBound(v, in.Tenant)
 		out.Other = in.withOtherTerms(v, a.Personal.In(v))
 		return err
@@ -105,37 +108,58 @@ func (in *Resume) command(hashes *secret.Tokens) (payment.Resume, error) {
 	if count > MaxSentPayouts {
 		return command, errSent.With(fsm.Text("reason", fmt.Sprintf("give files of at most %d payouts at a time, and all of them before the next export", MaxSentPayouts)))
 	}
-	slices.SortStableFunc(command.Sent, func(a, b payment.Sent) int { return cmp.Compare(a.Number, b.Number) })
+	slices.SortStableFunc(command.Sent, func(a, b payment.Sent) int {
+		return cmp.Or(cmp.Compare(a.Number, b.Number), slices.Compare(a.Payouts, b.Payouts))
+	})
 	return command, nil
 }
 
-// compareSent holds the files against the books. A payout counts once, however many files have it.
-func compareSent(v *store.View, command payment.Resume) (out Resumed, err error) {
-	batchOf, before := map[string]uint64{}, uint64(0)
+// gapsOf lists the batches after which the numbers of the files leap.
+func gapsOf(v *store.View, command payment.Resume) (gaps []uint64) {
+	var before uint64
 	for _, file := range command.Sent {
 		below := payment.LatestBatch(v, command.Tenant, func(b *payment.Batch) bool { return b.Number <= file.Number })
 		if last := max(before, below.Number); file.Number > last+1 {
-			out.Gaps = append(out.Gaps, last)
+			gaps = append(gaps, last)
 		}
 		before = file.Number
+	}
+	return gaps
+}
+
+// compareSent holds the files against the books. A payout counts once, however many files have it.
+func (out *Resumed) compareSent(v *store.View, command payment.Resume) error {
+	type sentFile struct {
+		number  uint64
+		content string
+	}
+	fileOf := map[string]sentFile{}
+	for _, file := range command.Sent {
+		this := sentFile{file.Number, contentOf(&file)}
 		for _, digits := range file.Payouts {
 			p, known := payment.PayoutByDigits(v, command.Tenant, digits)
 			start := digits[:payment.ACHDigits] // All formats have that.
-			first, seen := batchOf[start]
-			switch batchOf[start] = file.Number; {
-			case seen && first != file.Number:
-				out.Twice = append(out.Twice, cmp.Or(p.ID, store.ID(digits)))
+			first, seen := fileOf[start]
+			switch fileOf[start] = this; {
+			case seen && first != this:
+				out.addTwice(cmp.Or(p.ID, store.ID(digits)))
 			case seen:
 			case known:
 				out.count(v, &p, file.Number)
 			default:
 				if err := out.countMissing(v, command.Tenant, digits); err != nil {
-					return out, err
+					return err
 				}
 			}
 		}
 	}
-	return out, nil
+	return nil
+}
+
+func (out *Resumed) addTwice(id store.ID) {
+	if !slices.Contains(out.Twice, id) {
+		out.Twice = append(out.Twice, id)
+	}
 }
 
 // passedOver finds the payouts of the backup that were ready to leave, and that no batch after it has taken.

@@ -127,6 +127,9 @@ func describeResumed(r *admin.Resumed) string {
 	for _, id := range r.Twice {
 		text.WriteString(visible.Sprintf("twice: %s is in another batch too: have the bank stop one of them\n", id))
 	}
+	for _, number := range r.Reused {
+		text.WriteString(visible.Sprintf("reused: different files were made as batch %d: ask the bank which it has taken, because it may have refused one as a duplicate\n", number))
+	}
 	for _, id := range r.PassedOver {
 		advice := "if it was cancelled since, cancel it again, or the next batch pays it"
 		if slices.Contains(r.Restored, id) {
