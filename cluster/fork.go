@@ -29,25 +29,25 @@ const refusalFormat = "%w, which reach to entry %d"
 
 func (f *Fork) refusal() error { return fmt.Errorf(refusalFormat, ErrForked, f.Applied) }
 
-// refusedTerm is a leadership that this node has found to be of another history without a call that shows it.
+// refusedTerm is a leadership that this node has found to be of another history. Its heartbeats are refused too.
+// So a leader whom most voters refuse steps down, and one that can commit the alarm is elected in the end.
 type refusedTerm struct {
 	fork Fork
 	term uint64
 }
 
-// noteFork tells the owner of a proof against a leader, before anybody else learns of it.
-func (c *Cluster) noteFork(leader string) Fork {
-	fork := Fork{Node: string(c.id), Applied: c.applied(), Leader: leader}
-	c.observe.Forked(fork)
-	return fork
+// RefuseLeader refuses all further calls of the present leadership, and returns the error that tells its leader why.
+func (c *Cluster) RefuseLeader() error { return c.refuseLeaderOf(c.raft().CurrentTerm()) }
+
+func (c *Cluster) refuseLeaderOf(term uint64) error {
+	_, leader := c.raft().LeaderWithID()
+	return c.refuseTerm(string(leader), term)
 }
 
-// RefuseLeader refuses all further calls of the present leadership, and returns the error that tells its leader why.
-func (c *Cluster) RefuseLeader() error { return c.refuseTerm(c.raft().CurrentTerm()) }
-
-func (c *Cluster) refuseTerm(term uint64) error {
-	_, leader := c.raft().LeaderWithID()
-	refused := &refusedTerm{c.noteFork(string(leader)), term}
+// refuseTerm tells the owner of a proof against a leader, before anybody else learns of it.
+func (c *Cluster) refuseTerm(leader string, term uint64) error {
+	refused := &refusedTerm{Fork{Node: string(c.id), Applied: c.applied(), Leader: leader}, term}
+	c.observe.Forked(refused.fork)
 	c.refused.Store(refused)
 	return refused.fork.refusal()
 }
@@ -105,8 +105,7 @@ func (g historyGuard) check(call *raft.AppendEntriesRequest) error {
 	if present == nil || call.Term < (*present).CurrentTerm() {
 		return nil
 	}
-	fork := g.noteFork(string(call.ID))
-	return fork.refusal()
+	return g.refuseTerm(string(call.ID), call.Term)
 }
 
 func (g historyGuard) contradicts(call *raft.AppendEntriesRequest) bool {

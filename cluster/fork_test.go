@@ -22,21 +22,25 @@ func startCommittedFollower(t *testing.T) (n *node, l *fakeLeader, forks *atomic
 
 func TestALeaderThatLacksCommittedEntriesOverwritesNothing(t *testing.T) {
 	t.Parallel()
-	n, l, forks := startCommittedFollower(t)
-	before := n.machine.requests()
 	for name, call := range map[string]struct{ term, previous, previousTerm, to, entryTerm uint64 }{
 		"a new term begins below the applied entry":   {newTerm, 20, oldTerm, 21, newTerm},
 		"the same term goes on with other entries":    {oldTerm, 20, oldTerm, 21, oldTerm},
 		"its previous entry is of another term":       {newTerm, commonEnd, newTerm, commonEnd + 1, newTerm},
 		"it has other entries of the uncommitted end": {oldTerm, commonEnd, oldTerm, commonEnd + 1, oldTerm},
 	} {
+		n, l, forks := startCommittedFollower(t)
+		before := n.machine.requests()
 		_, err := l.append(call.term, call.previous, call.previousTerm, call.to, call.entryTerm, call.to, "another history")
 		if err == nil || !strings.Contains(err.Error(), ErrForked.Error()) {
 			t.Errorf("%s, and the call gets: %v", name, err)
 		}
-	}
-	if status := n.Status(); status.LogLast != commonEnd+10 || forks.Load() != 4 || !slices.Equal(before, n.machine.requests()) {
-		t.Errorf("after %d refusals the follower has %+v", forks.Load(), status)
+		heartbeat := &raft.AppendEntriesRequest{RPCHeader: l.header(), Term: call.term}
+		if l.network.AppendEntries(l.id, l.address, heartbeat, new(raft.AppendEntriesResponse)) == nil {
+			t.Errorf("%s, and its heartbeat is taken, so it never steps down", name)
+		}
+		if status := n.Status(); status.LogLast != commonEnd+10 || forks.Load() != 1 || !slices.Equal(before, n.machine.requests()) {
+			t.Errorf("%s, and after %d refusals the follower has %+v", name, forks.Load(), status)
+		}
 	}
 }
 
@@ -45,7 +49,8 @@ func TestTheStampTellsEntriesOfOneTermApart(t *testing.T) {
 	n, l, _ := startCommittedFollower(t)
 	own, err := n.Entry(commonEnd)
 	must(t, err)
-	for sum, isTaken := range map[uint32]bool{logSum(own): true, logSum(own) + 1: false} {
+	for _, sum := range []uint32{logSum(own), logSum(own) + 1} {
+		isTaken := sum == logSum(own)
 		call := &raft.AppendEntriesRequest{
 			RPCHeader: l.header(), Term: oldTerm, PrevLogEntry: commonEnd, PrevLogTerm: oldTerm, Leader: binary.BigEndian.AppendUint32([]byte(stampPrefix), sum),
 		}

@@ -29,7 +29,7 @@ func (c *Cluster) ReadIndex(ctx context.Context) (uint64, error) {
 	}
 	index, err := bodyNumber(f)
 	if err == nil && index < applied { // A quorum has confirmed that leader after this node had applied more.
-		return 0, fmt.Errorf("%w: %w", ErrNotLeader, c.refuseTerm(term))
+		return 0, fmt.Errorf("%w: %w", ErrNotLeader, c.refuseLeaderOf(term))
 	}
 	return index, err
 }
