@@ -73,8 +73,8 @@ type Config struct {
 	ProveEpoch func() (epoch uint64, proof []byte)
 	// Report answers a member's AskReport. Optional.
 	Report func(ctx context.Context) ([]byte, error)
-	// History answers AskHistory with JSON. Optional.
-	History func(position uint64) ([]byte, error)
+	// History answers AskHistory. Question and answer are JSON. Optional.
+	History func(question []byte) ([]byte, error)
 	// Donate returns a copy of the state for a damaged member, and its length. See StateRequest for fresh. Optional.
 	Donate func(ctx context.Context, fresh bool) (state io.ReadCloser, bytes int64, err error)
 

@@ -2,20 +2,24 @@ package cluster
 
 import (
 	"context"
-	"encoding/binary"
+	"encoding/json"
 	"errors"
 	"io"
 )
 
-// askHistory has a u64 position as its body. The reply is what Config.History returns.
+// askHistory has the question for Config.History as its body. The reply is what that returns.
 const askHistory kind = 13
 
-// AskHistory asks a member on behalf of a stopped node for its Config.History at a position, and decodes the JSON of the answer.
+// AskHistory asks a member on behalf of a stopped node a question for its Config.History, and decodes the answer.
 // Releases before 0.6 do not know the question.
-func AskHistory(ctx context.Context, cfg PortConfig, m Member, position uint64, into any) error {
+func AskHistory(ctx context.Context, cfg PortConfig, m Member, question, into any) error {
+	body, err := json.Marshal(question)
+	if err != nil {
+		return err
+	}
 	return withConnection(ctx, cfg, m, protocolCall, func(conn io.ReadWriter) error {
-		question := frame{kind: askHistory, body: binary.BigEndian.AppendUint64(nil, position)}
-		_, err := conn.Write(question.appendTo(nil))
+		call := frame{kind: askHistory, body: body}
+		_, err := conn.Write(call.appendTo(nil))
 		if err != nil {
 			return err
 		}
@@ -24,8 +28,8 @@ func AskHistory(ctx context.Context, cfg PortConfig, m Member, position uint64, 
 }
 
 func (c *Cluster) answerHistory(body []byte) ([]byte, error) {
-	if len(body) != 8 || c.cfg.History == nil {
+	if c.cfg.History == nil {
 		return nil, errors.New("this node does not tell its history")
 	}
-	return c.cfg.History(binary.BigEndian.Uint64(body))
+	return c.cfg.History(body)
 }

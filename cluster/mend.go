@@ -23,17 +23,6 @@ func RaiseTerm(cfg Config, term uint64) error {
 	})
 }
 
-// DropLog empties the log of a stopped node whose state is now of another history.
-func DropLog(cfg Config) error {
-	return changeFile(cfg, func(files *storage) error {
-		first, last, _ := files.logs.measure()
-		if last == 0 {
-			return nil
-		}
-		return files.logs.DeleteRange(first, last)
-	})
-}
-
 func changeFile(cfg Config, change func(*storage) error) error {
 	cfg.Observe = cfg.Observe.complete()
 	path := filepath.Join(cfg.Dir, fileName)

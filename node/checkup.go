@@ -185,7 +185,7 @@ func (c *checkup) examinePeers(ctx context.Context, r *findings.Report) {
 	for _, m := range fsm.Members(v) {
 		isLost := m.Removed != 0 && len(epochs) > 0 && m.Removed <= epochs[len(epochs)-1].Time
 		if isLost && time.Since(n.cluster.LastRefused(m.ID)) < formerNodeSilence {
-			r.Say(findings.FormerNode, "Node "+m.ID+" from before the recovery runs again. Stop it, and find out whether it has taken payments.")
+			r.Say(findings.FormerNode, "Node "+m.ID+" from before the recovery is running. Stop it, and find out whether it has taken payments.")
 		}
 	}
 }

@@ -149,7 +149,7 @@ func (n *Node) openCluster() error {
 		Donate:       donor{n}.donate,
 		ProveEpoch:   n.standing.ProveEpoch,
 		Report:       n.checkup.answer,
-		History:      history.ChainOf(n.db).Answer,
+		History:      history.CopyOf(n.db).Answer,
 		HoldLog:      n.site.HoldsLog,
 		Shipped:      n.site.ShippedForPeers(),
 		Drained:      n.site.FinishShipping,

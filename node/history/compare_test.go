@@ -6,8 +6,12 @@ import (
 )
 
 // chainWith has some entries in common with every other, and then entries of its own.
-func chainWith(name string, common, own uint64, lowestRead *uint64) Chain {
-	return func(height uint64) (p Page, err error) {
+func chainWith(name string, common, own uint64, lowestRead *uint64) Copy {
+	return func(q Question) (p Page, err error) {
+		if q.OfPayouts {
+			return p, nil
+		}
+		height := q.After
 		*lowestRead = min(*lowestRead, height)
 		p.Size = common + own
 		if height > p.Size {

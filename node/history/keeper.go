@@ -1,6 +1,6 @@
 // Package history deals with nodes that have returned to an earlier copy of their files. Package cluster and the shipper
 // find the proof that committed entries were lost. Here a node keeps such a proof, a leader stops its cluster for it, and a
-// recovery compares the hash chains of two copies.
+// recovery compares two copies.
 package history
 
 import (
@@ -20,7 +20,7 @@ import (
 )
 
 // ErrForked is why a node serves no client while it has entries that its leader lacks.
-var ErrForked = errors.New("this node has committed entries that the leader lacks, so other nodes were rolled back. It keeps its files")
+var ErrForked = errors.New("this node has committed entries that the leader lacks, so nodes were rolled back. It keeps its files")
 
 // Keeper is made once for a node. Any goroutine may use it.
 type Keeper struct {
@@ -126,9 +126,9 @@ func (k *Keeper) StopFor(ctx context.Context, holder string, last uint64) error 
 
 func reason(holder string, last, own uint64) string {
 	const text = "nodes were rolled back: %s has acknowledged writes that this cluster lacks. Its log ends at entry %d, and has %s. See coffer recover --help"
-	lengths := fmt.Sprintf("%d entries more than this cluster's", last-min(own, last))
+	lengths := fmt.Sprintf("%d log entries more than this cluster's", last-min(own, last))
 	if own > last {
-		lengths = fmt.Sprintf("%d entries fewer than this cluster's, which has written others since", own-last)
+		lengths = fmt.Sprintf("%d log entries fewer than this cluster's, which has written others since", own-last)
 	}
 	return fmt.Sprintf(text, holder, last, lengths)
 }

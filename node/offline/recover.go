@@ -84,7 +84,7 @@ type Recovered struct {
 	StoreFrom uint64   `json:"storeFrom,omitempty"`
 	StoreTo   uint64   `json:"storeTo,omitempty"`
 	Unasked   []string `json:"unasked,omitempty"` // who may have more, and why they could not be asked
-	// Losses has the entries of the ledger that other histories had, and that a recovery after a rollback has given up.
+	// Losses has the transactions, payouts and files for a bank that other histories had, and that a recovery after a rollback has given up.
 	Losses []history.Surplus `json:"losses,omitempty"`
 
 	isAfterRollback bool
@@ -170,6 +170,9 @@ func Recover(ctx context.Context, f RecoverFlags) (done Recovered, err error) {
 	if err := datadir.CheckRelease(f.DataDir); err != nil {
 		return done, err
 	}
+	if f.ClusterID == "" {
+		return done, exit.Refused("--cluster-id is missing, which confirms that this is the right cluster: coffer recover --inspect shows it")
+	}
 	if f.ClusterID != id.ClusterID {
 		return done, exit.Refused("--cluster-id is %q, this node belongs to another cluster: coffer recover --inspect shows it", f.ClusterID)
 	}
@@ -227,9 +230,10 @@ type recovery struct {
 	store   *recoveryStore // nil if none has answered
 	port    cluster.PortConfig
 
-	// These two are for a recovery after a rollback.
-	takesStore bool // the store's history is kept, and not this node's
-	hasProof   bool // some copy has shown that history was lost
+	// These are for a recovery after a rollback.
+	isCopyUnasked bool // a member or the configured store has not told what it has
+	takesStore    bool // the store's history is kept, and not this node's
+	hasProof      bool // some copy has shown that history was lost
 }
 
 // fail notes the first failure.

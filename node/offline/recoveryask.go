@@ -102,7 +102,11 @@ func (r *recovery) isBehindStore() bool {
 	return !r.log.Holds(applied.Index, applied.Term)
 }
 
+// anyStore stands for the offsite store if the command knows of none.
+const anyStore = "an offsite store"
+
 func (r *recovery) noteUnasked(done *Recovered, whom string, cause error) {
+	r.isCopyUnasked = r.isCopyUnasked || whom != anyStore
 	done.Unasked = append(done.Unasked, fmt.Sprintf("%s: %v", whom, cause))
 	r.say("Could not ask %s: %v", whom, cause)
 }

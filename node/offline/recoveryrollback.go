@@ -17,7 +17,7 @@ import (
 )
 
 // After a rollback, the copies of a cluster may have different histories. So a recovery cannot go by indexes and terms, as
-// it does after a lost quorum. It compares the hash chains, keeps one history, and lists what the others have beside it.
+// it does after a lost quorum. It compares the copies, keeps one history, and lists what the others have beside it.
 
 // afterRollback reports whether the operator has chosen between histories.
 func (f *RecoverFlags) afterRollback() bool { return f.UseNewest || f.AcceptLoss }
@@ -32,6 +32,9 @@ func (r *recovery) lostHistory() (reason string, isLost bool) {
 
 // chooseHistory is ask for a recovery after a rollback. It changes nothing.
 func (r *recovery) chooseHistory(ctx context.Context, done *Recovered) error {
+	if r.isRecovered(&done.Before) {
+		return exit.Refused("%s was recovered or restored already, and has not run since. Start it", done.Before.NodeID)
+	}
 	answers := r.askPeers(ctx, done, r.members)
 	err := r.askStore(ctx, done)
 	if err == nil && r.store != nil {
@@ -57,11 +60,24 @@ func (r *recovery) chooseHistory(ctx context.Context, done *Recovered) error {
 		return err
 	}
 	r.listLosses(ctx, done, answers)
-	if len(done.Losses) > 0 && !r.flags.AcceptLoss && !r.flags.DryRun {
+	switch {
+	case r.flags.AcceptLoss || r.flags.DryRun:
+	case len(done.Losses) > 0:
 		return exit.Refused("both histories have acknowledged writes, and those listed above would be lost. Nothing has changed. " +
 			"Add --accept-loss to give them up, or run this command on the node whose writes you want to keep")
+	case r.isCopyUnasked:
+		return exit.Refused("a copy that could not be asked may have acknowledged writes, which would be lost. Nothing has changed. " +
+			"Start the nodes or mend the store that are named above, or add --accept-loss to go on without them")
 	}
 	return ctx.Err()
+}
+
+// isRecovered reports whether the node is in an epoch that has not begun yet. A second recovery would list no losses.
+func (r *recovery) isRecovered(own *RecoveryCandidate) bool {
+	v := r.db.Latest()
+	defer v.Close()
+	note := r.dir.Identity.Epoch
+	return note != nil && note.Number == own.Epoch && v.Applied().Installed && own.LastIndex == own.Applied && len(r.members) == 1
 }
 
 func saysHistoryIsLost(a peerAnswer) bool {
@@ -109,7 +125,7 @@ func (r *recovery) compareWithStore() (hasMore, isForked bool) {
 	isForked = fsm.Forked(own, stored)
 	own.Close()
 	stored.Close()
-	onlyOwn, onlyStored, _ := history.Compare(history.ChainOf(r.db), history.ChainOf(r.store.replay.DB())) // listLosses reports an error.
+	onlyOwn, onlyStored, _ := history.Compare(history.CopyOf(r.db), history.CopyOf(r.store.replay.DB())) // listLosses reports an error.
 	return hasMore, isForked || onlyOwn.Count > 0 && onlyStored.Count > 0
 }
 
@@ -117,23 +133,23 @@ func (r *recovery) compareWithStore() (hasMore, isForked bool) {
 func (r *recovery) listLosses(ctx context.Context, done *Recovered, answers []peerAnswer) {
 	type copyOf struct {
 		holder string
-		chain  history.Chain
+		read   history.Copy
 	}
-	copies := []copyOf{{"this node", history.ChainOf(r.db)}}
+	copies := []copyOf{{"this node", history.CopyOf(r.db)}}
 	if r.store != nil && r.store.replay != nil {
-		copies = append(copies, copyOf{"the offsite store", history.ChainOf(r.store.replay.DB())})
+		copies = append(copies, copyOf{"the offsite store", history.CopyOf(r.store.replay.DB())})
 	}
 	if r.takesStore {
 		slices.Reverse(copies)
 	}
 	for _, a := range answers {
-		copies = append(copies, copyOf{"node " + a.ID, r.chainOfPeer(ctx, a.Member)})
+		copies = append(copies, copyOf{"node " + a.ID, r.copyOfPeer(ctx, a.Member)})
 	}
 	kept := copies[0]
 	r.say("The cluster goes on from the history of %s.", kept.holder)
 	var saved history.Surplus
 	for _, other := range copies[1:] {
-		onlyKept, lost, err := history.Compare(kept.chain, other.chain)
+		onlyKept, lost, err := history.Compare(kept.read, other.read)
 		if err != nil {
 			r.noteUnasked(done, other.holder+" for its writes", err)
 			continue
@@ -149,21 +165,29 @@ func (r *recovery) listLosses(ctx context.Context, done *Recovered, answers []pe
 		}
 	}
 	if saved.Count > 0 {
-		r.sayEntries(fmt.Sprintf("These entries of the ledger are kept. Going on from %s would lose them:", saved.Holder), saved)
+		r.sayEntries(fmt.Sprintf("These writes are kept. Going on from %s would lose them:", saved.Holder), saved)
 	}
 	for _, lost := range done.Losses {
-		r.sayEntries(fmt.Sprintf("These entries of the ledger will be lost. Only the history of %s has them:", lost.Holder), lost)
+		r.sayEntries(fmt.Sprintf("These writes will be lost. Only the history of %s has them:", lost.Holder), lost)
 	}
 	if len(done.Losses) == 0 {
-		r.say("No copy that was asked has a further entry of the ledger.")
+		r.say("No copy that has answered has a further transaction, payout or file for a bank.")
+	}
+	r.say("Other writes, such as new holds, accounts, keys and passwords, are not compared.")
+	if slices.ContainsFunc(done.Losses, hasBankFile) {
+		r.say("The bank may have the files that are listed. Enter each one that was sent with coffer payment resume.")
 	}
 }
 
-func (r *recovery) chainOfPeer(ctx context.Context, m cluster.Member) history.Chain {
-	return func(height uint64) (page history.Page, err error) {
+func hasBankFile(s history.Surplus) bool {
+	return slices.ContainsFunc(s.Entries, func(e history.Entry) bool { return e.Kind == history.KindFile })
+}
+
+func (r *recovery) copyOfPeer(ctx context.Context, m cluster.Member) history.Copy {
+	return func(q history.Question) (page history.Page, err error) {
 		ctx, cancel := context.WithTimeout(ctx, peersTimeout)
 		defer cancel()
-		err = cluster.AskHistory(ctx, r.port, m, height, &page)
+		err = cluster.AskHistory(ctx, r.port, m, q, &page)
 		return page, err
 	}
 }

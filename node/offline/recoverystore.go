@@ -40,7 +40,7 @@ type recoveryStore struct {
 // askStore sets r.store if the store answers. It refuses one that shows that the bank has gone on elsewhere.
 func (r *recovery) askStore(ctx context.Context, done *Recovered) error {
 	if r.flags.NoStore != nil || r.flags.Store.Keys == nil {
-		r.noteUnasked(done, "an offsite store", cmp.Or(r.flags.NoStore, errNoStore))
+		r.noteUnasked(done, anyStore, cmp.Or(r.flags.NoStore, errNoStore))
 		return nil
 	}
 	s := &recoveryStore{source: newSource(r.flags.Store, commandNoteInterval), epoch: done.Before.Epoch}
@@ -178,6 +178,9 @@ func (r *recovery) installReplay(ctx context.Context, done *Recovered) error {
 	applied := s.replay.Applied()
 	done.StoreFrom = done.Before.Applied + 1
 	done.StoreTo = applied.Index
+	if r.takesStore { // The log of another history may have the same terms, and would then seem to lead to this state.
+		applied.Term = max(applied.Term, done.Before.CurrentTerm) + 1
+	}
 	applied, err = r.beginEpoch(done, applied)
 	file := s.replay.File()
 	err = errors.Join(err, r.closeFiles())
@@ -193,9 +196,5 @@ func (r *recovery) installReplay(ctx context.Context, done *Recovered) error {
 	if err == nil {
 		err = os.Rename(file.Path, r.dir.File(datadir.StateFile))
 	}
-	err = errors.Join(err, osfile.SyncDir(r.dir.Path))
-	if err == nil && r.takesStore { // The log of another history may have the same terms, and so seem to lead to that state.
-		err = cluster.DropLog(ClusterFiles(r.dir.Path, r.dir.Identity, applied))
-	}
-	return err
+	return errors.Join(err, osfile.SyncDir(r.dir.Path))
 }

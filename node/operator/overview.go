@@ -25,6 +25,7 @@ import (
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/node/findings"
+	"coffer/node/history"
 	"coffer/store/visible"
 )
 
@@ -108,6 +109,8 @@ func verdict(o *admin.Overview) string {
 		return "This is a salvaged copy of a damaged state, so rows may be missing or old."
 	case isRemoved(o):
 		return "This node was removed, and the cluster goes on without it."
+	case slices.ContainsFunc(o.Node.Reasons, saysForked):
+		return "Nodes were rolled back, and this node has writes that the leader lacks. See docs/operate/rollback.md."
 	case o.Well && slices.ContainsFunc(o.Members, isSilent): // So says a node of release 0.4.
 		return "The cluster serves, but a node without a vote does not answer."
 	case o.Well:
@@ -125,6 +128,8 @@ func verdict(o *admin.Overview) string {
 	}
 	return "A voter is missing."
 }
+
+func saysForked(reason string) bool { return strings.Contains(reason, history.ErrForked.Error()) }
 
 func isRemoved(o *admin.Overview) bool {
 	return len(o.Findings) == 1 && o.Findings[0].Name == findings.Removed

@@ -27,6 +27,7 @@ type rollback struct {
 	random         *rand.Rand
 	judge          rollbackJudge
 	older, current []*machine // those that return to the snapshot, and the others
+	ordersPayouts  bool       // a client orders one more payout after the rollback
 }
 
 // The ways in which a round can end.
@@ -71,6 +72,7 @@ func (r *rollback) play() (end string) {
 	r.older, r.current = shuffled[:count], shuffled[count:]
 	r.takeSnapshots()
 	r.workOn()
+	r.ordersPayouts = r.random.IntN(2) == 0
 	r.returnToSnapshots()
 	if count == len(r.machines) && r.store == "" {
 		r.pauseExportsOnPurpose()
@@ -184,6 +186,9 @@ func (r *rollback) keepTrying(payments int) {
 		hasProof := r.hasProof()
 		for payments > 0 && r.judge.tryPayment(h) {
 			payments--
+		}
+		if r.ordersPayouts {
+			r.ordersPayouts = !r.judge.tryPayout(h)
 		}
 		r.judge.tryExport(h, hasProof)
 		return payments == 0 || hasProof

@@ -5,6 +5,7 @@ package rig
 import (
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
 
 	"coffer/node/datadir"
@@ -13,6 +14,48 @@ import (
 
 func (h *machine) copyData(to string) {
 	check(h.t, exec.Command("cp", "-a", h.data(), to).Run())
+}
+
+func snapshotStopped(machines ...*machine) {
+	for _, h := range machines {
+		h.stop()
+		h.copyData(h.home + "/snapshot")
+		h.restart()
+	}
+}
+
+// rollBack returns machines to their snapshots, and starts them.
+func rollBack(machines ...*machine) {
+	for _, h := range machines {
+		h.kill()
+		check(h.t, os.RemoveAll(h.data()))
+		check(h.t, os.Rename(h.home+"/snapshot", h.data()))
+	}
+	for _, h := range machines {
+		h.launch()
+	}
+}
+
+// The newest copy has the highest term, so it is elected. The two others refuse it, because they have gone on meanwhile.
+func TestT31TheAlarmIsRaisedAlthoughTheNewestCopyWinsElections(t *testing.T) {
+	needsTime(t)
+	t.Parallel()
+	s := newInstallation(t, "a b c", false).up()
+	a, b, c := s.machines[0], s.machines[1], s.machines[2]
+	snapshotStopped(a, b)
+	for _, h := range []*machine{a, b, c, a, b, c, a, b, c} {
+		a.awaitWell()
+		_ = a.command("cluster", "transfer", h.name).Run() // The leader cannot take over from itself.
+	}
+	c.pay()
+	c.stop()
+	rollBack(a, b)
+	a.call("/ledger/v1/transactions", s.key, `{"reference":"later","postings":[{"debit":"bank","credit":"ann","amount":1}]}`)
+	b.kill()
+	c.launch()
+	a.await("this node has committed entries that the leader lacks")
+	b.launch()
+	a.await("ALARM history_lost epoch-1: nodes were rolled back: node c has acknowledged writes")
 }
 
 // The log of the two has forgotten the entries in question, so the leader sends its whole state.
@@ -61,32 +104,51 @@ func TestT31ANodeWithTheProofIsNotRepaired(t *testing.T) {
 	t.Parallel()
 	s := newInstallation(t, "a b c", false).up()
 	a, b, c := s.machines[0], s.machines[1], s.machines[2]
-	for _, h := range []*machine{a, b} {
-		h.stop()
-		h.copyData(h.home + "/snapshot")
-		h.restart()
-	}
+	snapshotStopped(a, b)
 	a.pay()
 	c.pay()
 	c.stop()
-	for _, h := range []*machine{a, b} {
-		h.kill()
-		check(t, os.RemoveAll(h.data()))
-		check(t, os.Rename(h.home+"/snapshot", h.data()))
-	}
-	a.launch()
-	b.launch()
+	rollBack(a, b)
 	a.call("/ledger/v1/accounts/ann", s.key, "")
 	c.launch()
 	a.await("ALARM history_lost epoch-1: nodes were rolled back: node c has acknowledged writes")
-	c.await("this node has committed entries that the leader lacks")
+	c.await("Nodes were rolled back, and this node has writes that the leader lacks")
 	a.expect(3, "Nobody can end this alarm", "alarm", "disarm", "history_lost", "epoch-1")
 	a.stop()
 	a.expect(3, "Choose with --use-newest or --accept-loss", a.recovering()...)
 	a.expect(3, "this node does not have the newest copy", "recover", "--use-newest", "--cluster-id", a.clusterID())
 	c.stop()
+	c.expect(3, "a copy that could not be asked may have acknowledged writes", "recover", "--use-newest", "--cluster-id", c.clusterID())
 	check(t, os.Rename(c.data()+"/"+datadir.StateFile, c.home+"/state.db"))
 	c.expect(3, "are not repaired, because it has committed entries that its leader lacks", "serve")
+}
+
+// Both histories export a batch 1. That of the rolled-back nodes has the same payout, and a new one.
+func TestT31TwoFilesOfOneNumberSendNoPayoutAgain(t *testing.T) {
+	t.Parallel()
+	s := newInstallation(t, "a b c", false).up()
+	a, b, c := s.machines[0], s.machines[1], s.machines[2]
+	var judge rollbackJudge
+	a.pay()
+	judge.open(a)
+	judge.orderPayout(a)
+	snapshotStopped(a, b)
+	Eventually(t, "the first export", func() bool { return judge.tryExport(c, true) })
+	c.stop()
+	rollBack(a, b)
+	judge.orderPayout(a)
+	Eventually(t, "the second export", func() bool { return judge.tryExport(a, false) })
+	c.launch()
+	a.await("ALARM history_lost")
+	c.stop()
+	useNewest := []string{"recover", "--use-newest", "--cluster-id", c.clusterID()}
+	c.expect(3, "batch 1 of shop, with 2 payouts", useNewest...)
+	losses := c.recoverWith("--use-newest", "--accept-loss").Losses
+	c.expect(3, "was recovered or restored already", useNewest...)
+	judge.checkRecovered(c, losses)
+	if strings.Count(judge.resumed, "twice: ") != 1 || !strings.Contains(judge.resumed, "reused: different files were made as batch 1") {
+		t.Errorf("the operator is not told of the payout that is in both files: %s", judge.resumed)
+	}
 }
 
 // The clone begins from the present state, so the store takes its entries, and the cluster then meets another history there.

@@ -3,6 +3,7 @@
 package rig
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -14,15 +15,18 @@ import (
 	"coffer/node/history"
 )
 
-// rollbackJudge stands outside the nodes, and keeps each acknowledged payment and each file for the bank.
+// rollbackJudge stands outside the nodes, and keeps each acknowledged payment and payout, and each file for the bank.
 type rollbackJudge struct {
 	key      string
 	requests int
-	payments []string // the ids of their transactions
+	payments []string          // the ids of their transactions
+	payouts  map[string]string // their orders, by their ids
 	// beforeRollback is how many of the payments were made before the first file was exported, which precedes the rollback.
 	beforeRollback int
 	files          []string // their paths
 	payees         map[string]bool
+	hasRepeat      bool   // a payee is in two files
+	resumed        string // what coffer payment resume has printed
 }
 
 var payeeInFile = regexp.MustCompile(`Payee No\d+`)
@@ -30,14 +34,29 @@ var payeeInFile = regexp.MustCompile(`Payee No\d+`)
 // open gives the ledger a bank account.
 func (j *rollbackJudge) open(h *machine) {
 	j.payees = map[string]bool{}
+	j.payouts = map[string]string{}
 	j.key = strings.TrimSpace(h.must("ledger", "key", "create", "shop", "--scope", "read,write,payout"))
 	h.must("payment", "bind", "--tenant", "shop", "--bank", "Example Ltd;DE89370400440532013000;COBADEFF", "--account", "bank", "--daily-limit", "EUR:2000")
 }
 
 func (j *rollbackJudge) orderPayout(h *machine) {
+	h.t.Helper()
+	Eventually(h.t, "a payout is taken", func() bool { return j.tryPayout(h) })
+}
+
+// tryPayout reports whether a new payout is acknowledged.
+func (j *rollbackJudge) tryPayout(h *machine) bool {
 	j.requests++
-	const order = `{"reference":"payout-%d","debit":"ann","amount":1,"payee":{"name":"Payee No%[1]d","iban":"FR7630006000011234567890189"}}`
-	h.call("/ledger/v1/payouts", j.key, fmt.Sprintf(order, j.requests))
+	const form = `{"reference":"payout-%d","debit":"ann","amount":1,"payee":{"name":"Payee No%[1]d","iban":"FR7630006000011234567890189"}}`
+	order := fmt.Sprintf(form, j.requests)
+	status, answer := h.try("/ledger/v1/payouts", j.key, order)
+	if status != http.StatusCreated {
+		return false
+	}
+	var payout struct{ ID string }
+	check(h.t, json.Unmarshal([]byte(answer), &payout))
+	j.payouts[payout.ID] = order
+	return true
 }
 
 // tryPayment reports whether a new payment is acknowledged.
@@ -64,6 +83,7 @@ func (j *rollbackJudge) tryExport(h *machine, canKnow bool) bool {
 		if j.payees[payee] && canKnow {
 			h.t.Fatalf("%s has exported the payout to %s again", h.name, payee)
 		}
+		j.hasRepeat = j.hasRepeat || j.payees[payee]
 		j.payees[payee] = true
 	}
 	if len(j.files) == 0 {
@@ -91,7 +111,8 @@ func (j *rollbackJudge) lacksPayments(h *machine) bool {
 }
 
 func (j *rollbackJudge) checkNoPayoutRepeats(h *machine) {
-	if len(j.files) > 1 || j.tryExport(h, true) {
+	j.tryExport(h, true)
+	if j.hasRepeat {
 		h.t.Fatal("the cluster has gone on, and has exported a payout twice")
 	}
 }
@@ -103,18 +124,28 @@ func (j *rollbackJudge) checkStopped(h *machine) {
 	h.await("ALARM history_lost epoch-1: nodes were rolled back")
 }
 
-// checkRecovered starts a recovered node. It must have each payment that its recovery has not listed as lost.
+// checkRecovered starts a recovered node. It must have each payment and payout that its recovery has not listed as lost.
 func (j *rollbackJudge) checkRecovered(h *machine, losses []history.Surplus) {
-	h.launch()
-	j.checkExportsPause(h)
-	for _, id := range j.payments {
-		isListed := slices.ContainsFunc(losses, func(s history.Surplus) bool {
-			return slices.ContainsFunc(s.Entries, func(e history.Entry) bool { return e.Transaction == id })
-		})
-		if j.hasPayment(h, id) == isListed {
-			h.t.Fatalf("the recovery of %s has listed the payment %s as lost: %t, and the node has it: %[3]t", h.name, id, isListed)
+	listed := map[string]bool{}
+	for _, s := range losses {
+		for _, e := range s.Entries {
+			listed[cmp.Or(e.Transaction, e.Payout)] = true
 		}
 	}
+	h.launch()
+	Eventually(h.t, "the recovered node takes a payment", func() bool { return j.tryPayment(h) })
+	for _, id := range j.payments {
+		if j.hasPayment(h, id) == listed[id] {
+			h.t.Fatalf("the recovery of %s has listed the payment %s as lost: %t, and the node has it: %[3]t", h.name, id, listed[id])
+		}
+	}
+	for id := range j.payouts {
+		status, _ := h.try("/ledger/v1/payouts/"+id, j.key, "")
+		if (status == http.StatusOK) == listed[id] {
+			h.t.Fatalf("the recovery of %s has listed the payout %s as lost: %t, and the node has it: %[3]t", h.name, id, listed[id])
+		}
+	}
+	j.checkExportsPause(h)
 }
 
 func (j *rollbackJudge) checkHasPaymentsBeforeRollback(h *machine) {
@@ -125,13 +156,17 @@ func (j *rollbackJudge) checkHasPaymentsBeforeRollback(h *machine) {
 	}
 }
 
-// checkExportsPause lets a recovered node take payments, and export only new payouts once it has been told of the first file.
+// checkExportsPause lets a recovered node take payments, and export only new payouts once it has been told of all files.
+// The program orders all its payouts again.
 func (j *rollbackJudge) checkExportsPause(h *machine) {
 	Eventually(h.t, "the recovered node takes a payment", func() bool { return j.tryPayment(h) })
 	j.orderPayout(h)
 	if j.tryExport(h, true) {
 		h.t.Fatalf("%s exports before it knows which files were sent", h.name)
 	}
-	h.must("payment", "resume", "--tenant", "shop", j.files[0])
+	j.resumed = h.must(append([]string{"payment", "resume", "--tenant", "shop"}, j.files...)...)
+	for _, order := range j.payouts {
+		h.call("/ledger/v1/payouts", j.key, order)
+	}
 	Eventually(h.t, "the new payout leaves", func() bool { return j.tryExport(h, true) })
 }

@@ -92,7 +92,7 @@ func TestLostNodesStopWhenTheyReachTheSurvivor(t *testing.T) {
 	checkSuperseded(a, b)
 	a.await("Node c was recovered without it")
 	a.expect(3, "Nobody can end this alarm", "alarm", "disarm", fsm.Superseded, a.clusterID())
-	c.await("Node a from before the recovery runs again")
+	c.await("Node a from before the recovery is running")
 	c.pay()
 }
 
