@@ -4,6 +4,7 @@ package rig
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -71,8 +72,7 @@ func damageUnderLoad(t *testing.T, l *Load, random *rand.Rand, victim *Node) {
 	l.Start(3, 0)
 	defer l.Stop()
 
-	// The limit of repairs is meant for one disk, and each round has a new one.
-	check(t, os.RemoveAll(victim.File(repair.RecordsFile)))
+	forgetRepairs(t, victim)
 	damageOnce(t, l, random, victim)
 	// What the running node does not meet, its next start and its scrubs must find.
 	hasEnded := within(3*time.Second, func() bool { return !victim.Running() })
@@ -84,6 +84,17 @@ func damageUnderLoad(t *testing.T, l *Load, random *rand.Rand, victim *Node) {
 		l.Tally("repairs", 1)
 	}
 	l.AwaitProgress(10)
+}
+
+// forgetRepairs gives a node a new disk, because the limit of repairs is meant for one.
+// It waits for the last repair to be reported, since the node writes its records again then.
+func forgetRepairs(t *testing.T, n *Node) {
+	Eventually(t, n.ID+" has reported its repair", func() bool {
+		text, err := os.ReadFile(n.File(repair.RecordsFile))
+		var records []repair.Record
+		return err != nil || json.Unmarshal(text, &records) == nil && records[len(records)-1].Reported
+	})
+	check(t, os.RemoveAll(n.File(repair.RecordsFile)))
 }
 
 func damageOnce(t *testing.T, l *Load, random *rand.Rand, victim *Node) {
