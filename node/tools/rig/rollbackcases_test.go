@@ -94,7 +94,8 @@ func TestT31AStateOfAnotherHistoryIsNotInstalled(t *testing.T) {
 	newest.Stop()
 	after, err := offline.InspectStopped(newest.Dir)
 	check(t, err)
-	if after.Digest != before.Digest || after.LastIndex != before.LastIndex {
+	hasItsLog := after.LogFirst == before.LogFirst && after.LastIndex >= before.LastIndex // It may have led in vain for a moment.
+	if after.Digest != before.Digest || !hasItsLog {
 		t.Errorf("the newest copy was %+v, and is %+v", before, after)
 	}
 }
