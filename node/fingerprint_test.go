@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/card/mask"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/node/operator"
 	"coffer/store"
 )

@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/modules"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/store"

@@ -2,10 +2,10 @@ package modules_test
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/card/mask"
-	"coffer/fsm/card/risk"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/product/aevion/mask"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

@@ -4,7 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/product/governance"
+	"coffer/fsm/product/aevion/governance"
 	"coffer/store"
 )
 

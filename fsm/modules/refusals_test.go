@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,7 +20,8 @@ func TestEveryCommandHasAChecklist(t *testing.T) {
 	checklist := regexp.MustCompile(`CheckRefusals\(t, "(\w+)\."`)
 	paths, _ := filepath.Glob("../*/*_test.go")
 	grouped, _ := filepath.Glob("../*/*/*_test.go")
-	for _, path := range append(paths, grouped...) {
+	ofProducts, _ := filepath.Glob("../product/*/*/*_test.go")
+	for _, path := range slices.Concat(paths, grouped, ofProducts) {
 		source, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)

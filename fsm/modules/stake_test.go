@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/funds"

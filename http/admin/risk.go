@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"net/http"
 
-	"coffer/fsm/card/risk"
 	"coffer/fsm/money"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/http/api"
 	"coffer/store"
 )

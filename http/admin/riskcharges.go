@@ -3,9 +3,9 @@ package admin
 import (
 	"cmp"
 
-	"coffer/fsm/card/mask"
-	"coffer/fsm/card/risk"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/aevion/mask"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/http/api"
 	"coffer/http/books"
 	"coffer/store"

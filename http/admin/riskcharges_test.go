@@ -3,8 +3,8 @@ package admin
 import (
 	"testing"
 
-	"coffer/fsm/card/mask"
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/mask"
+	"coffer/fsm/product/aevion/risk"
 )
 
 func TestAnExportedChargeSaysWhatDeclinedIt(t *testing.T) {

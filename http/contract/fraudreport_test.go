@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/card/mask"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/http/clock/clocktest"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/product/governance"
+	"coffer/fsm/product/aevion/governance"
 	"coffer/http/api"
 	"coffer/http/clock/clocktest"
 	"coffer/node"

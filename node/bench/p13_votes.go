@@ -7,7 +7,7 @@ import (
 
 // votes is P13: what a vote costs, measured beside single transfers. Target: no more than
 // one of those. How long a million ballots are counted, and how transfers fare meanwhile,
-// is a benchmark of fsm/product/governance.
+// is a benchmark of fsm/product/aevion/governance.
 var votes = benchmark{id: "P13", environment: []string{"QCHAINGOV_ADMIN_EMAILS=bench-0@example.org"}, measure: func(ctx context.Context, b *bank) ([]figure, error) {
 	transfer, err := b.transfer(ctx, b.singles())
 	if err != nil {

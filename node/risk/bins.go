@@ -3,7 +3,7 @@ package risk
 import (
 	"slices"
 
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/risk"
 )
 
 const (

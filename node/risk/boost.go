@@ -4,7 +4,7 @@ import (
 	"context"
 	"math"
 
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/risk"
 )
 
 // The recipe: Newton boosting of the log loss.

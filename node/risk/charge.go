@@ -1,14 +1,14 @@
 // Package risk trains and tries risk models on files of card charges, without a node. The inputs of a charge and the
-// scoring come from package coffer/fsm/card/risk, so a model gives the same sums here as in a cluster.
+// scoring come from package coffer/fsm/product/aevion/risk, so a model gives the same sums here as in a cluster.
 package risk
 
 import (
 	"cmp"
 	"slices"
 
-	"coffer/fsm/card/mask"
-	"coffer/fsm/card/risk"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/aevion/mask"
+	"coffer/fsm/product/aevion/risk"
 )
 
 // All times are seconds since 1970.

@@ -8,7 +8,7 @@ import (
 	"io"
 	"os"
 
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/http/rail/statement"
 	"coffer/node/exit"
 )

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/risk"
 )
 
 // ranking is charges by a sum or a score, the highest first. Charges with the same value are declined together.

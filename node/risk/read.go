@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/http/admin"
 	"coffer/http/rail/statement"
 	"coffer/node/exit"

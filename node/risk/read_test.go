@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/card/risk"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/product/aevion/risk"
 )
 
 const cleanFile = "time,customer,merchant,cents,fraud\n1735689600,ann,shop,1250,1\n1736294400,ann,shop,99,0\n"

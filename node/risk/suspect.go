@@ -3,7 +3,7 @@ package risk
 import (
 	"fmt"
 
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/risk"
 )
 
 // A suspect is a charge that a model has declined and nobody has reported. Its owner has lost nothing, so the missing

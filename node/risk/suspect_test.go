@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/node/display"
 )
 

@@ -9,8 +9,8 @@ import (
 	"math"
 	"time"
 
-	"coffer/fsm/card/risk"
 	"coffer/fsm/money"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/node/display"
 	"coffer/node/exit"
 )

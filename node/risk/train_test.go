@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/node/display"
 	"coffer/node/tools/testenv"
 )

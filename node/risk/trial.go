@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/risk"
 )
 
 // minTestReports is how many reports, and as many good charges, a test needs to say anything.

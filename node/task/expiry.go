@@ -8,8 +8,8 @@ import (
 	"sync"
 
 	"coffer/fsm"
-	"coffer/fsm/card/mask"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"coffer/fsm"
-	"coffer/fsm/product/governance"
+	"coffer/fsm/product/aevion/governance"
 	"coffer/store"
 )
 

@@ -1,7 +1,7 @@
 package bank
 
 import (
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/risk"
 )
 
 // RiskModel returns a model for KZT with one tree, which gives a charge the score 90 if an input is above a threshold,

@@ -13,7 +13,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/exchange"
 	"coffer/fsm/payment/unclaimed"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/fsm/wallet"
 )
 

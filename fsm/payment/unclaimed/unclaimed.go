@@ -15,7 +15,7 @@ import (
 	"coffer/fsm/money/asset"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/settlement"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/account"

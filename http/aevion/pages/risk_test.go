@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/card/risk"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/http/admin"
 	"coffer/http/page/pagetest"
 	"coffer/node/display"

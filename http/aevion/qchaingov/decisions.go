@@ -5,7 +5,7 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"coffer/fsm/product/governance"
+	"coffer/fsm/product/aevion/governance"
 	"coffer/http/api"
 	"coffer/store"
 )

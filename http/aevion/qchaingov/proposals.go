@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"coffer/fsm/product/governance"
+	"coffer/fsm/product/aevion/governance"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

@@ -7,7 +7,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
-	"coffer/fsm/product/governance"
+	"coffer/fsm/product/aevion/governance"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

@@ -3,7 +3,7 @@ package qchaingov
 import (
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
-	"coffer/fsm/product/governance"
+	"coffer/fsm/product/aevion/governance"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

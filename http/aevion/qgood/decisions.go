@@ -2,7 +2,7 @@ package qgood
 
 import (
 	"coffer/fsm/ledger"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/fsm/wallet/limits"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"

@@ -2,7 +2,7 @@ package qgood
 
 import (
 	"coffer/fsm/outbox"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/card/mask"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"

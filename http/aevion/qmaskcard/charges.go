@@ -5,9 +5,9 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/card/mask"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"

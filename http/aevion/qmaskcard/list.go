@@ -6,8 +6,8 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
-	"coffer/fsm/card/mask"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/api/binding"

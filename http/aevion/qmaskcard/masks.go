@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"strings"
 
-	"coffer/fsm/card/mask"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/personal"

@@ -4,9 +4,9 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/card/mask"
-	"coffer/fsm/card/risk"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/aevion/mask"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -1,8 +1,8 @@
 package qmaskcard
 
 import (
-	"coffer/fsm/card/mask"
 	"coffer/fsm/outbox"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/http/api"
 	"coffer/store"
 )

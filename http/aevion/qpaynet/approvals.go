@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/unclaimed"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/fsm/screening"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"

@@ -1,13 +1,13 @@
 package qpaynet
 
 import (
-	"coffer/fsm/card/mask"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/http/personal"

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/product/donation"
-	"coffer/fsm/product/governance"
+	"coffer/fsm/product/aevion/donation"
+	"coffer/fsm/product/aevion/governance"
 	"coffer/http/console"
 	"coffer/store"
 )

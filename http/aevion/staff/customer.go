@@ -1,10 +1,10 @@
 package staff
 
 import (
-	"coffer/fsm/card/mask"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/identity/reputation"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet/limits"
 	"coffer/http/aevion/wire"

@@ -5,7 +5,7 @@ import (
 	"iter"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/http/console"
 	"coffer/store"
 )

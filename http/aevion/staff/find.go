@@ -4,9 +4,9 @@ import (
 	"iter"
 	"strings"
 
-	"coffer/fsm/card/mask"
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/fsm/wallet"
 	"coffer/http/console"
 	"coffer/store"

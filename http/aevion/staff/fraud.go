@@ -4,8 +4,8 @@ import (
 	"iter"
 	"strings"
 
-	"coffer/fsm/card/mask"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/http/console"
 	"coffer/store"
 )

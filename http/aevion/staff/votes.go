@@ -5,7 +5,7 @@ import (
 	"iter"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/product/governance"
+	"coffer/fsm/product/aevion/governance"
 	"coffer/fsm/settings"
 	"coffer/http/console"
 	"coffer/store"

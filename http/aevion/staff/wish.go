@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/unclaimed"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/fsm/wallet"
 	"coffer/http/console"
 	"coffer/http/console/tasks"

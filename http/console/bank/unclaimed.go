@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/unclaimed"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
 	"coffer/store"

@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/http/auditlog"
 	"coffer/http/console"
 	"coffer/http/effects"

@@ -35,7 +35,7 @@ var layers = []layer{
 			fsm/ledger fsm/approval fsm/regulatory fsm/screening fsm/money/asset
 			fsm/wallet fsm/identity/access fsm/payment/settlement fsm/payment fsm/ledger/book
 			fsm/identity/member fsm/wallet/funds fsm/custody fsm/custody/hotwallet
-			fsm/identity/holder fsm/wallet/account fsm/card/issuing fsm/card/risk fsm/payment/link`,
+			fsm/identity/holder fsm/wallet/account fsm/card/issuing fsm/product/aevion/risk fsm/payment/link`,
 		reason: "A core domain imports only those before it, so a posting goes down the list and never climbs back.",
 	},
 	{

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/limits"
 	"coffer/store"

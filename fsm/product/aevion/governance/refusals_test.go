@@ -6,7 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/product/governance"
+	"coffer/fsm/product/aevion/governance"
 	"coffer/store"
 )
 

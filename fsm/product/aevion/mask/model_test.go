@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/card/mask"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/limits"
 	"coffer/node/tools/testenv"

@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"coffer/fsm/card/risk"
+	"coffer/fsm/product/aevion/risk"
 )
 
 const (

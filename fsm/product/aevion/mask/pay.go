@@ -4,11 +4,11 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/card/risk"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/reputation"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/card/risk"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

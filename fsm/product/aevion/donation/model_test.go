@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/node/tools/testenv"
 	"coffer/store"
 )

@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/card/risk"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/store"
 )
 

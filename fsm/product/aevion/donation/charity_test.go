@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/fsm/product/donation"
+	"coffer/fsm/product/aevion/donation"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

@@ -4,8 +4,8 @@ import (
 	"iter"
 
 	"coffer/fsm"
-	"coffer/fsm/card/risk"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/store"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/card/risk"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

@@ -3,11 +3,11 @@ package mask_test
 import (
 	"testing"
 
-	"coffer/fsm/card/mask"
-	"coffer/fsm/card/risk"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/aevion/mask"
+	"coffer/fsm/product/aevion/risk"
 	"coffer/store"
 )
 

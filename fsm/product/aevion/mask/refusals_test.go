@@ -3,9 +3,9 @@ package mask_test
 import (
 	"testing"
 
-	"coffer/fsm/card/mask"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/product/aevion/mask"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
