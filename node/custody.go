@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"coffer/fsm/custody/address"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/settings"
 	"coffer/node/keystore"
 )

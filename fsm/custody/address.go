@@ -5,11 +5,11 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody/address"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

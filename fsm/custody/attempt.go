@@ -5,9 +5,9 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
-	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/custody/address"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 )
 
 // BenchmarkObservation is P18: the time to credit a deposit, by the number of watched addresses.

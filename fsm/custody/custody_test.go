@@ -9,11 +9,11 @@ import (
 	"coffer/fsm/custody/address"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/product/compliance"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/store"
 )
 

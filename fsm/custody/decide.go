@@ -4,10 +4,10 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/store"
 )
 

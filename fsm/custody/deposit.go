@@ -6,8 +6,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/store"
 )
 

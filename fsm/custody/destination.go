@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm/custody/address"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/product/virtuoz/asset"
 )
 
 // DestinationVersion is the version from which every signer obeys Destination, both when a

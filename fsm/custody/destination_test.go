@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/custody/address"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/store"
 )
 

@@ -2,7 +2,7 @@ package custody
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

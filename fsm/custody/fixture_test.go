@@ -11,11 +11,11 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/product/compliance"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/store"
 )
 

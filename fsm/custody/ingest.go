@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/product/virtuoz/asset"
 	"coffer/store"
 )
 

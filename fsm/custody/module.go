@@ -5,10 +5,10 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/history"
 	"coffer/fsm/screening"
-	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

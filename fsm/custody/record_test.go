@@ -6,8 +6,8 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/fsm/screening"
 )
 

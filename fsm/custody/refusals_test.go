@@ -9,13 +9,13 @@ import (
 	"coffer/fsm/custody/address"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

@@ -6,15 +6,15 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/custody/address"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
-	"coffer/fsm/money/asset"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

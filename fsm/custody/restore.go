@@ -2,8 +2,8 @@ package custody
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/store"
 )
 

@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/product/compliance"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/store"
 )
 

@@ -3,9 +3,9 @@ package custody
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
-	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/fsm/screening"
 	"coffer/store"
 )

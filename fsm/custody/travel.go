@@ -3,7 +3,7 @@ package custody
 import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

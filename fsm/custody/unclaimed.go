@@ -4,10 +4,10 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/store"
 )
 

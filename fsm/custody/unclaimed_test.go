@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

@@ -8,11 +8,11 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/outbox/history"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/history"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/custody/address"
 	"coffer/fsm/identity/access"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

@@ -4,8 +4,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/escrow"
+	"coffer/fsm/product/virtuoz/escrow"
+	"coffer/fsm/product/virtuoz/rbac"
 )
 
 // escrows leaves contracts created, cancelled, released, split, and in dispute with evidence.

@@ -4,10 +4,10 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/payment"
-	"coffer/fsm/product/compliance"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/store"
 )
 

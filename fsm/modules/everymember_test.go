@@ -4,7 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/store"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 )
 
 // staffOrders takes an account to its erasure, on a trail that is long enough for a mark,

@@ -2,8 +2,8 @@ package modules_test
 
 import (
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/platform"
+	"coffer/fsm/product/virtuoz/platform"
+	"coffer/fsm/product/virtuoz/rbac"
 )
 
 // reloads are what the operators of VirtuOZ change while it runs.

@@ -4,8 +4,8 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity/kyc"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/regulatory"
 	"coffer/store"
 )

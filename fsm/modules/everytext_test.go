@@ -3,8 +3,8 @@ package modules_test
 import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
+	"coffer/fsm/product/virtuoz/rbac"
 )
 
 // editorialWork publishes an article and rolls it back, and tries a mail that waits for review.

@@ -2,8 +2,8 @@ package modules_test
 
 import (
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/ticket"
+	"coffer/fsm/product/virtuoz/rbac"
+	"coffer/fsm/product/virtuoz/ticket"
 	"coffer/store"
 )
 

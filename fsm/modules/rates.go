@@ -5,8 +5,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/money/asset"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet/limits"
 	"coffer/store"

@@ -6,10 +6,10 @@ import (
 
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/outbox/history"
-	"coffer/fsm/product/escrow"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/escrow"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/history"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/store"
 )
 

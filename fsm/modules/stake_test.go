@@ -10,9 +10,9 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/product/aevion/donation"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

@@ -9,9 +9,9 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
 	accounts "coffer/fsm/wallet/account"
-	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

@@ -4,7 +4,7 @@ package regulatory
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/virtuoz/history"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

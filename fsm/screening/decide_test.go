@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/screening"
 	"coffer/store"
 )

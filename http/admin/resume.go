@@ -9,7 +9,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/http/api"
 	"coffer/http/rail/bankfile"
 	"coffer/http/secret"

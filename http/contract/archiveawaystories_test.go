@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/store"
 )
 

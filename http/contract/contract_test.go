@@ -11,8 +11,8 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 )
 

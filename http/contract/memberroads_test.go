@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

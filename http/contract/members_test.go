@@ -8,8 +8,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/apitest"
 	"coffer/http/auth"
 	"coffer/http/secret"

@@ -10,10 +10,10 @@ import (
 	"text/template"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
 	"coffer/fsm/outbox"
-	"coffer/fsm/outbox/history"
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
+	"coffer/fsm/product/virtuoz/history"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/notice"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"coffer/fsm/ledger"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/history"
 )
 
 const (

@@ -11,9 +11,9 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
 	"coffer/fsm/outbox"
-	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/virtuoz/history"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/fsm/settings"
 	"coffer/http/auth"
 	"coffer/http/clock"

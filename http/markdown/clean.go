@@ -8,7 +8,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
 
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
 )
 
 // Limits of what costs more to render than its length suggests.

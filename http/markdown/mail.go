@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
 )
 
 // Mail is a template that is filled in.

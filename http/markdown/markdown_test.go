@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
 )
 
 func TestRawHTMLIsDroppedAndCodeIsKept(t *testing.T) {

@@ -2,7 +2,7 @@
 package travelrule
 
 import (
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/personal"
 	"coffer/http/travelrule/ivms101"
 	"coffer/store"

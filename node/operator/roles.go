@@ -4,7 +4,7 @@ import (
 	"io"
 	"slices"
 
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/store/visible"
 )
 

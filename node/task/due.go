@@ -16,7 +16,7 @@ import (
 	"coffer/fsm/identity/reputation"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
-	"coffer/fsm/product/escrow"
+	"coffer/fsm/product/virtuoz/escrow"
 	"coffer/fsm/wallet/account"
 	"coffer/http/rail/stripe"
 	"coffer/store"

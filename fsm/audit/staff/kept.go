@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/member"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/store"
 )
 

@@ -3,7 +3,7 @@ package bank
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/store"
 )
 

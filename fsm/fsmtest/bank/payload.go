@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	"coffer/fsm/product/platform"
+	"coffer/fsm/product/virtuoz/platform"
 )
 
 // Payload is one that holds now, for the ledger of the bank.

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/outbox"
-	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/virtuoz/history"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/store"
 )
 

@@ -11,13 +11,13 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/payment"
-	"coffer/fsm/product/compliance"
-	"coffer/fsm/product/escrow"
+	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/escrow"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

@@ -14,8 +14,8 @@ import (
 	"coffer/fsm/payment/exchange"
 	"coffer/fsm/payment/transfer"
 	"coffer/fsm/product/aevion/donation"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

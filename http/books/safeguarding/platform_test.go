@@ -7,10 +7,10 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/books"
 	"coffer/store"
 )

@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/screening"
 	"coffer/http/api"
 	"coffer/http/console"

@@ -6,8 +6,8 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/wallet/account"
-	"coffer/fsm/wallet/funds"
 	"coffer/http/rail/statement"
 )
 

@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/wallet/account"
-	"coffer/fsm/wallet/funds"
 	"coffer/http/rail/statement"
 	"coffer/store"
 )

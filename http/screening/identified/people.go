@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/regulatory"
-	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/books"
 	"coffer/http/personal"

@@ -12,9 +12,9 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/funds"
 	"coffer/http/clock"
 	"coffer/store"
 )

@@ -6,8 +6,8 @@ import (
 	"regexp"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

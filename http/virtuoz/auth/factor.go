@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
 	"coffer/http/auth"
 	"coffer/http/secret"

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
 	"coffer/http/auth"
 	"coffer/http/secret"

@@ -1,7 +1,7 @@
 package auth
 
 import (
-	"coffer/fsm/identity/member"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

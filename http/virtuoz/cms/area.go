@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"slices"
 
-	"coffer/fsm/product/content"
-	"coffer/fsm/product/platform"
+	"coffer/fsm/product/virtuoz/content"
+	"coffer/fsm/product/virtuoz/platform"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

@@ -5,7 +5,7 @@ import (
 
 	lru "github.com/hashicorp/golang-lru/v2"
 
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
 )
 
 const cachedTexts, cachedBytes = 10_000, 64 << 20

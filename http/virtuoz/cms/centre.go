@@ -8,7 +8,7 @@ import (
 	"net/http"
 	"net/url"
 
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
 	"coffer/http/api"
 	"coffer/http/page"
 	"coffer/http/virtuoz/wire"

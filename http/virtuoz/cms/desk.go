@@ -3,9 +3,9 @@ package cms
 import (
 	"net/http"
 
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/content"
-	"coffer/fsm/product/platform"
+	"coffer/fsm/product/virtuoz/content"
+	"coffer/fsm/product/virtuoz/platform"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/markdown"
 )

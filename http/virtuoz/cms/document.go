@@ -1,7 +1,7 @@
 package cms
 
 import (
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

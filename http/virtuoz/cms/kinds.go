@@ -4,7 +4,7 @@ import (
 	"net/url"
 	"strings"
 
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/markdown"

@@ -2,7 +2,7 @@ package cms
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -6,7 +6,7 @@ import (
 	"html/template"
 	"net/http"
 
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/markdown"

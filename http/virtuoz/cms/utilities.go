@@ -4,9 +4,9 @@ import (
 	"encoding/json"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/content"
-	"coffer/fsm/product/platform"
+	"coffer/fsm/product/virtuoz/content"
+	"coffer/fsm/product/virtuoz/platform"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -5,9 +5,9 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

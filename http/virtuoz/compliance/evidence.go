@@ -8,9 +8,9 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/regulatory"
-	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/books"
 	"coffer/http/personal"

@@ -8,8 +8,8 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/personal"

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"coffer/fsm/ledger"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/fsm/regulatory"
 	"coffer/http/api"
 	"coffer/http/api/binding"

@@ -11,7 +11,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/api/binding"

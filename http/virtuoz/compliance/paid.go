@@ -2,7 +2,7 @@ package compliance
 
 import (
 	"coffer/fsm/custody"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/store"
 )
 

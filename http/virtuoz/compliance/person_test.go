@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/secret"
 )
 

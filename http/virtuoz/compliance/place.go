@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/personal"
 	"coffer/http/screening/match"
 	"coffer/store"

@@ -1,7 +1,7 @@
 package compliance
 
 import (
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/fsm/regulatory"
 	"coffer/http/api"
 	"coffer/http/screening/identified"

@@ -3,8 +3,8 @@ package compliance
 import (
 	"cmp"
 
-	"coffer/fsm/money/asset"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

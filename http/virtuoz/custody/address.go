@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -8,8 +8,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -8,7 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/file"
-	"coffer/fsm/product/escrow"
+	"coffer/fsm/product/virtuoz/escrow"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/wire"

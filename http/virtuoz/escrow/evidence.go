@@ -10,8 +10,8 @@ import (
 
 	"coffer/fsm/file"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/escrow"
+	"coffer/fsm/product/virtuoz/escrow"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

@@ -4,8 +4,8 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/escrow"
+	"coffer/fsm/product/virtuoz/escrow"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/events"

@@ -2,7 +2,7 @@ package escrow
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/product/escrow"
+	"coffer/fsm/product/virtuoz/escrow"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -4,7 +4,7 @@ package events
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

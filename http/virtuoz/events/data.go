@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"coffer/fsm/ledger"
-	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/virtuoz/history"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/ledgerchain"

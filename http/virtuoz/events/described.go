@@ -1,7 +1,7 @@
 package events
 
 import (
-	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/virtuoz/history"
 	"coffer/http/api"
 )
 

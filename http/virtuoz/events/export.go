@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/virtuoz/history"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

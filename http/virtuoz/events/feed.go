@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/virtuoz/history"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/store"
 )
 

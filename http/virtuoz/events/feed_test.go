@@ -9,10 +9,10 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/escrow"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/escrow"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/store"
 )
 

@@ -5,8 +5,8 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/ticket"
+	"coffer/fsm/product/virtuoz/rbac"
+	"coffer/fsm/product/virtuoz/ticket"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

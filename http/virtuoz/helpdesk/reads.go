@@ -2,8 +2,8 @@ package helpdesk
 
 import (
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/ticket"
+	"coffer/fsm/product/virtuoz/rbac"
+	"coffer/fsm/product/virtuoz/ticket"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

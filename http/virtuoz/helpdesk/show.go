@@ -1,7 +1,7 @@
 package helpdesk
 
 import (
-	"coffer/fsm/product/ticket"
+	"coffer/fsm/product/virtuoz/ticket"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -3,7 +3,7 @@ package helpdesk
 import (
 	"cmp"
 
-	"coffer/fsm/product/ticket"
+	"coffer/fsm/product/virtuoz/ticket"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/outbox/history"
-	"coffer/fsm/product/ticket"
+	"coffer/fsm/product/virtuoz/history"
+	"coffer/fsm/product/virtuoz/ticket"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/events"

@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/file"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/store"

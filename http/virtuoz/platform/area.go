@@ -4,10 +4,10 @@ package platform
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/money"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/product/platform"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/platform"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"

@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
-	"coffer/fsm/product/platform"
+	"coffer/fsm/product/virtuoz/platform"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -4,8 +4,8 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/platform"
+	"coffer/fsm/product/virtuoz/platform"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

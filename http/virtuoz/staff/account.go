@@ -3,8 +3,8 @@ package staff
 import (
 	"iter"
 
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
 	"coffer/store"
 )

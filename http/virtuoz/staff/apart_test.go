@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/aevion"
 	"coffer/http/api"
 	"coffer/http/console"

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/product/virtuoz/asset"
 	"coffer/http/console"
 	"coffer/store"
 )

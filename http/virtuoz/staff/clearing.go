@@ -1,8 +1,8 @@
 package staff
 
 import (
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/console"
 	custodyapi "coffer/http/virtuoz/custody"

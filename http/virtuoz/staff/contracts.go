@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"iter"
 
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/money"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/product/escrow"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/escrow"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
 	"coffer/store"
 )

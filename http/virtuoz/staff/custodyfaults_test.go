@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"coffer/fsm/custody/address"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/settings"
 	"coffer/http/page/pagetest"
 	"coffer/node"

@@ -3,9 +3,9 @@ package staff
 import (
 	"cmp"
 
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/money"
-	"coffer/fsm/product/escrow"
+	"coffer/fsm/product/virtuoz/escrow"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
 	"coffer/store"
 )

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"coffer/fsm/product/content"
-	"coffer/fsm/product/platform"
+	"coffer/fsm/product/virtuoz/content"
+	"coffer/fsm/product/virtuoz/platform"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/markdown"

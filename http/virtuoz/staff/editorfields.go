@@ -3,7 +3,7 @@ package staff
 import (
 	"fmt"
 
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
 	"coffer/http/console"
 )
 

@@ -3,8 +3,8 @@ package staff
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
 )

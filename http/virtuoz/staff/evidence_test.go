@@ -16,8 +16,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/books"
 	"coffer/http/page/pagetest"
 	"coffer/node"

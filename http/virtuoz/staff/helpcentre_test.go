@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"testing"
 
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/page/pagetest"
 )
 

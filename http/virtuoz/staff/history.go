@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/store"

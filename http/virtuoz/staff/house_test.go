@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/page/pagetest"
 	"coffer/http/secret"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/page/pagetest"
 )
 

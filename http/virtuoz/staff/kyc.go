@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
 	kycapi "coffer/http/virtuoz/kyc"
 	"coffer/store"

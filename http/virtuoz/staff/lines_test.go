@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/page/pagetest"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/auth"
 	"coffer/http/console"

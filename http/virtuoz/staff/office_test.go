@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/page/pagetest"
 )
 

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/console/bank"

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"testing"
 
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/page/pagetest"
 )
 

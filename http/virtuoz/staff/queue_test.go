@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console/consoletest"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/regulatory"
 	"coffer/http/console"
 	"coffer/store"

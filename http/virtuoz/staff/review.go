@@ -1,9 +1,9 @@
 package staff
 
 import (
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/money"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
 	"coffer/store"
 )

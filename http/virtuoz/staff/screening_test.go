@@ -3,7 +3,7 @@ package staff_test
 import (
 	"testing"
 
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console/consoletest"
 )
 

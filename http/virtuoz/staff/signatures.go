@@ -6,9 +6,9 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/screening"
-	"coffer/fsm/wallet/funds"
 	"coffer/http/console"
 	"coffer/store"
 )

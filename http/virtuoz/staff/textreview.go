@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"iter"
 
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
 	"coffer/store"
 )

@@ -6,8 +6,8 @@ import (
 	"iter"
 	"strconv"
 
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/content"
+	"coffer/fsm/product/virtuoz/content"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
 	"coffer/http/markdown"
 	"coffer/store"

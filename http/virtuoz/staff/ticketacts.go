@@ -1,9 +1,9 @@
 package staff
 
 import (
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/ticket"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
+	"coffer/fsm/product/virtuoz/ticket"
 	"coffer/http/console"
 )
 

@@ -4,8 +4,8 @@ import (
 	"iter"
 	"slices"
 
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/ticket"
+	"coffer/fsm/product/virtuoz/rbac"
+	"coffer/fsm/product/virtuoz/ticket"
 	"coffer/http/console"
 	"coffer/store"
 )

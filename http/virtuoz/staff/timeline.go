@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/http/console"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/http/console"
 	"coffer/store"
 )

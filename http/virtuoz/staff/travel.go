@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/fsm/identity/rbac"
-	"coffer/fsm/money/asset"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/console"
 	complianceapi "coffer/http/virtuoz/compliance"

@@ -3,12 +3,12 @@ package staff
 import (
 	"coffer/fsm/approval"
 	"coffer/fsm/custody"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/money"
-	"coffer/fsm/money/asset"
 	"coffer/fsm/payment/unclaimed"
-	"coffer/fsm/product/escrow"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/escrow"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
 	"coffer/store"
 )

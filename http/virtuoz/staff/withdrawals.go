@@ -5,7 +5,7 @@ import (
 	"iter"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/screening"
 	"coffer/http/console"
 	"coffer/http/personal"

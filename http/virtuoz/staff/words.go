@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/product/virtuoz/asset"
 	"coffer/http/console"
 	"coffer/store"
 )

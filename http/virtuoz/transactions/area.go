@@ -7,9 +7,9 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/payment"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

@@ -1,8 +1,8 @@
 package transactions
 
 import (
-	"coffer/fsm/identity/member"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/wire"

@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/wire"

@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wallet"
 	"coffer/http/virtuoz/wire"

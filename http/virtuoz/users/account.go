@@ -2,7 +2,7 @@ package users
 
 import (
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/auth"

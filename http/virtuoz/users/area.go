@@ -4,8 +4,8 @@ package users
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/fsm/identity/member"
+	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/personal"

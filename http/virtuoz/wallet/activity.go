@@ -2,7 +2,7 @@ package wallet
 
 import (
 	"coffer/fsm/ledger"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

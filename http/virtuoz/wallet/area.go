@@ -7,10 +7,10 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/member"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/payment"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

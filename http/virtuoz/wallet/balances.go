@@ -4,7 +4,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/wallet/funds"
+	"coffer/fsm/product/virtuoz/funds"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

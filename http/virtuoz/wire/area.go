@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/store"

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"coffer/fsm/product/platform"
+	"coffer/fsm/product/virtuoz/platform"
 
 	"coffer/http/api"
 )

@@ -30,11 +30,11 @@ var layers = []layer{
 		within: inOrder,
 		packages: `
 			fsm/money fsm/custody/address fsm fsm/settings fsm/serial
-			fsm/identity fsm/identity/rbac fsm/wallet/limits fsm/outbox fsm/outbox/history
+			fsm/identity fsm/product/virtuoz/rbac fsm/wallet/limits fsm/outbox fsm/product/virtuoz/history
 			fsm/file fsm/identity/kyc fsm/identity/reputation
-			fsm/ledger fsm/approval fsm/regulatory fsm/screening fsm/money/asset
+			fsm/ledger fsm/approval fsm/regulatory fsm/screening fsm/product/virtuoz/asset
 			fsm/wallet fsm/identity/access fsm/payment/settlement fsm/payment fsm/ledger/book
-			fsm/identity/member fsm/wallet/funds fsm/custody fsm/custody/hotwallet
+			fsm/product/virtuoz/member fsm/product/virtuoz/funds fsm/custody fsm/custody/hotwallet
 			fsm/identity/holder fsm/wallet/account fsm/card/issuing fsm/product/aevion/risk fsm/payment/link`,
 		reason: "A core domain imports only those before it, so a posting goes down the list and never climbs back.",
 	},

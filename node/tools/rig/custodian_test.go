@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/product/virtuoz/asset"
+	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/secret"
 )
 

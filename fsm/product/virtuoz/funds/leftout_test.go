@@ -1,0 +1,19 @@
+package funds_test
+
+import (
+	"testing"
+
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/fsm/product/virtuoz/funds"
+)
+
+func TestAPayoutThatIsLeftOutFailsAndReleasesItsHold(t *testing.T) {
+	f := start(t)
+	id := f.resolve(f.payout(100), funds.Approve)
+	f.has(900, 100)
+	bank.By(f.Bank, bank.Root, payment.LeaveOut, payment.Omissions{Tenant: identity.VirtuOZ, Payouts: []payment.Omission{{Payout: id}}})
+	bank.By(f.Bank, bank.Root, payment.FailLeftOut, payment.Omitted{Tenant: identity.VirtuOZ, Payout: id})
+	f.has(1000, 0)
+}
