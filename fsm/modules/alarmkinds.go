@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/product/aevion/risk"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/screening"
-	"coffer/fsm/wallet/account"
 )
 
 // AlarmKind describes one kind of alarm to operators. Its texts mark commands and settings with backquotes.

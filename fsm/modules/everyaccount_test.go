@@ -4,7 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/store"
 )
 

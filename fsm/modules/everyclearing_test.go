@@ -2,12 +2,12 @@ package modules_test
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/card/clearing"
-	"coffer/fsm/card/issuing"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/outbox"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/clearing"
+	"coffer/fsm/product/vaultspay/issuing"
 )
 
 // cardPayments takes one purchase all the way. It leaves some of it held, and its account below zero.

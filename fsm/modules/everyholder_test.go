@@ -3,7 +3,7 @@ package modules_test
 import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/store"
 )
 

@@ -2,9 +2,9 @@ package modules_test
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/card/issuing"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/product/vaultspay/issuing"
 )
 
 // issuedCards takes a physical and a virtual card through their lives.

@@ -3,7 +3,7 @@ package modules_test
 import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/payment/transfer"
+	"coffer/fsm/product/vaultspay/transfer"
 )
 
 // directTransfers pays to a contact, and has two credentials say that it arrived.

@@ -3,7 +3,7 @@ package modules
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity/access"
-	"coffer/fsm/identity/client"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/payment/transfer"
+	"coffer/fsm/product/vaultspay/transfer"
 	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/product/virtuoz/rbac"

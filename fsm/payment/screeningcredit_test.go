@@ -9,9 +9,9 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	accounts "coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
-	accounts "coffer/fsm/wallet/account"
 	"coffer/store"
 )
 

@@ -9,9 +9,9 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/account"
 	"coffer/store"
 )
 

@@ -15,7 +15,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	apps "coffer/fsm/identity/client"
+	apps "coffer/fsm/product/vaultspay/client"
 	"coffer/http/apitest"
 	"coffer/http/vaultspay/access"
 	"coffer/http/vaultspay/session"

@@ -10,10 +10,10 @@ import (
 	"sync"
 	"testing"
 
-	"coffer/fsm/card/clearing"
-	"coffer/fsm/card/issuing"
 	"coffer/fsm/identity"
-	apps "coffer/fsm/identity/client"
+	"coffer/fsm/product/vaultspay/clearing"
+	apps "coffer/fsm/product/vaultspay/client"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/node"
 	"coffer/store"
 )

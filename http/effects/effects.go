@@ -16,7 +16,7 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/http/auditlog"
 	"coffer/http/personal"
 	"coffer/http/rail/bankexport"

@@ -6,8 +6,6 @@ import (
 	"time"
 
 	"coffer/fsm/approval"
-	"coffer/fsm/card/clearing"
-	"coffer/fsm/card/issuing"
 	"coffer/fsm/custody"
 	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/file"
@@ -16,8 +14,10 @@ import (
 	"coffer/fsm/identity/reputation"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/clearing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/fsm/product/virtuoz/escrow"
-	"coffer/fsm/wallet/account"
 	"coffer/http/rail/stripe"
 	"coffer/store"
 )

@@ -4,8 +4,8 @@ import (
 	"strconv"
 
 	"coffer/fsm/ledger"
-	"coffer/fsm/payment/transfer"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/transfer"
 	"coffer/store"
 )
 

@@ -3,7 +3,7 @@ package bank
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/client"
+	"coffer/fsm/product/vaultspay/client"
 )
 
 // App is a tenant of VaultsPay with two credentials.

@@ -4,8 +4,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/identity/kyc"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/store"
 )
 

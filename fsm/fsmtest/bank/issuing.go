@@ -3,8 +3,8 @@ package bank
 import (
 	"fmt"
 
-	"coffer/fsm/card/issuing"
 	"coffer/fsm/fsmtest"
+	"coffer/fsm/product/vaultspay/issuing"
 )
 
 // PIN is the hash of the PIN that physical cards get.

@@ -4,10 +4,10 @@ import (
 	"iter"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/account"
 	"coffer/store"
 )
 

@@ -11,8 +11,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/unclaimed"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/account"
 	"coffer/store"
 )
 

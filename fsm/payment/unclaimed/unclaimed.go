@@ -9,16 +9,16 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/settlement"
 	"coffer/fsm/product/aevion/donation"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/account"
 	"coffer/store"
 )
 

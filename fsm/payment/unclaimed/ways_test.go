@@ -9,13 +9,13 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/settlement"
 	"coffer/fsm/payment/unclaimed"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/account"
 	"coffer/store"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/virtuoz/funds"
-	"coffer/fsm/wallet/account"
 	"coffer/http/rail/statement"
 )
 

@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/virtuoz/funds"
-	"coffer/fsm/wallet/account"
 	"coffer/http/rail/statement"
 	"coffer/store"
 )

@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
-	"coffer/fsm/payment/transfer"
+	"coffer/fsm/product/vaultspay/transfer"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/rail/bankimport"

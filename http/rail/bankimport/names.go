@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"coffer/fsm/payment"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/http/rail/statement"
 	"coffer/http/secret"
 	"coffer/store"

@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/money"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/fsm/screening"
 	"coffer/http/personal"
 	"coffer/http/screening/screener"

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/identity/kyc"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/personal"
 	"coffer/store"
 )

@@ -2,7 +2,7 @@ package access
 
 import (
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/client"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

@@ -12,7 +12,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/client"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/clock"

@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/client"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/http/api"
 	"coffer/http/vaultspay/session"
 	"coffer/http/vaultspay/wire"

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/client"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/secret"

@@ -10,7 +10,7 @@ import (
 	"encoding/hex"
 	"fmt"
 
-	"coffer/fsm/identity/client"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/wire"

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/client"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/http/api"
 	"coffer/http/auth"
 	"coffer/http/vaultspay/wire"

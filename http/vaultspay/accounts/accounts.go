@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/vaultspay/wire"

@@ -3,8 +3,8 @@
 package accounts
 
 import (
-	"coffer/fsm/identity/holder"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

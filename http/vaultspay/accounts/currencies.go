@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"coffer/fsm/money"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

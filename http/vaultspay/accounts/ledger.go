@@ -3,7 +3,7 @@ package accounts
 import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/wire"

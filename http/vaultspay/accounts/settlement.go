@@ -11,7 +11,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

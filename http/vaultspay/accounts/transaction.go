@@ -3,11 +3,11 @@ package accounts
 import (
 	"cmp"
 
-	"coffer/fsm/card/issuing"
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/wire"

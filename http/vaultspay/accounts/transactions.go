@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/card/issuing"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

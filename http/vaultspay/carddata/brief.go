@@ -1,6 +1,6 @@
 package carddata
 
-import "coffer/fsm/card/issuing"
+import "coffer/fsm/product/vaultspay/issuing"
 
 // Brief is a card as webhooks show it.
 type Brief struct {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/card/issuing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/secret"
 )
 

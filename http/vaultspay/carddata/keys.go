@@ -11,7 +11,7 @@ import (
 	"fmt"
 	"time"
 
-	"coffer/fsm/card/issuing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/personal"
 	"coffer/http/secret"
 	"coffer/store"

@@ -3,9 +3,9 @@ package carddata
 import (
 	"fmt"
 
-	"coffer/fsm/card/issuing"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/fsm/settings"
-	"coffer/fsm/wallet/account"
 	"coffer/http/secret"
 	"coffer/store"
 )

@@ -3,7 +3,7 @@ package carddata
 import (
 	"strings"
 
-	"coffer/fsm/card/issuing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/secret"
 	"coffer/store"
 )

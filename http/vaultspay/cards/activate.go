@@ -3,8 +3,8 @@ package cards
 import (
 	"regexp"
 
-	"coffer/fsm/card/issuing"
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/person"

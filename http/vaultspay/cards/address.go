@@ -3,8 +3,8 @@ package cards
 import (
 	"encoding/json"
 
-	"coffer/fsm/card/issuing"
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/atlas"

@@ -4,10 +4,10 @@ package cards
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/card/issuing"
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/fsm/settings"
-	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

@@ -1,7 +1,7 @@
 package cards
 
 import (
-	"coffer/fsm/card/issuing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/wire"

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/card/issuing"
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/personal"

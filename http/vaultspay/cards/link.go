@@ -3,8 +3,8 @@ package cards
 import (
 	"fmt"
 
-	"coffer/fsm/card/issuing"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/wire"

@@ -2,7 +2,7 @@ package cards
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/card/issuing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 )

@@ -4,10 +4,10 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/card/issuing"
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/fsm/serial"
-	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/card/issuing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 )

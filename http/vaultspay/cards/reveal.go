@@ -3,7 +3,7 @@ package cards
 import (
 	"fmt"
 
-	"coffer/fsm/card/issuing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/wire"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/card/issuing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/vaultspay/carddata"

@@ -3,8 +3,8 @@ package cards
 import (
 	"strings"
 
-	"coffer/fsm/card/issuing"
 	"coffer/fsm/outbox"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/wire"

@@ -3,9 +3,9 @@ package cards
 import (
 	"strings"
 
-	"coffer/fsm/card/issuing"
-	"coffer/fsm/identity/holder"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"

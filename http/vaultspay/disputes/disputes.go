@@ -3,11 +3,11 @@ package disputes
 import (
 	"cmp"
 
-	"coffer/fsm/card/clearing"
-	"coffer/fsm/card/issuing"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/clearing"
+	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

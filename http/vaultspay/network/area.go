@@ -3,9 +3,9 @@ package network
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/card/clearing"
 	"coffer/fsm/ledger"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/clearing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 )

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"math/rand/v2"
 
-	"coffer/fsm/card/clearing"
 	"coffer/fsm/ledger"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/clearing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/wire"

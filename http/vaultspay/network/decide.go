@@ -4,10 +4,10 @@ import (
 	"fmt"
 
 	"coffer/fsm"
-	"coffer/fsm/card/clearing"
-	"coffer/fsm/card/issuing"
 	"coffer/fsm/ledger"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/clearing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/webhooks/decision"

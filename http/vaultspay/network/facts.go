@@ -2,8 +2,8 @@ package network
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/card/clearing"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/vaultspay/clearing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 )

@@ -1,7 +1,7 @@
 package person
 
 import (
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
 	"coffer/http/vaultspay/atlas"
 )

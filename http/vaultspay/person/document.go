@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/vaultspay/wire"
 )
 

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/secret"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

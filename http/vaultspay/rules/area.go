@@ -3,9 +3,9 @@ package rules
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/card/clearing"
-	"coffer/fsm/card/issuing"
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/clearing"
+	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

@@ -1,8 +1,8 @@
 package rules
 
 import (
-	"coffer/fsm/card/clearing"
-	"coffer/fsm/card/issuing"
+	"coffer/fsm/product/vaultspay/clearing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

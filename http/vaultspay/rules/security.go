@@ -1,9 +1,9 @@
 package rules
 
 import (
-	"coffer/fsm/card/clearing"
-	"coffer/fsm/card/issuing"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/clearing"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

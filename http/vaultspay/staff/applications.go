@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/identity/kyc"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/personal"

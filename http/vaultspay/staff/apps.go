@@ -3,11 +3,11 @@ package staff
 import (
 	"strings"
 
-	"coffer/fsm/card/clearing"
-	"coffer/fsm/card/issuing"
-	"coffer/fsm/identity/client"
 	"coffer/fsm/outbox"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/clearing"
+	"coffer/fsm/product/vaultspay/client"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/console"
 )
 

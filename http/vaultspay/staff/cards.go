@@ -1,9 +1,9 @@
 package staff
 
 import (
-	"coffer/fsm/card/issuing"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/fsm/serial"
-	"coffer/fsm/wallet/account"
 	"coffer/http/console"
 )
 

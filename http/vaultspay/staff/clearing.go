@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"coffer/fsm/payment"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/http/console"
 	"coffer/store"
 )

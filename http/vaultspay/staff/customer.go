@@ -1,12 +1,12 @@
 package staff
 
 import (
-	"coffer/fsm/card/issuing"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/identity/kyc"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/account"
 	"coffer/http/console"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/person"

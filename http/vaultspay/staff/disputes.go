@@ -1,7 +1,7 @@
 package staff
 
 import (
-	"coffer/fsm/card/clearing"
+	"coffer/fsm/product/vaultspay/clearing"
 	"coffer/http/console"
 )
 

@@ -3,7 +3,7 @@ package staff
 import (
 	"iter"
 
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/http/console"
 	"coffer/store"
 )

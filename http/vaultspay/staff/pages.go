@@ -7,8 +7,8 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/payment/unclaimed"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/serial"
-	"coffer/fsm/wallet/account"
 	"coffer/http/console"
 	"coffer/http/console/bank"
 	"coffer/store"

@@ -3,7 +3,7 @@ package staff
 import (
 	"time"
 
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/store"

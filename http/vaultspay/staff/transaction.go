@@ -3,10 +3,10 @@ package staff
 import (
 	"strings"
 
-	"coffer/fsm/card/clearing"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/clearing"
 	"coffer/http/console"
 	"coffer/http/personal"
 	"coffer/ledgerchain"

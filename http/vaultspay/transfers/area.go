@@ -3,13 +3,13 @@
 package transfers
 
 import (
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
-	"coffer/fsm/payment/transfer"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/product/vaultspay/transfer"
 	"coffer/fsm/wallet"
-	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/payee"
 	"coffer/http/secret"

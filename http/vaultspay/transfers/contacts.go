@@ -5,10 +5,10 @@ import (
 	"context"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
-	"coffer/fsm/payment/transfer"
+	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/product/vaultspay/transfer"
 	"coffer/http/api"
 	"coffer/http/payee"
 	"coffer/http/personal"

@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm/approval"
 	"coffer/fsm/ledger"
-	"coffer/fsm/payment/transfer"
+	"coffer/fsm/product/vaultspay/transfer"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"

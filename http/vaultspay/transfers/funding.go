@@ -2,8 +2,8 @@ package transfers
 
 import (
 	"coffer/fsm/ledger"
-	"coffer/fsm/payment/transfer"
-	"coffer/fsm/wallet/account"
+	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/transfer"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

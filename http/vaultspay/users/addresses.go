@@ -3,7 +3,7 @@ package users
 import (
 	"cmp"
 
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"

@@ -5,8 +5,8 @@ import (
 	"iter"
 
 	"coffer/fsm/file"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/identity/kyc"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/secret"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/phone"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/holder"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"

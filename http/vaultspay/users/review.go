@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/holder"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/outbox"
+	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"

@@ -35,7 +35,7 @@ var layers = []layer{
 			fsm/ledger fsm/approval fsm/regulatory fsm/screening fsm/product/virtuoz/asset
 			fsm/wallet fsm/identity/access fsm/payment/settlement fsm/payment fsm/ledger/book
 			fsm/product/virtuoz/member fsm/product/virtuoz/funds fsm/custody fsm/custody/hotwallet
-			fsm/identity/holder fsm/wallet/account fsm/card/issuing fsm/product/aevion/risk fsm/payment/link`,
+			fsm/product/vaultspay/holder fsm/product/vaultspay/account fsm/product/vaultspay/issuing fsm/product/aevion/risk fsm/payment/link`,
 		reason: "A core domain imports only those before it, so a posting goes down the list and never climbs back.",
 	},
 	{
