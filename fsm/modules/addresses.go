@@ -3,7 +3,7 @@ package modules
 import (
 	"coffer/fsm"
 	"coffer/fsm/custody/address"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/settings"
 	"coffer/store"

@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/access"
 	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/product/aevion/risk"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/screening"
 )

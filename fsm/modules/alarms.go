@@ -2,10 +2,10 @@ package modules
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/identity/access"
 	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/product/aevion/risk"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/screening"
 	"coffer/store"
 )

@@ -4,11 +4,11 @@ import (
 	"fmt"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/store"
 )
 

@@ -1,12 +1,12 @@
 package modules_test
 
 import (
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/store"
 )
 

@@ -2,8 +2,8 @@ package modules
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/identity/access"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/access"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

@@ -3,8 +3,8 @@ package modules
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

@@ -2,7 +2,7 @@ package modules
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/settings"
 	"coffer/store"

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/access"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/store"

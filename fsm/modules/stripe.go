@@ -3,9 +3,9 @@ package modules
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/http/api"
 )
 

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/api"
 	"coffer/http/apitest"
 	"coffer/http/auth"

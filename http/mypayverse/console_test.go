@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/settings"
 	"coffer/http/clock/clocktest"
 	"coffer/http/page/pagetest"

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/page/pagetest"
 )
 

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 )

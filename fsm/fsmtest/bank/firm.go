@@ -4,10 +4,10 @@ import (
 	"fmt"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/store"
 )
 

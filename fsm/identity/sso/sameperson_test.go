@@ -6,12 +6,12 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/fsm/product/virtuoz/escrow"
 	"coffer/fsm/product/virtuoz/funds"

@@ -5,11 +5,11 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/fsm/product/virtuoz/rbac"

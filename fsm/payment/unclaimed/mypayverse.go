@@ -3,9 +3,9 @@ package unclaimed
 import (
 	"cmp"
 
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 	"coffer/http/personal"

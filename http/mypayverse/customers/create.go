@@ -6,9 +6,9 @@ import (
 	"encoding/hex"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 	"coffer/http/personal"

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/api"
 	"coffer/http/egress"
 	"coffer/http/mypayverse/wire"

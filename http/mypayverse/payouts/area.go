@@ -5,9 +5,9 @@ package payouts
 import (
 	"time"
 
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/outbox"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"

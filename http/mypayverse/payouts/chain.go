@@ -1,9 +1,9 @@
 package payouts
 
 import (
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 	"coffer/store"

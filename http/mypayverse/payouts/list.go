@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/mypayverse/wire"

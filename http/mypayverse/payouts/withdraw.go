@@ -3,9 +3,9 @@ package payouts
 import (
 	"cmp"
 
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 	"coffer/http/personal"

@@ -6,10 +6,10 @@ import (
 
 	"coffer/fsm/approval"
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/fsm/screening"
 	"coffer/http/console"
 	"coffer/store"

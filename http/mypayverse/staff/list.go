@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/console"
 	"coffer/store"
 )

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/auth"
 	"coffer/http/console"
 	"coffer/http/mypayverse/wire"

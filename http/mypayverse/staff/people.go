@@ -4,7 +4,7 @@ import (
 	"iter"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/http/console"
 )
 

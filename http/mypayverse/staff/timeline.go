@@ -3,7 +3,7 @@ package staff
 import (
 	"strings"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/console"
 )
 

@@ -3,9 +3,9 @@ package staff
 import (
 	"strings"
 
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/console"
 	"coffer/http/mypayverse/wire"
 	"coffer/store"

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/console"
 	"coffer/store"
 )

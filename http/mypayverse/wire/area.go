@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/http/api"
 )
 

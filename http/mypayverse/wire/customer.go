@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -2,8 +2,8 @@ package wire
 
 import (
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/api"
 	"coffer/store"
 )

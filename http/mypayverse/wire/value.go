@@ -8,7 +8,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"coffer/fsm/custody/address"
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 )
 
 // ahead holds answers that were asked for at once. One after the other, the calls for a

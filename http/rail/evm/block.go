@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/rail/evm/eth"
 )
 

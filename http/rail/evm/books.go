@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 )
 
 // Bytes that are in no block are sent again and again, whatever the node has said: pools forget.

@@ -7,8 +7,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/rail/evm/gethtest"
 )
 

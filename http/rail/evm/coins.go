@@ -4,7 +4,7 @@ import (
 	"context"
 	"math/big"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 )
 
 // dust is how many times their fee coins have to be worth for being moved.

@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 )
 
 // maxUnfinal is how much older than the head the finalized block may be before that is a problem.

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/rail/evm/gethtest"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/rail/evm/gethtest"
 )
 

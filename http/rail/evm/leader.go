@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/rail/evm/eth"
 )
 

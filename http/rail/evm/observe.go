@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 )
 
 const (

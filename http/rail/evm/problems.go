@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 )
 
 // failureThreshold is how many passes in a row fail before that is a problem: nodes drop single calls.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"math/big"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/clock"
 )
 

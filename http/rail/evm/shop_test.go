@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/api"
 	"coffer/http/rail/evm/gethtest"
 	"coffer/store"

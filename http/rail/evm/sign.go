@@ -5,7 +5,7 @@ import (
 	"errors"
 	"math/big"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/rail/evm/eth"
 )
 

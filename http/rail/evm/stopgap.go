@@ -3,7 +3,7 @@ package evm
 import (
 	"context"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 )
 
 // stopGaps signs fillers for free nonces below the first open slot of each sender. It waits

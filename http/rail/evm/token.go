@@ -11,7 +11,7 @@ import (
 	"unicode"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/rail/evm/eth"
 )
 

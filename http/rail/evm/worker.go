@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/clock"
 )
 

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/custody/treasury"
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
 	"coffer/http/personal"

@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"

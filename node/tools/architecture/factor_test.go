@@ -11,7 +11,7 @@ import (
 func TestOneCheckDecidesOnTheSecondFactor(t *testing.T) {
 	guarded := list("RequireFactor StaffMFA MyPayVerseMFA")
 	// The second raises the alarm, and the third tells operators what is still to do.
-	readers := list("fsm/identity/admit.go fsm/identity/access/sponsor.go http/admin/checklist.go")
+	readers := list("fsm/identity/admit.go fsm/product/mypayverse/access/sponsor.go http/admin/checklist.go")
 	for _, s := range sources(t) {
 		if s.test || slices.Contains(readers, filepath.ToSlash(s.path)) {
 			continue

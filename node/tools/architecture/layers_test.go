@@ -33,8 +33,8 @@ var layers = []layer{
 			fsm/identity fsm/product/virtuoz/rbac fsm/wallet/limits fsm/outbox fsm/product/virtuoz/history
 			fsm/file fsm/identity/kyc fsm/identity/reputation
 			fsm/ledger fsm/approval fsm/regulatory fsm/screening fsm/product/virtuoz/asset
-			fsm/wallet fsm/identity/access fsm/payment/settlement fsm/payment fsm/ledger/book
-			fsm/product/virtuoz/member fsm/product/virtuoz/funds fsm/custody fsm/custody/hotwallet
+			fsm/wallet fsm/product/mypayverse/access fsm/payment/settlement fsm/payment fsm/ledger/book
+			fsm/product/virtuoz/member fsm/product/virtuoz/funds fsm/custody fsm/product/mypayverse/hotwallet
 			fsm/product/vaultspay/holder fsm/product/vaultspay/account fsm/product/vaultspay/issuing fsm/product/aevion/risk fsm/payment/link`,
 		reason: "A core domain imports only those before it, so a posting goes down the list and never climbs back.",
 	},

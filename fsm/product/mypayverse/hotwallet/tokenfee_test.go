@@ -3,8 +3,8 @@ package hotwallet_test
 import (
 	"testing"
 
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

@@ -3,7 +3,7 @@ package hotwallet_test
 import (
 	"testing"
 
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

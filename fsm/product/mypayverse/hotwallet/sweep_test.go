@@ -3,9 +3,9 @@ package hotwallet_test
 import (
 	"testing"
 
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

@@ -2,8 +2,8 @@ package hotwallet
 
 import (
 	"coffer/fsm/custody"
-	"coffer/fsm/identity/access"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

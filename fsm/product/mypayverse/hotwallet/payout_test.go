@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
 	"coffer/fsm/outbox"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
 )
 
 // The settings that a Change can name.

@@ -5,8 +5,8 @@ import (
 
 	"coffer/fsm/approval"
 	"coffer/fsm/custody"
-	"coffer/fsm/identity/access"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/screening"
 	"coffer/store"
 )

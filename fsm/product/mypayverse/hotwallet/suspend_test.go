@@ -5,10 +5,10 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/sso"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/screening"
 	"coffer/store"
 )

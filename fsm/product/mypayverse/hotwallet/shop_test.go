@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

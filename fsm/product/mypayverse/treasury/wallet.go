@@ -3,8 +3,8 @@ package treasury
 import (
 	"coffer/fsm"
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

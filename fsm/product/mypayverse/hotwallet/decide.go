@@ -6,7 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/store"

@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

@@ -5,11 +5,11 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/screening"
 	"coffer/store"
 )

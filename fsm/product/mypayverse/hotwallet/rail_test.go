@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

@@ -5,12 +5,12 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/money"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
 

@@ -5,7 +5,7 @@ import (
 	"math/big"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/product/mypayverse/hotwallet"
 )
 
 // sent is a transaction as a chain knows it. Without an amount it moves no token.

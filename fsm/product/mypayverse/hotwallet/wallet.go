@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
-	"coffer/fsm/identity/access"
+	"coffer/fsm/product/mypayverse/access"
 	"coffer/store"
 )
 
