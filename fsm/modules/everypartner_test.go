@@ -8,8 +8,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
-	"coffer/fsm/payment/exchange"
 	"coffer/fsm/payment/settlement"
+	"coffer/fsm/product/qash/exchange"
 	"coffer/store"
 )
 

@@ -12,7 +12,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
-	"coffer/fsm/payment/exchange"
+	"coffer/fsm/product/qash/exchange"
 	"coffer/http/apitest"
 	"coffer/http/auth"
 	"coffer/http/clock/clocktest"

@@ -12,7 +12,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/money"
-	"coffer/fsm/payment/exchange"
+	"coffer/fsm/product/qash/exchange"
 	"coffer/fsm/settings"
 	"coffer/http/clock"
 	"coffer/http/egress"

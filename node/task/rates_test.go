@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/payment/exchange"
+	"coffer/fsm/product/qash/exchange"
 )
 
 const weekend = `[{"valor":"4200.15","vigenciadesde":"1970-01-03T00:00:00.000","vigenciahasta":"1970-01-05T00:00:00.000"}]`

@@ -11,9 +11,9 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/payment/exchange"
 	"coffer/fsm/payment/unclaimed"
 	"coffer/fsm/product/aevion/donation"
+	"coffer/fsm/product/qash/exchange"
 	"coffer/fsm/wallet"
 )
 

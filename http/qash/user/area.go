@@ -3,8 +3,8 @@ package user
 
 import (
 	"coffer/fsm/payment"
-	"coffer/fsm/payment/exchange"
 	"coffer/fsm/payment/settlement"
+	"coffer/fsm/product/qash/exchange"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/http/api"

@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
-	"coffer/fsm/payment/exchange"
+	"coffer/fsm/product/qash/exchange"
 	"coffer/http/api"
 	"coffer/http/qash/wire"
 	"coffer/store"

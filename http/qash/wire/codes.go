@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/payment/exchange"
 	"coffer/fsm/payment/settlement"
+	"coffer/fsm/product/qash/exchange"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 )

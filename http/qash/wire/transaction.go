@@ -3,8 +3,8 @@ package wire
 import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/payment/exchange"
 	"coffer/fsm/payment/settlement"
+	"coffer/fsm/product/qash/exchange"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/http/payee"

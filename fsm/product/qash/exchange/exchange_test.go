@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
-	"coffer/fsm/payment/exchange"
+	"coffer/fsm/product/qash/exchange"
 	"coffer/node/tools/testenv"
 	"coffer/store"
 )
