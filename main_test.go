@@ -23,10 +23,10 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
+	"coffer/http/api/secret"
 	"coffer/http/mail/smtptest"
 	"coffer/http/rail/stripe/double"
-	"coffer/http/secret"
 	"coffer/node/offsite/offsitetest"
 	"coffer/node/tools/testenv"
 	"coffer/snapshot"

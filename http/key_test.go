@@ -15,8 +15,8 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/auth"
-	"coffer/http/secret"
+	"coffer/http/api/auth"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/http/console"
 	"coffer/http/testbed"
 	"coffer/store"

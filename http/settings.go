@@ -10,9 +10,9 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/http/api/personal"
+	"coffer/http/api/personal/hide"
 	"coffer/http/books"
-	"coffer/http/personal"
-	"coffer/http/personal/hide"
 )
 
 // Canonical returns the value of a setting as state holds it. It refuses what only

@@ -15,10 +15,10 @@ import (
 
 	"coffer/fsm/settings"
 	coffer "coffer/http"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
+	"coffer/http/api/secret"
 	"coffer/http/mail"
 	"coffer/http/oidc"
-	"coffer/http/secret"
 	"coffer/node/keystore"
 	"coffer/node/listen"
 	"coffer/node/setup"

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"coffer/http/admin"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"

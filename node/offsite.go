@@ -5,8 +5,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"coffer/http/api/egress"
 	"coffer/http/console"
-	"coffer/http/egress"
 	"coffer/node/keystore"
 	"coffer/node/offsite"
 	"coffer/node/offsite/place"

@@ -17,8 +17,8 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
-	"coffer/http/egress"
-	"coffer/http/secret"
+	"coffer/http/api/egress"
+	"coffer/http/api/secret"
 	"coffer/node/exit"
 	"coffer/node/offline"
 	"coffer/node/offsite"

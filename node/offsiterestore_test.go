@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/offline"

@@ -10,7 +10,7 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/node/alarm"
 	"coffer/node/archiver"
 	"coffer/node/backup"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 	"coffer/node/datadir"
 	"coffer/node/task"
 )

@@ -20,7 +20,7 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/fsm/settings"
 	"coffer/http/admin"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 	"coffer/ledgerchain"
 	"coffer/node/offline"
 	"coffer/node/operator"

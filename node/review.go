@@ -15,7 +15,7 @@ import (
 	"coffer/fsm/settings"
 	coffer "coffer/http"
 	"coffer/http/api"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 	"coffer/http/mail"
 	"coffer/node/datadir"
 	"coffer/node/keyring"

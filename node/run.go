@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"coffer/fsm/settings"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 	"coffer/http/mail"
 	"coffer/http/oidc"
 	"coffer/node/datadir"

@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -19,7 +19,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -17,12 +17,12 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/books"
 	"coffer/http/books/changes"
-	"coffer/http/personal"
 	"coffer/http/rail/banklink"
 	"coffer/http/screening/screener"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

@@ -4,8 +4,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/auditlog"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

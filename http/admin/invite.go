@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/rail/bankexport"
 	"coffer/store"
 )

@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/http/rail/bankexport"
 	"coffer/store"
 )

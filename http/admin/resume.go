@@ -11,8 +11,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/http/api"
+	"coffer/http/api/secret"
 	"coffer/http/rail/bankfile"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"coffer/fsm/payment"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/rail/bankfile"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

@@ -11,8 +11,8 @@ import (
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

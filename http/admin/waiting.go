@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/unclaimed"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/rail/bankimport"
 	"coffer/store"
 )

@@ -5,7 +5,7 @@ import (
 
 	"coffer/http/aevion/qpaynet"
 	"coffer/http/api"
-	"coffer/http/openapi"
+	"coffer/http/api/openapi"
 )
 
 // tags stand in this order in the documents.

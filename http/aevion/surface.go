@@ -21,9 +21,9 @@ import (
 	"coffer/http/aevion/wire"
 	"coffer/http/aevion/ztide"
 	"coffer/http/api"
-	credentials "coffer/http/auth"
-	"coffer/http/clock"
-	"coffer/http/personal"
+	credentials "coffer/http/api/auth"
+	"coffer/http/api/clock"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

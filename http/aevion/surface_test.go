@@ -14,8 +14,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/aevion"
 	"coffer/http/api"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

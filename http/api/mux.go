@@ -14,9 +14,9 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/api/budget"
+	"coffer/http/api/clock"
 	"coffer/http/api/ratelimit"
 	"coffer/http/api/router"
-	"coffer/http/clock"
 	"coffer/store"
 )
 

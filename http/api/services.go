@@ -6,8 +6,8 @@ import (
 	"sync/atomic"
 
 	"coffer/fsm"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

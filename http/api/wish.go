@@ -11,7 +11,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -9,8 +9,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
-	"coffer/http/clock"
-	"coffer/http/personal"
+	"coffer/http/api/clock"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

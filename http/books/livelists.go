@@ -8,7 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/store"
 )
 

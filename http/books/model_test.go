@@ -17,8 +17,8 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/http/api/personal"
 	"coffer/http/books"
-	"coffer/http/personal"
 	"coffer/node/tools/testenv"
 	"coffer/store"
 )

@@ -11,7 +11,7 @@ import (
 
 	"coffer/fsm/ledger/book"
 	"coffer/http/api/binding"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

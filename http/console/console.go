@@ -20,11 +20,11 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/http/api/secret"
 	"coffer/http/names"
 	"coffer/http/oidc"
 	"coffer/http/page"
 	"coffer/http/screening/screener"
-	"coffer/http/secret"
 	"coffer/ledgerchain"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 )
 
 // Search is one query in one of the consoles in which the reader is signed in. A finder adds only

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/store"
 )
 

@@ -13,7 +13,7 @@ import (
 	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 )
 
 // snapshotOffer is the part of the page "Hash chain" from which an auditor takes the books home.

@@ -3,8 +3,8 @@ package console
 import (
 	"coffer/fsm"
 	"coffer/http/api/binding"
+	"coffer/http/api/personal"
 	"coffer/http/oidc"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/sso"
 	"coffer/http/api"
+	"coffer/http/api/secret"
 	"coffer/http/oidc"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

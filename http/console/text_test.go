@@ -4,7 +4,7 @@ import (
 	"math/big"
 	"testing"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 )
 
 func TestAmountsAreExactAtAnySize(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

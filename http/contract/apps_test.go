@@ -16,7 +16,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	apps "coffer/fsm/product/vaultspay/client"
-	"coffer/http/apitest"
+	"coffer/http/api/apitest"
 	"coffer/http/vaultspay/access"
 	"coffer/http/vaultspay/session"
 	"coffer/node"

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"coffer/http/api"
-	"coffer/http/apitest"
+	"coffer/http/api/apitest"
 )
 
 var (

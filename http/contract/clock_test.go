@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/apitest"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/apitest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/node"
 )
 

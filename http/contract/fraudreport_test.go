@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"coffer/fsm/product/aevion/mask"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 )
 
 // walkReportLimits reports one charge too many, and then one too late.

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/node"
 )
 

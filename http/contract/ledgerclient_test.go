@@ -15,7 +15,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	ledger "coffer/http/ledger/client"
 )
 

@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/apitest"
-	"coffer/http/auth"
+	"coffer/http/api/apitest"
+	"coffer/http/api/auth"
 	"coffer/node"
 	"coffer/store"
 )

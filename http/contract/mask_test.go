@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"coffer/http/api"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/store"
 )
 

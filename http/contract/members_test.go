@@ -10,9 +10,9 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/apitest"
-	"coffer/http/auth"
-	"coffer/http/secret"
+	"coffer/http/api/apitest"
+	"coffer/http/api/auth"
+	"coffer/http/api/secret"
 	"coffer/node"
 )
 

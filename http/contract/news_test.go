@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 )
 
 func TestWhatIsUnreadComesByMail(t *testing.T) {

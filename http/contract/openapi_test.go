@@ -19,7 +19,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"coffer/http/api"
-	"coffer/http/apitest"
+	"coffer/http/api/apitest"
 	"coffer/node"
 )
 

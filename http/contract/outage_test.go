@@ -16,7 +16,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/node"
 	"coffer/node/exit"
 	"coffer/store"

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"coffer/http/admin"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/rail/banklink/double"
 	"coffer/node/operator"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/store"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 )
 
 // The key of the operators of VirtuOZ on all test nodes.

@@ -16,9 +16,9 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/wallet"
+	"coffer/http/api/apitest"
 	"coffer/http/api/binding"
-	"coffer/http/apitest"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/qash/wire"
 	"coffer/node"
 	"coffer/store"

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"coffer/http/api"
-	"coffer/http/apitest"
+	"coffer/http/api/apitest"
 	"coffer/node"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
-	"coffer/http/apitest"
+	"coffer/http/api/apitest"
 )
 
 const anotherUser = "another user"

@@ -13,7 +13,7 @@ import (
 	"coffer/fsm/modules"
 	apps "coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/settings"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/vaultspay/access"
 	"coffer/store"
 )

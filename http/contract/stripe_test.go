@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"coffer/fsm/payment"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/rail/stripe/double"
 )
 

@@ -10,10 +10,10 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/apitest"
-	"coffer/http/auth"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/apitest"
+	"coffer/http/api/auth"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/node"
 )
 

@@ -16,7 +16,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/aevion/governance"
 	"coffer/http/api"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/node"
 	"coffer/node/tools/testenv"
 	"coffer/store"

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"testing"
 
-	"coffer/http/apitest"
+	"coffer/http/api/apitest"
 	"coffer/node"
 )
 

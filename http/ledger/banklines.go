@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/books"
-	"coffer/http/personal"
 	"coffer/http/rail/bankimport"
 	"coffer/store"
 )

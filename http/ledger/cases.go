@@ -5,7 +5,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/screening/cases"
 	"coffer/store"
 )

@@ -13,11 +13,11 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/books"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/http/rail/bankfile"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

@@ -11,8 +11,8 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

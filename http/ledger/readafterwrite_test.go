@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/screening/list"
 	"coffer/http/screening/screener"
 	"coffer/store"

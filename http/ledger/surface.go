@@ -18,10 +18,10 @@ import (
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
+	"coffer/http/api/clock"
+	"coffer/http/api/openapi"
 	"coffer/http/books"
-	"coffer/http/clock"
-	"coffer/http/openapi"
 	"coffer/http/testbed"
 	"coffer/store"
 )

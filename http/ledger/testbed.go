@@ -13,8 +13,8 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/api"
-	"coffer/http/clock"
-	"coffer/http/openapi"
+	"coffer/http/api/clock"
+	"coffer/http/api/openapi"
 	"coffer/http/testbed"
 	"coffer/store"
 )

@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/http/api/personal"
 	"coffer/http/books"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

@@ -18,7 +18,7 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 	"coffer/store"
 )
 

@@ -7,8 +7,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
-	"coffer/http/auth"
-	"coffer/http/clock"
+	"coffer/http/api/auth"
+	"coffer/http/api/clock"
 	"coffer/store"
 )
 

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/oauth2"
 	"golang.org/x/oauth2/clientcredentials"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 // tokens are the access tokens for XOAUTH2. They live in memory only.

@@ -15,9 +15,9 @@ import (
 	"coffer/fsm/product/virtuoz/history"
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/fsm/settings"
-	"coffer/http/auth"
-	"coffer/http/clock"
-	"coffer/http/personal"
+	"coffer/http/api/auth"
+	"coffer/http/api/clock"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

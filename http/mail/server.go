@@ -10,7 +10,7 @@ import (
 	"net/mail"
 	"strconv"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 // Server is the operator's mail server.

@@ -14,8 +14,8 @@ import (
 	"coffer/fsm/product/virtuoz/history"
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/fsm/product/virtuoz/platform"
+	"coffer/http/api/personal"
 	"coffer/http/markdown"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

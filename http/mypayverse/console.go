@@ -2,7 +2,7 @@ package mypayverse
 
 import (
 	"coffer/http/api"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/http/console"
 	"coffer/http/mypayverse/staff"
 	"coffer/http/mypayverse/wire"

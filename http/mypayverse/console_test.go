@@ -7,9 +7,9 @@ import (
 
 	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/settings"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
+	"coffer/http/api/secret"
 	"coffer/http/page/pagetest"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

@@ -3,7 +3,7 @@ package names
 import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

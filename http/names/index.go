@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"coffer/fsm/identity"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

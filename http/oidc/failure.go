@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/oauth2"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 // Failure says why the provider's word is not taken. Its texts hold no token and nothing about a person.

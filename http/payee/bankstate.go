@@ -3,7 +3,7 @@ package payee
 import (
 	"coffer/fsm/payment"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 )
 
 // BankState is what every API shows of the answers about a payee and their payout. The zero value shows nothing, and is for other transactions.

@@ -7,9 +7,9 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/rail/bankfile"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

@@ -3,7 +3,7 @@ package travelrule
 
 import (
 	"coffer/fsm/product/virtuoz/compliance"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/travelrule/ivms101"
 	"coffer/store"
 )

@@ -5,7 +5,7 @@ package vaultspay
 import (
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/openapi"
+	"coffer/http/api/openapi"
 	"coffer/http/vaultspay/access"
 	"coffer/http/vaultspay/accounts"
 	"coffer/http/vaultspay/cards"

@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/openapi"
+	"coffer/http/api/openapi"
 	"coffer/store"
 )
 

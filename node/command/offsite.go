@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"coffer/http/egress"
-	"coffer/http/secret"
+	"coffer/http/api/egress"
+	"coffer/http/api/secret"
 	"coffer/node"
 	"coffer/node/datadir"
 	"coffer/node/display"

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 )
 
 func TestTheBankStatesDepositsAndNewDaysAcrossRestarts(t *testing.T) {

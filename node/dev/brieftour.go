@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 
 	"coffer/http/api"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/store/visible"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"coffer/fsm/settings"
 	"coffer/http/admin"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/ledger/client"
 	"coffer/node"
 	"coffer/node/adminsocket"

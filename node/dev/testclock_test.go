@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"coffer/http/api"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/ledger/client"
 )
 

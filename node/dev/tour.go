@@ -15,7 +15,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/store"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/settings"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/ledgerchain"
 	"coffer/node/datadir"
 	"coffer/node/keystore"

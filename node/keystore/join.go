@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/ledgerchain"
 )
 

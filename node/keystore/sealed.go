@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/datadir"
 	"coffer/node/pki"
 )

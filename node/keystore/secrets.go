@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"coffer/fsm/settings"
+	"coffer/http/api/secret"
 	"coffer/http/rail/evm"
-	"coffer/http/secret"
 	"coffer/ledgerchain"
 	"coffer/node/datadir"
 	"coffer/node/exit"

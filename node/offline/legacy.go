@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/datadir"
 	"coffer/node/display"
 	"coffer/node/exit"

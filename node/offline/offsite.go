@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/ledgerchain/rules"
 	"coffer/node/keystore"
 	"coffer/node/offsite"

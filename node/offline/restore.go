@@ -12,7 +12,7 @@ import (
 	"coffer/cluster"
 	"coffer/fsm"
 	"coffer/fsm/modules"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/datadir"
 	"coffer/node/display"
 	"coffer/node/exit"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/offsite/place"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/offsite/place"
 	"coffer/store"
 )

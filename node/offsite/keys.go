@@ -6,7 +6,7 @@ import (
 	"errors"
 	"strings"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/offsite/place"
 )
 

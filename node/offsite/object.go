@@ -10,7 +10,7 @@ import (
 
 	"filippo.io/age"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/offsite/place"
 	"coffer/store"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/offsite/place"
 	"coffer/node/tools/testenv"
 )

@@ -11,7 +11,7 @@ import (
 	"net/url"
 	"strings"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/exit"
 	"coffer/node/offsite/place"
 )

@@ -18,7 +18,7 @@ import (
 	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 	"coffer/store"
 )
 

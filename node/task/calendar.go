@@ -8,7 +8,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/store"
 )
 

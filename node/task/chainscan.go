@@ -7,7 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/outbox"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/store"
 )
 

@@ -9,7 +9,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/ledger/webhook"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/store"
 )
 

@@ -16,7 +16,7 @@ import (
 	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

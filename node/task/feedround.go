@@ -11,8 +11,8 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/outbox"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"coffer/fsm/outbox"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/store"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/outbox"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/store"
 )
 

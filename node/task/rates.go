@@ -14,8 +14,8 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/product/qash/exchange"
 	"coffer/fsm/settings"
-	"coffer/http/clock"
-	"coffer/http/egress"
+	"coffer/http/api/clock"
+	"coffer/http/api/egress"
 	"coffer/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/store"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"coffer/fsm/outbox"
 	"coffer/http/api"
-	"coffer/http/clock"
-	"coffer/http/egress"
+	"coffer/http/api/clock"
+	"coffer/http/api/egress"
 	"coffer/store"
 )
 

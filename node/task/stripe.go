@@ -13,7 +13,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/http/rail/stripe"
 	"coffer/store"
 )

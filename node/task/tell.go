@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

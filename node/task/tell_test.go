@@ -12,8 +12,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 // Token is what the service says of the token with which it is called.

@@ -18,7 +18,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 // Prefix begins every wrapped secret.

@@ -10,8 +10,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/settings"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/snapshot"
 	"coffer/store"
 	"coffer/store/osfile"

@@ -10,7 +10,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/modules"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/upgrade/legacy"
 	"coffer/store"
 )

@@ -7,8 +7,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api/binding"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

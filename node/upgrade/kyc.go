@@ -15,7 +15,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/settings"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

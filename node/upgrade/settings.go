@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coffer/fsm/settings"
-	"coffer/http/personal/hide"
+	"coffer/http/api/personal/hide"
 )
 
 func (c *converter) setting(v *settingValue) error {

@@ -13,7 +13,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/ledgerchain"
 	"coffer/node/task"
 	"coffer/store"

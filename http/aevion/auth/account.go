@@ -7,9 +7,9 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/auth"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/auth"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 )
 
 // Area answers /api/auth.

@@ -3,7 +3,7 @@ package auth
 import (
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 )
 
 type loginRequest struct {

@@ -5,8 +5,8 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/auth"
-	"coffer/http/secret"
+	"coffer/http/api/auth"
+	"coffer/http/api/secret"
 )
 
 func (a *Area) passwordRoutes() []api.Route {

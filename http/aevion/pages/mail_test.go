@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/page/pagetest"
 )
 

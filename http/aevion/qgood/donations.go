@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/product/aevion/donation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

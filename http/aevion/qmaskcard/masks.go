@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/product/aevion/mask"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -16,7 +16,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

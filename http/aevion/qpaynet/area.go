@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/auth"
-	"coffer/http/clock"
+	"coffer/http/api/auth"
+	"coffer/http/api/clock"
 	"coffer/http/rail/stripe"
 	"coffer/store"
 )

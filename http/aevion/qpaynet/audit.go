@@ -13,7 +13,7 @@ import (
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

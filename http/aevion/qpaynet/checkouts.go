@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 	"coffer/http/rail/stripe"
 	"coffer/store"
 )

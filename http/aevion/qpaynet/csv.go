@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

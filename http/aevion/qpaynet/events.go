@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

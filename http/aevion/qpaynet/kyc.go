@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/wallet/limits"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

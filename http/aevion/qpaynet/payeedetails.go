@@ -5,9 +5,9 @@ import (
 
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/payee"
-	"coffer/http/personal"
-	"coffer/http/secret"
 )
 
 // payeeDetails is what a bank or screening may need to know of a payee beside the number and the name, and how fast to pay.

@@ -4,8 +4,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

@@ -15,10 +15,10 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/http/rail/bankfile"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

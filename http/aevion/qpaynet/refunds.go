@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/product/aevion/mask"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

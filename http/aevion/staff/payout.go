@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/payment/unclaimed"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
+	"coffer/http/api/personal"
 	"coffer/http/console"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

@@ -6,8 +6,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/books"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/http/api/personal"
 	"coffer/http/books"
-	"coffer/http/personal"
 )
 
 // lookUp returns the id that a transaction has in the ledger, or nothing. It compares what a journal shows, and not the

@@ -15,11 +15,11 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/rail/bankfile"
 	"coffer/http/rail/bankimport"
 	"coffer/http/rail/banklink/double"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

@@ -13,10 +13,10 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/http/api/personal"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/http/rail/bankimport"
 	"coffer/store"
 )

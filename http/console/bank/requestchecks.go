@@ -14,9 +14,9 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/payment/unclaimed"
+	"coffer/http/api/personal"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

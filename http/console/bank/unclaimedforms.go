@@ -12,10 +12,10 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/unclaimed"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 	"coffer/ledgerchain"

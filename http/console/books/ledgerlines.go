@@ -8,10 +8,10 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/http/api/personal"
 	"coffer/http/console"
 	"coffer/http/console/bank"
 	"coffer/http/console/tasks"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 )

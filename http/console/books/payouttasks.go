@@ -6,10 +6,10 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/http/rail/bankexport"
 )
 

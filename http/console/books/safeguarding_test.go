@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/http/admin"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 	"coffer/store"

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 )

@@ -4,10 +4,10 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
+	"coffer/http/api/secret"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
-	"coffer/http/secret"
 )
 
 func TestAWrongFirstCodeIsNoDeadEnd(t *testing.T) {

@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
+	"coffer/http/api/secret"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
-	"coffer/http/secret"
 )
 
 func TestNewStaffSetUpASecondFactorAndSignIn(t *testing.T) {

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
+	"coffer/http/api/secret"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
-	"coffer/http/secret"
 )
 
 const (

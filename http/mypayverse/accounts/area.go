@@ -5,9 +5,9 @@ package accounts
 import (
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
+	"coffer/http/api/personal"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

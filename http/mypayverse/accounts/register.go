@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/http/api/personal"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/personal"
 )
 
 func (a *area) registerRoutes() []api.Route {

@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/mypayverse/access"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 	"coffer/http/mypayverse/wire"
 	"coffer/http/rail/evm"
 	"coffer/store"

@@ -10,10 +10,10 @@ import (
 	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/api"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/personal"
 	"coffer/http/rail/evm"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

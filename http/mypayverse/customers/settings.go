@@ -10,9 +10,9 @@ import (
 	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/api"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
+	"coffer/http/api/personal"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

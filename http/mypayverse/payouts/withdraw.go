@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

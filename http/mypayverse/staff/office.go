@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/product/mypayverse/treasury"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 	"coffer/http/console"
 	"coffer/http/mypayverse/wire"
 	"coffer/store"

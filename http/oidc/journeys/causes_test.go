@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/oidc/oidctest"
 	"coffer/http/page/pagetest"
 )

@@ -11,7 +11,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/oidc/oidctest"
 	"coffer/http/page/pagetest"
 	"coffer/node"

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 )
 
 // The one client that both providers know. The secret has characters that RFC 6749, 2.3.1

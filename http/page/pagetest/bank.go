@@ -16,8 +16,8 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
-	"coffer/http/clock/clocktest"
-	"coffer/http/secret"
+	"coffer/http/api/clock/clocktest"
+	"coffer/http/api/secret"
 	"coffer/node"
 	"coffer/node/operator"
 )

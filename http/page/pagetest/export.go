@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 )
 
 // Today is the date in UTC. Tests that search by day use it with money that has just moved.

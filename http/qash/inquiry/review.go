@@ -7,9 +7,9 @@ import (
 	"coffer/fsm/file"
 	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/qash/wire"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/file"
 	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/page"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

@@ -4,7 +4,7 @@ package operator
 
 import (
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 	"coffer/http/qash/wire"
 )
 

@@ -5,8 +5,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/http/qash/wire"
 	"coffer/store"
 )

@@ -3,8 +3,8 @@ package operator
 import (
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/http/api/secret"
 	"coffer/http/qash/wire"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

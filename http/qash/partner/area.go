@@ -5,7 +5,7 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 	"coffer/http/qash/wire"
 )
 

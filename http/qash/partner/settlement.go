@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/api/secret"
 	"coffer/http/qash/wire"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

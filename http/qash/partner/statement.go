@@ -14,7 +14,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/qash/wire"
 	"coffer/store"
 )

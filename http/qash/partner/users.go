@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
-	"coffer/http/auth"
-	"coffer/http/personal"
+	"coffer/http/api/auth"
+	"coffer/http/api/personal"
 	"coffer/http/qash/wire"
 	"coffer/store"
 )

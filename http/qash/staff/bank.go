@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/settlement"
+	"coffer/http/api/personal"
 	"coffer/http/console"
-	"coffer/http/personal"
 )
 
 // enterFact asks a second operator to book what the bank says.

@@ -5,8 +5,8 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
+	"coffer/http/api/personal"
 	"coffer/http/console"
-	"coffer/http/personal"
 	"coffer/http/qash/wire"
 )
 

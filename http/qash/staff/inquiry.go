@@ -8,8 +8,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/console"
-	"coffer/http/personal"
 	"coffer/http/qash/inquiry"
 	"coffer/store"
 )

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/settlement"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 	"coffer/http/console"
 	"coffer/store"
 )

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 	"coffer/http/qash/wire"
 	"coffer/store"
 )

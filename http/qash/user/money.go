@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/qash/wire"
 	"coffer/store"
 )

@@ -8,8 +8,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/http/qash/wire"
 	"coffer/store"
 )

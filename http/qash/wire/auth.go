@@ -7,8 +7,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/auth"
-	"coffer/http/secret"
+	"coffer/http/api/auth"
+	"coffer/http/api/secret"
 )
 
 // Scope is the one that keys of partners have.

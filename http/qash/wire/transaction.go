@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/product/qash/exchange"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"coffer/fsm/payment"
+	"coffer/http/api/personal"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/http/rail/bankfile"
 	"coffer/store"
 )

@@ -10,7 +10,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/payment"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/rail/bankfile"
 	"coffer/store"
 )

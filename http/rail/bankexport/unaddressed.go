@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/rail/bankfile"
 	"coffer/store"
 )

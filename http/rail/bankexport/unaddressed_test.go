@@ -12,10 +12,10 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/rail/bankexport"
 	"coffer/http/rail/bankfile"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

@@ -16,7 +16,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/screening/screener"
 	"coffer/store"
 )

@@ -15,9 +15,9 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/settlement"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/rail/bankimport"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/payment"
+	"coffer/http/api/personal"
 	"coffer/http/collector"
-	"coffer/http/personal"
 	"coffer/http/rail/statement"
 	"coffer/http/screening/screener"
 	"coffer/store"

@@ -11,8 +11,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
+	"coffer/http/api/secret"
 	"coffer/http/rail/statement"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

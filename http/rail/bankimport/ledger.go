@@ -8,8 +8,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/http/api/clock"
 	"coffer/http/books"
-	"coffer/http/clock"
 	"coffer/store"
 )
 

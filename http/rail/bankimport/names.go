@@ -7,8 +7,8 @@ import (
 
 	"coffer/fsm/payment"
 	"coffer/fsm/product/vaultspay/account"
+	"coffer/http/api/secret"
 	"coffer/http/rail/statement"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

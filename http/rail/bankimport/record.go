@@ -6,10 +6,10 @@ import (
 	"sync"
 
 	"coffer/fsm/payment"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/rail/statement"
 	"coffer/http/screening/screener"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

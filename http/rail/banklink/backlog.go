@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"coffer/fsm/payment/link"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

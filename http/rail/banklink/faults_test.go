@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 	"coffer/store"
 )
 

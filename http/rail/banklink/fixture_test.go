@@ -18,11 +18,11 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
-	"coffer/http/egress"
-	"coffer/http/personal"
+	"coffer/http/api/egress"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/rail/bankimport"
 	"coffer/http/rail/banklink/folder"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

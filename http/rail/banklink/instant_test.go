@@ -13,7 +13,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

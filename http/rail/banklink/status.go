@@ -8,7 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/rail/bankfile"
 	"coffer/store"
 )

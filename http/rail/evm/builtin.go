@@ -3,7 +3,7 @@ package evm
 import (
 	"net/url"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 // BuiltIn tells that a URL names a public host. Development never calls one: the built-in

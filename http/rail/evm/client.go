@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 	"coffer/http/rail/evm/eth"
 )
 

@@ -5,7 +5,7 @@ import (
 	"math/big"
 
 	"coffer/fsm/product/mypayverse/hotwallet"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 )
 
 // replaceStuck signs a filler for what was cancelled, and higher fees for what has waited too long.

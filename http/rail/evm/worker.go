@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/product/mypayverse/hotwallet"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 )
 
 // A fresh transaction is looked for more often than the chain is polled: somebody waits for it,

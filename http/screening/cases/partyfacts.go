@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/fsm/screening"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/screening/screener"
 )
 

@@ -13,7 +13,7 @@ import (
 	"coffer/fsm/product/mypayverse/treasury"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/screening/screener"
 	"coffer/http/travelrule"
 	"coffer/store"

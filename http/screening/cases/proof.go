@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

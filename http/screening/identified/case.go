@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/regulatory"
 	"coffer/fsm/screening"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -14,8 +14,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

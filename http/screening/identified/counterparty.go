@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/product/virtuoz/escrow"
 	"coffer/fsm/product/virtuoz/funds"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/travelrule"
 	"coffer/store"
 )

@@ -5,7 +5,7 @@ package identified
 import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -8,8 +8,8 @@ import (
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/regulatory"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/books"
-	"coffer/http/personal"
 	"coffer/store"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/screening"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/screening/list"
 	"coffer/store"
 )

@@ -8,9 +8,9 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/screening/list"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"coffer/fsm/screening"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 )
 
 // maxNamesBytes bounds the text with which a combined finding names its further hits. It counts those that do not fit.

@@ -9,9 +9,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"coffer/fsm/screening"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/screening/match"
-	"coffer/http/secret"
 )
 
 // checkNamesakes checks a name against a list that has it so many times. It returns the findings, and the last one as officers see it.

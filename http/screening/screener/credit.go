@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm/payment"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/screening/list"
 )
 

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/product/vaultspay/holder"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/store"
 )
 

@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/screening/list"
 	"coffer/store"
 )

@@ -15,7 +15,7 @@ import (
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/store"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/screening"
+	"coffer/http/api/personal"
 	"coffer/http/collector"
-	"coffer/http/personal"
 	"coffer/http/screening/list"
 	"coffer/http/screening/match"
 	"coffer/store"

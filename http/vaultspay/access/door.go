@@ -15,7 +15,7 @@ import (
 	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

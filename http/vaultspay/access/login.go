@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/product/vaultspay/client"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

@@ -12,7 +12,7 @@ import (
 
 	"coffer/fsm/product/vaultspay/client"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

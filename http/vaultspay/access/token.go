@@ -7,7 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/product/vaultspay/client"
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

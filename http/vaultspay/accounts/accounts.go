@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

@@ -5,7 +5,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

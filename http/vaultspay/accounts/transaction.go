@@ -8,8 +8,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/vaultspay/issuing"
+	"coffer/http/api/personal"
 	"coffer/http/payee"
-	"coffer/http/personal"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"coffer/fsm/product/vaultspay/issuing"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 )
 
 const (

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"coffer/fsm/product/vaultspay/issuing"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

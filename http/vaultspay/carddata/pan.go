@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/fsm/settings"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"coffer/fsm/product/vaultspay/issuing"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/vaultspay/atlas"
 	"coffer/http/vaultspay/person"
 	"coffer/store"

@@ -3,7 +3,7 @@ package cards
 import (
 	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

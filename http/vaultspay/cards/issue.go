@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"

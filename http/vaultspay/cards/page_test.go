@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/apitest"
+	"coffer/http/api/apitest"
 	"coffer/http/page/pagetest"
 )
 

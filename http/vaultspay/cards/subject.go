@@ -6,7 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

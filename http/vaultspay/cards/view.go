@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/fsm/product/vaultspay/issuing"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

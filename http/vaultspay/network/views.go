@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/product/vaultspay/clearing"
 	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/webhooks/decision"
 	"coffer/http/vaultspay/wire"

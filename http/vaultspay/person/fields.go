@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"coffer/fsm/product/vaultspay/holder"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 )
 
 // Texts decrypts: a personal.Reader in a view, or Under.

@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
+	"coffer/http/api/personal"
 	"coffer/http/console"
-	"coffer/http/personal"
 	"coffer/http/vaultspay/person"
 	"coffer/store"
 )

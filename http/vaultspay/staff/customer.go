@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/fsm/wallet"
+	"coffer/http/api/personal"
 	"coffer/http/console"
-	"coffer/http/personal"
 	"coffer/http/vaultspay/person"
 	"coffer/store"
 )

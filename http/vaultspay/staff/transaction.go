@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/vaultspay/clearing"
+	"coffer/http/api/personal"
 	"coffer/http/console"
-	"coffer/http/personal"
 	"coffer/ledgerchain"
 )
 

@@ -11,8 +11,8 @@ import (
 	"coffer/fsm/product/vaultspay/transfer"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/api/secret"
 	"coffer/http/payee"
-	"coffer/http/secret"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

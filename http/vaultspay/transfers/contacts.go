@@ -10,9 +10,9 @@ import (
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/fsm/product/vaultspay/transfer"
 	"coffer/http/api"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/payee"
-	"coffer/http/personal"
-	"coffer/http/secret"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

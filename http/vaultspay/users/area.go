@@ -8,8 +8,8 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

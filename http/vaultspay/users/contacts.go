@@ -8,9 +8,9 @@ import (
 
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/phone"
-	"coffer/http/secret"
 	"coffer/store"
 )
 

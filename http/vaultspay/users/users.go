@@ -8,7 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/phone"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 	"coffer/http/vaultspay/webhooks/letter"
 	"coffer/http/vaultspay/wire"
 )

@@ -12,8 +12,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/auth"
-	"coffer/http/clock"
+	"coffer/http/api/auth"
+	"coffer/http/api/clock"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

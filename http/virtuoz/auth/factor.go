@@ -8,8 +8,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
-	"coffer/http/auth"
-	"coffer/http/secret"
+	"coffer/http/api/auth"
+	"coffer/http/api/secret"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

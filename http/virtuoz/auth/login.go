@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 	"coffer/store"
 )
 

@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/auth"
-	"coffer/http/secret"
+	"coffer/http/api/auth"
+	"coffer/http/api/secret"
 	"coffer/http/virtuoz/wire"
 )
 

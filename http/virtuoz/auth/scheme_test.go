@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 )
 
 func TestWhichCookiesHold(t *testing.T) {

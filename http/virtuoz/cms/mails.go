@@ -13,8 +13,8 @@ import (
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/http/api/personal"
 	"coffer/http/markdown"
-	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

@@ -12,8 +12,8 @@ import (
 	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/personal"
-	"coffer/http/secret"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

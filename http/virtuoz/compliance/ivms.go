@@ -15,7 +15,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/travelrule/ivms101"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"coffer/fsm/product/virtuoz/compliance"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 )
 
 func message(birth string) []byte {

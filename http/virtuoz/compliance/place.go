@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/product/virtuoz/compliance"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/screening/match"
 	"coffer/store"
 )

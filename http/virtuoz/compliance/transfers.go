@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

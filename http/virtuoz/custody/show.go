@@ -7,9 +7,9 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
+	"coffer/http/api/personal"
+	"coffer/http/api/secret"
 	"coffer/http/payee"
-	"coffer/http/personal"
-	"coffer/http/secret"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/file"
 	"coffer/fsm/product/virtuoz/escrow"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

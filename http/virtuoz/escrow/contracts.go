@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/product/virtuoz/escrow"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/virtuoz/wire"
 )
 

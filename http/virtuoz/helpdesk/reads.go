@@ -5,7 +5,7 @@ import (
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/product/virtuoz/ticket"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/product/virtuoz/history"
 	"coffer/fsm/product/virtuoz/ticket"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/http/virtuoz/events"
 	"coffer/store"
 )

@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

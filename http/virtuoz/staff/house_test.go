@@ -8,8 +8,8 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/product/virtuoz/rbac"
+	"coffer/http/api/secret"
 	"coffer/http/page/pagetest"
-	"coffer/http/secret"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
-	"coffer/http/auth"
+	"coffer/http/api/auth"
 	"coffer/http/console"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

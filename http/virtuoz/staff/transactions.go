@@ -13,9 +13,9 @@ import (
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/screening"
+	"coffer/http/api/personal"
 	"coffer/http/console"
 	"coffer/http/console/bank"
-	"coffer/http/personal"
 	"coffer/http/virtuoz/transactions"
 	"coffer/store"
 )

@@ -7,8 +7,8 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/screening"
+	"coffer/http/api/personal"
 	"coffer/http/console"
-	"coffer/http/personal"
 	custodyapi "coffer/http/virtuoz/custody"
 	"coffer/store"
 )

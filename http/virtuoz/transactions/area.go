@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

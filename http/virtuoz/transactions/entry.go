@@ -4,7 +4,7 @@ import (
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

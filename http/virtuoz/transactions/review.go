@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

@@ -4,7 +4,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/http/virtuoz/auth"
 	"coffer/http/virtuoz/wallet"
 	"coffer/http/virtuoz/wire"

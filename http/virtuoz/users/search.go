@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 	"coffer/http/virtuoz/auth"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

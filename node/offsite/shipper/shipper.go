@@ -17,7 +17,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"coffer/fsm"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/offsite"
 	"coffer/node/offsite/place"
 	"coffer/snapshot"

@@ -14,7 +14,7 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/alarm"
 	"coffer/node/backup"
 	"coffer/node/keystore"

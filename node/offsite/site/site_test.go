@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/modules"
 	"coffer/http/api"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 	"coffer/node/alarm/alarmtest"
 )
 

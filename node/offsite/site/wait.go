@@ -10,7 +10,7 @@ import (
 	"coffer/cluster"
 	"coffer/fsm"
 	"coffer/http/api"
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 var errUnshipped = errors.New("the offsite store does not have the newest writes, and --offsite-wait is set")

@@ -16,7 +16,7 @@ var forbiddenImports = []struct{ name, folder, imported, rule string }{
 	{"a core domain imports a product domain", "fsm/wallet", "coffer/fsm/product/virtuoz/escrow", "core domains"},
 	{"a product domain imports another", "fsm/product/virtuoz/escrow", "coffer/fsm/product/virtuoz/ticket", "product domains"},
 	{"a new domain imports a product domain", "fsm/loan", "coffer/fsm/clerk", "product domains"},
-	{"the list of domains calls out", "fsm/modules", "coffer/http/egress", "modules"},
+	{"the list of domains calls out", "fsm/modules", "coffer/http/api/egress", "modules"},
 	{"a domain uses the network", "fsm/payment", "net/http", "determinism"},
 	{"a new domain uses the network", "fsm/loan", "net", "determinism"},
 	{"a domain draws random numbers", "fsm/wallet", "math/rand/v2", "determinism"},
@@ -93,7 +93,7 @@ func TestANewPackageNeedsNoRule(t *testing.T) {
 	cases := []struct{ name, importer, folder, imported string }{
 		{"a part of the store", "store", "store/filter", "store/osfile"},
 		{"a domain", "fsm/modules", "fsm/loan", "fsm/wallet"},
-		{"a service", "http/qash/user", "http/rates", "http/egress"},
+		{"a service", "http/qash/user", "http/rates", "http/api/egress"},
 		{"a rail", "node/task", "http/rail/ach", "fsm/payment"},
 		{"a part of the console", "http", "http/console/loans", "http/console/tasks"},
 		{"a surface", "http", "http/lending", "http/console"},

@@ -56,7 +56,7 @@ var layers = []layer{
 	},
 	{
 		name:     "request handling",
-		packages: "http/api/... http/auth http/clock http/egress http/personal/... http/secret",
+		packages: "http/api/...",
 		reason:   "All features share this code, so it depends on none of them.",
 	},
 	{
@@ -142,15 +142,15 @@ var prohibitions = []prohibition{
 	{
 		name: "stateless formats",
 		from: `
-			fsm/custody/address http/secret http/egress http/books/typeset http/screening/list http/screening/match
+			fsm/custody/address http/api/secret http/api/egress http/books/typeset http/screening/list http/screening/match
 			http/rail/statement http/rail/banklink/folder http/rail/banklink/pgp http/rail/evm/eth node/transit`,
-		to:     "store fsm/... http/api/... http/personal/...",
-		except: "fsm/money",
+		to:     "store fsm/... http/api/...",
+		except: "fsm/money http/api/clock http/api/egress http/api/secret",
 		reason: "Parsers, ciphers and transports handle foreign bytes, and can neither read the state nor submit a command.",
 	},
 	{
 		name:   "no business in transport",
-		from:   "http/api/... http/auth http/clock http/personal/... node/offsite node/offsite/place",
+		from:   "http/api/... node/offsite node/offsite/place",
 		to:     "fsm/...",
 		except: "fsm fsm/approval fsm/file fsm/identity fsm/outbox fsm/settings",
 		reason: "The code that carries requests and offsite copies treats them all alike, so it knows no ledger and no product.",
@@ -180,14 +180,14 @@ var prohibitions = []prohibition{
 	{
 		name:   "remote clients",
 		from:   "node/bench/... node/operator/... node/risk/... node/warehouse/...",
-		to:     "cluster/... node node/keyring node/keystore node/offline http/personal/...",
+		to:     "cluster/... node node/keyring node/keystore node/offline http/api/personal/...",
 		reason: "A client asks a running server, which checks its rights. It does not open that server's state or keys.",
 	},
 	{
 		name:   "independent doubles",
 		from:   "http/rail/banklink/double http/rail/banklink/linktest http/rail/stripe/double http/mail/smtptest http/oidc/oidctest",
 		to:     "...",
-		except: "http/clock/clocktest",
+		except: "http/api/clock/clocktest",
 		reason: "A double that shared code with the product would share its mistakes.",
 	},
 	{
@@ -230,13 +230,13 @@ var libraries = map[string]string{
 	"github.com/ProtonMail/go-crypto": "http/rail/banklink/pgp",
 	"github.com/btcsuite/btcd":        "fsm/custody/address http/rail/evm",
 	"github.com/coreos/go-oidc":       "http/oidc",
-	"github.com/golang-jwt/jwt":       "http/auth",
-	"golang.org/x/crypto":             "fsm/custody/address http/secret http/rail/banklink/... http/rail/evm",
+	"github.com/golang-jwt/jwt":       "http/api/auth",
+	"golang.org/x/crypto":             "fsm/custody/address http/api/secret http/rail/banklink/... http/rail/evm",
 	"golang.org/x/mod/sumdb":          "ledgerchain snapshot/audit http/admin node/keyring node/witness",
 	"golang.org/x/oauth2":             "http/mail http/oidc",
 
 	// These are heavy or have one job. Each stays behind the package that does the job, and can be replaced there.
-	"code.dny.dev/ssrf":                     "http/egress",
+	"code.dny.dev/ssrf":                     "http/api/egress",
 	"codeberg.org/go-fonts":                 "http/books/typeset",
 	"codeberg.org/go-pdf/fpdf":              "http/books/...",
 	"github.com/KimMachineGun/automemlimit": "node",
@@ -258,7 +258,7 @@ var libraries = map[string]string{
 	"github.com/pkg/sftp":                   "http/rail/banklink/folder",
 	"github.com/prometheus":                 "node node/bench",
 	"github.com/stripe/stripe-go":           "http/rail/stripe",
-	"github.com/swaggest":                   "http http/openapi",
+	"github.com/swaggest":                   "http http/api/openapi",
 	"github.com/tidwall/btree":              "store",
 	"github.com/wneessen/go-mail":           "http/mail",
 	"github.com/yuin/goldmark":              "http/markdown",

@@ -33,13 +33,13 @@ var wayOut = regexp.MustCompile(`^(` + strings.Join([]string{
 // knownWaysOut are all uses of such names in the program. Whoever adds one says here how it obeys
 // the gate, and walks it in TestARehearsalCallsNobody of package node.
 var knownWaysOut = map[string]string{
-	"http/egress/egress.go http.Client":    "its connections pass Options.Gate",
-	"http/egress/egress.go http.Transport": "its connections pass Options.Gate",
-	"http/egress/route.go net.Dialer":      "connect checks the gate first",
-	"http/egress/proxy.go net.Dialer":      "only connect leads here",
-	"http/egress/fence.go net.Dialer":      "only connect leads here",
-	"http/egress/fence.go net.Resolver":    "it refuses to ask",
-	"http/egress/gate.go net.Dialer":       "it is the gate",
+	"http/api/egress/egress.go http.Client":    "its connections pass Options.Gate",
+	"http/api/egress/egress.go http.Transport": "its connections pass Options.Gate",
+	"http/api/egress/route.go net.Dialer":      "connect checks the gate first",
+	"http/api/egress/proxy.go net.Dialer":      "only connect leads here",
+	"http/api/egress/fence.go net.Dialer":      "only connect leads here",
+	"http/api/egress/fence.go net.Resolver":    "it refuses to ask",
+	"http/api/egress/gate.go net.Dialer":       "it is the gate",
 
 	"node/node.go egress.Gate":      "the node's gate",
 	"node/rehearsal.go egress.Gate": "it is set by the mark of the directory",

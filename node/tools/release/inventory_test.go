@@ -23,7 +23,7 @@ import (
 	coffer "coffer/http"
 	"coffer/http/admin"
 	"coffer/http/api"
-	"coffer/http/openapi"
+	"coffer/http/api/openapi"
 	"coffer/http/rail/stripe"
 	"coffer/node"
 	"coffer/node/command"

@@ -14,7 +14,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/apitest"
+	"coffer/http/api/apitest"
 	"coffer/http/rail/banklink/double"
 )
 

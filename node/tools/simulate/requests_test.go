@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/http/vaultspay/session"
 )
 

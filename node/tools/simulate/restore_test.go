@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"coffer/http/admin"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node/keystore"
 	"coffer/node/offline"
 	"coffer/node/offsite"

@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"coffer/fsm/settings"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/node"
 	"coffer/node/datadir"
 	"coffer/node/offsite"

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 	"coffer/http/rail/banklink/double"
 )
 

@@ -13,7 +13,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
-	"coffer/http/clock"
+	"coffer/http/api/clock"
 	"coffer/http/vaultspay/webhooks/letter"
 	"coffer/store"
 )

@@ -1,6 +1,6 @@
 package auth
 
-import "coffer/http/secret"
+import "coffer/http/api/secret"
 
 // LedgerKeys are the keys of the ledger API. Operators make them at the admin socket.
 func LedgerKeys(hashes *secret.Tokens) *Keys {

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 // A process reads its authorities once, so each variable is tried in a process of its own.

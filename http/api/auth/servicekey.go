@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 )
 
 // ServiceKey is a fixed key that another service sends in a header of its own.

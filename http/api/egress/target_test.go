@@ -3,7 +3,7 @@ package egress_test
 import (
 	"testing"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 func TestTargetsThatCustomersMayName(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/net/dns/dnsmessage"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 func always(yes bool) func() bool { return func() bool { return yes } }

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

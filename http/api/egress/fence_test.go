@@ -9,7 +9,7 @@ import (
 	"slices"
 	"testing"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 // fenced makes a client that can connect to nothing but the servers of its test, whatever

@@ -10,7 +10,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 )
 
 // Operators are the people who run one platform, each with a fixed token of their own.

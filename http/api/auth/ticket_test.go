@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/auth"
-	"coffer/http/secret"
+	"coffer/http/api/auth"
+	"coffer/http/api/secret"
 )
 
 func FuzzTicket(f *testing.F) {

@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 )
 
 // judge tells whether a code is one of the user's second factor, and which. Whether it

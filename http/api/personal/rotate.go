@@ -2,7 +2,7 @@ package personal
 
 import (
 	"coffer/fsm/identity"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

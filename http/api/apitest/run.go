@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/clock/clocktest"
+	"coffer/http/api/clock/clocktest"
 
 	"github.com/google/go-cmp/cmp"
 )

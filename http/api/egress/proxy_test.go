@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"coffer/http/egress"
+	"coffer/http/api/egress"
 )
 
 // gate is a proxy of RFC 9110 with a login. Whatever target it is asked for, its tunnels end

@@ -5,7 +5,7 @@ import (
 	"context"
 
 	"coffer/fsm/settings"
-	"coffer/http/personal"
+	"coffer/http/api/personal"
 )
 
 // Hashed returns a canonical value as state holds it: people are named by hashes of

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 )
 
 // SealValue encrypts a record of texts, numbers and valid JSON as one text.

@@ -12,7 +12,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/file"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

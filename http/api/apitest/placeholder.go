@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 )
 
 // variables are the values that placeholders have kept.

@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 	"coffer/store"
 )
 

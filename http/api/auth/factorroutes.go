@@ -7,7 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/secret"
+	"coffer/http/api/secret"
 )
 
 // factors serves the routes of FactorRoutes.
