@@ -5,8 +5,8 @@ import (
 	"errors"
 	"strings"
 
-	"coffer/http/rail/bankimport"
-	"coffer/http/rail/banklink"
+	"coffer/http/service/bank/bankimport"
+	"coffer/http/service/bank/banklink"
 	"coffer/node/dev"
 	"coffer/node/task"
 )

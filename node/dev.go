@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"coffer/fsm/settings"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankimport"
 	"coffer/http/testbed"
 	"coffer/node/dev"
 )

@@ -10,7 +10,7 @@ import (
 	"net"
 	"os"
 
-	"coffer/http/rail/banklink/folder"
+	"coffer/http/service/bank/banklink/folder"
 )
 
 // linkStepsVariable names a Unix socket of a test of faults. The node reports to it before and after each step

@@ -21,8 +21,8 @@ import (
 	"coffer/http/api/secret"
 	"coffer/http/books"
 	"coffer/http/books/changes"
-	"coffer/http/rail/banklink"
 	"coffer/http/screening/screener"
+	"coffer/http/service/bank/banklink"
 	"coffer/store"
 )
 

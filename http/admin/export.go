@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/http/api"
-	"coffer/http/rail/bankexport"
-	"coffer/http/rail/bankfile"
+	"coffer/http/service/bank/bankexport"
+	"coffer/http/service/bank/bankfile"
 	"coffer/store"
 )
 

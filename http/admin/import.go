@@ -10,8 +10,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/api"
-	"coffer/http/rail/bankimport"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/bankimport"
+	"coffer/http/service/bank/statement"
 )
 
 type importRequest struct {

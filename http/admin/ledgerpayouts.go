@@ -13,7 +13,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/rail/bankexport"
+	"coffer/http/service/bank/bankexport"
 	"coffer/store"
 )
 

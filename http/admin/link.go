@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/payment/link"
 	"coffer/http/api"
-	"coffer/http/rail/banklink"
+	"coffer/http/service/bank/banklink"
 	"coffer/store"
 )
 

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/payment/link"
 	"coffer/http/api"
-	"coffer/http/rail/banklink"
+	"coffer/http/service/bank/banklink"
 	"coffer/store"
 )
 

@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/rail/bankfile"
+	"coffer/http/service/bank/bankfile"
 	"coffer/store"
 )
 

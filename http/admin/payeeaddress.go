@@ -8,8 +8,8 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/payee"
-	"coffer/http/rail/bankexport"
+	"coffer/http/service/bank/bankexport"
+	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/http/api"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 	"coffer/store"
 )
 

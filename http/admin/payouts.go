@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
-	"coffer/http/rail/bankexport"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankexport"
+	"coffer/http/service/bank/bankimport"
 	"coffer/store"
 )
 

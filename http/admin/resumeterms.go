@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
-	"coffer/http/rail/bankfile"
+	"coffer/http/service/bank/bankfile"
 	"coffer/store"
 )
 

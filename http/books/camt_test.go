@@ -10,7 +10,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/http/books"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 func camtCases() map[string]books.Statement {

@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/http/api/personal"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankimport"
 	"coffer/store"
 )
 

@@ -14,7 +14,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/http/admin"
 	ledger "coffer/http/ledger/client"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/node/operator"
 	"coffer/snapshot/audit"
 )

@@ -16,7 +16,7 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/api/clock/clocktest"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/node/operator"
 )
 

@@ -19,8 +19,8 @@ import (
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/http/api/personal"
 	"coffer/http/auditlog"
-	"coffer/http/rail/bankexport"
-	"coffer/http/rail/banklink"
+	"coffer/http/service/bank/bankexport"
+	"coffer/http/service/bank/banklink"
 	"coffer/store"
 )
 

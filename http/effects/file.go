@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankimport"
 	"coffer/store"
 )
 

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/http/rail/bankexport"
+	"coffer/http/service/bank/bankexport"
 	"coffer/store"
 )
 

@@ -7,7 +7,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/books"
 	"coffer/http/books/safeguarding"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 	"coffer/store"
 )
 

@@ -11,7 +11,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/personal"
 	"coffer/http/books"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankimport"
 	"coffer/store"
 )
 

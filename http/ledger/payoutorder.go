@@ -16,8 +16,8 @@ import (
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
 	"coffer/http/books"
-	"coffer/http/payee"
-	"coffer/http/rail/bankfile"
+	"coffer/http/service/bank/bankfile"
+	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 

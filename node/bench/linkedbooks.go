@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // linkedBooks is a ledger with a link to a simulated bank, at which it will have so many lines today.

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // achFiles is P45: a link sends payouts, and imports their debits and then the return of each. Targets: NACHA takes

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/store/osfile"
 )
 

@@ -8,9 +8,9 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/rail/bankexport"
-	"coffer/http/rail/bankfile"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/bankexport"
+	"coffer/http/service/bank/bankfile"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/http/testbed"
 	"coffer/store"
 )

@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/api"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankimport"
 	"coffer/http/testbed"
 	"coffer/node/task"
 	"coffer/store"

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/api"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/http/testbed"
 	"coffer/store"
 )

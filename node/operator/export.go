@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"coffer/http/admin"
-	"coffer/http/rail/bankfile"
+	"coffer/http/service/bank/bankfile"
 	"coffer/node/exit"
 	"coffer/store/visible"
 )

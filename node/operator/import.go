@@ -13,7 +13,7 @@ import (
 
 	"coffer/fsm/money"
 	"coffer/http/admin"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/store/visible"

@@ -12,8 +12,8 @@ import (
 	"os"
 
 	"coffer/http/admin"
-	"coffer/http/rail/statement"
 	"coffer/http/screening/cases"
+	"coffer/http/service/bank/statement"
 	"coffer/node/exit"
 	"coffer/store/visible"
 )

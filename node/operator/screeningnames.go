@@ -11,9 +11,9 @@ import (
 	"unicode/utf8"
 
 	"coffer/http/admin"
-	"coffer/http/rail/statement"
 	"coffer/http/screening/list"
 	"coffer/http/screening/screener"
+	"coffer/http/service/bank/statement"
 	"coffer/node/exit"
 	"coffer/store/visible"
 )

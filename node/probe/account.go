@@ -8,7 +8,7 @@ import (
 	"unicode"
 
 	"coffer/http/api"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 	"coffer/node/exit"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/text/width"
 
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 // cells reads the cells of one row, and keeps the first error.

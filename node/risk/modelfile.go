@@ -9,7 +9,7 @@ import (
 	"os"
 
 	"coffer/fsm/product/aevion/risk"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 	"coffer/node/exit"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"coffer/fsm/product/aevion/risk"
 	"coffer/http/admin"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 	"coffer/node/exit"
 )
 

@@ -7,7 +7,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
-	"coffer/http/payee"
+	"coffer/http/service/bank/payee"
 )
 
 // payeeDetails is what a bank or screening may need to know of a payee beside the number and the name, and how fast to pay.

@@ -5,7 +5,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/payee"
+	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 

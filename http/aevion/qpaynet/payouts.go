@@ -17,8 +17,8 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
-	"coffer/http/payee"
-	"coffer/http/rail/bankfile"
+	"coffer/http/service/bank/bankfile"
+	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/payee"
+	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"strings"
 
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 // statusColumn is account_status, as the names of columns are compared.

@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"coffer/http/api"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 	"coffer/ledgerchain"
 )
 

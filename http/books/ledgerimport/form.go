@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"coffer/fsm/ledger"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 // Options say what a file cannot say of itself.

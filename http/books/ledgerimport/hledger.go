@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"coffer/fsm/ledger/book"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 // hledgerColumns are those that only the CSV of hledger print has. Its txnidx and commodity stand for

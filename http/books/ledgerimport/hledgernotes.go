@@ -10,7 +10,7 @@ import (
 
 	"coffer/fsm/ledger/book"
 	"coffer/http/books"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 // notes are what hledger says of a transaction beside its money: values by the name of their pair.

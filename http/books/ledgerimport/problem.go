@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 // Problem is a fault of a file. Its line counts from 1, as in an editor.

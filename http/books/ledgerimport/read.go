@@ -7,7 +7,7 @@ import (
 	"io"
 	"slices"
 
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 // Plan is a file as it will be booked. One with Problems cannot be.

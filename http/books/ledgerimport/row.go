@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"coffer/fsm/ledger/book"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 // entry is the rows of one transaction, or the row of one balance.

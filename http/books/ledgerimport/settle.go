@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/books"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 // leg is the net effect of a transaction on an account. Debits are positive.

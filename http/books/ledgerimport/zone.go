@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"coffer/http/books"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 var (

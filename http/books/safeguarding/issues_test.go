@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/store"
 )
 

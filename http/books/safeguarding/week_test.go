@@ -17,9 +17,9 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
-	"coffer/http/rail/bankfile"
-	"coffer/http/rail/bankimport"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/bankfile"
+	"coffer/http/service/bank/bankimport"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/store"
 )
 

@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/store"
 )
 

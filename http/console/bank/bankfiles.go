@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankimport"
 )
 
 // showBankFiles answers: which statements do the books have, and is one missing?

@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/http/console"
-	"coffer/http/rail/bankexport"
+	"coffer/http/service/bank/bankexport"
 	"coffer/store"
 )
 

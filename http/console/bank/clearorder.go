@@ -13,7 +13,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/console"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankimport"
 	"coffer/store"
 )
 

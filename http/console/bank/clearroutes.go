@@ -16,8 +16,8 @@ import (
 	"coffer/http/api/personal"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/payee"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankimport"
+	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 

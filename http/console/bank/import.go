@@ -13,7 +13,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankimport"
 	"coffer/store"
 )
 

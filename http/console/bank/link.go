@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/payment/link"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/rail/banklink"
+	"coffer/http/service/bank/banklink"
 )
 
 // linkBlocks show the link of a bank account, if it has one. A treasurer can stop it, and decide on its files.

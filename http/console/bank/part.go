@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 var treasurers = []string{identity.Treasurer}

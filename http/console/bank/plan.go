@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankimport"
 )
 
 // cardRows is how many lines of a file stand on a card. A link leads to the others.

@@ -2,7 +2,7 @@ package bank
 
 import (
 	"coffer/http/console"
-	"coffer/http/rail/bankimport"
+	"coffer/http/service/bank/bankimport"
 )
 
 // resultWords name what becomes of the lines of a file.

@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm/payment"
 	"coffer/http/console"
-	"coffer/http/rail/bankexport"
+	"coffer/http/service/bank/bankexport"
 	"coffer/store"
 )
 

@@ -15,7 +15,7 @@ import (
 	"coffer/http/api/personal"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/payee"
+	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 

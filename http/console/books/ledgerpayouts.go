@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/payee"
-	"coffer/http/rail/bankexport"
+	"coffer/http/service/bank/bankexport"
+	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 

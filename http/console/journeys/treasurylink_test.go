@@ -12,7 +12,7 @@ import (
 	"coffer/http/admin"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // links gives the shop a running link to a simulated bank.

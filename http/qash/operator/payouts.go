@@ -6,8 +6,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/payee"
 	"coffer/http/qash/wire"
+	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 

@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/payee"
 	"coffer/http/qash/wire"
+	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm/payment"
 	"coffer/http/api"
-	"coffer/http/payee"
+	"coffer/http/service/bank/payee"
 )
 
 // Destination is a Colombian bank account with its owner.

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/payee"
+	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 

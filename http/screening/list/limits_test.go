@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 // unWith puts something that the reader skips into the UN's first entry.

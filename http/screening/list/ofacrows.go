@@ -5,7 +5,7 @@ import (
 	"encoding/csv"
 	"fmt"
 
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 // ofacRows reads the rows of one of OFAC's files. It holds no more than twice the longest row that is allowed.

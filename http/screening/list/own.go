@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 var ownColumns = []string{"id", "type", "name", "birth", "identifier"}

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"io"
 
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 )
 
 var errSecondEncoding = errors.New("its XML names its encoding twice")

@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api/personal"
-	"coffer/http/payee"
+	"coffer/http/service/bank/payee"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

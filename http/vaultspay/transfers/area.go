@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/http/api/secret"
-	"coffer/http/payee"
+	"coffer/http/service/bank/payee"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

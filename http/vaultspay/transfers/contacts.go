@@ -12,7 +12,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
-	"coffer/http/payee"
+	"coffer/http/service/bank/payee"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

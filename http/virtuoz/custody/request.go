@@ -8,7 +8,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
-	"coffer/http/payee"
+	"coffer/http/service/bank/payee"
 	"coffer/http/virtuoz/compliance"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -12,8 +12,8 @@ import (
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/payee"
-	"coffer/http/rail/bankfile"
+	"coffer/http/service/bank/bankfile"
+	"coffer/http/service/bank/payee"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

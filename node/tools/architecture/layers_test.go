@@ -143,7 +143,7 @@ var prohibitions = []prohibition{
 		name: "stateless formats",
 		from: `
 			fsm/custody/address http/api/secret http/api/egress http/books/typeset http/screening/list http/screening/match
-			http/rail/statement http/rail/banklink/folder http/rail/banklink/pgp http/rail/evm/eth node/transit`,
+			http/service/bank/statement http/service/bank/banklink/folder http/service/bank/banklink/pgp http/rail/evm/eth node/transit`,
 		to:     "store fsm/... http/api/...",
 		except: "fsm/money http/api/clock http/api/egress http/api/secret",
 		reason: "Parsers, ciphers and transports handle foreign bytes, and can neither read the state nor submit a command.",
@@ -158,7 +158,7 @@ var prohibitions = []prohibition{
 	{
 		name:   "operators' powers",
 		from:   "SURFACES",
-		to:     "http/admin/... http/mail/... http/oidc/... http/rail/bankexport http/rail/banklink/... store/...",
+		to:     "http/admin/... http/mail/... http/oidc/... http/service/bank/bankexport http/service/bank/banklink/... store/...",
 		except: "store store/visible",
 		reason: "A public API does not act as an operator, write files, or send mail and bank files. It submits a command.",
 	},
@@ -185,7 +185,7 @@ var prohibitions = []prohibition{
 	},
 	{
 		name:   "independent doubles",
-		from:   "http/rail/banklink/double http/rail/banklink/linktest http/rail/stripe/double http/mail/smtptest http/oidc/oidctest",
+		from:   "http/service/bank/banklink/double http/service/bank/banklink/linktest http/rail/stripe/double http/mail/smtptest http/oidc/oidctest",
 		to:     "...",
 		except: "http/api/clock/clocktest",
 		reason: "A double that shared code with the product would share its mistakes.",
@@ -194,7 +194,7 @@ var prohibitions = []prohibition{
 		name:   "simulated bank",
 		from:   "...",
 		exempt: "node/bench node/dev TESTING",
-		to:     "http/rail/banklink/double",
+		to:     "http/service/bank/banklink/double",
 		reason: "The simulated bank is shipped for development and benchmarks, and must never confirm a real payment.",
 	},
 	{
@@ -227,11 +227,11 @@ var libraries = map[string]string{
 
 	// Cryptography and credentials stay in few places, where they can be reviewed.
 	"filippo.io/age":                  "snapshot node/backup node/offsite",
-	"github.com/ProtonMail/go-crypto": "http/rail/banklink/pgp",
+	"github.com/ProtonMail/go-crypto": "http/service/bank/banklink/pgp",
 	"github.com/btcsuite/btcd":        "fsm/custody/address http/rail/evm",
 	"github.com/coreos/go-oidc":       "http/oidc",
 	"github.com/golang-jwt/jwt":       "http/api/auth",
-	"golang.org/x/crypto":             "fsm/custody/address http/api/secret http/rail/banklink/... http/rail/evm",
+	"golang.org/x/crypto":             "fsm/custody/address http/api/secret http/service/bank/banklink/... http/rail/evm",
 	"golang.org/x/mod/sumdb":          "ledgerchain snapshot/audit http/admin node/keyring node/witness",
 	"golang.org/x/oauth2":             "http/mail http/oidc",
 
@@ -243,7 +243,7 @@ var libraries = map[string]string{
 	"github.com/alecthomas/kong":            "node/bench node/command node/help",
 	"github.com/aws":                        "node/offsite/place",
 	"github.com/boombuler/barcode":          "http/console",
-	"github.com/go-playground/validator":    "http/api/binding http/payee",
+	"github.com/go-playground/validator":    "http/api/binding http/service/bank/payee",
 	"github.com/go-text/typesetting":        "http/books/typeset",
 	"github.com/gosimple/unidecode":         "http/latin",
 	"github.com/hashicorp/go-hclog":         "cluster",
@@ -251,11 +251,11 @@ var libraries = map[string]string{
 	"github.com/julienschmidt/httprouter":   "http/api/router",
 	"github.com/microcosm-cc/bluemonday":    "http/markdown",
 	"github.com/mileusna/useragent":         "http/console",
-	"github.com/moov-io/ach":                "http/rail/bankfile http/rail/statement",
-	"github.com/moov-io/base":               "http/rail/bankfile",
+	"github.com/moov-io/ach":                "http/service/bank/bankfile http/service/bank/statement",
+	"github.com/moov-io/base":               "http/service/bank/bankfile",
 	"github.com/nyaruka/phonenumbers":       "http/phone",
 	"github.com/parquet-go/parquet-go":      "node/warehouse",
-	"github.com/pkg/sftp":                   "http/rail/banklink/folder",
+	"github.com/pkg/sftp":                   "http/service/bank/banklink/folder",
 	"github.com/prometheus":                 "node node/bench",
 	"github.com/stripe/stripe-go":           "http/rail/stripe",
 	"github.com/swaggest":                   "http http/api/openapi",

@@ -14,7 +14,7 @@ import (
 	"coffer/http/api/binding"
 	"coffer/http/api/budget"
 	"coffer/http/console"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/statement"
 	"coffer/http/virtuoz/cms"
 )
 

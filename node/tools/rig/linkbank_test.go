@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // bankFaults need no alarm and no election, so they are quick.

@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // Each commit of the link lies between two of these points, or after the last. Sending and fetching

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"coffer/http/admin"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // ordered is a payout that the ledger has acknowledged.

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"coffer/http/rail/banklink/double"
-	"coffer/http/rail/statement"
+	"coffer/http/service/bank/banklink/double"
+	"coffer/http/service/bank/statement"
 )
 
 var fileFaults = []linkFault{

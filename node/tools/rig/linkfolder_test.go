@@ -9,8 +9,8 @@ import (
 	"syscall"
 	"testing"
 
-	"coffer/http/rail/banklink/double"
-	"coffer/http/rail/banklink/linktest"
+	"coffer/http/service/bank/banklink/double"
+	"coffer/http/service/bank/banklink/linktest"
 )
 
 var folderFaults = []linkFault{

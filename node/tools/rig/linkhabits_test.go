@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // bookingHabits are ways in which ordinary banks book payouts. The shop's program or a person follows the manual.

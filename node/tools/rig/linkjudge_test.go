@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"coffer/http/admin"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/node/tools/testenv"
 )
 

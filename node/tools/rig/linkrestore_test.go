@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // restoreTwice takes a backup while a batch is on its way, and goes on paying. Then the cluster is lost, and so is

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/rail/banklink/double"
-	"coffer/http/rail/banklink/linktest"
+	"coffer/http/service/bank/banklink/double"
+	"coffer/http/service/bank/banklink/linktest"
 )
 
 const (

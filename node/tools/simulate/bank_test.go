@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/node/operator"
 )
 

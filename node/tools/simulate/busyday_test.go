@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // A busy firm has the volume of an ordinary marketplace. Its amounts are round and repeat, and its payers write the same texts.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"coffer/http/api/apitest"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // noteCardPaying judges a payment that the node has let a card make.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/node/operator"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 var misstatements = []string{"lacks-a-credit", "has-a-credit-too-many", "has-a-wrong-amount", "notifies-before-a-charge"}

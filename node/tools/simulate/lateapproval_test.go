@@ -1,7 +1,7 @@
 package simulate
 
 import (
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // In these steps the second person takes days, while programs and the bank go on.

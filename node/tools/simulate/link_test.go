@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"coffer/http/admin"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/node/operator"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // virtuOZAPI has customers with wallets in euros, and two administrators.

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"coffer/http/api/clock/clocktest"
-	"coffer/http/rail/banklink/double"
+	"coffer/http/service/bank/banklink/double"
 )
 
 // rule is a claim that must hold. A story shrinks as long as it breaks the same one.

@@ -1,0 +1,55 @@
+package bankexport
+
+import (
+	"fmt"
+	"slices"
+
+	"coffer/fsm/payment"
+	"coffer/http/api/personal"
+	"coffer/http/service/bank/bankfile"
+	"coffer/http/service/bank/payee"
+	"coffer/store"
+)
+
+// dropCorrected takes the payouts to accounts that a notification of change has replaced out of a trial batch, in every
+// format, and returns them. They were ordered before the notification came, or by staff.
+func dropCorrected(v *store.View, keys *personal.Keys, trial *bankfile.Batch) (unfit []bankfile.Unfit, err error) {
+	if !payment.HasCorrections(v, trial.Tenant) {
+		return nil, nil
+	}
+	hashes, err := keys.HashesIn(v)
+	if err != nil {
+		return nil, err
+	}
+	trial.Payouts = slices.DeleteFunc(trial.Payouts, func(p bankfile.Payout) bool {
+		by, isCorrected := payment.CorrectedBy(v, trial.Tenant, payee.AccountKeyOf(hashes, p.To))
+		if isCorrected {
+			unfit = append(unfit, bankfile.Unfit{Payout: p.ID, Reason: "goes to an account that its bank has corrected, as payout " + string(by) + " shows"})
+		}
+		return isCorrected
+	})
+	return unfit, nil
+}
+
+// numberACH gives a trial batch and its export what a NACHA file needs. If the day has had all its files, it takes the
+// payouts out of the batch, and returns them.
+func (o Order) numberACH(v *store.View, trial *bankfile.Batch, export *payment.Export) (unfit []bankfile.Unfit) {
+	export.ACH, export.Date = bankfile.ACHDays(trial.At, o.Date, o.IsClosed)
+	originator, _ := payment.OriginatorOf(v, o.Tenant)
+	trial.ACH = originator.NextFile(&export.ACH, len(trial.Payouts))
+	trial.Date = export.Date
+	for i := range trial.Payouts {
+		p := &trial.Payouts[i]
+		p.ACH = trial.ACH.Entry(len(trial.Payouts)-1-i, p.Speed, p.To.Business)
+		if p.To.Business {
+			export.ACH.Businesses = append(export.ACH.Businesses, store.ID(p.ID))
+		}
+		if trial.ACH.OfDay > payment.MaxACHFiles {
+			unfit = append(unfit, bankfile.Unfit{Payout: p.ID, Reason: fmt.Sprintf("waits for the next day in New York, because a day has at most %d NACHA files", payment.MaxACHFiles)})
+		}
+	}
+	if len(unfit) > 0 {
+		trial.Payouts = nil
+	}
+	return unfit
+}

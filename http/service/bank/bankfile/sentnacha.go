@@ -1,0 +1,93 @@
+package bankfile
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/moov-io/ach"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/http/service/bank/statement"
+	"coffer/store"
+)
+
+var (
+	nachaStart = regexp.MustCompile(`^\x{FEFF}?101 \d{9}`)
+	sentID     = regexp.MustCompile(`^[0-9a-f]{15}$`)
+	sentTrace  = regexp.MustCompile(`^[0-9]{15}$`)
+)
+
+// IsNACHA reports whether a file that Write has made is in that format.
+func IsNACHA(file []byte) bool { return nachaStart.Match(file) }
+
+// readSentNACHA returns the only NACHA file in some bytes, whose controls show that it is whole.
+func readSentNACHA(file []byte) (*statement.ACHFile, error) {
+	read, err := statement.Read(bytes.NewReader(file), statement.Options{})
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("is not whole: %w", err)
+	case len(read.ACH) != 1:
+		return nil, errors.New("must be one NACHA file")
+	}
+	return &read.ACH[0], nil
+}
+
+func sentNACHA(tenant string, file []byte) (sent payment.Sent, err error) {
+	read, err := readSentNACHA(file)
+	if err != nil {
+		return sent, err
+	}
+	created, err := time.Parse("200601021504", fmt.Sprint(read.Day)+read.Time)
+	sent.ACH = payment.ACHFile{Created: store.TimeOf(created), OfDay: 1 + int64(strings.Index(modifiers, read.Modifier))}
+	if err != nil || sent.ACH.OfDay == 0 || read.Reference != payment.MessagePrefix(tenant) {
+		return sent, fmt.Errorf("has a header with the reference code %q, which is not that of a batch of %s", read.Reference, tenant)
+	}
+	var lastDay statement.Day
+	for i := range read.Entries {
+		lastDay = max(lastDay, read.Entries[i].Batch.Day)
+	}
+	sent.Date = store.TimeOf(payment.Day(lastDay).Time())
+	for i := range read.Entries {
+		if e := &read.Entries[i]; e.IsCredit() {
+			if err := addSentEntry(&sent, e, e.Batch.Day < lastDay); err != nil {
+				return sent, err
+			}
+		}
+	}
+	return sent, nil
+}
+
+func addSentEntry(sent *payment.Sent, e *statement.ACHEntry, isSameDay bool) error {
+	number, err := strconv.ParseUint(e.Batch.Data, 10, 39) // which has at most 12 digits, like BatchNumber
+	digits := strings.ToLower(e.ID)
+	isOfBatch := err == nil && number != 0 && (sent.Number == 0 || number == sent.Number)
+	if !isOfBatch || e.Code != "" || !sentID.MatchString(digits) || !sentTrace.MatchString(e.Trace) {
+		return fmt.Errorf("has an entry on line %d that is no payout of one batch", e.Line)
+	}
+	entry := payment.ACHEntry{Trace: e.Trace, Group: payment.ACHGroup{Business: e.Batch.Class == ach.CCD, SameDay: isSameDay}}
+	sent.Number = number
+	sent.Payouts = append(sent.Payouts, digits)
+	sent.Entries = append(sent.Entries, entry)
+	sent.ACH.LastTrace = max(sent.ACH.LastTrace, entry.Sequence())
+	sent.ACH.Add(entry.Group, ledger.Amount(e.Amount))
+	return nil
+}
+
+func sentNACHATerms(file []byte) (all []Terms) {
+	read, err := readSentNACHA(file)
+	if err != nil {
+		return nil // ReadSent says what is wrong.
+	}
+	for i := range read.Entries {
+		if e := &read.Entries[i]; e.IsCredit() {
+			all = append(all, TermsOf(ledger.Amount(e.Amount), "USD", e.Account))
+		}
+	}
+	return all
+}

@@ -1,0 +1,265 @@
+package bankimport
+
+import (
+	"cmp"
+	"encoding/hex"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/http/api/personal"
+	"coffer/http/service/bank/bankexport"
+	"coffer/http/service/bank/bankfile"
+	"coffer/http/service/bank/payee"
+	"coffer/http/service/bank/statement"
+	"coffer/store"
+)
+
+const dollars = "USD"
+
+// achRow is an entry of a NACHA file that answers a payout.
+type achRow struct {
+	payment.ACHAnswer
+	entry *statement.ACHEntry
+	key   string // in a plan
+}
+
+// achAnswers records the returns and the notifications of change in the file. What matches no payout is told, and holds up nothing.
+func (j *job) achAnswers() error {
+	for i := range j.file.ACH {
+		file := &j.file.ACH[i]
+		rows, err := j.rowsOf(file)
+		if err != nil {
+			return err
+		}
+		for some := range slices.Chunk(rows, StepLines) {
+			if err := j.recordACHAnswers(some); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (j *job) rowsOf(file *statement.ACHFile) (rows []achRow, err error) {
+	hashes, err := j.Personal.Hashes(j.ctx)
+	if err != nil {
+		return nil, err
+	}
+	err = j.view(func(v *store.View) error {
+		if store.VersionOf(v) < payment.RecordACHAnswers.Since {
+			return refuse(file.Place, "a NACHA file can be imported after coffer cluster finalize-upgrade")
+		}
+		m := achMatcher{job: j, view: v, people: j.Personal.In(v), hasher: hasher{hashes}, file: returnFileOf(v, hasher{hashes}, file)}
+		m.people.Auditor = true // The owner may have left since.
+		orders := 0
+		for i := range file.Entries {
+			e := &file.Entries[i]
+			if e.Code == "" {
+				orders++
+				continue
+			}
+			answer, isMatched, err := m.answerOf(e)
+			if err != nil {
+				return err
+			}
+			if isMatched {
+				rows = append(rows, achRow{ACHAnswer: answer, entry: e, key: fmt.Sprintf("%s of payout %s", e.Code, answer.Payout)})
+			}
+		}
+		m.leaveOutRepeats(rows)
+		if orders > 0 || len(file.Entries) == 0 {
+			j.result.note("The NACHA file has %d returns and notifications of change. Its %d other entries move no money.", len(file.Entries)-orders, orders)
+		}
+		return nil
+	})
+	return rows, err
+}
+
+func returnFileOf(v *store.View, h hasher, file *statement.ACHFile) payment.ACHReturnFile {
+	f := payment.ACHReturnFile{ID: h.of("returns " + hex.EncodeToString(file.Digest[:])), Day: cmp.Or(payment.Day(file.Day), payment.DayOf(v.Applied().Time))}
+	for i := range file.Entries {
+		if e := &file.Entries[i]; strings.HasPrefix(e.Code, "R") && e.IsCredit() {
+			f.Sum += ledger.Amount(e.Amount)
+		}
+	}
+	return f
+}
+
+// achMatcher finds the payouts that the entries of one file answer, in one view.
+type achMatcher struct {
+	*job
+	view   *store.View
+	people *personal.Reader
+	hasher hasher
+	file   payment.ACHReturnFile
+
+	batches []payment.Batch                // the NACHA files that may still be answered, once they are needed
+	traces  map[uint64]map[string]store.ID // of those that have been read, by their numbers
+}
+
+// leaveOutRepeats takes the returns that an earlier file has brought out of this file's sum. Some banks repeat them
+// in each file, and credit only the new ones.
+func (m *achMatcher) leaveOutRepeats(rows []achRow) {
+	sum := m.file.Sum
+	for i := range rows {
+		p, _ := payment.Get(m.view, m.Tenant, rows[i].Payout)
+		if first := p.Out.ACH.ReturnedIn.ID; first != 0 && first != m.file.ID && !rows[i].IsDisputed() {
+			sum -= rows[i].Amount
+		}
+	}
+	for i := range rows {
+		if !rows[i].IsChange() {
+			rows[i].File.Sum = sum
+		}
+	}
+}
+
+var achID = regexp.MustCompile(`\b[0-9a-fA-F]{15}\b`)
+
+// answerOf tells of an entry that matches no payout.
+func (m *achMatcher) answerOf(e *statement.ACHEntry) (a payment.ACHAnswer, isMatched bool, err error) {
+	a = payment.ACHAnswer{Code: e.Code}
+	digits := strings.ToLower(achID.FindString(e.ID))
+	p, isKnown := m.payoutOf(e, digits, a.IsChange())
+	isLost := !isKnown && digits != "" && e.IsCredit() && payment.IsBound(m.view, m.Tenant) && payment.IsLost(m.view, digits)
+	if !isKnown && !isLost {
+		m.result.note("The %s on line %d, of %s %s with the trace number %s, matches no payout of this bank account, and moves no money.",
+			e.Code, e.Line, money.Format(ledger.Amount(e.Amount), dollars), dollars, e.OriginalTrace)
+		return a, false, nil
+	}
+	a.Payout = cmp.Or(p.ID, store.ID("po_"+digits))
+	key, err := m.Personal.Find(m.view, p.Owner) // whom the answer is about
+	if err != nil {
+		return a, false, err
+	}
+	if !a.IsChange() {
+		a.Amount = ledger.Amount(e.Amount)
+		a.Reason = cmp.Or(key.Seal(strings.TrimSpace(e.Code+" "+e.Words)), e.Code)
+		a.File = m.file
+		return a, true, nil
+	}
+	old := bankexport.PayeeOf(m.view, m.people, &p)
+	if old.Number == "" {
+		old = payment.BankAccount{Number: e.Account, BankCode: e.OriginalBank, Savings: accountTypeOf(e.TransactionCode) == savings}
+	}
+	details, corrected := correct(old, e.Corrected)
+	a.Details = personal.SealValue(key, details)
+	a.New = payee.AccountKeyOf(m.hasher.Tokens, corrected)
+	if details.BankCode != "" && !money.IsRoutingNumber(details.BankCode) {
+		m.result.note("The %s on line %d names a routing number with a wrong check digit, so the old details stay in use. Ask the bank.", e.Code, e.Line)
+		return a, true, nil
+	}
+	if oldKey := payee.AccountKeyOf(m.hasher.Tokens, old); oldKey != a.New {
+		a.Old = oldKey
+	}
+	return a, true, nil
+}
+
+const savings = "savings"
+
+// accountTypeOf is empty for the transaction code of any other account.
+func accountTypeOf(transactionCode int) string {
+	return map[int]string{2: "checking", 3: savings}[transactionCode/10]
+}
+
+// correct returns what a notification changes, and the account as it is afterwards.
+func correct(old payment.BankAccount, c statement.Corrected) (payment.CorrectedDetails, payment.BankAccount) {
+	details := payment.CorrectedDetails{Number: c.Account, BankCode: c.Routing, AccountType: accountTypeOf(c.TransactionCode)}
+	corrected := payment.BankAccount{Number: cmp.Or(c.Account, old.Number), BankCode: cmp.Or(c.Routing, old.BankCode), Savings: old.Savings}
+	if details.AccountType != "" {
+		corrected.Savings = details.AccountType == savings
+	}
+	return details, corrected
+}
+
+// payoutOf goes by the identification number and the amount, or else by the trace number, the account and the amount,
+// because a bank may replace trace numbers. A notification has no amount.
+func (m *achMatcher) payoutOf(e *statement.ACHEntry, digits string, isChange bool) (payment.Payment, bool) {
+	fits := func(p *payment.Payment) bool {
+		return p.Rail == payment.Bank && p.Currency == dollars && (isChange || int64(p.Amount) == e.Amount)
+	}
+	if !e.IsCredit() {
+		return payment.Payment{}, false
+	}
+	if p, found := payment.PayoutByDigits(m.view, m.Tenant, digits); found && fits(&p) {
+		return p, true
+	}
+	// The entry of a lost payout may have a trace number that a later file has got again. Fifteen decimal digits
+	// are more likely a number of the bank's own.
+	namesAnother := strings.ContainsAny(digits, "abcdef")
+	if namesAnother || digits != "" && payment.IsLost(m.view, digits) {
+		return payment.Payment{}, false
+	}
+	for _, id := range m.tracedAs(e.OriginalTrace) {
+		p, _ := payment.Get(m.view, m.Tenant, id)
+		if fits(&p) && e.Account != "" && bankfile.BareACHAccount(bankexport.PayeeOf(m.view, m.people, &p).Number) == bankfile.BareACHAccount(e.Account) {
+			return p, true
+		}
+	}
+	return payment.Payment{}, false
+}
+
+// tracedAs returns the payouts of the last lateReturnDays that have a trace number, newest first. It reads a batch at most once.
+func (m *achMatcher) tracedAs(trace string) (ids []store.ID) {
+	if m.traces == nil {
+		m.traces = map[uint64]map[string]store.ID{}
+		m.batches = achBatchesSince(m.view, m.Tenant, m.file.Day.Plus(-lateReturnDays))
+	}
+	sequence := (&payment.ACHEntry{Trace: trace}).Sequence()
+	for _, b := range m.batches {
+		if sequence > b.ACH.LastTrace || sequence <= b.ACH.LastTrace-payment.MaxBatch {
+			continue
+		}
+		if m.traces[b.Number] == nil {
+			m.traces[b.Number] = map[string]store.ID{}
+			for _, p := range payment.InBatch(m.view, m.Tenant, b.Number) {
+				m.traces[b.Number][p.Out.ACH.Trace] = p.ID
+			}
+		}
+		if id, found := m.traces[b.Number][trace]; found {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func (j *job) recordACHAnswers(rows []achRow) error {
+	answers := make([]payment.ACHAnswer, len(rows))
+	keys := make([]string, len(rows))
+	for i := range rows {
+		answers[i] = rows[i].ACHAnswer
+		keys[i] = rows[i].key
+	}
+	done, err := submit(j, payment.RecordACHAnswers, payment.ACHAnswers{Tenant: j.Tenant, Rows: answers, Plan: j.planFor(keys)})
+	if err != nil {
+		return err
+	}
+	for i, result := range done.Rows {
+		j.tellACH(&rows[i], result)
+		j.answered = append(j.answered, rows[i].Payout)
+	}
+	return j.followPayouts(keys, done.Followed)
+}
+
+func (j *job) tellACH(row *achRow, result payment.ACHResult) {
+	switch result {
+	case payment.ACHKnown:
+		j.result.Known++
+	case payment.ACHKept:
+		j.result.note("The %s on line %d is about a payout that a restore has lost. It counts when the ledger's program orders that again.", row.Code, row.entry.Line)
+	case payment.ACHUnbooked:
+		j.result.note("The %s moves no money, and raises the alarm %s.", row.key, payment.ACHReturnUnclear)
+	case payment.ACHBooked:
+		j.result.New++
+		if row.IsChange() {
+			j.result.note("The bank has sent a notification of change for payout %s (%s). The payout shows it as its correction.", row.Payout, row.Code)
+		} else {
+			j.result.note("The bank has returned payout %s (%s), so its money goes back.", row.Payout, row.Code)
+		}
+	}
+}

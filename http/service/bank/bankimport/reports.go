@@ -1,0 +1,265 @@
+package bankimport
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coffer/fsm/payment"
+	"coffer/http/service/bank/statement"
+	"coffer/store"
+)
+
+// verdict is what one report says of one payout.
+type verdict struct {
+	payment.Verdict
+	owner    store.ID
+	batch    uint64
+	before   payment.Status
+	status   statement.Status
+	place    statement.Place
+	isListed bool // the report names the payout, and not only its file
+}
+
+func (v *verdict) digits() string { return statement.FindPayout(string(v.Payout)) }
+
+// outcome is the failure of the payout. No statement will ever show it, so its reference is made up.
+func (v *verdict) outcome() statement.Outcome {
+	reason := cmp.Or(strings.TrimSpace(v.status.Code+" "+v.status.Words), payment.ReturnedByBank)
+	return statement.Outcome{Place: v.place, Payout: v.digits(), Returned: true, Reference: rejects + " " + v.digits(), Reason: reason}
+}
+
+// reports records the status reports of the file. Rejections come last, so that they meet all that
+// speaks against them, in whatever order an archive has its members.
+func (j *job) reports() error {
+	if len(j.file.Reports) == 0 {
+		return nil
+	}
+	var others, rejections []verdict
+	record, notes := j.recordVerdicts, len(j.result.Notes)
+	err := j.view(func(v *store.View) error {
+		if store.VersionOf(v) < payment.RecordVerdicts.Since {
+			record = j.recordVerdictsInVersion2
+		}
+		for i := range j.file.Reports {
+			for _, found := range j.verdictsOf(v, &j.file.Reports[i]) {
+				if found.Finding.Fails() {
+					rejections = append(rejections, found)
+				} else if found.Finding != "" {
+					others = append(others, found)
+				}
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	for some := range slices.Chunk(append(others, rejections...), StepLines) {
+		if err := record(some); err != nil {
+			return err
+		}
+	}
+	if len(j.result.Notes) == notes {
+		j.result.note("The report on %q fails no payout that is under way. Statements will show those that are paid.", j.file.Reports[0].Message)
+	}
+	return nil
+}
+
+// verdictsOf returns what a report says of each payout that it lists, and of the other payouts of its batches.
+func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdicts []verdict) {
+	listed := map[store.ID]bool{}
+	add := func(p *payment.Payment, s statement.Status, read payment.Verdict) {
+		found := verdict{Verdict: read, owner: p.Owner, batch: p.Out.Batch, before: p.Status, status: s, place: report.Place, isListed: listed[p.ID]}
+		if store.VersionOf(v) < 5 {
+			found.Verdict = payment.Verdict{Finding: j.findingInVersion4(v, &found)}
+		}
+		found.Payout = p.ID
+		found.Finding = j.afterDeposit(v, p, found.Finding)
+		verdicts = append(verdicts, found)
+	}
+	batches, statuses := j.batchesOf(v, report)
+	hintsAtCopy := slices.ContainsFunc(report.Payments, func(s statement.Status) bool { return s.Duplicate })
+	hasCopy := slices.ContainsFunc(report.Payments, func(s statement.Status) bool { return rejectionOf(s) == payment.Duplicate })
+	payoutsIn := map[uint64][]payment.Payment{}
+	isPartlyPaid := map[uint64]bool{}
+	for _, b := range batches {
+		payoutsIn[b.Number] = payoutsOf(v, b)
+		isPartlyPaid[b.Number] = slices.ContainsFunc(payoutsIn[b.Number], isPaid)
+	}
+	listsMismatch := false
+	for _, own := range report.Payments {
+		p, known := payment.PayoutByDigits(v, j.Tenant, statement.FindPayout(own.Of))
+		whole := cmp.Or(statuses[p.Out.Batch], wholeOf(report, report.Groups))
+		s := inherit(own, whole)
+		if !known || p.Rail != payment.Bank {
+			if s.Verdict == rejects {
+				j.result.note("The bank has rejected %q, which is no payout of this bank account.", s.Of)
+			}
+			continue
+		}
+		read := readStatus(report, s, whole)
+		switch {
+		case read.Finding == payment.Rejected && read.OfFile && isPartlyPaid[p.Out.Batch] && store.VersionOf(v) >= 5:
+			read.Finding = payment.Contradicted
+		case read.Finding == payment.Rejected && hasCopy:
+			read.Finding = payment.Duplicate
+		case read.Finding == payment.Rejected && hintsAtCopy:
+			read.HintsAtCopy = true
+		case s.Verdict == "PART" && own.Code+own.Words != "": // it is singled out, without a status of its own
+			read.Finding = payment.Unexplained
+		}
+		listed[p.ID] = true
+		listsMismatch = listsMismatch || read.Finding == payment.NameMismatch
+		add(&p, s, read)
+	}
+	for _, b := range batches {
+		s, payouts := statuses[b.Number], payoutsIn[b.Number]
+		s.Duplicate = s.Duplicate || hintsAtCopy
+		s.Outright = s.Outright || hasCopy
+		read := readStatusOfBatch(report, s, payouts)
+		if read.Finding == payment.NameMismatch && listsMismatch {
+			continue // The report has said which names are wrong.
+		}
+		// An acceptance of the file does not speak of a payout that was rejected singly.
+		ofRest := read.Finding.Accepts() && slices.ContainsFunc(payouts, func(p payment.Payment) bool { return p.Status != payment.Failed })
+		for _, p := range payouts {
+			wasRejectedSingly := ofRest && p.Status == payment.Failed
+			if !listed[p.ID] && !wasRejectedSingly {
+				add(&p, s, read)
+			}
+		}
+	}
+	return verdicts
+}
+
+// afterDeposit leaves a rejected payout in doubt if a credit may have given its money back already.
+func (j *job) afterDeposit(v *store.View, p *payment.Payment, f payment.Finding) payment.Finding {
+	if !f.Fails() || p.Status != payment.Submitted {
+		return f
+	}
+	l, found := payment.DepositLike(v, p, payment.DayOf(v.Applied().Time))
+	if !found {
+		return f
+	}
+	j.result.note("The line %q has credited the amount of the rejected payout %s to its owner, and may be its return.", l.External, p.ID)
+	return payment.Contradicted
+}
+
+// batchesOf returns the batches that a report names by MsgId or PmtInfId, and their statuses by number.
+func (j *job) batchesOf(v *store.View, report *statement.StatusReport) (batches []payment.Batch, statuses map[uint64]statement.Status) {
+	blocks := map[uint64][]statement.Status{}
+	file, named := batchIn(v, j.Tenant, report.Message)
+	if named {
+		batches = append(batches, file)
+		blocks[file.Number] = nil
+	}
+	for _, block := range report.Groups {
+		b, own := batchIn(v, j.Tenant, block.Of)
+		if !own && !named {
+			continue
+		}
+		if !own { // a file has one block, whatever the bank calls it
+			b = file
+		}
+		if _, met := blocks[b.Number]; !met {
+			batches = append(batches, b)
+		}
+		blocks[b.Number] = append(blocks[b.Number], block)
+	}
+	if len(batches) == 0 && wholeOf(report, report.Groups).Verdict == rejects {
+		j.result.note("The bank has rejected %q, which is no batch of this bank account.", report.Message)
+	}
+	statuses = map[uint64]statement.Status{}
+	for _, b := range batches {
+		statuses[b.Number] = wholeOf(report, blocks[b.Number])
+	}
+	return batches, statuses
+}
+
+// wholeOf is the status of the payouts that a report does not list. Some banks repeat the one block of a
+// file for each status, so a rejection among other verdicts is not that of all its payouts.
+func wholeOf(report *statement.StatusReport, blocks []statement.Status) statement.Status {
+	whole, verdict := report.Status, ""
+	for _, block := range blocks {
+		whole = inherit(block, whole)
+		if verdict != "" && whole.Verdict != verdict {
+			whole.Verdict = "PART"
+		}
+		if block.Verdict != "" {
+			verdict = whole.Verdict
+		}
+	}
+	return whole
+}
+
+func (j *job) recordVerdicts(verdicts []verdict) error {
+	rows := make([]payment.Verdict, len(verdicts))
+	keys := make([]string, len(verdicts))
+	err := j.view(func(v *store.View) error {
+		for i, found := range verdicts {
+			rows[i] = found.Verdict
+			keys[i] = "rejection of payout " + string(found.Payout)
+			hasName := found.Report.NameCheck == payment.CloseMatch && found.isListed
+			if !found.Finding.Fails() && !hasName {
+				continue
+			}
+			key, err := j.Personal.Find(v, found.owner) // whom the reason is about
+			if err != nil {
+				return err
+			}
+			if hasName {
+				rows[i].Report.Name = key.Seal(found.status.Words)
+				continue
+			}
+			failure := found.outcome()
+			rows[i].External = failure.Reference
+			rows[i].Reason = key.Seal(failure.Reason)
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	done, err := submit(j, payment.RecordVerdicts, payment.Verdicts{Tenant: j.Tenant, Rows: rows, Plan: j.planFor(keys)})
+	if err != nil {
+		return err
+	}
+	for i, heeded := range done.Rows {
+		if heeded.Before == payment.Submitted && heeded.Finding.Fails() {
+			j.result.New++
+		}
+		j.tell(&verdicts[i], heeded)
+	}
+	return j.followPayouts(keys, done.Followed)
+}
+
+// doubts say why a rejection fails nothing.
+var doubts = map[payment.Finding]string{
+	payment.Duplicate:    "for a reason that may mean a duplicate",
+	payment.Unexplained:  "without a reason that rules out a duplicate",
+	payment.Contradicted: "after it had accepted them or their file, or credited their amount",
+}
+
+// tell notes what has become of a verdict.
+func (j *job) tell(v *verdict, h payment.Heeded) {
+	said := strings.TrimSpace(v.status.Verdict + " " + v.status.Code)
+	switch {
+	case h.Late:
+		j.result.note("The bank has accepted payout %s, whose money was given back. If the bank pays it, the customer has the money twice.", v.Payout)
+	case h.Finding.Accepts(), h.Finding == payment.Noted, h.Finding == payment.NameMismatch && h.Before != payment.Submitted:
+	case v.Report.NameCheck == payment.UnknownMatch:
+		j.result.note("Batch %d has payees whose names do not match, and the report does not say which. Release or cancel it at the bank.", v.batch)
+	case h.Finding == payment.NameMismatch:
+		j.result.note("The payee's name of payout %s does not match the account (%s). It stays under way: release or cancel it at the bank.", v.Payout, said)
+	case h.Before == payment.Failed, h.Before == payment.Returned:
+		j.result.Known++
+	case h.Before != payment.Submitted:
+		j.result.note("The bank has rejected payout %s, which is %s and stays so. If it was debited, a statement will show its return.", v.Payout, h.Before)
+	case h.Finding.Fails():
+		j.result.note("The bank has rejected payout %s (%s), so it fails and its money goes back.", v.Payout, cmp.Or(v.status.Code, "no code"))
+	default:
+		j.result.note("The bank has refused payouts of batch %d (%s) %s. They stay under way, because it may pay them from another copy. "+
+			"Ask the bank, and fail those that it will not pay by a CSV of outcomes.", v.batch, said, doubts[h.Finding])
+	}
+}
