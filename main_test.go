@@ -25,8 +25,8 @@ import (
 
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/api/secret"
-	"coffer/http/mail/smtptest"
-	"coffer/http/rail/stripe/double"
+	"coffer/http/service/mail/smtptest"
+	"coffer/http/service/stripe/double"
 	"coffer/node/offsite/offsitetest"
 	"coffer/node/tools/testenv"
 	"coffer/snapshot"

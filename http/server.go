@@ -13,7 +13,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/clock"
 	"coffer/http/console"
-	"coffer/http/testbed"
+	"coffer/http/service/testbed"
 	"coffer/store"
 )
 

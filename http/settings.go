@@ -12,7 +12,7 @@ import (
 	"coffer/http/api/binding"
 	"coffer/http/api/personal"
 	"coffer/http/api/personal/hide"
-	"coffer/http/books"
+	"coffer/http/service/books"
 )
 
 // Canonical returns the value of a setting as state holds it. It refuses what only

@@ -12,7 +12,7 @@ import (
 	"coffer/http/ledger"
 	"coffer/http/mypayverse"
 	"coffer/http/qash"
-	"coffer/http/testbed"
+	"coffer/http/service/testbed"
 	"coffer/http/vaultspay"
 	"coffer/http/virtuoz"
 )

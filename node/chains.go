@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/rail/evm"
+	"coffer/http/service/evm"
 	"coffer/node/keystore"
 	"coffer/node/task"
 )

@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/settings"
 	"coffer/http/service/bank/bankimport"
-	"coffer/http/testbed"
+	"coffer/http/service/testbed"
 	"coffer/node/dev"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	reports "coffer/http/books"
+	reports "coffer/http/service/books"
 	"coffer/node/offline"
 	"coffer/node/operator"
 )

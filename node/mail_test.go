@@ -10,8 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"coffer/fsm/outbox"
-	"coffer/http/mail"
-	"coffer/http/mail/smtptest"
+	"coffer/http/service/mail"
+	"coffer/http/service/mail/smtptest"
 	"coffer/store"
 )
 

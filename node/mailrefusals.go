@@ -3,7 +3,7 @@ package node
 import (
 	"time"
 
-	"coffer/http/mail"
+	"coffer/http/service/mail"
 )
 
 // A server that refuses one mail mostly refuses all, so each code is logged and told only so often.

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"coffer/fsm/settings"
-	"coffer/http/mail"
-	"coffer/http/mail/smtptest"
+	"coffer/http/service/mail"
+	"coffer/http/service/mail/smtptest"
 )
 
 func TestRefusedMailsWaitAndTheOperatorHearsAtAnInternalURL(t *testing.T) {

@@ -16,7 +16,7 @@ import (
 	coffer "coffer/http"
 	"coffer/http/api"
 	"coffer/http/api/egress"
-	"coffer/http/mail"
+	"coffer/http/service/mail"
 	"coffer/node/datadir"
 	"coffer/node/keyring"
 	"coffer/node/keystore"

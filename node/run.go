@@ -15,8 +15,8 @@ import (
 
 	"coffer/fsm/settings"
 	"coffer/http/api/egress"
-	"coffer/http/mail"
-	"coffer/http/oidc"
+	"coffer/http/service/mail"
+	"coffer/http/service/oidc"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"

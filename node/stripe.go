@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
-	"coffer/http/rail/stripe"
+	"coffer/http/service/stripe"
 	"coffer/node/task"
 )
 

@@ -32,7 +32,7 @@ type Filing struct {
 	PeriodTo     string     `cbor:"9,keyasint,omitempty"`
 	Reference    string     `cbor:"10,keyasint,omitempty"` // the authority's number, encrypted
 	Supersedes   store.ID   `cbor:"11,keyasint,omitempty"`
-	// Identity is what the subject's KYC said when the report was filed, encrypted. See package http/screening/identified.
+	// Identity is what the subject's KYC said when the report was filed, encrypted. See package http/service/screening/identified.
 	Identity string `cbor:"12,keyasint,omitempty" since:"4"`
 }
 

@@ -8,7 +8,7 @@ import (
 	"coffer/store"
 )
 
-// Rule is one rule of monitoring. Package http/screening/monitor says what each needs and finds.
+// Rule is one rule of monitoring. Package http/service/screening/monitor says what each needs and finds.
 type Rule struct {
 	Name     string        `cbor:"1,keyasint"`
 	Currency string        `cbor:"2,keyasint,omitempty"`

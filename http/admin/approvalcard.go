@@ -11,8 +11,8 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/screening"
 	"coffer/http/api"
-	"coffer/http/effects"
 	"coffer/http/service/bank/bankimport"
+	"coffer/http/service/effects"
 	"coffer/store"
 )
 

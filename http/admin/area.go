@@ -19,10 +19,10 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
-	"coffer/http/books"
-	"coffer/http/books/changes"
-	"coffer/http/screening/screener"
 	"coffer/http/service/bank/banklink"
+	"coffer/http/service/books"
+	"coffer/http/service/books/changes"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/api"
-	"coffer/http/auditlog"
+	"coffer/http/service/auditlog"
 	"coffer/store"
 )
 

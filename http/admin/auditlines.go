@@ -5,7 +5,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/auditlog"
+	"coffer/http/service/auditlog"
 	"coffer/store"
 )
 

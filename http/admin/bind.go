@@ -14,7 +14,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

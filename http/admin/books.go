@@ -8,9 +8,9 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/books"
-	"coffer/http/books/changes"
-	"coffer/http/books/safeguarding"
+	"coffer/http/service/books"
+	"coffer/http/service/books/changes"
+	"coffer/http/service/books/safeguarding"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

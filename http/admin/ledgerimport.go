@@ -7,7 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/books/ledgerimport"
+	"coffer/http/service/books/ledgerimport"
 	"coffer/store"
 )
 

@@ -13,7 +13,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/http/api/auth"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

@@ -9,9 +9,9 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
 	"coffer/http/api"
-	"coffer/http/books"
-	"coffer/http/screening/cases"
-	"coffer/http/screening/monitor"
+	"coffer/http/service/books"
+	"coffer/http/service/screening/cases"
+	"coffer/http/service/screening/monitor"
 	"coffer/store"
 )
 

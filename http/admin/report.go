@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

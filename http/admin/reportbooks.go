@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/api"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

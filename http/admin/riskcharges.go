@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/product/aevion/mask"
 	"coffer/fsm/product/aevion/risk"
 	"coffer/http/api"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

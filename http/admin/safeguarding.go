@@ -5,8 +5,8 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/http/api"
-	"coffer/http/books"
-	"coffer/http/books/safeguarding"
+	"coffer/http/service/books"
+	"coffer/http/service/books/safeguarding"
 	"coffer/store"
 )
 

@@ -8,9 +8,9 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/screening"
 	"coffer/http/api"
-	"coffer/http/books"
-	"coffer/http/screening/cases"
-	"coffer/http/screening/screener"
+	"coffer/http/service/books"
+	"coffer/http/service/screening/cases"
+	"coffer/http/service/screening/screener"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

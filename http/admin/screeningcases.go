@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
 	"coffer/http/api"
-	"coffer/http/screening/cases"
-	"coffer/http/screening/identified"
+	"coffer/http/service/screening/cases"
+	"coffer/http/service/screening/identified"
 	"coffer/store"
 )
 

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
 	"coffer/http/api"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/screening/list"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/list"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

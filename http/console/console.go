@@ -21,10 +21,10 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/api"
 	"coffer/http/api/secret"
-	"coffer/http/names"
-	"coffer/http/oidc"
-	"coffer/http/page"
-	"coffer/http/screening/screener"
+	"coffer/http/service/names"
+	"coffer/http/service/oidc"
+	"coffer/http/service/page"
+	"coffer/http/service/screening/screener"
 	"coffer/ledgerchain"
 )
 

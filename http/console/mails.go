@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
-	"coffer/http/mail"
+	"coffer/http/service/mail"
 	"coffer/store"
 )
 

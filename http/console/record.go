@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/http/auditlog"
+	"coffer/http/service/auditlog"
 )
 
 const (

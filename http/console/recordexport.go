@@ -10,7 +10,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/http/auditlog"
+	"coffer/http/service/auditlog"
 	"coffer/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"coffer/fsm/identity"
-	"coffer/http/auditlog"
+	"coffer/http/service/auditlog"
 	"coffer/store"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/http/auditlog"
+	"coffer/http/service/auditlog"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"coffer/http/api"
-	"coffer/http/page"
+	"coffer/http/service/page"
 )
 
 var templates = template.Must(template.ParseFS(files, "*.html"))

@@ -6,7 +6,7 @@ import (
 	"unicode"
 
 	"coffer/fsm/identity"
-	"coffer/http/names"
+	"coffer/http/service/names"
 	"coffer/store"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
-	"coffer/http/auditlog"
+	"coffer/http/service/auditlog"
 )
 
 func settingsPages() []Page {

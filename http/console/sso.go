@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/identity/sso"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/oidc"
+	"coffer/http/service/oidc"
 	"coffer/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/http/api/binding"
 	"coffer/http/api/personal"
-	"coffer/http/oidc"
+	"coffer/http/service/oidc"
 	"coffer/store"
 )
 

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/sso"
 	"coffer/http/api"
-	"coffer/http/oidc"
+	"coffer/http/service/oidc"
 )
 
 const (

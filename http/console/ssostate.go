@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/identity/sso"
 	"coffer/http/api"
 	"coffer/http/api/secret"
-	"coffer/http/oidc"
+	"coffer/http/service/oidc"
 	"coffer/store"
 )
 

@@ -19,7 +19,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/api/clock/clocktest"
-	"coffer/http/books/safeguarding"
+	"coffer/http/service/books/safeguarding"
 	"coffer/node"
 	"coffer/node/operator"
 	"coffer/store"

@@ -8,8 +8,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"coffer/http/books"
 	ledger "coffer/http/ledger/client"
+	"coffer/http/service/books"
 )
 
 // walkLargeBooks asks for financial statements with more lines than a PDF holds.

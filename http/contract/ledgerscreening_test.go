@@ -16,8 +16,8 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/screening"
 	ledger "coffer/http/ledger/client"
-	"coffer/http/screening/list"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/list"
+	"coffer/http/service/screening/screener"
 	"coffer/node"
 	"coffer/store"
 )

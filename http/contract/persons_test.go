@@ -16,7 +16,7 @@ import (
 	"coffer/http/api/auth"
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/rail/evm"
+	"coffer/http/service/evm"
 	"coffer/node"
 	"coffer/store"
 )

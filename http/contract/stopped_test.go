@@ -11,8 +11,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
-	"coffer/http/screening/list"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/list"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

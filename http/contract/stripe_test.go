@@ -11,7 +11,7 @@ import (
 
 	"coffer/fsm/payment"
 	"coffer/http/api/clock/clocktest"
-	"coffer/http/rail/stripe/double"
+	"coffer/http/service/stripe/double"
 )
 
 // believing is the environment of nodes that believe the events of scripts. Their Stripe is a

@@ -18,8 +18,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"coffer/fsm/ledger"
-	"coffer/http/books/changes"
 	ledgerclient "coffer/http/ledger/client"
+	"coffer/http/service/books/changes"
 	"coffer/node/operator"
 	"coffer/node/tools/testenv"
 	"coffer/node/warehouse"

@@ -5,9 +5,9 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/books"
-	"coffer/http/books/safeguarding"
 	"coffer/http/service/bank/statement"
+	"coffer/http/service/books"
+	"coffer/http/service/books/safeguarding"
 	"coffer/store"
 )
 

@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/books"
 	"coffer/http/service/bank/bankimport"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

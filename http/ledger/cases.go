@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/screening/cases"
+	"coffer/http/service/screening/cases"
 	"coffer/store"
 )
 

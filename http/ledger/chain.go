@@ -2,7 +2,7 @@ package ledger
 
 import (
 	"coffer/http/api"
-	"coffer/http/chainlog"
+	"coffer/http/service/chainlog"
 )
 
 const snapshotScheme = "snapshotToken"

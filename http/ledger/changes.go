@@ -3,7 +3,7 @@ package ledger
 import (
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/books/changes"
+	"coffer/http/service/books/changes"
 	"coffer/store"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/books/changes"
+	"coffer/http/service/books/changes"
 )
 
 const (

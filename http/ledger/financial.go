@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"coffer/http/api"
-	"coffer/http/books"
+	"coffer/http/service/books"
 )
 
 func (a *area) financialRoutes() []api.Route {

@@ -11,7 +11,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

@@ -15,9 +15,9 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
-	"coffer/http/books"
 	"coffer/http/service/bank/bankfile"
 	"coffer/http/service/bank/payee"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

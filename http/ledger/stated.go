@@ -12,8 +12,8 @@ import (
 	"coffer/fsm/screening"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/screening/list"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/list"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

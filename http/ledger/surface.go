@@ -21,8 +21,8 @@ import (
 	"coffer/http/api/auth"
 	"coffer/http/api/clock"
 	"coffer/http/api/openapi"
-	"coffer/http/books"
-	"coffer/http/testbed"
+	"coffer/http/service/books"
+	"coffer/http/service/testbed"
 	"coffer/store"
 )
 

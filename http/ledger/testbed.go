@@ -15,7 +15,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/clock"
 	"coffer/http/api/openapi"
-	"coffer/http/testbed"
+	"coffer/http/service/testbed"
 	"coffer/store"
 )
 

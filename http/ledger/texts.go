@@ -11,7 +11,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/api/personal"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"coffer/http/console"
 	"coffer/http/mypayverse/staff"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/rail/evm"
+	"coffer/http/service/evm"
 )
 
 // Console is that of the people of customers, apart from the appliance's. It is zero while

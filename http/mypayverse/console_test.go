@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/api/secret"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/store"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 type body = map[string]any

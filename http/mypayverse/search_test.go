@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"coffer/fsm/product/mypayverse/hotwallet"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestCustomersFindTheirOwnAndNothingElse(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // elsewhere asks from another IP address than the rest of a test, and wants a status.

@@ -15,7 +15,7 @@ import (
 	"coffer/http/mypayverse/customers"
 	"coffer/http/mypayverse/payouts"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/rail/evm"
+	"coffer/http/service/evm"
 	"coffer/store"
 )
 

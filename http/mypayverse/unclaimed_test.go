@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/http/admin"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // granted is what the built-in chain gives a customer, in millionths.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestStaffSeeWhatAnAppHasDone(t *testing.T) {

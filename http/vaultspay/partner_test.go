@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // partner is the server of the first app, at a sandbox.

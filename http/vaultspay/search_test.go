@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestComplaintsOfCardHoldersAreTraced(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/http/admin"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/node/offline"

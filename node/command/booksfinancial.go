@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coffer/fsm/ledger"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/node/exit"
 )
 

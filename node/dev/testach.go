@@ -11,7 +11,7 @@ import (
 	"coffer/http/service/bank/bankexport"
 	"coffer/http/service/bank/bankfile"
 	"coffer/http/service/bank/banklink/double"
-	"coffer/http/testbed"
+	"coffer/http/service/testbed"
 	"coffer/store"
 )
 

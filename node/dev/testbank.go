@@ -18,10 +18,10 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/settings"
-	"coffer/http/books"
 	"coffer/http/service/bank/bankimport"
 	"coffer/http/service/bank/banklink/double"
-	"coffer/http/testbed"
+	"coffer/http/service/books"
+	"coffer/http/service/testbed"
 	"coffer/node/task"
 	"coffer/store"
 )

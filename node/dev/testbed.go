@@ -10,7 +10,7 @@ import (
 	"coffer/fsm"
 	"coffer/http/api"
 	"coffer/http/service/bank/bankimport"
-	"coffer/http/testbed"
+	"coffer/http/service/testbed"
 	"coffer/node/task"
 	"coffer/store"
 )

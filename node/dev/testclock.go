@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"coffer/http/api"
-	"coffer/http/testbed"
+	"coffer/http/service/testbed"
 	"coffer/node/task"
 	"coffer/store/osfile"
 )

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/service/bank/banklink/double"
-	"coffer/http/testbed"
+	"coffer/http/service/testbed"
 	"coffer/store"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"coffer/fsm/settings"
 	"coffer/http/api/secret"
-	"coffer/http/rail/evm"
+	"coffer/http/service/evm"
 	"coffer/ledgerchain"
 	"coffer/node/datadir"
 	"coffer/node/exit"

@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/node/display"
 	"coffer/snapshot/audit"
 	"coffer/store"

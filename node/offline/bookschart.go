@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/money"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

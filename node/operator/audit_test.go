@@ -8,7 +8,7 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/api"
-	"coffer/http/auditlog"
+	"coffer/http/service/auditlog"
 	"coffer/node/exit"
 )
 

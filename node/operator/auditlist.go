@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"coffer/http/admin"
-	"coffer/http/auditlog"
+	"coffer/http/service/auditlog"
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/store"

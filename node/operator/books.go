@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"coffer/http/admin"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/ledgerchain"
 	"coffer/node/display"
 	"coffer/store/visible"

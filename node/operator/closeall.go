@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/http/admin"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/store/visible"
 )
 

@@ -15,8 +15,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/admin"
-	"coffer/http/books"
-	"coffer/http/books/ledgerimport"
+	"coffer/http/service/books"
+	"coffer/http/service/books/ledgerimport"
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/store/visible"

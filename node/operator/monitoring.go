@@ -12,8 +12,8 @@ import (
 	"os"
 
 	"coffer/http/admin"
-	"coffer/http/screening/cases"
 	"coffer/http/service/bank/statement"
+	"coffer/http/service/screening/cases"
 	"coffer/node/exit"
 	"coffer/store/visible"
 )

@@ -18,7 +18,7 @@ import (
 	"coffer/http/admin"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/node/display"
 	"coffer/store"
 	"coffer/store/visible"

@@ -17,8 +17,8 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/api"
-	"coffer/http/screening/list"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/list"
+	"coffer/http/service/screening/screener"
 	"coffer/ledgerchain"
 	"coffer/node/exit"
 	"coffer/store/visible"

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"coffer/http/admin"
-	"coffer/http/screening/list"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/list"
+	"coffer/http/service/screening/screener"
 	"coffer/store/visible"
 )
 

@@ -11,9 +11,9 @@ import (
 	"unicode/utf8"
 
 	"coffer/http/admin"
-	"coffer/http/screening/list"
-	"coffer/http/screening/screener"
 	"coffer/http/service/bank/statement"
+	"coffer/http/service/screening/list"
+	"coffer/http/service/screening/screener"
 	"coffer/node/exit"
 	"coffer/store/visible"
 )

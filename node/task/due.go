@@ -18,7 +18,7 @@ import (
 	"coffer/fsm/product/vaultspay/clearing"
 	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/fsm/product/virtuoz/escrow"
-	"coffer/http/rail/stripe"
+	"coffer/http/service/stripe"
 	"coffer/store"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/screening"
-	"coffer/http/screening/monitor"
+	"coffer/http/service/screening/monitor"
 	"coffer/store"
 )
 

@@ -15,7 +15,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
-	"coffer/http/screening/monitor"
+	"coffer/http/service/screening/monitor"
 	"coffer/node/tools/testenv"
 	"coffer/store"
 )

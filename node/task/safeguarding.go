@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/http/books/safeguarding"
+	"coffer/http/service/books/safeguarding"
 	"coffer/node/alarm"
 	"coffer/store"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"coffer/fsm/screening"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

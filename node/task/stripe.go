@@ -14,7 +14,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/http/api/clock"
-	"coffer/http/rail/stripe"
+	"coffer/http/service/stripe"
 	"coffer/store"
 )
 

@@ -13,8 +13,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/http/rail/stripe"
-	"coffer/http/rail/stripe/double"
+	"coffer/http/service/stripe"
+	"coffer/http/service/stripe/double"
 	"coffer/store"
 )
 

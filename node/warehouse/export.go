@@ -19,7 +19,7 @@ import (
 	"syscall"
 	"time"
 
-	"coffer/http/books/changes"
+	"coffer/http/service/books/changes"
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/store/visible"

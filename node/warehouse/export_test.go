@@ -16,7 +16,7 @@ import (
 	"github.com/parquet-go/parquet-go"
 
 	"coffer/http/api"
-	"coffer/http/books/changes"
+	"coffer/http/service/books/changes"
 	"coffer/node/exit"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/books/changes"
+	"coffer/http/service/books/changes"
 )
 
 // including gives each page of a script a hold, limits and an erasure, if the query asks for them.

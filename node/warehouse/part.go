@@ -6,7 +6,7 @@ import (
 
 	"github.com/parquet-go/parquet-go"
 
-	"coffer/http/books/changes"
+	"coffer/http/service/books/changes"
 )
 
 // part is the files that one commit adds.

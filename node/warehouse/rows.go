@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"coffer/http/api"
-	"coffer/http/books/changes"
+	"coffer/http/service/books/changes"
 )
 
 // The rows of the tables. A later release may add columns, and changes none.

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"coffer/http/api"
-	"coffer/http/books/changes"
 	"coffer/http/ledger/client"
+	"coffer/http/service/books/changes"
 	"coffer/node/exit"
 )
 

@@ -11,7 +11,7 @@ import (
 	"net/http"
 
 	"coffer/http/api"
-	"coffer/http/page"
+	"coffer/http/service/page"
 )
 
 //go:embed *.js *.html

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // collects makes a campaign that takes donations. The administrator approves it.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestACustomerReportsAChargeAndStaffDismissTheReport(t *testing.T) {

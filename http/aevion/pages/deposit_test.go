@@ -3,7 +3,7 @@ package pages_test
 import (
 	"testing"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // checkout begins a top-up and returns its page.

@@ -9,7 +9,7 @@ import (
 	"coffer/http/api/secret"
 
 	"coffer/http/api/clock/clocktest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // mail is the link of the latest mail with a subject.

@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"coffer/fsm/money"
-	"coffer/http/page"
+	"coffer/http/service/page"
 )
 
 // currenciesScript is the module that gives scripts the decimals of all currencies.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // asks makes a payment request and returns its link.

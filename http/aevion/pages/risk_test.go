@@ -16,7 +16,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/product/aevion/risk"
 	"coffer/http/admin"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/node/display"
 	riskfiles "coffer/node/risk"
 	"coffer/node/tools/testenv"

@@ -12,7 +12,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/auth"
 	"coffer/http/api/clock"
-	"coffer/http/rail/stripe"
+	"coffer/http/service/stripe"
 	"coffer/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/rail/stripe"
+	"coffer/http/service/stripe"
 	"coffer/store"
 )
 

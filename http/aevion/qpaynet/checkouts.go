@@ -9,7 +9,7 @@ import (
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/api/egress"
-	"coffer/http/rail/stripe"
+	"coffer/http/service/stripe"
 	"coffer/store"
 )
 

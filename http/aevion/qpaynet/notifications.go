@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/notice"
+	"coffer/http/service/notice"
 	"coffer/store"
 )
 

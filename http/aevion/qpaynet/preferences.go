@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/notice"
+	"coffer/http/service/notice"
 	"coffer/store"
 )
 

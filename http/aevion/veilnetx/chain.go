@@ -5,7 +5,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/chainlog"
+	"coffer/http/service/chainlog"
 	"coffer/store"
 )
 

@@ -12,7 +12,7 @@ import (
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/chainlog"
+	"coffer/http/service/chainlog"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

@@ -4,7 +4,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/chainlog"
+	"coffer/http/service/chainlog"
 	"coffer/store"
 )
 

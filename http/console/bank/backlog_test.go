@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/console"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestAPartnersTokensAreNotToBeSentAgainBehind500NewerRequests(t *testing.T) {

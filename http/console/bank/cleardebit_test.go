@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/admin"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func awaitShortfall(t *testing.T, b *pagetest.Bank, raised bool) {

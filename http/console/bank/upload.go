@@ -19,9 +19,9 @@ import (
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/screening/screener"
 	"coffer/http/service/bank/bankimport"
 	"coffer/http/service/bank/statement"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

@@ -10,8 +10,8 @@ import (
 	"coffer/http/aevion"
 	"coffer/http/api"
 	"coffer/http/console"
-	"coffer/http/page/pagetest"
 	"coffer/http/qash"
+	"coffer/http/service/page/pagetest"
 	"coffer/http/vaultspay"
 )
 

@@ -14,8 +14,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/books"
 	"coffer/http/console"
+	"coffer/http/service/books"
 )
 
 // openBooks fixes the books that the reader sees: one ledger, or without a name all. Read them after the view is closed.

@@ -10,8 +10,8 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/http/api"
-	"coffer/http/books"
 	"coffer/http/console"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

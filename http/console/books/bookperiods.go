@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
-	"coffer/http/books"
 	"coffer/http/console"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

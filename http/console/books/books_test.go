@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/ledgerchain"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
-	"coffer/http/books"
 	"coffer/http/console"
+	"coffer/http/service/books"
 )
 
 // maxLedgers bounds the ledgers whose sums one page adds up.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"coffer/http/api"
-	"coffer/http/books"
 	"coffer/http/console"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"coffer/fsm/ledger"
-	"coffer/http/books"
 	"coffer/http/console"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

@@ -3,8 +3,8 @@ package books
 import (
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/books"
 	"coffer/http/console"
+	"coffer/http/service/books"
 )
 
 // closingsPath is the route that closes a period. Only the console's own form reaches it: see console.Console.Area.

@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
-	"coffer/http/books/safeguarding"
 	"coffer/http/console"
+	"coffer/http/service/books/safeguarding"
 	"coffer/store"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/admin"
-	"coffer/http/books/safeguarding"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/books/safeguarding"
+	"coffer/http/service/page/pagetest"
 )
 
 // partnerReference adds a partner of Qash, and returns what its transfers must name.

@@ -9,9 +9,9 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/money"
 	"coffer/http/api"
-	"coffer/http/books"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
+	"coffer/http/service/books"
 )
 
 // correctionLink leads to the form of a correcting entry, if the reader may ask for one.

@@ -10,9 +10,9 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
-	"coffer/http/books"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
+	"coffer/http/service/books"
 )
 
 // accountStatus is empty for an account that is open.

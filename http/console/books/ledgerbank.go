@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
-	"coffer/http/books/safeguarding"
 	"coffer/http/console"
+	"coffer/http/service/books/safeguarding"
 )
 
 // inBoundLedger is inLedger for a page that only a ledger with a bank account has.

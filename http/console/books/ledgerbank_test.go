@@ -12,7 +12,7 @@ import (
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/console"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 const shopPath = "/console/ledgers/shop"

@@ -8,7 +8,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestALedgerShowsItsKeysAndFailedWebhooksButNoSecret(t *testing.T) {

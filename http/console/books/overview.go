@@ -8,9 +8,9 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
-	"coffer/http/books"
-	"coffer/http/books/safeguarding"
 	"coffer/http/console"
+	"coffer/http/service/books"
+	"coffer/http/service/books/safeguarding"
 )
 
 // overviewCurrencies bounds the currencies that the overview lists.

@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 const qashToken = "2c8e4a6f1d3b5970e1c7a5930b6d4f28"

@@ -7,8 +7,8 @@ package books
 import (
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/books"
 	"coffer/http/console"
+	"coffer/http/service/books"
 )
 
 // Part is what the books add to a console with the parts of these surfaces.

@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // sampleBank has wallets with a bank account in KZT, and a marketplace on the ledger API in EUR and USD.

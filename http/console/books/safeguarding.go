@@ -8,9 +8,9 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/http/api"
-	"coffer/http/books"
-	"coffer/http/books/safeguarding"
 	"coffer/http/console"
+	"coffer/http/service/books"
+	"coffer/http/service/books/safeguarding"
 )
 
 // serve reads in many views, so it is no Show. Small books are compared anew for each request.

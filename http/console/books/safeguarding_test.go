@@ -13,7 +13,7 @@ import (
 	"coffer/http/admin"
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/store"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
-	"coffer/http/books/safeguarding"
 	"coffer/http/console"
+	"coffer/http/service/books/safeguarding"
 	"coffer/store"
 )
 

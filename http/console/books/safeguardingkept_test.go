@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestLargeBooksAreComparedOnceAndShownByRole(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"coffer/fsm/ledger"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // NoRateLimits are the variables of a bank in which one client may make thousands of calls.

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/ledgerchain"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // WaitingPath is the page of the queue.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"net/http"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // PartnerServer calls Qash with all credentials that it has got so far.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // Matters lists the addresses of the matters on a page of the queue, from the top.

@@ -3,7 +3,7 @@ package consoletest
 import (
 	"net/http"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // ImportList imports a sanctions list of the bank's own. Its rows have the columns id, type, name, birth and identifier.

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strings"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 type object = map[string]any

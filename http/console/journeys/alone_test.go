@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/admin"
 	"coffer/http/api/secret"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // apiNames are how the console names each API that can be off, and a path that only that API answers.

@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/console"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func openBusyOffice(t *testing.T) *consoletest.Office {

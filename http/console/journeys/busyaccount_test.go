@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // postsMany posts transactions of one amount on the bank account, under the references PREFIX-0 and so on.

@@ -10,7 +10,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/console"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // hookAndMail lets a webhook and a mail with a link go out for somebody.

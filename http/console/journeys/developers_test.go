@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestTheExamplesRunAsTheyAreWritten(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/modules"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/store"
 )
 

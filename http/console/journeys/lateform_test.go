@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestAFormAfterTheEndOfItsSessionSaysThatNothingWasDone(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/console"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/node"
 )
 

@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/admin"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // wantsWaiting fails unless coffer payment waiting lists a number of payouts for a reason, and has a text.

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // enrolAtPartner adds a partner in the console. With the key from there it enrols a user,

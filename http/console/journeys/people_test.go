@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // community is a customer with one of everything, and hostile texts in all of it.

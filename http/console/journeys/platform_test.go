@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/node"
 	"coffer/node/offline"
 )

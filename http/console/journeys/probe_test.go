@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/node/probe"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestTheAuditLogTellsOfAnApprovedCreditAfterItsAskerHasLeft(t *testing.T) {

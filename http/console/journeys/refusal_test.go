@@ -7,7 +7,7 @@ import (
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/api/secret"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestAWrongFirstCodeIsNoDeadEnd(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestComplaintsAreTracedInAEVION(t *testing.T) {

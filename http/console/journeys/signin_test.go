@@ -11,7 +11,7 @@ import (
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/api/secret"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestNewStaffSetUpASecondFactorAndSignIn(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/console"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestStaffAreListedWithTheSourcesOfTheirRoles(t *testing.T) {

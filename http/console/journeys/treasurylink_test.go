@@ -11,8 +11,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/admin"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
 	"coffer/http/service/bank/banklink/double"
+	"coffer/http/service/page/pagetest"
 )
 
 // links gives the shop a running link to a simulated bank.

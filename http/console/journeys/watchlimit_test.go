@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/node/probe"
 )
 

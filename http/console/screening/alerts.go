@@ -8,8 +8,8 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
 	"coffer/http/console"
-	"coffer/http/screening/cases"
-	"coffer/http/screening/monitor"
+	"coffer/http/service/screening/cases"
+	"coffer/http/service/screening/monitor"
 	"coffer/store"
 )
 

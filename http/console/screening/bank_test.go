@@ -9,7 +9,7 @@ import (
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/api/secret"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/screening"
 	"coffer/http/console"
-	"coffer/http/screening/cases"
+	"coffer/http/service/screening/cases"
 	"coffer/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
 	"coffer/http/console"
-	"coffer/http/screening/cases"
+	"coffer/http/service/screening/cases"
 )
 
 // verdictWords are the words of one decision.

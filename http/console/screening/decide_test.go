@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/screening"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/store"
 )
 

@@ -3,7 +3,7 @@ package screening
 import (
 	"coffer/fsm/screening"
 	"coffer/http/console"
-	"coffer/http/screening/cases"
+	"coffer/http/service/screening/cases"
 )
 
 // subjectFacts are all that is known of the payment, the customer or the party of a case.

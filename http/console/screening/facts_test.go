@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // identifies submits an identity check of AEVION.

@@ -7,9 +7,9 @@ import (
 
 	"coffer/fsm/screening"
 	"coffer/http/console"
-	"coffer/http/names"
-	"coffer/http/screening/cases"
-	"coffer/http/screening/screener"
+	"coffer/http/service/names"
+	"coffer/http/service/screening/cases"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"coffer/fsm/screening"
 	"coffer/http/console"
-	"coffer/http/screening/list"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/list"
+	"coffer/http/service/screening/screener"
 )
 
 // whyWords says in plain words what the matcher's reasons mean.

@@ -18,8 +18,8 @@ import (
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/screening/list"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/list"
+	"coffer/http/service/screening/screener"
 )
 
 const (

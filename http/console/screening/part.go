@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/http/screening/list"
+	"coffer/http/service/screening/list"
 	"coffer/store"
 )
 

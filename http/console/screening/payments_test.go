@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // decide has both officers agree on the newest case whose title begins so.

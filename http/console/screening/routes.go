@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/http/api"
 	"coffer/http/console"
-	"coffer/http/screening/identified"
+	"coffer/http/service/screening/identified"
 	"coffer/store"
 )
 

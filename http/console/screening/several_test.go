@@ -13,7 +13,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // idsOn returns the cases to which a page leads, in their order.

@@ -15,7 +15,7 @@ import (
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
 	"coffer/http/console"
-	"coffer/http/screening/cases"
+	"coffer/http/service/screening/cases"
 	"coffer/store"
 )
 

@@ -9,8 +9,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/clerk"
 	"coffer/fsm/modules"
-	"coffer/http/auditlog"
 	"coffer/http/console"
+	"coffer/http/service/auditlog"
 	"coffer/store"
 )
 

@@ -13,9 +13,9 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/product/aevion/donation"
-	"coffer/http/auditlog"
 	"coffer/http/console"
-	"coffer/http/effects"
+	"coffer/http/service/auditlog"
+	"coffer/http/service/effects"
 	"coffer/store"
 )
 

@@ -13,7 +13,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/auth"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/rail/evm"
+	"coffer/http/service/evm"
 	"coffer/store"
 )
 

@@ -13,7 +13,7 @@ import (
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/rail/evm"
+	"coffer/http/service/evm"
 	"coffer/store"
 )
 

@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
-	"coffer/http/rail/evm"
+	"coffer/http/service/evm"
 	"coffer/store"
 )
 

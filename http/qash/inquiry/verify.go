@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/page"
+	"coffer/http/service/page"
 	"coffer/store"
 )
 

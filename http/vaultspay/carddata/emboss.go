@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/http/latin"
+	"coffer/http/service/latin"
 )
 
 const longestName = 21

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/page"
+	"coffer/http/service/page"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"coffer/http/api/apitest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 const clientSecret = "the-secret-of-the-first-app-in-this-test"

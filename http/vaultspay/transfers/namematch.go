@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"coffer/http/latin"
+	"coffer/http/service/latin"
 )
 
 // nameMatch says how a name that a payer has given fits the holder of an account.

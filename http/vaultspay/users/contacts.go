@@ -10,7 +10,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
-	"coffer/http/phone"
+	"coffer/http/service/phone"
 	"coffer/store"
 )
 

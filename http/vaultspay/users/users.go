@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/phone"
+	"coffer/http/service/phone"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"
 )

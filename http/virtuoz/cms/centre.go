@@ -10,7 +10,7 @@ import (
 
 	"coffer/fsm/product/virtuoz/content"
 	"coffer/http/api"
-	"coffer/http/page"
+	"coffer/http/service/page"
 	"coffer/http/virtuoz/wire"
 )
 

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/product/virtuoz/platform"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
-	"coffer/http/markdown"
+	"coffer/http/service/markdown"
 )
 
 // DraftLimit is the bytes of a request that holds the longest body with every character escaped.

@@ -14,7 +14,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/api/personal"
-	"coffer/http/markdown"
+	"coffer/http/service/markdown"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

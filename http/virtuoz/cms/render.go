@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/product/virtuoz/content"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/http/markdown"
-	"coffer/http/page"
+	"coffer/http/service/markdown"
+	"coffer/http/service/page"
 	"coffer/http/virtuoz/wire"
 )
 

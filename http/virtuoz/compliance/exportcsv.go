@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"coffer/http/api"
-	"coffer/http/screening/identified"
+	"coffer/http/service/screening/identified"
 )
 
 // csvColumns are those of one table for all rows. The first says what a row is: a field of the report or of its

@@ -16,7 +16,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/api/personal"
-	"coffer/http/travelrule/ivms101"
+	"coffer/http/service/travelrule/ivms101"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"coffer/http/api"
-	"coffer/http/travelrule/ivms101"
+	"coffer/http/service/travelrule/ivms101"
 )
 
 // The kinds of persons.

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/api/personal"
-	"coffer/http/screening/match"
+	"coffer/http/service/screening/match"
 	"coffer/store"
 )
 

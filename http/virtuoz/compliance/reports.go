@@ -4,7 +4,7 @@ import (
 	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/fsm/regulatory"
 	"coffer/http/api"
-	"coffer/http/screening/identified"
+	"coffer/http/service/screening/identified"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )

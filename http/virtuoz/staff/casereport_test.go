@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 const ownAccount = "Example LLP;KZ86125KZT5004100100;KCJBKZKX"

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"coffer/fsm/custody/address"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestTheSignersWordOnFinalityDecidesInPlaceOfConfirmations(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/custody/address"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/settings"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/node"
 )
 

@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/product/virtuoz/platform"
 	"coffer/http/api"
 	"coffer/http/console"
-	"coffer/http/markdown"
+	"coffer/http/service/markdown"
 	"coffer/http/virtuoz/cms"
 	"coffer/store"
 )

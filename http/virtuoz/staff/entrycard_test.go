@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // entryDesk has two operators, and a customer with 100.00 USD.

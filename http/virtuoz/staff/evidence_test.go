@@ -18,8 +18,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/books"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/books"
+	"coffer/http/service/page/pagetest"
 	"coffer/node"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestTheSearchFindsWhatARoleCanOpen(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api/secret"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 const (

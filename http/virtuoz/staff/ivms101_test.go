@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 const ownVASP = "Example Bank AG;Hauptstrasse;1;10115;Berlin;DE;529900T8BM49AURSDO55"

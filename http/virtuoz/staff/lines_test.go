@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func (h house) imports(file string) {

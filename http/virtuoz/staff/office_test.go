@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestStaffSetUpASecondFactorAndStepUp(t *testing.T) {

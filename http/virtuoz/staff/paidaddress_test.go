@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // latest returns a member of the first item of a list.

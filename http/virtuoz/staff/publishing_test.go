@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 // atOnce lets everybody post every body at the same time, and returns the statuses in order.

@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/product/virtuoz/content"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
-	"coffer/http/markdown"
+	"coffer/http/service/markdown"
 	"coffer/store"
 )
 

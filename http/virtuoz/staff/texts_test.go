@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestATextGoesFromTheEditorToItsReaders(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestSupportWorksOffALateTicket(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/admin"
 	"coffer/http/console/consoletest"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 	"coffer/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/http/page/pagetest"
+	"coffer/http/service/page/pagetest"
 )
 
 func TestAnOfficerWorksInABrowser(t *testing.T) {

@@ -12,13 +12,13 @@ import (
 
 // systemDates lists the files that may take a date from the system's clock, and why.
 var systemDates = map[string]string{
-	"http/ledger/client/webhook.go": "the client runs in another program",
-	"http/screening/match/score.go": "the year only tells a placeholder from a date of birth",
-	"http/settings.go":              "it only asks whether a zone has summer time",
-	"node/offline/recoverystore.go": "no node runs during a recovery",
-	"node/offline/takeover.go":      "no node runs during a restore",
-	"node/operator/report.go":       "the command line is another process",
-	"node/probe/watch.go":           "the command line is another process",
+	"http/ledger/client/webhook.go":         "the client runs in another program",
+	"http/service/screening/match/score.go": "the year only tells a placeholder from a date of birth",
+	"http/settings.go":                      "it only asks whether a zone has summer time",
+	"node/offline/recoverystore.go":         "no node runs during a recovery",
+	"node/offline/takeover.go":              "no node runs during a restore",
+	"node/operator/report.go":               "the command line is another process",
+	"node/probe/watch.go":                   "the command line is another process",
 }
 
 // systemDate matches a call that makes a date of the system's clock, or compares a stored time with it.

@@ -9,7 +9,7 @@ import (
 
 // forTests reports whether a file is a test, or belongs to a package that only tests use.
 func (s source) forTests() bool {
-	return s.test || strings.HasSuffix(s.folder, "test") || s.folder == "node/tools/rig" || s.folder == "http/rail/stripe/double"
+	return s.test || strings.HasSuffix(s.folder, "test") || s.folder == "node/tools/rig" || s.folder == "http/service/stripe/double"
 }
 
 // A path may hold [, *, ? and \, which mean something else in a pattern.

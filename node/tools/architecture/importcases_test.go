@@ -25,16 +25,16 @@ var forbiddenImports = []struct{ name, folder, imported, rule string }{
 	{"the state machine calls the cluster", "fsm", "coffer/cluster", "determinism"},
 	{"a domain makes snapshots", "fsm/ledger", "coffer/snapshot", "state through fsm"},
 	{"a handler calls the cluster", "http/admin", "coffer/cluster", "state through fsm"},
-	{"request handling knows a rail", "http/api", "coffer/http/rail/stripe", "request handling"},
+	{"request handling knows a rail", "http/api", "coffer/http/service/stripe", "request handling"},
 	{"request handling moves money", "http/api", "coffer/fsm/wallet", "no business in transport"},
-	{"a service imports an API", "http/mail", "coffer/http/qash/wire", "services"},
-	{"a service handles card numbers", "http/books", "coffer/http/vaultspay/carddata", "services"},
+	{"a service imports an API", "http/service/mail", "coffer/http/qash/wire", "services"},
+	{"a service handles card numbers", "http/service/books", "coffer/http/vaultspay/carddata", "services"},
 	{"the admin API imports the console", "http/admin", "coffer/http/console", "administration"},
 	{"the console imports an API", "http/console/books", "coffer/http/ledger", "administration"},
 	{"an API imports another", "http/qash", "coffer/http/aevion", "surfaces"},
 	{"a new part of an API imports another API", "http/virtuoz/loans", "coffer/http/mypayverse/wire", "surfaces"},
 	{"an API acts as an operator", "http/ledger", "coffer/http/admin", "operators' powers"},
-	{"an API sends mail itself", "http/qash/user", "coffer/http/mail", "operators' powers"},
+	{"an API sends mail itself", "http/qash/user", "coffer/http/service/mail", "operators' powers"},
 	{"the HTTP server imports a part of the node", "http", "coffer/node/alarm", "HTTP server"},
 	{"a part imports the node", "node/backup", "coffer/node", "node"},
 	{"the server imports its client", "node", "coffer/node/operator", "node"},
@@ -49,7 +49,7 @@ var forbiddenImports = []struct{ name, folder, imported, rule string }{
 	{"the verifier imports a domain", "snapshot/audit", "coffer/fsm/ledger", "replication"},
 	{"the verifier reads tables", "snapshot/audit", "coffer/store", "small verifier"},
 	{"the program imports a tool", "node/command", "coffer/node/tools/testenv", "command line"},
-	{"a rail imports its double", "http/rail/stripe", "coffer/http/rail/stripe/double", "services"},
+	{"a rail imports its double", "http/service/stripe", "coffer/http/service/stripe/double", "services"},
 	{"an API imports its own test helper", "http/qash", "coffer/http/qash/qashtest", "surfaces"},
 	{"the node imports a test helper", "node", "coffer/fsm/fsmtest/bank", "node"},
 	{"the bank link imports the simulated bank", "http/service/bank/banklink", "coffer/http/service/bank/banklink/double", "simulated bank"},
@@ -59,7 +59,7 @@ var forbiddenImports = []struct{ name, folder, imported, rule string }{
 	{"the node imports the library for S3", "node", "github.com/aws/aws-sdk-go-v2/service/s3", "libraries"},
 	{"a domain imports bbolt", "fsm/ledger", "go.etcd.io/bbolt", "libraries"},
 	{"a domain imports a general library", "fsm/identity", "golang.org/x/text/unicode/norm", "libraries"},
-	{"the product imports a library of the tests", "http/rail/evm", "github.com/ethereum/go-ethereum/rlp", "libraries"},
+	{"the product imports a library of the tests", "http/service/evm", "github.com/ethereum/go-ethereum/rlp", "libraries"},
 	{"a package lies outside all layers", "util", "coffer/store", "layers"},
 }
 
@@ -93,13 +93,13 @@ func TestANewPackageNeedsNoRule(t *testing.T) {
 	cases := []struct{ name, importer, folder, imported string }{
 		{"a part of the store", "store", "store/filter", "store/osfile"},
 		{"a domain", "fsm/modules", "fsm/loan", "fsm/wallet"},
-		{"a service", "http/qash/user", "http/rates", "http/api/egress"},
-		{"a rail", "node/task", "http/rail/ach", "fsm/payment"},
+		{"a service", "http/qash/user", "http/service/rates", "http/api/egress"},
+		{"a rail", "node/task", "http/service/bank/ach", "fsm/payment"},
 		{"a part of the console", "http", "http/console/loans", "http/console/tasks"},
 		{"a surface", "http", "http/lending", "http/console"},
 		{"a part of a surface", "http/qash", "http/qash/loans", "http/qash/wire"},
 		{"a part of the node", "node", "node/quota", "cluster"},
-		{"a test helper", "node/tools/soak", "http/rates/ratestest", "node/operator"},
+		{"a test helper", "node/tools/soak", "http/service/rates/ratestest", "node/operator"},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -119,7 +119,7 @@ func TestARuleAboutARemovedPackageIsFound(t *testing.T) {
 	cases := []struct{ name, removed, pattern string }{
 		{"in a layer", "coffer/fsm/serial", "fsm/serial"},
 		{"in a prohibition", "coffer/node/pki", "node/pki"},
-		{"as the owner of a library", "coffer/http/phone", "http/phone"},
+		{"as the owner of a library", "coffer/http/service/phone", "http/service/phone"},
 		{"as a library", "github.com/pkg/sftp", "github.com/pkg/sftp/..."},
 	}
 	for _, c := range cases {

@@ -24,7 +24,7 @@ import (
 	"coffer/http/admin"
 	"coffer/http/api"
 	"coffer/http/api/openapi"
-	"coffer/http/rail/stripe"
+	"coffer/http/service/stripe"
 	"coffer/node"
 	"coffer/node/command"
 	"coffer/node/exit"

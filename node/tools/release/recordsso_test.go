@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"testing"
 
-	"coffer/http/oidc/oidctest"
+	"coffer/http/service/oidc/oidctest"
 )
 
 // recordedHost is that of FRONTEND_URL in recordedEnvironment. It only ever stands in a header.

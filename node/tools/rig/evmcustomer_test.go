@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 // business is a customer of the platform. It reaches the chain through a proxy of its own.

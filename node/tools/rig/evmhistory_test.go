@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"testing"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 var receiptMethods = []string{"eth_getTransactionReceipt", "eth_getBlockReceipts"}

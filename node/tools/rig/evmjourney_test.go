@@ -12,7 +12,7 @@ import (
 	"sync"
 	"testing"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 func TestEVMJourneys(t *testing.T) {

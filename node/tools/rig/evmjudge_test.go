@@ -10,7 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 func (b *business) equal(what string, got, want any) {

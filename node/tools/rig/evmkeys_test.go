@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 // spendElsewhere pays out of the hot wallet with nothing but the master secret and the contract's formula.

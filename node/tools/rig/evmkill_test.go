@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 // moment is when, around the broadcast of a payout, its sender is killed. It calls

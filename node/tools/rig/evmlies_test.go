@@ -6,7 +6,7 @@ import (
 	"bytes"
 	"fmt"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 // stoppedBy wants a fault to pause payouts, beyond its own end, until people end the pause.

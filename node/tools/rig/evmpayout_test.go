@@ -9,7 +9,7 @@ import (
 	"sync"
 	"testing"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 // lackGas needs a new hot wallet each time.

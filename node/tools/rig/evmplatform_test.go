@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/mail/smtptest"
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
+	"coffer/http/service/mail/smtptest"
 )
 
 const (

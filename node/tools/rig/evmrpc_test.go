@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 // chainFaults each meet a customer of their own, on one platform.

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 // window is how many payouts of one hot wallet are under way at once.

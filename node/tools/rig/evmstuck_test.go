@@ -5,7 +5,7 @@ package rig
 import (
 	"testing"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 // TestEVMStuck lets no fee rise by itself.

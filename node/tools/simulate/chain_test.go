@@ -13,7 +13,7 @@ import (
 	"strings"
 	"sync"
 
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 // chain is a blockchain in memory with its RPC node, which listens on loopback.

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"coffer/fsm/ledger"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/node/datadir"
 	"coffer/node/offline"
 	"coffer/node/operator"

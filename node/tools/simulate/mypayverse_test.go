@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"coffer/http/admin"
-	"coffer/http/rail/evm/gethtest"
+	"coffer/http/service/evm/gethtest"
 )
 
 // myPayVerseAPI is one business with a hot wallet. The story's customers are its users, and amounts are millionths of a token.

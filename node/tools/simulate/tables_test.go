@@ -12,7 +12,7 @@ import (
 
 	"github.com/parquet-go/parquet-go"
 
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/node/warehouse"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/http/admin"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/node/offline"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm/money"
 	"coffer/fsm/settings"
-	"coffer/http/latin"
+	"coffer/http/service/latin"
 )
 
 // Limits of a SEPA credit transfer.

@@ -12,10 +12,10 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
-	"coffer/http/screening/cases"
 	"coffer/http/service/bank/bankfile"
 	"coffer/http/service/bank/banklink/double"
 	"coffer/http/service/bank/payee"
+	"coffer/http/service/screening/cases"
 	"coffer/store"
 )
 

@@ -17,7 +17,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/http/api/personal"
-	"coffer/http/screening/screener"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

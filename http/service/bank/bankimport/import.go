@@ -12,9 +12,9 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/http/api/personal"
-	"coffer/http/collector"
-	"coffer/http/screening/screener"
 	"coffer/http/service/bank/statement"
+	"coffer/http/service/collector"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

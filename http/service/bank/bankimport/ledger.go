@@ -9,7 +9,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/api/clock"
-	"coffer/http/books"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

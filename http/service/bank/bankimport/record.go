@@ -8,8 +8,8 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
-	"coffer/http/screening/screener"
 	"coffer/http/service/bank/statement"
+	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
 

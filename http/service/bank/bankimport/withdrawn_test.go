@@ -14,8 +14,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/modules"
 	"coffer/fsm/payment"
-	"coffer/http/books/safeguarding"
 	"coffer/http/service/bank/bankimport"
+	"coffer/http/service/books/safeguarding"
 	"coffer/store"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
-	"coffer/http/books"
 	"coffer/http/service/bank/bankfile"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 

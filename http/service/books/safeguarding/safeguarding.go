@@ -1,0 +1,274 @@
+// Package safeguarding compares the balance that a bank has stated with what the books owe, and names each
+// item between the two. Whatever no item explains is the difference. Whatever the bank holds less than is owed is
+// the shortfall, however well it is explained. docs/accounting/safeguarding.md has the rules.
+package safeguarding
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/http/service/books"
+	"coffer/store"
+)
+
+// Report is the comparison at the end of one day.
+type Report struct {
+	Date  string `json:"date"`
+	Items []Item `json:"items"`
+	// NotCovered names the ledgers of the ledger API that have no bank account, so that nothing compares their money.
+	NotCovered []string `json:"notCovered,omitempty"`
+	// Cover is of the present, whatever the date.
+	Cover []Cover `json:"cover,omitempty"`
+}
+
+// Item is one bank account in one currency. Amounts are minor units.
+type Item struct {
+	API        string         `json:"api"` // several that share the account are joined by "+"
+	Account    string         `json:"account"`
+	Currency   string         `json:"currency"`
+	Bank       *ledger.Amount `json:"bank"`           // nil, like Difference, unless a statement closes on the day
+	Books      *ledger.Amount `json:"books,omitzero"` // of a ledger of the ledger API: the balance of its bound account
+	Owed       ledger.Amount  `json:"owed"`
+	Own        ledger.Amount  `json:"own"`
+	Unmatched  ledger.Amount  `json:"unmatched"`
+	InTransit  ledger.Amount  `json:"inTransit"`
+	Difference *ledger.Amount `json:"difference"`
+	Between    []Entry        `json:"between"` // by date; at most MaxEntries for each figure
+	Omitted    int            `json:"omitted"` // entries beyond those
+	// Shortfall is by how much the bank held less than was owed at the end of the day, and ShortfallNow by how much
+	// it does at present. They are nil if the bank has stated neither a balance nor a line.
+	Shortfall    *ledger.Amount `json:"shortfall"`
+	ShortfallNow *ledger.Amount `json:"shortfallNow"`
+	// BehindUSDC is how many of Qash's dollars have to stay at the bank for the USDC that it owes. Own includes them.
+	BehindUSDC ledger.Amount `json:"behindUsdc,omitzero"`
+}
+
+// Drawable is how much of Own is needed for no USDC.
+func (i *Item) Drawable() ledger.Amount { return max(max(i.Own, 0)-i.BehindUSDC, 0) }
+
+// WasShort reports whether the bank held less than was owed at the end of the day.
+func (i *Item) WasShort() bool { return i.Shortfall != nil && *i.Shortfall > 0 }
+
+// IsShort reports whether the bank holds less than is owed at present.
+func (i *Item) IsShort() bool { return i.ShortfallNow != nil && *i.ShortfallNow > 0 }
+
+// Differs reports whether the bank has stated a balance which the books do not explain.
+func (i *Item) Differs() bool { return i.Difference != nil && *i.Difference != 0 }
+
+// Comparison is the books and the statements of all bank accounts as they stood in one view.
+type Comparison struct {
+	accounts   []*account
+	moment     store.Time
+	calendar   ledger.Calendar
+	version    uint32
+	notCovered []string
+	needsCover bool
+}
+
+// Open fixes the moment of a view, which must be closed before the comparison is read. It answers books.Rejections.
+// It starts from the books, so it also has the payment APIs that hold money without a bank account.
+func Open(ctx context.Context, v *store.View, reader fsm.Reader) (*Comparison, error) {
+	tenants := payment.BankTenants(v)
+	var notCovered []string
+	for l := range book.All(v) {
+		switch {
+		case slices.Contains(tenants, BankTenant(l)):
+		case !l.BuiltIn():
+			notCovered = append(notCovered, l.Name)
+		case NeedsCover(v) && len(slices.Collect(ledger.Supplies(v, l.Name))) > 0:
+			tenants = append(tenants, l.API)
+		}
+	}
+	c, err := OpenFor(ctx, v, reader, tenants...)
+	if err != nil {
+		return nil, err
+	}
+	c.notCovered = notCovered
+	return c, nil
+}
+
+// OpenFor is Open for some tenants, which share their bank accounts with no others.
+func OpenFor(ctx context.Context, v *store.View, reader fsm.Reader, tenants ...string) (c *Comparison, err error) {
+	c = &Comparison{accounts: accountsOf(v, tenants), moment: v.Applied().Time, calendar: ledger.CalendarOf(v), version: store.VersionOf(v)}
+	c.needsCover = NeedsCover(v)
+	for _, a := range c.accounts {
+		if a.books, err = books.OpenGroup(ctx, v, reader, a.apis...); err != nil {
+			return nil, err
+		}
+	}
+	return c, nil
+}
+
+// Keep leaves out the bank accounts that have an API which the reader may not see, and the names of ledgers likewise.
+func (c *Comparison) Keep(sees func(api string) bool) {
+	if !sees(book.Platform) {
+		c.notCovered = nil
+	}
+	c.accounts = slices.DeleteFunc(c.accounts, func(a *account) bool {
+		if a.ledger != nil {
+			return !sees(book.Platform)
+		}
+		return slices.ContainsFunc(a.apis, func(api string) bool { return !sees(api) })
+	})
+}
+
+// UsualDay is the last day on which any statement closes, or yesterday if there is none.
+func (c *Comparison) UsualDay(now time.Time) (day ledger.Day) {
+	for _, a := range c.accounts {
+		for _, last := range a.lastDays() {
+			day = max(day, last)
+		}
+	}
+	return cmp.Or(day, c.calendar.DayAt(store.TimeOf(now))-1)
+}
+
+// Report compares all bank accounts at the end of a day. It reads every account twice, and every payment once for
+// that day, for the present, and for each last stated day.
+func (c *Comparison) Report(day ledger.Day) (Report, error) {
+	r := Report{Date: day.String(), Items: []Item{}, NotCovered: c.notCovered}
+	for _, a := range c.accounts {
+		surveys := c.surveysOf(a)
+		covers, err := surveys.covers()
+		if err != nil {
+			return r, err
+		}
+		r.Cover = append(r.Cover, covers...)
+		items, err := surveys.items(day)
+		if err != nil {
+			return r, err
+		}
+		r.Items = append(r.Items, items...)
+	}
+	return r, nil
+}
+
+// items returns the figures of each currency that is worth listing.
+func (all surveys) items(day ledger.Day) (items []Item, err error) {
+	if all.account.number == "" {
+		return nil, nil
+	}
+	now, err := all.present()
+	if err != nil {
+		return nil, err
+	}
+	s, err := all.withPositions(day)
+	if err != nil {
+		return nil, err
+	}
+	balances, err := all.balances(s)
+	if err != nil {
+		return nil, err
+	}
+	then := shortfallsOf(balances)
+	for currency := range now {
+		s.of(currency)
+	}
+	for _, currency := range slices.Sorted(maps.Keys(s.currencies)) {
+		item := s.item(currency)
+		item.Shortfall, item.ShortfallNow = known(then, currency), known(now, currency)
+		if b := balances[currency]; b != nil {
+			item.BehindUSDC = b.behindUSDC
+		}
+		if item.listed() {
+			items = append(items, item)
+		}
+	}
+	return items, s.err
+}
+
+func known(amounts map[string]ledger.Amount, currency string) *ledger.Amount {
+	amount, found := amounts[currency]
+	if !found {
+		return nil
+	}
+	return &amount
+}
+
+// listed leaves out a currency in which nothing is held, and tokens unless they count against the bank.
+func (i *Item) listed() bool {
+	if i.Bank != nil || i.Books != nil || i.IsShort() {
+		return true
+	}
+	isISOCurrency := money.Of(i.Currency).Numeric != ""
+	holdsMoney := i.Owed != 0 || i.Own != 0 || len(i.Between) > 0
+	countsAgainstBank := i.Shortfall != nil && i.Owed > 0
+	return isISOCurrency && holdsMoney || countsAgainstBank
+}
+
+// Alarms names each bank account and currency in which the bank holds less than is owed now, or whose latest
+// statement has a difference or an issue with a lower balance, and each currency that lacks cover.
+// It reads all accounts and payments. In a sandbox, it reads only those of bank accounts that have imports.
+func (c *Comparison) Alarms() (alarms []fsm.Alarm, err error) {
+	for _, a := range c.accounts {
+		reasons, err := c.surveysOf(a).reasons()
+		if err != nil {
+			return nil, err
+		}
+		for _, currency := range slices.Sorted(maps.Keys(reasons)) {
+			alarms = append(alarms, fsm.Alarm{Kind: fsm.Safeguarding, Node: a.name() + "/" + currency, Reason: reasons[currency]})
+		}
+	}
+	return alarms, nil
+}
+
+// shortReason names no amount and no day, so that the alarm stays the same while the shortfall lasts.
+const shortReason = "shortfall: the bank holds less than is owed; run coffer books safeguarding"
+
+// reasons says for each currency why it needs an alarm. A shortfall comes before a difference.
+func (all surveys) reasons() (map[string]string, error) {
+	reasons := map[string]string{}
+	for currency, day := range all.account.lastDays() {
+		s, err := all.on(day)
+		if err != nil {
+			return nil, err
+		}
+		s.of(currency).own = s.of(currency).assets // The books balance, so this is owed and own together.
+		if all.version >= shortfallVersion && all.account.hasLowerIssue(closing{currency, day}) {
+			reasons[currency] = "the bank has issued its statement of " + day.String() + " with two balances, and the lower one may be right; ask it, or import its next statement"
+		}
+		item := s.item(currency)
+		if item.Differs() || s.err != nil {
+			reasons[currency] = "the books do not explain the bank's balance; run coffer books safeguarding --date " + day.String()
+		}
+	}
+	if all.version < shortfallVersion {
+		return reasons, nil
+	}
+	covers, err := all.covers()
+	if err != nil && !errors.Is(err, ledger.ErrOverflow) {
+		return nil, err
+	}
+	for _, c := range covers {
+		if c.Uncovered > 0 {
+			reasons[c.Currency] = uncoveredReason
+		}
+	}
+	short, err := all.present()
+	overflows := short != nil && errors.Is(err, ledger.ErrOverflow)
+	if err != nil && !overflows {
+		return nil, err
+	}
+	for currency, amount := range short {
+		if amount > 0 || overflows { // Sums that are too large prove no cover.
+			reasons[currency] = shortReason
+		}
+	}
+	return reasons, nil
+}
+
+// Imports counts the steps of all imports. It is cheap, and zero while no statement can have a difference.
+func Imports(r store.Reader) (steps uint64) {
+	for _, api := range payment.BankTenants(r) {
+		steps += payment.IntakeOf(r, api).Steps
+	}
+	return steps
+}
