@@ -15,8 +15,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/keystore"
-	"coffer/node/operator"
 	"coffer/node/tools/testenv"
 )
 

@@ -19,8 +19,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
+	"coffer/node/command/operator"
 	"coffer/node/offline"
-	"coffer/node/operator"
 	"coffer/store"
 )
 

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store"
 )
 

@@ -15,10 +15,10 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/settings"
 	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/membership"
-	"coffer/node/operator"
 	"coffer/store"
 )
 

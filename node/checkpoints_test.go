@@ -14,7 +14,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/audit/checkpoint"
 	"coffer/ledgerchain"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store"
 )
 

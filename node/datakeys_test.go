@@ -10,10 +10,10 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/api/personal"
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"
-	"coffer/node/operator"
 )
 
 // What an operator writes was never encrypted: it is shown as it is, even where it is

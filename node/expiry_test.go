@@ -14,8 +14,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/node/alarm"
+	"coffer/node/command/operator"
 	"coffer/node/offsite/offsitetest"
-	"coffer/node/operator"
 	"coffer/node/transit"
 )
 

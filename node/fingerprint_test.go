@@ -10,7 +10,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/product/aevion/mask"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store"
 )
 

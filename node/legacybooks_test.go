@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	reports "coffer/http/service/books"
+	"coffer/node/command/operator"
 	"coffer/node/offline"
-	"coffer/node/operator"
 )
 
 func TestLegacyEntriesGiveTheSameBooksInAnExport(t *testing.T) {

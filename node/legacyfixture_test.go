@@ -21,8 +21,8 @@ import (
 	"testing"
 	"time"
 
+	"coffer/node/command/operator"
 	"coffer/node/offline"
-	"coffer/node/operator"
 )
 
 // legacyFiles holds what release 8e3049b has written; its README says how.

@@ -16,8 +16,8 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
-	"coffer/node/operator"
 	"coffer/store"
 )
 

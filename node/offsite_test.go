@@ -19,13 +19,13 @@ import (
 	"coffer/fsm"
 	"coffer/http/api/egress"
 	"coffer/http/api/secret"
+	"coffer/node/command/operator"
 	"coffer/node/exit"
 	"coffer/node/offline"
 	"coffer/node/offsite"
 	"coffer/node/offsite/offsitetest"
 	"coffer/node/offsite/place"
 	"coffer/node/offsite/shipper"
-	"coffer/node/operator"
 )
 
 func TestAFailingStoreStopsNoPaymentAndLosesNone(t *testing.T) {

@@ -19,13 +19,13 @@ import (
 	"time"
 
 	"coffer/http/api/secret"
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/offline"
 	"coffer/node/offsite"
 	"coffer/node/offsite/offsitetest"
 	"coffer/node/offsite/place"
-	"coffer/node/operator"
 	"coffer/store/osfile"
 )
 

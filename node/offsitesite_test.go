@@ -13,12 +13,12 @@ import (
 	"testing"
 	"time"
 
+	"coffer/node/command/operator"
 	"coffer/node/offline"
 	"coffer/node/offsite"
 	"coffer/node/offsite/offsitetest"
 	"coffer/node/offsite/place"
 	"coffer/node/offsite/shipper"
-	"coffer/node/operator"
 )
 
 // shippingSite is a node with a customer, and an offsite store that fails on demand.

@@ -11,11 +11,11 @@ import (
 	"strings"
 	"testing"
 
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/listen"
-	"coffer/node/operator"
 	"coffer/node/pki"
 )
 

@@ -14,9 +14,9 @@ import (
 	"coffer/fsm"
 	coffer "coffer/http"
 	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/keystore"
 	"coffer/node/membership"
-	"coffer/node/operator"
 )
 
 // healthyFollower is a follower against which nothing speaks.

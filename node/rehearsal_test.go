@@ -22,8 +22,8 @@ import (
 	"coffer/http/admin"
 	"coffer/http/api/egress"
 	"coffer/ledgerchain"
+	"coffer/node/command/operator"
 	"coffer/node/offline"
-	"coffer/node/operator"
 	"coffer/node/task"
 	"coffer/store"
 )

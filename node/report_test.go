@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"coffer/http/admin"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 func TestWhatHasMovedIsTheSameInPartsAndAtOnce(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"coffer/fsm/settings"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 func TestADeadVoterReachesTheOperator(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // An operator can name everybody by address who could register it.

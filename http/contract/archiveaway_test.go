@@ -21,7 +21,7 @@ import (
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/service/books/safeguarding"
 	"coffer/node"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/node"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // bankRail is an app whose money comes and leaves by the files of a bank.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // goClient makes a Go client in the folder api, and runs its program. The generators are no

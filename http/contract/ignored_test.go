@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // walkIgnored sends every route that reads JSON a member that it does not know: first to a

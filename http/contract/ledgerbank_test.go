@@ -15,7 +15,7 @@ import (
 	"coffer/http/admin"
 	ledger "coffer/http/ledger/client"
 	"coffer/http/service/bank/banklink/double"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/snapshot/audit"
 )
 

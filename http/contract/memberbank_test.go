@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store"
 )
 

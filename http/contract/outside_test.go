@@ -17,7 +17,7 @@ import (
 	"coffer/http/admin"
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/service/bank/banklink/double"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 const shopIBAN = "DE89370400440532013000"

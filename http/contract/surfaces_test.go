@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm/settings"
 	"coffer/node"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // A slip of the pen would switch the whole API off, so it is refused wherever

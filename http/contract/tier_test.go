@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"testing"
 
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // A list of addresses gives nothing to whoever registers one of them first, and in

@@ -20,9 +20,9 @@ import (
 	"coffer/fsm/ledger"
 	ledgerclient "coffer/http/ledger/client"
 	"coffer/http/service/books/changes"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
+	"coffer/node/command/warehouse"
 	"coffer/node/tools/testenv"
-	"coffer/node/warehouse"
 	"coffer/store"
 )
 

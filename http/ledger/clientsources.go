@@ -2,7 +2,7 @@ package ledger
 
 import "embed"
 
-// ClientSources has the three clients below the folder client, from which package node/clients makes their packages.
+// ClientSources has the three clients below the folder client, from which package node/command/clients makes their packages.
 // The one for TypeScript is compiled already.
 //
 //go:embed client/*.go client/typescript/package.json client/typescript/compiled

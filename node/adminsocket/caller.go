@@ -1,5 +1,5 @@
 // Package adminsocket carries one request to the admin socket of a node. It knows no route: the
-// operators' commands are in node/operator.
+// operators' commands are in node/command/operator.
 package adminsocket
 
 import (

@@ -7,7 +7,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store/visible"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"os"
 
+	"coffer/node/command/operator"
 	"coffer/node/display"
-	"coffer/node/operator"
 )
 
 type auditCommand struct {

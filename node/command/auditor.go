@@ -6,9 +6,9 @@ import (
 	"errors"
 	"os"
 
+	"coffer/node/command/operator"
 	"coffer/node/display"
 	"coffer/node/offline"
-	"coffer/node/operator"
 	"coffer/snapshot/audit"
 	"coffer/store/visible"
 )

@@ -13,11 +13,11 @@ import (
 	"github.com/alecthomas/kong"
 
 	"coffer/node"
+	"coffer/node/command/operator"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/offline"
 	"coffer/node/offsite/place"
-	"coffer/node/operator"
 	"coffer/store/visible"
 )
 

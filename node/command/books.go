@@ -13,10 +13,10 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/http/admin"
 	"coffer/http/service/books"
+	"coffer/node/command/operator"
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/node/offline"
-	"coffer/node/operator"
 	"coffer/store/visible"
 )
 

@@ -4,7 +4,7 @@ import (
 	"os"
 	"strings"
 
-	"coffer/node/clients"
+	"coffer/node/command/clients"
 	"coffer/store/visible"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"coffer/node/command/operator"
 	"coffer/node/display"
-	"coffer/node/operator"
 	"coffer/store/visible"
 )
 

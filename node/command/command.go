@@ -15,7 +15,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"coffer/node/bench"
+	"coffer/node/command/bench"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/offline"

@@ -5,7 +5,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"coffer/node/help"
+	"coffer/node/command/help"
 	"coffer/store/visible"
 )
 

@@ -6,7 +6,7 @@ import (
 	"io"
 	"os"
 
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store/visible"
 )
 

@@ -7,8 +7,8 @@ import (
 	"os"
 	"strings"
 
+	"coffer/node/command/warehouse"
 	"coffer/node/exit"
-	"coffer/node/warehouse"
 	"coffer/store/visible"
 )
 

@@ -6,8 +6,8 @@ import (
 	"os"
 
 	"coffer/fsm/ledger"
+	"coffer/node/command/operator"
 	"coffer/node/exit"
-	"coffer/node/operator"
 )
 
 type ledgerImportCommand struct {

@@ -4,7 +4,7 @@ import (
 	"context"
 	"os"
 
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store/visible"
 )
 

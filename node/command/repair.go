@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"coffer/node"
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
 	"coffer/node/offline"
-	"coffer/node/operator"
 	"coffer/store/visible"
 )
 

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"os"
 
+	"coffer/node/command/operator"
 	"coffer/node/exit"
-	"coffer/node/operator"
 )
 
 type reportCommand struct {

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"coffer/http/admin"
+	"coffer/node/command/operator"
+	"coffer/node/command/risk"
 	"coffer/node/display"
-	"coffer/node/operator"
-	"coffer/node/risk"
 	"coffer/store/visible"
 )
 

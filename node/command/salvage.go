@@ -8,9 +8,9 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"coffer/node/command/operator"
 	"coffer/node/exit"
 	"coffer/node/offline"
-	"coffer/node/operator"
 	"coffer/store/visible"
 )
 

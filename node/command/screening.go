@@ -9,9 +9,9 @@ import (
 
 	"coffer/fsm/screening"
 	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/display"
 	"coffer/node/exit"
-	"coffer/node/operator"
 	"coffer/store/visible"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm/screening"
 	"coffer/http/admin"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store/visible"
 )
 

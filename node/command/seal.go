@@ -3,7 +3,7 @@ package command
 import (
 	"context"
 
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store/visible"
 )
 

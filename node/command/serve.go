@@ -6,8 +6,8 @@ import (
 	"os"
 
 	"coffer/node"
+	"coffer/node/command/operator"
 	"coffer/node/exit"
-	"coffer/node/operator"
 	"coffer/store/visible"
 )
 

@@ -8,9 +8,9 @@ import (
 	"os"
 	"strings"
 
+	"coffer/node/command/probe"
 	"coffer/node/display"
 	"coffer/node/exit"
-	"coffer/node/probe"
 )
 
 type smokeCommand struct {

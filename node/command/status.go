@@ -4,8 +4,8 @@ import (
 	"context"
 	"os"
 
+	"coffer/node/command/operator"
 	"coffer/node/exit"
-	"coffer/node/operator"
 )
 
 type statusCommand struct {

@@ -7,7 +7,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"coffer/http/admin"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store/visible"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"coffer/node/command/probe"
 	"coffer/node/exit"
-	"coffer/node/probe"
 )
 
 type watchCommand struct {

@@ -17,8 +17,8 @@ import (
 	"coffer/fsm/product/aevion/risk"
 	"coffer/http/admin"
 	"coffer/http/service/page/pagetest"
+	riskfiles "coffer/node/command/risk"
 	"coffer/node/display"
-	riskfiles "coffer/node/risk"
 	"coffer/node/tools/testenv"
 )
 

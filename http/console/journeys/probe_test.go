@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"coffer/http/service/page/pagetest"
-	"coffer/node/probe"
+	"coffer/node/command/probe"
 )
 
 const maintenancePage = "<h1>Back soon</h1>"

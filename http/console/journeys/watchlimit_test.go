@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"coffer/http/service/page/pagetest"
-	"coffer/node/probe"
+	"coffer/node/command/probe"
 )
 
 func TestWatchAsksForAnAbsentAPIOnlyOnce(t *testing.T) {

@@ -17,8 +17,8 @@ var systemDates = map[string]string{
 	"http/settings.go":                      "it only asks whether a zone has summer time",
 	"node/offline/recoverystore.go":         "no node runs during a recovery",
 	"node/offline/takeover.go":              "no node runs during a restore",
-	"node/operator/report.go":               "the command line is another process",
-	"node/probe/watch.go":                   "the command line is another process",
+	"node/command/operator/report.go":       "the command line is another process",
+	"node/command/probe/watch.go":           "the command line is another process",
 }
 
 // systemDate matches a call that makes a date of the system's clock, or compares a stored time with it.
@@ -27,7 +27,7 @@ var systemDate = regexp.MustCompile(`^(store\.TimeOf\(time\.Now\(\)|time\.Now\(\
 func TestDatesComeFromTheClockOfTheNode(t *testing.T) {
 	unseen := maps.Clone(systemDates)
 	for _, s := range sources(t) {
-		isOutside := s.folder == "node/bench" || strings.HasSuffix(s.folder, "/double")
+		isOutside := s.folder == "node/command/bench" || strings.HasSuffix(s.folder, "/double")
 		if s.test || isOutside || !isProduct(s.folder) {
 			continue
 		}

@@ -37,12 +37,12 @@ var forbiddenImports = []struct{ name, folder, imported, rule string }{
 	{"an API sends mail itself", "http/qash/user", "coffer/http/service/mail", "operators' powers"},
 	{"the HTTP server imports a part of the node", "http", "coffer/node/alarm", "HTTP server"},
 	{"a part imports the node", "node/backup", "coffer/node", "node"},
-	{"the server imports its client", "node", "coffer/node/operator", "node"},
-	{"a new part imports the client", "node/quota", "coffer/node/operator", "node"},
+	{"the server imports its client", "node", "coffer/node/command/operator", "node"},
+	{"a new part imports the client", "node/quota", "coffer/node/command/operator", "node"},
 	{"a task knows an API", "node/task", "coffer/http/qash/wire", "no surface in the node"},
 	{"the data directory knows a domain", "node/datadir", "coffer/fsm/ledger", "plain data directory"},
 	{"the data directory inherits a domain", "node/exit", "coffer/node/variables", "plain data directory"},
-	{"a client opens the keys", "node/operator", "coffer/node/keystore", "remote clients"},
+	{"a client opens the keys", "node/command/operator", "coffer/node/keystore", "remote clients"},
 	{"a parser reads the state", "http/service/bank/statement", "coffer/store", "stateless formats"},
 	{"the Go client imports our code", "http/ledger/client", "coffer/fsm/money", "self-contained"},
 	{"the Go client imports a library", "http/ledger/client", "github.com/go-json-experiment/json", "self-contained"},
@@ -99,7 +99,7 @@ func TestANewPackageNeedsNoRule(t *testing.T) {
 		{"a surface", "http", "http/lending", "http/console"},
 		{"a part of a surface", "http/qash", "http/qash/loans", "http/qash/wire"},
 		{"a part of the node", "node", "node/quota", "cluster"},
-		{"a test helper", "node/tools/soak", "http/service/rates/ratestest", "node/operator"},
+		{"a test helper", "node/tools/soak", "http/service/rates/ratestest", "node/command/operator"},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {

@@ -90,8 +90,8 @@ var layers = []layer{
 	{
 		name: "command line",
 		packages: `
-			node/bench/... node/clients/... node/help/... node/operator/... node/probe/...
-			node/risk/... node/warehouse/... node/command/... MAIN`,
+			node/command/bench/... node/command/clients/... node/command/help/... node/command/operator/... node/command/probe/...
+			node/command/risk/... node/command/warehouse/... node/command/... MAIN`,
 		reason: "The program contains no tool and no test helper.",
 	},
 	{
@@ -165,7 +165,7 @@ var prohibitions = []prohibition{
 	{
 		name:   "no surface in the node",
 		from:   "node/...",
-		exempt: "node node/clients node/probe TESTING",
+		exempt: "node node/command/clients node/command/probe TESTING",
 		to:     "http http/console/... SURFACES",
 		except: "http/ledger/client",
 		reason: "The parts of a node and its commands work alike whichever APIs are on.",
@@ -179,7 +179,7 @@ var prohibitions = []prohibition{
 	},
 	{
 		name:   "remote clients",
-		from:   "node/bench/... node/operator/... node/risk/... node/warehouse/...",
+		from:   "node/command/bench/... node/command/operator/... node/command/risk/... node/command/warehouse/...",
 		to:     "cluster/... node node/keyring node/keystore node/offline http/api/personal/...",
 		reason: "A client asks a running server, which checks its rights. It does not open that server's state or keys.",
 	},
@@ -193,7 +193,7 @@ var prohibitions = []prohibition{
 	{
 		name:   "simulated bank",
 		from:   "...",
-		exempt: "node/bench node/dev TESTING",
+		exempt: "node/command/bench node/dev TESTING",
 		to:     "http/service/bank/banklink/double",
 		reason: "The simulated bank is shipped for development and benchmarks, and must never confirm a real payment.",
 	},
@@ -223,7 +223,7 @@ var libraries = map[string]string{
 	"github.com/hashicorp/raft":        "cluster fsm snapshot node node/keyring node/offline node/offsite/...",
 	"github.com/hashicorp/raft-boltdb": "cluster",
 	"github.com/klauspost/compress":    "snapshot store/...",
-	"go.etcd.io/bbolt":                 "cluster store node/bench",
+	"go.etcd.io/bbolt":                 "cluster store node/command/bench",
 
 	// Cryptography and credentials stay in few places, where they can be reviewed.
 	"filippo.io/age":                  "snapshot node/backup node/offsite",
@@ -240,7 +240,7 @@ var libraries = map[string]string{
 	"codeberg.org/go-fonts":                 "http/service/books/typeset",
 	"codeberg.org/go-pdf/fpdf":              "http/service/books/...",
 	"github.com/KimMachineGun/automemlimit": "node",
-	"github.com/alecthomas/kong":            "node/bench node/command node/help",
+	"github.com/alecthomas/kong":            "node/command/bench node/command node/command/help",
 	"github.com/aws":                        "node/offsite/place",
 	"github.com/boombuler/barcode":          "http/console",
 	"github.com/go-playground/validator":    "http/api/binding http/service/bank/payee",
@@ -254,9 +254,9 @@ var libraries = map[string]string{
 	"github.com/moov-io/ach":                "http/service/bank/bankfile http/service/bank/statement",
 	"github.com/moov-io/base":               "http/service/bank/bankfile",
 	"github.com/nyaruka/phonenumbers":       "http/service/phone",
-	"github.com/parquet-go/parquet-go":      "node/warehouse",
+	"github.com/parquet-go/parquet-go":      "node/command/warehouse",
 	"github.com/pkg/sftp":                   "http/service/bank/banklink/folder",
-	"github.com/prometheus":                 "node node/bench",
+	"github.com/prometheus":                 "node node/command/bench",
 	"github.com/stripe/stripe-go":           "http/service/stripe",
 	"github.com/swaggest":                   "http http/api/openapi",
 	"github.com/tidwall/btree":              "store",

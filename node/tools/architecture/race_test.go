@@ -8,8 +8,8 @@ import (
 
 // withoutDetector lists the packages that start goroutines and are not in CONCURRENT, and why.
 var withoutDetector = map[string]string{
-	"node/bench": "its tests measure other processes",
-	"node/probe": "only the scripts test it, as a process",
+	"node/command/bench": "its tests measure other processes",
+	"node/command/probe": "only the scripts test it, as a process",
 }
 
 // startsGoroutine reports whether a file has a go statement, or calls a method Go as a wait group has it.

@@ -10,18 +10,18 @@ import (
 
 // rawOutputs are the files of the command line that write without package visible, and what they write.
 var rawOutputs = map[string]string{
-	"node/command/airgap.go":   "a witness's request and reply, which a program reads",
-	"node/command/witness.go":  "a signed checkpoint",
-	"node/operator/payouts.go": "a file for the bank",
-	"node/operator/signers.go": "a policy file",
-	"node/probe/watch.go":      "the sequence that clears the screen",
+	"node/command/airgap.go":           "a witness's request and reply, which a program reads",
+	"node/command/witness.go":          "a signed checkpoint",
+	"node/command/operator/payouts.go": "a file for the bank",
+	"node/command/operator/signers.go": "a policy file",
+	"node/command/probe/watch.go":      "the sequence that clears the screen",
 }
 
 // A command that prints with package visible is safe whatever its values hold.
 func TestTheCommandLinePrintsOnlyVisibleText(t *testing.T) {
 	unseen := maps.Clone(rawOutputs)
 	for _, s := range sources(t) {
-		if s.test || !slices.Contains(list("node/command node/offline node/operator node/probe"), s.folder) {
+		if s.test || !slices.Contains(list("node/command node/offline node/command/operator node/command/probe"), s.folder) {
 			continue
 		}
 		path := filepath.ToSlash(s.path)

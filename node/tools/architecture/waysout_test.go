@@ -66,15 +66,15 @@ var knownWaysOut = map[string]string{
 	"node/transit/transit.go egress.NewTransport":           "a rehearsal needs its secrets too",
 	"node/transit/transit.go http.Client":                   "a rehearsal needs its secrets too",
 
-	"node/operator/operator.go http.Client":     "a command talks to the admin socket",
-	"node/adminsocket/caller.go http.Transport": "a command talks to the admin socket",
-	"node/adminsocket/caller.go net.Dialer":     "a command talks to the admin socket",
-	"node/adminsocket/caller.go http.Client":    "a command talks to the admin socket",
-	"node/probe/call.go http.Client":            "a command calls the node that its user names",
-	"node/dev/tour.go http.DefaultClient":       "coffer dev calls itself",
-	"node/dev/localcluster.go exec.Command":     "coffer dev starts its nodes",
-	"node/person.go exec.CommandContext":        "getent names a user of this machine",
-	"node/review.go net.LookupPort":             "it reads the names of ports, and asks no server",
+	"node/command/operator/operator.go http.Client": "a command talks to the admin socket",
+	"node/adminsocket/caller.go http.Transport":     "a command talks to the admin socket",
+	"node/adminsocket/caller.go net.Dialer":         "a command talks to the admin socket",
+	"node/adminsocket/caller.go http.Client":        "a command talks to the admin socket",
+	"node/command/probe/call.go http.Client":        "a command calls the node that its user names",
+	"node/dev/tour.go http.DefaultClient":           "coffer dev calls itself",
+	"node/dev/localcluster.go exec.Command":         "coffer dev starts its nodes",
+	"node/person.go exec.CommandContext":            "getent names a user of this machine",
+	"node/review.go net.LookupPort":                 "it reads the names of ports, and asks no server",
 }
 
 // waysOut lists the uses of such names in a file. A pointer type makes nothing, so it does not count.
@@ -103,7 +103,7 @@ func waysOut(file *ast.File) []string {
 }
 
 func TestEveryWayOutObeysTheGate(t *testing.T) {
-	tools := list("http/ledger/client node/bench node/tools/dist node/tools/measure node/tools/testenv node/tools/testreport node/tools/vet") // They run no node in their own process.
+	tools := list("http/ledger/client node/command/bench node/tools/dist node/tools/measure node/tools/testenv node/tools/testreport node/tools/vet") // They run no node in their own process.
 	unseen := maps.Clone(knownWaysOut)
 	for _, s := range sources(t) {
 		if s.forTests() || slices.ContainsFunc(tools, func(tool string) bool { return matches(tool, s.folder) }) {

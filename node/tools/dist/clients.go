@@ -4,7 +4,7 @@ import (
 	"errors"
 	"os"
 
-	"coffer/node/clients"
+	"coffer/node/command/clients"
 )
 
 // clients packs those of the ledger API, with the files that coffer client writes.

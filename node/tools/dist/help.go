@@ -2,7 +2,7 @@ package main
 
 import (
 	"coffer/node/command"
-	"coffer/node/help"
+	"coffer/node/command/help"
 )
 
 // addHelp adds the manual page and the completion scripts, where Debian looks for them.

@@ -1,6 +1,6 @@
 // Command measure is what `make bench` runs: all benchmarks, of any build of coffer.
 package main
 
-import "coffer/node/bench"
+import "coffer/node/command/bench"
 
 func main() { bench.Main() }

@@ -11,8 +11,8 @@ import (
 	"sync"
 	"testing"
 
+	"coffer/node/command/operator"
 	"coffer/node/offline"
-	"coffer/node/operator"
 )
 
 // Agree checks that all running nodes are one: the chain verifies on each with

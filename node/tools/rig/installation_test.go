@@ -20,8 +20,8 @@ import (
 	"testing"
 	"time"
 
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
-	"coffer/node/operator"
 	"coffer/node/tools/testenv"
 )
 

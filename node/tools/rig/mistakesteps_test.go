@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
-	"coffer/node/operator"
 )
 
 // wrongSteps are procedures of the manual with a step left out, done twice, or done on the wrong machine.

@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/exit"
-	"coffer/node/operator"
 	"coffer/node/tools/testenv"
 )
 

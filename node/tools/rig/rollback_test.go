@@ -16,9 +16,9 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
 	"coffer/node/offline"
-	"coffer/node/operator"
 )
 
 // rollback is an installation of which some machines return to a snapshot.

@@ -15,8 +15,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
-	"coffer/node/operator"
 )
 
 // leaveBehind stops c, lets the other two take a payment, and kills them. With a store, that has the payment.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"coffer/http/service/bank/banklink/double"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 const (

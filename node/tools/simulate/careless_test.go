@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"coffer/http/service/bank/banklink/double"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // In these steps, staff, programs and customers do what they should not. Only the node's guards stand in their way.

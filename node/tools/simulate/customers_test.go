@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // noteLeaving judges money that the node has let leave a customer's account, or go to a payee.

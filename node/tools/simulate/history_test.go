@@ -14,9 +14,9 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/http/service/books"
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
 	"coffer/node/offline"
-	"coffer/node/operator"
 	"coffer/snapshot/audit"
 	"coffer/store/storetest"
 )

@@ -10,7 +10,7 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/service/bank/banklink/double"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // link is the two folders through which the node exchanges files with a bank. It has no cut-off, so it sends only at a run.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"coffer/http/service/bank/banklink/double"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 func (t *tenant) orderPayout(s step) {

@@ -12,11 +12,11 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/api/secret"
+	"coffer/node/command/operator"
 	"coffer/node/keystore"
 	"coffer/node/offline"
 	"coffer/node/offsite"
 	"coffer/node/offsite/place"
-	"coffer/node/operator"
 )
 
 // backup is a point to which the site can go back, and how far everything outside had come then.

@@ -9,7 +9,7 @@ import (
 	"coffer/fsm"
 	productscreening "coffer/fsm/screening"
 	"coffer/http/admin"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 	"coffer/store"
 )
 

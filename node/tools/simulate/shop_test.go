@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"coffer/http/admin"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 const dailyLimit = 50_000

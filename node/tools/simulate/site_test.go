@@ -21,12 +21,12 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api/secret"
 	"coffer/node"
+	"coffer/node/command/operator"
 	"coffer/node/datadir"
 	"coffer/node/offsite"
 	"coffer/node/offsite/offsitetest"
 	"coffer/node/offsite/place"
 	"coffer/node/offsite/shipper"
-	"coffer/node/operator"
 )
 
 // site is the node, its disks, its secrets and its operators.

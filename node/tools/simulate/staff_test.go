@@ -10,7 +10,7 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/service/bank/banklink/double"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // Staff act only on what the node shows them: waiting lines, waiting payouts and alarms. They find out

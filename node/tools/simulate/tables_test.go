@@ -13,7 +13,7 @@ import (
 	"github.com/parquet-go/parquet-go"
 
 	"coffer/http/service/books"
-	"coffer/node/warehouse"
+	"coffer/node/command/warehouse"
 )
 
 // tables are what a data team has exported of one ledger.

@@ -10,7 +10,7 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/service/bank/banklink/double"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // A tenant may have its account at a bank in the US, which takes NACHA files and writes BAI2.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"coffer/http/vaultspay/session"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // credential is one of an app's logins.

@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 
 	"coffer/node"
+	"coffer/node/command/operator"
 	"coffer/node/offline"
-	"coffer/node/operator"
 )
 
 // Secrets are variables for a node that must not make its own: in production, or to be restored.

@@ -19,7 +19,7 @@ import (
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/api/secret"
 	"coffer/node"
-	"coffer/node/operator"
+	"coffer/node/command/operator"
 )
 
 // Password is everybody's.

@@ -32,7 +32,7 @@ func TestCofferBenchTakesNamesToo(t *testing.T) {
 }
 
 func TestTheManualGivesTheCodeOfEachName(t *testing.T) {
-	page, err := os.ReadFile("../../docs/contribute/benchmarks.md")
+	page, err := os.ReadFile("../../../docs/contribute/benchmarks.md")
 	if err != nil {
 		t.Fatal(err)
 	}
