@@ -58,6 +58,7 @@ func AlarmOf(r store.Reader, kind, about string) (Alarm, bool) {
 // so a node that is late cannot undo an operator's disarming.
 var RestateAlarm = Command[AlarmChange, Nothing]{
 	Name: "system.restate_alarm/1", Since: 4, System: true, Rejects: Rejections{ErrNotPermitted, ErrAlarmNotFound},
+	Words: Words{Act: "restate the cause of the alarm {Kind}", Group: "cluster"},
 }
 
 func restateAlarm(ctx *Context, c AlarmChange) (Nothing, error) {

@@ -152,6 +152,24 @@ var ErrNoteTooLong = Reject(Invalid, "note_too_long")
 // as a backup. It changes nothing else.
 var RecordAction = Command[Note, Nothing]{
 	Name: "system.record_action/1", System: true, Rejects: Rejections{ErrNotPermitted, ErrNoteTooLong},
+	Words: Words{
+		Act:          "record “{words:Action}” ({About})",
+		Group:        "cluster",
+		VariantField: "Action",
+		Variants: map[string]Words{
+			"archive":    {Act: "archive the {About}", Group: "books"},
+			"backup":     {Act: "take a backup ({About})"},
+			"demote":     {Act: "take the vote from a node ({About})"},
+			"denied":     {Act: "try what their roles do not allow ({About})", Group: "access"},
+			"export":     {Act: "export a {About}", Group: "books"},
+			"look":       {Act: "look at {About}", Group: "customers"},
+			"membership": {Act: "change the members of the cluster ({About})"},
+			"promote":    {Act: "give a node a vote ({About})"},
+			"remove":     {Act: "remove a node ({About})"},
+			"transfer":   {Act: "change the leader ({About})"},
+			"verify":     {Act: "verify the hash chain ({About})"},
+		},
+	},
 }
 
 func recordAction(ctx *Context, c Note) (Nothing, error) {

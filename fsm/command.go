@@ -22,6 +22,7 @@ type Command[In, Out any] struct {
 	Performs   bool // runs other commands, and answers what they do
 	Unrecorded bool // stays off the record of operators: a bulky step of what another command has put there
 
+	Words Words   // what people read about it
 	Guard Guarded // a Guard[In], if the command may take a second person
 }
 
@@ -96,6 +97,7 @@ type Handler struct {
 	configures bool
 	performs   bool
 	unrecorded bool
+	words      *Words
 	guard      *UntypedGuard
 	handle     func(ctx *Context, in any) (out any, err error) // from a pointer to a pointer
 	input      reflect.Type
@@ -128,6 +130,7 @@ func newHandler(c untypedCommand, input, result reflect.Type, handle func(*Conte
 		configures:  c.Configures,
 		performs:    c.Performs,
 		unrecorded:  c.Unrecorded,
+		words:       new(c.Words),
 		handle:      handle,
 		input:       input,
 		result:      result,
@@ -141,6 +144,9 @@ func newHandler(c untypedCommand, input, result reflect.Type, handle func(*Conte
 			// The compiler cannot see this, and the first request of an operator would halt every node.
 			panic(fmt.Sprintf("command %s takes a %v, but its guard is for a %v", c.Name, input, h.guard.input))
 		}
+	}
+	if key := c.Words.Variant; key != nil && key.input != input {
+		panic(fmt.Sprintf("command %s takes a %v, but the variants of its words are for a %v", c.Name, input, key.input))
 	}
 	h.inspect = h.inputSince > 0 || needsInspection(h.Input())
 	return h

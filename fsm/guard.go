@@ -7,15 +7,9 @@ import (
 	"coffer/store"
 )
 
-// Guard declares who needs a second person for a command, and what the command is called. The queue, the card, the
-// command line, the audit log and the feed all follow from it.
+// Guard declares who needs a second person for a command. The queue of approvals, the preview that an approver sees
+// and the command line all follow from it. The texts that they show are the command's Words.
 type Guard[In any] struct {
-	Words Words
-	Group string // of the audit log, such as "money"
-	// Variant returns a key of Variants, whose members replace those of Words unless they are empty. It may be nil.
-	Variant  func(In) string
-	Variants map[string]Words
-
 	// Operators says whether the command takes two operators under dual control. The machine asks it before the handler runs.
 	// Leave it nil if only the handler can tell, which then calls Command.Agreed.
 	Operators func(store.Reader, In) bool
@@ -24,17 +18,6 @@ type Guard[In any] struct {
 	Roles []string
 	// Staff says how they do that in a ledger. It refuses an input that holds more than staff may ask for, and reads no archived history.
 	Staff func(r store.Reader, ledger string, in In) (Rule, error)
-}
-
-// Words are what people read of a guarded command.
-type Words struct {
-	Title string // a heading, such as "Dismissal of a bank file"
-	// Act follows "asked to", and begins with a verb. Braces hold members of the input, as package auditlog describes.
-	Act     string
-	Button  string // begins with a verb; "{sum}" stands for the amount
-	Done    string // stands on the next page, if the past tense of Button would say too much
-	Warning string // says in whole sentences what follows later, and so is not among the effects
-	Grave   bool   // it harms and cannot be undone
 }
 
 // Always is the Guard.Operators of a command that takes two operators for any input.
@@ -67,12 +50,8 @@ type Guarded interface{ Untyped() UntypedGuard }
 
 // UntypedGuard is a Guard whose functions take an encoded input. One that cannot be read counts as zero.
 type UntypedGuard struct {
-	Words    Words
-	Group    string
-	Variants map[string]Words
-	Roles    []string
-	Variant  func(payload []byte) string
-	Staff    func(r store.Reader, ledger string, payload []byte) (Rule, error)
+	Roles []string
+	Staff func(r store.Reader, ledger string, payload []byte) (Rule, error)
 
 	input     reflect.Type
 	operators func(r store.Reader, in any) bool // takes a pointer
@@ -80,42 +59,16 @@ type UntypedGuard struct {
 
 // Untyped erases the type of the input.
 func (g Guard[In]) Untyped() UntypedGuard {
-	decode := func(payload []byte) In {
-		var in, zero In
-		if store.Decode(payload, &in) != nil {
-			return zero
-		}
-		return in
-	}
-	u := UntypedGuard{Words: g.Words, Group: g.Group, Variants: g.Variants, Roles: g.Roles, input: reflect.TypeFor[In]()}
-	if g.Variant != nil {
-		u.Variant = func(payload []byte) string { return g.Variant(decode(payload)) }
-	}
+	u := UntypedGuard{Roles: g.Roles, input: reflect.TypeFor[In]()}
 	if g.Staff != nil {
 		u.Staff = func(r store.Reader, ledger string, payload []byte) (Rule, error) {
-			return g.Staff(r, ledger, decode(payload))
+			return g.Staff(r, ledger, decodeOrZero[In](payload))
 		}
 	}
 	if g.Operators != nil {
 		u.operators = func(r store.Reader, in any) bool { return g.Operators(r, *in.(*In)) }
 	}
 	return u
-}
-
-// WordsFor returns the words that fit an input.
-func (g *UntypedGuard) WordsFor(payload []byte) Words {
-	if g.Variant == nil {
-		return g.Words
-	}
-	own := g.Variants[g.Variant(payload)]
-	return Words{
-		Title:   cmp.Or(own.Title, g.Words.Title),
-		Act:     cmp.Or(own.Act, g.Words.Act),
-		Button:  cmp.Or(own.Button, g.Words.Button),
-		Done:    cmp.Or(own.Done, g.Words.Done),
-		Warning: cmp.Or(own.Warning, g.Words.Warning),
-		Grave:   own.Grave || g.Words.Grave,
-	}
 }
 
 var noGuard UntypedGuard
@@ -147,7 +100,7 @@ func (ctx *Context) Announce(command string, payload []byte) {
 		ctx.Announce(carrier.Carried())
 		return
 	}
-	ctx.title = h.Guard().WordsFor(payload).Title
+	ctx.title = h.Words().ForInput(payload).RequestTitle
 }
 
 // AnnounceRequest says that the command has only been asked for, for Answered.Waits.

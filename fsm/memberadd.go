@@ -20,10 +20,7 @@ type Addition struct {
 var AddMembers = Command[Addition, Nothing]{
 	Name: "system.add_members/1", Since: 5, System: true,
 	Rejects: Rejections{ErrNotPermitted, ErrMemberExists, ErrMemberRemoved, ErrMemberUnknown, ErrAddressTaken},
-	Guard: Guard[Addition]{
-		Words: Words{Title: "New nodes", Act: "add nodes to the cluster, with votes"},
-		Group: "cluster",
-	},
+	Words:   Words{RequestTitle: "New nodes", Act: "add nodes to the cluster, with votes", Group: "cluster"},
 }
 
 func addMembers(ctx *Context, c Addition) (Nothing, error) {
@@ -112,10 +109,7 @@ func (m *Member) IsExpected() bool {
 // It changes nothing. Raft's membership changes afterwards.
 var LetDemote = Command[Voters, Nothing]{
 	Name: "system.let_demote/1", Since: 5, System: true, Rejects: Rejections{ErrNotPermitted},
-	Guard: Guard[Voters]{
-		Words: Words{Title: "Demotion of voters", Act: "demote {Nodes}, which leaves one voter"},
-		Group: "cluster",
-	},
+	Words: Words{RequestTitle: "Demotion of voters", Act: "demote {Nodes}, which leaves one voter", Group: "cluster"},
 }
 
 func letDemote(ctx *Context, c Voters) (Nothing, error) {

@@ -32,10 +32,7 @@ type TokenCreated struct {
 // CreateToken lets one more node join. Only an operator may.
 var CreateToken = Command[TokenCreated, Nothing]{
 	Name: "system.create_token/1", System: true, Rejects: Rejections{ErrNotPermitted, ErrTokenLifetime},
-	Guard: Guard[TokenCreated]{
-		Words: Words{Title: "Join token", Act: "create a token with which a node can join"},
-		Group: "cluster",
-	},
+	Words: Words{RequestTitle: "Join token", Act: "create a token with which a node can join", Group: "cluster"},
 }
 
 func createToken(ctx *Context, c TokenCreated) (Nothing, error) {
@@ -85,6 +82,7 @@ type Admission struct {
 var Admit = Command[Admission, Nothing]{
 	Name: "system.admit/1", System: true, Audited: true,
 	Rejects: Rejections{ErrNotPermitted, ErrTokenInvalid, ErrMemberRemoved, ErrMemberExists},
+	Words:   Words{Title: "New node", Act: "admit the node {Node}", Group: "cluster"},
 }
 
 func admit(ctx *Context, c Admission) (Nothing, error) {
@@ -122,10 +120,7 @@ type Removal struct {
 // membership; it comes before that change, so that the id cannot come back.
 var RemoveMember = Command[Removal, Nothing]{
 	Name: "system.remove_member/1", System: true, Audited: true, Rejects: Rejections{ErrNotPermitted, ErrMemberUnknown},
-	Guard: Guard[Removal]{
-		Words: Words{Title: "Removal of a node", Act: "remove the node {Node} for good"},
-		Group: "cluster",
-	},
+	Words: Words{RequestTitle: "Removal of a node", Act: "remove the node {Node} for good", Group: "cluster"},
 }
 
 func removeMember(ctx *Context, c Removal) (Nothing, error) {
@@ -170,6 +165,7 @@ type Announcement struct {
 // said before was rolled back: an alarm names it, and it must not vote.
 var Announce = Command[Announcement, AnnouncementTaken]{
 	Name: "system.announce/1", System: true, Rejects: Rejections{ErrNotPermitted, ErrMemberUnknown, ErrMemberRemoved},
+	Words: Words{Title: "Start of a node", Act: "announce the address of the node {Node}", Group: "cluster"},
 }
 
 // AnnouncementTaken says whether the node may be trusted with a vote.
@@ -212,6 +208,7 @@ type Upgrade struct {
 // said that its program can run it. There is no way back.
 var FinalizeUpgrade = Command[Upgrade, Nothing]{
 	Name: "system.finalize_upgrade/1", System: true, Rejects: Rejections{ErrNotPermitted, ErrNotNewer, ErrMemberTooOld},
+	Words: Words{Act: "finalize the upgrade to version {Version}", Group: "cluster"},
 }
 
 func finalizeUpgrade(ctx *Context, c Upgrade) (Nothing, error) {
@@ -247,6 +244,7 @@ type EpochReason struct {
 // BeginEpoch records for good why a new epoch has begun.
 var BeginEpoch = Command[EpochReason, Nothing]{
 	Name: "system.begin_epoch/1", System: true, Audited: true, Rejects: Rejections{ErrNotPermitted, ErrEpochExists},
+	Words: Words{Act: "start epoch {Epoch} on {Node}", Group: "cluster"},
 }
 
 func beginEpoch(ctx *Context, c EpochReason) (Nothing, error) {

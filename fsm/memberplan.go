@@ -22,6 +22,7 @@ type Founding struct {
 // while the cluster has never had a member, so it is no way around the approval of a later change.
 var PlanMembers = Command[Founding, Nothing]{
 	Name: "system.plan_members/1", Since: 4, System: true, Audited: true, Rejects: Rejections{ErrNotPermitted, ErrMemberExists},
+	Words: Words{Act: "found the cluster on the node {Founder.Node}, with the names of its other nodes", Group: "cluster"},
 }
 
 // planner stands in the place of the operator who has admitted a member.
@@ -71,6 +72,7 @@ func PlannedMembers(r store.Reader) (waiting []Member) {
 // EndPlan notes that planned members vote. From then on only an operator changes their vote.
 var EndPlan = Command[Voters, Nothing]{
 	Name: "system.end_plan/1", Since: 4, System: true, Audited: true, Rejects: Rejections{ErrNotPermitted},
+	Words: Words{Act: "note that {Nodes} vote, as planned", Group: "cluster"},
 }
 
 func endPlan(ctx *Context, c Voters) (Nothing, error) {

@@ -37,6 +37,7 @@ type Revocation struct {
 // One operator is enough under dual control, because it only keeps a node out.
 var RevokeToken = Command[Revocation, Nothing]{
 	Name: "system.revoke_token/1", Since: 5, System: true, Rejects: Rejections{ErrNotPermitted, ErrTokenUnknown},
+	Words: Words{Act: "revoke a join token", Group: "cluster"},
 }
 
 func revokeToken(ctx *Context, c Revocation) (Nothing, error) {

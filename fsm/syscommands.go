@@ -30,6 +30,7 @@ type FoundCluster struct {
 var Found = Command[FoundCluster, Nothing]{
 	Name: "system.found/1", System: true,
 	Rejects: Rejections{ErrFounded, ErrNotPermitted},
+	Words:   Words{Title: "New cluster"},
 }
 
 func found(ctx *Context, c FoundCluster) (Nothing, error) {
@@ -74,6 +75,7 @@ type Assertion struct {
 // It changes no state; a replica that differs stops serving.
 var Assert = Command[Assertion, Nothing]{
 	Name: "system.assert/1", System: true, Rejects: Rejections{ErrNotPermitted},
+	Words: Words{Title: "Comparison of the nodes"},
 }
 
 func assert(ctx *Context, c Assertion) (Nothing, error) {
@@ -97,6 +99,7 @@ type AlarmChange struct {
 // raised, business writes are refused. Raising it again changes nothing.
 var RaiseAlarm = Command[AlarmChange, Nothing]{
 	Name: "system.raise_alarm/1", System: true, Rejects: Rejections{ErrNotPermitted, ErrUnknownAlarm},
+	Words: Words{Act: "raise the alarm {Kind}", Group: "cluster"},
 }
 
 func raiseAlarm(ctx *Context, c AlarmChange) (Nothing, error) {
@@ -125,14 +128,14 @@ func Raise(ctx *Context, a Alarm) {
 // DisarmAlarm ends an alarm; an operator does it once the cause is gone.
 var DisarmAlarm = Command[AlarmChange, Nothing]{
 	Name: "system.disarm_alarm/1", System: true, Rejects: Rejections{ErrNotPermitted, ErrAlarmNotFound},
+	Words: Words{
+		RequestTitle: "Disarming of an alarm",
+		Act:          "disarm the alarm {Kind}",
+		Button:       "Disarm the alarm",
+		Warning:      "Do this only once its cause is gone. If the alarm has frozen writes, they go on.",
+		Group:        "cluster",
+	},
 	Guard: Guard[AlarmChange]{
-		Words: Words{
-			Title:   "Disarming of an alarm",
-			Act:     "disarm the alarm {Kind}",
-			Button:  "Disarm the alarm",
-			Warning: "Do this only once its cause is gone. If the alarm has frozen writes, they go on.",
-		},
-		Group: "cluster",
 		Roles: []string{"on-call"},
 		Staff: disarmingRule,
 	},

@@ -27,6 +27,7 @@ type Decide struct {
 var ApproveWish = fsm.Command[Decide, Wish]{
 	Name: "approval.approve/1", Rejects: fsm.Rejections{ErrNotFound, ErrDecided, identity.ErrSecondPerson, ErrLapsed, ErrStale},
 	Performs: true, Configures: true,
+	Words: fsm.Words{Title: "Approval", Act: "approve request {ID}", Group: "other"},
 }
 
 func approve(ctx *fsm.Context, c Decide) (Wish, error) {
@@ -51,6 +52,7 @@ func approve(ctx *fsm.Context, c Decide) (Wish, error) {
 // RejectWish ends a wish without its act.
 var RejectWish = fsm.Command[Decide, Wish]{
 	Name: "approval.reject/1", Rejects: fsm.Rejections{ErrNotFound, ErrDecided, identity.ErrSecondPerson},
+	Words: fsm.Words{Title: "Rejection", Act: "reject request {ID}", Group: "other"},
 }
 
 func reject(ctx *fsm.Context, c Decide) (Wish, error) {
@@ -128,7 +130,10 @@ func decided(ctx *fsm.Context, w Wish, s Status, action string) Wish {
 const expiredAtOnce = 256
 
 // ExpireWishes ends wishes that nobody has decided in time. The leader submits it.
-var ExpireWishes = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "approval.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var ExpireWishes = fsm.Command[fsm.Nothing, fsm.Nothing]{
+	Name: "approval.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Title: "Expiry of requests"},
+}
 
 func expire(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Node {

@@ -101,8 +101,12 @@ func decidedByOperator(ctx *fsm.Context, w Wish) Wish {
 var (
 	ApproveDanger = fsm.Command[Decide, Wish]{
 		Name: "approval.approve_danger/1", Rejects: ApproveWish.Rejects, Performs: true, Configures: true, System: true,
+		Words: fsm.Words{Title: "Approval", Act: "approve request {ID}", Group: "other"},
 	}
-	RejectDanger = fsm.Command[Decide, Wish]{Name: "approval.reject_danger/1", Rejects: RejectWish.Rejects, System: true}
+	RejectDanger = fsm.Command[Decide, Wish]{
+		Name: "approval.reject_danger/1", Rejects: RejectWish.Rejects, System: true,
+		Words: fsm.Words{Title: "Rejection", Act: "reject request {ID}", Group: "other"},
+	}
 )
 
 // ErrNeverAlone refuses what would end dual control, or its alarm, in silence.
@@ -112,6 +116,11 @@ var ErrNeverAlone = fsm.Reject(fsm.Forbidden, "never_alone")
 // at once; an hour later, unless somebody has rejected the wish, who has asked may approve it.
 var PrepareAlone = fsm.Command[Decide, Wish]{
 	Name: "approval.prepare_alone/1", System: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotFound, ErrDecided, ErrNeverAlone},
+	Words: fsm.Words{
+		Title: "Announcement of acting alone",
+		Act:   "announce that they will approve their own request {ID}",
+		Group: "other",
+	},
 }
 
 func prepareAlone(ctx *fsm.Context, c Decide) (Wish, error) {

@@ -30,6 +30,7 @@ var (
 // WithdrawWish lets its author end a wish alone, also while writes are frozen.
 var WithdrawWish = fsm.Command[Decide, Wish]{
 	Name: "approval.withdraw/1", Since: CardVersion, System: true, Rejects: fsm.Rejections{ErrNotFound, ErrDecided, ErrNotAuthor},
+	Words: fsm.Words{Title: "Withdrawal of a request", Act: "withdraw request {ID}", Group: "other"},
 }
 
 func withdraw(ctx *fsm.Context, c Decide) (Wish, error) {
@@ -60,6 +61,7 @@ func authorOf(who fsm.Actor) store.ID {
 // its author, so two people see the new facts. The result is the new wish.
 var RenewWish = fsm.Command[Decide, Wish]{
 	Name: "approval.renew/1", Since: CardVersion, System: true, Performs: true, Rejects: fsm.Rejections{ErrNotFound, ErrDecided, ErrNotStale},
+	Words: fsm.Words{Title: "New request", Act: "ask anew for the stale request {ID}", Group: "other"},
 }
 
 // Renewed is fired with the wish that RenewWish has made.

@@ -40,7 +40,14 @@ func Imports(r store.Reader) iter.Seq2[store.Cursor, Import] {
 func ImportOf(r store.Reader, id FileID) (Import, bool) { return imports.Get(r, id.key()) }
 
 // EndImport forgets an import that is complete, or that staff have given up. It does nothing for an unknown one.
-var EndImport = fsm.Command[FileID, fsm.Nothing]{Name: "clerk.end_import/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var EndImport = fsm.Command[FileID, fsm.Nothing]{
+	Name: "clerk.end_import/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{
+		Title: "End of a bank file’s import",
+		Act:   "end the import of the bank file {SHA256} for {Tenant}",
+		Group: "money",
+	},
+}
 
 func endImport(ctx *fsm.Context, id FileID) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Operator {

@@ -55,6 +55,7 @@ type Allocated struct {
 // Allocate returns the address of an active customer on a network, and derives it the first time.
 var Allocate = fsm.Command[Allocation, Allocated]{
 	Name: "custody.allocate/1", Rejects: rbac.AllocateAddress.Rejections().And(ErrAsset, funds.ErrNoCustomer, wallet.ErrNoRail),
+	Words: fsm.Words{Title: "New crypto address", Act: "allocate an address for {Asset} to {user:User}", Group: "customers"},
 }
 
 func allocate(ctx *fsm.Context, c Allocation) (Allocated, error) {

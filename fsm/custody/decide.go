@@ -21,6 +21,7 @@ type Signature struct {
 // and only its report frees the money again.
 var Sign = fsm.Command[Signature, Withdrawal]{
 	Name: "custody.sign/1", Rejects: rbac.Rejections.And(ErrNotFound, member.ErrState, ErrAddress, ErrDigest, identity.ErrSecondPerson),
+	Words: fsm.Words{Title: "Signature of a withdrawal", Act: "sign withdrawal {withdrawal:ID}", Group: "money"},
 }
 
 func sign(ctx *fsm.Context, c Signature) (Withdrawal, error) {
@@ -73,7 +74,10 @@ type Rollback struct {
 }
 
 // RollBack frees the money of an unsigned withdrawal. Of a signed one staff can only ask the signer.
-var RollBack = fsm.Command[Rollback, Withdrawal]{Name: "custody.roll_back/1", Rejects: rbac.Rejections.And(ErrNotFound, member.ErrState)}
+var RollBack = fsm.Command[Rollback, Withdrawal]{
+	Name: "custody.roll_back/1", Rejects: rbac.Rejections.And(ErrNotFound, member.ErrState),
+	Words: fsm.Words{Act: "take back withdrawal {withdrawal:ID}", Group: "money"},
+}
 
 func rollBack(ctx *fsm.Context, c Rollback) (Withdrawal, error) {
 	w, err := find(ctx, rbac.RollBackWithdrawal, c.ID)

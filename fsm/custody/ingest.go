@@ -69,6 +69,7 @@ type Ingested struct {
 // Ingest books an observation, whatever the state says. Observations may come again, and in any order.
 var Ingest = fsm.Command[Observation, Ingested]{
 	Name: "custody.ingest/1", Rejects: fsm.Rejections{identity.ErrForbidden, ErrAsset, ErrAddress, ErrAmount, ErrNotFound, ErrOtherFacts},
+	Words: fsm.Words{Title: "Report of the signer"},
 }
 
 func ingest(ctx *fsm.Context, o Observation) (out Ingested, err error) {

@@ -34,6 +34,7 @@ var CustomerRejects = rbac.Rejections.And(ErrAsset, ErrAddress, ErrAmount, ErrBe
 var Request = fsm.Command[Order, Withdrawal]{
 	Name:    "custody.request/1",
 	Rejects: CustomerRejects.And(payment.ErrNotUnclaimed, identity.ErrSecondPerson),
+	Words:   fsm.Words{Title: "Withdrawal request"},
 }
 
 func request(ctx *fsm.Context, c Order) (w Withdrawal, err error) {

@@ -37,7 +37,10 @@ func NextSweep(r store.Reader) (store.Time, bool) {
 const sweptAtOnce = 32
 
 // Sweep removes some of the files that nobody keeps. Only nodes ask for it.
-var Sweep = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "file.sweep/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var Sweep = fsm.Command[fsm.Nothing, fsm.Nothing]{
+	Name: "file.sweep/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Title: "Removal of unused files"},
+}
 
 func sweep(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Node {

@@ -38,6 +38,7 @@ type LoggedIn struct {
 // RegisterUser creates a user in the caller's tenant and opens a session.
 var RegisterUser = fsm.Command[Register, LoggedIn]{
 	Name: "identity.register/1", Rejects: fsm.Rejections{ErrEmailTaken, ErrRegistrationClosed},
+	Words: fsm.Words{Title: "Registration"},
 }
 
 func register(ctx *fsm.Context, c Register) (LoggedIn, error) {
@@ -100,6 +101,7 @@ type Login struct {
 // since the door looked.
 var StartSession = fsm.Command[Login, LoggedIn]{
 	Name: "identity.start_session/1", Rejects: fsm.Rejections{ErrTooManyGuesses, ErrBadCredentials, ErrCodeRequired, ErrSuspended},
+	Words: fsm.Words{Title: "Sign-in"},
 }
 
 func startSession(ctx *fsm.Context, c Login) (LoggedIn, error) {
@@ -143,7 +145,10 @@ type Rename struct {
 }
 
 // RenameUser changes the display name of the acting user.
-var RenameUser = fsm.Command[Rename, User]{Name: "identity.rename/1", Rejects: fsm.Rejections{ErrAuthRequired}}
+var RenameUser = fsm.Command[Rename, User]{
+	Name: "identity.rename/1", Rejects: fsm.Rejections{ErrAuthRequired},
+	Words: fsm.Words{Title: "Change of a name"},
+}
 
 func rename(ctx *fsm.Context, c Rename) (User, error) {
 	u, err := actor(ctx)

@@ -15,7 +15,10 @@ type Enrolment struct {
 
 // EnrolUser creates a pending user of the acting tenant. Such a user has no password
 // and no session: the tenant acts for them.
-var EnrolUser = fsm.Command[Enrolment, User]{Name: "identity.enrol/1", Rejects: fsm.Rejections{ErrInvalidKey, ErrEmailTaken}}
+var EnrolUser = fsm.Command[Enrolment, User]{
+	Name: "identity.enrol/1", Rejects: fsm.Rejections{ErrInvalidKey, ErrEmailTaken},
+	Words: fsm.Words{Title: "Registration"},
+}
 
 func enrol(ctx *fsm.Context, c Enrolment) (User, error) {
 	if !IsTenant(ctx) {

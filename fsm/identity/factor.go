@@ -77,6 +77,7 @@ type NewFactor struct {
 // it has come back. Until then another offer replaces it.
 var OfferFactor = fsm.Command[NewFactor, fsm.Nothing]{
 	Name: "identity.offer_factor/1", Rejects: fsm.Rejections{ErrAuthRequired, ErrTooManyGuesses, ErrBadCredentials, ErrFactorActive},
+	Words: fsm.Words{Title: "Key for a second factor"},
 }
 
 func offerFactor(ctx *fsm.Context, c NewFactor) (fsm.Nothing, error) {
@@ -106,6 +107,7 @@ type Confirmation struct {
 // session counts as opened with it.
 var ConfirmFactor = fsm.Command[Confirmation, fsm.Nothing]{
 	Name: "identity.confirm_factor/1", Rejects: fsm.Rejections{ErrAuthRequired, ErrTooManyGuesses, ErrWrongCode},
+	Words: fsm.Words{Title: "New second factor"},
 }
 
 func confirmFactor(ctx *fsm.Context, c Confirmation) (fsm.Nothing, error) {
@@ -148,11 +150,12 @@ func removeFactor(ctx *fsm.Context, c Delete) (fsm.Nothing, error) {
 // ResetFactor ends the second factor of a user who has lost it, on the operator's word.
 var ResetFactor = fsm.Command[Subject, Standing]{
 	Name: "identity.reset_factor/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser},
-	Guard: fsm.Guard[Subject]{
-		Words:     fsm.Words{Title: "Removal of a second factor", Act: "remove the second factor of {user:User}"},
-		Group:     "access",
-		Operators: fsm.Always[Subject],
+	Words: fsm.Words{
+		RequestTitle: "Removal of a second factor",
+		Act:          "remove the second factor of {user:User}",
+		Group:        "access",
 	},
+	Guard: fsm.Guard[Subject]{Operators: fsm.Always[Subject]},
 }
 
 func resetFactor(ctx *fsm.Context, c Subject) (Standing, error) {

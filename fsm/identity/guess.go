@@ -113,7 +113,10 @@ type Failure struct {
 
 // RecordFailure counts a wrong password or code, and puts it on the trail of the user
 // it was aimed at. It refuses one that was not due: nobody may hear what it was.
-var RecordFailure = fsm.Command[Failure, fsm.Nothing]{Name: "identity.record_failure/1", Rejects: fsm.Rejections{ErrTooManyGuesses}}
+var RecordFailure = fsm.Command[Failure, fsm.Nothing]{
+	Name: "identity.record_failure/1", Rejects: fsm.Rejections{ErrTooManyGuesses},
+	Words: fsm.Words{Title: "Wrong password or code"},
+}
 
 func recordFailure(ctx *fsm.Context, c Failure) (fsm.Nothing, error) {
 	if err := c.Attempt.due(ctx); err != nil {

@@ -21,6 +21,7 @@ var AccountOpened = fsm.NewHook[User]("identity.account_opened")
 // OpenAccount creates a user without a password, a role or a verified address.
 var OpenAccount = fsm.Command[Invitee, User]{
 	Name: "identity.open_account/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrUnknownRole, ErrEmailTaken},
+	Words: fsm.Words{Act: "open an account without a password in {Tenant}", Group: "access"},
 }
 
 func openAccount(ctx *fsm.Context, c Invitee) (User, error) {
@@ -44,11 +45,12 @@ func openAccount(ctx *fsm.Context, c Invitee) (User, error) {
 // choosing one. It ends the links of earlier invitations.
 var Invite = fsm.Command[RoleChange, Standing]{
 	Name: "identity.invite/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrUnknownRole, ErrHasPassword},
-	Guard: fsm.Guard[RoleChange]{
-		Words:     fsm.Words{Title: "Invitation", Act: "invite {user:Subject.User} with the role {Role} in {Subject.Tenant}"},
-		Group:     "access",
-		Operators: fsm.Always[RoleChange],
+	Words: fsm.Words{
+		RequestTitle: "Invitation",
+		Act:          "invite {user:Subject.User} with the role {Role} in {Subject.Tenant}",
+		Group:        "access",
 	},
+	Guard: fsm.Guard[RoleChange]{Operators: fsm.Always[RoleChange]},
 }
 
 func invite(ctx *fsm.Context, c RoleChange) (Standing, error) {

@@ -22,6 +22,7 @@ var ErrKeyInUse = fsm.Reject(fsm.Conflict, "data_key_in_use")
 // wraps the others anew. Only nodes and operators may.
 var UseKeyVersion = fsm.Command[NewVersion, KeyVersion]{
 	Name: "identity.use_key_version/1", System: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrKeyInUse},
+	Words: fsm.Words{Act: "switch to a new data key", Group: "access"},
 }
 
 func useKeyVersion(ctx *fsm.Context, c NewVersion) (KeyVersion, error) {
@@ -54,6 +55,7 @@ type Rewrapped struct {
 // Only nodes ask for it.
 var RewrapDataKeys = fsm.Command[Rewrapped, fsm.Nothing]{
 	Name: "identity.rewrap_data_keys/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Act: "encrypt the keys of personal data with the new data key", Group: "access"},
 }
 
 func rewrapDataKeys(ctx *fsm.Context, c Rewrapped) (fsm.Nothing, error) {

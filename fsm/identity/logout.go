@@ -14,6 +14,7 @@ type EndSession struct {
 // RevokeSession ends one of the acting user's sessions.
 var RevokeSession = fsm.Command[EndSession, fsm.Nothing]{
 	Name: "identity.revoke_session/1", Rejects: fsm.Rejections{ErrNoSession},
+	Words: fsm.Words{Title: "Sign-out"},
 }
 
 func revokeSession(ctx *fsm.Context, c EndSession) (fsm.Nothing, error) {

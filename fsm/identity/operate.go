@@ -56,9 +56,10 @@ func (c RoleChange) VersionNeeded() uint32 { return RoleSince(c.Role) }
 // GrantRole gives a user a role, whatever the lists in the settings say.
 var GrantRole = fsm.Command[RoleChange, Standing]{
 	Name: "identity.grant_role/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrUnknownRole, ErrLinked},
-	Guard: fsm.Guard[RoleChange]{
-		Words: fsm.Words{Title: "New role", Act: "give {user:Subject.User} the role {Role} in {Subject.Tenant}"},
-		Group: "access",
+	Words: fsm.Words{
+		RequestTitle: "New role",
+		Act:          "give {user:Subject.User} the role {Role} in {Subject.Tenant}",
+		Group:        "access",
 	},
 }
 
@@ -101,6 +102,7 @@ func giveRole(ctx *fsm.Context, user store.ID, role string) {
 // as the result says.
 var RevokeRole = fsm.Command[RoleChange, Standing]{
 	Name: "identity.revoke_role/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrNotGranted},
+	Words: fsm.Words{Act: "take the role {Role} in {Subject.Tenant} from {user:Subject.User}", Group: "access"},
 }
 
 func revokeRole(ctx *fsm.Context, c RoleChange) (Standing, error) {
@@ -140,10 +142,7 @@ func forgetGrants(ctx *fsm.Context, user store.ID) {
 // VerifyEmail notes that a user's address is proved, on the operator's word.
 var VerifyEmail = fsm.Command[Subject, Standing]{
 	Name: "identity.verify_email/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrLinked},
-	Guard: fsm.Guard[Subject]{
-		Words: fsm.Words{Title: "E-mail confirmation", Act: "confirm the e-mail address of {user:User}"},
-		Group: "access",
-	},
+	Words: fsm.Words{RequestTitle: "E-mail confirmation", Act: "confirm the e-mail address of {user:User}", Group: "access"},
 }
 
 func verifyEmail(ctx *fsm.Context, c Subject) (Standing, error) {
@@ -169,9 +168,10 @@ func verifyEmail(ctx *fsm.Context, c Subject) (Standing, error) {
 // is the way back in for whom no mail reaches.
 var OfferReset = fsm.Command[Subject, Standing]{
 	Name: "identity.offer_reset/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrLinked},
-	Guard: fsm.Guard[Subject]{
-		Words: fsm.Words{Title: "Link for a new password", Act: "make a link that resets the password of {user:User}"},
-		Group: "access",
+	Words: fsm.Words{
+		RequestTitle: "Link for a new password",
+		Act:          "make a link that resets the password of {user:User}",
+		Group:        "access",
 	},
 }
 

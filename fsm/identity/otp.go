@@ -37,7 +37,10 @@ type Application struct {
 }
 
 // Apply creates a user without a session, and mails the code for RedeemOTP.
-var Apply = fsm.Command[Application, User]{Name: "identity.apply/1", Rejects: fsm.Rejections{ErrEmailTaken}}
+var Apply = fsm.Command[Application, User]{
+	Name: "identity.apply/1", Rejects: fsm.Rejections{ErrEmailTaken},
+	Words: fsm.Words{Title: "Registration"},
+}
 
 func apply(ctx *fsm.Context, c Application) (User, error) {
 	u, err := create(ctx, c.Register)

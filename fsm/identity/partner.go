@@ -42,7 +42,10 @@ type NewPartner struct {
 }
 
 // AddPartner opens a tenant on the platform of the acting operator.
-var AddPartner = fsm.Command[NewPartner, Tenant]{Name: "identity.add_partner/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var AddPartner = fsm.Command[NewPartner, Tenant]{
+	Name: "identity.add_partner/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Act: "add the partner “{Name}”", Group: "customers"},
+}
 
 func addPartner(ctx *fsm.Context, c NewPartner) (Tenant, error) {
 	if ctx.Actor.Kind != fsm.Operator || !HasTenant(ctx, ctx.Actor.Tenant) {
@@ -77,7 +80,15 @@ type PartnerChange struct {
 }
 
 // SuspendPartner keeps all keys of a partner from holding, or lets them hold again.
-var SuspendPartner = fsm.Command[PartnerChange, Tenant]{Name: "identity.suspend_partner/1", Rejects: fsm.Rejections{ErrNoPartner}}
+var SuspendPartner = fsm.Command[PartnerChange, Tenant]{
+	Name: "identity.suspend_partner/1", Rejects: fsm.Rejections{ErrNoPartner},
+	Words: fsm.Words{
+		Act:          "end the suspension of {party:Partner}",
+		Group:        "customers",
+		VariantField: "Suspend",
+		Variants:     map[string]fsm.Words{"true": {Act: "suspend {party:Partner}"}},
+	},
+}
 
 func suspendPartner(ctx *fsm.Context, c PartnerChange) (Tenant, error) {
 	t, err := Operated(ctx, c.Partner)
@@ -99,7 +110,10 @@ type NewPartnerKey struct {
 }
 
 // IssuePartnerKey makes an API key of a partner, by order of an operator.
-var IssuePartnerKey = fsm.Command[NewPartnerKey, Key]{Name: "identity.issue_partner_key/1", Rejects: fsm.Rejections{ErrNoPartner, ErrTooManyKeys}}
+var IssuePartnerKey = fsm.Command[NewPartnerKey, Key]{
+	Name: "identity.issue_partner_key/1", Rejects: fsm.Rejections{ErrNoPartner, ErrTooManyKeys},
+	Words: fsm.Words{Act: "issue {partnerKey:Partner}{scopes:Key.Scopes} for {party:Partner}", Group: "access"},
+}
 
 func issuePartnerKey(ctx *fsm.Context, c NewPartnerKey) (Key, error) {
 	if _, err := Operated(ctx, c.Partner); err != nil {
@@ -115,7 +129,10 @@ type PartnerKey struct {
 }
 
 // RevokePartnerKey ends an API key of a partner for good, by order of an operator.
-var RevokePartnerKey = fsm.Command[PartnerKey, Key]{Name: "identity.revoke_partner_key/1", Rejects: fsm.Rejections{ErrNoPartner, ErrNoKey}}
+var RevokePartnerKey = fsm.Command[PartnerKey, Key]{
+	Name: "identity.revoke_partner_key/1", Rejects: fsm.Rejections{ErrNoPartner, ErrNoKey},
+	Words: fsm.Words{Act: "revoke the key {Key} of {party:Partner}", Group: "access"},
+}
 
 func revokePartnerKey(ctx *fsm.Context, c PartnerKey) (Key, error) {
 	if _, err := Operated(ctx, c.Partner); err != nil {

@@ -126,7 +126,10 @@ var ErrStatusChange = fsm.Reject(fsm.Conflict, "status_change_not_possible")
 
 // ChangeStatus suspends, reinstates or bans an enrolled user, by order of an operator. It
 // is no way around identification.
-var ChangeStatus = fsm.Command[StatusChange, User]{Name: "identity.change_status/1", Rejects: fsm.Rejections{ErrNoUser, ErrStatusChange}}
+var ChangeStatus = fsm.Command[StatusChange, User]{
+	Name: "identity.change_status/1", Rejects: fsm.Rejections{ErrNoUser, ErrStatusChange},
+	Words: fsm.Words{Act: "set the status of {user:User} to {words:Status}", Group: "customers"},
+}
 
 func changeStatus(ctx *fsm.Context, c StatusChange) (User, error) {
 	u, _ := users.Get(ctx, c.User)

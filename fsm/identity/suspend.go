@@ -22,6 +22,7 @@ var Suspended = fsm.NewHook[Suspension]("identity.suspended")
 // SuspendUser ends all sessions of a user and lets nobody in until ResumeUser.
 var SuspendUser = fsm.Command[Subject, Standing]{
 	Name: "identity.suspend_user/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser},
+	Words: fsm.Words{Act: "suspend {user:User}", Group: "customers"},
 }
 
 func suspendUser(ctx *fsm.Context, c Subject) (Standing, error) {
@@ -49,10 +50,7 @@ func SetSuspended(ctx *fsm.Context, u User, suspended bool) (Standing, error) {
 // ResumeUser ends a suspension, but no ban. The user signs in anew.
 var ResumeUser = fsm.Command[Subject, Standing]{
 	Name: "identity.resume_user/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser},
-	Guard: fsm.Guard[Subject]{
-		Words: fsm.Words{Title: "End of a suspension", Act: "end the suspension of {user:User}"},
-		Group: "customers",
-	},
+	Words: fsm.Words{RequestTitle: "End of a suspension", Act: "end the suspension of {user:User}", Group: "customers"},
 }
 
 func resumeUser(ctx *fsm.Context, c Subject) (Standing, error) {
@@ -83,6 +81,13 @@ type Verdict struct {
 // JudgeUser suspends a user, or lets them go on, by order of an administrator.
 var JudgeUser = fsm.Command[Verdict, Standing]{
 	Name: "identity.judge_user/1", Rejects: fsm.Rejections{ErrForbidden, ErrNoUser, ErrSecondPerson, ErrPending},
+	Words: fsm.Words{
+		Title:        "Suspension or its end",
+		Act:          "end the suspension of {user:User}",
+		Group:        "customers",
+		VariantField: "Suspend",
+		Variants:     map[string]fsm.Words{"true": {Act: "suspend {user:User}"}},
+	},
 }
 
 func judgeUser(ctx *fsm.Context, c Verdict) (Standing, error) {

@@ -75,6 +75,7 @@ type NewTenant struct {
 // CreateTenant opens a new world beside the built-in ones. Only operators may.
 var CreateTenant = fsm.Command[NewTenant, Tenant]{
 	Name: "identity.create_tenant/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrTenantExists}, Audited: true,
+	Words: fsm.Words{Act: "create the tenant {ID}", Group: "access"},
 }
 
 func createTenant(ctx *fsm.Context, c NewTenant) (Tenant, error) {

@@ -94,6 +94,7 @@ func LatestScan(r store.Reader) (Scan, bool) { return scans.Get(r, "latest") }
 // RecordScan puts the result of a scan of the whole chain on record.
 var RecordScan = fsm.Command[Scan, fsm.Nothing]{
 	Name: "ledger.record_scan/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrBadScan}, System: true,
+	Words: fsm.Words{Act: "check the hash chain up to entry {To}", Group: "books"},
 }
 
 // ErrBadScan answers a scan of more entries than there are.

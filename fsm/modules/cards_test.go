@@ -119,7 +119,7 @@ func refundedDonation(b *bank.Bank) {
 func TestEachGuardedCommandDoesWhatItsCardSaysOrNothing(t *testing.T) {
 	unwalked := map[string]bool{}
 	for name, h := range modules.Handlers() {
-		if h.Guard().Words.Title != "" && h.Guard().Staff == nil {
+		if h.Words().RequestTitle != "" && h.Guard().Staff == nil {
 			unwalked[name] = true
 		}
 	}

@@ -22,10 +22,13 @@ var Handlers = sync.OnceValue(func() map[string]fsm.Handler {
 // GuardOf returns the guard of a command. It is zero if the command has none, or is unknown.
 func GuardOf(command string) *fsm.UntypedGuard { return Handlers()[command].Guard() }
 
+// WordsOf returns the texts that people read about a command. They are empty if the command is unknown.
+func WordsOf(command string) fsm.Words { return Handlers()[command].Words() }
+
 // GuardedRejections are all that a guarded command can be refused with, and so its approval too. Callers must not change the list.
 var GuardedRejections = sync.OnceValue(func() (all fsm.Rejections) {
 	for _, name := range slices.Sorted(maps.Keys(Handlers())) {
-		if GuardOf(name).Words.Title != "" {
+		if WordsOf(name).RequestTitle != "" {
 			all = append(all, Handlers()[name].Rejects()...)
 		}
 	}

@@ -144,6 +144,7 @@ type Resend struct {
 // attempts before it. Owners may, and an identity.MoneyAdmin.
 var ResendDelivery = fsm.Command[Resend, Delivery]{
 	Name: "outbox.resend/1", Rejects: fsm.Rejections{identity.ErrForbidden, ErrNoDelivery},
+	Words: fsm.Words{Title: "Webhook sent anew", Act: "send webhook delivery {Delivery} again", Group: "customers"},
 }
 
 func resend(ctx *fsm.Context, c Resend) (Delivery, error) {
@@ -176,7 +177,10 @@ type Test struct {
 }
 
 // SendTest sends a letter to one subscription of the acting user.
-var SendTest = fsm.Command[Test, Delivery]{Name: "outbox.test/1", Rejects: fsm.Rejections{ErrNoSubscription}}
+var SendTest = fsm.Command[Test, Delivery]{
+	Name: "outbox.test/1", Rejects: fsm.Rejections{ErrNoSubscription},
+	Words: fsm.Words{Title: "Test of a webhook"},
+}
 
 func sendTest(ctx *fsm.Context, c Test) (Delivery, error) {
 	s, ok := Owned(ctx, acting(ctx), c.Subscription)

@@ -117,6 +117,7 @@ var ErrDispatched = fsm.Reject(fsm.Conflict, "already_dispatched")
 // event is lost or told twice. Only nodes ask for it.
 var DispatchLetters = fsm.Command[Dispatch, fsm.Nothing]{
 	Name: "outbox.dispatch/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrDispatched},
+	Words: fsm.Words{Title: "Sending of events"},
 }
 
 func dispatch(ctx *fsm.Context, c Dispatch) (fsm.Nothing, error) {

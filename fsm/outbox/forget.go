@@ -18,7 +18,10 @@ type Forgotten struct {
 
 // ForgetDeliveries removes some that were taken long ago, with letters that nobody
 // else gets, and what is as old in the archive and the log of attempts. Only nodes ask for it.
-var ForgetDeliveries = fsm.Command[fsm.Nothing, Forgotten]{Name: "outbox.forget/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var ForgetDeliveries = fsm.Command[fsm.Nothing, Forgotten]{
+	Name: "outbox.forget/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Title: "Removal of old events"},
+}
 
 // old visits what is to be forgotten at a time.
 func old(r store.Reader, now store.Time, yield func(forget func(*fsm.Context)) bool) {

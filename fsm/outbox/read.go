@@ -97,7 +97,10 @@ type Wish struct {
 }
 
 // ChangePreferences changes how the acting user hears of things from now on.
-var ChangePreferences = fsm.Command[Wish, Preferences]{Name: "outbox.prefer/1", Rejects: fsm.Rejections{identity.ErrAuthRequired}}
+var ChangePreferences = fsm.Command[Wish, Preferences]{
+	Name: "outbox.prefer/1", Rejects: fsm.Rejections{identity.ErrAuthRequired},
+	Words: fsm.Words{Title: "Change of preferences"},
+}
 
 func changePreferences(ctx *fsm.Context, c Wish) (Preferences, error) {
 	if ctx.Actor.Kind != fsm.User {

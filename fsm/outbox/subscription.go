@@ -133,6 +133,7 @@ type Subscribe struct {
 // AddSubscription lets a target of the acting user hear of what comes from now on.
 var AddSubscription = fsm.Command[Subscribe, Subscription]{
 	Name: "outbox.subscribe/1", Rejects: fsm.Rejections{identity.ErrAuthRequired, ErrTooMany},
+	Words: fsm.Words{Title: "New webhook"},
 }
 
 func subscribe(ctx *fsm.Context, c Subscribe) (Subscription, error) {

@@ -82,6 +82,11 @@ const ACHReturnUnclear = "ach_return_unclear"
 // answer once, so a file that comes again changes nothing.
 var RecordACHAnswers = fsm.Command[ACHAnswers, ACHAnswered]{
 	Name: "payment.record_ach_answers/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayout},
+	Words: fsm.Words{
+		Title: "ACH returns and corrections",
+		Act:   "import the bank’s ACH answers on {payouts:Rows} of {Tenant}",
+		Group: "money",
+	},
 }
 
 func recordACHAnswers(ctx *fsm.Context, c ACHAnswers) (ACHAnswered, error) {

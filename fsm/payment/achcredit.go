@@ -150,6 +150,11 @@ type CreditOfReturns struct {
 // its own. It posts nothing, and leaves a line as it is that has ended or fits nothing.
 var AttachReturns = fsm.Command[CreditOfReturns, ledger.Amount]{
 	Name: "payment.attach_returns/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{
+		Title: "Credit for ACH returns",
+		Act:   "attach the bank’s credit {Line} of {Tenant} to the ACH returns that it is for",
+		Group: "money",
+	},
 }
 
 // AttachableReturns returns the payouts that AttachReturns would attach to a line now.

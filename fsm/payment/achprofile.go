@@ -61,15 +61,13 @@ var ErrACHProfile = fsm.Reject(fsm.Invalid, "invalid_ach_profile")
 // SetACH replaces the profile of a tenant. Batches that exist keep theirs, and trace numbers count on.
 var SetACH = fsm.Command[ACHSetting, Originator]{
 	Name: "payment.set_ach/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrACHProfile},
-	Guard: fsm.Guard[ACHSetting]{
-		Words: fsm.Words{
-			Title:   "ACH profile",
-			Act:     "set the ACH profile of {Tenant}",
-			Warning: "The company id tells the bank which account to debit for a file.",
-		},
-		Group:     "money",
-		Operators: fsm.Always[ACHSetting],
+	Words: fsm.Words{
+		RequestTitle: "ACH profile",
+		Act:          "set the ACH profile of {Tenant}",
+		Warning:      "The company id tells the bank which account to debit for a file.",
+		Group:        "money",
 	},
+	Guard: fsm.Guard[ACHSetting]{Operators: fsm.Always[ACHSetting]},
 }
 
 func setACH(ctx *fsm.Context, c ACHSetting) (Originator, error) {

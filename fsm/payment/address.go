@@ -20,14 +20,14 @@ type Addressed struct {
 // The payout no longer counts as left out, until an export finds another cause.
 var SupplyAddress = fsm.Command[Addressed, Payment]{
 	Name: "payment.supply_address/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayout, ErrPayoutState},
+	Words: fsm.Words{
+		RequestTitle: "Address of a payee",
+		Act:          "give the payee of {payout:Payout} an address",
+		Button:       "Supply the address",
+		Warning:      "It replaces any address of the payee. The name and the account stay.",
+		Group:        "money",
+	},
 	Guard: fsm.Guard[Addressed]{
-		Words: fsm.Words{
-			Title:   "Address of a payee",
-			Act:     "give the payee of {payout:Payout} an address",
-			Button:  "Supply the address",
-			Warning: "It replaces any address of the payee. The name and the account stay.",
-		},
-		Group:     "money",
 		Operators: func(r store.Reader, _ Addressed) bool { return settings.AddressesTakeTwo.On(r) },
 		Roles:     []string{identity.Treasurer},
 		Staff:     addressRule,

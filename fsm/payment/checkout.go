@@ -53,6 +53,7 @@ var OpenCheckout = fsm.Command[Checkout, Opened]{
 	Name: "payment.open_checkout/1",
 	Rejects: fsm.Rejections{wallet.ErrNotFound, wallet.ErrInactive, ledger.ErrCurrency, wallet.ErrDepositCap, wallet.ErrNoRail,
 		identity.ErrAuthRequired},
+	Words: fsm.Words{Title: "New checkout"},
 }
 
 func openCheckout(ctx *fsm.Context, c Checkout) (Opened, error) {

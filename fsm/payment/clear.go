@@ -63,12 +63,19 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 	Name: "payment.clear_line/1", Since: 2,
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineUnfit, ErrNoPayee, ErrLineScreened,
 		ErrMayBePayout, ErrRecallOpen, ErrAwaitsNoDebit, ErrPartsMisfitted, wallet.ErrInactive, wallet.ErrRefConflict, ledger.ErrCurrency, ledger.ErrTooLarge},
-	Guard: fsm.Guard[Clear]{
-		Words:   fsm.Words{Title: "Clearing of a bank line", Act: "clear {line:ID}"},
-		Group:   "money",
-		Variant: Clear.variant,
+	Words: fsm.Words{
+		RequestTitle: "Clearing of a bank line",
+		Act:          "clear {line:ID}",
+		Group:        "money",
+		VariantField: "As",
+		Variant:      fsm.VariantOf(Clear.variant),
 		Variants: map[string]fsm.Words{
-			"credit": {Act: "credit {lineSum:ID} to {party:To} (bank line {lineName:ID})", Button: "Credit {sum}", Warning: "It can be spent at once."},
+			"credit": {
+				Act:     "credit {lineSum:ID} to {party:To} (bank line {lineName:ID})",
+				Noun:    "credit of {lineSum:ID} to {party:To} (bank line {lineName:ID})",
+				Button:  "Credit {sum}",
+				Warning: "It can be spent at once.",
+			},
 			"credit in parts": {
 				Act:     "credit {party:To} out of {line:ID}",
 				Button:  "Credit {sum}",
@@ -84,15 +91,16 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 			"charge in parts": {Act: "book the recalled part of {line:ID} as a refunded charge", Button: "Book {sum} as a charge", Warning: "Its rest can then be returned."},
 			"debit": {
 				Act:     "debit {lineSum:ID} from {party:To} (bank line {lineName:ID})",
+				Noun:    "debit of {lineSum:ID} from {party:To} (bank line {lineName:ID})",
 				Button:  "Take {sum}",
 				Warning: "What the balance does not cover becomes a debt.",
 			},
 			"return": {
-				Title:   "Return of a credit",
-				Act:     "return {line:ID} to its payer",
-				Button:  "Return {sum}",
-				Done:    "Approved the return of {sum}",
-				Warning: "It leaves with the next file for the bank.",
+				RequestTitle: "Return of a credit",
+				Act:          "return {line:ID} to its payer",
+				Button:       "Return {sum}",
+				Done:         "Approved the return of {sum}",
+				Warning:      "It leaves with the next file for the bank.",
 			},
 			"payout": {
 				Act:     "end the payout that {line:ID} names, and book the rest as a charge",
@@ -112,11 +120,11 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 				Warning: "A debit is a drawing. Beyond the company’s own money it takes what customers are owed, so check Safeguarding first.",
 			},
 			"dismiss": {
-				Title:   "Dismissal of a bank line",
-				Act:     "close {line:ID} without a booking",
-				Button:  "Dismiss the line",
-				Warning: "No balance changes, and the line cannot be booked unless it is reopened.",
-				Grave:   true,
+				RequestTitle: "Dismissal of a bank line",
+				Act:          "close {line:ID} without a booking",
+				Button:       "Dismiss the line",
+				Warning:      "No balance changes, and the line cannot be booked unless it is reopened.",
+				Grave:        true,
 			},
 		},
 	},

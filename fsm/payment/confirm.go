@@ -24,14 +24,12 @@ var ConfirmCheckout = fsm.Command[Confirm, Payment]{
 	Name: "payment.confirm/1",
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoCheckout, ErrAlreadyPaid, wallet.ErrRefConflict, wallet.ErrInactive,
 		ErrLineScreened, ledger.ErrCurrency, ledger.ErrTooLarge, ledger.ErrUnfounded},
-	Guard: fsm.Guard[Confirm]{
-		Words: fsm.Words{
-			Title:   "Credit by hand",
-			Act:     "credit {sum:Amount} by hand for {deposit:ID}",
-			Button:  "Credit {sum}",
-			Warning: "The customer can spend it at once.",
-		},
-		Group: "money",
+	Words: fsm.Words{
+		RequestTitle: "Credit by hand",
+		Act:          "credit {sum:Amount} by hand for {deposit:ID}",
+		Button:       "Credit {sum}",
+		Warning:      "The customer can spend it at once.",
+		Group:        "money",
 	},
 }
 

@@ -79,6 +79,7 @@ const (
 // whatever comes again. What fits none waits for a person.
 var CreditReceipts = fsm.Command[Receipts, Credits]{
 	Name: "payment.credit/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ledger.ErrUnfounded, ErrUnanswered},
+	Words: fsm.Words{Title: "Incoming payments", Act: "import {receipts:Rows} for {Tenant}{lineSums:Rows}", Group: "money"},
 }
 
 func creditReceipts(ctx *fsm.Context, c Receipts) (done Credits, err error) {

@@ -49,15 +49,15 @@ var filePermits = store.NewTable("payment.file_permits", func(p *filePermit) fil
 // an approval the operator imports it again, and this command then passes.
 var AllowFile = fsm.Command[WantedFile, fsm.Nothing]{
 	Name: "payment.allow_file/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{
+		RequestTitle: "Import of a bank file",
+		Act:          "allow the import of the bank file {SHA256} for {Tenant}{fileSums:Sums}",
+		Button:       "Import the file",
+		Done:         "The import has begun",
+		Warning:      "Its credits become money that can be spent, and it settles or fails the payouts that it names. Lines that were imported before are skipped.",
+		Group:        "money",
+	},
 	Guard: fsm.Guard[WantedFile]{
-		Words: fsm.Words{
-			Title:   "Import of a bank file",
-			Act:     "allow the import of the bank file {SHA256} for {Tenant}{fileSums:Sums}",
-			Button:  "Import the file",
-			Done:    "The import has begun",
-			Warning: "Its credits become money that can be spent, and it settles or fails the payouts that it names. Lines that were imported before are skipped.",
-		},
-		Group: "money",
 		Roles: []string{identity.Treasurer},
 		Staff: uploadRule,
 	},

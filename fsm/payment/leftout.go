@@ -49,7 +49,10 @@ func CauseOfOmission(r store.Reader, tenant string, id store.ID) (cause string, 
 
 // LeaveOut replaces the list of the payouts that exports have left out, of which it keeps MaxBatch.
 // The caller finds them, because destinations are encrypted. They stay approved.
-var LeaveOut = fsm.Command[Omissions, fsm.Nothing]{Name: "payment.leave_out/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var LeaveOut = fsm.Command[Omissions, fsm.Nothing]{
+	Name: "payment.leave_out/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Act: "leave {payouts:Payouts} of {Tenant} out of the file for the bank", Group: "money"},
+}
 
 func leaveOut(ctx *fsm.Context, c Omissions) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Operator {
@@ -74,6 +77,7 @@ var ErrNotLeftOut = fsm.Reject(fsm.Conflict, "payout_not_left_out")
 // file that a restore has lost.
 var FailLeftOut = fsm.Command[Omitted, Payment]{
 	Name: "payment.fail_left_out/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotLeftOut, ErrPaused},
+	Words: fsm.Words{Act: "give up {payout:Payout}, which no file for the bank could take", Group: "money"},
 }
 
 func failLeftOut(ctx *fsm.Context, c Omitted) (Payment, error) {

@@ -49,10 +49,12 @@ var ErrStatedBefore = fsm.Reject(fsm.Conflict, "stated_before")
 var BookByHand = fsm.Command[Manual, fsm.Nothing]{
 	Name:    "payment.book_by_hand/1",
 	Rejects: fsm.Rejections{identity.ErrNoPartner, ErrNoPayout, ErrPayoutState, ErrOtherAmount, wallet.ErrRefConflict, wallet.ErrInactive, settlement.ErrUncovered, ErrStatedBefore},
-	Guard: fsm.Guard[Manual]{
-		Words:   fsm.Words{Title: "Entry by hand", Act: "book {sum:Amount} as “{words:Kind}” for {party:Partner}", Button: "Book {sum}"},
-		Group:   "money",
-		Variant: func(in Manual) string { return string(in.Kind) },
+	Words: fsm.Words{
+		RequestTitle: "Entry by hand",
+		Act:          "book {sum:Amount} as “{words:Kind}” for {party:Partner}",
+		Button:       "Book {sum}",
+		Group:        "money",
+		Variant:      fsm.VariantOf(func(in Manual) string { return string(in.Kind) }),
 		Variants: map[string]fsm.Words{
 			string(Funded):          {Warning: "The partner can give it to its users at once."},
 			string(FundingReversed): {Warning: "It leaves the settlement balance at once."},
@@ -60,9 +62,9 @@ var BookByHand = fsm.Command[Manual, fsm.Nothing]{
 			string(PayoutReturned):  {Act: "mark payout {Payout} as returned", Warning: "The money goes back to the user at once."},
 			string(PayoutSettled):   {Act: "mark payout {Payout} as paid", Warning: "The partner is told that the money has arrived."},
 			string(CreditLimit): {
-				Title:   "Credit limit",
-				Act:     "set the credit limit of {party:Partner} to {sum:Amount}",
-				Warning: "The settlement balance may then fall that far below zero.",
+				RequestTitle: "Credit limit",
+				Act:          "set the credit limit of {party:Partner} to {sum:Amount}",
+				Warning:      "The settlement balance may then fall that far below zero.",
 			},
 		},
 	},

@@ -77,6 +77,7 @@ var OrderPayout = fsm.Command[Order, Payment]{
 	Name: "payment.order_payout/1",
 	Rejects: fsm.Rejections{identity.ErrInvalidKey, wallet.ErrNoRail, wallet.ErrNotFound, wallet.ErrRefConflict,
 		ledger.ErrInsufficient, ledger.ErrCurrency, ledger.ErrTooLarge, settlement.ErrUncovered, wallet.ErrInactive},
+	Words: fsm.Words{Title: "Payout request"},
 }
 
 func orderPayout(ctx *fsm.Context, c Order) (Payment, error) {

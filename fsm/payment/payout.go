@@ -43,6 +43,7 @@ var RequestPayout = fsm.Command[Payout, PaidOut]{
 	Name: "payment.request_payout/1",
 	Rejects: fsm.Rejections{ErrPayoutCap, wallet.ErrNoRail, wallet.ErrNotFound, wallet.ErrInactive, wallet.ErrKYCRequired, wallet.ErrRefConflict,
 		ledger.ErrInsufficient, ledger.ErrCurrency, identity.ErrAuthRequired},
+	Words: fsm.Words{Title: "Payout request"},
 }
 
 func requestPayout(ctx *fsm.Context, c Payout) (PaidOut, error) {

@@ -81,6 +81,7 @@ var ErrOtherImport = fsm.Reject(fsm.Conflict, "other_import")
 // so a step is refused if any other has been recorded since, and that includes its own repetition.
 var RecordLines = fsm.Command[Step, Credits]{
 	Name: "payment.record_lines/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOtherImport, ledger.ErrUnfounded},
+	Words: fsm.Words{Title: "Bank file", Act: "import {lines:Lines} for {Tenant}{lineSums:Lines}", Group: "money"},
 }
 
 func recordLines(ctx *fsm.Context, c Step) (Credits, error) {

@@ -30,14 +30,14 @@ const RecallEndedAdvice = "The line belongs to a recall that is dismissed or boo
 // it takes the same people as the dismissal.
 var ReopenLine = fsm.Command[Reopening, Unmatched]{
 	Name: "payment.reopen_line/1", Since: 6, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotDismissed, ErrRecallEnded},
+	Words: fsm.Words{
+		RequestTitle: "Reopening of a bank line",
+		Act:          "reopen {line:ID}",
+		Button:       "Reopen the line",
+		Warning:      "No balance changes, and the line waits for a person again. If the books have its money already, booking it counts that money twice.",
+		Group:        "money",
+	},
 	Guard: fsm.Guard[Reopening]{
-		Words: fsm.Words{
-			Title:   "Reopening of a bank line",
-			Act:     "reopen {line:ID}",
-			Button:  "Reopen the line",
-			Warning: "No balance changes, and the line waits for a person again. If the books have its money already, booking it counts that money twice.",
-		},
-		Group:     "money",
 		Operators: func(r store.Reader, _ Reopening) bool { return settings.StrictDualControl.Of(r) },
 		Roles:     []string{identity.Treasurer},
 		Staff:     reopeningRule,

@@ -127,9 +127,10 @@ var Missed = fsm.NewHook[Payment]("payment.missed")
 // that it has marked.
 var ResumeExports = fsm.Command[Resume, int64]{
 	Name: "payment.resume_exports/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoRestore},
-	Guard: fsm.Guard[Resume]{
-		Words: fsm.Words{Title: "Resumption of payouts", Act: "resume the files of {Tenant} for the bank after a restore"},
-		Group: "money",
+	Words: fsm.Words{
+		RequestTitle: "Resumption of payouts",
+		Act:          "resume the files of {Tenant} for the bank after a restore",
+		Group:        "money",
 	},
 }
 

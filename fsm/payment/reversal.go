@@ -99,6 +99,7 @@ const maxDisputes = 100
 // has, and gives it back when the rail does. The balance may fall below zero.
 var TakeBack = fsm.Command[Taken, Credit]{
 	Name: "payment.take_back/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ledger.ErrTooLarge, ErrUnanswered},
+	Words: fsm.Words{Act: "take back the receipt {External} of {Tenant}", Group: "money"},
 }
 
 func takeBack(ctx *fsm.Context, c Taken) (Credit, error) {

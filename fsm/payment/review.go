@@ -29,7 +29,10 @@ type Review struct {
 var reviewRejections = fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoPayout, ErrPayoutState}
 
 // ApprovePayout hands a payout to its rail.
-var ApprovePayout = fsm.Command[Review, Payment]{Name: "payment.approve_payout/1", Rejects: reviewRejections.And(wallet.ErrInactive, approval.ErrLapsed)}
+var ApprovePayout = fsm.Command[Review, Payment]{
+	Name: "payment.approve_payout/1", Rejects: reviewRejections.And(wallet.ErrInactive, approval.ErrLapsed),
+	Words: fsm.Words{Title: "Payout approval", Act: "approve {payout:ID}", Group: "money"},
+}
 
 func approvePayout(ctx *fsm.Context, c Review) (Payment, error) {
 	p, err := reviewed(ctx, c.ID, Requested)
@@ -65,14 +68,12 @@ func (p *Payment) Lapse(r store.Reader) approval.Lapse {
 // SettlePayout confirms by hand that the money has arrived.
 var SettlePayout = fsm.Command[Review, Payment]{
 	Name: "payment.settle_payout/1", Rejects: reviewRejections.And(wallet.ErrInactive, wallet.ErrRefConflict),
-	Guard: fsm.Guard[Review]{
-		Words: fsm.Words{
-			Title:   "Payout paid by hand",
-			Act:     "mark {payout:ID} as paid",
-			Button:  "Mark {sum} paid",
-			Warning: "The customer is told that the money has arrived.",
-		},
-		Group: "money",
+	Words: fsm.Words{
+		RequestTitle: "Payout paid by hand",
+		Act:          "mark {payout:ID} as paid",
+		Button:       "Mark {sum} paid",
+		Warning:      "The customer is told that the money has arrived.",
+		Group:        "money",
 	},
 }
 
@@ -91,7 +92,10 @@ func settlePayout(ctx *fsm.Context, c Review) (Payment, error) {
 
 // RejectPayout gives amount and fee back, unless a bank has the payout. On the
 // sandbox an administrator plays the bank, which may return what it has paid.
-var RejectPayout = fsm.Command[Review, Payment]{Name: "payment.reject_payout/1", Rejects: reviewRejections.And(ErrWalletClosed, wallet.ErrInactive)}
+var RejectPayout = fsm.Command[Review, Payment]{
+	Name: "payment.reject_payout/1", Rejects: reviewRejections.And(ErrWalletClosed, wallet.ErrInactive),
+	Words: fsm.Words{Title: "Payout rejection", Act: "reject {payout:ID}", Group: "money"},
+}
 
 func rejectPayout(ctx *fsm.Context, c Review) (Payment, error) {
 	states := []Status{Requested, Approved}

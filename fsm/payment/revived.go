@@ -77,10 +77,11 @@ func AllRevived(r store.Reader, tenant string, limit int) Revival {
 // ResumeExports, because the bank may have them. Under dual control, letting them go takes a second operator.
 var DecideRevived = fsm.Command[Revival, int64]{
 	Name: "payment.decide_revived/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoRestore, ErrPaused, ErrPayoutState},
-	Guard: fsm.Guard[Revival]{
-		Words:   fsm.Words{Title: "Decision on revived payouts", Act: "approve revived payouts of {Tenant}: {orAll:Payout}"},
-		Group:   "money",
-		Variant: func(in Revival) string { return strconv.FormatBool(in.Cancel) },
+	Words: fsm.Words{
+		RequestTitle: "Decision on revived payouts",
+		Act:          "approve revived payouts of {Tenant}: {orAll:Payout}",
+		Group:        "money",
+		Variant:      fsm.VariantOf(func(in Revival) string { return strconv.FormatBool(in.Cancel) }),
 		Variants: map[string]fsm.Words{
 			"true": {Act: "cancel the revived payout {Payout} of {Tenant}"},
 		},

@@ -64,11 +64,12 @@ func (s Standing) check(ctx *fsm.Context) error {
 // EnterReference is Standing.Enter for operators. Under dual control it takes two, because it decides who gets payers' money.
 var EnterReference = fsm.Command[Standing, fsm.Nothing]{
 	Name: "payment.enter_reference/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayee, ErrReferenceRefused},
-	Guard: fsm.Guard[Standing]{
-		Words:     fsm.Words{Title: "Entry of a pay-in reference", Act: "give {party:Wallet} of {Tenant} the pay-in reference {Reference}"},
-		Group:     "money",
-		Operators: fsm.Always[Standing],
+	Words: fsm.Words{
+		RequestTitle: "Entry of a pay-in reference",
+		Act:          "give {party:Wallet} of {Tenant} the pay-in reference {Reference}",
+		Group:        "money",
 	},
+	Guard: fsm.Guard[Standing]{Operators: fsm.Always[Standing]},
 }
 
 func enterReference(ctx *fsm.Context, s Standing) (fsm.Nothing, error) {

@@ -33,6 +33,7 @@ var ErrNotUnclaimed = fsm.Reject(fsm.NotFound, "unclaimed_not_found")
 var PayUnclaimed = fsm.Command[Claim, Payment]{
 	Name: "payment.pay_unclaimed/1", Since: 2,
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNotUnclaimed, wallet.ErrNoRail, wallet.ErrInactive, ErrUnclaimedHeld},
+	Words:   fsm.Words{Act: "pay out the unclaimed money in {party:Wallet}", Group: "money"},
 }
 
 func payUnclaimed(ctx *fsm.Context, c Claim) (Payment, error) {

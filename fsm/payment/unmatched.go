@@ -115,15 +115,15 @@ var ErrNoUnmatched = fsm.Reject(fsm.NotFound, "unmatched_not_found")
 // balance changes: the money has been sent back, or it is sent in another way.
 var EndUnmatched = fsm.Command[Ending, Unmatched]{
 	Name: "payment.end_unmatched/1", Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineScreened, ErrRecallOpen},
+	Words: fsm.Words{
+		RequestTitle: "Dismissal of a bank line",
+		Act:          "close {line:ID} without a booking",
+		Button:       "Dismiss the line",
+		Warning:      "No balance changes, and the line cannot be booked unless it is reopened.",
+		Grave:        true,
+		Group:        "money",
+	},
 	Guard: fsm.Guard[Ending]{
-		Words: fsm.Words{
-			Title:   "Dismissal of a bank line",
-			Act:     "close {line:ID} without a booking",
-			Button:  "Dismiss the line",
-			Warning: "No balance changes, and the line cannot be booked unless it is reopened.",
-			Grave:   true,
-		},
-		Group: "money",
 		Roles: []string{identity.Treasurer},
 		Staff: dismissalRule,
 	},

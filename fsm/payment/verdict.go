@@ -85,6 +85,11 @@ const AcceptedLate = "payout_accepted_late"
 // RecordVerdicts applies the Rules to what a bank's status reports say. The same verdicts once more change nothing.
 var RecordVerdicts = fsm.Command[Verdicts, VerdictsRecorded]{
 	Name: "payment.record_verdicts/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayout, wallet.ErrRefConflict},
+	Words: fsm.Words{
+		Title: "Status report of the bank",
+		Act:   "import the bank’s answers on {payouts:Rows} of {Tenant}{returns:Rows}",
+		Group: "money",
+	},
 }
 
 func recordVerdicts(ctx *fsm.Context, c Verdicts) (VerdictsRecorded, error) {

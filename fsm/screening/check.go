@@ -54,6 +54,7 @@ var ErrOutdated = fsm.Reject(fsm.Conflict, "screening_outdated")
 // RecordChecks opens the cases for what a node has found, and lets the clear subjects go on.
 var RecordChecks = fsm.Command[Checks, fsm.Nothing]{
 	Name: "screening.record_checks/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOutdated},
+	Words: fsm.Words{Title: "Screening"},
 }
 
 func recordChecks(ctx *fsm.Context, in Checks) (fsm.Nothing, error) {

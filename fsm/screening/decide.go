@@ -73,9 +73,10 @@ var (
 // Decide ends a case, or a block. Outside development it takes two people: officers ask for it with Decision.Act.
 var Decide = fsm.Command[Decision, Case]{
 	Name: "screening.decide/1", Since: Since, Rejects: fsm.Rejections{identity.ErrForbidden, ErrNoCase, ErrUnfit, ErrRevised, ErrNoReason},
-	Guard: fsm.Guard[Decision]{
-		Words: fsm.Words{Title: "Decision on a case", Act: "give the verdict “{Verdict}” on screening case {Case}"},
-		Group: "customers",
+	Words: fsm.Words{
+		RequestTitle: "Decision on a case",
+		Act:          "give the verdict “{Verdict}” on screening case {Case}",
+		Group:        "customers",
 	},
 }
 

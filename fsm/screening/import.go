@@ -26,7 +26,10 @@ var (
 )
 
 // AddChunk stores a piece of a list's files. It changes nothing that is screened, and a piece that no version takes is removed again.
-var AddChunk = fsm.Command[Chunk, fsm.Nothing]{Name: "screening.add_chunk/1", Since: Since, Unrecorded: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var AddChunk = fsm.Command[Chunk, fsm.Nothing]{
+	Name: "screening.add_chunk/1", Since: Since, Unrecorded: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Title: "Upload of a file"},
+}
 
 func addChunk(ctx *fsm.Context, c Chunk) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Operator {
@@ -62,14 +65,14 @@ type Import struct {
 // under dual control. While settings.WantsTwoStrictly, the losses of several imports add up.
 var Switch = fsm.Command[Import, Version]{
 	Name: "screening.switch/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOtherImport, ErrShrinks, ErrTooManyLists, ledger.ErrUnfounded},
+	Words: fsm.Words{
+		RequestTitle: "Import of a sanctions list",
+		Act:          "import the sanctions list {Version.List} with {Version.Entries} entries and the effect “{Version.Effect}”{losses:Version}",
+		Button:       "Import the list",
+		Warning:      "From then on all customers and payments are screened against it. Entries that it has lost raise no more hits.",
+		Group:        "settings",
+	},
 	Guard: fsm.Guard[Import]{
-		Words: fsm.Words{
-			Title:   "Import of a sanctions list",
-			Act:     "import the sanctions list {Version.List} with {Version.Entries} entries and the effect “{Version.Effect}”{losses:Version}",
-			Button:  "Import the list",
-			Warning: "From then on all customers and payments are screened against it. Entries that it has lost raise no more hits.",
-		},
-		Group: "settings",
 		Roles: []string{identity.ScreeningOfficer},
 		Staff: listRule,
 	},

@@ -67,6 +67,11 @@ var ErrNoDraft = fsm.Reject(fsm.Conflict, "no_draft_report")
 // FileReport records that people have sent the report of a case to its authority.
 var FileReport = fsm.Command[Filing, Case]{
 	Name: "screening.file_report/1", Since: Since, Rejects: fsm.Rejections{identity.ErrForbidden, ErrNoCase, ErrNoDraft},
+	Words: fsm.Words{
+		Title: "Filing of a report",
+		Act:   "record that the report of screening case {Case} is filed",
+		Group: "customers",
+	},
 }
 
 func fileReport(ctx *fsm.Context, f Filing) (Case, error) {

@@ -65,9 +65,10 @@ func NextToJudge(r store.Reader) (rules Rules, through uint64) {
 // SetRules replaces all rules, for the entries from now on. It takes two operators under dual control. The same rules make no version.
 var SetRules = fsm.Command[Rules, Rules]{
 	Name: "screening.set_rules/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
-	Guard: fsm.Guard[Rules]{
-		Words: fsm.Words{Title: "Rules of monitoring", Act: "replace the rules of monitoring by {rules:Rules}"},
-		Group: "settings",
+	Words: fsm.Words{
+		RequestTitle: "Rules of monitoring",
+		Act:          "replace the rules of monitoring by {rules:Rules}",
+		Group:        "settings",
 	},
 }
 
@@ -111,6 +112,7 @@ type Alerts struct {
 // RecordAlerts adds each alert to its customer's open case of the kind Alert, or opens one. It stops nothing.
 var RecordAlerts = fsm.Command[Alerts, fsm.Nothing]{
 	Name: "screening.record_alerts/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOutdated},
+	Words: fsm.Words{Title: "Monitoring"},
 }
 
 func recordAlerts(ctx *fsm.Context, in Alerts) (fsm.Nothing, error) {

@@ -27,6 +27,7 @@ var configurations = store.NewTable("settings.configurations", func(c *Configura
 // A node can record only its own.
 var RecordConfiguration = fsm.Command[Configuration, fsm.Nothing]{
 	Name: "settings.record_configuration/1", Since: 3, System: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Act: "record the configuration of {Node}", Group: "settings"},
 }
 
 func recordConfiguration(ctx *fsm.Context, c Configuration) (fsm.Nothing, error) {

@@ -66,10 +66,7 @@ var UpdateSettings = fsm.Command[Update, Updated]{
 	Name:    "settings.update/1",
 	Rejects: fsm.Rejections{ErrUnknown, ErrInvalid, fsm.ErrNotPermitted},
 	System:  true, Configures: true,
-	Guard: fsm.Guard[Update]{
-		Words: fsm.Words{Title: "Change of settings", Act: "set {changes:Changes}"},
-		Group: "settings",
-	},
+	Words: fsm.Words{RequestTitle: "Change of settings", Act: "set {changes:Changes}", Group: "settings"},
 }
 
 func update(ctx *fsm.Context, c Update) (Updated, error) {

@@ -32,6 +32,7 @@ var ChargeCustomer = fsm.Command[Charge, Moved]{
 	Name: "wallet.charge/1",
 	Rejects: fsm.Rejections{ErrChargesSelf, ErrChargeCap, ErrCustomerNotFound, ErrCustomerInactive, ErrNotAuthorized, ErrInactive,
 		ErrKYCRequired, ErrRefConflict, ledger.ErrInsufficient, ledger.ErrCurrency, ledger.ErrTooLarge, ledger.ErrUnfounded, identity.ErrScopeMissing},
+	Words: fsm.Words{Title: "Charge"},
 }
 
 var charging = Operation{

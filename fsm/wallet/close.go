@@ -24,6 +24,7 @@ var Closing = fsm.NewHook[Wallet]("wallet.closing")
 var CloseWallet = fsm.Command[Close, fsm.Nothing]{
 	Name:    "wallet.close/1",
 	Rejects: fsm.Rejections{ErrNotFound, ErrAlreadyClosed, ErrIsFrozen, ErrNotEmpty, ErrPayouts, identity.ErrAuthRequired},
+	Words:   fsm.Words{Title: "Closing of a wallet"},
 }
 
 func closeWallet(ctx *fsm.Context, c Close) (fsm.Nothing, error) {
@@ -95,6 +96,7 @@ type Freeze struct {
 // identity.MoneyAdmin may.
 var FreezeWallet = fsm.Command[Freeze, fsm.Nothing]{
 	Name: "wallet.freeze/1", Rejects: fsm.Rejections{identity.ErrForbidden, ErrNotActive, identity.ErrSecondPerson},
+	Words: fsm.Words{Title: "Freeze of a wallet", Act: "freeze {party:ID}", Group: "customers"},
 }
 
 func freeze(ctx *fsm.Context, c Freeze) (fsm.Nothing, error) {
@@ -112,6 +114,7 @@ func freeze(ctx *fsm.Context, c Freeze) (fsm.Nothing, error) {
 // UnfreezeWallet makes a frozen wallet active again.
 var UnfreezeWallet = fsm.Command[Freeze, fsm.Nothing]{
 	Name: "wallet.unfreeze/1", Rejects: fsm.Rejections{identity.ErrForbidden, ErrNotFrozen, identity.ErrSecondPerson},
+	Words: fsm.Words{Title: "Thaw of a wallet", Act: "unfreeze {party:ID}", Group: "customers"},
 }
 
 func unfreeze(ctx *fsm.Context, c Freeze) (fsm.Nothing, error) {

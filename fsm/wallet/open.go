@@ -24,6 +24,7 @@ type Open struct {
 // opens none: the money would leave by the new one.
 var OpenWallet = fsm.Command[Open, Wallet]{
 	Name: "wallet.open/1", Rejects: fsm.Rejections{ErrExists, ErrBadCurrency, ErrIsFrozen, identity.ErrAuthRequired},
+	Words: fsm.Words{Title: "New wallet"},
 }
 
 func open(ctx *fsm.Context, c Open) (Wallet, error) {
@@ -59,7 +60,10 @@ var ErrTooMany = fsm.Reject(fsm.Limited, "too_many_wallets")
 
 // OpenAccount opens a wallet that no merchant may charge, on the terms of its surface. The
 // first of a currency is the primary one.
-var OpenAccount = fsm.Command[Account, Wallet]{Name: "wallet.open_account/1", Rejects: fsm.Rejections{ErrTooMany, identity.ErrAuthRequired}}
+var OpenAccount = fsm.Command[Account, Wallet]{
+	Name: "wallet.open_account/1", Rejects: fsm.Rejections{ErrTooMany, identity.ErrAuthRequired},
+	Words: fsm.Words{Title: "New wallet"},
+}
 
 func openAccount(ctx *fsm.Context, c Account) (Wallet, error) {
 	owner, err := user(ctx)
@@ -123,6 +127,7 @@ type Updated struct {
 // UpdateWallet changes what the owner may decide.
 var UpdateWallet = fsm.Command[Update, Updated]{
 	Name: "wallet.update/1", Rejects: fsm.Rejections{ErrNotFound, ledger.ErrCurrency, identity.ErrAuthRequired},
+	Words: fsm.Words{Title: "Change of a wallet"},
 }
 
 func update(ctx *fsm.Context, c Update) (Updated, error) {

@@ -24,6 +24,7 @@ var DepositFunds = fsm.Command[Payment, Moved]{
 	Name: "wallet.deposit/1",
 	Rejects: fsm.Rejections{ErrStubDeposit, ErrNotFound, ErrInactive, ErrDepositCap, ErrRefConflict,
 		ledger.ErrCurrency, ledger.ErrTooLarge, ledger.ErrUnfounded, identity.ErrAuthRequired},
+	Words: fsm.Words{Title: "Deposit"},
 }
 
 // ownWallet is the acting user's side of a payment.
@@ -51,6 +52,7 @@ var WithdrawFunds = fsm.Command[Payment, Moved]{
 	Name: "wallet.withdraw/1",
 	Rejects: fsm.Rejections{ErrNoRail, ErrNotFound, ErrInactive, ErrAboveCap, ErrKYCRequired, ErrRefConflict, ledger.ErrInsufficient,
 		ledger.ErrCurrency, ledger.ErrTooLarge, ledger.ErrUnfounded, identity.ErrAuthRequired},
+	Words: fsm.Words{Title: "Withdrawal"},
 }
 
 var withdrawing = Operation{

@@ -41,9 +41,13 @@ var IssueRefunds = fsm.Command[RefundOrders, IssuedRefunds]{
 	Name: "wallet.issue_refunds/1",
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoTransaction, ErrNotRefundable, ErrRefunded, ErrRefundExceeds, ErrInactive,
 		ledger.ErrInsufficient, ledger.ErrCurrency, ledger.ErrTooLarge},
-	Guard: fsm.Guard[RefundOrders]{
-		Words: fsm.Words{Title: "Refund", Act: "refund {refunds:Rows}", Button: "Refund {sum}", Warning: "The money moves at once."},
-		Group: "money",
+	Words: fsm.Words{
+		RequestTitle: "Refund",
+		Act:          "refund {refunds:Rows}",
+		Button:       "Refund {sum}",
+		Warning:      "The money moves at once.",
+		Noun:         "refund of {refunds:Rows}",
+		Group:        "money",
 	},
 }
 

@@ -159,6 +159,7 @@ type Asked struct {
 var RequestPayment = fsm.Command[Ask, Asked]{
 	Name:    "wallet.request/1",
 	Rejects: fsm.Rejections{ErrNotFound, ErrInactive, ErrRequestCap, ledger.ErrCurrency, identity.ErrAuthRequired},
+	Words:   fsm.Words{Title: "Payment request"},
 }
 
 func request(ctx *fsm.Context, c Ask) (Asked, error) {

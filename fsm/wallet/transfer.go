@@ -27,7 +27,10 @@ var transferring = Operation{
 }
 
 // TransferFunds moves money between two wallets and charges the sender's fee.
-var TransferFunds = fsm.Command[Transfer, Moved]{Name: "wallet.transfer/1", Rejects: transferRejections}
+var TransferFunds = fsm.Command[Transfer, Moved]{
+	Name: "wallet.transfer/1", Rejects: transferRejections,
+	Words: fsm.Words{Title: "Transfer"},
+}
 
 func transfer(ctx *fsm.Context, c Transfer) (Moved, error) {
 	done, err := Move(ctx, &transferring, &c)
@@ -65,7 +68,10 @@ const maxStrangers = 10
 
 // TransferMany does many transfers of one sender in one command. Every row
 // passes the checks of TransferFunds and sees the rows before it.
-var TransferMany = fsm.Command[Transfers, TransferredMany]{Name: "wallet.transfer_many/1", Rejects: transferRejections}
+var TransferMany = fsm.Command[Transfers, TransferredMany]{
+	Name: "wallet.transfer_many/1", Rejects: transferRejections,
+	Words: fsm.Words{Title: "Batch of transfers"},
+}
 
 func transferMany(ctx *fsm.Context, c Transfers) (TransferredMany, error) {
 	rows, strangers := make([]Verdict, len(c.Rows)), 0

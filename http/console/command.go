@@ -21,7 +21,8 @@ func commandID(a fsm.Answered) string { return fmt.Sprintf("%d-%d", a.Index, a.O
 func commandTitle(a fsm.Answered) string {
 	name, _, _ := strings.Cut(a.Command, "/")
 	_, verb, _ := strings.Cut(name, ".")
-	title := cmp.Or(a.Title, commandTitles[name], modules.GuardOf(a.Command).Words.Title, plainWords(verb))
+	words := modules.WordsOf(a.Command)
+	title := cmp.Or(a.Title, words.Title, words.RequestTitle, plainWords(verb))
 	switch {
 	case a.Waits:
 		return title + " requested"

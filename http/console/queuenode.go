@@ -61,7 +61,7 @@ func dangerQueue() Queue {
 			return Matter{ID: w.ID, Since: w.CreatedAt, Others: true}
 		},
 		Head: func(v *Visit, w approval.Wish) Card {
-			return Card{Title: Text("Dangerous act of %v: %v", w.From, modules.GuardOf(w.Act.Command).WordsFor(w.Act.Payload).Title), Asked: Text("Asked for %v. A second operator decides, at a node.", v.When(w.CreatedAt))}
+			return Card{Title: Text("Dangerous act of %v: %v", w.From, modules.WordsOf(w.Act.Command).ForInput(w.Act.Payload).RequestTitle), Asked: Text("Asked for %v. A second operator decides, at a node.", v.When(w.CreatedAt))}
 		},
 		Fill: func(v *Visit, w approval.Wish, c *Card) {
 			c.Facts = Facts{F("Command", Mono(w.Act.Command)), F("To review", Mono("coffer approval show "+w.ID)), F("To approve", Mono("coffer approval approve "+w.ID))}

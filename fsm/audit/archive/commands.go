@@ -37,10 +37,7 @@ type Permission struct {
 // the archive. Under dual control it takes a second operator, unless an earlier permit covers them.
 var Permit = fsm.Command[Permission, fsm.Nothing]{
 	Name: "archive.permit/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOpen},
-	Guard: fsm.Guard[Permission]{
-		Words: fsm.Words{Title: "Permit for archiving", Act: "permit the archiving of closed periods"},
-		Group: "books",
-	},
+	Words: fsm.Words{RequestTitle: "Permit for archiving", Act: "permit the archiving of closed periods", Group: "books"},
 }
 
 func permitArchiving(ctx *fsm.Context, c Permission) (fsm.Nothing, error) {
@@ -117,7 +114,10 @@ type Releasing struct {
 
 // Release takes the oldest rows of a journal out of the state. Every replica first compares its own
 // rows with those that were read back from their file.
-var Release = fsm.Command[Releasing, fsm.Nothing]{Name: "archive.release/1", Since: 2, Unrecorded: true, Rejects: AddFile.Rejects}
+var Release = fsm.Command[Releasing, fsm.Nothing]{
+	Name: "archive.release/1", Since: 2, Unrecorded: true, Rejects: AddFile.Rejects,
+	Words: fsm.Words{Title: "Archiving"},
+}
 
 func release(ctx *fsm.Context, c Releasing) (fsm.Nothing, error) {
 	h, known := historyOf(c.Journal)

@@ -16,7 +16,10 @@ var keepings = store.NewTable("archive.keeping", func(*Keeping) store.ID { retur
 
 // Keep notes whether an operator wants to copy the files before their rows leave. The note is in the
 // state, so that a run on another node, or after a crash, knows of it too.
-var Keep = fsm.Command[Keeping, fsm.Nothing]{Name: "archive.keep/1", Since: 3, Unrecorded: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var Keep = fsm.Command[Keeping, fsm.Nothing]{
+	Name: "archive.keep/1", Since: 3, Unrecorded: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Title: "Setting of the archive"},
+}
 
 func keep(ctx *fsm.Context, c Keeping) (fsm.Nothing, error) {
 	if !byOperator(ctx) {

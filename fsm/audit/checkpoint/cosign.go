@@ -73,6 +73,7 @@ type Cosignature struct {
 // been thinned out meanwhile: files cross an air gap slowly.
 var Cosign = fsm.Command[Cosignature, fsm.Nothing]{
 	Name: "checkpoint.cosign/1", System: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrUnknown, ErrBadCosignature},
+	Words: fsm.Words{Title: "Signature of a witness", Act: "add a witness’s signature to a checkpoint", Group: "books"},
 }
 
 func cosign(ctx *fsm.Context, c Cosignature) (none fsm.Nothing, err error) {

@@ -25,10 +25,7 @@ type Beginning struct {
 // It writes the entry that names the last known checkpoint.
 var BeginOrigin = fsm.Command[Beginning, Signer]{
 	Name: "checkpoint.begin_origin/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrSameEpoch, ErrBadNote},
-	Guard: fsm.Guard[Beginning]{
-		Words: fsm.Words{Title: "New origin of checkpoints", Act: "start a new origin for checkpoints"},
-		Group: "books",
-	},
+	Words: fsm.Words{RequestTitle: "New origin of checkpoints", Act: "start a new origin for checkpoints", Group: "books"},
 }
 
 func beginOrigin(ctx *fsm.Context, c Beginning) (Signer, error) {
@@ -72,11 +69,12 @@ func lastKnown(ctx *fsm.Context, ledgerID, given string) (ledgerchain.Checkpoint
 // RotateKeys puts other keys in force. The origin stays, and so does the duty to extend its tree.
 var RotateKeys = fsm.Command[Keys, Signer]{
 	Name: "checkpoint.rotate_keys/1", System: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNewEpoch, ErrSameKeys},
-	Guard: fsm.Guard[Keys]{
-		Words:     fsm.Words{Title: "New keys for checkpoints", Act: "replace the keys that sign checkpoints and snapshots"},
-		Group:     "books",
-		Operators: fsm.Always[Keys],
+	Words: fsm.Words{
+		RequestTitle: "New keys for checkpoints",
+		Act:          "replace the keys that sign checkpoints and snapshots",
+		Group:        "books",
 	},
+	Guard: fsm.Guard[Keys]{Operators: fsm.Always[Keys]},
 }
 
 func rotateKeys(ctx *fsm.Context, keys Keys) (Signer, error) {

@@ -29,6 +29,7 @@ type Publication struct {
 var Publish = fsm.Command[Publication, fsm.Nothing]{
 	Name: "checkpoint.publish/1", System: true,
 	Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrBadNote, ErrOtherKeys, ErrNewEpoch, ErrOutdated, ErrOtherTree},
+	Words:   fsm.Words{Title: "New checkpoint", Act: "publish a checkpoint", Group: "books"},
 }
 
 // Due tells that the tree has grown since the latest checkpoint, or has another signer.

@@ -59,6 +59,7 @@ func (p Period) commitments(ctx *fsm.Context) []ledger.Member {
 // ClosePeriod writes an entry of kind seal. Payments go on while its root is computed.
 var ClosePeriod = fsm.Command[Period, Appended]{
 	Name: "seal.close_period/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrStale, ledger.ErrUnfounded},
+	Words: fsm.Words{Act: "seal the hash chain at entry {Size}", Group: "books"},
 }
 
 func closePeriod(ctx *fsm.Context, c Period) (Appended, error) {

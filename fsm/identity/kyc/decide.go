@@ -28,6 +28,12 @@ type Decide struct {
 var DecideSubmission = fsm.Command[Decide, fsm.Nothing]{
 	Name:    "kyc.decide_submission/1",
 	Rejects: fsm.Rejections{identity.ErrForbidden, ErrNotPending, identity.ErrSecondPerson, ErrSamePerson},
+	Words: fsm.Words{
+		Act:          "reject the KYC application of {user:User}",
+		Group:        "customers",
+		VariantField: "Verify",
+		Variants:     map[string]fsm.Words{"true": {Act: "verify the identity of {user:User}"}},
+	},
 }
 
 func decideSubmission(ctx *fsm.Context, c Decide) (fsm.Nothing, error) {
@@ -60,7 +66,16 @@ type Decision struct {
 
 // DecideCase verifies or rejects an open case, with or without documents. For all but
 // the operators of its tenant there is no such case.
-var DecideCase = fsm.Command[Decision, Case]{Name: "kyc.decide/1", Rejects: fsm.Rejections{ErrNoCase, ErrClosed, ErrState, ErrSamePerson}}
+var DecideCase = fsm.Command[Decision, Case]{
+	Name: "kyc.decide/1", Rejects: fsm.Rejections{ErrNoCase, ErrClosed, ErrState, ErrSamePerson},
+	Words: fsm.Words{
+		Title:        "KYC decision",
+		Act:          "reject KYC inquiry {Case}",
+		Group:        "customers",
+		VariantField: "Verify",
+		Variants:     map[string]fsm.Words{"true": {Act: "approve KYC inquiry {Case}"}},
+	},
+}
 
 func decideCase(ctx *fsm.Context, c Decision) (Case, error) {
 	k, ok := cases.Get(ctx, c.Case)

@@ -45,6 +45,7 @@ type Papers struct {
 // the case is the only credential.
 var AddDocuments = fsm.Command[Papers, fsm.Nothing]{
 	Name: "kyc.add_documents/1", Rejects: fsm.Rejections{ErrNoCase, ErrClosed, ErrDocuments, file.ErrNoFile},
+	Words: fsm.Words{Act: "add documents to KYC inquiry {Case}", Group: "customers"},
 }
 
 func addDocuments(ctx *fsm.Context, c Papers) (fsm.Nothing, error) {

@@ -40,7 +40,10 @@ func NextExpiry(r store.Reader) (store.Time, bool) {
 
 // ExpireCases rejects some of the cases that have waited too long, ends terms, and reopens
 // ongoing ones without a valid document. Only nodes ask for it.
-var ExpireCases = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "kyc.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var ExpireCases = fsm.Command[fsm.Nothing, fsm.Nothing]{
+	Name: "kyc.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Title: "Expiry of KYC inquiries"},
+}
 
 func expireCases(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Node {

@@ -23,6 +23,7 @@ type Open struct {
 // OpenCase begins a case that waits for a user's documents. Only a tenant's server may.
 var OpenCase = fsm.Command[Open, Case]{
 	Name: "kyc.open/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, identity.ErrNoUser, ErrInProgress},
+	Words: fsm.Words{Title: "New KYC inquiry", Act: "open a KYC inquiry for {user:User}", Group: "customers"},
 }
 
 func openCase(ctx *fsm.Context, c Open) (Case, error) {

@@ -27,6 +27,7 @@ type Submitted struct {
 // what waits for a decision stays as the administrator has seen it.
 var SubmitCase = fsm.Command[Submit, Submitted]{
 	Name: "kyc.submit/1", Rejects: fsm.Rejections{identity.ErrAuthRequired, identity.ErrPending, ErrDocuments, file.ErrNoFile},
+	Words: fsm.Words{Title: "KYC application"},
 }
 
 func submit(ctx *fsm.Context, c Submit) (Submitted, error) {

@@ -25,6 +25,7 @@ type Ingest struct {
 // Z-Tide may.
 var IngestEvent = fsm.Command[Ingest, Added]{
 	Name: "reputation.ingest/1", Rejects: fsm.Rejections{identity.ErrForbidden},
+	Words: fsm.Words{Title: "Change of a reputation", Act: "change the reputation of {user:User}", Group: "customers"},
 }
 
 func ingest(ctx *fsm.Context, c Ingest) (Added, error) {

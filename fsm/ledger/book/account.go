@@ -165,6 +165,7 @@ const openingEntry = ledgerchain.KindAccount
 // limits and metadata, OpenAccount returns it.
 var OpenAccount = fsm.Command[Opening, Account]{
 	Name: "book.open_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrAccountExists, ErrUnknownCurrency},
+	Words: fsm.Words{Title: "New account"},
 }
 
 func openAccount(ctx *fsm.Context, c Opening) (Account, error) {
@@ -239,23 +240,24 @@ type Change struct {
 // stopped stays stopped, and cannot be closed.
 var ChangeAccount = fsm.Command[Change, Account]{
 	Name: "book.change_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ledger.ErrNotEmpty, ledger.ErrFrozen},
-	Guard: fsm.Guard[Change]{
-		Words: fsm.Words{
-			Title:   "Freeze of an account",
-			Act:     "freeze the account {Name} in the ledger {ledger:Ledger}",
-			Button:  "Freeze the account",
-			Warning: "No money can leave it, and its payouts that are in no batch wait. Money can still come in. Thawing takes two people.",
-		},
-		Group:   "money",
-		Variant: func(in Change) string { return strconv.Itoa(int(in.Status)) },
+	Words: fsm.Words{
+		Title:        "Change of an account",
+		RequestTitle: "Freeze of an account",
+		Act:          "freeze the account {Name} in the ledger {ledger:Ledger}",
+		Button:       "Freeze the account",
+		Warning:      "No money can leave it, and its payouts that are in no batch wait. Money can still come in. Thawing takes two people.",
+		Group:        "money",
+		Variant:      fsm.VariantOf(func(in Change) string { return strconv.Itoa(int(in.Status)) }),
 		Variants: map[string]fsm.Words{
 			"0": {
-				Title:   "Thaw of an account",
-				Act:     "thaw the account {Name} in the ledger {ledger:Ledger}",
-				Button:  "Thaw the account",
-				Warning: "Money can leave it again, and its payouts go on. Another freeze, or a stop by screening, stays.",
+				RequestTitle: "Thaw of an account",
+				Act:          "thaw the account {Name} in the ledger {ledger:Ledger}",
+				Button:       "Thaw the account",
+				Warning:      "Money can leave it again, and its payouts go on. Another freeze, or a stop by screening, stays.",
 			},
 		},
+	},
+	Guard: fsm.Guard[Change]{
 		Roles: []string{identity.Treasurer, identity.ScreeningOfficer},
 		Staff: freezeRule,
 	},

@@ -94,11 +94,12 @@ type DailyLimit struct {
 // address and the safeguarded prefixes also stay unchanged unless the input has new ones.
 var Bind = fsm.Command[Binding, Bank]{
 	Name: "book.bind/1", Since: BankVersion, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly, payment.ErrUnbindable},
-	Guard: fsm.Guard[Binding]{
-		Words:     fsm.Words{Title: "Bank account of a ledger", Act: "give the ledger {ledger:Ledger} the bank account {Bank.Number}{dailyLimits:Limits}"},
-		Group:     "books",
-		Operators: fsm.Always[Binding],
+	Words: fsm.Words{
+		RequestTitle: "Bank account of a ledger",
+		Act:          "give the ledger {ledger:Ledger} the bank account {Bank.Number}{dailyLimits:Limits}",
+		Group:        "books",
 	},
+	Guard: fsm.Guard[Binding]{Operators: fsm.Always[Binding]},
 }
 
 func bind(ctx *fsm.Context, c Binding) (Bank, error) {

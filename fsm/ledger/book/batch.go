@@ -51,7 +51,10 @@ func (r Results) Rows() []Result {
 
 // PostBatch books drafts in order, so each draft sees the balances that the earlier ones left. If a draft of an atomic
 // batch is refused, the whole batch gets that rejection, and the detail "index" identifies the draft.
-var PostBatch = fsm.Command[Batch, Results]{Name: "book.post_batch/1", Since: 2, Rejects: postingRejections.And(fsm.ErrKeyReused)}
+var PostBatch = fsm.Command[Batch, Results]{
+	Name: "book.post_batch/1", Since: 2, Rejects: postingRejections.And(fsm.ErrKeyReused),
+	Words: fsm.Words{Title: "Batch of transactions"},
+}
 
 func postBatch(ctx *fsm.Context, b Batch) (Results, error) {
 	results := Results{First: ledger.Size(ctx)}

@@ -28,10 +28,13 @@ type Capture struct {
 // CaptureHold posts held money. It overrides the limit and the freeze of the held account, but of no
 // other account, and it never overrides a stop by screening. A repeated request returns the hold in
 // its current state, with the original transaction.
-var CaptureHold = fsm.Command[Capture, Hold]{Name: "book.capture_hold/1", Since: 2, Rejects: fsm.Rejections{
-	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrHoldOfPayout, ErrExceedsHold, ErrInvalid, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed,
-	ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling, ErrNotClear,
-}}
+var CaptureHold = fsm.Command[Capture, Hold]{
+	Name: "book.capture_hold/1", Since: 2, Rejects: fsm.Rejections{
+		ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrHoldOfPayout, ErrExceedsHold, ErrInvalid, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed,
+		ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling, ErrNotClear,
+	},
+	Words: fsm.Words{Title: "Capture of a hold"},
+}
 
 // findRepeated returns the result for a capture whose reference was used before, or a zero Hold for a new capture. Call
 // it before checking that the hold is open, because the original capture may have ended the hold.

@@ -54,6 +54,7 @@ func Defines(r store.Reader, name, code string) bool { return currencies.Has(r, 
 // the same decimals has no effect.
 var DefineCurrency = fsm.Command[Currency, Defined]{
 	Name: "book.define_currency/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrCurrencyExists},
+	Words: fsm.Words{Title: "New currency", Act: "define the currency {Code} in the ledger {ledger:Ledger}", Group: "books"},
 }
 
 // Defined is the result of DefineCurrency.
@@ -72,6 +73,7 @@ func defineCurrency(ctx *fsm.Context, c Currency) (_ Defined, err error) {
 // DefineCurrencyIn is DefineCurrency for an operator, who names the ledger.
 var DefineCurrencyIn = fsm.Command[Currency, Defined]{
 	Name: "book.define_currency_in/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly, ErrCurrencyExists},
+	Words: fsm.Words{Title: "New currency", Act: "define the currency {Code} in the ledger {ledger:Ledger}", Group: "books"},
 }
 
 func defineCurrencyIn(ctx *fsm.Context, c Currency) (Defined, error) {

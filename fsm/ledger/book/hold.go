@@ -66,10 +66,13 @@ type Placing struct {
 
 // PlaceHold reserves money on an account whose balance grows with credits. A repeated request returns
 // the original hold in its current state.
-var PlaceHold = fsm.Command[Placing, Hold]{Name: "book.place_hold/1", Since: 2, Rejects: fsm.Rejections{
-	ErrReadOnly, ErrNoAccount, ErrInvalid, ErrReference, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
-	ErrNotClear,
-}}
+var PlaceHold = fsm.Command[Placing, Hold]{
+	Name: "book.place_hold/1", Since: 2, Rejects: fsm.Rejections{
+		ErrReadOnly, ErrNoAccount, ErrInvalid, ErrReference, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+		ErrNotClear,
+	},
+	Words: fsm.Words{Title: "New hold"},
+}
 
 func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 	name, err := writableLedger(ctx)
@@ -164,6 +167,7 @@ type Releasing struct {
 // ReleaseHold frees what a hold still reserves.
 var ReleaseHold = fsm.Command[Releasing, Hold]{
 	Name: "book.release_hold/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrHoldOfPayout},
+	Words: fsm.Words{Title: "Release of a hold"},
 }
 
 func releaseHold(ctx *fsm.Context, c Releasing) (Hold, error) {

@@ -38,9 +38,10 @@ var ErrNoImport = fsm.Reject(fsm.Conflict, "import_not_begun")
 // but only once: repeating the same import continues under the first approval, until that expires.
 var BeginImport = fsm.Command[Import, fsm.Nothing]{
 	Name: "book.begin_import/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly},
-	Guard: fsm.Guard[Import]{
-		Words: fsm.Words{Title: "Import into a ledger", Act: "start an import of {transactions:Transactions} into the ledger {ledger:Ledger}"},
-		Group: "books",
+	Words: fsm.Words{
+		RequestTitle: "Import into a ledger",
+		Act:          "start an import of {transactions:Transactions} into the ledger {ledger:Ledger}",
+		Group:        "books",
 	},
 }
 
@@ -116,6 +117,7 @@ type Fault struct {
 // checked beforehand by the same rules that will book it.
 var ImportStep = fsm.Command[Step, Stepped]{
 	Name: "book.import_step/1", Since: 2, Unrecorded: true, Rejects: BeginImport.Rejects.And(ErrNoImport),
+	Words: fsm.Words{Title: "Import into a ledger"},
 }
 
 func importStep(ctx *fsm.Context, s Step) (done Stepped, err error) {

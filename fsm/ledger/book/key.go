@@ -88,6 +88,7 @@ func (o KeyOrder) VersionNeeded() uint32 {
 // that can write needs a second operator; see AllowKey.
 var IssueKey = fsm.Command[KeyOrder, identity.Key]{
 	Name: "book.issue_key/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, identity.ErrTooManyKeys},
+	Words: fsm.Words{Act: "issue {ledgerKey:Ledger}{scopes:Key.Scopes} for the ledger {ledger:Ledger}", Group: "access"},
 }
 
 func issueKey(ctx *fsm.Context, c KeyOrder) (identity.Key, error) {
@@ -114,6 +115,7 @@ func issueKey(ctx *fsm.Context, c KeyOrder) (identity.Key, error) {
 // RevokeKey permanently revokes a key of the ledger API. Only operators may call it.
 var RevokeKey = fsm.Command[identity.EndKey, identity.Key]{
 	Name: "book.revoke_key/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, identity.ErrNoKey},
+	Words: fsm.Words{Act: "revoke the ledger key {ID}", Group: "access"},
 }
 
 func revokeKey(ctx *fsm.Context, c identity.EndKey) (identity.Key, error) {

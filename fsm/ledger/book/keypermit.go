@@ -36,9 +36,10 @@ var keyPermits = store.NewTable("book.key_permits", func(p *keyPermit) nameKey {
 // during the wait, and the approver never sees it.
 var AllowKey = fsm.Command[WantedKey, fsm.Nothing]{
 	Name: "book.allow_key/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
-	Guard: fsm.Guard[WantedKey]{
-		Words: fsm.Words{Title: "Permit for a ledger’s key", Act: "make a key{scopes:Scopes} for the ledger {Ledger}"},
-		Group: "access",
+	Words: fsm.Words{
+		RequestTitle: "Permit for a ledger’s key",
+		Act:          "make a key{scopes:Scopes} for the ledger {Ledger}",
+		Group:        "access",
 	},
 }
 

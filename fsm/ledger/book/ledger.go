@@ -99,6 +99,11 @@ type Creation struct {
 // it. Under dual control it needs a second operator; see AllowKey.
 var Create = fsm.Command[Creation, identity.Key]{
 	Name: "book.create/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrInvalid, ErrLedgerExists},
+	Words: fsm.Words{
+		Title: "New ledger",
+		Act:   "create the ledger {ledger:Name} and {ledgerKey:Name}{scopes:Key.Scopes}",
+		Group: "books",
+	},
 }
 
 func create(ctx *fsm.Context, c Creation) (identity.Key, error) {

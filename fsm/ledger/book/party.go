@@ -69,6 +69,7 @@ type Naming struct {
 // it stays linked to all its accounts, even those that the input leaves out.
 var PutParty = fsm.Command[Naming, Party]{
 	Name: "book.put_party/1", Since: screening.Since, Rejects: fsm.Rejections{ErrReadOnly, screening.ErrNoList, ErrNoAccount, ErrInvalid},
+	Words: fsm.Words{Title: "Details of a party"},
 }
 
 func putParty(ctx *fsm.Context, n Naming) (Party, error) {

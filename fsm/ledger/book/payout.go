@@ -47,9 +47,12 @@ type PayoutOrder struct {
 
 // OrderPayout creates a payout, and holds its money until the bank has paid it. A repeated request returns the original
 // payout in its current state.
-var OrderPayout = fsm.Command[PayoutOrder, Payout]{Name: "book.order_payout/1", Since: BankVersion, Rejects: fsm.Rejections{
-	ErrReadOnly, ErrNoBank, ErrReference, ErrNoAccount, ErrInvalid, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
-}}
+var OrderPayout = fsm.Command[PayoutOrder, Payout]{
+	Name: "book.order_payout/1", Since: BankVersion, Rejects: fsm.Rejections{
+		ErrReadOnly, ErrNoBank, ErrReference, ErrNoAccount, ErrInvalid, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+	},
+	Words: fsm.Words{Title: "Payout request"},
+}
 
 func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 	b, err := writableBank(ctx)

@@ -19,15 +19,15 @@ var decisionRejections = fsm.Rejections{payment.ErrNoPayout, payment.ErrPayoutSt
 // dual control it needs a second operator.
 var ApprovePayout = fsm.Command[OfPayout, Payout]{
 	Name: "book.approve_payout/1", Since: BankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted),
+	Words: fsm.Words{
+		RequestTitle: "Approval of a payout",
+		Act:          "approve {ledgerPayout:ID}",
+		Button:       "Pay {sum}",
+		Done:         "Approved {sum}",
+		Warning:      "It goes to the bank with the next batch, and is then debited from its account.",
+		Group:        "money",
+	},
 	Guard: fsm.Guard[OfPayout]{
-		Words: fsm.Words{
-			Title:   "Approval of a payout",
-			Act:     "approve {ledgerPayout:ID}",
-			Button:  "Pay {sum}",
-			Done:    "Approved {sum}",
-			Warning: "It goes to the bank with the next batch, and is then debited from its account.",
-		},
-		Group:     "money",
 		Operators: fsm.Always[OfPayout],
 		Roles:     []string{identity.Treasurer},
 		Staff:     approvalRule,
@@ -59,14 +59,14 @@ func approvePayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
 // RejectPayout is like CancelPayout, but an operator calls it. It needs no second operator.
 var RejectPayout = fsm.Command[OfPayout, Payout]{
 	Name: "book.reject_payout/1", Since: BankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted),
+	Words: fsm.Words{
+		RequestTitle: "Rejection of a payout",
+		Act:          "reject {ledgerPayout:ID}",
+		Button:       "Reject {sum}",
+		Warning:      "The money is free again on its account.",
+		Group:        "money",
+	},
 	Guard: fsm.Guard[OfPayout]{
-		Words: fsm.Words{
-			Title:   "Rejection of a payout",
-			Act:     "reject {ledgerPayout:ID}",
-			Button:  "Reject {sum}",
-			Warning: "The money is free again on its account.",
-		},
-		Group: "money",
 		Roles: []string{identity.Treasurer},
 		Staff: rejectionRule,
 	},

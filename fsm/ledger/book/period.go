@@ -70,6 +70,7 @@ const firstBlocks = 4
 // time zone of all built-in ledgers.
 var ClosePeriod = fsm.Command[Closing, Period]{
 	Name: "book.close_period/1", Since: 2, Audited: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrFuture, ErrPeriodClosed, ledger.ErrNotReady},
+	Words: fsm.Words{Title: "Closing of a period", Act: "close the books of {ledger:Ledger} through {Through}", Group: "books"},
 }
 
 func closePeriod(ctx *fsm.Context, c Closing) (Period, error) {

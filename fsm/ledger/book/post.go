@@ -76,13 +76,14 @@ var (
 // Post books a transaction in the acting key's ledger, completely or not at all.
 var Post = fsm.Command[Draft, Booked]{
 	Name: "book.post/1", Since: 2, Rejects: postingRejections,
+	Words: fsm.Words{
+		Title:        "Transaction",
+		RequestTitle: "Correcting entry",
+		Act:          "book a correction in the ledger {ledger:Ledger} on {Day}{postings:Postings}",
+		Button:       "Book {sum}",
+		Group:        "money",
+	},
 	Guard: fsm.Guard[Draft]{
-		Words: fsm.Words{
-			Title:  "Correcting entry",
-			Act:    "book a correction in the ledger {ledger:Ledger} on {Day}{postings:Postings}",
-			Button: "Book {sum}",
-		},
-		Group: "money",
 		Roles: []string{identity.Accountant},
 		Staff: correctionRule,
 	},

@@ -26,14 +26,14 @@ var Reverse = fsm.Command[Reversal, Transaction]{
 		ErrReadOnly, ErrNoTransaction, ErrReversed, ErrInvalid, ErrReference, ErrFuture, ErrPeriodClosed, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
 		ledger.ErrCeiling, ErrHasLine,
 	},
+	Words: fsm.Words{
+		RequestTitle: "Reversal",
+		Act:          "reverse transaction {transaction:ID} in the ledger {ledger:Ledger} on {Draft.Day}{postings:Draft.Postings}",
+		Button:       "Reverse the transaction",
+		Warning:      "A transaction can be reversed only once.",
+		Group:        "money",
+	},
 	Guard: fsm.Guard[Reversal]{
-		Words: fsm.Words{
-			Title:   "Reversal",
-			Act:     "reverse transaction {transaction:ID} in the ledger {ledger:Ledger} on {Draft.Day}{postings:Draft.Postings}",
-			Button:  "Reverse the transaction",
-			Warning: "A transaction can be reversed only once.",
-		},
-		Group: "money",
 		Roles: []string{identity.Accountant},
 		Staff: reversalRule,
 	},

@@ -108,11 +108,12 @@ func (c *Calendar) check() error {
 // checks addresses, keys and the zone.
 var Set = fsm.Command[Config, Link]{
 	Name: "link.set/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrInvalid},
-	Guard: fsm.Guard[Config]{
-		Words:     fsm.Words{Title: "Settings of a bank link", Act: "set the bank link of {Tenant} to send to {Send} and fetch from {Fetch}"},
-		Group:     "money",
-		Operators: fsm.Always[Config],
+	Words: fsm.Words{
+		RequestTitle: "Settings of a bank link",
+		Act:          "set the bank link of {Tenant} to send to {Send} and fetch from {Fetch}",
+		Group:        "money",
 	},
+	Guard: fsm.Guard[Config]{Operators: fsm.Always[Config]},
 }
 
 func set(ctx *fsm.Context, c Config) (Link, error) {

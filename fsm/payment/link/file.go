@@ -141,14 +141,14 @@ type Acceptance struct {
 // Accept allows the import of exactly one content that is held, and asks for a fetch.
 var Accept = fsm.Command[Acceptance, Link]{
 	Name: "link.accept/1", Since: 3, Rejects: ofLink.And(ErrNotHeld),
+	Words: fsm.Words{
+		RequestTitle: "Acceptance of a bank file",
+		Act:          "accept the bank’s file {Hash} for {Tenant}",
+		Button:       "Accept the file",
+		Warning:      "The link imports it with its next fetch. Its credits become money that can be spent.",
+		Group:        "money",
+	},
 	Guard: fsm.Guard[Acceptance]{
-		Words: fsm.Words{
-			Title:   "Acceptance of a bank file",
-			Act:     "accept the bank’s file {Hash} for {Tenant}",
-			Button:  "Accept the file",
-			Warning: "The link imports it with its next fetch. Its credits become money that can be spent.",
-		},
-		Group:     "money",
 		Operators: fsm.Always[Acceptance],
 		Roles:     []string{identity.Treasurer},
 		Staff:     waitingFileRule,
@@ -192,15 +192,15 @@ func accept(ctx *fsm.Context, c Acceptance) (Link, error) {
 // original. It takes two people under dual control, because the file may state money that nobody books then.
 var Dismiss = fsm.Command[Acceptance, Link]{
 	Name: "link.dismiss/1", Since: 4, Rejects: ofLink.And(ErrNotWaiting),
+	Words: fsm.Words{
+		RequestTitle: "Dismissal of a bank file",
+		Act:          "dismiss the bank’s file {Hash} for {Tenant}",
+		Button:       "Dismiss the file",
+		Warning:      "Nothing in it is booked, and the link removes it from the bank’s folder.",
+		Grave:        true,
+		Group:        "money",
+	},
 	Guard: fsm.Guard[Acceptance]{
-		Words: fsm.Words{
-			Title:   "Dismissal of a bank file",
-			Act:     "dismiss the bank’s file {Hash} for {Tenant}",
-			Button:  "Dismiss the file",
-			Warning: "Nothing in it is booked, and the link removes it from the bank’s folder.",
-			Grave:   true,
-		},
-		Group:     "money",
 		Operators: fsm.Always[Acceptance],
 		Roles:     []string{identity.Treasurer},
 		Staff:     waitingFileRule,

@@ -13,7 +13,14 @@ var ErrEmptyBatch = refuseBatch("all its payouts were stopped, and taken out of 
 
 // Recheck has the payouts of a batch screened again if the lists have changed. Once all are checked, it takes the
 // stopped ones out of a batch that MayChange. They are approved again, and leave with a later batch when they may.
-var Recheck = fsm.Command[Numbered, Batch]{Name: "link.recheck/1", Since: 4, Audited: true, Rejects: ofLink}
+var Recheck = fsm.Command[Numbered, Batch]{
+	Name: "link.recheck/1", Since: 4, Audited: true, Rejects: ofLink,
+	Words: fsm.Words{
+		Title: "Check of a batch",
+		Act:   "check the payouts of batch {Number} of {Tenant} again before they leave",
+		Group: "money",
+	},
+}
 
 func recheck(ctx *fsm.Context, c Numbered) (Batch, error) {
 	kind := fsm.Node

@@ -44,11 +44,12 @@ type Resending struct {
 // Resend lets a batch leave once more, with the same content, as soon as the link runs.
 var Resend = fsm.Command[Resending, Batch]{
 	Name: "link.resend/1", Since: 3, Rejects: ofLink.And(ErrChanged, ErrBatchState),
-	Guard: fsm.Guard[Resending]{
-		Words:     fsm.Words{Title: "Second sending of a batch", Act: "let the bank link of {Tenant} send batch {Number} again"},
-		Group:     "money",
-		Operators: fsm.Always[Resending],
+	Words: fsm.Words{
+		RequestTitle: "Second sending of a batch",
+		Act:          "let the bank link of {Tenant} send batch {Number} again",
+		Group:        "money",
 	},
+	Guard: fsm.Guard[Resending]{Operators: fsm.Always[Resending]},
 }
 
 func resend(ctx *fsm.Context, c Resending) (Batch, error) {
@@ -104,7 +105,10 @@ func countCopies(ctx *fsm.Context, c *payment.Copies) error {
 
 // WriteOut comes before a person gets the file of a batch. A batch that is only made is theirs from
 // then on. One whose upload may be renamed at any moment is refused.
-var WriteOut = fsm.Command[Numbered, Batch]{Name: "link.write_out/1", Since: 3, Rejects: ofLink.And(ErrBatchState)}
+var WriteOut = fsm.Command[Numbered, Batch]{
+	Name: "link.write_out/1", Since: 3, Rejects: ofLink.And(ErrBatchState),
+	Words: fsm.Words{Act: "take batch {Number} of {Tenant} from the bank link", Group: "money"},
+}
 
 func writeOut(ctx *fsm.Context, c Numbered) (Batch, error) {
 	if _, err := linkFor(ctx, fsm.Operator, c.Tenant); err != nil {
@@ -127,7 +131,10 @@ func writeOut(ctx *fsm.Context, c Numbered) (Batch, error) {
 
 // NoteCopy comes before a person gets the file of a batch that the link has sent, so that the batch no longer counts
 // as sent once. It works while writes are frozen, because people may need the file most then.
-var NoteCopy = fsm.Command[Numbered, fsm.Nothing]{Name: "link.note_copy/1", Since: 5, System: true, Rejects: ofLink}
+var NoteCopy = fsm.Command[Numbered, fsm.Nothing]{
+	Name: "link.note_copy/1", Since: 5, System: true, Rejects: ofLink,
+	Words: fsm.Words{Act: "take a copy of batch {Number} of {Tenant}, which the bank link has sent", Group: "money"},
+}
 
 func noteCopy(ctx *fsm.Context, c Numbered) (fsm.Nothing, error) {
 	if _, err := linkFor(ctx, fsm.Operator, c.Tenant); err != nil {

@@ -22,6 +22,7 @@ type Making struct {
 // MakeBatch exports payouts, and makes their batch the link's in the same step.
 var MakeBatch = fsm.Command[Making, Batch]{
 	Name: "link.make_batch/1", Since: 3, Audited: true, Rejects: ofWork.And(payment.ErrNothingApproved),
+	Words: fsm.Words{Act: "export {payouts:Only} of {Link.Tenant} for the bank link", Group: "money"},
 }
 
 func makeBatch(ctx *fsm.Context, c Making) (Batch, error) {
@@ -51,7 +52,14 @@ type Numbered struct {
 
 // Confirm is the step of an import that has found a status report or a debit of a batch. The bank has
 // the batch then, so the link does not send it any more.
-var Confirm = fsm.Command[Numbered, fsm.Nothing]{Name: "link.confirm/1", Since: 3, Rejects: ofLink}
+var Confirm = fsm.Command[Numbered, fsm.Nothing]{
+	Name: "link.confirm/1", Since: 3, Rejects: ofLink,
+	Words: fsm.Words{
+		Title: "The bank’s receipt of a batch",
+		Act:   "record that the bank has batch {Number} of {Tenant}",
+		Group: "money",
+	},
+}
 
 func confirm(ctx *fsm.Context, c Numbered) (fsm.Nothing, error) {
 	if _, err := linkFor(ctx, fsm.Operator, c.Tenant); err != nil {

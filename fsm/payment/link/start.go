@@ -20,11 +20,8 @@ type Starting struct {
 // restore it waits for payment.ResumeExports, also where exports by hand do not.
 var Start = fsm.Command[Starting, Link]{
 	Name: "link.start/1", Since: 3, Rejects: ofLink.And(ErrChanged, ErrInvalid, payment.ErrPaused),
-	Guard: fsm.Guard[Starting]{
-		Words:     fsm.Words{Title: "Start of a bank link", Act: "start the bank link of {Tenant}"},
-		Group:     "money",
-		Operators: fsm.Always[Starting],
-	},
+	Words: fsm.Words{RequestTitle: "Start of a bank link", Act: "start the bank link of {Tenant}", Group: "money"},
+	Guard: fsm.Guard[Starting]{Operators: fsm.Always[Starting]},
 }
 
 func start(ctx *fsm.Context, c Starting) (Link, error) {
@@ -74,15 +71,15 @@ type Named struct {
 // Stop takes one person, and works while writes are frozen. A batch that is Sending may still leave.
 var Stop = fsm.Command[Named, Link]{
 	Name: "link.stop/1", Since: 3, System: true, Rejects: ofLink,
+	Words: fsm.Words{
+		RequestTitle: "Stop of a bank link",
+		Act:          "stop the bank link of {Tenant}",
+		Button:       "Stop the link",
+		Warning:      "It sends and fetches nothing more, but a batch that is being sent may still leave. Only operators start it again.",
+		Grave:        true,
+		Group:        "money",
+	},
 	Guard: fsm.Guard[Named]{
-		Words: fsm.Words{
-			Title:   "Stop of a bank link",
-			Act:     "stop the bank link of {Tenant}",
-			Button:  "Stop the link",
-			Warning: "It sends and fetches nothing more, but a batch that is being sent may still leave. Only operators start it again.",
-			Grave:   true,
-		},
-		Group: "money",
 		Roles: []string{identity.Treasurer},
 		Staff: func(store.Reader, string, Named) (fsm.Rule, error) { return fsm.Rule{People: fsm.One}, nil },
 	},
@@ -99,7 +96,14 @@ func stop(ctx *fsm.Context, c Named) (Link, error) {
 }
 
 // Run asks the leader to send and to fetch now. It goes through the log, so any node can ask.
-var Run = fsm.Command[Named, Link]{Name: "link.run/1", Since: 3, Rejects: ofLink.And(ErrStopped)}
+var Run = fsm.Command[Named, Link]{
+	Name: "link.run/1", Since: 3, Rejects: ofLink.And(ErrStopped),
+	Words: fsm.Words{
+		Title: "Exchange of files with the bank",
+		Act:   "let the bank link of {Tenant} send and fetch now",
+		Group: "money",
+	},
+}
 
 func run(ctx *fsm.Context, c Named) (Link, error) {
 	l, err := linkFor(ctx, fsm.Operator, c.Tenant)
@@ -128,7 +132,14 @@ type Halting struct {
 
 // Halt stops a link that has found the copy of a batch which these books have not made. Another
 // cluster may have paid the payouts that wait here.
-var Halt = fsm.Command[Halting, fsm.Nothing]{Name: "link.halt/1", Since: 3, Audited: true, Rejects: ofWork}
+var Halt = fsm.Command[Halting, fsm.Nothing]{
+	Name: "link.halt/1", Since: 3, Audited: true, Rejects: ofWork,
+	Words: fsm.Words{
+		Title: "Halt of a bank link",
+		Act:   "stop the bank link of {Link.Tenant} at the unknown batch {Number}",
+		Group: "money",
+	},
+}
 
 func halt(ctx *fsm.Context, c Halting) (fsm.Nothing, error) {
 	l, err := workOn(ctx, c.Link)

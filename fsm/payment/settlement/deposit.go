@@ -50,6 +50,7 @@ func DepositOf(r store.Reader, tenant, transaction string) (Deposit, bool) {
 var DepositFunds = fsm.Command[Order, Deposit]{
 	Name:    "settlement.deposit/1",
 	Rejects: fsm.Rejections{wallet.ErrNotFound, wallet.ErrRefConflict, ErrUncovered, ledger.ErrCurrency, ledger.ErrTooLarge, wallet.ErrInactive},
+	Words:   fsm.Words{Title: "Deposit"},
 }
 
 var depositing = wallet.Operation{
@@ -99,6 +100,7 @@ var (
 // suspended user too, but only while the money is there.
 var ReverseDeposit = fsm.Command[Reverse, Deposit]{
 	Name: "settlement.reverse/1", Rejects: fsm.Rejections{ErrNoDeposit, ErrReversed, ledger.ErrInsufficient, ledger.ErrTooLarge, wallet.ErrInactive},
+	Words: fsm.Words{Title: "Reversal of a deposit", Act: "reverse deposit {Transaction}", Group: "money"},
 }
 
 var reversing = wallet.Operation{

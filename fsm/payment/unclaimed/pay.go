@@ -48,25 +48,23 @@ type Order struct {
 // if it fails, the money is unclaimed again. Callers ask for it with Order.Act, which brings in the second person.
 var Pay = fsm.Command[Order, payment.Payment]{
 	Name: "unclaimed.pay/1", Since: Since, Rejects: rejections.And(ErrAmount, ErrNoDebit, wallet.ErrNoRail, exchange.ErrTooSmall, ledger.ErrTooLarge),
-	Guard: fsm.Guard[Order]{
-		Words: fsm.Words{
-			Title:   "Payout of unclaimed money",
-			Act:     "pay out unclaimed money of {party:Account}",
-			Button:  "Pay out {sum}",
-			Done:    "Approved the payout of {sum}",
-			Warning: "Its owner has not ordered this. It leaves with the next file for the bank.",
-		},
-		Variant: func(o Order) string { return strconv.FormatBool(o.Debit != "") },
+	Words: fsm.Words{
+		RequestTitle: "Payout of unclaimed money",
+		Act:          "pay out unclaimed money of {party:Account}",
+		Button:       "Pay out {sum}",
+		Done:         "Approved the payout of {sum}",
+		Warning:      "Its owner has not ordered this. It leaves with the next file for the bank.",
+		Group:        "money",
+		Variant:      fsm.VariantOf(func(o Order) string { return strconv.FormatBool(o.Debit != "") }),
 		Variants: map[string]fsm.Words{
 			"true": {
-				Title:   "Lost payout of unclaimed money",
-				Act:     "book a debit as the payout of unclaimed money of {party:Account}",
-				Button:  "Book {sum} as paid",
-				Done:    "Booked {sum} as paid",
-				Warning: "Nothing is sent. Agree only if the bank’s file shows that this debit has paid this money.",
+				RequestTitle: "Lost payout of unclaimed money",
+				Act:          "book a debit as the payout of unclaimed money of {party:Account}",
+				Button:       "Book {sum} as paid",
+				Done:         "Booked {sum} as paid",
+				Warning:      "Nothing is sent. Agree only if the bank’s file shows that this debit has paid this money.",
 			},
 		},
-		Group: "money",
 	},
 }
 
@@ -187,14 +185,12 @@ type Return struct {
 // GiveBack returns the rest of a campaign to its donors, or that of a pool to its sponsor. Callers ask for it with Return.Act.
 var GiveBack = fsm.Command[Return, fsm.Nothing]{
 	Name: "unclaimed.give_back/1", Since: Since, Rejects: rejections,
-	Guard: fsm.Guard[Return]{
-		Words: fsm.Words{
-			Title:   "Return of donations",
-			Act:     "return what is left in {party:Account} to those who have given it",
-			Button:  "Return {sum}",
-			Warning: "The money moves at once, and a campaign is closed. What a pool has added goes back to that pool.",
-		},
-		Group: "money",
+	Words: fsm.Words{
+		RequestTitle: "Return of donations",
+		Act:          "return what is left in {party:Account} to those who have given it",
+		Button:       "Return {sum}",
+		Warning:      "The money moves at once, and a campaign is closed. What a pool has added goes back to that pool.",
+		Group:        "money",
 	},
 }
 

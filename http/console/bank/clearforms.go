@@ -10,7 +10,6 @@ import (
 	"coffer/fsm/clerk"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
-	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
@@ -102,7 +101,7 @@ func (f *lineForms) ask(as payment.ClearAs, open string, fields ...console.Field
 	case as == asMatch:
 		words = fsm.Words{Button: "Match {sum}", Warning: "A debit settles payouts, and a credit returns one. A transaction is not booked again."}
 	case assigns && f.ofLedger:
-		words = modules.GuardOf(book.BookLine.Name).Words
+		words = book.BookLine.Words
 	}
 	if assigns && (f.ofLedger || store.VersionOf(f.v.View) >= 5) || as == asMatch && f.ofLedger {
 		fields = append(fields, console.NoPayoutField)

@@ -30,7 +30,7 @@ func unclaimedArea(c *console.Console) api.Area {
 }
 
 func unclaimedForm(v *console.Visit, act *approval.Act, route string, body map[string]any) console.Ask {
-	ask := tasks.Question(modules.GuardOf(act.Command).WordsFor(act.Payload), console.Value{}, "", console.Post(v.Console().Root()+unclaimedPath+route, body))
+	ask := tasks.Question(modules.WordsOf(act.Command).ForInput(act.Payload), console.Value{}, "", console.Post(v.Console().Root()+unclaimedPath+route, body))
 	ask.Question += tasks.Counts(act.TakesTwo(v.View))
 	ask.Refused = "Not requested"
 	return ask

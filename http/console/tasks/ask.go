@@ -55,8 +55,8 @@ func AskAt(v *console.Visit, route, open string, t clerk.Task, sum console.Value
 	return ask
 }
 
-// WordsOf returns what the guard of a task's command calls it.
-func WordsOf(t *clerk.Task) fsm.Words { return modules.GuardOf(t.Command).WordsFor(t.Payload) }
+// WordsOf returns the texts of a task's command, in the variant that fits its input.
+func WordsOf(t *clerk.Task) fsm.Words { return modules.WordsOf(t.Command).ForInput(t.Payload) }
 
 // Question asks whether a guarded command is to be carried out. The parties are those of effects.Reader.Parties, or empty.
 func Question(words fsm.Words, sum console.Value, parties string, r console.Request) console.Ask {

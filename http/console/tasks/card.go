@@ -82,7 +82,7 @@ func Subject(e *fsm.Effects) (fsm.Object, bool) {
 
 func titleOf(w *approval.Wish) string {
 	t := TaskIn(w)
-	title := WordsOf(&t).Title
+	title := WordsOf(&t).RequestTitle
 	tenant := cmp.Or(clerk.InputOf(&t, payment.AllowFile).Tenant, clerk.InputOf(&t, link.Accept).Tenant)
 	switch {
 	case tenant != "":

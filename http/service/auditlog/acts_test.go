@@ -1,13 +1,13 @@
 package auditlog
 
 import (
-	"maps"
 	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"coffer/fsm"
 	"coffer/fsm/audit/staff"
 	"coffer/fsm/modules"
 	"coffer/fsm/money"
@@ -54,22 +54,19 @@ var unrecorded = map[string]string{
 }
 
 func hasSentence(command string) bool {
-	return allSentences()[command] != ""
+	return declaredWords(command).Act != ""
 }
 
-// allSentences has those of the groups and those of the guards, by command or by "command=variant".
-func allSentences() map[string]string {
-	all := map[string]string{}
-	for _, g := range groups {
-		maps.Copy(all, g.acts)
-	}
+// allSentences has the words of all commands with a sentence, by command or by "command=variant".
+func allSentences() map[string]fsm.Words {
+	all := map[string]fsm.Words{}
 	for name, h := range modules.Handlers() {
-		guard := h.Guard()
-		if guard.Words.Act != "" {
-			all[unversioned(name)] = guard.Words.Act
+		words := h.Words()
+		if words.Act != "" {
+			all[unversioned(name)] = words
 		}
-		for variant, words := range guard.Variants {
-			all[unversioned(name)+"="+variant] = words.Act
+		for variant := range words.Variants {
+			all[unversioned(name)+"="+variant] = words.ForKey(variant)
 		}
 	}
 	return all
@@ -81,8 +78,8 @@ func TestEveryCommandOfStaffOrOperatorsHasASentence(t *testing.T) {
 		domain, verb, _ := strings.Cut(command, ".")
 		listed := slices.Contains(strings.Fields(unrecorded[domain]), verb)
 		if listed == hasSentence(command) {
-			t.Errorf("%s needs exactly one of these: a guard with an Act, if it lets operators credit money, release it or weaken a check; "+
-				"a sentence in acts.go, if staff or operators send it; a place in unrecorded of acts_test.go", command)
+			t.Errorf("%s needs exactly one of these: an Act in its Words, if staff or operators send it; "+
+				"a place in unrecorded of acts_test.go", command)
 		}
 		if listed && len(staff.Kept(name)) > 0 {
 			t.Errorf("%s is an act of staff, and has no sentence", command)
@@ -90,12 +87,10 @@ func TestEveryCommandOfStaffOrOperatorsHasASentence(t *testing.T) {
 	}
 }
 
-func TestEveryGuardNamesAGroupThatTheFilterHas(t *testing.T) {
-	for name, h := range modules.Handlers() {
-		guard := h.Guard()
-		isKnown := slices.ContainsFunc(groups, func(g Group) bool { return g.Name == guard.Group })
-		if guard.Words.Act != "" && !isKnown {
-			t.Errorf("the guard of %s has the group %q, which is not among the groups of acts.go", name, guard.Group)
+func TestEverySentenceNamesAGroupThatTheFilterHas(t *testing.T) {
+	for key, words := range allSentences() {
+		if !slices.ContainsFunc(groups, func(g Group) bool { return g.Name == words.Group }) {
+			t.Errorf("%s has the group %q, which is not among the groups of acts.go", key, words.Group)
 		}
 	}
 }
@@ -108,16 +103,13 @@ var ofTasks = []string{"book.book_line", "book.change_account", "book.post", "bo
 func TestSentencesNameOnlyWhatARecordHolds(t *testing.T) {
 	for key, words := range allSentences() {
 		command, _, varied := strings.Cut(key, "=")
-		if command == trailCommand {
+		h := modules.Handlers()[command+"/1"]
+		if varied && h.Words().VariantField == "" && h.Words().Variant == nil {
+			t.Errorf("%s is a variant, but its command has neither Variant nor VariantField", key)
 			continue
 		}
-		h, known := modules.Handlers()[command+"/1"]
-		if !known || varied && variants[command] == "" && h.Guard().Variant == nil {
-			t.Errorf("%s is no command, or one without variants", key)
-			continue
-		}
-		paths := strings.Fields(variants[command])
-		for _, found := range braces.FindAllStringSubmatch(words+nouns[key], -1) {
+		paths := strings.Fields(h.Words().VariantField)
+		for _, found := range braces.FindAllStringSubmatch(words.Act+words.Noun, -1) {
 			paths = append(paths, found[2])
 			if found[1] != "" && writers[found[1]] == nil {
 				t.Errorf("%s: there is no writer %s", key, found[1])

@@ -197,7 +197,7 @@ func (s *search) membersOf(row *identity.AuditRow, known trailAct, tenant string
 		"Role": detail(row, "role"), "Status": detail(row, "status"), "Reason": detail(row, "reason"),
 		"Action": row.Action, "Outcome": strings.TrimPrefix(row.Action, "transaction_"),
 	}
-	if member, varies := variants[known.command]; varies {
+	if member := declaredWords(known.command).VariantField; member != "" {
 		members[member] = cmp.Or(known.variant, detail(row, "as"), members[member])
 	}
 	if known.id != "unmatchedId" {

@@ -21,7 +21,10 @@ type Approval struct {
 var decisionRejections = fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoPending}
 
 // ApproveCampaign shows a campaign to everybody, who may give from now on.
-var ApproveCampaign = fsm.Command[Approval, Campaign]{Name: "donation.approve_campaign/1", Rejects: decisionRejections}
+var ApproveCampaign = fsm.Command[Approval, Campaign]{
+	Name: "donation.approve_campaign/1", Rejects: decisionRejections,
+	Words: fsm.Words{Act: "approve campaign {campaign:ID}", Group: "customers"},
+}
 
 func approve(ctx *fsm.Context, c Approval) (Campaign, error) {
 	found, err := pending(ctx, c.ID)
@@ -46,7 +49,10 @@ type Refusal struct {
 }
 
 // RejectCampaign ends a campaign that nobody else has seen.
-var RejectCampaign = fsm.Command[Refusal, Campaign]{Name: "donation.reject_campaign/1", Rejects: decisionRejections}
+var RejectCampaign = fsm.Command[Refusal, Campaign]{
+	Name: "donation.reject_campaign/1", Rejects: decisionRejections,
+	Words: fsm.Words{Act: "reject campaign {campaign:ID}", Group: "customers"},
+}
 
 func reject(ctx *fsm.Context, c Refusal) (Campaign, error) {
 	found, err := pending(ctx, c.ID)
@@ -79,6 +85,7 @@ type Subject struct {
 // CloseCampaign ends the donations to a campaign. Its organizer may, and administrators.
 var CloseCampaign = fsm.Command[Subject, Campaign]{
 	Name: "donation.close_campaign/1", Rejects: fsm.Rejections{ErrNoCampaign, identity.ErrForbidden, identity.ErrWeakSession, ErrNotActive},
+	Words: fsm.Words{Act: "close campaign {campaign:ID}", Group: "customers"},
 }
 
 func closeCampaign(ctx *fsm.Context, c Subject) (Campaign, error) {

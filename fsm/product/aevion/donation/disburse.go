@@ -31,14 +31,12 @@ var DisburseCampaign = fsm.Command[Disbursement, Disbursed]{
 	Name: "donation.disburse/1",
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoCampaign, ErrTreasury, wallet.ErrRecipientNoWallet,
 		wallet.ErrInactive, ledger.ErrCurrency},
-	Guard: fsm.Guard[Disbursement]{
-		Words: fsm.Words{
-			Title:   "Payment out of a campaign",
-			Act:     "pay {sum:Amount} out of campaign {campaign:ID}",
-			Button:  "Pay {sum}",
-			Warning: "The money moves at once.",
-		},
-		Group: "money",
+	Words: fsm.Words{
+		RequestTitle: "Payment out of a campaign",
+		Act:          "pay {sum:Amount} out of campaign {campaign:ID}",
+		Button:       "Pay {sum}",
+		Warning:      "The money moves at once.",
+		Group:        "money",
 	},
 }
 

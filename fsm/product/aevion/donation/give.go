@@ -35,6 +35,7 @@ var Donate = fsm.Command[Gift, Given]{
 	Name: "donation.donate/1",
 	Rejects: fsm.Rejections{identity.ErrAuthRequired, ErrNoCampaign, ErrNotActive, ErrWalletRequired, wallet.ErrNotFound, wallet.ErrInactive,
 		wallet.ErrAboveCap, wallet.ErrKYCRequired, wallet.ErrRefConflict, ledger.ErrInsufficient, ledger.ErrCurrency},
+	Words: fsm.Words{Title: "Donation"},
 }
 
 func donate(ctx *fsm.Context, c Gift) (Given, error) {

@@ -74,6 +74,7 @@ var OpenPool = fsm.Command[Funding, Pool]{
 	Name: "donation.open_pool/1",
 	Rejects: fsm.Rejections{identity.ErrForbidden, wallet.ErrNotFound, wallet.ErrInactive, wallet.ErrAboveCap, wallet.ErrKYCRequired,
 		ledger.ErrInsufficient},
+	Words: fsm.Words{Act: "open a matching pool from {party:Wallet}", Group: "money"},
 }
 
 func openPool(ctx *fsm.Context, c Funding) (Pool, error) {
@@ -101,6 +102,7 @@ func openPool(ctx *fsm.Context, c Funding) (Pool, error) {
 // PausePool stops a pool from adding to donations.
 var PausePool = fsm.Command[Subject, Pool]{
 	Name: "donation.pause_pool/1", Rejects: fsm.Rejections{identity.ErrForbidden, ErrNoActivePool},
+	Words: fsm.Words{Act: "pause matching pool {ID}", Group: "money"},
 }
 
 func pausePool(ctx *fsm.Context, c Subject) (Pool, error) {
@@ -110,6 +112,7 @@ func pausePool(ctx *fsm.Context, c Subject) (Pool, error) {
 // ResumePool lets a paused pool go on.
 var ResumePool = fsm.Command[Subject, Pool]{
 	Name: "donation.resume_pool/1", Rejects: fsm.Rejections{identity.ErrForbidden, ErrNoPausedPool},
+	Words: fsm.Words{Act: "resume matching pool {ID}", Group: "money"},
 }
 
 func resumePool(ctx *fsm.Context, c Subject) (Pool, error) {

@@ -31,9 +31,12 @@ type Returned struct {
 var RefundDonation = fsm.Command[Return, Returned]{
 	Name:    "donation.refund/1",
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoDonation, ErrRefunded, ErrTreasury, wallet.ErrInactive},
-	Guard: fsm.Guard[Return]{
-		Words: fsm.Words{Title: "Refund of a donation", Act: "refund donation {ID}", Button: "Refund {sum}", Warning: "The money moves at once."},
-		Group: "money",
+	Words: fsm.Words{
+		RequestTitle: "Refund of a donation",
+		Act:          "refund donation {ID}",
+		Button:       "Refund {sum}",
+		Warning:      "The money moves at once.",
+		Group:        "money",
 	},
 }
 

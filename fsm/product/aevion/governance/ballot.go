@@ -84,6 +84,7 @@ var (
 var CastVote = fsm.Command[Vote, Voted]{
 	Name:    "governance.vote/1",
 	Rejects: fsm.Rejections{identity.ErrAuthRequired, ErrNoProposal, ErrNotOpen, ErrNotEligible, ErrInvalidChoice, ErrInvalidBallot, ErrVoted},
+	Words:   fsm.Words{Title: "Vote"},
 }
 
 func castVote(ctx *fsm.Context, c Vote) (Voted, error) {

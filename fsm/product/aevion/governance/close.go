@@ -28,6 +28,7 @@ type Closed struct {
 var CloseVote = fsm.Command[End, Closed]{
 	Name:    "governance.close/1",
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrWeakSession, identity.ErrSecondPerson, ErrNoOpen, ledger.ErrUnfounded},
+	Words:   fsm.Words{Title: "End of a vote", Act: "close the vote on proposal {vote:ID}", Group: "content"},
 }
 
 // countedAtOnce is how many ballots a command counts itself, in a tenth of a millisecond.
@@ -85,6 +86,7 @@ type Decision struct {
 // DecideVote closes a vote that is over. The tally must say what the running sums say.
 var DecideVote = fsm.Command[Decision, fsm.Nothing]{
 	Name: "governance.decide/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoOpen, ErrNotOver, ErrMiscounted, ledger.ErrUnfounded},
+	Words: fsm.Words{Title: "Result of a vote"},
 }
 
 func decideVote(ctx *fsm.Context, c Decision) (fsm.Nothing, error) {

@@ -21,7 +21,10 @@ type Suggest struct {
 }
 
 // Propose makes a draft. Nobody can vote before an administrator opens it.
-var Propose = fsm.Command[Suggest, Proposal]{Name: "governance.propose/1", Rejects: fsm.Rejections{identity.ErrAuthRequired}}
+var Propose = fsm.Command[Suggest, Proposal]{
+	Name: "governance.propose/1", Rejects: fsm.Rejections{identity.ErrAuthRequired},
+	Words: fsm.Words{Title: "New proposal", Act: "make a proposal", Group: "content"},
+}
 
 func propose(ctx *fsm.Context, c Suggest) (Proposal, error) {
 	if ctx.Actor.Kind != fsm.User {
@@ -46,6 +49,7 @@ type Opening struct {
 // OpenVote publishes a draft and lets everybody vote who could be counted now.
 var OpenVote = fsm.Command[Opening, Proposal]{
 	Name: "governance.open/1", Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrWeakSession, identity.ErrSecondPerson, ErrNoDraft},
+	Words: fsm.Words{Title: "Start of a vote", Act: "open the vote on proposal {vote:ID}", Group: "content"},
 }
 
 func openVote(ctx *fsm.Context, c Opening) (Proposal, error) {

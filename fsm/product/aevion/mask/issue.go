@@ -35,6 +35,7 @@ type Issue struct {
 // IssueCard gives the acting user a new card.
 var IssueCard = fsm.Command[Issue, Card]{
 	Name: "card.issue/1", Rejects: fsm.Rejections{wallet.ErrNotFound, ledger.ErrCurrency, identity.ErrAuthRequired},
+	Words: fsm.Words{Title: "New card"},
 }
 
 func issue(ctx *fsm.Context, in Issue) (Card, error) {
@@ -79,7 +80,10 @@ type Subject struct {
 }
 
 // RevokeCard ends a card of the acting user for good.
-var RevokeCard = fsm.Command[Subject, Card]{Name: "card.revoke/1", Rejects: fsm.Rejections{ErrNotOpen, identity.ErrAuthRequired}}
+var RevokeCard = fsm.Command[Subject, Card]{
+	Name: "card.revoke/1", Rejects: fsm.Rejections{ErrNotOpen, identity.ErrAuthRequired},
+	Words: fsm.Words{Title: "End of a card"},
+}
 
 func revoke(ctx *fsm.Context, in Subject) (Card, error) {
 	if ctx.Actor.Kind != fsm.User {
@@ -98,7 +102,10 @@ func revoke(ctx *fsm.Context, in Subject) (Card, error) {
 
 // RenewCard brings a card into the state that it has by log time: expired, or active
 // again in a new month. The leader submits it.
-var RenewCard = fsm.Command[Subject, fsm.Nothing]{Name: "card.renew/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoCard, ErrNotDue}}
+var RenewCard = fsm.Command[Subject, fsm.Nothing]{
+	Name: "card.renew/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoCard, ErrNotDue},
+	Words: fsm.Words{Title: "Renewal of a card"},
+}
 
 func renew(ctx *fsm.Context, in Subject) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Node {

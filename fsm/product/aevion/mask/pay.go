@@ -85,6 +85,7 @@ var ChargeCard = fsm.Command[Order, Charged]{
 	Name: "card.charge/1",
 	Rejects: fsm.Rejections{identity.ErrAuthRequired, ErrNoCard, ErrNotOwner, wallet.ErrRefConflict, ledger.ErrUnfounded,
 		ErrRevoked, ErrExpired, ErrCurrency, ErrMerchant, ErrCategory, ErrCountry, ErrChannel, ErrAboveLimit, ErrRisk, ErrNoFunds},
+	Words: fsm.Words{Title: "Card charge"},
 }
 
 // attempt is a charge while it is being judged.

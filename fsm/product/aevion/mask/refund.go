@@ -37,6 +37,7 @@ var RefundCharge = fsm.Command[Refund, GivenBack]{
 	Name: "card.refund/1",
 	Rejects: fsm.Rejections{identity.ErrAuthRequired, ErrNoCharge, wallet.ErrRefundExceeds, wallet.ErrInactive,
 		ledger.ErrInsufficient, ledger.ErrCurrency},
+	Words: fsm.Words{Title: "Card refund"},
 }
 
 func refund(ctx *fsm.Context, in Refund) (GivenBack, error) {

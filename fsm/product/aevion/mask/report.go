@@ -67,6 +67,7 @@ var (
 // A repeated request returns the first report, also if that was dismissed.
 var ReportCharge = fsm.Command[Subject, Report]{
 	Name: "card.report/1", Since: risk.Since, Rejects: fsm.Rejections{identity.ErrAuthRequired, ErrNoCharge, ErrTooOld, ErrTooManyReports},
+	Words: fsm.Words{Title: "Fraud report"},
 }
 
 func report(ctx *fsm.Context, in Subject) (Report, error) {
@@ -136,6 +137,7 @@ type Dismissal struct {
 // the owner nor the merchant. A repeated request changes nothing.
 var DismissReport = fsm.Command[Dismissal, Report]{
 	Name: "card.dismiss_report/1", Since: risk.Since, Rejects: fsm.Rejections{identity.ErrForbidden, ErrNoReport, identity.ErrSecondPerson},
+	Words: fsm.Words{Act: "dismiss the fraud report of charge {Charge}", Group: "money"},
 }
 
 func dismissReport(ctx *fsm.Context, in Dismissal) (Report, error) {

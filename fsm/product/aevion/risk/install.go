@@ -64,10 +64,11 @@ type Installation struct {
 // is installed to decide stops being the shadow. It takes two operators under dual control.
 var Install = fsm.Command[Installation, fsm.Nothing]{
 	Name: "risk.install/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrBadModel, ErrDecides},
-	Guard: fsm.Guard[Installation]{
-		Words:   fsm.Words{Title: "New risk model", Act: "let the risk model {Model.ID} decide on card charges in {Model.Currency}"},
-		Group:   "settings",
-		Variant: func(in Installation) string { return strconv.FormatBool(in.Shadow) },
+	Words: fsm.Words{
+		RequestTitle: "New risk model",
+		Act:          "let the risk model {Model.ID} decide on card charges in {Model.Currency}",
+		Group:        "settings",
+		Variant:      fsm.VariantOf(func(in Installation) string { return strconv.FormatBool(in.Shadow) }),
 		Variants: map[string]fsm.Words{
 			"true": {Act: "try the risk model {Model.ID} on card charges in {Model.Currency}, without effect"},
 		},
@@ -117,10 +118,11 @@ type Removal struct {
 // none of them decides.
 var Remove = fsm.Command[Removal, fsm.Nothing]{
 	Name: "risk.remove/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoModel},
-	Guard: fsm.Guard[Removal]{
-		Words:   fsm.Words{Title: "Removal of risk models", Act: "remove risk models"},
-		Group:   "settings",
-		Variant: func(in Removal) string { return strconv.FormatBool(in.OnlyShadow) },
+	Words: fsm.Words{
+		RequestTitle: "Removal of risk models",
+		Act:          "remove risk models",
+		Group:        "settings",
+		Variant:      fsm.VariantOf(func(in Removal) string { return strconv.FormatBool(in.OnlyShadow) }),
 		Variants: map[string]fsm.Words{
 			"true": {Act: "remove risk models that decide nothing"},
 		},

@@ -66,6 +66,7 @@ type Granted struct {
 // owner who grants a person the role that they have confirms them, see Apart.
 var GrantAccess = fsm.Command[NewGrant, Granted]{
 	Name: "access.grant/1", Rejects: Refusals.And(ErrRole, identity.ErrNoUser, ErrLastOwner, ErrFull),
+	Words: fsm.Words{Title: "New access", Act: "grant the role {Role} at {customer:Customer}", Group: "access"},
 }
 
 func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
@@ -131,7 +132,10 @@ type Revocation struct {
 }
 
 // RevokeAccess takes a person's role, or ends a key for good.
-var RevokeAccess = fsm.Command[Revocation, fsm.Nothing]{Name: "access.revoke/1", Rejects: Refusals.And(ErrNoGrant, ErrLastOwner)}
+var RevokeAccess = fsm.Command[Revocation, fsm.Nothing]{
+	Name: "access.revoke/1", Rejects: Refusals.And(ErrNoGrant, ErrLastOwner),
+	Words: fsm.Words{Title: "End of an access", Act: "revoke the access {Grant} at {customer:Customer}", Group: "access"},
+}
 
 func revoke(ctx *fsm.Context, c Revocation) (none fsm.Nothing, err error) {
 	if err := Require(ctx, ctx.Actor, c.Customer, Own); err != nil {

@@ -126,7 +126,10 @@ func (b *books) barred(t Transaction) string {
 
 // Expire ends some transactions that nobody has decided or signed in time. Signed ones never expire,
 // and none does in the pause after a restore.
-var Expire = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "hotwallet.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var Expire = fsm.Command[fsm.Nothing, fsm.Nothing]{
+	Name: "hotwallet.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Title: "Expiry of crypto payouts"},
+}
 
 var expiring = store.AddIndex(transactions, "expiry", func(t *Transaction) (store.Time, bool) { return t.ExpiresAt, t.ExpiresAt != 0 })
 

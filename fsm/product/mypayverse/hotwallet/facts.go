@@ -11,13 +11,25 @@ var railRejects = fsm.Rejections{fsm.ErrNotPermitted, ErrNoCustomer, ErrInvalid}
 // The commands by which the leader says what a chain shows.
 var (
 	// Pin fixes chain and token at first contact. Another chain later pauses the customer.
-	Pin = fsm.Command[Contact, fsm.Nothing]{Name: "hotwallet.pin/1", Rejects: railRejects}
+	Pin = fsm.Command[Contact, fsm.Nothing]{
+		Name: "hotwallet.pin/1", Rejects: railRejects,
+		Words: fsm.Words{Title: "Choice of a chain"},
+	}
 	// Observe books a stretch of blocks and ends what has become final.
-	Observe = fsm.Command[Report, fsm.Nothing]{Name: "hotwallet.observe/1", Rejects: append(fsm.Rejections{ErrStale}, railRejects...)}
+	Observe = fsm.Command[Report, fsm.Nothing]{
+		Name: "hotwallet.observe/1", Rejects: append(fsm.Rejections{ErrStale}, railRejects...),
+		Words: fsm.Words{Title: "New blocks"},
+	}
 	// Rewind takes back what replaced blocks have shown.
-	Rewind = fsm.Command[Fork, fsm.Nothing]{Name: "hotwallet.rewind/1", Rejects: append(fsm.Rejections{ErrStale}, railRejects...)}
+	Rewind = fsm.Command[Fork, fsm.Nothing]{
+		Name: "hotwallet.rewind/1", Rejects: append(fsm.Rejections{ErrStale}, railRejects...),
+		Words: fsm.Words{Title: "Reorganization of a chain"},
+	}
 	// Note records what hinders a customer or its unsigned transactions.
-	Note = fsm.Command[Trouble, fsm.Nothing]{Name: "hotwallet.note/1", Rejects: railRejects}
+	Note = fsm.Command[Trouble, fsm.Nothing]{
+		Name: "hotwallet.note/1", Rejects: railRejects,
+		Words: fsm.Words{Title: "State of a crypto transfer"},
+	}
 )
 
 // Contact is the input of Pin.

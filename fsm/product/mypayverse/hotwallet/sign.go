@@ -31,7 +31,10 @@ type Signature struct {
 
 // Sign stores nonces, signed bytes and states, all or none. It is the point of no return: a crash
 // before it has sent nothing, and after it every leader sends the same bytes. A pause lets only fillers pass.
-var Sign = fsm.Command[Signing, fsm.Nothing]{Name: "hotwallet.sign/1", Rejects: append(fsm.Rejections{ErrStale}, railRejects...)}
+var Sign = fsm.Command[Signing, fsm.Nothing]{
+	Name: "hotwallet.sign/1", Rejects: append(fsm.Rejections{ErrStale}, railRejects...),
+	Words: fsm.Words{Title: "Signature of a crypto transfer"},
+}
 
 var queue = store.AddIndex(transactions, "unsigned", func(t *Transaction) (store.Pair[store.Text, store.Time], bool) {
 	return store.PairOf(path(t.Customer, string(t.State)), t.CreatedAt), t.unsigned()

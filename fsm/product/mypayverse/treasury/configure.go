@@ -51,6 +51,7 @@ type Changed struct {
 // Configure changes settings, all or none. What makes theft easier takes a second owner.
 var Configure = fsm.Command[Change, Changed]{
 	Name: "treasury.configure/1", Rejects: access.Refusals.And(ErrFixed, hotwallet.ErrInvalid, hotwallet.ErrUnread),
+	Words: fsm.Words{Title: "Change of a customer", Act: "change {Fields} of {customer:Profile.ID}", Group: "customers"},
 }
 
 func configure(ctx *fsm.Context, c Change) (Changed, error) {

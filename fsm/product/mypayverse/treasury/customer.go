@@ -60,7 +60,10 @@ type Creation struct {
 }
 
 // Create opens a customer with its hot wallet. Only administrators may.
-var Create = fsm.Command[Creation, Profile]{Name: "treasury.create/1", Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrWeakSession, hotwallet.ErrInvalid}}
+var Create = fsm.Command[Creation, Profile]{
+	Name: "treasury.create/1", Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrWeakSession, hotwallet.ErrInvalid},
+	Words: fsm.Words{Title: "New customer", Act: "create the customer {customer:Profile.ID}", Group: "customers"},
+}
 
 func create(ctx *fsm.Context, c Creation) (Profile, error) {
 	p := c.Profile

@@ -9,7 +9,10 @@ import (
 )
 
 // Pay asks for a payout for a user who has a wallet or an account.
-var Pay = fsm.Command[hotwallet.Order, Shown]{Name: "treasury.pay/1", Rejects: access.Refusals.And(identity.ErrNoUser).And(hotwallet.PayRejects...)}
+var Pay = fsm.Command[hotwallet.Order, Shown]{
+	Name: "treasury.pay/1", Rejects: access.Refusals.And(identity.ErrNoUser).And(hotwallet.PayRejects...),
+	Words: fsm.Words{Title: "Payout request", Act: "order a payout for {customer:Customer}", Group: "money"},
+}
 
 func pay(ctx *fsm.Context, o hotwallet.Order) (Shown, error) {
 	if err := access.Require(ctx, ctx.Actor, store.ID(o.Customer), access.Pay); err != nil {
@@ -30,7 +33,16 @@ type Decision struct {
 }
 
 // Decide approves or rejects a payout that somebody else has asked for.
-var Decide = fsm.Command[Decision, Shown]{Name: "treasury.decide/1", Rejects: hotwallet.DecideRejects.And(identity.ErrForbidden, identity.ErrWeakSession)}
+var Decide = fsm.Command[Decision, Shown]{
+	Name: "treasury.decide/1", Rejects: hotwallet.DecideRejects.And(identity.ErrForbidden, identity.ErrWeakSession),
+	Words: fsm.Words{
+		Title:        "Decision on a payout",
+		Act:          "reject payout {transaction:Subject.ID}",
+		Group:        "money",
+		VariantField: "Approve",
+		Variants:     map[string]fsm.Words{"true": {Act: "approve payout {transaction:Subject.ID}"}},
+	},
+}
 
 func decide(ctx *fsm.Context, d Decision) (Shown, error) {
 	_, t, err := Find(ctx, ctx.Actor, d.Subject, access.Decide)
@@ -45,6 +57,7 @@ func decide(ctx *fsm.Context, d Decision) (Shown, error) {
 var Cancel = fsm.Command[Subject, Shown]{
 	Name: "treasury.cancel/1", Rejects: fsm.Rejections{hotwallet.ErrNoTransaction, identity.ErrForbidden, identity.ErrWeakSession, hotwallet.ErrCompleted, hotwallet.ErrUnread,
 		identity.ErrSuspended},
+	Words: fsm.Words{Title: "Cancellation of a payout", Act: "cancel payout {transaction:ID}", Group: "money"},
 }
 
 func cancel(ctx *fsm.Context, s Subject) (Shown, error) {
@@ -59,6 +72,7 @@ func cancel(ctx *fsm.Context, s Subject) (Shown, error) {
 // SpeedUp asks for a higher fee now, for a payout or a sweep that no block has taken.
 var SpeedUp = fsm.Command[Subject, Shown]{
 	Name: "treasury.speed_up/1", Rejects: fsm.Rejections{hotwallet.ErrNoTransaction, identity.ErrForbidden, identity.ErrWeakSession, hotwallet.ErrNotStuck},
+	Words: fsm.Words{Act: "raise the fee of transfer {transaction:ID}", Group: "money"},
 }
 
 func speedUp(ctx *fsm.Context, s Subject) (Shown, error) {

@@ -36,7 +36,10 @@ type NewWallet struct {
 }
 
 // Provision gives a user a wallet, or returns the one that they have.
-var Provision = fsm.Command[NewWallet, Wallet]{Name: "treasury.provision/1", Rejects: access.Refusals.And(hotwallet.ErrInvalid)}
+var Provision = fsm.Command[NewWallet, Wallet]{
+	Name: "treasury.provision/1", Rejects: access.Refusals.And(hotwallet.ErrInvalid),
+	Words: fsm.Words{Title: "New wallet", Act: "create a wallet for a user of {customer:Customer}", Group: "customers"},
+}
 
 func provision(ctx *fsm.Context, in NewWallet) (Wallet, error) {
 	c, err := Get(ctx, ctx.Actor, in.Customer, access.Pay)
@@ -48,7 +51,10 @@ func provision(ctx *fsm.Context, in NewWallet) (Wallet, error) {
 }
 
 // Rotate replaces the hot wallet, once two owners want it.
-var Rotate = fsm.Command[NewWallet, Changed]{Name: "treasury.rotate/1", Rejects: access.Refusals.And(hotwallet.ErrStale, hotwallet.ErrTooMany)}
+var Rotate = fsm.Command[NewWallet, Changed]{
+	Name: "treasury.rotate/1", Rejects: access.Refusals.And(hotwallet.ErrStale, hotwallet.ErrTooMany),
+	Words: fsm.Words{Title: "New wallet key", Act: "replace a wallet key of {customer:Customer}", Group: "access"},
+}
 
 func rotate(ctx *fsm.Context, in NewWallet) (Changed, error) {
 	c, err := Get(ctx, ctx.Actor, in.Customer, access.Own)
@@ -76,7 +82,10 @@ type Swept struct {
 }
 
 // Sweep moves confirmed deposits to the hot wallet.
-var Sweep = fsm.Command[Sweeping, Swept]{Name: "treasury.sweep/1", Rejects: access.Refusals.And(hotwallet.ErrInvalid, hotwallet.ErrNoGas)}
+var Sweep = fsm.Command[Sweeping, Swept]{
+	Name: "treasury.sweep/1", Rejects: access.Refusals.And(hotwallet.ErrInvalid, hotwallet.ErrNoGas),
+	Words: fsm.Words{Title: "Sweep of wallets", Act: "sweep the wallets of {customer:Customer}", Group: "money"},
+}
 
 func sweep(ctx *fsm.Context, in Sweeping) (Swept, error) {
 	c, err := Get(ctx, ctx.Actor, in.Customer, access.Own)

@@ -45,6 +45,7 @@ var (
 var ExecuteQuote = fsm.Command[Order, Trade]{
 	Name:    "exchange.execute/1",
 	Rejects: fsm.Rejections{ErrExecuted, ErrExpired, ErrLimit, wallet.ErrNotFound, ledger.ErrCurrency, ledger.ErrInsufficient, ledger.ErrTooLarge},
+	Words:   fsm.Words{Title: "Exchange"},
 }
 
 // TradedEvent points at the first transaction of a trade.

@@ -32,6 +32,7 @@ type Open struct {
 // OpenAccount opens an empty account for a holder of the acting app.
 var OpenAccount = fsm.Command[Open, Standing]{
 	Name: "account.open/1", Rejects: fsm.Rejections{holder.ErrNoHolder, holder.ErrNotActive, ErrCurrency, ErrTooMany},
+	Words: fsm.Words{Title: "New account"},
 }
 
 func open(ctx *fsm.Context, c Open) (Standing, error) {
@@ -86,6 +87,7 @@ const lends = "treasury"
 // UpdateAccount blocks, closes or reopens an account of the acting app, or sets its credit limit.
 var UpdateAccount = fsm.Command[Update, Standing]{
 	Name: "account.update/1", Rejects: fsm.Rejections{identity.ErrScopeMissing, ErrNotFound, ErrNotEmpty, ErrHolderGone},
+	Words: fsm.Words{Title: "Change of an account"},
 }
 
 func update(ctx *fsm.Context, c Update) (Standing, error) {

@@ -39,6 +39,7 @@ type Request struct {
 // An answer of the stage Deciding is not the last word: see Question and Decided.
 var Authorize = fsm.Command[Request, Answer]{
 	Name: "clearing.authorize/1", Rejects: fsm.Rejections{account.ErrReference, account.ErrCurrency, ledger.ErrTooLarge},
+	Words: fsm.Words{Title: "Card authorization"},
 }
 
 func authorize(ctx *fsm.Context, r Request) (Answer, error) {

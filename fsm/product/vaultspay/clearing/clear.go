@@ -12,7 +12,10 @@ import (
 var unbookable = fsm.Rejections{account.ErrReference, ErrMessage, account.ErrCurrency, ledger.ErrTooLarge}
 
 // Clear posts what a merchant claims, whatever was held and whatever has become of card and account.
-var Clear = fsm.Command[Message, Answer]{Name: "clearing.clear/1", Rejects: unbookable}
+var Clear = fsm.Command[Message, Answer]{
+	Name: "clearing.clear/1", Rejects: unbookable,
+	Words: fsm.Words{Title: "Card clearing"},
+}
 
 // clearOnce is the handler of Clear. It keeps the message as it was sent, before defaults are filled in.
 func clearOnce(ctx *fsm.Context, sent Message) (Answer, error) {

@@ -51,7 +51,10 @@ type Verdict struct {
 }
 
 // Decide settles a Question. What was settled meanwhile stays, and is the answer.
-var Decide = fsm.Command[Verdict, Answer]{Name: "clearing.decide/1", Rejects: fsm.Rejections{ErrMessage, ledger.ErrTooLarge}}
+var Decide = fsm.Command[Verdict, Answer]{
+	Name: "clearing.decide/1", Rejects: fsm.Rejections{ErrMessage, ledger.ErrTooLarge},
+	Words: fsm.Words{Title: "Decision on an authorization"},
+}
 
 func decide(ctx *fsm.Context, v Verdict) (Answer, error) {
 	p, err := (&Message{Authorization: v.Authorization}).original(ctx, ctx.Actor.Tenant)

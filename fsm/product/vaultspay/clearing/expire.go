@@ -19,7 +19,10 @@ func NextExpiry(r store.Reader) (store.Time, bool) {
 
 // Expire releases holds whose time is over, and lets the partner's default decide what a failed
 // node has left open. The leader submits it.
-var Expire = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "clearing.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var Expire = fsm.Command[fsm.Nothing, fsm.Nothing]{
+	Name: "clearing.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Title: "Expiry of authorizations"},
+}
 
 func expire(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Node {

@@ -8,7 +8,10 @@ import (
 
 // Refund posts what a merchant gives back, on a record of its own. With an authorization it
 // goes to the account that has paid, and is held to what was cleared: a hold may end without a posting.
-var Refund = fsm.Command[Message, Answer]{Name: "clearing.refund/1", Rejects: unbookable}
+var Refund = fsm.Command[Message, Answer]{
+	Name: "clearing.refund/1", Rejects: unbookable,
+	Words: fsm.Words{Title: "Card refund"},
+}
 
 var errOverRefund = invalid("amount", "is more than was cleared and not refunded")
 

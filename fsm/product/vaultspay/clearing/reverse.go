@@ -9,7 +9,10 @@ import (
 // Reverse gives back some or all of a hold or of a withdrawal, by an amount in the merchant's
 // currency. What a clearing has claimed by its amount stays posted. A reversal that overtakes
 // its authorization waits for it, and is answered with the stage Unasked.
-var Reverse = fsm.Command[Message, Answer]{Name: "clearing.reverse/1", Rejects: fsm.Rejections{account.ErrReference, ErrMessage, ledger.ErrTooLarge}}
+var Reverse = fsm.Command[Message, Answer]{
+	Name: "clearing.reverse/1", Rejects: fsm.Rejections{account.ErrReference, ErrMessage, ledger.ErrTooLarge},
+	Words: fsm.Words{Title: "Card reversal"},
+}
 
 // reverseOrWait is the handler of Reverse.
 func reverseOrWait(ctx *fsm.Context, m Message) (Answer, error) {

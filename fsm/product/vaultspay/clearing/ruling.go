@@ -44,6 +44,7 @@ var (
 // DecideDispute takes a dispute one step on. Whoever has opened it gives the holder nothing.
 var DecideDispute = fsm.Command[Ruling, Dispute]{
 	Name: "clearing.decide_dispute/1", Rejects: fsm.Rejections{ErrNoDispute, ErrDisputeState, identity.ErrSecondPerson, ledger.ErrTooLarge},
+	Words: fsm.Words{Act: "set card dispute {Dispute} to {words:Status}", Group: "money"},
 }
 
 func decideDispute(ctx *fsm.Context, c Ruling) (Dispute, error) {

@@ -48,7 +48,10 @@ type Created struct {
 }
 
 // CreateApp opens another app, whose credential has no scope that the actor lacks.
-var CreateApp = fsm.Command[NewApp, Created]{Name: "client.create_app/1", Rejects: fsm.Rejections{identity.ErrScopeMissing}}
+var CreateApp = fsm.Command[NewApp, Created]{
+	Name: "client.create_app/1", Rejects: fsm.Rejections{identity.ErrScopeMissing},
+	Words: fsm.Words{Act: "create the app “{Name}”", Group: "customers"},
+}
 
 func createApp(ctx *fsm.Context, c NewApp) (Created, error) {
 	if err := permit(ctx, platform, c.Credential.Scopes...); err != nil {
@@ -84,6 +87,12 @@ var ErrFirstApp = fsm.Reject(fsm.Conflict, "first_app")
 // ChangeApp renames an app, or stops or resumes its calls.
 var ChangeApp = fsm.Command[AppChange, App]{
 	Name: "client.change_app/1", Rejects: fsm.Rejections{identity.ErrScopeMissing, identity.ErrNoPartner, ErrFirstApp},
+	Words: fsm.Words{
+		Act:          "change app {Number}",
+		Group:        "customers",
+		VariantField: "Suspend",
+		Variants:     map[string]fsm.Words{"true": {Act: "suspend app {Number}"}},
+	},
 }
 
 func changeApp(ctx *fsm.Context, c AppChange) (App, error) {

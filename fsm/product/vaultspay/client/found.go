@@ -31,6 +31,7 @@ func Outdated(r store.Reader, hash string) bool {
 // FoundApp opens the first app, or brings its number and credential up to date. Only nodes may.
 var FoundApp = fsm.Command[NewApp, Created]{
 	Name: "client.found_app/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, identity.ErrTooManyKeys},
+	Words: fsm.Words{Title: "New app", Act: "create the app “{Name}”", Group: "customers"},
 }
 
 func foundApp(ctx *fsm.Context, c NewApp) (Created, error) {

@@ -57,6 +57,7 @@ type Granted struct {
 // LogIn gives a credential one more refresh token.
 var LogIn = fsm.Command[Login, Granted]{
 	Name: "client.log_in/1", Rejects: fsm.Rejections{identity.ErrTooManyGuesses, identity.ErrBadCredentials, ErrOtherApp, ErrAppSuspended},
+	Words: fsm.Words{Title: "Sign-in"},
 }
 
 func logIn(ctx *fsm.Context, c Login) (Granted, error) {
@@ -77,7 +78,10 @@ func logIn(ctx *fsm.Context, c Login) (Granted, error) {
 var ErrBadToken = fsm.Reject(fsm.Unauthenticated, "invalid_refresh_token")
 
 // Refresh grants access for a refresh token, which stays as it is.
-var Refresh = fsm.Command[Token, Granted]{Name: "client.refresh/1", Rejects: fsm.Rejections{ErrBadToken, ErrOtherApp, ErrAppSuspended}}
+var Refresh = fsm.Command[Token, Granted]{
+	Name: "client.refresh/1", Rejects: fsm.Rejections{ErrBadToken, ErrOtherApp, ErrAppSuspended},
+	Words: fsm.Words{Title: "New token"},
+}
 
 func refresh(ctx *fsm.Context, c Token) (Granted, error) {
 	l, _ := logins.Get(ctx, c.Key)

@@ -62,6 +62,7 @@ func (c Papers) Check(r store.Reader, h Holder) error {
 // HandIn adds uploaded documents to a record, in the place of those of their types.
 var HandIn = fsm.Command[Papers, Record]{
 	Name: "holder.hand_in/1", Rejects: fsm.Rejections{ErrNoHolder, ErrStated, ErrUnstated, kyc.ErrSamePerson, kyc.ErrDocuments, file.ErrNoFile},
+	Words: fsm.Words{Title: "KYC application"},
 }
 
 func handIn(ctx *fsm.Context, c Papers) (Record, error) {
@@ -93,7 +94,16 @@ type Decision struct {
 }
 
 // Decide verifies or rejects a complete record, or rejects a verified one.
-var Decide = fsm.Command[Decision, Record]{Name: "holder.decide/1", Rejects: fsm.Rejections{ErrNoHolder, kyc.ErrClosed, ErrVerifiedTwice}}
+var Decide = fsm.Command[Decision, Record]{
+	Name: "holder.decide/1", Rejects: fsm.Rejections{ErrNoHolder, kyc.ErrClosed, ErrVerifiedTwice},
+	Words: fsm.Words{
+		Title:        "KYC decision",
+		Act:          "reject the KYC application of card holder {Holder}",
+		Group:        "customers",
+		VariantField: "Verify",
+		Variants:     map[string]fsm.Words{"true": {Act: "verify card holder {Holder}"}},
+	},
+}
 
 func decide(ctx *fsm.Context, c Decision) (Record, error) {
 	h, err := Find(ctx, c.Holder)
@@ -113,7 +123,10 @@ type Look struct {
 }
 
 // ViewFile notes on a holder's trail who looks at a document, before it is shown.
-var ViewFile = fsm.Command[Look, file.File]{Name: "holder.view_file/1", Rejects: fsm.Rejections{file.ErrNoFile}}
+var ViewFile = fsm.Command[Look, file.File]{
+	Name: "holder.view_file/1", Rejects: fsm.Rejections{file.ErrNoFile},
+	Words: fsm.Words{Act: "look at KYC document {File}", Group: "customers"},
+}
 
 func viewFile(ctx *fsm.Context, c Look) (file.File, error) {
 	id, _ := Files.Find(ctx, ctx.Actor.Tenant, c.File)

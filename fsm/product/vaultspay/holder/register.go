@@ -36,6 +36,7 @@ type Registration struct {
 // Register creates a user of the acting app.
 var Register = fsm.Command[Registration, Holder]{
 	Name: "holder.register/1", Rejects: fsm.Rejections{identity.ErrInvalidKey, ErrEmailTaken, ErrPhoneTaken},
+	Words: fsm.Words{Title: "Registration"},
 }
 
 func register(ctx *fsm.Context, c Registration) (Holder, error) {
@@ -70,7 +71,10 @@ type Change struct {
 }
 
 // Update changes status or contacts of a holder.
-var Update = fsm.Command[Change, Holder]{Name: "holder.update/1", Rejects: fsm.Rejections{ErrNoHolder, ErrEmailTaken, ErrPhoneTaken}}
+var Update = fsm.Command[Change, Holder]{
+	Name: "holder.update/1", Rejects: fsm.Rejections{ErrNoHolder, ErrEmailTaken, ErrPhoneTaken},
+	Words: fsm.Words{Title: "Change of a holder"},
+}
 
 func update(ctx *fsm.Context, c Change) (Holder, error) {
 	h, err := Find(ctx, c.Holder)
@@ -91,7 +95,10 @@ type Deletion struct {
 }
 
 // Delete makes a user's data unreadable and frees their contacts. Money rows stay.
-var Delete = fsm.Command[Deletion, fsm.Nothing]{Name: "holder.delete/1", Rejects: fsm.Rejections{ErrNoHolder, ErrInUse}}
+var Delete = fsm.Command[Deletion, fsm.Nothing]{
+	Name: "holder.delete/1", Rejects: fsm.Rejections{ErrNoHolder, ErrInUse},
+	Words: fsm.Words{Title: "Deletion of a holder"},
+}
 
 func remove(ctx *fsm.Context, c Deletion) (fsm.Nothing, error) {
 	h, err := Find(ctx, c.Holder)

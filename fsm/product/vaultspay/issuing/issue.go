@@ -39,6 +39,7 @@ var (
 var IssueCard = fsm.Command[Order, Card]{
 	Name:    "issuing.issue/1",
 	Rejects: eligibility.And(funding...).And(ErrNoTier, holder.ErrNoHolder, ErrNotOffered, ErrName, ErrQuota, ErrNoPAN),
+	Words:   fsm.Words{Title: "New card"},
 }
 
 func issue(ctx *fsm.Context, in Order) (Card, error) {

@@ -113,6 +113,12 @@ var ErrNoEntry = fsm.Reject(fsm.NotFound, "bank_entry_not_found")
 var DecideEntry = fsm.Command[Decision, Entry]{
 	Name:    "transfer.decide_entry/1",
 	Rejects: fsm.Rejections{ErrNoEntry, approval.ErrDecided, identity.ErrSecondPerson, account.ErrInactive, wallet.ErrRefConflict, ledger.ErrTooLarge},
+	Words: fsm.Words{
+		Act:          "reject reported entry {Entry}",
+		Group:        "money",
+		VariantField: "Approve",
+		Variants:     map[string]fsm.Words{"true": {Act: "approve reported entry {Entry}"}},
+	},
 }
 
 func decideEntry(ctx *fsm.Context, c Decision) (Entry, error) {

@@ -30,6 +30,7 @@ var Send = fsm.Command[Order, Sent]{
 	Name: "transfer.send/1",
 	Rejects: fsm.Rejections{account.ErrReference, account.ErrNotFound, ErrNoReceiver, ErrNoContact, wallet.ErrSameWallet, holder.ErrNotActive,
 		holder.ErrUnverified, account.ErrInactive, account.ErrCurrency, wallet.ErrNoRail, ErrLimit, ledger.ErrInsufficient, ledger.ErrTooLarge},
+	Words: fsm.Words{Title: "Transfer"},
 }
 
 func send(ctx *fsm.Context, o Order) (Sent, error) {

@@ -46,6 +46,7 @@ type Export struct {
 // ExportReport records that a report is about to be handed out with its evidence. For its subject there is no report.
 var ExportReport = fsm.Command[Export, fsm.Nothing]{
 	Name: "compliance.export_report/1", Since: 4, Rejects: rbac.ReadCompliance.Rejections().And(ErrNoReport),
+	Words: fsm.Words{Act: "export a report as {Format}", Group: "customers"},
 }
 
 func exportReport(ctx *fsm.Context, c Export) (fsm.Nothing, error) {

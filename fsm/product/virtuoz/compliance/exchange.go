@@ -42,6 +42,7 @@ func (e *Exchange) Named(r store.Reader) (Transfer, bool) {
 // SaveTransfer writes the next version of a transfer, or the first of a new one.
 var SaveTransfer = fsm.Command[Exchange, Transfer]{
 	Name: "compliance.save_transfer/1", Rejects: rbac.WriteCompliance.Rejections().And(ErrNoTransfer, ErrVersion, ErrFactsChanged, ErrIncomplete),
+	Words: fsm.Words{Act: "save a transfer under the Travel Rule as {words:Status}", Group: "customers"},
 }
 
 func saveTransfer(ctx *fsm.Context, c Exchange) (Transfer, error) {

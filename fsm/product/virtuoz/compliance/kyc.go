@@ -54,6 +54,7 @@ type Decision struct {
 var DecideKYC = fsm.Command[Decision, kyc.Summary]{
 	Name:    "compliance.decide_kyc/1",
 	Rejects: rbac.DecideKYC.Rejections().And(identity.ErrNoUser, identity.ErrSecondPerson, ErrTerm, kyc.ErrState, kyc.ErrSamePerson),
+	Words:   fsm.Words{Act: "set the KYC case of {user:User} to {words:Status}", Group: "customers"},
 }
 
 func decideKYC(ctx *fsm.Context, c Decision) (kyc.Summary, error) {
@@ -80,7 +81,10 @@ type Look struct {
 }
 
 // ViewKYC records that a case or one of its files is about to be shown.
-var ViewKYC = fsm.Command[Look, fsm.Nothing]{Name: "compliance.view_kyc/1", Rejects: rbac.ReadKYC.Rejections().And(kyc.ErrNoCase)}
+var ViewKYC = fsm.Command[Look, fsm.Nothing]{
+	Name: "compliance.view_kyc/1", Rejects: rbac.ReadKYC.Rejections().And(kyc.ErrNoCase),
+	Words: fsm.Words{Act: "look at the KYC case of {user:User}", Group: "customers"},
+}
 
 func viewKYC(ctx *fsm.Context, c Look) (fsm.Nothing, error) {
 	if err := rbac.ReadKYC.Require(ctx); err != nil {

@@ -20,6 +20,7 @@ var (
 // AddReport records a report, which may take the place of another one.
 var AddReport = fsm.Command[regulatory.Filing, regulatory.Report]{
 	Name: "compliance.add_report/1", Rejects: rbac.WriteCompliance.Rejections().And(identity.ErrNoUser, ErrNoTransaction, ErrNoReport, ErrSuperseded),
+	Words: fsm.Words{Act: "write a compliance report of the type “{Type}”", Group: "customers"},
 }
 
 func addReport(ctx *fsm.Context, c regulatory.Filing) (regulatory.Report, error) {

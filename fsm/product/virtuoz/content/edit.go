@@ -53,11 +53,24 @@ var StepRejections = Help.Approvers().Rejections().And(ErrNoDocument, member.Err
 
 var (
 	// Save adds a draft. The first one makes its document.
-	Save = fsm.Command[Saving, Edited]{Name: "content.save/1", Rejects: Help.Writers().Rejections().And(ErrUnlistable, ErrSavedSince)}
+	Save = fsm.Command[Saving, Edited]{
+		Name: "content.save/1", Rejects: Help.Writers().Rejections().And(ErrUnlistable, ErrSavedSince),
+		Words: fsm.Words{Title: "Draft of a text", Act: "save a draft of the text {Name.Slug} ({Name.Locale})", Group: "content"},
+	}
 	// Move takes a version one step through the workflow.
-	Move = fsm.Command[Step, Edited]{Name: "content.move/1", Rejects: StepRejections.And(identity.ErrSecondPerson, approval.ErrLapsed)}
+	Move = fsm.Command[Step, Edited]{
+		Name: "content.move/1", Rejects: StepRejections.And(identity.ErrSecondPerson, approval.ErrLapsed),
+		Words: fsm.Words{
+			Title: "Review of a text",
+			Act:   "take the step “{Action}” with version {Number} of the text {Name.Slug} ({Name.Locale})",
+			Group: "content",
+		},
+	}
 	// RollBack publishes what was published before, as a new version.
-	RollBack = fsm.Command[Restoration, Edited]{Name: "content.roll_back/1", Rejects: StepRejections}
+	RollBack = fsm.Command[Restoration, Edited]{
+		Name: "content.roll_back/1", Rejects: StepRejections,
+		Words: fsm.Words{Act: "roll the text {Name.Slug} ({Name.Locale}) back to version {Number}", Group: "content"},
+	}
 )
 
 func save(ctx *fsm.Context, c Saving) (Edited, error) {

@@ -85,7 +85,10 @@ type Queued struct {
 }
 
 // SendTrial mails a template to a member of staff.
-var SendTrial = fsm.Command[Trial, Queued]{Name: "content.send_trial/1", Rejects: rbac.PreviewMail.Rejections().And(ErrNoDocument, ErrVariables)}
+var SendTrial = fsm.Command[Trial, Queued]{
+	Name: "content.send_trial/1", Rejects: rbac.PreviewMail.Rejections().And(ErrNoDocument, ErrVariables),
+	Words: fsm.Words{Act: "send a test of a mail", Group: "content"},
+}
 
 func sendTrial(ctx *fsm.Context, c Trial) (Queued, error) {
 	if err := rbac.PreviewMail.Require(ctx); err != nil {

@@ -9,7 +9,10 @@ import (
 )
 
 // Cancel drops a contract that is not funded.
-var Cancel = fsm.Command[Subject, Shown]{Name: "escrow.cancel/1", Rejects: rejectionsOf(rbac.UseEscrow)}
+var Cancel = fsm.Command[Subject, Shown]{
+	Name: "escrow.cancel/1", Rejects: rejectionsOf(rbac.UseEscrow),
+	Words: fsm.Words{Title: "Cancellation of a contract"},
+}
 
 func cancel(ctx *fsm.Context, s Subject) (Shown, error) {
 	c, _, err := begin(ctx, rbac.UseEscrow, s.ID, history.EscrowCancelled)
@@ -33,7 +36,10 @@ func NextExpiry(r store.Reader) (store.Time, bool) {
 const expiredAtOnce = 64
 
 // Expire cancels some contracts that were not funded in time. The leader submits it.
-var Expire = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "escrow.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+var Expire = fsm.Command[fsm.Nothing, fsm.Nothing]{
+	Name: "escrow.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted},
+	Words: fsm.Words{Title: "Expiry of contracts"},
+}
 
 func expire(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Node {

@@ -29,6 +29,7 @@ type Draft struct {
 var Create = fsm.Command[Draft, Shown]{
 	Name:    "escrow.create/1",
 	Rejects: rbac.UseEscrow.Rejections().And(ErrAmount, ErrCounterparty, funds.ErrKYCRequired, funds.ErrLimit),
+	Words:   fsm.Words{Title: "New contract"},
 }
 
 func create(ctx *fsm.Context, d Draft) (Shown, error) {

@@ -68,7 +68,10 @@ type Dismissal struct {
 
 // RejectDispute lets a contract go on: staff reject its dispute, or who opened it withdraws
 // it. One person is enough, since no money moves and either party may open another.
-var RejectDispute = fsm.Command[Dismissal, Shown]{Name: "escrow.reject_dispute/1", Rejects: rejectionsOf(rbac.DecideDispute)}
+var RejectDispute = fsm.Command[Dismissal, Shown]{
+	Name: "escrow.reject_dispute/1", Rejects: rejectionsOf(rbac.DecideDispute),
+	Words: fsm.Words{Act: "reject the dispute about contract {contract:ID}", Group: "money"},
+}
 
 func rejectDispute(ctx *fsm.Context, in Dismissal) (Shown, error) {
 	c, side, err := reach(ctx, rbac.DecideDispute, in.ID)

@@ -86,6 +86,7 @@ type Exhibit struct {
 // AddEvidence keeps an upload with an open dispute.
 var AddEvidence = fsm.Command[Exhibit, Evidence]{
 	Name: "escrow.add_evidence/1", Rejects: rejectionsOf(rbac.HandleEvidence).And(ErrTooMuchEvidence, file.ErrNoFile),
+	Words: fsm.Words{Act: "add evidence to contract {contract:ID}", Group: "customers"},
 }
 
 func addEvidence(ctx *fsm.Context, in Exhibit) (Evidence, error) {
@@ -116,7 +117,10 @@ type Removal struct {
 }
 
 // DeleteEvidence destroys a file of the open dispute, for its uploader or for staff.
-var DeleteEvidence = fsm.Command[Removal, Evidence]{Name: "escrow.delete_evidence/1", Rejects: rejectionsOf(rbac.HandleEvidence)}
+var DeleteEvidence = fsm.Command[Removal, Evidence]{
+	Name: "escrow.delete_evidence/1", Rejects: rejectionsOf(rbac.HandleEvidence),
+	Words: fsm.Words{Act: "delete evidence of contract {contract:ID}", Group: "customers"},
+}
 
 func deleteEvidence(ctx *fsm.Context, in Removal) (Evidence, error) {
 	c, side, err := begin(ctx, rbac.HandleEvidence, in.ID, history.EvidenceDeleted)

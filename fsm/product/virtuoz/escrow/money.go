@@ -19,6 +19,7 @@ type Subject struct {
 // Fund moves the whole amount from the buyer into escrow.
 var Fund = fsm.Command[Subject, Shown]{
 	Name: "escrow.fund/1", Rejects: rejectionsOf(rbac.UseEscrow).And(funds.ErrKYCRequired, funds.ErrLimit, funds.ErrInsufficient, wallet.ErrInactive),
+	Words: fsm.Words{Title: "Payment into escrow"},
 }
 
 func fund(ctx *fsm.Context, s Subject) (Shown, error) {
@@ -44,7 +45,10 @@ func fund(ctx *fsm.Context, s Subject) (Shown, error) {
 }
 
 // Release pays the seller. A self-held contract pays the buyer back, free of charge.
-var Release = fsm.Command[Subject, Shown]{Name: "escrow.release/1", Rejects: rejectionsOf(rbac.UseEscrow).And(funds.ErrLimit, wallet.ErrInactive)}
+var Release = fsm.Command[Subject, Shown]{
+	Name: "escrow.release/1", Rejects: rejectionsOf(rbac.UseEscrow).And(funds.ErrLimit, wallet.ErrInactive),
+	Words: fsm.Words{Title: "Release from escrow"},
+}
 
 func release(ctx *fsm.Context, s Subject) (Shown, error) {
 	c, _, err := begin(ctx, rbac.UseEscrow, s.ID, history.EscrowReleased)

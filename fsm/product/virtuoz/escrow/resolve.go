@@ -57,6 +57,11 @@ var ErrShares = fsm.Reject(fsm.Invalid, "escrow_shares_invalid")
 // as many staff as its value asks for have sent the same decision.
 var Resolve = fsm.Command[Decision, Shown]{
 	Name: "escrow.resolve/1", Rejects: rejectionsOf(rbac.DecideDispute).And(ErrShares, identity.ErrSecondPerson, funds.ErrLimit, wallet.ErrInactive),
+	Words: fsm.Words{
+		Title: "Resolution of a contract",
+		Act:   "resolve the dispute about contract {contract:ID} as “{words:Outcome}”",
+		Group: "money",
+	},
 }
 
 func resolve(ctx *fsm.Context, d Decision) (Shown, error) {

@@ -28,6 +28,13 @@ var byExternal = store.AddUnique(transactions, "external", func(t *Transaction) 
 // counts as the bank's line of its reference, so no statement credits it again.
 var Enter = fsm.Command[Entry, Transaction]{
 	Name: "funds.enter/1", Rejects: rbac.Rejections.And(ErrNoCustomer, ErrNotFound, ErrReference, ErrInsufficient, wallet.ErrInactive, payment.ErrStatedBefore),
+	Words: fsm.Words{
+		Title:        "Manual entry",
+		Act:          "enter a manual credit of {sum:Amount} to {user:User}",
+		Group:        "money",
+		VariantField: "Debit",
+		Variants:     map[string]fsm.Words{"true": {Act: "enter a manual debit of {sum:Amount} from {user:User}"}},
+	},
 }
 
 func enter(ctx *fsm.Context, c Entry) (t Transaction, err error) {

@@ -25,6 +25,11 @@ type OwnEntry struct {
 // Like every manual entry, it waits for a second person, who decides with Resolve.
 var EnterOwn = fsm.Command[OwnEntry, Transaction]{
 	Name: "funds.enter_own/1", Since: 6, Rejects: rbac.Rejections.And(ErrNotFound, member.ErrState),
+	Words: fsm.Words{
+		Title: "Entry of own money",
+		Act:   "enter the money in suspense of transaction {transaction:Source} as {words:Type}",
+		Group: "money",
+	},
 }
 
 // MayBeOwn reports whether a transaction is a deposit of the bank that names nobody and has money in suspense.

@@ -46,6 +46,11 @@ type StatementLine struct {
 // payout; a mismatch is flagged.
 var Reconcile = fsm.Command[StatementLine, Transaction]{
 	Name: "funds.reconcile/1", Rejects: rbac.ReconcileTransaction.Rejections().And(ErrNotFound, member.ErrState, ErrReference),
+	Words: fsm.Words{
+		Title: "Match with the bank",
+		Act:   "match transaction {transaction:ID} with {sum:Amount} at the bank",
+		Group: "money",
+	},
 }
 
 func reconcile(ctx *fsm.Context, c StatementLine) (Transaction, error) {

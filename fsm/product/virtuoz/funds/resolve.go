@@ -36,6 +36,11 @@ type Decision struct {
 // entered or flagged the transaction never counts.
 var Resolve = fsm.Command[Decision, Transaction]{
 	Name: "funds.resolve/1", Rejects: rbac.Rejections.And(ErrNotFound, member.ErrState, identity.ErrSecondPerson, approval.ErrLapsed, ErrInsufficient),
+	Words: fsm.Words{
+		Title: "Decision on a transaction",
+		Act:   "give the verdict “{words:Outcome}” on transaction {transaction:ID}",
+		Group: "money",
+	},
 }
 
 func resolve(ctx *fsm.Context, c Decision) (Transaction, error) {

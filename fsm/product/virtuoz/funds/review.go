@@ -45,7 +45,10 @@ type Doubt struct {
 
 // Flag marks a transaction for a second person, and may hold what is left of it in wallets.
 // While it is flagged it is not approved, and goes into no file for the bank.
-var Flag = fsm.Command[Doubt, Transaction]{Name: "funds.flag/1", Rejects: rbac.FlagTransaction.Rejections().And(ErrNotFound, member.ErrState)}
+var Flag = fsm.Command[Doubt, Transaction]{
+	Name: "funds.flag/1", Rejects: rbac.FlagTransaction.Rejections().And(ErrNotFound, member.ErrState),
+	Words: fsm.Words{Title: "Flag on a transaction", Act: "flag transaction {transaction:ID}", Group: "money"},
+}
 
 func flag(ctx *fsm.Context, c Doubt) (Transaction, error) {
 	t, err := find(ctx, rbac.FlagTransaction, c.ID)

@@ -59,7 +59,10 @@ type Appointed struct {
 
 // Appoint gives a member a role and ends their sessions. A staff role waits until a second
 // administrator has sent the same call, if there is one.
-var Appoint = fsm.Command[Appointment, Appointed]{Name: "member.appoint/1", Rejects: orderRejections.And(identity.ErrSecondPerson)}
+var Appoint = fsm.Command[Appointment, Appointed]{
+	Name: "member.appoint/1", Rejects: orderRejections.And(identity.ErrSecondPerson),
+	Words: fsm.Words{Title: "New role", Act: "give {user:Order.User} the role {Role}", Group: "access"},
+}
 
 func appoint(ctx *fsm.Context, c Appointment) (Appointed, error) {
 	m, err := c.Order.subject(ctx, rbac.ManageUsers)

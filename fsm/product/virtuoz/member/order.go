@@ -51,7 +51,10 @@ type StatusChange struct {
 }
 
 // ChangeStatus suspends or resumes an account. Administrators also close and erase one.
-var ChangeStatus = fsm.Command[StatusChange, Member]{Name: "member.change_status/1", Rejects: orderRejections}
+var ChangeStatus = fsm.Command[StatusChange, Member]{
+	Name: "member.change_status/1", Rejects: orderRejections,
+	Words: fsm.Words{Act: "set the status of {user:Order.User} to {words:Status}", Group: "customers"},
+}
 
 func changeStatus(ctx *fsm.Context, c StatusChange) (Member, error) {
 	needed := rbac.SetStatus
@@ -78,7 +81,10 @@ func changeStatus(ctx *fsm.Context, c StatusChange) (Member, error) {
 const ClosedMail = "account.closed"
 
 // RemoveFactor is ResetFactor by order of staff.
-var RemoveFactor = fsm.Command[Order, Member]{Name: "member.remove_factor/1", Rejects: orderRejections}
+var RemoveFactor = fsm.Command[Order, Member]{
+	Name: "member.remove_factor/1", Rejects: orderRejections,
+	Words: fsm.Words{Act: "remove the second factor of {user:User}", Group: "access"},
+}
 
 func removeFactor(ctx *fsm.Context, o Order) (Member, error) {
 	m, err := o.subject(ctx, rbac.ResetMFA)

@@ -14,7 +14,10 @@ type Registration struct {
 }
 
 // Register opens an account, but no session, and mails the code for ConfirmEmail.
-var Register = fsm.Command[Registration, Member]{Name: "member.register/1", Rejects: fsm.Rejections{identity.ErrEmailTaken}}
+var Register = fsm.Command[Registration, Member]{
+	Name: "member.register/1", Rejects: fsm.Rejections{identity.ErrEmailTaken},
+	Words: fsm.Words{Title: "Registration"},
+}
 
 func register(ctx *fsm.Context, c Registration) (Member, error) {
 	if ctx.Actor.Tenant != identity.VirtuOZ {

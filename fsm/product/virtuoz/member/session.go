@@ -57,6 +57,7 @@ func finishLogin(ctx *fsm.Context, c identity.Answer) (SignedIn, error) {
 // Refresh prolongs a session, see identity.Lease.Refresh.
 var Refresh = fsm.Command[identity.RefreshToken, SignedIn]{
 	Name: "member.refresh/1", Rejects: fsm.Rejections{identity.ErrAuthRequired, identity.ErrTokenReused},
+	Words: fsm.Words{Title: "New token"},
 }
 
 func refresh(ctx *fsm.Context, c identity.RefreshToken) (SignedIn, error) {

@@ -57,7 +57,10 @@ type Invalidation struct {
 }
 
 // RaiseEpoch records that an operator wants roles read anew. They always are.
-var RaiseEpoch = fsm.Command[Invalidation, State]{Name: "platform.raise_epoch/1", Rejects: rbac.OperatePlatform.Rejections()}
+var RaiseEpoch = fsm.Command[Invalidation, State]{
+	Name: "platform.raise_epoch/1", Rejects: rbac.OperatePlatform.Rejections(),
+	Words: fsm.Words{Act: "raise the epoch of roles", Group: "access"},
+}
 
 func raiseEpoch(ctx *fsm.Context, c Invalidation) (State, error) {
 	if err := rbac.OperatePlatform.Require(ctx); err != nil {

@@ -21,7 +21,10 @@ const maxVersion = 1<<53 - 1
 var ErrOldPolicy = fsm.Reject(fsm.Conflict, "policy_not_newer")
 
 // ReloadPolicy says for all nodes which checks they must pass to be ready.
-var ReloadPolicy = fsm.Command[Signed, State]{Name: "platform.reload_policy/1", Rejects: signedRejections.And(ErrOldPolicy)}
+var ReloadPolicy = fsm.Command[Signed, State]{
+	Name: "platform.reload_policy/1", Rejects: signedRejections.And(ErrOldPolicy),
+	Words: fsm.Words{Act: "load a signed policy", Group: "settings"},
+}
 
 func reloadPolicy(ctx *fsm.Context, c Signed) (State, error) {
 	var body struct {

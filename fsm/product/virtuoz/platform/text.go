@@ -117,7 +117,10 @@ func (b *bundles) texts() (list []Text, err error) {
 }
 
 // ReloadTexts adds translations, or puts them in the place of all earlier ones.
-var ReloadTexts = fsm.Command[Signed, State]{Name: "platform.reload_texts/1", Rejects: signedRejections}
+var ReloadTexts = fsm.Command[Signed, State]{
+	Name: "platform.reload_texts/1", Rejects: signedRejections,
+	Words: fsm.Words{Act: "load a signed bundle of texts", Group: "settings"},
+}
 
 func reloadTexts(ctx *fsm.Context, c Signed) (State, error) {
 	body := bundles{Mode: "merge", Source: "inline"}

@@ -32,6 +32,7 @@ type Request struct {
 // Create opens a ticket whose first comment is the body. That is no reply, whoever writes it.
 var Create = fsm.Command[Request, Extended]{
 	Name: "ticket.create/1", Rejects: rbac.UseHelpdesk.Rejections().And(ErrStaffOnly, identity.ErrNoUser),
+	Words: fsm.Words{Title: "New ticket", Act: "open a ticket for {user:Requester}", Group: "customers"},
 }
 
 func create(ctx *fsm.Context, c Request) (Extended, error) {

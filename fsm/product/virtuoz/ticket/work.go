@@ -27,6 +27,7 @@ type NewComment struct {
 // AddComment writes to the other side. One of the requester opens the ticket again.
 var AddComment = fsm.Command[NewComment, Extended]{
 	Name: "ticket.comment/1", Rejects: rbac.UseHelpdesk.Rejections().And(ErrNotFound, ErrStaffOnly, ErrFull),
+	Words: fsm.Words{Title: "Answer to a ticket", Act: "answer ticket {ticket:Addition.Ticket}", Group: "customers"},
 }
 
 func addComment(ctx *fsm.Context, c NewComment) (Extended, error) {
@@ -66,6 +67,11 @@ var ErrAssignee = fsm.Reject(fsm.Invalid, "ticket_assignee_invalid")
 // AddNote writes to colleagues. The requester learns only of a new status or priority.
 var AddNote = fsm.Command[NewNote, Extended]{
 	Name: "ticket.note/1", Rejects: rbac.WorkTickets.Rejections().And(ErrNotFound, ErrAssignee, ErrFull),
+	Words: fsm.Words{
+		Title: "Note on a ticket",
+		Act:   "add an internal note to ticket {ticket:Addition.Ticket}",
+		Group: "customers",
+	},
 }
 
 func addNote(ctx *fsm.Context, c NewNote) (Extended, error) {
@@ -96,7 +102,10 @@ type NewLink struct {
 }
 
 // AddLink shows colleagues what a ticket is about.
-var AddLink = fsm.Command[NewLink, Extended]{Name: "ticket.link/1", Rejects: rbac.WorkTickets.Rejections().And(ErrNotFound, ErrFull)}
+var AddLink = fsm.Command[NewLink, Extended]{
+	Name: "ticket.link/1", Rejects: rbac.WorkTickets.Rejections().And(ErrNotFound, ErrFull),
+	Words: fsm.Words{Title: "Link of a ticket", Act: "link {Object} to ticket {ticket:Addition.Ticket}", Group: "customers"},
+}
 
 func addLink(ctx *fsm.Context, c NewLink) (Extended, error) {
 	t, err := c.Addition.find(ctx, rbac.WorkTickets)
