@@ -102,7 +102,8 @@ func Repair(ctx context.Context, c Config, backups, keys []string) (source strin
 	c.Logger = slog.New(slog.DiscardHandler)
 	n := newNode(c)
 	defer func() { err = errors.Join(err, n.stop(context.WithoutCancel(ctx))) }()
-	for _, step := range []func() error{n.openDir, n.setGate} {
+	secrets := func() error { return readSecrets(ctx, n) }
+	for _, step := range []func() error{n.openDir, secrets, n.setGate} {
 		err = step()
 		if err != nil {
 			return "", err

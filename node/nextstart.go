@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"coffer/fsm/settings"
+	"coffer/http/api/secret"
 	"coffer/ledgerchain"
 	"coffer/node/datadir"
 	"coffer/node/findings"
@@ -30,7 +31,7 @@ func (c *checkup) examineNextStart(ctx context.Context, r *findings.Report) *Con
 		next, err = next.Reread()
 	}
 	if err == nil {
-		err = cmp.Or(c.tryDirectory(&next), c.trySecrets(&next), c.tryPorts(ctx, &next))
+		err = predictStart(ctx, n, &next)
 	}
 	if err == nil && c.keyService != nil {
 		err = next.Secrets.TryKeyService(ctx, c.keyService)
@@ -57,22 +58,60 @@ func (c *checkup) examineNextStart(ctx context.Context, r *findings.Report) *Con
 	return &next
 }
 
-func (c *checkup) tryDirectory(next *Config) error {
-	own := c.node.dir
-	id, err := datadir.ReadIdentity(next.DataDir)
+// nextStart is the start that a running node would make with the configuration that its files hold now.
+type nextStart struct {
+	node   *Node
+	config *Config
+
+	// trySecrets reads these for trySecretsOfState.
+	salts    *ledgerchain.KeyRing
+	dataKeys *secret.DataKeys
+}
+
+// predictStart returns the error of the first step that would refuse the next start.
+func predictStart(ctx context.Context, n *Node, config *Config) error {
+	next := &nextStart{node: n, config: config}
+	for _, step := range startSteps() {
+		if err := step.predict(next, ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (next *nextStart) tryDirectory(context.Context) error {
+	path := next.config.DataDir
+	id, err := datadir.ReadIdentity(path)
 	if err != nil {
 		return err
 	}
-	if !bytes.Equal(id.Stamp(), own.Identity.Stamp()) || id.Boots < c.node.boot {
-		return fmt.Errorf("%s in %s is that of another node, or an old copy", datadir.IdentityFile, next.DataDir)
+	if !bytes.Equal(id.Stamp(), next.node.dir.Identity.Stamp()) || id.Boots < next.node.boot {
+		return fmt.Errorf("%s in %s is that of another node, or an old copy", datadir.IdentityFile, path)
 	}
-	dir := &datadir.DataDir{Path: next.DataDir, Identity: id}
-	return cmp.Or(next.Setup.CheckDirectory(dir.Path, id), dir.CheckIdentity(next.LedgerID), dir.CheckInUse(), c.tryNewestEntry())
+	dir := &datadir.DataDir{Path: path, Identity: id}
+	return cmp.Or(next.config.Setup.CheckDirectory(path, id), dir.CheckIdentity(next.config.LedgerID))
+}
+
+func (next *nextStart) trySecrets(context.Context) (err error) {
+	secrets := &next.config.Secrets
+	if next.config.Mode == settings.Development {
+		_, err = secrets.Generate(next.node.dir.Path)
+		if err != nil {
+			return err
+		}
+	}
+	_, next.salts, next.dataKeys, err = secrets.Parse()
+	return err
+}
+
+func (next *nextStart) tryFiles(context.Context) error {
+	dir := &datadir.DataDir{Path: next.config.DataDir}
+	return cmp.Or(dir.CheckInUse(), next.tryNewestEntry())
 }
 
 // tryNewestEntry finds an older copy that was written over a file which the node has open.
-func (c *checkup) tryNewestEntry() error {
-	n := c.node
+func (next *nextStart) tryNewestEntry() error {
+	n := next.node
 	flushed := n.db.Durable()
 	held, err := n.db.DurableApplied()
 	if err != nil || held.Index < flushed {
@@ -87,44 +126,39 @@ func (c *checkup) tryNewestEntry() error {
 	return nil
 }
 
-func (c *checkup) trySecrets(next *Config) error {
-	db := c.node.db
-	if next.Mode == settings.Development {
-		_, err := next.Secrets.Generate(c.node.dir.Path)
-		if err != nil {
-			return err
-		}
-	}
-	_, salts, given, err := next.Secrets.Parse()
-	if err == nil {
-		err = keystore.CheckSalts(db, salts)
-	}
-	if err != nil {
+func (next *nextStart) trySecretsOfState(context.Context) error {
+	db := next.node.db
+	if err := keystore.CheckSalts(db, next.salts); err != nil {
 		return err
 	}
 	v := db.Latest()
 	defer v.Close()
-	if missing := keystore.MissingDataKey(v, given); missing != "" {
+	if missing := keystore.MissingDataKey(v, next.dataKeys); missing != "" {
 		return errors.New(missing)
 	}
 	return nil
 }
 
-func (c *checkup) tryPorts(ctx context.Context, next *Config) error {
-	n := c.node
+func (next *nextStart) tryClusterPort(ctx context.Context) error {
+	n := next.node
+	if n.gate.Rehearsal {
+		return nil // A rehearsal opens no cluster port.
+	}
+	_, refusal := next.config.portCredentials(n.dir)
+	return errors.Join(refusal, about("--cluster-addr", listen.TryInstead(ctx, next.config.Cluster, n.config.Cluster)))
+}
+
+func (next *nextStart) tryPublicPorts(ctx context.Context) error {
+	running := &next.node.config
 	err := errors.Join(
-		about("--http-addr", listen.TryInstead(ctx, next.HTTPAddr, n.config.HTTPAddr)),
-		about("--metrics-addr", listen.TryInstead(ctx, next.MetricsAddr, n.config.MetricsAddr)),
+		about("--http-addr", listen.TryInstead(ctx, next.config.HTTPAddr, running.HTTPAddr)),
+		about("--metrics-addr", listen.TryInstead(ctx, next.config.MetricsAddr, running.MetricsAddr)),
 	)
-	if next.TLSCert != "" {
-		_, unreadable := next.loadKeyPair()
+	if next.config.TLSCert != "" {
+		_, unreadable := next.config.loadKeyPair()
 		err = errors.Join(err, about("--tls-cert and --tls-key", unreadable))
 	}
-	if n.gate.Rehearsal {
-		return err
-	}
-	_, refusal := next.portCredentials(n.dir)
-	return errors.Join(err, refusal, about("--cluster-addr", listen.TryInstead(ctx, next.Cluster, n.config.Cluster)))
+	return err
 }
 
 // changedSettings lists those that were edited since the start, and that the cluster does not have yet.

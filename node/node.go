@@ -176,16 +176,8 @@ func (n *Node) Cluster() *cluster.Cluster { return n.cluster }
 // start goes config, store, machine, cluster, HTTP; each step leaves what it
 // opened to stop.
 func (n *Node) start(ctx context.Context) error {
-	if err := n.config.prepareDir(ctx, n.logger); err != nil {
-		return err
-	}
-	repairFiles := func() error {
-		_, err := n.repairFiles(ctx, repair.Options{})
-		return err
-	}
-	loadClock := func() error { return loadTestClock(n) }
-	for _, step := range []func() error{n.openDir, loadClock, n.setGate, repairFiles, n.openState, n.openCluster, n.openServer} {
-		if err := step(); err != nil {
+	for _, step := range startSteps() {
+		if err := step.start(ctx, n); err != nil {
 			return err
 		}
 	}

@@ -12,7 +12,6 @@ import (
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/history"
-	"coffer/node/keystore"
 	"coffer/node/membership"
 	"coffer/snapshot"
 	"coffer/store"
@@ -28,22 +27,7 @@ func (n *Node) openDir() (err error) {
 	if err := n.disk.prepare(); err != nil {
 		return err
 	}
-	if err := n.clean(); err != nil {
-		return err
-	}
-	made, err := n.config.Secrets.Generate(n.config.DataDir)
-	if err != nil {
-		return err
-	}
-	if len(made) > 0 {
-		n.logger.Info("secrets generated for development", "files", made)
-	}
-	if n.salt, n.salts, n.given, err = n.config.Secrets.Parse(); err != nil {
-		return err
-	}
-	n.logger.Info("starting", "version", n.config.Version, "node", n.dir.Identity.NodeID, "cluster", n.dir.Identity.ClusterID,
-		"ledger", n.dir.Identity.LedgerID, "config", n.config.summary())
-	return nil
+	return n.clean()
 }
 
 // clean removes what a process that ended in the middle of a transfer has left.
@@ -81,12 +65,10 @@ func (n *Node) openState() error {
 	}
 	n.wireAlarms()
 	n.wireArchive()
-	if err := n.wireKeys(); err != nil {
-		return err
-	}
-	if err := errors.Join(keystore.CheckSalts(n.db, n.salts), n.keys.CheckOwnFiles(n.config.Cluster != "")); err != nil {
-		return err
-	}
+	return n.wireKeys()
+}
+
+func (n *Node) openMachine() (err error) {
 	n.makeChainKey() // of a salt that is known to be right
 	n.recent = console.NewRecent()
 	observe := n.metrics.machine(func(uint64) { n.judge.Dispute() })

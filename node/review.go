@@ -36,28 +36,20 @@ type Review struct {
 // tries what a node would find out only later. It reads files, but writes none and calls nobody.
 func (c *Config) Review(lookup func(string) (string, bool)) Review {
 	var r Review
-	r.add(datadir.CheckRelease(c.DataDir), c.complete(settings.Production, lookup), c.checkUnused(), c.checkSurfaces(), c.checkDataDir())
-	for _, v := range variables.FromFiles() {
-		_, err := c.Secrets.Named(v.Name)
-		r.add(err)
-	}
+	r.add(datadir.CheckRelease(c.DataDir), c.complete(settings.Production, lookup), c.checkUnused(), c.checkSurfaces())
 	for _, s := range settings.All() {
 		if text := c.Environment[s.Name]; text != "" && s.Check(text) == nil {
 			r.add(about(s.Name, s.CheckNew(text)))
-		}
-	}
-	for _, address := range [][2]string{{"--http-addr", c.HTTPAddr}, {"--metrics-addr", c.MetricsAddr}, {"--cluster-addr", c.Cluster}, {"--cluster-advertise", c.Advertise}} {
-		if _, port, err := net.SplitHostPort(address[1]); err == nil {
-			_, err = net.LookupPort("tcp", port)
-			r.add(about(address[0], err))
 		}
 	}
 	r.Lacks = append(r.Lacks, c.metricsWarnings()...)
 	r.Lacks = append(r.Lacks, c.settingWarnings()...)
 	r.Lacks = append(r.Lacks, c.IdleVariables(lookup)...)
 	r.Mistakes = append(r.Mistakes, c.Doubts(lookup)...)
+	for _, step := range startSteps() {
+		step.review(&r, c)
+	}
 	n := &Node{config: *c, dir: &datadir.DataDir{Path: c.DataDir}}
-	r.tryCertificate(n)
 	r.add(n.linkMachine().CheckSecrets())
 	r.findZoneTables(c.Environment[settings.Timezone.Name], zoneDirs)
 	if hasKeys := r.trySigningKeys(&keyring.Keyring{Secrets: c.Secrets, Dir: n.dir}); c.Mode == settings.Production {
@@ -121,6 +113,39 @@ func (c *Config) checkSurfaces() (err error) {
 		}
 	}
 	return err
+}
+
+// tryDataDir refuses a path that is there and is no directory. A start makes one that is missing.
+func (r *Review) tryDataDir(c *Config) {
+	info, err := os.Stat(c.DataDir)
+	if err == nil && !info.IsDir() {
+		r.add(fmt.Errorf("--data-dir %s is not a directory", c.DataDir))
+	}
+}
+
+func (r *Review) trySecretFiles(c *Config) {
+	for _, v := range variables.FromFiles() {
+		_, err := c.Secrets.Named(v.Name)
+		r.add(err)
+	}
+}
+
+func (r *Review) tryClusterPort(c *Config) {
+	r.tryPort("--cluster-addr", c.Cluster)
+	r.tryPort("--cluster-advertise", c.Advertise)
+}
+
+func (r *Review) tryPublicPorts(c *Config) {
+	r.tryPort("--http-addr", c.HTTPAddr)
+	r.tryPort("--metrics-addr", c.MetricsAddr)
+	r.tryCertificate(&Node{config: *c})
+}
+
+func (r *Review) tryPort(flag, address string) {
+	if _, port, err := net.SplitHostPort(address); err == nil {
+		_, err = net.LookupPort("tcp", port)
+		r.add(about(flag, err))
+	}
 }
 
 func (r *Review) tryCertificate(n *Node) {
@@ -195,15 +220,6 @@ func surfacesOff(missing []variables.Variable, named []string) (found []string) 
 		}
 	}
 	return found
-}
-
-// checkDataDir refuses a path that is there and is no directory. A start makes one that is missing.
-func (c *Config) checkDataDir() error {
-	info, err := os.Stat(c.DataDir)
-	if err == nil && !info.IsDir() {
-		return fmt.Errorf("--data-dir %s is not a directory", c.DataDir)
-	}
-	return nil
 }
 
 // settingWarnings names the configured settings that do not do what their author may expect.
