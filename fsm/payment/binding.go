@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -97,9 +96,12 @@ var (
 // MessagePrefix is the at most eight characters with which the MsgId of a tenant's batches begins. A name that does not
 // fit ends in a hash. The prefix follows from the name alone, so it is the same after any restore.
 func MessagePrefix(tenant string) string {
+	if prefix := platformOf(tenant).messagePrefix; prefix != "" {
+		return prefix
+	}
 	capitals := strings.ToUpper(tenant)
-	if shortName.MatchString(tenant) || tenant == identity.VaultsPay {
-		return fmt.Sprintf("%.8s", capitals)
+	if shortName.MatchString(tenant) {
+		return capitals
 	}
 	sum := sha256.Sum256([]byte(tenant))
 	return fmt.Sprintf("%.3s%s", notInNames.ReplaceAllString(capitals, ""), base32.StdEncoding.EncodeToString(sum[:]))[:8]

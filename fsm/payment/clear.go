@@ -7,7 +7,6 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/store"
@@ -137,35 +136,19 @@ func (c Clear) variant() string {
 	return string(c.As)
 }
 
-// Clearers returns who clears the lines of a tenant's bank account: the users of home who have one
-// of the roles. There are no roles for a tenant without a bank account.
-func Clearers(tenant string) (home string, roles []string) {
-	switch tenant {
-	case identity.AEVION:
-		roles = []string{identity.MoneyAdmin}
-	case identity.Qash:
-		roles = []string{identity.QashOperator}
-	case identity.VaultsPay:
-		roles = []string{identity.CardStaff}
-	case identity.VirtuOZ:
-		return identity.VirtuOZ, rbac.EnterTransaction.Roles
-	}
-	return identity.AEVION, roles
-}
-
 // Act is the input of approval.AskFor. AEVION's setting for dual control lifts it for AEVION's
 // lines only, as it does for all other money that people book, but never for taking a customer's money.
 func (c Clear) Act() approval.Act {
 	act := approval.ActOf("line_"+string(c.As), ClearLine, c)
 	_, act.Roles = Clearers(c.Tenant)
-	act.Strict = c.Tenant != identity.AEVION || c.As == AsDebit
+	act.Strict = platformOf(c.Tenant).clearingTakes != twoUnderDualControl || c.As == AsDebit
 	return act
 }
 
 // concernsStaff reports whether the payee is a customer's account of somebody who asks or approves.
 // AEVION's payees are wallets, whose owners creditTo and takeFromWallet check.
 func (c *Clear) concernsStaff(ctx *fsm.Context) bool {
-	named := ctx.Version >= 3 && c.Tenant == identity.VirtuOZ && c.To != ""
+	named := ctx.Version >= 3 && platformOf(c.Tenant).payee == aCustomer && c.To != ""
 	return named && identity.AmongPeople(ctx, c.To, store.ID(ctx.Actor.ID), ctx.Approver)
 }
 

@@ -13,7 +13,7 @@ import (
 // recall by the bank finds it.
 func (u *Unmatched) creditTo(ctx *fsm.Context, to store.ID) (Payment, error) {
 	r := Receipt{External: u.External, Amount: u.Amount, Currency: u.Currency}
-	if u.Tenant == identity.AEVION {
+	if platformOf(u.Tenant).payee == aWallet {
 		w, ok := wallet.Get(ctx, u.Tenant, to)
 		if !ok {
 			return Payment{}, ErrNoPayee

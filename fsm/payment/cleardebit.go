@@ -2,7 +2,6 @@ package payment
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/wallet"
@@ -47,7 +46,7 @@ func (u *Unmatched) takeFrom(ctx *fsm.Context, c *Clear) (Payment, error) {
 	if err := c.checkNotPayout(ctx, u); err != nil {
 		return Payment{}, err
 	}
-	if u.Tenant == identity.AEVION {
+	if platformOf(u.Tenant).payee == aWallet {
 		return u.takeFromWallet(ctx, from)
 	}
 	defer asImport(ctx)()

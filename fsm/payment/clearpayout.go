@@ -47,12 +47,13 @@ func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, f
 
 // checkNotOfStaff refuses a payout of somebody who asks or approves. Only the staff of AEVION and VirtuOZ can be customers too.
 func (u *Unmatched) checkNotOfStaff(ctx *fsm.Context, p *Payment) error {
+	rule := platformOf(u.Tenant).ownPayouts
 	switch {
 	case p.Owner == "":
 		return nil
-	case u.Tenant == identity.AEVION:
+	case rule == refusedUnderFourEyes:
 		return kyc.Unconcerned(ctx, p.Owner)
-	case u.Tenant == identity.VirtuOZ && identity.AmongPeople(ctx, p.Owner, store.ID(ctx.Actor.ID), ctx.Approver):
+	case rule == alwaysRefused && identity.AmongPeople(ctx, p.Owner, store.ID(ctx.Actor.ID), ctx.Approver):
 		return identity.ErrSecondPerson
 	}
 	return nil

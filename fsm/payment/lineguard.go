@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
 	"coffer/store"
@@ -66,10 +65,10 @@ func (u *Unmatched) mayRepeat(r store.Reader, l *Line, p *Payment, amount ledger
 }
 
 func (p *Payment) bearer() store.ID {
-	switch p.holder() {
-	case identity.Qash:
+	switch platformOf(p.holder()).payee {
+	case aPartner:
 		return store.ID(p.Tenant)
-	case identity.VirtuOZ:
+	case aCustomer:
 		return p.Owner
 	}
 	return p.Wallet

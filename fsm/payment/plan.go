@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/store"
 )
@@ -134,7 +133,7 @@ func (e *RowEffect) completeForLine(r store.Reader, c *Credit) {
 		e.Status = p.Status
 	case len(e.Postings) == 0:
 		e.Transaction = c.Transaction
-	case p.Tenant == identity.VirtuOZ && p.Owner != "":
+	case platformOf(p.Tenant).payee == aCustomer && p.Owner != "":
 		e.nameOwner(&p)
 	}
 }

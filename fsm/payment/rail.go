@@ -8,33 +8,69 @@ import (
 	"coffer/store"
 )
 
-// banks are the settings that name the bank account of a tenant.
-var banks = []struct {
-	tenant     string
-	account    settings.BankOf
-	currencies []string // in which partners pay in
-}{
-	{identity.AEVION, settings.BankAccount, nil},
-	{identity.VaultsPay, settings.IssuerAccount, nil},
-	{identity.VirtuOZ, settings.VirtuOZBankAccount, nil},
-	{identity.Qash, settings.QashBankAccount, []string{"USD", "COP", "USDC"}},
-}
+// banks describes each payment API that has a bank account. The type platform explains the columns.
+var banks = []platform{{
+	tenant:        identity.AEVION,
+	account:       settings.BankAccount,
+	messagePrefix: "AEVION",
+	currencies:    noSettlement,
+	payee:         aWallet,
+	payersQuote:   walletsReference,
+	payouts:       byCustomers,
+	staffTenant:   identity.AEVION,
+	clearingRoles: []string{identity.MoneyAdmin},
+	clearingTakes: twoUnderDualControl,
+	ownPayouts:    refusedUnderFourEyes,
+}, {
+	tenant:        identity.VaultsPay,
+	account:       settings.IssuerAccount,
+	messagePrefix: "VAULTSPA",
+	currencies:    noSettlement,
+	payee:         aNumberedAccount,
+	payersQuote:   accountNumber,
+	payouts:       byPartners,
+	staffTenant:   identity.AEVION,
+	clearingRoles: []string{identity.CardStaff},
+	clearingTakes: alwaysTwo,
+	ownPayouts:    staffAreNoCustomers,
+}, {
+	tenant:        identity.VirtuOZ,
+	account:       settings.VirtuOZBankAccount,
+	messagePrefix: "VIRTUOZ",
+	currencies:    noSettlement,
+	payee:         aCustomer,
+	payersQuote:   customersReference,
+	payouts:       byCustomers,
+	staffTenant:   identity.VirtuOZ,
+	clearingRoles: []string{identity.Operator, identity.Admin},
+	clearingTakes: alwaysTwo,
+	ownPayouts:    alwaysRefused,
+}, {
+	tenant:        identity.Qash,
+	account:       settings.QashBankAccount,
+	messagePrefix: "QASH",
+	currencies:    []string{"USD", "COP", "USDC"},
+	payee:         aPartner,
+	payersQuote:   partnersReference,
+	payouts:       byPartners,
+	staffTenant:   identity.AEVION,
+	clearingRoles: []string{identity.QashOperator},
+	clearingTakes: alwaysTwo,
+	ownPayouts:    staffAreNoCustomers,
+}}
 
 // Currencies are those in which the partners of a platform have settlement balances.
-func Currencies(platform string) []string {
-	for _, bank := range banks {
-		if bank.tenant == platform {
-			return bank.currencies
-		}
-	}
-	return nil
-}
+func Currencies(platform string) []string { return platformOf(platform).currencies }
 
 // HasAccountNumbers tells that payers name the wallets on a platform by numbers of their own.
-func HasAccountNumbers(platform string) bool { return platform == identity.VaultsPay }
+func HasAccountNumbers(platform string) bool {
+	return platformOf(platform).payersQuote == accountNumber
+}
 
 // hasStandingReferences tells that each customer of a tenant has one reference for all transfers.
-func hasStandingReferences(tenant string) bool { return tenant == identity.VirtuOZ }
+func hasStandingReferences(tenant string) bool {
+	return platformOf(tenant).payersQuote == customersReference
+}
 
 // BankOf returns the bank account of a tenant, or of its platform. Without one, the
 // refusal names the setting that is missing.

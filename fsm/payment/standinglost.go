@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"coffer/fsm"
-	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/store"
 )
@@ -54,11 +53,23 @@ func (s Standing) check(ctx *fsm.Context) error {
 	}
 	known, isStanding := standings.Get(ctx, store.Text(s.Reference))
 	_, isCheckouts := byReference.Get(ctx, store.Text(s.Reference))
-	_, isPartners := payingPartner(ctx, identity.Qash, s.Reference)
-	if isCheckouts || isPartners || isStanding && known.Wallet != s.Wallet {
+	if isCheckouts || isPartnersReference(ctx, s.Reference) || isStanding && known.Wallet != s.Wallet {
 		return ErrReferenceTaken
 	}
 	return ReferenceEntered.Fire(ctx, s)
+}
+
+// isPartnersReference reports whether payers name a partner of any platform by a reference.
+func isPartnersReference(r store.Reader, reference string) bool {
+	for _, p := range banks {
+		if p.payersQuote != partnersReference {
+			continue
+		}
+		if _, found := payingPartner(r, p.tenant, reference); found {
+			return true
+		}
+	}
+	return false
 }
 
 // EnterReference is Standing.Enter for operators. Under dual control it takes two, because it decides who gets payers' money.
@@ -74,12 +85,12 @@ var EnterReference = fsm.Command[Standing, fsm.Nothing]{
 
 func enterReference(ctx *fsm.Context, s Standing) (fsm.Nothing, error) {
 	a, _ := ledger.Get(ctx, s.Wallet)
-	isWallet := s.Tenant == identity.AEVION && a.Code == ledger.Customer
+	isWallet := platformOf(s.Tenant).payersQuote == walletsReference && a.Code == ledger.Customer
 	isAccount := a.Tenant == s.Tenant && (isWallet || IsBound(ctx, s.Tenant))
 	switch {
 	case ctx.Actor.Kind != fsm.Operator:
 		return fsm.Nothing{}, fsm.ErrNotPermitted
-	case !isAccount && s.Tenant != identity.VirtuOZ:
+	case !isAccount && !hasStandingReferences(s.Tenant):
 		return fsm.Nothing{}, ErrNoPayee
 	}
 	if err := s.check(ctx); err != nil {

@@ -86,7 +86,7 @@ func (c *Claim) PayApproved(ctx *fsm.Context, rail string, amount ledger.Amount)
 	p.Status = Approved
 	p.ApprovedAt = ctx.Now
 	p.DecidedBy = cmp.Or(ctx.Approver, p.Out.AskedBy)
-	if p.Tenant == identity.AEVION {
+	if platformOf(p.Tenant).payouts == byCustomers {
 		p.ID = ctx.NewID("po")
 	} else {
 		p.ID = ctx.NewID("pay")
