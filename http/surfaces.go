@@ -66,11 +66,12 @@ func (s *Server) console() api.Surface {
 			o.Parts = append(o.Parts, part)
 		}
 	}
+	o.Parts = WithCommonParts(o.Services, o.Parts)
 	return console.New(o)
 }
 
-func init() {
-	console.RegisterCommonParts(func(s api.Services, surfaces []console.Part) []console.Part {
-		return []console.Part{books.Part(s, surfaces), bank.Part(), screening.Part(), tasks.Part()}
-	})
+// WithCommonParts puts the parts of the console that are about all APIs before those of some surfaces.
+func WithCommonParts(s api.Services, ofSurfaces []console.Part) []console.Part {
+	common := []console.Part{books.Part(s, ofSurfaces), bank.Part(), screening.Part(), tasks.Part()}
+	return append(common, ofSurfaces...)
 }

@@ -24,33 +24,3 @@ type Clearing struct {
 	// Guard adds to the checks of the routes that clear lines. All platforms of one console share these routes.
 	Guard func(*api.Spec)
 }
-
-// LineQueues stands for the queues of a platform's bank. New has the bank's part make them.
-// New code calls LineQueues of package bank, which this package cannot import.
-func LineQueues(platform string, offer func(*Visit, payment.Unmatched, *Card)) []Queue {
-	return []Queue{wantedLines{platform: platform, offer: offer}}
-}
-
-// wantedLines keeps the arguments of LineQueues until New replaces it.
-type wantedLines struct {
-	Queue
-	platform string
-	offer    func(*Visit, payment.Unmatched, *Card)
-}
-
-// withLines replaces what LineQueues has returned by the queues themselves.
-func (c *Console) withLines(queues []Queue) (all []Queue) {
-	for _, q := range queues {
-		wanted, isWanted := q.(wantedLines)
-		if !isWanted {
-			all = append(all, q)
-			continue
-		}
-		for _, common := range c.common {
-			if common.LineQueues != nil {
-				all = append(all, common.LineQueues(wanted.platform, wanted.offer)...)
-			}
-		}
-	}
-	return all
-}

@@ -103,7 +103,6 @@ func New(o Options) api.Surface {
 	if o.Recent == nil {
 		o.Recent = NewRecent()
 	}
-	o.Parts = withCommonParts(o.Services, o.Parts)
 	c := &Console{Options: o, keys: keys, office: mainOffice, tenant: mainTenant, root: Prefix}
 	c.trunk = c
 	for _, part := range o.Parts {
@@ -111,14 +110,10 @@ func New(o Options) api.Surface {
 			c.common = append(c.common, part.Common)
 		}
 	}
-	parts := slices.Clone(o.Parts)
-	for i := range parts {
-		parts[i].Queues = c.withLines(parts[i].Queues)
-	}
-	c.Parts = slices.DeleteFunc(slices.Clone(parts), func(p Part) bool { return p.Office != nil || p.Platform == "" })
+	c.Parts = slices.DeleteFunc(slices.Clone(o.Parts), func(p Part) bool { return p.Office != nil || p.Platform == "" })
 	c.addCommonQueues()
 	c.pages = c.own()
-	for _, part := range parts {
+	for _, part := range o.Parts {
 		if part.Office != nil {
 			c.branches = append(c.branches, c.branch(part))
 		} else if part.Platform != "" {

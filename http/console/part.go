@@ -9,7 +9,6 @@ import (
 	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/fsm/payment"
 	"coffer/http/api"
 )
 
@@ -59,24 +58,6 @@ type Common struct {
 	Request func(*Visit, *approval.Wish, *fsm.Effects, *Card)
 	// CarriedOut is told of a task that has taken effect.
 	CarriedOut func(c *Console, by fsm.Actor, t *clerk.Task)
-	// LineQueues makes the queues that a surface has asked for with the function LineQueues.
-	LineQueues func(platform string, offer func(*Visit, payment.Unmatched, *Card)) []Queue
-}
-
-// commonParts makes the parts of the books and the bank, whose packages import this one.
-var commonParts func(api.Services, []Part) []Part
-
-// RegisterCommonParts tells New how to make the parts about all platforms from those of the surfaces.
-// Package http calls it as the program starts, so every program with a node has these pages.
-func RegisterCommonParts(parts func(s api.Services, surfaces []Part) []Part) { commonParts = parts }
-
-// withCommonParts puts the registered parts first, unless the caller has chosen such parts itself.
-func withCommonParts(s api.Services, parts []Part) []Part {
-	chosen := slices.ContainsFunc(parts, func(p Part) bool { return p.Platform == "" && len(p.Pages) > 0 })
-	if chosen || commonParts == nil {
-		return parts
-	}
-	return append(commonParts(s, parts), parts...)
 }
 
 // StaffOf lists the roles of the main console that see the customers of some platform.

@@ -3,8 +3,6 @@ package console
 import (
 	"slices"
 	"testing"
-
-	"coffer/fsm/payment"
 )
 
 func TestAPageFollowsTheOneThatItNames(t *testing.T) {
@@ -16,19 +14,5 @@ func TestAPageFollowsTheOneThatItNames(t *testing.T) {
 	}
 	if want := []string{"", "/a", "/a1", "/a2", "/b", "/last", "/lost"}; !slices.Equal(paths, want) {
 		t.Errorf("the pages are %q, want %q", paths, want)
-	}
-}
-
-func TestLineQueuesAreMadeByThePartOfTheBank(t *testing.T) {
-	named := func(name string) Queue { return QueueOf[int]{Roles: []string{name}} }
-	c := &Console{common: []Common{{}, {LineQueues: func(platform string, _ func(*Visit, payment.Unmatched, *Card)) []Queue {
-		return []Queue{named(platform + " lines"), named(platform + " returns")}
-	}}}}
-	var names []string
-	for _, q := range c.withLines(append([]Queue{named("own")}, LineQueues("qash", nil)...)) {
-		names = append(names, q.deciders()...)
-	}
-	if want := []string{"own", "qash lines", "qash returns"}; !slices.Equal(names, want) {
-		t.Errorf("the queues are %q, want %q", names, want)
 	}
 }

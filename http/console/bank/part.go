@@ -33,7 +33,7 @@ func Part() console.Part {
 			Path: "/bank-files/{tenant}/{sha256}/lines", Title: "Lines of a file", Under: "/bank-files", Roles: treasurers, Show: showPlan,
 		}},
 		Common: console.Common{
-			Areas: clearingAreas, Pages: reconcilePages, Request: checkRequest, CarriedOut: f.importApproved, LineQueues: LineQueues,
+			Areas: clearingAreas, Pages: reconcilePages, Request: checkRequest, CarriedOut: f.importApproved,
 			Label: "Bank files", Queues: tasks.MainQueues(f.heldFileQueue(), importQueue()),
 		},
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
+	coffer "coffer/http"
 	"coffer/http/aevion"
 	"coffer/http/api"
 	"coffer/http/console"
@@ -38,7 +39,7 @@ func TestAnAccountantOpensTheBooksAndNothingElse(t *testing.T) {
 	c, s := b.Enters(alma), api.Services{Secret: func(string) string { return strings.Repeat("a secret", 8) }}
 	parts := []console.Part{aevion.Console(s), qash.Console(s), vaultspay.Console(s)}
 	refused := 0
-	for _, area := range console.New(console.Options{Services: s, Node: &console.Node{}, Parts: parts}).Areas {
+	for _, area := range console.New(console.Options{Services: s, Node: &console.Node{}, Parts: coffer.WithCommonParts(s, parts)}).Areas {
 		for _, r := range area.Routes {
 			route, path := r.Method+" "+area.Prefix+r.Pattern, area.Prefix+strings.NewReplacer("{", "", "}", "").Replace(r.Pattern)
 			switch allowed := slices.Contains(ofAccountants, route); {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	coffer "coffer/http"
 	"coffer/http/aevion"
 	"coffer/http/api"
 	"coffer/http/console"
@@ -12,7 +13,8 @@ import (
 
 func TestAConsoleOfOneSurfaceHasThePagesOfBooksAndBank(t *testing.T) {
 	s := api.Services{Secret: func(string) string { return strings.Repeat("a secret", 8) }}
-	surface := console.New(console.Options{Services: s, Node: &console.Node{}, Parts: []console.Part{aevion.Console(s)}})
+	parts := coffer.WithCommonParts(s, []console.Part{aevion.Console(s)})
+	surface := console.New(console.Options{Services: s, Node: &console.Node{}, Parts: parts})
 	var paths []string
 	for _, area := range surface.Areas {
 		for _, route := range area.Routes {

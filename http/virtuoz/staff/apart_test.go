@@ -10,6 +10,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/product/virtuoz/rbac"
+	coffer "coffer/http"
 	"coffer/http/aevion"
 	"coffer/http/api"
 	"coffer/http/console"
@@ -75,7 +76,7 @@ func guarded() map[string][][2]string {
 	s := api.Services{Secret: func(string) string { return strings.Repeat("a secret", 8) }}
 	parts := []console.Part{aevion.Console(s), qash.Console(s), vaultspay.Console(s), virtuoz.Console(s)}
 	pages := map[string][][2]string{}
-	for _, area := range console.New(console.Options{Services: s, Node: &console.Node{}, Parts: parts}).Areas {
+	for _, area := range console.New(console.Options{Services: s, Node: &console.Node{}, Parts: coffer.WithCommonParts(s, parts)}).Areas {
 		for _, r := range area.Routes {
 			if !r.Spec.Auth.Public() {
 				pages[area.Prefix] = append(pages[area.Prefix], [2]string{r.Method, area.Prefix + strings.NewReplacer("{", "", "}", "").Replace(r.Pattern)})
