@@ -79,6 +79,10 @@ const (
 	UserKind        = "user"
 )
 
+// CampaignRestKind is the kind of the object whose amount is all that a campaign gives back to its donors.
+// It sorts before the kind of the single donations.
+const CampaignRestKind = "campaign’s rest"
+
 // NewObjectID stands in Effects for an id that the command has drawn.
 const NewObjectID = "new"
 

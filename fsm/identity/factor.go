@@ -31,6 +31,7 @@ var (
 	ErrWrongCode    = fsm.Reject(fsm.Invalid, "wrong_code")
 	ErrFactorActive = fsm.Reject(fsm.Conflict, "second_factor_active")
 	ErrWeakSession  = fsm.Reject(fsm.Forbidden, "second_factor_required")
+	ErrStepUp       = fsm.Reject(fsm.Forbidden, "mfa_step_up_required") // the second factor was not given recently enough
 )
 
 // FactorOf returns the second factor of a user, one that is not in force yet too.

@@ -100,7 +100,7 @@ func walkPermissions(t *testing.T, c *apiContract) {
 			}
 			codes := map[string]string{"": want, "-stale2fa": want, "-2fa": want}
 			if slices.Contains(p.StepUp, role) {
-				codes[""], codes["-stale2fa"] = api.CodeWeakSession, rbac.ErrStepUp.Code
+				codes[""], codes["-stale2fa"] = api.CodeWeakSession, identity.ErrStepUp.Code
 			}
 			if role != rbac.Customer {
 				codes[""] = api.CodeWeakSession

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/approval"
 	"coffer/store"
 )
 
@@ -118,8 +118,8 @@ func keptInput(h fsm.Handler, payload []byte) (store.Raw, error) {
 func waits(h fsm.Handler, encoded []byte) bool {
 	result := h.Result()
 	switch h.Name() {
-	case member.Appoint.Name:
-		return store.Decode(encoded, result) == nil && result.(*member.Appointed).Approvals.Waits()
+	case "member.appoint/1":
+		return store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Approvals").Interface().(approval.Count).Waits()
 	case "clerk.do/1":
 		return store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Wish").Len() > 0
 	case "treasury.configure/1", "treasury.rotate/1": // No other domain may import theirs.

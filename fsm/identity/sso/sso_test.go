@@ -220,7 +220,7 @@ func TestAStepUpGoesByTheTimeOfAuthentication(t *testing.T) {
 		if at > b.Clock { // a time in the future counts as now
 			b.Advance(6 * store.Minute)
 		}
-		_ = fsmtest.Rejects(b.Machine, member.ChangeStatus, suspend, rbac.ErrStepUp)
+		_ = fsmtest.Rejects(b.Machine, member.ChangeStatus, suspend, identity.ErrStepUp)
 	}
 	bank.By(b, signIn(b, arrival(b, "ann", "virtuoz:compliance"))[identity.VirtuOZ], member.ChangeStatus, suspend)
 }

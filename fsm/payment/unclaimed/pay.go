@@ -176,6 +176,9 @@ func payAtQash(ctx *fsm.Context, m *Money, o *Order, rail string) (payment.Payme
 	return c.PayApproved(ctx, rail, changed.Quote.Bought)
 }
 
+// MaxDonations is how many donations of a campaign one GiveBack returns.
+const MaxDonations = donation.MaxReturned
+
 // Return is the input of GiveBack.
 type Return struct {
 	Account store.ID `cbor:"1,keyasint"`

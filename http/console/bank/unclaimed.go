@@ -10,7 +10,6 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/unclaimed"
-	"coffer/fsm/product/aevion/donation"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
 	"coffer/store"
@@ -145,7 +144,7 @@ func offerExit(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	case unclaimed.ToDonors:
 		c.Acts = []console.Ask{returnForm(v, m, "Return to the donors…")}
 		c.Facts = append(c.Facts, console.F("Campaign", console.Mono(ledger.RailOf(m.Account))))
-		c.Note = console.Text("Each donor and pool gets the same part of what it has given. One request covers %v donations.", console.Number(donation.MaxReturned))
+		c.Note = console.Text("Each donor and pool gets the same part of what it has given. One request covers %v donations.", console.Number(unclaimed.MaxDonations))
 	case unclaimed.ToSponsor:
 		c.Acts = []console.Ask{returnForm(v, m, "Return to the sponsor…")}
 		c.Note = "Or resume the pool."

@@ -12,7 +12,6 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
-	"coffer/fsm/product/aevion/donation"
 	"coffer/http/console"
 	"coffer/http/service/auditlog"
 	"coffer/http/service/effects"
@@ -77,7 +76,7 @@ func Subject(e *fsm.Effects) (fsm.Object, bool) {
 			return o, true
 		}
 	}
-	return e.First(fsm.PayoutKind, fsm.PaymentKind, donation.RestKind, "donation")
+	return e.First(fsm.PayoutKind, fsm.PaymentKind, fsm.CampaignRestKind, "donation")
 }
 
 func titleOf(w *approval.Wish) string {

@@ -66,7 +66,7 @@ func permit(spec *api.Spec, p *rbac.Permission) {
 	}
 	spec.Roles = p.Roles
 	spec.Rejections = slices.DeleteFunc(spec.Rejections.And(rbac.Rejections...), func(r *fsm.Rejection) bool {
-		return r == rbac.ErrStepUp && len(p.StepUp) == 0 || r == identity.ErrForbidden && len(p.Roles) == len(rbac.Roles)
+		return r == identity.ErrStepUp && len(p.StepUp) == 0 || r == identity.ErrForbidden && len(p.Roles) == len(rbac.Roles)
 	})
 	if len(p.StepUp) > 0 {
 		spec.Description = strings.TrimSpace(spec.Description + " A second factor not older than 5 minutes is needed by: " + strings.Join(p.StepUp, ", ") + ".")

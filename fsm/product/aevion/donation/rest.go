@@ -14,9 +14,6 @@ import (
 // MaxReturned is how many donations one call of ReturnRest handles. Each makes at most two postings, so a card lists them all.
 const MaxReturned = fsm.MaxEffects / 2
 
-// RestKind is the kind of the effect whose amount is all that ReturnRest moves. It sorts before that of donations.
-const RestKind = "campaign’s rest"
-
 const restModule = "qgood"
 
 // CampaignOf returns the campaign whose treasury an account is.
@@ -48,7 +45,7 @@ func (c *Campaign) ReturnRest(ctx *fsm.Context) error {
 		donations.Put(ctx, d)
 	}
 	stays := fsm.Field{Name: "left for a further request", Value: money.Text(c.Left(), c.Currency)}
-	ctx.NoteObject(fsm.Object{Kind: RestKind, ID: string(c.ID), Amount: int64(before - c.Left()), Currency: c.Currency, Fields: []fsm.Field{stays}})
+	ctx.NoteObject(fsm.Object{Kind: fsm.CampaignRestKind, ID: string(c.ID), Amount: int64(before - c.Left()), Currency: c.Currency, Fields: []fsm.Field{stays}})
 	c.ReturnedThrough = next
 	campaigns.Put(ctx, *c)
 	return nil

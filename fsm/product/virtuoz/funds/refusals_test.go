@@ -35,7 +35,7 @@ func unpermitted[In any](c fsm.Command[In, funds.Transaction], p *rbac.Permissio
 	if len(p.StepUp) == 0 {
 		return all
 	}
-	return append(all, on(c, rbac.ErrStepUp, func(f *fixture) (in In) {
+	return append(all, on(c, identity.ErrStepUp, func(f *fixture) (in In) {
 		if f.Advance(rbac.Fresh + store.Minute); p.Grants(rbac.Customer) {
 			f.As(f.ann)
 		}

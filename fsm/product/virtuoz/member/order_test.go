@@ -36,7 +36,7 @@ func refusalsOf[In, Out any](c fsm.Command[In, Out], input func(member.Order) In
 		on(identity.ErrForbidden, func(b *bank.Bank, o *member.Order) { o.User = store.ID(b.Actor.ID) }),
 		on(identity.ErrNoUser, func(_ *bank.Bank, o *member.Order) { o.User = "usr_0" }),
 		on(member.ErrState, func(b *bank.Bank, o *member.Order) { fsmtest.Must(b.Machine, member.ChangeStatus, closing(*o)) }),
-		on(rbac.ErrStepUp, func(b *bank.Bank, _ *member.Order) { b.Advance(rbac.Fresh + store.Minute) }),
+		on(identity.ErrStepUp, func(b *bank.Bank, _ *member.Order) { b.Advance(rbac.Fresh + store.Minute) }),
 		on(identity.ErrWeakSession, func(b *bank.Bank, _ *member.Order) {
 			bare := b.Join("bob")
 			fsmtest.Must(b.Machine, member.Appoint, member.Appointment{Order: member.Order{User: bare}, Role: rbac.Admin})

@@ -18,12 +18,9 @@ type Permission struct {
 // Fresh is how long a second factor is.
 const Fresh = 5 * store.Minute
 
-// ErrStepUp refuses a second factor that is not fresh.
-var ErrStepUp = fsm.Reject(fsm.Forbidden, "mfa_step_up_required")
-
 // Rejections are those of any permission. Whoever has to switch a second factor on gets
 // identity.ErrWeakSession.
-var Rejections = fsm.Rejections{identity.ErrForbidden, identity.ErrWeakSession, ErrStepUp}
+var Rejections = fsm.Rejections{identity.ErrForbidden, identity.ErrWeakSession, identity.ErrStepUp}
 
 // table is filled while the package's variables are initialised.
 var table []*Permission
@@ -63,7 +60,7 @@ func (p *Permission) Check(r store.Reader, who fsm.Actor, now store.Time) error 
 	case none:
 		return identity.ErrWeakSession
 	case identity.FactorShownAt(r, who, factor).Add(Fresh) < now:
-		return ErrStepUp
+		return identity.ErrStepUp
 	}
 	return nil
 }

@@ -21,12 +21,12 @@ func TestASecondFactorIsFreshForFiveMinutes(t *testing.T) {
 		})
 	}
 	check(judge, 299, nil)
-	check(judge, 301, rbac.ErrStepUp)
+	check(judge, 301, identity.ErrStepUp)
 	check(party, 301, nil)
 	check(abroad, 0, identity.ErrForbidden)
 	b.Advance(10 * store.Minute)
 	check(b.LogIn(judge), 0, nil)
-	check(judge, 0, rbac.ErrStepUp) // each session shows its own
+	check(judge, 0, identity.ErrStepUp) // each session shows its own
 	b.StepUp(judge)
 	check(judge, 0, nil)
 }
