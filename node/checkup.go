@@ -73,9 +73,9 @@ func (c *checkup) whyLeft() string {
 	n := c.node
 	register := membership.Register{Latest: n.db.Latest}
 	switch {
-	case n.standing.Survivor() != "":
-		return "Node " + n.standing.Survivor() + " was recovered without it. Stop it, do not recover it, and run coffer status there."
-	case n.standing.IsRemoved() || register.Removed(n.dir.Identity.NodeID):
+	case n.exclusion.Survivor() != "":
+		return "Node " + n.exclusion.Survivor() + " was recovered without it. Stop it, do not recover it, and run coffer status there."
+	case n.exclusion.IsRemoved() || register.Removed(n.dir.Identity.NodeID):
 		return "It was removed. Stop it, do not recover it, and run coffer status on a member."
 	}
 	return ""

@@ -23,7 +23,7 @@ func (n *Node) leaderLoop(ctx context.Context) {
 	endInheritedAlarms := func(ctx context.Context) error { return n.site.EndInheritedAlarms(ctx, n.beginEpoch) }
 	endLostHistory := func(ctx context.Context) error { return n.history.EndEarlier(ctx, n.beginEpoch) }
 	steps := []func(context.Context) error{
-		n.standing.StopIfLeftBehind, endInheritedAlarms, endLostHistory, n.members.BeginLedger, n.keys.BeginDataKey, n.applyFirstSettings, n.applyEnvironment, n.foundCluster, n.beginEpoch,
+		n.exclusion.StopIfLeftBehind, endInheritedAlarms, endLostHistory, n.members.BeginLedger, n.keys.BeginDataKey, n.applyFirstSettings, n.applyEnvironment, n.foundCluster, n.beginEpoch,
 		n.members.PlanMembers, n.members.AdmitSelf, n.members.FinalizeAlone, n.keys.BeginOrigin,
 	}
 	for _, step := range steps {

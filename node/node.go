@@ -70,16 +70,16 @@ type Node struct {
 	snaps    *snapshot.Virtual
 
 	// These parts do the work that is no request. parts.go wires them.
-	raiser   *alarm.Raiser
-	archive  *archiver.Service
-	backups  *backup.Maker
-	site     *site.Site
-	keys     *keyring.Keyring
-	members  *membership.Manager
-	judge    repair.Judge
-	history  history.Keeper
-	standing membership.Standing
-	checkup  *checkup
+	raiser    *alarm.Raiser
+	archive   *archiver.Service
+	backups   *backup.Maker
+	site      *site.Site
+	keys      *keyring.Keyring
+	members   *membership.Manager
+	judge     repair.Judge
+	history   history.Keeper
+	exclusion membership.ExclusionWatch
+	checkup   *checkup
 
 	invitation *console.Invitation // of a developer; nil in production
 	testbed    *dev.Testbed        // nil except under coffer dev
@@ -203,7 +203,7 @@ func (n *Node) start(ctx context.Context) error {
 	n.background.Go(func() { n.site.Follow(served) })
 	if n.port != nil {
 		// The others may not be there yet: this node serves what it can meanwhile.
-		n.beside(n.standing.Watch)
+		n.beside(n.exclusion.Watch)
 		n.background.Go(n.probePeers)
 		n.background.Go(n.probeWithoutLeader)
 		n.background.Go(n.awaitPeers)

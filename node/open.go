@@ -99,7 +99,7 @@ func (n *Node) openCluster() error {
 	n.wireHistory()
 	n.wireBackups()
 	n.wireSite()
-	n.wireStanding()
+	n.wireExclusionWatch()
 	n.checkup = newCheckup(n)
 	register := membership.Register{NodeID: n.dir.Identity.NodeID, Latest: n.db.Latest}
 	n.boot = n.dir.Identity.Boots + 1
@@ -129,7 +129,7 @@ func (n *Node) openCluster() error {
 		DigestAt:     n.digestAt,
 		Opinion:      donor{n}.opinion,
 		Donate:       donor{n}.donate,
-		ProveEpoch:   n.standing.ProveEpoch,
+		ProveEpoch:   n.exclusion.ProveEpoch,
 		Report:       n.checkup.answer,
 		History:      history.CopyOf(n.db).Answer,
 		HoldLog:      n.site.HoldsLog,

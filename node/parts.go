@@ -204,14 +204,14 @@ func (n *Node) wireSite() {
 	})
 }
 
-func (n *Node) wireStanding() {
-	n.standing = membership.Standing{
+func (n *Node) wireExclusionWatch() {
+	n.exclusion = membership.ExclusionWatch{
 		ClusterID: n.dir.Identity.ClusterID,
 		NodeID:    n.dir.Identity.NodeID,
 		Salt:      n.salt,
 		Epoch:     n.epoch,
 		Silent:    func() []cluster.Member { return n.members.Silent() },
-		Ask: func(ctx context.Context, m cluster.Member) (cluster.Standing, error) {
+		Ask: func(ctx context.Context, m cluster.Member) (cluster.MembershipReport, error) {
 			return n.cluster.AskStanding(ctx, m)
 		},
 		Supersede: n.site.Supersede,

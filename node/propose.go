@@ -46,7 +46,7 @@ func (n *Node) Propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) 
 	if r.Actor.Kind != fsm.Node && !n.isEpochRecorded() && !r.RunsTheCluster() {
 		return fsm.Outcome{}, fmt.Errorf("%w: the restore is not on record yet", api.ErrNotApplied)
 	}
-	if n.standing.Survivor() != "" && !r.RunsTheCluster() { // The alarm superseded may not be in the log yet.
+	if n.exclusion.Survivor() != "" && !r.RunsTheCluster() { // The alarm superseded may not be in the log yet.
 		return fsm.Outcome{Index: n.machine.Applied(), Rejection: fsm.ErrWriteFrozen}, nil
 	}
 	if refusal, err := n.premature(ctx, &r); refusal != nil || err != nil {

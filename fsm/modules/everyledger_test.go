@@ -85,7 +85,7 @@ func boundLedger(b *bank.Bank) {
 		ann = p.Wallet
 	})
 	const lost = "RF18123456789"
-	bank.By(b, bank.Root, payment.EnterReference, payment.Standing{Tenant: "bakery", Wallet: ann, Reference: lost})
+	bank.By(b, bank.Root, payment.EnterReference, payment.WalletReference{Tenant: "bakery", Wallet: ann, Reference: lost})
 	b.StateLine(-2, payment.Receipt{Reference: lost, Reversal: true})
 
 	stray := b.StateLine(3, payment.Receipt{})

@@ -25,7 +25,7 @@ func TestNoCommandTakesMoneyFromWhomScreeningStopsUnlessItBooksAFact(t *testing.
 			if lost, _ := try.with(t, screening.Clear); !lost {
 				t.Fatal("it takes nothing although its subject is clear, so a refusal would prove nothing")
 			}
-			for _, standing := range []screening.Standing{screening.Review, screening.Blocked} {
+			for _, standing := range []screening.SubjectStatus{screening.Review, screening.Blocked} {
 				if try.judge(t, standing) {
 					passed[try.command] = true
 				}
@@ -78,7 +78,7 @@ type taking struct {
 func (try *taking) name() string { return try.command + " from a " + string(try.from.Kind) }
 
 // judge reports whether the request takes money in spite of a stop, and fails the test if it may not.
-func (try *taking) judge(t *testing.T, standing screening.Standing) bool {
+func (try *taking) judge(t *testing.T, standing screening.SubjectStatus) bool {
 	lost, c := try.with(t, standing)
 	switch {
 	case !lost, staysHere[try.command] != "":
@@ -144,7 +144,7 @@ func commandOf(b *bank.Bank, r *fsm.Request) string {
 
 // with applies the request while its subject has a standing and all else is clear. It returns the subject's case too.
 // The machine is strict, so a refusal that the command does not declare fails the test.
-func (try *taking) with(t *testing.T, standing screening.Standing) (lost bool, c screening.Case) {
+func (try *taking) with(t *testing.T, standing screening.SubjectStatus) (lost bool, c screening.Case) {
 	b := replayed(t, try.history)
 	for range 2 * len(try.history) {
 		b.Caller() // These request ids are those of the history.

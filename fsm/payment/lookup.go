@@ -32,7 +32,7 @@ func FindReturned(r store.Reader, tenant, rail, external string) (Payment, bool)
 }
 
 // FindStanding returns the standing reference in a text, however it is spaced, for any tenant.
-func FindStanding(r store.Reader, text string) (Standing, bool) {
+func FindStanding(r store.Reader, text string) (WalletReference, bool) {
 	reference, _ := FindReference(text)
 	return standings.Get(r, store.Text(reference))
 }

@@ -22,11 +22,11 @@ func revivalRefusals() []bank.Refusal {
 			return bank.Submit(b, payment.DecideRevived, payment.Revival{Tenant: identity.AEVION, Epoch: epoch})
 		})
 	}
-	enter := func(code string, change func(*counter, *payment.Standing)) bank.Refusal {
+	enter := func(code string, change func(*counter, *payment.WalletReference)) bank.Refusal {
 		return bank.On(payment.EnterReference.Name, code, func(b *bank.Bank) error {
 			c := open(b, true)
 			c.As(operator)
-			lost := payment.Standing{Tenant: identity.AEVION, Wallet: c.wallet, Reference: lostReference}
+			lost := payment.WalletReference{Tenant: identity.AEVION, Wallet: c.wallet, Reference: lostReference}
 			change(c, &lost)
 			return bank.Submit(b, payment.EnterReference, lost)
 		})
@@ -36,9 +36,9 @@ func revivalRefusals() []bank.Refusal {
 		decide("not_restored", 1, func(*counter) {}),
 		decide("exports_paused", 2, func(*counter) {}),
 		decide("invalid_state_transition", 2, func(c *counter) { fsmtest.Must(c.Machine, payment.ResumeExports, sentAs(1)) }),
-		enter("not_permitted", func(c *counter, _ *payment.Standing) { c.As(c.ann) }),
-		enter("line_payee_not_found", func(_ *counter, s *payment.Standing) { s.Wallet = "wal_0" }),
-		enter("bank_reference_refused", func(_ *counter, s *payment.Standing) { s.Reference = "RF19123456789" }),
+		enter("not_permitted", func(c *counter, _ *payment.WalletReference) { c.As(c.ann) }),
+		enter("line_payee_not_found", func(_ *counter, s *payment.WalletReference) { s.Wallet = "wal_0" }),
+		enter("bank_reference_refused", func(_ *counter, s *payment.WalletReference) { s.Reference = "RF19123456789" }),
 		bank.On(payment.ClearLine.Name, "recall_must_be_booked", func(b *bank.Bank) error {
 			return bank.Submit(b, payment.ClearLine, payment.Clear{Tenant: identity.AEVION, ID: open(b, true).recall(), As: payment.AsDismissed})
 		}),
@@ -74,7 +74,7 @@ func TestARevivedPayoutWaitsForAPerson(t *testing.T) {
 func TestOperatorsEnterALostReferenceOfAWalletOrACustomer(t *testing.T) {
 	for _, tenant := range []string{identity.AEVION, identity.VirtuOZ} {
 		d := openClearing(bank.New(t, fsmtest.Options{}), tenant)
-		bank.By(d.Bank, bank.Root, payment.EnterReference, payment.Standing{Tenant: tenant, Wallet: d.to, Reference: lostReference})
+		bank.By(d.Bank, bank.Root, payment.EnterReference, payment.WalletReference{Tenant: tenant, Wallet: d.to, Reference: lostReference})
 		credit := d.states(payment.Receipt{External: "in", Amount: 700, Currency: "USD", Reference: lostReference})
 		d.Equal(d.Balance(d.payment(credit.Payment).Wallet), ledger.Amount(700))
 	}

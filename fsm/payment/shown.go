@@ -65,7 +65,7 @@ func (u *Unmatched) Show() fsm.Object {
 }
 
 // Show is what a second person sees of it.
-func (s *Standing) Show() fsm.Object {
+func (s *WalletReference) Show() fsm.Object {
 	return fsm.Object{Kind: "pay-in reference", ID: s.Reference, Fields: []fsm.Field{
 		{Name: "credits", Value: string(s.Wallet), Format: fsm.AsAccount},
 	}}

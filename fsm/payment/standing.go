@@ -8,8 +8,8 @@ import (
 	"coffer/store"
 )
 
-// Standing is the reference of a wallet for any number of bank transfers of any amount.
-type Standing struct {
+// WalletReference is the reference of a wallet for any number of bank transfers of any amount.
+type WalletReference struct {
 	Reference string   `cbor:"1,keyasint"`
 	Tenant    string   `cbor:"2,keyasint"`
 	Wallet    store.ID `cbor:"3,keyasint"`
@@ -18,8 +18,8 @@ type Standing struct {
 }
 
 var (
-	standings        = store.NewTable("payment.standing_references", func(s *Standing) store.Text { return store.Text(s.Reference) }).Since(2)
-	standingOfWallet = store.AddUnique(standings, "wallet", func(s *Standing) (store.ID, bool) { return slotOf(s.Wallet, s.Further), true })
+	standings        = store.NewTable("payment.standing_references", func(s *WalletReference) store.Text { return store.Text(s.Reference) }).Since(2)
+	standingOfWallet = store.AddUnique(standings, "wallet", func(s *WalletReference) (store.ID, bool) { return slotOf(s.Wallet, s.Further), true })
 )
 
 // PayIn is where a customer sends money, and what the transfer has to say.
@@ -71,7 +71,7 @@ func StandingPayIn(ctx *fsm.Context, tenant string, id store.ID, currency string
 	}
 	s, drawn := standingOfWallet.Get(ctx, id)
 	if !drawn {
-		s = Standing{Reference: newReference(ctx), Tenant: tenant, Wallet: id}
+		s = WalletReference{Reference: newReference(ctx), Tenant: tenant, Wallet: id}
 		standings.Put(ctx, s)
 	}
 	return PayIn{Reference: s.Reference, Currency: currency, Name: account.Name, IBAN: account.Number, BIC: account.BIC}, nil
@@ -79,7 +79,7 @@ func StandingPayIn(ctx *fsm.Context, tenant string, id store.ID, currency string
 
 // match credits a receipt to the wallet, or says why not. No checkout has asked the customer's
 // limits before, so money above them waits for a person.
-func (s *Standing) match(ctx *fsm.Context, r *Receipt) (Credit, error) {
+func (s *WalletReference) match(ctx *fsm.Context, r *Receipt) (Credit, error) {
 	w, _ := wallet.Get(ctx, s.Tenant, s.Wallet)
 	switch {
 	case r.Reversal:

@@ -30,10 +30,10 @@ func refuseReference(reason string) *fsm.Rejection {
 var ErrReferenceTaken = refuseReference("belongs to another account")
 
 // ReferenceEntered lets a domain with references of its own refuse one, or refuse an unknown customer of its tenant.
-var ReferenceEntered = fsm.NewHook[Standing]("payment.reference_entered")
+var ReferenceEntered = fsm.NewHook[WalletReference]("payment.reference_entered")
 
 // Enter gives a wallet a reference that a restore has lost. One that it has drawn meanwhile works too. The caller has checked the wallet.
-func (s Standing) Enter(ctx *fsm.Context) error {
+func (s WalletReference) Enter(ctx *fsm.Context) error {
 	if err := s.check(ctx); err != nil || standings.Has(ctx, store.Text(s.Reference)) {
 		return err
 	}
@@ -46,7 +46,7 @@ func (s Standing) Enter(ctx *fsm.Context) error {
 	return refuseReference(fmt.Sprintf("would be more than the %d that an account can have", maxReferencesOfWallet))
 }
 
-func (s Standing) check(ctx *fsm.Context) error {
+func (s WalletReference) check(ctx *fsm.Context) error {
 	read, isReference := FindReference(s.Reference)
 	if !isReference || read != s.Reference {
 		return refuseReference("must be RF and 11 digits, with fitting check digits")
@@ -72,18 +72,18 @@ func isPartnersReference(r store.Reader, reference string) bool {
 	return false
 }
 
-// EnterReference is Standing.Enter for operators. Under dual control it takes two, because it decides who gets payers' money.
-var EnterReference = fsm.Command[Standing, fsm.Nothing]{
+// EnterReference is WalletReference.Enter for operators. Under dual control it takes two, because it decides who gets payers' money.
+var EnterReference = fsm.Command[WalletReference, fsm.Nothing]{
 	Name: "payment.enter_reference/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayee, ErrReferenceRefused},
 	Words: fsm.Words{
 		RequestTitle: "Entry of a pay-in reference",
 		Act:          "give {party:Wallet} of {Tenant} the pay-in reference {Reference}",
 		Group:        "money",
 	},
-	Guard: fsm.Guard[Standing]{Operators: fsm.Always[Standing]},
+	Guard: fsm.Guard[WalletReference]{Operators: fsm.Always[WalletReference]},
 }
 
-func enterReference(ctx *fsm.Context, s Standing) (fsm.Nothing, error) {
+func enterReference(ctx *fsm.Context, s WalletReference) (fsm.Nothing, error) {
 	a, _ := ledger.Get(ctx, s.Wallet)
 	isWallet := platformOf(s.Tenant).payersQuote == walletsReference && a.Code == ledger.Customer
 	isAccount := a.Tenant == s.Tenant && (isWallet || IsBound(ctx, s.Tenant))

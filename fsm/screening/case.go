@@ -56,7 +56,7 @@ func (c *Case) Stops() bool {
 // stands reports whether further findings on the subject belong to this case.
 func (c *Case) stands() bool { return c.Status == Open || c.Status == WasBlocked }
 
-func (c *Case) standing() Standing {
+func (c *Case) standing() SubjectStatus {
 	switch {
 	case c.Status == Open && c.Stops():
 		return Review

@@ -30,15 +30,15 @@ func (k Kind) IsPayment() bool {
 	return k == Payout || k == Credit || k == Deposit || k == Payment || k == TravelRule
 }
 
-// Standing is the screening status of a subject, which follows from its cases. It is empty for one that is clear.
-type Standing string
+// SubjectStatus is the screening status of a subject, which follows from its cases. It is empty for one that is clear.
+type SubjectStatus string
 
 // The standings.
 const (
-	Clear    Standing = ""
-	Review   Standing = "review"
-	Blocked  Standing = "blocked"
-	Rejected Standing = "rejected"
+	Clear    SubjectStatus = ""
+	Review   SubjectStatus = "review"
+	Blocked  SubjectStatus = "blocked"
+	Rejected SubjectStatus = "rejected"
 )
 
 // Ref says which subject is meant, and whose it is.
@@ -58,14 +58,14 @@ type Basis struct {
 
 // Subject is somebody or something that is screened. A customer whom only rounds have checked, without a hit, has no row.
 type Subject struct {
-	Ref      Ref        `cbor:"1,keyasint"`
-	Asked    uint64     `cbor:"2,keyasint,omitempty"` // how often it has become due
-	Due      uint64     `cbor:"3,keyasint,omitempty"` // the entry of the log since which it waits for a check
-	DueAt    store.Time `cbor:"4,keyasint,omitempty"`
-	Basis    Basis      `cbor:"5,keyasint,omitempty"` // of its last check
-	Standing Standing   `cbor:"6,keyasint,omitempty"`
-	Case     store.ID   `cbor:"7,keyasint,omitempty"` // the latest
-	Paid     uint64     `cbor:"8,keyasint,omitempty"` // height of the entry that has booked a payment
+	Ref      Ref           `cbor:"1,keyasint"`
+	Asked    uint64        `cbor:"2,keyasint,omitempty"` // how often it has become due
+	Due      uint64        `cbor:"3,keyasint,omitempty"` // the entry of the log since which it waits for a check
+	DueAt    store.Time    `cbor:"4,keyasint,omitempty"`
+	Basis    Basis         `cbor:"5,keyasint,omitempty"` // of its last check
+	Standing SubjectStatus `cbor:"6,keyasint,omitempty"`
+	Case     store.ID      `cbor:"7,keyasint,omitempty"` // the latest
+	Paid     uint64        `cbor:"8,keyasint,omitempty"` // height of the entry that has booked a payment
 	// Exempt marks the return of a credit that people have rejected. Its payee is the one whom they have judged.
 	Exempt bool `cbor:"9,keyasint,omitempty"`
 	// StoppingRecords counts the subjects of the kind TravelRule that stop this customer.
@@ -191,7 +191,7 @@ func partnerNamed(ctx *fsm.Context, t identity.Tenant) error {
 // Change is a subject after a check or a decision.
 type Change struct {
 	Subject
-	Was     Standing
+	Was     SubjectStatus
 	WayBack string // see Check
 	// Overtaken says that the listener's own domain is ending the payment, so it only brings the money back.
 	Overtaken bool

@@ -24,7 +24,7 @@ var referenceCodes = api.Codes{
 
 func (a *area) enterReference(c *api.Call, in PayInReference) (PayInReference, error) {
 	in.Reference = statement.Compact(in.Reference)
-	lost := payment.Standing{Tenant: in.Tenant, Wallet: store.ID(in.Account), Reference: in.Reference}
+	lost := payment.WalletReference{Tenant: in.Tenant, Wallet: store.ID(in.Account), Reference: in.Reference}
 	err := c.Read(func(v *store.View) error {
 		if id, isNamed := ledger.OwnID(v, in.Tenant, in.Account); isNamed {
 			lost.Wallet = id
@@ -37,7 +37,7 @@ func (a *area) enterReference(c *api.Call, in PayInReference) (PayInReference, e
 	return in, err
 }
 
-func describeReference(v *store.View, s payment.Standing) string {
+func describeReference(v *store.View, s payment.WalletReference) string {
 	account := string(s.Wallet)
 	if ledger.IsOwn(s.Wallet) {
 		account = ledger.NameOf(v, s.Wallet)

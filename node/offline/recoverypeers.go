@@ -21,9 +21,9 @@ const peersTimeout = 5 * time.Second
 // peerAnswer is what another member has told a recovery.
 type peerAnswer struct {
 	cluster.Member
-	status   cluster.PeerStatus // zero if it does not count this node as a member
-	standing cluster.Standing   // zero if it runs release 0.4
-	err      error              // nil if it has told either
+	status   cluster.PeerStatus       // zero if it does not count this node as a member
+	standing cluster.MembershipReport // zero if it runs release 0.4
+	err      error                    // nil if it has told either
 }
 
 // askPeers asks some members at once, and notes those that do not answer.

@@ -58,7 +58,7 @@ func (c *converter) submission(old *oldKYC) error {
 	if err := put(c, "kyc.cases", k); err != nil {
 		return err
 	}
-	return put(c, "kyc.standings", standing{User: k.User, Tenant: k.Tenant, Case: k.ID, Status: k.Status})
+	return put(c, "kyc.standings", kycStatus{User: k.User, Tenant: k.Tenant, Case: k.ID, Status: k.Status})
 }
 
 // person is the hash by which a case names its person. 8e3049b has verified one number for

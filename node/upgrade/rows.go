@@ -114,7 +114,7 @@ type trailEnd struct {
 	Count uint64         `cbor:"4,keyasint"`
 }
 
-type standing struct {
+type kycStatus struct {
 	User   store.ID   `cbor:"1,keyasint"`
 	Tenant string     `cbor:"2,keyasint"`
 	Case   store.ID   `cbor:"3,keyasint"`

@@ -161,7 +161,7 @@ func TestARecallThatMayBeARepeatWithholdsUntilItIsDismissed(t *testing.T) {
 
 func TestTheBoundAccountGetsNoLostReference(t *testing.T) {
 	s := boundShop(t)
-	lost := payment.Standing{Tenant: "shop", Reference: "RF18123456789"}
+	lost := payment.WalletReference{Tenant: "shop", Reference: "RF18123456789"}
 	s.Read(func(v *store.View) { lost.Wallet, _ = ledger.OwnID(v, "shop", "cash") })
 	s.As(bank.Root)
 	_ = fsmtest.Rejects(s.Machine, payment.EnterReference, lost, payment.ErrReferenceRefused)

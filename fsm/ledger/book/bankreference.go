@@ -35,7 +35,7 @@ func giveReference(ctx *fsm.Context, c OfAccount) (payment.PayIn, error) {
 		return payment.PayIn{}, invalid("name", "must not be the account that is bound to the bank")
 	}
 	if c.Reference != "" {
-		lost := payment.Standing{Reference: c.Reference, Tenant: b.Ledger, Wallet: a.ID}
+		lost := payment.WalletReference{Reference: c.Reference, Tenant: b.Ledger, Wallet: a.ID}
 		if err := lost.Enter(ctx); err != nil {
 			return payment.PayIn{}, err
 		}
@@ -46,7 +46,7 @@ func giveReference(ctx *fsm.Context, c OfAccount) (payment.PayIn, error) {
 }
 
 // onReferenceEntered refuses the account that is bound to the bank, which a credit would both debit and credit.
-func onReferenceEntered(ctx *fsm.Context, s payment.Standing) error {
+func onReferenceEntered(ctx *fsm.Context, s payment.WalletReference) error {
 	b, _ := BankOf(ctx, s.Tenant) // A payment API has no bound accounts.
 	a, _ := ledger.Get(ctx, s.Wallet)
 	if bound, isBound := b.In(a.Currency); isBound && bound.ID == a.ID {

@@ -8,8 +8,8 @@ import (
 
 // Screened is the screening status of a party or a screening.
 type Screened struct {
-	Standing screening.Standing `cbor:"1,keyasint,omitempty"`
-	Set      uint64             `cbor:"2,keyasint"` // the set of lists in the last check, or zero while a check is due
+	Standing screening.SubjectStatus `cbor:"1,keyasint,omitempty"`
+	Set      uint64                  `cbor:"2,keyasint"` // the set of lists in the last check, or zero while a check is due
 }
 
 // Unchecked is the status of a subject that waits for a check and has no case. The subject's money

@@ -73,9 +73,9 @@ func (s *shop) compare() error {
 		}
 	}
 	for _, name := range []string{"bank", "customers:ann"} {
-		var account standing
+		var account accountTotals
 		s.call("GET", "/accounts/"+name, "", &account)
-		if account != (standing{Balance: s.bank.Balance}) {
+		if account != (accountTotals{Balance: s.bank.Balance}) {
 			return fmt.Errorf("the account %s is %+v, and the bank has %d", name, account, s.bank.Balance)
 		}
 	}

@@ -38,10 +38,10 @@ type postings struct {
 	captured map[*Write]bool // holds for which a capture was sent
 
 	transactions, holds []string // the ids that were acknowledged
-	accounts            [places]standing
+	accounts            [places]accountTotals
 }
 
-type standing struct{ Balance, Held int64 }
+type accountTotals struct{ Balance, Held int64 }
 
 // booking is a transaction or a hold, as far as it is judged.
 type booking struct {
@@ -124,7 +124,7 @@ func (p *postings) judge(writes []*Write) error {
 			return err
 		}
 		for i, want := range p.accounts {
-			if got := must[standing](p.t, p.client, n, p.get(fmt.Sprint("/ledger/v1/accounts/a", i))); got != want {
+			if got := must[accountTotals](p.t, p.client, n, p.get(fmt.Sprint("/ledger/v1/accounts/a", i))); got != want {
 				return fmt.Errorf("account a%d at %s is %+v, the acknowledged writes add up to %+v", i, n.ID, got, want)
 			}
 		}

@@ -37,7 +37,7 @@ func OwnerOfReference(r store.Reader, reference string) store.ID {
 	return cmp.Or(p.User, payment.HolderOfReference(r, identity.VirtuOZ, reference))
 }
 
-func referenceEntered(ctx *fsm.Context, s payment.Standing) error {
+func referenceEntered(ctx *fsm.Context, s payment.WalletReference) error {
 	owner := OwnerOfReference(ctx, s.Reference)
 	switch {
 	case s.Tenant == identity.VirtuOZ && !isCustomer(ctx, s.Wallet):

@@ -128,7 +128,7 @@ func TestEachBookingCountsOnce(t *testing.T) {
 				for _, file := range c.files {
 					b.take(file)
 				}
-				b.Equal(b.standing(), standing{c.credited, c.waiting})
+				b.Equal(b.standing(), partnerMoney{c.credited, c.waiting})
 			}
 		})
 	}
@@ -201,7 +201,7 @@ func TestMoneyIsCreditedOnceInAnyOrderAndOverlap(t *testing.T) {
 			for _, file := range files {
 				b.take(file)
 			}
-			b.Equal(b.standing(), standing{Credited: owed})
+			b.Equal(b.standing(), partnerMoney{Credited: owed})
 		})
 	}
 }

@@ -79,13 +79,13 @@ func (b *books) take(file string) bankimport.Result {
 	return done
 }
 
-// standing is what the partner was credited in pesos, and what waits with its reason.
-type standing struct {
+// partnerMoney is what the partner was credited in pesos, and what waits with its reason.
+type partnerMoney struct {
 	Credited ledger.Amount
 	Waiting  map[string]ledger.Amount
 }
 
-func (b *books) standing() (s standing) {
+func (b *books) standing() (s partnerMoney) {
 	b.Read(func(v *store.View) {
 		account, _ := ledger.Get(v, settlement.Account(b.Server.Tenant, "COP"))
 		s.Credited = account.Balance()

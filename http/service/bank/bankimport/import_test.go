@@ -76,7 +76,7 @@ func TestOtherAccountsAreLeftOutAndNamed(t *testing.T) {
 		t.Errorf("the refusal does not name the account: %v", err)
 	}
 	b.Equal(strings.Contains(b.take(theirs + statementOf(1, 0, topUp(2, 100, "A"))).Notes[0], other), true)
-	b.Equal(b.standing(), standing{Credited: 100})
+	b.Equal(b.standing(), partnerMoney{Credited: 100})
 }
 
 func TestTheEntryOfALoanRefusesAFileOnlyInTheAccountThatIsSetUp(t *testing.T) {
@@ -91,7 +91,7 @@ func TestTheEntryOfALoanRefusesAFileOnlyInTheAccountThatIsSetUp(t *testing.T) {
 		t.Errorf("the refusal does not name the loan: %v", err)
 	}
 	b.take(file(iban, "770001"))
-	b.Equal(b.standing(), standing{Credited: 100})
+	b.Equal(b.standing(), partnerMoney{Credited: 100})
 }
 
 func TestWhatIsSaidOfTheStatusesOfOneKindOfCSVDoesNotReachTheOther(t *testing.T) {
@@ -107,7 +107,7 @@ func TestWhatIsSaidOfTheStatusesOfOneKindOfCSVDoesNotReachTheOther(t *testing.T)
 	takeWith("status=none", own+"A,20,COP,PAYIN,2026-01-05,CA\n")
 	b.take(own + "B,4000,COP,PAYIN,2026-02-05,pending\n")
 	b.take("Day;Sum;Purpose\n23.04.2026;3,00;PAYIN\n")
-	b.Equal(b.standing(), standing{Credited: 470})
+	b.Equal(b.standing(), partnerMoney{Credited: 470})
 }
 
 func TestTheColumnsOfABanksExportAreNamedOnce(t *testing.T) {
@@ -117,7 +117,7 @@ func TestTheColumnsOfABanksExportAreNamedOnce(t *testing.T) {
 	_, err := b.importer.Import(b.Context(), first)
 	b.must(err)
 	b.take("Day;Sum;Purpose\n23.03.2026;1,50;PAYIN\n24.03.2026;1,50;PAYIN\n")
-	b.Equal(b.standing(), standing{Credited: 300})
+	b.Equal(b.standing(), partnerMoney{Credited: 300})
 }
 
 // interrupted does something before one of its steps.
@@ -157,7 +157,7 @@ func TestAnImportThatWasCutIsFinishedByTheSameFile(t *testing.T) {
 		b.Read(func(v *store.View) { b.Equal(len(payment.Statements(v, identity.Qash)), 0) })
 		done := b.take(long())
 		b.Equal(done.Known > 0 && done.New > 0, true)
-		b.Equal(b.standing(), standing{Credited: 2 * (bankimport.StepLines + 10)})
+		b.Equal(b.standing(), partnerMoney{Credited: 2 * (bankimport.StepLines + 10)})
 	}
 }
 
@@ -169,7 +169,7 @@ func TestAnImportComparesAgainWhenAnotherHasComeBetween(t *testing.T) {
 		return nil
 	}}
 	b.take(long())
-	b.Equal(b.standing(), standing{2 * (bankimport.StepLines + 10), waits{payment.NoPartner: 7}})
+	b.Equal(b.standing(), partnerMoney{2 * (bankimport.StepLines + 10), waits{payment.NoPartner: 7}})
 }
 
 func TestWhatVersion1HasTakenStaysKnownAndWhatItLostIsFound(t *testing.T) {
@@ -182,14 +182,14 @@ func TestWhatVersion1HasTakenStaysKnownAndWhatItLostIsFound(t *testing.T) {
 	b.take(files[0])
 	b.Equal(strings.Contains(b.take(files[1]).Notes[0], "not finalized"), true)
 	stray := waits{payment.NoPayout: -3, payment.NoPartner: 9}
-	b.Equal(b.standing(), standing{450, stray})
+	b.Equal(b.standing(), partnerMoney{450, stray})
 	_, err := b.importer.Import(b.Context(), b.request(notice("N", topUp(2, 1, ""))))
 	b.Equal(bankimport.ErrFile.Is(err), true)
 
 	bank.By(b.Bank, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
 	b.Equal(b.take(files[0]).New, int64(0))
 	b.Equal(b.take(files[1]).New, int64(1))
-	b.Equal(b.standing(), standing{600, stray})
+	b.Equal(b.standing(), partnerMoney{600, stray})
 	_, details := b.line("C#1")
 	b.Equal(details.Text, "Top-up "+b.payIn)
 }
@@ -201,7 +201,7 @@ func TestWhatAPersonHasBookedIsKnownToTheStatement(t *testing.T) {
 	}
 	later := strings.ReplaceAll(notice("N", topUp(2, 100, "C")), "2026-03-02", "2027-03-02")
 	b.take(statementOf(1, 0, topUp(2, 100, "A"), topUp(2, 150, "B")) + later)
-	b.Equal(b.standing(), standing{300, waits{payment.OtherFacts: 150, payment.Doubtful: 100}})
+	b.Equal(b.standing(), partnerMoney{300, waits{payment.OtherFacts: 150, payment.Doubtful: 100}})
 }
 
 func TestABookingByHandMakesALineWithOtherFactsWait(t *testing.T) {
@@ -210,7 +210,7 @@ func TestABookingByHandMakesALineWithOtherFactsWait(t *testing.T) {
 	b.Book(payment.Funded, 100, "B")
 	soon := strings.ReplaceAll(notice("N2", topUp(2, 98, "B")), "2026-03-02", payment.DayOf(b.Clock).Plus(2).String())
 	b.take(notice("N1", entry{day: 2, amount: 300, ref: "A", parts: []entry{topUp(2, 100, ""), topUp(2, 200, "")}}) + soon)
-	b.Equal(b.standing(), standing{200, waits{payment.OtherFacts: 398}})
+	b.Equal(b.standing(), partnerMoney{200, waits{payment.OtherFacts: 398}})
 }
 
 func TestNobodyBooksByHandWhatAStatementHasGivenAReference(t *testing.T) {
@@ -231,7 +231,7 @@ func TestTheSameBytesReadByOtherColumnsBringNoMoney(t *testing.T) {
 		_, err := b.importer.Import(b.Context(), r)
 		b.must(err)
 	}
-	b.Equal(b.standing(), standing{100, waits{payment.Doubtful: 100}})
+	b.Equal(b.standing(), partnerMoney{100, waits{payment.Doubtful: 100}})
 }
 
 func TestWhatVersion1HasSetAsideOrSplitCountsOnce(t *testing.T) {
@@ -243,12 +243,12 @@ func TestWhatVersion1HasSetAsideOrSplitCountsOnce(t *testing.T) {
 	for _, file := range append(orders, notice("N", batch("P1", "P2"))) {
 		b.take(file)
 	}
-	b.Equal(b.standing(), standing{130, waits{payment.OtherFacts: 200}})
+	b.Equal(b.standing(), partnerMoney{130, waits{payment.OtherFacts: 200}})
 	bank.By(b.Bank, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
 	for _, file := range append(orders, report("R", batch("", ""))) {
 		b.take(file)
 	}
-	b.Equal(b.standing(), standing{330, waits{payment.Doubtful: 30}})
+	b.Equal(b.standing(), partnerMoney{330, waits{payment.Doubtful: 30}})
 }
 
 func TestADismissedTwinWaitsAgainWhenTheStatementHasBoth(t *testing.T) {
@@ -261,7 +261,7 @@ func TestADismissedTwinWaitsAgainWhenTheStatementHasBoth(t *testing.T) {
 	b.Equal(b.take(notice("N2", twin)).Known, int64(1))
 	for range 2 {
 		b.take(statementOf(1, 0, twin, twin))
-		b.Equal(b.standing(), standing{100, waits{payment.Doubtful: 100}})
+		b.Equal(b.standing(), partnerMoney{100, waits{payment.Doubtful: 100}})
 	}
 }
 

@@ -33,7 +33,7 @@ func TestEachOf65EqualCreditsIsDoubtedInAnotherFormatAndOrder(t *testing.T) {
 	slices.Reverse(booked)
 	b.take(withPayers(notice("N", noticed...)))
 	b.take(withPayers(statementOf(1, 0, booked...)))
-	b.Equal(b.standing(), standing{Waiting: waits{payment.NoPartner: 65 * 50, payment.Doubtful: 65 * 50}})
+	b.Equal(b.standing(), partnerMoney{Waiting: waits{payment.NoPartner: 65 * 50, payment.Doubtful: 65 * 50}})
 }
 
 func TestANewCreditHidesNoneOfThe64RepeatsBehindIt(t *testing.T) {
@@ -41,7 +41,7 @@ func TestANewCreditHidesNoneOfThe64RepeatsBehindIt(t *testing.T) {
 	stranger := entry{day: 2, amount: 50, ref: "NEW", text: payment.PayInReference(identity.Tenant{Number: 123456789})}
 	b.take(notice("N", numbered("N", 64, topUp(2, 50, ""))...))
 	b.take(statementOf(1, 0, append([]entry{stranger}, numbered("S", 64, entry{day: 2, amount: 50})...)...))
-	b.Equal(b.standing(), standing{64 * 50, waits{payment.NoPartner: 50, payment.Doubtful: 64 * 50}})
+	b.Equal(b.standing(), partnerMoney{64 * 50, waits{payment.NoPartner: 50, payment.Doubtful: 64 * 50}})
 }
 
 func TestAShortNoticeFindsItsLineAmong65OfOneAmount(t *testing.T) {

@@ -77,13 +77,13 @@ func TestOneTransactionIDOnTwoDaysCountsOnce(t *testing.T) {
 	first, second := with(topUp(2, 100, "A"), "TX-81"), with(topUp(3, 100, "B"), "TX-81")
 	for name, c := range map[string]struct {
 		files []string
-		want  standing
+		want  partnerMoney
 	}{
-		"two notices have it":          {[]string{notice("N1", first), notice("N2", second)}, standing{100, waits{payment.Doubtful: 100}}},
-		"the ids differ":               {[]string{notice("N1", first), notice("N2", with(second, "TX-82"))}, standing{200, nil}},
-		"the id is a counter":          {[]string{notice("N1", with(first, "1")), notice("N2", with(second, "1"))}, standing{200, nil}},
-		"two statements have it":       {[]string{statementOf(1, 0, first), statementOf(2, 100, second)}, standing{200, nil}},
-		"a statement has both at last": {[]string{notice("N1", first), notice("N2", second), statementOf(1, 0, first, second)}, standing{200, nil}},
+		"two notices have it":          {[]string{notice("N1", first), notice("N2", second)}, partnerMoney{100, waits{payment.Doubtful: 100}}},
+		"the ids differ":               {[]string{notice("N1", first), notice("N2", with(second, "TX-82"))}, partnerMoney{200, nil}},
+		"the id is a counter":          {[]string{notice("N1", with(first, "1")), notice("N2", with(second, "1"))}, partnerMoney{200, nil}},
+		"two statements have it":       {[]string{statementOf(1, 0, first), statementOf(2, 100, second)}, partnerMoney{200, nil}},
+		"a statement has both at last": {[]string{notice("N1", first), notice("N2", second), statementOf(1, 0, first, second)}, partnerMoney{200, nil}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBooks(t, fsmtest.Options{})
@@ -103,7 +103,7 @@ func TestAWaitingLineThatWasEnteredByHandIsNotBookedWhenItsTextComes(t *testing.
 	b.Book(payment.Funded, 500, "PORTAL-77")
 	for range 2 {
 		b.take(statementOf(1, 0, topUp(2, 500, "B-1"), topUp(2, 70, "B-2")))
-		b.Equal(b.standing(), standing{570, waits{payment.Doubtful: 500}})
+		b.Equal(b.standing(), partnerMoney{570, waits{payment.Doubtful: 500}})
 	}
 }
 
@@ -112,7 +112,7 @@ func TestFilesThatEachAddOneCreditAreNoSumOfEachOther(t *testing.T) {
 	b.take(report("R1", topUp(2, 100, "A")))
 	b.take(report("R2", topUp(2, 200, "B")))
 	b.take(report("R3", topUp(2, 300, "C")))
-	b.Equal(b.standing(), standing{600, nil})
+	b.Equal(b.standing(), partnerMoney{600, nil})
 }
 
 func TestAPayoutThatNoStatementDebitsBecomesOverdue(t *testing.T) {

@@ -16,7 +16,7 @@ func TestAPartnerBearsNoMoreRecallsThanItHadCredit(t *testing.T) {
 	b.take(statementOf(1, 5000, entry{day: 2, amount: 500, ref: "C", endToEnd: "INV-17", text: "PAYIN"}))
 	b.take(statementOf(2, 5500, entry{day: 3, amount: -500, ref: "R1", endToEnd: "INV-17", text: "PAYIN", reversal: true}))
 	b.take(statementOf(3, 5000, entry{day: 4, amount: -500, ref: "R2", endToEnd: "INV-17", text: "PAYIN", reversal: true}))
-	b.Equal(b.standing(), standing{Waiting: waits{payment.NoPayout: -500}})
+	b.Equal(b.standing(), partnerMoney{Waiting: waits{payment.NoPayout: -500}})
 }
 
 func TestAShortEndToEndIDFindsOnlyTheCreditOfItsAmount(t *testing.T) {
@@ -44,8 +44,8 @@ func TestTheUndoingOfARecallOnItsDayIsNotTakenForTheCredit(t *testing.T) {
 		}
 	}
 	// The numbers prove that the line is new, so it waits only because a reversal is no deposit.
-	expectAfterEachImport(t, files(), standing{Waiting: waits{payment.NoPartner: 500}})
-	expectAfterEachImport(t, renumbered("", files()...), standing{Waiting: waits{payment.Doubtful: 500}})
+	expectAfterEachImport(t, files(), partnerMoney{Waiting: waits{payment.NoPartner: 500}})
+	expectAfterEachImport(t, renumbered("", files()...), partnerMoney{Waiting: waits{payment.Doubtful: 500}})
 }
 
 func TestAPartnerBearsNoSpareRecallAmongMoreThanAHundredLines(t *testing.T) {
@@ -53,11 +53,11 @@ func TestAPartnerBearsNoSpareRecallAmongMoreThanAHundredLines(t *testing.T) {
 	recall := entry{day: 3, amount: -500, endToEnd: "INV-17", text: "PAYIN", reversal: true}
 	b.take(statementOf(1, 5000, numbered("C", 50, entry{day: 2, amount: 500, endToEnd: "INV-17", text: "PAYIN"})...))
 	b.take(statementOf(2, 30_000, numbered("R", 51, recall)...))
-	b.Equal(b.standing(), standing{Waiting: waits{payment.NoPayout: -500}})
+	b.Equal(b.standing(), partnerMoney{Waiting: waits{payment.NoPayout: -500}})
 }
 
 func TestAReferenceOfMoreThanAHundredCreditsLeavesItsRecallToAPerson(t *testing.T) {
-	for credits, want := range map[int]standing{100: {99 * 50, nil}, 101: {101 * 50, waits{payment.NoPayout: -50}}} {
+	for credits, want := range map[int]partnerMoney{100: {99 * 50, nil}, 101: {101 * 50, waits{payment.NoPayout: -50}}} {
 		b := newBooks(t, fsmtest.Options{})
 		b.take(notice("N1", slices.Repeat([]entry{topUp(2, 50, "RUN")}, credits)...))
 		b.take(notice("N2", entry{day: 3, amount: -50, ref: "RUN", reversal: true}))

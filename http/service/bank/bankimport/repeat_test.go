@@ -69,9 +69,9 @@ func TestWhatMayCountAlreadyOrIsNotForOneCustomerWaits(t *testing.T) {
 			for _, file := range c.files {
 				b.take(file)
 			}
-			b.Equal(b.standing(), standing{c.credited, c.waiting})
+			b.Equal(b.standing(), partnerMoney{c.credited, c.waiting})
 			b.take(c.files[len(c.files)-1])
-			b.Equal(b.standing(), standing{c.credited, c.waiting})
+			b.Equal(b.standing(), partnerMoney{c.credited, c.waiting})
 		})
 	}
 }
@@ -79,7 +79,7 @@ func TestWhatMayCountAlreadyOrIsNotForOneCustomerWaits(t *testing.T) {
 func TestTwoReferencesWaitForAnOldReasonInVersion2(t *testing.T) {
 	b := newBooks(t, fsmtest.Options{Version: 2})
 	b.take(notice("N", entry{day: 2, amount: 100, ref: "A", text: "PAYIN " + payment.PayInReference(identity.Tenant{Number: 123456789})}))
-	b.Equal(b.standing(), standing{0, waits{payment.NoPartner: 100}})
+	b.Equal(b.standing(), partnerMoney{0, waits{payment.NoPartner: 100}})
 }
 
 // onDay moves the entries of 2 March to a day that is so many days from today.
@@ -92,15 +92,15 @@ func TestALineThatMayBeAManualEntryUnderAnotherReferenceWaits(t *testing.T) {
 	for name, c := range map[string]struct {
 		days    int
 		entries []entry
-		want    standing
+		want    partnerMoney
 	}{
-		"it has the partner and the day":    {0, []entry{topUp(2, 100, "A")}, standing{100, doubt}},
-		"it was booked two weeks before":    {-14, []entry{topUp(2, 100, "A")}, standing{100, doubt}},
-		"it names nobody":                   {0, []entry{{day: 2, amount: 100, ref: "A"}}, standing{100, doubt}},
-		"one entry explains only one line":  {0, []entry{topUp(2, 100, "A"), topUp(2, 100, "B")}, standing{200, doubt}},
-		"the file has the entry's own line": {0, []entry{topUp(2, 100, "A"), topUp(2, 100, "PORTAL")}, standing{200, nil}},
-		"it has another amount":             {0, []entry{topUp(2, 70, "A")}, standing{170, nil}},
-		"it is booked eight days later":     {8, []entry{topUp(2, 100, "A")}, standing{200, nil}},
+		"it has the partner and the day":    {0, []entry{topUp(2, 100, "A")}, partnerMoney{100, doubt}},
+		"it was booked two weeks before":    {-14, []entry{topUp(2, 100, "A")}, partnerMoney{100, doubt}},
+		"it names nobody":                   {0, []entry{{day: 2, amount: 100, ref: "A"}}, partnerMoney{100, doubt}},
+		"one entry explains only one line":  {0, []entry{topUp(2, 100, "A"), topUp(2, 100, "B")}, partnerMoney{200, doubt}},
+		"the file has the entry's own line": {0, []entry{topUp(2, 100, "A"), topUp(2, 100, "PORTAL")}, partnerMoney{200, nil}},
+		"it has another amount":             {0, []entry{topUp(2, 70, "A")}, partnerMoney{170, nil}},
+		"it is booked eight days later":     {8, []entry{topUp(2, 100, "A")}, partnerMoney{200, nil}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBooks(t, fsmtest.Options{})
@@ -159,7 +159,7 @@ func TestAReferenceBehindOtherSEPATagsIsFound(t *testing.T) {
 	b.take(":20:X\n:25:" + iban + "\n:28C:1\n:60F:C260301COP0,\n:61:260302C1,00NTRFNONREF\n" +
 		":86:166?20EREF+0123456789012345678901?210123456789012 KREF+01234567?22012345678901234567890123456" +
 		"?230 SVWZ+For the month of Mar?24ch PAYIN\n:62F:C260302COP1,00\n-\n")
-	b.Equal(b.standing(), standing{Credited: 100})
+	b.Equal(b.standing(), partnerMoney{Credited: 100})
 }
 
 func TestAManualEntryThatMayRepeatALineIsRefused(t *testing.T) {
@@ -173,7 +173,7 @@ func TestAManualEntryThatMayRepeatALineIsRefused(t *testing.T) {
 	_ = fsmtest.Rejects(b.Machine, payment.BookByHand, repeat, payment.ErrStatedBefore)
 	b.Book(payment.Funded, 100, "WAITS")
 	b.Book(payment.Funded, 70, "LATER")
-	b.Equal(b.standing(), standing{Credited: 349})
+	b.Equal(b.standing(), partnerMoney{Credited: 349})
 }
 
 func TestAnUpgradedLedgerChecksManualEntriesOnceItIsToldTo(t *testing.T) {

@@ -50,11 +50,11 @@ func TestASecondEqualDepositIsNeverDropped(t *testing.T) {
 	deposit := func(reference string) entry { return topUp(2, 100, reference) }
 	sweep := func(reference string) entry { return entry{day: 2, amount: -100, ref: reference} }
 	first, out, again := statementOf(1, 0, deposit("A")), statementOf(2, 100, sweep("S")), statementOf(3, 0, deposit("B"))
-	booked := standing{200, waits{payment.NoPayout: -100}}
-	waiting := standing{100, waits{payment.NoPayout: -100, payment.Doubtful: 100}}
+	booked := partnerMoney{200, waits{payment.NoPayout: -100}}
+	waiting := partnerMoney{100, waits{payment.NoPayout: -100, payment.Doubtful: 100}}
 	for name, c := range map[string]struct {
 		files []string
-		want  standing
+		want  partnerMoney
 	}{
 		"the statements come in order":       {[]string{first, out, again}, booked},
 		"they come in reverse order":         {[]string{again, out, first}, booked},
@@ -65,10 +65,10 @@ func TestASecondEqualDepositIsNeverDropped(t *testing.T) {
 		"they are MT940":                     {[]string{mt940Of("1", 0, 1, "A"), mt940Of("2", 1, -1, "S"), mt940Of("3", 0, 1, "B")}, booked},
 		"they are pages of an MT940":         {[]string{mt940Of("7/1", 0, 1, "A"), mt940Of("7/2", 1, -1, "S"), mt940Of("7/3", 0, 1, "B")}, booked},
 		"the one between is imported later":  {[]string{first, again, out, again}, booked},
-		"only the opening balance is equal":  {[]string{first, out, statementOf(3, 0, deposit("B"), topUp(2, 7, "C"))}, standing{207, booked.Waiting}},
-		"the third goes on to the next day":  {[]string{first, out, statementOf(3, 0, deposit("B"), topUp(3, 7, "C"))}, standing{207, booked.Waiting}},
+		"only the opening balance is equal":  {[]string{first, out, statementOf(3, 0, deposit("B"), topUp(2, 7, "C"))}, partnerMoney{207, booked.Waiting}},
+		"the third goes on to the next day":  {[]string{first, out, statementOf(3, 0, deposit("B"), topUp(3, 7, "C"))}, partnerMoney{207, booked.Waiting}},
 		"the report between comes later":     {asReports(first, again, out, again), booked},
-		"the statement between is missing":   {[]string{first, again}, standing{100, waits{payment.Doubtful: 100}}},
+		"the statement between is missing":   {[]string{first, again}, partnerMoney{100, waits{payment.Doubtful: 100}}},
 		"the statements have no numbers":     {renumbered("", first, out, again), waiting},
 		"every statement has the number one": {renumbered("1", first, out, again), waiting},
 		"the deposits have one reference":    {[]string{first, out, statementOf(3, 0, deposit("A"))}, waiting},
@@ -77,9 +77,9 @@ func TestASecondEqualDepositIsNeverDropped(t *testing.T) {
 
 		"only the closing balance is equal": {
 			[]string{statementOf(1, 7, deposit("A")), statementOf(2, 107, entry{day: 2, amount: -107, ref: "S"}), statementOf(3, 0, deposit("B"), topUp(2, 7, "C"))},
-			standing{207, waits{payment.NoPayout: -107}}},
+			partnerMoney{207, waits{payment.NoPayout: -107}}},
 		"there is no reference, and a number is missing": {
-			[]string{statementOf(1, 0, deposit("")), statementOf(3, 0, deposit(""))}, standing{100, waits{payment.Doubtful: 100}}},
+			[]string{statementOf(1, 0, deposit("")), statementOf(3, 0, deposit(""))}, partnerMoney{100, waits{payment.Doubtful: 100}}},
 	} {
 		t.Run(name, func(t *testing.T) { expectAfterEachImport(t, c.files, c.want) })
 	}
@@ -90,24 +90,24 @@ func TestAStatementThatIsIssuedAgainIsNotBookedTwice(t *testing.T) {
 	sweep := func(reference string) entry { return entry{day: 2, amount: -100, ref: reference} }
 	first, out := statementOf(1, 0, deposit("A")), statementOf(2, 100, sweep("S"))
 	duplicate := markedAsDuplicate(statementOf(3, 0, deposit("B")))
-	waiting := standing{100, waits{payment.NoPayout: -100, payment.Doubtful: 100}}
+	waiting := partnerMoney{100, waits{payment.NoPayout: -100, payment.Doubtful: 100}}
 	for name, c := range map[string]struct {
 		files []string
-		want  standing
+		want  partnerMoney
 	}{
-		"it keeps its number":                {[]string{first, out, statementOf(1, 0, deposit("B"))}, standing{100, waits{payment.NoPayout: -100}}},
-		"it keeps its references":            {[]string{first, statementOf(5, 0, deposit("A"))}, standing{Credited: 100}},
-		"it has the next number":             {[]string{first, statementOf(2, 0, deposit("B"))}, standing{100, waits{payment.Doubtful: 100}}},
-		"it has no number":                   {renumbered("", first, statementOf(2, 0, deposit("B"))), standing{100, waits{payment.Doubtful: 100}}},
-		"it has no references":               {[]string{statementOf(1, 0, deposit("")), statementOf(2, 0, deposit(""))}, standing{Credited: 100}},
+		"it keeps its number":                {[]string{first, out, statementOf(1, 0, deposit("B"))}, partnerMoney{100, waits{payment.NoPayout: -100}}},
+		"it keeps its references":            {[]string{first, statementOf(5, 0, deposit("A"))}, partnerMoney{Credited: 100}},
+		"it has the next number":             {[]string{first, statementOf(2, 0, deposit("B"))}, partnerMoney{100, waits{payment.Doubtful: 100}}},
+		"it has no number":                   {renumbered("", first, statementOf(2, 0, deposit("B"))), partnerMoney{100, waits{payment.Doubtful: 100}}},
+		"it has no references":               {[]string{statementOf(1, 0, deposit("")), statementOf(2, 0, deposit(""))}, partnerMoney{Credited: 100}},
 		"it is marked as a duplicate":        {[]string{first, out, duplicate}, waiting},
 		"that duplicate is imported first":   {[]string{duplicate, out, first}, waiting},
-		"the balance has not returned to it": {[]string{first, statementOf(2, 100, topUp(2, 7, "C")), statementOf(3, 0, deposit("B"))}, standing{107, waits{payment.Doubtful: 100}}},
+		"the balance has not returned to it": {[]string{first, statementOf(2, 100, topUp(2, 7, "C")), statementOf(3, 0, deposit("B"))}, partnerMoney{107, waits{payment.Doubtful: 100}}},
 
 		"a summary of the day follows, and only its debit is in doubt": {
-			[]string{first, out, statementOf(3, 0, deposit("A"), sweep("S"), topUp(2, 7, "C"))}, standing{107, waits{payment.NoPayout: -100, payment.Doubtful: -100}}},
+			[]string{first, out, statementOf(3, 0, deposit("A"), sweep("S"), topUp(2, 7, "C"))}, partnerMoney{107, waits{payment.NoPayout: -100, payment.Doubtful: -100}}},
 		"a report grows, and numbers its entries anew": {
-			asReports(first, statementOf(4, 0, deposit("B"), topUp(2, 7, "C"))), standing{Credited: 107}},
+			asReports(first, statementOf(4, 0, deposit("B"), topUp(2, 7, "C"))), partnerMoney{Credited: 107}},
 	} {
 		t.Run(name, func(t *testing.T) { expectAfterEachImport(t, c.files, c.want) })
 	}
@@ -143,7 +143,7 @@ func TestStatementsThatAddUpToNothingAreToldApartByTheirNumbers(t *testing.T) {
 }
 
 // expectAfterEachImport imports the files twice, because a repeated import must change nothing.
-func expectAfterEachImport(t *testing.T, files []string, want standing) {
+func expectAfterEachImport(t *testing.T, files []string, want partnerMoney) {
 	b := newBooks(t, fsmtest.Options{})
 	for range 2 {
 		for _, file := range files {

@@ -105,17 +105,17 @@ func TestALineOfAMarkedCopyWaitsIfItsTwinHasAnotherReference(t *testing.T) {
 	doubt := waits{payment.Doubtful: 100}
 	for name, c := range map[string]struct {
 		files []string
-		want  standing
+		want  partnerMoney
 	}{
-		"the original comes first":        {[]string{original, duplicate}, standing{100, doubt}},
-		"the duplicate comes first":       {[]string{duplicate, original}, standing{100, doubt}},
-		"a report is copied":              {[]string{report("R1", first), marked("COPY", report("R2", second))}, standing{100, doubt}},
-		"a statement is copied":           {[]string{statementOf(1, 0, first), marked("CODU", statementOf(1, 0, second))}, standing{100, nil}},
-		"the duplicate has the reference": {[]string{original, marked("DUPL", notice("N2", first))}, standing{100, nil}},
-		"the original never comes":        {[]string{duplicate}, standing{100, nil}},
-		"a duplicate has two payments":    {[]string{marked("DUPL", notice("N", first, second))}, standing{200, nil}},
-		"a statement has both":            {[]string{original, duplicate, statementOf(1, 0, first, second)}, standing{200, nil}},
-		"neither is marked":               {[]string{original, notice("N2", second)}, standing{200, nil}},
+		"the original comes first":        {[]string{original, duplicate}, partnerMoney{100, doubt}},
+		"the duplicate comes first":       {[]string{duplicate, original}, partnerMoney{100, doubt}},
+		"a report is copied":              {[]string{report("R1", first), marked("COPY", report("R2", second))}, partnerMoney{100, doubt}},
+		"a statement is copied":           {[]string{statementOf(1, 0, first), marked("CODU", statementOf(1, 0, second))}, partnerMoney{100, nil}},
+		"the duplicate has the reference": {[]string{original, marked("DUPL", notice("N2", first))}, partnerMoney{100, nil}},
+		"the original never comes":        {[]string{duplicate}, partnerMoney{100, nil}},
+		"a duplicate has two payments":    {[]string{marked("DUPL", notice("N", first, second))}, partnerMoney{200, nil}},
+		"a statement has both":            {[]string{original, duplicate, statementOf(1, 0, first, second)}, partnerMoney{200, nil}},
+		"neither is marked":               {[]string{original, notice("N2", second)}, partnerMoney{200, nil}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBooks(t, fsmtest.Options{})

@@ -140,7 +140,7 @@ func TestAWithdrawnEntryWaitsOnceAsItsOpposite(t *testing.T) {
 			b := newBooks(t, fsmtest.Options{})
 			for range 2 {
 				b.takeWithStatuses(c.files...)
-				b.Equal(b.standing(), standing{c.credited, map[string]ledger.Amount{bankimport.Withdrawn: -c.withdrawn}})
+				b.Equal(b.standing(), partnerMoney{c.credited, map[string]ledger.Amount{bankimport.Withdrawn: -c.withdrawn}})
 			}
 			b.Equal(b.safeguardingAlarms(), []string{"shortfall"})
 			b.Equal(b.withdrawalAlarmIsUp(), true)
@@ -169,7 +169,7 @@ func TestWhatWasNeverBookedOrStillStandsIsNotWithdrawn(t *testing.T) {
 			b := newBooks(t, fsmtest.Options{})
 			b.takeWithStatuses(files...)
 			b.takeWithStatuses(files...)
-			b.Equal(b.standing(), standing{Credited: 100})
+			b.Equal(b.standing(), partnerMoney{Credited: 100})
 			b.wantsNoAlarm()
 		})
 	}
@@ -187,14 +187,14 @@ func TestTheBanksLaterReversalOfAWithdrawnCreditIsNotTakenAgain(t *testing.T) {
 			b := newBooks(t, fsmtest.Options{})
 			b.takeWithStatuses(exportWithStatus(topUpRow("A", "Booked")), exportWithStatus(topUpRow("A", "Reverted")))
 			b.takeWaitingLineFromPartner()
-			b.Equal(b.standing(), standing{})
+			b.Equal(b.standing(), partnerMoney{})
 			b.wantsNoAlarm()
 
 			b.takeWithStatuses(reversal, reversal)
-			b.Equal(b.standing(), standing{0, map[string]ledger.Amount{payment.Doubtful: -100}})
+			b.Equal(b.standing(), partnerMoney{0, map[string]ledger.Amount{payment.Doubtful: -100}})
 			bank.By(b.Bank, bank.Root, payment.EndUnmatched, payment.Ending{ID: b.onlyWaitingLine(), Reason: "sealed"})
 			b.takeWithStatuses(reversal, notice("M", topUp(5, 700, "NEXT")))
-			b.Equal(b.standing(), standing{Credited: 700})
+			b.Equal(b.standing(), partnerMoney{Credited: 700})
 			b.wantsNoAlarm()
 		})
 	}
@@ -205,7 +205,7 @@ func TestACreditThatTheBankHasReversedIsNotWithdrawnToo(t *testing.T) {
 	recall.reversal = true
 	b := newBooks(t, fsmtest.Options{})
 	b.takeWithStatuses(exportWithStatus(topUpRow("A", "Booked")), notice("N", recall), exportWithStatus(topUpRow("A", "Reverted")))
-	b.Equal(b.standing(), standing{})
+	b.Equal(b.standing(), partnerMoney{})
 	b.wantsNoAlarm()
 }
 
@@ -214,13 +214,13 @@ func TestNothingIsWithdrawnUnderVersion2(t *testing.T) {
 	b.takeWithStatuses(groupOfCredits("1", 2, "A"), exportWithStatus(topUpRow("A", "Reverted")), deletionWithoutAccounts)
 	_, err := b.importer.Import(b.Context(), b.request(groupOfCredits("2", 2, "A")))
 	b.Equal(bankimport.ErrFile.Is(err), true)
-	b.Equal(b.standing(), standing{Credited: 100})
+	b.Equal(b.standing(), partnerMoney{Credited: 100})
 }
 
 func TestAWithdrawnDebitRaisesAnAlarmWithoutAShortfall(t *testing.T) {
 	b := newBooks(t, fsmtest.Options{})
 	b.takeWithStatuses(exportWithStatus("2026-03-02;F;-1.00;Fee;Booked"), exportWithStatus("2026-03-02;F;-1.00;Fee;Cancelled"))
-	b.Equal(b.standing(), standing{0, map[string]ledger.Amount{payment.NoPayout: -100, bankimport.Withdrawn: 100}})
+	b.Equal(b.standing(), partnerMoney{0, map[string]ledger.Amount{payment.NoPayout: -100, bankimport.Withdrawn: 100}})
 	b.Equal(len(b.safeguardingAlarms()), 0)
 	b.Equal(b.withdrawalAlarmIsUp(), true)
 }
@@ -239,7 +239,7 @@ func TestACorrectedAmountLeavesNoAlarmOnceBothLinesAreCleared(t *testing.T) {
 		}
 		b.clearForPartner(staff, u.ID, as)
 	}
-	b.Equal(b.standing(), standing{Credited: 100})
+	b.Equal(b.standing(), partnerMoney{Credited: 100})
 	b.wantsNoAlarm()
 }
 

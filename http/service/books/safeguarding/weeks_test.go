@@ -16,8 +16,8 @@ import (
 	"coffer/store"
 )
 
-// standing is what the books say of the bank account.
-type standing struct {
+// bookedTotals is what the books say of the bank account.
+type bookedTotals struct {
 	Booked   int64   // the partner's money, less its debt
 	Owed     int64   // the same without the debt
 	Waiting  int64   // lines that wait, credits less debits
@@ -26,9 +26,9 @@ type standing struct {
 	Bounced []int64
 }
 
-func (w *week) standing() standing {
+func (w *week) standing() bookedTotals {
 	p := w.partner.Position()
-	s := standing{Booked: int64(p.Balance + p.Users + p.Leaving), Owed: int64(max(p.Balance, 0) + p.Users + p.Leaving)}
+	s := bookedTotals{Booked: int64(p.Balance + p.Users + p.Leaving), Owed: int64(max(p.Balance, 0) + p.Users + p.Leaving)}
 	w.Bank.Read(func(v *store.View) {
 		for _, u := range payment.AllUnmatched(v, w.api, true, nil) {
 			amount := int64(u.Amount)
@@ -52,7 +52,7 @@ func (w *week) standing() standing {
 
 // agreesWith reports whether a balance covers what is owed, and is exactly what is booked or waits. Each
 // doubtful line may be money of its own or a repeat, and the debit of a bounced payout may be part of a sum that waits.
-func (s standing) agreesWith(balance int64) bool {
+func (s bookedTotals) agreesWith(balance int64) bool {
 	explained := []int64{s.Booked + s.Waiting}
 	for _, amount := range slices.Concat(s.Doubtful, s.Bounced) {
 		for _, without := range explained {
@@ -111,7 +111,7 @@ func (w *week) checkPayouts() {
 // the bank has not paid, and nothing needs a person.
 func (w *week) wantsAllSettled() {
 	w.Helper()
-	w.Equal(w.standing(), standing{Booked: w.model.Balance, Owed: w.model.Balance})
+	w.Equal(w.standing(), bookedTotals{Booked: w.model.Balance, Owed: w.model.Balance})
 	w.Equal(w.alarms(), []string(nil))
 	left := int64(w.given)
 	for _, debit := range w.model.Paid {

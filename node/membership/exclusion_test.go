@@ -11,15 +11,15 @@ import (
 )
 
 func TestOnlyAProvenRecoveryStopsANode(t *testing.T) {
-	node := func(id, salt string, epoch uint32) *Standing {
+	node := func(id, salt string, epoch uint32) *ExclusionWatch {
 		key, err := ledgerchain.NewSalt([]byte(strings.Repeat(salt, 32)))
 		if err != nil {
 			t.Fatal(err)
 		}
-		return &Standing{NodeID: id, Salt: key, Epoch: func() uint32 { return epoch }, Logger: slog.New(slog.DiscardHandler)}
+		return &ExclusionWatch{NodeID: id, Salt: key, Epoch: func() uint32 { return epoch }, Logger: slog.New(slog.DiscardHandler)}
 	}
 	for name, c := range map[string]struct {
-		prover          *Standing
+		prover          *ExclusionWatch
 		isMember, stops bool
 	}{
 		"a survivor":                          {prover: node("c", "s", 3), stops: true},
@@ -29,11 +29,11 @@ func TestOnlyAProvenRecoveryStopsANode(t *testing.T) {
 		"a lost node":                         {prover: node("c", "s", 1)},
 		"the cluster that it has just joined": {prover: node("c", "s", 3), isMember: true},
 	} {
-		told := cluster.Standing{IsMember: c.isMember, IsRemoved: !c.isMember}
+		told := cluster.MembershipReport{IsMember: c.isMember, IsRemoved: !c.isMember}
 		told.Epoch, told.Proof = c.prover.ProveEpoch()
 		a := node("a", "s", 2)
 		a.Silent = func() []cluster.Member { return []cluster.Member{{ID: "c", Voter: true}} }
-		a.Ask = func(context.Context, cluster.Member) (cluster.Standing, error) { return told, nil }
+		a.Ask = func(context.Context, cluster.Member) (cluster.MembershipReport, error) { return told, nil }
 		a.Look(t.Context())
 		if (a.Survivor() == "c") != c.stops {
 			t.Errorf("%s stops the node: want %v", name, c.stops)

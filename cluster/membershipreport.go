@@ -11,8 +11,8 @@ import (
 // This one needs only a certificate of the cluster. Its connection carries one frame, from the node that is asked.
 const protocolStanding = "coffer-standing/1"
 
-// Standing is what a node tells any holder of a certificate of its cluster.
-type Standing struct {
+// MembershipReport is what a node tells any holder of a certificate of its cluster.
+type MembershipReport struct {
 	Epoch uint64
 	// Proof is what the node's owner adds, so that a certificate alone cannot claim an epoch.
 	Proof     []byte
@@ -26,7 +26,7 @@ type Standing struct {
 
 func (c *Cluster) serveStanding(conn *portConn) {
 	_, leader := c.raft().LeaderWithID()
-	standing := Standing{IsMember: c.cfg.Admitted(conn.peer), IsRemoved: c.cfg.Removed(conn.peer), HasLeader: leader != "", Address: c.port.cfg.Advertise}
+	standing := MembershipReport{IsMember: c.cfg.Admitted(conn.peer), IsRemoved: c.cfg.Removed(conn.peer), HasLeader: leader != "", Address: c.port.cfg.Advertise}
 	standing.Commit = c.applied()
 	if entry, err := c.Entry(standing.Commit); err == nil {
 		standing.CommitTerm = entry.Term
@@ -39,9 +39,9 @@ func (c *Cluster) serveStanding(conn *portConn) {
 }
 
 // AskStanding asks a member at the address that the membership has. A node of release 0.4 does not answer.
-func (c *Cluster) AskStanding(ctx context.Context, m Member) (Standing, error) {
+func (c *Cluster) AskStanding(ctx context.Context, m Member) (MembershipReport, error) {
 	if c.port == nil {
-		return Standing{}, errNoPeers
+		return MembershipReport{}, errNoPeers
 	}
 	cfg := c.port.cfg
 	cfg.Credentials = c.port.credentials.Load()
@@ -49,7 +49,7 @@ func (c *Cluster) AskStanding(ctx context.Context, m Member) (Standing, error) {
 }
 
 // AskStanding is the method of that name for a stopped node. Of cfg it needs Credentials, and Dial if that is not TCP.
-func AskStanding(ctx context.Context, cfg PortConfig, m Member) (standing Standing, err error) {
+func AskStanding(ctx context.Context, cfg PortConfig, m Member) (standing MembershipReport, err error) {
 	err = withConnection(ctx, cfg, m, protocolStanding, func(conn io.ReadWriter) error { return readJSON(conn, &standing) })
 	return standing, err
 }

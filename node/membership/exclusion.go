@@ -16,14 +16,14 @@ import (
 	"coffer/ledgerchain"
 )
 
-// Standing watches whether the cluster has gone on without this node: by removing it, or by the recovery of another node.
+// ExclusionWatch watches whether the cluster has gone on without this node: by removing it, or by the recovery of another node.
 // Those members refuse all other calls, so it asks each one that is silent. Any goroutine may use it.
-type Standing struct {
+type ExclusionWatch struct {
 	ClusterID, NodeID string
 	Salt              *ledgerchain.Salt
 	Epoch             func() uint32
 	Silent            func() []cluster.Member
-	Ask               func(context.Context, cluster.Member) (cluster.Standing, error)
+	Ask               func(context.Context, cluster.Member) (cluster.MembershipReport, error)
 	// Supersede raises the alarm that stops the writes of this node's cluster for good. It is repeated, since it needs a leader.
 	Supersede func(ctx context.Context, reason string) error
 	Logger    *slog.Logger
@@ -34,21 +34,21 @@ type Standing struct {
 
 // ProveEpoch returns this node's epoch, and a proof that only a holder of the salt can make.
 // A join token gets a certificate, and must not be enough to stop a bank.
-func (s *Standing) ProveEpoch() (epoch uint64, proof []byte) {
+func (s *ExclusionWatch) ProveEpoch() (epoch uint64, proof []byte) {
 	epoch = uint64(s.Epoch())
 	return epoch, s.proofOf(s.NodeID, epoch)
 }
 
-func (s *Standing) proofOf(nodeID string, epoch uint64) []byte {
+func (s *ExclusionWatch) proofOf(nodeID string, epoch uint64) []byte {
 	sum := s.Salt.BodyHash(fmt.Appendf(nil, "coffer epoch\n%s\n%s\n%d", s.ClusterID, nodeID, epoch))
 	return sum[:]
 }
 
 // IsRemoved reports whether a voter has said that this node was removed. That stops nothing, and is only shown to operators.
-func (s *Standing) IsRemoved() bool { return s.isRemoved.Load() }
+func (s *ExclusionWatch) IsRemoved() bool { return s.isRemoved.Load() }
 
 // Survivor returns the member that has proven that it was recovered without this node, or nothing.
-func (s *Standing) Survivor() string {
+func (s *ExclusionWatch) Survivor() string {
 	id := s.survivor.Load()
 	if id == nil {
 		return ""
@@ -57,7 +57,7 @@ func (s *Standing) Survivor() string {
 }
 
 // Watch asks at once, which is before an election can end, and then every second until the context ends.
-func (s *Standing) Watch(ctx context.Context) {
+func (s *ExclusionWatch) Watch(ctx context.Context) {
 	ticker := time.NewTicker(probeInterval)
 	defer ticker.Stop()
 	for ctx.Err() == nil {
@@ -71,7 +71,7 @@ func (s *Standing) Watch(ctx context.Context) {
 }
 
 // Look asks the silent members once.
-func (s *Standing) Look(ctx context.Context) {
+func (s *ExclusionWatch) Look(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, PeersLimit)
 	defer cancel()
 	var asking sync.WaitGroup
@@ -81,7 +81,7 @@ func (s *Standing) Look(ctx context.Context) {
 	asking.Wait()
 }
 
-func (s *Standing) hear(ctx context.Context, m cluster.Member) {
+func (s *ExclusionWatch) hear(ctx context.Context, m cluster.Member) {
 	told, err := s.Ask(ctx, m)
 	if err != nil || told.IsMember || !hmac.Equal(told.Proof, s.proofOf(m.ID, told.Epoch)) {
 		return
@@ -95,7 +95,7 @@ func (s *Standing) hear(ctx context.Context, m cluster.Member) {
 }
 
 // StopIfLeftBehind supersedes this node's cluster if there is a Survivor.
-func (s *Standing) StopIfLeftBehind(ctx context.Context) error {
+func (s *ExclusionWatch) StopIfLeftBehind(ctx context.Context) error {
 	if s.Survivor() == "" {
 		return nil
 	}
