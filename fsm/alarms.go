@@ -41,9 +41,6 @@ func AlarmVersion(kind string) uint32 {
 	return 0
 }
 
-// StopsWrites reports whether an alarm of a kind can stop business writes. StopWrites says whether it does.
-func StopsWrites(kind string) bool { return freezing[kind] }
-
 // StopWrites reports whether business writes are refused while some alarms are raised.
 func StopWrites(raised []Alarm) bool {
 	return slices.ContainsFunc(raised, func(a Alarm) bool { return freezing[a.Kind] && a.Kind != NoSpace }) || LacksSpace(raised)

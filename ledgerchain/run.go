@@ -40,9 +40,6 @@ func (r *Run) SkipTree() { r.noTree = true }
 // OnLeaf has the run tell the leaf of each good entry.
 func (r *Run) OnLeaf(tell func(Hash)) { r.onLeaf = tell }
 
-// Start returns the head the run started behind.
-func (r *Run) Start() Head { return r.start }
-
 // End returns the head after the last good entry.
 func (r *Run) End() Head { return r.end }
 

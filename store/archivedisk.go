@@ -27,9 +27,6 @@ const (
 	changeTimeoutFactor = 24
 )
 
-// MostDiskCalls is the former name of MaxDiskCalls.
-const MostDiskCalls = MaxDiskCalls
-
 // ArchiveDisk is the directory of an archive, on a disk that may hang. Callers give up after a while.
 // A file with an overdue call is refused at once, until that call returns.
 // Any goroutine may use it. Its fields are set before the first use.

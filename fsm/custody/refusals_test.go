@@ -26,7 +26,7 @@ type causes[In any] map[*fsm.Rejection]func(*desk, *In)
 var ofCallers = map[*fsm.Rejection]func(*desk){
 	fsm.ErrNotPermitted:   func(d *desk) { d.As(bank.Root) },
 	identity.ErrForbidden: func(d *desk) { d.Staff("sam", rbac.Support) },
-	identity.ErrStepUp:        func(d *desk) { d.Advance(2 * rbac.Fresh) },
+	identity.ErrStepUp:    func(d *desk) { d.Advance(2 * rbac.Fresh) },
 	identity.ErrWeakSession: func(d *desk) {
 		d.Set("VIRTUOZ_STAFF_MFA_REQUIRED", "true")
 		novice := d.LogIn(fsm.Actor{ID: string(d.Join("novice"))})

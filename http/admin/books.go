@@ -65,9 +65,6 @@ func (a *area) changes(c *api.Call, in changesRequest) (out changes.Page, err er
 	return out, err
 }
 
-// Closing asks for a period to be closed.
-type Closing = books.Closing
-
 type closeRequest struct {
 	ledgerName
 	books.Closing

@@ -106,9 +106,6 @@ func (c *Call) Actor() fsm.Actor { return c.actor }
 // AsNobody drops the credential on a route that needs none, when the body brings its own.
 func (c *Call) AsNobody() { c.actor = fsm.Actor{Tenant: c.actor.Tenant} }
 
-// IP is the client's address by the rule for proxies.
-func (c *Call) IP() string { return c.ip }
-
 // Source is what limits count: the client's address, or its network of version 6.
 func (c *Call) Source() string { return SourceOf(c.ip) }
 
@@ -120,9 +117,6 @@ func (c *Call) Body() string { return c.body }
 
 // Path is the path that was asked for.
 func (c *Call) Path() string { return c.request.URL.Path }
-
-// Index is that of the log entry which the call has read or made, the latest one.
-func (c *Call) Index() uint64 { return c.index }
 
 // Time is this node's clock when the request came. Handlers show it; state uses
 // the time of the log.

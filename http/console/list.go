@@ -45,9 +45,6 @@ const listPath = "/transactions"
 // MaxExamined bounds the rows that one scan of one page looks at.
 const MaxExamined = 2000
 
-// MostExamined is the former name of MaxExamined.
-const MostExamined = MaxExamined
-
 // examineRows looks at rows until it has taken enough, or has seen MaxExamined. It returns the place
 // behind which more rows follow, if any do.
 func examineRows[T any](rows iter.Seq2[string, T], enough int, take func(T) bool) (next string) {

@@ -14,9 +14,6 @@ var Platforms = []Choice{
 // MaxSummed bounds the partners of one platform that a page looks at.
 const MaxSummed = 300
 
-// MostSummed is the former name of MaxSummed.
-const MostSummed = MaxSummed
-
 // TenantsOn lists a platform and its oldest partners, and reports whether these are all.
 func TenantsOn(r store.Reader, platform string) (tenants []string, complete bool) {
 	partners, next := store.Collect(identity.Partners(r, platform, nil), MaxSummed)

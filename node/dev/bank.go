@@ -55,12 +55,6 @@ func LinkDirOf(dataDir, tenant string) string {
 	return dir
 }
 
-// PlayBank pays the files of the tour's ledger and states its deposits, for as long as every calls it.
-// It returns at once for a directory that has had no tour.
-func PlayBank(ctx context.Context, dataDir string, logger *slog.Logger, every func(time.Duration, func())) {
-	PlayBankOn(ctx, time.Now, dataDir, logger, every)
-}
-
 // PlayBankOn is PlayBank with the clock that dates the statements.
 func PlayBankOn(ctx context.Context, now func() time.Time, dataDir string, logger *slog.Logger, every func(time.Duration, func())) {
 	_, err := loadBank(dataDir)

@@ -62,11 +62,6 @@ func (s *Store) readProof(ctx context.Context, b Base) (Proof, error) {
 	return Proof{At: header.Time.Std(), NextFile: body.NextFile}, nil
 }
 
-// PutProof is RecordProof for a proof that has read nothing of the archive.
-func (s *Store) PutProof(ctx context.Context, b Base, at time.Time) error {
-	return s.RecordProof(ctx, b, Proof{At: at})
-}
-
 // ProvenAt returns when a base was proven, and the zero time if it was not.
 func (s *Store) ProvenAt(ctx context.Context, b Base) (time.Time, error) {
 	p, err := s.ProofOf(ctx, b)

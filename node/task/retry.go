@@ -14,9 +14,6 @@ const (
 	MaxPause   = 5 * time.Minute
 )
 
-// LongestPause is the former name of MaxPause.
-const LongestPause = MaxPause
-
 // alertAfter is how many failures in a row need a person. They take about two minutes.
 const alertAfter = 8
 

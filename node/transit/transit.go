@@ -30,9 +30,6 @@ const MaxSecret = 64 << 10
 // CallTimeout is how long one call may take. It lets a command that cannot get a secret end within ten seconds.
 const CallTimeout = 8 * time.Second
 
-// Patience is the former name of CallTimeout.
-const Patience = CallTimeout
-
 // The variables that name the service.
 const (
 	URLVariable   = "COFFER_TRANSIT_URL"

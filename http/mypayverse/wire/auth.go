@@ -16,9 +16,6 @@ import (
 // Bearer wants a person's token or a customer's key.
 var Bearer = api.Bearer.Refusing(identity.KeyRejections...)
 
-// NewTokens makes those of people. They hold for seven days, and on no other surface.
-func NewTokens(key string) (*auth.Tokens, error) { return NewTokensOn(time.Now, key) }
-
 // NewTokensOn is NewTokens with the clock by which the tokens expire.
 func NewTokensOn(now func() time.Time, key string) (*auth.Tokens, error) {
 	return auth.NewTokens(auth.Options{Secret: []byte(key), Issuer: Surface, Lifetime: func() time.Duration { return 7 * 24 * time.Hour }, Now: now})

@@ -43,10 +43,6 @@ func NewKeys(hashes *secret.Tokens) *auth.Keys {
 	}
 }
 
-// NewTokens issues and reads the tokens of users. One lives an hour, and opens nothing
-// without a key of the user's partner.
-func NewTokens(key string) (*auth.Tokens, error) { return NewTokensOn(time.Now, key) }
-
 // NewTokensOn is NewTokens with the clock by which the tokens expire.
 func NewTokensOn(now func() time.Time, key string) (*auth.Tokens, error) {
 	return auth.NewTokens(auth.Options{Secret: []byte(key), Issuer: Surface, Lifetime: func() time.Duration { return time.Hour }, Now: now})

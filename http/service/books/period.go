@@ -15,9 +15,6 @@ import (
 // ClosingTimeout is how long a call waits for the root of a closing, and for a checkpoint.
 const ClosingTimeout = 10 * time.Second
 
-// Patience is the former name of ClosingTimeout.
-const Patience = ClosingTimeout
-
 // ErrPending answers a receipt or proof that no signed checkpoint covers yet.
 var ErrPending = fsm.Reject(fsm.Conflict, "checkpoint_pending")
 

@@ -64,11 +64,6 @@ func AppendPairs(dst []byte, pairs map[string]string) []byte {
 	return append(dst, '}')
 }
 
-// Seal encrypts the texts. It returns nothing for none.
-func (t Texts) Seal(ctx context.Context, keys *personal.Keys) (string, error) {
-	return t.Encode().seal(ctx, keys)
-}
-
 func (e EncodedTexts) seal(ctx context.Context, keys *personal.Keys) (string, error) {
 	if e.json == nil {
 		return "", nil

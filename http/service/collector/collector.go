@@ -34,6 +34,3 @@ func LowerGCPercent() (restore func()) {
 		}
 	}
 }
-
-// Hurry is the former name of LowerGCPercent.
-func Hurry() (restore func()) { return LowerGCPercent() }

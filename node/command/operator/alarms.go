@@ -11,11 +11,6 @@ import (
 	"coffer/store/visible"
 )
 
-// ShowAlarms prints the table of the alarms that are raised.
-func ShowAlarms(ctx context.Context, dataDir string, out io.Writer) error {
-	return ShowAlarmsAndRemedies(ctx, dataDir, out, io.Discard)
-}
-
 // ShowAlarmsAndRemedies is ShowAlarms, and also prints what to do about them. That goes to
 // a writer of its own, because scripts read each line of the table as one alarm.
 func ShowAlarmsAndRemedies(ctx context.Context, dataDir string, out, remedies io.Writer) error {

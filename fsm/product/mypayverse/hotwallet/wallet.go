@@ -1,7 +1,6 @@
 package hotwallet
 
 import (
-	"iter"
 	"strconv"
 	"strings"
 
@@ -69,11 +68,6 @@ func WalletOf(r store.Reader, customer, user string) (Wallet, bool) {
 		return Wallet{}, false
 	}
 	return walletsByName.Get(r, nameIn(customer, UserName(user)))
-}
-
-// Wallets visits the wallets of a customer, by address.
-func Wallets(r store.Reader, customer string, after store.Cursor) iter.Seq2[store.Cursor, Wallet] {
-	return wallets.Scan(r, store.Text(customer), after)
 }
 
 // Fingerprints lists the master keys from which a customer has addresses.

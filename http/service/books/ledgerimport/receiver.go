@@ -15,9 +15,6 @@ import (
 	"coffer/store"
 )
 
-// Door is the former name of Receiver.
-type Door = Receiver
-
 // Receiver takes the steps of imports on a node.
 type Receiver struct {
 	Proposer fsm.Proposer

@@ -49,9 +49,6 @@ const (
 // MaxEntries is how many entries an Item lists for each figure. The figures count all.
 const MaxEntries = 200
 
-// MostEntries is the former name of MaxEntries.
-const MostEntries = MaxEntries
-
 // survey gathers the figures of one bank account at the end of a day.
 type survey struct {
 	*Comparison

@@ -22,9 +22,6 @@ type LatestItem struct {
 	Cover Cover
 }
 
-// Standing is the former name of LatestItem.
-type Standing = LatestItem
-
 // APIs lists those that share the bank account.
 func (i *Item) APIs() []string { return strings.Split(i.API, "+") }
 
@@ -48,9 +45,6 @@ func (c *Comparison) LatestItems(until ledger.Day) (all []LatestItem, err error)
 	}
 	return all, nil
 }
-
-// Standings is the former name of LatestItems.
-func (c *Comparison) Standings(until ledger.Day) ([]LatestItem, error) { return c.LatestItems(until) }
 
 func (c *Comparison) latestItemsOf(a *account, until ledger.Day) (all []LatestItem, err error) {
 	if a.number == "" {
@@ -97,9 +91,6 @@ func BankTenant(l book.Ledger) string {
 
 // MaxWaitingLines bounds the waiting lines that are read before a closing.
 const MaxWaitingLines = 10_000
-
-// MostWaitingLines is the former name of MaxWaitingLines.
-const MostWaitingLines = MaxWaitingLines
 
 // WaitingThrough counts the lines of an API that wait for a person and are dated on or before a day.
 // It reads at most limit waiting lines, and reports whether these were all.
