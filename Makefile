@@ -4,7 +4,7 @@ GO                ?= go
 TAGS              := hashicorpmetrics
 VERSION           ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 SOURCE_DATE_EPOCH ?= $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
-PLATFORMS         := linux/amd64,$(TAGS) linux/amd64,$(TAGS),rig,image,race linux/arm64,$(TAGS) darwin/arm64,$(TAGS) windows/amd64,$(TAGS)
+PLATFORMS         := linux/amd64,$(TAGS) linux/amd64,$(TAGS),rig,image,race,measure linux/arm64,$(TAGS) darwin/arm64,$(TAGS),measure windows/amd64,$(TAGS)
 
 # One set of flags, so that all targets share what is compiled. Tables for a debugger
 # slow down each of a hundred links; stack traces and profiles need none.
@@ -96,7 +96,7 @@ fuzz: ## Fuzz every decoder for FUZZTIME each.
 race: program ## Test every package under the race detector.
 	@.ci/test $@
 bench: build ## Measure. BENCH=--help lists the options.
-	$(GO) run ./node/tools/measure $(BENCH)
+	$(GO) run -tags $(TAGS),measure ./node/tools/measure $(BENCH)
 
 ## Publish
 dist: ## Build programs, Debian packages, an OCI image, SBOMs and the clients into bin/dist, reproducibly.

@@ -1,3 +1,5 @@
+//go:build measure
+
 package bench
 
 import (
@@ -114,8 +116,6 @@ func (b *bank) bookPastDays(ctx context.Context, count int) error {
 		return transaction{days[i*bookedDays/count], "bank", accounts[i%len(accounts)], anyAmount()}
 	})
 }
-
-func daysAgo(days int) string { return time.Now().UTC().AddDate(0, 0, -days).Format(time.DateOnly) }
 
 // freezeAndUnfreeze fills the audit log, and leaves every wallet active.
 func (b *bank) freezeAndUnfreeze(ctx context.Context, count int) error {

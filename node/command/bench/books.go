@@ -99,3 +99,22 @@ func (l *books) book(ctx context.Context, count int, at func(i int) transaction)
 	}
 	return err
 }
+
+// fundedBooks opens a ledger with the account "fees", and as many customers with money as there are wallets.
+// The money has a date, today unless it is given.
+func (b *bank) fundedBooks(ctx context.Context, date string) (l *books, customers []string, err error) {
+	customers = make([]string, b.Wallets)
+	for i := range customers {
+		customers[i] = "customers:" + strconv.Itoa(i)
+	}
+	if l, err = b.openBooks(ctx, append(customers, "fees")...); err != nil {
+		return nil, nil, err
+	}
+	return l, customers, l.book(ctx, len(customers), func(i int) transaction { return transaction{date, "bank", customers[i], deposited} })
+}
+
+// between draws a posting of one customer to another.
+func between(customers []string) transaction {
+	from := rand.IntN(len(customers))
+	return transaction{debit: customers[from], credit: customers[(from+1+rand.IntN(len(customers)-1))%len(customers)], amount: anyAmount()}
+}

@@ -138,3 +138,5 @@ func appendRequest(to []byte, method, path, token string, body []byte, headers .
 		rand.Uint64(), rand.Uint64(), len(body))
 	return append(to, body...)
 }
+
+type object = map[string]any

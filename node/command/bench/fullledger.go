@@ -209,3 +209,5 @@ func (l *fullLedger) readsOf(path, wanted string) phase {
 	}
 	return p
 }
+
+func daysAgo(days int) string { return time.Now().UTC().AddDate(0, 0, -days).Format(time.DateOnly) }

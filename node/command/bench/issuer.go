@@ -1,3 +1,5 @@
+//go:build measure
+
 package bench
 
 import (
@@ -39,8 +41,6 @@ type issuedCard struct {
 	PAN, Expiry, CVV string
 	account          int64
 }
-
-type object = map[string]any
 
 // errand is plain calls of the app in a row. The first that fails ends it.
 type errand struct {

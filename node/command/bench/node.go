@@ -180,3 +180,13 @@ func memory(pid int) uint64 {
 	}
 	return 0
 }
+
+// stateBytes is the disk space of state.db after a pause for its next flush, which is cut short in a short run.
+func (n *node) stateBytes(ctx context.Context, run time.Duration) int64 {
+	pause(ctx, min(run, 1500*time.Millisecond))
+	info, err := os.Stat(filepath.Join(n.dir, "state.db"))
+	if err != nil {
+		return 0
+	}
+	return allocated(info)
+}

@@ -1,12 +1,10 @@
+//go:build measure
+
 package bench
 
 import (
 	"context"
-	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"strconv"
-	"time"
 )
 
 // P25 to P28 are for --against: what one kind of payment costs, on one node and at the leader of three.
@@ -38,25 +36,6 @@ func costsOfPostings(ctx context.Context, b *bank) ([]figure, error) {
 	return b.costs(ctx, "postings", l.single(spread).stream, func() stream { return l.batches(smallBatch, spread) })
 }
 
-// fundedBooks opens a ledger with the account "fees", and as many customers with money as there are wallets.
-// The money has a date, today unless it is given.
-func (b *bank) fundedBooks(ctx context.Context, date string) (l *books, customers []string, err error) {
-	customers = make([]string, b.Wallets)
-	for i := range customers {
-		customers[i] = "customers:" + strconv.Itoa(i)
-	}
-	if l, err = b.openBooks(ctx, append(customers, "fees")...); err != nil {
-		return nil, nil, err
-	}
-	return l, customers, l.book(ctx, len(customers), func(i int) transaction { return transaction{date, "bank", customers[i], deposited} })
-}
-
-// between draws a posting of one customer to another.
-func between(customers []string) transaction {
-	from := rand.IntN(len(customers))
-	return transaction{debit: customers[from], credit: customers[(from+1+rand.IntN(len(customers)-1))%len(customers)], amount: anyAmount()}
-}
-
 // costs measures single payments of all clients and of one, and batches unless there are none.
 func (b *bank) costs(ctx context.Context, what string, single, batch func() stream) ([]figure, error) {
 	leader, err := b.leader(ctx)
@@ -78,14 +57,4 @@ func (b *bank) costs(ctx context.Context, what string, single, batch func() stre
 	}
 	batched, err := b.transfer(ctx, phase{b.Clients, b.Duration, batch, smallBatch, at})
 	return append(figures, batched.rate(what+" in batches of "+strconv.Itoa(smallBatch), 0)...), err
-}
-
-// stateBytes is the disk space of state.db after a pause for its next flush, which is cut short in a short run.
-func (n *node) stateBytes(ctx context.Context, run time.Duration) int64 {
-	pause(ctx, min(run, 1500*time.Millisecond))
-	info, err := os.Stat(filepath.Join(n.dir, "state.db"))
-	if err != nil {
-		return 0
-	}
-	return allocated(info)
 }

@@ -1,3 +1,5 @@
+//go:build measure
+
 // Command measure is what `make bench` runs: all benchmarks, of any build of coffer.
 package main
 
