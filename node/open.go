@@ -68,7 +68,7 @@ func (n *Node) openState() error {
 	return n.wireKeys()
 }
 
-func (n *Node) openMachine() (err error) {
+func openMachine(n *Node) (err error) {
 	n.makeChainKey() // of a salt that is known to be right
 	n.recent = console.NewRecent()
 	observe := n.metrics.machine(func(uint64) { n.judge.Dispute() })

@@ -108,5 +108,8 @@ func checkSecretsOfState(_ context.Context, n *Node) error {
 }
 
 func joinCluster(_ context.Context, n *Node) error {
-	return inTurn(n.openMachine, n.openCluster)
+	if err := openMachine(n); err != nil {
+		return err
+	}
+	return n.openCluster()
 }

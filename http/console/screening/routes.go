@@ -19,7 +19,7 @@ const routesPath = "/screening"
 
 var codes = api.Codes{
 	identity.ErrSecondPerson.Code: {Message: "Another officer has to do this: you have asked for it."},
-	identity.ErrStepUp.Code:           {Message: "Give a new code of your second factor."},
+	identity.ErrStepUp.Code:       {Message: "Give a new code of your second factor."},
 	approval.ErrLapsed.Code:       {Message: "The officer who has asked for this is suspended, or has lost the role or the second factor for it. It can only be rejected."},
 	approval.ErrNotFound.Code:     {Message: "There is no such request."},
 	approval.ErrStale.Code:        {Message: "The facts have changed since this was asked for. Look at the request again."},

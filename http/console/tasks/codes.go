@@ -89,7 +89,7 @@ var ownCodes = api.Codes{
 	screening.ErrShrinks.Code:      {Message: "The list would lose more than was confirmed."},
 	screening.ErrTooManyLists.Code: {Message: "There are 16 lists already. Add the entries to one of them."},
 
-	identity.ErrStepUp.Code:            {Message: "Give a new code of your second factor."},
+	identity.ErrStepUp.Code:        {Message: "Give a new code of your second factor."},
 	approval.ErrDecided.Code:       {Message: "The request has been decided, or has expired."},
 	payment.ErrLineUnfit.Code:      {Message: "Only a credit can be credited or returned, and only a debit that names no open payout can be taken from a customer. A line can be booked as a payout only while that awaits it. A credit whose return has left before a restore can only be returned again."},
 	payment.ErrAwaitsNoDebit.Code:  {Message: "One of the payouts is unknown, is named twice, is in another currency, or awaits no debit."},

@@ -24,7 +24,7 @@ var unclaimedWords = api.Codes{
 	funds.ErrInsufficient.Code:    {Message: "That is more than is free to leave."},
 	wallet.ErrInactive.Code:       {Message: "Screening, a freeze or a recall keeps this money from leaving."},
 	identity.ErrSecondPerson.Code: {Message: "The money is yours, so another person has to do this."},
-	identity.ErrStepUp.Code:           {Message: "Give a new code of your second factor."},
+	identity.ErrStepUp.Code:       {Message: "Give a new code of your second factor."},
 }
 
 // UnclaimedArea has the route by which the console orders a withdrawal in its owner's place. It is no part of the API.

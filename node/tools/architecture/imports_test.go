@@ -1,6 +1,7 @@
 package architecture
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
 	"math"
@@ -171,7 +172,7 @@ func (m module) check(importer, imported string) *violation {
 	if isLibrary(imported) {
 		refused = m.checkLibraries(importer, imported)
 	} else if m.covers("...", imported) {
-		refused = m.checkLayers(importer, imported)
+		refused = cmp.Or(m.checkOwner(importer, imported), m.checkLayers(importer, imported))
 	}
 	if refused != nil {
 		return refused
@@ -271,8 +272,11 @@ func TestImportsFollowTheArchitecture(t *testing.T) {
 		}
 		for _, path := range s.imports() {
 			refused := m.check(importPath(s.folder), path)
+			if isExcepted(s, path) {
+				refused = m.checkProhibitions(importPath(s.folder), path)
+			}
 			if refused != nil {
-				t.Errorf("%s may not import %s: see %q in layers_test.go. %s", s.path, path, refused.rule, refused.reason)
+				t.Errorf("%s may not import %s: the rule %q refuses it. %s", s.path, path, refused.rule, refused.reason)
 			}
 		}
 	}

@@ -1,7 +1,7 @@
 package architecture
 
 // This file holds the import rules, and imports_test.go applies them to every file that is not a test.
-// An import has to pass the layers, the prohibitions and the list of libraries.
+// An import has to pass the layers, the prohibitions, the list of libraries, and the rule of owners_test.go.
 //
 // A pattern is a folder of this module or an import path. With /... it also covers everything below, and
 // ... alone covers every folder. A word in capitals names a group:
@@ -30,24 +30,21 @@ var layers = []layer{
 		within: inOrder,
 		packages: `
 			fsm/money fsm/custody/address fsm fsm/settings fsm/serial
-			fsm/identity fsm/product/virtuoz/rbac fsm/wallet/limits fsm/outbox fsm/product/virtuoz/history
-			fsm/file fsm/identity/kyc fsm/identity/reputation
-			fsm/ledger fsm/approval fsm/regulatory fsm/screening fsm/product/virtuoz/asset
-			fsm/wallet fsm/product/mypayverse/access fsm/payment/settlement fsm/payment fsm/ledger/book
-			fsm/product/virtuoz/member fsm/product/virtuoz/funds fsm/custody fsm/product/mypayverse/hotwallet
-			fsm/product/vaultspay/holder fsm/product/vaultspay/account fsm/product/vaultspay/issuing fsm/product/aevion/risk fsm/payment/link`,
+			fsm/identity fsm/wallet/limits fsm/outbox fsm/file fsm/identity/kyc fsm/identity/reputation
+			fsm/ledger fsm/approval fsm/regulatory fsm/screening fsm/wallet
+			fsm/payment/settlement fsm/payment fsm/ledger/book fsm/custody fsm/payment/link`,
 		reason: "A core domain imports only those before it, so a posting goes down the list and never climbs back.",
 	},
 	{
-		name:     "product domains",
+		name:     "other shared domains",
 		within:   packagesApart,
 		packages: "fsm/...",
-		reason:   "A product domain can change alone. What two of them share belongs in a core domain.",
+		reason:   "Such a domain can change alone. What two of them share belongs in a core domain.",
 	},
 	{
-		name:     "across products",
-		packages: "fsm/payment/unclaimed",
-		reason:   "One rule says what is unclaimed in all products, and none of them depends on it.",
+		name:     "product domains",
+		packages: "fsm/product/...",
+		reason:   "The domains of one payment API build on the shared ones, and on those of no other API.",
 	},
 	{
 		name:     "modules",
@@ -61,7 +58,7 @@ var layers = []layer{
 	},
 	{
 		name:     "services",
-		packages: "http/...",
+		packages: "http/service/...",
 		reason:   "Rails, reports, screening and mail work alike for every API, the console and the leader's tasks.",
 	},
 	{
@@ -88,11 +85,9 @@ var layers = []layer{
 		reason:   "Package node wires its parts, whose tests need no server. The server never depends on its clients.",
 	},
 	{
-		name: "command line",
-		packages: `
-			node/command/bench/... node/command/clients/... node/command/help/... node/command/operator/... node/command/probe/...
-			node/command/risk/... node/command/warehouse/... node/command/... MAIN`,
-		reason: "The program contains no tool and no test helper.",
+		name:     "command line",
+		packages: "node/command/... MAIN",
+		reason:   "The program contains no tool and no test helper.",
 	},
 	{
 		name:     "testing",

@@ -40,7 +40,7 @@ var causes = map[*fsm.Rejection]func(*market, store.ID){
 	identity.ErrForbidden: func(m *market, _ store.ID) { m.Staff("auditor", rbac.Auditor) },
 	escrow.ErrNotFound:    func(m *market, _ store.ID) { m.Customer("eve") },
 	member.ErrState:       func(m *market, id store.ID) { bank.By(m.Bank, m.ann, escrow.Release, escrow.Subject{ID: id}) },
-	identity.ErrStepUp:        func(m *market, _ store.ID) { m.Advance(2 * rbac.Fresh); m.As(m.judge) },
+	identity.ErrStepUp:    func(m *market, _ store.ID) { m.Advance(2 * rbac.Fresh); m.As(m.judge) },
 	identity.ErrWeakSession: func(m *market, _ store.ID) {
 		m.Set("VIRTUOZ_STAFF_MFA_REQUIRED", "true")
 		novice := m.LogIn(fsm.Actor{ID: string(m.Join("novice"))})
