@@ -1,7 +1,8 @@
-import { callOf, credential, type Operation, type Options, type Send } from "./call.js";
+import { credential, type Operation, type Options, type Send } from "./call.js";
 import { LedgerError } from "./error.js";
 import { QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
 import { readRefusal, SDKError } from "./refusal.js";
+import { callOf } from "./request.js";
 import { Nodes } from "./retry.js";
 import { byFetch, through } from "./transport.js";
 import { aevionWebhookHeaders } from "./webhook.js";

@@ -6,8 +6,8 @@ import { Testbed } from "./testbed.js";
 import { byFetch, trusting } from "./transport.js";
 import type {
   Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount,
-  NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing,
-  Transaction,
+  NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Options, Party, Payout, Query, Reconciliation, Reversal, Screening,
+  Standing, Transaction,
 } from "./types.js";
 
 export { LedgerError, type Problem } from "./error.js";
@@ -28,14 +28,6 @@ export interface Config {
   patienceMs?: number;
   /** The certificate of a private authority as PEM text, which is then trusted instead of the usual authorities. It needs Node.js. */
   ca?: string | undefined;
-}
-
-export interface Options {
-  /** Up to 255 visible ASCII characters. Unless it is given, each write gets a new one. */
-  idempotencyKey?: string | undefined;
-  /** Makes a write return the result that it would have, without changing anything. */
-  dryRun?: boolean;
-  signal?: AbortSignal;
 }
 
 /** One page of a list. Only that of the trial balance has totals. */

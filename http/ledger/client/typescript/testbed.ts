@@ -1,5 +1,4 @@
-import type { Ledger, Options } from "./index.js";
-import type { BankLine, Payout } from "./types.js";
+import type { BankLine, Options, Payout } from "./types.js";
 
 /** What the payee's bank wants changed. At least one member must be given. */
 export interface NewCorrection {
@@ -19,14 +18,19 @@ export interface Deposit {
   endToEndId?: string;
 }
 
+/** The part of a Ledger through which a Testbed makes its calls. */
+interface Requester {
+  request<Answer>(method: "GET" | "POST", path: string, body?: object, options?: Options): Promise<Answer>;
+}
+
 /**
  * Testbed calls the test clock and the test bank, which only coffer dev has. Each call returns when its effects can be
  * read. Moving the clock needs the scope write, and the calls of the bank need the scope bank.
  */
 export class Testbed {
-  readonly #ledger: Ledger;
+  readonly #ledger: Requester;
 
-  constructor(ledger: Ledger) {
+  constructor(ledger: Requester) {
     this.#ledger = ledger;
   }
 

@@ -15,7 +15,7 @@ from .bank import (
     ReconciliationItem,
 )
 from .errors import LedgerError
-from .ledger import Ledger, Options
+from .ledger import Ledger
 from .models import (
     Account,
     AccountChange,
@@ -38,6 +38,7 @@ from .models import (
     NewBatch,
     NewHold,
     NewTransaction,
+    Options,
     Posting,
     Query,
     Restore,

@@ -8,7 +8,7 @@ import re
 import ssl
 import uuid
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, cast
+from typing import TYPE_CHECKING, Any, Literal, cast
 from urllib.parse import parse_qsl, quote, urlencode
 
 from ._retry import Call, Cluster
@@ -39,6 +39,7 @@ from .models import (
     WebhookDetails,
     WebhookWithSecret,
 )
+from .models import Options as Options  # Programs may import it from this module too.
 from .reports import BalanceSheet, IncomeStatement, Sum, TrialBalance
 from .screening import Case, NewParty, NewScreening, Party, Screening, Standing
 from .testbed import Testbed
@@ -49,14 +50,6 @@ if TYPE_CHECKING:
 _PREFIX = "/ledger/v1"
 _VISIBLE = re.compile(r"[!-~]+")
 _ADDRESS = re.compile(r"https?://[^\s/?@][^\s?@]*")
-
-
-class Options(TypedDict, total=False):
-    """The keyword arguments that every call takes."""
-
-    idempotency_key: str | None  # Up to 255 visible ASCII characters. Unless it is given, each write gets a new one.
-    dry_run: bool  # Makes a write return the result that it would have, without changing anything.
-    timeout: float | None  # How many seconds this call is tried, in place of retry_timeout.
 
 
 class Ledger:

@@ -14,6 +14,14 @@ AccountStatus = Literal["open", "frozen", "closed"]
 Query = Mapping[str, str | int | bool | None]
 
 
+class Options(TypedDict, total=False):
+    """The keyword arguments that every call takes."""
+
+    idempotency_key: str | None  # Up to 255 visible ASCII characters. Unless it is given, each write gets a new one.
+    dry_run: bool  # Makes a write return the result that it would have, without changing anything.
+    timeout: float | None  # How many seconds this call is tried, in place of retry_timeout.
+
+
 class _NewAccount(TypedDict):
     name: str
     type: AccountType

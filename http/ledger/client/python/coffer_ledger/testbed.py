@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import datetime
-from typing import TYPE_CHECKING, Literal, TypedDict, cast
+from typing import TYPE_CHECKING, Any, Literal, Protocol, TypedDict, cast
 from urllib.parse import quote
 
 from .bank import BankLine, Payout
+from .models import Options
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
-
-    from .ledger import Ledger, Options
 
 
 class _Amount(TypedDict):
@@ -35,6 +35,18 @@ class NewCorrection(TypedDict, total=False):
     accountType: Literal["checking", "savings"]
 
 
+class _Requester(Protocol):
+    """The part of a Ledger through which a Testbed makes its calls."""
+
+    def request(
+        self,
+        method: Literal["GET", "POST"],
+        path: str,
+        body: Mapping[str, object] | None = None,
+        **options: Unpack[Options],
+    ) -> Any: ...  # noqa: ANN401 - Only the caller knows what the route returns.
+
+
 class Testbed:
     """Calls the test clock and the test bank, which only coffer dev has.
 
@@ -44,7 +56,7 @@ class Testbed:
 
     __test__ = False  # Keeps pytest from collecting the class by its name.
 
-    def __init__(self, ledger: Ledger) -> None:
+    def __init__(self, ledger: _Requester) -> None:
         self._request = ledger.request
 
     def now(self, **options: Unpack[Options]) -> datetime:

@@ -1,75 +1,9 @@
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.callOf = callOf;
 exports.credential = credential;
-const modules_js_1 = require("./modules.js");
-const gaps = /\{\w+\}/g;
-const keyed = new RegExp(`^(${modules_js_1.keyedRoutes.join("|").replace(gaps, "[^/?]+")})(\\?|$)`);
-const optionNames = ["idempotencyKey", "dryRun", "signal"];
-function callOf(operation, options) {
-    checkOptions(options, operation.body ?? {});
-    const { method, body } = operation;
-    if (!["GET", "POST", "PUT", "PATCH", "DELETE"].includes(method) || !/^\/[^#]*$/.test(operation.path)) {
-        throw new TypeError("a request needs a method in capitals, and a path such as /api/auth/me");
-    }
-    const dryRun = method !== "GET" && Boolean(options.dryRun);
-    const path = targetOf(operation, dryRun);
-    if (method === "GET") {
-        return { method, path, body: undefined, key: undefined, dryRun, signal: options.signal };
-    }
-    const key = keyOf(`${method} ${path}`, options.idempotencyKey);
-    return { method, path, body: JSON.stringify(body, requireFinite), key, dryRun, signal: options.signal };
-}
 function credential(name, value) {
     if (typeof value !== "string" || !/^[ -~]+$/.test(value.trim())) {
         throw new TypeError(`${name} is missing, or is not one line of ASCII`);
     }
     return value.trim();
-}
-function keyOf(route, given) {
-    if (given === undefined) {
-        return keyed.test(route) ? crypto.randomUUID() : undefined;
-    }
-    if (!keyed.test(route)) {
-        throw new TypeError("this route is not known to honour an idempotency key, so a repeat could take effect again");
-    }
-    if (typeof given !== "string" || !/^[!-~]{1,255}$/.test(given)) {
-        throw new TypeError("an idempotency key must be 1 to 255 visible ASCII characters");
-    }
-    return given;
-}
-function checkOptions(options, body) {
-    if (typeof options !== "object" || typeof body !== "object") {
-        throw new TypeError("the body and the options of a call must be objects");
-    }
-    const unknown = Object.keys(options).find((name) => !optionNames.includes(name));
-    if (unknown !== undefined) {
-        throw new TypeError(`${unknown} is none of the options ${optionNames.join(", ")}`);
-    }
-    const misplaced = optionNames.find((name) => name in body);
-    if (misplaced !== undefined) {
-        throw new TypeError(`${misplaced} belongs in the options, which follow the body`);
-    }
-}
-function targetOf(operation, dryRun) {
-    const path = operation.path.replace(gaps, () => segmentOf(operation.id));
-    const query = new URLSearchParams(dryRun ? { dryRun: "true" } : {});
-    for (const [name, value] of Object.entries(operation.query ?? {})) {
-        if (value !== undefined && value !== null) {
-            query.set(name, String(typeof value === "boolean" ? Number(value) : value));
-        }
-    }
-    return String(query) ? `${path}${path.includes("?") ? "&" : "?"}${query}` : path;
-}
-function segmentOf(id) {
-    if (typeof id !== "string" || /^\.{0,2}$/.test(id)) {
-        throw new TypeError("the call needs an id");
-    }
-    return encodeURIComponent(id);
-}
-function requireFinite(field, value) {
-    if (typeof value === "number" && !Number.isFinite(value)) {
-        throw new TypeError(`${field} must be a finite number`);
-    }
-    return value;
 }

@@ -19,6 +19,7 @@ const call_js_1 = require("./call.js");
 const error_js_1 = require("./error.js");
 const modules_js_1 = require("./modules.js");
 const refusal_js_1 = require("./refusal.js");
+const request_js_1 = require("./request.js");
 const retry_js_1 = require("./retry.js");
 const transport_js_1 = require("./transport.js");
 const webhook_js_1 = require("./webhook.js");
@@ -57,7 +58,7 @@ class FintechClient {
         return this.#call({ method, path, body }, options);
     }
     async #call(operation, options = {}) {
-        const call = (0, call_js_1.callOf)(operation, options);
+        const call = (0, request_js_1.callOf)(operation, options);
         call.credentials = await this.#credentials(operation, call.body ?? "");
         try {
             return (await this.#nodes.send(call)).value;

@@ -1,4 +1,3 @@
-import type { Call } from "./retry.js";
 /** The last argument of every method. */
 export interface Options {
     /** Up to 255 visible ASCII characters that no other call has. Unless it is given, each write gets a new one. */
@@ -19,7 +18,5 @@ export interface Operation {
     takesServiceKey?: boolean;
 }
 export type Send = <Answer>(operation: Operation, options?: Options) => Promise<Answer>;
-/** Returns the call for an operation, without credentials. It has an idempotency key only if its route honours one. */
-export declare function callOf(operation: Operation, options: Options): Call;
 /** Returns a secret that fits into a header. The error of fetch for one that does not would quote it. */
 export declare function credential(name: string, value: unknown): string;

@@ -1,7 +1,7 @@
 import type { EventFilter, EventRange, LedgerEvent, SecretRotation, Webhook, WebhookChange, WebhookDetails } from "./events.js";
 import type { BalanceSheet, IncomeStatement, Sum, TrialBalance } from "./reports.js";
 import { Testbed } from "./testbed.js";
-import type { Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount, NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing, Transaction } from "./types.js";
+import type { Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount, NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Options, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing, Transaction } from "./types.js";
 export { LedgerError, type Problem } from "./error.js";
 export type * from "./events.js";
 export type * from "./reports.js";
@@ -19,13 +19,6 @@ export interface Config {
     patienceMs?: number;
     /** The certificate of a private authority as PEM text, which is then trusted instead of the usual authorities. It needs Node.js. */
     ca?: string | undefined;
-}
-export interface Options {
-    /** Up to 255 visible ASCII characters. Unless it is given, each write gets a new one. */
-    idempotencyKey?: string | undefined;
-    /** Makes a write return the result that it would have, without changing anything. */
-    dryRun?: boolean;
-    signal?: AbortSignal;
 }
 /**
  * Ledger calls Coffer's ledger API. Every write gets an idempotency key, and is retried on any of the nodes until its

@@ -1,5 +1,4 @@
-import type { Ledger, Options } from "./index.js";
-import type { BankLine, Payout } from "./types.js";
+import type { BankLine, Options, Payout } from "./types.js";
 /** What the payee's bank wants changed. At least one member must be given. */
 export interface NewCorrection {
     accountNumber?: string;
@@ -16,13 +15,17 @@ export interface Deposit {
     text?: string;
     endToEndId?: string;
 }
+/** The part of a Ledger through which a Testbed makes its calls. */
+interface Requester {
+    request<Answer>(method: "GET" | "POST", path: string, body?: object, options?: Options): Promise<Answer>;
+}
 /**
  * Testbed calls the test clock and the test bank, which only coffer dev has. Each call returns when its effects can be
  * read. Moving the clock needs the scope write, and the calls of the bank need the scope bank.
  */
 export declare class Testbed {
     #private;
-    constructor(ledger: Ledger);
+    constructor(ledger: Requester);
     /** Returns the time of the node. */
     now(options?: Options): Promise<Date>;
     /** Moves the time of all ledgers forward, and returns the new time. */
@@ -48,3 +51,4 @@ export declare class Testbed {
     /** Has the payee's bank send a notification of change for an ACH payout. */
     correctPayout(id: string, correction: NewCorrection, options?: Options): Promise<Payout>;
 }
+export {};

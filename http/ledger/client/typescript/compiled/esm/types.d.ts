@@ -6,6 +6,13 @@ export type AccountType = "asset" | "liability" | "equity" | "revenue" | "expens
 export type AccountStatus = "open" | "frozen" | "closed";
 /** The parameters of a read, as the API names them. */
 export type Query = Record<string, string | number | boolean | undefined>;
+export interface Options {
+    /** Up to 255 visible ASCII characters. Unless it is given, each write gets a new one. */
+    idempotencyKey?: string | undefined;
+    /** Makes a write return the result that it would have, without changing anything. */
+    dryRun?: boolean;
+    signal?: AbortSignal;
+}
 export interface NewAccount {
     name: string;
     type: AccountType;
