@@ -8,6 +8,8 @@ import (
 	"net/http"
 	"os"
 
+	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/exit"
 	"coffer/node/witness"
 	"coffer/store/visible"
@@ -21,11 +23,12 @@ type witnessRequestCommand struct {
 }
 
 func (c *witnessRequestCommand) Run(ctx context.Context) error {
-	request, err := c.operator().WitnessRequest(ctx, c.Name, c.Old, c.Size)
+	query := admin.WitnessQuery{Name: c.Name, Old: c.Old, Size: c.Size}
+	request, err := operator.Post[admin.WitnessFile](ctx, c.operator(), "/admin/v1/witnesses/request", query)
 	if err != nil {
 		return err
 	}
-	_, err = os.Stdout.Write(request)
+	_, err = os.Stdout.WriteString(request.Content)
 	return err
 }
 
@@ -62,7 +65,8 @@ func (c *witnessAcceptCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	done, err := c.operator().WitnessReply(ctx, reply)
+	file := admin.WitnessFile{Content: string(reply)}
+	done, err := operator.Post[admin.Cosigned](ctx, c.operator(), "/admin/v1/witnesses/reply", file)
 	if err == nil {
 		visible.Println("cosigned by", done.Name)
 	}

@@ -145,7 +145,7 @@ func (a *clusterAddCommand) submit(ctx context.Context, o *operator.Operator, ad
 			return err
 		}
 	}
-	err := o.AddMembers(ctx, wanted)
+	_, err := operator.Post[struct{}](ctx, o, "/admin/v1/cluster/add", wanted)
 	isRefused := slices.Contains([]int{exit.ExitUsage, exit.ExitRefused}, exit.CodeOf(err))
 	if !isRefused || isAwaitingApproval(err) {
 		return err

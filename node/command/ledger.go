@@ -4,8 +4,10 @@ import (
 	"context"
 	"encoding/json"
 	"io"
+	"net/url"
 	"os"
 
+	"coffer/http/admin"
 	"coffer/node/command/operator"
 	"coffer/store/visible"
 )
@@ -60,7 +62,10 @@ type ledgerCurrencyCommand struct {
 }
 
 func (c ledgerCurrencyCommand) Run(ctx context.Context, l *ledgerCommand) error {
-	return showAs(l, operator.PrintCurrency)(operator.NewOperator(l.DataDir).DefineCurrency(ctx, c.Ledger, c.Code, c.Decimals))
+	path := "/admin/v1/ledgers/" + url.PathEscape(c.Ledger) + "/currencies"
+	wanted := admin.OwnCurrency{Code: c.Code, Decimals: c.Decimals}
+	defined, err := operator.Post[admin.OwnCurrency](ctx, l.operator(), path, wanted)
+	return showAs(l, operator.PrintCurrency)(defined, err)
 }
 
 type ledgerKeyCreateCommand struct {
@@ -78,7 +83,9 @@ type ledgerKeyListCommand struct {
 }
 
 func (c ledgerKeyListCommand) Run(ctx context.Context, l *ledgerCommand) error {
-	return showAs(l, operator.PrintLedgerKeys)(operator.NewOperator(l.DataDir).LedgerKeys(ctx, c.Ledger))
+	path := "/admin/v1/ledgers/" + url.PathEscape(c.Ledger) + "/keys"
+	keys, err := operator.Get[admin.LedgerKeys](ctx, l.operator(), path)
+	return showAs(l, operator.PrintLedgerKeys)(keys, err)
 }
 
 type ledgerKeyRevokeCommand struct {
@@ -86,5 +93,7 @@ type ledgerKeyRevokeCommand struct {
 }
 
 func (c ledgerKeyRevokeCommand) Run(ctx context.Context, l *ledgerCommand) error {
-	return showAs(l, operator.PrintRevokedKey)(operator.NewOperator(l.DataDir).RevokeLedgerKey(ctx, c.ID))
+	path := "/admin/v1/ledger-keys/" + url.PathEscape(c.ID) + "/revoke"
+	key, err := operator.Post[admin.LedgerKey](ctx, l.operator(), path, struct{}{})
+	return showAs(l, operator.PrintRevokedKey)(key, err)
 }

@@ -2,6 +2,7 @@ package command
 
 import (
 	"context"
+	"net/url"
 	"os"
 
 	"coffer/node/command/operator"
@@ -35,6 +36,11 @@ type paymentCommand struct {
 	Statements paymentStatementsCommand `cmd:"" help:"List the balances of the imported statements, and say where one is missing."`
 
 	Link paymentLinkCommand `cmd:"" help:"Let files travel to and from the bank by themselves."`
+}
+
+// withTenant adds the value of --tenant to the path of an admin route, as its query.
+func (p *paymentCommand) withTenant(path string) string {
+	return path + "?" + url.Values{"tenant": {p.Tenant}}.Encode()
 }
 
 type paymentImportCommand struct {

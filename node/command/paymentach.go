@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/exit"
 	"coffer/store/visible"
 )
@@ -22,7 +23,7 @@ func (a *paymentACHCommand) Run(ctx context.Context, p *paymentCommand) (err err
 	profile := admin.ACHProfile(*a)
 	switch {
 	case profile == admin.ACHProfile{}:
-		profile, err = p.operator().ACHProfile(ctx, p.Tenant)
+		profile, err = operator.Get[admin.ACHProfile](ctx, p.operator(), p.withTenant("/admin/v1/payments/ach"))
 	case a.Routing == "" || a.CompanyID == "":
 		return exit.Usage{Err: errors.New("give both --routing and --company-id, because the command replaces the whole profile")}
 	default:

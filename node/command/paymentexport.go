@@ -6,6 +6,8 @@ import (
 	"os"
 
 	"coffer/fsm/money"
+	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/exit"
 	"coffer/store/visible"
 )
@@ -63,7 +65,9 @@ type paymentAddressCommand struct {
 
 // Run confirms the payout, and does not repeat the address.
 func (a *paymentAddressCommand) Run(ctx context.Context, p *paymentCommand) error {
-	return sayUnless(p.operator().SupplyAddress(ctx, p.Tenant, a.ID, a.Address), "addressed: %s\n", a.ID)
+	in := map[string]string{"id": a.ID, "address": a.Address}
+	_, err := operator.Post[admin.LeftOutPayout](ctx, p.operator(), p.withTenant("/admin/v1/payouts/address"), in)
+	return sayUnless(err, "addressed: %s\n", a.ID)
 }
 
 type paymentFailCommand struct {

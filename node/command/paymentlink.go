@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/store/visible"
 )
 
@@ -74,7 +75,8 @@ func (linkStartCommand) Run(ctx context.Context, p *paymentCommand) error {
 type linkStopCommand struct{}
 
 func (linkStopCommand) Run(ctx context.Context, p *paymentCommand) error {
-	return sayUnless(p.operator().StopLink(ctx, p.Tenant), "state: stopped\n")
+	_, err := operator.Post[admin.LinkChanged](ctx, p.operator(), p.withTenant("/admin/v1/link/stop"), struct{}{})
+	return sayUnless(err, "state: stopped\n")
 }
 
 type linkRunCommand struct{}
@@ -122,7 +124,9 @@ type linkDismissCommand struct {
 }
 
 func (d *linkDismissCommand) Run(ctx context.Context, p *paymentCommand) error {
-	return sayUnless(p.operator().DismissFile(ctx, p.Tenant, d.SHA256), "dismissed: %s\n", d.SHA256)
+	in := map[string]string{"sha256": d.SHA256}
+	_, err := operator.Post[admin.LinkRun](ctx, p.operator(), p.withTenant("/admin/v1/link/dismiss"), in)
+	return sayUnless(err, "dismissed: %s\n", d.SHA256)
 }
 
 type linkResendCommand struct {

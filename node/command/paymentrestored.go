@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/store/visible"
 )
 
@@ -29,7 +30,8 @@ type paymentReferenceCommand struct {
 
 // Run says who gets the transfers with the reference from now on.
 func (r *paymentReferenceCommand) Run(ctx context.Context, p *paymentCommand) error {
-	entered, err := p.operator().EnterReference(ctx, admin.PayInReference{Tenant: p.Tenant, Account: r.Account, Reference: r.Reference})
+	lost := admin.PayInReference{Tenant: p.Tenant, Account: r.Account, Reference: r.Reference}
+	entered, err := operator.Post[admin.PayInReference](ctx, p.operator(), "/admin/v1/payments/reference", lost)
 	if err == nil {
 		visible.Printf("%s now credits %s\n", entered.Reference, entered.Account)
 	}

@@ -92,7 +92,8 @@ type riskRemoveCommand struct {
 }
 
 func (c *riskRemoveCommand) Run(ctx context.Context, r *riskCommand) error {
-	err := r.operator().RemoveModels(ctx, admin.RiskRemoval{Currency: strings.ToUpper(c.Currency), OnlyShadow: c.Shadow})
+	removal := admin.RiskRemoval{Currency: strings.ToUpper(c.Currency), OnlyShadow: c.Shadow}
+	_, err := operator.Post[struct{}](ctx, r.operator(), "/admin/v1/risk/remove", removal)
 	if err != nil {
 		return err
 	}
@@ -104,7 +105,7 @@ type riskStatusCommand struct {
 }
 
 func (c *riskStatusCommand) Run(ctx context.Context, r *riskCommand) error {
-	status, err := r.operator().RiskStatus(ctx)
+	status, err := operator.Get[admin.RiskStatus](ctx, r.operator(), "/admin/v1/risk")
 	if err != nil {
 		return err
 	}

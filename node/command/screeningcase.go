@@ -88,7 +88,7 @@ func (c *rulesSetCommand) Run(ctx context.Context, s *screeningCommand) error {
 	if err != nil {
 		return err
 	}
-	set, err := s.operator().SetRules(ctx, rules)
+	set, err := operator.Post[admin.Monitoring](ctx, s.operator(), "/admin/v1/screening/rules", rules)
 	switch {
 	case err != nil:
 		return err

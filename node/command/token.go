@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/exit"
 	"coffer/store/visible"
 )
@@ -46,7 +48,8 @@ type tokenRevokeCommand struct {
 }
 
 func (t *tokenRevokeCommand) Run(ctx context.Context) error {
-	err := t.operator().RevokeToken(ctx, strings.TrimSpace(t.Token))
+	named := admin.TokenNamed{Token: strings.TrimSpace(t.Token)}
+	_, err := operator.Post[struct{}](ctx, t.operator(), "/admin/v1/tokens/revoke", named)
 	if err == nil {
 		visible.Println("The token is revoked.")
 	}

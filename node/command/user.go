@@ -2,6 +2,7 @@ package command
 
 import (
 	"context"
+	"net/url"
 	"os"
 
 	"github.com/alecthomas/kong"
@@ -42,7 +43,8 @@ type userShowCommand struct {
 }
 
 func (s *userShowCommand) Run(ctx context.Context, u *userCommand) error {
-	user, err := u.operator().User(ctx, u.Tenant, s.User)
+	query := url.Values{"tenant": {u.Tenant}, "user": {s.User}}
+	user, err := operator.Get[admin.User](ctx, u.operator(), "/admin/v1/user?"+query.Encode())
 	if err != nil {
 		return err
 	}

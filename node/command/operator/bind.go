@@ -24,9 +24,3 @@ func (o *Operator) ApproveRestored(ctx context.Context, tenant string) (done adm
 	err = o.Call(ctx, http.MethodPost, "/admin/v1/payouts/approve-restored", map[string]string{"tenant": tenant}, &done)
 	return done, err
 }
-
-// EnterReference gives an account a pay-in reference again that a restore has lost.
-func (o *Operator) EnterReference(ctx context.Context, lost admin.PayInReference) (entered admin.PayInReference, err error) {
-	err = o.Call(ctx, http.MethodPost, "/admin/v1/payments/reference", lost, &entered)
-	return entered, err
-}

@@ -131,13 +131,6 @@ func describeRenamed(s *ledgerimport.Summary) string {
 	return text.String()
 }
 
-// DefineCurrency adds a currency to a ledger. The same one again is no error.
-func (o *Operator) DefineCurrency(ctx context.Context, name, code string, decimals int) (defined admin.OwnCurrency, err error) {
-	c := admin.OwnCurrency{Code: code, Decimals: decimals}
-	err = o.Call(ctx, http.MethodPost, ledgersPath+"/"+url.PathEscape(name)+"/currencies", c, &defined)
-	return defined, err
-}
-
 // PrintCurrency says what was defined.
 func PrintCurrency(out io.Writer, c admin.OwnCurrency) error {
 	_, err := visible.Fprintf(out, "%s has %d decimals\n", c.Code, c.Decimals)

@@ -46,18 +46,6 @@ func withAdvice(err error, advice string) error {
 	return err
 }
 
-// LedgerKeys returns the keys of a ledger, without their texts.
-func (o *Operator) LedgerKeys(ctx context.Context, name string) (all admin.LedgerKeys, err error) {
-	err = o.Call(ctx, http.MethodGet, ledgersPath+"/"+url.PathEscape(name)+"/keys", nil, &all)
-	return all, err
-}
-
-// RevokeLedgerKey ends a key permanently.
-func (o *Operator) RevokeLedgerKey(ctx context.Context, id string) (key admin.LedgerKey, err error) {
-	err = o.Call(ctx, http.MethodPost, "/admin/v1/ledger-keys/"+url.PathEscape(id)+"/revoke", struct{}{}, &key)
-	return key, err
-}
-
 // PrintLedgerKey writes a new key alone, so that a script can take it, and a hint to standard error.
 func PrintLedgerKey(out io.Writer, k admin.LedgerKey) error {
 	visible.Eprintf("Key %s of the ledger %s. It is shown only now.\n", k.ID, k.Ledger)

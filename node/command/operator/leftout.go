@@ -30,9 +30,3 @@ func (o *Operator) FailLeftOut(ctx context.Context, tenant, id string) (failed a
 	err = o.Call(ctx, http.MethodPost, path, map[string]string{"id": id}, &failed)
 	return failed, err
 }
-
-// SupplyAddress gives the payee of a payout an address.
-func (o *Operator) SupplyAddress(ctx context.Context, tenant, id, address string) error {
-	path := "/admin/v1/payouts/address?" + url.Values{"tenant": {tenant}}.Encode()
-	return o.Call(ctx, http.MethodPost, path, map[string]string{"id": id, "address": address}, new(admin.LeftOutPayout))
-}

@@ -56,11 +56,6 @@ func (o *Operator) StartLink(ctx context.Context, tenant string) error {
 	return o.Call(ctx, http.MethodPost, linkPath("/start", tenant), struct{}{}, new(admin.LinkChanged))
 }
 
-// StopLink ends that.
-func (o *Operator) StopLink(ctx context.Context, tenant string) error {
-	return o.Call(ctx, http.MethodPost, linkPath("/stop", tenant), struct{}{}, new(admin.LinkChanged))
-}
-
 // RunLink has the leader send and fetch now, and waits for it.
 func (o *Operator) RunLink(ctx context.Context, tenant string) error {
 	var run admin.LinkRun
@@ -91,11 +86,6 @@ func (o *Operator) AwaitRun(ctx context.Context, tenant string, run admin.LinkRu
 // AcceptFile allows the import of a held file, and returns the fetch that will import it.
 func (o *Operator) AcceptFile(ctx context.Context, tenant, sha256 string) (run admin.LinkRun, err error) {
 	return run, o.Call(ctx, http.MethodPost, linkPath("/accept", tenant), map[string]string{"sha256": sha256}, &run)
-}
-
-// DismissFile ends the wait of a file that is held or refused.
-func (o *Operator) DismissFile(ctx context.Context, tenant, sha256 string) error {
-	return o.Call(ctx, http.MethodPost, linkPath("/dismiss", tenant), map[string]string{"sha256": sha256}, new(admin.LinkRun))
 }
 
 // ResendBatch has the link send a batch once more.

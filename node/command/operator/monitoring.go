@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 
 	"coffer/http/admin"
@@ -55,12 +54,6 @@ func decodeRules(text io.Reader) (rules []cases.Rule, err error) {
 		return nil, errors.New("it has something else")
 	}
 	return rules, nil
-}
-
-// SetRules replaces all rules of monitoring.
-func (o *Operator) SetRules(ctx context.Context, rules admin.Rules) (set admin.Monitoring, err error) {
-	err = o.Call(ctx, http.MethodPost, screeningPath+"/rules", rules, &set)
-	return set, err
 }
 
 // Backtest tries rules on the payments of the past.

@@ -46,6 +46,20 @@ func (o *Operator) Call(ctx context.Context, method, path string, in, out any) e
 	return o.caller().Call(ctx, method, path, in, out)
 }
 
+// Get sends a GET request to an admin route and decodes the response as a T. The path may include a query.
+func Get[T any](ctx context.Context, o *Operator, path string) (T, error) {
+	var out T
+	err := o.Call(ctx, http.MethodGet, path, nil, &out)
+	return out, err
+}
+
+// Post sends in as JSON to an admin route and decodes the response as a T. The path may include a query.
+func Post[T any](ctx context.Context, o *Operator, path string, in any) (T, error) {
+	var out T
+	err := o.Call(ctx, http.MethodPost, path, in, &out)
+	return out, err
+}
+
 // caller has the fields as they are now, since a user of Operator may set them.
 func (o *Operator) caller() adminsocket.Caller {
 	return adminsocket.Caller{Socket: o.socket, Client: o.Client, Name: o.Name, Reason: o.Reason}

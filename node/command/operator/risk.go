@@ -14,12 +14,6 @@ import (
 
 const riskPath = "/admin/v1/risk"
 
-// RiskStatus returns the installed risk models.
-func (o *Operator) RiskStatus(ctx context.Context) (status admin.RiskStatus, err error) {
-	err = o.Call(ctx, http.MethodGet, riskPath, nil, &status)
-	return status, err
-}
-
 // RiskCharges returns one page of the scored charges.
 func (o *Operator) RiskCharges(ctx context.Context, q admin.RiskQuery) (page admin.RiskCharges, err error) {
 	query := url.Values{"currency": {q.Currency}, "from": {q.From}, "next": {strconv.Itoa(q.Next)}}
@@ -30,11 +24,6 @@ func (o *Operator) RiskCharges(ctx context.Context, q admin.RiskQuery) (page adm
 // InstallModel lets a risk model score charges.
 func (o *Operator) InstallModel(ctx context.Context, in admin.RiskInstallation) error {
 	return o.Call(ctx, http.MethodPost, riskPath+"/install", in, new(struct{}))
-}
-
-// RemoveModels removes risk models.
-func (o *Operator) RemoveModels(ctx context.Context, in admin.RiskRemoval) error {
-	return o.Call(ctx, http.MethodPost, riskPath+"/remove", in, new(struct{}))
 }
 
 // PrintRiskStatus writes a row for each model.

@@ -51,11 +51,6 @@ func (o *Operator) ShowTokens(ctx context.Context, out io.Writer) error {
 	return table.Flush()
 }
 
-// RevokeToken ends a join token, which is named by its id or by itself.
-func (o *Operator) RevokeToken(ctx context.Context, token string) error {
-	return o.Call(ctx, http.MethodPost, "/admin/v1/tokens/revoke", admin.TokenNamed{Token: token}, &struct{}{})
-}
-
 // ReadyToAdd returns the node's id and all members, that node first. It refuses a cluster that can plan no members.
 func (o *Operator) ReadyToAdd(ctx context.Context) (self string, members []admin.Member, err error) {
 	var status admin.Status
@@ -76,9 +71,4 @@ func (o *Operator) ReadyToAdd(ctx context.Context) (self string, members []admin
 		return "", nil, cmp.Or(err, exit.Refused("this node is no member: run this on one that is"))
 	}
 	return status.NodeID, slices.Concat(all.Members[at:], all.Members[:at]), nil
-}
-
-// AddMembers plans nodes that then join and get their votes by themselves.
-func (o *Operator) AddMembers(ctx context.Context, wanted admin.Addition) error {
-	return o.Call(ctx, http.MethodPost, "/admin/v1/cluster/add", wanted, &struct{}{})
 }

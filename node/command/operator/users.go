@@ -31,11 +31,6 @@ func (o *Operator) Users(ctx context.Context, tenant string) ([]admin.User, erro
 	}
 }
 
-// User returns the user of a tenant with an id or an e-mail address.
-func (o *Operator) User(ctx context.Context, tenant, who string) (u admin.User, err error) {
-	return u, o.Call(ctx, http.MethodGet, userPath(tenant, who, ""), nil, &u)
-}
-
 // ResetLink makes a link with which a user chooses a new password.
 func (o *Operator) ResetLink(ctx context.Context, tenant, who string) (out admin.ResetLink, err error) {
 	return out, o.Call(ctx, http.MethodPost, userPath(tenant, who, "/reset-password"), map[string]string{}, &out)
