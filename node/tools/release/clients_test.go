@@ -30,7 +30,11 @@ func exported(t *testing.T, sources fs.FS) inventory {
 func TestWhatTheClientsExportedIsStillExported(t *testing.T) {
 	t.Parallel()
 	eachFixture(t, clientsFixture, func(t *testing.T, path string) {
-		expectOnly(t, clientDifferences[releaseOf(path)], exported(t, clientSources).breaks(readLines(t, path)))
+		released := readLines(t, path)
+		for i, line := range released {
+			released[i] = movedInClients.Replace(line)
+		}
+		expectOnly(t, clientDifferences[releaseOf(path)], exported(t, clientSources).breaks(released))
 	})
 }
 

@@ -3,6 +3,7 @@ package release
 import (
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -43,7 +44,15 @@ var offeredDifferences = map[string][]difference{
 var silenceByFormat = difference{`command payment link set: --silence defaults to "4h"`, "that is still the default for every format of the release, and the node now applies it"}
 
 // clientDifferences are by release. Only a change with which all callers still compile belongs here, such as a new optional parameter.
-var clientDifferences = map[string][]difference{"38a5aa41": {optionalSpeed}, "a5479d73": {optionalSpeed}}
+var clientDifferences = map[string][]difference{"38a5aa41": {optionalSpeed}, "a5479d73": {optionalSpeed}, "6d008242": {widerTestbed}}
+
+// movedInClients names the module that now defines a name. The module in which a release had it still exports it.
+var movedInClients = strings.NewReplacer(
+	"python ledger: class Options(", "python models: class Options(",
+	"python ledger.Options: ", "python models.Options: ",
+)
+
+var widerTestbed = difference{`Testbed: .*\(.*ledger: Ledger\)`, "it takes an interface that every Ledger satisfies"}
 
 var optionalSpeed = difference{`typescript interface Payout extends Required<NewPayout>`, "it requires the same members as before, and not the new speed"}
 
