@@ -12,24 +12,27 @@ import (
 	"coffer/store"
 )
 
-// ACHReturnFile is the file that has returned a payout. Banks credit its returns singly, or as one sum.
+// ACHReturnFile identifies the bank's file of ACH returns in which a payout came back. On the statement, a bank credits the
+// returns of such a file either one by one or as a single sum.
 type ACHReturnFile struct {
-	ID  uint64        `cbor:"1,keyasint,omitempty"` // a keyed hash of its records, and never zero
-	Day Day           `cbor:"2,keyasint,omitempty"`
-	Sum ledger.Amount `cbor:"3,keyasint,omitempty"` // of all credits that it is the first to return, whether or not they are payouts
+	ID  uint64 `cbor:"1,keyasint,omitempty"` // a keyed hash of its records, and never zero
+	Day Day    `cbor:"2,keyasint,omitempty"`
+	// Sum is the total of the ACH credits that this file is the first to return, whether or not they are known payouts.
+	Sum ledger.Amount `cbor:"3,keyasint,omitempty"`
 }
 
-// ACHAnswer is a return or a notification of change that is about one payout.
+// ACHAnswer is the bank's response to the ACH entry of one payout: either a return or a notification of change.
 type ACHAnswer struct {
-	Payout store.ID `cbor:"1,keyasint"` // for one that a restore has lost, "po_" and its ACHDigits
+	Payout store.ID `cbor:"1,keyasint"` // if a restore has lost the payout, "po_" followed by its ACHDigits
 	Code   string   `cbor:"2,keyasint"` // such as R03 or C01
 
-	// These belong to a return. The reason is encrypted.
+	// Amount, Reason and File are set for a return. Reason is encrypted.
 	Amount ledger.Amount `cbor:"3,keyasint,omitempty"`
 	Reason string        `cbor:"4,keyasint,omitempty"`
 	File   ACHReturnFile `cbor:"5,keyasint,omitempty"`
 
-	// These belong to a notification. See Correction for the details.
+	// Details, Old and New are set for a notification of change. Details is as in Correction. Old and New identify the
+	// payee's account before and after the change.
 	Details string     `cbor:"6,keyasint,omitempty"`
 	Old     AccountKey `cbor:"7,keyasint,omitempty"` // zero if the account stays the same
 	New     AccountKey `cbor:"8,keyasint,omitempty"`
@@ -38,7 +41,8 @@ type ACHAnswer struct {
 // IsChange reports whether the code is that of a notification of change.
 func (a *ACHAnswer) IsChange() bool { return strings.HasPrefix(a.Code, "C") }
 
-// mark tells the answers of a payout apart. A bank may send a second notification with the same code and other details.
+// mark returns the key by which a repeated response for a payout is recognized. For a notification of change it includes the
+// new account, because a bank may send a second notification with the same code and different details.
 func (a *ACHAnswer) mark() string {
 	if a.IsChange() {
 		return fmt.Sprintf("%s:%x", a.Code, uint64(a.New))
@@ -46,8 +50,8 @@ func (a *ACHAnswer) mark() string {
 	return a.Code
 }
 
-// IsDisputed reports whether a return leaves open where the money is. R24 returns a duplicate, whose twin
-// may be paid. R61 to R77 dishonour or contest an earlier return.
+// IsDisputed reports whether the return code leaves it unclear who has the money. R24 returns a duplicate entry, whose
+// original may have been paid. R61 to R77 dishonour or contest an earlier return.
 func (a *ACHAnswer) IsDisputed() bool { return a.Code == "R24" || a.Code >= "R61" && a.Code <= "R77" }
 
 // ACHAnswers is the input of RecordACHAnswers.
@@ -57,29 +61,29 @@ type ACHAnswers struct {
 	Plan   Plan        `cbor:"3,keyasint,omitempty"`
 }
 
-// ACHResult is what an answer has done.
+// ACHResult is the effect that one ACHAnswer had.
 type ACHResult string
 
 // The results.
 const (
-	ACHBooked   ACHResult = "booked"   // the payout has come back, or has a correction
-	ACHKnown    ACHResult = "known"    // it has had this answer, or has come back in another way
-	ACHUnbooked ACHResult = "unbooked" // no money has moved, and the alarm ACHReturnUnclear is up
-	ACHKept     ACHResult = "kept"     // it counts when the lost payout is ordered again
+	ACHBooked   ACHResult = "booked"   // the payout was returned, or its correction was stored
+	ACHKnown    ACHResult = "known"    // the payout already had this response, or had come back in another way
+	ACHUnbooked ACHResult = "unbooked" // no money has moved, and the alarm ACHReturnUnclear was raised
+	ACHKept     ACHResult = "kept"     // a restore has lost the payout; the response applies when it is ordered again
 )
 
-// ACHAnswered has a result for each answer, in order.
+// ACHAnswered is the result of RecordACHAnswers. It has one row for each ACHAnswer, in the order of the input.
 type ACHAnswered struct {
 	Rows     []ACHResult `cbor:"1,keyasint"`
 	Followed Followed    `cbor:"2,keyasint,omitempty"`
 }
 
-// ACHReturnUnclear is the kind of the alarm about a return that has moved no money, and that a person has to
-// settle with the bank. It stops no write, and an operator disarms it.
+// ACHReturnUnclear is the kind of alarm raised for an ACH return that was not booked, and that a person has to clarify with
+// the bank. The alarm does not block writes, and stays until an operator disarms it.
 const ACHReturnUnclear = "ach_return_unclear"
 
-// RecordACHAnswers applies the OutcomeRules to returns, and keeps notifications of change. A payout takes each
-// answer once, so a file that comes again changes nothing.
+// RecordACHAnswers books ACH returns according to the OutcomeRules, and stores notifications of change. Each response is
+// applied to its payout only once, so importing the same file again changes nothing.
 var RecordACHAnswers = fsm.Command[ACHAnswers, ACHAnswered]{
 	Name: "payment.record_ach_answers/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayout},
 	Words: fsm.Words{
@@ -117,10 +121,12 @@ func recordACHAnswers(ctx *fsm.Context, c ACHAnswers) (ACHAnswered, error) {
 	return done, err
 }
 
-// maxAnswers is after how many answers a payout takes no further notification. Before version 6 no more are kept for a lost payout.
+// maxAnswers is the number of ACH responses after which a payout accepts no further notification of change. Before version 6
+// it also limits how many responses are kept for a payout that a restore has lost.
 const maxAnswers = 10
 
-// keepForLost keeps an answer for Enter.
+// keepForLost stores a response for a ledger's payout that a restore has lost, so that Enter can apply it when the payout is
+// ordered again. It returns ErrNoPayout if there is no such lost payout.
 func (a *ACHAnswer) keepForLost(ctx *fsm.Context, tenant string) (ACHResult, error) {
 	lost, found := lostPayouts.Get(ctx, a.Payout)
 	if !found || !IsBound(ctx, tenant) {
@@ -135,7 +141,7 @@ func (a *ACHAnswer) keepForLost(ctx *fsm.Context, tenant string) (ACHResult, err
 	return ACHKept, nil
 }
 
-// takeKeptAnswers applies the answers that have come for a payout while it was lost, and reads it again.
+// takeKeptAnswers applies the ACH responses that arrived for a payout while it was lost, and then reloads p from the store.
 func (p *Payment) takeKeptAnswers(ctx *fsm.Context, answers []ACHAnswer) error {
 	for i := range answers {
 		*p, _ = payments.Get(ctx, p.ID)
@@ -169,7 +175,8 @@ func (p *Payment) takeACHAnswer(ctx *fsm.Context, a *ACHAnswer) (ACHResult, erro
 	}
 	p.Out.Report.Reason = a.Code
 	if p.Status == Returned || p.Status == Failed {
-		// People may have failed it on the bank's word. The statement still has its debit and its credit.
+		// Staff may have failed the payout by hand on the bank's advice. The statement will still show both its debit and
+		// the credit for the return.
 		p.Out.Bounced = p.Out.Bounced || p.Status == Failed && p.Out.ACH.Trace != ""
 		if p.hasLeft() && !p.hasReturnLine(ctx) && p.Out.ACH.ReturnedIn.ID == 0 {
 			p.Out.ACH.ReturnedIn = a.File
@@ -182,9 +189,9 @@ func (p *Payment) takeACHAnswer(ctx *fsm.Context, a *ACHAnswer) (ACHResult, erro
 		return p.leaveUnbooked(ctx, a, fmt.Sprintf("a credit of %s, which is booked already, may be this return", l.Day)), nil
 	}
 	p.Out.ACH.ReturnedIn = a.File
-	// No statement has this id, so the bank's credit is attached when it comes.
+	// The return is booked under an id that no statement has. The bank's credit is attached to the payout when it arrives.
 	matched, err := p.matchPayout(ctx, &Receipt{External: "RETURN " + string(p.ID), Amount: p.Amount, Currency: p.Currency, Reversal: true, Reason: a.Reason})
-	if wallet.ErrRefConflict.Is(err) { // A file of outcomes has used that id.
+	if wallet.ErrRefConflict.Is(err) { // An imported file of outcomes has already used this id.
 		matched.Reason, err = OtherFacts, nil
 	}
 	if err != nil || matched.Reason == "" {
@@ -193,7 +200,8 @@ func (p *Payment) takeACHAnswer(ctx *fsm.Context, a *ACHAnswer) (ACHResult, erro
 	return p.leaveUnbooked(ctx, a, "it cannot be booked ("+matched.Reason+")"), nil
 }
 
-// leaveUnbooked raises an alarm of its own for each payout, so that disarming one hides no other.
+// leaveUnbooked raises the alarm ACHReturnUnclear for a response that cannot be booked. Each payout gets a separate alarm,
+// so that disarming one does not hide the others.
 func (p *Payment) leaveUnbooked(ctx *fsm.Context, a *ACHAnswer, cause string) ACHResult {
 	reason := fmt.Sprintf("the bank has answered the payout with %s, and no money has moved, because %s; ask the bank, and book its statement line", a.Code, cause)
 	fsm.Raise(ctx, fsm.Alarm{Kind: ACHReturnUnclear, Node: p.holder() + "/" + string(p.ID), Reason: reason})

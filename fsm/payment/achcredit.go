@@ -10,13 +10,16 @@ import (
 	"coffer/store"
 )
 
-// The bank tells of an ACH return twice: a file of returns says which payout has come back, and a statement has the
-// credit. Only the file gives the money back. The credit is attached to the payout, in whichever order the two come.
+// The bank reports an ACH return twice: a file of returns says which payout has come back, and a statement shows the credit.
+// Only the file of returns refunds the customer. The statement's credit is merely attached to the payout, whichever of the
+// two is imported first.
 
-// ACHReturn is why a credit for ACH returns waits: no file has brought its returns yet, or they may be several.
+// ACHReturn is the reason why a credit for ACH returns is unmatched: the file with its returns has not been imported yet, or
+// the credit may belong to several returns.
 const ACHReturn = "ach_return"
 
-// awaitedKey is a tenant and an amount, and then the day and the id of a file of returns.
+// awaitedKey is the index key of a returned payout whose credit is still expected on a statement. It consists of the tenant
+// and the expected amount, followed by the day and the id of the file of returns.
 type awaitedKey = store.Pair[numbered, store.Pair[store.Uint64, store.Uint64]]
 
 type awaitedIndex = store.Index[store.ID, Payment, awaitedKey]
@@ -34,7 +37,8 @@ var (
 	}).Since(5)
 )
 
-// awaitedNear iterates over the payouts that an index has under an amount, from the files of the days near a line.
+// awaitedNear iterates over the payouts that the index lists under an amount, and whose file of returns is dated within
+// NearDays of the line. It yields nothing until the index is built.
 func (l *Line) awaitedNear(r store.Reader, index *awaitedIndex, amount ledger.Amount) iter.Seq2[store.Uint64, store.ID] {
 	return func(yield func(file store.Uint64, payout store.ID) bool) {
 		if !index.Ready(r) {
@@ -50,8 +54,9 @@ func (l *Line) awaitedNear(r store.Reader, index *awaitedIndex, amount ledger.Am
 	}
 }
 
-// ReturnsCredited returns the payouts whose ACH returns a line credits: the only one of its amount, or up to MaxBatch
-// of the only file with its sum. It is empty if there is none, and if the line may stand for several.
+// ReturnsCredited returns the payouts whose ACH returns the line credits. If the line's text names a payout, only that
+// payout is considered. Otherwise the result is the only returned payout with the line's amount, or up to MaxBatch payouts
+// of the only file of returns with the line's ReturnSum. It is empty if nothing fits or if the match is ambiguous.
 func (l *Line) ReturnsCredited(r store.Reader) []Payment {
 	if l.ReturnOf != "" {
 		named, _ := PayoutByDigits(r, l.Tenant, l.ReturnOf)
@@ -83,7 +88,9 @@ func (l *Line) ReturnsCredited(r store.Reader) []Payment {
 	return nil
 }
 
-// stillAwaited leaves out the payouts that people have given a line. It is empty if the others are more than the line.
+// stillAwaited returns those of the given payouts that have the line's currency and still lack the credit for their return.
+// Staff may have attached another line to some of them. It returns nil if the remaining payouts add up to more than the
+// line.
 func (l *Line) stillAwaited(r store.Reader, ids []store.ID) (payouts []Payment) {
 	rest := l.Amount
 	for _, id := range ids {
@@ -99,8 +106,8 @@ func (l *Line) stillAwaited(r store.Reader, ids []store.ID) (payouts []Payment) 
 	return payouts
 }
 
-// matchACHReturn attaches the credit of a single return. A sum waits for AttachReturns, because its parts need
-// numbers of lines, which an import has given out in advance.
+// matchACHReturn attaches a credit to the single ACH return that it is for. A credit for several returns stays unmatched
+// until AttachReturns runs, because splitting it needs new line numbers, and a running import has assigned those in advance.
 func (l *Line) matchACHReturn(ctx *fsm.Context, r *Receipt) (Credit, error) {
 	payouts := l.ReturnsCredited(ctx)
 	if len(payouts) != 1 || payouts[0].Amount != l.Amount {
@@ -109,8 +116,8 @@ func (l *Line) matchACHReturn(ctx *fsm.Context, r *Receipt) (Credit, error) {
 	return payouts[0].matchPayout(ctx, r)
 }
 
-// creditBookedAlready returns a line that may be the bank's credit for a payout's return, and whose money is in the books
-// already. The file of returns would bring that money in a second time.
+// creditBookedAlready returns a line that may be the bank's credit for the payout's return, and that has already been booked
+// as something else. Booking the return from the file would then count the same money twice.
 func (p *Payment) creditBookedAlready(r store.Reader, file ACHReturnFile) (Line, bool) {
 	if l, found := DepositLike(r, p, file.Day); found {
 		return l, true
@@ -127,8 +134,9 @@ func (p *Payment) creditBookedAlready(r store.Reader, file ACHReturnFile) (Line,
 	return Line{}, false
 }
 
-// wasBookedInPlaceOfReturn reports whether people have booked a credit of a payout's amount to its wallet, or a credit
-// for ACH returns to any account, without naming a payout.
+// wasBookedInPlaceOfReturn reports whether staff have booked the line in a way that may already account for the payout's
+// return: they credited the payout's amount to its wallet, or the line is a credit for ACH returns and they booked it to any
+// account. A line that names another payout does not count.
 func (l *Line) wasBookedInPlaceOfReturn(r store.Reader, p *Payment) bool {
 	u, _ := FindUnmatched(r, l.Tenant, Bank, l.External)
 	hasMovedMoney := u.Cleared != "" && u.Cleared != AsDismissed && u.EndedAt >= p.CreatedAt
@@ -143,11 +151,12 @@ func (l *Line) wasBookedInPlaceOfReturn(r store.Reader, p *Payment) bool {
 // CreditOfReturns is the input of AttachReturns.
 type CreditOfReturns struct {
 	Tenant string `cbor:"1,keyasint"`
-	Line   string `cbor:"2,keyasint"` // its External
+	Line   string `cbor:"2,keyasint"` // the Line.External of the credit
 }
 
-// AttachReturns ends the wait of a credit with its ReturnsCredited, and returns their sum. Any rest waits as a line of
-// its own. It posts nothing, and leaves a line as it is that has ended or fits nothing.
+// AttachReturns attaches an unmatched credit to the payouts that Line.ReturnsCredited finds, and returns the sum of their
+// amounts. Any remainder becomes a new unmatched line. The command posts nothing, because the file of returns has already
+// moved the money. It leaves the line unchanged if the line is already resolved or fits no payout.
 var AttachReturns = fsm.Command[CreditOfReturns, ledger.Amount]{
 	Name: "payment.attach_returns/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
 	Words: fsm.Words{

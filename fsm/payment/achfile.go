@@ -12,56 +12,63 @@ import (
 
 // The limits of NACHA files.
 const (
-	// ACHDigits is how many digits of a payout's id its entry has.
+	// ACHDigits is how many leading digits of a payout's id its entry in a NACHA file carries.
 	ACHDigits = 15
-	// MaxACHFiles is how many files a day can have, because one letter or digit tells them apart.
+	// MaxACHFiles is how many files a sender can create in one day. The file ID modifier, which distinguishes the files of a
+	// day, is a single letter or digit.
 	MaxACHFiles = 36
-	// MaxACHGroups is how many inner batches a file can have. Each file keeps a trace number for the debit of each.
+	// MaxACHGroups is how many inner batches a file can have. Each file reserves this many trace numbers, one for the
+	// balancing debit of each inner batch.
 	MaxACHGroups = 4
 	maxTrace     = 9_999_999
 )
 
-// ACHGroup names an inner batch of a file. Each class and day has one.
+// ACHGroup identifies an inner batch of a NACHA file. A file has one inner batch for each combination of entry class and
+// effective day that its payouts use.
 type ACHGroup struct {
-	Business bool `cbor:"1,keyasint,omitempty"` // its class is CCD, and otherwise PPD
-	SameDay  bool `cbor:"2,keyasint,omitempty"` // its day is ACHFile.SameDay, and otherwise Batch.Date
+	Business bool `cbor:"1,keyasint,omitempty"` // the entry class is CCD if set, and PPD otherwise
+	SameDay  bool `cbor:"2,keyasint,omitempty"` // the effective day is ACHFile.SameDay if set, and Batch.Date otherwise
 }
 
-// ACHSum is the sum of the payouts in an inner batch. Banks debit such sums, and name no payout.
+// ACHSum is the total of the payouts in an inner batch. The bank's statement shows such a total as one debit, without naming
+// any payout.
 type ACHSum struct {
 	Group  ACHGroup      `cbor:"1,keyasint,omitempty"`
 	Amount ledger.Amount `cbor:"2,keyasint"`
 }
 
-// ACHFile is what the NACHA file of a batch has beside its payouts. It is zero for a batch of another format.
+// ACHFile holds the data of a batch's NACHA file other than its payouts. It is zero for a batch in another format.
 type ACHFile struct {
 	Profile ACHProfile `cbor:"1,keyasint,omitempty"`
-	Created store.Time `cbor:"2,keyasint,omitempty"` // as the clock in New York shows it
-	OfDay   int64      `cbor:"3,keyasint,omitempty"` // its place among the files of that day, from 1
-	SameDay store.Time `cbor:"4,keyasint,omitempty"` // start of the day of its same-day payouts, unless that is Batch.Date
-	// LastTrace is the sequence number of the last trace number of its payouts. Those of its debits follow.
+	Created store.Time `cbor:"2,keyasint,omitempty"` // the wall-clock time in New York
+	OfDay   int64      `cbor:"3,keyasint,omitempty"` // the file's position among the files of that day, from 1
+	SameDay store.Time `cbor:"4,keyasint,omitempty"` // start of the day of the same-day payouts; zero if that is Batch.Date
+	// LastTrace is the sequence number in the trace number of the file's last payout. The balancing debits use the numbers
+	// that follow it.
 	LastTrace int64    `cbor:"5,keyasint,omitempty"`
 	Sums      []ACHSum `cbor:"6,keyasint,omitempty"`
 }
 
-// ACHEntry is what a payout has once it is in a NACHA file.
+// ACHEntry holds the ACH data of a payout. It is set when the payout is put into a NACHA file.
 type ACHEntry struct {
 	Trace string   `cbor:"1,keyasint,omitempty"` // 15 digits
 	Group ACHGroup `cbor:"2,keyasint,omitempty"`
-	// Codes has the mark of each return and notification that has come for it, with a space before it.
+	// Codes lists the returns and notifications of change received for the payout, each as a space followed by
+	// ACHAnswer.mark.
 	Codes      string        `cbor:"3,keyasint,omitempty"`
 	Correction Correction    `cbor:"4,keyasint,omitempty"`
 	ReturnedIn ACHReturnFile `cbor:"5,keyasint,omitempty"`
 }
 
-// ACHExport makes an export a NACHA file. The caller knows the zone, the Fed's days and the payees.
+// ACHExport is the part of an Export that asks for a NACHA file. The caller fills it in, because the state machine knows
+// neither the time zone, nor the Federal Reserve's business days, nor the payees, which are encrypted.
 type ACHExport struct {
-	Created    store.Time `cbor:"1,keyasint,omitempty"` // see ACHFile, like the following
+	Created    store.Time `cbor:"1,keyasint,omitempty"` // Created and SameDay are as in ACHFile
 	SameDay    store.Time `cbor:"2,keyasint,omitempty"`
-	Businesses []store.ID `cbor:"3,keyasint,omitempty"` // the payouts whose payees are no persons
+	Businesses []store.ID `cbor:"3,keyasint,omitempty"` // the payouts whose payees are businesses
 }
 
-// Trace returns the trace number that has a sequence number.
+// Trace builds a trace number from the first eight digits of the routing number and a seven-digit sequence number.
 func (p *ACHProfile) Trace(sequence int64) string {
 	return fmt.Sprintf("%.8s%07d", p.Routing, sequence)
 }
@@ -72,9 +79,9 @@ func (e *ACHEntry) Sequence() int64 {
 	return sequence
 }
 
-// Add counts a payout in the sum of its inner batch, or with a negative amount takes it out.
+// Add adds an amount to the total of an inner batch. A negative amount takes a payout out of the total.
 func (f *ACHFile) Add(group ACHGroup, amount ledger.Amount) {
-	f.Sums = slices.Clone(f.Sums) // Rows share no memory.
+	f.Sums = slices.Clone(f.Sums) // The stored row may share this slice, so change a copy.
 	at := slices.IndexFunc(f.Sums, func(sum ACHSum) bool { return sum.Group == group })
 	if at < 0 {
 		at = len(f.Sums)
@@ -83,7 +90,8 @@ func (f *ACHFile) Add(group ACHGroup, amount ledger.Amount) {
 	f.Sums[at].Amount += amount
 }
 
-// FilesOn returns how many files a day has had. A clock that has gone back counts on with the later day.
+// FilesOn returns how many files have been created on a day. If the clock has gone back to an earlier day, it returns the
+// count of the latest day, so that the numbering continues.
 func (o *Originator) FilesOn(day Day) int64 {
 	if day > o.Day {
 		return 0
@@ -91,8 +99,8 @@ func (o *Originator) FilesOn(day Day) int64 {
 	return o.Files
 }
 
-// NextFile returns the file that follows the originator's last one, without its sums. Trace numbers
-// begin again at 1 where the file's would pass seven digits, because they must rise within it.
+// NextFile returns the originator's next file, without its sums. Trace numbers must ascend within a file, so they restart at
+// 1 if this file's sequence numbers would exceed seven digits.
 func (o *Originator) NextFile(c *ACHExport, payouts int) ACHFile {
 	f := ACHFile{Profile: o.Profile, Created: c.Created, OfDay: o.FilesOn(DayOf(c.Created)) + 1, SameDay: c.SameDay}
 	f.LastTrace = o.LastTrace + int64(payouts)
@@ -102,13 +110,14 @@ func (o *Originator) NextFile(c *ACHExport, payouts int) ACHFile {
 	return f
 }
 
-// Entry returns that of a payout which so many others follow in the file.
+// Entry returns the ACH entry of a payout. The parameter following is the number of payouts that come after it in the file.
 func (f *ACHFile) Entry(following int, speed Speed, isBusiness bool) ACHEntry {
 	group := ACHGroup{Business: isBusiness, SameDay: speed == SameDay && f.SameDay != 0}
 	return ACHEntry{Trace: f.Profile.Trace(f.LastTrace - int64(following)), Group: group}
 }
 
-// number makes a new batch a NACHA file, and gives each of its payouts an entry. They come newest first.
+// number turns a new batch into a NACHA file, and gives each payout its entry with a trace number. The payouts must be
+// ordered newest first.
 func (c *ACHExport) number(ctx *fsm.Context, b *Batch, payouts []Payment) error {
 	o, hasProfile := OriginatorOf(ctx, b.Tenant)
 	b.ACH = o.NextFile(c, len(payouts))
@@ -124,12 +133,13 @@ func (c *ACHExport) number(ctx *fsm.Context, b *Batch, payouts []Payment) error 
 		p.Out.ACH = b.ACH.Entry(i, p.Out.Speed, isBusiness[p.ID])
 		b.ACH.Add(p.Out.ACH.Group, p.Amount)
 	}
-	o.LastTrace = 0 // The numbers may have begun again.
+	o.LastTrace = 0 // The trace numbers may have restarted at 1, and pass only raises the counter.
 	o.pass(ctx, &b.ACH)
 	return nil
 }
 
-// pass moves the counters beyond a file, so that no later one repeats its trace numbers or its modifier.
+// pass advances the originator's counters past a file and stores them, so that no later file repeats its trace numbers or
+// its file ID modifier.
 func (o *Originator) pass(ctx *fsm.Context, f *ACHFile) {
 	if day := DayOf(f.Created); day > o.Day {
 		o.Day = day

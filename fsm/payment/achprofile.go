@@ -11,12 +11,12 @@ import (
 	"coffer/store"
 )
 
-// ACHProfile is how a bank in the US knows the sender of NACHA files.
+// ACHProfile holds the details by which a US bank identifies the sender of NACHA files.
 type ACHProfile struct {
-	Routing     string `cbor:"1,keyasint,omitempty"` // of that bank
+	Routing     string `cbor:"1,keyasint,omitempty"` // the routing number of the sender's bank
 	CompanyID   string `cbor:"2,keyasint,omitempty"`
 	Origin      string `cbor:"3,keyasint,omitempty"` // the immediate origin in the header of a file
-	Description string `cbor:"4,keyasint,omitempty"` // which payees read on their statements
+	Description string `cbor:"4,keyasint,omitempty"` // the entry description, which payees see on their statements
 	Balanced    bool   `cbor:"5,keyasint,omitempty"` // each inner batch has a debit of the sender's account
 }
 
@@ -25,20 +25,20 @@ type Originator struct {
 	Tenant    string     `cbor:"1,keyasint"`
 	Profile   ACHProfile `cbor:"2,keyasint,omitempty"`
 	LastTrace int64      `cbor:"3,keyasint,omitempty"` // the sequence number in the last trace number that was given out
-	Day       Day        `cbor:"4,keyasint,omitempty"` // of the last file, in New York
-	Files     int64      `cbor:"5,keyasint,omitempty"` // of that day
+	Day       Day        `cbor:"4,keyasint,omitempty"` // the day of the last file, in New York
+	Files     int64      `cbor:"5,keyasint,omitempty"` // how many files were created on Day
 }
 
 var originators = store.NewTable("payment.originators", func(o *Originator) store.Text { return store.Text(o.Tenant) }).Since(5)
 
-// OriginatorOf returns the row of a tenant, and whether the tenant has a profile.
+// OriginatorOf returns a tenant's Originator, and reports whether the tenant has an ACH profile.
 func OriginatorOf(r store.Reader, tenant string) (o Originator, hasProfile bool) {
 	o, _ = originators.Get(r, store.Text(tenant))
 	o.Tenant = tenant
 	return o, o.Profile.Routing != ""
 }
 
-// Show is what a second person sees of it.
+// Show returns the ACH profile as the approver of a request sees it.
 func (o *Originator) Show() fsm.Object {
 	return fsm.Object{Kind: "ACH profile of", ID: o.Tenant, Fields: []fsm.Field{
 		{Name: "routing number", Value: o.Profile.Routing},
@@ -55,10 +55,11 @@ type ACHSetting struct {
 	Profile ACHProfile `cbor:"2,keyasint"`
 }
 
-// ErrACHProfile refuses a profile. Its detail "reason" says why.
+// ErrACHProfile rejects an invalid ACH profile. Its detail "reason" says what is wrong.
 var ErrACHProfile = fsm.Reject(fsm.Invalid, "invalid_ach_profile")
 
-// SetACH replaces the profile of a tenant. Batches that exist keep theirs, and trace numbers count on.
+// SetACH replaces the ACH profile of a tenant. Existing batches keep the profile with which they were made, and the sequence
+// of trace numbers continues.
 var SetACH = fsm.Command[ACHSetting, Originator]{
 	Name: "payment.set_ach/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrACHProfile},
 	Words: fsm.Words{
@@ -94,10 +95,10 @@ var (
 
 func isZeros(text string) bool { return strings.Trim(text, "0 ") == "" }
 
-// fault says what is wrong with a setting, or nothing.
+// fault describes what is wrong with the setting, or returns "" if it is valid.
 func (c *ACHSetting) fault(r store.Reader) string {
 	tenants := BankTenants(r)
-	account, _ := BankOf(r, c.Tenant) // The first case is that of a tenant without one.
+	account, _ := BankOf(r, c.Tenant) // The first case below handles a tenant without a bank account.
 	_, isIBAN := money.ParseIBAN(account.Number)
 	bic, isBIC := money.ReadBIC(account.BIC)
 	switch p := &c.Profile; {

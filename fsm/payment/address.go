@@ -13,11 +13,11 @@ import (
 type Addressed struct {
 	Tenant  string   `cbor:"1,keyasint"`
 	Payout  store.ID `cbor:"2,keyasint"`
-	Address string   `cbor:"3,keyasint"` // see Outgoing
+	Address string   `cbor:"3,keyasint"` // encrypted; see Outgoing.Address
 }
 
-// SupplyAddress gives the payee of a payout an address, in place of any other, while the payout is in no batch.
-// The payout no longer counts as left out, until an export finds another cause.
+// SupplyAddress sets or replaces the payee's address of a payout that is not in a batch yet. It also removes the payout from
+// the list of those that exports have left out. A later export may list it again for another cause.
 var SupplyAddress = fsm.Command[Addressed, Payment]{
 	Name: "payment.supply_address/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayout, ErrPayoutState},
 	Words: fsm.Words{

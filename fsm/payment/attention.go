@@ -8,17 +8,17 @@ import (
 	"coffer/store"
 )
 
-// Attention says why a payout waits for a person. It never tells of screening.
+// Attention says why a payout needs a person's decision. It never reveals that screening holds a payout.
 type Attention string
 
 // The reasons. Each has an alarm.
 const (
 	InDoubt   Attention = "in_doubt"   // the bank may or may not pay it
-	NameCheck Attention = "name_check" // the bank may keep it until its sender releases it
+	NameCheck Attention = "name_check" // the payee's name does not match, so the bank may hold it until the sender releases it
 	Restored  Attention = "restored"   // see Outgoing.Revived
 )
 
-// Attention is empty for a payout that needs none.
+// Attention returns why the payout needs a person's decision, or "" if it needs none.
 func (p *Payment) Attention() Attention {
 	switch {
 	case p.Status == Approved && p.Out.Revived:
@@ -31,7 +31,7 @@ func (p *Payment) Attention() Attention {
 	return InDoubt
 }
 
-// NameResult is how the payee's name compares with that of the account.
+// NameResult is the result of the bank's comparison of the payee's name with the name of the account holder.
 type NameResult string
 
 // The results of a name check.
@@ -40,15 +40,15 @@ const (
 	CloseMatch   NameResult = "close_match"
 	Mismatch     NameResult = "no_match"
 	NotPossible  NameResult = "not_possible"
-	UnknownMatch NameResult = "unknown" // its file has mismatches, and the bank has not said which
+	UnknownMatch NameResult = "unknown" // the payout's file has mismatches, but the bank has not said in which payouts
 )
 
-// Report is what status reports say of one payout.
+// Report holds what the bank's status reports say about one payout.
 type Report struct {
 	Status    string     `cbor:"1,keyasint,omitempty"` // a code such as ACSP
 	Reason    string     `cbor:"2,keyasint,omitempty"` // a code such as AC04
 	NameCheck NameResult `cbor:"3,keyasint,omitempty"`
-	Name      string     `cbor:"4,keyasint,omitempty"` // of a close match, encrypted like the payee's
+	Name      string     `cbor:"4,keyasint,omitempty"` // the name reported for a close match, encrypted like the payee's
 	At        store.Time `cbor:"5,keyasint,omitempty"` // by the bank's clock; zero if it gives none
 }
 
@@ -62,7 +62,7 @@ func (r *Report) learnsNameCheck(from *Report) bool {
 	return isOpen || from.NameCheck != UnknownMatch && !from.isOlderThan(r)
 }
 
-// update keeps the latest status, in whatever order the reports are imported.
+// update merges another status report into r. The status with the latest time wins, whatever the order of the imports.
 func (r *Report) update(from Report) {
 	if r.learnsNameCheck(&from) {
 		r.NameCheck = from.NameCheck
@@ -75,7 +75,8 @@ func (r *Report) update(from Report) {
 	}
 }
 
-// BankState is what every API shows of a payout beside its status. Its Report has no time.
+// BankState is the information from the bank that every API shows for a payout in addition to its status. The time in its
+// Report is always zero.
 type BankState struct {
 	Attention  Attention  `cbor:"1,keyasint,omitempty"`
 	Report     Report     `cbor:"2,keyasint,omitempty"`
@@ -83,14 +84,15 @@ type BankState struct {
 	Correction Correction `cbor:"4,keyasint,omitempty"`
 }
 
-// BankState is zero for a payment of which no bank has said anything.
+// BankState returns the payout's current BankState. It is zero if the payout needs no attention, has no trace number, and
+// the bank has reported nothing about it.
 func (p *Payment) BankState() BankState {
 	s := BankState{Attention: p.Attention(), Report: p.Out.Report, Trace: p.Out.ACH.Trace, Correction: p.Out.ACH.Correction}
 	s.Report.At = 0
 	return s
 }
 
-// Facts are the state as an event stores it.
+// Facts returns the state as the details of an event. BankStateOf reads them back.
 func (s BankState) Facts() []fsm.Detail {
 	facts := []fsm.Detail{
 		fsm.Text("attention", string(s.Attention)),
@@ -121,22 +123,24 @@ func (p *Payment) RewindTo(s BankState) {
 	p.Out.Doubt = map[Attention]Finding{InDoubt: Unexplained, NameCheck: NameMismatch}[s.Attention]
 }
 
-// UpdatedEvent says that an open payout has another BankState, or that an ACH answer has changed that of an ended one.
+// UpdatedEvent is emitted when the BankState of an open payout changes, or when an ACH return or notification of change
+// alters the BankState of a payout that has already ended.
 const UpdatedEvent = "payout.updated"
 
-// Updated takes the place of that event for a payout that another domain carries.
+// Updated is fired instead of UpdatedEvent for a payout that belongs to another domain's transaction. See Payment.Carried.
 var Updated = fsm.NewHook[*Payment]("payment.updated")
 
-// announce makes the event for a payout that has just been stored. A payment API has its own events for a payout's end.
+// announce fires the hook or emits the event that reports a change of a payout which has just been stored. Except for a
+// ledger's payouts, it does not report that a payout has ended, because each payment API has its own events for that.
 func (p *Payment) announce(ctx *fsm.Context, before *Payment) {
 	hasNews := ctx.Version >= 5 && p.BankState() != before.BankState()
 	isAnsweredLate := p.Status == before.Status && p.Out.ACH.Codes != before.Out.ACH.Codes
 	switch {
 	case p.OfLedger() && (hasNews || p.Status != before.Status):
-		_ = Advanced.Fire(ctx, Advance{Payout: p, IsNew: before.ID == ""}) // Its listener only records.
+		_ = Advanced.Fire(ctx, Advance{Payout: p, IsNew: before.ID == ""}) // The listener only records the change, so there is no error to handle.
 	case !hasNews || !p.open() && !isAnsweredLate || p.ReturnsLine():
 	case p.Carried():
-		_ = Updated.Fire(ctx, p) // So do these.
+		_ = Updated.Fire(ctx, p) // These listeners also only record the change.
 	case p.Owner != "":
 		facts := append(p.BankState().Facts(), fsm.Text(payoutID, string(p.ID)), fsm.Text("status", string(p.Status)))
 		outbox.Emit(ctx, outbox.Event{Kind: UpdatedEvent, Users: []store.ID{p.Owner}, Facts: facts})

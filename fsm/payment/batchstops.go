@@ -6,17 +6,17 @@ import (
 	"coffer/store"
 )
 
-// Stops is what has come between the payouts of a batch and the bank since the batch was made.
+// Stops lists what has happened since a batch was made that now keeps its payouts from going to the bank.
 type Stops struct {
-	Outdated []Payment // the lists have changed since they were screened
-	Due      int       // so many wait for their check
-	Stopped  []Payment // they would not go into a new batch
+	Outdated []Payment // payouts that were screened before the screening lists last changed
+	Due      int       // the number of payouts whose screening check is pending
+	Stopped  []Payment // payouts that an export would not put into a new batch
 }
 
-// Any reports whether the file of the batch may not leave now.
+// Any reports whether anything keeps the batch's file from being sent now.
 func (s *Stops) Any() bool { return len(s.Outdated)+s.Due+len(s.Stopped) > 0 }
 
-// StopsOf judges the open payouts of a batch as an export would.
+// StopsOf checks the Submitted payouts of a batch again, by the same conditions that an export applies.
 func StopsOf(r store.Reader, tenant string, number uint64) (s Stops) {
 	payable, short := Payable(r, tenant), Short(r, tenant)
 	for _, p := range InBatch(r, tenant, number) {
@@ -36,14 +36,15 @@ func StopsOf(r store.Reader, tenant string, number uint64) (s Stops) {
 	return s
 }
 
-// Rescreen has the outdated payouts checked again.
+// Rescreen requests a new screening check for each outdated payout.
 func (s *Stops) Rescreen(ctx *fsm.Context) {
 	for i := range s.Outdated {
 		screening.Ask(ctx, s.Outdated[i].Ref())
 	}
 }
 
-// TakeOut makes the stopped payouts Approved again. The caller knows that no byte of their batch has left.
+// TakeOut removes the stopped payouts from their batch and makes them Approved again. The caller must be sure that no part
+// of the batch's file has been sent.
 func (s *Stops) TakeOut(ctx *fsm.Context) {
 	for _, p := range s.Stopped {
 		b, _ := BatchOf(ctx, p.holder(), p.Out.Batch)

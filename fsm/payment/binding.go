@@ -12,8 +12,9 @@ import (
 	"coffer/store"
 )
 
-// Binding is the bank account of a ledger of the ledger API. Such a ledger is a tenant like the payment
-// APIs, but its program owns the chart of accounts. So this package posts nothing in it, and asks by hooks.
+// Binding is the bank account of a ledger that was created through the ledger API. Such a ledger is a tenant, like each
+// payment API, but the client application owns its chart of accounts. This package therefore posts nothing in the ledger
+// itself, and fires hooks so that the ledger's domain does.
 type Binding struct {
 	Tenant  string           `cbor:"1,keyasint"`
 	Account settings.Account `cbor:"2,keyasint"`
@@ -21,12 +22,13 @@ type Binding struct {
 	Offset int64 `cbor:"3,keyasint,omitempty"`
 }
 
-// MaxBindings is how many ledgers can have a bank account. Every look for alarms visits them all.
+// MaxBindings is how many ledgers can have a bank account. The number is limited because every check for alarms reads them
+// all.
 const MaxBindings = 200
 
 var bindings = store.NewTable("payment.bindings", func(b *Binding) store.Text { return store.Text(b.Tenant) }).Since(3).Popular()
 
-// ErrUnbindable refuses a bank account for a ledger. Its detail "reason" says why.
+// ErrUnbindable means that the bank account cannot be bound to the ledger. Its detail "reason" says why.
 var ErrUnbindable = fsm.Reject(fsm.Conflict, "cannot_bind")
 
 // BindingOf returns the bank account of a ledger.
@@ -53,7 +55,9 @@ func HasUsedBank(r store.Reader, tenant string) bool {
 	return IntakeOf(r, tenant).Steps > 0
 }
 
-// Check refuses the account of another tenant, and another account once lines or the ids of payouts depend on the first.
+// Check returns ErrUnbindable if the binding is not allowed. A ledger cannot use another tenant's bank account or
+// MessagePrefix, and at most MaxBindings ledgers can be bound. A ledger also cannot change its bank account after its first
+// statement or payout, because the stored lines and the ids of payouts depend on the account number.
 func (b *Binding) Check(r store.Reader) error {
 	refuse := func(reason string) error { return ErrUnbindable.With(fsm.Text("reason", reason)) }
 	before, bound := BindingOf(r, b.Tenant)
@@ -64,7 +68,7 @@ func (b *Binding) Check(r store.Reader) error {
 		return refuse(fmt.Sprintf("at most %d ledgers can have a bank account", MaxBindings))
 	}
 	for _, other := range BankTenants(r) {
-		theirs, _ := BankOf(r, other) // BankTenants lists those that have one.
+		theirs, _ := BankOf(r, other) // BankTenants lists only tenants with a bank account.
 		switch {
 		case other == b.Tenant:
 		case theirs.Number == b.Account.Number:
@@ -79,7 +83,7 @@ func (b *Binding) Check(r store.Reader) error {
 // Save stores a binding that Check has passed.
 func (b *Binding) Save(ctx *fsm.Context) { bindings.Put(ctx, *b) }
 
-// followZone keeps the offset that a step of an import has brought.
+// followZone stores the time zone offset of an import step in the ledger's binding. It does nothing for other tenants.
 func (c *Step) followZone(ctx *fsm.Context) {
 	b, bound := BindingOf(ctx, c.Tenant)
 	if bound && b.Offset != c.Offset {
@@ -93,8 +97,9 @@ var (
 	notInNames = regexp.MustCompile(`[^A-Z0-9]`)
 )
 
-// MessagePrefix is the at most eight characters with which the MsgId of a tenant's batches begins. A name that does not
-// fit ends in a hash. The prefix follows from the name alone, so it is the same after any restore.
+// MessagePrefix returns the prefix, of at most eight characters, of the MsgId of a tenant's batches. If a ledger's name is
+// too long or has other characters than lower-case letters and digits, the prefix ends in a hash of the name. The prefix
+// depends only on the name, so it is the same after any restore.
 func MessagePrefix(tenant string) string {
 	if prefix := platformOf(tenant).messagePrefix; prefix != "" {
 		return prefix
@@ -107,7 +112,8 @@ func MessagePrefix(tenant string) string {
 	return fmt.Sprintf("%.3s%s", notInNames.ReplaceAllString(capitals, ""), base32.StdEncoding.EncodeToString(sum[:]))[:8]
 }
 
-// CheckSettings refuses changes that would give a payment API the bank account of a ledger. Their texts are canonical.
+// CheckSettings rejects changes of settings that would give a payment API the bank account of a ledger. The texts of the
+// changes must be in canonical form.
 func CheckSettings(r store.Reader, changes []settings.Change) error {
 	for _, change := range changes {
 		account, err := settings.ParseAccount(change.Text)

@@ -12,38 +12,42 @@ import (
 	"coffer/store"
 )
 
-// ClearAs is what a person makes of a line that waits.
+// ClearAs is the way in which staff resolve an unmatched statement line.
 type ClearAs string
 
 // The ways to clear a line. The first two are for credits only.
 const (
 	AsCredit    ClearAs = "credit"   // to a customer or a partner
 	AsReturn    ClearAs = "return"   // to its payer, as a payout
-	AsCharge    ClearAs = "charge"   // of the bank; a credit refunds one
+	AsCharge    ClearAs = "charge"   // a bank charge, or for a credit the refund of one
 	AsInterest  ClearAs = "interest" // earned by a credit, paid by a debit
 	AsDismissed ClearAs = "dismiss"  // no balance changes
 	AsDebit     ClearAs = "debit"    // from a customer or a partner; for debits only, since version 3
-	AsPayout    ClearAs = "payout"   // it settles or returns the payout that it names, and the rest is a charge; since version 4
+	AsPayout    ClearAs = "payout"   // settles or returns the payout that the line names; the rest is a charge; since version 4
 	AsSplit     ClearAs = "split"    // a debit is the sum of some payouts and of further amounts; since version 4
 	AsCapital   ClearAs = "capital"  // the company pays its own money in, or draws it; since version 5
 )
 
 // Clear is the input of ClearLine.
 type Clear struct {
-	Tenant string   `cbor:"1,keyasint"` // whose bank account it is
+	Tenant string   `cbor:"1,keyasint"` // the tenant that owns the bank account
 	ID     store.ID `cbor:"2,keyasint"` // of the Unmatched
 	As     ClearAs  `cbor:"3,keyasint"`
-	// To gets a credit, or bears a debit: a wallet of AEVION or VaultsPay, a partner of Qash, a customer of VirtuOZ.
+	// To is who receives a credit or is charged with a debit: a wallet of AEVION or VaultsPay, a partner of Qash, or a
+	// customer of VirtuOZ.
 	To store.ID `cbor:"4,keyasint,omitempty"`
-	// Payer gets a return. It is the JSON of a BankAccount, encrypted under the appliance's key.
+	// Payer is the account to which AsReturn sends the money. It is a BankAccount as JSON, encrypted under the appliance's
+	// key.
 	Payer string `cbor:"5,keyasint,omitempty"`
-	Note  string `cbor:"6,keyasint,omitempty"` // encrypted likewise
+	Note  string `cbor:"6,keyasint,omitempty"` // encrypted like Payer
 	// Payouts and Amounts are the parts of a split.
 	Payouts []Share         `cbor:"7,keyasint,omitempty" since:"4"`
 	Amounts []ledger.Amount `cbor:"8,keyasint,omitempty" since:"4"`
-	// NoPayout states that a line which goes to a customer charges or refunds none of their payouts again.
+	// NoPayout waives Unmatched.CheckNotPayout. With it the author declares that a line which is booked to a customer is not
+	// the debit or the return of one of that customer's payouts.
 	NoPayout bool `cbor:"9,keyasint,omitempty" since:"5"`
-	// Portions take the place of To, and share a credit or a debit among several. Any rest waits, or with ChargeRest is booked as a charge.
+	// Portions replace To, and divide a credit or a debit among several accounts. Any remainder stays unmatched, unless
+	// ChargeRest is set, which books it as a bank charge.
 	Portions   []Portion `cbor:"10,keyasint,omitempty" since:"5"`
 	ChargeRest bool      `cbor:"11,keyasint,omitempty" since:"5"`
 }
@@ -56,8 +60,9 @@ var (
 	ErrLineScreened = fsm.Reject(fsm.Conflict, "line_waits_for_screening")
 )
 
-// ClearLine books a line of a bank that waits, and ends its wait. The row stays, so the same line is
-// known when it is stated again. Callers ask for it with Clear.Act, which brings in the second person.
+// ClearLine books an unmatched statement line as staff have decided, and marks it as resolved. Its Unmatched row is kept, so
+// the line is recognized if another file reports it again. Callers request the command through Clear.Act, which adds the
+// approval by a second person.
 var ClearLine = fsm.Command[Clear, Unmatched]{
 	Name: "payment.clear_line/1", Since: 2,
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineUnfit, ErrNoPayee, ErrLineScreened,
@@ -136,8 +141,9 @@ func (c Clear) variant() string {
 	return string(c.As)
 }
 
-// Act is the input of approval.AskFor. AEVION's setting for dual control lifts it for AEVION's
-// lines only, as it does for all other money that people book, but never for taking a customer's money.
+// Act returns the action to pass to approval.AskFor. Turning off AEVION's setting for dual control waives the second person
+// only for AEVION's own lines, as it does for all other manual bookings. Taking a customer's money with AsDebit always needs
+// two people.
 func (c Clear) Act() approval.Act {
 	act := approval.ActOf("line_"+string(c.As), ClearLine, c)
 	_, act.Roles = Clearers(c.Tenant)
@@ -145,8 +151,8 @@ func (c Clear) Act() approval.Act {
 	return act
 }
 
-// concernsStaff reports whether the payee is a customer's account of somebody who asks or approves.
-// AEVION's payees are wallets, whose owners creditTo and takeFromWallet check.
+// concernsStaff reports whether c.To is a customer who is the same person as the requester or the approver. It applies only
+// to platforms where To names a customer. At AEVION, To names a wallet, and creditTo and takeFromWallet check its owner.
 func (c *Clear) concernsStaff(ctx *fsm.Context) bool {
 	named := ctx.Version >= 3 && platformOf(c.Tenant).payee == aCustomer && c.To != ""
 	return named && identity.AmongPeople(ctx, c.To, store.ID(ctx.Actor.ID), ctx.Approver)
@@ -173,14 +179,14 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 	return c.end(ctx, u)
 }
 
-// NoteNoPayout tells the second person if the first one has waived the check for a payout.
+// NoteNoPayout adds a warning for the approver if the requester has waived Unmatched.CheckNotPayout.
 func NoteNoPayout(ctx *fsm.Context, isWaived bool) {
 	if isWaived {
 		ctx.NoteChange("warning", "", "waived check", "the author says that the line is not the debit or the return of a payout")
 	}
 }
 
-// end books a line or a piece of one, and ends its wait.
+// end books a line, or a piece of a line, and marks it as resolved.
 func (c *Clear) end(ctx *fsm.Context, u Unmatched) (Unmatched, error) {
 	p, err := c.book(ctx, &u)
 	if err != nil {
@@ -210,7 +216,7 @@ func (c *Clear) end(ctx *fsm.Context, u Unmatched) (Unmatched, error) {
 	return u, nil
 }
 
-// book moves the money of a line, and returns the payment if that takes one.
+// book moves the money of a line. It returns the payment that the booking has created or ended, if there is one.
 func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 	switch {
 	case c.As == AsDismissed:

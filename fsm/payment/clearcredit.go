@@ -9,8 +9,8 @@ import (
 	"coffer/store"
 )
 
-// creditTo credits a line as if it had named its payee. The payment has the line's id, so a
-// recall by the bank finds it.
+// creditTo credits an unmatched line to the payee that staff have chosen, as if the line had named that payee. The payment
+// gets the line's id, so that a later recall by the bank finds it.
 func (u *Unmatched) creditTo(ctx *fsm.Context, to store.ID) (Payment, error) {
 	r := Receipt{External: u.External, Amount: u.Amount, Currency: u.Currency}
 	if platformOf(u.Tenant).payee == aWallet {
@@ -52,7 +52,8 @@ func (u *Unmatched) matchTo(ctx *fsm.Context, to store.ID, r *Receipt) (Credit, 
 	return matchFunding(ctx, partner, r)
 }
 
-// refusalFor tells a person why an import would have let the line wait.
+// refusalFor converts the reason for which an import would leave a line unmatched into the rejection that staff get when
+// they book the line by hand.
 func refusalFor(reason string) *fsm.Rejection {
 	switch reason {
 	case OtherCurrency:

@@ -16,27 +16,30 @@ func (c Clear) VersionNeeded() uint32 {
 	return map[ClearAs]uint32{AsDebit: DebitVersion, AsPayout: PayoutVersion, AsSplit: PayoutVersion}[c.As]
 }
 
-// Taking is a waiting debit that staff take from a customer whose wallet another domain keeps.
+// Taking is the argument of DebitTaken: an unmatched debit that staff charge to a customer whose wallet belongs to another
+// domain.
 type Taking struct {
 	Line  Unmatched
 	From  store.ID // see Clear.To
 	Owner store.ID // of the wallet; the listener fills it in
 }
 
-// DebitTaken asks the domain of the line's tenant to post a debit from the customer to the bank's part of
-// ledger.Payout, whatever the customer has. The listener refuses with ErrNoPayee or ledger.ErrCurrency.
+// DebitTaken asks the domain of the line's tenant to move the amount from the customer to the ledger.Payout account of the
+// bank rail, even if the customer's balance does not cover it. The listener may reject with ErrNoPayee or
+// ledger.ErrCurrency.
 var DebitTaken = fsm.NewHook[*Taking]("payment.debit_taken")
 
-// MayBeTaken reports whether a line is a debit which a customer can be made to bear. The debit of an open
-// payout is not, because that payout has taken the customer's money already.
+// MayBeTaken reports whether the line is a debit that can be charged to a customer. A debit that names an open payout
+// cannot, because the payout has already taken the customer's money.
 func (u *Unmatched) MayBeTaken(r store.Reader) bool {
 	p, named := payments.Get(r, u.Payment)
 	namesOpenPayout := named && p.open()
 	return u.Debit && !namesOpenPayout
 }
 
-// takeFrom takes a debit from a customer or a partner. The money has left the bank, so neither a limit nor
-// a lack of funds refuses it. Only a partner's debit is a payment; of another, the result has just the owner.
+// takeFrom charges a debit to a customer or a partner. The money has already left the bank, so neither a limit nor a lack of
+// funds prevents the booking. Only a partner's debit is stored as a payment. For a customer, the result has only Tenant and
+// Owner set.
 func (u *Unmatched) takeFrom(ctx *fsm.Context, c *Clear) (Payment, error) {
 	from := c.To
 	line := Payment{Tenant: u.Tenant, Rail: Bank}
@@ -58,7 +61,8 @@ func (u *Unmatched) takeFrom(ctx *fsm.Context, c *Clear) (Payment, error) {
 	return Payment{Tenant: u.Tenant, Owner: taking.Owner}, err
 }
 
-// takeFromWallet refuses the wallet of somebody who asks or approves. Clear.book calls it only since DebitVersion.
+// takeFromWallet charges a debit to a wallet of AEVION. While settings.FourEyes is on, it rejects a wallet of the requester
+// or the approver. Clear.book reaches it only from DebitVersion on.
 func (u *Unmatched) takeFromWallet(ctx *fsm.Context, id store.ID) (Payment, error) {
 	w, found := wallet.Get(ctx, u.Tenant, id)
 	if !found {
@@ -97,7 +101,8 @@ func (u *Unmatched) takeFromPartner(ctx *fsm.Context, id store.ID) (Payment, err
 	return p, nil
 }
 
-// IsDebitBorne reports whether a customer or a payout bears the bank's debit of an id already.
+// IsDebitBorne reports whether the debit with the given bank id has already been charged to a customer or matched with a
+// payout.
 func IsDebitBorne(r store.Reader, tenant, external string) bool {
 	external = bookingID(r, tenant, external, true)
 	_, isDebit, isBooked := booked(r, externalOf(tenant, Bank, external))

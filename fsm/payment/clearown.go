@@ -5,7 +5,7 @@ import (
 	"coffer/fsm/ledger"
 )
 
-// The kinds of chain entries that move money at the bank which is no customer's.
+// The kinds of chain entries for movements on the bank account that involve no customer's money.
 const (
 	chargeEntry   = "bank-charge"
 	interestEntry = "bank-interest"
@@ -13,7 +13,7 @@ const (
 	returnEntry   = "bank-return"
 )
 
-// unmatchedID is the member of a chain entry or an audit row that names a line.
+// unmatchedID is the name of the field in which a chain entry or an audit row records the id of an Unmatched row.
 const unmatchedID = "unmatchedId"
 
 // CapitalVersion is the state-machine version from which a line can be cleared AsCapital.
@@ -25,7 +25,8 @@ var ownEntries = map[ClearAs]string{AsCharge: chargeEntry, AsInterest: interestE
 // IsOwn reports whether a line that is cleared in this way is the company's own money.
 func (as ClearAs) IsOwn() bool { return ownEntries[as] != "" }
 
-// OwnAccount is the code of the account that takes a line as the company's own money.
+// OwnAccount returns the code of the account to which the line is posted when it is cleared as a charge, capital or
+// interest.
 func (u *Unmatched) OwnAccount(as ClearAs) string {
 	switch {
 	case as == AsCharge:
@@ -45,12 +46,12 @@ func (u *Unmatched) bookOwn(ctx *fsm.Context, as ClearAs) error {
 	return err
 }
 
-// bankEntry is one posting between ledger.Bank and another account of the tenant's own.
+// bankEntry is one posting between ledger.Bank and another system account of the tenant.
 type bankEntry struct {
 	kind, tenant, currency string
 	against                string // code of the other account
 	amount                 ledger.Amount
-	debit                  bool // as a statement says it: the money leaves the bank account
+	debit                  bool // a debit in the statement's sense: money leaves the bank account
 }
 
 func (e bankEntry) post(ctx *fsm.Context, private ...ledger.Member) (ledger.Posted, error) {

@@ -12,11 +12,13 @@ import (
 // PayoutVersion is the state-machine version since which a line can be cleared AsPayout or AsSplit.
 const PayoutVersion = 4
 
-// AsPayout returns the payout whose debit or return a waiting line can be, and what the banks have then charged.
+// AsPayout reports whether an unmatched line can be cleared as the debit or the return of the payout that it names. It also
+// returns that payout, and the difference between the two amounts, which counts as the banks' charge.
 func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, fits bool) {
 	p, _ = payments.Get(r, u.Payment)
 	l, stated := LineOf(r, u.Tenant, u.External)
-	// A payout takes one line each way, so staff may settle the doubt about a line that names it.
+	// A payout accepts only one debit and one return, so it cannot be booked twice. From version 5 on, staff may therefore
+	// match it even with a line that is suspected of being a duplicate.
 	isUndoubted := stated && (l.Doubt == "" || l.Doubt == Doubtful && store.VersionOf(r) >= 5)
 	namesPayoutInCurrency := p.Direction == Out && p.Currency == u.Currency
 	reversesCredit := u.Debit && l.Reversal
@@ -45,7 +47,8 @@ func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, f
 	return p, charge, u.Debit || l.MayReturn(r, &p)
 }
 
-// checkNotOfStaff refuses a payout of somebody who asks or approves. Only the staff of AEVION and VirtuOZ can be customers too.
+// checkNotOfStaff rejects a payout that belongs to the requester or the approver, as the platform's ownPayouts rule demands.
+// Only at AEVION and VirtuOZ can staff also be customers.
 func (u *Unmatched) checkNotOfStaff(ctx *fsm.Context, p *Payment) error {
 	rule := platformOf(u.Tenant).ownPayouts
 	switch {
@@ -59,7 +62,8 @@ func (u *Unmatched) checkNotOfStaff(ctx *fsm.Context, p *Payment) error {
 	return nil
 }
 
-// endPayout books a line as its payout's debit or return. With a charge, the line becomes two.
+// endPayout books a line as the debit or the return of the payout that it names. If the banks have taken a charge, the line
+// is divided into one part for the payout and one for the charge.
 func (u *Unmatched) endPayout(ctx *fsm.Context) (Payment, error) {
 	p, charge, fits := u.AsPayout(ctx)
 	if !fits {
@@ -86,7 +90,7 @@ func (u *Unmatched) endPayout(ctx *fsm.Context) (Payment, error) {
 	return p, l.Attach(ctx, p.ID)
 }
 
-// closed returns the row of a part that the actor clears.
+// closed returns an Unmatched row for the line, marked as cleared by the current actor. It does not store the row.
 func (l *Line) closed(ctx *fsm.Context, as ClearAs) Unmatched {
 	u := l.unmatched()
 	u.Reason = OtherAmount

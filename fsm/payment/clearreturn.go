@@ -14,17 +14,18 @@ import (
 	"coffer/store"
 )
 
-// ReturnFailed is why a line waits again: its return has not reached the payer.
+// ReturnFailed is the reason why a credit is unmatched again after its return has failed to reach the payer.
 const ReturnFailed = "return_failed"
 
-// ReturnSent is why a credit waits whose return has gone to the bank before a restore.
+// ReturnSent is the reason why a credit stays unmatched if its return was sent to the bank before a restore that lost the
+// record.
 const ReturnSent = "return_sent"
 
 // ReturnsLine reports whether a payout sends a line of a statement back to its payer. It has neither
 // owner nor wallet, and goes to the bank like any other. Payouts and PayoutsLike leave it out.
 func (p *Payment) ReturnsLine() bool { return p.Out.Line != "" }
 
-// ReturnsOf is the name under which SumOf counts the returned lines of a tenant.
+// ReturnsOf returns the name under which SumOf counts the payouts that return a tenant's credits to their payers.
 func ReturnsOf(tenant string) string { return tenant + " returns" }
 
 var openReturns = store.AddIndex(payments, "open_returns", func(p *Payment) (all, bool) {
@@ -39,12 +40,12 @@ func OpenReturns(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payment]
 	return openReturns.Scan(r, store.Text(tenant), nil)
 }
 
-// returnID is the id of a line's next return. It follows from what the bank has stated, so a return
-// that a restore has lost gets the same id again, and is known from the file that has sent it.
+// returnID returns the id for the next payout that returns the line. The id is derived from what the bank has reported. So a
+// return that a restore has lost gets the same id again, and can be recognized in the file that sent it to the bank.
 func (u *Unmatched) returnID(r store.Reader) store.ID {
 	name := fmt.Sprintln(u.Tenant, u.Amount, u.Currency, u.External)
 	l, found := LineOf(r, u.Tenant, u.External)
-	idHasNumber := found && strings.Contains(l.External, "~") // That number may differ after a restore.
+	idHasNumber := found && strings.Contains(l.External, "~") // The line number after the "~" may differ after a restore.
 	if idHasNumber && len(l.Mentions) > 0 {
 		name = fmt.Sprintln(u.Tenant, u.Amount, u.Currency, l.stated(), l.Mentions[0].Text, l.Occurrence)
 	}
@@ -55,8 +56,8 @@ func (u *Unmatched) returnID(r store.Reader) store.ID {
 	}
 }
 
-// ReturnWasSent reports whether the bank was sent the return of a line that waits, and that a restore
-// has lost this. The line can only be returned, which sends nothing again, or dismissed.
+// ReturnWasSent reports whether the return of an unmatched credit was sent to the bank and then lost by a restore. Such a
+// line can only be dismissed or returned. Returning it records the lost payout again without sending it a second time.
 func (u *Unmatched) ReturnWasSent(r store.Reader) bool {
 	if u.Debit {
 		return false
@@ -65,7 +66,8 @@ func (u *Unmatched) ReturnWasSent(r store.Reader) bool {
 	return wasSent
 }
 
-// MustGoBack is ReturnWasSent as a guard. Every way of booking a credit asks it, because the payer has that money again.
+// MustGoBack reports whether a credit must not be booked because ReturnWasSent, which means that the payer already has the
+// money back. Every way of booking a credit checks it. It is false while settings.PayoutsCountOnce is off.
 func (u *Unmatched) MustGoBack(r store.Reader) bool {
 	return u.Rail == Bank && settings.PayoutsCountOnce.On(r) && len(fsm.Restores(r)) > 0 && u.ReturnWasSent(r)
 }
@@ -75,7 +77,8 @@ func (l *Line) mustGoBack(r store.Reader) bool {
 	return u.MustGoBack(r)
 }
 
-// sendBack makes an approved payout of a credit, which is owed to its payer from now on.
+// sendBack creates an approved payout that returns a credit to its payer, to whom the money is owed from now on. If the bank
+// already got this payout before a restore, it is stored as Submitted, so that it is not sent again.
 func (u *Unmatched) sendBack(ctx *fsm.Context, payer string) (Payment, error) {
 	p := Payment{
 		ID: u.returnID(ctx), Tenant: u.Tenant, Direction: Out, Rail: Bank, Status: Approved, Currency: u.Currency, Amount: u.Amount,
@@ -96,7 +99,8 @@ func (u *Unmatched) sendBack(ctx *fsm.Context, payer string) (Payment, error) {
 	return p, nil
 }
 
-// postReturn takes the money of a return into the books, or with debit out of them. It never enters those of a ledger.
+// postReturn posts the amount of a return to ledger.Returning, or takes it out again if debit is set. For a bound ledger it
+// posts nothing, because a returned credit never enters that ledger's books.
 func (p *Payment) postReturn(ctx *fsm.Context, debit bool) (transaction string, err error) {
 	if IsBound(ctx, p.Tenant) {
 		return "", nil
@@ -117,8 +121,8 @@ func (p *Payment) settleReturn(ctx *fsm.Context) error {
 	return nil
 }
 
-// failReturn lets the line wait again, outside the books as before. It gets a new id, so that
-// nothing which was asked for earlier applies to it.
+// failReturn ends a return that has not reached the payer. The credit becomes unmatched again, and its money is outside the
+// books as it was before the return. Its Unmatched row gets a new id, so that no earlier approval request applies to it.
 func (p *Payment) failReturn(ctx *fsm.Context, reason, external string) error {
 	if p.taken(ctx, external) {
 		return wallet.ErrRefConflict
@@ -159,7 +163,7 @@ func (u *Unmatched) endByReturn(ctx *fsm.Context, payer string) error {
 	return p.takeKeptAnswers(ctx, lost.Answers)
 }
 
-// Return sends a waiting credit of a ledger back to its payer, who is given as in Clear.Payer.
+// Return sends an unmatched credit of a ledger back to its payer. The parameter payer has the format of Clear.Payer.
 func (u *Unmatched) Return(ctx *fsm.Context, payer string) error {
 	if !u.MayGoBack(ctx) || u.Amount > ledger.MaxAmount {
 		return ErrLineUnfit

@@ -10,7 +10,7 @@ import (
 	"coffer/store"
 )
 
-// MaxParts is how many payouts and amounts one split may name. Its rest can be split again.
+// MaxParts is how many payouts and amounts one split may name. The remainder of the line can be split again.
 const MaxParts = 1000
 
 // Rejections of a split. ErrAwaitsNoDebit has the detail "payoutId".
@@ -19,14 +19,16 @@ var (
 	ErrPartsMisfitted = fsm.Reject(fsm.Conflict, "parts_do_not_fit_line")
 )
 
-// MayBeSplit reports whether a line can be the sum of several payments: a plain debit that names no payout, or is in doubt.
+// MayBeSplit reports whether the line can be split into several payments. It must be a debit that is not a reversal, and it
+// must name no payout. From version 5 on it may name one if the line is Doubtful.
 func (u *Unmatched) MayBeSplit(r store.Reader) bool {
 	l, stated := LineOf(r, u.Tenant, u.External)
 	namesNone := u.Payment == "" || l.Doubt == Doubtful && store.VersionOf(r) >= 5
 	return stated && u.Debit && !l.Reversal && namesNone
 }
 
-// PartsOf returns the payouts of a split, and what remains of the line beside them and the further amounts.
+// PartsOf validates a split. It returns the payouts that the split names, and what remains of the line after subtracting
+// these payouts and c.Amounts.
 func (u *Unmatched) PartsOf(r store.Reader, c *Clear) (payouts []Payment, rest ledger.Amount, err error) {
 	if !u.MayBeSplit(r) {
 		return nil, 0, ErrLineUnfit
@@ -71,7 +73,8 @@ func (u *Unmatched) split(ctx *fsm.Context, c *Clear) error {
 	return l.Pay(ctx, c.Payouts, c.Amounts...)
 }
 
-// share cuts a line into its portions, and clears each as a line of its own, behind the same guards.
+// share cuts a line into c.Portions and clears each piece as a separate line. Each portion gets the same checks as a whole
+// line: it must not go to the requester or the approver, and must not repeat a payout.
 func (c *Clear) share(ctx *fsm.Context, u *Unmatched) error {
 	l, _ := LineOf(ctx, u.Tenant, u.External)
 	sign := ledger.Amount(cmp.Compare(l.Amount, 0))

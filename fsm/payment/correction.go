@@ -5,8 +5,8 @@ import (
 	"coffer/store"
 )
 
-// Correction is the latest notification of change for a payout. Senders must follow it, but Coffer redirects no
-// money by itself. It refuses the old account instead.
+// Correction is the latest ACH notification of change for a payout. A sender must use the corrected details from then on.
+// Coffer never redirects money by itself, so it rejects further payouts to the old account instead.
 type Correction struct {
 	Code    string `cbor:"1,keyasint,omitempty"` // such as C01
 	Details string `cbor:"2,keyasint,omitempty"` // a CorrectedDetails as JSON, encrypted like the payee
@@ -26,7 +26,7 @@ type AccountKey uint64
 type correctedAccount struct {
 	Tenant string     `cbor:"1,keyasint"`
 	Key    AccountKey `cbor:"2,keyasint"`
-	Payout store.ID   `cbor:"3,keyasint"` // that has the correction
+	Payout store.ID   `cbor:"3,keyasint"` // the payout that received the correction
 }
 
 func correctedAt(tenant string, key AccountKey) numbered {
@@ -35,7 +35,7 @@ func correctedAt(tenant string, key AccountKey) numbered {
 
 var correctedAccounts = store.NewTable("payment.corrected_accounts", func(c *correctedAccount) numbered { return correctedAt(c.Tenant, c.Key) }).Since(5)
 
-// ErrPayeeCorrected refuses a payout to an account that a notification of change has replaced.
+// ErrPayeeCorrected rejects a payout to an account that a notification of change has replaced.
 var ErrPayeeCorrected = fsm.Reject(fsm.Conflict, "payee_corrected")
 
 // CorrectedBy returns the payout whose correction has replaced an account.
@@ -52,7 +52,8 @@ func HasCorrections(r store.Reader, tenant string) bool {
 	return false
 }
 
-// correct also frees the new account, because a bank may take an earlier correction back in this way.
+// correct stores a notification of change in the payout, and blocks the old account for further payouts. It also unblocks
+// the new account, because a bank may undo an earlier correction by sending the opposite one.
 func (p *Payment) correct(ctx *fsm.Context, a *ACHAnswer) {
 	p.Out.ACH.Correction = Correction{Code: a.Code, Details: a.Details}
 	p.save(ctx)

@@ -8,20 +8,21 @@ import (
 	"coffer/store"
 )
 
-// Staff may credit a deposit by hand under a reference that its statement line does not have. These searches keep
-// such money from counting twice, whichever of the two comes first.
+// Staff may credit a deposit by hand under a reference that differs from that of its statement line. The searches in this
+// file keep such money from being credited twice, whether the manual entry or the statement comes first.
 
 // CreditByHand is a deposit or a partner's funding, as a person enters it.
 type CreditByHand struct {
-	Holder   string   // of the bank account
+	Holder   string   // the tenant that owns the bank account
 	To       store.ID // the customer, their wallet, or the partner
 	Amount   ledger.Amount
 	Currency string
 	External string // the reference that the person has typed
 }
 
-// BookedLine returns a line of the last days that has credited the same amount to the same customer or partner.
-// It finds none if the typed reference is that of a stored line, because the entry is then judged by that line.
+// BookedLine returns a statement line, at most the given number of days old, that has credited the same amount to the same
+// customer or partner. It finds none if the typed reference is the id of a stored line, because the manual entry is then
+// checked against that line instead.
 func (c *CreditByHand) BookedLine(r store.Reader, today Day, days int) (Line, bool) {
 	if _, isStated := LineOf(r, c.Holder, c.External); isStated {
 		return Line{}, false
@@ -36,8 +37,8 @@ func (c *CreditByHand) BookedLine(r store.Reader, today Day, days int) (Line, bo
 	return Line{}, false
 }
 
-// Check returns ErrStatedBefore if a line of the last NearDays days may be the same money. Nothing is lost by a
-// wrong refusal, because a second payment is credited by its own line.
+// Check returns ErrStatedBefore if a line of the last NearDays days may be the same money. A mistaken rejection loses
+// nothing: if there really was a second payment, its own statement line credits it.
 func (c *CreditByHand) Check(r store.Reader, today Day) error {
 	if !settings.EntriesCountOnce.On(r) {
 		return nil
@@ -48,7 +49,8 @@ func (c *CreditByHand) Check(r store.Reader, today Day) error {
 	return nil
 }
 
-// UnstatedDepositsOf lists a customer's deposits at the bank that were credited on a day or later, and that no stored line accounts for.
+// UnstatedDepositsOf lists a customer's bank deposits that were credited on or after the given day, and that have no stored
+// statement line.
 func UnstatedDepositsOf(r store.Reader, owner store.ID, since Day) (found []Payment) {
 	announcedSince := since.Plus(-LateEntryDays) // Staff may confirm a checkout long after it was opened.
 	for _, p := range ByOwner(r, owner, In, nil) {

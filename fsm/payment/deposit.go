@@ -6,13 +6,13 @@ import (
 	"coffer/fsm/wallet"
 )
 
-// depositBooking is how a bank transfer without a checkout stands in the chain. It earns no score.
+// depositBooking describes the chain entry of a bank transfer that has no checkout. Such a transfer earns no reputation
+// score.
 var depositBooking = wallet.Booking{Module: "qpaynet"}
 
-// deposit credits a bank's credit to a wallet of AEVION at once, as a payment without a checkout.
-// No cap applies, because the money has come. A rejection leaves no trace: wallet.ErrInactive for
-// a closed wallet, ledger.ErrCurrency, wallet.ErrRefConflict for an id that is booked, or
-// ledger.ErrTooLarge.
+// deposit books a credit on the bank account to a wallet of AEVION, as a payment without a checkout. It applies no deposit
+// cap, because the money has already arrived. A rejection changes nothing. The rejections are wallet.ErrInactive for a
+// closed wallet, ledger.ErrCurrency, wallet.ErrRefConflict for an id that is already booked, and ledger.ErrTooLarge.
 func deposit(ctx *fsm.Context, w wallet.Wallet, r *Receipt) (Payment, error) {
 	p := Payment{
 		Tenant: w.Tenant, Direction: In, Rail: Bank, Owner: w.Owner, Wallet: w.ID, Currency: w.Currency, Amount: r.Amount,

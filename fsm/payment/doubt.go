@@ -16,7 +16,7 @@ var (
 	}).Since(3)
 )
 
-// InDoubt reports whether a payout is under way, and that a status report has left open whether the bank pays it.
+// InDoubt reports whether the payout is Submitted and a status report has left it unclear whether the bank will pay it.
 func (p *Payment) InDoubt() bool { return p.Status == Submitted && p.Out.Doubt != "" }
 
 // PayoutsInDoubt iterates over the payouts of a bank account that are InDoubt, newest first.
@@ -27,8 +27,8 @@ func PayoutsInDoubt(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payme
 	return inDoubt.Scan(r, store.Text(tenant), nil)
 }
 
-// PaidTwice iterates over the waiting debits of payouts that were given back, or that another line has
-// settled, newest first. The customer or the payee then has the money twice.
+// PaidTwice iterates, newest first, over the unmatched debits that name a payout which was refunded to the customer, or
+// which another line has already settled. Such a debit means that the customer or the payee has received the money twice.
 func PaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
 	return func(yield func(Unmatched) bool) {
 		if !namingDebits.Ready(r) {
@@ -49,21 +49,23 @@ func PaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
 	}
 }
 
-// expectsNoDebit reports whether no further debit of a payout is due. It is false for a payout that a person
-// has settled, or whose return was stated before its debit. The bank has yet to state the debit of these.
+// expectsNoDebit reports whether no further debit is expected for a payout. It is false for a payout that was settled by
+// hand, and for one whose return was reported before its debit, because in both cases the debit has yet to appear on a
+// statement.
 func (p *Payment) expectsNoDebit(r store.Reader) bool {
 	_, debited := LineOf(r, p.holder(), p.External)
 	failedWithoutBouncing := p.Status == Failed && !p.Out.Bounced
 	return debited || p.Out.SettledBy == ByLine || failedWithoutBouncing
 }
 
-// isCharge reports whether a debit is too small to pay the payout that it names.
+// isCharge reports whether the debit is more than a tenth below the amount of the payout that it names. Such a debit is
+// taken for a bank charge, not for the payout itself.
 func (u *Unmatched) isCharge(p *Payment) bool {
 	return u.Currency == p.Currency && u.Amount < p.Amount-p.Amount/10
 }
 
-// hasComeBack reports whether a credit of a debit's amount names the same payout and waits too. Some banks
-// book a payout that they reject in this way.
+// hasComeBack reports whether an unmatched credit has the same amount as this debit and names the same payout. Some banks
+// book a payout that they reject as such a pair of a debit and a credit.
 func (u *Unmatched) hasComeBack(r store.Reader) bool {
 	debit, _ := LineOf(r, u.Tenant, u.External)
 	credits := Clue{Tenant: u.Tenant, Currency: u.Currency, Amount: u.Amount}

@@ -12,14 +12,14 @@ import (
 // FailedRefund is a refund that has not reached the card. The rail has its money again.
 type FailedRefund struct {
 	ID     string        `cbor:"1,keyasint"`           // the rail's own id of the refund
-	Own    store.ID      `cbor:"2,keyasint,omitempty"` // the refund, if it was ordered here
+	Own    store.ID      `cbor:"2,keyasint,omitempty"` // the id of the refund's Payment, if Coffer ordered the refund
 	Amount ledger.Amount `cbor:"3,keyasint"`
 	Reason string        `cbor:"4,keyasint,omitempty"` // the rail's code
 	// MadeAt and FailedAt are by the rail's clock, and zero if it has not said when.
 	MadeAt   store.Time `cbor:"5,keyasint,omitempty"`
 	FailedAt store.Time `cbor:"6,keyasint,omitempty"`
-	// Waits says that the money does not return to the wallet: a person sends it in another way.
-	// TakeBack decides that.
+	// Waits means that the money is not credited back to the wallet. It becomes an Unmatched row instead, and a person sends
+	// it in another way. TakeBack sets this field.
 	Waits bool `cbor:"7,keyasint,omitempty"`
 }
 
@@ -30,7 +30,7 @@ const RefundDisputed = "charge_for_pending_refund_disputed"
 // MaxFailures is how many failed refunds one payment can have.
 const MaxFailures = 100
 
-// External is the id under which the money of a failed refund waits as Unmatched.
+// External returns the id of the Unmatched row that holds the money of the failed refund.
 func (f *FailedRefund) External() string { return f.ID + " failed" }
 
 // FailedRefunds returns the refunds of a payment that have not reached the card.
@@ -40,8 +40,8 @@ func FailedRefunds(r store.Reader, p *Payment) []FailedRefund {
 	return known.Failed
 }
 
-// refunded is what the rail has refunded and not got back. A failure lessens it only once Refunded
-// includes that refund, or it would cancel another one.
+// refunded returns the total that the rail has refunded, less the refunds that have failed. A failed refund is subtracted
+// only once Refunded includes it. Otherwise it would cancel out a different, successful refund.
 func (r *Reversal) refunded() ledger.Amount {
 	sum := r.Refunded
 	for _, f := range r.Failed {
@@ -52,9 +52,9 @@ func (r *Reversal) refunded() ledger.Amount {
 	return max(sum, 0)
 }
 
-// learnSum adds what the rail says it has refunded. The sum in an event leaves out the refunds that
-// had failed by then, so these are added to it, also if they become known later. Within one second,
-// a failure is taken to come after the sum.
+// learnSum updates Refunded from the total that the rail reports. The total in an event excludes the refunds that had failed
+// by then, whereas Refunded includes them. So they are added back, even if their failure becomes known only later. A failure
+// in the same second as the event is assumed to have happened after it.
 func (r *Reversal) learnSum(c *Taken) {
 	isMoreAtSameTime := c.At == r.StatedAt && c.Refunded > r.Stated
 	isNewer := c.At > r.StatedAt || isMoreAtSameTime
@@ -72,9 +72,9 @@ func (r *Reversal) learnSum(c *Taken) {
 	r.Through = max(r.Through, c.At)
 }
 
-// learnFailures adds the failures of c, and tells whether a new one waits for a person.
+// learnFailures records the failed refunds in c, and reports whether a new one needs a person to send its money.
 func (r *Reversal) learnFailures(ctx *fsm.Context, c *Taken) (waits bool, err error) {
-	r.Failed = slices.Clone(r.Failed) // rows share no memory
+	r.Failed = slices.Clone(r.Failed) // The stored row may share this slice, so change a copy.
 	for _, f := range c.Failed {
 		if at := slices.IndexFunc(r.Failed, func(known FailedRefund) bool { return known.ID == f.ID }); at >= 0 {
 			known := &r.Failed[at]
@@ -97,9 +97,9 @@ func (r *Reversal) learnFailures(ctx *fsm.Context, c *Taken) (waits bool, err er
 	return waits, nil
 }
 
-// fail books a new failure, and tells whether its money waits for a person. It waits if an administrator
-// made the refund, because they have decided that the wallet must not have the money. The amount stays in Ordered,
-// so the wallet pays nothing more if the person makes the refund again at the rail.
+// fail books a newly reported failure of a refund, and reports whether its money is set aside for a person. That happens if
+// an administrator made the refund, because the administrator has decided that the wallet must not have the money. The
+// amount then stays in Ordered, so the wallet is not charged again if the person repeats the refund at the rail.
 func (r *Reversal) fail(ctx *fsm.Context, f *FailedRefund) (waits bool, err error) {
 	refund, own := payments.Get(ctx, f.Own)
 	own = own && refund.Tenant == r.Tenant && refund.Direction == Back
@@ -114,10 +114,10 @@ func (r *Reversal) fail(ctx *fsm.Context, f *FailedRefund) (waits bool, err erro
 			setAside(ctx, r.Tenant, r.Rail, &Receipt{External: f.External(), Amount: f.Amount, Currency: r.Currency},
 				Credit{Payment: refund.Out.Of, Reason: RefundFailed})
 			r.count(ctx)
-			r.Counted = min(r.Counted, cmp.Or(f.FailedAt, r.Counted)) // a later refund sends this money again
+			r.Counted = min(r.Counted, cmp.Or(f.FailedAt, r.Counted)) // A later refund at the rail sends this money again.
 			return true, nil
 		}
-		unmatched.Delete(ctx, id) // version 1 lets every failure wait
+		unmatched.Delete(ctx, id) // Version 1 created an Unmatched row for every failure.
 		refund.Status = Failed
 		refund.Reason = f.Reason
 		payments.Put(ctx, refund)
@@ -130,10 +130,10 @@ func (r *Reversal) fail(ctx *fsm.Context, f *FailedRefund) (waits bool, err erro
 	return false, nil
 }
 
-// count lets Ordered include the refunds that the rail has told of.
+// count raises Ordered so that it includes the refunds that the rail has reported.
 func (r *Reversal) count(ctx *fsm.Context) {
 	if r.Counted == 0 {
-		r.Own = r.Ordered // version 1 has not kept them apart
+		r.Own = r.Ordered // Version 1 did not store Own separately from Ordered.
 	}
 	if sum := r.refunded(); sum > r.Ordered {
 		r.Ordered = sum

@@ -13,20 +13,21 @@ import (
 // FilePermitLifetime is for how long a file may be imported once two operators have agreed on it.
 const FilePermitLifetime = store.Day
 
-// WantedFile is the input of AllowFile. Except for Plan, it follows from the file alone, so two operators who import the same file want the same.
+// WantedFile is the input of AllowFile. All fields except Plan are derived from the file alone, so two operators who import
+// the same file make the same request.
 type WantedFile struct {
 	Tenant  string    `cbor:"1,keyasint"`
-	SHA256  string    `cbor:"2,keyasint"`           // of its bytes, in hexadecimal
-	Columns string    `cbor:"3,keyasint,omitempty"` // by which it is read
+	SHA256  string    `cbor:"2,keyasint"`           // of the file's bytes, in hexadecimal
+	Columns string    `cbor:"3,keyasint,omitempty"` // the column layout with which a CSV file is read
 	Sums    []FileSum `cbor:"4,keyasint,omitempty"`
-	// Outcomes counts its rows that settle or return a payout, and Reports its status reports.
+	// Outcomes counts the file's rows that settle or return a payout, and Reports counts its status reports.
 	Outcomes int64 `cbor:"5,keyasint,omitempty"`
 	Reports  int64 `cbor:"6,keyasint,omitempty"`
 	// Plan names the stored list of what each line would book. See PlanOf.
 	Plan PlanID `cbor:"7,keyasint,omitempty" since:"5"`
 }
 
-// FileSum is what the statements of a file have in one currency.
+// FileSum is the total of the credits and the total of the debits that a file's statements have in one currency.
 type FileSum struct {
 	Currency string        `cbor:"1,keyasint"`
 	Credits  ledger.Amount `cbor:"2,keyasint,omitempty"`
@@ -45,8 +46,9 @@ func (f *WantedFile) key() fileKey { return store.PairOf(store.Text(f.Tenant), s
 
 var filePermits = store.NewTable("payment.file_permits", func(p *filePermit) fileKey { return p.File.key() }).Since(4)
 
-// AllowFile comes before an operator's import while settings.WantsTwoStrictly. The file itself is not stored, so after
-// an approval the operator imports it again, and this command then passes.
+// AllowFile permits the import of one file. It must precede an operator's import while settings.WantsTwoStrictly holds. The
+// file itself is not stored with the approval request. After the approval the operator therefore starts the import again,
+// and this command then succeeds because it finds the permit.
 var AllowFile = fsm.Command[WantedFile, fsm.Nothing]{
 	Name: "payment.allow_file/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
 	Words: fsm.Words{
@@ -63,7 +65,7 @@ var AllowFile = fsm.Command[WantedFile, fsm.Nothing]{
 	},
 }
 
-// FileSubject is the subject of the requests about a file of a bank.
+// FileSubject returns the subject that identifies the approval requests for one bank file.
 func FileSubject(tenant, sha256 string) string { return "file " + tenant + " " + sha256 }
 
 func uploadRule(_ store.Reader, _ string, c WantedFile) (fsm.Rule, error) {
@@ -99,7 +101,8 @@ func forgetExpiredFilePermits(ctx *fsm.Context) {
 	}
 }
 
-// PlanOf returns the plan with which a file was allowed, or with which an operator has asked for that. The plan may be empty.
+// PlanOf returns the plan of the file's unexpired permit, or else that of a pending approval request for the file. The plan
+// may be empty even if found is true.
 func PlanOf(r store.Reader, file WantedFile, now store.Time) (plan PlanID, found bool) {
 	isSame := func(other *WantedFile) bool { return other.key() == file.key() && other.Columns == file.Columns }
 	permit, _ := filePermits.Get(r, file.key())

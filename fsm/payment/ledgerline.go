@@ -9,19 +9,19 @@ import (
 	"coffer/store"
 )
 
-// Why a line of a ledger waits, or was dismissed without a person.
+// The reasons why a ledger's statement line is unmatched, or was dismissed automatically.
 const (
 	NoMatch         = "no_match"
 	Conflicting     = "conflicting_rules" // it names two transactions, or one transaction and another account
 	PayoutLost      = "payout_lost"       // it names a payout that a restore has lost
-	Split           = "split"             // its parts count in its place
-	ReturnedToPayer = "returned_to_payer" // it is a credit that screening has rejected, or a line of its way back
+	Split           = "split"             // it was split, and its parts are booked instead
+	ReturnedToPayer = "returned_to_payer" // it is a credit that screening has rejected, or a line of that credit's return
 )
 
-// AsPosted ends the wait of a line for which its ledger has a transaction. People cannot ask for it with Clear.
+// AsPosted marks a line that was resolved by a transaction in its ledger. Staff cannot choose it in a Clear.
 const AsPosted ClearAs = "posted"
 
-// LineStatus is how far a line of a ledger has come.
+// LineStatus says whether a ledger's statement line is unmatched, booked or dismissed.
 type LineStatus string
 
 // The statuses. A line that moves no money itself has none.
@@ -36,7 +36,8 @@ type LineState struct {
 	Status LineStatus `cbor:"1,keyasint"`
 	Reason string     `cbor:"2,keyasint,omitempty"`
 	Payout store.ID   `cbor:"3,keyasint,omitempty"`
-	// Transaction is empty for a booked line only if the return of its payout came before the debit. Those two cancel each other.
+	// Transaction is the ledger transaction that books the line. A booked line lacks one only if its payout's return came
+	// before the debit. The debit and the return then cancel each other, so nothing is posted.
 	Transaction string `cbor:"4,keyasint,omitempty"`
 }
 
@@ -45,13 +46,14 @@ const (
 	lineDigits = 12 // of the number in an id
 )
 
-// ID names a line of a ledger. A restore may give its number to another line, which the hash at the end tells apart.
+// ID returns the public id of a ledger's line: its number, followed by a hash of its content. After a restore a different
+// line may get the same number, and the hash keeps the two ids distinct.
 func (l *Line) ID() store.ID {
 	sum := sha256.Sum256(fmt.Appendln(nil, l.Tenant, l.External, l.Amount, l.Currency))
 	return store.ID(fmt.Sprintf("%s%0*x%x", linePrefix, lineDigits, l.Number, sum[:10]))
 }
 
-// LineByID returns the line of a ledger that has an ID.
+// LineByID returns the line of a ledger whose Line.ID is id.
 func LineByID(r store.Reader, tenant string, id store.ID) (Line, bool) {
 	if len(id) < len(linePrefix)+lineDigits {
 		return Line{}, false
@@ -64,8 +66,9 @@ func LineByID(r store.Reader, tenant string, id store.ID) (Line, bool) {
 	return l, true
 }
 
-// newUnmatchedID is the id under which money waits. A ledger's line has the same one for its program and for
-// operators, unless it waits a second time.
+// newUnmatchedID returns the id for a new Unmatched row. A ledger's line uses Line.ID, so that the client application and
+// operators see the same id. The exception is a line that becomes unmatched again after a failed return, which gets a new
+// id.
 func newUnmatchedID(ctx *fsm.Context, tenant, external, reason string) store.ID {
 	if IsBound(ctx, tenant) && reason != ReturnFailed {
 		if l, stated := LineOf(ctx, tenant, external); stated {
@@ -110,6 +113,6 @@ func touchLine(ctx *fsm.Context, tenant, external string) {
 		return
 	}
 	if l, stated := LineOf(ctx, tenant, external); stated {
-		_ = LineTouched.Fire(ctx, &l) // Its listener only records.
+		_ = LineTouched.Fire(ctx, &l) // The listener only records the change, so there is no error to handle.
 	}
 }

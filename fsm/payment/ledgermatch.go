@@ -5,21 +5,24 @@ import (
 	"coffer/store"
 )
 
-// Offer is a line of a ledger that is not in doubt and names no payout.
+// Offer is the argument of Offered: a ledger's statement line that has no Doubt and names no payout.
 type Offer struct {
 	Line       *Line
-	References []string // of the ledger's transactions that it names
-	Account    store.ID // that is to get it, if it is a plain credit with a standing reference
+	References []string // the references of the ledger's transactions that the line names
+	Account    store.ID // the account to credit, if the line is a plain credit with a pay-in reference
 
-	// The listener sets the first if it has matched or posted the line, and may otherwise replace the second.
+	// Transaction is set by the listener if it has matched or posted the line. Otherwise the listener may replace Reason,
+	// which says why the line stays unmatched.
 	Transaction string
 	Reason      string
 }
 
-// Offered asks a ledger to match or post a line. A listener that does neither leaves no trace.
+// Offered asks a ledger to match a line with an existing transaction or to post a new one. A listener that does neither must
+// not change the state.
 var Offered = fsm.NewHook[*Offer]("payment.offered")
 
-// offer lets the ledger of a line have it, unless the verdict so far is about something else.
+// offer asks the bound ledger to book a line that matched no payment. If the line is already booked, or is unmatched for
+// another reason than NoMatch or BatchTotal, it returns the given result unchanged.
 func (l *Line) offer(ctx *fsm.Context, r *Receipt, verdict Credit) (Credit, error) {
 	isOpen := verdict.Reason == NoMatch || verdict.Reason == BatchTotal
 	if !isOpen || !IsBound(ctx, l.Tenant) {
@@ -45,8 +48,8 @@ func (l *Line) offer(ctx *fsm.Context, r *Receipt, verdict Credit) (Credit, erro
 	return Credit{Transaction: o.Transaction}, nil
 }
 
-// Posted ends the wait of a ledger's line with the transaction that stands for it. The row stays, so the line is
-// known when it is stated again.
+// Posted marks a ledger's line as resolved by the given transaction. The row is kept, so the line is recognized if another
+// file reports it again.
 func (u *Unmatched) Posted(ctx *fsm.Context, transaction string) {
 	u.Cleared = AsPosted
 	u.Transaction = transaction
@@ -55,7 +58,8 @@ func (u *Unmatched) Posted(ctx *fsm.Context, transaction string) {
 	touchLine(ctx, u.Tenant, u.External)
 }
 
-// wasDepositedTo reports whether a line of a ledger was posted, and has the standing reference of a payout's account.
+// wasDepositedTo reports whether a ledger's line has the pay-in reference of the payout's account, and was posted no earlier
+// than the payout was created.
 func (l *Line) wasDepositedTo(r store.Reader, p *Payment) bool {
 	u, _ := unmatched.Get(r, externalOf(l.Tenant, Bank, l.External))
 	isLater := u.Cleared == AsPosted && u.EndedAt >= p.CreatedAt

@@ -11,29 +11,31 @@ import (
 	"coffer/store"
 )
 
-// Cancelled is why a payout has failed that its program or an operator has taken back.
+// Cancelled is the failure reason of a payout that the client application or an operator has cancelled.
 const Cancelled = "cancelled"
 
-// OfLedger reports whether a ledger's program has ordered the payout. Its Wallet is a named account, and it has no Owner.
+// OfLedger reports whether the payout was ordered through the ledger API. Its Wallet is then a named account of the ledger,
+// and it has no Owner.
 func (p *Payment) OfLedger() bool { return p.Out.Hold != "" }
 
-// Advanced is fired when a payout of a ledger is new, or has another status or BankState.
+// Advanced is fired when a ledger's payout is created, or when its status or its BankState changes.
 var Advanced = fsm.NewHook[Advance]("payment.advanced")
 
-// Advance is a payout as it has just been stored.
+// Advance is the argument of Advanced: a payout as it has just been stored.
 type Advance struct {
 	Payout *Payment
 	IsNew  bool
 }
 
-// PayoutID is the id of the payout that has a reference. One that a restore has lost gets the same id again, and
-// so is known from the file that has sent it.
+// PayoutID derives the id of a ledger's payout from the bank account and the payout's reference. A payout that a restore has
+// lost therefore gets the same id when it is ordered again, and can be recognized in the file that sent it to the bank.
 func (b *Binding) PayoutID(reference string) store.ID {
 	sum := sha256.Sum256([]byte("payout " + b.Account.Number + " " + reference))
 	return store.ID("po_" + hex.EncodeToString(sum[:16]))
 }
 
-// LedgerPayout returns the payout of any ledger that has an id.
+// LedgerPayout returns the payout with the given id, whichever ledger it belongs to. It does not find payouts of payment
+// APIs.
 func LedgerPayout(r store.Reader, id store.ID) (Payment, bool) {
 	p, _ := payments.Get(r, id)
 	if !p.OfLedger() {
@@ -64,8 +66,9 @@ func PayoutsOfAccount(order store.Order, r store.Reader, tenant string, account 
 	return ofAccount.ScanIn(!order, r, account, after)
 }
 
-// Enter stores a new payout of a ledger, which is Requested or Approved, and whose money the caller has put on hold.
-// If the bank has had it before a restore, it is Submitted at once, and ends by the lines that have waited for it.
+// Enter stores a new payout of a ledger. The payout must be Requested or Approved, and the caller must have put its money on
+// hold. If the bank already got the payout before a restore, it becomes Submitted at once, so that it is not sent again. The
+// statement lines and ACH responses that were kept for it are then applied, and may settle or return it.
 func Enter(ctx *fsm.Context, p Payment) (Payment, error) {
 	p.Direction = Out
 	p.Rail = Bank
@@ -98,13 +101,14 @@ func Enter(ctx *fsm.Context, p Payment) (Payment, error) {
 	return p, nil
 }
 
-// IsLost reports whether the bank has had a payout with these digits that a restore has lost.
+// IsLost reports whether a payout with these digits in its id was sent to the bank and then lost by a restore.
 func IsLost(r store.Reader, digits string) bool {
 	_, isLost := lostOf(r, store.ID("po_"+digits))
 	return isLost
 }
 
-// LostTerms returns the terms on which the bank has had a payout that a restore has lost, or zero.
+// LostTerms returns the Terms with which a payout was sent to the bank before a restore lost it, or zero if they are
+// unknown.
 func LostTerms(r store.Reader, id store.ID) Terms {
 	lost, _ := lostOf(r, id)
 	return lost.Terms
@@ -119,7 +123,8 @@ func maxLostLines(ctx *fsm.Context) int {
 	return 100
 }
 
-// matchLost is the verdict on a ledger's line that names no known payout. A line of a lost one is kept for Enter.
+// matchLost returns the result for a ledger's line that names no stored payout. If the line names a payout that a restore
+// has lost, it is kept so that Enter can book it.
 func matchLost(ctx *fsm.Context, r *Receipt) Credit {
 	lost, found := lostOf(ctx, store.ID("po_"+r.Payout))
 	if !found {
@@ -139,7 +144,7 @@ func (p *Payment) accountWaits(r store.Reader) bool {
 	return a.Flags&(ledger.Freezes|ledger.Stopped) != 0
 }
 
-// Approve lets a Requested payout of a ledger go into the next batch. The caller has checked who may.
+// Approve lets a Requested payout of a ledger go into the next batch. The caller must have checked the actor's permission.
 func (p *Payment) Approve(ctx *fsm.Context) {
 	p.Status = Approved
 	p.ApprovedAt = ctx.Now
@@ -149,7 +154,8 @@ func (p *Payment) Approve(ctx *fsm.Context) {
 // Cancel frees the money of a payout that is Undispatched.
 func (p *Payment) Cancel(ctx *fsm.Context) error { return p.release(ctx, Cancelled, "") }
 
-// EndBy settles or returns a ledger's payout by a waiting line whose money the caller has posted.
+// EndBy settles a ledger's payout with an unmatched debit, or returns it with an unmatched credit. The caller has already
+// posted the money in the given transaction.
 func (p *Payment) EndBy(ctx *fsm.Context, u *Unmatched, transaction string) {
 	if p.taken(ctx, u.External) {
 		u = &Unmatched{Debit: u.Debit} // A file of outcomes has used the line's id.
@@ -170,7 +176,8 @@ func (p *Payment) EndBy(ctx *fsm.Context, u *Unmatched, transaction string) {
 	p.save(ctx)
 }
 
-// PayoutRule is the rule for a task of staff about a ledger's payout. It refuses a payout whose state does not fit.
+// PayoutRule returns the guard's rule for a staff action on a payout of the named ledger. It rejects with ErrNoPayout if the
+// ledger has no such payout, and with ErrPayoutState if fits returns false.
 func PayoutRule(r store.Reader, name string, id store.ID, fits func(*Payment) bool) (fsm.Rule, error) {
 	rule := fsm.Rule{Subject: string(id)}
 	p, found := LedgerPayout(r, id)

@@ -7,13 +7,13 @@ import (
 	"coffer/store"
 )
 
-// Unwritable is why a payout has failed that no file could take to the bank.
+// Unwritable is the failure reason of a payout that could not be written into any file for the bank.
 const Unwritable = "payee_details_insufficient"
 
 // Omission is an approved payout that an export could not write.
 type Omission struct {
 	Payout store.ID `cbor:"1,keyasint"`
-	Cause  string   `cbor:"2,keyasint"` // it continues "payout ID …", and repeats nothing of the payee
+	Cause  string   `cbor:"2,keyasint"` // completes the sentence "payout ID …", and contains no data of the payee
 }
 
 // Omissions is the input of LeaveOut, and the row that it stores.
@@ -24,7 +24,7 @@ type Omissions struct {
 
 var omissions = store.NewTable("payment.omissions", func(o *Omissions) store.Text { return store.Text(o.Tenant) }).Since(3)
 
-// LeftOut returns the payouts of a bank account that exports have left out, and that still wait.
+// LeftOut returns the payouts of a bank account that exports have left out, and that are still Approved.
 func LeftOut(r store.Reader, tenant string) (waiting []Omission) {
 	row, _ := omissions.Get(r, store.Text(tenant))
 	for _, o := range row.Payouts {
@@ -36,7 +36,8 @@ func LeftOut(r store.Reader, tenant string) (waiting []Omission) {
 	return waiting
 }
 
-// CauseOfOmission says why an export has left out a payout that still waits.
+// CauseOfOmission returns why an export has left out a payout. It reports false if the payout is not listed or is no longer
+// Approved.
 func CauseOfOmission(r store.Reader, tenant string, id store.ID) (cause string, left bool) {
 	row, _ := omissions.Get(r, store.Text(tenant))
 	at := slices.IndexFunc(row.Payouts, func(o Omission) bool { return o.Payout == id })
@@ -47,8 +48,8 @@ func CauseOfOmission(r store.Reader, tenant string, id store.ID) (cause string, 
 	return row.Payouts[at].Cause, true
 }
 
-// LeaveOut replaces the list of the payouts that exports have left out, of which it keeps MaxBatch.
-// The caller finds them, because destinations are encrypted. They stay approved.
+// LeaveOut replaces the list of the payouts that exports have left out, and keeps at most MaxBatch of them. The caller has
+// to find these payouts, because the state machine cannot read their encrypted destinations. The payouts stay Approved.
 var LeaveOut = fsm.Command[Omissions, fsm.Nothing]{
 	Name: "payment.leave_out/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
 	Words: fsm.Words{Act: "leave {payouts:Payouts} of {Tenant} out of the file for the bank", Group: "money"},
@@ -69,12 +70,12 @@ type Omitted struct {
 	Payout store.ID `cbor:"2,keyasint"`
 }
 
-// ErrNotLeftOut answers a payout that no export has left out, or that could not go into a file now.
+// ErrNotLeftOut means that no export has left the payout out, or that the payout is not Payable at present.
 var ErrNotLeftOut = fsm.Reject(fsm.Conflict, "payout_not_left_out")
 
-// FailLeftOut fails a payout that an export has left out. Amount and fee go back to the customer, and the
-// return of a line waits again. It refuses while the money may have left in another way: by hand, or in a
-// file that a restore has lost.
+// FailLeftOut fails a payout that an export has left out. Amount and fee go back to the customer. If the payout was the
+// return of a credit, that credit becomes unmatched again. The command is rejected as long as the money may have left in
+// another way: by a manual payment, or in a file that a restore has lost.
 var FailLeftOut = fsm.Command[Omitted, Payment]{
 	Name: "payment.fail_left_out/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotLeftOut, ErrPaused},
 	Words: fsm.Words{Act: "give up {payout:Payout}, which no file for the bank could take", Group: "money"},
@@ -86,7 +87,7 @@ func failLeftOut(ctx *fsm.Context, c Omitted) (Payment, error) {
 	}
 	_, left := CauseOfOmission(ctx, c.Tenant, c.Payout)
 	p, _ := Get(ctx, c.Tenant, c.Payout)
-	p.Out.Revived = false // Failing it is a decision too.
+	p.Out.Revived = false // Failing a revived payout takes the place of DecideRevived.
 	if !left || !Payable(ctx, c.Tenant)(&p) {
 		return Payment{}, ErrNotLeftOut
 	}

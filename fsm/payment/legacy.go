@@ -8,7 +8,8 @@ import (
 	"coffer/store"
 )
 
-// This file has what only the entries up to version 4, and ledgers at guard level 4, need. It must not change what they write.
+// This file holds the code that is needed only for log entries up to version 4, and for installations at guard level 4. What
+// this code writes must not change, because old logs have to replay to the same state.
 
 func (p *Payment) takeVerdictInVersion4(ctx *fsm.Context, v Verdict) (Heeded, error) {
 	v.Finding = p.weigh(v.Finding)
@@ -24,7 +25,8 @@ func (l *Line) attachInVersion4(ctx *fsm.Context, payout store.ID) error {
 	return l.payShare(ctx, payout, whole.External)
 }
 
-// checkNotPayoutAtLevel4 guards only debits, and only in a ledger those of settled payouts.
+// checkNotPayoutAtLevel4 is CheckNotPayout at guard level 4. It checks only debits. It compares them with Submitted payouts,
+// and only in a bound ledger also with settled payouts whose debit is still expected.
 func (u *Unmatched) checkNotPayoutAtLevel4(ctx *fsm.Context, bearer store.ID, amount ledger.Amount) error {
 	if !u.Debit || u.Payment != "" && !IsBound(ctx, u.Tenant) {
 		return nil
@@ -43,7 +45,8 @@ func (u *Unmatched) checkNotPayoutAtLevel4(ctx *fsm.Context, bearer store.ID, am
 	return checkNotDebitOf(ctx, amount, awaited)
 }
 
-// weigh turns a rejection into a doubt if earlier reports say that another copy may be paid.
+// weigh replaces a rejection with a finding that puts the payout in doubt, if earlier reports suggest that another copy of
+// the payout may be paid.
 func (p *Payment) weigh(f Finding) Finding {
 	switch {
 	case !f.Fails():
@@ -60,7 +63,7 @@ func (p *Payment) acceptedLate(f Finding) bool {
 	return f == Accepted && p.Out.Taken != Accepted && p.Status == Failed && !p.Out.Bounced
 }
 
-// heed applies a verdict to its payout. The caller has already decided which finding counts.
+// heed applies a status report's Verdict to its payout. The caller has already passed the finding through weigh.
 func (p *Payment) heed(ctx *fsm.Context, v Verdict) error {
 	mayReplaceDoubt := p.Out.Doubt == "" || p.Out.Doubt == NameMismatch
 	switch {
@@ -82,14 +85,15 @@ func (p *Payment) heed(ctx *fsm.Context, v Verdict) error {
 	return nil
 }
 
-// settledByOutcome holds few rows, because most payouts are settled by their lines.
+// settledByOutcome indexes, by account, the payouts of ledgers that were settled without a statement line. It holds few
+// rows, because most payouts are settled by their lines.
 var settledByOutcome = store.AddIndex(payments, "settled_by_outcome", func(p *Payment) (store.Pair[store.ID, store.Newest], bool) {
 	return store.PairOf(p.Wallet, store.Newest(p.EndedAt)), p.OfLedger() && p.Out.SettledBy == ByOutcome
 }).Since(4)
 
 func (l *Line) payInLedger(ctx *fsm.Context, payout store.ID) error {
 	p, _ := payments.Get(ctx, payout)
-	if p.Status == Failed { // Its debit cancels its return, or waits as if it had named the payout.
+	if p.Status == Failed { // The debit cancels out the return, or stays unmatched as if it had named the payout.
 		matched, err := p.matchPayout(ctx, l.receipt())
 		l.follow(ctx, matched)
 		return err
@@ -110,10 +114,10 @@ func (l *Line) payInLedger(ctx *fsm.Context, payout store.ID) error {
 	return nil
 }
 
-// payShare takes a part of the line whole for a payout's debit.
+// payShare books l as the debit of a payout. The line l is a part of the line whose id is whole.
 func (l *Line) payShare(ctx *fsm.Context, payout store.ID, whole string) error {
 	p, _ := payments.Get(ctx, payout)
-	if p.External == whole { // A file of outcomes has given it the id of the whole line.
+	if p.External == whole { // A file of outcomes has given the payout the id of the whole line.
 		p.External = l.External
 		p.save(ctx)
 	}
@@ -126,7 +130,8 @@ func (l *Line) payShare(ctx *fsm.Context, payout store.ID, whole string) error {
 	return nil
 }
 
-// endPayout ends a payout by a line of its amount. If people have ended it already, the line is closed.
+// endPayout settles or returns a payout with a line of the same amount. If staff have already ended the payout, the line is
+// closed without a posting.
 func (l *Line) endPayout(ctx *fsm.Context, p *Payment) error {
 	closed := l.closed(ctx, AsDismissed)
 	defer asImport(ctx)()
@@ -142,13 +147,14 @@ func (l *Line) endPayout(ctx *fsm.Context, p *Payment) error {
 	return nil
 }
 
-// recalled is what the bank has taken back by debits that wait.
+// recalled describes the credits that the bank has taken back with debits that are still unmatched.
 type recalled struct {
 	from  map[store.ID]ledger.Amount // by the account that was credited
 	lines map[string]bool            // the ids of the credits
 }
 
-// waitingRecalls also finds the recalls that were imported before version 5, which withhold nothing.
+// waitingRecalls collects the unmatched recalls of a bank account. Unlike the table openRecalls, it includes those imported
+// before version 5, for which no money is withheld.
 func waitingRecalls(r store.Reader, tenant string) recalled {
 	all := recalled{from: map[store.ID]ledger.Amount{}, lines: map[string]bool{}}
 	for _, u := range AllUnmatched(r, tenant, true, nil) {
@@ -170,7 +176,8 @@ func waitingRecalls(r store.Reader, tenant string) recalled {
 	return all
 }
 
-// creditedAccount is empty for a credit that waits, or that was booked without a reference or a payment.
+// creditedAccount returns the account to which a credit was booked. It returns "" if the credit is unmatched, or was booked
+// with neither a pay-in reference nor a payment.
 func (l *Line) creditedAccount(r store.Reader) store.ID {
 	deposit, isDeposit := Find(r, l.Tenant, Bank, l.External)
 	u, _ := FindUnmatched(r, l.Tenant, Bank, l.External)
@@ -183,7 +190,7 @@ func (l *Line) creditedAccount(r store.Reader) store.ID {
 	return ""
 }
 
-// recalledCredit returns the latest credit that has the UETR or a reference of a recall.
+// recalledCredit returns the latest credit that has the recall's amount and either its UETR or one of its references.
 func (l *Line) recalledCredit(r store.Reader) (credit Line, found bool) {
 	for _, c := range l.opposites() {
 		for earlier := range Lines(r, c, 0, l.Day) {

@@ -21,7 +21,7 @@ func DayOf(t store.Time) Day {
 	return Day(year*10000 + int(month)*100 + day)
 }
 
-// Plus is the day that is so many days later.
+// Plus returns the day that is the given number of days later, or earlier if that number is negative.
 func (d Day) Plus(days int) Day {
 	return DayOf(store.TimeOf(time.Date(int(d/10000), time.Month(d/100%100), int(d%100)+days, 0, 0, 0, 0, time.UTC)))
 }
@@ -33,9 +33,9 @@ func (d Day) Time() time.Time {
 
 func (d Day) String() string { return fmt.Sprintf("%04d-%02d-%02d", d/10000, d/100%100, d%100) }
 
-// Line is an entry of the bank account, or a part of one, as the bank has stated it. It is stored
-// once, however many files mention it, and permanently. What became of its money is known by
-// External: it has a payment, or it waits as Unmatched.
+// Line is an entry on the bank account, or a part of an entry, as the bank has reported it. A line is stored once, however
+// many files mention it, and is never deleted. External links it to the record of what happened to its money: a Payment or
+// an Unmatched row with the same id.
 type Line struct {
 	Tenant string `cbor:"1,keyasint"`
 	Number uint64 `cbor:"2,keyasint"` // from 1, in the order of recording
@@ -44,30 +44,33 @@ type Line struct {
 	External string        `cbor:"3,keyasint"`
 	Account  string        `cbor:"4,keyasint"`           // the number of the bank account
 	Day      Day           `cbor:"5,keyasint"`           // of the booking; of the import if it is Undated
-	ValueDay Day           `cbor:"6,keyasint,omitempty"` // from which it bears interest
+	ValueDay Day           `cbor:"6,keyasint,omitempty"` // the value date, from which it bears interest
 	Amount   ledger.Amount `cbor:"7,keyasint"`           // below zero for a debit
 	Currency string        `cbor:"8,keyasint"`
 	Batch    bool          `cbor:"9,keyasint,omitempty"`  // it is the sum of several payments
 	Details  string        `cbor:"10,keyasint,omitempty"` // encrypted JSON of Details
 	Undated  bool          `cbor:"11,keyasint,omitempty"`
-	// Occurrence counts, from 1, the lines of its first statement with the same day, amount and text.
+	// Occurrence distinguishes lines that have the same day, amount and text in the statement that first reported them. It
+	// counts from 1.
 	Occurrence uint32 `cbor:"12,keyasint,omitempty"`
 
-	Entry uint64 `cbor:"13,keyasint,omitempty"` // the number of the line whose part it is
-	// Parts is how many parts an entry has. They move the money, unless the entry is Whole.
+	Entry uint64 `cbor:"13,keyasint,omitempty"` // for a part, the Number of the entry that it belongs to
+	// Parts is how many parts an entry has. The parts are booked instead of the entry, unless the entry is Whole.
 	Parts int64 `cbor:"14,keyasint,omitempty"`
 	Whole bool  `cbor:"15,keyasint,omitempty"` // it was booked before its parts were known
 	Open  bool  `cbor:"16,keyasint,omitempty"` // an import has not recorded all its parts yet
 
-	// References are the bank's ids of it in all files. The best of the first file comes first.
+	// References are the ids that the bank has given the line in any file. The first is the best id in the file that first
+	// reported it.
 	References []string  `cbor:"17,keyasint,omitempty"`
 	UETR       uint64    `cbor:"18,keyasint,omitempty"` // keyed hash
 	Names      uint64    `cbor:"19,keyasint,omitempty"` // keyed hash of the reference, account or payout that it names
 	Mentions   []Mention `cbor:"20,keyasint,omitempty"`
 
-	// Doubt is the reason why only a person may book it: as a rule, that it may count already.
+	// Doubt is the reason why only a person may book the line. Usually the line may be a duplicate of money that is already
+	// booked.
 	Doubt string     `cbor:"21,keyasint,omitempty"`
-	Like  uint64     `cbor:"22,keyasint,omitempty"` // the number of the line that it may repeat, or of its doubtful entry
+	Like  uint64     `cbor:"22,keyasint,omitempty"` // the Number of the line that it may duplicate, or of its doubtful entry
 	At    store.Time `cbor:"23,keyasint,omitempty"` // of recording
 
 	Party    uint64 `cbor:"24,keyasint,omitempty"` // keyed hash of the other party's IBAN
@@ -77,17 +80,19 @@ type Line struct {
 	TxID uint64 `cbor:"27,keyasint,omitempty" since:"4"`
 	// EndToEnd is a keyed hash of the payer's own id. Only a credit or a recall has it.
 	EndToEnd uint64 `cbor:"28,keyasint,omitempty" since:"5"`
-	// Pieces are the numbers of the lines into which staff have cut it, and IsPiece marks those. See Cut.
+	// Pieces are the numbers of the lines into which staff have cut this line. IsPiece is set in those lines. See Cut.
 	Pieces  []uint64 `cbor:"29,keyasint,omitempty" since:"5"`
 	IsPiece bool     `cbor:"30,keyasint,omitempty" since:"5"`
-	// ReturnSum marks a credit for ACH returns, and its parts. It is the whole that the bank has credited.
+	// ReturnSum is set in a credit for ACH returns and in each of its parts. It is the total amount that the bank has
+	// credited.
 	ReturnSum ledger.Amount `cbor:"31,keyasint,omitempty" since:"5"`
-	// ReturnOf has the ACHDigits of the payout that the text of such a credit names. A restore may have lost that.
+	// ReturnOf holds the ACHDigits of the payout that the text of a credit for ACH returns names. A restore may have lost
+	// that payout.
 	ReturnOf string `cbor:"32,keyasint,omitempty" since:"5"`
 }
 
-// Mention is how the first file of one format has stated a line. Formats word one booking
-// differently, but a bank words it alike in all files of a format.
+// Mention records how a line appeared in the first file of one format that reported it. A line has one Mention for each
+// format, because formats word the same booking differently, whereas a bank words it the same in all files of one format.
 type Mention struct {
 	Format string `cbor:"1,keyasint"`
 	Source uint64 `cbor:"2,keyasint"`           // keyed hash of the statement
@@ -98,17 +103,18 @@ type Mention struct {
 	Page  uint64 `cbor:"6,keyasint,omitempty"`
 }
 
-// Details are what a bank says of a booking that may be personal.
+// Details holds the information about a booking that may be personal data. It is stored encrypted, in Line.Details.
 type Details struct {
 	Name     string `json:"name,omitempty"`    // of the other party: the payer of a credit, the payee of a debit
-	Account  string `json:"account,omitempty"` // likewise
+	Account  string `json:"account,omitempty"` // of the other party
 	Text     string `json:"text,omitempty"`
 	EndToEnd string `json:"endToEnd,omitempty"`
 	UETR     string `json:"uetr,omitempty"`
 	Code     string `json:"code,omitempty"` // the bank's kind of transaction
 	// Creditor is the account to which the payer has sent a credit. It may be a virtual one.
 	Creditor string `json:"creditor,omitempty"`
-	// OtherNames and OtherIDs are those of the further parties and banks that a credit names, one on a line.
+	// OtherNames and OtherIDs hold the names and ids of the further parties and banks that a credit names, separated by
+	// newlines.
 	OtherNames string `json:"otherNames,omitempty"`
 	OtherIDs   string `json:"otherIds,omitempty"`
 }
@@ -126,11 +132,11 @@ func (l *Line) In(format string) (Mention, bool) {
 // maxReferences bounds the references of a line. Each format gives at most two.
 const maxReferences = 12
 
-// Learn adds what another file says of the same booking, and tells whether any of it was new.
+// Learn adds what another file says about the same booking, and reports whether any of it was new.
 func (l *Line) Learn(again *Line) (learnt bool) {
 	for _, m := range again.Mentions {
 		if _, known := l.In(m.Format); !known {
-			l.Mentions = append(slices.Clip(l.Mentions), m) // rows share no memory
+			l.Mentions = append(slices.Clip(l.Mentions), m) // Clip forces a copy; the stored row may share the slice.
 			learnt = true
 		}
 	}
@@ -174,7 +180,7 @@ func (l *Line) Learn(again *Line) (learnt bool) {
 	return learnt
 }
 
-// stated is the day of the booking if a file has given one, else zero.
+// stated returns the booking day that a file has reported, or zero if the line is Undated.
 func (l *Line) stated() Day {
 	if l.Undated {
 		return 0
@@ -182,8 +188,8 @@ func (l *Line) stated() Day {
 	return l.Day
 }
 
-// PlainReference is a bank's reference as it is compared and as Line.References has it: a number
-// is without its leading zeros, which a spreadsheet drops.
+// PlainReference normalizes a bank's reference for comparisons and for Line.References. It removes the leading zeros of a
+// numeric reference, because a spreadsheet drops them too.
 func PlainReference(reference string) string {
 	if digits := strings.TrimLeft(reference, "0"); digits != "" && strings.Trim(digits, "0123456789") == "" {
 		return digits
@@ -191,8 +197,8 @@ func PlainReference(reference string) string {
 	return reference
 }
 
-// Clue selects the lines of a bank account with one amount, and with a reference or a UETR if it
-// has one of them.
+// Clue is a search key for the lines of a bank account that have a given amount and currency. If UETR or Reference is set,
+// the lines must have that too. UETR takes precedence.
 type Clue struct {
 	Tenant    string
 	Currency  string
@@ -224,8 +230,8 @@ var (
 	linesByExternal = store.AddUnique(lines, "external", func(l *Line) (store.Pair[store.Text, store.Text], bool) {
 		return store.PairOf(store.Text(l.Tenant), store.Text(l.External)), true
 	})
-	// A line with a reference and no date stands under the day of its import here, so that day zero
-	// does not grow forever.
+	// linesByAmount lists an undated line under day zero. If the line has a reference, it is listed under the day of its
+	// import instead, so that the entries under day zero do not grow forever.
 	linesByAmount = store.AddIndex(lines, "amount", func(l *Line) (cluedOn, bool) {
 		key := l.on("", 0)
 		if len(l.References) > 0 {
@@ -246,19 +252,19 @@ func lineAt(tenant string, number uint64) numbered {
 	return store.PairOf(store.Text(tenant), store.Uint64(number))
 }
 
-// LineAt returns the line of a number.
+// LineAt returns the line with the given Number.
 func LineAt(r store.Reader, tenant string, number uint64) (Line, bool) {
 	return lines.Get(r, lineAt(tenant, number))
 }
 
-// LineOf returns the line that has an id. There is none for what came by another rail, by hand,
-// or before version 2.
+// LineOf returns the line with the given External id. No line exists for money that came over another rail, was booked by
+// hand, or was imported before version 2.
 func LineOf(r store.Reader, tenant, external string) (Line, bool) {
 	return linesByExternal.Get(r, store.PairOf(store.Text(tenant), store.Text(external)))
 }
 
-// Lines iterates over the lines of a clue that were booked in a range of days, the oldest first. Lines
-// without a date are those of day zero.
+// Lines iterates over the lines that match a clue and were booked from day first through day last, oldest first. Undated
+// lines count as day zero, with the exception described at linesByAmount.
 func Lines(r store.Reader, c Clue, first, last Day) iter.Seq[Line] {
 	index := linesByAmount
 	switch {

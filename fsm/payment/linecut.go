@@ -9,7 +9,7 @@ import (
 	"coffer/store"
 )
 
-// MaxPieces is into how many pieces one command cuts a line. Its rest can be cut again.
+// MaxPieces is the largest number of pieces that one command may cut from a line. The remainder can be cut again.
 const MaxPieces = 50
 
 // Piece is a part of a line that staff account for on its own. Its Row is not stored yet.
@@ -18,10 +18,11 @@ type Piece struct {
 	Row  Unmatched
 }
 
-// Cut lets pieces of some amounts count in the place of a waiting line. An amount is below zero for a debit. The caller books
-// each piece in the same command, and what they leave of the line waits as one more.
+// Cut replaces an unmatched line with pieces of the given amounts, which are negative for debits. The caller must book each
+// piece in the same command. Any remainder becomes one more piece, which stays unmatched.
 //
-// No file states a piece, so no import finds one. The line itself stays what files and recalls are compared with.
+// Pieces appear in no bank file, so imports never match them. Later files and recalls are still compared with the original
+// line.
 func (l *Line) Cut(ctx *fsm.Context, u *Unmatched, amounts []ledger.Amount) (pieces []Piece, err error) {
 	rest, err := l.restAfter(ctx, u, amounts)
 	if err != nil {
@@ -34,11 +35,11 @@ func (l *Line) Cut(ctx *fsm.Context, u *Unmatched, amounts []ledger.Amount) (pie
 	if rest != 0 {
 		open := l.addPiece(ctx, u, &intake, rest)
 		open.Line.follow(ctx, Credit{Reason: u.Reason, Payment: u.Payment})
-		if u.TakenBack > 0 { // What is booked makes up for the recall first.
+		if u.TakenBack > 0 { // The booked pieces absorb the recalled amount first.
 			addTakenBack(ctx, l.Tenant, open.Line.External, u.TakenBack-(l.Amount-rest))
 		}
 	}
-	intake.Steps++ // An import that has been planned would use the same numbers.
+	intake.Steps++ // Invalidate any prepared import step, which would use the same line numbers.
 	intakes.Put(ctx, intake)
 	lines.Put(ctx, *l)
 	splits.Put(ctx, split{Tenant: l.Tenant, External: l.External, Debit: l.Amount < 0})
@@ -49,8 +50,9 @@ func (l *Line) Cut(ctx *fsm.Context, u *Unmatched, amounts []ledger.Amount) (pie
 	return pieces, nil
 }
 
-// restAfter refuses to leave a part of a reversal open, because its money is withheld only while the line itself waits.
-// The exception is the part of a recalled credit that nobody has got.
+// restAfter validates the amounts of a cut, and returns what remains of the line. A reversal must be cut without a
+// remainder, because its money is withheld only while the original line is unmatched. The one remainder allowed equals the
+// dismissed part of the recalled credit, which nobody has received.
 func (l *Line) restAfter(r store.Reader, u *Unmatched, amounts []ledger.Amount) (ledger.Amount, error) {
 	isUnfit := func(amount ledger.Amount) bool {
 		return amount == 0 || amount > ledger.MaxAmount || amount < -ledger.MaxAmount

@@ -10,9 +10,10 @@ import (
 	"coffer/store"
 )
 
-// CheckNotPayout is the one guard against charging or refunding a payout twice. Every booking of a waiting line asks it
-// for each account, unless its author says that the line belongs to no payout. The amount is what the bearer would
-// lose by a debit, or get by a credit. A bearer is a ledger's account, or what Clear.To names.
+// CheckNotPayout returns ErrMayBePayout if booking the line to bearer may charge or refund a payout a second time. It is the
+// only guard against that. Every booking of an unmatched line calls it for each account, unless the author declares that the
+// line belongs to no payout. The bearer is a ledger's account or whatever Clear.To names. The amount is what the bearer
+// would lose by a debit or receive by a credit.
 func (u *Unmatched) CheckNotPayout(ctx *fsm.Context, bearer store.ID, amount ledger.Amount) error {
 	l, _ := LineOf(ctx, u.Tenant, u.External)
 	isRecall := u.Debit && l.Reversal
@@ -44,7 +45,8 @@ func (u *Unmatched) CheckNotPayout(ctx *fsm.Context, bearer store.ID, amount led
 	for _, p := range ended {
 		mayBeReturn := p.Status == Returned && u.Amount == p.Amount
 		isMarkedReturn := l.Reversal && u.Amount <= p.Amount && l.MayReturn(ctx, &p)
-		// The credit that an ACH return has may be that of another payout, because credits are attached by their amounts.
+		// Credits for ACH returns are attached by amount, so the credit attached to p may really belong to another payout.
+		// This case therefore applies even if p already has a return line.
 		mayBeInSum := l.ReturnSum != 0 && p.Out.ACH.Trace != "" && p.Amount <= u.Amount
 		if mayBeInSum || (mayBeReturn || isMarkedReturn) && !p.hasReturnLine(ctx) {
 			return p.refuseAgain()
@@ -55,8 +57,8 @@ func (u *Unmatched) CheckNotPayout(ctx *fsm.Context, bearer store.ID, amount led
 
 func (p *Payment) refuseAgain() error { return ErrMayBePayout.With(fsm.Text(payoutID, string(p.ID))) }
 
-// mayRepeat reports whether a line would do to the customer what the payout that it names has done, or will do.
-// It is false for the debit of a rejected payout, because the customer has that money back.
+// mayRepeat reports whether booking the line to the customer would repeat the charge or the refund that the payout p has
+// caused or will cause. It is false for the debit of a rejected payout, because the customer has got that money back.
 func (u *Unmatched) mayRepeat(r store.Reader, l *Line, p *Payment, amount ledger.Amount) bool {
 	if u.Debit {
 		return (p.open() || p.hasLeft()) && amount >= p.Amount-p.Amount/10
@@ -80,29 +82,34 @@ func (p *Payment) isCustomersPayout() bool {
 	return p.Direction == Out && p.Rail == Bank && !p.ReturnsLine()
 }
 
-// mayComeBack holds most payouts, so only the guard of a marked return reads it.
+// mayComeBack indexes the settled payouts by bearer, since the bank may still return them. These are most payouts, so
+// CheckNotPayout reads the index only for a line that the bank has marked as a reversal or an ACH return.
 var mayComeBack = store.AddIndex(payments, "may_come_back", func(p *Payment) (endedKey, bool) {
 	return store.PairOf(p.bearer(), store.Newest(p.EndedAt)), p.isCustomersPayout() && p.Status == Settled
 }).Since(5)
 
-// mayLackLine holds few rows, because most payouts are settled by their lines and do not come back.
+// mayLackLine indexes, by bearer, the ended payouts whose statement line may still be missing: those that came back, and
+// those that were settled without a line. It holds few rows, because most payouts are settled by their lines and do not come
+// back.
 var mayLackLine = store.AddIndex(payments, "may_lack_line", func(p *Payment) (endedKey, bool) {
 	cameBack := p.Status == Returned || p.Status == Failed && p.Out.Batch != 0
 	return store.PairOf(p.bearer(), store.Newest(max(p.EndedAt, p.Out.ReturnedAt))), p.isCustomersPayout() && (cameBack || p.Out.SettledBy == ByOutcome)
 }).Since(5)
 
-// MaxEndedCompared is how many ended payouts a line is compared with. If its bearer has more, the line may belong to any of them.
+// MaxEndedCompared is how many ended payouts CheckNotPayout compares with a line. If the bearer has more, the check assumes
+// that the line may belong to one of them, and rejects the booking.
 const MaxEndedCompared = 500
 
-// endedPayoutsOf goes back debitDays from the line's own day, so that the guard does not lapse while the line waits.
-// For a credit of ACH returns it has no first day, because a payee may refuse an ACH credit at any time.
+// endedPayoutsOf returns the bearer's payouts in an index that ended at most debitDays before the line's day, or later.
+// Counting from the line's day instead of today keeps the check from expiring while the line is unmatched. For a credit for
+// ACH returns there is no time limit, because a payee may refuse an ACH credit at any time.
 func (u *Unmatched) endedPayoutsOf(r store.Reader, index *store.Index[store.ID, Payment, endedKey], bearer store.ID, l *Line) (ended []Payment) {
 	since := cmp.Or(l.Day, DayOf(u.At)).Plus(-debitDays)
 	if l.ReturnSum != 0 {
 		since = 0
 	}
 	isIndexed := index.Ready(r)
-	candidates := All(r, u.Tenant, Out, nil) // for the moments after finalizing
+	candidates := All(r, u.Tenant, Out, nil) // the fallback after an upgrade is finalized, until the index is built
 	if isIndexed {
 		candidates = index.Scan(r, bearer, nil)
 	}
@@ -132,22 +139,26 @@ func (u *Unmatched) submittedPayoutsOf(r store.Reader, bearer store.ID) (submitt
 	return submitted
 }
 
-// debitDays is for how long after its outcome the line of a payout is expected.
+// debitDays is for how many days after a payout has ended its statement line is still expected.
 const debitDays = 31
 
-// ErrMayBePayout refuses to book a line to a customer whose payout it may pay or return. Its detail "payoutId" names that.
+// ErrMayBePayout rejects booking a line to a customer, because the line may be the debit or the return of one of that
+// customer's payouts. Its detail "payoutId" names the payout.
 var ErrMayBePayout = fsm.Reject(fsm.Conflict, "line_may_be_payout")
 
-// MaxCharges is the most by which a debit may exceed its payouts and still pass for theirs.
+// MaxCharges returns the largest difference from an amount that is still accepted as bank charges, which is half of the
+// amount. A debit may exceed its payouts by this much and still count as their debit.
 func MaxCharges(paid ledger.Amount) ledger.Amount { return paid / 2 }
 
-// mayPay reports whether a debit may be that of an amount. It may be a tenth less, or have charges on top.
+// mayPay reports whether a debit may be the payment of the given amount. The debit may be up to a tenth smaller, or larger
+// by up to MaxCharges.
 func mayPay(debit, amount ledger.Amount) bool {
 	return debit >= amount-amount/10 && debit-amount <= MaxCharges(amount)
 }
 
-// checkNotDebitOf returns ErrMayBePayout if an amount is about that of one of an account's payouts, of their sum
-// in one batch, or of all that awaits a debit in such a batch.
+// checkNotDebitOf returns ErrMayBePayout if the amount taken is close, in the sense of mayPay, to any of these: one of the
+// given payouts, the sum of those that share a batch, or the sum of all payouts in such a batch whose debit is still
+// expected.
 func checkNotDebitOf(r store.Reader, taken ledger.Amount, payouts []Payment) error {
 	ofBatch := map[uint64]ledger.Amount{}
 	for _, p := range payouts {
@@ -168,7 +179,7 @@ func checkNotDebitOf(r store.Reader, taken ledger.Amount, payouts []Payment) err
 	return nil
 }
 
-// awaitedInItsBatch returns the sum of the payouts that await a debit, and have the batch and the currency of a payout.
+// awaitedInItsBatch returns the sum of the payouts in p's batch and currency whose debit is still expected.
 func (p *Payment) awaitedInItsBatch(r store.Reader) (sum ledger.Amount) {
 	countsEnded := settings.PayoutsCountOnce.On(r)
 	for _, other := range InBatch(r, p.holder(), p.Out.Batch) {
@@ -180,8 +191,9 @@ func (p *Payment) awaitedInItsBatch(r store.Reader) (sum ledger.Amount) {
 	return sum
 }
 
-// MayReturn reports whether a credit that names a payout may be its return, less what the banks have kept. The
-// refund of a charge carries the payout's id too, and some banks mark it as a reversal.
+// MayReturn reports whether a credit that names a payout may be the payout's return, less what the banks have kept. The
+// refund of a bank charge also carries the payout's id, and some banks mark it as a reversal. So a credit of a different
+// amount does not count if it equals an earlier debit that names the payout, or if it is at most half of the payout.
 func (l *Line) MayReturn(r store.Reader, p *Payment) bool {
 	if l.Currency != p.Currency || l.Amount == p.Amount {
 		return true

@@ -8,14 +8,15 @@ import (
 	"coffer/store"
 )
 
-// NearDays is how far two records of one booking may differ in its day.
+// NearDays is by how many days the dates in two records of the same booking may differ.
 const NearDays = 7
 
 // LateEntryDays is how long after the bank's booking a person may have entered it by hand.
 const LateEntryDays = 31
 
-// name gives a new line its id. If a person or version 1 has booked the same money under the
-// bank's reference, the line takes that id and so is known. If that is only likely, it waits.
+// name sets the External id of a new line. If the same money was already booked under the bank's reference, by hand or by
+// version 1, the line takes that id and so counts as booked. If it is only likely to be the same money, the line gets
+// another id and a Doubt, so that a person decides.
 func (l *Line) name(ctx *fsm.Context, r *Receipt) {
 	if r.External != "" {
 		// Version 1 has kept the apostrophe with which a CSV file marks a number as text.
@@ -29,7 +30,7 @@ func (l *Line) name(ctx *fsm.Context, r *Receipt) {
 		}
 	}
 	l.External = cmp.Or(r.External, "NONREF") + "~" + strconv.FormatUint(l.Number, 10)
-	for l.idIsUsed(ctx) { // a bank or a person may have written the same
+	for l.idIsUsed(ctx) { // A bank or a person may have used this very id.
 		l.External += "~"
 	}
 }
@@ -39,8 +40,8 @@ func (l *Line) idIsUsed(r store.Reader) bool {
 	return owned || unmatched.Has(r, externalOf(l.Tenant, Bank, l.External)) || (&Payment{Tenant: l.Tenant, Rail: Bank}).taken(r, l.External)
 }
 
-// mayHaveID reports whether the id in External is free, or stands for this very money. Where the
-// id speaks for a repeat but other facts speak against one, it sets Doubt.
+// mayHaveID reports whether the line may keep the id in External, because the id is unused or already denotes this same
+// money. It sets Doubt if the id suggests a duplicate but other facts contradict that.
 func (l *Line) mayHaveID(ctx *fsm.Context, r *Receipt) bool {
 	id := externalOf(l.Tenant, Bank, l.External)
 	p, debit, used := booked(ctx, id)
@@ -76,14 +77,14 @@ func (l *Line) mayHaveID(ctx *fsm.Context, r *Receipt) bool {
 	}
 	// Version 1 has booked parts under this id, and has kept neither their sum nor their day.
 	if l.Parts > 0 || !l.Batch {
-		l.Doubt = Doubtful // of the parts, those that it knows count as before
+		l.Doubt = Doubtful // The parts that version 1 has booked are still recognized as booked.
 	}
 	return l.Parts > 0 || l.Batch
 }
 
-// mayBe reports whether a line is the money that has been known under its id since a time. A payout is
-// paid once, whatever the day. Other money that the bank books later may be the next payment of a
-// standing order.
+// mayBe reports whether the line is the same money as the record that has existed under its id since the given time. A
+// payout is paid only once, so for a payout the booking day does not matter. Any other line that the bank booked on a later
+// day may be the next payment of a standing order. If the answer is uncertain, mayBe sets Doubt and returns false.
 func (l *Line) mayBe(r *Receipt, sameFacts bool, since store.Time, isPayout, isBooked bool) bool {
 	later := l.bookedAfter(since)
 	mayBeNextPayment := later && !isPayout
@@ -104,7 +105,8 @@ func (l *Line) mayBe(r *Receipt, sameFacts bool, since store.Time, isPayout, isB
 
 func (l *Line) bookedAfter(t store.Time) bool { return !l.Undated && l.Day > DayOf(t) }
 
-// replace lets a line wait or be booked in the place of what version 1 has set aside for it.
+// replace deletes the Unmatched row that version 1 created for this line, so that the line can be matched anew. If that row
+// has already been resolved, the line becomes Doubtful instead.
 func (l *Line) replace(ctx *fsm.Context, u *Unmatched) {
 	if u.Waits() {
 		unmatched.Delete(ctx, externalOf(u.Tenant, Bank, u.External))
@@ -113,7 +115,8 @@ func (l *Line) replace(ctx *fsm.Context, u *Unmatched) {
 	}
 }
 
-// suspect makes a line wait, unless it names a payout, whose state lets it count only once.
+// suspect sets Doubt, so that only a person can book the line. A line that names a payout is exempt, because the payout's
+// status already keeps it from being booked twice.
 func (l *Line) suspect(r *Receipt) {
 	if r.Payout == "" {
 		l.Doubt = OtherFacts
@@ -129,7 +132,8 @@ func (l *Line) sharesSource(other *Line) bool {
 	return false
 }
 
-// alias is a reference that a later file has given to a line. Nobody may book money under it.
+// alias is an additional reference that a later file has given to a stored line. It is reserved, so that nobody can book the
+// same money again under it.
 type alias struct {
 	Tenant   string `cbor:"1,keyasint"`
 	External string `cbor:"2,keyasint"`
@@ -137,8 +141,9 @@ type alias struct {
 
 var aliases = store.NewTable("payment.aliases", func(a *alias) externalID { return externalOf(a.Tenant, Bank, a.External) }).Since(2)
 
-// answerTo reserves another reference of a stored line. It tells whether a person or version 1 has
-// booked the same amount under it, which then may count twice.
+// answerTo reserves the receipt's reference as an alias of the stored line, if that reference is unused. It reports whether
+// the same amount was already booked under the reference, by hand or by version 1, in which case the money may have been
+// counted twice.
 func (l *Line) answerTo(ctx *fsm.Context, r *Receipt) (twice bool) {
 	other := Line{Tenant: l.Tenant, External: r.External}
 	if r.External == "" || r.External == l.External {
@@ -157,7 +162,7 @@ func (l *Line) answerTo(ctx *fsm.Context, r *Receipt) (twice bool) {
 	return sameMoney && p.Direction != Out
 }
 
-// bookedAt is when a payment got one of its two ids.
+// bookedAt returns when the payment was booked under the given id, which is either its External or its Out.ReturnedBy.
 func (p *Payment) bookedAt(external string) store.Time {
 	if external == p.Out.ReturnedBy {
 		return p.Out.ReturnedAt

@@ -21,8 +21,8 @@ func LinesNaming(r store.Reader, tenant string, names uint64, day Day) iter.Seq2
 	return linesByNames.Scan(r, store.PairOf(lineAt(tenant, names), store.Uint64(day)), nil)
 }
 
-// LinesOfAnyAmount iterates over the number and the day of each line that has the UETR of a clue, or
-// else its reference. The day of a line without a date is zero.
+// LinesOfAnyAmount iterates over the number and the day of each line that has the clue's UETR, or the clue's reference if
+// the clue has no UETR. It ignores the clue's amount and currency. The day of an undated line is zero.
 func LinesOfAnyAmount(r store.Reader, c Clue) iter.Seq2[uint64, Day] {
 	index := linesByReference
 	if c.UETR != 0 {

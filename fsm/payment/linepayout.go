@@ -9,15 +9,17 @@ import (
 	"coffer/store"
 )
 
-// Share is a payout that a line is said to pay.
+// Share names one of the payouts that a line pays or returns. See Line.Pay.
 type Share struct {
 	Payout store.ID `cbor:"1,keyasint"`
-	// Names is what Line.Names would be for the payout's own line, so that a later file finds that.
+	// Names is the value that Line.Names would have if the bank had listed the payout separately. It lets a later file that
+	// does list the payout be matched with the part created for it.
 	Names uint64 `cbor:"2,keyasint,omitempty"`
 }
 
-// Pay ends the wait of a debit, or of a credit for ACH returns, with the payouts whose sum it is, for every tenant. Each gets a
-// line of its own, as if the bank had listed them. Each further amount, and any rest, waits as one more line. The caller has checked the payouts.
+// Pay resolves a debit, or a credit for ACH returns, that is the sum of several payouts. It serves both ledgers and payment
+// APIs. Each payout gets a line of its own, as if the bank had listed it separately. Each further amount, and any remainder,
+// becomes a new unmatched line. The caller must have validated the payouts.
 func (l *Line) Pay(ctx *fsm.Context, shares []Share, further ...ledger.Amount) error {
 	var parts []Line
 	rest, sign := l.Amount, ledger.Amount(cmp.Compare(l.Amount, 0))
@@ -59,8 +61,8 @@ func (l *Line) Pay(ctx *fsm.Context, shares []Share, further ...ledger.Amount) e
 	return nil
 }
 
-// Attach books a line of a payout's amount as if it had named that payout, so the OutcomeRules decide. If they find no room
-// for the line, it waits.
+// Attach books a line that has a payout's amount as if the line had named that payout, so the OutcomeRules decide what
+// happens. If the rules do not accept the line in the payout's current state, the line is left unmatched.
 func (l *Line) Attach(ctx *fsm.Context, payout store.ID) error {
 	if ctx.Version < 5 {
 		return l.attachInVersion4(ctx, payout)
@@ -88,7 +90,8 @@ func (l *Line) Attach(ctx *fsm.Context, payout store.ID) error {
 	return nil
 }
 
-// passIDToPart is for a payout to which a file of outcomes has given the id of the whole line.
+// passIDToPart handles a payout to which a file of outcomes has given the id of a whole line that is now divided. It
+// replaces that id with the id of the payout's own part.
 func (p *Payment) passIDToPart(ctx *fsm.Context, part *Line) {
 	whole, isPart := LineAt(ctx, part.Tenant, part.Entry)
 	switch {
@@ -102,19 +105,21 @@ func (p *Payment) passIDToPart(ctx *fsm.Context, part *Line) {
 	p.save(ctx)
 }
 
-// asImport lets staff book a line as an import does, because they may be users of another tenant than the customer.
+// asImport makes the current actor an operator, as in an import, until the returned function is called. Staff need this to
+// book a line, because they may be users of a different tenant than the customer.
 func asImport(ctx *fsm.Context) (end func()) {
 	staff := ctx.Actor
 	ctx.Actor = fsm.Actor{Kind: fsm.Operator, ID: staff.ID}
 	return func() { ctx.Actor = staff }
 }
 
-// receipt states a line as the debit or the return of a payout.
+// receipt returns the line as a Receipt for the debit or the return of a payout. A credit is always marked as a reversal.
 func (l *Line) receipt() *Receipt {
 	return &Receipt{External: l.External, Amount: max(l.Amount, -l.Amount), Currency: l.Currency, Debit: l.Amount < 0, Reversal: l.Amount > 0}
 }
 
-// follow lets a line wait or ends its wait, as its match says.
+// follow applies the result of matching a line. If the result has a Reason, the line is stored as unmatched. Otherwise any
+// open Unmatched row of the line is removed.
 func (l *Line) follow(ctx *fsm.Context, matched Credit) {
 	r := l.receipt()
 	if matched.Reason == "" {
@@ -125,15 +130,16 @@ func (l *Line) follow(ctx *fsm.Context, matched Credit) {
 	touchLine(ctx, l.Tenant, l.External)
 }
 
-// unmatched returns a new row for a line of a ledger, or for a part.
+// unmatched returns a new Unmatched row, not yet stored, for a ledger's line or for a part of a line.
 func (l *Line) unmatched() Unmatched {
 	return Unmatched{
 		ID: l.ID(), Tenant: l.Tenant, Rail: Bank, External: l.External, Amount: max(l.Amount, -l.Amount), Currency: l.Currency, At: l.At, Debit: l.Amount < 0,
 	}
 }
 
-// divide stores parts that count in the place of a waiting line. They come with their amounts and
-// names, and get all else from the line. The caller accounts for each, and ends the wait of the line.
+// divide stores parts that replace an unmatched line. The caller sets only Amount and Names in each part, and divide fills
+// in the rest from the line. Afterwards the caller must book each part or store it as unmatched, and must resolve the
+// original line.
 func (l *Line) divide(ctx *fsm.Context, parts []Line) {
 	intake := IntakeOf(ctx, l.Tenant)
 	for i, given := range parts {
@@ -150,7 +156,7 @@ func (l *Line) divide(ctx *fsm.Context, parts []Line) {
 		lines.Put(ctx, part)
 		parts[i] = part
 	}
-	intake.Steps++ // An import that has been planned would use the same numbers.
+	intake.Steps++ // Invalidate any prepared import step, which would use the same line numbers.
 	intakes.Put(ctx, intake)
 	l.Parts = int64(len(parts))
 	lines.Put(ctx, *l)

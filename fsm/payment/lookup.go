@@ -18,12 +18,12 @@ func OfEntry(r store.Reader, f *ledger.Fact) (Payment, bool) {
 	return Payment{}, false
 }
 
-// NamedIn returns the id of the payout that an entry belongs to, or nothing.
+// NamedIn returns the id of the payout that a chain entry belongs to, or "" if there is none.
 func NamedIn(f *ledger.Fact) store.ID {
 	return store.ID(cmp.Or(f.PublicText(payoutID), f.PrivateText(payoutID)))
 }
 
-// Member names a payout in a chain entry, so that NamedIn finds it.
+// Member returns the field that names the payout in a chain entry. NamedIn reads it.
 func (p *Payment) Member() ledger.Member { return ledger.Text(payoutID, string(p.ID)) }
 
 // FindReturned returns the payout whose return a rail knows by an id of its own.
@@ -31,7 +31,8 @@ func FindReturned(r store.Reader, tenant, rail, external string) (Payment, bool)
 	return byReturn.Get(r, externalOf(tenant, rail, external))
 }
 
-// FindStanding returns the standing reference in a text, however it is spaced, for any tenant.
+// FindStanding looks up the first reference in a text, however it is spaced, among the standing pay-in references of all
+// tenants.
 func FindStanding(r store.Reader, text string) (WalletReference, bool) {
 	reference, _ := FindReference(text)
 	return standings.Get(r, store.Text(reference))

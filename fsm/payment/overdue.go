@@ -8,15 +8,18 @@ import (
 	"coffer/store"
 )
 
-// Overdue is why a payout is listed among the money that waits for a person.
+// Overdue is the reason shown for a payout that is listed with the unmatched money because the bank has not debited it in
+// time.
 const Overdue = "overdue"
 
-// minOverdueDays is how long a payout is awaited while no statement comes. It spans the longest weekend.
+// minOverdueDays is the least number of days before a payout becomes overdue if no statement arrives. It covers the longest
+// holiday weekend.
 const minOverdueDays = 5
 
-// OverduePayouts iterates over the payouts that the bank should have debited by a time, the oldest first. They are overdue
-// once a final statement closes more than settings.StatementDays after their day of execution, or that many days
-// have passed. Payouts in doubt are left out. It reads no payout that is too young to be overdue.
+// OverduePayouts iterates over the Submitted payouts that the bank should have debited by now, oldest first. A payout is
+// overdue once a final statement closes more than settings.StatementDays after its execution day. Without such a statement
+// it is overdue once that many days, and at least minOverdueDays, have passed. Payouts in doubt are left out. The scan stops
+// at the first payout that is too recent to be overdue.
 func OverduePayouts(r store.Reader, tenant string, now store.Time) iter.Seq[Payment] {
 	return func(yield func(Payment) bool) {
 		days := int(cmp.Or(settings.StatementDays.Of(r), minOverdueDays))
@@ -43,7 +46,7 @@ func OverduePayouts(r store.Reader, tenant string, now store.Time) iter.Seq[Paym
 	}
 }
 
-// lastClosingDay is that of the latest statement in any currency, or the first day of 1970.
+// lastClosingDay returns the closing day of the latest statement in any currency, or 1 January 1970 if there is none.
 func lastClosingDay(r store.Reader, tenant string) Day {
 	for _, s := range statements.ScanIn(store.Descending, r, store.Text(tenant), nil) {
 		return s.Closing.Day

@@ -10,8 +10,9 @@ import (
 	"coffer/store"
 )
 
-// NameOnApproval is what Out.Name becomes when an approver gives a name, or none: the request's
-// name comes first, then that of a verified identity, then the approver's. All are encrypted.
+// NameOnApproval returns the value that Out.Name gets when the payout is approved. The name from the request takes
+// precedence, then the name of the owner's verified identity, then the name given by the approver, which may be empty. All
+// are encrypted.
 func (p *Payment) NameOnApproval(r store.Reader, given string) string {
 	if k := kyc.Of(r, p.Tenant, p.Owner); k.Status == kyc.Verified {
 		return cmp.Or(p.Out.Name, k.FullName, given)
@@ -19,8 +20,8 @@ func (p *Payment) NameOnApproval(r store.Reader, given string) string {
 	return cmp.Or(p.Out.Name, given)
 }
 
-// Names tells the names of payees from what only stands in for one. Commands cannot do that,
-// because names and addresses are encrypted. So whoever shows or exports a payee asks here.
+// Names distinguishes the real names of payees from placeholders, such as an e-mail address. Commands cannot do that,
+// because names and addresses are encrypted. So all code that shows or exports a payee gets the name from here.
 type Names struct {
 	State store.Reader
 	Open  func(stored string) string // decrypts a text
@@ -36,9 +37,9 @@ func (n Names) User(tenant string, user store.ID) string {
 	return n.Real(tenant, user, n.Open(nameOf(n.State, tenant, user)))
 }
 
-// Real returns a name, or nothing if it has no letter, or is the user's e-mail address or its
-// start, which a registration without a name puts in its place. Once the address is deleted, any
-// single word without a capital letter may have been its start.
+// Real returns name if it is a real name, and otherwise "". A name is not real if it has no letter, or if it equals the
+// user's e-mail address or the part before the "@", which a registration without a name stores as a placeholder. Once the
+// address is deleted, any single word without a capital letter is treated as such a placeholder.
 func (n Names) Real(tenant string, user store.ID, name string) string {
 	u, _ := identity.Get(n.State, tenant, user)
 	address := n.Open(u.Address)

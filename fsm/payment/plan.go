@@ -11,32 +11,38 @@ import (
 	"coffer/store"
 )
 
-// Unplanned is why a line waits that would have booked something else than two people have agreed on.
+// Unplanned is the reason why a line is left unmatched if booking it would have a different effect than the one that two
+// people have approved.
 const Unplanned = "not_as_approved"
 
-// Plan ties the rows of one step of an import to what two people have seen of its file. The zero value ties nothing.
+// Plan restricts the rows of one import step to the effects that two people have approved for the file. The zero value
+// imposes no restriction.
 type Plan struct {
-	Wanted bool `cbor:"1,keyasint,omitempty"` // the result is to have the effect of each row
-	// Agreed has the digest of the approved effect of each row. A row has that effect or none.
+	Wanted bool `cbor:"1,keyasint,omitempty"` // asks for the effect of each row in Followed.Effects
+	// Agreed holds the digest of the approved effect of each row. A row either has exactly that effect or books nothing.
 	Agreed []uint64 `cbor:"2,keyasint,omitempty"`
 }
 
-// RowEffect is what one line, outcome or verdict of a file books.
+// RowEffect is what one row of a file books. A row is a statement line, an Outcome, a Verdict or an ACHAnswer.
 type RowEffect struct {
 	Postings    []fsm.Movement `cbor:"1,keyasint,omitempty" json:",omitempty"`
-	Transaction string         `cbor:"2,keyasint,omitempty" json:",omitempty"` // that the books had, and that it is matched with
-	Payout      store.ID       `cbor:"3,keyasint,omitempty" json:",omitempty"` // that it ends
+	Transaction string         `cbor:"2,keyasint,omitempty" json:",omitempty"` // the existing transaction matched with the row
+	Payout      store.ID       `cbor:"3,keyasint,omitempty" json:",omitempty"` // the payout that the row ends
 	Status      Status         `cbor:"4,keyasint,omitempty" json:",omitempty"` // of that payout afterwards
-	Taken       Finding        `cbor:"5,keyasint,omitempty" json:",omitempty"` // the bank's acceptance of a payout whose money goes back
-	// ByReport says that the table of the bank's answers has weighed Taken, so that is shown and not compared.
-	// A bank's acknowledgement and its rejection often wait for approval together.
+	// Taken is set if the row refunds a payout that the bank had accepted before. It is that acceptance.
+	Taken Finding `cbor:"5,keyasint,omitempty" json:",omitempty"`
+	// ByReport means that the row is a status report. The ReportRules have already taken Taken into account, so Taken is
+	// shown to the approver but left out of the digest. A bank's acknowledgement and its rejection are often pending
+	// approval at the same time, and importing the first changes Taken.
 	ByReport bool `cbor:"6,keyasint,omitempty" json:",omitempty"`
-	// ByReturn says that an ACH return gives the payout back, so only the payout is compared. Its debit often waits for
-	// approval at the same time. That decides the postings and the status, but not what the customer gets.
+	// ByReturn means that the row is an ACH return, for which only the payout goes into the digest. The payout's debit is
+	// often pending approval at the same time. Which of the two is imported first changes the postings and the status, but
+	// not what the customer gets back.
 	ByReturn bool `cbor:"7,keyasint,omitempty" json:",omitempty"`
 }
 
-// Digest is zero for a row that books nothing.
+// Digest returns a hash of the parts of the effect that must equal the approved ones. It is zero only for a row that books
+// nothing.
 func (e *RowEffect) Digest() uint64 {
 	if len(e.Postings) == 0 && e.Transaction == "" && e.Payout == "" {
 		return 0
@@ -57,8 +63,9 @@ func (e *RowEffect) Digest() uint64 {
 	return binary.BigEndian.Uint64(sum[:]) | 1
 }
 
-// anySuspense leaves the payment out of the id of a suspense account. A file may have a credit and its recall, and the
-// credit's account has another id in each run.
+// anySuspense replaces the payment's id within the id of a suspense account by a placeholder. A file may contain both a
+// credit and its recall, and the credit's suspense account gets a different id each time the import is run, which would
+// change the digest.
 func anySuspense(account store.ID) store.ID {
 	if !strings.HasPrefix(string(account), ledger.Suspense+":") {
 		return account
@@ -66,18 +73,22 @@ func anySuspense(account store.ID) store.ID {
 	return account[:strings.LastIndexByte(string(account), ':')+1] + fsm.NewObjectID
 }
 
-// Followed is what a step has made of its Plan.
+// Followed is the result of applying a Plan to an import step.
 type Followed struct {
-	Effects  []RowEffect `cbor:"1,keyasint,omitempty"` // if they were wanted
-	Departed []int64     `cbor:"2,keyasint,omitempty"` // the indexes of the rows that were kept from another effect
+	Effects []RowEffect `cbor:"1,keyasint,omitempty"` // set only if Plan.Wanted is
+	// Departed has the indexes of the rows that were not booked, because their effect would have differed from the approved
+	// one.
+	Departed []int64 `cbor:"2,keyasint,omitempty"`
 }
 
-// rowBooker books one row of a step, or with departs keeps it from booking. It may be called again for the same row after an undo.
-// Its result completes the row's effect, which has its postings already.
+// rowBooker books one row of a step. If departs is set, the row's effect differs from the approved one, and the row must not
+// be booked. The function may be called again for the same row after an undo. It returns a function that fills in the rest
+// of the row's effect, whose postings are already set.
 type rowBooker func(row int, departs bool) (complete func(*RowEffect), err error)
 
-// follow books the rows of a step, and must come before any write of its command. The store undoes only a whole command, so all
-// rows are booked again whenever a pass has found some that depart.
+// follow books the rows of a step according to the plan. The store can undo only a whole command. So whenever a pass finds
+// new rows that deviate from the plan, follow undoes everything and books all rows again, with those rows held back. It must
+// therefore be called before the command writes anything that has to last.
 func (p *Plan) follow(ctx *fsm.Context, rows int, book rowBooker) (f Followed, err error) {
 	if !p.Wanted && p.Agreed == nil {
 		for row := 0; row < rows && err == nil; row++ {
@@ -121,7 +132,7 @@ func (p *Plan) pass(ctx *fsm.Context, rows int, book rowBooker, f *Followed) err
 	return nil
 }
 
-// completeForLine adds what a line has ended or matched.
+// completeForLine adds to the effect the payout that a line has ended, or the existing transaction that it was matched with.
 func (e *RowEffect) completeForLine(r store.Reader, c *Credit) {
 	if c.Reason != "" || c.Repeated {
 		return
@@ -138,7 +149,8 @@ func (e *RowEffect) completeForLine(r store.Reader, c *Credit) {
 	}
 }
 
-// nameOwner puts a customer in place of their wallet. VirtuOZ opens one with its first credit, so its id differs between runs.
+// nameOwner replaces the customer's wallet with the customer's id in the postings. VirtuOZ opens a wallet on its first
+// credit, so the wallet's id differs each time the import is run, which would change the digest.
 func (e *RowEffect) nameOwner(p *Payment) {
 	for i := range e.Postings {
 		for _, account := range []*store.ID{&e.Postings[i].Debit, &e.Postings[i].Credit} {
@@ -149,7 +161,7 @@ func (e *RowEffect) nameOwner(p *Payment) {
 	}
 }
 
-// completeForPayout adds the end of a payout, if it has another status than before.
+// completeForPayout adds the payout and its new status to the effect, if the row has changed that status.
 func (e *RowEffect) completeForPayout(r store.Reader, before *Payment) {
 	p, _ := payments.Get(r, before.ID)
 	if p.Status == before.Status {
@@ -162,7 +174,8 @@ func (e *RowEffect) completeForPayout(r store.Reader, before *Payment) {
 	}
 }
 
-// waitUnplanned lets a line wait without matching it. A later import with another plan may still book it.
+// waitUnplanned stores a line as unmatched, with the reason Unplanned, without trying to match it. A later import with
+// another plan may still book it.
 func (l *Line) waitUnplanned(ctx *fsm.Context, r *Receipt) Credit {
 	named, _ := PayoutByDigits(ctx, l.Tenant, r.Payout)
 	credit := Credit{Payment: named.ID, Reason: Unplanned, Line: l.External}
@@ -172,5 +185,5 @@ func (l *Line) waitUnplanned(ctx *fsm.Context, r *Receipt) Credit {
 	return credit
 }
 
-// PlanID names the stored plan of a whole file, and has its hash. Package bankimport reads it.
+// PlanID identifies the stored plan of a whole file, and contains the plan's hash. Package bankimport interprets it.
 type PlanID string

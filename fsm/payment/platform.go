@@ -23,14 +23,15 @@ type platform struct {
 	payersQuote referenceKind
 	payouts     payoutOrigin
 
-	// staffTenant has the users who clear the unmatched lines of the bank account, and clearingRoles are the roles that may.
+	// staffTenant is the tenant whose users clear the unmatched lines of the bank account. They need one of the
+	// clearingRoles.
 	staffTenant   string
 	clearingRoles []string
 	clearingTakes clearingRule
 	ownPayouts    ownPayoutRule
 }
 
-// noSettlement is platform.currencies where partners do not pay in, or where there are none.
+// noSettlement is the value of platform.currencies for a platform that has no partners, or whose partners do not pay in.
 var noSettlement = []string{}
 
 // payeeKind says what staff name when they credit a bank line to somebody, or take it from somebody.
@@ -78,8 +79,8 @@ const (
 	alwaysRefused
 )
 
-// otherTenant stands in for a tenant that is no platform, such as a ledger or a partner. It has no trait of any
-// platform, and nobody clears its lines with ClearLine.
+// otherTenant is the row used for a tenant that is not a platform, such as a ledger or a partner. It has none of the traits
+// of a platform, and no clearing roles, so nobody can clear its lines with ClearLine.
 var otherTenant = platform{staffTenant: identity.AEVION}
 
 // platformOf returns the row of a tenant, or otherTenant. It does not look for the platform of a partner.
@@ -92,8 +93,8 @@ func platformOf(tenant string) *platform {
 	return &otherTenant
 }
 
-// Clearers returns who clears the lines of a tenant's bank account: the users of the tenant home who have one
-// of the roles. There are no roles for a tenant that is not a platform with a bank account.
+// Clearers returns who may clear the lines of a tenant's bank account: those users of the tenant named by home who have one
+// of the roles. The roles are empty if the tenant is not a platform with a bank account.
 func Clearers(tenant string) (home string, roles []string) {
 	p := platformOf(tenant)
 	return p.staffTenant, slices.Clone(p.clearingRoles)

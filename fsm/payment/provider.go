@@ -16,7 +16,7 @@ type EntryKind string
 const (
 	EntryPayment    EntryKind = "payment"    // a top-up, its refund, or the failure of either
 	EntryDispute    EntryKind = "dispute"    // of a top-up, withdrawn or reinstated
-	EntryFee        EntryKind = "fee"        // that belongs to no single payment
+	EntryFee        EntryKind = "fee"        // a fee that belongs to no single payment
 	EntryPayout     EntryKind = "payout"     // to the bank, or back from it
 	EntryOther      EntryKind = "other"      // such as other sales of the account, and reserves
 	EntryUnreadable EntryKind = "unreadable" // not booked: the ledger cannot hold its amount, or Stripe does not show its payment
@@ -37,13 +37,15 @@ type ProviderEntry struct {
 	Tenant           string        `cbor:"10,keyasint,omitempty"` // BookProvider fills it in
 }
 
-// ProviderCursor is how far the balance transactions have been read. A round reads all that were
-// made since a time, the newest first.
+// ProviderCursor records how far Stripe's balance transactions have been read. They are read in rounds. Each round pages
+// through all transactions created from Since on, newest first.
 type ProviderCursor struct {
 	Since store.Time `cbor:"1,keyasint,omitempty"`
 	After string     `cbor:"2,keyasint,omitempty"` // the last id that the round has read; empty between rounds
 	Began store.Time `cbor:"3,keyasint,omitempty"` // when the latest round began
-	From  store.Time `cbor:"4,keyasint,omitempty"` // in an upgraded ledger, the earliest Since so far
+	// From is the earliest Since so far. It is set only in an installation that began at version 1, where the operator
+	// chooses how far back to reconcile.
+	From store.Time `cbor:"4,keyasint,omitempty"`
 }
 
 // ProviderCheck is the state of a tenant's reconciliation with Stripe.
@@ -52,7 +54,7 @@ type ProviderCheck struct {
 	Cursor     ProviderCursor `cbor:"2,keyasint"`
 	CheckedAt  store.Time     `cbor:"3,keyasint,omitempty"` // when the last round ended
 	Entries    int64          `cbor:"4,keyasint,omitempty"`
-	Recovered  int64          `cbor:"5,keyasint,omitempty"` // changes of wallets that no event had brought
+	Recovered  int64          `cbor:"5,keyasint,omitempty"` // wallet changes that no Stripe event had reported
 	Unreadable int64          `cbor:"6,keyasint,omitempty"`
 	Currencies []string       `cbor:"7,keyasint,omitempty"` // in which Stripe has settled
 }
@@ -85,11 +87,11 @@ type ProviderPage struct {
 	Recovered int64           `cbor:"4,keyasint,omitempty"`
 }
 
-// MaxProviderPage is the most entries of one page, here and at Stripe.
+// MaxProviderPage is the largest number of entries in one page, both in a ProviderPage and in Stripe's API.
 const MaxProviderPage = 100
 
-// BookProvider books each balance transaction once, and moves the cursor. No wallet changes. A late
-// page of a former leader can only set the cursor back, so that something is read again.
+// BookProvider books each of Stripe's balance transactions once, and moves the cursor. It changes no wallet. A page that
+// arrives late from a former leader is harmless: it can only move the cursor back, so that some transactions are read again.
 var BookProvider = fsm.Command[ProviderPage, fsm.Nothing]{
 	Name: "payment.book_provider/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ledger.ErrTooLarge},
 }
@@ -114,7 +116,7 @@ func bookProvider(ctx *fsm.Context, c ProviderPage) (fsm.Nothing, error) {
 		}
 		providerEntries.Put(ctx, e)
 		if !slices.Contains(check.Currencies, e.Currency) {
-			check.Currencies = append(slices.Clip(check.Currencies), e.Currency) // rows share no memory
+			check.Currencies = append(slices.Clip(check.Currencies), e.Currency) // Clip forces a copy of the stored slice.
 		}
 		if check.Entries++; e.Kind == EntryUnreadable {
 			check.Unreadable++
@@ -130,7 +132,8 @@ func bookProvider(ctx *fsm.Context, c ProviderPage) (fsm.Nothing, error) {
 	return fsm.Nothing{}, nil
 }
 
-// providerAddsUp wants the accounts of Stripe to hold what its entries say.
+// providerAddsUp checks the invariant that the balance of each ledger.Provider account equals the sum of the stored entries'
+// moves.
 func providerAddsUp(v *store.View) error {
 	var accounts []store.ID
 	sums := map[store.ID]ledger.Amount{}

@@ -19,15 +19,15 @@ const (
 // disputeFees is the part of ledger.ProviderFees that disputes have cost.
 const disputeFees = "stripe-disputes"
 
-// providerMove is one posting between ledger.Provider and another account of the tenant's own.
+// providerMove is one posting between ledger.Provider and another system account of the tenant.
 type providerMove struct {
 	kind, currency string
 	code, part     string        // of the other account
 	amount         ledger.Amount // what the balance at Stripe gains
 }
 
-// moves are the postings of an entry. The gross amount of a top-up is in ledger.Funding already,
-// so it moves only if Stripe has converted it.
+// moves returns the postings of an entry. The gross amount of a top-up was already posted to ledger.Funding when the wallet
+// was credited, so it is posted here only if Stripe has converted it into another currency.
 func (e *ProviderEntry) moves() []providerMove {
 	fees := providerMove{providerFeeEntry, e.Currency, ledger.ProviderFees, Stripe, -e.Fee}
 	var moves []providerMove
@@ -66,7 +66,8 @@ func (e *ProviderEntry) book(ctx *fsm.Context) error {
 	return nil
 }
 
-// postSigned posts p as t, the other way round if its amount is below zero, and not at all for zero.
+// postSigned posts the transaction t with p as its only posting. A negative amount swaps debit and credit, and an amount of
+// zero posts nothing.
 func postSigned(ctx *fsm.Context, t ledger.Transaction, p ledger.Posting, external string) error {
 	if p.Amount == 0 {
 		return nil
@@ -82,10 +83,10 @@ func postSigned(ctx *fsm.Context, t ledger.Transaction, p ledger.Posting, extern
 	return err
 }
 
-// ProviderBooks is where the money that came by card is, in one currency.
+// ProviderBooks shows, for one currency, where the money from card payments is now.
 type ProviderBooks struct {
 	Currency string
-	// Balance is what Stripe should hold, available and pending, without what waits as Unmatched.
+	// Balance is what Stripe should hold, available and pending together. It excludes money that is still unmatched.
 	Balance           ledger.Amount
 	Fees, DisputeFees ledger.Amount
 	InTransit, AtBank ledger.Amount // paid out, before and after a statement has shown it
@@ -113,7 +114,7 @@ func ProviderBooksOf(r store.Reader, tenant string) (list []ProviderBooks) {
 	return list
 }
 
-// providerCurrencies are those of the tenant's money and those in which Stripe has settled, sorted.
+// providerCurrencies returns, sorted, the currencies in which the tenant has money or in which Stripe has settled.
 func providerCurrencies(r store.Reader, tenant string) []string {
 	all := slices.Clone(ProviderCheckOf(r, tenant).Currencies)
 	for s := range ledger.Supplies(r, tenant) {

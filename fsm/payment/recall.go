@@ -8,8 +8,8 @@ import (
 	"coffer/store"
 )
 
-// match books a line for the payment that it undoes or names, or says why not. Former is the
-// bank's reference as a person or version 1 would have written it.
+// match books a line against the payment that it reverses or names, or returns the reason why it cannot. The parameter
+// former is the bank's reference in the form in which a manual entry or version 1 would have stored it.
 func (l *Line) match(ctx *fsm.Context, r *Receipt, former string) (Credit, error) {
 	if !r.Reversal || r.Payout != "" {
 		return matchText(ctx, l.Tenant, Bank, r)
@@ -24,12 +24,12 @@ func (l *Line) match(ctx *fsm.Context, r *Receipt, former string) (Credit, error
 	return matchUndone(ctx, l.Tenant, Bank, r, undone)
 }
 
-// maxUndone is among how many lines a reference may still choose the payment that a reversal undoes. With more, it is ambiguous.
-// Before version 6 the searches for the credit of a recall end there too.
+// maxUndone is how many lines may share a reference before it counts as ambiguous, and no longer identifies the payment that
+// a reversal undoes. Before version 6 it also limits the searches for the credit that a recall takes back.
 const maxUndone = 100
 
-// undoes returns the payment that a reversal takes back, by their UETR or their reference. Banks
-// use references again, so it is zero if the payments that fit belong to several wallets.
+// undoes returns the payment that a reversal takes back, which it finds by a shared UETR or reference. Banks reuse
+// references, so the result is zero if the matching payments belong to several wallets.
 func (l *Line) undoes(ctx *fsm.Context, r *Receipt, former string) Payment {
 	for _, c := range l.opposites() {
 		if p, found := l.onlyPayment(ctx, c); found {
@@ -48,7 +48,8 @@ func (l *Line) undoes(ctx *fsm.Context, r *Receipt, former string) Payment {
 	return p
 }
 
-// opposites are the clues of the lines that a line may undo, or that may undo it, the best first.
+// opposites returns the clues for finding the lines that l may reverse, or that may reverse l. Each has the opposite amount
+// and one of l's ids. The most reliable id comes first.
 func (l *Line) opposites() (clues []Clue) {
 	if l.UETR != 0 {
 		clues = append(clues, Clue{Tenant: l.Tenant, Currency: l.Currency, Amount: -l.Amount, UETR: l.UETR})
@@ -59,9 +60,9 @@ func (l *Line) opposites() (clues []Clue) {
 	return clues
 }
 
-// followRecall looks for the waiting line that a credit or its recall belongs to, whichever has
-// come first. If the credit is booked, the recall is matched again. If both wait, the credit's
-// reason warns whoever would clear it.
+// followRecall connects a credit with its recall, whichever of the two was imported first. If l is a credit that has just
+// been booked, its unmatched recall is matched again. If both lines are unmatched, the credit gets the reason Recalled,
+// which warns staff who are about to clear it.
 func (l *Line) followRecall(ctx *fsm.Context, isBooked bool) error {
 	isPlainCredit := l.Amount >= 0 && !l.Reversal
 	isWaitingRecall := l.Amount < 0 && l.Reversal && !isBooked
@@ -87,7 +88,7 @@ func (l *Line) followRecall(ctx *fsm.Context, isBooked bool) error {
 	return nil
 }
 
-// waitingOpposite returns the waiting recall of a credit, or the waiting credit of a recall.
+// waitingOpposite returns the unmatched recall of a credit, or the unmatched credit of a recall.
 func (l *Line) waitingOpposite(r store.Reader) (Line, Unmatched, bool) {
 	first, last := l.stated(), Day(math.MaxInt32)
 	if l.Reversal {
@@ -111,8 +112,8 @@ func (l *Line) waitingOpposite(r store.Reader) (Line, Unmatched, bool) {
 	return Line{}, Unmatched{}, false
 }
 
-// onlyPayment returns the latest payment of a clue's lines, and prefers one that is not reversed. Found tells that
-// the clue has lines. The payment is zero unless all of them were booked for one wallet.
+// onlyPayment returns the latest payment among the lines that match a clue, and prefers one that is not reversed. The result
+// found reports whether any line matches. The payment is zero unless all these lines were booked to the same wallet.
 func (l *Line) onlyPayment(r store.Reader, c Clue) (only Payment, found bool) {
 	count, last := 0, l.stated()
 	if l.Undated {
@@ -134,7 +135,8 @@ func (l *Line) onlyPayment(r store.Reader, c Clue) (only Payment, found bool) {
 	return only, found
 }
 
-// reused reports whether several lines in the other direction have a reference.
+// reused reports whether a reference is ambiguous: several lines in the direction opposite to l have it, or more than
+// maxUndone lines in all.
 func (l *Line) reused(r store.Reader, reference string) bool {
 	seen, opposite := 0, 0
 	for _, other := range linesByReference.Scan(r, store.PairOf(store.Text(l.Tenant), store.Text(reference)), nil) {

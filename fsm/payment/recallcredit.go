@@ -16,7 +16,8 @@ type Portion struct {
 	Amount  ledger.Amount `cbor:"2,keyasint"`
 }
 
-// NoteCredited comes before Posted. It keeps where a ledger's credit has gone, so that its recall needs no archive.
+// NoteCredited records which accounts a ledger's transaction has credited for this line, so that a later recall can find
+// them without reading the archive. Call it before Posted, which stores the row.
 func (u *Unmatched) NoteCredited(ctx *fsm.Context, transaction string) {
 	if u.Debit || ctx.Version < 5 {
 		return
@@ -28,7 +29,8 @@ func (u *Unmatched) NoteCredited(ctx *fsm.Context, transaction string) {
 	}
 }
 
-// NoteAssigned keeps that staff have moved money of a deposit from suspense to a wallet, or with an amount below zero back.
+// NoteAssigned records that staff have moved money of a deposit from suspense to a wallet, or back to suspense if the amount
+// is negative. A recall of the deposit uses this record to withhold the money in the right wallet.
 func (p Payment) NoteAssigned(ctx *fsm.Context, wallet store.ID, amount ledger.Amount) {
 	if p.Direction != In || ctx.Version < 5 {
 		return
@@ -49,7 +51,8 @@ func (p Payment) NoteAssigned(ctx *fsm.Context, wallet store.ID, amount ledger.A
 	FollowRecalls(ctx, p.holder(), p.External)
 }
 
-// portions says where a credit has gone. There are none for one that waits, or that no customer has got.
+// portions returns the accounts that have received a credit, each with its amount. It is empty if the credit is unmatched,
+// or if no customer has received it.
 func (l *Line) portions(r store.Reader) []Portion {
 	id := externalOf(l.Tenant, Bank, l.External)
 	u, _ := unmatched.Get(r, id)
@@ -74,11 +77,12 @@ var linesByEndToEnd = store.AddIndex(lines, "end_to_end", func(l *Line) (numbere
 	return lineAt(l.Tenant, l.EndToEnd), l.EndToEnd != 0
 }).Since(5)
 
-// legacyMaxRecalled is for how many credits one recall withholds money before version 6.
+// legacyMaxRecalled is the largest number of candidate credits for which one recall withholds money before version 6.
 const legacyMaxRecalled = 8
 
-// findCredits returns the ids of the credits that a recall may take back. Banks and payers use ids again, and nobody
-// may guess whose money can leave, so there may be several. A recall is spare if earlier ones have taken all that came under its id.
+// findCredits returns the ids of the credits that a recall may take back. There may be several, because banks and payers
+// reuse ids, and a wrong guess would let the recalled money be spent. The result isSpare reports that earlier recalls have
+// already taken back everything that was credited under the recall's id.
 func (l *Line) findCredits(r store.Reader) (credits []string, isSpare bool) {
 	isLegacy := store.VersionOf(r) < 6
 	for _, kin := range l.linesWithItsIDs(r) {
@@ -109,7 +113,9 @@ func (l *Line) findCredits(r store.Reader) (credits []string, isSpare bool) {
 	return credits, false
 }
 
-// overdrawsFunding reports whether a line is a spare recall on a bank account whose recalls a partner's reference alone would book.
+// overdrawsFunding reports whether the line is a recall on a platform with settlement balances, and earlier recalls have
+// already taken back everything that was credited under its id. Without this check, the partner's reference alone would get
+// the line debited from that partner.
 func (l *Line) overdrawsFunding(r store.Reader) bool {
 	if l.Amount >= 0 || len(Currencies(l.Tenant)) == 0 || !ledger.WithholdsRecalls(r) {
 		return false
@@ -126,14 +132,16 @@ func prefer(all []Line, fits func(Line) bool) []Line {
 	return slices.DeleteFunc(all, func(l Line) bool { return !fits(l) })
 }
 
-// mayRecall allows for a part of the credit, and for the bank's charges on top of it.
+// mayRecall reports whether the debit l may be the recall of a credit, judging by amount, currency and day. A recall may
+// take back only a part of the credit, or exceed it by the bank's charges.
 func (l *Line) mayRecall(credit *Line) bool {
 	hasOwnMoney := credit.Amount > 0 && (credit.Parts == 0 || credit.Whole)
 	covers := -l.Amount-credit.Amount <= MaxCharges(credit.Amount)
 	return hasOwnMoney && covers && credit.Currency == l.Currency && credit.stated() <= l.Day
 }
 
-// leftBefore adds up the credits among some lines, less the earlier recalls that count.
+// leftBefore returns how much of the credits in kin was left to take back before the recall l: their sum, less the earlier
+// recalls in kin for which followsRecall is true.
 func (l *Line) leftBefore(r store.Reader, kin []Line) (left ledger.Amount) {
 	for _, other := range kin {
 		if other.Amount > 0 || l.followsRecall(r, &other) {
@@ -143,7 +151,8 @@ func (l *Line) leftBefore(r store.Reader, kin []Line) (left ledger.Amount) {
 	return left
 }
 
-// followsRecall reports whether another line is an earlier recall that counts.
+// followsRecall reports whether other is a recall that was recorded before l, and is neither split into parts, nor a
+// suspected duplicate, nor dismissed.
 func (l *Line) followsRecall(r store.Reader, other *Line) bool {
 	if !other.Reversal || other.Number >= l.Number || other.Parts != 0 {
 		return false
@@ -156,7 +165,7 @@ func (u *Unmatched) isDismissed() bool {
 	return !u.Waits() && cmp.Or(u.Cleared, AsDismissed) == AsDismissed
 }
 
-// isUndone reports whether the bank has reversed a recall, and staff have dismissed that line.
+// isUndone reports whether the bank has reversed the recall l with a later credit, and staff have dismissed that credit.
 func (l *Line) isUndone(r store.Reader) bool {
 	return slices.ContainsFunc(slices.Concat(l.linesWithItsIDs(r)...), func(other Line) bool {
 		u, _ := FindUnmatched(r, l.Tenant, Bank, other.External)
@@ -164,7 +173,8 @@ func (l *Line) isUndone(r store.Reader) bool {
 	})
 }
 
-// linesWithItsIDs returns all lines for each id of a recall, the most telling id first.
+// linesWithItsIDs returns, for each id of the line, all lines that share that id. The most reliable id comes first: the
+// UETR, then the bank's references, the TxID and the end-to-end id.
 func (l *Line) linesWithItsIDs(r store.Reader) (byID [][]Line) {
 	if store.VersionOf(r) < 6 {
 		return l.legacyLinesWithItsIDs(r)
@@ -179,7 +189,7 @@ func (l *Line) linesWithItsIDs(r store.Reader) (byID [][]Line) {
 	return byID
 }
 
-// indexOfID is the index that has the UETR of a clue, or else its reference.
+// indexOfID returns the index in which to look up a clue: by UETR if the clue has one, and otherwise by reference.
 func (c Clue) indexOfID() *store.Index[numbered, Line, cluedOn] {
 	if c.UETR != 0 {
 		return linesByUETR
@@ -187,7 +197,7 @@ func (c Clue) indexOfID() *store.Index[numbered, Line, cluedOn] {
 	return linesByReference
 }
 
-// allLines leaves out the details, which are the largest part of a line.
+// allLines collects the rows into a slice. It drops Details, the largest field of a line, to save memory.
 func allLines(rows iter.Seq2[store.Cursor, Line]) (all []Line) {
 	for _, l := range rows {
 		l.Details = ""
@@ -201,7 +211,7 @@ func (l *Line) legacyLinesWithItsIDs(r store.Reader) (byID [][]Line) {
 	for _, c := range l.opposites() {
 		index := c.indexOfID()
 		kin, more := store.Collect(index.Scan(r, c.key().First, nil), maxUndone)
-		if more != nil { // The bank uses the id for many lines, so only the amount tells them apart.
+		if more != nil { // The bank uses this id for many lines, so narrow the search by amount.
 			kin, _ = store.Collect(index.ScanIn(store.Descending, r, c.key(), nil), maxUndone)
 		}
 		byID = append(byID, kin)

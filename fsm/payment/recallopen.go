@@ -9,14 +9,16 @@ import (
 	"coffer/store"
 )
 
-// openRecall is a recall that waits. Its money is withheld on the accounts that its credit has gone to.
+// openRecall is a recall whose debit is still unmatched. Until the debit is resolved, its amount is withheld on the accounts
+// that received the recalled credit.
 type openRecall struct {
 	Tenant   string    `cbor:"1,keyasint"`
 	External string    `cbor:"2,keyasint"`
 	Credits  []string  `cbor:"3,keyasint,omitempty"` // the ids of the lines that it may take back
 	Withheld []Portion `cbor:"4,keyasint,omitempty"`
 	IsSpare  bool      `cbor:"5,keyasint,omitempty"` // see findCredits
-	// IsUnmarked says that the bank has not called the debit a reversal. It is no recall until it has Credits.
+	// IsUnmarked means that the bank has not marked the debit as a reversal. Such a debit counts as a recall only once a
+	// matching credit is found and stored in Credits.
 	IsUnmarked bool `cbor:"6,keyasint,omitempty" since:"6"`
 }
 
@@ -28,13 +30,14 @@ func lineNamed(tenant, external string) lineKey {
 
 var openRecalls = store.NewTable("payment.open_recalls", func(o *openRecall) lineKey { return lineNamed(o.Tenant, o.External) }).Since(5)
 
-// openRecall is for a line that waits. findRecalledCredits does the rest.
+// openRecall creates the openRecall row for an unmatched debit that is, or may be, a recall. Afterwards findRecalledCredits
+// looks for its credit and withholds the money.
 func (l *Line) openRecall(ctx *fsm.Context) {
 	if l.Amount >= 0 || ctx.Version < 5 {
 		return
 	}
 	o, isOpen := openRecalls.Get(ctx, lineNamed(l.Tenant, l.External))
-	if o.IsUnmarked && l.Reversal { // A later file has the mark.
+	if o.IsUnmarked && l.Reversal { // A later file has marked the debit as a reversal.
 		o.end(ctx)
 		isOpen = false
 	}
@@ -43,7 +46,8 @@ func (l *Line) openRecall(ctx *fsm.Context) {
 	}
 }
 
-// findRecalledCredits ends each step of an import, because a credit and its recall may come in either order.
+// findRecalledCredits looks for the credits of the open recalls that have none yet, and updates what each recall withholds.
+// It runs at the end of every import step, because a credit and its recall may arrive in either order.
 func findRecalledCredits(ctx *fsm.Context, tenant string) {
 	for _, o := range openRecallsOf(ctx, tenant) {
 		if len(o.Credits) == 0 && !o.IsSpare {
@@ -61,8 +65,9 @@ func findRecalledCredits(ctx *fsm.Context, tenant string) {
 	}
 }
 
-// FollowRecalls ends each other command that has booked a line. If that is a recall, it frees what was withheld. If it is
-// a recalled credit, it withholds the money where that has gone.
+// FollowRecalls updates the open recalls that involve a line. Every command other than an import must call it after booking
+// a line. If the line is a recall, the withheld money is released. If the line is a recalled credit, the money is withheld
+// on the accounts that have now received it.
 func FollowRecalls(ctx *fsm.Context, tenant, external string) {
 	for _, o := range openRecallsOf(ctx, tenant) {
 		if o.External == external || slices.Contains(withPieces(ctx, tenant, o.Credits), external) {
@@ -78,7 +83,8 @@ func openRecallsOf(r store.Reader, tenant string) (all []openRecall) {
 	return all
 }
 
-// follow works out anew what a recall withholds. It writes only if that has changed.
+// follow recomputes what the recall withholds, and writes only if that has changed. If the recall's debit is no longer
+// unmatched, it concludes the recall.
 func (o openRecall) follow(ctx *fsm.Context) {
 	u, isSetAside := FindUnmatched(ctx, o.Tenant, Bank, o.External)
 	if !isSetAside || !u.Waits() {
@@ -100,7 +106,7 @@ func (o openRecall) follow(ctx *fsm.Context) {
 	openRecalls.Put(ctx, o)
 }
 
-// claims returns what a recall has to withhold. No account bears more than the recall's amount.
+// claims returns how much the recall has to withhold on each account. No account's total exceeds the amount of the recall.
 func (o openRecall) claims(r store.Reader, u *Unmatched) (claims []Portion) {
 	var portions []Portion
 	for _, external := range withPieces(r, o.Tenant, o.Credits) {
@@ -129,15 +135,17 @@ func (o openRecall) end(ctx *fsm.Context) {
 	openRecalls.Delete(ctx, lineNamed(o.Tenant, o.External))
 }
 
-// EndRecall frees what a line withholds, if it is a recall. The caller books the line in the same command.
+// EndRecall releases the money withheld for the line, if the line is an open recall. The caller must book or dismiss the
+// line in the same command.
 func (u *Unmatched) EndRecall(ctx *fsm.Context) {
 	if o, isOpen := openRecalls.Get(ctx, lineNamed(u.Tenant, u.External)); isOpen {
 		o.conclude(ctx, u)
 	}
 }
 
-// conclude ends a recall for good. Unless it is dismissed, the return of its credit stays held back.
-// Of several credits that fit, that holds only for those whose return is approved already.
+// conclude closes a recall permanently and releases the withheld money. Unless the recall was dismissed, the payer has the
+// money back, so conclude raises the credit's TakenBack, which keeps the credit from being returned as well. If several
+// credits fit the recall, it does so only for those whose return is already approved.
 func (o openRecall) conclude(ctx *fsm.Context, recall *Unmatched) {
 	o.end(ctx)
 	if recall.isDismissed() {
@@ -153,7 +161,7 @@ func (o openRecall) conclude(ctx *fsm.Context, recall *Unmatched) {
 	}
 }
 
-// addTakenBack raises TakenBack of a stored credit, at most to all of it.
+// addTakenBack adds an amount to TakenBack in a credit's Unmatched row, up to the amount of the credit.
 func addTakenBack(ctx *fsm.Context, tenant, external string, amount ledger.Amount) {
 	if amount <= 0 {
 		return
@@ -163,26 +171,29 @@ func addTakenBack(ctx *fsm.Context, tenant, external string, amount ledger.Amoun
 	unmatched.Put(ctx, credit)
 }
 
-// MayGoBack reports whether staff may return a line to its payer. Entering a return that a restore has lost sends nothing.
-// A credit for ACH returns has no payer, and its money goes back to the customers.
+// MayGoBack reports whether staff may return the line to its payer. A credit that a booked recall has taken back may not be
+// returned, unless this only records a return that a restore has lost, which sends nothing. A credit for ACH returns may
+// never be returned: it has no payer, and its money goes back to the customers.
 func (u *Unmatched) MayGoBack(r store.Reader) bool {
 	isBack := u.TakenBack > 0 && ledger.WithholdsRecalls(r)
 	return !u.Debit && u.Reason != ACHReturn && (!isBack || u.ReturnWasSent(r))
 }
 
-// Withheld returns the accounts that have got the credit which a waiting line recalls, each with the part that it has to bear.
+// Withheld returns the accounts that received the credit which this unmatched line recalls, each with the amount withheld on
+// it.
 func (u *Unmatched) Withheld(r store.Reader) []Portion {
 	o, _ := openRecalls.Get(r, lineNamed(u.Tenant, u.External))
 	return o.Withheld
 }
 
-// KnowsCredit reports whether exactly one credit fits a waiting recall. If not, Withheld names who may have got it.
+// KnowsCredit reports whether exactly one credit fits this unmatched recall. If not, Withheld lists the accounts that only
+// may have received the money.
 func (u *Unmatched) KnowsCredit(r store.Reader) bool {
 	o, _ := openRecalls.Get(r, lineNamed(u.Tenant, u.External))
 	return len(o.Credits) == 1
 }
 
-// AnyOpenRecall returns one of the recalls that wait on a bank account.
+// AnyOpenRecall returns one of the unmatched recalls of a bank account, if there is any.
 func AnyOpenRecall(r store.Reader, tenant string) (Unmatched, bool) {
 	for _, o := range openRecalls.Scan(r, store.Text(tenant), nil) {
 		if !o.IsUnmarked || len(o.Credits) > 0 {
@@ -192,14 +203,15 @@ func AnyOpenRecall(r store.Reader, tenant string) (Unmatched, bool) {
 	return Unmatched{}, false
 }
 
-// ErrRecallOpen refuses to dismiss a recall whose credit is booked, returned or still waits. Its money could leave then, and nobody would bear the loss.
+// ErrRecallOpen rejects the dismissal of a recall whose credit is booked, returned or still unmatched. After a dismissal the
+// credited money could be paid out, and the bank's debit would be charged to nobody.
 var ErrRecallOpen = fsm.Reject(fsm.Conflict, "recall_must_be_booked")
 
-// RecallAdvice is what every surface says with ErrRecallOpen.
+// RecallAdvice is the explanation that every interface shows with ErrRecallOpen.
 const RecallAdvice = "The bank has taken a credit back, so somebody has to bear this line. Book it to the customer or as a charge. If its credit still waits, or the bank has undone the recall, dismiss that line first."
 
 func (u *Unmatched) checkDismissal(r store.Reader) error {
-	if u.Reason == Doubtful { // Only a person can tell whether the bank has stated one recall twice.
+	if u.Reason == Doubtful { // Only a person can tell whether the bank has reported the same recall twice.
 		return nil
 	}
 	o, _ := openRecalls.Get(r, lineNamed(u.Tenant, u.External))
@@ -215,7 +227,8 @@ func (u *Unmatched) checkDismissal(r store.Reader) error {
 	return nil
 }
 
-// IsRecalled reports whether a recall of a credit waits or is booked, and holds its return to the payer back.
+// IsRecalled reports whether a credit has an open or a booked recall, which blocks the credit's return to the payer. It is
+// false unless ledger.WithholdsRecalls.
 func IsRecalled(r store.Reader, tenant, credit string) bool {
 	for _, o := range openRecalls.Scan(r, store.Text(tenant), nil) {
 		if slices.Contains(withPieces(r, tenant, o.Credits), credit) {
@@ -226,10 +239,12 @@ func IsRecalled(r store.Reader, tenant, credit string) bool {
 	return u.TakenBack > 0 && ledger.WithholdsRecalls(r)
 }
 
-// RecallKind is the kind of the effect that says that the bank is taking a cleared credit back.
+// RecallKind is the Kind of the fsm.Object with which NoteRecall reports that the bank is recalling the credit being
+// cleared.
 const RecallKind = "recall of the line"
 
-// NoteRecall makes a recall a ground of the decision on its credit.
+// NoteRecall adds the credit's recall, if it has one, to the recorded effects of the command. The approver of the credit
+// thus sees the recall, and it is one of the facts on which the approval is based.
 func (u *Unmatched) NoteRecall(ctx *fsm.Context) {
 	if ctx.IsRecording() && IsRecalled(ctx, u.Tenant, u.External) {
 		ctx.NoteObject(fsm.Object{Kind: RecallKind, ID: u.External, Fields: []fsm.Field{fsm.Flag("booked", u.TakenBack > 0)}})

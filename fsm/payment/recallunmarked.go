@@ -6,12 +6,15 @@ import (
 	"coffer/store"
 )
 
-// A waiting debit may be a recall although the bank has not marked it as one, which a CSV file never does. It counts as
-// one if it has the pay-in reference and about the amount of a credit. The money is only withheld, and staff may dismiss the line.
+// An unmatched debit may be a recall even though the bank has not marked it as a reversal; a CSV file never has that mark.
+// Such a debit is treated as a recall if it has the pay-in reference of a credit and roughly its amount. The money is then
+// only withheld, and staff may still dismiss the line.
 
-// mayBeUnmarkedRecall is asked for a waiting debit without a mark. Its credit may come in a later file.
+// mayBeUnmarkedRecall reports whether an unmatched debit without a reversal mark should be tracked as a possible recall. It
+// does not look for the credit, which may arrive in a later file.
 func (l *Line) mayBeUnmarkedRecall(ctx *fsm.Context) bool {
-	// A debit with a partner's reference is usually a withdrawal, whose entry needs the money to be free.
+	// A debit with a partner's reference is usually the partner's withdrawal. Withholding the money would keep staff from
+	// entering that withdrawal.
 	holdsPartnersMoney := len(Currencies(l.Tenant)) > 0
 	if l.Names == 0 || holdsPartnersMoney || !settings.UnmarkedRecallsWithhold.On(ctx) {
 		return false

@@ -12,25 +12,26 @@ import (
 	"coffer/store"
 )
 
-// Intake is how far the imports of one bank account have come.
+// Intake records the progress of the statement imports of one bank account.
 type Intake struct {
 	Tenant  string     `cbor:"1,keyasint"`
-	Steps   uint64     `cbor:"2,keyasint"`           // that were recorded
+	Steps   uint64     `cbor:"2,keyasint"`           // raised by each import step and each split of a line
 	Lines   uint64     `cbor:"3,keyasint"`           // the highest number of a line
-	Columns string     `cbor:"4,keyasint,omitempty"` // of the bank's own CSV, as an operator has named them last
+	Columns string     `cbor:"4,keyasint,omitempty"` // the column layout of the bank's CSV, as an operator last gave it
 	Since   store.Time `cbor:"5,keyasint"`           // of the first step
-	Formats []string   `cbor:"6,keyasint,omitempty"` // in which lines were mentioned
+	Formats []string   `cbor:"6,keyasint,omitempty"` // the file formats that have reported lines
 }
 
-// file is a CSV file whose import has ended. Read by other columns, it must bring no new money.
+// file records a CSV file that has been imported completely. If the same file is imported again with a different column
+// layout, its lines must not be booked as new money.
 type file struct {
 	Tenant string `cbor:"1,keyasint"`
-	Hash   uint64 `cbor:"2,keyasint"` // keyed, of its bytes
+	Hash   uint64 `cbor:"2,keyasint"` // keyed hash of the file's bytes
 }
 
 var files = store.NewTable("payment.files", func(f *file) numbered { return lineAt(f.Tenant, f.Hash) }).Since(2)
 
-// HasFile reports whether a step has had this File.
+// HasFile reports whether an import step with this hash in Step.File has been recorded.
 func HasFile(r store.Reader, tenant string, hash uint64) bool {
 	return files.Has(r, lineAt(tenant, hash))
 }
@@ -43,42 +44,47 @@ func IntakeOf(r store.Reader, tenant string) Intake {
 	return i
 }
 
-// Stated is one line of a file. Its Number is that of the stored line if it is Known, else a new one.
+// Stated is one line as a file reports it. If Known is set, the line is already stored, and Line.Number is the number of the
+// stored line. Otherwise Line.Number is a new number.
 type Stated struct {
 	Line Line `cbor:"1,keyasint"`
-	// Receipt is what the line names. Its External is the id under which a person or version 1
-	// would have booked it, and may be empty. Amount, currency, direction and reversal are Line's.
+	// Receipt holds the reference, account or payout that the line names. Its External is the id under which a manual entry
+	// or version 1 would have booked the line, and may be empty. Its amount, currency, direction and reversal flag are taken
+	// from Line.
 	Receipt Receipt `cbor:"2,keyasint"`
 	Known   bool    `cbor:"3,keyasint,omitempty"`
-	Certain bool    `cbor:"4,keyasint,omitempty"` // the file shows that it is no repeat of the line that it is like
-	Closes  bool    `cbor:"5,keyasint,omitempty"` // it is the last part of its entry that is recorded
+	Certain bool    `cbor:"4,keyasint,omitempty"` // the file proves that it is not a duplicate of the line in Line.Like
+	Closes  bool    `cbor:"5,keyasint,omitempty"` // it is the last part of its entry, so it clears the entry's Open
 
-	Check *screening.Check `cbor:"6,keyasint,omitempty" since:"3"` // of a credit's payer and text, on the Basis of its step
-	// ByHand says that people may have booked a Known line in another way while it waited, so it becomes Doubtful.
+	// Check is the result of screening a credit's payer and text, made on the Basis of the step.
+	Check *screening.Check `cbor:"6,keyasint,omitempty" since:"3"`
+	// ByHand means that staff may have booked the money of a Known line in another way while the line was unmatched. The
+	// line then becomes Doubtful.
 	ByHand bool `cbor:"7,keyasint,omitempty" since:"4"`
 }
 
 // Step is the input of RecordLines.
 type Step struct {
 	Tenant     string      `cbor:"1,keyasint"`
-	After      uint64      `cbor:"2,keyasint"` // Intake.Steps of the state for which the lines were told apart
+	After      uint64      `cbor:"2,keyasint"` // Intake.Steps when the caller compared the file with the stored lines
 	Lines      []Stated    `cbor:"3,keyasint,omitempty"`
-	Statements []Statement `cbor:"4,keyasint,omitempty"` // whose lines are all recorded with this step
+	Statements []Statement `cbor:"4,keyasint,omitempty"` // the statements that this step completes
 	Columns    string      `cbor:"5,keyasint,omitempty"` // replaces Intake.Columns
 	File       uint64      `cbor:"6,keyasint,omitempty"` // keyed hash of a CSV file that ends with this step
 
 	Basis  screening.Basis `cbor:"7,keyasint,omitempty" since:"3"`
-	Offset int64           `cbor:"8,keyasint,omitempty" since:"3"` // replaces that of a Binding
+	Offset int64           `cbor:"8,keyasint,omitempty" since:"3"` // replaces Binding.Offset
 
 	Plan Plan `cbor:"9,keyasint,omitempty" since:"5"`
 }
 
-// ErrOtherImport answers a step that another import of the same bank account has overtaken.
+// ErrOtherImport rejects an import step because the lines of the bank account have changed since the step was prepared.
 var ErrOtherImport = fsm.Reject(fsm.Conflict, "other_import")
 
-// RecordLines stores lines as the bank has stated them, and then books each for what it names.
-// What fits nothing waits for a person. The caller has compared the file with the stored lines,
-// so a step is refused if any other has been recorded since, and that includes its own repetition.
+// RecordLines stores statement lines as the bank has reported them, and books each to the payment or account that it names.
+// A line that matches nothing stays unmatched until a person clears it. The caller has decided which lines are new by
+// comparing the file with the stored lines. So a step is rejected with ErrOtherImport if any step has been recorded since
+// that comparison, including an earlier submission of the same step.
 var RecordLines = fsm.Command[Step, Credits]{
 	Name: "payment.record_lines/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOtherImport, ledger.ErrUnfounded},
 	Words: fsm.Words{Title: "Bank file", Act: "import {lines:Lines} for {Tenant}{lineSums:Lines}", Group: "money"},
@@ -128,7 +134,7 @@ func (c *Step) recordLines(ctx *fsm.Context) (done Credits, err error) {
 	done.Rows = make([]Credit, len(c.Lines))
 	c.followZone(ctx)
 	done.Followed, err = c.Plan.follow(ctx, len(c.Lines), func(row int, departs bool) (_ func(*RowEffect), err error) {
-		if row == 0 && c.Plan.Agreed != nil { // A pass may have been undone.
+		if row == 0 && c.Plan.Agreed != nil { // The undo of an earlier pass also undid followZone.
 			c.followZone(ctx)
 		}
 		s := c.Lines[row]
@@ -138,10 +144,11 @@ func (c *Step) recordLines(ctx *fsm.Context) (done Credits, err error) {
 	return done, err
 }
 
-// record stores one line, or what is new about it, and books it unless its money counts already.
+// record stores a new line, or merges new information into a stored one. It then books the line, unless its money is already
+// booked.
 func (s *Stated) record(ctx *fsm.Context, tenant string, basis screening.Basis, departs bool) (Credit, error) {
 	l, stored := LineAt(ctx, tenant, s.Line.Number)
-	if stored != s.Known { // a dry run has not kept its earlier steps
+	if stored != s.Known { // This happens in a dry run, which does not keep its earlier steps.
 		return Credit{Repeated: true}, nil
 	}
 	r := &s.Receipt
@@ -194,7 +201,8 @@ func (s *Stated) record(ctx *fsm.Context, tenant string, basis screening.Basis, 
 	return credit, err
 }
 
-// split lets the parts of an entry count in its place, unless its sum has been dealt with.
+// split records that an entry has parts, which are then booked instead of the entry. If the entry's total has already been
+// booked or cut into pieces, the entry is marked as Whole, and its parts move no money.
 func (l *Line) split(ctx *fsm.Context, parts int64) {
 	l.Parts = parts
 	l.Open = true
@@ -214,7 +222,8 @@ func (l *Line) split(ctx *fsm.Context, parts int64) {
 	splits.Put(ctx, split{Tenant: l.Tenant, External: l.External, Debit: l.Amount < 0})
 }
 
-// book matches a line that is new or still waits.
+// book matches and books a line that is new or still unmatched. If nothing fits, it stores the line as unmatched and returns
+// the reason.
 func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	ctx.Evidence = fsm.StatedByBank
 	id := externalOf(l.Tenant, Bank, l.External)
@@ -223,7 +232,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	}
 	u, stated := unmatched.Get(ctx, id)
 	if stated && !u.Waits() {
-		_, err := l.bookAsPayout(ctx, u) // it may have been closed under version 1, which stored no lines
+		_, err := l.bookAsPayout(ctx, u) // Version 1, which stored no lines, may have closed it.
 		return Credit{Payment: u.Payment, Reason: u.Reason, Ended: true}, err
 	}
 	if u.Reopened {
@@ -286,7 +295,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	return credit, l.followRecall(ctx, false)
 }
 
-// linesAddUp wants each line to be booked, waiting or dealt with, unless it moves no money itself.
+// linesAddUp checks the invariant that every line is booked, split or has an Unmatched row, unless it moves no money itself.
 func linesAddUp(v *store.View) error {
 	for _, l := range lines.Scan(v, store.All{}, nil) {
 		entry, isPart := LineAt(v, l.Tenant, l.Entry)

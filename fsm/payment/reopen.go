@@ -19,15 +19,16 @@ type Reopening struct {
 // Rejections of ReopenLine.
 var (
 	ErrNotDismissed = fsm.Reject(fsm.Conflict, "line_not_dismissed")
-	// ErrRecallEnded refuses to reopen a credit that the bank has taken back, because nothing would withhold its money.
+	// ErrRecallEnded rejects reopening a credit that the bank has taken back. The recall is already resolved, so nothing
+	// would withhold the money if staff then booked the credit.
 	ErrRecallEnded = fsm.Reject(fsm.Conflict, "recall_has_ended")
 )
 
-// RecallEndedAdvice is what every surface says with ErrRecallEnded.
+// RecallEndedAdvice is the explanation that every interface shows with ErrRecallEnded.
 const RecallEndedAdvice = "The line belongs to a recall that is dismissed or booked, so its money may have left the bank. If the recall is dismissed, reopen the recall first."
 
-// ReopenLine lets a bank's line that a person has dismissed wait again, under the same id. It posts nothing, and
-// it takes the same people as the dismissal.
+// ReopenLine makes a statement line that a person has dismissed unmatched again, under the same id. It posts nothing, and
+// needs the same roles and approvals as the dismissal.
 var ReopenLine = fsm.Command[Reopening, Unmatched]{
 	Name: "payment.reopen_line/1", Since: 6, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotDismissed, ErrRecallEnded},
 	Words: fsm.Words{
@@ -53,8 +54,9 @@ func reopeningRule(r store.Reader, name string, c Reopening) (fsm.Rule, error) {
 	return rule, nil
 }
 
-// MayReopen reports whether a person has dismissed a bank's line, and no payment and no parts have taken its place since.
-// Only a dismissal leaves a note: a line that a payout or a manual entry has closed has none.
+// MayReopen reports whether a person has dismissed the statement line, and it has been neither booked as a payment nor split
+// since. A dismissal is recognized by its note in Ending, which a line closed by a payout or by a manual entry does not
+// have.
 func (u *Unmatched) MayReopen(r store.Reader) bool {
 	if u.Rail != Bank || !u.isDismissed() || u.Ending == "" {
 		return false
@@ -82,7 +84,7 @@ func reopenLine(ctx *fsm.Context, c Reopening) (Unmatched, error) {
 	u.Cleared = ""
 	u.Reopened = true
 	unmatched.Put(ctx, u)
-	if u.IsScreened() { // No round has screened the payer while the line was dismissed.
+	if u.IsScreened() { // The payer was not screened again while the line was dismissed.
 		screening.Ask(ctx, u.Ref())
 	}
 	l.openRecall(ctx)
@@ -91,8 +93,8 @@ func reopenLine(ctx *fsm.Context, c Reopening) (Unmatched, error) {
 	return u, nil
 }
 
-// hasEndedRecall reports whether a recall that no longer waits has taken a credit back. For a credit that undoes a
-// recall, it reports whether that recall is dismissed, because the two lines then cancel each other.
+// hasEndedRecall reports whether the credit l was taken back by a recall that is already resolved. If l is itself the
+// reversal of a recall, it reports whether that recall is dismissed, because the two lines then cancel each other.
 func (l *Line) hasEndedRecall(r store.Reader) bool {
 	credit := l.uncut(r)
 	for _, other := range slices.Concat(credit.linesWithItsIDs(r)...) {
@@ -113,7 +115,8 @@ func (l *Line) hasEndedRecall(r store.Reader) bool {
 	return false
 }
 
-// uncut returns the line of the statement that a piece was cut from, and any other line itself. See addPiece for the ids.
+// uncut returns the original statement line from which a piece was cut. For a line that is not a piece, it returns the line
+// itself. It relies on the format of the ids that addPiece gives out.
 func (l *Line) uncut(r store.Reader) Line {
 	whole := *l
 	for whole.IsPiece {

@@ -14,7 +14,7 @@ var (
 	ErrNoRestore = fsm.Reject(fsm.Conflict, "not_restored")
 )
 
-// resumption says for which restore an operator has settled what the bank of a tenant has.
+// resumption records the latest restore after which an operator has run ResumeExports for a tenant.
 type resumption struct {
 	Tenant string `cbor:"1,keyasint"`
 	Epoch  uint32 `cbor:"2,keyasint"`
@@ -22,20 +22,22 @@ type resumption struct {
 
 var resumptions = store.NewTable("payment.resumptions", func(r *resumption) store.Text { return store.Text(r.Tenant) }).Since(2)
 
-// lostPayout is one that the bank has had and the books do not know. It may be the return of a line.
+// lostPayout is a payout that was sent to the bank, but that the books do not have because a restore has lost it. It may
+// also be the return of a credit to its payer.
 type lostPayout struct {
 	ID    store.ID  `cbor:"1,keyasint"`
 	Batch uint64    `cbor:"2,keyasint"`
-	Lines []Receipt `cbor:"3,keyasint,omitempty" since:"3"` // that wait for it in a ledger
+	Lines []Receipt `cbor:"3,keyasint,omitempty" since:"3"` // a ledger's lines that name it, kept for Enter
 	Terms Terms     `cbor:"4,keyasint,omitempty" since:"3"`
 
 	ACH     ACHEntry    `cbor:"5,keyasint,omitempty" since:"5"`
-	Answers []ACHAnswer `cbor:"6,keyasint,omitempty" since:"5"` // that wait for it in a ledger
+	Answers []ACHAnswer `cbor:"6,keyasint,omitempty" since:"5"` // a ledger's ACH responses to it, kept for Enter
 }
 
 var lostPayouts = store.NewTable("payment.lost_payouts", func(l *lostPayout) store.ID { return l.ID }).Since(2)
 
-// lostOf finds a lost payout by its whole id, or by the digits that a NACHA file has of that.
+// lostOf finds a lost payout by its full id, or by the first ACHDigits digits of the id, which are all that a NACHA file
+// carries.
 func lostOf(r store.Reader, id store.ID) (lostPayout, bool) {
 	lost, found := lostPayouts.Get(r, id)
 	if cut := len("po_") + ACHDigits; !found && len(id) > cut {
@@ -44,8 +46,8 @@ func lostOf(r store.Reader, id store.ID) (lostPayout, bool) {
 	return lost, found
 }
 
-// Restore is the last restore or recovery, as it concerns one bank account. Either may have
-// lost batches that the bank has. It is zero for a ledger that has had neither.
+// Restore describes the last restore or recovery from the viewpoint of one bank account. Either may have lost batches that
+// were already sent to the bank. It is zero if the installation has had neither.
 type Restore struct {
 	fsm.EpochBegun
 	Resumed  bool // an operator has said which batches the bank has
@@ -63,13 +65,14 @@ func RestoreOf(r store.Reader, tenant string) Restore {
 	return Restore{EpochBegun: begun, Resumed: resumed.Epoch == begun.Epoch, Exported: last.At > begun.Time && !last.Forgotten}
 }
 
-// Open reports whether nobody has said which batches the bank has, nor gone on without that.
+// Open reports whether it is still unknown which batches the bank has: there was a restore, and since then nobody has run
+// ResumeExports or made a new batch.
 func (r Restore) Open() bool { return r.Epoch != 0 && !r.Resumed && !r.Exported }
 
 // FirstNumber is the lowest number that a new batch gets after the restore. See nextNumber.
 func (r Restore) FirstNumber() uint64 { return uint64(int64(r.Time) / store.Second) }
 
-// Paused reports whether a tenant can make no new batch before ResumeExports. It is false at version 1.
+// Paused reports whether the tenant must run ResumeExports before it can make a new batch. It is always false at version 1.
 func Paused(r store.Reader, tenant string) bool {
 	return settings.PauseExports.Of(r) && RestoreOf(r, tenant).Open()
 }
@@ -84,9 +87,9 @@ func BankTenants(r store.Reader) (tenants []string) {
 	return append(tenants, BoundLedgers(r)...)
 }
 
-// nextNumber is the number of a new batch. After a restore the numbers go on from its time in
-// seconds since 1970. So they repeat none that it has lost, even if a file is overlooked or the
-// same backup is restored twice.
+// nextNumber returns the number of a new batch. After a restore, numbering continues from the time of the restore in seconds
+// since 1970. So no number of a lost batch is used again, even if the operator overlooks a file or restores the same backup
+// twice.
 func nextNumber(ctx *fsm.Context, tenant string) uint64 {
 	next := lastBatch(ctx, tenant).Number + 1
 	if restore := RestoreOf(ctx, tenant); ctx.Version >= 2 && !restore.Exported {
@@ -95,36 +98,37 @@ func nextNumber(ctx *fsm.Context, tenant string) uint64 {
 	return next
 }
 
-// Sent is what a file that went to the bank says of its batch.
+// Sent describes a batch as it was read back from a file that went to the bank.
 type Sent struct {
 	Number  uint64   `cbor:"1,keyasint"`
 	Message string   `cbor:"2,keyasint,omitempty"`           // see Batch
 	Payouts []string `cbor:"3,keyasint"`                     // see PayoutByDigits
-	Terms   []Terms  `cbor:"4,keyasint,omitempty" since:"3"` // of each of them, for a ledger
+	Terms   []Terms  `cbor:"4,keyasint,omitempty" since:"3"` // for a ledger, the terms of each payout
 
-	// A NACHA file has these, and only the first ACHDigits of each payout. Date is as in Batch.
+	// ACH, Entries and Date are set for a NACHA file, whose Payouts have only the first ACHDigits digits. Date is as in
+	// Batch.
 	ACH     ACHFile    `cbor:"5,keyasint,omitempty" since:"5"`
 	Entries []ACHEntry `cbor:"6,keyasint,omitempty" since:"5"`
 	Date    store.Time `cbor:"7,keyasint,omitempty" since:"5"`
 }
 
-// Terms is a keyed hash of how much a payout pays to which account, or zero if that is not known.
+// Terms is a keyed hash of a payout's amount and destination account, or zero if they are not known.
 type Terms uint64
 
 // Resume is the input of ResumeExports.
 type Resume struct {
 	Tenant string `cbor:"1,keyasint"`
 	Epoch  uint32 `cbor:"2,keyasint"`           // of the restore, so that an approval does not count for a later one
-	Sent   []Sent `cbor:"3,keyasint,omitempty"` // since the backup
+	Sent   []Sent `cbor:"3,keyasint,omitempty"` // the files sent to the bank since the backup
 }
 
-// Missed is fired with the id and the tenant of a payout that the bank has and that has no row
-// here. A domain that keeps payouts to itself until they are approved hands it over by Dispatch.
+// Missed is fired with the id and the tenant of a payout that is in a sent file but is not stored in this package. A domain
+// that keeps its payouts in its own tables until they are approved responds by handing the payout over with Dispatch.
 var Missed = fsm.NewHook[Payment]("payment.missed")
 
-// ResumeExports marks the payouts of some files as sent, approved or not, and ends the pause after
-// a restore. It may be repeated with files that were overlooked. Its result counts the payouts
-// that it has marked.
+// ResumeExports ends the pause of exports after a restore. It marks the payouts in the given files as sent, whether or not
+// the restored state has them as approved, and returns how many it has marked. It may be repeated with files that were
+// overlooked.
 var ResumeExports = fsm.Command[Resume, int64]{
 	Name: "payment.resume_exports/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoRestore},
 	Words: fsm.Words{
@@ -155,8 +159,9 @@ func resumeExports(ctx *fsm.Context, c Resume) (marked int64, err error) {
 	return marked, nil
 }
 
-// enter puts the unsent payouts of a file into a batch under the file's number, by which the bank
-// reports on them. A batch that the ledger has made itself never changes.
+// enter marks the unsent payouts of a file as Submitted, and records those that the books lack as lost. It puts them into a
+// batch with the file's number, because the bank's reports refer to that number. A batch that an export has made never
+// changes, so if such a batch has the number, the payouts get a new one.
 func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) {
 	b, known := BatchOf(ctx, tenant, s.Number)
 	taken := known && !b.Forgotten
@@ -211,7 +216,7 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 	return marked, nil
 }
 
-// Unsent reports whether a payout is to be paid by the bank, and that the ledger has no record of sending it there.
+// Unsent reports whether the payout goes over the bank rail and is still open, with no record that it was sent to the bank.
 func (p *Payment) Unsent() bool {
 	return p.Rail == Bank && p.Undispatched()
 }

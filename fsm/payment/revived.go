@@ -15,7 +15,8 @@ var revived = store.AddIndex(payments, "revived", func(p *Payment) (all, bool) {
 	return store.PairOf(store.Text(p.holder()), store.Newest(p.CreatedAt)), p.Attention() == Restored
 }).Since(5)
 
-// RevivedPayouts iterates over the payouts of a bank account that wait for DecideRevived, newest first.
+// RevivedPayouts iterates over the revived payouts of a bank account, newest first. A payout is revived if a restored backup
+// had it as approved, and nobody has confirmed or cancelled it with DecideRevived since.
 func RevivedPayouts(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payment] {
 	if !revived.Ready(r) {
 		return func(func(store.Cursor, Payment) bool) {}
@@ -23,13 +24,15 @@ func RevivedPayouts(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payme
 	return revived.Scan(r, store.Text(tenant), nil)
 }
 
-// RevivedPayout returns such a payout of any tenant, and the tenant of its bank account.
+// RevivedPayout looks up a payout of any tenant. It also returns the tenant that owns the payout's bank account, and whether
+// the payout is revived.
 func RevivedPayout(r store.Reader, id store.ID) (p Payment, tenant string, isRevived bool) {
 	p, _ = payments.Get(r, id)
 	return p, p.holder(), p.Attention() == Restored
 }
 
-// markRevived holds back the approved payouts of a backup, because each may have been cancelled and replaced since.
+// markRevived runs after a restore, and holds back all approved bank payouts. Any of them may have been cancelled and
+// replaced after the backup was made, so sending it could pay the payee twice.
 func markRevived(ctx *fsm.Context, _ fsm.Nothing) error {
 	if !settings.RevivedPayoutsWait.On(ctx) {
 		return nil
@@ -55,11 +58,13 @@ type Revival struct {
 	Epoch  uint32   `cbor:"2,keyasint"`           // of the restore, so that an approval does not count for a later one
 	Payout store.ID `cbor:"3,keyasint,omitempty"` // empty to confirm all, up to MaxBatch
 	Cancel bool     `cbor:"4,keyasint,omitempty"`
-	// Through is where "all" ends in RevivedPayouts. The list only shrinks, so no payout can join a request that waits.
+	// Through is the cursor in RevivedPayouts of the last payout to confirm if Payout is empty. That list only shrinks, so a
+	// pending approval request can never come to cover additional payouts.
 	Through store.Cursor `cbor:"5,keyasint,omitempty"`
 }
 
-// AllRevived returns the input that lets the newest revived payouts of a bank account go. The limit is at most MaxBatch.
+// AllRevived returns the input for DecideRevived that confirms the newest revived payouts of a bank account, up to limit of
+// them. The limit must not exceed MaxBatch.
 func AllRevived(r store.Reader, tenant string, limit int) Revival {
 	c := Revival{Tenant: tenant, Epoch: RestoreOf(r, tenant).Epoch}
 	count := 0
@@ -73,8 +78,9 @@ func AllRevived(r store.Reader, tenant string, limit int) Revival {
 	return c
 }
 
-// DecideRevived lets revived payouts go to the bank, or cancels one, and returns how many it has decided. It waits for
-// ResumeExports, because the bank may have them. Under dual control, letting them go takes a second operator.
+// DecideRevived releases revived payouts for export, or cancels one, and returns the number of payouts affected. It is
+// rejected until ResumeExports has run, because the bank may already have the payouts. Under dual control, releasing them
+// needs a second operator.
 var DecideRevived = fsm.Command[Revival, int64]{
 	Name: "payment.decide_revived/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoRestore, ErrPaused, ErrPayoutState},
 	Words: fsm.Words{
@@ -114,7 +120,7 @@ func decideRevived(ctx *fsm.Context, c Revival) (int64, error) {
 	return int64(len(chosen)), nil
 }
 
-// Payouts returns those that the command would decide.
+// Payouts returns the payouts that DecideRevived would release or cancel for this input.
 func (c *Revival) Payouts(r store.Reader) []Payment {
 	if c.Payout == "" && !c.Cancel {
 		return c.all(r)

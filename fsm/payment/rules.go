@@ -4,17 +4,17 @@ import (
 	"slices"
 )
 
-// This file decides what an answer of the bank does to a payout. Money that may have left is never given back.
-// The manual's tables are made from these rules: run make golden after a change.
+// This file decides how a response of the bank changes a payout. Money that may have left the bank is never refunded. The
+// tables in the manual are generated from these rules, so run make golden after a change.
 
-// Rule is one row of those tables. The first row that fits counts, and the last one fits all.
+// Rule is one row of ReportRules or OutcomeRules. The first row that matches applies, and the last row matches everything.
 type Rule struct {
 	State  State
 	Answer string // what the bank says, in the manual's words
 	Result Result
 
 	fits  func(*answer) bool
-	doubt Finding // why the payout is in doubt, unless the answer says that itself
+	doubt Finding // why the payout is in doubt; if empty, the response's own finding is the reason
 }
 
 // State names the statuses to which a Rule applies.
@@ -26,7 +26,8 @@ type State struct {
 var (
 	inAnyState     = State{Name: "any"}
 	whileSubmitted = State{"submitted", []Status{Submitted}}
-	// The bank may be ahead of the books: what is only approved was paid by hand, or before a restore.
+	// whileUnderWay includes Approved, because the bank may be ahead of the books: the payout may have been paid by hand, or
+	// sent before a restore.
 	whileUnderWay = State{"approved, submitted", []Status{Approved, Submitted}}
 	onceSettled   = State{"settled", []Status{Settled}}
 	onceFailed    = State{"failed", []Status{Failed}}
@@ -52,7 +53,7 @@ const (
 	IsRefused       Result = "a line waits, and a row of outcomes is refused"
 )
 
-// ReportRules are for status reports.
+// ReportRules decide how a status report of the bank changes a payout.
 var ReportRules = []Rule{
 	{State: onceFailed, Answer: "accepted, which is news", fits: (*answer).acceptsLate, Result: RaisesAlarm},
 	{State: whileSubmitted, Answer: "accepted, or the name matches, after a mismatch", fits: (*answer).endsNameCheck, Result: EndsNameCheck},
@@ -69,7 +70,8 @@ var ReportRules = []Rule{
 	{State: inAnyState, Answer: "anything else", Result: ChangesNothing},
 }
 
-// OutcomeRules are for debits and returns, whether a statement line, a CSV of outcomes or a person tells of them.
+// OutcomeRules decide how a debit or a return changes a payout, whether a statement line, a CSV file of outcomes or a person
+// reports it.
 var OutcomeRules = []Rule{
 	{State: inAnyState, Answer: "a debit or return under the reference that it has", fits: (*answer).isKnown, Result: ChangesNothing},
 	{State: whileUnderWay, Answer: "debit", fits: finds(debited), Result: BecomesSettled},
@@ -86,12 +88,12 @@ const (
 	cameBack Finding = "came_back"
 )
 
-// answer is what the bank says of a payout, with all that the rules ask about.
+// answer is a response of the bank about a payout, together with everything else that the rules need to evaluate it.
 type answer struct {
 	Verdict
 	payout        *Payment
 	copies        Copies
-	isAwaitedLine bool // it is a statement line, and the payout lacks one in that direction
+	isAwaitedLine bool // the response is a statement line, and the payout still lacks a line in that direction
 }
 
 func ruleFor(rules []Rule, a *answer) *Rule {

@@ -7,7 +7,8 @@ import (
 	"coffer/store"
 )
 
-// Declined is why a payout has failed that screening has rejected. Its owner reads it, so it says no more.
+// Declined is the failure reason of a payout that screening has rejected. The payout's owner can read the reason, so it does
+// not mention screening.
 const Declined = "declined"
 
 // Undispatched reports whether a payout is open, and no bank has it.
@@ -21,10 +22,11 @@ func (p *Payment) Ref() screening.Ref {
 	return screening.Ref{ID: p.ID, Kind: screening.Payout, Tenant: p.Tenant, Owner: p.Owner}
 }
 
-// Held reports whether screening keeps a payout from going either way.
+// Held reports whether screening holds an undispatched payout, so that it can be neither sent to the bank nor refunded.
 func (p *Payment) Held(r store.Reader) bool { return p.Undispatched() && screening.Holds(r, p.ID) }
 
-// screenPayee asks for a check of a payout if it is new, if its payee's name has changed, or if it is back from its bank.
+// screenPayee requests a screening check of an undispatched payout if the payout is new, if its payee's name has changed, or
+// if it has been taken back out of a batch.
 func (p *Payment) screenPayee(ctx *fsm.Context, before *Payment) {
 	if !p.Undispatched() {
 		return

@@ -10,40 +10,43 @@ import (
 	"coffer/store"
 )
 
-// Screening is why a credit waits that is not clear. Nobody can credit, return or dismiss it.
+// Screening is the reason why a credit is unmatched while screening has not cleared it. Meanwhile nobody can credit, return
+// or dismiss it, with the exception described at Unmatched.Held.
 const Screening = "screening"
 
-// AsBlocked ends the wait of a credit whose case has blocked it. People cannot ask for it with Clear.
+// AsBlocked marks a credit whose money a screening case has blocked. Staff cannot choose it in a Clear.
 const AsBlocked ClearAs = "block"
 
-// heldCredit is what a line needs to go on when screening lets it.
+// heldCredit keeps what is needed to continue processing a credit once screening has cleared it.
 type heldCredit struct {
 	ID      store.ID `cbor:"1,keyasint"`           // of the Unmatched
-	Receipt *Receipt `cbor:"2,keyasint,omitempty"` // of a line that has not been matched yet
-	Reason  string   `cbor:"3,keyasint,omitempty"` // for which it had waited before
+	Receipt *Receipt `cbor:"2,keyasint,omitempty"` // set if the line has not been through matching yet
+	Reason  string   `cbor:"3,keyasint,omitempty"` // why the line was unmatched before screening held it
 }
 
 var heldCredits = store.NewTable("payment.held_credits", func(h *heldCredit) store.ID { return h.ID }).Since(screening.Since)
 
-// Ref names a line that waits as a subject of screening.
+// Ref identifies an unmatched line as a subject of screening.
 func (u *Unmatched) Ref() screening.Ref {
 	return screening.Ref{ID: u.ID, Kind: screening.Credit, Tenant: u.Tenant}
 }
 
-// IsScreened reports whether a line is of those that screening checks: a credit of a bank that waits.
+// IsScreened reports whether screening applies to the line, which is so for an unmatched credit on the bank rail.
 func (u *Unmatched) IsScreened() bool {
 	return u.Rail == Bank && !u.Debit && u.Waits()
 }
 
-// Held reports whether screening keeps people from clearing a line. They may return one that it has rejected.
+// Held reports whether screening keeps staff from clearing the line in the given way. A line that screening has rejected may
+// still be returned to its payer.
 func (u *Unmatched) Held(r store.Reader, as ClearAs) bool {
 	s, _ := screening.SubjectOf(r, u.ID)
 	returnsRejectedLine := s.Standing == screening.Rejected && as == AsReturn
 	return u.IsScreened() && screening.Holds(r, u.ID) && !returnsRejectedLine
 }
 
-// dropLine removes the line that waits under an id, because other facts account for its money. An open case learns that it can
-// no longer hold it. It deletes even where there is no line, because the digests of released logs count that.
+// dropLine deletes the Unmatched row with the given id, because its money is now accounted for in another way. It also tells
+// an open screening case that the case can no longer hold the money. It calls Delete even if there is no such row, because
+// that call is part of the digests of logs written by released versions.
 func dropLine(ctx *fsm.Context, id externalID) {
 	u, _ := unmatched.Get(ctx, id)
 	unmatched.Delete(ctx, id)
@@ -53,11 +56,13 @@ func dropLine(ctx *fsm.Context, id externalID) {
 	if heldCredits.Has(ctx, u.ID) {
 		heldCredits.Delete(ctx, u.ID)
 	}
-	_ = screening.Overtake(ctx, u.ID) // Only parked money can fail to come back, and its line does not wait.
+	// Overtake can fail only when it moves blocked money back, and a line with blocked money is no longer unmatched.
+	_ = screening.Overtake(ctx, u.ID)
 }
 
-// bookScreened is book for a line of a file. A credit is matched only if its check is current and has found nobody.
-// Otherwise it waits, for people or for the leader's check. A credit for ACH returns is matched at once, because that moves no money.
+// bookScreened is like book, but first applies screening to an imported credit. The credit is matched at once only if its
+// check is current and has no new hit. Otherwise it is held for a decision by staff, or for a check by the leader. A credit
+// for ACH returns skips screening, because matching it moves no money.
 func (l *Line) bookScreened(ctx *fsm.Context, r *Receipt, basis screening.Basis, check *screening.Check) (Credit, error) {
 	if r.Debit || l.ReturnSum != 0 || !screening.On(ctx) {
 		return l.book(ctx, r)
@@ -130,7 +135,8 @@ func screenedCredit(ctx *fsm.Context, c *screening.Change) error {
 	return nil
 }
 
-// park takes a blocked credit into the books, or out of them again. A ledger has no account for that, so its line goes on waiting.
+// park posts a blocked credit to the account for blocked credits, or reverses that posting when the credit is unblocked. A
+// bound ledger has no such account, so its line just stays unmatched.
 func (u *Unmatched) park(ctx *fsm.Context, c *screening.Change) error {
 	if IsBound(ctx, c.Ref.Tenant) {
 		return nil
@@ -156,7 +162,9 @@ func (u *Unmatched) returnRejected(ctx *fsm.Context, payer string) error {
 	return u.endByReturn(ctx, payer)
 }
 
-// goOn matches a line that is clear now, as its import would have, or lets it wait for what it had waited before.
+// goOn continues with a credit that screening has cleared. If screening held the line before it was matched, the line is
+// matched now, as its import would have done. Otherwise, or if it has been recalled, it stays unmatched for its other
+// reason.
 func (u *Unmatched) goOn(ctx *fsm.Context) error {
 	held, wasHeld := heldCredits.Get(ctx, u.ID)
 	if !wasHeld {

@@ -8,17 +8,20 @@ import (
 	"coffer/store"
 )
 
-// debtorChecks are those of the domains that book a customer's debt outside the customer's account.
+// debtorChecks report whether the customer of a payout has a debt. They come from the domains that book such a debt outside
+// the customer's account, where Short would not see it.
 var debtorChecks []func(r store.Reader, p *Payment) bool
 
-// AddDebtorCheck adds a reason to Short. A domain calls it once, while the program starts.
+// AddDebtorCheck registers a function that makes Short report a payout whose customer has a debt. A domain calls it once,
+// while the program starts.
 func AddDebtorCheck(owes func(r store.Reader, p *Payment) bool) {
 	debtorChecks = append(debtorChecks, owes)
 }
 
-// Short tells of the payouts of a tenant which have lost their cover: a recall or another forced debit has taken
-// their account beyond its limit, or a recall that waits would. The return of a credit is short if the bank has
-// recalled that credit. No payout is short while settings.CheckPayouts is off.
+// Short returns a function that reports whether a payout of the tenant is no longer covered by funds. That is so if a recall
+// or another forced debit has taken the payout's account beyond its limit, or if an unmatched recall would do so. A payout
+// that returns a credit is short if the bank has recalled that credit. No payout is short while settings.CheckPayouts is
+// off.
 func Short(r store.Reader, tenant string) func(*Payment) bool {
 	if !settings.CheckPayouts.Of(r) {
 		return func(*Payment) bool { return false }

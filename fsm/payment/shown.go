@@ -10,7 +10,8 @@ import (
 	"coffer/store"
 )
 
-// Show has the bank's latest word, so that news from the bank makes a request about a payout stale.
+// Show returns the payment as the approver of a request sees it. It includes the bank's latest report, so that a new report
+// makes a pending approval request about the payout stale.
 func (p *Payment) Show() fsm.Object {
 	kind, payee := fsm.PaymentKind, ""
 	if p.Direction == Out {
@@ -18,7 +19,7 @@ func (p *Payment) Show() fsm.Object {
 		payee = p.encodePayee()
 	}
 	id := string(p.ID)
-	if p.Direction == Back { // It is named after its transaction, whose id differs between runs.
+	if p.Direction == Back { // A refund has the id of its transaction, which differs each time the command runs.
 		id = fsm.NewObjectID
 	}
 	return fsm.Object{Kind: kind, ID: id, Tenant: p.Tenant, Amount: int64(p.Amount), Currency: p.Currency, Fields: []fsm.Field{
@@ -35,7 +36,7 @@ func (p *Payment) Show() fsm.Object {
 	}}
 }
 
-// encodePayee keeps the members from which an export reads the payee. They stay encrypted.
+// encodePayee encodes the fields from which an export reads the payee, as a value for fsm.AsPayee. They stay encrypted.
 func (p *Payment) encodePayee() string {
 	part := Payment{
 		Tenant: p.Tenant, Platform: p.Platform, Owner: p.Owner, Method: p.Method, Destination: p.Destination,
@@ -44,7 +45,8 @@ func (p *Payment) encodePayee() string {
 	return base64.StdEncoding.EncodeToString(store.Encode(&part))
 }
 
-// PayeeIn returns a payout that has nothing but the payee of a value in the format fsm.AsPayee.
+// PayeeIn decodes a value in the format fsm.AsPayee. In the returned payout, only the fields needed to read the payee are
+// set.
 func PayeeIn(value string) (p Payment, err error) {
 	encoded, err := base64.StdEncoding.DecodeString(value)
 	if err != nil {
@@ -54,7 +56,8 @@ func PayeeIn(value string) (p Payment, err error) {
 	return p, err
 }
 
-// Show names the line by the bank's id, because the ids of new parts depend on other imports.
+// Show returns the line as the approver of a request sees it. It identifies the line by the bank's id, because the ID of a
+// new part contains a line number, which depends on other imports.
 func (u *Unmatched) Show() fsm.Object {
 	return fsm.Object{Kind: fsm.LineKind, ID: u.External, Tenant: u.Tenant, Amount: int64(u.Amount), Currency: u.Currency, Fields: []fsm.Field{
 		{Name: "amount", Value: money.Text(u.Amount, u.Currency)},
@@ -64,14 +67,14 @@ func (u *Unmatched) Show() fsm.Object {
 	}}
 }
 
-// Show is what a second person sees of it.
+// Show returns the pay-in reference as the approver of a request sees it.
 func (s *WalletReference) Show() fsm.Object {
 	return fsm.Object{Kind: "pay-in reference", ID: s.Reference, Fields: []fsm.Field{
 		{Name: "credits", Value: string(s.Wallet), Format: fsm.AsAccount},
 	}}
 }
 
-// Show is what a second person sees of it.
+// Show returns the ledger's bank account as the approver of a request sees it.
 func (b *Binding) Show() fsm.Object {
 	return fsm.Object{Kind: "bank account of", ID: b.Tenant, Fields: []fsm.Field{
 		{Name: "holder", Value: b.Account.Name},
@@ -81,14 +84,14 @@ func (b *Binding) Show() fsm.Object {
 	}}
 }
 
-// Show is what a second person sees of it.
+// Show returns the resumption of exports as the approver of a request sees it.
 func (r *resumption) Show() fsm.Object {
 	return fsm.Object{Kind: "exports of", ID: r.Tenant, Fields: []fsm.Field{
 		{Name: "resumed in epoch", Value: fmt.Sprint(r.Epoch)},
 	}}
 }
 
-// Show is what a second person sees of it.
+// Show returns the lost payout as the approver of a request sees it.
 func (l *lostPayout) Show() fsm.Object {
 	return fsm.Object{Kind: "lost payout", ID: string(l.ID), Fields: []fsm.Field{
 		fsm.Flag("at the bank", true),

@@ -5,8 +5,9 @@ import (
 	"coffer/store"
 )
 
-// A payout has room for one statement line that debits it, and for one that returns it. As a rule it has the ids of
-// those lines. If people were faster than the statement, it keeps their ids, and the lines are attached later.
+// A payout can be linked to one statement line for its debit and to one for its return. Usually the payout stores the ids of
+// those lines. If a person or a file of outcomes has ended the payout before the statement arrived, the payout keeps the ids
+// given then, and the lines are attached to it later.
 
 // Evidence is what has shown that the bank has paid or returned a payout.
 type Evidence string
@@ -20,14 +21,15 @@ const (
 // lacksLine reports whether a transaction of a ledger has no statement line.
 var lacksLine func(r store.Reader, transaction string) bool
 
-// SetLineLookup is for the domain of the ledgers, which calls it once while the program starts.
+// SetLineLookup sets the function that reports whether a ledger's transaction has no statement line. Package book calls it
+// once while the program starts, since this package cannot import book.
 func SetLineLookup(isUnstated func(r store.Reader, transaction string) bool) { lacksLine = isUnstated }
 
 // hasLeft reports whether the books know that the bank has debited a payout.
 func (p *Payment) hasLeft() bool { return p.Status == Settled || p.Status == Returned || p.Out.Bounced }
 
-// AwaitsDebit reports whether a payout has gone to the bank, and no statement line has been taken for its debit.
-// People may have settled it already, and its return may have come first.
+// AwaitsDebit reports whether the payout has gone to the bank, and no statement line has been matched with its debit yet.
+// This can be true even if the payout was already settled by hand, or if its return arrived first.
 func (p *Payment) AwaitsDebit(r store.Reader) bool {
 	switch {
 	case p.Direction != Out || p.Rail != Bank:
@@ -40,11 +42,12 @@ func (p *Payment) AwaitsDebit(r store.Reader) bool {
 	return (p.Status == Submitted || p.hasLeft()) && p.Out.SettledBy != ByLine && !p.hasLineUnder(r, p.External)
 }
 
-// HasDebit reports whether a statement line has been taken for the debit of a payout.
+// HasDebit reports whether a statement line has been matched with the payout's debit.
 func (p *Payment) HasDebit(r store.Reader) bool { return p.hasLeft() && !p.AwaitsDebit(r) }
 
-// AwaitsReturn reports whether a payout has come back, and no statement line has been taken for that. An ACH
-// return fails a payout whose debit is not stated yet, and the bank credits that too.
+// AwaitsReturn reports whether the payout has come back, and no statement line has been matched with the return yet. This
+// includes a payout that is Failed because its ACH return arrived before its debit, since the bank credits such a return
+// too.
 func (p *Payment) AwaitsReturn(r store.Reader) bool {
 	return (p.Status == Returned || p.bouncedByFile()) && !p.hasReturnLine(r)
 }
@@ -65,14 +68,17 @@ func (p *Payment) hasLineUnder(r store.Reader, external string) bool {
 	return isStated && !waits
 }
 
-// expectDebit comes before a person ends a payout, so that CheckNotPayout finds it until its line comes.
+// expectDebit must be called before a payout is ended by hand. If the payout is being settled, it marks it as ByOutcome, so
+// that CheckNotPayout finds the payout until its statement line arrives.
 func (p *Payment) expectDebit(ctx *fsm.Context, settles bool) {
 	if ctx.Version >= 5 && settles && p.Rail == Bank && p.mayLeave() {
 		p.Out.SettledBy = ByOutcome
 	}
 }
 
-// awaitedLine returns the line that has the id of an outcome, and whether it is free, fits the payout, and finds room there.
+// awaitedLine returns the line that has the outcome's id. It also reports whether the line can be attached to the payout:
+// the line is not yet used or resolved, it has the payout's amount and currency, and the payout still lacks a line in that
+// direction.
 func (p *Payment) awaitedLine(r store.Reader, o *Outcome) (l Line, isAwaited bool) {
 	l, _ = LineOf(r, p.holder(), o.External)
 	u, isSetAside := FindUnmatched(r, p.holder(), Bank, o.External)
@@ -85,7 +91,7 @@ func (p *Payment) awaitedLine(r store.Reader, o *Outcome) (l Line, isAwaited boo
 	return l, l.Amount == -p.Amount && p.AwaitsDebit(r)
 }
 
-// takeLine attaches a line whose money the payout has moved under another id.
+// takeLine attaches a line to a payout whose debit or return was already booked under another id. It posts nothing.
 func (p *Payment) takeLine(ctx *fsm.Context, l *Line) {
 	transaction := p.Transaction
 	if l.Amount < 0 {
@@ -94,7 +100,8 @@ func (p *Payment) takeLine(ctx *fsm.Context, l *Line) {
 		p.Out.RefundedBy = ByLine
 		transaction = p.Out.ReturnTransaction
 	}
-	// Nothing was posted for a payout that has bounced. It gets the line's id, as if that had brought the return.
+	// If the ACH return came before the debit, neither was posted against the bank account. The payout then takes the line's
+	// id, as if the line itself had reported the return.
 	takesID := l.Amount > 0 && p.bouncedByFile()
 	if takesID {
 		p.Out.ReturnedBy = l.External
@@ -117,7 +124,8 @@ func (p *Payment) takeLine(ctx *fsm.Context, l *Line) {
 	unmatched.Put(ctx, u)
 }
 
-// Attached is why a line is closed without a person: it is the debit or the return of a payout that had ended before.
+// Attached is the reason of a line that was closed automatically, because it is the debit or the return of a payout that had
+// already ended.
 const Attached = "payout_ended_before"
 
 func (u *Unmatched) isAttachedTo(p *Payment) bool { return u.Reason == Attached && u.Payment == p.ID }

@@ -6,8 +6,8 @@ import (
 	"coffer/store"
 )
 
-// Speed is how fast a payout is to arrive. Commands cannot tell whether it fits the payee, who is encrypted. So
-// the APIs check that at the order, and each export checks it again.
+// Speed is how fast a payout should arrive. Commands cannot check whether the payee's account supports a speed, because the
+// payee is encrypted. So the APIs check that when the payout is ordered, and each export checks it again.
 type Speed string
 
 // The speeds. They exist since version 5.
@@ -21,8 +21,8 @@ var approvedInstant = store.AddIndex(payments, "instant", func(p *Payment) (all,
 	return store.PairOf(store.Text(p.holder()), store.Newest(p.CreatedAt)), p.Out.Speed == Instant && p.Status == Approved
 }).Since(5)
 
-// InstantPayouts iterates over the approved instant payouts of a bank account, the oldest first. It reads no other
-// payout, so a link may ask several times a second.
+// InstantPayouts iterates over the approved instant payouts of a bank account, oldest first. It reads no other payout, so it
+// is cheap enough for a bank link to call several times a second.
 func InstantPayouts(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payment] {
 	if !approvedInstant.Ready(r) {
 		return func(func(store.Cursor, Payment) bool) {}

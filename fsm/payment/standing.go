@@ -8,12 +8,13 @@ import (
 	"coffer/store"
 )
 
-// WalletReference is the reference of a wallet for any number of bank transfers of any amount.
+// WalletReference is the standing pay-in reference of a wallet. Unlike the reference of a checkout, it can be used for any
+// number of bank transfers of any amount. At VirtuOZ, Wallet holds the id of a customer.
 type WalletReference struct {
 	Reference string   `cbor:"1,keyasint"`
 	Tenant    string   `cbor:"2,keyasint"`
 	Wallet    store.ID `cbor:"3,keyasint"`
-	// Further counts, from 1, the references that were entered beside a wallet's own. At VirtuOZ, Wallet is a customer.
+	// Further is zero for a wallet's first reference, and numbers from 1 the additional ones that were added with Enter.
 	Further uint64 `cbor:"4,keyasint,omitempty" since:"5"`
 }
 
@@ -36,7 +37,7 @@ type OfWallet struct {
 	Wallet store.ID `cbor:"1,keyasint"`
 }
 
-// GiveReference answers the standing reference of the acting user's wallet. The first call draws it.
+// GiveReference returns the standing reference of one of the acting user's wallets. The first call generates the reference.
 var GiveReference = fsm.Command[OfWallet, PayIn]{
 	Name: "payment.give_reference/1", Since: 2,
 	Rejects: fsm.Rejections{identity.ErrAuthRequired, wallet.ErrNotFound, wallet.ErrInactive, wallet.ErrNoRail},
@@ -63,7 +64,8 @@ func HasStandingReference(r store.Reader, id store.ID) bool {
 	return found
 }
 
-// StandingPayIn returns the standing reference of a wallet or of a ledger's account, and draws it if there is none.
+// StandingPayIn returns the pay-in details of a wallet or of a ledger's account, and generates its standing reference if it
+// has none.
 func StandingPayIn(ctx *fsm.Context, tenant string, id store.ID, currency string) (PayIn, error) {
 	account, err := BankOf(ctx, tenant)
 	if err != nil {
@@ -77,8 +79,9 @@ func StandingPayIn(ctx *fsm.Context, tenant string, id store.ID, currency string
 	return PayIn{Reference: s.Reference, Currency: currency, Name: account.Name, IBAN: account.Number, BIC: account.BIC}, nil
 }
 
-// match credits a receipt to the wallet, or says why not. No checkout has asked the customer's
-// limits before, so money above them waits for a person.
+// match credits a receipt to the reference's wallet, or returns the reason why it cannot. No checkout has checked the
+// customer's deposit limits in advance, so match checks them, and leaves a credit that exceeds them unmatched for a person
+// to decide.
 func (s *WalletReference) match(ctx *fsm.Context, r *Receipt) (Credit, error) {
 	w, _ := wallet.Get(ctx, s.Tenant, s.Wallet)
 	switch {
@@ -99,8 +102,8 @@ func (s *WalletReference) match(ctx *fsm.Context, r *Receipt) (Credit, error) {
 	return Credit{Payment: p.ID, Transaction: p.Transaction}, err
 }
 
-// OwnersReference is what a transfer to the owner of a payout says: the reference of its partner, or
-// the standing one of its wallet. It is empty where there is neither.
+// OwnersReference returns the reference that a transfer to the payout's owner would carry: the pay-in reference of the
+// payout's partner, or the standing reference of its wallet. It returns "" if there is neither.
 func OwnersReference(r store.Reader, p *Payment) string {
 	partner, isPartner := identity.Partner(r, p.Platform, store.ID(p.Tenant))
 	if isPartner && len(Currencies(p.Platform)) > 0 {
@@ -110,7 +113,8 @@ func OwnersReference(r store.Reader, p *Payment) string {
 	return s.Reference
 }
 
-// HolderOfReference returns the wallet, account or customer of a tenant that has a standing reference, or nothing.
+// HolderOfReference returns the tenant's wallet, account or customer to which a standing reference belongs, or "" if there
+// is none.
 func HolderOfReference(r store.Reader, tenant, reference string) store.ID {
 	s, _ := standings.Get(r, store.Text(reference))
 	if s.Tenant != tenant {

@@ -11,7 +11,8 @@ import (
 // maxReferencesOfWallet is how many standing references one wallet or account can have.
 const maxReferencesOfWallet = 8
 
-// slotOf is the key under which a wallet has one of its references.
+// slotOf returns the key of a wallet's reference in the unique index standingOfWallet. The parameter further is as in
+// WalletReference.
 func slotOf(wallet store.ID, further uint64) store.ID {
 	if further == 0 {
 		return wallet
@@ -19,7 +20,7 @@ func slotOf(wallet store.ID, further uint64) store.ID {
 	return store.ID(fmt.Sprint(wallet, " ", further))
 }
 
-// ErrReferenceRefused refuses a pay-in reference that somebody enters. Its detail "reason" says why.
+// ErrReferenceRefused rejects a pay-in reference that was entered by hand. Its detail "reason" says why.
 var ErrReferenceRefused = fsm.Reject(fsm.Conflict, "bank_reference_refused")
 
 func refuseReference(reason string) *fsm.Rejection {
@@ -29,10 +30,12 @@ func refuseReference(reason string) *fsm.Rejection {
 // ErrReferenceTaken is ErrReferenceRefused for a reference that somebody else has.
 var ErrReferenceTaken = refuseReference("belongs to another account")
 
-// ReferenceEntered lets a domain with references of its own refuse one, or refuse an unknown customer of its tenant.
+// ReferenceEntered is fired before an entered reference is stored. A domain that keeps its own references can then reject
+// one that is already in use, or reject a customer that its tenant does not have.
 var ReferenceEntered = fsm.NewHook[WalletReference]("payment.reference_entered")
 
-// Enter gives a wallet a reference that a restore has lost. One that it has drawn meanwhile works too. The caller has checked the wallet.
+// Enter gives a wallet back a reference that a restore has lost. A reference that was generated for the wallet since the
+// restore stays valid too. The caller must have validated the wallet.
 func (s WalletReference) Enter(ctx *fsm.Context) error {
 	if err := s.check(ctx); err != nil || standings.Has(ctx, store.Text(s.Reference)) {
 		return err
@@ -59,7 +62,7 @@ func (s WalletReference) check(ctx *fsm.Context) error {
 	return ReferenceEntered.Fire(ctx, s)
 }
 
-// isPartnersReference reports whether payers name a partner of any platform by a reference.
+// isPartnersReference reports whether the reference is the pay-in reference of a partner on any platform.
 func isPartnersReference(r store.Reader, reference string) bool {
 	for _, p := range banks {
 		if p.payersQuote != partnersReference {
@@ -72,7 +75,8 @@ func isPartnersReference(r store.Reader, reference string) bool {
 	return false
 }
 
-// EnterReference is WalletReference.Enter for operators. Under dual control it takes two, because it decides who gets payers' money.
+// EnterReference lets an operator call WalletReference.Enter. Under dual control it needs a second operator, because the
+// reference decides who receives payers' money.
 var EnterReference = fsm.Command[WalletReference, fsm.Nothing]{
 	Name: "payment.enter_reference/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayee, ErrReferenceRefused},
 	Words: fsm.Words{

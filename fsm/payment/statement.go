@@ -17,7 +17,7 @@ type Balance struct {
 	Amount ledger.Amount `cbor:"2,keyasint"`
 }
 
-// Statement is the balances of a statement whose lines are all recorded.
+// Statement holds the balances of a bank statement. It is stored once all lines of the statement are recorded.
 type Statement struct {
 	Tenant   string     `cbor:"1,keyasint"`
 	Account  string     `cbor:"2,keyasint"` // the number of the bank account
@@ -25,12 +25,13 @@ type Statement struct {
 	Source   uint64     `cbor:"4,keyasint"` // as in a Mention
 	Format   string     `cbor:"5,keyasint"`
 	Sequence string     `cbor:"6,keyasint,omitempty"` // the bank's number, such as "41", or "41/2" for a page
-	Opening  Balance    `cbor:"7,keyasint"`           // zero if the bank has stated only the closing balance
+	Opening  Balance    `cbor:"7,keyasint"`           // zero if the bank has reported only the closing balance
 	Closing  Balance    `cbor:"8,keyasint"`
 	Entries  int64      `cbor:"9,keyasint,omitempty"`
-	Interim  bool       `cbor:"10,keyasint,omitempty"` // it is a report during the day
+	Interim  bool       `cbor:"10,keyasint,omitempty"` // it is an intraday report
 	At       store.Time `cbor:"11,keyasint,omitempty"` // of recording
-	// Reissued says that the bank has marked it as a copy or a correction, so its number does not tell when its bookings were made.
+	// Reissued means that the bank has marked the statement as a copy or a correction. Its sequence number then does not
+	// show when its bookings were made.
 	Reissued bool `cbor:"12,keyasint,omitempty" since:"6"`
 }
 
@@ -40,7 +41,8 @@ var statements = store.NewTable("payment.statements", func(s *Statement) stateme
 	return store.PairOf(store.Text(s.Tenant), store.PairOf(store.Uint64(s.Closing.Day), store.Uint64(s.Source)))
 }).Since(2)
 
-// Statements lists those of a tenant by their closing day, the oldest first. There are a few a day.
+// Statements returns all statements of a tenant by their closing day, oldest first. The list stays small, because a bank
+// issues only a few a day.
 func Statements(r store.Reader, tenant string) (all []Statement) {
 	for _, s := range statements.Scan(r, store.Text(tenant), nil) {
 		all = append(all, s)
@@ -56,16 +58,16 @@ func compareStatements(a, b Statement) int {
 // Number is the sequence number without its page, or zero.
 func (s *Statement) Number() uint64 {
 	digits, _, _ := strings.Cut(s.Sequence, "/")
-	number, _ := strconv.ParseUint(digits, 10, 64) // zero for what is no number
+	number, _ := strconv.ParseUint(digits, 10, 64) // zero if the text is not a number
 	return number
 }
 
-// Gap lies between two statements of one account and currency: the second does not open with the
-// balance with which the first has closed, or the bank has numbered others between them.
+// Gap marks missing statements between two statements of one account and currency. Either the later one, Before, does not
+// open with the closing balance of the earlier one, After, or the bank's sequence numbers show others between them.
 type Gap struct{ After, Before Statement }
 
-// Gaps finds where statements are missing. Reports during the day and statements without an
-// opening balance are not part of the chain. Statements may overlap and be in several formats.
+// Gaps finds where statements are missing, by checking that each statement continues an earlier one. Intraday reports and
+// statements without an opening balance are not checked. Statements may overlap and be in several formats.
 func Gaps(all []Statement) (gaps []Gap) {
 	chain := slices.DeleteFunc(slices.Clone(all), func(s Statement) bool { return s.Interim || s.Opening.Day == 0 })
 	slices.SortStableFunc(chain, func(a, b Statement) int {
@@ -73,7 +75,7 @@ func Gaps(all []Statement) (gaps []Gap) {
 			cmp.Compare(a.Opening.Day, b.Opening.Day), cmp.Compare(a.Closing.Day, b.Closing.Day),
 			cmp.Compare(a.Number(), b.Number()), cmp.Compare(len(a.Sequence), len(b.Sequence)), strings.Compare(a.Sequence, b.Sequence), cmp.Compare(a.At, b.At))
 	})
-	reach := 0 // of those before, the one that closes last
+	reach := 0 // the index of the statement so far that closes last
 	for i := 1; i < len(chain); i++ {
 		s, last := &chain[i], &chain[reach]
 		if s.Account != last.Account || s.Currency != last.Currency {
@@ -91,11 +93,12 @@ func Gaps(all []Statement) (gaps []Gap) {
 	return gaps
 }
 
-// nearStatements is how many statements before and behind one may be the same day's in another
-// format or order.
+// nearStatements is how many neighbours on each side of a statement Gaps searches for its predecessor. Statements of the
+// same day may come in several formats or out of order, so the predecessor need not be adjacent.
 const nearStatements = 50
 
-// follows reports whether nothing is missing before a statement that opens when the last has closed.
+// follows reports whether no statement is missing before s, which opens on or after the closing day of last. The slices
+// before and behind hold the neighbours of s in sorted order.
 func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
 	leadsToIt := func(other Statement) bool {
 		sameAccount := other.Account == s.Account && other.Currency == s.Currency
@@ -108,11 +111,13 @@ func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
 	if slices.ContainsFunc(before, leadsToIt) || slices.ContainsFunc(behind, leadsToIt) {
 		return true
 	}
-	// Under a later number, equal balances may mean that a missing statement has led back to the opening balance.
+	// The balances equal those of last, but the sequence number has jumped. So s need not be a copy: a missing statement may
+	// have brought the account back to the opening balance.
 	if s.Opening == last.Opening && s.Closing == last.Closing && s.skipsNumbers(last) {
 		return false
 	}
-	// Another format or a longer period has opened with the same balance: any gap lies before that one.
+	// An earlier statement, in another format or for a longer period, opens with the same balance and covers s. Any gap
+	// therefore lies before that statement.
 	if slices.ContainsFunc(before, func(o Statement) bool {
 		sameAccount := o.Account == s.Account && o.Currency == s.Currency
 		return sameAccount && o.Opening.Amount == s.Opening.Amount && o.Closing.Day >= s.Closing.Day
@@ -129,8 +134,8 @@ func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
 	return sharesBalance || mayRepeatLastDay
 }
 
-// followsClosingAlone reports whether a statement without an opening balance stands between the last one
-// and this one, and closes with the balance with which this one opens.
+// followsClosingAlone reports whether a statement that has only a closing balance bridges the gap between last and s,
+// because it lies between them and closes with the opening balance of s.
 func (s *Statement) followsClosingAlone(last *Statement, all []Statement) bool {
 	return slices.ContainsFunc(all, func(o Statement) bool {
 		alone := o.Opening.Day == 0 && !o.Interim && o.Account == s.Account && o.Currency == s.Currency
@@ -139,9 +144,9 @@ func (s *Statement) followsClosingAlone(last *Statement, all []Statement) bool {
 	})
 }
 
-// skipsNumbers reports whether the bank has numbered other statements between an earlier one and this one.
-// Many banks make the number of the date, or of a year or a day and a counter. So a jump counts only
-// if the numbers are no dates, and if a bank can have issued that many statements in the time between.
+// skipsNumbers reports whether the sequence numbers show that the bank has issued other statements between earlier and s.
+// Many banks derive the number from the date, or combine a year or a day with a counter. So a jump counts only if the
+// numbers are not dates, and if a bank could have issued that many statements in the time between.
 func (s *Statement) skipsNumbers(earlier *Statement) bool {
 	const maxPerDay = 2
 	if earlier.Format != s.Format || earlier.Number() == 0 || s.Number() <= earlier.Number()+1 {
@@ -161,11 +166,12 @@ func (s *Statement) isNumberedByDate() bool {
 	return endsInYearDay || endsInMonthAndDay
 }
 
-// coversOpeningDay reports whether the opening balance is that of its day's start. MT940 dates it with
-// the day whose end it is.
+// coversOpeningDay reports whether the opening balance is the balance at the start of Opening.Day, so that the statement
+// includes that day's bookings. In MT940 it is the balance at the end of that day.
 func (s *Statement) coversOpeningDay() bool { return s.Format != "mt940" }
 
-// FirstDay is the first day whose bookings a statement has. A daily one may date its opening balance with the evening before.
+// FirstDay returns the first day whose bookings the statement contains. A daily statement may date its opening balance on
+// the previous day, which does not count.
 func (s *Statement) FirstDay() Day {
 	switch {
 	case s.Opening.Day == 0, s.Opening.Day.Plus(1) >= s.Closing.Day:

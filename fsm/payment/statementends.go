@@ -14,8 +14,8 @@ func FirstStatedDay(r store.Reader, tenant string) (day Day, isStated bool) {
 	return 0, false
 }
 
-// LatestStatements is the end of Statements, from the last day on which each of some currencies has a final statement.
-// Without any currency it returns all statements.
+// LatestStatements returns the most recent part of the list that Statements returns. It goes back just enough whole days to
+// include a final statement in each of the given currencies. If no currency is given, it returns all statements.
 func LatestStatements(r store.Reader, tenant string, currencies []string) (latest []Statement) {
 	lacking := slices.Clone(currencies)
 	for _, s := range statements.ScanIn(store.Descending, r, store.Text(tenant), nil) {

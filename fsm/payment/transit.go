@@ -13,7 +13,8 @@ type transit struct {
 	Tenant   string `cbor:"1,keyasint"`
 	ID       string `cbor:"2,keyasint"` // Stripe's
 	Currency string `cbor:"3,keyasint"`
-	// Open is what a statement has yet to show. It is below zero if the bank gives money to Stripe.
+	// Open is the amount that has not appeared on a bank statement yet. It is negative if the money goes from the bank to
+	// Stripe.
 	Open ledger.Amount `cbor:"4,keyasint,omitempty"`
 	Day  Day           `cbor:"5,keyasint"` // of Stripe's latest entry about it
 }
@@ -28,16 +29,18 @@ var (
 func (t *transit) clue() Clue { return Clue{Tenant: t.Tenant, Currency: t.Currency, Amount: t.Open} }
 
 const (
-	// A bank books a payout at most transitDays after Stripe, or by its time zone one day before.
+	// transitDays is how many days after Stripe a bank may book a payout. Because of time zones, the bank's date may also be
+	// one day before Stripe's.
 	transitDays = 14
-	// legacyMaxCandidates is how many lines with its amount a payout is compared with before version 6.
+	// legacyMaxCandidates is how many lines of the same amount a Stripe payout is compared with before version 6.
 	legacyMaxCandidates = 1000
 )
 
-// AsProviderPayout marks a line that is a payout of Stripe. No person can ask for it.
+// AsProviderPayout marks a line that is a payout from Stripe. Staff cannot choose it in a Clear.
 const AsProviderPayout ClearAs = "provider_payout"
 
-// await notes what an entry sends to the bank, and looks for its line among those that have come.
+// await records that the entry's amount is in transit to the bank. If the matching statement line was already imported, it
+// books the arrival at once.
 func (e *ProviderEntry) await(ctx *fsm.Context) error {
 	id := cmp.Or(e.Source, e.ID)
 	before, _ := transits.Get(ctx, keyOf(e.Tenant, id))
@@ -56,8 +59,9 @@ func (e *ProviderEntry) await(ctx *fsm.Context) error {
 	return nil
 }
 
-// mayBePayout reports whether a line fits nothing else, and that it names Stripe or a person has closed
-// it without a posting. The amount alone is not enough: a customer's transfer may have the same.
+// mayBePayout reports whether the line may be a payout from Stripe. The line must match nothing else, and must either name
+// Stripe or have been closed by a person without a posting. An equal amount alone is not enough, because a customer's
+// transfer may have the same amount.
 func (l *Line) mayBePayout(u *Unmatched) bool {
 	matchesNothing := u.Reason == NoCheckout || u.Reason == NoPayout
 	stray := l.Doubt == "" && u.Payment == "" && matchesNothing
@@ -68,8 +72,8 @@ func (l *Line) mayBePayout(u *Unmatched) bool {
 	return stray && looksLikePayout
 }
 
-// bookAsPayout books a line as the oldest payout that waits for it, if there is one. The row u need
-// not be stored yet.
+// bookAsPayout books the line as the arrival of the oldest Stripe payout in transit that fits its amount and day, if there
+// is one. The row u need not be stored yet.
 func (l *Line) bookAsPayout(ctx *fsm.Context, u Unmatched) (booked bool, err error) {
 	if !l.mayBePayout(&u) {
 		return false, nil
@@ -82,7 +86,8 @@ func (l *Line) bookAsPayout(ctx *fsm.Context, u Unmatched) (booked bool, err err
 	return true, found[0].arrive(ctx, u)
 }
 
-// closedByHand lets a line that a person has closed end the transit of a payout.
+// closedByHand is called after a person has closed a line. If the line fits a Stripe payout in transit, it books that
+// payout's arrival.
 func (u *Unmatched) closedByHand(ctx *fsm.Context) error {
 	l, ok := LineOf(ctx, u.Tenant, u.External)
 	if !ok || u.Rail != Bank {
@@ -92,8 +97,8 @@ func (u *Unmatched) closedByHand(ctx *fsm.Context) error {
 	return err
 }
 
-// arrive moves a payout to the bank, and ends the wait of its line. The row stays, so that the line
-// is known when it is stated again.
+// arrive posts a Stripe payout from ledger.InTransit to ledger.Bank, and marks its line as resolved. The Unmatched row is
+// kept, so the line is recognized if another file reports it again.
 func (t *transit) arrive(ctx *fsm.Context, u Unmatched) error {
 	posting := ledger.Posting{
 		Debit: ledger.Clearing(t.Tenant, ledger.Bank, t.Currency, Stripe), Credit: ledger.Clearing(t.Tenant, ledger.InTransit, t.Currency, Stripe), Amount: t.Open,

@@ -14,22 +14,22 @@ import (
 	"coffer/store"
 )
 
-// Claim is the input of PayUnclaimed. Payment explains its members.
+// Claim is the input of PayUnclaimed. Its fields are explained at Payment and Outgoing.
 type Claim struct {
 	Wallet      store.ID       `cbor:"1,keyasint"`
 	Method      string         `cbor:"2,keyasint"`
 	Destination string         `cbor:"3,keyasint"` // encrypted under the tenant's key: the owner's may be gone
-	Payee       string         `cbor:"4,keyasint"` // likewise
+	Payee       string         `cbor:"4,keyasint"` // encrypted like Destination
 	Booking     wallet.Booking `cbor:"5,keyasint"`
 	Details     string         `cbor:"6,keyasint,omitempty" since:"3"` // encrypted like Destination
 }
 
-// ErrNotUnclaimed answers a wallet that is empty, or that its owner can still use.
+// ErrNotUnclaimed means that the wallet is unknown or empty, or that its owner can still use it.
 var ErrNotUnclaimed = fsm.Reject(fsm.NotFound, "unclaimed_not_found")
 
-// PayUnclaimed asks, in the owner's place, for a payout of all that an abandoned wallet holds.
-// It costs no fee, and waits for approval, under dual control by another administrator. If it fails,
-// the money is unclaimed again.
+// PayUnclaimed lets an administrator request, on the owner's behalf, a payout of the whole balance of an abandoned wallet.
+// The payout has no fee. It needs approval, which under dual control must come from another administrator. If the payout
+// fails, the money is unclaimed again.
 var PayUnclaimed = fsm.Command[Claim, Payment]{
 	Name: "payment.pay_unclaimed/1", Since: 2,
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNotUnclaimed, wallet.ErrNoRail, wallet.ErrInactive, ErrUnclaimedHeld},
@@ -69,7 +69,7 @@ func payUnclaimed(ctx *fsm.Context, c Claim) (Payment, error) {
 	return p, err
 }
 
-// draft is the requested payout of a claim, without an id.
+// draft returns the payout for a claim, with the status Requested and without an id. It stores nothing.
 func (c *Claim) draft(ctx *fsm.Context, rail string, amount ledger.Amount) Payment {
 	a, _ := ledger.Get(ctx, c.Wallet)
 	return Payment{
@@ -91,7 +91,7 @@ func (c *Claim) PayApproved(ctx *fsm.Context, rail string, amount ledger.Amount)
 	} else {
 		p.ID = ctx.NewID("pay")
 		p.Platform = identity.PlatformOf(ctx, p.Tenant)
-		p.Out.Reference = string(p.ID) // A partner finds only payouts that have one.
+		p.Out.Reference = string(p.ID) // A partner can look up only payouts that have a reference.
 	}
 	err := p.lockUnclaimed(ctx)
 	return p, err
@@ -120,7 +120,8 @@ func (p *Payment) lockInWallet(ctx *fsm.Context) (transaction string, err error)
 	return done.Out, err
 }
 
-// unlock gives the money of a payout back to its account. What had waited for a wallet goes to one that has been opened since.
+// unlock refunds a payout to the account that it was paid from. If that is a system account which held the money for a user
+// without a wallet, and the user has opened a wallet since, the money goes to that wallet.
 func (p *Payment) unlock(ctx *fsm.Context, op *wallet.Operation) (err error) {
 	t := wallet.Transfer{To: p.Wallet, Amount: p.Amount, Booking: wallet.Booking{Module: p.Out.Booking.Module}}
 	switch {
@@ -153,15 +154,17 @@ func (p *Payment) postOnOwn(ctx *fsm.Context, kind string, debit, credit store.I
 	return posted.Transaction(0), nil
 }
 
-// OpenPayoutsOf iterates over the payouts of an account whose money has not arrived.
+// OpenPayoutsOf iterates over an account's payouts that are Requested, Approved or Submitted.
 func OpenPayoutsOf(r store.Reader, account store.ID) iter.Seq2[store.Cursor, Payment] {
 	return openOf.Scan(r, account, nil)
 }
 
-// Stalls reports whether its owner has ordered a payout that now waits because of the owner's standing.
+// Stalls reports whether a payout that the owner ordered is held back by the state of the owner or the wallet, such as a
+// freeze.
 func (p *Payment) Stalls(r store.Reader) bool { return p.Out.AskedBy == "" && p.ownerWaits(r) }
 
-// MayBeLostPayout reports whether a line is a waiting debit of the bank that is no recall, and names no payout of the books.
+// MayBeLostPayout reports whether the line may be the debit of a payout that a restore has lost: an unmatched debit on the
+// bank account that is not a recall and names no stored payout.
 func (u *Unmatched) MayBeLostPayout(r store.Reader) bool {
 	if !u.Waits() || !u.Debit || u.Rail != Bank || u.Payment != "" {
 		return false
@@ -170,8 +173,9 @@ func (u *Unmatched) MayBeLostPayout(r store.Reader) bool {
 	return !l.Reversal
 }
 
-// SettleBy books such a debit as that of a new approved payout, which so never goes into a file. It refuses
-// a line of another amount, and one that may be the debit of another payout of the same customer.
+// SettleBy settles a new approved payout with a debit for which MayBeLostPayout is true, so that the payout is never sent to
+// the bank. It rejects a line of a different amount, and a line that may be the debit of another payout of the same
+// customer.
 func (p *Payment) SettleBy(ctx *fsm.Context, u *Unmatched) error {
 	fact := Fact{Of: *p, Debit: true, External: u.External}
 	if err := cmp.Or(fact.Check(ctx), u.CheckNotPayout(ctx, p.bearer(), u.Amount)); err != nil {

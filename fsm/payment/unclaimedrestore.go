@@ -7,10 +7,11 @@ import (
 	"coffer/store"
 )
 
-// A restore forgets the payouts since its backup, so money that has left may be unclaimed again. The bank's debit is then the
-// only trace, and it does not say whose money it was. So nothing is paid out while such a debit is due or waits.
+// A restore loses the payouts made since the backup, so money that has already been paid out may appear as unclaimed again.
+// The bank's debit is then the only trace of the payout, and it does not say whose money was paid. So no unclaimed money is
+// paid out while such a debit is expected or unmatched.
 
-// UnclaimedHold says in a clause what keeps unclaimed money from leaving now.
+// UnclaimedHold is the reason why unclaimed money cannot be paid out now, worded as a clause for use in a message.
 type UnclaimedHold string
 
 // The holds after a restore.
@@ -20,7 +21,7 @@ const (
 	LostFile   UnclaimedHold = "no statement shows yet what the bank has paid of a file from before the restore"
 )
 
-// ErrUnclaimedHeld has the UnclaimedHold as its detail "reason".
+// ErrUnclaimedHeld rejects a payout of unclaimed money after a restore. Its detail "reason" is the UnclaimedHold.
 var ErrUnclaimedHeld = fsm.Reject(fsm.Conflict, "unclaimed_money_held")
 
 // Err is the rejection for a hold, and nil for the empty one.
@@ -31,7 +32,8 @@ func (h UnclaimedHold) Err() error {
 	return ErrUnclaimedHeld.With(fsm.Text("reason", string(h)))
 }
 
-// HoldAfterRestore is empty unless a restore keeps a platform's unclaimed money from leaving through its bank in a currency.
+// HoldAfterRestore returns why a restore keeps a platform from paying out unclaimed money in a currency through its bank, or
+// "" if nothing does.
 func HoldAfterRestore(r store.Reader, platform, currency string, now store.Time) UnclaimedHold {
 	switch restore := RestoreOf(r, platform); {
 	case restore.Epoch == 0:
@@ -46,11 +48,11 @@ func HoldAfterRestore(r store.Reader, platform, currency string, now store.Time)
 	return ""
 }
 
-// legacyMaxLinesExamined is how many waiting lines the search for debits reads before version 6.
+// legacyMaxLinesExamined is how many unmatched lines LostDebits reads before version 6.
 const legacyMaxLinesExamined = 5000
 
-// LostDebits returns the waiting debits that may have paid unclaimed money before a restore, newest first.
-// One of any amount counts, because it may be the sum of a batch.
+// LostDebits returns the unmatched debits that may have paid out unclaimed money before a restore, newest first. A debit of
+// any amount counts, because it may be the sum of a batch.
 func LostDebits(r store.Reader, platform, currency string) (debits []Unmatched) {
 	if len(fsm.Restores(r)) == 0 {
 		return nil
@@ -68,10 +70,12 @@ func LostDebits(r store.Reader, platform, currency string) (debits []Unmatched) 
 	return debits
 }
 
-// maxStatementWait ends the wait for a bank that states no balances, or has never got the file.
+// maxStatementWait limits how long the hold LostFile lasts. Without a limit it might never end if the bank reports no
+// balances, or never got the file.
 const maxStatementWait = 7 * store.Day
 
-// lostFileAwaitsStatement reports whether an operator has named a file with lost payouts, and no statement of a later day has come.
+// lostFileAwaitsStatement reports whether an operator has entered a file with lost payouts within maxStatementWait, and no
+// final statement in the currency that closes on a later day has been imported.
 func lostFileAwaitsStatement(r store.Reader, platform, currency string, now store.Time) bool {
 	lost := LatestBatch(r, platform, func(b *Batch) bool { return b.Forgotten && b.InFile > b.Count })
 	if !lost.Forgotten || lost.At.Add(maxStatementWait) <= now {

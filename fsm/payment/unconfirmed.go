@@ -9,15 +9,17 @@ import (
 // currencyDay is a currency and a day, in that order.
 type currencyDay = store.Pair[store.Text, store.Uint64]
 
-// linesByDay has each line that a balance of its currency can confirm, under the day which that balance has to reach.
+// linesByDay indexes the lines by currency and by the day that a closing balance must reach to confirm them. That is the
+// booking day, or the day of the import if it is earlier. Lines whose Doubt is OtherCurrency are left out, because no
+// balance can confirm them.
 var linesByDay = store.AddIndex(lines, "day", func(l *Line) (store.Pair[store.Text, currencyDay], bool) {
 	day := min(l.Day, DayOf(l.At))
 	return store.PairOf(store.Text(l.Tenant), store.PairOf(store.Text(l.Currency), store.Uint64(day))), l.Doubt != OtherCurrency
 }).Since(6)
 
-// Unconfirmed returns a line that was recorded by a time, and whose day no final balance of its
-// currency has reached. Only such a balance shows that the bank's files have counted nothing twice.
-// The answer is wanted at every look for alarms, so it reads only the first line of each day that is not confirmed.
+// Unconfirmed returns a line that was recorded no later than by, and whose day no final statement in its currency has
+// reached yet. Only the closing balance of such a statement proves that the imports have counted nothing twice. Every check
+// for alarms calls this function, so it reads only the first line of each unconfirmed day.
 func Unconfirmed(r store.Reader, tenant string, by store.Time) (Line, bool) {
 	if !linesByDay.Ready(r) {
 		return unconfirmedInSample(r, tenant, by)
@@ -35,7 +37,7 @@ func Unconfirmed(r store.Reader, tenant string, by store.Time) (Line, bool) {
 	return Line{}, false
 }
 
-// firstLineAfter returns the first line behind a place in linesByDay. The lines of one day stand in the order of recording.
+// firstLineAfter returns the first line after a cursor in linesByDay. The lines of one day are in the order of recording.
 func firstLineAfter(r store.Reader, tenant string, after store.Cursor) (Line, bool) {
 	for _, l := range linesByDay.Scan(r, store.Text(tenant), after) {
 		return l, true
@@ -56,7 +58,8 @@ func confirmedThrough(r store.Reader, tenant, currency string) Day {
 // linesSampled is how many lines unconfirmedInSample looks at.
 const linesSampled = 100
 
-// unconfirmedInSample stands in for Unconfirmed until the lines are indexed. It looks at the last lines that were recorded by a time.
+// unconfirmedInSample is the fallback for Unconfirmed until linesByDay is built. It checks only the last linesSampled lines
+// that were recorded no later than by.
 func unconfirmedInSample(r store.Reader, tenant string, by store.Time) (Line, bool) {
 	recorded := sort.Search(int(IntakeOf(r, tenant).Lines), func(before int) bool {
 		l, found := LineAt(r, tenant, uint64(before+1))

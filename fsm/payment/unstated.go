@@ -6,8 +6,8 @@ import (
 	"coffer/store"
 )
 
-// UnstatedFunding is a movement of a partner's own money that no stored line accounts for. A person
-// has booked it by hand, or version 1 from a file.
+// UnstatedFunding is a movement of a partner's own money that has no stored statement line. Either a person has booked it by
+// hand, or version 1, which stored no lines, has imported it from a file.
 type UnstatedFunding struct {
 	External  string        // under which it was booked
 	Reference string        // that its partner writes on a transfer
@@ -16,8 +16,8 @@ type UnstatedFunding struct {
 	Currency  string
 }
 
-// UnstatedFundings lists those of a platform that were booked on a day or later, the newest first.
-// It reads every funding of that time, so it is for an import and not for a command.
+// UnstatedFundings lists a platform's fundings that have no statement line and were booked on or after the given day, newest
+// first. It reads every funding of that period, so it is meant for preparing an import, and is too slow for a command.
 func UnstatedFundings(r store.Reader, platform string, since Day) (found []UnstatedFunding) {
 	for _, p := range byCreated.Scan(r, store.Text(platform+" "+string(Funding)), nil) {
 		if DayOf(p.CreatedAt) < since {
@@ -37,9 +37,10 @@ func UnstatedFundings(r store.Reader, platform string, since Day) (found []Unsta
 	return found
 }
 
-// UnstatedReturns lists the payouts of a bank account that the bank has had and that have come back on a day or later, although
-// no stored line says so. A person, a status report or a file of outcomes has reported them. A payout of any age may come back,
-// so it reads all failed and returned ones. It is for an import and not for a command.
+// UnstatedReturns lists the payouts of a bank account that went to the bank and came back on or after the given day, but
+// whose return has no stored statement line. A person, a status report or a file of outcomes has reported these returns. A
+// payout of any age may come back, so the function reads all failed and returned payouts. It is meant for preparing an
+// import, and is too slow for a command.
 func UnstatedReturns(r store.Reader, tenant string, since Day) (found []Payment) {
 	for _, status := range []Status{Returned, Failed} {
 		for _, p := range ByStatus(r, tenant, Out, status, nil) {
@@ -72,9 +73,9 @@ func UnstatedDeposits(r store.Reader, tenant string, since store.Time) (found []
 	return found
 }
 
-// DepositLike returns a line that may be the return of a payout, and that has been booked to the payout's wallet
-// as a deposit. It looks at the lines of the last NearDays days. Only a CSV file states the return of a payout
-// that is still Submitted as a plain credit and without its debit, so for such a payout no other line counts.
+// DepositLike returns a line that may be the return of a payout, but was booked to the payout's wallet as a deposit. It
+// looks at the lines within NearDays of today. For a payout that is still Submitted, only lines known from a CSV file alone
+// count, because no other format reports such a return as a plain credit without the payout's debit.
 func DepositLike(r store.Reader, p *Payment, today Day) (Line, bool) {
 	isUnderWay := p.Status == Submitted && store.VersionOf(r) >= 4
 	if p.Status != Settled && !isUnderWay {

@@ -17,23 +17,23 @@ type Finding string
 const (
 	// Unpayable is a rejection that every copy of the payout would get, as for a closed account.
 	Unpayable Finding = "unpayable"
-	Rejected  Finding = "rejected" // for any other reason that is stated and is not "duplicate"
+	Rejected  Finding = "rejected" // for any other reported reason except "duplicate"
 
-	Checked  Finding = "checked"  // its file was taken, and the bank may still reject single payouts
-	Accepted Finding = "accepted" // the bank will pay it; up to version 4, it may have
+	Checked  Finding = "checked"  // the bank has accepted the file, but may still reject single payouts
+	Accepted Finding = "accepted" // the bank will pay it; up to version 4 this also covers Paid
 	Paid     Finding = "paid"     // the bank has paid it; since version 5
-	Noted    Finding = "noted"    // a status that decides nothing, such as "pending"; likewise
+	Noted    Finding = "noted"    // a status that decides nothing, such as "pending"; since version 5
 
 	Duplicate    Finding = "duplicate"     // rejected, perhaps as a second copy of one that is paid
 	Unexplained  Finding = "unexplained"   // rejected or stopped, and the report does not say why
-	Contradicted Finding = "contradicted"  // rejected, although the bank has taken it before
+	Contradicted Finding = "contradicted"  // rejected, although the bank had accepted it before
 	NameMismatch Finding = "name_mismatch" // the payee's bank knows the account by another name
 )
 
-// Accepts reports whether the bank has taken the payout.
+// Accepts reports whether the finding is an acceptance by the bank: Checked, Accepted or Paid.
 func (f Finding) Accepts() bool { return f.firmness() > 0 }
 
-// firmness orders the acceptances from 1 on. It is 0 for any other finding.
+// firmness ranks the acceptances by certainty, from 1 for Checked to 3 for Paid. It is 0 for any other finding.
 func (f Finding) firmness() int { return 1 + slices.Index([]Finding{Checked, Accepted, Paid}, f) }
 
 // Fails reports whether the bank will not pay the payout.
@@ -50,7 +50,7 @@ type Verdict struct {
 	Report Report `cbor:"5,keyasint,omitempty" since:"5"`
 	// The following describe a rejection.
 	HasISOCause  bool `cbor:"6,keyasint,omitempty" since:"5"`
-	HintsAtCopy  bool `cbor:"7,keyasint,omitempty" since:"5"` // in words such as "already"
+	HintsAtCopy  bool `cbor:"7,keyasint,omitempty" since:"5"` // the text suggests a duplicate, with words such as "already"
 	OfFile       bool `cbor:"8,keyasint,omitempty" since:"5"` // the whole file is rejected
 	FileWasTaken bool `cbor:"9,keyasint,omitempty" since:"5"` // an earlier report has accepted a part of that file
 }
@@ -63,10 +63,10 @@ type Verdicts struct {
 	Plan Plan `cbor:"3,keyasint,omitempty" since:"5"`
 }
 
-// Heeded is what one verdict has met, and how it was taken.
+// Heeded is the result of applying one Verdict to its payout.
 type Heeded struct {
-	Before  Status  `cbor:"1,keyasint"` // of the payout
-	Finding Finding `cbor:"2,keyasint"` // in the light of earlier verdicts
+	Before  Status  `cbor:"1,keyasint"` // the payout's status before the verdict
+	Finding Finding `cbor:"2,keyasint"` // the finding that was applied, which earlier reports may have changed
 	// Late says that the bank has accepted a payout whose money was given back.
 	Late bool `cbor:"3,keyasint,omitempty"`
 }
@@ -78,11 +78,11 @@ type VerdictsRecorded struct {
 	Followed Followed `cbor:"2,keyasint,omitempty" since:"5"`
 }
 
-// AcceptedLate is the kind of the alarm about a batch that the bank has accepted after its
-// rejection had given the money back. It stops no write, and an operator disarms it.
+// AcceptedLate is the kind of alarm raised for a batch when the bank accepts a payout that had already failed and been
+// refunded. The alarm does not block writes, and stays until an operator disarms it.
 const AcceptedLate = "payout_accepted_late"
 
-// RecordVerdicts applies the Rules to what a bank's status reports say. The same verdicts once more change nothing.
+// RecordVerdicts applies the ReportRules to the bank's status reports. Recording the same verdicts again changes nothing.
 var RecordVerdicts = fsm.Command[Verdicts, VerdictsRecorded]{
 	Name: "payment.record_verdicts/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayout, wallet.ErrRefConflict},
 	Words: fsm.Words{
@@ -104,7 +104,7 @@ func recordVerdicts(ctx *fsm.Context, c Verdicts) (VerdictsRecorded, error) {
 		if !ok || p.Direction != Out || p.Rail != Bank {
 			return nil, ErrNoPayout
 		}
-		if departs { // Nobody has agreed to give this money back, so the payout is in doubt.
+		if departs { // The refund was not approved, so put the payout in doubt instead.
 			v.Finding = Unexplained
 		}
 		before := p
@@ -118,17 +118,18 @@ func recordVerdicts(ctx *fsm.Context, c Verdicts) (VerdictsRecorded, error) {
 	return done, err
 }
 
-// Copies says how often the bank may have the file of a batch. Of a file that a person has carried, nothing is known.
+// Copies says whether the bank may have received the file of a batch more than once. Only the bank link records uploads, so
+// nothing is known about a file that a person has delivered.
 type Copies struct {
 	Tenant string
 	Batch  uint64
 
-	SentOnce          bool // the link has uploaded it, and there was no resend, export or restore since
+	SentOnce          bool // the bank link has uploaded it, with no resend, export or restore since
 	Resent            bool
-	MayHaveLostResend bool // in a restore
+	MayHaveLostResend bool // a restore may have lost the record of a resend
 }
 
-// CopiesAsked lets the link fill in what it knows of a batch.
+// CopiesAsked asks the bank link to fill in what it knows about the uploads of a batch.
 var CopiesAsked = fsm.NewHook[*Copies]("payment.copies_asked")
 
 func (p *Payment) takeVerdict(ctx *fsm.Context, v Verdict) (Heeded, error) {
@@ -137,7 +138,7 @@ func (p *Payment) takeVerdict(ctx *fsm.Context, v Verdict) (Heeded, error) {
 	}
 	a := answer{Verdict: v, payout: p, copies: Copies{Tenant: p.holder(), Batch: p.Out.Batch}}
 	if v.Finding.Fails() || p.Status == Failed {
-		_ = CopiesAsked.Fire(ctx, &a.copies) // Its listener only reads.
+		_ = CopiesAsked.Fire(ctx, &a.copies) // The listener only reads, so there is no error to handle.
 	}
 	rule := ruleFor(ReportRules, &a)
 	heeded := Heeded{Before: p.Status, Finding: cmp.Or(rule.doubt, v.Finding), Late: rule.Result == RaisesAlarm}
