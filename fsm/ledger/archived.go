@@ -5,14 +5,14 @@ import (
 	"coffer/store"
 )
 
-// ArchivedAt reports whether the entry at a height has left the state, so that reading it takes a file
-// of the archive. All replicas agree on it.
+// ArchivedAt reports whether the entry at the given height has moved from the state to the archive, so that reading it
+// needs an archive file. The result is the same on all replicas.
 func ArchivedAt(r store.Reader, height uint64) bool {
 	return height <= ledgerchain.Journal().First(r)
 }
 
-// HeightOf returns the height of a transaction's entry without reading it, and 0 for what is no id.
-// It does not check the id, which must therefore come from a row.
+// HeightOf returns the height of a transaction's entry, or 0 if the transaction id is malformed. It only parses the id,
+// and does not check it against the entry. The id must therefore come from a stored row, and not from a client.
 func HeightOf(transaction string) uint64 {
 	index, _, _, err := ledgerchain.ParseTransactionID(transaction)
 	if err != nil {

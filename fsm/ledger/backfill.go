@@ -8,15 +8,16 @@ import (
 	"coffer/store"
 )
 
-// backfill is how far the history of the built-in ledgers has been entered into stretches, journals and
-// turnovers, after an upgrade or a change of the time zone. Until that has reached the end of the chain,
-// their new entries wait for it too. Named accounts have their own dates, and never need it.
+// backfill records the progress of indexing the history of the built-in ledgers into stretches, journals and turnovers.
+// That work is needed after an upgrade from version 1, and after a change of the time zone. Until it has reached the end
+// of the chain, new entries of these ledgers are not indexed when they are posted, but are left to the backfill too.
+// Entries on named accounts carry their own value dates, so they never need a backfill.
 type backfill struct {
-	Height uint64 `cbor:"1,keyasint,omitempty"` // of the last entry that is done
+	Height uint64 `cbor:"1,keyasint,omitempty"` // of the last entry that has been indexed
 	Done   bool   `cbor:"2,keyasint,omitempty"`
-	Hold   []byte `cbor:"3,keyasint,omitempty"` // cursor of the last hold that has its tenant
-	Stale  uint64 `cbor:"4,keyasint,omitempty"` // tables that still have rows of the zone before
-	Cursor []byte `cbor:"5,keyasint,omitempty"` // in the last of those
+	Hold   []byte `cbor:"3,keyasint,omitempty"` // cursor of the last hold that claimHolds has visited
+	Stale  uint64 `cbor:"4,keyasint,omitempty"` // number of tables that still have rows dated in the previous zone
+	Cursor []byte `cbor:"5,keyasint,omitempty"` // how far wipe has come in the table that it is clearing
 }
 
 const backfillKey = "lines"
@@ -26,7 +27,7 @@ var backfills = store.NewTable("ledger.backfill", func(*backfill) store.ID { ret
 // backfillStep is how many entries, and how many rows of each table, one command works on.
 const backfillStep = 1024
 
-// Indexed reports whether lines, journals and turnovers hold every entry.
+// Indexed reports whether the account lines, journals and turnovers cover every entry of the chain.
 func Indexed(r store.Reader) bool {
 	if b, begun := backfills.Get(r, backfillKey); begun {
 		return b.Done
@@ -34,21 +35,22 @@ func Indexed(r store.Reader) bool {
 	return fsm.BeganAt(r) >= 2
 }
 
-// Listed reports whether the lists of accounts and holds can be read. Named accounts need no more.
+// Listed reports whether the indexes that list accounts and holds are built. For a ledger of named accounts this is
+// enough, even where a function says that it requires Ready, because such a ledger needs no backfill.
 func Listed(r store.Reader) bool {
 	return builtIn.Ready(r) && holdsOfTenant.Ready(r) && holdsOfAccount.Ready(r)
 }
 
-// Ready reports whether the history of the built-in ledgers can be read too. That takes a while after an
-// upgrade and after a change of the time zone.
+// Ready reports whether the lists of accounts and holds, and also the history of the built-in ledgers, can be read. It is
+// false for a while after an upgrade and after a change of the time zone, until the backfill has finished.
 func Ready(r store.Reader) bool {
 	return Indexed(r) && Listed(r) && CalendarOf(r).Zone == settings.Timezone.Of(r)
 }
 
-// ErrNotReady answers a read that needs Ready.
+// ErrNotReady rejects a request that needs the history while Ready is false.
 var ErrNotReady = fsm.Reject(fsm.Unavailable, "history_not_indexed")
 
-// IndexLines takes one step of the backfill. The leader repeats it until all is Indexed.
+// IndexLines runs one step of the backfill. The leader repeats the command until Indexed is true.
 var IndexLines = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "ledger.index_lines/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
 
 func indexLines(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
@@ -62,7 +64,8 @@ func indexLines(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 	return fsm.Nothing{}, nil
 }
 
-// indexAnew begins the backfill again. A short history is done at once.
+// indexAnew restarts the backfill, which first removes the existing index of the built-in ledgers. It runs the first step
+// at once, and for a short history that step does all the work.
 func indexAnew(ctx *fsm.Context) {
 	b := backfill{Stale: staleTables}
 	b.step(ctx)
@@ -87,7 +90,8 @@ func (b *backfill) enter(ctx *fsm.Context) {
 	var page journalPage
 	defer page.store(ctx)
 	calendar := CalendarOf(ctx)
-	// The archive has no entry of a built-in ledger here, since closing one fixes the time zone.
+	// Archived entries can be skipped, because during a backfill none of them belongs to a built-in ledger. Such an entry
+	// is archived only after its period is closed, and closing a built-in ledger fixes the time zone.
 	b.Height = max(b.Height, EntriesHistory.Journal.First(ctx))
 	for end := min(Size(ctx), b.Height+backfillStep); b.Height < end; b.Height++ {
 		f := BookedAt(ctx, b.Height)
@@ -109,7 +113,8 @@ func (b *backfill) enter(ctx *fsm.Context) {
 
 const staleTables = 5
 
-// wipe takes the next rows of the built-in ledgers out of one table, and tells that none is left there.
+// wipe removes the index data of the built-in ledgers from the next rows of the table that b.Stale selects. It reports
+// whether it has reached the end of that table.
 func (b *backfill) wipe(ctx *fsm.Context) bool {
 	switch b.Stale {
 	case 5:
@@ -145,7 +150,8 @@ func (b *backfill) wipe(ctx *fsm.Context) bool {
 	})
 }
 
-// claimHolds gives the next holds their tenant, which version 1 does not store, and tells that none is left.
+// claimHolds sets the tenant on the next holds that lack one, because version 1 does not store it. It reports whether it
+// has reached the last hold.
 func (b *backfill) claimHolds(ctx *fsm.Context) bool {
 	return sweep(ctx, holds, &b.Hold, func(h Hold) {
 		if h.Tenant == "" {
@@ -156,7 +162,8 @@ func (b *backfill) claimHolds(ctx *fsm.Context) bool {
 	})
 }
 
-// sweep hands the next rows behind a cursor to act, which may change them, and tells that they were the last.
+// sweep calls act for up to backfillStep rows after the cursor, and advances the cursor. It reads the rows before the
+// first call, so act may change or delete them. It reports whether it has reached the end of the table.
 func sweep[K store.Key[K], T any](ctx *fsm.Context, table *store.Table[K, T], cursor *[]byte, act func(T)) bool {
 	var step []T
 	for at, row := range table.Scan(ctx, store.All{}, *cursor) {

@@ -6,11 +6,12 @@ import (
 	"coffer/store"
 )
 
-// BalanceDays adds up the balances at the end of each day from one to another, as they stood when the
-// chain had a height. It is signed like the account's balance, and ErrTooLarge beyond 63 bits.
+// BalanceDays returns the sum of the account's end-of-day balances over the period [from, to]. It ignores entries above
+// the given height. The sum is positive on the account's normal side, as with Signed. If it needs more than 63 bits,
+// BalanceDays returns ErrTooLarge.
 func (a *Account) BalanceDays(r store.Reader, from, to Day, height uint64) (Amount, error) {
 	var sum, part big.Int
-	// count adds an amount for each day of the period from one on.
+	// count adds net to the sum once for each day of the period that is not before day.
 	count := func(net Amount, day Day) {
 		days := max(to-max(day, from)+1, 0)
 		sum.Add(&sum, part.Mul(big.NewInt(int64(net)), big.NewInt(int64(days))))

@@ -7,7 +7,8 @@ import (
 	"coffer/store"
 )
 
-// betweenAppsCancel wants each transfer between two apps to stand in the books of both.
+// betweenAppsCancel checks that the BetweenApps accounts add up to zero in each currency. They do if every transfer
+// between two apps is booked in the ledgers of both.
 func betweenAppsCancel(v *store.View) error {
 	sums := map[string]Amount{}
 	for _, a := range accounts.Scan(v, store.All{}, nil) {

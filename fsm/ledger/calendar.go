@@ -11,14 +11,14 @@ import (
 	"coffer/store"
 )
 
-// Calendar says on which day the built-in ledgers date an instant. It holds the offsets of its zone
-// and not only the name, because the zone tables of replicas may differ.
+// Calendar maps an instant to its date in the built-in ledgers. It stores the UTC offsets of the time zone as well as its
+// name, because replicas may have different time zone databases and must still compute the same date.
 type Calendar struct {
 	Zone   string  `cbor:"1,keyasint"`
-	Shifts []Shift `cbor:"2,keyasint,omitempty"` // oldest first; before the first, and without any, it is UTC
+	Shifts []Shift `cbor:"2,keyasint,omitempty"` // oldest first; UTC applies before the first, or if there is none
 }
 
-// Shift is an instant from which a zone is so many seconds ahead of UTC.
+// Shift is a change of a time zone's offset. From the instant At on, the zone is Offset seconds ahead of UTC.
 type Shift struct {
 	At     store.Time `cbor:"1,keyasint,omitempty"`
 	Offset int64      `cbor:"2,keyasint,omitempty"`
@@ -28,7 +28,8 @@ const calendarKey = "built-in"
 
 var calendars = store.NewTable("ledger.calendar", func(*Calendar) store.ID { return calendarKey }).Since(2)
 
-// CalendarOf returns the calendar in force. It follows settings.Timezone within a moment.
+// CalendarOf returns the current calendar. After a change of settings.Timezone it lags for a moment, until the leader has
+// submitted SetCalendar.
 func CalendarOf(r store.Reader) Calendar {
 	if c, ok := calendars.Get(r, calendarKey); ok {
 		return c
@@ -36,7 +37,7 @@ func CalendarOf(r store.Reader) Calendar {
 	return Calendar{Zone: "UTC"}
 }
 
-// passed counts the shifts up to an instant.
+// passed returns the number of shifts at or before the given instant.
 func (c Calendar) passed(at store.Time) int {
 	return sort.Search(len(c.Shifts), func(i int) bool { return c.Shifts[i].At > at })
 }
@@ -52,24 +53,29 @@ func (c Calendar) OffsetAt(at store.Time) int64 {
 // DayAt returns the date of an instant.
 func (c Calendar) DayAt(at store.Time) Day { return DayOf(at.Add(c.OffsetAt(at) * store.Second)) }
 
-// CatchUp returns the calendar with a shift at tomorrow's noon, where no day changes. That corrects a stored
-// calendar that has missed a shift, because its program had older zone tables.
+// CatchUp returns a copy of the calendar with an extra shift at noon tomorrow, to the offset that applies then.
+//
+// The leader uses it to correct a stored calendar that has missed a shift, because it was computed from an older time
+// zone database. SetCalendar never replaces past shifts, so the correction has to lie in the future. It is placed at noon
+// because a change of the offset does not change the date there.
 func (c Calendar) CatchUp(now store.Time) Calendar {
 	noon := store.Time(int64(c.DayAt(now)+1)*store.Day + 12*store.Hour - c.OffsetAt(now)*store.Second)
 	c.Shifts = slices.Insert(slices.Clone(c.Shifts), c.passed(noon), Shift{noon, c.OffsetAt(noon)})
 	return c
 }
 
-// Between returns the shifts after one instant and up to another.
+// Between returns the shifts that are later than after, and not later than through.
 func (c Calendar) Between(after, through store.Time) []Shift {
 	return c.Shifts[c.passed(after):c.passed(through)]
 }
 
-// KindCalendar is the kind of the entry that tells auditors the calendar. The latest one counts for all entries.
+// KindCalendar is the kind of the chain entry that records the calendar for auditors. The latest such entry applies to
+// all entries of the chain, including earlier ones.
 const KindCalendar = ledgerchain.KindCalendar
 
-// SetCalendar puts the leader's offsets for settings.Timezone in force. Another zone dates all history
-// anew. For the same zone only the future changes, so no entry gets another day.
+// SetCalendar stores the offsets that the leader has computed for settings.Timezone. If the zone has changed, the whole
+// history of the built-in ledgers is dated and indexed again. If the zone is the same, only future shifts are replaced,
+// so no existing entry changes its date.
 var SetCalendar = fsm.Command[Calendar, fsm.Nothing]{Name: "ledger.set_calendar/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
 
 func setCalendar(ctx *fsm.Context, c Calendar) (fsm.Nothing, error) {
@@ -77,7 +83,7 @@ func setCalendar(ctx *fsm.Context, c Calendar) (fsm.Nothing, error) {
 		return fsm.Nothing{}, fsm.ErrNotPermitted
 	}
 	if c.Zone != settings.Timezone.Of(ctx) {
-		return fsm.Nothing{}, nil // The setting has changed again.
+		return fsm.Nothing{}, nil // The setting has changed again since the leader computed c.
 	}
 	before := CalendarOf(ctx)
 	if c.Zone == before.Zone {
@@ -91,7 +97,8 @@ func setCalendar(ctx *fsm.Context, c Calendar) (fsm.Nothing, error) {
 	return fsm.Nothing{}, err
 }
 
-// shiftsText is a list of pairs: seconds since 1970, and the offset from then on.
+// shiftsText returns the shifts as a JSON array of pairs. Each pair holds a time in seconds since 1970, and the offset
+// that applies from then on.
 func (c Calendar) shiftsText() string {
 	text := []byte{'['}
 	for i, s := range c.Shifts {
@@ -104,7 +111,7 @@ func (c Calendar) shiftsText() string {
 	return string(text) + "]"
 }
 
-// Calendar returns the calendar that an entry states, if it is one that SetCalendar has written.
+// Calendar returns the calendar that the entry records. It reports false unless SetCalendar wrote the entry.
 func (f *Fact) Calendar() (c Calendar, ok bool) {
 	if f.Module != AuditModule || f.Kind != KindCalendar {
 		return c, false

@@ -12,14 +12,15 @@ import (
 	"coffer/store"
 )
 
-// Own is the code of every account that its tenant has named. All others are built in, and
-// their names follow from their ids.
+// Own is the Code of every named account, which is an account that its tenant has opened under a name of its choice. All
+// other accounts are built in, and their names are derived from their ids.
 const Own = "book"
 
-// IsOwn tells such an account by its id.
+// IsOwn reports whether id is the id of a named account.
 func IsOwn(id store.ID) bool { return strings.HasPrefix(string(id), Own+":") }
 
-// Title gives an account its name. Entries hold the short id, so that 256 accounts fit into one.
+// Title links a named account to its name. Chain entries refer to an account by its short id instead of its name, so that
+// 256 accounts fit into one entry.
 type Title struct {
 	Tenant    string     `cbor:"1,keyasint"`
 	Name      string     `cbor:"2,keyasint"`
@@ -39,8 +40,9 @@ var (
 	builtIn = store.AddIndex(accounts, "name", (*Account).nameKey).Since(2)
 )
 
-// nameKey orders the built-in accounts of a tenant by name: the first segment with its colon, and the rest.
-// For a customer's account the rest is the id, which follows in every index. It allocates nothing for a posting.
+// nameKey returns the index key that orders a tenant's built-in accounts by name. The key holds the name in two parts:
+// the first segment with its colon, and the rest. For a customer's account the rest of the name is the account id. It is
+// left empty here, because every index appends the id to its keys. A posting causes no allocation in this function.
 func (a *Account) nameKey() (store.Pair[store.Text, textPair], bool) {
 	first, rest := customers, ""
 	if code, tail, system := strings.Cut(string(a.ID), ":"); system && a.Code != Own {
@@ -60,7 +62,8 @@ const (
 	legacySuffix = ":legacy"
 )
 
-// OpenNamed creates an account under a name that its tenant does not have yet, and returns it with its id.
+// OpenNamed creates a named account, and returns it with its new id. The caller must have checked that the tenant has no
+// account with that name.
 func OpenNamed(ctx *fsm.Context, name string, a Account) Account {
 	a.ID = store.ID(Own + ":" + strconv.FormatUint(accountNumbers.Next(ctx), 36))
 	a.Code = Own
@@ -69,7 +72,7 @@ func OpenNamed(ctx *fsm.Context, name string, a Account) Account {
 	return a
 }
 
-// TitleOf returns the name of an account. That of a built-in one has no time.
+// TitleOf returns the Title of an account. For a built-in account only Account and Name are set, so CreatedAt is zero.
 func TitleOf(r store.Reader, id store.ID) Title {
 	if IsOwn(id) {
 		t, _ := titles.Get(r, id)
@@ -81,7 +84,7 @@ func TitleOf(r store.Reader, id store.ID) Title {
 // BuiltInName returns the name of an account that its tenant has not named.
 func BuiltInName(id store.ID) string { return rules.BuiltInName(string(id)) }
 
-// NameOf is the name of TitleOf.
+// NameOf returns the name of an account, whether it is named or built in.
 func NameOf(r store.Reader, id store.ID) string { return TitleOf(r, id).Name }
 
 // OwnID returns the id of an account that a tenant has named.
@@ -90,7 +93,7 @@ func OwnID(r store.Reader, tenant, name string) (store.ID, bool) {
 	return t.Account, ok
 }
 
-// Named returns the account of a tenant that has a name, built in or not.
+// Named looks up an account of a tenant by its name. It finds both named and built-in accounts.
 func Named(r store.Reader, tenant, name string) (Account, bool) {
 	id, own := OwnID(r, tenant, name)
 	switch code, rest, _ := strings.Cut(name, ":"); {
@@ -110,7 +113,7 @@ func Named(r store.Reader, tenant, name string) (Account, bool) {
 	return Account{}, false
 }
 
-// namesAccounts tells a tenant with named accounts. It has no others.
+// namesAccounts reports whether a tenant has named accounts. Such a tenant has no built-in accounts.
 func namesAccounts(r store.Reader, tenant string) bool {
 	for range chart.Scan(r, store.Text(tenant), nil) {
 		return true
@@ -118,18 +121,21 @@ func namesAccounts(r store.Reader, tenant string) bool {
 	return false
 }
 
-// NameAfter returns the least text above a name, from which Chart goes on.
+// NameAfter returns the smallest text that sorts after name. Pass it to Chart to continue with the next account.
 func NameAfter(name string) string { return name + "\x01" }
 
-// Chart iterates over the accounts of a tenant by name, from a name on. They must be Listed.
+// Chart iterates over the accounts of a tenant in name order, starting with the first name that is not less than first.
+// It requires Listed.
 func Chart(r store.Reader, tenant, first string) iter.Seq2[string, Account] {
 	return chartIn(store.Ascending, r, tenant, first)
 }
 
-// chartIn is Chart in either order. Descending, it visits the names below the one that is given.
+// chartIn is like Chart, in either order. In descending order it visits the names that are less than first.
 func chartIn(order store.Order, r store.Reader, tenant, first string) iter.Seq2[string, Account] {
 	return func(yield func(string, Account) bool) {
-		for _, t := range chart.ScanIn(order, r, store.Text(tenant), store.Cursor(first)) { // No key is a bare name, because each ends with a mark.
+		// A scan starts after its cursor, but does not skip the name first: every key ends with a zero byte, so no key
+		// equals the bare name.
+		for _, t := range chart.ScanIn(order, r, store.Text(tenant), store.Cursor(first)) {
 			if a, _ := accounts.Get(r, t.Account); !yield(t.Name, a) {
 				return
 			}
@@ -148,7 +154,8 @@ func chartIn(order store.Order, r store.Reader, tenant, first string) iter.Seq2[
 	}
 }
 
-// Accounts is Chart for the pages of a list, with the names that have a prefix.
+// Accounts is like Chart, for paginated lists. It visits only the accounts whose names have the given prefix, and yields
+// each with the cursor from which the next page continues.
 func Accounts(r store.Reader, tenant, prefix string, after store.Cursor) iter.Seq2[store.Cursor, Account] {
 	return func(yield func(store.Cursor, Account) bool) {
 		for name, a := range Chart(r, tenant, max(prefix, string(after))) {
@@ -159,12 +166,12 @@ func Accounts(r store.Reader, tenant, prefix string, after store.Cursor) iter.Se
 	}
 }
 
-// AccountsIn is Accounts in either order.
+// AccountsIn is like Accounts, in either order.
 func AccountsIn(order store.Order, r store.Reader, tenant, prefix string, after store.Cursor) iter.Seq2[store.Cursor, Account] {
 	if order == store.Ascending {
 		return Accounts(r, tenant, prefix, after)
 	}
-	end := prefix + "\xff" // No name has this byte.
+	end := prefix + "\xff" // No name contains this byte, so end sorts after all names with the prefix.
 	if len(after) > 0 {
 		end = min(end, string(after))
 	}
@@ -177,7 +184,8 @@ func AccountsIn(order store.Order, r store.Reader, tenant, prefix string, after 
 	}
 }
 
-// chartIsWhole wants exactly the accounts with the code Own to have a name, in their own tenant.
+// chartIsWhole checks that every account with the code Own has a name in the chart of its own tenant, and that the chart
+// names no other account.
 func chartIsWhole(v *store.View) error {
 	unnamed := map[store.ID]string{}
 	for _, a := range accounts.Scan(v, store.All{}, nil) {

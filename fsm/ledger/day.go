@@ -27,17 +27,19 @@ func ParseDay(text string) (Day, bool) {
 	return Day(at.Unix() / (store.Day / store.Second)), true
 }
 
-// String writes the date as ParseDay reads it.
+// String formats the date as YYYY-MM-DD, the form that ParseDay reads.
 func (d Day) String() string {
 	var room [32]byte
-	stamp := store.Time(int64(d)*store.Day).Std().UTC().AppendFormat(room[:0], time.RFC3339) // This is the one layout that is not interpreted.
+	// Package time has a fast path for RFC3339, whereas it would interpret the layout DateOnly on each call.
+	stamp := store.Time(int64(d)*store.Day).Std().UTC().AppendFormat(room[:0], time.RFC3339)
 	return string(stamp[:len(stamp)-len("T00:00:00Z")])
 }
 
-// Day returns the value date of an entry: the one that it names, else the day of its booking.
+// Day returns the value date of an entry. An entry on named accounts records its value date. Any other entry is dated on
+// the day of its booking, according to the calendar.
 func (f *Fact) Day(r store.Reader) Day { return f.DayIn(CalendarOf(r)) }
 
-// DayIn is Day for whoever has the calendar at hand.
+// DayIn is like Day, for a caller that has already read the calendar.
 func (f *Fact) DayIn(c Calendar) Day {
 	if len(f.Legs) > 0 && IsOwn(f.Legs[0].Account) {
 		day, _ := ParseDay(f.PrivateText(dateMember))
@@ -46,11 +48,11 @@ func (f *Fact) DayIn(c Calendar) Day {
 	return c.DayAt(store.Time(f.Entry.Time))
 }
 
-// dateMember is the private member of an entry that holds its value date.
+// dateMember is the name of the private field in which an entry records its value date.
 const dateMember = "date"
 
-// Position is a place among lines or transactions, which stand by value date and then in the order
-// of booking. Height 0 lies before all of its day.
+// Position is a place in a list of account lines or transactions. Such lists are ordered by value date, and within a day
+// by height, which is the order of booking. A position with Height 0 comes before everything on its day.
 type Position struct {
 	Day    Day
 	Height uint64

@@ -10,7 +10,8 @@ import (
 // pageEntries is how many heights one row of a tenant's journal covers.
 const pageEntries = 256
 
-// journalPage marks the entries that are transactions of one tenant with one value date.
+// journalPage is a bitmap over pageEntries consecutive heights. It marks the entries that are transactions of one tenant
+// with one value date.
 type journalPage struct {
 	Tenant string                `cbor:"1,keyasint"`
 	Day    Day                   `cbor:"2,keyasint"`
@@ -38,7 +39,8 @@ func journalPageOf(r store.Reader, tenant string, at Position) journalPage {
 	return p
 }
 
-// enter gathers a transaction. Those of one command mostly share a page, which is stored when the next one differs.
+// enter marks a transaction in the page that p buffers. The transactions of one command mostly share a page, so the page
+// is written only when a transaction belongs to another one. The caller must call store after the last transaction.
 func (p *journalPage) enter(ctx *fsm.Context, tenant string, at Position) {
 	if p.Day != at.Day || p.Number != at.Height/pageEntries || p.Tenant != tenant {
 		p.store(ctx)
@@ -47,7 +49,7 @@ func (p *journalPage) enter(ctx *fsm.Context, tenant string, at Position) {
 	p.Marks[at.Height%pageEntries/8] |= 1 << (at.Height % 8)
 }
 
-// store writes what was gathered, and forgets it.
+// store writes the buffered page, if it has any marks, and resets p.
 func (p *journalPage) store(ctx *fsm.Context) {
 	if p.Marks != [pageEntries / 8]byte{} {
 		journals.Put(ctx, *p)
@@ -55,12 +57,12 @@ func (p *journalPage) store(ctx *fsm.Context) {
 	*p = journalPage{}
 }
 
-// Journal iterates over the transactions of a tenant behind a position, up to the end of a day. Some may
-// be erased. It needs lines to be Ready.
+// Journal iterates over the positions of a tenant's transactions that come after the position after, up to the end of the
+// day through. It includes transactions whose entries have been erased. It requires Ready.
 func Journal(r store.Reader, tenant string, after Position, through Day) iter.Seq[Position] {
 	return func(yield func(Position) bool) {
 		first := store.CursorBefore(store.Uint64(after.Day))
-		if number := after.Height / pageEntries; number > 0 { // A scan begins behind a whole key.
+		if number := after.Height / pageEntries; number > 0 { // A scan starts after its cursor, so pass the previous page.
 			first = store.CursorBefore(store.PairOf(store.Uint64(after.Day), store.Uint64(number-1)))
 		}
 		for _, p := range journals.Scan(r, store.Text(tenant), first) {

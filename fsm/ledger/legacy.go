@@ -6,13 +6,13 @@ import (
 	"coffer/store"
 )
 
-// A chain that release 8e3049b began starts with legacy entries. Their payload names nobody
-// in private. It has blindedFrom and blindedTo instead, and its meta has the actor, blinded
-// alike, and the transaction id. Their links do not lead to an actor without an account.
+// A chain that was begun by release 8e3049b starts with legacy entries. Their payload has no private fields that name the
+// parties. Instead it has the fields blindedFrom and blindedTo, and its meta object holds the transaction id and the
+// actor, who is blinded in the same way. A legacy entry has no link for an actor who owns none of its accounts.
 
-// Legacy returns the account that 8e3049b had in the place of one of a tenant's own. It is
-// zero where there is none. Legacy entries name it, so it keeps its id and its balance, and
-// nothing is posted to it any more.
+// Legacy returns the account that release 8e3049b used in place of a tenant's system account, or a zero Account if there
+// is none. Legacy entries refer to that account, so it keeps its id and its balance, but nothing is posted to it any
+// more.
 func Legacy(r store.Reader, tenant, code, currency string) Account {
 	if tenant != identity.AEVION {
 		return Account{}
@@ -21,8 +21,8 @@ func Legacy(r store.Reader, tenant, code, currency string) Account {
 	return a
 }
 
-// ActorOf is Fact.Actor, and for a legacy entry that moves money the owner of its first
-// wallet: 8e3049b let nobody else do that.
+// ActorOf is like Fact.Actor, but also works for a legacy entry that moves money. For such an entry it returns the owner
+// of the first wallet, because release 8e3049b let nobody else move that money.
 func ActorOf(r store.Reader, f *Fact) store.ID {
 	for _, leg := range f.Legs {
 		if f.Legacy && !IsSystem(leg.Account) {
@@ -33,8 +33,8 @@ func ActorOf(r store.Reader, f *Fact) store.ID {
 	return f.Actor()
 }
 
-// BlindedSides returns blindedFrom and blindedTo of a legacy entry. They are equal in all
-// entries of one party, so they are for comparing and not for showing.
+// BlindedSides returns the fields blindedFrom and blindedTo of a legacy entry. A party has the same blinded value in all
+// its entries. Use the values to compare parties, and do not show them.
 func (f *Fact) BlindedSides() (from, to string) {
 	return memberText(f.row.Payload(), "blindedFrom"), memberText(f.row.Payload(), "blindedTo")
 }

@@ -7,17 +7,17 @@ import (
 	"coffer/store"
 )
 
-// Line is what one transaction has done to one account.
+// Line is an account line: the net effect of one transaction on one account.
 type Line struct {
 	Position
-	Fact    *Fact  // as BookedAt gives it
+	Fact    *Fact  // the transaction's entry, as BookedAt returns it
 	Net     Amount // credits less debits; never 0
 	Balance Amount // credits less debits, of this line and all before it
 }
 
-// Through returns the debits and credits of an account with a value date up to a day. It reads sums
-// of later days, never lines. What version 1 has erased counts as older than all days.
-// Like Lines and BalanceAt it needs lines to be Ready.
+// Through returns the total debits and credits of the account with a value date on or before day. It subtracts the daily
+// sums of later days from the account's totals, so it reads no lines. Entries that version 1 has erased are in no daily
+// sum, and so count as older than every day. Like Lines and BalanceAt, it requires Ready.
 func (a *Account) Through(r store.Reader, day Day) (debits, credits Amount) {
 	debits = a.Debits
 	credits = a.Credits
@@ -28,14 +28,15 @@ func (a *Account) Through(r store.Reader, day Day) (debits, credits Amount) {
 	return debits, credits
 }
 
-// Sums are the lines of an account before a period and within it.
+// Sums holds an account's opening balance for a period, and its total debits and credits within the period.
 type Sums struct {
 	Opening         Amount // credits less debits
 	Debits, Credits Amount
 }
 
-// Sums adds up the days from one to another as they stood when the chain had a height, so that a
-// long report can read many views and still balance. It reads the account's entries above that height.
+// Sums returns the account's sums for the period [from, to], as they were when the chain had the given height. A long
+// report can therefore read from many successive views and still balance. Sums reads each of the account's entries above
+// that height, in order to subtract it.
 func (a *Account) Sums(r store.Reader, from, to Day, height uint64) Sums {
 	s := a.sumsNow(r, from, to)
 	for day, net := range a.bookedAbove(r, height) {
@@ -50,7 +51,9 @@ func (a *Account) Sums(r store.Reader, from, to Day, height uint64) Sums {
 }
 
 func (a *Account) sumsNow(r store.Reader, from, to Day) (s Sums) {
-	if from == 0 && a.Code == Own { // Version 1 has erased none of its lines, so it opens at zero, and its earlier days need not be read.
+	// Version 1 cannot have erased a line of a named account. The opening balance is therefore zero, and the days up to
+	// the end of the period need not be read.
+	if from == 0 && a.Code == Own {
 		s.Debits, s.Credits = a.Through(r, to)
 		return s
 	}
@@ -65,7 +68,8 @@ func (a *Account) sumsNow(r store.Reader, from, to Day) (s Sums) {
 	return s
 }
 
-// bookedAbove iterates over the value date and the net of the account's entries above a height, newest first.
+// bookedAbove iterates over the account's entries above the given height, newest first. For each entry it yields the
+// value date, and the credits less the debits on this account.
 func (a *Account) bookedAbove(r store.Reader, height uint64) iter.Seq2[Day, Amount] {
 	return func(yield func(Day, Amount) bool) {
 		for at := a.Last; at > height; {
@@ -87,11 +91,11 @@ func (a *Account) BalanceAt(r store.Reader, at Position) Amount {
 	return a.Balance()
 }
 
-// Lines iterates over the lines behind a position, up to the end of a day.
+// Lines iterates in order over the account's lines that come after the position after, up to the end of the day through.
 func (a *Account) Lines(r store.Reader, after Position, through Day) iter.Seq[Line] {
 	return func(yield func(Line) bool) {
 		debits, credits := a.Through(r, after.Day-1)
-		opening := credits - debits // of the day at hand
+		opening := credits - debits // the opening balance of the day being visited
 		for d := range a.daysFrom(r, after.Day) {
 			if d.Day > through || !a.linesOfDay(r, d, opening, after, yield) {
 				return
@@ -123,7 +127,8 @@ func (a *Account) linesOfDay(r store.Reader, d daySum, opening Amount, after Pos
 	return true
 }
 
-// stretchOf returns a stretch of a day that daysFrom has visited.
+// stretchOf returns the stretch with the given number within a day. The sums d must come from daysFrom or daysBack, which
+// include the account's newest stretch.
 func (a *Account) stretchOf(r store.Reader, d daySum, number uint64) placed {
 	if s := a.Newest; s.Day == d.Day && number == d.Stretches-1 {
 		return placed{Before: d.Credits - d.Debits - (s.Credits - s.Debits), Stretch: s}
@@ -138,7 +143,8 @@ func (a *Account) stretchOf(r store.Reader, d daySum, number uint64) placed {
 	return p
 }
 
-// daysFrom iterates over the sums of the days with lines from one on. They include the newest stretch.
+// daysFrom iterates over the sums of each day on which the account has lines, starting at the day from. It adds in the
+// account's newest stretch, which the stored sums do not include yet.
 func (a *Account) daysFrom(r store.Reader, from Day) iter.Seq[daySum] {
 	return func(yield func(daySum) bool) {
 		from = max(from, 0)
@@ -155,7 +161,8 @@ func (a *Account) daysFrom(r store.Reader, from Day) iter.Seq[daySum] {
 			}
 			return true
 		}
-		// A scan begins behind a whole key. Block 0 is January 1970, in which no line is dated.
+		// A scan starts after its cursor, so pass the previous block. Block 0 is always skipped, which is safe because it
+		// covers the start of 1970, and no line is dated then.
 		for _, b := range dayBlocks.Scan(r, a.ID, store.CursorBefore(store.Uint64(max(from/blockDays-1, 0)))) {
 			newestComesFirst := pending && newest < b.Number
 			if newestComesFirst && !visit(dayBlock{Number: newest}) {

@@ -11,24 +11,28 @@ import (
 	"coffer/store"
 )
 
-// linesFollower holds the index of lines against the chain: the stretches and days of every account, and the journal and
-// turnovers of every tenant. It cuts the entries into stretches as the writer does. Of those it keeps only a sum of hashes
-// for each account, so the chain and the tables are each read once and in order.
+// linesFollower verifies the index of account lines against the chain. The index consists of the stretches and daily sums
+// of every account, and the journal and turnovers of every tenant.
+//
+// The follower divides the entries into stretches in the same way as Account.index. Instead of keeping the finished
+// stretches, it keeps a sum of their hashes for each account. So it reads the chain and each table only once, and in
+// order.
 type linesFollower struct {
 	*Replay
 	isIndexed bool
-	seed      maphash.Seed // It is random, so nobody can make up other rows with the same sum.
+	seed      maphash.Seed // random, so that nobody can construct other rows with the same sum
 	lines     []accountLines
-	page      journalPage // of the latest transaction
+	page      journalPage // the page of the latest transaction
 	marks     int
 	turnovers map[turnoverKey]Turnover
 }
 
-// accountLines is what the entries have given one account, less what the tables have.
+// accountLines is what linesFollower tracks for one account. Add adds the hash of each stretch that it derives from the
+// entries, and Finish subtracts the hash of each stored stretch. If both agree, the sum ends at zero.
 type accountLines struct {
 	newest  Stretch
-	hashes  uint64 // of the stretches before it
-	lastDay Day    // the latest day of those
+	hashes  uint64 // the sum of the hashes of the stretches before newest
+	lastDay Day    // the latest value date among those stretches
 }
 
 func followLines(p *Replay) Follower {
@@ -38,7 +42,7 @@ func followLines(p *Replay) Follower {
 	}
 }
 
-// Add takes the lines of an entry.
+// Add checks that the journal lists the entry, and adds the entry's lines to the stretches of their accounts.
 func (f *linesFollower) Add(s *Step) error {
 	if len(s.Legs) == 0 || !f.isIndexed && !s.IsNamed() {
 		return nil
@@ -61,7 +65,8 @@ func (f *linesFollower) Add(s *Step) error {
 	return nil
 }
 
-// endStretch hashes a stretch as the tables have it. They do not count the lines of a day's first one.
+// endStretch finishes the account's newest stretch, and adds its hash to the sum. It hashes the stretch in its stored
+// form, in which the first stretch of a day has no count of lines.
 func (f *linesFollower) endStretch(a *rules.Account, l *accountLines) {
 	ended := l.newest
 	isFirst := ended.Day > l.lastDay
@@ -77,7 +82,8 @@ func (f *linesFollower) endStretch(a *rules.Account, l *accountLines) {
 	l.newest = Stretch{}
 }
 
-// Finish reads accounts, days and stretches side by side, since all three are in the order of the accounts.
+// Finish compares the stored index with what Add has derived. It scans the tables of accounts, daily sums and stretches
+// in step, which works because all three are ordered by account id.
 func (f *linesFollower) Finish() error {
 	blocks := newPeeker(dayBlocks.Scan(f.View, store.All{}, nil), func(b *dayBlock) bool { return f.covers(b.Account) })
 	defer blocks.stop()
@@ -130,7 +136,8 @@ func (f *linesFollower) compareAccount(a *Account, blocks *peeker[dayBlock], row
 	return nil
 }
 
-// takeStretches takes those of a day off the account's hashes, and reports whether they give the day's sums.
+// takeStretches reads the stored stretches of one day, and subtracts their hashes from the account's sum. It reports
+// whether the stretches are in order and add up to the day's sums d.
 func (f *linesFollower) takeStretches(account store.ID, d daySum, l *accountLines, rows *peeker[placed]) bool {
 	if d.Stretches <= 1 {
 		l.hashes -= maphash.Comparable(f.seed, d.only(Stretch{}))
@@ -152,7 +159,8 @@ func (f *linesFollower) takeStretches(account store.ID, d daySum, l *accountLine
 	return sum == d
 }
 
-// compareJournal counts the marks, since Add has found that of each transaction.
+// compareJournal checks that the journals have no extra marks and no empty pages. Counting the marks is enough, because
+// Add has already found the mark of each transaction.
 func (f *linesFollower) compareJournal() error {
 	marks := 0
 	for _, p := range journals.Scan(f.View, store.All{}, nil) {
@@ -190,7 +198,9 @@ func (f *linesFollower) compareTurnovers() error {
 	}
 	for _, t := range turnovers.Scan(f.View, store.All{}, nil) {
 		derived, hasLines := f.turnovers[t.key()]
-		_, tooLarge := t.Debits.Amount() // Fees are then capped in the order of booking.
+		// If the debits are too large, the fees may have been capped. They then depend on the order of booking, and are
+		// not compared.
+		_, tooLarge := t.Debits.Amount()
 		if !hasLines || derived.Debits != t.Debits || tooLarge == nil && derived.Fees != t.Fees {
 			return fmt.Errorf("%s of %s on %s: accounts have debits of %d and fees of %d, the turnover says %d and %d",
 				t.Currency, t.Tenant, t.Day, derived.Debits, derived.Fees, t.Debits, t.Fees)
@@ -203,7 +213,8 @@ func (f *linesFollower) compareTurnovers() error {
 	return nil
 }
 
-// peeker shows the next wanted row of a scan before it is taken. Behind the last one, rows are zero.
+// peeker wraps a scan so that the caller can look at the next row before taking it. It skips the rows for which wanted is
+// false. After the last row, next is the zero value.
 type peeker[T any] struct {
 	next    T
 	hasNext bool

@@ -13,8 +13,9 @@ func (p Position) Before(other Position) bool {
 	return p.Day < other.Day || p.Day == other.Day && p.Height < other.Height
 }
 
-// LinesBack iterates over the lines before a position, last first, down to the beginning of a day. It reads
-// only the entries that it passes, so the newest lines cost the same on an account of any length.
+// LinesBack iterates in reverse order over the account's lines that come before the position before, back to the start of
+// the day from. It reads only the entries that it passes, so the cost of reading the newest lines does not depend on the
+// length of the account's history.
 func (a *Account) LinesBack(r store.Reader, before Position, from Day) iter.Seq[Line] {
 	return func(yield func(Line) bool) {
 		debits, credits := a.Through(r, before.Day)
@@ -47,7 +48,8 @@ func (a *Account) linesOfDayBack(r store.Reader, d daySum, opening Amount, befor
 	return true
 }
 
-// daysBack iterates over the sums of the days with lines up to one, last first. They include the newest stretch.
+// daysBack iterates in reverse order over the sums of each day on which the account has lines, starting at the day last.
+// Like daysFrom, it adds in the account's newest stretch.
 func (a *Account) daysBack(r store.Reader, last Day) iter.Seq[daySum] {
 	return func(yield func(daySum) bool) {
 		newest := uint64(a.Newest.Day / blockDays)
@@ -79,7 +81,8 @@ func (a *Account) daysBack(r store.Reader, last Day) iter.Seq[daySum] {
 	}
 }
 
-// JournalBack iterates over the transactions of a tenant before a position, last first, down to the beginning of a day.
+// JournalBack iterates in reverse order over the positions of a tenant's transactions that come before the position
+// before, back to the start of the day from.
 func JournalBack(r store.Reader, tenant string, before Position, from Day) iter.Seq[Position] {
 	return func(yield func(Position) bool) {
 		end := store.CursorBefore(store.PairOf(store.Uint64(before.Day), store.Uint64(before.Height/pageEntries+1)))

@@ -5,7 +5,8 @@ import (
 	"coffer/store"
 )
 
-// Lock says how far the books of a tenant are closed. It is zero before the first closing.
+// Lock records the last day through which a tenant's books are closed, and how many closings there have been. Before the
+// first closing, a tenant has the zero Lock.
 type Lock struct {
 	Tenant   string `cbor:"1,keyasint"`
 	Through  Day    `cbor:"2,keyasint"`
@@ -20,7 +21,7 @@ func LockOf(r store.Reader, tenant string) Lock {
 	return l
 }
 
-// Locks lists those of all tenants by name.
+// Locks returns the locks of all tenants that have closed a period, ordered by tenant name.
 func Locks(r store.Reader) (all []Lock) {
 	for _, l := range locks.Scan(r, store.All{}, nil) {
 		all = append(all, l)
@@ -28,16 +29,17 @@ func Locks(r store.Reader) (all []Lock) {
 	return all
 }
 
-// LockThrough closes the days up to one that is over, and returns the number of this closing, from 1.
-// It covers the accounts whose Closings are below that number.
+// LockThrough closes a tenant's books through the given day, which must be over. It returns the number of this closing,
+// counted from 1. The closing covers the accounts that are already open, which are those whose field Closings is below
+// that number.
 func LockThrough(ctx *fsm.Context, tenant string, through Day) uint64 {
 	number := LockOf(ctx, tenant).Closings + 1
 	locks.Put(ctx, Lock{tenant, through, number})
 	return number
 }
 
-// FirstOpen returns the first entry of the chain that is dated on a day which a tenant has not closed.
-// It needs lines to be Ready.
+// FirstOpen returns the position of the tenant's earliest transaction, in chain order, whose value date is not in a
+// closed period. It reports false if there is none. It requires Ready.
 func FirstOpen(r store.Reader, tenant string) (first Position, ok bool) {
 	for day, more := LockOf(r, tenant).Through+1, true; more; {
 		more = false

@@ -16,7 +16,7 @@ var (
 	}).Since(2)
 )
 
-// HoldExpired is fired when the time of a hold on a named account has come.
+// HoldExpired is fired when a hold on a named account has expired.
 var HoldExpired = fsm.NewHook[Hold]("ledger.hold_expired")
 
 // Remaining is what a hold still reserves.
@@ -27,12 +27,13 @@ func (h *Hold) Remaining() Amount {
 	return h.Amount - h.Taken
 }
 
-// Holds iterates over the holds of a tenant, or those on one of its accounts, oldest first. It needs lines to be Ready.
+// Holds iterates over the holds of a tenant, oldest first. If account is not empty, it iterates over the holds on that
+// account instead. It requires Ready.
 func Holds(r store.Reader, tenant string, account store.ID, after store.Cursor) iter.Seq2[store.Cursor, Hold] {
 	return HoldsIn(store.Ascending, r, tenant, account, after)
 }
 
-// HoldsIn is Holds in either order.
+// HoldsIn is like Holds, in either order.
 func HoldsIn(order store.Order, r store.Reader, tenant string, account store.ID, after store.Cursor) iter.Seq2[store.Cursor, Hold] {
 	if account != "" {
 		return holdsOfAccount.ScanIn(order, r, account, after)
@@ -40,8 +41,8 @@ func HoldsIn(order store.Order, r store.Reader, tenant string, account store.ID,
 	return holdsOfTenant.ScanIn(order, r, store.Text(tenant), after)
 }
 
-// Place reserves money on a named account that grows by credits, within its limit and status.
-// The caller gives Account, Amount, Credit, Reference and ExpiresAt.
+// Place reserves money on a named account whose balance grows with credits. It returns a rejection if the account's limit
+// or status forbids that. The caller sets Account, Amount, Credit, Reference and ExpiresAt in h.
 func Place(ctx *fsm.Context, h Hold) (Hold, error) {
 	a, _ := accounts.Get(ctx, h.Account)
 	if err := a.admits(ctx, -h.Amount, false); err != nil {
@@ -58,8 +59,9 @@ func Place(ctx *fsm.Context, h Hold) (Hold, error) {
 	return h, nil
 }
 
-// Take frees a part of what Remaining says, for a transaction that the caller posts next with the
-// account as Covered. A final part frees the rest too.
+// Take captures an amount, at most h.Remaining, from a hold. It only removes the reservation: the caller must then post
+// the transaction, with the held account in Transaction.Covered. If final is true, Take also frees the rest and ends the
+// hold.
 func Take(ctx *fsm.Context, h Hold, amount Amount, final bool) (Hold, error) {
 	if err := pend(ctx, h.Account, -amount); err != nil {
 		return Hold{}, err
@@ -72,8 +74,9 @@ func Take(ctx *fsm.Context, h Hold, amount Amount, final bool) (Hold, error) {
 	return h, nil
 }
 
-// Adjust gives an open hold on a named account another whole amount, at least what is Taken, and another
-// expiry. A raise must be within the account's limit and status. A hold of which nothing remains is Captured.
+// Adjust sets the total amount and the expiry of an open hold on a named account. The amount must be at least h.Taken. An
+// increase is checked against the account's limit and status. If nothing remains of the hold afterwards, it ends as
+// Captured.
 func Adjust(ctx *fsm.Context, h Hold, amount Amount, expiresAt store.Time) (Hold, error) {
 	a, _ := accounts.Get(ctx, h.Account)
 	if err := a.admits(ctx, min(h.Amount-amount, 0), false); err != nil {

@@ -11,10 +11,11 @@ type Upcoming struct {
 	Day     Day
 }
 
-// AccountsAreCold reports whether Preload is worth its cost. Like store.Table.IsCold it must decide nothing else.
+// AccountsAreCold reports whether so many accounts were missing from the cache lately that Preload is worth its cost. As
+// with store.Table.IsCold, the result differs between nodes, so a command must use it for no other decision.
 func AccountsAreCold(ctx *fsm.Context) bool { return accounts.IsCold(ctx) }
 
-// Preload reads the rows that booking these lines will need, side by side. It changes no result.
+// Preload reads ahead, in parallel, the rows that booking these lines will need. It affects only speed, never a result.
 func Preload(ctx *fsm.Context, tenant string, lines []Upcoming) {
 	names := make([]textPair, len(lines))
 	for i, line := range lines {

@@ -6,13 +6,14 @@ import (
 	"coffer/store"
 )
 
-// WithholdsRecalls reports whether recalled money must stay on its account.
+// WithholdsRecalls reports whether the settings keep an account from spending credits that the bank has recalled.
 func WithholdsRecalls(r store.Reader) bool {
 	return settings.RecallsWithhold.On(r) && settings.CheckPayouts.Of(r)
 }
 
-// Withheld is how much of what is Free cannot be spent or put on hold. Unlike a hold it may exceed the balance, and it
-// keeps nothing from being booked that is forced, was held before, or has happened outside.
+// Withheld returns how much of the account's Free amount can be neither spent nor put on hold, because the bank has
+// recalled it. Unlike a hold, this amount may exceed the balance. It does not block a transaction that is forced, that
+// spends money which was already on hold, or that records a movement which has already happened outside the ledger.
 func (a *Account) Withheld(r store.Reader) Amount {
 	if a.Recalled == 0 || !WithholdsRecalls(r) {
 		return 0
@@ -23,14 +24,16 @@ func (a *Account) Withheld(r store.Reader) Amount {
 // Spendable is Free less Withheld.
 func (a *Account) Spendable(r store.Reader) Amount { return a.Free().PlusCapped(-a.Withheld(r)) }
 
-// AddRecalled changes what is recalled of an account. The caller keeps the sum between zero and MaxAmount.
+// AddRecalled adds change, which may be negative, to the field Recalled of an account. The caller must keep that field
+// between zero and MaxAmount.
 func AddRecalled(ctx *fsm.Context, id store.ID, change Amount) {
 	a, _ := accounts.Get(ctx, id)
 	a.Recalled += change
 	accounts.Put(ctx, a)
 }
 
-// checkRecalled refuses an applied leg that has spent withheld money.
+// checkRecalled returns ErrInsufficient if the leg spends withheld money. The leg must already have been applied to its
+// copy of the account.
 func (l *leg) checkRecalled(r store.Reader) error {
 	a := &l.account
 	if l.net >= 0 || a.Flags&NoOverdraft == 0 || a.Spendable(r) >= -a.CreditLimit {
@@ -40,7 +43,8 @@ func (l *leg) checkRecalled(r store.Reader) error {
 	return NamingRecall(refusal, a.Withheld(r))
 }
 
-// NamingRecall adds to a refusal for lack of funds why less can be spent than the balance shows, if anything is withheld.
+// NamingRecall adds the cause "credit_recalled" to a rejection for insufficient funds, unless withheld is zero. The cause
+// explains to the client why less can be spent than the balance shows.
 func NamingRecall(refusal *fsm.Rejection, withheld Amount) *fsm.Rejection {
 	if withheld == 0 {
 		return refusal

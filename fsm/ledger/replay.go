@@ -11,22 +11,22 @@ import (
 	"coffer/store"
 )
 
-// Replay reads the chain of a state once, for the rules and for all invariants that need the entries.
-// Its caller reads each Step, on any core, and adds them in their order.
+// Replay verifies a state in a single pass over its chain, which serves both package rules and all invariants that need
+// the entries. The caller may call Step.Read on any goroutine, but must pass the steps to Add in chain order.
 type Replay struct {
 	View  *store.View
 	Books *rules.Books
-	// From is the index of its first entry. It is above zero only if archived entries are left out.
+	// From is the index of the first entry to replay. It is above zero only if archived entries are skipped.
 	From         uint64
 	SkipsArchive bool
 
 	followers []Follower
-	problems  []error // the first of each follower
-	stopped   error   // the fault of an entry, behind which nothing was replayed
-	ended     error   // what the rules have found at the end
+	problems  []error // the first error of each follower
+	stopped   error   // the error in an entry that stopped the replay
+	ended     error   // the error that package rules reported after the last entry
 }
 
-// Step is an entry with its row, which has the links.
+// Step is one entry of a replay, together with its stored row. The row holds the links to earlier entries.
 type Step struct {
 	rules.Entry
 	Row ledgerchain.Row
@@ -37,24 +37,26 @@ type Step struct {
 // Height is the entry's index plus one.
 func (s *Step) Height() uint64 { return s.Index + 1 }
 
-// Ledger names the ledger of an entry that has legs and was added.
+// Ledger returns the name of the entry's ledger. The entry must have legs, and must have been passed to Replay.Add.
 func (s *Step) Ledger() string { return s.Legs[0].Account.Ledger }
 
-// Follower compares tables with the entries of a replay. It gets no more calls after an error.
+// Follower compares stored tables with the entries of a replay. Once it has returned an error, it is not called again.
 type Follower interface {
-	// Add takes the next entry, which the rules have accepted. It must keep no part of it.
+	// Add receives the next entry, after package rules has accepted it. It must not retain any part of the Step, because
+	// the memory is reused.
 	Add(*Step) error
-	// Finish may run beside that of other followers.
+	// Finish is called after the last entry. It may run concurrently with the Finish of other followers.
 	Finish() error
 }
 
-// Rule is an invariant that needs the entries.
+// Rule is an invariant that can be checked only by replaying the entries of the chain.
 type Rule struct {
 	Name   string
 	Follow func(*Replay) Follower
 }
 
-// Rules lists those of this package. The first also reports what package rules finds.
+// Rules returns the rules of this package. The first one also reports the errors that package rules finds after the last
+// entry.
 func Rules() []Rule {
 	return []Rule{
 		{"balances are the sums of the postings in the chain", followAccounts},
@@ -62,8 +64,8 @@ func Rules() []Rule {
 	}
 }
 
-// Invariants gives each rule a replay of its own, which suits the short histories of tests.
-// A verifier leaves these invariants out, and shares one replay among all rules.
+// Invariants turns each rule into an invariant that replays the whole chain by itself, which is cheap enough for the
+// short histories of tests. A verifier skips these invariants, and instead shares one Replay among all rules.
 func Invariants(all []Rule, stated func(*store.View) rules.Stated) (invariants []fsm.Invariant) {
 	for _, rule := range all {
 		invariants = append(invariants, fsm.Invariant{Name: rule.Name, Check: func(v *store.View) error {
@@ -81,7 +83,7 @@ type ReplayOptions struct {
 	Stated       rules.Stated
 	Rules        []Rule
 	SkipsArchive bool
-	Cores        int // all when zero
+	Cores        int // how many cores to use; zero means all
 }
 
 // NewReplay begins a replay.
@@ -108,7 +110,8 @@ func (p *Replay) each(from, to uint64, visit func(*Step)) {
 	}
 }
 
-// Read replaces the step by a row of the chain, and reuses its memory. An erased entry gets the legs that were kept of it.
+// Read overwrites the step with a stored row of the chain, reusing the step's memory. For an erased entry it restores the
+// legs from the record of the erasure.
 func (s *Step) Read(v *store.View, index uint64, stored store.JournalRow) {
 	var err error
 	s.Row, err = ledgerchain.ParseRow(stored.Bytes)
@@ -123,7 +126,7 @@ func (s *Step) Read(v *store.View, index uint64, stored store.JournalRow) {
 		return
 	}
 	if len(kept.Legs) == 0 && s.Row.Links() > 1 {
-		return // Version 1 has erased it, and has kept nothing.
+		return // Version 1 erased this entry, and did not keep its legs.
 	}
 	var legs []rules.Leg
 	for _, leg := range kept.Legs {
@@ -135,10 +138,11 @@ func (s *Step) Read(v *store.View, index uint64, stored store.JournalRow) {
 
 var errErasureNotOnRecord = errors.New("its opening is erased, and its erasure is not on record")
 
-// Covers reports whether a height is not that of an archived entry which the replay leaves out.
+// Covers reports whether the replay includes the entry at the given height. It is false only for skipped archived
+// entries.
 func (p *Replay) Covers(height uint64) bool { return p.From == 0 || height > p.From }
 
-// Add takes the next entry.
+// Add checks the next entry with package rules, and then passes it to the followers. A faulty entry stops the replay.
 func (p *Replay) Add(s *Step) {
 	if p.stopped != nil {
 		return
@@ -159,17 +163,18 @@ func (p *Replay) Add(s *Step) {
 	}
 }
 
-// End follows the last entry.
+// End runs the final checks of package rules. Call it after the last entry has been added.
 func (p *Replay) End() {
 	if p.stopped == nil {
 		p.ended = p.Books.Finish().Err()
 	}
 }
 
-// Stopped returns the fault that has ended the replay early. No rule has a result then.
+// Stopped returns the error that ended the replay early, or nil. If it is not nil, no rule has been checked completely.
 func (p *Replay) Stopped() error { return p.stopped }
 
-// Finish returns what one of the rules has found, by its place in ReplayOptions.Rules. It comes after End.
+// Finish returns the error that a rule has found, or nil. The argument is the rule's index in ReplayOptions.Rules. Call
+// Finish after End.
 func (p *Replay) Finish(rule int) error {
 	if p.stopped != nil || p.problems[rule] != nil {
 		return p.problems[rule]

@@ -10,7 +10,8 @@ import (
 	"coffer/store"
 )
 
-// accountsFollower compares the accounts, and the links that lead through their histories, with the entries.
+// accountsFollower verifies the stored accounts against the entries. It also verifies the links by which each entry
+// points to the previous entry of the same account and of the same owner.
 type accountsFollower struct {
 	*Replay
 	last      []uint64          // by account number: the height of its latest entry
@@ -23,7 +24,7 @@ func followAccounts(p *Replay) Follower {
 	return &accountsFollower{Replay: p, last: make([]uint64, count), isPartial: make([]bool, count), ofOwners: map[string]uint64{}}
 }
 
-// Add reports links that do not lead to the rows before.
+// Add checks that the entry's links point to the previous entries of its accounts, of their owners and of its actor.
 func (f *accountsFollower) Add(s *Step) error {
 	if s.IsLost {
 		return nil
@@ -40,7 +41,7 @@ func (f *accountsFollower) Add(s *Step) error {
 			return fmt.Errorf("entry %d, leg %d: links to %+v, the rows before are %+v", s.Index, i, got, want)
 		}
 		if a.Owner == string(actor) {
-			actor = nil // The link of this leg leads on for the actor.
+			actor = nil // The actor owns this account, and so needs no separate link.
 		}
 		f.last[a.Number] = s.Height()
 		f.isPartial[a.Number] = f.isPartial[a.Number] || got.Account != want.Account
@@ -51,7 +52,7 @@ func (f *accountsFollower) Add(s *Step) error {
 		}
 	}
 	if s.Row.Erased() {
-		return nil // Its actor is unknown.
+		return nil // The actor of an erased entry is unknown, so the actor's link cannot be checked.
 	}
 	return f.addActor(s, string(actor))
 }
@@ -60,12 +61,14 @@ func (s *Step) wrongLinks() error {
 	return fmt.Errorf("entry %d has %d links for %d legs", s.Index, s.Row.Links(), len(s.Legs))
 }
 
-// leadsTo reports whether a link names the latest row that was seen, or a later one that cannot be read.
+// leadsTo reports whether a link is plausible. It must point either to seen, which is the latest height that the replay
+// has found in this history, or to a later entry that the replay cannot read because it is archived or erased.
 func (f *accountsFollower) leadsTo(link, seen uint64) bool {
 	return link == seen || link > seen && (link <= f.From || f.Books.IsErased(link-1))
 }
 
-// addActor takes the link of an actor who owns none of the accounts.
+// addActor checks the extra link that an entry has if its actor owns none of its accounts. If actor is empty, the entry
+// must have no such link.
 func (f *accountsFollower) addActor(s *Step, actor string) error {
 	others := s.Row.Links() - len(s.Legs)
 	if actor == "" && others == 0 {
@@ -81,7 +84,8 @@ func (f *accountsFollower) addActor(s *Step, actor string) error {
 	return nil
 }
 
-// Finish compares the tables that the rules have derived.
+// Finish returns the error that package rules found after the last entry, if any. Otherwise it compares the stored
+// accounts, owners, erasures, seals and calendar with what the replay has derived.
 func (f *accountsFollower) Finish() error {
 	return cmp.Or(f.ended, f.compareAccounts(), f.compareOwners(), f.compareErasures(), f.compareSeals(), f.compareCalendar())
 }
@@ -96,7 +100,8 @@ func (f *accountsFollower) compareAccounts() error {
 		fits := debits == a.Debits && credits == a.Credits
 		isPartial := f.isPartial[derived.Number] || last != a.Last
 		if isPartial {
-			fits = !f.Books.IsComplete() && debits <= a.Debits && credits <= a.Credits // A seal answers for the rest.
+			// Some legs are unknown, so the derived totals are only lower bounds. A seal vouches for the rest.
+			fits = !f.Books.IsComplete() && debits <= a.Debits && credits <= a.Credits
 		}
 		if !fits || !f.leadsTo(a.Last, last) {
 			return fmt.Errorf("account %s holds debits %d, credits %d, last %d; the chain says %d, %d, %d", a.ID, a.Debits, a.Credits, a.Last, debits, credits, last)

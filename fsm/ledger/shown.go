@@ -6,7 +6,8 @@ import (
 	"coffer/fsm"
 )
 
-// Show has no balance, so other payments make no request stale.
+// Show returns what an approver sees of the account. It leaves out the balance, so that unrelated payments do not make a
+// pending approval request stale.
 func (a *Account) Show() fsm.Object {
 	return fsm.Object{Kind: fsm.AccountKind, ID: string(a.ID), Fields: []fsm.Field{
 		fsm.Flag("frozen by the program", a.Flags&Frozen != 0),
@@ -17,7 +18,7 @@ func (a *Account) Show() fsm.Object {
 	}}
 }
 
-// Show is what a second person sees of it.
+// Show returns what an approver sees of the hold: the amount that it still reserves on its account.
 func (h *Hold) Show() fsm.Object {
 	return fsm.Object{Kind: fsm.AccountKind, ID: string(h.Account), Fields: []fsm.Field{
 		{Name: "on hold for this", Value: unitsOf(h.Remaining()), Format: fsm.AsUnits},

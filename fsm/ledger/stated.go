@@ -7,12 +7,14 @@ import (
 	"coffer/store"
 )
 
-// Stated returns what a state says of its accounts, for the rules to compare with the chain. It reads every account.
-// Package book adds the decimals and the closings.
+// Stated returns what the state's tables claim about the accounts, the calendar and the seal key, so that package rules
+// can compare those claims with the chain. It reads every account. The function book.Stated adds the decimals and the
+// closings.
 func Stated(v *store.View) rules.Stated {
 	latest, _ := LatestSeal(v)
 	stated := rules.Stated{ListsAccounts: true, SealKey: latest.Key, Calendar: CalendarOf(v).shiftsInSeconds()}
-	// The texts of a row share its memory, so each is copied or taken from an earlier row.
+	// The strings of a row share the row's memory, so keeping one would keep all of it alive. Each string is therefore
+	// either cloned, or replaced by the equal string of an earlier row.
 	shared := map[string]string{}
 	share := func(text string) string {
 		if _, known := shared[text]; !known {

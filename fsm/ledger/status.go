@@ -9,16 +9,17 @@ import (
 	"coffer/store"
 )
 
-// Rejections of named accounts. Their detail "account" is the name.
+// Rejections of named accounts. Their detail "account" holds the account's name.
 var (
-	ErrFunds    = fsm.Reject(fsm.Conflict, "insufficient_funds") // with "available" as it was before
+	ErrFunds    = fsm.Reject(fsm.Conflict, "insufficient_funds") // its detail "available" is the amount before the change
 	ErrFrozen   = fsm.Reject(fsm.Conflict, "account_frozen")
 	ErrClosed   = fsm.Reject(fsm.Conflict, "account_closed")
 	ErrCeiling  = fsm.Reject(fsm.Conflict, "ceiling_exceeded")
 	ErrNotEmpty = fsm.Reject(fsm.Conflict, "account_not_empty")
 )
 
-// Signed turns credits less debits into an amount on the side on which the account grows.
+// Signed converts an amount of credits less debits to the account's normal side, so that a positive result raises the
+// balance. The normal side is debit for assets and expenses, and credit for all other accounts.
 func (a *Account) Signed(net Amount) Amount {
 	if a.Kind == Asset || a.Kind == Expense {
 		return -net
@@ -26,16 +27,17 @@ func (a *Account) Signed(net Amount) Amount {
 	return net
 }
 
-// Free is the balance on the side on which the account grows, less what holds have reserved.
+// Free returns the balance on the account's normal side, less what holds have reserved.
 func (a *Account) Free() Amount { return a.Signed(a.Balance()) - a.Pending }
 
-// admits judges a change of what is Free on a named account. A forced one passes limits and freeze.
+// admits checks whether the Free amount of a named account may change by the given amount, and returns a rejection if
+// not. A forced change overrides the limits and freezes. It still cannot touch a closed account or lower a stopped one.
 func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 	refuse := func(why *fsm.Rejection) *fsm.Rejection { return why.With(fsm.Text("account", NameOf(r, a.ID))) }
 	switch after, err := a.Free().Plus(change); {
 	case a.Flags&Closed != 0:
 		return refuse(ErrClosed)
-	case err != nil || after == math.MinInt64: // A debt and holds may each fit, and not together.
+	case err != nil || after == math.MinInt64: // A negative balance and the holds can overflow together, though each fits.
 		return refuse(ErrTooLarge)
 	case change > 0 && a.Flags&Capped != 0 && !forced && change > a.Room(r, 1, 0, false):
 		return refuse(ErrCeiling)
@@ -51,9 +53,9 @@ func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 	return nil
 }
 
-// Room is how far a named account can be raised (sign 1) or lowered (sign -1), after a change that the
-// same transaction has made already. A frozen account gives only what that change has brought, unless it is thawed.
-// A stopped one gives nothing.
+// Room returns how far the balance of a named account can still be raised (sign 1) or lowered (sign -1). The argument
+// change is what earlier postings of the same transaction have already added to the balance. A frozen account can be
+// lowered only by as much as change has added, unless thawed is true. A stopped account cannot be lowered at all.
 func (a *Account) Room(r store.Reader, sign, change Amount, thawed bool) Amount {
 	room := Amount(math.MaxInt64)
 	if sign > 0 && a.Flags&Capped != 0 {
@@ -82,7 +84,7 @@ func Restrict(ctx *fsm.Context, a *Account) error {
 	return nil
 }
 
-// SetStopped marks a named account as Stopped, or takes the mark away.
+// SetStopped sets or clears the flag Stopped on a named account.
 func SetStopped(ctx *fsm.Context, id store.ID, stopped bool) {
 	a, _ := accounts.Get(ctx, id)
 	if stopped != (a.Flags&Stopped != 0) {
@@ -91,8 +93,10 @@ func SetStopped(ctx *fsm.Context, id store.ID, stopped bool) {
 	}
 }
 
-// paysCustomerFrom reports whether the prepared transaction lowers an account and raises a liability, while force may not do that
-// to an account that staff have frozen. Force still books what the bank has taken.
+// paysCustomerFrom reports whether the transaction being prepared lowers the account of the leg from and raises a
+// liability, which is money owed to a customer. It is always false unless settings.StaffFreezesHold is on. Prepare does
+// not let such a transaction be forced on an account that staff have frozen. A forced transaction can still book money
+// that the bank has taken from that account, because that raises no liability.
 func (p *Poster) paysCustomerFrom(from *leg) bool {
 	gains := func(l leg) bool { return l.account.Kind == Liability && l.net > 0 }
 	return from.account.Signed(from.net) < 0 && slices.ContainsFunc(p.legs, gains) && settings.StaffFreezesHold.On(p.ctx)

@@ -9,25 +9,28 @@ import (
 	"coffer/store"
 )
 
-// The index of an account's lines has no row for a line. Entries are linked by account already, so it
-// cuts that list into stretches, and keeps their sums by day. The newest stretch lies in the account's
-// own row, and a day's only stretch in its sums. Most postings therefore write nothing more, and a
-// back-dated one writes one to three rows.
+// The index of account lines does not store a row for each line. Each chain entry already links to the previous entry of
+// the same account. The index only divides that linked list into stretches, and keeps their sums for each day.
+//
+// The newest stretch of an account is stored in the account's own row. If a day has only one stretch, it is stored within
+// the day's sums. Most postings therefore write no extra row for this index, and a back-dated posting writes one to
+// three.
 
-// stretchLines is the most lines of a stretch, which is read as a whole.
+// stretchLines is the maximum number of lines in a stretch. It bounds the work of a reader, who reads a stretch as a
+// whole.
 const stretchLines = 64
 
-// Stretch is lines of one account that were booked one after the other with the same value date.
+// Stretch summarizes a run of lines of one account that were booked consecutively and have the same value date.
 type Stretch struct {
 	Day     Day    `cbor:"1,keyasint,omitempty"`
-	First   uint64 `cbor:"2,keyasint,omitempty"` // heights
+	First   uint64 `cbor:"2,keyasint,omitempty"` // First and Last are the heights of its first and last entry
 	Last    uint64 `cbor:"3,keyasint,omitempty"`
 	Lines   uint64 `cbor:"4,keyasint,omitempty"`
 	Debits  Amount `cbor:"5,keyasint,omitempty"`
 	Credits Amount `cbor:"6,keyasint,omitempty"`
 }
 
-// placed is a stretch with its place in its day.
+// placed is a stretch together with its position among the stretches of its account and day.
 type placed struct {
 	Account store.ID `cbor:"1,keyasint"`
 	Number  uint64   `cbor:"2,keyasint,omitempty"` // from 0 in each day
@@ -35,18 +38,20 @@ type placed struct {
 	Stretch Stretch  `cbor:"4,keyasint"`
 }
 
-// daySum adds up the stretches of one account and day.
+// daySum holds the totals of the stretches of one account on one day.
 type daySum struct {
 	Day       Day    `cbor:"1,keyasint"`
 	Stretches uint64 `cbor:"2,keyasint"`
 	Debits    Amount `cbor:"3,keyasint,omitempty"`
 	Credits   Amount `cbor:"4,keyasint,omitempty"`
-	// First and Last are those of its stretch while it has only one. That then has no row.
+	// First and Last are set only while the day has a single stretch. They hold the heights of that stretch, which then
+	// has no row in the table stretches.
 	First uint64 `cbor:"5,keyasint,omitempty"`
 	Last  uint64 `cbor:"6,keyasint,omitempty"`
 }
 
-// only returns the stretch that has no row, given another one that the sums include.
+// only reconstructs the day's first stretch, which has no row of its own, from the day's sums. If the sums already
+// include a second stretch, the caller passes it as other, and its amounts are subtracted.
 func (d *daySum) only(other Stretch) Stretch {
 	return Stretch{Day: d.Day, First: d.First, Last: d.Last, Debits: d.Debits - other.Debits, Credits: d.Credits - other.Credits}
 }
@@ -54,7 +59,7 @@ func (d *daySum) only(other Stretch) Stretch {
 // blockDays is how many days share a row of sums, so ten years of an account have 115 rows.
 const blockDays = 32
 
-// dayBlock holds the sums of the days of one block that have lines, in their order.
+// dayBlock holds an account's daily sums for one block of blockDays days, in date order. It omits days without lines.
 type dayBlock struct {
 	Account store.ID `cbor:"1,keyasint"`
 	Number  uint64   `cbor:"2,keyasint"`
@@ -75,7 +80,8 @@ var (
 	dayBlocks = store.NewTable("ledger.days", func(b *dayBlock) numberOf { return store.PairOf(b.Account, store.Uint64(b.Number)) }).Since(2).Scattered(store.ByKey)
 )
 
-// index enters a line of the account, whose row the caller stores.
+// index adds a line to the account's newest stretch. If the line does not fit there, index first stores that stretch and
+// starts a new one. The caller must store the account's row afterwards.
 func (a *Account) index(ctx *fsm.Context, at Position, net Amount) {
 	s := &a.Newest
 	if s.endsBefore(at.Day) {
@@ -107,22 +113,24 @@ func (s *Stretch) add(at Position, net Amount) {
 	s.Credits += max(net, 0)
 }
 
-// endsBefore reports whether a line of this day begins a new stretch.
+// endsBefore reports whether a line with the given value date has to start a new stretch, because s is full or has
+// another date. It is false for an empty stretch.
 func (s *Stretch) endsBefore(day Day) bool {
 	return s.Lines > 0 && (s.Day != day || s.Lines == stretchLines)
 }
 
-// newestBlock is the key of the block that will count the account's newest stretch.
+// newestBlock returns the key of the dayBlock to which the account's newest stretch will be added when it ends.
 func (a *Account) newestBlock() numberOf {
 	return store.PairOf(a.ID, store.Uint64(a.Newest.Day/blockDays))
 }
 
-// add counts the newest stretch of an account in the block of its day, and returns it with its place and its day.
+// add adds the account's newest stretch to b, which must be the block that covers the stretch's day. It returns the
+// stretch with its position in that day, and the day's updated sums.
 func (b *dayBlock) add(a *Account) (placed, *daySum) {
 	s := a.Newest
 	b.Account = a.ID
 	b.Number = uint64(s.Day / blockDays)
-	b.Days = slices.Clone(b.Days) // Rows share no memory.
+	b.Days = slices.Clone(b.Days) // The slice may still belong to the stored row, so change only a copy.
 	at, found := slices.BinarySearchFunc(b.Days, s.Day, func(d daySum, day Day) int { return cmp.Compare(d.Day, day) })
 	if !found {
 		b.Days = slices.Insert(b.Days, at, daySum{Day: s.Day})
@@ -135,14 +143,15 @@ func (b *dayBlock) add(a *Account) (placed, *daySum) {
 	return p, d
 }
 
-// lines reads a stretch, oldest first and without balances.
+// lines returns the lines of a stretch, oldest first. Their field Balance is not set.
 func (s *Stretch) lines(r store.Reader, account store.ID) []Line {
 	lines := slices.Collect(s.backward(r, account))
 	slices.Reverse(lines)
 	return lines
 }
 
-// backward iterates over the lines of a stretch, newest first and without balances.
+// backward iterates over the lines of a stretch, newest first, by following the links between the entries. The field
+// Balance of the lines is not set.
 func (s *Stretch) backward(r store.Reader, account store.ID) iter.Seq[Line] {
 	return func(yield func(Line) bool) {
 		for next := []uint64{s.Last}; len(next) > 0 && slices.Max(next) >= s.First; {
@@ -155,7 +164,9 @@ func (s *Stretch) backward(r store.Reader, account store.ID) iter.Seq[Line] {
 				}
 				next = append(next[:0], f.row.Link(leg).Account)
 			} else if f.Erased && len(f.Legs) == 0 {
-				for link := range f.row.Links() { // Version 1 has erased it. One of its links is this account's.
+				// Version 1 erased this entry and kept no legs, so it is unknown which of its links belongs to this
+				// account. All of them become candidates.
+				for link := range f.row.Links() {
 					next = append(next, f.row.Link(link).Account)
 				}
 			}

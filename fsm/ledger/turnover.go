@@ -8,17 +8,19 @@ import (
 	"coffer/store"
 )
 
-// Turnover is what the transactions of one tenant with one value date add up to in one currency.
+// Turnover holds the totals of a tenant's transactions for one currency and one value date.
 type Turnover struct {
 	Tenant   string `cbor:"1,keyasint"`
 	Currency string `cbor:"2,keyasint"`
 	Day      Day    `cbor:"3,keyasint"`
 	Debits   Total  `cbor:"4,keyasint,omitempty"` // of all lines; the credits are the same
-	// Fees is credits less debits of the accounts of fees, or of all revenue in a ledger that names its accounts.
+	// Fees is the credits less the debits on the tenant's Fees accounts. In a ledger of named accounts it covers all
+	// revenue accounts instead.
 	Fees Amount `cbor:"5,keyasint,omitempty"`
 }
 
-// Total is a sum over many accounts, which may outgrow an Amount. Once it has, it stays too large.
+// Total is a sum over many accounts, which may exceed the range of an Amount. It saturates instead of wrapping around, so
+// a sum that has become too large stays too large.
 type Total uint64
 
 // Plus adds two sums.
@@ -40,14 +42,15 @@ func (t *Turnover) key() turnoverKey {
 
 var turnovers = store.NewTable("ledger.turnovers", (*Turnover).key).Since(2)
 
-// Turnovers iterates over those of a tenant by currency and day. It needs lines to be Ready.
+// Turnovers iterates over the turnovers of a tenant, ordered by currency and then by day. It requires Ready.
 func Turnovers(r store.Reader, tenant string) iter.Seq[Turnover] {
 	return func(yield func(Turnover) bool) {
 		turnovers.Scan(r, store.Text(tenant), nil)(func(_ store.Cursor, t Turnover) bool { return yield(t) })
 	}
 }
 
-// TurnoversWithin is Turnovers from one day through another. It jumps over all other days.
+// TurnoversWithin is like Turnovers, but only for the period [from, through]. It skips the other days by restarting the
+// scan, instead of reading all their rows.
 func TurnoversWithin(r store.Reader, tenant string, from, through Day) iter.Seq[Turnover] {
 	return func(yield func(Turnover) bool) {
 		var after store.Cursor
@@ -60,7 +63,8 @@ func TurnoversWithin(r store.Reader, tenant string, from, through Day) iter.Seq[
 					if t.Day < from {
 						passed = from - 1
 					}
-					after = store.CursorBefore(store.PairOf(store.Text(t.Currency), store.Uint64(passed))) // A scan begins behind a whole key.
+					// A scan starts after its cursor, so the cursor names the last day to skip.
+					after = store.CursorBefore(store.PairOf(store.Text(t.Currency), store.Uint64(passed)))
 					break
 				}
 				if !yield(t) {
@@ -71,7 +75,8 @@ func TurnoversWithin(r store.Reader, tenant string, from, through Day) iter.Seq[
 	}
 }
 
-// add counts a line in the turnover. The lines of one command mostly share a row, which is stored when the next one differs.
+// add adds an account line to the turnover that t buffers. The lines of one command mostly share a row, so the row is
+// written only when a line belongs to another one. The caller must call store after the last line.
 func (t *Turnover) add(ctx *fsm.Context, a *Account, day Day, net Amount) {
 	if t.Day != day || t.Currency != a.Currency || t.Tenant != a.Tenant {
 		t.store(ctx)
@@ -90,7 +95,7 @@ func (t *Turnover) count(a *Account, debits, credits Amount) {
 	}
 }
 
-// store adds what was gathered to its row, and forgets it.
+// store adds the buffered amounts to the stored row, and resets t.
 func (t *Turnover) store(ctx *fsm.Context) {
 	if t.Debits != 0 || t.Fees != 0 {
 		before, _ := turnovers.Get(ctx, t.key())

@@ -8,17 +8,20 @@ import (
 	"coffer/store"
 )
 
-// watch is a posting that a waiting request would make. Its twin is another posting with the same accounts and amount,
-// which may have moved the same money already.
+// watch records a posting that a pending approval request would make once it is approved. A "twin" of that posting is
+// another posting with the same accounts and amount, made while the request is pending. The twin may have moved the same
+// money already, so that approving the request would move it twice.
 type watch struct {
-	Request  store.ID     `cbor:"1,keyasint"`
-	Posting  fsm.Movement `cbor:"2,keyasint"`
-	Evidence fsm.Evidence `cbor:"3,keyasint,omitempty"` // a posting with another id of the same kind is no twin
-	Twin     string       `cbor:"4,keyasint,omitempty"` // the transaction of the first one
+	Request store.ID     `cbor:"1,keyasint"`
+	Posting fsm.Movement `cbor:"2,keyasint"`
+	// Evidence is the kind of id that identifies the request's money, if any. A posting with the same kind of evidence
+	// has another id of that kind, so it moves other money and is not a twin.
+	Evidence fsm.Evidence `cbor:"3,keyasint,omitempty"`
+	Twin     string       `cbor:"4,keyasint,omitempty"` // the transaction id of the first twin
 }
 
-// watchFilter has the sorted hashes of the watches without a twin. The writer keeps this one row in memory, so a posting
-// that nobody watches reads nothing more.
+// watchFilter holds the sorted hashes of the watched postings that have no twin yet. The writer keeps this single row in
+// memory, so a posting that nobody watches causes no extra read.
 type watchFilter struct {
 	Hashes []uint64 `cbor:"1,keyasint,omitempty"`
 }
@@ -38,7 +41,7 @@ func (w *watch) key() store.Pair[store.Uint64, store.ID] {
 	return store.PairOf(store.Uint64(w.posting().hash()), w.Request)
 }
 
-// hash is FNV-1a over the accounts, with the amount as one more word.
+// hash returns the FNV-1a hash of the two account ids, with the amount mixed in as one final 64-bit word.
 func (p Posting) hash() uint64 {
 	const offset, prime = 14695981039346656037, 1099511628211
 	hash := uint64(offset)
@@ -55,8 +58,8 @@ func watchedHashes(r store.Reader) []uint64 {
 	return filter.Hashes
 }
 
-// Watch looks out for twins of a request's postings until Unwatch. It leaves out postings between two accounts
-// that are the same for all customers.
+// Watch starts to record twins of the postings of an approval request, until Unwatch is called. It skips a posting
+// between two accounts that all customers share, because such a posting does not identify whose money it moves.
 func Watch(ctx *fsm.Context, request store.ID, postings []fsm.Movement, evidence fsm.Evidence) {
 	var added []uint64
 	for _, m := range postings {
@@ -83,7 +86,7 @@ func watchOf(r store.Reader, request store.ID, m fsm.Movement) (watch, bool) {
 	return watches.Get(r, wanted.key())
 }
 
-// Unwatch ends what Watch has begun for the same arguments.
+// Unwatch removes the watches that Watch has created for the same request and postings.
 func Unwatch(ctx *fsm.Context, request store.ID, postings []fsm.Movement) {
 	for _, m := range postings {
 		w, found := watchOf(ctx, request, m)
@@ -103,7 +106,8 @@ func (w *watch) leaveFilter(ctx *fsm.Context) {
 	watchFilters.Put(ctx, watchFilter{Hashes: slices.Concat(hashes[:at], hashes[at+1:])})
 }
 
-// Twins returns the transactions that have made one of a request's postings since Watch.
+// Twins returns the ids of the transactions that have made a twin of one of the request's postings since Watch was
+// called. For each posting, only the first twin is known.
 func Twins(r store.Reader, request store.ID, postings []fsm.Movement) (transactions []string) {
 	for _, m := range postings {
 		w, _ := watchOf(r, request, m)
@@ -114,7 +118,8 @@ func Twins(r store.Reader, request store.ID, postings []fsm.Movement) (transacti
 	return transactions
 }
 
-// observe adds a committed transaction to the command's effects, and marks the watches whose twin it is.
+// observe adds the postings of a committed transaction to the command's effects, if those are being recorded. It also
+// records the transaction as the twin in each watch that one of its postings matches.
 func (p *Poster) observe(t *Transaction, posted Posted) {
 	for _, posting := range t.Postings {
 		if p.ctx.IsRecording() {
@@ -128,7 +133,9 @@ func (p *Poster) observe(t *Transaction, posted Posted) {
 	}
 }
 
-// MarkTwins tells the requests that watch a posting that a transaction has made it, or has done the same through other accounts.
+// MarkTwins records a transaction as the twin in the watches of the given posting that have none yet. Poster calls it for
+// each watched posting that it commits. A domain calls it directly if a transaction has moved the same money through
+// other accounts.
 func MarkTwins(ctx *fsm.Context, posting Posting, transaction string) {
 	var twinned []watch
 	for _, w := range watches.Scan(ctx, store.Uint64(posting.hash()), nil) {

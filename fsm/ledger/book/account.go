@@ -263,7 +263,7 @@ var ChangeAccount = fsm.Command[Change, Account]{
 	},
 }
 
-// Frozen is fired for each order to freeze an account, also if the account is frozen already.
+// Frozen is fired with the id of an account each time ChangeAccount is asked to freeze it, even if it is already frozen.
 var Frozen = fsm.NewHook[store.ID]("book.frozen")
 
 // writableAccount returns an account of the acting key's ledger.

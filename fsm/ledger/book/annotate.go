@@ -132,7 +132,8 @@ func annotateTransaction(ctx *fsm.Context, c Annotation) (Transaction, error) {
 	return annotated(ctx, &f), nil
 }
 
-// annotated returns the result of an annotation, which names the current texts by a time at which they hold.
+// annotated returns the result of AnnotateTransaction. From version 5 on, a result holds no texts (see resultOf).
+// Instead, its field TextsAt is a time at which the current texts applied, by which AnnotatedTexts finds them later.
 func annotated(ctx *fsm.Context, f *ledger.Fact) Transaction {
 	t := resultOf(ctx, f)
 	if ctx.Version < 5 {
@@ -145,8 +146,9 @@ func annotated(ctx *fsm.Context, f *ledger.Fact) Transaction {
 	return t
 }
 
-// AnnotatedTexts returns the sealed texts that an annotation has left, given its result. Later annotations do not change
-// them, and an erasure empties them. The reader must have applied the annotation.
+// AnnotatedTexts returns the encrypted texts that a transaction had right after an annotation, given the result of
+// AnnotateTransaction. Later annotations do not change what it returns, but after an erasure it returns no texts. The
+// state that r reads must already include the annotation.
 func AnnotatedTexts(r store.Reader, name string, result *Transaction) (string, error) {
 	if result.TextsAt == 0 {
 		return result.Texts, nil

@@ -180,7 +180,8 @@ func (b *Bank) add(r store.Reader, name string) error {
 	return nil
 }
 
-// VersionNeeded keeps a routing number out of the log until every node writes it into its files.
+// VersionNeeded requires version 5 if the bank is identified by a US routing number instead of a BIC. That keeps such a
+// binding out of the log until every node can write a routing number into its files for the bank.
 func (c Binding) VersionNeeded() uint32 {
 	if money.IsRoutingNumber(c.Bank.BIC) {
 		return 5
@@ -188,7 +189,7 @@ func (c Binding) VersionNeeded() uint32 {
 	return 0
 }
 
-// Show is what a second person sees of it.
+// Show returns what an approver sees of the binding: the daily limits and the safeguarded prefixes.
 func (b *Bank) Show() fsm.Object {
 	var limits []string
 	for _, a := range b.Accounts {

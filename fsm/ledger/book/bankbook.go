@@ -31,12 +31,14 @@ type LineBooking struct {
 	Payouts  []payment.Share `cbor:"7,keyasint,omitempty" since:"4"`
 	NoPayout bool            `cbor:"8,keyasint,omitempty" since:"4"`
 
-	// Cut lets each of Transactions, and the postings together, account for a piece of the line. Any rest waits.
+	// Cut divides the line into pieces: one for each of Transactions, and one for all Postings together. Any remainder of
+	// the line stays unmatched.
 	Cut          bool     `cbor:"9,keyasint,omitempty" since:"5"`
 	Transactions []string `cbor:"10,keyasint,omitempty" since:"5"`
-	// OtherLines are matched with Transaction too, which moves their sum.
+	// OtherLines lists further lines to match to Transaction. The transaction must move the sum of all the lines.
 	OtherLines []store.ID `cbor:"11,keyasint,omitempty" since:"5"`
-	// Payer gets the credit back, and nothing is posted. See payment.Clear.
+	// Payer, if set, is the encrypted bank account to which the line's credit is returned. Nothing is posted in that
+	// case. See payment.Clear.
 	Payer string `cbor:"12,keyasint,omitempty" since:"5"`
 }
 
@@ -104,7 +106,8 @@ func bookLine(ctx *fsm.Context, c LineBooking) (ListedLine, error) {
 	}
 	payment.NoteNoPayout(ctx, c.NoPayout)
 	ctx.Evidence = fsm.StatedByBank
-	w.row.EndRecall(ctx) // The booking may take what the recall has withheld.
+	// If the line is a recall, free the money that it withholds first, because the booking may have to debit that money.
+	w.row.EndRecall(ctx)
 	if err := w.book(ctx, &c); err != nil {
 		return ListedLine{}, err
 	}

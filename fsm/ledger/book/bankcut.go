@@ -11,7 +11,8 @@ import (
 	"coffer/store"
 )
 
-// Movement is by how much a transaction moves the bound account of a currency, with the sign of a line.
+// Movement returns the amount by which the legs of a transaction change the bound account of a currency. The result has
+// the sign of a statement line: it is positive for money that comes in.
 func (b *Bank) Movement(legs []ledger.Leg, currency string) ledger.Amount {
 	bound, _ := b.In(currency)
 	for _, leg := range legs {
@@ -22,7 +23,8 @@ func (b *Bank) Movement(legs []ledger.Leg, currency string) ledger.Amount {
 	return 0
 }
 
-// noteMatch shows the second person which accounts a matched transaction has moved.
+// noteMatch adds the transaction that a line is matched to, with its accounts and amounts, to the command's effects, so
+// that an approver sees it. It does nothing unless effects are being recorded.
 func noteMatch(ctx *fsm.Context, f *ledger.Fact) {
 	if !ctx.IsRecording() {
 		return
@@ -45,7 +47,8 @@ func noteMatch(ctx *fsm.Context, f *ledger.Fact) {
 	ctx.NoteObject(o)
 }
 
-// asMismatch words a refusal of package payment as the ledger API does.
+// asMismatch translates the rejections by which package payment reports an unsuitable line or unsuitable pieces into the
+// ledger API's ErrLineMismatch. It returns any other error unchanged.
 func asMismatch(err error) error {
 	if payment.ErrLineUnfit.Is(err) || payment.ErrPartsMisfitted.Is(err) {
 		return ErrLineMismatch
@@ -53,7 +56,8 @@ func asMismatch(err error) error {
 	return err
 }
 
-// bookPieces cuts the line, and books each piece as a line of its own, behind the same guards.
+// bookPieces divides the line into pieces, as LineBooking.Cut describes. It books each piece as a line of its own, so
+// each piece passes the same checks of its transaction or postings as a whole line.
 func (w *waitingLine) bookPieces(ctx *fsm.Context, c *LineBooking) error {
 	var amounts []ledger.Amount
 	var bookings []LineBooking
@@ -79,7 +83,8 @@ func (w *waitingLine) bookPieces(ctx *fsm.Context, c *LineBooking) error {
 	return asMismatch(err)
 }
 
-// matchTogether matches several lines of one side and currency with the transaction that moves their sum.
+// matchTogether matches several lines to one transaction, which must move their sum. The lines must have the same
+// currency, and must be all debits or all credits.
 func (w *waitingLine) matchTogether(ctx *fsm.Context, c *LineBooking) error {
 	all, sum := []waitingLine{*w}, *w
 	for _, id := range c.OtherLines {
@@ -94,7 +99,7 @@ func (w *waitingLine) matchTogether(ctx *fsm.Context, c *LineBooking) error {
 		all = append(all, other)
 		sum.line.Amount = sum.line.Amount.PlusCapped(other.line.Amount)
 	}
-	for _, l := range all { // Each line may be that of a payout.
+	for _, l := range all { // Check the match for every line, because any of them may belong to a payout.
 		sum.row = l.row
 		if _, err := sum.match(ctx, c); err != nil {
 			return err

@@ -8,7 +8,8 @@ import (
 	"slices"
 )
 
-// lineMember is the private member of an entry that holds the id of the statement line for which it was posted.
+// lineMember is the name of the private field in which an entry records the id of the statement line that it was posted
+// for.
 const lineMember = "line"
 
 // onLineOffered matches a statement line to a transaction whose reference the line quotes. If there is none, and the
@@ -110,8 +111,8 @@ func postBankMovement(ctx *fsm.Context, l *payment.Line, p ledger.Posting, priva
 	return postFor(ctx, l, &d, ledger.Transaction{Overdraft: true, Private: private})
 }
 
-// postFor books one draft in the ledger of a line. The line has no number if only a file of outcomes has told of the
-// movement. It does not check who the actor is.
+// postFor books one draft in the ledger of a statement line. If the bank has reported the movement only in a file of
+// payout outcomes, there is no real line, and l.Number is zero. postFor does not check who the actor is.
 func postFor(ctx *fsm.Context, l *payment.Line, d *Draft, t ledger.Transaction) (done Booked, err error) {
 	err = ledger.Append(ctx, func(poster *ledger.Poster) error {
 		c := postingContext{ctx: ctx, ledger: l.Tenant, poster: poster, hasLine: l.Number != 0}

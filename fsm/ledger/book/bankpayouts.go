@@ -108,7 +108,9 @@ func (w *waitingLine) payoutsEndedBy(ctx *fsm.Context, c *LineBooking, named []p
 	return nil, nil
 }
 
-// checkNotPayout takes the credits less the debits that a booking gives to an account.
+// checkNotPayout rejects a booking that looks like the debit or the return of a payout on the given account, so that no
+// payout is charged or refunded twice. The argument net is the credits less the debits that the booking gives to the
+// account. The check is skipped if the booking says NoPayout.
 func (w *waitingLine) checkNotPayout(ctx *fsm.Context, c *LineBooking, account store.ID, net ledger.Amount) error {
 	if c.NoPayout {
 		return nil

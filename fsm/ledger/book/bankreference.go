@@ -11,7 +11,8 @@ import (
 // OfAccount is the input of GiveReference.
 type OfAccount struct {
 	Name string `cbor:"1,keyasint"`
-	// Reference is one that the account had before a restore. It is empty to ask for the account's own.
+	// Reference, if set, is a reference that the account had before a restore lost it, and that is to be registered
+	// again. If it is empty, the command returns the account's current reference.
 	Reference string `cbor:"2,keyasint,omitempty" since:"5"`
 }
 
@@ -45,9 +46,10 @@ func giveReference(ctx *fsm.Context, c OfAccount) (payment.PayIn, error) {
 	return to, err
 }
 
-// onReferenceEntered refuses the account that is bound to the bank, which a credit would both debit and credit.
+// onReferenceEntered rejects a reference for the account that is bound to the bank. A transfer that quoted it would be
+// posted with that account as both debit and credit.
 func onReferenceEntered(ctx *fsm.Context, s payment.WalletReference) error {
-	b, _ := BankOf(ctx, s.Tenant) // A payment API has no bound accounts.
+	b, _ := BankOf(ctx, s.Tenant) // The tenant of a payment API has no Bank, and so no bound accounts.
 	a, _ := ledger.Get(ctx, s.Wallet)
 	if bound, isBound := b.In(a.Currency); isBound && bound.ID == a.ID {
 		return payment.ErrReferenceRefused.With(fsm.Text("reason", "the account is bound to the bank"))

@@ -111,7 +111,9 @@ func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
 	return named, withAvailable(err, named.Debit, before.Free())
 }
 
-// withAvailable lets a lack of funds on the held account say what was available before the hold was taken.
+// withAvailable corrects a ledger.ErrFunds that concerns the held account. The new rejection reports the amount that was
+// available before the capture freed the held money, and names "also" as the request field at fault. Any other error is
+// returned unchanged.
 func withAvailable(err error, held string, available ledger.Amount) error {
 	if !ledger.ErrFunds.Is(err) {
 		return err
@@ -145,13 +147,14 @@ func recordCapture(ctx *fsm.Context, h ledger.Hold, transaction string) {
 	record(ctx, e)
 }
 
-// MaxCaptures is how many of its latest captures a hold names.
+// MaxCaptures is the maximum length of Hold.Captures. A hold with more captures lists only the latest ones.
 const MaxCaptures = 100
 
 // Captured is the transaction of one capture.
 type Captured struct {
 	Height uint64 `cbor:"1,keyasint"`
-	// Transaction is empty for a capture from before version 4. Only its entry has the id, and that may be archived.
+	// Transaction is the transaction's id. It is empty for a capture from before version 4. The id of such a capture can
+	// be read only from its entry, which may be archived.
 	Transaction string `cbor:"2,keyasint,omitempty"`
 }
 
@@ -159,7 +162,8 @@ var captures = store.AddIndex(events, "captures", func(e *Event) (store.Pair[sto
 	return store.PairOf(e.Subject, store.Newest(e.At)), e.Type == HoldCaptured
 }).Since(4)
 
-// capturesOf returns the latest captures of a hold up to a time, oldest first. It reports false until they are indexed.
+// capturesOf returns up to MaxCaptures of the latest captures that a hold had at the time through, oldest first. It
+// reports false while the index of captures is still being built.
 func capturesOf(r store.Reader, h *ledger.Hold, through store.Time) (latest []Captured, isKnown bool) {
 	if !captures.Ready(r) {
 		return nil, false

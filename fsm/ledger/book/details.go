@@ -53,7 +53,8 @@ var DetailsHistory = store.History{Journal: &allDetails.RawJournal, Before: func
 	return firstDetailsAbove(r, ledger.EntriesHistory.Before(r, at))
 }}
 
-// firstDetailsAbove returns the number of the details of the first transaction above a height, or of the next one to be booked.
+// firstDetailsAbove returns the journal position of the details of the first transaction above the given height. If there
+// is no such transaction yet, it returns the position that the next transaction's details will get.
 func firstDetailsAbove(r store.Reader, above uint64) uint64 {
 	for height := range heightsOf(r, Platform, above) {
 		number, _ := detailsNumber(r, height)

@@ -22,7 +22,7 @@ const (
 	AccountCreated
 	AccountUpdated
 	HoldCreated
-	HoldCaptured // also in part
+	HoldCaptured // also for a partial capture
 	HoldReleased
 	HoldExpired
 	HoldAdjusted
@@ -34,7 +34,7 @@ const (
 	PayoutCreated
 	PayoutUpdated
 	TransactionErased // since version 5
-	LedgerRestored    // since version 5; its Height is the size of the chain then
+	LedgerRestored    // since version 5; Event.Height is the size of the chain at the restore
 )
 
 // EventNames holds the names that clients see, indexed by EventType.
@@ -67,7 +67,7 @@ type Event struct {
 
 	Capture string `cbor:"17,keyasint,omitempty" since:"4"` // the id of the transaction that a capture posted
 
-	BankState *payment.BankState `cbor:"18,keyasint,omitempty" since:"5"` // the payout's, unless it is zero
+	BankState *payment.BankState `cbor:"18,keyasint,omitempty" since:"5"` // the payout's state at the bank; nil if that is zero
 }
 
 // AccountState holds the properties of an account that can change.
@@ -88,12 +88,13 @@ func (e *Event) key() eventKey { return store.PairOf(store.Text(e.Ledger), e.At)
 var events = store.NewTable("book.events", (*Event).key).Since(2).Dense()
 
 func record(ctx *fsm.Context, e Event) {
-	events.Insert(ctx, e) // Its time is a tick, which no other event has.
+	events.Insert(ctx, e) // The key is new, because e.At comes from ctx.Tick, which never repeats.
 	publish(ctx, e.Ledger, e.At)
 }
 
-// onRestored tells the readers of every created ledger that events may be lost.
-// Its event must be the first after the restore, because the one before it is named as the last that has survived.
+// onRestored records a LedgerRestored event in every ledger that is not built in, to warn clients that events may have
+// been lost. This must be the ledger's first event after the restore, because clients are told that the event before it
+// is the last one that survived.
 func onRestored(ctx *fsm.Context, _ fsm.Nothing) error {
 	if ctx.Version < 5 {
 		return nil
@@ -107,7 +108,8 @@ func onRestored(ctx *fsm.Context, _ fsm.Nothing) error {
 	return nil
 }
 
-// RecordErasure tells the readers of a ledger, built in or not, that the entry at an index has lost its texts.
+// RecordErasure records a TransactionErased event for the entry at the given index, so that clients learn that its texts
+// are gone. It does so for built-in ledgers too. It does nothing before version 5, or for an entry without legs.
 func RecordErasure(ctx *fsm.Context, index uint64) {
 	if ctx.Version < 5 {
 		return

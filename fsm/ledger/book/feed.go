@@ -18,20 +18,22 @@ type Feed struct {
 	WithScreening bool
 }
 
-// Position is a place between two events of a feed. Reading on from it needs no earlier entry, and so no archive.
-// At alone orders the positions of a ledger that is not built in.
+// Position is a place between two events of a feed. Continuing from a position reads no earlier entry, so it does not
+// need the archive for those. In a ledger that is not built in, positions can be compared by At alone.
 type Position struct {
 	At     store.Time `cbor:"1,keyasint,omitempty"` // the events up to this time lie before the position
 	Height uint64     `cbor:"2,keyasint,omitempty"` // and so do the transactions up to this height
 }
 
-// End lies after all events.
+// End is the position after all events, including future ones.
 var End = Position{At: math.MaxInt64, Height: math.MaxInt64}
 
-// ErrDiverged refuses the id or the cursor of an event that the ledger does not have. A restore has cut the event off, or it is another ledger's.
+// ErrDiverged rejects the id or the cursor of an event that the ledger does not have. Either the event was lost in a
+// restore, or it belongs to another ledger.
 var ErrDiverged = fsm.Reject(fsm.Conflict, "history_diverged")
 
-// PositionAt returns the position after the events up to a time. An old time needs the archive.
+// PositionAt returns the position after all events up to and including the given time. For an old time it has to read the
+// archive.
 func PositionAt(r store.Reader, at store.Time) Position {
 	return Position{At: at, Height: ledger.HeightAfter(r, at) - 1}
 }
@@ -45,7 +47,7 @@ func PastArchive(v *store.View) Position {
 	return Position{At: timeOfEntry(v, first+1) - 1, Height: first}
 }
 
-// Past returns the position after an event, which must be the next one.
+// Past returns the position after the event e, which must be the first event after p.
 func (p Position) Past(e *Event) Position {
 	p.At = e.At
 	if e.Type == TransactionCreated {
@@ -106,8 +108,8 @@ func (f Feed) HasAfter(r store.Reader, p Position) bool {
 	return found
 }
 
-// LastBefore returns the time of the last event before a position, or zero without one.
-// It is not for a built-in ledger.
+// LastBefore returns the time of the last event before a position, or zero if there is none. It must not be used for a
+// built-in ledger, whose transactions it does not find.
 func (f Feed) LastBefore(r store.Reader, p Position) (at store.Time) {
 	name := store.Text(f.Ledger.Name)
 	for _, e := range events.ScanIn(store.Descending, r, name, store.CursorBefore(p.At+1)) {
@@ -131,14 +133,15 @@ func (f Feed) LastBefore(r store.Reader, p Position) (at store.Time) {
 	return at
 }
 
-// Count stops at these limits, so that it stays quick behind any backlog.
+// Count stops counting at these limits, so that it stays fast however large the backlog of events is.
 const (
 	maxCountedTransactions = 10_000_000
 	maxCountedOthers       = 10_000
 )
 
-// Count returns how many events of the wanted types lie between two positions, and the time of the oldest,
-// which is End.At without one. It needs no archive: an archived transaction gets the time of the first position.
+// Count returns how many events of the wanted types lie between two positions, and the time of the oldest of them. That
+// time is End.At if there is no such event. Count does not read the archive: if the oldest transaction is archived, it
+// uses after.At as that transaction's time.
 func (f Feed) Count(r store.Reader, after, until Position, wants func(EventType) bool) (count int64, oldest store.Time) {
 	oldest = End.At
 	wantsTransactions := wants(TransactionCreated)
@@ -170,7 +173,8 @@ func (f Feed) Count(r store.Reader, after, until Position, wants func(EventType)
 	return count, oldest
 }
 
-// heights iterates over the transactions after a position. Those of a built-in ledger include the erased ones.
+// heights iterates over the heights of the ledger's transactions after a position. For a built-in ledger it includes
+// erased transactions.
 func (f Feed) heights(r store.Reader, p Position) iter.Seq[uint64] {
 	if !f.Ledger.BuiltIn() {
 		return heightsOf(r, f.Ledger.Name, p.Height)

@@ -12,10 +12,11 @@ import (
 func isUpTo(p Posting) bool { return p.UpTo }
 
 // fitAmounts lowers each UpTo posting to the amount that its accounts allow after the earlier postings. It returns the
-// amounts of all postings, and the postings whose amount is not zero. With forced, money may leave a frozen account,
-// but the limits still apply: a request for "whatever is there" must not create a debt.
+// amounts of all postings, and the postings whose amount is not zero. With forced, money may leave a frozen account, but
+// the limits still apply: a request for "whatever is there" must not create a debt.
 //
-// Under settings.ExchangesAreWhole it refuses to lower a posting beside one in another currency, which would change the rate.
+// Under settings.ExchangesAreWhole it rejects the draft instead of lowering a posting if the postings are in several
+// currencies. Such a draft is an exchange, and lowering one side would change the exchange rate.
 func (c *postingContext) fitAmounts(asked []Posting, forced bool) (amounts []ledger.Amount, left []Posting, err error) {
 	changes := map[store.ID]ledger.Amount{} // positive if the account's balance grows
 	var firstFull, firstShort *ledger.Account

@@ -8,13 +8,15 @@ import (
 	"coffer/store"
 )
 
-// ErrAccountState refuses staff to freeze an account twice or a closed one, and to thaw one that nobody has frozen.
+// ErrAccountState rejects a request by staff to freeze an account that staff have already frozen, to thaw an account that
+// is not frozen, or to do either to a closed account.
 var ErrAccountState = fsm.Reject(fsm.Conflict, "account_in_other_state")
 
-// AccountSubject is the subject of the request that thaws an account.
+// AccountSubject returns the subject (see fsm.Rule) under which staff freeze an account, or request approval to thaw it.
 func AccountSubject(id store.ID) string { return "account " + string(id) }
 
-// StaffFreeze returns the flag that a freeze by staff sets. Before version 5 they share that of the ledger's program.
+// StaffFreeze returns the flag that a freeze by staff sets. Before version 5 staff have no flag of their own, and use
+// ledger.Frozen, which the ledger's keys set too.
 func StaffFreeze(r store.Reader) ledger.Flags {
 	if store.VersionOf(r) < 5 {
 		return ledger.Frozen
@@ -22,7 +24,8 @@ func StaffFreeze(r store.Reader) ledger.Flags {
 	return ledger.FrozenByStaff
 }
 
-// freezeRule lets staff change nothing but the freeze. The command alone would also reopen a closed account.
+// freezeRule is the rule by which staff use ChangeAccount. It lets them only freeze or thaw an account. It also rejects a
+// closed account, because ChangeAccount would reopen the account when it sets the status.
 func freezeRule(r store.Reader, name string, c Change) (fsm.Rule, error) {
 	changesMore := c.SetOverdraft || c.SetTexts || c.Ceiling != nil || c.Status&^ledger.Frozen != 0
 	if !c.SetStatus || changesMore {
@@ -45,7 +48,9 @@ func freezeRule(r store.Reader, name string, c Change) (fsm.Rule, error) {
 	return rule, nil
 }
 
-// setStatus gives an account the status of a change. A thaw ends the actor's own freeze first, and leaves the other.
+// setStatus applies the status of the change to an account. An account can be frozen both by a key and by staff. If it
+// is, a thaw ends only the freeze of the actor's own side. Without settings.StaffFreezesHold, however, a key's thaw ends
+// both. Staff can also end a key's freeze if it is the only one.
 func (c *Change) setStatus(ctx *fsm.Context, a *ledger.Account) error {
 	const statuses = ledger.Frozen | ledger.Closed
 	_, isStaff := identity.Get(ctx, identity.AEVION, store.ID(ctx.Actor.ID))

@@ -18,8 +18,8 @@ type Hold struct {
 	Repeated    bool        `cbor:"5,keyasint,omitempty"`           // the request repeated an earlier one with the same reference
 	Texts       string      `cbor:"6,keyasint,omitempty" since:"3"` // sealed
 	Screening   store.ID    `cbor:"7,keyasint,omitempty" since:"3"` // the screening with which the hold was placed
-	// Captures are the latest ones, oldest first. They count only if HasCaptures is set, which an upgraded cluster
-	// does once it has indexed them.
+	// Captures lists the latest captures, oldest first. It is valid only if HasCaptures is true. After an upgrade,
+	// HasCaptures stays false until the cluster has indexed the existing captures.
 	Captures    []Captured `cbor:"8,keyasint,omitempty" since:"4"`
 	HasCaptures bool       `cbor:"9,keyasint,omitempty" since:"4"`
 }
@@ -33,7 +33,7 @@ var (
 // DescribeHold returns a hold together with its account names, texts and captures.
 func DescribeHold(r store.Reader, h ledger.Hold) Hold { return describeHoldAt(r, h, math.MaxInt64) }
 
-// describeHoldAt leaves out the captures after a time.
+// describeHoldAt is like DescribeHold, but leaves out the captures that were made after the given time.
 func describeHoldAt(r store.Reader, h ledger.Hold, at store.Time) Hold {
 	named := Hold{State: h, Debit: ledger.NameOf(r, h.Account)}
 	if h.Credit != "" {

@@ -26,7 +26,7 @@ type importPermit struct {
 	Import  Import      `cbor:"1,keyasint"`
 	Until   store.Time  `cbor:"2,keyasint"`
 	Added   uint64      `cbor:"3,keyasint,omitempty"`           // number of accounts and transactions added so far
-	Authors fsm.Authors `cbor:"4,keyasint,omitempty" since:"5"` // who has begun it, and who has agreed
+	Authors fsm.Authors `cbor:"4,keyasint,omitempty" since:"5"` // who began the import, and who approved it
 }
 
 var importPermits = store.NewTable("book.imports", func(p *importPermit) nameKey { return nameIn(p.Import.Ledger, p.Import.File) }).Since(2)
@@ -144,7 +144,8 @@ func importStep(ctx *fsm.Context, s Step) (done Stepped, err error) {
 	return done, nil
 }
 
-// authorsOfStep names the two who have agreed on the import. Without an approval it names who sends the step.
+// authorsOfStep returns the authors to record in the entries of a step. These are the operators who requested and
+// approved the import. If the import needed no approval, the author is the sender of the step.
 func (p *importPermit) authorsOfStep(ctx *fsm.Context) fsm.Authors {
 	authors := p.Authors
 	if authors.Approver == "" {

@@ -12,13 +12,14 @@ import (
 	"coffer/store"
 )
 
-// detailsFollower checks that each transaction between named accounts has its details, its marks and its reversal.
+// detailsFollower checks that each transaction between named accounts has matching details, and is marked in the pages of
+// its ledger and of Platform. For a reversal it also checks the row in the table reversals.
 type detailsFollower struct {
 	*ledger.Replay
-	number    uint64 // of the next details
+	number    uint64 // the journal position of the next transaction's details
 	booked    int
 	reversing int
-	pages     map[string]page // by ledger: that of its latest transaction
+	pages     map[string]page // by ledger: the page of its latest transaction
 }
 
 func followDetails(p *ledger.Replay) ledger.Follower {
@@ -74,7 +75,7 @@ func (f *detailsFollower) addReversal(s *ledger.Step, id string) error {
 	return nil
 }
 
-// Finish looks for rows that no entry has asked for.
+// Finish checks that there are no details, marks or reversals beyond those that Add has matched to entries.
 func (f *detailsFollower) Finish() error {
 	marks := 0
 	for _, p := range pages.Scan(f.View, store.All{}, nil) {
@@ -98,7 +99,8 @@ func (f *detailsFollower) Finish() error {
 	return f.compareLedgers()
 }
 
-// compareLedgers wants the ledger and the decimals with which each named account was opened.
+// compareLedgers checks that the ledger of each named account exists, and that the account's currency still has the
+// decimals with which the account was opened.
 func (f *detailsFollower) compareLedgers() error {
 	decimalsOf := decimalsIn(f.View)
 	for _, a := range f.Books.Accounts {
@@ -127,7 +129,8 @@ func (d *details) hasLegs(legs []rules.Leg) bool {
 	return !slices.ContainsFunc(left, func(l rules.Leg) bool { return l.Net != 0 })
 }
 
-// hasBalances takes the legs of the entry that was replayed last.
+// hasBalances reports whether the stored balances equal those that the replay has derived. The legs must belong to the
+// entry that was replayed last, because their accounts hold the replay's running totals.
 func (d *details) hasBalances(legs []rules.Leg) bool {
 	return slices.EqualFunc(d.Balances, legs, func(balance ledger.Amount, leg rules.Leg) bool {
 		a := leg.Account
@@ -135,8 +138,9 @@ func (d *details) hasBalances(legs []rules.Leg) bool {
 	})
 }
 
-// referencesFollower compares the references of the entries with their table. References are in no useful order, so it
-// adds up the hashes of both sides under a random seed, and looks none of them up.
+// referencesFollower checks the table references against the references in the entries. The table is not in chain order,
+// so instead of looking up each reference, the follower hashes each with its height under a random seed. For each ledger,
+// the hashes from the entries and those from the table must have the same sum.
 type referencesFollower struct {
 	*ledger.Replay
 	seed maphash.Seed
@@ -159,7 +163,8 @@ func (f *referencesFollower) Add(s *ledger.Step) error {
 	return nil
 }
 
-// Finish reads the table.
+// Finish subtracts the hashes of the stored references of transactions, which must leave every sum at zero. It checks the
+// reference of a hold directly against that hold.
 func (f *referencesFollower) Finish() error {
 	for _, u := range references.Scan(f.View, store.All{}, nil) {
 		if u.Hold != "" {

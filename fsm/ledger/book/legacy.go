@@ -6,11 +6,12 @@ import (
 	"coffer/store"
 )
 
-// Published is the kind of the outbox event that stands for an Event of a ledger with webhooks before version 5.
-// Its fact "at" is the time by which Feed.At finds the Event.
+// Published is the kind of the outbox event that carries an Event to the webhooks of a ledger before version 5. The
+// outbox event holds only the attribute "at", which is the time by which Feed.At finds the Event.
 const Published = "book.event"
 
-// publish queues an event for the webhooks of its ledger. From version 5 on they read the Feed instead.
+// publish queues an event in the outbox for the webhooks of its ledger. From version 5 on it does nothing, because
+// webhooks read the Feed instead.
 func publish(ctx *fsm.Context, name string, at store.Time) {
 	if ctx.Version >= 5 || outbox.CountsOf(ctx, name).Endpoints == 0 {
 		return

@@ -95,8 +95,9 @@ func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 	return Payout{State: p, Debit: c.Debit}, err
 }
 
-// Uncovered returns how much of a payout its revenue or equity account lacks while the payout's money is held. That
-// part would be paid from other money at the bank, which may be the customers'. It is zero for any other kind of account.
+// Uncovered returns how much of a payout is not covered by the balance of its account, if that is a revenue or equity
+// account. The payout's money must be on hold. The uncovered part would be paid from other money at the bank, which may
+// belong to customers. For any other kind of account the result is zero.
 func Uncovered(r store.Reader, p *payment.Payment) ledger.Amount {
 	a, _ := ledger.Get(r, p.Wallet)
 	if a.Kind != ledger.Revenue && a.Kind != ledger.Equity {

@@ -15,8 +15,8 @@ type OfPayout struct {
 
 var decisionRejections = fsm.Rejections{payment.ErrNoPayout, payment.ErrPayoutState, ledger.ErrFrozen}
 
-// ApprovePayout lets a payout go to the bank that is above the daily limit, or Uncovered. Only operators may call it. Under
-// dual control it needs a second operator.
+// ApprovePayout lets a payout go to the bank that was not approved automatically, because it exceeds the daily limit or
+// is Uncovered. Only operators may call it. Under dual control it needs a second operator.
 var ApprovePayout = fsm.Command[OfPayout, Payout]{
 	Name: "book.approve_payout/1", Since: BankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted),
 	Words: fsm.Words{
@@ -34,7 +34,8 @@ var ApprovePayout = fsm.Command[OfPayout, Payout]{
 	},
 }
 
-// approvalRule counts the ledger's program, which has ordered the payout, as the first person. Dual control wants two people beside it.
+// approvalRule is the rule by which staff approve a payout. The client program that ordered the payout counts as the
+// first person, so one approver is normally enough. Under dual control, two people are needed in addition to the program.
 func approvalRule(r store.Reader, name string, c OfPayout) (fsm.Rule, error) {
 	isRequested := func(p *payment.Payment) bool { return p.Status == payment.Requested }
 	rule, err := payment.PayoutRule(r, name, c.ID, isRequested)

@@ -11,15 +11,17 @@ import (
 	"coffer/store"
 )
 
-// periodsFollower compares periods, their blocks and the locks with the closings that the rules have found.
+// periodsFollower compares the stored periods, their blocks and the ledgers' locks with the closings that package rules
+// has found in the chain.
 type periodsFollower struct{ *ledger.Replay }
 
 func followPeriods(p *ledger.Replay) ledger.Follower { return periodsFollower{p} }
 
-// Add leaves the entries to the rules.
+// Add does nothing, because package rules already collects the closings from the entries.
 func (periodsFollower) Add(*ledger.Step) error { return nil }
 
-// Finish wants a period for each closing, and each ledger locked through its last period.
+// Finish checks that each closing in the chain has a matching period, and that each ledger is locked through its last
+// period.
 func (f periodsFollower) Finish() error {
 	closings := map[uint64]rules.Closing{}
 	for _, c := range f.Books.Closings {
@@ -71,7 +73,8 @@ func (f periodsFollower) isOfEntry(p *Period, c *rules.Closing, stored []block) 
 	return isSame && ledger.FactAt(f.View, c.Index).ID == p.Entry
 }
 
-// hasBlocks recomputes from the account lines what the rules could not derive from the entries.
+// hasBlocks reports whether the stored blocks match the period's closing balances. If package rules could derive the
+// blocks from the entries, it compares with those. Otherwise it recomputes them from the account lines.
 func (p *Period) hasBlocks(v *store.View, c *rules.Closing, stored []block) bool {
 	if c.IsDerived {
 		left := p.Accounts

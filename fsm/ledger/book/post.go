@@ -89,7 +89,9 @@ var Post = fsm.Command[Draft, Booked]{
 	},
 }
 
-// correctionRule gives equal postings on one day the same subject, so that two accountants who find one mistake correct it once.
+// correctionRule is the rule by which accountants post a correction. Drafts with the same postings and value date get the
+// same subject, and only one approval request can be pending for a subject. So two accountants who find the same mistake
+// correct it only once.
 func correctionRule(r store.Reader, name string, d Draft) (fsm.Rule, error) {
 	if d.Force || len(d.Postings) == 0 || d.Day == 0 {
 		return fsm.Rule{}, fsm.ErrNoTask
@@ -145,8 +147,8 @@ func withPostingContext(ctx *fsm.Context, work func(*postingContext) error) erro
 	return ledger.Append(ctx, func(p *ledger.Poster) error { return work(&postingContext{ctx: ctx, ledger: name, poster: p}) })
 }
 
-// book posts a draft. The caller uses t to override limits and to add private members to the entry. A
-// rejection changes nothing.
+// book posts a draft. The caller uses t to override limits and to add private fields to the entry. A rejection changes
+// nothing.
 func (c *postingContext) book(d *Draft, t ledger.Transaction) (Booked, error) {
 	done, err := c.bookWithoutIDs(d, t)
 	if err == nil && !done.Repeated {

@@ -39,7 +39,7 @@ var Reverse = fsm.Command[Reversal, Transaction]{
 	},
 }
 
-// ReversalSubject is the subject of the request that reverses a transaction.
+// ReversalSubject returns the subject (see fsm.Rule) of the approval request by which staff reverse a transaction.
 func ReversalSubject(transaction string) string { return "reversal " + transaction }
 
 func reversalRule(r store.Reader, name string, c Reversal) (fsm.Rule, error) {

@@ -6,7 +6,9 @@ import (
 	"coffer/store"
 )
 
-// Stated returns all that a state says beside its entries, for a verification or a snapshot. It reads every account.
+// Stated returns everything that the state's tables claim in addition to the chain's entries, for a verification or a
+// snapshot. It extends ledger.Stated with the decimals of each account and the keys of the closings. It reads every
+// account.
 func Stated(v *store.View) rules.Stated {
 	stated := ledger.Stated(v)
 	decimalsOf := decimalsIn(v)
@@ -19,7 +21,8 @@ func Stated(v *store.View) rules.Stated {
 	return stated
 }
 
-// decimalsIn is Decimals for many accounts.
+// decimalsIn returns a function that gives the Decimals of an account's currency. It caches the results by ledger and
+// currency, for callers that visit many accounts.
 func decimalsIn(v *store.View) func(*rules.Account) int {
 	known := map[nameKey]int{}
 	return func(a *rules.Account) int {
@@ -33,7 +36,7 @@ func decimalsIn(v *store.View) func(*rules.Account) int {
 	}
 }
 
-// Rules lists the invariants of this package that need the entries.
+// Rules returns the invariants of this package that can be checked only by replaying the entries of the chain.
 func Rules() []ledger.Rule {
 	return []ledger.Rule{
 		{Name: "the transactions of ledgers are their entries", Follow: followDetails},

@@ -10,7 +10,7 @@ import (
 	"coffer/store"
 )
 
-// These are the kind of a transaction's entry, and the names of its private members other than the date.
+// These are the kind of a transaction's entry, and the names of the entry's private fields other than the date.
 const (
 	transactionEntry = ledgerchain.KindPosting
 	referenceMember  = "reference"
@@ -115,8 +115,8 @@ func TransactionOf(r store.Reader, f *ledger.Fact) Transaction {
 	return t
 }
 
-// resultOf returns a transaction for the result of a command. From version 5 on it has no texts, because
-// results are remembered for repeats, where an erasure would not find them.
+// resultOf returns the transaction of an entry for use in a command's result. From version 5 on it leaves out the texts.
+// Results are stored in order to respond to repeated requests, and an erasure would not reach the texts there.
 func resultOf(ctx *fsm.Context, f *ledger.Fact) Transaction {
 	t := TransactionOf(ctx, f)
 	if ctx.Version >= 5 {

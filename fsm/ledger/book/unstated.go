@@ -10,19 +10,20 @@ import (
 	"coffer/store"
 )
 
-// A transaction on a bound account is "unstated" until a statement line is matched to it, or until it is reversed.
-// This file keeps an index of those transactions, so that finding them does not depend on how many have a line.
+// A transaction on a bound account is "unstated" as long as the bank has not reported it: until a statement line is
+// matched to it, or until it is reversed. This file keeps an index of those transactions, so that the cost of finding
+// them does not grow with the number of transactions that already have a line.
 
 // Unstated is a transaction that has moved a bound account, and has neither a statement line nor a reversal.
 type Unstated struct {
 	Account store.ID      `cbor:"1,keyasint"` // the bound account
 	Day     ledger.Day    `cbor:"2,keyasint"`
 	Height  uint64        `cbor:"3,keyasint"`
-	Amount  ledger.Amount `cbor:"4,keyasint"` // with the sign of a line: above zero for money that comes in
+	Amount  ledger.Amount `cbor:"4,keyasint"` // signed like a statement line: positive for money that comes in
 }
 
-// indexStart says where the index of a bound account begins. It lacks the transactions that were posted before
-// the account was bound, or before version 6.
+// indexStart records where the index of unstated transactions begins for a bound account. The index lacks the
+// transactions that were posted before the account was bound, or before version 6.
 type indexStart struct {
 	Account store.ID `cbor:"1,keyasint"`
 	Height  uint64   `cbor:"2,keyasint"` // of the first transaction that the index covers
@@ -49,7 +50,8 @@ var (
 	indexStarts      = store.NewTable("book.unstated_starts", func(s *indexStart) store.ID { return s.Account }).Since(6).Popular()
 )
 
-// indexUnstated enters the transaction that was posted last, if it has moved a bound account.
+// indexUnstated adds the transaction that was posted last to the index, for each bound account that it has moved. A
+// transaction that was posted for a statement line is not added, but may still start the account's index.
 func (c *postingContext) indexUnstated() {
 	if c.ctx.Version < 6 {
 		return
@@ -68,7 +70,7 @@ func (c *postingContext) indexUnstated() {
 	}
 }
 
-// boundAccounts reads the ledger's Bank only once for all transactions of a command.
+// boundAccounts returns the ledger's bound accounts. It reads the Bank only once for all transactions of a command.
 func (c *postingContext) boundAccounts() []BoundAccount {
 	if !c.knowsBank {
 		bank, _ := banks.Get(c.ctx, store.Text(c.ledger))
@@ -111,7 +113,8 @@ func endUnstated(ctx *fsm.Context, name string, day ledger.Day, height uint64) {
 	}
 }
 
-// dropIndexOfReplaced forgets the accounts that a new binding replaces, because nothing keeps their index complete from now on.
+// dropIndexOfReplaced deletes the index of unstated transactions for each account that the new binding b replaces. Such
+// an account is no longer bound, so nothing would keep its index complete. Call it before b is stored.
 func (b *Bank) dropIndexOfReplaced(ctx *fsm.Context) {
 	before, _ := banks.Get(ctx, store.Text(b.Ledger))
 	for _, old := range before.Accounts {
@@ -126,7 +129,8 @@ func (b *Bank) dropIndexOfReplaced(ctx *fsm.Context) {
 	}
 }
 
-// indexedFrom iterates over the rows of the index from a day on, the oldest first.
+// indexedFrom iterates over the account's indexed unstated transactions that are dated on or after the day first, oldest
+// first.
 func (a *BoundAccount) indexedFrom(r store.Reader, first ledger.Day) iter.Seq[Unstated] {
 	return func(yield func(Unstated) bool) {
 		for _, u := range unstated.Scan(r, a.ID, store.CursorBefore(store.Uint64(max(first, 0)))) {

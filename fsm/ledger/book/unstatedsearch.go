@@ -9,19 +9,23 @@ import (
 	"coffer/store"
 )
 
-// UnstatedSearch finds the transactions that a statement line may stand for. It has no cap, and its cost does not grow
-// with the transactions that have a line. Its iterators panic with a store.ArchiveError if they need a missing archive,
-// which they do only for transactions from before the index began.
+// UnstatedSearch finds the unstated transactions that a statement line could be matched to. The number of results is not
+// limited, and the cost does not grow with the number of transactions that already have a line.
+//
+// The iterators panic with a store.ArchiveError if they need an archive file that is missing. They read the archive only
+// for transactions that were posted before the index began.
 type UnstatedSearch struct {
 	r       store.Reader
 	account BoundAccount
-	near    ledger.Day // from which on all transactions count
-	// oldest is the day from which on those in the index count. The money of earlier ones is in the first opening balance.
+	near    ledger.Day // from this day on, all transactions are searched, even those that the index lacks
+	// oldest is the first day from which transactions in the index are searched. The money of earlier transactions is
+	// part of the opening balance of the bank's first statement.
 	oldest ledger.Day
-	opened ledger.Day // the first day that the bank has stated
+	opened ledger.Day // the first day that the bank has reported
 }
 
-// SearchUnstated prepares the search for a line of a currency and a day. It finds nothing if no account is bound in that currency.
+// SearchUnstated prepares a search in the named ledger, for a statement line with the given currency and day. The search
+// finds nothing if no account is bound in that currency.
 func SearchUnstated(r store.Reader, name, currency string, day payment.Day) UnstatedSearch {
 	bank, _ := BankOf(r, name) // A ledger without a bank has no bound account.
 	s := UnstatedSearch{r: r, near: ledgerDay(day.Plus(-payment.LateEntryDays))}
@@ -30,7 +34,7 @@ func SearchUnstated(r store.Reader, name, currency string, day payment.Day) Unst
 	first, isStated := payment.FirstStatedDay(r, name)
 	if isStated {
 		s.oldest = min(s.near, ledgerDay(first))
-	} else { // A bank whose files have no balances has only lines.
+	} else { // If the bank's files have no balances, no statement is stored, so use the day of the first line.
 		firstLine, _ := payment.LineAt(r, name, 1)
 		first = cmp.Or(firstLine.Day, day)
 	}
@@ -56,7 +60,7 @@ func (s UnstatedSearch) Near() iter.Seq[Unstated] {
 	}
 }
 
-// Older iterates over the transactions before Near that are in the index. It needs no archive.
+// Older iterates over the transactions in the index that are dated too early for Near. It does not read the archive.
 func (s UnstatedSearch) Older() iter.Seq[Unstated] {
 	return func(yield func(Unstated) bool) {
 		for u := range s.account.indexedFrom(s.r, s.oldest) {
@@ -67,7 +71,8 @@ func (s UnstatedSearch) Older() iter.Seq[Unstated] {
 	}
 }
 
-// All iterates over Near, over Older, and then over those of the year before Near that the index lacks.
+// All iterates over the results of Near, then over those of Older, and finally over the transactions that the index lacks
+// and that are dated in the year before the range of Near.
 func (s UnstatedSearch) All() iter.Seq[Unstated] {
 	return func(yield func(Unstated) bool) {
 		for _, part := range []iter.Seq[Unstated]{s.Near(), s.Older()} {
@@ -81,7 +86,7 @@ func (s UnstatedSearch) All() iter.Seq[Unstated] {
 	}
 }
 
-// OfAmount iterates over those of Near and Older that have an amount.
+// OfAmount iterates over the results of Near and Older that have exactly the given amount.
 func (s UnstatedSearch) OfAmount(amount ledger.Amount) iter.Seq[Unstated] {
 	return func(yield func(Unstated) bool) {
 		for _, u := range unstatedByAmount.Scan(s.r, amountOn(s.account.ID, amount), nil) {
@@ -93,10 +98,13 @@ func (s UnstatedSearch) OfAmount(amount ledger.Amount) iter.Seq[Unstated] {
 	}
 }
 
-// unindexedDays is how far All reads the account itself. It covers a cheque that is cashed late, and lets that work end a year after the index has begun.
+// unindexedDays is how many days before the range of Near the method All searches the account's lines for transactions
+// that the index lacks. A year is enough for a cheque that is cashed late. The limit also lets these reads end about a
+// year after the index has begun.
 const unindexedDays = 366
 
-// walkUnindexed reads the account itself for those transactions of some days that the index lacks.
+// walkUnindexed yields the unstated transactions that the index lacks and that are dated in the period [first, last]. It
+// finds them by reading the lines of the bound account.
 func (s UnstatedSearch) walkUnindexed(first, last ledger.Day, yield func(Unstated) bool) {
 	a, isBound := ledger.Get(s.r, s.account.ID)
 	if !isBound || !ledger.Listed(s.r) {
@@ -126,7 +134,7 @@ func (s UnstatedSearch) walkUnindexed(first, last ledger.Day, yield func(Unstate
 }
 
 // Net returns the credits less the debits that the transaction has given to an account. It panics with a
-// store.ArchiveError without its archive.
+// store.ArchiveError if the transaction's entry is in an archive file that is missing.
 func (u *Unstated) Net(r store.Reader, account store.ID) ledger.Amount {
 	for _, leg := range ledger.FactAt(r, u.Height-1).Legs {
 		if leg.Account == account {
