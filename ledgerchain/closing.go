@@ -7,11 +7,11 @@ import (
 	"strconv"
 )
 
-// KindClosing is the kind of the entry that commits to the closing balances of one ledger. Its module
-// is "audit", and its private members are ledger, through, accounts and root.
+// KindClosing is the kind of the entry that commits to the closing balances of one ledger. Its module is "audit", and its
+// private fields are ledger, through, accounts and root.
 const KindClosing = "period-close"
 
-// ClosingBalance is what one leaf of a closing says.
+// ClosingBalance is the balance of one account at the close of a period. It is one leaf in the Merkle tree of that closing.
 type ClosingBalance struct {
 	Ledger   string `json:"ledger"`
 	Account  string `json:"account"`
@@ -21,7 +21,8 @@ type ClosingBalance struct {
 	Decimals int    `json:"decimals"`
 }
 
-// Leaf hashes the balance behind its salt, without which nobody can try out names and amounts against it.
+// Leaf returns the Merkle leaf hash of the salt followed by the balance as JSON. The salt keeps anyone who sees only the
+// hash from testing guesses of account names and amounts against it.
 func (b *ClosingBalance) Leaf(salt []byte) Hash {
 	line := AppendString(append(append(make([]byte, 0, 256), salt...), `{"account":`...), b.Account)
 	line = strconv.AppendInt(append(line, `,"balance":`...), b.Balance, 10)
@@ -32,7 +33,8 @@ func (b *ClosingBalance) Leaf(salt []byte) Hash {
 	return Leaf(append(line, '}'))
 }
 
-// ClosingSalts returns the salts of a closing's accounts by name, for one goroutine.
+// ClosingSalts returns a function that derives an account's salt from its name and the closing's key. The function is not
+// safe for concurrent use.
 func ClosingSalts(key string) func(account string) []byte {
 	keyed := hmac.New(sha256.New, []byte(key))
 	return func(account string) []byte {
@@ -42,8 +44,8 @@ func ClosingSalts(key string) func(account string) []byte {
 	}
 }
 
-// BalanceProof proves one closing balance to whoever has the log's policy. Nothing in it may be
-// believed before it is verified.
+// BalanceProof proves one closing balance to anyone who has the log's verification policy. None of its fields can be trusted
+// until the proof has been verified.
 type BalanceProof struct {
 	ClosingBalance
 	Salt    string   `json:"salt"` // BlindSize bytes in hexadecimal
@@ -61,7 +63,7 @@ func RootOf(hashes []Hash) Hash {
 	return tree.Root()
 }
 
-// PathIn returns the audit path of one of some hashes in the tree over them, its sibling first.
+// PathIn returns the audit path of hashes[index] in the Merkle tree over hashes, beginning with the leaf's sibling.
 func PathIn(hashes []Hash, index int) []Hash {
 	if len(hashes) < 2 {
 		return nil

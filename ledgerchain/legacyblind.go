@@ -2,13 +2,13 @@ package ledgerchain
 
 import "strings"
 
-// Blinded reports whether a payload of release 8e3049b hides an identifier in a text. That
-// release hashed identifiers in lower case and under the key of the chain, the same way in
-// every entry. So the hash itself is never returned.
+// Blinded reports whether text, taken from a payload that release 8e3049b wrote, is the blinded form of identifier. That
+// release hashed identifiers in lower case under the chain's key, so an identifier has the same hash in every entry. For
+// that reason Blinded only compares the hash and never returns it.
 func (s *Salt) Blinded(text, identifier string) bool {
 	message := strings.ToLower(strings.TrimSpace(identifier))
 	if strings.HasPrefix(message, entryMagic+"\x00") {
-		message = "\n" + message // else it could be the body of an entry
+		message = "\n" + message // Otherwise the message could be the body of an entry, which is hashed under the same key.
 	}
 	return text != "" && text == s.keys.chain.sum([]byte(message)).String()
 }

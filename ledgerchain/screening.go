@@ -1,12 +1,15 @@
 package ledgerchain
 
-// ScreeningProof shows how a payment was screened. All that it proves is in its receipts, each with the content of its entry.
+// ScreeningProof shows how a payment was screened. Only the receipts in Payment and Entries are proven, and each includes
+// the content of its chain entry.
 type ScreeningProof struct {
 	Payment string `json:"payment"`
-	// Customers are the users, partners and parties who stood behind the accounts of the payment then. The chain does not say who owns an account.
+	// Customers are the users, partners and parties that the payment's accounts belonged to at the time. The chain does not
+	// record who owns an account, so the receipts do not prove this list.
 	Customers []string `json:"customers"`
-	// Unchecked are those of them who came after the rounds among the entries, and had no check yet.
+	// Unchecked lists the Customers that had not been screened yet: they were added after the screening rounds in Entries,
+	// and had no check of their own.
 	Unchecked []string `json:"unchecked,omitempty"`
-	// Entries are earlier ones of the kind KindScreening: imports, checks, rounds and decisions.
+	// Entries are the receipts of earlier entries of the kind KindScreening: imports, checks, rounds and decisions.
 	Entries []string `json:"entries"`
 }

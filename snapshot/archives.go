@@ -7,8 +7,8 @@ import (
 	"coffer/store"
 )
 
-// Archives returns the archive files that belong to a container. Their rows come near its start, so
-// it reads little more than the header, and it believes what it reads.
+// Archives returns the records of the archive files that the state in a container refers to. Those rows come near the start
+// of the container, so Archives reads little more than the header. It therefore does not verify the container as a whole.
 func Archives(from io.Reader, secrets []string) (files []store.ArchiveFile, err error) {
 	stream, _, err := decrypt(from, secrets)
 	if err != nil {

@@ -8,16 +8,17 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// firstCompressed is the first state-machine version whose streams have compressed frames. The header
-// is never compressed, so an earlier release refuses the stream by its version before it meets one.
+// firstCompressed is the first state-machine version whose streams have compressed frames. The header is never compressed,
+// so an earlier release rejects the stream because of its version before it reaches a compressed frame.
 const firstCompressed = 5
 
-// maxUnpacked is how many bytes a compressed frame may unpack to. The rare frame that ends with a longer row stays plain.
+// maxUnpacked limits the decompressed size of a frame, in bytes. The rare frame that exceeds it, because it ends with a long
+// row, is stored uncompressed.
 const maxUnpacked = 1 << 20
 
 var errCompressed = errors.New("the frame cannot be decompressed")
 
-// compressor compresses each frame of rows by itself. Its zero value leaves them all plain.
+// compressor compresses each frame of rows independently. The zero value leaves all frames uncompressed.
 type compressor struct {
 	encoder *zstd.Encoder
 	buffer  []byte
@@ -38,7 +39,8 @@ func newCompressor(version uint32) (compressor, error) {
 	return compressor{encoder: encoder}, err
 }
 
-// frameOf returns the frame for some rows, which is never longer than they are. The payload is good until the next call.
+// frameOf returns the kind and payload of the frame for the encoded rows. It compresses them only if that makes them
+// shorter. The payload is valid until the next call.
 func (c *compressor) frameOf(rows []byte) (kind byte, payload []byte) {
 	if c.encoder == nil || len(rows) > maxUnpacked {
 		return rowsFrame, rows
@@ -50,7 +52,8 @@ func (c *compressor) frameOf(rows []byte) (kind byte, payload []byte) {
 	return compressedFrame, c.buffer
 }
 
-// sharedDecoder serves all readers at once. Its limit holds for the window and for the output, whatever a frame claims.
+// sharedDecoder is used by all readers concurrently. It limits both the window and the output to maxUnpacked, whatever sizes
+// a frame declares.
 var sharedDecoder = sync.OnceValues(func() (*zstd.Decoder, error) {
 	return zstd.NewReader(nil, zstd.WithDecoderMaxMemory(maxUnpacked))
 })

@@ -10,7 +10,7 @@ import (
 	"coffer/store"
 )
 
-// Copy is the canonical stream of one state, in a file that is gone when the Copy is closed.
+// Copy is the canonical stream of one state, held in a temporary file that is removed when the Copy is closed.
 type Copy struct {
 	Summary Summary
 
@@ -18,8 +18,8 @@ type Copy struct {
 	rate int64
 }
 
-// Copy writes the present state aside, at the rate of backups. Unlike Backup it tells what the stream
-// holds before anybody reads it, and it does not keep an operator from making a backup meanwhile.
+// Copy writes the current state to a temporary file, limited to Config.BackupRate. Unlike Backup, it provides the stream's
+// Summary before the stream is read, and it does not keep an operator from making a backup at the same time.
 func (v *Virtual) Copy(ctx context.Context) (*Copy, error) {
 	file, err := v.config.spool(ctx, v.config.BackupRate, nil)
 	if err != nil {
@@ -28,7 +28,7 @@ func (v *Virtual) Copy(ctx context.Context) (*Copy, error) {
 	return &Copy{Summary: file.summary, file: file, rate: v.config.BackupRate}, nil
 }
 
-// Reader reads the stream from its start, at the rate of backups.
+// Reader returns a reader for the stream from its start, limited to Config.BackupRate.
 func (c *Copy) Reader(ctx context.Context) io.Reader {
 	whole := io.NewSectionReader(c.file, 0, c.Summary.Bytes)
 	return io.TeeReader(untilDone(ctx, whole), paced(ctx, io.Discard, c.rate))
@@ -37,7 +37,8 @@ func (c *Copy) Reader(ctx context.Context) io.Reader {
 // Close removes the file.
 func (c *Copy) Close() error { return c.file.Close() }
 
-// Donate writes the present state aside for a damaged member, as fast as it goes. It returns the stream and its length.
+// Donate writes the current state to a temporary file, without a rate limit, for a cluster member whose own state is
+// damaged. It returns the stream and its length.
 func (v *Virtual) Donate(ctx context.Context) (io.ReadCloser, int64, error) {
 	file, err := v.config.spool(ctx, unpaced, nil)
 	if err != nil {
@@ -46,9 +47,9 @@ func (v *Virtual) Donate(ctx context.Context) (io.ReadCloser, int64, error) {
 	return file, file.summary.Bytes, nil
 }
 
-// Load builds the state file of a stream exactly as the stream records it, so that a log can be
-// replayed on it. The file is built in o.Dir and verified, and then takes the place of the one at
-// path. After an error or a crash that one is unchanged.
+// Load builds a state file from a stream, and keeps the log position that the stream records, so that a log can be replayed
+// on top of it. The file is built in o.Dir and verified, and then replaces the file at path. After an error or a crash, the
+// file at path is unchanged.
 func Load(ctx context.Context, from io.Reader, path string, stamp []byte, o Verification) (Summary, error) {
 	_, err := Clean(o.Dir)
 	if err == nil && len(o.Secrets) > 0 {
@@ -79,7 +80,7 @@ func Load(ctx context.Context, from io.Reader, path string, stamp []byte, o Veri
 	return summary, nil
 }
 
-// Describe returns the header that a stream of a state would have. It names no cluster.
+// Describe returns the header that a stream of the state in v would have, with an empty cluster id.
 func Describe(v *store.View) (Header, error) {
 	chain, err := chainOf(v)
 	return newHeader("", v.Applied(), chain), err

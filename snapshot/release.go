@@ -13,34 +13,33 @@ import (
 	"coffer/store"
 )
 
-// LegacyRelease is the release whose streams have a header without Clock and Elapsed,
-// and rows of other tables.
+// LegacyRelease is the release whose streams use a different set of tables, and have a header without Clock and Elapsed.
 const LegacyRelease = "8e3049b"
 
-// ErrOlder is returned for a stream of LegacyRelease where nothing converts it.
+// ErrOlder is returned for a stream of LegacyRelease if the caller has given no Migration to convert it.
 var ErrOlder = errors.New("the state is too old: release " + LegacyRelease + " wrote it")
 
-// firstNamed is the first version whose streams name their program. Release b52b99c
-// reads those of version 1, and refuses a header with any more members.
+// firstNamed is the first state-machine version whose stream headers name the program that wrote them. Streams of version 1
+// must not, because release b52b99c reads them and rejects a header with additional fields.
 const firstNamed = 2
 
-// Migration is how the state of a legacy stream becomes one of this program.
+// Migration converts the state in a stream of LegacyRelease to the schema of this program.
 type Migration struct {
 	Schema  *store.Schema // of LegacyRelease
 	Version uint32        // of the converted state
-	// Convert makes a durable file of the state in old, which records applied. On an
-	// error there is no such file.
+	// Convert writes the converted state of old to a new, durable state file that records applied as its log position. If
+	// Convert returns an error, that file does not exist.
 	Convert func(old *store.DB, to store.Options, applied store.Applied) error
 }
 
-// isLegacy reports whether a header is the canonical one but for its last two members,
-// Clock and Elapsed, which the decoder has left at zero.
+// isLegacy reports whether payload is the header of a LegacyRelease stream. That is so if it equals the canonical encoding
+// without the last two fields, Clock and Elapsed, which the decoder has left at zero.
 func isLegacy(payload, canonical []byte) bool {
 	members, cut := bytes.CutSuffix(canonical[1:], []byte{11, 0, 12, 0})
 	return cut && payload[0] == canonical[0]-2 && bytes.Equal(payload[1:], members)
 }
 
-// migrate builds the rows of a legacy stream into a file of their own, and converts that.
+// migrate loads the rows of a legacy stream into a temporary state file with the legacy schema, and then converts that file.
 func (p *plan) migrate(r *Reader, applied store.Applied) (err error) {
 	options := p.options
 	options.Path, options.Schema = p.options.Path+".legacy", p.legacy.Schema
@@ -55,14 +54,14 @@ func (p *plan) migrate(r *Reader, applied store.Applied) (err error) {
 	return errors.Join(p.legacy.Convert(old, p.options, applied), old.Close())
 }
 
-// writerNote is what the header of every later format goes on to say under the same
-// numbers, so that this program can name who wrote a stream that it cannot read.
+// writerNote holds the header fields that every later format must keep under the same CBOR keys, so that this program can
+// name the release that wrote a stream which it cannot read.
 type writerNote struct {
 	Version uint32 `cbor:"7,keyasint"`
 	Program string `cbor:"13,keyasint"`
 }
 
-// noteOf reads the note of a header. It is empty if the header has none.
+// noteOf decodes the writerNote of a header. It returns the zero value if the header has none.
 func noteOf(header []byte) writerNote {
 	var note writerNote
 	if cbor.Unmarshal(header, &note) != nil {
@@ -71,7 +70,7 @@ func noteOf(header []byte) writerNote {
 	return note
 }
 
-// maxProgramLength bounds how much of a program's name an error repeats, in letters.
+// maxProgramLength limits how many characters of a program's name an error message quotes.
 const maxProgramLength = 80
 
 // tooNew is the error for a stream that only a later release can read.
@@ -83,8 +82,8 @@ func tooNew(program, why string) error {
 	return fmt.Errorf("%w: it is too new, %s wrote it (%s)", ErrNewer, writer, why)
 }
 
-// judgeHeader says why a header that has passed its checksum cannot be decoded. One with
-// unknown members, or with the name of its program, is that of a later release.
+// judgeHeader returns the error for a header that has a valid checksum but cannot be decoded. If the header has unknown
+// fields or names its program, a later release wrote it. Otherwise it is damaged.
 func (r *frameReader) judgeHeader(header []byte, err error) error {
 	note := noteOf(header)
 	if _, unknown := errors.AsType[*cbor.UnknownFieldError](err); !unknown && note.Program == "" {
@@ -93,9 +92,9 @@ func (r *frameReader) judgeHeader(header []byte, err error) error {
 	return tooNew(note.Program, fmt.Sprintf("it has version %d, and a header that this program cannot read", note.Version))
 }
 
-// judgeFormat says why a stream whose first line has another format than 1 is not read.
-// The line has no checksum. A higher number is that of a later release, unless it is a 1
-// with one flipped bit before a sound header that names no program.
+// judgeFormat returns the error for a stream whose first line names a format other than 1. That line has no checksum, so the
+// cause may be damage or a later release. A higher number counts as a later release, with one exception that counts as
+// damage: the digit differs from "1" by a single bit, and is followed by an intact header that names no program.
 func (r *frameReader) judgeFormat(line []byte) error {
 	digits := line[len(title):]
 	why := fmt.Sprintf("its format is %q, this program knows 1", digits)

@@ -8,10 +8,10 @@ import (
 	"coffer/store"
 )
 
-// ErrSalvaged is returned for a stream that is marked as damaged. Only a Restoration with TakesDamaged builds its state.
+// ErrSalvaged is returned for a stream that is marked as damaged. Only a Restoration with TakesDamaged set can restore it.
 var ErrSalvaged = errors.New("this is a salvaged copy of a damaged state")
 
-// Salvage describes the copy of a stopped node's state.
+// Salvage holds the parameters for copying the state of a stopped node into a container.
 type Salvage struct {
 	Source
 	LedgerID   string
@@ -31,7 +31,8 @@ func (s Salvage) WriteSound(ctx context.Context, to io.Writer, e *store.Export) 
 	return sealed.Close()
 }
 
-// WriteDamaged writes a container of the rows that can be read, and marks it with a cause. It states neither the chain's end nor sums.
+// WriteDamaged writes a container with the rows that can still be read, and marks it as damaged with the given cause. The
+// container records neither the end of the hash chain nor the sums of the books.
 func (s Salvage) WriteDamaged(ctx context.Context, to io.Writer, from *store.Salvage, cause string, report func(store.Problem)) error {
 	summary := Summary{Header: newHeader(s.ClusterID, from.Applied(), Chain{LedgerID: s.LedgerID})}
 	summary.Header.Program = s.Program

@@ -9,25 +9,25 @@ import (
 	"coffer/store/archivefile"
 )
 
-// The rows that a journal has dropped may live on in the files of an archive. Views read them from
-// there. The writer never does, because replicas must agree whatever they have mounted: a command
-// brings the archived rows that it needs, which a dry run has fetched for it.
+// Rows that a journal has dropped from the state may still exist in archive files, and views read them from there. The
+// writer never reads those files, because replicas must compute the same result whichever archive they have mounted.
+// Instead, a dry run fetches the archived rows that a command needs, and the command carries them with it.
 
 // History is a journal whose old rows may move to an archive.
 type History struct {
 	Journal *RawJournal
-	// Before counts the first rows that are older than a time, and that no task has yet to read.
+	// Before returns how many rows at the start of the journal are older than at and are no longer needed by any task.
 	Before func(r Reader, at Time) uint64
 }
 
-// History declares that the rows of the journal are in the order of a time.
+// History declares that the journal's rows are ordered by the time that timeOf returns, so they can be archived by age.
 func (j *Journal[T]) History(timeOf func(*T) Time) History {
 	return History{&j.RawJournal, func(r Reader, at Time) uint64 {
 		return j.Search(r, j.First(r), func(number uint64) bool { return timeOf(new(j.At(r, number))) >= at })
 	}}
 }
 
-// UpTo keeps the rows from a number on in the state.
+// UpTo returns a History that never archives the row whose number needed returns, or any later row.
 func (h History) UpTo(needed func(Reader) uint64) History {
 	return History{h.Journal, func(r Reader, at Time) uint64 { return min(h.Before(r, at), needed(r)) }}
 }
@@ -43,10 +43,11 @@ type ArchiveFile struct {
 	Bytes   int64    `cbor:"4,keyasint"`
 	SHA256  [32]byte `cbor:"5,keyasint"`
 	Index   [32]byte `cbor:"6,keyasint"`           // the SHA-256 of its index
-	Erased  uint64   `cbor:"7,keyasint,omitempty"` // how often one of its rows was rewritten since
+	Erased  uint64   `cbor:"7,keyasint,omitempty"` // how many rewrites of its rows there were since the file was made
 }
 
-// Name is that of the file in the archive's directory. Files that differ have different names.
+// Name returns the file's name in the archive directory. It includes part of the hash, so different files get different
+// names.
 func (f *ArchiveFile) Name() string {
 	return fmt.Sprintf("%s-%012d-%012d-%x.archive", f.Journal, f.First, f.End, f.SHA256[:8])
 }
@@ -63,14 +64,15 @@ const ArchiveFilesBucket = "archive.files"
 
 var (
 	archiveFiles = NewTable(ArchiveFilesBucket, func(f *ArchiveFile) Pair[Text, Uint64] { return PairOf(Text(f.Journal), Uint64(f.End)) }).Since(2)
-	// amendments take the place of rows that were rewritten after they had left the state.
+	// amendments holds the new content of rows that were rewritten after they had left the state. A read prefers it to the
+	// file.
 	amendments = NewTable("archive.amendments", func(a *ArchivedRow) Pair[Text, Uint64] { return PairOf(Text(a.Journal), Uint64(a.Number)) }).Since(2)
 )
 
-// ArchiveTables are what a schema needs for its journals to have an archive.
+// ArchiveTables returns the tables that a schema must include if its journals are to be archived.
 func ArchiveTables() []Shape { return []Shape{archiveFiles, amendments} }
 
-// ArchiveFiles iterates over the files of a journal that end behind a number, oldest first.
+// ArchiveFiles iterates over the journal's archive files whose End is greater than behind, oldest first.
 func (j *RawJournal) ArchiveFiles(r Reader, behind uint64) iter.Seq[ArchiveFile] {
 	return func(yield func(ArchiveFile) bool) {
 		if r.layers().db.schema.names[ArchiveFilesBucket] == nil {
@@ -84,7 +86,7 @@ func (j *RawJournal) ArchiveFiles(r Reader, behind uint64) iter.Seq[ArchiveFile]
 	}
 }
 
-// ArchiveFileOf returns the file that has a row.
+// ArchiveFileOf returns the archive file that contains the row with the given number.
 func (j *RawJournal) ArchiveFileOf(r Reader, number uint64) (ArchiveFile, bool) {
 	for f := range j.ArchiveFiles(r, number) {
 		return f, f.First <= number
@@ -92,11 +94,11 @@ func (j *RawJournal) ArchiveFileOf(r Reader, number uint64) (ArchiveFile, bool) 
 	return ArchiveFile{}, false
 }
 
-// PutArchiveFile records a file, in the place of the one with the same end.
+// PutArchiveFile records an archive file. It replaces any record with the same Journal and End.
 func PutArchiveFile(w Writer, f ArchiveFile) { archiveFiles.Put(w, f) }
 
-// ArchiveError is the panic value of a read that needs an archive file and cannot have it. The
-// state is sound, and whoever recovers it goes on.
+// ArchiveError is the panic value of a read that cannot get a row from an archive file. The state itself is intact, so the
+// code that recovers the panic can carry on.
 type ArchiveError struct {
 	File string
 	Err  error
@@ -106,10 +108,11 @@ func (e *ArchiveError) Error() string { return fmt.Sprintf("archive file %s: %v"
 
 func (e *ArchiveError) Unwrap() error { return e.Err }
 
-// Damaged reports whether the file is there, with other bytes than those on record.
+// Damaged reports whether the file exists but its content does not match its record.
 func (e *ArchiveError) Damaged() bool { return errors.Is(e.Err, archivefile.ErrDamaged) }
 
-// CatchArchiveError is deferred. It turns that panic into the function's error, and lets all others pass.
+// CatchArchiveError must be deferred. It recovers a panic with an *ArchiveError and stores it in *err. Other panics
+// continue.
 func CatchArchiveError(err *error) {
 	switch fault := recover().(type) {
 	case nil:
@@ -142,7 +145,8 @@ func (b *Batch) Attach(rows []ArchivedRow) { b.attached = rows }
 // Attached returns the rows that were attached, and those that a dry run has read from the archive.
 func (b *Batch) Attached() []ArchivedRow { return b.attached }
 
-// archived returns a row below First, or panics with an ArchiveError.
+// archived returns a row that the journal has dropped, which is one numbered below First. It panics with an *ArchiveError if
+// the file cannot be read, or if the reader is the writer's batch and the row was not attached to the command.
 func (j *RawJournal) archived(r Reader, number uint64) []byte {
 	f, recorded := j.ArchiveFileOf(r, number)
 	if !recorded {
@@ -170,7 +174,8 @@ func (j *RawJournal) archived(r Reader, number uint64) []byte {
 	return row
 }
 
-// amend notes that a row's file is out of date, and keeps the new row if the old one has left the state.
+// amend records the rewrite of a row. If an archive file contains the row, the file is marked as out of date. If the row has
+// already left the state, amend stores the new content in amendments and returns true.
 func (j *RawJournal) amend(b *Batch, number uint64, row []byte) (archived bool) {
 	if f, recorded := j.ArchiveFileOf(b, number); recorded {
 		f.Erased++

@@ -12,30 +12,32 @@ import (
 	"time"
 )
 
-// ErrHung is wrapped by the error of a call for which the archive's disk has taken too long.
+// ErrHung is wrapped by the error of a call to the archive's disk that has timed out.
 var ErrHung = errors.New("the disk does not answer")
 
 const (
-	// MaxDiskCalls is how many calls are on the archive's disk at once. A call that hangs cannot be
-	// cancelled and keeps its thread, so this is also the most threads that a hung disk costs.
+	// MaxDiskCalls limits the concurrent calls to the archive's disk. A call that hangs cannot be cancelled and keeps its
+	// thread, so this also limits the threads that a hung disk can block.
 	MaxDiskCalls = 16
-	// maxFileCalls keeps one file that hangs from taking the turns of all others.
+	// maxFileCalls limits the concurrent calls for one file, so that a single hanging file cannot use up MaxDiskCalls.
 	maxFileCalls = 4
 
-	// Reading a whole file and writing keep no customer waiting, and get this multiple of the timeout of a read.
+	// No customer waits while a whole file is read or the directory is changed, so these calls get a multiple of the read
+	// timeout.
 	verifyTimeoutFactor = 6
 	changeTimeoutFactor = 24
 )
 
-// ArchiveDisk is the directory of an archive, on a disk that may hang. Callers give up after a while.
-// A file with an overdue call is refused at once, until that call returns.
-// Any goroutine may use it. Its fields are set before the first use.
+// ArchiveDisk gives access to the archive directory, which may be on a disk that hangs. Every call therefore has a timeout.
+// While a call that timed out has not returned, further calls for the same file fail at once with ErrHung.
+//
+// An ArchiveDisk is safe for concurrent use. Set its fields before the first use.
 type ArchiveDisk struct {
-	Dir      string        // empty for none
-	Patience time.Duration // the timeout of a read: how long it waits for its turn, and then for the disk
-	// Open opens a file for reading. Tests put a disk that hangs in its place.
+	Dir      string        // empty if no archive is configured
+	Patience time.Duration // the read timeout; it applies to the wait for a free slot, and again to the call
+	// Open opens a file for reading. Tests replace it to simulate a disk that hangs.
 	Open func(path string) (ArchiveReader, error)
-	// Failed is told of each row that a view could not read. It must not block, and may be nil.
+	// Failed is called each time a view cannot read a row from a file. It must not block, and may be nil.
 	Failed func(ArchiveFile, error)
 
 	all   *diskTurns
@@ -49,7 +51,7 @@ type ArchiveReader interface {
 	Stat() (fs.FileInfo, error)
 }
 
-// diskTurns limits the calls that are under way.
+// diskTurns is a semaphore that limits concurrent calls. It also counts the calls that have timed out and are still running.
 type diskTurns struct {
 	taken   chan struct{}
 	overdue atomic.Int32
@@ -66,14 +68,14 @@ func (t *diskTurns) take(ctx context.Context) error {
 	}
 }
 
-// NewArchiveDisk does not touch the directory, which need not exist.
+// NewArchiveDisk returns an ArchiveDisk with the default timeout. It does not access the directory, which need not exist.
 func NewArchiveDisk(dir string) *ArchiveDisk {
 	return &ArchiveDisk{Dir: dir, Patience: 5 * time.Second, Open: openRegular, all: newDiskTurns(MaxDiskCalls)}
 }
 
 var errNotRegular = errors.New("it is not a regular file")
 
-// openRegular looks before it opens, because opening a pipe or a device may never end.
+// openRegular opens path only if it is a regular file, because opening a pipe or a device may block forever.
 func openRegular(path string) (ArchiveReader, error) {
 	info, err := os.Stat(path)
 	if err == nil && !info.Mode().IsRegular() {
@@ -102,8 +104,8 @@ func (d *ArchiveDisk) Change(ctx context.Context, call func() error) error {
 	return err
 }
 
-// onDisk runs a call about a file in a goroutine of its own. Nobody can wait for the end of that
-// goroutine, so it must hold no view and no lock.
+// onDisk runs call, which accesses the named file, in its own goroutine, and waits for it until the timeout or the end of
+// ctx. The goroutine may outlive that wait indefinitely, so call must not hold a view or a lock.
 func onDisk[T any](ctx context.Context, d *ArchiveDisk, name string, timeout time.Duration, call func() (T, error)) (T, error) {
 	var none T
 	if d.Dir == "" {
@@ -141,7 +143,8 @@ func onDisk[T any](ctx context.Context, d *ArchiveDisk, name string, timeout tim
 	}
 }
 
-// takeTurn takes one of the file's turns and one of the disk's, or returns hung.
+// takeTurn acquires one of the file's slots and one of the disk's. It returns hung if the wait times out, if the file has an
+// overdue call, or if overdue calls occupy all slots of the disk.
 func (d *ArchiveDisk) takeTurn(ctx context.Context, name string, hung error) (*diskTurns, error) {
 	known, _ := d.files.LoadOrStore(name, newDiskTurns(maxFileCalls))
 	file := known.(*diskTurns)

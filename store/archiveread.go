@@ -15,20 +15,21 @@ import (
 	"coffer/store/osfile"
 )
 
-// SupersededDir is the folder of an archive with the files that an erasure has replaced. Only older backups need them.
+// SupersededDir is the subfolder of the archive for files that an erasure has replaced. Only older backups need those files.
 const SupersededDir = "superseded"
 
-// ErrNoArchive says that nobody has named the directory of the archive.
+// ErrNoArchive means that no archive directory is configured.
 var ErrNoArchive = errors.New("no archive directory is given (--archive-dir, COFFER_ARCHIVE_DIR)")
 
-// ErrSuperseded says that a file on record can be read, but lies where operators delete files.
+// ErrSuperseded means that a file which the state still refers to is readable, but is in SupersededDir, where an operator
+// may delete it.
 var ErrSuperseded = errors.New("it lies in " + SupersededDir + "/ and must not be deleted: run coffer archive, which moves it back")
 
 // verifiedAtOnce is how many bytes Verify reads in one call to the disk.
 const verifiedAtOnce = 1 << 20
 
-// openedFile is an archive file during one call to the disk. None stays open, so that the disk can be
-// unmounted at any time.
+// openedFile is an archive file that is open for the duration of one call to the disk. No file stays open between calls, so
+// that the disk can be unmounted at any time.
 type openedFile struct {
 	ArchiveReader
 	superseded bool // it was found in SupersededDir
@@ -59,8 +60,8 @@ func (d *ArchiveDisk) find(name string) (openedFile, error) {
 	return openedFile{older, true}, nil
 }
 
-// Present returns when a file was last written, or why it is not in the directory with its size.
-// It reads none of it.
+// Present checks that a file is in the archive directory and has the recorded size, and returns its modification time. It
+// does not read the content.
 func (d *ArchiveDisk) Present(ctx context.Context, f ArchiveFile) (time.Time, error) {
 	return withFile(ctx, d, f, d.Patience, func(file openedFile) (time.Time, error) {
 		info, err := file.Stat()
@@ -76,11 +77,11 @@ func (d *ArchiveDisk) Present(ctx context.Context, f ArchiveFile) (time.Time, er
 	})
 }
 
-// Verify reads a whole file from the disk, compares its SHA-256, and returns its index.
-// Unless pace is nil, it is called after each part with the number of its bytes.
+// Verify reads a whole file from the disk, compares its SHA-256 with the record, and returns the file's index. If pace is
+// not nil, Verify calls it after each chunk with the number of bytes read.
 func (d *ArchiveDisk) Verify(ctx context.Context, f ArchiveFile, pace func(bytes int)) (*archivefile.Index, error) {
 	sum, buffer := sha256.New(), make([]byte, verifiedAtOnce)
-	// One byte more than the record has is asked for, so that a longer file gets another hash.
+	// The loop reads past the recorded size, so that a file with extra bytes at its end gets a different hash.
 	for offset := int64(0); offset <= f.Bytes; offset += verifiedAtOnce {
 		count, err := withFile(ctx, d, f, verifyTimeoutFactor*d.Patience, func(file openedFile) (int, error) {
 			return file.readPart(buffer, offset)
@@ -97,13 +98,13 @@ func (d *ArchiveDisk) Verify(ctx context.Context, f ArchiveFile, pace func(bytes
 		return nil, fmt.Errorf("%w: it has another SHA-256", archivefile.ErrDamaged)
 	}
 	return withFile(ctx, d, f, verifyTimeoutFactor*d.Patience, func(file openedFile) (*archivefile.Index, error) {
-		defer file.forget() // It would push pages of state.db out of the cache.
+		defer file.forget() // Otherwise the cached file would push pages of state.db out of the page cache.
 		return f.readIndex(file)
 	})
 }
 
-// readPart fills a buffer as far as the file reaches. Before the first part it empties the system's
-// cache of the file, which would hide what has happened to the disk.
+// readPart fills buffer from offset on, or up to the end of the file. Before the first part it drops the file from the
+// operating system's page cache, because a cached copy would hide damage on the disk.
 func (file openedFile) readPart(buffer []byte, offset int64) (int, error) {
 	if offset == 0 {
 		file.forget()
@@ -121,12 +122,12 @@ func (file openedFile) forget() {
 	}
 }
 
-// Block returns the verified rows of one block of a file, whose index Verify has returned.
+// Block returns the verified rows of one block of a file. The index x must be the one that Verify returned for that file.
 func (d *ArchiveDisk) Block(ctx context.Context, f ArchiveFile, x *archivefile.Index, block uint64) ([][]byte, error) {
 	return withFile(ctx, d, f, verifyTimeoutFactor*d.Patience, func(file openedFile) ([][]byte, error) { return x.Block(file, block) })
 }
 
-// readIndex returns the index of the opened file, if that is the one on record.
+// readIndex reads the index of the opened file, and returns an error unless it matches the record f.
 func (f *ArchiveFile) readIndex(file io.ReaderAt) (*archivefile.Index, error) {
 	x, err := archivefile.ReadIndex(file, f.Bytes, f.Index)
 	if err == nil && (x.Journal != f.Journal || x.First != f.First || x.First+x.Rows != f.End) {

@@ -5,13 +5,13 @@ import (
 	"io"
 )
 
-// Reader reads a file from its start to its end, and gives up on a disk that hangs. It does not
-// compare the bytes with the file's record.
+// Reader returns a reader for the whole file. Its reads time out if the disk hangs. It does not compare the bytes with the
+// file's record.
 func (d *ArchiveDisk) Reader(ctx context.Context, f ArchiveFile) io.Reader {
 	return &archiveReader{ctx: ctx, disk: d, file: f, buffer: make([]byte, verifiedAtOnce)}
 }
 
-// archiveReader reads into a buffer of its own, because a call that was given up may still fill it.
+// archiveReader reads into its own buffer rather than the caller's, because a call that timed out may still write to it.
 type archiveReader struct {
 	ctx    context.Context
 	disk   *ArchiveDisk

@@ -6,20 +6,23 @@ import (
 	"coffer/store/runs"
 )
 
-// buildTreeRows is how many rows of a scattered table or partition a Builder puts into its tree. The others become
-// one sorted run, which takes a put for each block instead of each row. A table of that size soon has runs anyway.
+// buildTreeRows is how many rows of a scattered table or partition a Builder puts into the B+tree. The remaining rows form
+// one sorted run, which needs one bbolt put per block instead of one per row. A table of that size would soon get runs
+// anyway.
 const buildTreeRows = 1 << 15
 
-// packedTreeRows is buildTreeRows for rows that flushes pack too. They are seldom read, and a tree takes three times their room.
+// packedTreeRows replaces buildTreeRows for tables whose runs are packed by flushes too. It is lower because their rows are
+// seldom read, and take three times as much space in the tree.
 const packedTreeRows = 1 << 11
 
-// runLoader is the part of a Builder that writes sorted runs. It implements runs.WritableFile, and has nothing to read.
+// runLoader is the part of a Builder that writes sorted runs. It implements runs.WritableFile. It only writes: the embedded
+// runFile is empty, so reads find nothing.
 type runLoader struct {
 	runFile
 	builder *Builder
 	catalog runs.Catalog
 	open    *runs.Loader // of the current table or partition, once that has a run
-	err     error        // the first that bbolt has returned
+	err     error        // the first error that bbolt has returned
 }
 
 // takesRun reports whether the next row belongs into a run.

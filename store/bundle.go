@@ -11,16 +11,16 @@ import (
 	"coffer/store/rowpack"
 )
 
-// From version 2 on, the blocks of a journal are compressed four at a time: its rows repeat their
-// ids and names. The chain has no bundles, because it is read at random: see compressBlock.
+// From state-machine version 2 on, a journal's blocks are compressed four at a time, as a bundle, because neighbouring rows
+// repeat the same ids and names. The hash chain is read at random, so it has no bundles: see compressBlock.
 const (
 	bundleVersion = 2
-	bundleRows    = 4 * blockRows // from a multiple of it on
-	bundleMark    = 0xfe          // ends the key, behind the number of the last row
-	bundleLimit   = 4 << 16       // bytes of its blocks
+	bundleRows    = 4 * blockRows // a bundle starts at a row number that is a multiple of this
+	bundleMark    = 0xfe          // last byte of a bundle's key, after the number of its last row
+	bundleLimit   = 4 << 16       // maximum bytes of a bundle before compression
 )
 
-// bundle is blocks, one behind the other. The file has them compressed with S2.
+// bundle is a concatenation of uncompressed blocks. The file stores it compressed with S2.
 type bundle []byte
 
 // bundleKey is the key of the bundle that would hold a row.
@@ -28,7 +28,7 @@ func bundleKey(sequence uint64) []byte {
 	return append(binary.BigEndian.AppendUint64(make([]byte, 0, 9), sequence|(bundleRows-1)), bundleMark)
 }
 
-// bundleStart returns the number of the first row, if key is that of a bundle.
+// bundleStart reports whether key is the key of a bundle, and if so returns the number of the bundle's first row.
 func bundleStart(key []byte) (first uint64, ok bool) {
 	if len(key) != 9 || key[8] != bundleMark || key[7]%bundleRows != bundleRows-1 {
 		return 0, false
@@ -36,7 +36,7 @@ func bundleStart(key []byte) (first uint64, ok bool) {
 	return binary.BigEndian.Uint64(key) - (bundleRows - 1), true
 }
 
-// compress returns what the file holds of so many sealed rows, nil if they are too large.
+// compress returns the S2-compressed bundle of the sealed rows, or nil if they are too large for their blocks.
 func compress(rows *[bundleRows][]byte) []byte {
 	buffer := scratch.Get().(*[]byte)
 	defer scratch.Put(buffer)
@@ -54,8 +54,9 @@ func compress(rows *[bundleRows][]byte) []byte {
 
 var packers = sync.Pool{New: func() any { return new(rowpack.Packer) }}
 
-// packBundle is compress from packedVersion on. It prefers packedMark and a rowpack.Pack, of which a read
-// unpacks only one row. But S2 does better with rows of many lengths.
+// packBundle replaces compress from packedVersion on. It prefers to return packedMark followed by a rowpack.Pack, because a
+// read then unpacks only one row. S2 does better with rows of many different lengths, so packBundle returns the S2 form if
+// the pack would be more than a sixteenth larger, or cannot hold all rows.
 func packBundle(rows *[bundleRows][]byte) []byte {
 	compressed := compress(rows)
 	if compressed == nil {
@@ -73,7 +74,8 @@ func packBundle(rows *[bundleRows][]byte) []byte {
 	return bytes.Clone(stored)
 }
 
-// expand reverses S2, up to a limit of bytes. What is damaged gives none, so its rows fail their checksums.
+// expand decompresses S2 data. It returns nil if the data is damaged or would exceed limit bytes. The rows read from that
+// result then fail their checksums, which is how the damage gets reported.
 func expand(stored []byte, limit int) []byte {
 	if size, err := s2.DecodedLen(stored); err != nil || size > limit {
 		return nil
@@ -85,7 +87,7 @@ func expand(stored []byte, limit int) []byte {
 	return expanded
 }
 
-// block returns the block of a row, an empty one if its place cannot be found.
+// block returns the block that holds the given row, or an empty block if the bundle is malformed.
 func (u bundle) block(sequence uint64) block {
 	var found block
 	for range sequence%bundleRows/blockRows + 1 {
@@ -98,8 +100,9 @@ func (u bundle) block(sequence uint64) block {
 	return found
 }
 
-// completeUnit joins the last rows of the file with the first of a tail, so that the size of a
-// journal does not depend on how many rows a flush brings. It returns the rest of the tail.
+// completeUnit completes the partly filled block or bundle at the end of a journal. It combines the last rows in the file
+// with the first rows of t and stores them under one key, so that the journal's size on disk does not depend on how many
+// rows each flush writes. It returns the rows of t that are still to be written.
 func completeUnit(to *summedTree, stored fileRows, t tail, form journalForm) (rest tail, err error) {
 	unit := form.unitRows()
 	held := int(t.first % uint64(unit))
@@ -127,7 +130,7 @@ func completeUnit(to *summedTree, stored fileRows, t tail, form journalForm) (re
 	if count < unit {
 		return t, nil
 	}
-	stored.cover(keys[0], allLeaves, true) // Leaves that become small are merged with the one before.
+	stored.cover(keys[0], allLeaves, true) // bbolt merges a leaf that shrinks with the previous one, so verify that too.
 	for _, key := range keys {
 		if err := to.Delete(key); err != nil {
 			return t, err

@@ -5,9 +5,8 @@ import (
 	"runtime/debug"
 )
 
-// Values visits the encoded rows of one bucket in order of their keys, each verified
-// against its checksum. A value is good until the next one. It ends with the first
-// error; damage is a Corruption.
+// Values calls visit with each encoded row of the named bucket in key order, after verifying the row's checksum. A value is
+// valid only until the next call of visit. Values stops at the first error, and returns damage as a Corruption.
 func (e *Export) Values(name string, visit func(value []byte) error) (err error) {
 	schema := e.view.db.schema
 	declared := schema.names[name]
@@ -23,9 +22,8 @@ func (e *Export) Values(name string, visit func(value []byte) error) (err error)
 // Importer is a table or journal that takes rows in their encoded form. It lets a
 // migration fill the tables of all domains without knowing their types.
 type Importer interface {
-	// Import writes one row and updates every index. A table refuses a value that is
-	// no row of its type. The time chooses the partition of a partitioned table; other
-	// shapes ignore it.
+	// Import writes one row and updates every index. A table returns an error if value does not decode as its row type. The
+	// time at selects the partition of a partitioned table; other shapes ignore it.
 	Import(w Writer, at Time, value []byte) error
 }
 
@@ -64,7 +62,7 @@ func (p *Partitioned[K, T]) Import(w Writer, at Time, value []byte) error {
 	return nil
 }
 
-// Import is Append: the row keeps its bytes.
+// Import appends the encoded row to the journal unchanged.
 func (j *RawJournal) Import(w Writer, _ Time, value []byte) error {
 	j.Append(w, value)
 	return nil

@@ -6,51 +6,53 @@ import (
 	"unsafe"
 )
 
-// The writer keeps decoded rows between entries, so that a busy row is not read and decoded for each
-// command. All tables share Options.CacheBytes. When they need more, the table whose memory has spared
-// the fewest reads of late forgets some rows at random, and most further rows stay only in the encodedCache.
+// The writer caches decoded rows between log entries, so that a busy row is not read and decoded for each command. All
+// tables share the budget Options.CacheBytes. When it is exceeded, the table with the fewest recent hits per byte evicts
+// some rows at random. While the cache is full, most rows that are newly read from a large table are kept only in the
+// encodedCache.
 const (
-	// cellOverhead is a cell with its place in the index, without its row.
+	// cellOverhead is the memory of a cell and its slot in the cellIndex, excluding the row.
 	cellOverhead = int64(unsafe.Sizeof(cell{})) + 48
-	// evictedShare is the part of a table's rows that it forgets at once.
+	// A table evicts 1/evictedShare of its cached rows at once.
 	evictedShare = 8
-	// A table that takes less than 1/smallShare of the cache is the last to forget rows.
+	// A table that takes less than 1/smallShare of the cache is the last to have rows evicted.
 	smallShare = 128
-	// hitDecay is the part of its hits that a table forgets with each eviction.
+	// Each eviction by trimCache lowers every table's hit count by 1/hitDecay, so that recent hits weigh most.
 	hitDecay = 64
 	// A table is large if it takes more than 1/largeShare of the cache.
 	largeShare = 16
-	// A full cache keeps one in admittedShare of the rows that it reads of a large table. So a busy
-	// row soon stays, and the others cause few evictions.
+	// A full cache admits one in admittedShare of the rows read from a large table, at random. A busy row is read often and
+	// so is soon admitted, while the other rows cause few evictions.
 	admittedShare = 32
-	// overflowShare is how many times Options.CacheBytes the rows of the encodedCache may take.
+	// overflowShare is the size of the encodedCache as a multiple of Options.CacheBytes.
 	overflowShare = 2
 )
 
-// weight is about the memory of a cell: its row has about as many bytes of texts and lists as its encoding.
+// weight estimates the memory of a cell with its row. The encoded size approximates the row's strings and slices.
 func (s *cells) weight(c *cell) int64 {
 	return cellOverhead + int64(s.kind.typ.Size()) + int64(c.encoded)
 }
 
-// count adds to the memory that the table's rows take.
+// count adds bytes, which may be negative, to the cache usage of the table and of the whole batch.
 func (s *cells) count(bytes int64) {
 	s.bytes += bytes
 	s.owner.cached += bytes
 }
 
-// resize notes the size of a known cell's encoding.
+// resize records the new encoded size of a cached cell, and adjusts the cache usage.
 func (s *cells) resize(c *cell, encoded int) {
 	s.count(int64(encoded) - int64(c.encoded))
 	c.encoded = int32(encoded)
 }
 
-// passingCell is a cell that may have to be forgotten when the entry ends.
+// passingCell is a cell that was not admitted to the full cache, and may be dropped when the log entry ends.
 type passingCell struct {
 	set  *cells
 	cell *cell
 }
 
-// admit makes a filled cell known. The caller passes what fillCell has returned.
+// admit adds a cell that fillCell has filled to the cache; uncached is the result of fillCell. If the cache is full, admit
+// marks most cells of a large table as passing, and copies the sealed row into the encodedCache.
 func (s *cells) admit(key []byte, c *cell, uncached []byte) {
 	s.add(key, c)
 	b := s.owner
@@ -72,7 +74,8 @@ func (s *cells) admit(key []byte, c *cell, uncached []byte) {
 	s.overflow.add(s.rank, c.key, uncached)
 }
 
-// isCacheFull is true also just after an eviction.
+// isCacheFull reports whether the cache is near its limit. The threshold leaves a margin of two evictions, so that the cache
+// still counts as full just after one.
 func (b *Batch) isCacheFull() bool {
 	limit := b.db.options.CacheBytes
 	return b.cached > limit-2*limit/evictedShare
@@ -81,7 +84,8 @@ func (b *Batch) isCacheFull() bool {
 // maxPassing bounds the list of passing cells, since one entry may read any number of rows.
 const maxPassing = 64 << 10
 
-// dropPassing forgets the rows that were not admitted, unless there is room for them. Their entry is written.
+// dropPassing drops the passing cells for as long as the cache is full, and keeps the rest. It runs when a log entry ends,
+// after the entry's rows have been written.
 func (b *Batch) dropPassing() {
 	for _, p := range b.passing {
 		if p.cell.isPassing && b.isCacheFull() {
@@ -93,7 +97,7 @@ func (b *Batch) dropPassing() {
 	b.passing = b.passing[:0]
 }
 
-// noteHit records that the command has asked for a row that the writer knew.
+// noteHit records that the command has asked for a row that was in the cache.
 func (s *cells) noteHit(c *cell) {
 	if c.asked != s.owner.command {
 		s.hits++
@@ -110,11 +114,12 @@ func (s *cells) noteMiss(c *cell) {
 
 func (s *cells) noteAsked(c *cell) {
 	c.asked = s.owner.command
-	c.read = c.read || c.exists // A row that is asked for only to be created, such as a reference, is seldom read again.
+	c.read = c.read || c.exists // A key that is only checked before its insert, like a reference, is seldom read again.
 }
 
-// evict forgets some of the rows, at least one. No row of the table may be written by the entry.
-// It takes them from all over the index, which would otherwise empty some of its parts and crowd the others.
+// evict drops about 1/evictedShare of the table's cached rows, and at least one. The current log entry must not have written
+// any row of the table. The victims are spread over the whole cellIndex, because otherwise some parts of that hash table
+// would become empty and the others crowded.
 func (s *cells) evict() {
 	known := slices.AppendSeq(make([]*cell, 0, s.known.count), s.known.all())
 	for group := range slices.Chunk(known, evictedShare) {
@@ -122,7 +127,7 @@ func (s *cells) evict() {
 	}
 }
 
-// trimCache brings the memory of all known rows within its limit, between two entries.
+// trimCache evicts rows until the cache is within Options.CacheBytes. It runs between two log entries.
 func (b *Batch) trimCache() {
 	limit := b.db.options.CacheBytes
 	for b.cached > limit {
@@ -140,7 +145,8 @@ func (b *Batch) trimCache() {
 	}
 }
 
-// waste is the memory that the table takes for each read that it has spared. It is 0 for a small table.
+// waste returns the table's cached bytes per recent hit; trimCache evicts from the table with the highest value. It returns
+// 0 for a small table.
 func (s *cells) waste(limit int64) float64 {
 	if s.bytes <= limit/smallShare {
 		return 0

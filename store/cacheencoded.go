@@ -6,11 +6,11 @@ import (
 	"hash/maphash"
 )
 
-// encodedCache is the second level of the writer's cache. It keeps sealed rows for which the first level has no
-// room, in a third of their decoded size and without pointers for the garbage collector to follow.
+// encodedCache is the second level of the writer's cache. It holds sealed rows that do not fit into the first level. They
+// take a third of their decoded size, and contain no pointers for the garbage collector to follow.
 //
-// Rows are appended to a ring of segments, and the oldest segment is forgotten whole. Every write to a cached
-// row passes update, so a row is either current or absent. Several goroutines may call get while none writes.
+// Rows are appended to a ring of segments, and the oldest segment is evicted as a whole. Every write to a row calls update,
+// so a cached row is never stale. Several goroutines may call get concurrently as long as none writes.
 type encodedCache struct {
 	seed         maphash.Seed
 	places       map[uint64]recordPlace // by the hash of rank and key
@@ -24,7 +24,8 @@ type recordPlace struct{ segment, offset uint32 }
 const (
 	cacheSegments   = 1024
 	minSegmentBytes = 256
-	// growthRoom lets a row be overwritten in place while its numbers get longer.
+	// growthRoom is the spare bytes in a record, so that a row whose encoded numbers get longer can still be overwritten in
+	// place.
 	growthRoom = 12
 	// maxRecordBytes keeps large rows from pushing many small ones out.
 	maxRecordBytes = 2 << 10
@@ -38,7 +39,8 @@ func newEncodedCache(maxBytes int64) *encodedCache {
 	}
 }
 
-// cacheRecord begins with four numbers of 16 bits. The key, the sealed row and room for its growth follow.
+// cacheRecord is one cached row. It begins with four 16-bit numbers: the record's size, the table's rank, the end of the key
+// and the end of the row. The key, the sealed row and spare bytes for its growth follow.
 type cacheRecord []byte
 
 // These are the offsets of a record's parts.
@@ -56,7 +58,7 @@ func (r cacheRecord) rank() rank          { return rank(r.number(recordRankAt)) 
 func (r cacheRecord) key() []byte         { return r[recordKeyAt:r.number(recordKeyEndAt)] }
 func (r cacheRecord) row() []byte         { return r[r.number(recordKeyEndAt):r.number(recordRowEndAt)] }
 
-// setRow reports false, and changes nothing, if the row does not fit.
+// setRow overwrites the record's row. It returns false and changes nothing if the new row does not fit.
 func (r cacheRecord) setRow(sealed []byte) bool {
 	start := r.number(recordKeyEndAt)
 	if start+len(sealed) > r.number(recordSizeAt) {
@@ -82,7 +84,7 @@ func (c *encodedCache) find(r rank, key []byte) cacheRecord {
 	return record
 }
 
-// get returns a sealed row, which is good until the next write to the cache. A nil cache has no rows.
+// get returns a sealed row, which is valid until the next write to the cache. A nil cache has no rows.
 func (c *encodedCache) get(r rank, key []byte) (sealed []byte, found bool) {
 	if c == nil {
 		return nil, false
@@ -132,7 +134,7 @@ func (c *encodedCache) update(r rank, key, sealed []byte) {
 	}
 }
 
-// advance goes on with the next segment, and forgets the rows that it holds.
+// advance moves on to the next segment of the ring, and evicts the rows that this segment still holds.
 func (c *encodedCache) advance() {
 	c.current = (c.current + 1) % cacheSegments
 	segment := c.segments[c.current]

@@ -5,9 +5,9 @@ import (
 	"iter"
 )
 
-// cellIndex finds the cells of a table by key. It is a hash table with linear probing. On a full ledger
-// each entry adds and removes thousands of cells, and a Go map would then fill with tombstones that
-// every lookup has to pass. Here a removal leaves none, and a lookup mostly reads one cache line.
+// cellIndex finds the cells of a table by key. It is a hash table with linear probing. On a large ledger each log entry adds
+// and removes thousands of cells, which would fill a Go map with tombstones that every lookup has to skip. Here a removal
+// leaves no tombstone, and a lookup usually reads one cache line.
 type cellIndex struct {
 	slots []cellSlot // Their number is a power of two, and at most half are used.
 	count int
@@ -24,7 +24,7 @@ var cellSeed = maphash.MakeSeed()
 
 func newCellIndex() cellIndex { return cellIndex{slots: make([]cellSlot, minCellSlots)} }
 
-// wrap turns a hash, or a place behind the last slot, into a place.
+// wrap reduces a hash, or a position past the last slot, to a valid slot index.
 func (x *cellIndex) wrap(at uint64) uint64 { return at & uint64(len(x.slots)-1) }
 
 // find returns nil for an unknown key.
@@ -38,7 +38,7 @@ func (x *cellIndex) find(key []byte) *cell {
 	}
 }
 
-// add takes a cell whose key is unknown.
+// add inserts a cell. Its key must not be in the index yet.
 func (x *cellIndex) add(c *cell) {
 	x.count++
 	if x.count > len(x.slots)/2 {
@@ -66,7 +66,8 @@ func (x *cellIndex) resize(slots int) {
 	}
 }
 
-// remove takes out a known cell. The cells behind it move up, so that no lookup ends early at the gap.
+// remove deletes a cell, which must be in the index. Later cells of the same probe sequence shift back into the gap, so that
+// no lookup stops early at an empty slot.
 func (x *cellIndex) remove(c *cell) {
 	gap := x.wrap(c.hash)
 	for x.slots[gap].cell != c {

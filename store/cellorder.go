@@ -7,18 +7,18 @@ import (
 	"slices"
 )
 
-// placed is a cell in a sorted list. Its head decides nearly every comparison, so sorting
-// seldom follows the pointer to a cell, which is slow when an entry has changed thousands.
+// placed is a cell in a sorted list. Comparing head decides nearly every comparison, so the sort seldom follows the pointer
+// to the cell. Following those pointers is slow when a log entry has changed thousands of cells.
 type placed struct {
 	*cell
-	head uint64 // the first eight bytes in which the keys of the list can differ
+	head uint64 // the eight bytes of the key that follow the prefix common to the whole list
 }
 
 // sortCells fills an empty list with cells, in the order of their keys.
 func sortCells(list []placed, cells []*cell) []placed {
 	shared := sharedLength(cells)
 	for _, c := range cells {
-		var head [8]byte // Zeros behind a short key keep it in front of the longer ones.
+		var head [8]byte // Zero padding makes a short key sort before the longer keys that begin with it.
 		copy(head[:], c.key[shared:])
 		list = append(list, placed{cell: c, head: binary.BigEndian.Uint64(head[:])})
 	}
@@ -31,7 +31,7 @@ func sortCells(list []placed, cells []*cell) []placed {
 	return list
 }
 
-// sharedLength is the number of bytes with which the keys of all cells begin alike.
+// sharedLength returns the length of the longest common prefix of the cells' keys.
 func sharedLength(cells []*cell) int {
 	if len(cells) == 0 {
 		return 0

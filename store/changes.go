@@ -2,9 +2,10 @@ package store
 
 import "iter"
 
-// Changes iterates over the rows of tables that the open command has written, as pointers to the row before and after.
-// One of them is nil for a row that is new or deleted. The order depends only on the order of the writes, so it is the
-// same on every replica. The caller must not change or keep a row, and must not use the batch meanwhile.
+// Changes iterates over the table rows that the open command has written. It yields pointers to each row before and after
+// the command: before is nil for a new row, and after is nil for a deleted one. The order depends only on the order of the
+// writes, so it is the same on every replica. The caller must not modify or retain a row, or use the batch during the
+// iteration.
 func (b *Batch) Changes() iter.Seq2[any, any] {
 	return func(yield func(before, after any) bool) {
 		for _, r := range b.changed {

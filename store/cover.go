@@ -7,12 +7,14 @@ import (
 	"coffer/store/boltpage"
 )
 
-// rootRows stands for the tree of buckets.
+// rootRows is the pseudo-bucket that represents bbolt's root tree, whose elements are the top-level buckets.
 var rootRows = &bucket{name: rootName, kind: rowBucket, seed: checksumSeed(rootName)}
 
-// cover verifies the leaf that holds key, or would, and the way to it; with
-// leaves, that many from it on. It returns the first key not covered, nil at
-// the end. A page that was verified before is only compared with its hash.
+// cover verifies pages before bbolt is allowed to use them. It starts at the leaf that holds key, or would hold it, and
+// verifies the given number of leaves together with the branch pages above them. If wide is set, it also verifies the
+// preceding leaf. A page that was verified earlier is only compared with its hash.
+//
+// It returns the first key after the verified leaves, or nil if nothing remains to be verified.
 func (f *fileRows) cover(key []byte, leaves int, wide bool) (next []byte) {
 	if f.rows == nil || f.bucket == runRows && f.base.file.soundRuns.Load() {
 		return nil
@@ -35,7 +37,7 @@ func (f fileRows) walkFrom(key []byte, leaves int, wide bool) (next []byte) {
 	return w.run(f.root)
 }
 
-// newWalk readies a walk that ends with a Corruption at its first finding.
+// newWalk prepares a walk over this tree that panics with a Corruption at the first damage it finds.
 func (f fileRows) newWalk(p *pages, from []byte, leaves int) *walk {
 	w := newWalk(p, f.seed())
 	w.from = from
@@ -53,8 +55,8 @@ func (f fileRows) newWalk(p *pages, from []byte, leaves int) *walk {
 	return w
 }
 
-// leaf returns the verified leaf that holds a key, or would, and the first key behind that leaf, or nil.
-// The caller defers catch, since the leaf lies in the mapped file.
+// leaf returns the verified leaf that holds key, or would hold it, and the first key of the next leaf, or nil if there is
+// none. The caller must defer catch, because the leaf is in the memory-mapped file and reading it can fault.
 func (f *fileRows) leaf(key []byte) (leaf boltpage.Page, next []byte) {
 	tick := f.base.file.tick()
 	if f.root == 0 {
@@ -86,7 +88,7 @@ func (f *fileRows) leaf(key []byte) (leaf boltpage.Page, next []byte) {
 	return nil, nil
 }
 
-// beginsWith reports whether a page has the first key that its parent names. A root has no parent, so low is nil.
+// beginsWith reports whether the page's first key is low, the key that its parent records for it. For a root, low is nil.
 func beginsWith(page boltpage.Page, low []byte) bool {
 	return low == nil || bytes.Equal(page.Key(0), low)
 }
@@ -99,7 +101,7 @@ func (f *fileRows) mustKnow(id, seed uint64, tick uint32) boltpage.Page {
 	return page
 }
 
-// child opens a bucket in a tree of buckets. Its rows are nil if there is none of that name.
+// child opens the named bucket in a tree of buckets. If there is no such bucket, the result's rows field is nil.
 func (f *fileRows) child(name []byte, declared *bucket) fileRows {
 	defer f.catch(name)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
@@ -116,7 +118,7 @@ func (f *fileRows) child(name []byte, declared *bucket) fileRows {
 	return child
 }
 
-// coverTop verifies the tree of buckets and the meta rows, which bbolt may then follow.
+// coverTop verifies the root tree of buckets and the meta bucket, so that bbolt can safely follow their pages.
 func (b *base) coverTop() {
 	b.top.cover(nil, allLeaves, false)
 	meta := b.top.child([]byte(metaBucket), metaRows)

@@ -9,11 +9,12 @@ import (
 	"time"
 )
 
-// ErrDamaged is wrapped by each error which proves that the file does not hold what was written. A sound copy of the
-// state mends that. A Corruption without it may be the mistake of a program, which every copy would share.
+// ErrDamaged is wrapped by every error which proves that the file does not hold what was written to it. Replacing the file
+// with an intact copy of the state repairs such damage. A Corruption that does not wrap ErrDamaged may come from a bug, and
+// then every copy would have the same problem.
 var ErrDamaged = errors.New("the state file is damaged")
 
-// fileDamage keeps the words of its cause.
+// fileDamage makes an error match ErrDamaged without changing its message.
 type fileDamage struct{ error }
 
 func (d fileDamage) Unwrap() error { return d.error }
@@ -27,7 +28,8 @@ func asDamage(err error) error {
 	return fileDamage{err}
 }
 
-// judgeOpening marks the failure to read a file as damage, unless the file is another's or the system has refused it.
+// judgeOpening classifies an error from opening the file. It marks the error as damage, unless the file is too new, belongs
+// to another data directory or is in use, or the operating system returned an error other than EIO.
 func judgeOpening(err error) error {
 	_, isTooNew := errors.AsType[*TooNewError](err)
 	code, isOfSystem := errors.AsType[syscall.Errno](err)
@@ -38,18 +40,18 @@ func judgeOpening(err error) error {
 	return asDamage(err)
 }
 
-// fileChecks is what a database has found out about its file. It lasts when the file is mapped anew.
+// fileChecks records what a database has verified about its file. It is kept when the file is remapped.
 type fileChecks struct {
 	sound atomic.Bool // every tree was verified whole since the database was opened
-	// soundRuns is the same for the sorted runs, which are verified first.
+	// soundRuns is like sound, but only for the sorted runs, which are verified first.
 	soundRuns   atomic.Bool
-	corrections atomic.Pointer[corrections] // nil until then
-	scrubbed    atomic.Pointer[time.Time]   // when that was last done
+	corrections atomic.Pointer[corrections] // nil until sound is set
+	scrubbed    atomic.Pointer[time.Time]   // when the last full verification ended
 	pageSums    pageSums
 
 	opened          time.Time
 	recheckInterval time.Duration
-	report          func(error) // Options.Damaged once the file is served, and nil before
+	report          func(error) // nil while the file is being opened, then Options.Damaged
 }
 
 // notePass records that every tree was verified.
@@ -63,7 +65,7 @@ func (c *fileChecks) notePass(found corrections) {
 // damaged reports damage to a tree, and panics with a Corruption.
 func (f *fileRows) damaged(key []byte, err error) {
 	if f.base.tx != nil && f.base.tx.DB() == nil {
-		panic(ErrClosed) // A read after Close is the program's mistake, and must start no repair.
+		panic(ErrClosed) // A read after Close is a bug, not damage, and must not start a repair.
 	}
 	f.base.file.raise(Corruption{Bucket: f.bucket.name, Key: slices.Concat(f.hour, key), Err: err})
 }
@@ -76,8 +78,8 @@ func (c *fileChecks) raise(found Corruption) {
 	panic(found)
 }
 
-// catch is deferred by whoever follows the mapped pages of a tree. bbolt asserts what they must
-// look like, and a page that the disk cannot read faults, so any panic is damage.
+// catch must be deferred by code that reads the memory-mapped pages of a tree. It treats any panic as damage, because bbolt
+// panics on a malformed page, and a page that the disk cannot read causes a memory fault.
 func (f *fileRows) catch(key []byte) {
 	switch fault := recover().(type) {
 	case nil:

@@ -2,8 +2,7 @@ package store
 
 import "reflect"
 
-// DeclaredIndex is what the program declares of an index. Tests compare it with what earlier
-// releases have stored.
+// DeclaredIndex describes an index as the program declares it. Tests compare it with what earlier releases have stored.
 type DeclaredIndex struct {
 	Name   string
 	Since  uint32 // 0 if it is in every version

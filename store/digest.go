@@ -8,14 +8,14 @@ import (
 )
 
 const (
-	// minHashAside is how many bytes are worth another goroutine.
+	// minHashAside is the size in bytes from which hashing on another goroutine pays off.
 	minHashAside = 16 << 10
-	// maxUnhashed is how much of a write set may gather before the writer waits for that goroutine.
+	// maxUnhashed is how many bytes of a write set may accumulate before the writer waits for the hashing goroutine.
 	maxUnhashed = 1 << 20
 )
 
-// HashAside begins the SHA-256 of large data on another processor. The function that it returns gives
-// the hash, and the data must not change until then.
+// HashAside starts to compute the SHA-256 of data, on another goroutine if data is large. The returned function waits for
+// the hash and returns it. The data must not change until that function has returned.
 func HashAside(data []byte) func() [sha256.Size]byte {
 	sum := sync.OnceValue(func() [sha256.Size]byte { return sha256.Sum256(data) })
 	if len(data) >= minHashAside {
@@ -24,15 +24,15 @@ func HashAside(data []byte) func() [sha256.Size]byte {
 	return sum
 }
 
-// The operations of a write set, as the digest sees them.
+// These bytes identify the operations of a write set in the input of the digest.
 const (
 	opPut    = 'p'
 	opDelete = 'd'
 	opDrop   = 'x'
 )
 
-// record adds one write to the write set: every part carries its length, so no
-// two write sets have the same bytes.
+// record adds one write to the encoded write set. Every part is prefixed with its length, so that two different write sets
+// never have the same encoding.
 func (b *Batch) record(op byte, declared *bucket, key, value []byte) {
 	s := append(b.digest.gathered, op, byte(len(declared.name))) //nolint:gocritic // It is stored back below.
 	s = append(s, declared.name...)
@@ -40,14 +40,15 @@ func (b *Batch) record(op byte, declared *bucket, key, value []byte) {
 	b.digest.gathered = append(binary.BigEndian.AppendUint32(s, uint32(len(value))), value...)
 }
 
-// writeDigest hashes one part of a write set on another processor, while the writer gathers the next.
+// writeDigest hashes one part of a write set on another goroutine, while the writer collects the next part.
 type writeDigest struct {
 	gathered []byte
 	hashed   []byte
 	hashing  sync.Mutex // is held while a goroutine reads hashed
 }
 
-// handOver begins to hash what has gathered, if that is enough and the part before is done. The sum may be nil.
+// handOver starts hashing the collected bytes in the background, if there are at least minHashAside of them and the previous
+// part is done. From maxUnhashed bytes on, it waits for the previous part. If sum is nil, the bytes are discarded.
 func (d *writeDigest) handOver(sum hash.Hash) {
 	switch {
 	case len(d.gathered) < minHashAside:
@@ -66,7 +67,7 @@ func (d *writeDigest) handOver(sum hash.Hash) {
 	}()
 }
 
-// finish returns once the sum has the whole write set.
+// finish waits for the background hashing and writes the remaining bytes, so that sum then covers the whole write set.
 func (d *writeDigest) finish(sum hash.Hash) {
 	d.hashing.Lock()
 	defer d.hashing.Unlock()

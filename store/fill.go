@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// fill says how far an index over an older table has come. The index holds the entries of
-// exactly those rows whose key is not behind Last, and follows their changes. So it can be
-// checked at any time, and a step never has to know what happened since the one before.
+// fill is the progress of backfilling an index that was added to an existing table. The index holds entries for exactly
+// those rows whose primary key is at most Last, and writes to those rows update it as usual. So the index can be checked at
+// any time, and a backfill step need not know what has changed since the previous step.
 type fill struct {
 	Index string `cbor:"1,keyasint"`
 	Last  []byte `cbor:"2,keyasint,omitempty"` // primary key of the last row that was entered
@@ -18,14 +18,15 @@ type fill struct {
 // fills is part of every schema that has a late index.
 var fills = NewTable("store.fills", func(f *fill) Text { return Text(f.Index) }).Since(FirstVersion + 1)
 
-// lateIndex is an index of a later version than its table.
+// lateIndex is an index that was added in a later version than its table, and so has to be backfilled.
 type lateIndex struct {
 	bucket *bucket
-	// enter adds up to so many rows to the index, and tells how many it has added.
+	// enter backfills the index within a budget of rows, and returns how much of the budget it has used.
 	enter func(b *Batch, rows int) int
 }
 
-// addLateIndexes finds the late indexes of a schema, and the table for their progress.
+// addLateIndexes collects the schema's late indexes. If there are any, it adds the table fills, which records their
+// progress.
 func (s *Schema) addLateIndexes() {
 	for _, shape := range s.shapes {
 		if table, ok := shape.shape().(*untypedTable); ok {
@@ -56,10 +57,10 @@ func progressOf(r Reader, index *bucket) fill {
 	return progress
 }
 
-// fillRowBytes is how much of a large row counts as one more, so that a step stays short.
+// A backfill step counts every fillRowBytes of a row as one extra row, so that the step stays short even if rows are large.
 const fillRowBytes = 1 << 10
 
-// enter adds the next rows of the table to one of its indexes.
+// enter adds the table's next rows to a late index, until the budget of rows is used up. It returns the budget used.
 func (t *untypedTable) enter(b *Batch, index *untypedIndex, rows int) (entered int) {
 	progress := progressOf(b, index.bucket)
 	progress.Index, progress.Done = index.bucket.name, true
@@ -77,9 +78,8 @@ func (t *untypedTable) enter(b *Batch, index *untypedIndex, rows int) (entered i
 	return entered
 }
 
-// FillIndexes enters up to so many rows into the indexes that are Filling. It is one
-// deterministic step, to be taken inside a command; other commands may change the tables
-// between two steps.
+// FillIndexes backfills the indexes that Filling lists, by at most the given number of rows in total. It is one
+// deterministic step and must run inside a command. Other commands may change the tables between two steps.
 func FillIndexes(w Writer, rows int) {
 	b := w.writable()
 	for _, index := range b.db.schema.late {
@@ -99,7 +99,8 @@ func Filling(r Reader) (names []string) {
 	return names
 }
 
-// covers reports whether an index has to hold the entry of the row under a primary key.
+// covers reports whether the index must hold the entry for the row with this primary key. That is false only for a row that
+// the backfill of a late index has not reached yet.
 func covers(r Reader, table, index *bucket, primary []byte) bool {
 	if !isLate(table, index) {
 		return true
@@ -108,11 +109,11 @@ func covers(r Reader, table, index *bucket, primary []byte) bool {
 	return progress.Done || len(progress.Last) > 0 && bytes.Compare(primary, progress.Last) <= 0
 }
 
-// Ready reports whether the index holds every row of its table. Reading one that does not
-// panics, because its answer would lack rows without saying so.
+// Ready reports whether the index holds every row of its table. Reading an index that is not ready panics, because the
+// result would silently miss rows.
 func (x *Index[K, T, X]) Ready(r Reader) bool { return ready(r, x.untyped.table.bucket, x.bucket) }
 
-// Ready reports whether the index holds every row of its table, as that of Index does.
+// Ready reports whether the index holds every row of its table. See Index.Ready.
 func (x *Unique[K, T, X]) Ready(r Reader) bool { return ready(r, x.untyped.table.bucket, x.bucket) }
 
 func ready(r Reader, table, index *bucket) bool {

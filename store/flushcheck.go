@@ -17,8 +17,9 @@ type flushed struct {
 	added  uint64 // see sumWriter
 }
 
-// check gives the pages of the flush their hashes. They must hold the rows of the pages that they replace, with
-// the changes of the flush. Otherwise a page that went bad during the flush would be trusted from now on.
+// check verifies a committed flush, and records the hashes of the pages that it wrote. The rows in those pages must add up
+// to the rows in the pages that they replace, plus the changes of the flush. Without this comparison, a page that was
+// damaged during the flush would be trusted from now on.
 func (f *flushed) check(after *base) {
 	if after.tx.ID() != f.before.tx.ID()+1 {
 		after.top.damaged(nil, errLostCommit)
@@ -69,7 +70,7 @@ func (c changedPages) sumBelow(tree fileRows, id uint64, depth int) (sum uint64)
 
 func (c changedPages) sumOfLeaf(tree fileRows, page boltpage.Page, depth int) (sum uint64) {
 	if tree.bucket == metaRows {
-		return 0 // readSums checks them.
+		return 0 // readSums checks the meta rows separately.
 	}
 	seed := tree.seed()
 	for i := range page.Count() {

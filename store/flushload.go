@@ -6,16 +6,16 @@ import (
 	"coffer/store/boltpage"
 )
 
-// bbolt keeps every page that a transaction changes in memory until it commits. One row with a random
-// key costs it a whole leaf, so the size of a generation's rows says little about its flush. The writer
-// therefore estimates the pages too, from a sample of the rows.
+// bbolt keeps every page that a transaction changes in memory until it commits. One row with a random key changes a whole
+// leaf, so the size of a generation's rows says little about the memory that its flush needs. The writer therefore also
+// estimates the size of the changed pages, from a sample of the rows.
 const (
 	sampleEvery = 64
 	leafCost    = 8 << 10 // the new page, and bbolt's list of its elements
-	leafBytes   = 3 << 10 // of the elements in a usual leaf
-	// pageShare is how many times Options.FlushBytes the pages of one flush may take.
+	leafBytes   = 3 << 10 // bytes of the elements in a typical leaf
+	// pageShare is the memory budget for the pages of one flush, as a multiple of Options.FlushBytes.
 	pageShare = 2
-	// runShare is the part of those pages from which a scattered table leaves its tree for sorted runs.
+	// A scattered table switches from its tree to sorted runs once its pages take 1/runShare of that budget.
 	runShare = 64
 )
 
@@ -26,7 +26,7 @@ type flushLoad struct {
 	total int64
 }
 
-// fullness is 1 for a generation whose rows or pages have reached their limit.
+// fullness returns how full a generation is. It reaches 1 when either the rows or the estimated pages reach their limit.
 func (db *DB) fullness(g *generation) float64 {
 	return float64(max(g.memory.bytes, g.load.total/pageShare)) / float64(db.options.FlushBytes)
 }
@@ -38,7 +38,8 @@ func (db *DB) startsRuns(g *generation, r rank) bool {
 	return mayHaveRuns && (isCostly || db.options.EagerRuns)
 }
 
-// weigh counts a row that is new in the generation.
+// weigh counts a row that is new in the generation. For one in sampleEvery rows it estimates the cost in pages, and adds
+// that cost for the whole sample to the generation's load.
 func (g *generation) weigh(stored fileRows, r rank, it item) {
 	g.load.rows[r]++
 	if g.load.rows[r]%sampleEvery != 0 {
@@ -51,7 +52,7 @@ func (g *generation) weigh(stored fileRows, r rank, it item) {
 
 // costOf estimates the bytes of pages that one row adds to a flush.
 func (g *generation) costOf(stored fileRows, r rank, it item) (cost float64) {
-	defer onCorruption(func(Corruption) { cost = leafCost }) // The flush meets the same page, and reports it.
+	defer onCorruption(func(Corruption) { cost = leafCost }) // The flush will read the same page and report the damage.
 	if stored.bucket.kind == journalBucket {
 		return leafCost
 	}
@@ -63,11 +64,11 @@ func (g *generation) costOf(stored fileRows, r rank, it item) (cost float64) {
 	}
 	switch {
 	case stored.runs != nil && it.value == nil:
-		return 4 * leafCost // a block with its neighbour, in about two runs
+		return 4 * leafCost // a delete rewrites a block and its neighbour, in about two runs
 	case stored.runs != nil:
 		return 2 * stored.runs.Set().Cost() * float64(len(key)+len(it.value)) // Each block is held as a value and as a page.
 	}
-	// The row costs a leaf unless one of its neighbours in the generation lies in the same one.
+	// The row costs a whole leaf, unless one of its neighbours in the generation already changes the same leaf.
 	before, after := g.neighbours(r, it)
 	share := 1.0
 	if before != nil && bytes.HasPrefix(before, hour) {
@@ -97,7 +98,7 @@ func (g *generation) neighbours(r rank, it item) (before, after []byte) {
 	return before, after
 }
 
-// leavesBetween is how much of a leaf the tree's rows from one key up to another fill, at most 1.
+// leavesBetween returns the fraction of a typical leaf, at most 1, that the tree's rows with keys in [from, to) fill.
 func (f fileRows) leavesBetween(from, to []byte) float64 {
 	size := 0
 	for l := f.seek(from); l.key != nil && size < leafBytes && bytes.Compare(l.key, to) < 0; l.next() {

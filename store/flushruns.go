@@ -10,8 +10,8 @@ import (
 	"coffer/store/runs"
 )
 
-// sweptParts is how many parts of expired runs one flush deletes. That is more than it can add to a partition,
-// since a part has about 4 KiB.
+// sweptParts returns how many parts of expired runs one flush may delete. A part has about 4 KiB, so this is more than a
+// flush can add to a partition, and deletion keeps up with the writes.
 func (db *DB) sweptParts() int { return 64 + int(db.options.FlushBytes/(4<<10)) }
 
 // runWriter changes the sorted runs within one flush. It implements runs.WritableFile.
@@ -20,10 +20,10 @@ type runWriter struct {
 	tx      *bbolt.Tx
 	sums    *sumWriter
 	to      *summedTree
-	catalog *runs.Catalog // its own copy: a flush that fails leaves nothing changed
-	err     error         // the first that bbolt has returned
+	catalog *runs.Catalog // a private copy, so that a failed flush changes nothing
+	err     error         // the first error that bbolt has returned
 
-	coveredFrom, coveredTo []byte // the keys of the leaf that was verified for the last put
+	coveredFrom, coveredTo []byte // the key range that was verified for the last put
 }
 
 func newRunWriter(tx *bbolt.Tx, sums *sumWriter, before *base) (*runWriter, error) {
@@ -38,12 +38,12 @@ func (w *runWriter) use(rows *bbolt.Bucket) {
 	w.rows = rows
 	w.to = w.sums.tree(rows, runRows, nil)
 	if rows != nil {
-		rows.FillPercent = 1 // No key ever comes between two parts of a finished run.
+		rows.FillPercent = 1 // Pages can be full, since no key is ever inserted between two parts of a finished run.
 	}
 }
 
-// write puts the rows of one table or partition into a new run, and deletes its removed keys from
-// all runs. The caller deletes those from the tree.
+// write stores the rows of one table or partition in a new run. A row with a nil value is a deletion: write removes its key
+// from all existing runs, and the caller must remove it from the tree.
 func (w *runWriter) write(name runs.Name, form runs.Form, rows iter.Seq2[[]byte, []byte]) error {
 	if w.rows == nil {
 		created, err := w.tx.CreateBucket([]byte(runsBucket))
@@ -66,7 +66,7 @@ func (w *runWriter) write(name runs.Name, form runs.Form, rows iter.Seq2[[]byte,
 	return w.err
 }
 
-// finish deletes up to so many parts of expired runs, and stores the catalog.
+// finish deletes at most sweptParts parts of expired runs, and stores the catalog.
 func (w *runWriter) finish(sweptParts int) error {
 	if w.rows == nil {
 		return nil
@@ -87,6 +87,6 @@ func (w *runWriter) Put(key, value []byte) {
 
 // Delete implements runs.WritableFile.
 func (w *runWriter) Delete(key []byte) {
-	w.stored.cover(key, 2, true) // A leaf that becomes small is merged with a neighbour.
+	w.stored.cover(key, 2, true) // bbolt merges a leaf that shrinks with a neighbour, so verify both neighbours.
 	w.err = cmp.Or(w.err, w.to.Delete(key))
 }

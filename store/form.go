@@ -5,8 +5,9 @@ import "coffer/store/runs"
 // packedVersion is the first version whose files may hold packed runs, packed bundles and compressed blocks.
 const packedVersion = 5
 
-// packedMark begins a packed bundle and a compressed block. No older form begins so: the first row of a
-// block ends behind its header, and S2 begins with the length of what it has compressed.
+// packedMark is the prefix of a packed bundle and of a compressed block. No older format can begin with two zero bytes: a
+// plain block begins with the end offset of its first row, which lies after the header, and S2 data begins with the
+// uncompressed length.
 const packedMark = "\x00\x00"
 
 // journalForm says how the new rows of a journal are stored.
@@ -14,9 +15,9 @@ type journalForm uint8
 
 const (
 	plainBlocks       journalForm = iota
-	compressedBlocks              // in sections
-	compressedBundles             // whole
-	packedBundles                 // or compressed ones, where that is much smaller
+	compressedBlocks              // each block is compressed in sections
+	compressedBundles             // each bundle is compressed as a whole
+	packedBundles                 // each bundle is packed, or compressed if that is much smaller
 )
 
 func (b *bucket) journalForm(version uint32) journalForm {
@@ -31,7 +32,7 @@ func (b *bucket) journalForm(version uint32) journalForm {
 	return compressedBundles
 }
 
-// unitRows is the most rows under one key.
+// unitRows returns the maximum number of rows that this form stores under one key.
 func (f journalForm) unitRows() int {
 	if f == compressedBundles || f == packedBundles {
 		return bundleRows
@@ -39,7 +40,7 @@ func (f journalForm) unitRows() int {
 	return blockRows
 }
 
-// bundleOf returns what the file holds of a bundle's rows, nil if they are too large.
+// bundleOf returns the stored form of a bundle's rows, or nil if they are too large.
 func (f journalForm) bundleOf(rows *[bundleRows][]byte) []byte {
 	if f == packedBundles {
 		return packBundle(rows)
@@ -47,7 +48,7 @@ func (f journalForm) bundleOf(rows *[bundleRows][]byte) []byte {
 	return compress(rows)
 }
 
-// blockOf is bundleOf for a block.
+// blockOf returns the stored form of a block's rows, or nil if they are too large.
 func (f journalForm) blockOf(rows *[blockRows][]byte) []byte {
 	if f == compressedBlocks {
 		return compressBlock(rows)
@@ -55,7 +56,7 @@ func (f journalForm) blockOf(rows *[blockRows][]byte) []byte {
 	return pack(rows)
 }
 
-// runForm says how a Builder stores the run of a table, or of its partition of an hour.
+// runForm returns the form in which a Builder writes the run of a table, or of the table's partition for the given hour.
 func (b *bucket) runForm(hour []byte, version uint32) runs.Form {
 	form := runs.Form{Filtered: b.scattered != ByScan}
 	if version >= packedVersion {
@@ -65,7 +66,8 @@ func (b *bucket) runForm(hour []byte, version uint32) runs.Form {
 	return form
 }
 
-// flushedRunForm is runForm for a flush.
+// flushedRunForm returns the form in which a flush writes a run. Unlike a Builder, a flush does not pack the rows of a ByKey
+// table, because they are read and rewritten too often for packing to pay off.
 func (b *bucket) flushedRunForm(hour []byte, version uint32) runs.Form {
 	if b.scattered == ByKey {
 		return runs.Form{Filtered: true}

@@ -14,14 +14,16 @@ import (
 	"coffer/store/osfile"
 )
 
-// The system may drop a page from its cache at any time, and read something else from the disk. So memory
-// holds a hash of each page that was verified or written, and a read compares the page with it before it uses
-// the page. That takes 2 MiB for each GiB. The sorted runs need no such hashes, because their parts name each other.
+// The operating system may evict a page from its cache at any time, and a faulty disk may then return different bytes for
+// it. So the store keeps in memory a hash of each page that it has verified or written, and a read compares the page with
+// that hash before using it. The hashes take 2 MiB for each GiB of the file. Sorted runs need no page hashes, because each
+// of their parts records its own key range under a checksum.
 
 var errPageChanged = errors.New("the page has changed since it was written or verified")
 
 const (
-	// defaultRecheckInterval is how long a comparison counts, so that a busy page is not hashed for each read.
+	// defaultRecheckInterval is how long a successful comparison stays valid, so that a busy page is not hashed for each
+	// read.
 	defaultRecheckInterval = 16 * time.Millisecond
 	pagesPerChunk          = 2048
 	// minPrefetched is the size from which a leaf is read in one request. bbolt turns readahead off, so
@@ -29,19 +31,20 @@ const (
 	minPrefetched = 16 << 10
 )
 
-// pageSum is what is known of one page.
+// pageSum holds the hash of one page, and when the page was last compared with it.
 type pageSum struct {
 	hash    atomic.Uint32 // 0 until the page is verified
 	checked atomic.Uint32 // the tick of its last comparison
 }
 
-// pageSums holds those of a file. All transactions share them, since bbolt reuses no page that one of them can reach.
+// pageSums holds the pageSum of every page in a file. All transactions can share it, because bbolt never reuses a page that
+// an open transaction can still reach.
 type pageSums struct {
 	mu     sync.Mutex
 	chunks []*[pagesPerChunk]pageSum
 }
 
-// below returns the sums of at least the pages below high.
+// below returns the chunks of sums, after growing them to cover every page id below high.
 func (s *pageSums) below(high uint64) []*[pagesPerChunk]pageSum {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -51,10 +54,10 @@ func (s *pageSums) below(high uint64) []*[pagesPerChunk]pageSum {
 	return s.chunks
 }
 
-// noTick makes a read compare every page, however lately it was compared.
+// noTick makes a read compare every page with its hash, however recent the last comparison is.
 const noTick = 0
 
-// tick numbers the present interval of rechecks.
+// tick returns the number of the current recheck interval. A page that was compared in this interval is not compared again.
 func (c *fileChecks) tick() uint32 {
 	if c.recheckInterval < 0 {
 		return noTick
@@ -74,7 +77,7 @@ func pageHash(page boltpage.Page, seed uint64) uint32 {
 
 func (p *pages) sumOf(id uint64) *pageSum { return &p.sums[id/pagesPerChunk][id%pagesPerChunk] }
 
-// mappedPage returns a page with its overflow. Only its place in the file is verified.
+// mappedPage returns a page together with its overflow pages. It checks only the page's id and bounds, not its content.
 func (p *pages) mappedPage(id uint64) (boltpage.Page, error) {
 	if id < 2 || id >= p.High {
 		return nil, boltpage.At(id, boltpage.ErrRange)
@@ -91,7 +94,8 @@ func (p *pages) mappedPage(id uint64) (boltpage.Page, error) {
 	return page[: length*size : length*size], nil
 }
 
-// known returns a page that was verified and is unchanged. It returns nil for one that was never verified.
+// known returns a page that was verified earlier and still matches its hash, or an error if it has changed. It returns nil
+// and no error for a page that was never verified.
 func (p *pages) known(id, seed uint64, tick uint32) (boltpage.Page, error) {
 	page, err := p.mappedPage(id)
 	if err != nil {
@@ -102,7 +106,8 @@ func (p *pages) known(id, seed uint64, tick uint32) (boltpage.Page, error) {
 	if hash == 0 {
 		return nil, nil
 	}
-	// With the seed, a comparison for one tree does not count for another whose damaged pointer leads here.
+	// The stamp includes the tree's seed. Otherwise a comparison made for one tree would also count for another tree that
+	// reaches this page through a damaged pointer.
 	stamp := tick + uint32(seed)
 	if tick != noTick && sum.checked.Load() == stamp {
 		return page, nil
@@ -117,7 +122,7 @@ func (p *pages) known(id, seed uint64, tick uint32) (boltpage.Page, error) {
 	return page, nil
 }
 
-// confirm keeps the hash of a page that was just verified, or compares it with the one that is kept.
+// confirm stores the hash of a page that was just verified. If the page already has a hash, the two must be equal.
 func (p *pages) confirm(page boltpage.Page, seed uint64) error {
 	hash := pageHash(page, seed)
 	kept := &p.sumOf(page.ID()).hash

@@ -6,19 +6,19 @@ import (
 	"sync/atomic"
 )
 
-// Popular declares that nearly every request reads one of a few rows of the table, which seldom
-// change. Views then share the decoded rows of the file, so no reader may change a list in one.
+// Popular declares that the table has a few rows that seldom change, and that nearly every request reads one of them. Views
+// then cache the decoded rows of the file and share them, so a reader must not modify a slice in such a row.
 func (t *Table[K, T]) Popular() *Table[K, T] {
 	t.untyped.popular = true
 	return t
 }
 
-// popularRows are some rows of one table as one base has them.
+// popularRows caches decoded rows of one table for one base. A key's hash selects its slot.
 type popularRows [64]atomic.Pointer[popularRow]
 
 type popularRow struct {
 	key []byte
-	row any // nil if there is none
+	row any // nil if the table has no row with this key
 }
 
 var popularSeed = maphash.MakeSeed()

@@ -7,17 +7,17 @@ import (
 	"sync/atomic"
 )
 
-// Preload reads rows on all processors at once, so that the command then finds them in the writer's
-// cache. It is like a Get of each key, so it changes the speed, never a result.
+// Preload reads the rows with the given keys in parallel, so that the command then finds them in the writer's cache. It has
+// the effect of a Get for each key, so it changes only the speed and never a result.
 func (t *Table[K, T]) Preload(w Writer, keys []K) {
 	t.untyped.preload(w.writable(), len(keys), func(dst []byte, i int) []byte { return keys[i].appendKey(dst) })
 }
 
-// IsCold reports whether the writer's cache has lately lacked many of the rows that were asked for. The answer
-// differs from node to node, so it may decide about Preload and about nothing else.
+// IsCold reports whether many recent lookups in the table have missed the writer's cache. The result differs between nodes,
+// so use it only to decide whether to call Preload. Any other use would make the replicas diverge.
 func (t *Table[K, T]) IsCold(w Writer) bool { return t.untyped.isCold(w.writable()) }
 
-// coldMisses is how many of the last 64 lookups a cold table has missed at least.
+// A table is cold if at least coldMisses of its last 64 lookups have missed the cache.
 const coldMisses = 16
 
 func (t *untypedTable) isCold(b *Batch) bool {
@@ -54,8 +54,9 @@ const (
 	maxHelpers  = 7
 )
 
-// inParallel runs the jobs from 0 to count-1. The caller works too, and never waits for a helper that
-// has not begun. If a job panics, the caller panics with that value once all have ended.
+// inParallel calls job for each i from 0 to count-1, on the calling goroutine and up to maxHelpers others. The caller takes
+// jobs too, so it never waits for a helper that has not been scheduled yet. If a job panics, inParallel panics with the same
+// value once all goroutines have finished their jobs.
 func inParallel(count int, job func(i int)) {
 	turns := (count + jobsPerTurn - 1) / jobsPerTurn
 	var (

@@ -7,8 +7,8 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// Relabel gives a closed state file to another data directory, and replaces its record of the log.
-// The file must have the stamp of the options. Both change in one durable transaction, and no row does.
+// Relabel assigns a closed state file to another data directory, by replacing the file's stamp and its Applied record. The
+// file's current stamp must be o.Stamp. Both values change in one durable transaction, and the rows stay unchanged.
 func Relabel(o Options, stamp []byte, applied Applied) error {
 	o.setDefaults()
 	readable, err := openReadable(o)

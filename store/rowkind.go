@@ -2,16 +2,16 @@ package store
 
 import "reflect"
 
-// rowKind is all that an untypedTable knows of its type of row.
+// rowKind is everything that an untypedTable knows about its row type.
 type rowKind struct {
 	typ     reflect.Type
-	zero    any                // points to an empty row, which nobody changes
-	newCell func() *cell       // makes a cell and its row in one piece of memory
+	zero    any                // points to a zero row, which must not be modified
+	newCell func() *cell       // allocates a cell and its row together
 	copy    func(dst, src any) // overwrites one row with another
 }
 
-// rowKindOf describes the rows of type T. A batch of transfers mostly waits for memory, so it
-// matters that the processor fetches a row together with its cell.
+// rowKindOf returns the rowKind for rows of type T. A cell and its row share one allocation so that the processor fetches
+// them together. That matters because a batch of transfers spends most of its time waiting for memory.
 func rowKindOf[T any]() rowKind {
 	newCell := func() *cell {
 		both := new(struct {

@@ -13,13 +13,13 @@ import (
 	"coffer/store/runs"
 )
 
-// runsBucket holds the parts of all sorted runs, each sealed like a row. Like the meta bucket it is no
-// part of the state: a copy of the state has the rows in their tables.
+// runsBucket holds the parts of all sorted runs, each with a checksum like a row. Like the meta bucket, it is not part of
+// the replicated state: a copy of the state lists the runs' rows under their own tables.
 const runsBucket = "store.runs"
 
 var (
 	runRows = &bucket{name: runsBucket, kind: rowBucket, seed: checksumSeed(runsBucket)}
-	// catalogKey is the meta row with the runs.Catalog. It exists exactly if the bucket of runs does.
+	// catalogKey is the key of the meta row that holds the runs.Catalog. That row exists if and only if runsBucket exists.
 	catalogKey = []byte("runs")
 )
 
@@ -68,8 +68,9 @@ func (b *base) openRuns(schema *Schema) (err error) {
 	return nil
 }
 
-// checkRunNames makes sure that each set of runs is found by its table or partition. The name of a partition
-// has no checksum but those of the rows in its tree, and that tree may be empty.
+// checkRunNames verifies that every set of runs belongs to a table or partition in the file. This detects a damaged
+// partition name, which is otherwise protected only by the checksums of the rows in the partition's tree, and that tree may
+// be empty.
 func (b *base) checkRunNames(schema *Schema) {
 	for name, reader := range b.runs {
 		stored := b.rows[schema.rank(schema.names[name.Table])]
@@ -84,9 +85,9 @@ func (b *base) checkRunNames(schema *Schema) {
 
 // runFile is the bucket of runs in one transaction. It implements runs.File.
 type runFile struct {
-	stored fileRows                     // whose pages are verified before they are followed
-	rows   *bbolt.Bucket                // that of stored, or that of the write transaction above it
-	spare  atomic.Pointer[bbolt.Cursor] // so that most seeks allocate none
+	stored fileRows                     // the committed bucket, used to verify pages before bbolt follows them
+	rows   *bbolt.Bucket                // stored.rows, or the same bucket in a flush's write transaction
+	spare  atomic.Pointer[bbolt.Cursor] // a reusable cursor, so that most seeks do not allocate
 }
 
 // Seek implements runs.File.
@@ -136,7 +137,8 @@ func (l runLayer) peek() (key, value []byte, ok bool) {
 func (l runLayer) next()  { l.cursor.Next() }
 func (l runLayer) close() {}
 
-// appendLayers appends the runs and the tree, from the first key on that is not before start.
+// appendLayers appends a scan layer for the runs, if any, and one for the tree. Both begin at the first key at or after
+// start.
 func (f fileRows) appendLayers(layers []layer, start []byte) []layer {
 	if f.runs != nil {
 		layers = append(layers, runLayer{f.runs.Seek(start)})
@@ -144,8 +146,8 @@ func (f fileRows) appendLayers(layers []layer, start []byte) []layer {
 	return append(layers, f.seek(start))
 }
 
-// all iterates over the sealed rows of runs and tree, in the order of their keys. A key is good until the next.
-// At the end it compares the sum of the tree.
+// all iterates over the sealed rows of the runs and the tree in key order. A key is valid only until the next iteration. If
+// the iteration reaches the end, all checks the tree's rows against their stored sum.
 func (f fileRows) all() iter.Seq2[[]byte, []byte] {
 	return func(yield func(key, sealed []byte) bool) {
 		var sum uint64

@@ -16,13 +16,13 @@ import (
 	"coffer/store/runs"
 )
 
-// Salvage reads what is left of a damaged file. It needs the meta rows and the way to them, and no other page.
-// It compares no sums, so a row that it yields may be an old one.
+// Salvage reads what is left of a damaged file. Only the meta rows and the pages that lead to them must be intact. It does
+// not check the tree sums, so a row that it yields may be an outdated version.
 type Salvage struct {
 	base *base
 }
 
-// OpenSalvage opens a file for reading only. It refuses another directory's file, as Inspect does.
+// OpenSalvage opens a file read-only. Like Inspect, it returns an error if the file belongs to another data directory.
 func OpenSalvage(o Options) (*Salvage, error) {
 	o.setDefaults()
 	file, err := openBolt(o.Path, &bbolt.Options{Timeout: time.Second, ReadOnly: true})
@@ -62,14 +62,16 @@ func (s *Salvage) readMeta(o Options) (err error) {
 	return err
 }
 
-// Applied tells the log entry that the file was last flushed at.
+// Applied returns the position of the last log entry that was flushed to the file.
 func (s *Salvage) Applied() Applied { return s.base.applied.clone() }
 
 // Close closes the file.
 func (s *Salvage) Close() error { return errors.Join(s.base.tx.Rollback(), s.base.file.bolt.Close()) }
 
-// Rows visits the rows that pass their checksums, in the order of Export.Rows, so a Builder takes them. A row that is lost from the
-// middle of a journal comes empty, since the others keep their numbers. Each damaged place is reported, and only an error of visit ends the visit.
+// Rows calls visit for each row that passes its checksum, in the order of Export.Rows, which is the order that a Builder
+// needs. A row that is lost from the middle of a journal is replaced by an empty row, so that the later rows keep their
+// numbers. Damage is passed to report and skipped. After visit returns an error it is not called again, and Rows returns
+// that error.
 func (s *Salvage) Rows(visit func(Row) error, report func(Problem)) error {
 	out := salvagedRows{base: s.base, visit: visit}
 	nextOfRuns, stop := iter.Pull(s.runRows(report))
@@ -97,7 +99,8 @@ func compareRows(a, b Row) int {
 	return cmp.Or(cmp.Compare(a.Bucket, b.Bucket), bytes.Compare(a.Key, b.Key))
 }
 
-// walkTrees enters each tree as it meets it, so that all rows come in order.
+// walkTrees visits the intact rows of all trees. It descends into each tree as soon as it finds it, so the rows arrive
+// sorted by bucket and key.
 func (s *Salvage) walkTrees(report func(Problem), visit func(Row)) {
 	met := map[string]bool{}
 	var enter func(declared *bucket, hour []byte, root uint64)
@@ -129,7 +132,8 @@ func (s *Salvage) walkTrees(report func(Problem), visit func(Row)) {
 	}
 }
 
-// runRows yields the sorted runs of each table and partition up to their first damage.
+// runRows yields the rows in the sorted runs of each table and partition. At the first damage in a set of runs, it reports
+// the problem and continues with the next set.
 func (s *Salvage) runRows(report func(Problem)) iter.Seq[Row] {
 	return func(yield func(Row) bool) {
 		err := withoutPanic(func() error { return s.base.openRuns(s.base.schema) })
@@ -165,11 +169,12 @@ func (s *Salvage) yieldRuns(name runs.Name, yield func(Row) bool) error {
 	return nil
 }
 
-// salvagedRows passes on those stored rows that belong to the state.
+// salvagedRows filters the stored rows, and passes those that belong to the state to visit. It leaves out the file's own
+// bookkeeping, and rows of journals and partitions that were already dropped.
 type salvagedRows struct {
 	base  *base
 	visit func(Row) error
-	err   error // the first one of visit
+	err   error // the first error that visit has returned
 
 	journal *bucket
 	next    uint64 // the number that the journal's next row must have
@@ -191,7 +196,8 @@ func (o *salvagedRows) add(r Row) {
 	o.pass(r)
 }
 
-// fillUpTo passes an empty row for each one that a journal lacks below a number. It reports false if an old page repeats that number.
+// fillUpTo emits an empty row for each missing journal row before number. It returns false if number was already emitted,
+// which happens when an outdated page repeats the row.
 func (o *salvagedRows) fillUpTo(journal *bucket, floor, number uint64) bool {
 	if o.journal != journal {
 		o.journal = journal

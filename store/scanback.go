@@ -12,7 +12,8 @@ import (
 // Order is the direction of a scan.
 type Order bool
 
-// The orders. A descending scan visits the keys below its cursor, and with an empty cursor begins at the last key.
+// These are the two orders. A descending scan visits the keys below its cursor, or begins at the last key if the cursor is
+// empty.
 const (
 	Ascending  Order = false
 	Descending Order = true
@@ -38,7 +39,8 @@ func (v *View) scanIn(order Order, b *bucket, prefix []byte, after Cursor, above
 	}
 }
 
-// endOf returns the first key that a descending scan leaves out. Without a cursor, that key lies behind all keys with the prefix.
+// endOf returns the exclusive upper bound of a descending scan. Without a cursor, the bound sorts after all keys with the
+// prefix.
 func endOf(prefix []byte, before Cursor) []byte {
 	end := append(bytes.Clone(prefix), before...)
 	if len(before) == 0 {
@@ -63,7 +65,8 @@ func (v *View) openBackward(b *bucket, end []byte, above []item) []layer {
 	return append(layers, stored.seekBack(end))
 }
 
-// stepBack takes the largest key of all layers; the newest layer's value wins.
+// stepBack returns the largest remaining key with the prefix among all layers, and moves the layers past it. If several
+// layers have that key, the value comes from the newest one.
 func stepBack(layers []layer, prefix []byte) (key, value []byte, ok bool) {
 	for _, l := range layers {
 		k, val, more := l.peek()
@@ -85,7 +88,7 @@ func stepBack(layers []layer, prefix []byte) (key, value []byte, ok bool) {
 	return key, value, ok
 }
 
-// backSlice is a batch's own rows, last first.
+// backSlice is the scan layer for a batch's own rows, in descending order.
 type backSlice struct{ rows []item }
 
 func (l *backSlice) peek() (key, value []byte, ok bool) {
@@ -98,7 +101,7 @@ func (l *backSlice) peek() (key, value []byte, ok bool) {
 func (l *backSlice) next()  { l.rows = l.rows[:len(l.rows)-1] }
 func (l *backSlice) close() {}
 
-// backTree is a generation, last first.
+// backTree is the scan layer for a generation's rows, in descending order.
 type backTree struct{ *treeLayer }
 
 func openBackTree(tree *btree.BTreeG[item], end []byte) backTree {
@@ -113,7 +116,8 @@ func openBackTree(tree *btree.BTreeG[item], end []byte) backTree {
 
 func (l backTree) next() { l.more = l.rows.Prev() }
 
-// backFile is the rows of the file, last first. Its cursor only ever moves within leaves that were verified.
+// backFile is the scan layer for the rows in the file, in descending order. Its cursor only ever moves within verified
+// leaves.
 type backFile struct {
 	*fileLayer
 	first []byte // the first key of the current leaf; nil until it is needed
@@ -136,7 +140,7 @@ func (f fileRows) seekBack(end []byte) *backFile {
 	return l
 }
 
-// next verifies the leaf before the current one when it gets there.
+// next moves to the previous row. Before the cursor leaves the current leaf, next verifies the preceding leaf.
 func (l *backFile) next() {
 	defer l.rows.catch(l.key)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))

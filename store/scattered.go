@@ -4,13 +4,13 @@ package store
 type Access uint8
 
 const (
-	// ByKey is for rows that are looked up, or whose absence is. Each run gets a Bloom filter, in which
-	// a deleted key leaves a few bits until the next merge.
+	// ByKey is for rows that are looked up by key, including checks that a key is absent. Each run gets a Bloom filter, in
+	// which a deleted key leaves a few bits set until the next merge.
 	ByKey Access = 1 + iota
-	// ByScan is for rows that are only scanned. A deleted key leaves nothing.
+	// ByScan is for rows that are only scanned. Its runs have no Bloom filter, so a deleted key leaves no trace.
 	ByScan
-	// ByKeyOnce is ByKey for rows that are written once and seldom found. Flushes pack their runs, like those of
-	// ByScan. The rows of ByKey are read and written again too often for that to pay, so only a Builder packs them.
+	// ByKeyOnce is like ByKey, for rows that are written once and that lookups seldom find. Flushes pack their runs, as they
+	// do for ByScan. ByKey rows are read and rewritten too often for that to pay off, so only a Builder packs them.
 	ByKeyOnce
 )
 
@@ -21,9 +21,9 @@ const runsVersion = 4
 // rewrite many of its leaves, its rows go into sorted runs above its tree: see package runs.
 // That changes the speed and the size of the file, never a result.
 //
-// A value that was overwritten stays in an older run or in the tree, perhaps until the file is compacted.
-// So does one whose key is deleted and soon put again. A table that erases personal data in either way must
-// not be scattered. Deleting a key permanently removes all its values.
+// An overwritten value stays in an older run or in the tree, possibly until the file is compacted. The same is true if a key
+// is deleted and soon written again. A table that erases personal data in either of these ways must not be scattered. If a
+// key is deleted and stays deleted, all of its values are removed.
 func (t *Table[K, T]) Scattered(access Access) *Table[K, T] {
 	t.bucket.scattered = access
 	return t

@@ -10,11 +10,11 @@ import (
 )
 
 const (
-	// The pass after a start rests as long as it works, because an old page can be used until it ends.
+	// The first pass after a start pauses only as long as it works, because an outdated page can go unnoticed until it ends.
 	firstPassRest = 1
-	// A later pass takes 2 % of a core, and half of the disk's time at most.
+	// Later passes pause 49 times as long as they compute. They use 2 % of a core, and at most half of the disk's time.
 	laterPassRest = 49
-	// minScrubWork is how long a pass works before it rests. Timers cannot wait for much less.
+	// minScrubWork is the minimum time that a pass works between pauses, since timers cannot wait for much less.
 	minScrubWork = time.Millisecond
 )
 
@@ -37,7 +37,8 @@ func (db *DB) Scrubbed() time.Time {
 	return *at
 }
 
-// scrubRegularly returns only with an error. The first wait is random, so that nodes do not scrub at the same time.
+// scrubRegularly scrubs the file once per Options.ScrubInterval, until a pass fails or the database closes (errStopped). The
+// first wait is random, so that the nodes do not all scrub at the same time.
 func (db *DB) scrubRegularly() error {
 	interval := db.options.ScrubInterval
 	timer := time.NewTimer(interval - rand.N(interval/2+1))
@@ -56,7 +57,8 @@ func (db *DB) scrubRegularly() error {
 	}
 }
 
-// scrubDisk makes a pass that reads what the disk has, although the system may have a sound copy in its cache.
+// scrubDisk runs one pass that bypasses the operating system's page cache, where an intact copy could hide damage on the
+// disk.
 func (db *DB) scrubDisk() (err error) {
 	disk, err := osfile.OpenUncached(db.options.Path)
 	if errors.Is(err, os.ErrNotExist) {
@@ -77,7 +79,7 @@ func (p *scrubPass) run() error {
 	checks, names := p.begin()
 	for _, name := range names {
 		if name.bucket != runRows {
-			checks.soundRuns.Store(true) // They come first.
+			checks.soundRuns.Store(true) // The runs are listed first, so they are verified by now.
 		}
 		err := p.tree(name)
 		if err != nil {
@@ -89,7 +91,7 @@ func (p *scrubPass) run() error {
 	return nil
 }
 
-// begin verifies what lies above the trees, and lists them.
+// begin verifies the structures above the trees (see verifyTop), and returns the names of the trees to scrub.
 func (p *scrubPass) begin() (checks *fileChecks, names []treeName) {
 	b := p.db.hold()
 	defer p.db.release(b)
@@ -127,10 +129,11 @@ func (p *scrubPass) rest() error {
 	return nil
 }
 
-// maxScrubRest keeps a wait for a flush, or a paused machine, from counting as much work.
+// maxScrubRest caps a pause. Time spent waiting for a flush, or while the machine was suspended, is measured as work and
+// would otherwise cause a very long pause.
 const maxScrubRest = 2 * time.Second
 
-// verifyTop reads the trees of buckets, the meta rows and the free list anew.
+// verifyTop rereads and verifies the trees of buckets, the meta rows and the free list.
 func (b *base) verifyTop(p *pages) {
 	p.verifyBuckets(b.schema, func(found Problem) { b.file.raise(Corruption(found)) })
 	for _, stored := range b.rows {

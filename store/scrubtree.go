@@ -5,10 +5,10 @@ import (
 	"sync"
 )
 
-// scrubWatch tells the scrub how flushes change the tree that it reads in several steps. So the scrub
-// holds no transaction open between its steps, which would make the file grow.
+// scrubWatch records how flushes change the tree that the scrub is reading in several steps, so that the scrub can correct
+// its running sum. The scrub therefore need not keep a transaction open between steps, which would make the file grow.
 type scrubWatch struct {
-	// flushing is held by a flush until its rows can be read, so that none is half noted.
+	// flushing is held by a flush until its rows can be read, so that watching never begins in the middle of a flush.
 	flushing sync.Mutex
 
 	mu      sync.Mutex
@@ -16,7 +16,7 @@ type scrubWatch struct {
 	changes []sumChange // oldest first
 }
 
-// begin notes the changes of a tree from the next flush on.
+// begin waits for a running flush to end, and records the changes to the tree from the next flush on.
 func (w *scrubWatch) begin(tree treeName) {
 	w.flushing.Lock()
 	defer w.flushing.Unlock()
@@ -42,7 +42,8 @@ func (w *scrubWatch) note(changes []sumChange) {
 	w.changes = append(w.changes, changes...)
 }
 
-// take forgets the changes up to a transaction, and returns what those before a key have added.
+// take removes the recorded changes up to and including the given transaction. It returns what the changes to keys less than
+// before, which the scrub has already read, have added to the tree's sum.
 func (w *scrubWatch) take(transaction int, before []byte) (added uint64) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -55,16 +56,17 @@ func (w *scrubWatch) take(transaction int, before []byte) (added uint64) {
 	return added
 }
 
-// treeScrub is how far the scrub of one tree has come.
+// treeScrub is the progress of the scrub within one tree.
 type treeScrub struct {
 	name treeName
 	next []byte // the first key that is not read yet
-	sum  uint64 // of the rows before it
+	sum  uint64 // the sum of the rows before next
 }
 
 // tree verifies the pages, the rows and the sum of one tree.
 func (p *scrubPass) tree(name treeName) error {
-	// Most trees take one step, and so need not wait for a flush to end.
+	// Try one step without the watch first. Most trees need only one, and beginning the watch would wait for a running
+	// flush.
 	if p.step(&treeScrub{name: name}) {
 		return p.rest()
 	}
@@ -79,7 +81,7 @@ func (p *scrubPass) tree(name treeName) error {
 	return nil
 }
 
-// step reads the next leaves of a tree as it is now, and reports whether that has ended it.
+// step verifies the next leaves of a tree in the newest transaction, and reports whether it has reached the end of the tree.
 func (p *scrubPass) step(at *treeScrub) (ended bool) {
 	b := p.db.hold()
 	defer p.db.release(b)

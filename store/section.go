@@ -9,7 +9,8 @@ import (
 	"github.com/klauspost/compress/s2"
 )
 
-// A statement reads the chain at random, so a block of it is compressed in sections, and a read expands only one.
+// Account statements read the hash chain at random positions. So a block of the chain is compressed in sections, and a read
+// decompresses only one section.
 //
 //	block   = packedMark | for each section: its length (u16), and the section compressed with S2
 //	section = for each row: its length (u16), and the sealed row
@@ -18,8 +19,8 @@ const (
 	sectionLimit = math.MaxUint16 // bytes of a section, compressed or not
 )
 
-// compressBlock returns the compressed form of a block's rows, nil if they are too large for a block.
-// The length of a section then fits, since S2 adds fewer bytes than the header of that block has.
+// compressBlock returns the compressed form of a block's rows, or nil if they are too large for a plain block. If they fit a
+// plain block, each section's length fits into 16 bits, because S2 adds fewer bytes than the plain block's header takes.
 func compressBlock(rows *[blockRows][]byte) []byte {
 	if blockSize(rows) > math.MaxUint16 {
 		return nil
@@ -40,7 +41,8 @@ func compressBlock(rows *[blockRows][]byte) []byte {
 	return bytes.Clone(stored)
 }
 
-// expandSection returns the section that holds a row. What is damaged gives an empty one, whose rows fail their checksums.
+// expandSection decompresses the section that holds a row. Damaged data gives an empty section, whose rows fail their
+// checksums.
 func expandSection(sections []byte, sequence uint64) []byte {
 	return expand(sizedAt(sections, sequence%blockRows/sectionRows), sectionLimit)
 }
@@ -49,7 +51,7 @@ func appendSized(list, item []byte) []byte {
 	return append(binary.BigEndian.AppendUint16(list, uint16(len(item))), item...)
 }
 
-// sizedAt returns an item of a list that appendSized has made, and an empty one if the list ends before.
+// sizedAt returns the item at index place of a list built by appendSized, or an empty slice if the list is too short.
 func sizedAt(list []byte, place uint64) (item []byte) {
 	for range place + 1 {
 		if len(list) < 2 {

@@ -8,7 +8,7 @@ import (
 	"coffer/store/archivefile"
 )
 
-// shelf reads the rows of an archive, and remembers at most about 100 MiB of what it has verified.
+// shelf reads rows from archive files, and caches up to about 100 MiB of verified indexes and blocks.
 type shelf struct {
 	disk    *ArchiveDisk // nil until it is mounted
 	indexes [32]atomic.Pointer[knownIndex]
@@ -29,10 +29,11 @@ type knownBlock struct {
 	rows   [][]byte
 }
 
-// Mount names the directory of the archive, before the first view is opened. It need not exist.
+// Mount sets the archive directory, which need not exist. Call it before the first view is opened.
 func (db *DB) Mount(dir string) { db.MountDisk(NewArchiveDisk(dir)) }
 
-// MountDisk is Mount for a disk that others use too, so that they share its limits.
+// MountDisk is like Mount, for an ArchiveDisk that other code uses too, so that all users share its limits on concurrent
+// calls.
 func (db *DB) MountDisk(disk *ArchiveDisk) { db.shelf.disk = disk }
 
 func (s *shelf) row(f *ArchiveFile, number uint64) ([]byte, error) {
@@ -58,7 +59,8 @@ func (s *shelf) row(f *ArchiveFile, number uint64) ([]byte, error) {
 	return rows[place], nil
 }
 
-// read keeps its caller, and so the caller's view, for twice the disk's timeout at most.
+// read reads one block of a file from the disk. It blocks for at most twice the disk's timeout, once for a free slot and
+// once for the call, which bounds how long the caller's view is held open.
 func (s *shelf) read(f ArchiveFile, block uint64) ([][]byte, error) {
 	if s.disk == nil {
 		return nil, ErrNoArchive

@@ -16,8 +16,8 @@ func IsJournal(s Shape) bool { return s.shape().buckets()[0].kind == journalBuck
 // Shapes lists all tables and journals, with those of the store itself.
 func (v *View) Shapes() []Shape { return slices.Clone(v.db.schema.shapes) }
 
-// HashRows returns the SHA-256 of the rows of a Table in the order of their keys, each behind its length in four bytes.
-// It does not depend on how the file holds them. A row determines its key, which Check compares.
+// HashRows returns the SHA-256 of a Table's rows in key order, each prefixed with its four-byte length. The hash does not
+// depend on how the file stores the rows. Keys are left out because each row determines its key, which Check verifies.
 func (v *View) HashRows(table Shape) [sha256.Size]byte {
 	declared := table.shape().(*untypedTable).bucket
 	hash := sha256.New()
@@ -25,7 +25,7 @@ func (v *View) HashRows(table Shape) [sha256.Size]byte {
 	for key, sealed := range v.scan(declared, nil, nil, nil) {
 		value := declared.mustOpen(key, sealed)
 		length := binary.BigEndian.AppendUint32(buffered.AvailableBuffer(), uint32(len(value)))
-		_, _ = buffered.Write(length) // A hash takes every write.
+		_, _ = buffered.Write(length) // Writing to a hash never fails.
 		_, _ = buffered.Write(value)
 	}
 	_ = buffered.Flush()

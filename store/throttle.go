@@ -2,32 +2,32 @@ package store
 
 import "time"
 
-// While a flush is under way, the writer may fill the next generation only as fast as that flush is
-// expected to end. A slow disk then slows every entry a little, and does not stop one for a whole flush.
+// While a flush is running, the writer is paced so that it fills the next generation no sooner than the flush is expected to
+// end. A slow disk then delays every log entry a little, instead of blocking one entry for a whole flush.
 const (
-	// freeShare of a generation is filled without waiting, so short bursts never wait.
+	// freeShare is the fraction of a generation that the writer may fill without pacing, so that short bursts never wait.
 	freeShare = 0.25
-	// flushSlack is how much longer than the last one a flush may take before the writer must stop.
+	// flushSlack is the factor by which a flush may be slower than the last one before the writer has to stop.
 	flushSlack = 1.25
-	// firstFlushTime is expected of a full generation until one was measured.
+	// firstFlushTime is the assumed time to flush a full generation, until a flush has been measured.
 	firstFlushTime = time.Second
 )
 
-// running is a flush that has begun.
+// running describes the flush that is in progress.
 type running struct {
 	began    time.Time
 	expected time.Duration
 	ended    chan struct{}
 }
 
-// beginFlush notes that a generation is frozen. The caller holds mu.
+// beginFlush records that the flush of a frozen generation begins, and estimates its duration. The caller holds mu.
 func (db *DB) beginFlush(g *generation) {
 	expected := float64(db.fullFlushTime) * db.fullness(g) * flushSlack
 	db.flushing = &running{began: time.Now(), expected: time.Duration(expected), ended: make(chan struct{})}
 }
 
-// endFlush lets the writer go on, and learns how long a full generation takes to write. A small flush
-// says nothing about that, since most of its time is the sync. The caller holds mu.
+// endFlush wakes a throttled writer, and updates the estimate of how long a full generation takes to write. Small flushes
+// are ignored for the estimate, since the sync takes most of their time. The caller holds mu.
 func (db *DB) endFlush(g *generation, writing time.Duration) {
 	if fullness := db.fullness(g); fullness >= freeShare {
 		db.fullFlushTime = time.Duration(float64(writing) / fullness)
@@ -36,14 +36,14 @@ func (db *DB) endFlush(g *generation, writing time.Duration) {
 	db.flushing = nil
 }
 
-// delay is how long the writer must wait now that the next generation is so full.
+// delay returns how long the writer must wait, given the fullness of the next generation.
 func (f *running) delay(fullness float64, now time.Time) time.Duration {
 	share := (min(fullness, 1) - freeShare) / (1 - freeShare)
 	due := f.began.Add(time.Duration(share * float64(f.expected)))
 	return max(0, due.Sub(now))
 }
 
-// throttle waits until the writer is no longer ahead of a flush, which may be nil.
+// throttle blocks for the current delay, or until the flush ends. The receiver is nil if no flush is running.
 func (f *running) throttle(fullness float64) {
 	if f == nil || fullness <= freeShare {
 		return

@@ -10,9 +10,10 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// An old row has a good checksum, and a row that is gone has none. So each tree has the sum of the hashes of
-// all its rows, in bbolt's sequence number of its bucket. A flush subtracts the row that it finds and adds the
-// one that it writes, so overwriting cannot hide damage. Sums are a form of the file and no part of the state.
+// Row checksums cannot detect an outdated row, whose checksum is valid, or a missing row. So each tree also stores the sum
+// of the hashes of all its rows, in the bbolt sequence number of its bucket. A flush subtracts the hash of the row that it
+// actually finds and adds the hash of the row that it writes, so overwriting a damaged row does not hide the damage. The
+// sums belong to the file format and are not part of the replicated state.
 
 var (
 	errTreeSum = errors.New("the rows are not those that were written: their sum differs")
@@ -38,27 +39,30 @@ func treeSeed(b *bucket, hour []byte) uint64 {
 
 func (f *fileRows) seed() uint64 { return treeSeed(f.bucket, f.hour) }
 
-// rowHash is what a key and its stored value add to the sum of their tree. Files depend on it.
+// rowHash returns what a key and its stored value add to the sum of their tree. Existing files hold such sums, so this
+// function must not change.
 func rowHash(seed uint64, key, value []byte) uint64 {
 	high, low := bits.Mul64(xxhash.Sum64(key)^seed, xxhash.Sum64(value))
 	return high ^ low
 }
 
-// sumsKey is the meta row with the fileSums.
+// sumsKey is the key of the meta row that holds the fileSums.
 var sumsKey = []byte("sums")
 
-// fileSums binds all trees to one transaction.
+// fileSums records the total of all tree sums for one transaction. It detects a tree that is outdated together with its own
+// sum.
 type fileSums struct {
-	// Transaction is also the sequence number of the meta bucket. Release 0.4 changes neither when it writes,
-	// whereas a lost page makes them differ.
+	// Transaction is the id of the transaction that wrote these sums. It is also stored as the sequence number of the meta
+	// bucket. Release 0.4 updates neither copy when it writes, so they stay equal, whereas a lost page makes them differ.
 	Transaction uint64 `cbor:"1,keyasint"`
-	// Complete is false from a write by such a release until a scrub has added up every tree.
+	// Complete is false after a release without sums has written to the file, until a scrub has added up every tree again.
 	Complete bool   `cbor:"2,keyasint"`
 	Trees    uint64 `cbor:"3,keyasint"` // the sum of the sums of all trees
 	Meta     uint64 `cbor:"4,keyasint"` // the sum of the other meta rows
 }
 
-// readSums returns the sums of a file as a committed transaction has left it, and checks the meta rows against them.
+// readSums returns the sums that the transaction with the id committed has stored, and checks the meta rows against them. If
+// that transaction stored none, because a release without sums wrote it, readSums returns empty sums that are not Complete.
 func readSums(tx *bbolt.Tx, committed int) (fileSums, error) {
 	meta := tx.Bucket([]byte(metaBucket))
 	if meta.Get(sumsKey) == nil && meta.Sequence() == 0 {
@@ -83,7 +87,7 @@ func readSums(tx *bbolt.Tx, committed int) (fileSums, error) {
 	return fileSums{}, Corruption{Bucket: metaBucket, Key: sumsKey, Err: asDamage(err)}
 }
 
-// putSums must be the last write of a transaction.
+// putSums stores the sums. It must be the last write of a transaction, because the sums cover all other meta rows.
 func putSums(tx *bbolt.Tx, sums fileSums) error {
 	meta := tx.Bucket([]byte(metaBucket))
 	sums.Transaction = uint64(tx.ID())
@@ -124,7 +128,7 @@ func (b *base) trees() (all []fileRows) {
 	return all
 }
 
-// tree finds a tree by its name. A partition may have been dropped.
+// tree looks up a tree by its name. The result found is false for a partition that has been dropped.
 func (b *base) tree(name treeName) (stored fileRows, found bool) {
 	if name.bucket == runRows {
 		return b.parts.stored, true
@@ -143,15 +147,17 @@ func (b *base) sumOfTrees() (sum uint64) {
 	return sum
 }
 
-// checkTrees finds a tree that is missing, or that is old together with its sum.
+// checkTrees compares the total of all tree sums with the recorded one. This detects a tree that is missing, or that is
+// outdated together with its own sum.
 func (b *base) checkTrees() {
 	if b.sums.Complete && b.sumOfTrees() != b.sums.Trees {
 		b.top.damaged(nil, errFileSum)
 	}
 }
 
-// checkSum compares the sum of all rows of a tree with the stored one. In a file whose sums are
-// not complete, it returns what the stored one lacks. No flush changes that difference.
+// checkSum compares sum, computed over all rows of the tree, with the stored sum. If the file's sums are Complete, a
+// difference is damage. Otherwise checkSum returns the difference as a correction to the stored sum. The correction stays
+// valid across flushes, since they change both sums by the same amount.
 func (f fileRows) checkSum(sum uint64) (correction uint64) {
 	correction = sum - f.rows.Sequence()
 	if correction != 0 && f.base.sums.Complete {
@@ -160,8 +166,8 @@ func (f fileRows) checkSum(sum uint64) (correction uint64) {
 	return correction
 }
 
-// addUp verifies so many leaves from a key on, which it reads anew from some pages. It returns the
-// sum of their rows from that key on, and the first key that it has not reached, or nil at the end.
+// addUp rereads from p and verifies the given number of leaves, starting at the key from. It returns the sum of the hashes
+// of their rows from that key on, and the first key that it has not reached, or nil at the end of the tree.
 func (f fileRows) addUp(p *pages, from []byte, leaves int) (sum uint64, next []byte) {
 	defer f.catch(from)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))

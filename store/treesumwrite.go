@@ -6,15 +6,16 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// corrections holds what the stored sum of each tree lacks.
+// corrections holds, for each tree, the amount to add to its stored sum to make it correct. See fileRows.checkSum.
 type corrections map[treeName]uint64
 
 // sumWriter keeps the sums of a file current while rows are written.
 type sumWriter struct {
 	sums fileSums
-	// added is by how much the rows outside the sorted runs have changed their sum.
+	// added is the total change of the sums of all trees except the sorted runs. flushed.check compares the new pages with
+	// it.
 	added uint64
-	// onlyAppends says that no key is put twice, so that nothing needs to be looked up.
+	// onlyAppends promises that no key is written twice, so there is never an old row to look up and subtract.
 	onlyAppends bool
 
 	scrubbed treeName    // the tree that the scrub is reading, if any
@@ -28,7 +29,8 @@ type sumChange struct {
 	added       uint64
 }
 
-// summedTree is a tree in a write transaction. All rows of the state are written through one.
+// summedTree is a tree in a write transaction that updates its sum with every write. All rows of the state are written this
+// way.
 type summedTree struct {
 	rows   *bbolt.Bucket
 	name   treeName
@@ -94,7 +96,8 @@ func (w *sumWriter) dropPartition(parent *bbolt.Bucket, stored fileRows) error {
 	return parent.DeleteBucket(stored.hour)
 }
 
-// complete gives every tree its true sum, once a scrub has found the corrections.
+// complete repairs the sums of a file in which they are not Complete, by applying the corrections that a scrub has found. It
+// does nothing until a scrub has finished.
 func (w *sumWriter) complete(tx *bbolt.Tx, before *base) error {
 	found := before.file.corrections.Load()
 	if w.sums.Complete || found == nil {
@@ -104,7 +107,7 @@ func (w *sumWriter) complete(tx *bbolt.Tx, before *base) error {
 	for _, stored := range before.trees() {
 		sum := stored.rows.Sequence() + (*found)[stored.name()]
 		w.sums.Trees += sum
-		stored.cover(nil, 1, false) // bbolt rewrites the root.
+		stored.cover(nil, 1, false) // bbolt rewrites the root page, so verify it first.
 		rows := tx.Bucket([]byte(stored.bucket.name))
 		if stored.hour != nil {
 			rows = rows.Bucket(stored.hour)

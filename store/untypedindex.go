@@ -24,7 +24,8 @@ func (t *untypedTable) addIndex(name string, keyType reflect.Type, keyOf func([]
 	return index
 }
 
-// noValue is what an entry holds whose key says it all; nil would remove it.
+// noValue is the value of an entry in a non-unique index, whose key holds all the information. A nil value would mean
+// deletion.
 var noValue = []byte{}
 
 // entryKey appends the key of a row's entry. That is the index key, and unless the index is
@@ -48,7 +49,8 @@ func (x *untypedIndex) entryValue(primary []byte) []byte {
 	return noValue
 }
 
-// update moves a row's entry, or leaves it where it is.
+// update adds, moves or removes a row's index entry when the row changes from before to after; either may be nil. It panics
+// if another row already holds the new key of a unique index.
 func (x *untypedIndex) update(b *Batch, primary []byte, before, after any) {
 	rank := b.db.schema.rank(x.bucket)
 	newKey, has := x.entryKey(appendRank(b.keys.after[:0], rank), after, primary)
@@ -109,7 +111,7 @@ func (x *untypedIndex) primary(r Reader, key []byte) (primary []byte, found bool
 
 var errDangling = errors.New("the index names a row that does not exist")
 
-// row returns the row that an entry names. Its absence is a Corruption.
+// row returns the row that an index entry points to. It panics with a Corruption if the row does not exist.
 func (x *untypedIndex) row(r Reader, entry, primary []byte) any {
 	row := x.table.get(r, primary)
 	if row == nil {
@@ -135,7 +137,7 @@ func (x *untypedIndex) scan(order Order, r Reader, prefix Prefix, after Cursor) 
 	}
 }
 
-// keys iterates over the keys of the entries below prefix.
+// keys iterates over the keys of the entries that begin with prefix.
 func (x *untypedIndex) keys(r Reader, prefix Prefix, after Cursor) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
 		mustBeReady(r, x.table.bucket, x.bucket)
@@ -156,8 +158,8 @@ func scanIndex(order Order, r Reader, declared *bucket, prefix []byte, after Cur
 	return r.layers().scanIn(order, declared, prefix, after, above)
 }
 
-// indexOverlay is this batch's changes to one index below a prefix, as a scan
-// sees them.
+// indexOverlay returns this batch's changes to the index entries that begin with prefix, in the form that a scan needs:
+// sealed, and with a nil value for a deleted entry.
 func (b *Batch) indexOverlay(declared *bucket, prefix []byte) []item {
 	var rows []item
 	start := append(appendRank(nil, b.db.schema.rank(declared)), prefix...)

@@ -25,11 +25,11 @@ func (t *untypedTable) buckets() []*bucket {
 	return all
 }
 
-// usualKey is enough bytes for nearly every key.
+// usualKey is a buffer size that fits nearly every key.
 const usualKey = 96
 
-// keyRoom is memory for the key of one call. A batch lends the same to each call, so the key is
-// good only until another table is asked. Many goroutines share a view, so it has none to lend.
+// keyRoom returns an empty buffer in which to encode the key for one call. A batch returns the same buffer every time, so
+// the key is valid only until the next table access. A view is shared by many goroutines, so it gets a new buffer each time.
 func keyRoom(r Reader) []byte {
 	if b := r.batch(); b != nil {
 		return b.keys.asked[:0]
@@ -56,7 +56,7 @@ func (t *untypedTable) get(r Reader, key []byte) any {
 	return c.value()
 }
 
-// loadCell returns a new known cell that has the row of the layers, if they have one.
+// loadCell adds a new cell for key to the cache and returns it. The cell holds the stored row, if there is one.
 func (t *untypedTable) loadCell(set *cells, key []byte) *cell {
 	c := set.blank()
 	uncached := t.fillCell(c, set, key)
@@ -64,8 +64,8 @@ func (t *untypedTable) loadCell(set *cells, key []byte) *cell {
 	return c
 }
 
-// fillCell changes nothing but a blank cell, so several goroutines may each fill one at once.
-// It returns the sealed row if it had to read it from the layers.
+// fillCell loads the row for key into the blank cell c. It modifies nothing else, so several goroutines may each fill their
+// own cell concurrently. It returns the sealed row if that came from the layers rather than from the encodedCache.
 func (t *untypedTable) fillCell(c *cell, set *cells, key []byte) (uncached []byte) {
 	sealed, found := set.overflow.get(set.rank, key)
 	if !found {
@@ -101,7 +101,7 @@ func (t *untypedTable) decodeInto(empty any, key, sealed []byte) {
 	}
 }
 
-// incoming returns a row that the caller overwrites whole and hands to put.
+// incoming returns a scratch row, which the caller overwrites completely and passes to put. Reusing it saves an allocation.
 func (t *untypedTable) incoming(w Writer) any {
 	b := w.writable()
 	if b.lacks(t.bucket) {
@@ -115,12 +115,11 @@ type changeKind uint8
 
 const (
 	anyChange     changeKind = iota
-	sameIndexKeys            // If the row exists, no member that an index reads has changed.
+	sameIndexKeys            // If the row exists, no field that an index reads has changed.
 	unusedKey                // The table has no row under that key.
 )
 
-// put stores a copy of a row. Unless the row is new, its index
-// entries are computed only if they may move.
+// put stores a copy of row and updates the indexes. With sameIndexKeys, it skips the indexes if the row already exists.
 func (t *untypedTable) put(w Writer, row any, kind changeKind) {
 	b := w.writable()
 	if b.lacks(t.bucket) {
@@ -148,7 +147,8 @@ func (t *untypedTable) delete(w Writer, key []byte) {
 	set.replace(c, nil)
 }
 
-// open returns the cell to change. If the table has indexes, it holds the row as it stands.
+// open returns the cell for key, after saving its content so that the command can be undone. If the table has indexes, the
+// cell holds the current row, which is needed to find the old index entries.
 func (t *untypedTable) open(b *Batch, set *cells, key []byte, kind changeKind) *cell {
 	c := set.find(key)
 	absent := c == nil
@@ -198,7 +198,7 @@ func (t *untypedTable) scanRows(order Order, r Reader, prefix []byte, after Curs
 	return b.under.scanIn(order, t.bucket, prefix, after, set.overlay(t.bucket))
 }
 
-// cells are the rows of the table that the writer knows.
+// cells returns the writer's cache of this table's rows, and creates it on first use.
 func (t *untypedTable) cells(b *Batch) *cells {
 	r := b.db.schema.rank(t.bucket)
 	if b.tables[r] == nil {

@@ -2,7 +2,7 @@ package store
 
 import "reflect"
 
-// FirstVersion is the version of the state machine of everything that declares none.
+// FirstVersion is the first state-machine version. Any table, index or field that declares no version exists from it on.
 const FirstVersion = 1
 
 // VersionOf returns the version of the state machine that is in force for a reader.
@@ -17,19 +17,19 @@ func VersionOf(r Reader) uint32 {
 // needs no view.
 func (db *DB) Version() uint32 { return db.version.Load() }
 
-// Activate puts a version in force for what the batch writes from now on. It is taken back
-// with the command that is discarded. The caller commits the entry with that version.
+// Activate puts a version in force for the batch's subsequent writes. Discarding the command also undoes the activation. The
+// caller must commit the log entry with the new version.
 func (b *Batch) Activate(version uint32) {
 	b.version = version
-	FillIndexes(b, 0) // those of empty tables are ready at once
+	FillIndexes(b, 0) // This marks the new indexes of empty tables as ready at once.
 }
 
-// lacks reports whether a bucket belongs to a version that is not in force yet. A write to it is
-// left out, since replicas that run the release before do not make it.
+// lacks reports whether a bucket belongs to a version that is not in force yet. Writes to such a bucket are skipped, because
+// replicas that still run the previous release do not make them.
 func (b *Batch) lacks(declared *bucket) bool { return declared.since > b.version }
 
-// UpTo declares the newest version that the program can run. A file of a later one is
-// refused with a TooNewError. Without UpTo every version opens.
+// UpTo declares the newest state-machine version that the program can run. Opening a file of a later version fails with a
+// TooNewError. Without UpTo, files of every version can be opened.
 func (s *Schema) UpTo(newest uint32) *Schema {
 	s.newest = newest
 	return s
@@ -55,7 +55,7 @@ func (j *RawJournal) Since(version uint32) *RawJournal {
 	return j
 }
 
-// Since declares the version that adds the journal, as that of RawJournal does.
+// Since declares the version that adds the journal. See RawJournal.Since.
 func (j *Journal[T]) Since(version uint32) *Journal[T] {
 	j.RawJournal.Since(version)
 	return j
@@ -68,16 +68,15 @@ func (p *Partitioned[K, T]) Since(version uint32) *Partitioned[K, T] {
 	return p
 }
 
-// Since declares the version that adds the index. If its table is older, FillIndexes enters
-// the rows that are there already, and the index must not be read before it is Ready.
+// Since declares the version that adds the index. If the table is older, FillIndexes backfills the index with the existing
+// rows, and the index must not be read before it is Ready.
 func (x *Index[K, T, X]) Since(version uint32) *Index[K, T, X] {
 	x.bucket.since = max(x.bucket.since, version)
 	return x
 }
 
-// Since declares the version that adds the index, as that of Index does. The rows that are
-// there already must have different keys, and no row may take a key before the index is
-// Ready, because only then a handler can look whether the key is free.
+// Since declares the version that adds the index, like Index.Since. The existing rows must have distinct index keys. No row
+// may take a key before the index is Ready, because until then a handler cannot check whether the key is free.
 func (x *Unique[K, T, X]) Since(version uint32) *Unique[K, T, X] {
 	x.bucket.since = max(x.bucket.since, version)
 	return x

@@ -9,27 +9,28 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// versionedFormat is the format of a file whose state is past the first version. It has a
-// writer row, and buckets that have appeared with their version.
+// versionedFormat is the file format once the state is past FirstVersion. Such a file has the meta row writerKey, and the
+// buckets that later versions have added.
 const versionedFormat = 2
 
 var (
-	// writerKey holds the version of the state as u32, then the name of the release that wrote
-	// the file last. Its form never changes, so that every program can tell what it refuses.
+	// writerKey is the key of the meta row that holds the state's version as u32, followed by the name of the release that
+	// last wrote the file. This layout never changes, so that any release can name the version and writer of a file it
+	// cannot open.
 	writerKey = []byte("writer")
-	// bucketKey is followed by the name of a bucket that has appeared with a later version. The
-	// row tells a bucket that was lost from one that was never there.
+	// bucketKey, followed by a bucket's name, is the key of a meta row which records that a later version has added that
+	// bucket. The row distinguishes a bucket that was lost from one that was never created.
 	bucketKey = []byte("bucket/")
 )
 
 var errUnknownBucket = errors.New("unknown bucket")
 
-// TooNewError refuses a sound file that only a newer program can read.
+// TooNewError is returned for an intact file that only a newer release can read.
 type TooNewError struct {
-	Release string // that wrote it; empty if the file does not say
+	Release string // the release that wrote the file; empty if the file does not say
 	Version uint32 // of its state
 	Format  uint32 // of the file
-	Newest  uint32 // version that this program can run
+	Newest  uint32 // the newest version that this program can run
 }
 
 func (e *TooNewError) Error() string {
@@ -56,8 +57,8 @@ func checkVersion(tx *bbolt.Tx, schema *Schema) error {
 	return nil
 }
 
-// putVersion makes a file one of a version, in the transaction that writes a state of that
-// version. At the first version it writes nothing, so the way back stays open.
+// putVersion records version in the file and creates the buckets that exist in it. It runs in the transaction that writes a
+// state of that version. For FirstVersion it writes nothing, so that the previous release can still open the file.
 func putVersion(tx *bbolt.Tx, o Options, version uint32) error {
 	if version <= FirstVersion {
 		return nil
@@ -77,7 +78,7 @@ func putVersion(tx *bbolt.Tx, o Options, version uint32) error {
 	return putMeta(meta, writerKey, append(binary.BigEndian.AppendUint32(nil, version), cmp.Or(o.Program, before)...))
 }
 
-// readWriter returns what the writer row says, and nothing for a file without one.
+// readWriter returns the version and release from the meta row writerKey, or zero values if the file has no valid row.
 func readWriter(tx *bbolt.Tx) (version uint32, release string) {
 	writer, err := readMeta(tx, writerKey)
 	if err != nil || len(writer) < 4 {
@@ -86,7 +87,7 @@ func readWriter(tx *bbolt.Tx) (version uint32, release string) {
 	return binary.BigEndian.Uint32(writer), string(writer[4:])
 }
 
-// Program is the release that wrote the state. A state of the first version names none.
+// Program returns the release that wrote the state. It is empty for a state of FirstVersion, which records no release.
 func (e *Export) Program() string {
 	_, release := readWriter(e.view.base.tx)
 	return release
@@ -103,7 +104,8 @@ func putBucket(tx *bbolt.Tx, declared *bucket) error {
 	return putMeta(tx.Bucket([]byte(metaBucket)), appearedKey(declared), nil)
 }
 
-// checkAbsent accepts that a file lacks a bucket only if the bucket has not appeared yet.
+// checkAbsent is called for a bucket that the file lacks. It returns an error unless the bucket belongs to a later version
+// and has never been created in this file.
 func checkAbsent(tx *bbolt.Tx, declared *bucket) error {
 	if declared.since <= FirstVersion || tx.Bucket([]byte(metaBucket)).Get(appearedKey(declared)) != nil {
 		return fmt.Errorf("bucket %s is missing", declared.name)

@@ -7,12 +7,13 @@ import (
 	"unsafe"
 )
 
-// memberSince reads the tag by which a member names the version that adds it:
+// memberSince returns the version in the tag "since" of a struct field, or 0 if it has none. The tag names the version that
+// adds the field:
 //
 //	Label string `cbor:"24,keyasint,omitempty" since:"2"`
 //
-// Such a member must leave no bytes while it is empty, so that a value without it has the
-// bytes that it had in the release before. A declaration that breaks this rule panics.
+// Such a field must encode to no bytes while it is empty, so that a value without it has the same encoding as in the
+// previous release. memberSince panics if the declaration breaks this rule.
 func memberSince(owner reflect.Type, declared reflect.StructField, f field) uint32 {
 	tag, tagged := declared.Tag.Lookup("since")
 	if !tagged {
@@ -28,8 +29,7 @@ func memberSince(owner reflect.Type, declared reflect.StructField, f field) uint
 	return uint32(version)
 }
 
-// NewestMember returns the highest version that a member of a type declares, at any depth,
-// and 0 if none does.
+// NewestMember returns the highest version that any field of t declares, at any depth, or 0 if no field declares one.
 func NewestMember(t reflect.Type) uint32 {
 	if p := planOf(reflect.PointerTo(t)); p != nil {
 		return p.newest
@@ -37,8 +37,8 @@ func NewestMember(t reflect.Type) uint32 {
 	return 0
 }
 
-// VersionNeeded returns the highest version of the members that are set in what a pointer
-// points to, and 0 if all of them are of the first version.
+// VersionNeeded returns the highest version among the non-empty fields of the value that pointer points to, or 0 if all of
+// those fields exist in the first version.
 func VersionNeeded(pointer any) (needed uint32) {
 	at := reflect.ValueOf(pointer)
 	if p := planOf(at.Type()); p != nil && p.newest > 0 {
@@ -47,8 +47,8 @@ func VersionNeeded(pointer any) (needed uint32) {
 	return needed
 }
 
-// Trim empties the members that a version does not have yet in what a pointer points to. Lists
-// and pointers that the value shares with others are copied first, so nobody else sees the change.
+// Trim clears the fields that do not exist yet in the given version, in the value that pointer points to. It works on a deep
+// copy, so other values that share slices or pointers with this one are not affected.
 func Trim(pointer any, version uint32) {
 	if VersionNeeded(pointer) <= version {
 		return
@@ -66,7 +66,7 @@ func Trim(pointer any, version uint32) {
 	value.Set(own.Elem())
 }
 
-// eachLaterMember visits the members that declare a version and are not empty, at any depth.
+// eachLaterMember visits the struct fields that declare a version and are not empty, at any depth.
 func (p *plan) eachLaterMember(at unsafe.Pointer, visit func(f *field, at unsafe.Pointer)) {
 	switch p.form {
 	case formList:
