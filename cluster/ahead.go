@@ -2,11 +2,13 @@ package cluster
 
 import "github.com/hashicorp/raft"
 
-// skipHeldEntries takes out of a call the entries that the state at this start holds, while the log begins behind
-// that state. A repaired node has such a state, and its leader does not know of it. Raft would refuse each call whose
-// previous entry it cannot find, and the leader would step back through its whole log, one entry for each refusal.
+// skipHeldEntries removes from an AppendEntries request the entries that are already contained in held, the state with which
+// this node started. It does so only while the node's log begins right after that state, as it does after a repair.
 //
-// Those entries are committed, so every leader that raft listens to has the same ones.
+// The leader does not know that the repaired node has such a state. Raft would reject every request whose previous entry is
+// not in the log, and the leader would step back through its whole log, one entry for each rejection.
+//
+// Skipping the entries is safe because they are committed, so every leader that raft accepts has the same ones.
 func (c *Cluster) skipHeldEntries(call *raft.AppendEntriesRequest, held State) {
 	if held.Index == 0 || call.PrevLogEntry > held.Index {
 		return
@@ -26,12 +28,12 @@ func skipThrough(call *raft.AppendEntriesRequest, held State) {
 		rest = rest[1:]
 	}
 	if index == held.Index && term != held.Term {
-		return // This is another history, which raft refuses.
+		return // The leader has a different history. Leave the request unchanged, so that raft rejects it.
 	}
 	call.PrevLogEntry = 0
 	call.PrevLogTerm = 0
 	call.Entries = rest
 	if len(rest) == 0 {
-		call.LeaderCommitIndex = min(call.LeaderCommitIndex, index) // The call proves nothing about later entries.
+		call.LeaderCommitIndex = min(call.LeaderCommitIndex, index) // The request proves nothing about later entries.
 	}
 }

@@ -11,13 +11,15 @@ import (
 	"time"
 )
 
-// A member whose state is damaged asks a voter for a copy before its raft starts. Raft would send none, since its
-// log looks complete. The connection carries one frame each way, and then the bytes of the copy.
+// A member whose state is damaged asks a voter, the donor, for a copy before it starts raft. Raft itself would send no
+// snapshot, because the member's log looks complete. The connection carries one request frame and one reply frame, followed
+// by the bytes of the copy.
 const (
 	protocolDonate = "coffer-donate/1"
 
 	askState kind = 10 // body: JSON of StateRequest; reply: JSON of Donation
-	// replyWorking is sent at each workingInterval until the copy is made, so that silence means a dead donor.
+	// replyWorking is a keep-alive that the donor sends every workingInterval while it makes the copy, so that silence means
+	// that the donor is dead.
 	replyWorking    kind = 0x90
 	workingInterval      = time.Second
 	donationTimeout      = time.Minute // of one read or write
@@ -26,20 +28,21 @@ const (
 // StateRequest says which state a damaged member needs.
 type StateRequest struct {
 	MinIndex uint64
-	// Fresh asks for a state with an entry that the others commit now, without the member. Whatever the member has
-	// ever acknowledged is then in that state, or will never be committed. So it may forget its log.
+	// Fresh asks for a state that includes a new entry, which the other nodes commit now and without the member. Every entry
+	// that the member has ever acknowledged is then either in that state or will never be committed, so the member may
+	// safely discard its log.
 	Fresh bool
 }
 
 // Donation describes the copy that follows it.
 type Donation struct {
 	Bytes int64
-	// Term is not below the term in which the state was committed. After a Fresh request it is also
-	// not below that of any other voter, and so of any election in which the member's vote can count.
+	// Term is at least the term in which the state was committed. After a Fresh request it is also at least the term of
+	// every other voter, and therefore of every election in which an earlier vote of the member could count.
 	Term uint64
 }
 
-// donate answers one request for the state.
+// donate serves one request for a copy of the state.
 func (c *Cluster) donate(conn *portConn) {
 	defer func() { _ = conn.Close() }() // The receiver notices a copy that is cut short.
 	conn.age.Stop()
@@ -81,10 +84,10 @@ func sayWorking(to io.Writer, until <-chan struct{}) error {
 	}
 }
 
-// serveDonation lets one member at a time have the state, since each copy takes room on the disk.
+// serveDonation serves only one member at a time, because each copy takes disk space. Other members get an error.
 func (c *Cluster) serveDonation(conn *portConn) {
 	if !c.donatesTo.CompareAndSwap(nil, &conn.peer) {
-		_, _ = readFrame(conn, maxReason) // Closing with unread bytes would cut the answer off.
+		_, _ = readFrame(conn, maxReason) // Read the request first: closing with unread bytes would cut off the reply.
 		_, _ = timedConn{conn}.Write(replyTo(nil, errors.New("it serves another member")).appendTo(nil))
 		_ = conn.Close()
 		return
@@ -118,8 +121,9 @@ func (c *Cluster) makeDonation(ctx context.Context, conn *portConn) (donation Do
 	return donation, state, err
 }
 
-// noteRepairs follows each member from its request for a copy until it has caught up. The leader holds its log
-// meanwhile, within the log's budget, so that a slow copy is not followed by a second one.
+// noteRepairs tracks each member under repair, from its request for a copy until it has caught up. Meanwhile the leader does
+// not truncate its log, unless the log exceeds its byte budget. Otherwise the entries that follow a slow copy could be gone
+// when it arrives, and the member would need a second copy.
 func (h *health) noteRepairs(peers []Peer) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -140,7 +144,7 @@ func (h *health) awaitsRepair() bool {
 	return len(h.repairing) > 0
 }
 
-// highestTerm asks all voters but one for their terms. Each of them has to answer.
+// highestTerm returns the highest term among all voters except without. It fails unless every one of them responds.
 func (c *Cluster) highestTerm(ctx context.Context, without string) (term uint64, err error) {
 	ctx, cancel := context.WithTimeout(ctx, confirmLimit)
 	defer cancel()
@@ -154,8 +158,8 @@ func (c *Cluster) highestTerm(ctx context.Context, without string) (term uint64,
 	return term, nil
 }
 
-// FetchState asks a voter for its state, and hands the copy to receive. The caller's raft must not run.
-// Of cfg it needs Credentials, and Dial if that is not TCP.
+// FetchState asks a voter for a copy of its state, and passes the copy to receive. The calling node must not be running
+// raft. In cfg only Credentials must be set, and Dial if the transport is not TCP.
 func FetchState(ctx context.Context, cfg PortConfig, from Member, request StateRequest, receive func(Donation, io.Reader) error) error {
 	return withConnection(ctx, cfg, from, protocolDonate, func(peer io.ReadWriter) error {
 		donation, err := askForState(peer, request)
@@ -181,7 +185,7 @@ func askForState(peer io.ReadWriter, request StateRequest) (donation Donation, e
 	return donation, err
 }
 
-// bodyJSON reads the answer of a question that asked for JSON.
+// bodyJSON decodes the JSON body of a successful reply. For any other reply it returns the error that the reply carries.
 func bodyJSON(f frame, into any) error {
 	if f.kind != replyDone {
 		return decodeReason(f.body)
@@ -189,7 +193,7 @@ func bodyJSON(f frame, into any) error {
 	return json.Unmarshal(f.body, into)
 }
 
-// timedConn gives each read and write donationTimeout, however long the whole copy takes.
+// timedConn applies donationTimeout to each read and write separately, so that the whole copy may take any length of time.
 type timedConn struct{ conn net.Conn }
 
 func (c timedConn) Read(p []byte) (int, error) {

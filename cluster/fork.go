@@ -9,34 +9,40 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Raft assumes that no node forgets what it has stored. If a majority returns to an earlier copy of its files, it elects a
-// leader that lacks committed entries, and raft would let that leader overwrite the nodes that still have them.
-// So a node compares each call with what it has committed, and refuses a leader of another history before raft sees the call.
-// The leader learns of that from the refusal. It has dialled the member itself, so no copy of a node elsewhere can make it stop.
+// Raft assumes that no node loses what it has stored. If a majority is rolled back to an earlier copy of its files, it
+// elects a leader that lacks committed entries, and raft would let that leader overwrite the nodes that still have them. So
+// a node compares each AppendEntries request with what it has committed, and rejects a leader with a different history
+// before raft sees the request.
+//
+// The leader learns of the fork from the error of its own request. Because the leader dialled the member's address itself, a
+// copy of that node which runs elsewhere cannot make the leader stop.
 
 // Fork is the proof that a node has committed entries which a leader lacks.
 type Fork struct {
-	Node    string `json:"node"`    // that has those entries
+	Node    string `json:"node"`    // the node that has those entries
 	Applied uint64 `json:"applied"` // its newest applied entry
 	Leader  string `json:"leader"`
 }
 
-// ErrForked is the cause of a refusal for a Fork. A received state is refused with it through RefuseLeader.
+// ErrForked is wrapped by the error with which a node rejects a leader because of a Fork. To reject a state received from
+// such a leader, call RefuseLeader, which returns that error.
 var ErrForked = errors.New("the leader's history contradicts the committed entries of this node")
 
-// refusalFormat is how a Fork travels as the error of a call, which is only text.
+// refusalFormat encodes a Fork in an error message, because the error of a raft RPC reaches the leader only as text.
 const refusalFormat = "%w, which reach to entry %d"
 
 func (f *Fork) refusal() error { return fmt.Errorf(refusalFormat, ErrForked, f.Applied) }
 
-// refusedTerm is a leadership that this node has found to be of another history. Its heartbeats are refused too.
-// So a leader whom most voters refuse steps down, and one that can commit the alarm is elected in the end.
+// refusedTerm is a term whose leader this node has found to have a different history. The node rejects that leader's
+// heartbeats too. So a leader that most voters reject steps down, and eventually a leader is elected that can commit the
+// alarm.
 type refusedTerm struct {
 	fork Fork
 	term uint64
 }
 
-// RefuseLeader refuses all further calls of the present leadership, and returns the error that tells its leader why.
+// RefuseLeader makes this node reject all further AppendEntries requests of the current term. It returns the error that
+// reports the Fork to the leader.
 func (c *Cluster) RefuseLeader() error { return c.refuseLeaderOf(c.raft().CurrentTerm()) }
 
 func (c *Cluster) refuseLeaderOf(term uint64) error {
@@ -44,7 +50,8 @@ func (c *Cluster) refuseLeaderOf(term uint64) error {
 	return c.refuseTerm(string(leader), term)
 }
 
-// refuseTerm tells the owner of a proof against a leader, before anybody else learns of it.
+// refuseTerm starts rejecting the leader of a term, and returns the error for that leader. It calls Observe.Forked first, so
+// that this node's own code has the proof before any other node learns of the fork.
 func (c *Cluster) refuseTerm(leader string, term uint64) error {
 	refused := &refusedTerm{Fork{Node: string(c.id), Applied: c.applied(), Leader: leader}, term}
 	c.observe.Forked(refused.fork)
@@ -52,7 +59,8 @@ func (c *Cluster) refuseTerm(leader string, term uint64) error {
 	return refused.fork.refusal()
 }
 
-// hearRefusal looks at the error of a call that this node has made as a leader.
+// hearRefusal inspects the error of a request that this node has sent as leader. If the peer rejected the request because of
+// a Fork, hearRefusal passes that Fork to Observe.Contradicted.
 func (c *Cluster) hearRefusal(peer raft.ServerID, err error) {
 	_, rest, isFork := strings.Cut(err.Error(), ErrForked.Error())
 	if !isFork {
@@ -65,17 +73,19 @@ func (c *Cluster) hearRefusal(peer raft.ServerID, err error) {
 	}
 }
 
-// historyGuard compares the calls of one instance of raft with the log.
+// historyGuard stamps the outgoing AppendEntries requests of one raft instance, and checks incoming ones against the log.
 type historyGuard struct {
 	*Cluster
 	log raft.LogStore
 }
 
-// stampPrefix begins the checksum of the previous entry in a call. Nodes that were rolled back use the same terms again,
-// so index and term do not identify an entry. The stamp takes the field Leader, which raft reads only in calls without Addr.
+// stampPrefix marks a stamp, which is the checksum of the previous entry in an AppendEntries request. The checksum is needed
+// because nodes that were rolled back reuse terms, so index and term alone do not identify an entry. The stamp travels in
+// the field Leader, which raft reads only if the request has no Addr.
 const stampPrefix = "\x00sum"
 
-// stamp marks a call that has a previous entry. A pipeline needs none, since it begins after a call that has succeeded.
+// stamp adds the checksum of the previous entry to a request that has one. Pipelined requests need no stamp, because a
+// pipeline begins only after a request has succeeded.
 func (g historyGuard) stamp(call *raft.AppendEntriesRequest) {
 	var previous raft.Log
 	if call.PrevLogEntry == 0 || len(call.Addr) == 0 || g.log.GetLog(call.PrevLogEntry, &previous) != nil {
@@ -84,13 +94,14 @@ func (g historyGuard) stamp(call *raft.AppendEntriesRequest) {
 	call.Leader = binary.BigEndian.AppendUint32([]byte(stampPrefix), logSum(&previous)) //nolint:staticcheck // See stampPrefix.
 }
 
-// entryClaim is what a call says about one entry of its leader's log.
+// entryClaim is what a request says about one entry in the leader's log.
 type entryClaim struct {
 	index, term uint64
-	sum         func() uint32 // nil if the call does not tell
+	sum         func() uint32 // nil if the request carries no checksum for the entry
 }
 
-// check returns the refusal of a call that would overwrite committed entries, or nil.
+// check returns an error if the request would overwrite committed entries, or if its term was already rejected for that
+// reason.
 func (g historyGuard) check(call *raft.AppendEntriesRequest) error {
 	refused := g.refused.Load()
 	if refused != nil && refused.term == call.Term {
@@ -100,7 +111,8 @@ func (g historyGuard) check(call *raft.AppendEntriesRequest) error {
 	if g.machine.mayContradictLog(installs) || !g.contradicts(call) || g.machine.mayContradictLog(installs) {
 		return nil
 	}
-	// A deposed leader may have other entries, and raft refuses it. The term is read last, so it is at least that of the commit.
+	// A deposed leader may legitimately have different entries, and raft itself rejects its old term. The current term is
+	// read after the comparison, so it is at least the term in which the compared entries were committed.
 	present := g.flow.queued.Load()
 	if present == nil || call.Term < (*present).CurrentTerm() {
 		return nil
@@ -126,8 +138,9 @@ func (g historyGuard) contradicts(call *raft.AppendEntriesRequest) bool {
 	return false
 }
 
-// isContradicted reports whether this node has applied another entry at an index, or holds another one of the same term there.
-// Neither can happen unless a node has lost a part of its log. An entry that was truncated proves nothing by its absence.
+// isContradicted reports whether this node has applied a different entry at the claimed index, or holds a different entry
+// with the same term there. Neither can happen unless some node has lost part of its log. An entry that is missing here
+// because the log was truncated is no contradiction in itself, and is checked only against the recorded state.
 func (g historyGuard) isContradicted(claim entryClaim, applied uint64) bool {
 	_, last, _ := g.storage.logs.measure()
 	isApplied := claim.index <= applied
@@ -144,7 +157,8 @@ func (g historyGuard) isContradicted(claim entryClaim, applied uint64) bool {
 	return claim.sum != nil && claim.sum() != logSum(&own)
 }
 
-// rulesOut judges an entry by the state alone. The terms of a log never fall.
+// rulesOut reports whether the state's own index and term contradict a claim. Terms never decrease along a log, so an entry
+// before the state's index cannot have a higher term.
 func (s State) rulesOut(claim entryClaim) bool {
 	return claim.index == s.Index && claim.term != s.Term || claim.index < s.Index && claim.term > s.Term
 }

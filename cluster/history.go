@@ -7,11 +7,11 @@ import (
 	"io"
 )
 
-// askHistory has the question for Config.History as its body. The reply is what that returns.
+// askHistory is the request whose body is passed to Config.History. The reply is that function's result.
 const askHistory kind = 13
 
-// AskHistory asks a member on behalf of a stopped node a question for its Config.History, and decodes the answer.
-// Releases before 0.6 do not know the question.
+// AskHistory sends question as JSON to the Config.History of member m, and decodes the response into into. It is for a
+// stopped node, which has no running Cluster. Releases before 0.6 do not support the request.
 func AskHistory(ctx context.Context, cfg PortConfig, m Member, question, into any) error {
 	body, err := json.Marshal(question)
 	if err != nil {

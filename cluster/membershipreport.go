@@ -7,21 +7,23 @@ import (
 	"time"
 )
 
-// A node that was removed, or left behind by a recovery, is refused on every other protocol and would never learn why.
-// This one needs only a certificate of the cluster. Its connection carries one frame, from the node that is asked.
+// protocolStanding lets a node ask for its membership status. A node that was removed, or left out of a recovery, is
+// rejected on every other protocol and would never learn why. This protocol requires only a certificate of the cluster. The
+// connection carries a single frame, sent by the node that is asked.
 const protocolStanding = "coffer-standing/1"
 
-// MembershipReport is what a node tells any holder of a certificate of its cluster.
+// MembershipReport is the status that a node reports to any peer that holds a certificate of its cluster.
 type MembershipReport struct {
 	Epoch uint64
-	// Proof is what the node's owner adds, so that a certificate alone cannot claim an epoch.
+	// Proof comes from Config.ProveEpoch. It is needed so that a certificate alone is not enough to claim an epoch.
 	Proof     []byte
 	IsMember  bool // the node that asks was admitted, and not removed
 	IsRemoved bool // the node that asks was removed
 	HasLeader bool
-	// Commit is the newest entry that it has applied, which is committed. CommitTerm is 0 if its log does not have that.
+	// Commit is the index of the newest entry that the responding node has applied, which is therefore committed. CommitTerm
+	// is the term of that entry, or 0 if the node's log does not have it.
 	Commit, CommitTerm uint64
-	Address            string // under which the node that answers wants to be reached
+	Address            string // the address that the responding node advertises
 }
 
 func (c *Cluster) serveStanding(conn *portConn) {
@@ -38,7 +40,7 @@ func (c *Cluster) serveStanding(conn *portConn) {
 	_ = conn.Close()
 }
 
-// AskStanding asks a member at the address that the membership has. A node of release 0.4 does not answer.
+// AskStanding requests the MembershipReport of a member at m.Address. A node of release 0.4 does not respond.
 func (c *Cluster) AskStanding(ctx context.Context, m Member) (MembershipReport, error) {
 	if c.port == nil {
 		return MembershipReport{}, errNoPeers
@@ -48,13 +50,15 @@ func (c *Cluster) AskStanding(ctx context.Context, m Member) (MembershipReport, 
 	return AskStanding(ctx, cfg, m)
 }
 
-// AskStanding is the method of that name for a stopped node. Of cfg it needs Credentials, and Dial if that is not TCP.
+// AskStanding is like Cluster.AskStanding, for a stopped node. In cfg only Credentials must be set, and Dial if the
+// transport is not TCP.
 func AskStanding(ctx context.Context, cfg PortConfig, m Member) (standing MembershipReport, err error) {
 	err = withConnection(ctx, cfg, m, protocolStanding, func(conn io.ReadWriter) error { return readJSON(conn, &standing) })
 	return standing, err
 }
 
-// AskStatus asks a member on behalf of a stopped node, which the member must still count as one. Every release answers.
+// AskStatus requests the status of member m on behalf of a stopped node, which m must still regard as a member. Every
+// release supports the request.
 func AskStatus(ctx context.Context, cfg PortConfig, m Member) (status PeerStatus, err error) {
 	err = withConnection(ctx, cfg, m, protocolCall, func(conn io.ReadWriter) error {
 		_, err := conn.Write((&frame{kind: askStatus}).appendTo(nil))
@@ -74,7 +78,8 @@ func readJSON(conn io.Reader, into any) error {
 	return bodyJSON(reply, into)
 }
 
-// withConnection lends a connection to a member that has proven its id. It needs no open port, and ends with ctx.
+// withConnection dials a member, checks that it has the expected id, and calls use with the connection. It needs no
+// listening Port. The connection is closed when use returns or ctx ends.
 func withConnection(ctx context.Context, cfg PortConfig, to Member, protocol string, use func(io.ReadWriter) error) error {
 	if cfg.Dial == nil {
 		cfg.Dial = dialTCP
@@ -87,15 +92,15 @@ func withConnection(ctx context.Context, cfg PortConfig, to Member, protocol str
 	if err != nil {
 		return err
 	}
-	hangUp := func() { _ = conn.Close() } // Nothing waits to be written.
+	hangUp := func() { _ = conn.Close() } // There is no pending write that an error could concern.
 	defer hangUp()
 	defer context.AfterFunc(ctx, hangUp)()
 	conn.(*portConn).age.Stop()
 	return use(timedConn{conn})
 }
 
-// staysAt reports whether a member still runs at the address that the membership has, and wants to be reached there.
-// Whoever announces another address in its name is then a copy of it.
+// staysAt reports whether a member still runs at its address in the membership, and still advertises that address. If so, a
+// node that announces another address under the same id must be a copy of the member.
 func (c *Cluster) staysAt(ctx context.Context, m Member, timeout time.Duration) bool {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -103,7 +108,8 @@ func (c *Cluster) staysAt(ctx context.Context, m Member, timeout time.Duration) 
 	return err == nil && standing.Address == m.Address
 }
 
-// LastRefused returns when a removed node has last tried to connect to this one. It is zero if it has not since the start.
+// LastRefused returns when the removed node with this id last tried to connect to this node. It returns the zero time if
+// there was no attempt since this node started.
 func (c *Cluster) LastRefused(id string) time.Time {
 	if c.port == nil {
 		return time.Time{}

@@ -9,14 +9,17 @@ import (
 	"coffer/store/osfile"
 )
 
-// These functions change the raft.db of a stopped node during a repair or a recovery. Of cfg they need the ids and Dir.
+// The functions in this file change the raft.db of a stopped node during a repair or a recovery. In cfg they need only
+// NodeID, ClusterID and Dir.
 
-// DropEntries removes the oldest entries of a log that is not Broken, up to one that the state durably holds.
+// DropEntries removes the log's entries up to and including through. The state must durably contain that entry, and
+// SurveyLog must not have reported the log as Broken.
 func DropEntries(cfg Config, through uint64) error {
 	return changeFile(cfg, func(files *storage) error { return files.logs.DeleteRange(1, through) })
 }
 
-// RaiseTerm lets a node know of a term, as a call of that term's leader would. It keeps the vote and the log.
+// RaiseTerm raises the node's stored term to at least term, as a request from that term's leader would. It keeps the vote
+// and the log.
 func RaiseTerm(cfg Config, term uint64) error {
 	return changeFile(cfg, func(files *storage) error {
 		return files.votes.SetUint64([]byte(keyCurrentTerm), max(term, files.votes.term))
@@ -44,12 +47,14 @@ func changeFile(cfg Config, change func(*storage) error) error {
 	return errors.Join(change(files), files.close())
 }
 
-// unknownCandidate has the vote of a node that may have forgotten for whom it has voted. No node has that address.
+// unknownCandidate is stored as the vote of a node that may have lost the record of its real vote. No node has this address,
+// so raft grants no vote in that term.
 const unknownCandidate = "\x00unknown"
 
-// ReplaceLog puts an empty log in the place of a damaged one. The node must durably have a Fresh state, and term must
-// be at least that of its Donation. The node then votes for nobody in that term, so it never votes twice.
-// A crash leaves the old file, or a new one that a start refuses as damaged because of the old watermark.
+// ReplaceLog replaces a damaged log with an empty one. The node must already have durably stored a state from a Fresh
+// StateRequest, and term must be at least the Term of that Donation. The node then votes for nobody in that term, so it
+// never votes twice. A crash leaves either the old file, or the new file with the old watermark, which the next start
+// rejects as damaged.
 func ReplaceLog(cfg Config, term uint64) error {
 	err := removeIfThere(filepath.Join(cfg.Dir, tempName))
 	if err != nil {

@@ -12,19 +12,21 @@ import (
 // askOpinion has a u64 index as its body. The reply is the JSON of an Opinion.
 const askOpinion kind = 11
 
-// Opinion is what a node has computed up to one entry.
+// Opinion is the digest that one node has computed up to a log entry. Nodes compare opinions to find out whose state is
+// wrong.
 type Opinion struct {
 	Node    string `json:"-"`
-	Digest  []byte // empty if the node does not answer, or does not know that entry
-	Program string // empty if the node does not answer
-	// Copied says that the node has its state from another one, and so may only repeat that node's mistake.
+	Digest  []byte // empty if the node does not respond, or does not know that entry
+	Program string // empty if the node does not respond
+	// Copied is true if the node's state was copied from another node, so its digest may merely repeat that node's error.
 	Copied bool
-	// Entry is the checksum of that entry in the node's log, or zero if it does not tell.
+	// Entry is the checksum of the entry in the node's log, or zero if the node does not report one.
 	Entry uint32
 }
 
-// Opinions asks all other voters about an entry at once. The end of ctx ends the wait for those that are silent.
-// A voter that has another entry there has computed something else for a good reason, so its digest is left out.
+// Opinions asks all other voters concurrently for their Opinion at a log index, and waits for them until ctx ends. If a
+// voter's log has a different entry at that index, its digest is cleared: a different digest is expected then, and is no
+// sign of a wrong state.
 func (c *Cluster) Opinions(ctx context.Context, index uint64) []Opinion {
 	others := slices.DeleteFunc(c.Membership().Members, func(m Member) bool { return !m.Voter || m.ID == string(c.id) })
 	opinions := make([]Opinion, len(others))

@@ -8,7 +8,7 @@ import (
 // askReport has no body. The reply is what Config.Report returns.
 const askReport kind = 12
 
-// AskReport returns what another member's Config.Report answers.
+// AskReport returns the result of Config.Report on another member.
 func (c *Cluster) AskReport(ctx context.Context, m Member) ([]byte, error) {
 	if c.port == nil {
 		return nil, errNoPeers

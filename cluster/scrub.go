@@ -16,14 +16,15 @@ import (
 )
 
 const (
-	// scrubRest is how many times as long as it works the scrub rests, which leaves it 2 % of a core.
+	// scrubRest is the ratio of the scrub's pauses to its working time. It limits the scrub to 2 % of a core.
 	scrubRest = 49
-	// scrubChunk is how many bytes are compared while appends wait.
+	// scrubChunk is how many bytes are compared at a time. Appends to the log are blocked while a chunk is read.
 	scrubChunk = 128 << 10
 )
 
-// ScrubLog verifies every entry of raft.db, and that the disk has the same bytes as the system's cache.
-// For damage it returns ErrLogDamaged, and leaves ending the node to its caller.
+// ScrubLog verifies every entry of raft.db, and checks that the disk holds the same bytes as the operating system's page
+// cache. If it finds damage, it returns an error that wraps ErrLogDamaged, and the caller is responsible for stopping the
+// node.
 func (c *Cluster) ScrubLog(ctx context.Context) error {
 	rested := time.Now()
 	rest := func() error {
@@ -47,7 +48,7 @@ func (c *Cluster) ScrubLog(ctx context.Context) error {
 	return c.storage.bolt.(*boltStore).compareWithDisk(rest)
 }
 
-// verify reads an entry, unless it was deleted meanwhile.
+// verify reads an entry and checks its checksum. It skips an entry that was deleted in the meantime.
 func (s *logStore) verify(index uint64) error {
 	s.deleting.Lock()
 	defer s.deleting.Unlock()

@@ -13,16 +13,16 @@ import (
 // askShipped has a u64 index as its body. The reply is the u64 that Config.Shipped returns.
 const askShipped kind = 9
 
-// Errors of a log that is copied elsewhere.
+// These errors concern log shipping, which copies committed entries to a place outside the cluster.
 var (
 	// ErrTruncated means that the log no longer has an entry.
 	ErrTruncated = errors.New("the log has been truncated")
-	// ErrNotShipping means that the leader was not told to copy its log anywhere.
+	// ErrNotShipping means that the leader is not configured to ship its log.
 	ErrNotShipping = errors.New("the leader ships no log")
 )
 
-// Entry returns an entry that the machine has reached, and which is therefore committed.
-// It returns ErrTruncated if the log no longer has it.
+// Entry returns a log entry that the state machine has applied, and which is therefore committed. It returns ErrTruncated if
+// the log no longer has the entry.
 func (c *Cluster) Entry(index uint64) (*raft.Log, error) {
 	if index > c.applied() {
 		return nil, fmt.Errorf("entry %d is not applied yet", index)
@@ -38,8 +38,8 @@ func (c *Cluster) Entry(index uint64) (*raft.Log, error) {
 	return entry, nil
 }
 
-// AskShipped asks the leader once how far it has copied the log. The leader may delay its answer
-// until that is at least the given index. It fails on the leader itself, and while there is none.
+// AskShipped asks the leader, without retrying, for the index up to which it has shipped the log. The leader may delay its
+// response until it has shipped the given index. AskShipped fails on the leader itself, and while there is no leader.
 func (c *Cluster) AskShipped(ctx context.Context, index uint64) (uint64, error) {
 	f, err := c.askLeader(ctx, laneQuick, askShipped, binary.BigEndian.AppendUint64(nil, index))
 	if err != nil {
@@ -59,7 +59,8 @@ func (c *Cluster) answerShipped(ctx context.Context, body []byte) ([]byte, error
 	return binary.BigEndian.AppendUint64(nil, shipped), nil
 }
 
-// maxTrailing is how many entries a truncation leaves if the byte budget allows it.
+// maxTrailing returns how many entries a truncation keeps, if the byte budget allows. It keeps all of them while entries
+// wait to be shipped or a member is being repaired.
 func (c *Cluster) maxTrailing() uint64 {
 	if c.cfg.HoldLog != nil && c.cfg.HoldLog() || c.health.awaitsRepair() {
 		return math.MaxUint32

@@ -13,13 +13,14 @@ import (
 	"coffer/store/osfile"
 )
 
-// ErrLogDamaged is wrapped by the error with which a running node ends, if raft.db does not hold what was written.
+// ErrLogDamaged is wrapped by the fatal error of a running node whose raft.db does not hold what was written to it.
 var ErrLogDamaged = errors.New("raft.db is damaged")
 
-// errForeign is the cause of the refusal of another node's raft.db.
+// errForeign is the cause of the error for a raft.db that belongs to another node.
 var errForeign = errors.New("it is another node's file")
 
-// IsDamage reports whether Open has refused files that are this node's own, and that no other process uses.
+// IsDamage reports whether an error from Open means that the files are damaged. That is true of every Refused error, except
+// when the files belong to another node or are locked by another process.
 func IsDamage(err error) bool {
 	_, isRefused := errors.AsType[*Refused](err)
 	return isRefused && !errors.Is(err, errForeign) && !errors.Is(err, bbolterrors.ErrTimeout)
@@ -31,12 +32,13 @@ type LogSurvey struct {
 	Broken      error
 	First, Last uint64     // 0 for an empty log
 	LastDamaged uint64     // the newest entry that fails its checksum, or 0
-	Term        uint64     // the current one
+	Term        uint64     // the node's current term
 	Membership  Membership // the newest in the log; its index is 0 if there is none
 }
 
-// SurveyLog reads all of raft.db from the disk, and changes nothing. It needs no state, and of cfg only the ids and Dir.
-// Damage is no error. A file that is another node's, or that the system refuses, is one.
+// SurveyLog reads all of raft.db from the disk without changing it. It needs no state, and in cfg only NodeID, ClusterID and
+// Dir. Damage is described in the LogSurvey and is not returned as an error. SurveyLog does return an error if the file
+// belongs to another node, or if the operating system denies access to it.
 func SurveyLog(cfg Config) (survey LogSurvey, err error) {
 	cfg.Observe = cfg.Observe.complete()
 	err = survey.read(cfg)

@@ -20,16 +20,18 @@ const (
 	boundsEnd     = watermarkSize + maxTermBounds*boundSize
 )
 
-// termBounds are the entries on both sides of the newest changes of term in the log, oldest first.
+// termBounds holds the index and term of the entries on both sides of the log's most recent term changes, oldest first.
 //
-// The end of the log alone does not expose every entry that was cut off. Once the log has grown again, a damaged page
-// number or a lost write can bring an old leaf back into its middle, with sound checksums and the right indexes. Only the
-// terms of such entries are wrong. A start checks that terms never fall among the entries that it replays, so if the
-// bounds have their terms, all entries between them have theirs too.
+// The watermark records only the end of the log, which is not enough to detect every entry that was once truncated and has
+// come back. After the log has grown again, a damaged page number or a lost write can bring an old leaf back into its
+// middle, with valid checksums and the right indexes. Only the terms of such entries are wrong. At startup the node checks
+// that terms never decrease among the entries that it replays. So if the entries at the bounds have their recorded terms,
+// all entries between them have the right terms too.
 //
-// The bounds follow the watermark in its file, and their checksum covers it. A release that knows only the watermark
-// ignores them, and invalidates them when it moves it. Should it write the same watermark again, they still hold: two
-// logs that share an entry of one index and term share all entries before it.
+// The bounds are stored after the watermark in the same file, and their checksum also covers the watermark. A release that
+// knows only the watermark ignores the bounds, and invalidates their checksum when it moves the watermark. If that release
+// writes the same watermark again, the bounds are still correct, because two logs that share an entry with the same index
+// and term also share all entries before it.
 type termBounds []logEnd
 
 // readTermBounds returns the bounds that belong to the present watermark, and none if they cannot be decoded.
@@ -73,14 +75,15 @@ func (b termBounds) appendTo(mark []byte) []byte {
 	return binary.BigEndian.AppendUint32(mark, boundsSum(mark))
 }
 
-// boundsSum covers the watermark and the bounds. It skips the watermark's own checksum, which would cancel the watermark.
+// boundsSum returns the CRC of the watermark and the bounds. It skips the watermark's own CRC, because including that would
+// cancel out the watermark's contribution to the result.
 func boundsSum(content []byte) uint32 {
 	sum := crc32.Checksum(content[:watermarkSize-checksumSize], castagnoli)
 	return crc32.Update(sum, castagnoli, content[watermarkSize:boundsEnd])
 }
 
-// extend adds the changes of term that logs bring. The previous end may be older than the entry before logs,
-// as after a power cut, and its term may be unknown.
+// extend adds the bounds for the term changes in logs, which are being appended after previous. After a power cut, for
+// example, previous may be older than the entry just before logs. Its term may also be unknown, which is given as 0.
 func (b termBounds) extend(previous logEnd, logs []*raft.Log) termBounds {
 	for _, log := range logs {
 		next := logEnd{index: log.Index, term: log.Term}
@@ -92,7 +95,8 @@ func (b termBounds) extend(previous logEnd, logs []*raft.Log) termBounds {
 	return b
 }
 
-// with adds one bound, and forgets the oldest if there is no room.
+// with appends one bound, and drops the oldest if the list is full. It skips a bound that has no term or repeats the last
+// index.
 func (b termBounds) with(bound logEnd) termBounds {
 	if bound.term == 0 || len(b) > 0 && b[len(b)-1].index == bound.index {
 		return b
@@ -100,7 +104,7 @@ func (b termBounds) with(bound logEnd) termBounds {
 	return append(b[max(0, len(b)+1-maxTermBounds):], bound)
 }
 
-// upTo drops the bounds behind entry last.
+// upTo removes the bounds whose index is greater than last.
 func (b termBounds) upTo(last uint64) termBounds {
 	return slices.DeleteFunc(b, func(bound logEnd) bool { return bound.index > last })
 }

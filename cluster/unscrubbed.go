@@ -5,8 +5,9 @@ import (
 	"slices"
 )
 
-// yieldIfUnscrubbed hands the leadership to a voter that has verified its whole state, if this node has not done so since its
-// start. Until then it may confirm a payment on an old page. It reports whether it has tried.
+// yieldIfUnscrubbed transfers the leadership to a voter that has verified its whole state, if this node has not verified its
+// own since it started. Until that first scrub ends, this node could confirm a payment on the basis of an outdated page. It
+// reports whether it has attempted a transfer.
 func (c *Cluster) yieldIfUnscrubbed(ctx context.Context, peers []Peer) bool {
 	var scrubbed []string
 	for _, p := range peers {

@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/payment"
 )
 
-// watchAlarms exports how many alarms of each kind are raised, from one look at the state. A kind
-// is exported as 0 while there is none.
+// watchAlarms exports how many alarms of each kind are raised. Each scrape reads the state once for all kinds. A kind
+// without alarms is exported as 0.
 func (m *metrics) watchAlarms(n *Node) {
 	raised := describe("coffer_alarm", "Nodes for which an alarm is raised.", "type")
 	m.registry.MustRegister(&optionalGauges{[]*prometheus.Desc{raised}, func(export exporter) {
@@ -27,7 +27,8 @@ func (m *metrics) watchAlarms(n *Node) {
 	}})
 }
 
-// watchFindings exports what the leader finds in the state and tells the alert URL, besides alarms.
+// watchFindings exports the problems that the leader reports to the alert URL without raising an alarm: a broken hash chain,
+// and failed reconciliation checks.
 func (m *metrics) watchFindings(n *Node) {
 	broken := describe("coffer_chain_broken", "1 if the latest scan of the hash chain has found a fault.")
 	faults := describe("coffer_reconciliation_faults", "Checks of AEVION's reconciliation that fail, such as that no wallet is below zero.")

@@ -12,8 +12,8 @@ import (
 	"coffer/store"
 )
 
-// archiveForOperators offers the archive to the admin API. A rehearsal refuses every run, because
-// the directory may be that of production, and a run writes, moves and removes files there.
+// archiveForOperators adapts the archiver for the admin API. On a rehearsal node every archiving run fails, because the
+// archive directory may be the one that production uses, and a run writes, moves and removes files there.
 func (n *Node) archiveForOperators() admin.Archiver {
 	run := func(ctx context.Context, operator fsm.Origin, keep bool, tell func(admin.ArchiveStep) error) error {
 		if err := n.gate.Check(); err != nil {
@@ -37,7 +37,8 @@ func (n *Node) archiveForOperators() admin.Archiver {
 	return admin.Archiver{Dir: n.archive.Disk.Dir, CheckDir: n.archive.Disk.CheckDir, Check: check, Run: run}
 }
 
-// watchArchive exports what this node knows itself, which needs neither a leader nor a finalized upgrade.
+// watchArchive exports the number of archive files that this node cannot read. The number is local knowledge, so it needs
+// neither a leader nor a finalized upgrade.
 func (m *metrics) watchArchive(n *Node) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "coffer_archive_unreadable_files", Help: "Archive files that are missing or damaged on this node, or whose disk does not answer.",

@@ -11,7 +11,7 @@ import (
 	"coffer/node/task"
 )
 
-// linkMachine is what this node has for the links to banks.
+// linkMachine returns the directories, secrets and egress gate that bank links use on this node.
 func (n *Node) linkMachine() banklink.Machine {
 	secret := func(name string) (string, error) {
 		text, err := n.config.Secrets.Named(name)
@@ -21,7 +21,8 @@ func (n *Node) linkMachine() banklink.Machine {
 	return banklink.Machine{Dir: n.config.LinkDir, DataDir: n.config.DataDir, OwnDir: ownDir, Secret: secret, Gate: n.gate}
 }
 
-// bankLinks is the leader's work on them. Each link paces its own attempts and has its own alarms.
+// bankLinks returns the leader's task that runs the bank links. It ignores the task's Retry, because each link paces its own
+// attempts and raises its own alarms.
 func (n *Node) bankLinks() task.Task {
 	return task.Task{Name: "links", Work: func(ctx context.Context, lead task.Lead, _ *task.Retry) {
 		engine := banklink.Engine{
@@ -33,7 +34,8 @@ func (n *Node) bankLinks() task.Task {
 	}}
 }
 
-// checkLinkDir refuses a directory that would be lost or replaced with the data directory.
+// checkLinkDir returns an error if the link directory is a URL, or lies inside the data directory. There it would be lost or
+// replaced together with the data directory, although a restore needs its files.
 func (c *Config) checkLinkDir() error {
 	switch {
 	case strings.Contains(c.LinkDir, "://"):

@@ -33,7 +33,7 @@ type checkup struct {
 	shared     findings.Shared      // as of the start
 	missing    []variables.Variable // as of the start
 	keyService *transit.Watch       // nil in a rehearsal
-	turn       chan struct{}        // holds one during an examination, so that those on a hanging disk do not pile up
+	turn       chan struct{}        // allows one examination at a time, so they cannot pile up on a hung disk
 }
 
 func newCheckup(n *Node) *checkup {
@@ -41,7 +41,7 @@ func newCheckup(n *Node) *checkup {
 	return &checkup{node: n, shared: shared, missing: n.config.missingSecrets(), turn: make(chan struct{}, 1)}
 }
 
-// cluster asks all members for their reports.
+// cluster collects the reports of all members, and returns the findings and to-do items that follow from them.
 func (c *checkup) cluster(ctx context.Context, members []admin.Member) (found []admin.Finding, todo []admin.Todo) {
 	if left := c.whyLeft(); left != "" {
 		return []admin.Finding{{Name: findings.Removed, Node: c.node.dir.Identity.NodeID, Text: left}}, nil
@@ -58,7 +58,8 @@ func (c *checkup) cluster(ctx context.Context, members []admin.Member) (found []
 	return findings.Of(answers), append(todo, c.secretsToSet()...)
 }
 
-// secretsToSet looks at this node alone, since another node with other secrets is a finding.
+// secretsToSet returns a to-do item for each missing secret that keeps a configured API off. It checks only this node,
+// because a node with different secrets is already reported as a finding.
 func (c *checkup) secretsToSet() (todo []admin.Todo) {
 	v := c.node.db.Latest()
 	defer v.Close()
@@ -68,7 +69,8 @@ func (c *checkup) secretsToSet() (todo []admin.Todo) {
 	return todo
 }
 
-// whyLeft is empty unless the cluster has gone on without this node.
+// whyLeft returns a message for the operator if this node was removed, or the cluster was recovered without it. Otherwise it
+// returns "".
 func (c *checkup) whyLeft() string {
 	n := c.node
 	register := membership.Register{Latest: n.db.Latest}
@@ -98,7 +100,7 @@ func (c *checkup) ask(ctx context.Context, m admin.Member) (report findings.Repo
 	return report
 }
 
-// answer is the report for another member.
+// answer returns this node's report as JSON, for another member that has asked for it.
 func (c *checkup) answer(ctx context.Context) ([]byte, error) { return json.Marshal(c.report(ctx)) }
 
 func (c *checkup) report(ctx context.Context) (report findings.Report) {
@@ -147,11 +149,11 @@ func (c *checkup) examine(ctx context.Context) findings.Report {
 	return r
 }
 
-// termTimeout is how long a new leader may take to begin its term before that is a finding.
-// It leaves the rest of reportTimeout to the offsite store.
+// termTimeout is how long a new leader may take to begin its term before the delay is reported as a finding. It is short
+// enough to leave the rest of reportTimeout for checking the offsite store.
 const termTimeout = 2 * time.Second
 
-// awaitTerm lets a node that has just been elected begin its term, because it is not ready until then.
+// awaitTerm waits up to termTimeout for a newly elected leader to begin its term, because the node is not ready until then.
 func awaitTerm(ctx context.Context, look func() readiness) {
 	ctx, cancel := context.WithTimeout(ctx, termTimeout)
 	defer cancel()
@@ -166,7 +168,8 @@ func awaitTerm(ctx context.Context, look func() readiness) {
 	}
 }
 
-// formerNodeSilence is how long a former node must not have called to count as stopped. One that runs calls every second.
+// formerNodeSilence is how long a former member must go without trying to connect before it counts as stopped. A former
+// member that is still running tries every second.
 const formerNodeSilence = 5 * time.Second
 
 func (c *checkup) examinePeers(ctx context.Context, r *findings.Report) {
@@ -234,13 +237,13 @@ func (c *checkup) examineCertificates(r *findings.Report, next *Config) {
 	r.Add(findings.Clients, "Clients refuse its certificate: %s."+remedy, unusable)
 	onDisk, err := next.loadKeyPair()
 	if err != nil {
-		onDisk = *inUse // The check of the next start has said why.
+		onDisk = *inUse // examineNextStart has already reported the error.
 	}
 	if unusable == nil {
 		err = cmp.Or(pki.CheckServer(&onDisk, next.clientHost(&onDisk), time.Now()), pki.CheckSuccessor(inUse, &onDisk))
 		r.Add(findings.Clients, "After a restart, clients would refuse its certificate: %s."+remedy, err)
 		if err == nil {
-			inUse = &onDisk // It is loaded within seconds.
+			inUse = &onDisk // The node will load the certificate on disk within seconds.
 		}
 	}
 	id := n.dir.Identity.NodeID

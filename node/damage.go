@@ -17,7 +17,8 @@ import (
 	"coffer/store"
 )
 
-// damageOf tells which file an error proves wrong. A panic, a broken invariant or a failed write proves none.
+// damageOf reports whether an error proves that one of the node's files is wrong, and which kind of damage it is. A panic, a
+// broken invariant or a failed write is no such proof.
 func damageOf(err error) (kind datadir.DamageKind, isDamage bool) {
 	switch {
 	case errors.Is(err, repair.ErrOutvoted):
@@ -30,8 +31,8 @@ func damageOf(err error) (kind datadir.DamageKind, isDamage bool) {
 	return "", false
 }
 
-// markDamage makes the next start repair what an error has found, and reports whether it has
-// newly marked the directory. The first finding stays, since later ones follow from it.
+// markDamage writes the damage file if cause proves damage, so that the next start runs a repair. It reports whether it has
+// written the file. An existing file is kept, because later errors are consequences of the first.
 func (n *Node) markDamage(cause error) bool {
 	n.marking.Lock()
 	defer n.marking.Unlock()
@@ -46,10 +47,11 @@ func (n *Node) markDamage(cause error) bool {
 	return err == nil
 }
 
-// damaged ends the node at the first damage to its state, whoever has found it.
+// damaged stops the node at the first report of damage to its state, from whichever goroutine. Later reports are ignored.
 func (n *Node) damaged(err error) { n.firstDamage.Do(func() { n.fatal(err) }) }
 
-// repairFiles repairs a marked directory. The options have what an operator has added to the configuration.
+// repairFiles repairs the data directory if it is marked as damaged, and returns the source that was used. The caller sets
+// only the options that an operator has given, and repairFiles fills in the rest from the configuration.
 func (n *Node) repairFiles(ctx context.Context, o repair.Options) (source string, err error) {
 	if n.dir.Identity.Started && !n.dir.Has(datadir.StateFile) {
 		lost := fmt.Errorf("%w: %s has vanished", store.ErrDamaged, datadir.StateFile)
@@ -74,7 +76,7 @@ func (n *Node) repairFiles(ctx context.Context, o repair.Options) (source string
 	o.Dir = n.dir
 	o.Salt = n.config.Secrets.Salt
 	o.Logger = n.logger
-	o.Reserve = 4 * n.config.DiskReserve // Below it, this node would stop the writes of all.
+	o.Reserve = 4 * n.config.DiskReserve // With less free space, this node would raise no_space, which can stop all writes.
 	o.Backups = append(o.Backups, n.config.Backups.Newest(n.dir.Identity, n.Now())...)
 	if !n.gate.Rehearsal && n.config.Offsite.URL != "" {
 		o.Offsite = func(ctx context.Context) (*offsite.Store, error) {
@@ -92,8 +94,8 @@ func (n *Node) repairFiles(ctx context.Context, o repair.Options) (source string
 	return repair.Run(ctx, o)
 }
 
-// Repair is an operator's repair of a stopped node. It tries some backups beside
-// the node's own sources, and returns the one that has helped. That is empty if the files are sound.
+// Repair repairs a stopped node at an operator's request. It tries the given backups in addition to the node's own sources,
+// and returns the source that was used, or "" if the files are intact.
 func Repair(ctx context.Context, c Config, backups, keys []string) (source string, err error) {
 	_, err = datadir.ReadIdentity(c.DataDir)
 	if errors.Is(err, os.ErrNotExist) {

@@ -13,9 +13,8 @@ import (
 	"coffer/node/dev"
 )
 
-// Tour walks the main job of each surface once through the node's own API and
-// prints each call as a curl line, ready to be pasted, with its answer. A
-// directory that has been used is left alone.
+// Tour runs the main workflow of each API once against the node, and prints each request as a curl command that is ready to
+// be pasted, followed by its response. It leaves a data directory alone that has already been used.
 func Tour(ctx context.Context, n *Node, out io.Writer) error {
 	return dev.Tour(ctx, tourHost(n), out)
 }
@@ -47,7 +46,7 @@ func tourHost(n *Node) dev.Host {
 	}
 }
 
-// PlayBank plays the bank of the tour's ledger, if there is one, until the node stops.
+// PlayBank simulates the bank of the tour's ledger, if there is one, in the background until the node stops.
 func PlayBank(ctx context.Context, n *Node) {
 	every := func(interval time.Duration, work func()) {
 		n.every(interval, func() { n.testbed.Exclusively(work) })
@@ -55,7 +54,8 @@ func PlayBank(ctx context.Context, n *Node) {
 	n.background.Go(func() { dev.PlayBankOn(ctx, n.Now, n.config.DataDir, n.logger, every) })
 }
 
-// addTestbed puts the test clock in the place of Config.Clock. A node with peers gets none, because their clocks must agree.
+// addTestbed replaces Config.Clock with the test clock, if the testbed is enabled in development mode. A node with peers
+// gets no testbed, because the clocks of all nodes must agree.
 func addTestbed(n *Node) {
 	c := &n.config
 	if !c.Testbed || c.Mode != settings.Development || c.Cluster != "" {
@@ -85,9 +85,8 @@ func wireTestbed(n *Node) testbed.Testbed {
 	return n.testbed
 }
 
-// RunLocalCluster starts a cluster of so many nodes and serves until the context ends.
-// On an empty directory it founds the cluster and lets the others join; later it
-// only starts them again.
+// RunLocalCluster starts a local cluster of size nodes and serves until ctx ends. In an empty directory it founds the
+// cluster with one node and lets the others join. In later runs it only restarts the nodes.
 func RunLocalCluster(ctx context.Context, c Config, size int, out io.Writer) error {
 	plan := dev.Cluster{
 		DataDir:     c.DataDir,
@@ -112,15 +111,15 @@ func joinLocalCluster(ctx context.Context, i dev.Invitation) error {
 	return err
 }
 
-// Attach returns a context that ends with the standard input of this process: when
-// the one that has started it closes that, or dies. It alone takes a Ctrl-C, which
-// a terminal sends to both.
+// Attach returns a context that is cancelled when standard input ends, which happens when the parent process closes it or
+// dies. Attach also makes this process ignore interrupts: a terminal sends Ctrl-C to both processes, and only the parent
+// should act on it.
 func Attach(ctx context.Context) context.Context {
 	signal.Ignore(os.Interrupt)
 	ctx, cancel := context.WithCancel(ctx)
 	go func() {
 		defer cancel()
-		_, _ = io.Copy(io.Discard, os.Stdin) // any end is the end
+		_, _ = io.Copy(io.Discard, os.Stdin) // An error counts as the end of the input too.
 	}()
 	return ctx
 }

@@ -11,11 +11,12 @@ import (
 	"coffer/node/alarm"
 )
 
-// roomAgain is the reason of no_space once its cause has ended, if it was raised before version 6. Only an operator ends it then.
+// roomAgain becomes the reason of a no_space alarm that was raised before state-machine version 6, once the disk has space
+// again. Only an operator can end such an alarm.
 const roomAgain = "the disk was nearly full, and has room again"
 
-// report raises no_space while the disk is low, and ends it when the disk has room again. That takes
-// an eighth of the reserve more, so a disk near the limit does not change the alarm at every look.
+// report raises the no_space alarm while the disk is low on space, and ends it when space is available again. Ending it
+// requires an extra eighth of the reserve, so that the alarm does not flap on a disk that is near the limit.
 func (d *disk) report(alarms *alarm.Raiser) {
 	limit := 4 * d.reserve
 	present, isRaised := alarms.Find(fsm.NoSpace, alarms.NodeID)
@@ -35,7 +36,8 @@ func (d *disk) report(alarms *alarm.Raiser) {
 	}
 }
 
-// handOverIfFull lets a voter with room lead, because this node stops when its disk is full, and makes no backups before that.
+// handOverIfFull transfers the leadership to a voter with free disk space if this node leads and has a no_space alarm. Such
+// a node is a poor leader: it makes no backups, and stops once its disk is full.
 func (n *Node) handOverIfFull() {
 	id := n.dir.Identity.NodeID
 	if !n.leads() || !n.raiser.IsRaised(fsm.NoSpace, id) || fsm.LacksSpace(n.raiser.Stored()) {

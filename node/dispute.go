@@ -13,7 +13,7 @@ import (
 	"coffer/store"
 )
 
-// distrust says why this node's state must not be served or copied, or returns nil.
+// distrust returns the reason why this node's state must not be served or copied, or nil if there is none.
 func (n *Node) distrust() error {
 	broken := n.broken.Load()
 	if broken != nil {
@@ -22,10 +22,12 @@ func (n *Node) distrust() error {
 	return cmp.Or(n.history.Err(), n.judge.Err())
 }
 
-// trusted is the node as its public API sees it. Operators still reach a node that is distrusted.
+// trusted wraps the node for the public API, and fails reads and commands while the state cannot be trusted. Operators do
+// not go through this wrapper, so they can still reach such a node.
 type trusted struct{ *Node }
 
-// check refuses for a state that is damaged, disputed or of another history than the leader's. A machine that has stopped for another cause says so itself.
+// check returns an error if the state is damaged, is disputed by other voters, or has a different history than the leader's.
+// It ignores other reasons for which the state machine may have stopped, because the machine reports those itself.
 func (t trusted) check() error {
 	_, isDamaged := damageOf(t.distrust())
 	if isDamaged || t.judge.Err() != nil || t.history.Err() != nil {
@@ -58,10 +60,11 @@ func (t trusted) Try(ctx context.Context, r fsm.Request) (fsm.Outcome, error) {
 	return t.Node.Try(ctx, r)
 }
 
-// donor is the node as a member sees it that doubts its own state or has lost it.
+// donor wraps the node to serve other members that want to compare their state with it, or need a copy of its state.
 type donor struct{ *Node }
 
-// opinion answers a peer that compares its digest.
+// opinion returns this node's digest at a log index, for a peer that compares it with its own. It waits until that entry is
+// applied, and returns an empty Opinion if the wait fails or this node is broken.
 func (n donor) opinion(ctx context.Context, index uint64) cluster.Opinion {
 	if n.machine.Await(ctx, index) != nil || n.broken.Load() != nil {
 		return cluster.Opinion{}
@@ -69,7 +72,8 @@ func (n donor) opinion(ctx context.Context, index uint64) cluster.Opinion {
 	return n.judge.Opinion(index)
 }
 
-// donate copies the state for a damaged member. The copy has passed its sums, and no voter has contradicted it.
+// donate returns a copy of the state for a damaged member. The copy has passed the checks of its sums, and no voter has
+// contradicted this node's digest.
 func (n donor) donate(ctx context.Context, fresh bool) (io.ReadCloser, int64, error) {
 	if !n.hasOpened(ctx) {
 		return nil, 0, cluster.ErrStopping
@@ -92,8 +96,8 @@ func (n donor) donate(ctx context.Context, fresh bool) (io.ReadCloser, int64, er
 	return state, bytes, nil
 }
 
-// commitAnEntry returns once this node has applied an entry that was appended after the call began.
-// The assertion names no entry, so it compares nothing.
+// commitAnEntry returns once this node has applied a log entry that was appended after the call began. It submits an empty
+// Assertion, which names no entry and so compares no digest.
 func (n donor) commitAnEntry(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, readPatience)
 	defer cancel()

@@ -12,7 +12,8 @@ import (
 	"coffer/node/keystore"
 )
 
-// Doubts describes the values of a completed configuration that cannot work, but do not stop a start.
+// Doubts returns a message for each configured value that cannot work but does not prevent a start. The configuration must
+// already be completed.
 func (c *Config) Doubts(lookup func(string) (string, bool)) (found []string) {
 	note := func(name string, err error) {
 		if err != nil {
@@ -46,10 +47,11 @@ func checkBaseURL(text string) error {
 	return nil
 }
 
-// checkAuthorities reads a file as Go does, which skips a useless one without a word.
+// checkAuthorities returns an error if a file holds no PEM certificate. It parses the file as crypto/x509 does, which would
+// silently skip such a file.
 func checkAuthorities(file string) error {
 	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() && !info.IsDir() {
-		return err // a pipe can be read only once, and a device may have no end
+		return err // Do not read special files: a pipe can be read only once, and a device may have no end.
 	}
 	text, err := os.ReadFile(file)
 	if err == nil && !x509.NewCertPool().AppendCertsFromPEM(text) {

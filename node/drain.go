@@ -2,9 +2,9 @@ package node
 
 import "net/http"
 
-// closeWhileDraining ends each connection with its next response once the node is stopping.
-// A balancer that forwards TCP follows /readyz only for new connections. Its clients would
-// otherwise use their old ones until the server closes them, and lose the requests on their way.
+// closeWhileDraining closes each connection after its next response once the node is stopping. A TCP load balancer consults
+// /readyz only for new connections. Without this, clients would keep using their existing connections until the server
+// closes them, and would lose the requests that are in flight at that moment.
 //
 // Server.SetKeepAlivesEnabled would not do: it closes idle connections at once, with the same loss.
 func (n *Node) closeWhileDraining(next http.Handler) http.Handler {

@@ -4,7 +4,8 @@ package node
 
 import "os"
 
-// eagerRunsVariable makes a node of a test of faults store even a small ledger in sorted runs.
+// eagerRunsVariable names the environment variable with which fault tests make a node use sorted runs even for a small
+// ledger.
 const eagerRunsVariable = "COFFER_TEST_EAGER_RUNS"
 
 func init() { eagerRuns = os.Getenv(eagerRunsVariable) == "true" }

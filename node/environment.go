@@ -14,28 +14,29 @@ import (
 	"coffer/store"
 )
 
-// environment is how far this process has come with the settings of its file and its variables.
-// Each is applied once: at the start, or when the version that adds it is put in force. Neither
-// an election nor a promotion applies one again.
+// environment tracks this process's progress in applying the settings from its configuration file and environment variables
+// to the replicated state. Each setting is applied once: at startup, or when the version that adds it is put in force.
+// Neither an election nor a promotion to voter applies a setting again.
 type environment struct {
 	mu       sync.Mutex    // lets one caller apply at a time
-	applied  atomic.Uint32 // the version up to which settings are dealt with; 0 before the first time
+	applied  atomic.Uint32 // the version whose settings have been processed; 0 before the first run
 	recorded atomic.Bool   // the state has a copy of the configuration
 }
 
 // configurationsSince is the version from which the state keeps the configurations of nodes.
 const configurationsSince = 3
 
-// followEnvironment applies and records this node's settings as soon as the cluster lets it.
-// It ends when nothing is left to do, or when the node stops.
+// followEnvironment applies this node's settings and records its configuration in the state, as soon as the cluster can
+// accept them. It returns when nothing is left to do, or when the node stops.
 func (n *Node) followEnvironment() {
 	ctx, cancel := n.untilStopping(context.Background())
 	defer cancel()
 	ticker := time.NewTicker(probeInterval / 20)
 	defer ticker.Stop()
 	for n.environment.applied.Load() < fsm.NewestVersion || !n.environment.recorded.Load() {
-		// The founder applies its settings between two other steps of leaderLoop.
-		// After a planned move the state is still that of the superseded site, until its new epoch begins.
+		// Wait until the cluster is founded: the founding node applies its settings itself, between two other steps of
+		// leaderLoop. Also wait after a planned move, because the state is that of the superseded site until the new epoch
+		// begins.
 		if n.caughtUp.Load() && n.isFounded() && n.environmentIsDue() && !n.site.IsSuperseded() {
 			n.retryStep(ctx, "the configured settings cannot be applied yet", n.applyEnvironment)
 		}
@@ -55,7 +56,7 @@ func (n *Node) mustRecordEnvironment() bool {
 	return !n.environment.recorded.Load() && n.machine.Version() >= configurationsSince && n.votes()
 }
 
-// applyEnvironment does what is due with this node's settings, and otherwise nothing.
+// applyEnvironment records this node's configuration and applies the settings that are due. It does nothing if none are due.
 func (n *Node) applyEnvironment(ctx context.Context) error {
 	n.environment.mu.Lock()
 	defer n.environment.mu.Unlock()
@@ -76,7 +77,7 @@ func (n *Node) applyEnvironment(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if n.site.IsSuperseded() { // It takes no settings, and must still start to serve reads.
+	if n.site.IsSuperseded() { // A superseded site accepts no settings, but must still start and serve reads.
 		n.environment.recorded.Store(true)
 		n.environment.applied.Store(version)
 		return nil
@@ -99,7 +100,7 @@ func (n *Node) applyEnvironment(ctx context.Context) error {
 	return nil
 }
 
-// submitChanges stores values of the environment for the whole cluster, if this node has a vote.
+// submitChanges stores settings from the environment for the whole cluster. A node without a vote only logs a warning.
 func (n *Node) submitChanges(ctx context.Context, changes []settings.Change) (err error) {
 	if len(changes) == 0 {
 		return nil
@@ -128,8 +129,8 @@ func (n *Node) submitChanges(ctx context.Context, changes []settings.Change) (er
 	return nil
 }
 
-// configuration returns the settings of this node's environment as the state would hold them,
-// in the order of their declaration. People are named by hashes.
+// configuration returns the settings of this node's environment in the form that the state stores, in the order of their
+// declaration. People's e-mail addresses are replaced by hashes.
 func (n *Node) configuration(ctx context.Context) (settings.Configuration, error) {
 	own := settings.Configuration{Node: n.dir.Identity.NodeID}
 	for _, s := range settings.All() {
@@ -146,17 +147,17 @@ func (n *Node) configuration(ctx context.Context) (settings.Configuration, error
 	return own, nil
 }
 
-// configured returns the environment's value of a setting, in clear and in its canonical form.
+// configured returns the environment's value of a setting in its canonical form, without hashing or encryption.
 func (n *Node) configured(s *settings.Setting) (text string, given bool) {
 	text, given = n.config.Environment[s.Name]
 	if !given {
 		return "", false
 	}
-	text, _ = coffer.Canonical(s, text) // validate has refused what has no such form
+	text, _ = coffer.Canonical(s, text) // validate has already rejected values without a canonical form.
 	return text, true
 }
 
-// changesOf lists in clear the settings to which this node's configuration gives another value than the state.
+// changesOf returns a change, in plain text, for each setting whose configured value differs from the value in the state.
 func (n *Node) changesOf(v *store.View, own settings.Configuration) (changes []settings.Change) {
 	for _, s := range settings.All() {
 		if own.Differs(v, s) {

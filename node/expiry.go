@@ -10,7 +10,8 @@ import (
 	"coffer/node/transit"
 )
 
-// watchCredentials starts the watch of all that expires. A rehearsal leaves the token of the key service to production.
+// watchCredentials starts watching all credentials that can expire. A rehearsal node does not watch or renew the token of
+// the key service, because that token belongs to production.
 func (n *Node) watchCredentials() {
 	watcher := n.expiryWatcher()
 	if !n.gate.Rehearsal {
@@ -24,13 +25,15 @@ func (n *Node) watchCredentials() {
 	n.beside(watcher.Run)
 }
 
-// expiryWatcher lists the certificates and OpenPGP keys of this node. They are judged by others, so it goes by the clock of the system.
+// expiryWatcher returns a watcher for this node's certificates and OpenPGP keys. It uses the system clock rather than
+// Config.Clock, because other parties check these credentials against real time.
 func (n *Node) expiryWatcher() *alarm.ExpiryWatcher {
 	sources := []alarm.Source{n.certificates, n.linkKeys}
 	return &alarm.ExpiryWatcher{Alarms: n.raiser, Sources: sources, Leads: n.leads, Alert: n.alert, Clock: time.Now}
 }
 
-// tokenCredential returns none for a token that works and never expires.
+// tokenCredential describes the token of the key service for the expiry watcher. It returns nil if the token works and never
+// expires.
 func tokenCredential(s transit.Status) []alarm.Credential {
 	if s.Token.Expires.IsZero() && s.Failure == nil {
 		return nil
@@ -44,7 +47,8 @@ func tokenCredential(s transit.Status) []alarm.Credential {
 	}}
 }
 
-// signingCredential returns none for keys that sign, since those never expire.
+// signingCredential describes a failure of the signing keys for the expiry watcher. It returns nil if they work, because
+// these keys never expire.
 func signingCredential(failure error) []alarm.Credential {
 	if failure == nil {
 		return nil
@@ -62,7 +66,8 @@ func (n *Node) certificates(context.Context) (all []alarm.Credential) {
 	return all
 }
 
-// firstToExpire looks at the whole chain, because clients also refuse an expired certificate of an issuer.
+// firstToExpire returns the certificate in the API's chain that expires first. It includes the issuers, because clients also
+// reject a chain with an expired issuer.
 func firstToExpire(public *tls.Certificate) alarm.Credential {
 	first := alarm.Credential{Name: "api-certificate", What: "the certificate of --tls-cert", Issued: public.Leaf.NotBefore, Expires: public.Leaf.NotAfter}
 	for _, raw := range public.Certificate[1:] {

@@ -9,7 +9,9 @@ import (
 	"coffer/store"
 )
 
-// checkReceived keeps a leader's state from overwriting entries that the leader lacks.
+// checkReceived checks a state received from the leader before it is installed. It returns an error if installing it would
+// overwrite committed entries that the leader lacks. If the two histories have forked, the node also starts rejecting that
+// leader.
 func (n *Node) checkReceived(db *store.DB) error {
 	own, received := n.db.Latest(), db.Latest()
 	err := history.CheckReceived(own, received)

@@ -11,16 +11,17 @@ import (
 	"coffer/node/variables"
 )
 
-// backupVariables are those of the BackupPlan beside its directory.
+// backupVariables lists the variables of the BackupPlan other than its directory.
 var backupVariables = []string{"COFFER_BACKUP_EVERY", "COFFER_BACKUP_KEEP", "COFFER_BACKUP_WEEKS", "COFFER_BACKUP_MONTHS", "COFFER_BACKUP_RECIPIENT"}
 
-// IdleVariables names the variables that are set and have no effect, each with the reason. The check of
-// a configuration and the log of a start both warn of them. No value is quoted, since some are secrets.
+// IdleVariables returns a warning, with the reason, for each variable that is set but has no effect. Both the configuration
+// check and the startup log show these warnings. They never quote a value, because some values are secrets.
 func (c *Config) IdleVariables(lookup func(string) (string, bool)) []string {
 	return slices.Concat(c.lackingAnother(lookup), outranked(lookup), publishableKey(lookup))
 }
 
-// publishableKey finds the key that Stripe issues for browsers in place of the secret one.
+// publishableKey returns a warning if the Stripe key is a publishable key, which is meant for browsers, instead of a secret
+// key.
 func publishableKey(lookup func(string) (string, bool)) []string {
 	key, err := keystore.LookupSecret(lookup, payment.StripeKey)
 	if err != nil || !strings.HasPrefix(string(key), "pk_") { // Review reports a secret that cannot be read.
@@ -29,7 +30,7 @@ func publishableKey(lookup func(string) (string, bool)) []string {
 	return []string{payment.StripeKey + " has no effect, because it is a publishable key: use one that begins with sk_ or rk_"}
 }
 
-// lackingAnother finds the variables of a feature that is off.
+// lackingAnother returns a warning for each variable that has no effect because another variable that it needs is not set.
 func (c *Config) lackingAnother(lookup func(string) (string, bool)) (warnings []string) {
 	given := func(name string) bool {
 		if name == "COFFER_LINK_DIR" { // A flag may give it too.
@@ -61,7 +62,8 @@ func (c *Config) lackingAnother(lookup func(string) (string, bool)) (warnings []
 	return warnings
 }
 
-// outranked finds the variables that lose against another name of the same value. Two names that agree are no mistake.
+// outranked returns a warning for each variable that is overridden by another variable for the same setting. There is no
+// warning if both have the same value.
 func outranked(lookup func(string) (string, bool)) (warnings []string) {
 	for _, names := range rankedNames() {
 		winner, _ := lookup(names[0])

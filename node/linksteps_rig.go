@@ -13,8 +13,9 @@ import (
 	"coffer/http/service/bank/banklink/folder"
 )
 
-// linkStepsVariable names a Unix socket of a test of faults. The node reports to it before and after each step
-// in a bank's folder, and waits until the test hangs up. Any words of the test become the error of the step.
+// linkStepsVariable names the environment variable that holds the Unix socket of a fault test. The node connects to that
+// socket before and after each step in a bank's folder, and waits until the test closes the connection. If the test sends
+// any text, that text becomes the error of the step.
 const linkStepsVariable = "COFFER_TEST_LINK_STEPS"
 
 func init() {

@@ -6,18 +6,20 @@ import (
 	"coffer/http/service/mail"
 )
 
-// A server that refuses one mail mostly refuses all, so each code is logged and told only so often.
+// A mail server that rejects one mail usually rejects all of them. So each distinct error is logged and alerted at most once
+// in these intervals.
 const (
 	refusalLogEvery   = time.Minute
 	refusalAlertEvery = time.Hour
 )
 
-// deferralsTolerated is how often a mail may be put off before that needs a person. Greylisting
-// ends within these minutes; Postfix's "454 4.7.1 Relay access denied" does not.
+// deferralsTolerated is the number of attempts from which a deferred mail causes an alert. Greylisting ends within the
+// minutes that these attempts take, whereas a lasting error such as Postfix's "454 4.7.1 Relay access denied" needs an
+// operator.
 const deferralsTolerated = 4
 
-// noteMailRefusals returns the function with which the task for mail counts, logs and tells
-// of each mail that was not taken. It is not safe for concurrent use.
+// noteMailRefusals returns the function that the mail task calls for each mail that the server did not accept. The function
+// counts the failure, logs it, and sends an alert if an operator has to act. It is not safe for concurrent use.
 func (n *Node) noteMailRefusals() func(r mail.Refusal, attempts int64) {
 	logged, alerted := map[mail.Refusal]time.Time{}, map[mail.Refusal]time.Time{}
 	return func(r mail.Refusal, attempts int64) {

@@ -6,16 +6,16 @@ import (
 	"coffer/node/membership"
 )
 
-// members offers package membership to the admin API, with the errors of that API.
+// members adapts membership.Manager for the admin API, and converts its errors to those of that API.
 type members struct{ *membership.Manager }
 
-// Change carries out a change of the membership, and returns the index of the new one.
+// Change changes the cluster's membership, and returns the log index of the new membership.
 func (m members) Change(caller fsm.Caller, c admin.MemberChange) (index uint64, err error) {
 	index, err = m.Manager.Change(caller, c)
 	return index, apiError(err)
 }
 
-// Transfer lets another voter lead.
+// Transfer transfers the leadership to another voter.
 func (m members) Transfer(caller fsm.Caller, nodeID string) error {
 	return apiError(m.Manager.Transfer(caller, nodeID))
 }

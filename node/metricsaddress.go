@@ -11,9 +11,10 @@ import (
 	"coffer/node/listen"
 )
 
-// The address for metrics asks for no login, so its clients get only a small share of the node.
+// The metrics address requires no authentication, so these limits give its clients only a small share of the node's
+// resources.
 const (
-	metricsConnections = 64 // Beyond these, a connection that waits for its client is closed.
+	metricsConnections = 64 // Above this limit, a connection that is waiting for its client is closed.
 	scrapesAtOnce      = 8  // Further scrapes get 503.
 )
 
@@ -46,7 +47,7 @@ func (n *Node) serveMetrics() (*http.Server, error) {
 	return server, nil
 }
 
-// checkMetricsAddress refuses an address that is malformed, or that another listener of this node needs.
+// checkMetricsAddress returns an error if --metrics-addr is malformed, or clashes with another listener of this node.
 func (c *Config) checkMetricsAddress() error {
 	switch {
 	case listen.Clash(c.MetricsAddr, c.HTTPAddr):
@@ -57,8 +58,8 @@ func (c *Config) checkMetricsAddress() error {
 	return listen.CheckHostPort("--metrics-addr", c.MetricsAddr)
 }
 
-// metricsWarnings warns of metrics that cross the network in clear. That is no mistake, as it is
-// for the public API, because a scrape carries neither credentials nor personal data.
+// metricsWarnings returns a warning if metrics would cross the network without TLS. For the public API that is an error.
+// Here it is only a warning, because a scrape carries neither credentials nor personal data.
 func (c *Config) metricsWarnings() []string {
 	if c.MetricsAddr == "" || c.checkMetricsAddress() != nil {
 		return nil

@@ -8,8 +8,8 @@ import (
 	"coffer/store"
 )
 
-// The index of names looks for changes each namesInterval. While it is behind, it leaves the
-// processor to payments for namesPause after each step.
+// The index of customers' names checks for changes every namesInterval. While it is catching up, it pauses for namesPause
+// after each step, to leave processor time for payments.
 const (
 	namesInterval = time.Second
 	namesPause    = 5 * time.Millisecond
@@ -30,7 +30,7 @@ func (n *Node) followNames() {
 	})
 }
 
-// readNames takes steps until the index is current.
+// readNames updates the index of names step by step, until it has caught up with the state.
 func (n *Node) readNames(ctx context.Context) error {
 	for {
 		current := false

@@ -18,11 +18,12 @@ import (
 	"coffer/node/listen"
 )
 
-// ErrConfigUnknown is wrapped by an error of Config.Reread that says nothing about the next start.
+// ErrConfigUnknown is wrapped by an error of Config.Reread if the running process cannot read the configuration that systemd
+// passes to a new process. Such an error does not mean that the next start would fail.
 var ErrConfigUnknown = errors.New("its user could not read the configuration that systemd hands to it")
 
-// examineNextStart reads the configuration and its files anew, and gives them to the checks of a start.
-// It returns that configuration, or the running one if no node would start with it.
+// examineNextStart rereads the configuration and its files, runs the startup checks on them, and adds any problems to r. It
+// returns the reread configuration, or the running one if the reread one cannot be read or would fail to start.
 func (c *checkup) examineNextStart(ctx context.Context, r *findings.Report) *Config {
 	n := c.node
 	next := n.config
@@ -58,17 +59,17 @@ func (c *checkup) examineNextStart(ctx context.Context, r *findings.Report) *Con
 	return &next
 }
 
-// nextStart is the start that a running node would make with the configuration that its files hold now.
+// nextStart simulates a restart of a running node with the configuration that is now in its files.
 type nextStart struct {
 	node   *Node
 	config *Config
 
-	// trySecrets reads these for trySecretsOfState.
+	// trySecrets sets these fields, and trySecretsOfState uses them.
 	salts    *ledgerchain.KeyRing
 	dataKeys *secret.DataKeys
 }
 
-// predictStart returns the error of the first step that would refuse the next start.
+// predictStart returns the error of the first startup step that would fail at the next start, or nil.
 func predictStart(ctx context.Context, n *Node, config *Config) error {
 	next := &nextStart{node: n, config: config}
 	for _, step := range startSteps() {
@@ -109,7 +110,8 @@ func (next *nextStart) tryFiles(context.Context) error {
 	return cmp.Or(dir.CheckInUse(), next.tryNewestEntry())
 }
 
-// tryNewestEntry finds an older copy that was written over a file which the node has open.
+// tryNewestEntry checks that state.db and raft.db still hold their newest entries. This detects an older copy that was
+// written over one of the files while the node has it open.
 func (next *nextStart) tryNewestEntry() error {
 	n := next.node
 	flushed := n.db.Durable()
@@ -161,7 +163,8 @@ func (next *nextStart) tryPublicPorts(ctx context.Context) error {
 	return err
 }
 
-// changedSettings lists those that were edited since the start, and that the cluster does not have yet.
+// changedSettings returns the names of the settings that were edited in the configuration since the node started, and whose
+// new values the cluster does not have yet.
 func (c *checkup) changedSettings(next *Config) (names []string) {
 	v := c.node.db.Latest()
 	defer v.Close()
@@ -171,17 +174,18 @@ func (c *checkup) changedSettings(next *Config) (names []string) {
 			names = append(names, s.Name)
 		}
 	}
-	if next.Advertise != c.node.config.Advertise && !c.node.gate.Rehearsal { // Only its peers can try that address.
+	if next.Advertise != c.node.config.Advertise && !c.node.gate.Rehearsal { // Only peers can test that address.
 		names = append(names, "COFFER_CLUSTER_ADVERTISE")
 	}
 	return names
 }
 
-// shared returns what of this configuration must be equal on all nodes. Settings have an alarm of their own.
+// shared returns the parts of this configuration that must be equal on all nodes. It leaves out the replicated settings,
+// because a separate alarm reports differences in those.
 func (c *Config) shared(salt *ledgerchain.Salt) (findings.Shared, error) {
 	secrets := c.Secrets
 	if c.Mode == settings.Development {
-		secrets.Chain = "" // A start may derive it from the others.
+		secrets.Chain = "" // In development, a start may derive the chain key from the other secrets.
 	}
 	shared, err := findings.SharedSecrets(&secrets, salt)
 	shared.SetGiven("COFFER_TLS_CERT", c.TLSCert != "")

@@ -14,10 +14,10 @@ import (
 	"coffer/store"
 )
 
-// OffsitePlan says to which offsite store a node ships while it leads.
+// OffsitePlan configures the offsite store to which a node ships its log while it is the leader.
 type OffsitePlan = site.Plan
 
-// parseOffsite checks the URL of the store, and touches nothing.
+// parseOffsite parses and validates the URL of the offsite store, without accessing the store.
 func (c *Config) parseOffsite(variable func(string) string, lookup func(string) (string, bool)) (err error) {
 	if c.Offsite.URL == "" {
 		if c.Offsite.Wait {
@@ -38,7 +38,7 @@ func (c *Config) parseOffsite(variable func(string) string, lookup func(string) 
 	return about("--offsite", err)
 }
 
-// offsiteView is what the console shows of the store.
+// offsiteView converts the status of the offsite store to the form that the console shows.
 func offsiteView(s site.Status) console.Offsite {
 	view := console.Offsite{Location: s.Location, Leads: s.Leads, Lag: s.Lag}
 	if !s.Proven.IsZero() {

@@ -12,7 +12,7 @@ import (
 // storeLookTimeout keeps coffer status quick while the offsite store hangs.
 const storeLookTimeout = 5 * time.Second
 
-// overview is what coffer status cannot read from the state.
+// overview returns the information for coffer status that is local to this node, and so cannot be read from the state.
 func (n *Node) overview(ctx context.Context) admin.NodeOverview {
 	_, unusable := n.keys.PublicAuditKeys()
 	o := admin.NodeOverview{

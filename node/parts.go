@@ -23,8 +23,8 @@ import (
 	"coffer/store"
 )
 
-// This file gives each part of a node what it needs. Several parts are made before the cluster, which
-// calls them. They reach it through closures, and none of those is called until the cluster is open.
+// This file wires each part of a node to its dependencies. Several parts are created before the cluster, because the cluster
+// calls them. Those parts reach the cluster through closures, none of which is called until the cluster is open.
 
 func (n *Node) wireAlarms() {
 	n.raiser = &alarm.Raiser{
@@ -41,7 +41,8 @@ func (n *Node) wireAlarms() {
 	}
 }
 
-// wireArchive also lets views read the archive, on the disk that runs and the scan use.
+// wireArchive creates the archiver, and mounts its disk in the store. Views, archiving runs and the scan of the archive thus
+// share one ArchiveDisk and its limits.
 func (n *Node) wireArchive() {
 	n.archive = archiver.NewService(archiver.Config{
 		Disk:     cmp.Or(n.config.ArchiveDisk, store.NewArchiveDisk(n.config.ArchiveDir)),
@@ -198,7 +199,7 @@ func (n *Node) wireSite() {
 		AskShipped: func(ctx context.Context, index uint64) (uint64, error) { return n.cluster.AskShipped(ctx, index) },
 		Alarms:     n.raiser,
 		Alert:      n.alert,
-		Proven:     n.metrics.backups.SetToCurrentTime, // A proven base is a backup, so CofferBackupOld needs no other.
+		Proven:     n.metrics.backups.SetToCurrentTime, // A verified offsite base counts as a backup for CofferBackupOld.
 		Logger:     n.logger,
 		Clock:      n.config.Clock,
 	})

@@ -9,12 +9,13 @@ import (
 	"coffer/node/task"
 )
 
-// callingTasks name the leader's work that consists of calls to others. The gate would refuse each
-// call, so a rehearsal leaves this work undone: it would only fail, retry and alert. The tasks of
-// Stripe are left out where they are made.
+// callingTasks names the leader's tasks whose work consists of outbound calls. A rehearsal does not run them: the egress
+// gate would block each call, so they would only fail, retry and alert. Stripe's tasks are not listed, because stripeTasks
+// omits them itself.
 var callingTasks = []string{"deliver", "deliver feeds", "mail", "alerts", "rates", "chains", "witnesses", "links"}
 
-// setGate sets the guard of all ways out by the mark of the directory. No configuration has a say.
+// setGate sets up the egress gate, which guards outbound calls. Whether the node is a rehearsal depends only on the cluster
+// id in its data directory, so no configuration can override it. A rehearsal also gets no cluster port and no peers.
 func (n *Node) setGate() error {
 	admit := func(ctx context.Context) error { return n.site.AdmitCall(ctx) }
 	n.gate = egress.Gate{Rehearsal: datadir.IsRehearsal(n.dir.Identity.ClusterID), Admit: admit}
@@ -28,7 +29,7 @@ func (n *Node) setGate() error {
 	return nil
 }
 
-// withinGate returns those tasks that can do their work on this node.
+// withinGate returns the tasks that this node can run. On a rehearsal node it removes the callingTasks.
 func (n *Node) withinGate(all []task.Task) []task.Task {
 	if n.gate.Check() == nil {
 		return all

@@ -25,15 +25,15 @@ import (
 	"coffer/store"
 )
 
-// Review is what a configuration gets wrong, and what it leaves out.
+// Review is the result of checking a configuration: its invalid values, and what it is missing.
 type Review struct {
 	Mistakes []string // values that are invalid
-	Needs    []string // what coffer serve does not start without, and may get elsewhere
+	Needs    []string // what coffer serve needs in order to start, but may get from elsewhere
 	Lacks    []string // what production should have
 }
 
-// Review checks a configuration with the code that starts a node in production. It also
-// tries what a node would find out only later. It reads files, but writes none and calls nobody.
+// Review checks a configuration with the same code that starts a node in production. It also checks things that a node would
+// notice only after it has started. It reads files, but writes none and makes no network calls.
 func (c *Config) Review(lookup func(string) (string, bool)) Review {
 	var r Review
 	r.add(datadir.CheckRelease(c.DataDir), c.complete(settings.Production, lookup), c.checkUnused(), c.checkSurfaces())
@@ -60,7 +60,7 @@ func (c *Config) Review(lookup func(string) (string, bool)) Review {
 	return r
 }
 
-// add sorts errors, and those that are joined in them.
+// add appends each error to Needs or Mistakes, depending on its cause. It splits joined errors and ignores nil.
 func (r *Review) add(all ...error) {
 	for _, err := range all {
 		if joined, ok := err.(interface{ Unwrap() []error }); ok {
@@ -80,7 +80,8 @@ func about(name string, err error) error {
 	return fmt.Errorf("%s: %w", name, err)
 }
 
-// secretOr looks up variables, with stand-ins for some that are not set. Review reports the files that cannot be read.
+// secretOr returns a function that looks up a secret by name, and falls back to standIns if the secret is not set. It
+// ignores read errors, because Review reports unreadable files separately.
 func (c *Config) secretOr(standIns map[string]string) func(string) string {
 	return func(name string) string {
 		text, _ := c.Secrets.Named(name)
@@ -98,12 +99,13 @@ func (c *Config) checkUnused() error {
 	return errors.Join(mailErr, proxyErr, plan.Check())
 }
 
-// checkSurfaces finds the APIs that a wrong credential would switch off.
+// checkSurfaces returns an error for each API that an invalid credential would switch off. It ignores credentials that are
+// unset.
 func (c *Config) checkSurfaces() (err error) {
 	given := c.secretOr(nil)
 	secret := func(name string) string {
 		if name == "AUTH_JWT_SECRET" {
-			return strings.Repeat("-", keystore.ShortestSecret) // it has a check of its own
+			return strings.Repeat("-", keystore.ShortestSecret) // a placeholder, since this secret is checked separately
 		}
 		return given(name)
 	}
@@ -115,7 +117,8 @@ func (c *Config) checkSurfaces() (err error) {
 	return err
 }
 
-// tryDataDir refuses a path that is there and is no directory. A start makes one that is missing.
+// tryDataDir reports a data directory path that exists but is not a directory. A missing one is fine, since a start creates
+// it.
 func (r *Review) tryDataDir(c *Config) {
 	info, err := os.Stat(c.DataDir)
 	if err == nil && !info.IsDir() {
@@ -203,7 +206,8 @@ func (r *Review) findLacks(c *Config, hasKeys bool) {
 	}), "no bank account, unless coffer settings set has stored one: set %s, or that of the API that you use", settings.BankAccount.Name)
 }
 
-// missingSecrets lists the secrets that an API requires and that are not set. Development makes them up.
+// missingSecrets lists the secrets that an API requires and that are not set. It returns nil outside production, because a
+// node in development generates them.
 func (c *Config) missingSecrets() []variables.Variable {
 	if c.Mode != settings.Production {
 		return nil
@@ -212,7 +216,7 @@ func (c *Config) missingSecrets() []variables.Variable {
 	return slices.DeleteFunc(variables.All(), func(v variables.Variable) bool { return !v.Required || given(v.Name) != "" })
 }
 
-// surfacesOff says which of the APIs that an operator has named are off because a secret is missing.
+// surfacesOff returns a message for each missing secret that keeps one of the APIs in named switched off.
 func surfacesOff(missing []variables.Variable, named []string) (found []string) {
 	for _, v := range missing {
 		if slices.Contains(named, v.Surface) {
@@ -222,7 +226,7 @@ func surfacesOff(missing []variables.Variable, named []string) (found []string) 
 	return found
 }
 
-// settingWarnings names the configured settings that do not do what their author may expect.
+// settingWarnings returns warnings for configured settings whose effect may surprise the operator.
 func (c *Config) settingWarnings() (warnings []string) {
 	if value, given := c.Environment[settings.DualControl.Name]; given {
 		warnings = append(warnings, "COFFER_DUAL_CONTROL has no effect here: an operator switches it with coffer settings set COFFER_DUAL_CONTROL "+value)

@@ -8,11 +8,12 @@ import (
 	"coffer/store"
 )
 
-// checkTimeout is how long a request waits for the leader to screen what it has brought.
+// checkTimeout is how long a request waits for the leader to screen the subjects that the request has added.
 const checkTimeout = 5 * time.Second
 
-// awaitChecks waits until nothing is due that an entry of the log, or an earlier one, has left for screening. If that
-// takes too long the request is answered all the same: it has happened, and its money stands still until the check.
+// awaitChecks waits until all screening checks caused by the log entries up to index are done, for at most checkTimeout.
+// After a timeout the request still gets its normal response: its command has been applied, and the money cannot move until
+// the check is done.
 func (n *Node) awaitChecks(ctx context.Context, index uint64) {
 	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()

@@ -13,8 +13,8 @@ import (
 	"coffer/store"
 )
 
-// scrubLog verifies raft.db at each interval, as the store does with state.db. The first wait is
-// short, since a start reads only the entries that it replays, and random, so that nodes take turns.
+// scrubLog verifies raft.db once per scrub interval, as the store does for state.db. The first wait is short, because a
+// start reads only the entries that it replays. It is also random, so that the nodes do not scrub at the same time.
 func (n *Node) scrubLog(ctx context.Context) {
 	interval := cmp.Or(n.config.ScrubEvery, store.DefaultScrubInterval)
 	timer := time.NewTimer(interval/48 + rand.N(interval/48+1))
@@ -39,7 +39,8 @@ func (n *Node) scrubLog(ctx context.Context) {
 	}
 }
 
-// scrubsOf leaves out a file that has had no whole pass yet.
+// scrubsOf returns when state.db and raft.db were last scrubbed. The time stays unset for a file without a complete pass
+// yet.
 func scrubsOf(state time.Time, log *time.Time) *admin.Scrubs {
 	var last admin.Scrubs
 	if !state.IsZero() {

@@ -17,7 +17,8 @@ import (
 	"coffer/node/setup"
 )
 
-// prepareDir lets the folder of coffer setup check the data directory, or fill it by joining.
+// prepareDir applies the folder that coffer setup wrote, if the node has one. It checks the data directory against the
+// folder, or fills an empty directory by joining the cluster.
 func (c *Config) prepareDir(ctx context.Context, logger *slog.Logger) error {
 	if c.Setup == nil {
 		return nil
@@ -25,8 +26,9 @@ func (c *Config) prepareDir(ctx context.Context, logger *slog.Logger) error {
 	return c.Setup.Prepare(ctx, setup.Start{DataDir: c.DataDir, Listen: c.Cluster, Advertise: cmp.Or(c.Advertise, c.Cluster), Secrets: c.Secrets, Logger: logger})
 }
 
-// clientHost is the name or address under which clients reach the node itself. That is where it listens,
-// unless its certificate has the name or the outer address of a NAT that the configuration gives it.
+// clientHost returns the host name or address under which clients reach this node directly. That is normally the listening
+// address. If the configuration gives the node a public name or the outer address of a NAT, and the certificate is valid for
+// it, clientHost returns that instead.
 func (c *Config) clientHost(certificate *tls.Certificate) string {
 	public := listen.ClientHost(c.Advertise)
 	if public == "" && c.Setup != nil && net.ParseIP(c.Setup.Host) == nil {
@@ -38,7 +40,7 @@ func (c *Config) clientHost(certificate *tls.Certificate) string {
 	return listen.ClientHost(c.HTTPAddr, c.Advertise, c.Cluster)
 }
 
-// ownHost is the name for links of a node that listens on every address.
+// ownHost returns the host name to use in links to a node that listens on all addresses.
 func (c *Config) ownHost() string {
 	if c.Setup == nil || c.Setup.Host == "" {
 		return "localhost"
@@ -46,7 +48,8 @@ func (c *Config) ownHost() string {
 	return c.Setup.Host
 }
 
-// applyFirstSettings stores the settings of coffer setup before the cluster is founded, so that no request meets another API.
+// applyFirstSettings stores the settings chosen in coffer setup. It does so before the cluster is founded, so that no
+// request can reach an API other than the chosen ones.
 func (n *Node) applyFirstSettings(ctx context.Context) error {
 	changes := n.config.Setup.FirstSettings()
 	if len(changes) == 0 || n.environment.applied.Load() > 0 {
@@ -63,7 +66,8 @@ func (n *Node) applyFirstSettings(ctx context.Context) error {
 	return nil
 }
 
-// CheckSurfaces returns the names of APIs as COFFER_SURFACES takes them, and refuses unknown ones or none.
+// CheckSurfaces returns the API names in the canonical form of COFFER_SURFACES. It returns an error if a name is unknown or
+// the list is empty.
 func CheckSurfaces(names []string) ([]string, error) {
 	text, err := coffer.Canonical(settings.Surfaces.Setting, strings.ToLower(strings.Join(names, ",")))
 	if err != nil {

@@ -8,20 +8,21 @@ import (
 	"coffer/node/repair"
 )
 
-// startStep is one step of a start that can refuse it, together with the two checks that predict that refusal.
-// Operators rely on both predictions before they restart a node, so a step must fill every column.
+// startStep is one startup step that can fail, together with the two checks that predict its failure. Operators rely on both
+// predictions before they restart a node, so every step must set all fields.
 type startStep struct {
 	name string
 	// start carries the step out. What it opens is closed by Node.stop, also after a failure.
 	start func(ctx context.Context, n *Node) error
-	// review is the step's part of `coffer config check`, which has only a configuration. It writes no file and calls nobody.
+	// review is the step's part of `coffer config check`, which has only a configuration. It writes no file and makes no
+	// network call.
 	review func(r *Review, c *Config)
 	// predict is the step's part of `coffer status`, which asks a running node whether it could start again.
 	predict func(next *nextStart, ctx context.Context) error
 }
 
-// startSteps is the one list of what a start does and checks, in its order.
-// All three users of the list have read and validated the configuration before, with Config.complete.
+// startSteps returns the startup steps in order. The real start, `coffer config check` and `coffer status` all use this one
+// list. Each of them first reads and validates the configuration with Config.complete.
 func startSteps() []startStep {
 	return []startStep{{
 		name:    "the data directory belongs to this node",
@@ -56,7 +57,7 @@ func startSteps() []startStep {
 	}}
 }
 
-// needsTheState is the review of a step that no configuration alone can fail.
+// needsTheState is the empty review of a step that cannot be checked with the configuration alone.
 func needsTheState(*Review, *Config) {}
 
 // inTurn calls the functions until one fails.
@@ -74,7 +75,7 @@ func openOwnDirectory(ctx context.Context, n *Node) error {
 	return inTurn(prepare, n.openDir)
 }
 
-// readSecrets first makes up those that a node in development lacks.
+// readSecrets parses the node's secrets. In development it first generates the missing ones.
 func readSecrets(_ context.Context, n *Node) error {
 	made, err := n.config.Secrets.Generate(n.config.DataDir)
 	if err != nil {
@@ -92,7 +93,8 @@ func readSecrets(_ context.Context, n *Node) error {
 	return nil
 }
 
-// openFiles sets the clock and the gate before the repair, because a repair calls other nodes.
+// openFiles repairs the node's files if necessary, and opens the state. It loads the test clock and sets the egress gate
+// first, because a repair calls other nodes.
 func openFiles(ctx context.Context, n *Node) error {
 	loadClock := func() error { return loadTestClock(n) }
 	repairFiles := func() error {

@@ -12,7 +12,8 @@ import (
 	"coffer/node/task"
 )
 
-// stripeTasks is the leader's work with checkouts and with Stripe.
+// stripeTasks returns the leader's tasks for checkouts and Stripe. If Stripe is not configured, or the node is a rehearsal,
+// it returns only the checkout task, without a Stripe client.
 func (n *Node) stripeTasks() []task.Task {
 	cards := stripe.Open(n.secret, n.egress, stripe.Guard{Observe: n.observeStripe, LiveOnly: func() bool {
 		v := n.db.Latest()
@@ -25,8 +26,9 @@ func (n *Node) stripeTasks() []task.Task {
 	return []task.Task{task.Checkouts(cards), task.Refunds(cards.Refund, n.alert), task.Reconciliation(cards, n.alert)}
 }
 
-// observeStripe alerts once when a use begins to fail for a cause that only the operator can mend.
-// An outage neither begins nor ends that.
+// observeStripe records the result of one use of Stripe. It alerts once when that use begins to fail for a reason that only
+// the operator can fix: a rejected key, or test mode. A success clears that status. Other errors, such as an outage, leave
+// it as it is.
 func (n *Node) observeStripe(use string, err error) {
 	switch {
 	case err == nil:

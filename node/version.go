@@ -7,8 +7,9 @@ import (
 	"coffer/store"
 )
 
-// premature returns why a request must not be logged before an upgrade is finalized. It
-// refuses only after catching up, since another node may just have finalized.
+// premature returns a rejection if the request needs a version that is not in force yet, and so must not enter the log
+// before the upgrade is finalized. Before it rejects a request it catches up with the leader, because another node may just
+// have finalized the upgrade.
 func (n *Node) premature(ctx context.Context, r *fsm.Request) (*fsm.Rejection, error) {
 	if n.machine.Premature(r, n.machine.Version()) == nil {
 		return nil, nil

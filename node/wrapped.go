@@ -11,9 +11,9 @@ import (
 	"coffer/node/variables"
 )
 
-// UnwrapSecrets asks the key service for every wrapped secret of this configuration, also for those
-// that a node reads only later. It returns the first that cannot be had. Other mistakes are left to
-// whoever reads the secret.
+// UnwrapSecrets asks the key service to unwrap every wrapped secret of this configuration, including those that a node reads
+// only after it has started. It returns the error of the first secret that cannot be unwrapped. It ignores other errors,
+// which the code that reads the secret reports.
 func (c *Config) UnwrapSecrets(lookup func(string) (string, bool)) error {
 	for _, v := range variables.FromFiles() {
 		_, err := keystore.LookupSecret(lookup, v.Name)

@@ -8,11 +8,13 @@ import (
 	"coffer/fsm/settings"
 )
 
-// zoneDirs are where Go looks for the machine's zone tables before it takes those in the program.
+// zoneDirs are the directories where Go looks for the machine's time zone database before it falls back to the embedded
+// copy.
 var zoneDirs = []string{"/usr/share/zoneinfo", "/usr/share/lib/zoneinfo", "/usr/lib/locale/TZ", "/etc/zoneinfo"}
 
-// findZoneTables warns if the configured zone is known only from the tables in the program, which no update
-// of the machine renews. UTC needs no table. ZONEINFO names tables of the operator's own.
+// findZoneTables warns if the configured time zone is available only from the copy embedded in the program, which updates of
+// the operating system do not refresh. It does not warn for UTC, which needs no table, or if the operator supplies tables
+// through ZONEINFO.
 func (r *Review) findZoneTables(zone string, dirs []string) {
 	if zone == "" || zone == "UTC" || os.Getenv("ZONEINFO") != "" {
 		return

@@ -44,7 +44,7 @@ func (l *archiveListCommand) Run(ctx context.Context, a *archiveCommand) error {
 	return nil
 }
 
-// archived is the flag of the commands that read history without a node.
+// archived holds the --archive-dir flag, for the commands that read archived history without a running node.
 type archived struct {
 	ArchiveDir string `name:"archive-dir" env:"COFFER_ARCHIVE_DIR" placeholder:"DIR" help:"Directory of the archive files, if history has been archived."`
 }

@@ -43,7 +43,7 @@ func (booksCommand) AfterApply(parsed *kong.Context) error {
 	return nil
 }
 
-// reportFlags are what the reports of any period take.
+// reportFlags are the flags shared by the reports that cover a period.
 type reportFlags struct {
 	Month string `placeholder:"YYYY-MM" xor:"from,to" help:"Month to report on, instead of --from and --to."`
 	From  string `placeholder:"DATE" xor:"from" help:"First value date, such as 2026-11-01. Default: the beginning."`
@@ -51,7 +51,7 @@ type reportFlags struct {
 	exportFlags
 }
 
-// exportFlags let a report read an auditor's export.
+// exportFlags let a report read an exported snapshot, as an auditor has it, instead of calling a running node.
 type exportFlags struct {
 	Snapshot string `placeholder:"PATH" help:"Verify and read this directory of coffer audit export instead of a node. A refused snapshot gives the exit code of verify snapshot."`
 	Policy   string `placeholder:"FILE" help:"With --snapshot: file with the trusted keys, as coffer audit policy prints it."`
@@ -64,7 +64,7 @@ func (f exportFlags) check() error {
 	return nil
 }
 
-// days reads the period.
+// days returns the first and last day of the period that the flags select. A bound that is not given is zero.
 func (f reportFlags) days() (from, to ledger.Day, err error) {
 	if f.Month != "" {
 		month, err := time.Parse("2006-01", f.Month)

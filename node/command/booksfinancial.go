@@ -11,7 +11,7 @@ import (
 	"coffer/node/exit"
 )
 
-// financialFlags are what the income statement and the balance sheet both take.
+// financialFlags are the flags shared by the income statement and the balance sheet.
 type financialFlags struct {
 	Ledger string `placeholder:"NAME" help:"Ledger to report on. Default: all ledgers, with the ledger's name as the first segment of each account."`
 	Year   string `placeholder:"YYYY" xor:"from,to" help:"Year to report on."`
@@ -22,7 +22,8 @@ type financialFlags struct {
 	exportFlags
 }
 
-// print writes a statement whose last day a flag has given, unless that is empty.
+// print writes a financial statement. The argument last is the last day of its period, and may be empty. The argument
+// flag names the flag that gave this day, for error messages.
 func (f financialFlags) print(ctx context.Context, b *booksCommand, report, flag, last string) error {
 	period := reportFlags{Month: f.Month, From: f.From, To: last, exportFlags: f.exportFlags}
 	if f.Year != "" {

@@ -5,8 +5,8 @@ import (
 	"runtime/debug"
 )
 
-// BuildOf describes this program. The version is the one given to the linker, else the
-// commit that Go has noted, else "dev". Go notes a commit only when it builds in a clone.
+// BuildOf describes this program. The version is linked, the value given to the linker. If that is empty, it is the
+// commit that Go recorded, or else "dev". Go records a commit only when it builds in a git clone.
 func BuildOf(linked string) Build {
 	var noted []debug.BuildSetting
 	if info, ok := debug.ReadBuildInfo(); ok {
@@ -15,10 +15,11 @@ func BuildOf(linked string) Build {
 	return Build{Version: versionOf(linked, noted)}
 }
 
-// commitDigits is how much of a commit's hash names it.
+// commitDigits is how many hex digits of a commit's hash appear in the version.
 const commitDigits = 12
 
-// versionOf marks a commit with changes as git describe does.
+// versionOf chooses the version for BuildOf. Like git describe, it appends "-dirty" to the commit if the tree had
+// uncommitted changes.
 func versionOf(linked string, noted []debug.BuildSetting) string {
 	var commit, mark string
 	for _, setting := range noted {

@@ -124,7 +124,8 @@ func (a *clusterAddCommand) checkOwnAddress(ctx context.Context, config *variabl
 	return nil
 }
 
-// checkNoFolderWaits keeps a command that is pasted again from ending the token of a folder that has been moved to its machine.
+// checkNoFolderWaits refuses to write a new folder for a node whose earlier folder still has an unused join token. The
+// earlier folder may have been moved to its machine already, and repeating the command would invalidate its token.
 func checkNoFolderWaits(ctx context.Context, o *operator.Operator, added []setup.Added) error {
 	open, err := o.OpenTokens(ctx)
 	for _, t := range open.Tokens {
@@ -135,7 +136,9 @@ func checkNoFolderWaits(ctx context.Context, o *operator.Operator, added []setup
 	return err
 }
 
-// submit writes the folders first, so that the cluster never waits for a token that nobody has. It removes them after a refusal.
+// submit asks the cluster to add the nodes. It writes their folders first, so that the cluster never waits for a join
+// token that nobody has. It removes the folders if the cluster rejects the request, but keeps them while the request
+// awaits approval.
 func (a *clusterAddCommand) submit(ctx context.Context, o *operator.Operator, added []setup.Added) error {
 	wanted := admin.Addition{Replaces: a.Replaces}
 	for _, n := range added {
@@ -171,7 +174,7 @@ func (a *clusterAddCommand) warnOfEvenVoters(members []admin.Member) []string {
 	return []string{fmt.Sprintf("%d voters survive no more failures than %d, so new nodes vote only once all that are planned make an odd number", voters, voters-1)}
 }
 
-// warnOfSilentVoters is for an operator who has forgotten --replaces.
+// warnOfSilentVoters returns a warning for each unreachable voter, because the operator may have forgotten --replaces.
 func (a *clusterAddCommand) warnOfSilentVoters(members []admin.Member) (warnings []string) {
 	for _, m := range members {
 		if a.Replaces == "" && m.Voter && !m.Reachable {

@@ -21,7 +21,7 @@ type configCommand struct {
 
 type configCheckCommand struct {
 	node.Config
-	Path          string `arg:"" optional:"" name:"config-file" help:"The file to check, in place of --config."` // BeforeReset loads it
+	Path          string `arg:"" optional:"" name:"config-file" help:"The file to check, in place of --config."` // program.BeforeReset loads this file.
 	FailOnWarning bool   `name:"strict" help:"Fail on warnings too."`
 }
 
@@ -60,7 +60,8 @@ func (c *configCheckCommand) Run(s *sources) error {
 	return nil
 }
 
-// sayWhoWasCalled names the key service if the check has used it. That shows in the service's audit log, and uses a limited token up.
+// sayWhoWasCalled names the key service if the check has called it to unwrap secrets. The operator should know, because
+// the calls appear in the service's audit log and count against a token with a limited number of uses.
 func sayWhoWasCalled() {
 	lines := keystore.WrappedLines()
 	service, err := keystore.KeyService(os.LookupEnv)
@@ -69,7 +70,8 @@ func sayWhoWasCalled() {
 	}
 }
 
-// unwritableUnderSystemd warns of each configured directory that the installed unit makes read-only.
+// unwritableUnderSystemd returns a warning for each configured directory that the installed systemd unit makes
+// read-only.
 func (c *configCheckCommand) unwritableUnderSystemd() (warnings []string) {
 	var store string
 	u, err := url.Parse(c.Offsite.URL)

@@ -13,8 +13,8 @@ import (
 
 const day = 24 * time.Hour
 
-// duration reads flags that are durations. Like a setting, a flag takes whole days of 24 hours,
-// such as 7d, beside Go's units.
+// duration parses the flags of type time.Duration. Like a setting, such a flag accepts whole days of 24 hours, such as
+// 7d, in addition to Go's units.
 func duration(ctx *kong.DecodeContext, target reflect.Value) error {
 	var text string
 	if err := ctx.Scan.PopValueInto("duration", &text); err != nil {

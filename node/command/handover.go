@@ -9,8 +9,9 @@ import (
 	"coffer/node/datadir"
 )
 
-// runAndHandOver runs a command and returns its exit code. What root has written to the command's
-// data directory then belongs to that directory's owner, also if a node ends the process itself.
+// runAndHandOver runs a command and returns its exit code. If the command runs as root, the files that it creates in
+// the data directory are then given to the directory's owner, so that the node can still open them. This also happens
+// when a node ends the process itself, through from.exit.
 func runAndHandOver(parsed *kong.Context, from *sources) int {
 	handover := datadir.BeginHandover(dataDirIn(parsed.Flags()))
 	finish := func(code int) int { return cmp.Or(code, exitCode(handover.Finish())) }

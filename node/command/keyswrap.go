@@ -38,7 +38,8 @@ func (w *keysWrapCommand) Run(ctx context.Context) error {
 	return err
 }
 
-// readSecret drops the last newline and nothing else, as the reader of a secret's file does.
+// readSecret reads a secret and removes one trailing newline and nothing else. A secret in a file is read the same way,
+// so both give the same value.
 func readSecret(from io.Reader) ([]byte, error) {
 	secret, err := io.ReadAll(io.LimitReader(from, transit.MaxSecret+2))
 	if err != nil {

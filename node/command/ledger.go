@@ -27,7 +27,8 @@ type ledgerCommand struct {
 	} `cmd:"" help:"Create, list and revoke the API keys of ledgers."`
 }
 
-// showAs prints the answer to a command of ledgers, as JSON or for people.
+// showAs returns a function that takes the result and the error of a ledger subcommand. Unless there is an error, the
+// function prints the result: as JSON if --json is set, and otherwise by calling plain.
 func showAs[T any](l *ledgerCommand, plain func(io.Writer, T) error) func(T, error) error {
 	return func(answer T, err error) error {
 		switch {

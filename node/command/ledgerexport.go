@@ -21,7 +21,7 @@ type ledgerExportCommand struct {
 	CA      string   `name:"ca" placeholder:"FILE" help:"With --url: the certificate of a private authority, which is trusted instead of the system's."`
 }
 
-// Help says what a run leaves.
+// Help describes the files that an export writes.
 func (ledgerExportCommand) Help() string {
 	return `The directory gets the folders postings, transactions, accounts, holds, limits and erasures.
 Each run adds files with what was booked since the last one, whatever its value date.

@@ -13,7 +13,8 @@ import (
 	"coffer/store/visible"
 )
 
-// What this file writes is for people and goes to standard error. Scripts read standard output.
+// The next steps and summaries in this file are written for people. A command whose standard output is read by scripts
+// prints them to standard error.
 
 // printSteps numbers what an operator has to do next.
 func printSteps(out io.Writer, steps []string) {
@@ -21,12 +22,12 @@ func printSteps(out io.Writer, steps []string) {
 	for i, step := range steps {
 		text += fmt.Sprintf("  %d. %s\n", i+1, strings.ReplaceAll(step, "\n", "\n     "))
 	}
-	_, _ = visible.WriteLines(out, text) // the work is done, whether or not anybody reads this
+	_, _ = visible.WriteLines(out, text) // The command has done its work, so a failed write is no reason to fail it.
 }
 
 var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
 
-// shellWord is a text as it can be pasted into a shell.
+// shellWord quotes text, if necessary, so that it can be pasted into a shell as one word.
 func shellWord(text string) string {
 	if plainWord.MatchString(text) {
 		return text
@@ -34,7 +35,7 @@ func shellWord(text string) string {
 	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }
 
-// nodeFlags are the flags by which the next commands find a directory and its configuration.
+// nodeFlags returns the --config and --data-dir flags that a suggested command needs to find the same node.
 func (s *sources) nodeFlags(dataDir string) (flags string) {
 	if s.file.Path != "" {
 		flags = " --config " + shellWord(s.file.Path)
@@ -45,8 +46,8 @@ func (s *sources) nodeFlags(dataDir string) (flags string) {
 	return flags
 }
 
-// stepsAfterInit lead from the first node of a cluster to three. The signing keys come first,
-// because only nodes that join afterwards get them.
+// stepsAfterInit returns the steps that grow a cluster from its first node. Making the signing keys comes first,
+// because only nodes that join afterwards receive them.
 func stepsAfterInit(from *sources, dataDir string) []string {
 	dir, peers := from.nodeFlags(dataDir), ""
 	if from.file.Value("COFFER_CLUSTER_ADDR") == "" {
@@ -60,7 +61,7 @@ func stepsAfterInit(from *sources, dataDir string) []string {
 	}
 }
 
-// whomItCalls says what the restored node will do to the world outside.
+// whomItCalls returns a notice about the external services that the restored node will call.
 func (b *backupRestoreCommand) whomItCalls() string {
 	if b.Rehearsal {
 		return "This is a rehearsal, for good: the node calls nobody but single sign-on."
@@ -69,8 +70,9 @@ func (b *backupRestoreCommand) whomItCalls() string {
 		"Stripe, blockchains and witnesses. For a trial, restore into another directory with --rehearsal."
 }
 
-// stepsAfterRehearsal lead to a node that runs. It gets signing keys of its own, because a checkpoint
-// under those of production would contradict the ones that are signed after a real restore.
+// stepsAfterRehearsal returns the steps that start a node restored with --rehearsal. The node gets its own signing
+// keys, because a checkpoint signed with the production keys would contradict the checkpoints signed after a real
+// restore.
 func stepsAfterRehearsal(dir string) []string {
 	keys := "Make new signing keys, and do not give it those of production:\n  coffer audit make-keys" + dir
 	if os.Getenv(keystore.LogKey.Variable+"_FILE") != "" {
@@ -83,7 +85,8 @@ func stepsAfterRehearsal(dir string) []string {
 	}
 }
 
-// stepsAfterRestore lead from a restored directory to a node that signs and pays out again.
+// stepsAfterRestore returns the steps that turn a restored directory into a node that signs checkpoints and sends
+// payouts again.
 func (b *backupRestoreCommand) stepsAfterRestore(from *sources) []string {
 	var steps []string
 	dir, peers := from.nodeFlags(b.DataDir), ""
@@ -113,7 +116,8 @@ func (b *backupRestoreCommand) stepsAfterRestore(from *sources) []string {
 	return append(steps, "For each further node make a token, and give it to coffer join there:\n  coffer token create"+dir)
 }
 
-// printVerdict says in words what a report on a sound backup says.
+// printVerdict prints a summary of the report on a backup that has passed verification. The verdict, such as
+// "verified", follows the file's name.
 func printVerdict(out io.Writer, verdict string, r *offline.BackupReport) {
 	printCoverage(out, r)
 	keyed := "checked"
@@ -130,21 +134,23 @@ func printVerdict(out io.Writer, verdict string, r *offline.BackupReport) {
 	}
 }
 
-// printCoverage writes the lines that stand above the verdict on a state.
+// printCoverage prints who has signed the verified state, and what the verification did not cover. Callers print it
+// above their summary.
 func printCoverage(out io.Writer, r *offline.BackupReport) {
 	if r.Signed != "" {
 		_, _ = visible.Fprintln(out, "checkpoint: "+r.Signed)
 	}
 	describe := offline.SummarizeGaps
 	if r.Signed != "" {
-		describe = offline.DescribeGaps // Who gives a policy is an auditor, and needs the names of the tables.
+		describe = offline.DescribeGaps // A user who passes a policy is an auditor, and needs the names of the tables.
 	}
 	for _, line := range describe(r.NotCovered) {
 		_, _ = visible.Fprintln(out, line)
 	}
 }
 
-// printReport leaves the long list of tables out on a terminal, where it would push the verdict off the screen.
+// printReport prints a backup's report. On a terminal it omits the long lists of tables, which would push the summary
+// off the screen.
 func printReport(out *os.File, r offline.BackupReport) error {
 	if isTerminal(out) {
 		r.Sums, r.Rows = nil, nil

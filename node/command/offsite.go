@@ -24,12 +24,13 @@ import (
 	"coffer/store/visible"
 )
 
-// offsiteStore is the store that a command is about.
+// offsiteStore is the argument that names the offsite store on which a command works.
 type offsiteStore struct {
 	URL string `arg:"" name:"url" help:"The offsite store: file:///DIR, or s3://BUCKET/PREFIX?region=R&endpoint=URL."`
 }
 
-// addressOf checks a URL, and reaches S3 as a node would.
+// addressOf parses the URL of an offsite store. For S3 it takes the credentials and the proxy from the environment, as
+// a node does.
 func addressOf(url string) (offsite.Address, error) {
 	var unreadable error
 	variable := func(name string) string {
@@ -72,7 +73,8 @@ func readDataKeys() (*secret.DataKeys, error) {
 	return keys, nil
 }
 
-// replayFlags reads what a replay from a store needs, and readies the process for one.
+// replayFlags collects what is needed to replay the log from an offsite store: its address, the data keys and the salt.
+// It also sets the memory limit of the process, as a node does.
 func replayFlags(url, saltFile, archiveDir string, retryTimeout time.Duration) (f offline.OffsiteFlags, err error) {
 	if retryTimeout < 0 {
 		return f, exit.Usage{Err: fmt.Errorf("--retry-timeout %v is negative", retryTimeout)}
@@ -89,7 +91,7 @@ func replayFlags(url, saltFile, archiveDir string, retryTimeout time.Duration) (
 	return f, err
 }
 
-// offsiteError gives an error about a store its exit code.
+// offsiteError attaches the matching exit code to an error from an offsite store.
 func offsiteError(err error) error {
 	switch {
 	case offsite.IsDamage(err):
@@ -104,7 +106,8 @@ func offsiteError(err error) error {
 	return err
 }
 
-// adviceOnVersions is nil unless an object of a bucket is there, and is not what was written.
+// adviceOnVersions advises the operator to recover an overwritten S3 object from the bucket's older versions. It
+// returns nil if the damaged object is missing or is not in S3.
 func adviceOnVersions(err error) error {
 	damaged, _ := errors.AsType[*offsite.DamagedError](err)
 	isGone := errors.Is(damaged, place.ErrMissing) || errors.Is(damaged, place.ErrHidden)
@@ -114,7 +117,8 @@ func adviceOnVersions(err error) error {
 	return visible.ErrorOfLines("A bucket with versions still has what was overwritten. Before you give up any entry, copy the object's oldest version over it.")
 }
 
-// interrupted keeps of an error only what a restore has left behind.
+// interrupted replaces the error of a cancelled command with a plain "interrupted". It keeps any advice about what an
+// unfinished restore has left behind.
 func interrupted(err error) error {
 	plain := errors.New("interrupted")
 	unfinished, hasLeft := errors.AsType[*offline.UnfinishedError](err)
@@ -124,7 +128,8 @@ func interrupted(err error) error {
 	return &offline.UnfinishedError{Cause: plain, Advice: unfinished.Advice}
 }
 
-// How long the commands without --retry-timeout repeat a request. A standby then begins anew, and never gives up.
+// These timeouts limit how long a request is retried by the commands that have no --retry-timeout. When its timeout
+// ends, a standby (coffer backup follow) starts over instead of exiting.
 const (
 	statusRetryTimeout  = 10 * time.Second
 	standbyRetryTimeout = 15 * time.Minute
@@ -170,7 +175,7 @@ func (b *backupStatusCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return offsiteError(err)
 	}
-	end, err := s.LastEntry(ctx) // Asked first, so that what is shipped meanwhile gives no warning.
+	end, err := s.LastEntry(ctx) // Read before the ranges, so that entries uploaded in between cause no false warning.
 	if err != nil {
 		return offsiteError(err)
 	}
@@ -212,7 +217,7 @@ func (b *backupFollowCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// The promotion will need the key service, so its token must not lapse meanwhile.
+	// Promoting the standby to a live node will need the key service, so the token must not expire while the standby runs.
 	ctx, cancel := context.WithCancel(ctx)
 	var watching sync.WaitGroup
 	defer watching.Wait()
@@ -305,7 +310,8 @@ func (b *backupRestoreCommand) whatItIs(r *offline.OffsiteReport) string {
 	return "The old site is shut out. Whatever it did after entry " + r.At.String() + " is forgotten."
 }
 
-// stepsAfterOffsite lead from a directory that was restored from a store to a site that ships into it.
+// stepsAfterOffsite returns the steps after a restore from an offsite store. After a take-over, they end with a node
+// that uploads its log to the same store.
 func (b *backupRestoreCommand) stepsAfterOffsite(from *sources, complete bool) []string {
 	if b.Rehearsal {
 		return b.stepsAfterRestore(from)

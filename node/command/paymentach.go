@@ -18,7 +18,7 @@ type paymentACHCommand struct {
 	Balanced    bool   `name:"balanced" help:"Add a debit of your account to each inner batch, if your bank wants balanced files."`
 }
 
-// Run prints the profile that counts from now on. Without flags it changes nothing.
+// Run sets the ACH profile and prints it. Without flags it only prints the current profile.
 func (a *paymentACHCommand) Run(ctx context.Context, p *paymentCommand) (err error) {
 	profile := admin.ACHProfile(*a)
 	switch {

@@ -18,7 +18,7 @@ type paymentBindCommand struct {
 	Address    string   `name:"address" placeholder:"TEXT" help:"street;building number;postcode;town;country of the holder, which payouts abroad need."`
 }
 
-// Run prints the terms that count from now on.
+// Run binds the ledger to a bank account, and prints the terms that now apply.
 func (b *paymentBindCommand) Run(ctx context.Context, p *paymentCommand) error {
 	bound, err := p.operator().Bind(ctx, admin.Bind{
 		Tenant: p.Tenant, Bank: b.Bank, Address: b.Address, Accounts: b.Account, Safeguard: b.Safeguard, DailyLimits: b.DailyLimit,
@@ -50,14 +50,14 @@ func (d *payoutDecision) run(ctx context.Context, p *paymentCommand, verb string
 
 type paymentApproveCommand struct{ payoutDecision }
 
-// Run says what will go to the bank.
+// Run approves the payout, and prints its status and amount.
 func (a *paymentApproveCommand) Run(ctx context.Context, p *paymentCommand) error {
 	return a.run(ctx, p, "approve")
 }
 
 type paymentRejectCommand struct{ payoutDecision }
 
-// Run says what is free again.
+// Run rejects the payout, and prints its status and the amount that is available again.
 func (r *paymentRejectCommand) Run(ctx context.Context, p *paymentCommand) error {
 	return r.run(ctx, p, "reject")
 }

@@ -19,7 +19,8 @@ type paymentExportCommand struct {
 	Date     string `name:"date" placeholder:"YYYY-MM-DD" help:"Day on which the bank is to pay. By default today in UTC, or the next business day. For nacha it is the next banking day in New York, and a closed day moves forward."`
 }
 
-// Run says what a new batch has left out before it writes the file, which may fail.
+// Run writes a payout file to standard output. It first reports the payouts that a new batch has left out, because
+// writing the file may fail.
 func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error {
 	if e.Batch != 0 && e.Currency+e.Date != "" {
 		return exit.Usage{Err: errors.New("--batch writes a batch as it was made, so it takes neither --currency nor --date")}
@@ -53,7 +54,7 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error
 
 type paymentLeftOutCommand struct{}
 
-// Run prints a line for each payout.
+// Run prints a line for each payout that an export has left out.
 func (paymentLeftOutCommand) Run(ctx context.Context, p *paymentCommand) error {
 	return p.operator().ShowLeftOut(ctx, p.Tenant, os.Stdout)
 }
@@ -63,7 +64,7 @@ type paymentAddressCommand struct {
 	Address string `arg:"" help:"street;building number;postcode;town;country, of which the first three may be empty."`
 }
 
-// Run confirms the payout, and does not repeat the address.
+// Run sets the payee's address. The confirmation names the payout but omits the address, which is personal data.
 func (a *paymentAddressCommand) Run(ctx context.Context, p *paymentCommand) error {
 	in := map[string]string{"id": a.ID, "address": a.Address}
 	_, err := operator.Post[admin.LeftOutPayout](ctx, p.operator(), p.withTenant("/admin/v1/payouts/address"), in)
@@ -74,7 +75,7 @@ type paymentFailCommand struct {
 	ID string `arg:"" help:"The payout, as coffer payment left-out names it."`
 }
 
-// Run says what has gone back.
+// Run fails the payout, and prints the amount that is returned to the payer.
 func (f *paymentFailCommand) Run(ctx context.Context, p *paymentCommand) error {
 	failed, err := p.operator().FailLeftOut(ctx, p.Tenant, f.ID)
 	if err != nil {
@@ -90,7 +91,8 @@ type paymentResumeCommand struct {
 	DryRun   bool     `name:"dry-run" help:"Show how the files compare with the books, and change nothing."`
 }
 
-// Run only shows the pause unless the operator says what was sent.
+// Run resumes exports once the operator says what was sent to the bank, with files or --none-sent. Without either, it
+// only shows the state of the pause.
 func (r *paymentResumeCommand) Run(ctx context.Context, p *paymentCommand) error {
 	switch {
 	case r.NoneSent && len(r.Files) > 0:

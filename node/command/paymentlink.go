@@ -41,7 +41,7 @@ type linkSetCommand struct {
 	Upload      string         `name:"upload" placeholder:"HOW" help:"rename (default) uploads under a hidden name first, and direct under the final one."`
 }
 
-// Run shows what is set, so that the fingerprint of the bank's key can be compared.
+// Run configures the link and prints the result, so that the operator can check the fingerprint of the bank's key.
 func (s *linkSetCommand) Run(ctx context.Context, p *paymentCommand) error {
 	values := admin.LinkValues{
 		Send: s.Send, Fetch: s.Fetch, HostKey: s.HostKey, Trust: s.Trust, Every: s.Every.String(),
@@ -86,7 +86,7 @@ func (linkRunCommand) Run(ctx context.Context, p *paymentCommand) error {
 		return err
 	}
 	visible.Println("sent and fetched")
-	status, _ := p.operator().LinkStatus(ctx, p.Tenant) // The run has succeeded, and the alarm says this too.
+	status, _ := p.operator().LinkStatus(ctx, p.Tenant) // The run has succeeded, and an alarm also reports waiting files, so an error is ignored.
 	waiting := status.WaitingFiles()
 	if waiting > 0 {
 		visible.Printf("files held or refused: %d (see coffer payment link status)\n", waiting)
@@ -106,7 +106,8 @@ type linkAcceptCommand struct {
 	SHA256 string `arg:"" name:"sha256" help:"The file's hash, as status shows it."`
 }
 
-// Run waits for the import. The acceptance stands if the link is stopped or down, so that is no failure.
+// Run accepts a held file and waits for its import. The file stays accepted even if the link is stopped or down, so a
+// failed wait only prints a notice.
 func (a *linkAcceptCommand) Run(ctx context.Context, p *paymentCommand) error {
 	run, err := p.operator().AcceptFile(ctx, p.Tenant, a.SHA256)
 	if err != nil {

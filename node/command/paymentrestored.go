@@ -10,7 +10,7 @@ import (
 
 type paymentApproveRestoredCommand struct{}
 
-// Run says how many payouts will go to the bank.
+// Run approves the payouts that a restore has made pending again, and prints how many will go to the bank.
 func (*paymentApproveRestoredCommand) Run(ctx context.Context, p *paymentCommand) error {
 	done, err := p.operator().ApproveRestored(ctx, p.Tenant)
 	if err != nil {
@@ -28,7 +28,7 @@ type paymentReferenceCommand struct {
 	Reference string `arg:"" help:"The reference as payers write it, which begins with RF."`
 }
 
-// Run says who gets the transfers with the reference from now on.
+// Run assigns the reference to the account, and prints which account transfers with that reference now credit.
 func (r *paymentReferenceCommand) Run(ctx context.Context, p *paymentCommand) error {
 	lost := admin.PayInReference{Tenant: p.Tenant, Account: r.Account, Reference: r.Reference}
 	entered, err := operator.Post[admin.PayInReference](ctx, p.operator(), "/admin/v1/payments/reference", lost)

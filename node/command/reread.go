@@ -18,7 +18,7 @@ import (
 	"coffer/store/visible"
 )
 
-// packagedFile is the configuration that the package's unit hands to the node.
+// packagedFile is the configuration file that the packaged systemd unit loads into the node's environment.
 const packagedFile = "/etc/coffer/environment"
 
 // rereader gives a running node the configuration that its next start would have.
@@ -27,9 +27,9 @@ type rereader struct {
 	mode          string
 	names         variables.Names
 	inherited     map[string]string // the variables that are not from the file
-	path          string            // of the file; empty if there is none that can be read twice
+	path          string            // of the configuration file; empty if there is none, or if it cannot be read twice (a pipe)
 	bySystemd     bool
-	wasUnreadable bool // at the start, so it is not known which variables are from the file
+	wasUnreadable bool // the file was unreadable at startup, so it is not known which variables came from it
 }
 
 func environ() map[string]string {
@@ -41,7 +41,8 @@ func environ() map[string]string {
 	return all
 }
 
-// rereader is called at the start, while the file is still the one that the node has got.
+// rereader records which variables came from the configuration file and which from elsewhere. It must be called at
+// startup, before anyone can have edited the file that the node was started with.
 func (s *sources) rereader(mode string) *rereader {
 	r := &rereader{arguments: s.arguments, mode: mode, names: s.names, inherited: environ()}
 	file := s.file
@@ -63,7 +64,8 @@ func (s *sources) rereader(mode string) *rereader {
 	return r
 }
 
-// handedFile returns the file that whoever has started the node has read for it. Its path is empty if none is known.
+// handedFile returns the configuration file that systemd, or whatever else started the node, has loaded into the
+// environment. The file's path is empty if no such file is known.
 func handedFile() (file *variables.File, bySystemd bool) {
 	file = &variables.File{Path: packagedFile}
 	bySystemd = os.Getenv("INVOCATION_ID") != "" && file.ReadBySystemd(os.DirFS("/"))
@@ -76,7 +78,7 @@ func handedFile() (file *variables.File, bySystemd bool) {
 	}
 	read, err := variables.Read(file.Path)
 	if err != nil {
-		return file, bySystemd // Each reading then says why it fails.
+		return file, bySystemd // Each later call of read then reports why the file cannot be read.
 	}
 	isHanded := !slices.ContainsFunc(read.Entries, func(e variables.Entry) bool {
 		_, isSet := os.LookupEnv(e.Name)
@@ -88,7 +90,7 @@ func handedFile() (file *variables.File, bySystemd bool) {
 	return read, bySystemd
 }
 
-// read changes nothing in the environment of this process.
+// read returns the configuration that the next start would have. It does not change the environment of this process.
 func (r *rereader) read() (node.Config, error) {
 	values := maps.Clone(r.inherited)
 	lookup := func(name string) (string, bool) {
@@ -121,7 +123,7 @@ func (r *rereader) read() (node.Config, error) {
 	return config, err
 }
 
-// parse reads the node's command line again, with other variables than those of the process.
+// parse parses the node's command line again. It takes variables from lookup instead of the environment of the process.
 func (r *rereader) parse(lookup func(string) (string, bool)) (node.Config, error) {
 	var line struct {
 		File  string     `name:"config"`
@@ -140,7 +142,7 @@ func (r *rereader) parse(lookup func(string) (string, bool)) (node.Config, error
 		return node.Config{}, err
 	}
 	for _, flag := range parser.Model.Children[0].Flags {
-		flag.Tag.Envs = nil // Kong looks these up in the process.
+		flag.Tag.Envs = nil // Otherwise Kong would read these variables from the environment of the process.
 	}
 	_, err = parser.Parse(r.arguments)
 	return line.Start.Config, err

@@ -32,7 +32,7 @@ func (c *riskExportCommand) Run(ctx context.Context, r *riskCommand) error {
 	return risk.Export(ctx, r.operator().RiskCharges, query, os.Stdout, display.NewProgressLines(os.Stderr))
 }
 
-// chargeFile is the argument of the commands that read charges.
+// chargeFile is the argument of the commands that read a CSV file of card charges.
 type chargeFile struct {
 	File string `arg:"" type:"existingfile" help:"CSV with the columns time, customer, merchant, cents and fraud, as from coffer risk export. It may be gzipped."`
 }

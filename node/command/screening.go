@@ -28,7 +28,7 @@ type screeningCommand struct {
 	Proof     screeningProofCommand     `cmd:"" help:"Print the proof of how a payment was screened, for coffer verify screening."`
 }
 
-// jsonLines is the flag of the commands that print one object on a line.
+// jsonLines holds the --json flag of the commands that print one JSON object per line.
 type jsonLines struct {
 	JSON bool `name:"json" help:"Print JSON, one object on a line."`
 }

@@ -30,7 +30,7 @@ func (c *caseListCommand) Run(ctx context.Context, s *screeningCommand) error {
 	return s.operator().EachCase(ctx, c.Status, c.Unfiled, func(each *admin.Case) error { return operator.PrintLine(os.Stdout, each) })
 }
 
-// oneCase is what the commands about one case take.
+// oneCase holds the argument and the flag shared by the commands that work on one screening case.
 type oneCase struct {
 	jsonLines
 	ID string `arg:"" help:"Id of the case, as coffer screening case list shows it."`
@@ -75,7 +75,7 @@ type rulesCommand struct {
 	Set rulesSetCommand `cmd:"" help:"Replace all rules, for the payments from now on. An empty array switches monitoring off."`
 }
 
-// rulesFile is what the commands about rules take.
+// rulesFile holds the argument and the flag shared by the commands that read a file of monitoring rules.
 type rulesFile struct {
 	jsonLines
 	File string `arg:"" type:"existingfile" help:"A JSON array of the rules large, structuring, pass_through, fan and dormant."`

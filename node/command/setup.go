@@ -129,7 +129,8 @@ func (c *setupCommand) addKeyService(o *setup.Options) error {
 	return err
 }
 
-// lastingAccessKey returns the variables of the environment's access key, and none of a key that will expire.
+// lastingAccessKey returns the AWS access key from the environment, by variable name. It returns nil if the key is
+// incomplete or has a session token, because a temporary key would expire in the nodes' folders.
 func lastingAccessKey() (map[string]string, error) {
 	session, err := keystore.LookupSecret(os.LookupEnv, "AWS_SESSION_TOKEN")
 	if err != nil || session != "" {
@@ -180,7 +181,7 @@ func (c *setupCommand) steps(o setup.Options, made setup.Made) []string {
 	return append(steps, "Delete the machines' folders here, since they hold the secrets.")
 }
 
-// firstRole returns the flags that invite an administrator of the first API.
+// firstRole returns the flags of coffer user invite that make an administrator of the first API in surfaces.
 func firstRole(surfaces []string) string {
 	switch surfaces[0] {
 	case "virtuoz", "mypayverse":

@@ -17,9 +17,9 @@ import (
 	"coffer/store/visible"
 )
 
-// This file has what other commands do differently with a configuration that coffer setup has written.
+// This file holds what other commands do differently when their configuration was written by coffer setup.
 
-// setupFolder returns the folder of the configuration, or nil if it names none.
+// setupFolder returns the folder from coffer setup that the configuration names, or nil if it names none.
 func setupFolder() (*setup.Folder, error) {
 	folder, err := setup.Read(os.Getenv(variables.SetupVariable))
 	if err != nil {
@@ -28,7 +28,8 @@ func setupFolder() (*setup.Folder, error) {
 	return folder, nil
 }
 
-// initWith founds the bank of a folder. Pasted twice, it changes nothing.
+// initWith creates the first node of a new installation from a folder that coffer setup has written. It is safe to run
+// twice.
 func (c *initCommand) initWith(ctx context.Context, folder *setup.Folder, from *sources) error {
 	founding := setup.Founding{DataDir: c.DataDir, LedgerID: os.Getenv("COFFER_LEDGER_ID"), Listen: os.Getenv("COFFER_CLUSTER_ADDR")}
 	if c.Cluster != "" && c.Cluster != founding.LedgerID {
@@ -65,7 +66,9 @@ func (c *initCommand) initWith(ctx context.Context, folder *setup.Folder, from *
 	return nil
 }
 
-// finishWith does the mechanical steps after a live restore, and returns those that need a person.
+// finishWith follows a restore that is not a rehearsal. It carries out the steps that can be automated, and returns the
+// steps that need a person. The argument isStore is true for a restore from an offsite store, and complete is true if
+// no entry of the old site was lost.
 func (b *backupRestoreCommand) finishWith(folder *setup.Folder, from *sources, isStore, complete bool) (steps []string) {
 	flags := from.nodeFlags(b.DataDir)
 	if !complete {
@@ -103,7 +106,8 @@ func (b *backupRestoreCommand) finishWith(folder *setup.Folder, from *sources, i
 	return append(steps, "This node is alone. Add two more under new names:\n  coffer cluster add NAME=HOST:PORT NAME=HOST:PORT"+flags)
 }
 
-// sayRecoveryIsOutdated follows the replacement of a key. Only an operator can reach the copies, so it is said each time.
+// sayRecoveryIsOutdated reminds the operator to copy a replaced key into the recovery folder. Coffer cannot reach that
+// folder to check or update it, so the reminder is printed after every replacement.
 func sayRecoveryIsOutdated(files string) {
 	folder := cmp.Or(os.Getenv(variables.SetupVariable), "this node's folder")
 	visible.Eprintf("The recovery folder, and any other copy of the keys, is out of date now. Copy %s from %s into it, in the safe and at the other site.\n", files, folder)

@@ -16,7 +16,8 @@ import (
 	"coffer/store/visible"
 )
 
-// sources says where the values of a command come from, and what is wrong with them.
+// sources records where a command's configuration comes from (file, environment or command line), and the problems
+// found in it.
 type sources struct {
 	file      *variables.File // empty without --config
 	arguments []string
@@ -79,7 +80,7 @@ func knownNames(root *kong.Node) variables.Names {
 	for _, leaf := range root.Leaves(false) {
 		for _, flag := range slices.Concat(leaf.AllFlags(false)...) {
 			if leaf.Name == "serve" {
-				flags = append(flags, flag.Envs) // only here are they names of one value
+				flags = append(flags, flag.Envs) // Only in serve are the variables of a flag aliases of each other.
 				continue
 			}
 			flags = slices.AppendSeq(flags, slices.Chunk(flag.Envs, 1))
@@ -98,7 +99,8 @@ func (s *sources) load(path string) (err error) {
 	return os.Unsetenv(variables.FileVariable) // child processes inherit the values, and a pipe can be read only once
 }
 
-// tryFlags notes every variable that its flag cannot parse, and unsets it. Kong would stop at the first.
+// tryFlags records a mistake for every variable whose value its flag cannot parse, and unsets the variable. Kong would
+// stop at the first bad value, and the operator should see them all at once.
 func (s *sources) tryFlags(flags []*kong.Flag) error {
 	for _, flag := range flags {
 		for _, name := range flag.Envs {
@@ -120,7 +122,7 @@ func (s *sources) tryFlags(flags []*kong.Flag) error {
 	return nil
 }
 
-// locate adds to each message the line of the file that it is about.
+// locate adds to each message the line of the configuration file that the message is about.
 func (s *sources) locate(messages ...string) (located []string) {
 	for _, message := range messages {
 		located = append(located, s.file.Locate(message, s.names, s.flags))
@@ -128,8 +130,8 @@ func (s *sources) locate(messages ...string) (located []string) {
 	return located
 }
 
-// complete finishes the configuration of a node that starts. An unknown name stops no node,
-// but it may be the cause of a mistake that does.
+// complete finishes the configuration of a starting node. An unknown variable is only a warning. It is also listed when
+// the configuration is invalid, because a misspelt name may be the cause.
 func (s *sources) complete(c *node.Config, mode string) error {
 	c.File = s.file.Path
 	c.Reread = s.rereader(mode).read

@@ -12,7 +12,7 @@ type upgradeCommand struct {
 	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT, or else the salt that coffer dev created. Without a salt, keyed hashes are not checked."`
 }
 
-// Help says what the command needs and leaves.
+// Help describes the keys that the command needs, and what happens to the old files.
 func (upgradeCommand) Help() string {
 	return "Production data needs COFFER_DATA_KEY, and QPAYNET_ENCRYPTION_KEY if 8e3049b had one. The old files stay until the new ones verify, " +
 		"and are removed then. If the command is interrupted, run it again. In a cluster, upgrade one node and let the others join again. " +

@@ -9,7 +9,7 @@ import (
 	"coffer/store/visible"
 )
 
-// notices is the file NOTICES of make dist. It is written by make golden.
+// notices has the text of the file NOTICES that make dist ships. Run make golden to regenerate notices.txt.
 //
 //go:embed notices.txt
 var notices string
@@ -19,7 +19,7 @@ type versionCommand struct {
 	Notices bool `help:"Print the licences of the program and of all that it contains." xor:"form"`
 }
 
-// versionReport names its fields as the status of a node does.
+// versionReport is the output of coffer version --json. Its fields have the same names as in a node's status.
 type versionReport struct {
 	Version              string `json:"version"`
 	Release              string `json:"release"`
