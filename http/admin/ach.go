@@ -30,7 +30,7 @@ func (a *area) achRoutes() []api.Route {
 	}
 }
 
-// ACHProfile is a payment.ACHProfile as an operator gives it. What is empty has its default.
+// ACHProfile is a payment.ACHProfile as an operator enters it. An optional field that is left empty gets its default.
 type ACHProfile struct {
 	Routing     string `json:"routing" mod:"trim" validate:"required,max=100"`
 	CompanyID   string `json:"companyId" mod:"trim" validate:"required,max=100"`

@@ -16,7 +16,7 @@ import (
 	"coffer/store"
 )
 
-// listedFileRows is how many lines of a bank file the list of all requests has.
+// listedFileRows is how many lines of a bank file the list of all approval requests shows for each request.
 const listedFileRows = 10
 
 type approvalPath struct {
@@ -38,7 +38,8 @@ func (a *area) showApproval(c *api.Call, in approvalPath) (out Approval, err err
 	return out, err
 }
 
-// addCard adds what a waiting request does, and what has changed since it was made.
+// addCard adds the preview of a pending approval request to out: the effects that approving it would have, and what has changed
+// since the request was made. If the request imports a bank file, the preview lists at most maxFileRows of its lines.
 func (a *area) addCard(c *api.Call, v *store.View, w *approval.Wish, out *Approval, maxFileRows int) {
 	people := a.Personal.In(v)
 	reader := effects.Reader{View: v, People: people, Name: func(tenant string, user store.ID) string {
@@ -46,7 +47,8 @@ func (a *area) addCard(c *api.Call, v *store.View, w *approval.Wish, out *Approv
 		return people.Text(u.Name)
 	}}
 	review := w.Review(v, store.TimeOf(c.Time()), a.Services.Preview)
-	if w.Act.Command == screening.Decide.Name { // Its effects name the subject, and any operator reads this.
+	// The effects of a screening decision would name the subject of the case, and every operator can read this preview.
+	if w.Act.Command == screening.Decide.Name {
 		if review.IsStale() {
 			out.Changed = []string{"the subject of the case has changed: see coffer screening case show"}
 		}
@@ -74,7 +76,9 @@ func (a *area) addCard(c *api.Call, v *store.View, w *approval.Wish, out *Approv
 	}
 }
 
-// wordsFor spells out the code of each rejection that has no words yet, so that guarding a further command changes nothing here.
+// wordsFor returns the error messages for the routes that approve or renew a request. The argument acts lists the rejections of
+// the commands that can need an approval. A rejection without a message gets one made from its code, so that no message has to
+// be added here when another command starts to need approval.
 func wordsFor(acts fsm.Rejections) api.Codes {
 	words, ofArea := maps.Clone(payoutApprovalCodes), codes()
 	for _, r := range acts {

@@ -10,7 +10,7 @@ import (
 	"coffer/store"
 )
 
-// describeFile says what a bank file has whose import waits for a second operator.
+// describeFile summarizes a bank file for the second operator who is asked to approve its import.
 func describeFile(f payment.WantedFile) string {
 	var content []string
 	for _, sum := range f.Sums {

@@ -14,14 +14,15 @@ import (
 	"coffer/store"
 )
 
-// Archiver is what the node does for its archive.
+// Archiver holds the node's archive operations, which the archive routes call.
 type Archiver struct {
-	Dir string // empty for none
-	// CheckDir returns an error unless Dir exists. It gives up on a disk that hangs.
+	Dir string // the archive directory, or empty if the node has none
+	// CheckDir returns an error unless Dir exists. If the disk hangs, it gives up instead of blocking.
 	CheckDir func(context.Context) error
-	// Check says for each file why this node cannot read it, or nil.
+	// Check returns one result for each file: the reason why this node cannot read the file, or nil if it can.
 	Check func(context.Context, []store.ArchiveFile) []error
-	// Run archives as far as it is permitted, as an operator. With keep no row leaves the state.
+	// Run archives as much history as has been permitted, on behalf of operator, and reports each step to tell. If keep is
+	// true, it writes the files but removes no row from the state.
 	Run func(ctx context.Context, operator fsm.Origin, keep bool, tell func(ArchiveStep) error) error
 }
 
@@ -45,7 +46,7 @@ func (a *area) archiveRoutes() []api.Route {
 	}
 }
 
-// Archive is the archive as the state has it on record.
+// Archive describes the archive, as it is recorded in the state.
 type Archive struct {
 	Dir    string        `json:"dir" doc:"Of this node"`
 	Border uint64        `json:"border" doc:"How many of the chain's first entries are sealed and in closed periods"`
@@ -54,7 +55,7 @@ type Archive struct {
 	Open   []OpenLedger  `json:"open,omitempty" doc:"All ledgers that keep sealed entries out, in the order of those entries"`
 }
 
-// OpenLedger is a ledger that holds the archive back.
+// OpenLedger is a ledger with sealed entries in a period that is not closed yet. Archiving cannot go past the first such entry.
 type OpenLedger struct {
 	Name  string `json:"name"`
 	Entry uint64 `json:"entry" doc:"Its first entry in a period that is not closed"`
@@ -100,7 +101,7 @@ func (a *area) archiveFiles(c *api.Call, _ api.Empty) (out Archive, err error) {
 	return out, nil
 }
 
-// ArchivePermit names a border.
+// ArchivePermit says how many entries, counted from the start of the hash chain, may move to the archive.
 type ArchivePermit struct {
 	Entries int64 `json:"entries" validate:"min=0"`
 }
@@ -133,7 +134,8 @@ func describeArchiving(p archive.Permission) string {
 
 const linesMedia = "application/x-ndjson"
 
-// ArchiveStep is one line of a run. The last one is ArchiveDone or ArchiveFailed.
+// ArchiveStep is one JSON line in the response that streams an archive run. In the last line, What is ArchiveDone or
+// ArchiveFailed.
 type ArchiveStep struct {
 	What  string `json:"what"`
 	File  string `json:"file,omitempty"`
@@ -142,7 +144,7 @@ type ArchiveStep struct {
 	Error string `json:"error,omitempty"`
 }
 
-// The ends of a run.
+// These are the values of ArchiveStep.What in the last line of a run.
 const (
 	ArchiveDone   = "done"
 	ArchiveFailed = "failed"
@@ -159,7 +161,7 @@ func (a *area) runArchive(c *api.Call, in archiveRun) (archiveRun, error) {
 	return in, a.checkArchiveDir(c)
 }
 
-// Respond does the run, which ends when its client leaves.
+// Respond performs the archive run, and streams its steps. The run is cancelled if the client disconnects.
 func (r archiveRun) Respond(c *api.Call, w http.ResponseWriter) error {
 	w.Header().Set("Content-Type", linesMedia)
 	lines := json.NewEncoder(NewBackupWriter(w, 0))

@@ -9,15 +9,15 @@ import (
 	"coffer/store"
 )
 
-// AuditLines is a part of the audit log in sentences, newest first.
+// AuditLines is one page of the audit log, written as sentences, newest first.
 type AuditLines struct {
 	Lines []auditlog.Row `json:"lines"`
 	Next  string         `json:"next,omitempty" doc:"The value of below for the next part. A part may be empty and yet have one"`
-	// Incomplete is set on the part at which the acts of staff before version 3 end early.
+	// Incomplete is set on the page where an unreadable archive file cuts off the actions of staff from before version 3.
 	Incomplete bool `json:"incomplete,omitzero" doc:"Older acts of staff are in an archive that this node cannot read"`
 }
 
-// AuditFilter says which lines are wanted.
+// AuditFilter is the query that selects lines of the audit log.
 type AuditFilter struct {
 	Source string `query:"source" validate:"omitempty,oneof=staff operators provider"`
 	Person string `query:"person" validate:"max=300" doc:"An id, an operator's name or account, a user's e-mail address or a part of their name"`
@@ -73,7 +73,8 @@ func (in *AuditFilter) read() (auditlog.Filter, error) {
 	return f, nil
 }
 
-// auditReader sees every line. It calls users by name or id, and never by their address.
+// auditReader returns an auditlog.Reader for operators, who may see every line. The lines identify users by name or id, and
+// never by their e-mail address.
 func auditReader(v *store.View, people *personal.Reader) *auditlog.Reader {
 	return &auditlog.Reader{
 		View:    v,

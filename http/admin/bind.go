@@ -24,7 +24,7 @@ func (a *area) bindRoute() api.Route {
 	})
 }
 
-// Bind asks for a ledger's bank account. See book.Bind.
+// Bind is the request that gives a ledger a bank account, or changes the terms of its binding. See book.Bind.
 type Bind struct {
 	Tenant      string   `json:"tenant" validate:"required,max=100"`
 	Bank        string   `json:"bank" validate:"required,max=200" doc:"name;IBAN;BIC"`
@@ -34,7 +34,7 @@ type Bind struct {
 	DailyLimits []string `json:"dailyLimits,omitempty" validate:"max=50,dive,max=40" doc:"Such as EUR:500000, in minor units"`
 }
 
-// Bound is how a ledger stands to its bank account.
+// Bound is the response to Bind. It describes the ledger's binding to its bank account.
 type Bound struct {
 	Number    string         `json:"number"`
 	Accounts  []BoundAccount `json:"accounts"`
@@ -42,7 +42,7 @@ type Bound struct {
 	Unmatched []string       `json:"unmatched,omitempty" doc:"The prefixes of safeguard under which the ledger has no liability"`
 }
 
-// BoundAccount is the account of one currency.
+// BoundAccount is the ledger account that mirrors the bank account in one currency.
 type BoundAccount struct {
 	Name       string        `json:"name"`
 	Currency   string        `json:"currency"`

@@ -70,7 +70,7 @@ type closeRequest struct {
 	books.Closing
 }
 
-// ClosedPeriod is the answer to a Closing.
+// ClosedPeriod is the response to a request that closes a period.
 type ClosedPeriod struct {
 	books.PeriodView
 	Warning string `json:"warning,omitempty" doc:"Says that statement lines of the period wait, which stops no closing"`
@@ -105,7 +105,7 @@ func closingWarning(r store.Reader, l book.Ledger, through ledger.Day) string {
 	return ""
 }
 
-// Periods lists closings.
+// Periods lists the closed periods of a ledger, oldest first.
 type Periods struct {
 	Items []books.PeriodView `json:"items"`
 }

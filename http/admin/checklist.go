@@ -20,7 +20,8 @@ type Todo struct {
 	Manual string `json:"manual"`
 }
 
-// checklist has the items of docs/operate/checklist.md that a node can see. Rehearsals and copies of secrets are not among them.
+// checklist returns the items of docs/operate/checklist.md that the installation lacks. It covers only what a node can check,
+// which excludes restore rehearsals and copies of secrets.
 func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
 	todo := []Todo{}
 	lacks := func(missing bool, name, page, text string) {
@@ -54,8 +55,9 @@ func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
 	return todo
 }
 
-// sharesLogin reports whether only the password tells a login at MyPayVerse from one at AEVION.
-// The default host names do not count, because they do not lead to this installation.
+// sharesLogin reports whether AEVION and MyPayVerse are both served and MyPayVerse has no host name of its own. Only the
+// password then distinguishes a login at one API from a login at the other. The default host names do not count, because they
+// do not lead to this installation.
 func sharesLogin(r store.Reader) bool {
 	hasHost := settings.MyPayVerseHosts.IsSet(r) && len(settings.MyPayVerseHosts.Of(r)) > 0
 	return !hasHost && settings.Serves(r, identity.AEVION) && settings.Serves(r, identity.MyPayVerse)
@@ -83,7 +85,8 @@ func guardLevelAdvice(r store.Reader, guards []settings.Guard) string {
 // administrators are the roles that can be the second person in a decision about money.
 var administrators = []string{identity.MoneyAdmin, identity.QashOperator, identity.CardStaff, identity.Admin}
 
-// countStaff counts the administrators of the directory that has most of them, up to two.
+// countStaff returns the largest number of administrators that any one staff tenant has. It stops counting at two, which is all
+// that the checklist asks for.
 func countStaff(r store.Reader) (most int) {
 	for _, tenant := range identity.StaffTenants {
 		people := map[store.ID]bool{}

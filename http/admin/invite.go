@@ -13,7 +13,7 @@ import (
 	"coffer/store"
 )
 
-// Invitation asks for an account for a member of staff.
+// Invitation is the request that invites a member of staff to an account with a role.
 type Invitation struct {
 	Tenant string `json:"tenant" validate:"required,max=100"`
 	Email  string `json:"email" validate:"required,mail" mod:"mail"`
@@ -45,7 +45,8 @@ func (a *area) invite(c *api.Call, in Invitation) (ResetLink, error) {
 	return ResetLink{Link: link}, err
 }
 
-// findOrOpen returns the account of an address. If there is none, it opens one that nobody can sign in to.
+// findOrOpen returns the user who has the invited e-mail address. If there is none, it creates a user without a password, so
+// that nobody can sign in to that account yet.
 func (a *area) findOrOpen(c *api.Call, in Invitation) (u identity.User, err error) {
 	email, err := a.Personal.Hash(c, personal.Mail, in.Email)
 	if err != nil {
@@ -68,7 +69,8 @@ func (a *area) findOrOpen(c *api.Call, in Invitation) (u identity.User, err erro
 	return identity.OpenAccount.Submit(c.Aside(), a.Proposer, identity.Invitee{Tenant: in.Tenant, User: account, Role: in.Role})
 }
 
-// linkFor returns the link that an approved act was asked for, and nothing for any other act.
+// linkFor returns the link that results from an approved password reset or invitation. For any other action it returns an empty
+// string.
 func (a *area) linkFor(c fsm.Caller, act approval.Act) (string, error) {
 	switch act.Command {
 	case identity.OfferReset.Name:

@@ -14,13 +14,13 @@ func (a *area) currencyRoute() api.Route {
 	})
 }
 
-// OwnCurrency is one that a ledger defines for itself.
+// OwnCurrency is a currency that a ledger defines for itself.
 type OwnCurrency struct {
 	Code     string `json:"code" validate:"required"`
 	Decimals int    `json:"decimals" validate:"min=0,max=9"`
 }
 
-// Check wants a code as the ledger API takes it.
+// Check applies the ledger API's rule for currency codes: at most 16 capital letters.
 func (o *OwnCurrency) Check() *api.Violation {
 	if len(o.Code) > 16 || strings.Trim(o.Code, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != "" {
 		return &api.Violation{Field: "code", Reason: "must be 1 to 16 capital letters"}

@@ -43,7 +43,7 @@ type currencyRequest struct {
 	Code string `query:"code" validate:"required,max=16"`
 }
 
-// LedgerCurrency is what a ledger knows of a code.
+// LedgerCurrency reports whether a ledger knows a currency code, and how many decimals the currency has there.
 type LedgerCurrency struct {
 	Known    bool `json:"known"`
 	Decimals int  `json:"decimals"`

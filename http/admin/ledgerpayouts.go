@@ -42,7 +42,9 @@ var decisionCodes = api.Codes{
 	ledger.ErrFrozen.Code:       {Message: "The payout waits for screening, or its account is frozen:"},
 }
 
-// payoutApprovalCodes leaves out payment.ErrPayoutState, whose code also says that an approval is decided.
+// payoutApprovalCodes holds the messages for errors that can occur when a second operator approves a request about a payout or
+// a pay-in reference. It leaves out payment.ErrPayoutState, because approval.ErrDecided has the same code and would get the
+// wrong message.
 var payoutApprovalCodes = api.Codes{
 	payment.ErrNoPayee.Code:          referenceCodes[payment.ErrNoPayee.Code],
 	payment.ErrReferenceRefused.Code: referenceCodes[payment.ErrReferenceRefused.Code],
@@ -69,7 +71,8 @@ func (a *area) decidePayout(command fsm.Command[book.OfPayout, book.Payout]) fun
 	}
 }
 
-// addPayouts lists payouts that wait for an operator, as many as a batch has. If there are more, it adds a sentence that says so.
+// addPayouts appends payouts that need an operator's decision to the list, at most payment.MaxBatch of them. If there are more,
+// it adds the sentence more to w.More.
 func (w *WaitingLines) addPayouts(v *store.View, people *personal.Reader, payouts iter.Seq2[store.Cursor, payment.Payment], more string) {
 	count := 0
 	for _, p := range payouts {
@@ -87,8 +90,9 @@ func (w *WaitingLines) addPayouts(v *store.View, people *personal.Reader, payout
 	}
 }
 
-// addRequestedPayouts lists the oldest payouts of a ledger that need an approval, and then the payouts of any tenant
-// that approve-restored would let go.
+// addRequestedPayouts appends the tenant's payouts that need an operator's decision. If the tenant is a ledger, its oldest
+// payouts that need an approval come first. Then, for any kind of tenant, come the payouts that a restore has revived, which
+// the route /payouts/approve-restored would release.
 func (w *WaitingLines) addRequestedPayouts(v *store.View, people *personal.Reader, tenant string) {
 	if payment.IsBound(v, tenant) {
 		requested := payment.PayoutsIn(store.Ascending, v, tenant, payment.Requested, nil)
@@ -97,7 +101,7 @@ func (w *WaitingLines) addRequestedPayouts(v *store.View, people *personal.Reade
 	w.addPayouts(v, people, payment.RevivedPayouts(v, tenant), "The restore has revived more payouts. Decide those that are listed to see the rest.")
 }
 
-// describeApproval says in words what a second operator is asked to let go to the bank.
+// describeApproval describes a ledger's payout for the second operator who is asked to approve it.
 func describeApproval(v *store.View, people *personal.Reader, c book.OfPayout) string {
 	p, _ := payment.LedgerPayout(v, c.ID)
 	to := personal.Value[payment.BankAccount](people, p.Destination)
@@ -109,7 +113,8 @@ func describeApproval(v *store.View, people *personal.Reader, c book.OfPayout) s
 	return text
 }
 
-// uncoveredWarning is empty unless a payout waits for its approval, and overdraws a revenue or equity account.
+// uncoveredWarning returns a warning if a payout still needs its approval and would overdraw a revenue or equity account.
+// Otherwise it returns an empty string.
 func uncoveredWarning(v *store.View, p *payment.Payment) string {
 	lacking := book.Uncovered(v, p)
 	if lacking == 0 || p.Status != payment.Requested {

@@ -37,13 +37,14 @@ func (a *area) ledgerRoutes() []api.Route {
 	}
 }
 
-// NewLedger asks for a ledger.
+// NewLedger is the request that creates a ledger.
 type NewLedger struct {
 	Name     string `json:"name" validate:"required"`
 	Timezone string `json:"timezone,omitempty" validate:"max=64"`
 }
 
-// Check wants one segment as the name, and a zone that is the same on every machine.
+// Check requires a name of one segment, without colons, and a time zone that means the same on every machine. It sets the time
+// zone to UTC if none is given.
 func (n *NewLedger) Check() *api.Violation {
 	if !book.IsName(n.Name) || strings.Contains(n.Name, ":") {
 		return &api.Violation{Field: "name", Reason: "must be at most 200 letters, digits, _, . and -, and begin with a letter or digit"}
@@ -55,7 +56,7 @@ func (n *NewLedger) Check() *api.Violation {
 	return nil
 }
 
-// LedgerKey is a key of a ledger. Only the answer that makes it has its text.
+// LedgerKey describes an API key of a ledger. Key holds the secret text, which only the response that creates the key has.
 type LedgerKey struct {
 	Ledger    string   `json:"ledger"`
 	ID        store.ID `json:"id"`
@@ -78,7 +79,7 @@ func (a *area) createLedger(c *api.Call, in NewLedger) (LedgerKey, error) {
 	return ledgerKeyOf(&k, text, 0), err
 }
 
-// Ledger is one line of the list.
+// Ledger describes one ledger in the list of all ledgers.
 type Ledger struct {
 	Name     string `json:"name"`
 	BuiltIn  bool   `json:"builtIn"`
@@ -89,7 +90,7 @@ type Ledger struct {
 	Unused        bool   `json:"unused,omitempty" doc:"It has had neither a transaction nor a closing"`
 }
 
-// Ledgers lists them.
+// Ledgers is the response that lists all ledgers.
 type Ledgers struct {
 	Items []Ledger `json:"items"`
 }
@@ -114,7 +115,8 @@ func ledgerOf(v *store.View, l book.Ledger) Ledger {
 	for range ledger.Journal(v, l.Name, ledger.Position{}, ledger.LastDay) {
 		return line
 	}
-	line.Unused = l.Ready(v) // Its history may be waiting to be indexed.
+	// While the ledger's history is still being indexed, an empty journal does not prove that it is unused.
+	line.Unused = l.Ready(v)
 	return line
 }
 
@@ -122,7 +124,7 @@ type ledgerName struct {
 	Name string `path:"name" validate:"max=200"`
 }
 
-// NewLedgerKey asks for a key.
+// NewLedgerKey is the request that creates an API key of a ledger.
 type NewLedgerKey struct {
 	Scopes []string `json:"scopes" validate:"required,min=1,max=16,dive,oneof=read write close screening bank payout"`
 	Rate   int64    `json:"rate,omitempty" validate:"min=0,max=100000000"`
@@ -141,7 +143,8 @@ func (a *area) issueLedgerKey(c *api.Call, in ledgerKeyRequest) (LedgerKey, erro
 	return ledgerKeyOf(&k, text, in.Rate), err
 }
 
-// describeKey says what the approval of a key lets the operator do who has asked.
+// describeKey describes a request for a ledger key, or for a new ledger with its first key, for the second operator. The
+// approval creates nothing itself: it lets the requester create the key.
 func describeKey(k book.WantedKey) string {
 	words := "let them make one key of the ledger " + k.Ledger
 	if k.Zone != "" {
@@ -154,7 +157,7 @@ func describeKey(k book.WantedKey) string {
 	return words
 }
 
-// LedgerKeys lists them.
+// LedgerKeys is the response that lists the keys of a ledger, newest first.
 type LedgerKeys struct {
 	Items []LedgerKey `json:"items"`
 }

@@ -7,7 +7,7 @@ import (
 	"coffer/store"
 )
 
-// LeftOutPayout is an approved payout that an export could not write.
+// LeftOutPayout is an approved payout that an export could not write into the bank file.
 type LeftOutPayout struct {
 	ID       store.ID      `json:"id"`
 	Amount   ledger.Amount `json:"amount"`
@@ -15,7 +15,7 @@ type LeftOutPayout struct {
 	Cause    string        `json:"cause,omitempty"`
 }
 
-// LeftOut lists such payouts of one bank account.
+// LeftOut lists the payouts of one bank account that an export has left out.
 type LeftOut struct {
 	Payouts []LeftOutPayout `json:"payouts"`
 }
@@ -27,7 +27,7 @@ func (a *area) leftOut(c *api.Call, in tenantOf) (LeftOut, error) {
 			return err
 		}
 		for _, o := range payment.LeftOut(v, in.Tenant) {
-			p, _ := payment.Get(v, in.Tenant, o.Payout) // LeftOut has found it
+			p, _ := payment.Get(v, in.Tenant, o.Payout) // payment.LeftOut returns only payouts that exist.
 			out.Payouts = append(out.Payouts, LeftOutPayout{p.ID, p.Amount, p.Currency, o.Cause})
 		}
 		return nil

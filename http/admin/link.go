@@ -53,7 +53,7 @@ func (a *area) linkRoutes() []api.Route {
 	}
 }
 
-// readLink reads the state with the link of the tenant.
+// readLink calls read with a view of the state and the tenant's bank link. It returns link.ErrNoLink if the tenant has no link.
 func (t *tenantOf) readLink(c *api.Call, read func(*store.View, *link.Link) error) error {
 	return c.Read(func(v *store.View) error {
 		if err := t.checkBank(v); err != nil {
@@ -67,10 +67,10 @@ func (t *tenantOf) readLink(c *api.Call, read func(*store.View, *link.Link) erro
 	})
 }
 
-// LinkStatus is a link as people see it.
+// LinkStatus is the status of a bank link, in the form in which people read it.
 type LinkStatus = banklink.Status
 
-// LinkListed is how many of the latest batches and imports a status lists.
+// LinkListed is how many of the latest batches and imports a LinkStatus lists.
 const LinkListed = store.MaxLimit
 
 func (a *area) linkStatus(c *api.Call, in tenantOf) (out LinkStatus, err error) {
@@ -81,10 +81,10 @@ func (a *area) linkStatus(c *api.Call, in tenantOf) (out LinkStatus, err error) 
 	return out, err
 }
 
-// LinkValues is a configuration as an operator writes it.
+// LinkValues is the configuration of a bank link, as an operator enters it.
 type LinkValues = banklink.Values
 
-// NewLink is all values of a link.
+// NewLink is the complete configuration of a bank link, including the bank's key. It replaces any earlier configuration.
 type NewLink struct {
 	LinkValues
 	BankKey string `json:"bankKey,omitempty" doc:"The bank's public OpenPGP key in base64"`
@@ -95,7 +95,7 @@ type setLinkRequest struct {
 	NewLink
 }
 
-// LinkChanged is the answer to a change of a link.
+// LinkChanged is the response to a request that changes, starts or stops a bank link.
 type LinkChanged struct {
 	Revision uint64 `json:"revision"`
 }

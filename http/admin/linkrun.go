@@ -12,7 +12,8 @@ import (
 	"coffer/store"
 )
 
-// startLink checks this node's keys and copies. The leader checks its own before each step.
+// startLink starts a tenant's bank link. It first checks this node's keys, and its copies of the files that were sent. The
+// leader, which may be another node, checks its own before each step.
 func (a *area) startLink(c *api.Call, in tenantOf) (LinkChanged, error) {
 	var config link.Config
 	var starting link.Starting
@@ -37,7 +38,9 @@ func (a *area) startLink(c *api.Call, in tenantOf) (LinkChanged, error) {
 	return LinkChanged{l.Revision}, err
 }
 
-// lostBatches returns the copies that the link takes over, unless there are some that the ledger does not know.
+// lostBatches checks that this node can operate the link, and returns the batches that the link must take over: those that a
+// restore lost and coffer payment resume has entered again. It returns errUnknownBatch if the node has a copy of a sent file
+// whose batch the state does not know.
 func (a *area) lostBatches(c *api.Call, config *link.Config) ([]link.Lost, error) {
 	if err := a.Link.Check(c, config); err != nil {
 		return nil, errLinkNotReady.With(fsm.Text("reason", err.Error()))
@@ -45,8 +48,9 @@ func (a *area) lostBatches(c *api.Call, config *link.Config) ([]link.Lost, error
 	return a.surveyCopies(c, config.Tenant)
 }
 
-// checkCopies refuses an export by hand while a link's copies show that the books lack a batch, whose payouts
-// would leave again. A pause has a refusal of its own.
+// checkCopies rejects a manual export if the link's copies of sent files show a batch that the state lacks, because the export
+// would pay that batch's payouts again. It skips the check while exports are paused, since the pause rejects the export with an
+// error of its own.
 func (a *area) checkCopies(c *api.Call, tenant string) error {
 	applies := false
 	err := c.Read(func(v *store.View) error {
@@ -84,7 +88,8 @@ func (a *area) stopLink(c *api.Call, in tenantOf) (LinkChanged, error) {
 	return LinkChanged{l.Revision}, err
 }
 
-// LinkRun names the attempts that a person has asked for. Zero stands for none.
+// LinkRun holds the numbers of the attempts to send and to fetch that an operator has asked for. The client passes them to GET
+// /link/run to follow their progress. Zero means that no attempt was asked for.
 type LinkRun struct {
 	Send  uint64 `json:"send"`
 	Fetch uint64 `json:"fetch"`
@@ -104,7 +109,7 @@ type linkRunRequest struct {
 	Fetch int64 `query:"fetch" validate:"min=0"`
 }
 
-// LinkProgress tells whether the attempts of a LinkRun have succeeded yet.
+// LinkProgress reports whether the attempts of a LinkRun have succeeded yet.
 type LinkProgress struct {
 	Done bool `json:"done"`
 }
@@ -174,7 +179,8 @@ func (a *area) resendBatch(c *api.Call, in resendRequest) (Batch, error) {
 	return Batch{Number: b.Number, Count: b.Count}, err
 }
 
-// recheckMadeBatch treats a batch that the link has yet to send as the link would, because a person is about to send it.
+// recheckMadeBatch runs banklink.Checker.Recheck on a batch that the link has made but not yet sent. An operator is about to
+// download its file and send it by hand, so the batch must pass the same check as if the link sent it.
 func (a *area) recheckMadeBatch(c *api.Call, tenant string, number uint64) error {
 	var b link.Batch
 	err := c.Read(func(v *store.View) error {
@@ -188,8 +194,9 @@ func (a *area) recheckMadeBatch(c *api.Call, tenant string, number uint64) error
 	return err
 }
 
-// takeFromLink makes sure that the link does not send a batch whose file a person is about to get.
-// It returns what that person has to know.
+// takeFromLink makes sure that the link does not send a batch whose file an operator is about to download. It returns a warning
+// that tells the operator whether the bank may have the batch already. The warning is empty if the batch is not one of the
+// link's.
 func (a *area) takeFromLink(c *api.Call, b link.Batch, epoch uint32) (warning string, err error) {
 	numbered := link.Numbered{Tenant: b.Tenant, Number: b.Number}
 	switch {
@@ -201,7 +208,9 @@ func (a *area) takeFromLink(c *api.Call, b link.Batch, epoch uint32) (warning st
 		}
 	case b.Number != 0 && !b.WrittenOut:
 		_, err = link.NoteCopy.Submit(c.Aside(), a.Proposer, numbered)
-		if errors.Is(err, fsm.ErrNotFinalized) { // No batch of an earlier version counts as sent once.
+		// The note only keeps a batch from counting as sent exactly once. No batch from before version 5 counts as that, so
+		// nothing is lost if the command is not available yet.
+		if errors.Is(err, fsm.ErrNotFinalized) {
 			err = nil
 		}
 	}

@@ -15,12 +15,13 @@ import (
 	"coffer/store"
 )
 
-// Rules are all rules of monitoring. Without any, monitoring is off.
+// Rules is the complete set of transaction monitoring rules. If it is empty, monitoring is off.
 type Rules struct {
 	Rules []cases.Rule `json:"rules" validate:"max=50"`
 }
 
-// checked refuses a currency that no ledger knows, since a rule with a misspelt one would never fire.
+// checked validates the rules, and converts them for the state machine. It rejects a currency that no ledger knows, because a
+// rule with a misspelt currency would never fire.
 func (in Rules) checked(c *api.Call) (rules []screening.Rule, err error) {
 	err = c.Read(func(v *store.View) error {
 		for i, stated := range in.Rules {
@@ -55,7 +56,7 @@ func showRules(rules []screening.Rule) []cases.Rule {
 	return shown
 }
 
-// Monitoring is the newest rules, and how far they have come.
+// Monitoring describes the current monitoring rules, and how far their evaluation lags behind the hash chain.
 type Monitoring struct {
 	Version uint64       `json:"version"`
 	Rules   []cases.Rule `json:"rules"`
@@ -86,11 +87,11 @@ func (a *area) setRules(c *api.Call, in Rules) (Monitoring, error) {
 }
 
 func describeRules(in screening.Rules) string {
-	text, _ := json.Marshal(showRules(in.Rules)) // They have only texts and numbers.
+	text, _ := json.Marshal(showRules(in.Rules)) // Marshal cannot fail, because rules hold only strings and numbers.
 	return "replace all rules of monitoring by " + string(text)
 }
 
-// Backtest asks what rules would have found in a period.
+// Backtest is the request that evaluates rules against a past period, to see which alerts they would have raised.
 type Backtest struct {
 	Rules
 	From string `json:"from,omitempty" validate:"max=10" doc:"First day of booking. Default: the beginning"`
@@ -110,7 +111,7 @@ func (in *Backtest) days() (from, to ledger.Day, err error) {
 	return from, to, nil
 }
 
-// Backtested has a result for each rule, in order.
+// Backtested is the response to a Backtest. It has one result for each rule, in the order of the request.
 type Backtested struct {
 	Results []RuleResult `json:"results"`
 }
@@ -124,7 +125,7 @@ type RuleResult struct {
 	Examples     []cases.Alert `json:"examples"`
 }
 
-// Respond gives the answer time of its own, since a back-test may take longer than any other request.
+// Respond writes the result as JSON with a new write deadline, because a backtest may take longer than any other request.
 func (b Backtested) Respond(c *api.Call, w http.ResponseWriter) error {
 	return api.Flow{}.Answer(c, w, b)
 }

@@ -12,7 +12,7 @@ import (
 	"coffer/store"
 )
 
-// Overview is one look at a cluster, from one of its nodes. Its lists are never null.
+// Overview summarizes the health of a cluster, as one of its nodes sees it. Its lists are never null in JSON.
 type Overview struct {
 	Well      bool        `json:"well" doc:"No alarm is raised, a node leads, and there are no findings"`
 	Tolerated bool        `json:"tolerated,omitzero" doc:"Not all is well, but coffer status exits with 0 below guard level 5"`
@@ -28,25 +28,29 @@ type Overview struct {
 	Backups   *Backups    `json:"backups,omitempty"`
 	Offsite   *Offsite    `json:"offsite,omitempty"`
 	Expiring  *Expiry     `json:"nextExpiry,omitempty"`
-	Scrubs    *Scrubs     `json:"scrubs,omitzero"` // With omitempty, a node that has scrubbed nothing would not say so.
-	Salvaged  bool        `json:"salvaged,omitzero" doc:"This is the rehearsal of a damaged copy, whose rows may be missing or old"`
+	// Scrubs uses omitzero, because omitempty would drop the empty object of a node that has not scrubbed anything yet.
+	Scrubs   *Scrubs `json:"scrubs,omitzero"`
+	Salvaged bool    `json:"salvaged,omitzero" doc:"This is the rehearsal of a damaged copy, whose rows may be missing or old"`
 }
 
-// Finding is a problem that a node has found when it was asked.
+// Finding is a problem that a node has found while it prepared an Overview. Unlike an alarm, it is not stored in the state.
 type Finding struct {
 	Name string `json:"name" doc:"A short name of its kind, which stays the same"`
 	Node string `json:"node,omitempty" doc:"Absent if it is about the whole cluster"`
 	Text string `json:"text"`
 }
 
-// Serves reports whether nothing but findings speaks against "All is well".
+// Serves reports whether the cluster is healthy apart from any Findings: this node is up to date and knows a leader, no alarm
+// is raised, all voters are reachable, and the state is not a salvaged copy.
 func (o *Overview) Serves() bool {
 	lacksVoter := slices.ContainsFunc(o.Members, func(m Member) bool { return m.Voter && !m.Reachable })
-	isInformed := o.Node.Leader != "" && len(o.Members) > 0 && len(o.Node.Reasons) == 0 // A node that catches up has not heard of the newest alarms.
+	// A node that is still catching up may not know the newest alarms, so its empty list of alarms proves nothing.
+	isInformed := o.Node.Leader != "" && len(o.Members) > 0 && len(o.Node.Reasons) == 0
 	return isInformed && len(o.Alarms) == 0 && !lacksVoter && !o.Salvaged
 }
 
-// Scrubs says when a node has last verified each of its files whole, since its start.
+// Scrubs says when a node last verified its whole state file and its whole log. A time is zero if that has not happened since
+// the node started.
 type Scrubs struct {
 	State api.Time `json:"stateAt,omitzero"`
 	Log   api.Time `json:"logAt,omitzero"`
@@ -79,7 +83,7 @@ type Offsite struct {
 	Problem    string   `json:"problem,omitempty" doc:"Why this node knows neither"`
 }
 
-// Expiry names a certificate, a key or a token.
+// Expiry names a certificate, a key or a token, and says when it expires.
 type Expiry struct {
 	Name   string   `json:"name"`
 	Tenant string   `json:"tenant,omitempty"`
@@ -98,7 +102,8 @@ type ListAge struct {
 	Imported api.Time `json:"importedAt"`
 }
 
-// overviewRoute answers without a leader too, since that is when operators look.
+// overviewRoute returns the route for the Overview. It reads the node's local state, so that it also responds while there is no
+// leader, which is when operators need it.
 func (a *area) overviewRoute() api.Route {
 	return api.Get("/overview", a.overview, api.Spec{Summary: "Whether all is well", Auth: api.Require(operator), Read: fsm.Stale})
 }

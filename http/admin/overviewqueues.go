@@ -12,17 +12,18 @@ import (
 	"coffer/store"
 )
 
-// MaxCounted is how far an Overview counts each kind of what waits.
+// MaxCounted is the number at which an Overview stops counting the pending items of one kind.
 const MaxCounted = 1000
 
-// Queue counts one kind of what waits for a person.
+// Queue counts the items of one kind that are waiting for a person's decision.
 type Queue struct {
 	Kind  string `json:"kind"`
 	Count int    `json:"count" doc:"At most 1000"`
 	Where string `json:"where" doc:"The command or the page that shows them"`
 }
 
-// queuesIn lists the kinds of which something waits. The console's own queue also has what only staff see, such as identity checks.
+// queuesIn returns a Queue for each kind that has pending items. It leaves out the kinds that only staff see in the console's
+// own queue, such as identity checks.
 func queuesIn(r store.Reader) []Queue {
 	var requests, lines, payouts, ledgerPayouts, files int
 	platforms := slices.Concat(identity.StaffTenants, []string{identity.Qash, identity.VaultsPay})

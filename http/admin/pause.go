@@ -16,7 +16,7 @@ import (
 	"coffer/store"
 )
 
-// Pause is what an operator has to know after a restore to settle which batches the bank has.
+// Pause describes a tenant's payouts after a restore. An operator needs it to work out which batches the bank has received.
 type Pause struct {
 	Restore     string       `json:"restore" doc:"When the last restore or recovery was, and of what"`
 	Paused      bool         `json:"paused"`
@@ -26,7 +26,7 @@ type Pause struct {
 	Unsent      []OpenPayout `json:"unsent" doc:"Payouts of the backup that count as not sent"`
 }
 
-// OpenPayout is a payout that may have left since a backup.
+// OpenPayout is a payout that counts as unsent in the backup, but may have gone to the bank after the backup was made.
 type OpenPayout struct {
 	ID       store.ID       `json:"id"`
 	Status   payment.Status `json:"status"`
@@ -53,7 +53,7 @@ func (a *area) pause(c *api.Call, in tenantOf) (out Pause, err error) {
 	return out, err
 }
 
-// unsentBefore lists the payouts that were asked for before a time, and are in no batch.
+// unsentBefore lists a tenant's payouts that were requested before the time at, and are not in any batch.
 func unsentBefore(v *store.View, tenant string, at store.Time) []OpenPayout {
 	list := []OpenPayout{}
 	for _, status := range []payment.Status{payment.Approved, payment.Requested} {
@@ -78,8 +78,9 @@ func describeRestore(r payment.Restore) string {
 	return fmt.Sprintf("Epoch %d began at %s: %s.", r.Epoch, r.Time, r.Reason)
 }
 
-// checkPause refuses as the command would, but names the restore and the way out. It also covers
-// the moment after the first start, in which the log does not have the restore yet.
+// checkPause returns payment.ErrPaused while a tenant's exports are paused after a restore. The command would reject the
+// request too, but this error also names the restore and says how to resume. It also covers the moment after the first start of
+// a restored node, when the restore is not yet recorded in the log.
 func checkPause(v *store.View, tenant string) error {
 	restore := payment.RestoreOf(v, tenant)
 	switch {
@@ -91,8 +92,9 @@ func checkPause(v *store.View, tenant string) error {
 	return nil
 }
 
-// restoreWarning is for a ledger that does not pause. It comes with the first batch after a
-// restore, and with each later one that has a payout of the backup, until exports are resumed.
+// restoreWarning returns a warning that the bank may have received payouts of a batch before a restore. It matters where
+// exports do not pause after a restore. Until exports are resumed, the first batch after the restore gets the warning, and so
+// does each later batch that has a payout from the backup.
 func restoreWarning(v *store.View, tenant string, batch []bankfile.Payout) string {
 	restore := payment.RestoreOf(v, tenant)
 	if restore.Epoch == 0 || restore.Resumed {
@@ -100,7 +102,8 @@ func restoreWarning(v *store.View, tenant string, batch []bankfile.Payout) strin
 	}
 	older := slices.DeleteFunc(slices.Clone(batch), func(p bankfile.Payout) bool {
 		if t, ok := funds.Get(v, store.ID(p.ID)); ok {
-			return t.CreatedAt > restore.Time // its payment is only as old as its approval
+			// Use the time of the VirtuOZ request, because its payment is created only when the request is approved.
+			return t.CreatedAt > restore.Time
 		}
 		stored, _ := payment.Get(v, tenant, store.ID(p.ID))
 		return stored.CreatedAt > restore.Time

@@ -24,7 +24,8 @@ type addressRequest struct {
 	Address string   `json:"address" validate:"required,max=1000" doc:"street;building number;postcode;town;country"`
 }
 
-// supplyAddress encrypts under the key of the payout's owner, so that the address is erased with their data.
+// supplyAddress adds the payee's postal address to a payout. It encrypts the address under the key of the payout's owner, so
+// that the address is erased together with their data.
 func (a *area) supplyAddress(c *api.Call, in addressRequest) (LeftOutPayout, error) {
 	address, err := settings.ParseAddress(in.Address)
 	if err != nil {
@@ -38,9 +39,11 @@ func (a *area) supplyAddress(c *api.Call, in addressRequest) (LeftOutPayout, err
 		if err := in.checkHolder(v); err != nil {
 			return err
 		}
-		p, _ := payment.Get(v, in.Tenant, in.ID) // The command refuses an unknown one.
+		p, _ := payment.Get(v, in.Tenant, in.ID) // An unknown payout is left for the command to reject.
 		if p.Out.AskedBy != "" {
-			p.Owner = "" // The owner's key may be gone.
+			// An administrator has requested this payout of unclaimed money in place of its owner, whose key may no longer
+			// exist.
+			p.Owner = ""
 		}
 		key, err := a.Personal.Find(v, p.Owner)
 		if err == nil {
@@ -57,7 +60,8 @@ func (a *area) supplyAddress(c *api.Call, in addressRequest) (LeftOutPayout, err
 
 var errStranded = fsm.Reject(fsm.Conflict, "payouts_stranded")
 
-// checkNotStranded refuses to finalize while that would keep payouts from the bank which could leave now.
+// checkNotStranded rejects finalizing an upgrade to version if some payouts can be exported now, but could no longer be
+// exported under the rules of that version.
 func (a *area) checkNotStranded(c *api.Call, version uint32) error {
 	own, err := a.Configuration(c)
 	if err != nil {
@@ -69,7 +73,7 @@ func (a *area) checkNotStranded(c *api.Call, version uint32) error {
 		}
 		lenient := settings.PayoutsWithoutAddress.Of(v)
 		if text, configured := own.Text(settings.PayoutsWithoutAddress.Name); configured {
-			lenient = text == "1" // The variable takes effect at finalizing.
+			lenient = text == "1" // This node's configured value takes effect when the upgrade is finalized.
 		}
 		stranded := bankexport.Stranded(v, a.Personal, version, lenient)
 		if len(stranded) == 0 {

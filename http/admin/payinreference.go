@@ -10,7 +10,8 @@ import (
 	"coffer/store"
 )
 
-// PayInReference is one that a restore has lost, with whom it belongs to.
+// PayInReference is a pay-in reference that a restore has lost, with the account that it belongs to. An operator enters it
+// again.
 type PayInReference struct {
 	Tenant    string `json:"tenant" validate:"required,max=100"`
 	Account   string `json:"account" validate:"required,max=200" doc:"The name of a ledger's account, or the id of a wallet of AEVION or of a customer of VirtuOZ"`

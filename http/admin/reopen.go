@@ -28,7 +28,8 @@ type reopenRequest struct {
 	Line   string `json:"line" validate:"required,max=500" doc:"The id of the line, or the bank's reference of it"`
 }
 
-// reopenLine also takes the bank's reference, because the audit log and safeguarding name a dismissed line by that.
+// reopenLine makes a dismissed statement line unmatched again. Besides the line's id it accepts the bank's reference, because
+// the audit log and the safeguarding report identify a dismissed line by that reference.
 func (a *area) reopenLine(c *api.Call, in reopenRequest) (WaitingLine, error) {
 	reopening := payment.Reopening{ID: store.ID(in.Line)}
 	err := c.Read(func(v *store.View) error {

@@ -20,7 +20,8 @@ func (r *reportRequest) Check() *api.Violation {
 	return cmp.Or(books.ReadDay("from", r.From, &r.from), books.ReadDay("to", r.To, &r.to))
 }
 
-// period returns the first and the last instant that count. Days are those of the tenant's ledger. Without an end, last is 0.
+// period returns the first and the last instant that the report covers. It interprets dates in the time zone of the tenant's
+// ledger. If the request has no end date, last is 0.
 func (r *reportRequest) period(v store.Reader) (first, last store.Time, err error) {
 	l, _ := book.Find(v, r.Tenant)
 	zone, err := books.LoadZone(cmp.Or(l.Zone, "UTC"))
@@ -46,7 +47,8 @@ func (r *Report) currency(code string) *CurrencyReport {
 	return &r.Books[at]
 }
 
-// currencyIn names a currency of one ledger as the report on a tenant does.
+// currencyIn returns the name under which the report lists a currency of the ledger name. If summed is true, the ledger is
+// added up with others, and a currency with the ledger's own decimals gets a separate name: see books.SummedCurrency.
 func currencyIn(v store.Reader, name, code string, summed bool) string {
 	if !summed {
 		return code
@@ -55,7 +57,8 @@ func currencyIn(v store.Reader, name, code string, summed bool) string {
 	return books.SummedCurrency(name, code, decimals)
 }
 
-// addSums adds the drift of one ledger. Owed is from the sums too, less what customers owe, until addOwed replaces it.
+// addSums adds one ledger's running totals to the report, including its drift. It also derives Owed from these totals, in which
+// the debts of customers are netted against what is owed to them. That value is provisional until addOwed replaces it.
 func (r *Report) addSums(v store.Reader, tenant string, summed bool) {
 	for _, b := range payment.BooksOf(v, tenant) {
 		c, stated := r.currency(currencyIn(v, tenant, b.Currency, summed)), payment.TotalOf(v, tenant, payment.Stripe, b.Currency)
@@ -71,7 +74,7 @@ func (r *Report) addSums(v store.Reader, tenant string, summed bool) {
 	}
 }
 
-// addOwed takes what is owed at the end of a day from the accounts.
+// addOwed replaces Owed in each currency with what the accounts show as owed at the end of day.
 func (r *Report) addOwed(g books.Group, day ledger.Day) error {
 	positions, err := g.Positions(day)
 	for i := range r.Books {

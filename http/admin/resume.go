@@ -16,12 +16,12 @@ import (
 	"coffer/store"
 )
 
-// MaxSentPayouts is how many payouts the files of one resumption may have together.
+// MaxSentPayouts is the maximum number of payouts in all files of one Resume request together.
 const MaxSentPayouts = 4 * payment.MaxBatch
 
 var errSent = fsm.Reject(fsm.Invalid, "invalid_sent_files")
 
-// SentFile is what a file that went to the bank says of its batch.
+// SentFile describes the batch in a payout file that was sent to the bank.
 type SentFile struct {
 	Number  int64            `json:"number" validate:"min=1,max=999999999999"`
 	Message string           `json:"message,omitempty" validate:"max=35" doc:"Its MsgId; CSV has none"`
@@ -30,7 +30,8 @@ type SentFile struct {
 	ACH     *SentACH         `json:"ach,omitempty"`
 }
 
-// Resume says which files the bank has had since a backup.
+// Resume is the request that resumes payout exports after a restore. It lists the files that the bank has received since the
+// backup.
 type Resume struct {
 	Tenant   string     `json:"tenant" validate:"required,max=100"`
 	Files    []SentFile `json:"files,omitempty" validate:"max=1000"`
@@ -38,7 +39,7 @@ type Resume struct {
 	Preview  bool       `json:"preview,omitzero" doc:"Changes nothing"`
 }
 
-// Resumed says what the books make of the payouts in those files.
+// Resumed is the response to Resume. It reports how the payouts in the sent files compare with the restored state.
 type Resumed struct {
 	Marked     int        `json:"marked" doc:"Payouts that count as sent from now on"`
 	Known      int        `json:"known" doc:"Payouts of which the books know that the bank has had them"`
@@ -85,7 +86,8 @@ func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
 	return out, err
 }
 
-// command puts the files in order, so that two operators who give the same ask for the same.
+// command validates the request, and converts it to a payment.Resume. It sorts the files, so that two operators who give the
+// same files in different orders produce the same command.
 func (in *Resume) command(hashes *secret.Tokens) (payment.Resume, error) {
 	command, count := payment.Resume{Tenant: in.Tenant}, 0
 	if in.NoneSent == (len(in.Files) > 0) {
@@ -114,7 +116,7 @@ func (in *Resume) command(hashes *secret.Tokens) (payment.Resume, error) {
 	return command, nil
 }
 
-// gapsOf lists the batches after which the numbers of the files leap.
+// gapsOf returns the batch numbers after which the numbering of the files skips ahead, so that a file may be missing.
 func gapsOf(v *store.View, command payment.Resume) (gaps []uint64) {
 	var before uint64
 	for _, file := range command.Sent {
@@ -127,7 +129,8 @@ func gapsOf(v *store.View, command payment.Resume) (gaps []uint64) {
 	return gaps
 }
 
-// compareSent holds the files against the books. A payout counts once, however many files have it.
+// compareSent compares the payouts in the sent files with the state, and records the findings in out. A payout is counted once,
+// however many files have it.
 func (out *Resumed) compareSent(v *store.View, command payment.Resume) error {
 	type sentFile struct {
 		number  uint64
@@ -138,7 +141,7 @@ func (out *Resumed) compareSent(v *store.View, command payment.Resume) error {
 		this := sentFile{file.Number, contentOf(&file)}
 		for _, digits := range file.Payouts {
 			p, known := payment.PayoutByDigits(v, command.Tenant, digits)
-			start := digits[:payment.ACHDigits] // All formats have that.
+			start := digits[:payment.ACHDigits] // Every file format has at least this prefix of the id.
 			first, seen := fileOf[start]
 			switch fileOf[start] = this; {
 			case seen && first != this:
@@ -162,8 +165,10 @@ func (out *Resumed) addTwice(id store.ID) {
 	}
 }
 
-// passedOver finds the payouts of the backup that were ready to leave, and that no batch after it has taken.
-// The first list is empty unless there is such a batch. The second has those that wait for an operator.
+// passedOver returns two lists of approved payouts that are in none of the sent files. The list ids has the unsent payouts that
+// were approved before the restore. A batch made after the backup would have included them, so they may have been cancelled
+// since. That list is empty unless one of the files is such a batch. The list revived has the payouts that the restore has
+// revived, which need an operator's decision.
 func passedOver(v *store.View, command payment.Resume) (ids, revived []store.ID) {
 	sent, isLater := map[string]bool{}, false
 	for _, file := range command.Sent {
@@ -187,7 +192,7 @@ func passedOver(v *store.View, command payment.Resume) (ids, revived []store.ID)
 	return ids, revived
 }
 
-// count says what a payout is that the bank has had in the batch of a number.
+// count classifies a known payout that the bank has received in the batch with the given number, and records it in out.
 func (out *Resumed) count(v *store.View, p *payment.Payment, number uint64) {
 	tenant := cmp.Or(p.Platform, p.Tenant)
 	b, batched := payment.BatchOf(v, tenant, p.Out.Batch)
@@ -203,7 +208,9 @@ func (out *Resumed) count(v *store.View, p *payment.Payment, number uint64) {
 	}
 }
 
-// countMissing says what a payout is that has no payment. VirtuOZ makes one only on approval.
+// countMissing classifies a payout in a sent file for which the tenant has no payment, and records it in out. It may still be a
+// known VirtuOZ request, because VirtuOZ creates the payment only on approval. It returns an error if the payout belongs to the
+// bank account of another tenant.
 func (out *Resumed) countMissing(v *store.View, tenant, digits string) error {
 	for _, other := range payment.BankTenants(v) {
 		if _, theirs := payment.PayoutByDigits(v, other, digits); theirs {

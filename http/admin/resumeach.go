@@ -10,7 +10,7 @@ import (
 	"coffer/store"
 )
 
-// SentACH is what a NACHA file that went to the bank has beside the digits of its payouts.
+// SentACH holds the details of a sent NACHA file other than the ids of its payouts.
 type SentACH struct {
 	Created store.Time  `json:"created" validate:"min=1" doc:"Microseconds since 1970, as the clock in New York showed it"`
 	OfDay   int64       `json:"ofDay" validate:"min=1,max=36" doc:"Its place among the files of that day"`
@@ -18,7 +18,7 @@ type SentACH struct {
 	Groups  []SentGroup `json:"groups" validate:"required,min=1,max=4"`
 }
 
-// SentGroup is an inner batch. Its payouts follow those of the groups before it.
+// SentGroup is one batch inside a NACHA file. In SentFile.Payouts, its payouts follow those of the groups before it.
 type SentGroup struct {
 	Business bool          `json:"business,omitzero"`
 	SameDay  bool          `json:"sameDay,omitzero"`
@@ -44,7 +44,8 @@ func SentACHOf(sent *payment.Sent) *SentACH {
 	return &file
 }
 
-// addACH completes the file of a command, and checks that its payouts have the digits of their format.
+// addACH copies the NACHA details of the file into sent, if it has any. For any format, it checks that each payout id has as
+// many digits as that format carries.
 func (f *SentFile) addACH(sent *payment.Sent) error {
 	wantedDigits := 32
 	if f.ACH != nil {

@@ -8,9 +8,11 @@ import (
 	"coffer/store"
 )
 
-// Nodes that were rolled back use the numbers of batches again. So two files of one number may have different payouts.
+// Nodes that were rolled back to an earlier state use batch numbers again. So two files with the same number may have different
+// payouts.
 
-// contentOf identifies the payouts of a file, in whichever format it is.
+// contentOf returns a key that identifies the set of payouts in a file. The key is the same for every file format, because it
+// uses only the prefix of each id that all formats carry.
 func contentOf(file *payment.Sent) string {
 	var starts []string
 	for _, digits := range file.Payouts {
@@ -20,7 +22,8 @@ func contentOf(file *payment.Sent) string {
 	return strings.Join(starts, " ")
 }
 
-// isOfOtherHistory reports whether the books have made a batch of a file's number, and that batch lacks a payout of the file.
+// isOfOtherHistory reports whether a file was made in a history that has been rolled back. That is so if the state has made a
+// batch with the file's number, and that batch lacks one of the file's payouts.
 func isOfOtherHistory(v *store.View, tenant string, file *payment.Sent) bool {
 	b, known := payment.BatchOf(v, tenant, file.Number)
 	return known && !b.Forgotten && slices.ContainsFunc(file.Payouts, func(digits string) bool {
@@ -29,7 +32,7 @@ func isOfOtherHistory(v *store.View, tenant string, file *payment.Sent) bool {
 	})
 }
 
-// reusedNumbers lists the numbers under which the bank has had different files. The files must be in the order of their numbers.
+// reusedNumbers returns the batch numbers that were used for more than one set of payouts. The files must be sorted by number.
 func reusedNumbers(v *store.View, command payment.Resume) (numbers []uint64) {
 	for i := range command.Sent {
 		file := &command.Sent[i]
@@ -41,9 +44,10 @@ func reusedNumbers(v *store.View, command payment.Resume) (numbers []uint64) {
 	return slices.Compact(numbers)
 }
 
-// renumber gives each file of another history a number of its own, and the same one if the file is entered again.
-// The numbers lie just below the first that an export takes after the restore. Without that, the next export would
-// take the number under which the file's lost payouts are recorded, and would have them in its file.
+// renumber gives an unused batch number to each file for which isOfOtherHistory is true. A file that is entered again gets the
+// same number as before. The new numbers lie just below the first number that an export uses after the restore. Without
+// renumbering, the next export would take the number under which the file's lost payouts are recorded, and would include them
+// in its own file.
 func renumber(v *store.View, command *payment.Resume) {
 	given := map[uint64]string{}
 	for i := range command.Sent {

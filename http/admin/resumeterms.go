@@ -10,7 +10,8 @@ import (
 	"coffer/store"
 )
 
-// keyedTerms are the terms of a file's payouts as its command carries them.
+// keyedTerms returns the terms of the file's payouts, each a hash of amount and payee, as the keyed hashes that the command
+// carries.
 func (f *SentFile) keyedTerms(hashes *secret.Tokens) (keyed []payment.Terms) {
 	for _, terms := range f.Terms {
 		keyed = append(keyed, terms.Keyed(hashes.Name))
@@ -18,8 +19,8 @@ func (f *SentFile) keyedTerms(hashes *secret.Tokens) (keyed []payment.Terms) {
 	return keyed
 }
 
-// withOtherTerms finds the payouts that a ledger's program has ordered since the restore, under the reference of
-// a lost one that has paid something else.
+// withOtherTerms returns the ledger payouts whose amount or payee differs from what a sent file has under the same id. That
+// happens if a restore has lost a payout, and the ledger's client has since ordered a different one under the same reference.
 func (in *Resume) withOtherTerms(v *store.View, people *personal.Reader) (ids []store.ID) {
 	for _, file := range in.Files {
 		for i, sent := range file.Terms {

@@ -12,7 +12,7 @@ import (
 	"coffer/store"
 )
 
-// Confirmed counts the revived payouts that may now go to the bank.
+// Confirmed is the response to approving the payouts that a restore has revived. It counts those that may now go to the bank.
 type Confirmed struct {
 	Count     int64 `json:"count"`
 	Remaining int64 `json:"remaining,omitzero" doc:"Revived payouts that still wait, because one call takes at most 5,000"`
@@ -47,7 +47,8 @@ func countRevived(r store.Reader, tenant string) (count int) {
 	return count
 }
 
-// decideIfRevived decides a payout of any tenant that a restore has revived. For any other it returns zero.
+// decideIfRevived approves or cancels a payout of any tenant, if a restore has revived it. For any other payout it does
+// nothing, and returns the zero value.
 func (a *area) decideIfRevived(c *api.Call, id store.ID, cancels bool) (out DecidedPayout, err error) {
 	var revival payment.Revival
 	err = c.Read(func(v *store.View) error {
@@ -67,7 +68,8 @@ func (a *area) decideIfRevived(c *api.Call, id store.ID, cancels bool) (out Deci
 	return out, err
 }
 
-// describeRevival says in words what a second operator is asked to let go to the bank.
+// describeRevival describes revived payouts, with their totals, for the second operator who is asked to let them go to the
+// bank.
 func describeRevival(v *store.View, c payment.Revival) string {
 	payouts := c.Payouts(v)
 	sums := map[string]ledger.Amount{}

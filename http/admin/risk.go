@@ -47,7 +47,7 @@ type RiskModel struct {
 	Reported    RiskCounts `json:"reported" doc:"Those of the charges whose report stands"`
 }
 
-// RiskCounts are charges by their score. Flagged includes Declined.
+// RiskCounts counts card charges by the result of their score. Flagged includes the charges that Declined counts.
 type RiskCounts struct {
 	Scored   int64 `json:"scored"`
 	Flagged  int64 `json:"flagged"`
@@ -75,7 +75,7 @@ func (a *area) riskStatus(c *api.Call, _ api.Empty) (RiskStatus, error) {
 	return out, err
 }
 
-// RiskInstallation is a model with its role.
+// RiskInstallation is the request that installs a risk model. A shadow model only scores charges, and does not decide on them.
 type RiskInstallation struct {
 	Model  risk.Model `json:"model"`
 	Shadow bool       `json:"shadow"`
@@ -90,7 +90,8 @@ func (a *area) installModel(c *api.Call, in RiskInstallation) (api.Empty, error)
 	return api.Empty{}, err
 }
 
-// checkCardCurrency refuses a misspelt currency, in which nothing would ever be charged.
+// checkCardCurrency rejects an unknown currency code. No card would ever be charged in a misspelt currency, so the mistake
+// would go unnoticed.
 func checkCardCurrency(code string) error {
 	if !money.Known(code) {
 		return api.Invalid("currency", "must be a code of ISO 4217, such as USD")

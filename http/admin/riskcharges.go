@@ -11,20 +11,20 @@ import (
 	"coffer/store"
 )
 
-// RiskQuery says which charges are wanted.
+// RiskQuery is the query that selects a page of scored card charges.
 type RiskQuery struct {
 	Currency string `query:"currency" validate:"required,max=16"`
 	From     string `query:"from" validate:"max=10" doc:"The first day, in UTC"`
 	Next     int    `query:"next" validate:"min=0" doc:"The member next of the page before"`
 }
 
-// RiskCharges is a page of charges. It may be empty and yet have a next one.
+// RiskCharges is one page of scored card charges. A page may be empty and still have a next page.
 type RiskCharges struct {
 	Charges []RiskCharge `json:"charges"`
 	Next    int64        `json:"next,omitempty"`
 }
 
-// RiskCharge is a charge that has got a score, as training needs it.
+// RiskCharge is a scored card charge, with the fields that are needed to train a model.
 type RiskCharge struct {
 	ID       store.ID `json:"id"`
 	Time     int64    `json:"time" doc:"Seconds since 1970"`

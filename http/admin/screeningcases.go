@@ -14,7 +14,7 @@ import (
 	"coffer/store"
 )
 
-// Case is a case with the decisions that it takes now.
+// Case is a screening case, with the decisions that are currently possible for it.
 type Case struct {
 	cases.Case
 	Party   string              `json:"party,omitempty" doc:"The id that the ledger's program has given the subject, if that is a party"`
@@ -23,7 +23,7 @@ type Case struct {
 	Facts   *cases.Facts        `json:"facts,omitempty" doc:"What is on record of the subject now. Only the request for one case has it"`
 }
 
-// WaitingDecision is one that somebody has asked for.
+// WaitingDecision is a decision on a case that somebody has requested, and that a second person has yet to approve.
 type WaitingDecision struct {
 	Approval store.ID          `json:"approval"`
 	Decision screening.Verdict `json:"decision"`
@@ -102,7 +102,7 @@ func (a *area) showCase(c *api.Call, in caseID) (out Case, err error) {
 	return out, err
 }
 
-// changed shows a case as its command has left it.
+// changed builds the response for a case that a command has just returned.
 func (a *area) changed(c *api.Call, row *screening.Case) (out Case, err error) {
 	err = c.Read(func(v *store.View) error {
 		out = a.caseOf(v, row)
@@ -111,7 +111,7 @@ func (a *area) changed(c *api.Call, row *screening.Case) (out Case, err error) {
 	return out, err
 }
 
-// CaseDecision decides a case. Its reason is that of the request.
+// CaseDecision is the request that decides a case. The reason for the decision comes from the header api.HeaderReason.
 type CaseDecision struct {
 	Decision screening.Verdict `json:"decision" validate:"required,oneof=clear block reject release report"`
 	Revision int64             `json:"revision,omitzero" validate:"min=0" doc:"Of the case as it was read. Default: the newest"`
@@ -135,12 +135,13 @@ func (a *area) decideCase(c *api.Call, in decideRequest) (Case, error) {
 	return a.changed(c, &decided)
 }
 
-// describeDecision names no subject, since any operator reads it.
+// describeDecision describes a decision on a case for the second operator. It does not name the subject of the case, because
+// every operator can read the description.
 func describeDecision(d screening.Decision) string {
 	return fmt.Sprintf("decide %s on the case %s", d.Verdict, d.Case)
 }
 
-// CaseReport says that the report of a case has gone to its authority.
+// CaseReport is the request that records that the report of a case has been filed with the authority.
 type CaseReport struct {
 	Reference string `json:"reference" validate:"required,max=200" doc:"The authority's number"`
 }

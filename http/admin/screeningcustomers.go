@@ -12,7 +12,7 @@ import (
 	"coffer/store"
 )
 
-// ScreenedCustomer says when a customer, a party or a partner was last screened, and how it stands.
+// ScreenedCustomer is the screening status of a customer, a party or a partner, with the time of its last screening.
 type ScreenedCustomer struct {
 	ID         store.ID         `json:"id"`
 	Kind       screening.Kind   `json:"kind"`
@@ -27,7 +27,7 @@ type ScreenedCustomer struct {
 	CaseStatus screening.Status `json:"caseStatus,omitempty"`
 }
 
-// ScreenedCustomers is one page of them. A page may be empty and still have a next one.
+// ScreenedCustomers is one page of screening statuses. A page may be empty and still have a next page.
 type ScreenedCustomers struct {
 	Customers []ScreenedCustomer `json:"customers"`
 	Next      api.Cursor         `json:"next,omitzero" doc:"As after, it gives the next page"`
@@ -71,7 +71,9 @@ func screenedCustomer(v *store.View, ref screening.Ref, reader fsm.Actor) Screen
 	party, _ := book.PartyOf(v, ref.ID)
 	row := ScreenedCustomer{ID: ref.ID, Kind: ref.Kind, Tenant: ref.Tenant, Party: party.Name}
 	anyCase := screening.Case{Subject: ref}
-	if !anyCase.Sees(v, reader) { // The row is withheld with or without a case, so that it gives none away.
+	// Operators may not know of a case about themselves. Their row is withheld whether or not a case exists, so that
+	// withholding it reveals nothing.
+	if !anyCase.Sees(v, reader) {
 		row.Status = "withheld"
 		return row
 	}

@@ -15,7 +15,7 @@ import (
 	"coffer/store"
 )
 
-// ListImport is the files of one list, and how to take them.
+// ListImport is the request that imports a sanctions list: its files, and the options of the import.
 type ListImport struct {
 	Files  []ListFile       `json:"files" validate:"required,min=1,max=8"`
 	List   string           `json:"list,omitempty" validate:"max=100" doc:"Default: the name of the format"`
@@ -37,10 +37,12 @@ func (a *area) importList(c *api.Call, in ListImport) (screener.Imported, error)
 		if err != nil {
 			return screener.Imported{}, api.Invalid("files", "must have their content in base64")
 		}
-		name := path.Base(strings.ReplaceAll(f.Name, `\`, "/")) // It becomes a name in a ZIP.
+		// Keep only the base name, because it becomes the name of a file in a ZIP archive.
+		name := path.Base(strings.ReplaceAll(f.Name, `\`, "/"))
 		request.Files = append(request.Files, list.File{Name: strings.TrimSuffix(name, ".gz"), Content: content})
 	}
-	return a.Screener.Import(c.Context, a.Proposer, request) // Each of its steps has a deadline of its own.
+	// Pass the context without the call's deadline, because each step of the import has a deadline of its own.
+	return a.Screener.Import(c.Context, a.Proposer, request)
 }
 
 func describeSwitch(r store.Reader, in screening.Import) string {
@@ -88,7 +90,7 @@ func (a *area) listFiles(c *api.Call, in listFilesRequest) (api.Content, error) 
 	return api.Content{Media: zipMedia, Body: packed}, err
 }
 
-// ScreeningStatus is where screening and monitoring stand.
+// ScreeningStatus is the current status of sanctions screening and transaction monitoring.
 type ScreeningStatus struct {
 	Set         uint64       `json:"set" doc:"Stands for the versions of all lists; 0 while screening is off"`
 	Threshold   int64        `json:"threshold"`
@@ -98,7 +100,7 @@ type ScreeningStatus struct {
 	Monitoring  *Monitoring  `json:"monitoring,omitempty"`
 }
 
-// ListStatus is a list in its newest version.
+// ListStatus describes the newest version of a sanctions list.
 type ListStatus struct {
 	List       string           `json:"list"`
 	Version    uint64           `json:"version"`
@@ -110,7 +112,7 @@ type ListStatus struct {
 	ChangedAt  api.Time         `json:"changedAt"`
 }
 
-// Round is one screening of all customers.
+// Round is one pass in which all customers are screened again.
 type Round struct {
 	Set     uint64   `json:"set"`
 	Checked int64    `json:"checked"`
@@ -150,20 +152,20 @@ const (
 	MaxNameChars = 2000
 )
 
-// NameCheck is names to be matched.
+// NameCheck is the request that matches names against the sanctions lists, without storing anything.
 type NameCheck struct {
 	Names     []Name `json:"names" validate:"max=200"`
 	Threshold int64  `json:"threshold,omitzero" validate:"omitempty,min=50,max=100" doc:"Default: COFFER_SCREENING_THRESHOLD"`
 }
 
-// Name is one of them.
+// Name is one of the names in a NameCheck.
 type Name struct {
 	Name  string    `json:"name" validate:"required,max=2000"`
 	Type  list.Type `json:"type,omitempty" validate:"omitempty,oneof=person company vessel any"`
 	Birth string    `json:"birth,omitempty" validate:"max=100" doc:"One that cannot be read lowers no score"`
 }
 
-// NamesChecked has the hits of each name, in order.
+// NamesChecked is the response to a NameCheck. It has the hits of each name, in the order of the request.
 type NamesChecked struct {
 	Set            uint64           `json:"set"`
 	Hits           [][]screener.Hit `json:"hits"`

@@ -8,7 +8,7 @@ import (
 	"coffer/store"
 )
 
-// Statement is the balances of a statement that was imported.
+// Statement summarizes an imported bank statement by its balances and its number of entries.
 type Statement struct {
 	Format   string   `json:"format"`
 	Number   string   `json:"number,omitempty" doc:"The bank's"`
@@ -18,13 +18,13 @@ type Statement struct {
 	Entries  int64    `json:"entries"`
 }
 
-// Balance is what the bank has stated for a day.
+// Balance is the balance that the bank has reported for a day.
 type Balance struct {
 	Day    string        `json:"day"`
 	Amount ledger.Amount `json:"amountMinor"`
 }
 
-// Statements are the latest of a bank account, and the gaps between all.
+// Statements lists the latest statements of a bank account. Gaps covers all of its statements, and not only the listed ones.
 type Statements struct {
 	Statements []Statement `json:"statements" doc:"The latest 400, the oldest first"`
 	Gaps       []string    `json:"gaps,omitempty"`

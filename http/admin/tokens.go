@@ -25,13 +25,13 @@ func (a *area) tokenRoutes() []api.Route {
 	}
 }
 
-// TokenWanted asks for a join token.
+// TokenWanted is the request that creates a join token.
 type TokenWanted struct {
 	Node    string `json:"node,omitempty" validate:"max=100" doc:"The only id that may use it"`
 	Seconds int64  `json:"seconds" validate:"min=1,max=86400"`
 }
 
-// TokenMade is a join token. It is shown once.
+// TokenMade is the response with a new join token. No other response shows the token.
 type TokenMade struct {
 	Token    string `json:"token"`
 	Approval string `json:"approvalId,omitempty" doc:"The token works only when a second operator has approved this"`
@@ -55,7 +55,7 @@ type OpenToken struct {
 	By      string   `json:"createdBy"`
 }
 
-// OpenTokens lists those that no node has used.
+// OpenTokens lists the join tokens that no node has used.
 type OpenTokens struct {
 	Tokens []OpenToken `json:"tokens"`
 }
@@ -98,13 +98,13 @@ func (a *area) revokeToken(c *api.Call, in TokenNamed) (api.Empty, error) {
 	return api.Empty{}, err
 }
 
-// Addition asks for further members.
+// Addition is the request that adds members to the cluster.
 type Addition struct {
 	Nodes    []AddedNode `json:"nodes" validate:"required,min=1,max=6"`
 	Replaces string      `json:"replaces,omitempty" validate:"max=100" doc:"The member whose place the first node takes"`
 }
 
-// AddedNode is a machine whose folder has been written.
+// AddedNode is a new member, for which coffer cluster add has written a setup folder.
 type AddedNode struct {
 	ID      string `json:"id" validate:"required,max=64"`
 	Address string `json:"address" validate:"required,max=300"`

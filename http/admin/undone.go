@@ -10,8 +10,9 @@ import (
 	"coffer/store"
 )
 
-// undoneLater warns of each change that the next start of a node takes back. The changes are
-// made already, so a failure here is one more warning and no error.
+// undoneLater returns a warning for each changed setting that the next start of a node would revert, because that node is
+// configured with another value. The changes are committed already, so a failure to read the configurations is returned as a
+// warning too, and not as an error.
 func (a *area) undoneLater(c *api.Call, changes []settings.Change) (warnings []string) {
 	own, err := a.Configuration(c)
 	if err == nil {
@@ -26,7 +27,7 @@ func (a *area) undoneLater(c *api.Call, changes []settings.Change) (warnings []s
 	return warnings
 }
 
-// withOwn adds the configuration of this node, which the state lacks before an upgrade is finalized.
+// withOwn adds this node's configuration to the recorded ones if it is missing, as it is until an upgrade is finalized.
 func withOwn(recorded []settings.Configuration, own settings.Configuration) []settings.Configuration {
 	if slices.ContainsFunc(recorded, func(c settings.Configuration) bool { return c.Node == own.Node }) {
 		return recorded
@@ -36,7 +37,7 @@ func withOwn(recorded []settings.Configuration, own settings.Configuration) []se
 
 func undoneBy(v *store.View, configurations []settings.Configuration, changes []settings.Change) (warnings []string) {
 	for _, change := range changes {
-		s, _ := settings.Find(change.Name) // the command has refused unknown names
+		s, _ := settings.Find(change.Name) // The command has already rejected unknown names.
 		var nodes []string
 		for _, c := range configurations {
 			if c.Undoes(v, s) {

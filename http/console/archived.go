@@ -6,8 +6,8 @@ import (
 	"coffer/store"
 )
 
-// TryArchive runs a part of a page that may read archived history. If a file of the archive cannot be
-// read, it ends that part and returns the cause, so that the page can show the rest and say what it lacks.
+// TryArchive calls read, which builds a part of a page and may read archived history. If an archive file cannot be read, read
+// is aborted and TryArchive returns the cause. The page can then show its other parts and say what is missing.
 func TryArchive(read func()) (unreadable error) {
 	defer store.CatchArchiveError(&unreadable)
 	read()
@@ -19,19 +19,20 @@ func LacksArchive(err error) bool {
 	return errors.As(err, new(*store.ArchiveError))
 }
 
-// UpToArchive is the table, with a notice if an archive file that cannot be read has ended it early.
+// UpToArchive returns the blocks that show the table. If unreadable is not nil, an unreadable archive file has ended the table
+// early, and a notice says that older rows are missing.
 func (t Table) UpToArchive(unreadable error) []Block {
 	switch {
 	case unreadable == nil:
 		return []Block{t}
-	case len(t.Rows) == 0: // Its words for an empty table would be wrong.
+	case len(t.Rows) == 0: // Omit the table, whose text for "no rows" would be misleading.
 		return []Block{OlderUnavailable}
 	}
 	return []Block{t, OlderUnavailable}
 }
 
-// OlderUnavailable stands in place of rows that lie in an archive file which cannot be read.
+// OlderUnavailable is the notice that is shown in place of rows whose archive file cannot be read.
 var OlderUnavailable = Notice{Tone: LookAt, Title: "Older history is unavailable", Text: "It is in the archive, which this node cannot read now."}
 
-// HistoryUnavailable is the finding of a card that lacks facts, because an archive file cannot be read.
+// HistoryUnavailable is the warning on a Card that is incomplete because an archive file cannot be read.
 const HistoryUnavailable HTML = "Its history is unavailable, because the archive cannot be read"

@@ -1,16 +1,17 @@
 package console
 
-// BarCharts are charts over one axis of time, with the same figures as a table.
+// BarCharts is a block of bar charts that share one time axis. Table shows the same values as text.
 type BarCharts struct {
 	Charts      []BarChart
-	First, Last string // label the axis
-	Unit        string // that one bar stands for
+	First, Last string // the labels at the two ends of the time axis
+	Unit        string // the period that one bar covers
 	Table       Table
 }
 
 func (BarCharts) name() string { return "barCharts" }
 
-// BarChart has its places in percent from the left and the top. Floats only place things: every figure is exact.
+// BarChart is one chart of a BarCharts block. Its coordinates are percentages, measured from the left and from the top. Floats
+// are used only for layout: every number that the reader sees is exact.
 type BarChart struct {
 	Title, Summary string
 	Total          HTML
@@ -18,7 +19,7 @@ type BarChart struct {
 	Bars           []Bar
 }
 
-// Bar is one value of a chart. Its label is what a pointer over it shows.
+// Bar is one value of a chart. Label is its tooltip.
 type Bar struct {
 	X, Y, Width, Height float64
 	Label               string

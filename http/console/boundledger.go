@@ -9,24 +9,25 @@ import (
 	"coffer/store"
 )
 
-// LinePath is the address of the page of a bound ledger's line.
+// LinePath returns the path of the page that shows a statement line of a ledger with a bank account.
 func LinePath(l *payment.Line) string { return Path("ledgers", l.Tenant, "lines", l.ID()) }
 
-// LineTitle names a line by its side and the bank's reference.
+// LineTitle returns the title of a statement line: whether it is a debit or a credit, and the bank's reference.
 func LineTitle(l *payment.Line) string { return Words(Side(l.Amount < 0)) + " " + l.External }
 
-// PayoutPath is the address of the page of a bound ledger's payout.
+// PayoutPath returns the path of the page that shows a payout of a ledger with a bank account.
 func PayoutPath(p *payment.Payment) string { return Path("ledgers", p.Tenant, "payouts", p.ID) }
 
-// inBoundLedgers finds a bank account by its IBAN, an account by its standing reference, a line by its id or
-// the bank's reference, and a payout by its id, its end-to-end id or its reference.
+// inBoundLedgers searches the ledgers that have a bank account. It finds a bank account by its IBAN, an account by its
+// permanent pay-in reference, a statement line by its id or the bank's reference, and a payout by its id, its end-to-end id or
+// its reference.
 func (s *Search) inBoundLedgers() {
 	standing, found := payment.FindStanding(s.View, s.Text)
 	if found && payment.IsBound(s.View, standing.Tenant) {
 		s.AddAccount(standing.Wallet)
 	}
 	s.addLedgerPayout(store.ID("po_" + strings.TrimPrefix(strings.ToLower(s.Text), "po_")))
-	number, _, _ := money.ReadAccount(s.Text) // What is no account number equals none.
+	number, _, _ := money.ReadAccount(s.Text) // If the text is not an account number, it matches no bank account below.
 	for _, name := range payment.BoundLedgers(s.View) {
 		binding, _ := payment.BindingOf(s.View, name)
 		if binding.Account.Number == number {

@@ -12,8 +12,8 @@ import (
 	"coffer/http/api"
 )
 
-// releasedRoutes has a line for each route of a release: the first release that offered it, its surface, its method and
-// its path. A test in http/contract makes it from the OpenAPI documents that the releases have served.
+// releasedRoutes has one line for each released route: the first release that offered the route, the name of its API, its
+// method and its path. A test in http/contract generates the file from the OpenAPI documents that the releases have served.
 //
 //go:embed releasedroutes.txt
 var releasedRoutes string
@@ -56,7 +56,7 @@ func changelog(v *Visit) (Content, error) {
 	})
 }
 
-// programName names a program by its release and its commit, as far as they are known.
+// programName formats the release and the commit of a build as "release (commit)". If one is unknown, it returns the other.
 func programName(release, version string) string {
 	if release == "" || version == "" {
 		return release + version

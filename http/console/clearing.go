@@ -6,21 +6,24 @@ import (
 	"coffer/store"
 )
 
-// Clearing is where a surface departs from the usual way in which staff clear the lines of its bank.
-// With the zero value a line goes to a partner by its id, or to a user by their address or id.
+// Clearing customizes, for one API, how staff clear the unmatched lines of its bank statements. With the zero value, staff name
+// the payee of a line by a partner's id, or by a user's e-mail address or id.
 type Clearing struct {
-	// PayeeField is the field of a name that asks for the payee. Its noun is such as "a partner".
+	// PayeeField returns the form field, with the given name, in which staff enter the payee. The result noun is what texts
+	// call such a payee, for example "a partner".
 	PayeeField func(v *Visit, line payment.Unmatched, name string) (f Field, noun string)
-	// FindPayee turns what was typed into payment.Clear.To. Email is its keyed hash if it is an address.
-	// It must return only ids that exist, because what was typed may be personal and must not be logged.
+	// FindPayee resolves what staff have typed to the id for payment.Clear.To. If the text is an e-mail address, email is its
+	// keyed hash. FindPayee must return only ids that exist, because the typed text may be personal data and must not enter the
+	// log.
 	FindPayee func(r store.Reader, line *payment.Unmatched, typed, email string) store.ID
-	// Named returns the payee who has a reference, or on a platform with account numbers such a number,
-	// where the surface keeps these in rows of its own. It is asked for many that nobody has.
+	// Named returns the payee to whom a payment reference belongs, or an account number on a platform that has such numbers. It
+	// is for an API that stores these in its own tables. Expect many calls with references that belong to nobody.
 	Named func(r store.Reader, reference string) store.ID
-	// Unclaimed makes the routes of the surface's own forms for unclaimed money. It may be nil.
+	// Unclaimed returns the routes behind the API's own forms for unclaimed money. It may be nil.
 	Unclaimed func(*Console) api.Area
-	// Dismisses says that the surface offers its own act to close a line without a posting.
+	// Dismisses is true if the API offers its own action for closing a line without a posting.
 	Dismisses bool
-	// Guard adds to the checks of the routes that clear lines. All platforms of one console share these routes.
+	// Guard adds checks to the spec of the routes that clear lines. All platforms of one console share these routes, so the
+	// checks apply to all of them.
 	Guard func(*api.Spec)
 }

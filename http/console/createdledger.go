@@ -8,10 +8,11 @@ import (
 	"coffer/fsm/ledger/book"
 )
 
-// OfCreatedLedger reports whether an entry is one of the ledger API: a transaction, or without legs a new account.
+// OfCreatedLedger reports whether an entry was written by the ledger API. Such an entry records a transaction or, if it has no
+// legs, the opening of an account.
 func OfCreatedLedger(f *ledger.Fact) bool { return f.Module == book.Platform }
 
-// BookTexts are what a client of a ledger has written about an account or a transaction.
+// BookTexts are the description and the metadata that a client of the ledger API has attached to an account or a transaction.
 type BookTexts struct {
 	Description string            `json:"description"`
 	Metadata    map[string]string `json:"metadata"`
@@ -26,7 +27,8 @@ func (v *Visit) BookTexts(sealed string) (t BookTexts) {
 	return t
 }
 
-// bookStory names the ledger of an entry of the ledger API, and says what the entry is for: "shop: Order 17".
+// bookStory returns a one-line summary of an entry of the ledger API: the ledger, and what the entry is for, as in "shop: Order
+// 17".
 func (v *Visit) bookStory(f *ledger.Fact) string {
 	story := f.PrivateText("name")
 	if len(f.Legs) > 1 {
@@ -40,7 +42,7 @@ func (v *Visit) bookStory(f *ledger.Fact) string {
 	return EntryTenant(v.View, f) + ": " + story
 }
 
-// shortened is as much of a description as a row of a table shows.
+// shortened truncates a description to the length that a table row shows.
 func shortened(text string) string {
 	const most = 120
 	if letters := []rune(text); len(letters) > most {
@@ -49,7 +51,7 @@ func shortened(text string) string {
 	return text
 }
 
-// bookAmounts is what a transaction has credited, with a line for each currency.
+// bookAmounts renders the total that a transaction has credited, with one line for each currency.
 func (v *Visit) bookAmounts(f *ledger.Fact) (lines HTML) {
 	for _, credit := range credits(f) {
 		a, _ := ledger.Get(v.View, credit.Account)

@@ -12,7 +12,7 @@ func (v *Visit) IsStaff(u *identity.User) bool {
 	return u.Person() != "" || len(identity.RolesOf(v.View, *u)) > 0
 }
 
-// staffParagraph stands at the top of the customer page of a member of staff.
+// staffParagraph returns the paragraph at the top of the customer page of a user who is a member of staff.
 func staffParagraph(v *Visit, u *identity.User) Paragraph {
 	words := HTML("<b>This is a member of staff</b> with a local account.")
 	if u.Person() != "" {

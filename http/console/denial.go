@@ -7,13 +7,14 @@ import (
 	"coffer/store"
 )
 
-// Limits of the attempts that one node records in a minute. The audit log is never shortened, so nobody may be able to flood it.
+// These limits cap how many denied attempts one node records in a minute, for one person and in total. The audit log is never
+// truncated, so nobody must be able to flood it.
 const (
 	maxDenialsOfPerson = 5
 	maxDenials         = 30
 )
 
-// denials counts the attempts that were recorded in the current minute.
+// denials counts the denied attempts that were recorded in the current minute, in total and by person.
 type denials struct {
 	mu     sync.Mutex
 	minute store.Time
@@ -21,7 +22,7 @@ type denials struct {
 	by     map[string]int
 }
 
-// admit reports whether one more attempt of a person may be recorded.
+// admit reports whether one more denied attempt by a person may be recorded, and counts it if so.
 func (d *denials) admit(person string, now store.Time) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -39,8 +40,9 @@ func (d *denials) admit(person string, now store.Time) bool {
 	return true
 }
 
-// recordDenial puts into the audit log that a member of staff has tried what their roles do not allow. The route must hold no
-// text that the person has chosen. No view may be open.
+// recordDenial writes to the audit log that a member of staff has tried something that their roles do not allow. It records
+// only attempts in the main console. The route must not contain text that the person has chosen, and the caller must not have a
+// view open.
 func (v *Visit) recordDenial(method, route string) {
 	isStaff := v.console.main() && v.who.Kind == fsm.User && len(v.roles) > 0
 	if !isStaff || !v.console.denials.admit(v.who.ID, v.Now()) {
@@ -53,7 +55,8 @@ func (v *Visit) recordDenial(method, route string) {
 	}
 }
 
-// AsOperator is the reader as the actor of commands that only operators may submit. The caller has checked the reader's role.
+// AsOperator returns an actor with which the reader can submit commands that are reserved for operators. It checks nothing, so
+// the caller must have checked the reader's role.
 func (v *Visit) AsOperator() fsm.Actor {
 	return fsm.Actor{Kind: fsm.Operator, ID: v.who.ID, From: FromConsole}
 }

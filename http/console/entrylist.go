@@ -17,7 +17,8 @@ import (
 	"coffer/store"
 )
 
-// The statuses of an entry. An entry never changes, so they say what has become of its payment.
+// These are the statuses that the list shows for an entry. An entry never changes, so its status describes what has since
+// happened to its payment or transaction.
 const (
 	entryCompleted = "completed"
 	entryPending   = "pending"
@@ -48,7 +49,7 @@ func entryStatus(r store.Reader, f *ledger.Fact) string {
 	return cmp.Or(paymentStatuses[p.Status], entryCompleted)
 }
 
-// entryList is the List of the main console: the entries that have moved money.
+// entryList returns the transaction List of the main console, whose rows are the entries that have moved money.
 func entryList(v *Visit) List[*ledger.Fact] {
 	asked, scale := cmp.Or(v.Param("api"), allAPIs), v.scales()
 	l := List[*ledger.Fact]{Cursor: "below", Rows: v.entriesBelow, Page: v.entriesPage}
@@ -63,7 +64,8 @@ func entryList(v *Visit) List[*ledger.Fact] {
 		if asked != allAPIs && asked != identity.PlatformOf(v.View, tenant) || !v.SeesBooks(tenant) {
 			return false
 		}
-		// The status is read without a filter too, so that the list ends before an entry whose details are unavailable.
+		// Read the status even if the filter does not ask for one. If the entry's details are in an unreadable archive file,
+		// the list then ends here, before that entry.
 		status := entryStatus(v.View, f)
 		return s.Status == "" || s.Status == status
 	}
@@ -77,7 +79,8 @@ func entryList(v *Visit) List[*ledger.Fact] {
 	return l
 }
 
-// entriesBelow walks down the chain. The place of an entry is its height.
+// entriesBelow iterates over the entries of the hash chain in the selection's period, newest first. The cursor of an entry is
+// its height, and the iteration starts below the cursor after.
 func (v *Visit) entriesBelow(s *Selection, after string) iter.Seq2[string, *ledger.Fact] {
 	return func(yield func(string, *ledger.Fact) bool) {
 		below, err := strconv.ParseUint(after, 10, 64)
@@ -112,8 +115,8 @@ func (v *Visit) entriesPage(s *Selection, rows []*ledger.Fact, older string) Con
 	return content
 }
 
-// scales turns the amounts of entries into values. It remembers the decimals that created ledgers
-// have given to their currencies, by ledger and code.
+// scales converts the amounts of entries from minor units to Values. A created ledger may define the decimals of its
+// currencies, so scales caches them by ledger and currency code.
 type scales struct {
 	v        *Visit
 	decimals map[[2]string]int
@@ -132,7 +135,7 @@ func (s scales) value(f *ledger.Fact, units ledger.Amount, currency string) Valu
 	return Value{money.FormatDecimal(int64(max(units, -units)), s.decimals[key]), currency}
 }
 
-// shown are the amounts that a table shows for an entry.
+// shown returns the amounts that a table shows for an entry. An entry of the ledger API has one for each currency.
 func (s scales) shown(f *ledger.Fact) (values []Value) {
 	if !OfCreatedLedger(f) {
 		return []Value{ValueOf(f.Amount, f.Currency)}
@@ -143,7 +146,8 @@ func (s scales) shown(f *ledger.Fact) (values []Value) {
 	return values
 }
 
-// credits adds up what an entry has credited in each currency, under the first account in it.
+// credits adds up what an entry has credited, and returns one leg for each currency. The Account of that leg is the entry's
+// first account in the currency.
 func credits(f *ledger.Fact) (sums []ledger.Leg) {
 	for _, leg := range f.Legs {
 		currency := cmp.Or(leg.Currency, f.Currency)

@@ -6,7 +6,8 @@ import (
 	"coffer/fsm/approval"
 )
 
-// approveOpens is the button that opens the question of an approval, on every card.
+// approveOpens is the label of the button that opens the confirmation form of an approval. Every Card uses this label, and
+// BarApproval recognizes the approve action by it.
 const approveOpens = "Approve…"
 
 var lapseWords = map[approval.Lapse]HTML{
@@ -15,15 +16,16 @@ var lapseWords = map[approval.Lapse]HTML{
 	approval.AskerWithoutFactor: "The person who has asked no longer has the second factor of that sign-in, so this cannot be approved",
 }
 
-// Lapsed takes the approval from the acts of a card if its request has lapsed, and says why in the
-// first finding. The other acts stay, so that the request can be rejected. Call it once the acts are set.
+// Lapsed removes the approve action from a Card if its approval request has lapsed, and gives the reason as the first warning.
+// The other actions remain, so that the request can still be rejected. Call it after Acts is set.
 func (c *Card) Lapsed(lapse approval.Lapse) {
 	if lapse != "" {
 		c.BarApproval(lapseWords[lapse])
 	}
 }
 
-// BarApproval removes the approval, and puts the reason first unless the card has it already.
+// BarApproval removes the approve action from a Card. It adds why as the first warning, unless the Card has that warning
+// already.
 func (c *Card) BarApproval(why HTML) {
 	c.Acts = slices.DeleteFunc(c.Acts, func(a Ask) bool { return a.Open == approveOpens })
 	if !slices.Contains(c.Unusual, why) {

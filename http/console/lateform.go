@@ -8,8 +8,9 @@ import (
 	"coffer/http/api"
 )
 
-// signInFirst answers a request without a session. Whoever has sent a form must not believe that it
-// has worked, so the sign-in page says that it has not, and leads back to the page of the form.
+// signInFirst responds to a request that has no session with a redirect to the sign-in page. Somebody who has submitted a form
+// must not believe that it worked. So after a POST the sign-in page says that nothing was done, and then leads back to the page
+// with the form.
 func (v *Visit) signInFirst() api.Responder {
 	if v.Request.Method != http.MethodPost {
 		return Redirect(v.signInFor(v.Request))
@@ -22,7 +23,8 @@ func (v *Visit) signInFirst() api.Responder {
 	return v.Done(WithQuery(v.path("sign-in"), back), "<b>Nothing was done.</b> Your sign-in had ended. Sign in, and send the form again.")
 }
 
-// factorFirst answers a request whose session lacks a second factor.
+// factorFirst responds to a request whose session lacks a second factor with a redirect to the second-factor page. After a
+// POST, that page says that nothing was done.
 func (v *Visit) factorFirst() api.Responder {
 	if v.Request.Method != http.MethodPost {
 		return Redirect(v.path("second-factor"))

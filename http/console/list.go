@@ -13,23 +13,24 @@ import (
 	"coffer/store"
 )
 
-// List is the transactions that one reader sees in one console. All lists have the same filter and
-// the same export. Its functions run within a view, and an export calls them in many views.
+// List describes the transactions that one reader sees in one console. All lists share the same filter form and the same CSV
+// export. Its functions are called while a view is open, but an export calls them across many views.
 type List[T any] struct {
 	Statuses []Choice
-	Fields   []Field // of the filter, beside those that all lists have
-	Cursor   string  // the parameter that holds the place behind which a page begins
-	// Rows visits the selection's period newest first, behind a place that it has given before.
-	// It does little work between two rows, because callers bound the rows that they look at.
+	Fields   []Field // filter fields in addition to those that all lists have
+	Cursor   string  // the name of the query parameter that holds the cursor of a page
+	// Rows iterates over the rows in the selection's period, newest first, each with its cursor. It starts behind after, which
+	// is empty or a cursor that Rows has yielded before. It must do little work between two rows, because callers limit the
+	// cost of a page by the number of rows that they examine.
 	Rows func(s *Selection, after string) iter.Seq2[string, T]
-	// Fits tells whether the reader sees a row, and whether it has the status and the amount.
+	// Fits reports whether the reader may see a row, and whether the row has the selected status and amount.
 	Fits   func(s *Selection, row T) bool
 	Record func(T) Record
-	// Page shows the rows that fit. Its table leads on to older, unless that is empty.
+	// Page renders the matching rows. Its table links to older, the address of the next page, unless older is empty.
 	Page func(s *Selection, rows []T, older string) Content
 }
 
-// Record is a transaction in an export, and among the hits of a search.
+// Record describes one transaction for the CSV export and for search results.
 type Record struct {
 	Path, ID               string
 	At                     store.Time
@@ -39,19 +40,19 @@ type Record struct {
 	Reference, Description string
 }
 
-// listPath is that of the List in each console.
+// listPath is the path of the transaction List, relative to the root of each console.
 const listPath = "/transactions"
 
-// MaxExamined bounds the rows that one scan of one page looks at.
+// MaxExamined is the maximum number of rows that one scan examines for one page.
 const MaxExamined = 2000
 
-// examineRows looks at rows until it has taken enough, or has seen MaxExamined. It returns the place
-// behind which more rows follow, if any do.
+// examineRows calls take for each row, until take has accepted enough rows or MaxExamined rows have been examined. If more rows
+// follow, it returns the cursor at which to continue. Otherwise it returns an empty string.
 func examineRows[T any](rows iter.Seq2[string, T], enough int, take func(T) bool) (next string) {
 	return examineUpTo(MaxExamined, rows, enough, take)
 }
 
-// examineUpTo is examineRows with another bound than MaxExamined.
+// examineUpTo is like examineRows, but examines up to most rows instead of MaxExamined.
 func examineUpTo[T any](most int, rows iter.Seq2[string, T], enough int, take func(T) bool) (next string) {
 	examined, last := 0, ""
 	for place, row := range rows {
@@ -65,7 +66,8 @@ func examineUpTo[T any](most int, rows iter.Seq2[string, T], enough int, take fu
 	return ""
 }
 
-// Behind makes a scan of the store one of List.Rows or Scan. A damaged place is the beginning.
+// Behind adapts a scan of the store for List.Rows or Scan, whose cursors are strings. It encodes the store's cursors in hex. If
+// after is malformed, the scan starts from the beginning.
 func Behind[T any](after string, scan func(store.Cursor) iter.Seq2[store.Cursor, T]) iter.Seq2[string, T] {
 	return func(yield func(string, T) bool) {
 		start, err := hex.DecodeString(after)
@@ -80,7 +82,7 @@ func Behind[T any](after string, scan func(store.Cursor) iter.Seq2[store.Cursor,
 	}
 }
 
-// Show answers for Page.Show: the filter, a page of the rows that fit it, and the link to their export.
+// Show implements Page.Show for the list. It renders the filter form, one page of matching rows, and the link to their export.
 func (l List[T]) Show(v *Visit) (Content, error) {
 	s, fields, home := l.filter(v)
 	query := url.Values{}
@@ -109,7 +111,8 @@ func (l List[T]) Show(v *Visit) (Content, error) {
 			return fits
 		})
 	})
-	if unreadable != nil && len(rows) == 0 && v.Request.URL.RawQuery != "" { // All that was asked for is unavailable.
+	// Everything that the query asks for is in an unreadable archive file, so there is no partial page to show.
+	if unreadable != nil && len(rows) == 0 && v.Request.URL.RawQuery != "" {
 		return Content{}, unreadable
 	}
 	export := Link(WithQuery(home+exportPath, query), "Export as CSV")
@@ -126,12 +129,15 @@ func (l List[T]) Show(v *Visit) (Content, error) {
 	return content, nil
 }
 
-// filter reads the query. Home is the root of the console that lists the API which it asks for.
+// filter parses the filter from the query, and returns the fields of its form. The result home is the root path of the console
+// that lists the selected API, which may be another console.
 func (l List[T]) filter(v *Visit) (s Selection, fields []Field, home string) {
 	s, fields = v.selection(l.Statuses)
 	choice, home := v.apiField()
 	fields = slices.Concat([]Field{choice}, fields, l.Fields)
-	for i, f := range fields { // Param drops such a value, which would select more than was asked for.
+	// Param returns "" for a value that is too long or malformed. Report such a value, because ignoring it would select more
+	// than was asked for.
+	for i, f := range fields {
 		if f.Label != "" && v.Param(f.Name) == "" && strings.TrimSpace(v.Request.URL.Query().Get(f.Name)) != "" {
 			fields[i].Wrong = f.Label + " must be a short text."
 		}
@@ -139,7 +145,7 @@ func (l List[T]) filter(v *Visit) (s Selection, fields []Field, home string) {
 	return s, fields, home
 }
 
-// wrongOf is why the first field that cannot be read was refused, if there is one.
+// wrongOf returns the error message of the first invalid field, or an empty string if all fields are valid.
 func wrongOf(fields []Field) (wrong string) {
 	for _, f := range fields {
 		wrong = cmp.Or(wrong, f.Wrong)
@@ -147,7 +153,7 @@ func wrongOf(fields []Field) (wrong string) {
 	return wrong
 }
 
-// allAPIs is the choice of all that the main list has.
+// allAPIs is the value of the API filter that selects everything in the main console's list.
 const allAPIs = "all"
 
 var apis = []Choice{
@@ -155,8 +161,9 @@ var apis = []Choice{
 	{book.Platform, "Ledger API"}, {identity.VirtuOZ, "VirtuOZ"}, {identity.MyPayVerse, "MyPayVerse"},
 }
 
-// apiField offers the APIs whose transactions the reader sees in some console, and returns the root of
-// the console for the chosen one. An API's own console comes before an accountant's view of its books.
+// apiField returns the filter field that offers each API whose transactions the reader may see in some console. The result home
+// is the root path of the console that lists the selected API. If the reader can use an API's own console, that takes
+// precedence over an accountant's view of its books in the main console.
 func (v *Visit) apiField() (f Field, home string) {
 	homes := map[string]string{}
 	for _, o := range v.offices() {
@@ -179,7 +186,7 @@ func (v *Visit) apiField() (f Field, home string) {
 	return f, cmp.Or(homes[f.Value], v.console.root)
 }
 
-// Opens reports whether the reader's roles open the page that has a Path in this console.
+// Opens reports whether this console currently has a page with the given Page.Path, and the reader's roles allow opening it.
 func (v *Visit) Opens(path string) bool {
 	p := v.console.pageAt(path)
 	return p != nil && v.console.shows(p) && v.Reads(p.Roles...)

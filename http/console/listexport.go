@@ -16,7 +16,7 @@ import (
 
 const exportPath = listPath + ".csv"
 
-// An export ends after so many transactions, or after it has looked at so many rows.
+// An export ends after maxExported transactions, or after it has examined maxExportExamined rows.
 const (
 	maxExported       = 100_000
 	maxExportExamined = 1_000_000
@@ -24,7 +24,7 @@ const (
 
 var exportColumns = []string{"time", "id", "api", "ledger", "type", "status", "amount", "currency", "reference", "description"}
 
-// ExportPage is the page that downloads a List as CSV. It takes the roles of the list's own page.
+// ExportPage returns the page that downloads a List as CSV. Pass the same roles as for the page that shows the list.
 func ExportPage[T any](roles []string, list func(*Visit) List[T]) Page {
 	return Page{Path: exportPath, Under: listPath, Roles: roles, Serve: func(v *Visit) (answer api.Responder, err error) {
 		err = v.Read(func() error {
@@ -57,8 +57,9 @@ func exportLimit(v *Visit) int {
 	return maxExported
 }
 
-// export reads each part in a view of its own and sends it once that is closed, so a slow client
-// holds none open. A file that ends at a limit says so in its last row, with the address of the rest.
+// export writes the list as CSV, with at most room transactions. It reads each chunk in a view of its own and sends the chunk
+// after closing that view, so a slow client keeps no view open. If the export reaches a limit, its last row says so and gives
+// the address of the rest.
 func (l List[T]) export(v *Visit, s *Selection, to io.Writer, room int) error {
 	var text bytes.Buffer
 	file, rows, after := csv.NewWriter(&text), [][]string{exportColumns}, v.Param(l.Cursor)
@@ -76,7 +77,7 @@ func (l List[T]) export(v *Visit, s *Selection, to io.Writer, room int) error {
 		return nil
 	}
 	for examined := MaxExamined; ; examined += MaxExamined {
-		// The deadline of a call is too short for a download.
+		// Read with the underlying context, because the deadline of the api.Call is too short for a download.
 		if err := v.console.Reader.Read(v.Call.Context, fsm.Stale, func(view *store.View) error { return v.in(view, readPart) }); err != nil {
 			return err
 		}
@@ -97,7 +98,7 @@ func (l List[T]) export(v *Visit, s *Selection, to io.Writer, room int) error {
 	}
 }
 
-// exportRows has one row for each currency.
+// exportRows returns the CSV rows of a transaction, one for each currency.
 func (v *Visit) exportRows(r Record) (rows [][]string) {
 	for _, value := range r.Values {
 		rows = append(rows, []string{

@@ -10,19 +10,20 @@ import (
 type menuGroup struct {
 	Name  string
 	Items []menuItem
-	// With several offices the menu is too long for a screen, so its groups fold.
+	// Folds makes the group collapsible, because the menu of several consoles is too long for a screen. Open means that the
+	// group starts expanded.
 	Folds, Open bool
 }
 
 type menuItem struct {
 	Title, Path string
 	Count       int
-	AtLeast     bool // the count has stopped before the end of a queue
+	AtLeast     bool // Count is a lower bound, because counting stopped before the end of a queue
 	Current     bool
 }
 
-// wholeMenu lists the pages that the reader may open, in all their offices. A branch is one group
-// under its name, unless it is their only office.
+// wholeMenu returns the menu of all pages that the reader may open, across all consoles in which they are signed in. The pages
+// of a branch console form one group under its name, unless the reader is signed in to that console alone.
 func (v *Visit) wholeMenu() []menuGroup {
 	offices := v.offices()
 	groups, several := make([]menuGroup, len(groupNames)), len(offices) > 1
@@ -30,7 +31,8 @@ func (v *Visit) wholeMenu() []menuGroup {
 		groups[i] = menuGroup{Name: groupNames[i], Folds: several && groupNames[i] != "", Open: v.console.main()}
 	}
 	if v.who.Kind != fsm.User && (len(offices) == 0 || v.page.Public && v.console.main()) {
-		offices = append([]*Visit{v}, offices...) // for the public pages
+		// Include the current console even without a session, so that the menu lists its public pages.
+		offices = append([]*Visit{v}, offices...)
 	}
 	var branches []menuGroup
 	waits := false
@@ -56,7 +58,7 @@ func (v *Visit) wholeMenu() []menuGroup {
 	return slices.Insert(groups, int(Platform), branches...)
 }
 
-// listed returns the pages of one office's menu that the reader may open, from the top.
+// listed returns the pages in the menu of this visit's console that the reader may open, in menu order.
 func (v *Visit) listed() (pages []*Page) {
 	for i := range v.console.pages {
 		if p := &v.console.pages[i]; p.Menu != 0 && v.console.shows(p) && (p.Public || v.Reads(p.Roles...)) && (p.Listed == nil || p.Listed(v)) {
@@ -67,12 +69,13 @@ func (v *Visit) listed() (pages []*Page) {
 	return pages
 }
 
-// menuItem leads to a page of one of the reader's offices.
+// menuItem returns the menu link to the page p in the console of o, which is one of the reader's offices.
 func (v *Visit) menuItem(o *Visit, p *Page) menuItem {
 	return menuItem{Title: p.Title, Path: o.console.root + p.Path, Current: o == v && (p == v.page || p.Path != "" && p.Path == v.page.Under)}
 }
 
-// home is the reader's first office. It gives each page its name and the links around it.
+// home returns the Visit of the first console in which the reader is signed in, or v if there is none. That console supplies
+// the name and the surrounding links of every page.
 func (v *Visit) home() *Visit {
 	if offices := v.offices(); len(offices) > 0 {
 		return offices[0]
@@ -80,7 +83,8 @@ func (v *Visit) home() *Visit {
 	return v
 }
 
-// whoLine says who has signed in to an office. Its Name is empty where the account before it has the same address.
+// whoLine shows the account and the roles with which the reader is signed in to one console. Name is empty if the account on
+// the previous line has the same e-mail address.
 type whoLine struct{ Name, Roles string }
 
 func (v *Visit) accounts() (all []whoLine) {
@@ -101,7 +105,7 @@ func (v *Visit) accounts() (all []whoLine) {
 	return all
 }
 
-// searches reports whether the search admits the reader.
+// searches reports whether the reader may open the search page.
 func (v *Visit) searches() bool {
 	p := v.console.trunk.pageAt("/search")
 	return p != nil && v.opens(p)

@@ -6,10 +6,10 @@ import (
 	"coffer/store"
 )
 
-// Offsite is how the offsite store stands, as a node sees it. It is zero without a store.
+// Offsite is the status of the offsite store, as one node sees it. It is the zero value if the node has no offsite store.
 type Offsite struct {
 	Location string
-	Leads    bool          // only the leader knows the rest
+	Leads    bool          // this node is the leader; only the leader knows Lag and Proven
 	Lag      time.Duration // the age of the oldest entry that the store lacks
 	Proven   store.Time    // when a base was last restored and verified; 0 for never
 }

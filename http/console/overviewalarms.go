@@ -8,10 +8,11 @@ import (
 	"coffer/fsm/modules"
 )
 
-// overviewAlarms bounds the alarms that the overview names.
+// overviewAlarms is the maximum number of alarms that the overview page lists individually.
 const overviewAlarms = 3
 
-// withAlarms adds their number to the figures that end the blocks, and a notice if there is any.
+// withAlarms adds the alarms to the blocks of the overview page. If the last block is Figures, it gets the number of alarms. If
+// any alarm is raised, a notice is put in front of the blocks.
 func withAlarms(blocks []Block, alarms []fsm.Alarm) []Block {
 	count := HTML("None")
 	if len(alarms) > 0 {
@@ -35,7 +36,7 @@ func alarmNotice(alarms []fsm.Alarm) Notice {
 	return notice
 }
 
-// alarmText says since when an alarm is raised, its present cause, and what to do.
+// alarmText describes an alarm: when it was raised, its current cause, and what to do about it.
 func (v *Visit) alarmText(a fsm.Alarm) HTML {
 	reason := cmp.Or(a.Reason, "no reason given")
 	cause := Text("Cause: %v.", reason)
@@ -46,7 +47,7 @@ func (v *Visit) alarmText(a fsm.Alarm) HTML {
 	return Text("%v<br>%v<br>The manual has more in %v.", cause, kind.RemedyFor(a.Node), Mono(kind.ManualPath()))
 }
 
-// chainNotices is a notice about a broken chain, or none.
+// chainNotices returns a notice if the latest scan has found the hash chain broken, and otherwise nil.
 func chainNotices(v *Visit) []Block {
 	scan, scanned := ledger.LatestScan(v.View)
 	if !scanned || scan.OK {
@@ -56,7 +57,7 @@ func chainNotices(v *Visit) []Block {
 	return []Block{Notice{Tone: Failed, Title: "The chain is broken at entry " + Number(scan.BrokenAt), Text: advice}}
 }
 
-// splitNotices sets the notices among some blocks apart from the others.
+// splitNotices separates the notices from the other blocks, and keeps the order within each group.
 func splitNotices(blocks []Block) (notices, others []Block) {
 	for _, block := range blocks {
 		_, isNotice := block.(Notice)

@@ -12,51 +12,51 @@ import (
 	"coffer/http/api"
 )
 
-// Part is what one package adds to the console. That of a surface has a Platform. One without is about
-// all platforms, as the books and the bank are; the console asks it only for Pages and Common.
-// Every function may be nil.
+// Part is what one package adds to the console. The Part of an API has a Platform. A Part without one covers all platforms, as
+// those of the packages books and bank do, and the console uses only its Pages and Common. Every function may be nil.
 type Part struct {
-	Platform string   // the tenant that it is about, with its partners
-	Staff    []string // roles that see its customers and their money, as auditors do
-	Office   *Office  // nil where staff are users of AEVION
+	Platform string   // the tenant that the part covers, together with that tenant's partners
+	Staff    []string // roles that may see the platform's customers and their money, as auditors may
+	Office   *Office  // nil if the platform's staff are AEVION users, who sign in to the main console
 	Support  Support
 	Clearing Clearing
 	Pages    []Page
-	Queues   []Queue // of "Waiting for you"
-	// Find adds its own things to the search, for readers with one of the roles of Staff.
+	Queues   []Queue // the queues that it adds to the page "Waiting for you"
+	// Find adds the part's own objects to the results of a search. It is called for readers who have one of the Staff roles.
 	Find func(*Search)
-	// EntryFacts adds to the page of any entry that moves money, such as a link to its refund.
+	// EntryFacts returns further details for the page of any entry that moves money, such as a link to its refund.
 	EntryFacts func(v *Visit, transaction string) Facts
-	// Secret has the beginnings of the names of commands, such as "governance.", of which no page says who has asked.
+	// Secret lists prefixes of command names, such as "governance.". No page reveals who has submitted one of these commands.
 	Secret []string
 
-	Offers func(*Visit) []Ask // buttons of the overview
+	Offers func(*Visit) []Ask // buttons for the overview page
 
-	// Common is for a part without a Platform.
+	// Common is used only if the part has no Platform.
 	Common Common
 }
 
-// Common is what a part about all platforms adds beside its pages. Every function may be nil.
+// Common is what a Part that covers all platforms adds to the console besides its Pages. Every function may be nil.
 type Common struct {
-	// Areas are the routes that its forms call, made with Console.Area. It is called once for each console.
+	// Areas returns the route groups that the part's forms call, built with Console.Area. It is called once for each console.
 	Areas func(*Console) []api.Area
-	// Pages and Queues are what it adds to a console, which may be that of an Office.
+	// Pages and Queues return what the part adds to a console, which may be the main console or that of an Office.
 	Pages  func(*Console) []Page
 	Queues func(*Console) []Queue
-	// Label stands in place of the name of an API on the cards of its Queues in the main console.
+	// Label is shown instead of the name of an API on the items of Queues in the main console.
 	Label string
-	// Overview begins the first page, and its notices go to the very top. If no part has blocks for the reader,
-	// Visit.ChainFigures do.
+	// Overview returns the blocks at the start of the overview page. Notices among them move to the very top. If no part has
+	// blocks for the reader, the page shows Visit.ChainFigures instead.
 	Overview func(*Visit) []Block
-	// Entry is the page of an entry without its proof, and reports whether the part has one for it.
+	// Entry returns the content of an entry's page, without the proof. It returns false if the part has no page for this entry.
 	Entry func(*Visit, *ledger.Fact) (Content, bool)
-	// Wallet adds to the page with the history of a wallet.
+	// Wallet returns further blocks for the page that shows the history of a wallet.
 	Wallet func(*Visit, *ledger.Account) []Block
-	// Alarm adds to the card of an alarm.
+	// Alarm adds details to the Card of an alarm.
 	Alarm func(*Visit, fsm.Alarm, *Card)
-	// Request adds warnings and context to the card of a request of staff, whose effects are given.
+	// Request adds warnings and context to the Card of an approval request by staff. It receives the effects of the requested
+	// action.
 	Request func(*Visit, *approval.Wish, *fsm.Effects, *Card)
-	// CarriedOut is told of a task that has taken effect.
+	// CarriedOut is called after a task has taken effect, either at once or through the approval of a second person.
 	CarriedOut func(c *Console, by fsm.Actor, t *clerk.Task)
 }
 
@@ -75,7 +75,7 @@ func BookReadersOf(parts []Part) []string {
 	return append(StaffOf(parts), identity.Accountant, identity.Treasurer)
 }
 
-// add gives the console the pages of a part, each at the place that its After asks for.
+// add inserts pages into the console. Each goes behind the page that its After names, or at the end if there is no such page.
 func (c *Console) add(pages []Page) {
 	for _, p := range pages {
 		at := slices.IndexFunc(c.pages, func(other Page) bool { return other.Path == p.After })
@@ -86,7 +86,8 @@ func (c *Console) add(pages []Page) {
 	}
 }
 
-// addCommonQueues must come before the pages of the queue are made, whose roles are those of all queues.
+// addCommonQueues adds the queues of the parts that cover all platforms. It must run before the queue's pages are built,
+// because those pages admit the roles of all queues.
 func (c *Console) addCommonQueues() {
 	for _, common := range c.trunk.common {
 		if common.Queues == nil {
@@ -102,7 +103,8 @@ func (c *Console) addCommonQueues() {
 	}
 }
 
-// addCommonPages comes last, so that such a page can follow any other.
+// addCommonPages adds the pages of the parts that cover all platforms. It runs after the pages of the other parts are added, so
+// that Page.After can name any of them.
 func (c *Console) addCommonPages() {
 	for _, common := range c.trunk.common {
 		if common.Pages != nil {
@@ -111,13 +113,13 @@ func (c *Console) addCommonPages() {
 	}
 }
 
-// Commons returns what the parts about all platforms add.
+// Commons returns the Common of each part that covers all platforms.
 func (c *Console) Commons() []Common { return c.trunk.common }
 
-// Tenant is that of the users who sign in to the console.
+// Tenant returns the tenant whose users sign in to this console.
 func (c *Console) Tenant() string { return c.tenant }
 
-// keepsSecret reports whether a part hides who has asked for a command.
+// keepsSecret reports whether some Part.Secret covers a command, so that pages must hide who has submitted it.
 func (c *Console) keepsSecret(command string) bool {
 	return slices.ContainsFunc(c.Parts, func(p Part) bool {
 		return slices.ContainsFunc(p.Secret, func(prefix string) bool { return strings.HasPrefix(command, prefix) })
@@ -127,8 +129,8 @@ func (c *Console) keepsSecret(command string) bool {
 // Root is the path of the console's first page.
 func (c *Console) Root() string { return c.root }
 
-// Area has routes at a path below Root, such as "/lines", for acts that no API offers. With api.Bearer
-// as their Auth only the console's own forms reach them, as the reader: see relayed.
+// Area returns a route group at a path below Root, such as "/lines", for actions that no API offers. If a route has api.Bearer
+// as its Auth, only the console's own forms can call it, on behalf of the reader: see relayed.
 func (c *Console) Area(path string, codes api.Codes, routes ...api.Route) api.Area {
 	return api.Area{
 		Name: c.named("console-" + strings.TrimPrefix(path, "/")), Prefix: c.root + path, Envelope: api.ProblemDetails{}, Codes: codes,

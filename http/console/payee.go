@@ -5,7 +5,8 @@ import (
 	"coffer/store"
 )
 
-// AddressFields ask for the postal address that a request has in a member. All may stay empty.
+// AddressFields returns the form fields for a postal address. The argument member names the JSON field of the request that
+// holds the address. All fields are optional.
 func AddressFields(member string) []Field {
 	return []Field{
 		{Name: member + ".street", Label: "Street", Optional: true},
@@ -16,7 +17,7 @@ func AddressFields(member string) []Field {
 	}
 }
 
-// CheckLeftOut says on the card of a payout why an export has left it out, if one has.
+// CheckLeftOut adds a warning to the Card of a payout if an export has left the payout out of its bank file, with the cause.
 func (v *Visit) CheckLeftOut(platform string, payout store.ID, c *Card) {
 	cause, left := payment.CauseOfOmission(v.View, platform, payout)
 	c.Check(left, Text("The export has left it out, because it %v", cause), "")

@@ -11,10 +11,11 @@ var Platforms = []Choice{
 	{identity.AEVION, "AEVION"}, {identity.Qash, "Qash"}, {identity.VaultsPay, "VaultsPay"}, {identity.VirtuOZ, "VirtuOZ"}, {identity.MyPayVerse, "MyPayVerse"},
 }
 
-// MaxSummed bounds the partners of one platform that a page looks at.
+// MaxSummed is the maximum number of one platform's partners that a page reads.
 const MaxSummed = 300
 
-// TenantsOn lists a platform and its oldest partners, and reports whether these are all.
+// TenantsOn returns a platform followed by its oldest partners, at most MaxSummed of them. It reports whether these are all
+// partners.
 func TenantsOn(r store.Reader, platform string) (tenants []string, complete bool) {
 	partners, next := store.Collect(identity.Partners(r, platform, nil), MaxSummed)
 	tenants = []string{platform}
@@ -24,5 +25,5 @@ func TenantsOn(r store.Reader, platform string) (tenants []string, complete bool
 	return tenants, next == nil
 }
 
-// StatingRails are the rails whose statements say what has come in.
+// StatingRails are the payment rails whose statements report incoming payments.
 var StatingRails = [...]string{payment.Bank, payment.Stripe, payment.Sandbox}

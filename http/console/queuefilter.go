@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// queueFilter is what the reader has chosen among the matters that wait.
+// queueFilter is the filter that the reader has set on the page of pending queue items.
 type queueFilter struct {
 	Selection
-	queues []openQueue // of the chosen API and kind
+	queues []openQueue // the readable queues that match the selected API and kind
 	fields []Field
 }
 
@@ -33,7 +33,7 @@ func readQueueFilter(v *Visit) queueFilter {
 
 func valueOfLabel(label string) string { return strings.ToLower(strings.ReplaceAll(label, " ", "-")) }
 
-// labelField offers each of the labels once, or all of them.
+// labelField returns a filter field whose choices are "All" and each distinct label. It sorts and compacts labels in place.
 func labelField(v *Visit, name, title string, labels []string) Field {
 	f := Field{Name: name, Label: title, Value: v.Param(name), Choices: []Choice{{Label: "All"}}}
 	slices.Sort(labels)
@@ -46,12 +46,13 @@ func labelField(v *Visit, name, title string, labels []string) Field {
 	return f
 }
 
-// narrows reports whether the reader has chosen anything.
+// narrows reports whether the reader has set any field of the filter.
 func (f *queueFilter) narrows() bool {
 	return slices.ContainsFunc(f.fields, func(field Field) bool { return field.Value != "" })
 }
 
-// fits reports whether an item has the currency and the amount. One without an amount has neither.
+// fits reports whether a queue item matches the filter's currency and amount. An item without an amount matches only if the
+// filter asks for neither.
 func (f *queueFilter) fits(it *item) bool {
 	if !f.Priced() {
 		return true
@@ -60,11 +61,12 @@ func (f *queueFilter) fits(it *item) bool {
 	return value != Value{} && f.Admits(value)
 }
 
-// The parameters with the places behind which the three lists of the queue's page begin.
+// These query parameters hold the cursors of the three lists on the queue's page: the items that are pending for the reader,
+// for other people, and for the bank.
 const yoursAfter, othersAfter, bankAfter = "after", "others", "bank"
 
-// queueQuery is the reader's filter and places. The page of a matter carries them, so that a
-// decision leads back to the list that the reader came from.
+// queueQuery returns the query parameters that hold the reader's filter and cursors. The page of a queue item carries them
+// along, so that a decision leads back to the list that the reader came from.
 func queueQuery(v *Visit) url.Values {
 	kept, query := url.Values{}, v.Request.URL.Query()
 	for _, name := range []string{"api", "kind", "currency", "min", "max", "from", "to", yoursAfter, othersAfter, bankAfter} {

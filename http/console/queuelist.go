@@ -2,19 +2,19 @@ package console
 
 import "slices"
 
-// Limits of one list on the queue's page. It goes on behind them on its next page.
+// These limits apply to each list on the queue's page. The list's next page continues where a limit has stopped it.
 const (
-	maxQueueRows = 1500 // that it looks at, so that all lists together fit into the 100 ms of a page
-	maxTotalled  = 1000 // that the headline counts
+	maxQueueRows = 1500 // rows examined, so that all lists together fit into the 100 ms that a page may take
+	maxTotalled  = 1000 // items counted for the headline
 )
 
-// queueList is one page of the matters that wait for the reader, for others, or for the bank.
+// queueList is one page of the queue items that are pending for the reader, for other people, or for the bank.
 type queueList struct {
-	parameter string // of the query, with the place behind which it begins
-	paged     bool   // it does not begin with the oldest
+	parameter string // the name of the query parameter that holds the list's cursor
+	paged     bool   // this is not the first page, so older items may precede it
 	items     []item // at most PageRows
-	count     int    // of all that were found, from the first of items on
-	cut       bool   // rows follow that were not looked at
+	count     int    // the matching items from the start of this page on, including those beyond the page
+	cut       bool   // the scan stopped at a limit, before the last row
 	next      queuePlace
 }
 
@@ -31,7 +31,8 @@ func (f *queueFilter) bank(v *Visit) queueList {
 	return f.list(v, bankAfter, PageRows, func(q openQueue) bool { return !q.counted() }, func(*item) bool { return true })
 }
 
-// list counts up to most of the items that belong to it and fit the filter, in the queues that it reads.
+// list builds one page of a list. It merges the queues that reads accepts, oldest first, and keeps the items that satisfy both
+// belongs and the filter. It goes on counting matches beyond the end of the page, up to most.
 func (f *queueFilter) list(v *Visit, parameter string, most int, reads func(openQueue) bool, belongs func(*item) bool) queueList {
 	after := parseQueuePlace(v.Request.URL.Query().Get(parameter))
 	l := queueList{parameter: parameter, paged: after != queuePlace{}}
@@ -67,13 +68,13 @@ func (f *queueFilter) list(v *Visit, parameter string, most int, reads func(open
 // goesOn reports whether the list has a next page.
 func (l *queueList) goesOn() bool { return l.cut || l.count > len(l.items) }
 
-// whole reports whether the page has all of the list.
+// whole reports whether this page holds the entire list.
 func (l *queueList) whole() bool { return !l.paged && !l.goesOn() }
 
-// empty reports whether the list is known to have nothing.
+// empty reports whether the entire list is known to be empty, and not just this page.
 func (l *queueList) empty() bool { return l.whole() && len(l.items) == 0 }
 
-// table shows the items, with the ways to the list's other pages.
+// table renders the items, with links to the list's first and next pages.
 func (l *queueList) table(v *Visit) []Block {
 	table := Table{Columns: []Column{Main("What"), State("API"), State("Since"), Amounts("Amount")}, Empty: "There is nothing newer."}
 	if l.cut {

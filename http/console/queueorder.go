@@ -11,10 +11,11 @@ import (
 	"coffer/store"
 )
 
-// queuePlace is where a row stands among those of all queues. It stays valid when the row is decided.
+// queuePlace is the position of a row in the merged order of all queues: by time, then queue, then key. It serves as a cursor,
+// and stays valid after the row has been decided and has left its queue.
 type queuePlace struct {
 	at         store.Time
-	queue, key string // both empty in front of all rows of the time
+	queue, key string // if both are empty, the position is before all rows of that time
 }
 
 func (p queuePlace) compare(other queuePlace) int {
@@ -25,12 +26,12 @@ func compareRows(a, b queueRow) int {
 	return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.key, b.key))
 }
 
-// String is the place as an address has it.
+// String encodes the position for use in a URL.
 func (p queuePlace) String() string {
 	return fmt.Sprintf("%d.%s.%s", int64(p.at), p.queue, store.Cursor(p.key))
 }
 
-// parseQueuePlace reads what String has written. A damaged place is the beginning.
+// parseQueuePlace decodes the output of queuePlace.String. For malformed text it returns the zero value, the start of the list.
 func parseQueuePlace(text string) queuePlace {
 	digits, rest, _ := strings.Cut(text, ".")
 	queue, encoded, _ := strings.Cut(rest, ".")
@@ -42,15 +43,15 @@ func parseQueuePlace(text string) queuePlace {
 	return queuePlace{store.Time(at), queue, string(key)}
 }
 
-// openQueue is a queue as one of the reader's offices sees it.
+// openQueue is a queue together with the reader's Visit in the console that the queue belongs to.
 type openQueue struct {
 	labelled
 	by   *Visit
 	name string // unique among the queues of all consoles
 }
 
-// readableQueues lists what the reader may see in some offices. The roles of an office count for
-// its own queues only.
+// readableQueues returns the queues that the reader may see in the given consoles. The reader's roles in one console give
+// access only to that console's queues.
 func readableQueues(offices ...*Visit) (all []openQueue) {
 	for _, o := range offices {
 		for i, q := range o.console.queues() {
@@ -64,7 +65,7 @@ func readableQueues(offices ...*Visit) (all []openQueue) {
 
 func (q openQueue) placeOf(row queueRow) queuePlace { return queuePlace{row.at, q.name, row.key} }
 
-// behind iterates over the rows behind a place, oldest first.
+// behind iterates over the queue's rows that come after the position p, oldest first.
 func (q openQueue) behind(p queuePlace) iter.Seq[queueRow] {
 	index := q.dated(q.by)
 	if index == nil {
@@ -82,7 +83,7 @@ func (q openQueue) behind(p queuePlace) iter.Seq[queueRow] {
 	}
 }
 
-// sortedBehind is behind for a queue without an index by time, all of whose rows it has to read.
+// sortedBehind implements behind for a queue without an index by time. It has to read and sort all rows of the queue.
 func (q openQueue) sortedBehind(p queuePlace) (rows []queueRow) {
 	for it := range q.items(q.by) {
 		row := queueRow{it.Since, string(it.ID), func() item { return it }}
@@ -94,7 +95,7 @@ func (q openQueue) sortedBehind(p queuePlace) (rows []queueRow) {
 	return rows
 }
 
-// find returns the matter of an id, wherever it stands in the queue.
+// find returns the queue item with the given id, wherever it is in the queue.
 func (q openQueue) find(id store.ID) (item, bool) {
 	for it := range q.around(id) {
 		if it.ID == id && id != "" {
@@ -105,7 +106,8 @@ func (q openQueue) find(id store.ID) (item, bool) {
 	return item{}, false
 }
 
-// around iterates over the items among which that of an id must be.
+// around iterates over a set of items that includes the item with the given id, if the queue has it. With an index by time
+// these are only the items of that item's time. Without one they are all items.
 func (q openQueue) around(id store.ID) iter.Seq[item] {
 	index := q.dated(q.by)
 	if index == nil {
@@ -128,7 +130,8 @@ type queueHead struct {
 
 func compareHeads(a, b *queueHead) int { return a.queue.placeOf(a.row).compare(b.queue.placeOf(b.row)) }
 
-// oldestFirst iterates over the rows of all queues behind a place. An item without an ID does not exist for the reader.
+// oldestFirst merges the queues, and iterates over their items after the given position, oldest first. It also yields items
+// without an ID, which are hidden from the reader and which the caller must not show.
 func oldestFirst(queues []openQueue, after queuePlace) iter.Seq[item] {
 	return func(yield func(item) bool) {
 		var heads []*queueHead

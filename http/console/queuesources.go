@@ -8,7 +8,7 @@ import (
 	"coffer/store"
 )
 
-// WaitingWishes is the index of a queue of what waits for a second person in a tenant.
+// WaitingWishes returns the QueueOf.Index for a tenant's pending approval requests.
 func WaitingWishes(tenant string) *Dated[approval.Wish] {
 	return &Dated[approval.Wish]{
 		Scan: func(v *Visit, after store.Cursor) iter.Seq2[store.Cursor, approval.Wish] {
@@ -19,7 +19,8 @@ func WaitingWishes(tenant string) *Dated[approval.Wish] {
 	}
 }
 
-// WaitingPayments is the index of a queue of a platform's payments, for a scan that has the newest first.
+// WaitingPayments returns the QueueOf.Index for the payments of a platform that scan yields. The scan must yield the newest
+// first.
 func WaitingPayments(platform string, scan func(*Visit, store.Cursor) iter.Seq2[store.Cursor, payment.Payment]) *Dated[payment.Payment] {
 	return &Dated[payment.Payment]{
 		Scan: scan,
@@ -28,12 +29,12 @@ func WaitingPayments(platform string, scan func(*Visit, store.Cursor) iter.Seq2[
 	}
 }
 
-// WaitingPayouts is the index of a queue of the payouts of a platform that have come as far as a state.
+// WaitingPayouts returns the QueueOf.Index for a platform's payouts that have reached the status s.
 func WaitingPayouts(platform string, s payment.Status) *Dated[payment.Payment] {
 	return WaitingPayments(platform, func(v *Visit, after store.Cursor) iter.Seq2[store.Cursor, payment.Payment] {
 		return payment.PayoutsLike(v.View, platform, s, after)
 	})
 }
 
-// PaymentValue is the Value of a queue of payments.
+// PaymentValue implements QueueOf.Value for a queue of payments.
 func PaymentValue(_ *Visit, p payment.Payment) Value { return ValueOf(p.Amount, p.Currency) }

@@ -9,7 +9,9 @@ import (
 	"coffer/store"
 )
 
-// WhyReversalWaits is empty unless the bank marks a line as a reversal, and its reason says only that nothing fits.
+// WhyReversalWaits explains why a statement line that reverses an earlier booking is unmatched. It covers a line that the bank
+// has marked as a reversal, and an unmarked line for which money is withheld because it looks like a recall. It returns an
+// empty string for any other line, and for a line with a more specific reason than that nothing matches it.
 func (v *Visit) WhyReversalWaits(u *payment.Unmatched) string {
 	l, _ := payment.LineOf(v.View, u.Tenant, u.External)
 	fitsNothing := slices.Contains([]string{payment.NoPayout, payment.NoPartner, payment.NoMatch}, u.Reason)
@@ -24,7 +26,8 @@ func (v *Visit) WhyReversalWaits(u *payment.Unmatched) string {
 	return "The bank has undone a debit. It names no payout"
 }
 
-// RecallFacts say who has got the credit that a waiting line takes back.
+// RecallFacts returns the details that show who received the credit that an unmatched line recalls, and how much each of them
+// has to give back.
 func (v *Visit) RecallFacts(u *payment.Unmatched) (facts Facts) {
 	label := "The credit may have gone to"
 	if u.KnowsCredit(v.View) {
@@ -36,7 +39,7 @@ func (v *Visit) RecallFacts(u *payment.Unmatched) (facts Facts) {
 	return facts
 }
 
-// holderOf names an account and whose it is.
+// holderOf renders an account for display, with its owner or partner if it has one.
 func (v *Visit) holderOf(platform string, account store.ID) HTML {
 	a, _ := ledger.Get(v.View, account)
 	partner, isPartner := identity.Partner(v.View, platform, store.ID(a.Tenant))
@@ -51,7 +54,8 @@ func (v *Visit) holderOf(platform string, account store.ID) HTML {
 	return Mono(account)
 }
 
-// CheckRecallBearer warns if a recall would be taken only from accounts, customers or partners that have not got its credit.
+// CheckRecallBearer adds a warning to the Card if none of bearers received the credit that the line recalls. The bearers are
+// the accounts, customers or partners from which the recalled money would be taken.
 func (v *Visit) CheckRecallBearer(u *payment.Unmatched, c *Card, bearers ...store.ID) {
 	portions := u.Withheld(v.View)
 	hasGotIt := slices.ContainsFunc(portions, func(portion payment.Portion) bool {

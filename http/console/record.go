@@ -19,7 +19,8 @@ func (c *Console) recordPages() []Page {
 	return c.withNode(recordPagesFor([]string{identity.OnCall, identity.MoneyAdmin})...)
 }
 
-// recordPagesFor makes the audit log of one console. Each shows what the reader may see in all their offices.
+// recordPagesFor returns the audit log page of one console, and its CSV export. Whichever console serves them, they show
+// everything that the reader may see in any console in which they are signed in.
 func recordPagesFor(roles []string) []Page {
 	return []Page{
 		{Path: recordPath, Title: "Audit log", Menu: Platform, Roles: roles, Listed: readsRecord, Show: showRecord},
@@ -27,7 +28,7 @@ func recordPagesFor(roles []string) []Page {
 	}
 }
 
-// showRecord answers: who did what, and why?
+// showRecord renders the audit log, which shows who did what, and why.
 func showRecord(v *Visit) (Content, error) {
 	filter, fields, err := recordFilter(v)
 	if err != nil {
@@ -38,7 +39,8 @@ func showRecord(v *Visit) (Content, error) {
 		return Content{Headline: "The filter cannot be read", Blocks: []Block{form}}, nil
 	}
 	page := recordReader(v).Read(filter, v.Param("below"), PageRows)
-	if page.Unreadable != nil && len(page.Lines) == 0 && v.Request.URL.RawQuery != "" { // All that was asked for is unavailable.
+	// Everything that the query asks for is in an unreadable archive file, so there is no partial page to show.
+	if page.Unreadable != nil && len(page.Lines) == 0 && v.Request.URL.RawQuery != "" {
 		return Content{}, page.Unreadable
 	}
 	table := recordTable(v, page.Lines)
@@ -64,13 +66,14 @@ func showRecord(v *Visit) (Content, error) {
 
 var sourceWords = map[string]string{auditlog.Staff: " of staff", auditlog.Operators: " of operators", auditlog.Provider: " of the identity provider"}
 
-// recordFilter reads the query. A source that the reader sees nothing of does not exist.
+// recordFilter parses the audit log's filter from the query, and returns the fields of its form. It returns ErrNotFound if the
+// query names a source of which the reader may see nothing.
 func recordFilter(v *Visit) (f auditlog.Filter, fields []Field, err error) {
 	if !readsRecord(v) {
 		return f, nil, identity.ErrForbidden
 	}
 	source := Field{Name: "of", Label: "Source", Value: v.Param("of"), Choices: recordSources(v)}
-	if source.Value == "administrators" { // Older links name staff so.
+	if source.Value == "administrators" { // Older links use this name for the source auditlog.Staff.
 		source.Value = auditlog.Staff
 	}
 	source.Value = cmp.Or(source.Value, source.Choices[0].Value)
@@ -89,7 +92,8 @@ func recordFilter(v *Visit) (f auditlog.Filter, fields []Field, err error) {
 	return f, []Field{source, person, act, words, first, last}, nil
 }
 
-// textField refuses a value that Param drops, which would select more than was asked for.
+// textField returns an optional text field of a filter. It marks the field as invalid if Param has dropped its value as too
+// long or malformed, because ignoring the value would select more than was asked for.
 func textField(v *Visit, name, label string) Field {
 	f := Field{Name: name, Label: label, Value: v.Param(name), Optional: true}
 	if f.Value == "" && strings.TrimSpace(v.Request.URL.Query().Get(name)) != "" {
@@ -98,7 +102,8 @@ func textField(v *Visit, name, label string) Field {
 	return f
 }
 
-// actField offers the kinds of acts, and the one command that the query may name in their place.
+// actField returns the filter field that offers the groups of actions. If the query names a single command instead of a group,
+// that command is added as a choice.
 func actField(v *Visit) Field {
 	f := textField(v, "act", "Act")
 	f.Optional, f.Choices = false, []Choice{{Label: "All"}}

@@ -14,7 +14,8 @@ import (
 	"coffer/store"
 )
 
-// An export of the audit log ends after maxExported lines, or after so many parts. A part costs what a page may.
+// maxRecordParts is the maximum number of chunks in an export of the audit log, which also ends after maxExported lines.
+// Reading one chunk may cost as much as one page.
 const maxRecordParts = 1000
 
 func serveRecordExport(v *Visit) (answer api.Responder, err error) {
@@ -36,8 +37,8 @@ func serveRecordExport(v *Visit) (answer api.Responder, err error) {
 	return answer, err
 }
 
-// exportRecord sends each part once its view is closed, as the export of a List does. A file that
-// lacks lines says so in a row of its own.
+// exportRecord writes the audit log as CSV. Like List.export, it sends each chunk only after closing the view in which it was
+// read. If lines are missing because of a limit or an unreadable archive, an extra row says so.
 func exportRecord(v *Visit, filter auditlog.Filter, to io.Writer) error {
 	var text bytes.Buffer
 	file, rows := csv.NewWriter(&text), [][]string{auditlog.Columns()}
@@ -73,7 +74,8 @@ func exportRecord(v *Visit, filter auditlog.Filter, to io.Writer) error {
 	}
 }
 
-// readRecordPart checks session and role again, since a download may outlast them.
+// readRecordPart reads one chunk of the export in a new view. It checks the session and the role again, because a download may
+// outlast them.
 func readRecordPart(v *Visit, filter auditlog.Filter, below string, limit int) (page auditlog.Page, err error) {
 	read := func() error {
 		if !readsRecord(v) {
@@ -82,7 +84,7 @@ func readRecordPart(v *Visit, filter auditlog.Filter, below string, limit int) (
 		page = recordReader(v).Read(filter, below, limit)
 		return nil
 	}
-	// The deadline of a call is too short for a download.
+	// Read with the underlying context, because the deadline of the api.Call is too short for a download.
 	err = v.console.Reader.Read(v.Call.Context, fsm.Stale, func(view *store.View) error { return v.in(view, read) })
 	return page, err
 }

@@ -8,8 +8,9 @@ import (
 	"coffer/store"
 )
 
-// readsRecord reports whether the reader's roles in the office of this visit open the audit log.
-// In a branch the user's own roles decide, because MyPayVerse lets its customers in as well.
+// readsRecord reports whether the reader's roles in this visit's console give access to the audit log. In a branch console the
+// roles that the user holds in package identity decide, and not just those of the session, because MyPayVerse lets its
+// customers sign in to its console as well.
 func readsRecord(v *Visit) bool {
 	if v.console.main() {
 		return v.Reads(identity.OnCall, identity.MoneyAdmin)
@@ -19,14 +20,14 @@ func readsRecord(v *Visit) bool {
 	return len(v.roles) > 0 && (slices.Contains(held, identity.Admin) || slices.Contains(held, identity.Auditor))
 }
 
-// recordOffices are the reader's offices whose audit log they may read.
+// recordOffices holds the reader's Visit for each console whose audit log they may read.
 type recordOffices []*Visit
 
 func recordOfficesOf(v *Visit) recordOffices {
 	return slices.DeleteFunc(slices.Clone(v.offices()), func(o *Visit) bool { return !readsRecord(o) })
 }
 
-// of returns the office that a platform belongs to, or nil if it is none of these.
+// of returns the Visit of the console that a platform belongs to, or nil if that console is not among offices.
 func (offices recordOffices) of(platform string) *Visit {
 	for _, o := range offices {
 		if o.console.tenant == platform || o.console.main() && !o.console.apart(platform) {
@@ -36,9 +37,12 @@ func (offices recordOffices) of(platform string) *Visit {
 	return nil
 }
 
-// sees leaves what is done in an office that is apart to its administrators and auditors. They also
-// see what operators do to their platform. Only auditors see the rest of what concerns customers.
-// An act on a case of screening is for those who see the case, wherever it was done.
+// sees reports whether the reader may see a line of the audit log.
+//
+// An action on a screening case is visible to those who may see the case, wherever it was done. Actions in a platform that has
+// its own console are visible only to that console's administrators and auditors, who also see what operators do to their
+// platform. Of the remaining lines, auditors see all. Money administrators see the actions of staff in tenants that they may
+// see, and on-call staff see the actions of operators on nodes.
 func (offices recordOffices) sees(l *auditlog.Line) bool {
 	return slices.ContainsFunc(offices, func(o *Visit) bool {
 		switch {
@@ -57,7 +61,7 @@ func (offices recordOffices) sees(l *auditlog.Line) bool {
 	})
 }
 
-// knowing returns the office in which the reader may know a user, or nil.
+// knowing returns the Visit of the console in which the reader may learn who the user u is, or nil if there is none.
 func (offices recordOffices) knowing(v *Visit, u identity.User) *Visit {
 	o := offices.of(identity.PlatformOf(v.View, u.Tenant))
 	if o == nil || u.Tenant != o.console.tenant && !o.Sees(u.Tenant) {
@@ -66,7 +70,7 @@ func (offices recordOffices) knowing(v *Visit, u identity.User) *Visit {
 	return o
 }
 
-// name is empty for a user of an office that the reader is not in.
+// name returns the name of the user u, or an empty string if the reader has no access to that user in any console.
 func (offices recordOffices) name(v *Visit, u identity.User) string {
 	o := offices.knowing(v, u)
 	if o == nil {
@@ -75,7 +79,7 @@ func (offices recordOffices) name(v *Visit, u identity.User) string {
 	return o.Name(u.Tenant, u.ID)
 }
 
-// address is empty where the reader gets no name.
+// address returns the e-mail address of the user u, or an empty string if the reader may not see the user's name.
 func (offices recordOffices) address(v *Visit, u identity.User) string {
 	o := offices.knowing(v, u)
 	if o == nil || o.OnlyBooks(u.Tenant) {
@@ -84,7 +88,8 @@ func (offices recordOffices) address(v *Visit, u identity.User) string {
 	return o.People.Text(u.Address)
 }
 
-// recordReader reads as the visit's person, within its open view.
+// recordReader returns an auditlog.Reader that shows only what the reader of this visit may see. It is valid only while the
+// visit's view is open.
 func recordReader(v *Visit) *auditlog.Reader {
 	offices := recordOfficesOf(v)
 	return &auditlog.Reader{
@@ -101,7 +106,7 @@ func recordReader(v *Visit) *auditlog.Reader {
 	}
 }
 
-// recordSources lists the sources of which the reader may see something. The first is the usual one.
+// recordSources returns the sources of audit log lines of which the reader may see something. The first choice is the default.
 func recordSources(v *Visit) []Choice {
 	var ofStaff, ofOperators, ofProvider bool
 	for _, o := range recordOfficesOf(v) {

@@ -24,8 +24,9 @@ func recordTable(v *Visit, lines []auditlog.Line) Table {
 	return table
 }
 
-// recordSentence isolates every name and the note, so that no text from right to left moves an amount.
-// The office is that of the line's objects, and may be nil.
+// recordSentence renders a line of the audit log as a sentence with links. It wraps every name and the note in a bdi element,
+// so that right-to-left text cannot move an amount. The argument office is the Visit of the console that has the pages of the
+// line's objects. If it is nil, the objects get no links.
 func recordSentence(v, office *Visit, l *auditlog.Line) HTML {
 	var sentence HTML
 	for _, p := range l.Parts {
@@ -39,7 +40,8 @@ func recordSentence(v, office *Visit, l *auditlog.Line) HTML {
 			path = WithQuery(v.console.root+recordPath, url.Values{"person": {p.ID}})
 		case p.Kind == "line":
 			path = WithQuery(v.console.root+recordPath, url.Values{"q": {p.ID}})
-		case office != nil && l.Outcome != auditlog.Refused: // What a refused request names may not exist.
+		// A rejected request may name an object that does not exist, so its objects get no links.
+		case office != nil && l.Outcome != auditlog.Refused:
 			path = objectPath(office, p)
 		}
 		name := Text("<bdi>%v</bdi>", p.Text)
@@ -57,14 +59,16 @@ func recordSentence(v, office *Visit, l *auditlog.Line) HTML {
 	return Text(`<span class="typed">%v</span>`, sentence)
 }
 
-// objectPages are the pages of the kinds of objects that sentences name, in the office that has them.
+// objectPages maps each kind of object that the audit log mentions to the Page.Path that shows it, in the console that has the
+// page.
 var objectPages = map[string]string{
 	"campaign": "/campaigns/{id}", "case": "/cases/{id}", "contract": "/contracts/{id}", "customer": "/customers/{id}", "ledger": "/ledgers/{ledger}",
 	"partner": "/partners/{id}", "setting": "/settings/{name}", "ticket": "/tickets/{id}", "transaction": "/transactions/{id}",
 	"user": "/users/{id}", "vote": "/votes/{id}", "withdrawal": "/withdrawals/{id}",
 }
 
-// objectPath is empty unless the reader may open a page about the object.
+// objectPath returns the path of the page about an object, or an empty string if there is no such page that the reader may
+// open.
 func objectPath(o *Visit, p auditlog.Part) string {
 	page := objectPages[p.Kind]
 	switch {
@@ -89,7 +93,8 @@ func objectPath(o *Visit, p auditlog.Part) string {
 	return o.console.root + list + url.PathEscape(p.ID)
 }
 
-// recordRoles has a line for each user of the sentence, with their id, since people choose their names.
+// recordRoles renders one line for each user who took part in the action, with their roles at the time. It adds their id,
+// because people choose their own names and a name alone identifies nobody.
 func recordRoles(l *auditlog.Line) HTML {
 	var cell HTML
 	for _, p := range []auditlog.Person{l.Second, l.Who} {

@@ -14,17 +14,18 @@ import (
 	"coffer/store"
 )
 
-// waitsForScreening is all that staff learn of a case unless they are officers or auditors.
+// waitsForScreening is all that staff learn about a screening case, unless they are screening officers or auditors.
 const waitsForScreening HTML = "It waits for screening"
 
-// SeesCase reports whether the reader may know of a case of screening. An officer sees those of their
-// office's APIs, an auditor those of the tenants that they see, and nobody their own.
+// SeesCase reports whether the reader may know of a screening case. A screening officer sees the cases of the APIs in their
+// console, and an auditor sees those of the tenants that they may see. Nobody sees a case about themselves.
 func (v *Visit) SeesCase(c *screening.Case) bool {
 	mayRead := v.Holds(screening.Officers(v.console.tenant)) || v.Holds(identity.Auditor) && v.Sees(c.Subject.Tenant)
 	return mayRead && c.ID != "" && c.Sees(v.View, v.who)
 }
 
-// seesActOn decides on a line of the audit log. A refused request may name a case that does not exist.
+// seesActOn reports whether the reader may see a line of the audit log about the screening case with the given id. A rejected
+// request may name a case that does not exist. Only auditors of the main console see such a line.
 func (v *Visit) seesActOn(id store.ID) bool {
 	c, exists := screening.CaseOf(v.View, id)
 	if !exists {
@@ -33,8 +34,9 @@ func (v *Visit) seesActOn(id store.ID) bool {
 	return v.SeesCase(&c)
 }
 
-// hidesCaseWork keeps what officers do out of the recent activity of other staff. A node does not
-// remember what a request for approval was about, so all those of an officer are left out.
+// hidesCaseWork reports whether a command must be left out of the recent activity that the reader sees, so that other staff do
+// not learn about the work of screening officers. The recent activity does not record what an approval request was about, so
+// all approval commands of an officer are hidden.
 func (v *Visit) hidesCaseWork(a *fsm.Answered) bool {
 	mayBeOnCase := strings.HasPrefix(a.Command, "approval.") || strings.HasPrefix(a.Command, "screening.")
 	if !mayBeOnCase || a.Actor.Kind != fsm.User || v.Reads(identity.ScreeningOfficer) {
@@ -44,13 +46,15 @@ func (v *Visit) hidesCaseWork(a *fsm.Answered) bool {
 	return slices.Contains(identity.RolesOf(v.View, u), identity.ScreeningOfficer)
 }
 
-// isOutdatedDecision reports whether a case or a request has changed since its form was made.
+// isOutdatedDecision reports whether an error means that a screening case or an approval request has changed since the form for
+// deciding it was rendered.
 func isOutdatedDecision(r *api.Refusal) bool {
 	return slices.Contains([]string{approval.ErrStale.Code, screening.ErrRevised.Code, screening.ErrUnfit.Code, screening.ErrNoDraft.Code}, r.Problem.Code)
 }
 
-// AwaitScreening says on a card that screening holds its matter, and leaves it only the acts that
-// still work, which never include an approval. The owner of the matter reads only that it is their own.
+// AwaitScreening marks a Card as held by screening. It replaces the Card's actions with left, the ones that still work, and
+// always removes the approve action. If the reader is the item's owner, the Card says only that the item concerns their own
+// account, so that they do not learn of the screening.
 func (v *Visit) AwaitScreening(c *Card, owner store.ID, left ...Ask) {
 	c.Acts = left
 	if owner != "" && v.Is(owner) {
@@ -60,13 +64,15 @@ func (v *Visit) AwaitScreening(c *Card, owner store.ID, left ...Ask) {
 	c.BarApproval(waitsForScreening)
 }
 
-// IsScreened reports whether screening holds a payout that no bank has, or stops its owner.
+// IsScreened reports whether screening blocks a payout that has not gone to the bank yet, by holding the payout itself or by
+// stopping its owner.
 func (v *Visit) IsScreened(p *payment.Payment) bool {
 	return p.Held(v.View) || p.Undispatched() && wallet.Screened(v.View, p.Wallet)
 }
 
-// CheckScreening is AwaitScreening for a payout that IsScreened. While only its owner is stopped, the
-// act that gives the money back to them stays. Call it once the acts are set.
+// CheckScreening calls AwaitScreening if IsScreened is true for the payout. If screening has stopped only the owner, and does
+// not hold the payout itself, the Card keeps giveBack, the action that returns the money to the owner. Call it after Acts is
+// set.
 func (v *Visit) CheckScreening(c *Card, p *payment.Payment, giveBack Ask) {
 	switch {
 	case p.Held(v.View):

@@ -9,8 +9,8 @@ import (
 	"coffer/store"
 )
 
-// Payments returns the deposits and payouts of a platform that the text names: by their id, by the
-// reference of a payer, of a rail or of one of the partners, or by the end-to-end id in a bank's file.
+// Payments returns the deposits and payouts of a platform that the search text identifies. The text may be a payment's id, the
+// reference of a payer, of a rail or of one of the given partners, or the end-to-end id in a bank file.
 func (s *Search) Payments(platform string, partners ...string) (found []payment.Payment) {
 	add := func(p payment.Payment, ok bool) {
 		if ok {
@@ -30,8 +30,9 @@ func (s *Search) Payments(platform string, partners ...string) (found []payment.
 	return found
 }
 
-// amongLines finds the lines of a platform's bank that fit no payment, for those who clear them. Their
-// ids are found at once. All else that the bank has stated is read from the lines that still wait.
+// amongLines searches the unmatched statement lines of a platform, if the reader has a role that may read them. A line's id and
+// the bank's reference are looked up directly. Other details that the bank has reported need a scan, which covers only the
+// lines that are still unmatched. For any reader, amongLines also finds an account by its permanent pay-in reference.
 func (s *Search) amongLines(platform string) {
 	if standing, ok := payment.FindStanding(s.View, s.Text); ok && standing.Tenant == platform {
 		s.AddAccount(standing.Wallet)
@@ -62,7 +63,8 @@ func (s *Search) amongLines(platform string) {
 	})
 }
 
-// addLine leaves out a cleared line that has become a payment, which is found under the same id.
+// addLine adds an unmatched or cleared statement line to the results. It skips a cleared line that has become a payment, if the
+// search text is the bank's reference, because that reference finds the payment too.
 func (s *Search) addLine(u payment.Unmatched) {
 	hit := Hit{s.path("waiting", u.ID), "Unmatched " + Side(u.Debit) + " " + u.External, Sum(u.Amount, u.Currency), s.where(u.Tenant)}
 	_, booked := payment.Find(s.View, u.Tenant, u.Rail, u.External)

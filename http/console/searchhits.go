@@ -12,21 +12,22 @@ import (
 	"coffer/store"
 )
 
-// AddIn lists something of a tenant of the main console, if the reader sees that tenant.
+// AddIn adds a result that belongs to a tenant of the main console, if the reader may see that tenant.
 func (s *Search) AddIn(tenant, path, what, about string) {
 	if s.Sees(tenant) {
 		s.Add(Hit{path, what, about, s.where(tenant)})
 	}
 }
 
-// addInBooks lists a part of a tenant's books, which accountants see too.
+// addInBooks is like AddIn, for an object in a tenant's books. Accountants get such results too.
 func (s *Search) addInBooks(tenant, path, what, about string) {
 	if s.SeesBooks(tenant) {
 		s.Add(Hit{path, what, about, s.where(tenant)})
 	}
 }
 
-// where names the API of a tenant, and its partner, app or ledger. An accountant gets the id of that.
+// where returns the location that a result shows: the tenant's API, followed by the partner, app or ledger if the tenant is
+// one. A reader who may see only the books gets the tenant's id instead of its name.
 func (s *Search) where(tenant string) string {
 	platform := identity.PlatformOf(s.View, tenant)
 	name := platform
@@ -42,7 +43,7 @@ func (s *Search) where(tenant string) string {
 	return name + ": " + s.TenantLabel(tenant)
 }
 
-// AddOfCustomer lists something that has no page of its own, and leads to that of its owner.
+// AddOfCustomer adds a result for an object that has no page of its own. The result links to the page of the object's owner.
 func (s *Search) AddOfCustomer(owner store.ID, what string) {
 	u, ok := identity.Get(s.View, identity.TenantOf(s.View, owner), owner)
 	if !ok || !s.Sees(u.Tenant) {
@@ -55,7 +56,8 @@ func (s *Search) AddOfCustomer(owner store.ID, what string) {
 	}
 }
 
-// AddTransaction lists the entry of a transaction's id, and tells whether there is one.
+// AddTransaction adds the entry of the transaction with the given id to the results, if the reader may see it. It reports
+// whether the transaction exists.
 func (s *Search) AddTransaction(id string) bool {
 	m, posted := ledger.Find(s.View, id)
 	if posted {
@@ -64,8 +66,8 @@ func (s *Search) AddTransaction(id string) bool {
 	return posted
 }
 
-// AddCustomer lists a user of the main console's APIs, if there is one with the id. An accountant, who
-// reads that id in place of the name, gets the user's wallets.
+// AddCustomer adds the user with the given id to the results, if one of the main console's APIs has such a user. Accountants
+// see that id in place of a name and cannot open the customer's page, so they get the user's wallets instead.
 func (s *Search) AddCustomer(id store.ID) {
 	switch u, ok := identity.Get(s.View, identity.TenantOf(s.View, id), id); {
 	case ok && s.Sees(u.Tenant):
@@ -79,14 +81,15 @@ func (s *Search) AddCustomer(id store.ID) {
 	}
 }
 
-// AddAccount lists an account of the ledger, if there is one with the id.
+// AddAccount adds the ledger account with the given id to the results, if it exists and the reader may see it.
 func (s *Search) AddAccount(id store.ID) {
 	if a, ok := ledger.Get(s.View, id); ok {
 		s.addInBooks(a.Tenant, s.accountPath(&a), s.AccountName(id), "")
 	}
 }
 
-// Tenants lists a platform and its oldest partners, which are those that a search reads. If there are more, the page says so.
+// Tenants returns the tenants that a search covers on a platform: the platform itself and its oldest partners. If there are
+// more partners, the results page says that they were not searched.
 func (s *Search) Tenants(platform string) []string {
 	tenants, complete := TenantsOn(s.View, platform)
 	if !complete {

@@ -14,13 +14,14 @@ import (
 	"coffer/store"
 )
 
-// minHashLength is how many digits of a hash are looked for: as many as tables show.
+// minHashLength is the shortest prefix of an entry's hash that the search accepts. It is the number of digits that tables show.
 const minHashLength = 8
 
-// chainScan names the walk down the chain.
+// chainScan is the name of the Scan over the hash chain, and so the query parameter that holds its cursor.
 const chainScan = "below"
 
-// byID finds what no two things share, and tells whether it has.
+// byID looks the search text up as the unique id of a customer, an account, a transaction, a hold or an entry. It reports
+// whether it has added a result.
 func (s *Search) byID() bool {
 	id, before := store.ID(s.Text), len(s.found.hits)
 	s.AddCustomer(id)
@@ -33,7 +34,8 @@ func (s *Search) byID() bool {
 	return len(s.found.hits) > before
 }
 
-// onPlatform finds what all APIs of the main console have.
+// onPlatform searches a platform for the objects that all APIs of the main console have: partners, payments, customers by
+// e-mail address or identity check, and amounts on a day.
 func (s *Search) onPlatform(platform string) {
 	addPartner := func(t identity.Tenant, found bool) {
 		if found {
@@ -68,7 +70,8 @@ func (s *Search) byEmail(tenant string) store.ID {
 	return u.ID
 }
 
-// inLedgers finds an entry by its number, a ledger by its name, what created ledgers have, and what only the chain tells.
+// inLedgers finds an entry by its number, a ledger by its name, and the objects of created ledgers. It also scans the hash
+// chain for what has no index: an entry's payment reference, or a prefix of its hash.
 func (s *Search) inLedgers() {
 	if f, ok := s.entryAt(strconv.FormatUint(s.Number, 10)); ok {
 		s.addEntry(f)
@@ -85,7 +88,8 @@ func (s *Search) inLedgers() {
 			s.onDay(api.Value, s.Tenants(api.Value))
 		}
 	}
-	if s.Date != 0 && !ledger.Ready(s.View) { // The journal is not complete yet.
+	// The journal is still being indexed, so onDay finds nothing. Scan the entries instead.
+	if s.Date != 0 && !ledger.Ready(s.View) {
 		entryList(s.Visit).Find(s)
 	}
 	if !s.MayBeReference() {
@@ -99,7 +103,8 @@ func (s *Search) inLedgers() {
 	})
 }
 
-// inCreatedLedgers finds in the oldest ones an account, a reference or an amount.
+// inCreatedLedgers searches the oldest created ledgers, as Tenants limits them, for an account name, the reference of a
+// transaction or a hold, or an amount on a day.
 func (s *Search) inCreatedLedgers() {
 	tenants := s.Tenants(book.Platform)
 	for _, tenant := range tenants {
@@ -114,15 +119,15 @@ func (s *Search) inCreatedLedgers() {
 	s.onDay(book.Platform, tenants)
 }
 
-// onDay finds the amount among the entries with the day as their value date. It may also be what one
-// account has paid or got, because a customer's statement shows the amount with its fee.
+// onDay finds the entries that have the query's day as their value date, and the query's amount. The amount may also match what
+// a single account has paid or received, because a customer's statement shows the amount including its fee.
 func (s *Search) onDay(platform string, tenants []string) {
 	if s.Date == 0 || !ledger.Ready(s.View) {
 		return
 	}
 	journal := func(tenant, after string) iter.Seq2[string, ledger.Fact] {
 		return func(yield func(string, ledger.Fact) bool) {
-			height, _ := strconv.ParseUint(after, 10, 64) // What is no number is the beginning.
+			height, _ := strconv.ParseUint(after, 10, 64) // A malformed cursor starts at the beginning of the day.
 			for at := range ledger.Journal(s.View, tenant, ledger.Position{Day: s.Date, Height: height}, s.Date) {
 				if !yield(strconv.FormatUint(at.Height, 10), ledger.FactAt(s.View, at.Height-1)) {
 					return

@@ -10,13 +10,14 @@ import (
 	"coffer/store"
 )
 
-// maxNameSteps bounds what a search does for an index that is behind. The node does the rest.
+// maxNameSteps is the maximum number of steps by which one search advances a name index that is out of date. The node does the
+// remaining steps.
 const maxNameSteps = 4
 
 const namesIncomplete = " This node has not read all names yet, so a customer may be missing. Try again in a minute."
 
-// nameIn returns the words of a query that may be a name. An address, an amount on a day and a bare
-// number are none, so that no customer can get in their way by the choice of a name.
+// nameIn returns the words of a query that may be a name. It returns nil for an e-mail address, an amount on a day and a text
+// without letters, so that no customer can interfere with such searches by their choice of name.
 func nameIn(q *Query) []string {
 	if q.Address != "" || q.Date != 0 || !strings.ContainsFunc(q.Text, unicode.IsLetter) {
 		return nil
@@ -27,9 +28,9 @@ func nameIn(q *Query) []string {
 // FitsName reports whether a name has all words of the query.
 func (s *Search) FitsName(name string) bool { return names.Fits(name, s.words) }
 
-// Named finds customers of a platform and its partners by name, the newest first. The caller has checked
-// that the reader may open their pages. Names of identity checks count only with legal, since a hit
-// gives such a name away. The function hit describes a customer who was found.
+// Named finds customers of a platform and its partners by name, newest first. The caller must have checked that the reader may
+// open their pages. The legal names from identity checks are searched only if legal is true, because a result reveals such a
+// name. The function hit builds the result for a customer who was found.
 func (s *Search) Named(platform string, legal bool, hit func(*identity.User) Hit) {
 	index := s.console.Names
 	if len(s.words) == 0 || index == nil {
@@ -59,7 +60,8 @@ func (s *Search) Named(platform string, legal bool, hit func(*identity.User) Hit
 	})
 }
 
-// catchUp lets the index read what has changed just now, and reports whether it then knows all names.
+// catchUp lets the name index process the latest changes, in at most maxNameSteps steps for the whole search. It reports
+// whether the index is then up to date.
 func (s *Search) catchUp(index *names.Index) bool {
 	for !s.found.namesCurrent && s.found.nameSteps < maxNameSteps {
 		current, err := index.Step(s.View)
@@ -69,7 +71,7 @@ func (s *Search) catchUp(index *names.Index) bool {
 	return s.found.namesCurrent
 }
 
-// customerHit leads to the page of a customer in the main console.
+// customerHit returns a search result that links to the page of a customer in the main console.
 func (s *Search) customerHit(u *identity.User) Hit {
 	return Hit{Path("customers", u.ID), s.Name(u.Tenant, u.ID), s.ProfileOf(u).Email, s.where(u.Tenant)}
 }

@@ -12,16 +12,17 @@ import (
 	"coffer/http/api/binding"
 )
 
-// Query is the text of a search, and all that it may stand for. What it cannot be is zero.
+// Query is the text of a search, together with each way in which the text can be interpreted. A field is zero if the text
+// cannot be interpreted that way.
 type Query struct {
 	Text     string
 	Address  string     // an e-mail address in its canonical form
-	Number   uint64     // without zeros in front, which only cards and references have
-	LastFour string     // of a card, in lower case
-	Date     ledger.Day // on which Amount has moved
+	Number   uint64     // a number without leading zeros; only card digits and references have those
+	LastFour string     // the last four digits of a card, in lower case
+	Date     ledger.Day // the day on which Amount was moved
 	Amount   Value      // its currency may be empty
 
-	wrong string // why what looks like an amount on a day is none
+	wrong string // the error message if the text looks like an amount on a day, but is invalid
 }
 
 const (
@@ -67,8 +68,9 @@ func (q *Query) readAmount(amount, currency, date string) {
 	}
 }
 
-// readDay also takes the day first with dots. With slashes the order differs between countries, so
-// it takes only a date that can be read in one way.
+// readDay parses a date that begins with the year, or that begins with the day and has dots, as in 30.11.2026. If a date has
+// slashes and ends with the year, the order of day and month differs between countries, so readDay accepts it only if it is
+// unambiguous.
 func readDay(date string) (ledger.Day, bool) {
 	for _, layout := range []string{"2.1.2006", "2006.1.2", "2006/1/2", "2/1/2006", "1/2/2006"} {
 		t, err := time.Parse(layout, date)
@@ -83,13 +85,15 @@ func readDay(date string) (ledger.Day, bool) {
 	return ledger.ParseDay(date)
 }
 
-// MayBeReference reports whether it is worth a scan to look for the text itself. "Order 17 2026-12-01"
-// also reads as an amount, but in no currency that anybody knows.
+// MayBeReference reports whether the text may be a reference, so that a scan for it is worthwhile. That excludes an e-mail
+// address, and an amount on a day unless its currency is unknown. For example, "Order 17 2026-12-01" parses as an amount in the
+// currency ORDER, and may well be a reference.
 func (q *Query) MayBeReference() bool {
 	return q.Address == "" && (q.Date == 0 || q.Amount.Currency != "" && money.Of(q.Amount.Currency).Numeric == "")
 }
 
-// Selection asks for the amount. It has no period, because each API has its own days.
+// Selection returns a Selection for exactly the query's amount. It leaves the period to the caller, because each API has its
+// own definition of a day.
 func (q *Query) Selection() Selection {
 	return Selection{Currency: q.Amount.Currency, Least: q.Amount.Decimal, Most: q.Amount.Decimal}
 }

@@ -13,22 +13,22 @@ import (
 	"coffer/store"
 )
 
-// Value is an amount without a sign in whole units, such as "12.50". So amounts of any number of
-// decimals compare exactly.
+// Value is an unsigned decimal amount in major units, such as "12.50", with its currency. In this form, amounts compare exactly
+// even if their currencies have different numbers of decimals.
 type Value struct{ Decimal, Currency string }
 
-// ValueOf is the Value of minor units.
+// ValueOf converts an amount in minor units to a Value, and drops its sign.
 func ValueOf[U ~int64](units U, currency string) Value {
 	return Value{money.Format(max(units, -units), currency), currency}
 }
 
-// String writes the value as Sum does.
+// String formats the value as Sum does.
 func (v Value) String() string {
 	whole, part, _ := strings.Cut(v.Decimal, ".")
 	return Decimal(whole+part, len(part)) + "\u00a0" + v.Currency
 }
 
-// Amount writes the value as the function Amount does. The zero value is nothing.
+// Amount renders the value as the function Amount does. It returns an empty string for the zero value.
 func (v Value) Amount() HTML {
 	if v == (Value{}) {
 		return ""
@@ -42,7 +42,7 @@ func (v Value) Compare(other Value) int {
 	return cmp.Or(cmp.Compare(v.Currency, other.Currency), compareDecimals(v.Decimal, other.Decimal))
 }
 
-// Selection is what the filter of a List asks for. What is zero leaves nothing out.
+// Selection holds the criteria of a List's filter. A field with the zero value does not restrict the list.
 type Selection struct {
 	Status       string     // the value of one of List.Statuses
 	Currency     string     // in upper case
@@ -61,15 +61,16 @@ func (s *Selection) Admits(values ...Value) bool {
 	})
 }
 
-// compareDecimals takes numbers without a sign and without zeros in front.
+// compareDecimals compares two decimal numbers. Neither may have a sign or leading zeros.
 func compareDecimals(a, b string) int {
 	wholeA, partA, _ := strings.Cut(a, ".")
 	wholeB, partB, _ := strings.Cut(b, ".")
 	return cmp.Or(cmp.Compare(len(wholeA), len(wholeB)), cmp.Compare(wholeA, wholeB), cmp.Compare(strings.TrimRight(partA, "0"), strings.TrimRight(partB, "0")))
 }
 
-// readDecimal is money.ReadAmount where the currency may be a token, a ledger's own, or unknown.
-// It then takes two decimals, or those of the finest currency.
+// readDecimal parses an amount as money.ReadAmount does, and returns it in the form of Value.Decimal. The currency may also be
+// a token, a ledger's own currency, or unknown. In these cases readDecimal tries two decimals first, and then the decimals of
+// ETH, the currency that has the most.
 func readDecimal(text, currency string) (string, error) {
 	const noCurrency, finest = "XXX", "ETH"
 	known := money.Of(currency).Numeric != ""
@@ -102,7 +103,8 @@ func (s *Selection) within(from, to ledger.Day, zone *time.Location) {
 
 var currencyCode = regexp.MustCompile(`^([A-Z][A-Z0-9._-]{1,31})?$`)
 
-// selection reads the filter from the query. A field that is Wrong says why, and names itself.
+// selection parses the filter from the query, and returns the fields of its form. An invalid field has an error message in
+// Wrong, which includes the field's label.
 func (v *Visit) selection(statuses []Choice) (s Selection, fields []Field) {
 	status := v.statusField(statuses)
 	currency := Field{Name: "currency", Label: "Currency", Value: strings.ToUpper(v.Param("currency")), Optional: true}
@@ -116,7 +118,7 @@ func (v *Visit) selection(statuses []Choice) (s Selection, fields []Field) {
 	}
 	first, from := v.DateField("from", "Date from")
 	last, to := v.DateField("to", "Date to")
-	if last.Value == "" { // Older links name the last day "day".
+	if last.Value == "" { // Older links use the parameter "day" instead of "to".
 		last, to = v.DateField("day", last.Label)
 		last.Name = "to"
 	}
@@ -144,8 +146,8 @@ func (v *Visit) amountField(name, label string, decimal *string, currency string
 	return f
 }
 
-// usualStatuses are the main list's words for those of other lists, so that a filter survives a
-// change of the API.
+// usualStatuses maps the statuses of other lists to their equivalents in the main list, so that a status filter still applies
+// after the reader selects another API.
 var usualStatuses = map[string]string{"posted": "completed", "declined": "failed", "rejected": "failed"}
 
 func (v *Visit) statusField(statuses []Choice) Field {
@@ -161,7 +163,8 @@ func (v *Visit) statusField(statuses []Choice) Field {
 	return f
 }
 
-// DateField reads a date of the query, which is 0 if it is left out or wrong.
+// DateField parses a date parameter of the query, and returns its form field and the day. The day is 0 if the parameter is
+// missing or invalid.
 func (v *Visit) DateField(name, label string) (Field, ledger.Day) {
 	f := Field{Name: name, Label: label, Type: "date", Value: v.Param(name), Optional: true}
 	day, ok := ledger.ParseDay(f.Value)
@@ -171,5 +174,5 @@ func (v *Visit) DateField(name, label string) (Field, ledger.Day) {
 	return f, day
 }
 
-// DateOf is the midnight in UTC at which a day begins.
+// DateOf returns the start of a day, at midnight UTC.
 func DateOf(day ledger.Day) time.Time { return time.Unix(0, 0).UTC().AddDate(0, 0, int(day)) }

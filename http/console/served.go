@@ -11,12 +11,13 @@ import (
 // The console shows nothing of an API that is switched off. Routes are fixed when a node starts, but COFFER_SURFACES
 // changes while it runs, so each request asks anew.
 
-// Serves reports whether the API of a platform is switched on. One that only lacks a secret counts, because its money still needs staff.
+// Serves reports whether the API of a platform is switched on. An API that is unavailable only because it lacks a secret counts
+// as switched on, because staff still have to look after its money.
 func (c *Console) Serves(platform string) bool {
 	return c.trunk == nil || c.trunk.Chosen == nil || c.trunk.Chosen(platform)
 }
 
-// ServedParts are those of Parts whose API is switched on.
+// ServedParts returns the Parts whose API is switched on.
 func (c *Console) ServedParts() []Part {
 	return slices.DeleteFunc(slices.Clone(c.Parts), func(p Part) bool { return p.Platform != "" && !c.Serves(p.Platform) })
 }
@@ -25,7 +26,7 @@ func (c *Console) servedBranches() []*Console {
 	return slices.DeleteFunc(slices.Clone(c.trunk.branches), func(b *Console) bool { return !c.Serves(b.tenant) })
 }
 
-// shows reports whether a page exists now.
+// shows reports whether a page is currently served, which depends on the APIs that are switched on.
 func (c *Console) shows(p *Page) bool {
 	if !c.main() {
 		return c.Serves(c.tenant)
@@ -33,7 +34,7 @@ func (c *Console) shows(p *Page) bool {
 	return len(p.Needs) == 0 || slices.ContainsFunc(p.Needs, c.Serves)
 }
 
-// onlyWith lets pages exist only while the API of one of some platforms is on.
+// onlyWith returns copies of pages that are served only while the API of at least one of the platforms is switched on.
 func onlyWith(pages []Page, platforms ...string) []Page {
 	pages = slices.Clone(pages)
 	for i := range pages {
@@ -42,11 +43,11 @@ func onlyWith(pages []Page, platforms ...string) []Page {
 	return pages
 }
 
-// CustomerPlatforms are those whose customers the main console shows.
+// CustomerPlatforms lists the platforms whose customers the main console shows.
 var CustomerPlatforms = []string{identity.AEVION, identity.Qash, identity.VaultsPay}
 
-// HasBooks reports whether the ledgers of a platform count. Those of an API that is off do if it was ever
-// used, because sums without them would be wrong.
+// HasBooks reports whether the console includes the ledgers of a platform. It includes them even while the platform's API is
+// switched off, if that API was ever used, because totals without them would be wrong.
 func (v *Visit) HasBooks(platform string) bool {
 	return v.console.Serves(platform) || wasUsed(v.View, platform)
 }

@@ -8,14 +8,15 @@ import (
 	"coffer/http/api"
 )
 
-// Item is one of the requests of an Ask that acts on several things.
+// Item is one of the API requests of an Ask that acts on several objects.
 type Item struct {
-	Label   HTML // names the thing among the outcomes
+	Label   HTML // identifies the object in the table of outcomes
 	Request Request
 }
 
-// relayItems sends the request of each item, with the same fields, and says what has become of each. A refusal of one stops no other.
-// Each item has an idempotency key of its own, so the form can be sent again and does only what is left.
+// relayItems sends the request of each item with the same form values, and renders a table of the outcomes. An error for one
+// item does not stop the others, except that the form is shown again if the first item shows that the form itself is wrong.
+// Each item has its own idempotency key, so submitting the form again does only what remains to be done.
 func (v *Visit) relayItems(a act) api.Responder {
 	table := Table{Columns: []Column{Main("What"), Free("Outcome")}}
 	done := 0
@@ -24,7 +25,7 @@ func (v *Visit) relayItems(a act) api.Responder {
 		if i == 0 && err != nil && a.isFaultOfForm(err) {
 			return v.askAgain(a, err)
 		}
-		a.NeedsCode = false // A code counts once.
+		a.NeedsCode = false // A one-time code can be used only once, so the remaining items go without it.
 		table.Add(item.Label, a.outcomeWords(status, err))
 		if err == nil {
 			done++
@@ -38,7 +39,7 @@ func (v *Visit) relayItems(a act) api.Responder {
 }
 
 func (v *Visit) relayItem(a *act, i int) (status int, err error) {
-	one := *a // It shares the fields, which keep what was typed.
+	one := *a // The copy shares its Fields with a, so that a keeps the values that were typed.
 	one.Request = a.Items[i].Request
 	one.Request.Step = "-" + strconv.Itoa(i)
 	request, err := one.fill(v.Request.PostForm)
@@ -50,7 +51,8 @@ func (v *Visit) relayItem(a *act, i int) (status int, err error) {
 	return answer.status, err
 }
 
-// isFaultOfForm reports whether every item would be refused alike: a field is wrong, or a code is missing.
+// isFaultOfForm reports whether an error would be the same for every item: a form field is invalid, or a second-factor code is
+// needed.
 func (a *act) isFaultOfForm(err error) bool {
 	field := detail(refusalOf(err).Problem, "field")
 	return a.NeedsCode || slices.ContainsFunc(a.Fields, func(f Field) bool { return f.Name == field })

@@ -11,19 +11,20 @@ import (
 	"coffer/store"
 )
 
-// errNotAdmitted ends the view of a shared page that no session of the reader opens.
+// errNotAdmitted aborts the read of a shared page if none of the reader's sessions gives access to it. See Page.Shared.
 var errNotAdmitted = errors.New("no session opens the shared page")
 
-// opens reports whether some session of the reader opens a shared page: one of the main console with
-// a role of the page, or one of a branch with any role.
+// opens reports whether one of the reader's sessions gives access to a shared page. A session of the main console needs one of
+// the page's roles, and a session of a branch console needs any role.
 func (v *Visit) opens(p *Page) bool {
 	return slices.ContainsFunc(v.offices(), func(o *Visit) bool {
 		return o.Reads(p.Roles...) || !o.console.main() && len(o.roles) > 0
 	})
 }
 
-// share refuses the readers whom a shared page does not admit. The API cannot do that, because
-// it knows one credential for each request, and the first cookie may be of a session that has ended.
+// share wraps the handler of a shared page, so that readers without access are turned away. It returns other pages' handlers
+// unchanged. Package api cannot make this check, because it accepts one credential for each request, and the first cookie may
+// belong to a session that has ended.
 func (p *Page) share(answer func(*Visit) (api.Responder, error)) func(*Visit) (api.Responder, error) {
 	if !p.Shared {
 		return answer
@@ -40,7 +41,8 @@ func (p *Page) share(answer func(*Visit) (api.Responder, error)) func(*Visit) (a
 	}
 }
 
-// turnAway leads the reader of a shared page to what they lack, in their own console.
+// turnAway responds to a reader who has no access to a shared page. Depending on what they lack, it sends them to the
+// second-factor page or the sign-in page of their own console, or says which role they need.
 func (v *Visit) turnAway() api.Responder {
 	for _, o := range v.offices() {
 		if o.weak {
@@ -60,14 +62,14 @@ func (v *Visit) turnAway() api.Responder {
 	return Redirect(v.signInFor(v.Request))
 }
 
-// ended lists the consoles of which the browser has a cookie, but no live session.
+// ended returns the consoles for which the browser has a session cookie, but no live session.
 func (v *Visit) ended() []*Console {
 	return slices.DeleteFunc(v.console.consoles(), func(c *Console) bool {
 		return !c.kept(v.Request, c.named(sessionCookie), new(session)) || slices.ContainsFunc(v.offices(), func(o *Visit) bool { return o.console == c })
 	})
 }
 
-// owesFactor reports whether the reader has roles which count only with a second factor.
+// owesFactor reports whether the reader has roles that do not count in this session because it lacks a second factor.
 func (v *Visit) owesFactor(u identity.User) bool {
 	if len(v.roles) > 0 {
 		return false
@@ -79,7 +81,8 @@ func (v *Visit) owesFactor(u identity.User) bool {
 	return len(identity.RolesOf(v.View, u)) > 0
 }
 
-// branchInstead returns the first branch in which somebody works whom the overview has refused.
+// branchInstead finds a console for a reader to whom the main console's overview page has denied access. It returns the first
+// branch console in which they have a role. It returns nil if there is none, and for any other page or error.
 func (v *Visit) branchInstead(r *api.Refusal) *Console {
 	if code := r.Problem.Code; v.Request.URL.Path != Prefix || code != api.CodeAuthRequired && code != api.CodeForbidden {
 		return nil
@@ -92,7 +95,7 @@ func (v *Visit) branchInstead(r *api.Refusal) *Console {
 	return v.offices()[i].console
 }
 
-// onlyBranches reports whether the browser has cookies, but none of the main console.
+// onlyBranches reports whether the browser has a session cookie of a branch console, but none of the main console.
 func (v *Visit) onlyBranches() bool {
 	claimed := v.claimed()
 	return len(claimed) > 0 && !claimed[0].console.main()

@@ -6,8 +6,9 @@ import (
 	"coffer/http/api"
 )
 
-// renew lets a visit count as work in every office. Without it the page is still shown, while
-// the session lasts. A page that its script refreshes is no work.
+// renew counts a GET request as activity in every console whose cookie it has, so that those sessions do not end as idle. A
+// failed renewal is only logged, and the page is still shown as long as the session lasts. A refresh by the page's own script
+// does not count as activity.
 func (v *Visit) renew() {
 	if v.Request.Method != http.MethodGet || v.Request.Header.Get("Sec-Fetch-Dest") == "empty" {
 		return
@@ -22,7 +23,7 @@ func (v *Visit) renew() {
 	}
 }
 
-// signOut ends all sessions of the browser. It takes the cookies back even if a session cannot be ended now.
+// signOut ends the browser's sessions in all consoles. It deletes the cookies even if a session cannot be ended now.
 func signOut(v *Visit) (api.Responder, error) {
 	words := HTML("<b>You are signed out.</b>")
 	for _, o := range v.claimed() {

@@ -12,32 +12,34 @@ import (
 )
 
 const (
-	// slowTimeout is how long a page waits for slow figures. Small books are added up within it.
+	// slowTimeout is how long a page waits for a slow computation. That is enough to add up a small ledger.
 	slowTimeout = 200 * time.Millisecond
-	// Slow figures are kept for slowRest times as long as they took, and at most for maxSlowRest.
+	// A result is not recomputed until slowRest times the duration of its computation has passed, or maxSlowRest if that is
+	// shorter.
 	slowRest    = 100
 	maxSlowRest = 10 * time.Minute
-	// noticeableAge is how old an answer may be before a page says so.
+	// noticeableAge is how old an outdated result may be before the page mentions its age.
 	noticeableAge = time.Minute
-	// maxSlow bounds the questions whose answers one Slow keeps or works on.
+	// maxSlow is the maximum number of questions for which one Slow caches or computes results.
 	maxSlow = 8
 )
 
-// Slow keeps answers whose cost grows with the books. They are worked out beside the request, only while somebody
-// asks, and once for all readers. So they must not depend on who asks, and nobody may change them.
-// The zero value is ready for use.
+// Slow caches results whose cost grows with the size of the ledgers. Q is the key of a result, called its question. A result is
+// computed in the background, only when a request asks for it, and once for all readers. So it must not depend on who asks, and
+// callers must not modify it. The zero value is ready for use.
 type Slow[Q comparable, A any] struct {
 	mu   sync.Mutex
 	kept map[Q]*slowEntry[A]
 }
 
-// SlowAnswer is the latest that is known about a question.
+// SlowAnswer is the latest result that a Slow has for a question.
 type SlowAnswer[A any] struct {
 	Value A
 	Err   error
-	// Pending means that there is no answer yet, and Renewing that a newer one is being worked out.
+	// Pending means that there is no result yet. Renewing means that a computation is under way.
 	Pending, Renewing bool
-	// Dated is when the work began, if that is over a minute ago and the state has changed since. Else it is zero.
+	// Dated is when the computation of the result began, if that was more than noticeableAge ago and the state has changed
+	// since. Otherwise it is zero.
 	Dated store.Time
 }
 
@@ -47,13 +49,14 @@ type slowEntry[A any] struct {
 	err   error
 	began time.Time // zero before the first result
 	took  time.Duration
-	index uint64 // of the state that the work has read at least
-	// worthWaiting is nil unless work is under way. It ends with that work, or after slowTimeout.
+	index uint64 // the computation has read the state at this log index or a later one
+	// worthWaiting is nil unless a computation is under way. It is done when that computation ends, or after slowTimeout.
 	worthWaiting context.Context
 }
 
-// Answer returns what is known about a question, and has it worked out anew if that is due. It needs an open view.
-// The work must open views of its own, and must not use the visit.
+// Answer returns the cached result for a question, and starts work in the background if a new computation is due. It waits up
+// to slowTimeout for the new result, unless the previous computation took that long. The visit must have an open view. The
+// function work may outlast the request, so it must open its own views and must not use the visit.
 func (s *Slow[Q, A]) Answer(v *Visit, question Q, work func(context.Context) (A, error)) SlowAnswer[A] {
 	logger := v.console.Logger
 	logged := func(ctx context.Context) (A, error) {
@@ -64,14 +67,16 @@ func (s *Slow[Q, A]) Answer(v *Visit, question Q, work func(context.Context) (A,
 		return value, err
 	}
 	answer := s.answer(v.View.Index(), v.console.Beside, question, logged)
-	if answer.Dated != 0 { // Its age is measured, but the page shows a time of the node's clock.
+	// The age is measured with the system clock, but the page shows times of the node's clock, which may differ.
+	if answer.Dated != 0 {
 		age := time.Since(answer.Dated.Std())
 		answer.Dated = store.TimeOf(clock.Now(v.console.Reader).Add(-age))
 	}
 	return answer
 }
 
-// Beside starts work with the node's help, or on its own in a console whose Node offers none.
+// Beside runs work in the background. It uses Node.Beside, so that a node that stops cancels the work and waits for it. In a
+// console without that function it starts a plain goroutine.
 func (c *Console) Beside(work func(context.Context)) {
 	if c.Node == nil || c.Node.Beside == nil {
 		go work(context.Background())
@@ -80,7 +85,7 @@ func (c *Console) Beside(work func(context.Context)) {
 	c.Node.Beside(work)
 }
 
-// withoutPanic turns a panic into an error. As in a request, a fault of one page must not end the node.
+// withoutPanic calls work, and turns a panic into an error. As in a request handler, a bug in one page must not crash the node.
 func withoutPanic[A any](ctx context.Context, work func(context.Context) (A, error)) (value A, err error) {
 	defer func() {
 		fault := recover()
@@ -124,7 +129,8 @@ func (s *Slow[Q, A]) renew(ctx context.Context, e *slowEntry[A], index uint64, w
 	*e = fresh
 }
 
-// entry makes room for a new question by forgetting the oldest answer. It is nil while all places are being worked on.
+// entry returns the cache entry for a question, and creates it if needed. If the cache is full, it evicts the oldest result
+// that is not being recomputed. It returns nil if all entries are being computed. The caller must hold s.mu.
 func (s *Slow[Q, A]) entry(question Q) *slowEntry[A] {
 	if s.kept == nil {
 		s.kept = map[Q]*slowEntry[A]{}
@@ -156,7 +162,8 @@ func (s *Slow[Q, A]) forgetOldest() {
 	}
 }
 
-// due reports whether there is no result, or that it may have changed and its rest is over.
+// due reports whether a computation should start. One is due if there is no result yet. It is also due if the result is an
+// error or older than the state at index, once the pause that slowRest sets has passed.
 func (e *slowEntry[A]) due(index uint64) bool {
 	unchanged := e.index >= index && e.err == nil
 	rested := time.Since(e.began) >= e.took+min(slowRest*e.took, maxSlowRest)

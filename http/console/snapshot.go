@@ -16,7 +16,7 @@ import (
 	"coffer/http/api/auth"
 )
 
-// snapshotOffer is the part of the page "Hash chain" from which an auditor takes the books home.
+// snapshotOffer returns the part of the page "Hash chain" where an auditor downloads a snapshot of all ledgers.
 func (v *Visit) snapshotOffer() []Block {
 	download := Ask{
 		Open: "Download a snapshot…", Button: "Download the snapshot", To: Path("snapshot"),
@@ -55,7 +55,8 @@ func (c *Console) downloadSnapshot(v *Visit) (api.Responder, error) {
 	}}
 	return ResponderFunc(func(w http.ResponseWriter) error {
 		w.Header().Set("Content-Disposition", "attachment; filename=snapshot-"+v.Call.Time().UTC().Format("20060102T150405Z")+".tar")
-		err := archive.Respond(v.Call, w) // It returns an error only before its first byte.
+		// Respond returns an error only if it has written nothing yet, so an error page can still follow.
+		err := archive.Respond(v.Call, w)
 		if err == nil {
 			return nil
 		}

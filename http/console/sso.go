@@ -16,10 +16,10 @@ import (
 	"coffer/store"
 )
 
-// ssoPath is where single sign-on has its routes, below Prefix.
+// ssoPath is the path of the single sign-on routes, relative to Prefix.
 const ssoPath = "/oidc/"
 
-// ssoPages serve all consoles. There are none without an identity provider.
+// ssoPages returns the single sign-on pages, which all consoles share. It returns nil if no identity provider is configured.
 func (c *Console) ssoPages() []Page {
 	if c.SSO == nil {
 		return nil
@@ -32,7 +32,8 @@ func (c *Console) ssoPages() []Page {
 	}
 }
 
-// ssoButton is a link, because the policy of the pages lets no form lead to another site.
+// ssoButton returns the button that starts single sign-on. It is a link and not a form, because the content security policy of
+// the pages does not let a form lead to another site.
 func ssoButton(words, next string, fresh bool) Block {
 	query := url.Values{}
 	if next != "" {
@@ -45,16 +46,18 @@ func ssoButton(words, next string, fresh bool) Block {
 	return Paragraph(Text(`<a class="button main sso" href="%v">%v</a>`, address.String(), words))
 }
 
-// ssoAttempt is what the browser keeps while it is at the provider.
+// ssoAttempt is the state of a sign-in that the browser keeps in a signed cookie while it is at the identity provider.
 type ssoAttempt struct {
 	oidc.Attempt
 	Next string
 }
 
-// attemptCookie has a name for each attempt, so that two tabs can sign in at once.
+// attemptCookie returns the name of the cookie for the sign-in with the given state parameter. Each attempt has its own cookie,
+// so that two tabs can sign in at the same time.
 func attemptCookie(state string) string { return fmt.Sprintf("oidc-%.4x", state) }
 
-// ssoNext is the page of some console that a request wants to go on to, or empty.
+// ssoNext returns the parameter "next", the page to open after signing in. It returns an empty string unless the parameter
+// names a path below Prefix that is not a single sign-on route.
 func (v *Visit) ssoNext() string {
 	next := v.Param("next")
 	if _, err := url.Parse(next); err != nil || !strings.HasPrefix(next+"/", Prefix+"/") || strings.Contains(next, Prefix+ssoPath) {
@@ -78,19 +81,19 @@ func beginSSO(v *Visit) (api.Responder, error) {
 	}
 	return ResponderFunc(func(w http.ResponseWriter) error {
 		cookie := v.signedCookie(attemptCookie(a.State), a, oidc.AttemptLife)
-		cookie.SameSite = http.SameSiteLaxMode // the browser comes back from another site
+		cookie.SameSite = http.SameSiteLaxMode // The browser must send this cookie when it returns from the provider's site.
 		http.SetCookie(w, cookie)
 		return Redirect(provider).Respond(v.Call, w)
 	}), nil
 }
 
-// publicURL is where browsers reach this appliance. Without a setting it is the request's host,
-// which the provider compares with the addresses that are registered there.
+// publicURL returns the base URL at which browsers reach this installation. If no setting names it, publicURL uses the
+// request's host. The identity provider checks the resulting callback address against the addresses that are registered there.
 func (v *Visit) publicURL() string {
 	site := cmp.Or(settings.Backend(v.View), settings.Frontend(v.View))
 	own := url.URL{Scheme: "https", Host: v.Request.Host}
 	if v.Request.TLS == nil && v.Request.Header.Get("X-Forwarded-Proto") != "https" && oidc.Loopback(own.Hostname()) {
-		own.Scheme = "http" // nowhere else does a browser keep the console's cookies without HTTPS
+		own.Scheme = "http" // Browsers keep the console's cookies without HTTPS only on a loopback address.
 	}
 	return strings.TrimRight(cmp.Or(site, own.String()), "/")
 }
@@ -118,7 +121,9 @@ func finishSSO(v *Visit) (api.Responder, error) {
 		sessions[opened.Tenant] = Session{string(opened.User), string(opened.Session)}
 	}
 	for _, c := range v.console.consoles() {
-		if _, opened := sessions[c.tenant]; !opened { // whoever used this browser before must not lend their roles
+		// Delete the cookie of each console that this sign-in has not opened, so that the person does not inherit the roles of
+		// whoever used this browser before.
+		if _, opened := sessions[c.tenant]; !opened {
 			v.Call.SetCookie(v.signedCookie(c.named(sessionCookie), nil, forgotten))
 		}
 	}
@@ -129,7 +134,9 @@ func finishSSO(v *Visit) (api.Responder, error) {
 	return v.enterAll(sessions, done.Until.Std().Sub(v.Call.Time()), Prefix+ssoPath+"continue?"+url.Values{"next": {next}}.Encode()), nil
 }
 
-// countsAsTwoFactors also takes a code or a key alone, in an upgraded ledger whose operator has not forbidden that yet.
+// countsAsTwoFactors reports whether a sign-in at the identity provider counts as two factors. A one-time code or a hardware
+// key alone also counts while settings.SSOTwoFactors is off, as it is in an upgraded installation until the operator switches
+// it on.
 func (c *Console) countsAsTwoFactors(call *api.Call, who oidc.Identity) (counts bool, err error) {
 	if who.Factor || !who.CodeOrKey {
 		return who.Factor, nil
@@ -141,7 +148,7 @@ func (c *Console) countsAsTwoFactors(call *api.Call, who oidc.Identity) (counts 
 	return counts, err
 }
 
-// consoleOf is the console that has a page.
+// consoleOf returns the branch console that a path belongs to, or c if it belongs to none.
 func (c *Console) consoleOf(path string) *Console {
 	path, _, _ = strings.Cut(path, "?")
 	for _, b := range c.branches {
@@ -152,8 +159,8 @@ func (c *Console) consoleOf(path string) *Console {
 	return c
 }
 
-// destination is the page that was asked for, unless its console stays shut. Then it is the
-// person's first page, with a note that says why.
+// destination returns the page to open after single sign-on. That is next, or the person's start page if next names no
+// particular page. If the sign-in gave no access to the console of next, it returns the start page with a note that says why.
 func (v *Visit) destination(next string, who oidc.Identity, done sso.Arrived) (string, HTML) {
 	wanted, start := v.console.consoleOf(next), Path(done.Opened[0].Tenant)
 	if first := done.Opened[0]; first.Tenant == v.console.tenant {
@@ -172,8 +179,9 @@ func (v *Visit) destination(next string, who oidc.Identity, done sso.Arrived) (s
 	return start, Text("<b>None of your groups gives you a role in %v.</b>", wanted.office.Name)
 }
 
-// continueSSO ends the chain of redirects that began at the provider's site. Along that chain a
-// browser withholds the session cookies, and sends them once a page of this site leads on.
+// continueSSO ends the chain of redirects that began at the provider's site. A browser withholds the session cookies throughout
+// that chain. So if the request has none, continueSSO serves a page that refreshes to the destination: that navigation starts
+// on this site, and the browser sends the cookies with it.
 func continueSSO(v *Visit) (api.Responder, error) {
 	next := cmp.Or(v.ssoNext(), Prefix)
 	if len(v.claimed()) > 0 {

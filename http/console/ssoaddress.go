@@ -8,9 +8,10 @@ import (
 	"coffer/store"
 )
 
-// linkedAddress is identity.Link.Email for somebody who signs in. It is empty until the upgrade to
-// version 3 is finalized, and for an address that is malformed or that the provider calls unverified.
-// One of which the provider says nothing counts, since a match can only refuse.
+// linkedAddress returns the value of identity.Link.Email for somebody who signs in: the keyed hash of their e-mail address. It
+// is empty until the upgrade to version 3 is finalized, and for an address that is malformed or that the provider reports as
+// unverified. If the provider does not say either way, the address is used. That is safe, because a match in
+// identity.SamePerson only ever leads to a rejection.
 func (v *Visit) linkedAddress(who oidc.Identity) (string, error) {
 	address, wellFormed := binding.CanonicalMail(who.Email)
 	if !wellFormed || who.EmailDoubted {

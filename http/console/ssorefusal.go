@@ -16,7 +16,7 @@ const (
 	staysClosed = "No group at the identity provider opens it again."
 )
 
-// ssoRefusals are the words for what the state refuses, by code.
+// ssoRefusals holds the notice to show for each code with which the state machine rejects a sign-in.
 var ssoRefusals = map[string]Notice{
 	sso.ErrNoRole.Code: {Title: "None of your groups has a role here", Text: Text(
 		"Ask for a group at your identity provider. An operator maps groups to roles in %v.", Mono(oidc.RolesVariable))},
@@ -24,7 +24,7 @@ var ssoRefusals = map[string]Notice{
 	sso.ErrTokenUsed.Code:      {Title: "This sign-in was used already", Text: "Start a new one."},
 }
 
-// causedRefusal is a refusal of the state with a cause that only the provider's claims show.
+// causedRefusal is a rejection by the state machine, with an explanation that only the identity provider's claims can supply.
 type causedRefusal struct {
 	error
 	title, cause string
@@ -32,14 +32,15 @@ type causedRefusal struct {
 
 func (r causedRefusal) Unwrap() error { return r.error }
 
-// withCause adds to a refusal of the state what the provider has said or left out.
+// withCause wraps the rejection of a sign-in in a causedRefusal if the provider's claims explain it. It returns other errors
+// unchanged.
 func withCause(err error, who oidc.Identity) error {
 	switch {
 	case errors.Is(err, identity.ErrWeakSession):
 		return causedRefusal{err, needsFactor, who.NoFactor}
 	case !errors.Is(err, sso.ErrNoRole):
 		return err
-	case len(who.Roles) > 0: // a role always gets a user, unless that one was deleted
+	case len(who.Roles) > 0: // A person with a role always gets a user, so ErrNoRole means here that the user was deleted.
 		return causedRefusal{err, "Your account is closed", staysClosed}
 	case who.NoGroups != "":
 		return causedRefusal{err, "The identity provider has not named your groups", who.NoGroups}
@@ -47,7 +48,8 @@ func withCause(err error, who oidc.Identity) error {
 	return err
 }
 
-// notSignedIn says why single sign-on has failed, and offers both ways in. Facts go to the log.
+// notSignedIn renders the page that says why single sign-on has failed, and offers to try again or to sign in with a password.
+// The facts are key-value pairs for the node's log.
 func (v *Visit) notSignedIn(next string, err error, facts ...any) api.Responder {
 	v.logSSO("a single sign-on was refused", err, facts...)
 	r := refusalOf(err)
@@ -75,7 +77,7 @@ func (v *Visit) notSignedIn(next string, err error, facts ...any) api.Responder 
 	}})
 }
 
-// providersFactor stands in place of the page that sets a second factor up.
+// providersFactor returns what a single sign-on user sees instead of the page that sets up a second factor.
 func (v *Visit) providersFactor() Content {
 	if identity.Strong(v.View, v.who) {
 		return Content{Door: true, Headline: "Your identity provider keeps your second factor", Lead: Link(v.console.root, "Open the console")}
@@ -86,7 +88,8 @@ func (v *Visit) providersFactor() Content {
 	}
 }
 
-// askProvider sends a linked reader through the provider for a fresh second factor, and back to a page.
+// askProvider returns the page that asks a single sign-on user to sign in at the provider again, for a fresh second factor.
+// That sign-in then leads to the page back.
 func askProvider(back string) Content {
 	return Content{
 		Headline: "This needs a recent sign-in", Lead: "Nothing was done yet. Confirm who you are at your identity provider, then repeat this step within 5 minutes.",

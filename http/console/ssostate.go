@@ -15,8 +15,8 @@ import (
 	"coffer/store"
 )
 
-// ssoNames returns the function that hides a name of the provider before the log holds it. An
-// empty name stays zero.
+// ssoNames returns a function that computes the keyed hash of an identifier from the provider, such as a subject or a session
+// id, so that the identifier does not enter the log in clear. An empty identifier maps to zero.
 func (v *Visit) ssoNames() (func(kind, name string) store.Bytes16, error) {
 	hashes, err := v.console.Personal.Hashes(v.Call)
 	return func(kind, name string) store.Bytes16 {
@@ -27,7 +27,8 @@ func (v *Visit) ssoNames() (func(kind, name string) store.Bytes16, error) {
 	}, err
 }
 
-// arrive signs in whom the provider has vouched for. The nonce makes sure that it happens once.
+// arrive signs in the person whom the provider has authenticated, by submitting sso.SignIn. The nonce ensures that one sign-in
+// at the provider is accepted only once.
 func (v *Visit) arrive(who oidc.Identity, nonce string) (sso.Arrived, error) {
 	hide, err := v.ssoNames()
 	if err != nil {
@@ -46,7 +47,8 @@ func (v *Visit) arrive(who oidc.Identity, nonce string) (sso.Arrived, error) {
 		return sso.Arrived{}, err
 	}
 	var from string
-	v.Call.SetFrom(func(place string) string { // each user keeps it under their own key
+	// Only capture the client's address and user agent here. The loop below encrypts them under the key of each user.
+	v.Call.SetFrom(func(place string) string {
 		from = place
 		return ""
 	})
@@ -66,7 +68,7 @@ func (v *Visit) arrive(who oidc.Identity, nonce string) (sso.Arrived, error) {
 	return sso.SignIn.Submit(v.Call.Aside(), v.console.Proposer, in)
 }
 
-// dataKeysOf returns the keys of a person's users, by tenant.
+// dataKeysOf returns the data keys of a person's users, by tenant. A person has a separate user in each tenant.
 func (v *Visit) dataKeysOf(person identity.Person) (map[string]*secret.Key, error) {
 	keys := map[string]*secret.Key{}
 	return keys, v.console.Reader.Read(v.Call, fsm.Linearizable, func(view *store.View) (err error) {
@@ -79,8 +81,8 @@ func (v *Visit) dataKeysOf(person identity.Person) (map[string]*secret.Key, erro
 	})
 }
 
-// backChannelLogout answers the provider's server: with 200 once the sessions have ended on all
-// nodes, and otherwise with 400, as OpenID Connect Back-Channel Logout 2.8 wants it.
+// backChannelLogout handles a logout request from the identity provider's server. It responds with 200 once the sessions have
+// ended on all nodes, and otherwise with 400, as section 2.8 of OpenID Connect Back-Channel Logout requires.
 func backChannelLogout(v *Visit) (api.Responder, error) {
 	err := v.depart(v.Request.PostFormValue("logout_token"))
 	return ResponderFunc(func(w http.ResponseWriter) error {
@@ -109,7 +111,7 @@ func (v *Visit) depart(token string) error {
 	return err
 }
 
-// logSSO logs a refusal without saying whose it is, and returns its reason.
+// logSSO logs a failed sign-in or logout without identifying the person, and returns the reason for the failure.
 func (v *Visit) logSSO(message string, err error, facts ...any) string {
 	reason := refusalOf(err).Problem.Code
 	if f, ok := errors.AsType[*oidc.Failure](err); ok {

@@ -14,10 +14,10 @@ import (
 
 // Staff describes the page "Staff" of one console.
 type Staff struct {
-	Roles []string // open the page
-	// More visits roles that package identity does not know. It may be nil.
+	Roles []string // the roles that may open the page
+	// More iterates over further role assignments that package identity does not know. It may be nil.
 	More func(*Visit) iter.Seq[Duty]
-	// Person is the name of a user with a link to their page. Visit.Person when nil.
+	// Person renders the name of a user with a link to their page. If it is nil, Visit.Person is used.
 	Person func(*Visit, store.ID) HTML
 }
 
@@ -36,12 +36,12 @@ type staffMember struct {
 	duties []Duty
 }
 
-// Page lists who has a role in the console that it is added to.
+// Page returns the page that lists who has a role in the console to which the page is added.
 func (s Staff) Page() Page {
 	return Page{Path: "/staff", Title: "Staff", Menu: People, Roles: s.Roles, Show: s.show}
 }
 
-// show answers: who has which role, from where, and is it still used?
+// show renders the page: who has which role, where the role comes from, and when they last signed in.
 func (s Staff) show(v *Visit) (Content, error) {
 	role := v.Choose("role", "Role", roleChoices(v.console.tenant)...)
 	duties, complete := s.duties(v, role.Value)
@@ -75,7 +75,8 @@ func (s Staff) show(v *Visit) (Content, error) {
 	return page, nil
 }
 
-// duties lists up to MaxExamined, of the chosen role if there is one, and reports whether these are all.
+// duties returns up to MaxExamined role assignments, and reports whether these are all. If chosen is not empty, it returns only
+// the assignments of that role.
 func (s Staff) duties(v *Visit, chosen string) (all []Duty, complete bool) {
 	for h := range identity.Holdings(v.View, v.console.tenant) {
 		if chosen != "" && h.Role != chosen {
@@ -141,10 +142,11 @@ func staffMembers(v *Visit, duties []Duty) (members []*staffMember) {
 	return members
 }
 
-// membersBehind is a scan for Paged. Its cursors count rows, so that no name stands in an address.
+// membersBehind iterates over members for Paged, starting behind the cursor after. A cursor is a row number, so that no
+// person's name appears in a URL.
 func membersBehind(members []*staffMember, after store.Cursor) iter.Seq2[store.Cursor, *staffMember] {
 	return func(yield func(store.Cursor, *staffMember) bool) {
-		skipped, _ := binary.Uvarint(after) // What is no number is the beginning.
+		skipped, _ := binary.Uvarint(after) // A malformed cursor starts at the first row.
 		for i := skipped; i < uint64(len(members)); i++ {
 			if !yield(binary.AppendUvarint(nil, i+1), members[i]) {
 				return
@@ -165,7 +167,7 @@ func (s Staff) person(v *Visit, u *identity.User) HTML {
 	return Text("%v <small>%v</small>", name, address)
 }
 
-// dutyLines has one line for the roles that came from one source on one day.
+// dutyLines renders a person's roles. Roles that came from the same source on the same day share a line.
 func dutyLines(v *Visit, duties []Duty) (lines HTML) {
 	day := func(d Duty) string { return d.Since.Std().In(v.zone).Format(time.DateOnly) }
 	for len(duties) > 0 {
@@ -189,7 +191,7 @@ func dutyLines(v *Visit, duties []Duty) (lines HTML) {
 	return lines
 }
 
-// latestSession is zero for somebody who has never signed in.
+// latestSession returns a user's most recent session, or the zero value if the user has never signed in.
 func latestSession(r store.Reader, u *identity.User) identity.Session {
 	for s := range identity.Sessions(r, u.Tenant, u.ID) {
 		return s

@@ -14,7 +14,8 @@ type suspension struct {
 	Reason  string   `json:"reason" mod:"trim" validate:"min=5,max=500"`
 }
 
-// SuspensionArea has the main console's own route for suspending staff, so that this works while AEVION's API is off.
+// SuspensionArea returns the main console's own route for suspending and restoring staff. The console does not use AEVION's API
+// for this, so that it works while that API is switched off.
 func (c *Console) SuspensionArea() api.Area {
 	judge := func(call *api.Call, in suspension) (struct{}, error) {
 		key, err := c.Personal.Of(call, "")
@@ -32,7 +33,8 @@ func (c *Console) SuspensionArea() api.Area {
 	return c.Area(suspensionsPath, codes, api.Post("", judge, spec))
 }
 
-// suspensionActs is empty in the console of an office, whose own API suspends its staff.
+// suspensionActs returns the action that suspends or restores the user u, if the reader is a money administrator and not that
+// user. It returns nil in a branch console, whose staff are suspended through their own API.
 func suspensionActs(v *Visit, u *identity.User) []Ask {
 	if !v.console.main() || !v.Holds(identity.MoneyAdmin) || v.Is(u.ID) {
 		return nil

@@ -10,22 +10,23 @@ import (
 	"coffer/store"
 )
 
-// Stake says which of the two people of a second approval own a customer's account that its act
-// concerns. The act is refused in either case.
+// Stake records a conflict of interest in an approval request. Asker is true if the requester owns a customer account that the
+// requested action concerns, and Reader is true if the would-be approver does. The action is rejected in either case.
 type Stake struct{ Asker, Reader bool }
 
-// The findings of a card that concerns the account of a member of staff.
+// These are the warnings on a Card that concerns the own account of a member of staff.
 const (
 	ReadersOwn HTML = "It concerns your own account, so it is left to other people"
 	askersOwn  HTML = "It concerns the own account of the person who has asked, so this cannot be approved"
 )
 
-// StakeIn is the stake in a wish whose act asks kyc.Unconcerned about some customers. Empty ids are skipped.
+// StakeIn returns the conflicts of interest in an approval request whose action checks the given customers with
+// kyc.Unconcerned. Empty ids are skipped.
 func (v *Visit) StakeIn(w approval.Wish, customers ...store.ID) Stake {
 	return Stake{Asker: v.owns(w.AskedBy, customers...), Reader: v.owns(store.ID(v.who.ID), customers...)}
 }
 
-// owns reports whether kyc.Unconcerned would refuse a member of staff for one of some users.
+// owns reports whether a member of staff is the same person as one of users, so that kyc.Unconcerned would reject their action.
 func (v *Visit) owns(staff store.ID, users ...store.ID) bool {
 	if len(users) == 0 || !settings.FourEyes.Of(v.View) {
 		return false
@@ -40,8 +41,8 @@ func (v *Visit) owns(staff store.ID, users ...store.ID) bool {
 	})
 }
 
-// AtStake takes the approval from the acts of a card if somebody has a stake in it, and says why.
-// Call it once the acts are set.
+// AtStake removes the approve action from a Card if the requester or the reader has a conflict of interest, and adds a warning
+// that says why. Call it after Acts is set.
 func (c *Card) AtStake(s Stake) {
 	switch {
 	case s.Asker:

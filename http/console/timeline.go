@@ -11,10 +11,10 @@ import (
 	"coffer/store"
 )
 
-// Timeline is what has happened to a payout, from the beginning. An empty one shows nothing.
+// Timeline is a block that shows the history of a payout, oldest step first. An empty Timeline renders nothing.
 type Timeline []Step
 
-// Step is one thing that has happened. Its time is zero where none is stored.
+// Step is one event in a Timeline. At is zero if the time of the event is not stored.
 type Step struct {
 	At   store.Time
 	What HTML
@@ -22,7 +22,8 @@ type Step struct {
 
 func (Timeline) name() string { return "timeline" }
 
-// Add puts a step behind those that are not later. One without a time has not happened, and is left out.
+// Add inserts a step in the order of time, behind any steps with the same time. A zero time means that the step has not
+// happened, so Add ignores it.
 func (t *Timeline) Add(at store.Time, what HTML) {
 	if at == 0 {
 		return
@@ -37,10 +38,10 @@ func (t *Timeline) Add(at store.Time, what HTML) {
 // Append puts a step whose time is not stored at the end.
 func (t *Timeline) Append(what HTML) { *t = append(*t, Step{What: what}) }
 
-// Time is that of a step, for templates.
+// Time lets templates format the time of a step.
 func (s scope) Time(at store.Time) HTML { return s.v.Time(at) }
 
-// PayoutTimeline is the whole way of a payout. The caller checks that the reader sees its tenant.
+// PayoutTimeline returns the whole history of a payout. The caller must check that the reader may see the payout's tenant.
 func (v *Visit) PayoutTimeline(p *payment.Payment) (t Timeline) {
 	person := func(id store.ID) HTML { return v.Person(identity.TenantOf(v.View, id), id) }
 	switch {
@@ -57,7 +58,7 @@ func (v *Visit) PayoutTimeline(p *payment.Payment) (t Timeline) {
 	return append(t, v.RailTimeline(p)...)
 }
 
-// findingSteps word what a bank's status reports have said of a payout.
+// findingSteps holds the timeline text for each thing that a bank's status report can say about a payout.
 var findingSteps = map[payment.Finding]HTML{
 	payment.Checked:      "The bank has taken its file",
 	payment.Accepted:     "The bank has accepted it",
@@ -68,7 +69,8 @@ var findingSteps = map[payment.Finding]HTML{
 	payment.NameMismatch: "The payee’s bank knows the account by another name",
 }
 
-// RailTimeline is the way of a payout from its approval on, for an API that keeps the earlier steps itself.
+// RailTimeline returns the history of a payout after its approval. An API that stores the earlier steps itself uses it instead
+// of PayoutTimeline.
 func (v *Visit) RailTimeline(p *payment.Payment) (t Timeline) {
 	if speed := SpeedOf(p.Out.Speed); speed != "" {
 		t.Append(Text("Ordered as %v", speed))
@@ -77,7 +79,7 @@ func (v *Visit) RailTimeline(p *payment.Payment) (t Timeline) {
 	switch {
 	case exported && !batch.Forgotten:
 		t.Add(batch.At, Text("Exported in file %v", batch.Number))
-	case p.Out.Batch != 0: // A restore has lost the time.
+	case p.Out.Batch != 0: // A restore has lost the time of the export.
 		t.Append(Text("Exported in file %v", p.Out.Batch))
 	}
 	if p.Out.ACH.Trace != "" {
@@ -107,12 +109,12 @@ func (v *Visit) RailTimeline(p *payment.Payment) (t Timeline) {
 	return t
 }
 
-// SpeedOf names a speed, and is empty for the standard one.
+// SpeedOf returns the display name of a payout speed, or an empty string for the standard speed.
 func SpeedOf(s payment.Speed) string {
 	return map[payment.Speed]string{payment.Instant: "SEPA Instant", payment.SameDay: "Same Day ACH"}[s]
 }
 
-// Correction words the notification of change that a payout has, or is empty.
+// Correction describes the ACH notification of change that a payout has received, or returns an empty string if there is none.
 func (v *Visit) Correction(p *payment.Payment) string {
 	words := []string{p.Out.ACH.Correction.Code}
 	details := personal.Value[payment.CorrectedDetails](v.People, p.Out.ACH.Correction.Details)
@@ -124,12 +126,12 @@ func (v *Visit) Correction(p *payment.Payment) string {
 	return strings.Join(words, ", ")
 }
 
-// RevivedAdvice says what a payout waits for that a restore has revived.
+// RevivedAdvice explains why a payout that a restore has revived needs another approval, and names the command that gives it.
 func RevivedAdvice(p *payment.Payment) HTML {
 	return Text("It may have been cancelled since the backup, so it waits for %v", Mono("coffer payment approve "+p.ID))
 }
 
-// payoutFailure says how a payout has come back, and why.
+// payoutFailure returns the timeline text for a payout that was rejected or returned, with the reason if one is known.
 func (v *Visit) payoutFailure(p *payment.Payment) HTML {
 	what := HTML("Rejected")
 	if p.Status == payment.Returned || p.Out.ReturnedBy != "" {

@@ -9,8 +9,8 @@ import (
 	"coffer/http/api"
 )
 
-// linkPages are where the links of coffer user invite and of a forgotten password lead. Opening one uses nothing up,
-// because mail filters and chat programs open links too.
+// linkPages returns the pages behind the invitation links of coffer user invite and behind password reset links. Opening a page
+// does not use up the link's token, because mail filters and chat programs open links too.
 func linkPages() []Page {
 	return []Page{
 		{Path: "/welcome", Title: "Welcome", Public: true, Do: acceptInvitation, Show: func(v *Visit) (Content, error) { return v.welcomeForm(), nil }},
@@ -38,7 +38,8 @@ func (v *Visit) linkForm(headline, button string, above []Block, more ...Field) 
 	return Content{Door: true, Headline: headline, Blocks: append(above, Form{Path: action, Button: button, Fields: append(fields, more...)})}
 }
 
-// setPassword uses the link up. It returns nil, or the form again with the reason why nothing has changed.
+// setPassword sets the submitted password, which uses up the link's token. It returns nil on success. Otherwise it returns a
+// response that says why nothing has changed: the form again, or a page that says that the link does not work.
 func (v *Visit) setPassword(form func(...Block) Content) api.Responder {
 	typed := v.Request.PostForm
 	if typed.Get("password") != typed.Get("again") {
@@ -81,7 +82,8 @@ func resetByLink(v *Visit) (api.Responder, error) {
 	return v.Done(v.path("sign-in"), "<b>Your password is changed.</b>"), nil
 }
 
-// acceptInvitation sets the password, signs in, and offers the second factor. Whoever breaks off is offered it at the next sign-in.
+// acceptInvitation sets the password, signs the user in, and offers to set up a second factor. A user who stops before
+// finishing that gets the offer again at the next sign-in.
 func acceptInvitation(v *Visit) (api.Responder, error) {
 	refusal := v.setPassword(v.welcomeForm)
 	if refusal != nil {

@@ -106,7 +106,8 @@ type named struct {
 	Name string `path:"name" validate:"max=200"`
 }
 
-// find returns the account with the given name. If there is none, the error names member as the request's field at fault.
+// find returns the account with the given name. If there is none, it returns book.ErrNoAccount. The argument member is the name
+// of the request field that the error then reports as wrong.
 func find(v *store.View, l book.Ledger, member, name string) (ledger.Account, error) {
 	if found, ok := ledger.Named(v, l.Name, name); ok {
 		return found, nil

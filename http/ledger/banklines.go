@@ -66,7 +66,8 @@ func showBankLine(v *store.View, l *book.ListedLine, people *personal.Reader) ba
 	if reason == payment.WalletClosed {
 		reason = ledger.ErrClosed.Code
 	}
-	postings, _ := postingsAt(v, l.Ledger, l.State.Transaction) // Without the archive, the line is shown without its account.
+	// If the archive cannot be read, the line is shown without its account.
+	postings, _ := postingsAt(v, l.Ledger, l.State.Transaction)
 	return bankLineView{
 		EndToEnd: decrypted.EndToEnd, Creditor: decrypted.Creditor, Account: accountOf(v, l, postings),
 		ID: stated.ID(), BankReference: stated.External, Date: l.Day.String(), Amount: l.Amount, Currency: l.Currency,
@@ -208,7 +209,8 @@ func (a *area) bookLine(c *api.Call, in bookLineRequest) (bankLineView, error) {
 	return out, nil
 }
 
-// bookedLine reads a line that the call has just booked. So a failure must not say that nothing has changed.
+// bookedLine reads a line that the request has just booked. The booking is committed, so a failed read is reported as
+// api.ErrOutcomeUnknown: the client must not conclude that nothing has changed.
 func (a *area) bookedLine(c *api.Call, id store.ID) (out bankLineView, err error) {
 	err = a.readAgain(c, func(v *store.View, l book.Ledger) error {
 		line, err := book.FindLine(v, l.Name, id)
@@ -233,7 +235,8 @@ func (a *area) previewBooking(c *api.Call, booking *book.LineBooking) (out bankL
 		out = showBankLine(v, &line, a.Personal.In(v))
 		postings := booking.Postings
 		if booking.Transaction != "" {
-			postings, _ = postingsAt(v, l.Name, booking.Transaction) // The command refuses what cannot be read.
+			// The error is ignored here, because the command itself rejects a transaction that cannot be read.
+			postings, _ = postingsAt(v, l.Name, booking.Transaction)
 		}
 		out.Account = accountOf(v, &line, postings)
 		if len(booking.Payouts) != 1 {

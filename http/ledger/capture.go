@@ -43,7 +43,8 @@ func (a *area) captureHold(c *api.Call, in captureRequest) (holdView, error) {
 		Screening: in.screeningID(),
 	}
 	facts := []any{in.ID, capture.Amount, in.Postings, capture.Partial, in.texts()}
-	if len(in.Also) > 0 { // Otherwise the hash stays that of the releases without this member.
+	// An empty "also" stays out of the hash, so that references stored by releases without this field still match.
+	if len(in.Also) > 0 {
 		capture.Also = postingsOf(in.Also)
 		facts = append(facts, in.Also)
 	}
@@ -56,8 +57,9 @@ func (a *area) captureHold(c *api.Call, in captureRequest) (holdView, error) {
 	return a.showChanged(c, h, err)
 }
 
-// capturesOf returns the transaction ids of a hold's captures, or nil if they cannot be told now. A hold stays
-// readable without the archive, which has the ids of captures from before version 4.
+// capturesOf returns the transaction ids of a hold's captures. A capture from before version 4 does not store its id, so
+// capturesOf looks it up in the hash chain, where the entry may have moved to the archive. If the archive cannot be read, or
+// this node does not have the entry yet, it returns nil instead of an error, so that the hold itself stays readable.
 func capturesOf(v *store.View, h *book.Hold) (ids []string) {
 	if !h.HasCaptures {
 		return nil
@@ -70,7 +72,7 @@ func capturesOf(v *store.View, h *book.Hold) (ids []string) {
 		if c.Transaction != "" {
 			continue
 		}
-		if c.Height > ledger.Size(v) { // This node lags behind.
+		if c.Height > ledger.Size(v) { // This node has not applied the capture yet.
 			return nil
 		}
 		f := ledger.FactAt(v, c.Height-1)

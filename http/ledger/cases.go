@@ -10,8 +10,9 @@ import (
 	"coffer/store"
 )
 
-// caseRoutes returns only routes that read, because staff decide cases and an API key never does. The routes show no case
-// of a built-in ledger. Such cases are about the customers and partners of another API, who may hold the ledger's keys.
+// caseRoutes returns the routes for screening cases. They are read-only, because cases are decided by staff and never by an API
+// key. The routes show no case of a built-in ledger. Such cases are about the customers and partners of another API, who may
+// hold the ledger's keys.
 func (a *area) caseRoutes() []api.Route {
 	return []api.Route{
 		api.Get("/cases", a.listCases, screeningSpec(api.Spec{

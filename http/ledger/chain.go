@@ -7,8 +7,8 @@ import (
 
 const snapshotScheme = "snapshotToken"
 
-// chainPart serves the checkpoint and its proofs to everybody, and snapshots to auditors. All APIs share one hash chain, so
-// these routes stay when COFFER_SURFACES leaves the ledger API out.
+// chainPart returns the route group that serves the checkpoint and its proofs to everybody, and snapshots to auditors. All APIs
+// share one hash chain, so these routes are served even when COFFER_SURFACES switches the ledger API off.
 func chainPart(s api.Services) api.Area {
 	operations := map[string]string{
 		"/checkpoint": "getCheckpoint", "/tile/{path...}": "getTile", "/consistency": "getConsistencyProof", "/entries/{id}/proof": "getEntryProof",

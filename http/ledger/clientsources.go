@@ -2,8 +2,8 @@ package ledger
 
 import "embed"
 
-// ClientSources has the three clients below the folder client, from which package node/command/clients makes their packages.
-// The one for TypeScript is compiled already.
+// ClientSources embeds the sources of the Go, TypeScript and Python clients from the folder client. Package
+// node/command/clients builds their packages from these files. The TypeScript client is embedded in compiled form.
 //
 //go:embed client/*.go client/typescript/package.json client/typescript/compiled
 //go:embed client/python/coffer_ledger/*.py client/python/coffer_ledger/py.typed

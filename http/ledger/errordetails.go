@@ -1,6 +1,6 @@
 package ledger
 
-// errorDetails describes, for the OpenAPI document, the members that only some errors have.
+// errorDetails describes, for the OpenAPI document, the fields that only some error responses have.
 type errorDetails struct {
 	Reason            string   `json:"reason,omitzero" doc:"What is wrong with the field"`
 	Cause             string   `json:"cause,omitzero" doc:"credit_recalled if funds are short because money is withheld for a recall, and exchange if upTo would lower a posting beside one in another currency"`

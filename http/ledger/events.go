@@ -38,8 +38,8 @@ type restoreView struct {
 	LastEventID store.ID `json:"lastEventId" doc:"Every event whose id sorts after this one and before that of the restore is lost"`
 }
 
-// EventBody returns the JSON of an event, which is the same in the list of events and in a webhook.
-// The feed is what the reader may see.
+// EventBody returns the JSON of an event, which is the same in the list of events and in a webhook. The argument feed must
+// cover only the events that the recipient may see, because the body of ledger.restored names an earlier event of that feed.
 func EventBody(v *store.View, feed book.Feed, e *book.Event, people *personal.Reader) ([]byte, error) {
 	return binding.AppendJSON(nil, showEvent(v, feed, e, people))
 }
@@ -86,7 +86,7 @@ type eventsRequest struct {
 	types []string
 }
 
-// Check finds the time after which the page begins.
+// Check parses the query. The page begins behind the later of the events that "after" and the cursor name.
 func (r *eventsRequest) Check() *api.Violation {
 	at, violation := parseEventID("after", r.After)
 	if violation != nil {
@@ -109,7 +109,7 @@ func (r *eventsRequest) wants(e *book.Event) bool {
 	return isAlwaysWanted || slices.Contains(r.types, outbox.AllTypes) || slices.Contains(r.types, book.EventNames[e.Type])
 }
 
-// parseEventID returns the time of an event, or zero for an empty id.
+// parseEventID returns the time that an event id encodes, or zero for an empty id.
 func parseEventID(field, id string) (store.Time, *api.Violation) {
 	digits, prefixed := strings.CutPrefix(id, book.EventPrefix)
 	at, err := strconv.ParseUint(digits, 16, 62)
@@ -129,7 +129,9 @@ func checkEventTypes(types []string) *api.Violation {
 	return nil
 }
 
-// checkEventExists refuses the time of an event that the ledger does not have, and names the last event before it. Zero is the beginning.
+// checkEventExists returns book.ErrDiverged if the ledger has no event at the given time, for example because a restore has
+// lost it. Unless the ledger is built in, the error names the last earlier event that the caller may see. The time zero means
+// the beginning of the feed, and is always accepted.
 func checkEventExists(c *api.Call, v *store.View, l book.Ledger, at store.Time) error {
 	if at == 0 {
 		return nil

@@ -8,7 +8,7 @@ import (
 	"coffer/http/api"
 )
 
-// describedEvents say which data showEvent gives to each type of event.
+// describedEvents documents the payload of each event type for the OpenAPI document. It must agree with showEvent.
 var describedEvents = []api.Event{
 	{Name: "Transaction", Summary: "A transaction was booked or has changed", Types: eventTypesOf("transaction"), Data: transactionView{}},
 	{Name: "Account", Summary: "An account was opened or has changed", Types: eventTypesOf("account"), Data: accountView{}},
@@ -25,7 +25,7 @@ var webhookHeaders = []api.Parameter{
 	{Name: "Webhook-Signature", Doc: "The signatures of Standard Webhooks, one for each valid secret, with spaces between them."},
 }
 
-// eventTypesOf returns the types of events that have one of the subjects before their dot.
+// eventTypesOf returns the event types whose name begins with one of the subjects and a dot, such as "hold.created" for "hold".
 func eventTypesOf(subjects ...string) (types []string) {
 	for _, name := range book.EventNames {
 		subject, _, _ := strings.Cut(name, ".")

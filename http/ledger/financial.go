@@ -28,7 +28,8 @@ type layout struct {
 	Format string      `query:"format" validate:"omitempty,oneof=json csv pdf"`
 }
 
-// days parses the period of a statement. Its last day is last, which comes from the query parameter that member names.
+// days parses the period of a statement and stores it in into. The two statements name their last day differently, so member is
+// the name of that query parameter, and last is its value.
 func (l *layout) days(member, last string, into *period) *api.Violation {
 	wrong := cmp.Or(books.ReadDay("from", l.From, &into.first), books.ReadDay(member, last, &into.last))
 	if wrong == nil && into.last != 0 && into.last < into.first {

@@ -74,7 +74,8 @@ func (a *area) showChanged(c *api.Call, h book.Hold, refusal error) (holdView, e
 	return a.showResult(h, decrypted), err
 }
 
-// showResult converts a hold that a command has returned. Only a capture from before version 4 needs a view.
+// showResult converts a hold that a command has returned. It opens a view of the state only if the hold has a capture from
+// before version 4, whose transaction id has to be looked up in the hash chain.
 func (a *area) showResult(h book.Hold, decrypted texts) holdView {
 	if !slices.ContainsFunc(h.Captures, func(c book.Captured) bool { return c.Transaction == "" }) {
 		return showHold(nil, h, decrypted)

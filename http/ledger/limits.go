@@ -12,7 +12,7 @@ import (
 
 const unlimited = `"unlimited"`
 
-// limited is the overdraft and the ceiling of a request.
+// limited holds the overdraft and ceiling fields of a request, both as they were sent and as Check has parsed them.
 type limited struct {
 	Overdraft api.JSON `json:"overdraft,omitzero" null:"strict" holds:"integer string" doc:"How far available may fall below zero, or unlimited. A new liability has 0, other accounts have no limit"`
 	Ceiling   api.JSON `json:"ceiling,omitzero" null:"strict" holds:"integer string" doc:"The highest balance to which it may be raised, or unlimited, as for a new account"`

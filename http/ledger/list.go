@@ -19,7 +19,8 @@ type paging struct {
 	Limit  api.Integer `query:"limit" validate:"min=1,max=1000" doc:"100 unless given"`
 }
 
-// checkUnpaged refuses a cursor or a limit. It is for the formats that come as one file.
+// checkUnpaged rejects a request that has a cursor or a limit. It applies to formats such as CSV, which are returned as one
+// file without pages.
 func (p paging) checkUnpaged() *api.Violation {
 	if len(p.Cursor) > 0 || p.Limit.Value != 0 {
 		return &api.Violation{Field: "format", Reason: "must be json where cursor or limit is given: the other formats have no pages"}

@@ -86,7 +86,8 @@ func (a *area) annotateTransaction(c *api.Call, in transactionID) (transactionVi
 	return showTransaction(&changed, t), err
 }
 
-// replayWatch notes whether a command was answered with its remembered result.
+// replayWatch wraps a caller, and records whether the outcome of its command was replayed. A replayed outcome is the stored
+// result of an earlier request with the same idempotency key.
 type replayWatch struct {
 	fsm.Caller
 	isReplay bool
@@ -98,8 +99,9 @@ func (w *replayWatch) Settled(o fsm.Outcome) {
 	w.Caller.Settled(o)
 }
 
-// firstTexts returns the sealed texts of the first response to a repeated annotation, unless they were erased since.
-// The command has run, so a failure must not say that nothing has changed.
+// firstTexts returns the encrypted description and metadata that the first response to a repeated metadata change had. They are
+// empty if they have been erased since. The command is committed, so a failed read is reported as api.ErrOutcomeUnknown: the
+// client must not conclude that nothing has changed.
 func (a *area) firstTexts(c *api.Call, result *book.Transaction) (sealed string, err error) {
 	err = a.Reader.Read(c, fsm.Linearizable, func(v *store.View) (err error) {
 		sealed, err = book.AnnotatedTexts(v, c.Actor().Tenant, result)
@@ -120,7 +122,8 @@ type mergeTarget struct {
 	submit func(fsm.Caller, book.Annotation) error
 }
 
-// sameOrigin lets a call submit its command again after a rejection, under the same request id.
+// sameOrigin lets a request submit its command again after a rejection, under the same request id. It keeps the origin, because
+// api.Call.Origin panics when it is called twice.
 type sameOrigin struct {
 	*api.Call
 	origin fsm.Origin
@@ -144,7 +147,8 @@ func (a *area) merge(c *api.Call, m mergeTarget) error {
 		return fmt.Errorf("%w: wait for other changes of the metadata", api.ErrNotApplied)
 	}
 	caller := sameOrigin{c, c.Origin()}
-	caller.origin.KeepRejection = false // Otherwise each further try would get the rejection of the first.
+	// Do not store a rejection under the request id, or every retry would get the rejection of the first attempt.
+	caller.origin.KeepRejection = false
 	for reader := read; ; reader = a.readAgain {
 		change, err := a.merged(c, reader, m, patch)
 		if err == nil {

@@ -107,7 +107,8 @@ func (r *payoutRequest) destination() payment.BankAccount {
 	return payee.WithTypes(to.Electronic(), p.AccountType, p.HolderType)
 }
 
-// facts are what a repeat of the request must have too. A standard payout has those that it had before there were speeds.
+// facts returns the values that a repeated request with the same reference must match. The standard speed is left out, so that
+// references stored by releases without payout speeds still match.
 func (r *payoutRequest) facts() []any {
 	facts := []any{r.Debit, r.Amount, r.destination()}
 	if speed := payee.ReadSpeed(r.Speed); speed != payment.Standard {
@@ -119,7 +120,8 @@ func (r *payoutRequest) facts() []any {
 // checkWritable refuses a new payout that cannot be written into a pain.001 file for the ledger's bank account. It
 // also refuses a reference that was used for a different payout before a restore. The command makes all other checks.
 func (r *payoutRequest) checkWritable(v *store.View, l book.Ledger, keys *personal.Keys, hashes *secret.Tokens) error {
-	bank, _ := book.BankOf(v, l.Name) // An unbound ledger has no currency.
+	// An unbound ledger yields an empty Bank, so hasCurrency is false and the command rejects the payout.
+	bank, _ := book.BankOf(v, l.Name)
 	binding, _ := payment.BindingOf(v, l.Name)
 	debit, _ := ledger.Named(v, l.Name, r.Debit)
 	_, hasCurrency := bank.In(debit.Currency)
@@ -133,12 +135,14 @@ func (r *payoutRequest) checkWritable(v *store.View, l book.Ledger, keys *person
 		return book.ErrReference.With(fsm.Text("field", "reference"))
 	}
 	order := bankfile.Payout{Amount: r.Amount, Currency: debit.Currency, Method: payment.ToAccount, To: r.destination(), Speed: payee.ReadSpeed(r.Speed)}
-	if sent == 0 { // The bank has a lost payout already, whatever has been learnt since.
+	// A payout that a restore has lost is at the bank already. So it skips this check, which may depend on later information,
+	// such as a correction of the payee's details.
+	if sent == 0 {
 		if err := payee.CheckOrder(v, keys, l.Name, &order, "payee.bankCode"); err != nil {
 			return err
 		}
 	}
-	order.Speed = payment.Standard // That has passed, and is not a matter of pain.001.
+	order.Speed = payment.Standard // payee.CheckOrder is responsible for the speed, so the pain.001 trial below leaves it out.
 	trial := bankfile.Batch{
 		Batch:   payment.Batch{Tenant: l.Name, Version: store.VersionOf(v), Debtor: binding.Account},
 		Payouts: []bankfile.Payout{order},

@@ -110,7 +110,8 @@ type payoutList struct {
 	Next  api.Cursor   `json:"nextCursor,omitzero"`
 }
 
-// candidates returns the payouts that may fit the request, from the narrowest index.
+// candidates iterates over the payouts that may match the request, using the most selective index that applies. The caller
+// still has to filter them with fits.
 func (r *payoutsRequest) candidates(v *store.View, l book.Ledger, account store.ID) iter.Seq2[store.Cursor, payment.Payment] {
 	switch {
 	case r.Reference != "":
@@ -145,7 +146,8 @@ func (r *payoutsRequest) fits(p *book.Payout) bool {
 
 func (a *area) payouts(c *api.Call, in payoutsRequest) (out payoutList, err error) {
 	query := c.Request().URL.Query()
-	for _, filter := range []string{"debit", "reference"} { // A client's unset variable must not find somebody else's payout.
+	// Reject an empty filter. It would be ignored, so a client with an unset variable would get somebody else's payout.
+	for _, filter := range []string{"debit", "reference"} {
 		if query.Has(filter) && query.Get(filter) == "" {
 			return out, api.Invalid(filter, "must not be empty")
 		}

@@ -28,11 +28,12 @@ func (a *area) periodRoutes() []api.Route {
 	}
 }
 
-// closeRequest gives the request its name in the OpenAPI document.
+// closeRequest wraps books.Closing only to give the request's schema its name in the OpenAPI document.
 type closeRequest struct{ books.Closing }
 
 func (a *area) closePeriod(c *api.Call, in closeRequest) (books.PeriodView, error) {
-	v := a.Latest() // Authentication has found the key on this node, and the ledger of a key never changes.
+	// A local read is enough: authentication has found the key on this node, and the ledger of a key never changes.
+	v := a.Latest()
 	l, known := book.OfKey(v, store.ID(c.Actor().ID))
 	if v.Close(); !known {
 		return books.PeriodView{}, identity.ErrInvalidKey

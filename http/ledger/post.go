@@ -66,7 +66,7 @@ type described struct {
 
 func (d *described) texts() texts { return texts{d.Description, d.pairs} }
 
-// dated is the value date and the reference of a request.
+// dated holds the value date and the reference of a request.
 type dated struct {
 	Reference string `json:"reference,omitempty" validate:"max=200" doc:"Unique in the ledger for ever, and stored in clear"`
 	Date      string `json:"date,omitempty" doc:"The value date, such as 2026-11-30: today unless given, never later"`
@@ -87,7 +87,7 @@ type draft struct {
 	Key      *string     `json:"idempotencyKey,omitempty" rowkey:"true" doc:"Only in a batch: what the header Idempotency-Key is to a single request. The two share their keys"`
 }
 
-// Check reads date, metadata, screening and key.
+// Check validates the date, the metadata, the screening id and the idempotency key.
 func (d *draft) Check() *api.Violation {
 	wrong := cmp.Or(d.dated.Check(), d.annotated.Check(), d.screened.Check())
 	if wrong == nil && d.Key != nil {
@@ -160,7 +160,7 @@ type reverseRequest struct {
 	Force bool `json:"force,omitempty" doc:"Passes overdrafts, ceilings and freezes, as a chargeback does"`
 }
 
-// Check reads date and metadata.
+// Check validates the date and the metadata.
 func (r *reverseRequest) Check() *api.Violation { return cmp.Or(r.dated.Check(), r.annotated.Check()) }
 
 func (a *area) reverse(c *api.Call, in reverseRequest) (postedTransaction, error) {

@@ -25,7 +25,7 @@ func (a *area) screeningRoutes() []api.Route {
 	}
 }
 
-// screened is the screening that a transaction, a hold or a capture names.
+// screened holds the field with which a transaction, a hold or a capture refers to a screening.
 type screened struct {
 	Screening *store.ID `json:"screening,omitempty" null:"strict" validate:"omitempty,max=200" doc:"The id of a screening, which must be clear under the current set"`
 }

@@ -17,7 +17,8 @@ import (
 	"coffer/store"
 )
 
-// screeningSpec completes the declaration of a route that needs the scope screening.
+// screeningSpec adds to a route's spec what all screening routes need: the scope screening, and the first state-machine version
+// that has screening.
 func screeningSpec(spec api.Spec) api.Spec {
 	spec.Scope = book.Screen
 	spec.Version = screening.Since
@@ -30,7 +31,7 @@ func hasScreeningScope(c *api.Call, v *store.View) bool {
 	return slices.Contains(key.Scopes, book.Screen)
 }
 
-// stated is the identity of a party or a payee, as the client has stated it.
+// stated is the identity of a party or a payee, as the client has reported it.
 type stated struct {
 	Type        list.Type `json:"type" validate:"required,oneof=person company any" doc:"A name of the type any is compared with both"`
 	Name        string    `json:"name" validate:"required,max=500" doc:"Stored encrypted, like birth and identifiers"`

@@ -26,7 +26,7 @@ import (
 	"coffer/store"
 )
 
-// Prefix is where all routes begin.
+// Prefix is the path prefix of all routes of the ledger API.
 const Prefix = "/ledger/v1"
 
 const scheme = "ledgerKey"
@@ -44,10 +44,11 @@ type area struct {
 	rates          sync.Map // caches each key's rate limit, an int that never changes, by key id
 }
 
-// New makes the surface.
+// New returns the ledger API without the test routes.
 func New(s api.Services) api.Surface { return NewWithTestbed(s, nil) }
 
-// NewWithTestbed makes the surface with the routes below /test, unless tests is nil.
+// NewWithTestbed returns the ledger API. If tests is not nil, the API also has the routes below /test, which control the test
+// clock and the test bank.
 func NewWithTestbed(s api.Services, tests testbed.Testbed) api.Surface {
 	a := &area{Services: s, testbed: tests, mergeLocks: newStripedLock(), prover: books.Prover{Services: s}, privateTargets: api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
 	parts := []api.Area{
@@ -110,7 +111,8 @@ var unknownInPath = map[string]*fsm.Rejection{
 	"webhooks":     outbox.ErrNoSubscription.With(fsm.Text("field", "id")),
 }
 
-// part builds an area from routes. Unless a route names another scope, a read needs the scope read and a write the scope write.
+// part builds a route group with the given OpenAPI tag. Every route gets the ledger key as its authentication. Unless a route
+// names another scope, a read needs the scope read and a write the scope write.
 func part(tag string, routes ...[]api.Route) api.Area {
 	a := api.Area{
 		Name: "ledger-" + tag, Prefix: Prefix, Tag: tag, Routes: slices.Concat(routes...),
@@ -154,7 +156,8 @@ func read(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
 	return books.Read(c, withLedger(c, show))
 }
 
-// readAgain is like read, for a call that has submitted a command. The call has checked its key by then.
+// readAgain is like read, for a request that has already submitted a command, after which api.Call.Read may no longer be
+// allowed. It does not authorize the key again, because the request has checked it by then.
 func (a *area) readAgain(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
 	return a.Reader.Read(c, fsm.Linearizable, withLedger(c, show))
 }

@@ -21,7 +21,7 @@ import (
 
 var testTag = openapi.Tag{Name: "test", Description: "The test clock and the test bank, which only coffer dev has"}
 
-// testPart exists only on a node with a Testbed.
+// testPart returns the route group of the test clock and the test bank. Only a node with a Testbed serves it.
 func (a *area) testPart() api.Area {
 	tests := part(testTag.Name, a.testRoutes())
 	tests.Codes = api.Codes{
@@ -73,7 +73,8 @@ func (a *area) testRoutes() []api.Route {
 	return routes
 }
 
-// onTestbed checks the caller's key, acts, and shows the state after the act.
+// onTestbed checks the caller's key, runs act, and then calls show with a view that includes the action's effects. The action
+// has happened by then, so a failure of that last read is reported as api.ErrOutcomeUnknown.
 func (a *area) onTestbed(c *api.Call, act func(testbed.Call) error, show func(v *store.View, l book.Ledger) error) error {
 	call := testbed.Call{Context: c}
 	err := read(c, func(_ *store.View, l book.Ledger) error {
@@ -170,7 +171,7 @@ func (a *area) recallDeposit(c *api.Call, in bankLineID) (bankLineView, error) {
 	return a.testLine(c, func(call testbed.Call) (store.ID, error) { return a.testbed.Recall(call, in.ID) })
 }
 
-// testLine shows the line that an act of the test bank adds.
+// testLine calls add, which makes the test bank add a statement line, and returns that line.
 func (a *area) testLine(c *api.Call, add func(testbed.Call) (store.ID, error)) (out bankLineView, err error) {
 	var id store.ID
 	act := func(call testbed.Call) (err error) {
@@ -209,7 +210,7 @@ type correctPayoutRequest struct {
 	AccountType   string `json:"accountType,omitempty" validate:"omitempty,oneof=checking savings"`
 }
 
-// Check requires something to correct.
+// Check requires at least one corrected detail, and a valid routing number if bankCode is given.
 func (r *correctPayoutRequest) Check() *api.Violation {
 	switch {
 	case r.AccountNumber+r.BankCode+r.AccountType == "":
@@ -239,7 +240,7 @@ func (a *area) movePayout(c *api.Call, id store.ID, step testbed.PayoutStep, rea
 	return a.testPayout(c, id, func(call testbed.Call) error { return a.testbed.MovePayout(call, id, step, reason) })
 }
 
-// testPayout shows a payout after an act of the test bank.
+// testPayout runs an action of the test bank on a payout, and returns the payout as the action has left it.
 func (a *area) testPayout(c *api.Call, id store.ID, act func(testbed.Call) error) (out payoutView, err error) {
 	err = a.onTestbed(c, act, func(v *store.View, l book.Ledger) error {
 		p, err := book.FindPayout(v, l.Name, id)

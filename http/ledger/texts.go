@@ -18,7 +18,7 @@ import (
 // texts are a description and metadata, which are stored encrypted.
 type texts books.Texts
 
-// annotated is the metadata of a request.
+// annotated holds the metadata field of a request, both as it was sent and as Check has parsed it.
 type annotated struct {
 	Metadata api.JSON `json:"metadata,omitzero" validate:"omitempty,object" doc:"Up to 32 pairs of texts, stored encrypted. A name has at most 64 characters, a value 512"`
 
@@ -92,7 +92,8 @@ func (a *area) seal(c *api.Call, kind string, t texts) (book.Texts, error) {
 	return books.Texts(t).Stored(c, a.Personal, c.Actor().Tenant, kind)
 }
 
-// open decrypts the texts in the result of a command. That has run, so a failure must not say that nothing has changed.
+// open decrypts the description and metadata in the result of a command. The command is committed, so a failure is reported as
+// api.ErrOutcomeUnknown: the client must not conclude that nothing has changed.
 func (a *area) open(c *api.Call, sealed string) (texts, error) {
 	if sealed == "" {
 		return texts{}, nil

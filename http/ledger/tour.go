@@ -30,7 +30,8 @@ func introduce(surface *api.Surface) {
 	}
 }
 
-// otherAPIs ends the description, because the API browser opens on this document.
+// otherAPIs is appended to the description in the OpenAPI document. It introduces the other APIs, because this document is the
+// first one that the API browser shows.
 const otherAPIs = `
 
 Start here unless one of the five ready-made products fits. The top bar leads to those that this server offers.

@@ -7,7 +7,8 @@ import (
 	"coffer/http/api"
 )
 
-// Trial reads a ledger, and holds one minor unit for a moment. It books nothing.
+// Trial is the smoke test of the ledger API. It reads a ledger, places a hold of one minor unit and releases it again. It books
+// no transaction.
 var Trial = api.Trial{Surface: "ledger", Walks: []api.Walk{{
 	Module: "ledger", Health: Prefix + "/health", Locked: Prefix + "/accounts", Credential: []string{"KEY", "[DEBIT]", "[CREDIT]"},
 	Checks: []api.Check{
@@ -38,13 +39,15 @@ func (a *trialAccount) canPay() bool {
 	return growsByCredits && (a.Available > 0 || string(a.Overdraft) == `"unlimited"`)
 }
 
-// chooseAccounts takes two listed accounts unless the operator has named them. It prefers the ledger's own money to a customer's.
+// chooseAccounts picks the debit and credit accounts of the test hold from a page of accounts, unless the operator has named
+// them. It prefers a debit account that is not a liability, so that it holds the ledger's own money rather than a customer's.
+// If no pair fits, the second result says so.
 func chooseAccounts(body []byte, kept func(string) string) (map[string]string, string) {
 	if kept("CREDIT") != "" {
 		return nil, ""
 	}
 	var page struct{ Items []trialAccount }
-	_ = json.Unmarshal(body, &page) // An answer that is no list has no accounts.
+	_ = json.Unmarshal(body, &page) // If the response is not a list, the page stays empty and no pair is found.
 	for _, wantsOwn := range []bool{true, false} {
 		for _, debit := range page.Items {
 			if !debit.canPay() || wantsOwn && debit.Type == "liability" {
@@ -60,9 +63,11 @@ func chooseAccounts(body []byte, kept func(string) string) (map[string]string, s
 	return nil, "none of the first 200 accounts can take a hold: name two in --accounts, as ledger KEY DEBIT CREDIT"
 }
 
-// chooseExpiry lets the hold end by itself if the test is killed.
+// chooseExpiry sets the expiry of the test hold to five minutes after the server's time, so that the hold ends by itself if the
+// test is killed.
 func chooseExpiry(body []byte, _ func(string) string) (map[string]string, string) {
 	var health struct{ Time time.Time }
-	_ = json.Unmarshal(body, &health) // Without a time the hold is refused, which fails the test.
+	// If the response has no time, the expiry lies in the past. The hold is then rejected, which fails the test.
+	_ = json.Unmarshal(body, &health)
 	return map[string]string{"EXPIRY": health.Time.Add(5 * time.Minute).Format(time.RFC3339)}, ""
 }

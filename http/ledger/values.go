@@ -10,7 +10,7 @@ import (
 	"coffer/http/service/books"
 )
 
-// checkName refuses what cannot be the name of an account.
+// checkName returns a violation if name is not a valid account name. The argument member is the request field that holds it.
 func checkName(member, name string) *api.Violation {
 	if !book.IsName(name) {
 		return &api.Violation{Field: member, Reason: "must be at most 200 letters, digits, _, . and - in segments joined by :, and begin with a letter or digit"}

@@ -33,8 +33,9 @@ func (a *area) webhookChangeRoutes() []api.Route {
 	}
 }
 
-// changeable returns the number of a webhook, or zero for an unknown one, which the commands refuse. It refuses a key
-// that may not read what the webhook gets, because a change could bring it those events.
+// changeable checks that the caller may change a webhook, and returns the webhook's number. For an unknown webhook it returns
+// zero, which the commands reject. The key must have the scopes to read all events that the webhook receives, because it could
+// otherwise obtain them by changing the webhook.
 func changeable(c *api.Call, v *store.View, id webhookID) (uint64, error) {
 	s, _ := outbox.FindEndpoint(v, c.Actor().Tenant, id.number())
 	key, _ := identity.FindKey(v, store.ID(c.Actor().ID))
@@ -47,7 +48,8 @@ func changeable(c *api.Call, v *store.View, id webhookID) (uint64, error) {
 	return s.Number, nil
 }
 
-// changeEndpoint seals the URL and the secret of a change, and submits it.
+// changeEndpoint checks the caller's scopes, encrypts the new URL and the new secret if the change has them, and submits the
+// change.
 func (a *area) changeEndpoint(c *api.Call, id webhookID, change outbox.Endpoint) (webhookView, error) {
 	err := c.Read(func(v *store.View) (err error) {
 		change.Number, err = changeable(c, v, id)
@@ -69,7 +71,8 @@ func (a *area) changeEndpoint(c *api.Call, id webhookID, change outbox.Endpoint)
 	s, err := outbox.ChangeEndpoint.Submit(c, a.Proposer, change)
 	view := showWebhook(&s, key.Text(s.URL))
 	if change.Secret != "" {
-		view.Secret = key.Text(s.Secret) // For a repeated Idempotency-Key, that is the secret of the first request.
+		// If the Idempotency-Key is repeated, this is the secret that the first request generated.
+		view.Secret = key.Text(s.Secret)
 	}
 	return view, blameID(err)
 }
@@ -122,7 +125,7 @@ type resendRequest struct {
 	from, through store.Time
 }
 
-// Check finds the times of the two events.
+// Check parses the event ids in from and through. It accepts through only together with a from that is not later.
 func (r *resendRequest) Check() (violation *api.Violation) {
 	r.from, violation = parseBound("from", r.From)
 	if violation != nil {
@@ -135,7 +138,8 @@ func (r *resendRequest) Check() (violation *api.Violation) {
 	return violation
 }
 
-// parseBound refuses an empty id, which an unset variable would give, because no bound means all events.
+// parseBound parses the event id at one end of the range to resend, and returns zero if it is left out. It rejects an empty id:
+// a client's unset variable would otherwise leave that end open, and select all events.
 func parseBound(field string, id *string) (store.Time, *api.Violation) {
 	switch {
 	case id == nil:
@@ -146,7 +150,8 @@ func parseBound(field string, id *string) (store.Time, *api.Violation) {
 	return parseEventID(field, *id)
 }
 
-// span returns nil for a request that names no event.
+// span returns the range of events to resend, with both named events included. It returns nil if the request has no from, which
+// asks for a retry of the failed events instead.
 func (r *resendRequest) span(v *store.View) *webhook.Span {
 	if r.From == nil {
 		return nil

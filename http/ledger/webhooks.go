@@ -34,7 +34,8 @@ var webhooks = api.Webhooks{
 		timestamp := strconv.FormatInt(s.At.Unix(), 10)
 		var signatures []string
 		for _, secret := range s.Secrets {
-			key, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, secretPrefix)) // newSecret has encoded it.
+			// Decoding cannot fail, because the secret comes from newSecret.
+			key, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, secretPrefix))
 			mac := hmac.New(sha256.New, key)
 			mac.Write([]byte(string(s.ID) + "." + timestamp + "."))
 			mac.Write(s.Body)
@@ -108,7 +109,8 @@ func showWebhook(s *outbox.Subscription, url string) webhookView {
 	return webhookView{ID: webhook.ID(s), URL: url, CreatedAt: api.Time(s.CreatedAt), Types: s.Events, PreviousSecretExpiresAt: api.Time(s.PreviousUntil)}
 }
 
-// showWithDelivery leaves the delivery out where it would tell a key of events that it may not see.
+// showWithDelivery converts a webhook for a response, with the status of its deliveries. It leaves that status out if the
+// webhook receives screening events and the key lacks the scope screening, because it would reveal those events.
 func (a *area) showWithDelivery(c *api.Call, v *store.View, s *outbox.Subscription) webhookView {
 	view := showWebhook(s, a.Personal.In(v).Text(s.URL))
 	p, found := webhook.ProgressOf(v, s.ID)
@@ -133,10 +135,11 @@ func namesScreening(types []string) bool {
 	return slices.Contains(types, outbox.PartyUpdated) || slices.Contains(types, outbox.ScreeningUpdated)
 }
 
-// storedTypes returns the types to store for those that the caller has asked for. For a new webhook, "all" means all that the key
-// may see. A change must name the types of screening, because another key may have chosen the address.
+// storedTypes returns the event types to store for those that the caller has asked for. For a new webhook, "all" means all
+// types that the key may see, which may include the screening events. A change adds the screening events only if it names them,
+// because a key without the scope screening may have chosen the webhook's URL.
 func (a *area) storedTypes(c *api.Call, types []string, isNew bool) ([]string, error) {
-	v := a.Latest() // The scopes of a key never change.
+	v := a.Latest() // A local read is enough, because the scopes of a key never change.
 	defer v.Close()
 	screens := hasScreeningScope(c, v)
 	wantsAll := len(types) == 0 || slices.Contains(types, outbox.AllTypes)
@@ -181,7 +184,7 @@ func (a *area) addWebhook(c *api.Call, in webhookRequest) (webhookView, error) {
 	endpoint := outbox.Endpoint{Surface: book.Platform, URL: key.Seal(in.URL), Secret: key.Seal(newSecret()), Events: types}
 	s, err := outbox.AddEndpoint.Submit(c, a.Proposer, endpoint)
 	view := showWebhook(&s, in.URL)
-	view.Secret = key.Text(s.Secret) // For a repeated Idempotency-Key, that is the secret of the first request.
+	view.Secret = key.Text(s.Secret) // If the Idempotency-Key is repeated, this is the secret that the first request generated.
 	return view, err
 }
 
@@ -205,7 +208,8 @@ type webhookID struct {
 }
 
 func (id webhookID) number() uint64 {
-	number, _ := strconv.ParseUint(strings.TrimPrefix(id.ID, webhook.Prefix), 10, 64) // No webhook has the number 0.
+	// A malformed id yields 0, which no webhook has.
+	number, _ := strconv.ParseUint(strings.TrimPrefix(id.ID, webhook.Prefix), 10, 64)
 	return number
 }
 
@@ -226,7 +230,8 @@ func (a *area) removeWebhook(c *api.Call, in webhookID) (api.Empty, error) {
 	return api.Empty{}, blameID(err)
 }
 
-// blameID names the field at fault in the rejection of an unknown webhook.
+// blameID replaces the rejection of an unknown webhook with one that names "id" as the wrong field. It returns other errors
+// unchanged.
 func blameID(err error) error {
 	if errors.Is(err, outbox.ErrNoSubscription) {
 		return unknownInPath["webhooks"]
