@@ -8,12 +8,13 @@ import (
 	"coffer/store"
 )
 
-// ErrArchived refuses a request that needs a row from the archive. Its detail "file" names the file.
-// Applying never reads one, so it answers this to a request that has not brought the row. It is
-// neither remembered nor recorded.
+// ErrArchived refuses a request that needs a row from the archive. Its detail "file" names the archive file. Applying a log
+// entry never reads such a file, so a request must carry the archived rows that it needs; see WithArchive. This rejection
+// is neither remembered under the request id nor written to the audit log, so the request can be retried.
 var ErrArchived = Reject(Unavailable, "archive_unavailable")
 
-// Unarchived turns the error of a read that lacks an archive file into ErrArchived, and keeps it as the cause.
+// Unarchived converts the error of a read that needed an unavailable archive file into ErrArchived, and keeps the original
+// error as the cause. It returns any other error unchanged.
 func Unarchived(err error) error {
 	if lacking, ok := errors.AsType[*store.ArchiveError](err); ok && !errors.Is(err, ErrArchived) {
 		return errors.Join(archived(lacking), err)
@@ -25,11 +26,12 @@ func archived(lacking *store.ArchiveError) *Rejection {
 	return ErrArchived.With(Text("file", lacking.File))
 }
 
-// fetches bounds how often a request is proposed again, since the state may change after each dry run.
+// fetches limits how often WithArchive proposes a request again. One retry may not be enough, because the state can change
+// after the dry run, so that the request needs other archived rows.
 const fetches = 3
 
-// WithArchive proposes a request. If that needs archived rows, a dry run fetches them, and it is
-// proposed again with them.
+// WithArchive proposes a request. If the request is refused with ErrArchived, WithArchive calls try for a dry run that
+// reads the missing rows from the archive, attaches those rows to the request, and proposes it again.
 func WithArchive(ctx context.Context, r Request, propose, try func(context.Context, Request) (Outcome, error)) (Outcome, error) {
 	for fetched := 0; ; fetched++ {
 		outcome, err := propose(ctx, r)

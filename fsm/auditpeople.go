@@ -9,20 +9,20 @@ import (
 	"coffer/store"
 )
 
-// mention says that a record names a person.
+// mention is a row of the audit log's index by person. It states that an audit record names a person.
 type mention struct {
 	Person string `cbor:"1,keyasint"`
-	Number uint64 `cbor:"2,keyasint"` // of the record; the first has 1
+	Number uint64 `cbor:"2,keyasint"` // the number of the audit record, counted from 1
 }
 
-// mentionKey puts the mentions of one person together, the newest first.
+// mentionKey sorts the mentions by person, and those of one person from newest to oldest.
 type mentionKey = store.Pair[store.Bytes16, store.Newest]
 
 var mentions = store.NewTable("system.audit_people", func(m *mention) mentionKey {
 	return mentionKeyOf(m.Person, m.Number)
 }).Since(StaffAuditVersion)
 
-// personKey is a hash, because operators choose their names and not every text is a key.
+// personKey hashes a person's name for use in a key. Operators choose their own names, and not every string is a valid key.
 func personKey(person string) store.Bytes16 {
 	sum := sha256.Sum256([]byte(person))
 	return store.Bytes16(sum[:16])
@@ -32,8 +32,8 @@ func mentionKeyOf(person string, number uint64) mentionKey {
 	return store.PairOf(personKey(person), store.Newest(number))
 }
 
-// People lists who has acted in a record or has decided on it: the ids of users and nodes, and
-// the names and accounts of operators, without their machines.
+// People returns everybody who performed the recorded action or decided on it. Users and nodes appear by id. Operators
+// appear by name and by system account, without the "@machine" suffix.
 func (r *AuditRecord) People() (people []string) {
 	second := r.Second
 	if at := strings.LastIndexByte(second, '@'); at >= 0 {
@@ -47,7 +47,8 @@ func (r *AuditRecord) People() (people []string) {
 	return people
 }
 
-// indexRecord enters the record that is about to get a number.
+// indexRecord adds an audit record to the index by person, under the number that the record is about to get. The first call
+// also stores the AuditStart.
 func indexRecord(ctx *Context, number uint64, row *AuditRecord) {
 	if !auditStarts.Has(ctx, "start") {
 		auditStarts.Put(ctx, AuditStart{Number: number, Time: ctx.Now})
@@ -61,7 +62,8 @@ func isIndexed(r store.Reader, number uint64, row *AuditRecord) bool {
 	return !slices.ContainsFunc(row.People(), func(person string) bool { return !mentions.Has(r, mentionKeyOf(person, number)) })
 }
 
-// AuditPeople iterates over the People of all records from StaffAuditStart on, each once and in no useful order.
+// AuditPeople iterates over everybody whom an audit record names, from StaffAuditStart on; see AuditRecord.People. It
+// yields each person once, in the order of the hashes of their names.
 func AuditPeople(r store.Reader) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		m, found := firstMention(r, store.All{}, nil)
@@ -72,8 +74,8 @@ func AuditPeople(r store.Reader) iter.Seq[string] {
 	}
 }
 
-// LastMention returns the number of the newest record below a number that names a person, or 0.
-// It knows only the records from StaffAuditStart on.
+// LastMention returns the number of the newest audit record that names the person and whose number is less than below, or 0
+// if there is none. Records from before StaffAuditStart are not indexed, so it does not find them.
 func LastMention(r store.Reader, person string, below uint64) uint64 {
 	m, _ := firstMention(r, personKey(person), store.CursorBefore(store.Newest(below)))
 	return m.Number

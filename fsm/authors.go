@@ -7,27 +7,28 @@ import (
 	"coffer/ledgerchain"
 )
 
-// The sources of chain entries.
+// These are the values of Authors.Source, which says through which channel an entry of the hash chain came about.
 const (
 	SourceAPI      = "api"      // a program with a key
 	SourceCustomer = "customer" // a user with a session
 	SourceStaff    = "staff"
 	SourceOperator = "operator" // at the admin socket
 	SourceImport   = "import"   // coffer ledger import
-	SourceBank     = "bank"     // a bank's file, by hand or by the link
+	SourceBank     = "bank"     // a bank's file, uploaded by hand or fetched over the bank connection
 	SourceSystem   = "system"   // the cluster itself
 )
 
-// Authors says who has caused a chain entry. The ids show neither personal data nor a login, because a customer's
-// receipt has them. Maker and Approver may be empty.
+// Authors says who has caused an entry of the hash chain. Maker is who asked for it, and Approver is the second person who
+// agreed. Either may be empty. These ids appear on a customer's receipt, so they contain neither personal data nor a login.
 type Authors struct {
 	Source   string `cbor:"1,keyasint,omitempty"`
 	Maker    string `cbor:"2,keyasint,omitempty"`
 	Approver string `cbor:"3,keyasint,omitempty"`
 }
 
-// Authors returns those of the next chain entries. They follow from who has sent the request, and not from Actor,
-// which handlers replace to pass the guards of other commands.
+// Authors returns the authors of the chain entries that the command writes next. Unless the handler has named other
+// authors, they are derived from the sender of the request. Context.Actor is not used, because handlers replace it to pass
+// the guards of other commands.
 func (ctx *Context) Authors() Authors {
 	if ctx.authors.Source != "" {
 		return ctx.authors
@@ -35,22 +36,24 @@ func (ctx *Context) Authors() Authors {
 	return Authors{Source: sourceOf(*ctx.sender, len(ctx.staffRoles) > 0), Maker: ctx.sender.ChainID(ctx.Salt)}
 }
 
-// Attribute names other authors, until the result is called or the command ends.
+// Attribute sets the authors of the following chain entries. They apply until undo is called or the command ends.
 func (ctx *Context) Attribute(authors Authors) (undo func()) {
 	before := ctx.authors
 	ctx.authors = authors
 	return func() { ctx.authors = before }
 }
 
-// AttributeToBank says that the rest of the command books what a bank has stated.
+// AttributeToBank declares that the rest of the command books what a bank has reported. It sets the source of the following
+// chain entries to SourceBank, and the command's evidence to StatedByBank.
 func (ctx *Context) AttributeToBank() {
 	ctx.authors = ctx.Authors()
 	ctx.authors.Source = SourceBank
 	ctx.Evidence = StatedByBank
 }
 
-// Approves says that the rest of the command does what somebody has asked for, and that its sender agrees.
-// Somebody who approves their own request is no approver.
+// Approves declares that the rest of the command carries out a request of asker, which the command's sender has approved.
+// The following chain entries name asker as Maker and the sender as Approver. If both are the same person, Approver stays
+// empty.
 func (ctx *Context) Approves(asker Actor, isSamePerson bool) {
 	ctx.authors = Authors{Source: sourceOf(asker, true), Maker: asker.ChainID(ctx.Salt)}
 	if !isSamePerson {
@@ -60,7 +63,7 @@ func (ctx *Context) Approves(asker Actor, isSamePerson bool) {
 
 func sourceOf(a Actor, usesRole bool) string {
 	switch {
-	case a.Kind == Node || a.Kind == Anonymous: // A stranger books nothing, but a sign-up may come with an opening balance.
+	case a.Kind == Node || a.Kind == Anonymous: // An anonymous sign-up may post an opening balance.
 		return SourceSystem
 	case a.Kind == Key || a.Kind == Service || a.Key != "":
 		return SourceAPI
@@ -72,14 +75,16 @@ func sourceOf(a Actor, usesRole bool) string {
 	return SourceCustomer
 }
 
-// FromConsole is Actor.From of a user who acts as an operator in the console.
+// FromConsole is the value of Actor.From for a user who acts as an operator in the console.
 const FromConsole = "console"
 
-// IsVouchedFor reports whether the console or a platform has checked an operator's id. At the admin socket it is a claim.
+// IsVouchedFor reports whether the console or a platform has authenticated an operator's id. At the admin socket, the id is
+// only a name that the operator has supplied.
 func (a Actor) IsVouchedFor() bool { return a.From == FromConsole || a.Tenant != "" }
 
-// ChainID is the id by which the hash chain names an actor: that of a user, a key or a service. An operator has only
-// a login, and gets a pseudonym of it. Nodes have no id there.
+// ChainID returns the id under which the hash chain names the actor. For a user, a key or a service this is its own id, and
+// the same goes for a user who acts as an authenticated operator. Any other operator gets a pseudonym, so that the chain
+// does not reveal a login. Nodes and anonymous callers get an empty id.
 func (a Actor) ChainID(salt *ledgerchain.Salt) string {
 	switch {
 	case a.Kind == Node || a.Kind == Anonymous:
@@ -94,5 +99,6 @@ func (a Actor) ChainID(salt *ledgerchain.Salt) string {
 	return salt.Pseudonym(a.Person())
 }
 
-// ClaimedName stands for an operator whose login the system cannot tell. It never passes for a login.
+// ClaimedName returns the text from which an operator's pseudonym is derived if the system cannot determine their login.
+// The prefix "@" keeps a name that the operator has supplied from being mistaken for a login.
 func ClaimedName(name string) string { return "@" + name }

@@ -2,8 +2,8 @@ package fsm
 
 import "context"
 
-// NewCaller returns a caller for one command that no HTTP request carries. It gives the origin
-// a new request id, so each command needs a caller of its own.
+// NewCaller returns a Caller for a command that does not come from an HTTP request. It puts a new request id into the
+// origin. Use each Caller for one command only, because a second command with the same id would count as a retry.
 func NewCaller(ctx context.Context, origin Origin) Caller {
 	origin.RequestID = NewRequestID()
 	return plainCaller{ctx, origin}

@@ -2,7 +2,7 @@ package fsm
 
 import "coffer/store"
 
-// TimeOfEntry returns the leader's clock in a sealed entry.
+// TimeOfEntry decodes a log entry, and returns the time that the leader wrote into it.
 func TimeOfEntry(sealed []byte) (store.Time, error) {
 	entry, err := OpenEntry(sealed)
 	return entry.Time, err

@@ -7,14 +7,15 @@ import (
 	"coffer/store"
 )
 
-// HistoryLost is the kind of the alarm about a member or an offsite store with committed entries that the cluster lacks.
-// It stops writes and outgoing calls until a recovery begins a new epoch.
+// HistoryLost is the kind of the alarm that is raised when a node or the offsite store has committed entries that the
+// cluster lacks. The alarm stops writes and outgoing calls until a recovery begins a new epoch.
 const HistoryLost = "history_lost"
 
 const epochPrefix = "epoch-"
 
-// HistoryAlarm returns the kind and the subject of the alarm about lost history in the epoch of a view. Until version 6
-// is in force the kind is Diverged, which the release before knows, and which stops writes too.
+// HistoryAlarm returns the kind and the subject with which to raise an alarm about lost history. The subject names the
+// view's epoch. Until version 6 is in force the kind is Diverged, because nodes of the previous release do not know
+// HistoryLost, and Diverged also stops writes.
 func HistoryAlarm(v *store.View) (kind, about string) {
 	about = fmt.Sprint(epochPrefix, max(v.Applied().Epoch, 1))
 	if store.VersionOf(v) < AlarmVersion(HistoryLost) {
@@ -23,12 +24,12 @@ func HistoryAlarm(v *store.View) (kind, about string) {
 	return HistoryLost, about
 }
 
-// IsAboutLostHistory reports whether an alarm is one of HistoryAlarm.
+// IsAboutLostHistory reports whether the alarm has one of the two forms that HistoryAlarm returns.
 func (a *Alarm) IsAboutLostHistory() bool {
 	return a.Kind == HistoryLost || a.Kind == Diverged && strings.HasPrefix(a.Node, epochPrefix)
 }
 
-// LostHistory returns the alarm that says that this state lacks committed entries.
+// LostHistory returns the raised alarm, if there is one, which says that this state lacks committed entries.
 func LostHistory(r store.Reader) (Alarm, bool) {
 	if !frozen(r) {
 		return Alarm{}, false
@@ -41,10 +42,11 @@ func LostHistory(r store.Reader) (Alarm, bool) {
 	return Alarm{}, false
 }
 
-// Mark identifies the history that has led to a committed entry. It can be compared with a state whose log is gone.
+// Mark identifies a committed entry and the history that led to it. Contradicts compares a mark with the Raft terms that a
+// state has recorded, so the comparison works even if that state's log is gone.
 type Mark struct {
 	Index, Term uint64
-	TermBegan   store.Time // zero if the entry comes before the record of its term
+	TermBegan   store.Time // the time of the term's Term row; zero if the entry precedes that row
 }
 
 // MarkOf returns the mark of the newest entry of a view.
@@ -54,12 +56,12 @@ func MarkOf(v *store.View) Mark {
 	return Mark{Index: applied.Index, Term: applied.Term, TermBegan: term.Time}
 }
 
-// Contradicts reports whether the leaderships that a view has on record rule out that its history has a marked entry.
-// The view must have reached the mark's index.
-// Two histories that part within one leadership have the same record, so false proves nothing.
+// Contradicts reports whether the Raft terms recorded in the view prove that the marked entry is not part of the view's
+// history. The view must have reached the mark's index. A result of false proves nothing, because two histories that
+// diverge within one term have recorded the same terms.
 func Contradicts(v *store.View, m Mark) bool {
 	later, hasLater := TermAfter(v, m.Term)
-	if hasLater && later.Index <= m.Index+1 { // The entry before the record of a term is of that term too.
+	if hasLater && later.Index <= m.Index+1 { // The entry just before a term's row already belongs to that term.
 		return true
 	}
 	own, hasTerm := TermOf(v, m.Term)
@@ -72,7 +74,8 @@ func Contradicts(v *store.View, m Mark) bool {
 	return own.Index <= m.Index && own.Time != m.TermBegan // A leader may record its term again after the mark.
 }
 
-// Forked reports whether two views are of different histories, as far as Contradicts can tell.
+// Forked reports whether two views belong to different histories. It checks the newest entry of the view that is behind
+// against the other view. As with Contradicts, a result of false proves nothing.
 func Forked(a, b *store.View) bool {
 	if a.Index() < b.Index() {
 		return Contradicts(b, MarkOf(a))

@@ -6,15 +6,16 @@ import (
 	"coffer/store"
 )
 
-// Member is a node that this cluster knows, or once knew. Raft's own membership
-// says who votes; this row says who a node is.
+// Member is a node that belongs or once belonged to this cluster. The row holds the node's identity. Which nodes vote is
+// decided by Raft's own membership configuration.
 type Member struct {
 	ID       string     `cbor:"1,keyasint"`
-	Address  string     `cbor:"2,keyasint"` // of its cluster port
+	Address  string     `cbor:"2,keyasint"` // the address of the node's cluster port
 	Admitted store.Time `cbor:"3,keyasint"`
-	Removed  store.Time `cbor:"4,keyasint,omitempty"` // its id never comes back
+	Removed  store.Time `cbor:"4,keyasint,omitempty"` // once set, no node can join under this id again
 	Seen     Announced  `cbor:"5,keyasint"`
-	// Who let it in, and who removed it: operators. Empty if nobody has said so.
+	// AdmittedBy and RemovedBy name the operators who admitted and removed the node. They are empty if no operator is
+	// known.
 	AdmittedBy string `cbor:"6,keyasint,omitempty"`
 	RemovedBy  string `cbor:"7,keyasint,omitempty"`
 	MayVote    bool   `cbor:"8,keyasint,omitempty"` // see LetVote
@@ -22,36 +23,36 @@ type Member struct {
 	Planned *Planned `cbor:"9,keyasint,omitempty" since:"4"`
 }
 
-// Announced is what a node says of itself when it connects to the leader.
+// Announced is what a node reports about itself when it connects to the leader.
 type Announced struct {
-	Boots   uint64     `cbor:"1,keyasint"` // starts of the process, ever
-	Index   uint64     `cbor:"2,keyasint"` // last one in its log
+	Boots   uint64     `cbor:"1,keyasint"` // how often the node has started in total
+	Index   uint64     `cbor:"2,keyasint"` // the index of the last entry in the node's log
 	Epoch   uint32     `cbor:"3,keyasint"`
-	Oldest  uint32     `cbor:"4,keyasint"` // state-machine versions its program can run
+	Oldest  uint32     `cbor:"4,keyasint"` // Oldest to Newest are the state-machine versions that the node can run
 	Newest  uint32     `cbor:"5,keyasint"`
 	Program string     `cbor:"6,keyasint,omitempty"` // version of the program
 	At      store.Time `cbor:"7,keyasint,omitempty"`
 }
 
-// joinToken lets one node in. Only the keyed hash of its secret is stored.
+// joinToken allows one node to join the cluster. Only the keyed hash of its secret is stored.
 type joinToken struct {
 	Hash    store.ID   `cbor:"1,keyasint"`           // hexadecimal
-	Node    string     `cbor:"2,keyasint,omitempty"` // the only id that may use it
+	Node    string     `cbor:"2,keyasint,omitempty"` // if set, only the node with this id may use the token
 	Expires store.Time `cbor:"3,keyasint"`
-	By      string     `cbor:"4,keyasint,omitempty"` // operator who made it
+	By      string     `cbor:"4,keyasint,omitempty"` // the operator who created the token
 
-	Key store.ID `cbor:"5,keyasint,omitempty" since:"5"` // of the machine that has used it, see spendToken
+	Key store.ID `cbor:"5,keyasint,omitempty" since:"5"` // key fingerprint of the machine that has used the token; see spendToken
 }
 
-// EpochBegun is the permanent record of a restore or a recovery.
+// EpochBegun is the permanent record of a restore, a recovery or a planned move. Each of these begins a new epoch.
 type EpochBegun struct {
 	Epoch  uint32     `cbor:"1,keyasint"`
 	Reason string     `cbor:"2,keyasint"`
 	Node   string     `cbor:"3,keyasint"`
-	Index  uint64     `cbor:"4,keyasint"` // of this record
+	Index  uint64     `cbor:"4,keyasint"` // the index of the log entry that wrote this record
 	Time   store.Time `cbor:"5,keyasint"`
 
-	// Complete says that the epoch began with a planned move, which has forgotten nothing.
+	// Complete is true if the epoch began with a planned move, so that no committed entry was lost.
 	Complete bool `cbor:"6,keyasint,omitempty" since:"3"`
 }
 
@@ -61,8 +62,8 @@ var (
 	epochs  = store.NewTable("system.epochs", func(e *EpochBegun) store.Uint64 { return store.Uint64(e.Epoch) })
 )
 
-// Signature is how a record names an actor: the id, and behind it the user of the
-// system that an operator is.
+// Signature returns the name under which records refer to an actor. This is the actor's id. For an operator, the system
+// account follows in parentheses if it is known.
 func Signature(a Actor) string {
 	if a.Kind != Operator || a.From == "" {
 		return a.ID
@@ -70,16 +71,16 @@ func Signature(a Actor) string {
 	return a.ID + " (" + a.From + ")"
 }
 
-// MemberOf returns what is known of a node, removed ones included.
+// MemberOf returns the member with the given node id, even if it has been removed.
 func MemberOf(r store.Reader, id string) (Member, bool) { return members.Get(r, store.ID(id)) }
 
-// Removed tells whether a node was removed: its id is refused for good.
+// Removed reports whether a node has been removed from the cluster. The id of such a node can never join again.
 func Removed(r store.Reader, id string) bool {
 	m, known := MemberOf(r, id)
 	return known && m.Removed != 0
 }
 
-// Members lists every node ever admitted, by id.
+// Members returns all members, including removed ones, ordered by id.
 func Members(r store.Reader) []Member {
 	var list []Member
 	for _, m := range members.Scan(r, store.All{}, nil) {
@@ -97,20 +98,20 @@ func Epochs(r store.Reader) []EpochBegun {
 	return list
 }
 
-// TokenAdmits tells whether a join token lets a node in, by its keyed hash. The
-// log's time decides, which a view may be behind: Admit has the last word.
+// TokenAdmits reports whether the join token in the admission allows the node to join. The result is only a preliminary
+// check: it tests expiry against the view's log time, which may lag behind. The command Admit makes the final decision.
 func TokenAdmits(v *store.View, a Admission) bool {
 	t, known := tokens.Get(v, a.Token)
 	m, _ := MemberOf(v, a.Node)
 	return known && t.admits(a, v.Applied().Time) || m.HasToken(a.Token)
 }
 
-// admits tells whether the token lets a node in at a time.
+// admits reports whether the token is unexpired at the given time, and is not reserved for another node id or machine.
 func (t joinToken) admits(a Admission, now store.Time) bool {
 	return now < t.Expires && (t.Node == "" || t.Node == a.Node) && (t.Key == "" || t.Key == a.Key)
 }
 
-// tokensExpire is an invariant: no token outlives the longest lifetime.
+// tokensExpire checks the invariant that no join token expires more than LongestToken after the current log time.
 func tokensExpire(v *store.View) error {
 	for _, t := range tokens.Scan(v, store.All{}, nil) {
 		if limit := v.Applied().Time.Add(LongestToken); t.Expires > limit {
@@ -120,7 +121,7 @@ func tokensExpire(v *store.View) error {
 	return nil
 }
 
-// Show is what a second person sees of it.
+// Show implements Shown. It returns the fields of the member that an approver sees.
 func (m *Member) Show() Object {
 	return Object{Kind: "node", ID: m.ID, Fields: []Field{
 		{Name: "address", Value: m.Address},

@@ -4,19 +4,20 @@ import (
 	"strings"
 )
 
-// ErrAddressTaken refuses a node whose cluster port would be that of another member.
+// ErrAddressTaken refuses a new node whose cluster address is already that of another member.
 var ErrAddressTaken = Reject(Conflict, "address_taken")
 
 // Addition is the input of AddMembers.
 type Addition struct {
 	Nodes []Admission `cbor:"1,keyasint"` // each with the hash of its token
-	// Replaces is the member that leaves when the first of the nodes takes its place.
+	// Replaces is the id of the member that is removed when the first of the new nodes takes its place. It may be empty.
 	Replaces string `cbor:"2,keyasint,omitempty"`
 }
 
-// AddMembers plans further members, as PlanMembers does for a founder. The leader admits them, gives them their votes
-// and removes the replaced node without asking again, so dual control decides on all of that here.
-// A planned member that has not joined yet may be planned anew, which ends its earlier token.
+// AddMembers adds planned members to an existing cluster, as PlanMembers does for a new one. The leader later admits them,
+// makes them voters and removes the replaced node without any further approval. So under dual control, the approval of this
+// command covers all those steps. A planned member that has not joined yet may be planned again, which invalidates its
+// earlier token.
 var AddMembers = Command[Addition, Nothing]{
 	Name: "system.add_members/1", Since: 5, System: true,
 	Rejects: Rejections{ErrNotPermitted, ErrMemberExists, ErrMemberRemoved, ErrMemberUnknown, ErrAddressTaken},
@@ -40,7 +41,7 @@ func addMembers(ctx *Context, c Addition) (Nothing, error) {
 		return Nothing{}, err
 	}
 	added[0].Planned.Replaces = c.Replaces
-	if old.Planned != nil && old.Removed == 0 { // It has no vote to hand over, and the others must not wait for it.
+	if old.Planned != nil && old.Removed == 0 { // It never got its vote, so remove it now, or others would wait for it.
 		added[0].Planned.Replaces = old.Planned.Replaces
 		old.Removed = ctx.Now
 		old.RemovedBy = Signature(ctx.Actor)
@@ -52,7 +53,8 @@ func addMembers(ctx *Context, c Addition) (Nothing, error) {
 	return Nothing{}, nil
 }
 
-// newMembers leaves out the nodes that are planned in the same way already, so that the command may be repeated.
+// newMembers validates the nodes of the addition, and returns a planned Member for each. It skips nodes that are already
+// planned in the same way, so that repeating the command has no effect.
 func (c Addition) newMembers(ctx *Context) (added []Member, err error) {
 	for _, n := range c.Nodes {
 		before, known := MemberOf(ctx, n.Node)
@@ -81,12 +83,14 @@ func (c Addition) newMembers(ctx *Context) (added []Member, err error) {
 	return added, nil
 }
 
-// keepsPlan reports whether the addition asks for no removal that an earlier plan lacks.
+// keepsPlan reports whether a node's earlier plan already covers this addition. That is so if the addition replaces no
+// member, the same member as the plan, or a member that is already removed.
 func (c Addition) keepsPlan(ctx *Context, earlier *Planned) bool {
 	return c.Replaces == "" || c.Replaces == earlier.Replaces || Removed(ctx, c.Replaces)
 }
 
-// checkBeside refuses a node that wants the address of a member that stays, or a place that another node is to take.
+// checkBeside checks a new node for conflicts with the other members. It refuses the node if a member that stays in the
+// cluster has the same address, or if another node is already planned to replace the same member.
 func (c Addition) checkBeside(n Admission, others []Member) error {
 	for _, other := range others {
 		switch {
@@ -105,8 +109,9 @@ func (m *Member) IsExpected() bool {
 	return m.Planned != nil && m.Planned.Key == "" && m.Removed == 0
 }
 
-// LetDemote lets an operator take so many votes away that one voter is left, where that takes two operators.
-// It changes nothing. Raft's membership changes afterwards.
+// LetDemote authorizes an operator to demote so many voters that only one is left. If the settings require two operators
+// for membership changes, it needs the approval of the second. The command itself changes no state. The caller changes
+// Raft's membership after it has succeeded.
 var LetDemote = Command[Voters, Nothing]{
 	Name: "system.let_demote/1", Since: 5, System: true, Rejects: Rejections{ErrNotPermitted},
 	Words: Words{RequestTitle: "Demotion of voters", Act: "demote {Nodes}, which leaves one voter", Group: "cluster"},

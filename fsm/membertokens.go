@@ -2,18 +2,18 @@ package fsm
 
 import "coffer/store"
 
-// ErrTokenUnknown refuses to revoke a token with which no node could join anyway.
+// ErrTokenUnknown refuses to revoke a join token that does not exist, has expired or has already been used.
 var ErrTokenUnknown = Reject(NotFound, "token_unknown")
 
-// OpenToken describes a token that no node has used yet.
+// OpenToken describes a join token that no node has used yet.
 type OpenToken struct {
 	Hash    store.ID
 	Node    string     // empty if any node may use it
-	Expires store.Time // zero for that of a planned member
+	Expires store.Time // zero for the token of a planned member, which does not expire
 	By      string
 }
 
-// OpenTokens lists the tokens with which a node could join at a time, those of planned members included.
+// OpenTokens returns the unused join tokens that are valid at the given time, including those of planned members.
 func OpenTokens(r store.Reader, now store.Time) (open []OpenToken) {
 	for _, t := range tokens.Scan(r, store.All{}, nil) {
 		if now < t.Expires && t.Key == "" {
@@ -33,8 +33,8 @@ type Revocation struct {
 	Hash store.ID `cbor:"1,keyasint"`
 }
 
-// RevokeToken ends an OpenToken. A planned member goes with its token, and its name is free again.
-// One operator is enough under dual control, because it only keeps a node out.
+// RevokeToken invalidates an unused join token. If the token belongs to a planned member, the member is deleted too, and
+// its id can be used again. One operator is enough even under dual control, because the command can only keep a node out.
 var RevokeToken = Command[Revocation, Nothing]{
 	Name: "system.revoke_token/1", Since: 5, System: true, Rejects: Rejections{ErrNotPermitted, ErrTokenUnknown},
 	Words: Words{Act: "revoke a join token", Group: "cluster"},
@@ -58,7 +58,8 @@ func revokeToken(ctx *Context, c Revocation) (Nothing, error) {
 	return Nothing{}, ErrTokenUnknown
 }
 
-// spendToken keeps a token for the machine that has used it, so that only this one can repeat a join that broke off.
+// spendToken marks a join token as used by binding it to the joining node's id and key, so that only this machine can retry
+// an interrupted join. Before version 5, or if the admission has no key, it deletes the token instead.
 func spendToken(ctx *Context, t joinToken, by Admission) {
 	if ctx.Version < 5 || by.Key == "" {
 		tokens.Delete(ctx, t.Hash)

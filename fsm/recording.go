@@ -8,13 +8,15 @@ import (
 	"coffer/store"
 )
 
-// recording collects the effects that no row shows.
+// recording collects those effects of a command that cannot be derived from its changes to Shown rows: the postings, and
+// the objects passed to NoteObject.
 type recording struct {
 	Effects
-	drawn map[string]bool // the ids that the command has drawn
+	drawn map[string]bool // the ids that the command has generated
 }
 
-// stable replaces an id that was drawn, also at the end of the id of a built-in account.
+// stable replaces an id that the command has generated with NewObjectID, so that two runs have equal effects. It also
+// replaces such an id after the last colon, which is where the id of a built-in account contains one.
 func (r *recording) stable(id string) string {
 	last := strings.LastIndexByte(id, ':') + 1
 	if r.drawn[id[last:]] {
@@ -30,17 +32,20 @@ func (ctx *Context) drew(id store.ID) store.ID {
 	return id
 }
 
-// IsRecording reports whether anybody wants the effects. Nearly no command has to note them.
+// IsRecording reports whether the command runs within EffectsOf or PostingsOf. This is rare, so callers check it to avoid
+// the cost of describing effects that nobody reads.
 func (ctx *Context) IsRecording() bool { return ctx.recording != nil }
 
-// NotePosting adds a posting to the effects. The caller has checked IsRecording.
+// NotePosting adds a posting to the recorded effects. Call it only if IsRecording is true.
 func (ctx *Context) NotePosting(m Movement) {
 	m.Debit = store.ID(ctx.recording.stable(string(m.Debit)))
 	m.Credit = store.ID(ctx.recording.stable(string(m.Credit)))
 	ctx.recording.Postings = append(ctx.recording.Postings, m)
 }
 
-// NoteObject adds an effect or a ground for which the command writes no Shown row.
+// NoteObject adds an object to the recorded effects. Use it for a change, or for data that the approver's decision relies
+// on, if the command writes no Shown row for it. It does nothing if effects are not being recorded, or if the object equals
+// the one that was added last.
 func (ctx *Context) NoteObject(o Object) {
 	r := ctx.recording
 	if r == nil {
@@ -60,13 +65,15 @@ func (ctx *Context) record(run func() error) (*recording, error) {
 	return r, run()
 }
 
-// PostingsOf runs a part of a command, and returns what that part has posted. It must not be called within EffectsOf.
+// PostingsOf calls run, and returns the postings that run has made. It must not be called within EffectsOf, because the
+// outer recording would miss those postings.
 func (ctx *Context) PostingsOf(run func() error) ([]Movement, error) {
 	r, err := ctx.record(run)
 	return r.Postings, err
 }
 
-// EffectsOf runs something, and returns its effects. The command must not have changed a Shown row before.
+// EffectsOf calls run, and returns its effects. The command must not have changed a Shown row before the call, because
+// EffectsOf reads all changes of the command and would attribute that one to run.
 func (ctx *Context) EffectsOf(run func() error) (Effects, error) {
 	r, err := ctx.record(run)
 	if err != nil {
@@ -83,13 +90,15 @@ func (ctx *Context) EffectsOf(run func() error) (Effects, error) {
 		}
 		r.Changes = append(r.Changes, o)
 	}
-	// The order of tables is that of their first write, which may have been one that shows nothing.
+	// ctx.Changes yields tables in the order of their first write, and that write may be one that has no visible effect.
+	// Sorting by kind keeps such a write from making two runs differ.
 	slices.SortStableFunc(r.Changes, func(a, b Object) int { return strings.Compare(a.Kind, b.Kind) })
 	r.truncate()
 	return r.Effects, nil
 }
 
-// Trial is EffectsOf without a trace. It undoes all that the command has written, also before the call, and leaves the context as it was.
+// Trial is like EffectsOf, but rolls back afterwards and restores the context. The rollback covers everything that the
+// command has written, including its writes before the call.
 func (ctx *Context) Trial(run func() error) (Effects, error) {
 	before := *ctx
 	effects, err := ctx.EffectsOf(run)
@@ -99,7 +108,7 @@ func (ctx *Context) Trial(run func() error) (Effects, error) {
 	return effects, err
 }
 
-// NoteChange is NoteObject for one field that gets a value.
+// NoteChange calls NoteObject with an object that has a single field, which changes to the given value.
 func (ctx *Context) NoteChange(kind, id, field, value string) {
 	ctx.NoteObject(Object{Kind: kind, ID: id, Fields: []Field{{Name: field, Value: value, Changes: true}}})
 }

@@ -2,8 +2,8 @@ package fsm
 
 import "coffer/store"
 
-// Remembers reports whether a request of this id would be answered from the request table,
-// given how long ids are remembered, in microseconds.
+// Remembers reports whether the outcome of a request with this id is still stored, so that a retry would not run again.
+// retention is how long outcomes are kept, in microseconds.
 func Remembers(v *store.View, id RequestID, retention int64) bool {
 	row, found := recall(v, id)
 	return found && row.At.Add(retention) > v.Applied().Elapsed

@@ -17,7 +17,8 @@ type Words struct {
 	// Act is the command's sentence in the audit log. It follows "asked to", and so begins with a verb.
 	// Braces hold fields of the input, as package auditlog describes. Only commands of staff and operators need one.
 	Act string
-	// Noun follows the name of the person who asked, where that reads better than "request to" and Act.
+	// Noun names the approval request in the audit log, after the possessive name of the person who asked. Set it where it
+	// reads better than the default, which is "request to" followed by Act.
 	Noun string
 	// Group is the group by which the audit log can be filtered, such as "money". A command with an Act needs one.
 	Group string
@@ -27,14 +28,15 @@ type Words struct {
 	RequestTitle string
 	// Button is the label of the button that carries the command out. It begins with a verb, and "{sum}" stands for the amount.
 	Button string
-	// Done is the confirmation on the next page, if the past tense of Button would say too much.
+	// Done is the confirmation on the next page. Set it if the past tense of Button would claim more than has happened.
 	Done string
 	// Warning says in whole sentences what happens later, because the preview shows only the immediate effects.
 	Warning string
 	// Grave is true if the command does harm that cannot be undone.
 	Grave bool
 
-	// Variants has other texts for some inputs. A variant replaces only those texts that it has itself.
+	// Variants holds alternative texts for particular inputs. A text that a variant leaves empty falls back to the usual
+	// one.
 	Variants map[string]Words
 	// VariantField names the field of the input whose value is the key of Variants in the audit log.
 	VariantField string
