@@ -8,8 +8,9 @@ import (
 	"time"
 )
 
-// bodyArrived must be called when a body has been read to its end. If the client has taken more than a tenth of
-// the call's time for it, the call gets the time of a new one. A quick client thus costs no timer.
+// bodyArrived must be called when the request body has been read to its end. If the upload has used more than a tenth of
+// the call's deadline, the deadline starts again, so that a slow client does not use up the handler's time. The threshold
+// saves the cost of a new timer for a fast client.
 func (c *Call) bodyArrived() {
 	waited := time.Since(c.start)
 	if waited > c.mux.options.Deadline/10 {
@@ -17,7 +18,7 @@ func (c *Call) bodyArrived() {
 	}
 }
 
-// awaitedBody calls bodyArrived for a handler that reads the body itself.
+// awaitedBody wraps the request body for a handler that reads the body itself. It calls bodyArrived at the end of the body.
 type awaitedBody struct {
 	io.ReadCloser
 	call *Call
@@ -31,7 +32,7 @@ func (b awaitedBody) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// incomplete refuses a body that has ended early, or that has not come within the time allowed.
+// incomplete returns the error for a request body that ended early, or that did not arrive within the allowed time.
 func incomplete(cause error, allowed time.Duration) *Problem {
 	if !errors.Is(cause, os.ErrDeadlineExceeded) {
 		return badRequest("body", "ended before it was complete", cause)

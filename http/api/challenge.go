@@ -10,7 +10,8 @@ import (
 // headerChallenge is WWW-Authenticate in canonical form.
 const headerChallenge = "Www-Authenticate"
 
-// writeHeader sends the status. Every 401 names the credentials that open its route, as RFC 9110, 15.5.2 demands.
+// writeHeader sends the status. To a 401 it adds a WWW-Authenticate header with the credentials that the route accepts, as
+// RFC 9110, section 15.5.2, requires.
 func (c *Call) writeHeader(status int) {
 	if status == http.StatusUnauthorized && c.target != nil {
 		c.set(headerChallenge, c.target.challenges())
@@ -18,8 +19,8 @@ func (c *Call) writeHeader(status int) {
 	c.writer.WriteHeader(status)
 }
 
-// challenges lists each kind of credential of the route once. A public route, such as a login,
-// names the first credential of its surface.
+// challenges returns the value of the route's WWW-Authenticate header, with one challenge for each kind of credential that
+// the route accepts. A public route, such as a login, names only the first credential of its API.
 func (t *target) challenges() string {
 	schemes := t.schemes
 	if t.Spec.Auth.Public() && len(schemes) > 0 {
@@ -36,8 +37,9 @@ func (t *target) challenges() string {
 	return strings.Join(all, ", ")
 }
 
-// challenges says how the credential is sent. HTTP registers no scheme for a key in a header or for a cookie,
-// so these have names of their own, at which no browser asks for a password.
+// challenges returns the WWW-Authenticate challenges that tell a client how to send this credential. HTTP has no registered
+// scheme for an API key in a header or for a cookie. These use the custom schemes ApiKey and Cookie, which do not make a
+// browser prompt for a password.
 func (s Scheme) challenges(realm string) []string {
 	bearer := fmt.Sprintf("Bearer realm=%q", realm)
 	if s.isBearer() {

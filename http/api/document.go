@@ -6,9 +6,9 @@ import (
 	"coffer/store"
 )
 
-// DocumentEnd returns the moment at which an identity document ends: the end of its last day, in
-// UTC. It is zero for an empty text. A document that has ended by now verifies nobody, so that is
-// an error about the field.
+// DocumentEnd returns the time at which an identity document expires, which is the end of lastDay in UTC. It returns zero
+// if lastDay is empty. An expired document cannot verify anybody, so a day in the past is a validation error for the named
+// field, as is a malformed date.
 func DocumentEnd(field, lastDay string, now store.Time) (store.Time, error) {
 	if lastDay == "" {
 		return 0, nil

@@ -6,14 +6,16 @@ import (
 	"net/http"
 )
 
-// Flow is a result of any length that is written while it is made. Browsers save it, and run nothing of it.
+// Flow is a response of any length that is streamed while it is being generated. Its Content-Security-Policy keeps a
+// browser from running anything in it.
 type Flow struct {
 	Media string
-	Name  string // of the file; without one it is an answer that a browser shows
+	Name  string // the file name for the download; if it is empty, a browser displays the response
 	Write func(io.Writer) error
 }
 
-// Respond streams the file. A failure halfway cuts the connection, so that no client takes it for whole.
+// Respond streams the file. If Write fails after the response has begun, Respond aborts the connection, so that no client
+// mistakes the partial file for a complete one.
 func (f Flow) Respond(c *Call, w http.ResponseWriter) error {
 	h := w.Header()
 	h.Set(headerContentType, f.Media)
@@ -37,7 +39,8 @@ func (f Flow) Respond(c *Call, w http.ResponseWriter) error {
 	return err
 }
 
-// Answer writes a result as JSON unless it has a Flow. It is for the Respond of results with several formats.
+// Answer streams the Flow if it has a Write function, and otherwise sends result as JSON. It is a helper for the Respond
+// method of a result that is available in several formats.
 func (f Flow) Answer(c *Call, w http.ResponseWriter, result any) error {
 	if f.Write != nil {
 		return f.Respond(c, w)
@@ -46,6 +49,6 @@ func (f Flow) Answer(c *Call, w http.ResponseWriter, result any) error {
 	if err != nil {
 		return err
 	}
-	setWriteTimeout(w, archiveStall) // The result may have taken long to make.
+	setWriteTimeout(w, archiveStall) // Computing the result may have used up the earlier write deadline.
 	return Content{Media: mediaJSON[0], Body: body}.Respond(c, w)
 }

@@ -5,16 +5,17 @@ import (
 	"coffer/store"
 )
 
-// HealthRequests is how often in a minute one address may ask a HealthRoute. It has the class RatePublic.
+// HealthRequests is how many requests a minute one address may send to a HealthRoute. The route has the rate class
+// RatePublic.
 const HealthRequests = 600
 
-// Health is the answer of a HealthRoute.
+// Health is the response of a HealthRoute.
 type Health struct {
 	Status string `json:"status" validate:"oneof=ok"`
 	Time   Time   `json:"time" doc:"By the clock of this node"`
 }
 
-// HealthRoute is /health for a surface whose contract has no such route.
+// HealthRoute returns a GET /health route, for an API whose contract does not define one.
 func HealthRoute() Route {
 	answer := func(c *Call, _ Empty) (Health, error) {
 		err := c.Read(func(*store.View) error { return nil })

@@ -5,11 +5,13 @@ import (
 	"coffer/store"
 )
 
-// HeaderIgnored names the members of a body that its route does not know. Every route
-// that reads JSON sets it, so that none that moves money can be left out.
+// HeaderIgnored is the response header that lists the unknown fields which the route has ignored in a request body. The
+// shared JSON decoding sets it, so that no route that moves money can omit it by mistake.
 const HeaderIgnored = "Coffer-Ignored"
 
-// strictness tells whether Options.StrictRequests and Options.AmountsAreNotNull refuse this call.
+// strictness reports which of the stricter settings apply to this call: strict for Options.StrictRequests, and guardsMoney
+// for Options.AmountsAreNotNull, which matters only if the body has a null amount. Both are false for a call that
+// mayBeRefused exempts.
 func (c *Call) strictness(hasNullAmount bool) (strict, guardsMoney bool, err error) {
 	o := &c.mux.options
 	strict = o.StrictRequests != nil && o.StrictRequests()
@@ -21,10 +23,10 @@ func (c *Call) strictness(hasNullAmount bool) (strict, guardsMoney bool, err err
 	return strict && refuses, guardsMoney && refuses, err
 }
 
-// mayBeRefused tells whether a stricter setting applies to this call. What was
-// accepted before the setting changed stays accepted: a request that waits for its
-// approval, and the repetition of one that the log remembers. A refusal would tell that
-// client that money has not moved which has. The console's own calls are never refused.
+// mayBeRefused reports whether a stricter setting may refuse this call. A request that was accepted before the setting
+// changed must stay accepted. This covers a request that runs again after its approval, and a retry whose idempotency key
+// is still remembered. Refusing such a retry would tell the client that money has not moved when in fact it has. The
+// console's own calls are exempt too.
 func (c *Call) mayBeRefused() (refuses bool, err error) {
 	o := &c.mux.options
 	switch {

@@ -7,14 +7,13 @@ import (
 	"coffer/fsm"
 )
 
-// RepeatsLegacy reports whether release 8e3049b has answered a request with this idempotency
-// key, and that the answer is still remembered. The log then gives that answer, whatever
-// command the handler submits.
+// RepeatsLegacy reports whether release 8e3049b has handled a request with this call's idempotency key, and the outcome is
+// still remembered. In that case the state machine returns the remembered outcome, whatever command the handler submits.
 func (c *Call) RepeatsLegacy() bool {
 	return c.key != "" && c.mux.options.Legacy != nil && c.mux.options.Legacy(c.legacyRequestID)
 }
 
-// legacyRequestID is requestID as 8e3049b derived it: without the tenant.
+// legacyRequestID derives the request id as release 8e3049b did. Unlike requestID, it does not include the tenant.
 func (c *Call) legacyRequestID() fsm.RequestID {
 	var room [512]byte
 	message := appendSized(room[:0], c.area.Name)

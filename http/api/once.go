@@ -4,10 +4,10 @@ import (
 	"coffer/fsm"
 )
 
-// Once names a part of this call as the log names a whole request: a POST of a JSON body, with an
-// idempotency key, to a route of the same area that has no parameters. The path is the full one, and
-// the body is in its canonical form. The caller puts the hash through personal.Keys.Fingerprint, as a
-// node does with that of a request.
+// Once returns the request id and body hash that a part of this call, such as a row of a batch, would have as a request of
+// its own. That request is a POST of a JSON body with the idempotency key, to a route without parameters in the same route
+// group. path must be that route's full path, and canonical must be the body in canonical form. The caller must pass the
+// hash through personal.Keys.Fingerprint, as a node does with the hash of a whole request.
 func (c *Call) Once(path, key string, canonical []byte) *fsm.Once {
 	buffer := buffers.Get().(*[]byte)
 	defer buffers.Put(buffer)
@@ -16,11 +16,12 @@ func (c *Call) Once(path, key string, canonical []byte) *fsm.Once {
 	return &fsm.Once{ID: requestID(c.area.Name, c.actor, "POST", path, key), BodyHash: c.mux.options.BodyHash(message)}
 }
 
-// KeyedRows returns the bodies for Once of the rows that have a key of their own, in their order. It is nil
-// for an unusual body, which could not be read in one pass.
+// KeyedRows returns the canonical JSON of each row in the body that has its own idempotency key, in the order of the body,
+// for use with Once. It returns nil if the single-pass decoder could not read the body. The caller must then extract the
+// rows itself.
 func (c *Call) KeyedRows() [][]byte { return c.keyedRows }
 
-// CheckKey refuses a member that cannot be an idempotency key.
+// CheckKey returns a Violation for the field named by member if key is not a valid idempotency key.
 func CheckKey(member, key string) *Violation {
 	if !isKey(key) {
 		return &Violation{Field: member, Reason: "must be 1 to 255 visible ASCII characters"}

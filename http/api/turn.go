@@ -13,31 +13,33 @@ import (
 	"coffer/http/api/budget"
 )
 
-// The rules of the budget for bodies in flight.
+// Large request bodies share a budget of bytes, which limits the memory that they use together. A body gets its "turn" when
+// the budget grants it its bytes. These constants set the rules.
 const (
-	// SmallBody is how many bytes of any body are read without a turn. So a transfer never
-	// waits, and a client that only announces a large body holds nothing.
+	// SmallBody is how many bytes of any body are read without taking from the budget. So a small request such as a
+	// transfer never waits, and a client that announces a large body without sending it reserves nothing.
 	SmallBody = 32 << 10
-	// MaxTurnWait is how long a body waits for its turn. Proxies give up after a minute.
+	// MaxTurnWait is the longest that a body waits for its turn. It is less than the minute after which proxies give up.
 	MaxTurnWait = 45 * time.Second
-	// While others wait, a body must keep the pace at which it arrives within BodyPace.
-	// It may fall behind by BodySlack.
+	// While other requests wait for the budget, a body must arrive at a rate that completes it within BodyPace. It may fall
+	// behind that rate by BodySlack.
 	BodyPace  = 20 * time.Second
 	BodySlack = 2 * time.Second
 )
 
-// paceCheck is how often a body that is behind is looked at.
+// paceCheck is the interval at which checkPace rechecks a body that has fallen behind.
 const paceCheck = 250 * time.Millisecond
 
-// newBudget gives one caller a quarter. The largest body fits into that, and leaves room for another.
+// newBudget returns a budget of size bytes, of which one caller may hold a quarter. It raises both limits if necessary, so
+// that the largest body fits into a caller's share, and the whole budget has space for two such bodies.
 func newBudget(size int64) *budget.Budget {
 	size = max(size, 2*MaxBodyLimit)
 	return budget.New(size, max(size/4, MaxBodyLimit))
 }
 
-// turn is a body that may be large. Before more than SmallBody of it is read, it takes its
-// length from the budget, and it holds that until the call ends. It wraps the body of the
-// request, so no way to read one gets around it.
+// turn wraps a request body that may be large. Before it reads more than SmallBody bytes, it reserves the body's length
+// from the budget, and it keeps the reservation until the call ends. It replaces the request's Body, so a handler cannot
+// bypass the budget, however it reads.
 type turn struct {
 	io.ReadCloser
 	call    *Call
@@ -45,10 +47,10 @@ type turn struct {
 	held    int64
 	granted time.Time
 
-	mu      sync.Mutex // for the timer
+	mu      sync.Mutex // guards the fields below, because checkPace runs on the timer's goroutine
 	timer   *time.Timer
 	read    int64
-	reading bool // the server waits for the client
+	reading bool // a Read is waiting for data from the client
 	ended   bool
 	refused *Problem
 }
@@ -57,20 +59,22 @@ type turn struct {
 func (c *Call) meter() {
 	if r := c.request; c.mux.budget != nil && (r.ContentLength > SmallBody || r.ContentLength < 0) {
 		c.turn = &turn{ReadCloser: r.Body, call: c}
-		metered := *r // By its own request's body net/http knows that an early refusal need not wait for it.
+		metered := *r // Copy it: net/http needs its original Body to send an early error without awaiting the upload.
 		metered.Body, c.request = c.turn, &metered
 	}
 }
 
-// BodyOf names whose share of the budget the body takes, on a route whose path is the
-// credential. Otherwise that is the caller, or the address of one who is not known.
+// BodyOf sets the owner whose share of the budget the body counts against. It is for routes whose credential is in the
+// path, and must be called before the body is read. By default the owner is the authenticated caller, or else the client's
+// address.
 func (c *Call) BodyOf(owner string) {
 	if c.turn != nil && c.turn.held == 0 {
 		c.turn.owner = owner
 	}
 }
 
-// Read fails with a *Problem if the body gets no turn, or loses it.
+// Read reads from the body, and waits for the budget once SmallBody bytes have been read. It fails with a *Problem if the
+// body gets no turn, or loses its turn by arriving too slowly.
 func (t *turn) Read(p []byte) (int, error) {
 	switch {
 	case t.held > 0:
@@ -100,8 +104,9 @@ func (t *turn) note(read int, reading bool) *Problem {
 	return t.refused
 }
 
-// take waits for the turn. The time of that counts against no other deadline. A body without a
-// length counts as the largest of its route, and no route keeps more than MaxBodyLimit of one.
+// take waits until the budget grants the body's bytes. It then restarts the deadlines for reading and for the call, so that
+// the wait counts against neither. A body without a Content-Length reserves the largest size that its route allows. No body
+// reserves more than MaxBodyLimit, because no route keeps more than that in memory.
 func (t *turn) take() {
 	c := t.call
 	bytes, timeout := min(c.target.Spec.MaxBody(), MaxBodyLimit), ReadTimeout
@@ -128,7 +133,8 @@ func (t *turn) take() {
 	t.held, t.granted, t.timer = bytes, time.Now(), time.AfterFunc(BodySlack, t.checkPace)
 }
 
-// checkPace ends a read that is behind while others wait. With nobody waiting, a slow phone has all its time.
+// checkPace aborts the read of a body that has fallen behind BodyPace while other requests wait for the budget. Otherwise
+// it schedules the next check. So as long as nobody waits, a slow client such as a phone gets the full read timeout.
 func (t *turn) checkPace() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -144,7 +150,7 @@ func (t *turn) checkPace() {
 	}
 }
 
-// end gives the bytes back.
+// end stops the pace checks, and returns the reserved bytes to the budget.
 func (t *turn) end() {
 	if t == nil || t.held == 0 {
 		return
@@ -156,7 +162,8 @@ func (t *turn) end() {
 	t.call.mux.budget.Give(t.owner, t.held)
 }
 
-// refusal is why the body was not read. It is answered whatever a handler has made of it.
+// refusal returns the error with which the body was denied its turn or lost it, or nil. The client gets this error even if
+// the handler has ignored or replaced it.
 func (t *turn) refusal() *Problem {
 	if t == nil {
 		return nil
@@ -164,8 +171,9 @@ func (t *turn) refusal() *Problem {
 	return t.note(0, false)
 }
 
-// parse runs what builds values from a body. That takes many times the bytes of a body with
-// many members, and only processor time, so few large bodies do it at once.
+// parse calls build, which decodes the body into values. For a large body it first takes a slot in a semaphore, because
+// decoding a body with many fields needs many times its size in memory. Decoding waits for nothing but the CPU, so a few
+// slots are enough.
 func (c *Call) parse(build func()) {
 	if c.turn != nil && c.turn.held > 0 {
 		c.mux.parsers <- struct{}{}
@@ -174,7 +182,8 @@ func (c *Call) parse(build func()) {
 	build()
 }
 
-// allowReading sets the time that is left for the body. A writer without deadlines has none to set.
+// allowReading sets the connection's read deadline to timeout from now, and its write deadline to WriteTimeout after that.
+// It ignores the errors, which a writer returns if it does not support deadlines.
 func (c *Call) allowReading(timeout time.Duration) {
 	connection, until := http.NewResponseController(c.writer), time.Now().Add(timeout)
 	_, _ = connection.SetReadDeadline(until), connection.SetWriteDeadline(until.Add(WriteTimeout))
@@ -193,7 +202,8 @@ func noTurn(err error) *Problem {
 	return busy(fmt.Sprintf("has had no turn within %d seconds", seconds), seconds, err)
 }
 
-// busy refuses a body that may be sent again.
+// busy returns the error for a body that the server cannot accept at the moment. It tells the client to retry in five
+// seconds.
 func busy(reason string, limit int64, cause error) *Problem {
 	p := beyond(CodeUnavailable, "body", reason, limit)
 	p.Kind, p.RetryAfter, p.Cause = fsm.Unavailable, 5*time.Second, errors.Join(errors.New("the body "+reason), cause)

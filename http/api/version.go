@@ -5,11 +5,11 @@ import (
 	"coffer/store"
 )
 
-// NotFinalized is what every API says of a feature whose version is not in force yet.
+// NotFinalized is the error message that every API returns for a feature whose state-machine version is not in force yet.
 const NotFinalized = "This is not available until an operator completes the upgrade with: coffer cluster finalize-upgrade"
 
-// checkVersion refuses a route that needs a later version of the state machine. A version
-// only rises, so the state is read only until the needed one has been seen once.
+// checkVersion refuses a route that needs a later state-machine version than the one in force. The version never decreases,
+// so the mux caches it, and the state is read only until the needed version has been seen once.
 func (c *Call) checkVersion() *Problem {
 	needed := c.target.Spec.Version
 	if needed <= max(c.mux.version.Load(), fsm.FirstVersion) {
