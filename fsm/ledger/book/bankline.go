@@ -17,7 +17,7 @@ type ListedLine struct {
 	Number   uint64            `cbor:"2,keyasint"`
 	Day      payment.Day       `cbor:"3,keyasint"` // a later file may supply a date that was missing
 	State    payment.LineState `cbor:"4,keyasint"`
-	PostedOn ledger.Day        `cbor:"5,keyasint,omitempty"` // the value date of its transaction
+	PostedOn ledger.Day        `cbor:"5,keyasint,omitempty"` // the value date of the line's transaction
 
 	// These fields never change. They are copied here so that a reconciliation need not read each payment.Line.
 	Amount   ledger.Amount `cbor:"6,keyasint"`

@@ -20,7 +20,7 @@ type Result struct {
 	Refusal  *fsm.Rejection `cbor:"3,keyasint,omitempty"`
 	Place    uint64         `cbor:"4,keyasint,omitempty"`           // index of the draft in the batch
 	Booked   *Booked        `cbor:"5,keyasint,omitempty" since:"3"` // set only if the batch is Full
-	Replayed bool           `cbor:"6,keyasint,omitempty" since:"3"` // the draft's Once was seen before, and this is the earlier result
+	Replayed bool           `cbor:"6,keyasint,omitempty" since:"3"` // the earlier result for a known idempotency key
 }
 
 // Results is the result of PostBatch. It is stored for a day, so it keeps only an eight-byte tag for each new
@@ -86,8 +86,9 @@ func postBatch(ctx *fsm.Context, b Batch) (Results, error) {
 	return results, err
 }
 
-// postBatchRow books one draft of a batch. If the draft's Once was seen before, it returns the earlier result instead.
-// A rejection is not remembered, so a refused draft can be retried, like a refused request.
+// postBatchRow books one draft of a batch. If the draft has an idempotency key (Draft.Once) that was seen before, it
+// returns the earlier result instead. A rejection is not remembered, so a refused draft can be retried, like a refused
+// request.
 func (c *postingContext) postBatchRow(d *Draft, full bool) (done Booked, replayed bool, err error) {
 	if d.Once == nil && full {
 		done, err = c.post(d)

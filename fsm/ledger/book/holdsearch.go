@@ -48,11 +48,11 @@ func storeHoldDetails(ctx *fsm.Context, h *ledger.Hold, p *Placing) {
 // HoldFilter selects holds of a ledger. An empty field matches all holds.
 type HoldFilter struct {
 	Ledger    Ledger
-	Account   store.ID // on which the money is reserved
+	Account   store.ID // the account on which the money is reserved
 	Status    ledger.HoldStatus
 	Reference string
 	Tags      []store.Bytes16
-	Order     store.Order // by the time of placing
+	Order     store.Order // holds are sorted by the time at which they were placed
 	After     store.Cursor
 }
 

@@ -99,7 +99,7 @@ func issueKey(ctx *fsm.Context, c KeyOrder) (identity.Key, error) {
 	if !ok {
 		return identity.Key{}, ErrNoLedger.With(fsm.Text("name", c.Ledger))
 	}
-	if !l.BuiltIn() { // no key writes to a built-in ledger
+	if !l.BuiltIn() { // A key cannot write to a built-in ledger, so it needs no approval there.
 		if err := requireKeyApproval(ctx, WantedKey{Ledger: l.Name, Scopes: c.Key.Scopes, PerMinute: c.PerMinute}); err != nil {
 			return identity.Key{}, err
 		}

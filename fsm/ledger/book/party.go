@@ -36,10 +36,10 @@ var (
 	byName  = store.AddUnique(parties, "name", func(p *Party) (nameKey, bool) { return nameIn(p.Ledger, p.Name), true })
 )
 
-// Limits of parties.
+// These constants limit how many accounts one party may have, and how many parties one account may have.
 const (
 	MaxPartyAccounts = 100
-	MaxParties       = 100 // of one account
+	MaxParties       = 100 // per account
 )
 
 // ErrNoParty means that the ledger has no party with the given id.
@@ -65,8 +65,9 @@ type Naming struct {
 	Accounts []string `cbor:"3,keyasint,omitempty"`
 }
 
-// PutParty creates or replaces a party, and requests a screening if its Who has changed. While screening stops a party,
-// it stays linked to all its accounts, even those that the input leaves out.
+// PutParty creates or replaces a party, and requests a screening if the data in Who has changed. While screening stops a
+// party, the party stays linked to all its accounts, even those that the input leaves out. So a client cannot free an
+// account by unlinking it.
 var PutParty = fsm.Command[Naming, Party]{
 	Name: "book.put_party/1", Since: screening.Since, Rejects: fsm.Rejections{ErrReadOnly, screening.ErrNoList, ErrNoAccount, ErrInvalid},
 	Words: fsm.Words{Title: "Details of a party"},

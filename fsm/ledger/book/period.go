@@ -59,10 +59,11 @@ func Periods(r store.Reader, name string, after store.Cursor) iter.Seq2[store.Cu
 type Closing struct {
 	Ledger  string     `cbor:"1,keyasint"`
 	Through ledger.Day `cbor:"2,keyasint"`
-	Offset  Offset     `cbor:"3,keyasint,omitempty"` // a built-in ledger needs none
+	Offset  Offset     `cbor:"3,keyasint,omitempty"` // ignored for a built-in ledger, which uses ledger.CalendarOf
 }
 
-// firstBlocks is how many blocks of balances ClosePeriod hashes itself, so that a small ledger is done at once.
+// firstBlocks is how many blocks of balances ClosePeriod hashes itself, so that the closing of a small ledger is complete
+// without waiting for HashBalances.
 const firstBlocks = 4
 
 // ClosePeriod closes a ledger through a day that is over. Operators and accountants may close any ledger, and a key may

@@ -12,8 +12,8 @@ type Screened struct {
 	Set      uint64                  `cbor:"2,keyasint"` // the set of lists in the last check, or zero while a check is due
 }
 
-// Unchecked is the status of a subject that waits for a check and has no case. The subject's money
-// cannot move, so the status is not clear.
+// Unchecked is the status of a subject that waits for a check and has no case. The subject's money cannot move until the
+// check is done, so it is reported as under review instead of clear.
 var Unchecked = Screened{Standing: screening.Review}
 
 // ScreenedOf returns the current status of a party or a screening.
