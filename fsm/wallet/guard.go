@@ -9,20 +9,23 @@ import (
 	"coffer/store"
 )
 
-// guards are the reasons that later domains have for stopping a wallet of theirs.
+// guards are the checks with which packages that import this one stop money from leaving their wallets. See AddGuard.
 var guards []func(r store.Reader, id store.ID) bool
 
-// AddGuard adds a reason to Stopped. A domain calls it once, while the program starts.
+// AddGuard registers a further check for Stopped, which returns true for a wallet that must not pay. A domain calls
+// AddGuard once, while the program starts.
 func AddGuard(stops func(r store.Reader, id store.ID) bool) { guards = append(guards, stops) }
 
-// freezes are the ways in which later domains freeze a wallet of theirs.
+// freezes are the checks with which packages that import this one report their wallets as frozen. See AddFreeze.
 var freezes []func(r store.Reader, id store.ID) bool
 
-// AddFreeze adds a reason to IsFrozen. A domain calls it once, while the program starts.
+// AddFreeze registers a further check for IsFrozen, which returns true for a frozen wallet. A domain calls AddFreeze once,
+// while the program starts.
 func AddFreeze(holds func(r store.Reader, id store.ID) bool) { freezes = append(freezes, holds) }
 
-// IsFrozen reports whether somebody has frozen the wallet itself. Unlike the standing of its owner, that also
-// keeps staff from paying it out.
+// IsFrozen reports whether somebody has frozen the wallet itself. The automatic freeze at the deletion of its owner does
+// not count. Unlike the suspension or deletion of the owner, such a freeze also keeps staff from paying the wallet's money
+// out.
 func IsFrozen(r store.Reader, id store.ID) bool {
 	w, _ := wallets.Get(r, id)
 	if w.Status == Frozen && w.FrozenReason != frozenAtDeletion {
@@ -31,12 +34,12 @@ func IsFrozen(r store.Reader, id store.ID) bool {
 	return slices.ContainsFunc(freezes, func(holds func(store.Reader, store.ID) bool) bool { return holds(r, id) })
 }
 
-// Stopped is the one answer to "may money leave this wallet now?". It is true for a frozen or
-// closed wallet, for one whose owner is suspended or stopped by screening, and wherever a guard says so.
-// Move, Hold and the payouts of all APIs ask it.
+// Stopped reports whether money must not leave a wallet now. That is so if the wallet is frozen or closed, if its owner is
+// suspended or stopped by screening, or if a check registered with AddGuard says so. Move, Hold and the payouts of all APIs
+// call this function, so that the rule exists only once.
 //
-// It is false throughout version 1, where each command keeps the checks that it had, so that
-// an older log replays to the same state.
+// Stopped is always false in state-machine version 1. There each command makes only its own checks, so that an older log
+// replays to the same state.
 func Stopped(r store.Reader, id store.ID) bool {
 	if store.VersionOf(r) < 2 {
 		return false
@@ -48,8 +51,8 @@ func Stopped(r store.Reader, id store.ID) bool {
 	return a.Flags&ledger.Inactive != 0 || slices.ContainsFunc(guards, func(stops func(store.Reader, store.ID) bool) bool { return stops(r, id) })
 }
 
-// Hold sets money of a wallet aside for a payment that its owner begins, and answers ErrInactive
-// if the wallet is Stopped. Lowering a hold needs no guard: use ledger.SetHold.
+// Hold reserves money in a wallet for a payment that its owner initiates. It returns ErrInactive if the wallet is Stopped.
+// To lower a hold, call ledger.SetHold directly, because that is allowed for a stopped wallet too.
 func Hold(ctx *fsm.Context, hold, id store.ID, amount ledger.Amount) error {
 	if Stopped(ctx, id) {
 		return ErrInactive
@@ -57,7 +60,8 @@ func Hold(ctx *fsm.Context, hold, id store.ID, amount ledger.Amount) error {
 	return ledger.SetHold(ctx, hold, id, amount)
 }
 
-// check refuses a wallet that is missing, or that is inactive where the side needs an active one.
+// check returns the side's error if the wallet does not exist, or if it is inactive and the side requires an active one.
+// From version 2 on, a side that is marked as Fact accepts an inactive wallet. The tenant's own accounts always pass.
 func (s *Side) check(ctx *fsm.Context, a *ledger.Account) error {
 	passesAsFact := s.Fact && ctx.Version >= 2
 	switch {
@@ -71,8 +75,8 @@ func (s *Side) check(ctx *fsm.Context, a *ledger.Account) error {
 	return nil
 }
 
-// pays is check for the payer. A side that names no refusal of its own is guarded all the
-// same, so that forgetting one lets no money out.
+// pays is check for the paying side. If the side sets no Inactive error, a Stopped wallet is still refused, with
+// ErrInactive. So an operation that forgets to set the field cannot let money out.
 func (s *Side) pays(ctx *fsm.Context, a *ledger.Account) error {
 	if s.System == "" && s.Inactive == nil && !s.Fact && Stopped(ctx, a.ID) {
 		return ErrInactive

@@ -8,8 +8,8 @@ import (
 	"coffer/store"
 )
 
-// Screened reports whether screening stops the money of a wallet. Unlike a suspension, that also
-// stops what staff order: only a side that is Unstoppable passes.
+// Screened reports whether sanctions screening stops the money in a wallet. Unlike a suspension, such a stop also applies
+// to movements that staff order. Only a side that is marked as Unstoppable may still pay.
 func Screened(r store.Reader, id store.ID) bool {
 	if !screening.On(r) {
 		return false
@@ -18,8 +18,9 @@ func Screened(r store.Reader, id store.ID) bool {
 	return screening.StopsCustomer(r, a.Tenant, a.OwedTo())
 }
 
-// screen answers for a payer whom screening stops what the operation answers for a frozen one.
-// A partner's own money is stopped with the partner.
+// screen refuses a movement whose payer is stopped by screening, unless the paying side is Unstoppable. It returns the same
+// error as the operation returns for a frozen wallet. System accounts are exempt, except for a partner's settlement
+// account, which holds the partner's own money and is therefore stopped when the partner is.
 func (m *mover) screen() error {
 	payer := &m.op.Payer
 	isOurs := payer.System != "" && payer.System != ledger.Settlement
@@ -33,7 +34,7 @@ func (m *mover) screen() error {
 	return cmp.Or(payer.Inactive, ErrInactive)
 }
 
-// noteStop tells the case of a stopped payer of what was booked all the same.
+// noteStop adds the chain entry at height to the payer's screening case if the movement was booked in spite of a stop.
 func (m *mover) noteStop(height uint64) {
 	if m.passedStop {
 		screening.Note(m.ctx, m.from.Tenant, m.from.Owner, height)

@@ -11,29 +11,30 @@ import (
 	"coffer/store"
 )
 
-// Unclaimed names a wallet with money that its owner cannot reach: the wallet is closed and the
-// owner has no other in its currency, or the owner is deleted. The row stays until the wallet is
-// empty.
+// Unclaimed records a wallet with money that its owner cannot reach. Either the wallet is closed and the owner has no open
+// wallet in the same currency, or the owner is deleted. The row is kept until the wallet is empty.
 type Unclaimed struct {
-	Platform string     `cbor:"1,keyasint"`
-	Wallet   store.ID   `cbor:"2,keyasint"`
-	Tenant   string     `cbor:"3,keyasint"`
-	Owner    store.ID   `cbor:"4,keyasint"`
-	Currency string     `cbor:"5,keyasint"`
-	Module   string     `cbor:"6,keyasint"` // of the movement that has brought the money, whose entry may be erased later
-	Since    store.Time `cbor:"7,keyasint"`
+	Platform string   `cbor:"1,keyasint"`
+	Wallet   store.ID `cbor:"2,keyasint"`
+	Tenant   string   `cbor:"3,keyasint"`
+	Owner    store.ID `cbor:"4,keyasint"`
+	Currency string   `cbor:"5,keyasint"`
+	// Module is the module of the movement that brought the money. It is copied here because that movement's chain entry
+	// may be erased later.
+	Module string     `cbor:"6,keyasint"`
+	Since  store.Time `cbor:"7,keyasint"`
 }
 
 var unclaimed = store.NewTable("wallet.unclaimed", func(u *Unclaimed) store.Pair[store.Text, store.ID] {
 	return store.PairOf(store.Text(u.Platform), u.Wallet)
 }).Since(2)
 
-// AllUnclaimed iterates over the wallets of a platform whose money waits for staff.
+// AllUnclaimed iterates over the unclaimed wallets of a platform. Staff have to decide what happens to their money.
 func AllUnclaimed(r store.Reader, platform string, after store.Cursor) iter.Seq2[store.Cursor, Unclaimed] {
 	return unclaimed.Scan(r, store.Text(platform), after)
 }
 
-// UnclaimedSince is when a wallet was listed in AllUnclaimed. It is zero for one that is not.
+// UnclaimedSince returns the time at which a wallet was listed as unclaimed, or zero if it is not listed.
 func UnclaimedSince(r store.Reader, platform string, id store.ID) store.Time {
 	row, _ := unclaimed.Get(r, store.PairOf(store.Text(platform), id))
 	return row.Since
@@ -45,7 +46,8 @@ func (w *Wallet) Abandoned(r store.Reader) bool {
 	return w.Status == Closed || !present
 }
 
-// successor is the open wallet that gets what comes back to a closed one. It is empty for none.
+// successor returns the wallet that receives money which arrives in w after w was closed. That is the owner's primary
+// wallet in the same currency, or else any other that is not closed. The id is empty if there is none.
 func (w *Wallet) successor(r store.Reader) store.ID {
 	if primary, ok := Primary(r, w.Owner, w.Currency); ok {
 		return primary.ID
@@ -58,14 +60,15 @@ func (w *Wallet) successor(r store.Reader) store.ID {
 	return ""
 }
 
-// forwarding shows in histories as a transfer between the owner's wallets.
+// forwarding is the operation that moves money from a closed wallet to its successor. Transaction histories show it as a
+// transfer between the owner's wallets.
 var forwarding = Operation{
 	Kind: transferring.Kind, Action: passingOn.Action, Event: passingOn.Event, Uncounted: true,
 	Payer: Side{Missing: ErrNotFound, Fact: true, Unstoppable: true}, Payee: Side{Missing: ErrNotFound, Fact: true, Notice: "payment_received"},
 }
 
-// rescue keeps the money of an abandoned wallet from getting stuck. It goes to the owner's open
-// wallet, or else the wallet is listed as unclaimed for as long as it holds any.
+// rescue keeps money from getting stuck in an abandoned wallet. If the wallet is closed and has a successor, rescue moves
+// the balance there. Otherwise it lists the wallet as unclaimed. It removes an empty wallet from that list.
 func rescue(ctx *fsm.Context, module string, id store.ID) error {
 	w, ok := wallets.Get(ctx, id)
 	if ctx.Version < 2 || !ok || !w.Abandoned(ctx) {
@@ -92,7 +95,8 @@ func rescue(ctx *fsm.Context, module string, id store.ID) error {
 	return nil
 }
 
-// screenDeletedOwner has money wait until its owner is checked, because no round screens a deleted customer without money.
+// screenDeletedOwner requests a screening check if the wallet's owner is deleted, which stops the money until the check is
+// done. The periodic rounds of screening skip deleted customers without money, so this owner's last check may be old.
 func (w *Wallet) screenDeletedOwner(ctx *fsm.Context) {
 	_, present := identity.Active(ctx, w.Tenant, w.Owner)
 	if ctx.Version >= 4 && !present {
@@ -100,7 +104,8 @@ func (w *Wallet) screenDeletedOwner(ctx *fsm.Context) {
 	}
 }
 
-// closedWithMoney lists the closed wallets whose money a new wallet gets, and what they hold.
+// closedWithMoney returns the owner's closed wallets in w's currency that still hold money, and the sum of their balances.
+// When w is opened as a primary wallet, that money is forwarded to it.
 func (w *Wallet) closedWithMoney(r store.Reader) (ids []store.ID, sum ledger.Amount) {
 	for _, old := range ByOwner(r, w.Owner, nil) {
 		if old.Status != Closed || old.Currency != w.Currency {
@@ -113,7 +118,8 @@ func (w *Wallet) closedWithMoney(r store.Reader) (ids []store.ID, sum ledger.Amo
 	return ids, sum
 }
 
-// rescueAll rescues several wallets after a movement of a module. An empty id stands for none.
+// rescueAll calls rescue for each wallet, and returns the first error. It skips empty ids. The module is that of the
+// movement which has changed the wallets' balances.
 func rescueAll(ctx *fsm.Context, module string, ids ...store.ID) (err error) {
 	for _, id := range ids {
 		if id != "" {
