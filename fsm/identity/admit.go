@@ -8,16 +8,16 @@ import (
 	"coffer/store"
 )
 
-// Claim is what the roles of an actor say about one act. Each API has its own table of roles,
-// and fills a Claim from it.
+// Claim says what an actor's roles mean for one action. Each API has its own table of roles, and fills a Claim from it.
 type Claim struct {
-	Privileged bool // the actor has a role for which a password alone is too little
-	Granted    bool // one of the actor's roles allows the act
+	Privileged bool // the actor has a role that may require a second factor, see Strong
+	Granted    bool // one of the actor's roles allows the action
 }
 
-// Admit is the check of role and second factor for the routes, commands and console pages of
-// all APIs. It answers ErrWeakSession or ErrForbidden. The caller has checked that the session
-// or key holds. A command in which staff pass this check goes into the audit log.
+// Admit checks the role and the second factor for the routes, commands and console pages of all APIs. It returns
+// ErrWeakSession if a privileged actor's session lacks a required second factor, and ErrForbidden if no role allows the
+// action. The caller must already have checked that the session or API key is valid. When a member of staff passes this
+// check within a command, the command is recorded in the audit log.
 func Admit(r store.Reader, who fsm.Actor, c Claim) error {
 	switch {
 	case c.Privileged && !Strong(r, who):
@@ -31,8 +31,8 @@ func Admit(r store.Reader, who fsm.Actor, c Claim) error {
 	return nil
 }
 
-// noteStaff marks a command as an act of staff if the person who has sent it holds a role.
-// The owners of MyPayVerse's customers are privileged without one, and are no staff.
+// noteStaff marks the running command as an action of staff, for the audit log, if its sender holds a role. The owners of
+// MyPayVerse's customers are privileged without holding a role, so they do not count as staff.
 func noteStaff(r store.Reader, who fsm.Actor) {
 	ctx, inCommand := r.(*fsm.Context)
 	if !inCommand || ctx.Approver != "" || who.ID != ctx.Actor.ID {
@@ -42,10 +42,10 @@ func noteStaff(r store.Reader, who fsm.Actor) {
 	ctx.ActsAsStaff(RolesOf(ctx, u))
 }
 
-// Provider is the id under which the identity provider stands in the audit log, as an fsm.Service.
+// Provider is the actor id of the identity provider in the audit log. The kind of that actor is fsm.Service.
 const Provider = "identity-provider"
 
-// recordProvider puts into the audit log that the identity provider has given or taken a role.
+// recordProvider records in the audit log that the identity provider has granted or revoked a role.
 func recordProvider(ctx *fsm.Context, command string, u User, role string) {
 	if ctx.Version < fsm.StaffAuditVersion {
 		return
@@ -55,9 +55,9 @@ func recordProvider(ctx *fsm.Context, command string, u User, role string) {
 	fsm.Record(ctx, fsm.AuditRecord{Actor: provider, Command: command, Input: store.Encode(&change)})
 }
 
-// Strong reports whether a session is good for a privileged role. While the settings of its tenant
-// ask for a second factor, it must have been opened with the one that the user has now,
-// or with one at the identity provider.
+// Strong reports whether the actor's session is authenticated strongly enough for a privileged role. If the tenant's
+// settings require a second factor, the session must have been opened with the user's current second factor, or with one
+// that the identity provider has checked. Otherwise any session is enough.
 func Strong(r store.Reader, who fsm.Actor) bool {
 	if !factorRequired(r, who.Tenant) {
 		return true
@@ -76,14 +76,15 @@ func factorRequired(r store.Reader, tenant string) bool {
 	return settings.RequireFactor.Of(r)
 }
 
-// RoleHolder returns a user of a tenant whose roles count: one who is neither deleted nor suspended.
+// RoleHolder returns a user of a tenant, and reports whether the user's roles are in effect. They are not if the user is
+// deleted or suspended.
 func RoleHolder(r store.Reader, tenant string, id store.ID) (User, bool) {
 	u, ok := Active(r, tenant, id)
 	return u, ok && !u.PersonSuspended(r)
 }
 
-// PersonSuspended reports whether the user is suspended, or is a linked user whose person is suspended
-// in another tenant. Before version 3 only the user's own suspension counts.
+// PersonSuspended reports whether the user is suspended. A linked user (see Person) also counts as suspended if the same
+// person's user in another tenant is. Before version 3 only the user's own suspension counts.
 func (u *User) PersonSuspended(r store.Reader) bool {
 	if u.SuspendedAt != 0 {
 		return true

@@ -11,17 +11,19 @@ import (
 type Holding struct {
 	User store.ID
 	Role string
-	// List names the setting that has the user's address. It is empty for a role that was granted.
+	// List is the name of the setting that confers the role by listing the user's e-mail address. It is empty for a role
+	// that was granted.
 	List string
 
-	// The rest describes a grant. By is empty if the identity provider has made it, or if it is older than version 3.
+	// The remaining fields are set only for a granted role. By is empty if the identity provider made the grant, or if the
+	// grant is older than version 3.
 	At       store.Time
 	By       store.ID
 	Approver store.ID
 	Operator bool // By and Approver name operators, not users
 }
 
-// newGrant is a role that the actor gives now.
+// newGrant returns the record of a role that the command's actor grants to a user now.
 func newGrant(ctx *fsm.Context, user store.ID, role string) grant {
 	return grant{
 		User: user, Role: role, At: ctx.Now,
@@ -29,8 +31,8 @@ func newGrant(ctx *fsm.Context, user store.ID, role string) grant {
 	}
 }
 
-// Holdings iterates over all that RolesOf reports for the users of a tenant, suspended ones too. A role
-// that is both listed and granted comes twice.
+// Holdings iterates over every role that RolesOf reports for the users of a tenant, including suspended users. A role that
+// a user has both from a setting's list and from a grant is yielded twice.
 func Holdings(r store.Reader, tenant string) iter.Seq[Holding] {
 	return func(yield func(Holding) bool) {
 		for _, h := range listedHoldings(r, tenant) {

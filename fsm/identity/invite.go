@@ -2,17 +2,19 @@ package identity
 
 import "coffer/fsm"
 
-// An invitation takes two commands. The first holds encrypted texts, which differ at each try, and gives nobody any power.
-// The second is the same whoever sends it, so that a second operator can agree by running the same command line.
+// An invitation takes two commands. The input of OpenAccount contains encrypted fields, whose bytes differ on every
+// attempt, but that command gives nobody any access. Invite gives the access. Its input is the same whoever sends it, so a
+// second operator can approve it by running the same command line.
 
-// ErrHasPassword refuses to invite somebody whose account is in use, because the link would open that account.
+// ErrHasPassword refuses to invite somebody whose account is already in use, because the invitation link would let its
+// holder take that account over.
 var ErrHasPassword = fsm.Reject(fsm.Conflict, "account_in_use")
 
 // Invitee is the input of OpenAccount.
 type Invitee struct {
 	Tenant string   `cbor:"1,keyasint"`
 	User   Register `cbor:"2,keyasint"` // its Hash is not used
-	Role   string   `cbor:"3,keyasint"` // is only checked, so that a misspelt one leaves no account behind
+	Role   string   `cbor:"3,keyasint"` // is checked but not granted, so that a misspelt role leaves no account behind
 }
 
 // AccountOpened is fired when an operator has opened an account.
@@ -41,8 +43,8 @@ func openAccount(ctx *fsm.Context, c Invitee) (User, error) {
 	return u, AccountOpened.Fire(ctx, u)
 }
 
-// Invite gives a role to a user who has never had a password, and notes that an operator hands them the link for
-// choosing one. It ends the links of earlier invitations.
+// Invite grants a role to a user who has never had a password, and records that an operator hands the user a link for
+// choosing one. The links of earlier invitations become invalid.
 var Invite = fsm.Command[RoleChange, Standing]{
 	Name: "identity.invite/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrUnknownRole, ErrHasPassword},
 	Words: fsm.Words{
@@ -76,8 +78,9 @@ func invite(ctx *fsm.Context, c RoleChange) (Standing, error) {
 	return StandingOf(ctx, u), nil
 }
 
-// awaitsOwner reports whether an operator has opened an account that its owner has not yet taken. Whoever sets
-// its password first holds the address, and with it any role that is given to that address later.
+// awaitsOwner reports whether an operator has opened the account and its owner has not yet set a password. A reset link for
+// such an account is sensitive even without a role: whoever sets the password first controls the account of that e-mail
+// address, and gets any role that is later given to the address.
 func awaitsOwner(ctx *fsm.Context, u User) bool {
 	credential, isLocal := CredentialOf(ctx, u)
 	return ctx.Version >= 4 && isLocal && credential.Hash == ""

@@ -9,20 +9,21 @@ import (
 	"coffer/store"
 )
 
-// Person is a subject of the bank's identity provider. Each tenant in which they have had a
-// role has one linked user for them, whose id begins with this text.
+// Person identifies somebody who signs in through the bank's identity provider (single sign-on). In each tenant in which
+// the person has had a role, one user represents them. Such a user is called a linked user, and its id begins with this
+// string.
 type Person string
 
-// PersonOf names a person by the keyed hash of issuer and subject.
+// PersonOf derives a Person from the keyed hash of the OpenID Connect issuer and subject.
 func PersonOf(hash store.Bytes16) Person {
 	return Person("usr_" + hex.EncodeToString(hash[:ShortDigits/2]))
 }
 
-// StaffTenants are those whose staff sign in to the console.
+// StaffTenants are the tenants whose staff sign in to the console.
 var StaffTenants = []string{AEVION, VirtuOZ, MyPayVerse}
 
-// In is the id of the person's user in one of StaffTenants. It does not depend on the state, so
-// nobody ever gets a second user there, with which they could approve what the first has asked for.
+// In returns the id of the person's user in one of StaffTenants. The id does not depend on the state, so a person can never
+// get a second user in a tenant and use it to approve the first user's requests.
 func (p Person) In(tenant string) store.ID {
 	switch tenant {
 	case AEVION:
@@ -43,11 +44,12 @@ func (p Person) Users(r store.Reader) (all []User) {
 	return all
 }
 
-// linkMark begins what a linked user has in place of the hash of an address. No hash begins so,
-// and therefore no address finds such a user or gives them a role.
+// linkMark is the prefix of a linked user's Email field, which for other users holds the hash of an e-mail address. No hash
+// has this prefix, so a lookup by address never finds a linked user, and a setting that lists addresses never gives one a
+// role.
 const linkMark = "sso:"
 
-// Person is whom a linked user stands for. It is empty for all other users, and for deleted ones.
+// Person returns the person whom a linked user represents. It is empty for all other users, and for deleted ones.
 func (u *User) Person() Person {
 	if person, linked := strings.CutPrefix(u.Email, linkMark); linked {
 		return Person(person)
@@ -55,10 +57,12 @@ func (u *User) Person() Person {
 	return ""
 }
 
-// ErrLinked refuses to give a linked user a role, a password or a verified address.
+// ErrLinked refuses to give a linked user a role, a password or a verified address, because the identity provider manages
+// those.
 var ErrLinked = fsm.Reject(fsm.Conflict, "managed_by_identity_provider")
 
-// localSubject is subject for what only the identity provider decides about a linked user.
+// localSubject finds a user as subject does, but returns ErrLinked for a linked user. It is for commands that change
+// something which the identity provider manages.
 func localSubject(ctx *fsm.Context, s Subject) (User, error) {
 	u, err := subject(ctx, s)
 	if u.Person() != "" {
@@ -67,21 +71,22 @@ func localSubject(ctx *fsm.Context, s Subject) (User, error) {
 	return u, err
 }
 
-// Link is what the identity provider says of a person for one tenant.
+// Link holds the roles and attributes that the identity provider reports for a person in one tenant.
 type Link struct {
 	Tenant  string     `cbor:"1,keyasint"`
 	Roles   []string   `cbor:"2,keyasint,omitempty"`
 	Name    string     `cbor:"3,keyasint,omitempty"` // encrypted, and only for display
-	Address string     `cbor:"4,keyasint,omitempty"` // likewise
+	Address string     `cbor:"4,keyasint,omitempty"` // the e-mail address; also encrypted, and only for display
 	From    string     `cbor:"5,keyasint,omitempty"` // see fsm.Actor
-	Key     WrappedKey `cbor:"6,keyasint"`           // has encrypted these; zero for the key that the user has
-	// Email is the keyed hash of the address, unless the provider doubts it. Only SamePerson reads it.
+	Key     WrappedKey `cbor:"6,keyasint"`           // encrypts the texts above; zero if the user's existing key does
+	// Email is the keyed hash of the e-mail address. It is empty if the provider marks the address as unverified. Only
+	// SamePerson uses the hash.
 	Email string `cbor:"7,keyasint,omitempty" since:"3"`
 }
 
-// Follow leaves the person's user in a tenant with exactly the roles of the link, and without
-// sessions if there are none. The first role creates the user. It returns false if there is no
-// user, or a deleted one.
+// Follow updates the person's user in the link's tenant to have exactly the link's roles. If the link has no roles, Follow
+// also ends the user's sessions. The user is created when the person first has a role in that tenant. Follow returns false
+// if the user is deleted, or does not exist and gets no role.
 func (p Person) Follow(ctx *fsm.Context, l Link) (User, bool) {
 	u, known := users.Get(ctx, p.In(l.Tenant))
 	switch {
@@ -92,7 +97,7 @@ func (p Person) Follow(ctx *fsm.Context, l Link) (User, bool) {
 		addDataKey(ctx, u.ID, l.Key)
 		countUser(ctx, &u, 1)
 		Audit(ctx, AuthTrail, u.ID, "register")
-	case l.Key.ID == "" && l.Name != "": // the key of a second first sign-in is not kept
+	case l.Key.ID == "" && l.Name != "": // the key of a concurrent first sign-in is not kept, so its texts are ignored
 		u.Name, u.Address = l.Name, l.Address
 	}
 	users.Put(ctx, u)
@@ -122,8 +127,8 @@ type Assurance struct {
 	At     store.Time `cbor:"2,keyasint,omitempty"` // 0 if it does not say when
 }
 
-// Open starts a session of a linked user that nothing prolongs beyond a time. It opens none
-// without a second factor where the user's tenant wants one.
+// Open starts a session for a linked user. The session expires at until, and cannot be extended beyond that time. Open
+// returns false if the user's tenant requires a second factor and the identity provider has not confirmed one.
 func (a Assurance) Open(ctx *fsm.Context, u User, until store.Time) (Session, bool) {
 	if !a.Factor && factorRequired(ctx, u.Tenant) {
 		return Session{}, false
@@ -138,8 +143,8 @@ func (a Assurance) Open(ctx *fsm.Context, u User, until store.Time) (Session, bo
 	return s, true
 }
 
-// FactorBehind is the second factor that counts for an actor: the user's own, or in a session of
-// single sign-on the one that the identity provider has vouched for.
+// FactorBehind returns the second factor that applies to an actor. That is the user's own factor if there is one.
+// Otherwise, in a session of single sign-on, it is the factor that the identity provider has confirmed.
 func FactorBehind(r store.Reader, who fsm.Actor) SecondFactor {
 	f, own := FactorOf(r, store.ID(who.ID))
 	if own {

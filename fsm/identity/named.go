@@ -5,16 +5,17 @@ import (
 	"coffer/store"
 )
 
-// Hooks that tell of a new or changed name, date of birth or document. Their listeners cannot refuse it.
+// These hooks are fired when the name, date of birth or identity document of a user, or the name of a partner, is set or
+// changed. Their listeners cannot refuse the change, and must not return an error.
 var (
 	Named        = fsm.NewHook[store.ID]("identity.named")
 	PartnerNamed = fsm.NewHook[Tenant]("identity.partner_named")
 )
 
-// Identified tells the listeners of Named that another domain knows more of who a user is.
+// Identified fires Named. Other domains call it when they have stored new details of a user's identity, such as KYC data.
 func Identified(ctx *fsm.Context, user store.ID) { tell(ctx, Named, user) }
 
-// putPartner stores a partner, and tells of a new name.
+// putPartner stores a partner, and fires PartnerNamed if the partner is new or its name has changed.
 func putPartner(ctx *fsm.Context, t Tenant) {
 	before, known := tenants.Get(ctx, t.ID)
 	tenants.Put(ctx, t)

@@ -7,11 +7,12 @@ import (
 	"coffer/store"
 )
 
-// legacyMaxAddresses is how many addresses are kept of one linked user before version 6. A further one replaces the oldest.
+// legacyMaxAddresses is how many e-mail addresses are kept for one linked user before version 6. At that limit, a new
+// address replaces the oldest.
 const legacyMaxAddresses = 16
 
-// linkedAddresses has the addresses that the identity provider has given for a linked user.
-// Earlier ones stay, so that a change of address does not make somebody a second person.
+// linkedAddresses holds the e-mail addresses that the identity provider has reported for a linked user. Earlier addresses
+// are kept, so that SamePerson still recognizes somebody who has changed their address.
 type linkedAddresses struct {
 	User   store.ID `cbor:"1,keyasint"`
 	Hashes []string `cbor:"2,keyasint"` // like User.Email, oldest first
@@ -19,10 +20,10 @@ type linkedAddresses struct {
 
 var addresses = store.NewTable("identity.linked_addresses", func(a *linkedAddresses) store.ID { return a.User }).Since(3)
 
-// SamePerson reports whether two accounts are known to be one person's: they are the same account,
-// or one is a linked user and the other has the same confirmed address. Every check of "not your
-// own" asks here. An answer of true may only ever lead to a refusal: whoever controls an address
-// at the identity provider must gain nothing from it.
+// SamePerson reports whether two accounts are known to belong to one person. That is so if they are the same account, or if
+// one is a linked user and the other has the same confirmed e-mail address. Every check that keeps people from deciding on
+// their own affairs calls this function. Use a result of true only to refuse something, never to allow it: whoever controls
+// an address at the identity provider must gain nothing from it.
 func SamePerson(r store.Reader, one, other store.ID) bool {
 	if one == other {
 		return true
@@ -50,8 +51,9 @@ func AmongPeople(r store.Reader, user store.ID, others ...store.ID) bool {
 
 func (a *linkedAddresses) has(hash string) bool { return slices.Contains(a.Hashes, hash) }
 
-// confirmedBy reports whether a local user has confirmed one of the addresses. An address that is
-// only registered does not count, or a stranger could keep an administrator away from their account.
+// confirmedBy reports whether a local user has one of the addresses and has confirmed it. An unconfirmed address does not
+// count. Otherwise a stranger could register with an administrator's address, and so keep that administrator from acting on
+// the stranger's account.
 func (a *linkedAddresses) confirmedBy(r store.Reader, local store.ID) bool {
 	u, _ := users.Get(r, local)
 	return u.VerifiedAt != 0 && a.has(u.Email)
