@@ -7,10 +7,12 @@ import (
 	"coffer/store"
 )
 
-// CardVersion is the state-machine version since which a wish is bound to its effects. An older wish ends under the old rules.
+// CardVersion is the state-machine version from which an approval request (a Wish) is stored with a card, and so is bound
+// to the effects that it had when it was made. An older request has no card, and is decided without that comparison.
 const CardVersion = 5
 
-// card is what a waiting wish would have done when it was made. It has a table of its own, because queues scan wishes.
+// card records what a pending request would have done if it had been approved at the moment it was made. Cards have a table
+// of their own, so that listing the requests of a queue does not have to read them.
 type card struct {
 	Wish    store.ID    `cbor:"1,keyasint"`
 	Effects fsm.Effects `cbor:"2,keyasint"`
@@ -19,17 +21,18 @@ type card struct {
 
 var cards = store.NewTable("approval.cards", func(c *card) store.ID { return c.Wish }).Since(CardVersion)
 
-// ErrStale refuses the approval of a wish that would no longer do what its card says. The wish goes on waiting, so that
-// people can see what has changed, until it is renewed or ends in any other way.
+// ErrStale refuses the approval of a request that would no longer have the effects on its card. The request stays pending,
+// so that people can see what has changed, until it is renewed or ends in another way.
 var ErrStale = fsm.Reject(fsm.Conflict, "approval_stale")
 
-// EffectsOf returns what a waiting wish is bound to. There is nothing for one from before CardVersion.
+// EffectsOf returns the effects on the card of a pending request. It returns false for a request that has ended or was made
+// before CardVersion.
 func EffectsOf(r store.Reader, wish store.ID) (fsm.Effects, bool) {
 	c, found := cards.Get(r, wish)
 	return c.Effects, found
 }
 
-// try returns what the wish would do if somebody approved it now. It undoes all that the command has written.
+// try runs the request's command as if somebody approved it now, and returns its effects. All its writes are undone.
 func (w *Wish) try(ctx *fsm.Context) (fsm.Effects, error) {
 	return ctx.Trial(func() error {
 		ctx.Actor = fsm.Actor{ID: fsm.AnyApprover, From: fsm.AnyApprover}
@@ -38,7 +41,7 @@ func (w *Wish) try(ctx *fsm.Context) (fsm.Effects, error) {
 	})
 }
 
-// begin stores a new wish with its card.
+// begin stores a new request with its card, and has the ledger watch for postings that duplicate those of the request.
 func (w *Wish) begin(ctx *fsm.Context, effects fsm.Effects, knownTwins ...string) {
 	wishes.Put(ctx, *w)
 	ctx.AnnounceRequest()
@@ -48,7 +51,7 @@ func (w *Wish) begin(ctx *fsm.Context, effects fsm.Effects, knownTwins ...string
 	}
 }
 
-// end stores a wish that waits no more, and forgets its card.
+// end stores a request that is no longer pending, deletes its card, and stops the watch for duplicate postings.
 func (w *Wish) end(ctx *fsm.Context) {
 	wishes.Put(ctx, *w)
 	if effects, found := EffectsOf(ctx, w.ID); found {
@@ -57,21 +60,22 @@ func (w *Wish) end(ctx *fsm.Context) {
 	}
 }
 
-// Binds reports whether a stale wish is refused. Only the console asks for staff without a request of an API, and no
-// program depends on what it allows.
+// Binds reports whether the approval of this request is refused once the request is stale. That is always so for a request
+// that staff made in the console, which is recognized by having roles but no API request body. No client program depends on
+// such an approval going through. Other requests are bound only while settings.ApprovalsBind is on.
 func (w *Wish) Binds(r store.Reader) bool {
 	isOfConsole := len(w.Act.Roles) > 0 && w.Act.Request == ""
 	return isOfConsole || settings.ApprovalsBind.On(r)
 }
 
-// CarryOut does the act of a waiting wish. It returns ErrStale if that has done anything but what the card says, and the
-// caller must then refuse its command.
+// CarryOut calls act, which performs the action of a pending request. If the request Binds and has turned out to be stale,
+// CarryOut returns ErrStale. The caller must then reject its command, so that the writes of act are undone.
 func (w *Wish) CarryOut(ctx *fsm.Context, act func() error) (err error) {
 	review, hasCard := w.beginReview(ctx)
 	if !hasCard {
 		return act()
 	}
-	binds := w.Binds(ctx) // The act may lower the guard level.
+	binds := w.Binds(ctx) // This is read first, because the action may lower the guard level.
 	ctx.Evidence = review.Asked.Evidence()
 	review.Now, err = ctx.EffectsOf(act)
 	if err == nil && binds && review.IsStale() {
@@ -80,16 +84,17 @@ func (w *Wish) CarryOut(ctx *fsm.Context, act func() error) (err error) {
 	return err
 }
 
-// Review compares a waiting wish with the present state.
+// Review compares the effects that a pending request had when it was made with those that it would have now.
 type Review struct {
-	Asked   fsm.Effects // of its card, or Now if it has none
+	Asked   fsm.Effects // the effects on the card, or the same as Now if there is no card
 	Now     fsm.Effects
-	Twins   []string // see ledger.Twins
-	Known   []string // the twins that have made its forerunners stale
-	Refusal error    // of the act now, which then has no effects
+	Twins   []string // transactions that have since made one of the same postings, see ledger.Twins
+	Known   []string // the twins that had made earlier requests stale, of which this one is a renewal
+	Refusal error    // the error with which the action would fail now; it then has no effects
 }
 
-// IsStale reports whether the act would go through, but not as it was asked for.
+// IsStale reports whether the action would succeed, but with other effects than were requested, or after another
+// transaction has made one of the same postings.
 func (r *Review) IsStale() bool {
 	return r.Refusal == nil && (len(r.Twins) > 0 || !r.Asked.Equal(&r.Now))
 }
@@ -102,7 +107,8 @@ func (w *Wish) beginReview(r store.Reader) (review Review, hasCard bool) {
 	return review, hasCard
 }
 
-// Review tries the wish in a view. The wish need not be stored, so this also previews a request.
+// Review runs the request's command on a view without changing the state, and returns the comparison with its card. The
+// request need not be stored, so Review can also preview a request before it is made.
 func (w *Wish) Review(v *store.View, at store.Time, preview fsm.Previewer) Review {
 	review, hasCard := w.beginReview(v)
 	review.Refusal = preview(v, at, func(ctx *fsm.Context) (err error) {
@@ -115,7 +121,7 @@ func (w *Wish) Review(v *store.View, at store.Time, preview fsm.Previewer) Revie
 	return review
 }
 
-// isStale reports whether the wish has a card that no longer fits the effects of a trial.
+// isStale reports whether the request has a card, and is stale given the effects that a trial run has now.
 func (w *Wish) isStale(r store.Reader, now fsm.Effects) bool {
 	review, hasCard := w.beginReview(r)
 	review.Now = now

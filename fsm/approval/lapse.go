@@ -8,9 +8,9 @@ import (
 	"coffer/store"
 )
 
-// Lapse says why a request cannot be approved for the sake of the person who has made it. It is
-// empty while the request counts. A lapsed request can still be rejected, and counts again
-// if the cause ends in time.
+// Lapse is the reason why a request cannot be approved because of a change in its author's status. It is empty while the
+// request is valid. A lapsed request can still be rejected, and becomes valid again if the cause ends before the request
+// expires.
 type Lapse string
 
 // The causes of a lapse.
@@ -23,7 +23,7 @@ const (
 // ErrLapsed refuses the approval of a lapsed request. Its detail "reason" is the Lapse.
 var ErrLapsed = fsm.Reject(fsm.Forbidden, "requester_not_permitted")
 
-// Err is ErrLapsed with its reason, or nil for a request that counts.
+// Err returns ErrLapsed with the reason as a detail, or nil if the request has not lapsed.
 func (l Lapse) Err() error {
 	if l == "" {
 		return nil
@@ -31,8 +31,8 @@ func (l Lapse) Err() error {
 	return ErrLapsed.With(fsm.Text("reason", string(l)))
 }
 
-// LapseOf looks at the user who has asked for something that takes one of some roles. Without roles
-// only a suspension matters. Nothing lapses before version 3, or if the asker is a key or a token.
+// LapseOf checks that the author of a request is not suspended, and still holds one of the given roles. If no roles are
+// given, only a suspension matters. Nothing lapses before version 3, or if the author is an API key or a token.
 func LapseOf(r store.Reader, asker store.ID, roles ...string) Lapse {
 	if asker == "" || store.VersionOf(r) < 3 {
 		return ""
@@ -50,8 +50,8 @@ func LapseOf(r store.Reader, asker store.ID, roles ...string) Lapse {
 	return ""
 }
 
-// Lapse says why the wish cannot be approved any more. The act of a user runs in the session in
-// which they have asked, so that session must still be good for their role.
+// Lapse returns the reason why the request can no longer be approved, if there is one. A user's action runs in the session
+// in which the user requested it, so that session must still satisfy the second-factor requirement of the role.
 func (w *Wish) Lapse(r store.Reader) Lapse {
 	switch {
 	case w.Tenant == "" || store.VersionOf(r) < 3:

@@ -2,7 +2,8 @@ package approval
 
 import "coffer/fsm"
 
-// Void ends the waiting wishes of a tenant that fit, because what they were about has changed. They count as expired.
+// Void ends those pending requests of a tenant for which fits returns true. A domain calls it when the object of those
+// requests has changed. They get the status Expired.
 func Void(ctx *fsm.Context, tenant string, fits func(*Wish) bool) {
 	var void []Wish
 	for _, w := range In(ctx, tenant, Waiting, nil) {
@@ -15,7 +16,7 @@ func Void(ctx *fsm.Context, tenant string, fits func(*Wish) bool) {
 	}
 }
 
-// Expire ends a waiting wish without a decision.
+// Expire ends a pending request without a decision.
 func (w *Wish) Expire(ctx *fsm.Context) {
 	w.Status = Expired
 	w.DecidedAt = ctx.Now

@@ -8,17 +8,18 @@ import (
 	"coffer/store"
 )
 
-// Ending says why a wish has ended early without a decision. Its status is then Expired, which every API knows.
+// Ending is the reason why a request has ended early without a decision. Its status is then Expired, because every API
+// already knows that status.
 type Ending string
 
 // The endings.
 const (
-	Withdrawn Ending = "withdrawn" // by its author
-	Stale     Ending = "stale"     // and somebody has asked anew
-	Overtaken Ending = "overtaken" // by an act that its author has not seen
+	Withdrawn Ending = "withdrawn" // its author has withdrawn it
+	Stale     Ending = "stale"     // it became stale, and RenewWish has replaced it
+	Overtaken Ending = "overtaken" // a later action that its author has not seen, such as a new freeze, made it obsolete
 )
 
-// WithdrawnRecord is fsm.AuditRecord.Refused of an act whose request was withdrawn.
+// WithdrawnRecord is the value of fsm.AuditRecord.Refused for an action whose request was withdrawn.
 const WithdrawnRecord = "approval_withdrawn"
 
 // Rejections of WithdrawWish and RenewWish.
@@ -27,7 +28,7 @@ var (
 	ErrNotStale  = fsm.Reject(fsm.Conflict, "approval_not_stale")
 )
 
-// WithdrawWish lets its author end a wish alone, also while writes are frozen.
+// WithdrawWish lets the author of a pending request end it without a second person. It also works while writes are frozen.
 var WithdrawWish = fsm.Command[Decide, Wish]{
 	Name: "approval.withdraw/1", Since: CardVersion, System: true, Rejects: fsm.Rejections{ErrNotFound, ErrDecided, ErrNotAuthor},
 	Words: fsm.Words{Title: "Withdrawal of a request", Act: "withdraw request {ID}", Group: "other"},
@@ -49,7 +50,8 @@ func withdraw(ctx *fsm.Context, c Decide) (Wish, error) {
 	return w, nil
 }
 
-// authorOf is Wish.AskedBy of an actor's wishes. At the admin socket the id is only a claim.
+// authorOf returns the value that Wish.AskedBy has in an actor's requests. An actor at the admin socket has no tenant, and
+// is identified by their operating-system account, because the id that they send is not verified.
 func authorOf(who fsm.Actor) store.ID {
 	if who.Tenant == "" {
 		return store.ID(who.Person())
@@ -57,14 +59,15 @@ func authorOf(who fsm.Actor) store.ID {
 	return store.ID(who.ID)
 }
 
-// RenewWish replaces a stale wish by one for the same act, with a new card. Anybody who has a role for it may, and becomes
-// its author, so two people see the new facts. The result is the new wish.
+// RenewWish replaces a stale request by a new one for the same action, with a new card. Anybody whose role allows the
+// action may renew the request, and becomes its author, so two people still see the changed effects. The result is the new
+// request.
 var RenewWish = fsm.Command[Decide, Wish]{
 	Name: "approval.renew/1", Since: CardVersion, System: true, Performs: true, Rejects: fsm.Rejections{ErrNotFound, ErrDecided, ErrNotStale},
 	Words: fsm.Words{Title: "New request", Act: "ask anew for the stale request {ID}", Group: "other"},
 }
 
-// Renewed is fired with the wish that RenewWish has made.
+// Renewed is fired with the new request that RenewWish has made.
 var Renewed = fsm.NewHook[*Wish]("approval.renewed")
 
 func renew(ctx *fsm.Context, c Decide) (Wish, error) {
