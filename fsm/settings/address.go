@@ -7,14 +7,15 @@ import (
 	"coffer/fsm/money"
 )
 
-// withAddress declares the setting that has the postal address of an account's holder.
+// withAddress declares the setting for the postal address of the bank account's holder, and returns s with that setting.
 func (s BankOf) withAddress(name string) BankOf {
 	doc := "street;building number;postcode;town;country of the holder of " + s.Name + ", which payouts abroad need"
 	s.Address = Since(3, parsed(name, "", "", doc, ParseAddress))
 	return s
 }
 
-// ParseAddress reads an address of which only town and country must be given. An empty text is none.
+// ParseAddress parses "street;building number;postcode;town;country". Only the town and the country must be filled in. An
+// empty text yields the zero address.
 func ParseAddress(text string) (money.Address, error) {
 	if text == "" {
 		return money.Address{}, nil

@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/money"
 )
 
-// Values of VirtuOZ's compliance.
+// These settings configure VirtuOZ's regulatory reports and Travel Rule exports.
 var (
 	FilingDays = Since(4, pairList("VIRTUOZ_FILING_DAYS", "",
 		"days from detection to filing for new reports, by jurisdiction or by jurisdiction and type, such as US:30,DE:1,CA.CTR:15; otherwise 30, and 15 for a CTR", filingDays))

@@ -7,15 +7,15 @@ import (
 	"coffer/store"
 )
 
-// Configuration is what the file and the variables of one node say about settings. The node
-// applies it once at each start. The state keeps a copy of it, so that an operator can be told
-// beforehand what a start will change.
+// Configuration holds the values that one node's configuration file and environment variables give to settings. The node
+// applies them once at each start. The state keeps a copy, so that an operator can be warned of what the next start will
+// change.
 type Configuration struct {
 	Node   string       `cbor:"1,keyasint"`
 	Values []Configured `cbor:"2,keyasint,omitempty"`
 }
 
-// Configured is one value of a configuration, as the state would hold it.
+// Configured is the value of one setting in a Configuration, in the form in which the state would store it.
 type Configured struct {
 	Name string `cbor:"1,keyasint"`
 	Text string `cbor:"2,keyasint,omitempty"`
@@ -34,7 +34,8 @@ func recordConfiguration(ctx *fsm.Context, c Configuration) (fsm.Nothing, error)
 	if ctx.Actor.Kind != fsm.Node || ctx.Actor.ID != c.Node {
 		return fsm.Nothing{}, fsm.ErrNotPermitted
 	}
-	// A node without peers is no member, so nobody removes it when its backup is restored elsewhere.
+	// Delete the configurations of nodes that are no longer members. This includes unknown nodes: a node that runs without
+	// peers is not registered as a member, so nobody removes it when its backup is restored on another node.
 	var gone []string
 	for _, other := range configurations.Scan(ctx, store.All{}, nil) {
 		member, known := fsm.MemberOf(ctx, other.Node)
@@ -49,7 +50,7 @@ func recordConfiguration(ctx *fsm.Context, c Configuration) (fsm.Nothing, error)
 	return fsm.Nothing{}, nil
 }
 
-// Configurations returns what the nodes that were not removed have recorded, by node.
+// Configurations returns the recorded configurations of all nodes that have not been removed, ordered by node.
 func Configurations(r store.Reader) []Configuration {
 	var all []Configuration
 	for _, c := range configurations.Scan(r, store.All{}, nil) {
@@ -76,8 +77,9 @@ func (c Configuration) Text(name string) (text string, named bool) {
 	return "", false
 }
 
-// Differs reports whether the configuration gives a setting another value than the state. Defaults
-// depend on the mode, so a setting that nobody has set is compared with its default in the configured mode.
+// Differs reports whether the configuration gives a setting a value other than the one in the state. Defaults depend on the
+// mode, so a setting that nobody has set is compared with its default in the configured mode. Such a setting also counts as
+// different if an upgrade is going to change its default.
 func (c Configuration) Differs(r store.Reader, s *Setting) bool {
 	text, named := c.Text(s.Name)
 	if !named {
@@ -93,8 +95,8 @@ func (c Configuration) Differs(r store.Reader, s *Setting) bool {
 	return text != s.DefaultIn(r, mode) || s.DefaultWillChange(r)
 }
 
-// Undoes reports whether the next start of the node gives a setting another value than it has now.
-// Dual control and a closing protect some settings from that.
+// Undoes reports whether the next start of the node will overwrite the current value of a setting with a different one. A
+// start cannot change a setting that dual control guards, or one that is fixed, as the closing of a ledger fixes Timezone.
 func (c Configuration) Undoes(r store.Reader, s *Setting) bool {
 	text, _ := c.Text(s.Name)
 	_, fixed := s.fixedAgainst(r, Change{Name: s.Name, Text: text})

@@ -1,8 +1,7 @@
 package settings
 
-// PresentName returns the name that a setting has now, given that name or its former one.
-// Commands know present names only, so whoever takes a name from outside asks here first.
-// An unknown name stays as it is.
+// PresentName translates the former name of a renamed setting to its current name, and returns any other name unchanged.
+// Commands accept only current names, so code that takes a name from outside must call this function first.
 func PresentName(name string) string {
 	for _, s := range declared {
 		if s.Former != "" && s.Former == name {

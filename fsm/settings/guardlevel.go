@@ -6,21 +6,22 @@ import (
 	"coffer/store"
 )
 
-// A level has the number of the version that brings its guards.
+// Each guard level has the number of the state-machine version that introduces its guards.
 const (
 	minGuardLevel = 4
-	// MaxGuardLevel has all guards of this program. A new ledger begins with it.
+	// MaxGuardLevel turns on all guards that this program knows. A new ledger starts at this level.
 	MaxGuardLevel = 6
 )
 
-// GuardLevel is the one switch for all guards that refuse what an earlier release allowed. An upgraded ledger
-// keeps its level until an operator raises it, so that its programs keep working.
+// GuardLevel is the single setting that turns on the guards, which refuse what an earlier release allowed. An upgraded
+// ledger keeps its level until an operator raises it, so that its client programs keep working.
 var GuardLevel = declareGuardLevel()
 
 func declareGuardLevel() Int {
 	const doc = "which stricter guards apply: 4 allows what release 0.4 allowed, 5 adds the guards of release 0.5, and 6 those of release 0.6"
 	level := Since(5, integer("COFFER_GUARD_LEVEL", minGuardLevel, minGuardLevel, MaxGuardLevel, doc))
-	// While version 5 is in force, every node must refuse a value in the words of release 0.5.
+	// While version 5 is in force, nodes of release 0.5 may apply the same log. So every node must refuse an invalid value
+	// with exactly the message of that release, which knows only the levels 4 and 5.
 	level.checkFirst = wholeNumber(minGuardLevel, 5)
 	level.widenedIn = 6
 	DefaultForNewLedgers(5, "5", "5", level)
@@ -28,15 +29,15 @@ func declareGuardLevel() Int {
 	return level
 }
 
-// Guard is a refusal that closes a hole of an earlier release.
+// Guard is a check that closes a loophole of an earlier release. It applies while GuardLevel is at least Level.
 type Guard struct {
 	Level int64
 	// Hole says in a clause what is possible without the guard. Operators read it in docs/reference/guard-levels.md.
 	Hole string
 }
 
-// On reports whether the guard applies. A level cannot be set before its version is in force,
-// so a handler that asks needs no check of the version.
+// On reports whether the guard applies. A level cannot be set before the version with its number is in force, so a handler
+// that calls On need not check the version as well.
 func (g Guard) On(r store.Reader) bool { return GuardLevel.Of(r) >= g.Level }
 
 // The guards of level 5.
@@ -80,8 +81,8 @@ func Guards() []Guard {
 	}
 }
 
-// weakenedBy reports whether some changes may weaken what a setting protects. Only the values of
-// GuardLevel have an order, so any change of another setting counts.
+// weakenedBy reports whether the changes may weaken the protection that the setting gives. For GuardLevel, only a lower or
+// invalid value does. The values of other settings have no order of strictness, so any change of them counts.
 func (s *Setting) weakenedBy(r store.Reader, changes []Change) bool {
 	if s != GuardLevel.Setting {
 		return true

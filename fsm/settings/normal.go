@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// These functions give each valid text of a kind one spelling, for Setting.Same.
+// These functions normalize the valid text of a number, a list of durations or a list of words. Setting.Same compares their
+// results, so that two spellings of one value count as equal.
 
 func normalNumber(text string) string {
 	n, _ := strconv.ParseInt(text, 10, 64)

@@ -2,7 +2,8 @@ package settings
 
 import "coffer/store"
 
-// These close holes of release 38a5aa41. Each is on for a new ledger, and raises an alarm while an upgraded one has it off.
+// These settings close loopholes of release 0.3. Each is on by default in a new ledger. An upgraded ledger in production
+// gets an alarm while it has one of them off and uses the feature that the setting protects.
 var (
 	StrictDualControl = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_DUAL_CONTROL_STRICT", false, false,
 		"under dual control, bank files, dismissed lines, customers' accounts, limits and the slow weakening of a list need a second operator too")))
@@ -12,7 +13,7 @@ var (
 		"a stopped party's loans and other assets take no posting, and an older file does not replace a sanctions list")))
 )
 
-// strictDangers says why DualControl guards a setting while StrictDualControl is on.
+// strictDangers lists the further settings that DualControl guards while StrictDualControl is on, each with the reason.
 var strictDangers = map[*Setting]string{
 	DailyDepositCap.Setting:      "it limits what unverified customers can deposit",
 	MaxTransfer.Setting:          "it limits what unverified customers can send",
@@ -39,7 +40,8 @@ var strictDangers = map[*Setting]string{
 	Audience.Setting:             "payloads that were signed for another installation would count",
 }
 
-// StrictDanger says why DualControl guards a setting while StrictDualControl is on. It is empty for all others.
+// StrictDanger returns the reason why DualControl guards the setting while StrictDualControl is on. It is empty for a
+// setting that strictDangers does not list.
 func (s *Setting) StrictDanger() string { return strictDangers[s] }
 
 // DangerIn says why a change of the setting takes two operators if DualControl is on. It is empty if one is enough.

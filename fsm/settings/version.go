@@ -21,8 +21,8 @@ func Since[S typed](version uint32, s S) S {
 	return s
 }
 
-// laterDefault takes the place of the defaults before it. Those stay, because commands that
-// are replayed from an older log must meet the values that they met then.
+// laterDefault replaces a setting's earlier defaults from a version on. The earlier defaults are kept, because a command
+// that is replayed from an older log must see the same values as when it first ran.
 type laterDefault struct {
 	version                 uint32
 	development, production string
@@ -35,9 +35,9 @@ func DefaultSince[S typed](version uint32, development, production string, s S) 
 	return s
 }
 
-// DefaultForNewLedgers gives a setting other defaults in ledgers that begin at a version or
-// later. An upgraded ledger keeps the old ones, so a stricter guard breaks none of its clients.
-// A further guard gets no setting of its own: it is a Guard under GuardLevel.
+// DefaultForNewLedgers gives a setting other defaults in ledgers that are created at the given version or later. An
+// upgraded ledger keeps the old defaults, so that a stricter check breaks none of its clients. Do not add a setting for a
+// new check of that kind: declare a Guard, which GuardLevel turns on.
 func DefaultForNewLedgers[S typed](version uint32, development, production string, s S) S {
 	s.setting().addDefault(laterDefault{version: version, development: development, production: production, newLedgers: true})
 	return s
@@ -56,7 +56,7 @@ func (s *Setting) addDefault(d laterDefault) {
 // Since is the version that adds the setting.
 func (s *Setting) Since() uint32 { return max(s.since, fsm.FirstVersion) }
 
-// DefaultIn is the value in a ledger and a mode while nobody has set one.
+// DefaultIn returns the value that the setting has in this ledger and the given mode while nobody has set it.
 func (s *Setting) DefaultIn(r store.Reader, mode string) string {
 	for _, d := range slices.Backward(s.defaults) {
 		switch {
@@ -76,7 +76,8 @@ func (s *Setting) DefaultWillChange(r store.Reader) bool {
 	return slices.ContainsFunc(s.defaults, func(d laterDefault) bool { return !d.newLedgers && d.version > store.VersionOf(r) })
 }
 
-// Since is the version that adds the setting of the change or its value, and 0 for a name that is unknown.
+// Since returns the first version that accepts the change. That is the version that adds the setting, or a later one if
+// only that version allows the new value. It returns 0 for an unknown setting.
 func (c Change) Since() uint32 {
 	s, known := Find(c.Name)
 	switch {
@@ -88,7 +89,8 @@ func (c Change) Since() uint32 {
 	return s.Since()
 }
 
-// VersionNeeded keeps an update of a new setting out of the log until its version is in force.
+// VersionNeeded implements fsm.Versioned. It keeps an update out of the log until the version in force accepts all its
+// changes.
 func (u Update) VersionNeeded() (needed uint32) {
 	for _, change := range u.Changes {
 		needed = max(needed, change.Since())
