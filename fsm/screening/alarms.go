@@ -23,7 +23,8 @@ const (
 	judgedWithin   = store.Hour
 )
 
-// Alarms returns what operators and officers have to look at. Their reasons name no subject.
+// Alarms returns the screening alarms that operators and officers have to look at. Their texts never name a screened
+// subject.
 func Alarms(r store.Reader) (alarms []fsm.Alarm) {
 	v, isView := r.(*store.View)
 	if !isView {
@@ -40,7 +41,7 @@ func Alarms(r store.Reader) (alarms []fsm.Alarm) {
 	return append(alarms, waitingWork(r)...)
 }
 
-// lateWork returns the alarms about what the leader should have done by now.
+// lateWork returns alarms for the leader's overdue work: rounds, single checks and transaction monitoring.
 func lateWork(r store.Reader, now store.Time) (alarms []fsm.Alarm) {
 	warnAfter := func(deadline store.Time, about, reason string) {
 		if deadline < now {
@@ -66,12 +67,12 @@ func lateWork(r store.Reader, now store.Time) (alarms []fsm.Alarm) {
 	return alarms
 }
 
-// waitingWork returns the alarms about what officers have to do.
+// waitingWork returns alarms for the work that waits for officers: open cases, and reports that are not filed.
 func waitingWork(r store.Reader) (alarms []fsm.Alarm) {
 	open, _ := store.Collect(byStatus.ScanIn(store.Descending, r, store.Text(Open), nil), 1)
 	if len(open) > 0 {
 		alarm := fsm.Alarm{Kind: Waiting, Node: "cases", Reason: "a case is open; see coffer screening case list --status open"}
-		if len(open[0].Decisions) == 0 { // A case that was decided before does not say when it was reopened.
+		if len(open[0].Decisions) == 0 { // A reopened case does not record the time of its reopening.
 			alarm.Raised = open[0].OpenedAt
 		}
 		alarms = append(alarms, alarm)
@@ -84,7 +85,8 @@ func waitingWork(r store.Reader) (alarms []fsm.Alarm) {
 	return alarms
 }
 
-// staleness says why and since when an authority's list is stale. The reason is empty if it is not.
+// staleness returns why and since when a list is out of date. The reason is empty if the list is current, or if no
+// authority publishes it.
 func (l *List) staleness(now store.Time) (reason string, since store.Time) {
 	importDue := l.ImportedAt.Add(importedWithin)
 	changeDue := l.ChangedAt.Add(changedWithin)
@@ -99,7 +101,8 @@ func (l *List) staleness(now store.Time) (reason string, since store.Time) {
 	return "", 0
 }
 
-// nextUnjudged returns the height of the oldest entry that waits for monitoring.
+// nextUnjudged returns the height of the oldest chain entry that monitoring has not evaluated. The result waits is false if
+// there is no such entry, or if no rules apply to it.
 func nextUnjudged(r store.Reader) (height uint64, waits bool) {
 	judged := MonitorOf(r).Height
 	rules, through := NextToJudge(r)

@@ -14,7 +14,7 @@ import (
 // Status is the state of a case.
 type Status string
 
-// The states of a case. Each but Open is made by a Verdict.
+// The states of a case. Each state except Open is the result of a Verdict.
 const (
 	Open        Status = "open"
 	WasCleared  Status = "cleared"
@@ -24,28 +24,32 @@ const (
 	WasReported Status = "reported"
 )
 
-// Case is what people have to decide about a subject. It is kept permanently, also when its customer is deleted.
+// Case collects the hits or alerts on one subject, for people to decide on. It is kept permanently, even if its customer is
+// deleted.
 type Case struct {
 	ID       store.ID   `cbor:"1,keyasint"`
 	Subject  Ref        `cbor:"2,keyasint"`
 	Status   Status     `cbor:"3,keyasint"`
-	Set      uint64     `cbor:"4,keyasint,omitempty"` // of its latest finding
+	Set      uint64     `cbor:"4,keyasint,omitempty"` // the set of lists that produced its latest finding
 	OpenedAt store.Time `cbor:"5,keyasint"`
-	// Revision rises with all that is added. A decision names it, so nobody decides what they have not seen.
-	Revision  uint64    `cbor:"6,keyasint"`
-	Findings  []Finding `cbor:"7,keyasint,omitempty"`
-	Alerts    []Raised  `cbor:"8,keyasint,omitempty"`
-	Omitted   int64     `cbor:"9,keyasint,omitempty"`  // alerts and bookings beyond maxKept
-	Booked    []uint64  `cbor:"10,keyasint,omitempty"` // heights of what had happened outside, and was booked in spite of it
-	Overtaken bool      `cbor:"11,keyasint,omitempty"` // the payment itself is among that
+	// Revision increases with each new finding, alert or decision. A decision must name the current revision, so that
+	// nobody decides on something that they have not seen.
+	Revision uint64    `cbor:"6,keyasint"`
+	Findings []Finding `cbor:"7,keyasint,omitempty"`
+	Alerts   []Raised  `cbor:"8,keyasint,omitempty"`
+	Omitted  int64     `cbor:"9,keyasint,omitempty"` // how many alerts and bookings were dropped because of maxKept
+	// Booked has the heights of the chain entries that were booked in spite of the stop, mostly because the money had
+	// already moved outside Coffer.
+	Booked    []uint64  `cbor:"10,keyasint,omitempty"`
+	Overtaken bool      `cbor:"11,keyasint,omitempty"` // the stopped payment itself has ended outside Coffer, see Overtake
 	WayBack   string    `cbor:"12,keyasint,omitempty"` // see Check
 	Decisions []Decided `cbor:"13,keyasint,omitempty"`
 	Report    store.ID  `cbor:"14,keyasint,omitempty"` // its latest compliance report
-	Filed     bool      `cbor:"15,keyasint,omitempty"` // by FileReport
-	Platform  string    `cbor:"16,keyasint"`           // of its tenant
+	Filed     bool      `cbor:"15,keyasint,omitempty"` // FileReport has recorded the filing of that report
+	Platform  string    `cbor:"16,keyasint"`           // the platform of the subject's tenant
 }
 
-// maxKept bounds each list of a case, except for the hits that stop a payment.
+// maxKept limits the number of findings, of alerts and of bookings in a case. Hits that stop a payment are kept beyond it.
 const maxKept = 100
 
 // Stops reports whether a finding is on a list with the effect Stop.
@@ -53,7 +57,8 @@ func (c *Case) Stops() bool {
 	return slices.ContainsFunc(c.Findings, func(f Finding) bool { return f.Stops })
 }
 
-// stands reports whether further findings on the subject belong to this case.
+// stands reports whether the case is still active, which means open or blocked. New findings on the subject are added to an
+// active case instead of opening another.
 func (c *Case) stands() bool { return c.Status == Open || c.Status == WasBlocked }
 
 func (c *Case) standing() SubjectStatus {
@@ -83,10 +88,10 @@ var (
 	unfiled    = store.AddIndex(cases, "unfiled", func(c *Case) (store.Time, bool) { return c.OpenedAt, c.Report != "" && !c.Filed })
 )
 
-// ErrNoCase answers an id that is of no case, or of one that the actor must not know of.
+// ErrNoCase is returned for an unknown case id, and also for a case that the actor must not know of.
 var ErrNoCase = fsm.Reject(fsm.NotFound, "case_not_found")
 
-// CaseOf returns a case. The caller asks Sees.
+// CaseOf returns a case without checking access. The caller must check Case.Sees before it shows the case to anybody.
 func CaseOf(r store.Reader, id store.ID) (Case, bool) { return cases.Get(r, id) }
 
 // Cases iterates over the cases in a state, or all for "", newest first.
@@ -102,7 +107,8 @@ func CasesOf(r store.Reader, tenant string, after store.Cursor) iter.Seq2[store.
 	return byTenant.Scan(r, store.Text(tenant), after)
 }
 
-// Officers returns the role whose holders in a tenant decide cases. VirtuOZ's decide only those of that API.
+// Officers returns the role that a user of the tenant needs to decide cases. VirtuOZ's officers decide only VirtuOZ's
+// cases.
 func Officers(tenant string) string {
 	if tenant == identity.VirtuOZ {
 		return identity.Compliance
@@ -110,7 +116,8 @@ func Officers(tenant string) string {
 	return identity.ScreeningOfficer
 }
 
-// Sees reports whether an operator or an officer may know of a case. Nobody may know of their own.
+// Sees reports whether an operator or an officer may know of the case. Operators and AEVION's officers see the cases of all
+// platforms, and other officers only those of their own platform. Nobody sees a case about themselves.
 func (c *Case) Sees(r store.Reader, who fsm.Actor) bool {
 	person := store.ID(who.ID)
 	if who.Kind == fsm.Operator {
@@ -124,7 +131,8 @@ func newCase(ctx *fsm.Context, subject Ref) Case {
 	return Case{ID: ctx.NewID("cas"), Subject: subject, Status: Open, OpenedAt: ctx.Now, Platform: identity.PlatformOf(ctx, subject.Tenant)}
 }
 
-// revise stores a case to which something was added, and ends the decisions on it that wait for a second person.
+// revise stores a changed case under its next revision. It also ends the pending approval requests for decisions on the
+// case, because they refer to an earlier revision.
 func (c *Case) revise(ctx *fsm.Context) {
 	c.Revision++
 	cases.Put(ctx, *c)
@@ -136,14 +144,14 @@ func (c *Case) revise(ctx *fsm.Context) {
 	}
 }
 
-// addFindings puts hits into the case that stands, or opens one. The caller stores the subject.
+// addFindings adds hits to the subject's active case, or opens a case for them. The caller must store the subject.
 func (s *Subject) addFindings(ctx *fsm.Context, fresh []Finding, wayBack string) {
 	c, _ := cases.Get(ctx, s.Case)
 	if !c.stands() {
 		c = newCase(ctx, s.Ref)
 	}
 	c.Findings = slices.Concat(fresh, c.Findings)
-	if len(c.Findings) > maxKept { // Those that are dropped are not cleared with the case, and so come again.
+	if len(c.Findings) > maxKept { // Dropped findings get no clearance, so a later check reports them again.
 		slices.SortStableFunc(c.Findings, stoppingFirst)
 		c.Findings = c.Findings[:c.findingsToKeep(ctx)]
 	}
@@ -154,8 +162,10 @@ func (s *Subject) addFindings(ctx *fsm.Context, fresh []Finding, wayBack string)
 	s.Standing = c.standing()
 }
 
-// findingsToKeep is how many of more than maxKept sorted findings stay. A decision lets a payment go at once, so its case
-// keeps all hits that stop. A customer can add hits without end by changing their name, and is checked again instead.
+// findingsToKeep returns how many findings to keep when there are more than maxKept. They must be sorted with the stopping
+// hits first. From version 6 on, the case of a payment keeps all stopping hits, because a decision releases the payment at
+// once. The case of a customer stays limited, because a customer can add hits without end by changing their name. Such a
+// customer is checked again after the decision instead.
 func (c *Case) findingsToKeep(ctx *fsm.Context) int {
 	kept := maxKept
 	if ctx.Version < 6 || !c.Subject.Kind.IsPayment() {
@@ -182,7 +192,8 @@ func stoppingFirst(a, b Finding) int {
 	return 1
 }
 
-// Note puts the chain entry at a height into the cases that stop its customer. It has booked what had happened outside.
+// Note adds the chain entry at height to the cases that stop the user or the user's partner. Call it for an entry that was
+// booked in spite of the stop, for example because the money had already moved outside Coffer.
 func Note(ctx *fsm.Context, tenant string, user store.ID, height uint64) {
 	for _, id := range [...]store.ID{user, store.ID(tenant)} {
 		s, _ := stopping.Get(ctx, id)
@@ -201,8 +212,9 @@ func (c *Case) note(height uint64) {
 	c.Booked = append(slices.Clip(c.Booked), height)
 }
 
-// Overtake tells the case of a payment that the outside has ended it: a bank has paid it, or a chain has lost it. The
-// caller books that next. Money that was blocked comes back first, and the case is open again.
+// Overtake records in a payment's active case that the payment has ended outside Coffer, for example because the bank has
+// paid it or a blockchain has dropped it. The caller books that outcome afterwards. If the payment was blocked, its money
+// first moves back from ledger.Blocked, and the case is reopened.
 func Overtake(ctx *fsm.Context, id store.ID) error {
 	s, _ := subjects.Get(ctx, id)
 	c, found := cases.Get(ctx, s.Case)
@@ -220,7 +232,8 @@ func Overtake(ctx *fsm.Context, id store.ID) error {
 	return change(ctx, Change{Subject: s, Was: was, Overtaken: true})
 }
 
-// Park moves the money of a payment from an account of its tenant to ledger.Blocked, or back, as a change asks.
+// Park moves the money of a payment from an account of its tenant to the ledger.Blocked account. If the change ends a
+// block, Park moves the money back instead.
 func Park(ctx *fsm.Context, c *Change, module string, from, blocked store.ID, currency string, amount ledger.Amount) error {
 	posting := ledger.Posting{Debit: from, Credit: blocked, Amount: amount}
 	if c.Unblocks() {

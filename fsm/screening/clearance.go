@@ -5,8 +5,9 @@ import (
 	"coffer/store"
 )
 
-// clearance remembers a decision that has let a hit go on. A false alarm stands under its pair, and counts for every
-// subject. Any other decision stands under the pair and its subject, and counts while the entry is listed as in Set.
+// clearance records a decision that has let a hit pass, so that the same hit opens no new case before Until. After a false
+// alarm, the key is Finding.Pair alone, and the clearance applies to every subject. After any other decision, the key also
+// contains the subject's id, and the clearance applies only while the list entry is unchanged since Set.
 type clearance struct {
 	Pair  string     `cbor:"1,keyasint"`
 	Until store.Time `cbor:"2,keyasint"`
@@ -16,14 +17,15 @@ type clearance struct {
 // clearedFor is how long a clearance lasts.
 const clearedFor = 365 * store.Day
 
-// narrowVersion is the version from which only a false alarm counts beyond its own subject.
+// narrowVersion is the version from which only the clearance of a false alarm applies to other subjects too. Before that
+// version, every clearance does.
 const narrowVersion = 4
 
 var clearances = store.NewTable("screening.clearances", func(c *clearance) store.Text { return store.Text(c.Pair) }).Since(Since)
 
 func (f *Finding) pairOf(subject store.ID) string { return f.Pair + " " + string(subject) }
 
-// isCovered reports whether people have let a hit on a subject go on.
+// isCovered reports whether a valid clearance covers a hit on a subject.
 func isCovered(r store.Reader, subject store.ID, f *Finding, now store.Time) bool {
 	cleared, _ := clearances.Get(r, store.Text(f.Pair))
 	if cleared.Until > now {
@@ -33,7 +35,7 @@ func isCovered(r store.Reader, subject store.ID, f *Finding, now store.Time) boo
 	return allowed.Until > now && f.Listed <= allowed.Set
 }
 
-// remember stores the clearances of a case that no longer stops anything.
+// remember stores a clearance for each finding of a decided case that no longer stops anything.
 func (c *Case) remember(ctx *fsm.Context) {
 	for _, f := range c.Findings {
 		made := clearance{Pair: f.Pair, Until: ctx.Now.Add(clearedFor)}
@@ -45,7 +47,8 @@ func (c *Case) remember(ctx *fsm.Context) {
 	}
 }
 
-// narrowClearances confines to their own subjects the clearances that releases and reports have left before narrowVersion.
+// narrowClearances runs when an upgrade to narrowVersion or later is finalized. Before that version, the verdicts Release
+// and Report left clearances that apply to every subject. It restricts each of them to the subject of its case.
 func narrowClearances(ctx *fsm.Context, before uint32) error {
 	if before >= narrowVersion {
 		return nil
@@ -60,7 +63,7 @@ func narrowClearances(ctx *fsm.Context, before uint32) error {
 		until := c.Decisions[len(c.Decisions)-1].At.Add(clearedFor)
 		for _, f := range c.Findings {
 			wide, _ := clearances.Get(ctx, store.Text(f.Pair))
-			if wide.Until == until { // Otherwise people have cleared the pair since.
+			if wide.Until == until { // Otherwise a later decision has cleared the pair, and that clearance stays.
 				clearances.Delete(ctx, store.Text(f.Pair))
 			}
 			clearances.Put(ctx, clearance{Pair: f.pairOf(c.Subject.ID), Until: until, Set: c.Set})

@@ -16,19 +16,19 @@ type Verdict string
 
 // The verdicts.
 const (
-	FalseAlarm Verdict = "clear"   // everything continues, and the pairs are remembered
+	FalseAlarm Verdict = "clear"   // the hits are wrong; the stop ends, and they get clearances
 	Block      Verdict = "block"   // a customer stays stopped; a payment's money moves to ledger.Blocked
 	Reject     Verdict = "reject"  // a payment's money goes back
 	Release    Verdict = "release" // a block ends, for this subject only
 	Report     Verdict = "report"  // a case that holds no money ends with a report
 )
 
-// Verdicts lists them all.
+// Verdicts lists all verdicts.
 var Verdicts = []Verdict{FalseAlarm, Block, Reject, Release, Report}
 
 var statuses = map[Verdict]Status{FalseAlarm: WasCleared, Block: WasBlocked, Reject: WasRejected, Release: WasReleased, Report: WasReported}
 
-// Allows reports whether a case is of a kind and in a state for a verdict.
+// Allows reports whether the verdict is possible for the case, given its status and the kind of its subject.
 func (c *Case) Allows(v Verdict) bool {
 	switch {
 	case c.Status == WasBlocked:
@@ -37,7 +37,7 @@ func (c *Case) Allows(v Verdict) bool {
 		return false
 	case v == Block:
 		return c.Subject.Kind != Alert && !c.Overtaken
-	case v == Reject: // Coffer sends no coins back by itself.
+	case v == Reject: // Coffer never returns a crypto deposit to its sender automatically.
 		return c.Subject.Kind.IsPayment() && c.Subject.Kind != Deposit && c.Subject.Kind != TravelRule && !c.Overtaken
 	case v == Report:
 		return !c.Stops() || c.Overtaken
@@ -50,10 +50,11 @@ type Decision struct {
 	Case     store.ID `cbor:"1,keyasint"`
 	Revision uint64   `cbor:"2,keyasint"`
 	Verdict  Verdict  `cbor:"3,keyasint"`
-	Reason   string   `cbor:"4,keyasint,omitempty"` // of an officer, under the appliance's key; an operator's is that of the request
+	// Reason is an officer's reason, encrypted under the appliance's key. An operator's reason is taken from the request.
+	Reason string `cbor:"4,keyasint,omitempty"`
 }
 
-// Decided is a decision on the record.
+// Decided is the record of a decision, as its case stores it.
 type Decided struct {
 	Verdict Verdict    `cbor:"1,keyasint"`
 	Reason  string     `cbor:"2,keyasint"` // encrypted
@@ -70,7 +71,8 @@ var (
 	ErrNoReason = fsm.Reject(fsm.Invalid, "reason_required")
 )
 
-// Decide ends a case, or a block. Outside development it takes two people: officers ask for it with Decision.Act.
+// Decide applies a verdict to an open or blocked case. Outside development mode it needs two people. An officer requests it
+// with the action that Decision.Act returns.
 var Decide = fsm.Command[Decision, Case]{
 	Name: "screening.decide/1", Since: Since, Rejects: fsm.Rejections{identity.ErrForbidden, ErrNoCase, ErrUnfit, ErrRevised, ErrNoReason},
 	Words: fsm.Words{
@@ -80,7 +82,7 @@ var Decide = fsm.Command[Decision, Case]{
 	},
 }
 
-// Act is the input of approval.AskFor for an officer of a tenant.
+// Act returns the action that an officer of the tenant home passes to approval.AskFor to request the decision.
 func (d Decision) Act(home string) approval.Act {
 	act := approval.ActOf("case_"+string(d.Verdict), Decide, d)
 	act.Roles = []string{Officers(home)}
@@ -88,7 +90,7 @@ func (d Decision) Act(home string) approval.Act {
 	return act
 }
 
-// find returns a case to an operator or an officer, and to their approver.
+// find returns a case if the actor is an operator or an officer, and both the actor and any approver may see the case.
 func find(ctx *fsm.Context, id store.ID) (Case, error) {
 	if ctx.Actor.Kind != fsm.Operator && !identity.Holds(ctx, ctx.Actor, Officers(ctx.Actor.Tenant)) {
 		return Case{}, identity.ErrForbidden
@@ -103,7 +105,8 @@ func find(ctx *fsm.Context, id store.ID) (Case, error) {
 	return c, nil
 }
 
-// hideOwn keeps people from turning down a decision on their own case.
+// hideOwn hides a request for a decision from anybody who may not see its case, so that nobody can reject a decision about
+// themselves.
 func hideOwn(ctx *fsm.Context, w *approval.Wish) error {
 	if w.Act.Command != Decide.Name {
 		return nil
@@ -148,7 +151,7 @@ func decide(ctx *fsm.Context, d Decision) (Case, error) {
 	return c, c.tellSubject(ctx)
 }
 
-// nameOfActor is a user's id, or an operator's account.
+// nameOfActor returns the acting user's id, or the acting operator's account name.
 func nameOfActor(ctx *fsm.Context) string {
 	if ctx.Actor.Kind == fsm.Operator {
 		return cmp.Or(ctx.Actor.From, ctx.Actor.ID)
@@ -156,7 +159,8 @@ func nameOfActor(ctx *fsm.Context) string {
 	return ctx.Actor.ID
 }
 
-// madeBy names who decides. Where an operator has asked before, the reason is theirs.
+// madeBy returns the record of the decision, with the people who made it. If an operator confirms the pending request of
+// another operator, the record has the requester as By, with the requester's reason, and the confirming operator as Second.
 func (d Decision) madeBy(ctx *fsm.Context) Decided {
 	made := Decided{Verdict: d.Verdict, Reason: d.Reason, By: nameOfActor(ctx), Second: string(ctx.Approver), At: ctx.Now}
 	if ctx.Actor.Kind != fsm.Operator {
@@ -177,7 +181,7 @@ func (c *Case) tellSubject(ctx *fsm.Context) error {
 		return nil
 	}
 	if ctx.Version >= 6 && c.standing() == Clear && c.mayLackStop() {
-		Ask(ctx, c.Subject) // The subject stays stopped until that check has opened a case for the dropped hits.
+		Ask(ctx, c.Subject) // The subject stays stopped until this check has opened a case for the dropped hits.
 	}
 	s, _ := subjects.Get(ctx, c.Subject.ID)
 	was := s.Standing

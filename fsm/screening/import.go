@@ -12,8 +12,9 @@ import (
 // Limits of lists.
 const (
 	MaxLists = 16
-	MaxFresh = 2000 // ids in a Version
-	// maxLost is the percentage of its entries, aliases or crypto addresses that a list may lose unasked.
+	MaxFresh = 2000 // the most ids in Version.Fresh
+	// maxLost is the percentage of its entries, aliases or crypto addresses that a list may lose without explicit
+	// confirmation.
 	maxLost = 5
 )
 
@@ -25,7 +26,8 @@ var (
 	ErrTooManyLists = fsm.Reject(fsm.Conflict, "too_many_lists")
 )
 
-// AddChunk stores a piece of a list's files. It changes nothing that is screened, and a piece that no version takes is removed again.
+// AddChunk stores one piece of the uploaded files of a list. Screening does not use the piece until Switch imports the
+// version. Pieces that no version uses expire, and later uploads delete them.
 var AddChunk = fsm.Command[Chunk, fsm.Nothing]{
 	Name: "screening.add_chunk/1", Since: Since, Unrecorded: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
 	Words: fsm.Words{Title: "Upload of a file"},
@@ -35,7 +37,7 @@ func addChunk(ctx *fsm.Context, c Chunk) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Operator {
 		return fsm.Nothing{}, fsm.ErrNotPermitted
 	}
-	const sweptAtOnce = 4 // more than one, so that they get fewer
+	const sweptAtOnce = 4 // more than the one chunk that is added, so that the expired chunks dwindle
 	oldest, _ := store.Collect(unkept.Scan(ctx, store.All{}, nil), sweptAtOnce)
 	for _, old := range oldest {
 		if old.Until < ctx.Now && old.Hash != c.Hash {
@@ -44,7 +46,7 @@ func addChunk(ctx *fsm.Context, c Chunk) (fsm.Nothing, error) {
 	}
 	if known, found := chunks.Get(ctx, numberIn(c.Hash, c.Number)); !found || known.Until != 0 {
 		c.Until = ctx.Now.Add(2 * approval.OperatorLifetime)
-		if ctx.Version >= 5 { // It outlasts any request of staff about it.
+		if ctx.Version >= 5 { // The chunk must outlast a request by staff to import its list.
 			c.Until = c.Until.Add(approval.Lifetime)
 		}
 		chunks.Put(ctx, c)
@@ -52,17 +54,21 @@ func addChunk(ctx *fsm.Context, c Chunk) (fsm.Nothing, error) {
 	return fsm.Nothing{}, nil
 }
 
-// Import is the input of Switch. The caller has read the files, and compared them with the version before.
+// Import is the input of Switch. The caller has already parsed the files, and compared them with the list's previous
+// version.
 type Import struct {
-	Version  Version `cbor:"1,keyasint"` // its Number is the next one
+	Version  Version `cbor:"1,keyasint"` // its Number must follow that of the list's current version
 	Official bool    `cbor:"2,keyasint,omitempty"`
-	Shrink   bool    `cbor:"3,keyasint,omitempty"`           // the operator expects it to lose much
-	Older    bool    `cbor:"4,keyasint,omitempty" since:"4"` // the operator wants it although it is older than the version before
+	Shrink   bool    `cbor:"3,keyasint,omitempty"`           // the operator accepts a loss of more than maxLost percent
+	Older    bool    `cbor:"4,keyasint,omitempty" since:"4"` // the operator accepts files older than the current version
 }
 
-// Switch makes a version the one that counts, and begins a new set. The same files with the same effect make no
-// version. A list that loses much, has many entries rewritten, goes back in time or no longer stops takes two operators
-// under dual control. While settings.WantsTwoStrictly, the losses of several imports add up.
+// Switch makes an uploaded version the current version of its list, and begins a new set. Importing the same files with the
+// same effect again creates no version, and only updates List.ImportedAt.
+//
+// Under dual control, an import needs two operators if it weakens the list: it removes or weakens more than maxLost percent
+// of the list, its files are older than the current ones, or it ends the effect Stop. While settings.WantsTwoStrictly is
+// true, the losses of successive imports are added up for this test.
 var Switch = fsm.Command[Import, Version]{
 	Name: "screening.switch/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOtherImport, ErrShrinks, ErrTooManyLists, ledger.ErrUnfounded},
 	Words: fsm.Words{
@@ -78,10 +84,12 @@ var Switch = fsm.Command[Import, Version]{
 	},
 }
 
-// ListSubject is the subject of the request that imports a list.
+// ListSubject returns the fsm.Rule.Subject of an approval request to import the named list.
 func ListSubject(name string) string { return "list " + name }
 
-// listRule is stricter than the command, which lets an operator's daily job remove a few entries. An officer could choose which.
+// listRule decides how many members of staff an import needs. It demands two for any loss at all, and so is stricter than
+// the command, which lets an operator's daily job remove a few entries. The reason is that an officer who uploads a file
+// could choose which entries disappear.
 func listRule(r store.Reader, _ string, in Import) (fsm.Rule, error) {
 	next := &in.Version
 	before, _ := VersionOf(r, next.List, 0)
@@ -153,7 +161,8 @@ func (in Import) check(ctx *fsm.Context, before *Version) error {
 	return nil
 }
 
-// agree refuses an import that weakens a list to one operator under dual control, and keeps the list's count of losses.
+// agree requires a second operator under dual control if the import weakens the list. It also updates l.Agreed and l.Lost,
+// which track the losses of the imports that one operator has made alone.
 func (in Import) agree(ctx *fsm.Context, l *List, before *Version) error {
 	v := &in.Version
 	isRewritten := 100*(v.Removed+v.Weakened) > maxLost*before.Entries

@@ -15,15 +15,15 @@ const (
 	OnlyReview Effect = "review"
 )
 
-// List is a sanctions list as it stands.
+// List is the current state of a sanctions list.
 type List struct {
 	Name       string     `cbor:"1,keyasint"`
 	Version    uint64     `cbor:"2,keyasint"`
-	Official   bool       `cbor:"3,keyasint,omitempty"` // an authority publishes it, so it goes stale
-	ImportedAt store.Time `cbor:"4,keyasint"`           // also of the same bytes again
+	Official   bool       `cbor:"3,keyasint,omitempty"` // an authority publishes it, so an alarm says when it is out of date
+	ImportedAt store.Time `cbor:"4,keyasint"`           // the last import, even if it changed nothing
 	ChangedAt  store.Time `cbor:"5,keyasint"`
-	// Agreed is the size of the list when single operators began to change it under dual control, and Lost is what
-	// their imports have taken from it since. An import by two operators clears both.
+	// Agreed is the size that the list had before single operators began to change it under dual control, and Lost is the
+	// sum of what their imports have removed since. An import by two operators resets both.
 	Agreed Size `cbor:"6,keyasint,omitempty" since:"4"`
 	Lost   Size `cbor:"7,keyasint,omitempty" since:"4"`
 }
@@ -39,23 +39,24 @@ type Version struct {
 	Aliases   int64  `cbor:"7,keyasint,omitempty"`
 	Addresses int64  `cbor:"18,keyasint,omitempty"` // of crypto wallets
 
-	// These compare it with the version before.
+	// These fields compare the version with the previous one.
 	Added         int64    `cbor:"8,keyasint,omitempty"`
 	Changed       int64    `cbor:"9,keyasint,omitempty"`
 	Removed       int64    `cbor:"10,keyasint,omitempty"`
 	LostAliases   int64    `cbor:"11,keyasint,omitempty"`
 	Fresh         []string `cbor:"12,keyasint,omitempty"` // ids of the added and changed entries, unless AllFresh
 	AllFresh      bool     `cbor:"13,keyasint,omitempty"`
-	Weakened      int64    `cbor:"17,keyasint,omitempty"`           // changed entries that have lost their main name or an identifier
-	LostAddresses int64    `cbor:"19,keyasint,omitempty"`           // that the entries which stay have fewer
-	Narrowed      int64    `cbor:"20,keyasint,omitempty" since:"4"` // further changed entries that another birth or type lets fewer names hit
+	Weakened      int64    `cbor:"17,keyasint,omitempty"` // changed entries that have lost their main name or an identifier
+	LostAddresses int64    `cbor:"19,keyasint,omitempty"` // crypto addresses that the remaining entries have lost
+	// Narrowed counts further changed entries, which match fewer people because their birth details or type have changed.
+	Narrowed int64 `cbor:"20,keyasint,omitempty" since:"4"`
 
-	Set    uint64     `cbor:"14,keyasint,omitempty"` // that it has begun
+	Set    uint64     `cbor:"14,keyasint,omitempty"` // the number of the set that this import began
 	Height uint64     `cbor:"15,keyasint,omitempty"` // of its chain entry
 	At     store.Time `cbor:"16,keyasint,omitempty"`
 }
 
-// Bundle names the packed files of a version.
+// Bundle identifies the packed files of a version, which are stored in chunks.
 type Bundle struct {
 	Hash   string `cbor:"1,keyasint"`
 	Chunks uint64 `cbor:"2,keyasint"`
@@ -65,19 +66,20 @@ type Bundle struct {
 type Chunk struct {
 	Hash   string     `cbor:"1,keyasint"`
 	Number uint64     `cbor:"2,keyasint,omitempty"` // from 0
-	Sealed []byte     `cbor:"3,keyasint"`           // under the appliance's key
-	Until  store.Time `cbor:"4,keyasint,omitempty"` // it is kept until then, or permanently once a version has it
+	Sealed []byte     `cbor:"3,keyasint"`           // encrypted under the appliance's key
+	Until  store.Time `cbor:"4,keyasint,omitempty"` // when it expires; zero once a version uses it, which keeps it permanently
 }
 
-// State is where screening stands. It is zero while screening is off.
+// State is the overall progress of screening. It is zero while screening is off.
 type State struct {
-	// Set stands for the versions of all lists. It rises with each new version.
+	// Set is the number of the current set, which is the combination of the newest versions of all lists. It increases with
+	// each new version of any list.
 	Set uint64 `cbor:"1,keyasint"`
-	// UnscreenedSince is when the oldest set began that no round has covered, or zero.
+	// UnscreenedSince is the time of the oldest import that no finished round has covered yet, or zero if there is none.
 	UnscreenedSince store.Time `cbor:"2,keyasint,omitempty"`
 	Running         Round      `cbor:"3,keyasint,omitempty"`
 	Finished        Round      `cbor:"4,keyasint,omitempty"`
-	FullAt          store.Time `cbor:"5,keyasint,omitempty"` // when the last finished round with all entries began
+	FullAt          store.Time `cbor:"5,keyasint,omitempty"` // the start of the last finished round against all list entries
 }
 
 type numbered = store.Pair[store.Text, store.Uint64]
@@ -95,13 +97,13 @@ var (
 	unkept   = store.AddIndex(chunks, "unkept", func(c *Chunk) (store.Time, bool) { return c.Until, c.Until != 0 })
 )
 
-// StateOf returns where screening stands.
+// StateOf returns the overall progress of screening.
 func StateOf(r store.Reader) State {
 	s, _ := states.Get(r, "state")
 	return s
 }
 
-// On reports whether a list has been imported.
+// On reports whether screening is on, which it is once a list has been imported.
 func On(r store.Reader) bool { return states.Has(r, "state") }
 
 // Lists iterates over the lists by name, each with its newest version.
@@ -125,10 +127,10 @@ func VersionOf(r store.Reader, list string, number uint64) (Version, bool) {
 	return versions.Get(r, numberIn(list, number))
 }
 
-// VersionAt returns the version that has begun a set.
+// VersionAt returns the list version whose import began the given set.
 func VersionAt(r store.Reader, set uint64) (Version, bool) { return bySet.Get(r, store.Uint64(set)) }
 
-// ChunkOf returns a piece of a bundle as it was sealed, or nil.
+// ChunkOf returns a piece of a bundle, still encrypted, or nil if there is no such piece.
 func ChunkOf(r store.Reader, hash string, number uint64) []byte {
 	c, _ := chunks.Get(r, numberIn(hash, number))
 	return c.Sealed

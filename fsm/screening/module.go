@@ -1,12 +1,16 @@
-// Package screening keeps sanctions lists, what was checked against them, and the cases that follow. It
-// is off until the first list is imported, and then stops money on all APIs.
+// Package screening stores sanctions lists, the results of checks against them, and the cases that hits open. Screening is
+// off until the first list is imported. From then on it can stop money on all APIs.
 //
-// Applying cannot match a name, because names are encrypted. So a command that brings a name only marks
-// its [Subject] as due, and nothing leaves for a subject that is due. The leader matches it and records
-// a [Check], for which the request waits. A command that knows nothing of screening is therefore stopped
-// as well, and a node that cannot match never answers "clear".
+// The state machine cannot match names, because they are encrypted. So a command that brings a new name only marks its
+// [Subject] as due for a check, and no money leaves for a subject that is due. The leader matches the name and records a
+// [Check], and the client's request waits for that. This design fails safe: money is also stopped for a command that knows
+// nothing of screening, and a node that cannot match names never reports a subject as clear.
 //
-// This package moves no money. The domains that do ask [Stops] and [Holds], and listen to [Changed].
+// The newest versions of all lists together are called a set. Sets are numbered, see [State]. A [Round] screens all
+// customers again, each day and after a list has changed.
+//
+// This package does not move money by itself. The domains that move money call [Stops] and [Holds], and listen to
+// [Changed].
 package screening
 
 import (
@@ -21,7 +25,7 @@ import (
 // Since is the state-machine version that adds screening.
 const Since = 3
 
-// Module is the domain for the list of all domains.
+// Module returns the tables, commands, listeners and invariants of screening, for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "screening",

@@ -7,17 +7,18 @@ import (
 	"coffer/store"
 )
 
-// TooManyEntries is the name of the rule in a notice. That is an alert which says that a rule has not seen all that it
-// should have, because its customer has more than Count entries within its Hours or Days.
+// TooManyEntries is the rule name that marks an alert as a notice. A notice tells officers that a rule could not examine
+// all of a customer's entries, because the customer has more than Rule.Count of them within the rule's Hours or Days.
 const TooManyEntries = "too_many_entries_to_check"
 
 // NoticesSince is the state-machine version that adds notices.
 const NoticesSince = 6
 
-// noticedFor is how long a customer gets no further notice. A busy merchant would otherwise have a new case as soon as the last one is decided.
+// noticedFor is how long further notices about a customer are suppressed after one was recorded. A busy merchant would
+// otherwise have a new case as soon as the last one is decided.
 const noticedFor = 365 * store.Day
 
-// noticed says until when officers count as told about a customer.
+// noticed records until when further notices about a customer are suppressed.
 type noticed struct {
 	Customer store.ID   `cbor:"1,keyasint"`
 	Until    store.Time `cbor:"2,keyasint"`
@@ -35,8 +36,9 @@ func (a Alerts) VersionNeeded() uint32 {
 
 func isNotice(r Raised) bool { return r.Rule.Name == TooManyEntries }
 
-// withoutKnownNotices leaves out the notices that officers have had, and remembers the others. It takes the alerts of one
-// customer, and how many of them the case has room for. A notice that finds no room is not remembered, and so comes again.
+// withoutKnownNotices returns the alerts of one customer without the notices that are suppressed, and starts the
+// suppression for a notice that it keeps. The argument room is how many more alerts the case can hold. A notice that does
+// not fit into the case starts no suppression, so that it is recorded the next time it is raised.
 func withoutKnownNotices(ctx *fsm.Context, alerts []Raised, room int) (fresh []Raised) {
 	if ctx.Version < NoticesSince {
 		return alerts

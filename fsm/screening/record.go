@@ -11,7 +11,8 @@ import (
 	"coffer/store"
 )
 
-// record finds a chain entry about a subject. Those of rounds have the subject everybody.
+// record is an index row that leads from a subject to a chain entry about it: a check, a decision or a finished round.
+// Rounds are indexed under the placeholder subject everybody.
 type record struct {
 	Subject store.ID `cbor:"1,keyasint"`
 	Height  uint64   `cbor:"2,keyasint"`
@@ -29,7 +30,7 @@ func recordsBelow(r store.Reader, subject store.ID, height uint64) iter.Seq2[sto
 	return records.Scan(r, subject, store.CursorBefore(^store.Uint64(height)))
 }
 
-// WasChecked reports whether a subject has had a check of its own below a height.
+// WasChecked reports whether a subject has had an individual check below a height. Rounds do not count.
 func WasChecked(r store.Reader, subject store.ID, height uint64) bool {
 	for _, earlier := range recordsBelow(r, subject, height) {
 		if earlier.Set != 0 {
@@ -39,8 +40,8 @@ func WasChecked(r store.Reader, subject store.ID, height uint64) bool {
 	return false
 }
 
-// isInRounds reports whether the rounds below a height have covered a subject. One that came after screening was switched
-// on is left to its own first check.
+// isInRounds reports whether the rounds below a height count as having screened a subject. They never do for a payment. For
+// a subject that was created after screening was switched on, they count only once it has had an individual check.
 func isInRounds(r store.Reader, subject Ref, height uint64) bool {
 	first, _ := VersionAt(r, 1)
 	since := store.Time(0)
@@ -53,8 +54,9 @@ func isInRounds(r store.Reader, subject Ref, height uint64) bool {
 	return !subject.Kind.IsPayment() && (isOlder || WasChecked(r, subject.ID, height))
 }
 
-// Evidence returns the heights of the entries that say how a subject stood at a height: its last check or, for a customer, a
-// later round; the decisions on it; and the imports that have begun their sets. It is empty if nothing had screened the subject.
+// Evidence returns the heights of the chain entries that prove a subject's screening status at a height. These are the
+// decisions on the subject, its last check, a later round that has covered it, and the imports that began the sets which
+// the check and the round used. The result is empty if the subject had not been screened.
 func Evidence(r store.Reader, subject Ref, height uint64) (heights []uint64) {
 	for _, earlier := range recordsBelow(r, subject.ID, height) {
 		if earlier.Set == 0 {
@@ -102,7 +104,8 @@ func post(ctx *fsm.Context, event string, members ...ledger.Member) (height uint
 	return posted.Height, err
 }
 
-// recordImport names the version of every list, so that one entry says what a set is.
+// recordImport writes the chain entry for an import. The entry names the current version of every list, so that it alone
+// defines the new set.
 func recordImport(ctx *fsm.Context, v *Version) (height uint64, err error) {
 	var objects []string
 	for _, current := range Lists(ctx) {
@@ -113,7 +116,7 @@ func recordImport(ctx *fsm.Context, v *Version) (height uint64, err error) {
 	return post(ctx, "import", ledger.Number("set", int64(v.Set)), ledger.Text("list", v.List), ledger.Value("lists", all))
 }
 
-// object is canonical JSON.
+// object returns the fields as a JSON object in canonical form.
 func object(members ...ledger.Member) string {
 	return string(ledger.WithMembers([]byte("{}"), members...))
 }
@@ -122,8 +125,9 @@ func (b Basis) members(more ...ledger.Member) []ledger.Member {
 	return append(more, ledger.Number("set", int64(b.Set)), ledger.Number("matcher", b.Matcher), ledger.Number("threshold", b.Threshold))
 }
 
-// Cite has the chain entries that a command makes until the returned function is called name a check of a subject.
-// The subject is clear. Its customer can read the member in a receipt, so that says nothing of hits or of the threshold.
+// Cite makes the chain entries that the command writes refer to a check of a subject, until done is called. The subject
+// must be clear. The customer can read the reference in a receipt, so it contains only the set and the subject's id, and
+// nothing about hits or the threshold.
 func (b Basis) Cite(ctx *fsm.Context, subject store.ID) (done func()) {
 	before := ctx.Check
 	ctx.Check = object(ledger.Number("set", int64(b.Set)), ledger.Text("subject", string(subject)))

@@ -13,7 +13,8 @@ import (
 // reportDays is how many business days an authority such as OFAC allows for the report of a block or a rejection.
 const reportDays = 10
 
-// afterBusinessDays leaves out weekends. It knows no holidays, and so is never late.
+// afterBusinessDays adds a number of days to a time, skipping Saturdays and Sundays. It ignores public holidays, so the
+// deadline that it returns may be earlier than the real one, but not later.
 func afterBusinessDays(from store.Time, days int) store.Time {
 	const saturday, sunday = 2, 3 // Day 0 was a Thursday.
 	for days > 0 {
@@ -49,19 +50,19 @@ func Unfiled(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, Case] {
 	}
 }
 
-// ReportOf returns the report of a case as it stands. It is zero if there is none.
+// ReportOf returns the latest version of the case's report. It is zero if the case has none.
 func (c *Case) ReportOf(r store.Reader) regulatory.Report { return regulatory.Latest(r, c.Report) }
 
 // Filing is the input of FileReport.
 type Filing struct {
 	Case      store.ID `cbor:"1,keyasint"`
-	Reference string   `cbor:"2,keyasint"`                     // the authority's number, under the appliance's key
+	Reference string   `cbor:"2,keyasint"`                     // the authority's number, encrypted under the appliance's key
 	Identity  string   `cbor:"3,keyasint,omitempty" since:"4"` // see regulatory.Filing
-	// Transactions are those that the case is about. They count only for a draft that lists none.
+	// Transactions are the transactions that the case is about. They are used only if the draft report lists none.
 	Transactions []store.ID `cbor:"4,keyasint,omitempty" since:"5"`
 }
 
-// ErrNoDraft answers a case whose report is filed, or that has none.
+// ErrNoDraft is returned for a case that has no report, or whose report is already filed.
 var ErrNoDraft = fsm.Reject(fsm.Conflict, "no_draft_report")
 
 // FileReport records that people have sent the report of a case to its authority.

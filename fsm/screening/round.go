@@ -9,39 +9,42 @@ import (
 	"coffer/store"
 )
 
-// Round screens all customers, partners and parties again. Its place is stored, so the next leader goes on there.
+// Round is one pass that screens all customers, partners and parties again. Its position is stored in the state, so that a
+// new leader can continue from there.
 type Round struct {
 	Basis Basis `cbor:"1,keyasint,omitempty"`
-	// Since is the set whose entries need no second look. It is zero in a round with all entries.
+	// Since is the set that the previous round has covered. Only list entries that were added or changed after that set are
+	// matched. It is zero in a full round, which matches all entries.
 	Since   uint64     `cbor:"2,keyasint,omitempty"`
-	Place   []byte     `cbor:"3,keyasint,omitempty"` // in the leader's own form
+	Place   []byte     `cbor:"3,keyasint,omitempty"` // the position reached, in a format that only the screener interprets
 	Checked int64      `cbor:"4,keyasint,omitempty"`
-	Hits    int64      `cbor:"5,keyasint,omitempty"` // subjects with a new one
+	Hits    int64      `cbor:"5,keyasint,omitempty"` // the number of subjects with a new hit
 	BeganAt store.Time `cbor:"6,keyasint,omitempty"`
 	EndedAt store.Time `cbor:"7,keyasint,omitempty"`
 }
 
-// Step is a part of a round.
+// Step is the part of a round that one RecordChecks command reports. It advances Round.Place from From to To.
 type Step struct {
 	Since   uint64 `cbor:"1,keyasint,omitempty"`
-	From    []byte `cbor:"2,keyasint,omitempty"` // empty for the first
-	To      []byte `cbor:"3,keyasint,omitempty"` // empty for the last
+	From    []byte `cbor:"2,keyasint,omitempty"` // empty in the first step
+	To      []byte `cbor:"3,keyasint,omitempty"` // empty in the last step
 	Checked int64  `cbor:"4,keyasint,omitempty"`
 }
 
-// BasisOf is what a check made now with a version of the matcher rests on.
+// BasisOf returns the basis of a check that is made now with the given version of the matcher.
 func BasisOf(r store.Reader, matcher int64) Basis {
 	return Basis{Set: StateOf(r).Set, Matcher: matcher, Threshold: settings.ScreeningThreshold.Of(r)}
 }
 
-// nextDay is when the calendar day after that of the last full round begins.
+// nextDay returns when the next daily round is due: at the start of the calendar day after the last full round began.
 func (s *State) nextDay(r store.Reader) store.Time {
 	offset := ledger.CalendarOf(r).OffsetAt(s.FullAt) * store.Second
 	return s.FullAt.Add(offset).Day().Add(store.Day - offset)
 }
 
-// NextRound returns the round that is under way or comes next, and when it is due. One with all entries is due each
-// calendar day, and when the matcher or the threshold has changed.
+// NextRound returns the round that is under way or comes next, and when it is due. A full round is due each calendar day,
+// and when the matcher or the threshold has changed. After an import, a round against only the added and changed entries is
+// due.
 func NextRound(r store.Reader, matcher int64, now store.Time) (next Round, due store.Time) {
 	s := StateOf(r)
 	next.Basis = BasisOf(r, matcher)

@@ -8,7 +8,8 @@ import (
 	"coffer/store"
 )
 
-// Rule is one rule of monitoring. Package http/service/screening/monitor says what each needs and finds.
+// Rule is one rule of transaction monitoring. Package http/service/screening/monitor documents which fields each rule
+// needs, and what it detects.
 type Rule struct {
 	Name     string        `cbor:"1,keyasint"`
 	Currency string        `cbor:"2,keyasint,omitempty"`
@@ -22,14 +23,14 @@ type Rule struct {
 type Rules struct {
 	Rules   []Rule     `cbor:"1,keyasint,omitempty"`
 	Version uint64     `cbor:"2,keyasint,omitempty"` // from 1
-	From    uint64     `cbor:"3,keyasint,omitempty"` // they judge the entries above this height
+	From    uint64     `cbor:"3,keyasint,omitempty"` // the rules apply to the chain entries above this height
 	At      store.Time `cbor:"4,keyasint,omitempty"`
 }
 
-// Monitor is how far monitoring has come.
+// Monitor is the progress of transaction monitoring.
 type Monitor struct {
 	Version uint64 `cbor:"1,keyasint"`           // of the newest rules
-	Height  uint64 `cbor:"2,keyasint,omitempty"` // of the last entry that was judged
+	Height  uint64 `cbor:"2,keyasint,omitempty"` // of the last chain entry that was evaluated
 }
 
 var (
@@ -37,7 +38,7 @@ var (
 	monitors = store.NewTable("screening.monitor", func(*Monitor) store.ID { return "monitor" }).Since(Since).Popular()
 )
 
-// MonitorOf is zero until rules are set.
+// MonitorOf returns the progress of monitoring. It is zero until rules are set.
 func MonitorOf(r store.Reader) Monitor {
 	m, _ := monitors.Get(r, "monitor")
 	return m
@@ -48,7 +49,8 @@ func RulesOf(r store.Reader, version uint64) (Rules, bool) {
 	return ruleSets.Get(r, store.Uint64(version))
 }
 
-// NextToJudge returns the rules for the entries that monitoring reads next, and the last height to which they apply.
+// NextToJudge returns the rules for the chain entries that monitoring evaluates next, and the last height to which they
+// apply.
 func NextToJudge(r store.Reader) (rules Rules, through uint64) {
 	m := MonitorOf(r)
 	through = ledger.Size(r)
@@ -62,7 +64,8 @@ func NextToJudge(r store.Reader) (rules Rules, through uint64) {
 	return rules, through
 }
 
-// SetRules replaces all rules, for the entries from now on. It takes two operators under dual control. The same rules make no version.
+// SetRules replaces all monitoring rules. The new rules apply only to later chain entries. Under dual control the command
+// needs two operators. Setting the current rules again creates no new version.
 var SetRules = fsm.Command[Rules, Rules]{
 	Name: "screening.set_rules/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
 	Words: fsm.Words{
@@ -93,23 +96,23 @@ func setRules(ctx *fsm.Context, in Rules) (Rules, error) {
 	return set, nil
 }
 
-// Raised is one firing of a rule.
+// Raised is an alert, which records that a rule has fired for a customer.
 type Raised struct {
 	Rule         Rule     `cbor:"1,keyasint"`
 	Version      uint64   `cbor:"2,keyasint"` // of the rules
-	Customer     Ref      `cbor:"3,keyasint"` // a user, a party, or a ledger's account without one
-	Transactions []string `cbor:"4,keyasint"` // the one on which it has fired comes last
+	Customer     Ref      `cbor:"3,keyasint"` // a user, a party, or a ledger's account that has no party
+	Transactions []string `cbor:"4,keyasint"` // the transaction that made the rule fire comes last
 }
 
-// Alerts is the input of RecordAlerts: all that the entries above one height and up to another have raised.
-// If the next entry has too many alerts for one command, a part of those may follow.
+// Alerts is the input of RecordAlerts. It has all alerts that the chain entries above From and up to To have raised. If the
+// entry after To has too many alerts for one command, Raised may also contain some of those.
 type Alerts struct {
 	From   uint64   `cbor:"1,keyasint,omitempty"`
 	To     uint64   `cbor:"2,keyasint"`
 	Raised []Raised `cbor:"3,keyasint,omitempty"`
 }
 
-// RecordAlerts adds each alert to its customer's open case of the kind Alert, or opens one. It stops nothing.
+// RecordAlerts adds each alert to its customer's open case of the kind Alert, or opens such a case. Alerts stop no money.
 var RecordAlerts = fsm.Command[Alerts, fsm.Nothing]{
 	Name: "screening.record_alerts/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOutdated},
 	Words: fsm.Words{Title: "Monitoring"},
@@ -140,7 +143,8 @@ func recordAlerts(ctx *fsm.Context, in Alerts) (fsm.Nothing, error) {
 	return fsm.Nothing{}, nil
 }
 
-// addAlerts stores a case once, however many alerts it gets.
+// addAlerts adds alerts to a customer's open case, or opens one. It writes the case only once, however many alerts there
+// are. Alerts beyond maxKept are only counted.
 func addAlerts(ctx *fsm.Context, customer Ref, alerts []Raised) {
 	c, open := openAlerts.Get(ctx, customer.ID)
 	alerts = withoutKnownNotices(ctx, alerts, maxKept-len(c.Alerts))

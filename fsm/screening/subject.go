@@ -11,7 +11,7 @@ import (
 // Kind says what a subject is.
 type Kind string
 
-// The kinds of subject. A case about the payments of a customer has the kind Alert.
+// The kinds of subject. Alert is the kind of a case that transaction monitoring opens about a customer's payments.
 const (
 	Customer Kind = "customer"
 	Partner  Kind = "partner"
@@ -19,9 +19,10 @@ const (
 	Payout   Kind = "payout"
 	Credit   Kind = "credit"    // a line of a statement
 	Deposit  Kind = "deposit"   // from a blockchain
-	Payment  Kind = "screening" // one that a ledger's own program makes
+	Payment  Kind = "screening" // a payment that a client of the ledger API makes itself
 	Alert    Kind = "alert"
-	// TravelRule is a Travel Rule record for which no withdrawal waits. It holds no money, and stops its owner instead.
+	// TravelRule is a Travel Rule record that no pending withdrawal belongs to. There is no payment to stop, so screening
+	// stops the record's owner instead.
 	TravelRule Kind = "travel_rule"
 )
 
@@ -33,7 +34,7 @@ func (k Kind) IsPayment() bool {
 // SubjectStatus is the screening status of a subject, which follows from its cases. It is empty for one that is clear.
 type SubjectStatus string
 
-// The standings.
+// The screening statuses of a subject.
 const (
 	Clear    SubjectStatus = ""
 	Review   SubjectStatus = "review"
@@ -41,7 +42,7 @@ const (
 	Rejected SubjectStatus = "rejected"
 )
 
-// Ref says which subject is meant, and whose it is.
+// Ref identifies a subject, and the tenant and user to which it belongs.
 type Ref struct {
 	ID     store.ID `cbor:"1,keyasint"`
 	Kind   Kind     `cbor:"2,keyasint"`
@@ -49,24 +50,26 @@ type Ref struct {
 	Owner  store.ID `cbor:"4,keyasint,omitempty"` // the user whom it concerns
 }
 
-// Basis is what a check has used.
+// Basis records what a check has used: the set of lists, the version of the matcher, and the lowest score that is a hit.
 type Basis struct {
 	Set       uint64 `cbor:"1,keyasint,omitempty"`
 	Matcher   int64  `cbor:"2,keyasint,omitempty"` // its version
 	Threshold int64  `cbor:"3,keyasint,omitempty"`
 }
 
-// Subject is somebody or something that is screened. A customer whom only rounds have checked, without a hit, has no row.
+// Subject is the screening state of a person, a company or a payment. A customer who has only been checked in rounds, and
+// has had no hit, has no row.
 type Subject struct {
 	Ref      Ref           `cbor:"1,keyasint"`
 	Asked    uint64        `cbor:"2,keyasint,omitempty"` // how often it has become due
-	Due      uint64        `cbor:"3,keyasint,omitempty"` // the entry of the log since which it waits for a check
+	Due      uint64        `cbor:"3,keyasint,omitempty"` // the log index at which it became due for a check, or zero
 	DueAt    store.Time    `cbor:"4,keyasint,omitempty"`
 	Basis    Basis         `cbor:"5,keyasint,omitempty"` // of its last check
 	Standing SubjectStatus `cbor:"6,keyasint,omitempty"`
 	Case     store.ID      `cbor:"7,keyasint,omitempty"` // the latest
 	Paid     uint64        `cbor:"8,keyasint,omitempty"` // height of the entry that has booked a payment
-	// Exempt marks the return of a credit that people have rejected. Its payee is the one whom they have judged.
+	// Exempt marks the payout that returns a rejected credit to its sender. That payout is not screened, because its payee
+	// is the very party on whom people have already decided.
 	Exempt bool `cbor:"9,keyasint,omitempty"`
 	// StoppingRecords counts the subjects of the kind TravelRule that stop this customer.
 	StoppingRecords int64 `cbor:"10,keyasint,omitempty" since:"5"`
@@ -75,7 +78,8 @@ type Subject struct {
 // Stops reports whether the subject waits for a check, or a case stops it.
 func (s *Subject) Stops() bool { return s.Due != 0 || s.Standing != Clear || s.StoppingRecords > 0 }
 
-// put stores a subject. The owner of a Travel Rule record is stopped in their own row, so that Stops stays one read.
+// put stores a subject. When a Travel Rule record begins or ceases to stop, put also updates StoppingRecords in the row of
+// its owner, so that Stops needs only one read for a customer.
 func (s *Subject) put(ctx *fsm.Context) {
 	if s.Ref.Kind == TravelRule && s.Ref.Owner != "" && s.Stops() != Stops(ctx, s.Ref.ID) {
 		owner, _ := subjects.Get(ctx, s.Ref.Owner)
@@ -92,7 +96,8 @@ func (s *Subject) put(ctx *fsm.Context) {
 
 var (
 	subjects = store.NewTable("screening.subjects", func(s *Subject) store.ID { return s.Ref.ID }).Since(Since)
-	// stopping is small, so that a transfer finds out quickly that its payer is not in it.
+	// stopping indexes only the subjects that are stopped. It is small, so a transfer finds out quickly that its payer is
+	// not.
 	stopping = store.AddUnique(subjects, "stopping", func(s *Subject) (store.ID, bool) { return s.Ref.ID, s.Stops() })
 	due      = store.AddIndex(subjects, "due", func(s *Subject) (store.Uint64, bool) { return store.Uint64(s.Due), s.Due != 0 })
 )
@@ -123,7 +128,8 @@ func StopsCustomer(r store.Reader, tenant string, user store.ID) bool {
 	return tenant != identity.AEVION && Stops(r, store.ID(tenant))
 }
 
-// Holds reports whether a payment must stay as it is: it is not clear under the current set.
+// Holds reports whether screening holds a payment back. A payment is held until it is clear under the current set of lists,
+// unless it is exempt or screening is off.
 func Holds(r store.Reader, id store.ID) bool {
 	set := StateOf(r).Set
 	if set == 0 {
@@ -140,13 +146,14 @@ func IsBlocked(r store.Reader, id store.ID) bool {
 	return s.Standing == Blocked
 }
 
-// Ask marks a subject as due, because it is new or what is known of it has changed. It does nothing while screening is off.
+// Ask marks a subject as due for a check, because it is new or its details have changed. The subject is stopped until the
+// check is recorded. Ask does nothing while screening is off.
 func Ask(ctx *fsm.Context, ref Ref) {
 	if !On(ctx) {
 		return
 	}
 	s, _ := subjects.Get(ctx, ref.ID)
-	if s.Exempt { // No check would ever answer it.
+	if s.Exempt { // Record ignores checks of an exempt subject, so it would stay due for ever.
 		return
 	}
 	s.Ref = ref
@@ -159,14 +166,14 @@ func Ask(ctx *fsm.Context, ref Ref) {
 	ctx.AwaitCheck()
 }
 
-// AskOnce is Ask for a subject that has no row yet.
+// AskOnce calls Ask only if the subject has no row yet.
 func AskOnce(ctx *fsm.Context, ref Ref) {
 	if On(ctx) && !subjects.Has(ctx, ref.ID) {
 		Ask(ctx, ref)
 	}
 }
 
-// Exempt lets the return of a rejected credit leave. See Subject.Exempt.
+// Exempt lets the payout that returns a rejected credit leave without a check. See Subject.Exempt.
 func Exempt(ctx *fsm.Context, ref Ref) { subjects.Put(ctx, Subject{Ref: ref, Exempt: true}) }
 
 func customerNamed(ctx *fsm.Context, user store.ID) error {
@@ -176,7 +183,8 @@ func customerNamed(ctx *fsm.Context, user store.ID) error {
 	return nil
 }
 
-// IsPartner reports whether a tenant is a company that a payment API serves. A ledger is none.
+// IsPartner reports whether a tenant is a company that a payment API serves. A ledger of the ledger API is a tenant too,
+// but is not a partner in this sense.
 func IsPartner(t *identity.Tenant) bool {
 	return t.Platform == identity.Qash || t.Platform == identity.VaultsPay || t.Platform == identity.MyPayVerse
 }
@@ -188,28 +196,31 @@ func partnerNamed(ctx *fsm.Context, t identity.Tenant) error {
 	return nil
 }
 
-// Change is a subject after a check or a decision.
+// Change is the event of the hook Changed. It has the subject after a check or a decision, and its previous status in Was.
 type Change struct {
 	Subject
 	Was     SubjectStatus
 	WayBack string // see Check
-	// Overtaken says that the listener's own domain is ending the payment, so it only brings the money back.
+	// Overtaken is true if the listener's own domain is already ending the payment, see Overtake. The listener must then
+	// only move the money back from ledger.Blocked.
 	Overtaken bool
 }
 
 // Blocks reports whether the money of a payment has to move to ledger.Blocked now.
 func (c *Change) Blocks() bool { return c.Standing == Blocked && c.Was != Blocked }
 
-// Unblocks reports whether it has to come back from there.
+// Unblocks reports whether the money of a payment has to move back from ledger.Blocked now.
 func (c *Change) Unblocks() bool { return c.Standing != Blocked && c.Was == Blocked }
 
-// Rejects reports whether it has to go back to its sender.
+// Rejects reports whether the money of a payment has to go back to its sender now.
 func (c *Change) Rejects() bool { return c.Standing == Rejected && c.Was != Rejected }
 
-// Changed lets the domain of a subject follow. A listener refuses a decision that the money cannot follow with ErrUnfit.
+// Changed is fired after a check or a decision, so that the subject's domain can release, block or return the money. A
+// listener that cannot move the money as decided returns ErrUnfit, which refuses the decision.
 var Changed = fsm.NewHook[*Change]("screening.changed")
 
-// change stores a subject and tells its domain. The node acts, so that no trail that a customer reads names who has decided.
+// change stores a subject and fires Changed. The listeners run with the node as their actor, so that no audit trail that a
+// customer can read names the people who decided.
 func change(ctx *fsm.Context, c Change) error {
 	c.put(ctx)
 	actor, approver := ctx.Actor, ctx.Approver
