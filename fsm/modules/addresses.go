@@ -9,11 +9,13 @@ import (
 	"coffer/store"
 )
 
-// WrongKeyDepth is the kind of the standing alarm about an extended public key that is not an account's.
+// WrongKeyDepth is the kind of the alarm about an extended public key that is not at the account level of its derivation
+// path. The alarm is derived from the state.
 const WrongKeyDepth = "wrong_key_depth"
 
-// addressAlarms names each key of the wrong depth, unless an operator has said that it is meant, and a
-// production ledger with a key that could give an address out twice.
+// addressAlarms returns an alarm for each extended public key of the wrong depth, unless an operator has accepted such keys
+// by setting RequireAccountKey to 0. In production, it also warns if a key is configured while BranchAfterRestore is off,
+// because a deposit address could then be given out a second time after a restore.
 func addressAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	configured := false
 	for _, n := range asset.Networks {

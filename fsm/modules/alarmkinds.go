@@ -20,7 +20,8 @@ type AlarmKind struct {
 	Meaning string
 	Remedy  string
 	Page    string // the page of the manual that says more, as a path below docs
-	// NeedsDisarming says that the alarm outlasts its cause, until an operator runs coffer alarm disarm.
+	// NeedsDisarming is true if the alarm stays raised after its cause has ended, until an operator runs coffer alarm
+	// disarm.
 	NeedsDisarming bool
 }
 
@@ -199,7 +200,7 @@ var AlarmKinds = []AlarmKind{
 	},
 }
 
-// AlarmKindOf describes a kind. For one that this program does not know, it has only the name.
+// AlarmKindOf returns the description of a kind of alarm. For a kind that this program does not know, only Name is set.
 func AlarmKindOf(name string) AlarmKind {
 	at := slices.IndexFunc(AlarmKinds, func(k AlarmKind) bool { return k.Name == name })
 	if at < 0 {

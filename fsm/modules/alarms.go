@@ -10,9 +10,9 @@ import (
 	"coffer/store"
 )
 
-// standing lists the functions that find alarms in the state itself, such as a guard that is
-// switched off. Such an alarm is not stored. It stops no write, cannot be disarmed, and ends with
-// its cause. Its Raised is when the cause that it names arose, or zero if the state has no such time.
+// standing lists the functions that derive alarms from the current state, such as the alarm about a guard that is switched
+// off. A derived alarm is not stored. It blocks no write, cannot be disarmed, and ends when its cause does. Its field
+// Raised is the time at which the cause arose, or zero if the state does not record that time.
 var standing = []func(store.Reader) []fsm.Alarm{
 	rateAlarms, entryAlarms, keyAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms, recallAlarms,
 	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,
@@ -20,8 +20,7 @@ var standing = []func(store.Reader) []fsm.Alarm{
 	factorAlarms, screening.Alarms, link.Alarms, risk.Alarms, plannedAlarms, openEntryAlarms, webhook.Alarms,
 }
 
-// Alarms returns all that an operator has to look at: the alarms that were raised, then the
-// standing ones.
+// Alarms returns every alarm that an operator has to look at: first the stored alarms, then those derived from the state.
 func Alarms(r store.Reader) []fsm.Alarm {
 	all := fsm.Alarms(r)
 	for _, find := range standing {

@@ -8,12 +8,12 @@ import (
 	"coffer/store"
 )
 
-// SettingsDisagree is the kind of the standing alarm about a setting to which the configurations
-// of two nodes give different values.
+// SettingsDisagree is the kind of the alarm about a setting to which the configurations of two nodes give different values.
+// The alarm is derived from the state.
 const SettingsDisagree = "settings_disagree"
 
-// disagreementAlarms names each setting whose value depends on which node has started last.
-// A node that does not name a setting changes nothing, so it disagrees with nobody.
+// disagreementAlarms returns an alarm for each setting that two nodes configure differently, because its value then depends
+// on which node started last. A node whose configuration omits the setting does not change it, and is ignored.
 func disagreementAlarms(r store.Reader) []fsm.Alarm {
 	type opinion struct {
 		node, text string
@@ -40,7 +40,8 @@ func disagreementAlarms(r store.Reader) []fsm.Alarm {
 	return alarms
 }
 
-// sameValue compares by meaning. A setting of a newer program is compared as text.
+// sameValue reports whether two texts mean the same value of a setting, as 2d and 48h do. A setting that only a newer
+// release knows is compared as plain text.
 func sameValue(value settings.Configured, text string) bool {
 	if value.Text == text {
 		return true

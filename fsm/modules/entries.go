@@ -9,8 +9,8 @@ import (
 	"coffer/store"
 )
 
-// entryAlarms warns a production ledger that imports Qash's statements that a manual entry could
-// repeat one of their lines. It is silent until the setting exists.
+// entryAlarms warns if QashCheckEntries is off in a production ledger that has imported statement lines for Qash. A manual
+// entry could then book one of those lines a second time. There is no alarm before the version that adds the setting.
 func entryAlarms(r store.Reader) []fsm.Alarm {
 	guard := settings.QashCheckEntries
 	if store.VersionOf(r) < guard.Since() || guard.Of(r) || settings.Mode.Of(r) != settings.Production {

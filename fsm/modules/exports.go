@@ -8,11 +8,12 @@ import (
 	"coffer/store"
 )
 
-// ExportsPaused is the kind of the standing alarm about a bank account whose payouts wait after a restore.
+// ExportsPaused is the kind of the alarm about a bank account whose payouts are not exported until an operator resumes them
+// after a restore. The alarm is derived from the state.
 const ExportsPaused = "exports_paused"
 
-// exportAlarms names each bank account that is paused, and a production ledger with a bank account
-// that would not pause.
+// exportAlarms returns an alarm for each bank account whose exports are paused. It also warns if PauseExports is off in a
+// production ledger with a bank account, because payouts could then be sent twice after a restore.
 func exportAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	tenants := payment.BankTenants(r)
 	for _, tenant := range tenants {

@@ -8,8 +8,8 @@ import (
 	"coffer/store"
 )
 
-// factorAlarms warns a production ledger with single sign-on that one factor passes for two. It is
-// silent until the setting exists.
+// factorAlarms warns if SSOTwoFactors is off in a production ledger that uses single sign-on. A one-time code alone then
+// counts as two factors. There is no alarm before the version that adds the setting.
 func factorAlarms(r store.Reader) []fsm.Alarm {
 	guard := settings.SSOTwoFactors
 	if store.VersionOf(r) < guard.Since() || guard.Of(r) {

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm"
 )
 
-// Handlers has every command of this program by its name. Callers must not change the map.
+// Handlers returns the handlers of all commands of this program, by command name. Callers must not change the map.
 var Handlers = sync.OnceValue(func() map[string]fsm.Handler {
 	byName := map[string]fsm.Handler{}
 	for _, module := range fsm.WithSystem(All()) {
@@ -25,7 +25,8 @@ func GuardOf(command string) *fsm.UntypedGuard { return Handlers()[command].Guar
 // WordsOf returns the texts that people read about a command. They are empty if the command is unknown.
 func WordsOf(command string) fsm.Words { return Handlers()[command].Words() }
 
-// GuardedRejections are all that a guarded command can be refused with, and so its approval too. Callers must not change the list.
+// GuardedRejections returns the rejections of all commands that can be requested for approval. An approval runs the
+// command, so it can fail with any of them. Callers must not change the list.
 var GuardedRejections = sync.OnceValue(func() (all fsm.Rejections) {
 	for _, name := range slices.Sorted(maps.Keys(Handlers())) {
 		if WordsOf(name).RequestTitle != "" {

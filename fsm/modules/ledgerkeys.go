@@ -9,8 +9,9 @@ import (
 	"coffer/store"
 )
 
-// keyAlarms warns a production ledger under dual control that one operator can still make a key
-// for a ledger of the ledger API. It is silent until the setting exists.
+// keyAlarms warns if DualControlKeys is off although a production installation is under dual control and has a ledger of
+// the ledger API. One operator alone can then create a key that writes to that ledger. There is no alarm before the version
+// that adds the setting.
 func keyAlarms(r store.Reader) []fsm.Alarm {
 	guard := settings.DualControlKeys
 	if store.VersionOf(r) < guard.Since() || guard.Of(r) {

@@ -8,10 +8,11 @@ import (
 	"coffer/store"
 )
 
-// PayoutsLeftOut is the kind of the standing alarm about approved payouts that no file can take to the bank.
+// PayoutsLeftOut is the kind of the alarm about approved payouts that cannot be included in a payout file for the bank. The
+// alarm is derived from the state.
 const PayoutsLeftOut = "payouts_left_out"
 
-// leftOutAlarms names each bank account with such payouts, and the first of them.
+// leftOutAlarms returns an alarm for each bank account with payouts that were left out. The alarm names the first of them.
 func leftOutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	for _, tenant := range payment.BankTenants(r) {
 		waiting := payment.LeftOut(r, tenant)

@@ -9,11 +9,13 @@ import (
 	"coffer/store"
 )
 
-// StatementOverdue is the kind of the standing alarm about a bank account whose lines no balance has confirmed.
+// StatementOverdue is the kind of the alarm about a bank account with imported lines that no closing balance has confirmed.
+// The alarm is derived from the state.
 const StatementOverdue = "statement_overdue"
 
-// overdueAlarms names each bank account that has got lines, and for too long no statement with a
-// balance. Safeguarding cannot see a booking that counts twice until such a statement comes.
+// overdueAlarms returns an alarm for each bank account with a line that was imported more than StatementDays ago, and that
+// no statement with a closing balance covers yet. Until such a statement arrives, the safeguarding check cannot detect a
+// booking that was counted twice.
 func overdueAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	v, isView := r.(*store.View)
 	days := int64(settings.StatementDays.Of(r))

@@ -11,7 +11,8 @@ import (
 	"coffer/store"
 )
 
-// The kinds of the alarms about what a bank has said of payouts. All but the first are standing ones.
+// These are the kinds of alarm about the outcome of payouts at the bank. PayoutAcceptedLate is stored when it is raised.
+// The others are derived from the state.
 const (
 	PayoutAcceptedLate = payment.AcceptedLate
 	PayoutInDoubt      = "payout_in_doubt"
@@ -20,8 +21,9 @@ const (
 	PayoutOverdue      = "payout_overdue"
 )
 
-// payoutAlarms names each bank account with a payout that needs attention or was paid twice. An
-// alarm names the newest such payout, so it is cheap however many there are.
+// payoutAlarms returns up to three alarms for each bank account: for a payout whose outcome at the bank is unclear, for one
+// that a restore has revived, and for one that was paid twice. Each alarm names only one payout, so the check stays cheap
+// however many there are.
 func payoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	for _, tenant := range payment.BankTenants(r) {
 		for _, p := range payment.PayoutsInDoubt(r, tenant) {
@@ -47,7 +49,8 @@ func payoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	return alarms
 }
 
-// overduePayoutAlarms names each bank account with a payout that no statement has debited in time, and the oldest one.
+// overduePayoutAlarms returns an alarm for each bank account with a payout that no statement has debited in time. The alarm
+// names the oldest such payout.
 func overduePayoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	v, isView := r.(*store.View)
 	if !isView || store.VersionOf(r) < 3 {
@@ -63,7 +66,8 @@ func overduePayoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	return alarms
 }
 
-// payoutGuardAlarms warns an upgraded production ledger that has used a bank account of the settings that it has kept.
+// payoutGuardAlarms warns if a production ledger that has used a bank account has lenient payout settings, as it does after
+// an upgrade: CheckPayouts is off, or PayoutsWithoutAddress is on without an operator having chosen that.
 func payoutGuardAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	check, lenient := settings.CheckPayouts, settings.PayoutsWithoutAddress
 	if store.VersionOf(r) < check.Since() || settings.Mode.Of(r) != settings.Production {

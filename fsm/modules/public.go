@@ -9,8 +9,8 @@ import (
 	"coffer/store"
 )
 
-// publicAlarms names a production ledger that shows AEVION's payments to everybody although no
-// operator has chosen that. Either value of the setting ends the alarm.
+// publicAlarms warns if a production ledger shows AEVION's payments to everybody although no operator has chosen that.
+// Setting PrivateLedger explicitly, to either value, ends the alarm.
 func publicAlarms(r store.Reader) []fsm.Alarm {
 	private := settings.PrivateLedger
 	if private.Of(r) || private.IsSet(r) || settings.Mode.Of(r) != settings.Production {
@@ -26,8 +26,8 @@ func publicAlarms(r store.Reader) []fsm.Alarm {
 	return nil
 }
 
-// openEntryAlarms names a production ledger in which every user of AEVION may append to the hash chain, although
-// no operator has chosen that. Either value of the setting ends the alarm.
+// openEntryAlarms warns if every user of AEVION may append to the hash chain of a production ledger although no operator
+// has chosen that. Setting StaffEntries explicitly, to either value, ends the alarm.
 func openEntryAlarms(r store.Reader) []fsm.Alarm {
 	guard := settings.StaffEntries
 	isChosen := guard.Of(r) || guard.IsSet(r)

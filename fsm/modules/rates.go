@@ -12,15 +12,16 @@ import (
 	"coffer/store"
 )
 
-// NoRate is the kind of the standing alarm about a currency in use that has no rate for limits.
+// NoRate is the kind of the alarm about a currency that is in use, but has no exchange rate with which its amounts can be
+// compared with limits. The alarm is derived from the state.
 const NoRate = "no_rate"
 
-// missingRate is a currency that a setting of rates should name.
+// missingRate is a currency without a rate, and the name of the setting that should contain the rate.
 type missingRate struct{ currency, setting string }
 
-// missingRates lists the currencies that would be in use without a rate for limits after some
-// changes. A currency of AEVION that is switched off stays in use while the books hold any of it,
-// apart from the bank's charges, interest and returns, to which no limit applies.
+// missingRates lists the currencies that would be in use without a rate for limits once the changes are applied. A currency
+// of AEVION that is switched off still counts as in use while the books hold any money in it. The bank's charges, interest
+// and returns are not counted as such money, because no limit applies to them.
 func missingRates(r store.Reader, changes []settings.Change) (missing []missingRate) {
 	used := settings.Currencies.Parse(settings.Currencies.TextAfter(r, changes))
 	for _, b := range payment.BooksOf(r, identity.AEVION) {
@@ -42,9 +43,9 @@ func missingRates(r store.Reader, changes []settings.Change) (missing []missingR
 	return missing
 }
 
-// CheckRates refuses changes of settings that switch a currency on without a rate for limits, or
-// take its rate away. A rate that is missing already stops no change. It is asked before an
-// operator's change enters the log, and not by the command, which must take the environment's values.
+// CheckRates refuses changes of settings that switch a currency on without a rate for limits, or that remove the rate of a
+// currency in use. A rate that was already missing blocks no change. The check runs before an operator's change enters the
+// log. It is not part of the command, because the command must also accept the values from a node's environment.
 func CheckRates(r store.Reader, changes []settings.Change) error {
 	before := missingRates(r, nil)
 	for _, m := range missingRates(r, changes) {

@@ -9,10 +9,12 @@ import (
 	"coffer/store"
 )
 
-// RecallWaits is the kind of the standing alarm about a recall that nobody has booked.
+// RecallWaits is the kind of the alarm about a credit that the bank has recalled, while nobody has booked the recall yet.
+// The alarm is derived from the state.
 const RecallWaits = "recall_waits"
 
-// recallAlarms names one recall of each bank account, so it is cheap however many there are.
+// recallAlarms returns an alarm for each bank account with an open recall. The alarm names only one recall, so the check
+// stays cheap however many there are.
 func recallAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	if !ledger.WithholdsRecalls(r) {
 		return nil

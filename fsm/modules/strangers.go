@@ -8,7 +8,8 @@ import (
 	"coffer/store"
 )
 
-// strangerAlarms names a production ledger in which VaultsPay unwraps keys for anybody as often as for a partner.
+// strangerAlarms warns if VaultsPay has a key pair in production and StrangerKeys is 0. Callers without a token may then
+// have as many session keys decrypted as a partner may, and can keep a node busy with RSA.
 func strangerAlarms(r store.Reader) []fsm.Alarm {
 	if settings.StrangerKeys.Of(r) > 0 || settings.Mode.Of(r) != settings.Production || len(client.KeyPairs(r, 0)) == 0 {
 		return nil

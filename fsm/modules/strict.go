@@ -12,7 +12,8 @@ import (
 	"coffer/store"
 )
 
-// strictAlarms names the guards that are off although the installation uses what they guard.
+// strictAlarms returns an alarm for each of StrictDualControl, StrictScopes and StrictScreening that is off although a
+// production installation uses the feature that the setting protects.
 func strictAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	if store.VersionOf(r) < settings.StrictDualControl.Since() || settings.Mode.Of(r) != settings.Production {
 		return nil

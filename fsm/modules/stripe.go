@@ -10,7 +10,8 @@ import (
 	"coffer/store"
 )
 
-// stripeAlarms warns a production ledger with top-ups by card that test cards would be credited too.
+// stripeAlarms warns if StripeLiveOnly is off in a production ledger that has credited top-ups by card and is no sandbox.
+// Payments with Stripe's test cards would then be credited to real wallets.
 func stripeAlarms(r store.Reader) []fsm.Alarm {
 	if settings.StripeLiveOnly.Of(r) || settings.Sandbox.Of(r) || settings.Mode.Of(r) != settings.Production {
 		return nil

@@ -9,14 +9,16 @@ import (
 	"coffer/store"
 )
 
-// LineWithdrawn is the kind of the standing alarm about an entry that a bank has taken back without a booking.
+// LineWithdrawn is the kind of the alarm about a statement entry that the bank has withdrawn without booking a reversal.
+// The alarm is derived from the state.
 const LineWithdrawn = "line_withdrawn"
 
-// withdrawalFormat is the format in which package bankimport records the line that stands for such an entry.
+// withdrawalFormat is the format name under which package bankimport records the line that represents a withdrawn entry.
 const withdrawalFormat = "withdrawal"
 
-// withdrawnAlarms names each bank account on which such a line waits, with the newest one. Safeguarding
-// does not see all of them: our own money may cover a withdrawn credit, and a withdrawn debit is no shortfall.
+// withdrawnAlarms returns an alarm for each bank account with an unresolved line for a withdrawn entry, and names the
+// newest such line. The safeguarding check does not detect all of them: the institution's own money may cover a withdrawn
+// credit, and a withdrawn debit causes no shortfall.
 func withdrawnAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	for _, tenant := range payment.BankTenants(r) {
 		if !slices.Contains(payment.IntakeOf(r, tenant).Formats, withdrawalFormat) {
