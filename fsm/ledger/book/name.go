@@ -4,7 +4,7 @@ package book
 const MaxName = 200
 
 // IsName reports whether name is a valid account name. Such a name begins with a letter or digit, and consists of
-// segments joined by colons. A segment has ASCII letters, digits, _, . and -. Ledger names follow the same rule.
+// segments joined by colons. A segment has ASCII letters, digits, _, . and -. A ledger name is one such segment.
 func IsName(name string) bool {
 	for i := range len(name) {
 		c := name[i]
