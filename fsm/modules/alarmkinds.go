@@ -209,9 +209,10 @@ func AlarmKindOf(name string) AlarmKind {
 	return AlarmKinds[at]
 }
 
-// RemedyFor returns as plain text what to do about one alarm, including the command that disarms it.
+// RemedyFor returns as plain text what to do about one alarm, including the command that disarms it. What the alarm is about
+// takes the place of SUBJECT in the commands of the remedy.
 func (k AlarmKind) RemedyFor(about string) string {
-	remedy := strings.ReplaceAll(k.Remedy, "`", "")
+	remedy := strings.NewReplacer("`", "", "SUBJECT", about).Replace(k.Remedy)
 	if !k.NeedsDisarming {
 		return remedy
 	}

@@ -1,10 +1,12 @@
 package settings
 
-// PresentName translates the former name of a renamed setting to its current name, and returns any other name unchanged.
-// Commands accept only current names, so code that takes a name from outside must call this function first.
+import "slices"
+
+// PresentName translates the alias or the former name of a setting to its own name, and returns any other name unchanged.
+// Commands accept only a setting's own name, so code that takes a name from outside must call this function first.
 func PresentName(name string) string {
 	for _, s := range declared {
-		if s.Former != "" && s.Former == name {
+		if slices.Contains(s.Names(), name) {
 			return s.Name
 		}
 	}
