@@ -107,7 +107,7 @@ func Surface(deps Deps) api.Surface {
 			Envelope: api.ProblemDetails{}, ProblemMedia: api.ProblemDetailsMedia,
 			Codes: codes(), Rejections: fsm.Rejections{fsm.ErrNoVote, fsm.ErrSecondOperator, fsm.ErrUnknownOperator},
 			Routes: append(slices.Concat(a.clusterRoutes(), a.tokenRoutes(), a.userRoutes(), a.keyRoutes(), a.importRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes(), a.ledgerRoutes(), a.bookRoutes(), a.archiveRoutes(), a.screeningRoutes(), a.linkRoutes(), a.riskRoutes()),
-				a.overviewRoute(), a.auditRoute(), a.auditLinesRoute(), a.snapshotRoute(),
+				a.overviewRoute(), ledgerChoiceRoute(), a.auditRoute(), a.auditLinesRoute(), a.snapshotRoute(),
 				api.Get("/status", a.status, api.Spec{Summary: "This node and its part in the cluster", Auth: api.Require(operator), Read: fsm.Stale}),
 				api.Get("/settings", a.list, api.Spec{Summary: "All settings with default and origin", Auth: api.Require(operator)}),
 				api.Post("/settings", a.update, api.Spec{
@@ -120,7 +120,7 @@ func Surface(deps Deps) api.Surface {
 
 func codes() api.Codes {
 	all := api.Codes{
-		"unknown_setting":    {Status: http.StatusNotFound, Message: "There is no such setting."},
+		"unknown_setting":    {Status: http.StatusNotFound, Message: "There is no such setting. To see all names, run coffer settings list."},
 		"invalid_setting":    {Status: http.StatusUnprocessableEntity, Message: "The setting does not take this value."},
 		"invalid_operator":   {Status: http.StatusBadRequest, Message: "The name of the operator, or the reason, cannot be recorded."},
 		fsm.ErrNoVote.Code:   {Status: http.StatusForbidden, Message: "This node has no vote, and takes no orders for the cluster: ask one that has."},
@@ -157,6 +157,8 @@ type Setting struct {
 	SetAt   api.Time `json:"setAt"`
 	Doc     string   `json:"doc"`
 	Danger  string   `json:"danger,omitempty" doc:"Why dual control guards it"`
+	Alias   string   `json:"alias,omitempty" doc:"A neutral name that is accepted too"`
+	Unused  bool     `json:"unused,omitempty" doc:"It is a former name, or only an API that is switched off reads it and nobody has set it"`
 }
 
 // Settings is the answer of the list.
@@ -175,10 +177,12 @@ func (a *area) list(c *api.Call, _ api.Empty) (out Settings, err error) {
 			shown := Setting{
 				Name: s.Setting.Name, Value: value, Default: s.Setting.DefaultIn(v, mode), Origin: s.Origin,
 				SetAt: api.Time(s.At), Doc: s.Setting.Doc, Danger: s.Setting.DangerIn(v),
+				Alias: s.Setting.Alias(), Unused: !s.Setting.IsRelevant(v),
 			}
 			out.Settings = append(out.Settings, shown)
 			if s.Setting.Former != "" { // older programs look for a setting in this list
 				shown.Name, shown.Doc = s.Setting.Former, "the former name of "+s.Setting.Name
+				shown.Alias, shown.Unused = "", true
 				out.Settings = append(out.Settings, shown)
 			}
 		}
@@ -206,14 +210,15 @@ type Updated struct {
 
 // hidden is one change as it may enter the log.
 func (a *area) hidden(ctx context.Context, wanted Change) (settings.Change, error) {
-	wanted.Name = settings.PresentName(wanted.Name)
+	given := wanted.Name
+	wanted.Name = settings.PresentName(given)
 	s, known := settings.Find(wanted.Name)
 	if wanted.Value == nil || !known {
 		return settings.Change{Name: wanted.Name, Reset: wanted.Value == nil}, nil // the command refuses unknown names
 	}
 	text, err := a.Canonical(s, *wanted.Value)
 	if err = cmp.Or(err, s.CheckNew(text)); err != nil {
-		return settings.Change{}, settings.ErrInvalid.With(fsm.Text("name", wanted.Name), fsm.Text("reason", err.Error()))
+		return settings.Change{}, settings.ErrInvalid.With(fsm.Text("name", given), fsm.Text("reason", err.Error()))
 	}
 	return a.Hide(ctx, a.Personal, settings.Change{Name: s.Name, Text: text})
 }

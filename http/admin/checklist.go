@@ -7,6 +7,7 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
@@ -31,9 +32,13 @@ func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
 	}
 	voters := len(slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return !m.Voter }))
 	needsBank := !slices.Equal(settings.Surfaces.Of(r), []string{identity.MyPayVerse})
+	bankPage := "docs/operate/payments.md"
+	if slices.Equal(settings.Surfaces.Of(r), []string{book.Platform}) {
+		bankPage = "docs/api/ledger-bank.md"
+	}
 	lacks(settings.Mode.Of(r) != settings.Production, "production", "docs/operate/install.md", "Run coffer serve: this cluster is in development mode.")
 	lacks(settings.Sandbox.Of(r), "sandbox", "docs/operate/checklist.md", "Set COFFER_SANDBOX to 0: payments settle without money.")
-	lacks(!settings.RequireFactor.Of(r), "second-factor", "docs/operate/staff.md", "Set AEVION_ADMIN_REQUIRE_MFA to 1.")
+	lacks(!settings.RequireFactor.Of(r), "second-factor", "docs/operate/staff.md", "Require a second factor of staff: coffer settings set COFFER_REQUIRE_MFA 1.")
 	lacks(settings.GuardLevel.Of(r) < settings.MaxGuardLevel, "guard-level", "docs/reference/guard-levels.md", guardLevelAdvice(r, settings.Guards()))
 	lacks(!node.HasTLS, "tls", "docs/operate/network.md", "Give the API a certificate, or put it behind a proxy.")
 	lacks(voters < 3, "three-voters", "docs/operate/cluster.md", "Run three voters, to survive the loss of a machine.")
@@ -44,13 +49,13 @@ func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
 	lacks(len(settings.Surfaces.Of(r)) == 0, "surfaces", "docs/operate/checklist.md", "Limit COFFER_SURFACES to the APIs that you use.")
 	lacks(node.HasChainKey && sharesLogin(r), "mypayverse-host", "docs/api/mypayverse.md",
 		"Set COFFER_HOST_MYPAYVERSE to a host name for that API alone: a login that fits both APIs reaches only AEVION.")
-	lacks(!node.HasSSO && countStaff(r) < 2, "staff", "docs/operate/staff.md", "Invite two administrators: coffer user invite.")
+	lacks(!node.HasSSO && countStaff(r) < 2, "staff", "docs/operate/staff.md", "Invite two administrators: coffer user invite EMAIL "+AdministratorFlags(settings.Surfaces.Of(r))+".")
 	lacks(!settings.DualControl.Of(r), "dual-control", "docs/operate/dual-control.md", "Switch on dual control for operators.")
 	lacks(settings.Frontend(r) == "", "frontend-url", "docs/operate/mail.md", "Set FRONTEND_URL to the address that links lead to.")
 	lacks(!node.HasMail, "mail", "docs/operate/mail.md", "Name a mail server.")
-	lacks(needsBank && len(payment.BankTenants(r)) == 0, "bank", "docs/operate/payments.md", "Connect a bank account.")
+	lacks(needsBank && len(payment.BankTenants(r)) == 0, "bank", bankPage, "Connect a bank account.")
 	lacks(!screening.On(r), "sanctions-lists", "docs/compliance/screening.md", "Import sanctions lists every day.")
-	lacks(settings.AlertURL.Of(r) == "", "alerts", "docs/operate/monitoring.md", "Set QPAYNET_ALERT_URL, so that somebody hears of alarms.")
+	lacks(settings.AlertURL.Of(r) == "", "alerts", "docs/operate/monitoring.md", "Set COFFER_ALERT_URL, so that somebody hears of alarms.")
 	lacks(!node.HasMetrics, "metrics", "docs/operate/monitoring.md", "Set COFFER_METRICS_ADDR, and load the alert rules.")
 	return todo
 }

@@ -32,14 +32,15 @@ func (a *area) invite(c *api.Call, in Invitation) (ResetLink, error) {
 	if !slices.Contains(identity.StaffTenants, in.Tenant) {
 		return ResetLink{}, api.Invalid("tenant", "must be one of "+strings.Join(identity.StaffTenants, ", "))
 	}
+	in.Role = identity.StoredRole(in.Role)
 	u, err := a.findOrOpen(c, in)
 	if err != nil {
-		return ResetLink{}, err
+		return ResetLink{}, withRoleNames(c, in.Tenant, err)
 	}
 	subject := identity.Subject{Tenant: u.Tenant, User: u.ID}
 	_, err = identity.Invite.Submit(c, a.Proposer, identity.RoleChange{Subject: subject, Role: in.Role})
 	if err != nil {
-		return ResetLink{}, err
+		return ResetLink{}, withRoleNames(c, in.Tenant, err)
 	}
 	link, err := a.InvitationLink(c, subject)
 	return ResetLink{Link: link}, err

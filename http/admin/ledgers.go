@@ -88,6 +88,7 @@ type Ledger struct {
 
 	ClosedThrough string `json:"closedThrough,omitempty" doc:"The last day of its latest closing"`
 	Unused        bool   `json:"unused,omitempty" doc:"It has had neither a transaction nor a closing"`
+	SwitchedOff   bool   `json:"switchedOff,omitempty" doc:"It is built in, its API is not served, and it has never been used"`
 }
 
 // Ledgers is the response that lists all ledgers.
@@ -107,6 +108,7 @@ func ledgers(c *api.Call, _ api.Empty) (out Ledgers, err error) {
 
 func ledgerOf(v *store.View, l book.Ledger) Ledger {
 	line := Ledger{Name: l.Name, BuiltIn: l.BuiltIn(), API: l.API, Timezone: l.Zone}
+	line.SwitchedOff = l.BuiltIn() && l.Name == l.API && !isInUse(v, l.API)
 	closedThrough := ledger.LockOf(v, l.Name).Through
 	if closedThrough != 0 {
 		line.ClosedThrough = closedThrough.String()

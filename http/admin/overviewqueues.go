@@ -3,6 +3,9 @@ package admin
 import (
 	"iter"
 	"slices"
+	"strings"
+
+	"github.com/dustin/go-humanize/english"
 
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
@@ -25,30 +28,65 @@ type Queue struct {
 // queuesIn returns a Queue for each kind that has pending items. It leaves out the kinds that only staff see in the console's
 // own queue, such as identity checks.
 func queuesIn(r store.Reader) []Queue {
-	var requests, lines, payouts, ledgerPayouts, files int
+	var requests, payouts int
+	var lines, ledgerPayouts, files pending
 	platforms := slices.Concat(identity.StaffTenants, []string{identity.Qash, identity.VaultsPay})
 	for _, tenant := range slices.Concat(platforms, payment.BoundLedgers(r)) {
 		requests += countUpTo(approval.In(r, tenant, approval.Waiting, nil), MaxCounted-requests)
-		lines += countUpTo(payment.AllUnmatched(r, tenant, true, nil), MaxCounted-lines)
-		count := &ledgerPayouts
+		lines.add(tenant, countUpTo(payment.AllUnmatched(r, tenant, true, nil), lines.room()))
+		requested := payment.ByStatus(r, tenant, payment.Out, payment.Requested, nil)
 		if slices.Contains(platforms, tenant) {
-			count = &payouts
+			payouts += countUpTo(requested, MaxCounted-payouts)
+		} else {
+			ledgerPayouts.add(tenant, countUpTo(requested, ledgerPayouts.room()))
 		}
-		*count += countUpTo(payment.ByStatus(r, tenant, payment.Out, payment.Requested, nil), MaxCounted-*count)
 	}
 	for _, l := range link.All(r) {
-		files = min(files+len(link.Waiting(r, l.Config.Tenant)), MaxCounted)
+		files.add(l.Config.Tenant, len(link.Waiting(r, l.Config.Tenant)))
 	}
 	queues := []Queue{
 		{"requests for a second operator", countUpTo(approval.In(r, "", approval.Waiting, nil), MaxCounted), "coffer approval list"},
 		{"requests for a second member of staff", requests, "the console"},
 		{"payouts to approve", payouts, "the console"},
-		{"payouts of ledgers to approve", ledgerPayouts, "the console, or coffer payment approve"},
-		{"statement lines", lines, "coffer payment waiting"},
-		{"bank files", files, "coffer payment link status"},
+		{"payouts of ledgers to approve", ledgerPayouts.count, "the console, or " + ledgerPayouts.commands("coffer payment waiting")},
+		{"statement lines", lines.count, lines.commands("coffer payment waiting")},
+		{"bank files", files.count, files.commands("coffer payment link status")},
 		{"screening cases", countUpTo(screening.Cases(r, screening.Open, nil), MaxCounted), "coffer screening case list"},
 	}
 	return slices.DeleteFunc(queues, func(q Queue) bool { return q.Count == 0 })
+}
+
+// pending counts the items of one kind, and notes which ledgers have them.
+type pending struct {
+	count   int
+	ledgers []string
+}
+
+// room returns how many items are worth counting. It is at least 1, which shows whether a further ledger has any.
+func (p *pending) room() int { return max(MaxCounted-p.count, 1) }
+
+func (p *pending) add(ledger string, count int) {
+	p.count = min(p.count+count, MaxCounted)
+	if count > 0 {
+		p.ledgers = append(p.ledgers, ledger)
+	}
+}
+
+// commands returns a command for each of the first ledgers that have items, ready to be pasted.
+func (p *pending) commands(command string) string {
+	const most = 3
+	var all []string
+	for _, ledger := range p.ledgers[:min(len(p.ledgers), most)] {
+		if ledger == identity.AEVION { // It is the default wherever it has items.
+			all = append(all, command)
+		} else {
+			all = append(all, command+" --ledger "+ledger)
+		}
+	}
+	if len(p.ledgers) > most {
+		all = append(all, "and likewise for "+english.Plural(len(p.ledgers)-most, "more ledger", ""))
+	}
+	return strings.Join(all, ", ")
 }
 
 func countUpTo[T any](rows iter.Seq2[store.Cursor, T], limit int) (count int) {

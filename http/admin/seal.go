@@ -34,7 +34,7 @@ var sealCodes = api.Codes{
 	seal.ErrNoEntry.Code:     {Status: http.StatusNotFound, Message: "The chain has no such entry:"},
 	seal.ErrUnsealed.Code:    {Status: http.StatusConflict, Message: "Run coffer audit seal first. No seal covers"},
 	seal.ErrNeeded.Code:      {Status: http.StatusConflict, Message: "Nothing was erased:"},
-	seal.ErrSaltUsed.Code:    {Status: http.StatusConflict, Message: "Add a line 'next: SALT' to VEILNETX_SALT and restart. The chain has used"},
+	seal.ErrSaltUsed.Code:    {Status: http.StatusConflict, Message: "Add a line 'next: SALT' to COFFER_HMAC_KEY and restart. The chain has used"},
 	errSaltMissing.Code:      {Status: http.StatusConflict, Message: "These members lack the new salt, or do not answer:"},
 }
 

@@ -47,7 +47,7 @@ func undoneBy(v *store.View, configurations []settings.Configuration, changes []
 		if len(nodes) > 0 {
 			warnings = append(warnings, fmt.Sprintf(
 				"%s has another value in the configuration of %s. The next start of such a node undoes this change, unless you change or remove the variable there first.",
-				s.Name, strings.Join(nodes, ", ")))
+				settings.NeutralName(s.Name), strings.Join(nodes, ", ")))
 		}
 	}
 	return warnings

@@ -40,9 +40,10 @@ func (a *area) userRoutes() []api.Route {
 	}
 	role := func(verb, summary string, command fsm.Command[identity.RoleChange, identity.Standing]) api.Route {
 		return api.Post("/user/"+verb, func(c *api.Call, in roleRequest) (User, error) {
-			return a.operate(c, in.userRequest, func(s identity.Subject) (identity.Standing, error) {
-				return command.Submit(c, a.Proposer, identity.RoleChange{Subject: s, Role: in.Role})
+			user, err := a.operate(c, in.userRequest, func(s identity.Subject) (identity.Standing, error) {
+				return command.Submit(c, a.Proposer, identity.RoleChange{Subject: s, Role: identity.StoredRole(in.Role)})
 			})
+			return user, withRoleNames(c, in.Tenant, err)
 		}, api.Spec{Summary: summary, Auth: auth, Rejections: command.Rejects.And(errNoTenant)})
 	}
 	lookup := fsm.Rejections{errNoTenant, identity.ErrNoUser}

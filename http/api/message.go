@@ -97,8 +97,10 @@ type Webhooks struct {
 	Types []string // of letters, for developers
 	// Signature tells developers how to check one. It is empty where that covers the timestamp and the body.
 	Signature string
-	Write     func(l Letter) ([]byte, error)
-	Sign      func(h http.Header, s Signing)
+	// Retries tells developers for how long a failed event is sent again. It is empty where the last delay ends the retries.
+	Retries string
+	Write   func(l Letter) ([]byte, error)
+	Sign    func(h http.Header, s Signing)
 	// Body is a value of the type that Write encodes. If that has no member "data", the members of the data stand beside its own.
 	Body any
 	// Headers describe those that Sign sets.

@@ -116,7 +116,7 @@ func NewMux(o Options) (*Mux, error) {
 	}
 	fallback := Area{Envelope: o.Fallback}
 	if o.Fallback == nil {
-		fallback = Area{Envelope: ProblemDetails{}, ProblemMedia: ProblemDetailsMedia}
+		fallback = Area{Envelope: ProblemDetails{}, ProblemMedia: ProblemDetailsMedia, Codes: Codes{CodeNotFound: {Message: noRoute}}}
 	}
 	m := &Mux{options: o, limiter: ratelimit.NewLimiter(), fallback: &area{Area: fallback, surface: &Surface{}}}
 	if o.BodyBudget > 0 {

@@ -16,6 +16,8 @@ type Problem struct {
 	Kind       fsm.Kind
 	Code       string
 	Fields     []Field       // public
+	Detail     string        // says more than the message of the code; only an envelope with a detail sends it
+	Known      []string      // the fields that would be accepted in place of an unknown one; not sent as a field
 	List       string        // whose row has the field at fault, if that is one of a row
 	RetryAfter time.Duration // when trying again makes sense, else zero
 	Limit      int64         // the figure of the limit on requests that is exceeded, else zero
@@ -154,7 +156,7 @@ func AtMostBytes(limit int64) string { return fmt.Sprintf("must have at most %d 
 
 // Violated is the answer to the violation, for rules that need a view.
 func Violated(v *Violation) *Problem {
-	p := &Problem{Kind: fsm.Invalid, Code: v.Code, List: v.List}
+	p := &Problem{Kind: fsm.Invalid, Code: v.Code, List: v.List, Known: v.Known}
 	if p.Code == "" {
 		p.Code = CodeValidation
 	}

@@ -12,6 +12,9 @@ import (
 // MaxURL is the longest request target, in bytes.
 const MaxURL = 8 << 10
 
+// noRoute is the message for a path that belongs to no API.
+const noRoute = "No API of this server has this path. /docs lists the routes."
+
 // checkTarget refuses what is never routed.
 func (c *Call) checkTarget() *Problem {
 	m, r := c.mux, c.request
@@ -113,11 +116,8 @@ func (m *Mux) otherMethod(c *Call, path string) *Problem {
 // unrouted refuses in the envelope of the area with the longest prefix. Such
 // requests count too.
 func (m *Mux) unrouted(c *Call, problem *Problem) *Problem {
-	for _, a := range m.areas {
-		if rest, ok := strings.CutPrefix(c.request.URL.Path, a.Prefix); ok && (rest == "" || rest[0] == '/') {
-			c.area = a
-			break
-		}
+	if a := m.areaOfUnrouted(c.request); a != nil {
+		c.area = a
 	}
 	c.allowOrigin(c.area.Origins)
 	if refused := c.ask(c.area.Guard); refused != nil {
@@ -127,6 +127,25 @@ func (m *Mux) unrouted(c *Call, problem *Problem) *Problem {
 		return limited
 	}
 	return problem
+}
+
+// areaOfUnrouted returns the area that a request without a route was probably meant for, or nil. A key that only one API
+// issues says more than the path. An API that is switched off does not answer.
+func (m *Mux) areaOfUnrouted(r *http.Request) *area {
+	var byPath *area
+	for _, a := range m.areas {
+		if !a.AlwaysOn && !a.surface.on() {
+			continue
+		}
+		rest, isBelow := strings.CutPrefix(r.URL.Path, a.Prefix)
+		if byPath == nil && isBelow && (rest == "" || rest[0] == '/') {
+			byPath = a
+		}
+		if a.KeyPrefix != "" && strings.HasPrefix(r.Header.Get("Authorization"), "Bearer "+a.KeyPrefix) {
+			return a
+		}
+	}
+	return byPath
 }
 
 func (c *Call) limitUnrouted() *Problem {

@@ -58,6 +58,9 @@ type Area struct {
 	Rejections fsm.Rejections
 	// AlwaysOn keeps the area served while its surface is switched off.
 	AlwaysOn bool
+	// KeyPrefix begins the bearer keys that only this area's surface issues. The area answers a request with such a key
+	// that has no route, whatever its path. It may be empty.
+	KeyPrefix string
 	// StrictFields refuses unknown members of a body; otherwise HeaderIgnored names them.
 	StrictFields bool
 	// StrictQuery refuses unknown parameters on every route, so that a misspelt dryRun changes nothing.

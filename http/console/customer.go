@@ -2,7 +2,6 @@ package console
 
 import (
 	"iter"
-	"strings"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
@@ -64,7 +63,7 @@ func (v *Visit) customerFacts(u *identity.User) Facts {
 		F("E-mail", v.ProfileOf(u).Email),
 		F(belongs, Text("%v, since %v", Link(OfTenant("customers", u.Tenant), v.TenantLabel(u.Tenant)), v.Day(u.CreatedAt))),
 		F("Identity", identified),
-		F("Roles", strings.Join(identity.RolesOf(v.View, *u), ", ")),
+		F("Roles", v.roleList(identity.RolesOf(v.View, *u))),
 	}
 }
 

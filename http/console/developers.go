@@ -176,7 +176,7 @@ func codeTable(s *api.Surface) (Table, error) {
 func webhookGuide(v *Visit) (Content, error) {
 	return v.bySurface(Content{
 		Headline: "Every event arrives at least once, signed",
-		Lead:     "Answer with a status of 2xx, or it is sent again for three days. Drop ids that you have seen.",
+		Lead:     "Respond with a status of 2xx, or the event is sent again. Ignore an event whose id you have already seen.",
 	}, func(s *api.Surface) ([]Block, error) {
 		if len(s.Webhooks.Types) == 0 {
 			return []Block{Paragraph("This API sends no webhooks.")}, nil
@@ -188,6 +188,7 @@ func webhookGuide(v *Visit) (Content, error) {
 		s.Webhooks.Sign(header, api.Signing{ID: letter.ID, Type: letter.Type, At: v.Call.Time(), Secrets: []string{key}, Body: body})
 		err = errors.Join(err, header.Write(text))
 		return []Block{
+			Paragraph(Plain(cmp.Or(s.Webhooks.Retries, "This payment API sends a failed event again with growing delays, by default for three days. Then it gives the event up, and raises an alarm."))),
 			Paragraph(Plain(cmp.Or(s.Webhooks.Signature, "The signature is HMAC-SHA-256 with your secret over the timestamp, a dot and the raw body."))),
 			Code{Label: "An empty event to test your receiver, signed with the secret " + key, Text: text.String() + "\n" + string(body)},
 			Code{Label: "Types of events", Text: strings.Join(s.Webhooks.Types, "\n")},

@@ -90,7 +90,7 @@ type whoLine struct{ Name, Roles string }
 func (v *Visit) accounts() (all []whoLine) {
 	last := ""
 	for _, o := range v.offices() {
-		a := whoLine{Roles: strings.Join(o.roles, ", ")}
+		a := whoLine{Roles: v.roleList(o.roles)}
 		if o.console.main() && len(o.roles) == len(v.rolesInForce()) {
 			a.Roles = "Administrator"
 		}

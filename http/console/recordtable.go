@@ -19,7 +19,7 @@ func recordTable(v *Visit, lines []auditlog.Line) Table {
 		if l.Number != 0 {
 			number = Quiet(Number(l.Number))
 		}
-		table.Add(recordSentence(v, offices.of(l.Concerns), l), recordRoles(l), v.Time(l.Time), number)
+		table.Add(recordSentence(v, offices.of(l.Concerns), l), recordRoles(v, l), v.Time(l.Time), number)
 	}
 	return table
 }
@@ -95,7 +95,7 @@ func objectPath(o *Visit, p auditlog.Part) string {
 
 // recordRoles renders one line for each user who took part in the action, with their roles at the time. It adds their id,
 // because people choose their own names and a name alone identifies nobody.
-func recordRoles(l *auditlog.Line) HTML {
+func recordRoles(v *Visit, l *auditlog.Line) HTML {
 	var cell HTML
 	for _, p := range []auditlog.Person{l.Second, l.Who} {
 		if !p.User {
@@ -104,7 +104,7 @@ func recordRoles(l *auditlog.Line) HTML {
 		if cell != "" {
 			cell += "<br>"
 		}
-		cell += Text("%v %v", strings.Join(p.Roles, ", "), Hash(p.ID))
+		cell += Text("%v %v", v.roleList(p.Roles), Hash(p.ID))
 	}
 	return cell
 }

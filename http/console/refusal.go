@@ -125,11 +125,12 @@ func (v *Visit) withAuditor(roles []string) []string {
 }
 
 func (v *Visit) anotherRole(roles []string) Content {
+	names := v.roleList(v.relevantRoles(roles))
 	if v.linked {
 		return Content{Headline: "This page is for another role", Lead: Text(
-			"You are signed in as %v. If you need it, ask at your identity provider for a group that gives one of its roles: %v.", v.name, strings.Join(roles, ", "))}
+			"You are signed in as %v. If you need it, ask at your identity provider for a group that gives one of its roles: %v.", v.name, names)}
 	}
 	return Content{Headline: "This page is for another role", Lead: Text(
 		"You are signed in as %v. If you need it, an operator gives you one of its roles with %v: %v.",
-		v.name, Mono("coffer user grant"), strings.Join(roles, ", "))}
+		v.name, Mono("coffer user grant"), names)}
 }

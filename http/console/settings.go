@@ -24,9 +24,9 @@ func showSettings(v *Visit) (Content, error) {
 	defaults := Table{Columns: []Column{{Head: "Setting", Class: "what"}, Free("In force"), Free("Meaning")}, Empty: "Everything was set."}
 	all := settings.List(v.View)
 	for _, s := range all {
-		if link := settingLink(s.Setting.Name); s.At != 0 {
+		if link := v.settingLink(s.Setting.Name); s.At != 0 {
 			set.Add(link, v.inForce(s), s.Origin, v.Time(s.At))
-		} else {
+		} else if s.Setting.IsRelevant(v.View) {
 			defaults.Add(link, v.inForce(s), Quiet(s.Setting.Doc))
 		}
 	}
@@ -41,7 +41,8 @@ func showSettings(v *Visit) (Content, error) {
 const changesSearched = 2000
 
 func showSetting(v *Visit) (Content, error) {
-	all, name := settings.List(v.View), v.Param("name")
+	all, name := settings.List(v.View), settings.PresentName(v.Param("name"))
+	shown := settings.NameIn(v.View, name)
 	at := slices.IndexFunc(all, func(s settings.Current) bool { return s.Setting.Name == name })
 	if at < 0 {
 		return Content{}, ErrNotFound
@@ -50,12 +51,12 @@ func showSetting(v *Visit) (Content, error) {
 	changes := slices.DeleteFunc(settings.History(v.View, changesSearched), func(c settings.Changed) bool { return c.Name != name })
 	history := Section{Title: "History", Note: "Newest first", Blocks: []Block{v.settingChanges(changes[:min(len(changes), PageRows)])}}
 	if len(changes) > PageRows || settings.Revision(v.View) > changesSearched {
-		history.Note = Text("Older changes by operators are on %v", Link(Path("record")+"?q="+name, "their record"))
+		history.Note = Text("Older changes by operators are on %v", Link(Path("record")+"?q="+shown, "their record"))
 	}
 	facts := Facts{{"In force", v.inForce(s)}, F("Meaning", s.Setting.Doc), F("Default", auditlog.SettingText(name, s.Setting.DefaultIn(v.View, settings.Mode.Of(v.View)))), F("Dangerous", s.Setting.DangerIn(v.View))}
-	content := Content{Headline: name + " follows its default"}
+	content := Content{Headline: shown + " follows its default"}
 	if s.At != 0 {
-		content = Content{Headline: name + " was set", Lead: Text("By %v, %v.", s.Origin, v.When(s.At))}
+		content = Content{Headline: shown + " was set", Lead: Text("By %v, %v.", s.Origin, v.When(s.At))}
 	}
 	label := "An operator runs this on a node"
 	if s.Setting.DangerIn(v.View) != "" && settings.DualControl.Of(v.View) {
@@ -65,11 +66,14 @@ func showSetting(v *Visit) (Content, error) {
 		}
 		label += ", and a second one has to approve " + approved
 	}
-	content.Blocks = []Block{facts, history, Titled("Change it", Code{Label: label, Text: "coffer settings set " + name + " VALUE"})}
+	content.Blocks = []Block{facts, history, Titled("Change it", Code{Label: label, Text: "coffer settings set " + shown + " VALUE"})}
 	return content, nil
 }
 
-func settingLink(name string) HTML { return Link(Path("settings", name), name) }
+func (v *Visit) settingLink(name string) HTML {
+	name = settings.NameIn(v.View, name)
+	return Link(Path("settings", name), name)
+}
 
 func (v *Visit) settingChanges(changes []settings.Changed) Table {
 	t := Table{Columns: []Column{Main("Setting"), Free("From"), Free("To"), Free("By"), State("When")}, Empty: "No change is found."}
@@ -81,7 +85,7 @@ func (v *Visit) settingChanges(changes []settings.Changed) Table {
 		if c.Reset {
 			after = Quiet("default")
 		}
-		t.Add(settingLink(c.Name), before, after, c.By, v.Time(c.At))
+		t.Add(v.settingLink(c.Name), before, after, c.By, v.Time(c.At))
 	}
 	return t
 }

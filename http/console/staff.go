@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -43,7 +44,7 @@ func (s Staff) Page() Page {
 
 // show renders the page: who has which role, where the role comes from, and when they last signed in.
 func (s Staff) show(v *Visit) (Content, error) {
-	role := v.Choose("role", "Role", roleChoices(v.console.tenant)...)
+	role := v.Choose("role", "Role", roleChoices(v)...)
 	duties, complete := s.duties(v, role.Value)
 	members := staffMembers(v, duties)
 	table := Table{
@@ -62,7 +63,7 @@ func (s Staff) show(v *Visit) (Content, error) {
 		Blocks:   []Block{v.Filter(role), table},
 	}
 	if role.Value != "" {
-		page.Headline = Count(len(members), "person has", "people have") + " the role " + role.Value
+		page.Headline = Count(len(members), "person has", "people have") + " the role " + v.roleName(role.Value)
 	}
 	if v.console.SSO != nil {
 		page.Lead = "The roles of somebody with single sign-on are those of their last sign-in."
@@ -99,10 +100,10 @@ func (s Staff) duties(v *Visit, chosen string) (all []Duty, complete bool) {
 	return all, true
 }
 
-func roleChoices(tenant string) []Choice {
+func roleChoices(v *Visit) []Choice {
 	choices := []Choice{{"", "Any"}}
-	for _, role := range identity.RoleNames(tenant) {
-		choices = append(choices, Choice{role, role})
+	for _, role := range v.relevantRoles(identity.RoleNames(v.console.tenant)) {
+		choices = append(choices, Choice{role, v.roleName(role)})
 	}
 	return choices
 }
@@ -112,7 +113,7 @@ func sourceOf(v *Visit, h *identity.Holding) string {
 	u, _ := identity.Get(v.View, v.console.tenant, h.User)
 	switch {
 	case h.List != "":
-		return "Listed in " + h.List
+		return "Listed in " + settings.NameIn(v.View, h.List)
 	case u.Person() != "":
 		return "From the identity provider"
 	case h.By == "":
@@ -185,7 +186,7 @@ func dutyLines(v *Visit, duties []Duty) (lines HTML) {
 		if first.Since != 0 {
 			source += Text(", %v", v.Day(first.Since))
 		}
-		lines += Text("<div>%v <small>%v</small></div>", strings.Join(roles, ", "), source)
+		lines += Text("<div>%v <small>%v</small></div>", v.roleList(roles), source)
 		duties = rest
 	}
 	return lines

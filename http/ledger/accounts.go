@@ -99,7 +99,7 @@ func (a *area) openAccount(c *api.Call, in openRequest) (openedAccount, error) {
 		return openedAccount{}, err
 	}
 	opened, err := book.OpenAccount.Submit(c, a.Proposer, o)
-	return openedAccount{showAccount(&opened, t), made{opened.Repeated}}, err
+	return openedAccount{showAccount(&opened, t), made{opened.Repeated}}, a.explainOpening(c, o, err)
 }
 
 type named struct {

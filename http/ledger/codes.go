@@ -20,6 +20,7 @@ var codes = api.Codes{
 	api.CodeUnknownField:  {Code: invalid},
 	api.CodeInvalidCursor: {Code: invalid},
 	api.CodeAuthRequired:  {Code: "unauthorized", Message: "Send a key of the ledger as Authorization: Bearer ck_…"},
+	api.CodeNotFound:      {Message: "The ledger API has no such route. Its paths begin with " + Prefix + ", and /docs lists them."},
 	invalid:               {Message: "The request is not valid."},
 	"invalid_api_key":     {Code: "unauthorized", Message: "The key is unknown or revoked."},
 	"scope_missing":       {Code: api.CodeForbidden, Message: "The key lacks the scope that this route needs."},
@@ -37,7 +38,7 @@ var codes = api.Codes{
 	"payout_not_found":             {Message: "The ledger has no such payout."},
 	"not_found_or_already_revoked": {Code: "webhook_not_found", Message: "The ledger has no such webhook."},
 
-	"account_exists":         {Message: "An account has this name and other facts."},
+	"account_exists":         {Message: "An account with this name already exists, and differs from the one in the request."},
 	"account_not_empty":      {Message: "Only an account at zero and without holds can be closed."},
 	"account_frozen":         {Message: "The account is frozen, so nothing may lower what is available."},
 	"account_closed":         {Message: "The account is closed."},
@@ -102,6 +103,10 @@ func detailOf(answer api.Answer, p *api.Problem) string {
 		return ""
 	}
 	switch account := text("account"); {
+	case p.Detail != "":
+		return p.Detail
+	case p.Code == api.CodeUnknownField && len(p.Known) > 0:
+		return text("field") + " is not a field of this object. Its fields are: " + strings.Join(p.Known, ", ")
 	case text("field") == "amount" && text("reason") == "must be an integer":
 		return "amount must be an integer of minor units, without quotes: 10050 is 100.50 in a currency with two decimals"
 	case p.Code == "scope_missing":

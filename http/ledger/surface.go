@@ -115,7 +115,7 @@ var unknownInPath = map[string]*fsm.Rejection{
 // names another scope, a read needs the scope read and a write the scope write.
 func part(tag string, routes ...[]api.Route) api.Area {
 	a := api.Area{
-		Name: "ledger-" + tag, Prefix: Prefix, Tag: tag, Routes: slices.Concat(routes...),
+		Name: "ledger-" + tag, Prefix: Prefix, KeyPrefix: auth.LedgerKeyPrefix, Tag: tag, Routes: slices.Concat(routes...),
 		Envelope: envelope{}, ProblemMedia: api.ProblemDetailsMedia, Codes: codes, StrictFields: true, StrictQuery: true,
 	}
 	for i := range a.Routes {

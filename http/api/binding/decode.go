@@ -68,7 +68,7 @@ func (r *Reading) object(p *Plan, v reflect.Value, f *Found) error {
 			plain, _ := jsontext.AppendUnquote(nil, name) // the name is valid
 			if i, known = p.byName[string(plain)]; !known {
 				if r.Strict {
-					f.Note(-1, &Violation{Field: string(plain), Reason: "is not known", Code: UnknownField})
+					f.Note(-1, &Violation{Field: string(plain), Reason: "is not known", Code: UnknownField, Known: p.bodyNames()})
 				} else {
 					r.ignore()
 				}

@@ -3,7 +3,9 @@ package binding
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
+	"slices"
 	"strings"
 	"sync"
 	"unicode/utf8"
@@ -217,4 +219,10 @@ func (p *Plan) Codes(known map[string]bool) {
 			s.nested.Codes(known)
 		}
 	}
+}
+
+// bodyNames lists the fields of the body in the order of their declaration.
+func (p *Plan) bodyNames() []string {
+	inOrder := func(a, b string) int { return p.byName[a] - p.byName[b] }
+	return slices.SortedFunc(maps.Keys(p.byName), inOrder)
 }

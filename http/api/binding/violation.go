@@ -11,12 +11,13 @@ type Field struct {
 
 // Violation is the first rule a request breaks: which member, and why.
 type Violation struct {
-	Field   string  // as the client wrote it
-	Reason  string  // for people, such as "must be id"
-	Code    string  // instead of CodeValidation, when not empty
-	Index   int     // of the row, from 0, when Indexed
-	Indexed bool    // the member belongs to a row of a list
-	Fields  []Field // further public members of the answer
+	Field   string   // as the client wrote it
+	Reason  string   // for people, such as "must be id"
+	Code    string   // instead of CodeValidation, when not empty
+	Index   int      // of the row, from 0, when Indexed
+	Indexed bool     // the member belongs to a row of a list
+	Fields  []Field  // further public members of the answer
+	Known   []string // the fields that would be accepted in place of an unknown one
 
 	List string // whose row has the member
 	tag  string // of the rule, to choose the code of a member

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
 	"coffer/fsm/screening"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -288,6 +289,14 @@ func (s *sentence) write(words string) {
 // fill names an object by its id alone if its row lies in a file of the archive that cannot be read.
 func (s *sentence) fill(braces string) {
 	writer, path, named := strings.Cut(braces, ":")
+	if braces == "Role" {
+		s.plain(identity.RoleNameIn(s.View, s.in.text(braces)))
+		return
+	}
+	if braces == "Subject.Tenant" && s.in.text(braces) == identity.AEVION && !settings.Serves(s.View, identity.AEVION) {
+		s.plain("the console") // The staff of every installation are stored as users of AEVION.
+		return
+	}
 	if !named {
 		s.plain(s.in.text(braces))
 		return

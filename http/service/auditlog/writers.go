@@ -265,7 +265,7 @@ func writeChanges(s *sentence, path string) {
 		if i > 0 {
 			s.plain(", ")
 		}
-		s.object("setting", usable(c.Name), c.Name)
+		s.object("setting", usable(c.Name), settings.NameIn(s.View, c.Name))
 		if c.Reset {
 			s.plain(" to its default")
 			continue
