@@ -27,6 +27,7 @@ import (
 	"coffer/http/api/secret"
 	"coffer/http/service/mail/smtptest"
 	"coffer/http/service/stripe/double"
+	"coffer/node/display"
 	"coffer/node/offsite/offsitetest"
 	"coffer/node/tools/testenv"
 	"coffer/snapshot"
@@ -113,7 +114,7 @@ func TestScripts(t *testing.T) {
 			"take-line": positive(takeLine), "try": positive(try), "unset": positive(unset), "signal": positive(sendSignal), "exits": positive(exits), "status": positive(status),
 			"call": positive(call), "take": positive(take), "await": positive(await),
 			"post": positive(post), "mailed": positive(mailed), "app-code": positive(appCode), "mode": positive(mode), "absent": positive(absent),
-			"bucket": positive(bucket), "vault": positive(vault), "unpack": positive(unpack),
+			"bucket": positive(bucket), "vault": positive(vault), "unpack": positive(unpack), "pasted": positive(pasted),
 		},
 	})
 }
@@ -330,6 +331,29 @@ func status(ts *testscript.TestScript, args []string) {
 	if got := codeOf(ts, args[1:]); !slices.Contains(strings.Split(args[0], ","), got) {
 		ts.Fatalf("exit code %s, want %s", got, args[0])
 	}
+}
+
+// placeholder matches a word that a person has to replace before running a command.
+var placeholder = regexp.MustCompile(` (EMAIL|FILE|DIR|ID|NAME|URL)\b`)
+
+// pasted runs in a shell each command that the previous command has recommended, except those that match its argument and those with
+// a placeholder. None may end with a mistake of usage or miss the node. What they print becomes the standard output.
+func pasted(ts *testscript.TestScript, args []string) {
+	arguments(ts, args, 1, "pasted EXCEPT")
+	except := regexp.MustCompile(args[0])
+	_, advice, _ := strings.Cut(ts.ReadFile("stdout")+ts.ReadFile("stderr"), "\n") // The first line of coffer status has the version.
+	var printed strings.Builder
+	for _, line := range display.CommandClause.FindAllString(advice, -1) {
+		if except.MatchString(line) || placeholder.MatchString(line) {
+			continue
+		}
+		if code := codeOf(ts, []string{"sh", "-c", line}); code == "2" || code == "4" {
+			ts.Fatalf("%s ends with %s: %s", line, code, ts.ReadFile("stderr"))
+		}
+		printed.WriteString("$ " + line + "\n" + ts.ReadFile("stdout"))
+	}
+	_, err := io.WriteString(ts.Stdout(), printed.String())
+	ts.Check(err)
 }
 
 // codeOf runs a program and returns its exit code.

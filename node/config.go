@@ -39,7 +39,7 @@ type Config struct {
 	TLSCert     string        `name:"tls-cert" env:"COFFER_TLS_CERT" type:"path" placeholder:"FILE" help:"Certificate of the public API, PEM. Without one it listens on loopback only."`
 	TLSKey      string        `name:"tls-key" env:"COFFER_TLS_KEY" type:"path" placeholder:"FILE" help:"Private key of the certificate, PEM."`
 	Plain       bool          `name:"plain-http" env:"COFFER_PLAIN_HTTP" help:"Allow plain HTTP on addresses other than loopback, behind a proxy that terminates TLS."`
-	TrustProxy  bool          `name:"trust-proxy" env:"AEVION_TRUST_PROXY" help:"Take the client's address from the last hop of X-Forwarded-For, which your own proxy must add."`
+	TrustProxy  bool          `name:"trust-proxy" env:"COFFER_TRUST_PROXY,AEVION_TRUST_PROXY" help:"Take the client's address from the last hop of X-Forwarded-For, which your own proxy must add."`
 	LogLevel    slog.Level    `name:"log-level" env:"COFFER_LOG_LEVEL" default:"info" help:"Lowest level that is logged: debug, info, warn, error."`
 	AccessLog   bool          `name:"access-log" env:"COFFER_ACCESS_LOG" default:"true" negatable:"" help:"Log every request."`
 	Pprof       bool          `name:"pprof" env:"COFFER_PPROF" help:"Serve Go profiles on the admin socket, below /debug/pprof/."`
@@ -95,6 +95,8 @@ type Config struct {
 
 	// Exit ends the process after a storage failure; os.Exit when nil.
 	Exit func(code int) `kong:"-"`
+
+	givenAs map[string]string // the variable that has given each setting, by the setting's name
 }
 
 // minFlushBytes is the least state that is worth a flush.
@@ -137,9 +139,9 @@ func (c *Config) validate() error {
 	require(c.DrainDelay >= 0 && c.DrainDelay <= time.Minute, "--drain-delay %v is not between 0 and 1m", c.DrainDelay)
 	require(c.Probation >= 0 && c.Probation <= time.Hour, "--probation %v is not between 0 and 1h", c.Probation)
 	require(c.Mode == settings.Development || c.Mode == settings.Production,
-		"AEVION_ENV %q is neither %s nor %s", c.Mode, settings.Development, settings.Production)
+		"%s %q is neither %s nor %s", c.nameOf(settings.Mode.Setting), c.Mode, settings.Development, settings.Production)
 	require(c.Mode != settings.Production || runtime.GOOS == "linux",
-		"AEVION_ENV %s %w. On %s run coffer dev", c.Mode, errNeedsLinux, runtime.GOOS)
+		"%s %s %w. On %s run coffer dev", c.nameOf(settings.Mode.Setting), c.Mode, errNeedsLinux, runtime.GOOS)
 	mistakes = append(mistakes, c.checkAddress(), c.checkMetricsAddress(), c.Backups.Check(), c.checkLinkDir())
 	if c.Backups.Dir == "" && c.Offsite.URL != "" {
 		mistakes = append(mistakes, c.Backups.CheckSchedule())
@@ -151,7 +153,7 @@ func (c *Config) validate() error {
 		}
 		canonical, err := coffer.Canonical(setting, text)
 		if err := cmp.Or(setting.Check(cmp.Or(canonical, text)), err); err != nil {
-			mistakes = append(mistakes, fmt.Errorf("%s %q: %w", name, text, err))
+			mistakes = append(mistakes, fmt.Errorf("%s %q: %w", c.nameOf(setting), text, err))
 		}
 	}
 	mistakes = append(mistakes, c.Secrets.Check(c.Mode))

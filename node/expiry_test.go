@@ -14,6 +14,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/node/alarm"
+	"coffer/node/command/help"
 	"coffer/node/command/operator"
 	"coffer/node/offsite/offsitetest"
 	"coffer/node/transit"
@@ -27,7 +28,7 @@ func TestACertificateThatExpiresSoonRaisesAnAlarmUntilItIsRenewed(t *testing.T) 
 	defer h.end(t)
 	h.expiryWatcher().Step(t.Context())
 	var table, remedies strings.Builder
-	noError(t, operator.ShowAlarmsAndRemedies(t.Context(), h.dir.Path, &table, &remedies))
+	noError(t, operator.ShowAlarmsAndRemedies(t.Context(), h.dir.Path, &table, &remedies, help.Completer{}))
 	if !strings.Contains(table.String(), "/api-certificate") || !strings.Contains(remedies.String(), "Renew or replace") {
 		t.Errorf("the list is:\n%s%s", &table, &remedies)
 	}

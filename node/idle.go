@@ -78,17 +78,17 @@ func outranked(lookup func(string) (string, bool)) (warnings []string) {
 // rankedNames lists pairs of variables of which only the first counts if both are set.
 func rankedNames() [][2]string {
 	pairs := [][2]string{
-		{settings.Mode.Name, "NODE_ENV"},
+		{settings.Mode.Name, "NODE_ENV"}, {settings.Mode.Alias(), "NODE_ENV"}, {variables.HMACKey, "SHARD_HMAC_SECRET"},
 		{"COFFER_HTTP_ADDR", "AEVION_LISTEN"}, {"COFFER_HTTP_ADDR", "PORT"}, {"AEVION_LISTEN", "PORT"},
 	}
 	for _, s := range settings.All() {
 		if s.Former != "" {
-			pairs = append(pairs, [2]string{s.Name, s.Former})
+			pairs = append(pairs, [2]string{s.Name, s.Former}, [2]string{s.Alias(), s.Former})
 		}
 	}
 	for _, v := range variables.FromFiles() {
 		pairs = append(pairs, [2]string{v.Name, v.Name + "_FILE"})
-		if v.AliasOf != "" {
+		if v.AliasOf != "" && v.AliasOf != variables.HMACKey { // The two names of that key must agree, so neither wins.
 			pairs = append(pairs, [2]string{v.AliasOf, v.Name}, [2]string{v.AliasOf + "_FILE", v.Name})
 		}
 	}

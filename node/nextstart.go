@@ -171,7 +171,7 @@ func (c *checkup) changedSettings(next *Config) (names []string) {
 	for _, s := range settings.All() {
 		text, isGiven := next.Environment[s.Name]
 		if isGiven && text != c.node.config.Environment[s.Name] && text != s.Text(v) {
-			names = append(names, s.Name)
+			names = append(names, next.nameOf(s))
 		}
 	}
 	if next.Advertise != c.node.config.Advertise && !c.node.gate.Rehearsal { // Only peers can test that address.

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/dustin/go-humanize/english"
+
 	"coffer/fsm/settings"
 	coffer "coffer/http"
 	"coffer/http/api"
@@ -39,7 +41,7 @@ func (c *Config) Review(lookup func(string) (string, bool)) Review {
 	r.add(datadir.CheckRelease(c.DataDir), c.complete(settings.Production, lookup), c.checkUnused(), c.checkSurfaces())
 	for _, s := range settings.All() {
 		if text := c.Environment[s.Name]; text != "" && s.Check(text) == nil {
-			r.add(about(s.Name, s.CheckNew(text)))
+			r.add(about(c.nameOf(s), s.CheckNew(text)))
 		}
 	}
 	r.Lacks = append(r.Lacks, c.metricsWarnings()...)
@@ -201,9 +203,37 @@ func (r *Review) findLacks(c *Config, hasKeys bool) {
 	}
 	r.Lacks = append(r.Lacks, surfacesOff(c.missingSecrets(), settings.Surfaces.Parse(c.Environment[settings.Surfaces.Name]))...)
 	lacks(c.secretOr(nil)("SMTP_HOST") == "", "no mail is sent: set SMTP_HOST and SMTP_FROM")
-	lacks(!slices.ContainsFunc(settings.All(), func(s *settings.Setting) bool {
-		return strings.HasSuffix(s.Name, "_BANK_ACCOUNT") && c.Environment[s.Name] != ""
-	}), "no bank account, unless coffer settings set has stored one: set %s, or that of the API that you use", settings.BankAccount.Name)
+	r.Lacks = append(r.Lacks, c.bankAccountAdvice()...)
+}
+
+// bankAccountAdvice asks for a bank account if a payment API that keeps one in a setting is served, and none of them has it.
+// A ledger of the ledger API needs no such setting, because coffer payment bind gives it its bank account.
+func (c *Config) bankAccountAdvice() []string {
+	chosen := c.chosenAPIs()
+	var names []string
+	for _, s := range settings.All() {
+		isServed := len(chosen) == 0 || slices.Contains(chosen, s.API())
+		if !strings.HasSuffix(s.Name, "_BANK_ACCOUNT") || !isServed {
+			continue
+		}
+		if c.Environment[s.Name] != "" {
+			return nil
+		}
+		names = append(names, s.Name)
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	return []string{"no bank account is configured, unless coffer settings set has stored one: set " + english.WordSeries(names, "or")}
+}
+
+// chosenAPIs returns the APIs that the configuration or its bundle from coffer setup names. It is empty if neither does.
+func (c *Config) chosenAPIs() []string {
+	text, isGiven := c.Environment[settings.Surfaces.Name]
+	if !isGiven && c.Setup != nil {
+		text = c.Setup.Settings[settings.Surfaces.Name]
+	}
+	return settings.Surfaces.Parse(text)
 }
 
 // missingSecrets lists the secrets that an API requires and that are not set. It returns nil outside production, because a
@@ -232,7 +262,7 @@ func (c *Config) settingWarnings() (warnings []string) {
 		warnings = append(warnings, "COFFER_DUAL_CONTROL has no effect here: an operator switches it with coffer settings set COFFER_DUAL_CONTROL "+value)
 	}
 	if c.Mode == settings.Development && c.Cluster != "" {
-		warnings = append(warnings, "AEVION_ENV or NODE_ENV is development: each start of this node puts its whole cluster into that mode")
+		warnings = append(warnings, c.nameOf(settings.Mode.Setting)+" or NODE_ENV is development: each start of this node puts its whole cluster into that mode")
 	}
 	return warnings
 }

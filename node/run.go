@@ -9,7 +9,6 @@ import (
 	"os/signal"
 	"runtime"
 	"strconv"
-	"strings"
 	"syscall"
 	"time"
 
@@ -102,16 +101,24 @@ func (c *Config) Complete(usual string, lookup func(string) (string, bool)) erro
 		return err
 	}
 	if err := c.complete(usual, lookup); err != nil {
-		return exit.Usage{Err: errors.Join(errors.New("configuration:"), err)}
+		return exit.Usage{Err: errors.Join(errors.New("configuration:"), err, adviceOnSecrets(err))}
 	}
 	return nil
+}
+
+// adviceOnSecrets says where secrets come from, if one of the mistakes is a missing secret.
+func adviceOnSecrets(mistakes error) error {
+	if !errors.Is(mistakes, keystore.ErrNotSet) {
+		return nil
+	}
+	return errors.New("coffer setup writes a configuration with new secrets for a new installation. To try Coffer without any, run coffer dev")
 }
 
 // complete returns all mistakes, joined.
 func (c *Config) complete(usual string, lookup func(string) (string, bool)) error {
 	var mistakes []error
 	c.Mode = usual
-	for _, name := range []string{"NODE_ENV", "AEVION_ENV"} {
+	for _, name := range []string{"NODE_ENV", settings.Mode.Alias(), settings.Mode.Name} {
 		if mode, ok := lookup(name); ok && mode != "" {
 			c.Mode = mode
 		}
@@ -139,17 +146,8 @@ func (c *Config) complete(usual string, lookup func(string) (string, bool)) erro
 	c.Proxy, err = egress.NewProxy(variable)
 	mistakes = append(mistakes, err)
 	mistakes = append(mistakes, c.parseOffsite(variable, lookup))
-	c.Environment = map[string]string{settings.Mode.Name: c.Mode}
-	for _, s := range settings.All() {
-		text, ok := lookup(s.Name)
-		if !ok && s.Former != "" {
-			text, ok = lookup(s.Former)
-		}
-		text = strings.TrimSpace(text)
-		if ok && s.Name != settings.Mode.Name && (text != "" || s.Check("") == nil) {
-			c.Environment[s.Name] = text
-		}
-	}
+	mistakes = append(mistakes, c.readSettings(lookup)...)
+	mistakes = append(mistakes, checkTrustProxy(lookup))
 	return errors.Join(append(mistakes, c.validate(), c.checkCustody())...)
 }
 

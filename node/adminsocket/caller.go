@@ -12,10 +12,13 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/url"
 	"os"
 	"os/user"
 	"path/filepath"
+	"slices"
 	"strings"
+	"syscall"
 	"time"
 	"unicode"
 	"unicode/utf8"
@@ -90,12 +93,19 @@ func (c Caller) Unreachable(cause error) error {
 	if damage, isMarked := datadir.ReadDamage(filepath.Dir(c.Socket)); isMarked {
 		return fmt.Errorf("%w, since %w", exit.ErrUnreachable, damage.Err())
 	}
-	err := fmt.Errorf("%w through %s: %w", exit.ErrUnreachable, c.Socket, cause)
-	failed, ok := errors.AsType[*net.OpError](cause)
-	if !ok || failed.Op != "dial" || errors.Is(cause, os.ErrPermission) {
-		return err
+	if request, ok := errors.AsType[*url.Error](cause); ok {
+		cause = request.Err // The URL is made up, and would only mislead.
 	}
-	return fmt.Errorf("%w; start the node, or give the --data-dir of one that runs", err)
+	failed, ok := errors.AsType[*net.OpError](cause)
+	switch {
+	case !ok || failed.Op != "dial":
+		return fmt.Errorf("%w through %s: %w", exit.ErrUnreachable, c.Socket, cause)
+	case errors.Is(cause, os.ErrPermission):
+		return fmt.Errorf("%w through %s: %w; run this command as the user who runs the node, or as root", exit.ErrUnreachable, c.Socket, os.ErrPermission)
+	case errors.Is(cause, os.ErrNotExist), errors.Is(cause, syscall.ECONNREFUSED):
+		return fmt.Errorf("%w, because none runs in %s; start the node, or give the --data-dir of one that runs", exit.ErrUnreachable, filepath.Dir(c.Socket))
+	}
+	return fmt.Errorf("%w through %s: %w; start the node, or give the --data-dir of one that runs", exit.ErrUnreachable, c.Socket, failed.Err)
 }
 
 // maxReasonLength is what a node records, in bytes.
@@ -136,14 +146,8 @@ func Refusal(status int, body []byte) error {
 	}
 	text := fmt.Sprintf("the node answered %d %s", status, http.StatusText(status))
 	if err := json.Unmarshal(body, &problem); err == nil && problem.Code != "" {
-		text = problem.Title
 		problem.Field = cmp.Or(problem.Account, problem.Today, problem.ClosedThrough, problem.Field) // A value says more than its name.
-		for _, detail := range []string{problem.Name, problem.Field, problem.Reason, problem.ApprovalID, problem.File} {
-			if detail != "" {
-				text += " " + detail
-			}
-		}
-		text += " (" + problem.Code + ")"
+		text = withDetails(problem.Title, problem.Name, problem.Field, problem.Reason, problem.ApprovalID, problem.File) + " (" + problem.Code + ")"
 	}
 	switch {
 	case status == http.StatusForbidden, status == http.StatusConflict:
@@ -154,6 +158,17 @@ func Refusal(status int, body []byte) error {
 		return fmt.Errorf("%w: %s", exit.ErrUnreachable, text)
 	}
 	return errors.New(text)
+}
+
+// withDetails joins the title of a problem and its details to whole sentences. A title without a full stop leads up to the
+// details. In any other title they complete the first sentence, which says what is wrong.
+func withDetails(title string, details ...string) string {
+	detail := strings.Join(slices.DeleteFunc(details, func(text string) bool { return text == "" }), " ")
+	if detail == "" || !strings.HasSuffix(title, ".") {
+		return strings.TrimSpace(title + " " + detail)
+	}
+	first, rest, _ := strings.Cut(title, ". ")
+	return strings.TrimSpace(strings.TrimSuffix(first, ".") + ": " + strings.TrimSuffix(detail, ".") + ". " + rest)
 }
 
 // HasCode reports whether an error is the Refusal with a code.

@@ -4,6 +4,8 @@ import (
 	"context"
 	"os"
 
+	"github.com/alecthomas/kong"
+
 	"coffer/node/command/operator"
 )
 
@@ -15,8 +17,8 @@ type alarmCommand struct {
 
 type alarmListCommand struct{}
 
-func (alarmListCommand) Run(ctx context.Context, a *alarmCommand) error {
-	return operator.ShowAlarmsAndRemedies(ctx, a.DataDir, os.Stdout, os.Stderr)
+func (alarmListCommand) Run(ctx context.Context, parsed *kong.Context, a *alarmCommand) error {
+	return operator.ShowAlarmsAndRemedies(ctx, a.DataDir, os.Stdout, os.Stderr, completerOf(parsed))
 }
 
 type alarmDisarmCommand struct {

@@ -61,7 +61,8 @@ type verifiable struct {
 	File string `arg:"" help:"The backup, or the URL of an offsite store."`
 	Key  string `name:"key-file" type:"existingfile" placeholder:"FILE" help:"Secret key of an encrypted backup."`
 	archived
-	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT. Without a salt, keyed hashes are not checked."`
+	detailed
+	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: COFFER_HMAC_KEY. Without a salt, keyed hashes are not checked."`
 
 	RetryTimeout time.Duration `name:"retry-timeout" default:"15m" help:"With a URL: how long to wait for a store that fails, before the command exits with 4."`
 }
@@ -131,8 +132,8 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 		visible.Eprintf("%s: %s\n", b.File, verdict)
 		return coded{code, err}
 	}
-	printVerdict(os.Stderr, "verified", &report)
-	return printReport(os.Stdout, report)
+	b.printVerdict(os.Stderr, "verified", &report)
+	return b.printReport(os.Stdout, report)
 }
 
 type backupRestoreCommand struct {
@@ -176,8 +177,10 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 		visible.Eprintf("%s: DAMAGED, and restored to %s without any check. Start it to read what is left.\n", b.File, b.DataDir)
 		return report.Print(os.Stdout)
 	}
-	printVerdict(os.Stderr, "verified, and restored to "+b.DataDir, &report)
-	visible.Eprintln("  The report's sha256 is the checksum inside the backup, so it is meant to differ from the file's.")
+	b.printVerdict(os.Stderr, "verified, and restored to "+b.DataDir, &report)
+	if b.Verbose {
+		visible.Eprintln("  The report's sha256 is the checksum inside the backup, so it is meant to differ from the file's.")
+	}
 	if report.WithoutArchives {
 		visible.Eprintln("  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal.")
 	}
@@ -190,7 +193,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	} else {
 		printSteps(os.Stderr, b.stepsAfterRestore(from))
 	}
-	return printReport(os.Stdout, report)
+	return b.printReport(os.Stdout, report)
 }
 
 type backupKeyCommand struct {

@@ -16,6 +16,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"coffer/node/command/bench"
+	"coffer/node/command/help"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/offline"
@@ -82,6 +83,7 @@ type Build struct {
 // Run parses the command line and runs it; it returns the exit code.
 func Run(ctx context.Context, build Build, arguments []string) int {
 	var p program
+	arguments = withUsualForms(arguments)
 	from := &sources{arguments: arguments}
 	parser, err := kong.New(&p, append(mappers(),
 		kong.Name("coffer"),
@@ -93,10 +95,13 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
 	)...)
 	if err != nil {
-		printError(err)
-		return exit.ExitFailed
+		return exitCode(err, help.Completer{})
 	}
 	parsed, err := parser.Parse(arguments)
+	if incomplete, callsForHelp := incompleteCommand(err); callsForHelp {
+		_ = incomplete.PrintUsage(false) // The exit code already reports a failure.
+		return exit.ExitUsage
+	}
 	if err != nil {
 		_, _ = visible.WriteLines(os.Stderr, "coffer: "+explainUsage(err)+"\n")
 		if len(arguments) > 0 && arguments[0] == "verify" {
@@ -105,7 +110,7 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 		return exit.ExitUsage
 	}
 	if err := checkSystem(runtime.GOOS, parsed.Command()); err != nil {
-		return exitCode(err)
+		return exitCode(err, help.Completer{})
 	}
 	return runAndHandOver(parsed, from)
 }
@@ -113,27 +118,6 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 // mappers read the values that kong does not know.
 func mappers() []kong.Option {
 	return []kong.Option{kong.NamedMapper("size", kong.MapperFunc(size)), kong.TypeMapper(reflect.TypeFor[time.Duration](), kong.MapperFunc(duration))}
-}
-
-// explainUsage words an error of the parser, and names the command that was probably meant.
-func explainUsage(err error) string {
-	message := visible.Error(err)
-	cause, _, _ := strings.Cut(message, ",")
-	switch {
-	case cause == "unexpected argument restore":
-		return cause + `, did you mean "coffer backup restore"?`
-	case cause == "unexpected argument help":
-		return cause + `, did you mean "--help"?`
-	case isVerifyingNode(err) && strings.HasPrefix(cause, "unexpected argument"):
-		return message + "\nSay what to verify, as in coffer verify snapshot FOLDER, receipt FILE or balance FILE; a stopped node takes --data-dir DIR."
-	}
-	return message
-}
-
-// isVerifyingNode reports whether the parser has failed in the default command of coffer verify.
-func isVerifyingNode(err error) bool {
-	failed, ok := errors.AsType[*kong.ParseError](err)
-	return ok && failed.Context != nil && slices.Contains([]string{"verify", "verify node"}, failed.Context.Command())
 }
 
 // checkSystem keeps nodes that are meant to last on the system whose crashes are
@@ -162,21 +146,21 @@ func (c coded) Error() string {
 
 func (c coded) Unwrap() error { return c.err }
 
-func exitCode(err error) int {
+func exitCode(err error, advice help.Completer) int {
 	var c coded
 	switch {
 	case err == nil:
 		return exit.ExitOK
 	case errors.Is(err, keystore.ErrWrapped):
-		printError(err)
+		printError(err, advice)
 		return exit.ExitUnreachable
 	case errors.As(err, &c):
 		if c.err != nil {
-			printError(c.err)
+			printError(c.err, advice)
 		}
 		return c.code
 	}
-	printError(err)
+	printError(err, advice)
 	if errors.Is(err, offline.ErrStorage) {
 		return exit.ExitStorage
 	}
@@ -184,6 +168,6 @@ func exitCode(err error) int {
 }
 
 // printError writes why the program ends. The message may quote what anybody has written.
-func printError(err error) {
-	_, _ = visible.WriteLines(os.Stderr, "coffer: "+visible.Error(err)+"\n")
+func printError(err error, advice help.Completer) {
+	_, _ = visible.WriteLines(os.Stderr, "coffer: "+advice.Complete(visible.Error(err))+"\n")
 }

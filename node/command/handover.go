@@ -14,9 +14,11 @@ import (
 // when a node ends the process itself, through from.exit.
 func runAndHandOver(parsed *kong.Context, from *sources) int {
 	handover := datadir.BeginHandover(dataDirIn(parsed.Flags()))
-	finish := func(code int) int { return cmp.Or(code, exitCode(handover.Finish())) }
+	advice := completerOf(parsed)
+	advice.Running = parsed.Selected()
+	finish := func(code int) int { return cmp.Or(code, exitCode(handover.Finish(), advice)) }
 	from.exit = func(code int) { os.Exit(finish(code)) }
-	return finish(exitCode(parsed.Run()))
+	return finish(exitCode(withoutProvider(parsed.Run()), advice))
 }
 
 // dataDirIn returns the data directory that the flags of a command name. It is empty for a command without one.

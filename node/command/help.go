@@ -9,7 +9,7 @@ import (
 	"coffer/store/visible"
 )
 
-const description = "A fintech appliance in one binary: wallets and a provable ledger, replicated, with no external database."
+const description = "Coffer is a self-hosted ledger and payment system in one binary, which needs no other database. To try it, run: coffer dev --sample"
 
 // printHelp shows the top-level commands in groups, and leaves the help of each command to kong.
 func printHelp(options kong.HelpOptions, parsed *kong.Context) error {

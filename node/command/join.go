@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"coffer/node"
+	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/store/visible"
@@ -36,7 +37,7 @@ func (c *initCommand) init(from *sources) error {
 		return err
 	}
 	visible.Printf("%s is node %s, the first of cluster %s with ledger %s.\n", c.DataDir, id.NodeID, id.ClusterID, id.LedgerID)
-	if !isTerminal(os.Stdout) { // a person reads the steps, which know the configuration file
+	if display.Width(os.Stdout) == 0 { // a person reads the steps, which know the configuration file
 		visible.Println("Start it with coffer serve --cluster-addr HOST:PORT.")
 	}
 	printSteps(os.Stderr, stepsAfterInit(from, c.DataDir))

@@ -9,11 +9,10 @@ import (
 	"strings"
 
 	"coffer/node/keystore"
-	"coffer/node/offline"
 	"coffer/store/visible"
 )
 
-// The next steps and summaries in this file are written for people. A command whose standard output is read by scripts
+// The next steps in this file are written for people. A command whose standard output is read by scripts
 // prints them to standard error.
 
 // printSteps numbers what an operator has to do next.
@@ -55,7 +54,7 @@ func stepsAfterInit(from *sources, dataDir string) []string {
 	}
 	return []string{
 		"Make the signing keys, unless the node has them. Nodes that join later get them too:\n  coffer audit make-keys" + dir,
-		"Start the node with AUTH_JWT_SECRET, VEILNETX_SALT and COFFER_DATA_KEY:\n  coffer serve" + dir + peers,
+		"Start the node with AUTH_JWT_SECRET, COFFER_HMAC_KEY and COFFER_DATA_KEY:\n  coffer serve" + dir + peers,
 		"For each further node make a token, and give it to coffer join there:\n  coffer token create" + dir,
 		"Keep copies of the three secrets and the signing keys: no backup holds them.",
 	}
@@ -80,7 +79,7 @@ func stepsAfterRehearsal(dir string) []string {
 	}
 	return []string{
 		keys,
-		"Start it with the old AUTH_JWT_SECRET, VEILNETX_SALT and COFFER_DATA_KEY:\n  coffer serve" + dir,
+		"Start it with the old AUTH_JWT_SECRET, COFFER_HMAC_KEY and COFFER_DATA_KEY:\n  coffer serve" + dir,
 		"Give no file that it exports to a bank, and delete the directory when you are done.",
 	}
 }
@@ -105,61 +104,13 @@ func (b *backupRestoreCommand) stepsAfterRestore(from *sources) []string {
 		steps = append(steps, "Prepare the node for peers:\n  coffer init"+dir)
 	}
 	steps = append(steps,
-		"Start it with the old AUTH_JWT_SECRET, VEILNETX_SALT and COFFER_DATA_KEY:\n  coffer serve"+dir+peers,
+		"Start it with the old AUTH_JWT_SECRET, COFFER_HMAC_KEY and COFFER_DATA_KEY:\n  coffer serve"+dir+peers,
 		"Sign checkpoints again:\n  coffer audit begin-origin"+dir,
-		"With a bank account, say which files of payouts the bank has had, and then\nimport its statements since the backup again:\n  coffer payment resume --tenant TENANT"+dir,
-		"A link to a bank stays stopped until you have done that, and then:\n  coffer payment link start --tenant TENANT"+dir,
+		"With a bank account, say which files of payouts the bank has had, and then\nimport its statements since the backup again:\n  coffer payment resume --ledger NAME"+dir,
+		"A link to a bank stays stopped until you have done that, and then:\n  coffer payment link start --ledger NAME"+dir,
 		"With hot wallets, crypto custody or cards, see\ndocs/operate/restore.md.")
 	if b.Advertise == "" {
 		return append(steps, "For peers, stop the node and run:\n  coffer init"+dir)
 	}
 	return append(steps, "For each further node make a token, and give it to coffer join there:\n  coffer token create"+dir)
-}
-
-// printVerdict prints a summary of the report on a backup that has passed verification. The verdict, such as
-// "verified", follows the file's name.
-func printVerdict(out io.Writer, verdict string, r *offline.BackupReport) {
-	printCoverage(out, r)
-	keyed := "checked"
-	if !r.Keyed {
-		keyed = "not checked; give --salt-file or VEILNETX_SALT for that"
-	}
-	_, _ = visible.Fprintf(out, "%s: %s\n  ledger:       %s\n  state of:     %s, log index %d\n  entries:      %d\n  keyed hashes: %s\n  file SHA-256: %s\n",
-		r.File, verdict, r.LedgerID, r.Time.UTC().Format("2006-01-02 15:04:05 UTC"), r.Index, r.Entries, keyed, r.FileSHA256)
-	if r.Rehearsal {
-		_, _ = visible.Fprintln(out, "  rehearsal:    yes, so it never becomes a live node")
-	}
-	if len(r.Archives) > 0 {
-		_, _ = visible.Fprintf(out, "  archive:      %d files belong to it, which a node reads from its --archive-dir\n", len(r.Archives))
-	}
-}
-
-// printCoverage prints who has signed the verified state, and what the verification did not cover. Callers print it
-// above their summary.
-func printCoverage(out io.Writer, r *offline.BackupReport) {
-	if r.Signed != "" {
-		_, _ = visible.Fprintln(out, "checkpoint: "+r.Signed)
-	}
-	describe := offline.SummarizeGaps
-	if r.Signed != "" {
-		describe = offline.DescribeGaps // A user who passes a policy is an auditor, and needs the names of the tables.
-	}
-	for _, line := range describe(r.NotCovered) {
-		_, _ = visible.Fprintln(out, line)
-	}
-}
-
-// printReport prints a backup's report. On a terminal it omits the long lists of tables, which would push the summary
-// off the screen.
-func printReport(out *os.File, r offline.BackupReport) error {
-	if isTerminal(out) {
-		r.Sums, r.Rows = nil, nil
-		r.NotCovered = nil
-	}
-	return r.Print(out)
-}
-
-func isTerminal(out *os.File) bool {
-	info, err := out.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }

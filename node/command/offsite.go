@@ -209,7 +209,7 @@ type backupFollowCommand struct {
 	offsiteStore
 	archived
 	DataDir  string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the standby. It is empty, or one that has followed this store before."`
-	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT."`
+	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: COFFER_HMAC_KEY."`
 }
 
 func (b *backupFollowCommand) Run(ctx context.Context) error {
@@ -238,8 +238,8 @@ func (b *backupVerifyCommand) verifyOffsite(ctx context.Context, policy *audit.P
 	if err != nil {
 		return offsiteError(err)
 	}
-	printOffsiteVerdict("verified", &report)
-	return display.PrintJSON(os.Stdout, report)
+	b.printOffsiteVerdict("verified", &report)
+	return b.printReport(os.Stdout, report)
 }
 
 func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources) (err error) {
@@ -266,7 +266,7 @@ func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources
 	if err != nil {
 		return offsiteError(err)
 	}
-	printOffsiteVerdict("restored to "+b.DataDir, &report)
+	b.printOffsiteVerdict("restored to "+b.DataDir, &report)
 	if report.WithoutArchives && b.ArchiveDir == "" {
 		visible.Eprintln("  Without --archive-dir the archive was not fetched, so old history cannot be read.")
 	}
@@ -276,7 +276,7 @@ func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources
 	} else {
 		printSteps(os.Stderr, b.stepsAfterOffsite(from, report.Complete))
 	}
-	return display.PrintJSON(os.Stdout, report)
+	return b.printReport(os.Stdout, report)
 }
 
 func (b *backupRestoreCommand) checkOffsiteFlags() (offsite.Point, error) {
@@ -295,8 +295,8 @@ func (b *backupRestoreCommand) checkOffsiteFlags() (offsite.Point, error) {
 	return until, nil
 }
 
-func printOffsiteVerdict(verdict string, r *offline.OffsiteReport) {
-	printCoverage(os.Stderr, &r.BackupReport)
+func (d detailed) printOffsiteVerdict(verdict string, r *offline.OffsiteReport) {
+	d.printCoverage(os.Stderr, &r.BackupReport)
 	visible.Eprintf("%s: %s\n  ledger:   %s\n  state of: %s, entry %s\n  entries:  %d\n", r.File, verdict, r.LedgerID, r.AtTime.Format(time.RFC3339Nano), r.At, r.Entries)
 }
 
@@ -326,5 +326,5 @@ func (b *backupRestoreCommand) stepsAfterOffsite(from *sources, complete bool) [
 		steps = append(steps, "Prepare the node for peers:\n  coffer init"+dir)
 		dir += " --cluster-addr " + shellWord(b.Advertise)
 	}
-	return append(steps, "Start it with the old AUTH_JWT_SECRET, VEILNETX_SALT and COFFER_DATA_KEY:\n  coffer serve"+dir)
+	return append(steps, "Start it with the old AUTH_JWT_SECRET, COFFER_HMAC_KEY and COFFER_DATA_KEY:\n  coffer serve"+dir)
 }

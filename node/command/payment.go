@@ -2,7 +2,6 @@ package command
 
 import (
 	"context"
-	"net/url"
 	"os"
 
 	"coffer/node/command/operator"
@@ -12,8 +11,7 @@ import (
 const dryRunNotice = "This was a dry run: nothing has changed."
 
 type paymentCommand struct {
-	running
-	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose bank account is used: aevion (default), qash, vaultspay, virtuoz, or the name of a ledger."`
+	inLedger
 	Export  paymentExportCommand  `cmd:"" help:"Write the approved payouts to a file for the bank. From then on they count as sent."`
 	Resume  paymentResumeCommand  `cmd:"" help:"Resume payout exports after a restore, given the files that were sent to the bank since the backup. Without arguments, list the payouts that may have been sent."`
 	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A damaged file changes nothing, and neither does importing a file twice."`
@@ -38,11 +36,6 @@ type paymentCommand struct {
 	Link paymentLinkCommand `cmd:"" help:"Let files travel to and from the bank by themselves."`
 }
 
-// withTenant adds the value of --tenant to the path of an admin route, as its query.
-func (p *paymentCommand) withTenant(path string) string {
-	return path + "?" + url.Values{"tenant": {p.Tenant}}.Encode()
-}
-
 type paymentImportCommand struct {
 	File    string `arg:"" type:"existingfile" help:"camt.052, camt.053, camt.054, MT940, BAI2, pain.002, NACHA returns or CSV, or a ZIP of them. Coffer's own CSV has the columns reference, amount_minor, currency, details; or payout_id, outcome, reference, reason."`
 	DryRun  bool   `name:"dry-run" help:"Show what the import would do, and change nothing."`
@@ -50,8 +43,8 @@ type paymentImportCommand struct {
 }
 
 // Run prints counts and waiting lines for programs, and totals and notes on standard error.
-func (i *paymentImportCommand) Run(ctx context.Context, p *paymentCommand) error {
-	done, err := p.operator().Import(ctx, operator.BankFile{Tenant: p.Tenant, Path: i.File, Columns: i.Columns, DryRun: i.DryRun, Progress: os.Stderr})
+func (i *paymentImportCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	done, err := p.operator().Import(ctx, operator.BankFile{Tenant: string(ledger), Path: i.File, Columns: i.Columns, DryRun: i.DryRun, Progress: os.Stderr})
 	if err != nil {
 		return err
 	}
@@ -73,14 +66,14 @@ func (i *paymentImportCommand) Run(ctx context.Context, p *paymentCommand) error
 
 type paymentStatementsCommand struct{}
 
-func (*paymentStatementsCommand) Run(ctx context.Context, p *paymentCommand) error {
-	return p.operator().ShowStatements(ctx, p.Tenant, os.Stdout)
+func (*paymentStatementsCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	return p.operator().ShowStatements(ctx, string(ledger), os.Stdout)
 }
 
 type paymentWaitingCommand struct{}
 
-func (*paymentWaitingCommand) Run(ctx context.Context, p *paymentCommand) error {
-	return p.operator().ShowWaiting(ctx, p.Tenant, os.Stdout)
+func (*paymentWaitingCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	return p.operator().ShowWaiting(ctx, string(ledger), os.Stdout)
 }
 
 type paymentDismissCommand struct {
@@ -101,8 +94,8 @@ type paymentReopenCommand struct {
 	Reason string `name:"reason" env:"COFFER_REASON" required:"" placeholder:"TEXT" help:"Why the dismissal was wrong."`
 }
 
-func (r *paymentReopenCommand) Run(ctx context.Context, p *paymentCommand) error {
-	line, err := p.operator().ReopenLine(ctx, p.Tenant, r.Line, r.Reason)
+func (r *paymentReopenCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	line, err := p.operator().ReopenLine(ctx, string(ledger), r.Line, r.Reason)
 	if err == nil {
 		visible.Printf("reopened: %s, %d %s\n", line.Reference, line.Amount, line.Currency)
 	}

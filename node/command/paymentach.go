@@ -19,15 +19,15 @@ type paymentACHCommand struct {
 }
 
 // Run sets the ACH profile and prints it. Without flags it only prints the current profile.
-func (a *paymentACHCommand) Run(ctx context.Context, p *paymentCommand) (err error) {
+func (a *paymentACHCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) (err error) {
 	profile := admin.ACHProfile(*a)
 	switch {
 	case profile == admin.ACHProfile{}:
-		profile, err = operator.Get[admin.ACHProfile](ctx, p.operator(), p.withTenant("/admin/v1/payments/ach"))
+		profile, err = operator.Get[admin.ACHProfile](ctx, p.operator(), ledger.in("/admin/v1/payments/ach"))
 	case a.Routing == "" || a.CompanyID == "":
 		return exit.Usage{Err: errors.New("give both --routing and --company-id, because the command replaces the whole profile")}
 	default:
-		profile, err = p.operator().SetACHProfile(ctx, p.Tenant, profile)
+		profile, err = p.operator().SetACHProfile(ctx, string(ledger), profile)
 	}
 	if err != nil {
 		return err

@@ -20,8 +20,12 @@ type paymentBindCommand struct {
 
 // Run binds the ledger to a bank account, and prints the terms that now apply.
 func (b *paymentBindCommand) Run(ctx context.Context, p *paymentCommand) error {
+	ledger, err := p.ledgerToBind(ctx)
+	if err != nil {
+		return err
+	}
 	bound, err := p.operator().Bind(ctx, admin.Bind{
-		Tenant: p.Tenant, Bank: b.Bank, Address: b.Address, Accounts: b.Account, Safeguard: b.Safeguard, DailyLimits: b.DailyLimit,
+		Tenant: ledger, Bank: b.Bank, Address: b.Address, Accounts: b.Account, Safeguard: b.Safeguard, DailyLimits: b.DailyLimit,
 	})
 	if err != nil {
 		return err

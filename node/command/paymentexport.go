@@ -5,6 +5,9 @@ import (
 	"errors"
 	"os"
 
+	"github.com/alecthomas/kong"
+
+	"coffer/fsm/modules"
 	"coffer/fsm/money"
 	"coffer/http/admin"
 	"coffer/node/command/operator"
@@ -21,13 +24,13 @@ type paymentExportCommand struct {
 
 // Run writes a payout file to standard output. It first reports the payouts that a new batch has left out, because
 // writing the file may fail.
-func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error {
+func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
 	if e.Batch != 0 && e.Currency+e.Date != "" {
 		return exit.Usage{Err: errors.New("--batch writes a batch as it was made, so it takes neither --currency nor --date")}
 	}
 	number := e.Batch
 	if number == 0 {
-		made, err := p.operator().NewBatch(ctx, p.Tenant, e.Format, e.Currency, e.Date)
+		made, err := p.operator().NewBatch(ctx, string(ledger), e.Format, e.Currency, e.Date)
 		if err != nil {
 			return err
 		}
@@ -42,7 +45,7 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error
 			visible.Eprintln("warning:", made.Warning)
 		}
 	}
-	b, err := p.operator().ExportPayouts(ctx, p.Tenant, e.Format, number, os.Stdout)
+	b, err := p.operator().ExportPayouts(ctx, string(ledger), e.Format, number, os.Stdout)
 	if err == nil {
 		visible.Eprintf("batch %d: %d payouts\n", b.Number, b.Count)
 	}
@@ -55,8 +58,8 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error
 type paymentLeftOutCommand struct{}
 
 // Run prints a line for each payout that an export has left out.
-func (paymentLeftOutCommand) Run(ctx context.Context, p *paymentCommand) error {
-	return p.operator().ShowLeftOut(ctx, p.Tenant, os.Stdout)
+func (paymentLeftOutCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	return p.operator().ShowLeftOut(ctx, string(ledger), os.Stdout)
 }
 
 type paymentAddressCommand struct {
@@ -65,9 +68,9 @@ type paymentAddressCommand struct {
 }
 
 // Run sets the payee's address. The confirmation names the payout but omits the address, which is personal data.
-func (a *paymentAddressCommand) Run(ctx context.Context, p *paymentCommand) error {
+func (a *paymentAddressCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
 	in := map[string]string{"id": a.ID, "address": a.Address}
-	_, err := operator.Post[admin.LeftOutPayout](ctx, p.operator(), p.withTenant("/admin/v1/payouts/address"), in)
+	_, err := operator.Post[admin.LeftOutPayout](ctx, p.operator(), ledger.in("/admin/v1/payouts/address"), in)
 	return sayUnless(err, "addressed: %s\n", a.ID)
 }
 
@@ -76,8 +79,8 @@ type paymentFailCommand struct {
 }
 
 // Run fails the payout, and prints the amount that is returned to the payer.
-func (f *paymentFailCommand) Run(ctx context.Context, p *paymentCommand) error {
-	failed, err := p.operator().FailLeftOut(ctx, p.Tenant, f.ID)
+func (f *paymentFailCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	failed, err := p.operator().FailLeftOut(ctx, string(ledger), f.ID)
 	if err != nil {
 		return err
 	}
@@ -93,14 +96,14 @@ type paymentResumeCommand struct {
 
 // Run resumes exports once the operator says what was sent to the bank, with files or --none-sent. Without either, it
 // only shows the state of the pause.
-func (r *paymentResumeCommand) Run(ctx context.Context, p *paymentCommand) error {
+func (r *paymentResumeCommand) Run(ctx context.Context, parsed *kong.Context, p *paymentCommand, ledger ledgerName) error {
 	switch {
 	case r.NoneSent && len(r.Files) > 0:
 		return exit.Usage{Err: errors.New("give either files or --none-sent")}
 	case !r.NoneSent && len(r.Files) == 0:
-		return p.operator().ShowPause(ctx, p.Tenant, os.Stdout)
+		return p.operator().ShowPause(ctx, string(ledger), os.Stdout)
 	}
-	done, err := p.operator().ResumeExports(ctx, p.Tenant, r.Files, r.DryRun, os.Stdout)
+	done, err := p.operator().ResumeExports(ctx, string(ledger), r.Files, r.DryRun, os.Stdout)
 	if err != nil {
 		return err
 	}
@@ -109,5 +112,12 @@ func (r *paymentResumeCommand) Run(ctx context.Context, p *paymentCommand) error
 		return nil
 	}
 	visible.Printf("resumed: %d payouts are marked as sent, and exports go on\n", done.Marked)
+	advice := completerOf(parsed)
+	raised, _ := p.operator().Alarms(ctx) // The exports are resumed, so a failure to read the alarms is no reason to fail.
+	for _, alarm := range raised.Alarms {
+		if alarm.Kind == modules.ExportsPaused && alarm.Node != string(ledger) {
+			visible.Eprintln(advice.Complete("The exports of the ledger " + alarm.Node + " are still paused. Run coffer payment resume --ledger " + alarm.Node))
+		}
+	}
 	return nil
 }

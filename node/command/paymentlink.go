@@ -42,7 +42,7 @@ type linkSetCommand struct {
 }
 
 // Run configures the link and prints the result, so that the operator can check the fingerprint of the bank's key.
-func (s *linkSetCommand) Run(ctx context.Context, p *paymentCommand) error {
+func (s *linkSetCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
 	values := admin.LinkValues{
 		Send: s.Send, Fetch: s.Fetch, HostKey: s.HostKey, Trust: s.Trust, Every: s.Every.String(),
 		Cutoff: strings.Join(s.Cutoff, ","), Zone: s.Zone, Days: strings.Join(s.Days, ","), Closed: strings.Join(s.Closed, ","),
@@ -51,10 +51,10 @@ func (s *linkSetCommand) Run(ctx context.Context, p *paymentCommand) error {
 	if s.Silence != nil {
 		values.Silence = s.Silence.String()
 	}
-	if err := p.operator().SetLink(ctx, p.Tenant, values, s.PGP); err != nil {
+	if err := p.operator().SetLink(ctx, string(ledger), values, s.PGP); err != nil {
 		return err
 	}
-	status, err := p.operator().LinkStatus(ctx, p.Tenant)
+	status, err := p.operator().LinkStatus(ctx, string(ledger))
 	return sayUnless(err, "state: %s\nset: %s\n", status.State, status.Flags)
 }
 
@@ -68,25 +68,25 @@ func sayUnless(err error, format string, values ...any) error {
 
 type linkStartCommand struct{}
 
-func (linkStartCommand) Run(ctx context.Context, p *paymentCommand) error {
-	return sayUnless(p.operator().StartLink(ctx, p.Tenant), "state: running\n")
+func (linkStartCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	return sayUnless(p.operator().StartLink(ctx, string(ledger)), "state: running\n")
 }
 
 type linkStopCommand struct{}
 
-func (linkStopCommand) Run(ctx context.Context, p *paymentCommand) error {
-	_, err := operator.Post[admin.LinkChanged](ctx, p.operator(), p.withTenant("/admin/v1/link/stop"), struct{}{})
+func (linkStopCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	_, err := operator.Post[admin.LinkChanged](ctx, p.operator(), ledger.in("/admin/v1/link/stop"), struct{}{})
 	return sayUnless(err, "state: stopped\n")
 }
 
 type linkRunCommand struct{}
 
-func (linkRunCommand) Run(ctx context.Context, p *paymentCommand) error {
-	if err := p.operator().RunLink(ctx, p.Tenant); err != nil {
+func (linkRunCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	if err := p.operator().RunLink(ctx, string(ledger)); err != nil {
 		return err
 	}
 	visible.Println("sent and fetched")
-	status, _ := p.operator().LinkStatus(ctx, p.Tenant) // The run has succeeded, and an alarm also reports waiting files, so an error is ignored.
+	status, _ := p.operator().LinkStatus(ctx, string(ledger)) // The run has succeeded, and an alarm also reports waiting files, so an error is ignored.
 	waiting := status.WaitingFiles()
 	if waiting > 0 {
 		visible.Printf("files held or refused: %d (see coffer payment link status)\n", waiting)
@@ -98,8 +98,8 @@ type linkStatusCommand struct {
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-func (s *linkStatusCommand) Run(ctx context.Context, p *paymentCommand) error {
-	return p.operator().ShowLink(ctx, p.Tenant, s.JSON, os.Stdout)
+func (s *linkStatusCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	return p.operator().ShowLink(ctx, string(ledger), s.JSON, os.Stdout)
 }
 
 type linkAcceptCommand struct {
@@ -108,13 +108,13 @@ type linkAcceptCommand struct {
 
 // Run accepts a held file and waits for its import. The file stays accepted even if the link is stopped or down, so a
 // failed wait only prints a notice.
-func (a *linkAcceptCommand) Run(ctx context.Context, p *paymentCommand) error {
-	run, err := p.operator().AcceptFile(ctx, p.Tenant, a.SHA256)
+func (a *linkAcceptCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	run, err := p.operator().AcceptFile(ctx, string(ledger), a.SHA256)
 	if err != nil {
 		return err
 	}
 	visible.Println("accepted:", a.SHA256)
-	if err := p.operator().AwaitRun(ctx, p.Tenant, run); err != nil {
+	if err := p.operator().AwaitRun(ctx, string(ledger), run); err != nil {
 		visible.Eprintln("The import may have to wait for a later fetch.", err)
 	}
 	return nil
@@ -124,9 +124,9 @@ type linkDismissCommand struct {
 	SHA256 string `arg:"" name:"sha256" help:"The file's hash, as status shows it."`
 }
 
-func (d *linkDismissCommand) Run(ctx context.Context, p *paymentCommand) error {
+func (d *linkDismissCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
 	in := map[string]string{"sha256": d.SHA256}
-	_, err := operator.Post[admin.LinkRun](ctx, p.operator(), p.withTenant("/admin/v1/link/dismiss"), in)
+	_, err := operator.Post[admin.LinkRun](ctx, p.operator(), ledger.in("/admin/v1/link/dismiss"), in)
 	return sayUnless(err, "dismissed: %s\n", d.SHA256)
 }
 
@@ -134,6 +134,6 @@ type linkResendCommand struct {
 	Number uint64 `arg:"" help:"Number of the batch."`
 }
 
-func (r *linkResendCommand) Run(ctx context.Context, p *paymentCommand) error {
-	return sayUnless(p.operator().ResendBatch(ctx, p.Tenant, r.Number), "batch %d leaves again as soon as the link runs\n", r.Number)
+func (r *linkResendCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+	return sayUnless(p.operator().ResendBatch(ctx, string(ledger), r.Number), "batch %d leaves again as soon as the link runs\n", r.Number)
 }

@@ -19,7 +19,7 @@ type recoverCommand struct {
 	AcceptLoss bool   `name:"accept-loss" xor:"loss" help:"After a rollback: give up the writes that only other copies have. Without --use-newest, this node goes on alone with what it has."`
 	ClusterID  string `name:"cluster-id" placeholder:"ID" help:"The id of the cluster, as a confirmation. Only --inspect needs none."`
 	Advertise  string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"New address of the cluster port, if it has changed."`
-	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT, or else the salt that coffer dev created."`
+	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: COFFER_HMAC_KEY, or else the salt that coffer dev created."`
 
 	Offsite string `name:"offsite" env:"COFFER_OFFSITE" placeholder:"URL" help:"Offsite store of the cluster, from which the writes that this node lacks are replayed. It needs COFFER_DATA_KEY."`
 	archived

@@ -11,7 +11,7 @@ import (
 type sealCommands struct {
 	Seal       sealCommand       `cmd:"" help:"Seal the balances: add an entry to the hash chain that commits to all of them. The setting COFFER_SEAL_EVERY does this each day or month."`
 	Erase      eraseCommand      `cmd:"" help:"Permanently erase the content of entries that a seal covers. In the APIs, the history of their accounts ends at these entries. The books keep their amounts."`
-	RotateSalt rotateSaltCommand `cmd:"" help:"Switch the chain to the salt in the last line 'next: SALT' of VEILNETX_SALT. All nodes must have it."`
+	RotateSalt rotateSaltCommand `cmd:"" help:"Switch the chain to the salt in the last line 'next: SALT' of COFFER_HMAC_KEY. All nodes must have it."`
 }
 
 type sealCommand struct{}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/dustin/go-humanize/english"
 
+	"coffer/http/admin"
 	"coffer/node"
 	"coffer/node/exit"
 	"coffer/node/keystore"
@@ -174,22 +175,9 @@ func (c *setupCommand) steps(o setup.Options, made setup.Made) []string {
 	steps = append(steps,
 		"Found the bank, once, on "+first+" alone:\n  coffer init"+config,
 		"Start each node, in any order:\n  systemctl enable --now coffer      (or: coffer serve"+config+")",
-		"On any node, see that all is well, and invite the first administrator:\n  coffer status"+config+"\n  coffer user invite EMAIL "+firstRole(o.Surfaces)+config)
+		"On any node, see that all is well, and invite the first administrator:\n  coffer status"+config+"\n  coffer user invite EMAIL "+admin.AdministratorFlags(o.Surfaces)+config)
 	if c.TLSCert == "" {
 		steps = append(steps, "Let browsers and clients trust "+in(setup.AuthorityFile)+". The console is at "+made.URL+"/console.")
 	}
 	return append(steps, "Delete the machines' folders here, since they hold the secrets.")
-}
-
-// firstRole returns the flags of coffer user invite that make an administrator of the first API in surfaces.
-func firstRole(surfaces []string) string {
-	switch surfaces[0] {
-	case "virtuoz", "mypayverse":
-		return "--tenant " + surfaces[0] + " --role admin"
-	case "qash":
-		return "--role qash-operator"
-	case "vaultspay":
-		return "--role vaultspay-staff"
-	}
-	return "--role qpaynet-admin"
 }

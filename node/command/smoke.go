@@ -14,6 +14,7 @@ import (
 )
 
 type smokeCommand struct {
+	trusting
 	Base     string   `required:"" env:"COFFER_BASE,SMOKE_BASE" placeholder:"URL" help:"Base URL of the server, such as https://api.bank.example."`
 	Accounts string   `env:"COFFER_SMOKE_ACCOUNTS" placeholder:"FILE" help:"File of test accounts and keys, one on a line. Accounts must have no second factor."`
 	JSON     bool     `name:"json" help:"Print all steps as JSON at the end."`
@@ -51,6 +52,9 @@ accounts, name the modules that need none: veilnetx-ledger, qchaingov and qgood.
 }
 
 func (s *smokeCommand) Run(ctx context.Context) error {
+	if err := s.trust(); err != nil {
+		return err
+	}
 	test := probe.Smoke{Base: strings.TrimRight(s.Base, "/"), Modules: s.Modules, Out: os.Stdout}
 	if s.Accounts != "" {
 		text, err := os.ReadFile(s.Accounts)

@@ -4,6 +4,8 @@ import (
 	"context"
 	"os"
 
+	"github.com/alecthomas/kong"
+
 	"coffer/node/command/operator"
 	"coffer/node/exit"
 )
@@ -13,7 +15,7 @@ type statusCommand struct {
 	JSON bool `name:"json" help:"Print all of it as JSON, with the lists members, alarms, findings and todo."`
 }
 
-func (s *statusCommand) Run(ctx context.Context) error {
+func (s *statusCommand) Run(ctx context.Context, parsed *kong.Context) error {
 	overview, err := s.operator().Overview(ctx, s.DataDir)
 	if err != nil {
 		return err
@@ -21,7 +23,7 @@ func (s *statusCommand) Run(ctx context.Context) error {
 	if s.JSON {
 		err = operator.PrintAsAPI(os.Stdout, overview)
 	} else {
-		err = operator.PrintOverview(os.Stdout, &overview)
+		err = operator.PrintOverview(os.Stdout, &overview, completerOf(parsed))
 	}
 	if err == nil && !overview.Well && !overview.Tolerated {
 		return coded{code: exit.ExitFailed}

@@ -9,7 +9,7 @@ import (
 
 type upgradeCommand struct {
 	DataDir  string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
-	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT, or else the salt that coffer dev created. Without a salt, keyed hashes are not checked."`
+	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: COFFER_HMAC_KEY, or else the salt that coffer dev created. Without a salt, keyed hashes are not checked."`
 }
 
 // Help describes the keys that the command needs, and what happens to the old files.

@@ -4,9 +4,11 @@ import (
 	"context"
 	"net/url"
 	"os"
+	"slices"
 
 	"github.com/alecthomas/kong"
 
+	"coffer/fsm/identity"
 	"coffer/http/admin"
 	"coffer/node/command/operator"
 	"coffer/store/visible"
@@ -28,6 +30,20 @@ type userCommand struct {
 	Reset   userResetCommand  `cmd:"" name:"reset-password" help:"Print a password reset link for a user who cannot receive mail. It works once, within an hour. For virtuoz and mypayverse it is a code, which works only while the second factor is off."`
 }
 
+// print writes users as JSON, which has the stored names of their roles, or as a table. Unless AEVION is served, the table
+// has the neutral names.
+func (u *userCommand) print(ctx context.Context, users ...admin.User) error {
+	if u.JSON || u.operator().Serves(ctx, identity.AEVION) {
+		return operator.PrintUsers(os.Stdout, u.JSON, users...)
+	}
+	for _, user := range users {
+		if at := slices.Index(user.Roles, identity.MoneyAdmin); at >= 0 {
+			user.Roles[at] = identity.LedgerAdmin
+		}
+	}
+	return operator.PrintUsers(os.Stdout, u.JSON, users...)
+}
+
 type userListCommand struct{}
 
 func (userListCommand) Run(ctx context.Context, u *userCommand) error {
@@ -35,7 +51,7 @@ func (userListCommand) Run(ctx context.Context, u *userCommand) error {
 	if err != nil {
 		return err
 	}
-	return operator.PrintUsers(os.Stdout, u.JSON, users...)
+	return u.print(ctx, users...)
 }
 
 type userShowCommand struct {
@@ -48,7 +64,7 @@ func (s *userShowCommand) Run(ctx context.Context, u *userCommand) error {
 	if err != nil {
 		return err
 	}
-	return operator.PrintUsers(os.Stdout, u.JSON, user)
+	return u.print(ctx, user)
 }
 
 type userRoleCommand struct {
@@ -74,7 +90,7 @@ func (u *userCommand) change(ctx context.Context, parsed *kong.Context, who, rol
 	if err != nil {
 		return err
 	}
-	return operator.PrintUsers(os.Stdout, u.JSON, user)
+	return u.print(ctx, user)
 }
 
 type userResetCommand struct {

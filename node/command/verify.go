@@ -45,8 +45,9 @@ func (s signedBy) policy() (*audit.Policy, error) {
 type verifyNodeCommand struct {
 	archived
 	signedBy
+	detailed
 	DataDir  string   `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
-	SaltFile string   `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT, or else the salt that coffer dev created."`
+	SaltFile string   `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: COFFER_HMAC_KEY, or else the salt that coffer dev created."`
 	Only     []string `placeholder:"CHECK" help:"Checks to run: pages, rows, log, chain, tree, balances, invariants. Default all."`
 	JSON     bool     `name:"json" help:"Print the report as JSON."`
 
@@ -61,7 +62,7 @@ func (v *verifyNodeCommand) Run(ctx context.Context) error {
 	node.CollectLess()
 	code, err := offline.VerifyCommand(ctx, offline.VerifyFlags{
 		DataDir: v.DataDir, SaltFile: v.SaltFile, Archive: offline.Archive{Dir: v.ArchiveDir, Optional: v.quick}, Policy: policy,
-		Only: v.Only, JSON: v.JSON, Out: os.Stdout, Progress: os.Stderr,
+		Only: v.Only, JSON: v.JSON, Verbose: v.Verbose, Out: os.Stdout, Progress: os.Stderr,
 	}, os.LookupEnv)
 	if err != nil || code != 0 {
 		return coded{code, err}

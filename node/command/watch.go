@@ -12,6 +12,7 @@ import (
 )
 
 type watchCommand struct {
+	trusting
 	Base  []string      `required:"" env:"COFFER_BASE,SMOKE_BASE" placeholder:"URL,..." help:"Base URLs of the servers, such as https://a.bank.example,https://b.bank.example."`
 	Every time.Duration `default:"5s" help:"Time between two requests to a module, at least a second. They count towards the rate limit of reads."`
 	Once  bool          `help:"Send ten requests and print the table. If something is not healthy, print it at once and exit with 1."`
@@ -33,6 +34,9 @@ a line for each module. Ctrl-C ends it.`
 }
 
 func (w *watchCommand) Run(ctx context.Context) error {
+	if err := w.trust(); err != nil {
+		return err
+	}
 	if w.Every < time.Second {
 		return exit.Usage{Err: errors.New("--every must be at least 1s")}
 	}

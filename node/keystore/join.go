@@ -49,7 +49,7 @@ func (f Fingerprints) Misfit(shared JoinSecrets) string {
 	case len(f.Salts) == 0:
 		return ""
 	case f.Salts[0] != shared.SaltID.String():
-		return fmt.Sprintf("VEILNETX_SALT has the fingerprint %s, the cluster's salt has %s", f.Salts[0], shared.SaltID)
+		return fmt.Sprintf("COFFER_HMAC_KEY has the fingerprint %s, the cluster's salt has %s", f.Salts[0], shared.SaltID)
 	}
 	return missingSalt(f.Salts, shared.Salts)
 }

@@ -11,7 +11,7 @@ import (
 	"coffer/store"
 )
 
-// nextSalt begins each later salt in VEILNETX_SALT. A mere comma or line break may be part of a salt.
+// nextSalt begins each later salt in COFFER_HMAC_KEY. A mere comma or line break may be part of a salt.
 const nextSalt = "\nnext: "
 
 // ParseSalts reads a key ring. Its first salt founded the ledger and goes on to key what
@@ -62,9 +62,9 @@ func CheckSalts(db *store.DB, ring *ledgerchain.KeyRing) error {
 	case len(used) == 0 || used[0] == first:
 		return holdsSalts(ring, used)
 	case len(used) == 1 && ledgerchain.Size(v) > 0:
-		return exit.Refused("the chain was written under salt %s, VEILNETX_SALT is %s", used[0], first)
+		return exit.Refused("the chain was written under salt %s, COFFER_HMAC_KEY is %s", used[0], first)
 	default:
-		return exit.Refused("the ledger was founded under salt %s, VEILNETX_SALT is %s", used[0], first)
+		return exit.Refused("the ledger was founded under salt %s, COFFER_HMAC_KEY is %s", used[0], first)
 	}
 }
 
@@ -78,7 +78,7 @@ func holdsSalts(ring *ledgerchain.KeyRing, used []ledgerchain.SaltID) error {
 func missingSalt(held []string, used []ledgerchain.SaltID) string {
 	for _, id := range used {
 		if !slices.Contains(held, id.String()) {
-			return fmt.Sprintf("the chain was rotated to salt %s, VEILNETX_SALT holds %s", id, strings.Join(held, ", "))
+			return fmt.Sprintf("the chain was rotated to salt %s, COFFER_HMAC_KEY holds %s", id, strings.Join(held, ", "))
 		}
 	}
 	return ""

@@ -16,6 +16,7 @@ import (
 	"coffer/ledgerchain"
 	"coffer/node/datadir"
 	"coffer/node/exit"
+	"coffer/node/variables"
 	"coffer/store/osfile"
 )
 
@@ -59,9 +60,11 @@ func SecretsFrom(lookup func(string) (string, bool)) (Secrets, error) {
 		mistakes = append(mistakes, err)
 		return secret
 	}
+	salt, err := ReadSalt(lookup)
+	mistakes = append(mistakes, err)
 	s := Secrets{
 		JWT:      read("AUTH_JWT_SECRET"),
-		Salt:     read(SaltNames...),
+		Salt:     salt,
 		Data:     read("COFFER_DATA_KEY", "QPAYNET_ENCRYPTION_KEY"),
 		Chain:    read(evm.KeyVariable),
 		ZTideKey: read("ZTIDE_SERVICE_KEY"),
@@ -94,8 +97,19 @@ func (s *Secrets) Parse() (first *ledgerchain.Salt, salts *ledgerchain.KeyRing, 
 	return first, salts, given, err
 }
 
-// SaltNames are the variables that may hold the chain's salt.
-var SaltNames = []string{"VEILNETX_SALT", "SHARD_HMAC_SECRET"}
+// ReadSalt reads the HMAC key of the hash chain from whichever of its variables is set. It refuses different keys under the
+// two present names, because it cannot know which one the chain needs.
+func ReadSalt(lookup func(string) (string, bool)) (Secret, error) {
+	salt, err := ReadSecret(lookup, variables.HMACKey, variables.OlderHMACKey, "SHARD_HMAC_SECRET")
+	if err != nil {
+		return salt, err
+	}
+	older, err := ReadSecret(lookup, variables.OlderHMACKey)
+	if err == nil && older != "" && older != salt {
+		err = exit.Usage{Err: variables.TwoValues(variables.HMACKey, variables.OlderHMACKey)}
+	}
+	return salt, err
+}
 
 // ReadSecret is the first of some variables that is set.
 func ReadSecret(lookup func(string) (string, bool), names ...string) (Secret, error) {
@@ -130,7 +144,7 @@ func lookupAsGiven(lookup func(string) (string, bool), name string) (string, err
 }
 
 // ErrNotSet follows the name of a secret that production needs.
-var ErrNotSet = errors.New("is not set: production does not generate it")
+var ErrNotSet = errors.New("is not set, and coffer serve generates no secrets")
 
 // Check says what a mode does not accept. Missing secrets are generated in
 // development.
@@ -147,12 +161,12 @@ func (s *Secrets) Check(mode string) error {
 	}
 	switch {
 	case s.Salt == "" && production:
-		mistakes = append(mistakes, fmt.Errorf("VEILNETX_SALT %w", ErrNotSet))
+		mistakes = append(mistakes, fmt.Errorf("COFFER_HMAC_KEY %w", ErrNotSet))
 	case s.Salt != "" && len(s.Salt) < ShortestSecret:
-		mistakes = append(mistakes, fmt.Errorf("VEILNETX_SALT is shorter than %d bytes", ShortestSecret))
+		mistakes = append(mistakes, fmt.Errorf("COFFER_HMAC_KEY is shorter than %d bytes", ShortestSecret))
 	default:
 		if _, err := KeyRing(s.Salt); err != nil {
-			mistakes = append(mistakes, fmt.Errorf("VEILNETX_SALT: %w", err))
+			mistakes = append(mistakes, fmt.Errorf("COFFER_HMAC_KEY: %w", err))
 		}
 	}
 	if s.Data == "" && production {
@@ -189,7 +203,7 @@ func (s *Secrets) Generate(dir string) (made []string, err error) {
 		text           *Secret
 		make           bool
 	}{
-		{TokenKeyFile, "AUTH_JWT_SECRET", &s.JWT, true}, {SaltFile, "VEILNETX_SALT", &s.Salt, fresh}, {DataKeyFile, "COFFER_DATA_KEY", &s.Data, fresh},
+		{TokenKeyFile, "AUTH_JWT_SECRET", &s.JWT, true}, {SaltFile, "COFFER_HMAC_KEY", &s.Salt, fresh}, {DataKeyFile, "COFFER_DATA_KEY", &s.Data, fresh},
 	} {
 		if *kept.text != "" {
 			continue

@@ -263,7 +263,7 @@ func MakeBackupKey(path string) (recipient string, err error) {
 // ReadSalt reads the chain salt from a file or the environment; empty for none.
 func ReadSalt(path string, lookup func(string) (string, bool)) (keystore.Secret, error) {
 	if path == "" {
-		return keystore.ReadSecret(lookup, keystore.SaltNames...)
+		return keystore.ReadSalt(lookup)
 	}
 	text, err := os.ReadFile(path)
 	if err != nil {

@@ -26,6 +26,7 @@ type VerifyFlags struct {
 	Policy   *audit.Policy
 	Only     []string
 	JSON     bool
+	Verbose  bool      // list all that is not covered, with its tables
 	Out      io.Writer // the report
 	Progress *os.File  // a bar, if it is a terminal
 }
@@ -55,7 +56,7 @@ func VerifyCommand(ctx context.Context, f VerifyFlags, lookup func(string) (stri
 		encoder.SetIndent("", "  ")
 		err = encoder.Encode(report)
 	} else {
-		err = report.print(f.Out)
+		err = report.print(f.Out, f.Verbose)
 	}
 	if err != nil {
 		return VerifyUsage, err
@@ -77,18 +78,18 @@ func StoredSalt(dir, file string, lookup func(string) (string, bool)) (keystore.
 		}
 		return unwrapFile("--salt-file", text)
 	}
-	if salt, err := keystore.ReadSecret(lookup, keystore.SaltNames...); err != nil || salt != "" {
+	if salt, err := keystore.ReadSalt(lookup); err != nil || salt != "" {
 		return salt, err
 	}
 	return keystore.StoredSecret(filepath.Join(dir, datadir.SecretsDir, keystore.SaltFile))
 }
 
 // print writes one line per check, and what is wrong below it.
-func (r *VerifyReport) print(out io.Writer) error {
+func (r *VerifyReport) print(out io.Writer, verbose bool) error {
 	var text strings.Builder
 	visible.Fprintf(&text, "%s: ledger %s, node %s\n", r.DataDir, display.OrDash(r.LedgerID), display.OrDash(r.NodeID))
 	visible.Fprintf(&text, "state of log index %d: %d entries, head %s, root %s\n", r.Index, r.Entries, display.OrDash(r.HeadHash), display.OrDash(r.RootHash))
-	for _, line := range DescribeGaps(r.NotCovered) {
+	for _, line := range GapLines(r.NotCovered, verbose) {
 		visible.Fprintln(&text, line)
 	}
 	for _, c := range r.Checks {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize/english"
+
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/modules"
@@ -13,6 +15,8 @@ import (
 	"coffer/node/display"
 	"coffer/store"
 )
+
+const withoutArchive = "archived history and what follows from it, because no --archive-dir was given"
 
 // coverage gathers what a good verdict on a state leaves open. A table that it does not name cannot differ
 // from what the chain says of it.
@@ -89,7 +93,7 @@ func (c *coverage) addTables() {
 	for _, module := range fsm.WithSystem(modules.All()) {
 		declared := module.Tables
 		if c.lacksArchive {
-			c.add("archived history and what follows from it, because no --archive-dir was given", declared.Derived...)
+			c.add(withoutArchive, declared.Derived...)
 		}
 		for _, table := range slices.Concat(declared.Bound, declared.Unbound) {
 			isBound := slices.Contains(declared.Bound, table)
@@ -134,21 +138,31 @@ func (c *coverage) whyUnsealed() string {
 	return fmt.Sprintf("tables that differ from the seal at entry %d, by later business or by tampering", c.seal.Index)
 }
 
-// SummarizeGaps words each gap in one line, and leaves the names of its tables to the JSON of the report.
-func SummarizeGaps(gaps []rules.Gap) (lines []string) {
-	hasTables := false
-	for _, gap := range gaps {
-		lines = append(lines, "not covered: "+gap.What)
-		hasTables = hasTables || len(gap.Tables) > 0
+// GapLines words what a verification has not covered. Unless verbose is set, it sums up in one line the gaps that only concern
+// tables, and keeps a line for each gap that concerns the history itself.
+func GapLines(gaps []rules.Gap, verbose bool) (lines []string) {
+	if verbose {
+		return describeGaps(gaps)
 	}
-	if hasTables {
-		lines = append(lines, "    To see these tables, send the standard output to a file, and read notCovered there.")
+	tables := map[string]bool{}
+	for _, gap := range gaps {
+		isOfHistory := len(gap.Tables) == 0 || slices.Contains(gap.Tables, store.NameOf(ledgerchain.Journal())) || gap.What == withoutArchive
+		if isOfHistory {
+			lines = append(lines, "not covered: "+gap.What)
+			continue
+		}
+		for _, table := range gap.Tables {
+			tables[table] = true
+		}
+	}
+	if len(tables) > 0 {
+		lines = append(lines, "not covered: "+english.Plural(len(tables), "table", "")+" that the hash chain does not prove in full; --verbose lists them, with the reasons")
 	}
 	return lines
 }
 
-// DescribeGaps words each gap for a report, with its tables below it. A name such as outbox.* stands for all tables that begin so.
-func DescribeGaps(gaps []rules.Gap) (lines []string) {
+// describeGaps words each gap for a report, with its tables below it. A name such as outbox.* stands for all tables that begin so.
+func describeGaps(gaps []rules.Gap) (lines []string) {
 	families := map[string][]string{}
 	for _, module := range fsm.WithSystem(modules.All()) {
 		for _, table := range module.Tables.All() {

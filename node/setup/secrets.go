@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	saltVariable            = "VEILNETX_SALT"
+	saltVariable            = variables.HMACKey
 	keyServiceAuthorityFile = "transit-ca.pem"
 )
 

@@ -20,7 +20,7 @@ func Known(flags ...[]string) Names {
 		names.add(variables...)
 	}
 	for _, s := range settings.All() {
-		names.add(strings.Fields(s.Name + " " + s.Former)...)
+		names.add(s.Names()...)
 	}
 	for _, group := range Groups {
 		for _, v := range group.Variables {

@@ -1,6 +1,20 @@
 package variables
 
-import "slices"
+import (
+	"fmt"
+	"slices"
+)
+
+// The two names of the variable with the HMAC key of the hash chain.
+const (
+	HMACKey      = "COFFER_HMAC_KEY"
+	OlderHMACKey = "VEILNETX_SALT"
+)
+
+// TwoValues is the error for two names of one variable that have different values. It quotes neither, since they may be secret.
+func TwoValues(name, other string) error {
+	return fmt.Errorf("%s and %s are two names for the same thing, but have different values: remove one of them", name, other)
+}
 
 // Variable is one that a node reads, and that is neither a flag nor a setting.
 type Variable struct {
@@ -46,8 +60,10 @@ type Group struct {
 var Groups = []Group{
 	{"Secrets", true, []Variable{
 		{Name: "AUTH_JWT_SECRET", File: "jwt", Meaning: "Signs session tokens. [Required](../operate/keys.md) in production."},
-		{Name: "VEILNETX_SALT", File: "salt", Meaning: "The key of the hash chain. Required in production."},
-		{Name: "SHARD_HMAC_SECRET", AliasOf: "VEILNETX_SALT", Compare: Never, Meaning: "An older name of `VEILNETX_SALT`."},
+		// Nodes compare this key by its fingerprint, so that each may give it under another name.
+		{Name: HMACKey, File: "salt", Compare: Never, Meaning: "The HMAC key of the hash chain, also called its salt. Required in production."},
+		{Name: OlderHMACKey, AliasOf: HMACKey, Compare: Never, Meaning: "Another name of `COFFER_HMAC_KEY`. If both are set, they must be equal."},
+		{Name: "SHARD_HMAC_SECRET", AliasOf: OlderHMACKey, Compare: Never, Meaning: "An older name of `COFFER_HMAC_KEY`."},
 		{Name: "COFFER_DATA_KEY", File: "data", Meaning: "Encrypts personal data. Required in production."},
 		// This is no alias, because the upgrade from 0.0 reads it beside another COFFER_DATA_KEY.
 		{Name: "QPAYNET_ENCRYPTION_KEY", Compare: Never, Meaning: "An older name of `COFFER_DATA_KEY`."},
@@ -120,7 +136,7 @@ var Groups = []Group{
 		{Name: "COFFER_TRANSIT_URL", Compare: Never, Meaning: "The transit engine of the key service, such as `https://HOST/v1/transit`."},
 		{Name: "COFFER_TRANSIT_CA_FILE", Compare: Never, Meaning: "The certificate authorities of that service, in place of the system's."},
 		{Name: "NODE_ENV", Compare: Never,
-			Meaning: "The mode, `development` or `production`, if `AEVION_ENV` is not set. It overrides the choice of `dev` or `serve`."},
+			Meaning: "The mode, `development` or `production`, if `COFFER_MODE` is not set. It overrides the choice of `dev` or `serve`."},
 		{Name: "PORT", Compare: Never, Meaning: "The port of the public API on 127.0.0.1, if no address is given."},
 	}},
 }

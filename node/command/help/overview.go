@@ -15,7 +15,7 @@ const columns = 80
 
 // Overview lists the top-level commands under their tag topic, each with its tag summary.
 func Overview(root *kong.Node) string {
-	text := "Usage: coffer <command> [flags]\n\n" + display.Wrap(root.Help, columns, 0, 0)
+	text := "Usage: coffer <command> [flags]\n\n" + display.WrapAdvice(root.Help, columns, 0, 0)
 	topic := ""
 	for _, c := range commandsOf(root) {
 		if c.Tag.Get("topic") != topic {
@@ -25,7 +25,7 @@ func Overview(root *kong.Node) string {
 		text += fmt.Sprintf("  %-12s%s\n", c.Name, summaryOf(c))
 	}
 	return text + "\nEvery command takes --config=FILE, with lines of NAME=value ($COFFER_CONFIG).\n" +
-		"Run \"coffer <command> --help\" for its flags and the commands below it.\n"
+		"Run \"coffer help <command>\" for its flags and the commands below it.\n"
 }
 
 func commandsOf(parent *kong.Node) (shown []*kong.Node) {

@@ -59,12 +59,14 @@ func PrintRevokedKey(out io.Writer, k admin.LedgerKey) error {
 	return err
 }
 
-// PrintLedgers writes them as a table.
+// PrintLedgers writes them as a table, without the unused ledgers of APIs that are switched off.
 func PrintLedgers(out io.Writer, all admin.Ledgers) error {
 	table := visible.NewTable(out)
 	table.Row("NAME", "API", "TIME ZONE")
 	for _, l := range all.Items {
-		table.Row(l.Name, l.API, l.Timezone)
+		if !l.SwitchedOff {
+			table.Row(l.Name, l.API, l.Timezone)
+		}
 	}
 	return table.Flush()
 }

@@ -17,10 +17,12 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"coffer/fsm"
+	"coffer/fsm/settings"
 	"coffer/http/admin"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/node/adminsocket"
+	"coffer/node/command/help"
 	"coffer/node/datadir"
 	"coffer/node/display"
 	"coffer/node/exit"
@@ -73,9 +75,10 @@ func PrintAsAPI(out io.Writer, answer any) error {
 }
 
 // PrintOverview prints an overview for people.
-func PrintOverview(out io.Writer, o *admin.Overview) error {
-	s := screen{width: cmp.Or(display.Width(out), 100), now: o.Time.Store().Std()}
-	s.say(0, "%s Ledger %s, coffer %s, asked at node %s. It runs release %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID, o.Node.Release)
+func PrintOverview(out io.Writer, o *admin.Overview, advice help.Completer) error {
+	s := screen{width: cmp.Or(display.Width(out), 100), now: o.Time.Store().Std(), advice: advice}
+	headline := fmt.Sprintf("%s Ledger %s, coffer %s, asked at node %s. It runs release %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID, o.Node.Release)
+	s.text.WriteString(display.Wrap(headline, s.width, 0, 2))
 	if isRemoved(o) { // All else that it knows is old, and its silent peers would look lost.
 		s.findings(o.Findings)
 		_, err := visible.WriteLines(out, s.text.String())
@@ -169,13 +172,14 @@ func roleOf(m admin.Member, leader string) string {
 
 // screen is the text of an overview.
 type screen struct {
-	text  strings.Builder
-	width int
-	now   time.Time
+	text   strings.Builder
+	width  int
+	now    time.Time
+	advice help.Completer
 }
 
 func (s *screen) say(indent int, format string, values ...any) {
-	s.text.WriteString(display.Wrap(fmt.Sprintf(format, values...), s.width, indent, indent+2))
+	s.text.WriteString(display.WrapAdvice(s.advice.Complete(fmt.Sprintf(format, values...)), s.width, indent, indent+2))
 }
 
 // alarms shows each kind with its remedy once.
@@ -191,13 +195,13 @@ func (s *screen) alarms(all []admin.Alarm) {
 		raised := slices.DeleteFunc(slices.Clone(all), func(a admin.Alarm) bool { return a.Kind != kind })
 		s.text.WriteString("\n")
 		for _, a := range raised[:min(len(raised), maxAlarmsOfAKind)] {
-			s.say(0, "ALARM %s %s: %s", a.Kind, a.Node, cmp.Or(a.Reason, "no reason given"))
+			s.say(0, "ALARM %s %s: %s", a.Kind, settings.NeutralName(a.Node), cmp.Or(a.Reason, "no reason given"))
 			hidden--
 		}
 		s.say(2, "%s (%s)", raised[0].Remedy, raised[0].Manual)
 	}
 	if hidden > 0 {
-		s.say(0, "coffer alarm list shows %d more.", hidden)
+		s.say(0, "%d more are not shown: see coffer alarm list.", hidden)
 	}
 }
 
@@ -218,7 +222,7 @@ func (s *screen) findings(all []admin.Finding) {
 		s.say(0, "PROBLEM %s: %s", strings.Join(nodes[text], ", "), text)
 	}
 	if len(texts) > maxFindings {
-		s.say(0, "coffer status --json shows %d more.", len(texts)-maxFindings)
+		s.say(0, "%d more are not shown: see coffer status --json.", len(texts)-maxFindings)
 	}
 }
 
@@ -258,7 +262,7 @@ func (s *screen) facts(o *admin.Overview) {
 
 func (s *screen) fact(label, text string) {
 	const column = 11
-	wrapped := display.Wrap(text, s.width, column, column)
+	wrapped := display.WrapAdvice(s.advice.Complete(text), s.width, column, column)
 	s.text.WriteString(label + wrapped[len(label):])
 }
 

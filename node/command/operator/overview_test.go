@@ -14,6 +14,7 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/api"
+	"coffer/node/command/help"
 	"coffer/node/datadir"
 	"coffer/store"
 )
@@ -51,7 +52,7 @@ func TestStatusTellsWhatANodeOfRelease03Knows(t *testing.T) {
 	defer server.Close()
 	overview, err := NewOperator(".").Overview(t.Context(), ".")
 	var screen strings.Builder
-	err = errors.Join(err, PrintOverview(&screen, &overview))
+	err = errors.Join(err, PrintOverview(&screen, &overview, help.Completer{}))
 	if err != nil || overview.Well || !overview.Tolerated || !strings.Contains(screen.String(), "PROBLEM a: It runs an older release") {
 		t.Errorf("%v:\n%s", err, &screen)
 	}
@@ -61,7 +62,7 @@ func TestStatusSaysThatNeitherFileIsScrubbedYet(t *testing.T) {
 	var sent, screen bytes.Buffer
 	var received admin.Overview
 	err := PrintAsAPI(&sent, admin.Overview{Time: api.Time(store.Day), Scrubs: &admin.Scrubs{}})
-	err = errors.Join(err, json.Unmarshal(sent.Bytes(), &received), PrintOverview(&screen, &received))
+	err = errors.Join(err, json.Unmarshal(sent.Bytes(), &received), PrintOverview(&screen, &received, help.Completer{}))
 	want := "state.db not yet since the start; raft.db not yet since the start"
 	if err != nil || !strings.Contains(screen.String(), want) {
 		t.Errorf("%v:\n%s", err, &screen)

@@ -4,8 +4,10 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 
 	"coffer/fsm/settings"
+	"coffer/http/admin"
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/store/visible"
@@ -29,12 +31,26 @@ func ListSettings(ctx context.Context, dataDir string, out io.Writer) error {
 	table := visible.NewTable(out)
 	table.Row("NAME", "VALUE", "DEFAULT", "ORIGIN", "MEANING")
 	for _, s := range all.Settings {
+		if s.Alias != "" {
+			s.Doc += "; also called " + s.Alias
+		}
 		if s.Danger != "" {
 			s.Doc += " [dangerous: " + s.Danger + "]"
 		}
 		table.Printf("%s\t%s\t%s\t%s\t%s\n", s.Name, display.OrDash(s.Value), display.OrDash(s.Default), s.Origin, s.Doc)
 	}
 	return table.Flush()
+}
+
+// Serves reports whether the node serves an API. It says yes if the node cannot tell, because that is the default.
+func (o *Operator) Serves(ctx context.Context, api string) bool {
+	all, _ := o.Settings(ctx)
+	at := slices.IndexFunc(all.Settings, func(s admin.Setting) bool { return s.Name == settings.Surfaces.Name })
+	if at < 0 {
+		return true
+	}
+	chosen := settings.Surfaces.Parse(all.Settings[at].Value)
+	return len(chosen) == 0 || slices.Contains(chosen, api)
 }
 
 // GetSetting prints one value of a running node.
@@ -44,12 +60,12 @@ func GetSetting(ctx context.Context, dataDir, name string, out io.Writer) error 
 		return err
 	}
 	for _, s := range all.Settings {
-		if s.Name == name {
+		if s.Name == name || s.Alias != "" && s.Alias == name {
 			_, err := visible.Fprintln(out, s.Value)
 			return err
 		}
 	}
-	return exit.Usage{Err: fmt.Errorf("there is no setting %s", name)}
+	return exit.Usage{Err: fmt.Errorf("there is no setting %s: to see all names, run coffer settings list", name)}
 }
 
 // SetSetting changes one value of a running node, or takes it back with nil.

@@ -69,7 +69,7 @@ func send(request *http.Request) (a answer) {
 	began := time.Now()
 	response, err := client.Do(request)
 	if err != nil {
-		return answer{took: time.Since(began), err: err}
+		return answer{took: time.Since(began), err: withTrustAdvice(err)}
 	}
 	a.body, err = io.ReadAll(io.LimitReader(response.Body, 1<<20))
 	a.err = errors.Join(err, response.Body.Close())

@@ -10,31 +10,23 @@ import (
 	"coffer/fsm/settings"
 )
 
-// settingGroups sorts the settings under headings. A setting belongs to the first
-// group that has a word which its name contains.
-var settingGroups = []struct{ heading, words string }{
-	{"Qash", "QASH"},
-	{"VaultsPay", "VAULTSPAY"},
-	{"VirtuOZ", "VIRTUOZ"},
-	{"MyPayVerse", "MYPAYVERSE COFFER_CHAIN_"},
-	{"The whole installation", "COFFER_ _URL AEVION_ENV AEVION_CHAIN_ WEBHOOK CORS_"},
-	{"AEVION", "_"},
+// settingHeadings has the heading for the settings of each API.
+var settingHeadings = map[string]string{
+	"": "All installations", "aevion": "The AEVION API", "qash": "The Qash API", "vaultspay": "The VaultsPay API", "virtuoz": "The VirtuOZ API",
+	"mypayverse": "The MyPayVerse API",
 }
 
-func groupOf(s *settings.Setting) string {
-	for _, group := range settingGroups {
-		if slices.ContainsFunc(strings.Fields(group.words), func(word string) bool { return strings.Contains(s.Name, word) }) {
-			return group.heading
-		}
-	}
-	return "Others"
-}
+func groupOf(s *settings.Setting) string { return settingHeadings[s.API()] }
+
+func nameOf(s *settings.Setting) string { return settings.NeutralName(s.Name) }
 
 func TestTheReferenceOfSettingsIsCurrent(t *testing.T) {
 	newLedger := fsmtest.New(t, fsmtest.Options{Modules: modules.All()}).View()
 	defer newLedger.Close()
 	all := settings.All()
-	slices.SortFunc(all, func(a, b *settings.Setting) int { return strings.Compare(groupOf(a)+" "+a.Name, groupOf(b)+" "+b.Name) })
+	slices.SortFunc(all, func(a, b *settings.Setting) int {
+		return strings.Compare(groupOf(a)+" "+nameOf(a), groupOf(b)+" "+nameOf(b))
+	})
 
 	var p page
 	for i, s := range all {
@@ -50,23 +42,25 @@ func TestTheReferenceOfSettingsIsCurrent(t *testing.T) {
 			defaults = "`production` under `serve`, `development` under `dev`"
 		}
 		meaning := s.Doc
-		if s.Former != "" {
-			meaning += "; also called " + code(s.Former)
+		for _, other := range s.Names() {
+			if other != nameOf(s) {
+				meaning += "; also called " + code(other)
+			}
 		}
-		p.row(code(s.Name), defaults, meaning)
+		p.row(code(nameOf(s)), defaults, meaning)
 	}
 	p.printf("\n## Guarded settings\n\nUnder [dual control](../operate/dual-control.md), changing one of these needs two operators.\n")
 	p.table("setting", "why")
 	for _, s := range all {
 		if s.Danger() != "" {
-			p.row(code(s.Name), s.Danger())
+			p.row(code(nameOf(s)), s.Danger())
 		}
 	}
 	p.printf("\nWhile `COFFER_DUAL_CONTROL_STRICT` is 1, so do these.\n")
 	p.table("setting", "why")
 	for _, s := range all {
 		if s.StrictDanger() != "" {
-			p.row(code(s.Name), s.StrictDanger())
+			p.row(code(nameOf(s)), s.StrictDanger())
 		}
 	}
 	p.expectIn(t, "settings.md")

@@ -37,9 +37,14 @@ var offeredDifferences = map[string][]difference{
 		{`setting FRONTEND_URL in `, "without it, links lead to the node and not to https://aevion.app"},
 		{`setting QPAYNET_HIDE_COUNTERPARTY_BALANCE in production `, "a payer could learn the balance of any payee"},
 	},
-	"38a5aa41": {silenceByFormat},
-	"a5479d73": {silenceByFormat},
+	"b52b99c":  {obviousLedger},
+	"55a99afe": {obviousLedger},
+	"38a5aa41": {silenceByFormat, obviousLedger},
+	"a5479d73": {silenceByFormat, obviousLedger},
+	"6d008242": {obviousLedger},
 }
+
+var obviousLedger = difference{`command (payment|report)[a-z -]*: --tenant defaults to "aevion"`, "that is still the default wherever AEVION is served or was used, and the node now applies it"}
 
 var silenceByFormat = difference{`command payment link set: --silence defaults to "4h"`, "that is still the default for every format of the release, and the node now applies it"}
 

@@ -20,6 +20,7 @@ import (
 	"testing"
 	"time"
 
+	"coffer/node/command/help"
 	"coffer/node/command/operator"
 	"coffer/node/datadir"
 	"coffer/node/tools/testenv"
@@ -234,7 +235,7 @@ func (h *machine) status() string {
 		return err.Error()
 	}
 	var screen strings.Builder
-	check(h.t, operator.PrintOverview(&screen, &overview))
+	check(h.t, operator.PrintOverview(&screen, &overview, help.Completer{}))
 	return strings.Join(strings.Fields(screen.String()), " ")
 }
 
