@@ -41,7 +41,7 @@ func Unpack(from io.Reader, dir string) error {
 			return nil
 		}
 		if err != nil {
-			return fmt.Errorf("the snapshot is not whole: %w", err)
+			return fmt.Errorf("the snapshot is incomplete: %w", err)
 		}
 		last = header.Name
 		if err := unpackFile(archive, dir, last); err != nil {
@@ -52,7 +52,7 @@ func Unpack(from io.Reader, dir string) error {
 
 func unpackFile(content io.Reader, dir, name string) error {
 	if _, err := ledgerchain.ParseTile(name); err != nil && !slices.Contains([]string{manifestFile, checkpointFile, balancesFile, sealKeyFile}, name) && !slices.Contains(plainNames.all(), name) {
-		return fmt.Errorf("%q is no file of a snapshot", name)
+		return fmt.Errorf("the archive contains %q, which is not a file of a snapshot", name)
 	}
 	path := filepath.Join(dir, filepath.FromSlash(name))
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {

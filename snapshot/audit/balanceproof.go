@@ -70,13 +70,13 @@ func (c *balanceCheck) checkBalance() (string, *Finding) {
 	accounts, _ := ledgerchain.ParseInt(digits)
 	root, err := ledgerchain.ParseHash(text(closing, "root"))
 	if err != nil || c.entry.Kind != ledgerchain.KindClosing || text(payload, "module") != "audit" {
-		return "", found(ExitAccounts, "not_a_closing", "the entry of a closing with its content", c.entry.Kind).at(c.Index)
+		return "", found(ExitAccounts, "not_a_closing", "the entry that closed a period, with its content", c.entry.Kind).at(c.Index)
 	}
 	if stated, proven := c.proof.Ledger+" through "+c.proof.Through, text(closing, "ledger")+" through "+text(closing, "through"); stated != proven {
 		return "", found(ExitAccounts, "other_closing", stated, proven).at(c.Index)
 	}
 	if ledgerchain.CheckInclusion(c.path, uint64(accounts), root, c.proof.Index, c.leaf) != nil {
-		return "", found(ExitTree, "balance_not_included", "a balance that the closing has", "another account, currency, amount or path").at(c.Index)
+		return "", found(ExitTree, "balance_not_included", "a balance that was recorded when the period was closed", "another account, currency, amount or path").at(c.Index)
 	}
 	return "is one of the closing", nil
 }

@@ -59,7 +59,7 @@ func parseBalances(file io.Reader) (balances []ledgerchain.Balance, wrong *Findi
 		}
 		b, ok := parseBalance(line)
 		if !ok || n > 0 && compareBalances(balances[n-1], b) >= 0 {
-			return nil, found(ExitAccounts, "malformed_balance", "canonical lines in rising order", fmt.Sprint("line ", n+1)).in(balancesFile)
+			return nil, found(ExitAccounts, "malformed_balance", "well-formed balances, sorted by currency and account", fmt.Sprint("a malformed or misplaced one in line ", n+1)).in(balancesFile)
 		}
 		balances = append(balances, b)
 	}

@@ -33,7 +33,7 @@ type Export struct {
 	Rows func(from, to uint64, visit func(ledgerchain.Row)) error
 }
 
-var errErasedMeanwhile = errors.New("openings were erased after the checkpoint: export again")
+var errErasedMeanwhile = errors.New("the content of some entries was erased after the checkpoint of this export was signed; export again")
 
 // exporter writes one snapshot.
 type exporter struct {

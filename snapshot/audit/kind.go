@@ -68,7 +68,7 @@ func adviceOnKind(path string, text []byte) string {
 	case filepath.Base(path) == balancesFile:
 		return "A file of this name is part of a snapshot. Check its folder with coffer verify snapshot."
 	case len(text) == 0:
-		return "This file is empty, as after a download that has failed. Ask for it again."
+		return "This file is empty, perhaps because its download failed. Ask for it again."
 	}
 	return ""
 }

@@ -83,7 +83,7 @@ func parseManifest(text string) (m manifest, err error) {
 		}
 	}
 	if m.text() != text {
-		return m, errors.New("lines are out of order or not canonical")
+		return m, errors.New("the lines of the manifest are out of order or not in their standard form")
 	}
 	return m, ledgerchain.CheckLedgerID(m.ledgerID)
 }

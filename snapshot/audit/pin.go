@@ -26,7 +26,7 @@ func (p *Policy) readEarlier(path string) (ledgerchain.Checkpoint, *Finding) {
 	}
 	c, wrong := p.openCheckpoint(path, signed)
 	if wrong != nil && len(signed) == 0 {
-		wrong.advise("This file is empty. Put back your copy of the last audit's checkpoint.")
+		wrong.advise("This file is empty. Replace it with your copy of the checkpoint from the last audit.")
 	}
 	return c.Checkpoint, wrong
 }
@@ -62,7 +62,7 @@ func (v *verification) adviceOnPin() string {
 	if isOriginOf(v.manifest.ledgerID, v.pinned.Origin) {
 		return ""
 	}
-	return fmt.Sprintf("Your pin is of %s, and this snapshot is of %s. Keep a pin for each installation.", v.pinned.Origin, v.manifest.ledgerID)
+	return fmt.Sprintf("Your pin file belongs to the installation %s, and this snapshot belongs to %s. Keep a pin for each installation, in separate files.", v.pinned.Origin, v.manifest.ledgerID)
 }
 
 // pinnedRoot is the root that the entries give at the size of the pin.

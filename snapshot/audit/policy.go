@@ -49,7 +49,7 @@ func ParsePolicy(text []byte) (*Policy, error) {
 		}
 	}
 	if len(p.logs) == 0 || p.quorum == "" {
-		return nil, errors.New("policy: want a log line and a quorum line")
+		return nil, errors.New(`policy: the file needs at least one "log" line and one "quorum" line`)
 	}
 	return &p.Policy, nil
 }
@@ -58,11 +58,11 @@ func (p *policyParser) line(line string) error {
 	words := strings.FieldsFunc(line, func(r rune) bool { return r == ' ' || r == '\t' })
 	switch n := len(words); {
 	case strings.ContainsFunc(line, func(r rune) bool { return r < ' ' && r != '\t' || r == 0x7f }):
-		return errors.New("control character")
+		return errors.New("the line contains a control character")
 	case n == 0 || words[0][0] == '#':
 		return nil
 	case len(p.logs)+len(p.witnesses) > maxPolicyKeys:
-		return fmt.Errorf("more than %d keys", maxPolicyKeys)
+		return fmt.Errorf("the policy has more than %d keys", maxPolicyKeys)
 	case words[0] == "log" && (n == 2 || n == 3):
 		return p.log(words[1])
 	case words[0] == "witness" && (n == 3 || n == 4):
@@ -70,11 +70,11 @@ func (p *policyParser) line(line string) error {
 	case words[0] == "group" && n >= 4:
 		return p.group(words[1], words[2], words[3:])
 	case words[0] != "quorum" || n != 2:
-		return errors.New("not a log, witness, group or quorum line")
+		return errors.New(`the line must be "log KEY", "witness NAME KEY", "group NAME THRESHOLD MEMBER..." or "quorum NAME"`)
 	case p.quorum != "":
-		return errors.New("second quorum")
+		return errors.New(`this is a second "quorum" line, and only one is allowed`)
 	case words[1] != noQuorum && !p.named[words[1]]:
-		return fmt.Errorf("%q is not defined above", words[1])
+		return fmt.Errorf("the quorum %q is not defined above as a witness or a group", words[1])
 	}
 	p.quorum = words[1]
 	return nil
@@ -84,10 +84,10 @@ func (p *policyParser) line(line string) error {
 func (p *policyParser) log(vkey string) error {
 	key, err := note.NewVerifier(vkey)
 	if err != nil {
-		return fmt.Errorf("key of the log: %w", err)
+		return fmt.Errorf(`the key in this "log" line cannot be read: %w`, err)
 	}
 	if slices.ContainsFunc(p.logs, func(other note.Verifier) bool { return other.Name() == key.Name() && other.KeyHash() == key.KeyHash() }) {
-		return errors.New("this log stands twice")
+		return errors.New(`an earlier "log" line has the same key; remove one of the two`)
 	}
 	p.logs = append(p.logs, key)
 	return nil
@@ -96,11 +96,11 @@ func (p *policyParser) log(vkey string) error {
 func (p *policyParser) witness(name, vkey string) error {
 	key, err := ledgerchain.NewVerifier(vkey)
 	if _, notPlain := note.NewVerifier(vkey); err != nil || notPlain == nil {
-		return errors.New("not the public key of a witness (cosignature/v1)")
+		return errors.New("the key is not the public key of a witness (cosignature/v1)")
 	}
 	public := strings.SplitN(vkey, "+", 3)[2]
 	if p.keys[public] {
-		return errors.New("this witness stands twice")
+		return errors.New(`an earlier "witness" line has the same key; remove one of the two`)
 	}
 	p.keys[public] = true
 	p.witnesses = append(p.witnesses, key)
@@ -116,11 +116,11 @@ func (p *policyParser) group(name, rule string, members []string) error {
 		threshold = len(members)
 	}
 	if threshold < 1 || threshold > len(members) {
-		return fmt.Errorf("threshold %q: want any, all or 1 to %d", rule, len(members))
+		return fmt.Errorf("the group's threshold %q must be any, all or a number from 1 to %d", rule, len(members))
 	}
 	for _, member := range members {
 		if !p.named[member] || p.grouped[member] {
-			return fmt.Errorf("%q is not defined above, or is a member already", member)
+			return fmt.Errorf("the group member %q is not defined above, or is already a member of a group", member)
 		}
 		p.grouped[member] = true
 	}
@@ -129,7 +129,7 @@ func (p *policyParser) group(name, rule string, members []string) error {
 
 func (p *policyParser) define(v voter) error {
 	if v.name == noQuorum || p.named[v.name] {
-		return fmt.Errorf("the name %q is taken", v.name)
+		return fmt.Errorf("the name %q is taken; give each witness and group its own name", v.name)
 	}
 	p.named[v.name] = true
 	p.voters = append(p.voters, v)

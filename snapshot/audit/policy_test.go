@@ -39,20 +39,20 @@ func TestQuorumsAreThoseOfAStockVerifier(t *testing.T) {
 
 func TestADoubtfulPolicyIsRefused(t *testing.T) {
 	for lines, words := range map[string]string{
-		"":                        "a quorum line",
+		"":                        `one "quorum" line`,
 		"quorum w2":               "not defined",
-		"quorum w1\nquorum none":  "second quorum",
+		"quorum w1\nquorum none":  `second "quorum" line`,
 		"quorum w1\r":             "control character",
-		"qourum w1":               "not a log",
+		"qourum w1":               `the line must be "log KEY"`,
 		"group g 0 w1":            "threshold",
 		"group g 2 w1":            "threshold",
-		"group g 2 w1 w1":         "a member already",
+		"group g 2 w1 w1":         "already a member",
 		"group g any none":        "not defined",
 		"group none any w1":       "is taken",
-		"log key":                 "key of the log",
-		logLine(ledgerID):         "log stands twice",
+		"log key":                 `the key in this "log" line`,
+		logLine(ledgerID):         `"log" line has the same key`,
 		"witness " + logLine("w"): "not the public key of a witness",
-		"witness w2 " + ledgerchain.CosignatureVerifierKey("w2", publicOf("w1")): "witness stands twice",
+		"witness w2 " + ledgerchain.CosignatureVerifierKey("w2", publicOf("w1")): `"witness" line has the same key`,
 	} {
 		_, refusal := ReadPolicy(fileWith(t, []byte(logLines+witnessLine("w1")+lines)))
 		if refusal == nil {

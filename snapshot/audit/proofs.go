@@ -51,7 +51,7 @@ func (c *receiptCheck) parse(text []byte) (err error) {
 
 func (c *receiptCheck) checkInclusion() (string, *Finding) {
 	if err := ledgerchain.CheckInclusion(c.Proof, c.tree.Size, c.tree.Root, c.Index, ledgerchain.Leaf(c.Entry)); err != nil {
-		return "", found(ExitTree, "not_included", "a path to "+describeTree(c.tree.Size, c.tree.Root), err).at(c.Index)
+		return "", found(ExitTree, "not_included", "a proof that the entry is in the signed history of "+describeTree(c.tree.Size, c.tree.Root), err).at(c.Index)
 	}
 	if c.entry.Index != c.Index {
 		return "", found(ExitChain, string(ledgerchain.SequenceGap), c.Index, c.entry.Index).at(c.Index)
@@ -113,7 +113,7 @@ func checkExtends(older, newer ledgerchain.Checkpoint, proofPath string) *Findin
 		proof = append(proof, hash)
 	}
 	if err := ledgerchain.CheckConsistency(proof, newer.Size, newer.Root, older.Size, older.Root); err != nil {
-		return found(ExitPin, "fork", "a proof from "+describeTree(older.Size, older.Root), err)
+		return found(ExitPin, "fork", "a proof that the history continues from "+describeTree(older.Size, older.Root), err)
 	}
 	return nil
 }

@@ -68,7 +68,7 @@ func (v *verification) checkClosings() (string, *Finding) {
 	derived := 0
 	for _, c := range v.books.Closings {
 		if hasKeys && !c.HasKey {
-			return "", found(ExitAccounts, "closing_key_missing", "the key of every closing", "none").in(names.closings).at(c.Index)
+			return "", found(ExitAccounts, "closing_key_missing", "a key for checking the balances of every closed period", "none").in(names.closings).at(c.Index)
 		}
 		if c.IsDerived {
 			derived++
@@ -85,7 +85,7 @@ func (v *verification) checkClosings() (string, *Finding) {
 func (v *verification) readBalances() ([]ledgerchain.Balance, *Finding) {
 	key, wrong := readFile(v.Dir, sealKeyFile, new(bytes.Buffer))
 	if len(key) != 32 {
-		return nil, cmp.Or(wrong, damaged(sealKeyFile, "not 32 bytes"))
+		return nil, cmp.Or(wrong, damaged(sealKeyFile, "a file that is not 32 bytes long"))
 	}
 	v.sealKey = [32]byte(key)
 	file, wrong := openFile(v.Dir, balancesFile)

@@ -101,13 +101,13 @@ func listsOf(events []screeningEvent, set uint64) []ListVersion {
 // String is a line for people.
 func (s Screened) String() string {
 	if s.Customer == "" && s.Result == unchecked {
-		return "the payment names no check of a payee or payer outside"
+		return "the payment records no sanctions check of an external payee or payer"
 	}
 	var lists []string
 	for _, l := range s.Lists {
 		text := fmt.Sprintf("%s version %d, sha256 %s", l.List, l.Version, l.SHA256)
 		if l.Effect != "stop" {
-			text += ", which stops nothing"
+			text += ", whose hits block no payment"
 		}
 		lists = append(lists, text)
 	}
@@ -125,4 +125,4 @@ func (s Screened) String() string {
 }
 
 // customersCaveat follows the lines about customers. Unlike the payment's own, those rest on what the file has chosen to show.
-const customersCaveat = "The file names the customers itself, and may lack entries about them. Only a snapshot shows that none is missing."
+const customersCaveat = "The list of customers in this file is not signed, and the file may omit screening entries about them. Only a full snapshot (coffer audit export) shows that nothing is missing."

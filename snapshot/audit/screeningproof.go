@@ -94,10 +94,10 @@ func (c *screeningCheck) readEvents() *Finding {
 		}
 		err := json.Unmarshal(ledgerchain.Row{Opening: receipt.Opening}.Payload(), &payload)
 		if err != nil || receipt.entry.Kind != ledgerchain.KindScreening || payload.Module != "audit" {
-			return found(ExitAccounts, "not_a_screening", "an entry of screening with its content", receipt.entry.Kind).at(receipt.Index)
+			return found(ExitAccounts, "not_a_screening", "a screening entry with its content", receipt.entry.Kind).at(receipt.Index)
 		}
 		if receipt.Index >= paid {
-			return found(ExitAccounts, "after_the_payment", fmt.Sprintf("an entry before %d", paid), receipt.Index).at(receipt.Index)
+			return found(ExitAccounts, "after_the_payment", fmt.Sprintf("a screening entry before the payment, which is entry %d", paid), receipt.Index).at(receipt.Index)
 		}
 		payload.Private.index = receipt.Index
 		c.events = append(c.events, payload.Private)
@@ -134,11 +134,11 @@ func (c *screeningCheck) checkScreening() (string, *Finding) {
 		s := &c.screened[i]
 		s.Lists = listsOf(c.events, s.Set)
 		if s.Set != 0 && len(s.Lists) == 0 {
-			return "", found(ExitAccounts, "import_missing", fmt.Sprintf("the import that has begun set %d", s.Set), "none").at(payment.Index)
+			return "", found(ExitAccounts, "import_missing", fmt.Sprintf("the entry that records the import of sanctions list set %d", s.Set), "none").at(payment.Index)
 		}
 	}
 	if len(c.events) == 0 {
-		return "", found(ExitAccounts, "not_screened", "an entry of screening", "none").at(payment.Index)
+		return "", found(ExitAccounts, "not_screened", "a screening entry", "none").at(payment.Index)
 	}
 	return "all its entries are older than the payment", nil
 }

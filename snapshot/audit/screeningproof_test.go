@@ -54,7 +54,7 @@ func screeningProof(h *history, payment int64, customers []string, entries ...in
 }
 
 func TestAProofOfScreeningSaysWhatItsEntriesSay(t *testing.T) {
-	const both = "under set 2: own version 1, sha256 aa; pep version 7, sha256 bb, which stops nothing"
+	const both = "under set 2: own version 1, sha256 aa; pep version 7, sha256 bb, whose hits block no payment"
 	h := screenedHistory()
 	for _, c := range []struct {
 		payment  int64
@@ -68,7 +68,7 @@ func TestAProofOfScreeningSaysWhatItsEntriesSay(t *testing.T) {
 		{payout, "ann", []int64{firstImport, annsHit}, ExitOK, "ann: stopped under set 1"},
 		{plainPayment, "ann", []int64{round, secondImport, annsDecision, annsHit}, ExitOK, "ann: cleared " + both + "; people have decided clear on cas_1"},
 		{plainPayment, "ann", []int64{round, secondImport, annsHit}, ExitOK, "ann: stopped " + both},
-		{plainPayment, "bob", []int64{round, secondImport, bobsHit, annsDecision}, ExitOK, "names no check of a payee or payer outside\nbob: stopped " + both + "\n"},
+		{plainPayment, "bob", []int64{round, secondImport, bobsHit, annsDecision}, ExitOK, "records no sanctions check of an external payee or payer\nbob: stopped " + both + "\n"},
 		{plainPayment, "bob", []int64{secondImport, bobsHit, forged}, ExitAccounts, "not_a_screening"},
 		{plainPayment, "bob", []int64{secondImport, bobsHit, lateDecision}, ExitAccounts, "after_the_payment"},
 		{plainPayment, "bob", []int64{payout}, ExitAccounts, "not_a_screening"},

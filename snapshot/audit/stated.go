@@ -90,7 +90,7 @@ func readLines[T any](dir fs.FS, path string, take func(T)) *Finding {
 	for number := 1; lines.Scan(); number++ {
 		var value T
 		if json.Unmarshal(lines.Bytes(), &value) != nil {
-			return damaged(path, fmt.Sprint("something else in line ", number))
+			return damaged(path, fmt.Sprint("unreadable JSON in line ", number))
 		}
 		take(value)
 	}

@@ -77,7 +77,7 @@ func (r *tileReader) openings(dir fs.FS, number, size uint64) ([][]byte, *Findin
 	tile := tileOf(ledgerchain.OpeningTile, number, size)
 	openings, wrong := r.split(dir, tile, ledgerchain.CutTileOpening)
 	if wrong == nil && len(openings) != tile.Width {
-		wrong = damaged(tile.Path(), fmt.Sprintf("%d openings for %d entries", len(openings), tile.Width))
+		wrong = damaged(tile.Path(), fmt.Sprintf("the contents of %d entries instead of %d", len(openings), tile.Width))
 	}
 	if wrong != nil {
 		return make([][]byte, tile.Width), wrong

@@ -20,7 +20,7 @@ func (p *Policy) open(file string, signed []byte) (*note.Note, *Finding) {
 		unknown := unknownSigners(err)
 		wrong := found(ExitSignature, "bad_signature", "a signature by a key of the policy", err)
 		if len(unknown) > 0 {
-			wrong.Found = "only keys that the policy lacks, under the names " + namesOfSigners(unknown)
+			wrong.Found = "only signatures by keys that the policy lacks, under the names " + namesOfSigners(unknown)
 			wrong.Meaning = meaningOfUnknownKeys
 		}
 		return nil, wrong.in(file).advise(p.adviceOnPolicy(unknown))
@@ -57,7 +57,7 @@ func (p *Policy) openCheckpoint(file string, signed []byte) (c ledgerchain.Signe
 	}
 	if ledgerID, ok := strings.CutSuffix(c.Origin, snapshotKeySuffix); ok &&
 		slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return isOriginOf(ledgerID, log.Name()) }) {
-		return c, found(ExitSignature, "wrong_signer", "the key of the log", "the key of manifests").in(file)
+		return c, found(ExitSignature, "wrong_signer", "a signature by the key for checkpoints", "one by the key for snapshot manifests").in(file)
 	}
 	return c, p.requireSigner(file, c.Note, c.Origin)
 }
@@ -71,7 +71,7 @@ func (p *Policy) accept(r *Report, file string, signed []byte) (ledgerchain.Chec
 	var met bool
 	r.Origin, r.Entries, r.Root = c.Origin, c.Size, c.Root.String()
 	if r.Witnesses, met = p.cosigners(c.Note); !met {
-		return c.Checkpoint, found(ExitSignature, "no_quorum", "the quorum "+p.quorum, r.signers()).in(file).advise(adviceOnQuorum)
+		return c.Checkpoint, found(ExitSignature, "no_quorum", "cosignatures that meet the quorum "+p.quorum, r.signers()).in(file).advise(adviceOnQuorum)
 	}
 	return c.Checkpoint, nil
 }

@@ -196,7 +196,7 @@ func (v *verification) checkKeyed() (string, *Finding) {
 	case unkeyed == 0:
 		return fmt.Sprintf("%d recomputed", v.manifest.size), nil
 	case unkeyed == v.manifest.size:
-		return "", found(ExitChain, "salt_mismatch", "a salt of this ledger, such as "+v.manifest.saltID.String(), "one that no entry names").at(0)
+		return "", found(ExitChain, "salt_mismatch", "an HMAC key of this hash chain, such as the one with id "+v.manifest.saltID.String(), "a key that no entry uses").at(0)
 	}
 	return fmt.Sprintf("%d recomputed, keyed check not done for %d under other salts", v.manifest.size-unkeyed, unkeyed), notMade
 }

@@ -59,7 +59,7 @@ func TestTheEarlierCheckWinsOverTheEarlierEntry(t *testing.T) {
 	h.origin = "other"
 	next(ExitSignature, "wrong_origin")
 	h.origin = ledgerID + "/snapshot"
-	next(ExitSignature, "the key of manifests")
+	next(ExitSignature, "the key for snapshot manifests")
 }
 
 func TestCosignaturesMayComeLater(t *testing.T) {
