@@ -175,7 +175,7 @@ func damage(random *rand.Rand, container []byte) (damaged []byte, what string) {
 	size := 1 + random.IntN(min(4096, n-at))
 	switch random.IntN(5) {
 	case 0:
-		return container[:at], "it is cut off"
+		return container[:at], "the data is cut off"
 	case 1:
 		damaged = bytes.Clone(container)
 		damaged[at] ^= byte(1 + random.IntN(255))
@@ -282,7 +282,7 @@ func TestRestoreRefuses(t *testing.T) {
 		"no directory":                    {func(o *Restoration) { o.DataDir = filepath.Join(o.DataDir, "none") }, os.ErrNotExist, ""},
 		"books that do not add up": {func(o *Restoration) {
 			o.Sums = func(*store.View) ([]Sum, error) { return []Sum{{Currency: "KZT"}}, nil }
-		}, nil, "the rows give"},
+		}, nil, "the balances add up to"},
 		"a state that does not check": {func(o *Restoration) { o.Check = func(*store.DB) error { return os.ErrInvalid } }, os.ErrInvalid, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

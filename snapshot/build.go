@@ -38,13 +38,13 @@ func (p *plan) build(from io.Reader) (Summary, error) {
 	}
 	h := r.Header()
 	if h.Version > p.newest {
-		return Summary{}, tooNew(h.Program, fmt.Sprintf("it has version %d, this program knows up to %d", h.Version, p.newest))
+		return Summary{}, tooNew(h.Program, fmt.Sprintf("its data version is %d, and this program reads up to version %d", h.Version, p.newest))
 	}
 	if h.Legacy && p.legacy == nil {
 		return Summary{}, ErrOlder
 	}
 	if h.Damage != "" && !p.takesDamaged {
-		return Summary{}, fmt.Errorf("%w: %s", ErrSalvaged, h.Damage)
+		return Summary{}, fmt.Errorf("%w: %s. Only a test restore (coffer backup restore --rehearsal) can read it", ErrSalvaged, h.Damage)
 	}
 	applied, err := p.admit(h)
 	if err != nil {
@@ -139,7 +139,7 @@ func (p *plan) compare(said Summary, v *store.View) error {
 		return err
 	}
 	if chain != said.Header.Chain {
-		return fmt.Errorf("the header names the chain %+v, the rows end with %+v", said.Header.Chain, chain)
+		return fmt.Errorf("the header says that the hash chain ends at %+v, but the entries end at %+v", said.Header.Chain, chain)
 	}
 	if p.source.Sums == nil {
 		return nil
@@ -149,7 +149,7 @@ func (p *plan) compare(said Summary, v *store.View) error {
 		return fmt.Errorf("add up the books: %w", err)
 	}
 	if !slices.Equal(sums, said.Footer.Sums) {
-		return fmt.Errorf("the footer has the sums %+v, the rows give %+v", said.Footer.Sums, sums)
+		return fmt.Errorf("the stored totals are %+v, but the balances add up to %+v", said.Footer.Sums, sums)
 	}
 	return nil
 }

@@ -16,7 +16,7 @@ const firstCompressed = 5
 // row, is stored uncompressed.
 const maxUnpacked = 1 << 20
 
-var errCompressed = errors.New("the frame cannot be decompressed")
+var errCompressed = errors.New("a block of data cannot be decompressed")
 
 // compressor compresses each frame of rows independently. The zero value leaves all frames uncompressed.
 type compressor struct {

@@ -16,7 +16,7 @@ import (
 var ErrEncrypted = errors.New("the backup is encrypted: a key is needed")
 
 // ErrRecipient is returned for a recipient that is none.
-var ErrRecipient = errors.New("a recipient cannot be read")
+var ErrRecipient = errors.New("a backup recipient is not a valid public key, such as coffer backup key prints")
 
 // encryptedTitle begins every file in the format of age-encryption.org.
 const encryptedTitle = "age-encryption.org/"
@@ -71,7 +71,7 @@ func decrypt(from io.Reader, secrets []string) (stream io.Reader, encrypted bool
 	}
 	parsed, err := age.ParseIdentities(strings.NewReader(strings.Join(secrets, "\n")))
 	if err != nil {
-		return nil, true, errors.New("read the backup key: it is not a key that coffer backup key or age-keygen has made") // the cause may quote the key
+		return nil, true, errors.New("read the backup key: it is not a secret key made by coffer backup key or age-keygen") // the cause may quote the key
 	}
 	opened, err := age.Decrypt(buffered, parsed...)
 	if err != nil {

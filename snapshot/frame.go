@@ -61,13 +61,13 @@ func (e *DamageError) Error() string {
 func (e *DamageError) Unwrap() error { return e.Err }
 
 var (
-	errCutOff   = errors.New("it is cut off")
-	errForm     = errors.New("it does not begin like a snapshot")
-	errChecksum = errors.New("the checksum of the frame does not match")
-	errLength   = errors.New("the length of the frame cannot be")
-	errOrder    = errors.New("the frame does not belong here")
-	errHash     = errors.New("the SHA-256 does not match")
-	errMore     = errors.New("it goes on behind its end")
+	errCutOff   = errors.New("the data is cut off")
+	errForm     = errors.New("the data does not begin like a Coffer backup or snapshot")
+	errChecksum = errors.New("a block of data does not match its checksum")
+	errLength   = errors.New("a block of data has an impossible length")
+	errOrder    = errors.New("a block of data is out of order")
+	errHash     = errors.New("the data does not match the SHA-256 stored at its end")
+	errMore     = errors.New("extra data follows the end marker")
 )
 
 // frameWriter writes frames and adds up what it has written.
@@ -138,7 +138,7 @@ func foreignForm(first []byte) error {
 		{"gzip", "\x1f\x8b"}, {"zstd", "\x28\xb5\x2f\xfd"}, {"xz", "\xfd7zXZ"}, {"bzip2", "BZh"}, {"ZIP", "PK\x03\x04"},
 	} {
 		if bytes.HasPrefix(first, []byte(packer.magic)) {
-			return fmt.Errorf("%w, but like a file of %s: unpack it first", errForm, packer.name)
+			return fmt.Errorf("%w, but like a file compressed with %s: unpack it first", errForm, packer.name)
 		}
 	}
 	return errForm
@@ -213,7 +213,7 @@ func (r *frameReader) length() (int, error) {
 	limit, known := payloadLimits[r.head[0]]
 	switch {
 	case !known:
-		return 0, fmt.Errorf("the frame is of the unknown kind %q", r.head[0])
+		return 0, fmt.Errorf("a block of data is of the unknown kind %q", r.head[0])
 	case length < limit[0] || length > limit[1]:
 		return 0, errLength
 	}

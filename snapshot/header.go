@@ -95,7 +95,7 @@ func (h *Header) validate() error {
 	case h.ClusterID == "" || len(h.ClusterID) > maxClusterID:
 		return fmt.Errorf("the cluster id has %d bytes", len(h.ClusterID))
 	case h.Index == 0 || h.Term == 0:
-		return errors.New("the state is of no log entry")
+		return errors.New("the header names no Raft log entry")
 	case h.MembershipIndex > h.Index:
 		return fmt.Errorf("the membership is of entry %d, the state of entry %d", h.MembershipIndex, h.Index)
 	}
@@ -138,7 +138,7 @@ func checkSums(sums []Sum) error {
 			return errors.New("the sums are not sorted by currency")
 		}
 		if s.Positive < 0 || s.Negative > 0 {
-			return fmt.Errorf("the sums of currency %q cannot be: %d and %d", s.Currency, s.Positive, s.Negative)
+			return fmt.Errorf("the totals of currency %q are impossible: %d and %d", s.Currency, s.Positive, s.Negative)
 		}
 		before = s.Currency
 	}

@@ -34,9 +34,9 @@ type Reader struct {
 
 var (
 	errRowOrder = errors.New("the rows are not sorted by bucket and key")
-	errRowForm  = errors.New("a row does not end within its frame")
-	errBlock    = errors.New("the rows are divided otherwise than a writer does")
-	errCounts   = errors.New("the footer does not count the rows that are there")
+	errRowForm  = errors.New("a row extends past the end of its block of data")
+	errBlock    = errors.New("the rows are not split into blocks the way Coffer writes them")
+	errCounts   = errors.New("the number of rows differs from the count stored at the end")
 )
 
 // NewReader reads the header of a stream.

@@ -79,7 +79,7 @@ func tooNew(program, why string) error {
 	if program != "" {
 		writer = fmt.Sprintf("release %.*q", maxProgramLength, program)
 	}
-	return fmt.Errorf("%w: it is too new, %s wrote it (%s)", ErrNewer, writer, why)
+	return fmt.Errorf("%w: it is too new, %s wrote it (%s). Use that release or a later one", ErrNewer, writer, why)
 }
 
 // judgeHeader returns the error for a header that has a valid checksum but cannot be decoded. If the header has unknown
@@ -89,7 +89,7 @@ func (r *frameReader) judgeHeader(header []byte, err error) error {
 	if _, unknown := errors.AsType[*cbor.UnknownFieldError](err); !unknown && note.Program == "" {
 		return r.damaged(err)
 	}
-	return tooNew(note.Program, fmt.Sprintf("it has version %d, and a header that this program cannot read", note.Version))
+	return tooNew(note.Program, fmt.Sprintf("its data version is %d, and this program cannot read its header", note.Version))
 }
 
 // judgeFormat returns the error for a stream whose first line names a format other than 1. That line has no checksum, so the
@@ -97,7 +97,7 @@ func (r *frameReader) judgeHeader(header []byte, err error) error {
 // damage: the digit differs from "1" by a single bit, and is followed by an intact header that names no program.
 func (r *frameReader) judgeFormat(line []byte) error {
 	digits := line[len(title):]
-	why := fmt.Sprintf("its format is %q, this program knows 1", digits)
+	why := fmt.Sprintf("its format is %q, and this program reads only format 1", digits)
 	damage := r.damaged(errors.New(why))
 	if digits[1] != '\n' {
 		digits = append(digits, 0)

@@ -98,7 +98,7 @@ func (o *Restoration) checkEmpty() error {
 	}
 	for _, entry := range entries {
 		if entry.Name() != asideDir && !slices.Contains(o.Ignore, entry.Name()) {
-			return fmt.Errorf("%w: it holds %s", ErrNotEmpty, entry.Name())
+			return fmt.Errorf("%w: it holds %s; restore into a new or empty directory", ErrNotEmpty, entry.Name())
 		}
 	}
 	return nil
@@ -112,17 +112,17 @@ func (o *Restoration) admit(h Header) (store.Applied, error) {
 		return applied, errors.New("a cluster id, node id or address is missing")
 	}
 	if h.ClusterID == o.ClusterID && !o.SameCluster {
-		return applied, fmt.Errorf("the container is of cluster %s itself: two clusters of one id would accept each other's nodes", h.ClusterID)
+		return applied, fmt.Errorf("the backup already has the cluster id %s, and two clusters with one id would accept each other's nodes; restore under a new id", h.ClusterID)
 	}
 	if h.ClusterID != o.ClusterID && o.SameCluster {
-		return applied, fmt.Errorf("%w: %s, not %s", ErrForeign, h.ClusterID, o.ClusterID)
+		return applied, fmt.Errorf("%w: the backup is from cluster %s, not %s", ErrForeign, h.ClusterID, o.ClusterID)
 	}
 	past := max(FirstEpoch, h.Epoch)
 	if o.Epoch == 0 && !o.SameCluster {
 		o.Epoch = past + 1
 	}
 	if o.Epoch <= past {
-		return applied, fmt.Errorf("%w: epoch %d is not above %d, the one of the container", ErrEpoch, o.Epoch, past)
+		return applied, fmt.Errorf("%w: the new epoch %d is not above %d, the epoch of the backup; give a higher --epoch", ErrEpoch, o.Epoch, past)
 	}
 	applied.Epoch, applied.Installed = o.Epoch, true
 	applied.Membership, applied.MembershipIndex = soleVoter(o.NodeID, o.Address), applied.Index

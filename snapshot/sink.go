@@ -123,7 +123,7 @@ func (v *Virtual) admit(h Header, meta *raft.SnapshotMeta) (store.Applied, error
 	applied := h.applied()
 	applied.Installed = true
 	if h.ClusterID != v.config.Source.ClusterID {
-		return applied, fmt.Errorf("%w: %s, not %s", ErrForeign, h.ClusterID, v.config.Source.ClusterID)
+		return applied, fmt.Errorf("%w: it is from cluster %s, and this node belongs to %s", ErrForeign, h.ClusterID, v.config.Source.ClusterID)
 	}
 	if h.Index < meta.Index {
 		applied.Index, applied.Term, applied.Epoch = meta.Index, meta.Term, max(FirstEpoch, h.Epoch, own.Epoch)+1

@@ -14,7 +14,7 @@ import (
 )
 
 // ErrNoSpace is returned when a copy of the state would not fit on the disk.
-var ErrNoSpace = errors.New("there is no room for a copy of the state")
+var ErrNoSpace = errors.New("there is not enough disk space for a copy of the state")
 
 // spooled is a finished stream in a file that is gone when it is closed.
 type spooled struct {
@@ -129,7 +129,7 @@ func (c *Config) roomFor(bytes int64) error {
 		return fmt.Errorf("ask for free space: %w", err)
 	}
 	if free < bytes {
-		return fmt.Errorf("%w: %d bytes, %d are free", ErrNoSpace, bytes, free)
+		return fmt.Errorf("%w: it needs %d bytes, %d are free", ErrNoSpace, bytes, free)
 	}
 	return nil
 }

@@ -262,7 +262,7 @@ func TestABackupThatWasPackedAgainIsNamed(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, _, err := readAll(&packed)
-	if !errors.Is(err, errForm) || !strings.Contains(err.Error(), "like a file of gzip: unpack it first") {
+	if !errors.Is(err, errForm) || !strings.Contains(err.Error(), "like a file compressed with gzip: unpack it first") {
 		t.Errorf("%v", err)
 	}
 }
