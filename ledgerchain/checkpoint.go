@@ -29,7 +29,7 @@ var ErrNotEmptyTree = errors.New("that is not the empty tree")
 func ParseCheckpoint(text string) (Checkpoint, error) {
 	lines := strings.SplitN(text, "\n", 5)
 	if len(lines) != 4 || lines[3] != "" {
-		return Checkpoint{}, errors.New("parse checkpoint: want three lines")
+		return Checkpoint{}, errors.New("parse checkpoint: the signed text must have three lines: origin, number of entries and root hash")
 	}
 	if err := CheckLedgerID(lines[0]); err != nil {
 		return Checkpoint{}, fmt.Errorf("parse checkpoint: origin: %w", err)
@@ -37,11 +37,11 @@ func ParseCheckpoint(text string) (Checkpoint, error) {
 	c := Checkpoint{Origin: lines[0]}
 	size, ok := parseDecimal(lines[1])
 	if !ok || size > MaxSize {
-		return Checkpoint{}, fmt.Errorf("parse checkpoint: size %q", lines[1])
+		return Checkpoint{}, fmt.Errorf("parse checkpoint: the second line, %q, is not a valid number of entries", lines[1])
 	}
 	c.Size = size
 	if c.Root, ok = parseBase64Hash(lines[2]); !ok {
-		return Checkpoint{}, fmt.Errorf("parse checkpoint: root %q", lines[2])
+		return Checkpoint{}, fmt.Errorf("parse checkpoint: the third line, %q, is not a root hash in base64", lines[2])
 	}
 	if c.Size == 0 && c.Root != new(Tree).Root() {
 		return Checkpoint{}, fmt.Errorf("parse checkpoint: size 0 with the root of another tree: %w", ErrNotEmptyTree)
@@ -80,7 +80,7 @@ func OpenCheckpoint(signed []byte, log note.Verifier, witnesses ...note.Verifier
 		return SignedCheckpoint{}, fmt.Errorf("open checkpoint: %w", err)
 	}
 	if c.Origin != log.Name() {
-		return SignedCheckpoint{}, fmt.Errorf("open checkpoint: origin %q, want %q", c.Origin, log.Name())
+		return SignedCheckpoint{}, fmt.Errorf("open checkpoint: it belongs to the hash chain %q, not to %q", c.Origin, log.Name())
 	}
 	for _, signature := range opened.Sigs {
 		if signature.Name == log.Name() && signature.Hash == log.KeyHash() {

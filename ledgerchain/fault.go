@@ -35,5 +35,5 @@ func (f *Fault) Error() string {
 
 // NewDamagedRow reports that the row at index could not be read, with the store's reason.
 func NewDamagedRow(index uint64, cause error) *Fault {
-	return &Fault{Index: index, Reason: DamagedRow, Expected: "a journal row", Found: cause.Error()}
+	return &Fault{Index: index, Reason: DamagedRow, Expected: "a readable entry", Found: cause.Error()}
 }

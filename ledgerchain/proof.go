@@ -54,7 +54,7 @@ func ConsistencyProof(tiles TileReader, older, newer uint64) ([]Hash, error) {
 }
 
 // ErrProof is wrapped by the refusal of a proof that does not lead to the given root.
-var ErrProof = errors.New("proof does not fit the root")
+var ErrProof = errors.New("the proof does not match the signed root hash")
 
 // CheckInclusion verifies that the tree of the given size and root has the given leaf at index.
 func CheckInclusion(proof []Hash, size uint64, root Hash, index uint64, leaf Hash) error {

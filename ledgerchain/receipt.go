@@ -41,7 +41,7 @@ func (r *Receipt) Append(dst []byte) []byte {
 // ParseReceipt reads the text that Append writes and refuses every other. It verifies nothing.
 func ParseReceipt(text []byte) (Receipt, error) {
 	if bytes.HasPrefix(text, []byte(receiptHeader+"\r\n")) {
-		return Receipt{}, errors.New("parse receipt: its lines end with CRLF, as after a mail program or an editor: convert them to LF")
+		return Receipt{}, errors.New("parse receipt: its lines end with CRLF, probably because a mail program or an editor changed them: convert them to LF")
 	}
 	rest, ok := bytes.CutPrefix(text, []byte(receiptHeader+"\nextra "))
 	if !ok {
@@ -50,7 +50,7 @@ func ParseReceipt(text []byte) (Receipt, error) {
 	line, rest, _ := bytes.Cut(rest, []byte("\n"))
 	extra, ok := decodeBase64(string(line))
 	if !ok {
-		return Receipt{}, errors.New("parse receipt: extra line is not base64")
+		return Receipt{}, errors.New(`parse receipt: the line that begins with "extra" is not valid base64`)
 	}
 	var r Receipt
 	var err error
@@ -60,10 +60,10 @@ func ParseReceipt(text []byte) (Receipt, error) {
 	line, rest, _ = bytes.Cut(rest, []byte("\n"))
 	digits, ok := bytes.CutPrefix(line, []byte("index "))
 	if !ok {
-		return Receipt{}, errors.New("parse receipt: no index line")
+		return Receipt{}, errors.New(`parse receipt: the line that begins with "index" is missing`)
 	}
 	if r.Index, ok = parseDecimal(string(digits)); !ok || r.Index >= MaxSize {
-		return Receipt{}, fmt.Errorf("parse receipt: index %q", digits)
+		return Receipt{}, fmt.Errorf("parse receipt: the index %q is not a valid entry number", digits)
 	}
 	if r.Proof, r.Checkpoint, err = cutHashLines(rest); err != nil {
 		return Receipt{}, fmt.Errorf("parse receipt: %w", err)
@@ -74,11 +74,11 @@ func ParseReceipt(text []byte) (Receipt, error) {
 // splitExtra finds the end of the entry by the length of its kind.
 func splitExtra(extra []byte) (entry, opening []byte, err error) {
 	if len(extra) < minEntry {
-		return nil, nil, errors.New("extra line is too short")
+		return nil, nil, errors.New(`the line that begins with "extra" is too short to hold an entry`)
 	}
 	end := entryFixed + int(extra[kindLengthAt])
 	if len(extra) != end && len(extra) <= end+BlindSize || len(extra) > end+maxOpening {
-		return nil, nil, errors.New("extra line holds no entry with its opening")
+		return nil, nil, errors.New(`the line that begins with "extra" has the wrong length for an entry and its content`)
 	}
 	return extra[:end], extra[end:], checkEntry(extra[:end])
 }
@@ -115,7 +115,7 @@ func (r *Receipt) Verify(log note.Verifier, witnesses ...note.Verifier) (Verifie
 }
 
 // ErrCommitment is wrapped by the refusal of an opening that is not its entry's.
-var ErrCommitment = errors.New("payload does not fit the entry's commitment")
+var ErrCommitment = errors.New("the entry's content does not match the hash that was recorded for it")
 
 func (r *Receipt) payload(commit Hash) ([]byte, error) {
 	if len(r.Opening) == 0 {
@@ -140,14 +140,14 @@ func cutHashLines(text []byte) (hashes []Hash, rest []byte, err error) {
 	for {
 		line, rest, found := bytes.Cut(text, []byte("\n"))
 		if !found {
-			return nil, nil, errors.New("hashes end without an empty line")
+			return nil, nil, errors.New("the empty line after the hashes of the proof is missing")
 		}
 		if len(line) == 0 {
 			return hashes, rest, nil
 		}
 		hash, ok := parseBase64Hash(string(line))
 		if !ok || len(hashes) == maxProof {
-			return nil, nil, fmt.Errorf("line %d of the proof is not one of at most %d hashes", len(hashes)+1, maxProof)
+			return nil, nil, fmt.Errorf("line %d of the proof is not a hash, or the proof has more than %d hashes", len(hashes)+1, maxProof)
 		}
 		hashes, text = append(hashes, hash), rest
 	}

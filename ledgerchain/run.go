@@ -89,7 +89,7 @@ func (r *Run) add(row *Row) bool {
 	}
 	end, err := headAfter(entry, row.Payload())
 	if err != nil {
-		return r.fail(SaltMismatch, "the name of the next salt", err.Error())
+		return r.fail(SaltMismatch, "the id of the next HMAC key", err.Error())
 	}
 	if row.Erased() {
 		r.erased++

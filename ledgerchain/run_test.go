@@ -168,7 +168,7 @@ func TestRunNamesReasonIndexExpectedAndFound(t *testing.T) {
 		{"the last row dropped", rows[:9], 9, SequenceGap, "an end at 10", "9"},
 		{"a row twice", slices.Insert(slices.Clone(rows), 4, rows[3]), 4, SequenceGap, "4", "3"},
 		{"two rows swapped", swapped, 3, SequenceGap, "3", "4"},
-		{"an empty row", slices.Insert(slices.Clone(rows), 4, nil), 4, DamagedRow, "a journal row", ""},
+		{"an empty row", slices.Insert(slices.Clone(rows), 4, nil), 4, DamagedRow, "a readable entry", ""},
 		{"another history", edit(t, rows, 4, salt, func(e *Entry, _ *[]byte) { e.Prev = Hash{} }), 4, PrevHashMismatch, chains[3], Hash{}.String()},
 		{"a rewritten entry", edit(t, rows, 4, salt, func(e *Entry, _ *[]byte) { e.Kind = "deposit" }), 5, PrevHashMismatch, "", chains[4]},
 		{"a rewritten last entry", edit(t, rows, 9, salt, func(e *Entry, _ *[]byte) { e.Kind = "deposit" }), 10, HeadMismatch, "", ""},
@@ -210,7 +210,7 @@ func TestRunReportsDamageFromTheStore(t *testing.T) {
 	if run.Damaged(errors.New("wrong checksum")) {
 		t.Error("the run goes on after damage")
 	}
-	equal(t, "fault", run.Fault(), "entry 1: damaged_row: expected a journal row, found wrong checksum")
+	equal(t, "fault", run.Fault(), "entry 1: damaged_row: expected a readable entry, found wrong checksum")
 }
 
 func TestRunCountsErasedOpenings(t *testing.T) {

@@ -42,7 +42,7 @@ func NewSalt(secret []byte) (*Salt, error) {
 		secret = secret[:n-1]
 	}
 	if len(secret) < MinSecret {
-		return nil, fmt.Errorf("salt: secret has %d bytes, at least %d are needed", len(secret), MinSecret)
+		return nil, fmt.Errorf("the HMAC key of the hash chain has %d bytes, and at least %d are needed", len(secret), MinSecret)
 	}
 	s := &Salt{keys: &saltKeys{}}
 	s.keys.chain.init(secret)
@@ -120,7 +120,7 @@ func NewKeyRing(salts ...*Salt) (*KeyRing, error) {
 			return nil, errors.New("key ring: nil salt")
 		}
 		if _, twice := ring.Salt(s.id); twice {
-			return nil, fmt.Errorf("key ring: two salts with id %s", s.id)
+			return nil, fmt.Errorf("the HMAC key with id %s is given twice", s.id)
 		}
 		ring.salts = append(ring.salts, s)
 	}

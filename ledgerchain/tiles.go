@@ -33,7 +33,7 @@ func CheckTilesFrom(v *store.View, roots []Hash) error {
 	have[0] = firstTile(v)
 	for _, tile := range tiles.Scan(v, store.All{}, nil) {
 		if tile.Level > maxTile || tile.Number != have[tile.Level] || tile.Number >= want[tile.Level] {
-			return fmt.Errorf("tile %d/%d should not be there", tile.Level, tile.Number)
+			return fmt.Errorf("block %d/%d of the Merkle tree is stored, but should not exist", tile.Level, tile.Number)
 		}
 		have[tile.Level]++
 		if tile.Level == 0 && tile.Number < uint64(len(roots)) {
@@ -49,7 +49,7 @@ func CheckTilesFrom(v *store.View, roots []Hash) error {
 	}
 	for level := range want {
 		if have[level] != want[level] {
-			return fmt.Errorf("level %d has %d full tiles, %d are stored", level, want[level], have[level])
+			return fmt.Errorf("level %d of the Merkle tree should have %d full blocks, but %d are stored", level, want[level], have[level])
 		}
 	}
 	return nil
@@ -61,12 +61,12 @@ func checkTile(v *store.View, tile *storedTile) error {
 
 func (tile *storedTile) compare(below iter.Seq[Hash]) error {
 	if len(tile.Hashes) != TileWidth*HashSize {
-		return fmt.Errorf("tile %d/%d has %d bytes", tile.Level, tile.Number, len(tile.Hashes))
+		return fmt.Errorf("block %d/%d of the Merkle tree has the wrong size, %d bytes", tile.Level, tile.Number, len(tile.Hashes))
 	}
 	i := 0
 	for hash := range below {
 		if hash != Hash(tile.Hashes[i*HashSize:]) {
-			return fmt.Errorf("tile %d/%d: hash %d is not the one of what is below", tile.Level, tile.Number, i)
+			return fmt.Errorf("block %d/%d of the Merkle tree: hash %d does not match the entries that it covers", tile.Level, tile.Number, i)
 		}
 		i++
 	}
@@ -105,7 +105,7 @@ func VerifyTree(v *store.View, from, to uint64) *Fault {
 			tile, _ := tiles.Get(v, store.PairOf(store.Uint64(level), store.Uint64(number)))
 			tile.Level, tile.Number = level, number // of a missing one too
 			if err := checkTile(v, &tile); err != nil {
-				return &Fault{Index: number * span, Reason: RootMismatch, Expected: "the tile of these entries", Found: err.Error()}
+				return &Fault{Index: number * span, Reason: RootMismatch, Expected: "stored Merkle tree hashes that match these entries", Found: err.Error()}
 			}
 		}
 	}

@@ -50,7 +50,7 @@ func ParseCalendar(payload []byte) (c Calendar, ok bool) {
 func (b *Books) setCalendar(e *Entry) *Fault {
 	next, ok := ParseCalendar(e.Payload)
 	if !ok || b.calendarClosed != 0 && !next.agreesUntil(b.Calendar, b.calendarClosed) {
-		return broken("calendar_mismatch", "a calendar that keeps the dates of closed periods", "another")
+		return broken("calendar_mismatch", "a calendar that keeps the dates of closed periods", "a malformed calendar or one that changes them")
 	}
 	b.Calendar = next
 	return nil
@@ -61,10 +61,10 @@ func (b *Books) setCalendar(e *Entry) *Fault {
 func (b *Books) closeCalendar(e *Entry, through int64) *Fault {
 	b.calendarClosed = e.Time
 	if !b.given.Calendar.agreesUntil(b.Calendar, e.Time) {
-		return broken("calendar_mismatch", "the calendar of the entries", "another")
+		return broken("calendar_mismatch", "the time zone calendar that the entries record", "a different calendar")
 	}
 	if b.Calendar.dayAt(e.Time) <= through {
-		return broken("malformed_closing", "a period that is over", formatDay(through))
+		return broken("malformed_closing", "the closing of a period that has ended", "a closing through "+formatDay(through))
 	}
 	return nil
 }

@@ -106,7 +106,7 @@ func (b *Books) list(a *Account) *Fault {
 	isMisplaced := len(parts) == 3 && parts[1] != a.Ledger
 	isOddWallet := len(parts) == 1 && a.Type != "liability"
 	if isRepeated || isMisplaced || isOddWallet || !slices.Contains(Types[:], a.Type) {
-		return broken("chart_mismatch", "each account once, and as its id says", a.describe())
+		return broken("chart_mismatch", "each account listed once, with a ledger and type that match its id", a.describe())
 	}
 	return nil
 }
@@ -151,7 +151,7 @@ func (b *Books) open(e *Entry) *Fault {
 	isValid := a.IsNamed() && slices.Contains(Types[:], opened.Type) && hasDecimals && decimals >= 0 && decimals <= maxDecimals
 	switch first := b.byID[a.ID]; {
 	case !isValid || first.isOpened:
-		return broken("malformed_account", "a new named account", opened.describe())
+		return broken("malformed_account", "the opening of a new, valid account", opened.describe())
 	case first != a || a.isListed && a.Title != opened:
 		return broken("chart_mismatch", opened.describe(), first.describe())
 	case !a.isListed:
@@ -190,7 +190,7 @@ func (b *Books) checkChart() *Fault {
 			continue // A state has its names as keys, and a built-in name follows from the id.
 		}
 		if taken[nameIn{a.book, a.Name}] {
-			return broken("chart_mismatch", "each name once in a ledger", a.describe())
+			return broken("chart_mismatch", "account names that are unique in their ledger", a.describe())
 		}
 		taken[nameIn{a.book, a.Name}] = true
 	}

@@ -69,7 +69,7 @@ func (b *Books) close(e *Entry) *Fault {
 	c := Closing{Index: e.Index, Ledger: string(e.privateText("ledger")), Through: parseDay(string(e.privateText("through"))), Accounts: uint64(accounts), Root: root}
 	l := b.bookOf(c.Ledger)
 	if err != nil || !hasAccounts || c.Through <= l.closedThrough {
-		return broken("malformed_closing", "the root of a period after "+formatDay(l.closedThrough), "something else")
+		return broken("malformed_closing", "the closing of a period that ends after "+formatDay(l.closedThrough), "something else")
 	}
 	l.closedThrough = c.Through
 	l.closings++
@@ -120,7 +120,7 @@ func (l *book) closedAccounts(c *Closing) (all []closedAccount, wrong *Fault) {
 		if isIncluded {
 			all = append(all, closedAccount{a, a.name()})
 		} else if a.closed != 0 {
-			return nil, broken("closing_mismatch", "a closing with every balance of its period", "none of "+a.describe())
+			return nil, broken("closing_mismatch", "a closing with every balance of its period", "no balance for "+a.describe())
 		}
 	}
 	slices.SortFunc(all, func(x, y closedAccount) int { return cmp.Compare(x.name, y.name) })
@@ -143,7 +143,7 @@ func (b *Books) compareClosing(c *Closing, l *book) *Fault {
 		return tree.Root()
 	})
 	if root := ledgerchain.RootOf(roots); root != c.Root || uint64(len(accounts)) != c.Accounts {
-		derived := fmt.Sprintf("the balances that the postings give %s through %s, %s", key.Ledger, key.Through, describeTree(uint64(len(accounts)), root))
+		derived := fmt.Sprintf("the balances computed from the postings of ledger %s through %s, %s", key.Ledger, key.Through, describeTree(uint64(len(accounts)), root))
 		return broken("closing_mismatch", derived, describeTree(c.Accounts, c.Root))
 	}
 	for i, root := range roots {

@@ -162,7 +162,7 @@ func (e *Entry) checkSums() *Fault {
 func add(sum *int64, amount int64) *Fault {
 	next := *sum + amount
 	if next > *sum != (amount > 0) || min(next, amount) == math.MinInt64 {
-		return broken("amount_overflow", "sums within 64 bits", "a larger one")
+		return broken("amount_overflow", "sums within 64 bits", "a larger sum")
 	}
 	*sum = next
 	return nil

@@ -15,7 +15,7 @@ var neverErased = []string{
 
 func (b *Books) noteErased(e *Entry) *Fault {
 	if slices.Contains(neverErased, e.Kind) {
-		return broken("opening_needed", "the content of every "+e.Kind, "none")
+		return broken("opening_needed", "the content of every "+e.Kind+" entry", "none")
 	}
 	b.Erased = append(b.Erased, e.Index)
 	if !e.IsLost {
@@ -48,7 +48,7 @@ func (b *Books) recordErasure(e *Entry) *Fault {
 	b.RecordsErasures = true
 	for _, index := range ErasedBy(e.Payload) {
 		if index >= b.given.From && !b.IsErased(index) {
-			return broken("erasure_undone", fmt.Sprint("an earlier entry ", index, " without content"), "something else")
+			return broken("erasure_undone", fmt.Sprint("an earlier entry ", index, " without content, because this entry records its erasure"), "no such erased entry")
 		}
 		b.recorded[index] = true
 	}
@@ -65,7 +65,7 @@ func (b *Books) checkErasures() *Fault {
 	}
 	for _, index := range b.Erased {
 		if index >= sealed {
-			return broken("erased_without_seal", "a seal that covers the erased opening", "none").at(index)
+			return broken("erased_without_seal", "a seal that covers this erased entry", "none").at(index)
 		}
 		if b.RecordsErasures && !b.recorded[index] {
 			return broken("erasure_unsigned", "its content, or an entry that records its erasure", "neither").at(index)

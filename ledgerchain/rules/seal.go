@@ -34,7 +34,7 @@ func (b *Books) seal(e *Entry) *Fault {
 	parsed, err := ledgerchain.ParseSeal(e.Payload)
 	overlaps := len(b.Seals) > 0 && parsed.Size <= b.Seals[len(b.Seals)-1].Index
 	if err != nil || parsed.Size > e.Index || overlaps || len(e.Legs) > 0 {
-		return broken("malformed_seal", "the balances root of earlier entries", "something else")
+		return broken("malformed_seal", "a seal with the hash of the balances after earlier entries", "something else")
 	}
 	records, _ := e.privateNumber("auditRecords")
 	b.Seals = append(b.Seals, Seal{
