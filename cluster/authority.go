@@ -89,7 +89,7 @@ func ParseAuthority(bundlePEM, keyPEM []byte) (*Authority, error) {
 		}
 		return &Authority{clusterID: clusterID, certificate: certificate, key: key}, nil
 	}
-	return nil, errors.New("read authority: key and certificate do not belong together")
+	return nil, errors.New("the private key of the certificate authority does not match its certificate")
 }
 
 // Certificate returns the root's certificate as PEM.
@@ -161,7 +161,7 @@ func EncodeKey(key crypto.Signer) ([]byte, error) {
 func ParseKey(keyPEM []byte) (crypto.Signer, error) {
 	block, _ := pem.Decode(keyPEM)
 	if block == nil || block.Type != blockKey {
-		return nil, errors.New("key is not PEM")
+		return nil, errors.New("the private key is not in PEM format")
 	}
 	key, err := x509.ParsePKCS8PrivateKey(block.Bytes)
 	if err != nil {
@@ -169,7 +169,7 @@ func ParseKey(keyPEM []byte) (crypto.Signer, error) {
 	}
 	signer, ok := key.(crypto.Signer)
 	if !ok {
-		return nil, errors.New("key cannot sign")
+		return nil, errors.New("the private key is of a type that cannot sign")
 	}
 	return signer, nil
 }
@@ -195,10 +195,10 @@ func encodeCertificate(certificate *x509.Certificate) []byte {
 func parseCertificate(certificatePEM []byte) (*x509.Certificate, error) {
 	block, rest := pem.Decode(certificatePEM)
 	if block == nil || block.Type != blockCertificate {
-		return nil, errors.New("certificate is not PEM")
+		return nil, errors.New("the certificate is not in PEM format")
 	}
 	if len(strings.TrimSpace(string(rest))) > 0 {
-		return nil, errors.New("more than one certificate")
+		return nil, errors.New("the file must contain one certificate and nothing else")
 	}
 	return x509.ParseCertificate(block.Bytes)
 }
@@ -210,12 +210,12 @@ func nodeURI(clusterID, nodeID string) *url.URL {
 // identityOf returns whom a certificate names. It must name exactly one node.
 func identityOf(certificate *x509.Certificate) (clusterID, nodeID string, err error) {
 	if len(certificate.URIs) != 1 || certificate.URIs[0].Scheme != scheme {
-		return "", "", errors.New("certificate names no node")
+		return "", "", errors.New("the certificate is not that of a Coffer node: it names no node id")
 	}
 	uri := certificate.URIs[0]
 	nodeID, ok := strings.CutPrefix(uri.Path, "/node/")
 	if !ok || checkName(nodeID) != nil || checkName(uri.Host) != nil || uri.String() != nodeURI(uri.Host, nodeID).String() {
-		return "", "", fmt.Errorf("certificate names %q, which is no node", uri)
+		return "", "", fmt.Errorf("the certificate is not that of a Coffer node: it names %q", uri)
 	}
 	return uri.Host, nodeID, nil
 }
@@ -223,7 +223,7 @@ func identityOf(certificate *x509.Certificate) (clusterID, nodeID string, err er
 // authorityOf returns the cluster whose root a certificate is.
 func authorityOf(certificate *x509.Certificate) (string, error) {
 	if !certificate.IsCA || len(certificate.URIs) != 1 || certificate.URIs[0].Scheme != scheme || certificate.URIs[0].Path != "/" {
-		return "", errors.New("certificate is not a cluster's authority")
+		return "", errors.New("the certificate is not the CA certificate of a Coffer cluster")
 	}
 	return certificate.URIs[0].Host, checkName(certificate.URIs[0].Host)
 }
@@ -235,7 +235,7 @@ func checkName(name string) error {
 	}
 	for _, r := range name {
 		if (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && (r < '0' || r > '9') && !strings.ContainsRune("._-", r) {
-			return fmt.Errorf("%q contains %q, allowed are letters, digits, dot, dash and underscore", name, r)
+			return fmt.Errorf("%q contains %q; use only letters, digits, dots, dashes and underscores", name, r)
 		}
 	}
 	return nil

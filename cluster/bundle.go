@@ -17,7 +17,7 @@ func Authorities(bundlePEM []byte) ([][]byte, error) {
 	for rest := bundlePEM; len(bytes.TrimSpace(rest)) > 0; {
 		var block *pem.Block
 		if block, rest = pem.Decode(rest); block == nil || block.Type != blockCertificate {
-			return nil, errors.New("read authorities: certificate is not PEM")
+			return nil, errors.New("read the CA certificates: the file contains something that is not a certificate in PEM format")
 		}
 		one := pem.EncodeToMemory(&pem.Block{Type: block.Type, Bytes: block.Bytes})
 		certificate, err := parseCertificate(one)
@@ -30,7 +30,7 @@ func Authorities(bundlePEM []byte) ([][]byte, error) {
 		all = append(all, one)
 	}
 	if len(all) == 0 {
-		return nil, errors.New("read authorities: there is none")
+		return nil, errors.New("read the CA certificates: the file contains no certificate")
 	}
 	return all, nil
 }

@@ -40,7 +40,7 @@ func ParseCredentials(certificatePEM, keyPEM []byte, now time.Time, bundlePEM []
 		}
 		named, err := authorityOf(root)
 		if err == nil && named != c.clusterID {
-			err = fmt.Errorf("it belongs to cluster %q, the certificate to %q", named, c.clusterID)
+			err = fmt.Errorf("the CA certificate belongs to cluster %q, but the node's certificate to cluster %q", named, c.clusterID)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("read credentials: authority: %w", err)
@@ -51,7 +51,7 @@ func ParseCredentials(certificatePEM, keyPEM []byte, now time.Time, bundlePEM []
 		}
 	}
 	if c.authority == nil {
-		return nil, errors.New("read credentials: none of the authorities signed the certificate")
+		return nil, errors.New("read credentials: the node's certificate was not signed by any of the trusted certificate authorities (ca.crt)")
 	}
 	if _, err := c.verify([]*x509.Certificate{own.Leaf}, now); err != nil {
 		return nil, fmt.Errorf("read credentials: %w", err)
@@ -75,7 +75,7 @@ func (c *Credentials) Expiry() time.Time { return c.own.Leaf.NotAfter }
 // who refused that would cut off a node whose clock is behind, and so a leader that has to give way for that very reason.
 func (c *Credentials) verify(chain []*x509.Certificate, now time.Time) (string, error) {
 	if len(chain) == 0 {
-		return "", errors.New("peer shows no certificate")
+		return "", errors.New("the other node presented no certificate")
 	}
 	if begins := chain[0].NotBefore; begins.After(now) {
 		now = begins
@@ -91,7 +91,7 @@ func (c *Credentials) verify(chain []*x509.Certificate, now time.Time) (string, 
 		return "", err
 	}
 	if clusterID != c.clusterID {
-		return "", fmt.Errorf("peer belongs to cluster %q, this node to %q", clusterID, c.clusterID)
+		return "", fmt.Errorf("the other node belongs to cluster %q, but this node belongs to cluster %q", clusterID, c.clusterID)
 	}
 	return nodeID, nil
 }

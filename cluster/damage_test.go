@@ -141,7 +141,7 @@ func TestForeignFilesAreRefused(t *testing.T) {
 		"stores a free list":              write("stored free list", buckets(bucketLog, bucketConf)),
 		`unknown bucket "wallet.wallets"`: write("state", buckets("wallet.wallets")),
 		"buckets are missing":             write("half", buckets(bucketLog)),
-		"names no owner":                  write("stock", buckets(bucketLog, bucketConf)),
+		"contains no node id":             write("stock", buckets(bucketLog, bucketConf)),
 		"is no index":                     write("keys", putLog([]byte("text key"), []byte("k"))),
 		"does not follow entry 1":         write("gap", putLog(raftKey(1), raftKey(3))),
 		"log entry 0 does not follow":     write("zero", putLog(raftKey(0))),

@@ -88,7 +88,7 @@ func sayWorking(to io.Writer, until <-chan struct{}) error {
 func (c *Cluster) serveDonation(conn *portConn) {
 	if !c.donatesTo.CompareAndSwap(nil, &conn.peer) {
 		_, _ = readFrame(conn, maxReason) // Read the request first: closing with unread bytes would cut off the reply.
-		_, _ = timedConn{conn}.Write(replyTo(nil, errors.New("it serves another member")).appendTo(nil))
+		_, _ = timedConn{conn}.Write(replyTo(nil, errors.New("it is busy sending a copy to another node")).appendTo(nil))
 		_ = conn.Close()
 		return
 	}
@@ -106,7 +106,7 @@ func (c *Cluster) makeDonation(ctx context.Context, conn *portConn) (donation Do
 	case err != nil:
 		return donation, nil, err
 	case c.cfg.Donate == nil || !c.Votes(string(c.id)):
-		return donation, nil, errors.New("only a voter gives its state")
+		return donation, nil, errors.New("only a voting node can send a copy of its state")
 	case c.applied() < request.MinIndex:
 		return donation, nil, fmt.Errorf("it has not reached entry %d", request.MinIndex)
 	}
@@ -151,7 +151,7 @@ func (c *Cluster) highestTerm(ctx context.Context, without string) (term uint64,
 	others := slices.DeleteFunc(c.Membership().Members, func(m Member) bool { return !m.Voter || m.ID == without })
 	for _, p := range c.poll(ctx, others) {
 		if p.Status == nil {
-			return 0, fmt.Errorf("a lost log needs all other voters: %w", p.Err)
+			return 0, fmt.Errorf("replacing a lost Raft log requires all other voting nodes to be reachable: %w", p.Err)
 		}
 		term = max(term, p.Status.Term)
 	}

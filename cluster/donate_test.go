@@ -41,7 +41,7 @@ func TestADonorServesOneAtATimeWhileTheLeaderHoldsItsLog(t *testing.T) {
 	go func() { fetched <- fetch() }()
 	eventually(t, "the leader holds its log", holds)
 	err := fetch()
-	if !contains(err, "serves another member") {
+	if !contains(err, "busy sending a copy to another node") {
 		t.Errorf("a second request gets %v", err)
 	}
 	close(copied)

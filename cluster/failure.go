@@ -52,7 +52,7 @@ func storageCall(f *failure, limit time.Duration, name string, observe func(stri
 	watchdog := time.AfterFunc(limit-limit/10, func() {
 		time.AfterFunc(limit/10, func() {
 			if !ended.Load() {
-				f.raise(fmt.Errorf("raft log: %s has been stuck for %s", name, limit))
+				f.raise(fmt.Errorf("raft log: %s has been stuck for %s; check the disk that holds raft.db", name, limit))
 			}
 		})
 	})

@@ -109,7 +109,7 @@ func (c *Cluster) pollOne(ctx context.Context, m Member) Peer {
 		err = json.Unmarshal(f.body, &status)
 	}
 	if err == nil && status.NodeID != m.ID {
-		err = fmt.Errorf("it says that it is node %q", status.NodeID)
+		err = fmt.Errorf("the node at its address says that it is node %q", status.NodeID)
 	}
 	if err != nil {
 		p.Err = fmt.Errorf("ask node %s for its status: %w", m.ID, err)
@@ -132,7 +132,7 @@ func (c *Cluster) checkQuorum(ctx context.Context, next []Member) error {
 		}
 	}
 	if needed := len(voters)/2 + 1; healthy < needed {
-		return fmt.Errorf("%w: %d of %d voters are healthy, %d are needed", ErrUnsafeChange, healthy, len(voters), needed)
+		return fmt.Errorf("%w: after the change, %d of %d voting nodes would be healthy, and a majority needs %d; check the nodes with coffer cluster status", ErrUnsafeChange, healthy, len(voters), needed)
 	}
 	return nil
 }
@@ -183,15 +183,15 @@ func (h *health) eligible(id string, probation time.Duration) error {
 	o, seen := h.peers[id]
 	switch {
 	case !seen:
-		return errors.New("it was not seen yet")
+		return errors.New("the leader has not checked its health yet; try again in a few seconds")
 	case o.err != nil:
 		return o.err
 	case time.Since(o.since) < probation:
-		return fmt.Errorf("it has been healthy for %s, %s are needed", time.Since(o.since).Round(time.Millisecond), probation)
+		return fmt.Errorf("it has been healthy for only %s of the required %s; try again after that time", time.Since(o.since).Round(time.Millisecond), probation)
 	case o.lag >= maxLag:
-		return fmt.Errorf("it is %d entries behind", o.lag)
+		return fmt.Errorf("it is %d entries behind the leader; try again when it has caught up", o.lag)
 	case !o.equal:
-		return errors.New("its state could not be compared with the leader's")
+		return errors.New("its state could not be compared with the leader's yet; try again in a few seconds")
 	}
 	return nil
 }
@@ -247,10 +247,10 @@ func (c *Cluster) judge(p Peer) observed {
 		mine = c.cfg.Announce()
 	}
 	if s.MachineMax < mine.MachineMin || s.MachineMin > mine.MachineMax {
-		now.err = fmt.Errorf("it runs state machines %d to %d, the leader %d to %d", s.MachineMin, s.MachineMax, mine.MachineMin, mine.MachineMax)
+		now.err = fmt.Errorf("its release supports data versions %d to %d, and the leader's supports %d to %d; run the same release on both", s.MachineMin, s.MachineMax, mine.MachineMin, mine.MachineMax)
 	}
 	if s.Epoch != mine.Epoch {
-		now.err = fmt.Errorf("it is in epoch %d, the leader in %d", s.Epoch, mine.Epoch)
+		now.err = fmt.Errorf("it is in epoch %d and the leader in epoch %d, so one of them has data from before a restore or recovery", s.Epoch, mine.Epoch)
 	}
 	if c.cfg.DigestAt == nil {
 		now.equal = true
@@ -258,7 +258,7 @@ func (c *Cluster) judge(p Peer) observed {
 	}
 	if digest, known := c.cfg.DigestAt(s.DigestIndex); known && s.DigestIndex > 0 {
 		if now.equal = bytes.Equal(digest, s.Digest); !now.equal {
-			now.err = fmt.Errorf("its state at entry %d is not the leader's", s.DigestIndex)
+			now.err = fmt.Errorf("its data at log entry %d differs from the leader's", s.DigestIndex)
 			c.logger.Error("a member has another state", "node", p.ID, "index", s.DigestIndex)
 		}
 	}

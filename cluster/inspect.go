@@ -24,7 +24,7 @@ const (
 func openInspected(path string) (_ raftFile, held extent, torn bool, err error) {
 	bolt, err := openReadOnly(path)
 	if errors.Is(err, bbolterrors.ErrTimeout) {
-		return nil, extent{}, false, refuse(err, "raft.db is in use by another process")
+		return nil, extent{}, false, refuse(err, "raft.db is in use by another process; stop the node that runs on this data directory first")
 	}
 	if err != nil {
 		return nil, extent{}, false, judgeError(err)

@@ -79,11 +79,11 @@ func ParseToken(text string) (Token, error) {
 	encoded, ok := strings.CutPrefix(strings.TrimSpace(text), tokenPrefix)
 	raw, err := base64.RawURLEncoding.DecodeString(encoded)
 	if !ok || err != nil || len(raw) <= sha256.Size+secretSize {
-		return Token{}, errors.New("read join token: it is damaged or not a token")
+		return Token{}, errors.New("the join token is damaged or not a token; copy the whole token that coffer token create printed")
 	}
 	name, more, _ := bytes.Cut(raw[sha256.Size+secretSize:], []byte{endOfName})
 	if len(more)%sha256.Size != 0 {
-		return Token{}, errors.New("read join token: it is damaged")
+		return Token{}, errors.New("the join token is damaged; copy the whole token that coffer token create printed")
 	}
 	t := Token{Secret: raw[sha256.Size : sha256.Size+secretSize], ClusterID: string(name)}
 	for authority := range slices.Chunk(append(raw[:sha256.Size:sha256.Size], more...), sha256.Size) {
@@ -166,7 +166,7 @@ func (p *Port) admit(ctx context.Context, request JoinRequest) (JoinReply, error
 		return JoinReply{}, fmt.Errorf("address: %w", err)
 	}
 	if request.NodeID == p.credentials.Load().nodeID {
-		return JoinReply{}, errors.New("this node has that id")
+		return JoinReply{}, errors.New("the node that was asked has the same node id; choose another --node-id")
 	}
 	return p.cfg.Join(ctx, request)
 }
@@ -230,11 +230,11 @@ func (c *Cluster) AskCertificate(ctx context.Context, m Member, key crypto.Signe
 // recognise accepts a node of the token's cluster only.
 func (t Token) recognise(state tls.ConnectionState) error {
 	if state.NegotiatedProtocol == "" || len(state.PeerCertificates) != 2 {
-		return errors.New("this is no cluster port that nodes can join at")
+		return errors.New("this address is not a cluster port that accepts new nodes; use the --cluster-addr of a running node")
 	}
 	root := state.PeerCertificates[1]
 	if !t.names(sha256.Sum256(root.Raw)) {
-		return errors.New("this node does not belong to the cluster of the token")
+		return errors.New("the node at this address does not belong to the cluster that issued the token; check the address and the token")
 	}
 	known := &Credentials{clusterID: t.ClusterID, roots: x509.NewCertPool()}
 	known.roots.AddCert(root)

@@ -182,7 +182,7 @@ func (c *Cluster) change(ctx context.Context, asked change) (uint64, error) {
 		asked.Prev = current.Index
 	}
 	if asked.Verb != verbTransfer && asked.Prev != current.Index {
-		return 0, fmt.Errorf("%w: it is that of entry %d", ErrMembershipChanged, current.Index)
+		return 0, fmt.Errorf("%w: it was last changed at log entry %d; check coffer cluster members and try again", ErrMembershipChanged, current.Index)
 	}
 	for _, id := range asked.IDs {
 		if asked.Verb != verbAdd && !current.has(id) {
@@ -219,18 +219,18 @@ func (c *Cluster) add(ctx context.Context, asked change, current Membership) (ui
 		return 0, fmt.Errorf("%w: %w", ErrNotEligible, err)
 	}
 	if c.cfg.Removed(id) {
-		return 0, fmt.Errorf("%w: it was removed, and an id never comes back", ErrNotEligible)
+		return 0, fmt.Errorf("%w: a node with this id was removed, and ids cannot be reused; join with another --node-id", ErrNotEligible)
 	}
 	if _, _, err := net.SplitHostPort(asked.Address); err != nil {
 		return 0, fmt.Errorf("%w: address: %w", ErrNotEligible, err)
 	}
 	for _, m := range current.Members {
 		if m.Address == asked.Address && m.ID != id {
-			return 0, fmt.Errorf("%w: node %s has the address %s", ErrNotEligible, m.ID, m.Address)
+			return 0, fmt.Errorf("%w: node %s has the address %s already; give each node its own address", ErrNotEligible, m.ID, m.Address)
 		}
 		isMoving := m.ID == id && m.Address != asked.Address && id != string(c.id)
 		if isMoving && c.staysAt(ctx, m, confirmLimit) {
-			return 0, fmt.Errorf("%w: node %s still runs at %s, so the one at %s is a copy of it and must be stopped", ErrNotEligible, id, m.Address, asked.Address)
+			return 0, fmt.Errorf("%w: node %s still runs at %s, so the node at %s is a copy of it and must be stopped", ErrNotEligible, id, m.Address, asked.Address)
 		}
 	}
 	return c.reconfigure(ctx, func() raft.IndexFuture {
@@ -276,7 +276,7 @@ func (c *Cluster) withdraw(ctx context.Context, asked change, current Membership
 	next := slices.Clone(current.Members)
 	next = slices.DeleteFunc(next, func(m Member) bool { return m.ID == id })
 	if !slices.ContainsFunc(next, func(m Member) bool { return m.Voter }) {
-		return 0, fmt.Errorf("%w: no other voter is healthy", ErrNotEligible)
+		return 0, fmt.Errorf("%w: it is the only voting node; promote another node first", ErrNotEligible)
 	}
 	if err := c.checkQuorum(ctx, next); err != nil { // A refusal after the handover would leave the outcome in doubt.
 		return 0, err
@@ -308,7 +308,7 @@ func (c *Cluster) recordRemoval(ctx context.Context, id string, by Requester) er
 	committed := c.raft().CommitIndex()
 	for pause := minBackoff; !c.cfg.Removed(id); pause = min(2*pause, maxBackoff) {
 		if c.applied() >= committed && !c.cfg.Removed(id) {
-			return errors.New("the machine refuses to record the removal")
+			return errors.New("the cluster refused to record the removal, so the node is still a member")
 		}
 		if !c.backOff(ctx, pause) {
 			return cmp.Or(c.ended(ctx), context.Canceled)

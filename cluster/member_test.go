@@ -109,8 +109,8 @@ func TestOnlyANodeOfEqualStateIsPromoted(t *testing.T) {
 		must(t, err)
 	}
 	eventually(t, "the leader has seen all", func() bool {
-		return !leader.health.since("node-2").IsZero() && contains(leader.health.eligible("node-3", 0), "is not the leader's") &&
-			contains(leader.health.eligible("node-4", 0), "state machines")
+		return !leader.health.since("node-2").IsZero() && contains(leader.health.eligible("node-3", 0), "differs from the leader's") &&
+			contains(leader.health.eligible("node-4", 0), "supports data versions")
 	})
 	g.promote("node-2")
 	for _, id := range []string{"node-3", "node-4"} {

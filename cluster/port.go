@@ -91,7 +91,7 @@ func Listen(cfg PortConfig) (*Port, error) {
 func (p *Port) Rotate(credentials *Credentials) error {
 	old := p.credentials.Load()
 	if credentials.clusterID != old.clusterID || credentials.nodeID != old.nodeID {
-		return fmt.Errorf("rotate credentials: they name node %q of cluster %q", credentials.nodeID, credentials.clusterID)
+		return fmt.Errorf("the new certificate is not for this node: it names node %q of cluster %q", credentials.nodeID, credentials.clusterID)
 	}
 	p.credentials.Store(credentials)
 	for _, conn := range p.connections() {

@@ -112,7 +112,7 @@ func TestADialRefusesAnotherNode(t *testing.T) {
 	if _, err := one.dial(ctx, protocolCall, "node-2", two.Addr().String()); err != nil {
 		t.Errorf("node-2: %v", err)
 	}
-	if _, err := one.dial(ctx, protocolCall, "node-3", two.Addr().String()); !contains(err, `peer is node "node-2"`) {
+	if _, err := one.dial(ctx, protocolCall, "node-3", two.Addr().String()); !contains(err, `a different node, "node-2", responds`) {
 		t.Errorf("node-3 at the address of node-2: %v", err)
 	}
 	if _, err := one.dial(ctx, protocolCall, "node-3", three.Addr().String()); err == nil {

@@ -79,7 +79,7 @@ func (p *Port) dialAt(ctx context.Context, protocol, nodeID, address string) (ne
 		VerifyConnection: func(state tls.ConnectionState) error {
 			found, err := mine.verify(state.PeerCertificates, time.Now())
 			if err == nil && nodeID != "" && found != nodeID {
-				err = fmt.Errorf("peer is node %q", found)
+				err = fmt.Errorf("a different node, %q, responds at this address", found)
 			}
 			proven = found
 			if err == nil && state.NegotiatedProtocol != protocol {

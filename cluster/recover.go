@@ -16,7 +16,7 @@ func Create(cfg Config) error {
 	cfg.Observe = cfg.Observe.complete()
 	path := filepath.Join(cfg.Dir, fileName)
 	if _, err := os.Stat(path); !errors.Is(err, os.ErrNotExist) {
-		return errors.Join(refuse(nil, "raft.db exists: it is never overwritten"), err)
+		return errors.Join(refuse(nil, "raft.db already exists and is never overwritten; use an empty data directory"), err)
 	}
 	if err := os.Remove(filepath.Join(cfg.Dir, tempName)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return fmt.Errorf("create raft.db: %w", err)
@@ -76,7 +76,7 @@ func OpenRecovery(cfg Config, snapshots raft.SnapshotStore) (*Recovery, error) {
 		return nil, err
 	}
 	if r.summary.LastIndex == 0 {
-		return nil, errors.Join(refuse(nil, "this node holds neither a state nor a log: there is nothing to recover"), r.files.close())
+		return nil, errors.Join(refuse(nil, "this node has no data in state.db or raft.db, so there is nothing to recover"), r.files.close())
 	}
 	return r, nil
 }

@@ -26,7 +26,7 @@ func openRecovery(cfg Config, snapshots raft.SnapshotStore) (*Recovery, error) {
 	path := filepath.Join(cfg.Dir, fileName)
 	switch info, err := os.Stat(path); {
 	case errors.Is(err, os.ErrNotExist):
-		return nil, refuse(nil, "raft.db is missing: this node has forgotten its votes")
+		return nil, refuse(nil, "raft.db is missing, so this node has lost its Raft log and its record of leader elections")
 	case err != nil:
 		return nil, fmt.Errorf("read raft.db: %w", err)
 	case info.Size() == 0:
@@ -63,19 +63,19 @@ func (s *storage) summarize(state State, found finding) (LogSummary, error) {
 	}
 	term, err := s.logs.termAt(r.Last)
 	if err != nil {
-		return r, refuse(err, "the log is damaged at entry %d", r.Last)
+		return r, refuse(err, "the Raft log is damaged at entry %d", r.Last)
 	}
 	r.LastIndex, r.LastTerm = r.Last, term
 	for index := max(r.First, state.Index+1); index <= r.Last; index++ {
 		var entry raft.Log
 		if err := s.logs.GetLog(index, &entry); err != nil {
-			return r, refuse(err, "the log is damaged at entry %d", index)
+			return r, refuse(err, "the Raft log is damaged at entry %d", index)
 		}
 		if entry.Type != raft.LogConfiguration {
 			continue
 		}
 		if r.Membership, err = DecodeMembership(index, entry.Data); err != nil {
-			return r, refuse(err, "the log is damaged at entry %d", index)
+			return r, refuse(err, "the Raft log is damaged at entry %d", index)
 		}
 	}
 	return r, nil

@@ -56,7 +56,7 @@ func (f *boltFile) checkNoneIsLost(survivor *metaPage) error {
 	return nil
 }
 
-var errNoCommit = errors.New("the last commit that became durable is not whole")
+var errNoCommit = errors.New("the last completed write is incomplete on disk")
 
 // settleLastCommit leaves the newest meta page of a file, if there is one, finished and
 // durable: the next commit may have to fall back on it. A crash meanwhile changes nothing.

@@ -128,7 +128,7 @@ func (c *Cluster) ask() (uint64, error) {
 		return 0, fmt.Errorf("%w: %d of %d: %w", ErrNoMajority, confirmed, needed, failed)
 	}
 	if after, _, still := c.voters(); !still || !slices.Equal(after, others) {
-		return 0, fmt.Errorf("%w: the voters changed meanwhile", ErrNoMajority)
+		return 0, fmt.Errorf("%w: the set of voting nodes changed meanwhile", ErrNoMajority)
 	}
 	return term, nil
 }

@@ -86,7 +86,7 @@ func (s *boltStore) compareWithDisk(rest func() error) error {
 			return errDisk
 		}
 		if errDisk != nil || errors.Is(errCache, syscall.EIO) || !bytes.Equal(cached[:length], stored[:length]) {
-			return errors.Join(fmt.Errorf("%w: the disk does not have what was written behind byte %d", ErrLogDamaged, offset), errDisk)
+			return errors.Join(fmt.Errorf("%w: after byte %d, the disk does not return what was written", ErrLogDamaged, offset), errDisk)
 		}
 		if errors.Is(errCache, io.EOF) {
 			return nil

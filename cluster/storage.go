@@ -86,7 +86,7 @@ func prepareFile(cfg Config) error {
 	missing := errors.Is(err, os.ErrNotExist)
 	switch {
 	case missing && cfg.State.Index > 0:
-		return refuse(nil, "the state is at entry %d but raft.db is missing: this node has forgotten its votes", cfg.State.Index)
+		return refuse(nil, "state.db is at entry %d but raft.db is missing, so this node has lost its Raft log and its record of leader elections", cfg.State.Index)
 	case missing:
 		err = createFile(cfg)
 	case err == nil && info.Size() == 0:
@@ -161,7 +161,7 @@ func identity(cfg Config) []byte {
 func checkIdentity(bolt raftFile, cfg Config) error {
 	sealed, err := bolt.Get([]byte(keyIdentity))
 	if errors.Is(err, raftboltdb.ErrKeyNotFound) {
-		return refuse(nil, "raft.db names no owner, another program wrote it")
+		return refuse(nil, "raft.db contains no node id, so Coffer did not write it")
 	}
 	if err != nil {
 		return fmt.Errorf("read identity from raft.db: %w", err)
@@ -174,7 +174,7 @@ func checkIdentity(bolt raftFile, cfg Config) error {
 		return nil
 	}
 	cluster, node, _ := strings.Cut(string(found), "\x00")
-	return refuse(errForeign, "raft.db belongs to node %q of cluster %q, this is node %q of cluster %q", node, cluster, cfg.NodeID, cfg.ClusterID)
+	return refuse(errForeign, "raft.db belongs to node %q of cluster %q, but this is node %q of cluster %q; do not mix files from different data directories", node, cluster, cfg.NodeID, cfg.ClusterID)
 }
 
 // close closes raft.db; wrappers answer with errors from now on.

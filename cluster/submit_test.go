@@ -74,7 +74,7 @@ func TestARemovalThatTheMachineRefusesToRememberIsRefused(t *testing.T) {
 	})
 	leader := g.leader()
 	stays := g.followers(leader)[0]
-	if _, err := leader.Remove(g.within(time.Minute), 0, stays.id); !contains(err, "refuses to record") {
+	if _, err := leader.Remove(g.within(time.Minute), 0, stays.id); !contains(err, "refused to record") {
 		t.Errorf("removed with %v", err)
 	}
 	if !slices.Contains(g.voters(), stays.id) {

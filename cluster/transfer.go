@@ -34,9 +34,9 @@ func (c *Cluster) Transfer(ctx context.Context, id string) error {
 	case err != nil:
 		return unknown(fmt.Errorf("wait for the new leader: %w", err))
 	case id != "" && leader != raft.ServerID(id):
-		return fmt.Errorf("%w: %s has lost the election, and %s leads", ErrNotEligible, id, leader)
+		return fmt.Errorf("%w: node %s lost the election, and node %s is the leader; try again", ErrNotEligible, id, leader)
 	case leader == before:
-		return fmt.Errorf("%w: %s was elected again", ErrNotEligible, leader)
+		return fmt.Errorf("%w: node %s was elected again and is still the leader; try again", ErrNotEligible, leader)
 	}
 	return nil
 }
@@ -59,7 +59,7 @@ func (c *Cluster) leaderAfter(ctx context.Context, term uint64) (raft.ServerID, 
 func (c *Cluster) transfer(ctx context.Context, ids []string) error {
 	candidates := c.successors(ctx, ids)
 	if len(candidates) == 0 {
-		return fmt.Errorf("%w: no other voter is healthy", ErrNotEligible)
+		return fmt.Errorf("%w: no healthy voting node can take over as leader; check the nodes with coffer cluster status", ErrNotEligible)
 	}
 	var failed error
 	for attempt := range transferAttempts {

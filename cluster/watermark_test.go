@@ -115,7 +115,7 @@ func TestEntriesThatWereCutOffDoNotComeBack(t *testing.T) {
 			continue
 		}
 		var refusal *Refused
-		if _, err := tryOpenMarked(t, content, mark, 30); !errors.As(err, &refusal) || !contains(err, "was cut at entry 195") {
+		if _, err := tryOpenMarked(t, content, mark, 30); !errors.As(err, &refusal) || !contains(err, "was last cut back to entry 195") {
 			t.Errorf("with page %d as the last leaf: error %v, want a refusal", id, err)
 		}
 		return
