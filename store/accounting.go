@@ -11,7 +11,7 @@ import (
 var (
 	errShared = errors.New("the page is used twice")
 	errLost   = errors.New("the page is neither used nor free")
-	errSpill  = errors.New("the page does not go as far as the pages left to it")
+	errSpill  = errors.New("the length of the page differs from the space allocated to it")
 )
 
 // accounting finds out whether every page of the file has exactly one use: in a

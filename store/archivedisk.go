@@ -13,7 +13,7 @@ import (
 )
 
 // ErrHung is wrapped by the error of a call to the archive's disk that has timed out.
-var ErrHung = errors.New("the disk does not answer")
+var ErrHung = errors.New("the disk does not respond")
 
 const (
 	// MaxDiskCalls limits the concurrent calls to the archive's disk. A call that hangs cannot be cancelled and keeps its

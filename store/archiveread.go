@@ -23,7 +23,7 @@ var ErrNoArchive = errors.New("no archive directory is given (--archive-dir, COF
 
 // ErrSuperseded means that a file which the state still refers to is readable, but is in SupersededDir, where an operator
 // may delete it.
-var ErrSuperseded = errors.New("it lies in " + SupersededDir + "/ and must not be deleted: run coffer archive, which moves it back")
+var ErrSuperseded = errors.New("it is in the folder " + SupersededDir + "/ but is still needed, so do not delete it: run coffer archive, which moves it back")
 
 // verifiedAtOnce is how many bytes Verify reads in one call to the disk.
 const verifiedAtOnce = 1 << 20
@@ -69,7 +69,7 @@ func (d *ArchiveDisk) Present(ctx context.Context, f ArchiveFile) (time.Time, er
 		case err != nil:
 			return time.Time{}, err
 		case info.Size() != f.Bytes:
-			return time.Time{}, fmt.Errorf("%w: it has %d bytes", archivefile.ErrDamaged, info.Size())
+			return time.Time{}, fmt.Errorf("%w: it has the wrong size, %d bytes", archivefile.ErrDamaged, info.Size())
 		case file.superseded:
 			return time.Time{}, ErrSuperseded
 		}
@@ -95,7 +95,7 @@ func (d *ArchiveDisk) Verify(ctx context.Context, f ArchiveFile, pace func(bytes
 		}
 	}
 	if [sha256.Size]byte(sum.Sum(nil)) != f.SHA256 {
-		return nil, fmt.Errorf("%w: it has another SHA-256", archivefile.ErrDamaged)
+		return nil, fmt.Errorf("%w: its SHA-256 differs from the recorded one", archivefile.ErrDamaged)
 	}
 	return withFile(ctx, d, f, verifyTimeoutFactor*d.Patience, func(file openedFile) (*archivefile.Index, error) {
 		defer file.forget() // Otherwise the cached file would push pages of state.db out of the page cache.

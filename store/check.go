@@ -9,7 +9,7 @@ import (
 )
 
 var (
-	errWrongKey     = errors.New("the row stands under a key that is not its own")
+	errWrongKey     = errors.New("the row is stored under the wrong key")
 	errMissingEntry = errors.New("the index entry of a row is missing or wrong")
 )
 
@@ -174,7 +174,7 @@ func checkEntries(v *View, declared *bucket, want uint64, report func(Problem)) 
 		}
 	}
 	if have != want {
-		report(Problem{Bucket: declared.name, Err: fmt.Errorf("%d entries for %d rows", have, want)})
+		report(Problem{Bucket: declared.name, Err: fmt.Errorf("the index has %d entries for %d rows", have, want)})
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 )
 
 // ErrInUse is returned when another process holds the file.
-var ErrInUse = errors.New("the state file is in use by another process")
+var ErrInUse = errors.New("the state file is in use by another process; stop the node or command that uses it first")
 
 // ErrStamp is returned for a state file of another data directory.
 var ErrStamp = errors.New("the state file belongs to another data directory")

@@ -7,8 +7,8 @@ import (
 )
 
 var (
-	errLostCommit = errors.New("the file does not show its last flush")
-	errLostWrite  = errors.New("the pages of the last flush do not hold what it has written")
+	errLostCommit = errors.New("the last write to the file is missing from it")
+	errLostWrite  = errors.New("the pages of the last write do not hold what was written")
 )
 
 // flushed describes a committed flush, so that its pages can be checked.

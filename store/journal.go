@@ -66,7 +66,7 @@ func (j *Journal[T]) shape() shape { return j }
 
 func (j *RawJournal) buckets() []*bucket { return []*bucket{j.bucket} }
 
-var errMissingRow = errors.New("a row below the end is missing")
+var errMissingRow = errors.New("a row is missing from the sequence")
 
 // Length is the number of rows, own appends of a batch included.
 func (j *RawJournal) Length(r Reader) uint64 {

@@ -53,14 +53,14 @@ func checkMeta(tx *bbolt.Tx, stamp []byte) error {
 		return err
 	}
 	if len(format) != 4 || binary.BigEndian.Uint32(format) < fileFormat {
-		return fmt.Errorf("file format %x is none that a program has written", format)
+		return fmt.Errorf("the file is damaged or not a state file: no release of Coffer writes the file format %x", format)
 	}
 	stored, err := readMeta(tx, stampKey)
 	if err != nil {
 		return err
 	}
 	if !bytes.Equal(stored, stamp) {
-		return fmt.Errorf("%w: stamped %q, expected %q", ErrStamp, stored, stamp)
+		return fmt.Errorf("%w: it is stamped %q, expected %q; do not mix files from different data directories", ErrStamp, stored, stamp)
 	}
 	_, err = readApplied(tx)
 	return err

@@ -127,7 +127,7 @@ func (s *Salvage) walkTrees(report func(Problem), visit func(Row)) {
 	enter(rootRows, nil, s.base.pages.Root)
 	for _, declared := range s.base.schema.ranked {
 		if !met[declared.name] && checkAbsent(s.base.tx, declared) != nil {
-			report(Problem{Bucket: declared.name, Err: errors.New("its whole tree is lost")})
+			report(Problem{Bucket: declared.name, Err: errors.New("all of its rows are lost")})
 		}
 	}
 }

@@ -16,8 +16,8 @@ import (
 // sums belong to the file format and are not part of the replicated state.
 
 var (
-	errTreeSum = errors.New("the rows are not those that were written: their sum differs")
-	errFileSum = errors.New("the trees are not those of the last flush")
+	errTreeSum = errors.New("the rows are not those that were written: their checksum differs")
+	errFileSum = errors.New("the tables differ from what was last written to the file")
 )
 
 // treeName names a table, an index, a journal, one partition, or the sorted runs.

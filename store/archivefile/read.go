@@ -36,7 +36,7 @@ func ReadIndex(from io.ReaderAt, size int64, sum [sha256.Size]byte) (*Index, err
 	}
 	x, whole := parseIndex(index)
 	if sha256.Sum256(index) != sum || !whole || x.starts[len(x.starts)-1] != size-4-length {
-		return nil, fmt.Errorf("%w: its index is not the one on record", ErrDamaged)
+		return nil, fmt.Errorf("%w: its index differs from the recorded one", ErrDamaged)
 	}
 	return x, nil
 }
@@ -69,7 +69,7 @@ func (x *Index) Block(from io.ReaderAt, number uint64) (rows [][]byte, err error
 		return nil, err
 	}
 	if sha256.Sum256(frame) != [sha256.Size]byte(x.places[number*placeBytes+4:]) {
-		return nil, fmt.Errorf("%w: block %d has another SHA-256", ErrDamaged, number)
+		return nil, fmt.Errorf("%w: block %d does not match its SHA-256", ErrDamaged, number)
 	}
 	d, err := decoder()
 	if err != nil {
@@ -77,7 +77,7 @@ func (x *Index) Block(from io.ReaderAt, number uint64) (rows [][]byte, err error
 	}
 	block, err := d.DecodeAll(frame, nil)
 	if rows = split(block); err != nil || uint64(len(rows)) != min(BlockRows, x.Rows-number*BlockRows) {
-		return nil, fmt.Errorf("%w: block %d does not hold its rows", ErrDamaged, number)
+		return nil, fmt.Errorf("%w: the rows of block %d cannot be read", ErrDamaged, number)
 	}
 	return rows, nil
 }

@@ -37,11 +37,11 @@ const (
 var (
 	ErrMeta     = errors.New("the meta page is damaged")
 	ErrRange    = errors.New("the page lies outside the file")
-	ErrIdentity = errors.New("the page calls itself another")
+	ErrIdentity = errors.New("the page carries the number of another page")
 	ErrKind     = errors.New("the page is of the wrong kind")
-	ErrLayout   = errors.New("the elements of the page do not fill it as written")
+	ErrLayout   = errors.New("the layout of the page is damaged")
 	ErrKeyOrder = errors.New("keys are out of order")
-	ErrHeight   = errors.New("the tree does not end")
+	ErrHeight   = errors.New("the tree of pages loops or is too deep")
 	ErrElement  = errors.New("an element is of the wrong kind")
 )
 
