@@ -53,7 +53,7 @@ func (c Credential) alarm(owner string, now time.Time) fsm.Alarm {
 		return fsm.Alarm{Kind: fsm.NotSigning, Node: about, Reason: c.Failure.Error()}
 	}
 	if c.Failure != nil {
-		return fsm.Alarm{Kind: fsm.RestartBlocked, Node: about, Reason: "this node could not start again: " + c.Failure.Error()}
+		return fsm.Alarm{Kind: fsm.RestartBlocked, Node: about, Reason: "this node would fail to restart; fix this before you stop it: " + c.Failure.Error()}
 	}
 	return fsm.Alarm{Kind: fsm.Expiring, Node: about, Reason: c.reason(now)}
 }
@@ -63,7 +63,7 @@ func (c Credential) reason(now time.Time) string {
 	if now.Before(c.Expires) {
 		return c.What + " expires at " + end
 	}
-	return c.What + " has expired at " + end
+	return c.What + " expired at " + end
 }
 
 // Source lists the credentials of one part of the node. It is called every ten seconds, so it must be quick.

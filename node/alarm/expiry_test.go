@@ -53,7 +53,7 @@ func TestACredentialRaisesAnAlarmAheadUntilItIsReplaced(t *testing.T) {
 	w := watch(t, m, "a", certificate)
 	m.Equal(w.with(30*day+time.Second), []string{})
 	m.Equal(w.with(30*day), []string{"a/certificate: it expires at 2027-06-30T00:00:00Z"})
-	m.Equal(w.with(0), []string{"a/certificate: it has expired at 2027-06-30T00:00:00Z"})
+	m.Equal(w.with(0), []string{"a/certificate: it expired at 2027-06-30T00:00:00Z"})
 	w.credentials[0].Expires = end.Add(365 * day)
 	m.Equal(w.with(0), []string{})
 	m.Equal(len(w.alerts), 0)

@@ -105,7 +105,7 @@ func (r *Raiser) Restate(ctx context.Context, kind, about, reason string) error 
 		return nil // An operator has just disarmed it.
 	}
 	if err != nil {
-		return fmt.Errorf("restate the alarm %s: %w", kind, err)
+		return fmt.Errorf("update the reason of the alarm %s: %w", kind, err)
 	}
 	r.Logger.Warn("the cause of an alarm has changed", "kind", kind, "about", about, "reason", reason)
 	return nil
@@ -118,7 +118,7 @@ func (r *Raiser) End(ctx context.Context, kind, about string) error {
 	}
 	err := r.submit(ctx, fsm.DisarmAlarm, fsm.AlarmChange{Kind: kind, Node: about})
 	if err != nil && !errors.Is(err, fsm.ErrAlarmNotFound) {
-		return fmt.Errorf("end the alarm %s: %w", kind, err)
+		return fmt.Errorf("clear the alarm %s: %w", kind, err)
 	}
 	r.Logger.Info("alarm ended", "kind", kind, "about", about)
 	return nil
