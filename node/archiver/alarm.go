@@ -16,7 +16,7 @@ import (
 // alarmInterval is the pause between two comparisons of the alarm with what the scan knows.
 const alarmInterval = 500 * time.Millisecond
 
-var errUnreadSinceStart = errors.New("an alarm names it, and it has not been verified since the start")
+var errUnreadSinceStart = errors.New("an alarm reports this file as unreadable, and the node has not rechecked the file since it started")
 
 // reporter tells the operator what the scan of this node's archive has found.
 type reporter struct {
@@ -97,7 +97,7 @@ func (r *reporter) update(ctx context.Context) error {
 	if errors.Is(problem, errUnreadSinceStart) {
 		return nil // The cause is not known yet, so the one from before the start stays.
 	}
-	return alarms.Raise(ctx, fsm.ArchiveUnreadable, alarms.NodeID, fmt.Sprintf("%v; coffer archive list on that node shows all such files", problem))
+	return alarms.Raise(ctx, fsm.ArchiveUnreadable, alarms.NodeID, fmt.Sprintf("%v; run coffer archive list on that node to see all missing or damaged archive files", problem))
 }
 
 // resume keeps a restart from ending the alarm: the file that it names must be verified first.

@@ -206,7 +206,7 @@ func (r *Run) releaseJournal(ctx context.Context, h store.History) error {
 		damaged, outdated := errors.Is(err, archivefile.ErrDamaged), errors.Is(err, archive.ErrChanged)
 		switch {
 		case damaged && r.onlyCopied:
-			return fmt.Errorf("%w; its copies may be damaged too, so have coffer archive --keep write it again", err)
+			return fmt.Errorf("%w; copies of this archive file may be damaged too, so run coffer archive --keep to write the file again", err)
 		case outdated && r.onlyCopied:
 			return r.Tell(left)
 		case damaged || outdated:

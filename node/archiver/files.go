@@ -111,12 +111,12 @@ func (r *Run) copyRows(v *store.View, w *archivefile.Writer, h store.History, fr
 			return err
 		}
 		if found.Fault != nil {
-			return fmt.Errorf("the chain is not archived, because it is broken: %w", found.Fault)
+			return fmt.Errorf("the hash chain was not archived, because it fails verification: %w", found.Fault)
 		}
 	}
 	for number, row := range h.Journal.Scan(v, from, to) {
 		if row.Err != nil {
-			return fmt.Errorf("row %d of %s is damaged in state.db: %w", number, h.Journal.Name(), row.Err)
+			return fmt.Errorf("row %d of table %s is damaged in state.db: %w", number, h.Journal.Name(), row.Err)
 		}
 		if err := w.Add(row.Bytes); err != nil {
 			return err

@@ -12,7 +12,7 @@ import (
 )
 
 // ErrIncomplete is wrapped by the error of a run that stops because a file on record is not in the directory.
-var ErrIncomplete = errors.New("no row leaves state.db while the archive is incomplete")
+var ErrIncomplete = errors.New("no history can be moved out of state.db while the archive is incomplete")
 
 // checkComplete refuses a directory that lacks a file on record. It may be a mount point without
 // its disk, and whatever is written there is hidden when the disk comes back.
@@ -38,11 +38,11 @@ func (r *Run) checkPresent(ctx context.Context, f store.ArchiveFile, hasAllRows 
 	if err == nil || errors.Is(err, store.ErrSuperseded) || rewritable && r.Keep {
 		return nil
 	}
-	remedy := "Mount its disk, or copy the file back"
+	remedy := "Mount the archive's disk, or copy the file back"
 	if rewritable {
-		remedy += ", or have coffer archive --keep write it again"
+		remedy += ", or run coffer archive --keep to write the file again"
 	}
-	return fmt.Errorf("%w: %s is not in place on this node: %w. %s; coffer archive list shows all files", ErrIncomplete, f.Name(), err, remedy)
+	return fmt.Errorf("%w: this node cannot read the archive file %s: %w. %s; coffer archive list shows all files", ErrIncomplete, f.Name(), err, remedy)
 }
 
 // isLost reports whether a file is missing or damaged on a disk that works.

@@ -18,7 +18,7 @@ func (r *Run) upload(ctx context.Context, f store.ArchiveFile) error {
 	}
 	err := r.Upload(ctx, f)
 	if err != nil {
-		return fmt.Errorf("no row leaves state.db until its file is in the offsite store: %w", err)
+		return fmt.Errorf("the archive file %s could not be uploaded to the offsite store, so its rows stay in state.db: %w", f.Name(), err)
 	}
 	return r.Tell(Step{What: Uploaded, File: f.Name(), Rows: f.End - f.First, Bytes: f.Bytes})
 }

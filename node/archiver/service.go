@@ -75,7 +75,7 @@ func (s *Service) NeededFiles() (needed []store.ArchiveFile) {
 // Archive does one Run for an operator. It refuses while another is under way on this node.
 func (s *Service) Archive(ctx context.Context, operator fsm.Origin, keep bool, tell func(Step) error) error {
 	if !s.running.TryLock() {
-		return errors.New("another coffer archive is running on this node")
+		return errors.New("another coffer archive is running on this node; wait until it has finished")
 	}
 	defer s.running.Unlock()
 	upload, stored, err := s.config.Uploader(ctx)
