@@ -28,13 +28,13 @@ func (m *Maker) Check() error {
 	case err != nil:
 		return err
 	case last == nil:
-		return errors.New("the first one since its start is not verified yet")
+		return errors.New("the first backup since the node started has not been verified yet")
 	case last.failure != nil:
-		return fmt.Errorf("the last one has failed: %w", last.failure)
+		return fmt.Errorf("the last backup failed: %w", last.failure)
 	}
 	info, err := os.Stat(last.path)
 	if err != nil || info.Size() != last.bytes {
-		return fmt.Errorf("the newest one, %s, is gone or was changed. Put it back, or restart the node without it", last.path)
+		return fmt.Errorf("the newest backup, %s, is gone or was changed. Put the original file back, or remove any changed file and restart the node", last.path)
 	}
 	return nil
 }

@@ -16,11 +16,11 @@ import (
 // Plan says when a node makes backups by itself, and which it keeps.
 type Plan struct {
 	Dir        string        `name:"backup-dir" env:"COFFER_BACKUP_DIR" placeholder:"DIR" help:"Existing directory for scheduled backups. Without it, no backups are scheduled."`
-	Every      time.Duration `name:"backup-every" env:"COFFER_BACKUP_EVERY" default:"24h" help:"Interval between scheduled backups, and between the bases of an offsite store, counted from midnight UTC."`
+	Every      time.Duration `name:"backup-every" env:"COFFER_BACKUP_EVERY" default:"24h" help:"Interval between scheduled backups, and between the base backups in the offsite store, counted from midnight UTC."`
 	Keep       int           `name:"backup-keep" env:"COFFER_BACKUP_KEEP" default:"7" help:"How many of the newest scheduled backups to keep."`
 	Weeks      int           `name:"backup-weeks" env:"COFFER_BACKUP_WEEKS" default:"4" help:"Also keep the first backup of each week, for this many weeks."`
 	Months     int           `name:"backup-months" env:"COFFER_BACKUP_MONTHS" default:"3" help:"Also keep the first backup of each month, for this many months."`
-	Recipients []string      `name:"backup-recipient" env:"COFFER_BACKUP_RECIPIENT" placeholder:"KEY" help:"Encrypt scheduled backups to this recipient, the public key that coffer backup key prints."`
+	Recipients []string      `name:"backup-recipient" env:"COFFER_BACKUP_RECIPIENT" placeholder:"KEY" help:"Public key with which scheduled backups are encrypted, as printed by coffer backup key."`
 }
 
 // Check refuses a plan that cannot be carried out.
@@ -36,14 +36,14 @@ func (p Plan) Check() error {
 func (p Plan) CheckSchedule() (err error) {
 	switch {
 	case p.Every < time.Minute:
-		err = fmt.Errorf("--backup-every %v is below 1m", p.Every)
+		err = fmt.Errorf("--backup-every %v is below the minimum of 1m", p.Every)
 	case p.Every > 24*time.Hour:
-		err = fmt.Errorf("--backup-every %v is above 24h", p.Every)
+		err = fmt.Errorf("--backup-every %v is above the maximum of 24h", p.Every)
 	case 24*time.Hour%p.Every != 0:
-		err = fmt.Errorf("--backup-every %v does not divide 24h", p.Every)
+		err = fmt.Errorf("--backup-every %v does not divide 24h evenly; use an interval such as 30m, 6h or 24h", p.Every)
 	}
 	if p.Keep < 1 || min(p.Weeks, p.Months) < 0 || max(p.Keep, p.Weeks, p.Months) > 1000 {
-		err = errors.Join(err, errors.New("--backup-keep takes 1 to 1000, --backup-weeks and --backup-months 0 to 1000"))
+		err = errors.Join(err, errors.New("--backup-keep must be between 1 and 1000, and --backup-weeks and --backup-months between 0 and 1000"))
 	}
 	return err
 }
@@ -59,7 +59,7 @@ func (p Plan) keys() (recipients, secrets []string, err error) {
 		_, err = age.Encrypt(io.Discard, given...)
 	}
 	if err != nil { // it may quote a secret key given by mistake
-		return nil, nil, errors.New("--backup-recipient takes recipients of age, all of one kind")
+		return nil, nil, errors.New("--backup-recipient must be a public key in age format, as printed by coffer backup key; if you give several keys, all must be of the same type")
 	}
 	generate := snapshot.GenerateKey
 	if _, classic := given[0].(*age.X25519Recipient); classic {

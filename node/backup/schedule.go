@@ -84,7 +84,7 @@ func (s *backupSchedule) step(ctx context.Context, now time.Time) {
 	s.period, s.next = period, period.Add(s.plan.Every)
 	if err != nil {
 		s.next = now.Add(min(backupRetry, s.next.Sub(now)))
-		s.maker.Alert("a scheduled backup has failed on "+s.maker.Dir.Identity.NodeID, "err", err)
+		s.maker.Alert("a scheduled backup has failed on node "+s.maker.Dir.Identity.NodeID, "err", err)
 	}
 	s.noteOutcome(now, err)
 	s.maker.Observe.Planned(s.next, err != nil)
@@ -177,7 +177,7 @@ func (m *Maker) CheckRoom(dir string) error {
 		return err
 	}
 	if needed := 2*(state.Bytes+m.DB.Unflushed()) + 4*m.DiskReserve; free < needed {
-		return fmt.Errorf("%w: %s has %d bytes left of %d needed", snapshot.ErrNoSpace, dir, free, needed)
+		return fmt.Errorf("%w: %s has %d bytes free, but a backup needs %d", snapshot.ErrNoSpace, dir, free, needed)
 	}
 	return nil
 }
