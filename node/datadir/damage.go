@@ -43,9 +43,9 @@ type Damage struct {
 
 // Err describes the damage to an operator, with a line for each obstacle and each way out.
 func (d Damage) Err() error {
-	cause := "its files are damaged: " + d.Cause
+	cause := "the node's files are damaged: " + d.Cause
 	if d.Obstacle == "" {
-		return visible.ErrorOfLines(cause, "a start of the node repairs them")
+		return visible.ErrorOfLines(cause, "start the node, and it repairs the files automatically")
 	}
 	return errors.Join(errors.New(cause), visible.ErrorOfLines(strings.Split(d.Obstacle, "\n")...))
 }
@@ -71,7 +71,7 @@ func ReadDamage(dir string) (d Damage, isMarked bool) {
 func CheckUnmarked(dir string) error {
 	damage, isMarked := ReadDamage(dir)
 	if isMarked && damage.Kind != DamagedLog {
-		return exit.Refused("%s cannot be used, since its files are damaged: %s. A start of the node or coffer repair mends them", dir, damage.Cause)
+		return exit.Refused("data directory %s cannot be used, because its files are damaged: %s. To repair them, start the node or run coffer repair", dir, damage.Cause)
 	}
 	return nil
 }

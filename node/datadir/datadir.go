@@ -217,7 +217,7 @@ func LockDir(path string, flags int) (*os.File, error) {
 	case err == nil:
 		return lock, nil
 	case errors.Is(err, osfile.ErrLocked):
-		err = exit.Refused("data directory %s is in use by another process", path)
+		err = exit.Refused("data directory %s is in use by another process; stop the node or command that uses it first", path)
 	default:
 		err = fmt.Errorf("lock data directory: %w", err)
 	}
@@ -239,9 +239,11 @@ func (d *DataDir) checkMade() error {
 	case err != nil:
 		return err
 	case begun != "" && d.Has(ReplayFile):
-		return exit.Refused("%s was never completed for %s: run the restore from the offsite store again, which resumes, or empty it", d.Path, begun)
+		return exit.Refused("data directory %s was never completed for node %s, because a restore was interrupted. "+
+			"Run the restore from the offsite store again to resume it, or empty the directory", d.Path, begun)
 	case begun != "":
-		return exit.Refused("%s was never completed for %s: join or restore once more, which removes what is left, or empty it", d.Path, begun)
+		return exit.Refused("data directory %s was never completed for node %s, because a join or restore was interrupted. "+
+			"Run that command again, which removes the leftover files, or empty the directory", d.Path, begun)
 	case d.Has(MakingFile) && d.Has(IdentityFile):
 		return d.removeMaking()
 	case d.Has(MakingFile):
@@ -272,7 +274,7 @@ func (d *DataDir) identify(ledgerID string) error {
 	case !errors.Is(err, os.ErrNotExist):
 		return err
 	case d.Has(StateFile) || d.Has(LogFile):
-		return exit.Refused("%s holds data but no %s: is a file missing?", d.Path, IdentityFile)
+		return exit.Refused("data directory %s holds data but no %s, the file that identifies the node; put that file back, or check --data-dir", d.Path, IdentityFile)
 	}
 	if err := d.checkScratch(); err != nil {
 		return err
@@ -287,12 +289,12 @@ func (d *DataDir) identify(ledgerID string) error {
 // CheckIdentity refuses another ledger's id, and a directory that has lost its log.
 func (d *DataDir) CheckIdentity(ledgerID string) error {
 	if ledgerID != "" && ledgerID != d.Identity.LedgerID {
-		return exit.Refused("the ledger is %s and never gets another name, --ledger-id says %s", d.Identity.LedgerID, ledgerID)
+		return exit.Refused("this installation is named %s and cannot be renamed, but --ledger-id says %s; correct or remove --ledger-id", d.Identity.LedgerID, ledgerID)
 	}
 	if d.Identity.Started && !d.Has(LogFile) {
-		return exit.Refused("%s has vanished from %s: this node has forgotten what it promised and must not come back under its id. "+
-			"If it has peers, move the directory aside and replace the node from a voter: coffer cluster add NEW=HOST:PORT --replaces %s --recovery DIR. "+
-			"If it has no peers, coffer backup salvage copies its state for a restore", LogFile, d.Path, d.Identity.NodeID)
+		return exit.Refused("%s has vanished from %s. Without its log, this node may have lost writes that it had acknowledged, so it must not start under the same id. "+
+			"If the cluster has other nodes, move the directory aside and run this on a voting node: coffer cluster add NEW=HOST:PORT --replaces %s --recovery DIR. "+
+			"If this is the only node, copy its state with coffer backup salvage, and restore that copy", LogFile, d.Path, d.Identity.NodeID)
 	}
 	return nil
 }
@@ -300,7 +302,7 @@ func (d *DataDir) CheckIdentity(ledgerID string) error {
 // CheckHasState refuses a directory that has lost its state. Its promises are in the log, so a start repairs it.
 func (d *DataDir) CheckHasState() error {
 	if d.Identity.Started && !d.Has(StateFile) {
-		return exit.Refused("%s has vanished from %s: start the node, which rebuilds it", StateFile, d.Path)
+		return exit.Refused("%s has vanished from %s; start the node to rebuild the file", StateFile, d.Path)
 	}
 	return nil
 }
@@ -326,7 +328,7 @@ func ReadIdentity(dir string) (Identity, error) {
 		return i, exit.Refused("%s is damaged: %v", IdentityFile, err)
 	}
 	if i.NodeID == "" || i.ClusterID == "" || i.LedgerID == "" {
-		return i, exit.Refused("%s is damaged: an id is missing", IdentityFile)
+		return i, exit.Refused("%s is damaged: the node id, cluster id or ledger id is missing", IdentityFile)
 	}
 	return i, nil
 }

@@ -48,7 +48,7 @@ func (h *Handover) Finish() (failure error) {
 		return isNodesFile(f.name)
 	})
 	if failure != nil {
-		return fmt.Errorf("root has written to %s, and cannot give the files to its owner: %w. Run chown -R on the directory before the node starts", h.dir.Path, failure)
+		return fmt.Errorf("this command wrote files to %s as root, and could not hand them over to the directory's owner: %w. Run chown -R on the directory before you start the node", h.dir.Path, failure)
 	}
 	return nil
 }

@@ -22,7 +22,7 @@ func (d *DataDir) CheckInUse() error {
 		isFree := osfile.Lock(file) == nil // bbolt locks the file that it has open.
 		err = osfile.Release(file)
 		if isFree {
-			return fmt.Errorf("%s is not the file that the node has open", d.File(name))
+			return fmt.Errorf("%s was replaced while the node was running: it is not the file that the node has open", d.File(name))
 		}
 		if err != nil {
 			return err

@@ -175,7 +175,7 @@ func (d *DataDir) checkOnlyAttempt() error {
 	allowed := []string{LockFile, VolumeDir, SnapshotDir, SecretsDir, MakingFile, AttemptFile, AttemptFile + Unfinished}
 	aside, err := d.attemptSnapshots()
 	if err != nil {
-		return fmt.Errorf("look into %s: %w", d.Path, err)
+		return fmt.Errorf("read directory %s: %w", d.Path, err)
 	}
 	return d.checkHoldsOnly(slices.Concat(allowed, attemptFiles, d.attemptSecrets(), aside), ".", SecretsDir, SnapshotDir)
 }
@@ -184,7 +184,7 @@ func (d *DataDir) checkHoldsOnly(allowed []string, folders ...string) error {
 	for _, folder := range folders {
 		names, err := d.list(folder)
 		if err != nil {
-			return fmt.Errorf("look into %s: %w", d.Path, err)
+			return fmt.Errorf("read directory %s: %w", d.Path, err)
 		}
 		for _, name := range names {
 			if !slices.Contains(allowed, name) {
@@ -196,7 +196,7 @@ func (d *DataDir) checkHoldsOnly(allowed []string, folders ...string) error {
 }
 
 func (d *DataDir) notEmpty(name string) error {
-	return exit.Refused("%s is not empty: it holds %s", d.Path, name)
+	return exit.Refused("%s is not empty: it holds %s; choose an empty or new directory", d.Path, name)
 }
 
 // checkScratch refuses to make a node of a directory in which that node would delete somebody's files.
@@ -204,10 +204,10 @@ func (d *DataDir) checkScratch() error {
 	for _, folder := range scratchDirs {
 		names, err := d.list(folder)
 		if err != nil {
-			return fmt.Errorf("look into %s: %w", d.Path, err)
+			return fmt.Errorf("read directory %s: %w", d.Path, err)
 		}
 		if len(names) > 0 {
-			return exit.Refused("%s is no node's directory yet, and holds %s: a node would empty %s, so move it or choose another directory", d.Path, names[0], folder)
+			return exit.Refused("%s is not a data directory yet, but holds %s. A node would delete everything in %s, so move those files away or choose another directory", d.Path, names[0], folder)
 		}
 	}
 	return nil

@@ -160,10 +160,10 @@ func TestARepeatedRestoreKeepsTheSigningKeysThatWerePutThere(t *testing.T) {
 
 func TestARefusedStartLeavesTheDirectoryAsItWas(t *testing.T) {
 	for reason, files := range map[string]tree{
-		"a node would empty snap":         {"snap/firefox/profile": "mine"},
-		"a node would empty backup-check": {"backup-check/report": "mine"},
-		"it holds making":                 {"making": "bread\nand butter\n"},
-		"holds data but no node.json":     {"state.db": "whole", "node.json.new": "the only copy"},
+		"A node would delete everything in snap":         {"snap/firefox/profile": "mine"},
+		"A node would delete everything in backup-check": {"backup-check/report": "mine"},
+		"it holds making":             {"making": "bread\nand butter\n"},
+		"holds data but no node.json": {"state.db": "whole", "node.json.new": "the only copy"},
 	} {
 		dir := t.TempDir()
 		files.write(t, dir)

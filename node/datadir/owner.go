@@ -19,7 +19,7 @@ import (
 func (d *DataDir) CheckOwner(others ...string) error {
 	err := osfile.GiveToOwnerOf(d.Path, d.File(MakingFile)) // This shows that the Handover will work.
 	if err != nil {
-		return exit.Refused("give %s to the owner of its directory: %v: run this command as that user", d.File(MakingFile), err)
+		return exit.Refused("cannot hand %s over to the owner of its directory: %v; run this command as the directory's owner", d.File(MakingFile), err)
 	}
 	owner, err := osfile.Owner(d.Path)
 	if err != nil {
@@ -30,13 +30,13 @@ func (d *DataDir) CheckOwner(others ...string) error {
 	case err != nil || owner == 0:
 		return err
 	case maker != owner:
-		return exit.Refused("%s belongs to %s, whose node could not open the files of %s: run this command as that user, or change the directory's owner", d.Path, nameOf(owner), nameOf(maker))
+		return exit.Refused("%s belongs to %s, and a node run by that user could not open files created by %s; run this command as the directory's owner, or change the owner", d.Path, nameOf(owner), nameOf(maker))
 	case os.Geteuid() != 0:
 		return nil
 	}
 	err = asUser(owner, func() error { return d.tryAccess(others) })
 	if err != nil {
-		return exit.Refused("%s belongs to %s, whose node could not work: %v; give that user the right, or change the directory's owner", d.Path, nameOf(owner), err)
+		return exit.Refused("%s belongs to %s, and a node run by that user would lack access: %v; give that user the permission, or change the directory's owner", d.Path, nameOf(owner), err)
 	}
 	return nil
 }

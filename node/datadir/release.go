@@ -27,7 +27,7 @@ func CheckRelease(dir string) error {
 	defer unlock()
 	d := &DataDir{Path: dir, Identity: id}
 	if d.IsHalfSwapped() {
-		return exit.Refused("the upgrade of %s from release %s was interrupted, and nothing is lost: run coffer upgrade --data-dir %[1]s again", dir, snapshot.LegacyRelease)
+		return exit.Refused("the upgrade of %s from release %s was interrupted, but nothing is lost: run coffer upgrade --data-dir %[1]s again", dir, snapshot.LegacyRelease)
 	}
 	old, err := d.InspectLegacy()
 	if err != nil {

@@ -63,7 +63,7 @@ func (d *DataDir) resumeStandby() (err error) {
 		return err
 	}
 	if d.Identity.NodeID == "" {
-		return exit.Refused("%s has a damaged file %s: empty it, and follow again", d.Path, MakingFile)
+		return exit.Refused("standby directory %s has a damaged file %s; empty the directory, and run coffer backup follow again", d.Path, MakingFile)
 	}
 	return d.AbandonPromotion()
 }
@@ -86,7 +86,7 @@ func (d *DataDir) MarkStandby() error {
 // checkNoStandby refuses a standby, and removes the mark from one whose promotion is complete.
 func (d *DataDir) checkNoStandby() error {
 	if d.IsStandby() {
-		return exit.Refused("%s is a standby, which serves nothing: stop coffer backup follow, and promote it with coffer backup restore URL --take-over", d.Path)
+		return exit.Refused("%s is a standby directory, on which no node can run. To fail over to it, stop coffer backup follow, and run coffer backup restore URL --take-over", d.Path)
 	}
 	return d.removeStandby()
 }
