@@ -70,11 +70,11 @@ func Of(answers []Answer) (all []admin.Finding) {
 			voters++
 		}
 		if !a.Reachable {
-			a.Say(Silent, "It does not answer. Start it, or replace it with coffer cluster add --replaces. If a successor has joined already, run: coffer cluster remove "+a.ID)
+			a.Say(Silent, "The node does not respond. Start it, or replace it with coffer cluster add --replaces. If its replacement has already joined, run: coffer cluster remove "+a.ID)
 		}
 		for _, other := range answers {
 			if other.Reachable && slices.Contains(a.Silent, other.ID) {
-				a.Say(Silent, "It gets no answer from "+other.ID+", which runs. Check the network between them, and their certificates.")
+				a.Say(Silent, "The node gets no response from node "+other.ID+", which is running. Check the network between the two nodes, and their certificates.")
 			}
 		}
 		for _, f := range a.Findings {
@@ -83,7 +83,7 @@ func Of(answers []Answer) (all []admin.Finding) {
 		}
 	}
 	if len(answers) > 1 && voters < 3 {
-		text := "The cluster has " + english.Plural(voters, "voter", "") + ", so one failure can stop all writes. Add or promote nodes until three vote."
+		text := "The cluster has " + english.Plural(voters, "voting node", "") + ", so one failure can stop all writes. Add or promote nodes until there are three voting nodes."
 		all = append(all, admin.Finding{Name: Voters, Text: text})
 	}
 	return append(all, disagreements(answers)...)
@@ -97,7 +97,7 @@ func disagreements(answers []Answer) (all []admin.Finding) {
 	for _, name := range slices.Sorted(maps.Keys(names)) {
 		sides := sidesOn(name, answers)
 		if len(sides) > 1 {
-			text := fmt.Sprintf("The nodes differ in %s: %s. Give all the same, and restart those that you change.", name, strings.Join(sides, " against "))
+			text := fmt.Sprintf("The nodes differ in %s: %s. Configure all nodes alike, and restart those that you change.", name, strings.Join(sides, " versus "))
 			all = append(all, admin.Finding{Name: Disagreement, Text: text})
 		}
 	}
