@@ -85,7 +85,7 @@ func (k *Keyring) auditKeys() (keys keystore.AuditKeys, err error) {
 		return keys, fmt.Errorf("read the snapshot key: %w", err)
 	}
 	if keys.Log.Equal(keys.Snapshot) {
-		return keys, errors.New("the log key must not be the snapshot key")
+		return keys, errors.New("the log key and the snapshot key are identical; use two different signing keys")
 	}
 	return keys, nil
 }
@@ -108,9 +108,9 @@ func (k *Keyring) SignerIn(v *store.View) (checkpoint.Signer, keystore.AuditKeys
 	signer, err := checkpoint.SignerFor(v, keys.Public())
 	switch {
 	case errors.Is(err, checkpoint.ErrOtherKeys):
-		err = fmt.Errorf("%w: give this node the keys in force, or run coffer audit rotate-keys", err)
+		err = fmt.Errorf("%w: copy the cluster's current signing keys to this node, or run coffer audit rotate-keys to switch the cluster to this node's keys", err)
 	case err != nil || signer.Epoch < fsm.RestoredEpoch(v): // which may not be on record yet
-		err = fmt.Errorf("%w: this state was restored or recovered, run coffer audit begin-origin", checkpoint.ErrNewEpoch)
+		err = fmt.Errorf("%w: the cluster was restored or recovered; to resume signing checkpoints, run coffer audit begin-origin", checkpoint.ErrNewEpoch)
 	}
 	return signer, keys, err
 }
