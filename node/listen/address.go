@@ -13,7 +13,7 @@ func CheckHostPort(flag, address string) error {
 		return nil
 	}
 	if _, _, err := net.SplitHostPort(address); err != nil {
-		return fmt.Errorf("%s %q is not HOST:PORT", flag, address)
+		return fmt.Errorf("%s %q is not HOST:PORT; give a host and a port, separated by a colon", flag, address)
 	}
 	return nil
 }

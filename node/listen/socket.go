@@ -18,7 +18,7 @@ func ListenSocket(path string) (net.Listener, error) {
 		return nil, fmt.Errorf("remove old admin socket: %w", err)
 	}
 	if len(path) > maxSocketPath {
-		return nil, fmt.Errorf("the path of the admin socket has %d characters, at most %d work: choose a shorter --data-dir",
+		return nil, fmt.Errorf("the path of the admin socket has %d characters, but the limit is %d: choose a shorter --data-dir",
 			len(path), maxSocketPath)
 	}
 	socket, err := listenAlone(path)
