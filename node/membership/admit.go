@@ -21,10 +21,10 @@ import (
 
 // What a node hears that was refused. Without a good token it hears nothing else.
 var (
-	errTokenInvalid = errors.New(fsm.ErrTokenInvalid.Code + ": it is not good, used up, revoked, too old or for another node")
-	errCannotSign   = errors.New("this node cannot sign certificates: join at another one")
+	errTokenInvalid = errors.New(fsm.ErrTokenInvalid.Code + ": the join token is wrong, already used, revoked, expired or for another node; create a new one with coffer token create")
+	errCannotSign   = errors.New("the node that you contacted cannot sign certificates; join with another node as --peer")
 	errNotNow       = errors.New("the cluster cannot decide now: try again")
-	errNotApproved  = errors.New("the token waits for a second operator: see coffer approval list")
+	errNotApproved  = errors.New("the join token is pending approval by a second operator: see coffer approval list")
 )
 
 // Admitter answers the nodes that want to join. It exists before the cluster, because the port is open earlier.
@@ -63,7 +63,7 @@ func (a *Admitter) Admit(ctx context.Context, r cluster.JoinRequest) (reply clus
 	}
 	holder := a.holderOf(r)
 	if holder != "" && holder != replaces {
-		return reply, fmt.Errorf("node %s has the address %s: remove that node, and join again with the same token", holder, r.Address)
+		return reply, fmt.Errorf("node %s already has the address %s: remove that node with coffer cluster remove, and join again with the same token", holder, r.Address)
 	}
 	if reply, err = a.joinReply(r); err != nil {
 		return reply, err

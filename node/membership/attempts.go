@@ -20,8 +20,8 @@ const (
 
 // Refusals of attempts that nobody has looked at.
 var (
-	errTooManyAttempts = errors.New("too many attempts from this address at once: wait a second")
-	errManySources     = errors.New("too many nodes want to join at once: wait a second")
+	errTooManyAttempts = errors.New("too many attempts to join from this address at once; try again in a second")
+	errManySources     = errors.New("too many nodes are trying to join at once; try again in a second")
 )
 
 // attempts lets each source try one token after another, and no more than one

@@ -21,7 +21,7 @@ import (
 // asks for another one.
 const renewAhead = 60 * 24 * time.Hour
 
-var errNobodySigns = errors.New("no member signs a certificate")
+var errNobodySigns = errors.New("no other node has issued a certificate for this node")
 
 // certified is what a member gets from one that has the authority's key.
 type certified struct {
@@ -128,7 +128,7 @@ func (c *Certifier) takeCertificate(key crypto.Signer, text []byte) error {
 		return err
 	}
 	if c.Votes() && len(reply.AuthorityKey) == 0 {
-		return errors.New("it does not know yet that this node has a vote")
+		return errors.New("that node does not know yet that this node is a voting node")
 	}
 	encoded, err := cluster.EncodeKey(key)
 	if err != nil {

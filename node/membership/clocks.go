@@ -66,7 +66,7 @@ func (m *Manager) judgeClocks(ctx context.Context, lead task.Lead, peers []clust
 			continue
 		}
 		if err := m.judgeClock(ctx, lead, p.ID, ClockOff(peers, p.ID, own)); err != nil {
-			failed = errors.Join(failed, fmt.Errorf("judge the clock of node %s: %w", p.ID, err))
+			failed = errors.Join(failed, fmt.Errorf("check the clock of node %s: %w", p.ID, err))
 		}
 	}
 	if off := ClockOff(peers, own, own); off.Abs() >= MaxClock {
@@ -88,7 +88,7 @@ func (m *Manager) judgeClock(ctx context.Context, lead task.Lead, id string, off
 	case err != nil || !member:
 		return err
 	case !named && off.Abs() >= MaxClock:
-		err = m.Alarms.Raise(ctx, fsm.ClockSkew, id, fmt.Sprintf("its clock is %v off those of the others", off.Round(time.Millisecond)))
+		err = m.Alarms.Raise(ctx, fsm.ClockSkew, id, fmt.Sprintf("the node's clock differs by %v from the clocks of the other nodes", off.Round(time.Millisecond)))
 	case named && off.Abs() < MaxClock/2:
 		err = m.Alarms.End(ctx, fsm.ClockSkew, id)
 	}

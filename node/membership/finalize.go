@@ -32,7 +32,7 @@ func (m *Manager) Finalize(asker fsm.Caller, version uint32) error {
 	_, err := fsm.FinalizeUpgrade.Submit(by, m.Proposer, fsm.Upgrade{Version: version})
 	if refusal, ok := fsm.AsRejection(err); ok && errors.Is(err, fsm.ErrMemberTooOld) {
 		member, _ := refusal.Detail("node")
-		err = refusal.With(fsm.Text("reason", fmt.Sprintf("Node %s has not told the leader that it can. Start it on the new release, or remove it.", member.Text)))
+		err = refusal.With(fsm.Text("reason", fmt.Sprintf("Node %s has not reported to the leader that it supports the new version. Start the node on the new release, or remove it from the cluster.", member.Text)))
 	}
 	m.report(by, "finalize-upgrade", nil, err)
 	return err
@@ -73,7 +73,7 @@ func (m *Manager) checkAllCanRun(ctx context.Context, version uint32) error {
 		switch {
 		case p.Status == nil:
 			return fsm.ErrMemberTooOld.With(fsm.Text("node", p.ID),
-				fsm.Text("reason", fmt.Sprintf("Node %s does not answer, so its release is unknown. Start it, or remove it.", p.ID)))
+				fsm.Text("reason", fmt.Sprintf("Node %s does not respond, so its release is unknown. Start the node, or remove it from the cluster.", p.ID)))
 		case p.Status.MachineMax < uint64(version):
 			return tooOld(p.ID, p.Status.Version, uint32(p.Status.MachineMax))
 		}

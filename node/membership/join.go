@@ -45,7 +45,7 @@ func Join(ctx context.Context, d *datadir.DataDir, j Joiner) error {
 	reply, err := cluster.Join(ctx, j.Token, j.Peer, d.Identity.NodeID, j.Advertise, key, extra)
 	switch {
 	case errors.Is(err, cluster.ErrJoinRefused) && strings.Contains(err.Error(), fsm.ErrMemberRemoved.Code):
-		return &exit.RefusedError{Reason: err.Error() + ": a former node had this name, so choose another --node-id", Cause: err}
+		return &exit.RefusedError{Reason: err.Error() + ": a removed node had this id, and ids cannot be reused, so choose another --node-id", Cause: err}
 	case errors.Is(err, cluster.ErrJoinRefused) && strings.Contains(err.Error(), ErrOtherSecrets.Error()):
 		return &exit.RefusedError{Reason: err.Error() + ". Correct that, and join again with the same token", Cause: ErrOtherSecrets}
 	case errors.Is(err, cluster.ErrJoinRefused):
@@ -58,7 +58,7 @@ func Join(ctx context.Context, d *datadir.DataDir, j Joiner) error {
 		return fmt.Errorf("read the reply of %s: %w", j.Peer, err)
 	}
 	if misfit := brought.Misfit(shared); misfit != "" { // A member of release 0.4 has not compared them.
-		reason := fmt.Sprintf("%v: %s. The token is used up, and the cluster lists this node: run coffer cluster remove %s on a voter, "+
+		reason := fmt.Sprintf("%v: %s. The join token is used up, and the cluster already lists this node: run coffer cluster remove %s on a voting node, "+
 			"then join with the cluster's secrets, a new token and another node id", ErrOtherSecrets, misfit, d.Identity.NodeID)
 		return &exit.RefusedError{Reason: reason, Cause: ErrOtherSecrets}
 	}
@@ -70,7 +70,7 @@ func Join(ctx context.Context, d *datadir.DataDir, j Joiner) error {
 	}
 	files := pki.CredentialFiles{Authority: reply.Authority, Key: encoded, Certificate: reply.Certificate}
 	if err := files.Check(j.Token); err != nil {
-		return fmt.Errorf("the reply of %s: %w", j.Peer, err)
+		return fmt.Errorf("check the credentials that %s sent: %w", j.Peer, err)
 	}
 	if err := pki.SaveCredentials(d, files); err != nil {
 		return err
@@ -112,7 +112,7 @@ func keyOfAttempt(d *datadir.DataDir) (key crypto.Signer, encoded []byte, err er
 	}
 	key, err = cluster.ParseKey(encoded)
 	if err != nil {
-		return nil, nil, exit.Refused("%s is not of this node: empty the directory", d.File(datadir.AttemptFile))
+		return nil, nil, exit.Refused("%s, left by an earlier attempt to join, holds no valid key; empty the data directory, and join again", d.File(datadir.AttemptFile))
 	}
 	return key, encoded, nil
 }

@@ -108,7 +108,7 @@ func TestTheOperatorHearsOfAVoterThatIsSilentForAMinute(t *testing.T) {
 	l.pass()
 	l.now = l.now.Add(time.Minute)
 	l.pass()
-	l.Equal(l.alerts, []string{"voter c has not answered the leader for 60 s: 2 of 3 voters answer, and writes need 2"})
+	l.Equal(l.alerts, []string{"voting node c has not responded to the leader for 60 s: 2 of 3 voting nodes respond, and writes need 2"})
 	l.Equal(l.manager.Contacts(1)["c"], Contact{Silence: time.Minute, Voter: true})
 }
 

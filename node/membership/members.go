@@ -65,7 +65,7 @@ func (m *Manager) RecordMembers() task.Task {
 					continue
 				}
 				if err := m.recordMember(ctx, lead, p); err != nil {
-					return fmt.Errorf("note node %s: %w", p.ID, err)
+					return fmt.Errorf("record the status of node %s: %w", p.ID, err)
 				}
 			}
 			return nil

@@ -67,6 +67,6 @@ func silentVoterText(id string, peers []cluster.Peer) string {
 			answering++
 		}
 	}
-	return fmt.Sprintf("voter %s has not answered the leader for %.0f s: %d of %d voters answer, and writes need %d",
+	return fmt.Sprintf("voting node %s has not responded to the leader for %.0f s: %d of %d voting nodes respond, and writes need %d",
 		id, voterTimeout.Seconds(), answering, voters, voters/2+1)
 }
