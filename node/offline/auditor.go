@@ -18,7 +18,7 @@ func VerifySnapshot(ctx context.Context, s audit.Snapshot, saltFile string, term
 			return nil, err
 		}
 		if salt == "" {
-			return nil, fmt.Errorf("--salt-file: %s is empty", saltFile)
+			return nil, fmt.Errorf("--salt-file: %s is empty; the file must hold the HMAC key of the hash chain", saltFile)
 		}
 		if s.Salts, err = keystore.KeyRing(salt); err != nil {
 			return nil, err

@@ -242,10 +242,10 @@ func ReadBackupKeys(path string) ([]string, error) {
 func MakeBackupKey(path string) (recipient string, err error) {
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600)
 	if errors.Is(err, os.ErrExist) {
-		return "", exit.Refused("%s exists: a key is never overwritten", path)
+		return "", exit.Refused("%s already exists, and a key is never overwritten; choose another file name", path)
 	}
 	if err != nil {
-		return "", fmt.Errorf("make key: %w", err)
+		return "", fmt.Errorf("write the backup key: %w", err)
 	}
 	secret, recipient, err := snapshot.GenerateKey()
 	if err == nil {
@@ -255,7 +255,7 @@ func MakeBackupKey(path string) (recipient string, err error) {
 		err = file.Sync()
 	}
 	if err := errors.Join(err, file.Close()); err != nil {
-		return "", errors.Join(fmt.Errorf("make key: %w", err), os.Remove(path))
+		return "", errors.Join(fmt.Errorf("write the backup key: %w", err), os.Remove(path))
 	}
 	return recipient, osfile.SyncDir(filepath.Dir(filepath.Clean(path)))
 }

@@ -154,12 +154,12 @@ func (b *exportedBooks) ErasedEntries(s books.Scope) int {
 func (b *exportedBooks) introduce(s books.Scope, terminal io.Writer) error {
 	if !slices.Contains([]string{"", identity.AEVION, identity.VirtuOZ}, s.Ledger) &&
 		!slices.ContainsFunc(b.accounts, func(a *exportedAccount) bool { return a.in(s) }) {
-		return fmt.Errorf("the export has no account of a ledger %q", s.Ledger)
+		return fmt.Errorf("the export has no account in a ledger named %q; check the ledger's name", s.Ledger)
 	}
 	remarks, unplaced := "", 0
 	if erased := b.ErasedEntries(s); erased > 0 {
-		remarks = fmt.Sprintf("Erased entries: %d. They have no lines. What they have moved is in the opening balances of every period, "+
-			"and is taken on trust from balances.jsonl.\n", erased)
+		remarks = fmt.Sprintf("Erased entries: %d. The report has no lines for them. Their amounts are included in the opening balances of every period, "+
+			"and are taken from balances.jsonl without being recomputed.\n", erased)
 	}
 	for _, a := range b.accounts {
 		if a.ledger == unknownLedger {
@@ -167,7 +167,7 @@ func (b *exportedBooks) introduce(s books.Scope, terminal io.Writer) error {
 		}
 	}
 	if unplaced > 0 {
-		remarks += fmt.Sprintf("Accounts that no entry connects with a ledger: %d. They are listed under the ledger %s.\n", unplaced, unknownLedger)
+		remarks += fmt.Sprintf("Accounts whose ledger cannot be determined from the export: %d. They are listed under the ledger %s.\n", unplaced, unknownLedger)
 	}
 	_, err := visible.WriteLines(terminal, remarks)
 	return err

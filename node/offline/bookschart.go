@@ -68,7 +68,7 @@ func (a *exportedAccount) root() *exportedAccount {
 func (c exportedChart) learn(f *ledger.Fact) error {
 	if opened, decimals, ok := book.OpenedBy(f); ok {
 		if c[opened.State.ID] != nil || decimals < 0 || decimals > maxDecimals {
-			return fmt.Errorf("entry %d opens an account that exists, or one with impossible decimals", f.Entry.Index)
+			return fmt.Errorf("entry %d opens an account that already exists, or one with an invalid number of decimal places", f.Entry.Index)
 		}
 		c[opened.State.ID] = &exportedAccount{
 			Account:     books.Account{Name: opened.Name, Kind: opened.State.Kind, Currency: opened.State.Currency, Decimals: decimals},

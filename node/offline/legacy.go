@@ -81,12 +81,12 @@ func (c *conversion) dataKeys(production bool) (*secret.DataKeys, error) {
 			return keys, nil
 		}
 		if !production { // a start would take it before the file
-			c.progress.Say("QPAYNET_ENCRYPTION_KEY is too weak for a data key (%v): start the node without it", err)
+			c.progress.Say("QPAYNET_ENCRYPTION_KEY is too weak to be the data key (%v): unset the variable before you start the node", err)
 		}
 	}
 	if production {
 		return nil, exit.Usage{Err: fmt.Errorf("COFFER_DATA_KEY is not set: this is production data of release %s, whose personal data is now encrypted under that key. "+
-			"Draw one, as with openssl rand -hex 32, and keep it: coffer serve needs the same", snapshot.LegacyRelease)}
+			"Generate a key, for example with openssl rand -hex 32, and keep it: coffer serve needs the same key", snapshot.LegacyRelease)}
 	}
 	return c.developmentKey()
 }
@@ -113,9 +113,9 @@ func (c *conversion) keepSalt(salt keystore.Secret) error {
 	if !c.development {
 		return nil
 	}
-	c.progress.Say("old tokens stay valid under the old AUTH_JWT_SECRET, which coffer dev kept in %s: copy that file to %s", pki.SecretFile(keystore.TokenKeyFile), c.dir.File(datadir.SecretsDir))
+	c.progress.Say("existing login tokens stay valid only with the old AUTH_JWT_SECRET, which coffer dev kept in %s: copy that file to %s", pki.SecretFile(keystore.TokenKeyFile), c.dir.File(datadir.SecretsDir))
 	if salt == "" {
-		c.progress.Say("the node starts only with the salt of its chain: set VEILNETX_SALT, or copy %s of the old directory to %s", pki.SecretFile(keystore.SaltFile), c.dir.File(datadir.SecretsDir))
+		c.progress.Say("the node needs the HMAC key of its hash chain to start: set COFFER_CHAIN_HMAC_KEY, or copy %s of the old directory to %s", pki.SecretFile(keystore.SaltFile), c.dir.File(datadir.SecretsDir))
 		return nil
 	}
 	return keystore.KeepSecrets(c.dir, keystore.JoinSecrets{Salt: string(keystore.AsGiven(salt))})

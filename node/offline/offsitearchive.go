@@ -101,7 +101,7 @@ func (s *source) updateArchive(ctx context.Context, db *store.DB, dir, dataDir s
 		if step.What != archiver.Superseded {
 			return nil
 		}
-		s.lines.Say("an erasure has replaced an archive file, which is now %s", filepath.Join(dir, step.File))
+		s.lines.Say("an archive file was replaced when entry content was erased; the old file was moved to %s", filepath.Join(dir, step.File))
 		return osfile.GiveToOwnerOf(dataDir, filepath.Join(dir, store.SupersededDir))
 	})
 	if _, lacksReplacement := errors.AsType[*store.ArchiveError](err); lacksReplacement {
@@ -139,7 +139,7 @@ func (s *source) rehearseArchive(ctx context.Context, db *store.DB, dir, dataDir
 		return err == nil || errors.Is(err, store.ErrSuperseded)
 	})
 	if len(lacking) > 0 {
-		s.warn(fmt.Errorf("%s lacks %d of the archive's files, such as %s, and a rehearsal adds none to a directory in use: give an empty --archive-dir to fetch them",
+		s.warn(fmt.Errorf("%s lacks %d of the archive's files, such as %s, and a test restore adds no files to a directory that is in use; to download them, give an empty directory as --archive-dir",
 			dir, len(lacking), lacking[0].Name()))
 	}
 	return len(lacking) > 0, nil

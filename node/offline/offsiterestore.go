@@ -124,7 +124,7 @@ func (r *restoration) do(ctx context.Context) (report OffsiteReport, err error) 
 func (r *restoration) openReplay() (err error) {
 	r.replay, err = replay.Open(r.options)
 	if errors.Is(err, replay.ErrUnusableState) && !r.dir.IsStandby() {
-		r.source.lines.Say("what an earlier run has left is damaged or of another store, so the restore begins anew")
+		r.source.lines.Say("the files left by an earlier restore are damaged or come from another offsite store, so the restore starts over")
 		r.resumes = false
 		err = os.Remove(r.options.Path)
 		if err == nil {
@@ -158,16 +158,16 @@ func (r *restoration) abandon(failure error) error {
 	var advice []string
 	switch {
 	case r.claimed != 0:
-		advice = append(advice, fmt.Sprintf("Epoch %d is claimed, so the old site is superseded: run the restore again", r.claimed))
+		advice = append(advice, fmt.Sprintf("The site failover has already claimed epoch %d of the offsite store, so the old site is shut out permanently: run the restore again", r.claimed))
 	case r.mayHaveClaimed != 0:
-		advice = append(advice, fmt.Sprintf("Epoch %d may be claimed, and the old site superseded: run the restore again", r.mayHaveClaimed))
+		advice = append(advice, fmt.Sprintf("The site failover may already have claimed epoch %d of the offsite store, which shuts the old site out permanently: run the restore again", r.mayHaveClaimed))
 	}
 	d := r.dir
 	switch {
 	case d.IsStandby():
 		failure = errors.Join(failure, d.AbandonPromotion(), d.Close())
 	case r.isWorthKeeping(failure):
-		advice = append(advice, "What was replayed stays in "+d.Path+", and the next run goes on from there")
+		advice = append(advice, "The data restored so far stays in "+d.Path+", and running the command again resumes from there")
 		failure = errors.Join(failure, d.AbandonPromotion(), d.Close())
 	default:
 		failure = errors.Join(failure, d.Clear(), d.Leave())

@@ -46,7 +46,7 @@ type source struct {
 // connect opens a store. It refuses a command without the salt before it calls anybody.
 func connect(ctx context.Context, f OffsiteFlags, noteInterval time.Duration) (*source, error) {
 	if f.Salt == "" {
-		return nil, exit.Usage{Err: errors.New("a replay needs the salt: set VEILNETX_SALT, or give --salt-file")}
+		return nil, exit.Usage{Err: errors.New("replaying the log of the offsite store needs the HMAC key of the hash chain: set COFFER_CHAIN_HMAC_KEY, or give --salt-file")}
 	}
 	s := newSource(f, noteInterval)
 	return s, s.open(ctx)
@@ -141,7 +141,7 @@ func (s *source) resolve(ctx context.Context, p offsite.Point) (offsite.Goal, er
 	epochs, err := retried(ctx, s, func() ([]uint32, error) { return s.store.Epochs(ctx) })
 	newest := slices.Max(append(epochs, 0))
 	if newest > goal.Epoch {
-		s.lines.Say("epoch %d holds nothing, as after an interrupted take-over, so the replay goes to the end of epoch %d", newest, goal.Epoch)
+		s.lines.Say("epoch %d of the offsite store is empty, as happens after an interrupted site failover, so the log is replayed to the end of epoch %d", newest, goal.Epoch)
 	}
 	return goal, err
 }
@@ -163,7 +163,7 @@ func (s *source) replayOptions(ctx context.Context, dir string) replay.Options {
 		Progress: s.lines.Show,
 		Warn:     s.warn,
 		Check: func(db *store.DB) error {
-			s.lines.Show("verify the base", 0, 0)
+			s.lines.Show("verify the base backup", 0, 0)
 			return check(db)
 		},
 	}
@@ -178,7 +178,7 @@ func (s *source) checkDataKeys(r *replay.Replay) error {
 	if missing == "" {
 		return nil
 	}
-	return &exit.RefusedError{Reason: "at entry " + r.At().String() + " " + missing + ": no node would start, so add that key to the list", Cause: errNotReady}
+	return &exit.RefusedError{Reason: "at entry " + r.At().String() + " " + missing + ": no node could start on this data, so add that key to COFFER_DATA_KEY", Cause: errNotReady}
 }
 
 // errNotReady is the cause of a refusal that is about this machine or its secrets. The replayed state is sound.

@@ -171,10 +171,10 @@ func Recover(ctx context.Context, f RecoverFlags) (done Recovered, err error) {
 		return done, err
 	}
 	if f.ClusterID == "" {
-		return done, exit.Refused("--cluster-id is missing, which confirms that this is the right cluster: coffer recover --inspect shows it")
+		return done, exit.Refused("--cluster-id is missing; it confirms that you are recovering the right cluster. Run coffer recover --inspect to see the id")
 	}
 	if f.ClusterID != id.ClusterID {
-		return done, exit.Refused("--cluster-id is %q, this node belongs to another cluster: coffer recover --inspect shows it", f.ClusterID)
+		return done, exit.Refused("--cluster-id is %q, but this node belongs to another cluster. Run coffer recover --inspect to see the node's cluster id", f.ClusterID)
 	}
 	lock, err := datadir.LockDir(f.DataDir, os.O_RDWR)
 	if err != nil {
@@ -257,7 +257,7 @@ func (r *recovery) open() error {
 	}
 	salt, salts, err := keystore.ParseSalts(r.flags.Salt)
 	if err != nil {
-		return exit.Usage{Err: fmt.Errorf("VEILNETX_SALT or --salt-file: %w", err)}
+		return exit.Usage{Err: fmt.Errorf("COFFER_CHAIN_HMAC_KEY or --salt-file: %w", err)}
 	}
 	r.db, err = store.Open(store.Options{
 		Path: r.dir.File(datadir.StateFile), Schema: schema, Stamp: r.dir.Identity.Stamp(), Logger: slog.New(slog.DiscardHandler),

@@ -19,7 +19,8 @@ func (r *recovery) ask(ctx context.Context, done *Recovered) error {
 		return r.chooseHistory(ctx, done)
 	}
 	if _, isLost := r.lostHistory(); isLost {
-		return exit.Refused("this node was rolled back, and another copy has writes that it lacks. Choose with --use-newest or --accept-loss in place of --i-have-lost-quorum")
+		return exit.Refused("this node was rolled back to older data, and another copy has writes that this node lacks. " +
+			"Instead of --i-have-lost-quorum, give --use-newest to continue with the newest copy, or --accept-loss to give those writes up")
 	}
 	answers := r.askPeers(ctx, done, r.members)
 	err := r.askStore(ctx, done)
@@ -39,11 +40,11 @@ func (r *recovery) ask(ctx context.Context, done *Recovered) error {
 	switch {
 	case r.isBehindStore():
 		last = r.store.replay.At().Index
-		r.say("The offsite store has more than this node: it is replayed up to entry %d, of %s.", last, r.store.replay.Time().UTC().Format(time.RFC3339))
+		r.say("The offsite store has writes that this node lacks. The recovery replays them up to entry %d, written at %s.", last, r.store.replay.Time().UTC().Format(time.RFC3339))
 	case r.store != nil:
-		r.say("This node has all that the offsite store has.")
+		r.say("This node already has every write that is in the offsite store.")
 	}
-	r.say("Whatever was written after entry %d will be lost, and so will these members: %s.", last, strings.Join(done.Lost, ", "))
+	r.say("Whatever was written after entry %d will be lost, and these nodes will be removed from the cluster: %s.", last, strings.Join(done.Lost, ", "))
 	return ctx.Err()
 }
 
@@ -55,8 +56,8 @@ func (r *recovery) askLaterMembers(ctx context.Context, done *Recovered) error {
 	isRemoved := fsm.Removed(v, own)
 	v.Close()
 	if isRemoved {
-		return exit.Refused("the offsite store shows that %s was removed from its cluster. If all members are lost, take over with coffer backup restore. "+
-			"--ignore-store recovers this node's older books all the same", own)
+		return exit.Refused("the offsite store shows that node %s was removed from its cluster. If all nodes are lost, fail over with coffer backup restore URL --take-over. "+
+			"To recover this node's older data anyway, add --ignore-store", own)
 	}
 	now, err := cluster.DecodeMembership(applied.MembershipIndex, applied.Membership)
 	later := slices.DeleteFunc(slices.Clone(now.Members), func(m cluster.Member) bool { return m.ID == own || slices.Contains(r.members, m) })
@@ -75,7 +76,7 @@ func (r *recovery) askLaterMembers(ctx context.Context, done *Recovered) error {
 func (r *recovery) checkPeers(done *Recovered, answers []peerAnswer) error {
 	reason := objection(&done.Before, r.members, answers, r.hasMore)
 	if reason == "" && r.store != nil && r.store.isGrowing {
-		reason = "the cluster lives, since a leader still ships to the offsite store. Mend the network between the nodes"
+		reason = "the cluster is still running, because a leader still writes to the offsite store. Fix the network between the nodes"
 	}
 	if r.hasProof {
 		reason = rollbackObjection(&done.Before, answers)
@@ -87,7 +88,7 @@ func (r *recovery) checkPeers(done *Recovered, answers []peerAnswer) error {
 		r.say("warning: --ignore-peers overrides this: %s.", reason)
 		return nil
 	}
-	return exit.Refused("%s. Nothing has changed. --ignore-peers recovers this node all the same, and ends the others for good", reason)
+	return exit.Refused("%s. Nothing has changed. To recover this node anyway, add --ignore-peers, which shuts the other nodes out permanently", reason)
 }
 
 // isBehindStore reports whether the replay of the store has reached an entry that the node lacks.

@@ -76,7 +76,7 @@ func objection(own *RecoveryCandidate, members []cluster.Member, answers []peerA
 		case reason != "":
 			return reason
 		case a.status.State == "Leader" || a.standing.HasLeader:
-			return fmt.Sprintf("the cluster lives, as node %s at %s says. Start %s, and it catches up", a.ID, a.Address, own.NodeID)
+			return fmt.Sprintf("the cluster is still running, according to node %s at %s. Start node %s, and it will catch up", a.ID, a.Address, own.NodeID)
 		case a.Voter:
 			left = append(left, a.ID)
 		}
@@ -86,11 +86,11 @@ func objection(own *RecoveryCandidate, members []cluster.Member, answers []peerA
 		left = append(left, own.NodeID)
 	}
 	if len(left) > len(voters)/2 {
-		return fmt.Sprintf("a majority of the voters is left: %s. Start %s, and replace the others", strings.Join(left, ", "), own.NodeID)
+		return fmt.Sprintf("a majority of the voting nodes is still available: %s. Start node %s, and replace the lost nodes", strings.Join(left, ", "), own.NodeID)
 	}
 	for _, a := range answers {
 		if hasMore(a) {
-			return fmt.Sprintf("node %s runs, and has entries that %s lacks. Recover that node", a.ID, own.NodeID)
+			return fmt.Sprintf("node %s is running, and has log entries that node %s lacks. Recover node %s instead", a.ID, own.NodeID, a.ID)
 		}
 	}
 	return ""
@@ -100,11 +100,11 @@ func objection(own *RecoveryCandidate, members []cluster.Member, answers []peerA
 func goneOnElsewhere(own *RecoveryCandidate, a peerAnswer) string {
 	switch {
 	case max(a.status.Epoch, a.standing.Epoch) > uint64(own.Epoch):
-		return fmt.Sprintf("node %s at %s was recovered already, and runs. Add this machine to it with coffer cluster add", a.ID, a.Address)
+		return fmt.Sprintf("node %s at %s was already recovered, and is running. Add this machine to that node's cluster with coffer cluster add", a.ID, a.Address)
 	case slices.Contains(a.status.Alarms, fsm.Superseded+" "+own.ClusterID):
-		return fmt.Sprintf("node %s at %s says that another node or site has taken over from this cluster. Go on with that one", a.ID, a.Address)
+		return fmt.Sprintf("node %s at %s says that another node or site has taken over from this cluster. Continue with the node or site that took over", a.ID, a.Address)
 	case a.standing.IsRemoved:
-		return fmt.Sprintf("%s was removed from its cluster, whose node %s runs at %s. Run coffer status there", own.NodeID, a.ID, a.Address)
+		return fmt.Sprintf("node %s was removed from its cluster, in which node %s is still running at %s. Run coffer status there", own.NodeID, a.ID, a.Address)
 	}
 	return ""
 }

@@ -33,7 +33,7 @@ func (r *recovery) lostHistory() (reason string, isLost bool) {
 // chooseHistory is ask for a recovery after a rollback. It changes nothing.
 func (r *recovery) chooseHistory(ctx context.Context, done *Recovered) error {
 	if r.isRecovered(&done.Before) {
-		return exit.Refused("%s was recovered or restored already, and has not run since. Start it", done.Before.NodeID)
+		return exit.Refused("node %s was already recovered or restored, and has not run since. Start the node", done.Before.NodeID)
 	}
 	answers := r.askPeers(ctx, done, r.members)
 	err := r.askStore(ctx, done)
@@ -48,8 +48,8 @@ func (r *recovery) chooseHistory(ctx context.Context, done *Recovered) error {
 	isProvenNewest := !isRolledBack && isForked && r.dir.Has(datadir.ForkFile)
 	r.takesStore = r.flags.UseNewest && (hasMore || isForked) && !isProvenNewest
 	if r.flags.UseNewest && isRolledBack && !r.takesStore {
-		return exit.Refused("this node does not have the newest copy, and no offsite store has given it. Its alarm says that %s. "+
-			"Run this command on the node that it names, or give those writes up with --accept-loss alone", reason)
+		return exit.Refused("this node does not have the newest copy of the data, and could not get it from an offsite store. The node's alarm says that %s. "+
+			"Run this command on the node that the alarm names, or give those writes up with --accept-loss and without --use-newest", reason)
 	}
 	r.hasProof = isRolledBack || isForked || r.dir.Has(datadir.ForkFile) || slices.ContainsFunc(answers, saysHistoryIsLost)
 	err = r.checkPeers(done, answers)
@@ -63,11 +63,11 @@ func (r *recovery) chooseHistory(ctx context.Context, done *Recovered) error {
 	switch {
 	case r.flags.AcceptLoss || r.flags.DryRun:
 	case len(done.Losses) > 0:
-		return exit.Refused("both histories have acknowledged writes, and those listed above would be lost. Nothing has changed. " +
+		return exit.Refused("the copies of the data have diverged, and each has acknowledged writes; the writes listed above would be lost. Nothing has changed. " +
 			"Add --accept-loss to give them up, or run this command on the node whose writes you want to keep")
 	case r.isCopyUnasked:
-		return exit.Refused("a copy that could not be asked may have acknowledged writes, which would be lost. Nothing has changed. " +
-			"Start the nodes or mend the store that are named above, or add --accept-loss to go on without them")
+		return exit.Refused("a node or offsite store that could not be asked may hold acknowledged writes, which would be lost. Nothing has changed. " +
+			"Start the nodes or fix the offsite store named above, or add --accept-loss to continue without them")
 	}
 	return ctx.Err()
 }
@@ -104,7 +104,7 @@ func (r *recovery) loadStore(ctx context.Context, done *Recovered) (err error) {
 	case err == nil || ctx.Err() != nil:
 		return err
 	case r.flags.UseNewest:
-		return exit.Refused("%s cannot be replayed: %v. Mend that and run this again, or leave the store out with --ignore-store", s.store.Location, err)
+		return exit.Refused("the log in the offsite store %s cannot be replayed: %v. Fix that and run this command again, or skip the offsite store with --ignore-store", s.store.Location, err)
 	}
 	r.noteUnasked(done, "the offsite store for what it has", err)
 	if s.replay != nil {
@@ -146,7 +146,7 @@ func (r *recovery) listLosses(ctx context.Context, done *Recovered, answers []pe
 		copies = append(copies, copyOf{"node " + a.ID, r.copyOfPeer(ctx, a.Member)})
 	}
 	kept := copies[0]
-	r.say("The cluster goes on from the history of %s.", kept.holder)
+	r.say("The cluster continues from the history of %s.", kept.holder)
 	var saved history.Surplus
 	for _, other := range copies[1:] {
 		onlyKept, lost, err := history.Compare(kept.read, other.read)
@@ -165,17 +165,17 @@ func (r *recovery) listLosses(ctx context.Context, done *Recovered, answers []pe
 		}
 	}
 	if saved.Count > 0 {
-		r.sayEntries(fmt.Sprintf("These writes are kept. Going on from %s would lose them:", saved.Holder), saved)
+		r.sayEntries(fmt.Sprintf("These writes are kept. Continuing from the history of %s instead would lose them:", saved.Holder), saved)
 	}
 	for _, lost := range done.Losses {
 		r.sayEntries(fmt.Sprintf("These writes will be lost. Only the history of %s has them:", lost.Holder), lost)
 	}
 	if len(done.Losses) == 0 {
-		r.say("No copy that has answered has a further transaction, payout or file for a bank.")
+		r.say("None of the copies that responded has any additional transaction, payout or payout file.")
 	}
 	r.say("Other writes, such as new holds, accounts, keys and passwords, are not compared.")
 	if slices.ContainsFunc(done.Losses, hasBankFile) {
-		r.say("The bank may have the files that are listed. Enter each one that was sent with coffer payment resume.")
+		r.say("The bank may already have received the payout files listed above. Use coffer payment resume to record each file that was sent.")
 	}
 }
 

@@ -78,9 +78,9 @@ func (r *recovery) before(done *Recovered) (err error) {
 	}
 	switch {
 	case otherVoters == 0 && done.Address != "" && !done.isAfterRollback:
-		return exit.Refused("%s is the only voter of its cluster: it has lost no quorum, just start it", id.NodeID)
+		return exit.Refused("node %s is the only voting node of its cluster, so it has lost no quorum and needs no recovery; just start it", id.NodeID)
 	case done.Address == "":
-		return exit.Refused("the membership does not say where %s is reached: give --cluster-addr", id.NodeID)
+		return exit.Refused("the cluster has no address on record for node %s: give --cluster-addr", id.NodeID)
 	}
 	return nil
 }

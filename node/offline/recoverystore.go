@@ -51,8 +51,8 @@ func (r *recovery) askStore(ctx context.Context, done *Recovered) error {
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case later != 0:
-		return exit.Refused("a take-over or the recovery of another node has claimed epoch %d of %s. Go on with that node, or take over with "+
-			"coffer backup restore. --ignore-store recovers this node all the same, which then needs a new store", later, s.flags.Address.Location)
+		return exit.Refused("a site failover or the recovery of another node has already claimed epoch %d of the offsite store %s. Continue with that node, or fail over with "+
+			"coffer backup restore URL --take-over. To recover this node anyway, add --ignore-store; the node then needs a new offsite store", later, s.flags.Address.Location)
 	case err != nil:
 		r.noteUnasked(done, "the offsite store", err)
 	default:
@@ -107,8 +107,8 @@ func (r *recovery) catchUp(ctx context.Context) error {
 	}
 	err := r.replayStore(ctx)
 	if err != nil && ctx.Err() == nil {
-		return exit.Refused("%s has entries that this node may lack, and they cannot be replayed: %v. Mend that and run this again, "+
-			"or give them up with --ignore-store", s.store.Location, err)
+		return exit.Refused("the offsite store %s has log entries that this node may lack, and they cannot be replayed: %v. Fix that and run this command again, "+
+			"or give those entries up with --ignore-store", s.store.Location, err)
 	}
 	return err
 }
@@ -162,7 +162,7 @@ func (r *recovery) shutOut(ctx context.Context, done *Recovered) error {
 	}
 	err = r.catchUp(ctx)
 	if err != nil {
-		return fmt.Errorf("%w. The other nodes may be shut out of the store already", err)
+		return fmt.Errorf("%w. The other nodes may already be shut out of the offsite store", err)
 	}
 	return nil
 }

@@ -51,10 +51,10 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 		return r, err
 	}
 	if r.Rehearsal && !f.Rehearsal {
-		return r, exit.Refused("%s is the backup of a rehearsal, whose payments never happened: it is restored only with --rehearsal", f.File)
+		return r, exit.Refused("%s is a backup of a test restore, whose payments are not real; it can be restored only with --rehearsal", f.File)
 	}
 	if r.Damage != "" && !f.Rehearsal {
-		return r, exit.Refused("%s is a salvaged copy, whose rows may be missing or old: it is restored only with --rehearsal", f.File)
+		return r, exit.Refused("%s is a salvaged copy of a damaged node, so rows may be missing or outdated; it can be restored only as a test restore, with --rehearsal", f.File)
 	}
 	d, err := datadir.EmptyForRestore(f.DataDir)
 	if err != nil {
@@ -92,13 +92,13 @@ func RestoredFrom(id datadir.Identity) (clusterID string, index uint64) {
 
 func (f *RestoreFlags) check() error {
 	if f.SameCluster && f.Rehearsal {
-		return exit.Usage{Err: errors.New("--rehearsal and --same-cluster exclude each other: a rehearsal is a cluster of its own")}
+		return exit.Usage{Err: errors.New("--rehearsal and --same-cluster cannot be combined: a test restore always creates a separate cluster")}
 	}
 	if f.SameCluster && f.Epoch == 0 {
-		return exit.Usage{Err: errors.New("--same-cluster needs --epoch: a number above the epoch of every node of the cluster")}
+		return exit.Usage{Err: errors.New("--same-cluster needs --epoch: give a number above the epoch of every old node, which coffer recover --inspect shows")}
 	}
 	if !f.SameCluster && f.Epoch > 0 {
-		return exit.Usage{Err: errors.New("--epoch needs --same-cluster: a new cluster counts on by itself")}
+		return exit.Usage{Err: errors.New("--epoch needs --same-cluster: a restore into a new cluster chooses the epoch automatically")}
 	}
 	if err := listen.CheckHostPort("--cluster-addr", f.Advertise); err != nil {
 		return exit.Usage{Err: err}

@@ -35,7 +35,7 @@ type SalvageReport struct {
 func Salvage(ctx context.Context, dir string, to io.Writer, recipients []string, program string) (SalvageReport, error) {
 	identity, err := datadir.ReadIdentity(dir)
 	if errors.Is(err, os.ErrNotExist) {
-		return SalvageReport{}, exit.Refused("%s is not the directory of a node", dir)
+		return SalvageReport{}, exit.Refused("%s is not the data directory of a node; check --data-dir", dir)
 	}
 	if err == nil {
 		err = datadir.CheckRelease(dir)
@@ -120,7 +120,7 @@ func (s *salvage) writeSound(ctx context.Context, to io.Writer) (err error) {
 func (s *salvage) writeDamaged(ctx context.Context, to io.Writer) error {
 	state, err := store.OpenSalvage(s.state)
 	if err != nil {
-		return exit.Refused("nothing can be salvaged, since the file does not say which state it holds: %v", err)
+		return exit.Refused("nothing can be salvaged, because the part of state.db that describes its contents cannot be read: %v", err)
 	}
 	s.Index = state.Applied().Index
 	err = s.copy.WriteDamaged(ctx, to, state, s.Damage, func(lost store.Problem) {

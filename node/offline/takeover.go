@@ -31,7 +31,7 @@ func (r *restoration) takeOver(ctx context.Context, goal offsite.Goal) error {
 	if err != nil {
 		return err
 	}
-	r.options.Progress(fmt.Sprintf("epoch %d is claimed; waiting for the old site's end mark", r.claimed), 0, 0)
+	r.options.Progress(fmt.Sprintf("epoch %d is claimed; waiting for the old site to confirm that it has stopped", r.claimed), 0, 0)
 	until := time.Now().Add(endMarkTimeout)
 	marks, err := retried(ctx, r.source, func() (map[uint32]offsite.Header, error) { return r.endEarlierEpochs(ctx, until) })
 	if err != nil {
@@ -81,7 +81,7 @@ func (r *restoration) checkOwner() error {
 	owner, _ := osfile.Owner(r.dir.Path) // CheckOwner reports a failure.
 	above, _ := osfile.Owner(filepath.Dir(filepath.Clean(r.dir.Path)))
 	if os.Geteuid() == 0 && owner == 0 && above != 0 {
-		r.source.warn(fmt.Errorf("%s belongs to root: before another user starts the node, give that user all of it", r.dir.Path))
+		r.source.warn(fmt.Errorf("%s belongs to root: before another user starts the node, make that user the owner with chown -R", r.dir.Path))
 	}
 	return r.dir.CheckOwner(r.storeFolders("", "log", "base")...)
 }
@@ -115,7 +115,7 @@ func (r *restoration) begin(ctx context.Context, first offsite.Header) error {
 func (r *restoration) checkSpace() error {
 	free, err := osfile.Free(r.dir.Path)
 	if err != nil {
-		return fmt.Errorf("look at the disk of %s: %w", r.dir.Path, err)
+		return fmt.Errorf("check the free disk space of %s: %w", r.dir.Path, err)
 	}
 	db := r.replay.DB()
 	state, err := db.FileStats()
@@ -124,12 +124,12 @@ func (r *restoration) checkSpace() error {
 	}
 	forWrites := 5*r.flags.DiskReserve + 2*db.Unflushed() // Writes stop at four reserves, and the node's ballast and log need room too.
 	if free < forWrites {
-		reason := fmt.Sprintf("%s has %d MiB free, and a node needs %d MiB to take payments: make room, or give the --disk-reserve that it will have", r.dir.Path, free>>20, forWrites>>20)
+		reason := fmt.Sprintf("%s has %d MiB free, but a node needs %d MiB to accept payments: free up disk space, or, if the node will run with a smaller --disk-reserve, give that value here", r.dir.Path, free>>20, forWrites>>20)
 		return &exit.RefusedError{Reason: reason, Cause: errNotReady}
 	}
 	forBases := forWrites + 2*state.Bytes
 	if free < forBases {
-		r.source.warn(fmt.Errorf("%s has %d MiB free, and the node needs %d MiB to make and prove a base", r.dir.Path, free>>20, forBases>>20))
+		r.source.warn(fmt.Errorf("%s has %d MiB free, but the node needs %d MiB to make and restore-test a base backup; free up disk space", r.dir.Path, free>>20, forBases>>20))
 	}
 	return nil
 }

@@ -129,7 +129,7 @@ func (u *Upgrading) leaveAlone(notLegacy error) error {
 		// A crash behind the last step of an upgrade leaves this folder, empty.
 		_ = os.Remove(u.Dir.File(datadir.BuiltDir))
 		const next = "Start every node with this program, and then run coffer cluster finalize-upgrade."
-		return errors.Join(db.Close(), u.tell("%s is of release b52b99c or later: there is nothing to upgrade offline. %s", u.DataDir, next))
+		return errors.Join(db.Close(), u.tell("%s was written by release b52b99c or later: there is nothing to upgrade offline. %s", u.DataDir, next))
 	}
 	var system *fs.PathError
 	switch _, tooNew := errors.AsType[*store.TooNewError](err); {
@@ -138,9 +138,9 @@ func (u *Upgrading) leaveAlone(notLegacy error) error {
 	case errors.As(err, &system), errors.Is(err, store.ErrInUse):
 		return upgradeError(err)
 	case err.Error() == notLegacy.Error():
-		return exit.Refused("%s is damaged or not this node's: %v", datadir.StateFile, err)
+		return exit.Refused("%s is damaged or belongs to another node: %v", datadir.StateFile, err)
 	}
-	return exit.Refused("%s is damaged or not this node's. As a state of %s: %v. As a later one: %v", datadir.StateFile, snapshot.LegacyRelease, notLegacy, err)
+	return exit.Refused("%s is damaged or belongs to another node. Read in the format of release %s: %v. Read in a later format: %v", datadir.StateFile, snapshot.LegacyRelease, notLegacy, err)
 }
 
 // Inspect opens state.db for reading, as one of this program.
@@ -154,7 +154,7 @@ func (u *Upgrading) Inspect() (*store.DB, error) {
 
 // build makes a verified directory in buildingDir, and renames it to builtDir.
 func (u *Upgrading) build(ctx context.Context, old *store.DB) error {
-	u.progress.Show("read the files of "+snapshot.LegacyRelease, 0, 0)
+	u.progress.Show("read the files of release "+snapshot.LegacyRelease, 0, 0)
 	next := &datadir.DataDir{Path: u.Dir.File(datadir.BuildingDir), Identity: u.Dir.Identity}
 	applied, term, err := u.plan(ctx, old, &next.Identity)
 	if err != nil {
@@ -208,7 +208,7 @@ func (u *Upgrading) plan(ctx context.Context, old *store.DB, id *datadir.Identit
 	}
 	if tail > 0 {
 		return applied, 0, exit.Refused("%d entries in the log of %s are not in its state yet, and only the release that wrote them can apply them: "+
-			"start %s once and stop it (in a cluster together with its peers), then run coffer upgrade again", tail, u.DataDir, snapshot.LegacyRelease)
+			"start the node once with release %s (in a cluster, together with the other nodes), stop it, then run coffer upgrade again", tail, u.DataDir, snapshot.LegacyRelease)
 	}
 	members, err := NewestMembers(applied, held)
 	if err != nil {
@@ -216,7 +216,7 @@ func (u *Upgrading) plan(ctx context.Context, old *store.DB, id *datadir.Identit
 	}
 	own := slices.IndexFunc(members.Members, func(m cluster.Member) bool { return m.ID == id.NodeID })
 	if own < 0 {
-		return applied, 0, exit.Refused("%s is no member of its cluster: upgrade one that is, and let this node join anew", id.NodeID)
+		return applied, 0, exit.Refused("node %s is no longer a member of its cluster: upgrade a node that is a member, and then let this node join again", id.NodeID)
 	}
 	applied.Version, applied.Installed, applied.Clock, applied.Elapsed = upgrade.Version, true, applied.Time, applied.Time
 	applied.Membership, applied.MembershipIndex = cluster.SoleVoter(id.NodeID, members.Members[own].Address), applied.Index
@@ -247,7 +247,7 @@ func (u *Upgrading) verify(ctx context.Context, dir string, salt keystore.Secret
 	}
 	for _, c := range report.Checks {
 		if !c.OK {
-			return exit.Refused("the converted state does not verify, and the old files stay as they are: %s: %s", c.Name, strings.Join(c.Problems, "; "))
+			return exit.Refused("the converted state failed verification, so the old files stay as they are: %s: %s", c.Name, strings.Join(c.Problems, "; "))
 		}
 		if c.Note != "" {
 			u.progress.Say("%s: %s", c.Name, c.Note)
@@ -315,8 +315,8 @@ func (u *Upgrading) report() error {
 		"Its state has version %d. Start the node with this program, and then run coffer cluster finalize-upgrade.",
 		u.DataDir, upgradedFrom, index, chain.Head.Size, chain.Head.Chain, upgrade.Version)
 	if id.Epoch != nil && strings.HasPrefix(id.Epoch.Reason, upgradedFrom) {
-		text += visible.Sprintf("\n%s is now the only voter of its cluster, in epoch %d. Never start or upgrade the directories of its peers: "+
-			"let them join anew, each in an empty directory and under a new id.", id.NodeID, id.Epoch.Number)
+		text += visible.Sprintf("\nNode %s is now the only voting node of its cluster, in epoch %d. Never start or upgrade the data directories of the other nodes: "+
+			"let those nodes join again, each in an empty directory and under a new id.", id.NodeID, id.Epoch.Number)
 	}
 	_, err = visible.WriteLines(u.Out, text+"\n")
 	return err

@@ -41,7 +41,7 @@ func (v *verifier) balances(done *Check) error {
 func (v *verifier) invariants(done *Check) error {
 	restored := v.view.Applied().Epoch > 0 // A restored state keeps the row of its first cluster.
 	if founded, ok := fsm.ClusterOf(v.view); ok && (founded.LedgerID != v.identity.LedgerID || founded.ID != v.identity.ClusterID && !restored) {
-		done.add(fmt.Errorf("the state is of ledger %s in cluster %s, %s names ledger %s in cluster %s",
+		done.add(fmt.Errorf("state.db belongs to ledger %s in cluster %s, but %s names ledger %s in cluster %s",
 			founded.LedgerID, founded.ID, datadir.IdentityFile, v.identity.LedgerID, v.identity.ClusterID))
 	}
 	p, stopped := v.readChain(done)

@@ -40,7 +40,7 @@ func (v *verifier) chain(done *Check) error {
 		done.addFault(fault)
 	}
 	if n := run.Unkeyed(); n > 0 && v.salts != nil {
-		done.add(fmt.Errorf("%d entries are under another salt than %s, the one given; the chain goes on under %s: check VEILNETX_SALT or --salt-file",
+		done.add(fmt.Errorf("%d entries were hashed with another HMAC key than the given one (id %s); the hash chain currently uses the key with id %s: check COFFER_CHAIN_HMAC_KEY or --salt-file",
 			n, strings.Join(keystore.SaltIDs(v.salts), " or "), run.End().SaltID))
 	}
 	return nil
@@ -99,7 +99,7 @@ func (v *verifier) verifyChain(done *Check) (*ledgerchain.Run, error) {
 	}
 	if p.run == nil {
 		if total := ledgerchain.Size(v.view); total > 0 {
-			done.add(fmt.Errorf("there are %d entries of a ledger that was never founded", total))
+			done.add(fmt.Errorf("the hash chain has %d entries, although the cluster was never initialized", total))
 		}
 		return nil, nil
 	}

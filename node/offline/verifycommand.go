@@ -35,7 +35,7 @@ type VerifyFlags struct {
 func VerifyCommand(ctx context.Context, f VerifyFlags, lookup func(string) (string, bool)) (int, error) {
 	for _, name := range f.Only {
 		if !slices.Contains(CheckNames(), name) {
-			return VerifyUsage, fmt.Errorf("--only %s is none of %s", name, strings.Join(CheckNames(), ", "))
+			return VerifyUsage, fmt.Errorf("--only %s is not a known check; choose from %s", name, strings.Join(CheckNames(), ", "))
 		}
 	}
 	salt, err := StoredSalt(f.DataDir, f.SaltFile, lookup)
