@@ -36,7 +36,7 @@ func (a Address) WithHidden(ctx context.Context, warn func(error)) (Address, err
 	notify := func(name string) {
 		_, isRepeat := warned.LoadOrStore(path.Dir(name), true)
 		if !isRepeat {
-			warn(fmt.Errorf("somebody has deleted %s; the bucket has kept its version, so that is read, as for any other deleted object beside it", a.Path(name)))
+			warn(fmt.Errorf("somebody has deleted %s from the offsite store; Coffer reads the version that the bucket has kept, and does the same for other deleted objects in that folder", a.Path(name)))
 		}
 	}
 	view, err := place.WithHidden(ctx, a.Place, markName, notify)
@@ -78,7 +78,7 @@ func (s *Store) Unhide(ctx context.Context, keys *secret.DataKeys) error {
 	for _, name := range names {
 		err := place.Unhide(ctx, s.Place, name)
 		if err != nil {
-			return fmt.Errorf("remove the delete marker of %s, without which no node uses the store: %w", s.Path(name), err)
+			return fmt.Errorf("no node can use the offsite store until the S3 delete marker of %s is removed, and removing it failed: %w", s.Path(name), err)
 		}
 		unopened = openAsNode()
 		if unopened == nil {

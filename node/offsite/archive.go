@@ -94,7 +94,7 @@ func (v *verified) Read(to []byte) (int, error) {
 	count, err := v.from.Read(to)
 	v.sum.Write(to[:count])
 	if err == io.EOF && [sha256.Size]byte(v.sum.Sum(nil)) != v.file.SHA256 {
-		err = fmt.Errorf("%w: it has another SHA-256", archivefile.ErrDamaged)
+		err = fmt.Errorf("%w: its SHA-256 checksum differs from the recorded one", archivefile.ErrDamaged)
 	}
 	if err != io.EOF {
 		v.err = err
@@ -110,7 +110,7 @@ func (s *Store) FetchArchive(ctx context.Context, f store.ArchiveFile, dir strin
 	case err == nil, errors.Is(err, store.ErrSuperseded):
 		return nil
 	case errors.Is(err, archivefile.ErrDamaged):
-		return exit.Refused("%s is damaged: remove it, and it is fetched from the store", filepath.Join(dir, f.Name()))
+		return exit.Refused("archive file %s is damaged: remove the file and run the command again, which downloads it from the offsite store", filepath.Join(dir, f.Name()))
 	case !errors.Is(err, fs.ErrNotExist):
 		return err
 	}

@@ -57,7 +57,7 @@ func (s *Store) readClaim(ctx context.Context, epoch uint32) (Claim, error) {
 // CheckClaim fails unless a cluster has claimed an epoch.
 func (s *Store) CheckClaim(ctx context.Context, epoch uint32, clusterID string) error {
 	if s.key == nil {
-		return fmt.Errorf("nothing has been shipped to %s", s.Location)
+		return fmt.Errorf("nothing has been written to the offsite store %s yet", s.Location)
 	}
 	held, err := s.readClaim(ctx, epoch)
 	if err == nil && held.ClusterID != clusterID {
@@ -67,7 +67,7 @@ func (s *Store) CheckClaim(ctx context.Context, epoch uint32, clusterID string) 
 }
 
 // errClaimDenied says that a claim is not stored, and will not appear later either.
-var errClaimDenied = errors.New("the claim is denied")
+var errClaimDenied = errors.New("the offsite store refused the write that claims it for this site")
 
 // claim reports whether an epoch is the cluster's afterwards. It reads the claim back, because the
 // answer to a stored one may have been lost.
@@ -158,7 +158,7 @@ func (s *Store) AreClaimedBy(ctx context.Context, prefix string, after, before u
 type SupersededError struct{ Epoch uint32 }
 
 func (e *SupersededError) Error() string {
-	return fmt.Sprintf("another site has claimed epoch %d of the offsite store", e.Epoch)
+	return fmt.Sprintf("another site has taken over, and claimed epoch %d of the offsite store", e.Epoch)
 }
 
 // Join opens a store for a cluster that is to write an epoch. The first cluster that joins owns the
@@ -197,8 +197,8 @@ func (s *Store) own(ctx context.Context, epoch uint32, own Claim) error {
 	if err != nil {
 		return err
 	}
-	foreign := refused(ErrForeign, "%s belongs to another cluster. If this node should be that cluster, stop it, because its data directory is the wrong one "+
-		"or is not mounted. Only a bank that is meant to be another one, or was restored from a file, needs a new store", s.Location)
+	foreign := refused(ErrForeign, "the offsite store %s belongs to another cluster. If this node should be part of that cluster, stop the node, because its data directory is the wrong one "+
+		"or is not mounted. If this is a separate installation, or was restored from a backup file, give it a new offsite store", s.Location)
 	switch {
 	case newest > 0 && newestOwn == 0:
 		return foreign

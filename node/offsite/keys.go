@@ -65,7 +65,7 @@ func (s *Store) explainLackingKey(ctx context.Context, keys *secret.DataKeys) er
 		return err
 	}
 	if len(held) > 0 {
-		return refused(ErrForeign, "COFFER_DATA_KEY is %s and does not open %s: that is another cluster's store, or it needs an earlier data key",
+		return refused(ErrForeign, "COFFER_DATA_KEY (fingerprint %s) does not decrypt the offsite store %s: the store belongs to another cluster, or needs an earlier data key",
 			strings.Join(keys.Fingerprints(), ", "), s.Location)
 	}
 	epochs, err := s.Epochs(ctx)
@@ -113,7 +113,7 @@ func (s *Store) RepairKeys(ctx context.Context, keys *secret.DataKeys) (damage, 
 	for _, name := range append(keys.Fingerprints(), "first") {
 		key, found := s.readKey(ctx, keysFolder+name, keys)
 		if found == nil && key.ID() != s.key.ID() {
-			found = s.Damaged(keysFolder+name, errors.New("it holds another key"))
+			found = s.Damaged(keysFolder+name, errors.New("the object holds another encryption key than the one that the offsite store uses"))
 		}
 		isOfRetiredKey := name == "first" && errors.Is(found, secret.ErrDataKey)
 		if found == nil || isOfRetiredKey {

@@ -21,7 +21,7 @@ const maxHeader = 16 << 20
 // stanzaType names our way of wrapping the file key in the header of age.
 const stanzaType = "coffer-store"
 
-var errAltered = errors.New("it was changed, cut short, or stored under another name")
+var errAltered = errors.New("the object was changed, cut short, or stored under another name")
 
 // objectKey is both the recipient and the identity of one object. Nobody without it can wrap a file
 // key, so an object that opens was written by a holder of the store's key, under this name.
@@ -154,7 +154,7 @@ func (o *Object) begin(header any) error {
 func (o *Object) decode(encoded []byte, value any) error {
 	err := store.Decode(encoded, value)
 	if err != nil {
-		return refused(err, "%s needs a newer release: %v", o.store.Path(o.name), err)
+		return refused(err, "%s can be read only by a newer release of Coffer: %v", o.store.Path(o.name), err)
 	}
 	return nil
 }

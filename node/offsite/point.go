@@ -47,7 +47,7 @@ func ParsePoint(text string) (Point, error) {
 	epoch, badEpoch := strconv.ParseUint(before, 10, 32)
 	index, badIndex := strconv.ParseUint(after, 10, 63)
 	if badEpoch != nil || badIndex != nil || epoch == 0 {
-		return Point{}, fmt.Errorf("%.60q is neither an entry like 1:812 nor an instant with its zone like 2027-01-31T09:30:00Z", text)
+		return Point{}, fmt.Errorf("%.60q is neither a log position (EPOCH:INDEX) like 1:812 nor a time with a time zone like 2027-01-31T09:30:00Z", text)
 	}
 	return Point{Entry: Position{Epoch: uint32(epoch), Index: index}}, nil
 }
@@ -96,7 +96,7 @@ func (s *Store) Resolve(ctx context.Context, p Point) (Goal, error) {
 		}
 		break
 	}
-	return Goal{}, refused(ErrOutside, "%s is outside what %s can restore: %s", p, s.Location, describe(ranges))
+	return Goal{}, refused(ErrOutside, "%s is outside what the offsite store %s can restore: %s", p, s.Location, describe(ranges))
 }
 
 func (r *Range) beginsBy(p Point) bool {
@@ -128,10 +128,10 @@ func (r *Range) isBrokenBefore(p Point) bool {
 
 func describe(ranges []Range) string {
 	if len(ranges) == 0 {
-		return "it has no base yet"
+		return "the store has no base backup yet"
 	}
 	newest := ranges[len(ranges)-1]
-	return fmt.Sprintf("its newest range is %s to %s, from %s to %s, and coffer backup status lists all",
+	return fmt.Sprintf("the newest restorable range is %s to %s, from %s to %s; coffer backup status lists all ranges",
 		newest.From, newest.To, newest.FromTime.Format(time.RFC3339Nano), newest.ToTime.Format(time.RFC3339Nano))
 }
 
@@ -154,7 +154,7 @@ func (s *Store) EndBefore(ctx context.Context, limit uint32) (Goal, error) {
 			return Goal{Position: Position{Epoch: epoch, Index: ToTheEnd}}, err
 		}
 	}
-	return Goal{}, refused(ErrEmpty, "%s holds no base yet: start the nodes with --offsite", s.Location)
+	return Goal{}, refused(ErrEmpty, "the offsite store %s holds no base backup yet: start the nodes with --offsite, so that the leader writes one", s.Location)
 }
 
 // isUsed reports whether an epoch has a base, or any segment but a lone end mark.

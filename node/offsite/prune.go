@@ -37,7 +37,7 @@ func (s *Store) Prune(ctx context.Context, proven Base, keep Retention) error {
 	}
 	at := slices.IndexFunc(bases, func(b Base) bool { return b.Compare(proven) == 0 })
 	if at < 0 {
-		return fmt.Errorf("%s is gone, so nothing is deleted", s.Path(proven.Name()))
+		return fmt.Errorf("the restore-tested base backup %s is missing, so no older backups are deleted", s.Path(proven.Name()))
 	}
 	oldestLogged := max(0, at+1-keep.Logged)
 	made := make([]time.Time, at+1)

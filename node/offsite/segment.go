@@ -126,7 +126,7 @@ func (s *Store) Segment(ctx context.Context, epoch uint32, number uint64) (*Segm
 	}
 	segment.Entries = body.Entries
 	if !segment.isInOrder() {
-		return nil, s.Damaged(name, errors.New("its entries are not those that its header names"))
+		return nil, s.Damaged(name, errors.New("the segment's log entries do not match its header"))
 	}
 	return &segment, nil
 }

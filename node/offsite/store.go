@@ -68,13 +68,13 @@ func Init(ctx context.Context, a Address) error {
 	})
 	switch {
 	case errors.Is(err, place.ErrAbsent):
-		return exit.Refused("%s does not exist as a directory or a bucket: make that first", a.Location)
+		return exit.Refused("%s does not exist as a directory or a bucket: create the directory or bucket first", a.Location)
 	case err != nil:
 		return err
 	case held == markName:
-		return exit.Refused("%s is an offsite store already", a.Location)
+		return exit.Refused("%s is an offsite store already, and needs no coffer backup init", a.Location)
 	case held != "":
-		return exit.Refused("%s is not empty: it holds %q", a.Location, held)
+		return exit.Refused("%s is not empty: it holds %q; a new offsite store needs an empty directory, bucket or prefix", a.Location, held)
 	}
 	err = a.testRefusal(ctx)
 	for attempt := 1; attempt < firstWriteAttempts && errors.Is(err, place.ErrSilent); attempt++ {
@@ -85,7 +85,7 @@ func Init(ctx context.Context, a Address) error {
 	}
 	err = a.createPlain(ctx, markName, mark{Format: format, ID: rand.Text()})
 	if errors.Is(err, place.ErrExists) {
-		return exit.Refused("%s is an offsite store already", a.Location)
+		return exit.Refused("%s is an offsite store already, and needs no coffer backup init", a.Location)
 	}
 	return err
 }
@@ -109,7 +109,7 @@ func (a Address) testRefusal(ctx context.Context) error {
 		return err
 	}
 	if second == nil || held != "first" {
-		return exit.Refused("%s overwrites objects: an offsite store needs a server that honours If-None-Match", a.Location)
+		return exit.Refused("the server of %s overwrites objects even when told not to; an offsite store needs a server that supports conditional writes (If-None-Match)", a.Location)
 	}
 	return nil
 }
@@ -153,7 +153,7 @@ func (a Address) readMark(ctx context.Context) (id string, err error) {
 	case m.Format > format:
 		return "", exit.Refused("%s has format %d, and this program knows up to %d: use a newer release", a.Path(markName), m.Format, format)
 	case m.Format != format || m.ID == "":
-		return "", a.Damaged(markName, errors.New("it names no format or no id"))
+		return "", a.Damaged(markName, errors.New("the file lacks the store's format or id"))
 	}
 	return m.ID, nil
 }
@@ -167,11 +167,12 @@ func (a Address) explainMissingMark(ctx context.Context, missing error) error {
 	if used {
 		return missing
 	}
-	return refused(ErrNoMark, "%s is no offsite store, because it has no %s: check the URL, its disk's mount, and whether somebody has deleted that object; only a new store needs coffer backup init", a.Location, markName)
+	return refused(ErrNoMark, "%s is not an offsite store, because it has no %s. Check the URL, whether the disk is mounted, and whether somebody has deleted that file. "+
+		"Run coffer backup init only if this is a new store", a.Location, markName)
 }
 
 // ErrReplaced is wrapped by the error about a store that has vanished or is another one now.
-var ErrReplaced = fmt.Errorf("%w: its mark is gone or has changed", place.ErrUnusable)
+var ErrReplaced = fmt.Errorf("%w: the file that identifies the store is missing or has changed", place.ErrUnusable)
 
 // CheckMark makes sure that the address still leads to this store.
 func (s *Store) CheckMark(ctx context.Context) error {
@@ -229,7 +230,7 @@ func (a Address) readPlain(ctx context.Context, name string, value any) error {
 		return err
 	}
 	if json.Unmarshal(text, value) != nil {
-		return a.Damaged(name, errors.New("it is not the JSON that was written"))
+		return a.Damaged(name, errors.New("the file does not hold the expected JSON"))
 	}
 	return nil
 }

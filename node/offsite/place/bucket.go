@@ -99,7 +99,7 @@ func (b *bucket) List(ctx context.Context, folder, after string, visit func(name
 	return b.listHidden(ctx, l)
 }
 
-var errCutListing = unusable(errors.New("a listing is cut short, and does not say where it goes on"))
+var errCutListing = unusable(errors.New("the S3 server returned an incomplete list of objects, with no marker to continue from"))
 
 func (b *bucket) listVisible(ctx context.Context, l *listing) error {
 	query := &s3.ListObjectsV2Input{Bucket: b.name, Prefix: &l.prefix, Delimiter: aws.String("/"), StartAfter: l.startKey()}

@@ -62,10 +62,10 @@ func readCredentials(variable func(name string) (string, error)) (aws.Credential
 		SessionToken:    strings.TrimSpace(token),
 	}
 	if !credentials.HasKeys() {
-		return credentials, errors.New("a store in S3 needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the same names with _FILE for files that are not empty")
+		return credentials, errors.New("an offsite store in S3 needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; set both, or point AWS_ACCESS_KEY_ID_FILE and AWS_SECRET_ACCESS_KEY_FILE to files that hold the values")
 	}
 	if strings.ContainsAny(credentials.AccessKeyID+credentials.SecretAccessKey+credentials.SessionToken, "\r\n") {
-		return credentials, errors.New("AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY or AWS_SESSION_TOKEN has more than one line: each file holds only its one value")
+		return credentials, errors.New("AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY or AWS_SESSION_TOKEN has more than one line: each variable or file must hold only its own value")
 	}
 	return credentials, errors.Join(badID, badSecret, badToken)
 }

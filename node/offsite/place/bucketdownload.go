@@ -94,7 +94,7 @@ func (d *download) readOnce(to []byte) (int, error) {
 
 func (d *download) brokenOff(cause error) error {
 	_ = d.Close() // The cause says more.
-	return fmt.Errorf("%w: a download broke off: %w", ErrUnusable, reasonOf(d.ctx, cause))
+	return fmt.Errorf("%w: a download was interrupted: %w", ErrUnusable, reasonOf(d.ctx, cause))
 }
 
 func (d *download) Close() error {

@@ -34,7 +34,7 @@ func explain(ctx context.Context, err error) error {
 	case status == http.StatusPreconditionFailed:
 		return ErrExists
 	}
-	return unusable(classified{fmt.Errorf("S3 answers %d %.60q%s", status, code, hintFor(status, code)), classOf(status, code)})
+	return unusable(classified{fmt.Errorf("S3 responded with %d %.60q%s", status, code, hintFor(status, code)), classOf(status, code)})
 }
 
 // errDeleteMarker accompanies ErrMissing if the server says that a delete marker hides the object. Not all servers do.
@@ -66,7 +66,7 @@ func hintFor(status int, code string) string {
 	case "ExpiredToken", "InvalidToken", "TokenRefreshRequired":
 		return ": renew AWS_SESSION_TOKEN and its access key; their files are read again without a restart"
 	case "InvalidObjectState":
-		return ": a lifecycle rule has moved the object to an archive class, so restore it there first"
+		return ": a lifecycle rule has moved the object to an archive storage class, so restore the object in S3 first"
 	case "RequestTimeTooSkewed":
 		return ": correct this machine's clock"
 	case "AuthorizationHeaderMalformed", "IllegalLocationConstraintException":
@@ -76,7 +76,7 @@ func hintFor(status int, code string) string {
 	}
 	switch status {
 	case http.StatusForbidden:
-		return ": check the credentials, their rights and this machine's clock"
+		return ": check the credentials, their permissions and this machine's clock"
 	case http.StatusMovedPermanently, http.StatusTemporaryRedirect:
 		return ": check the region and the endpoint"
 	}

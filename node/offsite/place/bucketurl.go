@@ -26,7 +26,7 @@ var (
 // the given ones, and never asks a metadata address.
 func openBucket(u *url.URL, o Options) (Place, error) {
 	if !bucketName.MatchString(u.Host) {
-		return nil, errors.New("s3:// is followed by the name of a bucket; give a server as ?endpoint=https://HOST")
+		return nil, errors.New("s3:// must be followed by a valid bucket name; to name a server, add ?endpoint=https://HOST")
 	}
 	region, endpoint, err := parseQuery(u.RawQuery)
 	if err != nil {
@@ -69,7 +69,7 @@ func parseQuery(raw string) (region, endpoint string, err error) {
 	}
 	for name, values := range query {
 		if name != "region" && name != "endpoint" || len(values) > 1 {
-			return "", "", fmt.Errorf("the S3 URL takes region and endpoint once each, and has %.20q", name)
+			return "", "", fmt.Errorf("the S3 URL has the unknown or repeated parameter %.20q; only region and endpoint are allowed, once each", name)
 		}
 	}
 	region = query.Get("region")
@@ -82,7 +82,7 @@ func parseQuery(raw string) (region, endpoint string, err error) {
 	endpoint = query.Get("endpoint")
 	server, err := url.Parse(endpoint)
 	if err != nil || server.User != nil || server.RawQuery != "" || !egress.IsConfidential(server) {
-		return "", "", errors.New("the endpoint of S3 is https://HOST[:PORT]; plain http is for loopback only")
+		return "", "", errors.New("the endpoint in the S3 URL must be https://HOST[:PORT]; plain http is allowed for loopback only")
 	}
 	return region, endpoint, nil
 }

@@ -40,7 +40,7 @@ type Directory struct {
 
 func openDirectory(u *url.URL) (Place, error) {
 	if u.Host != "" || !path.IsAbs(u.Path) || u.RawQuery != "" {
-		return nil, errors.New("the URL of a directory is file:///DIR, with three slashes, an absolute path and no query")
+		return nil, errors.New("the URL of a directory must be file:///DIR, with three slashes, an absolute path and no query")
 	}
 	root := u.Path
 	if runtime.GOOS == "windows" {
@@ -103,7 +103,7 @@ func (d *Directory) missing(err error) error {
 	case err != nil:
 		return err
 	case !info.IsDir():
-		return fmt.Errorf("%w: %s is a file", ErrAbsent, d.root)
+		return fmt.Errorf("%w: %s is a file, not a directory", ErrAbsent, d.root)
 	}
 	return ErrMissing
 }

@@ -41,13 +41,13 @@ var (
 	// ErrAbsent accompanies ErrUnusable when the directory or the bucket does not exist.
 	ErrAbsent = errors.New("its directory or bucket does not exist")
 	// ErrSilent accompanies ErrUnusable when a call has taken too long.
-	ErrSilent = errors.New("it does not answer")
+	ErrSilent = errors.New("it does not respond")
 	// ErrBusy accompanies ErrUnusable when the server has answered that a later attempt may succeed.
 	ErrBusy = errors.New("the server asks for another attempt")
 	// ErrDenied accompanies ErrUnusable when the request itself is refused, as for wrong credentials or rights.
 	ErrDenied = errors.New("the request is denied")
 	// ErrHidden says that an object has been deleted from a bucket with versions, and that no version of it can be read.
-	ErrHidden = errors.New("a delete marker hides it, and no version of it can be read")
+	ErrHidden = errors.New("the object was deleted (an S3 delete marker hides it), and no earlier version can be read")
 )
 
 // TemporaryPrefix begins the names of everything in a place that is no object of the store.
@@ -72,10 +72,10 @@ func IsURL(text string) bool { return strings.Contains(text, "://") }
 func Open(address string, o Options) (Place, error) {
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "file" && u.Scheme != "s3" {
-		return nil, errors.New("the URL of an offsite store is file:///DIR or s3://BUCKET/PREFIX?region=R")
+		return nil, errors.New("the URL of an offsite store must be file:///DIR or s3://BUCKET/PREFIX?region=R")
 	}
 	if u.User != nil {
-		return nil, errors.New("the URL of an offsite store takes no credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
+		return nil, errors.New("the URL of an offsite store must not contain credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
 	}
 	if u.Fragment != "" {
 		return nil, errors.New("the URL of an offsite store has a #: write it as %23")

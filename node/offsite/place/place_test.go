@@ -176,9 +176,9 @@ func TestAWrongURLIsRefusedWithItsCause(t *testing.T) {
 		"file://srv/offsite":               "three slashes",
 		"https://example.org/bucket":       "s3://BUCKET",
 		"s3://bucket/bank":                 "needs a region",
-		"s3://id:hunter2@bucket?region=r":  "takes no credentials",
-		"s3://bucket?region=r&key=hunter2": `has "key"`,
-		"s3://host:9000/bucket?region=r":   "name of a bucket",
+		"s3://id:hunter2@bucket?region=r":  "must not contain credentials",
+		"s3://bucket?region=r&key=hunter2": `parameter "key"`,
+		"s3://host:9000/bucket?region=r":   "valid bucket name",
 		"s3://bucket?region=r":             "needs AWS_ACCESS_KEY_ID",
 
 		"s3://bucket?region=r&endpoint=http://s3.example.org": "loopback only",

@@ -14,7 +14,7 @@ const (
 )
 
 // errRetried marks a failure that has used up its attempts, so that an enclosing Retry does not begin anew.
-var errRetried = errors.New("the attempts are used up")
+var errRetried = errors.New("all retries have failed")
 
 // Retry says how long work is repeated that fails because the place is unusable. The zero value makes one attempt.
 type Retry struct {

@@ -17,7 +17,7 @@ import (
 )
 
 // ErrNoBase is wrapped by the error about an epoch that has no base from which the goal can be reached.
-var ErrNoBase = fmt.Errorf("no base: %w", place.ErrMissing)
+var ErrNoBase = fmt.Errorf("no base backup: %w", place.ErrMissing)
 
 // Reach brings the state to a goal. It goes on from where it is if that leads there, and otherwise
 // loads the newest base that does. Where the log is interrupted it loads a later base, if there is one.
@@ -46,7 +46,7 @@ func (r *Replay) Reach(ctx context.Context, goal offsite.Goal) error {
 		if err != nil {
 			return err
 		}
-		r.options.Warn(fmt.Errorf("%w; the replay goes on from the later base at %s", stopped, r.At()))
+		r.options.Warn(fmt.Errorf("%w; the replay continues from the later base backup at %s", stopped, r.At()))
 	}
 }
 
@@ -136,7 +136,7 @@ func (r *Replay) loadNewest(ctx context.Context, bases []offsite.Base) error {
 	for _, b := range slices.Backward(bases) {
 		err := r.Load(ctx, b)
 		if err == nil && damage != nil {
-			r.options.Warn(fmt.Errorf("%w; the replay begins at the earlier base at %s", damage, b.Position))
+			r.options.Warn(fmt.Errorf("%w; the replay begins at the earlier base backup at %s", damage, b.Position))
 		}
 		if !offsite.IsDamage(err) || r.options.Strict {
 			return err
@@ -181,7 +181,7 @@ func (r *Replay) Load(ctx context.Context, b offsite.Base) error {
 func (r *Replay) check(db *store.DB) error {
 	_, salts, err := keystore.ParseSalts(r.options.Salt)
 	if err != nil {
-		return exit.Usage{Err: fmt.Errorf("VEILNETX_SALT or --salt-file: %w", err)}
+		return exit.Usage{Err: fmt.Errorf("COFFER_CHAIN_HMAC_KEY or --salt-file: %w", err)}
 	}
 	err = keystore.CheckSalts(db, salts)
 	if err != nil || r.options.Check == nil {

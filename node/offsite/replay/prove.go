@@ -12,7 +12,7 @@ import (
 )
 
 // ErrUnsoundBase is wrapped by the error of Prove if the new base itself is at fault, so that another one is needed.
-var ErrUnsoundBase = errors.New("the new base does not verify")
+var ErrUnsoundBase = errors.New("the new base backup failed verification")
 
 // Prove shows that the store can restore up to a new base, by two ways. It loads and verifies the base.
 // Then it loads the base before, replays up to the new one, and compares the digests. It leaves out the
@@ -35,7 +35,7 @@ func Prove(ctx context.Context, o Options, b offsite.Base) error {
 	case err != nil:
 		return err
 	case replayed != digest:
-		return o.Store.Damaged(b.Name(), errors.New("the log leads from the base before it to another digest"))
+		return o.Store.Damaged(b.Name(), errors.New("replaying the log from the previous base backup gives a different state than this base backup holds"))
 	}
 	return nil
 }

@@ -100,7 +100,7 @@ func (r *Replay) File() store.Options {
 func (r *Replay) openState() error {
 	salt, salts, err := keystore.ParseSalts(r.options.Salt)
 	if err != nil {
-		return exit.Usage{Err: fmt.Errorf("VEILNETX_SALT or --salt-file: %w", err)}
+		return exit.Usage{Err: fmt.Errorf("COFFER_CHAIN_HMAC_KEY or --salt-file: %w", err)}
 	}
 	quiet := slog.New(slog.DiscardHandler)
 	file := r.File()
@@ -110,10 +110,10 @@ func (r *Replay) openState() error {
 	file.Fatal = r.fail
 	db, err := store.Open(file)
 	if errors.Is(err, store.ErrStamp) {
-		return &exit.RefusedError{Reason: r.options.Path + " follows another store than " + r.options.Store.Location, Cause: ErrUnusableState}
+		return &exit.RefusedError{Reason: r.options.Path + " was built from another offsite store than " + r.options.Store.Location, Cause: ErrUnusableState}
 	}
 	if err != nil {
-		return &exit.RefusedError{Reason: err.Error() + "; remove that file, and the replay begins again at a base", Cause: ErrUnusableState}
+		return &exit.RefusedError{Reason: err.Error() + "; remove that file, and the replay starts over from a base backup", Cause: ErrUnusableState}
 	}
 	err = keystore.CheckSalts(db, salts)
 	if err == nil {

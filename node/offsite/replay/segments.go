@@ -15,7 +15,7 @@ import (
 
 // ErrGap is wrapped by the error about entries that a leader had truncated before it could ship them.
 // A later base leads past them.
-var ErrGap = errors.New("it records a gap")
+var ErrGap = errors.New("the log has a gap")
 
 // run applies segments until the goal is reached. With thorough it takes a missing segment for the
 // end only after a listing has shown that none follows.
@@ -33,7 +33,7 @@ func (r *Replay) run(ctx context.Context, goal offsite.Goal, thorough bool) erro
 			segment, err = r.pass(ctx, err, goal, thorough)
 		}
 		if offsite.IsDamage(err) {
-			return fmt.Errorf("%w; the last entry before it is %s", err, r.At())
+			return fmt.Errorf("%w; the last entry that can be restored before it is %s", err, r.At())
 		}
 		if err != nil || segment == nil {
 			return err
@@ -180,7 +180,7 @@ func (r *Replay) applyEntry(e offsite.Entry, goal offsite.Goal) (admitted bool, 
 func (r *Replay) checkEnd(mark *offsite.Segment, goal offsite.Goal) error {
 	index := r.At().Index
 	if mark.After > index && mark.After != offsite.Unknown || goal.Index != offsite.ToTheEnd {
-		return r.damaged(fmt.Errorf("it ends the epoch, but the log before it ends at entry %d", index))
+		return r.damaged(fmt.Errorf("this segment marks the end of the epoch, but the log before it reaches only entry %d", index))
 	}
 	return nil
 }
@@ -188,9 +188,9 @@ func (r *Replay) checkEnd(mark *offsite.Segment, goal offsite.Goal) error {
 func (r *Replay) interruption(segment *offsite.Segment) error {
 	index := r.At().Index
 	if segment.Kind != offsite.Start {
-		return r.damaged(fmt.Errorf("it begins after entry %d, and the log before it ends at entry %d", segment.After, index))
+		return r.damaged(fmt.Errorf("this segment begins after entry %d, but the log before it ends at entry %d", segment.After, index))
 	}
-	return r.damaged(fmt.Errorf("%w from entry %d to %d, and no base follows yet; --until %s restores what came before", ErrGap, index+1, segment.Last, r.At()))
+	return r.damaged(fmt.Errorf("%w from entry %d to %d, and there is no later base backup yet; --until %s restores everything before the gap", ErrGap, index+1, segment.Last, r.At()))
 }
 
 // compare ends the replay permanently if the state is at an index and has another digest than the leader had there.
@@ -201,7 +201,7 @@ func (r *Replay) compare(index uint64, digest [32]byte) {
 }
 
 func (r *Replay) diverged(index uint64) {
-	r.fail(r.damaged(fmt.Errorf("the replay has another digest at entry %d than the leader had", index)))
+	r.fail(r.damaged(fmt.Errorf("replaying the log gives a different state at entry %d than the leader had", index)))
 }
 
 // damaged returns an error about the segment that is being read.

@@ -83,7 +83,7 @@ func (s *session) addArchiveFile(ctx context.Context, to *offsite.Store, f store
 	err := to.PutArchive(ctx, s.config.Archive, f)
 	if isUnreadable(err) && ctx.Err() == nil {
 		missing := to.Damaged("archive/"+f.Name(), place.ErrMissing)
-		return fmt.Errorf("%w, and the leader cannot read that file: run coffer archive on a node that has it", missing)
+		return fmt.Errorf("%w, and the leader cannot read its own copy of that archive file: run coffer archive on a node that has the file", missing)
 	}
 	return err
 }
@@ -99,7 +99,7 @@ func (s *session) checkArchiveFile(ctx context.Context, in *offsite.Store, f sto
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case isUnreadable(err):
-		return fmt.Errorf("%w, and the leader cannot read that file: delete the object, and run coffer archive on a node that has the file", damage)
+		return fmt.Errorf("%w, and the leader cannot read its own copy of that archive file: delete the object from the offsite store, and run coffer archive on a node that has the file", damage)
 	case err != nil:
 		return withRepair(damage, err)
 	}

@@ -19,7 +19,7 @@ const (
 	maxPause       = time.Hour
 )
 
-var errNoBaseYet = errors.New("the offsite store cannot restore the newest entries until the base that is being made is complete")
+var errNoBaseYet = errors.New("the offsite store cannot restore the newest entries until the base backup in progress is complete")
 
 // makeBases makes each base that is due, and looks for lost objects between them, until the session ends.
 func (s *session) makeBases(ctx context.Context) {
@@ -82,9 +82,9 @@ func (s *session) attemptBase(ctx context.Context, now progress) error {
 	case err == nil:
 		s.note(ctx, basing, nil)
 	case isUrgent:
-		s.note(ctx, basing, fmt.Errorf("no base can be made: %w", err))
+		s.note(ctx, basing, fmt.Errorf("no base backup can be made for the offsite store: %w", err))
 	case ctx.Err() == nil:
-		s.config.Alert("a base for the offsite store has failed", "err", err)
+		s.config.Alert("a base backup for the offsite store has failed", "err", err)
 	}
 	return err
 }

@@ -109,7 +109,7 @@ func (s *Shipper) report(ctx context.Context) {
 		if troubled < timing.Behind || time.Since(stated) < timing.Behind {
 			continue
 		}
-		reason := s.config.Address.Location + " is slow or does not answer"
+		reason := "the offsite store " + s.config.Address.Location + " is slow or does not respond"
 		if cause != nil {
 			reason = cause.Error()
 		}
@@ -139,7 +139,7 @@ func (s *Shipper) Check(ctx context.Context) error {
 	_, cause := s.health.worst(0)
 	current := s.session.Load()
 	if cause != nil || current == nil || current.progress().next == 0 {
-		return cmp.Or(cause, errors.New("it has not been reached yet"))
+		return cmp.Or(cause, errors.New("the leader has not reached the store yet"))
 	}
 	now := current.progress()
 	if now.next <= now.base.Segment+maxCheckedSegments {

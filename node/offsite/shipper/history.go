@@ -34,7 +34,7 @@ func (s *session) checkHistory(ctx context.Context, tail offsite.Tail) error {
 	if err != nil {
 		return err
 	}
-	s.forked = fmt.Errorf("%s is of another history, so this cluster was rolled back or is a copy",
+	s.forked = fmt.Errorf("%s in the offsite store does not match this cluster's log, so this cluster was rolled back to older data or is a copy of another cluster",
 		s.store.Path(offsite.SegmentName(s.epoch, tail.Next-1)))
 	return s.forked
 }

@@ -28,7 +28,7 @@ func (s *session) proveBases(ctx context.Context) {
 			continue
 		}
 		if ctx.Err() == nil && backoff >= maxUrgentPause {
-			s.config.Alert("a base of the offsite store cannot be proven", "err", err)
+			s.config.Alert("the restore test of a base backup in the offsite store keeps failing", "err", err)
 		} else if ctx.Err() == nil {
 			s.config.Logger.Warn("a base of the offsite store is not proven yet", "err", err)
 		}

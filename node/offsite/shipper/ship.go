@@ -56,7 +56,7 @@ func (s *session) shipAll(ctx context.Context, mayStart bool) error {
 			return err
 		}
 		if s.tail.Last.IsEnd() {
-			return s.supersede(ctx, "another site has ended this epoch in the offsite store")
+			return s.supersede(ctx, "another site has taken over, and closed this site's log in the offsite store")
 		}
 		segment, err := s.nextSegment(goal, superseded)
 		if errors.Is(err, errInterrupted) && mayStart && !superseded && ctx.Err() == nil {
@@ -145,7 +145,7 @@ func (s *session) findTail(ctx context.Context) error {
 	return nil
 }
 
-var errDivergedLeader = errors.New("the leader that wrote it had computed another state from the same entries")
+var errDivergedLeader = errors.New("the leader that wrote this segment had computed a different state from the same log entries")
 
 // hasDivergedDigest reports whether a segment ends with this node's own entry, but with another digest.
 // That is no other history. No replay passes such a segment, so the log goes on with a new base.
@@ -162,7 +162,7 @@ func (s *session) hasDivergedDigest(h offsite.Header) bool {
 	return err == nil && entry.Term == h.Term && at == h.Time
 }
 
-var errInterrupted = errors.New("the log of the offsite store cannot be continued, and needs a new base")
+var errInterrupted = errors.New("the log of the offsite store cannot be continued, and needs a new base backup")
 
 // nextSegment returns the segment that follows the tail, or nil if none is due.
 func (s *session) nextSegment(goal uint64, superseded bool) (*offsite.Segment, error) {

@@ -145,7 +145,7 @@ func (s *Shipper) supersede(ctx context.Context, reason string) error {
 	if s.isSuperseded() {
 		return nil
 	}
-	return s.config.Raise(ctx, fsm.Superseded, reason+"; this site takes no writes and calls nobody, for good")
+	return s.config.Raise(ctx, fsm.Superseded, reason+"; this site has permanently stopped accepting writes and making outgoing calls")
 }
 
 func (s *Shipper) isSuperseded() bool {

@@ -47,7 +47,7 @@ func (s *Site) lagOf(ctx context.Context, opened *offsite.Store) (time.Duration,
 	return max(0, time.Since(oldest.AppendedAt)), nil
 }
 
-var errLagUnknown = errors.New("it lacks entries that are older than this node's log")
+var errLagUnknown = errors.New("the offsite store is so far behind that it lacks entries which this node's log no longer holds")
 
 func lastProof(ctx context.Context, from *offsite.Store) (time.Time, error) {
 	bases, err := from.Bases(ctx)

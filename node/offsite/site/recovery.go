@@ -41,9 +41,9 @@ func (s *Site) compareRecovery(ctx context.Context, at datadir.Recovery) error {
 	if err != nil || tail.Damage == nil && !hasMore {
 		return err
 	}
-	reason := fmt.Sprintf("the recovery went on from entry %d:%d, and the offsite store reaches to %[1]d:%[3]d", at.Epoch, at.Index, last.Last)
+	reason := fmt.Sprintf("the recovery continued from entry %d:%d, but the offsite store has writes up to %[1]d:%[3]d, which the cluster now lacks", at.Epoch, at.Index, last.Last)
 	if tail.Damage != nil {
-		reason = fmt.Sprintf("the recovery went on from entry %d:%d, and the offsite store may have more: %v", at.Epoch, at.Index, tail.Damage)
+		reason = fmt.Sprintf("the recovery continued from entry %d:%d, but the offsite store may have later writes, which the cluster now lacks: %v", at.Epoch, at.Index, tail.Damage)
 	}
 	err = s.config.Alarms.Raise(ctx, fsm.Unrecovered, fmt.Sprintf("epoch-%d", at.Epoch+1), reason)
 	if errors.Is(err, fsm.ErrNotFinalized) {

@@ -66,7 +66,7 @@ func (s *Site) FinishShipping(ctx context.Context) {
 // awaitVersion reports whether the upgrade is finalized before the leadership ends.
 func (s *Site) awaitVersion(ctx context.Context) bool {
 	if s.config.Machine.Version() < fsm.OffsiteVersion && !s.config.Finalizes {
-		s.config.Alert("nothing is shipped to the offsite store until you run coffer cluster finalize-upgrade")
+		s.config.Alert("nothing is copied to the offsite store until you run coffer cluster finalize-upgrade")
 	}
 	for s.config.Machine.Version() < fsm.OffsiteVersion {
 		if !pauseFor(ctx, pollInterval) {

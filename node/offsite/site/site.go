@@ -26,8 +26,8 @@ import (
 
 // Plan says to which offsite store a node ships while it leads.
 type Plan struct {
-	URL  string `name:"offsite" env:"COFFER_OFFSITE" placeholder:"URL" help:"Offsite store to which the leader ships the log, backups and the archive: file:///DIR or s3://BUCKET/PREFIX?region=R. Give it to every node."`
-	Wait bool   `name:"offsite-wait" env:"COFFER_OFFSITE_WAIT" help:"Answer a write, and call others about it, only when the offsite store can restore it. Writes stop while the store is down."`
+	URL  string `name:"offsite" env:"COFFER_OFFSITE" placeholder:"URL" help:"Offsite store to which the leader continuously copies the log, backups and the archive: file:///DIR or s3://BUCKET/PREFIX?region=R. Set it on every node."`
+	Wait bool   `name:"offsite-wait" env:"COFFER_OFFSITE_WAIT" help:"Confirm a write, and make outgoing calls about it such as webhooks, only once the offsite store can restore that write. Writes stop while the offsite store is down."`
 
 	// Address is that of URL. The node sets it, and tests may then put a place of their own there.
 	Address offsite.Address `kong:"-"`
@@ -128,7 +128,7 @@ func (s *Site) ArchiveUploader(ctx context.Context) (upload func(context.Context
 		stored, err = joined.ArchiveFiles(ctx)
 	}
 	if err != nil {
-		return nil, nil, fmt.Errorf("no row leaves state.db until its file is in the offsite store: %w", err)
+		return nil, nil, fmt.Errorf("no history can be moved out of state.db, because archive files must first be uploaded to the offsite store: %w", err)
 	}
 	return func(ctx context.Context, f store.ArchiveFile) error { return joined.PutArchive(ctx, c.Archive, f) }, stored, nil
 }

@@ -103,7 +103,7 @@ func (s *Site) Follow(ctx context.Context) {
 		}
 		if time.Since(answered) > s.config.Plan.Timing.Behind {
 			// A node without a vote cannot raise it. Any other failure is tried again at the next turn.
-			_ = s.raise(ctx, fsm.OffsiteBehind, "the leader "+s.config.RaftStatus().Leader+" was started without --offsite, and ships nothing")
+			_ = s.raise(ctx, fsm.OffsiteBehind, "the leader "+s.config.RaftStatus().Leader+" was started without --offsite, so it copies nothing to the offsite store")
 		}
 		if err != nil {
 			pauseFor(ctx, pollInterval/2)
