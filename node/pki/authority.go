@@ -33,14 +33,14 @@ func openSecrets(dir string) (d *datadir.DataDir, unlock func() error, err error
 	}
 	d = &datadir.DataDir{Path: dir, Identity: id}
 	if !HasCredentials(d) {
-		return nil, nil, exit.Refused("%s is no member of a cluster: run coffer init or coffer join first", dir)
+		return nil, nil, exit.Refused("data directory %s does not belong to a cluster yet: run coffer init or coffer join first", dir)
 	}
 	lock, err := os.Open(d.File(datadir.SecretsDir))
 	if err != nil {
 		return nil, nil, fmt.Errorf("lock credentials: %w", err)
 	}
 	if err := osfile.Lock(lock); err != nil {
-		return nil, nil, errors.Join(exit.Refused("another command changes the credentials of %s: %v", dir, err), lock.Close())
+		return nil, nil, errors.Join(exit.Refused("another command is changing the certificates in %s: %v; try again when it has finished", dir, err), lock.Close())
 	}
 	return d, func() error { return osfile.Release(lock) }, nil
 }
@@ -62,14 +62,14 @@ func MakeAuthority(dir, path string) error {
 	}
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if errors.Is(err, os.ErrExist) {
-		return exit.Refused("%s exists: an authority is never overwritten", path)
+		return exit.Refused("%s already exists, and a CA file is never overwritten; choose another file name", path)
 	}
 	if err != nil {
-		return fmt.Errorf("make authority: %w", err)
+		return fmt.Errorf("write the CA file: %w", err)
 	}
 	_, err = file.Write(append(authority.Certificate(), key...))
 	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
-		return errors.Join(fmt.Errorf("make authority: %w", err), os.Remove(path))
+		return errors.Join(fmt.Errorf("write the CA file: %w", err), os.Remove(path))
 	}
 	return osfile.SyncDir(filepath.Dir(filepath.Clean(path)))
 }
@@ -90,7 +90,7 @@ func TrustAuthority(dir, path string) error {
 			return nil
 		}
 		if len(trusted) >= mostAuthorities {
-			return exit.Refused("%s trusts %d authorities: end the change before this one with coffer cert authority drop", dir, len(trusted))
+			return exit.Refused("the node in %s already trusts %d certificate authorities; finish the previous CA change first, with coffer cert authority drop", dir, len(trusted))
 		}
 		return trust(d, append(trusted, added))
 	})
@@ -115,7 +115,7 @@ func UseAuthority(dir, path string, keep bool) (expires time.Time, err error) {
 			return err
 		}
 		if !contains(trusted, used) {
-			return exit.Refused("%s does not trust this authority: run coffer cert authority trust on every node first", dir)
+			return exit.Refused("the node in %s does not trust this certificate authority yet: run coffer cert authority trust on every node first", dir)
 		}
 		// A crash behind this leaves a node that signs with the new one and shows a
 		// certificate of the old one. All nodes trust both.
@@ -136,7 +136,7 @@ func DropAuthority(dir string) error {
 	return keepOne(dir, func(trusted [][]byte, own *cluster.Credentials) ([]byte, error) {
 		newest := trusted[len(trusted)-1]
 		if !own.SignedBy(newest) {
-			return nil, exit.Refused("%s shows a certificate of the old authority: run coffer cert authority use on every node first", dir)
+			return nil, exit.Refused("the node in %s still uses a certificate from the old certificate authority: run coffer cert authority use on every node first", dir)
 		}
 		return newest, nil
 	})
@@ -147,7 +147,7 @@ func DropAuthority(dir string) error {
 func KeepAuthority(dir string) error {
 	return keepOne(dir, func(trusted [][]byte, own *cluster.Credentials) ([]byte, error) {
 		if !own.SignedBy(trusted[0]) {
-			return nil, exit.Refused("%s uses the new authority already: end the change with coffer cert authority drop", dir)
+			return nil, exit.Refused("the node in %s already uses the new certificate authority, so the change cannot be cancelled; finish it with coffer cert authority drop", dir)
 		}
 		return trusted[0], nil
 	})
@@ -161,7 +161,7 @@ func keepOne(dir string, choose func(trusted [][]byte, own *cluster.Credentials)
 			return err
 		}
 		if len(trusted) < mostAuthorities {
-			return exit.Refused("%s trusts one authority only", dir)
+			return exit.Refused("the node in %s trusts only one certificate authority, so there is none to drop", dir)
 		}
 		f, err := ReadCredentials(d)
 		if err != nil {
@@ -216,7 +216,7 @@ func trust(d *datadir.DataDir, authorities [][]byte) error {
 func readAuthorityFile(d *datadir.DataDir, path string) (authority, key []byte, err error) {
 	content, err := os.ReadFile(path)
 	if err != nil {
-		return nil, nil, fmt.Errorf("read authority: %w", err)
+		return nil, nil, fmt.Errorf("read the CA file: %w", err)
 	}
 	for rest := content; ; {
 		var block *pem.Block
@@ -236,11 +236,11 @@ func readAuthorityFile(d *datadir.DataDir, path string) (authority, key []byte, 
 	named, err := cluster.AuthorityOf(authority)
 	switch {
 	case len(all) != 1:
-		return nil, nil, exit.Refused("%s holds %d authorities, not one", path, len(all))
+		return nil, nil, exit.Refused("%s holds %d CA certificates, but must hold exactly one; use the file that coffer cert authority new wrote", path, len(all))
 	case err != nil:
 		return nil, nil, exit.Refused("%s: %v", path, err)
 	case named != d.Identity.ClusterID:
-		return nil, nil, exit.Refused("%s is the authority of cluster %s, not of %s", path, named, d.Identity.ClusterID)
+		return nil, nil, exit.Refused("%s is the certificate authority of cluster %s, but this node belongs to cluster %s", path, named, d.Identity.ClusterID)
 	}
 	return all[0], key, nil
 }

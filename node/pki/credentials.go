@@ -159,7 +159,7 @@ func Renew(dir string) (expires time.Time, err error) {
 	}
 	authority, err := ReadAuthority(d)
 	if errors.Is(err, os.ErrNotExist) {
-		err = exit.Refused("%s cannot sign certificates: it has no %s. While it runs, it gets its certificates from the others", dir, SecretFile(AuthorityKeyFile))
+		err = exit.Refused("the node in %s cannot sign certificates, because it has no CA key (%s). While the node is running, it gets its certificates from the other nodes automatically", dir, SecretFile(AuthorityKeyFile))
 	}
 	if err == nil {
 		expires, err = renew(d, authority, time.Now())
@@ -220,4 +220,4 @@ func settleKey(d *datadir.DataDir) error {
 }
 
 // ErrMember says that a directory has credentials, and so cannot join another cluster.
-var ErrMember = errors.New("belongs to a cluster already")
+var ErrMember = errors.New("already belongs to a cluster; a new node needs an empty data directory")

@@ -11,7 +11,7 @@ import (
 // token names.
 func (f CredentialFiles) Check(token cluster.Token) error {
 	if !token.Names(f.Authority) {
-		return errors.New("another authority than the token's")
+		return errors.New("the certificate authority is not the one that the join token names")
 	}
 	_, err := f.Credentials(time.Now())
 	return err

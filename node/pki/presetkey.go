@@ -62,7 +62,7 @@ func NewAuthorityWithKey(id datadir.Identity, keyPEM []byte, now time.Time) (f C
 }
 
 // ErrOtherAuthority says that a node answers, whose cluster's authority has another key.
-var ErrOtherAuthority = errors.New("it belongs to another cluster")
+var ErrOtherAuthority = errors.New("the node at this address belongs to another cluster")
 
 // joinProtocol is the name under which a cluster port takes requests to join. It never changes, since every release uses it.
 const joinProtocol = "coffer-join/1"
@@ -82,7 +82,7 @@ func TokenFor(ctx context.Context, address, fingerprint string, secret []byte) (
 		chain = secured.ConnectionState().PeerCertificates
 	}
 	if len(chain) != 2 || len(chain[1].URIs) != 1 {
-		return cluster.Token{}, errors.New("this is no cluster port")
+		return cluster.Token{}, errors.New("this address is not the cluster port of a Coffer node")
 	}
 	root := chain[1]
 	shown, err := KeyFingerprint(root.PublicKey)

@@ -19,7 +19,7 @@ const (
 )
 
 // ErrNotYetValid is wrapped by the error about a certificate that clients will take later.
-var ErrNotYetValid = errors.New("it is not valid yet")
+var ErrNotYetValid = errors.New("the certificate is not valid yet")
 
 // ParseChain reads all certificates of a file. Unlike crypto/tls, it refuses a file that is cut off or damaged after the first.
 func ParseChain(text []byte) (chain []*x509.Certificate, err error) {
@@ -36,7 +36,7 @@ func ParseChain(text []byte) (chain []*x509.Certificate, err error) {
 		chain = append(chain, certificate)
 	}
 	if len(chain) == 0 || blocks != bytes.Count(text, []byte("-----BEGIN")) {
-		return nil, errors.New("the file is cut off or damaged")
+		return nil, errors.New("the certificate file is cut off or damaged")
 	}
 	return chain, nil
 }
@@ -90,14 +90,14 @@ func CheckServer(server *tls.Certificate, host string, now time.Time) error {
 func CheckPeriod(c *x509.Certificate, now time.Time) error {
 	switch {
 	case now.Before(c.NotBefore):
-		return fmt.Errorf("%w, but from %s on", ErrNotYetValid, c.NotBefore.UTC().Format(time.RFC3339))
+		return fmt.Errorf("%w; it becomes valid at %s", ErrNotYetValid, c.NotBefore.UTC().Format(time.RFC3339))
 	case now.After(c.NotAfter):
-		return fmt.Errorf("it has ended at %s", c.NotAfter.UTC().Format(time.RFC3339))
+		return fmt.Errorf("the certificate expired at %s", c.NotAfter.UTC().Format(time.RFC3339))
 	}
 	return nil
 }
 
-var errNoIssuer = errors.New("the file lacks the certificate of its issuer")
+var errNoIssuer = errors.New("the certificate file lacks the issuer's (intermediate) certificate")
 
 func isOfSetup(top *x509.Certificate) bool {
 	return strings.HasPrefix(top.Issuer.CommonName, RootPrefix)
@@ -116,11 +116,11 @@ func CheckSuccessor(inUse, next *tls.Certificate) error {
 	old, _ := ServerAuthority(inUse)
 	authority, _ := ServerAuthority(next)
 	if old != "" && authority != "" && old != authority {
-		return errors.New("it comes from another run of coffer setup")
+		return errors.New("the new certificate comes from another run of coffer setup, and so from another certificate authority")
 	}
 	hosts := HostsOf(inUse.Leaf)
 	if len(hosts) > 0 && !slices.ContainsFunc(hosts, namedBy(next.Leaf)) && !slices.ContainsFunc(HostsOf(next.Leaf), namedBy(inUse.Leaf)) {
-		return fmt.Errorf("it names none of %s", strings.Join(hosts, ", "))
+		return fmt.Errorf("the new certificate covers none of the current host names: %s", strings.Join(hosts, ", "))
 	}
 	return nil
 }

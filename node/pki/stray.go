@@ -14,7 +14,7 @@ func CheckNoStrayCredentials(path string) error {
 	}
 	for _, name := range []string{AuthorityFile, AuthorityKeyFile, NodeKeyFile, CertificateFile} {
 		if d.Has(SecretFile(name)) {
-			return exit.Refused("%s is no node's directory yet, and holds %s: move that file away, or choose another directory", path, SecretFile(name))
+			return exit.Refused("%s is not a data directory yet, but holds %s: move that file away, or choose another directory", path, SecretFile(name))
 		}
 	}
 	return nil
