@@ -18,12 +18,12 @@ func (r *repair) advice() error {
 	}
 	dir := r.Dir.Path
 	hasLog := r.log.Broken == nil && r.oldestUsable() <= r.log.Last
-	add(!hasLog, "its log is too damaged to continue a backup")
-	add(hasLog, "with a backup of entry %d or later, coffer repair --from BACKUP --data-dir %s loses nothing", r.oldestUsable(), dir)
-	add(hasLog && r.hasLogSinceRestore(), "the backup that this node was restored from serves as well")
-	add(len(r.voters) > 0, "if a voter is sound but most are not, coffer recover on that voter goes on with all that it has")
-	add(r.Dir.Has(datadir.StateFile), "coffer backup salvage FILE --data-dir %s makes a backup of state.db if that is sound, and else copies what can be read", dir)
-	const restore = "coffer backup restore BACKUP --data-dir NEW_DIR makes a new node, and loses every entry after the backup's"
+	add(!hasLog, "the node's log is too damaged to be replayed on top of a backup")
+	add(hasLog, "if you have a backup of log entry %d or later, run coffer repair --from BACKUP --data-dir %s, which loses nothing", r.oldestUsable(), dir)
+	add(hasLog && r.hasLogSinceRestore(), "the backup that this node was restored from also works for coffer repair --from")
+	add(len(r.voters) > 0, "if most voting nodes are damaged but one is intact, run coffer recover on the intact node to continue with its data")
+	add(r.Dir.Has(datadir.StateFile), "coffer backup salvage FILE --data-dir %s makes a backup of state.db if that file is intact, and otherwise copies what is still readable", dir)
+	const restore = "coffer backup restore BACKUP --data-dir NEW_DIR creates a new node, but loses every log entry written after the backup"
 	add(hasLog, restore+", up to entry %d", r.log.Last)
 	add(!hasLog, restore)
 	return visible.ErrorOfLines(ways...)

@@ -19,7 +19,7 @@ import (
 
 var (
 	// ErrOutvoted ends a node, whose next start replaces its state.
-	ErrOutvoted = errors.New("the majority of the voters has computed another state than this node")
+	ErrOutvoted = errors.New("this node's data differs from that of the majority of the voting nodes")
 	// ErrDisputed is why a node serves nothing until a majority has decided. It is also the reason of its alarm.
 	ErrDisputed = errors.New("this node computed another state than a voter, and no majority has decided between them")
 )

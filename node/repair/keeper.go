@@ -72,7 +72,7 @@ func (k *Keeper) noteMembers() error {
 var causes = map[datadir.DamageKind]string{
 	datadir.DamagedState: "state.db was damaged",
 	datadir.DamagedLog:   "raft.db was damaged",
-	datadir.Outvoted:     "its state was not the majority's",
+	datadir.Outvoted:     "the node's data differed from that of the majority",
 }
 
 func (k *Keeper) report(ctx context.Context, now time.Time) error {
@@ -87,7 +87,7 @@ func (k *Keeper) report(ctx context.Context, now time.Time) error {
 	if last.Reported {
 		return nil
 	}
-	reason := fmt.Sprintf("%s; the node was repaired from %s at %s. Make a new backup, since its log may no longer continue the older ones", causes[last.Kind], last.Source, last.At.UTC().Format(time.RFC3339))
+	reason := fmt.Sprintf("%s; the node was repaired from %s at %s. Make a new backup, because the node's log may no longer reach back to the older backups", causes[last.Kind], last.Source, last.At.UTC().Format(time.RFC3339))
 	err := k.Alarms.Raise(ctx, fsm.Repaired, about, reason)
 	if errors.Is(err, fsm.ErrNotFinalized) || errors.Is(err, fsm.ErrNoVote) {
 		k.Alert(about + ": " + reason)

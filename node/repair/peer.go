@@ -42,7 +42,7 @@ func (r *repair) copyFromPeer(ctx context.Context) (source string, err error) {
 			if err == nil || errors.Is(err, exit.ErrDiskFull) {
 				return "node " + voter.ID, err
 			}
-			failures = append(failures, fmt.Errorf("node %s gives no copy: %w", voter.ID, err))
+			failures = append(failures, fmt.Errorf("could not copy the state from node %s: %w", voter.ID, err))
 		}
 	}
 	return "", errors.Join(failures...)

@@ -41,7 +41,7 @@ func (r *repair) rebuild(ctx context.Context) (source string, err error) {
 		if err == nil || errors.Is(err, exit.ErrDiskFull) || ctx.Err() != nil {
 			return b.name, err
 		}
-		failures = append(failures, fmt.Errorf("%s does not help: %w", b.name, err))
+		failures = append(failures, fmt.Errorf("the node cannot be repaired from %s: %w", b.name, err))
 		r.Logger.Warn("a source of the repair is passed over", "source", b.name, "err", err)
 	}
 	return "", errors.Join(append(failures, r.advice())...)
@@ -92,7 +92,7 @@ func (r *repair) oldestUsable() uint64 { return max(r.log.First, r.log.LastDamag
 
 func (r *repair) checkReachesLog(index uint64) error {
 	if index < r.oldestUsable() {
-		return fmt.Errorf("it ends at entry %d, so a restore of it would lose the entries %d to %d", index, index+1, r.log.Last)
+		return fmt.Errorf("this source ends at log entry %d, so restoring it would lose the entries %d to %d", index, index+1, r.log.Last)
 	}
 	return nil
 }
@@ -105,7 +105,7 @@ func (r *repair) loadBackup(ctx context.Context, backup, path string) error {
 	defer func() { _ = file.Close() }() // It is only read.
 	header, _, err := snapshot.Inspect(file, r.BackupKeys)
 	if errors.Is(err, snapshot.ErrEncrypted) {
-		return fmt.Errorf("%w, which coffer repair takes as --key-file", err)
+		return fmt.Errorf("%w; pass the backup's secret key to coffer repair with --key-file", err)
 	}
 	if err != nil {
 		return err

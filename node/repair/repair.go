@@ -88,7 +88,7 @@ func Run(ctx context.Context, o Options) (source string, err error) {
 
 func (r *repair) run(ctx context.Context) (source string, err error) {
 	if !r.ByOperator && len(earlierRepairs(r.Dir, r.damage.Found, time.Now())) >= maxRepairsPerDay {
-		return "", fmt.Errorf("this would be its third repair in a day. Replace the disk, copy the directory to the new one, and run coffer repair --data-dir %s", r.Dir.Path)
+		return "", fmt.Errorf("this would be the node's third repair in a day, so the disk is probably failing. Replace the disk, copy the directory to the new one, and run coffer repair --data-dir %s", r.Dir.Path)
 	}
 	r.schema, err = fsm.Schema(modules.All())
 	if err != nil {
@@ -100,7 +100,7 @@ func (r *repair) run(ctx context.Context) (source string, err error) {
 	}
 	r.voters = otherVoters(r.Dir, r.log.Membership)
 	if r.damage.LosesLog {
-		r.log.Broken = errors.New("an earlier attempt has given the log up")
+		r.log.Broken = errors.New("an earlier repair attempt has discarded the log")
 	}
 	if r.damage.Kind == datadir.DamagedLog {
 		isMended, err := r.mendLog()
@@ -163,6 +163,6 @@ func (r *repair) refusal(err error) error {
 	if errors.Is(err, exit.ErrDiskFull) {
 		return err
 	}
-	lines := errors.Join(errors.New("this node cannot start, since its files are damaged: "+r.damage.Cause), err)
+	lines := errors.Join(errors.New("this node cannot start, because its files are damaged: "+r.damage.Cause), err)
 	return &exit.RefusedError{Reason: lines.Error(), Cause: lines}
 }

@@ -58,9 +58,11 @@ func (r *repair) replayOn(ctx context.Context, db *store.DB, fail func(error)) (
 	if err != nil {
 		return err
 	}
-	diverged := func(index uint64) { fail(fmt.Errorf("the log leads to another state than it did at entry %d", index)) }
+	diverged := func(index uint64) {
+		fail(fmt.Errorf("replaying the log gives a different state at entry %d than the node originally had", index))
+	}
 	halted := func(err error) {
-		fail(fmt.Errorf("check that VEILNETX_SALT and the program are those that the node ran with: %w", err))
+		fail(fmt.Errorf("the log cannot be replayed; check that COFFER_CHAIN_HMAC_KEY and the Coffer release are those that the node ran with: %w", err))
 	}
 	machine, err := fsm.NewMachine(fsm.Options{
 		DB: db, Modules: modules.All(), Salt: salt, Salts: salts, Node: r.Dir.Identity.NodeID, Retention: modules.Retention,
@@ -85,7 +87,7 @@ func checkSameHistory(log *cluster.Recovery, applied store.Applied) error {
 		return err
 	}
 	if entry.Time != applied.Clock {
-		return fmt.Errorf("its entry %d is not the one in this node's log, so it comes from a copy of the directory that has run by itself", applied.Index)
+		return fmt.Errorf("entry %d of this source differs from the one in this node's log, so the source comes from a copy of the data directory that ran separately", applied.Index)
 	}
 	return nil
 }

@@ -73,7 +73,7 @@ func (r *repair) checkRoom(stateBytes int64) error {
 	}
 	needed := stateBytes + r.Reserve
 	if free < needed {
-		return fmt.Errorf("%w: the repair needs %d free bytes in %s, and has %d", exit.ErrDiskFull, needed, r.Dir.Path, free)
+		return fmt.Errorf("%w: the repair needs %d free bytes in %s, but only %d are free", exit.ErrDiskFull, needed, r.Dir.Path, free)
 	}
 	return nil
 }
@@ -82,7 +82,7 @@ func (r *repair) checkRoom(stateBytes int64) error {
 func (r *repair) checkReserve() error {
 	err := r.checkRoom(0)
 	if err != nil {
-		return fmt.Errorf("with only a part of the new state built: %w", err)
+		return fmt.Errorf("the repair stopped partway through rebuilding the state: %w", err)
 	}
 	return nil
 }
@@ -114,7 +114,7 @@ func (r *repair) load(ctx context.Context, stream io.Reader, bytes int64, path s
 func (r *repair) checkOrigin(h snapshot.Header) error {
 	id := r.Dir.Identity
 	if h.ClusterID != id.ClusterID {
-		return fmt.Errorf("%w, as the backups from before a restore do", snapshot.ErrForeign)
+		return fmt.Errorf("%w (a restore creates a new cluster, so this also applies to backups from before a restore)", snapshot.ErrForeign)
 	}
 	if id.Epoch != nil && h.Epoch < id.Epoch.Number {
 		return snapshot.ErrEpoch
