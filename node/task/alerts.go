@@ -64,7 +64,7 @@ func Alerts(client *http.Client, heard <-chan string) Task {
 				waiting, err = alertAll(ctx, client, url, waiting)
 			}
 			if err != nil {
-				waiting = gather(ctx, retry.Failed(ctx, fmt.Errorf("the operator's URL takes no alert: %w", err)), heard, waiting)
+				waiting = gather(ctx, retry.Failed(ctx, fmt.Errorf("the alert could not be delivered to COFFER_ALERT_URL: %w", err)), heard, waiting)
 				continue
 			}
 			retry.Succeeded()
@@ -100,7 +100,7 @@ func causes(v *store.View) (list []string) {
 		list = append(list, fmt.Sprintf("alarm %s about %s: %s", a.Kind, a.Node, a.Reason))
 	}
 	if scan, scanned := ledger.LatestScan(v); scanned && !scan.OK {
-		list = append(list, fmt.Sprintf("the chain is broken at height %d: %s", scan.BrokenAt, scan.Reason))
+		list = append(list, fmt.Sprintf("the hash chain is broken at height %d: %s", scan.BrokenAt, scan.Reason))
 	}
 	return append(list, payment.Faults(v, identity.AEVION)...)
 }
@@ -138,7 +138,7 @@ func alert(ctx context.Context, client *http.Client, url, text string) error {
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, url, bytes.NewReader(body))
 	if err != nil {
-		return errors.New("the address is not valid")
+		return errors.New("the alert URL is not valid")
 	}
 	request.Header.Set("Content-Type", "application/json")
 	response, err := client.Do(request)

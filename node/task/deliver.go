@@ -154,11 +154,11 @@ func (d *delivering) record(ctx context.Context, first report) {
 		done, err := outbox.RecordAttempts.Submit(d.lead.Caller(ctx), d.lead, attempts)
 		if err == nil {
 			for _, id := range done.Dead {
-				d.Alert("a webhook was given up", "delivery", id)
+				d.Alert("a webhook delivery has failed and will not be retried", "delivery", id)
 			}
 			break
 		}
-		pause(ctx, d.retry.Failed(ctx, fmt.Errorf("attempts to deliver cannot be recorded yet: %w", err)))
+		pause(ctx, d.retry.Failed(ctx, fmt.Errorf("webhook delivery attempts cannot be recorded yet: %w", err)))
 	}
 	for _, r := range list {
 		if r.slow {

@@ -18,8 +18,8 @@ import (
 
 // What a builder reads as the last error if an event could not be sent at all.
 const (
-	reasonNoArchive  = "the event needs the archive, which cannot be read"
-	reasonUnwritable = "the event cannot be written"
+	reasonNoArchive  = "the event is in an archive file that the server cannot read; ask the operator to check coffer archive list"
+	reasonUnwritable = "the server could not build the event's payload; ask the operator to check the server's log"
 )
 
 // round is the events that one lane of a ledger's webhook sends together.
@@ -144,7 +144,7 @@ func (r *round) add(v *store.View, e *book.Event, span webhook.Span) {
 		item.failure = reasonUnwritable
 	case err != nil:
 		item.failure = reasonUnwritable
-		r.Alert("an event cannot be told", "event", id, "err", err)
+		r.Alert("the webhook payload of an event could not be built", "event", id, "err", err)
 	default:
 		item.unsent = true
 		r.itemOf = append(r.itemOf, len(r.items))

@@ -58,7 +58,7 @@ func (c *Courier) tellPostponed(ctx context.Context, lead Lead) error {
 		}
 	}
 	if waiting > 0 {
-		return fmt.Errorf("the webhooks of postponed events (%d) wait for the archive: %w", waiting, unreadable)
+		return fmt.Errorf("the webhooks of postponed events (%d) cannot be sent until the archive is readable: %w", waiting, unreadable)
 	}
 	return ctx.Err()
 }

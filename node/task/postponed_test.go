@@ -94,7 +94,7 @@ func TestAnEventInAnUnreadableFileWaitsAndHoldsUpNoOther(t *testing.T) {
 
 	mountSecond()
 	err := d.work(d.courier.TellPostponed())
-	if !lacksArchive(err) || !strings.Contains(err.Error(), "events (1) wait") {
+	if !lacksArchive(err) || !strings.Contains(err.Error(), "events (1) cannot be sent") {
 		t.Errorf("with one file missing the task ends with %v", err)
 	}
 	d.Equal(d.heard(), []string{"3", "2"})

@@ -86,7 +86,7 @@ func (f *rateFeed) fetch(ctx context.Context, now time.Time) ([]exchange.Rate, e
 	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
-		return nil, fmt.Errorf("it answers %d", response.StatusCode)
+		return nil, fmt.Errorf("the exchange rate feed responded with HTTP status %d", response.StatusCode)
 	}
 	return readRates(io.LimitReader(response.Body, feedBytes), exchange.DayOf(store.TimeOf(now)))
 }
@@ -106,14 +106,14 @@ func readRates(feed io.Reader, today exchange.Day) (rates []exchange.Rate, err e
 		first, firstErr := readDay(row.First)
 		last, lastErr := readDay(row.Last)
 		if !exact || firstErr != nil || lastErr != nil {
-			return nil, fmt.Errorf("row %d has no rate, or no days", i+1)
+			return nil, fmt.Errorf("row %d of the feed lacks a valid rate or valid dates", i+1)
 		}
 		if last >= today && len(rates) < mostRates {
 			rates = append(rates, exchange.Rate{Value: value, First: first, Last: last})
 		}
 	}
 	if len(rates) == 0 {
-		return nil, errors.New("it has no rate for today or later")
+		return nil, errors.New("the feed has no rate for today or later")
 	}
 	return rates, nil
 }

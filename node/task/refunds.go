@@ -23,7 +23,7 @@ func Refunds(give func(ctx context.Context, refund, of *payment.Payment) (paymen
 				unknown = submit(ctx, lead, payment.CloseRefund, answer)
 			}
 			if unknown == nil && answer.Refused != "" {
-				alert("a refund was refused, the money is back in the wallet", "refund", answer.Refund, "reason", answer.Refused)
+				alert("Stripe refused a refund, and the money is back in the wallet", "refund", answer.Refund, "reason", answer.Refused)
 			}
 			err = errors.Join(err, unknown) // one that waits keeps no other waiting
 		}

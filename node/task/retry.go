@@ -45,7 +45,7 @@ func (r *Retry) Failed(ctx context.Context, err error) time.Duration {
 	r.observer.Failed(r.task)
 	r.observer.Logger.Warn("leader task failed", "task", r.task, "err", err, "failures", r.failures, "pause", wait.Round(time.Millisecond).String())
 	if r.failures == alertAfter {
-		r.observer.Alert("the leader's task "+r.task+" keeps failing", "err", err)
+		r.observer.Alert("the leader's background task "+r.task+" keeps failing", "err", err)
 	}
 	return wait
 }

@@ -129,7 +129,7 @@ func (l *lane) post(ctx context.Context, client *http.Client, p *parcel, now tim
 	defer cancel()
 	request, err := l.surface.Webhooks.Request(ctx, l.url, api.Signing{ID: p.Letter, Type: p.Type, At: now, Secrets: l.secrets, Body: []byte(p.body)})
 	if err != nil {
-		return "the address is not valid", false
+		return "the webhook URL is not valid", false
 	}
 	answer, err := client.Do(request)
 	if err != nil {

@@ -85,7 +85,7 @@ func (r *reconciler) pass(ctx context.Context, lead Lead) error {
 	}
 	err = submit(ctx, lead, payment.BookProvider, payment.ProviderPage{Tenant: identity.AEVION, Entries: page.Entries, Next: at, Recovered: recovered})
 	if i := slices.IndexFunc(page.Entries, func(e payment.ProviderEntry) bool { return e.Kind == payment.EntryUnreadable }); i >= 0 && err == nil {
-		r.alert("a balance transaction of Stripe is not booked: the ledger cannot hold its amount, or Stripe does not show its payment", "id", page.Entries[i].ID)
+		r.alert("a Stripe balance transaction was not booked, because the ledger cannot hold its amount or Stripe does not show its payment; look it up in Stripe", "id", page.Entries[i].ID)
 	}
 	return err
 }
@@ -95,7 +95,7 @@ func (r *reconciler) pass(ctx context.Context, lead Lead) error {
 func (r *reconciler) catchUp(ctx context.Context, lead Lead, page *stripe.Balance) (recovered int64, err error) {
 	defer func() {
 		if recovered > 0 {
-			r.alert("Stripe has payments, refunds or disputes that no event had told of; they are booked", "count", recovered)
+			r.alert("Stripe has payments, refunds or disputes for which no webhook had arrived; they have now been booked", "count", recovered)
 		}
 	}()
 	count := func(c payment.Credit) {
@@ -116,7 +116,7 @@ func (r *reconciler) catchUp(ctx context.Context, lead Lead, page *stripe.Balanc
 		if rejection, ok := errors.AsType[*fsm.Rejection](err); ok && (rejection.Is(ledger.ErrTooLarge) || rejection.Kind == fsm.Internal) {
 			r.alert("a refund or dispute at Stripe cannot be booked; correct the wallet by hand", "payment", taken.External, "reason", rejection.Code)
 		} else if err != nil {
-			return recovered, fmt.Errorf("follow what went back of %s: %w", taken.External, err)
+			return recovered, fmt.Errorf("book the refunds and disputes of payment %s: %w", taken.External, err)
 		}
 		count(c)
 	}

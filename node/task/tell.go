@@ -179,7 +179,7 @@ func (g *gathering) letters(e outbox.Event, entry uint64, each func(*api.Surface
 			return err
 		}
 		if err != nil { // it must not hold up all that come after it
-			g.Alert("an event cannot be told", "event", e.ID, "kind", e.Kind, "err", err)
+			g.Alert("the webhooks and notifications of an event could not be built, so they are not sent", "event", e.ID, "kind", e.Kind, "err", err)
 		}
 		for _, l := range letters {
 			if err := each(surface, l); err != nil {
@@ -265,7 +265,7 @@ func (g *gathering) write(surface *api.Surface, l api.Letter) (outbox.Letter, er
 	if reader.key == nil {
 		key, err := g.Personal.Find(g.view, l.User)
 		if err != nil {
-			return outbox.Letter{}, fmt.Errorf("write to %s: %w", l.User, err)
+			return outbox.Letter{}, fmt.Errorf("prepare a notification for user %s: %w", l.User, err)
 		}
 		reader.key = key
 		g.listeners[l.User] = reader

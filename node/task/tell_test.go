@@ -81,7 +81,7 @@ func TestATargetOfItsOwnHearsOnceOfItsEvent(t *testing.T) {
 		b.Equal(len(d.Letters), 2)
 		b.Equal([]any{d.Letters[0].Letter.ID, own.Text(d.Letters[0].Letter.Body)}, []any{store.ID("pr_1"), "pr_1 shop request.paid 1"})
 		b.Equal(d.Letters[1].Subscriptions, []store.ID{other})
-		b.Equal(*alerts, []string{"an event cannot be told"}) // and the others are
+		b.Equal(*alerts, []string{"the webhooks and notifications of an event could not be built, so they are not sent"}) // and the others are
 	})
 	b.AsNode(func() { fsmtest.Must(b.Machine, outbox.DispatchLetters, d) })
 	b.Read(func(v *store.View) {
