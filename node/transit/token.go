@@ -35,7 +35,7 @@ func (refusal) Unwrap() error { return ErrRefused }
 
 // answerError returns the error about an answer other than 200.
 func answerError(status int, request, hint string) error {
-	err := fmt.Errorf("the key service answers %d to %s%s", status, request, hint)
+	err := fmt.Errorf("the key service responded with HTTP status %d to %s%s", status, request, hint)
 	mayPass := status >= http.StatusInternalServerError || status == http.StatusTooManyRequests || status == http.StatusPreconditionFailed
 	if mayPass || status == http.StatusTemporaryRedirect {
 		return err
@@ -89,7 +89,7 @@ func (s *Service) callToken(ctx context.Context, method, verb string, body io.Re
 	server, _, found := strings.Cut(s.base, "/v1/")
 	request, err := http.NewRequestWithContext(ctx, method, server+"/v1/auth/token/"+verb, body)
 	if !found || err != nil {
-		return refusal{errors.New(URLVariable + " is not like https://HOST/v1/transit")}
+		return refusal{errors.New(URLVariable + " must have the form https://HOST/v1/transit")}
 	}
 	request.Header.Set("X-Vault-Token", s.token)
 	response, err := s.client.Do(request)
@@ -102,7 +102,7 @@ func (s *Service) callToken(ctx context.Context, method, verb string, body io.Re
 	}
 	err = json.NewDecoder(io.LimitReader(response.Body, MaxSecret)).Decode(answer)
 	if err != nil {
-		return errors.New("the key service does not describe its token")
+		return errors.New("the key service's response about its token cannot be read; check " + URLVariable)
 	}
 	return nil
 }

@@ -56,7 +56,7 @@ func New(address, token, authorities string) (*Service, error) {
 	}
 	u, err := url.Parse(address)
 	if err != nil || u.User != nil || u.RawQuery != "" || !egress.IsConfidential(u) {
-		return nil, errors.New(URLVariable + " is not like https://HOST/v1/transit; plain http is for loopback only")
+		return nil, errors.New(URLVariable + " must have the form https://HOST/v1/transit; plain http is allowed for loopback only")
 	}
 	token = strings.TrimSpace(token)
 	if token == "" {
@@ -93,7 +93,7 @@ func readAuthorities(path string) (*x509.CertPool, error) {
 	}
 	roots := x509.NewCertPool()
 	if !roots.AppendCertsFromPEM(text) {
-		return nil, fmt.Errorf("%s holds no certificate in PEM", path)
+		return nil, fmt.Errorf("%s holds no certificate in PEM format", path)
 	}
 	return roots, nil
 }
@@ -101,7 +101,7 @@ func readAuthorities(path string) (*x509.CertPool, error) {
 // CheckName refuses what cannot be the name of a key.
 func CheckName(name string) error {
 	if !keyName.MatchString(name) {
-		return errors.New("the name of a transit key has up to 128 letters, digits, dots, dashes and underscores")
+		return errors.New("the name of a transit key must consist of up to 128 letters, digits, dots, dashes and underscores")
 	}
 	return nil
 }
@@ -129,7 +129,7 @@ func (s *Service) Wrap(ctx context.Context, name string, secret []byte) (string,
 		return "", fmt.Errorf("the secret was wrapped, but cannot be unwrapped: %w", err)
 	}
 	if !bytes.Equal(back, secret) {
-		return "", errors.New("the key service gives another secret back")
+		return "", errors.New("the secret was wrapped, but the key service returned a different secret when unwrapping it")
 	}
 	return line, nil
 }
@@ -138,14 +138,14 @@ func (s *Service) Wrap(ctx context.Context, name string, secret []byte) (string,
 func (s *Service) Unwrap(ctx context.Context, line string) ([]byte, error) {
 	name, wrapped, _ := strings.Cut(strings.TrimPrefix(line, Prefix), ":")
 	if CheckName(name) != nil || !ciphertext.MatchString(wrapped) {
-		return nil, errors.New("it begins with " + Prefix + ", but is no line that coffer keys wrap prints")
+		return nil, errors.New("the value begins with " + Prefix + ", but is not a wrapped secret; copy the whole line that coffer keys wrap prints")
 	}
 	answer, err := s.post(ctx, "decrypt", name, fields{Ciphertext: wrapped})
 	if err != nil {
 		return nil, err
 	}
 	if len(answer.Plaintext) == 0 {
-		return nil, errors.New("the answer of the key service holds no secret")
+		return nil, errors.New("the response of the key service holds no secret")
 	}
 	return answer.Plaintext, nil
 }
@@ -180,7 +180,7 @@ func (s *Service) postOnce(ctx context.Context, verb, name string, in fields) (f
 	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, s.base+"/"+verb+"/"+name, bytes.NewReader(body))
 	if err != nil {
-		return fields{}, errors.New(URLVariable + " is no URL")
+		return fields{}, errors.New(URLVariable + " is not a valid URL")
 	}
 	request.Header.Set("X-Vault-Token", s.token)
 	request.Header.Set("Content-Type", "application/json")
@@ -195,7 +195,7 @@ func (s *Service) postOnce(ctx context.Context, verb, name string, in fields) (f
 	var answer struct{ Data fields }
 	err = json.NewDecoder(io.LimitReader(response.Body, 4*MaxSecret)).Decode(&answer)
 	if err != nil {
-		return fields{}, errors.New("the answer is not that of a transit engine: check " + URLVariable)
+		return fields{}, errors.New("the response does not come from a Vault transit engine: check " + URLVariable)
 	}
 	return answer.Data, nil
 }
@@ -203,13 +203,13 @@ func (s *Service) postOnce(ctx context.Context, verb, name string, in fields) (f
 func hintFor(status int) string {
 	switch status {
 	case http.StatusBadRequest:
-		return ": it has no such key, or the line was not wrapped by it"
+		return ": the service has no key of that name, or the secret was wrapped with another key"
 	case http.StatusForbidden:
-		return ": " + TokenVariable + " has expired, or lacks the right"
+		return ": " + TokenVariable + " has expired, or lacks the permission"
 	case http.StatusNotFound, http.StatusTemporaryRedirect:
-		return ": " + URLVariable + " must name the mount of the engine on the active server"
+		return ": " + URLVariable + " must point to the mount path of the transit engine on the active server"
 	case http.StatusServiceUnavailable:
-		return ": it may be sealed"
+		return ": the key service may be sealed"
 	}
 	return ""
 }

@@ -123,7 +123,7 @@ func (w *Watch) check(ctx context.Context, service KeyService, lines []Wrapped) 
 		unkept = w.keepToken(ctx, service)
 	}
 	if w.token.HasLimitedUses && w.token.Uses < len(lines) {
-		return refusal{fmt.Errorf("%s has %d uses left, and a start needs %d", TokenVariable, w.token.Uses, len(lines))}
+		return refusal{fmt.Errorf("%s has %d uses left, but starting the node needs %d; replace the token", TokenVariable, w.token.Uses, len(lines))}
 	}
 	if w.token.HasLimitedUses {
 		return nil
@@ -138,10 +138,10 @@ func (w *Watch) check(ctx context.Context, service KeyService, lines []Wrapped) 
 		}
 	}
 	if errors.Is(unkept, ErrRefused) {
-		w.warnOnce(fmt.Sprintf("the token of the key service cannot be renewed, and may expire: %v; give it the default policy", unkept))
+		w.warnOnce(fmt.Sprintf("the token of the key service cannot be renewed, and may expire: %v; attach the key service's default policy to the token", unkept))
 	}
 	if !w.token.Expires.IsZero() && w.token.TTL <= min(maxNotice, w.token.Lifetime/4) {
-		w.warnOnce("the token of the key service expires soon, and no renewal extends it: replace it")
+		w.warnOnce("the token of the key service expires soon, and cannot be renewed any further: replace " + TokenVariable)
 	}
 	return nil
 }
@@ -209,7 +209,7 @@ func (w *Watch) conclude(err error) {
 	w.mu.Unlock()
 	switch {
 	case failure != nil:
-		w.warnOnce("this process could not start again with its key service: " + failure.Error())
+		w.warnOnce("this process would fail to restart, because it cannot get its secrets from the key service: " + failure.Error())
 	case hadFailed:
 		w.warned = nil
 	}

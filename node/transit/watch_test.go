@@ -167,7 +167,7 @@ func TestATokenWithoutTheDefaultPolicyIsWarnedOfOnce(t *testing.T) {
 }
 
 func TestATokenWithLimitedUsesIsAskedAboutOnce(t *testing.T) {
-	for uses, failure := range map[int]string{2: "", 1: "has 1 uses left, and a start needs 2"} {
+	for uses, failure := range map[int]string{2: "", 1: "has 1 uses left, but starting the node needs 2"} {
 		w := watch(t, keyService{id: 1, lifetime: 32 * day, isRenewable: true, uses: uses})
 		w.run(day, time.Minute)
 		w.says(failure, 2-uses)
