@@ -41,7 +41,7 @@ type Options struct {
 const Version = 2
 
 // ErrUnfounded is returned for a state that no ledger was founded in.
-var ErrUnfounded = errors.New("the state holds no ledger")
+var ErrUnfounded = errors.New("the old data holds no ledger: its cluster was never initialized")
 
 const (
 	// entryRows and entryBytes bound what is gathered before it is committed.
@@ -165,10 +165,10 @@ func (c *converter) checkRoom(dir string) error {
 	}
 	free, err := ask(dir)
 	if err != nil {
-		return fmt.Errorf("ask for free space: %w", err)
+		return fmt.Errorf("check the free disk space: %w", err)
 	}
 	if needed := 2*used + flushBytes; free < needed {
-		return fmt.Errorf("%w: it needs %d bytes, %d are free", snapshot.ErrNoSpace, needed, free)
+		return fmt.Errorf("%w: the upgrade needs %d bytes, but only %d are free", snapshot.ErrNoSpace, needed, free)
 	}
 	return nil
 }

@@ -20,7 +20,7 @@ import (
 )
 
 // ErrFieldKey is returned for KYC data that 8e3049b has encrypted under a key that was not given.
-var ErrFieldKey = errors.New("8e3049b has encrypted KYC data: set QPAYNET_ENCRYPTION_KEY to the value that it had")
+var ErrFieldKey = errors.New("release 8e3049b has encrypted KYC data: set QPAYNET_ENCRYPTION_KEY to the value that it had under that release")
 
 // submission makes a case of a user's KYC data. Deleted users are treated as if they had
 // left under this program: who was verified is retained for auditors, the others are erased.
@@ -69,7 +69,7 @@ func (c *converter) person(old *oldKYC) (string, error) {
 		return hash, err
 	}
 	if c.persons[hash] {
-		c.warn("user %s stays verified with an IIN that another verified user has too", old.User)
+		c.warn("user %s stays verified, although another verified user has the same IIN (national identification number)", old.User)
 		return "", nil
 	}
 	c.persons[strings.Clone(hash)] = true
@@ -112,11 +112,11 @@ func decryptField(key, stored, place string) (string, error) {
 		return stored, nil
 	}
 	if key == "" {
-		return "", fmt.Errorf("%w; it is not set", ErrFieldKey)
+		return "", fmt.Errorf("%w; the variable is not set", ErrFieldKey)
 	}
 	packed, err := base64.StdEncoding.DecodeString(encoded)
 	if err != nil || len(packed) < nonceLength+tagLength {
-		return "", fmt.Errorf("%s is no encrypted field", place)
+		return "", fmt.Errorf("%s is not a valid encrypted field", place)
 	}
 	bits, err := hex.DecodeString(key)
 	if err != nil || len(bits) != sha256.Size {
@@ -134,7 +134,7 @@ func decryptField(key, stored, place string) (string, error) {
 	nonce, tag, text := packed[:nonceLength], packed[nonceLength:nonceLength+tagLength], packed[nonceLength+tagLength:]
 	opened, err := aead.Open(nil, nonce, slices.Concat(text, tag), []byte(place))
 	if err != nil {
-		return "", fmt.Errorf("%w; this one does not decrypt %s", ErrFieldKey, place)
+		return "", fmt.Errorf("%w; the current value does not decrypt %s", ErrFieldKey, place)
 	}
 	return string(opened), nil
 }

@@ -44,7 +44,7 @@ func (c *converter) user(old *oldUser) error {
 		return err
 	}
 	if _, taken := identity.ByEmail(c.batch, u.Tenant, hash); taken {
-		c.warn("user %s cannot sign in again: the e-mail address now counts as that of another user. Sessions and money stay", u.ID)
+		c.warn("user %s cannot sign in again: this release treats the user's e-mail address as identical to another user's. The user's sessions and money are kept", u.ID)
 		address, hash = old.Email, string(u.ID) // as for all users whom no address finds
 	}
 	key, err := c.draw(identity.DataKey{User: u.ID})

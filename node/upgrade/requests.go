@@ -16,7 +16,7 @@ import (
 // So the HTTP layer also asks for the old id, but only while this one is remembered.
 var LastRequest = fsm.RequestID([]byte("requests 8e3049b"))
 
-var errResult = errors.New("a remembered result is of no command that took an idempotency key")
+var errResult = errors.New("a stored result for an idempotency key does not belong to any command that accepts such a key")
 
 // requests converts what a client may still repeat. Requests without an idempotency key
 // have no body hash, and a random id that nobody knows after a stop.
