@@ -33,13 +33,13 @@ func Ask(ctx context.Context, client *http.Client, url string, body []byte) (lin
 	case http.StatusConflict:
 		size, err := strconv.ParseUint(string(bytes.TrimSpace(answer)), 10, 64)
 		if err != nil {
-			return nil, errors.New("the witness answers 409 without its size")
+			return nil, errors.New("the witness responded with HTTP status 409, but without the size of its last cosigned checkpoint")
 		}
 		return nil, Refusal{Status: status, Size: size}
 	case http.StatusBadRequest, http.StatusForbidden, http.StatusNotFound, http.StatusUnprocessableEntity:
 		return nil, Refusal{Status: status}
 	}
-	return nil, fmt.Errorf("the witness answers %d", response.StatusCode)
+	return nil, fmt.Errorf("the witness responded with HTTP status %d", response.StatusCode)
 }
 
 // Label names a witness in logs and metrics: the name and the id of its key.

@@ -24,13 +24,13 @@ const (
 // Init makes a witness with a new key in a new or empty directory, and returns the public key.
 func Init(dir, name string) (key string, err error) {
 	if ledgerchain.CheckLedgerID(name) != nil || strings.Contains(name, ",") {
-		return "", fmt.Errorf("the name %q: want 1 to 200 bytes without space, comma and +", name)
+		return "", fmt.Errorf("the witness name %q is not valid: use 1 to 200 bytes, without spaces, commas or +", name)
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return "", err
 	}
 	if files, err := os.ReadDir(dir); err != nil || len(files) > 0 {
-		return "", errors.Join(fmt.Errorf("%s is not an empty directory", dir), err)
+		return "", errors.Join(fmt.Errorf("%s is not an empty directory; a new witness needs a new or empty one", dir), err)
 	}
 	public, private, err := ed25519.GenerateKey(nil)
 	if err != nil {
@@ -47,7 +47,7 @@ func Init(dir, name string) (key string, err error) {
 func Open(dir string) (*Witness, error) {
 	file, err := os.Open(filepath.Join(dir, keyFile))
 	if err != nil {
-		return nil, fmt.Errorf("%w (coffer witness init makes a witness)", err)
+		return nil, fmt.Errorf("%w; check the directory, or create a witness with coffer witness init", err)
 	}
 	w := &Witness{dir: dir, lock: file}
 	if err := w.load(); err != nil {
@@ -85,7 +85,7 @@ func readKey(file *os.File) (ed25519.PrivateKey, error) {
 		return nil, err
 	}
 	if info.Mode().Perm()&0o077 != 0 && runtime.GOOS != "windows" {
-		return nil, fmt.Errorf("%s is open to others: chmod 600 it", keyFile)
+		return nil, fmt.Errorf("the key file %s is accessible to other users: run chmod 600 on it", keyFile)
 	}
 	text, err := io.ReadAll(io.LimitReader(file, 4*ed25519.SeedSize))
 	if err != nil {

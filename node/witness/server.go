@@ -48,7 +48,7 @@ func (w *Witness) Handler(logger *slog.Logger) http.Handler {
 			_, _ = out.Write(lastLine(cosigned)) // a log that misses it asks again
 		case !refused:
 			logger.Error("nothing is cosigned", "err", err)
-			http.Error(out, "the witness cannot keep its state", http.StatusInternalServerError)
+			http.Error(out, "the witness cannot save its state, so it has cosigned nothing", http.StatusInternalServerError)
 		case refusal.Status == http.StatusConflict:
 			out.Header().Set("Content-Type", sizeMedia)
 			out.WriteHeader(refusal.Status)

@@ -102,7 +102,7 @@ func (s State) write(dir string) error {
 func (w *Witness) Follow(key string) (origin string, err error) {
 	verifier, err := note.NewVerifier(key)
 	if err != nil {
-		return "", fmt.Errorf("the key of a log: %w", err)
+		return "", fmt.Errorf("the public key of the log to follow is not valid: %w", err)
 	}
 	w.mutex.Lock()
 	defer w.mutex.Unlock()

@@ -38,15 +38,15 @@ type Refusal struct {
 func (r Refusal) Error() string {
 	switch r.Status {
 	case http.StatusBadRequest:
-		return "the request is malformed, or its old size is above the new one"
+		return "the request is malformed, or its old checkpoint size is larger than the new one"
 	case http.StatusForbidden:
 		return "the checkpoint is not signed by the key that the witness follows"
 	case http.StatusNotFound:
-		return "the witness does not follow this origin"
+		return "the witness does not follow this origin (the hash chain's name in the checkpoint); add the log's key with coffer witness follow"
 	case http.StatusConflict:
-		return fmt.Sprintf("the witness has cosigned size %d last", r.Size)
+		return fmt.Sprintf("the last checkpoint that the witness cosigned has size %d, which does not match the size in the request", r.Size)
 	}
-	return "the checkpoint is not shown to extend the one that the witness has cosigned"
+	return "the request does not prove that the new checkpoint extends the last one that the witness cosigned"
 }
 
 // Cosign answers the body of an add-checkpoint request with the cosigned note, whose
