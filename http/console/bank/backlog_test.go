@@ -62,7 +62,7 @@ func TestTheDebitThatHasPaidUnclaimedMoneyIsOfferedBehind50NewerOnes(t *testing.
 	}
 	consoletest.BankStates(b, identity.AEVION, "LOST,-1000000,KZT,to Ann")
 	consoletest.StrayLines(b, identity.AEVION, "KZT", -1000, console.PageRows)
-	b.Enters(o.Dana).Get(consoletest.WaitingPath+"/"+o.WalletID).Reads("Paid by debit LOST of 10,000.00 KZT", "1 more debit waits, but only the largest 50")
+	b.Enters(o.Dana).Get(consoletest.WaitingPath+"/"+o.WalletID).Reads("Paid by debit LOST of 10,000.00 KZT", "1 more debit is unmatched, but only the largest 50")
 }
 
 func TestNoPayeeIsFilledInIfAnotherFitsBehind1000OpenDeposits(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 // showBankFiles answers: which statements do the books have, and is one missing?
 func (f *files) showBankFiles(v *console.Visit) (console.Content, error) {
 	const latest = 10
-	page := console.Content{Headline: "No bank account is set", Lead: console.Text("An operator sets one with %v.", console.Mono("coffer settings set"))}
+	page := console.Content{Headline: "No bank account is set", Lead: console.Text("An operator adds a bank account to a ledger with %v, or to a payment API with %v.", console.Mono("coffer payment bind"), console.Mono("coffer settings set"))}
 	missing := 0
 	for _, tenant := range payment.BankTenants(v.View) {
 		account, _ := payment.BankOf(v.View, tenant)
@@ -20,12 +20,12 @@ func (f *files) showBankFiles(v *console.Visit) (console.Content, error) {
 		all, section := payment.Statements(v.View, tenant), console.Titled(name)
 		for _, gap := range payment.Gaps(all) {
 			section.Blocks, missing = append(section.Blocks, console.Notice{
-				Tone: console.LookAt, Title: "Fetch it from the bank", Text: console.Plain(bankimport.DescribeGap(gap)),
+				Tone: console.LookAt, Title: "Get the missing statement from the bank, and import it", Text: console.Plain(bankimport.DescribeGap(gap)),
 			}), missing+1
 		}
 		table := console.Table{
 			Columns: []console.Column{console.Main("Closes on"), console.Free("Statement"), console.Numeric("Entries"), console.Amounts("Closing balance")},
-			Empty:   "No statement with balances was imported.",
+			Empty:   "No bank statement with opening and closing balances has been imported yet.",
 		}
 		for _, s := range slices.Backward(all[max(0, len(all)-latest):]) {
 			table.Add(s.Closing.Day.String(), s.Format+" "+s.Sequence, console.Number(s.Entries), console.Amount(s.Closing.Amount, s.Currency))
@@ -38,11 +38,11 @@ func (f *files) showBankFiles(v *console.Visit) (console.Content, error) {
 		return page, nil
 	}
 	page.Headline = "No statement is missing"
-	page.Lead = "Each statement has to open with the balance that the one before has closed with."
+	page.Lead = "Coffer checks that the opening balance of each bank statement equals the closing balance of the previous one."
 	if missing > 0 {
-		page.Headline = console.Count(missing, "gap lies", "gaps lie") + " between the statements"
+		page.Headline = console.Count(missing, "gap", "gaps") + " in the imported bank statements"
 	}
-	title := "See what a file would do"
+	title := "Preview a bank file without importing it"
 	if tasks.May(v, payment.AllowFile) {
 		title = "Upload a statement"
 	}

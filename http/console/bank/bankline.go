@@ -53,7 +53,7 @@ func LineQueue(roles []string, offer offerer, scan func(*console.Visit, store.Cu
 				offer(v, u, c)
 			}
 			if u.Rail == payment.Bank && slices.Contains(bankAccounts(v), u.Tenant) {
-				c.Note += console.Text(" %v", console.Link(ReconcilePath(v, u.Tenant, u.ID), "Search, split or combine it"))
+				c.Note += console.Text(" %v", console.Link(ReconcilePath(v, u.Tenant, u.ID), "Open in Reconciliation to search, split or combine"))
 			}
 		},
 	}
@@ -72,6 +72,6 @@ func lineHead(v *console.Visit, u payment.Unmatched) console.Card {
 		title += ": " + said.Name
 	}
 	return console.Card{
-		Title: console.Plain(title), Sum: console.Amount(u.Amount, u.Currency), Asked: console.Text("Stated %v. No balance has changed.", v.When(u.At)),
+		Title: console.Plain(title), Sum: console.Amount(u.Amount, u.Currency), Asked: console.Text("Reported by the bank or provider %v. This line is not booked yet, so no balance has changed.", v.When(u.At)),
 	}
 }

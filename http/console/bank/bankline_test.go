@@ -21,7 +21,7 @@ func TestBothPeopleSeeWhatTheBankHasStatedOfALine(t *testing.T) {
 	stated := []string{"Booked on 2026-03-02", "Value date 2026-03-03", "Payer Eva Example", "Payer’s account " + payerIBAN, "Text " + pagetest.Hostile}
 	dana.Get(consoletest.WaitingPath).Reads(stated...).Presses("Return 7.00 KZT", "address.town", "Bonn", "address.country", "DE")
 	timur.Get(consoletest.WaitingPath).Reads(stated...).Reads("Payee: Eva Example", "Bonn, DE", "Return of your transfer of 2026-03-02, reference INV-17").
-		Lacks("has not stated").Presses("Return 7.00 KZT").Reads("Return of credit")
+		Lacks("does not show that the money came").Presses("Return 7.00 KZT").Reads("Return of credit")
 
 	var file strings.Builder
 	if _, err := o.Operator.ExportPayouts(t.Context(), identity.AEVION, "pain.001", 0, &file); err != nil {

@@ -18,14 +18,14 @@ func checkNotPosted(v *console.Visit, u *payment.Unmatched, postings []book.Post
 	f := lineForms{v: v, u: *u}
 	var found postedAlready
 	unreadable := console.TryArchive(func() { f.findPosted(accountsOf(v, u.Tenant, postings), &found) })
-	c.Check(unreadable != nil, "Older transactions could not be compared with this line, because the archive is not mounted. The books may have its money already", "")
+	c.Check(unreadable != nil, "This statement line may be booked already: older transactions could not be checked, because the archive is not mounted. Ask an operator to mount it", "")
 	switch {
 	case len(found.ofAccount) > 0:
-		c.Unusual = append(c.Unusual, console.Text("The books may have this money already. This has the same account, and no line: %v", f.firstOf(found.ofAccount)))
+		c.Unusual = append(c.Unusual, console.Text("This money may be booked already. Check this transaction, which uses the same account and is not matched to a statement line: %v", f.firstOf(found.ofAccount)))
 	case len(found.ofAmount) > 0:
-		c.Unusual = append(c.Unusual, console.Text("The books may have this money already. This has the same amount, and no line: %v", f.firstOf(found.ofAmount)))
+		c.Unusual = append(c.Unusual, console.Text("This money may be booked already. Check this transaction, which has the same amount and is not matched to a statement line: %v", f.firstOf(found.ofAmount)))
 	case len(found.ofOthers) > 0:
-		c.Facts = append(c.Facts, console.F("The same amount for another customer, without a line", f.firstOf(found.ofOthers)))
+		c.Facts = append(c.Facts, console.F("Unmatched transaction of the same amount, for another customer", f.firstOf(found.ofOthers)))
 	}
 }
 
@@ -83,7 +83,7 @@ func checkPayer(v *console.Visit, u *payment.Unmatched, height uint64, c *consol
 	f := lineForms{v: v, u: *u}
 	account, isOther := f.otherPayee(height)
 	if isOther && !slices.Contains(f.namedHeights(), height) {
-		const text = "The line names neither this transaction nor %v. Agree only if that customer is its payer, because their own line would credit them again"
+		const text = "The statement line mentions neither this transaction nor the account %v. Approve only if that customer sent this money. Otherwise their own payment will credit them a second time when it arrives"
 		c.Unusual = append(c.Unusual, console.Text(text, ledger.NameOf(v.View, account)))
 	}
 }
@@ -109,7 +109,7 @@ func checkNotCreditedByHand(v *console.Visit, u *payment.Unmatched, e *fsm.Effec
 			continue
 		}
 		for _, p := range payment.UnstatedDepositsOf(v.View, a.Owner, since) {
-			warning := console.Text("The customer may have this money already. Staff have credited the same amount by hand under the reference %v, which no line has", console.Mono(p.External))
+			warning := console.Text("The customer may have this money already. Staff credited the same amount manually under the reference %v, which is on no statement line. Check that it was a different payment", console.Mono(p.External))
 			c.Check(p.Amount == ledger.Amount(m.Amount) && p.Currency == u.Currency, warning, "")
 		}
 	}

@@ -27,10 +27,10 @@ const (
 )
 
 var fitWords = map[fit]string{
-	hasAmount:           "It has this amount",
-	hasAccount:          "It has another amount, but the account that the line names",
-	hasAmountAndAccount: "It has this amount, and the account that the line names",
-	namedByLine:         "The line names it",
+	hasAmount:           "Same amount",
+	hasAccount:          "Different amount, but the line’s deposit reference belongs to this account",
+	hasAmountAndAccount: "Same amount, and the line’s deposit reference belongs to this account",
+	namedByLine:         "The statement line contains its reference",
 }
 
 // candidate is a transaction, a payout or a batch without a line.
@@ -55,7 +55,7 @@ func (o *offer) caveat() string {
 	case o.lacksArchive:
 		return " Older transactions could not be compared, because the archive is not mounted."
 	case o.hasMore:
-		return " More fit than are listed: search for a reference, an amount or a text."
+		return " Not all possible matches are listed. Search by reference, amount or description to narrow the list."
 	}
 	return ""
 }

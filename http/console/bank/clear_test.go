@@ -28,9 +28,9 @@ func TestTwoPeopleCreditALineToACustomer(t *testing.T) {
 	own := o.Wallet(o.Dana, 0)
 	consoletest.BankStates(o.Bank, identity.AEVION, "GIFT,700,KZT,for Ann")
 
-	form := dana.Get(consoletest.WaitingPath).Presses("Credit 7.00 KZT", "payee", "nobody@example.org").Reads("Not cleared", "No such customer").
-		Presses("Credit 7.00 KZT", "payee", o.Ann.Email).Reads("Not cleared", "No such customer"). // she has not confirmed it
-		Presses("Credit 7.00 KZT", "payee", own).Reads("Not cleared", "the wallet is yours")
+	form := dana.Get(consoletest.WaitingPath).Presses("Credit 7.00 KZT", "payee", "nobody@example.org").Reads("Not cleared", "account or partner was not found").
+		Presses("Credit 7.00 KZT", "payee", o.Ann.Email).Reads("Not cleared", "account or partner was not found"). // she has not confirmed it
+		Presses("Credit 7.00 KZT", "payee", own).Reads("Not cleared", "it concerns your own wallet")
 	if _, err := o.Operator.ChangeUser(t.Context(), "verify", identity.AEVION, o.Ann.ID, ""); err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +47,7 @@ func TestTwoPeopleCreditALineToACustomer(t *testing.T) {
 	consoletest.BankStates(o.Bank, identity.AEVION, "GIFT,700,KZT,for Ann")
 	dana.Get(consoletest.WaitingPath).Reads("Nothing waits for you")
 	dana.Get("/console/customers/" + o.Ann.ID).Reads("10,007.00")
-	dana.Get("/console/supply").Reads("The books hold what we owe")
+	dana.Get("/console/supply").Reads("The books balance with what is owed")
 }
 
 func TestTwoOperatorsCreditALineToAPartnerWhateverAEVIONAllows(t *testing.T) {
@@ -74,7 +74,7 @@ func TestAMistypedFundingMakesTheCreditOfItsLineStale(t *testing.T) {
 	entry := s.Postf("/admin/qash/entries", `{"type":"FUNDING","partnerId":%q,"amount":5000000,"asset":"COP","bankReference":"WIRE1"}`, partner).Data.Entry.ID
 	s.Header.Set("X-Admin-Token", second)
 	s.Postf("/admin/qash/entries/"+entry+"/decision", `{"approve":true}`)
-	ben.Get(consoletest.WaitingPath).Reads("it is stale", "has moved the same amount").Lacks("Approve…")
+	ben.Get(consoletest.WaitingPath).Reads("it is stale", "moved the same amount").Lacks("Approve…")
 }
 
 func TestAReturnedLineLeavesInTheNextFileAndWaitsAgainIfItComesBack(t *testing.T) {
@@ -85,13 +85,13 @@ func TestAReturnedLineLeavesInTheNextFileAndWaitsAgainIfItComesBack(t *testing.T
 	dana.Get(consoletest.WaitingPath).Presses("Return 7.00 KZT", "name", "Eva Example", "account", "DE89 3704 0044 0532 0130 01").Reads("Not cleared", "check digits").
 		Presses("Return 7.00 KZT", "account", "de89 3704 0044 0532 0130 00", "bic", "no").Reads("Not cleared", "must be a BIC").
 		Presses("Return 7.00 KZT", "bic", "").Reads("A second person has to agree")
-	timur.Get(consoletest.WaitingPath).Reads("Payee: Eva Example", payerIBAN, "Return of your transfer", "has not stated that the money came from this account").
+	timur.Get(consoletest.WaitingPath).Reads("Payee: Eva Example", payerIBAN, "Return of your transfer", "does not show that the money came from the account").
 		Presses("Return 7.00 KZT").Reads("Approved the return of 7.00 KZT to Eva Example", "Waiting for the bank").
-		Follows("Return of credit STRAY").Reads("It leaves with the next")
+		Follows("Return of credit STRAY").Reads("goes to the bank with the next payout file")
 	if list := string(o.Send(http.MethodGet, o.Dana, "/api/qpaynet/admin/payouts", nil)); strings.Contains(list, "po_") {
 		t.Errorf("a return is among the payouts of customers: %s", list)
 	}
-	dana.Get("/console/supply").Reads("The books hold what we owe", "10,007.00")
+	dana.Get("/console/supply").Reads("The books balance with what is owed", "10,007.00")
 	dana.Get("/console/transactions").Follows("Return to a payer").Reads("7.00 KZT from Bank to Pending returns")
 
 	file := exported(o.Bank, identity.AEVION)
@@ -114,7 +114,7 @@ func TestChargesAndInterestAreBookedForThreeBankAccounts(t *testing.T) {
 		timur.Get(consoletest.WaitingPath).Reads("3 decisions wait", "bank-charges:"+tenant+":USD bank:"+tenant+":USD 9.00 USD", "taken back").
 			Presses("Book 9.00 USD").Presses("Book 0.50 USD").Presses("Dismiss the line").Reads("Nothing waits for you")
 	}
-	supply := dana.Get("/console/supply").Reads("The books hold what we owe")
+	supply := dana.Get("/console/supply").Reads("The books balance with what is owed")
 	if got := strings.Count(supply.Text, "less charges and card fees USD −8.50"); got != 3 {
 		t.Errorf("%d bank accounts show their charges:\n%s", got, supply.Text)
 	}

@@ -40,12 +40,12 @@ func TestAShortfallIsShownUntilTwoPeopleTakeTheDebitWhateverAEVIONAllows(t *test
 		t.Errorf("the report counts the lines %+v: %v", report.Lines, err)
 	}
 
-	dana.Get(consoletest.WaitingPath).Presses("Take 7.00 KZT", "payee", "nobody@example.org").Reads("Not cleared", "No such customer").
+	dana.Get(consoletest.WaitingPath).Presses("Take 7.00 KZT", "payee", "nobody@example.org").Reads("Not cleared", "account or partner was not found").
 		Presses("Take 7.00 KZT", "payee", o.Ann.ID).Reads("A second person has to agree").Follows("Clearing of a bank line: RECALL").Lacks("Approve…")
 	timur.Get(consoletest.WaitingPath).Reads("Take from ann", o.WalletID).Presses("Take 7.00 KZT").Reads("Took 7.00 KZT from ann", "Nothing waits for you")
 	awaitShortfall(t, o.Bank, false)
 	dana.Get("/console/customers/" + o.Ann.ID).Reads("9,993.00")
-	dana.Get("/console/supply").Reads("The books hold what we owe")
+	dana.Get("/console/supply").Reads("The books balance with what is owed")
 }
 
 func TestAFileForALedgerIsRefusedWithoutAdviceThatCannotWork(t *testing.T) {

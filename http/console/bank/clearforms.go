@@ -45,11 +45,11 @@ func fillLine(v *console.Visit, u payment.Unmatched, c *console.Card, options fo
 	case u.Held(v.View, payment.AsReturn), u.Held(v.View, payment.AsCredit) && !mayReturn:
 		v.AwaitScreening(c, "")
 	case u.Held(v.View, payment.AsCredit):
-		c.Unusual = []console.HTML{"It can only be returned to its payer"}
+		c.Unusual = []console.HTML{"This money must not be credited to an account. It can only be returned to its payer"}
 		c.Acts = []console.Ask{f.ask(payment.AsReturn, "Return…", payerFields(v, u)...)}
 	case u.Rail != payment.Bank:
 	case version < payment.ClearLine.Since:
-		c.Note = console.Text("It can be cleared here once the upgrade is finalized. An operator dismisses it with %v.", console.Mono("coffer payment dismiss "+u.ID))
+		c.Note = console.Text("You can resolve this line here once the cluster’s upgrade is finalized. Until then, an operator can dismiss it with %v.", console.Mono("coffer payment dismiss "+u.ID))
 	case len(f.others) > 0:
 		c.Acts = []console.Ask{f.match()}
 	default:
@@ -99,7 +99,7 @@ func (f *lineForms) ask(as payment.ClearAs, open string, fields ...console.Field
 	assigns := as == payment.AsCredit || as == payment.AsDebit
 	switch {
 	case as == asMatch:
-		words = fsm.Words{Button: "Match {sum}", Warning: "A debit settles payouts, and a credit returns one. A transaction is not booked again."}
+		words = fsm.Words{Button: "Match {sum}", Warning: "Matching a debit marks the payouts as paid. Matching a credit marks the payout as returned. A matched transaction is not booked a second time."}
 	case assigns && f.ofLedger:
 		words = book.BookLine.Words
 	}
@@ -129,21 +129,21 @@ func (f *lineForms) ask(as payment.ClearAs, open string, fields ...console.Field
 
 func (f *lineForms) match() console.Ask {
 	offered := f.candidates()
-	fields := []console.Field{{Name: "ids", Label: "Ids or references", List: true, Optional: true, Hint: "Of what is not listed, or the number of a batch."}}
+	fields := []console.Field{{Name: "ids", Label: "Ids or references", List: true, Optional: true, Hint: "Enter the ids or references of transactions or payouts that are not listed, or the number of a payout batch."}}
 	if len(offered.ticks) == 0 {
 		fields[0].Hint += offered.caveat()
 	} else {
-		fields = slices.Insert(fields, 0, console.Field{Name: "matches", Label: "Transactions and payouts without a line." + offered.caveat(), Ticks: offered.ticks})
+		fields = slices.Insert(fields, 0, console.Field{Name: "matches", Label: "Transactions and payouts that are not yet matched to a statement line." + offered.caveat(), Ticks: offered.ticks})
 	}
 	if f.ofLedger && f.browse && len(f.others) == 0 {
 		rest := f.accountField()
 		rest.Label = "Account for the difference"
-		rest.Hint = "Such as one for charges. Without one, the rest of the line stays open."
+		rest.Hint = "For example, an account for bank charges. If you leave this empty, the rest of the line’s amount stays unmatched."
 		rest.Optional = true
 		fields = append(fields, rest)
 	}
 	if !f.ofLedger && f.u.MayBeSplit(f.v.View) {
-		hint := "Each waits as a line of its own, such as that of a payout which a restore has lost. Put semicolons between them."
+		hint := "Amounts to split off this line, separated by semicolons. Each becomes a separate unmatched line. Use this, for example, for a payout that was lost when a backup was restored."
 		fields = append(fields, console.Field{Name: "further", Label: "Further amounts", Optional: true, Hint: hint})
 	}
 	return f.ask(asMatch, "Match…", fields...)
@@ -163,7 +163,7 @@ func (f *lineForms) safeguardingHint() string {
 	if len(bank.Safeguard) == 0 || f.u.Debit {
 		return ""
 	}
-	return "It counts as your own money, unless this is a liability whose name begins with " + strings.Join(bank.Safeguard, " or ")
+	return "The credit counts as your company’s own money, not as safeguarded customer money, unless the account is a liability whose name begins with " + strings.Join(bank.Safeguard, " or ")
 }
 
 // assign gives the line to one or several accounts.
@@ -185,7 +185,7 @@ func (f *lineForms) assign(suggested string) console.Ask {
 	}
 	var fields []console.Field
 	to.InRow = true
-	amount := console.Field{Label: "Amount", Currency: f.u.Currency, Decimal: true, Optional: true, InRow: true, Hint: "Empty for all that is left."}
+	amount := console.Field{Label: "Amount", Currency: f.u.Currency, Decimal: true, Optional: true, InRow: true, Hint: "Leave empty to use the remaining amount."}
 	for row := range f.rows {
 		amount.Name = fmt.Sprint("amounts.", row)
 		fields = append(fields, to, amount)
@@ -194,7 +194,7 @@ func (f *lineForms) assign(suggested string) console.Ask {
 		amount.Hint = ""
 	}
 	if !f.ofLedger {
-		choices := []console.Choice{{Value: "false", Label: "Stays open"}, {Value: "true", Label: "Is a charge of the bank"}}
+		choices := []console.Choice{{Value: "false", Label: "Stays unmatched"}, {Value: "true", Label: "Is a bank charge"}}
 		fields = append(fields, console.Field{Name: "chargeRest", Label: "Any difference", Flag: true, Choices: choices})
 	}
 	return f.ask(as, open, fields...)

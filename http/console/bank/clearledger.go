@@ -47,9 +47,9 @@ func (o *order) task(v *store.View, now time.Time) (clerk.Task, error) {
 	case rest == 0 && len(o.transactions) == 1 && len(o.Portions) == 0:
 		booking.Transaction = o.transactions[0]
 	case len(o.in.Others) > 0 && len(o.transactions) > 1:
-		return clerk.Task{}, api.Invalid("ids", "and the ticks must name one transaction for several lines")
+		return clerk.Task{}, api.Invalid("ids", "must, together with the ticked items, name only one transaction when you match several statement lines")
 	case rest < 0, rest >= o.line.Amount, len(o.in.Others) > 0:
-		return clerk.Task{}, api.Invalid("ids", "and the ticks leave a difference of "+console.Sum(rest, o.line.Currency))
+		return clerk.Task{}, api.Invalid("ids", "must, together with the ticked items, add up to the statement amount; the difference is "+console.Sum(rest, o.line.Currency))
 	default:
 		booking.Cut = true
 		booking.Transactions = o.transactions
@@ -67,10 +67,10 @@ func (o *order) addDifference(v *store.View, rest ledger.Amount) error {
 		rest -= p.Amount
 	}
 	if len(ofPayouts) >= payment.MaxPieces {
-		return api.Invalid("account", "must stay empty for so many payouts: the difference then waits as a line of its own")
+		return api.Invalid("account", "must be empty when you match this many payouts; the difference becomes a separate unmatched line, which you can book afterwards")
 	}
 	if -rest > payment.MaxCharges(o.line.Amount) {
-		return api.Invalid("account", "cannot take "+console.Sum(-rest, o.line.Currency)+", which is more than half of the line")
+		return api.Invalid("account", "cannot take a difference of "+console.Sum(-rest, o.line.Currency)+", which is more than half of the statement line’s amount; check the ticked items")
 	}
 	if rest != 0 {
 		o.Portions = append(ofPayouts, payment.Portion{Account: account, Amount: rest})

@@ -79,7 +79,7 @@ func (o *order) resolveRows(v *store.View) error {
 	}
 	switch {
 	case rest < 0 && (open >= 0 || !o.in.ChargeRest):
-		return api.Invalid("amounts.0", "and the other amounts take "+console.Sum(-rest, o.line.Currency)+" more than the line has")
+		return api.Invalid("amounts.0", "and the other amounts add up to "+console.Sum(-rest, o.line.Currency)+" more than the statement line’s amount")
 	case open >= 0 && rest == 0:
 		return api.Invalid("amounts.0", "and the other amounts leave nothing for the row without an amount")
 	case open >= 0:
@@ -107,13 +107,13 @@ func (o *order) find(v *store.View, field, typed string) (store.ID, error) {
 	a, found := ledger.Named(v, o.Tenant, typed)
 	switch {
 	case o.bound(v) == "":
-		return "", api.Invalid(field, "must wait until an operator has bound an account in "+o.line.Currency)
+		return "", api.Invalid(field, "cannot be used yet: an operator must first run coffer payment bind to add the account that mirrors the bank account in "+o.line.Currency)
 	case !found:
 		return "", api.Invalid(field, "must be the name of an account of the ledger")
 	case a.ID == o.bound(v):
-		return "", api.Invalid(field, "must not be the bank account itself")
+		return "", api.Invalid(field, "must not be the account that mirrors the bank account; choose the other side of the booking")
 	case a.Currency != o.line.Currency:
-		return "", api.Invalid(field, "must be in "+o.line.Currency)
+		return "", api.Invalid(field, "must be an account in the currency of the statement line, "+o.line.Currency)
 	}
 	return a.ID, nil
 }
@@ -134,19 +134,19 @@ func (o *order) resolveMatches(v *store.View) error {
 		}
 		found := o.payoutsOf(v, typed)
 		if len(found) == 0 || len(payouts) > payment.MaxBatch {
-			return api.Invalid("ids", fmt.Sprintf("has %.40q, which is no transaction, payout or batch that awaits a debit", typed))
+			return api.Invalid("ids", fmt.Sprintf("contains %.40q, which is not a known transaction or payout, nor a batch that the bank has yet to debit", typed))
 		}
 		payouts = append(payouts, slices.DeleteFunc(found, func(id store.ID) bool { return slices.Contains(payouts, id) })...)
 	}
 	for typed := range strings.FieldsFuncSeq(o.in.Further, func(r rune) bool { return r == ';' }) {
 		amount, err := money.ReadAmount(strings.TrimSpace(typed), o.line.Currency)
 		if err != nil {
-			return api.Invalid("further", fmt.Sprintf("has %.40q, which %v", strings.TrimSpace(typed), err))
+			return api.Invalid("further", fmt.Sprintf("contains %.40q, which %v", strings.TrimSpace(typed), err))
 		}
 		o.Amounts = append(o.Amounts, ledger.Amount(amount))
 	}
 	if (len(payouts)+len(o.Amounts) == 0) == (len(o.transactions) == 0) {
-		return api.Invalid("ids", "or the ticks must name either transactions or payouts")
+		return api.Invalid("ids", "must, together with the ticked items, name at least one transaction or payout, and must not mix transactions with payouts")
 	}
 	o.As = payment.AsSplit
 	isNamed := len(payouts) == 1 && payouts[0] == o.line.Payment && !o.line.MayBeSplit(v)

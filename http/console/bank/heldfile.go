@@ -39,7 +39,7 @@ func (f *files) heldFileQueue() console.Queue {
 		},
 		Head: func(v *console.Visit, file link.File) console.Card {
 			return console.Card{
-				Title: console.Text("%v file %v of %v", console.Words(file.Status), v.People.Text(file.Name), file.Tenant), Asked: "The link has fetched it. Nothing in it is booked.",
+				Title: console.Text("%v file %v of %v", console.Words(file.Status), v.People.Text(file.Name), file.Tenant), Asked: "The bank connection downloaded this file, but did not import it. Nothing in it is booked.",
 			}
 		},
 		Fill: func(v *console.Visit, file link.File, c *console.Card) {
@@ -75,7 +75,7 @@ func fillHeldFile(v *console.Visit, file *link.File, c *console.Card) {
 		c.Check(true, console.Plain(v.People.Text(file.Reason)), "")
 		return
 	}
-	c.Facts = append(c.Facts, console.F("When it was fetched", v.People.Text(file.Preview)))
+	c.Facts = append(c.Facts, console.F("Preview at download", v.People.Text(file.Preview)))
 	c.Blocks = append(c.Blocks, planBlocks(v, file.Tenant, string(file.SHA256), file.Plan, 0, cardRows)...)
-	c.Check(true, "Nothing proves that the bank has written it. Compare its lines with what the bank itself shows you", "")
+	c.Check(true, "Coffer cannot verify that this file comes from the bank. Before you accept it, compare its lines with your online banking", "")
 }

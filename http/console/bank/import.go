@@ -174,7 +174,7 @@ func (f *files) showImport(v *console.Visit) (console.Content, error) {
 	case !isOpen:
 		return console.Content{Headline: "No import of this file is under way", Lead: next}, nil
 	}
-	page := console.Content{Headline: "The import has not ended", Lead: unfinishedWords, Live: 5 * time.Second}
+	page := console.Content{Headline: "The import has not finished", Lead: unfinishedWords, Live: 5 * time.Second}
 	if ranHere {
 		page.Blocks = append(page.Blocks, refusalNotice(v, here.err))
 	}
@@ -182,14 +182,14 @@ func (f *files) showImport(v *console.Visit) (console.Content, error) {
 	return page, nil
 }
 
-const unfinishedWords = "Another node may be at it, or it has stopped. Going on is safe, because no line counts twice."
+const unfinishedWords = "The import was interrupted, or is still running on another node. It is safe to continue it, because no statement line is booked twice."
 
 func importActs(v *console.Visit, id clerk.FileID) []console.Ask {
 	if !tasks.May(v, payment.AllowFile) {
 		return nil
 	}
-	return []console.Ask{{Button: "Go on", To: importPath(id)}, {
-		Open: "Give up…", Question: "What it has booked stays. To book the rest, upload the file again.", Button: "Give the import up", To: importPath(id) + "?end=1",
+	return []console.Ask{{Button: "Continue import", To: importPath(id)}, {
+		Open: "Abandon…", Question: "Lines that the import has already booked stay booked. To book the rest later, upload the file again.", Button: "Abandon the import", To: importPath(id) + "?end=1",
 	}}
 }
 
@@ -209,7 +209,7 @@ func (f *files) continueImport(v *console.Visit) (api.Responder, error) {
 	case err != nil:
 		return nil, err
 	case isOpen && v.Param("end") != "":
-		return v.Done(bankFilesPath, "<b>Gave the import up.</b>"), endImport(v.Request.Context(), v.Console(), v.AsOperator(), id)
+		return v.Done(bankFilesPath, "<b>Abandoned the import.</b>"), endImport(v.Request.Context(), v.Console(), v.AsOperator(), id)
 	case isOpen:
 		f.start(v.Console(), v.AsOperator(), approved)
 	}

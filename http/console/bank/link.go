@@ -18,28 +18,28 @@ func (f *files) linkBlocks(v *console.Visit, tenant string) []console.Block {
 		return nil
 	}
 	status := banklink.StatusOf(v.View, v.Console().Personal.In(v.View), &l, latest)
-	state := console.Text("The link to the bank is %v.", status.State)
+	state := console.Text("The bank connection is %v.", status.State)
 	if status.NextCutoff != "" {
-		state += console.Text(" Its next cut-off is %v.", banklink.NextCutoff(&l).Format("2006-01-02 15:04 MST"))
+		state += console.Text(" The next cut-off for sending payouts is %v.", banklink.NextCutoff(&l).Format("2006-01-02 15:04 MST"))
 	}
 	blocks := []console.Block{console.Paragraph(state)}
 	if l.Running(v.View) && tasks.May(v, link.Stop) {
 		stop := clerk.TaskOf("", link.Stop, link.Named{Tenant: tenant})
-		blocks = append(blocks, console.Acts{tasks.Ask(v, "Stop the link…", stop, tasks.NoteField("Reason", false))})
+		blocks = append(blocks, console.Acts{tasks.Ask(v, "Stop the bank connection…", stop, tasks.NoteField("Reason", false))})
 	}
 	for _, alarm := range l.Alarms(v.View) {
-		blocks = append(blocks, console.Notice{Tone: console.Failed, Title: "Somebody has to act", Text: console.Plain(alarm.Reason)})
+		blocks = append(blocks, console.Notice{Tone: console.Failed, Title: "The bank connection needs attention", Text: console.Plain(alarm.Reason)})
 	}
 	batches := console.Table{
 		Columns: []console.Column{console.Main("Batch"), console.Numeric("Payouts"), console.Free("Status"), console.Free("Note")},
-		Empty:   "The link has sent no batch.",
+		Empty:   "The bank connection has not sent any payout batch yet.",
 	}
 	for _, b := range slices.Backward(status.Batches) {
 		batches.Add(console.Mono(b.MessageID), console.Number(b.Payouts), string(b.Status), b.Reason)
 	}
 	fetched := console.Table{
 		Columns: []console.Column{console.Main("File"), console.Free("Status"), console.Free("Note")},
-		Empty:   "The link has fetched no file.",
+		Empty:   "The bank connection has not downloaded any file yet.",
 	}
 	for _, file := range slices.Backward(status.Files) {
 		fetched.Add(console.Mono(file.Name), string(file.Status), file.Reason)

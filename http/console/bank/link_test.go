@@ -15,7 +15,7 @@ func TestTheBankPageShowsTheLinkAndItsFilesAsText(t *testing.T) {
 	o := consoletest.OpenOffice(t)
 	const path = "/console/bank-files"
 	operator := o.Enters(o.Hires("oleg", identity.OnCall))
-	operator.Get(path).Lacks("The link")
+	operator.Get(path).Lacks("The bank connection")
 
 	folder := t.TempDir()
 	values := admin.LinkValues{Send: "file://" + folder, Fetch: "file://" + folder, Cutoff: "09:00"}
@@ -28,5 +28,5 @@ func TestTheBankPageShowsTheLinkAndItsFilesAsText(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	operator.Get(path).Reads("The link to the bank is running", "09:00 UTC", "0 held, 1 refused", "<i>day.pdf", "is a PDF")
+	operator.Get(path).Reads("The bank connection is running", "09:00 UTC", "0 held, 1 refused", "<i>day.pdf", "is a PDF")
 }

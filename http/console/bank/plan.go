@@ -31,9 +31,9 @@ func planBlocks(v *console.Visit, tenant, sha256 string, plan payment.PlanID, fr
 	}
 	rows, all, err := bankimport.ReadPlan(v.View, v.Console().Personal, plan, from, limit)
 	if err != nil {
-		return []console.Block{console.Notice{Tone: console.Failed, Title: "Its lines cannot be shown", Text: "Upload or fetch the file again."}}
+		return []console.Block{console.Notice{Tone: console.Failed, Title: "The lines of this file cannot be shown", Text: "Upload or fetch the file again."}}
 	}
-	table := console.Table{Columns: []console.Column{console.Main("Party"), console.Free("What it books"), console.Amounts("Amount")}, Empty: "It books nothing."}
+	table := console.Table{Columns: []console.Column{console.Main("Party"), console.Free("What it books"), console.Amounts("Amount")}, Empty: "This file books nothing."}
 	for _, row := range rows {
 		party := console.Text("%v <small>%v</small> <small>%v</small>", row.Party, row.Account, row.Text)
 		table.Add(party, strings.Join(tasks.ReaderOf(v).Row(tenant, &row), "; "), console.Change(row.Amount, row.Currency))
@@ -41,5 +41,5 @@ func planBlocks(v *console.Visit, tenant, sha256 string, plan payment.PlanID, fr
 	if from+len(rows) < all {
 		table.Next = console.WithQuery(console.Path("bank-files", tenant, sha256, "lines"), url.Values{}, "plan", string(plan), "from", strconv.Itoa(from+len(rows)))
 	}
-	return []console.Block{console.Section{Title: console.Count(all, "line", "lines"), Note: "A line books this or nothing.", Blocks: []console.Block{table}}}
+	return []console.Block{console.Section{Title: console.Count(all, "line", "lines"), Note: "The import books each line exactly as shown here, or not at all.", Blocks: []console.Block{table}}}
 }

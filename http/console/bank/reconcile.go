@@ -87,7 +87,7 @@ func showReconciliation(v *console.Visit) (console.Content, error) {
 	})
 	chosen := chosenLines(v, tenant, waiting)
 	if len(chosen) == 0 {
-		page.Blocks = append(page.Blocks, console.Paragraph("No line waits."))
+		page.Blocks = append(page.Blocks, console.Paragraph("This bank account has no unmatched statement lines."))
 		return page, nil
 	}
 	table := lineTable(v, waiting, chosen)
@@ -148,7 +148,7 @@ func lineTable(v *console.Visit, waiting, chosen []payment.Unmatched) console.Ta
 	for _, u := range chosen {
 		ids = append(ids, u.ID)
 	}
-	table := console.Table{Columns: []console.Column{console.Main("Waiting line"), console.Amounts("Amount")}}
+	table := console.Table{Columns: []console.Column{console.Main("Unmatched line"), console.Amounts("Amount")}}
 	for _, u := range waiting {
 		stated, said := v.Stated(u)
 		var state console.HTML
@@ -156,7 +156,7 @@ func lineTable(v *console.Visit, waiting, chosen []payment.Unmatched) console.Ta
 		case slices.Contains(ids, u.ID):
 			state = `<span aria-current="true">Chosen</span>`
 		case isAsked(v, &u):
-			state = "Requested"
+			state = "Pending approval"
 		case goTogether(v, &chosen[0], &u):
 			state = console.Link(ReconcilePath(v, u.Tenant, append(slices.Clip(ids), u.ID)...), "Add")
 		}
@@ -176,7 +176,7 @@ func workplace(v *console.Visit, chosen []payment.Unmatched) []console.Block {
 	}
 	inQueue := console.Link(v.Console().Root()+"/waiting/"+string(u.ID), "Open it in the queue")
 	if isAsked(v, &u) || u.Rail != payment.Bank {
-		return []console.Block{console.Paragraph(console.Text("This line waits for a second person, or is not the bank’s. %v", inQueue))}
+		return []console.Block{console.Paragraph(console.Text("This line cannot be resolved here: a request for it is pending approval, or it does not come from a bank statement. %v", inQueue))}
 	}
 	rows, _ := strconv.Atoi(v.Param("rows")) // What is no number is the least.
 	options := formOptions{rows: min(max(rows, 2), payment.MaxPieces-1), search: v.Param("q"), browse: true, others: chosen[1:]}

@@ -30,7 +30,7 @@ func checkRequest(v *console.Visit, w *approval.Wish, e *fsm.Effects, c *console
 	if isUnclaimed && !isLine {
 		checkUnclaimed(v, &claimed, c)
 	}
-	c.Check(isUnclaimed && isLine && claimed.AmountOf(&u) != claimed.Free, "The debit is less than this money, so it may have paid somebody else’s", "")
+	c.Check(isUnclaimed && isLine && claimed.AmountOf(&u) != claimed.Free, "The bank’s debit is smaller than this unclaimed balance, so it may belong to another customer’s payout. Check the payee before you approve", "")
 	switch {
 	case t.Command == payment.AllowFile.Name:
 		fillUpload(v, &t, c)
@@ -50,18 +50,18 @@ func checkClearing(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm
 	c.Facts = append(c.Facts, customerFact(v, &order))
 	named, _ := payment.Get(v.View, u.Tenant, u.Payment)
 	isPaid := named.Direction == payment.Out && named.Status == payment.Settled
-	c.Check(isPaid && order.As == payment.AsDebit, "It names a payout that the customer has paid for. Agree only if the bank has paid it twice", "")
+	c.Check(isPaid && order.As == payment.AsDebit, "This debit refers to a payout that was already charged to the customer. Approve only if the bank paid that payout twice", "")
 	if payer := cmp.Or(order.Payer, clerk.InputOf(t, book.BookLine).Payer); payer != "" {
 		_, said := v.Stated(*u)
 		from, _, _ := money.ReadAccount(said.Account) // One that cannot be read equals none.
 		isOther := from != personal.Value[payment.BankAccount](v.People, payer).Number
-		c.Check(isOther, "The bank has not stated that the money came from this account. Check it before you agree", "")
+		c.Check(isOther, "The statement does not show that the money came from the account to which it would be returned. Check that account before you approve", "")
 	}
 }
 
 func checkRecall(v *console.Visit, u *payment.Unmatched, e *fsm.Effects, c *console.Card) {
 	_, isRecalled := e.First(payment.RecallKind)
-	c.Check(isRecalled, "The bank has taken this credit back", "")
+	c.Check(isRecalled, "The bank has recalled this incoming payment", "")
 	debited := map[store.ID]ledger.Amount{}
 	for _, m := range e.Postings {
 		debited[m.Debit] += ledger.Amount(m.Amount)
@@ -72,7 +72,7 @@ func checkRecall(v *console.Visit, u *payment.Unmatched, e *fsm.Effects, c *cons
 		got[portion.Account] += portion.Amount
 	}
 	for _, account := range slices.Sorted(maps.Keys(got)) {
-		warning := console.Text("%v has got only %v of the credit", tasks.ReaderOf(v).Account(account), console.Sum(got[account], u.Currency))
+		warning := console.Text("%v received only %v of the recalled payment, but this request takes back more", tasks.ReaderOf(v).Account(account), console.Sum(got[account], u.Currency))
 		c.Check(debited[account] > got[account], warning, "")
 	}
 }
@@ -81,7 +81,7 @@ func checkRecall(v *console.Visit, u *payment.Unmatched, e *fsm.Effects, c *cons
 func checkTransactions(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm.Effects, c *console.Card) {
 	for _, o := range e.Changes {
 		isReversed := o.Kind == fsm.TransactionKind && o.Field("reversed").Value != ""
-		c.Check(isReversed, "A matched transaction has been reversed, so nobody has this money", "")
+		c.Check(isReversed, "A transaction in this match has been reversed, so the money of this statement line would not be booked to any account", "")
 		if o.Kind == fsm.TransactionKind {
 			_ = console.TryArchive(func() { // The card has its id in any case.
 				c.Facts = append(c.Facts, console.F("Matched with", v.EntryLine(new(ledger.FactAt(v.View, ledger.HeightOf(o.ID)-1)))))

@@ -9,8 +9,8 @@ import (
 type resultWords struct{ booked, waiting, whatWaits string }
 
 var (
-	wouldWords = resultWords{"Would be booked", "Would wait", "What would wait for a person"}
-	didWords   = resultWords{"Booked", "Waiting", "What waits for a person"}
+	wouldWords = resultWords{"Would be booked", "Would stay unmatched", "Lines that would need manual matching"}
+	didWords   = resultWords{"Booked", "Unmatched", "Lines that need manual matching"}
 )
 
 // resultBlocks account for every line of a file.
@@ -20,7 +20,7 @@ func resultBlocks(done *bankimport.Result, words resultWords) (blocks []console.
 	}
 	for _, t := range done.Totals {
 		sums := console.Table{Columns: []console.Column{console.Main("In " + t.Currency), console.Numeric("Lines"), console.Amounts("Credits less debits")}}
-		labels := []string{words.booked, words.waiting, "Known before", "The whole file"}
+		labels := []string{words.booked, words.waiting, "Already imported", "The whole file"}
 		for i, sum := range []bankimport.Sum{t.Booked, t.Waiting, t.Known, t.File} {
 			sums.Add(labels[i], console.Number(sum.Lines), console.Amount(sum.Amount, t.Currency))
 		}

@@ -90,16 +90,16 @@ func returnQueue(roles []string, tenants func(*console.Visit) []string, ofStuck 
 		},
 		Fill: func(v *console.Visit, p payment.Payment, c *console.Card) {
 			c.Facts = append(payerFacts(bankexport.PayeeOf(v.View, v.People, &p)), console.F("Payout", console.Mono(p.ID)))
-			c.Checked = []console.HTML{console.Text("It leaves with the next %v", console.Mono("coffer payment export --tenant "+p.Tenant))}
+			c.Checked = []console.HTML{console.Text("The return goes to the bank with the next payout file, from the bank connection or from %v", console.Mono("coffer payment export --ledger "+p.Tenant))}
 			if p.Out.Batch != 0 {
-				c.Checked = []console.HTML{console.Text("File %v has taken it to the bank", p.Out.Batch)}
+				c.Checked = []console.HTML{console.Text("The return is in payout file %v for the bank", p.Out.Batch)}
 			}
 			v.CheckLeftOut(p.Tenant, p.ID, c)
 			c.Timeline = v.PayoutTimeline(&p)
-			c.Note = "Only the bank’s answer ends it. If it fails or comes back, its line waits again."
+			c.Note = "The return stays open until the bank confirms or rejects it. If it fails or comes back, the original statement line becomes unmatched again."
 			if ofStuck {
 				c.Checked = nil
-				c.Note = console.Text("To stop it, import this as a bank file. Its line then waits again.<br>%v<br>%v",
+				c.Note = console.Text("To cancel this return, save the two lines below as a CSV file and import it as a bank file. The original statement line then becomes unmatched again.<br>%v<br>%v",
 					console.Mono("payout_id,outcome,reference,reason"), console.Mono(p.ID+",returned,stopped-"+p.ID+","))
 			}
 			if p.Held(v.View) {

@@ -34,7 +34,7 @@ func TestAMistypedReferenceSuggestsItsCustomer(t *testing.T) {
 		mistyped(standing), "rent " + standing[2:], standing[:6] + standing[7:], standing[:4] + " 7" + standing[4:], mistyped(deposit) + " 2026-01-05",
 	} {
 		consoletest.BankStates(o.Bank, identity.AEVION, fmt.Sprintf("NEAR%d,%d,KZT,%s", i, 700+i, text))
-		card := dana.Get(consoletest.WaitingPath).Follows(fmt.Sprint("Unmatched credit NEAR", i)).Reads("Suggested ann", "nearly fits their reference RF")
+		card := dana.Get(consoletest.WaitingPath).Follows(fmt.Sprint("Unmatched credit NEAR", i)).Reads("Suggested ann", "near match for their reference RF")
 		suggests(t, card, o.WalletID)
 	}
 	consoletest.BankStates(o.Bank, identity.AEVION, "FAR,800,KZT,RF00123456789\nEURO,800,EUR,"+mistyped(standing))
@@ -64,7 +64,7 @@ func TestAnAccountThatHasPaidBeforeSuggestsItsCustomer(t *testing.T) {
 	pays("MAY", payerIBAN).Lacks("Suggested").Presses("Credit 7.00 KZT", "payee", o.WalletID)
 	timur.Get(consoletest.WaitingPath).Presses("Credit 7.00 KZT").Reads("Credited 7.00 KZT to ann")
 	pays("OTHER", "GB82WEST12345698765432").Lacks("Suggested")
-	pays("JUNE", payerIBAN).Reads("Suggested ann", "has paid in for them before").Presses("Credit 7.00 KZT").Reads("A second person has to agree")
+	pays("JUNE", payerIBAN).Reads("Suggested ann", "received deposits from the payer’s bank account before").Presses("Credit 7.00 KZT").Reads("A second person has to agree")
 	timur.Get(consoletest.WaitingPath).Reads("Credit 7.00 KZT to ann")
 }
 
@@ -74,7 +74,7 @@ func TestAMistypedReferenceSuggestsAPartnerOfQash(t *testing.T) {
 	s := consoletest.PartnerServer{Bank: b, Header: http.Header{"X-Admin-Token": {token}}}
 	partner := s.Postf("/admin/qash/partners", `{"name":"Acme"}`).Data.Partner
 	consoletest.BankStates(b, identity.Qash, "WIRE,5000,COP,"+mistyped(partner.Reference))
-	card := b.Enters(b.Hires("ana", identity.QashOperator)).Get(consoletest.WaitingPath).Reads("Suggested Acme", "nearly fits")
+	card := b.Enters(b.Hires("ana", identity.QashOperator)).Get(consoletest.WaitingPath).Reads("Suggested Acme", "near match")
 	suggests(t, card, partner.ID)
 	card.Presses("Enter 50.00 COP").Reads("Funding: Acme")
 }

@@ -80,7 +80,7 @@ func unclaimedHead(v *console.Visit, m unclaimed.Money) console.Card {
 	}
 	return console.Card{
 		Title: console.Text("Unclaimed money: %v", name), Sum: console.Amount(m.Amount, m.Currency),
-		Asked: console.Text("Nobody can use it, because %v.", m.Cause),
+		Asked: console.Text("Nobody can access this money, because %v.", m.Cause),
 	}
 }
 
@@ -97,10 +97,10 @@ func fillUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card, offer 
 		c.Facts = append(c.Facts, console.F("On hold", console.Sum(m.Amount-m.Free, m.Currency)))
 	}
 	for _, p := range m.Stalled[:min(len(m.Stalled), console.PageRows)] {
-		c.Unusual = append(c.Unusual, console.Text("The owner’s payout %v of %v waits. Reject it to free its money", console.Mono(p.ID), console.Sum(p.Amount, p.Currency)))
+		c.Unusual = append(c.Unusual, console.Text("The owner’s payout %v of %v is still pending. Reject that payout to release the money that it holds", console.Mono(p.ID), console.Sum(p.Amount, p.Currency)))
 	}
 	if len(m.Stalled) > console.PageRows {
-		more := console.Count(len(m.Stalled)-console.PageRows, "more payout of the owner waits", "more payouts of the owner wait")
+		more := console.Count(len(m.Stalled)-console.PageRows, "more payout of the owner is pending", "more payouts of the owner are pending")
 		c.Unusual = append(c.Unusual, console.Text("%v. Reject those above to see the rest", more))
 	}
 	checkUnclaimed(v, m, c)
@@ -111,28 +111,28 @@ func fillUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card, offer 
 			offer(v, m, c)
 		}
 	case payment.LostDebit:
-		c.Unusual = append(c.Unusual, "A debit waits that may have paid this money. Book it here if it has, and otherwise clear its line first")
+		c.Unusual = append(c.Unusual, "An unmatched bank debit may be a payout of this money that was lost when a backup was restored. If it is, book the debit here. If not, resolve that statement line first")
 		offerDebits(v, m, c)
 	case unclaimed.Screening:
 		v.AwaitScreening(c, m.Owner)
 	default:
-		c.BarApproval(console.Text("It cannot leave while %v", hold))
+		c.BarApproval(console.Text("This money cannot be paid out or returned while %v", hold))
 	}
 }
 
 // checkUnclaimed warns both people of what the books cannot decide.
 func checkUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	mayReturn := m.Cause == unclaimed.OwnerSuspended || m.Cause == unclaimed.OwnerUnverified || m.Cause == unclaimed.PartnerSuspended
-	c.Check(mayReturn, "The owner may come back. Let the money leave only if your business with them has ended", "")
+	c.Check(mayReturn, "The owner may come back. Pay the money out only if your business with them has ended", "")
 	restore := payment.RestoreOf(v.View, m.Platform)
 	if restore.Epoch != 0 && m.Exit != unclaimed.ToDonors && m.Exit != unclaimed.ToSponsor {
-		c.Unusual = append(c.Unusual, console.Text("A backup was restored %v. Import the debits of all files sent before that first, because one may have paid this money", v.When(restore.Time)))
+		c.Unusual = append(c.Unusual, console.Text("A backup was restored %v. First import the bank statements that cover all payout files sent before the restore, because one of those files may have paid this money out already", v.When(restore.Time)))
 	}
 }
 
 func offerExit(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	if store.VersionOf(v.View) < unclaimed.Since {
-		c.Note = "It can leave from here once the upgrade is finalized."
+		c.Note = "You can pay out or return this money here once an operator has finalized the cluster’s upgrade."
 		return
 	}
 	switch m.Exit {
@@ -140,14 +140,14 @@ func offerExit(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 		c.Acts = []console.Ask{payoutForm(v, m)}
 	case unclaimed.AsDollars:
 		c.Acts = []console.Ask{payoutForm(v, m)}
-		c.Note = "It is changed one for one, and leaves as dollars. A part of a cent is lost, as in any exchange."
+		c.Note = "The balance is converted 1:1 and paid out in dollars. Fractions of a cent are dropped, as in any exchange."
 	case unclaimed.ToDonors:
 		c.Acts = []console.Ask{returnForm(v, m, "Return to the donors…")}
 		c.Facts = append(c.Facts, console.F("Campaign", console.Mono(ledger.RailOf(m.Account))))
-		c.Note = console.Text("Each donor and pool gets the same part of what it has given. One request covers %v donations.", console.Number(unclaimed.MaxDonations))
+		c.Note = console.Text("Each donor and pool is refunded the same percentage of what they gave. One request refunds up to %v donations.", console.Number(unclaimed.MaxDonations))
 	case unclaimed.ToSponsor:
 		c.Acts = []console.Ask{returnForm(v, m, "Return to the sponsor…")}
-		c.Note = "Or resume the pool."
+		c.Note = "Instead of returning the money to the sponsor, you can resume the paused pool."
 	default: // The surface offers its own act.
 	}
 }

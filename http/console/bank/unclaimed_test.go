@@ -20,7 +20,7 @@ func TestTwoPeoplePayOutWhatADeletedCustomerHasLeft(t *testing.T) {
 		Presses("Pay out the money", "name", "Ann Example", "account", "KZ86 125K ZT50 0410 0101", "note", "Her letter").Reads("Not requested", "check digits").
 		Presses("Pay out the money", "name", "Ann Example", "account", "kz86 125k zt50 0410 0100", "bankCode", "125", "note", "Her letter").
 		Reads("Nothing waits for you", "Waiting for another person")
-	timur.Get(consoletest.WaitingPath).Reads("dana asked today", "Ann Example", "bank code 125", "its owner has left", "Her letter").Lacks("Nobody can use it").
+	timur.Get(consoletest.WaitingPath).Reads("dana asked today", "Ann Example", "bank code 125", "its owner has left", "Her letter").Lacks("Nobody can access this money").
 		Presses("Pay out 10,000.00 KZT").Reads("Approved the payout of 10,000.00 KZT", "to Ann Example")
 
 	var file strings.Builder

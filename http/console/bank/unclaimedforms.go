@@ -59,8 +59,8 @@ func offerDebits(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 		c.Acts = append(c.Acts, debitForm(v, m, u))
 	}
 	if len(debits) > console.PageRows {
-		more := console.Count(len(debits)-console.PageRows, "more debit waits", "more debits wait")
-		c.Unusual = append(c.Unusual, console.Text("%v, but only the largest %v are offered here. Clear those that have not paid this money, and then look here again", more, console.PageRows))
+		more := console.Count(len(debits)-console.PageRows, "more debit is unmatched", "more debits are unmatched")
+		c.Unusual = append(c.Unusual, console.Text("%v, but only the largest %v are offered here. Resolve the debits that are not payouts of this money, and then open this page again", more, console.PageRows))
 	}
 }
 
@@ -96,7 +96,7 @@ func payoutForm(v *console.Visit, m *unclaimed.Money) console.Ask {
 	if m.Platform == identity.Qash {
 		ask.Fields = append(ask.Fields,
 			console.Field{Name: "documentType", Label: "Payee’s document", Hint: "In Colombia: CC, CE, NIT, PA or PPT.", Optional: true, InRow: true},
-			console.Field{Name: "documentNumber", Label: "Its number", Optional: true, InRow: true},
+			console.Field{Name: "documentNumber", Label: "Document number", Optional: true, InRow: true},
 		)
 	}
 	ask.Fields = append(ask.Fields, console.AddressFields("address")...)
@@ -131,7 +131,7 @@ func (in *unclaimedPayout) Check() *api.Violation {
 	case in.Amount < 1:
 		return &api.Violation{Field: "amount", Reason: "must be above zero"}
 	case err == nil && !isIBAN && in.BIC+in.BankCode == "" && in.Debit == "":
-		return &api.Violation{Field: "bic", Reason: "or the bank’s national code must be given, unless the account is an IBAN"}
+		return &api.Violation{Field: "bic", Reason: "is required unless you enter the bank’s national code, or the account is an IBAN"}
 	}
 	return checkPayee(in.Name, in.Account, in.BIC)
 }

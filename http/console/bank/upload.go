@@ -38,7 +38,7 @@ func uploadForm(v *console.Visit) console.Form {
 	}
 	return console.Form{Path: bankFilesPath, Button: "Preview", Fields: []console.Field{
 		{Name: "tenant", Label: "Bank account", Choices: accounts},
-		{Name: "columns", Label: "Columns", Optional: true, Hint: "Only for a bank’s own CSV whose columns were not named before, as in date=Booking date,amount=Amount."},
+		{Name: "columns", Label: "Columns", Optional: true, Hint: "Needed only the first time that you import a bank’s own CSV layout. Say which column holds what, for example: date=Booking date,amount=Amount."},
 		{Name: "file", Label: "File", Type: "file", Hint: fmt.Sprintf("Up to %d MiB. The preview books nothing.", statement.MaxBytes>>20)},
 	}}
 }
@@ -131,13 +131,13 @@ type limitedBuffer struct{ bytes.Buffer }
 
 func (b *limitedBuffer) Write(p []byte) (int, error) {
 	if b.Len()+len(p) > maxPackedBytes {
-		return 0, bankimport.ErrFile.With(fsm.Text("reason", fmt.Sprintf("the console takes %d MiB once compressed: use coffer payment import", maxPackedBytes>>20)))
+		return 0, bankimport.ErrFile.With(fsm.Text("reason", fmt.Sprintf("the file is larger than %d MiB after compression, which is the console’s limit: ask an operator to import it with coffer payment import", maxPackedBytes>>20)))
 	}
 	return b.Buffer.Write(p)
 }
 
 // errGone means that the chunks of an upload were removed, which happens after nine days.
-var errGone = bankimport.ErrFile.With(fsm.Text("reason", "the file is no longer stored: upload it again"))
+var errGone = bankimport.ErrFile.With(fsm.Text("reason", "the uploaded file is no longer stored, because uploads are removed after nine days: upload it again"))
 
 // openUpload returns a request for the import of a file that was kept.
 func openUpload(ctx context.Context, c *console.Console, file *payment.WantedFile, upload screening.Bundle) (bankimport.Request, error) {
@@ -188,7 +188,7 @@ func (f *files) previewAgain(v *console.Visit) (api.Responder, error) {
 // refusalNotice says why a file was not taken, in the words of the command line.
 func refusalNotice(v *console.Visit, err error) console.Notice {
 	if _, tooLarge := errors.AsType[*http.MaxBytesError](err); tooLarge {
-		err = bankimport.ErrFile.With(fsm.Text("reason", fmt.Sprintf("the file has more than %d MiB", statement.MaxBytes>>20)))
+		err = bankimport.ErrFile.With(fsm.Text("reason", fmt.Sprintf("the file is larger than the limit of %d MiB: download shorter periods from the bank, and import them one by one", statement.MaxBytes>>20)))
 	}
 	refusal, refused := fsm.AsRejection(err)
 	if !refused || !bankimport.ErrFile.Is(err) {
@@ -200,11 +200,11 @@ func refusalNotice(v *console.Visit, err error) console.Notice {
 	if at.Text != "" {
 		text = at.Text + ": " + text
 	}
-	return console.Notice{Tone: console.Failed, Title: "Nothing was taken from the file", Text: console.Plain(text)}
+	return console.Notice{Tone: console.Failed, Title: "The file was not imported", Text: console.Plain(text)}
 }
 
 // fieldsForFlags words a refusal of the command line for the form.
-var fieldsForFlags = strings.NewReplacer("see --tenant", "check which bank account you have chosen", "--columns", "the field Columns")
+var fieldsForFlags = strings.NewReplacer("choose the right ledger with --ledger NAME", "check which bank account you have chosen", "--columns", "the field Columns")
 
 func refusalPage(v *console.Visit, err error, form console.Form) (int, console.Content) {
 	return http.StatusUnprocessableEntity, console.Content{Headline: "This file would be refused", Blocks: []console.Block{refusalNotice(v, err), form}}
@@ -213,14 +213,14 @@ func refusalPage(v *console.Visit, err error, form console.Form) (int, console.C
 func (f *files) previewPage(v *console.Visit, found *trial, upload screening.Bundle) console.Content {
 	page := console.Content{
 		Headline: console.Count(int(found.result.New), "line", "lines") + " would be booked", Blocks: resultBlocks(&found.result, wouldWords),
-		Lead: console.Text("Nothing has changed. A treasurer imports the file here, or an operator with %v.", console.Mono("coffer payment import --tenant "+found.file.Tenant+" FILE")),
+		Lead: console.Text("This is a preview, and nothing has been booked. A treasurer can import the file here, or an operator can run %v.", console.Mono("coffer payment import --ledger "+found.file.Tenant+" FILE")),
 	}
 	subject := payment.FileSubject(found.file.Tenant, found.file.SHA256)
 	if !tasks.May(v, payment.AllowFile) {
 		page.Blocks = append(page.Blocks, console.Paragraph(console.Link(bankFilesPath, "Back")))
 		return page
 	}
-	page.Lead = "Nothing has changed."
+	page.Lead = "This is a preview, and nothing has been booked."
 	if tasks.IsAsked(v, subject) {
 		page.Blocks = append(page.Blocks, tasks.Blocks(v, subject)...)
 		return page
@@ -246,10 +246,10 @@ func fillUpload(v *console.Visit, t *clerk.Task, c *console.Card) {
 	}
 	c.Blocks = planBlocks(v, file.Tenant, file.SHA256, file.Plan, 0, cardRows)
 	c.Facts = append(c.Facts,
-		console.F("Now", console.Link(path+"/preview", "See what it would book")),
+		console.F("Now", console.Link(path+"/preview", "See what the file would book")),
 		console.F("Columns", file.Columns),
 	)
-	c.Check(t.Seen != "", console.Text("At the upload: %v", v.People.Text(t.Seen)), "")
-	c.Check(file.Outcomes+file.Reports > 0, "It settles payouts or fails them. If the bank pays one that the file fails, the money leaves twice", "")
-	c.Check(true, "Anybody can write such a file. Compare its lines with what the bank itself shows you", "")
+	c.Check(t.Seen != "", console.Text("Preview when the file was uploaded: %v", v.People.Text(t.Seen)), "")
+	c.Check(file.Outcomes+file.Reports > 0, "This file marks payouts as paid or failed. A failed payout is refunded to its account, so if the bank pays it anyway, you lose that amount. Check the failed payouts with the bank", "")
+	c.Check(true, "Coffer cannot verify that an uploaded file comes from the bank. Before you approve, compare its lines with your online banking", "")
 }
