@@ -81,7 +81,7 @@ func TestAnAccountantReadsEntriesWithoutNamesAndWithoutButtons(t *testing.T) {
 	c.Get("/console/ledgers").Reads("aevion", "qash", "vaultspay", "virtuoz")
 	b.Enters(b.Hires("dana", identity.Auditor)).Get("/console/books?ledger=virtuoz").Reads("There is no such page")
 	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console/books").Reads("for another role")
-	c.Get("/console/books").Follows("Safeguarding").Reads("No bank has stated a balance")
+	c.Get("/console/books").Follows("Safeguarding").Reads("No imported bank statement has a balance")
 }
 
 func TestARefusalNamesTheAuditorOnlyForWhatAnAuditorMayDo(t *testing.T) {

@@ -84,11 +84,11 @@ func download(v *console.Visit, r books.Request) (api.Responder, error) {
 			refusal, _ := fsm.AsRejection(err)
 			reason, _ := refusal.Detail("reason")
 			return v.Answer(http.StatusConflict, console.Content{
-				Headline: "The statement does not fit this format", Lead: console.Text("The format %v.", reason.Text),
+				Headline: "The account statement cannot be exported in this format", Lead: console.Text("The format %v.", reason.Text),
 			}).Respond(v.Call, w)
 		}
 		if _, refused := fsm.AsRejection(err); refused { // No byte was sent yet.
-			return v.Refused("The file cannot be made", err).Respond(v.Call, w)
+			return v.Refused("The download could not be created", err).Respond(v.Call, w)
 		}
 		return err
 	}), err
@@ -114,11 +114,11 @@ func statementFiles(v *console.Visit, a *ledger.Account, from, to ledger.Day) []
 		}
 	}
 	if through.Choices == nil {
-		return append(blocks, console.Paragraph(console.Quiet("Once a period of this account is closed, its closing balance has a proof.")))
+		return append(blocks, console.Paragraph(console.Quiet("After an accounting period is closed, you can download a cryptographic proof of this account’s closing balance here.")))
 	}
 	slices.Reverse(through.Choices)
 	return append(blocks, console.Form{Path: v.StatementPath(a) + "/proof", Get: true, Fields: []console.Field{through}, Button: "Download proof"},
-		console.Paragraph(console.Quiet(console.Text("Whoever has the file checks it without a node: %v", console.Mono("coffer verify balance FILE")))))
+		console.Paragraph(console.Quiet(console.Text("Anyone can verify the proof file offline, without access to this installation: %v", console.Mono("coffer verify balance FILE")))))
 }
 
 // walletFiles is the section with the files of a customer's wallet, or nothing while history is being indexed.
@@ -148,7 +148,7 @@ func balanceProver(prover *books.Prover) func(*console.Visit) (api.Responder, er
 			return nil, console.ErrNotFound
 		}
 		if books.ErrPending.Is(err) {
-			return v.NotDone("No signed checkpoint covers this closing yet", console.Path("ledgers", name, "accounts", account), err), nil
+			return v.NotDone("The proof is not ready, because no signed checkpoint includes this period’s closing yet. Try again shortly", console.Path("ledgers", name, "accounts", account), err), nil
 		}
 		return api.Flow{
 			Media: "application/json", Name: strings.Join([]string{"proof", name, strings.ReplaceAll(account, ":", "-"), through.String()}, "-") + ".json",

@@ -133,7 +133,7 @@ func (p *financialPage) content(v *console.Visit) console.Content {
 		content.Lead = console.Text("Period: %v. %v", p.period, content.Lead)
 	}
 	if p.financialLines.addedUp != 0 {
-		content.Lead += console.Text(" Added up %v.", v.When(p.financialLines.addedUp))
+		content.Lead += console.Text(" Calculated %v.", v.When(p.financialLines.addedUp))
 	}
 	if p.pending || p.renewing {
 		content.Live = 2 * time.Second
@@ -150,16 +150,16 @@ func (p *financialPage) sections(v *console.Visit) (blocks []console.Block) {
 	switch {
 	case errors.Is(p.failure, books.ErrBound):
 		return []console.Block{console.Notice{
-			Tone: console.LookAt, Title: "There are too many accounts for a page", Text: "The downloads below cover all of them.",
+			Tone: console.LookAt, Title: "There are too many accounts for a page", Text: "Download the report below, which includes all accounts.",
 		}}
 	case p.failure != nil:
-		return []console.Block{console.Notice{Tone: console.LookAt, Title: "A sum is too large", Text: "It exceeds 2^63−1 minor units."}}
+		return []console.Block{console.Notice{Tone: console.LookAt, Title: "A sum is too large", Text: "A total in this report exceeds the largest amount that Coffer can represent (2^63−1 minor units, such as cents), so the report cannot be shown."}}
 	case p.pending:
 		return []console.Block{console.Table{Empty: "The accounts are being added up."}}
 	case p.unlisted > 0:
 		blocks = append(blocks, console.Notice{
 			Tone: console.LookAt, Title: console.Count(p.unlisted, "account is", "accounts are") + " not listed",
-			Text: "The totals include them. Group by fewer segments, or download the statement.",
+			Text: "The totals include the unlisted accounts. To see everything, choose fewer segments under “Group by”, or download the report.",
 		})
 	}
 	var titles []string

@@ -25,7 +25,7 @@ func showPeriods(v *console.Visit, checks *closingChecks) (console.Content, erro
 		return beingIndexed(), err
 	}
 	content := console.Content{
-		Headline: "Closed periods", Lead: "Nothing is dated into a closed period, and each of its closing balances has a proof.",
+		Headline: "Closed periods", Lead: "No transaction can have a value date in a closed period. You can download a cryptographic proof of each account’s closing balance.",
 		Blocks: []console.Block{bookLinks(v, books.Scope{Ledger: c.Ledger, From: c.From, To: c.To}), v.Filter(withEmptyLedgers(v, c.fields[0]))},
 	}
 	if c.Ledger == "" {
@@ -87,17 +87,17 @@ func lockTable(v *console.Visit) console.Table {
 func periodTable(v *console.Visit, name string) (table console.Table, hashing bool) {
 	table = console.Table{
 		Columns: []console.Column{
-			console.Main("Through"), console.State("Closed"), console.Numeric("Accounts"), console.Free("Root"),
-			console.Numeric("On the chain"),
+			console.Main("Through"), console.State("Closed"), console.Numeric("Accounts"), console.Free("Merkle root"),
+			console.Numeric("Hash chain entry"),
 		},
-		Empty: "There is none yet.",
+		Empty: "No period has been closed yet.",
 	}
 	var periods []book.Period
 	periods, table.Next = console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, book.Period] {
 		return book.Periods(v.View, name, after)
 	})
 	for _, p := range periods {
-		root, entry := console.Quiet("The balances are being hashed"), console.HTML("")
+		root, entry := console.Quiet("The hash of the closing balances is being calculated"), console.HTML("")
 		hashing = hashing || p.Height == 0
 		if p.Height != 0 {
 			root = console.Mono(p.Root)
@@ -133,11 +133,11 @@ func closingForm(v *console.Visit, c *bookChoice, closed ledger.Day) (form conso
 
 func closingAsk(v *console.Visit, c *bookChoice, through ledger.Day) console.Ask {
 	question := console.Text(
-		"<b>This cannot be undone.</b> Nothing in %v can be dated on or before %v afterwards. The closing goes into the audit log under your name.",
+		"<b>This cannot be undone.</b> Afterwards, no transaction in ledger %v can be booked with a value date on or before %v. The closing goes into the audit log under your name.",
 		c.label, through,
 	)
 	if l, _ := book.Find(v.View, c.Ledger); l.BuiltIn() {
-		question += console.Text(" The time zone of all built-in ledgers stays %v from then on.", l.Zone)
+		question += console.Text(" Closing also fixes the time zone of all the payment APIs’ built-in ledgers as %v, permanently.", l.Zone)
 	}
 	return console.Ask{
 		Question: question, Button: "Close " + c.Ledger + " through " + through.String(), Grave: true,

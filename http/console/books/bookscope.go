@@ -125,7 +125,7 @@ func bookFilter(v *console.Visit, c *bookChoice, more ...console.Field) []consol
 	}))}
 	unseen := unseenAPIs(v)
 	if c.Ledger == "" && len(unseen) > 0 {
-		blocks = append(blocks, console.Paragraph(console.Quiet("The ledgers of "+english.WordSeries(unseen, "and")+" are left out. Only an accountant reads them here.")))
+		blocks = append(blocks, console.Paragraph(console.Quiet("The ledgers of "+english.WordSeries(unseen, "and")+" are not included. You need the accountant role to see them here.")))
 	}
 	return blocks
 }

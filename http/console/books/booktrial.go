@@ -94,12 +94,12 @@ func trialContent(v *console.Visit, p *trialPage, tooLarge bool) console.Content
 		return content
 	}
 	content.Headline += " of " + p.label + ", " + p.period()
-	content.Lead = "Debits are positive: opening plus debits less credits is closing."
+	content.Lead = "Debit balances are positive, and credit balances are negative. Closing balance = opening balance + debits − credits."
 	if through := ledger.LockOf(v.View, p.Ledger).Through; through != 0 {
 		content.Lead += console.Text(" The ledger is closed through %v.", valueDate(through))
 	}
 	if p.addedUp != 0 {
-		content.Lead += console.Text(" Added up %v.", v.When(p.addedUp))
+		content.Lead += console.Text(" Calculated %v.", v.When(p.addedUp))
 	}
 	if p.pending || p.renewing {
 		content.Live = 2 * time.Second
@@ -110,7 +110,7 @@ func trialContent(v *console.Visit, p *trialPage, tooLarge bool) console.Content
 		accounts.Note = console.Link(console.WithQuery(console.Path("books"), scopeQuery(p.Scope)), "All accounts")
 	}
 	content.Blocks = append(content.Blocks, accounts,
-		console.Section{Title: "Totals", Note: "Of all accounts, also those not shown here", Blocks: []console.Block{trialTotals(v, &p.bookChoice)}},
+		console.Section{Title: "Totals", Note: "Of all accounts, including those not shown on this page", Blocks: []console.Block{trialTotals(v, &p.bookChoice)}},
 		console.Titled("Downloads", reportLinks(p.Scope, p.Depth)))
 	return content
 }
@@ -119,7 +119,7 @@ func trialBlocks(v *console.Visit, p *trialPage, tooLarge bool) (blocks []consol
 	if tooLarge {
 		return []console.Block{console.Notice{
 			Tone: console.LookAt, Title: "A sum is too large",
-			Text: "It exceeds 2^63−1 minor units. Choose a shorter period, or each account.",
+			Text: "A total exceeds the largest amount that Coffer can represent (2^63−1 minor units, such as cents). Choose a shorter period, or “Each account” under “Group by”.",
 		}}
 	}
 	table := console.Table{
@@ -127,7 +127,7 @@ func trialBlocks(v *console.Visit, p *trialPage, tooLarge bool) (blocks []consol
 			console.Main("Name"), console.State("Type"), console.Numeric("Opening"), console.Numeric("Debits"),
 			console.Numeric("Credits"), console.Amounts("Closing"),
 		},
-		Empty: "No account has a balance or a line in this period.",
+		Empty: "No account has a balance or a posting in this period.",
 	}
 	if p.pending {
 		return []console.Block{console.Table{Empty: "The accounts are being added up."}}
@@ -137,14 +137,14 @@ func trialBlocks(v *console.Visit, p *trialPage, tooLarge bool) (blocks []consol
 		whole := console.Link(reportPath(p.Scope, books.TrialBalanceReport, "csv", asked.Depth), "Download the sums as CSV")
 		blocks = append(blocks, console.Notice{
 			Tone: "", Title: "The accounts are listed one by one",
-			Text: console.Text("A page adds up at most %v accounts. %v", console.Number(maxInKeptTrial), whole),
+			Text: console.Text("This page cannot group more than %v accounts into subtotals. %v", console.Number(maxInKeptTrial), whole),
 		})
 	}
 	if p.Cut {
-		table.Empty = "None of them has a balance or a line in this period."
+		table.Empty = "None of the accounts read for this page has a balance or a posting in this period."
 		blocks = append(blocks, console.Notice{
-			Tone: console.LookAt, Title: "This page has stopped after " + console.Number(maxInTrial) + " accounts",
-			Text: "The next page goes on from there, and the download below has all of them.",
+			Tone: console.LookAt, Title: "This page covers only " + console.Number(maxInTrial) + " accounts",
+			Text: "The next page continues with the following accounts. The download below includes all accounts.",
 		})
 	}
 	for _, row := range p.Rows {

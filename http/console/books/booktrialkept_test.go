@@ -40,6 +40,6 @@ func TestATrialBalanceAddsUpMoreAccountsThanARequestReads(t *testing.T) {
 			time.Sleep(10 * time.Millisecond)
 			page = olga.Get(path)
 		}
-		page.Reads("Added up", "customers:", sum).Lacks("one by one", "customers:0")
+		page.Reads("Calculated", "customers:", sum).Lacks("one by one", "customers:0")
 	}
 }

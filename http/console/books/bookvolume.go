@@ -17,7 +17,7 @@ import (
 // maxTurnovers bounds the sums, one for each ledger, currency and day, that a page reads.
 const maxTurnovers = 100_000
 
-var tooManySums = console.Notice{Tone: console.LookAt, Title: "This is too much for one page", Text: "Choose one ledger or a shorter period."}
+var tooManySums = console.Notice{Tone: console.LookAt, Title: "The selection has too much data for one page", Text: "Choose one ledger or a shorter period."}
 
 // turnover is volume and fees. Over many ledgers and days they may need more than 64 bits.
 type turnover struct{ volume, fees big.Int }
@@ -107,7 +107,7 @@ func showVolume(v *console.Visit) (console.Content, error) {
 		return content, nil
 	}
 	content.Headline += " of " + c.label + ", " + c.period()
-	content.Lead = "Volume is the sum of all debits. Fees are what the accounts of fees have gained; in a created ledger, all accounts of revenue."
+	content.Lead = "Volume is the sum of all debits. Fees are the net income on the fee accounts or, in a ledger of the ledger API, on all revenue accounts."
 	all, complete := turnovers(v, c.Scope, c.ledgers)
 	if !complete {
 		content.Blocks = append(content.Blocks, tooManySums)

@@ -41,11 +41,11 @@ func (c *closingChecks) section(v *console.Visit, name string, through ledger.Da
 	}
 	api := safeguarding.BankTenant(l)
 	if api != l.Name {
-		section.Note = "For the bank account that all partners of its API share"
+		section.Note = "These checks cover the bank account that all partners of this ledger’s API share"
 	}
 	waiting, complete := safeguarding.WaitingThrough(v.View, api, through, safeguarding.MaxWaitingLines)
 	table := console.Table{Columns: []console.Column{console.Main("Check"), {Head: "Result", Class: "free state"}}}
-	table.Add(underlined(waitingLinesPath(v, api, through), "Waiting lines"), waitingResult(waiting, complete))
+	table.Add(underlined(waitingLinesPath(v, api, through), "Unmatched lines"), waitingResult(waiting, complete))
 	if !slices.Contains(payment.BankTenants(v.View), api) {
 		section.Blocks = []console.Block{table, console.Paragraph("No bank account is set for this ledger, so there is no statement to compare it with.")}
 		return section, false
@@ -109,9 +109,9 @@ func statementsPath(v *console.Visit, through ledger.Day) string {
 func waitingResult(count int, complete bool) console.HTML {
 	switch {
 	case !complete:
-		return console.Look("More than " + console.Number(safeguarding.MaxWaitingLines) + " lines wait, some perhaps from later days")
+		return console.Look("More than " + console.Number(safeguarding.MaxWaitingLines) + " statement lines are unmatched; some may be dated after this day")
 	case count > 0:
-		return console.Look(console.Count(count, "line up to this day waits", "lines up to this day wait") + " for a decision")
+		return console.Look(console.Count(count, "statement line up to this day is", "statement lines up to this day are") + " still unmatched")
 	}
 	return "None up to this day"
 }
@@ -126,14 +126,14 @@ func differenceResult(all []safeguarding.LatestItem) (lines console.HTML) {
 		line := console.Text("None in %v on %v", s.Currency, day)
 		switch {
 		case s.IsHeldInDollars():
-			line = console.Plain(s.Currency + " counts against the dollars")
+			line = console.Plain(s.Currency + " is included in the comparison for US dollars")
 		case s.Bank == nil:
-			line = console.Look("Unknown in " + s.Currency + ", without a statement")
+			line = console.Look("Unknown in " + s.Currency + ", because there is no bank statement")
 		case s.Differs():
 			line = console.Fail(console.Text("%v on %v", console.Sum(*s.Difference, s.Currency), day))
 		}
 		if s.WasShort() {
-			line += console.Text(". %v", console.Fail("The bank held "+console.Sum(*s.Shortfall, s.Currency)+" less than was owed"))
+			line += console.Text(". %v", console.Fail("The bank held "+console.Sum(*s.Shortfall, s.Currency)+" less than was owed to customers"))
 		}
 		lines += console.Text("<div>%v</div>", line)
 	}

@@ -52,7 +52,7 @@ func showReversal(v ledgerVisit) (console.Content, error) {
 	original := book.TransactionOf(v.View, &f)
 	page := console.Content{Headline: "Reversal in " + v.books.Name, Lead: console.Text("%v: %v", v.link(), transactionLink(v.Visit, original.ID))}
 	if original.ReversedBy != "" {
-		page.Blocks = []console.Block{console.Paragraph(console.Text("%v has reversed it.", transactionLink(v.Visit, original.ReversedBy)))}
+		page.Blocks = []console.Block{console.Paragraph(console.Text("This transaction has already been reversed by %v.", transactionLink(v.Visit, original.ReversedBy)))}
 		return page, nil
 	}
 	draft, date, err := v.datedDraft()
@@ -83,9 +83,9 @@ func (v ledgerVisit) datedDraft() (book.Draft, console.Field, error) {
 	switch {
 	case field.Wrong != "":
 	case day > today:
-		field.Wrong = "This is after today in the ledger’s time zone."
+		field.Wrong = "This date is in the future in the ledger’s time zone. Choose today or an earlier day."
 	case day <= locked:
-		field.Wrong = "The books are closed through " + locked.String() + "."
+		field.Wrong = "The books are closed through " + locked.String() + ". Choose a later date."
 	default:
 		field.Value = day.String()
 	}
@@ -103,9 +103,9 @@ func (v ledgerVisit) typedPosting() (book.Posting, []console.Field) {
 	switch {
 	case from.ID == "" || to.ID == "" || amount.Value == "":
 	case from.ID == to.ID:
-		credit.Wrong = "This is the debit account too."
+		credit.Wrong = "The credit account must be different from the debit account."
 	case from.Currency != to.Currency:
-		credit.Wrong = "This is in " + to.Currency + ", and the debit account in " + from.Currency + "."
+		credit.Wrong = "This account is in " + to.Currency + ", but the debit account is in " + from.Currency + ". Both must have the same currency."
 	default:
 		posting.Amount, amount.Wrong = v.readAmount(amount.Value, from.Currency)
 	}
@@ -119,9 +119,9 @@ func (v ledgerVisit) readAmount(text, currency string) (amount ledger.Amount, wr
 	case err != nil:
 		return 0, "This " + err.Error() + "."
 	case units == 0:
-		return 0, "This must be above zero."
+		return 0, "The amount must be above zero."
 	case ledger.Amount(units) > ledger.MaxAmount:
-		return 0, "This is too large."
+		return 0, "The amount is too large."
 	}
 	return ledger.Amount(units), ""
 }
@@ -142,7 +142,7 @@ func (v ledgerVisit) accountField(name, label string) (console.Field, ledger.Acc
 // confirmation shows what a task would book, above the form that asks for it.
 func (v ledgerVisit) confirmation(t clerk.Task, postings []book.Posting) console.Block {
 	if !tasks.May(v.Visit, book.Post) {
-		return console.Paragraph("An accountant can book it while the setting COFFER_STAFF_TASKS is on.")
+		return console.Paragraph("Only an accountant can book this entry, and only after an operator has set COFFER_STAFF_TASKS to 1.")
 	}
 	blocks, sum, e := tasks.Preview(v.Visit, t)
 	section := console.Titled("What will be booked", blocks...)
@@ -152,7 +152,7 @@ func (v ledgerVisit) confirmation(t clerk.Task, postings []book.Posting) console
 	for _, warning := range postingWarnings(v.View, v.books.Name, e) {
 		section.Blocks = append(section.Blocks, console.Notice{Tone: console.LookAt, Title: "Look at this first", Text: warning + "."})
 	}
-	why := console.Field{Name: "note", Label: "Description", Hint: "It stands on the accounts’ statements, and in the audit log."}
+	why := console.Field{Name: "note", Label: "Description", Hint: "The description appears on the statements of the accounts, and in the audit log."}
 	ask := tasks.AskAt(v.Visit, formsPath+"/correction", "", t, sum, why)
 	ask.Then = console.Path("ledgers", v.books.Name, "accounts", postings[0].Debit)
 	section.Blocks = append(section.Blocks, v.Confirm(ask, console.Path("ledgers", v.books.Name)))

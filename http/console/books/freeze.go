@@ -53,7 +53,7 @@ func stopNotices(v *console.Visit, a *ledger.Account) (notices []console.Block) 
 			continue
 		}
 		link := console.Link(console.Path("cases", c.ID), "Open the case")
-		notices = append(notices, console.Notice{Tone: console.LookAt, Title: "Screening stops this account", Text: console.Text("Only a decision on its case ends that. %v", link)})
+		notices = append(notices, console.Notice{Tone: console.LookAt, Title: "This account is on sanctions hold", Text: console.Text("The hold ends only when a screening officer clears or releases the case. %v", link)})
 	}
 	return notices
 }
@@ -65,7 +65,7 @@ func isFreezeListed(v *console.Visit) bool {
 
 // showFreeze answers: is this account frozen? It is for screening officers, who cannot open the ledgers.
 func showFreeze(v *console.Visit) (console.Content, error) {
-	page := console.Content{Headline: "Freeze an account", Lead: "This is for the accounts of created ledgers."}
+	page := console.Content{Headline: "Freeze an account", Lead: "Here you can freeze accounts in ledgers of the ledger API, but not the wallets of the payment APIs."}
 	chosen, l := ledgerToFreezeIn(v)
 	switch {
 	case chosen.Value == "":
@@ -95,7 +95,7 @@ func ledgerToFreezeIn(v *console.Visit) (console.Field, book.Ledger) {
 	field.Value = cmp.Or(v.Param("ledger"), string(created[0].ID))
 	l, found := book.Find(v.View, field.Value)
 	if !found || l.BuiltIn() {
-		field.Wrong = "No created ledger has this name."
+		field.Wrong = "The ledger API has no ledger with this name."
 		return field, book.Ledger{}
 	}
 	if next == nil {

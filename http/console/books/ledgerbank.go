@@ -57,8 +57,8 @@ func (kept *keptReconciliations) showBank(v ledgerVisit) (console.Content, error
 		Blocks: slices.Concat(bankNotices(known.Value), v.reconciliation(known), []console.Block{v.boundAccounts(&bank)}),
 		Aside: console.Facts{
 			console.F("Holder", binding.Account.Name), console.F("Account", console.Mono(binding.Account.Number)), console.F("BIC", binding.Account.BIC),
-			console.F("Safeguarded", cmp.Or(strings.Join(bank.Safeguard, ", "), "All liabilities")), console.F("Bound", v.Day(bank.BoundAt)),
-			console.F("To change the terms", console.Mono("coffer payment bind")),
+			console.F("Safeguarded", cmp.Or(strings.Join(bank.Safeguard, ", "), "All liabilities")), console.F("Added", v.Day(bank.BoundAt)),
+			console.F("To change these settings", console.Mono("coffer payment bind")),
 		},
 	}
 	if known.Pending || known.Renewing {
@@ -112,7 +112,7 @@ func latestItemFacts(s *safeguarding.LatestItem) console.Facts {
 		return console.F(label, console.Amount(*amount, s.Currency))
 	}
 	return console.Facts{
-		console.F("Result", bankResult(s)), fact("At the bank", s.Bank), fact("In the books", s.Books), fact("Of that owed", &s.Owed), fact("Of that own", &s.Own),
+		console.F("Result", bankResult(s)), fact("At the bank", s.Bank), fact("In the books", s.Books), fact("Of which owed to customers", &s.Owed), fact("Of which own money", &s.Own),
 		fact("Unmatched", &s.Unmatched), fact("In transit", &s.InTransit), fact("Difference", s.Difference),
 	}
 }
@@ -123,7 +123,7 @@ func (v ledgerVisit) boundAccounts(bank *book.Bank) console.Block {
 		a, _ := ledger.Get(v.View, bound.ID)
 		table.Add(statementLink(v.Visit, a.ID), console.Amount(bound.DailyLimit, a.Currency), console.Amount(a.Signed(a.Balance()), a.Currency))
 	}
-	return console.Section{Title: "Bound accounts", Note: "Payouts above the limit wait for an approval", Blocks: []console.Block{table}}
+	return console.Section{Title: "Accounts that mirror the bank account", Note: "Payouts that exceed the daily limit need approval", Blocks: []console.Block{table}}
 }
 
 // statusField chooses one of some statuses, or all.

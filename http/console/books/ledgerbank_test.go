@@ -50,7 +50,7 @@ func TestALedgersBankPagesFitAndKeepTextsAsTexts(t *testing.T) {
 	for _, step := range []struct{ link, says, name string }{
 		{"Bank account", "Reconciliation in EUR", "ledger-bank"},
 		{"Bank lines", "Bob Example", "ledger-lines"},
-		{"Credit B2", "To decide it", "ledger-line"},
+		{"Credit B2", "How to resolve this line", "ledger-line"},
 		{"Payouts", "pay-3", "ledger-payouts"},
 		{"pay-2", pagetest.Hostile, "ledger-payout"},
 	} {
@@ -65,7 +65,7 @@ func TestTheQueueLeadsToWhatWaitsInALedger(t *testing.T) {
 	c := s.Enters(s.Hires("dana", identity.MoneyAdmin))
 	whenCompared(c, shopPath+"/bank").Reads("Covered At the bank 97.00 EUR In the books 90.00 EUR", "Unmatched 7.00 EUR", "bank 20.00 EUR 90.00 EUR", "All liabilities")
 	queue := c.Get("/console/waiting").Reads("Nothing waits for you")
-	line := queue.Follows("Waiting bank lines of shop").Follows("Show them").Lacks("Credit B1").Follows("Credit B2")
+	line := queue.Follows("Unmatched bank lines of shop").Follows("Show them").Lacks("Credit B1").Follows("Credit B2")
 	id := path.Base(line.Path)
 	line.Reads("Payer Bob Example", "It names no payout, transaction or account", "/bank/lines/"+id+"/book", "coffer payment dismiss "+id)
 	payout := queue.Follows("Requested payouts of shop").Follows("Show them").Lacks("pay-1").Follows("pay-2").Reads("coffer payment approve " + s.requested)
@@ -75,18 +75,18 @@ func TestTheQueueLeadsToWhatWaitsInALedger(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.Get("/console/waiting").Lacks("of shop")
-	c.Get(line.Path).Lacks("To decide it").Follows("customers:ann").Reads("+7.00 EUR")
+	c.Get(line.Path).Lacks("How to resolve this line").Follows("customers:ann").Reads("+7.00 EUR")
 	c.Get(payout.Path).Reads("with the next batch").Lacks("payment approve")
 	whenCompared(c, shopPath+"/bank").Reads("In the books 97.00 EUR", "Unmatched 0.00 EUR")
 	s.Send(http.MethodPatch, s.Key, "/ledger/v1/accounts/customers:ann", object{"status": "frozen"})
-	c.Get(payout.Path).Reads("while its account is frozen", "coffer payment reject")
+	c.Get(payout.Path).Reads("while the account that it debits is frozen", "coffer payment reject")
 }
 
 func TestALedgersPayoutsAreListedByStatusAndLeadToTheirLines(t *testing.T) {
 	s := openBoundShop(t)
 	c := s.Enters(s.Hires("dana", identity.Auditor))
 	c.Get(shopPath + "/payouts?status=cancelled").Reads("pay-3").Lacks("pay-1")
-	c.Get(shopPath + "/payouts?status=failed").Reads("There is no such payout")
+	c.Get(shopPath + "/payouts?status=failed").Reads("No payouts match this filter")
 	c.Get(shopPath+"/payouts?status=settled").Follows("pay-1").Follows("Entry").Follows("Debit B3").Follows("pay-1").Reads("Settled", "Batch 1").Lacks("What comes next")
 	for i := range console.PageRows {
 		s.PaysOut(fmt.Sprint("later-", i), "Ann Example", 1)
@@ -125,8 +125,8 @@ func TestOnlyWhoSeesALedgerFindsItsBankAccount(t *testing.T) {
 func TestABoundLedgerIsAmongTheBankAccountsOfTheBooks(t *testing.T) {
 	s := openBoundShop(t)
 	c := s.Enters(s.Hires("wanda", identity.Accountant, identity.OnCall))
-	whenCompared(c, "/console").Follows("shop, EUR").Reads("Between the bank and shop, in EUR").Follows("shop").Reads("Bank account of shop")
+	whenCompared(c, "/console").Follows("shop, EUR").Reads("Reconciling items between the bank and shop, in EUR").Follows("shop").Reads("Bank account of shop")
 	whenCompared(c, "/console/books/periods?ledger=shop&through=2026-03-03").Lacks("no bank account", "all partners").
-		Reads("1 line up to this day waits", "None in EUR on 2026-03-03", "None is missing").Follows("Waiting lines").Reads("Credit B2")
+		Reads("1 statement line up to this day is still unmatched", "None in EUR on 2026-03-03", "None is missing").Follows("Unmatched lines").Reads("Credit B2")
 	c.Get("/console/bank-files").Reads("shop, "+consoletest.ShopIBAN, "97.00 EUR")
 }

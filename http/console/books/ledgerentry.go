@@ -27,7 +27,7 @@ func closingEntry(f *ledger.Fact) console.Content {
 		Headline: "Closing of " + name + " through " + through,
 		Aside: console.Facts{
 			console.F("Ledger", console.Link(console.Path("ledgers", name), name)),
-			console.F("Root of its balances", console.Mono(f.PrivateText("root"))), console.F("Ledger entry", console.Mono(f.ID)),
+			console.F("Merkle root of the closing balances", console.Mono(f.PrivateText("root"))), console.F("Ledger entry", console.Mono(f.ID)),
 		},
 	}
 }
@@ -66,7 +66,7 @@ func bookEntry(v *console.Visit, f *ledger.Fact) console.Content {
 	if t.ReversedBy == "" && !hasLine && tasks.May(v, book.Reverse) {
 		facts = append(facts, console.F("To undo it", console.Link(console.Path("ledgers", tenant, "reversals", t.ID), "Reverse it")))
 	}
-	accounts := console.Section{Title: "Accounts", Note: "Balances as in their statements", Blocks: []console.Block{v.PostingTable(f)}}
+	accounts := console.Section{Title: "Accounts", Note: "Balances are shown as on each account’s statement", Blocks: []console.Block{v.PostingTable(f)}}
 	return console.Content{
 		Headline: "Transaction in " + tenant,
 		Blocks:   slices.Concat([]console.Block{console.Titled("Postings", postings), accounts}, tasks.Blocks(v, book.ReversalSubject(t.ID)), metadataBlocks(texts)),

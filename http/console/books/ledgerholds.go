@@ -18,7 +18,7 @@ func showHolds(v ledgerVisit) (console.Content, error) {
 	}
 	content := console.Content{Headline: "Holds of " + v.books.Name, Lead: console.Text("On all accounts of %v, oldest first.", v.link())}
 	if found {
-		content = console.Content{Headline: "Holds on " + name, Lead: console.Text("They reserve %v of %v in %v. Oldest first.",
+		content = console.Content{Headline: "Holds on " + name, Lead: console.Text("Holds reserve %v on account %v in ledger %v. The oldest is listed first.",
 			console.AmountOn(v.View, &a, a.Pending), console.Link(v.StatementPath(&a), name), v.link())}
 	}
 	status := statusField(v, ledger.Held, ledger.Captured, ledger.Released, ledger.Expired)
@@ -36,13 +36,13 @@ func (v ledgerVisit) holdTable(account store.ID, status ledger.HoldStatus) conso
 			console.Main("Hold"), console.State("Status"), console.State("Placed"), console.Amounts("Amount"),
 			console.Numeric("Captured"), console.Numeric("Remaining"),
 		},
-		Empty: "There is no such hold.",
+		Empty: "No holds match this filter.",
 	}
 	last, examined := "", 0
 	for at, h := range ledger.Holds(v.View, v.books.Name, account, v.After()) {
 		if len(table.Rows) == console.PageRows || examined == console.MaxExamined {
 			table.Next = v.With("after", last)
-			table.Empty = "None is among these " + console.Number(console.MaxExamined) + " holds."
+			table.Empty = "None of the " + console.Number(console.MaxExamined) + " holds searched so far has this status. The next page searches further."
 			break
 		}
 		last = hex.EncodeToString(at)

@@ -19,7 +19,7 @@ func showKeys(v ledgerVisit) (console.Content, error) {
 	keys := book.Keys(v.View, v.books)
 	page := console.Content{
 		Headline: "Keys of " + v.books.Name,
-		Lead:     console.Text("Keys open the ledger %v. An operator makes and revokes them with %v.", v.link(), console.Mono("coffer ledger key")),
+		Lead:     console.Text("API keys give your applications access to the ledger %v. An operator creates and revokes keys with %v.", v.link(), console.Mono("coffer ledger key")),
 		Blocks:   []console.Block{keyTable(v, keys)},
 	}
 	if v.books.BuiltIn() { // It has no webhooks of the ledger API.
@@ -49,7 +49,7 @@ func (v ledgerVisit) keysLink() console.HTML {
 }
 
 func keyTable(v ledgerVisit, keys []identity.Key) console.Table {
-	table := console.Table{Empty: "It has no key.", Columns: []console.Column{
+	table := console.Table{Empty: "This ledger has no API key.", Columns: []console.Column{
 		console.Main("Key"), console.Free("Scopes"), console.Free("Requests a minute"), console.Free("Issued"), console.Free("Last write"), console.State("State"),
 	}}
 	for _, k := range keys {
@@ -67,8 +67,8 @@ func keyTable(v ledgerVisit, keys []identity.Key) console.Table {
 }
 
 func webhookTable(v ledgerVisit) console.Table {
-	table := console.Table{Empty: "It has no webhook. A key that can write adds one.", Columns: []console.Column{
-		console.Main("To"), console.Free("Added"), console.Free("Last arrival"), console.Free("Last error"), console.Free("Next attempt"), console.Numeric("Waiting"),
+	table := console.Table{Empty: "This ledger has no webhook. Your application can add one through the ledger API, with a key that has the write scope.", Columns: []console.Column{
+		console.Main("To"), console.Free("Added"), console.Free("Last delivered"), console.Free("Last error"), console.Free("Next attempt"), console.Numeric("Queued"),
 	}}
 	for _, s := range outbox.Endpoints(v.View, v.books.Name) {
 		waiting := outbox.Backlog(v.View, s.ID)
@@ -94,13 +94,13 @@ func failureNotices(v ledgerVisit) (notices []console.Block) {
 	if counts.Dead > 0 {
 		list := console.Path("ledgers", v.books.Name, "keys") + "?state=" + string(outbox.Dead)
 		notices = append(notices, console.Notice{
-			Tone: console.Failed, Title: console.Count(counts.Dead, "delivery was", "deliveries were") + " given up",
-			Text: console.Text("The client can still read these events from the ledger. %v", console.Link(list, "Show them")),
+			Tone: console.Failed, Title: console.Count(counts.Dead, "webhook delivery has", "webhook deliveries have") + " failed permanently",
+			Text: console.Text("Coffer no longer retries them. Your application can still read these events through the ledger API. %v", console.Link(list, "Show them")),
 		})
 	}
 	if counts.Refused > 0 {
 		notices = append(notices, console.Notice{
-			Tone: console.LookAt, Title: console.Count(counts.Refused, "event was", "events were") + " never sent", Text: "Too many deliveries were waiting.",
+			Tone: console.LookAt, Title: console.Count(counts.Refused, "event was", "events were") + " never sent", Text: "The queue of webhook deliveries was full. Your application can still read these events through the ledger API.",
 		})
 	}
 	return notices

@@ -41,7 +41,7 @@ func TestALedgerShowsItsKeysAndFailedWebhooksButNoSecret(t *testing.T) {
 			t.Errorf("the page has %s", secret)
 		}
 	}
-	c.Get("/console/ledgers/other/keys").Reads("It has no webhook").Lacks(reading.ID, "status 502")
+	c.Get("/console/ledgers/other/keys").Reads("This ledger has no webhook").Lacks(reading.ID, "status 502")
 	c.Get("/console/ledgers/aevion").Follows("Keys").Reads(builtIn.ID).Lacks(reading.ID, "Deliveries")
 	c.Get("/console/ledgers/virtuoz/keys").Reads("There is no such page")
 	for _, role := range []string{identity.Accountant, identity.QashOperator} {

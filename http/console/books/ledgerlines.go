@@ -23,7 +23,7 @@ func showLines(v ledgerVisit) (console.Content, error) {
 	})
 	table := console.Table{
 		Columns: []console.Column{console.Main("Line"), console.State("Status"), console.State("Booked on"), console.Amounts("Amount")},
-		Empty:   "There is no such line.", Older: older,
+		Empty:   "No statement lines match this filter.", Older: older,
 	}
 	for _, l := range lines {
 		stated := l.Stated(v.View)
@@ -96,11 +96,11 @@ func whyNotBooked(s payment.LineState) string {
 	case s.Status == payment.LineWaiting:
 		return console.WhyItWaits(s.Reason)
 	case s.Reason == payment.Split:
-		return "It was split, and its parts count in its place"
+		return "This line was split into several lines, which replace it"
 	case s.Reason == payment.ReturnedToPayer:
-		return "The money goes back to its payer, and the books never have it"
+		return "The money is returned to the payer, and is not booked in the ledger"
 	case s.Status == payment.LineDismissed:
-		return "It was closed without a posting"
+		return "This line was dismissed, so nothing was booked for it"
 	}
 	return ""
 }
@@ -119,12 +119,12 @@ func (v ledgerVisit) accountLinks(transaction string) (links console.HTML) {
 func (v ledgerVisit) lineDecisions(l *payment.Line) []console.Block {
 	u, _ := payment.FindUnmatched(v.View, l.Tenant, payment.Bank, l.External)
 	if u.Held(v.View, payment.AsCredit) {
-		return []console.Block{console.Paragraph("Nobody can book or dismiss it while screening holds it.")}
+		return []console.Block{console.Paragraph("This statement line is on sanctions hold. Nobody can book or dismiss it until a screening officer lifts the hold.")}
 	}
-	return append(tasks.Blocks(v.Visit, string(u.ID)), console.Titled("To decide it",
-		console.Paragraph("A treasurer decides it under Reconciliation."),
-		console.Code{Label: "The ledger’s program books it, with the scope bank", Text: "POST /ledger/v1/bank/lines/" + string(l.ID()) + "/book"},
-		console.Code{Label: "An operator closes it without a posting", Text: "coffer payment dismiss " + string(u.ID) + " --reason TEXT"},
+	return append(tasks.Blocks(v.Visit, string(u.ID)), console.Titled("How to resolve this line",
+		console.Paragraph("A treasurer can match, book, return or dismiss this line on the Reconciliation page."),
+		console.Code{Label: "Your application can book the line, with an API key that has the bank scope", Text: "POST /ledger/v1/bank/lines/" + string(l.ID()) + "/book"},
+		console.Code{Label: "An operator can dismiss the line without booking it", Text: "coffer payment dismiss " + string(u.ID) + " --reason TEXT"},
 	))
 }
 

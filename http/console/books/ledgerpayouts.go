@@ -27,7 +27,7 @@ func showPayouts(v ledgerVisit) (console.Content, error) {
 func (v ledgerVisit) payoutTable(status string) console.Table {
 	table := console.Table{
 		Columns: []console.Column{console.Main("Payout"), console.Free("From"), console.State("Status"), console.State("Ordered"), console.Amounts("Amount")},
-		Empty:   "There is no such payout.",
+		Empty:   "No payouts match this filter.",
 	}
 	stored := payment.Status(status)
 	if status == payment.Cancelled {
@@ -38,7 +38,7 @@ func (v ledgerVisit) payoutTable(status string) console.Table {
 	for at, row := range payment.PayoutsIn(store.Descending, v.View, v.books.Name, stored, v.After()) {
 		if len(table.Rows) == console.PageRows || examined == console.MaxExamined {
 			table.Older = v.With("after", last)
-			table.Empty = "None is among these " + console.Number(console.MaxExamined) + " payouts."
+			table.Empty = "None of the " + console.Number(console.MaxExamined) + " payouts searched so far matches this filter. Continue with the older ones."
 			break
 		}
 		last = hex.EncodeToString(at)
@@ -108,27 +108,27 @@ func (v ledgerVisit) payoutSteps(p *payment.Payment) []console.Block {
 	case p.Attention() == payment.Restored:
 		step = console.Paragraph(console.RevivedAdvice(p) + ".")
 	case p.InDoubt():
-		step = console.Paragraph(console.Look("The bank’s report leaves open whether it pays. Its money stays held until that is known."))
+		step = console.Paragraph(console.Look("The outcome is unknown: the bank’s status report does not say whether this payout will be paid. Ask the bank. The money stays on hold until the outcome is recorded."))
 	case p.Status == payment.Submitted:
-		step = console.Paragraph("Its money stays held until a statement debits it, or the bank rejects it.")
+		step = console.Paragraph("The payout is in a file for the bank. Its money stays on hold until a bank statement shows the debit, or the bank rejects the payout.")
 	case !p.Undispatched():
 		return nil
 	case p.Held(v.View):
-		step = console.Paragraph("It waits for screening, and its money stays held.")
+		step = console.Paragraph("Sanctions screening is holding this payout. It is not sent, and its money stays reserved, until screening clears it.")
 	case p.Waits(v.View):
-		step = console.Paragraph("It waits while its account is frozen.")
+		step = console.Paragraph("This payout is not sent while the account that it debits is frozen.")
 	case p.Status == payment.Requested && isTreasurer:
-		step = console.Paragraph(console.Text("%v, so it needs an approval.", whyRequested(v.Visit, p)))
+		step = console.Paragraph(console.Text("%v, so it needs approval.", whyRequested(v.Visit, p)))
 	case p.Status == payment.Requested:
-		step = console.Code{Label: whyRequested(v.Visit, p) + ", so a treasurer or an operator approves it", Text: "coffer payment approve " + string(p.ID)}
+		step = console.Code{Label: whyRequested(v.Visit, p) + ", so a treasurer or an operator must approve it", Text: "coffer payment approve " + string(p.ID)}
 	case isLeftOut:
-		step = console.Paragraph(console.Look("The export has left it out, because it " + cause))
+		step = console.Paragraph(console.Look("This payout was left out of the payout file, because it " + cause))
 	default:
-		step = console.Paragraph("It goes to the bank with the next batch, which the link sends or an operator exports.")
+		step = console.Paragraph("This payout goes to the bank with the next batch, which the bank connection sends or an operator exports.")
 	}
 	next.Blocks = []console.Block{step}
 	if p.Undispatched() && !p.Held(v.View) && !isTreasurer {
-		next.Blocks = append(next.Blocks, console.Code{Label: "An operator can cancel it, as the ledger’s program can", Text: "coffer payment reject " + string(p.ID)})
+		next.Blocks = append(next.Blocks, console.Code{Label: "Your application can cancel this payout, or an operator can run", Text: "coffer payment reject " + string(p.ID)})
 	}
 	return []console.Block{next}
 }

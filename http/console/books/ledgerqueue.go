@@ -20,11 +20,11 @@ type backlog struct {
 
 var (
 	waitingLines = backlog{
-		kind: "Unmatched lines", title: "Waiting bank lines", decider: "A treasurer decides them, or the ledger’s program books them.",
+		kind: "Unmatched lines", title: "Unmatched bank lines", decider: "A treasurer can resolve these statement lines, or your application can book them.",
 		page: "lines", status: string(payment.LineWaiting), oldest: oldestWaitingLine,
 	}
 	requestedPayouts = backlog{
-		kind: "Payouts", title: "Requested payouts", decider: "A treasurer or an operator approves or rejects them.",
+		kind: "Payouts", title: "Requested payouts", decider: "A treasurer or an operator must approve or reject these payouts.",
 		page: "payouts", status: string(payment.Requested), oldest: oldestRequestedPayout,
 	}
 )
@@ -67,7 +67,7 @@ func (b *backlog) queue() console.Queue {
 			return console.Matter{ID: store.ID(b.page + "-of-" + name), Since: since, Others: true}
 		},
 		Head: func(v *console.Visit, name string) console.Card {
-			return console.Card{Title: console.Text("%v of %v", b.title, name), Asked: console.Text("The oldest came %v. %v", v.When(b.oldest(v.View, name)), b.decider)}
+			return console.Card{Title: console.Text("%v of %v", b.title, name), Asked: console.Text("The oldest arrived %v. %v", v.When(b.oldest(v.View, name)), b.decider)}
 		},
 		Fill: func(_ *console.Visit, name string, c *console.Card) { c.Note = console.Link(b.path(name), "Show them") },
 	}

@@ -35,7 +35,7 @@ func inLedger(show func(ledgerVisit) (console.Content, error)) func(*console.Vis
 
 func beingIndexed() console.Content {
 	return console.Content{Headline: "History is being indexed", Live: 5 * time.Second, Lead: console.Text(
-		"This happens once, after an upgrade is finalized. Payments go on meanwhile, and are among the %v.", console.Link(console.Path("transactions"), "transactions"))}
+		"This page is available once Coffer has indexed the existing entries, which it does once after an upgrade is finalized. Payments continue meanwhile, and are listed under %v.", console.Link(console.Path("transactions"), "transactions"))}
 }
 
 func showLedgers(v *console.Visit) (console.Content, error) {
@@ -44,7 +44,7 @@ func showLedgers(v *console.Visit) (console.Content, error) {
 	}
 	table := console.Table{
 		Columns: []console.Column{console.Main("Ledger"), console.Free("Kept by"), console.Free("Time zone"), console.State("Created")},
-		Empty:   "Your role sees no ledger yet.",
+		Empty:   "There is no ledger yet that your role can see.",
 	}
 	var tenants []identity.Tenant
 	tenants, table.Next = console.Paged(v, seenLedgers(v))
@@ -59,7 +59,7 @@ func showLedgers(v *console.Visit) (console.Content, error) {
 	}
 	return console.Content{
 		Headline: "Ledgers", Blocks: []console.Block{table},
-		Lead: console.Text("Each is one closed set of books. An operator adds one with %v.", console.Mono("coffer ledger create NAME")),
+		Lead: console.Text("Each ledger is a separate set of books. An operator adds a ledger with %v.", console.Mono("coffer ledger create NAME")),
 	}, nil
 }
 

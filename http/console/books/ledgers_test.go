@@ -119,7 +119,7 @@ func TestABuiltInLedgerHasATreeAndStatements(t *testing.T) {
 	c.Get("/console/ledgers").Follows("aevion").Reads("customers: 2 accounts Liability 9,997.50 KZT", "fees: 1 account Revenue 2.50 KZT", "funding: 1 account Asset 10,000.00 KZT").
 		Follows("customers:").Reads(pagetest.Hostile).
 		Follows("customers:"+from).Reads("Owner ann", "+10,000.00 KZT 10,000.00 KZT", "−2,502.50 KZT 7,497.50 KZT", "Closing balance 7,497.50 KZT").
-		Follows("Holds on this account").Reads("There is no such hold")
+		Follows("Holds on this account").Reads("No holds match this filter")
 	c.Get("/console/ledgers/aevion?prefix=customers:wal_none").Reads("No account has such a name")
 }
 
@@ -162,5 +162,5 @@ func TestLedgersKeepToRolesAndToThemselves(t *testing.T) {
 		qash.Get(path).Lacks("shop", "EUR", "New account")
 	}
 	admin.Get("/console/transactions").Reads("84.00 EUR 1,234 POINTS")
-	admin.Get("/console/supply").Reads("The books hold what we owe").Lacks("EUR", "POINTS")
+	admin.Get("/console/supply").Reads("The books balance with what is owed").Lacks("EUR", "POINTS")
 }

@@ -35,7 +35,7 @@ func showAccounts(v ledgerVisit) (console.Content, error) {
 	if a, found := ledger.Named(v.View, v.books.Name, prefix); found {
 		return console.Content{Redirect: v.StatementPath(&a)}, nil
 	}
-	content := console.Content{Headline: "Accounts of " + v.books.Name, Lead: "Each balance is on the side on which its account grows."}
+	content := console.Content{Headline: "Accounts of " + v.books.Name, Lead: "Balances are positive on the account’s normal side: debit for assets and expenses, credit for the other types."}
 	find := console.Field{Name: "prefix", Label: "Name of an account", Value: prefix, Optional: true}
 	if !v.books.BuiltIn() {
 		find.Label = "Name of an account, or its beginning"

@@ -94,7 +94,7 @@ func TestTheOverviewBeginsWithWhatIsWrongAtTheBank(t *testing.T) {
 
 	page := settled(alma, "/console", "Something needs a look A bank's balance differs from the books")
 	page.Reads("Qash, USD Differs by 25.00 USD "+dateAgo(1)+" 525.00 USD 0.00 USD").Lacks("alarm", "Alarms")
-	page.Follows("See the figures of Qash, USD").Reads("the line waits")
+	page.Follows("See the figures of Qash, USD").Reads("the statement line is not booked yet")
 	dana.Get("/console").Reads("Safeguarding (qash/USD): the books do not explain").Follows("See all alarms").Reads("Safeguarding: qash/USD")
 	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console").Reads("Nothing waits for you").Lacks("USD", "bank")
 
@@ -119,6 +119,6 @@ func TestTheOverviewNamesBothAShortfallAndADifference(t *testing.T) {
 	consoletest.BankSays(b, identity.Qash, closingAt(daysAgo(1), 25))
 	consoletest.BankStates(b, identity.Qash, "RECALL,-90000,USD,taken back")
 	alma := b.Enters(b.Hires("alma", identity.Accountant))
-	settled(alma, "/console", "A bank holds less than is owed, and a bank's balance differs from the books").
-		Reads("Now short by", "and differs by 25.00 USD", "Both amounts are of the statement’s day", "unmatched lines and money in transit")
+	settled(alma, "/console", "A bank holds less than is owed to customers, and a bank's balance differs from the books").
+		Reads("Now short by", "and differs by 25.00 USD", "Both amounts are as of the statement date", "unmatched statement lines and money in transit")
 }

@@ -15,8 +15,8 @@ import (
 )
 
 // bankFootnote says why a result is not one column less the other.
-const bankFootnote = console.Markup(`<p class="quiet small">Both amounts are of the statement’s day. Own money, unmatched lines and money in transit lie ` +
-	`between them, and each account’s link shows these. A difference is what they do not explain.</p>`)
+const bankFootnote = console.Markup(`<p class="quiet small">Both amounts are as of the statement date. Your own money, unmatched statement lines and money in transit explain the gap ` +
+	`between the bank’s balance and what is owed to customers. Open a bank account to see them. A difference is the amount that they do not explain.</p>`)
 
 // bankBlocks hold each bank account that the reader sees against what is owed. A notice comes with what is wrong.
 func (o *overview) bankBlocks(v *console.Visit) []console.Block {
@@ -36,7 +36,7 @@ func (o *overview) bankBlocks(v *console.Visit) []console.Block {
 		return slices.ContainsFunc(s.APIs(), func(api string) bool { return !v.SeesBooks(api) })
 	})
 	table := bankTable(seen)
-	section := console.Section{Title: "The bank against what is owed", Note: console.Link(console.Path("books", "safeguarding"), "Safeguarding")}
+	section := console.Section{Title: "Bank balances compared with what is owed to customers", Note: console.Link(console.Path("books", "safeguarding"), "Safeguarding")}
 	switch {
 	case known.Pending:
 		table.Empty = "The books are being compared with the bank."
@@ -103,7 +103,7 @@ func bankResult(s *safeguarding.LatestItem) console.HTML {
 	case s.Differs():
 		return console.Fail("Differs by " + console.Sum(*s.Difference, s.Currency))
 	case s.Cover.Uncovered > 0:
-		return console.Fail("Nothing covers " + console.Sum(s.Cover.Uncovered, s.Currency))
+		return console.Fail("No funds cover " + console.Sum(s.Cover.Uncovered, s.Currency))
 	case s.Bank == nil && s.Cover.InDollars > 0 && s.Cover.ByHand == 0:
 		return "Covered"
 	case s.Bank == nil:
@@ -122,13 +122,13 @@ func bankNotices(all []safeguarding.LatestItem) []console.Block {
 	var title string
 	switch {
 	case short >= 0 && differing >= 0:
-		title = "A bank holds less than is owed, and a bank's balance differs from the books"
+		title = "A bank holds less than is owed to customers, and a bank's balance differs from the books"
 	case short >= 0:
-		title = "A bank holds less than is owed"
+		title = "A bank holds less than is owed to customers"
 	case differing >= 0:
 		title = "A bank's balance differs from the books"
 	case uncovered >= 0:
-		title = "Some of what is owed has no cover"
+		title = "Some of the money owed to customers is not covered by funds"
 	default:
 		return nil
 	}

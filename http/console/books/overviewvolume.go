@@ -13,7 +13,7 @@ import (
 func volumeSection(v *console.Visit, shares []share) console.Section {
 	section := console.Titled("Last " + console.Number(chartedDays) + " days")
 	if !ledger.Ready(v.View) {
-		section.Blocks = []console.Block{console.Table{Empty: "Volume and fees appear once history is indexed."}}
+		section.Blocks = []console.Block{console.Table{Empty: "Volume and fees appear once Coffer has finished indexing the existing entries."}}
 		return section
 	}
 	today := ledger.CalendarOf(v.View).DayAt(v.Now())

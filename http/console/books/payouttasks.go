@@ -45,7 +45,7 @@ func payoutActs(v *console.Visit, p *payment.Payment) (acts []console.Ask) {
 
 func outcomeAsk(v *console.Visit, p *payment.Payment, open string, returned bool) console.Ask {
 	t := clerk.TaskOf(p.Tenant, payment.ImportOutcomes, payment.Outcomes{Tenant: p.Tenant, Rows: []payment.Outcome{{Payout: p.ID, Returned: returned}}})
-	reference := console.Field{Name: "reference", Label: "The bank’s reference", Hint: "That of its written answer, or of the debit."}
+	reference := console.Field{Name: "reference", Label: "The bank’s reference", Hint: "Enter the reference of the bank’s written confirmation, or of the debit on the statement."}
 	return tasks.AskAt(v, formsPath+"/outcome", open, t, console.PaymentValue(v, *p), reference, tasks.NoteField("How the bank has confirmed it", false))
 }
 
@@ -61,10 +61,10 @@ func fillPayout(v *console.Visit, p *payment.Payment, c *console.Card) {
 
 func checkPayout(v *console.Visit, p *payment.Payment, c *console.Card) {
 	c.Facts = append(c.Facts, console.F("Payout", payoutLink(v, p.ID)))
-	c.Check(p.Held(v.View), "It waits for screening", "")
-	c.Check(!p.Held(v.View) && p.Undispatched() && p.Waits(v.View), "Its account is frozen", "")
+	c.Check(p.Held(v.View), "Sanctions screening is holding this payout", "")
+	c.Check(!p.Held(v.View) && p.Undispatched() && p.Waits(v.View), "The account that this payout debits is frozen", "")
 	c.Check(isUncovered(v, p), uncoveredWarning(v, p), "")
-	c.Check(p.InDoubt(), "The bank’s report leaves open whether it pays. Ask the bank, and never guess", "")
+	c.Check(p.InDoubt(), "The bank’s status report does not say whether this payout will be paid. Get the bank’s confirmation before you record an outcome", "")
 	v.CheckLeftOut(p.Tenant, p.ID, c)
 }
 
@@ -114,7 +114,7 @@ func isUncovered(v *console.Visit, p *payment.Payment) bool {
 }
 
 func uncoveredWarning(v *console.Visit, p *payment.Payment) console.HTML {
-	return console.Text("It overdraws %v by %v, counting that account’s other open payouts and holds. That part is paid from other money at the bank, which may be your customers’",
+	return console.Text("This payout overdraws the account %v by %v, counting that account’s other open payouts and holds. That part is paid from other money at the bank, which may be your customers’",
 		ledger.NameOf(v.View, p.Wallet), console.Sum(book.Uncovered(v.View, p), p.Currency))
 }
 
@@ -123,9 +123,9 @@ func whyRequested(v *console.Visit, p *payment.Payment) string {
 	a, _ := ledger.Get(v.View, p.Wallet)
 	switch {
 	case isUncovered(v, p):
-		return "It overdraws its account"
+		return "This payout overdraws its account"
 	case a.Kind == ledger.Liability:
-		return "It did not fit into the daily limit"
+		return "This payout exceeded the daily limit"
 	}
-	return "It did not fit into the daily limit or into the balance of its account"
+	return "This payout exceeded the daily limit or the balance of its account"
 }

@@ -61,11 +61,11 @@ func postingWarnings(r store.Reader, name string, e *fsm.Effects) (warnings []co
 	for _, m := range e.Postings {
 		bound, _ := bank.In(m.Currency)
 		if !isOfBank && (bound.ID == m.Debit || bound.ID == m.Credit) {
-			warnings = append(warnings, console.Text("%v mirrors the bank account. Unless a statement has this movement, the books will differ from the bank", ledger.NameOf(r, bound.ID)))
+			warnings = append(warnings, console.Text("%v mirrors the bank account. Unless a bank statement shows the same movement, this entry makes the books differ from the bank", ledger.NameOf(r, bound.ID)))
 		}
 		credited, _ := ledger.Get(r, m.Credit)
 		if credited.Kind == ledger.Liability && !bank.Safeguards(ledger.NameOf(r, m.Credit)) {
-			warnings = append(warnings, console.Text("%v is not safeguarded, so its money counts as your own", ledger.NameOf(r, m.Credit)))
+			warnings = append(warnings, console.Text("%v is not safeguarded, so money credited to it counts as your company’s own money, not as customer money", ledger.NameOf(r, m.Credit)))
 		}
 	}
 	return warnings

@@ -86,8 +86,8 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 		}
 	}
 	content := console.Content{
-		Headline: "No bank has stated a balance for " + report.Date, Blocks: slices.Concat(notices, []console.Block{table}, drawable, between),
-		Lead: "The bank's closing balance must equal what is owed, our own money, the lines that wait and the money in transit. It must never be less than what is owed.",
+		Headline: "No imported bank statement has a balance for " + report.Date, Blocks: slices.Concat(notices, []console.Block{table}, drawable, between),
+		Lead: "The bank's closing balance must equal the sum of what is owed to customers, your own money, unmatched statement lines and money in transit. It must never be less than what is owed to customers.",
 	}
 	if len(report.Cover) > 0 {
 		content.Blocks = append(content.Blocks, coverTable(report.Cover))
@@ -97,15 +97,15 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 	}
 	switch {
 	case len(notices) > 0:
-		content.Headline = "A bank holds less than is owed"
+		content.Headline = "A bank holds less than is owed to customers"
 	case slices.ContainsFunc(report.Cover, func(c safeguarding.Cover) bool { return c.Uncovered > 0 }):
-		content.Headline = "Some of what is owed has no cover"
+		content.Headline = "Some of the money owed to customers is not covered by funds"
 	case differs:
 		content.Headline = "A bank's balance differs from the books"
 	case wasShort:
-		content.Headline = "A bank held less than was owed on " + report.Date
+		content.Headline = "A bank held less than was owed to customers on " + report.Date
 	case stated:
-		content.Headline = "The books explain every stated balance"
+		content.Headline = "All bank statement balances reconcile with the books"
 	}
 	return content
 }
@@ -113,7 +113,7 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 func coverTable(covers []safeguarding.Cover) console.Block {
 	table := console.Table{Columns: []console.Column{
 		console.Main("API"), console.Numeric("Owed"), console.Numeric("On a blockchain"), console.Numeric("Held as dollars"),
-		console.Numeric("Only confirmed by staff"), console.Numeric("Uncovered, besides a shortfall"),
+		console.Numeric("Only confirmed by staff"), console.Numeric("Uncovered, excluding any bank shortfall"),
 	}}
 	for _, c := range covers {
 		uncovered := console.Quiet("None")
@@ -123,7 +123,7 @@ func coverTable(covers []safeguarding.Cover) console.Block {
 		table.Add(strings.ToUpper(c.API), console.Amount(c.Owed, c.Currency), console.Amount(c.OnChain, c.Currency), console.Amount(c.InDollars, c.Currency),
 			console.Amount(c.ByHand, c.Currency), uncovered)
 	}
-	return console.Titled("Now, in currencies without a balance from a bank", table)
+	return console.Titled("Current cover for currencies that have no bank statement", table)
 }
 
 // isOfLedger reports whether the bank account is that of a bound ledger, and not of payment APIs.
@@ -147,7 +147,7 @@ func holderLink(i *safeguarding.Item) console.HTML {
 func shortfallNotice(i *safeguarding.Item) console.Block {
 	return console.Notice{
 		Tone: console.Failed, Title: "The bank now holds " + console.Sum(*i.ShortfallNow, i.Currency) + " less than " + holderName(i) + " owes",
-		Text: "This counts every line that has been imported. Take a waiting debit from its customer, or pay the money in.",
+		Text: "This shortfall includes all imported statement lines. If an unmatched debit belongs to a customer, book it to that customer. Otherwise pay the missing amount into the bank account.",
 	}
 }
 
@@ -162,13 +162,13 @@ func shortfallCell(i *safeguarding.Item) console.HTML {
 }
 
 var betweenWords = map[safeguarding.Kind]string{
-	safeguarding.Waiting:       "Unmatched: the line waits",
-	safeguarding.BankOnly:      "In transit: only the bank had booked it",
-	safeguarding.BooksOnly:     "In transit: only the books had it",
+	safeguarding.Waiting:       "Unmatched: the statement line is not booked yet",
+	safeguarding.BankOnly:      "In transit: booked by the bank, but not yet in the books",
+	safeguarding.BooksOnly:     "In transit: in the books, but not yet booked by the bank",
 	safeguarding.AtStripe:      "In transit: at Stripe",
 	safeguarding.PaidOtherwise: "In transit: card payments and manual debits to be settled",
-	safeguarding.Dismissed:     "Difference: a line was closed without a posting",
-	safeguarding.Overdue:       "Difference: the other side has never booked it",
+	safeguarding.Dismissed:     "Difference: a statement line was dismissed without a posting",
+	safeguarding.Overdue:       "Difference: booked only by the bank or only in the books, for too long to be in transit",
 }
 
 func entriesBetween(i *safeguarding.Item) console.Block {
@@ -178,7 +178,7 @@ func entriesBetween(i *safeguarding.Item) console.Block {
 	}
 	blocks := []console.Block{table}
 	if i.Omitted > 0 {
-		blocks = append(blocks, console.Paragraph(console.Text("The figures count %v more.", console.Number(i.Omitted))))
+		blocks = append(blocks, console.Paragraph(console.Text("The totals include %v more items that are not listed here.", console.Number(i.Omitted))))
 	}
-	return console.Titled("Between the bank and "+holderName(i)+", in "+i.Currency, blocks...)
+	return console.Titled("Reconciling items between the bank and "+holderName(i)+", in "+i.Currency, blocks...)
 }

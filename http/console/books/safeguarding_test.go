@@ -40,11 +40,11 @@ func awaitSafeguarding(t *testing.T, b *pagetest.Bank, raised bool) {
 func TestADifferenceAtTheBankIsShownAndRaisesAnAlarmUntilItIsGone(t *testing.T) {
 	b := pagetest.OpenProduction(t, "QASH_ADMIN_TOKEN", "root:"+qashToken, "QASH_BANK_ACCOUNT", "Qash SAS;0012345678;COLOCOBM")
 	ana, day := b.Enters(b.Hires("ana", identity.QashOperator)), clocktest.Now().UTC().AddDate(0, 0, -1)
-	ana.Get("/console/books/safeguarding").Reads("No bank has stated a balance for")
+	ana.Get("/console/books/safeguarding").Reads("No imported bank statement has a balance for")
 
 	consoletest.BankSays(b, identity.Qash, closingAt(day, 25))
 	awaitSafeguarding(t, b, true)
-	ana.Get("/console/books/safeguarding").Reads("differs from the books", "525.00 USD 0.00 USD 0.00 USD 500.00 USD 0.00 USD 25.00 USD", "the line waits", "B1")
+	ana.Get("/console/books/safeguarding").Reads("differs from the books", "525.00 USD 0.00 USD 0.00 USD 500.00 USD 0.00 USD 25.00 USD", "the statement line is not booked yet", "B1")
 	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console/books/safeguarding").Lacks("USD")
 	b.Enters(b.Hires("olga", identity.Accountant)).Get("/console/books/safeguarding").Reads("525.00 USD")
 
@@ -76,9 +76,9 @@ func TestMoneyWithoutCoverIsShownToThoseWhoSeeItsAPI(t *testing.T) {
 	b := pagetest.OpenProduction(t, "QASH_ADMIN_TOKEN", "root:"+qashToken, "QASH_BANK_ACCOUNT", "Qash SAS;0012345678;COLOCOBM")
 	consoletest.BankStates(b, identity.Qash, "IN,5000000,USDC,"+partnerReference(b, "Acme"))
 	ana := b.Enters(b.Hires("ana", identity.QashOperator))
-	ana.Get("/console/books/safeguarding").Lacks("has no cover")
+	ana.Get("/console/books/safeguarding").Lacks("is not covered by funds")
 
 	consoletest.BankStates(b, identity.Qash, "OUT,-2000000,USDC,gone")
-	ana.Get("/console/books/safeguarding").Reads("Some of what is owed has no cover", "QASH 5.000000 USDC", "2.000000 USDC")
+	ana.Get("/console/books/safeguarding").Reads("Some of the money owed to customers is not covered by funds", "QASH 5.000000 USDC", "2.000000 USDC")
 	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console/books/safeguarding").Lacks("USDC")
 }

@@ -37,7 +37,7 @@ func (v ledgerVisit) choiceBlocks() []console.Block {
 	}
 	form := console.Form{ID: choiceForm, Path: severalPath(v.books.Name), Get: true, Button: "Review the ticked payouts"}
 	return []console.Block{console.Section{
-		Title: "Decide several at once", Note: console.Link(severalPath(v.books.Name), "Review the oldest that wait"), Blocks: []console.Block{form},
+		Title: "Decide several at once", Note: console.Link(severalPath(v.books.Name), "Review the oldest pending payouts"), Blocks: []console.Block{form},
 	}}
 }
 
@@ -59,7 +59,7 @@ func (v ledgerVisit) chosenPayouts() (chosen []payment.Payment, notices []consol
 	}
 	return chosen, []console.Block{console.Notice{
 		Tone: console.LookAt, Title: console.Count(len(ids)-len(chosen), "payout is", "payouts are") + " left out",
-		Text: console.Text("One form takes up to %v. It takes none that is decided, frozen, screened, or waits for another person.", maxSeveral),
+		Text: console.Text("You can decide up to %v payouts at once. A payout is also left out if it is already decided, its account is frozen, it is on sanctions hold, or it is pending another person’s approval.", maxSeveral),
 	}}
 }
 
@@ -71,7 +71,7 @@ func (v ledgerVisit) oldestPayouts() (oldest []payment.Payment, notices []consol
 		}
 		if len(oldest) == maxSeveral {
 			return oldest, []console.Block{console.Notice{
-				Tone: console.LookAt, Title: "More payouts wait", Text: console.Text("One form takes up to %v. Decide these, and then open this page again.", maxSeveral),
+				Tone: console.LookAt, Title: "More payouts are pending approval", Text: console.Text("You can decide up to %v payouts at once. Decide these, and then open this page again.", maxSeveral),
 			}}
 		}
 		oldest = append(oldest, p)
@@ -89,7 +89,7 @@ func (v ledgerVisit) canDecide(p *payment.Payment) bool {
 // showSeveral answers: may all these payouts go to the bank?
 func showSeveral(v ledgerVisit) (console.Content, error) {
 	chosen, notices := v.chosenPayouts()
-	page := console.Content{Headline: console.Count(len(chosen), "payout waits", "payouts wait") + " for your decision", Lead: v.bankTrail(), Blocks: notices}
+	page := console.Content{Headline: console.Count(len(chosen), "payout needs", "payouts need") + " your decision", Lead: v.bankTrail(), Blocks: notices}
 	if len(chosen) == 0 {
 		return page, nil
 	}
@@ -128,7 +128,7 @@ func sumsOf(payouts []payment.Payment) (figures console.Figures) {
 		sums[p.Currency] = sums[p.Currency].PlusCapped(p.Amount)
 	}
 	for _, currency := range currencies {
-		figures = append(figures, console.F("Together in "+currency, console.Amount(sums[currency], currency)))
+		figures = append(figures, console.F("Total in "+currency, console.Amount(sums[currency], currency)))
 	}
 	return figures
 }
@@ -149,10 +149,10 @@ func (v ledgerVisit) severalActs(chosen []payment.Payment) console.Acts {
 	count := console.Count(len(chosen), "payout", "payouts")
 	back := requestedPayouts.path(v.books.Name)
 	return console.Acts{{
-		Open: "Approve all…", Question: console.Text("<b>Approve %v?</b> Each goes to the bank with the next batch, once nobody else has to agree.", count),
+		Open: "Approve all…", Question: console.Text("<b>Approve %v?</b> Each payout goes to the bank with the next batch, once it has all the approvals that it needs.", count),
 		Button: "Approve " + count, Items: approvals, Done: "<b>Approved.</b>", Refused: "Not approved", Then: back,
 	}, {
-		Open: "Reject all…", Question: console.Text("<b>Reject %v?</b> Their money is free again.", count), Fields: []console.Field{tasks.NoteField("Reason", false)},
+		Open: "Reject all…", Question: console.Text("<b>Reject %v?</b> The money held for them is released, and is available on their accounts again.", count), Fields: []console.Field{tasks.NoteField("Reason", false)},
 		Button: "Reject " + count, Items: rejections, Done: "<b>Rejected.</b>", Refused: "Not rejected", Then: back,
 	}}
 }

@@ -86,13 +86,13 @@ func (p *platformBooks) railDiffers() bool {
 
 func showSupply(v *console.Visit) (console.Content, error) {
 	content := console.Content{
-		Headline: "The books hold what we owe",
-		Lead:     "What came in, less what went out and what we earned, must equal what all accounts are owed. Both sides are summed apart, with every posting.",
+		Headline: "The books balance with what is owed to customers",
+		Lead:     "Money received, less money paid out and your earnings, must equal the total owed on all accounts. Coffer updates the two totals independently with every posting.",
 	}
 	for _, platform := range seenPlatforms(v) {
 		books, notices := reconcile(v.View, platform)
 		if len(notices) > 0 || slices.ContainsFunc(slices.Collect(maps.Values(books)), (*platformBooks).railDiffers) {
-			content.Headline = "The books need a look"
+			content.Headline = "The books need checking: see the notices and differences below"
 		}
 		content.Blocks = append(content.Blocks, console.Titled(v.TenantLabel(platform), append(notices, supplyTables(books)...)...))
 	}
@@ -100,7 +100,7 @@ func showSupply(v *console.Visit) (console.Content, error) {
 	if slices.ContainsFunc(seenPlatforms(v), func(platform string) bool { return lacksPartners(v.View, platform) }) {
 		covered = "These sums leave out some ledgers."
 	}
-	content.Blocks = append(content.Blocks, console.Paragraph(console.Quiet(covered+" An accountant finds all of them in the trial balance.")))
+	content.Blocks = append(content.Blocks, console.Paragraph(console.Quiet(covered+" An accountant can see all ledgers in the trial balance.")))
 	return content, nil
 }
 
@@ -124,13 +124,13 @@ func reconcile(r store.Reader, platform string) (books map[string]*platformBooks
 			sumFor(books, b.Currency).add(r, tenant, b)
 		}
 		for _, fault := range payment.Faults(r, tenant) {
-			notices = append(notices, console.Notice{Tone: console.Failed, Title: "A fault in the books of " + tenant, Text: console.Plain(fault)})
+			notices = append(notices, console.Notice{Tone: console.Failed, Title: "An inconsistency in the books of " + tenant, Text: console.Plain(fault)})
 		}
 	}
 	if unmatched, _ := store.Collect(payment.AllUnmatched(r, platform, true, nil), 1); len(unmatched) > 0 {
 		notices = append(notices, console.Notice{
-			Tone: console.LookAt, Title: "A bank or a provider has stated money that fits no payment",
-			Text: console.Text("It is not in these sums. %v", console.Link(console.Path("waiting"), "See what waits")),
+			Tone: console.LookAt, Title: "A bank or a payment provider has reported money that matches no payment",
+			Text: console.Text("These totals do not include that money. %v", console.Link(console.Path("waiting"), "See the unmatched lines")),
 		})
 	}
 	return books, notices

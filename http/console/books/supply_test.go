@@ -35,7 +35,7 @@ func TestTheSupplyOfAPlatformHasWhatItsPartnersUsersBought(t *testing.T) {
 	quote := s.Postf("/user/exchange/calculate", `{"fromAsset":"USD","toAsset":"COP","fromAmount":100}`).Data.Signature
 	s.Postf("/user/exchange/execute", `{"signature":%q,"signatureVersion":"v1"}`, quote)
 
-	ana.Get("/console/supply").Reads("The books hold what we owe", "−415,800.00 COP 415,800.00 COP None", "500.00 USD 0.00 USD 100.00 USD 400.00 USD None")
+	ana.Get("/console/supply").Reads("The books balance with what is owed", "−415,800.00 COP 415,800.00 COP None", "500.00 USD 0.00 USD 100.00 USD 400.00 USD None")
 	ana.Get("/console").Reads("dollars −100.00 USD", "pesos +415,800.00 COP")
 	ana.Get("/console/search?q=WIRE-1").Reads("500.00 USD from External account to Settlement balance")
 	ana.Get("/console/search?q=eva@example.org").Reads("Top-up")
@@ -45,7 +45,7 @@ func TestTheSupplyOfAPlatformHasWhatItsPartnersUsersBought(t *testing.T) {
 	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console").Lacks("USD", "COP", "Exchange")
 
 	consoletest.BankStates(b, identity.Qash, "WIRE-2,5000000,COP,no reference")
-	ana.Get("/console/supply").Reads("The books need a look", "fits no payment")
+	ana.Get("/console/supply").Reads("The books need checking", "matches no payment")
 }
 
 func TestTheSupplyDoesNotVouchForPartnersThatItHasNotAddedUp(t *testing.T) {
@@ -55,7 +55,7 @@ func TestTheSupplyDoesNotVouchForPartnersThatItHasNotAddedUp(t *testing.T) {
 	for range console.MaxSummed {
 		partnerReference(b, "Acme")
 	}
-	ana.Get("/console/supply").Reads("The books hold what we owe", "These sums cover")
+	ana.Get("/console/supply").Reads("The books balance with what is owed", "These sums cover")
 	partnerReference(b, "Acme")
-	ana.Get("/console/supply").Reads("The books need a look", "Only the oldest 300 partners", "leave out some ledgers").Lacks("These sums cover")
+	ana.Get("/console/supply").Reads("The books need checking", "Only the oldest 300 partners", "leave out some ledgers").Lacks("These sums cover")
 }

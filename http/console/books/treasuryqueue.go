@@ -86,7 +86,7 @@ func payoutQueue(noun string) console.QueueOf[payment.Payment] {
 		Head: func(v *console.Visit, p payment.Payment) console.Card {
 			return console.Card{
 				Title: console.Text("%v %v of %v", noun, p.Out.Reference, p.Tenant), Sum: console.Amount(p.Amount, p.Currency),
-				Asked: console.Text("The ledger’s program ordered it %v.", v.When(p.CreatedAt)),
+				Asked: console.Text("Your application ordered this payout %v.", v.When(p.CreatedAt)),
 			}
 		},
 		Fill: func(v *console.Visit, p payment.Payment, c *console.Card) {
