@@ -24,16 +24,16 @@ func ruleWords(v *console.Visit, tenant string, r cases.Rule) string {
 	case monitor.Structuring:
 		return console.Number(r.Count) + " or more payments just below " + sum + within
 	case monitor.PassThrough:
-		return sum + " or more came in, and nearly all left again" + within
+		return sum + " or more was received, and nearly all of it was paid out again" + within
 	case monitor.Fan:
 		return console.Number(r.Count) + " or more different payers or payees" + within
 	case monitor.Dormant:
-		return "A payment of " + sum + " or more after " + console.Count(r.Days, "day", "days") + " without any"
+		return "A payment of " + sum + " or more after " + console.Count(r.Days, "day", "days") + " without any payment"
 	case screening.TooManyEntries:
 		if r.Days != 0 {
 			within = " within " + console.Count(r.Days, "day", "days")
 		}
-		return "A rule has looked only at the latest " + console.Number(r.Count) + " entries" + within
+		return "Too many transactions to check in full: a monitoring rule examined only the latest " + console.Number(r.Count) + " entries" + within
 	}
 	return console.Words(r.Name)
 }
@@ -53,7 +53,7 @@ func alertSections(v *console.Visit, c *cases.Case) (sections []console.Block) {
 			Title: ruleWords(v, c.Tenant, a.Rule), Note: console.Text("Rule %v, version %v", a.Name, a.Version), Blocks: entryTable(v, heights),
 		}
 		if earlier > 0 {
-			rest := console.Text("%v lists %v.", console.Mono("coffer screening case show "+c.ID), console.Count(earlier, "earlier one", "earlier ones"))
+			rest := console.Text("%v lists %v.", console.Mono("coffer screening case show "+c.ID), console.Count(earlier, "earlier transaction", "earlier transactions"))
 			section.Blocks = append(section.Blocks, console.Paragraph(rest))
 		}
 		sections = append(sections, section)
@@ -83,7 +83,7 @@ func bookedSection(v *console.Visit, c *cases.Case) []console.Block {
 		return nil
 	}
 	return []console.Block{console.Section{
-		Title: "Booked in spite of the case", Note: "It had happened outside already", Blocks: entryTable(v, c.Booked),
+		Title: "Booked despite the sanctions hold", Note: "These payments had already been made outside Coffer, so they had to be booked", Blocks: entryTable(v, c.Booked),
 	}}
 }
 

@@ -16,8 +16,8 @@ func TestTheRequestsOfACaseAreFoundBehind2000NewerOnes(t *testing.T) {
 	b.olga.Get(page).Presses("Block under sanctions", "reason", "It is him")
 
 	b.Backlog(2000)
-	b.omar.Get(page).Reads("A decision waits for a second officer", "Look at his passport").Lacks("Clear…")
-	reviews(b.olga, "/console", "clear", ids...).Reads("Another decision waits")
-	reviews(b.omar, "/console", "second", ids...).Reads("1 decision waits", "It is him")
-	b.omar.Get("/console/several-cases").Reads("1 decision waits").Lacks("More decisions wait")
+	b.omar.Get(page).Reads("A decision is pending approval by a second officer", "Look at his passport").Lacks("Clear…")
+	reviews(b.olga, "/console", "clear", ids...).Reads("Another decision on this case is already pending approval")
+	reviews(b.omar, "/console", "second", ids...).Reads("1 decision needs", "It is him")
+	b.omar.Get("/console/several-cases").Reads("1 decision needs").Lacks("More decisions are pending approval")
 }

@@ -15,15 +15,15 @@ func TestTheBlockedMoneyOfABoundLedgerStaysWhereItIs(t *testing.T) {
 	shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C7,00NTRFNONREF//B2", ":86:166?00TRANSFER?20SVWZ+Cake?32Ilse Quandrill", ":62F:C260303EUR107,00")
 	b.Grants(b.Timur, identity.ScreeningOfficer)
 	timur := b.Enters(b.Timur)
-	for _, c := range []struct{ title, amount, effect, id string }{
-		{"Payout pay-17 of customers:ann", "30.00 EUR", "stays held on its account", "po_"},
-		{"Credit B2", "7.00 EUR", "The line goes on waiting", "lin_"},
+	for _, c := range []struct{ title, amount, effect, id, held string }{
+		{"Payout pay-17 of customers:ann", "30.00 EUR", "stays held on its account", "po_", "Sanctions screening is holding this payout"},
+		{"Credit B2", "7.00 EUR", "The statement line stays unmatched", "lin_", "This statement line is on sanctions hold"},
 	} {
-		page := awaits(t, b.olga, allCases, c.title).Follows(c.title).Reads("Ledger API: shop", c.amount, c.effect).Lacks("account of blocked money")
+		page := awaits(t, b.olga, allCases, c.title).Follows(c.title).Reads("Ledger API: shop", c.amount, c.effect).Lacks("account for blocked funds")
 		for _, link := range page.Links() {
 			wantsStatus(t, b.olga.Get(link), http.StatusOK)
 		}
 		b.decide(c.title, "Block under sanctions")
-		timur.Get(page.Path).Follows(c.id).Reads(c.amount, "It waits for screening").Lacks("coffer payment", "cas_")
+		timur.Get(page.Path).Follows(c.id).Reads(c.amount, c.held).Lacks("coffer payment", "cas_")
 	}
 }

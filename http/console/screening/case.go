@@ -71,36 +71,36 @@ func standingWords(c *screening.Case, about subject) string {
 	isPayment := holdsPayment(c)
 	switch {
 	case stopsNobody(c):
-		return "This case stops nothing, because its record has no customer’s deposit or withdrawal."
+		return "This case holds no money, because its Travel Rule record is not linked to a customer’s deposit or withdrawal."
 	case about.atBank && c.Status == screening.Open:
-		return "The payout is already at the bank, and does not wait for this case."
+		return "The payout is already at the bank, so this case cannot hold it."
 	case c.Status == screening.WasBlocked && isPayment:
-		return "The payment goes neither on nor back until the block is released."
+		return "The payment can be neither completed nor returned until the block is released."
 	case c.Status == screening.WasBlocked:
-		return "No money leaves until the block is released."
+		return "No money can leave this party’s accounts until the block is released."
 	case c.Status == screening.WasRejected:
-		return "The payment is forbidden."
+		return "The payment was rejected as prohibited, and will not be made."
 	case c.Status != screening.Open || !c.Stops() || c.Overtaken:
-		return "This case stops nothing."
+		return "This case does not hold any payment or account."
 	case isPayment:
-		return "The payment waits until the case is decided."
+		return "The payment is on hold until the case is decided."
 	}
-	return "No money leaves until the case is decided. Credits arrive and stay."
+	return "No money can leave this party’s accounts until the case is decided. Incoming payments are still credited."
 }
 
 func warnings(c *screening.Case, about subject) (all []console.HTML) {
 	if about.atBank && c.Status != screening.WasCleared && c.Status != screening.WasReleased {
-		all = append(all, console.Text("This payout is already at the bank, in batch %v, unless the bank link still holds that file back. "+
-			"Only the bank can stop it there: call the bank now if the hit is true", about.batch))
+		all = append(all, console.Text("This payout is already at the bank, in batch %v, unless the bank connection has not sent that file yet. "+
+			"Only the bank can stop it there: call the bank now if the hit is a true match", about.batch))
 	}
 	if c.Overtaken {
-		all = append(all, "The bank or the blockchain has ended this payment in spite of the case, so it can no longer be blocked or rejected")
+		all = append(all, "The bank or the blockchain has already completed or failed this payment despite the case, so it can no longer be blocked or rejected")
 	}
 	if len(c.Booked) > 0 {
-		all = append(all, "Money has left in spite of the case, because it had been paid outside already")
+		all = append(all, "Money was debited despite the sanctions hold, because the payment had already been made outside Coffer")
 	}
 	if c.Omitted > 0 {
-		all = append(all, console.Text("The case is full, and lacks %v", console.Count(c.Omitted, "later alert or booking", "later alerts or bookings")))
+		all = append(all, console.Text("This case has reached its size limit, so it does not list %v", console.Count(c.Omitted, "later alert or booking", "later alerts or bookings")))
 	}
 	return all
 }
@@ -119,7 +119,7 @@ func caseFacts(v *console.Visit, c *screening.Case, about subject) console.Facts
 		console.F(label, id), console.F("Case", console.Mono(c.ID)),
 	}
 	if c.Set != 0 {
-		facts = append(facts, console.F("Latest hit", "Under set "+console.Number(c.Set)+" of the lists"))
+		facts = append(facts, console.F("Latest hit", "Found with version "+console.Number(c.Set)+" of the combined sanctions lists"))
 	}
 	return facts
 }

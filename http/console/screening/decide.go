@@ -15,14 +15,14 @@ type verdictWords struct {
 }
 
 var verdicts = map[screening.Verdict]verdictWords{
-	screening.FalseAlarm: {"Clear…", "Clear as a false alarm", "Cleared as a false alarm", "Say what shows that nothing is wrong."},
-	screening.Block:      {"Block…", "Block under sanctions", "Blocked", "Say what confirms the hit. It becomes the text of the report."},
-	screening.Reject:     {"Reject…", "Reject the payment", "Rejected the payment", "Say what forbids the payment. It becomes the text of the report."},
-	screening.Release:    {"Release…", "Release the block", "Released the block", "Name the licence or the delisting."},
-	screening.Report:     {"Report…", "Close with a report", "Closed with a report", "Say what is suspicious. It becomes the text of the report."},
+	screening.FalseAlarm: {"Clear…", "Clear as a false alarm", "Cleared as a false alarm", "Explain how you established that this is a false alarm."},
+	screening.Block:      {"Block…", "Block under sanctions", "Blocked", "Explain what confirms the match. Your reason becomes the text of the report to the authority."},
+	screening.Reject:     {"Reject…", "Reject the payment", "Rejected the payment", "Explain why the payment is prohibited. Your reason becomes the text of the report to the authority."},
+	screening.Release:    {"Release…", "Release the block", "Released the block", "Name the licence or the delisting that allows the release."},
+	screening.Report:     {"Report…", "Close with a report", "Closed with a report", "Explain what is suspicious. Your reason becomes the text of the report to the authority."},
 }
 
-const drafts = " A report is drafted, and is due in ten business days."
+const drafts = " Coffer drafts a report, which you must file with the authority within ten business days."
 
 // effectOf says what a verdict does to a case.
 func effectOf(c *screening.Case, verdict screening.Verdict) string {
@@ -30,31 +30,31 @@ func effectOf(c *screening.Case, verdict screening.Verdict) string {
 	isBooked := isPayment && c.Subject.Kind != screening.Payment // A ledger's own program moves its money.
 	switch {
 	case verdict == screening.FalseAlarm && c.Subject.Kind == screening.Alert:
-		return "The case ends. A later alert opens a new one."
+		return "The case is closed. A later alert opens a new case."
 	case verdict == screening.FalseAlarm:
-		return "Everything continues. These hits open no case again for a year, unless either side’s names, birth or identifiers change."
+		return "Any hold from this case is lifted. The same hits open no new case for a year, unless the names, date of birth or identifiers change in your records or on the list."
 	case verdict == screening.Block && stopsNobody(c):
-		return "The hit is on record as true. No money is stopped." + drafts
+		return "The hit is recorded as a true match. No money is blocked." + drafts
 	case verdict == screening.Block && c.Platform == book.Platform && c.Subject.Kind == screening.Payout:
 		return "The money stays held on its account, and the payout can be neither sent nor cancelled." + drafts
 	case verdict == screening.Block && c.Platform == book.Platform && c.Subject.Kind == screening.Credit:
-		return "The line goes on waiting, and can be neither booked nor sent back." + drafts
+		return "The statement line stays unmatched, and can be neither booked nor returned to the payer." + drafts
 	case verdict == screening.Block && isBooked:
-		return "The money moves to the account of blocked money, and not back to its sender." + drafts
+		return "The money moves to the account for blocked funds. It is not returned to the sender." + drafts
 	case verdict == screening.Block && isPayment:
-		return "No transaction can name this screening. The ledger’s program has to hold the money itself." + drafts
+		return "The ledger refuses any transaction that refers to this payment’s screening. Coffer does not hold the money, so your application must do that." + drafts
 	case verdict == screening.Block:
-		return "No money leaves until the block is released. Credits arrive and stay." + drafts
+		return "No money can leave this party’s accounts until the block is released. Incoming payments are still credited." + drafts
 	case verdict == screening.Reject && isBooked:
-		return "The money goes back to its sender, so choose this only if no listed party has an interest in it." + drafts
+		return "The money goes back to its sender, so choose this only if no sanctioned party has an interest in it." + drafts
 	case verdict == screening.Reject:
-		return "No transaction can name this screening, and that is final." + drafts
+		return "The ledger permanently refuses any transaction that refers to this payment’s screening." + drafts
 	case verdict == screening.Release && isPayment:
-		return "The block ends, and this payment continues. Another one to the same party opens a new case."
+		return "The block ends, and this payment continues. Another payment to the same party opens a new case."
 	case verdict == screening.Release:
-		return "The block ends, and money can leave again. A new or changed listing opens a new case."
+		return "The block ends, and money can leave again. A new or changed entry on a sanctions list opens a new case."
 	}
-	return "The case ends, and stops nothing." + drafts
+	return "The case is closed, and no payment or account is blocked." + drafts
 }
 
 // decisionAsks are the forms for the verdicts that a case allows. Each names the revision that the reader sees.
@@ -80,11 +80,11 @@ func decideRequestOf(v *console.Visit, c *screening.Case, verdict screening.Verd
 func countsWords(v *console.Visit, verdict screening.Verdict) string {
 	act := screening.Decision{Verdict: verdict}.Act(v.Console().Tenant())
 	if act.TakesTwo(v.View) {
-		return "A second officer has to agree."
+		return "A second officer must approve this decision."
 	}
-	return "It counts at once."
+	return "This takes effect immediately."
 }
 
 func reasonField(hint string) console.Field {
-	return console.Field{Name: "reason", Label: "Reason", Type: "textarea", Hint: hint + " The customer never reads it."}
+	return console.Field{Name: "reason", Label: "Reason", Type: "textarea", Hint: hint + " The customer never sees this reason."}
 }

@@ -18,7 +18,7 @@ func TestTwoOfficersBlockACustomerFileTheReportAndReleaseTheBlock(t *testing.T) 
 	registers(b.Bank, "temur", "Temur Vorlanne")
 
 	page := b.olga.Get(waiting).Reads("1 decision waits", "Case: Customer Temur Vorlanne", "VORLANE, Temur", "born 1971-04-02").Follows("Open the case")
-	page.Reads("Open. No money leaves", "Hit on the list own", "Entry 1, version 1", "of 100", "P4471902", "Tim "+hostile, "A second officer has to agree").
+	page.Reads("Open. No money can leave", "Hit on the list own", "Entry 1, version 1", "of 100", "P4471902", "Tim "+hostile, "A second officer must approve").
 		Lacks("Reject…", "Release…", "Report…")
 	page.Presses("Block under sanctions", "reason", " ").Reads("Not decided").
 		Presses("Block under sanctions", "reason", "Same passport "+hostile).Reads("A second person has to agree", "Same passport "+hostile).Lacks("Approve…", "Clear…")
@@ -36,10 +36,10 @@ func TestTwoOfficersBlockACustomerFileTheReportAndReleaseTheBlock(t *testing.T) 
 	page = b.olga.Get(page.Path).Reads("Blocked by olga, approved by omar Passport P4471902", "Due").Lacks("Block…", "Clear…")
 	page.Presses("Record the report as filed", "reference", "R-17 "+hostile).Reads("Recorded as filed", "R-17 "+hostile).Lacks("Record as filed…").
 		Presses("Release the block", "reason", "Licence 12")
-	b.omar.Get(page.Path).Reads("A decision waits for a second officer", "Licence 12").Presses("Release the block").Reads("Released. This case stops nothing")
+	b.omar.Get(page.Path).Reads("A decision is pending approval by a second officer", "Licence 12").Presses("Release the block").Reads("Released. This case does not hold any payment")
 	b.omar.Get(waiting).Reads("Nothing waits for you")
-	b.omar.Get(allCases+"?status=released").Reads("1 case", "Temur Vorlanne", "own Stops money 1 3")
-	b.omar.Get(allCases + "?status=open").Reads("There is no such case")
+	b.omar.Get(allCases+"?status=released").Reads("1 case", "Temur Vorlanne", "own Holds payments 1 3")
+	b.omar.Get(allCases + "?status=open").Reads("No cases match this filter")
 }
 
 func TestANewHitVoidsTheDecisionThatWaits(t *testing.T) {
@@ -50,7 +50,7 @@ func TestANewHitVoidsTheDecisionThatWaits(t *testing.T) {
 	approval := b.omar.Get(waiting).Reads("olga asked")
 
 	consoletest.ImportList(b.Bank, "exposed", "review", "7,person,Temur Vorlane,,")
-	awaits(t, b.olga, form.Path, "Hit on the list exposed").Reads("only asks for a review", "That request became void", "Clear…")
+	awaits(t, b.olga, form.Path, "Hit on the list exposed").Reads("open a case for review, but do not hold payments", "The request became void", "Clear…")
 	approval.Presses("Clear as a false alarm").Reads("Nothing was changed", "Expired")
 	form.Presses("Clear as a false alarm", "reason", "Another man").Reads("Nothing was changed", "The case has changed since you opened it")
 	b.omar.Get(waiting).Reads("Case: Customer Temur Vorlane").Lacks("olga asked")
@@ -99,7 +99,7 @@ func TestOtherStaffLearnOfNoCase(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b.olga.Get(page.Path).Reads("Another decision waits: Block", "Asked by telephone", "coffer approval approve apr_").
+	b.olga.Get(page.Path).Reads("Another decision is pending approval: Block", "Asked by telephone", "coffer approval approve apr_").
 		Presses("Clear as a false alarm", "reason", "Another man")
 
 	for _, reader := range []*pagetest.Client{dana, onCall} {
@@ -130,7 +130,7 @@ func TestVirtuOZsComplianceDecidesOnlyThatAPIsCases(t *testing.T) {
 	page.Presses("Block under sanctions", "reason", "Confirmed").Reads("A second person has to agree")
 	admin.Get(waiting).Lacks("Ilse")
 	admin.Get(virtuoz+"/record").Lacks("cas_", "Confirmed")
-	caseOf(b.olga, "Customer Ilse").Reads("Another decision waits", "clara asked")
+	caseOf(b.olga, "Customer Ilse").Reads("Another decision is pending approval", "clara asked")
 	carl.Get(waiting).Reads("clara asked", "Confirmed").Presses("Block under sanctions").Reads("Report to file").Follows("Open the case").
 		Follows("Open the report").Reads("STR from screening", "Confirmed").Follows("cas_").
 		Presses("Record the report as filed", "reference", "R-1").Reads("Recorded as filed")
@@ -148,7 +148,7 @@ func TestAnOfficerBeginsAtTheQueueAndDecidesAloneInDevelopment(t *testing.T) {
 	consoletest.ImportList(b, "own", "stop", listed)
 	registers(b, "temur", "Temur Vorlane")
 	olga.Get("/console").Reads("1 decision waits for you")
-	caseOf(olga, "Customer Temur").Reads("It counts at once").Presses("Clear as a false alarm", "reason", "Another man").Reads("Cleared. This case stops nothing")
+	caseOf(olga, "Customer Temur").Reads("This takes effect immediately").Presses("Clear as a false alarm", "reason", "Another man").Reads("Cleared. This case does not hold any payment")
 	awaits(t, olga, allCases, "All customers were last screened today")
 }
 

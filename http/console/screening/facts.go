@@ -20,5 +20,5 @@ func factsSection(v *console.Visit, c *screening.Case) []console.Block {
 	if len(facts) == 0 {
 		return nil
 	}
-	return []console.Block{console.Section{Title: "Facts", Note: "As they are on record now", Blocks: []console.Block{facts}}}
+	return []console.Block{console.Section{Title: "Facts", Note: "Current data, which may have changed since the case was opened", Blocks: []console.Block{facts}}}
 }

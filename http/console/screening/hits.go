@@ -14,21 +14,21 @@ import (
 // whyWords says in plain words what the matcher's reasons mean.
 var whyWords = map[string]string{
 	"exact":        "the names are the same",
-	"identifier":   "a number or an address is the same",
-	"alias":        "it matches an alias, and not the main name",
-	"weak_alias":   "it matches an alias that the list calls weak",
-	"order":        "the words are in another order",
+	"identifier":   "an identifier, such as a document number, BIC or crypto address, is the same",
+	"alias":        "the name matches an alias, and not the main listed name",
+	"weak_alias":   "the name matches an alias that the list marks as weak",
+	"order":        "the words are in a different order",
 	"spelling":     "a word is transliterated differently",
 	"consonants":   "a word has the same consonants",
-	"typo":         "a word differs as by a typo",
+	"typo":         "a word differs by what may be a typo",
 	"initial":      "an initial stands for a word",
-	"missing_word": "our name lacks a word of the listed one",
-	"extra_word":   "our name has a further word",
+	"missing_word": "the screened name lacks a word of the listed name",
+	"extra_word":   "the screened name has an extra word",
 	"joined":       "words are joined or split",
-	"cut":          "our name seems to be cut off",
+	"cut":          "the screened name seems to be cut off",
 	"address":      "an address seems to follow the name",
-	"joint":        "the name is that of one of several holders",
-	"in_text":      "the name stands in a longer text",
+	"joint":        "the name matches one of several joint account holders",
+	"in_text":      "the name appears within a longer text",
 	"same_birth":   "the dates of birth agree",
 	"other_birth":  "the dates of birth differ",
 	"other_type":   "one is a person, and the other is not",
@@ -37,7 +37,7 @@ var whyWords = map[string]string{
 // fieldWords say what a checked name is to its subject.
 var fieldWords = map[string]string{
 	"name": "Name on record", "identity": "Name in the identity check", "document": "Identity document", "payee": "Payee", "payer": "Payer",
-	"bank": "Payee’s bank", "provider": "Other side’s provider", "identifier": "Account, BIC or document", "address": "Crypto address", "text": "Text of the payment",
+	"bank": "Payee’s bank", "provider": "Counterparty’s provider", "identifier": "Account, BIC or document", "address": "Crypto address", "text": "Text of the payment",
 }
 
 var identifierWords = map[string]string{list.Address: "Crypto address", list.BIC: "BIC", list.Document: "Number"}
@@ -92,7 +92,7 @@ func side(head string) console.Column {
 
 // hitSection puts all that is known of both sides of a hit next to each other.
 func hitSection(f *screener.Finding) console.Section {
-	table := console.Table{Columns: []console.Column{{Head: "Compared", Class: "state quiet"}, side("Ours"), side("On the list")}}
+	table := console.Table{Columns: []console.Column{{Head: "Compared", Class: "state quiet"}, side("Screened"), side("On the list")}}
 	add := func(label string, ours, listed console.HTML) {
 		if ours != "" || listed != "" {
 			table.Add(label, cmp.Or(ours, console.Quiet("Not known")), cmp.Or(listed, console.Quiet("Not stated")))
@@ -107,7 +107,7 @@ func hitSection(f *screener.Finding) console.Section {
 	add("Identifiers", identifierLines(f.Checked.Identifiers), identifierLines(f.Listed.Identifiers))
 	verdict := console.Text("<b>Score %v of 100.</b> %v", f.Score, why(f))
 	if f.Effect != screening.Stop {
-		verdict += " This list only asks for a review, and stops nothing."
+		verdict += " Hits on this list open a case for review, but do not hold payments."
 	}
 	return console.Section{
 		Title: "Hit on the list " + f.List, Note: console.Text("Entry %v, version %v", f.Entry, f.Version),
@@ -128,7 +128,7 @@ func hitSummary(hits []screener.Finding) []console.Block {
 	if len(hits) == 0 {
 		return nil
 	}
-	table := console.Table{Columns: []console.Column{side("Ours"), side("On the list"), console.Numeric("Score")}}
+	table := console.Table{Columns: []console.Column{side("Screened"), side("On the list"), console.Numeric("Score")}}
 	for _, f := range bestFirst(hits)[:min(len(hits), hitsOnCard)] {
 		ours := console.Text("<b><bdi>%v</bdi></b>%v<small>%v%v</small>", f.Checked.Name, identifierLines(f.Checked.Identifiers), fieldOf(&f), born(f.Checked.Birth))
 		listed := console.Text("<b><bdi>%v</bdi></b><small>List %v%v</small><small>%v</small>", f.Name, f.List, born(f.Listed.Births...), why(&f))
@@ -137,7 +137,7 @@ func hitSummary(hits []screener.Finding) []console.Block {
 	if len(hits) <= hitsOnCard {
 		return []console.Block{table}
 	}
-	return []console.Block{table, console.Paragraph(console.Look("The page of the case has " + console.Count(len(hits)-hitsOnCard, "more hit.", "more hits.")))}
+	return []console.Block{table, console.Paragraph(console.Look("Open the case to see " + console.Count(len(hits)-hitsOnCard, "more hit.", "more hits.")))}
 }
 
 func born(births ...string) string {

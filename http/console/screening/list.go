@@ -24,10 +24,10 @@ func showCases(v *console.Visit) (console.Content, error) {
 	status := v.Choose("status", "Status", choices...)
 	order := v.Choose("order", "Order", orderChoices...)
 	search := console.Field{Name: "find", Label: "Name, listed name or id", Value: v.Param("find"), Optional: true}
-	page := console.Content{Lead: "Nobody sees a case about themselves.", Blocks: []console.Block{v.Filter(search, status, order)}}
+	page := console.Content{Lead: "Cases about yourself are never shown to you.", Blocks: []console.Block{v.Filter(search, status, order)}}
 	if search.Value == "" && strings.TrimSpace(v.Request.URL.Query().Get(search.Name)) != "" { // Param has dropped it.
-		search.Wrong = "Give a short text."
-		return console.Content{Headline: "The filter cannot be read", Blocks: []console.Block{v.Filter(search, status, order)}}, nil
+		search.Wrong = "This search text is too long or contains invalid characters. Enter a name or an id."
+		return console.Content{Headline: "The search is not valid", Blocks: []console.Block{v.Filter(search, status, order)}}, nil
 	}
 	var table console.Table
 	if search.Value == "" && order.Value == "" {
@@ -40,7 +40,7 @@ func showCases(v *console.Visit) (console.Content, error) {
 		table = caseTable(v, rows)
 		table.Next = next
 		if older != "" {
-			page.Lead += console.Text(" A search or an order covers %v cases at a time, the newest first. %v", console.Number(console.MaxExamined), console.Link(older, "Go on with older ones"))
+			page.Lead += console.Text(" Searching and sorting cover %v cases at a time, starting with the newest. %v", console.Number(console.MaxExamined), console.Link(older, "Continue with older cases"))
 		}
 	}
 	page.Headline = console.Count(len(table.Rows), "case", "cases")
@@ -56,7 +56,7 @@ func showCases(v *console.Visit) (console.Content, error) {
 }
 
 func caseTable(v *console.Visit, rows []row) console.Table {
-	table := console.Table{Empty: "There is no such case.", Columns: []console.Column{
+	table := console.Table{Empty: "No cases match this filter.", Columns: []console.Column{
 		console.Main("Case"), console.Free("Found"), console.State("API"), console.State("Status"), console.State("Opened"), console.Amounts("Amount"),
 	}}
 	for _, r := range rows {
@@ -73,7 +73,7 @@ func stateOf(v *console.Visit, r *row) console.HTML {
 		state += "<small>Already at the bank</small>"
 	}
 	if v.Booking(v.Console().Tenant(), r.ID) {
-		state += "<small>A decision waits</small>"
+		state += "<small>Decision pending approval</small>"
 	}
 	if r.ReportOf(v.View).Status == regulatory.Draft {
 		state += "<small>Report not filed</small>"

@@ -34,7 +34,7 @@ func showLists(v *console.Visit) (console.Content, error) {
 	for l := range screening.Lists(v.View) {
 		page.Blocks = append(page.Blocks, tasks.Blocks(v, screening.ListSubject(l.Name))...)
 	}
-	var upload console.Block = console.Paragraph("A screening officer can upload a list here while the setting COFFER_STAFF_TASKS is on.")
+	var upload console.Block = console.Paragraph("Only a screening officer can upload a sanctions list here, and only after an operator has set COFFER_STAFF_TASKS to 1.")
 	if tasks.May(v, screening.Switch) {
 		upload = listForm()
 	}
@@ -45,13 +45,13 @@ func showLists(v *console.Visit) (console.Content, error) {
 func listForm() console.Form {
 	refuses := console.Choice{Value: "", Label: "Refuse the files"}
 	return console.Form{Path: console.Prefix + listsPath, Button: "Preview", Fields: []console.Field{
-		{Name: "list", Label: "Name of the list", Optional: true, Hint: "Without one, an authority’s list gets the name of its format."},
-		{Name: "effect", Label: "A hit", Choices: []console.Choice{
-			{Value: "", Label: "As before; a new list stops money"},
+		{Name: "list", Label: "Name of the list", Optional: true, Hint: "If you leave this empty, an official list is named after its file format."},
+		{Name: "effect", Label: "Effect of a hit", Choices: []console.Choice{
+			{Value: "", Label: "Unchanged (a new list holds payments)"},
 			{Value: string(screening.Stop), Label: effectWords[screening.Stop]}, {Value: string(screening.OnlyReview), Label: effectWords[screening.OnlyReview]},
 		}},
-		{Name: "shrink", Label: "If the list loses more than 5 %", Choices: []console.Choice{refuses, {Value: "true", Label: "Go on, because the files are whole"}}},
-		{Name: "older", Label: "If the files are older than the list", Choices: []console.Choice{refuses, {Value: "true", Label: "Go back to them"}}},
+		{Name: "shrink", Label: "If the list shrinks by more than 5 %", Choices: []console.Choice{refuses, {Value: "true", Label: "Import anyway: the files are complete"}}},
+		{Name: "older", Label: "If the files are older than the current list", Choices: []console.Choice{refuses, {Value: "true", Label: "Import the older files anyway"}}},
 		{Name: "file", Label: "Files", Type: "file", Multiple: true, Hint: fmt.Sprintf("All files of one list, up to %d MiB. The preview changes nothing.", list.MaxBytes>>20)},
 	}}
 }
@@ -76,7 +76,7 @@ func previewList(v *console.Visit) (api.Responder, error) {
 		return v.AnswerLate(func() (int, console.Content) {
 			if err != nil {
 				blocks := []console.Block{listRefusal(v, err), form.Refill(listForm())}
-				return http.StatusUnprocessableEntity, console.Content{Headline: "The list is as it was", Blocks: blocks}
+				return http.StatusUnprocessableEntity, console.Content{Headline: "The sanctions list was not changed", Blocks: blocks}
 			}
 			return http.StatusOK, listPreview(v, &prepared, key.Seal(strings.Join(slices.Concat(prepared.Removed, prepared.Weakened), "\n")))
 		})
@@ -114,11 +114,11 @@ func readListFiles(form *tasks.Upload) (files []list.File, err error) {
 		case errors.Is(err, io.EOF) && len(files) > 0:
 			return files, nil
 		case isTooLarge:
-			return nil, refuseFiles("they have more than %d MiB", list.MaxBytes>>20)
+			return nil, refuseFiles("the files are larger than %d MiB in total, which is the limit for one list", list.MaxBytes>>20)
 		case err != nil || part.FileName() == "":
-			return nil, refuseFiles("none has arrived whole")
+			return nil, refuseFiles("no file was chosen, or the upload was interrupted: choose the files and upload them again")
 		case len(files) == maxListFiles:
-			return nil, refuseFiles("a list has up to %d files", maxListFiles)
+			return nil, refuseFiles("too many files were chosen: one list can have at most %d files", maxListFiles)
 		}
 		name := path.Base(strings.ReplaceAll(part.FileName(), `\`, "/")) // It becomes a name in a ZIP.
 		files = append(files, list.File{Name: strings.TrimSuffix(name, ".gz"), Content: content})
@@ -127,8 +127,8 @@ func readListFiles(form *tasks.Upload) (files []list.File, err error) {
 
 var listRefusals = map[string]string{
 	screener.ErrList.Code:     "The files were refused",
-	screener.ErrOlder.Code:    "The files are older than those of the list",
-	screening.ErrShrinks.Code: "The list would lose much. If the files are whole, say so below",
+	screener.ErrOlder.Code:    "The uploaded files are older than the current list",
+	screening.ErrShrinks.Code: "The list would shrink by more than 5 %. Check that the files are complete, and if so choose “Import anyway” below",
 }
 
 func listRefusal(v *console.Visit, err error) console.Notice {
@@ -147,20 +147,20 @@ func listPreview(v *console.Visit, p *screener.Prepared, removed string) console
 	t.Seen = removed
 	page := console.Content{
 		Headline: fmt.Sprintf("%s would gain %s and lose %s", next.List, console.Count(next.Added, "entry", "entries"), console.Number(next.Removed)),
-		Lead:     "Nothing has changed.",
+		Lead:     "This is a preview, and the list has not been changed.",
 	}
 	if next.SHA256 == p.Before.SHA256 && next.Effect == p.Before.Effect {
-		page.Headline = next.List + " has these files already"
-		page.Lead = "Importing them notes that the list is current."
+		page.Headline = next.List + " is already up to date with these files"
+		page.Lead = "Importing the same files again changes no entry. It only records that the list is up to date."
 	}
 	if len(p.Missing) > 0 {
-		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "Files of this list are missing", Text: console.Plain(strings.Join(p.Missing, ", "))})
+		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "Your upload lacks some files of this list", Text: console.Plain(strings.Join(p.Missing, ", "))})
 	}
 	facts := append(importFacts(next), console.F("Rows that were skipped", p.Skipped))
 	ask := tasks.Ask(v, "", t, tasks.NoteField("Where the files are from", true))
 	page.Blocks = slices.Concat(page.Blocks, []console.Block{facts}, nameTable("Added", p.Added), nameTable("Removed", p.Removed), nameTable("Weakened", p.Weakened))
 	if len(p.Weakened) > 0 {
-		page.Blocks = append(page.Blocks, console.Paragraph("A weakened entry stays listed, but its main name, an identifier, a date of birth or its type has been replaced or removed. What matched the old one may now pass."))
+		page.Blocks = append(page.Blocks, console.Paragraph("A weakened entry stays listed, but its main name, an identifier, a date of birth or its type has been replaced or removed. A customer or payment that matched the old entry may no longer produce a hit."))
 	}
 	page.Blocks = append(page.Blocks, v.Confirm(ask, console.Prefix+listsPath))
 	return page
@@ -168,7 +168,7 @@ func listPreview(v *console.Visit, p *screener.Prepared, removed string) console
 
 func importFacts(v *screening.Version) console.Facts {
 	return console.Facts{
-		console.F("A hit", effectWords[v.Effect]), console.F("Entries afterwards", console.Number(v.Entries)),
+		console.F("Effect of a hit", effectWords[v.Effect]), console.F("Entries afterwards", console.Number(v.Entries)),
 		console.F("Added", console.Number(v.Added)), console.F("Changed", console.Number(v.Changed)), console.F("Removed", console.Number(v.Removed)),
 		console.F("Weakened", console.Number(v.Weakened+v.Narrowed)), console.F("Aliases lost", console.Number(v.LostAliases)),
 		console.F("Crypto addresses lost", console.Number(v.LostAddresses)), console.F("SHA-256", console.Mono(v.SHA256)),
@@ -179,7 +179,7 @@ func nameTable(what string, names []string) []console.Block {
 	if len(names) == 0 {
 		return nil
 	}
-	table := console.Table{Columns: []console.Column{console.Main(what + ", from the top of the list")}}
+	table := console.Table{Columns: []console.Column{console.Main(what + " (first entries only)")}}
 	for _, name := range names {
 		table.Add(name)
 	}
@@ -197,7 +197,7 @@ func checkImport(v *console.Visit, w *approval.Wish, _ *fsm.Effects, c *console.
 	before, _ := screening.VersionOf(v.View, next.List, 0)
 	c.Facts = append(c.Facts, importFacts(next)...)
 	c.Blocks = append(c.Blocks, nameTable("Removed or weakened", strings.FieldsFunc(v.People.Text(t.Seen), func(r rune) bool { return r == '\n' }))...)
-	c.Check(true, "It weakens the list. Compare it with what its authority has published", "")
-	c.Check(cmp.Or(before.Effect, next.Effect) != next.Effect, "It changes what a hit does", "")
-	c.Check(in.Older, "Its files are older than those of the list", "")
+	c.Check(true, "This import weakens the sanctions list, so screening may catch less. Before you approve, compare the files with the list that the authority has published", "")
+	c.Check(cmp.Or(before.Effect, next.Effect) != next.Effect, "This import changes whether a hit on this list holds payments or only opens a case", "")
+	c.Check(in.Older, "The uploaded files are older than the current list", "")
 }

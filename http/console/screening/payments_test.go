@@ -24,14 +24,14 @@ func TestAHeldPayoutOffersItsAdministratorsNothing(t *testing.T) {
 
 	dana.Get(waiting).Reads("Nothing waits for you", "Payout to ann")
 	dana.Get(card).Reads("It waits for screening").Lacks("Approve…", "Reject…", "cas_", "Score")
-	page := caseOf(b.olga, "Payout of ann").Reads("50.00 KZT", "The payment waits", "Text of the payment", hostile, "Reject…")
+	page := caseOf(b.olga, "Payout of ann").Reads("50.00 KZT", "The payment is on hold", "Text of the payment", hostile, "Reject…")
 	for _, link := range page.Links() {
 		wantsStatus(t, b.olga.Get(link), http.StatusOK)
 	}
 	b.Grants(b.Timur, identity.ScreeningOfficer)
 	b.Enters(b.Timur).Get(page.Path).Follows("po_").Reads("Payout requested")
 
-	b.decide("Payout of ann", "Block under sanctions").Reads("neither on nor back")
+	b.decide("Payout of ann", "Block under sanctions").Reads("neither completed nor returned")
 	dana.Get("/console/transactions").Reads("Pending payouts to Blocked money")
 	dana.Get(card).Reads("It waits for screening").Lacks("Approve…")
 	b.decide("Payout of ann", "Release the block")
@@ -77,7 +77,7 @@ func TestACaseShowsWhatWasBookedInSpiteOfIt(t *testing.T) {
 	b.Enters(b.Dana).Get(waiting).Presses("Take 7.00 KZT", "payee", b.Ann.ID)
 	b.Enters(b.Timur).Get(waiting).Presses("Take 7.00 KZT").Reads("Took 7.00 KZT")
 
-	b.olga.Get(waiting).Reads("Money has left in spite of the case").Follows("Open the case").Reads("Booked in spite of the case", "7.00 KZT")
+	b.olga.Get(waiting).Reads("Money was debited despite the sanctions hold").Follows("Open the case").Reads("Booked despite the sanctions hold", "7.00 KZT")
 }
 
 func TestThePartiesAndPaymentsOfALedgerHaveCases(t *testing.T) {
@@ -99,10 +99,10 @@ func TestThePartiesAndPaymentsOfALedgerHaveCases(t *testing.T) {
 	caseOf(b.olga, "Party temur").Reads("Ledger API: shop", "Born 1971-04-02 1971-04-02", "the dates of birth agree", "customers:temur has 12.50 EUR")
 	const account = "/console/ledgers/shop/accounts/customers:temur"
 	b.Grants(b.Dana, identity.Treasurer)
-	b.Enters(b.Dana).Get(account).Reads("Frozen").Lacks("Screening stops", "Open the case")
+	b.Enters(b.Dana).Get(account).Reads("Frozen").Lacks("sanctions hold", "Open the case")
 	b.Grants(b.Timur, identity.Auditor)
-	b.Enters(b.Timur).Get(account).Reads("Screening stops this account").Follows("Open the case").Reads("Party temur")
-	b.decide("Payment pay-17", "Reject the payment").Reads("Rejected. The payment is forbidden", "Not filed")
+	b.Enters(b.Timur).Get(account).Reads("This account is on sanctions hold").Follows("Open the case").Reads("Party temur")
+	b.decide("Payment pay-17", "Reject the payment").Reads("Rejected. The payment was rejected as prohibited", "Not filed")
 }
 
 func TestAnAlertShowsItsTransactions(t *testing.T) {
@@ -116,7 +116,7 @@ func TestAnAlertShowsItsTransactions(t *testing.T) {
 	b.Transfer(to, 9700)
 
 	page := awaits(t, b.olga, allCases, "Payments of ann").Follows("Payments of ann")
-	page.Reads("This case stops nothing", "2 or more payments just below 100.00 KZT within 72 hours", "ann to bob", "95.00 KZT", "97.00 KZT").Lacks("Block…", "Reject…")
+	page.Reads("This case does not hold any payment", "2 or more payments just below 100.00 KZT within 72 hours", "ann to bob", "95.00 KZT", "97.00 KZT").Lacks("Block…", "Reject…")
 	if links := strings.Join(page.Links(), " "); strings.Contains(links, "/ledger/") || strings.Contains(links, "/customers/") {
 		t.Errorf("an officer is led to pages that they may not open: %s", links)
 	}
@@ -145,6 +145,6 @@ func TestThePagesOfCasesFitAndKeepTextsAsTexts(t *testing.T) {
 	r.Looks("screening-case-blocked")
 	r.Open(b.URL + caseOf(b.olga, "Customer Temur").Path)
 	r.Presses("Clear…")
-	r.Reads("Everything continues")
+	r.Reads("Any hold from this case is lifted")
 	r.Looks("screening-case")
 }

@@ -26,7 +26,7 @@ func reportFacts(v *console.Visit, r *regulatory.Report) console.Facts {
 
 func fileAsk(v *console.Visit, c *screening.Case) console.Ask {
 	return console.Ask{
-		Open: "Record as filed…", Question: "Nothing is sent from here. File the report with the authority first, and then record its number. That cannot be changed afterwards.",
+		Open: "Record as filed…", Question: "Coffer does not send the report. File the report with the authority first, and then enter the authority’s reference number here. You cannot change the number afterwards.",
 		Fields: []console.Field{{Name: "reference", Label: "Authority’s number"}}, Button: "Record the report as filed",
 		Request: request(v, "/file", map[string]any{"case": c.ID}), Done: "<b>Recorded the report as filed.</b>", Refused: "Not recorded",
 	}

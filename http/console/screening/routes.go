@@ -18,17 +18,17 @@ import (
 const routesPath = "/screening"
 
 var codes = api.Codes{
-	identity.ErrSecondPerson.Code: {Message: "Another officer has to do this: you have asked for it."},
-	identity.ErrStepUp.Code:       {Message: "Give a new code of your second factor."},
-	approval.ErrLapsed.Code:       {Message: "The officer who has asked for this is suspended, or has lost the role or the second factor for it. It can only be rejected."},
-	approval.ErrNotFound.Code:     {Message: "There is no such request."},
-	approval.ErrStale.Code:        {Message: "The facts have changed since this was asked for. Look at the request again."},
-	approval.ErrDecided.Code:      {Message: "The request has been decided, or has expired."},
+	identity.ErrSecondPerson.Code: {Message: "Another officer has to decide on this request, because you made it."},
+	identity.ErrStepUp.Code:       {Message: "Enter a new code from your authenticator app."},
+	approval.ErrLapsed.Code:       {Message: "This request can only be rejected, because the officer who made it is suspended, or no longer has the required role or two-factor authentication."},
+	approval.ErrNotFound.Code:     {Message: "This approval request was not found. Reload the page."},
+	approval.ErrStale.Code:        {Message: "The data behind this request has changed since the request was made. Open the request again, and review what has changed."},
+	approval.ErrDecided.Code:      {Message: "This request has already been approved or rejected, or has expired. Reload the page to see its status."},
 	screening.ErrNoCase.Code:      {Message: "There is no such case."},
-	screening.ErrUnfit.Code:       {Message: "The case has been decided since, or its money cannot follow this decision."},
+	screening.ErrUnfit.Code:       {Message: "This decision is not possible: the case has been decided in the meantime, or the state of its payment does not allow it. Open the case again."},
 	screening.ErrRevised.Code:     {Message: "The case has changed since you opened it. Read it again before you decide."},
-	screening.ErrNoReason.Code:    {Message: "A decision needs a reason."},
-	screening.ErrNoDraft.Code:     {Message: "The report is filed already."},
+	screening.ErrNoReason.Code:    {Message: "Enter a reason for your decision on this case."},
+	screening.ErrNoDraft.Code:     {Message: "This case has no report left to file. Its report may already be recorded as filed."},
 }
 
 func areas(c *console.Console) []api.Area {

@@ -37,7 +37,7 @@ func choiceSection(v *console.Visit) console.Section {
 	for _, verdict := range screening.Verdicts {
 		choices = append(choices, console.Choice{Value: string(verdict), Label: verdicts[verdict].button})
 	}
-	choices = append(choices, console.Choice{Value: "second", Label: "Approve or reject what another officer has asked for"})
+	choices = append(choices, console.Choice{Value: "second", Label: "Approve or reject another officer’s decision"})
 	form := console.Form{
 		ID: choiceForm, Path: v.Console().Root() + severalPath, Get: true, Button: "Review the ticked cases",
 		Fields: []console.Field{{Name: "verdict", Label: "Decision", Choices: choices}},
@@ -78,7 +78,7 @@ func titleLink(v *console.Visit, c *screening.Case) console.HTML {
 func showSeveral(v *console.Visit) (console.Content, error) {
 	ids := v.Request.URL.Query()["case"]
 	if len(ids) > maxConcurrent {
-		return console.Content{Headline: "Too many cases", Lead: console.Text("Choose at most %v at once.", maxConcurrent)}, nil
+		return console.Content{Headline: "Too many cases", Lead: console.Text("Go back, and choose at most %v cases at once.", maxConcurrent)}, nil
 	}
 	s := several{leftOut: console.Table{Columns: []console.Column{console.Main("Case"), console.Free("Why")}}}
 	chosen := s.visible(v, ids)
@@ -88,7 +88,7 @@ func showSeveral(v *console.Visit) (console.Content, error) {
 		return s.content(v, verdicts[verdict].button+": "+console.Count(len(s.items), "case", "cases"), s.decisionAsk(v, verdict)), nil
 	}
 	s.addWishes(v, chosen, len(ids) == 0 && verdict == "")
-	return s.content(v, console.Count(len(s.items), "decision waits", "decisions wait")+" for your approval", s.secondAsks(v)...), nil
+	return s.content(v, console.Count(len(s.items), "decision needs", "decisions need")+" your approval", s.secondAsks(v)...), nil
 }
 
 // visible returns the cases that exist for the reader, each once.
@@ -111,9 +111,9 @@ func (s *several) addDecisions(v *console.Visit, chosen []screening.Case, verdic
 	for _, c := range chosen {
 		switch {
 		case !slices.Contains(cases.Takes(v.View, &c), verdict):
-			s.leftOut.Add(titleLink(v, &c), console.Text("It does not take this decision. Its status is “%v”.", console.Words(c.Status)))
+			s.leftOut.Add(titleLink(v, &c), console.Text("This decision is not available for this case. Its status is “%v”.", console.Words(c.Status)))
 		case v.Booking(v.Console().Tenant(), c.ID):
-			s.leftOut.Add(titleLink(v, &c), "Another decision waits for a second officer.")
+			s.leftOut.Add(titleLink(v, &c), "Another decision on this case is already pending approval.")
 		default:
 			card := headOf(v, &c, "Case", console.Plain(effectOf(&c, verdict)))
 			card.ID = string(c.ID)
@@ -147,7 +147,7 @@ func (s *several) addWishes(v *console.Visit, chosen []screening.Case, takesAll 
 	}
 	for _, c := range chosen {
 		if !slices.Contains(s.cases, c.ID) {
-			s.leftOut.Add(titleLink(v, &c), "No decision of another officer waits for you.")
+			s.leftOut.Add(titleLink(v, &c), "This case has no decision by another officer that you could approve.")
 		}
 	}
 }
@@ -168,19 +168,19 @@ func (s *several) secondAsks(v *console.Visit) []console.Ask {
 	}
 	back := v.Console().Root() + casesPath
 	return []console.Ask{{
-		Open: "Approve all…", Question: "<b>Approve all?</b> Each decision takes the effect that its card names.", Button: "Approve all", Grave: s.isGrave,
+		Open: "Approve all…", Question: "<b>Approve all?</b> Each decision takes effect as described with its case on this page.", Button: "Approve all", Grave: s.isGrave,
 		Items: approvals, Done: "<b>Approved.</b>", Refused: "Not approved", Then: back,
 	}, {
-		Open: "Reject all…", Question: "The cases stay as they are, and can be decided anew.", Fields: []console.Field{reasonField("The first officer reads it.")},
+		Open: "Reject all…", Question: "The cases stay as they are, and can be decided again.", Fields: []console.Field{reasonField("The officer who requested the decision will see your reason.")},
 		Button: "Reject all requests", Items: s.items, Done: "<b>Rejected the request.</b>", Refused: "Not rejected", Then: back,
 	}}
 }
 
 // content has the buttons below the cards, so that an officer passes every case on the way to them.
 func (s *several) content(v *console.Visit, headline string, asks ...console.Ask) console.Content {
-	page := console.Content{Headline: headline, Lead: console.Text("One form takes up to %v cases. A case that changes meanwhile is not decided.", maxConcurrent)}
+	page := console.Content{Headline: headline, Lead: console.Text("You can decide up to %v cases at once. A case that changes before you submit is skipped.", maxConcurrent)}
 	if s.hasMore {
-		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "More decisions wait", Text: "Decide these, and then open this page again."})
+		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "More decisions are pending approval", Text: "Decide these, and then open this page again."})
 	}
 	if len(s.leftOut.Rows) > 0 {
 		page.Blocks = append(page.Blocks, console.Titled("Left out", s.leftOut))

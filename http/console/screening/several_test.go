@@ -69,9 +69,9 @@ func TestTwoOfficersDecideSeveralCasesAtOnce(t *testing.T) {
 	}
 	b.paysOut(b.Ann, b.WalletID, toListed)
 	ids := idsOn(b.olga.Get(allCases).Reads("Decide several at once").Follows("Tick all"))
-	reviews(b.olga, "/console", "reject", ids...).Reads("Reject the payment: 1 case", "Left out", "It does not take this decision")
+	reviews(b.olga, "/console", "reject", ids...).Reads("Reject the payment: 1 case", "Left out", "This decision is not available for this case")
 	reviews(b.olga, "/console", "clear", ids...).Follows("Leave it out").Reads("3 cases").Lacks("Payout of ann")
-	form := reviews(b.olga, "/console", "clear", ids...).Reads("4 cases", "VORLANE, Temur", hostile, "A second officer has to agree")
+	form := reviews(b.olga, "/console", "clear", ids...).Reads("4 cases", "VORLANE, Temur", hostile, "A second officer must approve")
 
 	consoletest.ImportList(b.Bank, "exposed", "review", "7,company,Brindlewick Shipping,,")
 	awaits(t, b.olga, allCases+"/"+ids[0], "Hit on the list exposed")
@@ -80,11 +80,11 @@ func TestTwoOfficersDecideSeveralCasesAtOnce(t *testing.T) {
 		form.Presses("Clear as a false alarm", "reason", "Namesakes "+hostile).
 			Reads("3 of 4 done", "Payout of ann Not decided. The case has changed", "Temur Vorlane Asked for")
 	}
-	b.olga.Get(allCases+"?status=open").Reads("4 cases", "A decision waits")
-	reviews(b.olga, "/console", "clear", ids...).Reads("1 case", "Another decision waits")
-	reviews(b.olga, "/console", "second", ids...).Reads("0 decisions wait").Lacks("Approve all")
+	b.olga.Get(allCases+"?status=open").Reads("4 cases", "Decision pending approval")
+	reviews(b.olga, "/console", "clear", ids...).Reads("1 case", "Another decision on this case is already pending approval")
+	reviews(b.olga, "/console", "second", ids...).Reads("0 decisions need").Lacks("Approve all")
 
-	second := b.omar.Get(waiting).Follows("Approve several at once").Reads("3 decisions wait", "olga asked", "Namesakes "+hostile)
+	second := b.omar.Get(waiting).Follows("Approve several at once").Reads("3 decisions need", "olga asked", "Namesakes "+hostile)
 	b.omar.Get(allCases+"/"+ids[1]).Presses("Reject request", "reason", "Not this one")
 	second.Presses("Approve all").Reads("2 of 3 done", "Not approved", "Rejected")
 	b.omar.Get(allCases + "?status=cleared").Reads("2 cases")
@@ -92,7 +92,7 @@ func TestTwoOfficersDecideSeveralCasesAtOnce(t *testing.T) {
 
 	reviews(b.olga, "/console", "block", ids...).Presses("Block under sanctions", "reason", "Confirmed").Reads("2 of 2 done")
 	reviews(b.omar, "/console", "second", ids...).Presses("Reject all requests", "reason", "By what?").Reads("2 of 2 done")
-	b.omar.Get(allCases + "?status=open").Reads("2 cases").Lacks("A decision waits")
+	b.omar.Get(allCases + "?status=open").Reads("2 cases").Lacks("Decision pending approval")
 }
 
 func TestAFullPageOfCasesIsDecidedAtOnceAndNoMore(t *testing.T) {
@@ -106,9 +106,9 @@ func TestAFullPageOfCasesIsDecidedAtOnceAndNoMore(t *testing.T) {
 	ids, last := idsOn(first), idsOn(first.Follows("Next page").Reads("Credit R0"))
 	reviews(b.olga, "/console", "clear", slices.Concat(ids, last)...).Reads("at most 50")
 	reviews(b.olga, "/console", "clear", ids...).Presses("Clear as a false alarm", "reason", "Licensed").Reads("50 of 50 done")
-	b.omar.Get("/console/several-cases").Lacks("More decisions wait")
+	b.omar.Get("/console/several-cases").Lacks("More decisions are pending approval")
 	reviews(b.olga, "/console", "clear", last...).Presses("Clear as a false alarm", "reason", "Licensed").Reads("1 of 1 done")
-	b.omar.Get("/console/several-cases").Reads("More decisions wait").Presses("Approve all").Reads("50 of 50 done")
+	b.omar.Get("/console/several-cases").Reads("More decisions are pending approval").Presses("Approve all").Reads("50 of 50 done")
 }
 
 func TestSeveralCasesAndSearchesShowOnlyWhatTheReaderMaySee(t *testing.T) {
@@ -129,7 +129,7 @@ func TestSeveralCasesAndSearchesShowOnlyWhatTheReaderMaySee(t *testing.T) {
 		for _, verdict := range []string{"clear", "second"} {
 			reviews(reader, root, verdict, own, "\x00").Reads("There is no such case").Lacks("Customer ilse", "It is her")
 		}
-		reader.Get(root + "/several-cases").Reads("0 decisions wait")
+		reader.Get(root + "/several-cases").Reads("0 decisions need")
 	}
 	reviews(clara, virtuoz, "clear", own, theirs).Presses("Clear as a false alarm", "reason", "Another man").Reads("1 of 1 done")
 	carl.Get(virtuoz+"/several-cases").Presses("Approve all").Reads("1 of 1 done", "Approved")

@@ -62,7 +62,7 @@ func fillWish(v *console.Visit, c *screening.Case, w *approval.Wish, card *conso
 		console.F("Decision", console.Text("<b>%v</b>", words.button)), console.F("Reason", reasonOf(v, w)), console.F("Effect", effectOf(c, d.Verdict)),
 	}, card.Facts...)
 	reject := console.Ask{
-		Open: "Reject…", Question: "The case stays as it is, and can be decided anew.", Fields: []console.Field{reasonField("The first officer reads it.")},
+		Open: "Reject…", Question: "The case stays as it is, and can be decided again.", Fields: []console.Field{reasonField("The officer who requested the decision will see your reason.")},
 		Button: "Reject request", Request: request(v, "/second", map[string]any{"id": w.ID}), Done: "<b>Rejected the request.</b>", Refused: "Not rejected",
 	}
 	card.Acts = []console.Ask{{
@@ -74,7 +74,7 @@ func fillWish(v *console.Visit, c *screening.Case, w *approval.Wish, card *conso
 
 // wishCard shows a wish of the reader's own office on the page of its case.
 func wishCard(v *console.Visit, c *screening.Case, w *approval.Wish) console.Card {
-	card := console.Card{ID: string(w.ID), Title: "A decision waits for a second officer", Asked: v.WishAsked(*w)}
+	card := console.Card{ID: string(w.ID), Title: "A decision is pending approval by a second officer", Asked: v.WishAsked(*w)}
 	fillWish(v, c, w, &card)
 	if !isOfficer(v) || isAsker(v, w) {
 		card.Acts = nil
@@ -84,12 +84,12 @@ func wishCard(v *console.Visit, c *screening.Case, w *approval.Wish) console.Car
 
 // foreignWish tells of a wish that operators or the officers of another office decide.
 func foreignWish(v *console.Visit, w *approval.Wish) console.Notice {
-	second := console.HTML("A second officer of their office decides.")
+	second := console.HTML("A second officer must approve it in the console where it was requested.")
 	if w.Operator {
-		second = console.Text("A second operator decides, with %v.", console.Mono("coffer approval approve "+w.ID))
+		second = console.Text("A second operator can approve it with %v.", console.Mono("coffer approval approve "+w.ID))
 	}
 	return console.Notice{
-		Tone: console.LookAt, Title: "Another decision waits: " + verdicts[decisionOf(w).Verdict].button,
+		Tone: console.LookAt, Title: "Another decision is pending approval: " + verdicts[decisionOf(w).Verdict].button,
 		Text: console.Text("%v asked %v. %v<br>%v", askerOf(v, w), v.When(w.CreatedAt), second, reasonOf(v, w)),
 	}
 }
@@ -103,11 +103,11 @@ func addEndedWish(v *console.Visit, t *console.Timeline, w *approval.Wish) {
 	case w.Status != approval.Expired:
 		return
 	case w.Ending == approval.Withdrawn:
-		end = "Its author withdrew that request"
+		end = "The requester withdrew the request"
 	case w.DecidedAt < w.ExpiresAt:
-		end = "That request became void: the case has changed, or its author has left"
+		end = "The request became void, because the case changed or the requester lost access"
 	default:
-		end = "That request expired without a second officer"
+		end = "The request expired before a second officer approved it"
 	}
 	t.Add(w.CreatedAt, console.Text("%v asked: %v<br>%v", askerOf(v, w), verdicts[decisionOf(w).Verdict].button, reasonOf(v, w)))
 	t.Add(w.DecidedAt, end)
