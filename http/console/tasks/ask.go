@@ -87,9 +87,9 @@ func TakesTwo(v *console.Visit, t *clerk.Task) bool {
 // Counts ends a question with when its act would take effect.
 func Counts(takesTwo bool) console.HTML {
 	if takesTwo {
-		return " A second person has to agree."
+		return " A second person must approve this."
 	}
-	return " It counts at once."
+	return " This takes effect immediately."
 }
 
 // Remark says who has last acted alone on a subject, when and why. It is empty if nobody has, and for a reader

@@ -120,7 +120,7 @@ func Fill(v *console.Visit, w *approval.Wish, c *console.Card, approve, reject c
 	yes.Open = "Approve…"
 	yes.Refused = "Not approved"
 	c.Acts = []console.Ask{yes, {
-		Open: "Reject…", Question: "Nothing changes, and anybody can ask anew.", Fields: []console.Field{{Name: "reason", Label: "Reason", Optional: true}},
+		Open: "Reject…", Question: "The request is not carried out. A new request can be made later.", Fields: []console.Field{{Name: "reason", Label: "Reason", Optional: true}},
 		Button: "Reject request", Request: reject, Done: "<b>Rejected the request.</b>", Refused: "Not rejected",
 	}}
 	log := auditlog.Reader{
@@ -140,10 +140,10 @@ func AddEffects(v *console.Visit, w *approval.Wish, c *console.Card) *fsm.Effect
 	c.Blocks = append(c.Blocks, EffectBlocks(v, &review.Asked)...)
 	c.Note = v.WishEnds(*w)
 	if w.FirstAskedBy != "" {
-		c.Facts = append(c.Facts, console.F("First asked by", v.Colleague(w.FirstAskedBy)+", before the facts changed"))
+		c.Facts = append(c.Facts, console.F("First requested by", v.Colleague(w.FirstAskedBy)+", before the data changed"))
 	}
 	for _, twin := range review.Known {
-		c.Unusual = append(c.Unusual, console.Text("Transaction %v has moved the same amount between the same accounts. Agree only if that was other money", console.Mono(twin)))
+		c.Unusual = append(c.Unusual, console.Text("Possible duplicate: transaction %v moved the same amount between the same accounts. Approve only if that was a different payment", console.Mono(twin)))
 	}
 	call := func(verb string) console.Request {
 		return console.Post(v.Console().Root()+path+verb, map[string]any{"id": w.ID})
@@ -155,15 +155,15 @@ func AddEffects(v *console.Visit, w *approval.Wish, c *console.Card) *fsm.Effect
 	case errors.Is(review.Refusal, fsm.ErrArchived):
 		c.Check(true, console.HistoryUnavailable, "")
 	case review.Refusal != nil:
-		c.BarApproval(console.Text("%v So this cannot be approved now", refusalWords(review.Refusal)))
+		c.BarApproval(console.Text("This request cannot be approved now. %v", strings.TrimSuffix(refusalWords(review.Refusal), ".")))
 	case review.IsStale():
 		c.Asked = console.Text("%v %v", console.Look("Stale."), c.Asked)
-		c.BarApproval("The facts have changed since this was asked for, so it is stale")
+		c.BarApproval("The data behind this request has changed, so it is stale and cannot be approved. Request it again, or reject it")
 		for _, line := range ReaderOf(v).Differences(&review) {
 			c.Unusual = append(c.Unusual, console.Plain(capitalized(line)))
 		}
 		if v.Holds(w.Act.Roles...) || w.Operator && v.Holds(identity.QashOperator) {
-			c.OwnActs = append(c.OwnActs, console.Ask{Button: "Ask anew", Request: call("/renew")})
+			c.OwnActs = append(c.OwnActs, console.Ask{Button: "Request again", Request: call("/renew")})
 		}
 	}
 	if string(w.AskedBy) == v.Actor().ID && store.VersionOf(v.View) >= approval.CardVersion {

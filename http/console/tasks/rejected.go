@@ -21,7 +21,7 @@ func rejected(v *console.Visit, tenant string, fits func(*approval.Wish) bool) (
 	}
 	if len(ended) > console.PageRows {
 		more := console.Count(len(ended)-console.PageRows, "more request of yours was", "more requests of yours were")
-		blocks = append(blocks, console.Paragraph(console.Text("%v not carried out either. An auditor finds all in the audit log.", more)))
+		blocks = append(blocks, console.Paragraph(console.Text("%v not carried out either. An auditor can find all of them in the audit log.", more)))
 	}
 	return blocks
 }
@@ -47,9 +47,9 @@ func endOf(v *console.Visit, w *approval.Wish) console.HTML {
 		reason := cmp.Or(v.People.Text(w.Reason), "No reason was given.")
 		return console.Text("%v rejected it %v: %v", v.Colleague(w.DecidedBy), v.When(w.DecidedAt), console.Typed(reason))
 	case w.Ending == approval.Overtaken:
-		return console.Text("A newer freeze ended it %v.", v.When(w.DecidedAt))
+		return console.Text("This request was cancelled %v, because the account was frozen again.", v.When(w.DecidedAt))
 	case w.DecidedAt >= w.ExpiresAt:
-		return console.Text("Nobody decided on it, and it expired %v.", v.When(w.ExpiresAt))
+		return console.Text("Nobody approved or rejected this request, and it expired %v.", v.When(w.ExpiresAt))
 	}
 	return ""
 }

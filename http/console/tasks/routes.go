@@ -78,7 +78,7 @@ type Form struct {
 func (f Form) Decode() (t clerk.Task, err error) {
 	encoded, err := base64.StdEncoding.DecodeString(f.Task)
 	if err != nil || store.Decode(encoded, &t) != nil {
-		return clerk.Task{}, api.Invalid("task", "must be that of a form")
+		return clerk.Task{}, api.Invalid("task", "is not valid; reload the page and submit the form again")
 	}
 	return t, nil
 }

@@ -18,7 +18,7 @@ func EffectBlocks(v *console.Visit, e *fsm.Effects) (blocks []console.Block) {
 		p := reader.Posting(m)
 		postings.Add(p.Debit, p.Credit, console.Value{Decimal: p.Amount, Currency: p.Currency}.Amount())
 	}
-	changes := console.Table{Columns: []console.Column{console.Main("Object"), console.Free("Changes"), console.Free("Stays")}}
+	changes := console.Table{Columns: []console.Column{console.Main("Object"), console.Free("Changes"), console.Free("Unchanged")}}
 	for _, o := range e.Changes {
 		byChange := map[bool]console.HTML{}
 		for _, f := range o.Fields {

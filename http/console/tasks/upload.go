@@ -60,7 +60,7 @@ func (u *Upload) NextFile() (*multipart.Part, error) {
 		text, _ := io.ReadAll(io.LimitReader(part, maxFieldBytes)) // A broken form fails at its next part.
 		u.Fields.Set(part.FormName(), string(text))
 	}
-	return nil, api.Invalid("form", "must have fewer parts")
+	return nil, api.Invalid("form", "has too many fields or files")
 }
 
 // Refill returns a form with what was typed into it. A browser does not let a page choose the files again.

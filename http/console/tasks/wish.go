@@ -97,7 +97,7 @@ func Blocks(v *console.Visit, subject string, acts ...console.Ask) (blocks []con
 		return blocks
 	}
 	if waits {
-		blocks = append(blocks, console.Paragraph("If you ask for something else, it replaces your request."))
+		blocks = append(blocks, console.Paragraph("Your request is pending approval. If you choose another action here, it replaces that request."))
 	}
 	return append(blocks, console.Acts(acts))
 }
@@ -123,5 +123,5 @@ func PostingOn(v *console.Visit, account store.ID) []console.Block {
 	if len(table.Rows) == 0 {
 		return nil
 	}
-	return []console.Block{console.Titled("Waiting for a second person", table)}
+	return []console.Block{console.Titled("Pending approval", table)}
 }
