@@ -42,7 +42,7 @@ func readArchive(in *bufio.Reader, o Options, b *budget, into *File) error {
 		firstSkipped = cmp.Or(firstSkipped, error(refused))
 	}
 	if len(into.Skipped) == len(members) {
-		return cmp.Or(firstSkipped, refuse(1, "the archive is empty"))
+		return cmp.Or(firstSkipped, refuse(1, "the archive is empty: download it from the bank again"))
 	}
 	return nil
 }
@@ -55,13 +55,13 @@ func archiveMembers(in io.Reader) (members []*zip.File, err error) {
 	case err != nil:
 		return nil, err
 	case len(packed) > MaxArchiveBytes:
-		return nil, refuse(1, "an archive may have %d MiB: unpack it, and import its files", MaxArchiveBytes>>20)
+		return nil, refuse(1, "the ZIP archive is larger than the limit of %d MiB: unpack it, and import its files one by one", MaxArchiveBytes>>20)
 	case bytes.Count(packed, []byte(zipDirectoryMagic)) > MaxMembers: // before each of them takes memory
-		return nil, refuse(1, "an archive may have %d files", MaxMembers)
+		return nil, refuse(1, "the ZIP archive has more than %d files: unpack it, and import its files one by one or in smaller archives", MaxMembers)
 	}
 	archive, err := zip.NewReader(bytes.NewReader(packed), int64(len(packed)))
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // no name is used as a path
-		return nil, refuse(1, "the archive is cut or damaged: download it again")
+		return nil, refuse(1, "the ZIP archive is incomplete or damaged: download it again")
 	}
 	var size uint64
 	for _, member := range archive.File {
@@ -74,7 +74,7 @@ func archiveMembers(in io.Reader) (members []*zip.File, err error) {
 		}
 	}
 	if size > MaxBytes {
-		return nil, refuse(1, "an archive may unpack to %d MiB: have the bank export a shorter period", MaxBytes>>20)
+		return nil, refuse(1, "the ZIP archive unpacks to more than the limit of %d MiB: have the bank export a shorter period", MaxBytes>>20)
 	}
 	slices.SortStableFunc(members, func(a, b *zip.File) int { return strings.Compare(a.Name, b.Name) })
 	return members, nil
@@ -88,14 +88,14 @@ func byTheSystem(name string) bool {
 
 func readMember(member *zip.File, o Options, b *budget, into *File) error {
 	if member.Flags&1 != 0 {
-		return refuse(1, "is encrypted: unpack the archive with its password, and import its files")
+		return refuse(1, "the file is encrypted: unpack the archive with its password, and import its files")
 	}
 	if slices.Contains([]string{".xlsx", ".xlsm", ".ods", ".docx", ".odt"}, strings.ToLower(path.Ext(member.Name))) {
 		return notABankFile(1, isSpreadsheet) // by its content it would be an archive
 	}
 	content, err := member.Open()
 	if errors.Is(err, zip.ErrAlgorithm) {
-		return refuse(1, "is packed by another method than Deflate: unpack the archive, and import its files")
+		return refuse(1, "the file is compressed with a method other than Deflate: unpack the archive, and import its files")
 	}
 	if err == nil {
 		defer func() { _ = content.Close() }()
@@ -108,7 +108,7 @@ func readMember(member *zip.File, o Options, b *budget, into *File) error {
 			return err
 		}
 	}
-	return refuse(1, "is damaged in the archive: download it again")
+	return refuse(1, "the file is damaged in the archive: download the archive again")
 }
 
 // addMember appends what one member of an archive says.

@@ -51,14 +51,14 @@ func readBAI2(lines *textLines, header textLine, b *budget, into *File) error {
 	r := bai2Reader{budget: b, into: into}
 	last, err := eachBAI2Record(lines, header, r.take)
 	if err == nil && r.last != "99" {
-		return refuse(last, "the file ends without its trailer (99): it seems to be cut")
+		return refuse(last, "the file ends without its trailer (99), so it seems to be incomplete: download it again")
 	}
 	return err
 }
 
 func (r *bai2Reader) take(record bai2Record) error {
 	if next := bai2Follows[r.last]; !strings.Contains(next, record.code) {
-		return refuse(record.line, "a record %s cannot follow a record %s: a record %s is missing",
+		return refuse(record.line, "a record %s cannot follow a record %s: a record %s is missing. Download the BAI2 file again",
 			record.code, r.last, strings.ReplaceAll(next, " ", " or "))
 	}
 	r.last = record.code
@@ -117,12 +117,11 @@ func (t bai2Totals) check(trailer bai2Record, of, members string) error {
 	omitsZero := fields[0] == "" && t.sum == 0
 	switch {
 	case !says(0, t.sum) && !omitsZero:
-		return refuse(trailer.line, "the amounts of the %s add up to %d, which is not its control total: "+
-			"a record is missing or changed", of, t.sum)
+		return refuse(trailer.line, "the amounts of the %s add up to %d, which is not its control total: a record is missing or changed. Download the file again", of, t.sum)
 	case members != "" && !says(1, t.members):
-		return refuse(trailer.line, "the %s has %d %s, which is not the count in its trailer", of, t.members, members)
+		return refuse(trailer.line, "the %s has %d %s, which is not the count in its trailer: download the file again", of, t.members, members)
 	case !says(recordsAt, t.records) && !says(recordsAt, t.records-t.continuations):
-		return refuse(trailer.line, "the %s has %d records, which is not the count in its trailer", of, t.records)
+		return refuse(trailer.line, "the %s has %d records, which is not the count in its trailer: download the file again", of, t.records)
 	}
 	return nil
 }
@@ -134,7 +133,7 @@ func (r *bai2Reader) beginGroup(record bai2Record) error {
 	r.day = shortDay(fields[3])
 	r.currency = fields[5]
 	if r.day == 0 {
-		return refuse(record.line, "the record 02 must have the day of its group as YYMMDD in its fifth field")
+		return refuse(record.line, "the record 02 must have the date of its group as YYMMDD in its fifth field: ask the bank for a corrected BAI2 file")
 	}
 	return nil
 }
@@ -153,7 +152,7 @@ func (r *bai2Reader) beginAccount(record bai2Record) error {
 	r.open.Correction = r.status == "3" && !r.isInterim()
 	r.ownCurrency = strings.ToUpper(cmp.Or(account.currency, r.currency, "USD"))
 	if !csvCurrency.MatchString(r.ownCurrency) {
-		return refuse(record.line, "the currency of the group must be a code such as USD")
+		return refuse(record.line, "the currency of the group must be a code such as USD: ask the bank for a corrected BAI2 file")
 	}
 	r.ownCurrency = shared(r.ownCurrency)
 	for _, summary := range account.summaries {
@@ -202,8 +201,8 @@ func (r *bai2Reader) endAccount() {
 		s.Opening = nil
 	case s.Opening != nil && s.Opening.Amount+int64(r.sum) != s.Closing.Amount:
 		s.Opening = nil
-		s.Caveats = []string{"The entries of the BAI2 file do not lead from its opening to its closing balance, " +
-			"so it does not list all payments. Only the closing balance is kept."}
+		s.Caveats = []string{"The opening balance and the entries of the BAI2 file do not add up to its closing balance, so the file does not list all payments. " +
+			"Only the closing balance is kept. Ask the bank for a file with every payment."}
 	}
 	listsAll := len(s.Caveats) == 0
 	correctsDay := s.Correction && listsAll
@@ -254,7 +253,7 @@ func (r *bai2Reader) isInterim() bool { return r.modifier == "1" || r.modifier =
 func (r *bai2Reader) amount(record bai2Record, text string) (int64, error) {
 	amount, ok := money.ParseDecimal("0"+strings.TrimLeft(text, "+-"), 0)
 	if !ok {
-		return 0, refuse(record.line, "an amount is too large")
+		return 0, refuse(record.line, "an amount is too large to be booked: ask the bank for a corrected BAI2 file")
 	}
 	if strings.HasPrefix(text, "-") {
 		amount = -amount
@@ -280,19 +279,18 @@ func (r *bai2Reader) entry(record bai2Record) error {
 	case code == "890": // information without money
 		return nil
 	case r.isVoid() && !r.isDeletion():
-		return refuse(record.line, "the entry is in a group with status %s, a test or a deletion, "+
-			"so no money has moved: have the bank send the real file", r.status)
+		return refuse(record.line, "the entry is in a group with status %s, which marks a test or a deletion, so no money has moved: "+
+			"have the bank send the real file", r.status)
 	case d.amount == "" || amount < 0:
-		return refuse(record.line, "the record 16 must have an amount without a minus: "+
-			"its type code gives the direction")
+		return refuse(record.line, "the record 16 must have an amount without a minus, because its type code gives the direction: ask the bank for a corrected BAI2 file")
 	case isDebit:
 		amount = -amount
 	case isLoan:
 		r.refuseAccount(record, code)
 		return nil
 	case hasNoDirection:
-		return refuse(record.line, "the type code %q is neither a credit (100 to 399, 920 to 959) "+
-			"nor a debit (400 to 699, 960 to 999)", code)
+		return refuse(record.line, "the type code %q is neither a credit (100 to 399, 920 to 959) nor a debit (400 to 699, 960 to 999): "+
+			"ask the bank for a corrected BAI2 file", code)
 	}
 	e := Entry{
 		Line:      record.line,
@@ -323,7 +321,7 @@ func isReversingACHDebit(e *Entry) bool {
 // refuseAccount notes the entry of a loan, which has no direction. A file often has a company's loans beside its other accounts.
 func (r *bai2Reader) refuseAccount(record bai2Record, code string) {
 	if r.open.Fault == nil {
-		reason := fmt.Sprintf("the type code %q is that of a loan, and neither a credit nor a debit", code)
+		reason := fmt.Sprintf("the type code %q is that of a loan, and neither a credit nor a debit: ask the bank for a file without loan entries for this account", code)
 		r.open.Fault = &Error{Place: Place{Line: record.line}, Reason: reason}
 	}
 }

@@ -59,7 +59,8 @@ func TestBAI2IsReadHoweverItIsSaved(t *testing.T) {
 		},
 	}, {
 		Format: BAI2, Accounts: []string{"4712"}, Closing: &Balance{20260302, 9, "JPY"},
-		Caveats: []string{"The entries of the BAI2 file do not lead from its opening to its closing balance, so it does not list all payments. Only the closing balance is kept."},
+		Caveats: []string{"The opening balance and the entries of the BAI2 file do not add up to its closing balance, so the file does not list all payments. " +
+			"Only the closing balance is kept. Ask the bank for a file with every payment."},
 	}}
 	with := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(bai2Day) }
 	for name, text := range map[string]string{

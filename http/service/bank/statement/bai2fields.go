@@ -58,8 +58,8 @@ func (r bai2Record) account() (bai2Account, error) {
 		a.summaries = append(a.summaries, s)
 	}
 	if c.failed || a.number == "" {
-		return bai2Account{}, refuse(r.line, "the record 03 must be an account, a currency, "+
-			"and for each summary a type code, an amount, a count and a funds type, in at most %d KiB", bai2Fields>>10)
+		return bai2Account{}, refuse(r.line, "the record 03 must be an account, a currency, and for each summary a type code, an amount, a count and a funds type, in at most %d KiB: "+
+			"ask the bank for a corrected BAI2 file", bai2Fields>>10)
 	}
 	return a, nil
 }
@@ -76,8 +76,7 @@ func (r bai2Record) detail() (bai2Detail, error) {
 	d.bankReference = c.reference()
 	d.customerReference = c.reference()
 	if c.failed {
-		return bai2Detail{}, refuse(r.line, "the record 16 must be a type code, an amount, a funds type, "+
-			"two references and a text")
+		return bai2Detail{}, refuse(r.line, "the record 16 must be a type code, an amount, a funds type, two references and a text: ask the bank for a corrected BAI2 file")
 	}
 	text := strings.Join(r.pieces, "\n")
 	d.text = text[min(c.offset, len(text)):]

@@ -97,7 +97,7 @@ func (r *bai2Record) add(line int, text string, visit func(bai2Record) error) er
 	case r.code == "16": // its text has a line break
 		r.pieces = append(r.pieces, text)
 	default:
-		return refuse(line, "a record of BAI2 must begin with 01, 02, 03, 16, 49, 88, 98 or 99, and a comma")
+		return refuse(line, "a record of BAI2 must begin with 01, 02, 03, 16, 49, 88, 98 or 99, and a comma: download the file again")
 	}
 	r.size += len(text) + 1
 	if r.size > MaxRow {

@@ -33,7 +33,7 @@ func (x *xmlReader) camt(format Format, element string, into *File) {
 		}
 	}
 	if len(into.Statements) == before {
-		x.fail(refuse(line, "the %s has no %s", format, element))
+		x.fail(refuse(line, "the %s has no %s element, so there is nothing to import: ask the bank for a complete file", format, element))
 	}
 }
 
@@ -60,7 +60,7 @@ func (x *xmlReader) camtStatement(format Format, page camtPage) Statement {
 		case "Bal":
 			s.balances = append(s.balances, x.camtBalance())
 			if len(s.balances) > maxBalances {
-				x.fail(refuse(x.line(), "a statement may have %d balances", maxBalances))
+				x.fail(refuse(x.line(), "the statement has more than %d balances (Bal), which is the limit: ask the bank for a file with fewer", maxBalances))
 			}
 		case "Ntry":
 			if entry, booked := x.camtEntry(s.owner); booked {
@@ -71,7 +71,7 @@ func (x *xmlReader) camtStatement(format Format, page camtPage) Statement {
 		}
 	}
 	if s.owner.account == "" {
-		x.fail(refuse(s.Line, "the statement names no account"))
+		x.fail(refuse(s.Line, "the statement names no account (Acct/Id): ask the bank for a corrected file"))
 	}
 	s.Accounts = []string{s.owner.account}
 	s.Sequence = cmp.Or(electronic, legal)

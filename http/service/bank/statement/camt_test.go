@@ -275,24 +275,24 @@ func TestBalancesAreThoseAroundTheEntries(t *testing.T) {
 
 func TestADamagedCamtIsRefusedWithItsLine(t *testing.T) {
 	for _, c := range []struct{ name, pattern, with, want string }{
-		{"another message", "BkToCstmrStmt", "CstmrCdtTrfInitn", "line 1: is XML, but holds no camt.052"},
+		{"another message", "BkToCstmrStmt", "CstmrCdtTrfInitn", "line 1: the file is XML, but holds no camt.052"},
 		{"no statement", `(?s)<Stmt>.*</Stmt>`, "", "line 3: the camt.053 has no Stmt"},
 		{"no account", `<Acct>.*</Acct>`, "", "line 4: the statement names no account"},
 		{"a lost entry", `.*RvslInd.*`, "", "line 6: the opening balance and"},
 		{"yesterday's balance", `OPBD(.*)10\.00`, "PRCD${1}10.01", "line 6: the opening balance and"},
 		{"balances in two currencies", `COP">886`, `USD">886`, "line 6: the opening balance and"},
-		{"a balance that is no number", `886\.19`, "886,19", "line 6: in this balance an Amt must be a number"},
-		{"a part of a cent", `1000\.29`, "1000.291", "line 7: an Amt must be a number from 0 to 90071992547409.91 with at most 2 decimals"},
-		{"an exponent", `1000\.29`, "1e3", "line 7: an Amt must be a number"},
-		{"a sign", `1000\.29`, "-1", "line 7: an Amt must be a number"},
-		{"too much", `1000\.29`, "90071992547409.92", "line 7: an Amt must be a number"},
-		{"no currency", ` Ccy="COP">1000`, ">1000", "line 7: there must be an Amt with a Ccy"},
-		{"no direction", `(300\.3</Amt><CdtDbtInd>)DBIT`, "$1", "line 9: CdtDbtInd must be"},
-		{"an unknown status", "PDNG", "DONE", "line 18: Sts must be"},
-		{"an unknown indicator", ">true<", ">yes<", "line 15: RvslInd must be true or false"},
-		{"a lost tag", `</RtrInf>`, "", "line 13: is damaged XML: </TxDtls> does not close"},
-		{"text after the document", `\z`, ":20:X", "line 22: is damaged XML: text stands outside"},
-		{"an entity", `(?s)(<Document.*)>B1<`, `<!DOCTYPE Document [<!ENTITY x "B1">]>$1>&x;<`, "line 7: is cut, or damaged XML: an & begins none"},
+		{"a balance that is no number", `886\.19`, "886,19", "line 6: in this balance the amount (Amt) must be a number"},
+		{"a part of a cent", `1000\.29`, "1000.291", "line 7: in this entry the amount (Amt) must be a number from 0 to 90071992547409.91 with at most 2 decimals"},
+		{"an exponent", `1000\.29`, "1e3", "line 7: in this entry the amount (Amt) must be a number"},
+		{"a sign", `1000\.29`, "-1", "line 7: in this entry the amount (Amt) must be a number"},
+		{"too much", `1000\.29`, "90071992547409.92", "line 7: in this entry the amount (Amt) must be a number"},
+		{"no currency", ` Ccy="COP">1000`, ">1000", "line 7: in this entry there must be an amount (Amt) with a currency code (Ccy)"},
+		{"no direction", `(300\.3</Amt><CdtDbtInd>)DBIT`, "$1", "line 9: in this entry the credit or debit indicator CdtDbtInd must be"},
+		{"an unknown status", "PDNG", "DONE", "line 18: the entry's status Sts must be"},
+		{"an unknown indicator", ">true<", ">yes<", "line 15: the element RvslInd must be true or false"},
+		{"a lost tag", `</RtrInf>`, "", "line 13: the file is damaged XML: </TxDtls> does not close"},
+		{"text after the document", `\z`, ":20:X", "line 22: the file is damaged XML: there is text outside"},
+		{"an entity", `(?s)(<Document.*)>B1<`, `<!DOCTYPE Document [<!ENTITY x "B1">]>$1>&x;<`, "line 7: the file is incomplete, or damaged XML: an & does not begin"},
 		{"an unknown encoding", "UTF-8", "EBCDIC", `line 1: the encoding "ebcdic" is not known`},
 	} {
 		t.Run(c.name, func(t *testing.T) { mustRefuse(t, rewrite(camtDay, c.pattern, c.with), c.want) })
@@ -301,7 +301,7 @@ func TestADamagedCamtIsRefusedWithItsLine(t *testing.T) {
 
 func TestACutCamtIsRefused(t *testing.T) {
 	for end := len(camtDay) - 2; end > 0; end -= 13 {
-		mustRefuse(t, camtDay[:end], fmt.Sprintf("line %d: is cut", strings.Count(camtDay[:end], "\n")+1))
+		mustRefuse(t, camtDay[:end], fmt.Sprintf("line %d: the file is incomplete", strings.Count(camtDay[:end], "\n")+1))
 	}
 }
 

@@ -39,7 +39,7 @@ func (x *xmlReader) camtBalance() camtBalance {
 func (b camtBalance) parse() (*Balance, error) {
 	amount, err := b.amount.signed(b.indicator)
 	if err != nil {
-		return nil, refuse(b.line, "in this balance %v", err)
+		return nil, refuse(b.line, "in this balance %v: ask the bank for a corrected file", err)
 	}
 	return &Balance{Day: b.day, Amount: amount, Currency: b.amount.currency}, nil
 }
@@ -72,7 +72,7 @@ func (s *camtStatement) noteOtherCurrency() {
 		return
 	}
 	if slices.ContainsFunc(s.Entries, func(e Entry) bool { return e.Currency != s.Opening.Currency }) {
-		s.Caveats = append(s.Caveats, "The balances of a statement could not be checked, because it has an entry in another currency than theirs.")
+		s.Caveats = append(s.Caveats, "The balances of a statement could not be checked, because one of its entries is in a different currency than the balances.")
 	}
 }
 
@@ -149,5 +149,6 @@ func (s *camtStatement) checkBalances(first camtBalance, closings []camtBalance,
 		}
 		err = cmp.Or(err, fault)
 	}
-	return nil, nil, cmp.Or(err, refuse(closings[0].line, "the opening balance and the booked entries do not add up to this closing balance"))
+	return nil, nil, cmp.Or(err, refuse(closings[0].line, "the opening balance and the booked entries do not add up to this closing balance, so an entry is missing or changed: "+
+		"download the file again, or ask the bank"))
 }

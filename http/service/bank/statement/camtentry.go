@@ -64,7 +64,7 @@ func (x *xmlReader) camtEntry(owner party) (_ Entry, booked bool) {
 	if status == "BOOK" {
 		x.fail(e.finish(owner, x.budget))
 	} else if !slices.Contains([]string{"PDNG", "INFO", "FUTR"}, status) {
-		x.fail(refuse(e.Line, "Sts must be BOOK, PDNG, INFO or FUTR")) // to leave it out could lose money
+		x.fail(refuse(e.Line, "the entry's status Sts must be BOOK, PDNG, INFO or FUTR: ask the bank for a corrected file")) // to leave it out could lose money
 	}
 	return e.Entry, status == "BOOK"
 }
@@ -73,7 +73,7 @@ func (x *xmlReader) camtEntry(owner party) (_ Entry, booked bool) {
 func (e *camtEntry) finish(owner party, b *budget) (err error) {
 	e.Amount, err = e.amount.signed(e.indicator)
 	if err != nil {
-		return refuse(e.Line, "%v", err)
+		return refuse(e.Line, "in this entry %v: ask the bank for a corrected file", err)
 	}
 	e.Currency = e.amount.currency
 	e.Batch = len(e.payments) > 1 || e.count > 1

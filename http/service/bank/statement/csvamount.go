@@ -34,7 +34,7 @@ func (c *csvEntries) amount(row csvRow, currency string) (readings, error) {
 	case roundedNumber.MatchString(strings.TrimPrefix(text, "-")):
 		return r, refuse(row.line, "the %s %.30s has an exponent, so a spreadsheet may have rounded it: format that column as numbers, and save again", key, text)
 	case c.layout.own && (!isNumber || !isMinorUnits):
-		return r, refuse(row.line, "amount_minor%s must be a whole number of minor units: above 0 for a credit, below for a debit", shownFigure(text))
+		return r, refuse(row.line, "amount_minor%s must be a whole number of minor units, such as cents: above 0 for a credit, below 0 for a debit", shownFigure(text))
 	case !isNumber:
 		return r, refuse(row.line, "the %s%s must be a number such as -1250.50 or -1.250,50, with no more decimals than %s has", key, shownFigure(text), currency)
 	case !a.fits(currency):
@@ -59,7 +59,7 @@ func (c *csvEntries) amountColumn(row csvRow) (columnKey, error) {
 	}
 	switch debit, credit := used(keyDebit), used(keyCredit); {
 	case debit && credit:
-		return "", refuse(row.line, "the row has both a debit and a credit: if it is a total, delete it")
+		return "", refuse(row.line, "the row has both a debit and a credit: if it is a total, delete it; otherwise keep only one of the two amounts")
 	case debit:
 		return keyDebit, nil
 	case !credit && !isAmount(c.cell(row, keyCredit)) && !c.mayBeCut(row, keyCredit):

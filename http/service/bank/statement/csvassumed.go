@@ -118,14 +118,14 @@ func (c *csvEntries) caveats() (notes []string) {
 		}
 	}
 	if lines := c.assumed.misshapen; len(lines) > 0 {
-		notes = append(notes, fmt.Sprintf("Rows with too many or too few cells are taken for pending, and left out: %d, the first on line %d. "+
-			"Check that they are pending, and that the file is not cut.", len(lines), lines[0]))
+		notes = append(notes, fmt.Sprintf("Rows with too many or too few cells are treated as pending, and left out: "+
+			"%d, the first on line %d. Check that they are pending, and that the file is complete.", len(lines), lines[0]))
 	}
 	isBatch := func(i int) bool { return c.statement.Entries[i].Batch }
 	single := slices.DeleteFunc(slices.Clone(c.assumed.single), isBatch)
 	if len(single) > 0 {
-		notes = append(notes, fmt.Sprintf("Entries are taken for one payment each, because the figures in the rows below them do not add up to them: %d, the first on line %d. "+
-			"If those figures are never payments, add their column to --columns as text.", len(single), c.statement.Entries[single[0]].Line))
+		notes = append(notes, fmt.Sprintf("Entries are treated as one payment each, because the figures in the rows below them do not add up to the entry's amount: "+
+			"%d, the first on line %d. If those figures are never payments, add their column to --columns as text.", len(single), c.statement.Entries[single[0]].Line))
 	}
 	return notes
 }
@@ -144,7 +144,7 @@ func (s *seenStatuses) caveat() string {
 	if s.farthest < statusPending {
 		remedy += ", or status=none if no column holds a status"
 	}
-	return fmt.Sprintf("Rows are taken for booked although their status in column %d is not known: %s. %s.",
+	return fmt.Sprintf("Rows are treated as booked although their status in column %d is not known: %s. %s.",
 		s.unknown[0].column+1, strings.Join(words, ", "), remedy)
 }
 

@@ -46,7 +46,7 @@ func TestOnlyALegacyLedgerReadsItsOwnKindWithAColumnOfStates(t *testing.T) {
 	for _, kept := range []string{"", plainColumns + ",booked=Done"} {
 		s := mustReadLegacy(t, text, kept)
 		noDiff(t, 3, len(s.Entries))
-		noDiff(t, []string{`Rows are taken for booked although their status in column 1 is not known: "CA". ` +
+		noDiff(t, []string{`Rows are treated as booked although their status in column 1 is not known: "CA". ` +
 			"To confirm that, add booked=CA to --columns, or status=none if no column holds a status."}, s.Caveats)
 	}
 	wantTextRefused(t, text, "", "--columns status=none")
@@ -109,7 +109,7 @@ func TestOnlyALegacyLedgerLeavesOutAPendingRowOfAnotherWidth(t *testing.T) {
 	const booked = "D;A;T\n2026-03-02;1,50;Rent\n"
 	for row, refusal := range map[string]string{
 		"Pending;2,00;Shop;Paris\n": "the row has 4 cells",
-		"Pending;2,00":              "the file seems to be cut",
+		"Pending;2,00":              "the file seems to be incomplete",
 	} {
 		wantTextRefused(t, booked+row, plainColumns, refusal)
 		s := mustReadLegacy(t, booked+row, plainColumns)
@@ -126,7 +126,7 @@ func TestALegacyLedgerSeesABatchOnlyInPartsThatAddUp(t *testing.T) {
 	noDiff(t, true, mustReadText(t, charges, columns).Statements[0].Entries[0].Batch)
 	single := mustReadLegacy(t, charges, columns)
 	noDiff(t, false, single.Entries[0].Batch)
-	wantCaveat(t, single, "do not add up to them: 1, the first on line 2")
+	wantCaveat(t, single, "do not add up to the entry's amount: 1, the first on line 2")
 	noDiff(t, 0, len(mustReadLegacy(t, charges, columns+",text=Each").Caveats))
 
 	for _, whole := range []string{"7,00", "-7,00"} {

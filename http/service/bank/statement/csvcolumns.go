@@ -80,12 +80,12 @@ func parseColumns(text string) (l csvLayout, err error) {
 		return l, nil
 	}
 	if len(text) > maxColumns {
-		return l, fmt.Errorf("the columns may have %d bytes", maxColumns)
+		return l, fmt.Errorf("the list of columns is longer than the limit of %d bytes: name columns by number, such as text=#3", maxColumns)
 	}
 	for strings.TrimSpace(text) != "" {
 		item := columnsItem.FindStringSubmatch(text)
 		if item == nil {
-			return l, fmt.Errorf("the columns must be pairs such as %s, with quotes around a name that has a comma: %.40q is none", columnsExample, text)
+			return l, fmt.Errorf("the columns must be pairs such as %s, with quotes around a name that has a comma: %.40q is not such a pair", columnsExample, text)
 		}
 		name := strings.ReplaceAll(item[2]+item[4], `""`, `"`) + item[5]
 		if err := l.set(strings.TrimSpace(item[1]+item[3]), strings.TrimSpace(name)); err != nil {
@@ -99,9 +99,9 @@ func parseColumns(text string) (l csvLayout, err error) {
 	case l.has(keyAmount) == l.has(keyDebit) || l.has(keyDebit) != l.has(keyCredit):
 		return l, errors.New("the columns must name either amount, or both debit and credit")
 	case l.has(keyDirection) && !l.has(keyAmount):
-		return l, errors.New("the column direction goes with amount, not with debit and credit")
+		return l, errors.New("the column direction goes with amount, not with debit and credit: remove direction, or name amount instead")
 	case !l.has(keyDate) && !l.has(keyReference):
-		return l, errors.New("the columns must name date or reference: they tell a row that is repeated from a new one")
+		return l, errors.New("the columns must name date or reference, because Coffer needs one of them to recognize a row that was imported before")
 	}
 	return l, nil
 }
@@ -118,10 +118,10 @@ func (l *csvLayout) explainsStatuses() bool {
 func (l *csvLayout) setStatusWord(word string, status rowStatus) error {
 	key := headerKey(word)
 	if key == "" {
-		return fmt.Errorf("booked and unbooked need a status, or %s for an empty cell", emptyStatus)
+		return fmt.Errorf("booked and unbooked need a status as the file writes it, or %s for an empty cell", emptyStatus)
 	}
 	if l.statusWords[key] != statusUnstated {
-		return fmt.Errorf("the status %.40q is named twice", word)
+		return fmt.Errorf("the status %.40q is named twice: give it once, with either booked= or unbooked=", word)
 	}
 	if l.statusWords == nil {
 		l.statusWords = map[string]rowStatus{}
@@ -136,13 +136,13 @@ func (l *csvLayout) set(word, name string) error {
 	case headerKey(word) == "dates":
 		l.dates = strings.ToUpper(name)
 		if !slices.Contains(dateOrders, l.dates) {
-			return errors.New("dates must be DMY, MDY or YMD")
+			return errors.New("dates must be DMY, MDY or YMD, which is the order of day, month and year in the file")
 		}
 		return nil
 	case headerKey(word) == "decimal":
 		l.decimal = strings.ToLower(name)
 		if !slices.Contains(decimalMarks, l.decimal) {
-			return errors.New("decimal must be comma or point")
+			return errors.New("decimal must be comma or point, which is the decimal separator in the file")
 		}
 		return nil
 	case headerKey(word) == "booked":
@@ -159,7 +159,7 @@ func (l *csvLayout) set(word, name string) error {
 	if digits, found := strings.CutPrefix(name, "#"); found {
 		number, err := strconv.Atoi(digits)
 		if err == nil && number < 1 {
-			return errors.New("columns are counted from #1")
+			return errors.New("columns are counted from #1, so a column number cannot be 0 or negative")
 		} else if err == nil {
 			column.number = number
 		}

@@ -39,7 +39,8 @@ func (c *csvEntries) isDebit(row csvRow, key columnKey, a amountCell) (bool, err
 		var signs directionSigns
 		signs.see(word)
 		if c.directions.see(word); signs.other || c.directions.empty && c.directions.debit {
-			return false, refuse(row.line, "the direction must be such as D or C, DR or CR, S or H, Af or Bij, Debit or Credit, and may be empty only where credits alone are marked")
+			return false, refuse(row.line, "the direction must be such as D or C, DR or CR, S or H, Af or Bij, Debit or Credit. "+
+				"It may be empty only if the file marks credits alone: correct the cell, or check direction= in --columns")
 		}
 		debit = !signs.credit
 	case key == keyAmount:
@@ -47,7 +48,7 @@ func (c *csvEntries) isDebit(row csvRow, key columnKey, a amountCell) (bool, err
 		return a.negative, nil
 	}
 	if a.negative && !debit {
-		return false, refuse(row.line, "the amount%s is a credit with a minus: if it takes money back, write it as a debit", shownFigure(c.cell(row, key)))
+		return false, refuse(row.line, "the amount%s is a credit with a minus: if money has left the account, write it as a debit", shownFigure(c.cell(row, key)))
 	}
 	return debit, nil
 }
@@ -76,9 +77,9 @@ func (c *csvEntries) checkDirections() error {
 	case c.layout.own || d.debit:
 		return nil
 	case c.has(keyDirection) && d.empty && !d.credit:
-		return refuse(c.first.line, "the column of the direction is empty in every row")
+		return refuse(c.first.line, "the column of the direction is empty in every row, so debits cannot be told from credits: check direction= in --columns")
 	case !c.has(keyDirection) && d.empty && d.credit:
-		return refuse(c.first.line, "some amounts are marked CR and none as a debit, so those without a mark may be either: give the debits a minus")
+		return refuse(c.first.line, "some amounts are marked CR and none as a debit, so an unmarked amount may be a debit or a credit: give the debits a minus")
 	}
 	for at, s := range c.unnamed {
 		marksDirection := s.debit || s.credit && s.empty

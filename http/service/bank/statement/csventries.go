@@ -100,7 +100,7 @@ func (c *csvEntries) read(row csvRow, day func(csvRow, columnKey) (readings, err
 			return err
 		}
 	} else if stated := c.under(row, currencyHeader); csvCurrency.MatchString(stated) && stated != e.Currency {
-		return refuse(row.line, "the row is in %s, but --columns says %s: name the column of the currency there", stated, e.Currency)
+		return refuse(row.line, "the row is in %s, but --columns says %s: give currency= the name of the file's currency column instead", stated, e.Currency)
 	}
 	var v rowValues
 	v.amount, err = c.amount(row, e.Currency)
@@ -137,7 +137,7 @@ func (c *csvEntries) currency(row csvRow) (string, error) {
 		code = currencySigns[code]
 	}
 	if !csvCurrency.MatchString(code) {
-		return "", refuse(row.line, "currency must be a code such as KZT")
+		return "", refuse(row.line, "currency must be a code such as EUR: correct the cell, or check currency= in --columns")
 	}
 	// USD may be what is left of USDC.
 	hasLongerCode := func(e Entry) bool { return e.Currency != code && strings.HasPrefix(e.Currency, code) }
@@ -157,10 +157,10 @@ func (c *csvEntries) day(row csvRow, key columnKey) (readings, error) {
 	}
 	r := dateReadings(text, c.layout.dates)
 	if r == noReadings && len(text) == 5 && strings.Trim(text, "0123456789") == "" {
-		return r, refuse(row.line, "the %s %q is a spreadsheet's count of days: format that column as dates, and save again", key, text)
+		return r, refuse(row.line, "the %s %q is a spreadsheet's count of days, not a date: format that column as dates, and save again", key, text)
 	}
 	if r == noReadings {
-		return r, refuse(row.line, "the %s%s must be a day such as 2026-03-31 or 31.03.2026", key, shownFigure(text))
+		return r, refuse(row.line, "the %s%s must be a date such as 2026-03-31 or 31.03.2026", key, shownFigure(text))
 	}
 	return r, c.dates.see(row.line, key, text, r)
 }
@@ -186,7 +186,7 @@ func (c *csvEntries) settle() error {
 	}
 	mark, d := c.amounts.way()
 	if d != nil {
-		return refuse(d.line, "the amount %q is ambiguous, and no other row shows whether its mark stands before thousands or decimals: %s", d.text, amountFix)
+		return refuse(d.line, "the amount %q is ambiguous, and no other row shows whether its comma or point separates thousands or decimals: %s", d.text, amountFix)
 	}
 	for i, v := range c.values {
 		e := &c.statement.Entries[i]
@@ -194,7 +194,7 @@ func (c *csvEntries) settle() error {
 		e.ValueDay = Day(v.valueDay[order])
 		e.Amount = v.amount[mark]
 		if e.Amount == inexact {
-			return refuse(e.Line, "the amount is too large, or has more than the %d decimals of %s", money.Decimals(e.Currency), e.Currency)
+			return refuse(e.Line, "the amount is too large, or has more than the %d decimals of %s: check the amount and its decimal separator", money.Decimals(e.Currency), e.Currency)
 		}
 	}
 	return nil
@@ -209,7 +209,8 @@ func (c *csvEntries) checkDistinct() error {
 	lines := map[bool]map[string]int{false: {}, true: {}}
 	for _, e := range c.statement.Entries {
 		if first, seen := lines[e.Amount < 0][e.Reference]; seen {
-			return refuse(e.Line, "reference is that of line %d", first)
+			return refuse(e.Line, "the reference is the same as in line %d, and without dates the two rows cannot be told apart: "+
+				"delete the row if it is a duplicate, or give it its own reference", first)
 		}
 		lines[e.Amount < 0][e.Reference] = e.Line
 	}

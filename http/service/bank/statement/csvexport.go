@@ -114,7 +114,7 @@ func unnamedColumns(head []textLine, layout csvLayout) error {
 	if missing := t.bind(layout); len(missing) > 0 {
 		found = fmt.Sprintf("the column %q is missing: %s", missing[0], found)
 	}
-	return refuse(t.first.line, "%s. Coffer needs no names for %s", found, ownHeaders)
+	return refuse(t.first.line, "%s. You can leave out --columns only for %s", found, ownHeaders)
 }
 
 // guessTable finds the widest header that stands above a row of data, or else the first such row.

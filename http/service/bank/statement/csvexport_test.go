@@ -80,7 +80,7 @@ func TestADoubtfulExportIsRefusedWithLineAndFix(t *testing.T) {
 		"two orders":             {good + "03/14/2026;1;\n", plain, `line 3: the date "03/14/2026" is not written in the same way as that of line 2`},
 		"two marks":              {good + "13/03/2026;1.50;\n", plain, `line 3: the amount "1.50" is not written in the same way`},
 		"not the stated order":   {good, plain + ",dates=MDY", "line 2: the date \"13/03/2026\" is not written as dates="},
-		"no such day":            {good + "30/02/2026;1;\n", plain, `line 3: the date "30/02/2026" must be a day`},
+		"no such day":            {good + "30/02/2026;1;\n", plain, `line 3: the date "30/02/2026" must be a date`},
 		"too many decimals":      {good + "13/03/2026;1,505;\n", plain, "line 3: the amount is too large, or has more than the 2 decimals"},
 		"another currency":       {good + "13/03/2026;£1,50;\n", plain, `line 3: the amount "£1,50" is not in EUR`},
 		"no amount":              {good + "13/03/2026;;x\n", plain, "line 3: the amount must be a number"},
@@ -100,7 +100,7 @@ func TestADoubtfulExportIsRefusedWithLineAndFix(t *testing.T) {
 		"a direction left out":   {header + "13/03/2026;1;D\n13/03/2026;2;\n", "date=D,amount=A,direction=T", "line 3: the direction must be"},
 		"no direction at all":    {header + "13/03/2026;2;\n", "date=D,amount=A,direction=T", "line 1: the column of the direction is empty"},
 		"a count of days":        {good + "46083;1;\n", plain, `line 3: the date "46083" is a spreadsheet's count of days`},
-		"a reference twice":      {good + "13/03/2026;2;x\n", "reference=T,amount=A", "line 3: reference is that of line 2"},
+		"a reference twice":      {good + "13/03/2026;2;x\n", "reference=T,amount=A", "line 3: the reference is the same as in line 2"},
 		"a missing column":       {good, "date=Day,amount=A", `line 1: the column "Day" is missing: the file has the columns "D", "A", "T"`},
 	} {
 		t.Run(name, func(t *testing.T) { wantTextRefused(t, c.text, c.columns, c.want) })
@@ -112,7 +112,7 @@ func TestARefusalShowsTheHeaderAndNoPersonalData(t *testing.T) {
 		{exportCSV, "", `line 5: the file has the columns "Booked", "Valuta", "Id", "Party"`},
 		{"Holder;Ines Okafor\n02.03.2026;Tamm, Oy;1,50\n", "", "line 2: the file has 3 columns and no header"},
 		{exportCSV, "date=Booked,amount=Party", "line 6: the amount must be a number"},
-		{exportCSV, "date=#5,amount=Sum", "line 6: the date must be a day"},
+		{exportCSV, "date=#5,amount=Sum", "line 6: the date must be a date"},
 	} {
 		_, err := fromText(strings.NewReader(c.text), c.columns)
 		if err == nil || !strings.Contains(err.Error(), c.want) || strings.Contains(err.Error(), "Tamm") || strings.Contains(err.Error(), "Ines") {

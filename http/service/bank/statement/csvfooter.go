@@ -43,7 +43,7 @@ func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 	case isUnbooked, isAnnouncement:
 		return true, c.skip(row, status)
 	case isLabelledSum, mayBeBalance && slices.ContainsFunc(row.cells, balanceLabel.MatchString):
-		return false, refuse(row.line, "the row seems to be a total or a balance, not a payment: delete it")
+		return false, refuse(row.line, "the row seems to be a total or a balance, not a payment: delete it, and import the file again")
 	case lacksReference && lacksDatedAmount && slices.ContainsFunc(row.cells, isLabel):
 		return true, nil
 	case c.footer != 0 && hasAmount:
@@ -59,7 +59,7 @@ func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 	case hasAmount:
 		c.footer = row.line
 	case slices.ContainsFunc(row.cells, isWholeRow):
-		return false, refuse(row.line, "the row is not separated by %q as line %d is", c.separator, c.first.line)
+		return false, refuse(row.line, "the row is not separated by %q as line %d is: use the same separator in all rows", c.separator, c.first.line)
 	case date == "":
 		c.continueEntry(row)
 	}
@@ -132,5 +132,5 @@ func isWholeRow(cell string) bool {
 }
 
 func undatedRow(line int) error {
-	return refuse(line, "the row has an amount, but no date and no reference: give it one if it is a payment, or delete it")
+	return refuse(line, "the row has an amount, but no date and no reference: add one of them if the row is a payment, or delete the row")
 }

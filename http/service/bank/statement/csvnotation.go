@@ -37,9 +37,9 @@ func (n *notation) see(line int, key columnKey, text string, r readings) error {
 	}
 	switch fits := slices.Contains(n.ruledOut[:], false); {
 	case !fits && n.decided == 0:
-		return refuse(line, "the %s %q is not written as dates= or decimal= in --columns says", key, text)
+		return refuse(line, "the %s %q is not written as dates= or decimal= in --columns says: correct the cell or that option", key, text)
 	case !fits:
-		return refuse(line, "the %s %q is not written in the same way as that of line %d", key, text, n.decided)
+		return refuse(line, "the %s %q is not written in the same way as that of line %d: use one format in all rows", key, text, n.decided)
 	case before != n.ruledOut:
 		n.decided = line
 	}

@@ -59,7 +59,7 @@ func (t *csvTable) reference(row csvRow) (string, error) {
 }
 
 func needsReference(line int) error {
-	return refuse(line, "reference must have 1 to %d printable characters, and not be NONREF: it tells a row that is repeated from a new one", MaxReference)
+	return refuse(line, "reference must have 1 to %d printable characters, and not be NONREF, because Coffer uses it to recognize a row that was imported before", MaxReference)
 }
 
 func (t *csvTable) readOutcomes(lines *textLines, b *budget, into *File) error {
@@ -78,7 +78,9 @@ func (t *csvTable) readOutcomes(lines *textLines, b *budget, into *File) error {
 	return err
 }
 
-func (t *csvTable) noRows() error { return refuse(t.first.line, "the header is followed by no rows") }
+func (t *csvTable) noRows() error {
+	return refuse(t.first.line, "the header is followed by no rows, so there is nothing to import")
+}
 
 func (t *csvTable) outcome(row csvRow) (Outcome, error) {
 	if err := t.checkWidth(row); err != nil {

@@ -113,7 +113,7 @@ func TestAWrongCSVOfCoffersOwnIsRefusedWithLineAndCause(t *testing.T) {
 		"an escape":               {good + "\x1b[2J,1,COP,\n", "line 4: reference"},
 		"no reference":            {good + ",1,COP,\n", "line 4: reference"},
 		"a filler as reference":   {good + "NONREF,1,COP,\n", "line 4: reference"},
-		"one reference twice":     {good + "S-1 ,1,COP,\n", "line 4: reference is that of line 2"},
+		"one reference twice":     {good + "S-1 ,1,COP,\n", "line 4: the reference is the same as in line 2"},
 		"a total like an entry":   {good + "Total,124750,USD,\n", "line 4: the row seems to be a total"},
 		"day or month first":      {"date," + ownHeader + "01/02/2026,a,1,EUR,\n", "write dates as YYYY-MM-DD"},
 		"no payout":               {outcomesHeader + "po_1,settled,r,\n", "line 2: payout_id"},

@@ -168,7 +168,8 @@ func shownStatus(cell string) string {
 
 func (c *csvEntries) unknownStatus(cell statusCell) error {
 	if c.layout.own {
-		return refuse(cell.line, "the status %q in column %d is not known to mean booked: write booked if the bank has booked the row, or else delete the row; give --columns status=none if that column holds no status", cell.word, cell.column+1)
+		return refuse(cell.line, "the status %q in column %d is not known to mean booked: change it to booked if the bank has booked the row, or else delete the row; "+
+			"give --columns status=none if that column holds no status", cell.word, cell.column+1)
 	}
 	return refuse(cell.line, "the status %q in column %d is not known to mean booked: add booked=%[1]s or unbooked=%[1]s to --columns, or status=none if that column holds no status", cell.word, cell.column+1)
 }

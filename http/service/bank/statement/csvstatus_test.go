@@ -36,7 +36,7 @@ func TestAnUnknownStatusRefusesTheFileWithItsFix(t *testing.T) {
 		"D;A;Status\n2026-03-02;1,50;\n":              "add booked=(empty)",
 		"D;A;Info\n2026-03-02;1,50;Umsatz geplant\n":  `the status "Umsatz geplant"`,
 		"D;A;Outcome\n2026-03-02;1,50;Failed\n":       `column 3 says "Failed", so the row may not be booked: add status=#3`,
-		"status," + ownHeader + "Held,a,1,EUR,Rent\n": "write booked if the bank has booked the row",
+		"status," + ownHeader + "Held,a,1,EUR,Rent\n": "change it to booked if the bank has booked the row",
 	} {
 		wantTextRefused(t, text, "date=D,amount=A", want)
 	}

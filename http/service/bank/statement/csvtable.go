@@ -62,7 +62,7 @@ func splitRow(line textLine, separator byte, more func() (textLine, error)) (csv
 			var err error
 			line, err = more()
 			if errors.Is(err, io.EOF) {
-				return row, refuse(row.line, "a quote is never closed: the file seems to be cut")
+				return row, refuse(row.line, "a quote is never closed, so the file seems to be incomplete: get the file again, or add the closing quote")
 			} else if err != nil {
 				return row, err
 			}
@@ -76,7 +76,7 @@ func splitRow(line textLine, separator byte, more func() (textLine, error)) (csv
 		text, after, found := strings.Cut(rest, string(separator))
 		// Two stray quotes would otherwise make one cell of all the rows between them.
 		if strings.TrimSpace(text) != "" && strings.Contains(quoted.String(), "\n") {
-			return row, refuse(row.line, "a quote is not closed at the end of its cell")
+			return row, refuse(row.line, "a quote is not closed at the end of its cell: add the closing quote, or double a quote that is part of the text")
 		}
 		text = quoted.String() + text
 		row.cells = append(row.cells, bareCell(text))
@@ -164,14 +164,15 @@ func (t *csvTable) mayBeCut(row csvRow, key columnKey) bool {
 }
 
 func cutRow(line int, key columnKey) error {
-	return refuse(line, "the file ends in the column of the %s without a line break, so it may be cut: if it is whole, add a line break at its end", key)
+	return refuse(line, "the file ends in the column of the %s without a line break, so it may be incomplete: if it is complete, add a line break at its end", key)
 }
 
 // each visits the rows of data. It leaves out empty rows and repetitions of the header.
 func (t *csvTable) each(lines *textLines, visit func(csvRow) error) error {
 	for _, key := range slices.Sorted(maps.Keys(t.columns)) {
 		if at := t.columns[key]; len(at) > 1 && key != keyText {
-			return refuse(t.first.line, "columns %d and %d have the same name, and only one can be the %s: rename one, or name a bank's column by its number", at[0]+1, at[1]+1, key)
+			return refuse(t.first.line, "columns %d and %d have the same name, and only one can be the %s: "+
+				"rename one, or for a bank's own CSV give the column's number in --columns, such as #3", at[0]+1, at[1]+1, key)
 		}
 	}
 	for {
@@ -193,7 +194,7 @@ func (t *csvTable) each(lines *textLines, visit func(csvRow) error) error {
 		}
 		trusted := t.trusted != nil && t.trusted(row)
 		if !trusted && slices.ContainsFunc(row.cells, t.holdsRow) {
-			return refuse(row.line, "a quoted cell holds what looks like further rows: a quote in a text has to be doubled")
+			return refuse(row.line, "a quoted cell holds what looks like further rows: double each quote that is part of a text")
 		}
 		if err := visit(row); err != nil {
 			return err
@@ -227,7 +228,7 @@ func (t *csvTable) checkWidth(row csvRow) error {
 		width--
 	}
 	if !row.ended && len(row.cells) < width {
-		return refuse(row.line, "the last row has %d of %d cells and no line break: the file seems to be cut", len(row.cells), width)
+		return refuse(row.line, "the last row has %d of %d cells and no line break, so the file seems to be incomplete: get the file again", len(row.cells), width)
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ type budget struct{ lines, statements int }
 // line counts an entry, a part, an outcome or a status that begins on a line of the file.
 func (b *budget) line(at int) error {
 	if b.lines++; b.lines > MaxLines {
-		return refuse(at, "a file may have %d entries: have the bank export a shorter period", MaxLines)
+		return refuse(at, "the file has more than %d entries, which is the limit: have the bank export a shorter period", MaxLines)
 	}
 	return nil
 }
@@ -29,7 +29,7 @@ func (b *budget) line(at int) error {
 // statement counts a statement that begins on a line of the file.
 func (b *budget) statement(at int) error {
 	if b.statements++; b.statements > MaxStatements {
-		return refuse(at, "a file may have %d statements: have the bank export a shorter period", MaxStatements)
+		return refuse(at, "the file has more than %d statements, which is the limit: have the bank export a shorter period", MaxStatements)
 	}
 	return nil
 }

@@ -50,7 +50,7 @@ func readMT940(lines *textLines, b *budget, into *File) error {
 		}
 		last = line.number
 		if (r.open == nil || f.tag == "62") && xmlStart.MatchString(line.text) {
-			return refuse(line.number, "XML follows the MT940: import them as two files")
+			return refuse(line.number, "XML follows the MT940 in the same file: split the file at this line, and import the two parts separately")
 		}
 		tag := mtTag.FindStringSubmatch(line.text)
 		switch inText := f.tag == "86" && r.open != nil; {
@@ -80,13 +80,13 @@ func (r *mtReader) end(f mtField, last, before int) error {
 		return r.unclosed(last)
 	}
 	if len(r.into.Statements) == before {
-		return refuse(last, "the file has fields of MT940, but no statement (:20:)")
+		return refuse(last, "the file has fields of MT940, but no statement (:20:): download the file again")
 	}
 	return nil
 }
 
 func (r *mtReader) unclosed(line int) error {
-	return refuse(line, "the statement from line %d has no closing balance (:62F: or :62M:): the file seems to be cut", r.open.Line)
+	return refuse(line, "the statement from line %d has no closing balance (:62F: or :62M:), so the file seems to be incomplete: download it again", r.open.Line)
 }
 
 func (r *mtReader) take(f mtField) error {
@@ -94,7 +94,7 @@ func (r *mtReader) take(f mtField) error {
 	case "20", "25", "28", "60":
 		return r.header(f)
 	case "34":
-		return refuse(f.line, "is an MT942, a report during the day without balances: import the MT940 of that day, or a camt.052")
+		return refuse(f.line, "the file is an MT942, an intraday report without balances, which Coffer does not read: import the MT940 of that day, or a camt.052")
 	case "61":
 		return r.entry(f)
 	case "86", "NS":
@@ -134,7 +134,7 @@ func (r *mtReader) header(f mtField) (err error) {
 		}
 		r.open.Accounts = mtAccounts(r.account, r.open.Opening.Currency)
 		if len(r.open.Accounts) == 0 {
-			return refuse(f.line, "the statement names no account (:25:)")
+			return refuse(f.line, "the statement names no account (:25:): ask the bank for a corrected file")
 		}
 	}
 	return nil
@@ -142,7 +142,7 @@ func (r *mtReader) header(f mtField) (err error) {
 
 func (r *mtReader) entry(f mtField) error {
 	if r.open == nil || r.open.Opening == nil {
-		return refuse(f.line, "an entry (:61:) must stand between an opening balance (:60F:) and a closing balance (:62F:)")
+		return refuse(f.line, "an entry (:61:) must stand between an opening balance (:60F:) and a closing balance (:62F:): download the file again, or ask the bank")
 	}
 	e, err := f.entry(r.open.Opening.Currency)
 	if err != nil {
@@ -156,17 +156,18 @@ func (r *mtReader) entry(f mtField) error {
 func (r *mtReader) close(f mtField) (err error) {
 	s := r.open
 	if s == nil || s.Opening == nil {
-		return refuse(f.line, "the statement has no opening balance (:60F: or :60M:)")
+		return refuse(f.line, "the statement has no opening balance (:60F: or :60M:): download the file again, or ask the bank")
 	}
 	s.Closing, err = f.balance()
 	if err != nil {
 		return err
 	}
 	if s.Closing.Currency != s.Opening.Currency {
-		return refuse(f.line, "the closing balance is in %s, and the opening balance in %s", s.Closing.Currency, s.Opening.Currency)
+		return refuse(f.line, "the closing balance is in %s, and the opening balance in %s: ask the bank for a statement in one currency", s.Closing.Currency, s.Opening.Currency)
 	}
 	if reached := s.Opening.Amount + int64(r.sum); reached != s.Closing.Amount {
-		return refuse(f.line, "the entries lead from the opening balance to %s, but the closing balance is %s: an entry is missing or changed",
+		return refuse(f.line, "the opening balance and the entries add up to %s, but the closing balance is %s: "+
+			"an entry is missing or changed. Download the file again, or ask the bank",
 			money.Format(reached, s.Closing.Currency), money.Format(s.Closing.Amount, s.Closing.Currency))
 	}
 	r.into.Statements = append(r.into.Statements, *s)
@@ -177,7 +178,7 @@ func (r *mtReader) close(f mtField) (err error) {
 func (f mtField) balance() (*Balance, error) {
 	parts := mtBalance.FindStringSubmatch(oneLine(f.lines[0]))
 	if parts == nil {
-		return nil, refuse(f.line, "a balance must be C or D, a day, a currency and an amount, such as C260331EUR1250,50")
+		return nil, refuse(f.line, "a balance must be C or D, a date, a currency and an amount, such as C260331EUR1250,50: ask the bank for a corrected MT940 file")
 	}
 	amount, err := f.amount(parts[4], parts[3], parts[1] == "D")
 	return &Balance{Day: shortDay(parts[2]), Amount: amount, Currency: shared(parts[3])}, err
@@ -186,7 +187,7 @@ func (f mtField) balance() (*Balance, error) {
 func (f mtField) amount(text, currency string, debit bool) (int64, error) {
 	amount, ok := money.ParseDecimal(strings.Replace(text, ",", ".", 1), money.Decimals(currency))
 	if !ok {
-		return 0, refuse(f.line, "the amount is too large, or has more than the %d decimals of %s", money.Decimals(currency), currency)
+		return 0, refuse(f.line, "the amount is too large, or has more than the %d decimals of %s: ask the bank for a corrected file", money.Decimals(currency), currency)
 	}
 	if debit {
 		return -amount, nil

@@ -129,16 +129,16 @@ func TestTheAccountOfAnMT940HasItsPlainForms(t *testing.T) {
 func TestADamagedMT940IsRefusedWithItsLine(t *testing.T) {
 	with := func(old, changed string) string { return strings.Replace(mtDay, old, changed, 1) }
 	for name, c := range map[string]struct{ text, want string }{
-		"an entry is lost":   {with(":61:260302D9,90NCHGNONREF\n", ""), "line 9: the entries lead from the opening balance to 200.50, but the closing balance is 190.60"},
+		"an entry is lost":   {with(":61:260302D9,90NCHGNONREF\n", ""), "line 9: the opening balance and the entries add up to 200.50, but the closing balance is 190.60"},
 		"cut before another": {with(":62F:C260302EUR190,60\n", "") + mtDay, "line 13: the statement from line 1 has no closing balance"},
 		"no opening balance": {with(":60F:D260301EUR10,\n", ""), "line 4: an entry (:61:) must stand between"},
 		"no account":         {with(":25:", ":21:"), "line 4: the statement names no account"},
 		"two currencies":     {with("EUR190", "USD190"), "line 10: the closing balance is in USD"},
 		"a broken balance":   {with("D260301", "260301"), "line 4: a balance must be"},
 		"a broken entry":     {with("D9,90", "X9,90"), "line 9: an entry (:61:) must be"},
-		"no such day":        {with("260302D", "261302D"), "line 9: the day 261302"},
+		"no such day":        {with("260302D", "261302D"), "line 9: the date 261302"},
 		"too many decimals":  {with("9,90", "9,901"), "line 9: the amount is too large, or has more"},
-		"an MT942":           {with(":60F:D260301EUR10,", ":34F:EUR0,"), "line 4: is an MT942"},
+		"an MT942":           {with(":60F:D260301EUR10,", ":34F:EUR0,"), "line 4: the file is an MT942"},
 		"no statement":       {":86:Hello\n", "line 1: the file has fields of MT940, but no statement"},
 	} {
 		t.Run(name, func(t *testing.T) { wantTextRefused(t, c.text, "", c.want) })

@@ -17,12 +17,13 @@ var mtPointers = []string{"EREF", "KREF", "MARF", "PREF"}
 func (f mtField) entry(currency string) (Entry, error) {
 	parts := mtEntry.FindStringSubmatch(strings.TrimSpace(f.lines[0]))
 	if parts == nil {
-		return Entry{}, refuse(f.line, "an entry (:61:) must be a day, C or D, an amount, a kind and a reference, such as 260331C1250,50NTRFNONREF")
+		return Entry{}, refuse(f.line, "an entry (:61:) must be a date, C or D, an amount, a transaction type and a reference, such as 260331C1250,50NTRFNONREF: "+
+			"ask the bank for a corrected file")
 	}
 	e := Entry{Line: f.line, Currency: currency, Reversal: parts[3][0] == 'R'}
 	e.Day, e.ValueDay = mtDays(parts[1], strings.TrimSpace(parts[2]))
 	if e.Day == 0 {
-		return Entry{}, refuse(f.line, "the day %s of the entry is not in the calendar", strings.TrimSpace(parts[1]+" "+parts[2]))
+		return Entry{}, refuse(f.line, "the date %s of the entry (:61:) is not a valid date: ask the bank for a corrected file", strings.TrimSpace(parts[1]+" "+parts[2]))
 	}
 	customer, bank, _ := strings.Cut(parts[6]+parts[7], "//")
 	e.Reference = bankID(bank)

@@ -95,7 +95,7 @@ func readACH(lines *textLines, first textLine, b *budget, into *File) error {
 		line, err := lines.next()
 		switch {
 		case errors.Is(err, io.EOF) && r.open != nil:
-			return refuse(last, "the NACHA file ends here without its file control, so it may be cut: fetch it again")
+			return refuse(last, "the NACHA file ends here without its file control record, so it may be incomplete: download it again")
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
@@ -121,7 +121,7 @@ func achRecord(line textLine) (string, error) {
 	const traceStart = 79
 	endsInTrace := strings.ContainsAny(record[:1], "67") && len(record) > traceStart && !strings.HasPrefix(record, "705")
 	if len(record) > achRecordLength || endsInTrace && len(record) < achRecordLength {
-		return "", refuse(line.number, "a record of a NACHA file has %d characters, and this one has %d", achRecordLength, len(record))
+		return "", refuse(line.number, "a record of a NACHA file must have %d characters, and this one has %d: download the file again", achRecordLength, len(record))
 	}
 	return record + strings.Repeat(" ", achRecordLength-len(record)), nil
 }
@@ -150,14 +150,14 @@ func (r *achReader) read(line textLine) error {
 	case kind == '9' && r.batch == nil:
 		return r.endFile(line.number, record)
 	case r.batch != nil && strings.Contains("159", record[:1]):
-		return refuse(line.number, "the batch before this record lacks its batch control, so the file may be cut: fetch it again")
+		return refuse(line.number, "the batch before this record lacks its batch control record, so the file may be incomplete: download it again")
 	}
-	return refuse(line.number, "a NACHA file cannot have a record of type %q here", record[:1])
+	return refuse(line.number, "a NACHA file cannot have a record of type %q here: download the file again, or ask the bank", record[:1])
 }
 
 func (r *achReader) beginFile(line int, record string) error {
 	if !achFileHeader.MatchString(record) {
-		return refuse(line, "a NACHA file must begin with its file header, and this one may be cut: fetch it again")
+		return refuse(line, "a NACHA file must begin with its file header, so this one may be incomplete: download it again")
 	}
 	var header ach.FileHeader
 	header.Parse(record)
@@ -184,7 +184,7 @@ func (r *achReader) beginBatch(record string) {
 func (r *achReader) entry(line int, record string) error {
 	numbers, isNumeric := numbersAt(record, [2]int{1, 3}, [2]int{3, 11}, [2]int{29, 39})
 	if !isNumeric {
-		return refuse(line, "the transaction code, the routing number and the amount of an entry must be digits")
+		return refuse(line, "the transaction code, the routing number and the amount of an entry must be digits: ask the bank for a corrected file")
 	}
 	var detail ach.EntryDetail
 	detail.Parse(record)
@@ -210,7 +210,7 @@ func (r *achReader) addenda(line int, record string) error {
 		return nil
 	}
 	if !achAnswer.MatchString(record) {
-		return refuse(line, "a return or a notification of change must have a code such as R03 or C01, and a trace number of 15 digits")
+		return refuse(line, "a return or a notification of change must have a code such as R03 or C01, and a trace number of 15 digits: ask the bank for a corrected file")
 	}
 	e := &r.open.Entries[len(r.open.Entries)-1]
 	if kind == "99" {
@@ -251,7 +251,7 @@ func (e *ACHEntry) readChange(record string) {
 func (r *achReader) endBatch(line int, record string) error {
 	stated, isNumeric := numbersAt(record, [2]int{4, 10}, [2]int{10, 20}, [2]int{20, 32}, [2]int{32, 44})
 	if !isNumeric {
-		return refuse(line, "the count, the entry hash and the totals of a batch control must be digits")
+		return refuse(line, "the count, the entry hash and the totals of a batch control must be digits: ask the bank for a corrected file")
 	}
 	if err := r.inner.check(line, "batch", achTotals{records: stated[0], hash: stated[1], debits: stated[2], credits: stated[3]}); err != nil {
 		return err
@@ -266,7 +266,7 @@ func (r *achReader) endBatch(line int, record string) error {
 func (r *achReader) endFile(line int, record string) error {
 	stated, isNumeric := numbersAt(record, [2]int{1, 7}, [2]int{13, 21}, [2]int{21, 31}, [2]int{31, 43}, [2]int{43, 55})
 	if !isNumeric || record == achFiller {
-		return refuse(line, "the file control is missing, or its counts, entry hash and totals are no digits")
+		return refuse(line, "the file control is missing, or its counts, entry hash and totals are not digits: download the file again")
 	}
 	if err := r.file.check(line, "file", achTotals{batches: stated[0], records: stated[1], hash: stated[2], debits: stated[3], credits: stated[4]}); err != nil {
 		return err
@@ -295,7 +295,7 @@ func (t *achTotals) check(line int, whole string, stated achTotals) error {
 		{"cents of debits", stated.debits, t.debits}, {"cents of credits", stated.credits, t.credits},
 	} {
 		if figure.stated != figure.found {
-			return refuse(line, "the %s control states %d %s, but the %[1]s has %[4]d: fetch the file again", whole, figure.stated, figure.name, figure.found)
+			return refuse(line, "the %s control states %d %s, but the %[1]s has %[4]d: the NACHA file is damaged, so download it again", whole, figure.stated, figure.name, figure.found)
 		}
 	}
 	return nil

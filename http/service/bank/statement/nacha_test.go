@@ -99,18 +99,18 @@ func TestADamagedNACHAFileIsRefusedWithItsLine(t *testing.T) {
 		return records
 	}
 	for want, records := range map[string][]string{
-		"line 1: a NACHA file must begin with its file header":    without(1),
-		`line 2: a NACHA file cannot have a record of type "6"`:   without(2),
-		`line 3: a NACHA file cannot have a record of type "7"`:   without(3),
-		"line 7: the batch control states 5 entries and addenda":  without(4),
-		"line 8: the batch before this record lacks":              without(8),
-		"line 17: the NACHA file ends here without":               without(18),
-		"line 14: the file control states 3 batches":              slices.Delete(slices.Clone(answers), 8, 12),
-		"line 8: the batch control states 2500 cents of credits":  changed(3, "2500", "2600"),
-		"line 8: the batch control states 24691356 as the entry":  changed(3, "62112345678", "62112345679"),
-		"line 3: the transaction code, the routing number and":    changed(3, "2500", "25O0"),
-		"line 3: a record of a NACHA file has 94 characters, and": changed(3, "BOB ", "BOB"),
-		"line 4: a return or a notification of change must":       changed(4, "R97", "R9 "),
+		"line 1: a NACHA file must begin with its file header":          without(1),
+		`line 2: a NACHA file cannot have a record of type "6"`:         without(2),
+		`line 3: a NACHA file cannot have a record of type "7"`:         without(3),
+		"line 7: the batch control states 5 entries and addenda":        without(4),
+		"line 8: the batch before this record lacks":                    without(8),
+		"line 17: the NACHA file ends here without":                     without(18),
+		"line 14: the file control states 3 batches":                    slices.Delete(slices.Clone(answers), 8, 12),
+		"line 8: the batch control states 2500 cents of credits":        changed(3, "2500", "2600"),
+		"line 8: the batch control states 24691356 as the entry":        changed(3, "62112345678", "62112345679"),
+		"line 3: the transaction code, the routing number and":          changed(3, "2500", "25O0"),
+		"line 3: a record of a NACHA file must have 94 characters, and": changed(3, "BOB ", "BOB"),
+		"line 4: a return or a notification of change must":             changed(4, "R97", "R9 "),
 	} {
 		_, err := Read(strings.NewReader(strings.Join(records, "\n")), Options{})
 		if err == nil || !strings.HasPrefix(err.Error(), want) || strings.Contains(err.Error(), "EXAMPLE") {

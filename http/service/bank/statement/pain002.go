@@ -39,7 +39,7 @@ func (x *xmlReader) statusReport() StatusReport {
 		}
 	}
 	if !found {
-		x.fail(refuse(r.Line, "the pain.002 has no OrgnlGrpInfAndSts"))
+		x.fail(refuse(r.Line, "the pain.002 has no OrgnlGrpInfAndSts, which names the payout file that it reports on: ask the bank for a corrected file"))
 	}
 	return r
 }

@@ -30,7 +30,7 @@ func Read(in io.Reader, o Options) (*File, error) {
 	err := read(buffered, o, new(budget), &file)
 	switch {
 	case from.size > MaxBytes:
-		return nil, refuse(1, "a file may have %d MiB: have the bank export a shorter period", MaxBytes>>20)
+		return nil, refuse(1, "the file is larger than the limit of %d MiB: have the bank export a shorter period", MaxBytes>>20)
 	case from.err != nil:
 		return nil, fmt.Errorf("read the file: %w", from.err)
 	case err != nil:
@@ -77,7 +77,7 @@ func notABankFile(line int, format string, values ...any) error {
 
 const (
 	askForExport  = "have the bank export camt.053, MT940, BAI2 or CSV"
-	isSpreadsheet = "is a spreadsheet or an office document: save it as CSV, or " + askForExport
+	isSpreadsheet = "the file is a spreadsheet or an office document: save it as CSV, or " + askForExport
 )
 
 // readPlain reads a file that is no archive, or one member of an archive.
@@ -90,9 +90,9 @@ func readPlain(in *bufio.Reader, o Options, b *budget, into *File) error {
 	text := bytes.TrimSpace(head)
 	switch {
 	case len(text) == 0 && err != nil:
-		return notABankFile(1, "the file is empty")
+		return notABankFile(1, "the file is empty: download it from the bank again")
 	case bytes.IndexByte(head[:min(len(head), 16)], 0) >= 0:
-		return notABankFile(1, "is no text in UTF-8, UTF-16 or a code page: "+askForExport)
+		return notABankFile(1, "the file is not text in UTF-8, UTF-16 or a code page: "+askForExport)
 	case !bytes.HasPrefix(text, []byte("<")):
 		return readText(in, o, b, into)
 	}
@@ -113,13 +113,13 @@ func checkKind(in *bufio.Reader) error {
 	begins := func(magic string) bool { return bytes.HasPrefix(head, []byte(magic)) }
 	switch {
 	case begins("%PDF-"):
-		return notABankFile(1, "is a PDF, which is for people to read: "+askForExport)
+		return notABankFile(1, "the file is a PDF, which Coffer cannot import: "+askForExport)
 	case begins("\xd0\xcf\x11\xe0"):
 		return notABankFile(1, isSpreadsheet)
 	case begins(zipMagic):
-		return refuse(1, "is an archive inside an archive: unpack the outer one, and import this one")
+		return refuse(1, "the file is an archive inside an archive: unpack the outer one, and import the inner one")
 	case begins("\x1f\x8b"), begins("7z\xbc\xaf"), begins("Rar!\x1a"), begins("\xfd7zXZ"):
-		return refuse(1, "is packed, but not as a ZIP: unpack it first")
+		return refuse(1, "the file is compressed, but not as a ZIP: unpack it first")
 	}
 	return nil
 }

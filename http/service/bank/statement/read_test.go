@@ -102,22 +102,22 @@ func TestWhatIsNoBankFileIsNamed(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"nothing", "", "line 1: the file is empty"},
 		{"only space", byteOrderMark + " \r\n", "line 1: the file is empty"},
-		{"PDF", "%PDF-1.7", "line 1: is a PDF"},
-		{"xls", "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "line 1: is a spreadsheet"},
-		{"xlsx", zipOf(t, "[Content_Types].xml", "<Types/>"), "line 1: is a spreadsheet"},
-		{"gzip", "\x1f\x8b\x08\x00", "line 1: is packed, but not as a ZIP"},
-		{"a page to sign in", "<!DOCTYPE html>\n<html><br></html>", "line 2: is a web page"},
+		{"PDF", "%PDF-1.7", "line 1: the file is a PDF"},
+		{"xls", "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "line 1: the file is a spreadsheet"},
+		{"xlsx", zipOf(t, "[Content_Types].xml", "<Types/>"), "line 1: the file is a spreadsheet"},
+		{"gzip", "\x1f\x8b\x08\x00", "line 1: the file is compressed, but not as a ZIP"},
+		{"a page to sign in", "<!DOCTYPE html>\n<html><br></html>", "line 2: the file is a web page"},
 		{"an empty archive", zipOf(t), "line 1: the archive is empty"},
-		{"an archive of a PDF", zipOf(t, "a.pdf", "%PDF-1.7"), "a.pdf, line 1: is a PDF"},
-		{"a cut archive", good[:len(good)-30], "line 1: the archive is cut"},
-		{"a cut member", zipOf(t, "a.xml", camtDay, "b\x1b.xml", camtDay[:200]), "b .xml, line 4: is cut"},
-		{"a changed member", strings.Replace(good, ">B1<", ">B7<", 1), "a.xml, line 1: is damaged in the archive"},
-		{"a member that has become unknown", strings.Replace(good, "<?xml", "%PDF-", 1), "a.xml, line 1: is damaged in the archive"},
-		{"an archive in an archive", zipOf(t, "a.xml", camtDay, "b.zip", good), "b.zip, line 1: is an archive inside"},
-		{"a password", zipDeclaring(t, zip.FileHeader{Flags: 1, UncompressedSize64: size}), "a.xml, line 1: is encrypted"},
-		{"bzip2", zipDeclaring(t, zip.FileHeader{Method: 12, UncompressedSize64: size}), "a.xml, line 1: is packed by another method"},
-		{"more than it declares", zipDeclaring(t, zip.FileHeader{UncompressedSize64: 10}), "a.xml, line 1: is damaged in the archive"},
-		{"too much declared", zipDeclaring(t, zip.FileHeader{UncompressedSize64: MaxBytes + 1}), "line 1: an archive may unpack to 256 MiB"},
+		{"an archive of a PDF", zipOf(t, "a.pdf", "%PDF-1.7"), "a.pdf, line 1: the file is a PDF"},
+		{"a cut archive", good[:len(good)-30], "line 1: the ZIP archive is incomplete"},
+		{"a cut member", zipOf(t, "a.xml", camtDay, "b\x1b.xml", camtDay[:200]), "b .xml, line 4: the file is incomplete"},
+		{"a changed member", strings.Replace(good, ">B1<", ">B7<", 1), "a.xml, line 1: the file is damaged in the archive"},
+		{"a member that has become unknown", strings.Replace(good, "<?xml", "%PDF-", 1), "a.xml, line 1: the file is damaged in the archive"},
+		{"an archive in an archive", zipOf(t, "a.xml", camtDay, "b.zip", good), "b.zip, line 1: the file is an archive inside"},
+		{"a password", zipDeclaring(t, zip.FileHeader{Flags: 1, UncompressedSize64: size}), "a.xml, line 1: the file is encrypted"},
+		{"bzip2", zipDeclaring(t, zip.FileHeader{Method: 12, UncompressedSize64: size}), "a.xml, line 1: the file is compressed with a method other"},
+		{"more than it declares", zipDeclaring(t, zip.FileHeader{UncompressedSize64: 10}), "a.xml, line 1: the file is damaged in the archive"},
+		{"too much declared", zipDeclaring(t, zip.FileHeader{UncompressedSize64: MaxBytes + 1}), "line 1: the ZIP archive unpacks to more than the limit of 256 MiB"},
 	} {
 		t.Run(c.name, func(t *testing.T) { mustRefuse(t, c.text, c.want) })
 	}
@@ -151,16 +151,16 @@ func TestReadingStopsAtALimit(t *testing.T) {
 		name, start, repeated, want string
 		within                      int // bytes
 	}{
-		{"depth", start, "<a>", "XML may be 40 elements deep", 2 * MaxRow},
-		{"a text", start, "a", "a tag or a text of XML may have 64 KiB", 3 * MaxRow},
-		{"a text in pieces", start + "<Id>", "aaaaaaaa<b/>", "a tag or a text of XML may have 64 KiB", 3 * MaxRow},
-		{"attributes", start + "<a", ` b=""`, "a tag or a text of XML may have 64 KiB", 3 * MaxRow},
-		{"a DTD", "<!DOCTYPE a [", `<!ENTITY b "c">`, "a tag or a text of XML may have 64 KiB", 3 * MaxRow},
-		{"parts", start + "<Ntry><NtryDtls>", "<TxDtls/>", "a file may have 200000 entries", 10 * MaxLines},
-		{"balances", start, "<Bal/>", "a statement may have 5000 balances", 3 * MaxRow},
-		{"statements", "<BkToCstmrStmt>", nest("Stmt/Acct/Id/IBAN", "A"), "a file may have 5000 statements", 100 * MaxStatements},
-		{"statuses", "<CstmrPmtStsRpt>", "<TxInfAndSts/>", "a file may have 200000 entries", 15 * MaxLines},
-		{"an archive", zipMagic, strings.Repeat("a", MaxRow), "an archive may have 32 MiB", MaxArchiveBytes + MaxRow},
+		{"depth", start, "<a>", "the XML is nested more than 40 elements deep", 2 * MaxRow},
+		{"a text", start, "a", "a tag or a text of the XML is longer than the limit of 64 KiB", 3 * MaxRow},
+		{"a text in pieces", start + "<Id>", "aaaaaaaa<b/>", "a tag or a text of the XML is longer than the limit of 64 KiB", 3 * MaxRow},
+		{"attributes", start + "<a", ` b=""`, "a tag or a text of the XML is longer than the limit of 64 KiB", 3 * MaxRow},
+		{"a DTD", "<!DOCTYPE a [", `<!ENTITY b "c">`, "a tag or a text of the XML is longer than the limit of 64 KiB", 3 * MaxRow},
+		{"parts", start + "<Ntry><NtryDtls>", "<TxDtls/>", "the file has more than 200000 entries", 10 * MaxLines},
+		{"balances", start, "<Bal/>", "the statement has more than 5000 balances", 3 * MaxRow},
+		{"statements", "<BkToCstmrStmt>", nest("Stmt/Acct/Id/IBAN", "A"), "the file has more than 5000 statements", 100 * MaxStatements},
+		{"statuses", "<CstmrPmtStsRpt>", "<TxInfAndSts/>", "the file has more than 200000 entries", 15 * MaxLines},
+		{"an archive", zipMagic, strings.Repeat("a", MaxRow), "the ZIP archive is larger than the limit of 32 MiB", MaxArchiveBytes + MaxRow},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			rest := &endless{text: c.repeated}
@@ -170,9 +170,9 @@ func TestReadingStopsAtALimit(t *testing.T) {
 			}
 		})
 	}
-	mustRefuse(t, zipOf(t, make([]string, 2*(MaxMembers+1))...), "line 1: an archive may have 2000 files")
+	mustRefuse(t, zipOf(t, make([]string, 2*(MaxMembers+1))...), "line 1: the ZIP archive has more than 2000 files")
 	half := strings.Repeat(camtOf(), MaxStatements/2+1)
-	mustRefuse(t, zipOf(t, "a.xml", half, "b.xml", half), "b.xml, line 1: a file may have 5000 statements")
+	mustRefuse(t, zipOf(t, "a.xml", half, "b.xml", half), "b.xml, line 1: the file has more than 5000 statements")
 	if n, err := io.Copy(io.Discard, &source{in: &endless{text: strings.Repeat(" ", MaxRow)}}); err == nil || n > MaxBytes+MaxRow {
 		t.Errorf("%v after %d bytes", err, n)
 	}

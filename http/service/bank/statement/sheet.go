@@ -22,7 +22,7 @@ func OpenSheet(in io.Reader, known []string, needs ...[]string) (*Sheet, error) 
 	packed := checkKind(buffered) != nil
 	buffered, _ = withoutMark(buffered)
 	if start, _ := buffered.Peek(16); packed || bytes.IndexByte(start, 0) >= 0 {
-		return nil, refuse(1, "the file is no text: save it as CSV")
+		return nil, refuse(1, "the file is not plain text: save it as CSV")
 	}
 	lines := &textLines{in: buffered}
 	for _, line := range lines.head(headLines) {
@@ -47,7 +47,7 @@ func OpenSheet(in io.Reader, known []string, needs ...[]string) (*Sheet, error) 
 	for _, names := range needs {
 		wanted = append(wanted, strings.Join(names, " or "))
 	}
-	return nil, refuse(1, "none of the first %d lines is a header with the columns %s", headLines, strings.Join(wanted, ", and "))
+	return nil, refuse(1, "none of the first %d lines is a header with the columns %s: add a header row with these names", headLines, strings.Join(wanted, ", and "))
 }
 
 // Line is that of the header.
@@ -143,7 +143,7 @@ func Amounts(stated, advice string) *Notation {
 func (n *Notation) Date(line int, text string) (Cell, error) {
 	r := dateReadings(text, n.stated)
 	if r == noReadings {
-		return Cell{}, refuse(line, "the date%s must be one such as 2026-11-30", shownFigure(text))
+		return Cell{}, refuse(line, "the date%s must be a date such as 2026-11-30", shownFigure(text))
 	}
 	return n.see(line, keyDate, text, r)
 }
@@ -162,7 +162,7 @@ func (n *Notation) Amount(line int, column, text, currency string, decimals int)
 	case !ok || r == noReadings || signedByWord:
 		return Cell{}, refuse(line, "the %s%s must be a number such as 1250.50 or 1.250,50, with no more decimals than %s has", column, shownFigure(text), currency)
 	case !a.fits(currency):
-		return Cell{}, refuse(line, "the %s %q is not in %s", column, text, currency)
+		return Cell{}, refuse(line, "the %s %q is not in %s: correct the amount or the currency of the row", column, text, currency)
 	default:
 		return n.see(line, columnKey(column), text, r)
 	}
@@ -175,7 +175,7 @@ func (n *Notation) see(line int, key columnKey, text string, r readings) (Cell, 
 	if err != nil {
 		*n.seen = before
 		if n.stated != "" {
-			err = refuse(line, "the %s %q is not written in the stated way, %s", key, text, n.stated)
+			err = refuse(line, "the %s %q is not written in the format that you have stated, %s: correct the cell or that option", key, text, n.stated)
 		}
 	}
 	return Cell(r), err

@@ -49,5 +49,5 @@ func readText(in *bufio.Reader, o Options, b *budget, into *File) error {
 }
 
 func unknownText() error {
-	return notABankFile(1, "is no bank file that Coffer reads: it takes camt.052, camt.053, camt.054, pain.002, MT940, BAI2, NACHA, a bank's CSV, and %s", ownHeaders)
+	return notABankFile(1, "the file is not in a format that Coffer reads: import camt.052, camt.053, camt.054, pain.002, MT940, BAI2, NACHA, a bank's CSV, or %s", ownHeaders)
 }

@@ -96,7 +96,7 @@ func TestARowPastTheLimitIsRefusedWithoutReadingOn(t *testing.T) {
 		"a record of BAI2":        bai2Day[:strings.Index(bai2Day, "88,of")] + strings.Repeat("88,x\n", 1<<18),
 	} {
 		in := strings.NewReader(text)
-		if _, err := fromText(in, ""); err == nil || !strings.Contains(err.Error(), "may have 64 KiB") || in.Len() < len(text)-3*MaxRow {
+		if _, err := fromText(in, ""); err == nil || !strings.Contains(err.Error(), "longer than the limit of 64 KiB") || in.Len() < len(text)-3*MaxRow {
 			t.Errorf("%s: got %v after %d bytes", name, err, len(text)-in.Len())
 		}
 	}
@@ -104,7 +104,7 @@ func TestARowPastTheLimitIsRefusedWithoutReadingOn(t *testing.T) {
 
 func TestTheLinesOfATextAreLimited(t *testing.T) {
 	lines := textLines{in: bufio.NewReader(strings.NewReader("last\n\n")), count: MaxTextLines - 1}
-	if head := lines.head(2); len(head) != 1 || !strings.Contains(lines.err.Error(), "line 4000001: a file may have 4000000 lines") {
+	if head := lines.head(2); len(head) != 1 || !strings.Contains(lines.err.Error(), "line 4000001: the file has more than 4000000 lines") {
 		t.Errorf("got %v and %v", head, lines.err)
 	}
 }
@@ -121,7 +121,7 @@ func TestTextsUseTheBudgetOfTheFile(t *testing.T) {
 	for _, text := range []string{ownHeader + "a,1,EUR,\n", mtDay, bai2Day} {
 		for _, b := range []budget{{lines: MaxLines}, {statements: MaxStatements}} {
 			err := readText(bufio.NewReader(strings.NewReader(text)), Options{}, &b, new(File))
-			if err == nil || !strings.Contains(err.Error(), "a file may have") {
+			if err == nil || !strings.Contains(err.Error(), "the file has more than") {
 				t.Errorf("%.20q: got %v", text, err)
 			}
 		}

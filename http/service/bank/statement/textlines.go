@@ -73,7 +73,7 @@ func (t *textLines) read() (textLine, error) {
 		if len(t.raw) > MaxRow {
 			t.err = rowTooLong(t.count + 1)
 		} else if t.count == MaxTextLines {
-			t.err = refuse(t.count+1, "a file may have %d lines: have the bank export a shorter period", MaxTextLines)
+			t.err = refuse(t.count+1, "the file has more than %d lines, which is the limit: have the bank export a shorter period", MaxTextLines)
 		} else if end >= 0 {
 			if !overflows {
 				t.skipBreak()
@@ -135,5 +135,5 @@ func cyrillicLead(raw []byte) (lead int) {
 }
 
 func rowTooLong(line int) error {
-	return refuse(line, "a row or record may have %d KiB: this one is longer, or a quote in it is never closed", MaxRow>>10)
+	return refuse(line, "this row or record is longer than the limit of %d KiB, or a quote in it is never closed: check its quotes and line breaks", MaxRow>>10)
 }

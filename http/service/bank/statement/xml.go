@@ -41,12 +41,12 @@ func readXML(in io.Reader, b *budget, into *File) error {
 			into.Reports = append(into.Reports, x.statusReport())
 		case "html", "HTML":
 			if len(into.Statements)+len(into.Reports) == 0 && len(x.open) == 1 {
-				return notABankFile(x.line(), "is a web page: "+askForExport)
+				return notABankFile(x.line(), "the file is a web page, not a bank file: "+askForExport)
 			}
 		}
 	}
 	if x.err == nil && len(into.Statements)+len(into.Reports) == 0 {
-		return notABankFile(1, "is XML, but holds no camt.052, camt.053, camt.054 or pain.002")
+		return notABankFile(1, "the file is XML, but holds no camt.052, camt.053, camt.054 or pain.002: have the bank export one of these formats")
 	}
 	return x.err
 }
@@ -114,7 +114,7 @@ func (x *xmlReader) next() xml.Token {
 	switch t := token.(type) {
 	case xml.StartElement:
 		if len(x.open) == MaxDepth {
-			x.fail(refuse(x.line(), "XML may be %d elements deep", MaxDepth))
+			x.fail(refuse(x.line(), "the XML is nested more than %d elements deep, which is the limit: ask the bank for a corrected file", MaxDepth))
 			return nil
 		}
 		x.open = append(x.open, t.Name)
@@ -122,14 +122,14 @@ func (x *xmlReader) next() xml.Token {
 		x.begun = t
 	case xml.EndElement:
 		if len(x.open) == 0 || x.open[len(x.open)-1] != t.Name {
-			x.fail(refuse(x.line(), "is damaged XML: </%s> does not close the element that is open", cut(oneLine(t.Name.Local), 40)))
+			x.fail(refuse(x.line(), "the file is damaged XML: </%s> does not close the element that is open. Download it again", cut(oneLine(t.Name.Local), 40)))
 			return nil
 		}
 		x.open = x.open[:len(x.open)-1]
 		x.path = x.path[:len(x.path)-len(t.Name.Local)-1]
 	case xml.CharData:
 		if len(x.open) == 0 && len(bytes.Trim(t, " \t\r\n"+byteOrderMark)) > 0 {
-			x.fail(refuse(x.line(), "is damaged XML: text stands outside of all elements"))
+			x.fail(refuse(x.line(), "the file is damaged XML: there is text outside of all elements. Download it again"))
 		}
 	}
 	return token
@@ -143,14 +143,14 @@ func (x *xmlReader) explain(err error) error {
 	}
 	switch {
 	case errors.Is(err, errLongToken):
-		return refuse(x.line(), "a tag or a text of XML may have %d KiB", MaxRow>>10)
+		return refuse(x.line(), "a tag or a text of the XML is longer than the limit of %d KiB: ask the bank for a corrected file", MaxRow>>10)
 	case err == io.EOF, strings.HasPrefix(cause, "unexpected EOF"):
-		return refuse(x.line(), "is cut: the XML ends before its last element is closed")
+		return refuse(x.line(), "the file is incomplete: the XML ends before its last element is closed. Download it again")
 	case strings.HasPrefix(cause, "invalid character entity"):
-		cause = "an & begins none of the entities of XML, such as &amp;"
+		cause = "an & does not begin an XML entity such as &amp;"
 	}
 	cause, _, _ = strings.Cut(cause, "name: ")
-	return refuse(x.line(), "is cut, or damaged XML: %s", cut(oneLine(cause), 100))
+	return refuse(x.line(), "the file is incomplete, or damaged XML: %s. Download it again, or ask the bank", cut(oneLine(cause), 100))
 }
 
 var errLongToken = errors.New("long token")

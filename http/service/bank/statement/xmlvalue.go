@@ -19,7 +19,7 @@ type isoAmount struct {
 	fault    error
 }
 
-var errNoAmount = errors.New("there must be an Amt with a Ccy such as COP")
+var errNoAmount = errors.New("there must be an amount (Amt) with a currency code (Ccy) such as EUR")
 
 // amount reads an element such as Amt. It never rounds.
 func (x *xmlReader) amount() isoAmount {
@@ -39,7 +39,7 @@ func (x *xmlReader) amount() isoAmount {
 	decimals := money.Decimals(currency)
 	minor, ok := money.ParseDecimal(text, decimals)
 	if !ok {
-		return isoAmount{fault: fmt.Errorf("an Amt must be a number from 0 to %s with at most %d decimals", money.FormatDecimal(1<<53-1, decimals), decimals)}
+		return isoAmount{fault: fmt.Errorf("the amount (Amt) must be a number from 0 to %s with at most %d decimals", money.FormatDecimal(1<<53-1, decimals), decimals)}
 	}
 	return isoAmount{minor: minor, currency: shared(currency)}
 }
@@ -56,7 +56,7 @@ func (a isoAmount) signed(indicator string) (int64, error) {
 	case indicator == "DBIT":
 		return -a.minor, nil
 	}
-	return 0, errors.New("CdtDbtInd must be CRDT or DBIT")
+	return 0, errors.New("the credit or debit indicator CdtDbtInd must be CRDT or DBIT")
 }
 
 // runningSum adds amounts of up to 53 bits. Once it is too large to equal any difference of two
@@ -92,7 +92,7 @@ func (x *xmlReader) flag() bool {
 	text := x.text()
 	yes, err := strconv.ParseBool(text)
 	if err != nil && text != "" {
-		x.fail(refuse(x.line(), "%s must be true or false", name))
+		x.fail(refuse(x.line(), "the element %s must be true or false: ask the bank for a corrected file", name))
 	}
 	return yes
 }
