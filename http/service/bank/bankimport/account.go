@@ -24,8 +24,9 @@ func (j *job) keepOwn() error {
 		if len(s.Accounts) > 0 {
 			named = s.Accounts[0]
 		}
-		refusal = cmp.Or(refusal, refuse(s.Place, "the statement is of account %q, but the one set up is %q: see --tenant", named, j.account))
-		j.notes = append(j.notes, fmt.Sprintf("What the file says of account %q is left out: the one set up is %q.", named, j.account))
+		refusal = cmp.Or(refusal, refuse(s.Place, "the statement is for account %q, but the bank account set up here is %q: "+
+			"choose the right ledger with --ledger NAME", named, j.account))
+		j.notes = append(j.notes, fmt.Sprintf("What the file says of account %q is not imported, because the bank account set up here is %q.", named, j.account))
 		return true
 	})
 	for _, s := range j.file.Statements {

@@ -52,7 +52,7 @@ func (j *job) rowsOf(file *statement.ACHFile) (rows []achRow, err error) {
 	}
 	err = j.view(func(v *store.View) error {
 		if store.VersionOf(v) < payment.RecordACHAnswers.Since {
-			return refuse(file.Place, "a NACHA file can be imported after coffer cluster finalize-upgrade")
+			return refuse(file.Place, "a NACHA file can be imported only after the upgrade is finalized: run coffer cluster finalize-upgrade")
 		}
 		m := achMatcher{job: j, view: v, people: j.Personal.In(v), hasher: hasher{hashes}, file: returnFileOf(v, hasher{hashes}, file)}
 		m.people.Auditor = true // The owner may have left since.
@@ -128,7 +128,8 @@ func (m *achMatcher) answerOf(e *statement.ACHEntry) (a payment.ACHAnswer, isMat
 	p, isKnown := m.payoutOf(e, digits, a.IsChange())
 	isLost := !isKnown && digits != "" && e.IsCredit() && payment.IsBound(m.view, m.Tenant) && payment.IsLost(m.view, digits)
 	if !isKnown && !isLost {
-		m.result.note("The %s on line %d, of %s %s with the trace number %s, matches no payout of this bank account, and moves no money.",
+		m.result.note("The %s on line %d, of %s %s with the trace number %s, matches no payout of this bank account, and moves no money. "+
+			"Ask the bank which payment it is about.",
 			e.Code, e.Line, money.Format(ledger.Amount(e.Amount), dollars), dollars, e.OriginalTrace)
 		return a, false, nil
 	}
@@ -151,7 +152,8 @@ func (m *achMatcher) answerOf(e *statement.ACHEntry) (a payment.ACHAnswer, isMat
 	a.Details = personal.SealValue(key, details)
 	a.New = payee.AccountKeyOf(m.hasher.Tokens, corrected)
 	if details.BankCode != "" && !money.IsRoutingNumber(details.BankCode) {
-		m.result.note("The %s on line %d names a routing number with a wrong check digit, so the old details stay in use. Ask the bank.", e.Code, e.Line)
+		m.result.note("The %s on line %d names a routing number with a wrong check digit, so the payee's old bank details stay in use. "+
+			"Ask the bank for the right number.", e.Code, e.Line)
 		return a, true, nil
 	}
 	if oldKey := payee.AccountKeyOf(m.hasher.Tokens, old); oldKey != a.New {
@@ -251,15 +253,17 @@ func (j *job) tellACH(row *achRow, result payment.ACHResult) {
 	case payment.ACHKnown:
 		j.result.Known++
 	case payment.ACHKept:
-		j.result.note("The %s on line %d is about a payout that a restore has lost. It counts when the ledger's program orders that again.", row.Code, row.entry.Line)
+		j.result.note("The %s on line %d is about a payout that was lost in a restore from backup. "+
+			"It takes effect when your application orders that payout again.", row.Code, row.entry.Line)
 	case payment.ACHUnbooked:
-		j.result.note("The %s moves no money, and raises the alarm %s.", row.key, payment.ACHReturnUnclear)
+		j.result.note("The %s could not be booked, so it moves no money, and raises the alarm %s. The alarm says why.", row.key, payment.ACHReturnUnclear)
 	case payment.ACHBooked:
 		j.result.New++
 		if row.IsChange() {
-			j.result.note("The bank has sent a notification of change for payout %s (%s). The payout shows it as its correction.", row.Payout, row.Code)
+			j.result.note("The bank has sent a notification of change for payout %s (%s). "+
+				"The payout's field correction shows the new bank details: use them for further payouts.", row.Payout, row.Code)
 		} else {
-			j.result.note("The bank has returned payout %s (%s), so its money goes back.", row.Payout, row.Code)
+			j.result.note("The bank has returned payout %s (%s), so its amount is refunded.", row.Payout, row.Code)
 		}
 	}
 }

@@ -56,7 +56,7 @@ func (i Importer) Keep(ctx context.Context, by fsm.Actor, plan Plan) (payment.Pl
 }
 
 // ErrPlanGone means that a plan is no longer stored.
-var ErrPlanGone = errors.New("the list of what the file books is no longer stored")
+var ErrPlanGone = errors.New("the list of what the bank file would book is no longer stored")
 
 // ReadPlan returns up to limit rows of a stored plan from an index on, and how many rows it has in all.
 func ReadPlan(v *store.View, keys *personal.Keys, id payment.PlanID, from, limit int) (rows Plan, all int, err error) {
@@ -159,7 +159,8 @@ func (it *item) key() string {
 // followPayouts adds the payouts that a step ends to the plan that is being made, and tells of those that have departed from one.
 func (j *job) followPayouts(keys []string, f payment.Followed) error {
 	for _, row := range f.Departed {
-		j.result.note("The %s is not booked, because the payout has changed since two people have seen this file.", keys[row])
+		j.result.note("The %s is not booked, because the payout has changed since this file was approved. "+
+			"Check the payout, and import the file again if it still applies.", keys[row])
 	}
 	if len(f.Effects) == 0 {
 		return nil

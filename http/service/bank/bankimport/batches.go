@@ -70,7 +70,8 @@ func (j *job) splitBatches(v *store.View, s *statement.Statement) {
 			}
 		}
 		if len(paid) == 0 {
-			j.result.note("A debit of %s %s names batch %d, but is not the sum of its payouts. If the bank has rejected some, import its report and then this file again.",
+			j.result.note("A debit of %s %s names batch %d, but is not the sum of its payouts. "+
+				"If the bank has rejected some, import the bank's status report and then this file again.",
 				money.Format(ledger.Amount(-e.Amount), e.Currency), e.Currency, named[0].Number)
 			continue
 		}

@@ -17,29 +17,30 @@ func (s *source) caveats(chain []payment.Statement, today payment.Day) []string 
 	notes := append(slices.Clone(s.Caveats), s.caveatsOfDates(today)...)
 	notes = append(notes, s.caveatsOfTexts()...)
 	if s.Correction {
-		notes = append(notes, "The file corrects an earlier one. Its lines that are not known wait: compare the two.")
+		notes = append(notes, "The file corrects an earlier one. Its new or changed lines are left unmatched: compare the two files, and see coffer payment waiting.")
 	}
 	if s.takesBack() && s.version < withdrawalVersion {
-		notes = append(notes, "What an earlier file has booked stays booked. Import this file again after coffer cluster finalize-upgrade, which finds what it withdraws.")
+		notes = append(notes, "This file withdraws or replaces earlier entries, but they stay booked for now. "+
+			"Run coffer cluster finalize-upgrade, and import this file again to find the withdrawn entries.")
 	}
 	if s.Failed > len(s.Cancelled) {
-		notes = append(notes, fmt.Sprintf("Failed rows that could not be compared with earlier files: %d. Check that none of them was booked.", s.Failed-len(s.Cancelled)))
+		notes = append(notes, fmt.Sprintf("Failed rows that could not be compared with earlier files: %d. Check that no earlier import has booked them.", s.Failed-len(s.Cancelled)))
 	}
 	if len(s.Accounts) == 0 {
-		notes = append(notes, "The file names no account, so it could not be checked that it is of this one.")
+		notes = append(notes, "The file names no account, so Coffer could not check that it belongs to this bank account.")
 	}
 	switch {
 	case len(s.Caveats) > 0 && s.Format != statement.CSV: // the reader has said what has become of the balances
 	case s.SharedBalances:
-		notes = append(notes, "A page repeats the balances of its whole statement, so its entries could not be checked against them. Import all its pages.")
+		notes = append(notes, "A page repeats the balances of its whole statement, so its entries could not be checked against them. Import all pages of that statement.")
 		notes = append(notes, s.missingPages(chain)...)
 	case s.Closing == nil:
-		notes = append(notes, fmt.Sprintf("The %s has no closing balance that goes with its entries, so it could not be checked that they are complete, and safeguarding gets no balance from it.", s.kind()))
+		notes = append(notes, fmt.Sprintf("The %s has no closing balance that goes with its entries, so Coffer could not check that they are complete, and the safeguarding report gets no bank balance from it.", s.kind()))
 	case s.Opening == nil:
 		notes = append(notes, fmt.Sprintf("The %s has no opening balance, so its entries could not be checked against its closing balance.", s.kind()))
 	}
 	if s.Closing != nil && s.Closing.Day == 0 {
-		notes = append(notes, fmt.Sprintf("The closing balance of the %s has no date that is in the calendar, so it is not kept.", s.kind()))
+		notes = append(notes, fmt.Sprintf("The closing balance of the %s has no valid date, so that balance is not stored.", s.kind()))
 	}
 	return notes
 }
@@ -58,10 +59,10 @@ func (s *source) caveatsOfDates(today payment.Day) (notes []string) {
 		}
 	}
 	if undated > 0 {
-		notes = append(notes, fmt.Sprintf("Entries without a date that is in the calendar count for today: %d.", undated))
+		notes = append(notes, fmt.Sprintf("Entries without a valid date are treated as today's: %d.", undated))
 	}
 	if postdated > 0 {
-		notes = append(notes, fmt.Sprintf("Entries that are dated more than %d days from now count at once: %d. Ask the bank about its dates.", payment.NearDays, postdated))
+		notes = append(notes, fmt.Sprintf("Entries that are dated more than %d days from now take effect at once: %d. Ask the bank about its dates.", payment.NearDays, postdated))
 	}
 	return notes
 }
@@ -78,7 +79,8 @@ func (s *source) caveatsOfTexts() []string {
 	if full == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("Credits whose text has %d characters or more: %d. The rest of such a text is neither screened nor searched for a reference. Read it at the bank.",
+	return []string{fmt.Sprintf("Credits whose text has %d characters or more: %d. "+
+		"The rest of such a text is neither screened nor searched for a reference. Read the full text at the bank.",
 		statement.MaxText, full)}
 }
 
@@ -117,7 +119,7 @@ func (s *source) missingPages(chain []payment.Statement) []string {
 	}
 	for page := uint64(1); page < s.page; page++ {
 		if !present[number+"/"+strconv.FormatUint(page, 10)] {
-			return []string{fmt.Sprintf("Page %d of the statement that closes on %s is missing.", page, day)}
+			return []string{fmt.Sprintf("Page %d of the statement that closes on %s is missing. Get that page from the bank, and import it.", page, day)}
 		}
 	}
 	return nil

@@ -176,7 +176,8 @@ func (j *job) read(from io.Reader) error {
 	err := j.view(func(v *store.View) error {
 		bank, err := payment.BankOf(v, j.Tenant)
 		if err != nil {
-			return ErrFile.With(fsm.Text("reason", "no bank account is set for "+j.Tenant+": see --tenant, and coffer settings list"))
+			return ErrFile.With(fsm.Text("reason", "no bank account is set for "+j.Tenant+": choose the right ledger with --ledger NAME, "+
+				"or add a bank account with coffer payment bind (for a payment API, see coffer settings list)"))
 		}
 		j.account = bank.Number
 		j.holder = bank.Name
@@ -203,7 +204,7 @@ func (j *job) read(from io.Reader) error {
 		return err
 	}
 	for _, name := range j.file.Skipped {
-		j.notes = append(j.notes, fmt.Sprintf("%q in the archive is no bank file, and is left out.", name))
+		j.notes = append(j.notes, fmt.Sprintf("%q in the archive is not a bank file, and is left out.", name))
 	}
 	return j.keepOwn()
 }

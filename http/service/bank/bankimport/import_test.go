@@ -218,7 +218,7 @@ func TestNobodyBooksByHandWhatAStatementHasGivenAReference(t *testing.T) {
 	b.Book(payment.Funded, 70, "B")
 	b.take(notice("N", topUp(2, 100, ""), topUp(2, 70, "")))
 	notes := b.take(statementOf(1, 0, topUp(2, 100, "A"), topUp(2, 70, "B"))).Notes
-	b.Equal(len(notes) == 1 && strings.HasPrefix(notes[0], `Line "B" is known`), true)
+	b.Equal(len(notes) == 1 && strings.HasPrefix(notes[0], `Line "B" was imported before`), true)
 	b.As(bank.Ana)
 	_ = fsmtest.Rejects(b.Machine, payment.BookByHand, payment.Manual{Kind: payment.Funded, Partner: b.Tenant.ID, Amount: 100, Currency: "COP", External: "A"}, wallet.ErrRefConflict)
 }

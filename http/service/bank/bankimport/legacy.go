@@ -10,7 +10,7 @@ import (
 // recordInVersion1 books a file in one command of the release before, which knows a booking by
 // its reference alone. It refuses what that would get wrong within the file.
 func (r *recorder) recordInVersion1() error {
-	const remedy = " Such a file can be imported after coffer cluster finalize-upgrade"
+	const remedy = " Such a file can be imported only after you have run coffer cluster finalize-upgrade"
 	type id struct {
 		external string
 		debit    bool
@@ -33,13 +33,13 @@ func (r *recorder) recordInVersion1() error {
 			}
 			switch first, twice := seen[id{row.External, row.Debit}]; {
 			case s.Correction:
-				return refuse(at, "corrects an earlier file."+remedy)
+				return refuse(at, "the file corrects an earlier file."+remedy)
 			case row.External == "":
-				return refuse(at, "has no reference of the bank."+remedy)
+				return refuse(at, "the entry has no reference of the bank."+remedy)
 			case twice:
-				return refuse(at, "has the reference of line %d."+remedy, first)
+				return refuse(at, "the entry has the same reference as line %d."+remedy, first)
 			case len(rows) == payment.MaxBatch:
-				return refuse(at, "is past %d bookings."+remedy, payment.MaxBatch)
+				return refuse(at, "the file has more than %d bookings."+remedy, payment.MaxBatch)
 			}
 			rows = append(rows, row)
 			items = append(items, it)
@@ -54,7 +54,8 @@ func (r *recorder) recordInVersion1() error {
 		credit.Line = rows[i].External
 		r.result.count(items[i].amount(), rows[i].Currency, credit)
 	}
-	r.result.note("The upgrade is not finalized, so a booking is known by its reference alone, and lines, balances and columns are not stored. Import the file again afterwards.")
+	r.result.note("The upgrade is not finalized, so bookings are recognized by their reference alone, and statement lines, balances and columns are not stored. " +
+		"Run coffer cluster finalize-upgrade, and import the file again.")
 	return err
 }
 
@@ -68,7 +69,8 @@ func (j *job) recordVerdictsInVersion2(verdicts []verdict) error {
 		case found.Finding.Fails():
 			failures = append(failures, found.outcome())
 		default:
-			j.result.note("The upgrade is not finalized, so an acceptance is not remembered and a doubt raises no alarm. Import the report again afterwards.")
+			j.result.note("The upgrade is not finalized, so the bank's acceptances are not stored, and an unclear rejection raises no alarm. " +
+				"Run coffer cluster finalize-upgrade, and import the report again.")
 		}
 	}
 	return j.conclude(failures)

@@ -48,7 +48,8 @@ func (j *job) refuseForeignReports() error {
 			return nil
 		}
 		first := &j.file.Reports[0]
-		return refuse(first.Place, "the report is about %q, which is no batch of this bank account", first.Message)
+		return refuse(first.Place, "the status report is about %q, which is not a batch of this bank account: "+
+			"ask the bank whether it was meant for another sender", first.Message)
 	})
 }
 

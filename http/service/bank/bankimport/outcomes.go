@@ -16,7 +16,7 @@ import (
 // outcomes books what a CSV file says of payouts.
 func (j *job) outcomes() error {
 	if len(j.file.Outcomes) > payment.MaxBatch {
-		return refuse(j.file.Outcomes[payment.MaxBatch].Place, "a file may have %d outcomes, as many as a batch has payouts", payment.MaxBatch)
+		return refuse(j.file.Outcomes[payment.MaxBatch].Place, "the file has more than %d payout outcomes, which is the limit: split it into smaller files", payment.MaxBatch)
 	}
 	return j.conclude(j.file.Outcomes)
 }
@@ -69,7 +69,8 @@ func refuseReturnOfDeposit(v *store.View, o statement.Outcome, p *payment.Paymen
 	if !found {
 		return nil
 	}
-	return refuse(o.Place, "the line %q has credited this amount to the payout's owner, and may be this return. If it is other money, import the row after %s",
+	return refuse(o.Place, "the statement line %q has credited this amount to the payout's owner, and may be this return. "+
+		"If it is, delete the row. If it is other money, import the row after %s",
 		l.External, l.Day.Plus(payment.NearDays))
 }
 
@@ -81,14 +82,14 @@ func (j *job) sumOutcomes() error {
 			p, _ := payment.PayoutByDigits(v, j.Tenant, o.Payout) // The import refuses an unknown one.
 			kind := [2]string{"settles", p.Currency}
 			if o.Returned {
-				kind[0] = "gives back"
+				kind[0] = "refunds"
 			}
 			sums[kind] = sums[kind].PlusCapped(p.Amount)
 		}
 		return nil
 	})
 	for _, kind := range slices.SortedFunc(maps.Keys(sums), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
-		j.result.note("It %s payouts of %s %s.", kind[0], money.Format(sums[kind], kind[1]), kind[1])
+		j.result.note("The file %s payouts of %s %s.", kind[0], money.Format(sums[kind], kind[1]), kind[1])
 	}
 	return err
 }

@@ -104,7 +104,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 		s := newSource(v, r.Tenant, h, &r.file.Statements[i])
 		ach.markReturns(s)
 		if s.Deletion && len(s.Cancelled) > 0 && s.version < withdrawalVersion {
-			return refuse(s.Place, "the group deletes entries of an earlier file. Such a file can be imported after coffer cluster finalize-upgrade")
+			return refuse(s.Place, "the group deletes entries of an earlier file. Such a BAI2 file can be imported only after you have run coffer cluster finalize-upgrade")
 		}
 		if b, ok := s.balances(r.account); ok && !r.recorded[s.id] && !ours[s.id] {
 			b.At = v.Applied().Time + store.Time(i+1)
@@ -169,7 +169,8 @@ func (r *recorder) addWithdrawals(s *source) {
 	}
 	r.sources = append(r.sources, s)
 	r.all += len(s.items)
-	r.result.note("Entries that were imported as booked and that the bank has withdrawn: %d. Each waits as a line of the opposite sign, and no balance has changed.", len(s.items))
+	r.result.note("Entries that were imported as booked and that the bank has withdrawn: %d. "+
+		"Each is now an unmatched line of the opposite sign, and no balance has changed. See coffer payment waiting.", len(s.items))
 }
 
 // noteLeftOut counts the entries of the file that the bank has not booked.
@@ -228,7 +229,7 @@ func (r *recorder) record() (err error) {
 		return err
 	}
 	if r.suspense > 0 {
-		r.result.note("Credits that name no active customer are booked to suspense, from which staff credit them: %d.", r.suspense)
+		r.result.note("Credits that name no active customer are booked to the suspense account, from which staff can credit them to a customer: %d.", r.suspense)
 	}
 	return nil
 }
@@ -331,7 +332,8 @@ func (r *recorder) flush() (err error) {
 			credit = *it.same.waits
 		}
 		if credit.Twice {
-			r.result.note("Line %q is known, and its amount was also booked by hand or by an earlier release under that reference. It may count twice.", it.former())
+			r.result.note("Line %q was imported before, and its amount was also booked by hand or by an earlier release under that reference. "+
+				"Check whether the amount was booked twice.", it.former())
 		}
 		if credit.Suspense {
 			r.suspense++

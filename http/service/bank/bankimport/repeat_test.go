@@ -132,8 +132,8 @@ func TestAnImportSaysWhatItCouldNotCheck(t *testing.T) {
 		"a page is left out":           {first + third, "Page 2 of the statement that closes on 2026-03-02 is missing.", 2, 600},
 		"an entry in another currency": {strings.Replace(whole, `<Ntry><Amt Ccy="COP">`, `<Ntry><Amt Ccy="USD">`, 1), "balances of a statement could not be checked", 1, 600},
 		"a statement of a far day":     {strings.ReplaceAll(whole, "2026-03-02", "2062-03-02"), "closes on 2062-03-02, more than 7 days from now", 2, 0},
-		"a notice of a far day":        {strings.ReplaceAll(notice("N", topUp(2, 100, "A")), "2026-03-02", "2062-03-02"), "dated more than 7 days from now count at once: 1.", 2, 0},
-		"a notice of 30 February":      {strings.ReplaceAll(notice("N", topUp(2, 100, "A")), "2026-03-02", "2026-02-30"), "without a date that is in the calendar", 2, 0},
+		"a notice of a far day":        {strings.ReplaceAll(notice("N", topUp(2, 100, "A")), "2026-03-02", "2062-03-02"), "dated more than 7 days from now take effect at once: 1.", 2, 0},
+		"a notice of 30 February":      {strings.ReplaceAll(notice("N", topUp(2, 100, "A")), "2026-03-02", "2026-02-30"), "without a valid date", 2, 0},
 		"a notice":                     {notice("N", topUp(2, 100, "A")), "The camt.054 has no closing balance", 1, 0},
 		"a list":                       {csv("A,100,COP,PAYIN"), "The file names no account", 2, 0},
 	} {

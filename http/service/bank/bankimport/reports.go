@@ -61,7 +61,7 @@ func (j *job) reports() error {
 		}
 	}
 	if len(j.result.Notes) == notes {
-		j.result.note("The report on %q fails no payout that is under way. Statements will show those that are paid.", j.file.Reports[0].Message)
+		j.result.note("The status report on %q fails no payout that is in progress. Later statements will show which payouts were paid.", j.file.Reports[0].Message)
 	}
 	return nil
 }
@@ -94,7 +94,7 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 		s := inherit(own, whole)
 		if !known || p.Rail != payment.Bank {
 			if s.Verdict == rejects {
-				j.result.note("The bank has rejected %q, which is no payout of this bank account.", s.Of)
+				j.result.note("The bank has rejected %q, which is not a payout of this bank account, so that rejection is ignored.", s.Of)
 			}
 			continue
 		}
@@ -142,7 +142,8 @@ func (j *job) afterDeposit(v *store.View, p *payment.Payment, f payment.Finding)
 	if !found {
 		return f
 	}
-	j.result.note("The line %q has credited the amount of the rejected payout %s to its owner, and may be its return.", l.External, p.ID)
+	j.result.note("The statement line %q has credited the amount of the rejected payout %s to its owner, and may be its return. "+
+		"Check this before you fail the payout, or the owner is refunded twice.", l.External, p.ID)
 	return payment.Contradicted
 }
 
@@ -168,7 +169,7 @@ func (j *job) batchesOf(v *store.View, report *statement.StatusReport) (batches 
 		blocks[b.Number] = append(blocks[b.Number], block)
 	}
 	if len(batches) == 0 && wholeOf(report, report.Groups).Verdict == rejects {
-		j.result.note("The bank has rejected %q, which is no batch of this bank account.", report.Message)
+		j.result.note("The bank has rejected %q, which is not a batch of this bank account, so that rejection is ignored.", report.Message)
 	}
 	statuses = map[uint64]statement.Status{}
 	for _, b := range batches {
@@ -246,20 +247,22 @@ func (j *job) tell(v *verdict, h payment.Heeded) {
 	said := strings.TrimSpace(v.status.Verdict + " " + v.status.Code)
 	switch {
 	case h.Late:
-		j.result.note("The bank has accepted payout %s, whose money was given back. If the bank pays it, the customer has the money twice.", v.Payout)
+		j.result.note("The bank has accepted payout %s, whose amount was already refunded. "+
+			"If the bank pays it, the customer has the money twice. Ask the bank to stop the payment.", v.Payout)
 	case h.Finding.Accepts(), h.Finding == payment.Noted, h.Finding == payment.NameMismatch && h.Before != payment.Submitted:
 	case v.Report.NameCheck == payment.UnknownMatch:
-		j.result.note("Batch %d has payees whose names do not match, and the report does not say which. Release or cancel it at the bank.", v.batch)
+		j.result.note("Batch %d has payees whose names do not match their accounts, and the report does not say which. Release or cancel the batch at the bank.", v.batch)
 	case h.Finding == payment.NameMismatch:
-		j.result.note("The payee's name of payout %s does not match the account (%s). It stays under way: release or cancel it at the bank.", v.Payout, said)
+		j.result.note("The payee's name of payout %s does not match the account (%s). The payout stays in progress: release or cancel it at the bank.", v.Payout, said)
 	case h.Before == payment.Failed, h.Before == payment.Returned:
 		j.result.Known++
 	case h.Before != payment.Submitted:
-		j.result.note("The bank has rejected payout %s, which is %s and stays so. If it was debited, a statement will show its return.", v.Payout, h.Before)
+		j.result.note("The bank has rejected payout %s, which is already %s and keeps that status. "+
+			"If it was debited, a later statement will show its return.", v.Payout, h.Before)
 	case h.Finding.Fails():
-		j.result.note("The bank has rejected payout %s (%s), so it fails and its money goes back.", v.Payout, cmp.Or(v.status.Code, "no code"))
+		j.result.note("The bank has rejected payout %s (%s), so it fails and its amount is refunded.", v.Payout, cmp.Or(v.status.Code, "no code"))
 	default:
-		j.result.note("The bank has refused payouts of batch %d (%s) %s. They stay under way, because it may pay them from another copy. "+
-			"Ask the bank, and fail those that it will not pay by a CSV of outcomes.", v.batch, said, doubts[h.Finding])
+		j.result.note("The bank has refused payouts of batch %d (%s) %s. They stay in progress, because the bank may pay them from another copy of the file. "+
+			"Ask the bank. To fail those that it will not pay, import a CSV of outcomes (payout_id,outcome,reference,reason).", v.batch, said, doubts[h.Finding])
 	}
 }

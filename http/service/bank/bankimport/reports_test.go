@@ -104,7 +104,7 @@ func TestARejectionThatMayBeThatOfACopyFailsNothing(t *testing.T) {
 	for name, reports := range cases {
 		t.Run(name, func(t *testing.T) {
 			b := newSentBatch(t, fsmtest.Options{}, 2)
-			b.Equal(strings.Contains(b.answer(reports...), "They stay under way"), true)
+			b.Equal(strings.Contains(b.answer(reports...), "They stay in progress"), true)
 			b.wants(modules.PayoutInDoubt, underWay, underWay)
 		})
 	}

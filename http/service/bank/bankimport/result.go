@@ -63,7 +63,7 @@ func (r *Result) Summary() string {
 	}
 	for _, t := range r.Totals {
 		in := func(s Sum) string { return money.Format(s.Amount, t.Currency) + " " + t.Currency }
-		sentences = append(sentences, fmt.Sprintf("It would book %s, %s would wait, and %s is known.", in(t.Booked), in(t.Waiting), in(t.Known)))
+		sentences = append(sentences, fmt.Sprintf("The import would book %s, leave %s unmatched, and skip %s that was imported before.", in(t.Booked), in(t.Waiting), in(t.Known)))
 	}
 	return strings.Join(sentences, " ")
 }
@@ -94,7 +94,7 @@ func (r *Result) count(amount ledger.Amount, currency string, c payment.Credit) 
 		if t.Waiting.add(amount); len(r.Waiting) < maxWaiting {
 			r.Waiting = append(r.Waiting, Waiting{c.Line, amount, currency, c.Reason, c.Payment})
 		} else {
-			r.note("More lines wait than are listed here: see coffer payment waiting.")
+			r.note("There are more unmatched lines than are listed here: see coffer payment waiting.")
 		}
 	}
 }
@@ -127,7 +127,7 @@ func (r *Result) note(format string, values ...any) {
 	case len(r.Notes) < maxNotes:
 		r.Notes = append(r.Notes, text)
 	case len(r.Notes) == maxNotes:
-		r.Notes = append(r.Notes, "More notes are left out.")
+		r.Notes = append(r.Notes, "There are more notes, which are not shown.")
 	}
 }
 
