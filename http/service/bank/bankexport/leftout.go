@@ -23,7 +23,7 @@ func noneFit(unfit []bankfile.Unfit, byFormat bool) error {
 	if !byFormat {
 		return payment.ErrNothingApproved.With(fsm.Text("reason", "Left out: "+Causes(unfit)))
 	}
-	return ErrFormat.With(fsm.Text("reason", fmt.Sprintf("none of %d payouts is fit: %s", len(unfit), Causes(unfit))))
+	return ErrFormat.With(fsm.Text("reason", fmt.Sprintf("none of the %d payouts can be written in this format: %s", len(unfit), Causes(unfit))))
 }
 
 // Causes names the first payouts with their causes.

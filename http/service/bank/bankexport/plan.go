@@ -102,7 +102,8 @@ func (o Order) planOf(v *store.View, keys *personal.Keys, now store.Time, c cand
 
 func (o Order) nothingApproved(v *store.View) error {
 	for range payment.RevivedPayouts(v, o.Tenant) {
-		return payment.ErrNothingApproved.With(fsm.Text("reason", "Payouts that the restore has revived wait for an operator: see coffer payment waiting."))
+		return payment.ErrNothingApproved.With(fsm.Text("reason", "Payouts that were restored from a backup may have been paid already, so they need an operator's approval: "+
+			"see coffer payment waiting."))
 	}
 	return payment.ErrNothingApproved
 }

@@ -28,8 +28,8 @@ const (
 const modifiers = "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
 var (
-	errNoProfile = errors.New("nacha needs the bank's ids of the sender: run coffer payment ach")
-	errNoACHFile = errors.New("the batch was made in another format, so it has no trace numbers")
+	errNoProfile = errors.New("nacha needs your bank's routing number and your company id: run coffer payment ach")
+	errNoACHFile = errors.New("the batch was made in another format, so it has no trace numbers and cannot be written as NACHA: export it in its original format")
 
 	achAccountForm = regexp.MustCompile(`^[A-Z0-9-]*[0-9][A-Z0-9-]*$`)
 )

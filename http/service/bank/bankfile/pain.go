@@ -69,7 +69,7 @@ type remittance struct {
 // writePain wants payouts as Choose puts them together.
 func writePain(b *Batch, version string) ([]byte, error) {
 	if b.Debtor.Number == "" {
-		return nil, errors.New("pain.001 needs a bank account")
+		return nil, errors.New("pain.001 needs a bank account to pay from, and none is set up")
 	}
 	if b.routed() && version == Pain03 && isSwiss(bankCountry(b.Debtor.Number, b.Debtor.BIC)) {
 		return nil, errSwissVersion
@@ -79,7 +79,7 @@ func writePain(b *Batch, version string) ([]byte, error) {
 	case len(unfit) > 0:
 		return nil, errors.New(unfit[0].String())
 	case len(chosen) == 0, len(chosen) < len(b.Payouts):
-		return nil, errors.New("pain.001 takes one currency and one kind of payment, and the batch has several")
+		return nil, errors.New("pain.001 takes one currency and one kind of payment per file, and the batch has several")
 	}
 	var order instruction
 	if b.routed() {

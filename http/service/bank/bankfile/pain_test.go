@@ -184,8 +184,8 @@ func TestAFileThatWasSentNamesItsBatchAndItsPayoutsAndNothingThatACustomerWrote(
 	}
 	whole, rows := written(t, Pain09, b), written(t, CSV, b)
 	for cause, file := range map[string]string{
-		"not that of a batch of vaultspay": written(t, Pacs008, batch()), "is not whole": whole[:strings.LastIndex(whole, "<EndToEndId>")],
-		"names no payout": "reference,amount_minor\n", "of one batch": strings.Replace(rows, "\r\n1798272000", "\r\n1.79827E+09", 1),
+		"not that of a batch of vaultspay": written(t, Pacs008, batch()), "is incomplete": whole[:strings.LastIndex(whole, "<EndToEndId>")],
+		"names no payout": "reference,amount_minor\n", "the same batch number": strings.Replace(rows, "\r\n1798272000", "\r\n1.79827E+09", 1),
 		"32 MiB": strings.Repeat(" ", MaxSentBytes+1),
 	} {
 		if _, err := ReadSent("vaultspay", []byte(file)); err == nil || !strings.Contains(err.Error(), cause) {

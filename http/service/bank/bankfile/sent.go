@@ -25,7 +25,7 @@ var (
 // format. It refuses a file of which it can tell that it is not whole.
 func ReadSent(tenant string, file []byte) (sent payment.Sent, err error) {
 	if len(file) > MaxSentBytes {
-		return sent, fmt.Errorf("has more than %d MiB, which no batch has", MaxSentBytes>>20)
+		return sent, fmt.Errorf("has more than %d MiB, so it cannot be a payout file that Coffer has written", MaxSentBytes>>20)
 	}
 	switch message := sentMessage.FindSubmatch(file); {
 	case IsNACHA(file): // A payee's text in it may look like XML.
@@ -39,9 +39,9 @@ func ReadSent(tenant string, file []byte) (sent payment.Sent, err error) {
 	case err != nil:
 		return sent, err
 	case len(sent.Payouts) == 0:
-		return sent, errors.New("names no payout: it must be a file that coffer payment export has written, or a link's copy in sent/")
+		return sent, errors.New("names no payout: it must be a file that coffer payment export has written, or the bank connection's copy in sent/")
 	case len(sent.Payouts) > payment.MaxBatch:
-		return sent, fmt.Errorf("has more than %d payouts, which no batch has", payment.MaxBatch)
+		return sent, fmt.Errorf("has more than %d payouts, so it cannot be a payout file that Coffer has written", payment.MaxBatch)
 	}
 	return sent, nil
 }
@@ -50,13 +50,13 @@ func sentXML(tenant, message string, file []byte) (payment.Sent, error) {
 	number, ok := BatchNumber(message)
 	sent := payment.Sent{Number: number, Message: message}
 	if !ok || !strings.HasPrefix(message, messagePrefix(tenant)) {
-		return sent, fmt.Errorf("has the MsgId %q, which is not that of a batch of %s", message, tenant)
+		return sent, fmt.Errorf("has the MsgId %q, which is not that of a batch of %s: check that the file belongs to this ledger", message, tenant)
 	}
 	for _, found := range sentPayout.FindAllSubmatch(file, payment.MaxBatch+1) {
 		sent.Payouts = append(sent.Payouts, strings.ToLower(string(found[1])))
 	}
 	if count := sentCount.FindSubmatch(file); count == nil || string(count[1]) != strconv.Itoa(len(sent.Payouts)) {
-		return sent, fmt.Errorf("is not whole: its NbOfTxs is not the %d payouts that it has", len(sent.Payouts))
+		return sent, fmt.Errorf("is incomplete: its NbOfTxs differs from the %d payouts that it contains. Use an unchanged copy of the file", len(sent.Payouts))
 	}
 	return sent, nil
 }
@@ -66,7 +66,7 @@ func sentCSV(file []byte) (sent payment.Sent, err error) {
 		number, err := strconv.ParseUint(string(row[1]), 10, 39) // which has at most 12 digits, like BatchNumber
 		otherBatch := sent.Number != 0 && number != sent.Number
 		if err != nil || number == 0 || otherBatch {
-			return sent, errors.New("must have the number of one batch in the first column of every row")
+			return sent, errors.New("must have the same batch number in the first column of every row: use an unchanged copy of the file")
 		}
 		sent.Number = number
 		sent.Payouts = append(sent.Payouts, string(row[2]))

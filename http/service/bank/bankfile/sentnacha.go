@@ -31,9 +31,9 @@ func readSentNACHA(file []byte) (*statement.ACHFile, error) {
 	read, err := statement.Read(bytes.NewReader(file), statement.Options{})
 	switch {
 	case err != nil:
-		return nil, fmt.Errorf("is not whole: %w", err)
+		return nil, fmt.Errorf("is incomplete or damaged: %w", err)
 	case len(read.ACH) != 1:
-		return nil, errors.New("must be one NACHA file")
+		return nil, errors.New("must be one NACHA file, not several joined together")
 	}
 	return &read.ACH[0], nil
 }
@@ -46,7 +46,8 @@ func sentNACHA(tenant string, file []byte) (sent payment.Sent, err error) {
 	created, err := time.Parse("200601021504", fmt.Sprint(read.Day)+read.Time)
 	sent.ACH = payment.ACHFile{Created: store.TimeOf(created), OfDay: 1 + int64(strings.Index(modifiers, read.Modifier))}
 	if err != nil || sent.ACH.OfDay == 0 || read.Reference != payment.MessagePrefix(tenant) {
-		return sent, fmt.Errorf("has a header with the reference code %q, which is not that of a batch of %s", read.Reference, tenant)
+		return sent, fmt.Errorf("has a header with the reference code %q, which is not that of a batch of %s: "+
+			"check that the file belongs to this ledger", read.Reference, tenant)
 	}
 	var lastDay statement.Day
 	for i := range read.Entries {
@@ -68,7 +69,7 @@ func addSentEntry(sent *payment.Sent, e *statement.ACHEntry, isSameDay bool) err
 	digits := strings.ToLower(e.ID)
 	isOfBatch := err == nil && number != 0 && (sent.Number == 0 || number == sent.Number)
 	if !isOfBatch || e.Code != "" || !sentID.MatchString(digits) || !sentTrace.MatchString(e.Trace) {
-		return fmt.Errorf("has an entry on line %d that is no payout of one batch", e.Line)
+		return fmt.Errorf("has an entry on line %d that is not a payout of the file's batch: use an unchanged copy of the file", e.Line)
 	}
 	entry := payment.ACHEntry{Trace: e.Trace, Group: payment.ACHGroup{Business: e.Batch.Class == ach.CCD, SameDay: isSameDay}}
 	sent.Number = number

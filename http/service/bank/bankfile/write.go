@@ -89,8 +89,8 @@ func (b *Batch) CheckFormat(format string) error {
 }
 
 var (
-	errNoBIC        = errors.New("pacs.008 needs a bank account with a BIC such as COLOCOBM")
-	errSwissVersion = errors.New("a Swiss bank takes pain.001.001.09, not pain.001.001.03")
+	errNoBIC        = errors.New("pacs.008 needs a bank account with a BIC such as COLOCOBM: add the BIC to the bank account, or choose another format")
+	errSwissVersion = errors.New("a Swiss bank takes pain.001.001.09, not pain.001.001.03: use --format pain.001")
 )
 
 // digits name a payout to banks: the whole id is too long, and they refuse "_".

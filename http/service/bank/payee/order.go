@@ -28,11 +28,11 @@ func CheckOrder(v *store.View, keys *personal.Keys, tenant string, p *bankfile.P
 	fault := trial.SpeedFault(p)
 	switch {
 	case sendsACH && trial.HasWrongRoutingNumber(p):
-		return api.Invalid(bankCodeField, "must be a US routing number of nine digits with a fitting check digit")
+		return api.Invalid(bankCodeField, "must be a US routing number of nine digits with a valid check digit")
 	case p.Speed == payment.SameDay && !sendsACH && p.Currency == "USD":
 		return api.Invalid("speed", "can be same_day only after an operator has run coffer payment ach")
 	case fault != "":
-		return api.Invalid("speed", "does not fit, because the payout "+fault)
+		return api.Invalid("speed", "is not possible, because the payout "+fault)
 	}
 	hashes, err := keys.HashesIn(v)
 	if err != nil {
