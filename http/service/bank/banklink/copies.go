@@ -42,7 +42,7 @@ func (c copies) prepare() error {
 		return fmt.Errorf("%s %w", DirVariable, errNotSet)
 	}
 	if !filepath.IsLocal(c.tenant) {
-		return fmt.Errorf("this system allows no directory named %q", c.tenant)
+		return fmt.Errorf("this operating system allows no directory named %q, which the bank connection needs for its copies of files", c.tenant)
 	}
 	for _, dir := range []string{sentDir, fetchedDir, heldDir, inboxDir, dismissedDir, claimsDir, tmpDir} {
 		info, err := os.Stat(c.path(dir, ""))

@@ -17,7 +17,7 @@ import (
 const maxOriginal = statement.MaxBytes
 
 // errMoving is about a file that has changed or left since it was listed. The next attempt looks again.
-var errMoving = errors.New("the file is changing")
+var errMoving = errors.New("the file changed or disappeared during the download; the next fetch tries again")
 
 func movingIfGone(err error) error {
 	if errors.Is(err, fs.ErrNotExist) {
@@ -35,7 +35,7 @@ func (r refusal) Error() string { return string(r) }
 func (f *fetcher) download(o *original) error {
 	o.path = "" // If this download fails, an earlier copy is judged in its place.
 	if o.Size > maxOriginal {
-		return refusal(fmt.Sprintf("is too large: a file may have %d MiB", maxOriginal>>20))
+		return refusal(fmt.Sprintf("the file is too large: the limit is %d MiB. Have the bank export a shorter period", maxOriginal>>20))
 	}
 	earlier, err := f.copies.arrivals()
 	if err != nil {
@@ -75,7 +75,7 @@ func (f *fetcher) spoolOriginal(o *original) (path string, raw link.Hash, err er
 	path, err = f.copies.spool(func(w io.Writer) error {
 		file, err := f.bank.Read(o.Name)
 		if errors.Is(err, fs.ErrPermission) {
-			return refusal("cannot be read: permission denied")
+			return refusal("the file cannot be read: permission denied. Ask the bank to give your user read access")
 		}
 		if err != nil {
 			return movingIfGone(err)

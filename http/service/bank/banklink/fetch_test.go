@@ -69,7 +69,7 @@ func TestBadFilesAreRefusedAndStayAndHoldUpNoOther(t *testing.T) {
 			s.offer(name, s.credit(name))
 		}
 		s.must(s.run())
-		s.refuses(map[string]string{"cut.xml": "line 3", "foreign.xml": "is of account", "report.xml": "no batch of this bank account", "large.xml": "256 MiB"})
+		s.refuses(map[string]string{"cut.xml": "line 3", "foreign.xml": "is for account", "report.xml": "not a batch of this bank account", "large.xml": "256 MiB"})
 		s.Equal(s.status().Files[0].Name, "sound.xml")
 		s.Equal([]int{len(s.names(s.kept(fetchedDir))), len(s.names(s.kept(tmpDir)))}, []int{s.credits(), 0})
 		s.offer("cut.xml", s.credit("A"))

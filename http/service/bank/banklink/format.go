@@ -31,11 +31,11 @@ func (v *Values) readFormat(into *link.Config) error {
 	case v.Upload != "" && v.Upload != uploadByRename && v.Upload != uploadDirect:
 		return link.Invalid("--upload must be %s or %s", uploadByRename, uploadDirect)
 	case v.FileName != "" && !fileNameForm.MatchString(v.FileName):
-		return link.Invalid("--file-name must have %s once, and up to 80 letters, digits, dots, hyphens and underscores on each side, as in PAY_%[1]s.dat", idMark)
+		return link.Invalid("--file-name must have %s once, with up to 80 letters, digits, dots, hyphens and underscores before and after it, as in PAY_%[1]s.dat", idMark)
 	case v.InitiatorID != "" && !initiatorForm.MatchString(v.InitiatorID):
 		return link.Invalid("--initiator-id must have up to 35 of the characters that SEPA allows")
 	case v.InitiatorID != "" && !bankfile.IsPain(cmp.Or(v.Format, bankfile.Pain001)):
-		return link.Invalid("--initiator-id is only for pain.001")
+		return link.Invalid("--initiator-id is only for pain.001: leave it out, or change --format")
 	}
 	into.Format = v.Format
 	into.Initiator = v.InitiatorID

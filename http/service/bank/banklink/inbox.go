@@ -15,7 +15,8 @@ import (
 // maxInbox is how many files inbox/ may hold. While it is full, the link downloads nothing.
 const maxInbox = 10_000
 
-var errInboxFull = fmt.Errorf("%s/ holds %d files: accept or dismiss those that wait", inboxDir, maxInbox)
+var errInboxFull = fmt.Errorf("%s/ holds %d files, so nothing more is downloaded: "+
+	"clear held and refused files with coffer payment link accept or coffer payment link dismiss", inboxDir, maxInbox)
 
 // arrival is a file in inbox/. Some banks hand a file out only once, so this may be its only copy.
 type arrival struct {

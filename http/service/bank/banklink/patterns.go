@@ -17,7 +17,7 @@ func readPatterns(list string) (patterns []string, err error) {
 		pattern = strings.TrimSpace(pattern)
 		_, malformed := path.Match(pattern, "")
 		if pattern == "" || strings.ContainsAny(pattern, "/{}") || malformed != nil {
-			return nil, link.Invalid("--fetch-only %q is no pattern for the name of a file, such as camt*.xml", pattern)
+			return nil, link.Invalid("--fetch-only %q is not a file name pattern such as camt*.xml", pattern)
 		}
 		patterns = append(patterns, pattern)
 	}

@@ -37,7 +37,7 @@ func (f *fetcher) preview(ctx context.Context, held *link.File, prolong bool) er
 	would, err := f.importFile(ctx, f.copies.path(heldDir, string(held.SHA256)), trial)
 	held.Preview = clip(would.Summary())
 	if err != nil {
-		held.Preview = "a trial of its import has failed" // The import itself will say why.
+		held.Preview = "a dry run of its import has failed" // The import itself will say why.
 	}
 	if trial.Planned == nil {
 		return nil

@@ -36,11 +36,11 @@ func (m Machine) CheckApart(c *link.Config) error {
 	for _, address := range []string{c.Send, c.Fetch} {
 		u, err := url.Parse(address)
 		if err == nil && u.Scheme == "file" && Within(u.Path, m.copiesOf(c.Tenant).path("", "")) {
-			return link.Invalid("the bank's folders must be outside the tenant's directory in %s", DirVariable)
+			return link.Invalid("the bank's folders must be outside this ledger's directory in %s, where Coffer keeps its own copies: change --send or --fetch", DirVariable)
 		}
 		isDataDir := err == nil && u.Scheme == "file" && Within(u.Path, m.DataDir) && Within(m.DataDir, u.Path)
 		if isDataDir {
-			return link.Invalid("a folder of the bank cannot be the data directory")
+			return link.Invalid("a folder of the bank cannot be the data directory: change --send or --fetch")
 		}
 	}
 	return nil

@@ -102,13 +102,13 @@ func batchesOf(v *store.View, tenant string, latest int) []BatchStatus {
 		switch {
 		case b.Status == link.Confirmed || b.Status == link.Exported:
 		case b.Count == 0:
-			shown.Reason = "all its payouts were stopped, and taken out of it"
+			shown.Reason = "all its payouts were stopped by screening, a freeze or a recall, and removed from the batch"
 		case b.Over:
-			shown.Reason = "all its payouts have ended"
+			shown.Reason = "all its payouts have ended, so no response from the bank is expected"
 		case b.Interrupted():
-			shown.Reason = "its upload broke off, and could not be taken back: resend it only if the bank does not have it"
+			shown.Reason = "its upload was interrupted, and could not be undone: resend the batch only if the bank does not have it"
 		case b.Epoch != link.Epoch(v):
-			shown.Reason = "it is older than a restore: resend it only if the bank does not have it"
+			shown.Reason = "the batch was made before a restore from backup: resend it only if the bank does not have it"
 		case exported.Unaddressed:
 			shown.Reason = "its payouts lack an address or the payee's bank, so the bank may reject it"
 		}

@@ -85,7 +85,7 @@ func (f *fetcher) judge(ctx context.Context, o *original, d opened) (link.FileSt
 	case status == link.Accepted, cameByChannel, isSigned:
 		return link.Imported, f.book(ctx, o, d)
 	case trust == link.TrustSignature:
-		return "", refusal("has no signature of the bank's key")
+		return "", refusal("the file has no signature of the bank's key, which --trust signature requires: ask the bank to sign its files")
 	}
 	// Nobody is asked to accept a file that the import would refuse.
 	if _, err := f.importFile(ctx, d.path, bankimport.Request{ReadOnly: true}); err != nil {

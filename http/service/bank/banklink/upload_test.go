@@ -74,7 +74,7 @@ func TestABrokenUploadThatCannotBeRemovedLeavesAgainOnlyByResend(t *testing.T) {
 	s.fails(errLost.Error())
 	delete(refusals, "write")
 	s.must(s.run())
-	s.Equal([]any{s.collect(), strings.Contains(s.status().Batches[0].Reason, "broke off")}, []any{"", true})
+	s.Equal([]any{s.collect(), strings.Contains(s.status().Batches[0].Reason, "was interrupted")}, []any{"", true})
 
 	order(s, link.Resend, link.Resending{Tenant: tenant, Number: 1})
 	s.must(s.run())

@@ -91,7 +91,7 @@ func readCutoffs(list string, into *link.Calendar) error {
 			at, err = time.Parse("15:04", item)
 		}
 		if err != nil {
-			return link.Invalid("--cutoff %q is no time of day such as 09:00 or 15:30:00", item)
+			return link.Invalid("--cutoff %q is not a time of day such as 09:00 or 15:30:00", item)
 		}
 		into.Cutoffs = append(into.Cutoffs, int64(at.Hour()*3600+at.Minute()*60+at.Second()))
 	}
@@ -111,7 +111,7 @@ func readDays(list string, into *link.Calendar) error {
 		first := slices.Index(weekdays, from)
 		last := slices.Index(weekdays, to)
 		if first < 0 || last < 0 {
-			return link.Invalid("--days %q is no day or range such as sat or mon-fri", item)
+			return link.Invalid("--days %q is not a weekday or a range such as sat or mon-fri", item)
 		}
 		for day := first; day != last; day = (day + 1) % len(weekdays) {
 			into.Weekdays |= 1 << day
@@ -136,7 +136,7 @@ func readClosed(list string, into *link.Calendar) error {
 		}
 		day, err := time.Parse(time.DateOnly, item)
 		if err != nil {
-			return link.Invalid("--closed %q is neither target, fed nor a day such as 2027-12-24", item)
+			return link.Invalid("--closed %q must be target, fed or a date such as 2027-12-24", item)
 		}
 		into.Closed = append(into.Closed, payment.DayOf(store.TimeOf(day)))
 	}

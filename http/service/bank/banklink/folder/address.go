@@ -40,7 +40,7 @@ func Check(address, hostKey string) error {
 
 func parse(address, hostKey string) (location, error) {
 	if len(address) > maxAddressBytes {
-		return location{}, fmt.Errorf("the address may have %d bytes", maxAddressBytes)
+		return location{}, fmt.Errorf("the address is longer than the limit of %d bytes", maxAddressBytes)
 	}
 	u, err := url.Parse(address)
 	if err != nil || !path.IsAbs(u.Path) || strings.ContainsAny(address, "?#") {
@@ -64,7 +64,7 @@ func parse(address, hostKey string) (location, error) {
 func parseSFTP(u *url.URL, hostKey string) (location, error) {
 	_, hasPassword := u.User.Password()
 	if hasPassword {
-		return location{}, errors.New("the address must have no password: the link signs in with a key")
+		return location{}, errors.New("the address must have no password, because the bank connection signs in with an SSH key (COFFER_LINK_SSH_KEY)")
 	}
 	if u.User.Username() == "" || u.Hostname() == "" {
 		return location{}, errAddress

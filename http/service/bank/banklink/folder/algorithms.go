@@ -28,7 +28,7 @@ func algorithmsOf(key ssh.PublicKey) []string {
 func explainMismatch(mismatch *ssh.AlgorithmNegotiationError, pinned ssh.PublicKey) error {
 	if mismatch.What != "host key" {
 		offered := strings.Join(mismatch.RequestedAlgorithms, ",")
-		return fmt.Errorf("the server offers no %s that Coffer supports, only %.300q", mismatch.What, offered)
+		return fmt.Errorf("the server offers no %s that Coffer supports, only %.300q: ask the bank to enable a current algorithm", mismatch.What, offered)
 	}
 	signsWithSHA1 := pinned.Type() == ssh.KeyAlgoRSA && slices.Contains(mismatch.RequestedAlgorithms, ssh.KeyAlgoRSA)
 	if signsWithSHA1 {

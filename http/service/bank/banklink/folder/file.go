@@ -131,7 +131,7 @@ func (f *Folder) find(name string) (fs.FileInfo, error) {
 	case err != nil:
 		return nil, f.failure("look for a file", err)
 	case !info.Mode().IsRegular():
-		return nil, errors.New("the name is taken by something that is no regular file")
+		return nil, errors.New("the name is taken by something that is not a regular file, such as a folder or a symbolic link")
 	}
 	return info, nil
 }
@@ -159,7 +159,7 @@ func (f *Folder) checkSize(name string, size int64) error {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	case err == nil && info.Size() != size:
-		return fmt.Errorf("write a file: %d of %d bytes have arrived", info.Size(), size)
+		return fmt.Errorf("write a file: only %d of %d bytes have arrived", info.Size(), size)
 	}
 	return err
 }
@@ -175,7 +175,7 @@ func (r *reader) Read(p []byte) (int, error) {
 	n, err := r.ReadCloser.Read(p)
 	r.missing -= int64(n)
 	if err == io.EOF && r.missing > 0 {
-		err = errors.New("it ends before its size")
+		err = errors.New("the transfer ended before the whole file had arrived")
 	}
 	err = cmp.Or(r.folder.ctx.Err(), err)
 	if err == nil || err == io.EOF {

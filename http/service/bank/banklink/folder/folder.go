@@ -91,7 +91,7 @@ func (f *Folder) List() ([]File, error) {
 		return nil, f.failure("list the folder", err)
 	}
 	if len(entries) > MaxFiles {
-		return nil, fmt.Errorf("the folder has more than %d entries", MaxFiles)
+		return nil, fmt.Errorf("the folder has more than %d entries, which is the limit: have old files moved out of it", MaxFiles)
 	}
 	var files []File
 	for _, entry := range entries {
@@ -119,7 +119,7 @@ func (f *Folder) reach() error {
 	case err != nil:
 		return f.failure("reach the folder "+f.path, err)
 	case !info.IsDir():
-		return fmt.Errorf("%s is no folder", f.path)
+		return fmt.Errorf("%s is not a folder", f.path)
 	}
 	return nil
 }

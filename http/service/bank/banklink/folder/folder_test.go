@@ -120,8 +120,8 @@ func TestOnlyRegularFilesWithPlainNamesCount(t *testing.T) {
 		if len(files) != 2 || files[0] != a || a.Size != 4 || files[1].Name != "b" {
 			t.Errorf("the list is %v, and a is %v", files, a)
 		}
-		wantFailure(t, errorOf(f.Read("link")), "no regular file")
-		wantFailure(t, f.Remove("archive"), "no regular file")
+		wantFailure(t, errorOf(f.Read("link")), "not a regular file")
+		wantFailure(t, f.Remove("archive"), "not a regular file")
 		for _, name := range []string{"", ".", "..", "archive/a", "archive/../a"} {
 			wantIs(t, f.Write(name, nil), errName)
 			wantIs(t, f.Rename(name, "c"), errName)

@@ -14,7 +14,7 @@ import (
 )
 
 // ErrHostKey says that the server does not have the pinned key. It has learned nothing, not even the name of the user.
-var ErrHostKey = errors.New("the host key of the server differs from the pinned one")
+var ErrHostKey = errors.New("the host key of the server differs from the one set with --host-key")
 
 // The limits of one exchange with a server. Between two exchanges a connection may be idle for any time.
 const (
@@ -33,7 +33,7 @@ type connection struct {
 func (c *connection) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
 	if c.received.Add(int64(n)) > maxAnswerBytes {
-		c.end(fmt.Errorf("an answer of the server has more than %d MiB", maxAnswerBytes>>20))
+		c.end(fmt.Errorf("a response of the SFTP server has more than %d MiB, which is the limit", maxAnswerBytes>>20))
 	}
 	return n, err
 }
@@ -96,7 +96,7 @@ func signIn(conn net.Conn, at location, signer ssh.Signer) (*sftp.Client, error)
 		HostKeyAlgorithms: algorithmsOf(at.hostKey),
 		HostKeyCallback: func(_ string, _ net.Addr, shown ssh.PublicKey) error {
 			if !bytes.Equal(shown.Marshal(), at.hostKey.Marshal()) {
-				return fmt.Errorf("%w: it is %s", ErrHostKey, ssh.FingerprintSHA256(shown))
+				return fmt.Errorf("%w: it is %s. Confirm the new key with the bank before you change --host-key", ErrHostKey, ssh.FingerprintSHA256(shown))
 			}
 			return nil
 		},

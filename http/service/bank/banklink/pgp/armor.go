@@ -18,7 +18,7 @@ const (
 	maxArmorBytes = 16 << 10 // of the headers of a message, and of the signatures below a clear text
 )
 
-var errTrailing = &Refusal{"the file does not end with its OpenPGP message"}
+var errTrailing = &Refusal{"the file does not end with its OpenPGP message, but has other data after it: ask the bank to send it again"}
 
 // readArmored relies on the library to use the given buffer, and to read no further than the line that ends the data.
 func (o *opening) readArmored(in *bufio.Reader) (*openpgp.MessageDetails, error) {

@@ -83,7 +83,7 @@ func TestBadFilesOfGPGAreRefusedWithTheirCause(t *testing.T) {
 	}
 	keys{}.wantRefusal(t, p.file(signedForms[0]), "cannot be decrypted")
 	for _, form := range []string{"-u bank@ --clear-sign", "-u bank@ --sign --compress-algo none"} {
-		p.wantRefusal(t, bytes.Replace(p.file(form), []byte("10.00"), []byte("99.00"), 1), "does not fit")
+		p.wantRefusal(t, bytes.Replace(p.file(form), []byte("10.00"), []byte("99.00"), 1), "does not match")
 	}
 	for _, form := range signedForms {
 		file := p.file(form)
@@ -108,7 +108,7 @@ func TestAnExpiredKeyNeitherSignsNorEncrypts(t *testing.T) {
 	check(t, err)
 	keys{bank: bank}.wantRefusal(t, p.file(then+" -u old@ --sign"), "has expired")
 	wantError(t, errorOf(Seal(nil, p.own, bank)), "the bank's key has expired")
-	wantError(t, errorOf(Seal(nil, own, p.bank)), "own key has expired")
+	wantError(t, errorOf(Seal(nil, own, p.bank)), "own OpenPGP key has expired")
 	wantError(t, errorOf(Seal(nil, nil, p.bank)), "COFFER_LINK_PGP_KEY")
 }
 
@@ -123,7 +123,7 @@ func TestKeysOfGPGAreReadOrRefusedWithTheirCause(t *testing.T) {
 	wantError(t, errorOf(ReadBankKey(p.Private("bank@"))), "is a private key")
 	wantError(t, errorOf(ReadBankKey(p.Public("example.org"))), "not several")
 	wantError(t, errorOf(ReadBankKey(append(p.Public("bank@"), p.Public("shop@")...))), "not several")
-	wantError(t, errorOf(ReadBankKey([]byte(statement))), "no OpenPGP key")
+	wantError(t, errorOf(ReadBankKey([]byte(statement))), "not an OpenPGP key")
 	wantError(t, errorOf(ReadBankKey(make([]byte, MaxKeyBytes+1))), "256 KiB")
 	wantError(t, errorOf(ReadOwnKey(p.Public("shop@"))), "is a public key")
 	p.Must(nil, "--passphrase", "secret", "--quick-generate-key", "locked@example.org", "ed25519")

@@ -38,13 +38,13 @@ func (k *BankKey) Fingerprint() string { return fmt.Sprintf("%X", k.entity.Prima
 func ReadOwnKey(data []byte) (*OwnKey, error) {
 	entity, err := readKey(data)
 	if err != nil {
-		return nil, fmt.Errorf("the link's own key %w", err)
+		return nil, fmt.Errorf("your own OpenPGP key %w", err)
 	}
 	if entity.PrivateKey == nil {
-		return nil, errors.New("the link's own key is a public key: export it with gpg --export-secret-keys")
+		return nil, errors.New("your own OpenPGP key is a public key: export the private key with gpg --export-secret-keys")
 	}
 	if hasPassphrase(entity) {
-		return nil, errors.New("the link's own key has a passphrase: export it without one")
+		return nil, errors.New("your own OpenPGP key has a passphrase: export it without one")
 	}
 	return &OwnKey{entity}, nil
 }
@@ -61,10 +61,10 @@ func readKey(data []byte) (*openpgp.Entity, error) {
 	}
 	entities, err := read(bytes.NewReader(data))
 	if err != nil || len(entities) == 0 {
-		return nil, errors.New("is no OpenPGP key, or is damaged")
+		return nil, errors.New("is not an OpenPGP key, or is damaged: export it again")
 	}
 	if len(entities) > 1 || blocks > 1 {
-		return nil, errors.New("must be one key, not several")
+		return nil, errors.New("must be one key, not several: export only the key that is used for bank files")
 	}
 	return entities[0], nil
 }

@@ -23,7 +23,7 @@ type Refusal struct{ Cause string }
 
 func (r *Refusal) Error() string { return r.Cause }
 
-var errDamaged = &Refusal{"the OpenPGP message is damaged, cut or of an unsupported kind"}
+var errDamaged = &Refusal{"the OpenPGP message is damaged, incomplete or of an unsupported kind: ask the bank to send the file again"}
 
 // Open copies the content of a file to w, at most limit bytes. A file that is no OpenPGP passes as it is.
 // Either key may be nil, and without the bank's key no signature is checked.
@@ -93,7 +93,7 @@ func (o *opening) readPackets(in io.Reader) (*openpgp.MessageDetails, error) {
 	message, err := openpgp.ReadMessage(in, o.keys, nil, o.config)
 	o.in.limit = limit
 	if errors.Is(err, pgperrors.ErrKeyIncorrect) {
-		return nil, &Refusal{"the file cannot be decrypted: it is not encrypted for the link's own key (COFFER_LINK_PGP_KEY)"}
+		return nil, &Refusal{"the file cannot be decrypted: it is not encrypted for your own OpenPGP key (COFFER_LINK_PGP_KEY). Give the bank your current public key"}
 	}
 	if err != nil {
 		return nil, errDamaged
@@ -113,7 +113,7 @@ func copyBody(w io.Writer, message *openpgp.MessageDetails) error {
 // checkSignature wants one good signature of the bank. The library's verdict is not enough: it would take
 // the link's own key too, and an expired key whose signature claims an earlier time.
 func (o *opening) checkSignature(message *openpgp.MessageDetails) error {
-	cause := "the signature is not by the bank's key"
+	cause := "the signature is not by the bank's key: ask the bank whether it has changed its key"
 	for _, signature := range message.SignatureCandidates {
 		if signature.SignedByEntity != o.bank.entity {
 			continue
@@ -121,13 +121,13 @@ func (o *opening) checkSignature(message *openpgp.MessageDetails) error {
 		_, isValidKey := o.bank.entity.SigningKeyById(o.config.Now(), signature.IssuerKeyId, o.config)
 		switch {
 		case !isValidKey:
-			cause = "the signature is by a key of the bank that has expired, is revoked or is too weak"
+			cause = "the signature is by a key of the bank that has expired, is revoked or is too weak: ask the bank for its current key"
 		case o.config.RejectMessageHashAlgorithm(signature.HashAlgorithm):
 			cause = "the signature uses the weak hash " + signature.HashAlgorithm.String()
 		case errors.Is(signature.SignatureError, pgperrors.ErrSignatureExpired):
-			cause = "the signature has expired, or is dated in the future"
+			cause = "the signature has expired, or is dated in the future: check this node's clock, or ask the bank to sign the file again"
 		case signature.SignatureError != nil || signature.SignedBy == nil:
-			cause = "the signature does not fit the content"
+			cause = "the signature does not match the content, so the file may have been changed after signing: ask the bank to send it again"
 		default:
 			return nil
 		}

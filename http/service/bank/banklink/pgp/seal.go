@@ -13,7 +13,7 @@ import (
 // Seal signs content and encrypts it for the bank, as a binary message. The bytes differ each time.
 func Seal(content []byte, own *OwnKey, bank *BankKey) ([]byte, error) {
 	if own == nil || bank == nil {
-		return nil, errors.New("OpenPGP needs the bank's key and the link's own key (COFFER_LINK_PGP_KEY)")
+		return nil, errors.New("OpenPGP needs the bank's key (--pgp) and your own OpenPGP key (COFFER_LINK_PGP_KEY)")
 	}
 	if err := cmp.Or(bank.Check(), own.check()); err != nil {
 		return nil, err

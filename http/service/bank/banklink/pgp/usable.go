@@ -33,7 +33,7 @@ func (k *OwnKey) check() error {
 	if k.signsAt(now) {
 		return nil
 	}
-	return errors.New("the link's own key " + whyUnusable(k.entity, now, k.signsAt, "signing"))
+	return errors.New("your own OpenPGP key " + whyUnusable(k.entity, now, k.signsAt, "signing"))
 }
 
 func (k *OwnKey) signsAt(at time.Time) bool {
@@ -52,17 +52,17 @@ func whyUnusable(entity *openpgp.Entity, now time.Time, servesAt func(time.Time)
 	}
 	switch {
 	case isRevoked:
-		return "is revoked"
+		return "is revoked: replace it with a current key"
 	case entity.PrimaryKey.CreationTime.After(now):
-		return "is dated in the future: compare the clocks"
+		return "is dated in the future: check this node's clock"
 	case hasServed:
-		return "has expired"
+		return "has expired: replace it with a current key"
 	case isWeakKey:
 		return "is too weak: Coffer takes no DSA, no ElGamal, and no RSA below 2048 bits"
 	case err != nil:
 		return "has no self-signature that Coffer accepts"
 	}
-	return "has no valid part whose usage flags allow " + purpose
+	return "has no valid key or subkey whose usage flags allow " + purpose
 }
 
 func isWeak(key *packet.PublicKey) bool {
