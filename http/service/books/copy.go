@@ -19,7 +19,7 @@ var copyHeader = slices.Concat(journalHeader, []string{"reverses", "type", "over
 func journalCopy(out *bufio.Writer, books Source, r Request) error {
 	live, isLive := books.(*Live)
 	if !isLive || r.Ledger == "" || r.From != 0 || r.To != 0 {
-		return unsuitable("a copy is all of one ledger, from a running node")
+		return unsuitable("the format copy always covers one whole ledger and needs a running node: name a ledger, and give no dates")
 	}
 	err := writeCSV(out, live.chart(r.Scope), copyHeader, func(a chartedAccount) [][]string { return [][]string{a.cells()} })
 	if err != nil {

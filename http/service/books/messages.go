@@ -18,15 +18,16 @@ var messages = map[string]message{
 	book.ErrNoLedger.Code:     {operator: "There is no such ledger:", staff: "There is no such ledger."},
 	book.ErrNoAccount.Code:    {operator: "The ledger has no such account:"},
 	book.ErrNoPeriod.Code:     {operator: "The ledger has no such period:"},
-	book.ErrFuture.Code:       {operator: "The period is not over. In the ledger's time zone today is", staff: "This day is not over in the ledger’s time zone."},
+	book.ErrFuture.Code:       {operator: "The period is not over, so it cannot be closed yet. In the ledger's time zone today is", staff: "This day is not over in the ledger’s time zone."},
 	book.ErrPeriodClosed.Code: {operator: "The books are closed already through", staff: "This day is closed already."},
-	fsm.ErrNotPermitted.Code:  {staff: "Only an accountant closes a period."},
-	ledger.ErrTooLarge.Code:   {operator: "A sum exceeds 2^63-1."},
+	fsm.ErrNotPermitted.Code:  {staff: "Only an accountant can close a period."},
+	ledger.ErrTooLarge.Code:   {operator: "A sum exceeds 2^63-1 minor units, the largest that Coffer can calculate."},
 	ErrUnsuitable.Code:        {operator: "The format cannot hold this statement:"},
-	ErrPending.Code:           {operator: "No signed checkpoint covers the closing yet. It needs the signing keys and, if you ask for them, witnesses."},
+	ErrPending.Code: {operator: "No signed checkpoint covers the closing of this period yet. " +
+		"Try again shortly. If this persists, check the signing keys and, if you asked for witnesses, that they cosign."},
 	ledger.ErrNotReady.Code: {
-		operator: "History is being indexed, after an upgrade or a change of COFFER_TIMEZONE. Try again later.",
-		staff:    "History is being indexed. Try again later.",
+		operator: "The transaction history is being indexed, after an upgrade or a change of COFFER_TIMEZONE. Try again later.",
+		staff:    "The transaction history is being indexed. Try again later.",
 	},
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 // ErrBound ends a report that has read as many accounts as Bound allows.
-var ErrBound = errors.New("the report needs more accounts than it may read")
+var ErrBound = errors.New("the report covers more accounts than one request may read")
 
 // Bound lets Rows read so many further accounts, listed or not. It keeps a page quick in any ledger.
 func (b *Live) Bound(accounts int) { b.maxAccounts = b.accounts + accounts }

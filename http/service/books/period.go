@@ -135,7 +135,7 @@ func (p *Prover) Balance(c *api.Call, name, account string, through ledger.Day, 
 	err = c.Read(func(v *store.View) error {
 		var covered bool
 		if proof, covered = period.Prove(v, account); !covered {
-			return book.ErrNoAccount.With(fsm.Text("field", "name"), fsm.Text("reason", "must be that of an account which was opened before this closing"))
+			return book.ErrNoAccount.With(fsm.Text("field", "name"), fsm.Text("reason", "must be the name of an account that was opened before this period was closed"))
 		}
 		return nil
 	})

@@ -46,7 +46,7 @@ type ReportQuery struct {
 // Check wants dates, and a format that the report has.
 func (q *ReportQuery) Check() *api.Violation {
 	if !q.Request().Known() {
-		return &api.Violation{Field: "format", Reason: "must be one that the report has"}
+		return &api.Violation{Field: "format", Reason: "must be a format that this report supports"}
 	}
 	return cmp.Or(ReadDay("from", q.From, new(ledger.Day)), ReadDay("to", q.To, new(ledger.Day)))
 }

@@ -108,7 +108,7 @@ func (r Request) FileName() string {
 func (r Request) Write(to io.Writer, books Source) error {
 	write, known := writers[[2]string{r.Report, r.Format}]
 	if !known {
-		return fmt.Errorf("a %s has no format %s", r.Report, r.Format)
+		return fmt.Errorf("the report %s is not available in the format %s", r.Report, r.Format)
 	}
 	out := bufio.NewWriterSize(to, 64<<10)
 	if err := write(out, books, r); err != nil {

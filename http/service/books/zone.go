@@ -19,7 +19,7 @@ func LoadZone(name string) (*time.Location, error) {
 	}
 	zone, err := time.LoadLocation(name)
 	if err != nil || name == "" || name == "Local" || name[0] < 'A' || name[0] > 'Z' {
-		return nil, errors.New("must be a zone such as Europe/Berlin")
+		return nil, errors.New("must be a time zone such as Europe/Berlin")
 	}
 	zones.Store(name, zone)
 	return zone, nil

@@ -76,7 +76,8 @@ var ErrDiverged = book.ErrDiverged
 
 // Codes words ErrDiverged.
 var Codes = api.Codes{ErrDiverged.Code: {
-	Message: "The ledger does not have the last change that the cursor covers. A restore has cut it off, or the cursor is another ledger's.",
+	Message: "The ledger does not have the last change that the cursor covers. " +
+		"A restore from backup has removed that change, or the cursor belongs to another ledger. Read the changes again from the start, without a cursor.",
 }}
 
 // Rejections are those of Read.
@@ -114,9 +115,9 @@ func Read(v *store.View, keys *personal.Keys, l book.Ledger, q Query) (Page, err
 	case err != nil:
 		return Page{}, err
 	case q.Include == "":
-		return Page{}, api.Invalid("catchUpTo", "needs include")
+		return Page{}, api.Invalid("catchUpTo", "can be used only together with include")
 	case end.At < at.At:
-		return Page{}, api.Invalid("catchUpTo", "must not be an earlier cursor than after")
+		return Page{}, api.Invalid("catchUpTo", "must not be an earlier cursor than the one in the parameter after")
 	}
 	p.catchUp(at, end)
 	return p.Page, nil

@@ -33,7 +33,7 @@ func resume(v *store.View, l book.Ledger, field, text string) (cursor, error) {
 	}
 	raw, err := base64.RawURLEncoding.DecodeString(text)
 	if err != nil || len(raw) != cursorBytes || raw[0] >= 1<<6 {
-		return cursor{}, api.Invalid(field, "must be the cursor of a page of this list")
+		return cursor{}, api.Invalid(field, "must be a cursor that an earlier page of this list has returned")
 	}
 	c := cursor{digest: [8]byte(raw[16:])}
 	c.At = store.Time(binary.BigEndian.Uint64(raw))

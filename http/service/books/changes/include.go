@@ -61,7 +61,7 @@ func (p *pageWriter) include(names string) error {
 		case "erasures":
 			p.Erasures = []Erasure{}
 		default:
-			return api.Invalid("include", "must be among holds, limits and erasures, with commas between them")
+			return api.Invalid("include", "must be one or more of holds, limits and erasures, separated by commas")
 		}
 	}
 	return nil

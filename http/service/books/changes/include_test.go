@@ -121,11 +121,11 @@ func TestAWrongQueryIsRefusedWithItsCause(t *testing.T) {
 	pay(b.Machine, 1)
 	late := mustRead(b, "shop", Query{}).Cursor
 	for cause, q := range map[string]Query{
-		"must be among holds": {Include: "holds,payouts"},
-		"needs include":       {CatchUpTo: late},
-		"must be the cursor":  {Include: "holds", CatchUpTo: "yesterday"},
-		"an earlier cursor":   {Include: "holds", CatchUpTo: early, After: late},
-		ErrDiverged.Code:      {Include: "holds", CatchUpTo: cursor{}.String()},
+		"must be one or more of holds": {Include: "holds,payouts"},
+		"only together with include":   {CatchUpTo: late},
+		"must be a cursor":             {Include: "holds", CatchUpTo: "yesterday"},
+		"an earlier cursor":            {Include: "holds", CatchUpTo: early, After: late},
+		ErrDiverged.Code:               {Include: "holds", CatchUpTo: cursor{}.String()},
 	} {
 		if _, err := read(b, "shop", q); !strings.Contains(fmt.Sprintf("%v %#v", err, err), cause) {
 			t.Errorf("got %v, want %s", err, cause)

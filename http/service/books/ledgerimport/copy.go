@@ -44,11 +44,11 @@ func (r *reader) linkReversals() {
 			original := earlier[id]
 			switch {
 			case original == nil:
-				r.refuse(t.line, "the transaction %.60q that it reverses must stand above it, or have an earlier date", id)
+				r.refuse(t.line, "the transaction %.60q that this one reverses must come earlier in the file, or have an earlier date", id)
 			case reversedIn[id] != 0:
-				r.refuse(t.line, "the transaction of line %d is reversed in line %d already", original.line, reversedIn[id])
+				r.refuse(t.line, "the transaction of line %d is reversed in line %d already, and can be reversed only once", original.line, reversedIn[id])
 			case !maps.Equal(original.nets(), t.original().nets()):
-				r.refuse(t.line, "a reversal must have the amounts of line %d the other way round", original.line)
+				r.refuse(t.line, "a reversal must have the amounts of line %d, with debits and credits swapped", original.line)
 			default:
 				t.Reverses = &Original{Reference: original.Reference, ID: id, Day: original.Day}
 				reversedIn[id] = t.line
@@ -68,7 +68,7 @@ func (t *Transaction) original() *Transaction {
 }
 
 func (o origin) copyWarnings() []string {
-	all := []string{"a copy of a ledger has no metadata and no holds: money that was held is available here"}
+	all := []string{"a copy of a ledger has no metadata and no holds: money that was on hold in the old ledger is available in this one"}
 	if o.closed > 0 {
 		all = append(all, fmt.Sprintf("the file has %d closed accounts, which an import opens as frozen: close them again", o.closed))
 	}

@@ -31,10 +31,10 @@ func TestACopyHasStatusesUnusedAccountsAndReversals(t *testing.T) {
 
 func TestAReversalThatTheLedgerWouldRefuseIsFoundInTheFile(t *testing.T) {
 	for want, rows := range map[string]string{
-		"must stand above it":          copiedRefund + copiedPayment,
-		"is reversed in line 7":        copiedPayment + copiedRefund + strings.ReplaceAll(copiedRefund, ",b,", ",c,"),
-		"the amounts of line 5":        copiedPayment + strings.ReplaceAll(copiedRefund, "5.00", "4.00"),
-		`the status "dormant" must be`: ",,,,bob,EUR,,,,liability,,dormant\n",
+		"must come earlier in the file": copiedRefund + copiedPayment,
+		"is reversed in line 7":         copiedPayment + copiedRefund + strings.ReplaceAll(copiedRefund, ",b,", ",c,"),
+		"the amounts of line 5":         copiedPayment + strings.ReplaceAll(copiedRefund, "5.00", "4.00"),
+		`the status "dormant" must be`:  ",,,,bob,EUR,,,,liability,,dormant\n",
 	} {
 		wantNamed(t, read(t, copiedAccounts+rows, Options{}).Problems, want)
 	}

@@ -49,7 +49,7 @@ func (r *reader) exchanged(e *entry, legs []leg) ([]leg, bool) {
 // refusePurchases says once what all transactions at a price need.
 func (r *reader) refusePurchases() {
 	if r.purchases.rows > 0 {
-		r.refuse(r.purchases.first, "the transaction is not balanced in each currency, and there are %d of that kind: "+
-			"if they are purchases at a price, add --exchange, which balances them through %sCURRENCY", r.purchases.rows, exchangePrefix)
+		r.refuse(r.purchases.first, "the transaction is not balanced in each currency, and the file has %d of that kind: "+
+			"if they are purchases at a price, add --exchange, which balances them through the account %sCURRENCY", r.purchases.rows, exchangePrefix)
 	}
 }

@@ -87,7 +87,7 @@ func (o origin) warnings(f form) (all []string) {
 	}
 	if o.trialBalance || o.journalRows > 0 {
 		all = append(all, "this export of a ledger has no statuses, overdrafts, metadata, holds or unused accounts: "+
-			"an account that was frozen or closed is open here until you change its status. The journal's --format copy keeps more")
+			"an account that was frozen or closed is open here until you change its status. An export with coffer books journal --format copy keeps more")
 	}
 	if o.journalRows > 0 && f.kind == Journal {
 		all = append(all, "this export of a ledger does not mark reversals: a transaction that was reversed can be reversed again here")

@@ -29,10 +29,10 @@ func pairsOf(flag, example string, given []string, fits func(value string) bool)
 	for _, pair := range given {
 		at := strings.LastIndexByte(pair, '=')
 		if at < 0 || !fits(pair[at+1:]) {
-			return nil, fmt.Errorf("%s %q is not like %s", flag, pair, example)
+			return nil, fmt.Errorf("%s %q must have a form such as %s", flag, pair, example)
 		}
 		if _, twice := pairs[pair[:at]]; twice {
-			return nil, fmt.Errorf("%s names %q twice", flag, pair[:at])
+			return nil, fmt.Errorf("%s names %q twice: give it only once", flag, pair[:at])
 		}
 		pairs[pair[:at]] = pair[at+1:]
 	}

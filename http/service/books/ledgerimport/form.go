@@ -106,7 +106,7 @@ func formOf(s *statement.Sheet, o Options) (f form, fault string) {
 	}
 	switch {
 	case !f.isHledger && (len(o.Types) > 0 || o.IDPrefix != ""):
-		return f, "--type and --id-prefix are for the CSV of hledger print, which has the column txnidx"
+		return f, "--type and --id-prefix are for the CSV of hledger print, which has the column txnidx: leave them out for this file"
 	case f.isHledger && o.OnlyAccounts:
 		f.kind = Accounts
 		return f, ""
@@ -119,7 +119,7 @@ func formOf(s *statement.Sheet, o Options) (f form, fault string) {
 	case sides && s.Has("date"):
 		return f, "a journal needs the column transaction or reference, which says what rows belong together"
 	case s.Has("closing") && s.Has("balance"), sides && s.Has("closing", "balance"):
-		return f, "the balances may be in closing, in balance, or in debit and credit: keep only one of them"
+		return f, "the file has more than one set of balance columns (closing, balance, or debit and credit): keep only one of them"
 	case s.Has("closing"):
 		f.debit, f.credit = "closing", ""
 	case s.Has("balance"):

@@ -164,8 +164,8 @@ func (h *hledgerFile) warnings() (all []string) {
 		lineCount
 		text string
 	}{
-		{h.virtual, "virtual postings without another side, booked against " + virtualPrefix + "CURRENCY"},
-		{h.dated, "postings with a date of their own, booked on that of their transaction"},
+		{h.virtual, "virtual postings without a counter-posting, booked against " + virtualPrefix + "CURRENCY"},
+		{h.dated, "postings with a date of their own, booked on the date of their transaction instead"},
 		{h.overfull, "transactions that lose the comments and tags beyond 32 pairs of metadata"},
 	} {
 		if w.rows > 0 {

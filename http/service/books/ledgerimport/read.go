@@ -63,7 +63,7 @@ func Read(in io.Reader, o Options, ask Decimals) (*Plan, error) {
 	}
 	if r.File = hex.EncodeToString(hash.Sum(nil)); limited.N == 0 {
 		r.problemList = problemList{}
-		r.refuse(1, "a file may have 1 GiB: split it")
+		r.refuse(1, "the file is larger than the limit of 1 GiB: split it")
 	}
 	if r.hledger != nil {
 		r.refuseUnknown()
@@ -107,12 +107,12 @@ func (r *reader) rows(in io.Reader) error {
 	}
 	err = sheet.Each(func(in statement.SheetRow) error {
 		if r.Rows++; r.Rows > MaxRows {
-			return faultAt(in.Line(), "a file may have %d rows: split it", MaxRows)
+			return faultAt(in.Line(), "the file has more than %d rows, which is the limit: split it", MaxRows)
 		}
 		return r.note(read(in))
 	})
 	if err == nil && r.Rows == 0 {
-		return faultAt(sheet.Line(), "the header is followed by no rows")
+		return faultAt(sheet.Line(), "the header is followed by no rows, so there is nothing to import")
 	}
 	return err
 }

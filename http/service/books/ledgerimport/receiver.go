@@ -172,17 +172,17 @@ func (f *sorting) hasAccount(a *Account) (known bool, fault Fault) {
 		fault = faultOf("the ledger has no account %s: give its type in the column type, or import the accounts first", a.Name)
 	case !known:
 	case f.isNamesake(a, has):
-		fault = faultOf("%s has another metadata.name in the ledger, so it stands for another account: rename one", a.Name)
+		fault = faultOf("%s has another metadata.name in the ledger, so it is a different account from the one in the file: rename one of the two", a.Name)
 	case a.Type != "" && !a.Guessed && a.kind() != has.Kind:
-		fault = faultOf("%s has the type %s in the ledger, not %s", a.Name, book.KindNames[has.Kind], a.Type)
+		fault = faultOf("%s has the type %s in the ledger, not %s: correct the file, or use another account name", a.Name, book.KindNames[has.Kind], a.Type)
 	case a.Currency != has.Currency:
-		fault = faultOf("%s has the currency %s in the ledger, not %s", a.Name, has.Currency, a.Currency)
+		fault = faultOf("%s has the currency %s in the ledger, not %s: correct the file, or use another account name", a.Name, has.Currency, a.Currency)
 	case a.Overdraft != nil && *a.Overdraft != book.OverdraftOf(&has):
-		fault = faultOf("%s has another overdraft in the ledger, and an import changes no account", a.Name)
+		fault = faultOf("%s has another overdraft in the ledger, and an import changes no account: correct the file, or change the account first", a.Name)
 	case a.Ceiling != nil && *a.Ceiling != book.CeilingOf(&has):
-		fault = faultOf("%s has another ceiling in the ledger, and an import changes no account", a.Name)
+		fault = faultOf("%s has another ceiling in the ledger, and an import changes no account: correct the file, or change the account first", a.Name)
 	case a.Frozen && has.Flags&(ledger.Freezes|ledger.Closed) == 0:
-		fault = faultOf("%s is open in the ledger, and an import changes no account: freeze it first", a.Name)
+		fault = faultOf("%s is open in the ledger but not in the file, and an import changes no account: freeze it first", a.Name)
 	}
 	return known, fault
 }
@@ -190,11 +190,11 @@ func (f *sorting) hasAccount(a *Account) (known bool, fault Fault) {
 var reasons = map[string]string{
 	book.ErrPeriodClosed.Code:    "the books are closed through {closedThrough}",
 	book.ErrFuture.Code:          "the date is in the future: today is {today} in the ledger's time zone",
-	book.ErrReference.Code:       "the transaction {transactionId} has this reference and other facts",
-	book.ErrReversed.Code:        "its original is reversed already, by {reversedBy}",
+	book.ErrReference.Code:       "the transaction {transactionId} already has this reference, with different details",
+	book.ErrReversed.Code:        "the transaction that this one reverses is reversed already, by {reversedBy}",
 	book.ErrUnknownCurrency.Code: "the ledger does not know the currency",
 	ledger.ErrClosed.Code:        "the account {account} is closed",
-	ledger.ErrTooLarge.Code:      "a sum would exceed 2^63-1",
+	ledger.ErrTooLarge.Code:      "a sum would exceed 2^63-1 minor units",
 }
 
 func reasonOf(r *fsm.Rejection) string {

@@ -47,9 +47,9 @@ func (r *reader) row(in statement.SheetRow) error {
 	case r.kind == Journal:
 		return r.join(one, cell("transaction"), in, exported)
 	case at < before:
-		return faultAt(line, "%s has a balance in line %d already", a.Name, a.line)
+		return faultAt(line, "%s has a balance in line %d already: keep one row for each account", a.Name, a.line)
 	case r.debit == "balance" && a.Type == "":
-		return faultAt(line, "the column type must say on which side the balance of %s stands", a.Name)
+		return faultAt(line, "the column type must give the type of %s, such as asset or liability, which decides whether its balance is a debit or a credit", a.Name)
 	}
 	r.entries = append(r.entries, &entry{reference: openingReference(a.Name), description: "Opening balance", rows: []row{one}})
 	return nil
@@ -100,7 +100,7 @@ func (r *reader) accountOf(line int, cell func(string) string) (int, error) {
 	a.Type = cmp.Or(a.Type, given.Type)
 	hasOtherType := given.Type != "" && a.Type != given.Type
 	if a.Currency != given.Currency || hasOtherType {
-		return 0, faultAt(line, "%s has another type or currency above, from line %d on", a.Name, a.line)
+		return 0, faultAt(line, "%s has another type or currency above, from line %d on: all rows of an account must agree", a.Name, a.line)
 	}
 	return at, cmp.Or(r.limit(line, at, "overdraft", cell("overdraft"), r.overdrafts), r.limit(line, at, "ceiling", cell("ceiling"), r.ceilings))
 }
@@ -133,7 +133,8 @@ func (r *reader) knows(code string) (bool, error) {
 func (r *reader) knowCurrency(line int, code string) error {
 	known, err := r.knows(code)
 	if !known && err == nil {
-		return faultAt(line, "the currency %.20q is not one of ISO 4217, and the ledger has not defined it (%s)", code, book.ErrUnknownCurrency.Code)
+		return faultAt(line, "the currency %.20q is not one of ISO 4217, and the ledger has not defined it (%s): "+
+			"correct the code, or define it with coffer ledger currency", code, book.ErrUnknownCurrency.Code)
 	}
 	return err
 }
@@ -152,7 +153,7 @@ func (r *reader) limit(line, at int, column, text string, limits map[int]stateme
 		limit, err = r.amount(line, column, text, a.Currency)
 	}
 	if before, given := limits[at]; given && before != limit {
-		return cmp.Or(err, faultAt(line, "%s has another %s above, from line %d on", a.Name, column, a.line))
+		return cmp.Or(err, faultAt(line, "%s has another %s above, from line %d on: all rows of an account must agree", a.Name, column, a.line))
 	}
 	limits[at] = limit
 	return err
@@ -179,7 +180,7 @@ func (r *reader) join(one row, id string, in statement.SheetRow, exported bool) 
 		r.byID[key], r.entries = e, append(r.entries, e)
 	}
 	if e.reference = cmp.Or(e.reference, strings.Clone(reference)); reference != "" && reference != e.reference {
-		return faultAt(one.line, "the transaction has another reference above, from line %d on", e.rows[0].line)
+		return faultAt(one.line, "the transaction has another reference above, from line %d on: all its rows must have the same reference", e.rows[0].line)
 	}
 	// Of several descriptions the same one is kept however the rows are sorted.
 	if description != "" && (e.description == "" || description < e.description) {

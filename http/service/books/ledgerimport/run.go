@@ -133,7 +133,7 @@ func (p *Plan) advise(reason string) string {
 	if p.numbered {
 		return reason + ": if this is another journal than the one before, add --id-prefix NAME"
 	}
-	return reason + ": what is booked never changes, so import a correction as a transaction with a new number and reference"
+	return reason + ": a booked transaction never changes, so import a correction as a transaction with a new number and reference"
 }
 
 // steps iterates over those of the accounts, and then those of the transactions.

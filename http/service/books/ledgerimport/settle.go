@@ -101,10 +101,10 @@ func (r *reader) sum(e *entry, w ways) (t Transaction, legs []leg, err error) {
 		if date, _ := one.date.In(w.dates); date != 0 {
 			day, ok := ledger.ParseDay(fmt.Sprintf("%04d-%02d-%02d", date/10000, date/100%100, date%100))
 			if !ok {
-				return t, nil, faultAt(one.line, "the date must be from 1971 on")
+				return t, nil, faultAt(one.line, "the date must be in 1971 or later")
 			}
 			if t.Day = cmp.Or(t.Day, day); day != t.Day {
-				return t, nil, faultAt(one.line, "the transaction has the date %s above, from line %d on", t.Day, t.line)
+				return t, nil, faultAt(one.line, "the transaction has the date %s above, from line %d on: all its rows must have the same date", t.Day, t.line)
 			}
 		}
 		debit, errDebit := r.value(one.debit, w.amounts, one.line, one.account)
@@ -139,7 +139,7 @@ func (r *reader) checkBalance(line int, legs []leg, what, advice string) (err er
 	}
 	for _, l := range legs {
 		if code := r.Accounts[l.account].Currency; sums[code] != 0 {
-			return faultAt(line, "%s: debits less credits are %s %s%s", what, books.Account{Decimals: r.decimals[code]}.Decimal(sums[code]), code, advice)
+			return faultAt(line, "%s: debits minus credits are %s %s instead of 0%s", what, books.Account{Decimals: r.decimals[code]}.Decimal(sums[code]), code, advice)
 		}
 	}
 	return nil
@@ -154,7 +154,7 @@ func (r *reader) checkReferences() {
 		if first, taken := lines[key]; taken {
 			r.refuse(t.line, "the transaction of line %d has the reference %q too, and a reference is unique: change one, or clear both", first, t.Reference)
 		} else if utf8.RuneCountInString(t.Reference) > maxReference {
-			r.refuse(t.line, "the reference would be %q, which has more than %d characters", t.Reference, maxReference)
+			r.refuse(t.line, "the reference would be %q, which has more than %d characters: shorten it", t.Reference, maxReference)
 		}
 		lines[key] = t.line
 	}

@@ -50,7 +50,7 @@ func (r *reader) date(line int, text string) (statement.Cell, error) {
 	}
 	hour, minute := hourOf(parts[1], parts[3]), digits(parts[2])
 	if hour > 24 || minute > 59 {
-		return written, faultAt(line, "the date %q has a time that no day has", text)
+		return written, faultAt(line, "the date %q has an invalid time of day", text)
 	}
 	local := written
 	for way := range written {
@@ -109,11 +109,12 @@ func zoneOf(text string) (*time.Location, bool) {
 
 func (n zoneNotes) warnings(ledgerZone *time.Location) (all []string) {
 	if n.moved.rows > 0 {
-		all = append(all, fmt.Sprintf("the time of %d rows, from line %d on, is on another day in the ledger's time zone %s, and that day counts",
+		all = append(all, fmt.Sprintf("the time of %d rows, from line %d on, is on another day in the ledger's time zone %s, so they are booked on that day",
 			n.moved.rows, n.moved.first, ledgerZone))
 	}
 	if n.unknown.rows > 0 {
-		all = append(all, fmt.Sprintf("the time zone of %d rows, from line %d on, is not known, so the day counts as it is written and may be another in %s: write the zone as an offset such as +01:00",
+		all = append(all, fmt.Sprintf("the time zone of %d rows, from line %d on, is not known, so they are booked on the date as written, which may be another day in %s: "+
+			"write the zone as an offset such as +01:00",
 			n.unknown.rows, n.unknown.first, ledgerZone))
 	}
 	return all

@@ -71,7 +71,7 @@ func TestTheDollarsBehindUSDCAreNotToBeDrawn(t *testing.T) {
 	d.Equal([]ledger.Amount{dollars.Own, dollars.BehindUSDC, dollars.Drawable()}, []ledger.Amount{4000, 3960, 40})
 	var text strings.Builder
 	d.must(d.report(1).Write(&text, "table"))
-	d.Equal(strings.Contains(text.String(), "39.60 USD must stay at the bank for the USDC that qash owes, so only 0.40 USD of the own money may be drawn."), true)
+	d.Equal(strings.Contains(text.String(), "39.60 USD must stay at the bank to cover the USDC that qash owes, so only 0.40 USD of your own funds may be withdrawn."), true)
 
 	d.books(2, -40, payment.Receipt{External: "drawn"})
 	d.on(2)
@@ -84,7 +84,7 @@ func TestPesosFromAnExchangeAreUncoveredWithoutAStatement(t *testing.T) {
 	d.Equal(d.causes(), "qash/COP uncovered")
 	var text strings.Builder
 	d.must(d.report(1).Write(&text, "table"))
-	d.Equal(strings.Contains(text.String(), "Nothing covers 160000.00 COP that qash owes."), true)
+	d.Equal(strings.Contains(text.String(), "No bank statement and no blockchain balance covers 160000.00 COP that qash owes."), true)
 }
 
 func TestAConfirmedDepositCoversItselfForSevenDays(t *testing.T) {

@@ -222,5 +222,5 @@ func TestTheReportNamesTheLedgersThatItDoesNotCover(t *testing.T) {
 	report := d.report(1)
 	var table strings.Builder
 	d.must(report.Write(&table, "table"))
-	d.Equal([]any{report.NotCovered, strings.HasSuffix(table.String(), "has no bank account: shop.\nGive a ledger one with coffer payment bind.\n")}, []any{[]string{"shop"}, true})
+	d.Equal([]any{report.NotCovered, strings.HasSuffix(table.String(), "has no bank account: shop.\nAdd a bank account to a ledger with coffer payment bind --ledger NAME.\n")}, []any{[]string{"shop"}, true})
 }

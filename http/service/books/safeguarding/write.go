@@ -90,7 +90,7 @@ func (r Report) addRemarks(table *visible.Table) {
 			table.Printf("\nThe bank now holds %s %s less than %s owes.\n", money.Format(*i.ShortfallNow, i.Currency), i.Currency, i.API)
 		}
 		if i.IsShort() && i.IsHeldInDollars() {
-			table.Printf("Pay in as many dollars, because they cover it.\n")
+			table.Printf("Pay the same amount in US dollars into the bank account, because dollars at the bank cover this currency.\n")
 		}
 		if i.BehindUSDC > 0 {
 			table.Printf("\n%s\n", i.DrawableText())
@@ -98,11 +98,11 @@ func (r Report) addRemarks(table *visible.Table) {
 	}
 	for _, c := range r.Cover {
 		if c.Uncovered > 0 {
-			table.Printf("\nNothing covers %s %s that %s owes.\n", money.Format(c.Uncovered, c.Currency), c.Currency, c.API)
+			table.Printf("\nNo bank statement and no blockchain balance covers %s %s that %s owes.\n", money.Format(c.Uncovered, c.Currency), c.Currency, c.API)
 		}
 	}
 	if len(r.NotCovered) > 0 {
-		table.Printf("\n%s\nGive a ledger one with coffer payment bind.\n", r.NotCoveredText())
+		table.Printf("\n%s\nAdd a bank account to a ledger with coffer payment bind --ledger NAME.\n", r.NotCoveredText())
 	}
 }
 
@@ -113,6 +113,6 @@ func (r Report) NotCoveredText() string {
 
 // DrawableText is the sentence that tells the dollars behind USDC from those that may be drawn.
 func (i *Item) DrawableText() string {
-	const text = "%s USD must stay at the bank for the USDC that %s owes, so only %s USD of the own money may be drawn."
+	const text = "%s USD must stay at the bank to cover the USDC that %s owes, so only %s USD of your own funds may be withdrawn."
 	return fmt.Sprintf(text, money.Format(i.BehindUSDC, i.Currency), i.API, money.Format(i.Drawable(), i.Currency))
 }
