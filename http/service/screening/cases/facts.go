@@ -130,10 +130,10 @@ func (f *Facts) Lines() (lines []Line) {
 		add("Text", p.Texts...)
 	}
 	if f.Deleted {
-		add("Deleted", "The customer has left. Only auditors read what they had stated, for as long as it is kept.")
+		add("Deleted", "The customer's account is deleted. Only auditors can read the customer's data, for as long as it is kept.")
 	}
 	if f.Archived {
-		add("Not available", "The facts lie in a file of the archive that cannot be read.")
+		add("Not available", "These details are in an archive file that cannot be read. Ask an operator to check the archive.")
 	}
 	return lines
 }

@@ -20,7 +20,7 @@ const (
 )
 
 var (
-	errTooMany  = fmt.Errorf("it has more than %d entries", MaxEntries)
+	errTooMany  = fmt.Errorf("the list has more than %d entries, which is the limit", MaxEntries)
 	errLongPart = errors.New("a row or a token is too long")
 )
 
@@ -40,9 +40,9 @@ func (b *budget) spend(before, e *Entry) error {
 	case b.isStored:
 		return nil
 	case b.facts > MaxAllFacts:
-		return fmt.Errorf("it has more than %d names, dates of birth and identifiers", MaxAllFacts)
+		return fmt.Errorf("the list has more than %d names, dates of birth and identifiers, which is the limit", MaxAllFacts)
 	case b.nameBytes > MaxAllNames:
-		return fmt.Errorf("its names have more than %d MiB", MaxAllNames>>20)
+		return fmt.Errorf("the names in the list have more than %d MiB, which is the limit", MaxAllNames>>20)
 	}
 	return nil
 }
@@ -52,21 +52,22 @@ func (e *Entry) facts() int { return len(e.Names) + len(e.Births) + len(e.Identi
 // check refuses a list that has been read, and is empty, too large or inconsistent.
 func (l *List) check() error {
 	if len(l.Entries) == 0 {
-		return errors.New("it has no entries")
+		return errors.New("the list has no entries")
 	}
 	if len(l.Entries) > MaxEntries {
 		return errTooMany
 	}
 	const fewSkipped = 100
 	if l.Skipped > max(fewSkipped, len(l.Entries)) {
-		return fmt.Errorf("%d aliases and remarks are of entries that it lacks, so the files are not of one list", l.Skipped)
+		return fmt.Errorf("%d aliases and remarks belong to entries that the list lacks, so the files are not of one list: "+
+			"download all its files again, at the same time", l.Skipped)
 	}
 	seen := make(map[string]bool, len(l.Entries))
 	tooLong := func(n Name) bool { return utf8.RuneCountInString(n.Text) > MaxName }
 	for i, e := range l.Entries {
 		switch {
 		case e.ID == "" || len(e.ID) > 100 || seen[e.ID]:
-			return fmt.Errorf("entry number %d needs an id of its own, of at most 100 bytes", i+1)
+			return fmt.Errorf("entry number %d needs a unique id of at most 100 bytes", i+1)
 		case len(e.Names) == 0 && len(e.Identifiers) == 0:
 			return fmt.Errorf("the entry %q has neither a name nor an identifier", e.ID)
 		case slices.ContainsFunc(e.Names, tooLong):

@@ -24,14 +24,14 @@ func TestAListBeyondALimitIsRefusedUnlessItIsStored(t *testing.T) {
 	longComments := strings.Repeat("99001,"+long[:60_000]+"\r\n", 40) + endOfFile
 	longNames := numbered(MaxAllNames/MaxName+1, "%d,"+long[:MaxName]+"\n")
 	for want, files := range map[string][]string{
-		"line 3: a row may have 64 KiB":                      {strings.Replace(sdnFile, "Tanker", long, 1)},
-		"the remarks on entry number 1 have more than 2 MiB": {sdnFile, longComments},
-		"line 2: a tag or a text of XML may have 64 KiB":     {unWith("<a>" + long + "x</a>")},
-		"a tag or a text of XML may have 64 KiB":             {declaration + strings.Replace(euEntries, "EU.1.1", long, 1)},
-		"line 2: XML may be 40 elements deep":                {unWith(nested(statement.MaxDepth - 2))},
-		"line 2: one entry may have 2 MiB":                   {unWith(strings.Repeat("<a>"+long[:60_000]+"</a>", 40))},
-		"its XML names its encoding twice":                   {declaration + declaration + euEntries},
-		"its names have more than 16 MiB":                    {"id,name\n" + longNames},
+		"line 3: the row is longer than the limit of 64 KiB":                    {strings.Replace(sdnFile, "Tanker", long, 1)},
+		"the remarks on entry number 1 have more than 2 MiB":                    {sdnFile, longComments},
+		"line 2: a tag or a text of the XML is longer than the limit of 64 KiB": {unWith("<a>" + long + "x</a>")},
+		"a tag or a text of the XML is longer than the limit of 64 KiB":         {declaration + strings.Replace(euEntries, "EU.1.1", long, 1)},
+		"line 2: the XML is nested more than 40 elements deep":                  {unWith(nested(statement.MaxDepth - 2))},
+		"line 2: an entry is larger than the limit of 2 MiB":                    {unWith(strings.Repeat("<a>"+long[:60_000]+"</a>", 40))},
+		"its XML names its encoding twice":                                      {declaration + declaration + euEntries},
+		"the names in the list have more than 16 MiB":                           {"id,name\n" + longNames},
 	} {
 		t.Run(want, func(t *testing.T) {
 			refuses(t, want, files...)
@@ -56,9 +56,9 @@ func TestAListOfTooManyTinyPartsIsRefused(t *testing.T) {
 	aliases := "<ENTITY><FIRST_NAME>" + strings.Repeat("V;", 20_000) + "</FIRST_NAME></ENTITY>"
 	attributes := "<a" + strings.Repeat(` b=""`, 10_000) + "/>"
 	for want, content := range map[string]string{
-		"more than 200000 entries":                  strings.Repeat("<ENTITY/>", MaxEntries+1),
-		"more than 1000000 names":                   strings.Repeat(aliases, MaxAllFacts/20_000+1),
-		"XML may have 4000000 elements, attributes": strings.Repeat(attributes, MaxMarkup/10_000),
+		"more than 200000 entries":                           strings.Repeat("<ENTITY/>", MaxEntries+1),
+		"more than 1000000 names":                            strings.Repeat(aliases, MaxAllFacts/20_000+1),
+		"the XML has more than 4000000 elements, attributes": strings.Repeat(attributes, MaxMarkup/10_000),
 	} {
 		t.Run(want, func(t *testing.T) { refuses(t, want, "<CONSOLIDATED_LIST>"+content+"</CONSOLIDATED_LIST>") })
 	}
@@ -67,11 +67,11 @@ func TestAListOfTooManyTinyPartsIsRefused(t *testing.T) {
 func TestADamagedListIsRefusedBeforeItFillsMemory(t *testing.T) {
 	const size = 16 << 20
 	for want, content := range map[string]string{
-		"line 1: a row may have":           "1" + strings.Repeat(",", size) + endOfFile,
-		"a quote in it is never closed":    `1,"` + strings.Repeat("a\r\n", size/3) + endOfFile,
-		"XML may be 40 elements deep":      "<export>" + strings.Repeat("<a>", size/3),
-		"a tag or a text of XML may have":  "<export" + strings.Repeat(` a=""`, size/5),
-		"its XML names its encoding twice": strings.Repeat(`<?xml version="1.0" encoding="latin1"?>`, size/40),
+		"line 1: the row is longer than":               "1" + strings.Repeat(",", size) + endOfFile,
+		"a quote in it is never closed":                `1,"` + strings.Repeat("a\r\n", size/3) + endOfFile,
+		"the XML is nested more than 40 elements deep": "<export>" + strings.Repeat("<a>", size/3),
+		"a tag or a text of the XML is longer than":    "<export" + strings.Repeat(` a=""`, size/5),
+		"its XML names its encoding twice":             strings.Repeat(`<?xml version="1.0" encoding="latin1"?>`, size/40),
 	} {
 		files := filesOf(content)
 		var before, after runtime.MemStats

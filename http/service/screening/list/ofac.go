@@ -85,9 +85,10 @@ func ofacRecords(f File, b *budget) (records [][]string, columns int, err error)
 	text, whole := bytes.CutSuffix(bytes.TrimRight(f.Content, "\r\n"), []byte(endOfFile))
 	switch {
 	case !isOFAC(f):
-		return nil, 0, errors.New("it is none of OFAC's files: import one list at a time")
+		return nil, 0, errors.New("it is not one of OFAC's files, but was given together with them: import one list at a time")
 	case !whole:
-		return nil, 0, errors.New("it is cut: OFAC's files end with the byte 0x1A. Download it again; a list of your own needs a header")
+		return nil, 0, errors.New("the file is incomplete, because OFAC's files end with the byte 0x1A and this one does not. " +
+			"Download it again. If it is a list of your own, add a header row")
 	case !utf8.Valid(text):
 		text, _ = charmap.Windows1252.NewDecoder().Bytes(text) // Every byte has a character.
 	}
@@ -102,10 +103,10 @@ func ofacRecords(f File, b *budget) (records [][]string, columns int, err error)
 		}
 		columns = len(record)
 		if columns != entryColumns && columns != aliasColumns && columns != addressColumns && columns != commentColumns {
-			return nil, 0, fmt.Errorf("none of OFAC's files has %d columns", columns)
+			return nil, 0, fmt.Errorf("the file has %d columns, which none of OFAC's files has: download it again", columns)
 		}
 		if len(records) == maxRows {
-			return nil, 0, fmt.Errorf("it has more than %d rows", maxRows)
+			return nil, 0, fmt.Errorf("the file has more than %d rows, which is the limit", maxRows)
 		}
 		for i, cell := range record {
 			if strings.TrimSpace(cell) == "-0-" {

@@ -30,7 +30,7 @@ func (r *ofacRows) next() ([]string, error) {
 	row, err := r.in.Read()
 	if !r.isStored && r.in.InputOffset()-r.begin > statement.MaxRow {
 		line := 1 + bytes.Count(r.text[:r.begin], []byte("\n"))
-		return nil, fmt.Errorf("line %d: a row may have %d KiB: this one is longer, or a quote in it is never closed", line, statement.MaxRow>>10)
+		return nil, fmt.Errorf("line %d: the row is longer than the limit of %d KiB, or a quote in it is never closed", line, statement.MaxRow>>10)
 	}
 	return row, err
 }

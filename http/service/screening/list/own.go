@@ -27,7 +27,7 @@ func ParseType(text string) (Type, bool) {
 func readOwn(content []byte, b *budget) (*List, error) {
 	sheet, err := statement.OpenSheet(bytes.NewReader(content), ownColumns, []string{"id"}, []string{"name"})
 	if err != nil {
-		return nil, fmt.Errorf("it is no list of OFAC, the UN, the EU or the UK, and no CSV with the header %s: %w", strings.Join(ownColumns, ","), err)
+		return nil, fmt.Errorf("it is not a list of OFAC, the UN, the EU or the UK, and not a CSV with the header %s: %w", strings.Join(ownColumns, ","), err)
 	}
 	if !sheet.Has("identifier") && len(sheet.Others(ownColumns...)) > 0 {
 		return nil, fmt.Errorf("line %d: the header has unknown columns, and none is called identifier: rename the one with identifiers, or add an empty one", sheet.Line())
@@ -92,7 +92,7 @@ func (e *Entry) addRow(row statement.SheetRow) (fault string) {
 	case !isType:
 		return "the type must be person, company, vessel or any"
 	case kind != Any && !slices.Contains([]Type{Any, kind}, e.Type):
-		return "an earlier row with this id has another type"
+		return "an earlier row with this id has another type: use one type for each id"
 	case birth != "" && !isBirth:
 		return "the birth must be a date with four digits for the year, such as 1980-02-01, or a year"
 	case statement.Rounded(identifier) || statement.Rounded(e.ID):

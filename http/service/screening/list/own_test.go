@@ -51,16 +51,16 @@ func TestADateThatNoOtherRowExplainsCountsByItsYear(t *testing.T) {
 
 func TestAFaultOfAnOwnListNamesItsLine(t *testing.T) {
 	for want, content := range map[string]string{
-		"no CSV with the header id,type,name,birth,identifier": ownWith("name", "who"),
-		"line 1: the header has unknown columns":               ownWith("identifier", "wallet"),
-		"line 2: the type must be":                             ownWith("person", "Vorlane"),
-		"the row has 6 cells, but line 1 has 5":                ownWith("Timur Vorlan", "Vorlan, Timur"),
-		"line 2: the birth must be":                            ownWith("1971-03-14", "14/03/71"),
-		"line 2: a spreadsheet has rounded a number":           ownWith("4471902", "4.4719E+11"),
-		"line 2: the identifier must be":                       ownWith("4471902", "44719"),
-		"line 3: an earlier row with this id has another type": ownWith("7,,", "7,company,"),
-		"line 4: the id is missing":                            ownWith("B2", ""),
-		"line 6: the first row of an id needs a name":          ownFile + "Checked by Vorlane,,,,\n",
+		"not a CSV with the header id,type,name,birth,identifier": ownWith("name", "who"),
+		"line 1: the header has unknown columns":                  ownWith("identifier", "wallet"),
+		"line 2: the type must be":                                ownWith("person", "Vorlane"),
+		"the row has 6 cells, but line 1 has 5":                   ownWith("Timur Vorlan", "Vorlan, Timur"),
+		"line 2: the birth must be":                               ownWith("1971-03-14", "14/03/71"),
+		"line 2: a spreadsheet has rounded a number":              ownWith("4471902", "4.4719E+11"),
+		"line 2: the identifier must be":                          ownWith("4471902", "44719"),
+		"line 3: an earlier row with this id has another type":    ownWith("7,,", "7,company,"),
+		"line 4: the id is missing":                               ownWith("B2", ""),
+		"line 6: the first row of an id needs a name":             ownFile + "Checked by Vorlane,,,,\n",
 		"line 2": ownWith(`"`, ""),
 	} {
 		t.Run(want, func(t *testing.T) { refuses(t, want, content) })

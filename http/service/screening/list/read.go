@@ -86,7 +86,7 @@ func read(files []File, b *budget) (*List, error) {
 	case slices.ContainsFunc(unpacked, isOFAC):
 		l, err = readOFAC(unpacked, b)
 	case len(unpacked) > 1:
-		return nil, errors.New("only OFAC's list has several files: import each of these by itself")
+		return nil, errors.New("only OFAC's list has several files: import each of these files separately")
 	case isXML(first.Content):
 		l, err = readXML(first.Content, b)
 		err = inFile(first, err)
@@ -115,7 +115,7 @@ func inFile(f File, err error) error {
 
 func unpack(files []File) (unpacked []File, err error) {
 	if len(files) == 0 {
-		return nil, errors.New("a list needs a file")
+		return nil, errors.New("no file was given: name the file of the list")
 	}
 	room := int64(MaxBytes)
 	for _, f := range files {
@@ -125,11 +125,11 @@ func unpack(files []File) (unpacked []File, err error) {
 		room -= int64(len(f.Content))
 		switch {
 		case err != nil:
-			return nil, inFile(f, fmt.Errorf("its gzip is cut or damaged: %w", err))
+			return nil, inFile(f, fmt.Errorf("its gzip is incomplete or damaged, so download it again: %w", err))
 		case room < 0:
-			return nil, inFile(f, fmt.Errorf("a list may have %d MiB, unpacked", MaxBytes>>20))
+			return nil, inFile(f, fmt.Errorf("the list is larger than the limit of %d MiB, unpacked", MaxBytes>>20))
 		case len(bytes.TrimSpace(f.Content)) == 0:
-			return nil, inFile(f, errors.New("it is empty"))
+			return nil, inFile(f, errors.New("the file is empty"))
 		}
 		unpacked = append(unpacked, f)
 	}

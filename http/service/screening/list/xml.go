@@ -98,7 +98,7 @@ func (r *xmlList) take(token xml.Token) error {
 func (r *xmlList) takeRoot(root xml.StartElement) error {
 	format, known := xmlFormats[root.Name.Local]
 	if !known {
-		return fmt.Errorf("XML with the root %.40q is not the list of the UN, the EU or the UK. Of OFAC's take the CSV", root.Name.Local)
+		return fmt.Errorf("XML with the root %.40q is not the list of the UN, the EU or the UK. For OFAC's list, import its CSV files", root.Name.Local)
 	}
 	r.Format = format.name
 	r.Published = publishedOf(root)
@@ -109,7 +109,7 @@ func (r *xmlList) takeRoot(root xml.StartElement) error {
 // damaged stands for a fault of the decoder, whose own message may quote a name.
 func (r *xmlList) damaged() error {
 	line, _ := r.in.InputPos()
-	return fmt.Errorf("its XML is cut or damaged in line %d", line)
+	return fmt.Errorf("its XML is incomplete or damaged in line %d: download it again", line)
 }
 
 // add skips an entry that nothing could hit. A bank cannot mend an authority's file, and must not be left without its list.

@@ -24,7 +24,7 @@ func checkXML(content []byte) error {
 		token, err := in.RawToken()
 		switch {
 		case errors.Is(err, errLongPart):
-			err = fmt.Errorf("a tag or a text of XML may have %d KiB", statement.MaxRow>>10)
+			err = fmt.Errorf("a tag or a text of the XML is longer than the limit of %d KiB", statement.MaxRow>>10)
 		case errors.Is(err, errSecondEncoding):
 			err = errSecondEncoding
 		case err != nil || u.isHopeless():
@@ -65,13 +65,13 @@ func (u *xmlUsage) count(token xml.Token, offset int64) error {
 	}
 	switch {
 	case u.depth > statement.MaxDepth:
-		return fmt.Errorf("XML may be %d elements deep", statement.MaxDepth)
+		return fmt.Errorf("the XML is nested more than %d elements deep, which is the limit", statement.MaxDepth)
 	case u.markup > MaxMarkup:
-		return fmt.Errorf("XML may have %d elements, attributes and comments", MaxMarkup)
+		return fmt.Errorf("the XML has more than %d elements, attributes and comments, which is the limit", MaxMarkup)
 	case u.entries > MaxEntries:
 		return errTooMany
 	case u.entryDepth > 0 && offset-u.entryOffset > MaxEntryBytes:
-		return fmt.Errorf("one entry may have %d MiB", MaxEntryBytes>>20)
+		return fmt.Errorf("an entry is larger than the limit of %d MiB", MaxEntryBytes>>20)
 	}
 	return nil
 }

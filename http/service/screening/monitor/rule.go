@@ -51,14 +51,14 @@ func Check(r *screening.Rule) error {
 	} {
 		isNeeded := slices.Contains(needs, p.name)
 		if isNeeded && (p.value < p.least || p.value > p.most) {
-			return fmt.Errorf("%s needs %s, from %d to %d", r.Name, p.name, p.least, p.most)
+			return fmt.Errorf("the rule %s needs %s, from %d to %d", r.Name, p.name, p.least, p.most)
 		}
 		if !isNeeded && p.value != 0 {
-			return fmt.Errorf("%s takes no %s", r.Name, p.name)
+			return fmt.Errorf("the rule %s takes no %s: remove that field", r.Name, p.name)
 		}
 	}
 	if r.Amount != 0 && r.Currency == "" {
-		return fmt.Errorf("%s needs the currency of its amount", r.Name)
+		return fmt.Errorf("the rule %s needs the currency of its amount", r.Name)
 	}
 	return nil
 }

@@ -67,7 +67,7 @@ func placeOf(hash string, number uint64) []byte {
 func (s *Screener) Bundle(ctx context.Context, version *screening.Version) ([]byte, error) {
 	packed, isKept, err := s.Kept(ctx, version.Bundle)
 	if err == nil && !isKept {
-		err = errors.New("a chunk is missing")
+		err = errors.New("a part of its stored files is missing")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("version %d of the list %s: %w", version.Number, version.List, err)
@@ -137,7 +137,7 @@ func (s *Screener) stored(ctx context.Context, version *screening.Version) (*lis
 		return nil, fmt.Errorf("version %d of the list %s: %w", version.Number, version.List, err)
 	}
 	if l.SHA256() != version.SHA256 {
-		return nil, fmt.Errorf("version %d of the list %s has other files than were imported", version.Number, version.List)
+		return nil, fmt.Errorf("the stored files of version %d of the list %s differ from those that were imported: import the list again", version.Number, version.List)
 	}
 	return l, nil
 }

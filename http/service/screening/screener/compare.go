@@ -43,11 +43,12 @@ func (rules importRules) checkAge(old, fresh *list.List, insists bool) (isOlder 
 	case !rules.refusesOlder:
 		return false, nil
 	case !fresh.Published.IsZero() && fresh.Published.Before(old.Published):
-		reason = fmt.Sprintf("they are of %s, and the list is of %s", fresh.Published.Format(time.DateTime), old.Published.Format(time.DateTime))
+		reason = fmt.Sprintf("the files were published on %s, and the current list on %s", fresh.Published.Format(time.DateTime), old.Published.Format(time.DateTime))
 	case fresh.Published.IsZero() && rules.repeats != 0:
-		reason = fmt.Sprintf("they are those of version %d", rules.repeats)
+		reason = fmt.Sprintf("the files are the same as those of the earlier version %d", rules.repeats)
 	case fresh.Format == old.Format && newestOfOFAC(fresh) < newestOfOFAC(old):
-		reason = fmt.Sprintf("their highest entry is %d, and that of the list is %d, which OFAC may also have delisted", newestOfOFAC(fresh), newestOfOFAC(old))
+		reason = fmt.Sprintf("the highest entry number in the files is %d, and in the current list %d; "+
+			"OFAC may also have delisted that entry", newestOfOFAC(fresh), newestOfOFAC(old))
 	default:
 		return false, nil
 	}

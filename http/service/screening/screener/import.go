@@ -97,7 +97,7 @@ func (s *Screener) Prepare(ctx context.Context, p fsm.Proposer, in Import) (Prep
 	}
 	name := cmp.Or(in.List, l.Format)
 	if !listName.MatchString(name) {
-		return Prepared{}, ErrList.With(fsm.Text("reason", "the name of a list has up to 40 small letters, digits and hyphens"))
+		return Prepared{}, ErrList.With(fsm.Text("reason", "the name of a list must be up to 40 lower-case letters, digits and hyphens"))
 	}
 	out := Prepared{Skipped: l.Skipped, Missing: l.Missing}
 	var rules importRules
