@@ -38,10 +38,10 @@ func TestMistakesInTheVariablesAreNamed(t *testing.T) {
 		{secretVariable, "", true, "COFFER_OIDC_CLIENT_SECRET is not set"},
 		{RolesVariable, "", true, "COFFER_OIDC_ROLES is not set"},
 		{RolesVariable, ",", true, "has no entry"},
-		{RolesVariable, "ops", true, `"ops" is not group=role`},
-		{RolesVariable, "=auditor", true, "is not group=role"},
+		{RolesVariable, "ops", true, `"ops" is not of the form group=role`},
+		{RolesVariable, "=auditor", true, "is not of the form group=role"},
 		{RolesVariable, "ops=admin", true, "screening-officer, treasurer, virtuoz:support"},
-		{RolesVariable, "ops=virtuoz:customer", true, `"virtuoz:customer" is no role`},
+		{RolesVariable, "ops=virtuoz:customer", true, `"virtuoz:customer" is not a role`},
 		{RolesVariable, `"ops=on-call`, true, "double quotes"},
 	} {
 		_, err := configured(c.development, map[string]string{c.name: c.value})

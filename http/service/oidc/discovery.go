@@ -78,7 +78,8 @@ func (p *Provider) discover(ctx context.Context) (*discovery, error) {
 	}
 	for _, address := range []string{found.Endpoint().AuthURL, found.Endpoint().TokenURL, document.Keys, cmp.Or(found.UserInfoEndpoint(), p.Issuer)} {
 		if u, err := url.Parse(address); err != nil || !p.secure(u) {
-			return nil, refused("The discovery document of the identity provider lacks an endpoint, or names one without HTTPS.", nil)
+			return nil, refused("The discovery document of the identity provider lacks an endpoint, or names one without HTTPS. "+
+				"An operator has to check the provider's configuration.", nil)
 		}
 	}
 	keys := oidc.NewRemoteKeySet(oidc.ClientContext(context.Background(), p.client), document.Keys) // they outlive this request

@@ -34,7 +34,7 @@ func refused(reason string, cause error) *Failure {
 
 // down names what could not be fetched. The cause is left out, because it may quote the answer.
 func down(what string, cause error) *Failure {
-	why := "the answer cannot be used"
+	why := "the response cannot be used"
 	_, unreached := errors.AsType[*url.Error](cause)
 	switch status := statusOf(cause); {
 	case status != 0:

@@ -16,7 +16,7 @@ func (p *Provider) whyNoGroups(said claims) string {
 		return ""
 	case nil:
 	default:
-		return fmt.Sprintf("Its claim %s is no list of names. An operator has to check %s.", p.claim, claimVariable)
+		return fmt.Sprintf("Its claim %s is not a list of group names. An operator has to check %s.", p.claim, claimVariable)
 	}
 	if said.refersTo(p.claim) {
 		return "It only refers to your groups, as Entra ID does when there are too many for a token, and Coffer does not fetch them. " +

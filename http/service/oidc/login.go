@@ -49,9 +49,9 @@ func (p *Provider) Begin(ctx context.Context, redirect string, fresh bool) (Atte
 func (p *Provider) Finish(ctx context.Context, a Attempt, query url.Values) (Identity, error) {
 	switch {
 	case a.State == "" || query.Get("state") != a.State || p.now().Sub(a.Began) > AttemptLife:
-		return Identity{}, refused("This sign-in is over, took too long, or began in another browser or at another address.", nil)
+		return Identity{}, refused("This sign-in is already finished, took too long, or began in another browser or at another address. Sign in again.", nil)
 	case query.Has("iss") && query.Get("iss") != p.Issuer: // RFC 9207
-		return Identity{}, refused("The answer comes from another issuer than "+IssuerVariable+".", nil)
+		return Identity{}, refused("The response comes from another issuer than "+IssuerVariable+".", nil)
 	case query.Has("error") || query.Get("code") == "":
 		return Identity{}, notAuthorized(query)
 	}
@@ -118,9 +118,9 @@ func (p *Provider) verify(ctx context.Context, d *discovery, a Attempt, granted 
 	}
 	switch party := said.text("azp"); {
 	case token.Nonce != a.Nonce:
-		return nil, refused("The ID token belongs to another sign-in: its nonce is wrong.", nil)
+		return nil, refused("The ID token belongs to another sign-in: its nonce is wrong. Sign in again.", nil)
 	case token.Subject == "":
-		return nil, refused("The ID token names no subject.", nil)
+		return nil, refused("The ID token names no subject (sub), so Coffer cannot tell who has signed in. An operator has to check the identity provider.", nil)
 	case party != p.clientID && (party != "" || len(token.Audience) > 1):
 		return nil, refused("The ID token was issued to another client.", nil)
 	case a.Fresh && said.authTime(p.now()).Before(a.Began.Add(-clockSkew)):
@@ -137,7 +137,8 @@ func notFresh(at, now time.Time) *Failure {
 	case at.After(now):
 		return refused("The auth_time of the ID token is in the future."+clockAdvice, nil)
 	}
-	return refused("The identity provider has not authenticated you anew, or its clock is behind: the auth_time of its ID token is old.", nil)
+	return refused("The identity provider has not authenticated you again, or its clock is behind: "+
+		"the auth_time of its ID token is old. Sign out at the provider, and try again.", nil)
 }
 
 // complete takes from the UserInfo endpoint what the ID token lacks. If the groups cannot be
@@ -162,7 +163,7 @@ func (p *Provider) complete(ctx context.Context, d *discovery, said claims, gran
 	case err != nil:
 		return down("user info", err)
 	case info.Subject != said.text("sub"):
-		return refused("The user info is about another subject than the ID token.", nil)
+		return refused("The user info is about another subject than the ID token. An operator has to check the identity provider.", nil)
 	}
 	for _, name := range []string{p.claim, "name", "preferred_username", "email"} {
 		if said[name] == nil {

@@ -31,7 +31,7 @@ func parseRoles(text string) (all []mapping, err error) {
 		all, mistakes = append(all, m), append(mistakes, err)
 	}
 	if len(all) == 0 && text != "" {
-		return nil, fmt.Errorf("%s has no entry group=role", RolesVariable)
+		return nil, fmt.Errorf("%s has no entry group=role: map at least one group of the identity provider to a role", RolesVariable)
 	}
 	return all, errors.Join(mistakes...)
 }
@@ -39,7 +39,7 @@ func parseRoles(text string) (all []mapping, err error) {
 func parseMapping(entry string) (mapping, error) {
 	at := strings.LastIndexByte(entry, '=')
 	if at <= 0 {
-		return mapping{}, fmt.Errorf("%s: %q is not group=role", RolesVariable, entry)
+		return mapping{}, fmt.Errorf("%s: %q is not of the form group=role", RolesVariable, entry)
 	}
 	name := strings.TrimSpace(entry[at+1:])
 	tenant, role, qualified := strings.Cut(name, ":")
@@ -47,7 +47,7 @@ func parseMapping(entry string) (mapping, error) {
 		tenant, role = identity.AEVION, name
 	}
 	if !slices.Contains(identity.RoleNames(tenant), role) {
-		return mapping{}, fmt.Errorf("%s: %q is no role; the roles are %s", RolesVariable, name, strings.Join(roleNames(), ", "))
+		return mapping{}, fmt.Errorf("%s: %q is not a role; the roles are %s", RolesVariable, name, strings.Join(roleNames(), ", "))
 	}
 	return mapping{strings.TrimSpace(entry[:at]), tenant, role}, nil
 }

@@ -43,7 +43,7 @@ func asymmetric(algorithms []string) []string {
 func (s *signature) failure(kind string, err error) *Failure {
 	switch {
 	case !s.checked:
-		return refused("The "+kind+" is missing, is no signed JWT, or has an algorithm that does not count.", err)
+		return refused("The "+kind+" is missing, is not a signed JWT, or has an algorithm that Coffer does not accept.", err)
 	case errors.Unwrap(s.err) != nil: // the key set wraps only the error of its fetch
 		return down("signing keys", s.err)
 	case s.err != nil:
@@ -66,7 +66,7 @@ func (p *Provider) checkEnvelope(kind, issuer string, audience []string, notBefo
 	case !slices.Contains(audience, p.clientID):
 		return refused("The "+kind+" names another audience than "+clientVariable+".", fmt.Errorf("aud is %q", audience))
 	case expiry.IsZero():
-		return refused("The "+kind+" has no exp.", nil)
+		return refused("The "+kind+" has no expiry time (exp).", nil)
 	case now.Sub(expiry) > clockSkew:
 		return refused("The "+kind+" has expired."+clockAdvice, fmt.Errorf("exp was %s ago", now.Sub(expiry).Round(time.Second)))
 	case notBefore.Sub(now) > earlyUse:
