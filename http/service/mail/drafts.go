@@ -31,7 +31,7 @@ type draft struct {
 var drafts = map[string]draft{
 	outbox.NewsMail: {
 		Subject: "You have new notifications",
-		After:   "You choose what you hear of, and how, in the settings of your notifications.",
+		After:   "You can choose which notifications you get, and how, in your notification settings.",
 	},
 	identity.EmailCode: {
 		Subject: "Your code to confirm your e-mail address",

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	contract = "The escrow contract {{id}} over {{amount}} {{currency}} "
+	contract = "The escrow contract {{id}} for {{amount}} {{currency}} "
 	signIn   = "Sign in to see more."
 	notYou   = "If you did not expect this, reset your password and contact support."
 )

@@ -38,9 +38,9 @@ func newLogin(lookup func(name string) string) (l login, err error) {
 	switch {
 	case l.mechanism == "":
 	case !slices.Contains(mechanisms, l.mechanism):
-		err = fmt.Errorf("SMTP_AUTH %q is none of %v", l.mechanism, mechanisms)
+		err = fmt.Errorf("SMTP_AUTH %q must be one of %v", l.mechanism, mechanisms)
 	case (l.mechanism == gomail.SMTPAuthXOAUTH2) != (l.tokens != nil):
-		err = errors.New("SMTP_OAUTH_TOKEN_URL and SMTP_AUTH=XOAUTH2 belong together")
+		err = errors.New("SMTP_OAUTH_TOKEN_URL and SMTP_AUTH=XOAUTH2 belong together: set both, or neither")
 	case l.user == "":
 		err = fmt.Errorf("a login by %s needs SMTP_USER", l.mechanism)
 	}

@@ -95,13 +95,13 @@ func TestARefusedClientSecretIsNotQuoted(t *testing.T) {
 func TestALoginIsDescribedWhole(t *testing.T) {
 	const oauth = "SMTP_OAUTH_TOKEN_URL=https://id.example/token SMTP_OAUTH_CLIENT_ID=a SMTP_OAUTH_CLIENT_SECRET=b "
 	for variables, fault := range map[string]string{
-		"SMTP_USER=u SMTP_AUTH=kerberos":        `SMTP_AUTH "KERBEROS" is none of`,
+		"SMTP_USER=u SMTP_AUTH=kerberos":        `SMTP_AUTH "KERBEROS" must be one of`,
 		"SMTP_USER=u SMTP_AUTH=xoauth2":         "belong together",
 		oauth + "SMTP_USER=u SMTP_AUTH=plain":   "belong together",
 		oauth:                                   "needs SMTP_USER",
 		oauth + "SMTP_OAUTH_CLIENT_ID=":         "needs SMTP_OAUTH_CLIENT_ID",
-		oauth + "SMTP_OAUTH_TOKEN_URL=http://a": "no https address",
-		"SMTP_OAUTH_REFRESH_TOKEN=r":            "no https address",
+		oauth + "SMTP_OAUTH_TOKEN_URL=http://a": "must be an https address",
+		"SMTP_OAUTH_REFRESH_TOKEN=r":            "must be an https address",
 		"SMTP_TLS=off":                          "neither implicit nor starttls",
 	} {
 		environment := map[string]string{"SMTP_HOST": "localhost", "SMTP_FROM": "a@b.example"}

@@ -35,7 +35,7 @@ func newTokens(lookup func(name string) string) (*tokens, error) {
 	u, err := url.Parse(address)
 	switch {
 	case err != nil || u.Hostname() == "" || u.Scheme != "https" && (u.Scheme != "http" || !isLoopback(u.Hostname())):
-		return nil, errors.New("SMTP_OAUTH_TOKEN_URL is no https address")
+		return nil, errors.New("SMTP_OAUTH_TOKEN_URL must be an https address")
 	case id == "" || secret+refresh == "":
 		return nil, errors.New("SMTP_OAUTH_TOKEN_URL needs SMTP_OAUTH_CLIENT_ID, and SMTP_OAUTH_CLIENT_SECRET or SMTP_OAUTH_REFRESH_TOKEN")
 	case refresh == "":
@@ -74,7 +74,7 @@ func (t *tokens) access(ctx context.Context) (string, error) {
 		return "", errors.New(egress.Reason(err))
 	}
 	if err != nil {
-		return "", errors.New("the answer holds no token")
+		return "", errors.New("the response holds no access token")
 	}
 	t.latest.Store(token)
 	return token.AccessToken, nil

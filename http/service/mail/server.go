@@ -25,7 +25,7 @@ type Server struct {
 }
 
 // ErrNoRecipient means that the server will never take a mail to an address.
-var ErrNoRecipient = errors.New("the server refuses the recipient for good")
+var ErrNoRecipient = errors.New("the server refuses the recipient permanently")
 
 // NewServer reads the server from the variables that begin with SMTP. It is nil without SMTP_HOST.
 func NewServer(lookup func(name string) string) (s *Server, err error) {
@@ -37,7 +37,7 @@ func NewServer(lookup func(name string) string) (s *Server, err error) {
 	mistakes := []error{err}
 	port, err := strconv.ParseUint(cmp.Or(lookup("SMTP_PORT"), "587"), 10, 16)
 	if err != nil || port == 0 {
-		mistakes = append(mistakes, fmt.Errorf("SMTP_PORT %q is not a port", lookup("SMTP_PORT")))
+		mistakes = append(mistakes, fmt.Errorf("SMTP_PORT %q is not a port from 1 to 65535", lookup("SMTP_PORT")))
 	}
 	s.port, s.loopback = int(port), isLoopback(s.host)
 	switch mode := lookup("SMTP_TLS"); mode {
@@ -49,7 +49,7 @@ func NewServer(lookup func(name string) string) (s *Server, err error) {
 		mistakes = append(mistakes, fmt.Errorf("SMTP_TLS %q is neither implicit nor starttls", mode))
 	}
 	if s.from, err = mail.ParseAddress(lookup("SMTP_FROM")); err != nil {
-		mistakes = append(mistakes, fmt.Errorf("SMTP_FROM %q is no e-mail address: %w", lookup("SMTP_FROM"), err))
+		mistakes = append(mistakes, fmt.Errorf("SMTP_FROM %q is not an e-mail address: %w", lookup("SMTP_FROM"), err))
 	}
 	if err := errors.Join(mistakes...); err != nil {
 		return nil, err
