@@ -21,7 +21,7 @@ func SnapshotRoute(export api.Exporter, credential api.Auth) api.Route {
 		Auth:        credential, Roles: []string{identity.Auditor}, Audited: true,
 		Media: []string{api.TarMedia}, Rejections: fsm.Rejections{api.ErrUnsigned},
 		Words: api.Codes{
-			api.CodeForbidden:    {Status: http.StatusForbidden, Message: "This needs an auditor."},
+			api.CodeForbidden:    {Status: http.StatusForbidden, Message: "Only an auditor can download the snapshot."},
 			api.ErrUnsigned.Code: {Status: http.StatusConflict, Message: "No such snapshot can be signed now."},
 		},
 	})

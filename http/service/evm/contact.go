@@ -12,7 +12,7 @@ import (
 )
 
 var (
-	errOtherChain = errors.New("the node is on another chain")
+	errOtherChain = errors.New("the blockchain node is on another chain")
 	errBehind     = &nodeError{method: "blocks", reason: "the node is behind what was read"}
 )
 

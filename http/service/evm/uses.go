@@ -11,10 +11,10 @@ import (
 )
 
 // errHistory means that the node does not show what has happened. Nothing is booked meanwhile.
-var errHistory = errors.New("the node lacks blocks or receipts")
+var errHistory = errors.New("the blockchain node lacks blocks or receipts")
 
 // errDenied is a lie that would have a payout made twice. If it lasts, a person has to look.
-var errDenied = errors.New("a receipt denies a payment that the logs show")
+var errDenied = errors.New("a transaction receipt contradicts a payment that the logs show")
 
 // missing takes a node's refusal for a lack of history.
 func missing(err error) error {

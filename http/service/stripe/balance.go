@@ -72,7 +72,7 @@ func pageAfter(id string) url.Values {
 // checkPage keeps an answer that is no list from counting as an empty one.
 func checkPage[T any](data []*T) error {
 	if data == nil || len(data) > payment.MaxProviderPage || slices.Contains(data, nil) {
-		return errors.New("the answer is no list of at most 100 objects")
+		return errors.New("the response is not a list of at most 100 objects")
 	}
 	return nil
 }

@@ -25,9 +25,9 @@ type Event struct {
 // Why an event is not believed.
 var (
 	ErrUnsigned  = errors.New("the event is not signed")
-	ErrSignature = errors.New("the signature of the event does not hold")
+	ErrSignature = errors.New("the signature of the event is not valid")
 	// ErrUnreadable is for an event whose signature holds.
-	ErrUnreadable = errors.New("the event is well signed, but its API version or payload style cannot be read")
+	ErrUnreadable = errors.New("the event has a valid signature, but its API version or payload style cannot be read")
 )
 
 // Read checks the signature over the bytes of an event, at most 300 seconds old, and
@@ -62,7 +62,7 @@ func (r *Rail) readSigned(body []byte) (Event, error) {
 		return Event{}, fmt.Errorf("%w: %w", ErrUnreadable, err)
 	}
 	if e.Object != "event" {
-		return Event{}, fmt.Errorf("%w: %s is no snapshot event", ErrUnreadable, e.ID)
+		return Event{}, fmt.Errorf("%w: %s is not a snapshot event", ErrUnreadable, e.ID)
 	}
 	return r.believe(&stripe.Event{ID: e.ID, Type: e.Type, Created: e.Created, Data: e.Data}, body)
 }

@@ -25,8 +25,8 @@ const (
 
 // What only the operator can mend. Neither says anything about the payment.
 var (
-	ErrKey      = errors.New("stripe refuses the key")
-	ErrTestMode = errors.New("stripe is in test mode, and this is no sandbox")
+	ErrKey      = errors.New("stripe refuses the API key")
+	ErrTestMode = errors.New("stripe is in test mode, but this installation is not a sandbox: use a live key")
 )
 
 // Guard ties a rail to its node. Each function may be nil.
