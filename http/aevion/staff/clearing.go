@@ -13,7 +13,7 @@ import (
 var Clearing = console.Clearing{PayeeField: payeeField, FindPayee: findPayee, Dismisses: true}
 
 func payeeField(_ *console.Visit, line payment.Unmatched, name string) (console.Field, string) {
-	hint := "A customer’s id or confirmed e-mail address, for their main wallet in " + line.Currency + ". Or the id of a wallet."
+	hint := "Enter a customer’s id or confirmed e-mail address to use their primary wallet in " + line.Currency + ", or enter a wallet id."
 	return console.Field{Name: name, Label: "Customer", Hint: hint}, "a customer"
 }
 

@@ -31,14 +31,14 @@ type publicList struct {
 var publicLists = []publicList{
 	{"campaigns", "Open campaigns", true, campaignsIn(donation.Active)},
 	{"votes", "Open votes", true, votesIn(governance.Open)},
-	{"drafts", "Drafts of votes", true, votesIn(governance.Draft)},
+	{"drafts", "Draft proposals", true, votesIn(governance.Draft)},
 	{"pools", "Matching pools", true, poolTable},
 	{"closed", "Closed campaigns", false, campaignsIn(donation.Closed)},
 	{"decided", "Closed votes", false, votesIn(governance.Final)},
 }
 
 func showCommunity(v *console.Visit) (console.Content, error) {
-	choices := []console.Choice{{Label: "All that is open"}}
+	choices := []console.Choice{{Label: "Everything open"}}
 	for _, list := range publicLists {
 		choices = append(choices, console.Choice{Value: list.name, Label: list.title})
 	}
@@ -47,10 +47,10 @@ func showCommunity(v *console.Visit) (console.Content, error) {
 	votes := governance.Count(v.View, identity.AEVION, governance.Filter{Status: governance.Open})
 	page := console.Content{
 		Headline: console.Count(campaigns, "campaign", "campaigns") + " and " + console.Count(votes, "vote", "votes") + " are open",
-		Lead:     "Pinned campaigns first, else the newest.", Blocks: []console.Block{v.Filter(chosen)},
+		Lead:     "Pinned campaigns are listed first, then the newest.", Blocks: []console.Block{v.Filter(chosen)},
 	}
 	if n := donation.Total(v.View, donation.Filter{Tenant: identity.AEVION, Status: donation.Pending}); n > 0 && v.Reads(identity.QGoodAdmin) {
-		page.Lead += console.Text(" %v for review.", console.Link(console.Path("waiting"), console.Count(n, "new campaign waits", "new campaigns wait")))
+		page.Lead += console.Text(" %v for review.", console.Link(console.Path("waiting"), console.Count(n, "new campaign is waiting", "new campaigns are waiting")))
 	}
 	for _, list := range publicLists {
 		if chosen.Value != list.name && (chosen.Value != "" || !list.open) {
@@ -77,7 +77,7 @@ func poolTable(v *console.Visit) console.Table {
 	pools, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, donation.Pool] {
 		return donation.Pools(v.View, identity.AEVION, after)
 	})
-	table := console.Table{Empty: "No pool adds to donations.", Older: older, Columns: []console.Column{
+	table := console.Table{Empty: "There are no matching pools. A matching pool adds money to each donation.", Older: older, Columns: []console.Column{
 		console.Main("Pool"), console.State("State"), console.Free("Adds"), console.Numeric("Paid in"), console.Amounts("Left"),
 	}}
 	for _, p := range pools {
@@ -94,12 +94,12 @@ func poolAct(v *console.Visit, p *donation.Pool) console.Ask {
 	path, label := "/api/qgood/matching-pools/"+string(p.ID), v.People.Text(p.Label)
 	if p.Status == donation.PoolPaused {
 		return console.Ask{
-			Open: "Resume…", Question: console.Text("“%v” adds to donations again, from now on.", label), Button: "Resume the pool",
+			Open: "Resume…", Question: console.Text("The pool “%v” will match new donations again.", label), Button: "Resume the pool",
 			Request: console.Post(path+"/resume", nil), Done: "<b>Resumed the pool.</b>", Refused: "Not resumed",
 		}
 	}
 	return console.Ask{
-		Open: "Pause…", Question: console.Text("“%v” keeps its money and adds to no donation until it is resumed.", label), Button: "Pause the pool",
+		Open: "Pause…", Question: console.Text("The pool “%v” keeps its money, but matches no donations until you resume it.", label), Button: "Pause the pool",
 		Request: console.Post(path+"/pause", nil), Done: "<b>Paused the pool.</b>", Refused: "Not paused",
 	}
 }

@@ -30,8 +30,8 @@ func deadQueue() console.Queue {
 		},
 		Head: func(v *console.Visit, d outbox.Delivery) console.Card {
 			return console.Card{
-				Title: console.Text("Webhook %v did not arrive", d.Type),
-				Asked: console.Text("Written %v, given up after %v.", v.When(d.CreatedAt), console.Count(d.Attempts, "attempt", "attempts")),
+				Title: console.Text("Webhook %v could not be delivered", d.Type),
+				Asked: console.Text("Created %v. Delivery stopped after %v.", v.When(d.CreatedAt), console.Count(d.Attempts, "attempt", "attempts")),
 			}
 		},
 	}

@@ -10,7 +10,7 @@ import (
 	"coffer/store"
 )
 
-var bankID = console.Field{Name: "externalRef", Label: "Bank’s id", Hint: "As the statement has it. It counts once."}
+var bankID = console.Field{Name: "externalRef", Label: "Bank’s id", Hint: "The transaction’s id on the bank statement. Each id can be booked only once."}
 
 // depositQueue is the transfers that customers have announced.
 func depositQueue() console.Queue {
@@ -22,13 +22,13 @@ func depositQueue() console.Queue {
 		Head: func(v *console.Visit, p payment.Payment) console.Card {
 			return console.Card{
 				Title: console.Text("Deposit %v of %v", p.In.Reference, v.Name(p.Tenant, p.Owner)), Sum: console.Amount(p.Amount, p.Currency),
-				Asked: console.Text("The customer announced it %v.", v.When(p.CreatedAt)),
+				Asked: console.Text("The customer announced this bank transfer %v.", v.When(p.CreatedAt)),
 			}
 		},
 		Fill: func(v *console.Visit, p payment.Payment, c *console.Card) {
-			ask := creditDeposit(v, &p, "what has arrived", nil)
-			ask.Fields = []console.Field{bankID, {Name: "amount", Label: "Amount in " + p.Currency, Currency: p.Currency, Hint: "As the statement has it."}}
-			c.Facts, c.Acts, c.Note = depositFacts(v, &p), []console.Ask{ask}, console.Text("Without money it ends %v.", v.When(p.In.ExpiresAt))
+			ask := creditDeposit(v, &p, "the amount received", nil)
+			ask.Fields = []console.Field{bankID, {Name: "amount", Label: "Amount in " + p.Currency, Currency: p.Currency, Hint: "The amount on the bank statement."}}
+			c.Facts, c.Acts, c.Note = depositFacts(v, &p), []console.Ask{ask}, console.Text("If no money arrives, the deposit expires %v.", v.When(p.In.ExpiresAt))
 		},
 	}
 }
@@ -52,11 +52,11 @@ func offerForLine(v *console.Visit, u payment.Unmatched, c *console.Card) {
 	case known && p.Direction == payment.In && p.External == "" && p.Currency == u.Currency:
 		c.Acts = slices.Insert(c.Acts, 0, creditDeposit(v, &p, console.Sum(u.Amount, u.Currency), map[string]any{"externalRef": u.External, "amount": int64(u.Amount)}))
 	default:
-		c.Note = "If a customer has announced it, credit their deposit under “Waiting for the bank”."
+		c.Note = "If this line pays a deposit that a customer announced, credit that deposit under “Waiting for the bank”."
 	}
 	c.Acts = append(c.Acts, console.Ask{
-		Open: "Dismiss…", Question: console.Text("Dismiss this line? No balance changes, and it can never be credited. %v", whenItCounts(v)),
-		Fields: []console.Field{{Name: "reason", Label: "What was done", Hint: "Such as: sent back to the payer. Staff and auditors will read this."}},
+		Open: "Dismiss…", Question: console.Text("Dismiss this statement line? No balance changes, and the line can never be credited afterwards. %v", whenItCounts(v)),
+		Fields: []console.Field{{Name: "reason", Label: "What was done", Hint: "For example: sent back to the payer. Staff and auditors will read this."}},
 		Button: "Dismiss the line", Request: decision("unmatched", u.ID, "end", nil), Done: "<b>Dismissed the line.</b>", Refused: "Not dismissed",
 	})
 }

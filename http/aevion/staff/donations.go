@@ -15,7 +15,7 @@ func campaignsIn(status donation.Status) func(*console.Visit) console.Table {
 		campaigns, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, donation.Campaign] {
 			return donation.List(v.View, donation.Filter{Tenant: identity.AEVION, Status: status}, after)
 		})
-		table := console.Table{Empty: "There are none.", Older: older, Columns: []console.Column{
+		table := console.Table{Empty: "There are no such campaigns.", Older: older, Columns: []console.Column{
 			console.Main("Campaign"), console.Numeric("Donors"), console.Numeric("Not paid out"), console.Numeric("Target"), console.Amounts("Raised"),
 		}}
 		for _, c := range campaigns {
@@ -36,7 +36,7 @@ func showCampaign(v *console.Visit) (console.Content, error) {
 		Lead: console.Text("%v. %v of %v raised from %v.", console.Words(c.Status),
 			console.Sum(c.Raised, c.Currency), console.Sum(c.Target, c.Currency), console.Count(c.Donors, "donor", "donors")),
 		Blocks: []console.Block{
-			console.Titled("What it is for", console.Paragraph(console.Plain(v.People.Text(c.Texts.Description)))),
+			console.Titled("Purpose", console.Paragraph(console.Plain(v.People.Text(c.Texts.Description)))),
 			console.Section{Title: "Donations", Note: "The newest first", Blocks: []console.Block{donationTable(v, &c)}},
 		},
 		Aside: console.Facts{
@@ -55,17 +55,17 @@ func campaignActs(v *console.Visit, c *donation.Campaign) (acts []console.Ask) {
 	path, left := "/api/qgood/campaigns/"+string(c.ID), console.Sum(c.Left(), c.Currency)
 	if c.Left() > 0 {
 		acts = append(acts, console.Ask{
-			Open: "Pay out…", Question: console.Text("The campaign holds %v. What goes to the primary wallet of %v is no longer there for refunds.", left, publicPerson(v, c.Organizer)),
+			Open: "Pay out…", Question: console.Text("The campaign holds %v. Money that you pay to the primary wallet of %v is no longer available for refunds.", left, publicPerson(v, c.Organizer)),
 			Fields: []console.Field{
 				{Name: "amount", Label: "Amount in " + c.Currency, Currency: c.Currency},
-				{Name: "memo", Label: "Memo", Optional: true, Hint: "The organizer reads it."},
+				{Name: "memo", Label: "Memo", Optional: true, Hint: "The organizer will see this memo."},
 			},
 			Button: "Pay the organizer", Request: console.Post(path+"/disburse", nil), Done: "<b>Paid the organizer.</b>", Refused: "Not paid",
 		})
 	}
 	if c.Status == donation.Active {
 		acts = append(acts, console.Ask{
-			Open: "Close…", Question: console.Text("The campaign takes no more donations and cannot be opened again. It keeps %v to be paid out.", left),
+			Open: "Close…", Question: console.Text("The campaign will accept no more donations and cannot be reopened. Its remaining %v can still be paid out.", left),
 			Button: "Close the campaign", Grave: true, Request: console.Post(path+"/close", nil), Done: "<b>Closed the campaign.</b>", Refused: "Not closed",
 		})
 	}
@@ -76,7 +76,7 @@ func donationTable(v *console.Visit, c *donation.Campaign) console.Table {
 	donations, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, donation.Donation] {
 		return donation.To(v.View, c.ID, after)
 	})
-	table := console.Table{Empty: "Nobody has given yet.", Older: older, Columns: []console.Column{
+	table := console.Table{Empty: "There are no donations yet.", Older: older, Columns: []console.Column{
 		console.State("Time"), console.Main("Donor"), console.State("State"), console.Amounts("Amount"),
 	}}
 	for _, d := range donations {
@@ -109,7 +109,7 @@ func refundDonation(v *console.Visit, d *donation.Donation) console.Ask {
 	sum := console.Sum(d.Amount, d.Currency)
 	return console.Ask{
 		Open: "Refund…", Fields: trailReason, Button: "Refund " + sum,
-		Question: console.Text("%v gave %v %v and gets it back. What a pool has added goes back to the pool.", donorName(v, d), sum, v.When(d.CreatedAt)),
+		Question: console.Text("%v donated %v %v and will be refunded. Any matched amount returns to its matching pool.", donorName(v, d), sum, v.When(d.CreatedAt)),
 		Request:  console.Post("/api/qgood/donations/"+string(d.ID)+"/refund", nil), Done: console.Text("<b>Refunded %v.</b>", sum), Refused: "Not refunded",
 	}
 }

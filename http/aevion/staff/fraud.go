@@ -30,7 +30,7 @@ func showFraudReports(v *console.Visit) (console.Content, error) {
 	}
 	return console.Content{
 		Headline: "Fraud reports", Blocks: []console.Block{table},
-		Lead: "Charges of virtual cards that their owners have reported, the newest first. A report moves no money: to refund a charge, open its payment.",
+		Lead: "Virtual card charges that the card’s owner has reported as fraud, newest first. A report does not refund the charge. To refund it, open its payment.",
 	}, nil
 }
 
@@ -56,7 +56,7 @@ func riskScore(c *mask.Charge) console.HTML {
 func dismissal(v *console.Visit, c *mask.Charge) console.Ask {
 	return console.Ask{
 		Open: "Dismiss…", Fields: trailReason, Button: "Dismiss the report", Done: "<b>Dismissed the report.</b>", Refused: "Not dismissed",
-		Question: console.Text("The charge of %v %v counts as a good one again, for its merchant and for training.", console.Sum(c.Amount, c.Currency), v.When(c.At)),
+		Question: console.Text("The charge of %v %v will count as legitimate again, both in the merchant’s record and for training the risk model.", console.Sum(c.Amount, c.Currency), v.When(c.At)),
 		Request:  console.Post("/api/qmaskcard/charges/"+string(c.ID)+"/report/dismiss", nil),
 	}
 }

@@ -52,7 +52,7 @@ func payoutHead(v *console.Visit, p payment.Payment) console.Card {
 	}
 	return console.Card{
 		Title: title, Sum: console.Amount(p.Amount, p.Currency),
-		Asked: console.Text("%v asked %v. %v", asker, v.When(p.CreatedAt), approval),
+		Asked: console.Text("%v requested this payout %v. %v", asker, v.When(p.CreatedAt), approval),
 	}
 }
 
@@ -79,16 +79,16 @@ func payoutFacts(v *console.Visit, p *payment.Payment) console.Facts {
 		console.F("Address", details.Address.String()),
 		console.F("Bank", strings.TrimSpace(details.BIC+" "+details.BankCode)),
 		console.F("Reference", details.Note),
-		console.F("From", console.Text("%v, %v wallet, which keeps %v", v.Person(p.Tenant, p.Owner), p.Currency, console.Sum(wallet.Balance(v.View, p.Wallet), p.Currency))),
+		console.F("From", console.Text("%v, %v wallet, remaining balance %v", v.Person(p.Tenant, p.Owner), p.Currency, console.Sum(wallet.Balance(v.View, p.Wallet), p.Currency))),
 		console.F("Fee", console.Sum(p.Fee, p.Currency)+", already held with the amount"),
 		console.F("Memo", v.People.Text(p.Memo)),
 	}
 }
 
 func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
-	c.Facts, c.Note = payoutFacts(v, &p), "The money is held until someone decides."
+	c.Facts, c.Note = payoutFacts(v, &p), "The money is held until the payout is approved or rejected."
 	checkPayout(v, &p, c)
-	sum, next := console.Sum(p.Amount, p.Currency), "It goes to the bank with the next file. Then you cannot take it back."
+	sum, next := console.Sum(p.Amount, p.Currency), "The payout goes to the bank in the next payout file. After that you cannot cancel it."
 	if p.Rail == payment.Sandbox {
 		next = "This is the sandbox: no real money moves."
 	}
@@ -98,20 +98,20 @@ func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
 		Done: console.Text("<b>Approved %v to %v.</b> %v", sum, v.Name(p.Tenant, p.Owner), entryOf(p.Transaction, "See the entry")),
 	}, rejectPayout(v, &p)}
 	if p.NameOnApproval(v.View, "") == "" && store.VersionOf(v.View) >= 2 {
-		c.Acts[0].Fields = []console.Field{{Name: "payeeName", Label: "Name of the payee", Optional: true, Hint: "As the bank knows the holder of the account, if you know it."}}
+		c.Acts[0].Fields = []console.Field{{Name: "payeeName", Label: "Name of the payee", Optional: true, Hint: "The account holder’s name as the bank has it, if you know it."}}
 	}
 	c.Lapsed(p.Lapse(v.View))
 	v.CheckScreening(c, &p, rejectPayout(v, &p))
 }
 
 func rejectPayout(v *console.Visit, p *payment.Payment) console.Ask {
-	hint := v.Name(p.Tenant, p.Owner) + " will read this. " + console.Sum(p.Amount+p.Fee, p.Currency) + " go back to the wallet."
+	hint := v.Name(p.Tenant, p.Owner) + " will read this. " + console.Sum(p.Amount+p.Fee, p.Currency) + " will return to the wallet."
 	return rejection("payout", hint, decision("payouts", p.ID, "reject", nil))
 }
 
 func fillSent(v *console.Visit, p payment.Payment, c *console.Card) {
 	sum := console.Sum(p.Amount, p.Currency)
-	c.Facts, c.Note = payoutFacts(v, &p), console.Text("File %v has taken it to the bank.", p.Out.Batch)
+	c.Facts, c.Note = payoutFacts(v, &p), console.Text("The payout is in payout file %v for the bank.", p.Out.Batch)
 	c.Acts = []console.Ask{{
 		Open: "Mark paid…", Question: console.Text("Has the bank paid <b>%v</b> to the %v? %v", sum, destination(v, &p), whenItCounts(v)),
 		Fields: []console.Field{bankID}, Button: "Mark " + sum + " paid",
@@ -120,7 +120,7 @@ func fillSent(v *console.Visit, p payment.Payment, c *console.Card) {
 	c.Timeline = v.PayoutTimeline(&p)
 	v.CheckLeftOut(p.Tenant, p.ID, c)
 	if p.Status == payment.Approved {
-		c.Acts, c.Note = append(c.Acts, rejectPayout(v, &p)), "No file has taken it to the bank yet."
+		c.Acts, c.Note = append(c.Acts, rejectPayout(v, &p)), "The payout is not in a payout file yet."
 		v.CheckScreening(c, &p, rejectPayout(v, &p))
 	}
 }
@@ -134,13 +134,13 @@ func offerForUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	}
 	c.Note = ""
 	if m.Cause == unclaimed.AccountClosed {
-		c.Note = "If the owner opens a wallet in this currency, the money goes there by itself."
+		c.Note = "If the owner opens a wallet in this currency, the money moves there automatically."
 	}
 	if store.VersionOf(v.View) >= unclaimed.Since && settings.FourEyes.Of(v.View) {
 		return
 	}
 	c.Acts = []console.Ask{{
-		Open: "Pay out…", Question: "All of it is requested as a payout without a fee, which then waits for approval.",
+		Open: "Pay out…", Question: "This requests a payout of the whole balance, without a fee. The payout then needs approval.",
 		Fields: append([]console.Field{
 			{Name: "payeeName", Label: "Name of the payee"}, {Name: "destination", Label: "IBAN or account number"},
 			{Name: "payeeBic", Label: "BIC of the payee’s bank", Optional: true},

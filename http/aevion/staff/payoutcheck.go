@@ -60,9 +60,9 @@ func checkPayout(v *console.Visit, p *payment.Payment, c *console.Card) {
 	}
 	c.Facts = append(c.Facts, console.F("Customer", console.Text("%v %v", verified, h.words(p.Currency))))
 	if p.Out.AskedBy != "" {
-		c.Unusual = append(c.Unusual, "Staff have asked for it, because the owner cannot reach this money")
+		c.Unusual = append(c.Unusual, "Staff requested this payout because the owner cannot access the money")
 	} else {
-		c.Check(inactive(v, p.Wallet), "The wallet is frozen, or its owner suspended: nothing can be sent", "The wallet is active")
+		c.Check(inactive(v, p.Wallet), "The payout cannot be sent, because the wallet is frozen or its owner is suspended", "The wallet is active")
 	}
 	c.Check(!h.sameAccount, "First payout to this account", "A payout to this account was approved before")
 	if h.largest > 0 {
@@ -84,7 +84,7 @@ func checkSignIns(v *console.Visit, p *payment.Payment, c *console.Card) {
 	firstSeen := map[string]store.Time{}
 	for row := range signIns(v, p, c) {
 		if rows++; rows > mostCompared {
-			c.Check(row.At >= since, "Too many sign-ins and changes of the account within a day to check them all", "")
+			c.Check(row.At >= since, "The customer had too many sign-ins and account changes within a day, so not all were checked", "")
 			break
 		}
 		switch _, program := v.People.From(row.From); row.Action {

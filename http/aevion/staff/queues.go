@@ -38,9 +38,9 @@ func rejection(noun, hint string, r console.Request) console.Ask {
 // whenItCounts ends the question of an act that may need two people.
 func whenItCounts(v *console.Visit) string {
 	if settings.FourEyes.Of(v.View) {
-		return "A second person has to agree."
+		return "A second administrator must approve this."
 	}
-	return "It counts at once."
+	return "This takes effect immediately."
 }
 
 // entryOf leads to the entry of a transaction.

@@ -66,12 +66,12 @@ func (r *refund) sum() string { return console.Sum(r.Amount, r.Currency) }
 func (r *refund) parties() []store.ID { return []store.ID{r.payer.Owner, r.payee.Owner} }
 
 func (r *refund) title(v *console.Visit) string {
-	return "Refund to " + cmp.Or(v.Name(identity.AEVION, r.payee.Owner), "where a deposit came from")
+	return "Refund to " + cmp.Or(v.Name(identity.AEVION, r.payee.Owner), "the source of the deposit")
 }
 
 func (r *refund) way(v *console.Visit) console.HTML {
 	return console.Text("from %v to %v",
-		cmp.Or(v.Person(identity.AEVION, r.payer.Owner), "the merchant"), cmp.Or(v.Person(identity.AEVION, r.payee.Owner), "where it came from"))
+		cmp.Or(v.Person(identity.AEVION, r.payer.Owner), "the merchant"), cmp.Or(v.Person(identity.AEVION, r.payee.Owner), "the source of the deposit"))
 }
 
 // fee is what the payer of the payment gave and its payee did not get.
@@ -82,11 +82,11 @@ func (r *refund) fill(v *console.Visit, c *console.Card) {
 	c.Facts = append(c.Facts, console.F("Payment", console.Text("%v %v", original, v.When(r.paid.At))))
 	before := wallet.RefundedOf(v.View, &r.paid)
 	c.Check(before > 0, console.Text("%v of this payment were refunded before", console.Sum(before, r.Currency)), "Nothing of this payment was refunded before")
-	c.Check(r.left == 0 || r.Amount > r.left, "This much can no longer be refunded", "")
+	c.Check(r.left == 0 || r.Amount > r.left, "The amount is more than is left to refund", "")
 	if r.payer.ID != "" {
 		keeps := wallet.Balance(v.View, r.payer.ID) - r.Amount
-		c.Facts = append(c.Facts, console.F("Paid back by", console.Text("%v, who then has %v", v.Person(identity.AEVION, r.payer.Owner), console.Sum(keeps, r.Currency))))
-		c.Check(keeps < 0, "The balance would fall below zero", "The balance covers it")
+		c.Facts = append(c.Facts, console.F("Paid back by", console.Text("%v, whose balance will be %v", v.Person(identity.AEVION, r.payer.Owner), console.Sum(keeps, r.Currency))))
+		c.Check(keeps < 0, "The balance would fall below zero", "The balance covers the refund")
 	}
 	if r.fee() > 0 {
 		c.Facts = append(c.Facts, console.F("Fee", console.Sum(r.fee(), r.Currency)+", not refunded"))
@@ -102,12 +102,12 @@ func showRefund(v *console.Visit) (console.Content, error) {
 	case !ok:
 		return console.Content{}, console.ErrNotFound
 	case r.left == 0:
-		return console.Content{Headline: "Nothing of this payment can be refunded", Lead: console.Text(
-			"Transfers, charges and deposits by card are refunded, each once. %v", entryOf(r.Transaction, "See the entry"))}, nil
+		return console.Content{Headline: "This payment cannot be refunded", Lead: console.Text(
+			"Only transfers, charges and card deposits can be refunded, and each only once. %v", entryOf(r.Transaction, "See the entry"))}, nil
 	}
 	card := console.Card{
 		ID: "refund", Title: console.Plain(r.title(v)), Asked: console.Plain(whenItCounts(v)), Sum: console.Amount(r.Amount, r.Currency),
-		Note: "Staff refund a payment once, in part or in full.",
+		Note: "Staff can refund a payment only once, in part or in full.",
 	}
 	r.noteWishes(v, &card)
 	if r.fill(v, &card); v.Holds(payAdmins...) {
@@ -123,7 +123,7 @@ func (r *refund) noteWishes(v *console.Visit, c *console.Card) {
 	same := func(order wallet.RefundOrder) bool { return order.Transaction == r.Transaction }
 	for _, w := range console.Wishes(identity.AEVION)(v) {
 		if slices.ContainsFunc(approval.InputOf(w.Act, wallet.IssueRefunds).Rows, same) {
-			c.Unusual = append(c.Unusual, console.Text("%v. %v", console.Link(console.Path("waiting", w.ID), "A refund of this payment waits already"), v.WishAsked(w)))
+			c.Unusual = append(c.Unusual, console.Text("%v. %v", console.Link(console.Path("waiting", w.ID), "A refund of this payment is already pending approval"), v.WishAsked(w)))
 		}
 	}
 }

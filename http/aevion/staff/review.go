@@ -27,7 +27,7 @@ func reviewQueue() console.Queue {
 		Head: func(v *console.Visit, k donation.Campaign) console.Card {
 			return console.Card{
 				Title: console.Text("Campaign “%v”", v.People.Text(k.Texts.Title)), Sum: console.Amount(k.Target, k.Currency),
-				Asked: console.Text("The organizer asked %v. One approval is enough.", v.When(k.CreatedAt)),
+				Asked: console.Text("The organizer submitted this campaign %v. One approval is enough.", v.When(k.CreatedAt)),
 			}
 		},
 	}
@@ -46,7 +46,7 @@ func fillReview(v *console.Visit, k donation.Campaign, c *console.Card) {
 		Request: console.Post(path+"/approve", nil), Refused: "Not published",
 		Done: console.Text("<b>Published the campaign.</b> %v", console.Link(console.Path("campaigns"), "See campaigns")),
 	}, rejection("campaign", "The organizer will read this.", console.Post(path+"/reject", nil))}
-	c.Note = "Nobody can donate until someone decides."
+	c.Note = "Nobody can donate until the campaign is approved."
 }
 
 func checkDisbursement(v *console.Visit, act approval.Act, c *console.Card) {
@@ -60,11 +60,11 @@ func checkDonation(v *console.Visit, act approval.Act, c *console.Card) {
 	in := approval.InputOf(act, donation.RefundDonation)
 	d, k, _ := donation.Receipt(v.View, v.Actor(), in.ID)
 	c.Facts = append(c.Facts, console.F("Donation", console.Text("%v, given %v", console.Mono(d.ID), v.When(d.CreatedAt))))
-	c.Check(d.RefundedAt != 0, "It has been refunded since", "It was not refunded before")
+	c.Check(d.RefundedAt != 0, "The donation has already been refunded", "The donation has not been refunded yet")
 	checkTreasury(&k, d.Amount+d.Match, c)
 }
 
 func checkTreasury(k *donation.Campaign, leaving ledger.Amount, c *console.Card) {
-	c.Facts = append(c.Facts, console.F("Campaign", "Raised "+console.Sum(k.Raised, k.Currency)+", then has "+console.Sum(k.Left()-leaving, k.Currency)))
-	c.Check(leaving > k.Left(), "The campaign no longer has the money", "The campaign has the money")
+	c.Facts = append(c.Facts, console.F("Campaign", "Raised "+console.Sum(k.Raised, k.Currency)+", balance afterwards "+console.Sum(k.Left()-leaving, k.Currency)))
+	c.Check(leaving > k.Left(), "The campaign’s balance no longer covers the amount", "The campaign’s balance covers the amount")
 }

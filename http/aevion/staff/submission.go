@@ -27,7 +27,7 @@ func submissionQueue() console.Queue {
 		Head: func(v *console.Visit, k kyc.Case) console.Card {
 			return console.Card{
 				Title: console.Text("Identity of %v", v.Name(k.Tenant, k.User)),
-				Asked: console.Text("The customer asked %v. One approval is enough.", v.When(k.SubmittedAt)),
+				Asked: console.Text("The customer requested verification %v. One approval is enough.", v.When(k.SubmittedAt)),
 			}
 		},
 	}
@@ -40,13 +40,13 @@ func fillSubmission(v *console.Visit, k kyc.Case, c *console.Card) {
 		console.F("Full name", name), console.F("IIN", number), console.F("Address", v.People.Text(k.Address)),
 		console.F("Customer", console.Text("%v, since %v", v.Person(k.Tenant, k.User), v.Day(u.CreatedAt))),
 	}
-	c.Check(!strings.EqualFold(name, v.People.Text(u.Name)), "The account has another name", "The account has the same name")
+	c.Check(!strings.EqualFold(name, v.People.Text(u.Name)), "The submitted name differs from the account’s name", "The submitted name matches the account’s name")
 	c.Check(!identity.Proved(v.View, u), "The e-mail address is not verified", "")
 	seen := map[string]any{"submittedAt": k.SubmittedAt.String()} // a later submission is not decided on
 	c.Acts = []console.Ask{{
-		Open: "Approve…", Question: console.Text("Verify <b>%v</b> with the IIN %v? The monthly limit of unverified customers ends at once.", name, number),
+		Open: "Approve…", Question: console.Text("Verify <b>%v</b> with the IIN %v? The monthly limit for unverified customers is lifted immediately.", name, number),
 		Fields: []console.Field{console.DocumentEnd}, Button: "Verify customer", Request: decision("kyc", k.User, "verify", seen), Refused: "Not verified",
 		Done: console.Text("<b>Verified</b> %v.", v.Person(k.Tenant, k.User)),
 	}, rejection("submission", "The customer will read this, and may submit again.", decision("kyc", k.User, "reject", seen))}
-	c.Note = "The monthly limit holds until someone decides."
+	c.Note = "The monthly limit for unverified customers applies until you approve."
 }

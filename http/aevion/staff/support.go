@@ -27,11 +27,11 @@ func customerActs(v *console.Visit, u *identity.User) []console.Ask {
 		return []console.Ask{{
 			Open: "Restore…", Question: console.Text("%v can sign in and move money again. Frozen wallets stay frozen.", name),
 			Fields: reason, Button: "Restore the account", Request: console.Post(path+"/restore", nil),
-			Done: console.Text("<b>Restored the account.</b> %v signs in anew.", who), Refused: "Not restored",
+			Done: console.Text("<b>Restored the account.</b> %v can sign in again.", who), Refused: "Not restored",
 		}}
 	}
 	acts := []console.Ask{{
-		Open: "Suspend…", Question: console.Text("All sessions of %v end at once. Until the account is restored, nobody signs in to it and no money goes in or out.", name),
+		Open: "Suspend…", Question: console.Text("All sessions of %v end immediately. Until the account is restored, nobody can sign in to it and no money can go in or out.", name),
 		Fields: reason, Button: "Suspend the account", Request: console.Post(path+"/suspend", nil),
 		Done: "<b>Suspended the account.</b> Its sessions have ended.", Refused: "Not suspended",
 	}}
@@ -39,7 +39,7 @@ func customerActs(v *console.Visit, u *identity.User) []console.Ask {
 		return acts
 	}
 	return append(acts, console.Ask{
-		Open: "Withdraw verification…", Question: console.Text("The limits of unverified customers hold for %v at once. They may submit their identity again.", name),
+		Open: "Withdraw verification…", Question: console.Text("The limits for unverified customers apply to %v immediately. The customer can request verification again.", name),
 		Fields: trailReason, Button: "Withdraw the verification", Request: decision("kyc", u.ID, "reject", nil),
 		Done: "<b>Withdrew the verification.</b>", Refused: "Not withdrawn",
 	})
@@ -70,8 +70,8 @@ func deliveryActs(v *console.Visit, d *outbox.Delivery) []console.Ask {
 		return nil
 	}
 	return []console.Ask{{
-		Open: "Send again…", Question: "The receiver gets the same body with the same event id at once. If that fails, all attempts begin anew.",
+		Open: "Send again…", Question: "The webhook is sent now, with the same body and event id. If that fails, the retry schedule starts again.",
 		Button: "Send the webhook again", Request: decision("webhook-deliveries", d.ID, "retry", nil),
-		Done: "<b>The webhook is sent again.</b>", Refused: "Not sent again",
+		Done: "<b>The webhook is being sent again.</b>", Refused: "Not sent again",
 	}}
 }

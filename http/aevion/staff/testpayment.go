@@ -28,9 +28,9 @@ func OfferTestPayment(v *console.Visit) []console.Ask {
 func payForTest(v *console.Visit) (api.Responder, error) {
 	index, err := sendTestPayment(v)
 	if err != nil {
-		return v.Refused("The test payment has not come through", err), nil
+		return v.Refused("The test payment failed", err), nil
 	}
-	return v.Done(console.Path("ledger", index+1), "<b>Made a test payment.</b> Its request stands below, ready to be copied."), nil
+	return v.Done(console.Path("ledger", index+1), "<b>Made a test payment.</b> You can copy its API request below."), nil
 }
 
 // sendTestPayment returns the index of its chain entry.

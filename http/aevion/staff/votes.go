@@ -16,7 +16,7 @@ func votesIn(status governance.Status) func(*console.Visit) console.Table {
 		proposals, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, governance.Proposal] {
 			return governance.List(v.View, identity.AEVION, governance.Filter{Status: status}, after)
 		})
-		table := console.Table{Empty: "There are none.", Older: older, Columns: []console.Column{
+		table := console.Table{Empty: "There are no such proposals.", Older: older, Columns: []console.Column{
 			console.Main("Proposal"), console.Free("State"), console.Free("End"), console.Numeric("Ballots"),
 		}}
 		for _, p := range proposals {
@@ -46,7 +46,7 @@ func voteState(v *console.Visit, p *governance.Proposal, poll *governance.Poll) 
 	case p.StatusAt(v.Now()) == governance.Closing:
 		return "The ballots are being counted"
 	case !p.QuorumMet(poll):
-		return "No quorum so far"
+		return "Quorum not reached yet"
 	case p.Passing(poll):
 		return "Would pass now"
 	case p.Mode == governance.Ranked:
@@ -65,7 +65,7 @@ func showVote(v *console.Visit) (console.Content, error) {
 		Headline: cmp.Or(v.People.Text(p.Title), string(p.ID)), Lead: console.Text("%v.", voteState(v, &p, &poll)), Acts: voteActs(v, &p, &poll),
 		Aside: console.Facts{
 			console.F("Author", publicPerson(v, p.Author)), console.F("Category", console.Words(p.Category)), console.F("Ballots", turnout(&p, &poll)),
-			console.F("Quorum", console.Number(p.Quorum)+" % of who may vote"), console.F("The winner needs", console.Number(p.Threshold)+" %"),
+			console.F("Quorum", console.Number(p.Quorum)+" % of eligible voters"), console.F("The winner needs", console.Number(p.Threshold)+" %"),
 			console.F("Opened", v.Time(p.Electorate.At)), console.F("End", v.Time(cmp.Or(p.ClosedAt, p.EndsAt))), console.F("Id", console.Mono(p.ID)),
 		},
 	}
@@ -103,15 +103,15 @@ func voteActs(v *console.Visit, p *governance.Proposal, poll *governance.Poll) [
 			ends = v.When(p.EndsAt)
 		}
 		return []console.Ask{{
-			Open: "Open…", Question: console.Text("Everybody who has a confirmed account now can vote. The vote ends %v.", ends),
+			Open: "Open…", Question: console.Text("Everybody who has a confirmed account at this moment can vote. Voting ends %v.", ends),
 			Button: "Open the vote", Request: console.Post(path+"/open", nil), Done: "<b>Opened the vote.</b>", Refused: "Not opened",
 		}, {
-			Open: "Withdraw…", Question: "Nobody will vote on this draft, and its text is no longer shown.", Grave: true,
+			Open: "Withdraw…", Question: "The draft is closed without a vote, and its text is no longer shown.", Grave: true,
 			Button: "Withdraw the draft", Request: console.Post(path+"/close", nil), Done: "<b>Closed the proposal.</b>", Refused: "Not withdrawn",
 		}}
 	case governance.Open:
 		return []console.Ask{{
-			Open: "End now…", Question: console.Text("%v have voted. %v. The ballots that are in decide for good.", turnout(p, poll), voteState(v, p, poll)), Grave: true,
+			Open: "End now…", Question: console.Text("%v have voted. %v. If you end the vote now, the ballots cast so far decide it. This cannot be undone.", turnout(p, poll), voteState(v, p, poll)), Grave: true,
 			Button: "End the vote", Request: console.Post(path+"/close", nil), Done: "<b>Ended the vote.</b>", Refused: "Not ended",
 		}}
 	}

@@ -60,7 +60,7 @@ func checkPaid(v *console.Visit, act approval.Act, c *console.Card) {
 	p, _ := payment.Get(v.View, identity.AEVION, in.ID)
 	c.Facts = append(c.Facts, payoutFacts(v, &p)...)
 	v.CheckLine(p.Tenant, console.Line{External: in.External, Debit: true, Amount: p.Amount, Currency: p.Currency}, c)
-	c.Check(p.Out.Batch == 0, "No file has taken it to the bank", console.Text("File %v has taken it to the bank", p.Out.Batch))
+	c.Check(p.Out.Batch == 0, "The payout is not in any payout file", console.Text("The payout is in payout file %v for the bank", p.Out.Batch))
 	if v.IsScreened(&p) && p.Unpaid(v.View, in.External) {
 		v.AwaitScreening(c, p.Owner, c.Acts...)
 	}
