@@ -12,8 +12,8 @@ func sdkPage() console.Page {
 
 func showSDK(v *console.Visit) (console.Content, error) {
 	blocks := []console.Block{
-		console.Code{Label: "Write the package, and install it in your project", Text: "coffer client aevion coffer-aevion | sh"},
-		console.Code{Label: "Six first calls, which the package has as quickstart.mjs", Text: sdk.Quickstart},
+		console.Code{Label: "Generate the package, then install it in your project", Text: "coffer client aevion coffer-aevion | sh"},
+		console.Code{Label: "Six example calls, included in the package as quickstart.mjs", Text: sdk.Quickstart},
 		console.Titled("The client and webhooks", sdkBasics()),
 	}
 	summaries := v.RouteSummaries("aevion")
@@ -28,7 +28,7 @@ func showSDK(v *console.Visit) (console.Content, error) {
 	}
 	return console.Content{
 		Headline: "A TypeScript client that retries without paying twice",
-		Lead:     console.Text("Calls return promises. Bodies, queries and results are those of the %v.", console.Link("/docs", "API reference")),
+		Lead:     console.Text("Calls return promises. For request bodies, query parameters and results, see the %v.", console.Link("/docs", "API reference")),
 		Blocks:   blocks,
 	}, nil
 }
@@ -36,14 +36,14 @@ func showSDK(v *console.Visit) (console.Content, error) {
 func sdkBasics() console.Table {
 	table := console.Table{Columns: []console.Column{console.Main("Name"), console.Free("What it does")}}
 	for _, row := range [][2]string{
-		{"new FintechClient(config)", "Takes baseUrl, and optionally token, serviceKey, fetch and timeoutMs. A call has 10,000 ms by default."},
+		{"new FintechClient(config)", "Takes baseUrl, and optionally token, serviceKey, fetch and timeoutMs. The default timeout is 10,000 ms."},
 		{"withToken(token)", "Returns a client with another token."},
-		{"request(method, path, body?)", "Calls any other route, such as /api/auth/login. It repeats a lost write only where that is safe."},
+		{"request(method, path, body?)", "Calls any other route, such as /api/auth/login. If a write gets no response, it is retried only where that is safe."},
 		{"Options", "The last argument of every call, with idempotencyKey, dryRun and signal."},
 		{"SDKError", "Has status, code and body. After the code outcome_unknown, repeat the call with the error's idempotencyKey."},
-		{"verifyWebhook(delivery)", "Takes signature, timestamp, rawBody and secret, and optionally previousSecrets and toleranceSec. Check its ok."},
+		{"verifyWebhook(delivery)", "Takes signature, timestamp, rawBody and secret, and optionally previousSecrets and toleranceSec. Check the ok field of the result."},
 		{"signWebhookPayload(payload)", "Takes body and secret, and returns signature, timestamp and signedPayload."},
-		{"aevionWebhookHeaders(payload)", "Takes the same, and returns the headers that sign a delivery."},
+		{"aevionWebhookHeaders(payload)", "Takes body and secret, and returns the signature headers of a webhook delivery."},
 	} {
 		table.Add(console.Mono(row[0]), row[1])
 	}

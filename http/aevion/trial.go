@@ -52,7 +52,7 @@ var wallets = slices.Concat(walletOf(payer, "WALLET"), walletOf(payee, "TILL"))
 
 var authWalk = api.Walk{Module: "auth", Health: "/api/auth/health", Locked: "/api/auth/me", Checks: []api.Check{
 	{Step: api.Step{Say: "read the profile", Method: "GET", Path: "/api/auth/me", As: payer, Keep: "SELF", Member: "user.id"}},
-	{Want: "sub=$SELF", Step: api.Step{Say: "prove the session", Method: "GET", Path: "/api/auth/whoami-strict", As: payer}},
+	{Want: "sub=$SELF", Step: api.Step{Say: "check that the session is valid", Method: "GET", Path: "/api/auth/whoami-strict", As: payer}},
 }}
 
 const payment = `{"fromWalletId":"$WALLET","toWalletId":"$TILL","amountKzt":1,"memo":"smoke test"}`
@@ -60,34 +60,34 @@ const payment = `{"fromWalletId":"$WALLET","toWalletId":"$TILL","amountKzt":1,"m
 var moneyWalk = api.Walk{Module: "qpaynet", Health: "/api/qpaynet/health", Locked: "/api/qpaynet/wallets", Checks: append(slices.Clip(wallets), []api.Check{
 	{Step: api.Step{Say: "transfer", Method: "POST", Path: "/api/qpaynet/transfer", As: payer, Key: "smoke-$RUN",
 		Body: payment, Keep: "TRANSFER", Member: "transactionId"}},
-	{Want: "transactionId=$TRANSFER", Step: api.Step{Say: "repeat it under the same key: nothing moves twice", Method: "POST",
+	{Want: "transactionId=$TRANSFER", Step: api.Step{Say: "repeat the request with the same idempotency key", Method: "POST",
 		Path: "/api/qpaynet/transfer", As: payer, Key: "smoke-$RUN", Body: payment}},
-	{Step: api.Step{Say: "send it back", Method: "POST", Path: "/api/qpaynet/transfer", As: payee,
+	{Step: api.Step{Say: "send the money back", Method: "POST", Path: "/api/qpaynet/transfer", As: payee,
 		Body: `{"fromWalletId":"$TILL","toWalletId":"$WALLET","amountKzt":1,"memo":"smoke test"}`}},
-	{Want: "walletId=$WALLET", Step: api.Step{Say: "find it in the history", Method: "GET", Path: "/api/qpaynet/transactions/$TRANSFER", As: payer,
+	{Want: "walletId=$WALLET", Step: api.Step{Say: "find the transfer in the history", Method: "GET", Path: "/api/qpaynet/transactions/$TRANSFER", As: payer,
 		Keep: "ENTRY", Member: "ledgerEntryId"}},
-	{Want: "integrity=ok", Step: api.Step{Say: "find it on the chain", Method: "GET", Path: "/api/veilnetx-ledger/entries/$ENTRY", As: payer}},
+	{Want: "integrity=ok", Step: api.Step{Say: "find the transfer in the hash chain", Method: "GET", Path: "/api/veilnetx-ledger/entries/$ENTRY", As: payer}},
 }...)}
 
 var chainWalk = api.Walk{Module: "veilnetx-ledger", Health: "/api/veilnetx-ledger/health", Checks: []api.Check{
-	{Step: api.Step{Say: "read the head", Method: "GET", Path: "/api/veilnetx-ledger/chain/head", Keep: "HEIGHT", Member: "height"}},
+	{Step: api.Step{Say: "read the head of the hash chain", Method: "GET", Path: "/api/veilnetx-ledger/chain/head", Keep: "HEIGHT", Member: "height"}},
 	{Want: "valid=true", Step: api.Step{Say: "verify the chain", Method: "GET", Path: "/api/veilnetx-ledger/chain/verify"}},
-	{Fresh: true, Declined: "only staff append entries", Step: api.Step{Say: "append an entry", Method: "POST", Path: "/api/veilnetx-ledger/entries", As: payer,
+	{Fresh: true, Declined: "only staff can append entries", Step: api.Step{Say: "append an entry", Method: "POST", Path: "/api/veilnetx-ledger/entries", As: payer,
 		Body: `{"module":"external","kind":"transfer","fromIdentifier":"smoke","amountCents":1}`, Keep: "NOTE", Member: "id"}},
 	{Fresh: true, Want: "integrity=ok", Step: api.Step{Say: "read it", Method: "GET", Path: "/api/veilnetx-ledger/entries/$NOTE", As: payer}},
 }}
 
 var scoreWalk = api.Walk{Module: "ztide", Health: "/api/ztide/health", Locked: "/api/ztide/me", Checks: []api.Check{
 	{Unless: wire.ErrPrivate.Code, Step: api.Step{Say: "read the leaderboard", Method: "GET", Path: "/api/ztide/leaderboard?limit=1"}},
-	{Step: api.Step{Say: "read the own score", Method: "GET", Path: "/api/ztide/me", As: payer, Keep: "USER", Member: "userId"}},
-	{Want: "userId=$USER", Unless: wire.ErrPrivate.Code, Step: api.Step{Say: "read it as others do", Method: "GET", Path: "/api/ztide/rank/$USER"}},
+	{Step: api.Step{Say: "read your own score", Method: "GET", Path: "/api/ztide/me", As: payer, Keep: "USER", Member: "userId"}},
+	{Want: "userId=$USER", Unless: wire.ErrPrivate.Code, Step: api.Step{Say: "read your public score", Method: "GET", Path: "/api/ztide/rank/$USER"}},
 }}
 
 var maskWalk = api.Walk{Module: "qmaskcard", Health: "/api/qmaskcard/health", Locked: "/api/qmaskcard/masks", Checks: append(slices.Clip(wallets), []api.Check{
 	{Step: api.Step{Say: "issue a mask for an hour", Method: "POST", Path: "/api/qmaskcard/masks", As: payer,
 		Body: `{"label":"smoke test","kind":"recurring","currency":"KZT","spendLimitCents":100,"ttlHours":1,"walletId":"$WALLET"}`,
 		Keep: "MASK", Member: "id"}},
-	{Step: api.Step{Say: "find its number", Method: "GET", Path: "/api/qmaskcard/masks?limit=1", As: payer, Keep: "MASK_PAN", Member: "masks.0.virtualPan"}},
+	{Step: api.Step{Say: "find the mask's number", Method: "GET", Path: "/api/qmaskcard/masks?limit=1", As: payer, Keep: "MASK_PAN", Member: "masks.0.virtualPan"}},
 	{Want: "status=authorized", Step: api.Step{Say: "charge it", Method: "POST", Path: "/api/qmaskcard/charges", As: payee,
 		Body: `{"virtualPan":"$MASK_PAN","amountCents":1,"currency":"KZT","merchantName":"smoke test"}`, Keep: "CHARGE", Member: "id"}},
 	{Want: "ok=true", Step: api.Step{Say: "refund the charge", Method: "POST", Path: "/api/qmaskcard/charges/$CHARGE/refund", As: payee}},

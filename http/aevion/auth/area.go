@@ -36,13 +36,13 @@ func New(s api.Services, tokens *auth.Tokens) api.Area {
 }
 
 var codes = api.Codes{
-	"email_already_exists": {Status: http.StatusConflict, Message: "An account with this e-mail exists already."},
+	"email_already_exists": {Status: http.StatusConflict, Message: "An account with this e-mail address already exists. Sign in, or reset the password."},
 	"invalid_credentials":  {Status: http.StatusUnauthorized, Message: "E-mail or password is wrong."},
-	"code_required":        {Status: http.StatusUnauthorized, Code: api.CodeWeakSession, Message: "Send a code of the second factor that was not used yet."},
-	"second_factor_active": {Status: http.StatusConflict, Message: "There is a second factor already; remove it first."},
-	"wrong_code":           {Status: http.StatusBadRequest, Code: api.CodeValidation, Message: "The request is not valid."},
-	"wrong_token":          {Status: http.StatusBadRequest, Code: api.CodeValidation, Message: "The request is not valid."},
+	"code_required":        {Status: http.StatusUnauthorized, Code: api.CodeWeakSession, Message: "Send a new code from your authenticator app, or a recovery code. Each code works only once."},
+	"second_factor_active": {Status: http.StatusConflict, Message: "The account already has a second factor. Remove it before you add another."},
+	"wrong_code":           {Status: http.StatusBadRequest, Code: api.CodeValidation, Message: "The code is not valid. Send the current code from your authenticator app."},
+	"wrong_token":          {Status: http.StatusBadRequest, Code: api.CodeValidation, Message: "The token is wrong, already used or expired. Request a new link."},
 	"account_suspended":    {Status: http.StatusForbidden, Message: "The account is suspended; contact support."},
-	"registration_closed":  {Status: http.StatusForbidden, Message: "This service opens no accounts on request."},
-	"session_not_found":    {Status: http.StatusNotFound, Code: "not_found", Message: "There is no such open session."},
+	"registration_closed":  {Status: http.StatusForbidden, Message: "Registration is closed. Ask an administrator for an account."},
+	"session_not_found":    {Status: http.StatusNotFound, Code: "not_found", Message: "This session does not exist or has already ended."},
 }

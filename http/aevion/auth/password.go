@@ -89,7 +89,7 @@ func (a *Area) reset(c *api.Call, in resetRequest) (resetResponse, error) {
 // tokenProblem names the member that holds a wrong token.
 func tokenProblem(err error) error {
 	if identity.ErrWrongToken.Is(err) {
-		return api.Invalid("token", "must be that of a link which was not used yet and holds still")
+		return api.Invalid("token", "must come from a link that is unused and has not expired")
 	}
 	return err
 }

@@ -35,7 +35,7 @@ var views = []view{
 	{Name: "campaign", Title: "Campaign", Opens: true, patterns: []string{"/qgood/{id}", "/qgood/{id}/thanks/{donation}"}},
 	{Name: "campaigns", Title: "Campaigns", patterns: []string{"/qgood"}},
 	{Name: "dashboard", Title: "Your money", Opens: true, patterns: []string{"/dashboard"}},
-	{Name: "verify", Title: "Confirm your address", patterns: []string{"/auth/verify"}},
+	{Name: "verify", Title: "Confirm your e-mail address", patterns: []string{"/auth/verify"}},
 	{Name: "reset", Title: "Choose a new password", patterns: []string{"/auth/reset"}},
 }
 

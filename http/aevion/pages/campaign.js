@@ -16,7 +16,7 @@ const {ok, error, message, campaign, donations} = await call('GET', path);
 if (ok) {
   show();
 } else if (error === 'campaign_not_found') {
-  say('There is no such campaign', 'Look whether you have the whole link.');
+  say('There is no such campaign', 'Check that the link is complete.');
 } else {
   say('The campaign cannot be shown now', message);
   offer({'Try again': () => location.reload()});
@@ -69,9 +69,9 @@ async function give() {
     if (answer.ok) {
       location.assign(`${page}/thanks/${answer.donationId}`);
     } else if (answer.error === 'no_answer' || answer.error === 'outcome_unknown') {
-      warn('The answer got lost on its way', 'Press the button once more. You cannot give twice.');
+      warn('The server did not respond', 'Press the button again. You will not be charged twice.');
     } else {
-      explain('Nothing was given', answer, wallet.id, currency);
+      explain('The donation was not made', answer, wallet.id, currency);
     }
   });
 }
@@ -92,7 +92,7 @@ async function receipt() {
     ['Donation', element('code', answer.donationId)],
     ['Transaction', element('code', answer.transactionId)],
     ['Entry', element('code', ledger.entryId)],
-    ['Its hash', element('code', ledger.entryHash)],
+    ['Entry hash', element('code', ledger.entryHash)],
   ]);
   offer({Print: () => print(), 'The campaign': page});
 }

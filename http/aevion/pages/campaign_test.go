@@ -77,7 +77,7 @@ func TestACampaignInYenHasNoCentsAndGuessesNoAmount(t *testing.T) {
 	r.SignsIn(ann)
 	r.Writes("Amount", "2,500")
 	r.Presses("Give")
-	r.Reads("Nothing was given", "The amount is ambiguous: write 2500 if you mean thousands.")
+	r.Reads("The donation was not made", "The amount is ambiguous: write 2500 if you mean thousands.")
 	r.Open(b.URL + "/qgood/" + id)
 	r.Presses("Give to this campaign")
 	r.Writes("Amount", "2500")

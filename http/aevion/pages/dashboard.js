@@ -6,7 +6,7 @@ import {call, signIn} from './session.js';
 const cardsInForce = new Set(); // of ids
 const paymentNames = {
   deposit: 'Top-up', withdraw: 'Withdrawal', transfer_in: 'Received', transfer_out: 'Sent', refund: 'Refund', payout: 'Payout',
-  payout_reversal: 'Payout given back', mask_charge: 'Card payment', mask_credit: 'Card payment received',
+  payout_reversal: 'Payout returned', mask_charge: 'Card payment', mask_credit: 'Card payment received',
 };
 
 say('Your money', 'Sign in to see your balances, cards and payments.');
@@ -16,7 +16,7 @@ await showAll();
 
 async function showAll() {
   cardsInForce.clear();
-  await show('masks', '/api/qmaskcard/masks', 'masks', maskRow, 'You have no virtual card in force.');
+  await show('masks', '/api/qmaskcard/masks', 'masks', maskRow, 'You have no active virtual card.');
   await Promise.all([
     show('wallets', '/api/qpaynet/wallets', 'wallets', walletRow, 'You have no wallet yet.'),
     show('charges', '/api/qmaskcard/charges', 'charges', chargeRow, 'No card has been charged.'),
@@ -91,7 +91,7 @@ function chargeRow(charge) {
   const choices = {'Report the charge': () => report(charge, false)};
   const mayBeInForce = cardsInForce.has(charge.maskId) || find('masks').querySelector(':scope > button'); // on a further page
   if (mayBeInForce) choices['Report it and revoke the card'] = () => report(charge, true);
-  askFirst(row, 'This was not me', `${merchant}, ${sum}`, 'The bank learns that this charge was fraud. A report gives no money back by itself.', choices);
+  askFirst(row, 'This was not me', `${merchant}, ${sum}`, 'This reports the charge to the bank as fraud. A report alone does not refund the money.', choices);
   return row;
 }
 
@@ -127,7 +127,7 @@ function isRevoked(answer) {
 async function report(charge, revokes) {
   const revoked = revokes && await call('POST', `/api/qmaskcard/masks/${charge.maskId}/revoke`);
   const reported = await call('POST', `/api/qmaskcard/charges/${charge.id}/report`);
-  const refund = 'Ask the merchant or the bank to give the money back.';
+  const refund = 'Ask the merchant or the bank for a refund.';
   if (revokes && !isRevoked(revoked)) refuse('The card is not revoked', revoked);
   else if (!reported.ok) refuse(revokes ? 'The card is revoked, but the charge is not reported' : 'The charge is not reported', reported);
   else tell(revokes ? 'The charge is reported, and the card is revoked' : 'The charge is reported', refund);

@@ -27,13 +27,13 @@ func TestACustomerReportsAChargeAndStaffDismissTheReport(t *testing.T) {
 	r.Presses("More payments")
 	r.Reads("Top-up")
 	r.Presses("This was not me")
-	r.Reads("A report gives no money back by itself")
+	r.Reads("A report alone does not refund the money")
 	r.Looks("dashboard")
 	r.Presses("Report it and revoke the card")
 	r.Reads("The charge is reported, and the card is revoked", "You have reported it", "8,755.44 KZT")
 	r.Presses("Revoke")
 	r.Presses("Yes, revoke it")
-	r.Reads("The card is revoked", "You have no virtual card in force")
+	r.Reads("The card is revoked", "You have no active virtual card")
 	r.Looks("dashboard-reported")
 
 	b.Enters(dana).Get("/console").Follows("Fraud reports").Reads("1,234.56 KZT").

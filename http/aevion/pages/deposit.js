@@ -8,7 +8,7 @@ const back = sessionStorage.getItem('back'); // to what needed money
 const onwards = back ? {[`Back to the ${back.startsWith('/qgood') ? 'campaign' : 'payment request'}`]: back} : {};
 
 if (id) {
-  say('Top-up', 'Sign in to see what became of it.');
+  say('Top-up', 'Sign in to see the status of your top-up.');
   await signIn();
   await follow(1000);
 } else {
@@ -24,11 +24,11 @@ async function follow(pause) {
     say(`${amount} are in your wallet`);
     offer({...onwards, Receipt: `/qpaynet/receipts/${checkout.transactionId}`});
   } else if (checkout.status === 'open' && checkout.provider === 'stub') {
-    say(`Top up ${amount}`, 'This is a test installation: the money is invented.');
+    say(`Top up ${amount}`, 'This is a test installation: no real money moves.');
     offer({[`Pay ${amount}`]: pay});
   } else if (checkout.status === 'open' && checkout.bank) {
     const {name, iban, bic, reference} = checkout.bank;
-    say(`Transfer ${amount} from your bank`, 'The reference has to stand on the transfer. It takes up to 3 working days.');
+    say(`Transfer ${amount} from your bank`, 'Include the reference in your bank transfer. The transfer takes up to 3 working days.');
     list('facts', [['To', name], ['IBAN', iban], ['BIC', bic], ['Reference', element('b', reference)]]);
   } else if (checkout.status === 'open') {
     say(`${amount} are on their way`, 'This takes a few seconds. You can close this page: nothing gets lost.');
@@ -37,7 +37,7 @@ async function follow(pause) {
     say(`${amount} were not paid in time`, 'If the money still comes, it is credited.');
     if (back) offer(onwards);
   } else if (checkout.status === 'reversed') {
-    say(`${amount} were taken back`, 'The provider of the payment has returned them.');
+    say(`${amount} were taken back`, 'The payment provider has reversed this top-up.');
   } else if (checkout.error === 'checkout_not_found') {
     say('You have no such top-up', 'It may belong to another account. Sign out and use that one.');
   } else {

@@ -50,7 +50,7 @@ function show() {
     ['Wallet', element('code', receipt.walletId)],
     ['Transaction', element('code', receipt.transactionId)],
     ['Entry', element('code', ledger.entryId)],
-    ['Its hash', element('code', ledger.entryHash)],
+    ['Entry hash', element('code', ledger.entryHash)],
   ]);
   offer({Print: () => print()});
 }

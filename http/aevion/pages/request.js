@@ -16,7 +16,7 @@ const key = crypto.getRandomValues(new Uint32Array(4)).join('-'); // one payment
 if (request.ok) {
   list('facts', [
     ['For', request.memo],
-    ['Asked on', when(request.createdAt)],
+    ['Requested on', when(request.createdAt)],
     ['Paid on', when(request.paidAt)],
     ['Open until', !request.paidAt && when(request.expiresAt)],
   ]);
@@ -29,11 +29,11 @@ if (request.status === 'pending') {
 } else if (request.status === 'paid') {
   say(`${payee} has received ${asked}`, 'This request is paid. There is nothing left to do.');
 } else if (request.status === 'expired') {
-  say(`${payee} asked for ${asked}`, `The time to pay is over. If you still want to, ask ${payee} for a new link.`);
+  say(`${payee} asked for ${asked}`, `This request has expired. If you still want to pay, ask ${payee} for a new link.`);
 } else if (request.status === 'cancelled') {
   say(`${payee} has cancelled this request`, `It was for ${asked}. There is nothing left to do.`);
 } else if (request.error === 'request_not_found') {
-  say('There is no such payment request', 'Look whether you have the whole link, or ask for a new one.');
+  say('There is no such payment request', 'Check that the link is complete, or ask for a new one.');
 } else {
   say('The request cannot be shown now', request.message);
   offer({'Try again': () => location.reload()});
@@ -76,7 +76,7 @@ async function pay() {
   if (answer.ok) {
     location.assign(`/qpaynet/receipts/${answer.transactionId}`);
   } else if (answer.error === 'no_answer' || answer.error === 'outcome_unknown') {
-    warn('The answer got lost on its way', 'Press the button once more. You cannot pay twice.');
+    warn('The server did not respond', 'Press the button again. You will not be charged twice.');
   } else {
     explain('This wallet cannot pay', answer, from.value, currency);
   }

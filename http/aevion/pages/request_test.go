@@ -80,7 +80,7 @@ func TestARequestSaysWhyItCannotBePaid(t *testing.T) {
 	r.Reads("This wallet cannot pay", "cannot_pay_own_request")
 	b.Clock.Advance(time.Hour)
 	r.Open(late)
-	r.Reads("bob asked for 5,000.00 KZT", "The time to pay is over")
+	r.Reads("bob asked for 5,000.00 KZT", "This request has expired")
 }
 
 func TestAStrangerOpensAnAccountTopsUpAndPays(t *testing.T) {
@@ -96,7 +96,7 @@ func TestAStrangerOpensAnAccountTopsUpAndPays(t *testing.T) {
 	r.Presses("Open an account")
 	r.Presses("Open a KZT wallet")
 	r.Presses("Top up 5,005.00 KZT")
-	r.Reads("Top up 5,005.00 KZT", "the money is invented")
+	r.Reads("Top up 5,005.00 KZT", "no real money moves")
 	r.Fits("deposit")
 	r.Presses("Pay 5,005.00 KZT")
 	r.Reads("5,005.00 KZT are in your wallet")

@@ -25,7 +25,7 @@ async function change() {
     say('Your password is changed', 'You are signed out everywhere. Sign in with the new one.');
   } else if (answer.field === 'token') {
     form.hidden = true;
-    say('This link does not work any more', 'It holds for an hour, and for one new password.');
+    say('This link does not work any more', 'A reset link is valid for one hour and works only once.');
     offer({'Send a new one': () => sendReset(email)});
   } else if (answer.error !== 'second_factor_required' || !askCode()) {
     refuse('Your password is not changed', answer);

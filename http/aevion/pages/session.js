@@ -13,7 +13,7 @@ export async function call(method, path, body, key) {
     response = await fetch(path, {method, headers, body: body && JSON.stringify(body), cache: 'no-store'});
     answer = await response.json();
   } catch {
-    return {ok: false, error: 'no_answer', message: 'There is no answer. Look at your connection and try again.'};
+    return {ok: false, error: 'no_answer', message: 'The server did not respond. Check your connection and try again.'};
   }
   if (answer.error === 'auth_required') {
     keep(null);

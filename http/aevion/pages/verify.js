@@ -4,14 +4,14 @@ import {offer, refuse, say, secrets, tell} from './page.js';
 import {call, signIn} from './session.js';
 
 const {token} = secrets();
-say('Confirm your address', 'Sign in to show that the account is yours.');
+say('Confirm your e-mail address', 'Sign in to show that the account is yours.');
 await signIn();
 const answer = await call('POST', '/api/auth/email/verify/complete', {token: token ?? ''});
 if (answer.ok) {
   history.replaceState(null, '');
   say('Your address is confirmed', 'You can close this page.');
 } else if (answer.error === 'validation_failed') {
-  say('This link does not work any more', 'It holds for 24 hours, and for the account that it was sent to.');
+  say('This link does not work any more', 'The link is valid for 24 hours, and only for the account that it was sent to.');
   offer({'Send a new one': sendAgain});
 } else {
   say('The address is not confirmed yet', answer.message);

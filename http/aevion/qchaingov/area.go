@@ -42,21 +42,21 @@ func New(s api.Services) api.Area {
 }
 
 var codes = api.Codes{
-	api.CodeForbidden:          {Status: http.StatusForbidden, Code: "admin_only", Message: "This needs an administrator of QChainGov."},
-	"second_person_required":   {Status: http.StatusForbidden, Message: "Nobody decides on a proposal of their own."},
-	"invalid_category":         {Status: http.StatusBadRequest, Message: "This category is not known."},
-	"invalid_voteMode":         {Status: http.StatusBadRequest, Message: "This way to vote is not known."},
-	"invalid_options":          {Status: http.StatusBadRequest, Message: "Give 2 to 10 different options of at most 80 characters; yes-no-abstain has its own."},
+	api.CodeForbidden:          {Status: http.StatusForbidden, Code: "admin_only", Message: "Only a QChainGov administrator can do this."},
+	"second_person_required":   {Status: http.StatusForbidden, Message: "You cannot decide on your own proposal. Ask another administrator."},
+	"invalid_category":         {Status: http.StatusBadRequest, Message: "The category is not one of the proposal categories."},
+	"invalid_voteMode":         {Status: http.StatusBadRequest, Message: "voteMode must be yes-no-abstain, ranked-choice or weighted."},
+	"invalid_options":          {Status: http.StatusBadRequest, Message: "Send 2 to 10 different options of at most 80 characters each. With voteMode yes-no-abstain, send no options."},
 	"proposal_not_found":       {Status: http.StatusNotFound, Message: "There is no such proposal."},
-	"draft_proposal_not_found": {Status: http.StatusNotFound, Message: "There is no such draft."},
-	"open_proposal_not_found":  {Status: http.StatusNotFound, Message: "There is no such proposal that could be closed."},
-	"voting_not_open":          {Status: http.StatusBadRequest, Message: "Nobody can vote on this proposal now."},
-	"not_eligible":             {Status: http.StatusForbidden, Message: "Only accounts may vote that had a verified address when the vote was opened."},
-	"invalid_choice":           {Status: http.StatusBadRequest, Message: "This is no option of the proposal."},
-	"invalid_ballot":           {Status: http.StatusUnprocessableEntity, Message: "This is no ballot for this way to vote."},
+	"draft_proposal_not_found": {Status: http.StatusNotFound, Message: "No draft proposal has this id."},
+	"open_proposal_not_found":  {Status: http.StatusNotFound, Message: "The proposal does not exist or can no longer be closed."},
+	"voting_not_open":          {Status: http.StatusBadRequest, Message: "Voting on this proposal has not started or has already ended."},
+	"not_eligible":             {Status: http.StatusForbidden, Message: "You cannot vote on this proposal, because your account had no verified e-mail address when voting opened."},
+	"invalid_choice":           {Status: http.StatusBadRequest, Message: "The choice is not one of the proposal's options."},
+	"invalid_ballot":           {Status: http.StatusUnprocessableEntity, Message: "The ballot does not fit the proposal's voteMode. Send choice for yes-no-abstain, ranking for ranked-choice, or allocations for weighted."},
 	"rationale_too_long":       {Status: http.StatusBadRequest, Message: "The reason is longer than 1,000 characters."},
-	"ledger_not_founded":       {Status: http.StatusServiceUnavailable, Code: "unavailable", Message: "The ledger is not founded yet."},
-	"already_voted":            {Status: http.StatusConflict, Message: "You have voted on this proposal."},
+	"ledger_not_founded":       {Status: http.StatusServiceUnavailable, Code: "unavailable", Message: "The ledger is not initialized yet. Try again later."},
+	"already_voted":            {Status: http.StatusConflict, Message: "You have already voted on this proposal."},
 }
 
 // user is the id of whoever asks.

@@ -87,7 +87,7 @@ func (r *proposeRequest) Check() *api.Violation {
 		ok = ok && option != "" && utf8.RuneCountInString(option) <= 80 && !slices.Contains(r.Options[:i], option)
 	}
 	if !ok {
-		return &api.Violation{Field: "options", Reason: "must be 2 to 10 different texts, or none for yes-no-abstain", Code: "invalid_options"}
+		return &api.Violation{Field: "options", Reason: "must be 2 to 10 different strings, or left out for yes-no-abstain", Code: "invalid_options"}
 	}
 	return cmp.Or(takeOtherName(&r.Quorum, r.QuorumPercent, "quorum", "quorumPercent"),
 		takeOtherName(&r.Threshold, r.PassThreshold, "threshold", "passThreshold"))

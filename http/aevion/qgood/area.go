@@ -51,13 +51,13 @@ func New(s api.Services) api.Area {
 }
 
 var codes = api.Codes{
-	api.CodeForbidden:                {Status: http.StatusForbidden, Code: "admin_only", Message: "This needs an administrator of QGood."},
-	"invalid_category":               {Status: http.StatusBadRequest, Message: "This category is not known."},
-	"pending_campaign_not_found":     {Status: http.StatusNotFound, Message: "There is no such campaign that waits for a decision."},
-	"campaign_not_active":            {Status: http.StatusBadRequest, Message: "The campaign takes no donations."},
-	"wallet_required":                {Status: http.StatusUnprocessableEntity, Message: "You have no wallet in the currency of the campaign."},
-	"active_pool_not_found":          {Status: http.StatusNotFound, Message: "There is no such active pool."},
-	"paused_pool_not_found_or_empty": {Status: http.StatusNotFound, Message: "There is no such paused pool."},
+	api.CodeForbidden:                {Status: http.StatusForbidden, Code: "admin_only", Message: "Only a QGood administrator can do this."},
+	"invalid_category":               {Status: http.StatusBadRequest, Message: "The category is not one of the campaign categories."},
+	"pending_campaign_not_found":     {Status: http.StatusNotFound, Message: "The campaign does not exist or is no longer pending approval."},
+	"campaign_not_active":            {Status: http.StatusBadRequest, Message: "The campaign is not active, so it does not accept donations."},
+	"wallet_required":                {Status: http.StatusUnprocessableEntity, Message: "You have no wallet in the campaign's currency. Open one before you donate."},
+	"active_pool_not_found":          {Status: http.StatusNotFound, Message: "The matching pool does not exist or is not active."},
+	"paused_pool_not_found_or_empty": {Status: http.StatusNotFound, Message: "The matching pool does not exist, is not paused, or has no money left."},
 }
 
 // user is the id of whoever asks.

@@ -18,7 +18,7 @@ func (a *Area) reportRoutes() []api.Route {
 			Description: "By the owner of the mask, within 120 days. It moves no money and leaves the mask in force. A repeat returns the first report.",
 			Auth:        api.Bearer, Version: risk.Since, NotFound: mask.ErrNoCharge,
 			Rejections: fsm.Rejections{identity.ErrAuthRequired, mask.ErrNoCharge, mask.ErrTooOld, mask.ErrTooManyReports},
-			Words:      api.Codes{mask.ErrNoCharge.Code: {Status: http.StatusNotFound, Message: "None of your masks has such a charge."}},
+			Words:      api.Codes{mask.ErrNoCharge.Code: {Status: http.StatusNotFound, Message: "None of your masks (virtual cards) has a charge with this id."}},
 		}),
 		api.Post("/charges/{id}/report/dismiss", a.dismissReport, api.Spec{
 			Summary:     "Dismiss a report of fraud",

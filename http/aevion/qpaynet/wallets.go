@@ -180,7 +180,7 @@ func (r *updateRequest) Check() *api.Violation {
 		return &api.Violation{Field: "name", Reason: "must have 1 to 80 characters", Code: "name_required_max_80"}
 	}
 	if !r.Name.Set && !r.Metadata.Set && r.MerchantCharges == "" && r.AllowedMerchants == nil {
-		return &api.Violation{Field: "body", Reason: "names nothing to change", Code: "no_fields_to_update"}
+		return &api.Violation{Field: "body", Reason: "must have at least one field to update", Code: "no_fields_to_update"}
 	}
 	return nil
 }

@@ -200,7 +200,7 @@ type changeRequest struct {
 // Check wants something to change.
 func (r *changeRequest) Check() *api.Violation {
 	if r.URL == "" && len(r.Events) == 0 && r.Secret == "" {
-		return &api.Violation{Field: "body", Reason: "names nothing to change", Code: "no_fields_to_update"}
+		return &api.Violation{Field: "body", Reason: "must have at least one field to update", Code: "no_fields_to_update"}
 	}
 	if r.URL == "" {
 		return nil

@@ -35,14 +35,14 @@ func New(s api.Services) []api.Area {
 
 var codes = api.Codes{
 	"entry_not_found":    {Status: http.StatusNotFound, Message: "There is no such entry."},
-	api.CodeForbidden:    {Status: http.StatusForbidden, Code: "not_admin", Message: "This needs an administrator of QPayNet."},
-	"tile_not_found":     {Status: http.StatusNotFound, Message: "There is no such tile."},
-	"tree_not_found":     {Status: http.StatusNotFound, Message: "The tree has not reached this size."},
-	"checkpoint_pending": {Status: http.StatusConflict, Message: "No such checkpoint is signed yet: ask again, or with wait=true. None comes while the node lacks COFFER_LOG_KEY, or has fewer witnesses than you ask for."},
-	"module_reserved":    {Status: http.StatusForbidden, Message: "Only the platform writes entries of this module."},
-	"invalid_module":     {Status: http.StatusBadRequest, Message: "This module is not known."},
-	"invalid_kind":       {Status: http.StatusBadRequest, Message: "This kind is not known."},
+	api.CodeForbidden:    {Status: http.StatusForbidden, Code: "not_admin", Message: "Only a QPayNet administrator can do this."},
+	"tile_not_found":     {Status: http.StatusNotFound, Message: "The ledger's Merkle tree has no such tile."},
+	"tree_not_found":     {Status: http.StatusNotFound, Message: "The ledger's Merkle tree has fewer entries than the size that you asked for."},
+	"checkpoint_pending": {Status: http.StatusConflict, Message: "No such checkpoint is signed yet. Try again, or send wait=true. The checkpoint cannot be signed while COFFER_LOG_KEY is not set on the node, or the node has fewer witnesses than you ask for."},
+	"module_reserved":    {Status: http.StatusForbidden, Message: "Only the platform can write entries for this module. Set module to external."},
+	"invalid_module":     {Status: http.StatusBadRequest, Message: "The value of module is not known. Set module to external."},
+	"invalid_kind":       {Status: http.StatusBadRequest, Message: "The value of kind is not one of the allowed entry kinds."},
 	"invalid_currency":   {Status: http.StatusBadRequest, Message: "currency must be three letters."},
 	"meta_too_large":     {Status: http.StatusBadRequest, Message: "meta is larger than 4096 bytes."},
-	"ledger_not_founded": {Status: http.StatusServiceUnavailable, Code: "unavailable", Message: "The ledger is not founded yet."},
+	"ledger_not_founded": {Status: http.StatusServiceUnavailable, Code: "unavailable", Message: "The ledger is not initialized yet. Try again later."},
 }

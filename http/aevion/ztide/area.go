@@ -36,9 +36,9 @@ func New(s api.Services) api.Area {
 }
 
 var codes = api.Codes{
-	api.CodeForbidden:       {Status: http.StatusForbidden, Code: "admin_or_service_key_required", Message: "This needs the service key or an administrator of Z-Tide."},
-	"streak_cooldown":       {Status: http.StatusTooManyRequests, Message: "The daily point was claimed less than 20 hours ago."},
-	"invalid_source_module": {Status: http.StatusBadRequest, Message: "This source module is not known."},
-	"invalid_kind":          {Status: http.StatusBadRequest, Message: "A kind without a default weight needs an explicit weight."},
+	api.CodeForbidden:       {Status: http.StatusForbidden, Code: "admin_or_service_key_required", Message: "This request needs the X-ZTide-Service-Key header or a Z-Tide administrator."},
+	"streak_cooldown":       {Status: http.StatusTooManyRequests, Message: "You already claimed the daily sign-in point in the last 20 hours. Try again at nextAvailableAt."},
+	"invalid_source_module": {Status: http.StatusBadRequest, Message: "sourceModule is not one of the known modules."},
+	"invalid_kind":          {Status: http.StatusBadRequest, Message: "This event kind has no default weight. Send a weight with the event."},
 	"meta_too_large":        {Status: http.StatusBadRequest, Message: "meta is larger than 4096 bytes."},
 }
