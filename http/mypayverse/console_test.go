@@ -22,21 +22,21 @@ func TestTwoPeopleDecidePauseAndRotate(t *testing.T) {
 	card := olga.Get(root).Reads("1 decision waits for you", "The hot wallet holds enough", f.wallet, pagetest.Hostile)
 	card.Presses("Send 1,500.5 TEST")
 	card.Presses("Send 1,500.5 TEST").Follows("Watch the payout").Reads("completed", "Decided by olga@example.org",
-		"Asked for by", "Approved by olga@example.org", "Taken into block").Lacks("Cancel…")
+		"Requested by", "Approved by olga@example.org", "Included in block").Lacks("Cancel…")
 	olga.Get(customer).Reads("998,499.5 TEST").Presses("Sweep deposits").Reads("1,000,000 TEST")
 
 	f.pays("2000000", address("1"))
-	olga.Get(root).Reads("holds too little").Presses("Send").Reads("Not sent", "Insufficient hot wallet balance")
+	olga.Get(root).Reads("too low for this payout").Presses("Send").Reads("Not sent", "Insufficient hot wallet balance")
 	olga.Get(root).Presses("Reject the payout").Reads("Nothing waits for you")
 	olga.Get(root+"/transactions?status=REJECTED").Reads("1 transaction", "2,000,000 TEST")
 
 	olga.Get(customer).Presses("Pause payouts").Reads("is paused")
 	f.pays("5", address("1"))
 	f.pays("6", address("1"))
-	olga.Get(root+"/customers").Reads("1 customer needs a look", "Paused")
-	olga.Get(root+"/pending").Reads("2 transactions", "The customer is paused").Follows("Payout").Presses("Cancel the payout").Reads("6 TEST: cancelled")
+	olga.Get(root+"/customers").Reads("1 customer needs attention", "Paused")
+	olga.Get(root+"/pending").Reads("2 transactions", "The customer’s payouts are paused").Follows("Payout").Presses("Cancel the payout").Reads("6 TEST: cancelled")
 	olga.Get(customer).Presses("Resume payouts").Reads("Another person has to agree", "is paused")
-	ada.Get(customer).Presses("Resume payouts").Reads("Payouts go on", "999,995 TEST").Lacks("is paused")
+	ada.Get(customer).Presses("Resume payouts").Reads("Payouts have resumed", "999,995 TEST").Lacks("is paused")
 
 	hot := f.call(http.MethodGet, "/customers/"+f.id, nil, "hotwalletAddress")
 	olga.Get(customer).Presses("Rotate the hot wallet").Reads("Another person has to agree", hot)
@@ -61,7 +61,7 @@ func TestTheConsoleAsksAnOwnerForASecondFactor(t *testing.T) {
 	done := offer.Presses("Turn", "code", code[:3]+"\u00a0"+code[3:])
 	done.Follows("Open the console").Reads("1 decision waits for you")
 
-	form := f.Stranger().Get(root).Presses("Sign in", "email", olga.Email, "password", pagetest.Password).Reads("Give a code of the second factor")
+	form := f.Stranger().Get(root).Presses("Sign in", "email", olga.Email, "password", pagetest.Password).Reads("Send a new code from your authenticator app")
 	recovery := strings.ReplaceAll(strings.ToLower(strings.Fields(done.Code()[0])[0]), "-", " – ")
 	form.Presses("Sign in", "password", pagetest.Password, "code", recovery).Presses("Send 500 TEST").Reads("Approved 500 TEST")
 }
@@ -114,7 +114,7 @@ func TestAPayerAsksForAHigherFee(t *testing.T) {
 	f := open(t, away)
 	page := root + "/transactions/" + f.stuck()
 	f.enters(f.joins("vic", "viewer")).Get(page).Reads("Signed with nonce 0").Lacks("Speed up…")
-	f.enters(f.joins("pat", "payer")).Get(page).Presses("Raise the fee").Reads("A higher fee is asked for")
+	f.enters(f.joins("pat", "payer")).Get(page).Presses("Raise the fee").Reads("Requested a higher fee")
 }
 
 func TestAStuckPayoutSaysWhyInABrowser(t *testing.T) {

@@ -52,9 +52,9 @@ func TestTwoAdministratorsPayOutAllTokensOfACustomerWithoutPeople(t *testing.T) 
 	f.enters(vic).Get(root).Lacks("Unclaimed money")
 	ada.Get(root).Reads("Unclaimed money: Acme", "Free in the hot wallet 999,995 TEST").
 		Presses("Sweep deposits").Reads("Free in the hot wallet 1,000,000 TEST").
-		Presses("Request the payout", "walletAddress", address("1")).Reads("Requested the payout", "waits for a decision already").Lacks("Approve…")
+		Presses("Request the payout", "walletAddress", address("1")).Reads("Requested the payout", "is already pending approval").Lacks("Approve…")
 	f.changes("resume", olga, "")
-	ben.Get(root).Reads("has its people again")
+	ben.Get(root).Reads("has active members again")
 	f.changes("suspend", olga, "")
 	ben.Get(root).Reads("The tokens are unclaimed").Presses("Send 1,000,000 TEST").Reads("Nothing waits for you")
 	f.hasUnclaimed(0)

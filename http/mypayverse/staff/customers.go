@@ -38,7 +38,7 @@ func troubles(c hotwallet.Customer) (words console.HTML) {
 func showCustomers(v *console.Visit) (console.Content, error) {
 	all, total := treasury.List(v.View, v.Actor(), 0, math.MaxInt32)
 	if total == 0 {
-		return console.Content{Headline: "You have a role in no customer", Lead: "An owner gives you one."}, nil
+		return console.Content{Headline: "You have no role in any customer account", Lead: "Ask an owner of the customer account to give you a role."}, nil
 	}
 	var troubled, well []treasury.Customer
 	for _, c := range all {
@@ -57,7 +57,7 @@ func showCustomers(v *console.Visit) (console.Content, error) {
 	}
 	page := console.Content{Headline: "No customer has a problem", Blocks: []console.Block{table}}
 	if len(troubled) > 0 {
-		page.Headline = console.Count(len(troubled), "customer needs", "customers need") + " a look"
+		page.Headline = console.Count(len(troubled), "customer needs", "customers need") + " attention"
 	}
 	return page, nil
 }
@@ -70,13 +70,13 @@ func showCustomer(v *console.Visit) (console.Content, error) {
 	h, s := c.Custody, c.Custody.Standing(v.View)
 	page := console.Content{Headline: c.Profile.Name, Aside: particulars(v, c)} // not live: that brings a second "Pause"
 	if h.Paused() {
-		page.Headline, page.Lead = page.Headline+" is paused", console.Text("It began %v. Requests are taken and wait.", v.When(h.Pause.Since))
+		page.Headline, page.Lead = page.Headline+" is paused", console.Text("Payouts were paused %v. New requests are accepted, but not sent until the pause ends.", v.When(h.Pause.Since))
 	}
 	if h.Pause.Unread {
-		page.Lead += " It can be ended once the chain is read to its head."
+		page.Lead += " You can end the pause once Coffer has read the blockchain up to its latest block."
 	}
 	for _, p := range h.Problems {
-		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: p.Text(), Text: console.Text("%v began %v.", p.Code, v.When(p.Since))})
+		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: p.Text(), Text: console.Text("The problem %v began %v.", p.Code, v.When(p.Since))})
 	}
 	table, _ := transactionTable(v, visible(v, c.Profile.ID, ""))
 	page.Blocks = append(page.Blocks, console.Figures{
@@ -92,7 +92,7 @@ func showCustomer(v *console.Visit) (console.Content, error) {
 func particulars(v *console.Visit, c treasury.Customer) console.Facts {
 	h, chain := c.Custody, "Never reached"
 	if h.BuiltIn {
-		chain = "Built in: no money moves"
+		chain = "Built-in test chain: no real money moves"
 	} else if h.Chain.ID != 0 {
 		chain = strconv.FormatUint(h.Chain.ID, 10) + ", read to block " + console.Number(h.Read.Number) + " of " + console.Number(h.Head)
 	}
@@ -110,24 +110,24 @@ func ownerActs(c hotwallet.Customer) (acts []console.Ask) {
 	switch {
 	case !c.Paused():
 		acts = append(acts, console.Ask{
-			Open: "Pause…", Question: "Sign nothing new? What is signed already may still be paid.",
+			Open: "Pause…", Question: "Pause payouts? No new transactions will be signed. Payouts that are already signed may still be paid.",
 			Button: "Pause payouts", Request: toggle, Done: "<b>Paused.</b>", Refused: "Not paused",
 		})
 	case !c.Pause.Unread:
 		acts = append(acts, console.Ask{
-			Open: "End the pause…", Question: "All approved payouts are sent. Check first that none of them was paid in another way.",
-			Button: "Resume payouts", Request: toggle, Counts: true, Done: "<b>Payouts go on.</b>", Refused: "Still paused",
+			Open: "End the pause…", Question: "All approved payouts will be sent. Check first that none of them was already paid in another way.",
+			Button: "Resume payouts", Request: toggle, Counts: true, Done: "<b>Payouts have resumed.</b>", Refused: "Still paused",
 		})
 	}
 	return append(acts, sweepAct(c), console.Ask{
-		Open: "Rotate…", Question: "Make a new hot wallet? The old one pays what it has signed, and is then swept into it.", Grave: true,
+		Open: "Rotate…", Question: "Create a new hot wallet? The old wallet completes the payouts that it has signed. Its balance then moves to the new wallet.", Grave: true,
 		Button: "Rotate the hot wallet", Request: console.Post(route+"/rotate", nil), Counts: true, Done: "<b>There is a new hot wallet.</b>", Refused: "Not rotated",
 	})
 }
 
 func sweepAct(c hotwallet.Customer) console.Ask {
 	return console.Ask{
-		Open: "Sweep…", Question: "Move confirmed deposits to the hot wallet? It pays the gas.",
+		Open: "Sweep…", Question: "Move confirmed deposits to the hot wallet? The hot wallet pays the gas fees.",
 		Button: "Sweep deposits", Request: console.Post("/api/v1/customers/"+c.ID+"/sweep", nil), Done: "<b>Confirmed deposits are being swept.</b>", Refused: "Not swept",
 	}
 }

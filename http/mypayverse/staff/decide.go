@@ -68,9 +68,9 @@ func asked(v *console.Visit, t hotwallet.Transaction) console.HTML {
 		return ""
 	}
 	if _, byKey := identity.FindKey(v.View, t.Request.By); byKey {
-		return console.Text("Asked %v by %v, which %v has made.", v.When(t.CreatedAt), name(v, t.Request.By), name(v, t.Request.Person))
+		return console.Text("Requested %v with %v, which %v created.", v.When(t.CreatedAt), name(v, t.Request.By), name(v, t.Request.Person))
 	}
-	return console.Text("Asked %v by %v.", v.When(t.CreatedAt), name(v, t.Request.By))
+	return console.Text("Requested %v by %v.", v.When(t.CreatedAt), name(v, t.Request.By))
 }
 
 func fill(v *console.Visit, t hotwallet.Transaction, card *console.Card) {
@@ -82,17 +82,17 @@ func fill(v *console.Visit, t hotwallet.Transaction, card *console.Card) {
 		console.F("Exact amount", mono(string(c.Tokens(t.Amount)))), console.F("Payout", console.Link(path("transactions", t.ID), t.ID)),
 	}
 	if _, isDeserted := access.Deserted(v.View, store.ID(t.Customer)); !isDeserted && t.Remark == hotwallet.UnclaimedRemark {
-		t.Remark = "It was asked for while the tokens were unclaimed. The customer has its people again, so leave it to them"
+		t.Remark = "This payout was requested while the tokens were unclaimed. The customer has active members again, so let them decide"
 	}
 	card.Check(t.Remark != "", console.Plain(t.Remark), "")
-	card.Check(!c.Custody.Covers(v.View, c.Tokens(t.Amount)), "The hot wallet holds too little for it.", "The hot wallet holds enough.")
+	card.Check(!c.Custody.Covers(v.View, c.Tokens(t.Amount)), "The hot wallet’s balance is too low for this payout.", "The hot wallet holds enough.")
 	checkTroubles(c.Custody, card)
-	card.Acts, card.Note = verdicts(c, t), console.Text("Without a decision it ends %v.", v.When(t.ExpiresAt))
+	card.Acts, card.Note = verdicts(c, t), console.Text("Unless it is approved or rejected, the payout expires %v.", v.When(t.ExpiresAt))
 	card.Lapsed(approval.LapseOf(v.View, t.Request.By)) // a payout is the customer's, and outlasts its asker's role
 }
 
 func checkTroubles(c hotwallet.Customer, card *console.Card) {
-	card.Check(c.Paused(), "The customer is paused: nothing is signed before that ends.", "")
+	card.Check(c.Paused(), "The customer’s payouts are paused. Nothing is signed until the pause ends.", "")
 	for _, p := range c.Problems {
 		card.Unusual = append(card.Unusual, console.Plain(p.Text()))
 	}
@@ -106,7 +106,7 @@ func verdicts(c treasury.Customer, t hotwallet.Transaction) []console.Ask {
 		return console.Post(withdrawals+"approve", body{"transactionId": t.ID, "approve": approve})
 	}
 	return []console.Ask{{
-		Open: "Approve…", Question: console.Text("Send %v to %v? It cannot be called back.", amount, mono(t.To)),
+		Open: "Approve…", Question: console.Text("Send %v to %v? The payout cannot be reversed.", amount, mono(t.To)),
 		Button: "Send " + amount, Request: verdict(true), Refused: "Not sent",
 		Done: console.Text("<b>Approved %v.</b> %v", amount, console.Link(path("transactions", t.ID), "Watch the payout")),
 	}, {
@@ -118,16 +118,16 @@ func verdicts(c treasury.Customer, t hotwallet.Transaction) []console.Ask {
 // cancellation promises nothing: the payout may be signed before the button is pressed.
 func cancellation(t hotwallet.Transaction) console.Ask {
 	return console.Ask{
-		Open: "Cancel…", Question: "Cancel this payout? Once it is signed the chain decides, and it may still be paid.",
+		Open: "Cancel…", Question: "Cancel this payout? If it is already signed, the blockchain may still carry it out.",
 		Button: "Cancel the payout", Grave: true, Request: console.Post(withdrawals+"cancel", body{"transactionId": t.ID}),
-		Refused: "Not cancelled", Done: "<b>The cancellation is taken.</b> Pay anew only when the payout says “cancelled”.",
+		Refused: "Not cancelled", Done: "<b>Requested the cancellation.</b> Do not pay again until the payout’s status is “cancelled”.",
 	}
 }
 
 func higherFee(t hotwallet.Transaction) console.Ask {
 	return console.Ask{
-		Open: "Speed up…", Question: "Send it again with a fee that is at least 12.5 % higher? Only one of them can get into a block.",
+		Open: "Speed up…", Question: "Resend the payout with a network fee that is at least 12.5 % higher? Only one version can be mined, so it is not paid twice.",
 		Button: "Raise the fee", Request: console.Post(withdrawals+"speed-up", body{"transactionId": t.ID}),
-		Refused: "Not raised", Done: "<b>A higher fee is asked for.</b> It is signed if the cap and the coins for gas allow it.",
+		Refused: "Not raised", Done: "<b>Requested a higher fee.</b> The payout is signed again if the fee cap and the gas balance allow it.",
 	}
 }

@@ -65,7 +65,7 @@ func findOfCustomer(s *console.Search, customer identity.Tenant, address string)
 		add(page, customer.Name, "Hot wallet")
 	case known && s.Email != "" && access.RoleOf(s.View, s.Actor(), customer.ID).May(access.Own):
 		if slices.ContainsFunc(access.Grants(s.View, customer.ID), func(g access.Grant) bool { return g.Holder == person.ID }) {
-			add(page, customer.Name, s.Address+" has a role in it")
+			add(page, customer.Name, s.Address+" has a role in this customer")
 		}
 	}
 	if !hasWallet {

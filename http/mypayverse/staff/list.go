@@ -36,7 +36,7 @@ func transactionTable(v *console.Visit, f hotwallet.Filter) (table console.Table
 func tableOf(v *console.Visit, page []hotwallet.Transaction, older string) console.Table {
 	table := console.Table{
 		Columns: []console.Column{console.Main("What"), console.Free("Customer"), console.Free("Progress"), console.State("Since"), console.Amounts("Amount")},
-		Empty:   "There is no such transaction.", Older: older,
+		Empty:   "No transactions were found.", Older: older,
 	}
 	for _, t := range page {
 		c := treasury.CustomerOf(v.View, t)
@@ -49,11 +49,11 @@ func tableOf(v *console.Visit, page []hotwallet.Transaction, older string) conso
 func showPending(v *console.Visit) (console.Content, error) {
 	table, total := transactionTable(v, visible(v, "", hotwallet.Pending))
 	if total == 0 {
-		return console.Content{Headline: "Nothing is on its way", Lead: "What waits for the chain appears here, with the reason.", Live: live}, nil
+		return console.Content{Headline: "No transactions are pending", Lead: "Transactions that the blockchain has not confirmed yet appear here, with the reason.", Live: live}, nil
 	}
 	return console.Content{
-		Headline: console.Count(total, "transaction is on its way", "transactions are on their way"),
-		Lead:     "What no block takes gets a higher fee by itself. Open a payout to speed it up or cancel it.", Blocks: []console.Block{table}, Live: live,
+		Headline: console.Count(total, "transaction is pending", "transactions are pending"),
+		Lead:     "If a transaction is not mined, its network fee is raised automatically. Open a payout to speed it up or cancel it.", Blocks: []console.Block{table}, Live: live,
 	}, nil
 }
 

@@ -12,7 +12,7 @@ func payoutTimeline(v *console.Visit, t hotwallet.Transaction) (steps console.Ti
 	if t.Request.By == "" {
 		steps.Add(t.CreatedAt, "Recorded")
 	} else {
-		steps.Add(t.CreatedAt, console.Text("Asked for by %v", name(v, t.Request.By)))
+		steps.Add(t.CreatedAt, console.Text("Requested by %v", name(v, t.Request.By)))
 	}
 	switch {
 	case t.Request.Rejected:
@@ -29,7 +29,7 @@ func payoutTimeline(v *console.Visit, t hotwallet.Transaction) (steps console.Ti
 		}
 	}
 	if t.Block != 0 {
-		steps.Append(console.Text("Taken into block %v", console.Number(t.Block)))
+		steps.Append(console.Text("Included in block %v", console.Number(t.Block)))
 	}
 	if t.State.Final() {
 		steps.Add(t.UpdatedAt, console.Plain(console.Words(t.Status())))
@@ -43,7 +43,7 @@ func variantName(position int, filler bool) string {
 	case filler:
 		return "A cancellation"
 	case position > 0:
-		return "The same with a higher fee"
+		return "The transfer with a higher fee"
 	}
 	return "The transfer"
 }

@@ -32,7 +32,7 @@ func unclaimedQueue() console.Queue {
 		Head: func(_ *console.Visit, t unclaimedTokens) console.Card {
 			return console.Card{
 				Title: console.Text("Unclaimed money: %v", t.customer.Profile.Name), Sum: console.Amount(t.Amount, t.Currency),
-				Asked: console.Text("The customer cannot use it, because %v.", t.Cause),
+				Asked: console.Text("The customer cannot use this money, because %v.", t.Cause),
 			}
 		},
 	}
@@ -54,15 +54,15 @@ func fillUnclaimed(v *console.Visit, t unclaimedTokens, card *console.Card) {
 	c, h := t.customer, t.customer.Custody
 	payable := h.Payable(v.View)
 	card.Facts = console.Facts{console.F("Customer", customerLink(c)), console.F("Free in the hot wallet", sum(c, payable))}
-	card.Check(true, "Its people may come back. Let the tokens leave only if your business with them has ended.", "")
-	card.Check(h.Standing(v.View).Waiting > 0, "A payout of this customer waits for a decision already.", "")
-	card.Check(len(h.Settings.Destinations) > 0, "Payouts go only to the customer’s list of destinations.", "")
+	card.Check(true, "The customer’s members may return. Pay the tokens out only if your business with this customer has ended.", "")
+	card.Check(h.Standing(v.View).Waiting > 0, "A payout of this customer is already pending approval.", "")
+	card.Check(len(h.Settings.Destinations) > 0, "Payouts can go only to the customer’s allowed destination addresses.", "")
 	checkTroubles(h, card)
 	if t.Hold(v.View, v.Now()) != "" {
-		card.Note = "Nothing more can leave now."
+		card.Note = "No further payout is possible at the moment."
 		return
 	}
-	card.Note = "Sweep the deposit addresses first. Retired hot wallets are swept by themselves."
+	card.Note = "Sweep the deposit addresses first, which moves their tokens to the hot wallet. Retired hot wallets are swept automatically."
 	card.Acts = []console.Ask{sweepAct(h)}
 	amount, fits := payable.Ledger(int(h.Chain.Decimals), custody.TokenDecimals, ledger.Down)
 	if fits && amount > 0 {
@@ -73,7 +73,7 @@ func fillUnclaimed(v *console.Visit, t unclaimedTokens, card *console.Card) {
 // unclaimedPayout names its asker as the user, so that it counts in the totals of none of the customer's users.
 func unclaimedPayout(v *console.Visit, customer string, amount ledger.Amount, currency string) console.Ask {
 	ask := console.Ask{
-		Open: "Pay out…", Question: "The customer has not ordered this. Within its limits it is sent at once.",
+		Open: "Pay out…", Question: "The customer has not ordered this payout. If it is within the customer’s limits, it is sent immediately.",
 		Fields: []console.Field{
 			{Name: "amount", Label: "Amount in tokens", Value: money.Editable(amount, currency), Currency: currency, Decimal: true},
 			{Name: "walletAddress", Label: "Address"},
@@ -82,7 +82,7 @@ func unclaimedPayout(v *console.Visit, customer string, amount ledger.Amount, cu
 		Button:  "Request the payout", Done: "<b>Requested the payout.</b>", Refused: "Not requested",
 	}
 	if settings.UnclaimedTokensTakeTwo.On(v.View) {
-		ask.Question = "The customer has not ordered this. It waits for approval, whatever its amount."
+		ask.Question = "The customer has not ordered this payout. It needs approval, whatever its amount."
 	}
 	return ask
 }

@@ -20,16 +20,16 @@ var kinds = map[hotwallet.Kind]string{
 
 // failures have words for the codes that are no problem of a customer.
 var failures = map[hotwallet.Code]string{
-	hotwallet.Paused:             "The customer is paused",
-	hotwallet.FeeTooLow:          "The node refuses it, because its fee is too low",
-	hotwallet.WouldRevert:        "The token refuses the transfer",
-	hotwallet.RevertedOnChain:    "The token has refused the transfer in a block",
-	hotwallet.Expired:            "It was not decided or signed in time",
+	hotwallet.Paused:             "The customer’s payouts are paused",
+	hotwallet.FeeTooLow:          "The blockchain node rejects the transaction because its fee is too low",
+	hotwallet.WouldRevert:        "The token contract would reject the transfer",
+	hotwallet.RevertedOnChain:    "The transfer was mined, but the token contract rejected it",
+	hotwallet.Expired:            "Expired before it was approved or signed",
 	hotwallet.CancelledByRequest: "Cancelled by request",
 }
 
 var states = map[custody.State]string{
-	custody.Requested: "Waits for a decision", custody.Approved: "Waits to be signed", custody.Submitted: "Signed, and in no block yet",
+	custody.Requested: "Pending approval", custody.Approved: "Waiting to be signed", custody.Submitted: "Signed, not mined yet",
 }
 
 // standing says where a transaction is, and what holds it there.
@@ -40,7 +40,7 @@ func standing(v *console.Visit, c treasury.Customer, t hotwallet.Transaction) co
 	case why != "" && !t.State.Final():
 		return console.Look(why)
 	case t.State == custody.Submitted && t.Request.Cancelling:
-		return "Being cancelled: the chain decides"
+		return "Cancellation requested, but the payout may still be mined"
 	case t.State == custody.Mined && c.Custody.AwaitsFinality(t.Block):
 		return "In a block that is not finalized yet"
 	case t.State == custody.Mined:
