@@ -63,7 +63,7 @@ func read[T any](c *api.Call, id store.ID, see func(*store.View, treasury.Custom
 	return wire.Found(out), err
 }
 
-var errKeysMissing = &api.Problem{Kind: fsm.Unavailable, Code: api.CodeUnavailable, Cause: errors.New("this node has another " + evm.KeyVariable)}
+var errKeysMissing = &api.Problem{Kind: fsm.Unavailable, Code: api.CodeUnavailable, Cause: errors.New("this node cannot derive the customer's addresses: it has a different " + evm.KeyVariable)}
 
 // derivable returns a customer for which this node may derive an address. For strangers it
 // is zero: their command refuses them.

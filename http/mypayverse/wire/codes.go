@@ -78,7 +78,7 @@ var codes = api.Codes{
 	identity.ErrInvalidKey.Code:      unauthorized,
 	identity.ErrScopeMissing.Code:    unauthorized,
 	identity.ErrSecondPerson.Code:    forbidden,
-	identity.ErrCodeRequired.Code:    {Status: http.StatusUnauthorized, Code: api.CodeWeakSession, Message: "Give a code of the second factor that was not used yet."},
+	identity.ErrCodeRequired.Code:    {Status: http.StatusUnauthorized, Code: api.CodeWeakSession, Message: "Send a new code from your authenticator app. Each code works only once."},
 	identity.ErrFactorActive.Code:    {Status: http.StatusConflict, Code: "There is a second factor already"},
 
 	access.ErrNoCustomer.Code: missing("Customer not found"),
