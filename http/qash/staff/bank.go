@@ -18,9 +18,9 @@ func enterFact(kind payment.ManualKind, sum string, facts map[string]any, fields
 	body, words := maps.Clone(facts), strings.ToLower(console.Words(kind))
 	body["type"] = strings.ToUpper(string(kind))
 	return console.Ask{
-		Open: "Enter as " + words + "…", Question: console.Text("Enter <b>%v</b> as %v? A second operator has to agree.", sum, words), Fields: fields,
+		Open: "Enter as " + words + "…", Question: console.Text("Enter <b>%v</b> as %v? A second operator must approve the entry.", sum, words), Fields: fields,
 		Button: "Enter " + sum, Request: asOperator(http.MethodPost, "/entries", body), Refused: "Not entered",
-		Done: "<b>A second operator has to agree.</b> Nothing changes before.",
+		Done: "<b>The entry is pending approval.</b> Nothing is booked until a second operator approves it.",
 	}
 }
 
@@ -38,7 +38,7 @@ func payoutQueue() console.Queue {
 		Head: func(v *console.Visit, p payment.Payment) console.Card {
 			return console.Card{
 				Title: console.Text("Payout %v of %v", p.Out.Reference, nameOfPartner(v, p.Tenant)), Sum: console.Amount(p.Amount, p.Currency),
-				Asked: console.Text("The partner ordered it %v.", v.When(p.CreatedAt)),
+				Asked: console.Text("The partner ordered this payout %v.", v.When(p.CreatedAt)),
 			}
 		},
 	}
@@ -56,12 +56,12 @@ func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
 	}
 	c.Timeline = v.PayoutTimeline(&p)
 	v.CheckLeftOut(identity.Qash, p.ID, c)
-	c.Check(p.Out.Batch != 0, console.Text("File %v has taken it to the bank: do not pay it by hand", p.Out.Batch), "No file has taken it to the bank")
-	c.Check(!settlement.Covered(v.View, p.Tenant), "The partner’s money does not cover it: do not pay it by hand", "The partner’s money covers it")
+	c.Check(p.Out.Batch != 0, console.Text("The payout is in payout file %v for the bank. Do not pay it by hand", p.Out.Batch), "The payout is not in any payout file")
+	c.Check(!settlement.Covered(v.View, p.Tenant), "The partner’s funds do not cover this payout. Do not pay it by hand", "The partner’s funds cover this payout")
 	sum, facts := console.Sum(p.Amount, p.Currency), map[string]any{"paymentId": p.ID}
-	id := console.Field{Name: "bankReference", Label: "Bank’s id", Hint: "As the statement has it. It counts once."}
+	id := console.Field{Name: "bankReference", Label: "Bank’s id", Hint: "The transaction’s id on the bank statement. Each id can be booked only once."}
 	c.Acts = []console.Ask{enterFact(payment.PayoutSettled, sum, facts, id), enterFact(payment.PayoutReturned, sum, facts, id)}
-	c.Note = "If you pay it by hand, enter that before the next file is exported."
+	c.Note = "If you pay this payout by hand, enter it as settled before the next payout file is exported. Otherwise it is paid twice."
 	v.CheckScreening(c, &p, enterFact(payment.PayoutReturned, sum, facts, id))
 }
 

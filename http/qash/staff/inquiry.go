@@ -34,7 +34,7 @@ func inquiryQueue() console.Queue {
 		Head: func(v *console.Visit, k kyc.Case) console.Card {
 			return console.Card{
 				Title: console.Text("Identity of a user of %v", nameOfPartner(v, k.Tenant)),
-				Asked: console.Text("The documents came %v. One approval is enough.", v.When(k.UpdatedAt())),
+				Asked: console.Text("The documents were submitted %v. One approval is enough.", v.When(k.UpdatedAt())),
 			}
 		},
 	}
@@ -55,13 +55,13 @@ func fillInquiry(v *console.Visit, k kyc.Case, c *console.Card) {
 		return asOperator(http.MethodPost, "/kyc/"+string(k.ID), map[string]any{"decision": decision})
 	}
 	c.Acts = []console.Ask{{
-		Open: "Approve…", Question: console.Text("Verify <b>%v</b>? A pending user becomes active, and the partner is told.", name),
+		Open: "Approve…", Question: console.Text("Verify <b>%v</b>? A pending user becomes active, and the partner is notified.", name),
 		Fields: []console.Field{reason[0], console.DocumentEnd},
 		Button: "Verify user", Request: decide("approve"), Refused: "Not verified",
 		Done: console.Text("<b>Verified</b> %v.", console.Link(console.Path("customers", k.User), "the user")),
 	}, {
-		Open: "Reject…", Question: "The partner is told, and may start another inquiry.", Fields: reason,
+		Open: "Reject…", Question: "The partner is notified, and can start a new identity check for this user.", Fields: reason,
 		Button: "Reject inquiry", Request: decide("fail"), Done: "<b>Rejected the inquiry.</b>", Refused: "Not rejected",
 	}}
-	c.Note = "This look and each download are in the audit log."
+	c.Note = "The audit log records that you viewed this identity check, and each download."
 }

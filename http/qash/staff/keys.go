@@ -13,7 +13,7 @@ import (
 )
 
 func keyTable(v *console.Visit, tenant string, keys *auth.Keys) console.Table {
-	table := console.Table{Empty: "It has no key, so it cannot call the API.", Columns: []console.Column{
+	table := console.Table{Empty: "This partner has no API key, so it cannot call the API.", Columns: []console.Column{
 		console.Main("Key"), console.Free("Issued"), console.Free("Last write"), console.State("State"),
 	}}
 	issued, _ := store.Collect(identity.Keys(v.View, tenant, ""), identity.MaxKeys)
@@ -25,7 +25,7 @@ func keyTable(v *console.Visit, tenant string, keys *auth.Keys) console.Table {
 		table.Add(shown, v.Time(k.CreatedAt), cmp.Or(v.Time(k.LastUsed), "Never"), state)
 		if k.RevokedAt == 0 && v.Holds(identity.QashOperator) {
 			table.Offer(console.Ask{
-				Open: "Revoke…", Question: console.Text("Calls with %v are refused from now on, for good. Tokens of users go on with another key.", shown),
+				Open: "Revoke…", Question: console.Text("Requests with the key %v will be rejected. This cannot be undone. User tokens still work with the partner’s other keys.", shown),
 				Button: "Revoke the key", Grave: true, Done: "<b>Revoked the key.</b>", Refused: "Not revoked",
 				Request: asOperator(http.MethodDelete, "/partners/"+tenant+"/keys/"+string(k.ID), nil),
 			})
@@ -36,7 +36,7 @@ func keyTable(v *console.Visit, tenant string, keys *auth.Keys) console.Table {
 
 func askForKey(p *identity.Tenant) console.Ask {
 	return console.Ask{
-		Open: "Issue a key…", Question: console.Text("Whoever has the key acts for %v and all its users. The next page shows its secret, once.", p.Name),
+		Open: "Issue a key…", Question: console.Text("Anyone with the key can act for %v and all its users. The key’s secret is shown only once, on the next page.", p.Name),
 		Button: "Issue the key", To: console.Path("partners", p.ID),
 	}
 }
@@ -52,10 +52,10 @@ func issueKey(v *console.Visit) (api.Responder, error) {
 	}
 	back := console.Path("partners", partner)
 	if issued.Data.APISecret == "" {
-		return v.Done(back, "<b>This key was issued before.</b> If you do not have its secret, revoke it and issue another."), nil
+		return v.Done(back, "<b>This key was already issued, and its secret cannot be shown again.</b> If you do not have the secret, revoke the key and issue another."), nil
 	}
 	return v.Answer(http.StatusOK, console.Content{
-		Headline: "The key is issued", Lead: console.Text("Copy its secret now: it is not shown again. %v", console.Link(back, "Back to the partner")),
+		Headline: "The key is issued", Lead: console.Text("Copy the secret now. It will not be shown again. %v", console.Link(back, "Back to the partner")),
 		Blocks: []console.Block{console.Code{Label: "Key", Text: issued.Data.APIKey}, console.Code{Label: "Secret", Text: issued.Data.APISecret}},
 	}), nil
 }

@@ -27,7 +27,7 @@ func showPartners(v *console.Visit) (console.Content, error) {
 	partners, more := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, identity.Tenant] {
 		return identity.Partners(v.View, identity.Qash, after)
 	})
-	table := console.Table{Empty: "A partner is a company that opens accounts for its own users.", Columns: []console.Column{
+	table := console.Table{Empty: "There are no partners yet. A partner is a company that opens accounts for its own users.", Columns: []console.Column{
 		console.Main("Partner"), console.State("State"), console.Numeric("Customers"), console.Amounts("Settlement balance"),
 	}}
 	for _, p := range partners {
@@ -42,7 +42,7 @@ func showPartners(v *console.Visit) (console.Content, error) {
 	}
 	if v.Holds(identity.QashOperator) {
 		page.Acts = []console.Ask{{
-			Open: "Add a partner…", Question: "It can call the API once you have issued a key on its page.",
+			Open: "Add a partner…", Question: "The partner can call the API once you have issued an API key on the partner’s page.",
 			Fields: []console.Field{{Name: "name", Label: "Name of the company"}}, Button: "Add the partner",
 			Request: asOperator(http.MethodPost, "/partners", nil), Done: "<b>Added the partner.</b>", Refused: "Not added",
 		}}
@@ -80,8 +80,8 @@ func showPartner(v *console.Visit, keys *auth.Keys) (console.Content, error) {
 		Aside: console.Facts{
 			console.F("Partner since", v.Day(p.CreatedAt)),
 			console.F("Customers", console.Link(console.OfTenant("customers", tenant), console.Count(v.CustomerCount(tenant), "customer", "customers"))),
-			console.F("Webhooks", console.Link(console.OfTenant("deliveries", tenant), console.Number(webhooks.Dead)+" given up, "+console.Number(webhooks.Waiting)+" waiting")),
-			console.F("Reference of its transfers", console.Mono(payment.PayInReference(p))), console.F("Id", console.Mono(p.ID)),
+			console.F("Webhooks", console.Link(console.OfTenant("deliveries", tenant), console.Number(webhooks.Dead)+" failed, "+console.Number(webhooks.Waiting)+" queued")),
+			console.F("Reference for deposits", console.Mono(payment.PayInReference(p))), console.F("Id", console.Mono(p.ID)),
 		},
 	}
 	if v.Holds(identity.QashOperator) {
@@ -91,7 +91,7 @@ func showPartner(v *console.Visit, keys *auth.Keys) (console.Content, error) {
 }
 
 func positionTable(v *console.Visit, tenant string) console.Table {
-	table := console.Table{Empty: "It has paid nothing in and has no credit.", Columns: []console.Column{
+	table := console.Table{Empty: "This partner has made no deposit and has no credit limit.", Columns: []console.Column{
 		console.Numeric("Settlement balance"), console.Numeric("Credit limit"), console.Numeric("User balances"), console.Numeric("Pending payouts"),
 	}}
 	for _, currency := range payment.Currencies(identity.Qash) {
@@ -108,12 +108,12 @@ func partnerAct(p *identity.Tenant) console.Ask {
 	}
 	if p.SuspendedAt != 0 {
 		return console.Ask{
-			Open: "Restore…", Question: console.Text("The keys of %v hold again at once.", p.Name),
+			Open: "Restore…", Question: console.Text("The API keys of %v work again immediately.", p.Name),
 			Button: "Restore the partner", Request: to("active"), Done: "<b>Restored the partner.</b>", Refused: "Not restored",
 		}
 	}
 	return console.Ask{
-		Open: "Suspend…", Question: console.Text("No key of %v holds until it is restored, so none of its users can pay. Payouts on their way are finished.", p.Name),
+		Open: "Suspend…", Question: console.Text("The API keys of %v stop working until you restore the partner, so none of its users can pay. Payouts in progress are completed.", p.Name),
 		Button: "Suspend the partner", Request: to("suspended"), Done: "<b>Suspended the partner.</b>", Refused: "Not suspended",
 	}
 }

@@ -27,16 +27,16 @@ func offerForUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 		return
 	}
 	if withdrawalWaits(v, m) {
-		c.Note = "A withdrawal of it waits for a second person. Do not send it again."
+		c.Note = "A withdrawal of this money is pending approval. Do not send the money again."
 		return
 	}
 	sum := console.Sum(m.Free, m.Currency)
-	c.Note = "Coffer holds no keys for USDC. Send it to the partner, and then book that here."
+	c.Note = "Coffer cannot send USDC, because it holds no keys for it. Send the USDC to the partner yourself, then book the withdrawal here."
 	c.Acts = []console.Ask{{
-		Open: "Book as withdrawn…", Question: console.Text("Has the partner got <b>%v</b>? A second person has to agree.", sum),
+		Open: "Book as withdrawn…", Question: console.Text("Has the partner received <b>%v</b>? A second operator must approve the entry.", sum),
 		Fields: []console.Field{{Name: "bankReference", Label: "Id of the transfer"}}, Button: "Book " + sum,
 		Request: asOperator(http.MethodPost, "/entries", map[string]any{"type": "WITHDRAWN", "partnerId": m.Tenant, "amount": m.Free, "asset": m.Currency}),
-		Done:    console.Text("<b>Asked to book %v.</b>", sum), Refused: "Not booked",
+		Done:    console.Text("<b>Requested approval to book %v.</b>", sum), Refused: "Not booked",
 	}}
 }
 

@@ -57,7 +57,7 @@ func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
 	if m.Kind == payment.Funded {
 		v.CheckNotBooked(payment.CreditByHand{Holder: identity.Qash, To: m.Partner, Amount: m.Amount, Currency: m.Currency, External: m.External}, c)
 	}
-	c.Check(m.Kind == payment.CreditLimit && m.Amount > position.CreditLimit, "The platform would lend more than before", "")
+	c.Check(m.Kind == payment.CreditLimit && m.Amount > position.CreditLimit, "This raises the partner’s credit limit", "")
 	c.Check(m.Kind == payment.FundingReversed && m.Amount > position.Balance, "The balance would fall below zero", "")
 	decide := func(approve bool) console.Request {
 		return asOperator(http.MethodPost, "/entries/"+string(w.ID)+"/decision", map[string]any{"approve": approve})
@@ -66,11 +66,11 @@ func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
 		Open: "Approve…", Question: console.Text("Book <b>%v</b> as “%v” for %v? %v", sum, console.Words(m.Kind), partner, tasks.WordsOf(new(tasks.TaskIn(&w))).Warning),
 		Button: "Book " + sum, Request: decide(true), Done: console.Text("<b>Booked %v</b> for %v.", sum, partner), Refused: "Not booked",
 	}, {
-		Open: "Reject…", Question: "No money moves, and it can be entered again.",
+		Open: "Reject…", Question: "No money moves. The entry can be made again later.",
 		Button: "Reject entry", Request: decide(false), Done: "<b>Rejected the entry.</b>", Refused: "Not rejected",
 	}}
 	tasks.AddEffects(v, &w, c)
 	if identity.TenantOf(v.View, w.AskedBy) == "" && operator.MayBeAsker(v.View, v.Actor(), w) {
-		c.Note += " It was entered with a token, so it takes another token to approve it."
+		c.Note += " This entry was made with an operator token, so it must be approved through the API with a different operator token."
 	}
 }
