@@ -76,7 +76,7 @@ func (f *form) person() string { return f.kind + " " + strings.TrimLeft(f.plainN
 func (f *form) check() error {
 	switch {
 	case !slices.ContainsFunc(documentKinds, func(k documentKind) bool { return k.Code == f.kind }):
-		return f.refuse(api.CodeValidation, "The kind of document is not on the list.")
+		return f.refuse(api.CodeValidation, "Choose a kind of document from the list.")
 	case !numberForm.MatchString(f.plainNumber()):
 		return f.refuse(api.CodeValidation, "The document number must have 4 to 20 letters and digits.")
 	case !slices.ContainsFunc(f.photos, func(p photo) bool { return p.side == "front" }):
@@ -84,10 +84,10 @@ func (f *form) check() error {
 	}
 	for _, p := range f.photos {
 		if len(p.content) > maxPhoto {
-			return f.refuse(api.CodePayloadTooLarge, "The file of the "+p.side+" is larger than 8 MB.")
+			return f.refuse(api.CodePayloadTooLarge, "The file for the "+p.side+" of the document is larger than 8 MB.")
 		}
 		if extensions[p.media] == "" {
-			return f.refuse(api.CodeValidation, "The file of the "+p.side+" is not a JPEG, PNG or PDF.")
+			return f.refuse(api.CodeValidation, "The file for the "+p.side+" of the document is not a JPEG, PNG or PDF.")
 		}
 	}
 	return nil

@@ -67,9 +67,9 @@ const tryLater = "Please open your link again in a few minutes."
 // pageCodes are the words of refusals, for people.
 var pageCodes = api.Codes{
 	kyc.ErrNoCase.Code:      {Message: "There is no such link."},
-	kyc.ErrClosed.Code:      {Message: "This link takes no more documents."},
+	kyc.ErrClosed.Code:      {Message: "This link no longer accepts documents."},
 	file.ErrTooMany.Code:    {Code: api.CodeRateLimit, Message: "Too many requests; try again later."},
-	api.CodeValidation:      {Message: "The form did not arrive whole."},
+	api.CodeValidation:      {Message: "The form was not received completely."},
 	api.CodeMediaType:       {Message: "The form must be sent as multipart/form-data."},
 	api.CodePayloadTooLarge: {Message: "A file is larger than 8 MB."},
 }

@@ -40,7 +40,7 @@ type statementRequest struct {
 // Check wants the days in order.
 func (in *statementRequest) Check() *api.Violation {
 	if in.To != "" && in.To < in.From {
-		return &api.Violation{Field: "to", Reason: "must be the day of from, or a later one"}
+		return &api.Violation{Field: "to", Reason: "must not be earlier than from"}
 	}
 	return nil
 }
