@@ -30,8 +30,8 @@ func TestStaffSeeWhatAnAppHasDone(t *testing.T) {
 		"app": app, "application": application,
 		"card":       app.Follows("1 card").Follows("Mastercard ending in " + pan[12:]).Reads("is active"),
 		"disputes":   app.Follows("1 dispute").Reads("Fraud", pagetest.Hostile, "1,200.00 AED"),
-		"settlement": app.Follows("Settlement").Reads("is still open", "−200.00 AED"),
-		"overdrafts": app.Follows("Overdrawn").Reads("1 account is below zero", "Beyond its limit", "−200.00 AED"),
+		"settlement": app.Follows("Daily settlement").Reads("is still open", "−200.00 AED"),
+		"overdrafts": app.Follows("Overdrawn").Reads("1 account is below zero", "Over credit limit", "−200.00 AED"),
 		"holder":     staff.Get("/console/search?q=lina@example.org").Reads("Blocked. Identity: Verified", "lina@example.org", pan[12:], "−1,200.00 AED"),
 	}
 	staff.Get("/console/search?q=" + path.Base(app.Path)).Reads("Credentials")

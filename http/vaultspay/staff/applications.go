@@ -17,7 +17,7 @@ import (
 
 // applicationStates follow the name of the applicant.
 var applicationStates = map[kyc.Status]string{
-	kyc.Created: "has not handed in everything", kyc.Pending: "waits for a decision", kyc.Verified: "is verified", kyc.Rejected: "was rejected",
+	kyc.Created: "has not submitted everything", kyc.Pending: "is awaiting a decision", kyc.Verified: "is verified", kyc.Rejected: "was rejected",
 }
 
 func showApplications(v *console.Visit, a app) (console.Content, error) {
@@ -31,11 +31,11 @@ func showApplications(v *console.Visit, a app) (console.Content, error) {
 		table.Add(v.Person(k.Tenant, k.User), console.Words(applicationStates[k.Status]), v.Time(k.UpdatedAt()), a.applicationLink(v, &k))
 	}
 	page := console.Content{
-		Headline: "No application waits for " + a.Name, Blocks: []console.Block{table},
-		Lead: "Those that wait come first. Each look at one goes into the audit log.",
+		Headline: "No pending applications for " + a.Name, Blocks: []console.Block{table},
+		Lead: "Pending applications are listed first. The audit log records each time you open one.",
 	}
 	for since := range kyc.Queue(v.View, a.tenant, kyc.Pending) {
-		page.Headline, page.Lead = "Applications wait for "+a.Name, console.Text("The oldest came %v. %v", v.When(since), page.Lead)
+		page.Headline, page.Lead = "Pending applications for "+a.Name, console.Text("The oldest was submitted %v. %v", v.When(since), page.Lead)
 		break
 	}
 	return page, nil
@@ -69,7 +69,7 @@ func showApplication(v *console.Visit, a app) (console.Content, error) {
 	}
 	k := &record.Case
 	return console.Content{
-		Headline: v.Name(k.Tenant, k.User) + " " + applicationStates[k.Status], Lead: "This look and each download are in the audit log.",
+		Headline: v.Name(k.Tenant, k.User) + " " + applicationStates[k.Status], Lead: "The audit log records that you viewed this application, and each download.",
 		Blocks: []console.Block{statedFacts(v, record.Profile), console.Titled("Documents", documentTable(v, a, k))},
 		Aside: console.Facts{
 			console.F("Customer", v.Person(k.Tenant, k.User)), console.F("Who decides", a.link(a.Name)),
@@ -103,8 +103,8 @@ func joined(parts ...*string) string {
 }
 
 func documentTable(v *console.Visit, a app, k *kyc.Case) console.Table {
-	table := console.Table{Empty: "None was handed in.", Columns: []console.Column{
-		console.Main("Download"), console.Free("Number"), console.Numeric("Expires"), console.State("Handed in"),
+	table := console.Table{Empty: "No documents were submitted.", Columns: []console.Column{
+		console.Main("Download"), console.Free("Number"), console.Numeric("Expires"), console.State("Submitted"),
 	}}
 	for _, d := range k.Documents {
 		name, stated := console.Words(d.Type), personal.Value[person.Document](v.People, d.Details)

@@ -13,7 +13,7 @@ import (
 
 func showApps(v *console.Visit) (console.Content, error) {
 	entries, older := newest(v, client.Apps)
-	table := console.Table{Empty: "The first app begins when VAULTSPAY_CLIENT_ID logs in.", Older: older, Columns: []console.Column{
+	table := console.Table{Empty: "There are no apps yet. The first app is created when your application logs in with the client id in VAULTSPAY_CLIENT_ID.", Older: older, Columns: []console.Column{
 		console.Main("App"), console.State("State"), console.Numeric("Number"), console.Numeric("Accounts"), console.Numeric("Cards"),
 	}}
 	for _, entry := range entries {
@@ -37,7 +37,7 @@ func (a app) state(v *console.Visit) console.HTML {
 func showApp(v *console.Visit, a app) (console.Content, error) {
 	webhooks, day := outbox.CountsOf(v.View, a.tenant), account.DayOf(v.View, a.tenant, a.today(v))
 	return console.Content{
-		Headline: a.Name, Lead: a.state(v) + ". It decides on applications, cards and disputes itself, through the API.",
+		Headline: a.Name, Lead: a.state(v) + ". The app decides on applications, cards and disputes through the API, not in this console.",
 		Blocks: []console.Block{
 			console.Figures{
 				console.F("Customers", console.Link(console.OfTenant("customers", a.tenant), console.Count(v.CustomerCount(a.tenant), "customer", "customers"))),
@@ -45,12 +45,12 @@ func showApp(v *console.Visit, a app) (console.Content, error) {
 				console.F("Cards", a.link(console.Count(issuing.Cards.In(a.tenant).Len(v.View), "card", "cards"), "cards")),
 				console.F("Disputes", a.link(console.Count(clearing.Disputes.In(a.tenant).Len(v.View), "dispute", "disputes"), "disputes")),
 			},
-			console.Section{Title: "Money today", Note: a.link("Settlement of each day", "settlement"), Blocks: []console.Block{positionTable(&day)}},
+			console.Section{Title: "Money today", Note: a.link("Daily settlement", "settlement"), Blocks: []console.Block{positionTable(&day)}},
 			console.Titled("Credentials", credentialTable(v, a)),
 		},
 		Aside: console.Facts{
 			console.F("App since", v.Day(a.CreatedAt)), console.F("Number", a.Number), console.F("Card payments", decider(v, a)),
-			console.F("Webhooks", console.Link(console.OfTenant("deliveries", a.tenant), console.Number(webhooks.Dead)+" given up, "+console.Number(webhooks.Waiting)+" waiting")),
+			console.F("Webhooks", console.Link(console.OfTenant("deliveries", a.tenant), console.Number(webhooks.Dead)+" failed, "+console.Number(webhooks.Waiting)+" queued")),
 			console.F("Id", console.Mono(a.ID)),
 		},
 	}, nil
@@ -59,17 +59,17 @@ func showApp(v *console.Visit, a app) (console.Content, error) {
 func decider(v *console.Visit, a app) console.HTML {
 	s, asked := outbox.Decider(v.View, a.tenant)
 	if !asked {
-		return "The rules decide"
+		return "Decided by the card’s limits and controls"
 	}
 	silence := "declines"
 	if s.ApproveOnTimeout {
 		silence = "approves"
 	}
-	return console.Text("The app is asked. No answer within %v ms %v.", console.Number(s.TimeoutMillis), silence)
+	return console.Text("The app decides on each payment. If it does not respond within %v ms, Coffer %v the payment.", console.Number(s.TimeoutMillis), silence)
 }
 
 func credentialTable(v *console.Visit, a app) console.Table {
-	table := console.Table{Empty: "It has none.", Columns: []console.Column{
+	table := console.Table{Empty: "This app has no credentials.", Columns: []console.Column{
 		console.Main("Name"), console.Free("Scopes"), console.State("Last used"), console.State("Expires"),
 	}}
 	for _, c := range client.Credentials(v.View, a.tenant) {

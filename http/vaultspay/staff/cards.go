@@ -31,7 +31,7 @@ func showCards(v *console.Visit, a app) (console.Content, error) {
 	list := issuing.Cards.In(a.tenant)
 	return console.Content{
 		Headline: a.Name + " has issued " + console.Count(list.Len(v.View), "card", "cards"),
-		Lead:     "The newest first. A customer’s page lists their own.", Blocks: []console.Block{cardTable(v, a, list)},
+		Lead:     "The newest first. To see one customer’s cards, open that customer’s page.", Blocks: []console.Block{cardTable(v, a, list)},
 	}, nil
 }
 

@@ -18,7 +18,7 @@ func named(r store.Reader, digits string) store.ID {
 }
 
 func payeeField(_ *console.Visit, _ payment.Unmatched, name string) (console.Field, string) {
-	return console.Field{Name: name, Label: "Account", Hint: "Its number of 14 digits, its IBAN, or the id of its wallet."}, "an account"
+	return console.Field{Name: name, Label: "Account", Hint: "The account’s 14-digit number, its IBAN, or the id of its wallet."}, "an account"
 }
 
 func findPayee(r store.Reader, _ *payment.Unmatched, typed, _ string) store.ID {

@@ -8,7 +8,7 @@ import (
 func showDisputes(v *console.Visit, a app) (console.Content, error) {
 	list := clearing.Disputes.In(a.tenant)
 	numbers, older := newest(v, list)
-	table := console.Table{Empty: "A holder can dispute a cleared card payment for 120 days.", Older: older, Columns: []console.Column{
+	table := console.Table{Empty: "There are no disputes. A cardholder can dispute a cleared card payment for 120 days.", Older: older, Columns: []console.Column{
 		console.Main("Holder"), console.Free("Card"), console.Free("Claim"), console.Free("State"), console.State("Opened"), console.Amounts("Amount"),
 	}}
 	for _, n := range numbers {
@@ -20,6 +20,6 @@ func showDisputes(v *console.Visit, a app) (console.Content, error) {
 	}
 	return console.Content{
 		Headline: a.Name + " has " + console.Count(list.Len(v.View), "dispute", "disputes"),
-		Lead:     "The newest first. While one is credited, the holder has the money until it is won or lost.", Blocks: []console.Block{table},
+		Lead:     "The newest first. If a dispute is credited, the cardholder has the money provisionally, until the dispute is won or lost.", Blocks: []console.Block{table},
 	}, nil
 }

@@ -48,7 +48,7 @@ func Queues() []console.Queue {
 func offerForUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	a, _ := account.OfWallet(v.View, m.Account)
 	if m.Cause == unclaimed.OwnerDeleted {
-		c.Note = console.Text("With the scope treasury, the app can move it from account %v to an account of its own by a direct transfer.", a.Number)
+		c.Note = console.Text("The app can move this money from account %v to one of its own accounts by a direct transfer. That needs a credential with the treasury scope.", a.Number)
 	}
 }
 

@@ -29,7 +29,7 @@ func showSettlement(v *console.Visit, a app) (console.Content, error) {
 	}
 	return console.Content{
 		Headline: date.Std().Format("2 January 2006") + state + console.Count(day.Lines, "movement", "movements"),
-		Lead:     console.Text("All accounts of %v, with what is on hold. Days begin as VAULTSPAY_TIMEZONE says.", a.link(a.Name)),
+		Lead:     console.Text("Totals for all accounts of %v, including money on hold. Days follow the time zone in VAULTSPAY_TIMEZONE.", a.link(a.Name)),
 		Blocks: []console.Block{
 			v.Filter(console.Field{Name: "day", Label: "Day", Type: "date", Value: date.Std().Format(time.DateOnly)}),
 			positionTable(&day), console.Titled("Totals", totalTable(&day)),

@@ -72,7 +72,7 @@ func showTransaction(v *console.Visit, a app) (console.Content, error) {
 	if p, carried := payment.OfRecord(v.View, a.tenant, t.Number); carried && p.Direction == payment.Out {
 		timeline = v.PayoutTimeline(&p)
 	}
-	lines := console.Table{Empty: "It has moved no money.", Columns: []console.Column{
+	lines := console.Table{Empty: "This transaction has moved no money.", Columns: []console.Column{
 		console.Main("Kind"), console.Free("Reference"), console.State("When"), console.Amounts("Change"),
 	}}
 	for l := range t.Lines(v.View) {
@@ -81,8 +81,8 @@ func showTransaction(v *console.Visit, a app) (console.Content, error) {
 		}
 	}
 	return console.Content{
-		Headline: transactionName(&t), Lead: console.Text("It began %v.", v.When(t.At)),
-		Blocks: []console.Block{facts, timeline, console.Section{Title: "Movements", Note: "The latest, newest first", Blocks: []console.Block{lines}}},
+		Headline: transactionName(&t), Lead: console.Text("The transaction began %v.", v.When(t.At)),
+		Blocks: []console.Block{facts, timeline, console.Section{Title: "Movements", Note: "The most recent movements, newest first", Blocks: []console.Block{lines}}},
 		Aside:  console.Facts{console.F("App", a.link(a.Name)), console.F("Id", console.Mono(t.UUID())), console.F("Number", console.Mono(t.Number))},
 	}, nil
 }
