@@ -75,8 +75,8 @@ func (d *Door) Areas() []api.Area {
 	words := wire.Words{
 		identity.ErrBadCredentials: wire.InvalidCredentials, client.ErrBadToken: wire.TokenInvalid,
 		identity.ErrNoKey: wire.ResourceNotFound, identity.ErrNoPartner: wire.ResourceNotFound,
-		identity.ErrTooManyKeys: wire.InvalidState.At("name", fmt.Sprintf("the app has %d credentials", identity.MaxAppKeys)),
-		client.ErrLastAdmin:     wire.InvalidState.At("id", "is the last credential with admin"),
+		identity.ErrTooManyKeys: wire.InvalidState.At("name", fmt.Sprintf("the app already has the maximum of %d credentials; delete one first", identity.MaxAppKeys)),
+		client.ErrLastAdmin:     wire.InvalidState.At("id", "is the app's last credential with the admin scope; create another one first"),
 		client.ErrFirstApp:      wire.InvalidState.At("status", "the first app cannot be suspended"),
 	}
 	return []api.Area{

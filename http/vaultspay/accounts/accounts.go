@@ -83,7 +83,7 @@ func (in *openRequest) Check() *api.Violation {
 	case in.currency() == "":
 		return &api.Violation{Field: "currencyId", Reason: "or currencyCode is required"}
 	case !fits(in.CurrencyCode, in.currency()):
-		return &api.Violation{Field: "currencyCode", Reason: "is not that of currencyId"}
+		return &api.Violation{Field: "currencyCode", Reason: "does not match currencyId"}
 	}
 	return nil
 }

@@ -17,8 +17,8 @@ var words = wire.Words{
 	holder.ErrNotActive:   wire.UserNotActive,
 	account.ErrNotFound:   wire.ResourceNotFound,
 	account.ErrCurrency:   wire.CurrencyNotSupported,
-	account.ErrTooMany:    wire.InvalidState.At("userId", "has 20 accounts already"),
-	account.ErrNotEmpty:   wire.InvalidState.At("status", "the account has a balance or a hold"),
+	account.ErrTooMany:    wire.InvalidState.At("userId", "already has the maximum of 20 accounts"),
+	account.ErrNotEmpty:   wire.InvalidState.At("status", "the account still has a balance or a hold; empty it before you close it"),
 	account.ErrHolderGone: wire.InvalidState,
 }
 

@@ -22,7 +22,7 @@ type Named struct {
 // Check wants one of the names.
 func (n *Named) Check() *api.Violation {
 	if *n == (Named{}) {
-		return &api.Violation{Field: "cardId", Reason: "is required, or cardToken"}
+		return &api.Violation{Field: "cardId", Reason: "is required unless cardToken is sent"}
 	}
 	return nil
 }
@@ -39,9 +39,9 @@ func (n Named) find(r store.Reader, tenant string) (issuing.Card, error) {
 	case !found:
 		return card, issuing.ErrNoCard.With(fsm.Text("field", field))
 	case cmp.Or(n.CardToken, token) != token:
-		return card, api.Invalid("cardToken", "is not of the same card")
+		return card, api.Invalid("cardToken", "belongs to a different card than the other card identifier in the request")
 	case cmp.Or(n.Token, token) != token:
-		return card, api.Invalid("token", "is not of the same card")
+		return card, api.Invalid("token", "belongs to a different card than the other card identifier in the request")
 	}
 	return card, nil
 }

@@ -21,7 +21,7 @@ var words = wire.Words{
 	issuing.ErrNoCard:        wire.Unknown("cardId"),
 	holder.ErrNoHolder:       wire.Unknown("userId"),
 	clearing.ErrIndisputable: wire.InvalidState.At("transactionId", "<why>"),
-	clearing.ErrOverClaim:    wire.InvalidPayload.At("amount", "is more than was cleared and not refunded"),
+	clearing.ErrOverClaim:    wire.InvalidPayload.At("amount", "is more than the payment's cleared amount minus its refunds"),
 	clearing.ErrNoDispute:    wire.ResourceNotFound,
 	clearing.ErrDisputeState: wire.InvalidState,
 	ledger.ErrTooLarge:       wire.InvalidState,

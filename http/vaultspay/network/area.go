@@ -15,7 +15,7 @@ type area struct{ api.Services }
 var words = wire.Words{
 	clearing.ErrMessage:  wire.InvalidPayload,
 	account.ErrReference: wire.ReferenceConflict,
-	account.ErrCurrency:  wire.CurrencyNotSupported.At("currencyCode", "has no rate in VAULTSPAY_RATES; send billingAmount"),
+	account.ErrCurrency:  wire.CurrencyNotSupported.At("currencyCode", "has no exchange rate in VAULTSPAY_RATES; send billingAmount"),
 	ledger.ErrTooLarge:   wire.InvalidPayload.At("amount", "is too large"),
 }
 

@@ -39,7 +39,7 @@ func (in *authorizeRequest) Check() *api.Violation {
 	_, isMonth := carddata.ParseExpiry(in.Expiry)
 	return cmp.Or(
 		unless(in.given(), "pan", "is required"), unless(isMonth || in.Expiry == "", "expiryDate", "must be MM/YY"),
-		unless(in.PIN == "" || in.PINBlock == "", "pinBlock", "must be absent beside pin"),
+		unless(in.PIN == "" || in.PINBlock == "", "pinBlock", "must be left out when pin is sent"),
 		unless(in.Amount.Value > 0 || in.Type != account.Withdrawal, "amount", "must be at least 1"))
 }
 

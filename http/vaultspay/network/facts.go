@@ -29,7 +29,7 @@ type fact struct {
 
 // Check wants something to find the card by.
 func (in *fact) Check() *api.Violation {
-	return unless(in.original != original{} || in.given(), "authorizationId", "is required without originalReference and pan")
+	return unless(in.original != original{} || in.given(), "authorizationId", "is required unless originalReference or pan is sent")
 }
 
 func (in *fact) draft(content any, amount api.Integer, currency string) *draft {
@@ -79,7 +79,7 @@ type reverseRequest struct {
 
 // Check wants an authorization.
 func (in *reverseRequest) Check() *api.Violation {
-	return unless(in.original != original{}, "authorizationId", "is required without originalReference")
+	return unless(in.original != original{}, "authorizationId", "is required unless originalReference is sent")
 }
 
 func (a *area) reverse(c *api.Call, in reverseRequest) (_ authorization, err error) {

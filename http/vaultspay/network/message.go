@@ -52,7 +52,7 @@ func (n cardNumber) standIn(v *store.View, tenant string) (issuing.Card, error) 
 	if fault := cmp.Or(
 		unless(settings.Sandbox.Of(v), "pan", "is required outside the sandbox"),
 		unless(knownID || n.CardID == 0, "cardId", "does not exist"), unless(knownToken || n.Token == 0, "cardToken", "does not exist"),
-		unless(!knownID || !knownToken || byID.Number == byToken.Number, "cardToken", "does not agree with cardId"),
+		unless(!knownID || !knownToken || byID.Number == byToken.Number, "cardToken", "does not match cardId"),
 	); fault != nil {
 		return issuing.Card{}, api.Violated(fault)
 	}
@@ -137,7 +137,7 @@ func (d *draft) present(c *api.Call, v *store.View, keys carddata.Keys, people *
 	if d.pinBlock != "" {
 		var opens bool
 		if data.PIN, opens = carddata.OpenPINBlock(wire.SessionOf(c).Key, data.PAN, d.pinBlock); !opens {
-			return api.Invalid("pinBlock", "must be of ISO 9564-1 format 4, under the key of an encrypted call")
+			return api.Invalid("pinBlock", "must be an ISO 9564-1 format 4 PIN block, encrypted with the session key of an encrypted request")
 		}
 	}
 	if d.number.given() {

@@ -29,11 +29,11 @@ func Locate(countryID, stateID, cityID uint64) (Location, error) {
 	}
 	state, _ := atlas.FindState(stateID)
 	if state.Parent != country.ID {
-		return Location{}, api.Invalid("stateId", "is no state of this country")
+		return Location{}, api.Invalid("stateId", "is not a state of this country")
 	}
 	city, ok := atlas.FindCity(state, cityID)
 	if !ok {
-		return Location{}, api.Invalid("cityId", "is no city of this state")
+		return Location{}, api.Invalid("cityId", "is not a city of this state")
 	}
 	return Location{Named{country.ID, country.Name}, Named{state.ID, state.Name}, Named{city.ID, city.Name}, country.ISO3}, nil
 }

@@ -18,7 +18,7 @@ var words = wire.Words{
 	issuing.ErrStatus:      wire.CardStateConflict,
 	holder.ErrNoHolder:     wire.Unknown("userId"),
 	clearing.ErrNoLimit:    wire.Unknown("id"),
-	clearing.ErrLimitType:  wire.InvalidPayload.At("transactionType", "is not that of the limit"),
+	clearing.ErrLimitType:  wire.InvalidPayload.At("transactionType", "does not match the transaction type of the limit"),
 	clearing.ErrLimitValue: wire.InvalidPayload.At("value", "must be at most <highest>"),
 }
 

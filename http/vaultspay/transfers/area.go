@@ -21,7 +21,7 @@ type area struct{ api.Services }
 
 var words = wire.Words{
 	errIBAN:                   wire.BadRequest.At("iban", "is not valid"),
-	transfer.ErrContactExists: wire.BadRequest.At("iban", "is a contact already"),
+	transfer.ErrContactExists: wire.BadRequest.At("iban", "is already saved as a contact"),
 	transfer.ErrManyContacts:  wire.BadRequest.At("userId", "has too many contacts"),
 	transfer.ErrNoContact:     wire.Unknown("paymentContactId"),
 	transfer.ErrNoReceiver:    wire.Unknown("receiverAccountId"),
@@ -35,15 +35,15 @@ var words = wire.Words{
 	account.ErrInactive:       wire.AccountNotActive,
 	account.ErrCurrency:       wire.CurrencyNotSupported,
 	account.ErrReference:      wire.ReferenceConflict,
-	payment.ErrOtherAmount:    wire.InvalidPayload.At("amount", "must be that of the transaction"),
+	payment.ErrOtherAmount:    wire.InvalidPayload.At("amount", "must equal the amount of the transaction"),
 	payment.ErrPayoutState:    wire.InvalidState,
-	payment.ErrStatedBefore:   wire.ReferenceConflict.At("amount", "was credited to this account by a statement within a week; a second payment is credited by its own statement"),
+	payment.ErrStatedBefore:   wire.ReferenceConflict.At("amount", "was already credited to this account from a bank statement within the last week; if this is a second payment, import the statement that lists it"),
 	wallet.ErrRefConflict:     wire.ReferenceConflict,
-	wallet.ErrSameWallet:      wire.InvalidPayload.At("receiverAccountId", "must not be the sender"),
+	wallet.ErrSameWallet:      wire.InvalidPayload.At("receiverAccountId", "must not be the sender's account"),
 	wallet.ErrNoRail:          wire.RailUnavailable.At("<missing>", "is not set"),
 	wallet.ErrStubDeposit:     wire.EndpointNotFound,
 	ledger.ErrInsufficient:    wire.InsufficientFunds,
-	ledger.ErrTooLarge:        wire.InvalidPayload.At("amount", "is more than the account can take"),
+	ledger.ErrTooLarge:        wire.InvalidPayload.At("amount", "would take the account above the largest possible balance"),
 }
 
 // New makes the areas.

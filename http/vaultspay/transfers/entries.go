@@ -43,7 +43,7 @@ func (in *entryRequest) Check() *api.Violation {
 	case credit && in.Account == 0:
 		return &api.Violation{Field: "accountId", Reason: "is required for CREDIT"}
 	case credit != (in.Transaction == ""):
-		return &api.Violation{Field: "transactionId", Reason: "belongs to all types but CREDIT"}
+		return &api.Violation{Field: "transactionId", Reason: "must be left out for CREDIT, and is required for all other types"}
 	}
 	return nil
 }

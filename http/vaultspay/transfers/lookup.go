@@ -78,7 +78,7 @@ func (a *area) lookUp(v *store.View, in ibanRequest) (payment.BankAccount, error
 		title = sandboxTitles[code]
 	}
 	if title = cmp.Or(mask(title), in.Owner); title == "" {
-		return payment.BankAccount{}, api.Invalid("accountTitle", "is required, since it cannot be looked up")
+		return payment.BankAccount{}, api.Invalid("accountTitle", "is required, because the account holder's name cannot be looked up")
 	}
 	bank := settings.Banks.Of(v)[code]
 	return payment.BankAccount{Number: string(number), Owner: title, BankCode: number.Bank(), BankName: bank.Name, BIC: bank.BIC}, nil

@@ -34,7 +34,7 @@ func (s *scan) Check() *api.Violation {
 	case len(s.decoded) > maxScan:
 		return &api.Violation{Field: "content", Reason: "must be at most 2 MiB"}
 	case http.DetectContentType(s.decoded) != s.Media:
-		return &api.Violation{Field: "content", Reason: "does not fit mimeType"}
+		return &api.Violation{Field: "content", Reason: "is not a file of the type in mimeType"}
 	}
 	return nil
 }

@@ -37,7 +37,7 @@ func (in *identificationRequest) check(today date) error {
 	for i, d := range in.Documents {
 		field, reason := d.fault(today)
 		if slices.ContainsFunc(in.Documents[:i], func(earlier document) bool { return earlier.Type == d.Type }) {
-			field, reason = "type", "is there twice"
+			field, reason = "type", "appears twice in documents"
 		}
 		if field != "" {
 			return api.Invalid(fmt.Sprintf("documents[%d].%s", i, field), reason)

@@ -92,7 +92,7 @@ type registerRequest struct {
 
 func (a *area) register(c *api.Call, in registerRequest) (userView, error) {
 	if in.contacts == (contacts{}) {
-		return userView{}, api.Invalid("email", "is required without countryCode and phone")
+		return userView{}, api.Invalid("email", "is required unless countryCode and phone are sent")
 	}
 	var parent userSummary
 	if err := a.read(c, func(r reader) error { parent = r.parent(c.Actor().Tenant); return nil }); err != nil {

@@ -21,8 +21,8 @@ var errURLRefused = fsm.Reject(fsm.Invalid, "webhook_url_refused")
 
 var words = wire.Words{
 	errURLRefused:            wire.WebhookURLRefused.At("url", "must be a public HTTPS address without a password"),
-	outbox.ErrTooMany:        wire.InvalidState.At("url", "an app has at most 5 endpoints"),
-	outbox.ErrSecondDecider:  wire.InvalidState.At("events", "another endpoint decides payments"),
+	outbox.ErrTooMany:        wire.InvalidState.At("url", "the app already has the maximum of 5 webhook endpoints; delete one first"),
+	outbox.ErrSecondDecider:  wire.InvalidState.At("events", "another webhook endpoint already decides on card payments, and an app can have only one"),
 	outbox.ErrNoSubscription: wire.ResourceNotFound,
 	outbox.ErrNoLetter:       wire.ResourceNotFound,
 	outbox.ErrNoRecipient:    wire.Unknown("endpointId"),

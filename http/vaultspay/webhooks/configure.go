@@ -48,7 +48,7 @@ func (o *Options) Check() *api.Violation {
 		return kind != outbox.AllTypes && kind != outbox.DecisionRequest && !slices.Contains(letter.Webhooks.Types, kind)
 	}
 	if o.Events != nil && len(o.Events) == 0 || slices.ContainsFunc(o.Events, unknown) {
-		return &api.Violation{Field: "events", Reason: "must name types of events, or *"}
+		return &api.Violation{Field: "events", Reason: "must be a list of event types, or *"}
 	}
 	return nil
 }

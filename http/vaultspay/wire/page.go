@@ -126,7 +126,7 @@ func Page[Row, View any](c *api.Call, r store.Reader, p Paging, rows Rows[Row], 
 }
 
 func tooWide() error {
-	return api.Invalid("startDate", "must leave at most 100000 rows to these filters, with endDate")
+	return api.Invalid("startDate", "and endDate must cover a shorter period: these filters would have to search more than 100000 rows")
 }
 
 // between finds the rows between the dates, in the order in which they are shown.
