@@ -9,17 +9,17 @@ import (
 	"coffer/store"
 )
 
-var reason = console.Field{Name: "reason", Label: "Reason", Hint: "It is kept on record."}
+var reason = console.Field{Name: "reason", Label: "Reason", Hint: "The reason is kept on record."}
 
 // statusWords are those for the acts that give an account a status.
 var statusWords = map[member.Status]struct {
 	verb   string
 	effect console.HTML
 }{
-	member.Active:    {"Restore", "Its owner can sign in again."},
-	member.Suspended: {"Suspend", "Its sessions end, and nobody gets in. Money and contracts stay."},
-	member.Closed:    {"Close", "It must have no money and no open business. It cannot be opened again."},
-	member.Erased:    {"Erase", "Its personal data is destroyed for good. With an identity check, that takes 5 years from closing."},
+	member.Active:    {"Restore", "The user can sign in again."},
+	member.Suspended: {"Suspend", "The user’s sessions end, and the user can no longer sign in. Balances and contracts are kept."},
+	member.Closed:    {"Close", "The account must have no balance and nothing still in progress. A closed account cannot be reopened."},
+	member.Erased:    {"Erase", "The user’s personal data is permanently erased. An account that had an identity check can be erased only 5 years after it was closed."},
 }
 
 // accountActs are what the reader may do to the account of somebody else.
@@ -54,15 +54,15 @@ func setStatus(m *member.Member, to member.Status) console.Ask {
 
 func resetFactor(m *member.Member) console.Ask {
 	return console.Ask{
-		Open: "Reset second factor…", Question: "The password alone opens the account then. Its sessions end, and no money leaves it for 24 hours.",
+		Open: "Reset second factor…", Question: "The user can then sign in with only the password. The user’s sessions end, and no money can leave the account for 24 hours.",
 		Fields: []console.Field{reason}, Button: "Reset the second factor",
-		Request: console.Post(route("/admin/users/%v/mfa-reset", m.User.ID), nil), Done: "<b>Reset the second factor.</b>", Refused: "Not reset",
+		Request: console.Post(route("/admin/users/%v/mfa-reset", m.User.ID), nil), Done: "<b>The second factor was reset.</b>", Refused: "Not reset",
 	}
 }
 
 func setRole(m *member.Member) console.Ask {
 	return console.Ask{
-		Open: "Change role…", Question: "Its sessions end. A role of staff takes a second administrator, if there is one, who chooses the same.",
+		Open: "Change role…", Question: "The user’s sessions end. For a staff role, a second administrator must approve the change, if there is one.",
 		Fields: []console.Field{{Name: "role", Label: "Role", Value: m.Role, Choices: choices(rbac.Roles...)}, reason}, Button: "Give the role",
 		Request: console.Post(route("/admin/users/%v/role", m.User.ID), nil), Counts: true, Done: "<b>Gave the role.</b>", Refused: "Not given",
 	}
@@ -83,7 +83,7 @@ func roleQueue() console.Queue {
 		Head: func(v *console.Visit, n member.Nomination) console.Card {
 			return console.Card{
 				Title: console.Text("Role %v for %v", n.Role, nameOf(v, n.User)),
-				Asked: console.Text("%v asked %v. It takes a second administrator.", nameOf(v, n.Asker), v.When(n.At)),
+				Asked: console.Text("%v requested this role %v. A second administrator must approve it.", nameOf(v, n.Asker), v.When(n.At)),
 			}
 		},
 	}
@@ -96,10 +96,10 @@ func fillNomination(v *console.Visit, n member.Nomination, c *console.Card) {
 		return console.Post(route("/admin/users/%v/role", n.User), body{"role": role})
 	}
 	c.Acts = []console.Ask{{
-		Open: "Approve…", Question: "The role counts at once, and the user’s sessions end.", Fields: []console.Field{reason},
+		Open: "Approve…", Question: "The role takes effect immediately, and the user’s sessions end.", Fields: []console.Field{reason},
 		Button: "Give the role " + n.Role, Request: give(n.Role), Counts: true, Done: "<b>Gave the role.</b>", Refused: "Not given",
 	}, {
 		Open: "Reject…", Question: "The user keeps the present role.", Fields: []console.Field{reason},
-		Button: "Keep the role " + m.Role, Request: give(m.Role), Counts: true, Done: "<b>The role stays.</b>", Refused: "Not rejected",
+		Button: "Keep the role " + m.Role, Request: give(m.Role), Counts: true, Done: "<b>The role is unchanged.</b>", Refused: "Not rejected",
 	}}
 }

@@ -17,17 +17,17 @@ func showChains(v *console.Visit) (console.Content, error) {
 	readRetained(v)
 	silent, configured := custody.Silent(v.View, v.Now())
 	page := console.Content{
-		Headline: "The scanner is reporting", Lead: "All that is known of a chain comes from its reports.",
+		Headline: "The blockchain scanner is reporting", Lead: "Coffer learns of deposits and confirmations only from the scanner’s reports.",
 		Blocks: []console.Block{networkTable(v, silent), console.Titled("Deposits", depositTable(v))},
 	}
 	if table, restored := branchTable(v); restored {
-		page.Blocks = append(page.Blocks, console.Titled("Addresses since restores", table))
+		page.Blocks = append(page.Blocks, console.Titled("Deposit addresses issued since a restore", table))
 	}
 	switch {
 	case configured == 0:
-		page.Headline = "No network has an account key"
+		page.Headline = "No blockchain network has an account key configured"
 	case len(silent) > 0:
-		page.Headline, page.Lead = "The scanner is silent on "+strings.Join(silent, ", "), "Until it reports, no deposit is credited there and no withdrawal is confirmed."
+		page.Headline, page.Lead = "The blockchain scanner is not reporting on "+strings.Join(silent, ", "), "Until the scanner reports again, no deposit is credited and no withdrawal is confirmed there. Check that the scanner is running."
 	}
 	return page, nil
 }
@@ -54,7 +54,7 @@ func networkTable(v *console.Visit, silent []string) console.Table {
 
 // branchTable tells an operator where a wallet finds the coins that are not on branch 0.
 func branchTable(v *console.Visit) (table console.Table, restored bool) {
-	table.Columns = []console.Column{{Head: "Network", Class: "what"}, console.Free("Below the account key"), console.Numeric("Addresses")}
+	table.Columns = []console.Column{{Head: "Network", Class: "what"}, console.Free("Path under the account key"), console.Numeric("Addresses")}
 	for _, n := range asset.Networks {
 		for _, b := range custody.WatchOf(v.View, n.Name).Branches {
 			table.Add(console.Words(n.Name), "/"+strconv.FormatUint(uint64(b.Number), 10)+"/*", console.Number(int64(b.NextIndex)))
@@ -86,7 +86,7 @@ func depositState(d *custody.Deposit) console.HTML {
 	case custody.Incoming:
 		return console.Text("%v confirmations", depth(d.Network, d.Confirmations))
 	case custody.Gone:
-		return console.Look("Gone from the chain")
+		return console.Look("No longer on the blockchain")
 	}
 	return state(d.Status())
 }

@@ -45,5 +45,5 @@ func TestASecondRestoreGivesOtherAddressesAndKeepsTheCoinsOfTheFirstApart(t *tes
 		"asset": "BTC", "txid": txID(1), "output_index": 0, "address": lost, "amount_native": "50000000", "confirmations": 3,
 		"address_branch": branch, "address_index": 0,
 	})
-	c.enters(c.officer).Get(root).Reads("0.50000000 BTC wait in suspense")
+	c.enters(c.officer).Get(root).Reads("0.50000000 BTC are in the suspense account")
 }

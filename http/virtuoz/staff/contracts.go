@@ -35,14 +35,14 @@ func showContracts(v *console.Visit) (console.Content, error) {
 		}
 		return escrow.List(v.View, f, after)
 	})
-	table := console.Table{Empty: "There is no such contract.", Columns: []console.Column{
+	table := console.Table{Empty: "No contracts were found.", Columns: []console.Column{
 		console.Main("Title"), console.Free("Buyer"), console.Free("Seller"), console.State("Status"), console.State("Made"), console.Amounts("Amount"),
 	}}
 	for _, c := range contracts {
 		table.Add(console.Link(path("contracts", c.ID), titleOf(v, &c)), person(v, c.Buyer), person(v, c.Seller),
 			state(c.Status), v.Time(c.CreatedAt), console.Amount(c.Terms.Amount, c.Terms.Currency))
 	}
-	page := console.Content{Headline: counted(v, len(contracts), more, "contract", "contracts"), Lead: "The longest open first."}
+	page := console.Content{Headline: counted(v, len(contracts), more, "contract", "contracts"), Lead: "The oldest dispute first."}
 	if f.Status != escrow.Disputed {
 		page.Lead, table.Older, more = "The newest first.", more, ""
 	}
@@ -72,29 +72,29 @@ func contractHead(v *console.Visit, c escrow.Contract) console.Card {
 		card.Title = "Dispute: " + card.Title
 	}
 	if c.Status.Holds() {
-		card.Asked += console.Text(" A decision takes %v.", console.Count(asset.People(v.View, c.Terms.Amount, c.Terms.Currency), "person", "people"))
+		card.Asked += console.Text(" A decision needs the approval of %v.", console.Count(asset.People(v.View, c.Terms.Amount, c.Terms.Currency), "person", "people"))
 	}
 	return card
 }
 
 func fillContract(v *console.Visit, c escrow.Contract, card *console.Card) {
 	card.Facts = console.Facts{
-		console.F("Buyer", person(v, c.Buyer)), console.F("Seller", cmp.Or(person(v, c.Seller), "None: it is self-held")),
+		console.F("Buyer", person(v, c.Buyer)), console.F("Seller", cmp.Or(person(v, c.Seller), "None: the buyer holds this escrow alone")),
 		console.F("Terms", console.Typed(v.People.Text(c.Terms.Description))), console.F("Reference", v.People.Text(c.Terms.Reference)),
 		console.F("Fee", money.FormatDecimal(c.FeeBPS, 2)+" % of the seller’s share"),
 	}
 	if d := c.Dispute; d.Status != "" {
 		card.Facts = append(card.Facts,
-			console.F("Dispute", console.Text("%v, says the %v %v. %v.", console.Words(d.Reason), d.OpenedBy, v.When(d.OpenedAt), console.Words(d.Status))),
+			console.F("Dispute", console.Text("%v, opened by the %v %v. %v.", console.Words(d.Reason), d.OpenedBy, v.When(d.OpenedAt), console.Words(d.Status))),
 			console.F("Complaint", console.Typed(v.People.Text(d.Description))))
 	}
 	if r := c.Resolution; r.Outcome != "" {
-		card.Facts = append(card.Facts, console.F("Outcome", shares(r, c.Terms.Currency)), console.F("Decided by", cmp.Or(agreed(v, r.By), "A party, who gave in")))
+		card.Facts = append(card.Facts, console.F("Outcome", shares(r, c.Terms.Currency)), console.F("Decided by", cmp.Or(agreed(v, r.By), "One of the parties, by conceding")))
 	}
 	card.Facts = append(card.Facts, console.F("Note", console.Typed(v.People.Text(cmp.Or(c.Resolution.Note, c.Dispute.Note)))))
 	if r, waits := c.Proposed(); waits {
 		card.Facts = append(card.Facts, console.F("Proposed by", agreed(v, c.Approvals.By)))
-		card.Check(true, console.Text("Proposed: %v. Another decision starts the count again", shares(r, c.Terms.Currency)), "")
+		card.Check(true, console.Text("Proposed: %v. A different decision discards the approvals given so far", shares(r, c.Terms.Currency)), "")
 	}
 	checkCustomer(v, c.Buyer, card)
 	checkCustomer(v, c.Seller, card)
@@ -113,14 +113,14 @@ func evidenceTable(v *console.Visit, c *escrow.Contract) console.Table {
 	files, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, escrow.Evidence] {
 		return escrow.EvidenceOf(v.View, c.ID, after)
 	})
-	table := console.Table{Empty: "Nobody has handed in a file.", Older: older, Columns: []console.Column{
+	table := console.Table{Empty: "No evidence has been submitted.", Older: older, Columns: []console.Column{
 		console.Main("File"), console.Free("Description"), console.Free("From"), console.Free("SHA-256"), console.State("When"),
 	}}
 	for _, e := range files {
 		table.Add(evidenceLink(v, &e), v.People.Text(e.Description), console.Words(e.Side), console.Hash(e.Digest), v.Time(e.CreatedAt))
 		if c.Status == escrow.Disputed && e.CreatedAt >= c.Dispute.OpenedAt && may(v, rbac.HandleEvidence) {
 			table.Offer(console.Ask{
-				Open: "Delete…", Question: console.Text("%v is gone for good. The history keeps its digest.", evidenceLink(v, &e)), Button: "Delete the file", Grave: true,
+				Open: "Delete…", Question: console.Text("%v will be deleted permanently. Only its SHA-256 hash stays in the history.", evidenceLink(v, &e)), Button: "Delete the file", Grave: true,
 				Request: console.Post(route("/escrow/%v/dispute/evidence/%v/delete", c.ID, e.File), nil), Done: "<b>Deleted the file.</b>", Refused: "Not deleted",
 			})
 		}

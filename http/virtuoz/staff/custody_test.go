@@ -58,17 +58,17 @@ func TestAWithdrawalIsSignedInABrowser(t *testing.T) {
 	c.withdraws("0.01")
 	r.Open(c.URL + root + "/chains")
 	r.SignsIn(c.officer)
-	r.Reads("The scanner is reporting")
+	r.Reads("The blockchain scanner is reporting")
 	r.Looks("virtuoz-chains")
 	r.Open(c.URL + root + "/withdrawals")
 	r.Reads("1 withdrawal")
 	r.Looks("virtuoz-withdrawals")
 	r.Presses("BTC on bitcoin")
-	r.Reads("waits for signatures")
+	r.Reads("is waiting for signatures")
 	r.Presses("Sign…")
 	r.Looks("virtuoz-withdrawal")
 	r.Presses("Sign 0.01")
-	r.Reads("waits for the signer")
+	r.Reads("is waiting for the signing service")
 }
 
 func TestStaffWatchCoinsComeAndSignThemAway(t *testing.T) {
@@ -82,27 +82,27 @@ func TestStaffWatchCoinsComeAndSignThemAway(t *testing.T) {
 
 func (c custodian) watch(operator *pagetest.Client) {
 	const chains = root + "/chains"
-	operator.Get(chains).Reads("The scanner is silent on bitcoin", "VIRTUOZ_XPUB_TRON is not set", "No deposit")
+	operator.Get(chains).Reads("The blockchain scanner is not reporting on bitcoin", "VIRTUOZ_XPUB_TRON is not set", "No deposit")
 	c.hears("heartbeat", body{"block_height": 900_000})
 	c.receives(1, 2)
-	operator.Get(chains).Reads("The scanner is reporting", "900,000 1", "2 of 3 confirmations").Follows("zarina").Reads("Incoming", "0.50000000 BTC")
+	operator.Get(chains).Reads("The blockchain scanner is reporting", "900,000 1", "2 of 3 confirmations").Follows("zarina").Reads("Incoming", "0.50000000 BTC")
 	c.hears("transfer_in_gone", body{"txid": txID(1), "output_index": 0})
 	c.receives(2, 3)
-	operator.Get(chains).Reads("Gone from the chain", "Credited").Follows("BTC on bitcoin").Reads("Crypto deposit of 0.50000000 BTC").Lacks("Bank’s reference " + txID(2))
+	operator.Get(chains).Reads("No longer on the blockchain", "Credited").Follows("BTC on bitcoin").Reads("Crypto deposit of 0.50000000 BTC").Lacks("Bank’s reference " + txID(2))
 }
 
 func (c custodian) sign(officer, operator *pagetest.Client) {
 	id := c.withdraws("0.25")
-	officer.Get(root + "/withdrawals?status=awaiting_travel_rule").Follows("BTC on").Reads("waits for the Travel Rule").Lacks("Sign…").
-		Follows("trv_").Presses("Accept the transfer").Follows(id).Reads("waits for signatures")
-	page := operator.Get(root).Reads("0.25000000 BTC go to "+outside+" on bitcoin", "Bo "+hostile, "2 signatures", "0.00010000 BTC").Follows("Open the withdrawal")
+	officer.Get(root + "/withdrawals?status=awaiting_travel_rule").Follows("BTC on").Reads("is waiting for its Travel Rule check").Lacks("Sign…").
+		Follows("trv_").Presses("Accept the transfer").Follows(id).Reads("is waiting for signatures")
+	page := operator.Get(root).Reads("0.25000000 BTC will be sent to "+outside+" on bitcoin", "Bo "+hostile, "2 signatures", "0.00010000 BTC").Follows("Open the withdrawal")
 	page.Reads(fmt.Sprintf("Digest %x", sha256.Sum256([]byte(page.Code()[0])))).
 		Presses("Sign 0.25").Reads("Another person has to agree", "Signed by timur").Lacks("Sign…")
-	officer.Get(root).Presses("Sign 0.25").Reads("The signer can fetch it now")
+	officer.Get(root).Presses("Sign 0.25").Reads("The signing service can now fetch the withdrawal")
 	c.hears("transfer_out", body{"withdrawal_id": id, "txid": txID(3), "confirmations": 1})
-	operator.Get(page.Path).Reads("waits for confirmations", txID(3), "1 of 3").Lacks("Roll back…")
+	operator.Get(page.Path).Reads("is waiting for confirmations", txID(3), "1 of 3").Lacks("Roll back…")
 	c.hears("transfer_out", body{"withdrawal_id": id, "txid": txID(3), "confirmations": 3})
-	operator.Get(page.Path).Follows("tx_").Follows(id).Reads("is confirmed", "Asked for by zarina", "Signed by dana", "Seen on the chain").Presses("Compare with its history").Reads("It agrees with its history")
+	operator.Get(page.Path).Follows("tx_").Follows(id).Reads("is confirmed", "Requested by zarina", "Signed by dana", "Seen on the chain").Presses("Compare with its history").Reads("The record matches its event history")
 }
 
 func (c custodian) rollBack(operator *pagetest.Client) {
@@ -111,7 +111,7 @@ func (c custodian) rollBack(operator *pagetest.Client) {
 	page.Presses("Sign 0.01").Reads("Not signed")
 
 	operator.Get(root+"/withdrawals/"+c.withdraws("0.01")).Presses("Sign 0.01").
-		Presses("Roll back 0.01", "reason", "Asked").Reads("is being called back").Lacks("Roll back…").
+		Presses("Roll back 0.01", "reason", "Asked").Reads("is being cancelled").Lacks("Roll back…").
 		Follows("zarina").Reads("0.23980000 BTC 0.01010000 BTC").Follows("Their withdrawals").Reads("3 withdrawals of zarina")
 }
 
@@ -121,7 +121,7 @@ func (c custodian) keepApart(officer *pagetest.Client) {
 	support, auditor, editor := c.enters(c.registers("sam", rbac.Support)), c.enters(c.registers("aida", rbac.Auditor)), c.enters(c.registers("edith", rbac.Editor))
 	c.walk(auditor, path, func(page *pagetest.Page) { page.Lacks("Sign…", "Roll back…") })
 	officer.Get(path).Follows("tx_").Presses("Flag the", "note", "Unusual")
-	officer.Get(path).Reads("Its transaction is flagged").Lacks("Sign…")
+	officer.Get(path).Reads("The withdrawal’s transaction is flagged").Lacks("Sign…")
 	c.walk(support, path, func(page *pagetest.Page) { page.Lacks("flagged", "Roll back…", "trv_") })
 	for _, page := range []*pagetest.Page{support.Get(root + "/chains"), editor.Get(path), editor.Get(root + "/withdrawals")} {
 		if page.Status != http.StatusForbidden {

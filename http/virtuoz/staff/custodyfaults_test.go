@@ -32,8 +32,8 @@ func TestARestoredBackupLosesNoFactOfTheChain(t *testing.T) {
 	c.receives(2, 3)
 	c.hears("transfer_out", body{"withdrawal_id": forgotten, "txid": txID(3), "confirmations": 3})
 	officer := c.enters(c.officer)
-	officer.Get(root).Reads("0.50000000 BTC wait in suspense", "A restore has lost this withdrawal", forgotten, txID(3))
-	officer.Get(root+"/withdrawals/"+unsigned).Presses("Roll back 0.01", "reason", "Asked").Reads("is being called back")
+	officer.Get(root).Reads("0.50000000 BTC are in the suspense account", "This withdrawal was lost when a backup was restored", forgotten, txID(3))
+	officer.Get(root+"/withdrawals/"+unsigned).Presses("Roll back 0.01", "reason", "Asked").Reads("is being cancelled")
 }
 
 func TestSignersLearnOfWhatACustomerOwes(t *testing.T) {
@@ -53,9 +53,9 @@ func TestReadinessWarnsOfASilentNetwork(t *testing.T) {
 			t.Errorf("%s lacks %s", got, want)
 		}
 	}
-	says(`"status":"warn","message":"no report within 10 minutes of bitcoin"`)
+	says(`"status":"warn","message":"the blockchain scanner has sent no report in the last 10 minutes for bitcoin"`)
 	c.hears("heartbeat", body{"block_height": 1})
-	says(`"status":"pass","message":"every network is reported on"`)
+	says(`"status":"pass","message":"the blockchain scanner is reporting on every network"`)
 }
 
 func TestNoNodeStartsWithKeysThatOthersKnow(t *testing.T) {

@@ -42,16 +42,16 @@ func fillDispute(v *console.Visit, c escrow.Contract, card *console.Card) {
 	card.Note = console.Link(path("contracts", c.ID), "Open the contract")
 }
 
-var partiesNote = note("Both parties read it, but not who wrote it.")
+var partiesNote = note("The buyer and the seller see this note, but not your name.")
 
 // disputeActs are the ways out of escrow. A contract needs no dispute to be unwound.
 func disputeActs(v *console.Visit, c *escrow.Contract) []console.Ask {
 	if !c.Status.Holds() {
 		return nil
 	}
-	acts := []console.Ask{resolution(c, escrow.ToBuyer, "Refund", console.Text("All of it goes back to %v.", nameOf(v, c.Buyer)))}
+	acts := []console.Ask{resolution(c, escrow.ToBuyer, "Refund", console.Text("The whole amount is refunded to %v.", nameOf(v, c.Buyer)))}
 	if c.Seller != "" {
-		acts = append(acts, resolution(c, escrow.ToSeller, "Release", console.Text("All of it goes to %v, less the fee.", nameOf(v, c.Seller))), split(c))
+		acts = append(acts, resolution(c, escrow.ToSeller, "Release", console.Text("The whole amount, less the fee, is paid to %v.", nameOf(v, c.Seller))), split(c))
 	}
 	if c.Status != escrow.Disputed {
 		return acts
@@ -70,13 +70,13 @@ func split(c *escrow.Contract) console.Ask {
 	if r, _ := c.Proposed(); r.Outcome == escrow.Split {
 		buyer.Value, seller.Value = money.Editable(r.Buyer, currency), money.Editable(r.Seller, currency)
 	}
-	return resolution(c, escrow.Split, "Split", "The two shares add up to the whole.", buyer, seller)
+	return resolution(c, escrow.Split, "Split", "The two shares must add up to the contract’s amount.", buyer, seller)
 }
 
 func resolution(c *escrow.Contract, outcome escrow.Outcome, verb string, effect console.HTML, fields ...console.Field) console.Ask {
 	sum := console.Sum(c.Terms.Amount, c.Terms.Currency)
 	return console.Ask{
-		Open: verb + "…", Question: effect + " The money moves when the last person agrees, and for good.", Fields: append(fields, partiesNote),
+		Open: verb + "…", Question: effect + " The money moves with the last required approval. This cannot be undone.", Fields: append(fields, partiesNote),
 		Button: verb + " " + sum, Request: console.Post(route("/escrow/%v/dispute/resolve", c.ID), body{"outcome": outcome}), Counts: true,
 		Done: console.Text("<b>Paid out %v.</b> %v", sum, console.Link(path("contracts", c.ID), "See the contract")), Refused: "Not resolved",
 	}

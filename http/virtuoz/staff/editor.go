@@ -83,8 +83,8 @@ func (m *manuscript) answer(v *console.Visit) (api.Responder, error) {
 		m.key = rand.Text()
 	case content.ErrSavedSince.Code:
 		m.origin, m.base = string(m.id()), fmt.Sprint(r.Problem.Fields[0].Value)
-		notice = console.Notice{Tone: console.LookAt, Title: "Not saved: there is a version that you have not seen", Text: console.Text(
-			"Read %v in another tab. If you save again, yours follows it.", console.Link(path("texts", m.id()), "version "+m.base))}
+		notice = console.Notice{Tone: console.LookAt, Title: "Not saved: a newer version was saved while you were editing", Text: console.Text(
+			"Read %v in another tab. If you save again, your text becomes the next version after it.", console.Link(path("texts", m.id()), "version "+m.base))}
 	}
 	return v.Answer(r.Answer.Status, m.page(notice)), nil
 }
@@ -114,5 +114,5 @@ func (m *manuscript) page(above ...console.Block) console.Content {
 		in.Value = *in.value
 		form.Fields = append(form.Fields, in.Field)
 	}
-	return console.Content{Headline: "Write the " + textNouns[m.name.Kind], Lead: "Readers see nothing before it is approved and published.", Blocks: append(above, form)}
+	return console.Content{Headline: "Write the " + textNouns[m.name.Kind], Lead: "Readers do not see a draft until it is approved and published.", Blocks: append(above, form)}
 }

@@ -15,13 +15,13 @@ type input struct {
 
 const (
 	markdownHint = "Markdown. Raw HTML is dropped."
-	templateHint = " The platform's mails know {{name}}, {{id}}, {{status}}, {{amount}}, {{currency}} and {{code}}; with any other variable they keep their built-in text."
+	templateHint = " The platform's e-mails can use {{name}}, {{id}}, {{status}}, {{amount}}, {{currency}} and {{code}}. If the template has any other variable, the built-in text is sent instead."
 )
 
 func (m *manuscript) inputs() []input {
 	all := []input{
-		{&m.name.Slug, console.Field{Name: "slug", Label: "Slug", Hint: "Of a-z, 0-9 and -, such as terms or escrow-funded"}},
-		{&m.name.Locale, console.Field{Name: "locale", Label: "Language", Hint: "Such as en, tr or tr-TR. Another one begins a translation."}},
+		{&m.name.Slug, console.Field{Name: "slug", Label: "Slug", Hint: "Use a-z, 0-9 and -, for example terms or escrow-funded"}},
+		{&m.name.Locale, console.Field{Name: "locale", Label: "Language", Hint: "For example en, tr or tr-TR. Enter another language to start a translation."}},
 	}
 	return append(append(all, m.contentInputs()...),
 		input{&m.note, console.Field{Name: "note", Label: "Note", Hint: "For the reviewer", Optional: true}},
@@ -55,9 +55,9 @@ func sectionInputs(index int, s *content.Section) []input {
 		return console.Field{Name: fmt.Sprint(name, index+1), Label: fmt.Sprint(console.Words(name), " of section ", index+1), Type: kind, Hint: hint, Optional: true}
 	}
 	return []input{
-		{&s.Heading, field("heading", "", "An empty section is left out. Preview makes room for one more.")},
+		{&s.Heading, field("heading", "", "Empty sections are left out. Press Preview to get fields for another section.")},
 		{&s.Body, field("body", "textarea", markdownHint)},
 		{&s.LinkLabel, field("link_label", "", "")},
-		{&s.LinkURL, field("link", "", "https, or a path")},
+		{&s.LinkURL, field("link", "", "An https URL, or a path")},
 	}
 }

@@ -27,13 +27,13 @@ func addEntry(v *console.Visit, t *funds.Transaction, c *console.Card) {
 	})
 	switch staleness := t.Staleness(v.View); {
 	case staleness == funds.HasTwin:
-		c.BarApproval(console.Text("It is stale: %v has moved the same amount for this customer. If that was other money, enter this anew", linkTo("transactions", t.Twin)))
+		c.BarApproval(console.Text("This entry is stale and cannot be approved: %v has moved the same amount for this customer. If that was a different payment, make a new entry", linkTo("transactions", t.Twin)))
 	case staleness == funds.Recalled:
-		c.BarApproval("It is stale: the bank has taken this credit back")
+		c.BarApproval("This entry is stale and cannot be approved: the bank has recalled the credit")
 	case staleness == funds.LineBooked:
-		c.BarApproval("It is stale: the bank’s line with its reference is booked")
+		c.BarApproval("This entry is stale and cannot be approved: the statement line with the same bank reference is already booked")
 	case refusal != nil:
-		c.BarApproval("It cannot be booked now. Its reference may be used up, or its money gone")
+		c.BarApproval("This entry cannot be booked now. Its bank reference may already be used, or the money may no longer be available")
 	}
 	if t.CreatedBy == reader(v) && t.Allows(v.View, funds.Withdraw, v.Now()) {
 		c.OwnActs = offer(v, rbac.ResolveTransaction, console.Ask{

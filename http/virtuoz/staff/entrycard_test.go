@@ -49,7 +49,7 @@ func TestAManualEntryIsStaleOnceItsGroundsAreGone(t *testing.T) {
 	}{
 		"its line is taken":           {"DBIT", "manual_debit", "BACK", func(d *entryDesk) { d.clears("Take 7.00") }, "has moved the same amount", "93.00 USD"},
 		"a mistyped line is credited": {"CRDT", "manual_credit", "BAKC", func(d *entryDesk) { d.clears("Credit 7.00") }, "has moved the same amount", "107.00 USD"},
-		"its line is recalled":        {"CRDT", "manual_credit", "BACK", func(d *entryDesk) { d.states("DBIT", "true") }, "has taken this credit back", "100.00 USD"},
+		"its line is recalled":        {"CRDT", "manual_credit", "BACK", func(d *entryDesk) { d.states("DBIT", "true") }, "has recalled the credit", "100.00 USD"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := openEntryDesk(t)
@@ -58,7 +58,7 @@ func TestAManualEntryIsStaleOnceItsGroundsAreGone(t *testing.T) {
 			card := d.timur.Get(root).Lacks("stale")
 			c.happens(d)
 			card.Presses("Approve 7.00", "note", "Seen").Reads("invalid_state")
-			d.timur.Get(root).Reads("It is stale", c.says).Lacks("Approve…", "Withdraw the entry")
+			d.timur.Get(root).Reads("This entry is stale", c.says).Lacks("Approve…", "Withdraw the entry")
 			d.dana.Get(root).Follows("Manual").Presses("Withdraw the entry").Reads("Withdrew the entry")
 			d.dana.Get(root + "/users/" + d.zarina.ID).Reads(c.balance + " 0.00 USD")
 		})
@@ -120,7 +120,7 @@ func TestTheApproverOfALineReadsThatItsAmountWasCreditedByHand(t *testing.T) {
 func TestALineThatWasCreditedIsNotCreditedByHandUnderAnotherReference(t *testing.T) {
 	d := openEntryDesk(t)
 	d.creditsLineOf(7)
-	d.enter("manual_credit", "7", "PORTAL").Reads("Not entered", "A statement has credited this amount to the customer within a week")
+	d.enter("manual_credit", "7", "PORTAL").Reads("Not entered", "A bank statement already credited this amount to the customer within the last week")
 }
 
 func TestTheApproverOfAManualCreditReadsOfAnOlderLineWithItsAmount(t *testing.T) {

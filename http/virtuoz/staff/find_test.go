@@ -41,7 +41,7 @@ func TestAllTransactionsAreListedOnce(t *testing.T) {
 	h := open(t)
 	b := h.trades()
 	c := h.enters(h.registers("carl", rbac.Compliance))
-	c.Get(root + "/transactions?status=waiting").Reads("1 transaction waits")
+	c.Get(root + "/transactions?status=waiting").Reads("1 transaction is waiting")
 	c.Get(root+"/transactions/"+b.entry).Presses("Decline", "note", "No such line")
 	c.Get(root+"/transactions").Follows("Escrow fund").Presses("Flag the", "reason", "fraud", "note", "Odd")
 	const declined, funded = "Manual credit|declined|250.00|USD", "Escrow fund|posted|8000.00|USD"

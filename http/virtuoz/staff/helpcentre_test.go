@@ -35,13 +35,13 @@ func TestACustomerReadsHelpAndWritesToSupport(t *testing.T) {
 	r.Writes("Subject", "No payout "+hostile)
 	r.Writes("Message", "Where is my money?")
 	r.Presses("Send")
-	r.Reads("Ticket 1 is open", "No payout "+hostile, "Waits for support")
+	r.Reads("Ticket 1 is open", "No payout "+hostile, "Waiting for support")
 
 	ticket := pagetest.Read[struct{ Items []body }](h.Bank, support, "/api/v1/helpdesk/tickets").Items[0]["ticket_id"].(string)
 	h.post(support, "/helpdesk/tickets/"+ticket+"/internal-notes", body{"body": "Ask the bank."}, "")
 	h.post(support, "/helpdesk/tickets/"+ticket+"/comments", body{"body": "To which account? " + hostile, "status": "pending"}, "")
 	r.Presses("Read")
-	r.Reads("Waits for you", "To which account? "+hostile)
+	r.Reads("Waiting for you", "To which account? "+hostile)
 	r.Looks("help-ticket")
 	r.Writes("Your reply", "To my usual one.")
 	h.Send("POST", pagetest.Person{Token: pagetest.Ask[string](r, `JSON.parse(sessionStorage.help).token`)}, "/api/v1/auth/logout", body{})
@@ -49,5 +49,5 @@ func TestACustomerReadsHelpAndWritesToSupport(t *testing.T) {
 	r.Reads("Your session has ended")
 	r.SignsIn(ann)
 	r.Presses("Reply")
-	r.Reads("Waits for support", "To my usual one.")
+	r.Reads("Waiting for support", "To my usual one.")
 }

@@ -78,7 +78,7 @@ func (m members) String() string {
 }
 
 func showHistory(v *console.Visit, events list[event]) console.Content {
-	table := console.Table{Empty: "Nothing has happened.", Columns: []console.Column{
+	table := console.Table{Empty: "There are no events.", Columns: []console.Column{
 		{Head: "Event", Class: "what"}, console.Free("By"), console.Free("Facts"), console.Free("Ledger entry"), console.State("When"), console.Numeric("Number"),
 	}}
 	for _, e := range events.Items {
@@ -93,7 +93,7 @@ func showHistory(v *console.Visit, events list[event]) console.Content {
 	}
 	export := console.Link(path("history", v.Param("type"), v.Param("id"), "export")+listQuery(v), "Export this page as JSON")
 	return console.Content{
-		Headline: counted(v, len(events.Items), events.Next, "event", "events"), Lead: console.Text("Of %v, the oldest first. %v", subject(v), export),
+		Headline: counted(v, len(events.Items), events.Next, "event", "events"), Lead: console.Text("Events of %v, the oldest first. %v", subject(v), export),
 		Blocks: []console.Block{table, newer(events.more(v))},
 	}
 }
@@ -107,10 +107,10 @@ type replayed struct {
 
 func showReplay(v *console.Visit, r replayed) console.Content {
 	page := console.Content{
-		Headline: "It agrees with its history", Lead: console.Text("%v was compared with %v. Nothing was changed.", subject(v), console.Count(r.Events, "event", "events")),
+		Headline: "The record matches its event history", Lead: console.Text("%v was compared with %v. Nothing was changed.", subject(v), console.Count(r.Events, "event", "events")),
 	}
 	if r.Diverged {
-		page.Headline = "It differs from its history"
+		page.Headline = "The record differs from its event history"
 	}
 	for _, d := range r.Differences {
 		page.Blocks = append(page.Blocks, console.Notice{Tone: console.Failed, Title: d.String()})

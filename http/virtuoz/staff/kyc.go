@@ -40,11 +40,11 @@ func kycQueue() console.Queue {
 			return console.Matter{ID: k.User, Since: k.SubmittedAt, Own: v.Is(k.User)}
 		},
 		Head: func(v *console.Visit, k kyc.Case) console.Card {
-			return console.Card{Title: console.Text("Identity check of %v", v.People.Text(k.FullName)), Asked: console.Text("Handed in %v.", v.When(k.SubmittedAt))}
+			return console.Card{Title: console.Text("Identity check of %v", v.People.Text(k.FullName)), Asked: console.Text("Submitted %v.", v.When(k.SubmittedAt))}
 		},
 		Fill: func(v *console.Visit, k kyc.Case, c *console.Card) {
 			c.Facts = console.Facts{console.F("Customer", person(v, k.User)), console.F("Country", kycapi.ShowEntry(v.View, v.People, k).Country)}
-			c.Note = console.Text("%v. Your look is recorded.", console.Link(path("kyc", k.User), "Open the case"))
+			c.Note = console.Text("%v. Coffer records who opens it.", console.Link(path("kyc", k.User), "Open the case"))
 		},
 	}
 }
@@ -59,20 +59,20 @@ func showCases(v *console.Visit) (console.Content, error) {
 		return kyc.Applications(v.View, identity.VirtuOZ, kyc.Status(status.Value), after)
 	})
 	table := console.Table{Empty: "No case has this status.", Columns: []console.Column{
-		console.Main("Name"), console.Free("E-mail"), console.Free("Country"), console.State("Handed in"),
+		console.Main("Name"), console.Free("E-mail"), console.Free("Country"), console.State("Submitted"),
 	}}
 	for _, k := range cases {
 		e := kycapi.ShowEntry(v.View, v.People, k)
 		table.Add(console.Link(path("kyc", k.User), cmp.Or(e.FullName, string(k.User))), given(e.Email), e.Country, v.Time(k.SubmittedAt))
 	}
 	return console.Content{
-		Headline: counted(v, len(cases), more, "identity check", "identity checks"), Lead: "The oldest first. Each look at a case or a file is recorded.",
+		Headline: counted(v, len(cases), more, "identity check", "identity checks"), Lead: "The oldest first. Coffer records who opens a case or a file.",
 		Blocks: []console.Block{v.Filter(status), table, newer(more)},
 	}, nil
 }
 
 func showCase(v *console.Visit, k kycapi.Case) console.Content {
-	files := console.Table{Columns: []console.Column{console.Main("File"), console.State("Shows")}, Empty: "No file is kept."}
+	files := console.Table{Columns: []console.Column{console.Main("File"), console.State("Shows")}, Empty: "No files are stored for this case."}
 	for _, f := range k.Files {
 		files.Add(console.Link(path("kyc", k.User, f.ID), cmp.Or(f.Name, string(f.ID))), console.Words(f.Kind))
 	}
@@ -82,7 +82,7 @@ func showCase(v *console.Visit, k kycapi.Case) console.Content {
 	}
 	d := k.Document
 	return console.Content{
-		Headline: "Identity check of " + k.FullName, Lead: console.Text("%v. Your look at the case, and at each file, is recorded.", state(k.Status)),
+		Headline: "Identity check of " + k.FullName, Lead: console.Text("%v. Coffer records that you opened this case, and each file that you open.", state(k.Status)),
 		Acts: offer(v, rbac.DecideKYC, caseActs(&k)...),
 		Blocks: []console.Block{console.Facts{
 			console.F("Date of birth", k.BirthDate), console.F("Country", k.Country), console.F("Address", k.Address),
@@ -96,16 +96,16 @@ func caseActs(k *kycapi.Case) []console.Ask {
 	decide := func(decision string) console.Request {
 		return console.Post(route("/admin/kyc/%v/decision", k.User), body{"decision": decision})
 	}
-	why := []console.Field{note("The customer reads it.")}
+	why := []console.Field{note("The customer will see this note.")}
 	acts := []console.Ask{{
-		Open: "Reject…", Question: "The customer cannot take money out, and may hand in documents again.", Fields: why,
+		Open: "Reject…", Question: "The customer will not be able to withdraw money, but can submit documents again.", Fields: why,
 		Button: "Reject the identity", Request: decide("reject"), Done: "<b>Rejected the identity.</b>", Refused: "Not rejected", Then: path("kyc"),
 	}, {
-		Open: "Ask for more…", Question: "The case leaves the queue until the customer hands in documents again.", Fields: why,
+		Open: "Ask for more…", Question: "The case leaves the queue until the customer submits documents again.", Fields: why,
 		Button: "Ask the customer", Request: decide("request_info"), Done: "<b>Asked the customer for more.</b>", Refused: "Not asked", Then: path("kyc"),
 	}, {
 		Open: "Approve…", Question: console.Text("%v gets the higher limits at once, and can ask for payouts.", k.FullName),
-		Fields: []console.Field{day("expires_at", "Ends on", "In 2 years, if left empty.")},
+		Fields: []console.Field{day("expires_at", "Ends on", "If you leave this empty, the approval ends in 2 years.")},
 		Button: "Approve the identity", Request: decide("approve"), Done: "<b>Approved the identity.</b>", Refused: "Not approved", Then: path("kyc"),
 	}}
 	switch k.Status {

@@ -49,7 +49,7 @@ func signIn(v *console.Visit, email, password, code string) (console.Session, er
 	}
 	err := v.Send(console.Post(route("/auth/login"), body{"email": email, "password": password, "otp": code}), &done)
 	if r, ok := errors.AsType[*api.Refusal](err); ok && r.Answer.Code == wire.MFARequired.Code {
-		r.Answer.Message, r.Problem.Fields = "Give the code of your second factor, too.", nil // no page shows the challenge
+		r.Answer.Message, r.Problem.Fields = "Also enter the code from your authenticator app.", nil // no page shows the challenge
 	}
 	return console.Session{User: done.User.ID, ID: done.Session.ID}, err
 }

@@ -31,7 +31,7 @@ func TestStaffSetUpASecondFactorAndStepUp(t *testing.T) {
 															Presses("Restore the account", "reason", "Cleared").Reads("Customer. Active.").Presses("Sign out").Reads("You are signed out")
 	h.allRenewed(dana, 1)
 
-	c.Get(user).Presses("Sign in", "email", dana.Email, "password", pagetest.Password).Reads("Give the code").Lacks("challenge_token").
+	c.Get(user).Presses("Sign in", "email", dana.Email, "password", pagetest.Password).Reads("Also enter the code").Lacks("challenge_token").
 		Presses("Sign in", "password", pagetest.Password, "code", recovery[2]).Reads("Customer. Active.")
 	h.post(dana, "/auth/logout-all", body{}, "")
 	c.Get(user).Reads("Sign in to VirtuOZ").Follows("Forgot").Presses("Mail the code", "email", dana.Email).

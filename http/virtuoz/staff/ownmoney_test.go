@@ -12,7 +12,7 @@ func TestTwoOperatorsBookTheBanksInterestOutOfSuspense(t *testing.T) {
 	timur := h.enters(h.registers("timur", rbac.Operator))
 	h.imports("reference,amount_minor,currency,details\nINT-1,900,USD,interest for March\n")
 
-	dana.Get(root+"/waiting").Presses("Enter it as own money", "type", "interest", "description", "Interest for March").Reads("Another person has to approve it")
+	dana.Get(root+"/waiting").Presses("Book as company money", "type", "interest", "description", "Interest for March").Reads("Another staff member must approve it")
 	timur.Get(root+"/waiting").Reads("Interest for March", "interest-earned:virtuoz:USD").
 		Presses("Approve 9.00", "note", "Seen").Reads("Approved", "Nothing waits for you")
 }

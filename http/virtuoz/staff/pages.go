@@ -78,7 +78,7 @@ func fromAPI[T any](request func(*console.Visit) console.Request, show func(*con
 	return func(v *console.Visit) (page api.Responder, err error) {
 		var answer T
 		if err := v.Send(request(v), &answer); err != nil {
-			return v.Refused("This cannot be shown", err), nil
+			return v.Refused("This page cannot be shown", err), nil
 		}
 		err = v.Read(func() error {
 			page = v.Answer(http.StatusOK, show(v, answer))

@@ -42,14 +42,14 @@ func showReports(v *console.Visit) (console.Content, error) {
 	reports, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, regulatory.Report] {
 		return regulatory.Reports(v.View, f, after)
 	})
-	table := console.Table{Empty: "There is no such report.", Older: older, Columns: []console.Column{
+	table := console.Table{Empty: "No reports were found.", Older: older, Columns: []console.Column{
 		console.Main("Report"), console.Free("About"), console.Free("Due"), console.State("Status"), console.State("Written"),
 	}}
 	for _, r := range reports {
 		table.Add(console.Link(path("reports", r.ID), reportTitle(&r)), person(v, r.Filing.Subject), v.Day(r.Deadline()), reportState(v, &r), v.Time(r.CreatedAt))
 	}
 	return console.Content{
-		Headline: counted(v, len(reports), older, "report", "reports"), Lead: "The newest first. Whom one is about never sees it.",
+		Headline: counted(v, len(reports), older, "report", "reports"), Lead: "The newest first. The person whom a report is about can never see it.",
 		Acts: reportActs(v, "Write a report…", regulatory.Filing{Subject: f.Subject}, nil), Blocks: []console.Block{filter(v, status), table},
 	}, nil
 }
@@ -78,7 +78,7 @@ func showReport(v *console.Visit) (console.Content, error) {
 		page.Aside = append(page.Aside, console.F("Export with evidence", console.Dotted(formats)))
 	}
 	if r.Case != "" {
-		page.Lead = console.Text("%v. Written for a decision on a case %v.", reportState(v, &r), v.When(r.CreatedAt))
+		page.Lead = console.Text("%v. Created for a decision on a screening case %v.", reportState(v, &r), v.When(r.CreatedAt))
 	}
 	if r.Case != "" && v.Opens("/cases/{id}") {
 		page.Aside = append(page.Aside, console.F("Case", linkTo("cases", r.Case)))
@@ -96,7 +96,7 @@ var reportTypes = []console.Choice{
 
 // reportActs offer a new report, filled in from a filing.
 func reportActs(v *console.Visit, open string, f regulatory.Filing, known body) []console.Ask {
-	detected := day("detected_at", "Detected on", "In UTC. The deadline counts from it.")
+	detected := day("detected_at", "Detected on", "In UTC. The filing deadline counts from this date.")
 	if at := f.DetectedAt.Std().UTC(); f.DetectedAt != 0 {
 		detected.Value, detected.Suffix = at.Format(time.DateOnly), at.Format("T15:04:05.000Z")
 	}
@@ -109,7 +109,7 @@ func reportActs(v *console.Visit, open string, f regulatory.Filing, known body) 
 		ids[i] = string(id)
 	}
 	return offer(v, rbac.WriteCompliance, console.Ask{
-		Open: open, Question: "A report never changes: a later one supersedes it. Nothing is sent to the authority from here.",
+		Open: open, Question: "A saved report cannot be edited. To correct it, save a new report that supersedes it. Coffer does not send reports to the authority.",
 		Fields: []console.Field{
 			{Name: "type", Label: "Type", Value: f.Type, Choices: reportTypes},
 			{Name: "jurisdiction", Label: "Jurisdiction", Value: f.Jurisdiction, Hint: "A country such as US, or EU"},

@@ -14,10 +14,10 @@ var outcomes = []struct {
 	verb   string
 	effect console.HTML
 }{
-	{funds.Approve, "Approve", "With the last approval the money moves."},
-	{funds.Decline, "Decline", "No money moves, and what is held for it is free again."},
-	{funds.Clear, "Clear", "The flag ends, and what it holds is free again."},
-	{funds.Reverse, "Reverse", "It is reversed in the books, and nothing is sent to a bank or a chain. This cannot be undone."},
+	{funds.Approve, "Approve", "The money moves with the last required approval."},
+	{funds.Decline, "Decline", "No money moves, and any amount held for this transaction is released."},
+	{funds.Clear, "Clear", "The flag is removed, and any amount held because of it is released."},
+	{funds.Reverse, "Reverse", "The transaction is reversed in the ledger only. Nothing is sent to a bank or a blockchain. This cannot be undone."},
 }
 
 func resolveActs(v *console.Visit, t *funds.Transaction) (acts []console.Ask) {
@@ -30,7 +30,7 @@ func resolveActs(v *console.Visit, t *funds.Transaction) (acts []console.Ask) {
 			continue
 		}
 		acts = append(acts, console.Ask{
-			Open: o.verb + "…", Question: o.effect, Fields: []console.Field{note("Only staff read it.")}, Button: o.verb + " " + sum, Grave: o.Outcome == funds.Reverse,
+			Open: o.verb + "…", Question: o.effect, Fields: []console.Field{note("Only staff see this note.")}, Button: o.verb + " " + sum, Grave: o.Outcome == funds.Reverse,
 			Request: console.Post(route("/admin/transactions/%v/resolve", t.ID), body{"outcome": o.Outcome}),
 			Counts:  !t.Submitted() && (o.Outcome == funds.Approve || o.Outcome == funds.Decline),
 			Done:    console.Text("<b>%v %v.</b>", console.Words(o.Outcome), console.Link(path("transactions", t.ID), sum)), Refused: "Not " + string(o.Outcome),
@@ -44,11 +44,11 @@ func flagActs(v *console.Visit, t *funds.Transaction) []console.Ask {
 		return nil
 	}
 	return offer(v, rbac.FlagTransaction, console.Ask{
-		Open: "Flag…", Question: "Another person has to review it. The customer is not told.",
+		Open: "Flag…", Question: "Another staff member must then review the transaction. The customer is not notified.",
 		Fields: []console.Field{
 			{Name: "reason", Label: "Reason", Choices: choices("other", "structuring", "velocity", "sanctions", "fraud", "mismatch")},
-			{Name: "hold", Label: "What is left of it in the wallet", Flag: true, Choices: []console.Choice{{Value: "false", Label: "Stays free"}, {Value: "true", Label: "Is held"}}},
-			note("Only staff read it."),
+			{Name: "hold", Label: "The part of this money that is still in the wallet", Flag: true, Choices: []console.Choice{{Value: "false", Label: "Stays available"}, {Value: "true", Label: "Is held"}}},
+			note("Only staff see this note."),
 		},
 		Button: "Flag the transaction", Request: console.Post(route("/admin/transactions/%v/flag", t.ID), nil),
 		Done: "<b>Flagged the transaction.</b>", Refused: "Not flagged",
@@ -60,13 +60,13 @@ func reconcileActs(v *console.Visit, t *funds.Transaction) []console.Ask {
 		return nil
 	}
 	return offer(v, rbac.ReconcileTransaction, console.Ask{
-		Open: "Reconcile…", Question: "Copy the line from the bank’s statement. A match settles a payout; a difference flags the transaction.",
+		Open: "Reconcile…", Question: "Enter the line from the bank statement. If it matches, a payout is marked as settled. If it differs, the transaction is flagged for review.",
 		Fields: []console.Field{
 			{Name: "external_reference", Label: "Bank’s reference"}, {Name: "external_amount", Label: "Amount", Hint: amountHint, CurrencyIn: "external_currency", Decimal: true},
 			{Name: "external_currency", Label: "Currency", Value: t.Currency, Choices: append(currencies(false), currencies(true)...)}, {Name: "value_date", Label: "Value date", Type: "date"},
 		},
-		Button: "Compare with the line", Request: console.Post(route("/admin/transactions/%v/reconcile", t.ID), nil),
-		Done: "<b>Compared it with the line.</b>", Refused: "Not compared",
+		Button: "Compare with the statement", Request: console.Post(route("/admin/transactions/%v/reconcile", t.ID), nil),
+		Done: "<b>Compared the transaction with the statement line.</b>", Refused: "Not compared",
 	})
 }
 
@@ -87,13 +87,13 @@ func ownMoneyActs(v *console.Visit, t *funds.Transaction) []console.Ask {
 		return nil
 	}
 	return offer(v, rbac.EnterTransaction, console.Ask{
-		Open: "Book as interest or capital…", Question: "The money is then the company’s own, and no longer owed. It is booked once another person approves it.",
+		Open: "Book as interest or capital…", Question: "The money then counts as the company’s own, not as owed to a customer. It is booked once another staff member approves the entry.",
 		Fields: []console.Field{
 			{Name: "type", Label: "Type", Choices: choices(funds.Interest, funds.Capital)},
-			{Name: "description", Label: "Why it is no customer’s money", Hint: "Only staff read it."},
+			{Name: "description", Label: "Why this is not customer money", Hint: "Only staff see this."},
 		},
-		Button: "Enter it as own money", Request: console.Post(route("/admin/transactions/%v/own-money", t.ID), nil),
-		Done: "<b>Made the entry.</b> Another person has to approve it.", Refused: "Not entered", Then: path("transactions") + "?status=" + waitingStatus,
+		Button: "Book as company money", Request: console.Post(route("/admin/transactions/%v/own-money", t.ID), nil),
+		Done: "<b>Made the entry.</b> Another staff member must approve it.", Refused: "Not entered", Then: path("transactions") + "?status=" + waitingStatus,
 	})
 }
 
@@ -107,11 +107,11 @@ func manualActs(v *console.Visit, customer store.ID) []console.Ask {
 // entryActs offer a manual entry, with fields for what is not known.
 func entryActs(v *console.Visit, open string, known body, fields ...console.Field) []console.Ask {
 	return offer(v, rbac.EnterTransaction, console.Ask{
-		Open: open, Question: "It is booked once another person approves it. A debit is held meanwhile.",
+		Open: open, Question: "The entry is booked once another staff member approves it. For a debit, the amount is held until then.",
 		Fields: append(fields,
-			console.Field{Name: "external_reference", Label: "Bank’s reference", Hint: "Each can be used once."},
-			console.Field{Name: "description", Label: "Description", Hint: "The customer reads it."}),
+			console.Field{Name: "external_reference", Label: "Bank’s reference", Hint: "Each bank reference can be used only once."},
+			console.Field{Name: "description", Label: "Description", Hint: "The customer will see this description."}),
 		Button: "Make the entry", Request: console.Post(route("/admin/transactions"), known),
-		Done: "<b>Made the entry.</b> Another person has to approve it.", Refused: "Not entered", Then: path("transactions") + "?status=" + waitingStatus,
+		Done: "<b>Made the entry.</b> Another staff member must approve it.", Refused: "Not entered", Then: path("transactions") + "?status=" + waitingStatus,
 	})
 }

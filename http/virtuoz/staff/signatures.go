@@ -45,14 +45,14 @@ func othersSign(v *console.Visit, w *custody.Withdrawal) bool {
 
 // checkWithdrawal notes what stands in the way of an open withdrawal.
 func checkWithdrawal(v *console.Visit, w *custody.Withdrawal, c *console.Card) {
-	c.Check(w.Claim != "", "It was seen on the chain after its rollback", "")
+	c.Check(w.Claim != "", "The withdrawal appeared on the blockchain after it was rolled back", "")
 	if w.Status == custody.Confirmed || w.Status == custody.RolledBack {
 		return
 	}
 	t, _ := funds.Get(v.View, w.Transaction)
 	silent, _ := custody.Silent(v.View, v.Now())
-	c.Check(w.Misdirected(v.View), "Nothing may be sent to its address", "")
-	c.Check(flagged(&t), "Its transaction is flagged", "")
+	c.Check(w.Misdirected(v.View), "Withdrawals to this destination address are not allowed", "")
+	c.Check(flagged(&t), "The withdrawal’s transaction is flagged for review", "")
 	owed := t.Debt(v.View)
 	c.Check(owed > 0, console.Text("The customer owes %v", console.Sum(owed, t.Currency)), "")
 	if w.AskedBy != "" {
@@ -61,9 +61,9 @@ func checkWithdrawal(v *console.Visit, w *custody.Withdrawal, c *console.Card) {
 		c.Check(!kyc.Approved(v.View, identity.VirtuOZ, w.User, v.Now()), "The customer’s identity is no longer approved", "The customer’s identity is approved")
 	}
 	if w.Transfer != "" {
-		c.Check(w.TravelOpen, "Its Travel Rule transfer is not accepted", "Its Travel Rule transfer is accepted")
+		c.Check(w.TravelOpen, "The withdrawal’s Travel Rule transfer is not accepted", "The withdrawal’s Travel Rule transfer is accepted")
 	}
-	c.Check(slices.Contains(silent, w.Terms.Network), console.Text("The scanner is silent on %v", w.Terms.Network), "")
+	c.Check(slices.Contains(silent, w.Terms.Network), console.Text("The blockchain scanner is not reporting on %v", w.Terms.Network), "")
 	checkCustomer(v, w.User, c)
 }
 
@@ -75,9 +75,9 @@ func signActs(v *console.Visit, w *custody.Withdrawal) []console.Ask {
 	sum := console.Sum(w.Terms.Amount, w.Terms.Asset)
 	return offer(v, rbac.SignWithdrawal, console.Ask{
 		Open: "Sign…", Button: "Sign " + sum, Counts: true, Refused: "Not signed",
-		Question: console.Text("%v go to %v on %v. After the last signature they may leave at any moment, and for good.", sum, console.Mono(w.Terms.To), w.Terms.Network),
+		Question: console.Text("%v will be sent to %v on %v. After the last signature, the withdrawal can be sent at any moment and cannot be reversed.", sum, console.Mono(w.Terms.To), w.Terms.Network),
 		Request:  console.Post(route("/platform/crypto/withdrawals/%v/sign", w.ID), body{"digest": w.Digest()}),
-		Done:     console.Text("<b>Signed %v.</b> The signer can fetch it now.", console.Link(path("withdrawals", w.ID), sum)),
+		Done:     console.Text("<b>Signed %v.</b> The signing service can now fetch the withdrawal.", console.Link(path("withdrawals", w.ID), sum)),
 	})
 }
 
@@ -88,9 +88,9 @@ func rollbackActs(v *console.Visit, w *custody.Withdrawal) []console.Ask {
 	}
 	return offer(v, rbac.RollBackWithdrawal, console.Ask{
 		Open: "Roll back…", Button: "Roll back " + console.Sum(w.Terms.Amount, w.Terms.Asset), Refused: "Not rolled back",
-		Question: "Before the last signature the money is free at once. After it, or after a restored backup, it stays held until the signer says that nothing was sent.",
-		Fields:   []console.Field{{Name: "reason", Label: "Reason", Hint: "The customer reads it."}},
+		Question: "If signatures are still missing, the money is released immediately. If the withdrawal is fully signed, or a backup was restored, the money stays held until the signing service confirms that nothing was sent.",
+		Fields:   []console.Field{{Name: "reason", Label: "Reason", Hint: "The customer will see this reason."}},
 		Request:  console.Post(route("/platform/crypto/withdrawals/%v/rollback", w.ID), nil),
-		Done:     "<b>Asked for the rollback.</b>", Then: path("withdrawals", w.ID),
+		Done:     "<b>Requested the rollback.</b>", Then: path("withdrawals", w.ID),
 	})
 }

@@ -34,15 +34,15 @@ func reviewQueue(kind content.Kind) console.Queue {
 
 // editorialSteps are the buttons of the workflow, without their requests.
 var editorialSteps = map[content.Action]console.Ask{
-	content.Submit:  {Button: "Submit for review", Done: "<b>Submitted.</b> Another person approves it.", Refused: "Not submitted"},
+	content.Submit:  {Button: "Submit for review", Done: "<b>Submitted.</b> Another staff member must approve this version.", Refused: "Not submitted"},
 	content.Approve: {Button: "Approve the version", Done: "<b>Approved.</b> Readers see it once it is published.", Refused: "Not approved"},
 	content.Return: {
-		Open: "Return…", Question: "The version becomes a draft again.", Fields: []console.Field{note("The author reads it.")},
+		Open: "Return…", Question: "The version becomes a draft again.", Fields: []console.Field{note("The author will see this note.")},
 		Button: "Return to the author", Done: "<b>Returned.</b>", Refused: "Not returned",
 	},
 	content.Publish: {Open: "Publish…", Question: "Readers see this version at once.", Button: "Publish the version", Done: "<b>Published.</b>", Refused: "Not published"},
 	content.Archive: {
-		Open: "Archive…", Question: "Readers no longer find the text in this language. A rollback brings it back.",
+		Open: "Archive…", Question: "Readers will no longer find the text in this language. To publish it again, roll back to one of its versions.",
 		Button: "Archive the text", Done: "<b>Archived.</b>", Refused: "Not archived",
 	},
 }
@@ -56,7 +56,7 @@ func aboutText(name content.Name, verb store.ID, b body) console.Request {
 func versionActs(v *console.Visit, t content.Version) (acts []console.Ask) {
 	if t.Status == content.Superseded || t.Status == content.Archived {
 		return offer(v, t.Name.Kind.Approvers(), console.Ask{
-			Open: "Roll back…", Question: "A new version gets this content, and readers see it at once.", Fields: []console.Field{{Name: "reason", Label: "Reason"}},
+			Open: "Roll back…", Question: "This content is published immediately as a new version.", Fields: []console.Field{{Name: "reason", Label: "Reason"}},
 			Button: "Publish it again", Request: aboutText(t.Name, "rollback", body{"to_version": t.Number}),
 			Done: "<b>Rolled back.</b>", Refused: "Not rolled back", Then: path("texts", t.Name.ID()),
 		})
@@ -80,7 +80,7 @@ func trialActs(v *console.Visit, t content.Version, text content.Content) []cons
 		return nil
 	}
 	ask := console.Ask{
-		Open: "Test…", Question: "The mail goes to your own address.", Button: "Send the test", Done: "<b>The test is on its way.</b>", Refused: "Not sent", Queues: true,
+		Open: "Test…", Question: "The test e-mail goes to your own address.", Button: "Send the test", Done: "<b>The test e-mail is on its way.</b>", Refused: "Not sent", Queues: true,
 		Request: console.Post(route("/cms/email/%v/test-send", store.ID(t.Name.Slug)), body{"locale": t.Name.Locale, "version": t.Number}),
 	}
 	for _, name := range text.Variables() {

@@ -44,7 +44,7 @@ func showTexts(v *console.Visit) (console.Content, error) {
 	rows, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, content.Document] {
 		return content.Documents(v.View, kind, "", after)
 	})
-	table := console.Table{Empty: "Nobody has written one yet.", Older: older, Columns: []console.Column{
+	table := console.Table{Empty: "There are no texts of this kind yet.", Older: older, Columns: []console.Column{
 		console.Main("Slug"), console.Free("Language"), console.Free("Readers see"), console.State("Latest version"), console.State("Saved"),
 	}}
 	for _, d := range rows {
@@ -112,5 +112,5 @@ func preview(kind content.Kind, text content.Content) console.Block {
 	for _, s := range text.Sections {
 		shown += console.Text("<h3>%v</h3>%v<p>%v %v</p>", s.Heading, markdown.HTML(s.Body), s.LinkLabel, console.Mono(s.LinkURL))
 	}
-	return console.Titled("As readers get it", console.Markup(console.Text(`<div class="prose" dir="auto">%v</div>`, shown)))
+	return console.Titled("Preview", console.Markup(console.Text(`<div class="prose" dir="auto">%v</div>`, shown)))
 }

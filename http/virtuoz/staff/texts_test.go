@@ -30,7 +30,7 @@ func TestATextGoesFromTheEditorToItsReaders(t *testing.T) {
 
 	late := editor.Get(terms).Follows("Edit")
 	officer.Get(terms).Follows("Edit").Presses("Save the draft", "body", "Be quick.")
-	publish(late.Presses("Save the draft", "body", "Be kind.").Reads("that you have not seen").Presses("Save the draft").Reads("Version 3: Draft"))
+	publish(late.Presses("Save the draft", "body", "Be kind.").Reads("a newer version was saved").Presses("Save the draft").Reads("Version 3: Draft"))
 	live().Reads("Be kind.")
 	officer.Get(terms).Presses("Archive the text").Reads("Readers see Nothing").Follows("Version 1").Presses("Publish it again", "reason", "Better").Reads("Version 4: Published")
 	live().Reads("Be fair")

@@ -10,14 +10,14 @@ import (
 var priorities = choices(ticket.Low, ticket.Normal, ticket.High, ticket.Urgent)
 
 var ticketStates = []console.Choice{
-	{Value: string(ticket.Pending), Label: "Pending: the requester’s turn"}, {Value: string(ticket.Open), Label: "Open: our turn"},
+	{Value: string(ticket.Pending), Label: "Pending: waiting for the requester"}, {Value: string(ticket.Open), Label: "Open: waiting for support"},
 	{Value: string(ticket.Solved), Label: "Solved"},
 }
 
 func ticketActs(v *console.Visit, t *ticket.Ticket) []console.Ask {
 	post := func(part string) console.Request { return console.Post(route("/helpdesk/tickets/%v/"+part, t.ID), nil) }
 	return []console.Ask{{
-		Open: "Answer…", Question: console.Text("%v reads it, but not who wrote it.", nameOf(v, t.Requester)),
+		Open: "Answer…", Question: console.Text("%v will see your answer, but not your name.", nameOf(v, t.Requester)),
 		Fields: []console.Field{{Name: "body", Label: "Answer", Type: "textarea"}, {Name: "status", Label: "Status afterwards", Choices: ticketStates}},
 		Button: "Send the answer", Request: post("comments"), Done: "<b>Sent the answer.</b>", Refused: "Not sent",
 	}, {

@@ -21,17 +21,17 @@ func ticketPages() []console.Page {
 func showTickets(v *console.Visit) (console.Content, error) {
 	readRetained(v)
 	status := v.Choose("status", "Status", choices("", ticket.Open, ticket.Pending, ticket.Solved)...)
-	assignee := v.Choose("assignee", "Assigned to", console.Choice{Label: "Anybody or nobody"}, console.Choice{Value: string(reader(v)), Label: "Me"})
+	assignee := v.Choose("assignee", "Assigned to", console.Choice{Label: "All"}, console.Choice{Value: string(reader(v)), Label: "Me"})
 	f := ticket.Filter{Requester: param(v, "user"), Assignee: store.ID(assignee.Value), Status: ticket.Status(status.Value)}
 	rows, more := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, ticket.Ticket] { return ticket.Queue(v.View, f, after) })
-	table := console.Table{Empty: "There is no such ticket.", Columns: []console.Column{
+	table := console.Table{Empty: "No tickets were found.", Columns: []console.Column{
 		console.Main("Subject"), console.Free("From"), console.Free("Priority"), console.Free("Assigned to"), console.Free("Due"), console.State("Status"),
 	}}
 	for _, t := range rows {
 		table.Add(console.Link(path("tickets", t.ID), ticketTitle(v, &t)), person(v, t.Requester), console.Words(t.Priority), person(v, t.Assignee), nextDue(v, &t), console.Words(t.Status))
 	}
 	page := console.Content{
-		Headline: counted(v, len(rows), more, "ticket", "tickets"), Lead: "The next due first, the solved last.",
+		Headline: counted(v, len(rows), more, "ticket", "tickets"), Lead: "Sorted by due time, with solved tickets last.",
 		Blocks: []console.Block{v.Filter(status, assignee, console.Field{Name: "user", Type: "hidden", Value: string(f.Requester)}), table},
 	}
 	if more != "" {

@@ -12,7 +12,7 @@ import (
 
 // payoutTimeline is the way of a payout to a bank account. Its rail knows it only once it is approved.
 func payoutTimeline(v *console.Visit, t *funds.Transaction) (steps console.Timeline) {
-	steps.Add(t.CreatedAt, console.Text("Asked for by %v", person(v, cmp.Or(t.CreatedBy, t.User))))
+	steps.Add(t.CreatedAt, console.Text("Requested by %v", person(v, cmp.Or(t.CreatedBy, t.User))))
 	for _, a := range t.Approvals.By {
 		steps.Add(a.At, console.Text("%v by %v", console.Words(t.Approvals.Call), person(v, a.User)))
 	}
@@ -28,7 +28,7 @@ func payoutTimeline(v *console.Visit, t *funds.Transaction) (steps console.Timel
 
 // withdrawalTimeline is the way of coins to a chain.
 func withdrawalTimeline(v *console.Visit, w *custody.Withdrawal) (steps console.Timeline) {
-	steps.Add(w.CreatedAt, console.Text("Asked for by %v", person(v, cmp.Or(w.AskedBy, w.User))))
+	steps.Add(w.CreatedAt, console.Text("Requested by %v", person(v, cmp.Or(w.AskedBy, w.User))))
 	for _, a := range w.Approvals.By {
 		steps.Add(a.At, console.Text("Signed by %v", person(v, a.User)))
 	}

@@ -99,7 +99,7 @@ func transactionRecord(v *console.Visit, t *funds.Transaction) console.Record {
 }
 
 func transactionsPage(v *console.Visit, s *console.Selection, rows []funds.Transaction, older string) console.Content {
-	table := console.Table{Empty: "There is no such transaction.", Older: older, Columns: []console.Column{
+	table := console.Table{Empty: "No transactions were found.", Older: older, Columns: []console.Column{
 		console.Main("What"), console.Free("Customer"), console.State("Status"), console.State("Since"), console.Amounts("Amount"),
 	}}
 	for _, t := range rows {
@@ -110,8 +110,8 @@ func transactionsPage(v *console.Visit, s *console.Selection, rows []funds.Trans
 		return page
 	}
 	if _, queued := queues[s.Status]; queued {
-		page.Headline = counted(v, len(rows), older, "transaction waits", "transactions wait")
+		page.Headline = counted(v, len(rows), older, "transaction is waiting", "transactions are waiting")
 	}
-	page.Lead += " The page of a customer leads to all of theirs, and takes manual entries."
+	page.Lead += " To see all transactions of one customer, or to make a manual entry, open that customer’s page."
 	return page
 }

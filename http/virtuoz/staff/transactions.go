@@ -68,7 +68,7 @@ func transactionState(t *funds.Transaction) console.HTML {
 	case flagged(t):
 		return console.Look(console.Words(t.Status) + ", flagged")
 	case t.Submitted():
-		return "Waits for the bank"
+		return "Waiting for the bank"
 	}
 	return state(t.Status)
 }
@@ -80,7 +80,7 @@ func showTransaction(v *console.Visit) (console.Content, error) {
 	}
 	card := transactionHead(v, t)
 	fillTransaction(v, t, &card)
-	postings := console.Table{Columns: []console.Column{console.Main("Account"), console.Amounts("Change")}, Empty: "It has moved no money."}
+	postings := console.Table{Columns: []console.Column{console.Main("Account"), console.Amounts("Change")}, Empty: "This transaction has moved no money."}
 	for i, p := range transactions.Show(t, v.People.Text).Postings {
 		postings.Add(cmp.Or(person(v, t.Legs[i].Owner), console.Plain(console.Words(p.Account))), console.Change(t.Legs[i].Net, t.Currency))
 	}
@@ -97,7 +97,7 @@ func transactionHead(v *console.Visit, t funds.Transaction) console.Card {
 		Asked: console.Text("Made by %v %v.", cmp.Or(nameOf(v, t.CreatedBy), "the system"), v.When(t.CreatedAt)),
 	}
 	if t.Status == funds.Pending && t.Approvals.Waits() {
-		c.Asked += console.Text(" It takes %v.", console.Count(t.Approvals.Required, "approval", "approvals"))
+		c.Asked += console.Text(" It needs %v.", console.Count(t.Approvals.Required, "approval", "approvals"))
 	}
 	return c
 }
@@ -112,7 +112,7 @@ func fillTransaction(v *console.Visit, t funds.Transaction, c *console.Card) {
 	}
 	if custody.Forgotten(v.View, &t) {
 		c.Facts = append(c.Facts, console.F("Withdrawal", console.Mono(string(t.Reference.ID))))
-		c.Check(flagged(&t), "A restore has lost this withdrawal: its money is back in a wallet. Ask the signer whose it was, and debit it by hand", "")
+		c.Check(flagged(&t), "This withdrawal was lost when a backup was restored, so its money is back in a customer’s wallet. Find out from the signing service whose withdrawal it was, and debit that customer with a manual entry", "")
 	} else if t.Reference.Type == funds.OfWithdrawal {
 		c.Facts = append(c.Facts, console.F("Withdrawal", linkTo("withdrawals", t.Reference.ID)))
 	}
@@ -133,7 +133,7 @@ func fillTransaction(v *console.Visit, t funds.Transaction, c *console.Card) {
 		v.AwaitScreening(c, t.User, c.Acts...)
 	}
 	if (flagged(&t) || t.Status == funds.Pending) && v.Is(t.Askers()...) {
-		c.Note = "You have entered or flagged it, so another person decides."
+		c.Note = "You entered or flagged this transaction, so another staff member must decide on it."
 	}
 }
 
@@ -168,5 +168,5 @@ func addReview(v *console.Visit, t *funds.Transaction, c *console.Card) {
 	c.Check(flagged(t), console.Text("Flagged: %v", r.Reason), "")
 	c.Check(r.Held > 0, console.Text("%v are held in the wallet", console.Sum(r.Held, t.Currency)), "")
 	c.Check(line.Difference != 0, console.Text("The statement differs by %v", console.Sum(line.Difference, t.Currency)), "")
-	c.Check(waiting > 0, console.Text("%v wait in suspense", console.Sum(waiting, t.Currency)), "")
+	c.Check(waiting > 0, console.Text("%v are in the suspense account, not yet assigned to a customer", console.Sum(waiting, t.Currency)), "")
 }

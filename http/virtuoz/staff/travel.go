@@ -58,7 +58,7 @@ func showTransfers(v *console.Visit) (console.Content, error) {
 	rows, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, compliance.Transfer] {
 		return compliance.Transfers(v.View, compliance.TransferStatus(status.Value), after)
 	})
-	table := console.Table{Empty: "There is no such transfer.", Older: older, Columns: []console.Column{
+	table := console.Table{Empty: "No transfers were found.", Older: older, Columns: []console.Column{
 		console.Main("What"), console.Free("From"), console.Free("To"), console.State("Status"), console.State("Since"), console.Amounts("Amount"),
 	}}
 	for _, t := range rows {
@@ -66,7 +66,7 @@ func showTransfers(v *console.Visit) (console.Content, error) {
 		table.Add(console.Link(path("travel-rule", t.ID), head.Title), given(shown.Originator).Name, given(shown.Beneficiary).Name, state(t.Status), v.Time(t.CreatedAt), head.Sum)
 	}
 	return console.Content{
-		Headline: counted(v, len(rows), older, "transfer", "transfers"), Lead: "Who pays whom on a chain. The newest first.",
+		Headline: counted(v, len(rows), older, "transfer", "transfers"), Lead: "Travel Rule records of the originator and beneficiary of crypto transfers. The newest first.",
 		Acts: offer(v, rbac.WriteCompliance, newTransfer()), Blocks: []console.Block{v.Filter(status), table},
 	}, nil
 }
@@ -99,7 +99,7 @@ func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
 		console.F("On the chain", given(t.TxID)), console.F("Note", given(t.Note)), console.F("Withdrawal", linkTo("withdrawals", row.Withdrawal)),
 	}
 	if t.Stated != nil {
-		c.Facts = append(c.Facts, console.F("Our customer, as the other side names them", *t.Stated))
+		c.Facts = append(c.Facts, console.F("Our customer, as named by the counterparty", *t.Stated))
 	}
 	file := path("travel-rule", row.ID, "ivms101")
 	export := console.Dotted([]console.HTML{console.Link(file, "Download"), console.Link(file+"?edition=2020", "Edition of 2020")})
@@ -114,9 +114,9 @@ func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
 	if row.USD != asset.Unrated {
 		c.Facts = append(c.Facts, console.F("Value", console.Sum(row.USD, "USD")))
 	}
-	c.Check(t.Originator == nil || t.Beneficiary == nil, "It needs name and account of both sides to be accepted", "Both sides are named")
+	c.Check(t.Originator == nil || t.Beneficiary == nil, "The transfer cannot be accepted without the name and account of both originator and beneficiary", "Both sides are named")
 	namesAnother := t.To != nil && t.Beneficiary != nil && !sameOnChain(t.Beneficiary.Account, paid)
-	c.Check(namesAnother, "The beneficiary’s account is not the address paid. IVMS101 has the address paid", "")
+	c.Check(namesAnother, "The beneficiary’s account differs from the address that is paid. The IVMS101 message uses the address that is paid", "")
 	from := given(t.Originator)
 	lacksPlace := t.To != nil && from.Address != nil && (from.Town == "" || from.Country == "")
 	town, country := complianceapi.PlaceOfOurSide(v.View, v.People, &row)
@@ -124,7 +124,7 @@ func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
 	if lacksPlace && !losesAddress {
 		c.Facts = append(c.Facts, console.F("Originator’s town in IVMS101", town+", "+country))
 	}
-	c.Check(losesAddress, "IVMS101 leaves out the originator’s postal address until it has a town and a country", "")
+	c.Check(losesAddress, "The IVMS101 message leaves out the originator’s postal address until you add a town and a country", "")
 	c.Acts = offer(v, rbac.WriteCompliance, transferActs(&t)...)
 }
 
@@ -134,18 +134,18 @@ func transferActs(t *complianceapi.Transfer) []console.Ask {
 		return console.Post(route("/compliance/travel-rule"), body{"transfer_id": t.ID, "version": t.Version, "status": status})
 	}
 	acts := []console.Ask{{
-		Open: "Complete…", Question: "Each side needs name and account together.", Fields: particulars(t),
+		Open: "Complete…", Question: "For the originator and for the beneficiary, enter both the name and the account.", Fields: particulars(t),
 		Button: "Save the transfer", Request: save(t.Status), Done: "<b>Saved the transfer.</b>", Refused: "Not saved",
 	}}
 	if t.Status != compliance.Accepted && t.Originator != nil && t.Beneficiary != nil {
 		acts = append(acts, console.Ask{
-			Open: "Accept…", Question: console.Text("It is on record that %v pays %v.", t.Originator.Name, t.Beneficiary.Name),
+			Open: "Accept…", Question: console.Text("Accepting records that %v pays %v.", t.Originator.Name, t.Beneficiary.Name),
 			Button: "Accept the transfer", Request: save(compliance.Accepted), Done: "<b>Accepted the transfer.</b>", Refused: "Not accepted",
 		})
 	}
 	if t.Status != compliance.Rejected {
 		acts = append(acts, console.Ask{
-			Open: "Reject…", Question: "It stays on record as rejected.", Fields: []console.Field{note("No customer reads it.")},
+			Open: "Reject…", Question: "The transfer stays on record as rejected.", Fields: []console.Field{note("Customers do not see this note.")},
 			Button: "Reject the transfer", Request: save(compliance.Rejected), Done: "<b>Rejected the transfer.</b>", Refused: "Not rejected",
 		})
 	}
@@ -183,7 +183,7 @@ func newTransfer() console.Ask {
 	}
 	slices.Sort(networks)
 	return console.Ask{
-		Open: "Add a transfer…", Question: "These facts cannot be changed later. It waits until both sides are named and it is accepted.",
+		Open: "Add a transfer…", Question: "These details cannot be changed later. The transfer stays pending until you add the originator and the beneficiary and accept it.",
 		Fields: []console.Field{
 			{Name: "direction", Label: "Direction", Choices: choices("incoming", "outgoing")}, {Name: "asset", Label: "Asset", Choices: currencies(true)},
 			{Name: "network", Label: "Network", Choices: choices(slices.Compact(networks)...)}, {Name: "amount", Label: "Amount", Hint: amountHint, CurrencyIn: "asset", Decimal: true},

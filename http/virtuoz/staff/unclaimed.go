@@ -17,12 +17,12 @@ import (
 func offerUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	if source := funds.SourceOf(v.View, m.Account); source.ID != "" {
 		c.Facts = append(c.Facts, console.F("Came with", linkTo("transactions", source.ID)))
-		c.Check(m.Owner == "", "If it belongs to a customer, credit it to them on the page of its transaction", "")
+		c.Check(m.Owner == "", "If this money belongs to a customer, open its transaction and credit it to the customer there", "")
 	}
 	if m.Exit == unclaimed.ToParties {
 		contract, _ := escrow.Get(v.View, m.Account)
 		fillContract(v, contract, c)
-		c.Note = "Once it is resolved, the money is unclaimed in a wallet. " + console.Link(path("contracts", contract.ID), "Open the contract")
+		c.Note = "Resolve the contract first. The money then moves to a wallet, where it is listed as unclaimed. " + console.Link(path("contracts", contract.ID), "Open the contract")
 	}
 	if m.Exit == unclaimed.ToChain && store.VersionOf(v.View) >= unclaimed.Since {
 		c.Acts = offer(v, rbac.EnterTransaction, unclaimedWithdrawal(m))
@@ -31,10 +31,10 @@ func offerUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 
 // checkUnclaimed tells those who sign that staff have ordered a withdrawal, and what has changed since.
 func checkUnclaimed(v *console.Visit, w *custody.Withdrawal, t *funds.Transaction, c *console.Card) {
-	c.Check(true, console.Text("This is unclaimed money. %v has ordered it in the owner’s place", nameOf(v, w.AskedBy)), "")
-	c.Check(!funds.IsShutOut(v.View, w.User), "The owner is back, so roll it back", "")
+	c.Check(true, console.Text("This is unclaimed money. %v ordered the withdrawal on the owner’s behalf", nameOf(v, w.AskedBy)), "")
+	c.Check(!funds.IsShutOut(v.View, w.User), "The owner can use the account again. Roll back this withdrawal", "")
 	source, _ := funds.Get(v.View, t.PaidFrom)
-	c.Check(source.IsRecalled(v.View), "Its deposit was taken back, so roll it back", "")
+	c.Check(source.IsRecalled(v.View), "The deposit that this money came from was recalled. Roll back this withdrawal", "")
 	if w.Status.State() == custody.Requested {
 		c.Lapsed(approval.LapseOf(v.View, w.AskedBy, rbac.EnterTransaction.Roles...))
 	}
@@ -43,7 +43,7 @@ func checkUnclaimed(v *console.Visit, w *custody.Withdrawal, t *funds.Transactio
 func unclaimedWithdrawal(m *unclaimed.Money) console.Ask {
 	coin, _ := asset.Find(m.Currency)
 	return console.Ask{
-		Open: "Withdraw…", Question: "Its owner has not ordered this. It costs no fee, and leaves once others have signed it.",
+		Open: "Withdraw…", Question: "The owner of the money has not ordered this withdrawal. It has no fee, and is sent once other staff members have signed it.",
 		Fields: []console.Field{
 			{Name: "amount", Label: "Amount in " + m.Currency, Value: money.Editable(m.Free, m.Currency), Currency: m.Currency, Decimal: true},
 			{Name: "network", Label: "Network", Choices: choices(coin.Networks...)},
@@ -53,6 +53,6 @@ func unclaimedWithdrawal(m *unclaimed.Money) console.Ask {
 			{Name: "note", Label: "Why the beneficiary is entitled to it", Hint: "The owner can read this too."},
 		},
 		Button: "Order the withdrawal", Request: console.Post(path("unclaimed-coins", "withdraw"), body{"account": m.Account, "asset": m.Currency}),
-		Done: "<b>Ordered the withdrawal.</b> Another person has to sign it.", Refused: "Not ordered",
+		Done: "<b>Ordered the withdrawal.</b> Another staff member must sign it.", Refused: "Not ordered",
 	}
 }

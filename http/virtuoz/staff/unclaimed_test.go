@@ -84,7 +84,7 @@ func (e *estate) lists(want ...string) {
 func (e *estate) ordersCoins(amount string) (id, page string) {
 	e.T.Helper()
 	e.timur.Get(root).Presses("Order the withdrawal", "amount", amount, "to_address", outside, "beneficiary.name", "Bo Heir", "note", "Her letter").
-		Reads("Another person has to sign it")
+		Reads("Another staff member must sign it")
 	page = e.timur.Get(root + "/withdrawals").Follows("BTC on").Path
 	return strings.TrimPrefix(page, root+"/withdrawals/"), page
 }
@@ -111,23 +111,23 @@ func TestStaffWithdrawTheCoinsOfASuspendedCustomer(t *testing.T) {
 	e.sets(e.customer, "suspended")
 	e.lists("50000000 BTC: its owner is suspended")
 	for _, c := range []struct{ amount, to, want string }{
-		{"0.6", outside, "more than is free to leave"}, {"0", outside, "must be"}, {"0.5", e.address, "must not be one of ours"},
+		{"0.6", outside, "more than the unclaimed money that is available"}, {"0", outside, "must be"}, {"0.5", e.address, "must not be one of ours"},
 	} {
 		e.timur.Get(root).Presses("Order the withdrawal", "amount", c.amount, "to_address", c.to, "beneficiary.name", "Bo Heir", "note", "Her letter").
 			Reads("Not ordered", c.want)
 	}
 	id, page := e.ordersCoins("0.5")
-	e.dana.Get(page).Reads("waits for the Travel Rule", "Fee 0.00000000 BTC").Follows("trv_").Reads("Zarina", "Bo Heir").Presses("Accept the transfer")
-	e.timur.Get(page).Reads("waits for signatures", "Asked for by timur").Lacks("Sign…")
+	e.dana.Get(page).Reads("is waiting for its Travel Rule check", "Fee 0.00000000 BTC").Follows("trv_").Reads("Zarina", "Bo Heir").Presses("Accept the transfer")
+	e.timur.Get(page).Reads("is waiting for signatures", "Requested by timur").Lacks("Sign…")
 
-	stale := e.dana.Get(page).Reads("timur has ordered it in the owner’s place")
+	stale := e.dana.Get(page).Reads("timur ordered the withdrawal on the owner’s behalf")
 	e.sets(e.customer, "active")
 	stale.Presses("Sign 0.5").Reads("Not signed")
-	e.dana.Get(page).Reads("The owner is back").Lacks("Sign…")
+	e.dana.Get(page).Reads("The owner can use the account again").Lacks("Sign…")
 
 	e.sets(e.customer, "suspended")
 	e.dana.Get(page).Presses("Sign 0.5")
-	e.aigul.Get(page).Presses("Sign 0.5").Reads("waits for the signer")
+	e.aigul.Get(page).Presses("Sign 0.5").Reads("is waiting for the signing service")
 	e.hears("transfer_out", body{"withdrawal_id": id, "txid": txID(2), "confirmations": 3})
 	e.lists()
 }
@@ -143,7 +143,7 @@ func TestCoinsForAClosedAccountLeaveSuspense(t *testing.T) {
 	e.lists("50000000 BTC: its owner has left")
 
 	id, page := e.ordersCoins("0.01")
-	e.dana.Get(page).Presses("Sign 0.01").Reads("waits for the signer")
+	e.dana.Get(page).Presses("Sign 0.01").Reads("is waiting for the signing service")
 	e.hears("transfer_out", body{"withdrawal_id": id, "txid": txID(2), "confirmations": 3})
 	e.lists("49000000 BTC: its owner has left")
 
@@ -154,7 +154,7 @@ func TestCoinsForAClosedAccountLeaveSuspense(t *testing.T) {
 		"originator": body{"name": "Zarina", "account": e.customer.ID, "address": "Almaty"},
 	}, "")
 	e.dana.Get(page).Presses("Sign 0.49")
-	e.aigul.Get(page).Presses("Sign 0.49").Reads("waits for the signer")
+	e.aigul.Get(page).Presses("Sign 0.49").Reads("is waiting for the signing service")
 	e.hears("transfer_out", body{"withdrawal_id": id, "txid": txID(3), "confirmations": 3})
 	e.lists()
 	e.timur.Get(root).Reads("Nothing waits for you")
@@ -168,7 +168,7 @@ func TestCoinsThatTheChainTakesBackDoNotLeaveSuspense(t *testing.T) {
 	stale := e.dana.Get(page)
 	e.hears("transfer_in_gone", body{"txid": txID(1), "output_index": 0})
 	stale.Presses("Sign 0.01").Reads("Not signed")
-	e.dana.Get(page).Reads("Its deposit was taken back").Presses("Roll back", "reason", "Gone")
+	e.dana.Get(page).Reads("The deposit that this money came from was recalled").Presses("Roll back", "reason", "Gone")
 	e.lists()
 	e.Clock.Advance(time.Second)
 	e.receives(1, 3)

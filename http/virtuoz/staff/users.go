@@ -30,7 +30,7 @@ type foundUser struct {
 }
 
 func showUsers(v *console.Visit, users list[foundUser]) console.Content {
-	table := console.Table{Empty: "Nobody is found.", Older: users.more(v), Columns: []console.Column{
+	table := console.Table{Empty: "No users were found.", Older: users.more(v), Columns: []console.Column{
 		console.Main("Name"), console.Free("E-mail"), console.Free("Role"), console.Free("Identity"), console.State("Status"),
 	}}
 	for _, u := range users.Items {

@@ -26,8 +26,8 @@ func custodyPages() []console.Page {
 
 // withdrawalStates say for whom a withdrawal waits, or how it has ended.
 var withdrawalStates = map[custody.Status]string{
-	custody.AwaitingTravelRule: "waits for the Travel Rule", custody.AwaitingSignatures: "waits for signatures",
-	custody.Signed: "waits for the signer", custody.Cancelling: "is being called back", custody.Broadcast: "waits for confirmations",
+	custody.AwaitingTravelRule: "is waiting for its Travel Rule check", custody.AwaitingSignatures: "is waiting for signatures",
+	custody.Signed: "is waiting for the signing service", custody.Cancelling: "is being cancelled", custody.Broadcast: "is waiting for confirmations",
 	custody.Confirmed: "is confirmed", custody.RolledBack: "is rolled back",
 }
 
@@ -43,7 +43,7 @@ func showWithdrawals(v *console.Visit) (console.Content, error) {
 	status := v.Choose("status", "Status", append(choices(""), choices(custody.Statuses...)...)...)
 	f := custody.Filter{User: param(v, "user"), Status: custody.Status(status.Value)}
 	rows, older := console.Paged(v, func(after store.Cursor) withdrawalRows { return custody.Withdrawals(v.View, f, after) })
-	table := console.Table{Empty: "There is no such withdrawal.", Older: older, Columns: []console.Column{
+	table := console.Table{Empty: "No withdrawals were found.", Older: older, Columns: []console.Column{
 		console.Main("What"), console.Free("Customer"), console.State("Status"), console.State("Since"), console.Amounts("Amount"),
 	}}
 	for _, w := range rows {
@@ -51,7 +51,7 @@ func showWithdrawals(v *console.Visit) (console.Content, error) {
 			withdrawalState(w.Status), v.Time(w.CreatedAt), console.Amount(w.Terms.Amount, w.Terms.Asset))
 	}
 	return console.Content{
-		Headline: counted(v, len(rows), older, "withdrawal", "withdrawals"), Lead: "Coins that customers send to a chain. The newest first.",
+		Headline: counted(v, len(rows), older, "withdrawal", "withdrawals"), Lead: "Customers’ crypto withdrawals to blockchain addresses. The newest first.",
 		Blocks: []console.Block{filter(v, status), table},
 	}, nil
 }
@@ -74,10 +74,10 @@ func withdrawalHead(v *console.Visit, w custody.Withdrawal) console.Card {
 	readRetained(v)
 	c := console.Card{
 		ID: string(w.ID), Title: console.Text("Withdrawal on %v: %v", w.Terms.Network, cmp.Or(nameOf(v, w.User), "no customer")),
-		Sum: console.Amount(w.Terms.Amount, w.Terms.Asset), Asked: console.Text("Asked for %v.", v.When(w.CreatedAt)),
+		Sum: console.Amount(w.Terms.Amount, w.Terms.Asset), Asked: console.Text("Requested %v.", v.When(w.CreatedAt)),
 	}
 	if w.Status.State() == custody.Requested {
-		c.Asked += console.Text(" It takes %v.", console.Count(w.Approvals.Required, "signature", "signatures"))
+		c.Asked += console.Text(" It needs %v.", console.Count(w.Approvals.Required, "signature", "signatures"))
 	}
 	return c
 }
@@ -87,7 +87,7 @@ func fillWithdrawal(v *console.Visit, w custody.Withdrawal, c *console.Card) {
 	to := personal.Value[custodyapi.Beneficiary](v.People, w.Terms.Beneficiary)
 	noteLabel := "Customer’s note"
 	if w.AskedBy != "" {
-		noteLabel = "Note of staff"
+		noteLabel = "Staff note"
 	}
 	c.Facts = console.Facts{
 		console.F("Customer", person(v, w.User)), console.F("To", console.Mono(w.Terms.To)),
@@ -108,7 +108,7 @@ func fillWithdrawal(v *console.Visit, w custody.Withdrawal, c *console.Card) {
 		checkWithdrawal(v, &w, c)
 	}
 	if w.Status == custody.AwaitingSignatures {
-		c.Note = console.Text("Unless it is signed, it is rolled back %v.", v.When(w.ExpiresAt))
+		c.Note = console.Text("Unless it is signed, the withdrawal is rolled back %v.", v.When(w.ExpiresAt))
 	}
 	c.Timeline = withdrawalTimeline(v, &w)
 	c.Acts = append(signActs(v, &w), rollbackActs(v, &w)...)

@@ -70,35 +70,35 @@ func (d desks) isScan(file *pagetest.Page) {
 }
 
 func (d desks) splitDispute() {
-	page := d.officer.Get(root+"/contracts?status=disputed").Follows("Servers").Reads("Four units fail.", "takes 2 people")
+	page := d.officer.Get(root+"/contracts?status=disputed").Follows("Servers").Reads("Four units fail.", "approval of 2 people")
 	d.isScan(page.Follows("photos.pdf"))
-	page.Presses("Delete the file").Reads("Nobody has handed in").
+	page.Presses("Delete the file").Reads("No evidence has been submitted").
 		Presses("Split", "buyer_amount", "3000.01", "seller_amount", "5000", "note", "Fair").Reads("Not resolved", "must add up").
 		Presses("Split", "seller_amount", "5.000").Reads("Not resolved", "This is ambiguous: write 5000 if you mean thousands").
 		Presses("Split", "seller_amount", "4.999,99").Reads("Another person has to agree", "Proposed: 3,000.01 USD to the buyer").
-		Presses("Split", "note", "Again").Reads("Another person has to decide")
+		Presses("Split", "note", "Again").Reads("Another staff member must decide")
 	d.chief.Get(root).Presses("Split", "note", "Agreed").Reads("Paid out 8,000.00 USD").
 		Follows("See the contract").Reads("is resolved", "4,999.99 USD to the seller").Lacks("Split…").
 		Follows("All events").Reads("escrow.resolved aigul", "Buyer amount: 3000.01")
-	d.operator.Get(page.Path).Presses("Compare with its history").Reads("It agrees with its history")
+	d.operator.Get(page.Path).Presses("Compare with its history").Reads("The record matches its event history")
 	d.operator.Get(page.Path).Follows("bolat").Reads("14,999.99 USD")
 }
 
 func (d desks) reviewEntries() {
 	entry, customer := root+"/transactions?id="+d.entry, root+"/users/"+d.buyer.ID
-	d.chief.Get(entry).Reads("another person decides").Lacks("Approve…")
+	d.chief.Get(entry).Reads("another staff member must decide").Lacks("Approve…")
 	d.officer.Get(entry).Presses("Approve 250.00 USD", "note", "Seen").Reads("Posted.", "zarina +250.00 USD").
 		Presses("Flag the", "reason", "fraud", "hold", "true", "note", hostile).Reads("250.00 USD are held").Lacks("Clear…")
 	d.operator.Get(root).Reads("Flagged: fraud").Presses("Reverse 250.00 USD", "note", "Recalled").Reads("Reversed 250.00 USD")
 
 	form := d.operator.Get(customer)
 	for range 2 { // a double click
-		form.Presses("Make the entry", "type", "manual_debit", "amount", "0.01", "external_reference", "line 2", "description", "Fee").Reads("1 transaction waits")
+		form.Presses("Make the entry", "type", "manual_debit", "amount", "0.01", "external_reference", "line 2", "description", "Fee").Reads("1 transaction is waiting")
 	}
 	d.officer.Get(customer).Reads("5,000.00 USD 0.01 USD")
 	d.officer.Get(root).Presses("Approve 0.01 USD", "note", "Seen")
 	d.operator.Get(customer).Follows("Their transactions").Follows("Manual debit").
-		Presses("Compare with the line", "external_reference", "line 2", "external_amount", "0,03 USD", "value_date", "2026-01-05").Reads("differs by 0.02 USD")
+		Presses("Compare with the statement", "external_reference", "line 2", "external_amount", "0,03 USD", "value_date", "2026-01-05").Reads("differs by 0.02 USD")
 	d.officer.Get(root).Presses("Clear 0.01 USD", "note", "A typing error").Reads("Cleared 0.01 USD")
 }
 
@@ -109,14 +109,14 @@ func (d desks) payOut() {
 	d.post(d.buyer, "/wallet/payouts", body{"amount": "1000.00", "currency": "USD", "beneficiary_name": "Zarina", "account": iban, "country": "DE"}, "")
 	d.operator.Get(root).Reads(iban, "2 approvals").Presses("Approve 1,000.00", "note", "Seen").Reads("Another person has to agree", "Nothing waits for you")
 	d.officer.Get(root).Reads("Approved by timur").Presses("Approve 1,000.00", "note", "Seen").Reads("Approved 1,000.00 USD").
-		Follows("1,000.00").Reads("Timeline", "Asked for by zarina", "Approved by dana")
+		Follows("1,000.00").Reads("Timeline", "Requested by zarina", "Approved by dana")
 }
 
 func (d desks) comply() {
 	before := d.officer.Get(root + "/travel-rule/" + d.transfer).Lacks("Accept…")
 	before.Presses("Save the transfer", "beneficiary.name", "Zarina", "beneficiary.account", "b-2").Reads("Zarina b-2", hostile).
 		Presses("Accept the transfer").Reads("This transfer is accepted")
-	before.Presses("Reject the transfer", "note", "Unseen").Reads("Another version")
+	before.Presses("Reject the transfer", "note", "Unseen").Reads("conflicts with the version")
 	d.officer.Get(root+"/travel-rule").Presses("Add the transfer", "amount", "1").Reads("2 transfers").
 		Follows("Waiting for you").Presses("Reject the transfer", "note", "No names").Reads("Rejected the transfer")
 
