@@ -50,7 +50,7 @@ var (
 )
 
 var codes = api.Codes{
-	errChallenge.Code:             {Status: http.StatusUnauthorized, Code: wire.MFARequired.Code, Message: "Send a code of the second factor with the challenge token to auth/mfa/verify."},
+	errChallenge.Code:             {Status: http.StatusUnauthorized, Code: wire.MFARequired.Code, Message: "This account needs a second factor. Send a code and the challenge token to auth/mfa/verify."},
 	identity.ErrEmailTaken.Code:   wire.AlreadyExists,
 	identity.ErrCodeRequired.Code: wire.CodeInvalid,
 	identity.ErrWrongCode.Code:    wire.CodeInvalid,

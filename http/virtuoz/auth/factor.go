@@ -68,14 +68,14 @@ func (f *factorCode) text() string { return cmp.Or(f.Code, f.Recovery) }
 // Check wants exactly one code.
 func (f *factorCode) Check() *api.Violation {
 	if f.text() == "" {
-		return &api.Violation{Field: "code", Reason: "is required without recovery_code"}
+		return &api.Violation{Field: "code", Reason: "is required unless recovery_code is sent"}
 	}
 	return oneCode(f.Code, f.Recovery)
 }
 
 func oneCode(code, recovery string) *api.Violation {
 	if code != "" && recovery != "" {
-		return &api.Violation{Field: "recovery_code", Reason: "must not come with another code"}
+		return &api.Violation{Field: "recovery_code", Reason: "must not be sent together with another code"}
 	}
 	return nil
 }

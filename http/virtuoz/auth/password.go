@@ -38,7 +38,7 @@ func guessable(field, password, address string) *api.Violation {
 		stem = half
 	}
 	if secret.Guessable(stem, address) != "" {
-		return &api.Violation{Field: field, Reason: "must not be a common one, doubled or filled up with digits"}
+		return &api.Violation{Field: field, Reason: "must not be a common password, even repeated or padded with digits"}
 	}
 	return nil
 }

@@ -20,7 +20,7 @@ var words = api.Codes{
 	content.ErrNoDocument.Code: wire.NotFound,
 	content.ErrUnlistable.Code: wire.ValidationFailed,
 	content.ErrSavedSince.Code: wire.VersionConflict,
-	content.ErrVariables.Code:  {Status: http.StatusBadRequest, Code: content.ErrVariables.Code, Message: "The template has variables without a value."},
+	content.ErrVariables.Code:  {Status: http.StatusBadRequest, Code: content.ErrVariables.Code, Message: "Some variables of the template have no value. Send a value for each of them."},
 }
 
 // New makes the area.

@@ -48,7 +48,7 @@ func (r previewRequest) choice(c *api.Call, values map[string]string) content.Ch
 // maxFilledBytes bounds the values in one mail, each counted as often as the template uses it.
 const maxFilledBytes = 128 << 10
 
-var errOverfilled = api.Invalid("variables", fmt.Sprintf("must fill in at most %d bytes, counting each use", maxFilledBytes))
+var errOverfilled = api.Invalid("variables", fmt.Sprintf("must add at most %d bytes to the e-mail, counting every use of a variable", maxFilledBytes))
 
 // template reads the template that is asked for, unless the values make too much of it.
 func (r previewRequest) template(c *api.Call, values map[string]string) (chosen content.Version, template content.Content, err error) {

@@ -2,7 +2,7 @@
 
 import {button, element, find, submits, tell, warn, when} from './dom.js';
 
-const states = {open: 'Waits for support', pending: 'Waits for you', solved: 'Solved'};
+const states = {open: 'Waiting for support', pending: 'Waiting for you', solved: 'Solved'};
 const newKey = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 let session;
 
@@ -20,7 +20,7 @@ async function call(method, path, body, key) {
     }
     return answer;
   } catch {
-    return {error: {code: 'no_answer', message: 'There is no answer. Try again: nothing is sent twice.'}};
+    return {error: {code: 'no_answer', message: 'The server did not respond. Try again: nothing is sent twice.'}};
   }
 }
 

@@ -76,7 +76,7 @@ func valuesOf(field string, object api.JSON) (map[string]string, error) {
 		text := string(member)
 		switch member.Kind() {
 		case '{', '[':
-			return nil, api.Invalid(field, "must hold texts, numbers or flags")
+			return nil, api.Invalid(field, "must contain only strings, numbers or booleans")
 		case 'n':
 			continue
 		case '"':

@@ -28,7 +28,7 @@ var words = api.Codes{
 	compliance.ErrFactsChanged.Code:  wire.InvalidState,
 	compliance.ErrVersion.Code:       wire.VersionConflict,
 	ledger.ErrNotReady.Code:          {Status: http.StatusServiceUnavailable, Code: api.CodeUnavailable, Message: "The history is being indexed; try again later."},
-	codeIncomplete:                   {Status: http.StatusUnprocessableEntity, Message: "IVMS101 needs more than this transfer has; details.missing names it."},
+	codeIncomplete:                   {Status: http.StatusUnprocessableEntity, Message: "The transfer lacks data that an IVMS101 message requires. Add the fields listed in details.missing."},
 }
 
 // New makes the area.

@@ -40,7 +40,7 @@ func (r *exchangeRequest) Check() *api.Violation {
 	switch a, _ := asset.Find(r.Asset); {
 	case r.Asset == "":
 	case !a.Crypto():
-		return &api.Violation{Field: "asset", Reason: "must be a currency that has networks", Code: wire.CurrencyUnsupported.Code}
+		return &api.Violation{Field: "asset", Reason: "must be a cryptocurrency", Code: wire.CurrencyUnsupported.Code}
 	case r.Network != "" && !slices.Contains(a.Networks, r.Network):
 		return binding.NotOneOf("network", a.Networks)
 	}

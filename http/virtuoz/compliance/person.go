@@ -34,7 +34,7 @@ func (p *Person) check(role string) *api.Violation {
 	switch {
 	case p == nil:
 	case p.Type == legalPerson && p.FamilyName+p.GivenName != "":
-		return &api.Violation{Field: role + ".family_name", Reason: "must be left out for a legal person, like given_name"}
+		return &api.Violation{Field: role + ".family_name", Reason: "must be left out for a legal person, and so must given_name"}
 	case p.GivenName != "" && p.FamilyName == "":
 		return &api.Violation{Field: role + ".family_name", Reason: "is required with given_name"}
 	}

@@ -40,7 +40,7 @@ func (a area) allocate(c *api.Call, in allocation) (allocated, error) {
 	order := custody.Allocation{User: in.User, Asset: in.Asset, Network: in.Network}
 	err := c.Read(func(v *store.View) error {
 		if order.Epoch = fsm.RestoredEpoch(v); in.User == "" && rbac.IsStaff(v, c.Actor()) {
-			return api.Invalid("user_id", "is required of staff")
+			return api.Invalid("user_id", "is required when the caller is a staff member")
 		}
 		return nil
 	})

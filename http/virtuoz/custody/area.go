@@ -26,8 +26,8 @@ var words = api.Codes{
 	custody.ErrAmount.Code:      wire.AmountInvalid,
 	custody.ErrBeneficiary.Code: wire.ValidationFailed,
 	custody.ErrOtherFacts.Code:  wire.AlreadyExists,
-	custody.ErrAddress.Code:     {Status: http.StatusBadRequest, Code: custody.ErrAddress.Code, Message: "The address cannot be used for this."},
-	custody.ErrDigest.Code:      {Status: http.StatusConflict, Code: custody.ErrDigest.Code, Message: "The digest is not that of this withdrawal."},
+	custody.ErrAddress.Code:     {Status: http.StatusBadRequest, Code: custody.ErrAddress.Code, Message: "The crypto address cannot be used for this request. Check the address and its network."},
+	custody.ErrDigest.Code:      {Status: http.StatusConflict, Code: custody.ErrDigest.Code, Message: "The digest does not match this withdrawal. Fetch the withdrawal again and check its details before you sign."},
 }
 
 // New makes the area.

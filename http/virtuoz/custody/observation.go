@@ -57,7 +57,7 @@ func (in *observation) Check() *api.Violation {
 		return &api.Violation{Field: needs[in.Type][at], Reason: "is required with " + in.Type}
 	}
 	if in.Finalized != nil && in.Network == address.Bitcoin {
-		return &api.Violation{Field: "finalized", Reason: "must be absent on bitcoin, which finalizes no block"}
+		return &api.Violation{Field: "finalized", Reason: "must be left out for bitcoin, which has no finalized blocks"}
 	}
 	return cmp.Or(readNative(&in.amount, in.Amount, "amount_native"), readNative(&in.fee, in.Fee, "network_fee_native"))
 }
@@ -68,7 +68,7 @@ func readNative(to *custody.Native, text *string, field string) *api.Violation {
 	}
 	var ok bool
 	if *to, ok = custody.ParseNative(*text, 0); !ok || strings.Contains(*text, ".") {
-		return &api.Violation{Field: field, Reason: "must be a whole number, as text", Code: wire.AmountInvalid.Code}
+		return &api.Violation{Field: field, Reason: "must be a whole number, sent as a string", Code: wire.AmountInvalid.Code}
 	}
 	return nil
 }

@@ -15,16 +15,16 @@ import (
 )
 
 var unclaimedWords = api.Codes{
-	custody.ErrAsset.Code:         {Message: "The asset does not move on this network."},
+	custody.ErrAsset.Code:         {Message: "This asset is not supported on this network."},
 	custody.ErrAddress.Code:       words[custody.ErrAddress.Code],
 	custody.ErrAmount.Code:        wire.AmountInvalid,
 	wire.AmountInvalid.Code:       wire.AmountInvalid,
 	wire.CurrencyUnsupported.Code: wire.CurrencyUnsupported,
-	payment.ErrNotUnclaimed.Code:  {Message: "The money has left, or its owner can use it again."},
-	funds.ErrInsufficient.Code:    {Message: "That is more than is free to leave."},
-	wallet.ErrInactive.Code:       {Message: "Screening, a freeze or a recall keeps this money from leaving."},
-	identity.ErrSecondPerson.Code: {Message: "The money is yours, so another person has to do this."},
-	identity.ErrStepUp.Code:       {Message: "Give a new code of your second factor."},
+	payment.ErrNotUnclaimed.Code:  {Message: "This money is no longer unclaimed: it has been paid out, or its owner can use it again."},
+	funds.ErrInsufficient.Code:    {Message: "The amount is more than the unclaimed money that is available."},
+	wallet.ErrInactive.Code:       {Message: "This money cannot be withdrawn, because it is held by screening, frozen or recalled."},
+	identity.ErrSecondPerson.Code: {Message: "This money belongs to you, so another staff member must order the withdrawal."},
+	identity.ErrStepUp.Code:       {Message: "Enter a new code from your authenticator app."},
 }
 
 // UnclaimedArea has the route by which the console orders a withdrawal in its owner's place. It is no part of the API.

@@ -51,7 +51,7 @@ type resolveRequest struct {
 
 // Check wants both amounts with a split, and none that would be ignored.
 func (in *resolveRequest) Check() *api.Violation {
-	const reason = "must be given with a split, and only then"
+	const reason = "is required when outcome is split, and must be left out otherwise"
 	switch split := in.Outcome == escrow.Split; {
 	case split != (in.Buyer != nil):
 		return &api.Violation{Field: "buyer_amount", Reason: reason}

@@ -19,7 +19,7 @@ type area struct{ api.Services }
 var words = api.Codes{
 	kyc.ErrState.Code:       wire.InvalidState,
 	kyc.ErrNoCase.Code:      wire.NotFound,
-	kyc.ErrSamePerson.Code:  {Status: http.StatusConflict, Code: wire.AlreadyExists.Code, Message: "This document is approved for another customer."},
+	kyc.ErrSamePerson.Code:  {Status: http.StatusConflict, Code: wire.AlreadyExists.Code, Message: "This identity document is already approved for another customer."},
 	compliance.ErrTerm.Code: wire.ValidationFailed,
 }
 

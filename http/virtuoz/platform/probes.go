@@ -70,11 +70,11 @@ type finding struct{ name, fault, fine string }
 func machine(r store.Reader, now store.Time) finding {
 	switch silent, configured := custody.Silent(r, now); {
 	case configured == 0:
-		return finding{platform.Machine, "", "no network is configured"}
+		return finding{platform.Machine, "", "no blockchain network is configured"}
 	case len(silent) > 0:
-		return finding{platform.Machine, "no report within 10 minutes of " + strings.Join(silent, ", "), ""}
+		return finding{platform.Machine, "the blockchain scanner has sent no report in the last 10 minutes for " + strings.Join(silent, ", "), ""}
 	}
-	return finding{platform.Machine, "", "every network is reported on"}
+	return finding{platform.Machine, "", "the blockchain scanner is reporting on every network"}
 }
 
 // judge holds what is wrong with a node against the policy.
@@ -84,8 +84,8 @@ func judge(f api.Faults, machine finding, s platform.State) readiness {
 	for _, part := range []finding{
 		{"storage", f.Storage, "the state can be read"},
 		{"raft", f.Raft, "this node keeps up with the log"},
-		{platform.Disk, f.Disk, "every voter has room"},
-		{platform.Ledger, f.Ledger, "no scan has found a fault"},
+		{platform.Disk, f.Disk, "every voting node has enough disk space"},
+		{platform.Ledger, f.Ledger, "no scan of the ledger has found a fault"},
 		{platform.Mail, f.Mail, "no mail is stuck"},
 		machine,
 	} {

@@ -16,7 +16,7 @@ var words = api.Codes{
 	platform.ErrSignature.Code: wire.SignatureInvalid,
 	platform.ErrNonceUsed.Code: wire.AlreadyExists,
 	platform.ErrBody.Code:      wire.ValidationFailed,
-	platform.ErrMember.Code:    {Status: http.StatusBadRequest, Code: api.CodeUnknownField, Message: "The payload has a member this route does not know."},
+	platform.ErrMember.Code:    {Status: http.StatusBadRequest, Code: api.CodeUnknownField, Message: "The payload has a field that this endpoint does not know."},
 	platform.ErrOldPolicy.Code: wire.VersionConflict,
 }
 

@@ -22,7 +22,7 @@ var words = api.Codes{
 	funds.ErrNotFound.Code: wire.NotFound, funds.ErrNoCustomer.Code: wire.NotFound, funds.ErrReference.Code: wire.AlreadyExists,
 	payment.ErrStatedBefore.Code: {
 		Status: wire.AlreadyExists.Status, Code: wire.AlreadyExists.Code,
-		Message: "A statement has credited this amount to the customer within a week. A second payment is credited by its own statement.",
+		Message: "A bank statement already credited this amount to the customer within the last week. If this is a second payment, import the statement that lists it.",
 	},
 }
 

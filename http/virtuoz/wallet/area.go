@@ -47,7 +47,7 @@ func (in *listRequest) customer(v *store.View, who fsm.Actor) (store.ID, error) 
 	case !staff:
 		return "", identity.ErrNoUser
 	case in.User == "":
-		return "", api.Invalid("user", "is required of staff")
+		return "", api.Invalid("user", "is required when the caller is a staff member")
 	}
 	if _, known := member.Get(v, in.User); !known {
 		return "", identity.ErrNoUser

@@ -44,7 +44,7 @@ func (in *payoutRequest) Check() *api.Violation {
 	_, _, err := money.ReadAccount(in.Account)
 	switch to := in.destination(); {
 	case currency.Crypto():
-		return &api.Violation{Field: "currency", Reason: "must be a currency of banks", Code: wire.CurrencyUnsupported.Code}
+		return &api.Violation{Field: "currency", Reason: "must be a fiat currency, not a cryptocurrency", Code: wire.CurrencyUnsupported.Code}
 	case err != nil:
 		return &api.Violation{Field: "account", Reason: err.Error()}
 	case !numberForm.MatchString(to.Number), len(to.Number) > money.MaxAccount:

@@ -16,35 +16,35 @@ var (
 	ValidationFailed    = answer(http.StatusBadRequest, api.CodeValidation, "The request is not valid.")
 	AmountInvalid       = answer(http.StatusBadRequest, "amount_invalid", "The amount is not valid.")
 	CurrencyUnsupported = answer(http.StatusBadRequest, "currency_unsupported", "The currency is not supported here.")
-	FileRejected        = answer(http.StatusBadRequest, "file_rejected", "A file must be PDF, PNG or JPEG, of 1 byte to 10 MiB.")
+	FileRejected        = answer(http.StatusBadRequest, "file_rejected", "The file must be a PDF, PNG or JPEG, not empty, and at most 10 MiB.")
 
 	TokenExpired       = answer(http.StatusUnauthorized, ErrTokenExpired.Code, "The access token has expired; refresh it.")
 	SessionEnded       = answer(http.StatusUnauthorized, "session_ended", "The session has ended; sign in again.")
 	InvalidCredentials = answer(http.StatusUnauthorized, "invalid_credentials", "E-mail or password is wrong.")
-	CodeInvalid        = answer(http.StatusUnauthorized, "code_invalid", "The code is wrong, used or too old.")
-	RefreshTokenReused = answer(http.StatusUnauthorized, "refresh_token_reused", "The refresh token was used before, so the session has ended.")
-	SignatureInvalid   = answer(http.StatusUnauthorized, "signature_invalid", "The signed payload does not hold.")
+	CodeInvalid        = answer(http.StatusUnauthorized, "code_invalid", "The code is wrong, already used or expired. Try again with a new code.")
+	RefreshTokenReused = answer(http.StatusUnauthorized, "refresh_token_reused", "The refresh token was already used, so the session was ended. Sign in again.")
+	SignatureInvalid   = answer(http.StatusUnauthorized, "signature_invalid", "The signed payload was rejected: its signature is wrong, or it is malformed, expired or not meant for this request.")
 
-	Forbidden        = answer(http.StatusForbidden, api.CodeForbidden, "The caller may not do this.")
-	MFARequired      = answer(http.StatusForbidden, "mfa_required", "Switch a second factor on for this.")
-	StepUpRequired   = answer(http.StatusForbidden, "mfa_step_up_required", "Show the second factor again at auth/mfa/verify.")
+	Forbidden        = answer(http.StatusForbidden, api.CodeForbidden, "You do not have permission to do this.")
+	MFARequired      = answer(http.StatusForbidden, "mfa_required", "This action needs a second factor. Enable one for your account first.")
+	StepUpRequired   = answer(http.StatusForbidden, "mfa_step_up_required", "This action needs a recent second-factor code. Send a new code to auth/mfa/verify, then repeat the request.")
 	PasswordWrong    = answer(http.StatusForbidden, "password_wrong", "The password is wrong.")
 	AccountSuspended = answer(http.StatusForbidden, "account_suspended", "The account is suspended.")
-	KYCRequired      = answer(http.StatusForbidden, "kyc_required", "This needs an approved identity check.")
-	FourEyesRequired = answer(http.StatusForbidden, "four_eyes_required", "Another person has to decide this.")
-	RequestLapsed    = answer(http.StatusForbidden, approval.ErrLapsed.Code, "The person who has asked for this is suspended or has lost the role.")
+	KYCRequired      = answer(http.StatusForbidden, "kyc_required", "This action needs an approved identity check (KYC).")
+	FourEyesRequired = answer(http.StatusForbidden, "four_eyes_required", "Another staff member must decide this, because you are already involved in it.")
+	RequestLapsed    = answer(http.StatusForbidden, approval.ErrLapsed.Code, "This request cannot be approved, because the person who made it is suspended or has lost the required role.")
 
 	NotFound = answer(http.StatusNotFound, api.CodeNotFound, "There is no such object.")
 
-	InvalidState      = answer(http.StatusConflict, "invalid_state", "The object's status does not allow this.")
-	InsufficientFunds = answer(http.StatusConflict, "insufficient_funds", "The wallet does not hold enough.")
-	LimitExceeded     = answer(http.StatusConflict, "limit_exceeded", "This would exceed a limit.")
-	AlreadyExists     = answer(http.StatusConflict, "already_exists", "This exists already.")
-	PayeeCorrected    = answer(http.StatusConflict, "payee_corrected", "The beneficiary's bank has corrected these details; ask for the new ones.")
-	VersionConflict   = answer(http.StatusConflict, "version_conflict", "Another version is in force.")
+	InvalidState      = answer(http.StatusConflict, "invalid_state", "The object's current status does not allow this action.")
+	InsufficientFunds = answer(http.StatusConflict, "insufficient_funds", "The wallet's available balance is too low.")
+	LimitExceeded     = answer(http.StatusConflict, "limit_exceeded", "This request would exceed a limit.")
+	AlreadyExists     = answer(http.StatusConflict, "already_exists", "The object that you want to create already exists.")
+	PayeeCorrected    = answer(http.StatusConflict, "payee_corrected", "The beneficiary's bank has reported that these account details have changed. Ask the beneficiary for the new details.")
+	VersionConflict   = answer(http.StatusConflict, "version_conflict", "The request conflicts with the version that is now in force. Check the current version and try again.")
 
 	TooManyAttempts = answer(http.StatusTooManyRequests, "too_many_attempts", "Too many wrong attempts; try again later.")
-	NotConfigured   = answer(http.StatusServiceUnavailable, "not_configured", "The operator has not set this up.")
+	NotConfigured   = answer(http.StatusServiceUnavailable, "not_configured", "This feature is not configured. Ask the operator to set it up.")
 )
 
 // codeNoCredential keeps a request without a token apart from one whose session has ended.
@@ -62,7 +62,7 @@ func answer(status int, code, message string) api.Answer {
 // codes are the words of every area.
 func codes() api.Codes {
 	all := api.Codes{
-		codeNoCredential:              {Status: http.StatusUnauthorized, Code: api.CodeAuthRequired, Message: "A valid credential is required."},
+		codeNoCredential:              {Status: http.StatusUnauthorized, Code: api.CodeAuthRequired, Message: "The request has no valid credential. Sign in and send the access token."},
 		identity.ErrAuthRequired.Code: SessionEnded,
 		identity.ErrWeakSession.Code:  MFARequired,
 		identity.ErrSecondPerson.Code: FourEyesRequired,
@@ -70,7 +70,7 @@ func codes() api.Codes {
 		wallet.ErrInactive.Code:       AccountSuspended,
 		ledger.ErrInsufficient.Code:   InsufficientFunds,
 		ledger.ErrTooLarge.Code:       LimitExceeded,
-		ledger.ErrUnfounded.Code:      {Status: http.StatusServiceUnavailable, Code: api.CodeUnavailable, Message: "Nothing was changed; try again later."},
+		ledger.ErrUnfounded.Code:      {Status: http.StatusServiceUnavailable, Code: api.CodeUnavailable, Message: "The service is not ready yet, and nothing was changed. Try again later."},
 		wallet.ErrNoRail.Code:         NotConfigured,
 	}
 	for _, a := range answers {
