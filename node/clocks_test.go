@@ -52,7 +52,7 @@ func TestALeaderWithAWrongClockGivesWay(t *testing.T) {
 	leader := nodes[nodes["node-2"].cluster.Status().Leader]
 	leader.turn(t)
 	if raised := leader.alarms(); len(raised) != 1 || raised[0].Kind != fsm.ClockSkew || raised[0].Node != "node-1" ||
-		!strings.Contains(raised[0].Reason, "off those of the others") {
+		!strings.Contains(raised[0].Reason, "from the clocks of the other nodes") {
 		t.Errorf("alarms are %+v", raised)
 	}
 	ahead["node-1"].Store(0)

@@ -103,7 +103,7 @@ func TestVaultRenewsTheTokenAndItsRefusalRaisesAnAlarm(t *testing.T) {
 	token = vault.Token(`"ttl":"48h"`)
 	vault.Post("auth/token/revoke", `{"token":"`+token+`"}`)
 	step()
-	h.awaitAlarm(t, fsm.RestartBlocked, "COFFER_DATA_KEY cannot be unwrapped: the key service answers 403")
+	h.awaitAlarm(t, fsm.RestartBlocked, "COFFER_DATA_KEY cannot be unwrapped: the key service responded with HTTP status 403")
 	token = vault.Token(`"ttl":"48h"`)
 	if replaced := step(); replaced.Failure != nil || len(h.alarms()) > 0 || len(h.Reasons("")) > 0 {
 		t.Errorf("with a new token the watch has %+v, and the node the alarms %v", replaced, h.alarms())
@@ -112,7 +112,7 @@ func TestVaultRenewsTheTokenAndItsRefusalRaisesAnAlarm(t *testing.T) {
 	vault.Post("transit/keys/coffer/config", `{"min_decryption_version":2}`)
 	token = vault.Token(`"ttl":"48h"`)
 	step()
-	h.awaitAlarm(t, fsm.RestartBlocked, "answers 400")
+	h.awaitAlarm(t, fsm.RestartBlocked, "responded with HTTP status 400")
 }
 
 func TestTheCertificateOfAnIssuerCountsIfItExpiresFirst(t *testing.T) {

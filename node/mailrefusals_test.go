@@ -49,7 +49,7 @@ func TestRefusedMailsWaitAndTheOperatorHearsAtAnInternalURL(t *testing.T) {
 			s[`coffer_mail_refusals_total{code="554 5.7.1",kind="refused"}`] == 2 && s[`coffer_mail_refusals_total{code="550 5.1.1",kind="dead"}`] == 1
 	})
 	log := h.log.String()
-	if strings.Count(log, "a mail was not taken") != 2 || !strings.Contains(log, "takes no alert") || strings.Contains(log, "@example.org") || strings.Contains(log, "SECRET") {
+	if strings.Count(log, "a mail was not taken") != 2 || !strings.Contains(log, "the alert could not be delivered") || strings.Contains(log, "@example.org") || strings.Contains(log, "SECRET") {
 		t.Errorf("the log says\n%s", log)
 	}
 }

@@ -32,7 +32,7 @@ func TestAFailingStoreStopsNoPaymentAndLosesNone(t *testing.T) {
 	t.Parallel()
 	s := openSite(t, nil)
 	var deposits int64
-	for fault, cause := range map[offsitetest.Fault]string{offsitetest.Down: "it is down", offsitetest.Full: "no space left", offsitetest.Hung: "does not answer"} {
+	for fault, cause := range map[offsitetest.Fault]string{offsitetest.Down: "it is down", offsitetest.Full: "no space left", offsitetest.Hung: "does not respond"} {
 		s.place.Set(fault)
 		s.pay()
 		s.awaitAlarm(t, fsm.OffsiteBehind, cause)
@@ -61,7 +61,7 @@ func TestNothingIsWrittenWhereTheDiskOfTheStoreIsNotMounted(t *testing.T) {
 	noError(t, os.Rename(s.root, s.root+".away"))
 	noError(t, os.Mkdir(s.root, 0o700))
 	s.pay()
-	s.awaitAlarm(t, fsm.OffsiteBehind, "no offsite store")
+	s.awaitAlarm(t, fsm.OffsiteBehind, "not an offsite store")
 	noError(t, os.RemoveAll(s.root)) // A write that was under way may have left an object, which does not count.
 	noError(t, os.Mkdir(s.root, 0o700))
 	unshipped := s.pay()

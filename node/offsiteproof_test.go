@@ -53,7 +53,7 @@ func TestAProofReadsTheArchiveAndReplacesWhatIsLost(t *testing.T) {
 	noError(t, rot(copied))
 	noError(t, os.Remove(filepath.Join(s.config.ArchiveDir, name)))
 	s.nextDay()
-	s.awaitAlarm(t, fsm.OffsiteDamaged, "the leader cannot read that file")
+	s.awaitAlarm(t, fsm.OffsiteDamaged, "the leader cannot read its own copy of that archive file")
 	if proofs := strings.Count(s.log.String(), "base proven"); proofs != 3 {
 		t.Errorf("a store that cannot be restored has got proof %d", proofs)
 	}

@@ -98,7 +98,7 @@ func TestATakeOverChecksTheNewSiteBeforeItEndsTheOldOne(t *testing.T) {
 	noError(t, err)
 	a.DiskReserve = math.MaxInt64 / 8
 	_, err = a.run()
-	isRefused(err, "MiB to take payments")
+	isRefused(err, "MiB to accept payments")
 	a.DiskReserve = 0
 	salt := a.Salt
 	a.Salt = "another salt than that of the bank, of 32 bytes"
@@ -128,7 +128,7 @@ func TestWhatATakeOverMakesBelongsToTheOwnerOfTheDirectory(t *testing.T) {
 		isRefusedFor := func(path string) {
 			t.Helper()
 			_, err := a.run()
-			isRight := exit.CodeOf(err) == exit.ExitRefused && strings.Contains(err.Error(), "could not work: "+path)
+			isRight := exit.CodeOf(err) == exit.ExitRefused && strings.Contains(err.Error(), "would lack access: "+path)
 			if !isRight || len(s.objects("claims")) != 1 {
 				t.Fatalf("an owner who cannot %s gets %v", path, err)
 			}
@@ -201,8 +201,8 @@ func TestATakeOverThatTheStoreInterruptsIsRunAgainToItsEnd(t *testing.T) {
 	}
 	a := s.takeOver()
 	for _, c := range []struct{ name, advice string }{
-		{offsite.SegmentName(1, uint64(len(s.objects("log")))), "the next run goes on from there"},
-		{"claims/2", "Epoch 2 may be claimed"},
+		{offsite.SegmentName(1, uint64(len(s.objects("log")))), "running the command again resumes from there"},
+		{"claims/2", "may already have claimed epoch 2"},
 	} {
 		a.Address.Place = &tripwire{Faulty: &offsitetest.Faulty{Place: place.NewDirectory(s.root)}, prefix: c.name}
 		_, err := a.run()
@@ -228,7 +228,7 @@ func TestAMoveIsNotCompleteIfALaterEpochHasVanished(t *testing.T) {
 	a := s.takeOver()
 	again, err := a.run()
 	noError(t, err)
-	if !report.Complete || again.Complete || !strings.Contains(a.messages.String(), "epoch 2 holds nothing") {
+	if !report.Complete || again.Complete || !strings.Contains(a.messages.String(), "epoch 2 of the offsite store is empty") {
 		t.Errorf("the first move is complete: %v, and the second: %v\n%s", report.Complete, again.Complete, a.messages)
 	}
 }

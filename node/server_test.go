@@ -115,7 +115,7 @@ func thirdConnectionWaits(t *testing.T) bool {
 
 func TestATooLongDataDirectoryIsExplained(t *testing.T) {
 	_, err := host(t, filepath.Join(t.TempDir(), strings.Repeat("d", 110)))
-	if err == nil || !strings.Contains(err.Error(), "at most 103") {
+	if err == nil || !strings.Contains(err.Error(), "the limit is 103") {
 		t.Errorf("the start says %v", err)
 	}
 }

@@ -37,7 +37,7 @@ func TestADeadVoterReachesTheOperator(t *testing.T) {
 
 	ahead.Store(int64(time.Minute))
 	leader.turn(t)
-	receiver.awaits(t, "voter node-3 has not answered the leader for 60 s")
+	receiver.awaits(t, "voting node node-3 has not responded to the leader for 60 s")
 
 	// Without a majority nobody calls the URL, but the last node can still be scraped.
 	nodes["node-2"].end(t)

@@ -157,7 +157,7 @@ func TestLegacyDataIsUpgraded(t *testing.T) {
 			l, dir := readLegacyNode(t, name), legacyDir(t, name)
 			said, err := l.upgrade(t, dir)
 			succeed(t, err)
-			for _, want := range []string{"convert: ", "verify invariants", "an IIN that another verified user has", "Its state has version 2"} {
+			for _, want := range []string{"convert: ", "verify invariants", "another verified user has the same IIN", "Its state has version 2"} {
 				if !strings.Contains(said, want) {
 					t.Errorf("the upgrade does not say %q:\n%s", want, said)
 				}
@@ -288,7 +288,7 @@ func TestLegacyFollowerBecomesTheOnlyVoter(t *testing.T) {
 	l, dir := readLegacyNode(t, "dev"), legacyDir(t, "follower")
 	said, err := l.upgrade(t, dir)
 	succeed(t, err)
-	if !strings.Contains(said, "only voter of its cluster, in epoch 2") {
+	if !strings.Contains(said, "only voting node of its cluster, in epoch 2") {
 		t.Errorf("the upgrade says:\n%s", said)
 	}
 	for _, name := range []string{pki.AuthorityFile, pki.AuthorityKeyFile, pki.NodeKeyFile, pki.CertificateFile} {
@@ -402,12 +402,12 @@ func TestLegacyUpgradeRefusesAndKeepsTheOldFiles(t *testing.T) {
 		code   int
 		says   string
 	}{
-		"a tail in the log":    {"tail", setting("", ""), exit.ExitRefused, "start 8e3049b once and stop it"},
+		"a tail in the log":    {"tail", setting("", ""), exit.ExitRefused, "start the node once with release 8e3049b"},
 		"no data key":          {"serve", setting("COFFER_DATA_KEY", ""), exit.ExitUsage, "COFFER_DATA_KEY is not set"},
 		"a short data key":     {"serve", setting("COFFER_DATA_KEY", "short"), exit.ExitUsage, "COFFER_DATA_KEY: a data key has 5 bytes"},
 		"no key for KYC data":  {"serve", setting("QPAYNET_ENCRYPTION_KEY", ""), exit.ExitUsage, "set QPAYNET_ENCRYPTION_KEY"},
 		"another key for it":   {"serve", setting("QPAYNET_ENCRYPTION_KEY", "another"), exit.ExitUsage, "does not decrypt"},
-		"another salt":         {"serve", setting("VEILNETX_SALT", legacyDataKey), exit.ExitRefused, "under another salt"},
+		"another salt":         {"serve", setting("VEILNETX_SALT", legacyDataKey), exit.ExitRefused, "hashed with another HMAC key"},
 		"a damaged row":        {"serve", flip(datadir.StateFile, "Holiday savings"), exit.ExitRefused, "damaged"},
 		"a damaged entry":      {"serve", flip(datadir.StateFile, "salary"), exit.ExitRefused, "damaged"},
 		"a damaged table name": {"serve", flip(datadir.StateFile, "identity.kyc"), exit.ExitRefused, "damaged"},

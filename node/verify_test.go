@@ -78,7 +78,7 @@ func tamperings(wallet string) []tampering {
 			}
 			c.ID = "another"
 			return store.Encode(&c)
-		}, offline.VerifyDamaged, "invariants", "the state is of ledger"},
+		}, offline.VerifyDamaged, "invariants", "state.db belongs to ledger"},
 		{"an index entry", "wallet.wallets/owner", func([]byte) bool { return true }, nil, offline.VerifyDamaged, "rows", "index entry"},
 		{"a row in another form", "wallet.wallets", is(wallet + "\x00"), func([]byte) []byte { return []byte{0xa0, 0} }, offline.VerifyDamaged, "rows", "wallet.wallets"},
 		{"a row under another key", "wallet.wallets", is(wallet + "\x00"), func(value []byte) []byte {

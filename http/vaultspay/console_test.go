@@ -38,7 +38,7 @@ func TestStaffSeeWhatAnAppHasDone(t *testing.T) {
 	staff.Get(app.Path + "/settlement?day=2020-01-01").Reads("is final, with 0 movements")
 	staff.Get("/console/customers").Reads("Lina Example lina@example.org Verified Blocked").Lacks("usr_")
 	staff.Get("/console/transactions").Follows("Deposit").Reads("Lina Example", "1,000.00 AED")
-	staff.Get("/console/supply").Reads("The books need a look", "wallets below zero: 1", "−200.00 AED None")
+	staff.Get("/console/supply").Reads("The books need checking", "wallets below zero: 1", "−200.00 AED None")
 	for _, unknown := range []string{"/console/apps/vaultspay", app.Path + "/cards/9", app.Path + "/applications/" + sara.ID, application.Path + "/x"} {
 		staff.Get(unknown).Reads("There is no such page")
 	}
@@ -65,5 +65,5 @@ func TestStaffSeeWhatAnAppHasDone(t *testing.T) {
 	})
 	p.post("/cn/api/v1/refunds", `{"networkReference":"refund-1","pan":%q,"amount":20000,"currencyCode":"AED"}`, pan)
 	staff.Get("/console/overdrafts").Reads("0 accounts are below zero")
-	staff.Get("/console/supply").Reads("The books hold what we owe")
+	staff.Get("/console/supply").Reads("The books balance with what is owed")
 }

@@ -26,7 +26,7 @@ func TestTwoOfTheStaffCreditALineToAnAccount(t *testing.T) {
 
 	sara.Get("/console/waiting").Presses("Credit 7.00 USD", "payee", account.AccountNumber).
 		Presses("Credit 8.00 USD", "payee", account.IBAN[:4]+" "+account.IBAN[4:]).
-		Presses("Credit 9.00 EUR", "payee", account.AccountNumber).Reads("Not cleared", "cannot take this currency")
+		Presses("Credit 9.00 EUR", "payee", account.AccountNumber).Reads("Not cleared", "is in a different currency")
 	omar.Get("/console/waiting").Reads("Credit to Lina Example", account.AccountNumber+" at Operator").
 		Presses("Credit 7.00 USD").Presses("Credit 8.00 USD").Reads("Credited 8.00 USD to Lina Example", "L2")
 	omar.Get("/console/search?q=lina@example.org").Reads("15.00 USD")
@@ -38,7 +38,7 @@ func TestAMistypedAccountNumberSuggestsItsAccount(t *testing.T) {
 	number := call[struct{ AccountNumber string }](p, http.MethodPost, "/be/api/v1/accounts", fmt.Sprintf(`{"userId":%d,"currencyCode":"USD","accountType":"DIGITAL"}`, user)).AccountNumber
 	consoletest.BankStates(p.Bank, identity.VaultsPay, "L1,700,USD,account "+number[:5]+number[6:])
 	p.Enters(p.Hires("sara", identity.CardStaff)).Get(consoletest.WaitingPath).
-		Reads("Suggested Lina Example", "nearly fits their account number "+number).Presses("Credit 7.00 USD").Lacks("Not cleared", "Suggested")
+		Reads("Suggested Lina Example", "near match for their account number "+number).Presses("Credit 7.00 USD").Lacks("Not cleared", "Suggested")
 }
 
 func TestATransferToABankHasATimeline(t *testing.T) {

@@ -115,7 +115,7 @@ func (c *conversion) keepSalt(salt keystore.Secret) error {
 	}
 	c.progress.Say("existing login tokens stay valid only with the old AUTH_JWT_SECRET, which coffer dev kept in %s: copy that file to %s", pki.SecretFile(keystore.TokenKeyFile), c.dir.File(datadir.SecretsDir))
 	if salt == "" {
-		c.progress.Say("the node needs the HMAC key of its hash chain to start: set COFFER_CHAIN_HMAC_KEY, or copy %s of the old directory to %s", pki.SecretFile(keystore.SaltFile), c.dir.File(datadir.SecretsDir))
+		c.progress.Say("the node needs the HMAC key of its hash chain to start: set COFFER_HMAC_KEY, or copy %s of the old directory to %s", pki.SecretFile(keystore.SaltFile), c.dir.File(datadir.SecretsDir))
 		return nil
 	}
 	return keystore.KeepSecrets(c.dir, keystore.JoinSecrets{Salt: string(keystore.AsGiven(salt))})

@@ -46,7 +46,7 @@ type source struct {
 // connect opens a store. It refuses a command without the salt before it calls anybody.
 func connect(ctx context.Context, f OffsiteFlags, noteInterval time.Duration) (*source, error) {
 	if f.Salt == "" {
-		return nil, exit.Usage{Err: errors.New("replaying the log of the offsite store needs the HMAC key of the hash chain: set COFFER_CHAIN_HMAC_KEY, or give --salt-file")}
+		return nil, exit.Usage{Err: errors.New("replaying the log of the offsite store needs the HMAC key of the hash chain: set COFFER_HMAC_KEY, or give --salt-file")}
 	}
 	s := newSource(f, noteInterval)
 	return s, s.open(ctx)

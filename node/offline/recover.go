@@ -257,7 +257,7 @@ func (r *recovery) open() error {
 	}
 	salt, salts, err := keystore.ParseSalts(r.flags.Salt)
 	if err != nil {
-		return exit.Usage{Err: fmt.Errorf("COFFER_CHAIN_HMAC_KEY or --salt-file: %w", err)}
+		return exit.Usage{Err: fmt.Errorf("COFFER_HMAC_KEY or --salt-file: %w", err)}
 	}
 	r.db, err = store.Open(store.Options{
 		Path: r.dir.File(datadir.StateFile), Schema: schema, Stamp: r.dir.Identity.Stamp(), Logger: slog.New(slog.DiscardHandler),

@@ -40,7 +40,7 @@ func (v *verifier) chain(done *Check) error {
 		done.addFault(fault)
 	}
 	if n := run.Unkeyed(); n > 0 && v.salts != nil {
-		done.add(fmt.Errorf("%d entries were hashed with another HMAC key than the given one (id %s); the hash chain currently uses the key with id %s: check COFFER_CHAIN_HMAC_KEY or --salt-file",
+		done.add(fmt.Errorf("%d entries were hashed with another HMAC key than the given one (id %s); the hash chain currently uses the key with id %s: check COFFER_HMAC_KEY or --salt-file",
 			n, strings.Join(keystore.SaltIDs(v.salts), " or "), run.End().SaltID))
 	}
 	return nil

@@ -62,7 +62,7 @@ func (r *repair) replayOn(ctx context.Context, db *store.DB, fail func(error)) (
 		fail(fmt.Errorf("replaying the log gives a different state at entry %d than the node originally had", index))
 	}
 	halted := func(err error) {
-		fail(fmt.Errorf("the log cannot be replayed; check that COFFER_CHAIN_HMAC_KEY and the Coffer release are those that the node ran with: %w", err))
+		fail(fmt.Errorf("the log cannot be replayed; check that COFFER_HMAC_KEY and the Coffer release are those that the node ran with: %w", err))
 	}
 	machine, err := fsm.NewMachine(fsm.Options{
 		DB: db, Modules: modules.All(), Salt: salt, Salts: salts, Node: r.Dir.Identity.NodeID, Retention: modules.Retention,

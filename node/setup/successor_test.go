@@ -36,12 +36,12 @@ func TestACertificateThatClientsWouldRefuseIsNoSuccessor(t *testing.T) {
 	for want, next := range map[string]*tls.Certificate{
 		"<nil>":                  serve(serverTemplate(hosts, now), newIssuer("The bank's own")),
 		"not valid yet":          serve(serverTemplate(hosts, now.AddDate(0, 0, 1)), issuer),
-		"has ended":              serve(serverTemplate(hosts, now.AddDate(-2, 0, 0)), issuer),
+		"expired at":             serve(serverTemplate(hosts, now.AddDate(-2, 0, 0)), issuer),
 		"incompatible key usage": serve(forClients, issuer),
 		"not 10.0.0.1":           serve(serverTemplate([]string{"10.0.0.2"}, now), issuer),
-		"names none of":          serve(serverTemplate([]string{"mail.example"}, now), newIssuer("The bank's own")),
+		"covers none of":         serve(serverTemplate([]string{"mail.example"}, now), newIssuer("The bank's own")),
 		"another run":            serve(serverTemplate(hosts, now), newIssuer("Coffer TWO")),
-		"lacks the certificate":  {Leaf: inUse.Leaf, Certificate: inUse.Certificate[:1]},
+		"lacks the issuer's":     {Leaf: inUse.Leaf, Certificate: inUse.Certificate[:1]},
 	} {
 		err := cmp.Or(pki.CheckServer(next, hosts[0], now), pki.CheckSuccessor(inUse, next))
 		if !strings.Contains(fmt.Sprint(err), want) {

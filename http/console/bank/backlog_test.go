@@ -30,13 +30,13 @@ func TestAPartnersTokensAreNotToBeSentAgainBehind500NewerRequests(t *testing.T) 
 	}
 	suspension.Header = s.Header
 	b.Answer(suspension)
-	card := ana.Get(consoletest.WaitingPath).Follows("Unclaimed money").Reads("Send it to the partner")
+	card := ana.Get(consoletest.WaitingPath).Follows("Unclaimed money").Reads("Send the USDC to the partner")
 	card.Presses("Book 5.0", "bankReference", "OUT")
 
 	for i := range 500 {
 		s.Postf("/admin/qash/entries", `{"type":"FUNDING","partnerId":%q,"amount":100,"asset":"USD","bankReference":"WIRE-%d"}`, other.ID, i)
 	}
-	ana.Get(card.Path).Reads("Do not send it again").Lacks("Send it to the partner")
+	ana.Get(card.Path).Reads("Do not send the money again").Lacks("Send the USDC to the partner")
 }
 
 func TestUnclaimedMoneyIsNotOfferedAgainBehind500NewerRequests(t *testing.T) {

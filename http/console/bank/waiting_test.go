@@ -30,21 +30,21 @@ func TestTwoPeopleDecideOnARefundAndAPayout(t *testing.T) {
 	r.Writes("Reason", pagetest.Hostile)
 	r.Looks("refund")
 	r.Presses("Refund this part")
-	r.Reads("A second person has to agree", "1 decision waits for you", "First payout to this account", "keeps 6,997.00 KZT", pagetest.Hostile, "Waiting for another person")
+	r.Reads("A second person has to agree", "1 decision waits for you", "First payout to this account", "remaining balance 6,997.00 KZT", pagetest.Hostile, "Waiting for another person")
 	r.Looks("waiting")
 	r.Presses("Approve…")
 	r.Presses("Send 2,000.00 KZT")
 	r.Reads("Approved 2,000.00 KZT to ann", "Nothing waits for you", "Waiting for the bank")
 
-	card := timur.Get(consoletest.WaitingPath).Reads("Waiting for you 1", "dana asked today", pagetest.Hostile, "bob, who then has 599.50 KZT")
+	card := timur.Get(consoletest.WaitingPath).Reads("Waiting for you 1", "dana asked today", pagetest.Hostile, "bob, whose balance will be 599.50 KZT")
 	for range 2 {
 		card.Presses("Refund 400.50 KZT").Reads("Refunded 400.50 KZT from bob to ann")
 	}
-	timur.Get("/console/refund/" + paid).Reads("Nothing of this payment can be refunded")
+	timur.Get("/console/refund/" + paid).Reads("This payment cannot be refunded")
 	if _, err := o.Operator.ExportPayouts(t.Context(), identity.AEVION, "csv", 0, io.Discard); err != nil {
 		t.Fatal(err)
 	}
-	card = timur.Get(payout).Reads("keeps 7,397.50 KZT", "File 1 has taken it").Lacks("Reject…")
+	card = timur.Get(payout).Reads("remaining balance 7,397.50 KZT", "The payout is in payout file 1").Lacks("Reject…")
 	card.Presses("Mark 2,000.00 KZT paid", "externalRef", "BANK-7")
 	card.Presses("Mark 2,000.00 KZT paid", "externalRef", "BANK-7").Follows("Payout paid by hand").Reads("This waits for another person", "You asked").Lacks("Approve…", "Reject…")
 
@@ -74,7 +74,7 @@ func TestEveryQueueIsWorkedOff(t *testing.T) {
 
 	submission := map[string]any{"fullName": pagetest.Hostile, "iin": "900101300123"}
 	o.Create("/api/qpaynet/kyc/submit", submission)
-	stale := dana.Get(consoletest.WaitingPath).Reads("900101300123", "The account has another name")
+	stale := dana.Get(consoletest.WaitingPath).Reads("900101300123", "The submitted name differs")
 	stale.Presses("Reject submission", "reason", "no name").Reads("Rejected the submission")
 	o.Create("/api/qpaynet/kyc/submit", submission)
 	stale.Presses("Verify customer").Reads("Not verified")
@@ -88,14 +88,14 @@ func TestEveryQueueIsWorkedOff(t *testing.T) {
 	o.Send(http.MethodPost, o.Dana, campaign+"/disburse", map[string]any{"amountKzt": 20_000})
 	o.Send(http.MethodPost, o.Dana, "/api/qgood/donations/"+gift+"/refund", map[string]any{"reason": "by mistake"})
 	o.Send(http.MethodPost, o.Dana, "/api/qpaynet/admin/refund/bulk", map[string]any{"items": []any{map[string]any{"txId": paid}}})
-	timur.Get(consoletest.WaitingPath).Presses("Pay 200.00 KZT").Reads("Paid 200.00 KZT", "The campaign no longer has the money", "Refund 1: This much can no longer be refunded")
+	timur.Get(consoletest.WaitingPath).Presses("Pay 200.00 KZT").Reads("Paid 200.00 KZT", "balance no longer covers the amount", "Refund 1: The amount is more than is left to refund")
 	dana.Get("/console/refund/"+paid).Reads("The balance would fall below zero").Presses("Refund this part", "reason", "no amount").Reads("Not refunded", "field amount")
 
 	o.Create("/api/qpaynet/webhook-subs/"+o.Create("/api/qpaynet/webhook-subs", map[string]any{"url": "https://127.0.0.1:1/hook"})+"/test", map[string]any{})
-	for end := time.Now().Add(2 * time.Minute); !strings.Contains(dana.Get(consoletest.WaitingPath).Text, "did not arrive") && time.Now().Before(end); {
+	for end := time.Now().Add(2 * time.Minute); !strings.Contains(dana.Get(consoletest.WaitingPath).Text, "could not be delivered") && time.Now().Before(end); {
 		time.Sleep(100 * time.Millisecond)
 	}
-	dana.Get(consoletest.WaitingPath).Reads("127.0.0.1:1/hook").Presses("Send the webhook again").Reads("is sent again")
+	dana.Get(consoletest.WaitingPath).Reads("127.0.0.1:1/hook").Presses("Send the webhook again").Reads("is being sent again")
 }
 
 func TestPayoutsAreShownOldestFirstAndOnlyToWhoMaySeeThem(t *testing.T) {

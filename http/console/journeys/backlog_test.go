@@ -38,7 +38,7 @@ func TestAWaitingRefundIsPointedOutBehind100NewerRequests(t *testing.T) {
 	refund := "/console/refund/" + o.Transfer(o.Wallet(o.Joins("bob"), 0), 100_000)
 	o.Enters(o.Dana).Get(refund).Presses("Refund 1,000.00 KZT", "reason", "wrong goods").Reads(asked)
 	o.Backlog(100)
-	o.Enters(o.Timur).Get(refund).Reads("A refund of this payment waits already")
+	o.Enters(o.Timur).Get(refund).Reads("A refund of this payment is already pending approval")
 }
 
 func TestAWaitingCorrectionIsListedOnItsAccountBehind500NewerRequests(t *testing.T) {
@@ -47,7 +47,7 @@ func TestAWaitingCorrectionIsListedOnItsAccountBehind500NewerRequests(t *testing
 	o := treasuryOf(office.Bank, identity.Accountant)
 	o.tess.Get("/console/ledgers/shop/correction?debit=customers:ann&credit=fees&amount=2.50").Presses("Book 2.50 EUR", "note", "Fee of March").Reads(asked)
 	office.Backlog(500)
-	o.theo.Get(annsPage).Reads("Waiting for a second person", "2.50 EUR")
+	o.theo.Get(annsPage).Reads("Pending approval", "2.50 EUR")
 }
 
 func TestTheOverviewSaysThatItHasNotCountedALongQueue(t *testing.T) {
@@ -84,11 +84,11 @@ func TestAPayoutsCardWarnsOfMoreThan200SignInsWithinADay(t *testing.T) {
 	dana, payout := o.Enters(o.Dana), o.Payout(10_000)
 	const password = "another horse, another battery"
 	o.Send(http.MethodPost, o.Ann, "/api/auth/password/change", map[string]any{"currentPassword": pagetest.Password, "newPassword": password})
-	dana.Get(payout).Reads("Password changed").Lacks("Too many sign-ins")
+	dana.Get(payout).Reads("Password changed").Lacks("too many sign-ins")
 	for range 200 {
 		o.Send(http.MethodPost, pagetest.Person{}, "/api/auth/login", map[string]any{"email": o.Ann.Email, "password": password})
 	}
-	dana.Get(payout).Reads("Too many sign-ins").Lacks("No new password", "No new device")
+	dana.Get(payout).Reads("too many sign-ins").Lacks("No new password", "No new device")
 }
 
 func TestAPayoutsCardSaysThatItHasComparedOnly200Payouts(t *testing.T) {
@@ -117,9 +117,9 @@ func TestTheFormForSeveralPayoutsFindsOneBehind500ThatCannotBeDecided(t *testing
 		"reference": "last", "debit": "customers:bob", "amount": 21_00, "payee": map[string]any{"name": "Bob Example", "iban": consoletest.PayeeIBAN},
 	})
 	const several = "/console/ledgers/shop/several-payouts"
-	o.tess.Get(several).Reads("50 payouts wait", "More payouts wait")
+	o.tess.Get(several).Reads("50 payouts need", "More payouts are pending approval")
 	o.Send(http.MethodPatch, o.shop.Key, "/ledger/v1/accounts/customers:ann", map[string]any{"status": "frozen"})
-	o.tess.Get(several).Reads("1 payout waits", "Bob Example").Lacks("More payouts wait")
+	o.tess.Get(several).Reads("1 payout needs", "Bob Example").Lacks("More payouts are pending approval")
 }
 
 func TestLedgersBeyondTheChoiceCanBeFrozenInAndTheSearchSaysThatItSkipsThem(t *testing.T) {
@@ -129,7 +129,7 @@ func TestLedgersBeyondTheChoiceCanBeFrozenInAndTheSearchSaysThatItSkipsThem(t *t
 	first := consoletest.CreateLedger(b, "first")
 	first.Opens("liability", "EUR", "customers:ann")
 	for _, unknown := range []string{"frist", identity.AEVION} {
-		officer.Get("/console/freeze?account=customers:ann&ledger=" + unknown).Reads("No created ledger has this name").Lacks("Freeze…")
+		officer.Get("/console/freeze?account=customers:ann&ledger=" + unknown).Reads("The ledger API has no ledger with this name").Lacks("Freeze…")
 	}
 	for i := range console.MaxSummed - 1 {
 		consoletest.CreateLedger(b, fmt.Sprint("shop", i))

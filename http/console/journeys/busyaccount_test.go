@@ -28,10 +28,10 @@ func TestOnABusyAccountTheMatchIsOfferedAndTheApproverIsWarned(t *testing.T) {
 	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "inv-9", "postings": []any{consoletest.Posting("bank", "customers:ann", 30_00)}})
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation + "&q=other-300").Reads("shop: other-300").Lacks("More fit than are listed")
-	o.tess.Get(reconciliation).Reads("shop: inv-9", "Suggested: It has this amount", "More fit than are listed").
+	o.tess.Get(reconciliation + "&q=other-300").Reads("shop: other-300").Lacks("Not all possible matches are listed")
+	o.tess.Get(reconciliation).Reads("shop: inv-9", "Suggested: Same amount", "Not all possible matches are listed").
 		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
-	o.theo.Get(waiting).Reads("The books may have this money already", "shop: inv-9")
+	o.theo.Get(waiting).Reads("This money may be booked already", "shop: inv-9")
 }
 
 func TestTheWarningNamesTheTransactionOfTheBookedAccountAmongManyOfOneAmount(t *testing.T) {
@@ -42,8 +42,8 @@ func TestTheWarningNamesTheTransactionOfTheBookedAccountAmongManyOfOneAmount(t *
 	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "inv-9", "postings": []any{consoletest.Posting("bank", "customers:bob", 30_00)}})
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation).Reads("More fit than are listed").Presses("Book 30.00 EUR", "account", "customers:bob").Reads(asked)
-	o.theo.Get(waiting).Reads("The books may have this money already", "shop: inv-9").Lacks("shop: other-0")
+	o.tess.Get(reconciliation).Reads("Not all possible matches are listed").Presses("Book 30.00 EUR", "account", "customers:bob").Reads(asked)
+	o.theo.Get(waiting).Reads("This money may be booked already", "shop: inv-9").Lacks("shop: other-0")
 }
 
 func TestAnotherCustomersEqualDepositIsNamedWithoutAWarning(t *testing.T) {
@@ -54,7 +54,7 @@ func TestAnotherCustomersEqualDepositIsNamedWithoutAWarning(t *testing.T) {
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
 	o.tess.Get(reconciliation).Presses("Book 30.00 EUR", "account", "customers:bob").Reads(asked)
-	o.theo.Get(waiting).Reads("The same amount for another customer", "shop: inv-0", "and 1 other transaction").Lacks("The books may have this money already")
+	o.theo.Get(waiting).Reads("Unmatched transaction of the same amount, for another customer", "shop: inv-0", "and 1 other transaction").Lacks("This money may be booked already")
 }
 
 func TestALineWithoutTheReferenceIsNotTakenForACustomersPostedDeposit(t *testing.T) {
@@ -63,8 +63,8 @@ func TestALineWithoutTheReferenceIsNotTakenForACustomersPostedDeposit(t *testing
 	posted := o.posts("bank", "customers:ann", 30_00)
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation).Reads("Suggested: It has this amount", "Not matched 30.00 EUR").Presses("Match 30.00 EUR", "ids", posted).Reads(asked)
-	o.theo.Get(waiting).Reads("The line names neither this transaction nor customers:ann")
+	o.tess.Get(reconciliation).Reads("Suggested: Same amount", "Not matched 30.00 EUR").Presses("Match 30.00 EUR", "ids", posted).Reads(asked)
+	o.theo.Get(waiting).Reads("The statement line mentions neither this transaction nor the account customers:ann")
 }
 
 func TestAnEqualAmountIsTickedOnlyIfNoOtherLineHasIt(t *testing.T) {
@@ -73,7 +73,7 @@ func TestAnEqualAmountIsTickedOnlyIfNoOtherLineHasIt(t *testing.T) {
 	o.shop.Opens("revenue", "EUR", "sales")
 	o.posts("bank", "sales", 100_00) // The first statement has this amount too.
 	o.states("200,00", "C100,00NTRFNONREF//B2")
-	o.tess.Get(reconciliation).Reads("Suggested: It has this amount", "Not matched 100.00 EUR")
+	o.tess.Get(reconciliation).Reads("Suggested: Same amount", "Not matched 100.00 EUR")
 }
 
 func TestADepositThatTheProgramHasPostedIsMatchedInsteadOfCreditedAgain(t *testing.T) {
@@ -82,7 +82,7 @@ func TestADepositThatTheProgramHasPostedIsMatchedInsteadOfCreditedAgain(t *testi
 	o.posts("bank", "customers:ann", 30_00)
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
 
-	o.tess.Get(reconciliation).Reads("If a transaction without a line has it, match the two", "It has this amount, and the account that the line names").
+	o.tess.Get(reconciliation).Reads("If a transaction without a line has it, match the two", "Same amount, and the line’s deposit reference belongs to this account").
 		Presses("Accept the suggestion").Reads(asked)
 	o.theo.Get(waiting).Presses("Match 30.00 EUR")
 	o.has("customers:ann", 130_00)
@@ -97,9 +97,9 @@ func TestADepositWithinALargerTransactionIsPointedOut(t *testing.T) {
 	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "both", "postings": both})
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
 
-	o.tess.Get(reconciliation+"&q=customers:bob").Reads("shop: both", "It has another amount, but the account that the line names").Lacks("Accept the suggestion").
+	o.tess.Get(reconciliation+"&q=customers:bob").Reads("shop: both", "Different amount, but the line’s deposit reference belongs to this account").Lacks("Accept the suggestion").
 		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
-	o.theo.Get(waiting).Reads("The books may have this money already", "shop: both")
+	o.theo.Get(waiting).Reads("This money may be booked already", "shop: both")
 }
 
 func TestADepositWhoseFeeWasPostedSeparatelyIsNotCreditedAgain(t *testing.T) {
@@ -112,9 +112,9 @@ func TestADepositWhoseFeeWasPostedSeparatelyIsNotCreditedAgain(t *testing.T) {
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
 	o.has("customers:ann", 129_00)
 
-	o.tess.Get(reconciliation).Reads("It has another amount, but the account that the line names").Lacks("Accept the suggestion").
+	o.tess.Get(reconciliation).Reads("Different amount, but the line’s deposit reference belongs to this account").Lacks("Accept the suggestion").
 		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
-	o.theo.Get(waiting).Reads("The books may have this money already", "This has the same account", "29.00 EUR")
+	o.theo.Get(waiting).Reads("This money may be booked already", "which uses the same account", "29.00 EUR")
 }
 
 func TestOnePaymentForTwoPostedInvoicesIsMatchedWithBoth(t *testing.T) {
@@ -140,7 +140,7 @@ func TestABatchOfMoreThan300PayoutsIsOfferedForItsDebit(t *testing.T) {
 		t.Fatal(err)
 	}
 	o.states("96,99", "D3,01NTRFNONREF//B2")
-	o.tess.Get(reconciliation).Reads("The 301 payouts of batch 1 Suggested: It has this amount")
+	o.tess.Get(reconciliation).Reads("The 301 payouts of batch 1 Suggested: Same amount")
 }
 
 func TestTheApproverOfAPayoutReadsThatItOverdrawsTheFees(t *testing.T) {
@@ -152,7 +152,7 @@ func TestTheApproverOfAPayoutReadsThatItOverdrawsTheFees(t *testing.T) {
 	if got := pagetest.Call[struct{ Status string }](o.Bank, o.shop.Key, "/ledger/v1/payouts", order).Status; got != "requested" {
 		t.Fatalf("the payout is %s", got)
 	}
-	const warning = "It overdraws commission by 3.00 EUR"
+	const warning = "This payout overdraws the account commission by 3.00 EUR"
 	o.tess.Get(waiting).Reads(warning)
 	o.tess.Get("/console/ledgers/shop/several-payouts").Reads(warning)
 }

@@ -27,7 +27,7 @@ func TestADeveloperFollowsAPayment(t *testing.T) {
 	r.Reads("The latest transactions", pagetest.Hostile)
 	r.Looks("transactions")
 	r.Presses("Money supply")
-	r.Reads("The books hold what we owe", "19,996.30")
+	r.Reads("The books balance with what is owed", "19,996.30")
 	r.Looks("supply")
 	r.Presses("Overview")
 	r.Presses("New wallet")

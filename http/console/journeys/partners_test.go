@@ -17,7 +17,7 @@ import (
 func enrolAtPartner(b *pagetest.Bank, operator *pagetest.Client) (partner, user string) {
 	page := operator.Get("/console/partners").Presses("Add the partner", "name", "Acme "+pagetest.Hostile).Follows("Acme")
 	key := page.Presses("Issue the key").Reads("The key is issued").Code()
-	page.Presses("Issue the key").Reads("This key was issued before").Lacks(key[1])
+	page.Presses("Issue the key").Reads("This key was already issued").Lacks(key[1])
 	var known struct {
 		ID, AccessToken string
 		Data            struct{ User struct{ ID string } }
@@ -54,7 +54,7 @@ func TestAnOperatorStopsPartnersAndTheirUsers(t *testing.T) {
 	operator.Get("/console/customers").Follows("eva@").Reads("Identity: Verified", "1,500.00 USD").Lacks("Freeze…", "Eva Example").
 		Presses("Suspend the account", "reason", "doubts").Reads("Restore…").
 		Presses("Restore the account", "reason", "none left").
-		Presses("Ban for ever", "reason", "fraud").Reads("Banned the customer").Lacks("Restore…").
+		Presses("Ban permanently", "reason", "fraud").Reads("Banned the customer").Lacks("Restore…").
 		Follows("the partner").Presses("Suspend the partner").Reads("Restore…").
 		Presses("Restore the partner").Presses("Revoke the key").Reads("Revoked the key").Lacks("Revoke…")
 }

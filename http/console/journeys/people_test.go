@@ -97,7 +97,7 @@ func TestCampaignsAndVotesAreAdministered(t *testing.T) {
 		Presses("Close the campaign").Reads("Closed.")
 	staff.Get("/console/campaigns?list=closed").Reads("Wells")
 
-	vote := staff.Get("/console/votes/" + c.vote).Reads("Author " + c.ann.ID).Presses("Open the vote").Reads("No quorum so far")
+	vote := staff.Get("/console/votes/" + c.vote).Reads("Author " + c.ann.ID).Presses("Open the vote").Reads("Quorum not reached yet")
 	b.Send(http.MethodPost, c.ann, "/api/qchaingov/proposals/"+c.vote+"/votes", map[string]any{"ranking": []string{"green"}})
 	vote.Presses("End the vote").Reads("Passed: green", "Ballots 1 of 2")
 }

@@ -41,8 +41,8 @@ func TestARecallMakesTheReturnOfItsCreditStaleAndCannotBeDismissedAfterIt(t *tes
 	o.statesCredit()
 	o.tess.Get(reconciliation).Presses("Return 30.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN).Reads(asked)
 	o.statesRecall()
-	o.theo.Get(waiting).Reads("it is stale").Presses("Ask anew")
-	o.tess.Get(waiting).Reads("The bank has taken this credit back").Presses("Return 30.00 EUR")
+	o.theo.Get(waiting).Reads("it is stale").Presses("Request again")
+	o.tess.Get(waiting).Reads("The bank has recalled this incoming payment").Presses("Return 30.00 EUR")
 	o.line("Debit B-77001").Presses("Dismiss the line", "note", "is returned").Reads("recall_must_be_booked")
 }
 
@@ -62,7 +62,7 @@ func TestTheRecallOfAPartlyBookedCreditTakesOnlyThatPart(t *testing.T) {
 	o.statesRecall()
 
 	o.line("Debit B-77001").Presses("Book 30.00 EUR").Reads(asked)
-	o.theo.Get(waiting).Reads("customers:ann has got only 20.00 EUR").Presses("Reject request")
+	o.theo.Get(waiting).Reads("customers:ann received only 20.00 EUR").Presses("Reject request")
 	bookPart(o.line("Debit B-77001")).Reads("line_mismatch")
 	dismiss(o.line("Credit B-77001+2"))
 	bookPart(o.line("Debit B-77001")).Reads(asked)

@@ -26,7 +26,7 @@ func (o *treasury) posts(debit, credit string, amount int) (transaction string) 
 
 func (o *treasury) isReconciledAt(balance string) {
 	o.T.Helper()
-	o.tess.Get(reconciliation).Reads("No line waits")
+	o.tess.Get(reconciliation).Reads("has no unmatched statement lines")
 	o.tess.Get("/console/ledgers/shop/bank").Reads("At the bank "+balance, "In the books "+balance)
 }
 
@@ -37,7 +37,7 @@ func TestALineIsSharedAmongAccountsAndItsRestWaits(t *testing.T) {
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
 	o.tess.Get(reconciliation).
-		Presses("Book 30.00 EUR", "account", "customers:ann", "amounts.0", "25", "parts.1", "customers:bob", "amounts.1", "8").Reads("take 3.00 EUR more than the line has").
+		Presses("Book 30.00 EUR", "account", "customers:ann", "amounts.0", "25", "parts.1", "customers:bob", "amounts.1", "8").Reads("add up to 3.00 EUR more than the statement line’s amount").
 		Presses("Book 30.00 EUR", "amounts.0", "30", "amounts.1", "").Reads("leave nothing for the row without an amount").
 		Presses("Book 30.00 EUR", "amounts.0", "12,50", "amounts.1", "8").Reads(asked)
 	o.theo.Get(waiting).Reads("bank customers:ann 12.50 EUR", "bank customers:bob 8.00 EUR").Presses("Book 20.50 EUR")
@@ -56,7 +56,7 @@ func TestALineIsMatchedWithSeveralTransactionsLessACharge(t *testing.T) {
 	ids := o.posts("bank", "customers:ann", 10_00) + "\n" + o.posts("bank", "customers:ann", 20_00)
 	o.states("129,00", "C29,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation).Presses("Match 29.00 EUR", "ids", ids).Reads("leave a difference of", "1.00 EUR").
+	o.tess.Get(reconciliation).Presses("Match 29.00 EUR", "ids", ids).Reads("the difference is", "1.00 EUR").
 		Presses("Match 29.00 EUR", "account", "fees").Reads(asked)
 	o.theo.Get(waiting).Reads("fees bank 1.00 EUR", "customers:ann with 10.00 EUR", "customers:ann with 20.00 EUR").Presses("Book 29.00 EUR")
 	o.has("customers:ann", 130_00)
@@ -75,7 +75,7 @@ func TestSeveralLinesAreMatchedWithOneTransaction(t *testing.T) {
 			both = link
 		}
 	}
-	o.tess.Get(both).Reads("2 lines +30.00 EUR", "Suggested: It has this amount").Presses("Match 30.00 EUR", "matches", posted).Reads(asked)
+	o.tess.Get(both).Reads("2 lines +30.00 EUR", "Suggested: Same amount").Presses("Match 30.00 EUR", "matches", posted).Reads(asked)
 	o.theo.Get(waiting).Lacks("Unmatched credit").Reads("Bank line B2", "Bank line B3").Presses("Match 30.00 EUR")
 	o.has("customers:ann", 130_00)
 	o.isReconciledAt("130.00 EUR")
@@ -115,9 +115,9 @@ func TestAMatchRefusesAHugeDifferenceAndWarnsOfAReversal(t *testing.T) {
 	o.shop.Posts("/transactions/"+reversed+"/reverse", map[string]any{})
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation).Presses("Match 30.00 EUR", "ids", large, "account", "fees").Reads("more than half of the line")
+	o.tess.Get(reconciliation).Presses("Match 30.00 EUR", "ids", large, "account", "fees").Reads("more than half of the statement line’s amount")
 	o.tess.Get(reconciliation).Presses("Match 30.00 EUR", "ids", reversed).Reads(asked)
-	o.theo.Get(waiting).Reads("A matched transaction has been reversed")
+	o.theo.Get(waiting).Reads("A transaction in this match has been reversed")
 }
 
 func TestALedgersCreditGoesBackToItsPayer(t *testing.T) {
@@ -144,10 +144,10 @@ func TestAStaleRequestSaysWhatHasChangedAndIsAskedAnew(t *testing.T) {
 	card := o.theo.Get(waiting).Lacks("stale")
 
 	twin := o.posts("bank", "customers:ann", 30_00)
-	card.Presses("Book 30.00 EUR").Reads("Nothing was changed", "The facts have changed")
-	o.theo.Get(waiting).Reads("it is stale", twin).Lacks("Approve…").Presses("Ask anew").Reads(asked).Lacks("Approve…")
+	card.Presses("Book 30.00 EUR").Reads("Nothing was changed", "The data behind this request has changed")
+	o.theo.Get(waiting).Reads("it is stale", twin).Lacks("Approve…").Presses("Request again").Reads(asked).Lacks("Approve…")
 	o.has("customers:ann", 131_00)
-	o.tess.Get(waiting).Reads("theo asked", "First asked by tess", twin, "The books may have this money already").Presses("Book 30.00 EUR")
+	o.tess.Get(waiting).Reads("theo asked", "First requested by tess", twin, "This money may be booked already").Presses("Book 30.00 EUR")
 	o.has("customers:ann", 161_00)
 }
 
@@ -160,7 +160,7 @@ func TestALineOfAnApprovedFileBooksWhatItsCardSaysOrWaits(t *testing.T) {
 	file += pagetest.Call[struct{ Reference string }](o.Bank, o.shop.Key, bob+"/bank-reference", map[string]any{}).Reference + "\n"
 	o.Send("PATCH", o.shop.Key, bob, map[string]any{"status": "closed"})
 	upload(o.tess, bankFiles, "tenant", "shop", "@day.csv", file).Presses("Import the file").Reads(asked)
-	card := o.theo.Get(waiting).Reads("20.00 EUR from bank to customers:ann", "waits for a person").Lacks("to customers:bob")
+	card := o.theo.Get(waiting).Reads("20.00 EUR from bank to customers:ann", "stays unmatched").Lacks("to customers:bob")
 
 	o.Send("PATCH", o.shop.Key, bob, map[string]any{"status": "open"})
 	card.Presses("Import the file").After(importing).Reads("1 line was booked")
@@ -182,12 +182,12 @@ func TestACreditIsSharedAmongTheCustomersOfAPaymentAPI(t *testing.T) {
 	consoletest.BankStates(o.Bank, identity.AEVION, "BOTH,2900,KZT,for two")
 
 	dana.Get("/console/reconcile").
-		Presses("Credit 29.00 KZT", "payee", o.WalletID, "amounts.0", "10", "parts.1", o.Wallet(o.Dana, 0), "amounts.1", "20", "chargeRest", "true").Reads("the wallet is yours").
+		Presses("Credit 29.00 KZT", "payee", o.WalletID, "amounts.0", "10", "parts.1", o.Wallet(o.Dana, 0), "amounts.1", "20", "chargeRest", "true").Reads("it concerns your own wallet").
 		Presses("Credit 29.00 KZT", "parts.1", bobsWallet).Reads(asked)
 	timur.Get(waiting).Reads(o.WalletID+") 10.00 KZT", bobsWallet+") 20.00 KZT", "bank-charges:aevion:KZT bank:aevion:KZT 1.00 KZT").Presses("Credit 29.00 KZT")
 	consoletest.BankStates(o.Bank, identity.AEVION, "BOTH,2900,KZT,for two")
 	dana.Get(waiting).Reads("Nothing waits for you")
 	dana.Get("/console/customers/" + o.Ann.ID).Reads("10,010.00")
 	dana.Get("/console/customers/" + bob.ID).Reads("20.00")
-	dana.Get("/console/supply").Reads("The books hold what we owe")
+	dana.Get("/console/supply").Reads("The books balance with what is owed")
 }

@@ -89,25 +89,25 @@ func (o *treasury) morning() string {
 func TestTwoTreasurersTakeAStatementToAReconciledDay(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
-	upload(o.tess, bankFiles, "tenant", "shop", "columns", "amount=Sum", "@day.sta", "nonsense").Reads("This file would be refused", "Nothing was taken")
+	upload(o.tess, bankFiles, "tenant", "shop", "columns", "amount=Sum", "@day.sta", "nonsense").Reads("This file would be refused", "The file was not imported")
 	foreign := strings.Replace(o.morning(), consoletest.ShopIBAN, consoletest.PayeeIBAN, 1)
 	upload(o.tess, bankFiles, "tenant", "shop", "@day.sta", foreign).Reads("check which bank account you have chosen").Lacks("--tenant")
-	upload(o.tess, bankFiles, "tenant", "shop", "@day.sta", o.morning()).Reads("1 line would be booked", "Would wait").Presses("Import the file").Reads(asked)
+	upload(o.tess, bankFiles, "tenant", "shop", "@day.sta", o.morning()).Reads("1 line would be booked", "Would stay unmatched").Presses("Import the file").Reads(asked)
 	o.tess.Get(waiting).Reads("Waiting for another person").Lacks("Approve…")
 	o.has("customers:ann", 100_00)
 
-	card := o.theo.Get(waiting).Reads("Import of a bank file for shop", "credits of 27.00 EUR, debits of 1.50 EUR", "20.00 EUR from bank to customers:ann", "It would book 20.00 EUR")
-	card.Follows("See what it would book").Reads("1 line would be booked")
-	card.Presses("Import the file").After(importing).Reads("1 line was booked", "What waits for a person")
+	card := o.theo.Get(waiting).Reads("Import of a bank file for shop", "credits of 27.00 EUR, debits of 1.50 EUR", "20.00 EUR from bank to customers:ann", "The import would book 20.00 EUR")
+	card.Follows("See what the file would book").Reads("1 line would be booked")
+	card.Presses("Import the file").After(importing).Reads("1 line was booked", "Lines that need manual matching")
 	card.Presses("Import the file").After(importing).Reads("1 line was booked")
 	o.has("customers:ann", 120_00)
 
-	lines := o.tess.Get(waiting).Reads("2 decisions wait", "The text nearly fits their reference")
+	lines := o.tess.Get(waiting).Reads("2 decisions wait", "near match for their reference")
 	stale := o.theo.Get(waiting)
 	lines.Presses("Book 1.50 EUR", "account", "nobody", "note", "March").Reads("must be the name of an account").
 		Presses("Book 1.50 EUR", "account", "fees").Reads(asked)
 	lines.Presses("Book 7.00 EUR").Reads(asked)
-	stale.Presses("Book 7.00 EUR").Reads("A colleague has asked")
+	stale.Presses("Book 7.00 EUR").Reads("A colleague’s request for the same item")
 	o.theo.Get(waiting).Reads("2 decisions wait", "customers:ann 120.00 EUR +7.00 EUR 127.00 EUR", "March").
 		Presses("Book 7.00 EUR").Reads("Booked 7.00 EUR").Presses("Book 1.50 EUR").Reads("Nothing waits for you")
 	o.has("customers:ann", 127_00)
@@ -127,7 +127,7 @@ func TestTheSecondTreasurerSeesAGapAndWhatAFileGivesBack(t *testing.T) {
 	for _, file := range []string{forged, "payout_id,outcome,reference,reason\n" + payout + ",returned,BACK,closed\n"} {
 		upload(o.tess, bankFiles, "tenant", "shop", "@file", file).Presses("Import the file").Reads(asked)
 	}
-	o.theo.Get(waiting).Reads("A statement in EUR is missing", "It gives back payouts of 5.00 EUR", "the money leaves twice")
+	o.theo.Get(waiting).Reads("A statement in EUR is missing", "The file refunds payouts of 5.00 EUR", "you lose that amount")
 	o.tess.Get(bankFiles).Reads("No statement is missing")
 }
 
@@ -135,8 +135,8 @@ func TestACorrectionWarnsOfTheBankAccountAndOfAnOverdraft(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Accountant)
 	const form = "/console/ledgers/shop/correction?debit=customers:ann&credit=bank&amount="
-	o.tess.Get(form + "100").Reads("the books will differ from the bank")
-	o.tess.Get(form+"101").Reads("This would be refused", "too little available")
+	o.tess.Get(form + "100").Reads("makes the books differ from the bank")
+	o.tess.Get(form+"101").Reads("This would be refused", "available balance of the account is too low")
 }
 
 func TestACreditToALiabilityThatIsNotSafeguardedIsFlagged(t *testing.T) {
@@ -149,7 +149,7 @@ func TestACreditToALiabilityThatIsNotSafeguardedIsFlagged(t *testing.T) {
 		t.Fatal(err)
 	}
 	consoletest.BankSays(o.Bank, "shop", o.morning())
-	const warning = "is not safeguarded, so its money counts as your own"
+	const warning = "is not safeguarded, so money credited to it counts as your company’s own"
 	line := o.tess.Get("/console/ledgers/shop/lines").Follows("Credit B3").Reads("a liability whose name begins with customers:")
 	line.Presses("Book 7.00 EUR", "account", "customers:ann").Reads(asked)
 	o.theo.Get(waiting).Reads("from bank to customers:ann").Lacks(warning)
@@ -203,8 +203,8 @@ func TestARequestAboutALineEndsWhenTheProgramBooksIt(t *testing.T) {
 
 	id := regexp.MustCompile(`lin_\w+`).FindString(line.Path)
 	o.shop.Posts("/bank/lines/"+id+"/book", map[string]any{"postings": []any{consoletest.Posting("fees", "bank", 1_50)}})
-	card.Presses("Book 1.50 EUR").Reads("Not approved", "has been booked or dismissed since")
-	o.theo.Get(waiting).Reads("So this cannot be approved now").Presses("Reject request").Reads("Rejected the request")
+	card.Presses("Book 1.50 EUR").Reads("Not approved", "has been booked or dismissed in the meantime")
+	o.theo.Get(waiting).Reads("This request cannot be approved now").Presses("Reject request").Reads("Rejected the request")
 	o.has("fees", 1_50)
 }
 
@@ -214,7 +214,7 @@ func TestALineIsMatchedWithASuggestedTransactionOrDismissed(t *testing.T) {
 	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-02", "postings": []any{consoletest.Posting("fees", "bank", 1_50)}})
 	consoletest.BankSays(o.Bank, "shop", o.morning())
 	lines := o.tess.Get("/console/ledgers/shop/lines")
-	lines.Follows("Debit B4").Reads("Suggested: It has this amount").Presses("Match 1.50 EUR").Reads(asked)
+	lines.Follows("Debit B4").Reads("Suggested: Same amount").Presses("Match 1.50 EUR").Reads(asked)
 	lines.Follows("Credit B3").Presses("Dismiss the line", "note", "sent back by the bank").Reads(asked)
 	o.theo.Get(waiting).Presses("Match 1.50 EUR").Presses("Dismiss the line").Reads("Nothing waits for you")
 	o.has("fees", 1_50)
@@ -228,7 +228,7 @@ func TestATreasurerDecidesPayoutsOneByOneOrManyAtOnce(t *testing.T) {
 	for _, reference := range []string{"one", "two", "three", "four"} {
 		ids = append(ids, o.shop.PaysOut(reference, "Eva Example", 21_00))
 	}
-	first := o.tess.Get(waiting+"/"+ids[0]).Reads("Eva Example", consoletest.PayeeIBAN, "It counts at once")
+	first := o.tess.Get(waiting+"/"+ids[0]).Reads("Eva Example", consoletest.PayeeIBAN, "This takes effect immediately")
 	late := o.theo.Get(waiting + "/" + ids[0])
 	first.Presses("Pay 21.00 EUR").Reads("Approved 21.00 EUR")
 	late.Presses("Reject 21.00 EUR", "note", "on second thought").Reads("Rejected 21.00 EUR")
@@ -241,7 +241,7 @@ func TestATreasurerDecidesPayoutsOneByOneOrManyAtOnce(t *testing.T) {
 		Presses("Supply the address", "address.country", "FR").Reads(asked)
 	o.theo.Get(page).Reads("Lyon").Presses("Supply the address").Reads("Supplied the address")
 
-	o.tess.Get("/console/ledgers/shop/payouts").Follows("Review the oldest that wait").Reads("3 payouts wait", "63.00 EUR").
+	o.tess.Get("/console/ledgers/shop/payouts").Follows("Review the oldest pending payouts").Reads("3 payouts need", "63.00 EUR").
 		Presses("Approve 3 payouts").Reads("3 of 3 done")
 	o.payoutIs(ids[3], "approved")
 	o.auditLog().Reads("tess approved payout "+ids[3]+" of 21.00 EUR in the ledger shop", "on second thought")
@@ -267,7 +267,7 @@ func TestUnderDualControlAPayoutTakesTwoTreasurers(t *testing.T) {
 	}
 	const several = "/console/ledgers/shop/several-payouts"
 	o.tess.Get(several).Presses("Approve 1 payout").Reads(asked)
-	o.tess.Get(several).Reads("0 payouts wait")
+	o.tess.Get(several).Reads("0 payouts need")
 	o.payoutIs(id, "requested")
 	o.theo.Get(several).Reads("tess has approved it").Presses("Approve 1 payout").Reads("1 of 1 done")
 	o.payoutIs(id, "approved")
@@ -281,7 +281,7 @@ func TestTwoAccountantsCorrectAndReverse(t *testing.T) {
 	preview := o.tess.Get(form + "2,50").Reads("customers:ann 100.00 EUR −2.50 EUR 97.50 EUR")
 	preview.Presses("Book 2.50 EUR", "note", "Fee of March").Reads(asked)
 	preview.Presses("Book 2.50 EUR", "note", "Fee of March")
-	o.theo.Get(form+"2.50").Presses("Book 2.50 EUR", "note", "Fee").Reads("A colleague has asked")
+	o.theo.Get(form+"2.50").Presses("Book 2.50 EUR", "note", "Fee").Reads("A colleague’s request for the same item")
 
 	card := o.theo.Get(waiting).Reads("1 decision waits", "tess asked", "Fee of March")
 	moved := o.shop.Posts("/transactions", map[string]any{"postings": []any{consoletest.Posting("customers:ann", "fees", 10_00)}})
@@ -326,7 +326,7 @@ func TestTheAuthorOfAThawLearnsThatANewerFreezeHasEndedIt(t *testing.T) {
 	account := o.theo.Get(annsPage)
 	o.tess.Get(annsPage).Presses("Thaw the account", "note", "lifted").Reads(asked)
 	account.Presses("Freeze the account", "note", "a court order")
-	o.tess.Get(waiting).Reads("Thaw of an account in shop. A newer freeze ended it")
+	o.tess.Get(waiting).Reads("Thaw of an account in shop. This request was cancelled")
 }
 
 // ownList has some invented companies.
@@ -342,15 +342,15 @@ func TestAnOfficerImportsAListAndTwoWeakenIt(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.ScreeningOfficer)
 	const lists = "/console/sanctions-lists"
-	upload(o.tess, lists, "list", "own", "@own.csv", ownList(3)).Reads("own would gain 3 entries and lose 0", "Drenthyl Trading", "It counts at once").
-		Presses("Import the list").Reads("Imported the list", "own Stops money 1 3")
-	refused := upload(o.tess, lists, "list", "own", "@own.csv", ownList(2)).Reads("The list is as it was", "would lose 1 of 3 entries")
+	upload(o.tess, lists, "list", "own", "@own.csv", ownList(3)).Reads("own would gain 3 entries and lose 0", "Drenthyl Trading", "This takes effect immediately").
+		Presses("Import the list").Reads("Imported the list", "own Holds payments 1 3")
+	refused := upload(o.tess, lists, "list", "own", "@own.csv", ownList(2)).Reads("The sanctions list was not changed", "would lose 1 of 3 entries")
 	if _, typed := refused.Form("Preview"); typed.Get("list") != "own" {
 		t.Errorf("the form has kept %v", typed)
 	}
-	upload(o.tess, lists, "list", "own", "shrink", "true", "@own.csv", ownList(2)).Presses("Import the list").Reads(asked, "own Stops money 1 3")
-	o.theo.Get(waiting).Reads("It weakens the list", "Drenthyl Trading").Presses("Import the list").Reads("Imported the list")
-	o.theo.Get(lists).Reads("own Stops money 2 2")
+	upload(o.tess, lists, "list", "own", "shrink", "true", "@own.csv", ownList(2)).Presses("Import the list").Reads(asked, "own Holds payments 1 3")
+	o.theo.Get(waiting).Reads("This import weakens the sanctions list", "Drenthyl Trading").Presses("Import the list").Reads("Imported the list")
+	o.theo.Get(lists).Reads("own Holds payments 2 2")
 	o.auditLog().Reads("tess imported the sanctions list own with 3 entries", "(entries removed: 1)")
 }
 
@@ -375,8 +375,8 @@ func TestAnImportThatHasStoppedGoesOnAtAnotherNode(t *testing.T) {
 	leader, follower := pagetest.OpenPair(t, "AEVION_FOUR_EYES", "1")
 	o := treasuryOf(leader, identity.Treasurer)
 	upload(o.tess, bankFiles, "tenant", "shop", "@day.sta", o.morning()).Presses("Import the file").Reads(asked)
-	o.theo.At(follower).Get(waiting).Presses("Import the file").After(importing).Reads("The import has not ended")
-	o.tess.Get(waiting).Reads("Unfinished import for shop").Presses("Go on").After(importing).Reads("1 line was booked")
+	o.theo.At(follower).Get(waiting).Presses("Import the file").After(importing).Reads("The import has not finished")
+	o.tess.Get(waiting).Reads("Unfinished import for shop").Presses("Continue import").After(importing).Reads("1 line was booked")
 	o.tess.Get(waiting).Lacks("Unfinished import")
 	o.has("customers:ann", 120_00)
 }

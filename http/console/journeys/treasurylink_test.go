@@ -94,7 +94,7 @@ func TestOneTreasurerStopsTheLink(t *testing.T) {
 	o := openTreasury(t, identity.Treasurer)
 	o.links("channel")
 	o.tess.Get(bankFiles).Presses("Stop the link", "note", "the bank has called").Reads("Stopped the link")
-	o.theo.Get(bankFiles).Reads("The link to the bank is stopped").Lacks("Stop the link…")
+	o.theo.Get(bankFiles).Reads("The bank connection is stopped").Lacks("Stop the bank connection…")
 	if o.Operator.RunLink(t.Context(), "shop") == nil {
 		t.Error("the stopped link has run")
 	}
@@ -121,7 +121,7 @@ func TestTwoTreasurersEndTheDoubtAboutAPayout(t *testing.T) {
 	o.runsLink()
 
 	const payouts = "/console/ledgers/shop/payouts/"
-	o.tess.Get(waiting).Reads("2 decisions wait", "Ask the bank, and never guess").Lacks("Reject…")
+	o.tess.Get(waiting).Reads("2 decisions wait", "Get the bank’s confirmation before you record an outcome").Lacks("Reject…")
 	o.tess.Get(payouts+paid).Presses("Settle 5.00 EUR", "reference", "DEBIT-1", "note", "by letter").Reads(asked)
 	o.tess.Get(payouts+unpaid).Presses("Give 7.00 EUR back", "reference", "LETTER-2", "note", "by letter").Reads(asked)
 	o.has("customers:ann", 100_00)

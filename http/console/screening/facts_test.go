@@ -30,7 +30,7 @@ func TestACustomersCaseShowsTheIdentityCheckUntilTheyLeave(t *testing.T) {
 	}
 
 	b.Send(http.MethodDelete, who, "/api/auth/account", object{"password": pagetest.Password})
-	b.olga.Get(page.Path).Reads("The customer has left", "VORLANE, Temur").Lacks("Quince Lane", "N1234560", "710402300122")
+	b.olga.Get(page.Path).Reads("account is deleted", "VORLANE, Temur").Lacks("Quince Lane", "N1234560", "710402300122")
 }
 
 func TestTheBirthInAnIINClearsANamesakeAndTheirOwnPayouts(t *testing.T) {

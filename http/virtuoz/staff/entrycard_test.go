@@ -70,7 +70,7 @@ func TestTheLineOfAManualDebitIsNotTakenAgain(t *testing.T) {
 	d.states("DBIT", "false")
 	d.enter("manual_debit", "7", "BACK")
 	d.timur.Get(root).Reads("A statement has a debit of 7.00 USD").Presses("Approve 7.00", "note", "Seen")
-	d.dana.Get(root+"/reconcile").Presses("Take 7.00", "payee", d.zarina.Email).Reads("is booked already")
+	d.dana.Get(root+"/reconcile").Presses("Take 7.00", "payee", d.zarina.Email).Reads("has already been booked")
 }
 
 func TestALineThatWasTakenIsNotDebitedByHand(t *testing.T) {
@@ -114,7 +114,7 @@ func TestTheApproverOfALineReadsThatItsAmountWasCreditedByHand(t *testing.T) {
 	d.timur.Get(root).Presses("Approve 7.00", "note", "Seen")
 	d.states("CRDT", "false")
 	d.dana.Get(root+"/reconcile").Presses("Credit 7.00", "payee", d.zarina.Email)
-	d.timur.Get(root).Reads("Staff have credited the same amount by hand under the reference PORTAL")
+	d.timur.Get(root).Reads("Staff credited the same amount manually under the reference PORTAL")
 }
 
 func TestALineThatWasCreditedIsNotCreditedByHandUnderAnotherReference(t *testing.T) {

@@ -18,7 +18,7 @@ func TestAListedOriginatorStopsTheCustomerUntilEachRecordIsCleared(t *testing.T)
 	for range 2 {
 		officer.Get(page).Lacks("Sign…")
 		officer.Get(root+"/cases?status=open").Follows("Travel Rule record of zarina").
-			Reads("No money leaves", "Temur Vorlane", "0.50000000 BTC").Lacks("Reject…").Presses("Clear as a false alarm", "reason", "A namesake")
+			Reads("No money can leave", "Temur Vorlane", "0.50000000 BTC").Lacks("Reject…").Presses("Clear as a false alarm", "reason", "A namesake")
 	}
 	c.amendsLatestTransfer(body{"status": "accepted"})
 	officer.Get(page).Reads("Sign…")

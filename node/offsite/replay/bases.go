@@ -181,7 +181,7 @@ func (r *Replay) Load(ctx context.Context, b offsite.Base) error {
 func (r *Replay) check(db *store.DB) error {
 	_, salts, err := keystore.ParseSalts(r.options.Salt)
 	if err != nil {
-		return exit.Usage{Err: fmt.Errorf("COFFER_CHAIN_HMAC_KEY or --salt-file: %w", err)}
+		return exit.Usage{Err: fmt.Errorf("COFFER_HMAC_KEY or --salt-file: %w", err)}
 	}
 	err = keystore.CheckSalts(db, salts)
 	if err != nil || r.options.Check == nil {

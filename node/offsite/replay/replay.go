@@ -100,7 +100,7 @@ func (r *Replay) File() store.Options {
 func (r *Replay) openState() error {
 	salt, salts, err := keystore.ParseSalts(r.options.Salt)
 	if err != nil {
-		return exit.Usage{Err: fmt.Errorf("COFFER_CHAIN_HMAC_KEY or --salt-file: %w", err)}
+		return exit.Usage{Err: fmt.Errorf("COFFER_HMAC_KEY or --salt-file: %w", err)}
 	}
 	quiet := slog.New(slog.DiscardHandler)
 	file := r.File()

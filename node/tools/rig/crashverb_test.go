@@ -47,7 +47,7 @@ type verbBench struct {
 var verbs = []verb{
 	{name: "init", arguments: func(b *verbBench) []string { return []string{"init", "--data-dir", b.dir} },
 		after: func(t *testing.T, b *verbBench) {
-			if code, out := Run(t, "init", "--data-dir", b.dir); code != 0 && !strings.Contains(out, "belongs to a cluster already") {
+			if code, out := Run(t, "init", "--data-dir", b.dir); code != 0 && !strings.Contains(out, "already belongs to a cluster") {
 				t.Errorf("once more: exit code %d\n%s", code, out)
 			}
 			b.serve(t)
@@ -81,7 +81,7 @@ var verbs = []verb{
 		from: func(b *verbBench) string { return b.lost },
 		after: func(t *testing.T, b *verbBench) {
 			code, out := Run(t, "recover", "--i-have-lost-quorum", "--cluster-id", b.was.ClusterID, "--data-dir", b.dir)
-			if code != 0 && !strings.Contains(out, "lost no quorum, just start it") {
+			if code != 0 && !strings.Contains(out, "lost no quorum and needs no recovery") {
 				t.Errorf("once more: exit code %d\n%s", code, out)
 			}
 			mustRun(t, "check", "--data-dir", b.dir)

@@ -81,7 +81,7 @@ func TestT28TwoMembersAreRepairedFromTheThird(t *testing.T) {
 	check(t, os.Truncate(b.File(datadir.StateFile), 100))
 	a.Launch()
 	b.Launch()
-	awaitObstacle(t, a, "gives no copy")
+	awaitObstacle(t, a, "could not copy the state from node")
 	a.Kill() // An attempt that is cut short leaves the mark.
 	a.Launch()
 	donor.Start()
@@ -100,7 +100,7 @@ func TestT28ALostLogWaitsForAllOtherVoters(t *testing.T) {
 	victim.Kill()
 	check(t, os.Truncate(victim.File(datadir.LogFile), 100))
 	victim.Launch()
-	awaitObstacle(t, victim, "needs all other voters")
+	awaitObstacle(t, victim, "requires all other voting nodes")
 	absent.Start()
 	supervise(t, victim)
 	pay(l)

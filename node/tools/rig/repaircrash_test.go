@@ -82,6 +82,6 @@ func TestT28NodesThatAreAllDamagedCopyNothingFromEachOther(t *testing.T) {
 		}()
 	}
 	for _, n := range c.Nodes {
-		awaitObstacle(t, n, "gives no copy")
+		awaitObstacle(t, n, "could not copy the state from node")
 	}
 }

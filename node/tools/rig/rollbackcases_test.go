@@ -116,10 +116,10 @@ func TestT31ANodeWithTheProofIsNotRepaired(t *testing.T) {
 	c.await("Nodes were rolled back, and this node has writes that the leader lacks")
 	a.expect(3, "Nobody can end this alarm", "alarm", "disarm", "history_lost", "epoch-1")
 	a.stop()
-	a.expect(3, "Choose with --use-newest or --accept-loss", a.recovering()...)
+	a.expect(3, "give --use-newest to continue with the newest copy, or --accept-loss", a.recovering()...)
 	a.expect(3, "this node does not have the newest copy", "recover", "--use-newest", "--cluster-id", a.clusterID())
 	c.stop()
-	c.expect(3, "a copy that could not be asked may have acknowledged writes", "recover", "--use-newest", "--cluster-id", c.clusterID())
+	c.expect(3, "that could not be asked may hold acknowledged writes", "recover", "--use-newest", "--cluster-id", c.clusterID())
 	check(t, os.Rename(c.data()+"/"+datadir.StateFile, c.home+"/state.db"))
 	c.expect(3, "are not repaired, because it has committed entries that its leader lacks", "serve")
 }
@@ -145,7 +145,7 @@ func TestT31TwoFilesOfOneNumberSendNoPayoutAgain(t *testing.T) {
 	useNewest := []string{"recover", "--use-newest", "--cluster-id", c.clusterID()}
 	c.expect(3, "batch 1 of shop, with 2 payouts", useNewest...)
 	losses := c.recoverWith("--use-newest", "--accept-loss").Losses
-	c.expect(3, "was recovered or restored already", useNewest...)
+	c.expect(3, "was already recovered or restored", useNewest...)
 	judge.checkRecovered(c, losses)
 	if strings.Count(judge.resumed, "twice: ") != 1 || !strings.Contains(judge.resumed, "reused: different files were made as batch 1") {
 		t.Errorf("the operator is not told of the payout that is in both files: %s", judge.resumed)

@@ -54,12 +54,12 @@ func TestRecoverReplaysTheStoreAndShutsTheLostNodesOut(t *testing.T) {
 	t.Parallel()
 	a, b, c := leaveBehind(t, true)
 	before := c.must("recover", "--inspect")
-	c.expect(0, "The offsite store has more than this node", c.recovering("--dry-run")...)
+	c.expect(0, "The offsite store has writes that this node lacks", c.recovering("--dry-run")...)
 	if after := c.must("recover", "--inspect"); after != before {
 		t.Errorf("a dry run has changed %s to %s", before, after)
 	}
 	c.expect(0, `"storeTo"`, c.recovering()...)
-	b.expect(3, "has claimed epoch 2", b.recovering()...)
+	b.expect(3, "has already claimed epoch 2", b.recovering()...)
 	checkSuperseded(a, b)
 	a.kill()
 	b.kill()
@@ -78,7 +78,7 @@ func TestARecoveryWithoutTheStoreRaisesAnAlarmForWhatThatHas(t *testing.T) {
 	c.expect(0, "Could not ask the offsite store", c.recovering()...)
 	c.restart()
 	check(t, os.Rename(c.dir+"/away", c.dir+"/store"))
-	c.await("ALARM unrecovered epoch-2: the recovery went on from entry 1:")
+	c.await("ALARM unrecovered epoch-2: the recovery continued from entry 1:")
 }
 
 func TestLostNodesStopWhenTheyReachTheSurvivor(t *testing.T) {
@@ -88,7 +88,7 @@ func TestLostNodesStopWhenTheyReachTheSurvivor(t *testing.T) {
 	c.paid--
 	c.launch()
 	c.pay()
-	b.expect(3, "was recovered already", b.recovering()...)
+	b.expect(3, "was already recovered, and is running", b.recovering()...)
 	checkSuperseded(a, b)
 	a.await("Node c was recovered without it")
 	a.expect(3, "Nobody can end this alarm", "alarm", "disarm", fsm.Superseded, a.clusterID())
@@ -183,7 +183,7 @@ func TestAJoinTokenAloneYieldsNoSigningKeyAndOutlastsAFailedJoin(t *testing.T) {
 	b.expect(3, "token_invalid", join(leaked, b.address())...)
 
 	token := a.must("token", "create")
-	b.expect(3, "node a has the address", join(token, a.address())...)
+	b.expect(3, "node a already has the address", join(token, a.address())...)
 	b.set("COFFER_DATA_KEY", datadir.RandomHex(32))
 	b.expect(3, "with the same token", join(token, b.address())...)
 	b.set("COFFER_DATA_KEY", "")
@@ -248,6 +248,6 @@ func TestRecoverRefusesANodeWhoseRemovalOnlyTheStoreKnows(t *testing.T) {
 	a.await("is 0.0 s behind")
 	a.stop()
 	b.kill()
-	c.expect(3, "shows that c was removed", c.recovering()...)
+	c.expect(3, "shows that node c was removed", c.recovering()...)
 	c.expect(0, "--ignore-store is given", c.recovering("--ignore-store")...)
 }

@@ -75,7 +75,7 @@ func (c *clerks) waitingLines() (lines []line) {
 }
 
 // mayRefuseLine are the words of the refusals after which a line waits, or needs another remedy.
-var mayRefuseLine = []string{"The wallet is closed", "No such customer", "waits for screening", "it twice", "The account is frozen"}
+var mayRefuseLine = []string{"The wallet is closed", "account or partner was not found", "line is on sanctions hold", "refund the account twice", "The account is frozen"}
 
 // ask has the first clerk ask for a line to be cleared, and returns the page of that request.
 func (c *clerks) ask(l line, button string, fields ...string) (request string, isAsked bool) {
@@ -251,7 +251,7 @@ func (c *clerks) noteReturnIDs() {
 
 // isReturnOpen looks a return up in the console, because no API lists it.
 func (c *clerks) isReturnOpen(o *order) bool {
-	return bytes.Contains(c.browserOf(0).open(c.console+"/waiting/"+o.id).body, []byte("has taken it to the bank"))
+	return bytes.Contains(c.browserOf(0).open(c.console+"/waiting/"+o.id).body, []byte("The return is in payout file"))
 }
 
 // returnCredit is for a payer who has written no reference, and wants the money back.
@@ -271,13 +271,13 @@ func (c *clerks) bookPayouts(l line, orders []*order) {
 	switch first := orders[0]; {
 	case len(orders) == 1 && first.isLost && first.returns == nil:
 		c.book(l, purpose{customer: first.customer})
-	case l.Reason == "not_as_approved" && c.offers(l, "The line names it"):
+	case l.Reason == "not_as_approved" && c.offers(l, "The statement line contains its reference"):
 		c.decide(l, "Match ", "ids", first.digits())
 	case l.Reason == "not_as_approved":
 		c.importFilesAbout(first)
 	case l.Amount < 0 && !c.isUnfinalized:
 		c.split(l, orders)
-	case l.Reason == "ach_return", l.Reason == "maybe_repeat" && c.offers(l, "The line names it"):
+	case l.Reason == "ach_return", l.Reason == "maybe_repeat" && c.offers(l, "The statement line contains its reference"):
 		c.decide(l, "Match ", "ids", first.digits())
 	case l.Reason == "maybe_repeat" && first.isReported:
 		c.dismiss(l)

@@ -49,7 +49,7 @@ func TestTheQueueOffersNoApprovalOfALapsedRequest(t *testing.T) {
 			loadedBefore := bert.Get(consoletest.WaitingPath).Reads("Approve…")
 
 			lapse(b)
-			loadedBefore.Presses("Credit 7.00 KZT").Reads("Not approved", "The person who has asked for this")
+			loadedBefore.Presses("Credit 7.00 KZT").Reads("Not approved", "because the person who made it is suspended, or no longer has")
 			bert.Get(consoletest.WaitingPath).Reads("The person who has asked " + why).Lacks("Approve…").Presses("Reject request").Reads("Rejected the request")
 		})
 	}
