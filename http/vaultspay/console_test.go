@@ -30,15 +30,15 @@ func TestStaffSeeWhatAnAppHasDone(t *testing.T) {
 		"app": app, "application": application,
 		"card":       app.Follows("1 card").Follows("Mastercard ending in " + pan[12:]).Reads("is active"),
 		"disputes":   app.Follows("1 dispute").Reads("Fraud", pagetest.Hostile, "1,200.00 AED"),
-		"settlement": app.Follows("Settlement").Reads("is still open", "−200.00 AED"),
-		"overdrafts": app.Follows("Overdrawn").Reads("1 account is below zero", "Beyond its limit", "−200.00 AED"),
+		"settlement": app.Follows("Daily settlement").Reads("is still open", "−200.00 AED"),
+		"overdrafts": app.Follows("Overdrawn").Reads("1 account is below zero", "Over credit limit", "−200.00 AED"),
 		"holder":     staff.Get("/console/search?q=lina@example.org").Reads("Blocked. Identity: Verified", "lina@example.org", pan[12:], "−1,200.00 AED"),
 	}
 	staff.Get("/console/search?q=" + path.Base(app.Path)).Reads("Credentials")
 	staff.Get(app.Path + "/settlement?day=2020-01-01").Reads("is final, with 0 movements")
 	staff.Get("/console/customers").Reads("Lina Example lina@example.org Verified Blocked").Lacks("usr_")
 	staff.Get("/console/transactions").Follows("Deposit").Reads("Lina Example", "1,000.00 AED")
-	staff.Get("/console/supply").Reads("The books need a look", "wallets below zero: 1", "−200.00 AED None")
+	staff.Get("/console/supply").Reads("The books need checking", "wallets below zero: 1", "−200.00 AED None")
 	for _, unknown := range []string{"/console/apps/vaultspay", app.Path + "/cards/9", app.Path + "/applications/" + sara.ID, application.Path + "/x"} {
 		staff.Get(unknown).Reads("There is no such page")
 	}
@@ -65,5 +65,5 @@ func TestStaffSeeWhatAnAppHasDone(t *testing.T) {
 	})
 	p.post("/cn/api/v1/refunds", `{"networkReference":"refund-1","pan":%q,"amount":20000,"currencyCode":"AED"}`, pan)
 	staff.Get("/console/overdrafts").Reads("0 accounts are below zero")
-	staff.Get("/console/supply").Reads("The books hold what we owe")
+	staff.Get("/console/supply").Reads("The books balance with what is owed")
 }
