@@ -32,7 +32,7 @@ func (t Table) UpToArchive(unreadable error) []Block {
 }
 
 // OlderUnavailable is the notice that is shown in place of rows whose archive file cannot be read.
-var OlderUnavailable = Notice{Tone: LookAt, Title: "Older history is unavailable", Text: "It is in the archive, which this node cannot read now."}
+var OlderUnavailable = Notice{Tone: LookAt, Title: "Older history is unavailable", Text: "Older records are in the archive, which this node cannot read at the moment. Try again later, or ask an operator to check the archive."}
 
 // HistoryUnavailable is the warning on a Card that is incomplete because an archive file cannot be read.
-const HistoryUnavailable HTML = "Its history is unavailable, because the archive cannot be read"
+const HistoryUnavailable HTML = "The history of this item is unavailable, because this node cannot read the archive"

@@ -117,7 +117,7 @@ func relayAct(v *Visit) (api.Responder, error) {
 	var a act
 	if !v.console.verify("act "+v.who.Session, v.Request.PostFormValue("act"), &a) {
 		return v.Answer(http.StatusBadRequest, Content{
-			Headline: "Nothing was done", Lead: "The form is from an earlier sign-in. Load its page again.",
+			Headline: "Nothing was done", Lead: "This form was loaded during an earlier sign-in and is no longer valid. Reload the page and submit the form again.",
 		}), nil
 	}
 	if len(a.Items) > 0 {
@@ -132,9 +132,9 @@ func relayAct(v *Visit) (api.Responder, error) {
 	case err != nil:
 		return v.askAgain(a, err), nil
 	case answer.status == http.StatusAccepted && !a.Queues:
-		return v.Done(cmp.Or(a.Then, a.Back), "<b>A second person has to agree.</b> Nothing changes before."), nil
+		return v.Done(cmp.Or(a.Then, a.Back), "<b>A second person must approve this.</b> Nothing changes until then."), nil
 	case a.Counts && v.console.office.Waits(answer.Bytes()):
-		return v.Done(cmp.Or(a.Then, a.Back), "<b>Another person has to agree.</b> Nothing changes before."), nil
+		return v.Done(cmp.Or(a.Then, a.Back), "<b>Another approval is needed.</b> Nothing changes until enough people have approved."), nil
 	}
 	return v.Done(cmp.Or(a.Then, a.Back), a.Done), nil
 }
@@ -149,9 +149,9 @@ func (v *Visit) askAgain(a act, err error) api.Responder {
 	content := Content{Headline: cmp.Or(a.Refused, "Nothing was done"), Blocks: []Block{v.Explain(err)}}
 	switch r.Problem.Code {
 	case api.CodeOutcomeUnknown:
-		content = Content{Headline: "The answer got lost on its way", Lead: Text("Press “%v” once more. It cannot happen twice.", a.Button)}
+		content = Content{Headline: "It is not known whether the action succeeded", Lead: Text("Press “%v” again. This is safe, because the action is never carried out twice.", a.Button)}
 	case api.CodeKeyReused:
-		return v.Done(a.Back, "<b>This form was sent before, with other words.</b> The first one counts.")
+		return v.Done(a.Back, "<b>This form was already submitted with different values.</b> Only the first submission counts. To make another change, fill in the form again.")
 	}
 	if detail(r.Problem, "currentStatus") != "" || isOutdatedDecision(r) { // the same button would be refused again
 		return v.NotDone("Nothing was changed", cmp.Or(a.Then, a.Back), err)

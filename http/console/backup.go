@@ -22,29 +22,29 @@ func (v *Visit) backupState(jobs Jobs) (blocks []Block) {
 	}
 	blocks = append(blocks, v.offsite(jobs.Offsite), v.backupSchedule(jobs.Schedule))
 	if jobs.BackupAt == 0 {
-		return append(blocks, Paragraph("This node has completed no backup file since its start."))
+		return append(blocks, Paragraph("This node has not completed a backup file since it started."))
 	}
-	return append(blocks, Paragraph(Text("Last complete one of this node: %v, %v.", v.When(jobs.BackupAt), byteSize(jobs.BackupBytes))))
+	return append(blocks, Paragraph(Text("Last completed backup of this node: %v, %v.", v.When(jobs.BackupAt), byteSize(jobs.BackupBytes))))
 }
 
 func (v *Visit) backupSchedule(s BackupSchedule) Block {
 	switch {
 	case s.Next == 0:
-		return Paragraph(Text("This node has no schedule: %v gives it one.", Mono("--backup-dir")))
+		return Paragraph(Text("This node makes no scheduled backups. To schedule them, start the node with %v.", Mono("--backup-dir")))
 	case s.Failed:
-		return Notice{LookAt, "The scheduled backup has failed", Text("The log of this node says why. Next attempt: %v.", v.When(s.Next))}
+		return Notice{LookAt, "The scheduled backup has failed", Text("See this node’s log for the cause. Next attempt: %v.", v.When(s.Next))}
 	case s.Kept == 0:
 		return Paragraph("A scheduled backup is due.")
 	}
-	return Paragraph(Text("Scheduled: %v kept. Newest: %v. Next: %v.", Count(s.Kept, "verified backup", "verified backups"), v.When(s.Newest), v.When(s.Next)))
+	return Paragraph(Text("Scheduled backups: %v kept. Newest: %v. Next: %v.", Count(s.Kept, "verified backup", "verified backups"), v.When(s.Newest), v.When(s.Next)))
 }
 
 func backupAsk() Ask {
 	return Ask{
-		Open: "Download a backup…", Button: "Download the whole state", To: Path("backup"),
-		Question: "The file holds every account and payment, and the hashes of passwords. Personal data in it stays encrypted. The node makes a copy first, then the download begins.",
+		Open: "Download a backup…", Button: "Download the full backup", To: Path("backup"),
+		Question: "The backup contains every account and payment, and the password hashes. Personal data in it stays encrypted. The download begins after the node has copied its data.",
 		Fields: []Field{recordedReason, {
-			Name: "recipient", Label: "Encrypt to", Optional: true, Hint: "The recipient that “coffer backup key FILE” prints. Without one the file is not encrypted.",
+			Name: "recipient", Label: "Encrypt to", Optional: true, Hint: "The public key (recipient) that “coffer backup key FILE” prints. If you leave this empty, the backup file is not encrypted.",
 		}},
 	}
 }

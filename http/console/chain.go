@@ -38,11 +38,11 @@ func (c *Console) showChain(v *Visit) (Content, error) {
 		content.Live, content.Blocks = time.Second, []Block{jobs.Verification.progress("Verifying entries", Number[uint64])}
 	}
 	if jobs.Unverified {
-		content.Blocks = append(content.Blocks, Notice{Failed, "The last verification came to no end", "The log of this node says why."})
+		content.Blocks = append(content.Blocks, Notice{Failed, "The last verification did not finish", "See this node’s log for the cause, then press “Verify now”."})
 	}
 	end := Facts{F("Ledger", name), F("Entries", Number(size)), {"Chain hash", Mono(state.Head.Chain)}, {"Merkle root", Mono(state.Tree.Root())}}
 	if size > 0 {
-		end = append(end, Fact{"Newest", Link(Path("ledger", size), "Entry "+Number(size))}, Fact{"Id of the salt", Mono(state.Head.SaltID)})
+		end = append(end, Fact{"Newest", Link(Path("ledger", size), "Entry "+Number(size))}, Fact{"HMAC key id", Mono(state.Head.SaltID)})
 	}
 	schedule := HTML("Switched off")
 	if settings.ChainScan.Of(v.View) > 0 {
@@ -51,14 +51,14 @@ func (c *Console) showChain(v *Visit) (Content, error) {
 	content.Blocks = append(content.Blocks,
 		Titled("Last full verification", Facts{
 			{"Chain", cmp.Or(v.scanResult(recorded), "None yet")},
-			{"With the root", cmp.Or(v.scanResult(jobs.Verified), "None since this node has started: “Verify now” does it")},
+			{"Chain and Merkle root", cmp.Or(v.scanResult(jobs.Verified), "Not verified since this node started. Press “Verify now”")},
 			{"Schedule", schedule},
 		}),
 		Titled("Chain and tree", end),
 		Titled("Checkpoint", v.checkpointState(size)...),
 		Titled("Snapshot", v.snapshotOffer()...),
 		Titled("Backup", append(v.backupState(jobs),
-			Paragraph(Text("%v recomputes chain, tree and books on your own machine; the keyed hashes only with the salt.", Mono("coffer backup verify FILE --policy POLICY"))), Acts{backupAsk()})...),
+			Paragraph(Text("To check the hash chain, the Merkle tree and the balances of a backup on your own machine, run %v. The keyed hashes are checked only if you have the chain’s HMAC key.", Mono("coffer backup verify FILE --policy POLICY"))), Acts{backupAsk()})...),
 	)
 	return content, err
 }
@@ -68,19 +68,19 @@ func chainVerdict(size uint64, scans ...ledger.Scan) (string, HTML) {
 	var verified uint64
 	for _, scan := range scans {
 		if scan.At != 0 && !scan.OK {
-			return "The chain is broken at entry " + Number(scan.BrokenAt), Text("%v. Have %v run on every node.", Fail(Words(scan.Reason)), Mono("coffer verify"))
+			return "The chain is broken at entry " + Number(scan.BrokenAt), Text("%v. Ask an operator to check each node: stop the node, then run %v.", Fail(Words(scan.Reason)), Mono("coffer verify"))
 		}
 		verified = max(verified, scan.To)
 	}
 	switch {
 	case size == 0:
-		return "The ledger has no entry yet", "The first money that moves makes one."
+		return "The ledger has no entry yet", "The first transaction will create the first entry of the hash chain."
 	case verified == 0:
-		return "The history is not verified yet", Text("It has %v.", Count(size, "entry", "entries"))
+		return "The history is not verified yet", Text("The hash chain has %v.", Count(size, "entry", "entries"))
 	case verified < size:
-		return "The history is whole up to entry " + Number(verified), Text("%v not verified yet.", Count(size-verified, "newer entry is", "newer entries are"))
+		return "The history is intact up to entry " + Number(verified), Text("%v not verified yet.", Count(size-verified, "newer entry is", "newer entries are"))
 	}
-	return "The history is whole", "Every entry was recomputed, and follows from the one before."
+	return "The history is intact", "The hash of every entry was recomputed, and each entry links correctly to the previous one."
 }
 
 func (v *Visit) scanResult(scan ledger.Scan) HTML {
@@ -90,7 +90,7 @@ func (v *Visit) scanResult(scan ledger.Scan) HTML {
 	case !scan.OK:
 		return Fail(Text("Broken at entry %v, found %v", Number(scan.BrokenAt), v.When(scan.Recorded)))
 	case scan.Extends:
-		return Text("No fault %v; continued up to entry %v %v", v.When(scan.At), Number(scan.To), v.When(scan.Recorded))
+		return Text("No fault found %v; newer entries up to entry %v were checked %v", v.When(scan.At), Number(scan.To), v.When(scan.Recorded))
 	}
 	return Text("No fault in %v, %v", Count(scan.To, "entry", "entries"), v.When(scan.At))
 }
@@ -101,7 +101,7 @@ func (c *Console) verifyChain(v *Visit) (api.Responder, error) {
 		err = c.Node.Verify(v.Call, by)
 	}
 	if err != nil {
-		return v.NotDone("The verification has not begun", Path("ledger"), err), nil
+		return v.NotDone("The verification was not started", Path("ledger"), err), nil
 	}
-	return v.Done(Path("ledger"), "<b>The verification was started.</b> Its result comes below, and in the audit log."), nil
+	return v.Done(Path("ledger"), "<b>The verification was started.</b> The result will appear on this page and in the audit log."), nil
 }

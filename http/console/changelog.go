@@ -40,7 +40,7 @@ func changeOf(s *api.Surface, area *api.Area, route api.Route) string {
 
 func changelog(v *Visit) (Content, error) {
 	return v.bySurface(Content{
-		Headline: "This node runs Coffer " + programName(fsm.ReleaseOf(fsm.NewestVersion), v.console.Version), Lead: "Which release has brought which routes. A deprecated route keeps working.",
+		Headline: "This node runs Coffer " + programName(fsm.ReleaseOf(fsm.NewestVersion), v.console.Version), Lead: "This page shows which release added each API route. A deprecated route keeps working.",
 	}, func(s *api.Surface) ([]Block, error) {
 		routes := map[[2]string][]string{}
 		for area, route := range published(s) {
@@ -48,7 +48,7 @@ func changelog(v *Visit) (Content, error) {
 			routes[change] = append(routes[change], routeName(area, route))
 		}
 		newestFirst := func(a, b [2]string) int { return cmp.Or(cmp.Compare(b[0], a[0]), cmp.Compare(a[1], b[1])) }
-		table := Table{Columns: []Column{Main("Area"), State("Change"), Free("Routes")}}
+		table := Table{Columns: []Column{Main("Route group"), State("Change"), Free("Routes")}}
 		for _, change := range slices.SortedFunc(maps.Keys(routes), newestFirst) {
 			table.Add(change[1], change[0], routeList(routes[change]))
 		}

@@ -59,7 +59,7 @@ func (v *Visit) lastHour(health Health) Section {
 		}
 		if leader != "" {
 			drawn.Marks = append(drawn.Marks, h.x(s))
-			section.Note = Text("Dotted: a new leader, last %v at %v", s.Leader, v.TimeAs(store.TimeOf(s.At), "15:04"))
+			section.Note = Text("Dotted lines mark leader changes. Latest: node %v at %v", s.Leader, v.TimeAs(store.TimeOf(s.At), "15:04"))
 		}
 		leader = s.Leader
 	}

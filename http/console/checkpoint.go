@@ -11,13 +11,13 @@ import (
 func (v *Visit) checkpointState(size uint64) (blocks []Block) {
 	switch {
 	case checkpoint.NeedsOrigin(v.View):
-		blocks = append(blocks, Notice{Failed, "Nothing is signed since the restore", Text("An operator has to run %v.", Mono("coffer audit begin-origin"))})
+		blocks = append(blocks, Notice{Failed, "No checkpoint has been signed since the restore", Text("To resume signing, an operator must run %v.", Mono("coffer audit begin-origin"))})
 	case settings.CheckpointEvery.Of(v.View) == 0:
-		blocks = append(blocks, Paragraph("Signing is switched off."))
+		blocks = append(blocks, Paragraph("Checkpoint signing is switched off."))
 	}
 	latest, ok := checkpoint.Latest(v.View)
 	if !ok {
-		return append(blocks, Paragraph(Text("No checkpoint is signed yet. The leader needs the keys that %v makes.", Mono("coffer audit make-keys"))))
+		return append(blocks, Paragraph(Text("No checkpoint is signed yet. The leader node needs signing keys for that. If it has none, create them there with %v.", Mono("coffer audit make-keys"))))
 	}
 	signer, _ := checkpoint.InForce(v.View)
 	return append(blocks, Facts{
@@ -31,7 +31,7 @@ func (v *Visit) checkpointState(size uint64) (blocks []Block) {
 func (v *Visit) witnessState(size uint64) Block {
 	named := settings.Witnesses.Of(v.View)
 	if len(named) == 0 {
-		return Paragraph("No witness is named, so nobody outside vouches that all are shown the same history.")
+		return Paragraph("No witness is configured. A witness is an outside service that cosigns checkpoints, to confirm that everybody is shown the same ledger history.")
 	}
 	table := Table{Columns: []Column{{Head: "Witness", Class: "what"}, Free("Cosigned")}}
 	for _, witness := range named {

@@ -43,11 +43,11 @@ func (c *Console) serveCluster(v *Visit) (api.Responder, error) {
 	for _, m := range h.Members {
 		if !m.Reachable {
 			content.Blocks = append(content.Blocks, Notice{LookAt, m.ID + " does not answer at " + m.Address, Text(
-				"Start it again, and it catches up. If its disk is lost, remove it on another node: %v<br>%v", Mono("coffer cluster remove "+m.ID), Quiet(m.Problem))})
+				"Restart the node, and it catches up by itself. If its disk is lost, remove it from the cluster by running this on another node: %v<br>%v", Mono("coffer cluster remove "+m.ID), Quiet(m.Problem))})
 		}
 	}
 	content.Blocks = append(content.Blocks, v.lastHour(h), sideBySide{
-		Titled("Backup", append(v.backupState(jobs), Paragraph(Text("Make one on a node: %v", Mono("coffer backup create FILE"))))...),
+		Titled("Backup", append(v.backupState(jobs), Paragraph(Text("To make a backup, run this on a node: %v", Mono("coffer backup create FILE"))))...),
 		Titled("Storage", v.storageFacts(h)),
 	})
 	return v.Answer(http.StatusOK, content), nil
@@ -59,7 +59,7 @@ type sideBySide [2]Section
 func (sideBySide) name() string { return "sideBySide" }
 
 func (h Health) memberTable() Table {
-	t := Table{Empty: "The members are being asked.", Columns: []Column{
+	t := Table{Empty: "The status of the nodes is being fetched.", Columns: []Column{
 		Main("Node"), Free("Role"), Numeric("Log index"), Numeric("Lag"), Numeric("Round trip"), Numeric("Clock offset"), Numeric("Disk free"), Free("Version"),
 	}}
 	for _, m := range h.Members {
@@ -70,7 +70,7 @@ func (h Health) memberTable() Table {
 		role, behind := m.State, Plain(Number(h.behind(m)))
 		trip, clock := fmt.Sprintf("%.1f ms", m.RoundTrip), fmt.Sprintf("%.1f ms", math.Abs(m.Offset))
 		if !m.Voter {
-			role += " without a vote"
+			role += " (non-voting)"
 		}
 		if m.ID == h.NodeID {
 			role, trip, clock = role+" (this node)", "–", "–"
@@ -108,8 +108,8 @@ func (h Health) leaderAsks() []Ask {
 		return nil
 	}
 	return []Ask{{
-		Open: "Change leader…", Button: "Hand over the lead", To: Path("cluster"),
-		Question: Text("%v leads now. Payments wait while it hands over, and none is lost.", h.Leader),
+		Open: "Change leader…", Button: "Transfer leadership", To: Path("cluster"),
+		Question: Text("Node %v is the leader now. Payments pause briefly during the transfer, and none is lost.", h.Leader),
 		Fields:   []Field{{Name: "node", Label: "Next leader", Choices: able}, recordedReason},
 	}}
 }
@@ -119,7 +119,7 @@ func (c *Console) moveLeader(v *Visit) (api.Responder, error) {
 	h, next := c.Node.Health(), v.Request.PostFormValue("node")
 	by, err := v.requester()
 	if !h.hasMember(next) {
-		err = api.Invalid("node", "must be a member")
+		err = api.Invalid("node", "must be a node of this cluster")
 	}
 	if err == nil && next != h.Leader {
 		err = c.Node.Transfer(v.Call, by, next)
@@ -127,5 +127,5 @@ func (c *Console) moveLeader(v *Visit) (api.Responder, error) {
 	if err != nil {
 		return v.NotDone("The change of leader is not confirmed", Path("cluster"), err), nil
 	}
-	return v.Done(Path("cluster"), Text("<b>The lead was handed to %v.</b>", next)), nil
+	return v.Done(Path("cluster"), Text("<b>Leadership was transferred to %v.</b>", next)), nil
 }

@@ -50,11 +50,11 @@ func plainWords(code string) string { return abbreviations.Replace(Words(code)) 
 func commandFate(a fsm.Answered) string {
 	switch {
 	case a.Waits:
-		return "It waits for a second person."
+		return "It is pending approval by a second person."
 	case a.Rejection != nil:
-		return plainWords(a.Rejection.Code) + ". Nothing moved."
+		return plainWords(a.Rejection.Code) + ". No money moved."
 	case a.Replayed:
-		return "Same key, same answer. Nothing happened twice."
+		return "The request repeated an idempotency key, so it got the original response and was not carried out again."
 	}
 	return ""
 }
@@ -94,18 +94,18 @@ func showCommand(v *Visit) (Content, error) {
 	id := v.Param("id")
 	a, found := v.findCommand(func(a fsm.Answered) bool { return commandID(a) == id })
 	if !found {
-		return Content{Headline: "This node does not remember that command", Lead: Text(
-			"It keeps the last %v since its start. What has moved money stays among the %v.", Number(keptCommands), Link(Path("transactions"), "transactions"))}, nil
+		return Content{Headline: "This node no longer has the details of that command", Lead: Text(
+			"A node keeps only the last %v commands since it started. If the command moved money, you can find it in the %v.", Number(keptCommands), Link(Path("transactions"), "transactions"))}, nil
 	}
 	content := Content{
-		Headline: commandTitle(a), Lead: Text("Answered %v. %v", v.TimeAs(a.At, exactTime), commandFate(a)),
+		Headline: commandTitle(a), Lead: Text("Processed %v. %v", v.TimeAs(a.At, exactTime), commandFate(a)),
 		Aside: Facts{F("Requested by", v.commandActor(a)), F("Log index", Number(a.Index)), F("Command", Mono(a.Command)), F("Request id", Mono(a.RequestID))},
 	}
 	if a.Rejection != nil {
-		content.Blocks = []Block{Section{Title: "Refusal", Note: "Amounts in minor units", Blocks: []Block{Paragraph(Mono(a.Rejection))}}}
+		content.Blocks = []Block{Section{Title: "Error", Note: "Amounts in minor units", Blocks: []Block{Paragraph(Mono(a.Rejection))}}}
 	} else {
 		entries, more := v.commandEntries(a, PageRows)
-		section := Titled("Ledger entries", v.entryTable(entries, "It has moved no money."))
+		section := Titled("Ledger entries", v.entryTable(entries, "This command moved no money."))
 		if more {
 			section.Note = Text("The first %v", PageRows)
 		}
@@ -118,7 +118,7 @@ func showCommand(v *Visit) (Content, error) {
 // requestBlocks show how a command was asked for, as far as this node knows.
 func (v *Visit) requestBlocks(a fsm.Answered) (blocks []Block) {
 	if line, kept := v.curl(a); kept {
-		blocks = append(blocks, Code{Label: "$TOKEN stands for the token of who has asked", Copy: "Copy as curl", Text: line})
+		blocks = append(blocks, Code{Label: "Set $TOKEN to the access token of the user who sent the request", Copy: "Copy as curl", Text: line})
 	}
 	repeats := 0
 	for later := range v.console.Recent.business.all {
@@ -127,7 +127,7 @@ func (v *Visit) requestBlocks(a fsm.Answered) (blocks []Block) {
 		}
 	}
 	if repeats > 0 {
-		blocks = append(blocks, Paragraph(Text("The same request came %v. It got the same answer and moved nothing.", Count(repeats, "more time", "more times"))))
+		blocks = append(blocks, Paragraph(Text("The same request was received %v. Each repeat got the original response and moved no money.", Count(repeats, "more time", "more times"))))
 	}
 	if blocks == nil {
 		return nil

@@ -31,7 +31,7 @@ addEventListener("keydown", (e) => {
 // An upload may take minutes, so its form says that it is under way.
 addEventListener("submit", ({ target }) => {
   if (target.enctype !== "multipart/form-data" || target.querySelector("progress")) return;
-  const line = Object.assign(document.createElement("label"), { className: "progress", textContent: "The file is being sent and read." });
+  const line = Object.assign(document.createElement("label"), { className: "progress", textContent: "Uploading and reading the file…" });
   line.append(document.createElement("progress"));
   target.append(line);
   addEventListener("pageshow", () => line.remove());
@@ -71,13 +71,13 @@ function live(line) {
   }
 
   async function beat() {
-    if (!paused && !document.hidden) await look().catch(() => say(`No news from the node since ${heard}. What you see may be old.`, "look"));
+    if (!paused && !document.hidden) await look().catch(() => say(`The node has not responded since ${heard}. This page may be out of date.`, "look"));
     if (every) setTimeout(beat, every);
   }
 
   pause.onclick = () => {
     paused = !paused;
-    pause.textContent = paused ? "Go on" : "Pause";
+    pause.textContent = paused ? "Resume" : "Pause";
     say(paused ? "Paused" : "Live");
   };
   line.querySelector("a").replaceWith(pause);

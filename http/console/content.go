@@ -94,7 +94,7 @@ func (t Table) Complete() Table {
 	if len(t.Asks) == 0 {
 		return t
 	}
-	t.Columns = append(slices.Clip(t.Columns), Column{Head: "Act", Class: "state num"})
+	t.Columns = append(slices.Clip(t.Columns), Column{Head: "Action", Class: "state num"})
 	for i, row := range t.Rows {
 		t.Rows[i] = append(row, make([]HTML, len(t.Columns)-len(row))...)
 	}

@@ -6,7 +6,7 @@ import "coffer/fsm/payment"
 // same amount to the same customer or partner. The approver could otherwise credit one payment twice.
 func (v *Visit) CheckNotBooked(credit payment.CreditByHand, c *Card) {
 	l, isBooked := credit.BookedLine(v.View, payment.DayOf(v.Now()), payment.LateEntryDays)
-	warning := Text("A statement has credited them the same amount on %v, under the reference %v. Agree only if this is a second payment", l.Day, Mono(l.External))
+	warning := Text("A bank statement already credited the same amount to this recipient on %v, under the reference %v. Approve only if this is a separate payment", l.Day, Mono(l.External))
 	c.Check(isBooked, warning, "")
 }
 

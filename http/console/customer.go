@@ -42,9 +42,9 @@ func showCustomer(v *Visit) (Content, error) {
 func (v *Visit) customerLead(u *identity.User) HTML {
 	switch {
 	case u.DeletedAt != 0:
-		return Text("Deleted %v. Only auditors read the personal data, as long as it is kept.", v.When(u.DeletedAt))
+		return Text("Deleted %v. Only auditors can read this customer’s personal data, for as long as it is retained.", v.When(u.DeletedAt))
 	case u.SuspendedAt != 0:
-		return Text("%v %v: no access, no money in or out.", customerState(u), v.When(u.SuspendedAt))
+		return Text("%v %v. The customer has no access, and cannot send or receive money.", customerState(u), v.When(u.SuspendedAt))
 	}
 	return Text("%v. Identity: %v.", v.ProfileOf(u).State, checkWords[kyc.StatusOf(v.View, u.Tenant, u.ID)])
 }
@@ -71,7 +71,7 @@ func (v *Visit) customerWallets(u *identity.User) Table {
 	wallets, older := Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, wallet.Wallet] {
 		return wallet.ByOwner(v.View, u.ID, after)
 	})
-	table := Table{Columns: []Column{Main("Wallet"), Free("State"), Amounts("Balance")}, Empty: "No wallet was opened.", Older: older}
+	table := Table{Columns: []Column{Main("Wallet"), Free("State"), Amounts("Balance")}, Empty: "This customer has no wallet.", Older: older}
 	acts := v.support(u.Tenant).Wallet
 	for _, w := range wallets {
 		table.Add(Link(Path("transactions")+"?wallet="+string(w.ID), v.WalletLabel(&w)), v.walletState(&w), Amount(wallet.Balance(v.View, w.ID), w.Currency))
@@ -98,7 +98,7 @@ func (v *Visit) walletState(w *wallet.Wallet) HTML {
 	case w.Status == wallet.Frozen:
 		return Text("%v<small>%v</small>", Look("Frozen"), v.People.Text(w.FrozenReason))
 	case w.Status == wallet.Active && w.Suspended:
-		return Quiet("Stopped with its owner")
+		return Quiet("Suspended with its owner")
 	case w.Primary:
 		return Quiet(Words(w.Status) + ", primary")
 	}

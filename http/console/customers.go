@@ -63,14 +63,14 @@ func showCustomers(v *Visit) (Content, error) {
 	}
 	return Content{
 		Headline: v.TenantLabel(tenant.Value) + " has " + Count(v.CustomerCount(tenant.Value), "customer", "customers"),
-		Lead:     "The newest first. The search finds one by name, e-mail address or id.",
+		Lead:     "Newest first. Use the search to find a customer by name, e-mail address or id.",
 		Blocks:   []Block{v.Filter(tenant, accounts), table},
 	}, nil
 }
 
 // checkWords are the states of an identity check.
 var checkWords = map[kyc.Status]HTML{
-	kyc.None: Quiet("Not checked"), kyc.Created: Quiet("Waits for documents"), kyc.Pending: Look("Waits for review"),
+	kyc.None: Quiet("Not checked"), kyc.Created: Quiet("Awaiting documents"), kyc.Pending: Look("Awaiting review"),
 	kyc.Verified: "Verified", kyc.Rejected: Fail("Rejected"),
 }
 

@@ -16,7 +16,7 @@ func (v *Visit) IsStaff(u *identity.User) bool {
 func staffParagraph(v *Visit, u *identity.User) Paragraph {
 	words := HTML("<b>This is a member of staff</b> with a local account.")
 	if u.Person() != "" {
-		words = "<b>This is a user of single sign-on</b>, and no customer."
+		words = "<b>This is a single sign-on user</b>, not a customer."
 	}
 	roles := identity.RolesOf(v.View, *u)
 	if len(roles) == 0 {
@@ -27,7 +27,7 @@ func staffParagraph(v *Visit, u *identity.User) Paragraph {
 	readsActsOfStaff := v.console.Node != nil && v.Reads(identity.MoneyAdmin)
 	if readsActsOfStaff {
 		acts := WithQuery(Prefix+recordPath, url.Values{"person": {string(u.ID)}})
-		words += Text(" %v", Link(acts, "See their acts in the audit log"))
+		words += Text(" %v", Link(acts, "See their actions in the audit log"))
 	}
 	return Paragraph(words)
 }

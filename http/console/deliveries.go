@@ -24,8 +24,8 @@ func (c *Console) deliveryPages() []Page {
 }
 
 var deliveryStates = []Choice{
-	{"", "Any"}, {string(outbox.Dead), "Given up"}, {string(outbox.Retrying), "Will be tried again"},
-	{string(outbox.Pending), "On its way"}, {string(outbox.Delivered), "Arrived"},
+	{"", "Any"}, {string(outbox.Dead), "Failed"}, {string(outbox.Retrying), "Retrying"},
+	{string(outbox.Pending), "Queued"}, {string(outbox.Delivered), "Delivered"},
 }
 
 func showDeliveries(v *Visit) (Content, error) {
@@ -52,14 +52,14 @@ func showDeliveries(v *Visit) (Content, error) {
 // Deliveries lists the webhooks of a tenant that the reader sees. Its filter has these fields, and one for the state.
 func (v *Visit) Deliveries(title, tenant string, fields ...Field) Section {
 	state := v.Choose("state", "State", deliveryStates...)
-	return Section{Title: title, Note: "The newest first", Blocks: []Block{
+	return Section{Title: title, Note: "Newest first", Blocks: []Block{
 		v.Filter(append(fields, state)...), v.deliveryTable(tenant, outbox.Status(state.Value)),
 	}}
 }
 
 // deliverySummary says what has not arrived, for all tenants together.
 func (v *Visit) deliverySummary(tenants []Choice) Content {
-	page := Content{Headline: "No webhook waits or was given up"}
+	page := Content{Headline: "No webhook is queued or has failed"}
 	var dead, waiting int64
 	for _, tenant := range tenants {
 		counts := webhook.WithBacklogs(v.View, outbox.CountsOf(v.View, tenant.Value))
@@ -80,9 +80,9 @@ func (v *Visit) deliverySummary(tenants []Choice) Content {
 	}
 	switch {
 	case dead > 0:
-		page.Headline = Count(dead, "webhook", "webhooks") + " did not arrive"
+		page.Headline = Count(dead, "webhook", "webhooks") + " could not be delivered"
 	case waiting > 0:
-		page.Headline = Count(waiting, "webhook has", "webhooks have") + " not arrived yet"
+		page.Headline = Count(waiting, "webhook has", "webhooks have") + " not been delivered yet"
 	case v.console.NoMail && v.Reads(mailReaders...) && outbox.MailsWaiting(v.View) > 0:
 		page.Headline = Count(outbox.MailsWaiting(v.View), "mail", "mails") + " cannot be sent"
 	}
@@ -92,10 +92,10 @@ func (v *Visit) deliverySummary(tenants []Choice) Content {
 // undelivered says what one tenant's receivers have not got, with links to all its deliveries and to those given up.
 func undelivered(label, all, givenUp string, counts outbox.Counts) (words HTML) {
 	if counts.Dead+counts.Waiting > 0 {
-		words = Text("%v: %v, %v waiting. ", Link(all, label), Link(givenUp, Number(counts.Dead)+" given up"), Number(counts.Waiting))
+		words = Text("%v: %v, %v queued. ", Link(all, label), Link(givenUp, Number(counts.Dead)+" failed"), Number(counts.Waiting))
 	}
 	if counts.Refused > 0 {
-		words += Text("%v: %v, since too many waited. ", label, Look(Number(counts.Refused)+" never sent"))
+		words += Text("%v: %v, because the webhook queue was full. ", label, Look(Number(counts.Refused)+" never sent"))
 	}
 	return words
 }
@@ -130,7 +130,7 @@ func (v *Visit) deliveryTable(tenant string, state outbox.Status) Table {
 	}
 	table := Table{
 		Columns: []Column{State("Time"), Main("Event"), Free("To"), Free("State"), Numeric("Attempts")},
-		Empty:   "There is no such webhook. One is sent for each event that somebody has subscribed to.",
+		Empty:   "No webhooks match this filter. A webhook is sent for each event that has a subscriber.",
 	}
 	if next != nil {
 		table.Older = v.With("after", hex.EncodeToString(next))
@@ -162,17 +162,17 @@ func (v *Visit) Webhook(tenant string, s *outbox.Subscription) HTML {
 func (v *Visit) deliveryState(d *outbox.Delivery) HTML {
 	switch d.Status {
 	case outbox.Dead:
-		return Text("%v <small>%v</small>", Fail("Given up"), d.LastError)
+		return Text("%v <small>%v</small>", Fail("Failed"), d.LastError)
 	case outbox.Retrying:
 		return Text("%v %v <small>%v</small>", Look("Next attempt"), v.When(d.NextAt), d.LastError)
 	case outbox.Pending:
-		return Quiet("On its way")
+		return Quiet("Queued")
 	}
-	return Quiet("Arrived")
+	return Quiet("Delivered")
 }
 
 var deliveryOutcomes = map[outbox.Status]string{
-	outbox.Pending: "is on its way", outbox.Retrying: "has not arrived yet", outbox.Delivered: "has arrived", outbox.Dead: "did not arrive",
+	outbox.Pending: "is queued", outbox.Retrying: "has not been delivered yet", outbox.Delivered: "was delivered", outbox.Dead: "could not be delivered",
 }
 
 func showDelivery(v *Visit) (Content, error) {
@@ -187,7 +187,7 @@ func showDelivery(v *Visit) (Content, error) {
 	}
 	page := Content{Headline: "The webhook “" + d.Type + "” " + deliveryOutcomes[d.Status], Blocks: []Block{Facts{
 		F("To", v.Webhook(d.Tenant, &s)), F("Subscriber", subscriber), F("Unsubscribed", v.Time(s.RevokedAt)),
-		F("Written", v.Time(d.CreatedAt)), F("Arrived", v.Time(d.DeliveredAt)),
+		F("Created", v.Time(d.CreatedAt)), F("Delivered", v.Time(d.DeliveredAt)),
 		F("Attempts", d.Attempts), F("Last error", d.LastError), F("Next attempt", v.Time(d.NextAt)),
 		F("Event id", Mono(d.Letter)), F("Id", Mono(d.ID)),
 	}}}
@@ -205,5 +205,5 @@ func (v *Visit) deliveryBody(s *outbox.Subscription, letter outbox.Letter) Secti
 	if lines, err := json.MarshalIndent(json.RawMessage(body), "", "  "); err == nil {
 		body = string(lines)
 	}
-	return Section{Title: "Body", Note: "Indented here, and shown in development only", Blocks: []Block{Code{Label: "POST " + v.People.Text(s.URL), Text: body}}}
+	return Section{Title: "Body", Note: "Reformatted for reading. Shown in development mode only", Blocks: []Block{Code{Label: "POST " + v.People.Text(s.URL), Text: body}}}
 }

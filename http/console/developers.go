@@ -70,12 +70,12 @@ func quickstart(v *Visit) (Content, error) {
 			tours = append(tours, clientGuide)
 		}
 	}
-	content.Blocks = append(append(content.Blocks, Titled("Which API serves what", apis)), tours...)
+	content.Blocks = append(append(content.Blocks, Titled("What each API is for", apis)), tours...)
 	return content, nil
 }
 
 var clientGuide = Titled("A client that retries safely", Code{
-	Label: "The program carries one for each of three languages, and prints the line that installs it",
+	Label: "Coffer includes clients for Go, TypeScript and Python. Each command writes one to a directory and prints how to install it",
 	Text:  "coffer client go coffer-ledger\ncoffer client typescript coffer-ledger\ncoffer client python coffer-ledger",
 })
 
@@ -140,7 +140,7 @@ func (v *Visit) bySurface(content Content, blocks func(*api.Surface) ([]Block, e
 }
 
 func errorCodes(v *Visit) (Content, error) {
-	content := Content{Headline: "Codes are stable, messages are not", Lead: Text("The %v says which route answers which.", Link("/docs", "API reference"))}
+	content := Content{Headline: "Error codes are stable, but messages may change", Lead: Text("The %v lists the error codes that each route can return.", Link("/docs", "API reference"))}
 	return v.bySurface(content, func(s *api.Surface) ([]Block, error) {
 		table, known := v.console.codeTables.Load(s.Name)
 		if !known {
@@ -188,7 +188,7 @@ func webhookGuide(v *Visit) (Content, error) {
 		s.Webhooks.Sign(header, api.Signing{ID: letter.ID, Type: letter.Type, At: v.Call.Time(), Secrets: []string{key}, Body: body})
 		err = errors.Join(err, header.Write(text))
 		return []Block{
-			Paragraph(Plain(cmp.Or(s.Webhooks.Retries, "This payment API sends a failed event again with growing delays, by default for three days. Then it gives the event up, and raises an alarm."))),
+			Paragraph(Plain(cmp.Or(s.Webhooks.Retries, "This payment API sends a failed event again with growing delays, by default for three days. After that it marks the webhook as failed and raises an alarm."))),
 			Paragraph(Plain(cmp.Or(s.Webhooks.Signature, "The signature is HMAC-SHA-256 with your secret over the timestamp, a dot and the raw body."))),
 			Code{Label: "An empty event to test your receiver, signed with the secret " + key, Text: text.String() + "\n" + string(body)},
 			Code{Label: "Types of events", Text: strings.Join(s.Webhooks.Types, "\n")},
@@ -198,13 +198,13 @@ func webhookGuide(v *Visit) (Content, error) {
 
 func rateLimits(v *Visit) (Content, error) {
 	return v.bySurface(Content{
-		Headline: "Each node counts requests by the minute", Lead: "These limits are in force now. Beyond them the answer is 429 with Retry-After.",
+		Headline: "Rate limits apply per minute, on each node", Lead: "These are the current limits. A request over a limit gets HTTP status 429 with a Retry-After header.",
 	}, func(s *api.Surface) ([]Block, error) {
 		routes := map[api.Rate][]string{}
 		for area, route := range published(s) {
 			routes[route.Rate()] = append(routes[route.Rate()], routeName(area, route))
 		}
-		table := Table{Columns: []Column{Main("Class"), Numeric("With a credential"), Numeric("Without"), Free("Routes")}}
+		table := Table{Columns: []Column{Main("Class"), Numeric("With a credential"), Numeric("Without a credential"), Free("Routes")}}
 		for _, class := range slices.Sorted(maps.Keys(routes)) {
 			table.Add(class, limitOf(s, class, fsm.Key), limitOf(s, class, fsm.Anonymous), routeList(routes[class]))
 		}
@@ -223,7 +223,7 @@ func limitOf(s *api.Surface, class api.Rate, caller fsm.ActorKind) string {
 	case limit.ByUser && caller != fsm.Anonymous:
 		return Number(limit.Requests) + " for each caller"
 	}
-	return Number(limit.Requests) + " for each address"
+	return Number(limit.Requests) + " for each IP address"
 }
 
 func routeList(routes []string) HTML {

@@ -14,7 +14,7 @@ func (v *Visit) signIns(u *identity.User) Section {
 	sessions := slices.SortedStableFunc(identity.Sessions(v.View, u.Tenant, u.ID), func(a, b identity.Session) int {
 		return cmp.Compare(b.LastActive, a.LastActive)
 	})
-	table := Table{Columns: []Column{Main("Device"), Free("Address"), Free("Signed in"), Free("Last used")}, Empty: "Nobody has signed in."}
+	table := Table{Columns: []Column{Main("Device"), Free("Address"), Free("Signed in"), Free("Last used")}, Empty: "This user has not signed in."}
 	for _, s := range sessions[:min(len(sessions), LatestRows)] {
 		address, program := v.People.From(s.From)
 		device := Plain(deviceOf(program))
@@ -25,7 +25,7 @@ func (v *Visit) signIns(u *identity.User) Section {
 	}
 	section := Titled("Sign-ins", table)
 	if len(sessions) > LatestRows {
-		section.Note = Text("The %v of %v that were used last", LatestRows, len(sessions))
+		section.Note = Text("The %v most recently used of %v sessions", LatestRows, len(sessions))
 	}
 	return section
 }

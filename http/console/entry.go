@@ -37,11 +37,11 @@ func showEntry(v *Visit) (Content, error) {
 	}
 	p, err := v.prove(&f)
 	if err != nil {
-		broken := Notice{Tone: Failed, Title: "This entry cannot be proved", Text: Text("Tell whoever is on call. %v", Mono(err))}
+		broken := Notice{Tone: Failed, Title: "The integrity check of this entry failed", Text: Text("Report this error to the on-call operator: %v", Mono(err))}
 		content.Blocks = append([]Block{broken}, content.Blocks...)
 		return content, nil
 	}
-	content.Lead += " Proof checked just now."
+	content.Lead += " Its inclusion proof was checked just now."
 	content.Blocks = append(content.Blocks, v.proofSection(&f, p))
 	return content, nil
 }
@@ -83,7 +83,7 @@ func (v *Visit) entryFacts(f *ledger.Fact) Facts {
 	if m, moves := ledger.Find(v.View, f.Transaction()); moves {
 		facts = append(facts, F("Transaction", Mono(m.ID)))
 		if p, ok := payment.OfMovement(v.View, &m); ok {
-			facts = append(facts, F("Payout", Text("%v by now<br>%v", Words(p.Status), Mono(p.ID))))
+			facts = append(facts, F("Payout", Text("Current status: %v<br>%v", Words(p.Status), Mono(p.ID))))
 		}
 		if refunded := wallet.RefundedOf(v.View, &m); refunded > 0 {
 			facts = append(facts, F("Refunded", Sum(refunded, f.Currency)))
@@ -110,9 +110,9 @@ func (v *Visit) accountPath(a *ledger.Account) string {
 
 // PostingTable lists what an entry has changed on each account, and the balance after it.
 func (v *Visit) PostingTable(f *ledger.Fact) Table {
-	table := Table{Columns: []Column{Main("Account"), Amounts("Change"), Numeric("Balance after")}, Empty: "It has moved no money."}
+	table := Table{Columns: []Column{Main("Account"), Amounts("Change"), Numeric("Balance after")}, Empty: "This entry moved no money."}
 	if f.Erased {
-		table.Empty = "Its content was erased."
+		table.Empty = "The content of this entry was erased."
 	}
 	for _, leg := range f.Legs {
 		a, _ := ledger.Get(v.View, leg.Account)

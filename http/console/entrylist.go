@@ -99,9 +99,9 @@ func (v *Visit) entriesBelow(s *Selection, after string) iter.Seq2[string, *ledg
 }
 
 func (v *Visit) entriesPage(s *Selection, rows []*ledger.Fact, older string) Content {
-	content, empty := Content{Headline: "The latest transactions", Lead: "Newest first. The search finds one by its id, hash or reference."}, "No money has moved in this part of the ledger."
+	content, empty := Content{Headline: "The latest transactions", Lead: "Newest first. Use the search to find a transaction by its id, hash or reference."}, "No money has moved in this part of the ledger."
 	if s.Priced() || s.Status != "" {
-		content.Headline, empty = "Transactions that fit the filter", "No transaction in this part of the ledger fits the filter."
+		content.Headline, empty = "Transactions that match the filter", "No transaction in this part of the ledger matches the filter."
 	} else if v.Param("below") != "" || s.Until != 0 && s.Until < v.Now() {
 		content.Headline = "Earlier transactions"
 	}

@@ -74,7 +74,7 @@ func confirmFactor(v *Visit) api.Responder {
 		return v.Answer(refusalOf(err).Answer.Status, v.codeForm(v.Explain(err), Paragraph(Link(v.path("second-factor"), "Start again with a new key"))))
 	}
 	return v.Answer(http.StatusOK, Content{
-		Door: true, Headline: "Your second factor is on", Lead: "Keep these codes. Each signs you in once without the app. They are not shown again.",
+		Door: true, Headline: "Your second factor is on", Lead: "Save these recovery codes now, because they are not shown again. Each code lets you sign in once without the authenticator app.",
 		Blocks: []Block{Code{Label: "Recovery codes", Text: strings.Join(codes, "\n")}, Paragraph(Link(v.startOf(v.who.ID), "Open the console"))},
 	})
 }

@@ -68,7 +68,7 @@ func (v *Visit) feedRow(a fsm.Answered) feedCommand {
 	var entries []ledger.Fact
 	var more bool
 	if TryArchive(func() { entries, more = v.commandEntries(a, feedEntries) }) != nil {
-		row.Postings = Facts{{Label: "Its entries are in the archive, which cannot be read"}}
+		row.Postings = Facts{{Label: "The ledger entries are in the archive, which this node cannot read"}}
 	}
 	for _, f := range entries {
 		for _, leg := range f.Legs[:min(len(f.Legs), feedLegs)] {
@@ -81,7 +81,7 @@ func (v *Visit) feedRow(a fsm.Answered) feedCommand {
 	}
 	switch {
 	case more:
-		row.Story = Text("%v: the first %v of its entries", row.Story, feedEntries)
+		row.Story = Text("%v: only the first %v ledger entries are shown", row.Story, feedEntries)
 	case len(entries) == 1:
 		row.Path, row.Story = entryPath(&entries[0]), Plain(v.entryStory(&entries[0]))
 	}

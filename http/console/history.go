@@ -29,7 +29,7 @@ func (v *Visit) historyAfter(tenant string, holder store.ID, after store.Cursor,
 	if LacksArchive(err) {
 		unreadable = err
 	} else if err != nil {
-		table.Empty = "This history has no such page."
+		table.Empty = "This page of the history does not exist. Go back to the first page."
 	}
 	for _, m := range movements {
 		f := ledger.FactAt(v.View, m.Height-1)

@@ -36,7 +36,7 @@ func NewInvitation(grant Grant) *Invitation {
 // Path is the link, without the address of the node.
 func (i *Invitation) Path() string { return Path("enter") + "?token=" + i.token }
 
-var developersWay = Notice{Title: "The link in your terminal opens the console", Text: Text("%v prints one at each start. It signs you in once, as administrator.", Mono("coffer dev"))}
+var developersWay = Notice{Title: "The link in your terminal opens the console", Text: Text("%v prints a sign-in link each time it starts. The link works once, and signs you in as an administrator.", Mono("coffer dev"))}
 
 func invitationPage() Page {
 	return Page{Path: "/enter", Title: "Sign in", Public: true, Serve: accept}
@@ -51,7 +51,7 @@ func accept(v *Visit) (api.Responder, error) {
 	case len(v.roles) == len(v.rolesInForce()):
 		return Redirect(Prefix), nil
 	default:
-		return v.Done(Path("sign-in"), "<b>This link was used, or is from an earlier start.</b>"), nil
+		return v.Done(Path("sign-in"), "<b>This link was used already, or is from an earlier start.</b> For a new link, restart coffer dev."), nil
 	}
 	done, err := v.signInDeveloper()
 	if err != nil {

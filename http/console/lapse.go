@@ -11,9 +11,9 @@ import (
 const approveOpens = "Approve…"
 
 var lapseWords = map[approval.Lapse]HTML{
-	approval.AskerSuspended:     "The person who has asked is suspended, so this cannot be approved",
-	approval.AskerWithoutRole:   "The person who has asked has lost the role, so this cannot be approved",
-	approval.AskerWithoutFactor: "The person who has asked no longer has the second factor of that sign-in, so this cannot be approved",
+	approval.AskerSuspended:     "The requester is suspended, so this request cannot be approved",
+	approval.AskerWithoutRole:   "The requester no longer has the required role, so this request cannot be approved",
+	approval.AskerWithoutFactor: "The requester no longer has the second factor that they signed in with, so this request cannot be approved",
 }
 
 // Lapsed removes the approve action from a Card if its approval request has lapsed, and gives the reason as the first warning.

@@ -20,7 +20,7 @@ func (v *Visit) signInFirst() api.Responder {
 	if err == nil && strings.HasPrefix(from.Path, v.console.root+"/") && !strings.HasSuffix(from.Path, actPath) {
 		back.Set("next", from.RequestURI())
 	}
-	return v.Done(WithQuery(v.path("sign-in"), back), "<b>Nothing was done.</b> Your sign-in had ended. Sign in, and send the form again.")
+	return v.Done(WithQuery(v.path("sign-in"), back), "<b>Nothing was done.</b> Your session had ended. Sign in, and submit the form again.")
 }
 
 // factorFirst responds to a request whose session lacks a second factor with a redirect to the second-factor page. After a
@@ -29,5 +29,5 @@ func (v *Visit) factorFirst() api.Responder {
 	if v.Request.Method != http.MethodPost {
 		return Redirect(v.path("second-factor"))
 	}
-	return v.Done(v.path("second-factor"), "<b>Nothing was done.</b> It takes a second factor.")
+	return v.Done(v.path("second-factor"), "<b>Nothing was done.</b> This action needs a sign-in with a second factor.")
 }

@@ -68,33 +68,33 @@ func Side(debit bool) string {
 
 var whyUnmatched = map[string]string{
 	payment.Screening:     string(waitsForScreening),
-	payment.NoCheckout:    "No deposit has its reference",
-	payment.PaidBefore:    "Other money has paid its deposit before",
+	payment.NoCheckout:    "No expected deposit has this line’s reference",
+	payment.PaidBefore:    "The deposit that this line refers to was already paid by another payment",
 	payment.OtherAmount:   "The amount is not the expected one",
 	payment.OtherCurrency: "The currency is not the expected one",
 	payment.WalletClosed:  "The wallet or account has been closed",
-	payment.OtherFacts:    "The bank’s id came before, with other facts",
+	payment.OtherFacts:    "An earlier line had the same bank id, but different details",
 	payment.RefundFailed:  "A refund did not reach the card",
-	payment.Attached:      "Its payout had ended before, so nothing was posted",
-	payment.NoPayout:      "It names no payout",
-	payment.OtherState:    "Its payout has ended in another way",
-	payment.NoReturn:      "It names a payout, but the bank does not call it a return",
-	payment.NoAccount:     "It names no account of ours, or several",
-	payment.NoPartner:     "No partner has its reference",
-	payment.NoMatch:       "It names no payout, transaction or account that fits",
-	payment.Conflicting:   "It names two transactions, or a transaction and another account",
-	payment.PayoutLost:    "It names a payout that a restore has lost. The ledger’s program has to order that again",
-	payment.ReturnSent:    "Its payer has this money again",
-	payment.ReturnFailed:  "Its return to the payer was stopped, or the bank has refused or returned that",
+	payment.Attached:      "The payout for this line was already finished, so nothing was posted",
+	payment.NoPayout:      "This line does not refer to any payout",
+	payment.OtherState:    "This line contradicts the status of its payout, which may have been returned already, for example",
+	payment.NoReturn:      "This credit refers to a payout, but the bank has not marked it as a return",
+	payment.NoAccount:     "This line does not identify exactly one account to credit",
+	payment.NoPartner:     "No partner has this line’s reference",
+	payment.NoMatch:       "This line matches no payout, transaction or account",
+	payment.Conflicting:   "This line refers to two transactions, or to a transaction and an unrelated account",
+	payment.PayoutLost:    "This line refers to a payout that was lost when a backup was restored. Your application must create that payout again",
+	payment.ReturnSent:    "This money was already returned to the payer",
+	payment.ReturnFailed:  "The return of this money to the payer failed: the return was stopped, or the bank rejected it or sent it back",
 
-	payment.Doubtful:   "This may be a second mention of money that is booked already. If it is the same money, dismiss the line: anything else counts it twice",
-	payment.Recalled:   "The bank has taken this money back by a debit that waits too. Dismiss both",
-	payment.BatchTotal: "This is the sum of a batch, whose parts may come in another file. Import that first: they could count a second time",
+	payment.Doubtful:   "This line may be a duplicate of money that is booked already. If it is the same money, dismiss the line: any other action counts the money twice",
+	payment.Recalled:   "The bank has taken this money back with a debit that is also unmatched. Dismiss both lines",
+	payment.BatchTotal: "This line is the total of a batch, whose individual payments may arrive in another bank file. Import that file first, or the money could be counted twice",
 
-	payment.ACHReturn:     "It credits ACH returns that no file has brought yet, or it fits several. Import the bank’s file of returns: that gives the money back",
-	payment.Unplanned:     "It would have booked something else than two people have approved with its file",
-	payment.SeveralPayees: "It has several references. Give each customer their share, or return it",
-	bankimport.Withdrawn:  "The bank has withdrawn an entry that an earlier file had as booked, and this is its opposite. Check it at the bank, then undo what that entry has booked",
+	payment.ACHReturn:     "This credit is for ACH returns that are not imported yet, or it matches several returns. Import the bank’s returns file, which refunds the payouts",
+	payment.Unplanned:     "This line was not booked, because the booking would have differed from what was approved for the import of its file",
+	payment.SeveralPayees: "This line has the references of several customers. Give each customer their share, or return the money to the payer",
+	bankimport.Withdrawn:  "The bank has withdrawn an entry that an earlier statement showed as booked, and this line offsets that entry. Confirm this with the bank, then reverse the original booking",
 }
 
 // WhyItWaits words the reason for which a line fits no payment.
@@ -129,23 +129,23 @@ func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 	c.Facts = append(c.Facts, v.statedFacts(u)...)
 	c.Facts = append(c.Facts, F("Rail", Words(u.Rail)), F("External id", Mono(u.External)), F("Reference", u.Reference))
 	if p, ofLedger := payment.LedgerPayout(v.View, u.Payment); ofLedger {
-		c.Facts = append(c.Facts, F("Payout that it names", Link(PayoutPath(&p), p.Out.Reference)))
+		c.Facts = append(c.Facts, F("Related payout", Link(PayoutPath(&p), p.Out.Reference)))
 	} else if p, ok := payment.Get(v.View, u.Tenant, u.Payment); ok && p.Owner != "" {
-		c.Facts = append(c.Facts, F("Possible match", Text("%v that %v asked for %v", Sum(p.Amount, p.Currency), v.Person(p.Tenant, p.Owner), v.When(p.CreatedAt))))
+		c.Facts = append(c.Facts, F("Possible match", Text("%v, requested by %v %v", Sum(p.Amount, p.Currency), v.Person(p.Tenant, p.Owner), v.When(p.CreatedAt))))
 	} else if ok {
 		c.Facts = append(c.Facts, F("Belongs to", Text("%v<br>%v", Sum(p.Amount, p.Currency), Mono(p.ID))), F("The bank’s reason", v.People.Text(p.Reason)))
 	}
 	why := Plain(cmp.Or(v.WhyReversalWaits(&u), WhyItWaits(u.Reason)))
 	if v.MayBePosted(&u) {
-		why = "This may be a second mention of money that is booked already. If a transaction without a line has it, match the two. If another line has it, dismiss this one"
+		why = "This line may be a duplicate of money that is booked already. If an unmatched transaction records this money, match the two. If another statement line records it, dismiss this line"
 	}
 	if u.TakenBack > 0 {
-		why = Text("The bank has taken %v of it back, and that is booked. Book as much where the recall has gone. Any rest can then be returned", Sum(u.TakenBack, u.Currency))
+		why = Text("The bank has recalled %v of this credit, and the recall is booked. Book the same amount of this line to the account that was charged for the recall. You can then return any remainder to the payer", Sum(u.TakenBack, u.Currency))
 	}
 	c.Unusual = append(c.Unusual, why)
 	c.Facts = append(c.Facts, v.RecallFacts(&u)...)
 	if u.Rail == payment.Bank && u.Waits() && u.ReturnWasSent(v.View) {
-		c.Unusual = append(c.Unusual, "Its return went to the bank before a restore. Return it again: that books it, and sends nothing")
+		c.Unusual = append(c.Unusual, "The return of this money was sent to the bank before a backup was restored. Return the line again: this records the return, and sends no second payment")
 	}
 }
 
@@ -162,7 +162,7 @@ func (v *Visit) CheckLine(platform string, typed Line, c *Card) {
 	c.Facts = append(c.Facts, F("Bank’s id", typed.External))
 	u, stated := payment.FindUnmatched(v.View, platform, payment.Bank, typed.External)
 	if !stated {
-		c.Unusual = append(c.Unusual, "No imported statement shows this. Find it at the bank before you agree")
+		c.Unusual = append(c.Unusual, "No imported statement shows this payment. Confirm it with the bank before you approve")
 		return
 	}
 	c.Facts = append(c.Facts, v.statedFacts(u)...)
@@ -171,6 +171,6 @@ func (v *Visit) CheckLine(platform string, typed Line, c *Card) {
 }
 
 // NoPayoutField lets staff book a line that payment.Unmatched.CheckNotPayout would refuse.
-var NoPayoutField = Field{Name: "noPayout", Label: "If the account has a payout of about as much", Flag: true, Choices: []Choice{
+var NoPayoutField = Field{Name: "noPayout", Label: "If the account has a payout of a similar amount", Flag: true, Choices: []Choice{
 	{Value: "false", Label: "Book nothing"}, {Value: "true", Label: "Book it, because the line is not that payout"},
 }}

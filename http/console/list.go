@@ -98,7 +98,7 @@ func (l List[T]) Show(v *Visit) (Content, error) {
 		return Content{Redirect: WithQuery(home+listPath, query)}, nil
 	}
 	if wrongOf(fields) != "" {
-		return Content{Headline: "The filter cannot be read", Blocks: []Block{v.Filter(fields...)}}, nil
+		return Content{Headline: "The filter is not valid", Blocks: []Block{v.Filter(fields...)}}, nil
 	}
 	var rows []T
 	var older string
@@ -118,7 +118,7 @@ func (l List[T]) Show(v *Visit) (Content, error) {
 	export := Link(WithQuery(home+exportPath, query), "Export as CSV")
 	if older != "" {
 		if older = v.With(l.Cursor, older); len(rows) < PageRows {
-			export += " " + Quiet(Text("A page looks at %v records, and an export at %v. “Older” goes on.", Number(MaxExamined), Number(maxExportExamined)))
+			export += " " + Quiet(Text("One page searches up to %v records, and an export up to %v. Choose “Older” to search further back.", Number(MaxExamined), Number(maxExportExamined)))
 		}
 	}
 	content := l.Page(&s, rows, older)
@@ -181,7 +181,7 @@ func (v *Visit) apiField() (f Field, home string) {
 	f = Field{Name: "api", Label: "API", Value: cmp.Or(v.Param("api"), usual)}
 	f.Choices = slices.DeleteFunc(slices.Clone(apis), func(api Choice) bool { return homes[api.Value] == "" })
 	if homes[f.Value] == "" {
-		f.Wrong = "API must be one that this list offers."
+		f.Wrong = "API must be one of the listed options."
 	}
 	return f, cmp.Or(homes[f.Value], v.console.root)
 }

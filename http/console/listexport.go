@@ -41,7 +41,7 @@ func (l List[T]) download(v *Visit) api.Responder {
 		return Redirect(home + exportPath + "?" + v.Request.URL.Query().Encode())
 	}
 	if wrong := wrongOf(fields); wrong != "" {
-		return v.Answer(http.StatusBadRequest, Content{Headline: "The filter cannot be read", Lead: Plain(wrong)})
+		return v.Answer(http.StatusBadRequest, Content{Headline: "The filter is not valid", Lead: Plain(wrong)})
 	}
 	return api.Flow{
 		Media: "text/csv; charset=utf-8", Name: "transactions-" + v.Call.Time().In(v.zone).Format(time.DateOnly) + ".csv",

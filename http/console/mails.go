@@ -23,24 +23,24 @@ func (v *Visit) mailSummary() Section {
 
 func (v *Visit) mailState() HTML {
 	count := outbox.MailsWaiting(v.View)
-	waiting := Link(Path("mails")+"?which=waiting", Count(count, "mail waits", "mails wait"))
+	waiting := Link(Path("mails")+"?which=waiting", Count(count, "mail is queued", "mails are queued"))
 	switch {
 	case v.console.Rehearsal:
-		return Text("%v this node is a rehearsal. %v.", Look("Mail is off:"), waiting)
+		return Text("%v this node runs a test restore. %v.", Look("Mail is off:"), waiting)
 	case v.console.NoMail:
 		return Text("%v SMTP_HOST is not set. %v.", Look("Mail is off:"), waiting)
 	case !v.console.Production:
-		return "Open a mail to read it. Without SMTP_HOST, none leaves this node."
+		return "Open a mail to read it. Mails are sent only if SMTP_HOST is set."
 	case count > 0:
-		return Text("%v for the mail server. After %v days a mail is given up.", waiting, outbox.MailLife/store.Day)
+		return Text("%v for the mail server. A mail that is still unsent after %v days is dropped.", waiting, outbox.MailLife/store.Day)
 	}
-	return "No mail waits for the mail server."
+	return "No mail is queued for the mail server."
 }
 
 func showMails(v *Visit) (Content, error) {
-	which := v.Choose("which", "Mails", Choice{"all", "All, the newest first"}, Choice{"waiting", "The next " + Number(PageRows) + " that wait"})
+	which := v.Choose("which", "Mails", Choice{"all", "All, newest first"}, Choice{"waiting", "The next " + Number(PageRows) + " in the queue"})
 	total := outbox.Mails(v.View)
-	page := Content{Headline: Count(total, "mail was", "mails were") + " written", Lead: v.mailState(), Blocks: []Block{v.Filter(which)}}
+	page := Content{Headline: Count(total, "mail was", "mails were") + " created", Lead: v.mailState(), Blocks: []Block{v.Filter(which)}}
 	if which.Value == "waiting" {
 		page.Blocks = append(page.Blocks, v.waitingMails())
 		return page, nil
@@ -54,7 +54,7 @@ func showMails(v *Visit) (Content, error) {
 }
 
 func (v *Visit) mailsBefore(before, most uint64) Table {
-	table := Table{Columns: []Column{State("Time"), Main("Subject"), Free("To")}, Empty: "No mail was written."}
+	table := Table{Columns: []Column{State("Time"), Main("Subject"), Free("To")}, Empty: "No mail has been created."}
 	first := before - min(before, most)
 	for number := before; number > first; number-- {
 		v.addMail(&table, number-1)
@@ -67,7 +67,7 @@ func (v *Visit) mailsBefore(before, most uint64) Table {
 
 func (v *Visit) waitingMails() Table {
 	due, _ := store.Collect(outbox.MailsDue(v.View), PageRows)
-	table := Table{Columns: []Column{State("Time"), Main("Subject"), Free("To"), Free("Due"), Numeric("Put off")}, Empty: "No mail waits."}
+	table := Table{Columns: []Column{State("Time"), Main("Subject"), Free("To"), Free("Due"), Numeric("Postponed")}, Empty: "No mail is queued."}
 	for _, w := range due {
 		v.addMail(&table, w.Number, v.Time(w.Due), Count(w.Attempts, "time", "times"))
 	}
@@ -96,14 +96,14 @@ func showMail(v *Visit) (Content, error) {
 	office := mail.Office{Personal: v.console.Personal, Link: v.console.Link}
 	m, ok, err := office.Written(v.Call, v.View, number)
 	if !ok {
-		return Content{Headline: "This mail has no text any more", Lead: "Whom it is for has left, or has read all that it is about."}, err
+		return Content{Headline: "The text of this mail is no longer available", Lead: "The recipient’s account was deleted, or the recipient has already read everything that the mail was about."}, err
 	}
 	page := Content{
-		Headline: m.Subject, Lead: Text("To %v, %v. Shown in development only.", m.To, v.When(m.At)),
+		Headline: m.Subject, Lead: Text("To %v, %v. Shown in development mode only.", m.To, v.When(m.At)),
 		Blocks: []Block{Code{Label: "Text", Text: m.Text}},
 	}
 	if m.Link != "" {
-		page.Blocks = append(page.Blocks, Paragraph(Link(m.Link, "Open its link")))
+		page.Blocks = append(page.Blocks, Paragraph(Link(m.Link, "Open the link in this mail")))
 	}
 	return page, err
 }

@@ -125,7 +125,7 @@ func (c *Console) withNode(pages ...Page) []Page {
 // FromConsole is where an operator asks from who has signed in here.
 const FromConsole = staff.FromConsole
 
-var recordedReason = Field{Name: "reason", Label: "Reason", Hint: "It goes into the audit log, with your name."}
+var recordedReason = Field{Name: "reason", Label: "Reason", Hint: "The reason is recorded in the audit log, with your name."}
 
 // requester is the reader as an operator. They are no fsm.Actor.Person, so they never count
 // for dual control: an account here would be a second identity of one person.

@@ -17,13 +17,13 @@ type Offsite struct {
 func (v *Visit) offsite(o Offsite) Block {
 	switch {
 	case o.Location == "":
-		return Paragraph(Text("This node has no offsite store: %v gives it one.", Mono("--offsite")))
+		return Paragraph(Text("This node has no offsite store for continuous backups. To add one, start the node with %v.", Mono("--offsite")))
 	case !o.Leads:
-		return Paragraph(Text("Offsite store: %v. The leader's console shows how far it is.", Mono(o.Location)))
+		return Paragraph(Text("Offsite store: %v. To see how up to date it is, open the console on the leader node.", Mono(o.Location)))
 	}
 	lag := o.Lag.Round(100 * time.Millisecond).String()
 	if o.Proven == 0 {
-		return Paragraph(Text("Offsite store: %v, %v behind. No restore from it is proven yet.", Mono(o.Location), lag))
+		return Paragraph(Text("Offsite store: %v, %v behind. No backup in it has been restore-tested yet.", Mono(o.Location), lag))
 	}
-	return Paragraph(Text("Offsite store: %v, %v behind. Last proven restore: %v.", Mono(o.Location), lag, v.When(o.Proven)))
+	return Paragraph(Text("Offsite store: %v, %v behind. Last successful restore test: %v.", Mono(o.Location), lag, v.When(o.Proven)))
 }

@@ -20,19 +20,19 @@ func (c *Console) overviewPages() []Page {
 func showOverview(v *Visit) (Content, error) {
 	content := Content{Headline: "Nothing waits for you", Live: 5 * time.Second}
 	if !v.console.Production {
-		content = Content{Headline: "Your node is running", Lead: "This is development: no money is real.", Live: 2 * time.Second}
+		content = Content{Headline: "Your node is running", Lead: "This node is in development mode: no money is real.", Live: 2 * time.Second}
 	}
 	content.Blocks = overviewBlocks(v)
 	_, warns := content.Blocks[0].(Notice)
 	if warns {
-		content.Headline = "Something needs a look"
+		content.Headline = "Something needs attention"
 	}
 	var pages HTML
 	for _, group := range v.menu {
 		for _, item := range group.Items {
 			mayWait := item.Count > 0 || item.AtLeast && !warns
 			if item.Path == Path("waiting") && mayWait {
-				content.Headline, content.Lead = decisionsWaiting(item), Link(item.Path, "See what waits, with the facts to decide")
+				content.Headline, content.Lead = decisionsWaiting(item), Link(item.Path, "Review the pending items")
 			}
 			if !item.Current {
 				pages += Text("<li>%v</li>", Link(item.Path, item.Title))
@@ -79,7 +79,7 @@ func decisionsWaiting(queue menuItem) string {
 	case !queue.AtLeast:
 		return words
 	case queue.Count == 0:
-		return "The queue is too long to count your decisions here"
+		return "There are too many pending items to count yours here"
 	}
 	return "At least " + words
 }

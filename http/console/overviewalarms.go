@@ -53,7 +53,7 @@ func chainNotices(v *Visit) []Block {
 	if !scanned || scan.OK {
 		return nil
 	}
-	advice := Text("Have %v run on every node.", Mono("coffer verify"))
+	advice := Text("The ledger history failed its integrity check. Ask an operator to check each node: stop the node, then run %v.", Mono("coffer verify"))
 	return []Block{Notice{Tone: Failed, Title: "The chain is broken at entry " + Number(scan.BrokenAt), Text: advice}}
 }
 

@@ -129,7 +129,7 @@ var sameOrigin = http.NewCrossOriginProtection()
 func (p *Page) do(v *Visit) (api.Responder, error) {
 	if sameOrigin.Check(v.Request) != nil {
 		return v.Answer(http.StatusForbidden, Content{
-			Headline: "Nothing was done", Lead: "Another site has sent this form. Open the console yourself and try there.",
+			Headline: "Nothing was done", Lead: "This form was submitted from another website, so it was rejected. Open the console directly and try again.",
 		}), v.Read(func() error { return nil })
 	}
 	if err := v.Request.ParseForm(); err != nil {

@@ -13,17 +13,17 @@ func passwordPage() Page {
 
 func passwordForm(above ...Block) Content {
 	return Content{
-		Door: true, Headline: "Get a link for a new password", Lead: Text("If no mail reaches you, an operator makes the link with %v.", Mono("coffer user reset-password")),
+		Door: true, Headline: "Get a link for a new password", Lead: Text("If no mail reaches you, ask an operator to create the link with %v.", Mono("coffer user reset-password EMAIL")),
 		Blocks: append(above, Form{Path: Path("password"), Button: "Mail the link", Fields: []Field{{Name: "email", Label: "E-mail", Type: "email", Complete: "username"}}}),
 	}
 }
 
 func mailReset(v *Visit) (api.Responder, error) {
 	if v.console.Rehearsal && v.console.Production {
-		return v.Answer(http.StatusConflict, passwordForm(Notice{Tone: LookAt, Title: "Not mailed: this node is a rehearsal"})), nil
+		return v.Answer(http.StatusConflict, passwordForm(Notice{Tone: LookAt, Title: "No mail was sent, because this node runs a test restore"})), nil
 	}
 	if v.console.NoMail {
-		return v.Answer(http.StatusConflict, passwordForm(Notice{Tone: LookAt, Title: "Not mailed: this appliance has no mail server"})), nil
+		return v.Answer(http.StatusConflict, passwordForm(Notice{Tone: LookAt, Title: "No mail was sent, because this installation has no mail server"})), nil
 	}
 	if err := v.Send(Post("/api/auth/password/reset/request", map[string]any{"email": v.Request.PostFormValue("email")}), nil); err != nil {
 		return v.Answer(refusalOf(err).Answer.Status, passwordForm(v.Explain(err))), nil

@@ -20,5 +20,5 @@ func AddressFields(member string) []Field {
 // CheckLeftOut adds a warning to the Card of a payout if an export has left the payout out of its bank file, with the cause.
 func (v *Visit) CheckLeftOut(platform string, payout store.ID, c *Card) {
 	cause, left := payment.CauseOfOmission(v.View, platform, payout)
-	c.Check(left, Text("The export has left it out, because it %v", cause), "")
+	c.Check(left, Text("This payout was left out of the payout file, because it %v", cause), "")
 }

@@ -33,10 +33,10 @@ func preferencesPage() Page {
 	return Page{Path: "/preferences", Title: "Preferences", Public: true, Show: show, Do: prefer}
 }
 
-var themes = []Choice{{"", "As the system has it"}, {"light", "Light"}, {"dark", "Dark"}}
+var themes = []Choice{{"", "System default"}, {"light", "Light"}, {"dark", "Dark"}}
 
 func (v *Visit) preferencesForm(p preferences, wrong string) Content {
-	return Content{Headline: "Times are shown in " + v.zoneName(), Lead: "This browser keeps what you choose here.", Blocks: []Block{
+	return Content{Headline: "Times are shown in " + v.zoneName(), Lead: "These preferences are saved in this browser only.", Blocks: []Block{
 		Form{Path: v.path("preferences"), Button: "Save", Fields: []Field{
 			{Name: "zone", Label: "Time zone", Value: p.Zone, Hint: "Such as Asia/Almaty, America/Bogota or UTC.", Wrong: wrong},
 			{Name: "theme", Label: "Colours", Value: p.Theme, Choices: themes},
@@ -50,7 +50,7 @@ func prefer(v *Visit) (api.Responder, error) {
 		p.Theme = ""
 	}
 	if _, err := time.LoadLocation(p.Zone); err != nil || p.Zone == "Local" {
-		return v.Answer(http.StatusBadRequest, v.preferencesForm(p, "There is no such zone.")), nil
+		return v.Answer(http.StatusBadRequest, v.preferencesForm(p, "This time zone is not known.")), nil
 	}
 	return ResponderFunc(func(w http.ResponseWriter) error {
 		v.keep(w, preferencesCookie, p, preferencesLife)

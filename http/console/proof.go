@@ -63,8 +63,8 @@ func (v *Visit) proofSection(f *ledger.Fact, p inclusion) Section {
 	}
 	return Section{Title: "Proof", Note: Link(entryPath(f)+"/proof", "Download proof"), Blocks: []Block{
 		links,
-		Paragraph(Text("Each hash covers the one above it: a changed or missing entry breaks all later ones. "+
-			"A path of %v leads from this entry to the root of the tree of %v, by RFC 6962: %v",
+		Paragraph(Text("Each entry’s hash includes the previous hash, so a changed or missing entry breaks all later ones. "+
+			"An inclusion proof (RFC 6962) of %v links this entry to the root of the Merkle tree of %v: %v",
 			Count(len(p.Path), "hash", "hashes"), Count(p.Size, "entry", "entries"), Mono(p.Root))),
 	}}
 }

@@ -129,7 +129,7 @@ func (q QueueOf[T]) value(v *Visit, row T) (value Value) {
 // head is Head, or a plain title where that needs an archive file which cannot be read.
 func (q QueueOf[T]) head(v *Visit, row T) (c Card) {
 	if TryArchive(func() { c = q.Head(v, row) }) != nil {
-		c = Card{Title: Text("Matter %v", q.Matter(v, row).ID)}
+		c = Card{Title: Text("Item %v", q.Matter(v, row).ID)}
 	}
 	return c
 }
@@ -210,8 +210,8 @@ func (it *item) card(recorded bool) Card {
 	c := it.head()
 	c.ID, c.API = string(it.ID), it.api
 	if it.Audited != nil && !recorded {
-		if c.Note = "Only who decides sees its personal data."; it.decidable() {
-			c.Note = Text("%v. Your look goes into the audit log.", Link(it.path(), "Show the facts"))
+		if c.Note = "Only staff who can decide this item can see its personal data."; it.decidable() {
+			c.Note = Text("%v. Viewing them is recorded in the audit log.", Link(it.path(), "Show the details"))
 		}
 		c.AtStake(Stake{Reader: it.Own})
 		return c

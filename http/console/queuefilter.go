@@ -41,7 +41,7 @@ func labelField(v *Visit, name, title string, labels []string) Field {
 		f.Choices = append(f.Choices, Choice{valueOfLabel(label), label})
 	}
 	if !slices.ContainsFunc(f.Choices, func(c Choice) bool { return c.Value == f.Value }) {
-		f.Wrong = title + " must be one that this list offers."
+		f.Wrong = title + " must be one of the listed options."
 	}
 	return f
 }

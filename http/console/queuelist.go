@@ -76,9 +76,9 @@ func (l *queueList) empty() bool { return l.whole() && len(l.items) == 0 }
 
 // table renders the items, with links to the list's first and next pages.
 func (l *queueList) table(v *Visit) []Block {
-	table := Table{Columns: []Column{Main("What"), State("API"), State("Since"), Amounts("Amount")}, Empty: "There is nothing newer."}
+	table := Table{Columns: []Column{Main("What"), State("API"), State("Since"), Amounts("Amount")}, Empty: "There are no newer items."}
 	if l.cut {
-		table.Empty = "There is none among the " + Number(maxQueueRows) + " records that this page has looked at."
+		table.Empty = "No item matches among the " + Number(maxQueueRows) + " records that this page searched. Choose “Newer” to continue."
 	}
 	for _, it := range l.items {
 		head := it.head()

@@ -30,7 +30,7 @@ func alarmQueue() Queue {
 			return Matter{ID: store.ID(a.Kind + "-" + strings.ReplaceAll(a.Node, "/", "~")), Since: cmp.Or(a.Raised, store.TimeOf(v.Call.Time()))}
 		},
 		Head: func(v *Visit, a fsm.Alarm) Card {
-			c := Card{Title: Text("Alarm: %v", Words(a.Kind)), Asked: "It stands until its cause is gone."}
+			c := Card{Title: Text("Alarm: %v", Words(a.Kind)), Asked: "The alarm stays raised until its cause is fixed."}
 			if a.Raised != 0 {
 				c.Asked = Text("Raised %v.", v.When(a.Raised))
 			}
@@ -61,7 +61,7 @@ func dangerQueue() Queue {
 			return Matter{ID: w.ID, Since: w.CreatedAt, Others: true}
 		},
 		Head: func(v *Visit, w approval.Wish) Card {
-			return Card{Title: Text("Dangerous act of %v: %v", w.From, modules.WordsOf(w.Act.Command).ForInput(w.Act.Payload).RequestTitle), Asked: Text("Asked for %v. A second operator decides, at a node.", v.When(w.CreatedAt))}
+			return Card{Title: Text("Dangerous action requested by %v: %v", w.From, modules.WordsOf(w.Act.Command).ForInput(w.Act.Payload).RequestTitle), Asked: Text("Requested %v. A second operator must approve or reject it on a node’s command line.", v.When(w.CreatedAt))}
 		},
 		Fill: func(v *Visit, w approval.Wish, c *Card) {
 			c.Facts = Facts{F("Command", Mono(w.Act.Command)), F("To review", Mono("coffer approval show "+w.ID)), F("To approve", Mono("coffer approval approve "+w.ID))}

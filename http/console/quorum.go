@@ -46,19 +46,19 @@ func (h Health) quorum() (healthy, spare int) {
 // verdict says the worst that is true of the cluster, and what one more failure would mean.
 func (h Health) verdict(alarms []fsm.Alarm) (headline string, outlook HTML) {
 	healthy, spare := h.quorum()
-	outlook = "No voter can be spared: if one fails now, payments stop until it is back."
+	outlook = "If one voting node fails now, the cluster loses its majority, and payments stop until that node is back."
 	if spare > 0 {
-		outlook = Text("If %v, payments go on after a few seconds.", Count(spare, "node fails", "nodes fail"))
+		outlook = Text("If %v, payments continue after a few seconds.", Count(spare, "node fails", "nodes fail"))
 	}
 	switch all := len(h.Members); {
 	case h.Leader == "":
-		return "This node reaches no leader", "It accepts no payment until most voters reach each other. Nothing that was confirmed is lost."
+		return "This node cannot reach a leader", "The node accepts no payments until a majority of the voting nodes can reach each other. Nothing that was confirmed is lost."
 	case len(alarms) > 0 && !slices.ContainsFunc(alarms, func(a fsm.Alarm) bool { return a.Kind != fsm.OffsiteBehind && a.Kind != fsm.OffsiteDamaged }):
-		return Count(len(alarms), "alarm is raised", "alarms are raised"), "The offsite store needs attention. Payments go on, unless the nodes are told to wait for it."
+		return Count(len(alarms), "alarm is raised", "alarms are raised"), "The offsite store needs attention. Payments continue, unless the nodes are configured to wait for the offsite store."
 	case fsm.StopWrites(alarms):
 		return Count(len(alarms), "alarm is raised", "alarms are raised"), "No payment is accepted while a disk is full, a node has diverged, or another site has taken over."
 	case len(alarms) > 0:
-		return Count(len(alarms), "alarm is raised", "alarms are raised"), "No alarm has frozen writes."
+		return Count(len(alarms), "alarm is raised", "alarms are raised"), "None of the alarms blocks writes, so payments continue."
 	case all == 0:
 		return "This node has just started", ""
 	case healthy < all:
@@ -66,7 +66,7 @@ func (h Health) verdict(alarms []fsm.Alarm) (headline string, outlook HTML) {
 	case len(h.Reasons) > 0:
 		return "This node is not ready", ""
 	case all == 1:
-		return "The only node is healthy", "If it fails, payments stop until it is back. No alarm is raised."
+		return "The only node is healthy", "If this node fails, payments stop until it is back. No alarm is raised."
 	}
 	return fmt.Sprintf("All %d nodes are healthy", healthy), outlook + " No alarm is raised."
 }

@@ -17,13 +17,13 @@ func (v *Visit) WhyReversalWaits(u *payment.Unmatched) string {
 	fitsNothing := slices.Contains([]string{payment.NoPayout, payment.NoPartner, payment.NoMatch}, u.Reason)
 	switch {
 	case !l.Reversal && fitsNothing && len(u.Withheld(v.View)) > 0:
-		return "It may be a recall: it has the pay-in reference and about the amount of an earlier credit. That money is withheld until this line is cleared"
+		return "This debit may be a recall: it has the deposit reference and about the amount of an earlier credit. That money is withheld until this line is resolved"
 	case !l.Reversal || !fitsNothing:
 		return ""
 	case u.Debit:
-		return "It is a recall: the bank has taken a credit back"
+		return "This debit is a recall: the bank has taken back an earlier credit"
 	}
-	return "The bank has undone a debit. It names no payout"
+	return "The bank has reversed a debit, but this line does not refer to any payout"
 }
 
 // RecallFacts returns the details that show who received the credit that an unmatched line recalls, and how much each of them
@@ -64,5 +64,5 @@ func (v *Visit) CheckRecallBearer(u *payment.Unmatched, c *Card, bearers ...stor
 			return bearer == a.ID || bearer == a.Owner || bearer == store.ID(a.Tenant)
 		})
 	})
-	c.Check(len(portions) > 0 && len(bearers) > 0 && !hasGotIt, "The recall points to somebody else, who would keep the credit", "")
+	c.Check(len(portions) > 0 && len(bearers) > 0 && !hasGotIt, "The recalled credit appears to have gone to somebody else, who would keep the money if you approve this", "")
 }

@@ -36,7 +36,7 @@ func showRecord(v *Visit) (Content, error) {
 	}
 	form := v.Filter(fields...)
 	if wrongOf(fields) != "" {
-		return Content{Headline: "The filter cannot be read", Blocks: []Block{form}}, nil
+		return Content{Headline: "The filter is not valid", Blocks: []Block{form}}, nil
 	}
 	page := recordReader(v).Read(filter, v.Param("below"), PageRows)
 	// Everything that the query asks for is in an unreadable archive file, so there is no partial page to show.
@@ -44,14 +44,14 @@ func showRecord(v *Visit) (Content, error) {
 		return Content{}, page.Unreadable
 	}
 	table := recordTable(v, page.Lines)
-	headline := Count(len(page.Lines), "act", "acts") + sourceWords[filter.Source]
+	headline := Count(len(page.Lines), "action", "actions") + sourceWords[filter.Source]
 	if filter.Words != "" {
 		headline += " with “" + filter.Words + "”"
 	}
 	if page.Next != "" {
 		headline += " in this part of the log"
 		table.Older = v.With("below", page.Next)
-		table.Empty = "Nothing is found in this part. “Older” searches on."
+		table.Empty = "Nothing matches in this part of the audit log. Choose “Older” to search further back."
 	}
 	query := url.Values{}
 	for _, f := range fields {
@@ -61,10 +61,10 @@ func showRecord(v *Visit) (Content, error) {
 	}
 	export := Paragraph(Link(WithQuery(v.console.root+recordExportPath, query), "Export as CSV"))
 	blocks := append([]Block{form, export}, table.UpToArchive(page.Unreadable)...)
-	return Content{Headline: headline, Lead: "Who did what and why, newest first, with the roles that they held then.", Blocks: blocks}, nil
+	return Content{Headline: headline, Lead: "Who did what and why, newest first, with the roles that they had at the time.", Blocks: blocks}, nil
 }
 
-var sourceWords = map[string]string{auditlog.Staff: " of staff", auditlog.Operators: " of operators", auditlog.Provider: " of the identity provider"}
+var sourceWords = map[string]string{auditlog.Staff: " by staff", auditlog.Operators: " by operators", auditlog.Provider: " by the identity provider"}
 
 // recordFilter parses the audit log's filter from the query, and returns the fields of its form. It returns ErrNotFound if the
 // query names a source of which the reader may see nothing.
@@ -84,7 +84,7 @@ func recordFilter(v *Visit) (f auditlog.Filter, fields []Field, err error) {
 	first, from := v.DateField("from", "Date from")
 	last, to := v.DateField("to", "Date to")
 	if to != 0 && to < from {
-		last.Wrong = "Date to must not be before Date from."
+		last.Wrong = "“Date to” must not be before “Date from”."
 	}
 	var period Selection
 	period.within(from, to, v.zone)
@@ -105,14 +105,14 @@ func textField(v *Visit, name, label string) Field {
 // actField returns the filter field that offers the groups of actions. If the query names a single command instead of a group,
 // that command is added as a choice.
 func actField(v *Visit) Field {
-	f := textField(v, "act", "Act")
+	f := textField(v, "act", "Action")
 	f.Optional, f.Choices = false, []Choice{{Label: "All"}}
 	for _, g := range auditlog.Groups() {
 		f.Choices = append(f.Choices, Choice{g.Name, g.Label})
 	}
 	switch {
 	case !auditlog.IsAct(f.Value):
-		f.Wrong = "Act must be one that this list offers."
+		f.Wrong = "Action must be one of the listed options."
 	case !slices.ContainsFunc(f.Choices, func(c Choice) bool { return c.Value == f.Value }):
 		f.Choices = append(f.Choices, Choice{f.Value, f.Value})
 	}

@@ -25,7 +25,7 @@ func serveRecordExport(v *Visit) (answer api.Responder, err error) {
 			return err
 		}
 		if wrong := wrongOf(fields); wrong != "" {
-			answer = v.Answer(http.StatusBadRequest, Content{Headline: "The filter cannot be read", Lead: Plain(wrong)})
+			answer = v.Answer(http.StatusBadRequest, Content{Headline: "The filter is not valid", Lead: Plain(wrong)})
 			return nil
 		}
 		answer = api.Flow{

@@ -12,7 +12,7 @@ import (
 
 func recordTable(v *Visit, lines []auditlog.Line) Table {
 	offices := recordOfficesOf(v)
-	table := Table{Columns: []Column{Main("Act"), Free("Roles then"), State("When"), Numeric("Number")}, Empty: "Nothing is found."}
+	table := Table{Columns: []Column{Main("Action"), Free("Roles at the time"), State("When"), Numeric("Number")}, Empty: "No actions match this filter."}
 	for i := range lines {
 		l := &lines[i]
 		var number HTML

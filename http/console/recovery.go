@@ -20,7 +20,7 @@ func (r Recovery) Pages() []Page {
 		page: "new-password", route: r.Reset, then: "sign-in", done: "<b>Your password is changed.</b>",
 		headline: "Choose a new password", button: "Change the password", fields: []Field{
 			email,
-			{Name: r.Code, Label: "Code", Complete: "one-time-code", Hint: "The six digits of the mail"},
+			{Name: r.Code, Label: "Code", Complete: "one-time-code", Hint: "The six digits from the mail that you received"},
 			{Name: r.Password, Label: "New password", Type: "password", Complete: "new-password", Hint: r.Hint},
 		},
 	}

@@ -40,7 +40,7 @@ func cause(r *api.Refusal) string {
 	case field != "" && strings.HasPrefix(reason, "must "):
 		return "The " + field + " " + reason + "."
 	case status != "":
-		return "Its status is “" + Words(status) + "” now. Somebody may have decided it before you."
+		return "The status of this item is now “" + Words(status) + "”. Somebody else may have decided it before you."
 	}
 	return cmp.Or(r.Answer.Message, Words(strings.ReplaceAll(r.Answer.Code, "<field>", field)))
 }
@@ -97,8 +97,8 @@ func (v *Visit) whyNot(r *api.Refusal) Content {
 	case r.Problem.Kind == fsm.NotFound:
 		return Content{Headline: "There is no such page", Lead: Text("Check the address, or start at the %v.", Link(v.console.root, "overview"))}
 	case r.Problem.Code == api.CodeUnavailable && v.Request.Method == http.MethodGet && v.console.main() && !v.onlyBranches():
-		return Content{Headline: "No payment is accepted here at the moment", Live: 5 * time.Second, Blocks: []Block{Notice{
-			Tone: Failed, Title: "This node reaches no leader", Text: Text("Nothing is lost. %v", Link(Path("cluster"), "See the cluster")),
+		return Content{Headline: "This node cannot accept payments at the moment", Live: 5 * time.Second, Blocks: []Block{Notice{
+			Tone: Failed, Title: "This node cannot reach a leader", Text: Text("Nothing that was confirmed is lost. %v", Link(Path("cluster"), "See the cluster")),
 		}}}
 	}
 	return Content{Headline: "This page cannot be shown", Blocks: []Block{v.Explain(r)}}
@@ -127,10 +127,10 @@ func (v *Visit) withAuditor(roles []string) []string {
 func (v *Visit) anotherRole(roles []string) Content {
 	names := v.roleList(v.relevantRoles(roles))
 	if v.linked {
-		return Content{Headline: "This page is for another role", Lead: Text(
-			"You are signed in as %v. If you need it, ask at your identity provider for a group that gives one of its roles: %v.", v.name, names)}
+		return Content{Headline: "You do not have a role that can open this page", Lead: Text(
+			"You are signed in as %v. For access, ask the administrator of your identity provider to add you to a group with one of these roles: %v.", v.name, names)}
 	}
-	return Content{Headline: "This page is for another role", Lead: Text(
-		"You are signed in as %v. If you need it, an operator gives you one of its roles with %v: %v.",
-		v.name, Mono("coffer user grant"), names)}
+	return Content{Headline: "You do not have a role that can open this page", Lead: Text(
+		"You are signed in as %v. The page needs one of these roles: %v. For access, ask an operator to run %v.",
+		v.name, names, Mono("coffer user grant EMAIL ROLE"))}
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // waitsForScreening is all that staff learn about a screening case, unless they are screening officers or auditors.
-const waitsForScreening HTML = "It waits for screening"
+const waitsForScreening HTML = "Sanctions screening has not cleared this item yet"
 
 // SeesCase reports whether the reader may know of a screening case. A screening officer sees the cases of the APIs in their
 // console, and an auditor sees those of the tenants that they may see. Nobody sees a case about themselves.

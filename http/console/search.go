@@ -116,7 +116,7 @@ func (l List[T]) Find(s *Search) {
 	})
 }
 
-const searchHelp = "Give whole words of a customer’s name, a whole e-mail address, id or reference, the last four digits of a card, an amount and a day such as “12.50 2026-12-01”, " +
+const searchHelp = "Enter whole words of a customer’s name, a complete e-mail address, id or reference, the last four digits of a card, an amount and a day such as “12.50 2026-12-01”, " +
 	"the number of an entry, or at least 8 digits of its hash."
 
 func serveSearch(v *Visit) (answer api.Responder, err error) {
@@ -199,13 +199,13 @@ func (s *Search) content() Content {
 	}
 	if len(s.found.places) > 0 {
 		table.Older = WithQuery(Path("search"), s.found.places, "q", s.Text, "more", "1")
-		content.Lead += Text(" The search has not read everything: it reads up to %v records of each kind at a time. “Older” goes on.", Number(MaxExamined))
+		content.Lead += Text(" The search is incomplete: it reads up to %v records of each kind at a time. Choose “Older” to search further back.", Number(MaxExamined))
 	}
 	if s.found.lacksNames {
 		content.Lead += namesIncomplete
 	}
 	if s.found.lacksTenants {
-		content.Lead += Text(" The search has read only the oldest %v partners, apps or ledgers of each API. For a newer one, search by an id or open its own page.", Number(MaxSummed))
+		content.Lead += Text(" The search covered only the oldest %v partners, apps or ledgers of each API. For a newer one, search by an id or open its own page.", Number(MaxSummed))
 	}
 	content.Blocks = []Block{table}
 	return content

@@ -74,7 +74,7 @@ func (s *Search) addLine(u payment.Unmatched) {
 	case !u.Waits():
 		hit.Path, hit.About = "", hit.About+", cleared on "+payment.DayOf(u.EndedAt).String()
 	case s.Booking(u.Tenant, u.ID) || s.Booking(u.Tenant, store.ID(u.External)):
-		hit.Path, hit.About = s.path("waiting"), hit.About+", waits for a second person"
+		hit.Path, hit.About = s.path("waiting"), hit.About+", pending approval"
 	}
 	s.Add(hit)
 }

@@ -114,7 +114,7 @@ func (v *Visit) selection(statuses []Choice) (s Selection, fields []Field) {
 	s.Status, s.Currency = status.Value, currency.Value
 	least, most := v.amountField("min", "Amount from", &s.Least, s.Currency), v.amountField("max", "Amount to", &s.Most, s.Currency)
 	if s.Least != "" && s.Most != "" && compareDecimals(s.Least, s.Most) > 0 {
-		most.Wrong = "Amount to must not be less than Amount from."
+		most.Wrong = "“Amount to” must not be less than “Amount from”."
 	}
 	first, from := v.DateField("from", "Date from")
 	last, to := v.DateField("to", "Date to")
@@ -128,7 +128,7 @@ func (v *Visit) selection(statuses []Choice) (s Selection, fields []Field) {
 		}
 	}
 	if to != 0 && to < from {
-		last.Wrong = "Date to must not be before Date from."
+		last.Wrong = "“Date to” must not be before “Date from”."
 	}
 	s.within(from, to, v.zone)
 	return s, []Field{status, currency, least, most, first, last}
@@ -158,7 +158,7 @@ func (v *Visit) statusField(statuses []Choice) Field {
 	if i := slices.IndexFunc(f.Choices, func(c Choice) bool { return usual(c.Value) == usual(v.Param("status")) }); i >= 0 {
 		f.Value = f.Choices[i].Value
 	} else {
-		f.Wrong = "Status must be one that this list offers."
+		f.Wrong = "Status must be one of the listed options."
 	}
 	return f
 }
@@ -169,7 +169,7 @@ func (v *Visit) DateField(name, label string) (Field, ledger.Day) {
 	f := Field{Name: name, Label: label, Type: "date", Value: v.Param(name), Optional: true}
 	day, ok := ledger.ParseDay(f.Value)
 	if !ok && f.Value != "" {
-		f.Wrong = "Give a date such as 2026-11-30, from 1971 on."
+		f.Wrong = "Enter a date such as 2026-11-30, from 1971 on."
 	}
 	return f, day
 }

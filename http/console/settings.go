@@ -20,8 +20,8 @@ func settingsPages() []Page {
 // showSettings answers: what is in force, since when, by whom?
 func showSettings(v *Visit) (Content, error) {
 	const latest = 10
-	set := Table{Columns: []Column{Main("Setting"), Free("In force"), Free("Set by"), State("Since")}, Empty: "Nobody has set anything."}
-	defaults := Table{Columns: []Column{{Head: "Setting", Class: "what"}, Free("In force"), Free("Meaning")}, Empty: "Everything was set."}
+	set := Table{Columns: []Column{Main("Setting"), Free("Current value"), Free("Set by"), State("Since")}, Empty: "No setting has been changed from its default."}
+	defaults := Table{Columns: []Column{{Head: "Setting", Class: "what"}, Free("Current value"), Free("Meaning")}, Empty: "No setting uses its default."}
 	all := settings.List(v.View)
 	for _, s := range all {
 		if link := v.settingLink(s.Setting.Name); s.At != 0 {
@@ -31,8 +31,8 @@ func showSettings(v *Visit) (Content, error) {
 		}
 	}
 	return Content{
-		Headline: fmt.Sprintf("%s, %d follow their defaults", Count(len(set.Rows), "setting was set", "settings were set"), len(defaults.Rows)),
-		Lead:     "They hold for all nodes at once. Open one for its history, and for the command that changes it.",
+		Headline: fmt.Sprintf("%s, %d use their defaults", Count(len(set.Rows), "setting was set", "settings were set"), len(defaults.Rows)),
+		Lead:     "Settings apply to all nodes of the cluster. Open a setting to see its history and the command that changes it.",
 		Blocks:   []Block{set, Titled("Latest changes", v.settingChanges(settings.History(v.View, latest))), Titled("Defaults", defaults)},
 	}, nil
 }
@@ -51,20 +51,20 @@ func showSetting(v *Visit) (Content, error) {
 	changes := slices.DeleteFunc(settings.History(v.View, changesSearched), func(c settings.Changed) bool { return c.Name != name })
 	history := Section{Title: "History", Note: "Newest first", Blocks: []Block{v.settingChanges(changes[:min(len(changes), PageRows)])}}
 	if len(changes) > PageRows || settings.Revision(v.View) > changesSearched {
-		history.Note = Text("Older changes by operators are on %v", Link(Path("record")+"?q="+shown, "their record"))
+		history.Note = Text("Older changes by operators are in %v", Link(Path("record")+"?q="+shown, "the audit log"))
 	}
-	facts := Facts{{"In force", v.inForce(s)}, F("Meaning", s.Setting.Doc), F("Default", auditlog.SettingText(name, s.Setting.DefaultIn(v.View, settings.Mode.Of(v.View)))), F("Dangerous", s.Setting.DangerIn(v.View))}
-	content := Content{Headline: shown + " follows its default"}
+	facts := Facts{{"Current value", v.inForce(s)}, F("Meaning", s.Setting.Doc), F("Default", auditlog.SettingText(name, s.Setting.DefaultIn(v.View, settings.Mode.Of(v.View)))), F("Dangerous", s.Setting.DangerIn(v.View))}
+	content := Content{Headline: shown + " uses its default"}
 	if s.At != 0 {
 		content = Content{Headline: shown + " was set", Lead: Text("By %v, %v.", s.Origin, v.When(s.At))}
 	}
 	label := "An operator runs this on a node"
 	if s.Setting.DangerIn(v.View) != "" && settings.DualControl.Of(v.View) {
-		approved := "it"
+		approved := "the change"
 		if s.Setting == settings.GuardLevel.Setting {
 			approved = "a lower level"
 		}
-		label += ", and a second one has to approve " + approved
+		label += ", and a second operator must approve " + approved
 	}
 	content.Blocks = []Block{facts, history, Titled("Change it", Code{Label: label, Text: "coffer settings set " + shown + " VALUE"})}
 	return content, nil
@@ -76,7 +76,7 @@ func (v *Visit) settingLink(name string) HTML {
 }
 
 func (v *Visit) settingChanges(changes []settings.Changed) Table {
-	t := Table{Columns: []Column{Main("Setting"), Free("From"), Free("To"), Free("By"), State("When")}, Empty: "No change is found."}
+	t := Table{Columns: []Column{Main("Setting"), Free("From"), Free("To"), Free("By"), State("When")}, Empty: "No changes were found."}
 	for _, c := range changes {
 		before, after := Plain(auditlog.SettingText(c.Name, c.Before)), Plain(auditlog.SettingText(c.Name, c.After))
 		if c.Before == "" {

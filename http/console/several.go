@@ -33,7 +33,7 @@ func (v *Visit) relayItems(a act) api.Responder {
 	}
 	content := Content{Headline: Number(done) + " of " + Number(len(a.Items)) + " done", Blocks: []Block{table, Paragraph(Link(a.Then, "Back"))}}
 	if done < len(a.Items) {
-		content.Lead = Look("Each of the others says why it was not done.")
+		content.Lead = Look("The table shows why the other items were not done.")
 	}
 	return v.Answer(http.StatusOK, content)
 }
@@ -61,11 +61,11 @@ func (a *act) isFaultOfForm(err error) bool {
 func (a *act) outcomeWords(status int, err error) HTML {
 	switch {
 	case err == nil && status == http.StatusAccepted:
-		return "<b>Asked for.</b> A second person has to agree."
+		return "<b>Requested.</b> A second person must approve this."
 	case err == nil:
 		return a.Done
 	case refusalOf(err).Problem.Code == api.CodeOutcomeUnknown:
-		return Look("The answer got lost on its way. Load this page again: it cannot happen twice.")
+		return Look("It is not known whether this succeeded. Reload this page to retry: the action is never carried out twice.")
 	}
 	return Text("%v %v", Look(a.Refused+"."), cause(refusalOf(err)))
 }

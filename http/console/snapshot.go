@@ -20,15 +20,15 @@ import (
 func (v *Visit) snapshotOffer() []Block {
 	download := Ask{
 		Open: "Download a snapshot…", Button: "Download the snapshot", To: Path("snapshot"),
-		Question: "The file has all entries and balances of all ledgers, signed. It is not encrypted.", Fields: []Field{recordedReason},
+		Question: "The snapshot contains all entries and balances of all ledgers. The file is signed, but not encrypted.", Fields: []Field{recordedReason},
 	}
 	if count := len(settings.Witnesses.Of(v.View)); count > 0 {
 		download.Fields = append(download.Fields, Field{
-			Name: "witnesses", Label: "Cosignatures", Value: strconv.Itoa(count), Hint: "How many witnesses must have cosigned it. Your policy decides that.",
+			Name: "witnesses", Label: "Cosignatures", Value: strconv.Itoa(count), Hint: "How many witnesses must have cosigned the snapshot. Enter the number that your audit policy file requires.",
 		})
 	}
 	return []Block{
-		Paragraph(Text("Unpack it with %v, and check the folder on your own machine with %v.", Mono("tar -xf"), Mono("coffer verify snapshot"))),
+		Paragraph(Text("Unpack the snapshot with %v, and check the directory on your own machine with %v.", Mono("tar -xf FILE"), Mono("coffer verify snapshot DIR --policy FILE"))),
 		Acts{download, {Button: "Get a token for a script", To: Path("snapshot-token")}},
 	}
 }
@@ -63,7 +63,7 @@ func (c *Console) downloadSnapshot(v *Visit) (api.Responder, error) {
 		w.Header().Del("Content-Disposition")
 		if refusal, ok := fsm.AsRejection(err); ok && api.ErrUnsigned.Is(refusal) {
 			reason, _ := refusal.Detail("reason")
-			blocks := []Block{Paragraph(Text("It cannot be signed now: %v.", reason.Text)), Paragraph(Link(Path("ledger"), "Back"))}
+			blocks := []Block{Paragraph(Text("The snapshot cannot be signed now: %v.", reason.Text)), Paragraph(Link(Path("ledger"), "Back"))}
 			return v.Answer(http.StatusConflict, Content{Headline: "No snapshot was made", Blocks: blocks}).Respond(v.Call, w)
 		}
 		return refuse(err).Respond(v.Call, w)
@@ -75,7 +75,7 @@ func (c *Console) showSnapshotToken(v *Visit) (api.Responder, error) {
 	command := "curl -f -o snapshot.tar -H " + shellWord("Authorization: Bearer "+token) + " " + shellWord(v.ownOrigin()+"/ledger/v1/snapshot")
 	return v.Answer(http.StatusOK, Content{
 		Headline: "Your token for snapshots",
-		Lead:     "It downloads snapshots in your name, and does nothing else. It ends after an hour, or when you sign out.",
+		Lead:     "This token can only download snapshots, in your name. It expires after an hour, or when you sign out.",
 		Blocks:   []Block{Code{Text: command}, Paragraph(Link(Path("ledger"), "Back"))},
 	}), nil
 }

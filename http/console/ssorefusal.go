@@ -13,15 +13,15 @@ import (
 
 const (
 	needsFactor = "Your roles need a second factor"
-	staysClosed = "No group at the identity provider opens it again."
+	staysClosed = "Joining a group at the identity provider does not reopen the account."
 )
 
 // ssoRefusals holds the notice to show for each code with which the state machine rejects a sign-in.
 var ssoRefusals = map[string]Notice{
 	sso.ErrNoRole.Code: {Title: "None of your groups has a role here", Text: Text(
-		"Ask for a group at your identity provider. An operator maps groups to roles in %v.", Mono(oidc.RolesVariable))},
-	identity.ErrSuspended.Code: {Title: "Your account is suspended", Text: Text("Ask the administrator who has suspended it, or an operator for %v.", Mono("coffer user resume"))},
-	sso.ErrTokenUsed.Code:      {Title: "This sign-in was used already", Text: "Start a new one."},
+		"Ask the administrator of your identity provider to add you to a group that has a role. An operator maps groups to roles in %v.", Mono(oidc.RolesVariable))},
+	identity.ErrSuspended.Code: {Title: "Your account is suspended", Text: Text("Contact the administrator who suspended it, or ask an operator to run %v.", Mono("coffer user resume EMAIL"))},
+	sso.ErrTokenUsed.Code:      {Title: "This sign-in was used already", Text: "Start a new sign-in."},
 }
 
 // causedRefusal is a rejection by the state machine, with an explanation that only the identity provider's claims can supply.
@@ -43,7 +43,7 @@ func withCause(err error, who oidc.Identity) error {
 	case len(who.Roles) > 0: // A person with a role always gets a user, so ErrNoRole means here that the user was deleted.
 		return causedRefusal{err, "Your account is closed", staysClosed}
 	case who.NoGroups != "":
-		return causedRefusal{err, "The identity provider has not named your groups", who.NoGroups}
+		return causedRefusal{err, "The identity provider did not send your groups", who.NoGroups}
 	}
 	return err
 }
@@ -80,10 +80,10 @@ func (v *Visit) notSignedIn(next string, err error, facts ...any) api.Responder 
 // providersFactor returns what a single sign-on user sees instead of the page that sets up a second factor.
 func (v *Visit) providersFactor() Content {
 	if identity.Strong(v.View, v.who) {
-		return Content{Door: true, Headline: "Your identity provider keeps your second factor", Lead: Link(v.console.root, "Open the console")}
+		return Content{Door: true, Headline: "Your identity provider manages your second factor", Lead: Link(v.console.root, "Open the console")}
 	}
 	return Content{
-		Door: true, Headline: needsFactor, Lead: "The identity provider has not confirmed one for this session.",
+		Door: true, Headline: needsFactor, Lead: "The identity provider did not confirm a second factor for this session. Sign in again, using your second factor.",
 		Blocks: []Block{ssoButton("Sign in again", v.console.root, true)},
 	}
 }
@@ -92,7 +92,7 @@ func (v *Visit) providersFactor() Content {
 // That sign-in then leads to the page back.
 func askProvider(back string) Content {
 	return Content{
-		Headline: "This needs a recent sign-in", Lead: "Nothing was done yet. Confirm who you are at your identity provider, then repeat this step within 5 minutes.",
+		Headline: "This action needs a recent sign-in", Lead: "Nothing was done yet. Confirm who you are at your identity provider, then repeat this step within 5 minutes.",
 		Blocks: []Block{ssoButton("Sign in again", back, true)},
 	}
 }

@@ -66,11 +66,11 @@ func (s Staff) show(v *Visit) (Content, error) {
 		page.Headline = Count(len(members), "person has", "people have") + " the role " + v.roleName(role.Value)
 	}
 	if v.console.SSO != nil {
-		page.Lead = "The roles of somebody with single sign-on are those of their last sign-in."
+		page.Lead = "For single sign-on users, the list shows the roles that they had at their last sign-in."
 	}
 	if !complete {
 		page.Blocks = slices.Insert(page.Blocks, 0, Block(Notice{
-			Tone: LookAt, Title: "The list is incomplete", Text: Text("It covers %v roles. Choose one role to see more of those who have it.", Number(MaxExamined)),
+			Tone: LookAt, Title: "The list is incomplete", Text: Text("The list shows only the first %v role assignments. Filter by one role to see more of the people who have it.", Number(MaxExamined)),
 		}))
 	}
 	return page, nil

@@ -26,8 +26,8 @@ func (c *Console) SuspensionArea() api.Area {
 	}
 	codes := api.Codes{
 		identity.ErrNoUser.Code:       {Message: "There is no such user."},
-		identity.ErrSecondPerson.Code: {Message: "Another person has to do this, because the account is yours."},
-		identity.ErrPending.Code:      {Message: "A colleague has done this already."},
+		identity.ErrSecondPerson.Code: {Message: "You cannot suspend or restore your own account. Ask another administrator."},
+		identity.ErrPending.Code:      {Message: "A colleague has already made this change to the account."},
 	}
 	spec := api.Spec{Auth: api.Bearer, Roles: []string{identity.MoneyAdmin}, Hidden: true, NoDryRun: true, Rejections: identity.JudgeUser.Rejects}
 	return c.Area(suspensionsPath, codes, api.Post("", judge, spec))
@@ -47,7 +47,7 @@ func suspensionActs(v *Visit, u *identity.User) []Ask {
 	if !suspends {
 		ask = Ask{Open: "Restore…", Button: "Restore the account", Done: "<b>Restored the account.</b>", Question: Text("%v can sign in again.", name)}
 	}
-	ask.Fields = []Field{{Name: "reason", Label: "Reason", Hint: "At least 5 characters. It goes into the audit log."}}
+	ask.Fields = []Field{{Name: "reason", Label: "Reason", Hint: "At least 5 characters. The reason is recorded in the audit log."}}
 	ask.Request = Post(Prefix+suspensionsPath, map[string]any{"user": u.ID, "suspend": suspends})
 	return []Ask{ask}
 }

@@ -16,8 +16,8 @@ type Stake struct{ Asker, Reader bool }
 
 // These are the warnings on a Card that concerns the own account of a member of staff.
 const (
-	ReadersOwn HTML = "It concerns your own account, so it is left to other people"
-	askersOwn  HTML = "It concerns the own account of the person who has asked, so this cannot be approved"
+	ReadersOwn HTML = "This item concerns your own account, so somebody else must decide it"
+	askersOwn  HTML = "This request concerns the requester’s own account, so it cannot be approved"
 )
 
 // StakeIn returns the conflicts of interest in an approval request whose action checks the given customers with

@@ -14,7 +14,7 @@ func (v *Visit) askForCode(a act, r *api.Refusal) api.Responder {
 	}
 	q := v.question(a)
 	q.Shown = true
-	return v.Answer(r.Answer.Status, Content{Headline: "This needs a new code", Lead: "Nothing was done yet. Give the code to go on.", Blocks: []Block{q}})
+	return v.Answer(r.Answer.Status, Content{Headline: "This action needs a new second-factor code", Lead: "Nothing was done yet. Enter a code from your authenticator app to continue.", Blocks: []Block{q}})
 }
 
 // wantsCode tells that the API has refused a second factor that is too old.

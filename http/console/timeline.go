@@ -46,11 +46,11 @@ func (v *Visit) PayoutTimeline(p *payment.Payment) (t Timeline) {
 	person := func(id store.ID) HTML { return v.Person(identity.TenantOf(v.View, id), id) }
 	switch {
 	case p.Out.AskedBy != "":
-		t.Add(p.CreatedAt, Text("Asked for by %v", person(p.Out.AskedBy)))
+		t.Add(p.CreatedAt, Text("Requested by %v", person(p.Out.AskedBy)))
 	case p.Platform != "":
 		t.Add(p.CreatedAt, Text("Ordered for %v", person(p.Owner)))
 	default:
-		t.Add(p.CreatedAt, Text("Asked for by %v", person(p.Owner)))
+		t.Add(p.CreatedAt, Text("Requested by %v", person(p.Owner)))
 	}
 	if p.DecidedBy != "" {
 		t.Add(p.ApprovedAt, Text("Approved by %v", person(p.DecidedBy)))
@@ -60,13 +60,13 @@ func (v *Visit) PayoutTimeline(p *payment.Payment) (t Timeline) {
 
 // findingSteps holds the timeline text for each thing that a bank's status report can say about a payout.
 var findingSteps = map[payment.Finding]HTML{
-	payment.Checked:      "The bank has taken its file",
-	payment.Accepted:     "The bank has accepted it",
-	payment.Paid:         "The bank has paid it",
-	payment.Duplicate:    "The bank has rejected it as a duplicate, so another copy may be paid",
-	payment.Unexplained:  "The bank has rejected or stopped it without a reason, so it may still be paid",
-	payment.Contradicted: "The bank has rejected it after taking it, so it may still be paid",
-	payment.NameMismatch: "The payee’s bank knows the account by another name",
+	payment.Checked:      "The bank has accepted the payout file",
+	payment.Accepted:     "The bank has accepted the payout",
+	payment.Paid:         "The bank has paid the payout",
+	payment.Duplicate:    "The bank has rejected the payout as a duplicate, so another copy of it may still be paid",
+	payment.Unexplained:  "The bank has rejected or stopped the payout without giving a reason, so it may still be paid",
+	payment.Contradicted: "The bank has rejected the payout after first accepting it, so it may still be paid",
+	payment.NameMismatch: "The payee’s bank has a different holder name for the account",
 }
 
 // RailTimeline returns the history of a payout after its approval. An API that stores the earlier steps itself uses it instead
@@ -83,7 +83,7 @@ func (v *Visit) RailTimeline(p *payment.Payment) (t Timeline) {
 		t.Append(Text("Exported in file %v", p.Out.Batch))
 	}
 	if p.Out.ACH.Trace != "" {
-		t.Append(Text("Its ACH trace number is %v", Mono(p.Out.ACH.Trace)))
+		t.Append(Text("The payout’s ACH trace number is %v", Mono(p.Out.ACH.Trace)))
 	}
 	if correction := v.Correction(p); correction != "" {
 		t.Append(Text("The payee’s bank has corrected the details: %v", correction))
@@ -94,7 +94,7 @@ func (v *Visit) RailTimeline(p *payment.Payment) (t Timeline) {
 		}
 	}
 	if name := v.People.Text(p.Out.Report.Name); name != "" {
-		t.Append(Text("The name of the account is %v", name))
+		t.Append(Text("The payee’s bank reports the account holder as %v", name))
 	}
 	if p.Out.Report.Status != "" {
 		t.Append(Text("The bank’s latest status is %v", Mono(strings.TrimSpace(p.Out.Report.Status+" "+p.Out.Report.Reason))))
@@ -128,7 +128,7 @@ func (v *Visit) Correction(p *payment.Payment) string {
 
 // RevivedAdvice explains why a payout that a restore has revived needs another approval, and names the command that gives it.
 func RevivedAdvice(p *payment.Payment) HTML {
-	return Text("It may have been cancelled since the backup, so it waits for %v", Mono("coffer payment approve "+p.ID))
+	return Text("This payout was restored from a backup, and may have been cancelled after that backup was made. If it should still be paid, an operator must run %v", Mono("coffer payment approve "+p.ID))
 }
 
 // payoutFailure returns the timeline text for a payout that was rejected or returned, with the reason if one is known.

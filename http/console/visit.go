@@ -79,7 +79,7 @@ func (v *Visit) in(view *store.View, read func() error) error {
 func environment(r store.Reader, rehearsal bool) string {
 	switch {
 	case rehearsal:
-		return "Rehearsal"
+		return "Test restore"
 	case settings.Mode.Of(r) != settings.Production:
 		return "Development"
 	case settings.Sandbox.Of(r):

@@ -26,8 +26,8 @@ func (c *Console) waitingPages() []Page {
 	}
 }
 
-var bankSteps = Paragraph(Text("Payouts reach the bank only in the file of %v. An operator brings its answers in with %v.",
-	Mono("coffer payment export"), Mono("coffer payment import")))
+var bankSteps = Paragraph(Text("Payouts reach the bank in a payout file, which an operator can create with %v. To import the bank’s response, an operator runs %v.",
+	Mono("coffer payment export"), Mono("coffer payment import FILE")))
 
 // mostCards is how many decisions a page shows with their facts.
 const mostCards = 5
@@ -35,7 +35,7 @@ const mostCards = 5
 func showWaiting(v *Visit) (Content, error) {
 	f := readQueueFilter(v)
 	if wrongOf(f.fields) != "" {
-		return Content{Headline: "The filter cannot be read", Blocks: []Block{v.Filter(f.fields...)}}, nil
+		return Content{Headline: "The filter is not valid", Blocks: []Block{v.Filter(f.fields...)}}, nil
 	}
 	yours, others, bank := f.yours(v), f.others(v), f.bank(v)
 	page := waitingHead(&yours, f.narrows())
@@ -50,7 +50,7 @@ func showWaiting(v *Visit) (Content, error) {
 	}
 	if !bank.empty() {
 		page.Blocks = append(page.Blocks, Section{
-			Title: "Waiting for the bank", Note: "Open one to confirm it by hand.", Blocks: append(bank.table(v), bankSteps),
+			Title: "Waiting for the bank", Note: "Open an item to confirm it manually.", Blocks: append(bank.table(v), bankSteps),
 		})
 	}
 	var rejected []Block
@@ -67,9 +67,9 @@ func showWaiting(v *Visit) (Content, error) {
 func waitingHead(yours *queueList, filtered bool) Content {
 	switch {
 	case yours.empty() && filtered:
-		return Content{Headline: "Nothing that fits the filter waits for you"}
+		return Content{Headline: "Nothing that matches the filter waits for you"}
 	case yours.empty():
-		return Content{Headline: "Nothing waits for you", Lead: "What needs your decision appears here, with the facts for it."}
+		return Content{Headline: "Nothing waits for you", Lead: "Items that need your decision, such as requests to approve, appear here."}
 	}
 	page := Content{Headline: Count(yours.count, "decision waits", "decisions wait") + " for you", Lead: "Oldest first."}
 	switch {
@@ -79,10 +79,10 @@ func waitingHead(yours *queueList, filtered bool) Content {
 		page.Headline = "At least " + page.Headline
 	}
 	if filtered {
-		page.Lead += " Only what fits the filter is counted."
+		page.Lead += " Only items that match the filter are counted."
 	}
 	if yours.paged {
-		page.Lead += " Those of earlier pages are not counted."
+		page.Lead += " Items on earlier pages are not counted."
 	}
 	return page
 }
@@ -90,14 +90,14 @@ func waitingHead(yours *queueList, filtered bool) Content {
 // leftOut names the offices whose decisions the reader would miss without noticing.
 func (v *Visit) leftOut() (notices []Block) {
 	missing := func(c *Console, why HTML) {
-		notices = append(notices, Notice{Tone: LookAt, Title: "The decisions of " + c.office.Name + " are not listed", Text: why})
+		notices = append(notices, Notice{Tone: LookAt, Title: "The pending items of " + c.office.Name + " are not listed", Text: why})
 	}
 	for _, c := range v.ended() {
-		missing(c, Text("Your session there has ended. %v", Link(c.root+"/sign-in", "Sign in again")))
+		missing(c, Text("Your session in that console has ended. %v", Link(c.root+"/sign-in", "Sign in again")))
 	}
 	for _, o := range v.offices() {
 		if o.weak {
-			missing(o.console, Text("Your roles there need a %v.", Link(o.path("second-factor"), "second factor")))
+			missing(o.console, Text("Your roles in that console need a %v.", Link(o.path("second-factor"), "second factor")))
 		}
 	}
 	return notices
@@ -151,7 +151,7 @@ func findBooking(v *Visit, id store.ID) (item, bool) {
 func serveMatter(v *Visit) (api.Responder, error) {
 	var desk *Desk
 	var instead Redirect
-	status, page := http.StatusNotFound, Content{Headline: "This does not wait for you", Lead: "Somebody may have decided it, or it has ended."}
+	status, page := http.StatusNotFound, Content{Headline: "This item is not in your queue", Lead: "Somebody may have decided it already, or it may have expired."}
 	err := v.Read(func() error {
 		id := store.ID(v.Param("id"))
 		it, found := findMatter(v, id)
@@ -182,9 +182,9 @@ func serveMatter(v *Visit) (api.Responder, error) {
 func (it *item) headline() string {
 	switch {
 	case !it.queue.counted():
-		return "This waits for the bank"
+		return "This item is waiting for the bank"
 	case it.decidable():
-		return "This waits for you"
+		return "This item needs your decision"
 	}
-	return "This waits for another person"
+	return "Another person must decide this item"
 }

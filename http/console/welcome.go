@@ -71,7 +71,7 @@ func isWrongToken(code string) bool {
 
 func (v *Visit) deadLink() Content {
 	return Content{Door: true, Headline: "This link does not work", Lead: Text(
-		"It was used, has expired, was replaced by a newer one, or was not copied whole. If you have chosen a password, %v. Otherwise ask an operator for a new link.", Link(v.path("sign-in"), "sign in"))}
+		"The link was used already, has expired, was replaced by a newer one, or was not copied completely. If you have chosen a password, %v. Otherwise ask an operator for a new link.", Link(v.path("sign-in"), "sign in"))}
 }
 
 func resetByLink(v *Visit) (api.Responder, error) {

@@ -31,10 +31,10 @@ func (v *Visit) WishAsked(w approval.Wish) HTML {
 	if string(w.AskedBy) == v.who.ID {
 		name = "You"
 	}
-	return Text("%v asked %v. It takes a second person.", name, v.When(w.CreatedAt))
+	return Text("%v asked %v. A second person must approve the request.", name, v.When(w.CreatedAt))
 }
 
 // WishEnds says what happens to a wish without a decision.
 func (v *Visit) WishEnds(w approval.Wish) HTML {
-	return Text("Without a decision the request ends %v. Nothing changes before.", v.When(w.ExpiresAt))
+	return Text("If nobody decides, the request expires %v. Nothing changes until it is approved.", v.When(w.ExpiresAt))
 }

@@ -28,8 +28,8 @@ func TestWhatARequestWouldBookIsNotOfferedAgainBehind500NewerRequests(t *testing
 	line.Presses("Credit 7.00 KZT", "payee", o.WalletID).Reads(asked)
 
 	o.Backlog(500)
-	dana.Get(payout).Reads("This waits for another person", "WIRE-1").Lacks("Mark paid…")
-	dana.Get(line.Path).Reads("This waits for another person", "Credit 7.00 KZT to ann")
+	dana.Get(payout).Reads("Another person must decide this item", "WIRE-1").Lacks("Mark paid…")
+	dana.Get(line.Path).Reads("Another person must decide this item", "Credit 7.00 KZT to ann")
 }
 
 func TestAWaitingRefundIsPointedOutBehind100NewerRequests(t *testing.T) {
@@ -59,7 +59,7 @@ func TestTheOverviewSaysThatItHasNotCountedALongQueue(t *testing.T) {
 	dana.Get("/console").Reads("1 decision waits for you").Lacks("At least", "1+")
 
 	o.Backlog(100)
-	dana.Get("/console").Reads("The queue is too long to count your decisions here").Follows("See what waits").Reads("1 decision waits for you")
+	dana.Get("/console").Reads("There are too many pending items to count yours here").Follows("Review the pending items").Reads("1 decision waits for you")
 	o.Payout(10_000)
 	dana.Get("/console").Reads("At least 1 decision waits for you", "Waiting for you 1+")
 }

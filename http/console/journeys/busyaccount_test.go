@@ -82,7 +82,7 @@ func TestADepositThatTheProgramHasPostedIsMatchedInsteadOfCreditedAgain(t *testi
 	o.posts("bank", "customers:ann", 30_00)
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
 
-	o.tess.Get(reconciliation).Reads("If a transaction without a line has it, match the two", "Same amount, and the line’s deposit reference belongs to this account").
+	o.tess.Get(reconciliation).Reads("If an unmatched transaction records this money, match the two", "Same amount, and the line’s deposit reference belongs to this account").
 		Presses("Accept the suggestion").Reads(asked)
 	o.theo.Get(waiting).Presses("Match 30.00 EUR")
 	o.has("customers:ann", 130_00)

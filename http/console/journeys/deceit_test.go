@@ -32,7 +32,7 @@ func TestATokenAndAnAccountAreNotTwoPeople(t *testing.T) {
 	if response.StatusCode != http.StatusForbidden {
 		t.Errorf("her own approval is answered %s", response.Status)
 	}
-	ana.Get(card.Path).Reads("This waits for another person")
+	ana.Get(card.Path).Reads("Another person must decide this item")
 }
 
 func TestAPartWithoutAnAmountIsNotTheWhole(t *testing.T) {

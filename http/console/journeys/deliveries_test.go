@@ -33,9 +33,9 @@ func TestAWebhookThatWasGivenUpIsSentAgain(t *testing.T) {
 	b.Grants(timur, identity.MoneyAdmin)
 	hookAndMail(b, timur, receiver.URL)
 	staff := b.Enters(timur)
-	page := comesToRead(staff, "/console/deliveries", "1 webhook did not arrive").Follows("1 given up").Follows("test").Reads("Attempts 2", "502", `"sentAt"`)
+	page := comesToRead(staff, "/console/deliveries", "1 webhook could not be delivered").Follows("1 failed").Follows("test").Reads("Attempts 2", "502", `"sentAt"`)
 	mended.Store(true)
-	comesToRead(staff, page.Presses("Send the webhook again").Path, "has arrived")
+	comesToRead(staff, page.Presses("Send the webhook again").Path, "was delivered")
 }
 
 func TestProductionShowsNoTextOfAMailOrWebhook(t *testing.T) {

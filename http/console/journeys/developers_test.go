@@ -45,7 +45,7 @@ func TestTheExamplesRunAsTheyAreWritten(t *testing.T) {
 func TestThePagesForDevelopersOpenOnTheLedgerAPI(t *testing.T) {
 	t.Parallel()
 	b := pagetest.Open(t)
-	b.Stranger().Get("/developers").Reads("Which API serves what", "Any product of your own", "A card programme", "A split payment and a hold")
+	b.Stranger().Get("/developers").Reads("What each API is for", "Any product of your own", "A card programme", "A split payment and a hold")
 	b.Stranger().Get("/developers/errors").Reads("reference_conflict")
 	b.Stranger().Get("/developers/webhooks").Reads("Standard Webhooks", "Webhook-Signature")
 }
@@ -78,7 +78,7 @@ func TestADeveloperEntersOnceAndReadsTheGuide(t *testing.T) {
 	b.Stranger().Get(strings.TrimPrefix(b.Node.ConsoleLink(), b.URL)).Reads("This link was used").Lacks("Sign out")
 
 	for name, says := range map[string]string{
-		"": "A first transfer", "errors": "insufficient_balance", "webhooks": "X-Aevion-Signature", "limits": "1,234 for each address", "changelog": "Added in 0.0",
+		"": "A first transfer", "errors": "insufficient_balance", "webhooks": "X-Aevion-Signature", "limits": "1,234 for each IP address", "changelog": "Added in 0.0",
 		"sdk": "coffer client aevion",
 	} {
 		r.Open(b.URL + "/developers/" + name + "?api=aevion")
@@ -87,7 +87,7 @@ func TestADeveloperEntersOnceAndReadsTheGuide(t *testing.T) {
 	}
 	r.Presses("UTC")
 	r.Writes("Time zone", "Mars/"+pagetest.Hostile+"\r")
-	r.Reads("There is no such zone")
+	r.Reads("This time zone is not known")
 	r.Looks("preferences")
 	r.Writes("Time zone", "America/Bogota\r")
 	r.Reads("Saved", "Bogota, UTC-05:00")

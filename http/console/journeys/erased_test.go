@@ -34,7 +34,7 @@ func TestPagesShowNothingOfAnErasedEntry(t *testing.T) {
 	dana := b.Enters(b.Hires("dana", identity.MoneyAdmin))
 	dana.Get("/console/ledger/2").Reads("order-17", "--data-raw")
 	sealAndErase(b, done.LedgerEntryID)
-	dana.Get("/console/ledger/2").Reads("Its content was erased", "checked just now").Lacks("order-17", "--data-raw")
+	dana.Get("/console/ledger/2").Reads("The content of this entry was erased", "checked just now").Lacks("order-17", "--data-raw")
 	dana.Get("/console/ledger/1").Reads("checked just now")
 	for _, path := range []string{"", "/transactions", "/transactions?wallet=" + from} {
 		dana.Get("/console"+path).Reads("Transactions").Lacks("Ann's", "order-17")

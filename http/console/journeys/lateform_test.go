@@ -17,8 +17,8 @@ func TestAFormAfterTheEndOfItsSessionSaysThatNothingWasDone(t *testing.T) {
 		card := c.Get(consoletest.WaitingPath).Follows(titles[at])
 		path, form := card.Form(buttons[at], "note", "Unseen")
 		card.Presses("Sign out")
-		c.Do(http.MethodPost, path, form, "Referer", b.URL+card.Path).Reads("Nothing was done", "Your sign-in had ended", "Sign in to").
-			Presses("Sign in", "email", who.Email, "password", pagetest.Password).Reads("This waits for you", buttons[at]).Lacks("Nothing was done")
+		c.Do(http.MethodPost, path, form, "Referer", b.URL+card.Path).Reads("Nothing was done", "Your session had ended", "Sign in to").
+			Presses("Sign in", "email", who.Email, "password", pagetest.Password).Reads("This item needs your decision", buttons[at]).Lacks("Nothing was done")
 	}
 }
 
@@ -28,5 +28,5 @@ func TestAFormOfASessionThatWasEndedElsewhereSaysThatNothingWasDone(t *testing.T
 	card := o.Enters(o.Dana).Get(o.Payout(10_000))
 	o.Send(http.MethodPost, o.Dana, "/api/auth/password/change", object{"currentPassword": pagetest.Password, "newPassword": "another long sentence"})
 	card.Presses("Send 100.00 KZT").Reads("Nothing was done", "Sign in to")
-	o.Enters(o.Timur).Get(card.Path).Reads("This waits for you")
+	o.Enters(o.Timur).Get(card.Path).Reads("This item needs your decision")
 }

@@ -58,7 +58,7 @@ func TestTheFeedShowsRefusalsAndRepeatsButNoSecrets(t *testing.T) {
 		t.Fatal(err)
 	}
 	dana.Get("/console").Reads("Transfer sent again", "ann: Insufficient balance").Follows("Withdrawal refused").Reads("balance=749750", `"amountKzt": 900000`)
-	dana.Get("/console/commands/0-0").Reads("does not remember")
+	dana.Get("/console/commands/0-0").Reads("no longer has the details")
 }
 
 func TestProductionKeepsNoRequestsAndMakesNoTestPayments(t *testing.T) {
@@ -91,7 +91,7 @@ func TestMoneyIsFoundOnlyByWhoSeesItsPlatform(t *testing.T) {
 	auditor.Get("/console/search?q="+url.QueryEscape(pagetest.Hostile)).Reads("Nothing was found", pagetest.Hostile)
 	for _, path := range []string{entry, entry + "/proof", history, "/console/transactions?customer=" + ann.ID, "/console/ledger/0", "/console/ledger/3"} {
 		other.Get(path).Reads("There is no such page")
-		onCall.Get(path).Reads("for another role")
+		onCall.Get(path).Reads("do not have a role that can open")
 	}
 	for _, path := range []string{"/console", "/console?show=all", "/console/transactions", "/console/supply"} {
 		auditor.Get(path).Reads("KZT").Lacks("test payment")
@@ -99,7 +99,7 @@ func TestMoneyIsFoundOnlyByWhoSeesItsPlatform(t *testing.T) {
 		onCall.Get(path).Lacks("KZT", "bob", "Recent activity")
 	}
 	other.Get(auditor.Get("/console").Follows("New wallet").Reads("bob").Path).Lacks("bob")
-	auditor.Do(http.MethodPost, "/console/test-payment", nil).Reads("for another role")
+	auditor.Do(http.MethodPost, "/console/test-payment", nil).Reads("do not have a role that can open")
 }
 
 func TestALongLedgerIsReadInParts(t *testing.T) {

@@ -146,7 +146,7 @@ func TestEveryPageHasTheMenuOfAllOffices(t *testing.T) {
 	for _, at := range []string{atVirtuOZ, atMyPayVerse} {
 		c.Get(at+"/waiting").Reads("3 decisions wait for you", payoutTitle, campaignTitle, transferTitle)
 	}
-	c.Get(consoletest.WaitingPath).Follows(transferTitle).Reads("This waits for you", "Otto").
+	c.Get(consoletest.WaitingPath).Follows(transferTitle).Reads("This item needs your decision", "Otto").
 		Presses("Reject the transfer", "note", "No beneficiary").Reads("2 decisions wait for you")
 }
 
@@ -171,7 +171,7 @@ func TestOneSessionShowsOnlyTheDecisionsOfItsOffice(t *testing.T) {
 		}
 	}
 	b.Stranger().Get(consoletest.WaitingPath).Reads("Sign in to Coffer")
-	b.browser(signIns{atVirtuOZ: b.joinsVirtuOZ("zarina", "")}).Get(consoletest.WaitingPath).Reads("This page is for another role").Lacks(transferTitle, identity.MoneyAdmin)
+	b.browser(signIns{atVirtuOZ: b.joinsVirtuOZ("zarina", "")}).Get(consoletest.WaitingPath).Reads("You do not have a role that can open this page").Lacks(transferTitle, identity.MoneyAdmin)
 }
 
 func TestACustomerOfMyPayVerseSeesNothingOfTheBank(t *testing.T) {
@@ -195,11 +195,11 @@ func TestRolesOfTwoAccountsInOneBrowserDoNotMix(t *testing.T) {
 	// An auditor of one tenant is none of another, and neither is an administrator.
 	c := b.browser(signIns{atCoffer: dana, atVirtuOZ: b.joinsVirtuOZ("sam", identity.Support), atMyPayVerse: b.ada})
 	c.Get(consoletest.WaitingPath).Reads("1 decision waits for you", campaignTitle).Lacks(transferTitle, "Publish campaign", "Travel Rule")
-	c.Get(atVirtuOZ + "/travel-rule").Reads("This page is for another role")
+	c.Get(atVirtuOZ + "/travel-rule").Reads("You do not have a role that can open this page")
 
 	c = b.browser(signIns{atCoffer: b.Joins("nobody"), atVirtuOZ: b.joinsVirtuOZ("audrey", identity.Auditor), atMyPayVerse: b.joinsMyPayVerse("eve")})
 	c.Get(consoletest.WaitingPath).Reads("Nothing waits for you", transferTitle).Lacks(campaignTitle, payoutTitle, "Cluster")
-	c.Get(atCoffer + "/cluster").Reads("This page is for another role")
+	c.Get(atCoffer + "/cluster").Reads("You do not have a role that can open this page")
 }
 
 func TestTheFormOfOneOfficeActsInNoOther(t *testing.T) {
@@ -233,7 +233,7 @@ func TestTheQueueSaysWhichSessionHasEnded(t *testing.T) {
 	all, one := b.browser(b.everybody()), b.browser(signIns{atVirtuOZ: b.cora})
 	b.operates("suspend", identity.AEVION, b.gina, "")
 	b.Send(http.MethodPost, b.cora, "/api/v1/auth/logout-all", object{})
-	all.Get(consoletest.WaitingPath).Reads("1 decision waits for you", "The decisions of Coffer are not listed", "The decisions of VirtuOZ are not listed").Lacks(campaignTitle, transferTitle)
+	all.Get(consoletest.WaitingPath).Reads("1 decision waits for you", "The pending items of Coffer are not listed", "The pending items of VirtuOZ are not listed").Lacks(campaignTitle, transferTitle)
 	one.Get(consoletest.WaitingPath).Reads("Sign in to VirtuOZ")
 }
 
@@ -285,5 +285,5 @@ func TestTheDevelopersLinkOpensTheOfficesThatAreOn(t *testing.T) {
 	taken := threeOffices{Bank: pagetest.Open(t)}
 	taken.Send(http.MethodPost, pagetest.Person{}, "/api/v1/auth/register", object{"email": "developer@console.invalid", "password": pagetest.Password, "display_name": "Eve"})
 	opens(taken.Bank).Reads("Administrator").Lacks("VirtuOZ: ")
-	taken.browser(signIns{atVirtuOZ: {Email: "developer@console.invalid"}}).Get(atVirtuOZ).Reads("This page is for another role")
+	taken.browser(signIns{atVirtuOZ: {Email: "developer@console.invalid"}}).Get(atVirtuOZ).Reads("You do not have a role that can open this page")
 }

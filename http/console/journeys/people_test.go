@@ -66,7 +66,7 @@ func TestStaffLookAfterPeople(t *testing.T) {
 	goes("Mails and webhooks", "deliveries", "All mails")
 	goes("test", "delivery", "Event id", "/nobody")
 	r.Presses("Mails and webhooks")
-	goes("All mails", "mails", " written")
+	goes("All mails", "mails", " created")
 	goes("Choose a new password", "mail", "/auth/reset?token=")
 	r.Open(b.URL + "/console/customers/" + timur.ID)
 	r.Reads("Chrome on ")
@@ -79,7 +79,7 @@ func TestACustomerIsSuspendedAndRestored(t *testing.T) {
 	b.Wallet(ann, 100)
 	b.Enters(timur).Get("/console/customers/"+ann.ID).Lacks("Ended ").
 		Presses("Suspend the account", "reason", "no").Reads("Not suspended").
-		Presses("Suspend the account", "reason", "stolen telephone").Reads("no money in or out", "Stopped with its owner", "Ended ").
+		Presses("Suspend the account", "reason", "stolen telephone").Reads("cannot send or receive money", "Suspended with its owner", "Ended ").
 		Presses("Restore the account", "reason", "found again").Reads("Active, primary").
 		Presses("Freeze the wallet", "reason", "court order").Reads("Frozen court order").
 		Presses("Unfreeze the wallet", "reason", "it was lifted").Reads("Active, primary")

@@ -27,20 +27,20 @@ func TestAnAuditorVerifiesAndReadsTheRecord(t *testing.T) {
 	dana := b.Hires("dana", identity.Auditor)
 	b.Wallet(dana, 100)
 	operatorSets(b, "COFFER_HOST_QASH", pagetest.Hostile)
-	b.Enters(dana).Get("/console/ledger").Presses("Download the whole state", "reason", "Year end "+pagetest.Hostile)
+	b.Enters(dana).Get("/console/ledger").Presses("Download the full backup", "reason", "Year end "+pagetest.Hostile)
 
 	r := pagetest.NewReader(t)
 	r.Open(b.URL + "/console/ledger")
 	r.SignsIn(dana)
 	r.Reads("The history is not verified yet")
 	r.Presses("Verify now")
-	r.Reads("The history is whole", "No fault in", "Signed root", "No witness is named")
+	r.Reads("The history is intact", "No fault in", "Signed root", "No witness is configured")
 	r.Looks("ledger")
 	r.Presses("Cluster")
-	r.Reads("The only node is healthy", "Writes per second", "Last complete one")
+	r.Reads("The only node is healthy", "Writes per second", "Last completed backup")
 	r.Looks("cluster")
 	r.Presses("Settings")
-	r.Reads("follow their defaults", pagetest.Hostile)
+	r.Reads("use their defaults", pagetest.Hostile)
 	r.Looks("settings")
 	r.Presses("COFFER_HOST_QASH")
 	r.Reads("coffer settings set COFFER_HOST_QASH", pagetest.Hostile)
@@ -50,7 +50,7 @@ func TestAnAuditorVerifiesAndReadsTheRecord(t *testing.T) {
 	r.Looks("record")
 	r.Writes("Words or ids", "DANA "+pagetest.Hostile)
 	r.Presses("Show")
-	r.Reads("2 acts with “DANA " + pagetest.Hostile)
+	r.Reads("2 actions with “DANA " + pagetest.Hostile)
 }
 
 func TestADownloadedBackupVerifiesAndIsOnTheRecord(t *testing.T) {
@@ -59,20 +59,20 @@ func TestADownloadedBackupVerifiesAndIsOnTheRecord(t *testing.T) {
 	b.Wallet(dana, 100)
 	c := b.Enters(dana)
 	ledger := c.Get("/console/ledger")
-	if refused := ledger.Presses("Download the whole state", "recipient", "nobody").Reads("No backup was made", "invalid_recipient"); refused.Header.Get("Content-Disposition") != "" {
+	if refused := ledger.Presses("Download the full backup", "recipient", "nobody").Reads("No backup was made", "invalid_recipient"); refused.Header.Get("Content-Disposition") != "" {
 		t.Error("a refusal is saved as a backup")
 	}
-	c.Get("/console/cluster").Reads("completed no backup file", "has no schedule").Lacks("Step 1")
+	c.Get("/console/cluster").Reads("not completed a backup file", "makes no scheduled backups").Lacks("Step 1")
 
 	file := filepath.Join(t.TempDir(), "backup")
-	if err := os.WriteFile(file, []byte(ledger.Presses("Download the whole state", "reason", "Year end").Body), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(ledger.Presses("Download the full backup", "reason", "Year end").Body), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	report, err := offline.VerifyBackup(t.Context(), file, nil, offline.Verification{}, nil)
 	if err != nil || report.Entries == 0 {
 		t.Fatalf("the backup has %d entries: %v", report.Entries, err)
 	}
-	c.Get("/console/record?q="+report.SHA256).Reads("1 act with", "Year end", dana.ID)
+	c.Get("/console/record?q="+report.SHA256).Reads("1 action with", "Year end", dana.ID)
 }
 
 func TestTheClusterPageTellsOfScheduledBackups(t *testing.T) {
@@ -103,22 +103,22 @@ func TestPlatformPagesKeepToRoles(t *testing.T) {
 	} {
 		for _, request := range requests {
 			method, path, _ := strings.Cut(request, " ")
-			c.Do(method, "/console/"+path, nil).Reads("This page is for another role")
+			c.Do(method, "/console/"+path, nil).Reads("You do not have a role that can open this page")
 		}
 	}
 	for _, path := range []string{"/console/settings", "/console/record"} {
 		onCall.Get(path).Reads("chat.example.org", "1 address").Lacks("its-credential", ann.Email, timur.ID)
 	}
-	onCall.Get("/console/record?q=its-credential").Reads("0 acts")
+	onCall.Get("/console/record?q=its-credential").Reads("0 actions")
 	onCall.Get("/console/record?of=administrators").Reads("There is no such page")
 	admin.Get("/console/record?of=operators").Reads("There is no such page")
-	admin.Get("/console/record").Reads("1 act of staff", "timur froze ann’s wallet", pagetest.Hostile)
+	admin.Get("/console/record").Reads("1 action by staff", "timur froze ann’s wallet", pagetest.Hostile)
 	auditor.Get("/console/settings").Reads(ann.Email)
 	auditor.Get("/console/record").Reads(timur.ID)
 
 	for i := range 51 {
 		operatorSets(b, "QASH_FX_LIMIT", strconv.Itoa(100+i))
 	}
-	onCall.Get("/console/record?q=fx_limit").Reads("50 acts", "to 150", "to 101").Follows("Older").Reads("1 act of", "to 100").Lacks("Older")
+	onCall.Get("/console/record?q=fx_limit").Reads("50 actions", "to 150", "to 101").Follows("Older").Reads("1 action by", "to 100").Lacks("Older")
 	onCall.Get("/console/settings/QASH_FX_LIMIT").Reads("149 150", "Older changes")
 }

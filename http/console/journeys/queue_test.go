@@ -146,8 +146,8 @@ func TestEveryLineOfALongQueueIsReachedAndTheOldestComesFirst(t *testing.T) {
 	if distinct := slices.Compact(slices.Sorted(slices.Values(all))); len(all) != 1100 || len(distinct) != 1100 {
 		t.Fatalf("the pages list %d lines, of which %d differ", len(all), len(distinct))
 	}
-	dana.Get(all[0]).Reads("This waits for you", "L1100")
-	dana.Get(all[1099]).Reads("This waits for you", "L1099")
+	dana.Get(all[0]).Reads("This item needs your decision", "L1100")
+	dana.Get(all[1099]).Reads("This item needs your decision", "L1099")
 	page.Follows("Oldest").Reads("Unmatched credit L1100")
 }
 
@@ -158,15 +158,15 @@ func TestAFilterIsKeptWhilePagingAndAfterADecision(t *testing.T) {
 	o.Payout(10_000)
 	dana := o.Enters(o.Dana)
 	for query, want := range map[string]string{
-		"kind=payouts": "1 decision waits", "api=aevion": "121 decisions wait", "min=1.20": "2 decisions wait", "currency=USD": "Nothing that fits",
-		"to=2020-01-01": "Nothing that fits", "from=2999-01-01": "Nothing that fits", "from=2020-01-01&to=2999-01-01": "121 decisions wait",
-		"kind=disputes": "Kind must be one", "api=qash": "API must be one", "min=much": "The filter cannot be read", "after=x.y.z": "121 decisions wait",
+		"kind=payouts": "1 decision waits", "api=aevion": "121 decisions wait", "min=1.20": "2 decisions wait", "currency=USD": "Nothing that matches",
+		"to=2020-01-01": "Nothing that matches", "from=2999-01-01": "Nothing that matches", "from=2020-01-01&to=2999-01-01": "121 decisions wait",
+		"kind=disputes": "Kind must be one", "api=qash": "API must be one", "min=much": "The filter is not valid", "after=x.y.z": "121 decisions wait",
 	} {
 		dana.Get(consoletest.WaitingPath + "?" + query).Reads(want)
 	}
 	second := dana.Get(consoletest.WaitingPath+"?kind=unmatched-lines&min=0.61").Reads("60 decisions wait", "L0061").Lacks("L0060", "Payout to").
 		Follows("Newer").Reads("10 decisions wait", "L0111").Lacks("L0110", "Payout to")
-	back := second.Follows("Unmatched credit L0111").Presses("Book 1.11 KZT").Reads("A second person has to agree", "9 decisions wait").Lacks("L0111")
+	back := second.Follows("Unmatched credit L0111").Presses("Book 1.11 KZT").Reads("A second person must approve this", "9 decisions wait").Lacks("L0111")
 	if back.Path != second.Path {
 		t.Errorf("the decision leads to %s, not back to %s", back.Path, second.Path)
 	}

@@ -12,13 +12,13 @@ import (
 
 func TestTheCardOfARecallWarnsOfAnAccountThatHasNotGotTheCredit(t *testing.T) {
 	t.Parallel()
-	const warning = "The recall points to somebody else"
+	const warning = "The recalled credit appears to have gone to somebody else"
 	o := openTreasury(t, identity.Treasurer)
 	consoletest.BankSays(o.Bank, "shop", strings.Join([]string{
 		":20:SHOP", ":25:" + consoletest.ShopIBAN, ":28C:2", ":60F:C260302EUR100,00",
 		":61:260303RC7,00NTRFNONREF//B2", ":86:" + o.reference, ":62F:C260303EUR93,00", "-", "",
 	}, "\n"))
-	line := o.tess.Get("/console/ledgers/shop/lines").Follows("Debit B2").Reads("It is a recall", "The credit may have gone to customers:ann")
+	line := o.tess.Get("/console/ledgers/shop/lines").Follows("Debit B2").Reads("This debit is a recall", "The credit may have gone to customers:ann")
 	line = line.Presses("Book 7.00 EUR", "account", "customers:ann").Reads(asked).Lacks(warning)
 	line.Presses("Withdraw the request").Presses("Book 7.00 EUR", "account", "fees").Reads(asked)
 	o.theo.Get(waiting).Reads(warning)
@@ -88,13 +88,13 @@ func TestTheReturnOfACreditDoesNotLeaveOnceItsRecallIsBooked(t *testing.T) {
 	if !strings.Contains(file.String(), "Ida Example") || strings.Contains(file.String(), "Eva Example") {
 		t.Errorf("the file must have the rent alone: %v\n%s", err, file.String())
 	}
-	card := o.tess.Get(waiting).Reads("Return of credit B-77001", "The export has left it out")
+	card := o.tess.Get(waiting).Reads("Return of credit B-77001", "This payout was left out of the payout file")
 	row := regexp.MustCompile(`po_\w+,returned,stopped-po_\w+,`).FindString(card.Body)
 	consoletest.BankSays(o.Bank, "shop", "payout_id,outcome,reference,reason\n"+row+"\n")
 
 	o.tess.Get(reconciliation).Lacks("Return…").Presses("Book 30.00 EUR", "account", "fees", "amounts.0", "1")
 	o.theo.Get(waiting).Presses("Book 1.00 EUR")
-	o.tess.Get(reconciliation).Reads("has taken 29.00 EUR of it back").Lacks("Return…")
+	o.tess.Get(reconciliation).Reads("has recalled 29.00 EUR of this credit").Lacks("Return…")
 }
 
 func TestACreditWhoseRecallIsBookedCannotBeReturned(t *testing.T) {
@@ -108,7 +108,7 @@ func TestACreditWhoseRecallIsBookedCannotBeReturned(t *testing.T) {
 	o.theo.Get(recall.Path).Presses("Book 30.00 EUR").Reads("Booked 30.00 EUR")
 
 	form.Presses("Return 30.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN).Reads("Not cleared")
-	o.tess.Get(reconciliation).Reads("and that is booked").Lacks("Return…").Presses("Book 30.00 EUR", "account", "fees")
+	o.tess.Get(reconciliation).Reads("and the recall is booked").Lacks("Return…").Presses("Book 30.00 EUR", "account", "fees")
 	o.theo.Get(waiting).Presses("Book 30.00 EUR")
 	o.has("fees", 0)
 	o.isReconciledAt("100.00 EUR")

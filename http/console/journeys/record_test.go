@@ -26,7 +26,7 @@ func TestTheAuditLogTellsOfAnApprovedCreditAfterItsAskerHasLeft(t *testing.T) {
 	aida := o.Hires("aida", identity.Auditor)
 	auditor := o.Enters(aida)
 
-	page := auditor.Get("/console/record?person=Dana&act=money&from=2020-01-01").Reads("2 acts")
+	page := auditor.Get("/console/record?person=Dana&act=money&from=2020-01-01").Reads("2 actions")
 	want := []string{
 		"approved|qpaynet-admin qgood-admin|timur approved dana’s credit of 17.00 KZT to ann’s wallet (bank line GIFT): =She has called",
 		"waiting|qpaynet-admin qgood-admin|dana asked to credit 17.00 KZT to ann’s wallet (bank line GIFT): =She has called",
@@ -37,14 +37,14 @@ func TestTheAuditLogTellsOfAnApprovedCreditAfterItsAskerHasLeft(t *testing.T) {
 	if !slices.Contains(page.Links(), "/console/customers/"+o.Ann.ID) {
 		t.Errorf("no link leads to the customer: %v", page.Links())
 	}
-	page.Follows("GIFT").Reads("2 acts")
-	auditor.Get("/console/record?act=money&person=" + url.QueryEscape(o.Dana.Email)).Reads("2 acts")
-	auditor.Get("/console/record?to=2020-01-01").Reads("0 acts")
+	page.Follows("GIFT").Reads("2 actions")
+	auditor.Get("/console/record?act=money&person=" + url.QueryEscape(o.Dana.Email)).Reads("2 actions")
+	auditor.Get("/console/record?to=2020-01-01").Reads("0 actions")
 	if file := auditor.Get("/console/record.csv?limit=1").Body; strings.Count(file, "\n") != 3 || !strings.Contains(file, "has reached its limit") {
 		t.Errorf("an export of one line is\n%s", file)
 	}
 	for _, query := range []string{"from=yesterday", "from=2020-01-02&to=2020-01-01", "act=nothing", "person=%00"} {
-		auditor.Get("/console/record?" + query).Reads("The filter cannot be read")
+		auditor.Get("/console/record?" + query).Reads("The filter is not valid")
 		if status := auditor.Get("/console/record.csv?" + query).Status; status != http.StatusBadRequest {
 			t.Errorf("the export with %s answers %d", query, status)
 		}

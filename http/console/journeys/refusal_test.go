@@ -38,6 +38,6 @@ func TestWhoComesSecondHearsOfTheFirst(t *testing.T) {
 	till := o.Wallet(o.Joins("bob"), 0)
 	refund := "/console/refund/" + o.Transfer(till, 100_000)
 	dana.Get(refund).Presses("Refund 1,000.00 KZT", "reason", "wrong goods")
-	timur.Get(refund).Reads("dana asked").Follows("A refund of this payment is already pending approval").Reads("This waits for you")
+	timur.Get(refund).Reads("dana asked").Follows("A refund of this payment is already pending approval").Reads("This item needs your decision")
 	timur.Get("/console/refund/" + o.Transfer(till, 100)).Lacks("already pending approval")
 }

@@ -39,7 +39,7 @@ func TestComplaintsAreTracedInAEVION(t *testing.T) {
 	dana.Get(consoletest.WaitingPath).Follows("Unmatched credit").Presses("Dismiss", "reason", "sent back by hand")
 	o.Enters(o.Timur).Searches("STRAY").Reads("dana asked", "STRAY").Presses("Dismiss")
 	dana.Searches("STRAY").Reads("Unmatched credit STRAY", "cleared on "+today)
-	o.Enters(o.Hires("olga", identity.OnCall)).Searches(paid).Reads("for another role")
+	o.Enters(o.Hires("olga", identity.OnCall)).Searches(paid).Reads("do not have a role that can open")
 	o.Stranger().Searches(paid).Reads("Sign in to Coffer")
 }
 
@@ -88,8 +88,8 @@ func TestScansOfALongLedgerGoOnWhereTheyStopped(t *testing.T) {
 	c.Searches("52").Reads("Entry 52,")
 	c.Searches("2052").Reads("Entry 2,052,")
 	c.Searches("0052").Reads("Nothing was found")
-	c.Searches("7.77 "+today).Reads("Nothing was found", "has not read everything").Follows("Older").Reads("1 hit", "entry 2,103").Lacks("Older")
-	c.Searches("2500 "+today).Reads("1 hit", "entry 2 ", "has not read everything")
+	c.Searches("7.77 "+today).Reads("Nothing was found", "The search is incomplete").Follows("Older").Reads("1 hit", "entry 2,103").Lacks("Older")
+	c.Searches("2500 "+today).Reads("1 hit", "entry 2 ", "The search is incomplete")
 	c.Searches("1 "+today).Reads("50 hits", "entry 52 ").Lacks("entry 53 ").Follows("Older").Reads("entry 53 ").Lacks("entry 52 ")
 
 	large := c.Get("/console/transactions?min=100").Reads("No transaction in this part", "A page looks at 2,000 records")
@@ -153,8 +153,8 @@ func TestTheListIsFilteredAndExported(t *testing.T) {
 	for query, says := range map[string]string{
 		"api=virtuoz": "API must be", "api=none": "API must be", "status=lost": "Status must be", "currency=€": "Currency must be",
 		"min=1.000": "Amount from is ambiguous", "max=-1": "Amount to must be an amount", "currency=JPY&max=1.5": "Amount to has too many decimals",
-		"min=2&max=1": "Amount to must not be less", "from=yesterday": "Date from must be", "day=2026-02-30": "Date to must be",
-		"min=%00": "Amount from must be a short text", "from=2026-02-02&to=2026-02-01": "Date to must not be before",
+		"min=2&max=1": "“Amount to” must not be less", "from=yesterday": "Date from must be", "day=2026-02-30": "Date to must be",
+		"min=%00": "Amount from must be a short text", "from=2026-02-02&to=2026-02-01": "“Date to” must not be before",
 	} {
 		values, _ := url.ParseQuery(query)
 		dana.Get("/console/transactions?" + values.Encode()).Reads(says).Lacks("Export")
@@ -175,7 +175,7 @@ func TestTheFilterAndTheSearchWorkInABrowser(t *testing.T) {
 	r.Reads("Amount from is ambiguous")
 	r.Looks("filter-refused")
 	r.Writes("Amount from", "2500\r")
-	r.Reads("Transactions that fit the filter", "10,000.00", "Export as CSV")
+	r.Reads("Transactions that match the filter", "10,000.00", "Export as CSV")
 	r.Looks("filter")
 	r.Open(b.URL + "/console/search?q=2500+KZT+on+" + pagetest.Today())
 	r.Reads("2 hits", "ann to bob")

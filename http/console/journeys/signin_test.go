@@ -63,12 +63,12 @@ func TestACookieEndsWithItsSessionAndOpensNoAPI(t *testing.T) {
 	with := func(method, path string, headers ...string) *pagetest.Page {
 		return b.Stranger().Do(method, path, nil, append(headers, "Cookie", c.Name+"="+c.Value)...)
 	}
-	with("GET", "/console").Reads("This page is for another role")
+	with("GET", "/console").Reads("You do not have a role that can open this page")
 	if page := with("GET", "/api/qpaynet/wallets"); page.Status != http.StatusUnauthorized {
 		t.Errorf("the API answers %d", page.Status)
 	}
 	with("POST", "/console/act").Reads("Nothing was done")
-	with("POST", "/console/sign-out", "Sec-Fetch-Site", "same-site").Reads("Another site has sent this form")
+	with("POST", "/console/sign-out", "Sec-Fetch-Site", "same-site").Reads("This form was submitted from another website")
 	with("GET", "/console").Reads("Sign out")
 	with("POST", "/console/sign-out")
 	with("GET", "/console").Reads("Sign in to Coffer").Follows("Forgot").Presses("Mail the link", "email", ann.Email).Reads("on its way")

@@ -16,7 +16,7 @@ func TestStaffAreListedWithTheSourcesOfTheirRoles(t *testing.T) {
 	b.Grants(olga, identity.OnCall)
 	b.Joins("gina")
 	isCalled(b, b.Joins("ann"), "Anneliese Olga Müller")
-	b.Enters(olga).Get("/console/staff").Reads("for another role")
+	b.Enters(olga).Get("/console/staff").Reads("do not have a role that can open")
 	if _, err := b.Operator.ChangeUser(t.Context(), "suspend", identity.AEVION, olga.ID, ""); err != nil {
 		t.Fatal(err)
 	}

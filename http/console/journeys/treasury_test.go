@@ -18,7 +18,7 @@ const (
 	waiting   = consoletest.WaitingPath
 	bankFiles = "/console/bank-files"
 	annsPage  = "/console/ledgers/shop/accounts/customers:ann"
-	asked     = "A second person has to agree"
+	asked     = "A second person must approve this"
 	importing = "is being imported"
 )
 
@@ -359,9 +359,9 @@ func TestAttemptsThatARoleDoesNotAllowAreRecordedAtABoundedRate(t *testing.T) {
 	o := openTreasury(t, identity.Treasurer)
 	const attempts = 30
 	for range attempts {
-		o.tess.Get("/console/ledgers/shop/correction").Reads("This page is for another role")
+		o.tess.Get("/console/ledgers/shop/correction").Reads("You do not have a role that can open this page")
 	}
-	o.Enters(o.Joins("eve")).Get("/console/ledgers").Reads("This page is for another role")
+	o.Enters(o.Joins("eve")).Get("/console/ledgers").Reads("You do not have a role that can open this page")
 	log := o.auditLog().Lacks("eve tried")
 	recorded := strings.Count(log.Text, "tess tried what their roles do not allow (GET /ledgers/{ledger}/correction)")
 	if recorded < 5 || recorded > 10 { // The attempts may fall into two minutes.

@@ -86,7 +86,7 @@ func TestAHeldFileCreditsNobodyWhomItsCardHasNotNamed(t *testing.T) {
 	card.Presses("Accept the file").Reads("Accepted the file")
 	o.runsLink()
 	o.has("customers:bob", 0)
-	o.tess.Get(waiting).Reads("something else than two people have approved")
+	o.tess.Get(waiting).Reads("would have differed from what was approved")
 }
 
 func TestOneTreasurerStopsTheLink(t *testing.T) {
