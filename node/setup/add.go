@@ -60,7 +60,7 @@ func (a *Addition) Plan(ctx context.Context) (all []Added, warnings []string, er
 		s := a.Folder.newSite(a.Issuing)
 		if checkEmpty(added.Dir) != nil {
 			added.Secret, err = a.earlierToken(added)
-			s.warnings = append(s.warnings, "the folder "+added.Dir+" was written before, and keeps its ports and certificate")
+			s.warnings = append(s.warnings, "the configuration bundle "+added.Dir+" exists from an earlier run, and is reused with its ports and certificate unchanged")
 		} else {
 			added.Secret = rand.Text() + rand.Text()
 			added.files = s.files
@@ -79,7 +79,7 @@ func (a *Addition) Plan(ctx context.Context) (all []Added, warnings []string, er
 func (a *Addition) earlierToken(added Added) (string, error) {
 	earlier, err := Read(added.Dir)
 	if err != nil || !earlier.IsAdded || earlier.Node != added.ID || earlier.Authority != a.Authority || !slices.Contains(earlier.Nodes, added.Node) {
-		return "", exit.Refused("%s is not empty, and is not the folder of node %s at %s: delete it, or give another --out", added.Dir, added.ID, added.Address)
+		return "", exit.Refused("%s is not empty, and is not the configuration bundle of node %s at %s: delete it, or give another --out", added.Dir, added.ID, added.Address)
 	}
 	token, err := earlier.secret(tokenFile)
 	return string(token), err
@@ -88,7 +88,7 @@ func (a *Addition) earlierToken(added Added) (string, error) {
 // machines reads the nodes. One that shares a host with others gets the next API port, as in Make.
 func (a *Addition) machines() (all []machine, err error) {
 	if len(a.Nodes) >= maxNodes || a.APIPort < 0 || a.APIPort > 65535-maxNodes {
-		return nil, fmt.Errorf("name up to %d nodes, and an --api-port of up to %d", maxNodes-1, 65535-maxNodes)
+		return nil, fmt.Errorf("too many nodes or an invalid port: give at most %d nodes, and an --api-port from 1 to %d", maxNodes-1, 65535-maxNodes)
 	}
 	_, port, _ := net.SplitHostPort(a.Config.Value("COFFER_HTTP_ADDR"))
 	membersPort, _ := strconv.Atoi(cmp.Or(port, "4001")) // The member runs with it.
@@ -102,11 +102,11 @@ func (a *Addition) machines() (all []machine, err error) {
 		sharing[m.host]++
 		switch {
 		case slices.ContainsFunc(all, func(other machine) bool { return other.id == m.id || other.address() == m.address() }):
-			return nil, fmt.Errorf("%s: its name or address is given twice", text)
+			return nil, fmt.Errorf("%s: this node name or address is given twice; each node needs its own", text)
 		case m.apiPort == m.port:
-			return nil, fmt.Errorf("%s: %d is the port of the API, so give that of the cluster, such as 7001", text, m.port)
+			return nil, fmt.Errorf("%s: %d is the port of the API; give the port for traffic between nodes instead, such as 7001", text, m.port)
 		case isLoopback(m.host) != isLoopback(listen.ClientHost(a.Members[0].Address)):
-			return nil, fmt.Errorf("%s: a node on a loopback address cannot share a cluster with one on another machine", text)
+			return nil, fmt.Errorf("%s: a node on a loopback address cannot share a cluster with a node on another machine; use addresses that all nodes can reach", text)
 		}
 		all = append(all, m)
 	}
@@ -128,7 +128,7 @@ func (a *Addition) neighbours(m machine) (count int) {
 func (a *Addition) draw(ctx context.Context, s *site, m machine, added Added) error {
 	others := slices.DeleteFunc(slices.Clone(a.Members), func(n Node) bool { return n.Address == added.Address || n.ID == added.ID })
 	if len(others) == 0 {
-		return exit.Refused("node %s needs a name and an address of its own", m.id)
+		return exit.Refused("the new node %s has the name or the address of the existing node: give it a name and an address of its own", m.id)
 	}
 	plan := Folder{ID: a.Folder.ID, Node: m.id, Host: m.host, Nodes: append(others, added.Node), Authority: a.Authority, IsAdded: true}
 	s.addSecretFile("", tokenFile, []byte(added.Secret))
@@ -166,7 +166,7 @@ func (a *Addition) addCertificate(s *site, m machine) error {
 		err = s.addGivenCertificate(certificate, []byte(key), []machine{m}, []string{""})
 	}
 	s.files[keyFile] = file{content: []byte(keystore.AsGiven(key) + "\n")}
-	s.warnings = append(s.warnings, "the folder has a copy of this node's --tls-cert and --tls-key; those flags give it others")
+	s.warnings = append(s.warnings, "the new configuration bundle has a copy of this node's TLS certificate and key; to use other ones, give --tls-cert and --tls-key")
 	return err
 }
 

@@ -29,7 +29,7 @@ var ofOneMachine = []string{
 func (a *Addition) addEnvironment(s *site, m machine) error {
 	var e entries
 	e.comment("The configuration of node " + m.id + ". After a change, run: coffer config check --config THIS-FILE")
-	e.comment("In this file, " + home + " stands for the folder in which it lies.")
+	e.comment("In this file, " + home + " stands for the directory that contains this file.")
 	e.set(variables.SetupVariable, home)
 	e.setCluster(m)
 	e.comment("The API and the console.")
@@ -40,7 +40,7 @@ func (a *Addition) addEnvironment(s *site, m machine) error {
 	} else {
 		e.set("COFFER_HTTP_ADDR", a.movedTo(m, cmp.Or(a.Config.Value("COFFER_HTTP_ADDR"), "127.0.0.1:0"), m.apiPort))
 	}
-	e.comment("The rest is as on the node that has written this folder.")
+	e.comment("The remaining settings were copied from the node that wrote this configuration bundle.")
 	for _, entry := range a.Config.Entries {
 		err := a.inherit(s, &e, m, entry)
 		if err != nil {
@@ -66,7 +66,7 @@ func (a *Addition) inherit(s *site, e *entries, m machine, entry variables.Entry
 	switch {
 	case slices.Contains(ofOneMachine, entry.Name):
 	case strings.HasPrefix(entry.Name, transit.TokenVariable):
-		s.warnings = append(s.warnings, "give each machine a token for the key service, in "+transit.TokenVariable+"_FILE")
+		s.warnings = append(s.warnings, "the token for the key service is not copied: save a token on each new machine, and give its path in "+transit.TokenVariable+"_FILE")
 	case entry.Value == "":
 		e.text += entry.Name + "=\n"
 	case entry.Name == "COFFER_METRICS_ADDR":
@@ -83,7 +83,7 @@ func (a *Addition) inherit(s *site, e *entries, m machine, entry variables.Entry
 		e.set(entry.Name, home+"/"+name)
 		return err
 	case strings.HasSuffix(entry.Name, "_FILE"):
-		s.warnings = append(s.warnings, "give each machine the file "+entry.Value+", which lies outside the folder")
+		s.warnings = append(s.warnings, "copy the file "+entry.Value+" to each new machine yourself, because it is not part of the configuration bundle")
 		e.set(entry.Name, entry.Value)
 	case filepath.IsAbs(entry.Value) && isBeside:
 		e.set(entry.Name, home+"/"+name)
@@ -108,7 +108,7 @@ func (a *Addition) OpenPort(ctx context.Context, own Node) error {
 	e.setCluster(m)
 	edited := variables.Parse(a.Config.Path, []byte(e.text))
 	if len(edited.Mistakes) > 0 || edited.Value("COFFER_CLUSTER_ADDR") == "" {
-		return exit.Refused("no line can be added to %s: save it as UTF-8", a.Config.Path)
+		return exit.Refused("the cluster address cannot be added to the configuration file %s: save the file as UTF-8, and try again", a.Config.Path)
 	}
 	if a.Folder.IssuesCertificate(a.Config.Value("COFFER_TLS_CERT")) {
 		err = a.certifyOwnHost(ctx, own.ID, m.host)

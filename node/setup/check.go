@@ -9,19 +9,21 @@ import (
 )
 
 // adviceOnLoss ends each refusal that a missing volume may have caused.
-const adviceOnLoss = "If this machine has had the data, check --data-dir and that its volume is mounted. " +
-	"If its disk is lost, replace the node with coffer cluster add --replaces, on another node; if all nodes are lost, take over with the recovery folder"
+const adviceOnLoss = "If the node has run on this machine before, check --data-dir and that its volume is mounted. " +
+	"If its disk is lost, run coffer cluster add NEW=HOST:PORT --replaces OLD --recovery DIR on another node. " +
+	"If all nodes are lost, restore a backup with the recovery folder (see docs/operate/restore.md)"
 
 // CheckDirectory refuses the directory of another node or another setup. It takes one that was restored, or that has joined by hand.
 func (f *Folder) CheckDirectory(dataDir string, id datadir.Identity) error {
 	switch {
 	case f == nil:
 	case id.Setup != "" && id.Setup != f.ID:
-		return exit.Refused("%s belongs to another run of coffer setup than the folder %s, which has other secrets. Use the folder that has made this directory", dataDir, f.dir)
+		return exit.Refused("the data directory %s and the configuration bundle %s come from different runs of coffer setup, and have different secrets. "+
+			"Use the bundle with which this data directory was created", dataDir, f.dir)
 	case id.Setup != "" && !f.IsRecovery() && id.NodeID != f.Node:
-		return exit.Refused("%s is the directory of node %s, but %s is the folder of node %s. Use the folder of node %[2]s", dataDir, id.NodeID, f.dir, f.Node)
+		return exit.Refused("%s is the data directory of node %s, but %s is the configuration bundle of node %s. Use the bundle of node %[2]s", dataDir, id.NodeID, f.dir, f.Node)
 	case id.Setup == "" && !id.Joined && id.Epoch == nil:
-		return exit.Refused("%s holds the bank %s, which was not founded with the folder %s. Give another --data-dir, or move that directory away", dataDir, id.LedgerID, f.dir)
+		return exit.Refused("%s holds the installation %s, which was not initialized with the configuration bundle %s. Give another --data-dir, or move that directory away", dataDir, id.LedgerID, f.dir)
 	}
 	return nil
 }
@@ -43,9 +45,9 @@ func (f *Folder) checkMachine(ctx context.Context, listen string) error {
 	}
 	switch {
 	case other.ID != "" && !isLocal(ctx, own.Address):
-		return exit.Refused("%s is the folder of node %s at %s, but this machine has the address of node %s. Copy the folder %[4]s here instead", f.dir, own.ID, own.Address, other.ID)
+		return exit.Refused("%s is the configuration bundle of node %s at %s, but this machine has the address of node %s. Copy the bundle of node %[4]s here instead", f.dir, own.ID, own.Address, other.ID)
 	case !isLocal(ctx, listen):
-		return exit.Refused("%s is the folder of node %s, but %s is no address of this machine. Is it the wrong machine, or is its network not up?", f.dir, own.ID, listen)
+		return exit.Refused("%s is the configuration bundle of node %s, but %s is not an address of this machine. Check that this is the right machine, and that its network is up", f.dir, own.ID, listen)
 	}
 	return nil
 }

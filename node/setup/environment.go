@@ -14,12 +14,12 @@ import (
 func (s *site) environment(m machine) []byte {
 	var e entries
 	if m.id == "" {
-		e.comment("The configuration for a take-over, and for the node that it makes. Keep this folder in a safe and at the other site.",
-			"Whatever you add to the nodes' configuration, and each secret that you replace there, belongs here too.")
+		e.comment("The recovery folder: the configuration for restoring the installation if all nodes are lost. Keep one copy in a safe, and one at the other site.",
+			"Whenever you change the nodes' configuration or replace a secret, make the same change here.")
 	} else {
 		e.comment("The configuration of node " + m.id + ". After a change, run: coffer config check --config THIS-FILE")
 	}
-	e.comment("In this file, " + home + " stands for the folder in which it lies.")
+	e.comment("In this file, " + home + " stands for the directory that contains this file.")
 	e.set(variables.SetupVariable, home)
 	e.set("COFFER_DATA_DIR", "/var/lib/coffer")
 	e.set("COFFER_LEDGER_ID", s.Cluster)
@@ -38,7 +38,7 @@ func (s *site) environment(m machine) []byte {
 		e.set("COFFER_BACKUP_DIR", "/var/backups/coffer")
 	}
 
-	e.comment("The secrets are the same in all folders, and no backup holds them.")
+	e.comment("The secrets are the same in all configuration bundles. Backups do not contain them, so keep a safe copy.")
 	for _, one := range s.secretsOf(cmp.Or(m.id, RecoveryFolder)) {
 		e.set(one.variable+"_FILE", home+"/"+one.file)
 	}
@@ -47,7 +47,7 @@ func (s *site) environment(m machine) []byte {
 }
 
 func (e *entries) setCluster(m machine) {
-	e.comment("The port for the other nodes.")
+	e.comment("The address on which this node listens for the other nodes.")
 	e.set("COFFER_CLUSTER_ADDR", listenAddress(m.host, m.port))
 	if listenAddress(m.host, m.port) != m.address() {
 		e.set("COFFER_CLUSTER_ADVERTISE", m.address())
@@ -68,7 +68,7 @@ func (s *site) addKeyService(e *entries) {
 	if s.KeyService == nil {
 		return
 	}
-	e.comment("The key service unwraps the secrets. Its token is in no folder: add " + transit.TokenVariable + "_FILE on each machine.")
+	e.comment("The key service decrypts the secrets. Its token is not in any configuration bundle: add " + transit.TokenVariable + "_FILE on each machine.")
 	e.set(transit.URLVariable, s.KeyService.URL)
 	if s.KeyService.Authorities != nil {
 		e.set(transit.CAVariable, home+"/"+keyServiceAuthorityFile)

@@ -66,15 +66,15 @@ func Read(dir string) (*Folder, error) {
 	text, err := os.ReadFile(f.path(variables.SetupFile))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return nil, fmt.Errorf("%s: %w; copy the whole folder, and not only its file %s", variables.SetupVariable, err, EnvironmentFile)
+		return nil, fmt.Errorf("%s: %w; copy the whole configuration bundle, not only the file named %s", variables.SetupVariable, err, EnvironmentFile)
 	case errors.Is(err, fs.ErrPermission):
-		return nil, fmt.Errorf("%s: %w; give the files of that folder to the user who runs the node", variables.SetupVariable, err)
+		return nil, fmt.Errorf("%s: %w; make the user who runs the node the owner of the configuration bundle's files", variables.SetupVariable, err)
 	case err != nil:
 		return nil, fmt.Errorf("%s: %w", variables.SetupVariable, err)
 	}
 	err = json.Unmarshal(text, f)
 	if err != nil || f.ID == "" || len(f.Nodes) == 0 || f.Node != "" && !f.names(f.Node) {
-		return nil, fmt.Errorf("%s is damaged: copy the folder again", f.path(variables.SetupFile))
+		return nil, fmt.Errorf("%s is damaged: copy the configuration bundle to this machine again", f.path(variables.SetupFile))
 	}
 	return f, nil
 }
@@ -94,7 +94,7 @@ func (f *Folder) names(id string) bool {
 func (f *Folder) secret(name string) ([]byte, error) {
 	text, err := keystore.StoredSecret(f.path(name))
 	if err == nil && text == "" {
-		return nil, exit.Refused("%s is missing: copy the whole folder again", f.path(name))
+		return nil, exit.Refused("%s is missing: copy the whole configuration bundle to this machine again", f.path(name))
 	}
 	return []byte(text), err
 }

@@ -66,13 +66,13 @@ func (f *Folder) Found(ctx context.Context, o Founding) (Founded, error) {
 func (f *Folder) checkMayFound(ctx context.Context, o Founding) error {
 	switch {
 	case f.IsRecovery():
-		return exit.Refused("the recovery folder founds no bank. It goes on with one: coffer backup restore URL --take-over --config %s", f.path(EnvironmentFile))
+		return exit.Refused("the recovery folder cannot initialize a new cluster. To restore the existing installation with it, run coffer backup restore URL --take-over --config %s", f.path(EnvironmentFile))
 	case f.IsAdded:
-		return exit.Refused("%s is the folder of a further node, and founds no bank. Run coffer serve, which joins by itself", f.dir)
+		return exit.Refused("%s is the configuration bundle of an added node, which does not need coffer init. To join the existing cluster, run coffer serve", f.dir)
 	case !f.isFounder():
-		return exit.Refused("%s is the folder of node %s, and only node %s runs coffer init. Here run coffer serve, which joins by itself", f.dir, f.Node, f.Nodes[0].ID)
+		return exit.Refused("%s is the configuration bundle of node %s, and only node %s runs coffer init. To let this node join the cluster, run coffer serve", f.dir, f.Node, f.Nodes[0].ID)
 	case hasData(o.DataDir):
-		return exit.Refused("%s is not empty: it holds a node's data, or a restore that has not ended", o.DataDir)
+		return exit.Refused("%s is not empty: it holds a node's data, or an unfinished restore. Give an empty directory with --data-dir", o.DataDir)
 	}
 	err := f.checkMachine(ctx, o.Listen)
 	if err == nil {
@@ -94,7 +94,8 @@ func checkPortFree(ctx context.Context, address string) error {
 	}
 	err := listen.Try(ctx, address)
 	if err != nil {
-		return exit.Refused("nothing was founded, because the node could not listen: %v. If a node of another setup runs here, its bank exists already", err)
+		return exit.Refused("the cluster was not initialized, because the node could not listen on its cluster port: %v. "+
+			"Check what uses that address: if it is a Coffer node, this machine already has an installation", err)
 	}
 	return nil
 }
@@ -120,7 +121,7 @@ func (f *Folder) checkNobodyRuns(ctx context.Context) error {
 	asking.Wait()
 	for i, n := range f.Nodes {
 		if runs[i] {
-			return exit.Refused("the bank exists already, since its node %s runs at %s. %s", n.ID, n.Address, adviceOnLoss)
+			return exit.Refused("the cluster is already initialized: its node %s is running at %s. %s", n.ID, n.Address, adviceOnLoss)
 		}
 	}
 	return nil
@@ -174,7 +175,7 @@ func (n founding) String() string {
 	return fmt.Sprintf("in %s on %s at %s", n.DataDir, n.Machine, n.Time.UTC().Format(time.RFC3339))
 }
 
-var errFounded = errors.New("the folder has founded a bank before")
+var errFounded = errors.New("the configuration bundle has already initialized a cluster")
 
 // readFounding returns the note of the folder, and whether it has one. One that an earlier setup has left in the same place does not count.
 func (f *Folder) readFounding() (note founding, exists bool) {
@@ -204,7 +205,8 @@ func (f *Folder) noteFounding(d *datadir.DataDir) error {
 	if held.ClusterID == own.ClusterID {
 		return nil
 	}
-	reason := fmt.Sprintf("the bank exists already, since this folder has founded it %v. %s. Only if that node was never started, delete its directory and %s",
+	reason := fmt.Sprintf("the cluster is already initialized: this configuration bundle was used for that %v. %s. "+
+		"To start over, and only if that node was never started, delete its data directory and %s",
 		held, adviceOnLoss, f.path(foundedFile))
 	return &exit.RefusedError{Reason: reason, Cause: errFounded}
 }

@@ -32,7 +32,8 @@ type Issuing struct {
 	Wrap func(ctx context.Context, keyName string, secret []byte) (string, error)
 }
 
-const adviceOnRoot = "give the recovery folder with --recovery DIR. Without it, --new-authority makes the machine an authority of its own, which clients must then trust"
+const adviceOnRoot = "give the recovery folder from coffer setup with --recovery DIR. " +
+	"If you do not have that folder, --new-authority gives the machine its own certificate authority, which clients must then trust"
 
 // rootFor returns the signer of a new issuer, or nil for one that signs itself.
 func (f *Folder) rootFor(o Issuing) (*signer, error) {
@@ -48,20 +49,21 @@ func (f *Folder) rootFor(o Issuing) (*signer, error) {
 			return root, nil
 		}
 	}
-	return nil, exit.Refused("only the key of ca.pem can certify a new address, and no node keeps it: %s. --tls-cert takes one of your own", adviceOnRoot)
+	return nil, exit.Refused("a TLS certificate for a new address must be signed with the key of ca.pem, which the nodes do not keep: %s. "+
+		"To use a certificate of your own, give --tls-cert and --tls-key", adviceOnRoot)
 }
 
 func (f *Folder) rootIn(dir string) (*signer, error) {
 	safe, err := Read(dir)
 	if err != nil {
-		return nil, exit.Refused("--recovery %s is no folder of coffer setup: %v", dir, cmp.Or(errors.Unwrap(err), err))
+		return nil, exit.Refused("--recovery %s is not the recovery folder that coffer setup wrote: %v", dir, cmp.Or(errors.Unwrap(err), err))
 	}
 	if safe.ID != f.ID {
-		return nil, exit.Refused("--recovery %s belongs to another run of coffer setup than %s", dir, f.dir)
+		return nil, exit.Refused("--recovery %s comes from a different run of coffer setup than %s; give the recovery folder of this installation", dir, f.dir)
 	}
 	_, root, err := safe.readChain()
 	if err == nil && !isRoot(root.certificate) {
-		err = exit.Refused("--recovery %s is the folder of a node, and lacks the key of ca.pem", dir)
+		err = exit.Refused("--recovery %s is the configuration bundle of a node, and lacks the key of ca.pem; give the recovery folder that coffer setup wrote", dir)
 	}
 	return &root, err
 }
@@ -176,7 +178,8 @@ func (f *Folder) Reissue(ctx context.Context, nodeID string, o Issuing) (expires
 	}
 	isCopy := o.Recovery != "" && !isSameFile(filepath.Join(o.Recovery, issuerKeyFile), f.path(issuerKeyFile))
 	if !isCopy && f.mayHoldRootKey() {
-		return expires, exit.Refused("%s may be the only copy of the key of ca.pem. Copy this folder into the safe, and give that copy with --recovery", f.path(issuerKeyFile))
+		return expires, exit.Refused("%s may be the only copy of the key of ca.pem, and would be overwritten. "+
+			"Copy this configuration bundle to a safe place, and give that copy with --recovery DIR", f.path(issuerKeyFile))
 	}
 	s := f.newSite(o)
 	err = s.addIssuer("", nodeID, slices.Concat(hosts, f.namedHosts(), localHosts), root)

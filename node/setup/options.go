@@ -79,7 +79,7 @@ func (o *Options) machines() ([]machine, error) {
 	case count == 0:
 		return []machine{{id: singleNode, apiPort: o.APIPort}}, nil
 	case count%2 == 0 || count > maxNodes:
-		return nil, fmt.Errorf("--node is given %d times: name 1, 3, 5 or 7 nodes, because writes need more than half of them", count)
+		return nil, fmt.Errorf("--node is given %d times: name 1, 3, 5 or 7 nodes, because a majority of the nodes must confirm each write", count)
 	}
 	var all []machine
 	taken := map[string]string{}
@@ -101,7 +101,7 @@ func (o *Options) machines() ([]machine, error) {
 			taken[claim] = m.id
 		}
 		if len(all) > 0 && isLoopback(m.host) != isLoopback(all[0].host) {
-			return nil, fmt.Errorf("--node %s: a node on a loopback address cannot share a cluster with one on another machine", text)
+			return nil, fmt.Errorf("--node %s: a node on a loopback address cannot share a cluster with a node on another machine; use addresses that all nodes can reach", text)
 		}
 		all = append(all, m)
 	}
@@ -115,7 +115,7 @@ func parseMachine(text string) (m machine, err error) {
 		return m, errors.New("write NAME=HOST:PORT, such as a=10.0.0.1:7001")
 	}
 	if !nodeName.MatchString(id) || id == RecoveryFolder {
-		return m, fmt.Errorf("a name has up to 63 small letters, digits, - and _, and is not %q", RecoveryFolder)
+		return m, fmt.Errorf("a node name must have 1 to 63 lower-case letters, digits, - or _, must begin with a letter or digit, and cannot be %q", RecoveryFolder)
 	}
 	m.id = id
 	m.port, err = strconv.Atoi(port)
@@ -141,7 +141,7 @@ func canonicalHost(host string) (string, error) {
 
 func canonicalHosts(hosts []string) (all []string, err error) {
 	if len(hosts) > maxHosts {
-		return nil, fmt.Errorf("--host is given more than %d times", maxHosts)
+		return nil, fmt.Errorf("--host is given more than %d times, which is the limit for one certificate", maxHosts)
 	}
 	for _, host := range hosts {
 		name, err := canonicalHost(host)

@@ -39,7 +39,7 @@ func (f *Folder) Prepare(ctx context.Context, s Start) error {
 	case hasData(s.DataDir):
 		return nil // Opening it refuses, and says what it holds.
 	case f.IsRecovery():
-		return exit.Refused("%s holds no node, and the recovery folder founds no bank. If it had one, check that its volume is mounted. "+
+		return exit.Refused("%s holds no node data, and the recovery folder cannot initialize a new cluster. If the directory had data before, check that its volume is mounted. "+
 			"Otherwise restore first: coffer backup restore URL --take-over --config %s --data-dir %[1]s", s.DataDir, f.path(EnvironmentFile))
 	}
 	err = f.checkMachine(ctx, s.Listen)
@@ -56,15 +56,15 @@ func (f *Folder) refuseToFound(dataDir string) error {
 	d := datadir.DataDir{Path: dataDir}
 	note, wasFounded := f.readFounding()
 	if wasFounded && !d.Has(datadir.AttemptFile) {
-		return exit.Refused("%s holds no node, although this folder has founded the bank %v. %s", dataDir, note, adviceOnLoss)
+		return exit.Refused("%s holds no node data, although this configuration bundle has already initialized the cluster %v. %s", dataDir, note, adviceOnLoss)
 	}
-	return exit.Refused("%s holds no node, and only coffer init founds a bank. If the bank has run before, check --data-dir and that its volume is mounted. "+
-		"If it is new, run: coffer init --config %s --data-dir %[1]s", dataDir, f.path(EnvironmentFile))
+	return exit.Refused("%s holds no node data, and only coffer init initializes a cluster. If this node has run before, check --data-dir and that its volume is mounted. "+
+		"If the installation is new, run: coffer init --config %s --data-dir %[1]s", dataDir, f.path(EnvironmentFile))
 }
 
 func (f *Folder) join(ctx context.Context, s Start) error {
 	if s.Advertise == "" {
-		return exit.Usage{Err: fmt.Errorf("node %s needs COFFER_CLUSTER_ADDR to join", f.Node)}
+		return exit.Usage{Err: fmt.Errorf("node %s needs COFFER_CLUSTER_ADDR to join its cluster: set it to the address on which the node listens for the other nodes", f.Node)}
 	}
 	err := listen.Try(ctx, s.Listen)
 	if err != nil { // Joining would remove a node that this one replaces, and that still runs here.
@@ -82,11 +82,13 @@ func (f *Folder) join(ctx context.Context, s Start) error {
 	err = f.joinWhenReachable(ctx, d, s, secret)
 	switch {
 	case membership.IsTokenSpent(err):
-		err = exit.Refused("%s holds no node, and the token of node %s works no more: that node has joined before or was removed, or the token was revoked or not approved. %s", s.DataDir, f.Node, adviceOnLoss)
+		err = exit.Refused("%s holds no node data, and the join token of node %s is no longer valid: "+
+			"that node has joined before or was removed, or the token was revoked or not approved. %s", s.DataDir, f.Node, adviceOnLoss)
 		return errors.Join(err, d.Clear(), d.ForgetAttempt(), d.Leave())
 	case errors.Is(err, pki.ErrOtherAuthority):
-		err = exit.Refused("the node at %s belongs to another cluster than the folder %s. One of the two machines has the folder of another run of coffer setup. "+
-			"After a take-over or a new cluster authority, write a new folder with coffer cluster add", f.Nodes[0].Address, f.dir)
+		err = exit.Refused("the node at %s belongs to a different cluster than the configuration bundle %s. Check that both machines have bundles from the same run of coffer setup. "+
+			"After a site failover or a change of the cluster's certificate authority, this machine needs a new bundle: "+
+			"run coffer cluster add NAME=HOST:PORT --recovery DIR on a running node", f.Nodes[0].Address, f.dir)
 	}
 	return errors.Join(err, d.Close())
 }

@@ -41,7 +41,7 @@ func (f *Folder) HoldsCertificate(inUse string) bool {
 }
 
 // ErrNotCovered is the cause of the refusal to sign for a host that the folder's issuer is not made for.
-var ErrNotCovered = errors.New("the issuer does not cover the host")
+var ErrNotCovered = errors.New("this node's issuing certificate is not valid for that host")
 
 // RenewCertificate replaces the certificate of the API by one for the same key and names, and for further hosts.
 // Only one file changes, so a running node never finds a certificate without its key.
@@ -60,17 +60,17 @@ func (f *Folder) RenewCertificate(hosts []string, now time.Time) (expires time.T
 	}
 	next, err := issuer.sign(template, present.PublicKey)
 	if err != nil {
-		return expires, exit.Refused("%s was not issued by %s, so renew it where it came from, or with --recovery DIR: %v", f.path(certificateFile), f.path(issuerKeyFile), err)
+		return expires, exit.Refused("%s was not issued by %s; renew the certificate with whoever issued it, or give the recovery folder with --recovery DIR: %v", f.path(certificateFile), f.path(issuerKeyFile), err)
 	}
 	roots := x509.NewCertPool()
 	roots.AddCert(issuer.certificate)
 	_, err = next.Verify(x509.VerifyOptions{Roots: roots, CurrentTime: now})
 	if err != nil {
-		return expires, &exit.RefusedError{Reason: fmt.Sprintf("the issuer of this folder cannot sign that certificate (%v): %s", err, adviceOnRoot), Cause: ErrNotCovered}
+		return expires, &exit.RefusedError{Reason: fmt.Sprintf("the issuing key in this configuration bundle cannot sign that certificate (%v): %s", err, adviceOnRoot), Cause: ErrNotCovered}
 	}
 	key, err := f.readKey(keyFile)
 	if err == nil && !isKeyOf(key, next) {
-		return expires, exit.Refused("%s is not the key of %s: put the right one back, or %s", f.path(keyFile), certificateFile, adviceOnRoot)
+		return expires, exit.Refused("%s is not the key of %s: put the correct key back, or %s", f.path(keyFile), certificateFile, adviceOnRoot)
 	}
 	return next.NotAfter, replaceFile(f.path(certificateFile), file{content: encodeChain(next, issuer.certificate), isPublic: true}, f.path(variables.SetupFile))
 }
@@ -98,7 +98,8 @@ func replaceFile(path string, next file, model string) error {
 func (f *Folder) readChain() (server *x509.Certificate, issuer signer, err error) {
 	chain, err := f.readCertificates()
 	if err != nil || len(chain) != 2 {
-		return nil, issuer, exit.Refused("%s is not the certificate that coffer setup has issued, so renew it where it came from, or with --recovery DIR", f.path(certificateFile))
+		return nil, issuer, exit.Refused("%s is not the certificate that coffer setup has issued; renew the certificate with whoever issued it, "+
+			"or give the recovery folder with --recovery DIR", f.path(certificateFile))
 	}
 	issuer.certificate = chain[1]
 	issuer.key, err = f.readKey(issuerKeyFile)

@@ -18,11 +18,12 @@ func (s *site) prepareStore(ctx context.Context) error {
 	}
 	isUsed, err := offsite.IsUsed(ctx, s.Offsite)
 	if isUsed {
-		return exit.Refused("%s holds the backups of a bank. To go on with that bank, take over with its recovery folder; a new bank needs an empty store", s.Offsite.Location)
+		return exit.Refused("the offsite store %s already holds the backups of an installation. A new installation needs an empty offsite store. "+
+			"To continue the existing installation, restore it with its recovery folder (see docs/operate/restore.md)", s.Offsite.Location)
 	}
 	if err == nil {
-		s.warnings = append(s.warnings, s.Offsite.Location+" was prepared before, and no bank has written to it yet. "+
-			"If an earlier coffer setup did that, delete its folders, because only one bank can have the store")
+		s.warnings = append(s.warnings, s.Offsite.Location+" was prepared as an offsite store before, but holds no backups yet. "+
+			"If an earlier coffer setup did that, delete the configuration bundles of that run, because two installations cannot share an offsite store")
 	}
 	if errors.Is(err, offsite.ErrNoMark) || errors.Is(err, place.ErrAbsent) {
 		err = offsite.Init(ctx, s.Offsite)
@@ -38,10 +39,10 @@ func (s *site) prepareStore(ctx context.Context) error {
 func checkStoreUnused(ctx context.Context, address offsite.Address) error {
 	isUsed, err := offsite.IsUsed(ctx, address)
 	if err != nil {
-		return fmt.Errorf("nothing was founded, because the offsite store cannot say whether the bank exists already: %w", err)
+		return fmt.Errorf("the cluster was not initialized, because the offsite store could not be checked for an existing installation: %w", err)
 	}
 	if isUsed {
-		return exit.Refused("the bank exists already, since %s holds its backups. %s", address.Location, adviceOnLoss)
+		return exit.Refused("the cluster is already initialized: the offsite store %s holds its backups. %s", address.Location, adviceOnLoss)
 	}
 	return nil
 }

@@ -35,11 +35,13 @@ func checkEmpty(dir string) error {
 	case len(names) == 0:
 		return nil
 	case wasKilled:
-		return exit.Refused("%s is not empty: a setup was interrupted there, and some folders may be missing. If no node uses them yet, delete the directory and run this again", dir)
+		return exit.Refused("%s is not empty: coffer setup was interrupted there, and some configuration bundles may be missing. "+
+			"If no node uses the bundles yet, delete the directory and run this command again", dir)
 	case slices.Contains(names, RecoveryFolder):
-		return exit.Refused("%s is not empty: it holds a setup already, which stays as it is. A second one would be another bank with other secrets", dir)
+		return exit.Refused("%s is not empty: it already holds the configuration bundles of an installation, which were left unchanged. "+
+			"Use those bundles, or choose an empty directory to set up a separate installation with new secrets", dir)
 	}
-	return exit.Refused("%s is not empty: it holds %s", dir, names[0])
+	return exit.Refused("%s is not empty: it holds %s. Choose an empty or new directory", dir, names[0])
 }
 
 // writeAll writes files below a directory, where the folders appear only when all of them are on disk.
@@ -52,7 +54,7 @@ func writeAll(dir string, files map[string]file) error {
 		}
 	}
 	if err != nil {
-		return errors.Join(fmt.Errorf("write the folders: %w", err), os.RemoveAll(staging))
+		return errors.Join(fmt.Errorf("write the configuration bundles: %w", err), os.RemoveAll(staging))
 	}
 	entries, err := os.ReadDir(staging)
 	if err != nil {
