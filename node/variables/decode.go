@@ -22,7 +22,7 @@ func splitLines(data []byte) ([]string, error) {
 		}
 	}
 	if bytes.IndexByte(data, 0) >= 0 {
-		return nil, errors.New("the file is not text in UTF-8 or UTF-16")
+		return nil, errors.New("the file is not text in UTF-8 or UTF-16: check that it is the configuration file, and save it as UTF-8")
 	}
 	return strings.Split(lineEnds.Replace(strings.TrimSuffix(string(data), "\x1a")), "\n"), nil
 }

@@ -45,7 +45,7 @@ func (f *File) Resolve(names Names, lookup func(string) (string, bool)) (unknown
 		inherited, _ := lookup(e.Name)
 		switch {
 		case e.Name == FileVariable:
-			f.Mistakes = append(f.Mistakes, f.at(e.Line, "%s cannot be set in a file", e.Name))
+			f.Mistakes = append(f.Mistakes, f.at(e.Line, "%s cannot be set in a configuration file: remove this line", e.Name))
 		case names[e.Name] == nil:
 			unknown = append(unknown, f.at(e.Line, "%s", names.unknown(e.Name)))
 		case winner < 0:
@@ -55,7 +55,7 @@ func (f *File) Resolve(names Names, lookup func(string) (string, bool)) (unknown
 			}
 			return false
 		case names[e.Name][winner] != e.Name || inherited != e.Value:
-			overridden = append(overridden, f.at(e.Line, "%s is not used, because the variable %s is set", e.Name, names[e.Name][winner]))
+			overridden = append(overridden, f.at(e.Line, "%s is not used, because the environment variable %s is set and overrides this line", e.Name, names[e.Name][winner]))
 		}
 		return true
 	})

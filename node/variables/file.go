@@ -62,7 +62,7 @@ func Parse(path string, data []byte) *File {
 	f := &File{Path: path, source: string(data)}
 	lines, err := splitLines(data)
 	if len(data) > maxFileBytes {
-		err = errors.New("the file is larger than 1 MiB")
+		err = errors.New("the file is larger than 1 MiB, which is too large for a configuration file")
 	}
 	if err != nil {
 		f.Mistakes = []string{fmt.Sprintf("%s: %v", path, err)}
@@ -75,7 +75,7 @@ func Parse(path string, data []byte) *File {
 			continue
 		}
 		if assigned++; assigned > maxEntries || len(f.Mistakes) == maxMistakes {
-			f.Mistakes = append(f.Mistakes, f.at(i+1, "the rest is not read: the limits are %d entries and %d mistakes", maxEntries, maxMistakes))
+			f.Mistakes = append(f.Mistakes, f.at(i+1, "the rest of the file is not read, because the limit of %d entries or %d mistakes is reached", maxEntries, maxMistakes))
 			break
 		}
 		if found := assignment.FindStringSubmatch(line); found != nil {

@@ -101,7 +101,7 @@ func TestMistakesNameTheirLineAndNoValue(t *testing.T) {
 		"\xff\xfeA\x00=":                         "f: the file is damaged UTF-16",
 		"A=" + strings.Repeat("hush", 16<<10+1):  "f:1: A is longer than 64 KiB",
 		"A=" + strings.Repeat("hush", 256<<10+1): "f: the file is larger than 1 MiB",
-		strings.Repeat("A=hush\n", 1001):         "f:1001: the rest is not read",
+		strings.Repeat("A=hush\n", 1001):         "f:1001: the rest of the file is not read",
 	} {
 		f := Parse("f", []byte(text))
 		if len(f.Mistakes) != 1 || !strings.HasPrefix(f.Mistakes[0], want) || strings.Contains(f.Mistakes[0], "hush") {

@@ -83,7 +83,7 @@ func (n Names) unknown(name string) string {
 	if nearest := n.Nearest(name); nearest != "" {
 		return name + " is unknown: did you mean " + nearest + "?"
 	}
-	return shown(name) + " is unknown"
+	return shown(name) + " is unknown to Coffer: correct the name, or remove the variable"
 }
 
 // Nearest returns the known name that is most like a name, or nothing if more than half

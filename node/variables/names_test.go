@@ -60,7 +60,7 @@ func TestAVariableWinsUnderAnyOfItsNames(t *testing.T) {
 			t.Errorf("%s is %q, want %q", name, got, want)
 		}
 	}
-	if len(overridden) != 3 || !cmp.Equal(unknown, []string{"f:5: the text before = is unknown"}) {
+	if len(overridden) != 3 || !cmp.Equal(unknown, []string{"f:5: the text before = is unknown to Coffer: correct the name, or remove the variable"}) {
 		t.Errorf("unknown are %q, and overridden %q", unknown, overridden)
 	}
 }

@@ -20,7 +20,7 @@ func (f *File) SystemdDifferences() []string {
 	theirs := map[string]Entry{}
 	for _, e := range readAsSystemd(f.source) {
 		if !systemdTakes(e.Name) || !systemdTakes(e.Value) {
-			return []string{f.at(e.Line, "systemd does not start a service with this line, which is not text in UTF-8")}
+			return []string{f.at(e.Line, "systemd does not start a service with this line, which is not text in UTF-8: save the file as UTF-8")}
 		}
 		if systemdName.MatchString(e.Name) {
 			theirs[e.Name] = e
@@ -34,13 +34,13 @@ func (f *File) SystemdDifferences() []string {
 		switch {
 		case read && other.Value == ours.Value:
 		case other.Line == ours.Line:
-			found = append(found, f.at(ours.Line, "systemd reads another value for %s: %s", shown(ours.Name), adviceOnValue(lines[ours.Line-1])))
+			found = append(found, f.at(ours.Line, "systemd would read a different value for %s than Coffer does: %s", shown(ours.Name), adviceOnValue(lines[ours.Line-1])))
 		default:
 			found = append(found, f.at(ours.Line, "systemd ignores %s %s", shown(ours.Name), whyIgnored(lines[:ours.Line])))
 		}
 	}
 	for _, e := range theirs {
-		found = append(found, f.at(e.Line, "systemd reads an entry in this line, which Coffer takes as part of the value before it"))
+		found = append(found, f.at(e.Line, "systemd reads an entry in this line, which Coffer takes as part of the value before it: check the quotes and backslashes in the lines above"))
 	}
 	slices.Sort(found)
 	return f.InOrder(found)
@@ -70,7 +70,7 @@ func whyIgnored(lines []string) string {
 	case strings.ContainsFunc(name, isInvisible):
 		return "because of an invisible character beside the name, such as a no-break space: type the line again"
 	case !systemdName.MatchString(strings.TrimSpace(name)):
-		return "because its names have only letters from A to Z, digits and _"
+		return "because a variable name may have only letters from A to Z, digits and _"
 	case len(lines) > 1 && continuedComment.MatchString(lines[len(lines)-2]):
 		return "before version 254, because the comment above ends with a backslash: remove the backslash"
 	}

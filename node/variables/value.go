@@ -33,7 +33,7 @@ func (v *value) read(lines []string) (further int, err error) {
 	for ; ; further++ {
 		line, guessed := toUTF8(lines[further])
 		if guessed {
-			v.doubt("the value is not UTF-8, and is read as Windows-1252")
+			v.doubt("the value is not UTF-8, and is read as Windows-1252: save the file as UTF-8")
 		}
 		if further == 0 {
 			_, line, _ = strings.Cut(line, "=")
@@ -80,14 +80,14 @@ func (v *value) readLine(line string) (continued bool, err error) {
 		case v.quote == 0 && afterBlank && c == '#':
 			return false, v.comment(line[i+1:])
 		case v.quote == 0 && afterBlank && secondEntry.MatchString(line[i:]):
-			return false, errors.New("has a second entry in its line: give each a line, or quote the value")
+			return false, errors.New("has a second entry in its line: put each NAME=value on its own line, or quote the value")
 		case v.quote == 0 && (c == '"' || c == '\'') && (v.quoted || !v.begun):
 			v.quote, v.quoted, v.begun, v.kept = c, true, true, len(v.text)
 		case !v.begun && strings.ContainsRune("“”„‘’", c):
 			return false, errors.New(`begins with a typographic quote: write " or '`)
 		default:
 			if (c == '$' || c == '`') && expansion.MatchString(line[i:]) {
-				v.doubt("$ and ` are taken as they are, where a shell would expand them: single quotes mean the same to both")
+				v.doubt("$ and ` are taken literally by Coffer, but a shell would expand them: put the value in single quotes, so that both read it alike")
 			}
 			v.add(c)
 		}
@@ -110,7 +110,7 @@ func (v *value) addEscaped(c rune) {
 	case v.quote == '"' && !strings.ContainsRune("\"\\$`", c):
 		v.add('\\')
 	case unicode.IsLetter(c) || unicode.IsDigit(c):
-		v.doubt("a backslash outside quotes is dropped: single quotes keep it")
+		v.doubt("a backslash outside quotes is dropped: to keep it, put the value in single quotes")
 	}
 	v.add(c)
 }
