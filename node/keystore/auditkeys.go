@@ -49,7 +49,7 @@ func PrivateSecret(path string) (Secret, error) {
 		return "", err
 	}
 	if info.Mode().Perm()&0o077 != 0 && runtime.GOOS != "windows" {
-		return "", fmt.Errorf("%s has mode %04o, not 0600", path, info.Mode().Perm())
+		return "", fmt.Errorf("%s has mode %04o, so other users can access this secret; run chmod 600 %[1]s", path, info.Mode().Perm())
 	}
 	return StoredSecret(path)
 }

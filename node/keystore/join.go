@@ -45,11 +45,11 @@ func (s Secrets) Fingerprints() (f Fingerprints, err error) {
 func (f Fingerprints) Misfit(shared JoinSecrets) string {
 	switch {
 	case len(f.DataKeys) > 0 && !slices.Contains(f.DataKeys, shared.DataKey):
-		return fmt.Sprintf("COFFER_DATA_KEY has the fingerprint %s, the cluster's key has %s", f.DataKeys[0], shared.DataKey)
+		return fmt.Sprintf("COFFER_DATA_KEY has the fingerprint %s, but the cluster's data key has %s", f.DataKeys[0], shared.DataKey)
 	case len(f.Salts) == 0:
 		return ""
 	case f.Salts[0] != shared.SaltID.String():
-		return fmt.Sprintf("COFFER_HMAC_KEY has the fingerprint %s, the cluster's salt has %s", f.Salts[0], shared.SaltID)
+		return fmt.Sprintf("COFFER_HMAC_KEY has the fingerprint %s, but the cluster's HMAC key has %s", f.Salts[0], shared.SaltID)
 	}
 	return missingSalt(f.Salts, shared.Salts)
 }

@@ -62,9 +62,11 @@ func CheckSalts(db *store.DB, ring *ledgerchain.KeyRing) error {
 	case len(used) == 0 || used[0] == first:
 		return holdsSalts(ring, used)
 	case len(used) == 1 && ledgerchain.Size(v) > 0:
-		return exit.Refused("the chain was written under salt %s, COFFER_HMAC_KEY is %s", used[0], first)
+		return exit.Refused("the hash chain was written with the HMAC key %s, but COFFER_HMAC_KEY has the fingerprint %s; "+
+			"set COFFER_HMAC_KEY to the key that this installation has been using", used[0], first)
 	default:
-		return exit.Refused("the ledger was founded under salt %s, COFFER_HMAC_KEY is %s", used[0], first)
+		return exit.Refused("this installation was initialized with the HMAC key %s, but the first key in COFFER_HMAC_KEY has the fingerprint %s; "+
+			"COFFER_HMAC_KEY must begin with the original key", used[0], first)
 	}
 }
 
@@ -78,7 +80,7 @@ func holdsSalts(ring *ledgerchain.KeyRing, used []ledgerchain.SaltID) error {
 func missingSalt(held []string, used []ledgerchain.SaltID) string {
 	for _, id := range used {
 		if !slices.Contains(held, id.String()) {
-			return fmt.Sprintf("the chain was rotated to salt %s, COFFER_HMAC_KEY holds %s", id, strings.Join(held, ", "))
+			return fmt.Sprintf("the hash chain was rotated to the HMAC key with fingerprint %s, but COFFER_HMAC_KEY holds only %s; add the missing key to COFFER_HMAC_KEY", id, strings.Join(held, ", "))
 		}
 	}
 	return ""

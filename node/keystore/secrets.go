@@ -144,7 +144,7 @@ func lookupAsGiven(lookup func(string) (string, bool), name string) (string, err
 }
 
 // ErrNotSet follows the name of a secret that production needs.
-var ErrNotSet = errors.New("is not set, and coffer serve generates no secrets")
+var ErrNotSet = errors.New("is not set, and coffer serve does not generate this required secret")
 
 // Check says what a mode does not accept. Missing secrets are generated in
 // development.
@@ -157,7 +157,7 @@ func (s *Secrets) Check(mode string) error {
 	case s.JWT != "" && len(s.JWT) < ShortestSecret:
 		mistakes = append(mistakes, fmt.Errorf("AUTH_JWT_SECRET is shorter than %d characters", ShortestSecret))
 	case production && strings.HasPrefix(string(s.JWT), "dev-"):
-		mistakes = append(mistakes, errors.New("AUTH_JWT_SECRET starts with dev-: it is not for production"))
+		mistakes = append(mistakes, errors.New("AUTH_JWT_SECRET starts with dev-, which marks a secret for development: use a new random secret in production"))
 	}
 	switch {
 	case s.Salt == "" && production:
@@ -217,7 +217,7 @@ func (s *Secrets) Generate(dir string) (made []string, err error) {
 			continue
 		}
 		if !kept.make {
-			return made, exit.Refused("%s has a state already: %s is not set and there is no %s", dir, kept.variable, path)
+			return made, exit.Refused("%s already holds data, but the secret for that data is missing: %s is not set and there is no %s; set the variable, or put the file back", dir, kept.variable, path)
 		}
 		if *kept.text, err = MakeSecret(path); err != nil {
 			return made, err
@@ -245,7 +245,7 @@ func StoredSecret(path string) (Secret, error) {
 	}
 	secret := Secret(plain)
 	if len(secret) < ShortestSecret {
-		return "", exit.Refused("%s is damaged: it is shorter than %d characters", path, ShortestSecret)
+		return "", exit.Refused("%s is damaged: the secret in it is shorter than %d characters; put back an intact copy of the file", path, ShortestSecret)
 	}
 	return secret, nil
 }

@@ -117,7 +117,7 @@ func KeyService(lookup func(string) (string, bool)) (*transit.Service, error) {
 		return nil, err
 	}
 	if strings.HasPrefix(token, transit.Prefix) {
-		return nil, errors.New(transit.TokenVariable + " is wrapped, but is needed to unwrap")
+		return nil, errors.New(transit.TokenVariable + " is wrapped (encrypted by the key service), but the node needs this token to call that service; give the token in plain text")
 	}
 	return transit.New(address, token, authorities)
 }
