@@ -103,9 +103,9 @@ func (c Caller) Unreachable(cause error) error {
 	case errors.Is(cause, os.ErrPermission):
 		return fmt.Errorf("%w through %s: %w; run this command as the user who runs the node, or as root", exit.ErrUnreachable, c.Socket, os.ErrPermission)
 	case errors.Is(cause, os.ErrNotExist), errors.Is(cause, syscall.ECONNREFUSED):
-		return fmt.Errorf("%w, because none runs in %s; start the node, or give the --data-dir of one that runs", exit.ErrUnreachable, filepath.Dir(c.Socket))
+		return fmt.Errorf("%w, because no node is running in the data directory %s; start the node, or give the --data-dir of a running node", exit.ErrUnreachable, filepath.Dir(c.Socket))
 	}
-	return fmt.Errorf("%w through %s: %w; start the node, or give the --data-dir of one that runs", exit.ErrUnreachable, c.Socket, failed.Err)
+	return fmt.Errorf("%w through %s: %w; start the node, or give the --data-dir of a running node", exit.ErrUnreachable, c.Socket, failed.Err)
 }
 
 // maxReasonLength is what a node records, in bytes.
@@ -144,7 +144,7 @@ func Refusal(status int, body []byte) error {
 		Code, Title, Name, Reason, Field, ApprovalID string
 		Account, Today, ClosedThrough, File          string
 	}
-	text := fmt.Sprintf("the node answered %d %s", status, http.StatusText(status))
+	text := fmt.Sprintf("the node responded with HTTP status %d %s", status, http.StatusText(status))
 	if err := json.Unmarshal(body, &problem); err == nil && problem.Code != "" {
 		problem.Field = cmp.Or(problem.Account, problem.Today, problem.ClosedThrough, problem.Field) // A value says more than its name.
 		text = withDetails(problem.Title, problem.Name, problem.Field, problem.Reason, problem.ApprovalID, problem.File) + " (" + problem.Code + ")"
