@@ -84,6 +84,11 @@ func StoredSalt(dir, file string, lookup func(string) (string, bool)) (keystore.
 	return keystore.StoredSecret(filepath.Join(dir, datadir.SecretsDir, keystore.SaltFile))
 }
 
+// adviceOnFailure is printed above the checks, because scripts read the last line. Its verb takes the data directory.
+const adviceOnFailure = "A check below did not pass: unless the cause is a wrong HMAC key or policy, keep a copy of this directory, " +
+	"test the machine's disk and memory, and run coffer repair --data-dir %s --config FILE; " +
+	"if the check still fails, replace the node or restore a backup (see docs/operate/bad-disk.md).\n"
+
 // print writes one line per check, and what is wrong below it.
 func (r *VerifyReport) print(out io.Writer, verbose bool) error {
 	var text strings.Builder
@@ -91,6 +96,9 @@ func (r *VerifyReport) print(out io.Writer, verbose bool) error {
 	visible.Fprintf(&text, "state of log index %d: %d entries, head %s, root %s\n", r.Index, r.Entries, display.OrDash(r.HeadHash), display.OrDash(r.RootHash))
 	for _, line := range GapLines(r.NotCovered, verbose) {
 		visible.Fprintln(&text, line)
+	}
+	if code := r.Code(); code != VerifyOK && code != VerifyPolicy {
+		visible.Fprintf(&text, adviceOnFailure, r.DataDir)
 	}
 	for _, c := range r.Checks {
 		line := visible.Sprintf("%-11s %-7s %12d rows %9.2f s  %s", c.Name, audit.Verdict(c.OK, c.Skipped), c.Rows, c.Seconds, c.Note)
