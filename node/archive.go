@@ -25,7 +25,7 @@ func (n *Node) archiveForOperators() admin.Archiver {
 			return tell(admin.ArchiveStep{What: s.What, File: s.File, Rows: s.Rows, Bytes: s.Bytes})
 		})
 		if err != nil && !n.running() {
-			return errors.New("the node stops")
+			return errors.New("archiving was interrupted because the node is shutting down; run the command again when the node is back")
 		}
 		return err
 	}

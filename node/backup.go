@@ -25,7 +25,7 @@ type BackupPlan = backup.Plan
 // on a follower; only while nobody leads it holds what this node has.
 func (n *Node) Backup(ctx context.Context, to io.Writer, recipients []string) (string, error) {
 	if n.dir.Identity.IsSalvaged() {
-		const reason = "this rehearsal began with a salvaged copy, and its backup would pass for sound: keep that copy instead"
+		const reason = "this test restore was made from a damaged copy (from coffer backup salvage), and a backup of it would look intact; keep the salvaged copy instead"
 		return "", admin.ErrSalvaged.With(fsm.Text("reason", reason))
 	}
 	sum, err := n.backups.Write(ctx, to, recipients)

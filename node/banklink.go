@@ -39,9 +39,9 @@ func (n *Node) bankLinks() task.Task {
 func (c *Config) checkLinkDir() error {
 	switch {
 	case strings.Contains(c.LinkDir, "://"):
-		return errors.New("COFFER_LINK_DIR is a URL, and must be a directory of this machine")
+		return errors.New("COFFER_LINK_DIR is a URL, but must be the path of a directory on this machine")
 	case c.LinkDir != "" && banklink.Within(c.LinkDir, c.DataDir):
-		return errors.New("COFFER_LINK_DIR must be outside the data directory, because a restore needs its files")
+		return errors.New("COFFER_LINK_DIR must be outside the data directory, because the bank files in it are needed after a restore")
 	}
 	return nil
 }

@@ -76,9 +76,10 @@ func (c *checkup) whyLeft() string {
 	register := membership.Register{Latest: n.db.Latest}
 	switch {
 	case n.exclusion.Survivor() != "":
-		return "Node " + n.exclusion.Survivor() + " was recovered without it. Stop it, do not recover it, and run coffer status there."
+		return "The cluster was recovered on node " + n.exclusion.Survivor() + ", and this node is no longer part of it. " +
+			"Stop this node, and do not recover it. To see the cluster, run coffer status on node " + n.exclusion.Survivor() + "."
 	case n.exclusion.IsRemoved() || register.Removed(n.dir.Identity.NodeID):
-		return "It was removed. Stop it, do not recover it, and run coffer status on a member."
+		return "This node was removed from the cluster. Stop this node, and do not recover it. To see the cluster, run coffer status on one of the remaining nodes."
 	}
 	return ""
 }
@@ -96,7 +97,7 @@ func (c *checkup) ask(ctx context.Context, m admin.Member) (report findings.Repo
 	if err == nil {
 		err = json.Unmarshal(text, &report)
 	}
-	report.Add(findings.Unknown, "It has not said how it is: %s.", err)
+	report.Add(findings.Unknown, "The node did not send its health report: %s. Check its log, and try again.", err)
 	return report
 }
 
@@ -105,7 +106,7 @@ func (c *checkup) answer(ctx context.Context) ([]byte, error) { return json.Mars
 
 func (c *checkup) report(ctx context.Context) (report findings.Report) {
 	if c.node.credentials.Load() == nil || !c.node.running() {
-		report.Say(findings.Unknown, "It is starting or stopping.")
+		report.Say(findings.Unknown, "The node is starting or stopping, so it cannot be checked. Try again in a moment.")
 		return report
 	}
 	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
@@ -122,7 +123,7 @@ func (c *checkup) report(ctx context.Context) (report findings.Report) {
 	select {
 	case report = <-done:
 	case <-ctx.Done():
-		report.Say(findings.Unknown, "It cannot read its files in time. Check its disks and mounts.")
+		report.Say(findings.Unknown, "The node timed out while reading its own files. Check its disks and mounts.")
 	}
 	return report
 }
@@ -138,13 +139,13 @@ func (c *checkup) examine(ctx context.Context) findings.Report {
 		c.examineBackups(ctx, &r, next)
 	}
 	for _, a := range n.credentials.Load().Unraised(ctx) {
-		r.Say(findings.Credentials, "The alarm "+a.Kind+" is due: "+a.Reason+".")
+		r.Say(findings.Credentials, "The node has a problem for which the alarm "+a.Kind+" is not raised yet: "+a.Reason+".")
 	}
 	if reasons := n.readiness().reasons(coffer.RoleAny); len(reasons) > 0 {
-		r.Say(findings.Clients, "It is not ready: "+strings.Join(reasons, "; ")+".")
+		r.Say(findings.Clients, "The node is not ready to serve requests: "+strings.Join(reasons, "; ")+".")
 	}
 	if n.db.Scrubbed().IsZero() {
-		r.Say(findings.Unknown, "It has not yet verified all of state.db since its start. Wait for that.")
+		r.Say(findings.Unknown, "The node is still checking its database (state.db) for damage, as it does after every start. Wait until it has finished.")
 	}
 	return r
 }
@@ -179,7 +180,8 @@ func (c *checkup) examinePeers(ctx context.Context, r *findings.Report) {
 			r.Silent = append(r.Silent, m.ID)
 		}
 		if m.ID == n.dir.Identity.NodeID && n.port != nil && m.Address != n.members.Address {
-			r.Say(findings.Silent, "It runs at "+n.members.Address+", and the cluster has it at "+m.Address+". If it runs there too, stop this copy.")
+			r.Say(findings.Silent, "The node is running at "+n.members.Address+", but the cluster lists it at "+m.Address+
+				". If the node is also running at the listed address, stop the copy at "+n.members.Address+".")
 		}
 	}
 	v := n.db.Latest()
@@ -188,16 +190,17 @@ func (c *checkup) examinePeers(ctx context.Context, r *findings.Report) {
 	for _, m := range fsm.Members(v) {
 		isLost := m.Removed != 0 && len(epochs) > 0 && m.Removed <= epochs[len(epochs)-1].Time
 		if isLost && time.Since(n.cluster.LastRefused(m.ID)) < formerNodeSilence {
-			r.Say(findings.FormerNode, "Node "+m.ID+" from before the recovery is running. Stop it, and find out whether it has taken payments.")
+			r.Say(findings.FormerNode, "Node "+m.ID+" was left out when the cluster was recovered, but is still running. "+
+				"Stop that node, and check whether it has accepted payments since the recovery.")
 		}
 	}
 }
 
 func (c *checkup) examineBackups(ctx context.Context, r *findings.Report, next *Config) {
 	n := c.node
-	r.Add(findings.Backups, "Its scheduled backups cannot be relied on: %s.", n.backups.Check())
+	r.Add(findings.Backups, "The node's scheduled backups have a problem: %s.", n.backups.Check())
 	if next.Backups.Dir != n.config.Backups.Dir && next.Backups.Dir != "" {
-		r.Add(findings.Backups, "After a restart, its scheduled backups would fail: %s.", n.backups.CheckDir(next.Backups.Dir))
+		r.Add(findings.Backups, "After a restart, the node's scheduled backups would fail: %s.", n.backups.CheckDir(next.Backups.Dir))
 	}
 	if n.config.Offsite.URL == "" {
 		return
@@ -205,17 +208,17 @@ func (c *checkup) examineBackups(ctx context.Context, r *findings.Report, next *
 	ctx, cancel := context.WithTimeout(ctx, storeLookTimeout)
 	defer cancel()
 	id, err := n.site.Check(ctx)
-	r.Add(findings.Offsite, "The offsite store cannot be relied on: %s.", err)
+	r.Add(findings.Offsite, "The offsite store, which keeps the backups at another site, has a problem: %s.", err)
 	if err != nil {
 		return
 	}
 	r.Shared["the store of COFFER_OFFSITE"] = id
 	if n.site.OwesComparison(n.dir) {
-		r.Say(findings.Unknown, "It has not yet compared its recovery with the offsite store.")
+		r.Say(findings.Unknown, "The node was recovered, and has not yet checked whether the offsite store has entries that the node lacks. Try again in a moment.")
 	}
 	if next.Offsite.URL != "" {
 		_, err = n.site.Open(ctx, next.Offsite.Address)
-		r.Add(findings.Offsite, "After a restart, it could not use the offsite store: %s.", err)
+		r.Add(findings.Offsite, "After a restart, the node could not use the offsite store: %s. Fix this before you restart the node.", err)
 	}
 }
 
@@ -226,22 +229,23 @@ func (c *checkup) examineCertificates(r *findings.Report, next *Config) {
 	}
 	if n.port != nil && n.dir.Has(pki.SecretFile(pki.AuthorityKeyFile)) {
 		_, err := pki.ReadAuthority(n.dir)
-		r.Add(findings.Credentials, "It can neither admit a node nor renew: %s. If secrets/ca.key is wrong, move it away, and a voter fetches it anew.", err)
+		r.Add(findings.Credentials, "The node cannot add nodes or renew certificates, because it cannot use the cluster's certificate authority: %s. "+
+			"If secrets/ca.key is the wrong key, move that file away. A voting node then fetches the key again from the other nodes.", err)
 	}
 	inUse := n.public.Load()
 	if inUse == nil {
 		return
 	}
-	const remedy = " Put the right files back, or run coffer cert renew --recovery DIR."
+	const remedy = " Put the correct certificate and key files back, or run coffer cert renew --recovery DIR."
 	unusable := pki.CheckServer(inUse, n.config.clientHost(inUse), time.Now())
-	r.Add(findings.Clients, "Clients refuse its certificate: %s."+remedy, unusable)
+	r.Add(findings.Clients, "Clients reject the node's TLS certificate: %s."+remedy, unusable)
 	onDisk, err := next.loadKeyPair()
 	if err != nil {
 		onDisk = *inUse // examineNextStart has already reported the error.
 	}
 	if unusable == nil {
 		err = cmp.Or(pki.CheckServer(&onDisk, next.clientHost(&onDisk), time.Now()), pki.CheckSuccessor(inUse, &onDisk))
-		r.Add(findings.Clients, "After a restart, clients would refuse its certificate: %s."+remedy, err)
+		r.Add(findings.Clients, "After a restart, clients would reject the node's TLS certificate: %s."+remedy, err)
 		if err == nil {
 			inUse = &onDisk // The node will load the certificate on disk within seconds.
 		}
@@ -250,7 +254,8 @@ func (c *checkup) examineCertificates(r *findings.Report, next *Config) {
 	if authority, isOwn := pki.ServerAuthority(inUse); isOwn {
 		r.Todo = append(r.Todo, admin.Todo{
 			Name: "own-authority", Manual: "docs/operate/certificates.md",
-			Text: "Let clients trust the ca.pem in the folder of node " + id + ", or run coffer cert renew --recovery DIR there.",
+			Text: "Node " + id + " has its own certificate authority. Make clients trust the ca.pem in its configuration bundle, " +
+				"or run coffer cert renew --recovery DIR on that node.",
 		})
 	} else {
 		r.Shared["the authority of the API's certificate"] = authority
@@ -258,7 +263,8 @@ func (c *checkup) examineCertificates(r *findings.Report, next *Config) {
 	for _, file := range next.Setup.RootKeyFiles() {
 		r.Todo = append(r.Todo, admin.Todo{
 			Name: "root-key", Manual: "docs/operate/certificates.md",
-			Text: file + " on node " + id + " is the key of ca.pem, which belongs in the safe alone: run coffer cert renew --recovery DIR there.",
+			Text: file + " on node " + id + " is the private key of the certificate authority (ca.pem), which only the recovery folder should hold. " +
+				"To remove the key, run coffer cert renew --recovery DIR on that node.",
 		})
 	}
 }

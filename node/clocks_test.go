@@ -48,7 +48,7 @@ func TestALeaderWithAWrongClockGivesWay(t *testing.T) {
 	for _, id := range []string{"node-2", "node-3"} {
 		wantReadiness(t, nodes[id], "", 200, "")
 	}
-	wantReadiness(t, nodes["node-1"], "", 503, "off those of the others")
+	wantReadiness(t, nodes["node-1"], "", 503, "from those of the other nodes")
 	leader := nodes[nodes["node-2"].cluster.Status().Leader]
 	leader.turn(t)
 	if raised := leader.alarms(); len(raised) != 1 || raised[0].Kind != fsm.ClockSkew || raised[0].Node != "node-1" ||

@@ -23,7 +23,7 @@ func (c *Config) checkCustody() error {
 	}
 	for _, n := range asset.Networks {
 		if c.Mode == settings.Production && address.IsTestKey(c.Environment[n.Key.Name]) {
-			err = errors.Join(err, fmt.Errorf("%s is a published test key: it is not for production", n.Key.Name))
+			err = errors.Join(err, fmt.Errorf("%s is a published test key, from which anyone can spend: use a key of your own in production", n.Key.Name))
 		}
 	}
 	return err

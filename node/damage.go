@@ -70,8 +70,8 @@ func (n *Node) repairFiles(ctx context.Context, o repair.Options) (source string
 		return "", nil
 	}
 	if n.dir.Has(datadir.ForkFile) {
-		return "", exit.Refused("the files of this node are damaged, and are not repaired, because it has committed entries that its leader lacks. "+
-			"Save them with coffer backup salvage. To give them up, remove %s", n.dir.File(datadir.ForkFile))
+		return "", exit.Refused("the files of this node are damaged, but they are not repaired, because they hold committed entries that the cluster's leader lacks. "+
+			"To save these entries, run coffer backup salvage FILE --data-dir %s. To discard them and allow the repair, remove %s", n.dir.Path, n.dir.File(datadir.ForkFile))
 	}
 	o.Dir = n.dir
 	o.Salt = n.config.Secrets.Salt
@@ -99,7 +99,7 @@ func (n *Node) repairFiles(ctx context.Context, o repair.Options) (source string
 func Repair(ctx context.Context, c Config, backups, keys []string) (source string, err error) {
 	_, err = datadir.ReadIdentity(c.DataDir)
 	if errors.Is(err, os.ErrNotExist) {
-		return "", exit.Refused("%s is not the directory of a node", c.DataDir)
+		return "", exit.Refused("%s is not the data directory of a node; check --data-dir", c.DataDir)
 	}
 	c.Logger = slog.New(slog.DiscardHandler)
 	n := newNode(c)

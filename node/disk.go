@@ -52,7 +52,7 @@ func (d *disk) free() int64 {
 func (d *disk) look() error {
 	free, err := d.ask(d.dir)
 	if err != nil {
-		return fmt.Errorf("look at the disk of %s: %w", d.dir, err)
+		return fmt.Errorf("read the free disk space of %s: %w", d.dir, err)
 	}
 	d.last.Store(free)
 	return nil
@@ -75,9 +75,9 @@ func (d *disk) prepare() error {
 	}
 	switch err := os.Remove(filepath.Join(d.dir, ballastFile)); {
 	case errors.Is(err, os.ErrNotExist):
-		return fmt.Errorf("%w: %d bytes are left in %s, --disk-reserve is %d", exit.ErrDiskFull, d.free(), d.dir, d.reserve)
+		return fmt.Errorf("%w: only %d bytes are free in %s, and --disk-reserve requires %d; free some disk space, and start the node again", exit.ErrDiskFull, d.free(), d.dir, d.reserve)
 	case err != nil:
-		return fmt.Errorf("release ballast: %w", err)
+		return fmt.Errorf("delete the file ballast, which reserves disk space: %w", err)
 	}
 	return nil
 }
@@ -96,7 +96,7 @@ func (d *disk) makeBallast() error {
 	}
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 	if err != nil {
-		return fmt.Errorf("make ballast: %w", err)
+		return fmt.Errorf("create the file ballast, which reserves disk space: %w", err)
 	}
 	return errors.Join(osfile.Reserve(file, d.reserve/2), file.Close())
 }

@@ -13,7 +13,7 @@ import (
 
 // roomAgain becomes the reason of a no_space alarm that was raised before state-machine version 6, once the disk has space
 // again. Only an operator can end such an alarm.
-const roomAgain = "the disk was nearly full, and has room again"
+const roomAgain = "the disk was nearly full, but has enough free space again"
 
 // report raises the no_space alarm while the disk is low on space, and ends it when space is available again. Ending it
 // requires an extra eighth of the reserve, so that the alarm does not flap on a disk that is near the limit.
@@ -24,7 +24,7 @@ func (d *disk) report(alarms *alarm.Raiser) {
 	var err error
 	switch {
 	case d.low():
-		reason := fmt.Sprintf("the disk has less than %s free, which is four times --disk-reserve", humanize.IBytes(uint64(limit)))
+		reason := fmt.Sprintf("the disk has less than %s free (four times --disk-reserve); free some space, or enlarge the disk", humanize.IBytes(uint64(limit)))
 		err = alarms.Raise(context.Background(), fsm.NoSpace, alarms.NodeID, reason)
 	case hasRoomAgain && present.Voters > 0:
 		err = alarms.End(context.Background(), fsm.NoSpace, alarms.NodeID)

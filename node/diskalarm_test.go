@@ -16,7 +16,7 @@ func TestBeforeVersion6TheAlarmOfAFullDiskSaysWhenItHasRoomAgain(t *testing.T) {
 	alarms := alarmtest.Raiser(m, "a", "a")
 	alarms.Voters = func() int { return 3 }
 	d := newDisk(t.TempDir(), 100, slog.New(slog.DiscardHandler))
-	const low = "the disk has less than 400 B free, which is four times --disk-reserve"
+	const low = "the disk has less than 400 B free (four times --disk-reserve); free some space, or enlarge the disk"
 	for _, step := range []struct {
 		free int64
 		want string

@@ -31,7 +31,7 @@ type trusted struct{ *Node }
 func (t trusted) check() error {
 	_, isDamaged := damageOf(t.distrust())
 	if isDamaged || t.judge.Err() != nil || t.history.Err() != nil {
-		return fmt.Errorf("%w: this node cannot use its state", api.ErrNotApplied)
+		return fmt.Errorf("%w: this node's data is damaged or differs from that of the other nodes; use another node", api.ErrNotApplied)
 	}
 	return nil
 }

@@ -26,7 +26,7 @@ func (c *Config) Doubts(lookup func(string) (string, bool)) (found []string) {
 		}
 	}
 	if c.Secrets.PIISalt != "" && len(c.Secrets.PIISalt) < keystore.ShortestSecret {
-		note("QPAYNET_PII_SALT", fmt.Errorf("needs at least %d characters, or its pseudonyms can be guessed", keystore.ShortestSecret))
+		note("QPAYNET_PII_SALT", fmt.Errorf("needs at least %d characters, because the IP addresses that it hides could otherwise be guessed", keystore.ShortestSecret))
 	}
 	if file, _ := lookup("SSL_CERT_FILE"); file != "" {
 		note("SSL_CERT_FILE", checkAuthorities(file))
@@ -55,7 +55,7 @@ func checkAuthorities(file string) error {
 	}
 	text, err := os.ReadFile(file)
 	if err == nil && !x509.NewCertPool().AppendCertsFromPEM(text) {
-		return fmt.Errorf("%s holds no certificate in PEM", file)
+		return fmt.Errorf("%s holds no certificate in PEM format", file)
 	}
 	return err
 }
@@ -70,5 +70,5 @@ func checkAuthoritiesIn(dir string) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("no file in %s holds a certificate in PEM", dir)
+	return fmt.Errorf("no file in %s holds a certificate in PEM format", dir)
 }

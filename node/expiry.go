@@ -87,7 +87,7 @@ func (n *Node) linkKeys(context.Context) (all []alarm.Credential) {
 	for _, key := range n.linkMachine().ExpiringKeys(v) {
 		c := alarm.Credential{Name: "link-key", What: "the OpenPGP key with which this node signs payouts", Expires: key.Expires}
 		if key.Tenant != "" {
-			c = alarm.Credential{Name: "bank-key", Tenant: key.Tenant, What: "the bank's OpenPGP key, without which no payout leaves,", Expires: key.Expires}
+			c = alarm.Credential{Name: "bank-key", Tenant: key.Tenant, What: "the bank's OpenPGP key, without which no payout file can be sent,", Expires: key.Expires}
 		}
 		all = append(all, c)
 	}

@@ -33,7 +33,7 @@ func (n *Node) exporter() api.Exporter {
 		case running <- struct{}{}:
 			defer func() { <-running }()
 		case <-ctx.Done():
-			return fmt.Errorf("%w: other exports are running", api.ErrNotApplied)
+			return fmt.Errorf("%w: too many other exports are running; try again when one has finished", api.ErrNotApplied)
 		}
 		size, err := n.publishNow(ctx)
 		if err != nil {
@@ -111,7 +111,7 @@ func (n *Node) exportOf(v *store.View, signed checkpoint.Signed) (e *audit.Expor
 func (n *Node) visitRows(from, to uint64, visit func(ledgerchain.Row)) error {
 	select {
 	case <-n.stopping:
-		return errors.New("the node stops")
+		return errors.New("the export was interrupted because the node is shutting down; try again when the node is back")
 	default:
 	}
 	return n.Read(context.Background(), fsm.Stale, func(v *store.View) error {

@@ -16,11 +16,11 @@ func (n *Node) faults() (f api.Faults) {
 	v := n.db.Latest()
 	defer v.Close()
 	if state.broken != nil || n.keys.MissingDataKey(v) != "" {
-		f.Storage, state.broken = "this node cannot use its state", nil
+		f.Storage, state.broken = "this node cannot use its stored data", nil
 	}
 	for _, alarm := range fsm.Alarms(v) {
 		if alarm.Kind == fsm.NoSpace {
-			f.Disk = "the disk of a voter is nearly full"
+			f.Disk = "the disk of a voting node is nearly full"
 			continue
 		}
 		state.alarms = append(state.alarms, alarm)
@@ -29,7 +29,7 @@ func (n *Node) faults() (f api.Faults) {
 		f.Raft = reasons[0]
 	}
 	if scan, done := ledger.LatestScan(v); done && !scan.OK {
-		f.Ledger = "the latest scan has found the chain broken"
+		f.Ledger = "the latest verification found the hash chain broken"
 	}
 	f.Mail = n.mailFault(v)
 	return f
@@ -40,7 +40,7 @@ func (n *Node) mailFault(v *store.View) string {
 		return "no mail server is set"
 	}
 	if next, _ := store.Collect(outbox.MailsDue(v), 1); len(next) > 0 && next[0].Attempts > 0 {
-		return "the mail server has not taken a mail"
+		return "the mail server has not accepted a queued mail"
 	}
 	return ""
 }

@@ -50,7 +50,7 @@ const startLimit = 2 * time.Minute
 func (n *Node) awaitReady(ctx context.Context, limit time.Duration) error {
 	if limit > 0 {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeoutCause(ctx, limit, fmt.Errorf("not ready after %v", limit))
+		ctx, cancel = context.WithTimeoutCause(ctx, limit, fmt.Errorf("the node is still not ready after %v", limit))
 		defer cancel()
 	}
 	if err := n.keys.CheckDataKeys(ctx); err != nil {

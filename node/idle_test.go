@@ -9,7 +9,7 @@ import (
 )
 
 func TestTheCheckNamesEveryVariableThatHasNoEffect(t *testing.T) {
-	const dualControl = "COFFER_DUAL_CONTROL has no effect here: an operator switches it with coffer settings set COFFER_DUAL_CONTROL "
+	const dualControl = "COFFER_DUAL_CONTROL has no effect here, because only an operator's command can change dual control. To change it, run coffer settings set COFFER_DUAL_CONTROL "
 	for given, want := range map[string][]string{
 		"COFFER_DUAL_CONTROL=1":                         {dualControl + "1"},
 		"COFFER_DUAL_CONTROL=0":                         {dualControl + "0"},

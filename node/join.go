@@ -28,7 +28,7 @@ func Init(f InitFlags) (datadir.Identity, error) { return initAs(f, "") }
 // CheckLedgerID refuses a name that no hash chain can have. It takes an empty one, for which a name is made up.
 func CheckLedgerID(name string) error {
 	if name != "" && !ledgerName.MatchString(name) {
-		return fmt.Errorf("the name %q: 1 to 200 printable characters without space and +", name)
+		return fmt.Errorf("the cluster name %q is not valid: use 1 to 200 printable ASCII characters, without spaces or +", name)
 	}
 	return nil
 }
@@ -46,7 +46,7 @@ func initAs(f InitFlags, nodeID string) (datadir.Identity, error) {
 		return datadir.Identity{}, err
 	}
 	if datadir.IsRehearsal(d.Identity.ClusterID) {
-		return d.Identity, errors.Join(exit.Refused("%s is a rehearsal, which takes no peers", f.DataDir), d.Close())
+		return d.Identity, errors.Join(exit.Refused("%s holds a test restore, which cannot be part of a cluster; for a real cluster, restore the backup without --rehearsal", f.DataDir), d.Close())
 	}
 	if nodeID != "" && !d.Identity.Started {
 		d.Identity.NodeID = nodeID
@@ -92,7 +92,7 @@ func Join(ctx context.Context, f JoinFlags) (datadir.Identity, error) {
 	hasTried := d.Has(datadir.AttemptFile)
 	err = membership.Join(ctx, d, membership.Joiner{Token: token, Peer: f.Peer, Advertise: f.Advertise, Secrets: f.Secrets})
 	if errors.Is(err, exit.ErrUnreachable) {
-		err = fmt.Errorf("%w; --peer must be the --cluster-addr of a running member, not the address of its API", err)
+		err = fmt.Errorf("%w; --peer must be the --cluster-addr of a running node of the cluster, not the address of its API", err)
 	}
 	_, isRefused := errors.AsType[*exit.RefusedError](err)
 	mayHoldToken := membership.IsUndecided(err) || hasTried && !membership.IsTokenSpent(err)

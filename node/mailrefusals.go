@@ -31,7 +31,7 @@ func (n *Node) noteMailRefusals() func(r mail.Refusal, attempts int64) {
 		needsPerson := r.Kind == mail.Refused || r.Kind == mail.Deferred && attempts >= deferralsTolerated
 		if needsPerson && time.Since(alerted[r]) >= refusalAlertEvery {
 			alerted[r] = time.Now()
-			n.alert("mails wait: " + r.Error())
+			n.alert("outgoing mail is queued and cannot be sent: " + r.Error())
 		}
 	}
 }

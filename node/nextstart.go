@@ -20,7 +20,7 @@ import (
 
 // ErrConfigUnknown is wrapped by an error of Config.Reread if the running process cannot read the configuration that systemd
 // passes to a new process. Such an error does not mean that the next start would fail.
-var ErrConfigUnknown = errors.New("its user could not read the configuration that systemd hands to it")
+var ErrConfigUnknown = errors.New("the user that runs the node cannot read the configuration that systemd passes to it")
 
 // examineNextStart rereads the configuration and its files, runs the startup checks on them, and adds any problems to r. It
 // returns the reread configuration, or the running one if the reread one cannot be read or would fail to start.
@@ -38,23 +38,28 @@ func (c *checkup) examineNextStart(ctx context.Context, r *findings.Report) *Con
 		err = next.Secrets.TryKeyService(ctx, c.keyService)
 	}
 	if errors.Is(err, ErrConfigUnknown) {
-		r.Add(findings.Unknown, "It cannot tell whether it could start again: %s.", err)
+		r.Add(findings.Unknown, "The node cannot check whether it would be able to restart: %s.", err)
 		return &n.config
 	}
 	if err != nil {
-		r.Add(findings.Restart, "It could not start again, so do not stop it before you have mended this: %s.", err)
+		r.Add(findings.Restart, "The node would fail to restart. Fix this before you stop it: %s.", err)
 		return &n.config
 	}
 	shared, err := next.shared(n.salt)
-	r.Add(findings.Restart, "A file of its configuration cannot be read: %s.", err)
-	r.Add(findings.Clients, "A credential is wrong: %s.", next.checkSurfaces())
+	r.Add(findings.Restart, "A file that the node's configuration names cannot be read: %s. Fix this before you restart the node.", err)
+	r.Add(findings.Clients, "A credential in the node's configuration is not valid: %s.", next.checkSurfaces())
 	if n.keys.SigningFailure() == nil {
 		keys := keyring.Keyring{Dir: n.dir, Secrets: next.Secrets, DB: n.db}
-		r.Add(findings.Credentials, "After a restart, it would sign no checkpoints: %s.", keys.SigningFailure())
+		r.Add(findings.Credentials, "After a restart, the node could not sign checkpoints of the hash chain: %s. Fix this before you restart the node.", keys.SigningFailure())
 	}
-	changes := append(c.shared.Changes(shared), c.changedSettings(&next)...)
+	var changes []string
+	for _, name := range c.shared.Changes(shared) {
+		changes = append(changes, findings.ShownName(name))
+	}
+	changes = append(changes, c.changedSettings(&next)...)
 	if len(changes) > 0 && err == nil {
-		r.Say(findings.Changed, "Its next start would change "+strings.Join(changes, ", ")+". Restart it, or undo the change of its files.")
+		r.Say(findings.Changed, "The node's configuration was edited, and its next start would change "+strings.Join(changes, ", ")+
+			". Restart the node to apply the edit, or undo the edit.")
 	}
 	return &next
 }
@@ -87,7 +92,7 @@ func (next *nextStart) tryDirectory(context.Context) error {
 		return err
 	}
 	if !bytes.Equal(id.Stamp(), next.node.dir.Identity.Stamp()) || id.Boots < next.node.boot {
-		return fmt.Errorf("%s in %s is that of another node, or an old copy", datadir.IdentityFile, path)
+		return fmt.Errorf("%s in %s belongs to another node, or is an old copy", datadir.IdentityFile, path)
 	}
 	dir := &datadir.DataDir{Path: path, Identity: id}
 	return cmp.Or(next.config.Setup.CheckDirectory(path, id), dir.CheckIdentity(next.config.LedgerID))
@@ -117,13 +122,13 @@ func (next *nextStart) tryNewestEntry() error {
 	flushed := n.db.Durable()
 	held, err := n.db.DurableApplied()
 	if err != nil || held.Index < flushed {
-		return errors.Join(fmt.Errorf("%s no longer holds entry %d", datadir.StateFile, flushed), err)
+		return errors.Join(fmt.Errorf("%s no longer holds entry %d, so an older copy may have overwritten it", datadir.StateFile, flushed), err)
 	}
 	applied := n.machine.Applied()
 	_, err = n.cluster.Entry(applied)
 	log := n.cluster.Status()
 	if err != nil && applied > 0 && log.LogFirst <= applied && applied <= log.LogLast {
-		return fmt.Errorf("%s no longer holds entry %d", datadir.LogFile, applied)
+		return fmt.Errorf("%s no longer holds entry %d, so an older copy may have overwritten it", datadir.LogFile, applied)
 	}
 	return nil
 }

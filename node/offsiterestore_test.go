@@ -103,7 +103,7 @@ func TestATakeOverChecksTheNewSiteBeforeItEndsTheOldOne(t *testing.T) {
 	salt := a.Salt
 	a.Salt = "another salt than that of the bank, of 32 bytes"
 	_, err = a.run()
-	isRefused(err, "VEILNETX_SALT")
+	isRefused(err, "COFFER_HMAC_KEY")
 	s.payShipped()
 
 	a.Salt = salt

@@ -25,7 +25,8 @@ import (
 )
 
 func (c *Config) noMember() error {
-	return exit.Refused("%s is no member of a cluster: run coffer init or coffer join first, or omit --cluster-addr", c.DataDir)
+	return exit.Refused("--cluster-addr is set, but the data directory %s is not part of a cluster yet. For a cluster's first node, run coffer init. "+
+		"For a further node, run coffer join --token-file FILE --peer HOST:PORT --cluster-addr HOST:PORT. For a single node, omit --cluster-addr", c.DataDir)
 }
 
 // checkMayBeMember refuses a cluster address for a missing or empty directory. It does so before
@@ -60,7 +61,7 @@ func (n *Node) stream() (raft.StreamLayer, error) {
 	}
 	listener, err := net.Listen("tcp", n.config.Cluster)
 	if err != nil {
-		return nil, fmt.Errorf("--cluster-addr: %w (%s is in order for the next start)", err, n.config.DataDir)
+		return nil, fmt.Errorf("--cluster-addr: %w (the data in %s is not affected; free that address or choose another, and start the node again)", err, n.config.DataDir)
 	}
 	port, err := cluster.Listen(cluster.PortConfig{
 		Listener: listener, Advertise: n.config.Advertise, Credentials: credentials, Join: n.admitter().Admit, Logger: n.logger,
@@ -81,7 +82,7 @@ func (c *Config) portCredentials(dir *datadir.DataDir) (*cluster.Credentials, er
 	case !pki.HasCredentials(dir):
 		return nil, c.noMember()
 	case c.Cluster == "":
-		return nil, exit.Refused("%s is a member of a cluster: give --cluster-addr", c.DataDir)
+		return nil, exit.Refused("the node in %s is a member of a cluster: give --cluster-addr, the address on which it listens for the other nodes", c.DataDir)
 	}
 	return peerCredentials(dir)
 }
@@ -89,14 +90,15 @@ func (c *Config) portCredentials(dir *datadir.DataDir) (*cluster.Credentials, er
 func peerCredentials(dir *datadir.DataDir) (*cluster.Credentials, error) {
 	files, err := pki.ReadCredentials(dir)
 	if err != nil {
-		return nil, exit.Refused("the credentials do not hold: %v", err)
+		return nil, exit.Refused("this node's cluster certificate cannot be used: %v", err)
 	}
 	credentials, err := files.Credentials(time.Now())
 	if err != nil {
-		return nil, exit.Refused("the credentials do not hold: %v", err)
+		return nil, exit.Refused("this node's cluster certificate cannot be used: %v", err)
 	}
 	if credentials.NodeID() != dir.Identity.NodeID || credentials.ClusterID() != dir.Identity.ClusterID {
-		return nil, exit.Refused("the credentials do not hold: they are those of node %s of cluster %s", credentials.NodeID(), credentials.ClusterID())
+		return nil, exit.Refused("this node's cluster certificate cannot be used: it belongs to node %s of cluster %s; put this node's own files back into %s",
+			credentials.NodeID(), credentials.ClusterID(), dir.File(datadir.SecretsDir))
 	}
 	return credentials, nil
 }

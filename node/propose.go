@@ -40,11 +40,11 @@ func (n *Node) Propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) 
 		r.Actor.Node = n.dir.Identity.NodeID
 	default:
 		if !n.isFounded() {
-			return fsm.Outcome{}, fmt.Errorf("%w: the cluster is not founded yet", api.ErrNotApplied)
+			return fsm.Outcome{}, fmt.Errorf("%w: the cluster is still being initialized; try again in a moment", api.ErrNotApplied)
 		}
 	}
 	if r.Actor.Kind != fsm.Node && !n.isEpochRecorded() && !r.RunsTheCluster() {
-		return fsm.Outcome{}, fmt.Errorf("%w: the restore is not on record yet", api.ErrNotApplied)
+		return fsm.Outcome{}, fmt.Errorf("%w: the cluster has not finished recording its restore; try again in a moment", api.ErrNotApplied)
 	}
 	if n.exclusion.Survivor() != "" && !r.RunsTheCluster() { // The alarm superseded may not be in the log yet.
 		return fsm.Outcome{Index: n.machine.Applied(), Rejection: fsm.ErrWriteFrozen}, nil
@@ -164,7 +164,7 @@ func (n *Node) catchUp(ctx context.Context, level fsm.Level) error {
 		ctx, cancel := context.WithTimeout(ctx, sessionWait)
 		defer cancel()
 		if err := n.machine.Await(ctx, index); err != nil {
-			return fmt.Errorf("%w: entry %d is not applied here yet: %w", api.ErrNotApplied, index, err)
+			return fmt.Errorf("%w: this node has not caught up with log entry %d yet: %w", api.ErrNotApplied, index, err)
 		}
 	}
 	return nil

@@ -70,21 +70,21 @@ func (v readiness) reasons(role coffer.Role) []string {
 	}
 	add(v.draining, "draining")
 	add(v.broken != nil, "stopped: %v", v.broken)
-	add(role == coffer.RoleLeader && !v.leads, "this node does not lead")
+	add(role == coffer.RoleLeader && !v.leads, "this node is not the leader")
 	if role != coffer.RoleStaleRead {
 		add(v.leader == "", "no leader")
 		// A leader waits up to ten seconds before it sends entries again to a node that was
 		// away, and the requests of that node would wait as long, however little it lacks.
 		add(v.starting, "catching up after its start")
-		add(v.leads && !v.prepared, "this leader has not begun its term")
-		add(v.clock.Abs() >= membership.MaxClock, "the clock is %v off those of the others", v.clock.Round(time.Millisecond))
+		add(v.leads && !v.prepared, "this node was just elected leader and is still taking over")
+		add(v.clock.Abs() >= membership.MaxClock, "this node's clock differs by %v from those of the other nodes", v.clock.Round(time.Millisecond))
 	}
-	add(!v.leads && !v.heard, "no leader has been heard yet")
+	add(!v.leads && !v.heard, "no leader has contacted this node yet")
 	add(!v.leads && v.heard && v.silence > maxSilence*v.heartbeat, "the leader has been silent for %v", v.silence.Round(time.Millisecond))
-	add(!v.probed, "the leader has not said yet how far it is")
-	add(v.behind > maxBehind, "%d entries behind", v.behind)
+	add(!v.probed, "this node does not know yet how far it is behind the leader")
+	add(v.behind > maxBehind, "%d entries behind the leader", v.behind)
 	for _, alarm := range v.alarms {
-		add(v.blocks(alarm, role), "alarm %s of %s", alarm.Kind, alarm.Node)
+		add(v.blocks(alarm, role), "alarm %s of node %s", alarm.Kind, alarm.Node)
 	}
 	return reasons
 }

@@ -37,32 +37,32 @@ func TestReadinessOfEachRole(t *testing.T) {
 		reason string
 		counts []coffer.Role // for which it must be a reason, and for no other
 	}{
-		"well":              {func(*readiness) {}, "does not lead", []coffer.Role{leading}},
+		"well":              {func(*readiness) {}, "is not the leader", []coffer.Role{leading}},
 		"leads":             {lead, "", nil},
-		"has not begun":     {func(v *readiness) { lead(v); v.prepared = false }, "not begun its term", []coffer.Role{usual, leading}},
+		"has not begun":     {func(v *readiness) { lead(v); v.prepared = false }, "still taking over", []coffer.Role{usual, leading}},
 		"drains":            {func(v *readiness) { lead(v); v.draining = true }, "draining", []coffer.Role{usual, leading, stale}},
 		"broken":            {func(v *readiness) { lead(v); v.broken = errors.New("disk") }, "stopped: disk", []coffer.Role{usual, leading, stale}},
 		"nobody leads":      {func(v *readiness) { v.leader = "" }, "no leader", []coffer.Role{usual, leading}},
 		"silence":           {func(v *readiness) { v.silence = 3*time.Second + 1 }, "silent for 3s", []coffer.Role{usual, leading, stale}},
-		"nobody heard":      {func(v *readiness) { v.heard, v.silence = false, 1<<62 }, "no leader has been heard yet", []coffer.Role{usual, leading, stale}},
+		"nobody heard":      {func(v *readiness) { v.heard, v.silence = false, 1<<62 }, "no leader has contacted this node yet", []coffer.Role{usual, leading, stale}},
 		"silence of itself": {func(v *readiness) { lead(v); v.silence = time.Hour }, "", nil},
-		"no look":           {func(v *readiness) { v.probed = false }, "has not said yet", []coffer.Role{usual, leading, stale}},
+		"no look":           {func(v *readiness) { v.probed = false }, "does not know yet how far", []coffer.Role{usual, leading, stale}},
 		"behind":            {func(v *readiness) { v.behind++ }, "1001 entries behind", []coffer.Role{usual, leading, stale}},
 		"just started":      {func(v *readiness) { v.starting, v.behind = true, 1 }, "catching up", []coffer.Role{usual, leading}},
-		"a fast clock":      {func(v *readiness) { lead(v); v.clock = membership.MaxClock }, "clock is 500ms off", []coffer.Role{usual, leading}},
-		"a slow clock":      {func(v *readiness) { lead(v); v.clock = -membership.MaxClock }, "clock is -500ms off", []coffer.Role{usual, leading}},
-		"no space":          {func(v *readiness) { lead(v); alarm(fsm.NoSpace, "c")(v) }, "alarm no_space of c", []coffer.Role{usual, leading}},
-		"another diverged":  {func(v *readiness) { lead(v); alarm(fsm.Diverged, "c")(v) }, "alarm diverged of c", []coffer.Role{usual, leading}},
-		"diverged":          {func(v *readiness) { lead(v); alarm(fsm.Diverged, "b")(v) }, "alarm diverged of b", []coffer.Role{usual, leading, stale}},
-		"rolled back":       {func(v *readiness) { lead(v); alarm(fsm.RolledBack, "b")(v) }, "alarm rolled_back of b", []coffer.Role{usual, leading, stale}},
+		"a fast clock":      {func(v *readiness) { lead(v); v.clock = membership.MaxClock }, "clock differs by 500ms", []coffer.Role{usual, leading}},
+		"a slow clock":      {func(v *readiness) { lead(v); v.clock = -membership.MaxClock }, "clock differs by -500ms", []coffer.Role{usual, leading}},
+		"no space":          {func(v *readiness) { lead(v); alarm(fsm.NoSpace, "c")(v) }, "alarm no_space of node c", []coffer.Role{usual, leading}},
+		"another diverged":  {func(v *readiness) { lead(v); alarm(fsm.Diverged, "c")(v) }, "alarm diverged of node c", []coffer.Role{usual, leading}},
+		"diverged":          {func(v *readiness) { lead(v); alarm(fsm.Diverged, "b")(v) }, "alarm diverged of node b", []coffer.Role{usual, leading, stale}},
+		"rolled back":       {func(v *readiness) { lead(v); alarm(fsm.RolledBack, "b")(v) }, "alarm rolled_back of node b", []coffer.Role{usual, leading, stale}},
 		"a peer's clock":    {func(v *readiness) { lead(v); alarm(fsm.ClockSkew, "c")(v) }, "", nil},
-		"its clock":         {func(v *readiness) { lead(v); alarm(fsm.ClockSkew, "b")(v) }, "alarm clock_skew of b", []coffer.Role{usual, leading}},
+		"its clock":         {func(v *readiness) { lead(v); alarm(fsm.ClockSkew, "b")(v) }, "alarm clock_skew of node b", []coffer.Role{usual, leading}},
 	} {
 		v := healthyFollower()
 		c.change(&v)
 		for _, role := range []coffer.Role{usual, leading, stale} {
 			reasons := slices.DeleteFunc(v.reasons(role), func(reason string) bool {
-				return name != "well" && role == leading && reason == "this node does not lead"
+				return name != "well" && role == leading && reason == "this node is not the leader"
 			})
 			if !slices.Contains(c.counts, role) {
 				if len(reasons) > 0 {
@@ -151,11 +151,11 @@ func askRoles(t *testing.T, c operators, leader, follower *hosted) {
 	}
 	wantReadiness(t, follower, "", http.StatusOK, "")
 	wantReadiness(t, follower, "?role=stale-read", http.StatusOK, "")
-	wantReadiness(t, follower, "?role=leader", http.StatusServiceUnavailable, "does not lead")
+	wantReadiness(t, follower, "?role=leader", http.StatusServiceUnavailable, "is not the leader")
 	if !leader.raiseAlarm(fsm.NoSpace, "a test") {
 		t.Fatal("no alarm")
 	}
-	wantReadiness(t, follower, "", http.StatusServiceUnavailable, "alarm no_space of a")
+	wantReadiness(t, follower, "", http.StatusServiceUnavailable, "alarm no_space of node a")
 	wantReadiness(t, follower, "?role=stale-read", http.StatusOK, "")
 	c.done("POST", "/admin/v1/alarms/disarm", `{"kind":"no_space","node":"a"}`)
 	wantReadiness(t, follower, "", http.StatusOK, "")

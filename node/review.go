@@ -160,7 +160,7 @@ func (r *Review) tryCertificate(n *Node) {
 	expires, err := n.loadPublic()
 	r.add(about("--tls-cert and --tls-key", err))
 	if err == nil && expires.Before(time.Now()) {
-		r.Lacks = append(r.Lacks, "the certificate of --tls-cert has expired on "+expires.UTC().Format(time.DateOnly))
+		r.Lacks = append(r.Lacks, "the certificate of --tls-cert has expired on "+expires.UTC().Format(time.DateOnly)+": renew it, or clients will reject it")
 	} else if err == nil {
 		if err = pki.CheckServer(n.public.Load(), n.config.clientHost(n.public.Load()), time.Now()); err != nil {
 			r.Lacks = append(r.Lacks, "clients would refuse the certificate of --tls-cert: "+err.Error())
@@ -191,12 +191,12 @@ func (r *Review) findLacks(c *Config, hasKeys bool) {
 			r.Lacks = append(r.Lacks, fmt.Sprintf(format, values...))
 		}
 	}
-	lacks(!hasKeys, "no signing keys, so no checkpoint is signed: run coffer audit make-keys, or set COFFER_LOG_KEY and COFFER_SNAPSHOT_KEY")
+	lacks(!hasKeys, "no signing keys are configured, so auditors get no signed checkpoints of the hash chain: run coffer audit make-keys, or set COFFER_LOG_KEY and COFFER_SNAPSHOT_KEY")
 	lacks(c.Backups.Dir == "" && c.Offsite.URL == "", "no backups are scheduled: set COFFER_BACKUP_DIR")
 	info, err := os.Stat(c.Backups.Dir)
 	lacks(c.Backups.Dir != "" && (err != nil || !info.IsDir()), "no backups can be written until the directory %s exists", c.Backups.Dir)
 	if strings.Contains(c.ArchiveDir, "://") {
-		lacks(true, "no history can be archived or read: COFFER_ARCHIVE_DIR is a URL, and must be a directory of this machine")
+		lacks(true, "no history can be archived or read: COFFER_ARCHIVE_DIR is a URL, but must be the path of a directory on this machine")
 	} else if c.ArchiveDir != "" {
 		err := store.NewArchiveDisk(c.ArchiveDir).CheckDir(context.Background())
 		lacks(err != nil, "no history can be archived or read until the directory of COFFER_ARCHIVE_DIR exists: %v", err)
@@ -224,7 +224,8 @@ func (c *Config) bankAccountAdvice() []string {
 	if len(names) == 0 {
 		return nil
 	}
-	return []string{"no bank account is configured, unless coffer settings set has stored one: set " + english.WordSeries(names, "or")}
+	return []string{"no bank account is configured for deposits and payouts: set " + english.WordSeries(names, "or") +
+		", unless you have already stored the account with coffer settings set"}
 }
 
 // chosenAPIs returns the APIs that the configuration or its bundle from coffer setup names. It is empty if neither does.
@@ -250,7 +251,7 @@ func (c *Config) missingSecrets() []variables.Variable {
 func surfacesOff(missing []variables.Variable, named []string) (found []string) {
 	for _, v := range missing {
 		if slices.Contains(named, v.Surface) {
-			found = append(found, fmt.Sprintf("%s names %s, which is off until you set %s", settings.Surfaces.Name, v.Surface, v.Name))
+			found = append(found, fmt.Sprintf("%s lists the API %s, which is off until you set %s", settings.Surfaces.Name, v.Surface, v.Name))
 		}
 	}
 	return found
@@ -259,10 +260,10 @@ func surfacesOff(missing []variables.Variable, named []string) (found []string) 
 // settingWarnings returns warnings for configured settings whose effect may surprise the operator.
 func (c *Config) settingWarnings() (warnings []string) {
 	if value, given := c.Environment[settings.DualControl.Name]; given {
-		warnings = append(warnings, "COFFER_DUAL_CONTROL has no effect here: an operator switches it with coffer settings set COFFER_DUAL_CONTROL "+value)
+		warnings = append(warnings, "COFFER_DUAL_CONTROL has no effect here, because only an operator's command can change dual control. To change it, run coffer settings set COFFER_DUAL_CONTROL "+value)
 	}
 	if c.Mode == settings.Development && c.Cluster != "" {
-		warnings = append(warnings, c.nameOf(settings.Mode.Setting)+" or NODE_ENV is development: each start of this node puts its whole cluster into that mode")
+		warnings = append(warnings, c.nameOf(settings.Mode.Setting)+" or NODE_ENV is development, so each start of this node switches its whole cluster to development mode. Remove the variable if the cluster is in production")
 	}
 	return warnings
 }

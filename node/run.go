@@ -111,7 +111,7 @@ func adviceOnSecrets(mistakes error) error {
 	if !errors.Is(mistakes, keystore.ErrNotSet) {
 		return nil
 	}
-	return errors.New("coffer setup writes a configuration with new secrets for a new installation. To try Coffer without any, run coffer dev")
+	return errors.New("for a new installation, coffer setup writes a configuration with new secrets. To try Coffer without secrets, run coffer dev")
 }
 
 // complete returns all mistakes, joined.
@@ -125,7 +125,7 @@ func (c *Config) complete(usual string, lookup func(string) (string, bool)) erro
 	}
 	if port, ok := lookup("PORT"); ok && port != "" && !set(lookup, "COFFER_HTTP_ADDR", "AEVION_LISTEN") && c.HTTPAddr == defaultAddress {
 		if _, err := strconv.ParseUint(port, 10, 16); err != nil {
-			mistakes = append(mistakes, fmt.Errorf("PORT %q is not a port", port))
+			mistakes = append(mistakes, fmt.Errorf("PORT %q is not a port number", port))
 		}
 		c.HTTPAddr = net.JoinHostPort("127.0.0.1", port)
 	}

@@ -27,12 +27,12 @@ func (n *Node) showSecret(name, text string) {
 		return
 	}
 	if held, _ := os.ReadFile(path); len(held) > 0 && string(held) != text+"\n" {
-		fmt.Fprintf(n.config.Terminal, "# %s is made up, and %s holds another secret: move that file away and start again\n", name, path)
+		fmt.Fprintf(n.config.Terminal, "# %s was generated for development, but is not saved, because %s holds another secret: move that file away and start again\n", name, path)
 		return
 	}
 	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text+"\n"), 0o600)); err != nil {
 		n.logger.Warn("a secret for development cannot be written", "name", name, "err", err)
 		return
 	}
-	fmt.Fprintf(n.config.Terminal, "# %s lies in %s\n", name, path)
+	fmt.Fprintf(n.config.Terminal, "# %s is saved in %s\n", name, path)
 }

@@ -182,7 +182,7 @@ func (q quiet) Enabled(ctx context.Context, level slog.Level) bool {
 func (n *Node) listen(public *coffer.Server, operators http.Handler) (*server, error) {
 	port, err := net.Listen("tcp", n.config.HTTPAddr)
 	if err != nil {
-		return nil, fmt.Errorf("--http-addr: %w (%s is in order for the next start)", err, n.config.DataDir)
+		return nil, fmt.Errorf("--http-addr: %w (the data in %s is not affected; free that address or choose another, and start the node again)", err, n.config.DataDir)
 	}
 	listener := listen.LimitConnections(port, n.config.Connections)
 	s := &server{
@@ -228,7 +228,7 @@ func (s *server) stop(ctx context.Context) error {
 		}
 		err := listener.Shutdown(ctx)
 		if errors.Is(err, context.DeadlineExceeded) {
-			err = errors.Join(fmt.Errorf("requests under way were cut: %w", err), listener.Close())
+			err = errors.Join(fmt.Errorf("the shutdown cut off requests that were still running: %w", err), listener.Close())
 		}
 		failures = append(failures, err)
 	}

@@ -75,7 +75,7 @@ func CheckSurfaces(names []string) ([]string, error) {
 	}
 	names = settings.Surfaces.Parse(text)
 	if len(names) == 0 {
-		return nil, errors.New("--surfaces names no API")
+		return nil, errors.New("--surfaces names no API: give at least one, such as ledger")
 	}
 	return names, nil
 }

@@ -57,7 +57,7 @@ func (n *Node) trialBalance() {
 	}
 	before := n.imbalance.Swap(&sum)
 	if sum != 0 && (before == nil || *before == 0) {
-		n.alert("the books do not balance on " + n.dir.Identity.NodeID)
+		n.alert("the books do not balance on node " + n.dir.Identity.NodeID + ": total debits and credits differ. Stop that node, and run coffer verify there")
 	}
 }
 

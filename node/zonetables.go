@@ -24,6 +24,7 @@ func (r *Review) findZoneTables(zone string, dirs []string) {
 		return err == nil
 	}
 	if !slices.ContainsFunc(dirs, hasZone) {
-		r.Lacks = append(r.Lacks, "this machine has no table for the zone of "+settings.Timezone.Name+", and those in the program grow old: install tzdata")
+		r.Lacks = append(r.Lacks, "this machine has no time zone data for "+settings.Timezone.Name+
+			", so Coffer uses its built-in copy, which can become outdated: install the package tzdata")
 	}
 }

@@ -97,7 +97,7 @@ func disagreements(answers []Answer) (all []admin.Finding) {
 	for _, name := range slices.Sorted(maps.Keys(names)) {
 		sides := sidesOn(name, answers)
 		if len(sides) > 1 {
-			text := fmt.Sprintf("The nodes differ in %s: %s. Configure all nodes alike, and restart those that you change.", name, strings.Join(sides, " versus "))
+			text := fmt.Sprintf("The nodes differ in %s: %s. Configure all nodes alike, and restart those that you change.", ShownName(name), strings.Join(sides, " versus "))
 			all = append(all, admin.Finding{Name: Disagreement, Text: text})
 		}
 	}

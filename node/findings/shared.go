@@ -32,9 +32,18 @@ func SharedSecrets(secrets *keystore.Secrets, salt *ledgerchain.Salt) (Shared, e
 			shared[v.Name] = hex.EncodeToString(sum[:16])
 		}
 	}
-	shared["VEILNETX_SALT"] = strings.Join(held.Salts, ",")
+	shared[variables.OlderHMACKey] = strings.Join(held.Salts, ",")
 	shared["COFFER_DATA_KEY"] = strings.Join(held.DataKeys, ",")
 	return shared, failures
+}
+
+// ShownName returns the name under which a finding shows a key of Shared. The HMAC key travels between nodes under its older
+// name, so that nodes of different releases can compare it.
+func ShownName(key string) string {
+	if key == variables.OlderHMACKey {
+		return variables.HMACKey
+	}
+	return key
 }
 
 // SetGiven notes only whether a variable is set.
