@@ -45,18 +45,18 @@ func (o *Operator) Archive(ctx context.Context, keep bool, out io.Writer, termin
 	}
 	for _, f := range after.Files {
 		if f.Problem != "" {
-			return fmt.Errorf("the run is complete, but %s is not in place on this node: %s; coffer archive list shows all files", f.Name, f.Problem)
+			return fmt.Errorf("the run is complete, but the archive file %s is not in place on this node: %s. To see all files, run coffer archive list", f.Name, f.Problem)
 		}
 	}
 	verdict := "The archive is up to date in " + before.Dir + ". Keep a copy of it, and give every node its files: backups do not contain them."
 	switch {
 	case left > 0:
-		verdict = "Some work was left, because its files did not exist before this run and so have no copy. " +
+		verdict = "Some work was left, because it needs archive files that are new in this run, which you cannot have copied yet. " +
 			"To finish it, run coffer archive --keep, copy the files, and run coffer archive."
 	case steps == 0 && !slices.ContainsFunc(after.Files, waits):
 		verdict = "Nothing was archived: history moves in units of 256 rows, once they are all sealed and in closed periods."
 	case keep:
-		verdict = "No row has left state.db. Copy the files from " + before.Dir + ", and then run coffer archive without --keep."
+		verdict = "The archive files are written, and no row has left state.db. Copy the files from " + before.Dir + ", and then run coffer archive without --keep."
 	}
 	_, err = visible.WriteLines(out, visible.Sprintf("%s\n%s\n", verdict, before.Why)+describeOpen(before.Open))
 	return err
@@ -72,12 +72,12 @@ func describeOpen(open []admin.OpenLedger) string {
 	if len(open) == 0 {
 		return ""
 	}
-	lines := []string{fmt.Sprintf("Open ledgers that hold the archive back: %d. To close them, run: coffer books close --all --through DATE", len(open))}
+	lines := []string{fmt.Sprintf("Ledgers whose open periods keep history from being archived: %d. To close them, run: coffer books close --all --through DATE", len(open))}
 	for _, l := range open[:min(len(open), openShown)] {
 		lines = append(lines, visible.Sprintf("  %s: entry %d, dated %s", l.Name, l.Entry, l.Date))
 	}
 	if len(open) > openShown {
-		lines = append(lines, fmt.Sprintf("  and %d more, which coffer archive list --json names", len(open)-openShown))
+		lines = append(lines, fmt.Sprintf("  and %d more; to see all, run coffer archive list --json", len(open)-openShown))
 	}
 	return strings.Join(lines, "\n") + "\n"
 }
@@ -94,13 +94,13 @@ func (o *Operator) runArchive(ctx context.Context, keep bool, out io.Writer, ter
 	for {
 		var s admin.ArchiveStep
 		if err := lines.Decode(&s); err != nil {
-			return steps, left, fmt.Errorf("the run was cut off, and nothing is lost: run it again: %w", err)
+			return steps, left, fmt.Errorf("archiving was interrupted, and nothing is lost; run the command again: %w", err)
 		}
 		switch s.What {
 		case admin.ArchiveDone:
 			return steps, left, nil
 		case admin.ArchiveFailed:
-			return steps, left, errors.New("the run has stopped, and nothing is lost: " + s.Error)
+			return steps, left, errors.New("archiving has stopped, and nothing is lost: " + s.Error)
 		case archiver.Working:
 			bar.Show("archive", s.Rows, 0)
 			continue
@@ -121,13 +121,13 @@ func (o *Operator) runArchive(ctx context.Context, keep bool, out io.Writer, ter
 func describeStep(s admin.ArchiveStep) string {
 	switch s.What {
 	case archiver.Superseded:
-		return fmt.Sprintf("%-10s %s: delete it when the backups from before now have expired", s.What, s.File)
+		return fmt.Sprintf("%-10s %s: a newer file replaces it; delete it once all backups made until now have expired", s.What, s.File)
 	case archiver.Left:
 		return fmt.Sprintf("%-10s %s: %d rows stay in state.db", s.What, s.File, s.Rows)
 	case archiver.Outdated:
-		return fmt.Sprintf("%-10s %s: it holds erased data, and this directory has no up-to-date replacement from a run with --keep", s.What, s.File)
+		return fmt.Sprintf("%-10s %s: it still holds data that was erased since; to write its replacement, run coffer archive --keep", s.What, s.File)
 	case archiver.Unknown:
-		return fmt.Sprintf("%-10s %s: left alone; it is another cluster's, or of a run that was killed, undone by a restore or overtaken by an erasure, and may hold erased data", s.What, s.File)
+		return fmt.Sprintf("%-10s %s: left alone, because it is not part of this cluster's archive, and it may hold erased data. It comes from another cluster, or from a run that was killed, undone by a restore or outdated by an erasure", s.What, s.File)
 	}
 	return fmt.Sprintf("%-10s %s: %d rows, %d bytes", s.What, s.File, s.Rows, s.Bytes)
 }
@@ -156,5 +156,5 @@ func PrintArchive(out io.Writer, a admin.Archive) error {
 	if _, err := visible.WriteLines(out, border+describeOpen(a.Open)); err != nil || unreadable == 0 {
 		return err
 	}
-	return fmt.Errorf("%d of %d archive files are not in place on this node, or are damaged", unreadable, len(a.Files))
+	return fmt.Errorf("%d of %d archive files are not in place on this node, or are damaged: copy them from another node or from your copy of the archive", unreadable, len(a.Files))
 }

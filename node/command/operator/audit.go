@@ -36,13 +36,13 @@ func (o *Operator) walkAudit(ctx context.Context, after uint64, visit func(admin
 		}
 		for _, r := range page.Records {
 			if r.Number != after+1 || previous != "" && r.Previous != previous {
-				return false, exit.Refused("record %d does not follow the one before: the audit was changed", r.Number)
+				return false, exit.Refused("audit record %d does not follow the one before: the audit log was altered or damaged. Compare it with the audit log on another node or in a backup", r.Number)
 			}
 			after, previous = r.Number, r.Hash
 			visit(r)
 		}
 		if after == page.Length && previous != "" && page.Last != previous {
-			return false, exit.Refused("the last record is not the one that was written last: the audit was changed")
+			return false, exit.Refused("the last audit record is not the one that was written last: the audit log was altered or damaged. Compare it with the audit log on another node or in a backup")
 		}
 		if len(page.Records) == 0 {
 			return page.OlderActs, nil

@@ -82,7 +82,7 @@ func ListAudit(ctx context.Context, dataDir string, l AuditListing, out io.Write
 		err = printAuditSentences(out, lines)
 	}
 	if err == nil && incomplete {
-		return exit.Refused("older acts of staff are missing: they are in the archive, which the node cannot read")
+		return exit.Refused("older actions of staff are missing: they are in the archive, which the node cannot read. To check its files, run coffer archive list")
 	}
 	return err
 }
@@ -93,7 +93,7 @@ func (l *AuditListing) remarkOn(olderActs bool) error {
 	if !olderActs || !wanted || l.Remarks == nil {
 		return nil
 	}
-	_, err := visible.Fprintln(l.Remarks, "note: acts of staff from before the upgrade was finalized are only in --format sentences or csv")
+	_, err := visible.Fprintln(l.Remarks, "note: actions of staff from before the upgrade was finalized are shown only with --format sentences or csv")
 	return err
 }
 

@@ -19,7 +19,7 @@ import (
 func ExportSnapshot(ctx context.Context, dataDir, dir string, witnesses int, terminal *os.File) error {
 	dir = filepath.Clean(dir)
 	if _, err := os.Lstat(dir); !errors.Is(err, os.ErrNotExist) {
-		return errors.Join(exit.Refused("%s exists: a snapshot is never overwritten", dir), err)
+		return errors.Join(exit.Refused("%s exists: a snapshot is never overwritten, so name a new directory", dir), err)
 	}
 	response, err := NewOperator(dataDir).stream(ctx, http.MethodGet, fmt.Sprint("/admin/v1/snapshot?_format=5&witnesses=", witnesses), nil)
 	if err != nil {

@@ -33,7 +33,7 @@ func WriteBackupFile(path string, write func(io.Writer) error) error {
 	}
 	file, err := os.OpenFile(path+datadir.Unfinished, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600)
 	if errors.Is(err, os.ErrExist) {
-		return exit.Refused("%s exists: another backup writes it, or one has left it behind", path+datadir.Unfinished)
+		return exit.Refused("%s exists: another backup is writing it, or an interrupted one left it behind. If no backup is running, delete the file and try again", path+datadir.Unfinished)
 	}
 	if err != nil {
 		return fmt.Errorf("make backup: %w", err)
@@ -59,5 +59,5 @@ func checkNoBackupAt(path string) error {
 	if errors.Is(err, os.ErrNotExist) {
 		return nil
 	}
-	return errors.Join(exit.Refused("%s exists: a backup is never overwritten", path), err)
+	return errors.Join(exit.Refused("%s exists: a backup is never overwritten, so choose another file name", path), err)
 }

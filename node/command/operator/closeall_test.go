@@ -70,7 +70,7 @@ func TestOpenLedgersAreCountedAndTheFirstFiftyNamed(t *testing.T) {
 	var out strings.Builder
 	err := PrintArchive(&out, a)
 	text := out.String()
-	if err != nil || strings.Count(text, "partner") != 50 || !strings.Contains(text, "back: 53.") || !strings.Contains(text, "and 3 more") {
+	if err != nil || strings.Count(text, "partner") != 50 || !strings.Contains(text, "from being archived: 53.") || !strings.Contains(text, "and 3 more") {
 		t.Errorf("it prints\n%s%v", text, err)
 	}
 }

@@ -66,7 +66,7 @@ func (o *Operator) Backup(ctx context.Context, to io.Writer, recipients []string
 	}
 	sum = hex.EncodeToString(hash.Sum(nil))
 	if told := response.Trailer.Get(backupTrailer); told != sum {
-		return "", fmt.Errorf("the backup is not whole: its SHA-256 is %s, the node says %q", sum, told)
+		return "", fmt.Errorf("the backup arrived incomplete or damaged: its SHA-256 is %s, but the node reports %q. Create the backup again", sum, told)
 	}
 	return sum, nil
 }
@@ -133,7 +133,7 @@ func ShowCluster(ctx context.Context, dataDir string, out io.Writer) error {
 	}
 	table.Printf("membership of entry %d, leader %s\n", m.Index, display.OrDash(m.Leader))
 	if m.Rehearsal {
-		table.Row("this node is a rehearsal: it calls nobody, and never becomes a live node")
+		table.Row("this node is a test restore: it contacts no outside service, and never becomes a live node")
 	}
 	if err := table.Flush(); err != nil {
 		return err

@@ -45,12 +45,12 @@ func (o *Operator) ShowPause(ctx context.Context, tenant string, out io.Writer) 
 		state = "Exports are paused."
 	}
 	table := visible.NewTable(out)
-	table.Printf("%s\nThe backup knows %s. %d of its payouts count as not sent.\n", pause.Restore, last, len(pause.Unsent))
+	table.Printf("%s\nThe restored or recovered data has %s. %d of its payouts count as not sent.\n", pause.Restore, last, len(pause.Unsent))
 	for _, p := range pause.Unsent {
 		table.Printf("%s\t%s\t%d %s\n", p.ID, p.Status, p.Amount, p.Currency)
 	}
 	if !pause.Resumed {
-		state += fmt.Sprintf(" Run coffer payment resume --tenant %s with every file that the bank has had since the backup, or with --none-sent.", tenant)
+		state += fmt.Sprintf(" Collect every payout file that the bank has received since the time of that data, and run coffer payment resume --ledger %s FILE... If there is none, give --none-sent instead of files.", tenant)
 	}
 	table.Row(state)
 	return table.Flush()
@@ -113,16 +113,16 @@ func describeResumed(r *admin.Resumed) string {
 	text.WriteString(visible.Sprintf("%d payouts to mark as sent, %d known as sent\n", r.Marked, r.Known))
 	sequel := "no wallet was charged"
 	if r.OfLedger {
-		sequel = "the ledger's program has to order it again with its reference"
+		sequel = "your application has to create the payout again with its reference"
 	}
 	for _, digits := range r.Unknown {
-		text.WriteString(visible.Sprintf("unknown: %s is not in the books: its money has left the bank, and %s, unless it returns a line of a statement\n", digits, sequel))
+		text.WriteString(visible.Sprintf("unknown: %s is not in the books: its money has left the bank, and %s, unless the payout returned an incoming payment to its sender\n", digits, sequel))
 	}
 	for _, id := range r.Other {
-		text.WriteString(visible.Sprintf("other: %s has the reference of a lost payout to another payee or of another amount: the bank pays only that one\n", id))
+		text.WriteString(visible.Sprintf("other: %s has the same reference as a lost payout with another payee or amount: the bank pays only the lost payout\n", id))
 	}
 	for _, id := range r.GivenBack {
-		text.WriteString(visible.Sprintf("given back: %s was rejected here: its money has left the bank, and is in the wallet again\n", id))
+		text.WriteString(visible.Sprintf("given back: %s was rejected here: its money has left the bank, and is in the wallet again, so recover it from the customer\n", id))
 	}
 	for _, id := range r.Twice {
 		text.WriteString(visible.Sprintf("twice: %s is in another batch too: have the bank stop one of them\n", id))
@@ -135,10 +135,10 @@ func describeResumed(r *admin.Resumed) string {
 		if slices.Contains(r.Restored, id) {
 			advice = "it has probably been cancelled since"
 		}
-		text.WriteString(visible.Sprintf("passed over: %s was approved before the backup, and no later file has it: %s\n", id, advice))
+		text.WriteString(visible.Sprintf("passed over: %s is approved in the restored or recovered data, but is in none of the files: %s\n", id, advice))
 	}
 	for _, id := range r.Restored {
-		text.WriteString(visible.Sprintf("restored: %s may have been cancelled since the backup: it waits for coffer payment approve or reject\n", id))
+		text.WriteString(visible.Sprintf("restored: %s may have been cancelled in the data that was lost: decide with coffer payment approve or reject\n", id))
 	}
 	for _, number := range r.Gaps {
 		text.WriteString(visible.Sprintf("gap: no file of batch %d was given: if the bank has one, resume with it before you export\n", number+1))

@@ -57,7 +57,7 @@ func RotateKeys(ctx context.Context, dataDir string, out io.Writer) error {
 			left += v.Wraps
 		}
 		if left != before {
-			visible.Fprintf(out, "%d data keys need an older version\n", left)
+			visible.Fprintf(out, "%d users' keys are still encrypted with an older version\n", left)
 		}
 		if before = left; left == 0 {
 			return nil

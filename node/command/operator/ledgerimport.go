@@ -40,7 +40,7 @@ func (o *Operator) ImportLedger(ctx context.Context, f LedgerFile, out io.Writer
 	}
 	switch {
 	case err != nil && (added > 0 || strings.Contains(err.Error(), fsm.ErrSecondOperator.Code)):
-		return fmt.Errorf("%w; %s. Run it again to finish it", err, state)
+		return fmt.Errorf("%w; %s. Run the command again to finish the import", err, state)
 	case err != nil:
 		return err
 	case f.JSON:
@@ -122,7 +122,7 @@ func describeRenamed(s *ledgerimport.Summary) string {
 		return ""
 	}
 	var text strings.Builder
-	text.WriteString(visible.Sprintf("accounts with a new name, and the old one in metadata.name: %d\n", len(s.Renamed)))
+	text.WriteString(visible.Sprintf("accounts that were renamed, with the old name kept in metadata.name: %d\n", len(s.Renamed)))
 	for _, r := range s.Renamed {
 		if s.DryRun {
 			text.WriteString(visible.Sprintf("  %s -> %s\n", r.From, r.To))

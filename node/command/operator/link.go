@@ -80,7 +80,7 @@ func (o *Operator) AwaitRun(ctx context.Context, tenant string, run admin.LinkRu
 			return ctx.Err()
 		}
 	}
-	return exit.Refused("The leader has not finished after %v: see coffer alarm list (bank_link)", runTimeout)
+	return exit.Refused("The exchange of files with the bank has not finished after %v. For the cause, run coffer alarm list (bank_link)", runTimeout)
 }
 
 // AcceptFile allows the import of a held file, and returns the fetch that will import it.

@@ -45,13 +45,13 @@ func decodeRules(text io.Reader) (rules []cases.Rule, err error) {
 	decoder.DisallowUnknownFields()
 	err = decoder.Decode(&rules)
 	if wrong, isType := errors.AsType[*json.UnmarshalTypeError](err); isType {
-		return nil, fmt.Errorf("%s cannot be this %s", cmp.Or(wrong.Field, "the array or a rule"), wrong.Value)
+		return nil, fmt.Errorf("%s has the wrong type or value (%s)", cmp.Or(wrong.Field, "the array or a rule"), wrong.Value)
 	}
 	if err != nil {
 		return nil, err
 	}
 	if _, err := decoder.Token(); rules == nil || !errors.Is(err, io.EOF) {
-		return nil, errors.New("it has something else")
+		return nil, errors.New("the file holds something other than one JSON array")
 	}
 	return rules, nil
 }

@@ -40,7 +40,7 @@ func (o *Operator) Overview(ctx context.Context, dataDir string) (all admin.Over
 	all.Node.Release = fsm.ReleaseOf(all.Node.NewestMachineVersion) // A node of release 0.4 does not name it.
 	d := datadir.DataDir{Path: dataDir}
 	if errors.Is(err, exit.ErrUnreachable) && d.Has(datadir.AttemptFile) {
-		return all, fmt.Errorf("%w: %s has not joined its cluster yet, and the log of coffer serve says why", exit.ErrUnreachable, dataDir)
+		return all, fmt.Errorf("%w: %s has not joined its cluster yet. For the reason, see the log of coffer serve", exit.ErrUnreachable, dataDir)
 	}
 	return all, err
 }
@@ -52,7 +52,7 @@ func (o *Operator) olderOverview(ctx context.Context) (all admin.Overview, err e
 	err = o.Call(ctx, http.MethodGet, "/admin/v1/status", nil, &all.Node)
 	all.Members = members.Members
 	all.Alarms = alarms.Alarms
-	all.Findings = []admin.Finding{{Name: findings.Unknown, Node: all.Node.NodeID, Text: "It runs an older release than this command, and can tell no more. Restart it."}}
+	all.Findings = []admin.Finding{{Name: findings.Unknown, Node: all.Node.NodeID, Text: "The node runs an older release than this command, and cannot report more details. Restart the node to upgrade it."}}
 	all.Tolerated = all.Serves()
 	return all, cmp.Or(err, noMembers, noAlarms)
 }
@@ -77,7 +77,7 @@ func PrintAsAPI(out io.Writer, answer any) error {
 // PrintOverview prints an overview for people.
 func PrintOverview(out io.Writer, o *admin.Overview, advice help.Completer) error {
 	s := screen{width: cmp.Or(display.Width(out), 100), now: o.Time.Store().Std(), advice: advice}
-	headline := fmt.Sprintf("%s Ledger %s, coffer %s, asked at node %s. It runs release %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID, o.Node.Release)
+	headline := fmt.Sprintf("%s Cluster name %s, coffer %s, asked at node %s. It runs release %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID, o.Node.Release)
 	s.text.WriteString(display.Wrap(headline, s.width, 0, 2))
 	if isRemoved(o) { // All else that it knows is old, and its silent peers would look lost.
 		s.findings(o.Findings)
@@ -96,7 +96,7 @@ func PrintOverview(out io.Writer, o *admin.Overview, advice help.Completer) erro
 		s.facts(o)
 	}
 	if len(o.Todo) > 0 {
-		s.text.WriteString("\nFor production, with the page in docs:\n")
+		s.text.WriteString("\nTo do before production (with the page in docs/):\n")
 	}
 	for _, todo := range o.Todo {
 		s.say(2, "%s (%s)", todo.Text, strings.TrimPrefix(todo.Manual, "docs/"))

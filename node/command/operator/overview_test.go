@@ -53,7 +53,7 @@ func TestStatusTellsWhatANodeOfRelease03Knows(t *testing.T) {
 	overview, err := NewOperator(".").Overview(t.Context(), ".")
 	var screen strings.Builder
 	err = errors.Join(err, PrintOverview(&screen, &overview, help.Completer{}))
-	if err != nil || overview.Well || !overview.Tolerated || !strings.Contains(screen.String(), "PROBLEM a: It runs an older release") {
+	if err != nil || overview.Well || !overview.Tolerated || !strings.Contains(screen.String(), "PROBLEM a: The node runs an older release") {
 		t.Errorf("%v:\n%s", err, &screen)
 	}
 }

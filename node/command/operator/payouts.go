@@ -29,7 +29,7 @@ func (o *Operator) ExportPayouts(ctx context.Context, tenant, format string, num
 		return b, fmt.Errorf("batch %d: %w", number, err)
 	}
 	if _, err := io.WriteString(out, b.File); err != nil {
-		return b, fmt.Errorf("batch %d is made, write it again with --batch %[1]d: %w", number, err)
+		return b, fmt.Errorf("batch %d was created, but its file could not be written; export it again with --batch %[1]d: %w", number, err)
 	}
 	return b, nil
 }

@@ -98,10 +98,10 @@ func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
 	}
 	visible.Fprintf(&text, "\n* New users: %d%s\n", r.NewUsers, orMore)
 	visible.Fprintf(&text, "* Wallets: %d active, %d frozen, %d in all\n", r.Wallets.Active, r.Wallets.Frozen, r.Wallets.Total)
-	visible.Fprintf(&text, "* Payouts that wait: %d for an administrator, %d for a file, %d for the bank\n",
+	visible.Fprintf(&text, "* Open payouts: %d pending approval, %d to be exported, %d sent to the bank\n",
 		r.Payouts.Requested, r.Payouts.Approved, r.Payouts.Submitted)
-	visible.Fprintf(&text, "* Statement lines that wait: %d, of which debits: %d\n", r.Lines.Credits+r.Lines.Debits, r.Lines.Debits)
-	visible.Fprintf(&text, "* Webhook deliveries: %d dead, %d on their way\n", r.Deliveries.Dead, r.Deliveries.Waiting)
+	visible.Fprintf(&text, "* Unmatched statement lines: %d, of which debits: %d\n", r.Lines.Credits+r.Lines.Debits, r.Lines.Debits)
+	visible.Fprintf(&text, "* Webhook deliveries: %d failed, %d queued\n", r.Deliveries.Dead, r.Deliveries.Waiting)
 	visible.Fprintf(&text, "* Chain: %s\n", chainLine(&r.Chain))
 	visible.Fprintf(&text, "* Alarms: %d\n", len(r.Alarms))
 	for _, a := range r.Alarms {

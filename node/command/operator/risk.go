@@ -49,7 +49,7 @@ func PrintRiskStatus(out io.Writer, status admin.RiskStatus) error {
 		return err
 	}
 	_, err = visible.Fprintf(out, "\nThe figures cover %d days. FLAGGED and DECLINED are shares of the charges that nobody has reported.\n"+
-		"Training aims at 1 %% and 0.5 %%. Fraud that is not reported, or not yet, adds to both.\n", admin.RiskDays)
+		"Training aims at 1 %% flagged and 0.5 %% declined. Fraud that has not been reported raises both shares.\n", admin.RiskDays)
 	return err
 }
 

@@ -26,6 +26,6 @@ func PrintRoles(out io.Writer) error {
 		}
 		table.Row(append(row, p.Doc)...)
 	}
-	table.Printf("\n2F: with a second factor that is not older than 5 minutes. Customers reach only what is their own.\n")
+	table.Printf("\n2F: allowed only within 5 minutes after the user entered a second factor. Customers can access only their own data.\n")
 	return table.Flush()
 }

@@ -47,7 +47,7 @@ func (o *Operator) ImportList(ctx context.Context, request admin.ListImport, pat
 		size += len(content)
 	}
 	if size > api.MaxBodyLimit {
-		return done, exit.Usage{Err: fmt.Errorf("the files of a list may have %d MiB with gzip", api.MaxBodyLimit/4*3>>20)}
+		return done, exit.Usage{Err: fmt.Errorf("the files are too large: the files of a list may have %d MiB in total, after compression with gzip", api.MaxBodyLimit/4*3>>20)}
 	}
 	err = o.callWithLongTimeout(ctx, screeningPath+"/import", request, &done)
 	return done, err
@@ -62,7 +62,7 @@ func readPacked(path string) ([]byte, error) {
 	content, err := io.ReadAll(io.LimitReader(file, list.MaxBytes+1))
 	err = errors.Join(err, file.Close())
 	if len(content) > list.MaxBytes {
-		err = fmt.Errorf("%s: a list may have %d MiB", path, list.MaxBytes>>20)
+		err = fmt.Errorf("%s is too large: a list may have %d MiB at most", path, list.MaxBytes>>20)
 	}
 	if err != nil || bytes.HasPrefix(content, []byte{0x1f, 0x8b}) {
 		return content, err
@@ -107,10 +107,10 @@ func PrintScreeningStatus(out io.Writer, s *admin.ScreeningStatus) error {
 		table.Printf("All customers were screened under set %d at %s: %d checked, %d with new hits.\n", r.Set, r.EndedAt.Store(), r.Checked, r.Hits)
 	}
 	if r := s.Rescreening; r != nil {
-		table.Printf("They are being screened under set %d: %d checked so far, %d with new hits.\n", r.Set, r.Checked, r.Hits)
+		table.Printf("Customers are being screened again under set %d: %d checked so far, %d with new hits.\n", r.Set, r.Checked, r.Hits)
 	}
 	if m := s.Monitoring; m != nil {
-		table.Printf("Monitoring has version %d of its rules, and is %d entries behind.\n", m.Version, m.Behind)
+		table.Printf("Monitoring has version %d of its rules, and %d entries left to check.\n", m.Version, m.Behind)
 		for _, rule := range m.Rules {
 			table.Printf("  %s\n", ruleText(&rule))
 		}

@@ -103,7 +103,7 @@ func PrintCase(out io.Writer, c *admin.Case) error {
 		lines = append(lines, fmt.Sprintf("alert: %s, on %s", ruleText(&a.Rule), strings.Join(a.Transactions, " ")))
 	}
 	if len(c.Booked) > 0 {
-		lines = append(lines, fmt.Sprintf("booked in spite of the case, at the heights %v", c.Booked))
+		lines = append(lines, fmt.Sprintf("booked in spite of the case, as the entries %v of the hash chain", c.Booked))
 	}
 	if c.Omitted > 0 {
 		lines = append(lines, fmt.Sprintf("further alerts or bookings: %d", c.Omitted))
@@ -121,10 +121,10 @@ func PrintCase(out io.Writer, c *admin.Case) error {
 		lines = append(lines, joinKnown(" by ", "recorded as filed at "+r.FiledAt.Store().String(), r.FiledBy))
 	}
 	for _, w := range c.Waiting {
-		lines = append(lines, fmt.Sprintf("waits: %s, asked by %s as %s", w.Decision, w.AskedBy, w.Approval))
+		lines = append(lines, fmt.Sprintf("pending approval: %s, asked by %s as %s", w.Decision, w.AskedBy, w.Approval))
 	}
 	if len(c.Takes) > 0 {
-		lines = append(lines, "takes: "+strings.Trim(fmt.Sprint(c.Takes), "[]"))
+		lines = append(lines, "possible decisions: "+strings.Trim(fmt.Sprint(c.Takes), "[]"))
 	}
 	for i := range lines {
 		lines[i] = visible.Text(lines[i])

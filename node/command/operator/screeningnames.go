@@ -55,7 +55,7 @@ func (o *Operator) CheckNames(ctx context.Context, file io.Reader, threshold int
 		return err
 	}
 	if status.Set == 0 {
-		return errors.New("no list has been imported, so no name can be called clear: run coffer screening import")
+		return errors.New("no list has been imported, so no name can be checked: run coffer screening import")
 	}
 	c := nameChecker{operator: o, threshold: threshold, tell: tell}
 	err = statement.EachLine(file, func(number int, text string) error { return c.add(ctx, number, text) })
@@ -76,7 +76,7 @@ func (o *Operator) CheckNames(ctx context.Context, file io.Reader, threshold int
 	return nil
 }
 
-var errNoHeader = errors.New("the file needs a header with a column name, and tabs between its columns")
+var errNoHeader = errors.New("the file needs a header line with a column called \"name\", and tabs between its columns")
 
 // nameChecker sends names in requests of a bounded size.
 type nameChecker struct {

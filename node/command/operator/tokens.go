@@ -59,16 +59,16 @@ func (o *Operator) ReadyToAdd(ctx context.Context) (self string, members []admin
 	case err != nil:
 		return "", nil, err
 	case status.Rehearsal:
-		return "", nil, exit.Refused("this node is a rehearsal, which takes no peers")
+		return "", nil, exit.Refused("this node is a test restore (--rehearsal), so no nodes can be added to it")
 	case status.Leader == "":
-		return "", nil, fmt.Errorf("%w: this node knows no leader, and coffer status says why", exit.ErrUnreachable)
+		return "", nil, fmt.Errorf("%w: this node knows no leader. To see why, run coffer status", exit.ErrUnreachable)
 	case status.MachineVersion < fsm.AddMembers.Since:
-		return "", nil, exit.Refused("this needs coffer cluster finalize-upgrade. Until then, add a node with coffer token create and coffer join")
+		return "", nil, exit.Refused("this command works only after the upgrade is finalized with coffer cluster finalize-upgrade. Until then, add a node with coffer token create and coffer join")
 	}
 	all, err := o.Members(ctx)
 	at := slices.IndexFunc(all.Members, func(m admin.Member) bool { return m.ID == status.NodeID })
 	if at < 0 {
-		return "", nil, cmp.Or(err, exit.Refused("this node is no member: run this on one that is"))
+		return "", nil, cmp.Or(err, exit.Refused("this node is not a member of the cluster: run this command on a node that is"))
 	}
 	return status.NodeID, slices.Concat(all.Members[at:], all.Members[:at]), nil
 }

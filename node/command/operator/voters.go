@@ -35,7 +35,7 @@ func voterWarning(members []admin.Member) string {
 	case spare == 0:
 		outlook = "the next failure stops all writes"
 	}
-	return fmt.Sprintf("warning: no answer from %s. %d of %d voters answer: %s.\n", strings.Join(silent, ", "), answering, voters, outlook)
+	return fmt.Sprintf("warning: no response from %s. %d of %d voting nodes respond: %s.\n", strings.Join(silent, ", "), answering, voters, outlook)
 }
 
 // VotersAt counts the voters of the membership of a log entry. It is 0 if the node does not show that one within a moment.

@@ -11,9 +11,9 @@ func TestTheStatusSaysWhatSilentVotersMeanForWrites(t *testing.T) {
 	b, c := admin.Member{ID: "b", Voter: true}, admin.Member{ID: "c", Voter: true}
 	for want, members := range map[string][]admin.Member{
 		"": {up, {ID: "no voter"}},
-		"warning: no answer from c. 2 of 3 voters answer: the next failure stops all writes.\n":                 {up, up, c},
-		"warning: no answer from c. 4 of 5 voters answer: writes go on, and 1 more may fail.\n":                 {up, up, up, up, c},
-		"warning: no answer from b, c. 1 of 3 voters answer: that is no majority, so this node cannot write.\n": {up, b, c},
+		"warning: no response from c. 2 of 3 voting nodes respond: the next failure stops all writes.\n":                 {up, up, c},
+		"warning: no response from c. 4 of 5 voting nodes respond: writes go on, and 1 more may fail.\n":                 {up, up, up, up, c},
+		"warning: no response from b, c. 1 of 3 voting nodes respond: that is no majority, so this node cannot write.\n": {up, b, c},
 	} {
 		if got := voterWarning(members); got != want {
 			t.Errorf("the status says %q, want %q", got, want)
