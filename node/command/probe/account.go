@@ -31,7 +31,7 @@ func ReadAccounts(file io.Reader) (map[string]*Account, error) {
 		}
 		account, form := readAccount(strings.ToLower(who), rest)
 		if account == nil {
-			return fmt.Errorf("line %d of the accounts is not like: %s", number, form)
+			return fmt.Errorf("line %d of the --accounts file must have the form: %s", number, form)
 		}
 		accounts[strings.ToUpper(who)] = account
 		return nil

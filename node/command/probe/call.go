@@ -91,7 +91,7 @@ func (a *answer) fault(want string) string {
 		return unlikeCoffer(a.status)
 	case want == "":
 	case !found:
-		return "there is no " + name
+		return "the response has no field " + name
 	case got != wanted:
 		return fmt.Sprintf("%s is %s, not %s", name, got, wanted)
 	}

@@ -101,7 +101,7 @@ func (s *Smoke) Run(ctx context.Context) (*Report, error) {
 	}
 	report.OK = len(report.Failures()) == 0
 	if !slices.ContainsFunc(report.Modules, func(m *Module) bool { return m.State != Absent }) {
-		return report, fmt.Errorf("%s answers, and has none of these modules", s.Base)
+		return report, fmt.Errorf("%s responds, but serves none of these APIs: check --base and the server's --surfaces", s.Base)
 	}
 	return report, nil
 }
@@ -128,7 +128,7 @@ func known(modules []string) error {
 	for _, name := range modules {
 		isSurface := slices.ContainsFunc(coffer.Trials, func(t api.Trial) bool { return t.Surface == name })
 		if !slices.Contains(names, name) && !isSurface {
-			return exit.Usage{Err: fmt.Errorf("there is no module %s: choose from %s", name, strings.Join(names, ", "))}
+			return exit.Usage{Err: fmt.Errorf("there is no API %s: choose from %s", name, strings.Join(names, ", "))}
 		}
 	}
 	return nil

@@ -74,7 +74,7 @@ func (t *trial) greet(ctx context.Context, w *api.Walk, m *Module) (bool, error)
 		locked = get(ctx, t.smoke.Base, w.Locked, "stale")
 	}
 	if !t.hasHealth && locked.isAbsent() {
-		t.smoke.end(m, Absent, "this server does not have the module")
+		t.smoke.end(m, Absent, "this server does not serve this API")
 		return false, nil
 	}
 	t.report.Sandbox = a.sandbox
@@ -106,13 +106,13 @@ func (t *trial) walk(ctx context.Context, w *api.Walk, m *Module) error {
 		return err
 	}
 	if w.Credential != nil && !t.lendCredential(w) {
-		t.smoke.end(m, Partly, "the rest needs this line in --accounts: "+lineOf(w))
+		t.smoke.end(m, Partly, "the remaining steps need this line in --accounts: "+lineOf(w))
 		return nil
 	}
 	t.prepare = w.Prepare
 	for _, c := range w.Checks {
 		if c.Path == w.Health && !t.hasHealth {
-			t.smoke.end(m, Partly, "the rest needs a server of a later release")
+			t.smoke.end(m, Partly, "the remaining steps need a server of a later release")
 			return nil
 		}
 		if c.Keep != "" && t.kept.has(c.Keep) || c.Fresh && !t.fresh() {
@@ -160,10 +160,10 @@ func (t *trial) enter(ctx context.Context, m *Module, who string) (bool, error) 
 	switch {
 	case p.Account != nil:
 	case slices.Contains(t.Staff, who):
-		t.smoke.end(m, Partly, "the rest needs an account for "+name+" in --accounts")
+		t.smoke.end(m, Partly, "the remaining steps need an account for "+name+" in --accounts")
 		return false, nil
 	case !t.fresh():
-		return false, exit.Usage{Err: fmt.Errorf("%s needs an account for %s: name it in --accounts. New ones are made on test installations only", m.Name, name)}
+		return false, exit.Usage{Err: fmt.Errorf("%s needs an account for %s: add it to the --accounts file. The test creates accounts only on test installations", m.Name, name)}
 	default:
 		p.registered, p.Account = true, &Account{Email: "smoke-" + t.kept["RUN"].text + "-" + name + "@example.org", Password: rand.Text()}
 		step = t.Register
@@ -208,7 +208,7 @@ func (t *trial) judge(m *Module, c api.Check, a answer) bool {
 	if c.Keep != "" && fault == "" {
 		text, found := member(a.body, c.Member)
 		if !found {
-			fault = "there is no " + c.Member
+			fault = "the response has no field " + c.Member
 		}
 		t.kept[c.Keep] = value{text, secretMember.MatchString(c.Member)}
 	}

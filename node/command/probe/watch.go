@@ -117,9 +117,9 @@ func (w *Watch) checkPresent(all []*health) error {
 			continue
 		}
 		if len(w.Modules) > 0 {
-			return fmt.Errorf("%s answers, and has none of these modules", base)
+			return fmt.Errorf("%s responds, but serves none of these APIs: check --base and the server's --surfaces", base)
 		}
-		return fmt.Errorf("%s answers, and has no module of Coffer", base)
+		return fmt.Errorf("%s responds, but serves no API of Coffer: check --base", base)
 	}
 	return nil
 }
