@@ -42,7 +42,7 @@ func ReadModel(path string) (*risk.Model, error) {
 	defer func() { _ = file.Close() }() // It was only read.
 	m, err := decodeModel(file)
 	if err != nil {
-		return nil, exit.Usage{Err: fmt.Errorf("%s is no usable model: %w", path, err)}
+		return nil, exit.Usage{Err: fmt.Errorf("%s is not a usable model: %w", path, err)}
 	}
 	return m, nil
 }
@@ -53,7 +53,7 @@ func decodeModel(in io.Reader) (*risk.Model, error) {
 	case err != nil:
 		return nil, err
 	case len(saved) == 0:
-		return nil, errors.New("the file is empty, as after a training that has failed")
+		return nil, errors.New("the file is empty, probably because coffer risk train failed: train the model again")
 	case len(saved) > MaxModelBytes:
 		return nil, fmt.Errorf("the file is larger than %d bytes", MaxModelBytes)
 	}

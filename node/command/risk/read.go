@@ -114,7 +114,7 @@ func newReader(text io.Reader) (*reader, error) {
 	}
 	for i, name := range inputKeys {
 		if !sheet.Has(name) {
-			return nil, fmt.Errorf("line %d: the column %s is missing: keep all inputs of the export, or none", sheet.Line(), inputColumns[i])
+			return nil, fmt.Errorf("line %d: the column %s is missing: keep all input columns that coffer risk export writes, or none of them", sheet.Line(), inputColumns[i])
 		}
 	}
 	r.inputKeys = inputKeys
@@ -123,7 +123,7 @@ func newReader(text io.Reader) (*reader, error) {
 
 func (r *reader) add(row statement.SheetRow) error {
 	if len(r.charges) == MaxCharges {
-		return fmt.Errorf("it has more than %d charges: export fewer days with --from", MaxCharges)
+		return fmt.Errorf("the file has more than %d charges: export fewer days with --from", MaxCharges)
 	}
 	c, err := r.chargeOf(row)
 	if err != nil {
@@ -184,7 +184,7 @@ func (r *reader) noteCurrency(code string) error {
 		r.currency = code
 	}
 	if code != "" && code != r.currency {
-		return fmt.Errorf("the currency is %.16q, and earlier rows have %.16q: a file holds one currency", code, r.currency)
+		return fmt.Errorf("the currency is %.16q, and earlier rows have %.16q: a file holds one currency, so split it", code, r.currency)
 	}
 	return nil
 }

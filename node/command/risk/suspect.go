@@ -66,12 +66,12 @@ func (t *Training) checkKept(m *risk.Model, charges []*charge) error {
 	kept := declinedBy(m, charges).suspects
 	needed := int(minKept * float64(suspects-goodSuspects(charges)))
 	if kept < needed {
-		return fmt.Errorf("a new model would forget: of %d charges that were declined and not reported, it declines %d, and needs %d. "+
+		return fmt.Errorf("a new model would forget fraud that is declined today: of %d charges that were declined and not reported as fraud, it declines %d, and must decline %d. "+
 			"The others look like good charges. If no model declined them, write rules, funds or other into the column %s. "+
 			"Otherwise keep the earlier model, or choose other days with --from and --until", suspects, kept, needed, declinedByColumn)
 	}
 	if float64(suspects) > manySuspects*float64(len(charges)) {
-		t.Progress.Say("warning: %s of the charges were declined and not reported, and the new model learns to decline the like. "+
+		t.Progress.Say("warning: %s of the charges were declined and not reported, and the new model learns to decline similar charges. "+
 			"Unless that was a wave of fraud, train on other days.", percent(suspects, len(charges)))
 	}
 	return nil

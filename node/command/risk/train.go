@@ -100,19 +100,19 @@ func (t *Training) check(h *history) (currency string, err error) {
 	currency = cmp.Or(t.Currency, h.currency, "USD")
 	switch {
 	case !h.hasLabels:
-		return "", errors.New("it has no column fraud")
+		return "", errors.New("the file has no column fraud, which training needs: use a file from coffer risk export")
 	case len(h.charges) == 0:
-		return "", fmt.Errorf("it has no charges, and a model needs at least %d reported ones", MinReports)
+		return "", fmt.Errorf("the file has no charges, and a model needs at least %d that are reported as fraud", MinReports)
 	case h.currency != "" && h.currency != currency:
 		return "", fmt.Errorf("its charges are in %.16q, and --currency says %.16q", h.currency, currency)
 	case !money.Known(currency):
-		return "", fmt.Errorf("%.16q is no currency of ISO 4217", currency)
+		return "", fmt.Errorf("%.16q is not an ISO 4217 currency code, such as USD", currency)
 	}
 	return currency, nil
 }
 
 func checkEnough(charges []*charge) error {
-	const period = "in the chosen days, without unreported declined charges and the file's last seven days"
+	const period = "in the chosen days (not counting unreported declined charges and the file's last seven days)"
 	all := count(charges)
 	if all.reports < MinReports {
 		return fmt.Errorf("%d charges are reported as fraud %s, and a model needs at least %d", all.reports, period, MinReports)

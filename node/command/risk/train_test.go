@@ -48,7 +48,7 @@ func TestAModelFindsFraudOnLaterDaysAndDeclinesItsShareOfGoodCharges(t *testing.
 			t.Errorf("%d good charges reach %d, and %d one sum less; want the most up to %.0f", atScore.goods, score, justBelow.goods, allowed)
 		}
 	}
-	for _, want := range []string{"from 2025-01-15 to 2025-03-11", "It was tested on days that it has not seen", "from 2025-03-19 to 2025-04-13", "\nmodel ", "\nrules "} {
+	for _, want := range []string{"from 2025-01-15 to 2025-03-11", "The model was tested on days that it has not seen", "from 2025-03-19 to 2025-04-13", "\nmodel ", "\nrules "} {
 		if !strings.Contains(report, want) {
 			t.Errorf("the report lacks %q:\n%s", want, report)
 		}
@@ -84,10 +84,10 @@ func TestTrainingIsRefusedWithItsCause(t *testing.T) {
 		"a new model would forget":     {withDeclines(37, 100), Training{}},
 		"120 charges are reported":     {withDeclines(10, 90_000), Training{Until: "2025-01-31"}},
 		"no column fraud":              {"time,customer,merchant,cents\n", Training{}},
-		"it has no charges":            {"time,customer,merchant,cents,fraud\n", Training{}},
+		"the file has no charges":      {"time,customer,merchant,cents,fraud\n", Training{}},
 		"--until must be after --from": {enough, Training{From: "2025-02-01", Until: "2025-02-01"}},
 		"--from must be a date":        {enough, Training{From: "1.2.2025"}},
-		"no currency":                  {enough, Training{Currency: "DOLLAR"}},
+		"not an ISO 4217 currency":     {enough, Training{Currency: "DOLLAR"}},
 		"--currency says":              {"time,customer,merchant,cents,fraud,currency\n1735689600,a,b,1,0,KZT\n", Training{Currency: "USD"}},
 	} {
 		model, _, err := train(t, c.charges, c.training)

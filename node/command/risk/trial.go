@@ -20,7 +20,7 @@ func canTest(charges []*charge) bool {
 // from the first four fifths of the same charges.
 func (t *Training) test(ctx context.Context, model *risk.Model, learned, later []*charge) error {
 	if canTest(later) {
-		t.Progress.Say("It was tested on days that it has not seen: %s.", describe(later))
+		t.Progress.Say("The model was tested on days that it has not seen: %s.", describe(later))
 		t.report(model, later)
 		return nil
 	}
@@ -28,7 +28,7 @@ func (t *Training) test(ctx context.Context, model *risk.Model, learned, later [
 	cut := slices.IndexFunc(learned, func(c *charge) bool { return c.time >= cutoff })
 	earlier, last := learned[:cut], learned[cut:]
 	if !canTest(earlier) || !canTest(last) {
-		t.Progress.Say("warning: it is untested, because the reports lie within too few days. Try it with coffer risk install --shadow.")
+		t.Progress.Say("warning: the model is untested, because the fraud reports lie within too few days. Try it with coffer risk install FILE --shadow.")
 		return nil
 	}
 	second, err := t.fit(ctx, "training trees for the test", earlier)
@@ -54,7 +54,7 @@ func (t *Training) report(model *risk.Model, charges []*charge) {
 	say("rules", byRules, risk.FlaggedFrom, risk.DeclinedFrom)
 	t.reportSuspects(model, charges)
 	if byModel.averagePrecision() <= byRules.averagePrecision() {
-		t.Progress.Say("warning: the model is no better than the rules")
+		t.Progress.Say("warning: the model is no better than the rules, so keep the fixed rules or train on more data")
 	}
 }
 
@@ -67,7 +67,7 @@ func (t *Training) reportSuspects(model *risk.Model, charges []*charge) {
 	declined := declinedBy(model, charges)
 	t.Progress.Say("These are estimates, because a decline is no proof of fraud. They assume that only the lowest %d of the %d unreported declines were good.",
 		goodSuspects(charges), all.suspects)
-	t.Progress.Say("By count, it declines %s of those %d, %s of the reported charges, and %s of the others.",
+	t.Progress.Say("By count, the model declines %s of those %d, %s of the reported charges, and %s of the others.",
 		percent(declined.suspects, all.suspects), all.suspects, percent(declined.reports, all.reports), percent(declined.goods, all.goods))
 }
 
