@@ -75,7 +75,7 @@ func openDirectory(path string) (*directory, error) {
 	}
 	err = osfile.Lock(d.lock)
 	if errors.Is(err, osfile.ErrLocked) {
-		err = exit.Refused("another export is writing to %s", path)
+		err = exit.Refused("another export is writing to %s: wait until it has finished", path)
 	}
 	if err == nil {
 		err = d.recover()
@@ -111,9 +111,9 @@ func (d *directory) readState() error {
 	case err != nil:
 		return err
 	case json.Unmarshal(text, &d.state) != nil || d.state.Format < 1 || d.state.Ledger == "" || d.state.Part < 1:
-		return exit.Refused("%s is damaged, or not that of an export: export into a new directory", path)
+		return exit.Refused("%s is damaged, or was not written by an export: export into a new directory", path)
 	case d.state.Format > formatIncluded:
-		return exit.Refused("%s was written by a later release: run that one", path)
+		return exit.Refused("%s was written by a later release of Coffer: export with that release", path)
 	}
 	return nil
 }
@@ -127,13 +127,13 @@ func (d *directory) checkNoLaterFile() error {
 			return err
 		}
 		if err == nil && d.state.Part == 0 {
-			return exit.Refused("%s has the folder %s, but no %s that says what it has had: export into a new directory", d.path, table, stateName)
+			return exit.Refused("%s has the folder %s, but no %s that records what was exported: export into a new directory", d.path, table, stateName)
 		}
 		for _, entry := range entries {
 			var number int64
 			_, _ = fmt.Sscanf(entry.Name(), "%d.parquet", &number) // Another name leaves it 0.
 			if number > d.state.Part {
-				return exit.Refused("%s does not know of %s, so it is an old copy: export into a new directory",
+				return exit.Refused("%s does not list the file %s, so it is an old copy: export into a new directory",
 					filepath.Join(d.path, stateName), filepath.Join(table, entry.Name()))
 			}
 		}
@@ -150,7 +150,7 @@ func (d *directory) checkSameExport(ledger string, noTexts bool) error {
 	case d.state.NoTexts && !noTexts:
 		return exit.Refused("%s was begun with --no-texts: give that flag again, or export into a new directory", d.path)
 	case !d.state.NoTexts && noTexts:
-		return exit.Refused("%s has texts already: export into a new directory for --no-texts", d.path)
+		return exit.Refused("%s already has descriptions and metadata: export into a new directory for --no-texts", d.path)
 	}
 	return nil
 }

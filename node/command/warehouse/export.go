@@ -65,10 +65,10 @@ func (a Added) most() int64 {
 func (e Export) Run(ctx context.Context) (Added, error) {
 	added, err := e.run(ctx)
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return added, fmt.Errorf("%w in %s: make room and run the export again, which goes on after its last whole file", exit.ErrDiskFull, e.Dir)
+		return added, fmt.Errorf("%w in %s: free some space and run the export again; it continues after its last complete file", exit.ErrDiskFull, e.Dir)
 	}
 	if err != nil && ctx.Err() != nil {
-		return added, errors.New("the export was stopped: run it again, and it goes on after its last whole file")
+		return added, errors.New("the export was stopped: run it again, and it continues after its last complete file")
 	}
 	return added, err
 }
@@ -228,17 +228,17 @@ func (r *reader) warn() {
 	out := cmp.Or(r.Progress, io.Discard)
 	if r.isOldServer {
 		_, _ = visible.Fprintf(out, "warning: the server is an earlier release, which lists no holds, limits or erasures. "+
-			"The first run after its upgrade adds them.\n")
+			"The first export after the server is upgraded adds them.\n")
 	}
 	if r.keepsErased {
-		_, _ = visible.Fprintf(out, "warning: texts have been erased that earlier files in %s may still have. "+
+		_, _ = visible.Fprintf(out, "warning: descriptions or metadata were erased from the ledger, but earlier files in %s may still contain them. "+
 			"Export into a new directory, and delete this one (docs/accounting/warehouse.md#personal-data).\n", r.Dir)
 	}
 }
 
 func (r *reader) checkLedger(page *changes.Page) error {
 	if page.Ledger != r.Ledger {
-		return exit.Refused("the key is one of the ledger %s, not of %s", page.Ledger, r.Ledger)
+		return exit.Refused("the API key belongs to the ledger %s, not to %s", page.Ledger, r.Ledger)
 	}
 	if r.state.Ledger != "" && r.state.CreatedAt != int64(page.CreatedAt) {
 		return exit.Refused("%s has the tables of another ledger that is also named %s: export this one into a new directory", r.Dir, r.Ledger)
@@ -258,7 +258,7 @@ func (r *reader) explainDivergence(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	cause := "a restore has cut them off"
+	cause := "a restore has removed them"
 	if first.CreatedAt == 0 { // Nothing tells the built-in ledgers of two installations apart.
 		cause += ", or they are from another installation"
 	}

@@ -190,17 +190,17 @@ func TestADirectoryThatDoesNotFitIsRefusedWithItsCause(t *testing.T) {
 		}
 	}
 	for cause, change := range map[string]func(*Export, *script) error{
-		"the tables of another ledger, shop":   func(e *Export, _ *script) error { e.Ledger = "club"; return nil },
-		"the key is one of the ledger club":    func(_ *Export, s *script) error { s.name = "club"; return nil },
-		"another ledger that is also named":    func(_ *Export, s *script) error { s.createdAt, s.transactions = 2000, 1; return nil },
-		"because a restore has cut them off":   func(_ *Export, s *script) error { s.transactions = 1; return nil },
-		"has texts already":                    func(e *Export, _ *script) error { e.NoTexts = true; return nil },
-		"now has those of Europe/Berlin":       func(_ *Export, s *script) error { s.zone = "Europe/Berlin"; return nil },
-		"but no export.json":                   func(e *Export, _ *script) error { return os.Remove(filepath.Join(e.Dir, stateName)) },
-		"does not know of postings/00000002":   writeState(`{"format":1,"ledger":"shop","ledgerCreatedAt":1000,"part":1,"cursor":"2"}`),
-		"was begun with --no-texts":            writeState(`{"format":1,"ledger":"shop","ledgerCreatedAt":1000,"part":2,"cursor":"3","noTexts":true}`),
-		"is damaged, or not that of an export": writeState(`{"format":1,"led`),
-		"was written by a later release":       writeState(`{"format":3,"ledger":"shop","part":2}`),
+		"the tables of another ledger, shop":          func(e *Export, _ *script) error { e.Ledger = "club"; return nil },
+		"key belongs to the ledger club":              func(_ *Export, s *script) error { s.name = "club"; return nil },
+		"another ledger that is also named":           func(_ *Export, s *script) error { s.createdAt, s.transactions = 2000, 1; return nil },
+		"because a restore has removed them":          func(_ *Export, s *script) error { s.transactions = 1; return nil },
+		"already has descriptions":                    func(e *Export, _ *script) error { e.NoTexts = true; return nil },
+		"now has those of Europe/Berlin":              func(_ *Export, s *script) error { s.zone = "Europe/Berlin"; return nil },
+		"but no export.json":                          func(e *Export, _ *script) error { return os.Remove(filepath.Join(e.Dir, stateName)) },
+		"does not list the file postings/00000002":    writeState(`{"format":1,"ledger":"shop","ledgerCreatedAt":1000,"part":1,"cursor":"2"}`),
+		"was begun with --no-texts":                   writeState(`{"format":1,"ledger":"shop","ledgerCreatedAt":1000,"part":2,"cursor":"3","noTexts":true}`),
+		"is damaged, or was not written by an export": writeState(`{"format":1,"led`),
+		"was written by a later release":              writeState(`{"format":3,"ledger":"shop","part":2}`),
 		"another export is writing to": func(e *Export, _ *script) error {
 			other, err := openDirectory(e.Dir)
 			t.Cleanup(func() { check(t, other.close()) })

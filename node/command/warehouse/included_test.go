@@ -97,9 +97,9 @@ func TestARunWarnsOfAnErasureOnlyIfFilesMayHaveItsTexts(t *testing.T) {
 		e, s := newExport(t, 3)
 		e.Source = s.including
 		e.NoTexts = noTexts
-		warnsFirst := strings.Contains(warningsOf(t, e), "texts have been erased")
+		warnsFirst := strings.Contains(warningsOf(t, e), "metadata were erased")
 		s.transactions++
-		warnsLater := strings.Contains(warningsOf(t, e), "texts have been erased")
+		warnsLater := strings.Contains(warningsOf(t, e), "metadata were erased")
 		if warnsFirst || warnsLater == noTexts {
 			t.Errorf("with NoTexts %v, the first run warns: %v, and the second: %v", noTexts, warnsFirst, warnsLater)
 		}

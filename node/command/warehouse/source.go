@@ -97,7 +97,7 @@ func classify(err error) error {
 	case refusesParameter(err):
 		return errNoInclude
 	case failure.Code == api.CodeNotFound:
-		return exit.Refused("the server has no list of changes: it does not serve the ledger API, or is an earlier release")
+		return exit.Refused("the server has no list of changes to export from: it does not serve the ledger API, or is an earlier release. Check --url")
 	case failure.Status == http.StatusUnauthorized, failure.Status == http.StatusForbidden:
 		return exit.Refused("%s", withoutPrefix(err))
 	case failure.Code == client.CodeUnavailable, failure.Code == "unexpected_answer":
