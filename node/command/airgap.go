@@ -18,8 +18,8 @@ import (
 type witnessRequestCommand struct {
 	running
 	Name string `arg:"" help:"Name of a witness in COFFER_WITNESSES."`
-	Old  *int64 `placeholder:"SIZE" help:"Size of the checkpoint that the witness cosigned last, if its reply was lost."`
-	Size *int64 `placeholder:"SIZE" help:"Size of the checkpoint to cosign, such as that of a snapshot. Default: the latest."`
+	Old  *int64 `placeholder:"SIZE" help:"Size (number of entries) of the checkpoint that the witness cosigned last. Needed only if its reply was lost."`
+	Size *int64 `placeholder:"SIZE" help:"Size (number of entries) of the checkpoint to cosign, such as that of a snapshot. Default: the latest."`
 }
 
 func (c *witnessRequestCommand) Run(ctx context.Context) error {
@@ -43,7 +43,7 @@ func (c *witnessCosignCommand) Run() error {
 		reply, err := w.CosignFrom(c.Request)
 		switch refusal, refused := errors.AsType[witness.Refusal](err); {
 		case refusal.Status == http.StatusConflict:
-			return coded{exit.ExitRefused, fmt.Errorf("%w: ask for a request with --old %d", err, refusal.Size)}
+			return coded{exit.ExitRefused, fmt.Errorf("%w: on the node, create a new request with coffer witness request NAME --old %d", err, refusal.Size)}
 		case refused:
 			return coded{exit.ExitRefused, err}
 		case err != nil:

@@ -11,8 +11,8 @@ import (
 
 type alarmCommand struct {
 	running
-	List   alarmListCommand   `cmd:"" help:"List the active alarms. What to do about each goes to standard error."`
-	Disarm alarmDisarmCommand `cmd:"" help:"Clear an alarm whose cause is gone."`
+	List   alarmListCommand   `cmd:"" help:"List the active alarms. Advice on each alarm is printed to standard error."`
+	Disarm alarmDisarmCommand `cmd:"" help:"Clear an alarm after you have fixed its cause."`
 }
 
 type alarmListCommand struct{}
@@ -23,7 +23,7 @@ func (alarmListCommand) Run(ctx context.Context, parsed *kong.Context, a *alarmC
 
 type alarmDisarmCommand struct {
 	Kind string `arg:"" help:"Name of the alarm, such as no_space."`
-	Node string `arg:"" optional:"" help:"Node that the alarm is about."`
+	Node string `arg:"" optional:"" help:"The node or other object that the alarm is about, as in the column NODE of coffer alarm list."`
 }
 
 func (d *alarmDisarmCommand) Run(ctx context.Context, a *alarmCommand) error {

@@ -13,13 +13,13 @@ import (
 
 type approvalCommand struct {
 	running
-	List     approvalListCommand   `cmd:"" help:"List the pending requests, who made them and when they expire."`
-	Show     approvalShowCommand   `cmd:"" help:"Show what a request does, with each line of a bank file, and what has changed since."`
+	List     approvalListCommand   `cmd:"" help:"List the requests that are pending approval, who made them and when they expire."`
+	Show     approvalShowCommand   `cmd:"" help:"Preview what approving a request would do, including each line of a bank file, and show what has changed since the request was made."`
 	Approve  approvalDecideCommand `cmd:"" help:"Approve another operator's request and carry it out."`
 	Reject   approvalDecideCommand `cmd:"" help:"Reject a request without carrying it out."`
-	Withdraw approvalDecideCommand `cmd:"" help:"End your own request."`
-	Renew    approvalDecideCommand `cmd:"" help:"Ask anew for a request whose facts have changed. You become its author."`
-	Alone    approvalDecideCommand `cmd:"" help:"For an emergency without a second operator. Raises an alarm now, and lets you approve your own request an hour later. COFFER_REASON must say why."`
+	Withdraw approvalDecideCommand `cmd:"" help:"Withdraw a request that you made yourself."`
+	Renew    approvalDecideCommand `cmd:"" help:"Replace a request whose preview is out of date with a new request. You become its author, so another operator must approve it."`
+	Alone    approvalDecideCommand `cmd:"" help:"Prepare to approve your own request, in an emergency without a second operator. This raises an alarm now, and you can approve the request an hour later. Give your reason in the variable COFFER_REASON."`
 }
 
 type approvalListCommand struct{}
@@ -29,7 +29,7 @@ func (approvalListCommand) Run(ctx context.Context, a *approvalCommand) error {
 }
 
 type approvalDecideCommand struct {
-	ID string `arg:"" help:"Id of the approval, as list shows it."`
+	ID string `arg:"" help:"Id of the request, as coffer approval list shows it."`
 }
 
 func (d *approvalDecideCommand) Run(ctx context.Context, parsed *kong.Context, a *approvalCommand) error {
@@ -42,7 +42,7 @@ func (d *approvalDecideCommand) Run(ctx context.Context, parsed *kong.Context, a
 		visible.Printf("another operator has to run coffer approval approve %s\n", done.ID)
 	}
 	if done.AloneFrom != 0 && done.Status == "waiting" {
-		visible.Printf("an alarm is raised; from %s on: coffer approval approve %s\n", done.AloneFrom.Store(), done.ID)
+		visible.Printf("an alarm is raised; you can approve your own request from %s on: coffer approval approve %s\n", done.AloneFrom.Store(), done.ID)
 	}
 	if done.Link != "" {
 		visible.Println(done.Link)

@@ -11,12 +11,12 @@ import (
 
 type archiveCommand struct {
 	running
-	Move archiveMoveCommand `cmd:"" default:"withargs" help:"Move all history that is sealed and in closed periods into the node's --archive-dir. The default: coffer archive."`
-	List archiveListCommand `cmd:"" help:"List the files of the archive. The exit code is 1 if one is not in place on this node."`
+	Move archiveMoveCommand `cmd:"" default:"withargs" help:"Move all history that is sealed and in closed periods into the node's --archive-dir. This is the default, so coffer archive alone does the same."`
+	List archiveListCommand `cmd:"" help:"List the files of the archive. The exit code is 1 if a file is missing or damaged on this node."`
 }
 
 type archiveMoveCommand struct {
-	Keep bool `help:"Only write the files, so that you can copy them before any row leaves state.db."`
+	Keep bool `help:"Write the archive files but keep their rows in the database (state.db), so that you can copy the files first."`
 }
 
 func (m *archiveMoveCommand) Run(ctx context.Context, a *archiveCommand) error {

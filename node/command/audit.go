@@ -13,24 +13,24 @@ type auditCommand struct {
 	sealCommands
 	Export auditExportCommand `cmd:"" help:"Write the hash chain and the balances as files that an auditor verifies without a node."`
 
-	List auditListCommand `cmd:"" help:"Print what staff, operators and the identity provider have done, oldest first."`
+	List auditListCommand `cmd:"" help:"Print the audit log, oldest first: what staff, operators and the identity provider have done."`
 
-	MakeKeys    makeAuditKeysCommand   `cmd:"" help:"Create the log key and the snapshot key if this node lacks them. Nodes that join afterwards receive them."`
+	MakeKeys    makeAuditKeysCommand   `cmd:"" help:"Create the two keys that sign checkpoints and exports (log key and snapshot key), if this node lacks them. Nodes that join afterwards receive them."`
 	Policy      auditPolicyCommand     `cmd:"" help:"Print the policy file for auditors. It holds the public keys of the log, the snapshots and the witnesses."`
-	BeginOrigin beginOriginCommand     `cmd:"" help:"Resume signing checkpoints after a restore or a recovery. They get a new origin, which is the hash chain's name in a checkpoint."`
+	BeginOrigin beginOriginCommand     `cmd:"" help:"Resume signing checkpoints after a restore or a recovery. From then on, checkpoints name the hash chain by a new name (origin)."`
 	RotateKeys  rotateAuditKeysCommand `cmd:"" help:"Make the cluster sign with this node's log key and snapshot key. Copy the new keys to every node first."`
 }
 
 type auditListCommand struct {
-	After uint64 `placeholder:"NUMBER" help:"List only the records after this one."`
+	After uint64 `placeholder:"NUMBER" help:"List only the audit records after the one with this number."`
 
-	Source string `enum:",staff,operators,provider" default:"" help:"List only the acts of staff, of operators or of the provider."`
-	Person string `placeholder:"NAME" help:"List only what this person has done, asked for or decided: an id, an operator's name or account, a user's e-mail address or a part of their name."`
-	Act    string `placeholder:"KIND" help:"List only one kind of acts: money, customers, access, books, content, settings, cluster, other, or a command such as wallet.freeze."`
-	Words  string `placeholder:"TEXT" help:"List only the lines that have all these words or ids."`
-	From   string `placeholder:"DATE" help:"The first day in UTC, such as 2026-11-01."`
-	To     string `placeholder:"DATE" help:"The last day in UTC."`
-	Format string `enum:",sentences,records,csv" default:"" help:"sentences, records or csv. Without it a terminal gets sentences, and a pipe gets records: the columns of the hash chain, and then the sentence."`
+	Source string `enum:",staff,operators,provider" default:"" help:"List only the actions from one source: staff, operators or provider (the identity provider)."`
+	Person string `placeholder:"NAME" help:"List only what this person has done, requested or decided. Give an id, an operator's name or account, a user's e-mail address or a part of their name."`
+	Act    string `placeholder:"KIND" help:"List only one kind of action: money, customers, access, books, content, settings, cluster, other, or a command such as wallet.freeze."`
+	Words  string `placeholder:"TEXT" help:"List only the records that contain all these words or ids."`
+	From   string `placeholder:"DATE" help:"First day to list, in UTC, such as 2026-11-01."`
+	To     string `placeholder:"DATE" help:"Last day to list, in UTC."`
+	Format string `enum:",sentences,records,csv" default:"" help:"Output format: sentences, records (the stored fields, followed by the sentence) or csv. Default: sentences on a terminal, and records in a pipe."`
 }
 
 func (l *auditListCommand) Run(ctx context.Context, a *auditCommand) error {

@@ -14,14 +14,14 @@ import (
 )
 
 type auditExportCommand struct {
-	Dir       string `arg:"" help:"A new directory. The export contains all accounts and amounts."`
+	Dir       string `arg:"" help:"Directory to create for the export. The export contains all accounts and amounts."`
 	Witnesses int    `placeholder:"N" help:"Wait until this many witnesses have cosigned the export's checkpoint."`
 }
 
 func (e *auditExportCommand) Run(ctx context.Context, a *auditCommand) error {
 	err := operator.ExportSnapshot(ctx, a.DataDir, e.Dir, e.Witnesses, os.Stderr)
 	if err == nil {
-		visible.Eprintf("wrote the hash chain, its checkpoint and all balances to %s, for coffer verify snapshot\n", e.Dir)
+		visible.Eprintf("wrote the hash chain, its checkpoint and all balances to %s; an auditor checks these files with coffer verify snapshot\n", e.Dir)
 	}
 	return err
 }
@@ -54,8 +54,8 @@ func (o offlineFlags) run(verify func(*audit.Policy) (*audit.Report, error)) (er
 type verifySnapshotCommand struct {
 	offlineFlags
 	Dir        string `arg:"" help:"Directory that coffer audit export wrote."`
-	Pin        string `placeholder:"FILE" help:"File with the last verified checkpoint, which the snapshot must extend. The command updates the file, or creates it."`
-	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Without it, keyed hashes are not checked."`
+	Pin        string `placeholder:"FILE" help:"File that remembers the last verified checkpoint. The snapshot must continue the same history. The command updates the file, or creates it."`
+	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"File with the HMAC key of the hash chain. Without the key, keyed hashes are not checked."`
 	Checkpoint string `placeholder:"FILE" help:"File with the snapshot's checkpoint and cosignatures that were added later."`
 }
 
@@ -74,16 +74,16 @@ func adviceOnFolder(path string) string {
 	info, err := os.Stat(path)
 	switch {
 	case errors.Is(err, os.ErrNotExist):
-		return "There is no folder " + path + "."
+		return "There is no folder " + path + ". Give the folder that coffer audit export wrote."
 	case err == nil && info.Mode().IsRegular():
-		return cmp.Or(audit.AdviceOnPath(path), "This is a file, and a snapshot is a folder.")
+		return cmp.Or(audit.AdviceOnPath(path), "This is a file, and a snapshot is a folder. Give the folder that coffer audit export wrote.")
 	}
 	return ""
 }
 
 type verifyReceiptCommand struct {
 	offlineFlags
-	File string `arg:"" help:"A .tlog-proof file."`
+	File string `arg:"" help:"The receipt to check, which is a .tlog-proof file."`
 }
 
 func (v *verifyReceiptCommand) Run() error {
@@ -92,7 +92,7 @@ func (v *verifyReceiptCommand) Run() error {
 
 type verifyBalanceCommand struct {
 	offlineFlags
-	File string `arg:"" help:"The proof, as JSON."`
+	File string `arg:"" help:"File with the proof of a balance, as coffer books proof prints it."`
 }
 
 func (v *verifyBalanceCommand) Run() error {
@@ -101,7 +101,7 @@ func (v *verifyBalanceCommand) Run() error {
 
 type verifyScreeningCommand struct {
 	offlineFlags
-	File string `arg:"" help:"The proof, as coffer screening proof prints it."`
+	File string `arg:"" help:"File with the proof, as coffer screening proof prints it."`
 }
 
 func (v *verifyScreeningCommand) Run() error {

@@ -22,21 +22,21 @@ import (
 )
 
 type backupCommand struct {
-	Create  backupCreateCommand  `cmd:"" help:"Copy the state of a running node into a file."`
+	Create  backupCreateCommand  `cmd:"" help:"Write a backup of a running node to a file."`
 	Inspect backupInspectCommand `cmd:"" help:"Print a backup's description without verifying it."`
 	Verify  backupVerifyCommand  `cmd:"" help:"Verify everything in a backup, or in an offsite store, without a node."`
 	Restore backupRestoreCommand `cmd:"" help:"Create the data directory of a new single node from a backup or an offsite store."`
-	Salvage backupSalvageCommand `cmd:"" help:"Copy what can be read of the state of a stopped node that cannot be repaired."`
-	Key     backupKeyCommand     `cmd:"" help:"Make a key for encrypted backups."`
-	Init    backupInitCommand    `cmd:"" help:"Make an offsite store of an empty directory or bucket."`
-	Status  backupStatusCommand  `cmd:"" help:"List what an offsite store can restore."`
-	Follow  backupFollowCommand  `cmd:"" help:"Keep a standby directory at the end of an offsite store's log, until it is stopped."`
+	Salvage backupSalvageCommand `cmd:"" help:"Save the data that is still readable from a stopped node that is damaged beyond repair."`
+	Key     backupKeyCommand     `cmd:"" help:"Create a key pair for encrypted backups. The secret key goes to a file, and the public key (recipient) is printed."`
+	Init    backupInitCommand    `cmd:"" help:"Prepare an empty directory or S3 bucket as an offsite store, to which the nodes continuously copy their data."`
+	Status  backupStatusCommand  `cmd:"" help:"List the ranges of time to which you can restore from an offsite store."`
+	Follow  backupFollowCommand  `cmd:"" help:"Keep a standby data directory up to date from an offsite store, for a fast site failover. Runs until you stop it."`
 }
 
 type backupCreateCommand struct {
 	running
-	File       string   `arg:"" type:"path" help:"File to create."`
-	Recipients []string `name:"recipient" placeholder:"RECIPIENT" help:"Encrypt to this recipient; may be repeated."`
+	File       string   `arg:"" type:"path" help:"Backup file to create."`
+	Recipients []string `name:"recipient" placeholder:"RECIPIENT" help:"Encrypt the backup with this public key from coffer backup key. Repeat the flag for several keys."`
 }
 
 func (b *backupCreateCommand) Run(ctx context.Context) error {
@@ -49,8 +49,8 @@ func (b *backupCreateCommand) Run(ctx context.Context) error {
 
 // container is a backup to read.
 type container struct {
-	File string `arg:"" type:"existingfile" help:"The backup."`
-	Key  string `name:"key-file" type:"existingfile" placeholder:"FILE" help:"Secret key of an encrypted backup."`
+	File string `arg:"" type:"existingfile" help:"The backup file."`
+	Key  string `name:"key-file" type:"existingfile" placeholder:"FILE" help:"File with the secret key of an encrypted backup."`
 }
 
 // secrets reads the keys of the backup.
@@ -58,13 +58,13 @@ func (c container) secrets() ([]string, error) { return offline.ReadBackupKeys(c
 
 // verifiable is a backup whose keyed hashes can be checked too.
 type verifiable struct {
-	File string `arg:"" help:"The backup, or the URL of an offsite store."`
-	Key  string `name:"key-file" type:"existingfile" placeholder:"FILE" help:"Secret key of an encrypted backup."`
+	File string `arg:"" help:"The backup file, or the URL of an offsite store."`
+	Key  string `name:"key-file" type:"existingfile" placeholder:"FILE" help:"File with the secret key of an encrypted backup."`
 	archived
 	detailed
-	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: COFFER_HMAC_KEY. Without a salt, keyed hashes are not checked."`
+	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the HMAC key of the hash chain. Default: COFFER_HMAC_KEY. Without the key, keyed hashes are not checked."`
 
-	RetryTimeout time.Duration `name:"retry-timeout" default:"15m" help:"With a URL: how long to wait for a store that fails, before the command exits with 4."`
+	RetryTimeout time.Duration `name:"retry-timeout" default:"15m" help:"With a URL: how long to keep retrying if the offsite store fails. After that the exit code is 4."`
 }
 
 // read reads the keys of the backup and the salt.
@@ -76,7 +76,7 @@ func (v *verifiable) read() (secrets []string, salt keystore.Secret, err error) 
 	if info, err := os.Stat(v.File); err != nil {
 		return nil, "", exit.Usage{Err: fmt.Errorf("<file>: %w", err)}
 	} else if info.IsDir() {
-		return nil, "", exit.Usage{Err: fmt.Errorf("<file>: %q exists but is a directory; an offsite store is named file://%s", v.File, v.File)}
+		return nil, "", exit.Usage{Err: fmt.Errorf("<file>: %q exists but is a directory; give a backup file, or for an offsite store write file://%s", v.File, v.File)}
 	}
 	if secrets, err = offline.ReadBackupKeys(v.Key); err != nil {
 		return nil, "", err
@@ -99,10 +99,12 @@ func (b *backupInspectCommand) Run() error {
 	return report.Print(os.Stdout)
 }
 
+const adviceOnFailedBackup = "Unless the cause is a wrong key or flag, do not rely on this file: use another copy of it, or another backup."
+
 type backupVerifyCommand struct {
 	verifiable
 	signedBy
-	WorkDir string `name:"work-dir" type:"existingdir" placeholder:"DIR" help:"Where the state is built, which takes as much room as state.db. Default: beside the file, or for a URL the temporary directory."`
+	WorkDir string `name:"work-dir" type:"existingdir" placeholder:"DIR" help:"Directory for a temporary copy of the database, which needs as much space as state.db. Default: the backup's directory, or for a URL the system's temporary directory."`
 }
 
 func (b *backupVerifyCommand) Run(ctx context.Context) error {
@@ -122,12 +124,14 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 	verification := offline.Verification{Salt: salt, Archive: offline.Archive{Dir: b.ArchiveDir}, Policy: policy}
 	report, err := offline.VerifyBackupIn(ctx, workDir, b.File, secrets, verification, os.Stderr)
 	if errors.Is(err, syscall.EROFS) || errors.Is(err, syscall.ENOSPC) {
-		err = fmt.Errorf("%w. The state is built in %s: give --work-dir another directory", err, workDir)
+		err = fmt.Errorf("%w. Verification needs to write a temporary database in %s: give --work-dir another directory", err, workDir)
 	}
 	if err != nil {
 		code, verdict := offline.VerifyCode(err), "FAILED"
 		if code == offline.VerifyUsage {
 			verdict = "NOT JUDGED"
+		} else {
+			err = errors.Join(err, visible.ErrorOfLines(adviceOnFailedBackup))
 		}
 		visible.Eprintf("%s: %s\n", b.File, verdict)
 		return coded{code, err}
@@ -139,14 +143,14 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 type backupRestoreCommand struct {
 	verifiable
 	DataDir     string  `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory to create."`
-	Rehearsal   bool    `help:"Mark the directory for good as a rehearsal. Its node takes payments, but calls nobody except single sign-on, and writes to no offsite store, backup directory or archive."`
-	TakeOver    bool    `name:"take-over" help:"With a URL: go live in a new epoch of the store, and shut the old site out for good."`
-	Until       *string `placeholder:"POINT" help:"With a URL: the last entry to replay, such as 1:812, or an instant of RFC 3339. Default: the end."`
-	NoOrigin    bool    `name:"no-origin" help:"With --take-over and a folder of coffer setup: leave coffer audit begin-origin to an operator, who can give it an auditor's later checkpoint."`
+	Rehearsal   bool    `help:"Make a test restore, which can never become a live node. Its node accepts payments, but contacts no outside service except single sign-on, and writes to no offsite store, backup directory or archive."`
+	TakeOver    bool    `name:"take-over" help:"With a URL: fail over to this site. The restored node goes live, and the old site is permanently locked out of the offsite store."`
+	Until       *string `placeholder:"POINT" help:"With a URL: restore up to this log entry, such as 1:812, or up to this time (RFC 3339). Default: the latest entry."`
+	NoOrigin    bool    `name:"no-origin" help:"With --take-over and a configuration bundle: do not resume signing checkpoints automatically. You then run coffer audit begin-origin yourself, and can give it a later checkpoint that an auditor holds."`
 	SameCluster bool    `name:"same-cluster" help:"Keep the identity of the backup's cluster. None of its old nodes may ever start again."`
-	Epoch       uint32  `help:"With --same-cluster: the new epoch, which must be higher than that of every old node."`
+	Epoch       uint32  `help:"With --same-cluster: the new epoch (the cluster's generation number), which must be higher than that of every old node."`
 	Advertise   string  `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, for a node that will have peers."`
-	DiskReserve int64   `name:"disk-reserve" env:"COFFER_DISK_RESERVE" type:"size" default:"64MiB" help:"With --take-over: the disk reserve of the new node. The old site is ended only if five times as much is free."`
+	DiskReserve int64   `name:"disk-reserve" env:"COFFER_DISK_RESERVE" type:"size" default:"64MiB" help:"With --take-over: the disk space that the new node keeps in reserve. The failover happens only if five times as much is free."`
 }
 
 func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
@@ -174,7 +178,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 		return err
 	}
 	if report.Damage != "" {
-		visible.Eprintf("%s: DAMAGED, and restored to %s without any check. Start it to read what is left.\n", b.File, b.DataDir)
+		visible.Eprintf("%s: DAMAGED, and restored to %s without any check. Start that node to read the data that is left.\n", b.File, b.DataDir)
 		return report.Print(os.Stdout)
 	}
 	b.printVerdict(os.Stderr, "verified, and restored to "+b.DataDir, &report)

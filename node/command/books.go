@@ -27,10 +27,10 @@ type booksCommand struct {
 	BalanceSheet    balanceSheetCommand    `cmd:"" name:"balance-sheet" help:"Print assets, liabilities and equity at the end of a day."`
 	Statement       statementCommand       `cmd:"" help:"Print the statement of an account."`
 	Journal         journalCommand         `cmd:"" help:"Export the transactions of a period, as CSV or for hledger."`
-	Safeguarding    safeguardingCommand    `cmd:"" help:"Reconcile the balances on the banks' statements with what the books owe, and list each reconciling item."`
+	Safeguarding    safeguardingCommand    `cmd:"" help:"Reconcile the balances on the bank statements with what you owe according to the books, and list each reconciling item."`
 	Close           closeCommand           `cmd:"" help:"Close a ledger's books up to and including a past day. This cannot be undone."`
-	Periods         periodsCommand         `cmd:"" help:"List the closings of a ledger."`
-	Proof           proofCommand           `cmd:"" help:"Print the proof of a closing balance, for coffer verify balance."`
+	Periods         periodsCommand         `cmd:"" help:"List the closed accounting periods of a ledger."`
+	Proof           proofCommand           `cmd:"" help:"Print the proof of an account's closing balance, which an auditor checks with coffer verify balance."`
 }
 
 // AfterApply refuses an empty flag, so that an unset variable of a script does not widen a report to all time or all ledgers.
@@ -53,7 +53,7 @@ type reportFlags struct {
 
 // exportFlags let a report read an exported snapshot, as an auditor has it, instead of calling a running node.
 type exportFlags struct {
-	Snapshot string `placeholder:"PATH" help:"Verify and read this directory of coffer audit export instead of a node. A refused snapshot gives the exit code of verify snapshot."`
+	Snapshot string `placeholder:"PATH" help:"Report from this directory, written by coffer audit export, instead of from a node. The directory is verified first; if that fails, the exit code is that of coffer verify snapshot."`
 	Policy   string `placeholder:"FILE" help:"With --snapshot: file with the trusted keys, as coffer audit policy prints it."`
 }
 
@@ -81,7 +81,7 @@ func (f reportFlags) days() (from, to ledger.Day, err error) {
 	case !toFits && f.To != "":
 		err = fmt.Errorf("--to %q is not a date like 2026-11-30", f.To)
 	case to != 0 && to < from:
-		err = errors.New("--to is before --from")
+		err = errors.New("--to is before --from: give the first day with --from and the last day with --to")
 	}
 	return from, to, err
 }
@@ -104,8 +104,8 @@ func (f reportFlags) print(ctx context.Context, b *booksCommand, r books.Request
 type trialBalanceCommand struct {
 	Ledger string `placeholder:"NAME" help:"Ledger to report on. Default: all ledgers, with the ledger's name as the first segment of each account."`
 	reportFlags
-	Depth  int    `placeholder:"N" help:"Add up the accounts that have the same type, currency and first N segments of their names."`
-	Format string `default:"table" enum:"table,json,csv" help:"table, json or csv."`
+	Depth  int    `placeholder:"N" help:"Group accounts by type, currency and the first N segments of their names. With 1, customers:ann and customers:bob become one row."`
+	Format string `default:"table" enum:"table,json,csv" help:"Output format: table, json or csv."`
 }
 
 func (c trialBalanceCommand) Run(ctx context.Context, b *booksCommand) error {
@@ -119,7 +119,7 @@ type statementCommand struct {
 	Account string `arg:"" help:"Name of the account, such as customers:ann."`
 	Ledger  string `required:"" placeholder:"NAME" help:"Ledger that holds the account."`
 	reportFlags
-	Format string `default:"table" enum:"table,json,csv,pdf,camt.053" help:"table, json, csv, pdf or camt.053."`
+	Format string `default:"table" enum:"table,json,csv,pdf,camt.053" help:"Output format: table, json, csv, pdf or camt.053."`
 }
 
 func (c statementCommand) Run(ctx context.Context, b *booksCommand) error {
@@ -129,13 +129,13 @@ func (c statementCommand) Run(ctx context.Context, b *booksCommand) error {
 type journalCommand struct {
 	Ledger string `placeholder:"NAME" help:"Ledger to report on. Default: all ledgers, with the ledger's name as the first segment of each account."`
 	reportFlags
-	Format string `default:"csv" enum:"csv,hledger,audit,copy" help:"csv; hledger; audit, which adds who booked when, and control totals; or copy, which is a whole ledger for coffer ledger import."`
+	Format string `default:"csv" enum:"csv,hledger,audit,copy" help:"Output format: csv; hledger; audit, which adds who booked when, and control totals; or copy, which is a whole ledger for coffer ledger import."`
 }
 
 func (c journalCommand) Run(ctx context.Context, b *booksCommand) error {
 	wholeLedger := c.Ledger != "" && c.reportFlags == reportFlags{}
 	if c.Format == "copy" && !wholeLedger {
-		return exit.Usage{Err: errors.New("--format copy needs --ledger, and takes neither a period nor --snapshot")}
+		return exit.Usage{Err: errors.New("--format copy needs --ledger, and cannot be combined with a period or --snapshot")}
 	}
 	return c.print(ctx, b, books.Request{Scope: books.Scope{Ledger: c.Ledger}, Report: books.JournalReport, Format: c.Format})
 }
@@ -145,7 +145,7 @@ type closeCommand struct {
 	All     bool   `xor:"which" help:"Close every ledger that has transactions. The exit code is 1 if one of them could not be closed."`
 	Through string `xor:"end" placeholder:"DATE" help:"Last day of the period, such as 2026-11-30."`
 	Month   string `xor:"end" placeholder:"YYYY-MM" help:"Close through the last day of this month, instead of --through."`
-	DryRun  bool   `name:"dry-run" help:"Close nothing, but show refusals and warn of waiting statement lines."`
+	DryRun  bool   `name:"dry-run" help:"Close nothing. Only show whether the period can be closed, and warn about unmatched statement lines."`
 	JSON    bool   `name:"json" help:"Print JSON."`
 }
 
@@ -158,7 +158,7 @@ func (c closeCommand) Run(ctx context.Context, b *booksCommand) error {
 		c.Through = last.String()
 	}
 	if c.Through == "" {
-		return exit.Usage{Err: errors.New("give --through or --month")}
+		return exit.Usage{Err: errors.New("the end of the period to close is missing: give --through or --month")}
 	}
 	if c.DryRun {
 		return c.try(ctx, b.operator())
@@ -167,7 +167,7 @@ func (c closeCommand) Run(ctx context.Context, b *booksCommand) error {
 		return c.closeAll(ctx, b.operator())
 	}
 	if c.Ledger == "" {
-		return exit.Usage{Err: errors.New("give --ledger or --all")}
+		return exit.Usage{Err: errors.New("the ledger to close is missing: give --ledger or --all")}
 	}
 	p, err := b.operator().ClosePeriod(ctx, c.Ledger, c.Through, os.Stderr)
 	switch {
@@ -181,7 +181,7 @@ func (c closeCommand) Run(ctx context.Context, b *booksCommand) error {
 
 func (c closeCommand) try(ctx context.Context, o *operator.Operator) error {
 	if c.Ledger == "" || c.JSON {
-		return exit.Usage{Err: errors.New("--dry-run needs --ledger, and takes neither --all nor --json")}
+		return exit.Usage{Err: errors.New("--dry-run needs --ledger, and cannot be combined with --all or --json")}
 	}
 	err := o.TryClosing(ctx, c.Ledger, c.Through, os.Stderr)
 	if err == nil {
@@ -206,7 +206,7 @@ func (c closeCommand) closeAll(ctx context.Context, o *operator.Operator) error 
 }
 
 type periodsCommand struct {
-	Ledger string `required:"" placeholder:"NAME" help:"Ledger whose closings are listed."`
+	Ledger string `required:"" placeholder:"NAME" help:"Ledger whose closed periods are listed."`
 	JSON   bool   `name:"json" help:"Print JSON."`
 	exportFlags
 }

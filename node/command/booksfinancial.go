@@ -16,9 +16,9 @@ type financialFlags struct {
 	Ledger string `placeholder:"NAME" help:"Ledger to report on. Default: all ledgers, with the ledger's name as the first segment of each account."`
 	Year   string `placeholder:"YYYY" xor:"from,to" help:"Year to report on."`
 	Month  string `placeholder:"YYYY-MM" xor:"from,to" help:"Month to report on."`
-	From   string `placeholder:"DATE" xor:"from" help:"First value date of the result. Default: 1 January of the last day's year."`
-	Depth  int    `placeholder:"N" help:"Add up the accounts that have the same type, currency and first N segments of their names."`
-	Format string `default:"table" enum:"table,json,csv,pdf" help:"table, json, csv or pdf."`
+	From   string `placeholder:"DATE" xor:"from" help:"First value date that counts towards the profit or loss. Default: 1 January of the year in which the report ends."`
+	Depth  int    `placeholder:"N" help:"Group accounts by type, currency and the first N segments of their names. With 1, customers:ann and customers:bob become one row."`
+	Format string `default:"table" enum:"table,json,csv,pdf" help:"Output format: table, json, csv or pdf."`
 	exportFlags
 }
 
@@ -40,7 +40,7 @@ func (f financialFlags) print(ctx context.Context, b *booksCommand, report, flag
 	case last != "" && !isDate:
 		return exit.Usage{Err: fmt.Errorf("%s %q is not a date like 2026-12-31", flag, last)}
 	case isDate && to < from:
-		return exit.Usage{Err: fmt.Errorf("%s is before --from", flag)}
+		return exit.Usage{Err: fmt.Errorf("%s is before --from: give the first day of the period with --from", flag)}
 	case f.Depth < 0 || f.Depth > 100:
 		return exit.Usage{Err: errors.New("--depth must be between 1 and 100")}
 	}
@@ -58,7 +58,7 @@ func (c incomeStatementCommand) Run(ctx context.Context, b *booksCommand) error 
 
 type balanceSheetCommand struct {
 	financialFlags
-	Date string `placeholder:"DATE" xor:"to" help:"Day at whose end the balances stand. Default: today."`
+	Date string `placeholder:"DATE" xor:"to" help:"Show the balances as of the end of this day. Default: today."`
 }
 
 func (c balanceSheetCommand) Run(ctx context.Context, b *booksCommand) error {

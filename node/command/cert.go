@@ -19,20 +19,20 @@ import (
 
 // member names the directory of a node, which may be running.
 type member struct {
-	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the node, which may be running."`
+	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of the node, which may be running."`
 }
 
 type certCommand struct {
 	member
-	Renew     certRenewCommand     `cmd:"" help:"Give a node a new key and certificate for its peers. With the --config of a folder of coffer setup, also renew the API's certificate. A running node loads them without a restart."`
+	Renew     certRenewCommand     `cmd:"" help:"Renew the key and certificate that a node uses towards other nodes. If --config names a configuration from coffer setup, also renew the API's certificate. A running node loads them without a restart."`
 	Authority certAuthorityCommand `cmd:"" help:"Replace the certificate authority (CA) that signs the certificates of all nodes."`
 }
 
 // issuingFlags say who certifies the API of a machine under names that are new.
 type issuingFlags struct {
-	Hosts        []string `name:"host" placeholder:"HOST" help:"A further name or address for the API's certificate."`
-	Recovery     string   `xor:"root" placeholder:"DIR" help:"The recovery folder of coffer setup, which is only read. It certifies a new key for the API, under any name."`
-	NewAuthority bool     `name:"new-authority" xor:"root" help:"Do without the recovery folder: the machine gets a ca.pem of its own, which clients must then trust too."`
+	Hosts        []string `name:"host" placeholder:"HOST" help:"An additional host name or IP address for the API's certificate."`
+	Recovery     string   `xor:"root" placeholder:"DIR" help:"The recovery folder that coffer setup wrote. Its certificate authority signs a new certificate for the API, for any host name. The folder is not changed."`
+	NewAuthority bool     `name:"new-authority" xor:"root" help:"Create a new certificate authority for this machine's API, if you do not have the recovery folder. Clients must then also trust its ca.pem."`
 }
 
 func (f *issuingFlags) issuing() setup.Issuing {
@@ -48,7 +48,7 @@ func (r *certRenewCommand) Run(ctx context.Context, c *certCommand) error {
 	case err != nil, isRenewed && !pki.HasCredentials(dir):
 		return err
 	case isRenewed && !dir.Has(pki.SecretFile(pki.AuthorityKeyFile)):
-		visible.Println("the other nodes renew the certificate of its cluster port")
+		visible.Println("the certificate of the cluster port needs no action: the other nodes renew it")
 		return nil
 	}
 	expires, err := pki.Renew(c.DataDir)
@@ -76,13 +76,13 @@ func (r *certRenewCommand) renewAPI(ctx context.Context, dataDir string) (isRene
 	case folder.IssuesCertificate(inUse):
 		expires, err = folder.RenewCertificate(issuing.Hosts, time.Now())
 		if errors.Is(err, setup.ErrNotCovered) && len(configuredHost()) > 0 { // Clients may use another name, which must not expire.
-			visible.Eprintf("warning: if the node has moved to %s, add --recovery DIR, since this folder signs only for its old names\n", configuredHost()[0])
+			visible.Eprintf("warning: if the node has moved to %s, run this again with --recovery DIR, because its configuration bundle can sign certificates only for its old host names\n", configuredHost()[0])
 			expires, err = folder.RenewCertificate(r.Hosts, time.Now())
 		}
 	case isAnew || len(r.Hosts) > 0:
-		return false, exit.Usage{Err: errors.New("--host, --recovery and --new-authority need the --config of a folder in which coffer setup has issued the API's certificate")}
+		return false, exit.Usage{Err: errors.New("--host, --recovery and --new-authority work only for an API certificate that coffer setup has issued: give the node's configuration file with --config")}
 	default:
-		visible.Eprintln("The API's certificate is not renewed. If it is from coffer setup, that takes --config, and --recovery DIR for a folder without issuer.key.")
+		visible.Eprintln("The API's certificate is not renewed. To renew one from coffer setup, add --config FILE, and also --recovery DIR if the configuration bundle has no issuer.key.")
 		return false, nil
 	}
 	if err != nil {
@@ -90,7 +90,7 @@ func (r *certRenewCommand) renewAPI(ctx context.Context, dataDir string) (isRene
 	}
 	visible.Println("the API's certificate is valid until", expires.UTC().Format(time.RFC3339))
 	if r.NewAuthority {
-		visible.Println("let clients trust", filepath.Join(filepath.Dir(inUse), setup.AuthorityFile))
+		visible.Println("configure your clients to trust", filepath.Join(filepath.Dir(inUse), setup.AuthorityFile))
 	}
 	return true, nil
 }
@@ -118,7 +118,7 @@ func (a *authorityNewCommand) Run(c *certCommand) error {
 	if err := pki.MakeAuthority(c.DataDir, a.File); err != nil {
 		return err
 	}
-	visible.Printf("%s holds a new authority and its key: whoever has it can add nodes.\n", a.File)
+	visible.Printf("%s holds a new certificate authority and its key. Keep the file secret: whoever has it can add nodes.\n", a.File)
 	return nil
 }
 
@@ -130,7 +130,7 @@ func (a *authorityTrustCommand) Run(c *certCommand) error {
 
 type authorityUseCommand struct {
 	authorityFile
-	KeepKey bool `help:"Store the CA's key on a node that had none, if no other node has it any more."`
+	KeepKey bool `help:"Also store the CA's private key on this node, although the node had none. Use this if no other node has the key any more."`
 }
 
 func (a *authorityUseCommand) Run(c *certCommand) error {
@@ -142,7 +142,7 @@ func (a *authorityUseCommand) Run(c *certCommand) error {
 }
 
 type authorityDropCommand struct {
-	New bool `help:"Cancel the change and stop trusting the new CA. This fails once the node uses it."`
+	New bool `help:"Cancel the change and stop trusting the new CA. This fails if the node already uses the new CA."`
 }
 
 func (a *authorityDropCommand) Run(c *certCommand) error {

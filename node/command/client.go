@@ -15,8 +15,8 @@ type clientCommand struct {
 
 // Help says what to do with the output.
 func (clientCommand) Help() string {
-	return `The command needs no node, no registry and no compiler. It prints the line that installs the package:
-run that line in your project. Run the command again after an upgrade to get the newer client.`
+	return `The command needs no node, no registry and no compiler. It prints the command that installs the package:
+run that in your project. Run the command again after an upgrade to get the newer client.`
 }
 
 func (c clientCommand) Run(build Build) error {

@@ -13,20 +13,20 @@ import (
 
 // running names the node that a command talks to.
 type running struct {
-	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of a running node."`
+	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of a running node."`
 }
 
 func (r running) operator() *operator.Operator { return operator.NewOperator(r.DataDir) }
 
 type clusterCommand struct {
 	running
-	Status   clusterStatusCommand   `cmd:"" help:"Show all members and the status that each reports."`
-	Members  clusterMembersCommand  `cmd:"" help:"Print one line per member, for scripts."`
-	Add      clusterAddCommand      `cmd:"" help:"Write the folders of further machines, from the --config of this node. Once they are started, they join and get their votes by themselves."`
-	Promote  clusterChangeCommand   `cmd:"" help:"Promote non-voters to voters, one right after another."`
-	Demote   clusterChangeCommand   `cmd:"" help:"Make a voter a non-voter."`
+	Status   clusterStatusCommand   `cmd:"" help:"Show all nodes of the cluster and the status that each reports."`
+	Members  clusterMembersCommand  `cmd:"" help:"Print the id, address and role of each node, one node per line, for scripts."`
+	Add      clusterAddCommand      `cmd:"" help:"Add nodes: write a configuration bundle for each new machine, based on this node's --config. Once started, the new nodes join and become voting nodes automatically."`
+	Promote  clusterChangeCommand   `cmd:"" help:"Make non-voting nodes voting nodes. Several nodes are promoted one right after another."`
+	Demote   clusterChangeCommand   `cmd:"" help:"Make a voting node a non-voting node."`
 	Remove   clusterChangeCommand   `cmd:"" help:"Remove a node permanently. Its id cannot be used again."`
-	Transfer clusterTransferCommand `cmd:"" help:"Transfer leadership to another voter."`
+	Transfer clusterTransferCommand `cmd:"" help:"Transfer leadership to another voting node."`
 	Finalize clusterFinalizeCommand `cmd:"" name:"finalize-upgrade" help:"Finish an upgrade by switching the cluster to the new state-machine version. This cannot be undone."`
 }
 
@@ -53,7 +53,7 @@ func (clusterMembersCommand) Run(ctx context.Context, c *clusterCommand) error {
 
 type clusterChangeCommand struct {
 	Nodes []string `arg:"" help:"Ids of the nodes."`
-	Prev  int64    `name:"prev-index" help:"Fail if the membership has changed since this log index. Default: the current one."`
+	Prev  int64    `name:"prev-index" help:"Refuse the change if the cluster's list of nodes has changed since this log index. Default: the index of the current list."`
 }
 
 func (p *clusterChangeCommand) Run(ctx context.Context, parsed *kong.Context, c *clusterCommand) error {
@@ -63,13 +63,13 @@ func (p *clusterChangeCommand) Run(ctx context.Context, parsed *kong.Context, c 
 	}
 	visible.Println("membership of entry", done)
 	if c.operator().VotersAt(ctx, done) == 2 {
-		visible.Eprintln("warning: the cluster has two voters, so the failure of either stops all writes. Add or promote a third.")
+		visible.Eprintln("warning: the cluster has two voting nodes, so the failure of either stops all writes. Add or promote a third.")
 	}
 	return nil
 }
 
 type clusterTransferCommand struct {
-	Node string `arg:"" optional:"" help:"Id of the new leader. Default: the best voter."`
+	Node string `arg:"" optional:"" help:"Id of the new leader. Default: the voting node that is most up to date."`
 }
 
 func (t *clusterTransferCommand) Run(ctx context.Context, c *clusterCommand) error {
@@ -77,8 +77,8 @@ func (t *clusterTransferCommand) Run(ctx context.Context, c *clusterCommand) err
 }
 
 type clusterFinalizeCommand struct {
-	Version *int64 `arg:"" optional:"" help:"State-machine version. Default: the newest that this program knows."`
-	Strand  bool   `name:"strand-payouts" help:"Finalize even if no pain.001 takes some of the waiting payouts afterwards."`
+	Version *int64 `arg:"" optional:"" help:"State-machine version to switch to. Default: the newest that this program knows."`
+	Strand  bool   `name:"strand-payouts" help:"Finalize even if some queued payouts can no longer be exported in a pain.001 file afterwards."`
 }
 
 func (f *clusterFinalizeCommand) Run(ctx context.Context, c *clusterCommand) error {

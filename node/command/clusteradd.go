@@ -23,10 +23,10 @@ import (
 
 type clusterAddCommand struct {
 	Nodes    []string `arg:"" name:"name=host:port" help:"Name and cluster port of each new node."`
-	Replaces string   `placeholder:"OLD" help:"The node whose place the new one takes. It is removed once the new one votes, or when that joins at its address."`
-	Out      string   `default:"." placeholder:"DIR" help:"Directory that gets a folder for each node."`
+	Replaces string   `placeholder:"OLD" help:"Old node that the new node replaces. The old node is removed once the new node can vote, or when the new node joins at the same address."`
+	Out      string   `default:"." placeholder:"DIR" help:"Directory in which to write the configuration bundle of each new node."`
 	issuingFlags
-	APIPort int    `name:"api-port" placeholder:"PORT" help:"Port of the API of the new nodes. Default: that of this node, plus one for each member on the same host."`
+	APIPort int    `name:"api-port" placeholder:"PORT" help:"Port of the API of the new nodes. Default: that of this node, plus one for each node on the same host."`
 	TLSCert string `name:"tls-cert" type:"existingfile" placeholder:"FILE" help:"Your own certificate for the API of the new nodes, PEM."`
 	TLSKey  string `name:"tls-key" type:"existingfile" placeholder:"FILE" help:"Private key of that certificate, PEM."`
 	Own     string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Cluster port for this node, if it has none yet. It is added to the configuration, and needs a restart."`
@@ -73,7 +73,7 @@ func (a *clusterAddCommand) Run(ctx context.Context, c *clusterCommand, from *so
 		err = errors.Join(addition.OpenPort(ctx, addition.Members[0]), authority.Save())
 	}
 	if err != nil {
-		return fmt.Errorf("%w. Run this again before you restart the node", err)
+		return fmt.Errorf("%w. Run this command again before you restart the node", err)
 	}
 	for _, warning := range slices.Concat(warnings, a.warnOfEvenVoters(members), a.warnOfSilentVoters(members)) {
 		visible.Eprintln("warning:", warning)
@@ -86,9 +86,9 @@ func (a *clusterAddCommand) addition(from *sources) (addition setup.Addition, er
 	addition = setup.Addition{Dir: a.Out, Nodes: a.Nodes, APIPort: a.APIPort, Issuing: a.issuing()}
 	switch {
 	case from.file.Path == "":
-		return addition, errors.New("the new folders are made from this node's configuration: give its --config")
+		return addition, errors.New("the configuration bundles of new nodes are based on this node's configuration file: give its --config")
 	case a.Replaces != "" && len(a.Nodes) > 1:
-		return addition, errors.New("--replaces takes one new node")
+		return addition, errors.New("--replaces takes one new node: replace one node at a time")
 	}
 	addition.Config, err = variables.Read(from.file.Path)
 	if err != nil {
@@ -107,13 +107,13 @@ func (a *clusterAddCommand) checkOwnAddress(ctx context.Context, config *variabl
 	configured := cmp.Or(config.Value("COFFER_CLUSTER_ADVERTISE"), config.Value("COFFER_CLUSTER_ADDR"), a.Own)
 	switch {
 	case configured != a.Own:
-		return fmt.Errorf("%s has the cluster port %s already. To change that, delete its lines there and the new folders, and revoke their tokens", config.Path, configured)
+		return fmt.Errorf("%s has the cluster port %s already. To use another port, delete the COFFER_CLUSTER_ADDR and COFFER_CLUSTER_ADVERTISE lines in that file, delete the new nodes' configuration bundles, and revoke their join tokens", config.Path, configured)
 	case a.Own == "":
 		return errors.New("this node has no cluster port yet: give it one with --cluster-addr HOST:PORT")
 	case listen.ClientHost(a.Own) == "":
 		return fmt.Errorf("--cluster-addr %q is not the HOST:PORT at which other machines reach this one", a.Own)
 	case a.Replaces != "":
-		return errors.New("a node without a cluster port cannot be replaced: add two nodes first, or move it with a take-over")
+		return errors.New("a node without a cluster port cannot be replaced: add two nodes first, or move it with a site failover (coffer backup restore URL --take-over)")
 	case net.ParseIP(listen.ClientHost(a.Own)) == nil || a.Own == os.Getenv("COFFER_CLUSTER_ADVERTISE"):
 		return nil
 	}
@@ -130,7 +130,7 @@ func checkNoFolderWaits(ctx context.Context, o *operator.Operator, added []setup
 	open, err := o.OpenTokens(ctx)
 	for _, t := range open.Tokens {
 		if t.Expires.IsZero() && slices.ContainsFunc(added, func(n setup.Added) bool { return n.ID == t.Node && n.IsNew() }) {
-			return exit.Refused("the cluster waits for node %s with a folder that was written before. Start that, or give it up with: coffer token revoke %s", t.Node, t.ID)
+			return exit.Refused("a configuration bundle for node %s was written before, and the cluster waits for that node. Start the node with that bundle, or cancel the bundle with: coffer token revoke %s", t.Node, t.ID)
 		}
 	}
 	return err
@@ -171,14 +171,14 @@ func (a *clusterAddCommand) warnOfEvenVoters(members []admin.Member) []string {
 	if voters%2 == 1 || a.Replaces != "" {
 		return nil
 	}
-	return []string{fmt.Sprintf("%d voters survive no more failures than %d, so new nodes vote only once all that are planned make an odd number", voters, voters-1)}
+	return []string{fmt.Sprintf("%d voting nodes survive no more failures than %d, so the new nodes get a vote only once you have added enough nodes for an odd total", voters, voters-1)}
 }
 
 // warnOfSilentVoters returns a warning for each unreachable voter, because the operator may have forgotten --replaces.
 func (a *clusterAddCommand) warnOfSilentVoters(members []admin.Member) (warnings []string) {
 	for _, m := range members {
 		if a.Replaces == "" && m.Voter && !m.Reachable {
-			warnings = append(warnings, fmt.Sprintf("%[1]s does not answer. If the new node takes its place, run this again with --replaces %[1]s before you start the new node", m.ID))
+			warnings = append(warnings, fmt.Sprintf("node %[1]s does not respond. If the new node takes its place, run this again with --replaces %[1]s before you start the new node", m.ID))
 		}
 	}
 	return warnings
@@ -186,14 +186,14 @@ func (a *clusterAddCommand) warnOfSilentVoters(members []admin.Member) (warnings
 
 func (a *clusterAddCommand) steps(added []setup.Added, self string, isSingle bool) (steps []string) {
 	if isSingle {
-		steps = append(steps, "Restart "+self+", whose configuration now has its cluster port, and opens the API of coffer setup to other machines:\n  systemctl restart coffer")
+		steps = append(steps, "Restart "+self+". Its configuration now has a cluster port, and an API that coffer setup configured becomes reachable from other machines:\n  systemctl restart coffer")
 	}
 	for _, n := range added {
-		steps = append(steps, "Move the folder "+shellWord(n.Dir)+", which holds the secrets, to its machine. Give that the mounts of this one, and run there as root:\n  "+
+		steps = append(steps, "Move the configuration bundle "+shellWord(n.Dir)+", which holds the secrets, to its machine. Give that machine the same mounts as this one, and run there as root:\n  "+
 			installCommand(n.ID)+"\n  systemctl enable --now coffer      (or: coffer serve --config "+n.ID+"/"+setup.EnvironmentFile+" --data-dir DIR)")
 	}
 	if a.NewAuthority {
-		steps = append(steps, "Let browsers and clients also trust the file "+setup.AuthorityFile+" of each folder.")
+		steps = append(steps, "Configure browsers and clients to also trust the file "+setup.AuthorityFile+" of each new bundle.")
 	}
-	return append(steps, "The cluster does the rest, and coffer status says when all is well.")
+	return append(steps, "The new nodes then join automatically. To see when all is well, run coffer status.")
 }

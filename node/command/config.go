@@ -16,7 +16,7 @@ import (
 )
 
 type configCommand struct {
-	Check configCheckCommand `cmd:"" help:"Report every unknown or invalid entry in the file and the environment, and warn about what is missing for production. It takes the flags of coffer serve, needs no node and changes nothing. It calls the key service if a secret is wrapped, and nobody else."`
+	Check configCheckCommand `cmd:"" help:"Report every unknown or invalid entry in the file and the environment, and warn about what is missing for production. It takes the flags of coffer serve, needs no node and changes nothing. The only server that it contacts is the key service, if a secret is encrypted (wrapped) by that service."`
 }
 
 type configCheckCommand struct {
@@ -51,7 +51,7 @@ func (c *configCheckCommand) Run(s *sources) error {
 	case len(mistakes) > 0 || c.FailOnWarning && len(warnings) > 0:
 		return exit.Usage{Err: fmt.Errorf("the configuration has %s", counts)}
 	case len(review.Needs) > 0:
-		visible.Println("Every entry is valid, but coffer serve would not start with these alone.")
+		visible.Println("Every entry is valid, but coffer serve would not start with these alone. Add what the warnings above ask for.")
 	case len(warnings) > 0:
 		visible.Printf("The configuration is valid, with %s.\n", english.Plural(len(warnings), "warning", ""))
 	default:

@@ -22,7 +22,7 @@ func duration(ctx *kong.DecodeContext, target reflect.Value) error {
 	}
 	length, ok := parseDuration(text)
 	if !ok {
-		return fmt.Errorf("%q is not a duration such as 30s, 1h30m or 7d; days are whole and stand alone, so write 1d12h as 36h", text)
+		return fmt.Errorf("%q is not a duration such as 30s, 1h30m or 7d; days must be whole and cannot be combined with other units, so write 1d12h as 36h", text)
 	}
 	target.SetInt(int64(length))
 	return nil

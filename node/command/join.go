@@ -17,7 +17,7 @@ import (
 
 type initCommand struct {
 	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory to create."`
-	Cluster string `name:"cluster" placeholder:"NAME" help:"Permanent name of the hash chain. Default coffer.local/<cluster id>."`
+	Cluster string `name:"cluster" placeholder:"NAME" help:"Permanent cluster name, which also names the hash chain. Default: coffer.local/<cluster id>."`
 }
 
 func (c *initCommand) Run(ctx context.Context, from *sources) error {
@@ -36,7 +36,7 @@ func (c *initCommand) init(from *sources) error {
 	if err != nil {
 		return err
 	}
-	visible.Printf("%s is node %s, the first of cluster %s with ledger %s.\n", c.DataDir, id.NodeID, id.ClusterID, id.LedgerID)
+	visible.Printf("%s is node %s, the first of cluster %s with the cluster name %s.\n", c.DataDir, id.NodeID, id.ClusterID, id.LedgerID)
 	if display.Width(os.Stdout) == 0 { // a person reads the steps, which know the configuration file
 		visible.Println("Start it with coffer serve --cluster-addr HOST:PORT.")
 	}
@@ -48,8 +48,8 @@ type joinCommand struct {
 	DataDir   string        `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory to create."`
 	Token     string        `env:"COFFER_TOKEN" placeholder:"TOKEN" help:"Token from coffer token create. Other users can see a command line, so prefer the variable or a file."`
 	TokenFile string        `name:"token-file" placeholder:"FILE" help:"File that holds the token, - for standard input."`
-	Peer      string        `required:"" placeholder:"HOST:PORT" help:"Cluster port of a member."`
-	Advertise string        `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" required:"" placeholder:"HOST:PORT" help:"Address under which the members will reach this node."`
+	Peer      string        `required:"" placeholder:"HOST:PORT" help:"Address of the cluster port of a node that is already in the cluster."`
+	Advertise string        `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" required:"" placeholder:"HOST:PORT" help:"Address at which the other nodes will reach this node."`
 	NodeID    string        `name:"node-id" placeholder:"ID" help:"Permanent id of this node. Default: a random one."`
 	Timeout   time.Duration `default:"30s" help:"How long to wait for the cluster's response."`
 }
@@ -71,8 +71,8 @@ func (c *joinCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	visible.Printf("%s is node %s of cluster %s.\nStart it with coffer serve --cluster-addr %s, then, on a node with a vote, coffer cluster promote %s.\n"+
-		"If that would make two voters, let one more node join first, and promote both in one command.\n",
+	visible.Printf("%s is node %s of cluster %s.\nStart it with coffer serve --cluster-addr %s. Then, on a voting node, run coffer cluster promote %s.\n"+
+		"If that would make two voting nodes, let one more node join first, and promote both in one command.\n",
 		c.DataDir, id.NodeID, id.ClusterID, c.Advertise, id.NodeID)
 	return nil
 }
@@ -84,7 +84,7 @@ const longestToken = 1 << 12
 func (c *joinCommand) token(input io.Reader) (string, error) {
 	switch {
 	case c.TokenFile == "" && c.Token == "":
-		return "", errors.New("COFFER_TOKEN is not set, and neither --token-file nor --token is given")
+		return "", errors.New("the join token is missing: set COFFER_TOKEN, or give --token-file or --token")
 	case c.TokenFile == "":
 		return c.Token, nil
 	case c.TokenFile != "-":

@@ -10,8 +10,8 @@ import (
 type keysCommand struct {
 	running
 	List   keysListCommand   `cmd:"" help:"List the versions of the data key, the current one last, and how many users' keys each encrypts."`
-	Rotate keysRotateCommand `cmd:"" help:"Start to use the first key of COFFER_DATA_KEY. All nodes must have it."`
-	Wrap   keysWrapCommand   `cmd:"" help:"Read a secret from standard input, and print it as wrapped by the key service of COFFER_TRANSIT_URL. It needs no node."`
+	Rotate keysRotateCommand `cmd:"" help:"Switch to a new data key, which is the first key listed in COFFER_DATA_KEY. Add the key on all nodes first."`
+	Wrap   keysWrapCommand   `cmd:"" help:"Read a secret from standard input, and print it encrypted (wrapped) by the key service at COFFER_TRANSIT_URL. It needs no node."`
 }
 
 type keysListCommand struct{}
@@ -25,7 +25,7 @@ type keysRotateCommand struct{}
 func (keysRotateCommand) Run(ctx context.Context, k *keysCommand) error {
 	err := operator.RotateKeys(ctx, k.DataDir, os.Stdout)
 	if err == nil {
-		sayRecoveryIsOutdated("the file data, while it has both keys,")
+		sayRecoveryIsOutdated("the file named data, while it holds both the old and the new key,")
 	}
 	return err
 }

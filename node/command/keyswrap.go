@@ -15,7 +15,7 @@ import (
 )
 
 type keysWrapCommand struct {
-	Name string `arg:"" help:"Name of the key in the transit engine."`
+	Name string `arg:"" help:"Name of the encryption key in the key service (the transit engine of Vault or OpenBao)."`
 }
 
 func (w *keysWrapCommand) Run(ctx context.Context) error {
@@ -48,11 +48,11 @@ func readSecret(from io.Reader) ([]byte, error) {
 	secret = bytes.TrimSuffix(secret, []byte("\n"))
 	switch {
 	case len(secret) == 0:
-		return nil, errors.New("standard input holds no secret")
+		return nil, errors.New("standard input holds no secret: pipe the secret into this command")
 	case len(secret) > transit.MaxSecret:
-		return nil, fmt.Errorf("a secret has at most %d bytes", transit.MaxSecret)
+		return nil, fmt.Errorf("the secret is too long: a secret has at most %d bytes", transit.MaxSecret)
 	case bytes.Contains(secret, []byte(transit.Prefix)):
-		return nil, errors.New("the secret is wrapped already")
+		return nil, errors.New("the secret is wrapped already: use it as it is, or give the unencrypted secret")
 	}
 	return secret, nil
 }

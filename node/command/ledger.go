@@ -15,11 +15,11 @@ import (
 type ledgerCommand struct {
 	running
 	JSON     bool                  `name:"json" help:"Print JSON."`
-	Create   ledgerCreateCommand   `cmd:"" help:"Create a ledger, and print a key that reads, writes and closes."`
+	Create   ledgerCreateCommand   `cmd:"" help:"Create a ledger, and print an API key for it with the scopes read, write and close."`
 	List     ledgerListCommand     `cmd:"" help:"List all ledgers, including the built-in ledgers of the payment APIs."`
 	Import   ledgerImportCommand   `cmd:"" help:"Import accounts, opening balances or a journal from CSV. Running it again books nothing twice."`
-	Export   ledgerExportCommand   `cmd:"" help:"Add what is new in a ledger to tables in Parquet, for a data warehouse."`
-	Currency ledgerCurrencyCommand `cmd:"" help:"Define a currency of a ledger's own, such as points or shares."`
+	Export   ledgerExportCommand   `cmd:"" help:"Export a ledger to Parquet files for a data warehouse. Each run adds only what is new."`
+	Currency ledgerCurrencyCommand `cmd:"" help:"Define a custom currency for a ledger, such as points or shares."`
 	Key      struct {
 		Create ledgerKeyCreateCommand `cmd:"" help:"Create an API key for a ledger, and print it."`
 		List   ledgerKeyListCommand   `cmd:"" help:"List the API keys of a ledger."`
@@ -58,7 +58,7 @@ func (ledgerListCommand) Run(ctx context.Context, l *ledgerCommand) error {
 
 type ledgerCurrencyCommand struct {
 	Ledger   string `arg:"" help:"Name of the ledger."`
-	Code     string `arg:"" help:"Up to 16 capital letters."`
+	Code     string `arg:"" help:"Code of the currency: up to 16 capital letters."`
 	Decimals int    `required:"" placeholder:"N" help:"Number of decimals, from 0 to 9. It cannot be changed later."`
 }
 
@@ -90,7 +90,7 @@ func (c ledgerKeyListCommand) Run(ctx context.Context, l *ledgerCommand) error {
 }
 
 type ledgerKeyRevokeCommand struct {
-	ID string `arg:"" help:"Id of the key, as key list shows it."`
+	ID string `arg:"" help:"Id of the key, as coffer ledger key list shows it."`
 }
 
 func (c ledgerKeyRevokeCommand) Run(ctx context.Context, l *ledgerCommand) error {

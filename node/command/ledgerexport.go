@@ -14,8 +14,8 @@ import (
 
 type ledgerExportCommand struct {
 	Ledger  string   `arg:"" help:"Name of the ledger."`
-	To      string   `required:"" placeholder:"DIR" help:"Directory of the tables. It remembers how far the last run has come."`
-	NoTexts bool     `help:"Leave out descriptions and metadata, which an erasure cannot reach in exported files."`
+	To      string   `required:"" placeholder:"DIR" help:"Directory for the Parquet files. It also records where the last run ended, so use the same one each time."`
+	NoTexts bool     `help:"Leave out descriptions and metadata. They may hold personal data, which Coffer cannot erase from exported files later."`
 	URL     []string `name:"url" placeholder:"URL" help:"Read through the ledger API at this address, instead of from a node on this machine. Repeat it for further nodes."`
 	Key     string   `env:"COFFER_LEDGER_KEY" placeholder:"KEY" help:"With --url: an API key of the ledger with the scope read. Prefer the variable, because other users can see a flag."`
 	CA      string   `name:"ca" placeholder:"FILE" help:"With --url: the certificate of a private authority, which is trusted instead of the system's."`
@@ -25,7 +25,7 @@ type ledgerExportCommand struct {
 func (ledgerExportCommand) Help() string {
 	return `The directory gets the folders postings, transactions, accounts, holds, limits and erasures.
 Each run adds files with what was booked since the last one, whatever its value date.
-A run that was killed can be repeated, and loses and doubles no row.`
+A run that was killed can be repeated: no row is lost or written twice.`
 }
 
 func (c ledgerExportCommand) Run(ctx context.Context, l *ledgerCommand) error {

@@ -55,7 +55,7 @@ func stepsAfterInit(from *sources, dataDir string) []string {
 	return []string{
 		"Make the signing keys, unless the node has them. Nodes that join later get them too:\n  coffer audit make-keys" + dir,
 		"Start the node with AUTH_JWT_SECRET, COFFER_HMAC_KEY and COFFER_DATA_KEY:\n  coffer serve" + dir + peers,
-		"For each further node make a token, and give it to coffer join there:\n  coffer token create" + dir,
+		"For each additional node, create a join token and pass it to coffer join on that machine:\n  coffer token create" + dir,
 		"Keep copies of the three secrets and the signing keys: no backup holds them.",
 	}
 }
@@ -63,24 +63,24 @@ func stepsAfterInit(from *sources, dataDir string) []string {
 // whomItCalls returns a notice about the external services that the restored node will call.
 func (b *backupRestoreCommand) whomItCalls() string {
 	if b.Rehearsal {
-		return "This is a rehearsal, for good: the node calls nobody but single sign-on."
+		return "This is a test restore and can never go live: the node contacts no outside service except single sign-on."
 	}
-	return "This is a live node: once started it will call out, with webhooks, mails and alerts, and to\n" +
-		"Stripe, blockchains and witnesses. For a trial, restore into another directory with --rehearsal."
+	return "This is a live node: once started it will send webhooks, mails and alerts, and contact\n" +
+		"Stripe, blockchains and witnesses. For a test, restore into another directory with --rehearsal."
 }
 
 // stepsAfterRehearsal returns the steps that start a node restored with --rehearsal. The node gets its own signing
 // keys, because a checkpoint signed with the production keys would contradict the checkpoints signed after a real
 // restore.
 func stepsAfterRehearsal(dir string) []string {
-	keys := "Make new signing keys, and do not give it those of production:\n  coffer audit make-keys" + dir
+	keys := "Make new signing keys. Do not give this node the keys of production:\n  coffer audit make-keys" + dir
 	if os.Getenv(keystore.LogKey.Variable+"_FILE") != "" {
-		keys = "Set COFFER_LOG_KEY_FILE and COFFER_SNAPSHOT_KEY_FILE to nothing for this node.\n" + keys
+		keys = "Set COFFER_LOG_KEY_FILE and COFFER_SNAPSHOT_KEY_FILE to empty values for this node.\n" + keys
 	}
 	return []string{
 		keys,
 		"Start it with the old AUTH_JWT_SECRET, COFFER_HMAC_KEY and COFFER_DATA_KEY:\n  coffer serve" + dir,
-		"Give no file that it exports to a bank, and delete the directory when you are done.",
+		"Never send a payout file from this node to a bank. Delete the data directory when you are done.",
 	}
 }
 
@@ -95,22 +95,22 @@ func (b *backupRestoreCommand) stepsAfterRestore(from *sources) []string {
 	if b.SameCluster {
 		steps = append(steps, "Make sure that no node of the old cluster ever starts again.")
 	}
-	steps = append(steps, "Copy the old log.key and snapshot.key into a new folder secrets/ of mode 0700, or make new ones:\n  coffer audit make-keys"+dir)
+	steps = append(steps, "Copy the old log.key and snapshot.key into a new folder secrets/ (mode 0700) in the data directory, or make new keys:\n  coffer audit make-keys"+dir)
 	if b.Advertise != "" {
 		listens := from.file.Value("COFFER_CLUSTER_ADDR")
 		if listens == "" || b.Advertise != cmp.Or(from.file.Value("COFFER_CLUSTER_ADVERTISE"), listens) {
 			peers = " --cluster-addr " + shellWord(b.Advertise)
 		}
-		steps = append(steps, "Prepare the node for peers:\n  coffer init"+dir)
+		steps = append(steps, "Prepare the node so that other nodes can join:\n  coffer init"+dir)
 	}
 	steps = append(steps,
 		"Start it with the old AUTH_JWT_SECRET, COFFER_HMAC_KEY and COFFER_DATA_KEY:\n  coffer serve"+dir+peers,
 		"Sign checkpoints again:\n  coffer audit begin-origin"+dir,
-		"With a bank account, say which files of payouts the bank has had, and then\nimport its statements since the backup again:\n  coffer payment resume --ledger NAME"+dir,
-		"A link to a bank stays stopped until you have done that, and then:\n  coffer payment link start --ledger NAME"+dir,
-		"With hot wallets, crypto custody or cards, see\ndocs/operate/restore.md.")
+		"For each ledger with a bank account, tell Coffer which payout files the bank has received\nsince the backup. Then import the bank statements since the backup again:\n  coffer payment resume --ledger NAME"+dir,
+		"After that, restart the ledger's bank connection, if it has one:\n  coffer payment link start --ledger NAME"+dir,
+		"If you use hot wallets, crypto custody or cards, see\ndocs/operate/restore.md.")
 	if b.Advertise == "" {
-		return append(steps, "For peers, stop the node and run:\n  coffer init"+dir)
+		return append(steps, "Before you add other nodes, stop this node and run:\n  coffer init"+dir)
 	}
-	return append(steps, "For each further node make a token, and give it to coffer join there:\n  coffer token create"+dir)
+	return append(steps, "For each additional node, create a join token and pass it to coffer join on that machine:\n  coffer token create"+dir)
 }

@@ -114,7 +114,7 @@ func adviceOnVersions(err error) error {
 	if isGone || !strings.HasPrefix(damaged.Path, "s3:") {
 		return nil
 	}
-	return visible.ErrorOfLines("A bucket with versions still has what was overwritten. Before you give up any entry, copy the object's oldest version over it.")
+	return visible.ErrorOfLines("If the bucket has versioning, it still holds the original of the damaged object. Before you accept any loss of data, copy the object's oldest version over it.")
 }
 
 // interrupted replaces the error of a cancelled command with a plain "interrupted". It keeps any advice about what an
@@ -144,15 +144,15 @@ func (b *backupInitCommand) Run(ctx context.Context) error {
 	}
 	err = offsite.Init(ctx, address)
 	if errors.Is(err, place.ErrSilent) {
-		err = fmt.Errorf("%w; it may have become a store all the same, so run this again", err)
+		err = fmt.Errorf("%w; the offsite store may have been created anyway, so run this command again", err)
 	}
 	if err != nil {
 		return offsiteError(err)
 	}
 	visible.Println(address.Location, "is an offsite store now")
 	printSteps(os.Stderr, []string{
-		"Give every node this, and restart them in turn:\n  COFFER_OFFSITE=" + shellWord(b.URL),
-		"See that it can restore:\n  coffer backup status " + shellWord(b.URL),
+		"Add this to the configuration of every node, and restart the nodes one at a time:\n  COFFER_OFFSITE=" + shellWord(b.URL),
+		"Check that the offsite store can be restored from:\n  coffer backup status " + shellWord(b.URL),
 	})
 	return nil
 }
@@ -184,7 +184,7 @@ func (b *backupStatusCommand) Run(ctx context.Context) error {
 		return offsiteError(err)
 	}
 	if end.Index > 0 && (len(ranges) == 0 || ranges[len(ranges)-1].To.Compare(end) < 0) {
-		visible.Eprintf("warning: the log goes on to entry %s, which cannot be restored. Unless a base is being made, an object is lost, and coffer backup verify names it.\n", end)
+		visible.Eprintf("warning: the log in the offsite store continues to entry %s, which cannot be restored. Unless a base backup is being made right now, a file of the store is lost. To find it, run coffer backup verify URL.\n", end)
 	}
 	if b.JSON {
 		return display.PrintJSON(os.Stdout, map[string][]offsite.Range{"ranges": ranges})
@@ -194,7 +194,7 @@ func (b *backupStatusCommand) Run(ctx context.Context) error {
 
 func printRanges(out io.Writer, ranges []offsite.Range) error {
 	if len(ranges) == 0 {
-		_, err := visible.Fprintln(out, "Nothing can be restored: the store has no sound base.")
+		_, err := visible.Fprintln(out, "Nothing can be restored: the offsite store has no intact base backup. A running node with COFFER_OFFSITE set to this store uploads one.")
 		return err
 	}
 	table := visible.NewTable(out)
@@ -208,8 +208,8 @@ func printRanges(out io.Writer, ranges []offsite.Range) error {
 type backupFollowCommand struct {
 	offsiteStore
 	archived
-	DataDir  string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the standby. It is empty, or one that has followed this store before."`
-	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: COFFER_HMAC_KEY."`
+	DataDir  string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of the standby. It must be empty, or have followed this offsite store before."`
+	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the HMAC key of the hash chain. Default: COFFER_HMAC_KEY."`
 }
 
 func (b *backupFollowCommand) Run(ctx context.Context) error {
@@ -260,7 +260,7 @@ func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources
 	before, unknown := datadir.ReadIdentity(b.DataDir)
 	report, err := offline.RestoreOffsite(ctx, f)
 	if _, isRefused := errors.AsType[*exit.RefusedError](err); isRefused && unknown == nil {
-		return fmt.Errorf("%w. It is node %s of ledger %s, and nothing has changed. If a restore has made it, that restore is complete: start it with coffer serve%s",
+		return fmt.Errorf("%w. The directory holds node %s of the cluster %s, and nothing has changed. If an earlier restore created it, that restore is complete: start the node with coffer serve%s",
 			err, before.NodeID, before.LedgerID, from.nodeFlags(b.DataDir))
 	}
 	if err != nil {
@@ -282,9 +282,9 @@ func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources
 func (b *backupRestoreCommand) checkOffsiteFlags() (offsite.Point, error) {
 	switch {
 	case b.Rehearsal == b.TakeOver:
-		return offsite.Point{}, errors.New("a restore from a store needs exactly one of --rehearsal, which only reads it, and --take-over, which shuts the old site out for good")
+		return offsite.Point{}, errors.New("a restore from an offsite store needs exactly one of --rehearsal (a test restore, which only reads the store) and --take-over (a site failover, which locks the old site out permanently)")
 	case b.SameCluster || b.Epoch > 0:
-		return offsite.Point{}, errors.New("--same-cluster and --epoch are for a backup file: a store counts its epochs itself")
+		return offsite.Point{}, errors.New("--same-cluster and --epoch are for a backup file: leave them out when you restore from an offsite store")
 	case b.Until == nil:
 		return offsite.Point{}, nil
 	}
@@ -297,7 +297,7 @@ func (b *backupRestoreCommand) checkOffsiteFlags() (offsite.Point, error) {
 
 func (d detailed) printOffsiteVerdict(verdict string, r *offline.OffsiteReport) {
 	d.printCoverage(os.Stderr, &r.BackupReport)
-	visible.Eprintf("%s: %s\n  ledger:   %s\n  state of: %s, entry %s\n  entries:  %d\n", r.File, verdict, r.LedgerID, r.AtTime.Format(time.RFC3339Nano), r.At, r.Entries)
+	visible.Eprintf("%s: %s\n  cluster name: %s\n  state of:     %s, entry %s\n  entries:      %d\n", r.File, verdict, r.LedgerID, r.AtTime.Format(time.RFC3339Nano), r.At, r.Entries)
 }
 
 func (b *backupRestoreCommand) whatItIs(r *offline.OffsiteReport) string {
@@ -305,9 +305,9 @@ func (b *backupRestoreCommand) whatItIs(r *offline.OffsiteReport) string {
 	case b.Rehearsal:
 		return b.whomItCalls()
 	case r.Complete:
-		return "The move is complete: the old site has ended its log, and nothing is forgotten."
+		return "The move is complete: the old site has handed over its whole log, and no data is lost."
 	}
-	return "The old site is shut out. Whatever it did after entry " + r.At.String() + " is forgotten."
+	return "The old site is locked out of the offsite store. Any write that it made after entry " + r.At.String() + " is lost."
 }
 
 // stepsAfterOffsite returns the steps after a restore from an offsite store. After a take-over, they end with a node
@@ -316,14 +316,14 @@ func (b *backupRestoreCommand) stepsAfterOffsite(from *sources, complete bool) [
 	if b.Rehearsal {
 		return b.stepsAfterRestore(from)
 	}
-	ship := "Give the node the same store:\n  COFFER_OFFSITE=" + shellWord(b.File)
+	ship := "Configure the node with the same offsite store:\n  COFFER_OFFSITE=" + shellWord(b.File)
 	if !complete {
 		return append([]string{"Make sure that no node of the old site runs or starts again, and that no client reaches it.", ship}, b.stepsAfterRestore(from)...)
 	}
 	dir := from.nodeFlags(b.DataDir)
-	steps := []string{ship, "Copy the old log.key and snapshot.key into a new folder secrets/ of mode 0700, so that the origin continues."}
+	steps := []string{ship, "Copy the old log.key and snapshot.key into a new folder secrets/ (mode 0700) in the data directory, so that checkpoints are signed as before."}
 	if b.Advertise != "" {
-		steps = append(steps, "Prepare the node for peers:\n  coffer init"+dir)
+		steps = append(steps, "Prepare the node so that other nodes can join:\n  coffer init"+dir)
 		dir += " --cluster-addr " + shellWord(b.Advertise)
 	}
 	return append(steps, "Start it with the old AUTH_JWT_SECRET, COFFER_HMAC_KEY and COFFER_DATA_KEY:\n  coffer serve"+dir)

@@ -13,31 +13,31 @@ const dryRunNotice = "This was a dry run: nothing has changed."
 type paymentCommand struct {
 	inLedger
 	Export  paymentExportCommand  `cmd:"" help:"Write the approved payouts to a file for the bank. From then on they count as sent."`
-	Resume  paymentResumeCommand  `cmd:"" help:"Resume payout exports after a restore, given the files that were sent to the bank since the backup. Without arguments, list the payouts that may have been sent."`
+	Resume  paymentResumeCommand  `cmd:"" help:"Resume payout exports after a restore or a recovery. Give the payout files that were sent to the bank after the time of the restored or recovered data, so that nothing is paid twice. Without arguments, list the payouts that may have been sent."`
 	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A damaged file changes nothing, and neither does importing a file twice."`
 	Waiting paymentWaitingCommand `cmd:"" help:"List the statement lines that match no payment and need a decision, the payouts that are overdue, and the payouts that need an operator's approval."`
 	Dismiss paymentDismissCommand `cmd:"" help:"Close an unmatched statement line, without changing any balance."`
-	Reopen  paymentReopenCommand  `cmd:"" help:"Let a dismissed statement line wait again, without changing any balance."`
+	Reopen  paymentReopenCommand  `cmd:"" help:"Make a dismissed statement line unmatched again, without changing any balance."`
 
-	Bind    paymentBindCommand    `cmd:"" help:"Give the ledger that --tenant names a bank account, or change its terms."`
-	ACH     paymentACHCommand     `cmd:"" name:"ach" help:"Set how a bank in the US knows the sender of NACHA files. Without flags, show that."`
-	Approve paymentApproveCommand `cmd:"" help:"Let a ledger's payout above the daily limit go to the bank, or any payout that a restore has revived."`
-	Reject  paymentRejectCommand  `cmd:"" help:"Cancel a ledger's payout that is in no batch yet, or any payout that a restore has revived, and free its money."`
+	Bind    paymentBindCommand    `cmd:"" help:"Add a bank account to a ledger, or change its settings, such as the daily payout limit."`
+	ACH     paymentACHCommand     `cmd:"" name:"ach" help:"Set the details that identify you to a US bank in NACHA (ACH) files. Without flags, show the current details."`
+	Approve paymentApproveCommand `cmd:"" help:"Approve a payout that is above its ledger's daily limit, or that is pending again after a restore, so that it goes to the bank."`
+	Reject  paymentRejectCommand  `cmd:"" help:"Cancel a payout and release its money. This works for a ledger's payout that is not in a batch yet, and for any payout that is pending again after a restore."`
 
-	ApproveRestored paymentApproveRestoredCommand `cmd:"" name:"approve-restored" help:"Let all payouts that a restore has revived go to the bank, up to 5,000 at a time. Reject the cancelled ones first."`
-	Reference       paymentReferenceCommand       `cmd:"" help:"Give an account a pay-in reference again that a restore has lost."`
+	ApproveRestored paymentApproveRestoredCommand `cmd:"" name:"approve-restored" help:"Approve all payouts that are pending again after a restore, up to 5,000 at a time. First reject those that had been cancelled after the backup."`
+	Reference       paymentReferenceCommand       `cmd:"" help:"Re-add a deposit reference that was issued after the restored backup."`
 
 	LeftOut paymentLeftOutCommand `cmd:"" name:"left-out" help:"List the approved payouts that an export could not write, with the causes."`
-	Address paymentAddressCommand `cmd:"" help:"Give the payee of a payout an address, while the payout is in no batch."`
-	Fail    paymentFailCommand    `cmd:"" help:"Fail a payout that an export has left out, and give its money back."`
+	Address paymentAddressCommand `cmd:"" help:"Set the payee's postal address on a payout that is not in a batch yet."`
+	Fail    paymentFailCommand    `cmd:"" help:"Mark a payout as failed that an export could not write, and refund its money to the payer."`
 
-	Statements paymentStatementsCommand `cmd:"" help:"List the balances of the imported statements, and say where one is missing."`
+	Statements paymentStatementsCommand `cmd:"" help:"List the balances of the imported statements, and show the gaps where a statement is missing."`
 
-	Link paymentLinkCommand `cmd:"" help:"Let files travel to and from the bank by themselves."`
+	Link paymentLinkCommand `cmd:"" help:"Manage the bank connection, which sends payout files and fetches statements automatically."`
 }
 
 type paymentImportCommand struct {
-	File    string `arg:"" type:"existingfile" help:"camt.052, camt.053, camt.054, MT940, BAI2, pain.002, NACHA returns or CSV, or a ZIP of them. Coffer's own CSV has the columns reference, amount_minor, currency, details; or payout_id, outcome, reference, reason."`
+	File    string `arg:"" type:"existingfile" help:"The bank's file: camt.052, camt.053, camt.054, MT940, BAI2, pain.002, NACHA returns or CSV, or a ZIP of them. Coffer's own CSV has the columns reference, amount_minor, currency, details; or payout_id, outcome, reference, reason."`
 	DryRun  bool   `name:"dry-run" help:"Show what the import would do, and change nothing."`
 	Columns string `name:"columns" placeholder:"LIST" help:"Name the columns of a bank's own CSV, as in 'date=Booking date,amount=Amount,currency=EUR,text=Purpose'. They are kept for later files."`
 }
@@ -90,7 +90,7 @@ func (d *paymentDismissCommand) Run(ctx context.Context, p *paymentCommand) erro
 }
 
 type paymentReopenCommand struct {
-	Line   string `arg:"" help:"Id of the line, or the bank's reference of it, as coffer audit list and coffer books safeguarding show it."`
+	Line   string `arg:"" help:"Id of the statement line, or the bank's reference for it, as coffer audit list and coffer books safeguarding show it."`
 	Reason string `name:"reason" env:"COFFER_REASON" required:"" placeholder:"TEXT" help:"Why the dismissal was wrong."`
 }
 

@@ -15,7 +15,7 @@ type paymentACHCommand struct {
 	CompanyID   string `name:"company-id" placeholder:"ID" help:"The company id that your bank has given you."`
 	Origin      string `name:"origin" placeholder:"ID" help:"The immediate origin that your bank wants in the file header. By default the company id."`
 	Description string `name:"description" placeholder:"TEXT" help:"Up to ten characters that payees read on their statements. By default PAYOUT."`
-	Balanced    bool   `name:"balanced" help:"Add a debit of your account to each inner batch, if your bank wants balanced files."`
+	Balanced    bool   `name:"balanced" help:"Add an offsetting debit of your account to each batch in the file, if your bank wants balanced files."`
 }
 
 // Run sets the ACH profile and prints it. Without flags it only prints the current profile.

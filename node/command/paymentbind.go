@@ -12,10 +12,10 @@ import (
 
 type paymentBindCommand struct {
 	Bank       string   `name:"bank" required:"" placeholder:"NAME;IBAN;BIC" help:"The bank account and its holder. The IBAN cannot change after the first statement or payout."`
-	Account    []string `name:"account" required:"" placeholder:"NAME" help:"The asset account that mirrors the bank account, one for each currency. Currencies that are not named stay as they are."`
-	Safeguard  []string `name:"safeguard" placeholder:"PREFIX" help:"The liabilities that the bank account must cover, such as customers:. At first these are all. Without the flag they stay as they are."`
-	DailyLimit []string `name:"daily-limit" placeholder:"CODE:AMOUNT" help:"Minor units that keys may pay out in a day without a person, such as EUR:500000. It is 0 for a named account unless given."`
-	Address    string   `name:"address" placeholder:"TEXT" help:"street;building number;postcode;town;country of the holder, which payouts abroad need."`
+	Account    []string `name:"account" required:"" placeholder:"NAME" help:"The asset account that mirrors the bank account, one for each currency. Currencies that you leave out keep their account."`
+	Safeguard  []string `name:"safeguard" placeholder:"PREFIX" help:"Name prefix of the liability accounts that the bank balance must cover, such as customers:. Initially it must cover all liabilities. Without the flag, the current prefixes stay."`
+	DailyLimit []string `name:"daily-limit" placeholder:"CODE:AMOUNT" help:"Amount that API keys may pay out per day without a person's approval, in minor units, such as EUR:500000. If you leave it out, it is 0 for the currencies of --account."`
+	Address    string   `name:"address" placeholder:"TEXT" help:"Address of the account holder, as street;building number;postcode;town;country. Payouts abroad need it."`
 }
 
 // Run binds the ledger to a bank account, and prints the terms that now apply.
@@ -31,17 +31,17 @@ func (b *paymentBindCommand) Run(ctx context.Context, p *paymentCommand) error {
 		return err
 	}
 	for _, a := range bound.Accounts {
-		visible.Printf("%s is bound to %s, daily limit %s:%d\n", a.Name, bound.Number, a.Currency, a.DailyLimit)
+		visible.Printf("%s mirrors the bank account %s, daily limit %s:%d\n", a.Name, bound.Number, a.Currency, a.DailyLimit)
 	}
 	visible.Println("safeguarded:", cmp.Or(strings.Join(bound.Safeguard, " "), "all liabilities"))
 	for _, prefix := range bound.Unmatched {
-		visible.Eprintf("warning: no liability begins with %q. If that is misspelt, a shortfall stays hidden: bind again with the right --safeguard\n", prefix)
+		visible.Eprintf("warning: no liability account begins with %q. If that is misspelt, a shortfall stays hidden: run this command again with the right --safeguard\n", prefix)
 	}
 	return nil
 }
 
 type payoutDecision struct {
-	ID string `arg:"" help:"The payout, as coffer payment waiting or the ledger API names it."`
+	ID string `arg:"" help:"Id of the payout, as coffer payment waiting or the ledger API shows it."`
 }
 
 func (d *payoutDecision) run(ctx context.Context, p *paymentCommand, verb string) error {

@@ -16,17 +16,17 @@ import (
 )
 
 type paymentExportCommand struct {
-	Format   string `name:"format" enum:"csv,pacs.008,pain.001,pain.001.001.09,pain.001.001.03,nacha" default:"csv" placeholder:"NAME" help:"csv (default); pain.001, which an account holder sends to a bank (ISO 20022, version 001.09), or the older pain.001.001.03; nacha, for ACH in the US; or pacs.008, which banks send each other (version 001.08)."`
+	Format   string `name:"format" enum:"csv,pacs.008,pain.001,pain.001.001.09,pain.001.001.03,nacha" default:"csv" placeholder:"NAME" help:"File format: csv (default); pain.001, which an account holder sends to a bank (ISO 20022, version 001.09), or the older pain.001.001.03; nacha, for ACH in the US; or pacs.008, which banks send each other (version 001.08)."`
 	Batch    uint64 `name:"batch" placeholder:"N" help:"Write this earlier batch again, byte for byte, instead of a new one."`
 	Currency string `name:"currency" placeholder:"CODE" help:"Export only payouts in this currency. By default, pain.001 uses the currency of the oldest payout, and the other formats include all currencies."`
-	Date     string `name:"date" placeholder:"YYYY-MM-DD" help:"Day on which the bank is to pay. By default today in UTC, or the next business day. For nacha it is the next banking day in New York, and a closed day moves forward."`
+	Date     string `name:"date" placeholder:"YYYY-MM-DD" help:"Day on which the bank is to pay. By default today in UTC, or the next business day. For nacha it is the next banking day in New York, and a day on which banks are closed moves to the next banking day."`
 }
 
 // Run writes a payout file to standard output. It first reports the payouts that a new batch has left out, because
 // writing the file may fail.
 func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
 	if e.Batch != 0 && e.Currency+e.Date != "" {
-		return exit.Usage{Err: errors.New("--batch writes a batch as it was made, so it takes neither --currency nor --date")}
+		return exit.Usage{Err: errors.New("--batch writes an earlier batch again unchanged, so it takes neither --currency nor --date")}
 	}
 	number := e.Batch
 	if number == 0 {
@@ -39,7 +39,7 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, ledge
 			visible.Eprintln("left out:", unfit)
 		}
 		if made.Left > len(made.Unfit) {
-			visible.Eprintf("%d other payouts still wait: export again for those of another currency or kind\n", made.Left)
+			visible.Eprintf("%d other payouts are not exported yet: export again for those of another currency or kind\n", made.Left)
 		}
 		if made.Warning != "" {
 			visible.Eprintln("warning:", made.Warning)
@@ -63,8 +63,8 @@ func (paymentLeftOutCommand) Run(ctx context.Context, p *paymentCommand, ledger 
 }
 
 type paymentAddressCommand struct {
-	ID      string `arg:"" help:"The payout, as coffer payment left-out names it."`
-	Address string `arg:"" help:"street;building number;postcode;town;country, of which the first three may be empty."`
+	ID      string `arg:"" help:"Id of the payout, as coffer payment left-out shows it."`
+	Address string `arg:"" help:"The payee's address, as street;building number;postcode;town;country. The first three parts may be empty."`
 }
 
 // Run sets the payee's address. The confirmation names the payout but omits the address, which is personal data.
@@ -75,7 +75,7 @@ func (a *paymentAddressCommand) Run(ctx context.Context, p *paymentCommand, ledg
 }
 
 type paymentFailCommand struct {
-	ID string `arg:"" help:"The payout, as coffer payment left-out names it."`
+	ID string `arg:"" help:"Id of the payout, as coffer payment left-out shows it."`
 }
 
 // Run fails the payout, and prints the amount that is returned to the payer.
@@ -89,8 +89,8 @@ func (f *paymentFailCommand) Run(ctx context.Context, p *paymentCommand, ledger 
 }
 
 type paymentResumeCommand struct {
-	Files    []string `arg:"" optional:"" type:"existingfile" help:"Every payout file that was sent to the bank since the backup: pain.001, pacs.008, NACHA or CSV."`
-	NoneSent bool     `name:"none-sent" help:"Confirm that no file was sent to the bank since the backup."`
+	Files    []string `arg:"" optional:"" type:"existingfile" help:"Every payout file that was sent to the bank after the time of the restored or recovered data: pain.001, pacs.008, NACHA or CSV."`
+	NoneSent bool     `name:"none-sent" help:"Confirm that no payout file was sent to the bank after the time of the restored or recovered data."`
 	DryRun   bool     `name:"dry-run" help:"Show how the files compare with the books, and change nothing."`
 }
 
@@ -99,7 +99,7 @@ type paymentResumeCommand struct {
 func (r *paymentResumeCommand) Run(ctx context.Context, parsed *kong.Context, p *paymentCommand, ledger ledgerName) error {
 	switch {
 	case r.NoneSent && len(r.Files) > 0:
-		return exit.Usage{Err: errors.New("give either files or --none-sent")}
+		return exit.Usage{Err: errors.New("give either files or --none-sent, not both")}
 	case !r.NoneSent && len(r.Files) == 0:
 		return p.operator().ShowPause(ctx, string(ledger), os.Stdout)
 	}

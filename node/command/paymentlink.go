@@ -12,33 +12,33 @@ import (
 )
 
 type paymentLinkCommand struct {
-	Set     linkSetCommand     `cmd:"" help:"Replace all values of the link. A new link is stopped."`
-	Start   linkStartCommand   `cmd:"" help:"Let the leader send at each cut-off, and fetch."`
-	Stop    linkStopCommand    `cmd:"" help:"Send and fetch no more."`
-	Now     linkRunCommand     `cmd:"" name:"run" help:"Send and fetch now, and wait for it."`
-	Status  linkStatusCommand  `cmd:"" help:"Show the link, its batches and its files."`
-	Accept  linkAcceptCommand  `cmd:"" help:"Import a file that is held."`
-	Dismiss linkDismissCommand `cmd:"" help:"End the wait of a held or refused file, and import nothing."`
-	Resend  linkResendCommand  `cmd:"" help:"Send a batch again, with the same content. Ask the bank first."`
+	Set     linkSetCommand     `cmd:"" help:"Configure the bank connection, replacing all of its settings. A new connection stays stopped until you start it."`
+	Start   linkStartCommand   `cmd:"" help:"Start sending payout files at each cut-off time, and fetching statements."`
+	Stop    linkStopCommand    `cmd:"" help:"Stop sending payout files and fetching statements."`
+	Now     linkRunCommand     `cmd:"" name:"run" help:"Send payouts and fetch the bank's files now, and wait until that is done."`
+	Status  linkStatusCommand  `cmd:"" help:"Show the state of the bank connection, its payout batches and the files fetched from the bank."`
+	Accept  linkAcceptCommand  `cmd:"" help:"Import a file from the bank that is held for your review."`
+	Dismiss linkDismissCommand `cmd:"" help:"Dismiss a held or refused file from the bank without importing it."`
+	Resend  linkResendCommand  `cmd:"" help:"Send a payout batch to the bank again, with the same content. First ask the bank whether it has the batch, or it may pay twice."`
 }
 
 type linkSetCommand struct {
-	Send        string         `name:"send" required:"" placeholder:"URL" help:"Folder for payouts: sftp://USER@HOST[:PORT]/PATH or file:///PATH."`
-	Fetch       string         `name:"fetch" required:"" placeholder:"URL" help:"Folder of statements and status reports."`
+	Send        string         `name:"send" required:"" placeholder:"URL" help:"Folder to which payout files are uploaded: sftp://USER@HOST[:PORT]/PATH or file:///PATH."`
+	Fetch       string         `name:"fetch" required:"" placeholder:"URL" help:"Folder from which statements and status reports are fetched."`
 	HostKey     string         `name:"host-key" placeholder:"KEY" help:"The SFTP server's public key, as in 'ssh-ed25519 AAAA…'."`
 	PGP         string         `name:"pgp" placeholder:"FILE" help:"The bank's public OpenPGP key. Payouts are then signed and encrypted."`
-	Trust       string         `name:"trust" placeholder:"WHAT" help:"signature imports what the bank has signed, and channel every file. By default files are held."`
+	Trust       string         `name:"trust" placeholder:"WHAT" help:"Which fetched files are imported automatically: signature (those that the bank has signed) or channel (all). By default every file is held until you accept it."`
 	Every       time.Duration  `name:"every" default:"5m" help:"Time between two fetches."`
-	Silence     *time.Duration `name:"silence" placeholder:"DURATION" help:"Time after which an unconfirmed batch raises an alarm. By default 4h, and 132h for nacha, which only its debit confirms."`
-	Cutoff      []string       `name:"cutoff" placeholder:"HH:MM[:SS]" help:"Times at which payouts are sent. Without any, only run sends."`
-	Zone        string         `name:"zone" default:"UTC" help:"Zone of the cut-offs and days."`
+	Silence     *time.Duration `name:"silence" placeholder:"DURATION" help:"Raise an alarm if the bank has not confirmed a batch within this time. Default: 4h, or 132h for nacha, where the only confirmation is the debit on the statement."`
+	Cutoff      []string       `name:"cutoff" placeholder:"HH:MM[:SS]" help:"Times of day at which payouts are sent. Without any, payouts are sent only by coffer payment link run."`
+	Zone        string         `name:"zone" default:"UTC" help:"Time zone of the cut-off times and banking days."`
 	Days        []string       `name:"days" default:"mon-fri" help:"Banking days of the week."`
-	Closed      []string       `name:"closed" placeholder:"DAY" help:"Holidays as YYYY-MM-DD, target for those of TARGET, and fed for those of the Federal Reserve."`
+	Closed      []string       `name:"closed" placeholder:"DAY" help:"Bank holidays, on which nothing is sent: dates as YYYY-MM-DD, target for the TARGET calendar, or fed for that of the Federal Reserve."`
 	FetchOnly   []string       `name:"fetch-only" placeholder:"GLOB" help:"Fetch only files whose names fit one of these patterns, such as 'camt*.xml'. Case does not matter."`
-	Format      string         `name:"format" placeholder:"NAME" help:"Format of the payout files, as for export. By default pain.001."`
+	Format      string         `name:"format" placeholder:"NAME" help:"Format of the payout files, as for coffer payment export. By default pain.001."`
 	InitiatorID string         `name:"initiator-id" placeholder:"ID" help:"The id by which the bank knows you as the sender of a pain.001."`
 	FileName    string         `name:"file-name" placeholder:"NAME" help:"Name of a payout file at the bank, such as 'PAY_{id}.dat', where {id} is its MsgId."`
-	Upload      string         `name:"upload" placeholder:"HOW" help:"rename (default) uploads under a hidden name first, and direct under the final one."`
+	Upload      string         `name:"upload" placeholder:"HOW" help:"How files are uploaded: rename (default) uses a hidden name and then renames the file; direct uses the final name at once."`
 }
 
 // Run configures the link and prints the result, so that the operator can check the fingerprint of the bank's key.
@@ -103,7 +103,7 @@ func (s *linkStatusCommand) Run(ctx context.Context, p *paymentCommand, ledger l
 }
 
 type linkAcceptCommand struct {
-	SHA256 string `arg:"" name:"sha256" help:"The file's hash, as status shows it."`
+	SHA256 string `arg:"" name:"sha256" help:"The file's SHA-256, as coffer payment link status shows it."`
 }
 
 // Run accepts a held file and waits for its import. The file stays accepted even if the link is stopped or down, so a
@@ -115,13 +115,13 @@ func (a *linkAcceptCommand) Run(ctx context.Context, p *paymentCommand, ledger l
 	}
 	visible.Println("accepted:", a.SHA256)
 	if err := p.operator().AwaitRun(ctx, string(ledger), run); err != nil {
-		visible.Eprintln("The import may have to wait for a later fetch.", err)
+		visible.Eprintln("The file is accepted, but its import may have to wait for a later fetch.", err)
 	}
 	return nil
 }
 
 type linkDismissCommand struct {
-	SHA256 string `arg:"" name:"sha256" help:"The file's hash, as status shows it."`
+	SHA256 string `arg:"" name:"sha256" help:"The file's SHA-256, as coffer payment link status shows it."`
 }
 
 func (d *linkDismissCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
@@ -135,5 +135,5 @@ type linkResendCommand struct {
 }
 
 func (r *linkResendCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	return sayUnless(p.operator().ResendBatch(ctx, string(ledger), r.Number), "batch %d leaves again as soon as the link runs\n", r.Number)
+	return sayUnless(p.operator().ResendBatch(ctx, string(ledger), r.Number), "batch %d will be sent again as soon as the bank connection runs\n", r.Number)
 }

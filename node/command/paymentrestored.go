@@ -18,7 +18,7 @@ func (*paymentApproveRestoredCommand) Run(ctx context.Context, p *paymentCommand
 	}
 	visible.Printf("approved: %d\n", done.Count)
 	if done.Remaining > 0 {
-		visible.Printf("still waiting: %d. Check them with coffer payment waiting, and then run this command again.\n", done.Remaining)
+		visible.Printf("still pending approval: %d. Check them with coffer payment waiting, and then run this command again.\n", done.Remaining)
 	}
 	return nil
 }

@@ -12,20 +12,20 @@ import (
 )
 
 type recoverCommand struct {
-	DataDir    string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
+	DataDir    string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of the stopped node."`
 	Inspect    bool   `xor:"what,newest,loss" help:"Print what the node's files hold, and change nothing."`
-	LostQuorum bool   `name:"i-have-lost-quorum" xor:"what,newest,loss" help:"Make this node the only voter, with all that it and the offsite store have. Writes that only the other nodes had are lost."`
-	UseNewest  bool   `name:"use-newest" xor:"newest" help:"After a rollback: make this node the only voter, with the newest copy, which is its own or the offsite store's."`
-	AcceptLoss bool   `name:"accept-loss" xor:"loss" help:"After a rollback: give up the writes that only other copies have. Without --use-newest, this node goes on alone with what it has."`
-	ClusterID  string `name:"cluster-id" placeholder:"ID" help:"The id of the cluster, as a confirmation. Only --inspect needs none."`
+	LostQuorum bool   `name:"i-have-lost-quorum" xor:"what,newest,loss" help:"Make this node the only voting node, with all data that it and the offsite store have. Writes that only the other nodes had are lost."`
+	UseNewest  bool   `name:"use-newest" xor:"newest" help:"After a rollback: make this node the only voting node, with the newest copy of the data, whether its own or the offsite store's."`
+	AcceptLoss bool   `name:"accept-loss" xor:"loss" help:"After a rollback: accept the loss of the writes that only other copies of the data have. Without --use-newest, this node continues alone with its own data."`
+	ClusterID  string `name:"cluster-id" placeholder:"ID" help:"The id of the cluster, as a confirmation. Required except with --inspect, which prints it."`
 	Advertise  string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"New address of the cluster port, if it has changed."`
-	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: COFFER_HMAC_KEY, or else the salt that coffer dev created."`
+	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"File with the HMAC key of the hash chain. Default: COFFER_HMAC_KEY, or else the key that coffer dev created."`
 
 	Offsite string `name:"offsite" env:"COFFER_OFFSITE" placeholder:"URL" help:"Offsite store of the cluster, from which the writes that this node lacks are replayed. It needs COFFER_DATA_KEY."`
 	archived
-	DryRun      bool `name:"dry-run" help:"Ask the other nodes and the store, say what would be lost, and change nothing."`
-	IgnorePeers bool `name:"ignore-peers" help:"Recover this node even if the cluster lives, or another node has more."`
-	IgnoreStore bool `name:"ignore-store" help:"Do not ask the offsite store, and give up what only it has."`
+	DryRun      bool `name:"dry-run" help:"Check the other nodes and the offsite store, show what would be lost, and change nothing."`
+	IgnorePeers bool `name:"ignore-peers" help:"Recover this node even if the cluster is still running, or another node has newer data."`
+	IgnoreStore bool `name:"ignore-store" help:"Recover without the offsite store. Writes that only the offsite store has are lost."`
 }
 
 func (r *recoverCommand) Run(ctx context.Context, from *sources) error {
@@ -65,7 +65,7 @@ func (r *recoverCommand) Run(ctx context.Context, from *sources) error {
 	flags := from.nodeFlags(r.DataDir)
 	printSteps(os.Stderr, []string{
 		"Start the node, and do what it then reports:\n  coffer serve" + flags + "\n  coffer status" + flags,
-		"This node is alone. Add two more under new names:\n  coffer cluster add NAME=HOST:PORT NAME=HOST:PORT" + flags,
+		"This is now the cluster's only node. Add two more under new names:\n  coffer cluster add NAME=HOST:PORT NAME=HOST:PORT" + flags,
 	})
 	return display.PrintJSON(os.Stdout, report)
 }

@@ -13,8 +13,8 @@ import (
 )
 
 type repairCommand struct {
-	From []string `name:"from" type:"existingfile" sep:"none" placeholder:"BACKUP" help:"A backup of this cluster, on which the node's log is replayed."`
-	Key  string   `name:"key-file" type:"existingfile" placeholder:"FILE" help:"Secret key of encrypted backups, also of the scheduled ones."`
+	From []string `name:"from" type:"existingfile" sep:"none" placeholder:"BACKUP" help:"A backup of this cluster to repair from. The node's own log supplies the writes made since."`
+	Key  string   `name:"key-file" type:"existingfile" placeholder:"FILE" help:"File with the secret key of encrypted backups, including scheduled backups."`
 	node.Config
 }
 
@@ -38,7 +38,7 @@ func (r *repairCommand) Run(ctx context.Context, build Build, from *sources) err
 		return err
 	}
 	if source == "" {
-		visible.Println("state.db and raft.db pass their checksums, so nothing has changed.")
+		visible.Println("state.db and raft.db pass their checksums, so no repair is needed and nothing has changed.")
 		return nil
 	}
 	for _, backup := range r.From {

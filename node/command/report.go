@@ -12,7 +12,7 @@ import (
 type reportCommand struct {
 	inLedger
 	Days  int    `default:"7" placeholder:"N" help:"Number of past days to cover, from 1 to 366."`
-	Month string `placeholder:"YYYY-MM" xor:"from,to" help:"A month in the ledger's time zone, instead of --days."`
+	Month string `placeholder:"YYYY-MM" xor:"from,to" help:"Month to cover, in the ledger's time zone, instead of --days."`
 	From  string `placeholder:"DATE" xor:"from" help:"First booking day to cover, instead of --days."`
 	To    string `placeholder:"DATE" xor:"to" help:"Last booking day to cover, instead of --days. The amount owed is as of the end of that day."`
 	JSON  bool   `name:"json" help:"Print JSON instead of Markdown."`

@@ -16,8 +16,8 @@ type riskCommand struct {
 	running
 	Export  riskExportCommand  `cmd:"" help:"Print the card charges in one currency as CSV, with their reports of fraud."`
 	Train   riskTrainCommand   `cmd:"" help:"Train a model on a file of charges, and print it as JSON. It needs no node."`
-	Score   riskScoreCommand   `cmd:"" help:"Print a model's raw sum for each row of a file of charges. It needs no node."`
-	Install riskInstallCommand `cmd:"" help:"Let a model score the charges of its currency."`
+	Score   riskScoreCommand   `cmd:"" help:"Print a model's raw, unscaled score for each row of a file of charges. It needs no node."`
+	Install riskInstallCommand `cmd:"" help:"Install a trained model, which then scores the card charges in its currency."`
 	Remove  riskRemoveCommand  `cmd:"" help:"Remove models, so that the fixed rules decide again."`
 	Status  riskStatusCommand  `cmd:"" help:"Show the installed models, and which shares of the charges they flag and decline."`
 }
@@ -39,15 +39,15 @@ type chargeFile struct {
 
 type riskTrainCommand struct {
 	chargeFile
-	From     string `placeholder:"DATE" help:"First day to learn from, in UTC. Earlier rows only build up the inputs. Default: the first row."`
-	Until    string `placeholder:"DATE" help:"First day not to learn from. The last seven days of the file are always left out."`
+	From     string `placeholder:"DATE" help:"First day to learn from, in UTC. Earlier rows serve only as the history of customers and merchants. Default: the first row."`
+	Until    string `placeholder:"DATE" help:"Learn only from the days before this date. The last seven days of the file are always left out."`
 	Currency string `placeholder:"CODE" help:"Currency of a file without the column currency. Default: USD."`
 }
 
 // Help says what the report means.
 func (riskTrainCommand) Help() string {
 	return `Progress and a test of the model go to standard error. The test uses the days from seven days after --until.
-If the file has no reports there, a second model learns from four fifths of the rows and is tested on the rest.`
+If the file has no fraud reports in those days, a second model learns from four fifths of the rows and is tested on the rest.`
 }
 
 func (c *riskTrainCommand) Run(ctx context.Context) error {
@@ -66,7 +66,7 @@ func (c *riskScoreCommand) Run(ctx context.Context) error {
 
 type riskInstallCommand struct {
 	Model  string `arg:"" type:"existingfile" help:"The model, from coffer risk train."`
-	Shadow bool   `help:"Only record its scores. The rules, or the model that is installed, go on deciding."`
+	Shadow bool   `help:"Only record the model's scores, to try it out. The fixed rules, or the model that is already installed, still decide on charges."`
 }
 
 func (c *riskInstallCommand) Run(ctx context.Context, r *riskCommand) error {
@@ -79,7 +79,7 @@ func (c *riskInstallCommand) Run(ctx context.Context, r *riskCommand) error {
 		return err
 	}
 	if c.Shadow {
-		visible.Printf("%s scores the charges in %s, without effect\n", model.ID, model.Currency)
+		visible.Printf("%s scores the charges in %s, without effect on decisions\n", model.ID, model.Currency)
 	} else {
 		visible.Printf("%s decides on the charges in %s\n", model.ID, model.Currency)
 	}
@@ -88,7 +88,7 @@ func (c *riskInstallCommand) Run(ctx context.Context, r *riskCommand) error {
 
 type riskRemoveCommand struct {
 	Currency string `placeholder:"CODE" help:"Remove only the models of this currency."`
-	Shadow   bool   `help:"Remove only the models that do not decide."`
+	Shadow   bool   `help:"Remove only the models that were installed with --shadow."`
 }
 
 func (c *riskRemoveCommand) Run(ctx context.Context, r *riskCommand) error {

@@ -11,7 +11,7 @@ import (
 
 type safeguardingCommand struct {
 	Date   string `placeholder:"DATE" help:"Reconcile as of the end of this day. Default: the last day with a statement's closing balance, or else yesterday."`
-	Format string `default:"table" enum:"table,json,csv" help:"table, json or csv."`
+	Format string `default:"table" enum:"table,json,csv" help:"Output format: table, json or csv."`
 }
 
 func (c safeguardingCommand) Run(ctx context.Context, b *booksCommand) error {

@@ -15,9 +15,9 @@ import (
 )
 
 type backupSalvageCommand struct {
-	DataDir    string   `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of a stopped node."`
-	File       string   `arg:"" type:"path" help:"File to create."`
-	Recipients []string `name:"recipient" placeholder:"RECIPIENT" help:"Encrypt to this recipient; may be repeated."`
+	DataDir    string   `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of a stopped node."`
+	File       string   `arg:"" type:"path" help:"Backup file to create, on another disk."`
+	Recipients []string `name:"recipient" placeholder:"RECIPIENT" help:"Encrypt the backup with this public key from coffer backup key. Repeat the flag for several keys."`
 }
 
 func (b *backupSalvageCommand) Run(ctx context.Context, build Build) error {
@@ -35,19 +35,19 @@ func (b *backupSalvageCommand) Run(ctx context.Context, build Build) error {
 	visible.Printf("%s has the state at entry %d.\n", b.File, report.Index)
 	switch {
 	case report.LastInLog == 0:
-		visible.Println("It lacks whatever was acknowledged after the last flush. The log does not say how much that is.")
+		visible.Println("The file lacks any write that was confirmed after state.db was last saved. The log does not show how many there were.")
 	case report.LastInLog > report.Index:
-		visible.Printf("It lacks the entries %d to %d, which only the log has.\n", report.Index+1, report.LastInLog)
+		visible.Printf("The file lacks the entries %d to %d, which only the node's log has.\n", report.Index+1, report.LastInLog)
 	}
 	if report.Damage == "" {
-		visible.Println("Its pages, chain, books and invariants are sound, so the file is an ordinary backup.")
-		visible.Println("Keyed hashes and archived entries were not checked: run coffer backup verify with the salt and the archive.")
+		visible.Println("Its pages, chain, books and invariants are intact, so the file is an ordinary backup.")
+		visible.Println("Keyed hashes and archived entries were not checked: run coffer backup verify FILE --salt-file FILE --archive-dir DIR.")
 		return nil
 	}
-	visible.Printf("It is marked as damaged: %s\n", report.Damage)
+	visible.Printf("The file is marked as damaged: %s\n", report.Damage)
 	visible.Printf("Places that could not be read: %d\n", report.Places)
 	for _, place := range report.Lost {
 		visible.Printf("  %s\n", place)
 	}
-	return coded{offline.VerifyDamaged, errors.New("rows of the copy may be missing or old, so it is restored only with --rehearsal")}
+	return coded{offline.VerifyDamaged, errors.New("rows of the copy may be missing or old, so it can be restored only as a test restore, with --rehearsal")}
 }

@@ -18,14 +18,14 @@ import (
 type screeningCommand struct {
 	running
 	Import    screeningImportCommand    `cmd:"" help:"Import a sanctions list. The first one switches screening on. A damaged file changes nothing, and neither does importing the same files again."`
-	Status    screeningStatusCommand    `cmd:"" help:"Show the lists, how far re-screening has come, and the rules of monitoring."`
-	Check     screeningCheckCommand     `cmd:"" help:"Match the names in a file against the lists, and store nothing."`
-	Files     screeningFilesCommand     `cmd:"" help:"Save the files of a version of a list as a ZIP."`
+	Status    screeningStatusCommand    `cmd:"" help:"Show the imported sanctions lists, the progress of re-screening customers, and the transaction monitoring rules."`
+	Check     screeningCheckCommand     `cmd:"" help:"Match the names in a file against the sanctions lists, without storing anything or opening cases."`
+	Files     screeningFilesCommand     `cmd:"" help:"Save the original files of one version of a sanctions list as a ZIP."`
 	Customers screeningCustomersCommand `cmd:"" help:"Print as CSV when each customer, party and partner was last screened, and with which result."`
-	Case      caseCommand               `cmd:"" help:"List, show and decide cases."`
+	Case      caseCommand               `cmd:"" help:"List, show and decide sanctions and monitoring cases."`
 	Rules     rulesCommand              `cmd:"" help:"Set the rules of transaction monitoring."`
-	Backtest  backtestCommand           `cmd:"" help:"Show which alerts rules would have raised in the past, and change nothing."`
-	Proof     screeningProofCommand     `cmd:"" help:"Print the proof of how a payment was screened, for coffer verify screening."`
+	Backtest  backtestCommand           `cmd:"" help:"Show which alerts a file of monitoring rules would have raised on past payments, and change nothing."`
+	Proof     screeningProofCommand     `cmd:"" help:"Print the proof of how a payment was screened, which an auditor checks with coffer verify screening."`
 }
 
 // jsonLines holds the --json flag of the commands that print one JSON object per line.
@@ -36,10 +36,10 @@ type jsonLines struct {
 type screeningImportCommand struct {
 	jsonLines
 	Files  []string `arg:"" name:"file" type:"existingfile" help:"OFAC's CSV files, the XML of the UN, the EU or the UK, or a CSV with the header id,type,name,birth,identifier. They may be gzipped."`
-	List   string   `placeholder:"NAME" help:"Name of the list. Default: ofac-sdn, ofac-non-sdn, un, eu, uk or own, by the content."`
-	Effect string   `placeholder:"EFFECT" help:"stop, or review for a list that only opens cases. Default: the one that the list has, or stop."`
+	List   string   `placeholder:"NAME" help:"Name of the list. Default: ofac-sdn, ofac-non-sdn, un, eu, uk or own, depending on the files' content."`
+	Effect string   `placeholder:"EFFECT" help:"What a hit on this list does: stop holds the money and opens a case; review only opens a case. Default: the list's current effect, or stop for a new list."`
 	Shrink bool     `help:"Accept that the list loses more than 5 % of its entries, aliases or crypto addresses."`
-	Older  bool     `help:"Accept files that are older than those of the list."`
+	Older  bool     `help:"Accept files that are older than the list's current version."`
 }
 
 func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) error {
@@ -63,10 +63,10 @@ func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) e
 		visible.Printf("entries in which the main name or an identifier was replaced or removed: %d\n", done.Weakened)
 	}
 	if done.Narrowed > 0 {
-		visible.Printf("further entries that have another birth or type: %d\n", done.Narrowed)
+		visible.Printf("further entries whose date of birth or type has changed: %d\n", done.Narrowed)
 	}
 	if done.Skipped > 0 {
-		visible.Printf("left out, because they belong to no entry or have no name: %d\n", done.Skipped)
+		visible.Printf("records left out, because they belong to no entry or have no name: %d\n", done.Skipped)
 	}
 	return nil
 }
@@ -95,13 +95,13 @@ func (c *screeningCustomersCommand) Run(ctx context.Context, s *screeningCommand
 
 type screeningCheckCommand struct {
 	jsonLines
-	Names     *os.File `required:"" placeholder:"FILE" help:"File with tabs and a header, or - for standard input. Its columns name, type and birth are read."`
-	Threshold *int64   `placeholder:"SCORE" help:"Score from which a name is a hit, from 50 to 100. Default: COFFER_SCREENING_THRESHOLD."`
+	Names     *os.File `required:"" placeholder:"FILE" help:"Tab-separated file of names with a header line, or - for standard input. Its columns name, type and birth are read."`
+	Threshold *int64   `placeholder:"SCORE" help:"Lowest match score that counts as a hit, from 50 to 100. Default: COFFER_SCREENING_THRESHOLD."`
 }
 
 // Help lists the exit codes.
 func (screeningCheckCommand) Help() string {
-	return "It exits with 0 despite hits, with 1 if there is no list, and with 2 if a line is invalid."
+	return "The exit code is 0 even if there are hits, 1 if no list has been imported, and 2 if a line is invalid."
 }
 
 func (c *screeningCheckCommand) Run(ctx context.Context, s *screeningCommand) error {
@@ -123,8 +123,8 @@ func (c *screeningCheckCommand) Run(ctx context.Context, s *screeningCommand) er
 
 type screeningFilesCommand struct {
 	List    string `arg:"" help:"Name of the list."`
-	File    string `arg:"" help:"A new ZIP file. Its files, one after the other, have the SHA-256 that a proof names."`
-	Version uint64 `placeholder:"N" help:"Default: the newest."`
+	File    string `arg:"" help:"ZIP file to create. The SHA-256 in a screening proof is that of the files in it, concatenated."`
+	Version uint64 `placeholder:"N" help:"Version of the list. Default: the newest."`
 }
 
 func (c *screeningFilesCommand) Run(ctx context.Context, s *screeningCommand) error {

@@ -12,9 +12,9 @@ import (
 
 type caseCommand struct {
 	List   caseListCommand   `cmd:"" help:"List cases, newest first."`
-	Show   caseShowCommand   `cmd:"" help:"Show a case with both sides of each hit."`
-	Decide caseDecideCommand `cmd:"" help:"Decide a case. COFFER_REASON must say why. In production another operator has to approve."`
-	Filed  caseFiledCommand  `cmd:"" help:"Record that the report of a case has gone to its authority."`
+	Show   caseShowCommand   `cmd:"" help:"Show a case. Each hit shows the checked name next to the entry of the sanctions list."`
+	Decide caseDecideCommand `cmd:"" help:"Decide a case. Give your reason in the variable COFFER_REASON. In production another operator has to approve."`
+	Filed  caseFiledCommand  `cmd:"" help:"Record that you have filed the report on a case with the authority."`
 }
 
 type caseListCommand struct {
@@ -54,7 +54,7 @@ func (c *caseShowCommand) Run(ctx context.Context, s *screeningCommand) error {
 
 type caseDecideCommand struct {
 	oneCase
-	Decision string `arg:"" enum:"clear,block,reject,release,report" help:"clear, block, reject, release or report."`
+	Decision string `arg:"" enum:"clear,block,reject,release,report" help:"The decision: clear, block, reject, release or report."`
 	Revision int64  `placeholder:"N" help:"Refuse the decision if something was added to the case after this revision."`
 }
 
@@ -72,13 +72,13 @@ func (c *caseFiledCommand) Run(ctx context.Context, s *screeningCommand) error {
 }
 
 type rulesCommand struct {
-	Set rulesSetCommand `cmd:"" help:"Replace all rules, for the payments from now on. An empty array switches monitoring off."`
+	Set rulesSetCommand `cmd:"" help:"Replace all monitoring rules with those in a JSON file. They apply to payments from now on. An empty array switches monitoring off."`
 }
 
 // rulesFile holds the argument and the flag shared by the commands that read a file of monitoring rules.
 type rulesFile struct {
 	jsonLines
-	File string `arg:"" type:"existingfile" help:"A JSON array of the rules large, structuring, pass_through, fan and dormant."`
+	File string `arg:"" type:"existingfile" help:"File with a JSON array of rules. The kinds of rule are large, structuring, pass_through, fan and dormant."`
 }
 
 type rulesSetCommand struct{ rulesFile }
@@ -95,7 +95,7 @@ func (c *rulesSetCommand) Run(ctx context.Context, s *screeningCommand) error {
 	case c.JSON:
 		return operator.PrintLine(os.Stdout, set)
 	}
-	visible.Printf("version %d of the rules counts; rules: %d\n", set.Version, len(set.Rules))
+	visible.Printf("version %d of the rules is in force; rules: %d\n", set.Version, len(set.Rules))
 	return nil
 }
 

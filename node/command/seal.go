@@ -10,8 +10,8 @@ import (
 // sealCommands are those of coffer audit that write to the chain.
 type sealCommands struct {
 	Seal       sealCommand       `cmd:"" help:"Seal the balances: add an entry to the hash chain that commits to all of them. The setting COFFER_SEAL_EVERY does this each day or month."`
-	Erase      eraseCommand      `cmd:"" help:"Permanently erase the content of entries that a seal covers. In the APIs, the history of their accounts ends at these entries. The books keep their amounts."`
-	RotateSalt rotateSaltCommand `cmd:"" help:"Switch the chain to the salt in the last line 'next: SALT' of COFFER_HMAC_KEY. All nodes must have it."`
+	Erase      eraseCommand      `cmd:"" help:"Permanently erase the content of entries that a seal covers. Afterwards the APIs show no history of the affected accounts from before these entries. The books keep the amounts."`
+	RotateSalt rotateSaltCommand `cmd:"" help:"Switch the hash chain to a new HMAC key. First add the key to COFFER_HMAC_KEY on all nodes, as a last line 'next: KEY'."`
 }
 
 type sealCommand struct{}
@@ -31,7 +31,7 @@ type eraseCommand struct {
 func (e *eraseCommand) Run(ctx context.Context, a *auditCommand) error {
 	done, err := operator.NewOperator(a.DataDir).Erase(ctx, e.Entries)
 	if err == nil {
-		visible.Printf("%d openings erased\n", done.Count)
+		visible.Printf("the content of %d entries is erased\n", done.Count)
 	}
 	return err
 }
@@ -41,8 +41,8 @@ type rotateSaltCommand struct{}
 func (rotateSaltCommand) Run(ctx context.Context, a *auditCommand) error {
 	done, err := operator.NewOperator(a.DataDir).RotateSalt(ctx)
 	if err == nil {
-		visible.Printf("after entry %s the chain goes on under salt %s\n", done.Entry, done.SaltID)
-		sayRecoveryIsOutdated("the file salt")
+		visible.Printf("after entry %s the hash chain uses the HMAC key with the id %s\n", done.Entry, done.SaltID)
+		sayRecoveryIsOutdated("the file named salt")
 	}
 	return err
 }

@@ -23,15 +23,15 @@ import (
 
 type setupCommand struct {
 	Dir        string   `arg:"" help:"Directory to write. It must be empty or missing."`
-	Cluster    string   `placeholder:"NAME" help:"Permanent name of the hash chain, such as bank.example/main. Default coffer.local/<cluster id>."`
+	Cluster    string   `placeholder:"NAME" help:"Permanent cluster name, such as bank.example/main, which also names the hash chain. Default: coffer.local/<cluster id>."`
 	Surfaces   []string `default:"ledger" placeholder:"API" help:"The APIs to serve, separated by commas: ledger, aevion, qash, vaultspay, virtuoz, mypayverse."`
-	Nodes      []string `name:"node" placeholder:"NAME=HOST:PORT" help:"A node and its cluster port. Give 1, 3, 5 or 7, of which the first founds the bank. Default: a single node named a, without a cluster port."`
-	Offsite    string   `placeholder:"URL" help:"Offsite store to prepare: file:///DIR or s3://BUCKET/PREFIX?region=R. The nodes' folders get the access key of your environment."`
-	Hosts      []string `name:"host" placeholder:"HOST" help:"A further name or address for the certificates, such as that of a load balancer. A single node without one listens only on loopback."`
+	Nodes      []string `name:"node" placeholder:"NAME=HOST:PORT" help:"A node and its cluster port. Repeat the flag for 1, 3, 5 or 7 nodes; the cluster is initialized on the first. Default: a single node named a, without a cluster port."`
+	Offsite    string   `placeholder:"URL" help:"Offsite store to prepare: file:///DIR or s3://BUCKET/PREFIX?region=R. The S3 access key in your environment is copied into the nodes' configuration bundles."`
+	Hosts      []string `name:"host" placeholder:"HOST" help:"An additional host name or IP address for the certificates, such as that of a load balancer. A single node without one listens only on loopback."`
 	APIPort    int      `name:"api-port" default:"4001" placeholder:"PORT" help:"Port of the API and the console. Nodes that share a host get the next ones."`
 	TLSCert    string   `name:"tls-cert" type:"existingfile" placeholder:"FILE" help:"Your own certificate for the API of all nodes, PEM. Default: certificates from a new authority, ca.pem."`
 	TLSKey     string   `name:"tls-key" type:"existingfile" placeholder:"FILE" help:"Private key of that certificate, PEM."`
-	TransitKey string   `name:"transit-key" default:"coffer" placeholder:"NAME" help:"With COFFER_TRANSIT_URL: the key with which the key service wraps the secrets."`
+	TransitKey string   `name:"transit-key" default:"coffer" placeholder:"NAME" help:"With COFFER_TRANSIT_URL: the key with which the key service encrypts (wraps) the secrets."`
 }
 
 func (c *setupCommand) Run(ctx context.Context) error {
@@ -43,7 +43,7 @@ func (c *setupCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return offsiteError(err)
 	}
-	visible.Printf("%s has the folders for %s.\n", c.Dir, english.WordSeries(append(slices.Clone(made.Nodes), setup.RecoveryFolder), "and"))
+	visible.Printf("%s has the configuration bundles for %s.\n", c.Dir, english.WordSeries(append(slices.Clone(made.Nodes), setup.RecoveryFolder), "and"))
 	for _, warning := range made.Warnings {
 		visible.Eprintln("warning:", warning)
 	}
@@ -54,7 +54,7 @@ func (c *setupCommand) Run(ctx context.Context) error {
 func (c *setupCommand) options() (o setup.Options, err error) {
 	o = setup.Options{Dir: c.Dir, Cluster: c.Cluster, Nodes: c.Nodes, Hosts: c.Hosts, APIPort: c.APIPort, OffsiteURL: c.Offsite}
 	if c.Dir == "" {
-		return o, errors.New("the name of the directory is empty")
+		return o, errors.New("the name of the directory is empty: name a new directory for the configuration")
 	}
 	o.Surfaces, err = node.CheckSurfaces(c.Surfaces)
 	if strings.HasSuffix(c.Cluster, "/") {
@@ -79,7 +79,7 @@ func (c *setupCommand) readCertificate(o *setup.Options) (err error) {
 // readKeyPair reads the files of --tls-cert and --tls-key, and returns nothing without those flags.
 func readKeyPair(certificateFile, keyFile string) (certificate, key []byte, err error) {
 	if (certificateFile == "") != (keyFile == "") {
-		return nil, nil, errors.New("--tls-cert and --tls-key belong together")
+		return nil, nil, errors.New("--tls-cert and --tls-key must be given together")
 	}
 	if certificateFile == "" {
 		return nil, nil, nil
@@ -152,15 +152,15 @@ func (c *setupCommand) steps(o setup.Options, made setup.Made) []string {
 	in := func(name string) string { return shellWord(filepath.Join(c.Dir, name)) }
 	config := " --config /etc/coffer/" + setup.EnvironmentFile
 	steps := []string{
-		"Keep " + in(setup.RecoveryFolder) + " in a safe and at the other site. Without it no backup can be restored.",
-		"Copy each folder to its machine, and install it there as root:\n  " + installCommand(first) + "\n" +
-			"Without the package, leave it anywhere, and give each command its --config and a --data-dir.",
+		"Keep " + in(setup.RecoveryFolder) + " in a safe, and a copy at your second site. Without it no backup can be restored.",
+		"Copy each node's bundle to its machine, and install it there as root:\n  " + installCommand(first) + "\n" +
+			"If Coffer is not installed as a package, put the bundle anywhere, and give each command --config and --data-dir.",
 	}
 	switch {
 	case len(o.StoreCredentials) > 0:
-		steps = append(steps, "The machines' folders have the access key of your environment. Keep one for the store with the recovery folder.")
+		steps = append(steps, "The nodes' bundles hold the S3 access key of your environment. Also keep an access key for the offsite store with the recovery folder.")
 	case strings.HasPrefix(c.Offsite, "s3:"):
-		steps = append(steps, "Give each machine an access key for the store: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
+		steps = append(steps, "Give each machine an access key for the offsite store: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
 	case c.Offsite != "":
 		steps = append(steps, "Mount "+o.Offsite.Location+" at that path on each machine, for the user who runs the node.")
 	}
@@ -173,11 +173,11 @@ func (c *setupCommand) steps(o setup.Options, made setup.Made) []string {
 		}
 	}
 	steps = append(steps,
-		"Found the bank, once, on "+first+" alone:\n  coffer init"+config,
+		"Initialize the cluster. Run this once, on node "+first+" only:\n  coffer init"+config,
 		"Start each node, in any order:\n  systemctl enable --now coffer      (or: coffer serve"+config+")",
-		"On any node, see that all is well, and invite the first administrator:\n  coffer status"+config+"\n  coffer user invite EMAIL "+admin.AdministratorFlags(o.Surfaces)+config)
+		"On any node, check that all is well, and invite the first administrator:\n  coffer status"+config+"\n  coffer user invite EMAIL "+admin.AdministratorFlags(o.Surfaces)+config)
 	if c.TLSCert == "" {
-		steps = append(steps, "Let browsers and clients trust "+in(setup.AuthorityFile)+". The console is at "+made.URL+"/console.")
+		steps = append(steps, "Configure browsers and clients to trust "+in(setup.AuthorityFile)+". The console is at "+made.URL+"/console.")
 	}
-	return append(steps, "Delete the machines' folders here, since they hold the secrets.")
+	return append(steps, "Delete the nodes' bundles from this machine, since they hold the secrets.")
 }

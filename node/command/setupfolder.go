@@ -52,15 +52,15 @@ func (c *initCommand) initWith(ctx context.Context, folder *setup.Folder, from *
 	case takesPeersNow:
 		return c.init(from)
 	case done.Before:
-		visible.Printf("%s is node %s of ledger %s already, so nothing has changed.\n", c.DataDir, done.NodeID, done.LedgerID)
+		visible.Printf("%s is node %s of the cluster %s already, so nothing has changed.\n", c.DataDir, done.NodeID, done.LedgerID)
 		if founding.Listen == "" {
-			visible.Println("To give it peers, start it and run coffer cluster add.")
+			visible.Println("To add more nodes, start this node and run coffer cluster add.")
 		}
 	default:
-		visible.Printf("%s is node %s, the first of cluster %s with ledger %s.\n", c.DataDir, done.NodeID, done.ClusterID, done.LedgerID)
+		visible.Printf("%s is node %s, the first of cluster %s with the cluster name %s.\n", c.DataDir, done.NodeID, done.ClusterID, done.LedgerID)
 	}
 	if done.Unnoted != nil {
-		visible.Eprintf("warning: the folder cannot note that it has founded the bank, so take care not to run coffer init with it again: %v\n", done.Unnoted)
+		visible.Eprintf("warning: could not record in the configuration bundle that the cluster is initialized. Do not run coffer init with this bundle again, which could create a second cluster: %v\n", done.Unnoted)
 	}
 	printSteps(os.Stderr, []string{"Start each node, in any order:\n  systemctl enable --now coffer      (or: coffer serve" + from.nodeFlags(c.DataDir) + ")"})
 	return nil
@@ -76,20 +76,20 @@ func (b *backupRestoreCommand) finishWith(folder *setup.Folder, from *sources, i
 	}
 	switch configured := os.Getenv("COFFER_OFFSITE"); {
 	case isStore && strings.TrimRight(configured, "/") != strings.TrimRight(b.File, "/"):
-		steps = append(steps, "Set COFFER_OFFSITE in "+from.file.Path+" to this store.")
+		steps = append(steps, "Set COFFER_OFFSITE in "+from.file.Path+" to this offsite store.")
 	case !isStore && configured != "":
-		steps = append(steps, "This is a new cluster, so give it a new store with coffer backup init, and set COFFER_OFFSITE in "+from.file.Path+".")
+		steps = append(steps, "This is a new cluster, so give it a new offsite store with coffer backup init, and set COFFER_OFFSITE in "+from.file.Path+".")
 	}
 	if b.Advertise != "" {
 		_, err := node.Init(node.InitFlags{DataDir: b.DataDir})
 		if err != nil {
-			steps = append(steps, "Prepare the node for peers, which has failed ("+err.Error()+"):\n  coffer init"+flags)
+			steps = append(steps, "Prepare the node so that other nodes can join. The automatic attempt failed ("+err.Error()+"):\n  coffer init"+flags)
 		}
 	}
 	if folder.IsRecovery() && folder.IssuesCertificate(os.Getenv("COFFER_TLS_CERT")) {
 		_, err := folder.RenewCertificate(append(configuredHost(), setup.HostsOfThisMachine()...), time.Now())
 		if err != nil {
-			steps = append(steps, "Renew the API's certificate for this machine, which has failed ("+err.Error()+"):\n  coffer cert renew --host HOST"+flags)
+			steps = append(steps, "Renew the API's certificate for this machine. The automatic attempt failed ("+err.Error()+"):\n  coffer cert renew --host HOST"+flags)
 		}
 	}
 	steps = append(steps, "Start the node:\n  coffer serve"+flags)
@@ -99,17 +99,17 @@ func (b *backupRestoreCommand) finishWith(folder *setup.Folder, from *sources, i
 	steps = append(steps, "Do what each alarm says before customers come back:\n  coffer status"+flags)
 	if !complete {
 		steps = append(steps,
-			"With a bank account, say which files of payouts the bank has had, import its statements again, and start the link:\n  coffer payment resume --tenant TENANT"+flags+
-				"\n  coffer payment link start --tenant TENANT"+flags,
-			"Repeat what was revoked, frozen or rejected since that entry: see step 7 of docs/operate/restore.md.")
+			"For each ledger with a bank account, tell Coffer which payout files the bank has received, import the bank statements again, and start the bank connection:\n  coffer payment resume --ledger NAME"+flags+
+				"\n  coffer payment link start --ledger NAME"+flags,
+			"Repeat every revocation, freeze and rejection that was made after the restored state: see step 7 of docs/operate/restore.md.")
 	}
-	return append(steps, "This node is alone. Add two more under new names:\n  coffer cluster add NAME=HOST:PORT NAME=HOST:PORT"+flags)
+	return append(steps, "This is now the cluster's only node. Add two more under new names:\n  coffer cluster add NAME=HOST:PORT NAME=HOST:PORT"+flags)
 }
 
 // sayRecoveryIsOutdated reminds the operator to copy a replaced key into the recovery folder. Coffer cannot reach that
 // folder to check or update it, so the reminder is printed after every replacement.
 func sayRecoveryIsOutdated(files string) {
-	folder := cmp.Or(os.Getenv(variables.SetupVariable), "this node's folder")
-	visible.Eprintf("The recovery folder, and any other copy of the keys, is out of date now. Copy %s from %s into it, in the safe and at the other site.\n", files, folder)
-	visible.Eprintln("With an offsite store, try it then: coffer backup verify URL --config RECOVERY/environment")
+	folder := cmp.Or(os.Getenv(variables.SetupVariable), "this node's configuration bundle")
+	visible.Eprintf("The recovery folder, and any other copy of the keys, is out of date now. Copy %s from %s into every copy of the recovery folder.\n", files, folder)
+	visible.Eprintln("If you have an offsite store, then test the recovery folder with: coffer backup verify URL --config RECOVERY/environment")
 }

@@ -15,7 +15,7 @@ func (*makeAuditKeysCommand) Run(a *auditCommand) error {
 	for _, key := range []keystore.AuditKey{keystore.LogKey, keystore.SnapshotKey} {
 		path := os.Getenv(key.Variable + "_FILE")
 		if path != "" {
-			visible.Eprintf("warning: a node with this configuration signs with %s, and not with the file below\n", path)
+			visible.Eprintf("warning: a node with this configuration signs with the key in %s, and not with the key file named below\n", path)
 		}
 	}
 	return keystore.MakeAuditKeys(a.DataDir, os.Stdout)

@@ -16,14 +16,14 @@ import (
 type smokeCommand struct {
 	trusting
 	Base     string   `required:"" env:"COFFER_BASE,SMOKE_BASE" placeholder:"URL" help:"Base URL of the server, such as https://api.bank.example."`
-	Accounts string   `env:"COFFER_SMOKE_ACCOUNTS" placeholder:"FILE" help:"File of test accounts and keys, one on a line. Accounts must have no second factor."`
+	Accounts string   `env:"COFFER_SMOKE_ACCOUNTS" placeholder:"FILE" help:"File of test accounts and keys, one per line. Accounts must have no second factor."`
 	JSON     bool     `name:"json" help:"Print all steps as JSON at the end."`
-	Modules  []string `arg:"" optional:"" name:"module" help:"What to test: ledger, qash, vaultspay, virtuoz, mypayverse, aevion, or one of its modules such as qpaynet. The test fails if the server lacks one that you name. Default: all."`
+	Modules  []string `arg:"" optional:"" name:"module" help:"What to test: ledger, qash, vaultspay, virtuoz, mypayverse, aevion, or a part of aevion such as qpaynet. The test fails if the server lacks one that you name. Default: all."`
 }
 
 // Help says what a test leaves behind, for whoever wants to run it against production.
 func (smokeCommand) Help() string {
-	return `The exit code is 0 if every step succeeds in every module that the server has.
+	return `The exit code is 0 if every step succeeds in every API that the server serves.
 
 The file of --accounts has these lines. Without its line, an API is only asked for its health.
 
@@ -48,7 +48,7 @@ One tiyin goes from payer to payee and back, each time with a fee of one tiyin (
 also creates a virtual card that is valid for an hour, charges one tiyin to it, refunds the charge and
 revokes the card. These payments stay in the customers' histories and in the ledger. Proposals and
 campaigns are only read, and all accounts are signed out at the end. To test production without
-accounts, name the modules that need none: veilnetx-ledger, qchaingov and qgood.`
+accounts, name the parts that need none: veilnetx-ledger, qchaingov and qgood.`
 }
 
 func (s *smokeCommand) Run(ctx context.Context) error {
@@ -77,7 +77,7 @@ func (s *smokeCommand) Run(ctx context.Context) error {
 		err = display.PrintJSON(os.Stdout, report)
 	}
 	if err == nil && !report.OK {
-		return coded{exit.ExitFailed, fmt.Errorf("%s: %s fails", strings.Join(report.Failures(), ", "), report.Base)}
+		return coded{exit.ExitFailed, fmt.Errorf("the smoke test of %s failed for: %s", report.Base, strings.Join(report.Failures(), ", "))}
 	}
 	return err
 }

@@ -41,7 +41,7 @@ func (p *program) BeforeReset(ctx *kong.Context, s *sources) error {
 			return nil
 		} else if flag.Name == "config" {
 			if path, _ = ctx.FlagValue(flag).(string); path == "" {
-				return errors.New("--config is empty")
+				return errors.New("--config is empty: name a configuration file, or leave the flag out")
 			}
 		}
 	}
@@ -52,7 +52,7 @@ func (p *program) BeforeReset(ctx *kong.Context, s *sources) error {
 		}
 		argument := slices.IndexFunc(ctx.Path, func(step *kong.Path) bool { return step.Positional != nil })
 		if path = ctx.Value(ctx.Path[argument]).String(); path == "" {
-			return errors.New("the name of the file is empty")
+			return errors.New("the name of the file is empty: name the configuration file to check")
 		}
 	}
 	if path != "" {

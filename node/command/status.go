@@ -12,7 +12,7 @@ import (
 
 type statusCommand struct {
 	running
-	JSON bool `name:"json" help:"Print all of it as JSON, with the lists members, alarms, findings and todo."`
+	JSON bool `name:"json" help:"Print the full status as JSON, with the lists members, alarms, findings and todo."`
 }
 
 func (s *statusCommand) Run(ctx context.Context, parsed *kong.Context) error {

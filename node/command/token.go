@@ -15,8 +15,8 @@ import (
 
 type tokenCommand struct {
 	Create tokenCreateCommand `cmd:"" help:"Print a token that lets one node join. It is shown once."`
-	List   tokenListCommand   `cmd:"" help:"List the tokens that no node has used, those in folders included."`
-	Revoke tokenRevokeCommand `cmd:"" help:"End a token that no node has used. The cluster then waits no more for the node of a folder."`
+	List   tokenListCommand   `cmd:"" help:"List the join tokens that no node has used yet, including those in configuration bundles."`
+	Revoke tokenRevokeCommand `cmd:"" help:"Revoke a join token that no node has used. If it is in a configuration bundle, the cluster stops waiting for that node."`
 }
 
 type tokenCreateCommand struct {
@@ -44,7 +44,7 @@ func (t *tokenListCommand) Run(ctx context.Context) error {
 
 type tokenRevokeCommand struct {
 	running
-	Token string `arg:"" name:"id" help:"Its id in coffer token list, or the token itself."`
+	Token string `arg:"" name:"id" help:"Id of the token, as coffer token list shows it, or the token itself."`
 }
 
 func (t *tokenRevokeCommand) Run(ctx context.Context) error {

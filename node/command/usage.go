@@ -45,7 +45,7 @@ func explainUsage(err error) string {
 	case cause == "unexpected argument help":
 		return cause + `, did you mean "--help"?`
 	case isVerifyingNode(err) && strings.HasPrefix(cause, "unexpected argument"):
-		return message + "\nSay what to verify, as in coffer verify snapshot FOLDER, receipt FILE or balance FILE; a stopped node takes --data-dir DIR."
+		return message + "\nSay what to verify, as in coffer verify snapshot FOLDER, receipt FILE or balance FILE; for a stopped node, give --data-dir DIR."
 	}
 	return message
 }

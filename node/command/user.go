@@ -16,15 +16,15 @@ import (
 
 type userCommand struct {
 	running
-	Tenant  string            `name:"tenant" default:"aevion" placeholder:"ID" help:"Tenant that the users belong to: aevion (default), virtuoz, mypayverse or another."`
+	Tenant  string            `name:"tenant" default:"aevion" placeholder:"ID" help:"Leave this out for your own staff. Only for the users of a payment API: their tenant, such as virtuoz or mypayverse."`
 	JSON    bool              `name:"json" help:"Print users as JSON."`
 	List    userListCommand   `cmd:"" help:"List all users with their roles, newest first."`
 	Show    userShowCommand   `cmd:"" help:"Show one user."`
-	Invite  userInviteCommand `cmd:"" help:"Open an account with a role, and print a link at which its owner chooses a password and a second factor. The link works once, within three days. This is how a new installation gets its first administrator."`
+	Invite  userInviteCommand `cmd:"" help:"Create a user with a role, and print a link at which that person chooses a password and a second factor. The link works once, within three days. This is how a new installation gets its first administrator."`
 	Grant   userRoleCommand   `cmd:"" help:"Give a user a role."`
 	Revoke  userRoleCommand   `cmd:"" help:"Revoke a role."`
 	Verify  userChangeCommand `cmd:"" help:"Mark a user's e-mail address as verified, without sending mail."`
-	Suspend userChangeCommand `cmd:"" help:"End a user's sessions, lock the wallets and refuse further logins."`
+	Suspend userChangeCommand `cmd:"" help:"End a user's sessions, lock the user's wallets and refuse further logins."`
 	Resume  userChangeCommand `cmd:"" help:"End a suspension."`
 	MFA     userChangeCommand `cmd:"" name:"reset-mfa" help:"Remove a second factor that the user has lost."`
 	Reset   userResetCommand  `cmd:"" name:"reset-password" help:"Print a password reset link for a user who cannot receive mail. It works once, within an hour. For virtuoz and mypayverse it is a code, which works only while the second factor is off."`
@@ -55,7 +55,7 @@ func (userListCommand) Run(ctx context.Context, u *userCommand) error {
 }
 
 type userShowCommand struct {
-	User string `arg:"" help:"E-mail address or id."`
+	User string `arg:"" help:"E-mail address or id of the user."`
 }
 
 func (s *userShowCommand) Run(ctx context.Context, u *userCommand) error {
@@ -68,8 +68,8 @@ func (s *userShowCommand) Run(ctx context.Context, u *userCommand) error {
 }
 
 type userRoleCommand struct {
-	User string `arg:"" help:"E-mail address or id."`
-	Role string `arg:"" help:"A role such as qpaynet-admin, ztide-admin, qchaingov-admin, qgood-admin, or auditor, who has read access to the same data. coffer roles lists those of virtuoz."`
+	User string `arg:"" help:"E-mail address or id of the user."`
+	Role string `arg:"" help:"For your own staff: ledger-admin, treasurer, accountant, screening-officer, on-call or auditor. AEVION also has ztide-admin, qchaingov-admin and qgood-admin. For the roles of VirtuOZ, see coffer roles."`
 }
 
 func (r *userRoleCommand) Run(ctx context.Context, parsed *kong.Context, u *userCommand) error {
@@ -77,7 +77,7 @@ func (r *userRoleCommand) Run(ctx context.Context, parsed *kong.Context, u *user
 }
 
 type userChangeCommand struct {
-	User string `arg:"" help:"E-mail address or id."`
+	User string `arg:"" help:"E-mail address or id of the user."`
 }
 
 func (c *userChangeCommand) Run(ctx context.Context, parsed *kong.Context, u *userCommand) error {
@@ -94,7 +94,7 @@ func (u *userCommand) change(ctx context.Context, parsed *kong.Context, who, rol
 }
 
 type userResetCommand struct {
-	User string `arg:"" help:"E-mail address or id."`
+	User string `arg:"" help:"E-mail address or id of the user."`
 }
 
 func (r *userResetCommand) Run(ctx context.Context, u *userCommand) error {
@@ -107,7 +107,7 @@ func (r *userResetCommand) Run(ctx context.Context, u *userCommand) error {
 
 type userInviteCommand struct {
 	Email string `arg:"" help:"E-mail address. No mail is sent."`
-	Role  string `required:"" placeholder:"ROLE" help:"A role such as qpaynet-admin, treasurer, accountant, on-call or auditor. For virtuoz and mypayverse, also give --tenant."`
+	Role  string `required:"" placeholder:"ROLE" help:"For your own staff: ledger-admin, treasurer, accountant, screening-officer, on-call or auditor. For a role of the payment APIs virtuoz and mypayverse, also give --tenant."`
 	Name  string `placeholder:"NAME" help:"The name that the console and the audit log show. Default: the address up to the @."`
 }
 

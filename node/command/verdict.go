@@ -22,13 +22,13 @@ func (d detailed) printVerdict(out io.Writer, verdict string, r *offline.BackupR
 	if !r.Keyed {
 		keyed = "not checked; give --salt-file or COFFER_HMAC_KEY for that"
 	}
-	_, _ = visible.Fprintf(out, "%s: %s\n  ledger:       %s\n  state of:     %s, log index %d\n  entries:      %d\n  keyed hashes: %s\n  file SHA-256: %s\n",
+	_, _ = visible.Fprintf(out, "%s: %s\n  cluster name: %s\n  state of:     %s, log index %d\n  entries:      %d\n  keyed hashes: %s\n  file SHA-256: %s\n",
 		r.File, verdict, r.LedgerID, r.Time.UTC().Format("2006-01-02 15:04:05 UTC"), r.Index, r.Entries, keyed, r.FileSHA256)
 	if r.Rehearsal {
-		_, _ = visible.Fprintln(out, "  rehearsal:    yes, so it never becomes a live node")
+		_, _ = visible.Fprintln(out, "  rehearsal:    yes, it comes from a test restore and never becomes a live node")
 	}
 	if len(r.Archives) > 0 {
-		_, _ = visible.Fprintf(out, "  archive:      %d files belong to it, which a node reads from its --archive-dir\n", len(r.Archives))
+		_, _ = visible.Fprintf(out, "  archive:      %d files belong to it but are not in the backup; a node reads them from its --archive-dir\n", len(r.Archives))
 	}
 }
 

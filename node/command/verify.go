@@ -12,12 +12,12 @@ import (
 )
 
 type verifyCommand struct {
-	Node        verifyNodeCommand        `cmd:"" default:"withargs" help:"Recompute everything that can be recomputed from the files of a stopped node. This is the default, so coffer verify --data-dir DIR does the same."`
+	Node        verifyNodeCommand        `cmd:"" default:"withargs" help:"Fully verify the files of a stopped node, by recomputing its hash chain and all balances. This is the default, so coffer verify --data-dir DIR does the same."`
 	Snapshot    verifySnapshotCommand    `cmd:"" help:"Check an exported snapshot: signatures, Merkle tree, hash chain, the content of entries, and balances."`
 	Receipt     verifyReceiptCommand     `cmd:"" help:"Check that an entry is in the signed hash chain."`
 	Balance     verifyBalanceCommand     `cmd:"" help:"Check that a closing balance is in the signed hash chain."`
 	Screening   verifyScreeningCommand   `cmd:"" help:"Check under which versions of which sanctions lists a payment was cleared."`
-	Consistency verifyConsistencyCommand `cmd:"" help:"Check that one checkpoint extends another."`
+	Consistency verifyConsistencyCommand `cmd:"" help:"Check that a later checkpoint continues the history of an earlier one, so that nothing was rewritten."`
 }
 
 // Help lists the exit codes.
@@ -27,7 +27,7 @@ func (verifyCommand) Help() string {
 
 // signedBy lets a command that verifies a state also check who has signed it.
 type signedBy struct {
-	Policy *string `placeholder:"FILE" help:"The auditor's policy. With it, the entries must be those of a checkpoint that its keys and witnesses have signed."`
+	Policy *string `placeholder:"FILE" help:"File with the trusted keys, as coffer audit policy prints it. With it, the entries must also match a checkpoint that those keys and witnesses have signed."`
 }
 
 // policy is nil without the flag.
@@ -46,8 +46,8 @@ type verifyNodeCommand struct {
 	archived
 	signedBy
 	detailed
-	DataDir  string   `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
-	SaltFile string   `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: COFFER_HMAC_KEY, or else the salt that coffer dev created."`
+	DataDir  string   `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of the stopped node."`
+	SaltFile string   `name:"salt-file" placeholder:"FILE" help:"File with the HMAC key of the hash chain. Default: COFFER_HMAC_KEY, or else the key that coffer dev created."`
 	Only     []string `placeholder:"CHECK" help:"Checks to run: pages, rows, log, chain, tree, balances, invariants. Default all."`
 	JSON     bool     `name:"json" help:"Print the report as JSON."`
 
@@ -71,7 +71,7 @@ func (v *verifyNodeCommand) Run(ctx context.Context) error {
 }
 
 type checkCommand struct {
-	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
+	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of the stopped node."`
 	JSON    bool   `name:"json" help:"Print the report as JSON."`
 }
 
@@ -81,7 +81,7 @@ func (c *checkCommand) Run(ctx context.Context) error {
 }
 
 type compactCommand struct {
-	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
+	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of the stopped node."`
 }
 
 func (c *compactCommand) Run(ctx context.Context) error {

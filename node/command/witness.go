@@ -17,9 +17,9 @@ import (
 
 type witnessCommand struct {
 	Init       witnessInitCommand       `cmd:"" help:"Make a witness with a new key, and print the public key."`
-	Follow     witnessFollowCommand     `cmd:"" help:"Let a stopped witness trust the key of a log."`
+	Follow     witnessFollowCommand     `cmd:"" help:"Add a cluster's log key to a stopped witness, so that the witness cosigns that cluster's checkpoints."`
 	Serve      witnessServeCommand      `cmd:"" default:"withargs" help:"Cosign checkpoints over HTTP, with the C2SP tlog-witness protocol."`
-	Status     witnessStatusCommand     `cmd:"" help:"Print the public key and how far each log is cosigned. The exit code is 3 if a log has forked."`
+	Status     witnessStatusCommand     `cmd:"" help:"Print the public key and how far each log is cosigned. The exit code is 3 if a log has signed two conflicting histories (a fork)."`
 	Checkpoint witnessCheckpointCommand `cmd:"" help:"Print the checkpoint that was cosigned last, for use with coffer verify snapshot --pin."`
 	Request    witnessRequestCommand    `cmd:"" help:"Offline step 1, on the node: print the request to carry to a witness."`
 	Cosign     witnessCosignCommand     `cmd:"" help:"Offline step 2, on the witness: cosign a request and print the reply."`
@@ -40,7 +40,7 @@ func (d witnessDir) use(work func(*witness.Witness) error) error {
 
 type witnessInitCommand struct {
 	witnessDir
-	Name string `arg:"" help:"Permanent name, such as auditor.example.org/w1."`
+	Name string `arg:"" help:"Permanent name of the witness, such as auditor.example.org/w1."`
 }
 
 func (c *witnessInitCommand) Run() error {
@@ -53,7 +53,7 @@ func (c *witnessInitCommand) Run() error {
 
 type witnessFollowCommand struct {
 	witnessDir
-	Key string `arg:"" help:"The public key, as in a log line of coffer audit policy."`
+	Key string `arg:"" help:"The cluster's public log key, from a line that begins with log in the output of coffer audit policy."`
 }
 
 func (c *witnessFollowCommand) Run() error {
@@ -96,7 +96,7 @@ func (c *witnessStatusCommand) Run() error {
 		visible.Printf("%s is cosigned up to size %d\n", origin, log.Size())
 		for _, signed := range log.Fork {
 			_, _ = visible.WriteLines(os.Stdout, "\n"+signed)
-			err = coded{exit.ExitRefused, fmt.Errorf("%s has signed two trees of one size", origin)}
+			err = coded{exit.ExitRefused, fmt.Errorf("%s has signed two trees of one size, so its history has forked. Keep the conflicting checkpoints above as evidence", origin)}
 		}
 	}
 	return err
@@ -114,7 +114,7 @@ func (c *witnessCheckpointCommand) Run() error {
 	}
 	log := state.Logs[c.Origin]
 	if log == nil || log.Checkpoint == "" {
-		return fmt.Errorf("nothing of %s is cosigned", c.Origin)
+		return fmt.Errorf("this witness has cosigned no checkpoint of %s. To see the logs that it follows, run coffer witness status", c.Origin)
 	}
 	_, err = fmt.Print(log.Checkpoint)
 	return err

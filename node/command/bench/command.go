@@ -18,22 +18,22 @@ import (
 // its report are a promise to the scripts of operators. A flag that is zero takes its default.
 type Command struct {
 	Only          []string      `placeholder:"ID" help:"Benchmarks to run: full-ledger, transfers, latency, reads, batches, growth, backup, start or verification. The codes of the report work too. Default all."`
-	URL           string        `name:"url" placeholder:"URL" help:"Measure a running node instead of one of our own."`
+	URL           string        `name:"url" placeholder:"URL" help:"Measure the running node at this URL, instead of starting a temporary node."`
 	Dir           string        `placeholder:"DIR" help:"Where temporary directories go."`
 	Keep          bool          `help:"Leave the temporary directory behind."`
 	JSON          bool          `name:"json" help:"Print the report as JSON."`
-	Users         int           `help:"Owners of all wallets." default:"4"`
-	Wallets       int           `help:"Wallets of the benchmarks transfers, batches and reads." default:"10000"`
-	GrowthWallets int           `help:"Wallets of the benchmark growth." default:"100000"`
+	Users         int           `help:"Number of users who own the test wallets." default:"4"`
+	Wallets       int           `help:"Number of wallets in the benchmarks transfers, batches and reads." default:"10000"`
+	GrowthWallets int           `help:"Number of wallets in the benchmark growth." default:"100000"`
 	Growth        int64         `help:"Transfers that the benchmark growth loads. The benchmark full-ledger loads a twentieth as many postings." default:"10000000"`
-	Load          int64         `help:"Least transfers on disk for the benchmarks verification and start." default:"1000000"`
-	Clients       int           `help:"Connections of the benchmarks transfers and reads." default:"64"`
-	BatchClients  int           `help:"Batch requests in flight." default:"4"`
+	Load          int64         `help:"Minimum number of transfers on disk for the benchmarks verification and start." default:"1000000"`
+	Clients       int           `help:"Number of connections in the benchmarks transfers and reads." default:"64"`
+	BatchClients  int           `help:"Number of concurrent batch requests." default:"4"`
 	Duration      time.Duration `help:"How long the benchmarks transfers and reads run, each." default:"20s"`
 	BatchDuration time.Duration `help:"How long the benchmark batches runs." default:"60s"`
-	State         int64         `name:"state" placeholder:"BYTES" help:"State that a follower lacks when it joins again." default:"268435456"`
+	State         int64         `name:"state" placeholder:"BYTES" help:"For the benchmark rejoin: bytes of data that a node must catch up on." default:"268435456"`
 	NoPostgres    bool          `name:"no-postgres" help:"Do not measure PostgreSQL even if it is installed."`
-	Nodes         int           `placeholder:"N" help:"Measure a cluster of so many nodes on this machine instead, with the benchmarks cluster-transfers, cluster-batches, backup, failover and rejoin."`
+	Nodes         int           `placeholder:"N" help:"Measure a cluster of N nodes on this machine instead of a single node, with the benchmarks cluster-transfers, cluster-batches, backup, failover and rejoin."`
 }
 
 // Run prints the report. Rows that were finished are printed also when one fails or ctx

@@ -54,7 +54,7 @@ func (r Release) languages() map[string]language {
 func (r Release) Write(name, dir string) (install []string, err error) {
 	l, known := r.languages()[name]
 	if !known || dir == "" {
-		return nil, exit.Usage{Err: errors.New("give go, typescript, python or aevion, and a directory")}
+		return nil, exit.Usage{Err: errors.New("give a client (go, typescript, python or aevion) and a directory to write it to")}
 	}
 	if err := l.checkHome(filepath.Join(dir, l.home)); err != nil {
 		return nil, err

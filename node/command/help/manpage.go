@@ -14,7 +14,7 @@ import (
 func ManPage(root *kong.Node, version string, date time.Time) string {
 	var page strings.Builder
 	fmt.Fprintf(&page, ".TH COFFER 1 %s \"coffer %s\" \"User Commands\"\n.nh\n.ad l\n", date.UTC().Format(time.DateOnly), version)
-	page.WriteString(".SH NAME\ncoffer \\- a fintech appliance in one binary\n.SH SYNOPSIS\n.B coffer\n.I command\n.RI [ flags ]\n")
+	page.WriteString(".SH NAME\ncoffer \\- a self-hosted ledger and payment system\n.SH SYNOPSIS\n.B coffer\n.I command\n.RI [ flags ]\n")
 	page.WriteString(".SH DESCRIPTION\n" + roff(root.Help) + "\n.SH OPTIONS\n")
 	writeFlags(&page, root.Flags)
 	page.WriteString(".SH COMMANDS\n")
