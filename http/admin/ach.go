@@ -13,8 +13,8 @@ import (
 var errNoACHProfile = fsm.Reject(fsm.NotFound, "no_ach_profile")
 
 var achCodes = api.Codes{
-	payment.ErrACHProfile.Code: {Message: "Nothing has changed:"},
-	errNoACHProfile.Code:       {Message: "The tenant has no ACH profile. Set one with --routing and --company-id."},
+	payment.ErrACHProfile.Code: {Message: "The ACH profile was not changed:"},
+	errNoACHProfile.Code:       {Message: "This ledger has no ACH profile, which NACHA files need. To set one, run coffer payment ach --routing DIGITS --company-id ID."},
 }
 
 func (a *area) achRoutes() []api.Route {

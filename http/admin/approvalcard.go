@@ -50,14 +50,14 @@ func (a *area) addCard(c *api.Call, v *store.View, w *approval.Wish, out *Approv
 	// The effects of a screening decision would name the subject of the case, and every operator can read this preview.
 	if w.Act.Command == screening.Decide.Name {
 		if review.IsStale() {
-			out.Changed = []string{"the subject of the case has changed: see coffer screening case show"}
+			out.Changed = []string{"the subject of the screening case has changed; to see it, run coffer screening case show ID"}
 		}
 		return
 	}
 	out.Effects = reader.Lines(&review.Asked)
 	out.Changed = reader.Differences(&review)
 	if review.Refusal != nil {
-		out.Changed = []string{"it would now be refused: " + review.Refusal.Error()}
+		out.Changed = []string{"the request would now be refused: " + review.Refusal.Error()}
 	}
 	tenant, plan := effects.PlanOf(v, w.Act.Command, w.Act.Payload)
 	if plan == "" {
@@ -72,7 +72,7 @@ func (a *area) addCard(c *api.Call, v *store.View, w *approval.Wish, out *Approv
 		out.Effects = append(out.Effects, fmt.Sprintf("%s, %q, %q: %s", money.Text(row.Amount, row.Currency), party, row.Text, strings.Join(reader.Row(tenant, &row), "; ")))
 	}
 	if all > len(rows) {
-		out.Effects = append(out.Effects, fmt.Sprintf("%d smaller lines: see coffer approval show", all-len(rows)))
+		out.Effects = append(out.Effects, fmt.Sprintf("%d smaller lines are not shown; to see them, run coffer approval show %s", all-len(rows), w.ID))
 	}
 }
 
@@ -84,7 +84,7 @@ func wordsFor(acts fsm.Rejections) api.Codes {
 	for _, r := range acts {
 		problem := &api.Problem{Kind: r.Kind, Code: r.Code}
 		if words.Answer(problem).Message == "" && ofArea.Answer(problem).Message == "" {
-			words[r.Code] = api.Answer{Message: "Nothing was done: " + strings.ReplaceAll(r.Code, "_", " ") + "."}
+			words[r.Code] = api.Answer{Message: "Nothing was done, because the requested action was refused: " + strings.ReplaceAll(r.Code, "_", " ") + "."}
 		}
 	}
 	return words

@@ -24,19 +24,19 @@ import (
 )
 
 var approvalCodes = api.Codes{
-	fsm.ErrSecondOperator.Code: {Status: http.StatusConflict, Message: "Nothing has changed yet: within a day another operator has to run coffer approval approve"},
-	fsm.ErrUnknownOperator.Code: {Status: http.StatusForbidden, Message: "This needs operators whom the system tells apart, and it does not say who you are. " +
-		"Log in to this machine under your own account, then use sudo; root's own login, containers and borrowed accounts are nobody's. " +
-		"If the node's unit has ProtectProc, or /proc has hidepid, use sudo -u with the node's user."},
-	identity.ErrSecondPerson.Code: {Status: http.StatusForbidden, Message: "You have asked for this yourself, so another operator decides. " +
-		"If there is none, coffer approval alone raises an alarm and lets you, an hour later."},
-	approval.ErrNotFound.Code:   {Message: "There is no such approval: see coffer approval list."},
-	approval.ErrDecided.Code:    {Message: "The approval waits no more: it was decided, has expired after a day, or its case has changed. Ask again if it is still needed."},
-	approval.ErrNeverAlone.Code: {Status: http.StatusForbidden, Message: "Nobody ends dual control, or the alarm about who acts alone, by themselves: it takes another operator."},
-	approval.ErrStale.Code:      {Message: "Nothing was done, because the facts have changed since the request. See coffer approval show, and ask anew with coffer approval renew."},
-	approval.ErrNotStale.Code:   {Message: "The request is not stale: approve, reject or withdraw it."},
-	approval.ErrNotAuthor.Code:  {Message: "Only who has asked withdraws a request. You can reject it."},
-	errNoReason.Code:            {Status: http.StatusUnprocessableEntity, Message: "Say why, for the record: COFFER_REASON='…' coffer approval alone …"},
+	fsm.ErrSecondOperator.Code: {Status: http.StatusConflict, Message: "Nothing has changed yet, because a second person must approve this: within a day another operator has to run coffer approval approve"},
+	fsm.ErrUnknownOperator.Code: {Status: http.StatusForbidden, Message: "Dual control needs to know which operator you are, but the operating system does not identify you. " +
+		"Log in to this machine under your own account, then use sudo; a direct login as root, a container or a borrowed account identifies no person. " +
+		"If the node's systemd unit has ProtectProc, or /proc is mounted with hidepid, use sudo -u with the node's user."},
+	identity.ErrSecondPerson.Code: {Status: http.StatusForbidden, Message: "You made this request, so another operator must approve or reject it. " +
+		"In an emergency without a second operator, run coffer approval alone ID. That raises an alarm, and lets you approve the request an hour later."},
+	approval.ErrNotFound.Code:   {Message: "There is no approval request with this id. To see the pending requests, run coffer approval list."},
+	approval.ErrDecided.Code:    {Message: "The request is no longer pending approval: it was decided, it expired after a day, or its screening case has changed. If you still need it, run the original command again."},
+	approval.ErrNeverAlone.Code: {Status: http.StatusForbidden, Message: "You cannot approve this request alone, because it would end dual control or the alarm about an operator who acts alone. Ask another operator to approve it."},
+	approval.ErrStale.Code:      {Message: "Nothing was done, because the data that the request affects has changed since it was made. To see the changes, run coffer approval show ID. To request approval again, run coffer approval renew ID."},
+	approval.ErrNotStale.Code:   {Message: "The request needs no renewal, because nothing has changed since it was made. Approve, reject or withdraw it."},
+	approval.ErrNotAuthor.Code:  {Message: "Only the operator who made a request can withdraw it. To reject it instead, run coffer approval reject ID."},
+	errNoReason.Code:            {Status: http.StatusUnprocessableEntity, Message: "Acting alone needs a reason for the audit log. Set COFFER_REASON='your reason', and run the command again."},
 }
 
 // errNoReason wants words from whoever acts alone.

@@ -30,7 +30,7 @@ var errNoArchiveDir = fsm.Reject(fsm.Conflict, "no_archive_dir")
 
 var archiveCodes = api.Codes{
 	archive.ErrOpen.Code: {Message: "Nothing was archived."},
-	errNoArchiveDir.Code: {Message: "Nothing was archived. The node needs an existing directory as --archive-dir or COFFER_ARCHIVE_DIR:"},
+	errNoArchiveDir.Code: {Message: "Nothing was archived, because the node has no usable archive directory. Start the node with an existing directory as --archive-dir or COFFER_ARCHIVE_DIR."},
 }
 
 func (a *area) archiveRoutes() []api.Route {
@@ -120,10 +120,10 @@ func (a *area) checkArchiveDir(c *api.Call) error {
 	}
 	err := a.Archiver.CheckDir(c.Request().Context())
 	if errors.Is(err, store.ErrHung) {
-		return errNoArchiveDir.With(fsm.Text("reason", "the disk of "+a.Archiver.Dir+" does not answer."))
+		return errNoArchiveDir.With(fsm.Text("reason", "the disk of "+a.Archiver.Dir+" does not respond."))
 	}
 	if err != nil {
-		return errNoArchiveDir.With(fsm.Text("reason", a.Archiver.Dir+" is none. Is its disk mounted?"))
+		return errNoArchiveDir.With(fsm.Text("reason", a.Archiver.Dir+" is missing or is not a directory, so check that its disk is mounted."))
 	}
 	return nil
 }

@@ -120,12 +120,13 @@ func Surface(deps Deps) api.Surface {
 
 func codes() api.Codes {
 	all := api.Codes{
-		"unknown_setting":    {Status: http.StatusNotFound, Message: "There is no such setting. To see all names, run coffer settings list."},
-		"invalid_setting":    {Status: http.StatusUnprocessableEntity, Message: "The setting does not take this value."},
-		"invalid_operator":   {Status: http.StatusBadRequest, Message: "The name of the operator, or the reason, cannot be recorded."},
-		fsm.ErrNoVote.Code:   {Status: http.StatusForbidden, Message: "This node has no vote, and takes no orders for the cluster: ask one that has."},
-		api.ErrUnsigned.Code: {Status: http.StatusConflict, Message: "No such snapshot can be signed now:"},
-		"not_permitted":      {Status: http.StatusForbidden, Message: "Only operators may do this."},
+		"unknown_setting":      {Status: http.StatusNotFound, Message: "There is no such setting. To see all names, run coffer settings list."},
+		"invalid_setting":      {Status: http.StatusUnprocessableEntity, Message: "The value is not valid for this setting."},
+		"invalid_operator":     {Status: http.StatusBadRequest, Message: "The operator's name or the reason (COFFER_REASON) cannot be recorded in the audit log."},
+		fsm.ErrNoVote.Code:     {Status: http.StatusForbidden, Message: "This node is not a voting node, so it cannot change the cluster. Run the command on a voting node."},
+		api.ErrUnsigned.Code:   {Status: http.StatusConflict, Message: "The audit export cannot be signed at the moment:"},
+		api.CodeOutcomeUnknown: {Message: "The outcome is unknown: the command may have been carried out. Check its effect before you run it again."},
+		"not_permitted":        {Status: http.StatusForbidden, Message: "Only operators may do this."},
 	}
 	maps.Copy(all, clusterCodes)
 	maps.Copy(all, sealCodes)

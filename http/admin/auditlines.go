@@ -58,7 +58,7 @@ func (in *AuditFilter) read() (auditlog.Filter, error) {
 	last, hasLast := ledger.ParseDay(in.To)
 	switch {
 	case !auditlog.IsAct(in.Act):
-		return f, api.Invalid("act", "must be a kind of acts such as money, or a command such as wallet.freeze")
+		return f, api.Invalid("act", "must be a category of actions such as money, or a command such as wallet.freeze")
 	case !hasFirst && in.From != "":
 		return f, api.Invalid("from", noDate)
 	case !hasLast && in.To != "":

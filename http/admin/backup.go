@@ -24,7 +24,7 @@ func NewBackupWriter(to http.ResponseWriter, stall time.Duration) *BackupWriter 
 // Extend gives the client the whole time again.
 func (b *BackupWriter) Extend() error {
 	if err := http.NewResponseController(b.to).SetWriteDeadline(time.Now().Add(b.stall)); err != nil {
-		return fmt.Errorf("move the limit of a write: %w", err)
+		return fmt.Errorf("extend the write deadline: %w", err)
 	}
 	return nil
 }

@@ -60,7 +60,7 @@ func (in *Bind) command() (c book.Binding, err error) {
 		return c, api.Invalid("address", err.Error())
 	}
 	if slices.ContainsFunc(in.Safeguard, func(prefix string) bool { return !book.IsName(strings.TrimSuffix(prefix, ":")) }) {
-		return c, api.Invalid("safeguard", "must be the beginning of the names of accounts, such as customers:")
+		return c, api.Invalid("safeguard", "must be a prefix of account names, such as customers:")
 	}
 	for _, text := range in.DailyLimits {
 		code, digits, _ := strings.Cut(strings.ToUpper(text), ":")
@@ -82,7 +82,7 @@ func (a *area) bind(c *api.Call, in Bind) (Bound, error) {
 	err = c.Read(func(v *store.View) error {
 		l, err := book.Writable(v, in.Tenant)
 		if book.ErrReadOnly.Is(err) {
-			return payment.ErrUnbindable.With(fsm.Text("reason", "--tenant must name a ledger of coffer ledger create; a payment API has its bank account in a setting"))
+			return payment.ErrUnbindable.With(fsm.Text("reason", "--ledger must name a ledger that you have created; the bank account of a payment API is a setting (see coffer settings list)"))
 		}
 		if err == nil {
 			command.Offset, err = books.OffsetAt(l.Zone, c.Time())

@@ -95,12 +95,12 @@ func (a *area) closePeriod(c *api.Call, in closeRequest) (out ClosedPeriod, err 
 func closingWarning(r store.Reader, l book.Ledger, through ledger.Day) string {
 	tenant := safeguarding.BankTenant(l)
 	count, complete := safeguarding.WaitingThrough(r, tenant, through, safeguarding.MaxWaitingLines)
-	sequel := "A closed period cannot take them; see coffer payment waiting --tenant " + tenant
+	sequel := "They cannot be booked into a closed period. To see them, run coffer payment waiting --ledger " + tenant
 	switch {
 	case !complete:
-		return fmt.Sprintf("more than %d statement lines wait, some perhaps from later days. %s", safeguarding.MaxWaitingLines, sequel)
+		return fmt.Sprintf("more than %d statement lines are unmatched, though some may be from after this period. %s", safeguarding.MaxWaitingLines, sequel)
 	case count > 0:
-		return fmt.Sprintf("statement lines up to %s that still wait: %d. %s", through, count, sequel)
+		return fmt.Sprintf("statement lines up to %s that are still unmatched: %d. %s", through, count, sequel)
 	}
 	return ""
 }

@@ -36,27 +36,27 @@ func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
 	if slices.Equal(settings.Surfaces.Of(r), []string{book.Platform}) {
 		bankPage = "docs/api/ledger-bank.md"
 	}
-	lacks(settings.Mode.Of(r) != settings.Production, "production", "docs/operate/install.md", "Run coffer serve: this cluster is in development mode.")
-	lacks(settings.Sandbox.Of(r), "sandbox", "docs/operate/checklist.md", "Set COFFER_SANDBOX to 0: payments settle without money.")
-	lacks(!settings.RequireFactor.Of(r), "second-factor", "docs/operate/staff.md", "Require a second factor of staff: coffer settings set COFFER_REQUIRE_MFA 1.")
+	lacks(settings.Mode.Of(r) != settings.Production, "production", "docs/operate/install.md", "Development mode is not safe for real money. Run coffer serve instead.")
+	lacks(settings.Sandbox.Of(r), "sandbox", "docs/operate/checklist.md", "Set COFFER_SANDBOX to 0: payments now settle without real money.")
+	lacks(!settings.RequireFactor.Of(r), "second-factor", "docs/operate/staff.md", "Require two-factor sign-in for staff: coffer settings set COFFER_REQUIRE_MFA 1.")
 	lacks(settings.GuardLevel.Of(r) < settings.MaxGuardLevel, "guard-level", "docs/reference/guard-levels.md", guardLevelAdvice(r, settings.Guards()))
-	lacks(!node.HasTLS, "tls", "docs/operate/network.md", "Give the API a certificate, or put it behind a proxy.")
-	lacks(voters < 3, "three-voters", "docs/operate/cluster.md", "Run three voters, to survive the loss of a machine.")
-	lacks(node.Offsite == nil && node.Backups == nil, "backups", "docs/operate/backups.md", "Ship to an offsite store, or schedule backups.")
-	lacks(node.Offsite == nil && node.Backups != nil, "offsite", "docs/operate/losing-a-site.md", "Ship to an offsite store, or copy the backups away.")
-	lacks(node.Backups != nil && node.Backups.Failing, "backups-fail", "docs/operate/backups.md", "Mend the scheduled backups: the log says why they fail.")
-	lacks(!node.HasSigningKeys, "signing-keys", "docs/operate/checkpoints.md", "Make the signing keys: coffer audit make-keys.")
-	lacks(len(settings.Surfaces.Of(r)) == 0, "surfaces", "docs/operate/checklist.md", "Limit COFFER_SURFACES to the APIs that you use.")
+	lacks(!node.HasTLS, "tls", "docs/operate/network.md", "Encrypt API traffic: set COFFER_TLS_CERT, or put the API behind a TLS proxy.")
+	lacks(voters < 3, "three-voters", "docs/operate/cluster.md", "Run three voting nodes, to survive the loss of a machine.")
+	lacks(node.Offsite == nil && node.Backups == nil, "backups", "docs/operate/backups.md", "Set COFFER_OFFSITE or COFFER_BACKUP_DIR: no backups are being made.")
+	lacks(node.Offsite == nil && node.Backups != nil, "offsite", "docs/operate/losing-a-site.md", "Set COFFER_OFFSITE, or copy backups off site, to survive the loss of this site.")
+	lacks(node.Backups != nil && node.Backups.Failing, "backups-fail", "docs/operate/backups.md", "Fix the scheduled backups: the node's log says why they fail.")
+	lacks(!node.HasSigningKeys, "signing-keys", "docs/operate/checkpoints.md", "Create the keys that sign checkpoints for auditors: coffer audit make-keys.")
+	lacks(len(settings.Surfaces.Of(r)) == 0, "surfaces", "docs/operate/checklist.md", "Limit COFFER_SURFACES to the APIs that you use, so that no others are exposed.")
 	lacks(node.HasChainKey && sharesLogin(r), "mypayverse-host", "docs/api/mypayverse.md",
-		"Set COFFER_HOST_MYPAYVERSE to a host name for that API alone: a login that fits both APIs reaches only AEVION.")
+		"Give MyPayVerse its own host name in COFFER_HOST_MYPAYVERSE, or logins valid for both APIs go to AEVION.")
 	lacks(!node.HasSSO && countStaff(r) < 2, "staff", "docs/operate/staff.md", "Invite two administrators: coffer user invite EMAIL "+AdministratorFlags(settings.Surfaces.Of(r))+".")
-	lacks(!settings.DualControl.Of(r), "dual-control", "docs/operate/dual-control.md", "Switch on dual control for operators.")
-	lacks(settings.Frontend(r) == "", "frontend-url", "docs/operate/mail.md", "Set FRONTEND_URL to the address that links lead to.")
-	lacks(!node.HasMail, "mail", "docs/operate/mail.md", "Name a mail server.")
+	lacks(!settings.DualControl.Of(r), "dual-control", "docs/operate/dual-control.md", "Set COFFER_DUAL_CONTROL to 1, so that dangerous commands need two operators.")
+	lacks(settings.Frontend(r) == "", "frontend-url", "docs/operate/mail.md", "Set FRONTEND_URL to your public URL, which links in e-mails and receipts use.")
+	lacks(!node.HasMail, "mail", "docs/operate/mail.md", "Set SMTP_HOST to your mail server: without it, no e-mail is sent.")
 	lacks(needsBank && len(payment.BankTenants(r)) == 0, "bank", bankPage, "Connect a bank account.")
-	lacks(!screening.On(r), "sanctions-lists", "docs/compliance/screening.md", "Import sanctions lists every day.")
-	lacks(settings.AlertURL.Of(r) == "", "alerts", "docs/operate/monitoring.md", "Set COFFER_ALERT_URL, so that somebody hears of alarms.")
-	lacks(!node.HasMetrics, "metrics", "docs/operate/monitoring.md", "Set COFFER_METRICS_ADDR, and load the alert rules.")
+	lacks(!screening.On(r), "sanctions-lists", "docs/compliance/screening.md", "Import sanctions lists every day: without a list, no payment is screened.")
+	lacks(settings.AlertURL.Of(r) == "", "alerts", "docs/operate/monitoring.md", "Set COFFER_ALERT_URL to a webhook, so that somebody is notified of alarms.")
+	lacks(!node.HasMetrics, "metrics", "docs/operate/monitoring.md", "Set COFFER_METRICS_ADDR and load the alert rules, to monitor with Prometheus.")
 	return todo
 }
 
@@ -72,7 +72,7 @@ func sharesLogin(r store.Reader) bool {
 func guardLevelAdvice(r store.Reader, guards []settings.Guard) string {
 	verb := "Set"
 	if store.VersionOf(r) < settings.MaxGuardLevel {
-		verb = "After finalizing, set"
+		verb = "After finalizing the upgrade, set"
 	}
 	advice := fmt.Sprintf("%s %s to %d", verb, settings.GuardLevel.Name, settings.MaxGuardLevel)
 	off := 0
@@ -82,9 +82,9 @@ func guardLevelAdvice(r store.Reader, guards []settings.Guard) string {
 		}
 	}
 	if off == 0 {
-		return advice + ". In this release, that level refuses nothing more than yours."
+		return advice + ". In this release, that adds no safety check."
 	}
-	return advice + " for " + english.Plural(off, "more guard", "") + "."
+	return advice + ", to switch on " + english.Plural(off, "more safety check", "") + "."
 }
 
 // administrators are the roles that can be the second person in a decision about money.

@@ -18,7 +18,7 @@ func TestTheChecklistSaysInOneLineWhatAHigherGuardLevelWouldAdd(t *testing.T) {
 		return slices.ContainsFunc(checklist(v, NodeOverview{}, nil), func(todo Todo) bool { return todo.Name == "guard-level" })
 	}
 	b.Read(func(v *store.View) {
-		b.Equal(guardLevelAdvice(v, guards), "After finalizing, set COFFER_GUARD_LEVEL to 6 for 2 more guards.")
+		b.Equal(guardLevelAdvice(v, guards), "After finalizing the upgrade, set COFFER_GUARD_LEVEL to 6, to switch on 2 more safety checks.")
 	})
 	bank.By(b, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
 	b.Read(func(v *store.View) {
@@ -26,8 +26,8 @@ func TestTheChecklistSaysInOneLineWhatAHigherGuardLevelWouldAdd(t *testing.T) {
 	})
 	b.Set(settings.GuardLevel.Name, "5")
 	b.Read(func(v *store.View) {
-		b.Equal(guardLevelAdvice(v, guards), "Set COFFER_GUARD_LEVEL to 6 for 1 more guard.")
-		b.Equal(guardLevelAdvice(v, guards[:2]), "Set COFFER_GUARD_LEVEL to 6. In this release, that level refuses nothing more than yours.")
+		b.Equal(guardLevelAdvice(v, guards), "Set COFFER_GUARD_LEVEL to 6, to switch on 1 more safety check.")
+		b.Equal(guardLevelAdvice(v, guards[:2]), "Set COFFER_GUARD_LEVEL to 6. In this release, that adds no safety check.")
 	})
 	b.Set(settings.GuardLevel.Name, "6")
 	b.Read(func(v *store.View) { b.Equal(isListed(v), false) })

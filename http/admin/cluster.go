@@ -46,19 +46,19 @@ var (
 var changeRejections = fsm.Rejections{ErrMembershipChanged, ErrUnsafeChange, ErrNotEligible}
 
 var clusterCodes = api.Codes{
-	ErrMembershipChanged.Code: {Status: http.StatusConflict, Message: "The membership is no longer the one you saw."},
-	ErrUnsafeChange.Code:      {Status: http.StatusConflict, Message: "Too few healthy voters would remain."},
-	ErrNotEligible.Code:       {Status: http.StatusConflict, Message: "The node is not eligible."},
-	ErrNoPort.Code:            {Status: http.StatusConflict, Message: "This node takes no peers: give it some with coffer cluster add."},
-	fsm.ErrTokenLifetime.Code: {Status: http.StatusUnprocessableEntity, Message: "A token is good for up to 24 hours."},
-	fsm.ErrAlarmNotFound.Code: {Status: http.StatusNotFound, Message: "There is no such alarm, or it is one that ends only with its cause. Give the columns KIND and NODE of coffer alarm list."},
-	fsm.ErrTokenUnknown.Code:  {Status: http.StatusNotFound, Message: "No such token is open: see coffer token list. If a node has used it, remove that node."},
-	fsm.ErrMemberExists.Code:  {Status: http.StatusConflict, Message: "The cluster has this node already:"},
-	fsm.ErrMemberRemoved.Code: {Status: http.StatusForbidden, Message: "A former node had this name, so choose another:"},
-	fsm.ErrMemberUnknown.Code: {Status: http.StatusNotFound, Message: "The cluster has no such node:"},
-	fsm.ErrAddressTaken.Code:  {Status: http.StatusConflict, Message: "Another node has that address. To take its place, add --replaces"},
-	fsm.ErrNotNewer.Code:      {Status: http.StatusConflict, Message: "A version only goes up."},
-	fsm.ErrMemberTooOld.Code:  {Status: http.StatusConflict, Message: "Not every member is ready for this version."},
+	ErrMembershipChanged.Code: {Status: http.StatusConflict, Message: "The cluster's nodes were not changed."},
+	ErrUnsafeChange.Code:      {Status: http.StatusConflict, Message: "The change was refused as unsafe."},
+	ErrNotEligible.Code:       {Status: http.StatusConflict, Message: "The cluster cannot make this change."},
+	ErrNoPort.Code:            {Status: http.StatusConflict, Message: "This node has no cluster port, so no other node can join it with a token. To add nodes, run coffer cluster add NAME=HOST:PORT."},
+	fsm.ErrTokenLifetime.Code: {Status: http.StatusUnprocessableEntity, Message: "A join token can be valid for at most 24 hours. Choose a shorter lifetime."},
+	fsm.ErrAlarmNotFound.Code: {Status: http.StatusNotFound, Message: "No such alarm is raised, or it clears only when its cause is fixed. To see the KIND and NODE of each alarm, run coffer alarm list."},
+	fsm.ErrTokenUnknown.Code:  {Status: http.StatusNotFound, Message: "There is no such unused join token. To see the unused tokens, run coffer token list. If a node has already joined with the token, remove that node."},
+	fsm.ErrMemberExists.Code:  {Status: http.StatusConflict, Message: "The cluster already has this node:"},
+	fsm.ErrMemberRemoved.Code: {Status: http.StatusForbidden, Message: "A removed node had this name. Names cannot be reused, so choose another."},
+	fsm.ErrMemberUnknown.Code: {Status: http.StatusNotFound, Message: "The cluster has no such node. To see its nodes, run coffer cluster members."},
+	fsm.ErrAddressTaken.Code:  {Status: http.StatusConflict, Message: "Another node already has that address. To replace that node, add --replaces"},
+	fsm.ErrNotNewer.Code:      {Status: http.StatusConflict, Message: "The cluster is already at this version or a later one, so there is nothing to finalize."},
+	fsm.ErrMemberTooOld.Code:  {Status: http.StatusConflict, Message: "The upgrade was not finalized, because not every node is ready for this version."},
 }
 
 func (a *area) clusterRoutes() []api.Route {
@@ -79,7 +79,7 @@ func (a *area) clusterRoutes() []api.Route {
 		api.Post("/alarms/disarm", a.disarm, api.Spec{
 			Summary: "End an alarm", Auth: auth, Rejections: fsm.DisarmAlarm.Rejects,
 			Words: api.Codes{fsm.ErrNotPermitted.Code: {
-				Status: http.StatusForbidden, Message: "Nobody can end this alarm, because money could be paid out twice. For superseded, stop these nodes. For history_lost, see coffer recover --help.",
+				Status: http.StatusForbidden, Message: "This alarm cannot be cleared, because money could be paid out twice. If the alarm is superseded, stop the nodes of this site. If it is history_lost, see coffer recover --help.",
 			}},
 		}),
 	}

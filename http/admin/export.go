@@ -18,12 +18,12 @@ import (
 var errForgotten = fsm.Reject(fsm.Conflict, "batch_forgotten")
 
 var exportCodes = api.Codes{
-	payment.ErrPaused.Code:     {Message: "No file was made, because the bank may have payouts that a restore or a recovery has forgotten."},
-	payment.ErrNoRestore.Code:  {Message: "No restore or recovery is on record, or there was another one since this was asked for."},
-	errForgotten.Code:          {Message: "This batch went to the bank before a restore, and only its file has all of it."},
-	payment.ErrNotLeftOut.Code: {Message: "No such payout is left out: see coffer payment left-out. A file may have taken it, somebody may be paying it by hand, or screening or a stopped customer may hold it."},
-	errStranded.Code:           {Message: "Nothing has changed, because no pain.001 would take some payouts afterwards. Export or reject them first, or finalize with --strand-payouts:"},
-	errSent.Code:               {Status: http.StatusUnprocessableEntity, Message: "Nothing has changed:"},
+	payment.ErrPaused.Code:     {Message: "Payout exports are paused, because the bank may have received payouts that a restore or a recovery has lost."},
+	payment.ErrNoRestore.Code:  {Message: "No restore or recovery is on record, so there is nothing to resume or approve. If there was a new one after this request was made, run the original command again."},
+	errForgotten.Code:          {Message: "This batch cannot be written again: it went to the bank before a restore, which lost its details. Use the original file."},
+	payment.ErrNotLeftOut.Code: {Message: "This payout is not among those that an export has left out. It may be in a batch, being paid by hand, or held by screening or a block on its customer. To see the list, run coffer payment left-out."},
+	errStranded.Code:           {Message: "The upgrade was not finalized, because some payouts could no longer be exported as pain.001 afterwards. Export or reject them first, or finalize with --strand-payouts."},
+	errSent.Code:               {Status: http.StatusUnprocessableEntity, Message: "Payout exports were not resumed:"},
 }
 
 func (a *area) exportRoutes() []api.Route {
@@ -177,10 +177,10 @@ func warningsOf(v *store.View, b *payment.Batch) (warnings []string) {
 	}
 	stops := payment.StopsOf(v, b.Tenant, b.Number)
 	if len(stops.Stopped) > 0 {
-		warnings = append(warnings, fmt.Sprintf("Payout %s has been stopped since the batch was made (%d in all).", stops.Stopped[0].ID, len(stops.Stopped)))
+		warnings = append(warnings, fmt.Sprintf("Payout %s has been put on hold since the batch was made (%d in all). Check why before you send this file.", stops.Stopped[0].ID, len(stops.Stopped)))
 	}
 	if len(stops.Outdated) > 0 {
-		warnings = append(warnings, "The sanctions lists have changed since its payees were screened.")
+		warnings = append(warnings, "The sanctions lists have changed since the payees of this batch were screened.")
 	}
 	return warnings
 }
@@ -201,7 +201,7 @@ func repeatWarnings(v *store.View, b *payment.Batch) (warnings []string) {
 		warnings = append(warnings, fmt.Sprintf(text, taken[0], len(taken)))
 	}
 	if len(undone) > 0 {
-		const text = "Payout %s of this batch has failed or come back (%d in all), and its money was given back. Do not send this file, or the bank may pay it all the same."
+		const text = "Payout %s of this batch has failed or was returned (%d in all), and its money was refunded. Do not send this file, or the bank may pay it anyway."
 		warnings = append(warnings, fmt.Sprintf(text, undone[0], len(undone)))
 	}
 	return warnings

@@ -12,9 +12,9 @@ import (
 )
 
 var importCodes = api.Codes{
-	book.ErrReadOnly.Code:       {Message: "Another API keeps this ledger, so it can only be read:"},
-	book.ErrCurrencyExists.Code: {Message: "The currency exists with other decimals:"},
-	book.ErrNoImport.Code:       {Message: "This import has not begun, or began more than a day ago: run it again."},
+	book.ErrReadOnly.Code:       {Message: "This ledger belongs to a payment API, so it is read-only here. Choose a ledger that you have created."},
+	book.ErrCurrencyExists.Code: {Message: "The currency already exists, and differs in a property that cannot be changed. Use its existing number of decimals, or another code."},
+	book.ErrNoImport.Code:       {Message: "This import was not started, or was started more than a day ago. Run the import again."},
 }
 
 func (a *area) importRoutes() []api.Route {

@@ -37,9 +37,9 @@ func (a *area) ledgerPayoutRoutes() []api.Route {
 
 var decisionCodes = api.Codes{
 	payment.ErrPaused.Code:      revivalCodes[payment.ErrPaused.Code],
-	payment.ErrNoPayout.Code:    {Message: "No ledger has such a payout: see coffer payment waiting --tenant LEDGER. Those of the payment APIs are decided in the console."},
-	payment.ErrPayoutState.Code: {Message: "The payout does not wait for this decision."},
-	ledger.ErrFrozen.Code:       {Message: "The payout waits for screening, or its account is frozen:"},
+	payment.ErrNoPayout.Code:    {Message: "No ledger has a payout with this id. To see the payouts that are pending approval, run coffer payment waiting. Payouts of the payment APIs are approved in the console."},
+	payment.ErrPayoutState.Code: {Message: "The payout cannot be approved or rejected in its current state. To see the payouts that need a decision, run coffer payment waiting."},
+	ledger.ErrFrozen.Code:       {Message: "The payout is held for screening, or its account is frozen. Decide the screening case or unfreeze the account first."},
 }
 
 // payoutApprovalCodes holds the messages for errors that can occur when a second operator approves a request about a payout or
@@ -98,7 +98,7 @@ func (w *WaitingLines) addRequestedPayouts(v *store.View, people *personal.Reade
 		requested := payment.PayoutsIn(store.Ascending, v, tenant, payment.Requested, nil)
 		w.addPayouts(v, people, requested, "More payouts need an approval. Decide those that are listed to see the rest.")
 	}
-	w.addPayouts(v, people, payment.RevivedPayouts(v, tenant), "The restore has revived more payouts. Decide those that are listed to see the rest.")
+	w.addPayouts(v, people, payment.RevivedPayouts(v, tenant), "More payouts from the restored backup need an approval. Decide those that are listed to see the rest.")
 }
 
 // describeApproval describes a ledger's payout for the second operator who is asked to approve it.

@@ -19,9 +19,9 @@ import (
 
 var ledgerCodes = api.Codes{
 	book.ErrInvalid.Code:         {Message: "The request is not valid:"},
-	book.ErrLedgerExists.Code:    {Message: "A ledger or another tenant has this name:"},
-	identity.ErrNoKey.Code:       {Message: "No ledger has this key, or it is revoked already."},
-	identity.ErrTooManyKeys.Code: {Message: "The ledger has 100 keys; revoke one first."},
+	book.ErrLedgerExists.Code:    {Message: "A ledger or a tenant of a payment API already has this name. Choose another name."},
+	identity.ErrNoKey.Code:       {Message: "No ledger has an API key with this id, or the key is already revoked. To see the keys, run coffer ledger key list NAME."},
+	identity.ErrTooManyKeys.Code: {Message: "The ledger already has the maximum of 100 API keys. To revoke one, run coffer ledger key revoke ID."},
 }
 
 func (a *area) ledgerRoutes() []api.Route {

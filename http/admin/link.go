@@ -20,16 +20,16 @@ var (
 )
 
 var linkCodes = api.Codes{
-	link.ErrNoLink.Code:     {Message: "This tenant has no link to its bank: see --tenant, and coffer payment link set."},
-	link.ErrInvalid.Code:    {Status: http.StatusUnprocessableEntity, Message: "The link is unchanged:"},
-	link.ErrStopped.Code:    {Message: "The link is stopped until coffer payment link start."},
-	link.ErrChanged.Code:    {Message: "The link has changed since this was asked for. Look at its status, and ask again."},
-	link.ErrBatchState.Code: {Message: "The batch stays as it is:"},
-	link.ErrNotHeld.Code:    {Message: "No file with this SHA-256 is held: see coffer payment link status."},
-	link.ErrNotWaiting.Code: {Message: "No file with this SHA-256 is held or refused: see coffer payment link status."},
-	errLinkDown.Code:        {Message: "The link has failed to"},
-	errLinkNotReady.Code:    {Message: "This node cannot work on a link:"},
-	errUnknownBatch.Code:    {Message: "The bank may have batches that the ledger does not know. Make sure that no other cluster sends, and give coffer payment resume"},
+	link.ErrNoLink.Code:     {Message: "This ledger has no bank connection. Choose another ledger with --ledger NAME, or see coffer payment link set --help."},
+	link.ErrInvalid.Code:    {Status: http.StatusUnprocessableEntity, Message: "The bank connection was not changed:"},
+	link.ErrStopped.Code:    {Message: "The bank connection is stopped. To start it, run coffer payment link start."},
+	link.ErrChanged.Code:    {Message: "The bank connection has changed since this request was made. Run coffer payment link status, and then repeat the original command."},
+	link.ErrBatchState.Code: {Message: "The payout batch was not changed:"},
+	link.ErrNotHeld.Code:    {Message: "The bank connection holds no file with this SHA-256. To see the held files, run coffer payment link status."},
+	link.ErrNotWaiting.Code: {Message: "The bank connection has no held or refused file with this SHA-256. To see its files, run coffer payment link status."},
+	errLinkDown.Code:        {Message: "The bank connection has failed to"},
+	errLinkNotReady.Code:    {Message: "This node cannot use the bank connection:"},
+	errUnknownBatch.Code:    {Message: "The bank may have received payout batches that the ledger has no record of. Make sure that no other cluster is sending payouts. Then, to record these files, run coffer payment resume FILE."},
 }
 
 func (a *area) linkRoutes() []api.Route {

@@ -77,7 +77,7 @@ func (a *area) surveyCopies(c *api.Call, tenant string) ([]link.Lost, error) {
 	for _, unknown := range survey.Unknown[:min(len(survey.Unknown), maxNamed)] {
 		names = append(names, unknown.Name)
 	}
-	return nil, errUnknownBatch.With(fsm.Text("reason", fmt.Sprintf("these files of sent/: %q (%d in all)", names, len(survey.Unknown))))
+	return nil, errUnknownBatch.With(fsm.Text("reason", fmt.Sprintf("the bank connection's folder sent/ has %q (%d in all)", names, len(survey.Unknown))))
 }
 
 func (a *area) stopLink(c *api.Call, in tenantOf) (LinkChanged, error) {
@@ -204,7 +204,7 @@ func (a *area) takeFromLink(c *api.Call, b link.Batch, epoch uint32) (warning st
 		written := b.Count
 		b, err = link.WriteOut.Submit(c.Aside(), a.Proposer, numbered)
 		if err == nil && b.Count != written {
-			err = link.ErrBatchState.With(fsm.Text("reason", "payouts were taken out of it meanwhile; write it again"))
+			err = link.ErrBatchState.With(fsm.Text("reason", "payouts were removed from it in the meantime; export the batch again with --batch"))
 		}
 	case b.Number != 0 && !b.WrittenOut:
 		_, err = link.NoteCopy.Submit(c.Aside(), a.Proposer, numbered)
@@ -218,7 +218,7 @@ func (a *area) takeFromLink(c *api.Call, b link.Batch, epoch uint32) (warning st
 	case err != nil || b.Number == 0:
 		return "", err
 	case b.Status == link.Exported && b.Resends == 0 && b.Epoch == epoch:
-		return "The link has made this batch and will not send it. Take it to the bank yourself.", nil
+		return "The bank connection made this batch, but will not send it now that you have exported it. Send the file to the bank yourself.", nil
 	}
-	return "The link has sent this batch, or may have. Ask the bank before you send it again.", nil
+	return "The bank connection has sent this batch, or may have. Ask the bank before you send it again.", nil
 }

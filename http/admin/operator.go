@@ -47,7 +47,7 @@ func (d Deps) Identify(r *http.Request) (fsm.Actor, error) {
 func unfit(values []string, longest int) string {
 	switch value := values[0]; {
 	case len(values) > 1:
-		return "must be there once"
+		return "must be given only once"
 	case value == "":
 		return "must not be empty"
 	case len(value) > longest:

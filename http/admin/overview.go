@@ -116,7 +116,7 @@ func (a *area) overview(c *api.Call, _ api.Empty) (Overview, error) {
 	findings, todo := a.Examine(c.Context, members)
 	asking.Wait()
 	if own.Offsite != nil && own.Offsite.Problem != "" && len(findings) == 0 {
-		findings = []Finding{{Name: "offsite", Text: "The offsite store has not answered every question: " + own.Offsite.Problem + "."}}
+		findings = []Finding{{Name: "offsite", Text: "The status of the offsite store could not be read completely: " + own.Offsite.Problem + "."}}
 	}
 	out := Overview{
 		Time: api.Time(store.TimeOf(c.Time())), Node: a.Status(), Members: members, Backups: own.Backups, Offsite: own.Offsite, Expiring: own.Expiry,

@@ -75,7 +75,7 @@ func unsentBefore(v *store.View, tenant string, at store.Time) []OpenPayout {
 }
 
 func describeRestore(r payment.Restore) string {
-	return fmt.Sprintf("Epoch %d began at %s: %s.", r.Epoch, r.Time, r.Reason)
+	return fmt.Sprintf("The cluster was restored or recovered at %s (epoch %d): %s.", r.Time, r.Epoch, r.Reason)
 }
 
 // checkPause returns payment.ErrPaused while a tenant's exports are paused after a restore. The command would reject the
@@ -85,9 +85,9 @@ func checkPause(v *store.View, tenant string) error {
 	restore := payment.RestoreOf(v, tenant)
 	switch {
 	case fsm.RestoredEpoch(v) > max(restore.Epoch, 1):
-		return payment.ErrPaused.With(fsm.Text("reason", "The node is still recording it: try again."))
+		return payment.ErrPaused.With(fsm.Text("reason", "the node is still recording the restore. Try again shortly."))
 	case payment.Paused(v, tenant):
-		return payment.ErrPaused.With(fsm.Text("reason", describeRestore(restore)+" See what may have left, and go on, with: coffer payment resume --tenant "+tenant))
+		return payment.ErrPaused.With(fsm.Text("reason", describeRestore(restore)+" To see which payouts may have been sent and how to resume, run coffer payment resume --ledger "+tenant))
 	}
 	return nil
 }
@@ -113,8 +113,8 @@ func restoreWarning(v *store.View, tenant string, batch []bankfile.Payout) strin
 	}
 	return strings.Join([]string{
 		describeRestore(restore),
-		fmt.Sprintf("The bank may have had %d of these payouts before that restore or recovery.", len(older)),
-		"Compare this file with all that were sent since the backup, and take out what they have, before you send it.",
-		"With " + settings.PauseExports.Name + "=1 exports wait for coffer payment resume instead.",
+		fmt.Sprintf("The bank may have received %d of these payouts before that restore or recovery.", len(older)),
+		"Before you send this file, compare it with all files sent since the backup, and remove the payouts that are already in them.",
+		"To pause exports after a restore instead, set " + settings.NeutralName(settings.PauseExports.Name) + " to 1.",
 	}, " ")
 }

@@ -14,8 +14,8 @@ import (
 )
 
 var addressCodes = api.Codes{
-	payment.ErrNoPayout.Code:    {Message: "This bank account has no such payout: see --tenant, and coffer payment left-out."},
-	payment.ErrPayoutState.Code: {Message: "The payout is in a batch already, or has ended."},
+	payment.ErrNoPayout.Code:    {Message: "This ledger has no payout with this id. Check --ledger. To see the payouts that an export has left out, run coffer payment left-out."},
+	payment.ErrPayoutState.Code: {Message: "The payee's address can no longer be changed, because the payout is already in a batch or has ended."},
 }
 
 type addressRequest struct {
@@ -32,7 +32,7 @@ func (a *area) supplyAddress(c *api.Call, in addressRequest) (LeftOutPayout, err
 		return LeftOutPayout{}, api.Invalid("address", err.Error())
 	}
 	if !payee.IsCountry(address.Country) {
-		return LeftOutPayout{}, api.Invalid("address", "has a country that ISO 3166 does not know")
+		return LeftOutPayout{}, api.Invalid("address", "must end with an ISO 3166 country code, such as DE")
 	}
 	command := payment.Addressed{Tenant: in.Tenant, Payout: in.ID}
 	err = c.Read(func(v *store.View) error {

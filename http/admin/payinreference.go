@@ -19,8 +19,8 @@ type PayInReference struct {
 }
 
 var referenceCodes = api.Codes{
-	payment.ErrNoPayee.Code:          {Message: "The tenant has no such account. Name an account of a ledger with a bank, a wallet of aevion or a customer of virtuoz."},
-	payment.ErrReferenceRefused.Code: {Message: "The account cannot get this reference:"},
+	payment.ErrNoPayee.Code:          {Message: "There is no such account. Give the name of an account in a ledger that has a bank account, the id of an AEVION wallet, or the id of a VirtuOZ customer."},
+	payment.ErrReferenceRefused.Code: {Message: "The deposit reference cannot be added to this account:"},
 }
 
 func (a *area) enterReference(c *api.Call, in PayInReference) (PayInReference, error) {

@@ -24,26 +24,26 @@ var (
 )
 
 var payoutCodes = api.Codes{
-	errFormat.Code:                  {Message: "No file was made; CSV would do:"},
-	errPartner.Code:                 {Status: http.StatusUnprocessableEntity, Message: "A partner has no bank account of its own: say --tenant"},
-	errNoBank.Code:                  {Status: http.StatusUnprocessableEntity, Message: "A ledger has no bank files before coffer payment bind, and MyPayVerse cannot have a bank account."},
-	payment.ErrNoUnmatched.Code:     {Message: "No such line of a statement waits: see coffer payment waiting. Unclaimed money is paid out, not dismissed."},
+	errFormat.Code:                  {Message: "No payout file was written. Fix this, or choose another --format."},
+	errPartner.Code:                 {Status: http.StatusUnprocessableEntity, Message: "A partner has no bank account of its own. To use the bank account of its platform, give --ledger"},
+	errNoBank.Code:                  {Status: http.StatusUnprocessableEntity, Message: "This ledger has no bank account. To add one to a ledger that you have created, see coffer payment bind --help. MyPayVerse cannot have a bank account."},
+	payment.ErrNoUnmatched.Code:     {Message: "There is no unmatched statement line with this id. To see the unmatched lines, run coffer payment waiting. Unclaimed money in that list must be paid out, and cannot be dismissed."},
 	payment.ErrRecallOpen.Code:      {Message: payment.RecallAdvice},
-	payment.ErrLineScreened.Code:    {Message: "The line waits for screening. Only the decision on its case lets it go on."},
-	payment.ErrUnbindable.Code:      {Message: "Nothing has changed:"},
-	errNoBatch.Code:                 {Message: "There is no such batch."},
-	errFile.Code:                    {Status: http.StatusUnprocessableEntity, Message: "Nothing was taken from the file:"},
-	payment.ErrNothingApproved.Code: {Message: "No approved payout waits for the bank. Those of a ledger or of partners need --tenant, as in --tenant qash. coffer payment waiting lists those that need an approval, and --batch N prints an earlier batch again. Those of suspended users or stopped accounts are held back, as are those that wait for screening."},
-	payment.ErrNoPayout.Code:        {Message: "Nothing was taken from the file: there is no such payout at a bank."},
-	payment.ErrWalletClosed.Code:    {Message: "Nothing was taken from the file: the wallet to which the money returns is closed."},
-	ledger.ErrUnfounded.Code:        {Status: http.StatusServiceUnavailable, Message: "The ledger is not founded yet."},
-	payment.ErrUnanswered.Code:      {Status: http.StatusServiceUnavailable, Message: "Nothing was taken from the file: a refund in it is not on record yet."},
-	payment.ErrOtherImport.Code:     {Message: "Other imports of this bank account keep coming between. Import the file again when they have ended."},
-	wallet.ErrRefConflict.Code:      {Message: "Nothing was taken from the file: the reference is that of another payout."},
+	payment.ErrLineScreened.Code:    {Message: "The statement line is held for sanctions screening until its case is decided. To see the cases, run coffer screening case list."},
+	payment.ErrUnbindable.Code:      {Message: "The bank account was not added or changed:"},
+	errNoBatch.Code:                 {Message: "This ledger has no payout batch with this number. Check the number and --ledger."},
+	errFile.Code:                    {Status: http.StatusUnprocessableEntity, Message: "Nothing was imported from the file:"},
+	payment.ErrNothingApproved.Code: {Message: "No approved payout is ready for export. To see those that are pending approval, run coffer payment waiting. Payouts are also held back by screening, a suspended user or a blocked account. For another ledger, add --ledger NAME; to write an earlier batch again, add --batch N."},
+	payment.ErrNoPayout.Code:        {Message: "Nothing was imported from the file, because it names a payout that this ledger has not sent to the bank. Check the file and --ledger."},
+	payment.ErrWalletClosed.Code:    {Message: "Nothing was imported from the file, because it returns a payout to a wallet that is closed."},
+	ledger.ErrUnfounded.Code:        {Status: http.StatusServiceUnavailable, Message: "The cluster is not initialized yet. Try again when its first start has finished."},
+	payment.ErrUnanswered.Code:      {Status: http.StatusServiceUnavailable, Message: "Nothing was imported from the file, because a refund in it is not recorded yet. Import the file again later."},
+	payment.ErrOtherImport.Code:     {Message: "Other imports for this bank account keep interrupting this one. Import the file again when they have finished."},
+	wallet.ErrRefConflict.Code:      {Message: "Nothing was imported from the file, because it gives a payout a bank reference that another payout already has. Check the references in the file."},
 }
 
 // outcomeCodes belong to the routes that import, because elsewhere the same code says that an approval is decided.
-var outcomeCodes = api.Codes{payment.ErrPayoutState.Code: {Message: "Nothing was taken from the file: the payout is in another state."}}
+var outcomeCodes = api.Codes{payment.ErrPayoutState.Code: {Message: "Nothing was imported from the file, because it reports an outcome that does not fit a payout's current status. Check the outcomes in the file."}}
 
 func (a *area) payoutRoutes() []api.Route {
 	auth := api.Require(operator)

@@ -91,14 +91,14 @@ func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
 func (in *Resume) command(hashes *secret.Tokens) (payment.Resume, error) {
 	command, count := payment.Resume{Tenant: in.Tenant}, 0
 	if in.NoneSent == (len(in.Files) > 0) {
-		return command, errSent.With(fsm.Text("reason", "give either the files that were sent, or say that none was"))
+		return command, errSent.With(fsm.Text("reason", "give either the payout files that were sent since the backup, or --none-sent"))
 	}
 	for _, file := range in.Files {
 		if number, _ := bankfile.BatchNumber(file.Message); file.Message != "" && number != uint64(file.Number) {
-			return command, errSent.With(fsm.Text("reason", fmt.Sprintf("the MsgId of batch %d has another number", file.Number)))
+			return command, errSent.With(fsm.Text("reason", fmt.Sprintf("the MsgId in the file of batch %d contains a different batch number; give the file as it was sent", file.Number)))
 		}
 		if len(file.Terms) > len(file.Payouts) {
-			return command, errSent.With(fsm.Text("reason", fmt.Sprintf("batch %d has more terms than payouts", file.Number)))
+			return command, errSent.With(fsm.Text("reason", fmt.Sprintf("the file of batch %d lists more amounts and payees than payouts; give the file as it was sent", file.Number)))
 		}
 		sent := payment.Sent{Number: uint64(file.Number), Message: file.Message, Payouts: file.Payouts, Terms: file.keyedTerms(hashes)}
 		if err := file.addACH(&sent); err != nil {
@@ -214,14 +214,14 @@ func (out *Resumed) count(v *store.View, p *payment.Payment, number uint64) {
 func (out *Resumed) countMissing(v *store.View, tenant, digits string) error {
 	for _, other := range payment.BankTenants(v) {
 		if _, theirs := payment.PayoutByDigits(v, other, digits); theirs {
-			return errSent.With(fsm.Text("reason", "a file is of the bank account of --tenant "+other))
+			return errSent.With(fsm.Text("reason", "one of the files belongs to another ledger's bank account; give that file with --ledger "+other))
 		}
 	}
 	switch t, known := funds.PayoutByDigits(v, digits); {
 	case !known:
 		out.Unknown = append(out.Unknown, digits)
 	case tenant != identity.VirtuOZ:
-		return errSent.With(fsm.Text("reason", "a file is of the bank account of --tenant "+identity.VirtuOZ))
+		return errSent.With(fsm.Text("reason", "one of the files belongs to another ledger's bank account; give that file with --ledger "+identity.VirtuOZ))
 	case t.Undecided():
 		out.Marked++
 	default:

@@ -67,7 +67,7 @@ func (f *SentFile) addACH(sent *payment.Sent) error {
 	}
 	for _, digits := range f.Payouts {
 		if len(digits) != wantedDigits {
-			return api.Invalid("files", fmt.Sprintf("must have %d digits of each payout in batch %d", wantedDigits, f.Number))
+			return api.Invalid("files", fmt.Sprintf("must have %d digits of each payout's id in batch %d", wantedDigits, f.Number))
 		}
 	}
 	return nil

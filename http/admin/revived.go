@@ -23,8 +23,8 @@ type revivedOf struct {
 }
 
 var revivalCodes = api.Codes{
-	payment.ErrPaused.Code:      {Message: "The bank may have had the payout since the backup."},
-	payment.ErrPayoutState.Code: {Message: "No payout of this tenant waits since a restore."},
+	payment.ErrPaused.Code:      {Message: "The bank may have received the payout after the backup was made."},
+	payment.ErrPayoutState.Code: {Message: "No payout from a restored backup is ready for this decision. To see the payouts that need one, run coffer payment waiting."},
 }
 
 func (a *area) confirmAllRevived(c *api.Call, in revivedOf) (out Confirmed, err error) {

@@ -12,9 +12,9 @@ import (
 )
 
 var riskCodes = api.Codes{
-	risk.ErrBadModel.Code: {Status: http.StatusUnprocessableEntity, Message: "The model is damaged:"},
-	risk.ErrDecides.Code:  {Status: http.StatusConflict, Message: "This model decides already. To stop that, run coffer risk remove."},
-	risk.ErrNoModel.Code:  {Status: http.StatusNotFound, Message: "No such model is installed: see coffer risk status."},
+	risk.ErrBadModel.Code: {Status: http.StatusUnprocessableEntity, Message: "The file of the risk model is damaged:"},
+	risk.ErrDecides.Code:  {Status: http.StatusConflict, Message: "This risk model is already installed and decides on card charges. To remove it, run coffer risk remove."},
+	risk.ErrNoModel.Code:  {Status: http.StatusNotFound, Message: "No such risk model is installed. To see the installed models, run coffer risk status."},
 }
 
 func (a *area) riskRoutes() []api.Route {
@@ -94,7 +94,7 @@ func (a *area) installModel(c *api.Call, in RiskInstallation) (api.Empty, error)
 // would go unnoticed.
 func checkCardCurrency(code string) error {
 	if !money.Known(code) {
-		return api.Invalid("currency", "must be a code of ISO 4217, such as USD")
+		return api.Invalid("currency", "must be an ISO 4217 code, such as USD")
 	}
 	return nil
 }

@@ -16,21 +16,21 @@ import (
 )
 
 var screeningCodes = api.Codes{
-	screener.ErrList.Code:          {Status: http.StatusUnprocessableEntity, Message: "The list is as it was, because the files were refused:"},
-	screening.ErrNoList.Code:       {Message: "No list has been imported: run coffer screening import."},
-	screening.ErrOtherImport.Code:  {Message: "The list has changed meanwhile, or the request is too old: import the files again."},
-	screening.ErrShrinks.Code:      {Message: "The list is as it was. If the files are whole, import them with --shrink:"},
-	screener.ErrOlder.Code:         {Message: "The list is as it was, because the files are older. If you want to go back to them, import them with --older:"},
-	screening.ErrTooManyLists.Code: {Message: "There are 16 lists already: add the entries to one of them."},
-	errNoVersion.Code:              {Message: "There is no such list or version: see coffer screening status."},
-	screening.ErrNoCase.Code:       {Message: "There is no such case: see coffer screening case list."},
-	screening.ErrUnfit.Code:        {Message: "The case does not take this decision now. coffer screening case show lists those that it takes."},
-	screening.ErrRevised.Code:      {Message: "Something was added to the case. Read it again, and decide anew."},
-	screening.ErrNoDraft.Code:      {Message: "The case has no report, or it is filed already."},
+	screener.ErrList.Code:          {Status: http.StatusUnprocessableEntity, Message: "The sanctions list was not changed, because the files were refused:"},
+	screening.ErrNoList.Code:       {Message: "No sanctions list has been imported. To import one, run coffer screening import FILE."},
+	screening.ErrOtherImport.Code:  {Message: "The sanctions list has changed in the meantime, or this import is too old. Import the files again."},
+	screening.ErrShrinks.Code:      {Message: "The sanctions list was not changed, because it would shrink too much. If the files are complete, import them again with --shrink."},
+	screener.ErrOlder.Code:         {Message: "The sanctions list was not changed, because the files are older than the current list. To go back to them anyway, import them again with --older."},
+	screening.ErrTooManyLists.Code: {Message: "The maximum of 16 sanctions lists is reached. Add the entries to one of the existing lists."},
+	errNoVersion.Code:              {Message: "There is no such sanctions list or version. To see the lists, run coffer screening status."},
+	screening.ErrNoCase.Code:       {Message: "There is no screening case with this id. To see the cases, run coffer screening case list."},
+	screening.ErrUnfit.Code:        {Message: "This decision is not possible for the case at the moment. To see the possible decisions, run coffer screening case show ID."},
+	screening.ErrRevised.Code:      {Message: "The screening case has new information. Read the case again, and then repeat your decision."},
+	screening.ErrNoDraft.Code:      {Message: "The screening case has no draft report, or its report is already marked as filed."},
 	cases.ErrNotBooked.Code:        {Message: "No booked payment, transaction or entry has this id. A payout is booked when it has settled."},
-	cases.ErrNotScreened.Code:      {Message: "Nothing had screened this payment or its customers when it was booked."},
-	cases.ErrTooMuch.Code:          {Message: "The proof would have more than 1,000 entries. coffer audit export has them all."},
-	identity.ErrForbidden.Code:     {Status: http.StatusForbidden, Message: "You may not do this."},
+	cases.ErrNotScreened.Code:      {Message: "There is no screening proof, because neither this payment nor its customers had been screened when it was booked."},
+	cases.ErrTooMuch.Code:          {Message: "The screening proof would exceed the limit of 1,000 entries. To export all entries instead, run coffer audit export DIR."},
+	identity.ErrForbidden.Code:     {Status: http.StatusForbidden, Message: "You do not have permission to do this."},
 }
 
 func (a *area) screeningRoutes() []api.Route {
@@ -49,7 +49,7 @@ func (a *area) screeningRoutes() []api.Route {
 	proving := spec("The proof of how a payment was screened", cases.ErrNotBooked, cases.ErrNotScreened, cases.ErrTooMuch, books.ErrPending)
 	proving.Follows = true
 	deciding := spec("Decide a case", screening.Decide.Rejects...)
-	deciding.Words = api.Codes{errNoReason.Code: {Status: http.StatusUnprocessableEntity, Message: "Say why, for the record: COFFER_REASON='…' coffer screening case decide …"}}
+	deciding.Words = api.Codes{errNoReason.Code: {Status: http.StatusUnprocessableEntity, Message: "Deciding a case needs a reason for the audit log. Set COFFER_REASON='your reason', and run the command again."}}
 	prover := &books.Prover{Services: a.Services}
 	return []api.Route{
 		api.Get("/screening", screeningStatus, spec("The lists, re-screening, and the rules of monitoring")),

@@ -29,13 +29,13 @@ func (a *area) sealRoutes() []api.Route {
 var errSaltMissing = fsm.Reject(fsm.Conflict, "salt_missing")
 
 var sealCodes = api.Codes{
-	ledger.ErrUnfounded.Code: {Status: http.StatusServiceUnavailable, Message: "The ledger is not founded yet."},
-	seal.ErrStale.Code:       {Status: http.StatusConflict, Message: "Another seal was written meanwhile."},
-	seal.ErrNoEntry.Code:     {Status: http.StatusNotFound, Message: "The chain has no such entry:"},
-	seal.ErrUnsealed.Code:    {Status: http.StatusConflict, Message: "Run coffer audit seal first. No seal covers"},
-	seal.ErrNeeded.Code:      {Status: http.StatusConflict, Message: "Nothing was erased:"},
-	seal.ErrSaltUsed.Code:    {Status: http.StatusConflict, Message: "Add a line 'next: SALT' to COFFER_HMAC_KEY and restart. The chain has used"},
-	errSaltMissing.Code:      {Status: http.StatusConflict, Message: "These members lack the new salt, or do not answer:"},
+	ledger.ErrUnfounded.Code: {Status: http.StatusServiceUnavailable, Message: "The cluster is not initialized yet. Try again when its first start has finished."},
+	seal.ErrStale.Code:       {Status: http.StatusConflict, Message: "Another seal was written in the meantime. If you still need a new one, run the command again."},
+	seal.ErrNoEntry.Code:     {Status: http.StatusNotFound, Message: "The hash chain has no entry with this id:"},
+	seal.ErrUnsealed.Code:    {Status: http.StatusConflict, Message: "Nothing was erased, because no seal covers this entry yet. Run coffer audit seal, and then try again."},
+	seal.ErrNeeded.Code:      {Status: http.StatusConflict, Message: "Nothing was erased, because the content of an entry is still needed:"},
+	seal.ErrSaltUsed.Code:    {Status: http.StatusConflict, Message: "The hash chain has already used the HMAC key with this id. Add a line 'next: KEY' with a new key to COFFER_HMAC_KEY on every node, restart the nodes, and try again."},
+	errSaltMissing.Code:      {Status: http.StatusConflict, Message: "These nodes do not have the new HMAC key, or do not respond. Add the key to their COFFER_HMAC_KEY, restart them, and try again."},
 }
 
 // Sealed is an entry that commits to all balances.

@@ -16,11 +16,11 @@ import (
 var errAuditKeys = fsm.Reject(fsm.Conflict, "audit_keys_unusable")
 
 var signerCodes = api.Codes{
-	errAuditKeys.Code:            {Status: http.StatusConflict, Message: "This node cannot use its log key or its snapshot key."},
-	checkpoint.ErrNewEpoch.Code:  {Status: http.StatusConflict, Message: "This state was restored or recovered: run coffer audit begin-origin."},
-	checkpoint.ErrSameEpoch.Code: {Status: http.StatusConflict, Message: "This epoch has its origin already."},
-	checkpoint.ErrSameKeys.Code:  {Status: http.StatusConflict, Message: "The keys of this node are in force already: replace them on every node first."},
-	checkpoint.ErrBadNote.Code:   {Status: http.StatusUnprocessableEntity, Message: "This is no checkpoint of this ledger, or the state holds a later one."},
+	errAuditKeys.Code:            {Status: http.StatusConflict, Message: "This node cannot use its signing keys (the log key and the snapshot key)."},
+	checkpoint.ErrNewEpoch.Code:  {Status: http.StatusConflict, Message: "No checkpoints are signed, because the cluster was restored or recovered. To resume signing, run coffer audit begin-origin."},
+	checkpoint.ErrSameEpoch.Code: {Status: http.StatusConflict, Message: "No new origin is needed, because the cluster has not been restored or recovered since its current origin began."},
+	checkpoint.ErrSameKeys.Code:  {Status: http.StatusConflict, Message: "The cluster already signs with this node's keys. To rotate them, first copy new keys to every node."},
+	checkpoint.ErrBadNote.Code:   {Status: http.StatusUnprocessableEntity, Message: "The file is not a checkpoint of this cluster, or the cluster already has a later checkpoint. Check the file given with --last."},
 }
 
 func (a *area) signerRoutes() []api.Route {

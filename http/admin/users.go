@@ -19,16 +19,16 @@ import (
 var errNoTenant = fsm.Reject(fsm.NotFound, "tenant_not_found")
 
 var userCodes = api.Codes{
-	errNoTenant.Code:              {Message: "There is no such tenant."},
-	identity.ErrNoUser.Code:       {Message: "There is no such user in this tenant."},
+	errNoTenant.Code:              {Message: "There is no ledger or tenant with this name. To see the ledgers, run coffer ledger list."},
+	identity.ErrNoUser.Code:       {Message: "There is no such user in this tenant. Check the e-mail address or id, and --tenant."},
 	identity.ErrUnknownRole.Code:  {Status: http.StatusUnprocessableEntity, Message: "There is no such role."},
-	identity.ErrNotGranted.Code:   {Message: "The role was not granted. If the user has it, a list in the settings names the address."},
-	identity.ErrLinked.Code:       {Message: "This user signs in through the identity provider, which decides on their roles, address and password."},
-	identity.ErrHasPassword.Code:  {Message: "This address has an account that is in use. Give it the role with coffer user grant, or a new password with coffer user reset-password."},
-	identity.ErrEmailTaken.Code:   {Message: "Somebody has opened an account with this address just now. Run the command again."},
-	identity.ErrKeyInUse.Code:     {Message: "The newest data key of this node is in use already."},
-	errKeyMissing.Code:            {Message: "Members without the newest data key of this node, or without an answer:"},
-	identity.ErrTenantExists.Code: {Message: "There is such a tenant already."},
+	identity.ErrNotGranted.Code:   {Message: "The role cannot be revoked, because it was not granted to this user. If the user has the role anyway, a setting lists their e-mail address: remove the address there."},
+	identity.ErrLinked.Code:       {Message: "This user signs in through the identity provider (single sign-on). Change their roles, e-mail address or password there."},
+	identity.ErrHasPassword.Code:  {Message: "An account with this e-mail address is already in use. To give it the role, run coffer user grant EMAIL ROLE. To reset its password, run coffer user reset-password EMAIL."},
+	identity.ErrEmailTaken.Code:   {Message: "Somebody has just created an account with this e-mail address. Run the command again."},
+	identity.ErrKeyInUse.Code:     {Message: "This node's newest data key is already in use. To rotate, first put a new key at the start of COFFER_DATA_KEY on every node, and restart the nodes."},
+	errKeyMissing.Code:            {Message: "These nodes do not have the newest data key, or do not respond. Add the key to their COFFER_DATA_KEY, restart them, and try again."},
+	identity.ErrTenantExists.Code: {Message: "A tenant with this id already exists. Choose another id."},
 }
 
 func (a *area) userRoutes() []api.Route {
@@ -119,7 +119,7 @@ func (a *area) find(ctx context.Context, v *store.View, in userRequest) (found i
 			u, ok = identity.ByEmail(v, tenant, hash)
 		}
 		if ok && found.ID != "" {
-			return identity.User{}, api.Invalid("user", "is known to several partners: name the user's id")
+			return identity.User{}, api.Invalid("user", "matches users of several partners; give the user's id instead")
 		}
 		if ok {
 			found = u

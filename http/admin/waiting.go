@@ -45,7 +45,7 @@ type waitingRequest struct {
 func (a *area) waitingLines(c *api.Call, in waitingRequest) (out WaitingLines, err error) {
 	after, err := hex.AppendDecode(nil, []byte(in.After))
 	if err != nil {
-		return out, api.Invalid("after", "must be the next of a page")
+		return out, api.Invalid("after", "must be the value of next from the previous page")
 	}
 	err = c.Read(func(v *store.View) error {
 		if err := in.checkHolder(v); err != nil {

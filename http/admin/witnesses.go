@@ -21,10 +21,10 @@ var (
 )
 
 var witnessCodes = api.Codes{
-	errNoWitness.Code:                 {Status: http.StatusNotFound, Message: "COFFER_WITNESSES names no such witness."},
-	errWitnessAhead.Code:              {Status: http.StatusConflict, Message: "The witness has cosigned a larger tree than that of this checkpoint."},
-	checkpoint.ErrUnknown.Code:        {Status: http.StatusNotFound, Message: "There is no such checkpoint under the origin and key in force."},
-	checkpoint.ErrBadCosignature.Code: {Status: http.StatusUnprocessableEntity, Message: "No witness of COFFER_WITNESSES has cosigned this."},
+	errNoWitness.Code:                 {Status: http.StatusNotFound, Message: "COFFER_WITNESSES has no witness with this name. To see the witnesses, run coffer settings get COFFER_WITNESSES."},
+	errWitnessAhead.Code:              {Status: http.StatusConflict, Message: "The witness has already cosigned a later checkpoint than this one. Choose a later checkpoint with --size, or check --old."},
+	checkpoint.ErrUnknown.Code:        {Status: http.StatusNotFound, Message: "There is no such checkpoint under the current origin and signing key. Check the checkpoint's size, or use the latest checkpoint."},
+	checkpoint.ErrBadCosignature.Code: {Status: http.StatusUnprocessableEntity, Message: "The file has no valid cosignature from a witness in COFFER_WITNESSES. Check that it is the witness's reply, and that the setting has the witness's key."},
 }
 
 func (a *area) witnessRoutes() []api.Route {
