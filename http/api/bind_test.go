@@ -151,7 +151,7 @@ func TestBindTypeErrors(t *testing.T) {
 		b.refuses(c.body, c.field, c.reason)
 	}
 	b.post(`{"list":["a",1]}`).is(t, 400, "field", "list", "reason", "must be a string", "index", 1.0)
-	b.post(`{"list":["a",null]}`).is(t, 400, "field", "list", "reason", "must not hold null", "index", 1.0)
+	b.post(`{"list":["a",null]}`).is(t, 400, "field", "list", "reason", "must not contain null", "index", 1.0)
 	b.post(`{"rows":[{},{"b":"x"},{"a":1}]}`).is(t, 400, "field", "b", "reason", "must be an integer", "index", 1.0)
 	b.post(`{"rows":[{},7]}`).is(t, 400, "field", "rows", "reason", "must be an object", "index", 1.0)
 	b.post(`{"cursor":"!"}`).is(t, 400, "error", CodeInvalidCursor, "field", "cursor")
@@ -215,7 +215,7 @@ func TestBindParameters(t *testing.T) {
 		}
 	}
 	get(id, header("X-Agent", "abcd")).is(t, 400, "field", "X-Agent")
-	get(id, header("X-Agent", "a"), header("X-Agent", "b")).is(t, 400, "field", "X-Agent", "reason", "must be there once")
+	get(id, header("X-Agent", "a"), header("X-Agent", "b")).is(t, 400, "field", "X-Agent", "reason", "must be given only once")
 	get(id, header("X-Agent", "\xff")).is(t, 400, "field", "X-Agent")
 	// A malformed id in the path is the 404 of the route, whatever else is wrong.
 	get("wal_1?kind=c").is(t, 404, "error", "thing_not_found")

@@ -122,7 +122,7 @@ func TestBindForms(t *testing.T) {
 		t.Fatal(diff)
 	}
 	b.post("count=1", asForm).is(t, 400, "field", "user", "reason", "is required")
-	b.post("user=a&user=b", asForm).is(t, 400, "field", "user", "reason", "must be there once")
+	b.post("user=a&user=b", asForm).is(t, 400, "field", "user", "reason", "must be given only once")
 	b.post("user=%ff", asForm).is(t, 400, "field", "user")
 	b.post("user=%zz", asForm).is(t, 400, "field", "body")
 	b.post("user=a").is(t, 415)

@@ -36,8 +36,8 @@ func (c *Call) IsRemembered(v *store.View) bool {
 const MaxKey = 255
 
 const (
-	reasonKey           = "must be 1 to 255 visible ASCII characters, once"
-	reasonKeyWithSpaces = "must be 1 to 255 printable ASCII characters, once"
+	reasonKey           = "must be 1 to 255 visible ASCII characters, and be sent only once"
+	reasonKeyWithSpaces = "must be 1 to 255 printable ASCII characters, and be sent only once"
 )
 
 // Idempotent tells that a route of the area honours Idempotency-Key. On a public

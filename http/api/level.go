@@ -74,7 +74,7 @@ func (c *Call) level() (fsm.Level, error) {
 	}
 	if seen := c.Header(headerMinIndex); seen != "" {
 		if _, _, ok := parseIndex(seen); !ok {
-			return level, badRequest(headerMinIndex, "must be epoch:index", nil)
+			return level, badRequest(headerMinIndex, "must be epoch:index, as in the Coffer-Index header of a response", nil)
 		}
 		level = min(level, fsm.Session)
 	}

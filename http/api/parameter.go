@@ -76,7 +76,7 @@ func (b *binder) taken(query url.Values) string {
 	return own.Encode()
 }
 
-const reasonOnce = "must be there once"
+const reasonOnce = "must be given only once"
 
 // text finds a parameter in the request and how often it is there.
 func text(m *binding.Member, c *Call, path []string, query url.Values) (text string, times int) {

@@ -94,7 +94,7 @@ func (c *Call) take(next *multipart.Part, counts map[string]int, digest hash.Has
 	}
 	file, media := next.FileName(), next.Header.Get(headerContentType)
 	if !utf8.ValidString(file+media) || strings.ContainsFunc(file+media, unicode.IsControl) {
-		return Violated(&Violation{Field: name, Reason: "has a file name or media type that is no text"})
+		return Violated(&Violation{Field: name, Reason: "has a file name or media type that is not valid text"})
 	}
 	declared := c.target.Spec.Parts[at]
 	if counts[name]++; counts[name] > max(1, declared.Most) {

@@ -99,7 +99,7 @@ func ProblemOf(err error, write bool) *Problem {
 	case errors.Is(err, store.ErrCursor):
 		return &Problem{Kind: fsm.Invalid, Code: CodeInvalidCursor, Cause: err}
 	case errors.Is(err, ErrTooLarge):
-		problem = beyond(CodePayloadTooLarge, "body", AtMostBytes(MaxCommand)+" as a command of the log", MaxCommand)
+		problem = beyond(CodePayloadTooLarge, "body", AtMostBytes(MaxCommand)+" when encoded for storage", MaxCommand)
 		problem.Cause = err
 		return problem
 	case errors.Is(err, ErrNotApplied):

@@ -105,7 +105,7 @@ func (c *Call) RationAll(what string, times int) error {
 	if times <= 0 || int(c.mux.limiter.Add(c.area.write.number, what, 1, c.now)) <= times {
 		return nil
 	}
-	p := beyond(CodeRateLimit, "request", fmt.Sprintf("must not be one of more than %d of its kind in a minute", times), int64(times))
+	p := beyond(CodeRateLimit, "request", fmt.Sprintf("exceeds the limit of %d such requests a minute", times), int64(times))
 	p.Kind, p.RetryAfter = fsm.Limited, c.now.Truncate(ratelimit.Window).Add(ratelimit.Window).Sub(c.now)
 	return p
 }

@@ -159,6 +159,6 @@ func TestBindObjectsBehindPointers(t *testing.T) {
 	})
 	b.refuses(`{"home":{"city":"Oslo"}}`, "work", "is required")
 	b.refuses(`{"home":{},"work":{"city":"Oslo"}}`, "home.city", "is required")
-	b.refuses(`{"work":{"city":"Oslo"},"other":[{"city":"Bern"},null]}`, "other", "must not hold null")
+	b.refuses(`{"work":{"city":"Oslo"},"other":[{"city":"Bern"},null]}`, "other", "must not contain null")
 	b.refuses(`{"work":{"city":"Oslo"},"other":[{"city":"Bergen"}]}`, "city", "must be at most 5 characters")
 }

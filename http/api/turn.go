@@ -143,7 +143,7 @@ func (t *turn) checkPace() {
 	case t.ended:
 	case late >= 0 && t.reading && t.call.mux.budget.Short():
 		seconds := int64(BodyPace / time.Second)
-		t.refused = busy(fmt.Sprintf("must arrive within %d seconds while others wait", seconds), seconds, nil)
+		t.refused = busy(fmt.Sprintf("must arrive within %d seconds while other requests are queued", seconds), seconds, nil)
 		t.call.allowReading(-time.Second)
 	default:
 		t.timer.Reset(max(paceCheck, -late))
@@ -192,14 +192,14 @@ func (c *Call) allowReading(timeout time.Duration) {
 func noTurn(err error) *Problem {
 	switch {
 	case errors.Is(err, budget.ErrOwnerWaits):
-		p := busy(fmt.Sprintf("must not be one of more than %d large ones of a caller that wait", budget.MaxWaitingOfOwner), budget.MaxWaitingOfOwner, err)
+		p := busy(fmt.Sprintf("exceeds the limit of %d queued large requests for one caller", budget.MaxWaitingOfOwner), budget.MaxWaitingOfOwner, err)
 		p.Kind, p.Code = fsm.Limited, CodeRateLimit
 		return p
 	case errors.Is(err, budget.ErrLineFull):
-		return busy(fmt.Sprintf("cannot wait behind %d large ones", budget.MaxWaiting), budget.MaxWaiting, err)
+		return busy(fmt.Sprintf("cannot be queued, because %d large requests are already queued", budget.MaxWaiting), budget.MaxWaiting, err)
 	}
 	seconds := int64(MaxTurnWait / time.Second)
-	return busy(fmt.Sprintf("has had no turn within %d seconds", seconds), seconds, err)
+	return busy(fmt.Sprintf("was queued behind other large requests for %d seconds", seconds), seconds, err)
 }
 
 // busy returns the error for a body that the server cannot accept at the moment. It tells the client to retry in five

@@ -146,7 +146,7 @@ func TestEveryLargeBodyWaitsItsTurnAndNoSmallOne(t *testing.T) {
 		served := ways()
 		time.Sleep(ReadTimeout) // The time of a call is long over.
 		for i := range refused {
-			refused[i].is(t, 503, "no turn within 45 seconds")
+			refused[i].is(t, 503, "queued behind other large requests for 45 seconds")
 			served[i].is(t, 0, "")
 		}
 		close(release)
@@ -219,7 +219,7 @@ func TestBodiesThatWaitDoNotStallTheirHTTP2Connection(t *testing.T) {
 func TestRefusalsNameTheirFigures(t *testing.T) {
 	m := newDepot(t, func(*Call) error { return nil })
 	members := `{"":0` + strings.Repeat(`,"":0`, binding.MaxMembers) + `}`
-	do(t, m, "POST", "/api/money/json", members).is(t, 400, "reason", "must not have more than 250000 members")
+	do(t, m, "POST", "/api/money/json", members).is(t, 400, "reason", "must not have more than 250000 fields")
 	do(t, m, "POST", "/api/money/transfer", members[:BodyLimit+1], as("usr_ann")).is(t, 413, "reason", "must have at most 1048576 bytes")
 	do(t, m, "GET", "/api/money/stats?"+strings.Repeat("x", MaxURL), "").is(t, 414, "reason", "must have at most 8192 bytes")
 	if p := ProblemOf(ErrTooLarge, true); p.Limit != MaxCommand {

@@ -77,7 +77,7 @@ func (a factors) confirmFactor(c *api.Call, in confirmRequest) (confirmResponse,
 		_, err = identity.ConfirmFactor.Submit(c, a.services.Proposer, confirmation)
 	}
 	if identity.ErrWrongCode.Is(err) {
-		err = api.Invalid("code", "must be what the app shows now for the latest secret")
+		err = api.Invalid("code", "must be the code that the authenticator app shows now for the latest secret")
 	}
 	return confirmResponse{Enabled: true, Recovery: recovery}, err
 }

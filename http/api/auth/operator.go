@@ -33,9 +33,9 @@ func NewOperators(header, platform, list string) (*Operators, error) {
 		name = strings.ToLower(name)
 		switch {
 		case !operatorName.MatchString(name) || len(token) < MinSecret:
-			return nil, fmt.Errorf("item %d is not a name, a colon and at least %d characters", i+1, MinSecret)
+			return nil, fmt.Errorf("item %d must be NAME:TOKEN, with a token of at least %d characters", i+1, MinSecret)
 		case tokens[name] != "" || slices.Contains(slices.Collect(maps.Values(tokens)), token):
-			return nil, fmt.Errorf("item %d has the name or the token of another person", i+1)
+			return nil, fmt.Errorf("item %d repeats the name or the token of an earlier item; give each person their own", i+1)
 		}
 		tokens[name] = token
 	}

@@ -159,7 +159,7 @@ func (r *Reading) list(m *Member, v reflect.Value) (violation *Violation, err er
 		case violation != nil:
 			err = r.SkipValue()
 		case r.PeekKind() == 'n':
-			violation, err = Wrong("must not hold null").atRow(i), r.SkipValue()
+			violation, err = Wrong("must not contain null").atRow(i), r.SkipValue()
 		default:
 			v.Grow(1)
 			v.SetLen(i + 1)

@@ -107,7 +107,7 @@ func FuzzAcceptance(f *testing.F) {
 		f.Fatal(err)
 	}
 	stricter := map[string]bool{
-		errTooDeep.Error(): true, errZero.Error(): true, errNotObject.Error(): true, "must not hold null": true, "must have at most 3 items": true,
+		errTooDeep.Error(): true, errZero.Error(): true, errNotObject.Error(): true, "must not contain null": true, "must have at most 3 items": true,
 	}
 	f.Fuzz(func(t *testing.T, body []byte) {
 		var ours, theirs everything

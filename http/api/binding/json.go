@@ -13,7 +13,7 @@ const MaxDepth = 32
 const (
 	errNotObject = Because("must be a JSON object")
 	errTooDeep   = Because("must not nest deeper than 32 levels")
-	errZero      = Because("must not hold U+0000")
+	errZero      = Because("must not contain U+0000")
 )
 
 // CanonicalJSON appends the body to dst in the canonical form of RFC 8785.

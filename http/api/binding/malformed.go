@@ -22,9 +22,9 @@ func WhyMalformed(body []byte, err error) Because {
 	case !utf8.Valid(body):
 		return errMalformed + " in UTF-8"
 	case errors.Is(err, jsontext.ErrDuplicateName):
-		return errMalformed + ", with no member twice in one object"
+		return errMalformed + ", with no field twice in one object"
 	case hasLoneSurrogate(body):
-		return errMalformed + ", with no half of a surrogate pair"
+		return errMalformed + ", with no unpaired UTF-16 surrogate"
 	}
 	return errMalformed
 }

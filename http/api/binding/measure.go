@@ -7,7 +7,7 @@ import "bytes"
 // built for one beyond the limit of its list.
 const MaxMembers = 250_000
 
-const errTooManyMembers = Because("must not have more than 250000 members")
+const errTooManyMembers = Because("must not have more than 250000 fields")
 
 // LimitOf returns the figure of the limit that an error of CheckShape names, else 0.
 func LimitOf(reason Because) int64 {

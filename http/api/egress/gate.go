@@ -7,13 +7,13 @@ import (
 )
 
 // ErrRehearsal is what every way out of a rehearsal returns.
-var ErrRehearsal = errors.New("this node is a rehearsal, which calls nobody and writes only to its data directory")
+var ErrRehearsal = errors.New("this node is a test restore, so it makes no outgoing calls and writes only to its data directory")
 
 // Why a node that is no rehearsal holds a call back.
 var (
-	ErrHistoryLost = errors.New("this cluster was rolled back, so it calls nobody until it is recovered")
-	ErrSuperseded  = errors.New("another site has taken over, so this one calls nobody")
-	ErrUnshipped   = errors.New("calls wait until the offsite store has the writes that led to them")
+	ErrHistoryLost = errors.New("this cluster was rolled back, so it makes no outgoing calls until it is recovered")
+	ErrSuperseded  = errors.New("another site has taken over in a failover, so this site makes no outgoing calls")
+	ErrUnshipped   = errors.New("outgoing calls are delayed until the offsite store has the writes that caused them")
 )
 
 // Gate is the one guard of all ways out of a node: calls, mails, peers, and directories that it

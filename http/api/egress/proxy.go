@@ -45,11 +45,11 @@ func NewProxy(lookup func(name string) string) (*Proxy, error) {
 	}
 	byName, err := strconv.ParseBool(cmp.Or(naming, "0"))
 	if err != nil {
-		return nil, fmt.Errorf("COFFER_PROXY_BY_NAME %q is neither 0 nor 1", naming)
+		return nil, fmt.Errorf("COFFER_PROXY_BY_NAME must be 0 or 1, not %q", naming)
 	}
 	u, err := url.Parse(text) // its error would quote the password
 	if err != nil || u.Hostname() == "" || u.Scheme != "http" && u.Scheme != "https" || len(u.Path) > 1 || u.RawQuery+u.Fragment != "" {
-		return nil, errors.New("COFFER_PROXY is not http://[USER:PASSWORD@]HOST[:PORT], or the same with https; percent-encode special characters")
+		return nil, errors.New("COFFER_PROXY must be http://[USER:PASSWORD@]HOST[:PORT], or the same with https; percent-encode special characters")
 	}
 	if _, err := strconv.ParseUint(cmp.Or(u.Port(), "0"), 10, 16); err != nil {
 		return nil, errors.New("COFFER_PROXY has a port above 65535")
@@ -57,7 +57,7 @@ func NewProxy(lookup func(name string) string) (*Proxy, error) {
 	for entry := range strings.SplitSeq(exceptions, ",") {
 		entry = strings.TrimSpace(entry)
 		if _, err := netip.ParsePrefix(entry); err != nil && strings.ContainsAny(entry, " ;/") {
-			return nil, fmt.Errorf("COFFER_NO_PROXY: %q is no name, address or network; separate entries by commas", entry)
+			return nil, fmt.Errorf("COFFER_NO_PROXY: %q is not a host name, an IP address or a network; separate entries by commas", entry)
 		}
 	}
 	p := &Proxy{secure: u.Scheme == "https", byName: byName}

@@ -48,7 +48,7 @@ func (k *Keys) Upload(aside func() fsm.Caller, p fsm.Proposer, f File) (store.ID
 	return begun.ID, nil
 }
 
-var errDigest = errors.New("its content has another digest")
+var errDigest = errors.New("its content does not match its checksum")
 
 // File reads a file of a tenant. The error is file.ErrNoFile if there is none, or if its
 // key is locked to this reader. Who may see it is the caller's concern.

@@ -22,7 +22,7 @@ type dataKey struct {
 
 // ErrDataKey means that a key of a person is wrapped by a data key that this node
 // was not given.
-var ErrDataKey = errors.New("no data key of this fingerprint was given")
+var ErrDataKey = errors.New("COFFER_DATA_KEY has no key with this fingerprint")
 
 // NewDataKeys reads one data key, or several separated by commas: the newest first,
 // then those that may still be in use.
@@ -63,7 +63,7 @@ func strong(key string) error {
 		letters[letter] = true
 	}
 	if len(letters) < fewLetters {
-		return fmt.Errorf("a data key has only %d different letters: draw one at random", len(letters))
+		return fmt.Errorf("a data key has only %d different characters: generate a random key", len(letters))
 	}
 	return nil
 }

@@ -9,13 +9,13 @@ import (
 // sealedFor keeps what Seal has written from being taken for the wrapped key of a person.
 const sealedFor = "coffer sealed for a node\n"
 
-var errNotSealed = errors.New("none of the data keys opens it")
+var errNotSealed = errors.New("none of the data keys can decrypt it")
 
 // Seal encrypts a small secret for whoever has the data key of a fingerprint.
 func (d *DataKeys) Seal(fingerprint string, plain []byte) ([]byte, error) {
 	key := d.find(fingerprint)
 	if key == nil {
-		return nil, fmt.Errorf("the data key %s is not given", fingerprint)
+		return nil, fmt.Errorf("COFFER_DATA_KEY lacks the data key %s", fingerprint)
 	}
 	nonce := make([]byte, key.NonceSize())
 	_, _ = rand.Read(nonce) // It never fails.
