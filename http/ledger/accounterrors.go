@@ -45,5 +45,5 @@ func describeCurrency(v *store.View, l book.Ledger, code string) string {
 	if _, isKnown := book.Decimals(v, l.Name, capitals); isKnown {
 		return fmt.Sprintf("The currency %q is unknown. Currency codes are written in capitals, so send %s.", code, capitals)
 	}
-	return fmt.Sprintf("The currency %q is not in ISO 4217. Use a code such as EUR, or first define your own currency with POST %s/currencies.", code, Prefix)
+	return fmt.Sprintf("The currency %q is not in ISO 4217. Use a code such as EUR, or first define your own currency with PUT %s/currencies/{code}.", code, Prefix)
 }

@@ -166,9 +166,9 @@ func (r *bookLineRequest) Check() *api.Violation {
 	excludesPayouts := r.Transaction != "" || r.NoPayout
 	switch {
 	case r.Transaction != "" && describesPostings:
-		return &api.Violation{Field: "transactionId", Reason: "cannot stand beside postings, force, description or metadata"}
+		return &api.Violation{Field: "transactionId", Reason: "cannot be sent together with postings, force, description or metadata"}
 	case len(r.Payouts) > 0 && excludesPayouts:
-		return &api.Violation{Field: "payoutIds", Reason: "cannot stand beside transactionId or noPayout"}
+		return &api.Violation{Field: "payoutIds", Reason: "cannot be sent together with transactionId or noPayout"}
 	case len(r.Payouts) > 0 && len(r.Postings) == 0 && hasTexts:
 		return &api.Violation{Field: "postings", Reason: "must have at least 1 item if description or metadata is given"}
 	case r.Transaction == "" && len(r.Postings)+len(r.Payouts) == 0:

@@ -24,7 +24,7 @@ type captureRequest struct {
 // Check accepts an amount, postings or neither, but not both.
 func (r *captureRequest) Check() *api.Violation {
 	if r.Postings != nil && r.Amount.Set {
-		return &api.Violation{Field: "postings", Reason: "cannot stand beside amount: give one of them, not both"}
+		return &api.Violation{Field: "postings", Reason: "cannot be sent together with amount: give one of them, not both"}
 	}
 	if r.Postings != nil && len(r.Postings) == 0 {
 		return &api.Violation{Field: "postings", Reason: "must have at least 1 item"}

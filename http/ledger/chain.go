@@ -21,7 +21,7 @@ func chainPart(s api.Services) api.Area {
 	}
 	snapshot := chainlog.SnapshotRoute(s.Export, api.Require(snapshotScheme))
 	snapshot.Spec.Operation = "getSnapshot"
-	snapshot.Spec.Words[api.CodeAuthRequired] = api.Answer{Code: "unauthorized", Message: "Send an auditor's token as Authorization: Bearer st.… The console's page Hash chain has one."}
+	snapshot.Spec.Words[api.CodeAuthRequired] = api.Answer{Code: "unauthorized", Message: "Send an auditor's token as Authorization: Bearer st.… You can get one on the console's page Hash chain."}
 	a.Routes = append(a.Routes, snapshot)
 	return a
 }

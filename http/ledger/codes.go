@@ -19,69 +19,69 @@ var codes = api.Codes{
 	api.CodeValidation:    {Code: invalid},
 	api.CodeUnknownField:  {Code: invalid},
 	api.CodeInvalidCursor: {Code: invalid},
-	api.CodeAuthRequired:  {Code: "unauthorized", Message: "Send a key of the ledger as Authorization: Bearer ck_…"},
+	api.CodeAuthRequired:  {Code: "unauthorized", Message: "The request has no API key. Send a key of the ledger as Authorization: Bearer ck_…"},
 	api.CodeNotFound:      {Message: "The ledger API has no such route. Its paths begin with " + Prefix + ", and /docs lists them."},
 	invalid:               {Message: "The request is not valid."},
-	"invalid_api_key":     {Code: "unauthorized", Message: "The key is unknown or revoked."},
-	"scope_missing":       {Code: api.CodeForbidden, Message: "The key lacks the scope that this route needs."},
+	"invalid_api_key":     {Code: "unauthorized", Message: "The API key is unknown or revoked. Check the key, or ask an operator for a new one."},
+	"scope_missing":       {Code: api.CodeForbidden, Message: "The API key lacks the scope that this route needs. Ask an operator for a key with that scope."},
 	"read_only":           {Message: readOnly},
 	"not_permitted":       {Code: "read_only", Message: readOnly},
 
-	"account_not_found":            {Message: "The ledger has no such account."},
-	"transaction_not_found":        {Message: "The ledger has no such transaction."},
-	"hold_not_found":               {Message: "The ledger has no such hold."},
-	"currency_not_found":           {Message: "The ledger has no such currency."},
-	"party_not_found":              {Message: "The ledger has no such party."},
-	"screening_not_found":          {Message: "The ledger has no such screening."},
-	"case_not_found":               {Message: "The ledger has no such case."},
-	"line_not_found":               {Message: "The ledger has no such line."},
-	"payout_not_found":             {Message: "The ledger has no such payout."},
-	"not_found_or_already_revoked": {Code: "webhook_not_found", Message: "The ledger has no such webhook."},
+	"account_not_found":            {Message: "The ledger has no such account. Check the name, or create the account first."},
+	"transaction_not_found":        {Message: "The ledger has no such transaction. Check the id, and that the API key is for the right ledger."},
+	"hold_not_found":               {Message: "The ledger has no such hold. Check the id, and that the API key is for the right ledger."},
+	"currency_not_found":           {Message: "The ledger has no such currency. Check the code, or define the currency with PUT " + Prefix + "/currencies/{code}."},
+	"party_not_found":              {Message: "The ledger has no such party. Check the id, or create the party with PUT " + Prefix + "/parties/{id}."},
+	"screening_not_found":          {Message: "The ledger has no such screening. Check the id, and that the API key is for the right ledger."},
+	"case_not_found":               {Message: "The ledger has no such screening case. To list the cases, use GET " + Prefix + "/cases."},
+	"line_not_found":               {Message: "The ledger has no such statement line. To list the lines, use GET " + Prefix + "/bank/lines."},
+	"payout_not_found":             {Message: "The ledger has no such payout. Check the id, and that the API key is for the right ledger."},
+	"not_found_or_already_revoked": {Code: "webhook_not_found", Message: "The ledger has no such webhook. To list the webhooks, use GET " + Prefix + "/webhooks."},
 
-	"account_exists":         {Message: "An account with this name already exists, and differs from the one in the request."},
-	"account_not_empty":      {Message: "Only an account at zero and without holds can be closed."},
-	"account_frozen":         {Message: "The account is frozen, so nothing may lower what is available."},
-	"account_closed":         {Message: "The account is closed."},
-	"currency_exists":        {Message: "The currency exists with other decimals."},
-	"insufficient_funds":     {Message: "The account has too little available."},
-	"ceiling_exceeded":       {Message: "The balance would exceed the account's ceiling."},
-	"assertion_failed":       {Message: "The account would not have the asserted balance."},
-	"reference_conflict":     {Message: "This reference has been used with different content."},
-	"already_reversed":       {Message: "The transaction is reversed already."},
-	"period_closed":          {Message: "The books are closed for this date."},
-	"period_not_found":       {Message: "No closed period ends with this day."},
-	"hold_ended":             {Message: "The hold has ended."},
-	"exceeds_hold":           {Message: "This is more than remains of the hold."},
-	"screening_not_clear":    {Message: "The screening is unknown, is not clear, or was made before the newest list. Ask for it again."},
-	"no_list":                {Message: "Screening is off, because no sanctions list has been imported."},
-	"amount_overflow":        {Message: "A sum would exceed 2^63-1."},
-	"entry_not_found":        {Message: "The hash chain has no such entry."},
-	"tile_not_found":         {Message: "There is no such tile."},
-	"tree_not_found":         {Message: "The tree has not reached this size."},
-	"ledger_private":         {Message: "Only hashes are public here. For a receipt, give the id of the transaction."},
-	"checkpoint_pending":     {Message: "No signed checkpoint covers the entry yet, or too few witnesses have cosigned; try again."},
-	"too_many_subscriptions": {Code: "too_many_webhooks", Message: "The ledger has as many webhooks as there may be."},
-	"history_not_indexed":    {Message: "History is being indexed, after an upgrade or a change of the time zone; try again later."},
+	"account_exists":         {Message: "An account with this name already exists, and differs from the one in the request. Choose another name."},
+	"account_not_empty":      {Message: "The account cannot be closed while it has a balance or open holds. Bring its balance to zero and end its holds first."},
+	"account_frozen":         {Message: "The account is frozen or on hold, so its available balance cannot be reduced. Try again after it has been released."},
+	"account_closed":         {Message: "The account is closed. Use another account."},
+	"currency_exists":        {Message: "The currency already exists with a different number of decimals, which cannot be changed. Use that number, or another code."},
+	"insufficient_funds":     {Message: "The account has insufficient funds. Fund the account, or send a smaller amount."},
+	"ceiling_exceeded":       {Message: "The balance would exceed the account's ceiling. Send a smaller amount, or raise the ceiling."},
+	"assertion_failed":       {Message: "Nothing was booked, because the account would not have the balance that assert requires. Read the balance again before you retry."},
+	"reference_conflict":     {Message: "This reference was already used for a request with different content. Use a new reference, or repeat the original request unchanged."},
+	"already_reversed":       {Message: "The transaction is already reversed, and cannot be reversed again. The field reversedBy names the reversal."},
+	"period_closed":          {Message: "The books are closed for this date. Use a date after the one in closedThrough."},
+	"period_not_found":       {Message: "No closed period ends on this day. To list the closed periods, use GET " + Prefix + "/periods."},
+	"hold_ended":             {Message: "The hold was already captured, was released or has expired. Place a new hold if you still need one."},
+	"exceeds_hold":           {Message: "The amount is more than what remains of the hold. Send a smaller amount, or increase the hold first."},
+	"screening_not_clear":    {Message: "The screening is unknown, is not clear, or is older than the newest sanctions list. Screen again with POST " + Prefix + "/screenings."},
+	"no_list":                {Message: "Screening is off, because no sanctions list has been imported. Ask an operator to import one."},
+	"amount_overflow":        {Message: "A balance or total would exceed 2^63-1 minor units, the largest possible amount. Check the amounts."},
+	"entry_not_found":        {Message: "The hash chain has no such entry. Check the id or the index."},
+	"tile_not_found":         {Message: "The hash chain's Merkle tree has no such tile. Check the path against the size in the latest checkpoint."},
+	"tree_not_found":         {Message: "The hash chain has not reached this size. Use a size no larger than that of the latest checkpoint."},
+	"ledger_private":         {Message: "Only the hashes of this ledger are public. To get a receipt, give the id of the transaction."},
+	"checkpoint_pending":     {Message: "No signed checkpoint covers the entry yet, or too few witnesses have cosigned it. Try again shortly."},
+	"too_many_subscriptions": {Code: "too_many_webhooks", Message: "The ledger already has the maximum number of webhooks. Delete one first."},
+	"history_not_indexed":    {Message: "The transaction history is being indexed, after an upgrade or a change of the time zone. Try again later."},
 	"history_diverged":       changes.Codes[changes.ErrDiverged.Code],
-	"currency_mismatch":      {Status: unprocessable, Message: "The two accounts of a posting have different currencies."},
-	"format_unsuitable":      {Status: unprocessable, Message: "The format cannot hold this statement."},
-	"unknown_currency":       {Status: unprocessable, Message: "The currency is not one of ISO 4217, and the ledger has not defined it."},
-	"date_in_future":         {Status: unprocessable, Message: "The date is after today in the ledger's time zone, or a day to close is not over."},
+	"currency_mismatch":      {Status: unprocessable, Message: "The debit and credit accounts of a posting have different currencies. Use two accounts in the same currency."},
+	"format_unsuitable":      {Status: unprocessable, Message: "This statement cannot be written in the requested format. Choose another format."},
+	"unknown_currency":       {Status: unprocessable, Message: "The currency is not in ISO 4217, and the ledger has not defined it. Check the code, or define the currency first."},
+	"date_in_future":         {Status: unprocessable, Message: "The date is after today in the ledger's time zone, or the day to close is not over yet. Use an earlier date."},
 
-	"no_bank_account":          {Message: "The ledger has no bank account. An operator gives it one with coffer payment bind."},
-	"line_ended":               {Message: "The line is booked or dismissed already."},
-	"line_mismatch":            {Status: unprocessable, Message: "The transaction does not move the bound account by the line's amount."},
-	"booking_exceeds_line":     {Message: "Without the scope write, the postings may move no more than the line or its payouts explain."},
-	"line_may_be_payout":       {Message: "The line may be that of a payout, which would then be charged or refunded twice. Name it in payoutIds, or send noPayout."},
-	"payee_corrected":          {Message: "The payee's bank has corrected these details. Use those in the correction of the payout that payoutId names."},
-	"bank_reference_refused":   {Message: "The account cannot get this reference."},
-	"line_waits_for_screening": {Message: "The line waits for screening."},
-	"transaction_has_line":     {Message: "The transaction stands for a booking of the bank. Correct it by a transfer between other accounts."},
-	"hold_of_payout":           {Message: "The hold is that of a payout, and ends with it."},
-	"invalid_state_transition": {Message: "The payout has ended, or the bank may have it."},
+	"no_bank_account":          {Message: "The ledger has no bank account. Ask an operator to add one with coffer payment bind."},
+	"line_ended":               {Message: "The statement line is already booked or dismissed, so it cannot be booked again."},
+	"line_mismatch":            {Status: unprocessable, Message: "The transaction does not match the statement line. It must change the account that mirrors the bank account by the line's amount."},
+	"booking_exceeds_line":     {Message: "The postings move more money than the statement line or its payouts account for. Reduce them, or use an API key with the scope write."},
+	"line_may_be_payout":       {Message: "The statement line may belong to a payout, which would then be charged or refunded twice. Name the payout in payoutIds, or send noPayout if there is none."},
+	"payee_corrected":          {Message: "The payee's bank has reported a correction of these account details. Get the payout that payoutId names, and use the details in its correction."},
+	"bank_reference_refused":   {Message: "The account cannot get this deposit reference. The field reason says why."},
+	"line_waits_for_screening": {Message: "The statement line is held for sanctions screening. Try again after its screening case is decided."},
+	"transaction_has_line":     {Message: "The transaction already records a bank statement line, so it cannot be reversed or used for another line. To correct it, post a transfer between other accounts."},
+	"hold_of_payout":           {Message: "The hold belongs to a payout, and ends when the payout does. To release the money, cancel the payout that payoutId names."},
+	"invalid_state_transition": {Message: "The payout can no longer be changed, because it has ended or may already be at the bank. Get the payout to see its status."},
 }
 
-const readOnly = "Another API keeps this ledger, so it can only be read here."
+const readOnly = "This ledger belongs to a payment API, so it is read-only here. Make changes through that API."
 
 // envelope writes errors in the format of RFC 9457, and gives every error a detail.
 type envelope struct{ api.ProblemDetails }
@@ -110,14 +110,29 @@ func detailOf(answer api.Answer, p *api.Problem) string {
 	case text("field") == "amount" && text("reason") == "must be an integer":
 		return "amount must be an integer of minor units, without quotes: 10050 is 100.50 in a currency with two decimals"
 	case p.Code == "scope_missing":
-		return "The key lacks the scope " + text("required") + ". An operator makes one with: coffer ledger key create LEDGER --scope " + text("required") +
+		return "The API key lacks the scope " + text("required") + ". An operator can create a key that has it with: coffer ledger key create LEDGER --scope " + text("required") +
 			", and --scope for each other scope that you need"
 	case text("reason") != "":
 		return strings.TrimSpace(text("field") + " " + text("reason"))
 	case account != "":
-		return account + ": " + answer.Message
+		return namingAccount(answer.Message, account)
+	case text("closedThrough") != "":
+		return "The books are closed through " + text("closedThrough") + ". Use a later date."
+	case text("today") != "":
+		return answer.Message + " Today is " + text("today") + " in the ledger's time zone."
 	}
 	return answer.Message
+}
+
+// namingAccount puts the name of an account into a message about it.
+func namingAccount(message, account string) string {
+	if rest, ok := strings.CutPrefix(message, "The account "); ok {
+		return "Account " + account + " " + rest
+	}
+	if rest, ok := strings.CutPrefix(message, "The ledger has no such account"); ok {
+		return "The ledger has no account " + account + rest
+	}
+	return "Account " + account + ": " + message
 }
 
 // ProblemSchema returns the type that describes the fields which errors have in common.

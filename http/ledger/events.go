@@ -95,7 +95,7 @@ func (r *eventsRequest) Check() *api.Violation {
 	if len(r.Cursor) == 8 && r.Cursor[0] < 1<<6 {
 		at = max(at, store.Time(binary.BigEndian.Uint64(r.Cursor)))
 	} else if len(r.Cursor) > 0 {
-		return &api.Violation{Field: "cursor", Reason: "must be the nextCursor of this list"}
+		return &api.Violation{Field: "cursor", Reason: "must be a nextCursor that this list has returned"}
 	}
 	r.at = at
 	if r.Types != "" {
@@ -123,7 +123,7 @@ func parseEventID(field, id string) (store.Time, *api.Violation) {
 func checkEventTypes(types []string) *api.Violation {
 	for _, name := range types {
 		if name != outbox.AllTypes && !slices.Contains(book.EventNames[:], name) {
-			return &api.Violation{Field: "types", Reason: "must be * or among " + strings.Join(book.EventNames[:], ", ")}
+			return &api.Violation{Field: "types", Reason: "must be * or one of " + strings.Join(book.EventNames[:], ", ")}
 		}
 	}
 	return nil

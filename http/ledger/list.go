@@ -23,7 +23,7 @@ type paging struct {
 // file without pages.
 func (p paging) checkUnpaged() *api.Violation {
 	if len(p.Cursor) > 0 || p.Limit.Value != 0 {
-		return &api.Violation{Field: "format", Reason: "must be json where cursor or limit is given: the other formats have no pages"}
+		return &api.Violation{Field: "format", Reason: "must be json if cursor or limit is given: the other formats have no pages"}
 	}
 	return nil
 }
@@ -93,7 +93,7 @@ func (p paging) span(days period, order store.Order) (book.Span, error) {
 	return whole.Past(at), nil
 }
 
-var errCursor = api.Invalid("cursor", "must be the nextCursor of this list")
+var errCursor = api.Invalid("cursor", "must be a nextCursor that this list has returned")
 
 func (t transactionView) size() int {
 	bytes := len(t.Description) + len(t.Metadata) + len(t.Balances)

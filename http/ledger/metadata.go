@@ -137,7 +137,7 @@ func (s sameOrigin) Origin() fsm.Origin { return s.origin }
 func (a *area) merge(c *api.Call, m mergeTarget) error {
 	var patch map[string]*string
 	if json.Unmarshal([]byte(c.Body()), &patch) != nil || !fitPairs(patch, 2*book.MaxPairs) {
-		return api.Invalid("body", "must have at most 64 pairs of texts or nulls, with names of 1 to 64 characters and values of at most 512")
+		return api.Invalid("body", "must have at most 64 keys of 1 to 64 characters, each with null or a string of at most 512 characters")
 	}
 	lock := a.mergeLocks.stripeOf(m.of)
 	select {

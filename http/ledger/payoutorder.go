@@ -52,21 +52,21 @@ func (p *newPayee) Check() *api.Violation {
 	_, isIBAN := money.ParseIBAN(p.IBAN)
 	switch {
 	case !strings.ContainsFunc(p.Name, unicode.IsLetter):
-		return &api.Violation{Field: "name", Reason: "must have a letter"}
+		return &api.Violation{Field: "name", Reason: "must contain a letter"}
 	case p.AccountNumber != "" && p.IBAN != "":
-		return &api.Violation{Field: "accountNumber", Reason: "cannot stand beside iban"}
+		return &api.Violation{Field: "accountNumber", Reason: "cannot be sent together with iban"}
 	case p.AccountNumber == "" && p.IBAN == "":
 		return &api.Violation{Field: "iban", Reason: "is required, unless accountNumber is given"}
 	case p.AccountNumber != "" && p.BankCode == "" && p.BIC == "":
-		return &api.Violation{Field: "bankCode", Reason: "must be given with accountNumber, unless bic is"}
+		return &api.Violation{Field: "bankCode", Reason: "is required with accountNumber, unless bic is given"}
 	case !bankCodeForm.MatchString(p.BankCode):
 		return &api.Violation{Field: "bankCode", Reason: "must be letters and digits, which spaces or hyphens may separate"}
 	case p.IBAN != "" && !isIBAN:
-		return &api.Violation{Field: "iban", Reason: "must be an IBAN with the length of its country and fitting check digits"}
+		return &api.Violation{Field: "iban", Reason: "must be a valid IBAN, with the right length for its country and correct check digits"}
 	case p.Town != "" && p.Country == "":
 		return &api.Violation{Field: "country", Reason: "must be given with town"}
 	case p.Country != "" && p.address().Check() != nil:
-		return &api.Violation{Field: "town", Reason: "must be the name of a town where country is given"}
+		return &api.Violation{Field: "town", Reason: "must be the name of a town if country is given"}
 	}
 	return cmp.Or(payee.CheckBIC("bic", p.BIC), payee.CheckBirth("birth", p.Birth))
 }

@@ -43,7 +43,7 @@ func (p *posting) Check() *api.Violation {
 	case wrong != nil:
 		return wrong
 	case p.Debit == p.Credit:
-		return &api.Violation{Field: "credit", Reason: "must be another account than debit"}
+		return &api.Violation{Field: "credit", Reason: "must be a different account from debit"}
 	case p.Amount < 1 || p.Amount > ledger.MaxAmount:
 		return &api.Violation{Field: "amount", Reason: "must be an integer from 1 to 9007199254740991"}
 	}
@@ -116,7 +116,7 @@ type postedTransaction struct {
 
 func (a *area) post(c *api.Call, in draft) (postedTransaction, error) {
 	if in.Key != nil {
-		return postedTransaction{}, api.Invalid("idempotencyKey", "is for the rows of a batch: send the header Idempotency-Key")
+		return postedTransaction{}, api.Invalid("idempotencyKey", "is only for the rows of a batch: send the header Idempotency-Key instead")
 	}
 	offset, err := a.offset(c)
 	if err != nil {

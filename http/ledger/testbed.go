@@ -27,12 +27,12 @@ func (a *area) testPart() api.Area {
 	tests.Codes = api.Codes{
 		testbed.ErrRefused.Code:    {Message: "The test bank cannot do this."},
 		book.ErrNoLedger.Code:      {Message: "There is no such ledger."},
-		payment.ErrUnbindable.Code: {Message: "The account cannot be bound."},
+		payment.ErrUnbindable.Code: {Message: "The test bank account cannot be added to the ledger."},
 		payment.ErrACHProfile.Code: {Message: "The ledger cannot pay by ACH."},
-		payment.ErrPaused.Code:     {Message: "After a restore, payouts wait for coffer payment resume."},
+		payment.ErrPaused.Code:     {Message: "Payouts are paused after a restore. To resume them, an operator must run coffer payment resume."},
 	}
 	maps.Copy(tests.Codes, codes)
-	tests.Codes[book.ErrNoBank.Code] = api.Answer{Message: "The ledger has no bank account. POST /test/bank gives it one."}
+	tests.Codes[book.ErrNoBank.Code] = api.Answer{Message: "The ledger has no bank account. Add a test bank account with POST " + Prefix + "/test/bank."}
 	return tests
 }
 
@@ -198,7 +198,7 @@ var reasonCode = regexp.MustCompile(`^([A-Z0-9]{4}|R\d\d)$`)
 // Check requires a reason to have the form of a code.
 func (r *failPayoutRequest) Check() *api.Violation {
 	if r.Reason != "" && !reasonCode.MatchString(r.Reason) {
-		return &api.Violation{Field: "reason", Reason: "must be a code of ISO 20022, such as AC04"}
+		return &api.Violation{Field: "reason", Reason: "must be an ISO 20022 reason code, such as AC04"}
 	}
 	return nil
 }
@@ -216,7 +216,7 @@ func (r *correctPayoutRequest) Check() *api.Violation {
 	case r.AccountNumber+r.BankCode+r.AccountType == "":
 		return &api.Violation{Field: "accountNumber", Reason: "is required, unless bankCode or accountType is given"}
 	case r.BankCode != "" && !money.IsRoutingNumber(r.BankCode):
-		return &api.Violation{Field: "bankCode", Reason: "must be a US routing number of nine digits with a fitting check digit"}
+		return &api.Violation{Field: "bankCode", Reason: "must be a US routing number of nine digits with a correct check digit"}
 	}
 	return nil
 }

@@ -41,7 +41,7 @@ func (m *annotated) Check() *api.Violation {
 		ok = ok && books.FitsPair(name, value)
 	}
 	if !ok || len(pairs) > book.MaxPairs {
-		return &api.Violation{Field: "metadata", Reason: "must have at most 32 pairs of texts, with names of 1 to 64 characters and values of at most 512"}
+		return &api.Violation{Field: "metadata", Reason: "must have at most 32 keys of 1 to 64 characters, each with a string of at most 512 characters"}
 	}
 	m.pairs = pairs
 	return nil
@@ -114,7 +114,7 @@ func (a *area) wantedTags(c *api.Call, kind string) ([]store.Bytes16, error) {
 	for parameter, values := range c.Request().URL.Query() {
 		if name, ok := strings.CutPrefix(parameter, metadataPrefix); ok {
 			if pairs[name] = values[0]; len(values) > 1 || name == "" || len(pairs) > book.MaxPairs {
-				return nil, api.Invalid("metadata", "must be asked for as metadata.NAME=value, with at most 32 different names")
+				return nil, api.Invalid("metadata", "must be given as metadata.NAME=value, with at most 32 different names")
 			}
 		}
 	}

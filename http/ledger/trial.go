@@ -60,7 +60,7 @@ func chooseAccounts(body []byte, kept func(string) string) (map[string]string, s
 			}
 		}
 	}
-	return nil, "none of the first 200 accounts can take a hold: name two in --accounts, as ledger KEY DEBIT CREDIT"
+	return nil, "no hold can be placed on any of the first 200 accounts: name two accounts in the --accounts file, in a line ledger KEY DEBIT CREDIT"
 }
 
 // chooseExpiry sets the expiry of the test hold to five minutes after the server's time, so that the hold ends by itself if the

@@ -133,7 +133,7 @@ func (r *resendRequest) Check() (violation *api.Violation) {
 	}
 	r.through, violation = parseBound("through", r.Through)
 	if violation == nil && r.Through != nil && (r.From == nil || r.through < r.from) {
-		return &api.Violation{Field: "through", Reason: "needs a from that is no later"}
+		return &api.Violation{Field: "through", Reason: "must be sent together with from, and must not be an earlier event than from"}
 	}
 	return violation
 }
