@@ -135,7 +135,7 @@ func TestOperatorNamesThatNobodyCanRead(t *testing.T) {
 			{[]string{"\u202eann"}, "must be printable"}, // turns the line round
 			{[]string{""}, "must not be empty"},
 			{[]string{strings.Repeat("a", 101)}, "is too long"},
-			{[]string{"ann", "bob"}, "must be there once"},
+			{[]string{"ann", "bob"}, "must be given only once"},
 		} {
 			for _, path := range []string{"/admin/v1/settings", "/admin/v1/backup"} {
 				request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://admin"+path, nil)

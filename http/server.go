@@ -177,7 +177,7 @@ func (s *Server) isChosen(platform string) bool {
 // whyOff says why a surface does not answer; it is empty while it does.
 func whyOff(surface *api.Surface) string {
 	if surface.Off == "" && !surface.On() {
-		return settings.Surfaces.Name + " does not name it"
+		return settings.Surfaces.Name + " does not list this API"
 	}
 	return surface.Off
 }

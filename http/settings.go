@@ -22,7 +22,7 @@ func Canonical(s *settings.Setting, text string) (string, error) {
 		known := surfaceNames()
 		for _, name := range settings.Surfaces.Parse(text) {
 			if !slices.Contains(known, name) {
-				return "", fmt.Errorf("%q is none of the surfaces %s", name, strings.Join(known, ", "))
+				return "", fmt.Errorf("%q is not an API; choose from %s", name, strings.Join(known, ", "))
 			}
 		}
 	}
