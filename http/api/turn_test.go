@@ -162,7 +162,7 @@ func TestOneCallerTakesOneShareAndABoundedLine(t *testing.T) {
 		for range 1 + budget.MaxWaitingOfOwner {
 			own = append(own, begin(t, m, "json", 1, -1, largeText, header("Hold", "1")))
 		}
-		begin(t, m, "json", 1, -1, largeText).is(t, 429, "more than 64")
+		begin(t, m, "json", 1, -1, largeText).is(t, 429, "the limit of 64 queued")
 		begin(t, m, "json", 2, -1, largeText).is(t, 200, "")
 		begin(t, m, "parts", 1, -1, largeFile, header("Link", "of another user")).is(t, 200, "")
 		close(release)
