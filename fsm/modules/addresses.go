@@ -24,18 +24,18 @@ func addressAlarms(r store.Reader) (alarms []fsm.Alarm) {
 		switch err := address.CheckDepth(key); {
 		case err == nil:
 		case settings.RequireAccountKey.Of(r):
-			alarms = append(alarms, fsm.Alarm{Kind: WrongKeyDepth, Node: n.Key.Name, Reason: err.Error() + "; it gives out no address"})
+			alarms = append(alarms, fsm.Alarm{Kind: WrongKeyDepth, Node: n.Key.Name, Reason: "the key in " + n.Key.Name + " is " + err.Error() + "; no deposit addresses are issued from it"})
 		case !settings.RequireAccountKey.IsSet(r):
-			alarms = append(alarms, fsm.Alarm{Kind: WrongKeyDepth, Node: n.Key.Name, Reason: err.Error() + "; wallets will not find the coins at its addresses"})
+			alarms = append(alarms, fsm.Alarm{Kind: WrongKeyDepth, Node: n.Key.Name, Reason: "the key in " + n.Key.Name + " is " + err.Error() + "; wallet software will not find the coins at its deposit addresses"})
 		}
 	}
 	if !configured || settings.BranchAfterRestore.Of(r) || settings.Mode.Of(r) != settings.Production {
 		return alarms
 	}
-	reason := "after a restore, a deposit address could get a second owner; have the signer watch branches, then run coffer settings set " +
+	reason := "after a restore, a deposit address could be issued to a second customer; make sure that your signer also watches new branches of the account key, then run coffer settings set " +
 		settings.BranchAfterRestore.Name + " 1"
 	if store.VersionOf(r) < 2 {
-		reason += " once the upgrade is finalized"
+		reason += ", once the upgrade is finalized"
 	}
 	return append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: settings.BranchAfterRestore.Name, Reason: reason})
 }

@@ -33,8 +33,8 @@ func disagreementAlarms(r store.Reader) []fsm.Alarm {
 			}
 			earlier.disputed = true
 			alarms = append(alarms, fsm.Alarm{Kind: SettingsDisagree, Node: value.Name, Reason: fmt.Sprintf(
-				"the nodes %s and %s are configured with different values, and each applies its own when it starts; correct the configuration of one and restart it",
-				earlier.node, c.Node)})
+				"the nodes %s and %s are configured with different values of %s, and each applies its own when it starts; correct the configuration of one node and restart that node",
+				earlier.node, c.Node, settings.NeutralName(value.Name))})
 		}
 	}
 	return alarms

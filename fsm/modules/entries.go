@@ -19,6 +19,6 @@ func entryAlarms(r store.Reader) []fsm.Alarm {
 	if payment.IntakeOf(r, identity.Qash).Lines == 0 {
 		return nil
 	}
-	reason := "a manual entry could count a line of a statement a second time; run coffer settings set " + guard.Name + " 1"
+	reason := "a manual entry could credit money that a bank statement has already credited; run coffer settings set " + guard.Name + " 1"
 	return []fsm.Alarm{{Kind: access.GuardOff, Node: guard.Name, Reason: reason}}
 }

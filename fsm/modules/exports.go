@@ -19,15 +19,15 @@ func exportAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	for _, tenant := range tenants {
 		if payment.Paused(r, tenant) {
 			alarms = append(alarms, fsm.Alarm{Kind: ExportsPaused, Node: tenant, Raised: payment.RestoreOf(r, tenant).Time,
-				Reason: "the bank may have batches that a restore has lost; run coffer payment resume --tenant " + tenant})
+				Reason: "payout exports are paused, because the bank may have payout files that were sent after the restored backup; run coffer payment resume --ledger " + tenant})
 		}
 	}
 	if len(tenants) == 0 || settings.PauseExports.Of(r) || settings.Mode.Of(r) != settings.Production {
 		return alarms
 	}
-	reason := "after a restore, payouts that the bank has would be exported again; run coffer settings set " + settings.PauseExports.Name + " 1"
+	reason := "after a restore, payouts that the bank has already received would be exported again; run coffer settings set " + settings.PauseExports.Name + " 1"
 	if store.VersionOf(r) < 2 {
-		reason += " once the upgrade is finalized"
+		reason += ", once the upgrade is finalized"
 	}
 	return append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: settings.PauseExports.Name, Reason: reason})
 }

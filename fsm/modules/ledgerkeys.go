@@ -24,6 +24,6 @@ func keyAlarms(r store.Reader) []fsm.Alarm {
 	if len(created) == 0 {
 		return nil
 	}
-	reason := "one operator alone can make a key that writes to a ledger; run coffer settings set " + guard.Name + " 1"
+	reason := "despite dual control, one operator alone can create an API key that writes to a ledger; run coffer settings set " + guard.Name + " 1"
 	return []fsm.Alarm{{Kind: access.GuardOff, Node: guard.Name, Reason: reason}}
 }

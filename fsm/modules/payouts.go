@@ -27,7 +27,7 @@ const (
 func payoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	for _, tenant := range payment.BankTenants(r) {
 		for _, p := range payment.PayoutsInDoubt(r, tenant) {
-			remedy := "ask it, then import the statement or a CSV of outcomes"
+			remedy := "ask the bank, then import the statement or a CSV of payout outcomes"
 			if p.Attention() == payment.NameCheck {
 				remedy = "check the payee's name, and release or cancel the payout at the bank"
 			}
@@ -37,12 +37,12 @@ func payoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 		}
 		for _, p := range payment.RevivedPayouts(r, tenant) {
 			alarms = append(alarms, fsm.Alarm{Kind: PayoutRestored, Node: tenant, Reason: fmt.Sprintf(
-				"payout %s may have been cancelled since the backup; see coffer payment waiting --tenant %s, and approve or reject each such payout", p.ID, tenant)})
+				"payout %s is approved in the restored backup, but may have been cancelled since; run coffer payment waiting --ledger %s, and approve or reject each such payout", p.ID, tenant)})
 			break
 		}
 		for u := range payment.PaidTwice(r, tenant) {
 			alarms = append(alarms, fsm.Alarm{Kind: PayoutPaidTwice, Node: tenant, Raised: u.At, Reason: fmt.Sprintf(
-				"the bank has debited payout %s, which was given back or debited before; recover the money and clear line %s", u.Payment, u.ID)})
+				"the bank has debited payout %s, which was already refunded or debited; get the money back, and book or dismiss the unmatched line %s", u.Payment, u.ID)})
 			break
 		}
 	}
@@ -59,7 +59,7 @@ func overduePayoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	for _, tenant := range payment.BankTenants(r) {
 		for p := range payment.OverduePayouts(r, tenant, v.Applied().Time) {
 			alarms = append(alarms, fsm.Alarm{Kind: PayoutOverdue, Node: tenant, Reason: fmt.Sprintf(
-				"no statement has debited payout %s of batch %d; see coffer payment waiting --tenant %s, and ask the bank", p.ID, p.Out.Batch, tenant)})
+				"no statement shows the debit of payout %s of batch %d yet; run coffer payment waiting --ledger %s, and ask the bank whether it has paid", p.ID, p.Out.Batch, tenant)})
 			break
 		}
 	}
@@ -75,11 +75,12 @@ func payoutGuardAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	}
 	if !check.Of(r) {
 		alarms = append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: check.Name,
-			Reason: "a payout could take recalled money, or be charged twice; run coffer settings set " + check.Name + " 1"})
+			Reason: "a payout could spend money that the bank has recalled, or be debited from the customer twice; run coffer settings set " + check.Name + " 1"})
 	}
 	if lenient.Of(r) && !lenient.IsSet(r) {
 		alarms = append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: lenient.Name,
-			Reason: "payouts leave without the addresses that banks need; run coffer settings set " + lenient.Name + " with 0 once clients send them, or with 1"})
+			Reason: "payouts are sent without the postal addresses that banks require; once your applications send addresses, run coffer settings set " + lenient.Name +
+				" 0, or set it to 1 to accept the risk"})
 	}
 	if len(alarms) == 0 || !slices.ContainsFunc(payment.BankTenants(r), func(tenant string) bool { return payment.HasUsedBank(r, tenant) }) {
 		return nil

@@ -17,7 +17,7 @@ func publicAlarms(r store.Reader) []fsm.Alarm {
 		return nil
 	}
 	for range ledger.Supplies(r, identity.AEVION) {
-		reason := "everybody can read the amount and time of AEVION's payments; run coffer settings set " + private.Name + " 1, or 0 if that is meant"
+		reason := "everybody can read the amount and time of AEVION's payments; run coffer settings set " + settings.NeutralName(private.Name) + " 1, or set it to 0 if that is intended"
 		if store.VersionOf(r) < 2 {
 			reason += ", once the upgrade is finalized"
 		}
@@ -35,6 +35,6 @@ func openEntryAlarms(r store.Reader) []fsm.Alarm {
 	if isChosen || !isExposed || store.VersionOf(r) < guard.Since() {
 		return nil
 	}
-	reason := guard.Danger() + "; run coffer settings set " + guard.Name + " 1, or 0 if that is meant"
+	reason := guard.Danger() + "; run coffer settings set " + guard.Name + " 1, or set it to 0 if that is intended"
 	return []fsm.Alarm{{Kind: access.GuardOff, Node: guard.Name, Reason: reason}}
 }

@@ -59,7 +59,7 @@ func CheckRates(r store.Reader, changes []settings.Change) error {
 
 func rateAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	for _, m := range missingRates(r, nil) {
-		alarms = append(alarms, fsm.Alarm{Kind: NoRate, Node: m.setting + ":" + m.currency, Reason: m.currency + " is in use and has no rate for limits in " + m.setting})
+		alarms = append(alarms, fsm.Alarm{Kind: NoRate, Node: m.setting + ":" + m.currency, Reason: m.currency + " is in use, but its amounts cannot be checked against limits, because it has no exchange rate in " + m.setting})
 	}
 	return alarms
 }

@@ -14,9 +14,9 @@ func strangerAlarms(r store.Reader) []fsm.Alarm {
 	if settings.StrangerKeys.Of(r) > 0 || settings.Mode.Of(r) != settings.Production || len(client.KeyPairs(r, 0)) == 0 {
 		return nil
 	}
-	reason := "callers without a token can keep a node busy with RSA; run coffer settings set " + settings.StrangerKeys.Name + " 30"
+	reason := "callers of the VaultsPay API can overload a node with RSA decryptions, even without a token; run coffer settings set " + settings.StrangerKeys.Name + " 30"
 	if store.VersionOf(r) < 2 {
-		reason += " once the upgrade is finalized"
+		reason += ", once the upgrade is finalized"
 	}
 	return []fsm.Alarm{{Kind: access.GuardOff, Node: settings.StrangerKeys.Name, Reason: reason}}
 }

@@ -29,7 +29,7 @@ func withdrawnAlarms(r store.Reader) (alarms []fsm.Alarm) {
 			_, isWithdrawal := line.In(withdrawalFormat)
 			if isWithdrawal {
 				alarms = append(alarms, fsm.Alarm{Kind: LineWithdrawn, Node: tenant, Raised: u.At, Reason: fmt.Sprintf(
-					"the bank has withdrawn an entry that was imported as booked; check it at the bank and clear line %s", u.ID)})
+					"the bank has withdrawn a statement entry that was imported as booked; ask the bank about it, then book or dismiss the unmatched line %s", u.ID)})
 				break
 			}
 		}

@@ -50,12 +50,12 @@ func lateWork(r store.Reader, now store.Time) (alarms []fsm.Alarm) {
 	}
 	if s := StateOf(r); s.Set != 0 {
 		due := cmp.Or(s.UnscreenedSince, s.nextDay(r))
-		warnAfter(due.Add(roundWithin), "customers", "screening them again is more than an hour late; see the leader's log")
+		warnAfter(due.Add(roundWithin), "customers", "the re-screening of customers against the sanctions lists is more than an hour late; see the log of the leader node")
 	}
 	if oldest, _ := store.Collect(Due(r), 1); len(oldest) > 0 {
-		warnAfter(oldest[0].DueAt.Add(checkedWithin), "checks", "a customer or payment has waited for its check for five minutes; see the leader's log")
+		warnAfter(oldest[0].DueAt.Add(checkedWithin), "checks", "a customer or payment has waited more than five minutes for its sanctions check; see the log of the leader node")
 	}
-	const unjudged = "an entry has waited for the rules of monitoring for an hour; see the leader's log, and whether it has the archive"
+	const unjudged = "transaction monitoring is more than an hour behind; see the log of the leader node, and check that this node can read the archive"
 	height, waits := nextUnjudged(r)
 	switch {
 	case !waits:
@@ -71,7 +71,7 @@ func lateWork(r store.Reader, now store.Time) (alarms []fsm.Alarm) {
 func waitingWork(r store.Reader) (alarms []fsm.Alarm) {
 	open, _ := store.Collect(byStatus.ScanIn(store.Descending, r, store.Text(Open), nil), 1)
 	if len(open) > 0 {
-		alarm := fsm.Alarm{Kind: Waiting, Node: "cases", Reason: "a case is open; see coffer screening case list --status open"}
+		alarm := fsm.Alarm{Kind: Waiting, Node: "cases", Reason: "a screening case is open and needs a decision; see coffer screening case list --status open"}
 		if len(open[0].Decisions) == 0 { // A reopened case does not record the time of its reopening.
 			alarm.Raised = open[0].OpenedAt
 		}
@@ -80,7 +80,7 @@ func waitingWork(r store.Reader) (alarms []fsm.Alarm) {
 	drafts, _ := store.Collect(Unfiled(r, nil), 1)
 	if len(drafts) > 0 {
 		alarms = append(alarms, fsm.Alarm{Kind: Waiting, Node: "reports", Raised: drafts[0].ReportOf(r).CreatedAt,
-			Reason: "a report is not filed; see coffer screening case list --unfiled"})
+			Reason: "the report of a screening case is not filed with the authority yet; see coffer screening case list --unfiled"})
 	}
 	return alarms
 }
@@ -94,9 +94,9 @@ func (l *List) staleness(now store.Time) (reason string, since store.Time) {
 	case !l.Official:
 		return "", 0
 	case importDue < now:
-		return "it was not imported for 48 hours; run coffer screening import", min(importDue, changeDue)
+		return "the sanctions list " + l.Name + " was not imported for 48 hours; download it, and run coffer screening import --list " + l.Name + " FILE", min(importDue, changeDue)
 	case changeDue < now:
-		return "it has not changed for 45 days; check where it is downloaded from", changeDue
+		return "the sanctions list " + l.Name + " has not changed for 45 days; check that you download it from the authority's current address", changeDue
 	}
 	return "", 0
 }

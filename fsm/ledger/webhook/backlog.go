@@ -58,7 +58,7 @@ func Alarms(r store.Reader) (alarms []fsm.Alarm) {
 			continue
 		}
 		s, _ := outbox.GetSubscription(r, p.Endpoint)
-		reason := fmt.Sprintf("events do not reach the webhook %s of the ledger %s", ID(&s), p.Ledger)
+		reason := fmt.Sprintf("events could not be delivered to the webhook %s of the ledger %s for half an hour or more", ID(&s), p.Ledger)
 		alarms = append(alarms, fsm.Alarm{Kind: Failing, Node: p.Ledger + "/" + ID(&s), Reason: reason, Raised: since})
 	}
 	return alarms

@@ -31,7 +31,7 @@ func (l *Link) Alarms(r store.Reader) (alarms []fsm.Alarm) {
 		{Kind: BankFile, Node: tenant, Reason: l.whatWaits(r)},
 	} {
 		if a.Reason != "" {
-			a.Reason += "; see coffer payment link status --tenant " + tenant
+			a.Reason += "; see coffer payment link status --ledger " + tenant
 			alarms = append(alarms, a)
 		}
 	}
@@ -49,16 +49,28 @@ func (l *Link) WhyHalted(r store.Reader) string {
 	return "a restore or a recovery has stopped the link"
 }
 
+// ExplainHalt is WhyHalted in the words of alarms and of the status. The text of WhyHalted is part of a rejection, and so
+// must not change.
+func (l *Link) ExplainHalt(r store.Reader) string {
+	switch {
+	case l.WhyHalted(r) == "":
+		return ""
+	case l.Unknown != 0:
+		return fmt.Sprintf("the bank connection has stopped, because the folder sent/ holds a batch %d that the ledger does not know (unknown_batch)", l.Unknown)
+	}
+	return "a restore or a recovery has stopped the bank connection"
+}
+
 func (l *Link) whyDown(r store.Reader) string {
 	switch {
 	case !l.Running(r):
-		return l.WhyHalted(r)
+		return l.ExplainHalt(r)
 	case l.Sending.WrongHostKey || l.Fetching.WrongHostKey:
-		return "the server's host key is not the one that was set"
+		return "the SSH host key of the bank's server is not the one that was set with --host-key"
 	case l.Sending.Failures >= AlarmAfter:
-		return "three attempts in a row to send have failed"
+		return "three attempts in a row to send payout files to the bank have failed"
 	case l.Fetching.Failures >= AlarmAfter:
-		return "three attempts in a row to fetch have failed"
+		return "three attempts in a row to fetch files from the bank have failed"
 	}
 	return ""
 }
@@ -67,7 +79,7 @@ func (l *Link) whySilent(r store.Reader) string {
 	b, known := BatchOf(r, l.Config.Tenant, l.Silence.Batch)
 	switch {
 	case known && b.unconfirmed() && b.Interrupted():
-		return fmt.Sprintf("the upload of batch %d broke off, and the bank may have it or not", b.Number)
+		return fmt.Sprintf("the upload of batch %d was interrupted, so it is unknown whether the bank has received it", b.Number)
 	case known && b.unconfirmed():
 		return fmt.Sprintf("batch %d is %s, and the bank has not confirmed it", b.Number, b.Status)
 	case l.Silence.Statements && l.Running(r):
@@ -84,5 +96,5 @@ func (l *Link) whatWaits(r store.Reader) string {
 	if len(counts) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("files from the bank wait: %d held, %d refused", counts[Held], counts[Refused])
+	return fmt.Sprintf("files from the bank are not imported and need a decision: %d held, %d refused", counts[Held], counts[Refused])
 }

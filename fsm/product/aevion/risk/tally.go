@@ -106,7 +106,7 @@ func Alarms(r store.Reader) (alarms []fsm.Alarm) {
 		counts := TallyOf(v, model.ID, v.Applied().Time, alarmDays).All
 		isTooMany := counts.Declined >= alarmDeclines && counts.Declined*Million > alarmFactor*model.Declines*counts.Scored
 		if isTooMany {
-			reason := fmt.Sprintf("model %s has declined %d of %d charges since yesterday, over %d times its share in training; run coffer risk status",
+			reason := fmt.Sprintf("risk model %s has declined %d of %d charges since yesterday, over %d times its decline rate in training; run coffer risk status",
 				model.ID, counts.Declined, counts.Scored, alarmFactor)
 			alarms = append(alarms, fsm.Alarm{Kind: DeclinesTooMany, Node: models.Currency, Reason: reason})
 		}

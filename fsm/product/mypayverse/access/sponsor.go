@@ -102,13 +102,13 @@ func GuardsOff(r store.Reader) (alarms []fsm.Alarm) {
 	note := func(on bool, name, danger string) {
 		remedy := "; run coffer settings set " + name + " 1"
 		if store.VersionOf(r) < 2 {
-			remedy += " once the upgrade is finalized"
+			remedy += ", once the upgrade is finalized"
 		}
 		if !on {
 			alarms = append(alarms, fsm.Alarm{Kind: GuardOff, Node: name, Reason: danger + remedy})
 		}
 	}
-	note(settings.MyPayVerseMFA.Of(r), settings.MyPayVerseMFA.Name, "a password alone opens the hot wallets of MyPayVerse")
-	note(settings.MyPayVerseIndependent.Of(r), settings.MyPayVerseIndependent.Name, "an owner can approve the payouts of a second account of their own")
+	note(settings.MyPayVerseMFA.Of(r), settings.MyPayVerseMFA.Name, "a password without a second factor is enough to pay out of the hot wallets of MyPayVerse")
+	note(settings.MyPayVerseIndependent.Of(r), settings.MyPayVerseIndependent.Name, "the owner of a MyPayVerse customer can approve their own payouts by using a second account")
 	return alarms
 }
