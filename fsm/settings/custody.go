@@ -14,7 +14,7 @@ var (
 	EthereumKey    = accountKey("VIRTUOZ_XPUB_ETHEREUM", "ethereum")
 	TronKey        = accountKey("VIRTUOZ_XPUB_TRON", "tron")
 	WithdrawalFees = parsed("VIRTUOZ_WITHDRAWAL_FEES", "", "", "fee on top of the amount of a withdrawal, such as BTC:0.00010000", parseFigures)
-	TravelRuleUSD  = integer("VIRTUOZ_TRAVEL_RULE_USD", 1000, 0, maxDollars, "whole USD from which the Travel Rule applies; 0 is every transfer")
+	TravelRuleUSD  = integer("VIRTUOZ_TRAVEL_RULE_USD", 1000, 0, maxDollars, "amount in whole USD from which the Travel Rule applies; 0 means every transfer")
 )
 
 // Guards of addresses that release b52b99c lacks. An upgraded ledger keeps them off, with an alarm:
@@ -28,7 +28,7 @@ var (
 
 // Values of the MyPayVerse surface and its chains (contract, section 9).
 var (
-	MyPayVerseAdmins   = addressList("MYPAYVERSE_ADMIN_EMAILS", "MyPayVerse administrators, once their addresses are verified; empty means nobody")
+	MyPayVerseAdmins   = addressList("MYPAYVERSE_ADMIN_EMAILS", "e-mail addresses of the MyPayVerse administrators, which count once they are verified; empty means nobody")
 	MyPayVerseHosts    = wordList("COFFER_HOST_MYPAYVERSE", "api.mypayverse.xyz,api.mypayverse.com", "host names of the MyPayVerse API; on these it serves the paths that it shares with other APIs")
 	MyPayVerseWait     = duration("MYPAYVERSE_SYNC_WAIT", "10s", "how long the response to a payout waits for the blockchain")
 	MyPayVerseRequests = integer("MYPAYVERSE_RATE_LIMIT_PER_MIN", 60, 0, maxCount, "requests per minute for each client; 0 is no limit, for API keys too")
@@ -40,15 +40,15 @@ var (
 	MyPayVerseIndependent = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_INDEPENDENT_APPROVAL", false, false,
 		"two accounts cannot approve for each other if one of them alone gave the other its role")))
 
-	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations that a final transaction needs at least, by chain id, such as 56:20; other blockchains keep their defaults", byChain)
+	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations that a blockchain transaction needs to count as final, by chain id, such as 56:20; other blockchains keep their defaults", byChain)
 	ChainPoll          = duration("COFFER_CHAIN_POLL", "3s", "how often a blockchain is polled")
 	ChainStuckAfter    = duration("COFFER_CHAIN_STUCK_AFTER", "90s", "time after which a transaction that is not mined gets higher fees")
-	ChainMaxGas        = integer("COFFER_CHAIN_MAX_GAS_GWEI", 100, 1, 1_000_000, "gas price in gwei above which payouts wait")
+	ChainMaxGas        = integer("COFFER_CHAIN_MAX_GAS_GWEI", 100, 1, 1_000_000, "gas price in gwei above which payouts are delayed")
 )
 
 // accountKey declares the extended public key of a network. A private one is refused.
 func accountKey(name, network string) Parsed[string] {
-	return parsed(name, "", "", "extended public key from which "+network+" addresses are derived; empty means none but a test key in development",
+	return parsed(name, "", "", "extended public key from which "+network+" addresses are derived; if empty, development mode uses a public test key, and production issues no addresses",
 		func(text string) (string, error) {
 			if text == "" {
 				return "", nil

@@ -6,7 +6,7 @@ import (
 )
 
 // Timezone is the zone in which the days of the built-in ledgers begin. The HTTP layer checks that it exists.
-var Timezone = Since(2, parsed("COFFER_TIMEZONE", "UTC", "", "time zone of the days of the built-in ledgers, such as Asia/Almaty; the first closing of one of them fixes it",
+var Timezone = Since(2, parsed("COFFER_TIMEZONE", "UTC", "", "time zone in which the booking days of the built-in ledgers begin, such as Asia/Almaty; it cannot change once a period of one of these ledgers is closed",
 	matching(`[A-Z][A-Za-z0-9/_+-]{0,63}`, "a zone such as Europe/Berlin")))
 
 // fixing records that a setting can never be changed again, and what has fixed it.

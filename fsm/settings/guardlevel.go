@@ -18,7 +18,7 @@ const (
 var GuardLevel = declareGuardLevel()
 
 func declareGuardLevel() Int {
-	const doc = "which stricter guards apply: 4 allows what release 0.4 allowed, 5 adds the guards of release 0.5, and 6 those of release 0.6"
+	const doc = "which safety checks of newer releases apply: 4 allows what release 0.4 allowed, 5 adds the checks of release 0.5, and 6 those of release 0.6"
 	level := Since(5, integer("COFFER_GUARD_LEVEL", minGuardLevel, minGuardLevel, MaxGuardLevel, doc))
 	// While version 5 is in force, nodes of release 0.5 may apply the same log. So every node must refuse an invalid value
 	// with exactly the message of that release, which knows only the levels 4 and 5.
@@ -42,33 +42,33 @@ func (g Guard) On(r store.Reader) bool { return GuardLevel.Of(r) >= g.Level }
 
 // The guards of level 5.
 var (
-	MembersTakeTwo = Guard{Level: 5, Hole: "under dual control, one operator can let a node join or demote all voters but one"}
-	EventIDsExist  = Guard{Level: 5, Hole: "the list of events goes on after the id of an event that a restore has cut off"}
+	MembersTakeTwo = Guard{Level: 5, Hole: "under dual control, one operator alone can add a node, or demote all voting nodes but one"}
+	EventIDsExist  = Guard{Level: 5, Hole: "the list of events accepts the id of an event that was lost in a restore as its starting point, and reports no error"}
 	StatusFails    = Guard{Level: 5, Hole: "coffer status exits with 0 for a problem that raises no alarm"}
 
-	PayoutsCountOnce   = Guard{Level: 5, Hole: "a statement line can charge or refund a payout a second time"}
-	RecallsWithhold    = Guard{Level: 5, Hole: "money that the bank has recalled can be spent while the recall waits"}
-	RevivedPayoutsWait = Guard{Level: 5, Hole: "after a restore, a payout that was cancelled since the backup is sent"}
+	PayoutsCountOnce   = Guard{Level: 5, Hole: "a statement line can debit or refund the same payout a second time"}
+	RecallsWithhold    = Guard{Level: 5, Hole: "money that the bank has recalled can be spent until the recall is booked"}
+	RevivedPayoutsWait = Guard{Level: 5, Hole: "after a restore, a payout is sent to the bank although it was cancelled after the backup"}
 
-	ApprovalsBind    = Guard{Level: 5, Hole: "an operator or a program can approve a request whose facts have changed"}
-	StaffFreezesHold = Guard{Level: 5, Hole: "a ledger's key can end a freeze by staff"}
+	ApprovalsBind    = Guard{Level: 5, Hole: "an operator or an application can approve a request although its approval preview has changed since it was made"}
+	StaffFreezesHold = Guard{Level: 5, Hole: "a ledger's API key can unfreeze an account that staff have frozen"}
 	AddressesTakeTwo = Guard{Level: 5, Hole: "under dual control, one operator can replace the address of a payee"}
 
 	FreezesHoldUnclaimed = Guard{Level: 5, Hole: "unclaimed money can be paid out of a wallet that staff have frozen"}
-	TravelRuleScreened   = Guard{Level: 5, Hole: "a Travel Rule record can name a listed person without a case"}
+	TravelRuleScreened   = Guard{Level: 5, Hole: "a Travel Rule record can name a person on a sanctions list without opening a screening case"}
 
-	UnclaimedTokensTakeTwo = Guard{Level: 5, Hole: "one administrator of MyPayVerse can pay out the tokens of a customer that has lost its people"}
+	UnclaimedTokensTakeTwo = Guard{Level: 5, Hole: "one administrator of MyPayVerse can pay out the tokens of a customer whose users are all suspended, deleted or removed"}
 	RestoresHoldUnclaimed  = Guard{Level: 5, Hole: "after a restore, AEVION's API can pay out unclaimed money a second time"}
 )
 
 // The guards of level 6.
 var (
-	OwnMoneyCoversPayouts   = Guard{Level: 6, Hole: "a payout that overdraws a revenue or equity account leaves without an approval"}
-	CapBoundsAllPayments    = Guard{Level: 6, Hole: "a customer of AEVION can exceed the limit of one payment with a virtual card or a donation"}
+	OwnMoneyCoversPayouts   = Guard{Level: 6, Hole: "a payout that overdraws a revenue or equity account is sent to the bank without an approval"}
+	CapBoundsAllPayments    = Guard{Level: 6, Hole: "a customer of AEVION can exceed the limit per payment by paying with a virtual card or a donation"}
 	EntriesCountOnce        = Guard{Level: 6, Hole: "a deposit can be credited twice, by its statement line and by a ledger's own posting or a later manual entry"}
-	UnmarkedRecallsWithhold = Guard{Level: 6, Hole: "a credit can be spent although the bank has taken it back by a debit that is not marked as a reversal"}
-	ExchangesAreWhole       = Guard{Level: 6, Hole: "upTo can lower one side of an exchange and leave the other side whole"}
-	AmountsAreNotNull       = Guard{Level: 6, Hole: "an amount that is null refunds or captures everything"}
+	UnmarkedRecallsWithhold = Guard{Level: 6, Hole: "a credit can be spent although the bank has recalled it with a debit that is not marked as a reversal"}
+	ExchangesAreWhole       = Guard{Level: 6, Hole: "the field upTo can reduce one side of a currency exchange, while the other side is booked in full"}
+	AmountsAreNotNull       = Guard{Level: 6, Hole: "a request with the amount null refunds or captures the full amount"}
 )
 
 // Guards lists every Guard of this program.

@@ -6,11 +6,11 @@ import "coffer/store"
 // gets an alarm while it has one of them off and uses the feature that the setting protects.
 var (
 	StrictDualControl = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_DUAL_CONTROL_STRICT", false, false,
-		"under dual control, bank files, dismissed lines, customers' accounts, limits and the slow weakening of a list need a second operator too")))
+		"under dual control, a second operator must also approve importing bank files, dismissing statement lines, changing customers' accounts or limits, and shrinking a sanctions list in small steps")))
 	StrictScopes = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_STRICT_SCOPES", false, false,
-		"a key of a ledger without the scope write books no more than a bank's line or its payouts explain")))
+		"a ledger's API key without the scope write can book no more than the amount of a statement line or of its payouts")))
 	StrictScreening = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_STRICT_SCREENING", false, false,
-		"a stopped party's loans and other assets take no posting, and an older file does not replace a sanctions list")))
+		"nothing can be posted to the loan and other asset accounts of a party on sanctions hold, and an older file cannot replace a sanctions list")))
 )
 
 // strictDangers lists the further settings that DualControl guards while StrictDualControl is on, each with the reason.
@@ -27,7 +27,7 @@ var strictDangers = map[*Setting]string{
 	VirtuOZRateStrict.Setting:    "passwords and codes could be guessed",
 	TokenLifetime.Setting:        "a stolen session would last longer",
 	SSOSession.Setting:           "staff would keep roles that the identity provider has taken away",
-	RequestKeep.Setting:          "a request that is repeated would pay again",
+	RequestKeep.Setting:          "a retried request could make the same payment twice",
 	RequirePayeeName.Setting:     "a payee without a name is not screened by name",
 	StatementDays.Setting:        "nobody would notice that statements are missing",
 	ChainScan.Setting:            "damage to the hash chain would go unnoticed",
@@ -35,9 +35,9 @@ var strictDangers = map[*Setting]string{
 	Limits.Setting:               "it limits the loss from a stolen card",
 	Tiers.Setting:                "they set the limits and fees of cards",
 	HomeCountry.Setting:          "it decides which payments the controls of a card call foreign",
-	FirstApp.Setting:             "it names the app of the operator",
+	FirstApp.Setting:             "it says which app is the operator's own",
 	RequireAccountKey.Setting:    "deposit addresses could come from a key that exposes all others",
-	Audience.Setting:             "payloads that were signed for another installation would count",
+	Audience.Setting:             "requests that were signed for another installation would be accepted",
 }
 
 // StrictDanger returns the reason why DualControl guards the setting while StrictDualControl is on. It is empty for a

@@ -28,7 +28,7 @@ const (
 )
 
 // Mode is development or production; defaults of others depend on it.
-var Mode = oneOf("AEVION_ENV", Development, Development, "development or production; production turns the strict defaults on", Development, Production)
+var Mode = oneOf("AEVION_ENV", Development, Development, "development or production; production gives other settings their strict defaults", Development, Production)
 
 const maxCount = 1 << 50
 
@@ -40,14 +40,14 @@ const leastKept = 10 * store.Minute
 var Sandbox = boolean("COFFER_SANDBOX", true, false, "payments settle without real money; in production this makes the installation a test system")
 
 // FourEyes lets nobody decide alone what moves the money of others.
-var FourEyes = boolean("AEVION_FOUR_EYES", false, true, "dual control for administrators: a second one must approve what they do with money")
+var FourEyes = boolean("AEVION_FOUR_EYES", false, true, "dual control for staff: a second person must approve when an administrator moves money")
 
 // DualControl lets no operator do alone what could put money or its guards in one hand.
-var DualControl = boolean("COFFER_DUAL_CONTROL", false, false, "dual control for operators: a second one must approve their dangerous commands")
+var DualControl = boolean("COFFER_DUAL_CONTROL", false, false, "dual control for operators: a second operator must approve dangerous commands")
 
 // DualControlKeys closes a hole of release 55a99afe, as PauseExports does.
 var DualControlKeys = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("COFFER_DUAL_CONTROL_KEYS", false, false,
-	"under dual control, a key that can write to a ledger of the ledger API needs a second operator")))
+	"under dual control, a second operator must approve each new API key that can write to a ledger")))
 
 // SSOSession bounds how long somebody keeps roles that the identity provider has taken away.
 var SSOSession = Since(2, parsed("COFFER_OIDC_SESSION", "1h", "", "how long a session of single sign-on lasts, from 1m to 12h",
@@ -64,19 +64,19 @@ var SSOTwoFactors = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("COFFER_O
 	"at single sign-on, a one-time code or a hardware key alone does not count as two factors")))
 
 // StrictRequests refuses what would otherwise be ignored in the body of a request.
-var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "a request is refused if its JSON body has an unknown field, which the header Coffer-Ignored otherwise names, or null where an absent field means all or no limit; bank files of every format also leave out a payout with a wrong US routing number"))
+var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "refuse a request whose JSON body has an unknown field (otherwise the field is ignored, and named in the header Coffer-Ignored), or has null in a field whose absence means all or no limit; also leave payouts with an invalid US routing number out of payout files of every format"))
 
 // RequirePayeeName refuses a payout to a bank account while no name of its payee is known.
-var RequirePayeeName = Since(2, boolean("COFFER_REQUIRE_PAYEE_NAME", false, false, "a payout to a bank account needs the name of its payee; otherwise one without a name goes out as NOTPROVIDED"))
+var RequirePayeeName = Since(2, boolean("COFFER_REQUIRE_PAYEE_NAME", false, false, "a payout to a bank account needs the name of its payee; otherwise a missing name is sent to the bank as NOTPROVIDED"))
 
 // PauseExports closes a hole of release b52b99c. An upgraded ledger keeps it off, with an alarm,
 // until its operator switches it on.
 var PauseExports = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("COFFER_PAUSE_EXPORTS", false, false,
-	"after a restore or a recovery no payout is exported until coffer payment resume; otherwise the export only warns")))
+	"after a restore or a recovery, no payout is exported until an operator runs coffer payment resume; otherwise the export only warns")))
 
 // StripeLiveOnly closes a hole of release b52b99c, as PauseExports does.
 var StripeLiveOnly = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("QPAYNET_STRIPE_LIVE_ONLY", false, false,
-	"Stripe's test mode credits no wallet, unless COFFER_SANDBOX is on")))
+	"payments in Stripe's test mode are not credited to wallets, unless COFFER_SANDBOX is on")))
 
 // PrivateLedger closes what AEVION's public routes tell of payments. An upgraded ledger keeps
 // them open, with an alarm until its operator has chosen.
@@ -89,20 +89,20 @@ var QashCheckEntries = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("QASH_
 
 // CheckPayouts closes three holes of release 38a5aa41, as PauseExports does.
 var CheckPayouts = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_CHECK_PAYOUTS", false, false,
-	"a payout waits while a recall leaves its account short, a debit that looks like a payout's is not taken from the customer again, "+
-		"and no payout of tokens is rejected before the blockchain is read after a restore")))
+	"hold a payout back while a recall leaves its account without enough money, do not debit a customer again for a statement line that looks like their payout, "+
+		"and after a restore, reject no token payout until the blockchain has been read")))
 
 // PayoutsWithoutAddress keeps the clients of release 55a99afe working, which have no field for an address.
 var PayoutsWithoutAddress = DefaultForNewLedgers(3, "0", "0", Since(4, boolean("COFFER_PAYOUTS_WITHOUT_ADDRESS", true, true,
-	"payouts that lack an address or the payee's bank leave in a batch of their own; otherwise they are left out")))
+	"payouts that lack a required postal address or the payee's bank are exported in a separate batch; otherwise they are left out of the payout file")))
 
 // ScreeningThreshold is the lowest score that is a hit on a sanctions list.
 var ScreeningThreshold = Since(3, integer("COFFER_SCREENING_THRESHOLD", 85, 50, 100,
-	"score from which a name is a hit on a sanctions list; a lower one finds more, and raises more false alarms"))
+	"lowest similarity score (50 to 100) at which a name is a hit on a sanctions list; a lower score finds more spellings, and more false positives"))
 
 // StatementDays bounds the time for which a booking that counts twice can go unnoticed.
 var StatementDays = Since(3, integer("COFFER_STATEMENT_DAYS", 5, 0, 366,
-	"days after which an imported line raises an alarm if no statement with a balance has followed; 0 for a bank that gives no balances"))
+	"days after which an imported statement line raises an alarm if no closing balance has confirmed it; use 0 if your bank reports no balances"))
 
 // RefusesTestMode tells that only Stripe's live mode counts.
 func RefusesTestMode(r store.Reader) bool { return StripeLiveOnly.Of(r) && !Sandbox.Of(r) }
@@ -125,7 +125,7 @@ var StripeReconcileFrom = Since(2, parsed("QPAYNET_STRIPE_RECONCILE_FROM", "", "
 	}))
 
 // Surfaces switches APIs off that could answer.
-var Surfaces = wordList("COFFER_SURFACES", "", "APIs that are served; empty means all whose secrets are set")
+var Surfaces = wordList("COFFER_SURFACES", "", "comma-separated list of the APIs that are served; empty means all APIs whose secrets are configured")
 
 // Serves reports whether Surfaces leaves an API on.
 func Serves(r store.Reader, surface string) bool {
@@ -134,7 +134,7 @@ func Serves(r store.Reader, surface string) bool {
 }
 
 // Registration lets strangers open accounts at AEVION.
-var Registration = Since(4, boolean("AEVION_REGISTRATION", true, true, "anybody can open an account; otherwise only coffer user invite opens one"))
+var Registration = Since(4, boolean("AEVION_REGISTRATION", true, true, "anybody can open an account; otherwise an operator must invite each user with coffer user invite"))
 
 // StaffEntries closes a hole of release 38a5aa41, as PauseExports does.
 var StaffEntries = DefaultForNewLedgers(4, "0", "1", Since(4, boolean("AEVION_STAFF_ENTRIES", false, false,
@@ -148,28 +148,28 @@ var StaffTasks = Since(4, boolean("COFFER_STAFF_TASKS", true, false,
 var (
 	Compat = oneOf("AEVION_COMPAT", Seed, Seed, "legacy repeats some response fields under their older names", Seed, Legacy)
 
-	TokenLifetime   = durationFrom(store.Minute, "AUTH_JWT_EXPIRES_IN", "7d", "lifetime of a session token, at least a minute")
-	RequireVerified = boolean("AEVION_REQUIRE_VERIFIED_EMAIL", false, true, "roles, and payments to an e-mail address, require that it is verified; always on in production").
+	TokenLifetime   = durationFrom(store.Minute, "AUTH_JWT_EXPIRES_IN", "7d", "how long a user's session token is valid, at least a minute")
+	RequireVerified = boolean("AEVION_REQUIRE_VERIFIED_EMAIL", false, true, "users must verify their e-mail address before they can use a staff role or receive payments sent to that address; always on in production").
 			formerly("AEVION_ADMIN_REQUIRE_VERIFIED_EMAIL")
-	RequireFactor = boolean("AEVION_ADMIN_REQUIRE_MFA", false, true, "routes that need a role also need a login with a second factor")
+	RequireFactor = boolean("AEVION_ADMIN_REQUIRE_MFA", false, true, "staff must sign in with a second factor to use their roles")
 
-	MoneyAdmins     = addressList("QPAYNET_ADMIN_EMAILS", "QPayNet administrators; empty means nobody")
-	ZTideAdmins     = addressList("ZTIDE_ADMIN_EMAILS", "Z-Tide administrators; empty means nobody")
-	QChainGovAdmins = addressList("QCHAINGOV_ADMIN_EMAILS", "QChainGov administrators; empty means nobody")
-	QGoodAdmins     = addressList("QGOOD_ADMIN_EMAILS", "QGood administrators; empty means nobody")
+	MoneyAdmins     = addressList("QPAYNET_ADMIN_EMAILS", "e-mail addresses of the users who have the role ledger-admin; empty means nobody")
+	ZTideAdmins     = addressList("ZTIDE_ADMIN_EMAILS", "e-mail addresses of the Z-Tide administrators; empty means nobody")
+	QChainGovAdmins = addressList("QCHAINGOV_ADMIN_EMAILS", "e-mail addresses of the QChainGov administrators; empty means nobody")
+	QGoodAdmins     = addressList("QGOOD_ADMIN_EMAILS", "e-mail addresses of the QGood administrators; empty means nobody")
 
-	DailyDepositCap = integer("QPAYNET_DAILY_DEPOSIT_CAP", 500_000, 0, maxCount, "whole KZT a user may deposit in 24 h before KYC")
-	MaxTransfer     = integer("QPAYNET_MAX_TRANSFER", 100_000, 0, maxCount, "whole KZT per transfer before KYC")
-	KYCThreshold    = integer("QPAYNET_KYC_THRESHOLD", 1_000_000, 0, maxCount, "whole KZT a user may send in a month before KYC")
+	DailyDepositCap = integer("QPAYNET_DAILY_DEPOSIT_CAP", 500_000, 0, maxCount, "most that a user without verified KYC may deposit in 24 hours, in whole KZT")
+	MaxTransfer     = integer("QPAYNET_MAX_TRANSFER", 100_000, 0, maxCount, "largest transfer of a user without verified KYC, in whole KZT")
+	KYCThreshold    = integer("QPAYNET_KYC_THRESHOLD", 1_000_000, 0, maxCount, "most that a user without verified KYC may send in a month, in whole KZT")
 	VerifiedFactor  = integer("QPAYNET_VERIFIED_FACTOR", 1000, 1, 1_000_000, "factor by which KYC raises the limits of deposits and transfers")
 	CapRates        = pairList("QPAYNET_CAP_RATES", "USD:500", "value of one minor unit of each currency in tiyin (1/100 KZT), used for limits only", positive)
 	Currencies      = wordList("QPAYNET_CURRENCIES", "KZT,USD", "currencies of wallets; each but KZT needs a rate in QPAYNET_CAP_RATES first")
-	AutoVerify      = boolean("QPAYNET_KYC_AUTO_VERIFY", false, false, "KYC is verified on submission")
+	AutoVerify      = boolean("QPAYNET_KYC_AUTO_VERIFY", false, false, "KYC applications are approved automatically, without review")
 	BankAccount     = accountOf("QPAYNET_BANK_ACCOUNT", "name;number or IBAN;BIC of the bank account for deposits and payouts; empty means no bank", onlyIBAN).withAddress("QPAYNET_HOLDER_ADDRESS")
-	StubDeposit     = boolean("QPAYNET_STUB_DEPOSIT", true, false, "deposits without a payment provider")
+	StubDeposit     = boolean("QPAYNET_STUB_DEPOSIT", true, false, "users can make simulated deposits, which credit a wallet without a real payment")
 	MerchantCharges = oneOf("QPAYNET_MERCHANT_CHARGES", "allow", "listed", "which merchants may charge a new wallet: all (allow), those on its list (listed) or none (deny)", "allow", "listed", "deny")
 	HideBalance     = boolean("QPAYNET_HIDE_COUNTERPARTY_BALANCE", false, true, "a transfer does not show the receiver's balance")
-	TransferFee     = integer("QPAYNET_FEE_PPM", 1000, 0, 1_000_000, "fee of transfers and withdrawals, parts per million, rounded up")
+	TransferFee     = integer("QPAYNET_FEE_PPM", 1000, 0, 1_000_000, "fee for transfers and withdrawals, in parts per million of the amount (1000 is 0.1 %), rounded up")
 
 	OffHours = hours("QMASKCARD_OFF_HOURS", "2-5", "hours (UTC, both included) in which a charge to a virtual card counts as unusual; empty means none")
 
@@ -182,11 +182,11 @@ var (
 
 	FrontendURL    = freeText("FRONTEND_URL", "", "base URL of links in receipts and mails; empty means PUBLIC_BACKEND_URL if that is set, or else the node's own address")
 	BackendURL     = DefaultSince(2, "", "", freeText("PUBLIC_BACKEND_URL", "https://api.aevion.app", "public URL of the API, which AEVION's OpenAPI documents offer as a server once it is set"))
-	AlertURL       = freeText("QPAYNET_ALERT_URL", "", "URL that gets {text} on a reconciliation difference, a webhook that failed for good, a broken chain or an alarm; empty sends no alerts")
-	CORSOrigins    = wordList("CORS_ALLOWED_ORIGINS", "*", "origins that browsers may call from")
+	AlertURL       = freeText("QPAYNET_ALERT_URL", "", "URL to which Coffer posts an alert, as JSON with the field text, for an alarm, a reconciliation difference, a failed webhook or a broken hash chain; empty sends no alerts")
+	CORSOrigins    = wordList("CORS_ALLOWED_ORIGINS", "*", "web origins from which browsers may call the API (CORS)")
 	WebhookPauses  = durations("QPAYNET_WEBHOOK_RETRY", "1s,30m,2h,8h,24h,37h", "5m,30m,2h,8h,24h,37h", "delays between the retries of a failed webhook")
 	PrivateTargets = boolean("AEVION_WEBHOOK_ALLOW_PRIVATE", true, false, "outgoing calls, such as webhooks, may go to loopback and private networks")
-	ChainScan      = duration("AEVION_CHAIN_VERIFY_INTERVAL", "1h", "how often the whole chain is verified, daily at least; 0 is never")
+	ChainScan      = duration("AEVION_CHAIN_VERIFY_INTERVAL", "1h", "how often the whole hash chain is verified; a value above one day counts as one day, and 0 means never")
 	Retention      = duration("COFFER_RETENTION", "1826d", "how long auditors can read a verified customer's data after the account is deleted")
 )
 
@@ -207,7 +207,7 @@ var (
 // Values of the Qash surface (contract, Settings).
 var (
 	QashBankAccount = accountOf("QASH_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that partners pay into and that pays out; empty means no bank", anyNumber).withAddress("QASH_HOLDER_ADDRESS")
-	QashRate        = rateOf("QASH_TRM", "COP for one USD, or the URL of a rate feed; empty means 4200.00 on the sandbox, and otherwise no rate")
+	QashRate        = rateOf("QASH_TRM", "exchange rate in COP per USD, or the URL of a rate feed; empty means 4200.00 on the sandbox, and otherwise no rate")
 	QashSpread      = integer("QASH_FX_SPREAD_BPS", 100, 0, 5000, "spread of an exchange to or from COP, in basis points")
 	QashPosition    = integer("QASH_FX_LIMIT", 10_000, 0, 1_000_000_000, "whole USD that a partner may exchange in a day, net of exchanges in the other direction")
 	QashRequests    = integer("QASH_RATE_LIMIT_PER_MIN", 600, 0, maxCount, "requests per minute for each key of a partner; 0 is no limit")
@@ -223,12 +223,12 @@ var (
 	VerifyHolders = parsed("VAULTSPAY_KYC_AUTO_VERIFY", "", "true", "complete KYC data is verified automatically; empty means true on the sandbox only", parseSwitch)
 	HomeCountry   = parsed("VAULTSPAY_HOME_COUNTRY", "ARE", "", "home country; payments to merchants elsewhere are foreign", matching(`[A-Z]{3}`, "a code of ISO 3166-1 alpha-3"))
 	DayOffset     = parsed("VAULTSPAY_TIMEZONE", "UTC", "", "time zone of the days of limits and settlement: a zone without summer time, or an offset such as +04:00", parseOffset)
-	CardsPerUser  = integer("VAULTSPAY_MAX_CARDS_PER_USER", 10, 1, 1000, "most cards of a user that are neither closed nor expired")
+	CardsPerUser  = integer("VAULTSPAY_MAX_CARDS_PER_USER", 10, 1, 1000, "highest number of cards per user, not counting closed and expired ones")
 	AppRequests   = integer("VAULTSPAY_RATE_LIMIT_RPM", 600, 0, maxCount, "requests per minute for each app; 0 is no limit")
 	StrangerKeys  = DefaultForNewLedgers(2, "30", "30", Since(2, integer("VAULTSPAY_RATE_LIMIT_NO_TOKEN", 0, 0, 1_000_000, "session keys per minute that are decrypted for an IP address without a valid token; with 0, only VAULTSPAY_RATE_LIMIT_RPM applies")))
-	FrameOrigins  = wordList("VAULTSPAY_FRAME_ORIGINS", "", "web origins that may frame the card page")
+	FrameOrigins  = wordList("VAULTSPAY_FRAME_ORIGINS", "", "web origins that may embed the card page in a frame")
 	Tiers         = parsed("VAULTSPAY_TIERS", "", "", "card tiers, as JSON; empty means the three standard ones", parseTiers)
-	Limits        = parsed("VAULTSPAY_LIMITS", "", "", "limits of cards and transfers, as JSON; empty is the standard ones", parseLimits)
+	Limits        = parsed("VAULTSPAY_LIMITS", "", "", "limits of cards and transfers, as JSON; empty means the standard limits", parseLimits)
 	Charges       = parsed("VAULTSPAY_CHARGES", "", "", "fees on top of the amounts of payments, as JSON", listOf[Charge])
 	CardRates     = parsed("VAULTSPAY_RATES", "", sandboxRates, `rates for card payments in other currencies, such as {"USD/AED":"3.6725"}`, parseRates)
 	Banks         = parsed("VAULTSPAY_BANKS", "", sandboxBanks, "names and BICs of banks by their codes, as JSON", fromJSON[map[string]Bank])
@@ -255,22 +255,22 @@ var dangers = []struct {
 	why     string
 }{
 	{DualControl.Setting, "an operator who switches it off can act alone from then on"},
-	{GuardLevel.Setting, "a lower level opens the holes that the higher one has closed; one operator may raise it"},
-	{DualControlKeys.Setting, "one operator alone could make a key and book anything with it"},
-	{StrictDualControl.Setting, "one operator alone could type a credit, or take over a customer's account"},
-	{StrictScopes.Setting, "a key that only books lines could move any sum between any accounts"},
-	{StrictScreening.Setting, "a stopped party could draw its loan"},
-	{ScreeningThreshold.Setting, "a higher one lets misspelt names of listed parties pass"},
+	{GuardLevel.Setting, "a lower level turns safety checks off; raising the level needs no approval"},
+	{DualControlKeys.Setting, "one operator alone could create an API key and book anything with it"},
+	{StrictDualControl.Setting, "one operator alone could credit money with a made-up bank file, or take over a customer's account"},
+	{StrictScopes.Setting, "an API key that is only meant to book statement lines could move any amount between any accounts"},
+	{StrictScreening.Setting, "a party on sanctions hold could draw money from its loan account"},
+	{ScreeningThreshold.Setting, "a higher score lets misspelt names of sanctioned parties pass"},
 	{Mode.Setting, "development mode turns off the strict defaults of all other settings"},
 	{Sandbox.Setting, "payments settle without any money"},
 	{FourEyes.Setting, "one administrator alone could move other people's money"},
 	{RequireVerified.Setting, "anybody who registers with an administrator's e-mail address would become an administrator"},
 	{RequireFactor.Setting, "a stolen password would be enough to use a staff role"},
 	{SSOTwoFactors.Setting, "a stolen one-time code would be enough to use a staff role"},
-	{MoneyAdmins.Setting, "it names who decides on money"},
-	{ZTideAdmins.Setting, "it names who decides on reputation"},
-	{QChainGovAdmins.Setting, "it names who decides on proposals"},
-	{QGoodAdmins.Setting, "it names who decides on donations"},
+	{MoneyAdmins.Setting, "the users that it lists can decide on other people's money"},
+	{ZTideAdmins.Setting, "the users that it lists can change reputation scores"},
+	{QChainGovAdmins.Setting, "the users that it lists can decide on proposals"},
+	{QGoodAdmins.Setting, "the users that it lists can decide on donated money"},
 	{AutoVerify.Setting, "identity documents would be accepted without review"},
 	{StubDeposit.Setting, "customers could deposit money without paying it"},
 	{BankAccount.Setting, "customers pay to the account that it names"},
@@ -279,27 +279,27 @@ var dangers = []struct {
 	{PrivateLedger.Setting, "everybody could read the amount and time of each payment"},
 	{StaffEntries.Setting, "any user could write entries that look like deposits into the hash chain"},
 	{Registration.Setting, "strangers could open accounts"},
-	{StaffTasks.Setting, "accountants could move money, and screening officers could weaken lists"},
+	{StaffTasks.Setting, "accountants could move money, and screening officers could remove entries from sanctions lists"},
 	{QashBankAccount.Setting, "partners pay to the account that it names"},
-	{QashCheckEntries.Setting, "a manual entry could count a line of a statement a second time"},
-	{CheckPayouts.Setting, "a payout could take recalled money, or be charged twice"},
+	{QashCheckEntries.Setting, "a manual entry could credit money that a bank statement has already credited"},
+	{CheckPayouts.Setting, "a payout could spend money that the bank has recalled, or be debited from the customer twice"},
 	{QashRate.Setting, "money is exchanged at the rate that it names"},
-	{QashSpread.Setting, "every exchange pays it"},
+	{QashSpread.Setting, "this spread is charged on every exchange"},
 	{QashPosition.Setting, "it limits the loss from a wrong exchange rate"},
 	{QashHosts.Setting, "users upload their identity documents to that host"},
 	{IssuerAccount.Setting, "transfers of apps leave from the account that it names"},
 	{IBANBankCode.Setting, "people pay to the bank that it names"},
 	{VerifyHolders.Setting, "the documents of card holders would be accepted without review"},
-	{Charges.Setting, "every card holder pays them"},
+	{Charges.Setting, "every card holder pays these fees"},
 	{CardRates.Setting, "cards pay at the rates that it names"},
 	{FrameOrigins.Setting, "the sites that it names show card numbers and ask for PINs"},
 	{IssuerHosts.Setting, "card holders enter their PINs on that host"},
-	{VirtuOZAdmins.Setting, "it names who gives roles and decides on money"},
+	{VirtuOZAdmins.Setting, "the users that it lists can grant roles and decide on money"},
 	{VirtuOZBankAccount.Setting, "customers pay to the account that it names"},
 	{VirtuOZOrigins.Setting, "the sites that it names can act on behalf of any signed-in user"},
 	{OperatorKeys.Setting, "the holders of these keys can change error messages and take nodes out of service"},
 	{StaffMFA.Setting, "a stolen password would be enough to use a staff role"},
-	{EscrowFee.Setting, "every seller pays it"},
+	{EscrowFee.Setting, "every seller pays this fee"},
 	{EscrowLimits.Setting, "it limits how much unverified customers can move"},
 	{OutLimit.Setting, "it limits the loss from a stolen account"},
 	{Approvals.Setting, "one person alone would decide on any amount"},
@@ -307,22 +307,22 @@ var dangers = []struct {
 	{BitcoinKey.Setting, "customers' deposits go to whoever holds its private key"},
 	{EthereumKey.Setting, "customers' deposits go to whoever holds its private key"},
 	{TronKey.Setting, "customers' deposits go to whoever holds its private key"},
-	{WithdrawalFees.Setting, "every withdrawal pays them"},
+	{WithdrawalFees.Setting, "these fees are charged on every withdrawal"},
 	{TravelRuleUSD.Setting, "below this amount nobody has to identify the payee"},
-	{MyPayVerseAdmins.Setting, "it names who decides on the money of all customers"},
+	{MyPayVerseAdmins.Setting, "the users that it lists can decide on the money of all customers"},
 	{MyPayVerseMFA.Setting, "a stolen password would be enough to empty a hot wallet"},
 	{BranchAfterRestore.Setting, "after a restore a customer could get another's deposit address"},
 	{MyPayVerseIndependent.Setting, "one person with two accounts could approve their own payouts"},
 	{ChainConfirmations.Setting, "deposits would be credited while the blockchain can still reverse them"},
 	{ChainMaxGas.Setting, "it limits the gas fees that a dishonest RPC node can cause"},
-	{TransferFee.Setting, "every customer pays it"},
-	{FrontendURL.Setting, "links in mails lead there, and they give access to users' accounts"},
-	{BackendURL.Setting, "customers' API clients send their credentials there"},
-	{AlertURL.Setting, "without it nobody hears of an alarm"},
+	{TransferFee.Setting, "every customer pays this fee"},
+	{FrontendURL.Setting, "links in e-mails lead to this URL, and those links give access to users' accounts"},
+	{BackendURL.Setting, "customers' API clients send their credentials to this URL"},
+	{AlertURL.Setting, "alerts about alarms could be switched off or sent elsewhere"},
 	{PrivateTargets.Setting, "customers could reach machines of the internal network"},
 	{Witnesses.Setting, "without witnesses no outsider would notice if history were rewritten"},
-	{CheckpointEvery.Setting, "history that is not signed can be rewritten"},
-	{Retention.Setting, "what auditors still need would be destroyed"},
+	{CheckpointEvery.Setting, "history that no signed checkpoint covers could be rewritten unnoticed"},
+	{Retention.Setting, "a shorter time would destroy customer data that auditors still need"},
 }
 
 // Danger says why DualControl guards a setting; it is empty for all others.

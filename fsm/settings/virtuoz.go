@@ -12,20 +12,20 @@ import (
 
 // Values of the VirtuOZ surface (contract, section 15).
 var (
-	VirtuOZAdmins      = addressList("VIRTUOZ_ADMIN_EMAILS", "VirtuOZ administrators, once their addresses are confirmed; empty means nobody")
+	VirtuOZAdmins      = addressList("VIRTUOZ_ADMIN_EMAILS", "e-mail addresses of the VirtuOZ administrators, which count once they are confirmed; empty means nobody")
 	VirtuOZBankAccount = accountOf("VIRTUOZ_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that customers pay into and that pays out; empty means no bank", anyNumber).withAddress("VIRTUOZ_HOLDER_ADDRESS")
 	VirtuOZHosts       = wordList("COFFER_HOST_VIRTUOZ", "", "host names of the VirtuOZ API; on these it serves the paths that it shares with other APIs")
 	VirtuOZOrigins     = wordList("VIRTUOZ_ALLOWED_ORIGINS", "", "further web origins that may use cookies")
-	VirtuOZDocs        = truth("VIRTUOZ_DOCS_ENABLED", true, true, "the API browser shows VirtuOZ")
+	VirtuOZDocs        = truth("VIRTUOZ_DOCS_ENABLED", true, true, "the interactive API documentation includes VirtuOZ")
 
-	OperatorKeys = parsed("VIRTUOZ_OPERATOR_KEYS", "", "", "keys that may sign reloads, each as key_id:Ed25519 public key in base64url", parseKeys)
+	OperatorKeys = parsed("VIRTUOZ_OPERATOR_KEYS", "", "", "keys that may sign operator requests, such as reloads, each as key_id:Ed25519 public key in base64url", parseKeys)
 	Audience     = freeText("VIRTUOZ_CLUSTER_ID", "", "audience of signed payloads; empty is the installation's --ledger-id")
-	StaffMFA     = truth("VIRTUOZ_STAFF_MFA_REQUIRED", false, true, "staff without a second factor reach only their own account")
+	StaffMFA     = truth("VIRTUOZ_STAFF_MFA_REQUIRED", false, true, "staff without a second factor can access only their own account")
 
 	OpeningBalance = parsed("VIRTUOZ_OPENING_BALANCE", "USD:10000.00", "", "opening balance of each new customer on the sandbox", parseFigures)
 	EscrowFee      = integer("VIRTUOZ_ESCROW_FEE_BPS", 0, 0, 500, "fee that the seller of an escrow contract pays, in basis points")
-	EscrowLimits   = parsed("VIRTUOZ_ESCROW_LIMITS", "10000,1000000", "", "largest contract in whole USD, before and after KYC", parseBounds)
-	OutLimit       = integer("VIRTUOZ_OUT_LIMIT", 100_000, 0, maxDollars, "whole USD that a verified customer may send out in 24 h")
+	EscrowLimits   = parsed("VIRTUOZ_ESCROW_LIMITS", "10000,1000000", "", "largest escrow contract in whole USD, as two numbers: without and with verified KYC", parseBounds)
+	OutLimit       = integer("VIRTUOZ_OUT_LIMIT", 100_000, 0, maxDollars, "most that a verified customer may send out in 24 hours, in whole USD")
 	Approvals      = parsed("VIRTUOZ_APPROVALS", "0:1,1000:2,50000:3", "", "approvals that an amount needs, as pairs of lowest amount in whole USD and number of people", parseQuorums)
 	USDRates       = parsed("VIRTUOZ_USD_RATES", usdRates, "", "value of one unit of each currency in USD, used for limits only and never to convert money", parseUSDRates)
 
@@ -38,7 +38,7 @@ var (
 // VirtuOZSuspense is on as in earlier releases. Money in suspense cannot become the operator's, so the bank's interest and the
 // operator's own money need it off.
 var VirtuOZSuspense = Since(4, boolean("VIRTUOZ_SUSPENSE", true, true,
-	"a credit that names no active customer is booked to suspense; otherwise its statement line waits, as at the other APIs"))
+	"a credit that names no active customer is booked to the suspense account; otherwise its statement line stays unmatched, as in the other APIs"))
 
 const (
 	maxDollars = 1<<40 - 1
