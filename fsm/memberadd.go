@@ -114,7 +114,7 @@ func (m *Member) IsExpected() bool {
 // Raft's membership after it has succeeded.
 var LetDemote = Command[Voters, Nothing]{
 	Name: "system.let_demote/1", Since: 5, System: true, Rejects: Rejections{ErrNotPermitted},
-	Words: Words{RequestTitle: "Demotion of voters", Act: "demote {Nodes}, which leaves one voter", Group: "cluster"},
+	Words: Words{RequestTitle: "Demotion of voting nodes", Act: "demote {Nodes}, which leaves one voter", Group: "cluster"},
 }
 
 func letDemote(ctx *Context, c Voters) (Nothing, error) {

@@ -132,7 +132,7 @@ var DisarmAlarm = Command[AlarmChange, Nothing]{
 		RequestTitle: "Disarming of an alarm",
 		Act:          "disarm the alarm {Kind}",
 		Button:       "Disarm the alarm",
-		Warning:      "Do this only once its cause is gone. If the alarm has frozen writes, they go on.",
+		Warning:      "Disarm the alarm only after its cause is fixed. If the alarm has blocked writes, they are accepted again.",
 		Group:        "cluster",
 	},
 	Guard: Guard[AlarmChange]{

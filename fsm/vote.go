@@ -10,7 +10,7 @@ type Voters struct {
 // cannot yet, one operator may try again.
 var LetVote = Command[Voters, Nothing]{
 	Name: "system.let_vote/1", System: true, Rejects: Rejections{ErrNotPermitted, ErrMemberUnknown},
-	Words: Words{RequestTitle: "New voters", Act: "let {Nodes} vote", Group: "cluster"},
+	Words: Words{RequestTitle: "New voting nodes", Act: "let {Nodes} vote", Group: "cluster"},
 }
 
 func letVote(ctx *Context, c Voters) (Nothing, error) {

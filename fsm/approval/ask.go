@@ -36,7 +36,7 @@ type Asked struct {
 // now is refused, and no wish.
 var AskFor = fsm.Command[Act, Asked]{
 	Name: "approval.ask_for/1", Rejects: fsm.Rejections{identity.ErrAuthRequired}, Performs: true, Configures: true,
-	Words: fsm.Words{Title: "Request of staff", Act: "ask for “{words:Kind}”", Group: "other"},
+	Words: fsm.Words{Title: "Approval request by staff", Act: "ask for “{words:Kind}”", Group: "other"},
 }
 
 func askFor(ctx *fsm.Context, c Act) (Asked, error) {

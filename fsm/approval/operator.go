@@ -117,7 +117,7 @@ var ErrNeverAlone = fsm.Reject(fsm.Forbidden, "never_alone")
 var PrepareAlone = fsm.Command[Decide, Wish]{
 	Name: "approval.prepare_alone/1", System: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotFound, ErrDecided, ErrNeverAlone},
 	Words: fsm.Words{
-		Title: "Announcement of acting alone",
+		Title: "Announcement of an approval without a second operator",
 		Act:   "announce that they will approve their own request {ID}",
 		Group: "other",
 	},

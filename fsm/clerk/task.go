@@ -62,7 +62,7 @@ var (
 var Do = fsm.Command[Task, Done]{
 	Name: "clerk.do/1", Since: Since, Performs: true, System: true,
 	Rejects: fsm.Rejections{identity.ErrForbidden, ErrNoTask, ErrSwitchedOff, ErrAsked},
-	Words:   fsm.Words{Title: "Task of staff", Act: "carry out a task in the console", Group: "money"},
+	Words:   fsm.Words{Title: "Action by staff", Act: "carry out a task in the console", Group: "money"},
 }
 
 func do(ctx *fsm.Context, t Task) (Done, error) {

@@ -144,7 +144,7 @@ type Resend struct {
 // attempts before it. Owners may, and an identity.MoneyAdmin.
 var ResendDelivery = fsm.Command[Resend, Delivery]{
 	Name: "outbox.resend/1", Rejects: fsm.Rejections{identity.ErrForbidden, ErrNoDelivery},
-	Words: fsm.Words{Title: "Webhook sent anew", Act: "send webhook delivery {Delivery} again", Group: "customers"},
+	Words: fsm.Words{Title: "Resending of a webhook", Act: "send webhook delivery {Delivery} again", Group: "customers"},
 }
 
 func resend(ctx *fsm.Context, c Resend) (Delivery, error) {

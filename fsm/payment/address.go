@@ -24,7 +24,7 @@ var SupplyAddress = fsm.Command[Addressed, Payment]{
 		RequestTitle: "Address of a payee",
 		Act:          "give the payee of {payout:Payout} an address",
 		Button:       "Supply the address",
-		Warning:      "It replaces any address of the payee. The name and the account stay.",
+		Warning:      "This address replaces any postal address that the payee has in this payout. The payee’s name and bank account do not change.",
 		Group:        "money",
 	},
 	Guard: fsm.Guard[Addressed]{

@@ -100,7 +100,7 @@ type Export struct {
 // on the bank has them: only what it says, or a person, decides what became of them.
 var ExportPayouts = fsm.Command[Export, Batch]{
 	Name: "payment.export/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNothingApproved, ErrPaused},
-	Words: fsm.Words{Title: "File for the bank", Act: "export the payouts of {Tenant} for the bank", Group: "money"},
+	Words: fsm.Words{Title: "Export of a payout file", Act: "export the payouts of {Tenant} for the bank", Group: "money"},
 }
 
 func exportPayouts(ctx *fsm.Context, c Export) (Batch, error) {
@@ -223,12 +223,12 @@ var ImportOutcomes = fsm.Command[Outcomes, Imported]{
 		RequestTitle: "Outcome of a payout",
 		Act:          "import the bank’s answers on {payouts:Rows} of {Tenant}{returns:Rows}",
 		Button:       "Settle {sum}",
-		Warning:      "Do this only on the bank’s word.",
+		Warning:      "Do this only if the bank has confirmed that it paid the payout.",
 		Grave:        true,
 		Group:        "money",
 		Variant:      fsm.VariantOf(func(in Outcomes) string { return strconv.FormatBool(len(in.Rows) == 1 && in.Rows[0].Returned) }),
 		Variants: map[string]fsm.Words{
-			"true": {Button: "Give {sum} back", Warning: "If the bank pays after all, the money has left twice."},
+			"true": {Button: "Refund {sum}", Warning: "Do this only if the bank has confirmed that it will not pay. If the bank pays after all, the money has left twice."},
 		},
 	},
 	Guard: fsm.Guard[Outcomes]{

@@ -25,10 +25,10 @@ var ConfirmCheckout = fsm.Command[Confirm, Payment]{
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoCheckout, ErrAlreadyPaid, wallet.ErrRefConflict, wallet.ErrInactive,
 		ErrLineScreened, ledger.ErrCurrency, ledger.ErrTooLarge, ledger.ErrUnfounded},
 	Words: fsm.Words{
-		RequestTitle: "Credit by hand",
+		RequestTitle: "Manual credit",
 		Act:          "credit {sum:Amount} by hand for {deposit:ID}",
 		Button:       "Credit {sum}",
-		Warning:      "The customer can spend it at once.",
+		Warning:      "The customer can spend the money at once.",
 		Group:        "money",
 	},
 }

@@ -56,7 +56,7 @@ var AllowFile = fsm.Command[WantedFile, fsm.Nothing]{
 		Act:          "allow the import of the bank file {SHA256} for {Tenant}{fileSums:Sums}",
 		Button:       "Import the file",
 		Done:         "The import has begun",
-		Warning:      "Its credits become money that can be spent, and it settles or fails the payouts that it names. Lines that were imported before are skipped.",
+		Warning:      "The file’s credits are booked and can be spent. The payouts that the file reports on are marked as paid or failed. Lines that were imported before are skipped.",
 		Group:        "money",
 	},
 	Guard: fsm.Guard[WantedFile]{

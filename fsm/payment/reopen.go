@@ -32,10 +32,10 @@ const RecallEndedAdvice = "The line belongs to a recall that is dismissed or boo
 var ReopenLine = fsm.Command[Reopening, Unmatched]{
 	Name: "payment.reopen_line/1", Since: 6, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotDismissed, ErrRecallEnded},
 	Words: fsm.Words{
-		RequestTitle: "Reopening of a bank line",
+		RequestTitle: "Reopening of a statement line",
 		Act:          "reopen {line:ID}",
 		Button:       "Reopen the line",
-		Warning:      "No balance changes, and the line waits for a person again. If the books have its money already, booking it counts that money twice.",
+		Warning:      "No balance changes, and the line becomes unmatched again. If its amount is already in the books, booking the line would count that money twice.",
 		Group:        "money",
 	},
 	Guard: fsm.Guard[Reopening]{

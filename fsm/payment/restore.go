@@ -132,7 +132,7 @@ var Missed = fsm.NewHook[Payment]("payment.missed")
 var ResumeExports = fsm.Command[Resume, int64]{
 	Name: "payment.resume_exports/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoRestore},
 	Words: fsm.Words{
-		RequestTitle: "Resumption of payouts",
+		RequestTitle: "Resumption of payout exports",
 		Act:          "resume the files of {Tenant} for the bank after a restore",
 		Group:        "money",
 	},

@@ -69,7 +69,7 @@ func (p *Payment) Lapse(r store.Reader) approval.Lapse {
 var SettlePayout = fsm.Command[Review, Payment]{
 	Name: "payment.settle_payout/1", Rejects: reviewRejections.And(wallet.ErrInactive, wallet.ErrRefConflict),
 	Words: fsm.Words{
-		RequestTitle: "Payout paid by hand",
+		RequestTitle: "Payout paid manually",
 		Act:          "mark {payout:ID} as paid",
 		Button:       "Mark {sum} paid",
 		Warning:      "The customer is told that the money has arrived.",

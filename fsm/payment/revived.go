@@ -84,7 +84,7 @@ func AllRevived(r store.Reader, tenant string, limit int) Revival {
 var DecideRevived = fsm.Command[Revival, int64]{
 	Name: "payment.decide_revived/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoRestore, ErrPaused, ErrPayoutState},
 	Words: fsm.Words{
-		RequestTitle: "Decision on revived payouts",
+		RequestTitle: "Decision on payouts from a restored backup",
 		Act:          "approve revived payouts of {Tenant}: {orAll:Payout}",
 		Group:        "money",
 		Variant:      fsm.VariantOf(func(in Revival) string { return strconv.FormatBool(in.Cancel) }),

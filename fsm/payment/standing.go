@@ -41,7 +41,7 @@ type OfWallet struct {
 var GiveReference = fsm.Command[OfWallet, PayIn]{
 	Name: "payment.give_reference/1", Since: 2,
 	Rejects: fsm.Rejections{identity.ErrAuthRequired, wallet.ErrNotFound, wallet.ErrInactive, wallet.ErrNoRail},
-	Words:   fsm.Words{Title: "New pay-in reference"},
+	Words:   fsm.Words{Title: "New deposit reference"},
 }
 
 func giveReference(ctx *fsm.Context, c OfWallet) (PayIn, error) {

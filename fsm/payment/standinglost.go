@@ -80,7 +80,7 @@ func isPartnersReference(r store.Reader, reference string) bool {
 var EnterReference = fsm.Command[WalletReference, fsm.Nothing]{
 	Name: "payment.enter_reference/1", Since: 5, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayee, ErrReferenceRefused},
 	Words: fsm.Words{
-		RequestTitle: "Entry of a pay-in reference",
+		RequestTitle: "Re-adding of a deposit reference",
 		Act:          "give {party:Wallet} of {Tenant} the pay-in reference {Reference}",
 		Group:        "money",
 	},

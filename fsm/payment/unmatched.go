@@ -116,7 +116,7 @@ var ErrNoUnmatched = fsm.Reject(fsm.NotFound, "unmatched_not_found")
 var EndUnmatched = fsm.Command[Ending, Unmatched]{
 	Name: "payment.end_unmatched/1", Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineScreened, ErrRecallOpen},
 	Words: fsm.Words{
-		RequestTitle: "Dismissal of a bank line",
+		RequestTitle: "Dismissal of a statement line",
 		Act:          "close {line:ID} without a booking",
 		Button:       "Dismiss the line",
 		Warning:      "No balance changes, and the line cannot be booked unless it is reopened.",

@@ -75,7 +75,7 @@ var Switch = fsm.Command[Import, Version]{
 		RequestTitle: "Import of a sanctions list",
 		Act:          "import the sanctions list {Version.List} with {Version.Entries} entries and the effect “{Version.Effect}”{losses:Version}",
 		Button:       "Import the list",
-		Warning:      "From then on all customers and payments are screened against it. Entries that it has lost raise no more hits.",
+		Warning:      "All customers and payments are then screened against this list. Entries that are no longer on the list cause no more hits.",
 		Group:        "settings",
 	},
 	Guard: fsm.Guard[Import]{

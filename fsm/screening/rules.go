@@ -69,7 +69,7 @@ func NextToJudge(r store.Reader) (rules Rules, through uint64) {
 var SetRules = fsm.Command[Rules, Rules]{
 	Name: "screening.set_rules/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
 	Words: fsm.Words{
-		RequestTitle: "Rules of monitoring",
+		RequestTitle: "Change of the transaction monitoring rules",
 		Act:          "replace the rules of monitoring by {rules:Rules}",
 		Group:        "settings",
 	},

@@ -114,7 +114,7 @@ func freeze(ctx *fsm.Context, c Freeze) (fsm.Nothing, error) {
 // UnfreezeWallet makes a frozen wallet active again.
 var UnfreezeWallet = fsm.Command[Freeze, fsm.Nothing]{
 	Name: "wallet.unfreeze/1", Rejects: fsm.Rejections{identity.ErrForbidden, ErrNotFrozen, identity.ErrSecondPerson},
-	Words: fsm.Words{Title: "Thaw of a wallet", Act: "unfreeze {party:ID}", Group: "customers"},
+	Words: fsm.Words{Title: "Unfreezing of a wallet", Act: "unfreeze {party:ID}", Group: "customers"},
 }
 
 func unfreeze(ctx *fsm.Context, c Freeze) (fsm.Nothing, error) {

@@ -37,7 +37,7 @@ type Permission struct {
 // the archive. Under dual control it takes a second operator, unless an earlier permit covers them.
 var Permit = fsm.Command[Permission, fsm.Nothing]{
 	Name: "archive.permit/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOpen},
-	Words: fsm.Words{RequestTitle: "Permit for archiving", Act: "permit the archiving of closed periods", Group: "books"},
+	Words: fsm.Words{RequestTitle: "Permission to archive history", Act: "permit the archiving of closed periods", Group: "books"},
 }
 
 func permitArchiving(ctx *fsm.Context, c Permission) (fsm.Nothing, error) {

@@ -18,7 +18,7 @@ var keepings = store.NewTable("archive.keeping", func(*Keeping) store.ID { retur
 // state, so that a run on another node, or after a crash, knows of it too.
 var Keep = fsm.Command[Keeping, fsm.Nothing]{
 	Name: "archive.keep/1", Since: 3, Unrecorded: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
-	Words: fsm.Words{Title: "Setting of the archive"},
+	Words: fsm.Words{Title: "Change of the archive’s settings"},
 }
 
 func keep(ctx *fsm.Context, c Keeping) (fsm.Nothing, error) {

@@ -33,7 +33,7 @@ type Erased struct {
 // EraseOpenings destroys blinds and payloads for good, all or none. Every hash and balance stays.
 var EraseOpenings = fsm.Command[Erasure, Erased]{
 	Name: "seal.erase_openings/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoEntry, ErrUnsealed, ErrNeeded},
-	Words: fsm.Words{RequestTitle: "Erasure of details", Act: "erase the details of {entries:Entries}", Group: "books"},
+	Words: fsm.Words{RequestTitle: "Erasure of entry content", Act: "erase the details of {entries:Entries}", Group: "books"},
 }
 
 func eraseOpenings(ctx *fsm.Context, c Erasure) (Erased, error) {

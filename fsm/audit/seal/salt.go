@@ -40,7 +40,7 @@ type NextSalt struct {
 // RotateSalt lets the chain go on under another salt. Every node that lacks it stops here.
 var RotateSalt = fsm.Command[NextSalt, Appended]{
 	Name: "seal.rotate_salt/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrSaltUsed, ledger.ErrUnfounded},
-	Words: fsm.Words{RequestTitle: "New salt of the hash chain", Act: "replace the salt of the hash chain", Group: "books"},
+	Words: fsm.Words{RequestTitle: "New HMAC key of the hash chain", Act: "replace the salt of the hash chain", Group: "books"},
 }
 
 func rotateSalt(ctx *fsm.Context, c NextSalt) (Appended, error) {

@@ -51,10 +51,10 @@ var BookLine = fsm.Command[LineBooking, ListedLine]{
 		ErrNoAccount, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,
 	},
 	Words: fsm.Words{
-		RequestTitle: "Booking of a bank line",
+		RequestTitle: "Booking of a statement line",
 		Act:          "book {ledgerLine:Line} in the ledger {ledger:Ledger}{lineBooking:Postings}",
 		Button:       "Book {sum}",
-		Warning:      "It is booked on the bank’s date, or on the first day that is not closed.",
+		Warning:      "The line is booked on the bank’s date. If that date is in a closed period, it is booked on the first open day.",
 		Group:        "money",
 		Variant:      fsm.VariantOf(func(in LineBooking) string { return in.way() }),
 		Variants: map[string]fsm.Words{
@@ -63,9 +63,9 @@ var BookLine = fsm.Command[LineBooking, ListedLine]{
 				Act:          "return {ledgerLine:Line} in the ledger {ledger:Ledger} to its payer",
 				Button:       "Return {sum}",
 				Done:         "Approved the return of {sum}",
-				Warning:      "It leaves with the next file for the bank.",
+				Warning:      "The money is sent back to the payer with the next payout file.",
 			},
-			"match": {RequestTitle: "Match of a bank line", Button: "Match {sum}", Warning: "A match cannot be undone."},
+			"match": {RequestTitle: "Match of a statement line", Button: "Match {sum}", Warning: "A match cannot be undone."},
 		},
 	},
 	Guard: fsm.Guard[LineBooking]{

@@ -20,7 +20,7 @@ type OfAccount struct {
 // call for an account generates its reference.
 var GiveReference = fsm.Command[OfAccount, payment.PayIn]{
 	Name: "book.give_reference/1", Since: BankVersion, Rejects: fsm.Rejections{ErrReadOnly, ErrNoBank, ErrNoAccount, ErrInvalid, payment.ErrReferenceRefused},
-	Words: fsm.Words{Title: "New pay-in reference"},
+	Words: fsm.Words{Title: "New deposit reference"},
 }
 
 func giveReference(ctx *fsm.Context, c OfAccount) (payment.PayIn, error) {

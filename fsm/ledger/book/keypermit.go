@@ -37,7 +37,7 @@ var keyPermits = store.NewTable("book.key_permits", func(p *keyPermit) nameKey {
 var AllowKey = fsm.Command[WantedKey, fsm.Nothing]{
 	Name: "book.allow_key/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted},
 	Words: fsm.Words{
-		RequestTitle: "Permit for a ledger’s key",
+		RequestTitle: "Permission to create a ledger’s API key",
 		Act:          "make a key{scopes:Scopes} for the ledger {Ledger}",
 		Group:        "access",
 	},

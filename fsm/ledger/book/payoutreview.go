@@ -24,7 +24,7 @@ var ApprovePayout = fsm.Command[OfPayout, Payout]{
 		Act:          "approve {ledgerPayout:ID}",
 		Button:       "Pay {sum}",
 		Done:         "Approved {sum}",
-		Warning:      "It goes to the bank with the next batch, and is then debited from its account.",
+		Warning:      "The payout is sent to the bank with the next batch, and is then debited from its account.",
 		Group:        "money",
 	},
 	Guard: fsm.Guard[OfPayout]{
@@ -64,7 +64,7 @@ var RejectPayout = fsm.Command[OfPayout, Payout]{
 		RequestTitle: "Rejection of a payout",
 		Act:          "reject {ledgerPayout:ID}",
 		Button:       "Reject {sum}",
-		Warning:      "The money is free again on its account.",
+		Warning:      "The payout is cancelled, and its amount becomes available in the account again.",
 		Group:        "money",
 	},
 	Guard: fsm.Guard[OfPayout]{

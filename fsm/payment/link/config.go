@@ -109,7 +109,7 @@ func (c *Calendar) check() error {
 var Set = fsm.Command[Config, Link]{
 	Name: "link.set/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrInvalid},
 	Words: fsm.Words{
-		RequestTitle: "Settings of a bank link",
+		RequestTitle: "Settings of a bank connection",
 		Act:          "set the bank link of {Tenant} to send to {Send} and fetch from {Fetch}",
 		Group:        "money",
 	},

@@ -145,7 +145,7 @@ var Accept = fsm.Command[Acceptance, Link]{
 		RequestTitle: "Acceptance of a bank file",
 		Act:          "accept the bank’s file {Hash} for {Tenant}",
 		Button:       "Accept the file",
-		Warning:      "The link imports it with its next fetch. Its credits become money that can be spent.",
+		Warning:      "The bank connection imports the file the next time it fetches files. The file’s credits are then booked and can be spent.",
 		Group:        "money",
 	},
 	Guard: fsm.Guard[Acceptance]{
@@ -196,7 +196,7 @@ var Dismiss = fsm.Command[Acceptance, Link]{
 		RequestTitle: "Dismissal of a bank file",
 		Act:          "dismiss the bank’s file {Hash} for {Tenant}",
 		Button:       "Dismiss the file",
-		Warning:      "Nothing in it is booked, and the link removes it from the bank’s folder.",
+		Warning:      "Nothing in the file is booked, and the bank connection removes the file from the bank’s folder.",
 		Grave:        true,
 		Group:        "money",
 	},

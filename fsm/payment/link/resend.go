@@ -45,7 +45,7 @@ type Resending struct {
 var Resend = fsm.Command[Resending, Batch]{
 	Name: "link.resend/1", Since: 3, Rejects: ofLink.And(ErrChanged, ErrBatchState),
 	Words: fsm.Words{
-		RequestTitle: "Second sending of a batch",
+		RequestTitle: "Resending of a payout batch",
 		Act:          "let the bank link of {Tenant} send batch {Number} again",
 		Group:        "money",
 	},

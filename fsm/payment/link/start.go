@@ -20,7 +20,7 @@ type Starting struct {
 // restore it waits for payment.ResumeExports, also where exports by hand do not.
 var Start = fsm.Command[Starting, Link]{
 	Name: "link.start/1", Since: 3, Rejects: ofLink.And(ErrChanged, ErrInvalid, payment.ErrPaused),
-	Words: fsm.Words{RequestTitle: "Start of a bank link", Act: "start the bank link of {Tenant}", Group: "money"},
+	Words: fsm.Words{RequestTitle: "Start of a bank connection", Act: "start the bank link of {Tenant}", Group: "money"},
 	Guard: fsm.Guard[Starting]{Operators: fsm.Always[Starting]},
 }
 
@@ -72,10 +72,10 @@ type Named struct {
 var Stop = fsm.Command[Named, Link]{
 	Name: "link.stop/1", Since: 3, System: true, Rejects: ofLink,
 	Words: fsm.Words{
-		RequestTitle: "Stop of a bank link",
+		RequestTitle: "Stop of a bank connection",
 		Act:          "stop the bank link of {Tenant}",
-		Button:       "Stop the link",
-		Warning:      "It sends and fetches nothing more, but a batch that is being sent may still leave. Only operators start it again.",
+		Button:       "Stop the bank connection",
+		Warning:      "No more files are sent to the bank or fetched from it, but a batch that is being uploaded may still arrive. Only an operator can start the connection again, on the command line.",
 		Grave:        true,
 		Group:        "money",
 	},
@@ -135,7 +135,7 @@ type Halting struct {
 var Halt = fsm.Command[Halting, fsm.Nothing]{
 	Name: "link.halt/1", Since: 3, Audited: true, Rejects: ofWork,
 	Words: fsm.Words{
-		Title: "Halt of a bank link",
+		Title: "Automatic stop of a bank connection",
 		Act:   "stop the bank link of {Link.Tenant} at the unknown batch {Number}",
 		Group: "money",
 	},

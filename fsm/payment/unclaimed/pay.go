@@ -53,7 +53,7 @@ var Pay = fsm.Command[Order, payment.Payment]{
 		Act:          "pay out unclaimed money of {party:Account}",
 		Button:       "Pay out {sum}",
 		Done:         "Approved the payout of {sum}",
-		Warning:      "Its owner has not ordered this. It leaves with the next file for the bank.",
+		Warning:      "The owner of the money has not requested this payout. The payout is sent to the bank with the next payout file.",
 		Group:        "money",
 		Variant:      fsm.VariantOf(func(o Order) string { return strconv.FormatBool(o.Debit != "") }),
 		Variants: map[string]fsm.Words{
@@ -62,7 +62,7 @@ var Pay = fsm.Command[Order, payment.Payment]{
 				Act:          "book a debit as the payout of unclaimed money of {party:Account}",
 				Button:       "Book {sum} as paid",
 				Done:         "Booked {sum} as paid",
-				Warning:      "Nothing is sent. Agree only if the bank’s file shows that this debit has paid this money.",
+				Warning:      "No money is sent. Approve only if the bank’s statement shows that this debit was the payout of this unclaimed money.",
 			},
 		},
 	},
@@ -192,7 +192,7 @@ var GiveBack = fsm.Command[Return, fsm.Nothing]{
 		RequestTitle: "Return of donations",
 		Act:          "return what is left in {party:Account} to those who have given it",
 		Button:       "Return {sum}",
-		Warning:      "The money moves at once, and a campaign is closed. What a pool has added goes back to that pool.",
+		Warning:      "The donations are refunded at once. If they belong to a campaign, the campaign is closed. Money that a matching pool has added goes back to that pool.",
 		Group:        "money",
 	},
 }

@@ -134,7 +134,7 @@ type Revocation struct {
 // RevokeAccess takes a person's role, or ends a key for good.
 var RevokeAccess = fsm.Command[Revocation, fsm.Nothing]{
 	Name: "access.revoke/1", Rejects: Refusals.And(ErrNoGrant, ErrLastOwner),
-	Words: fsm.Words{Title: "End of an access", Act: "revoke the access {Grant} at {customer:Customer}", Group: "access"},
+	Words: fsm.Words{Title: "Removal of access", Act: "revoke the access {Grant} at {customer:Customer}", Group: "access"},
 }
 
 func revoke(ctx *fsm.Context, c Revocation) (none fsm.Nothing, err error) {

@@ -27,7 +27,7 @@ type NewComment struct {
 // AddComment writes to the other side. One of the requester opens the ticket again.
 var AddComment = fsm.Command[NewComment, Extended]{
 	Name: "ticket.comment/1", Rejects: rbac.UseHelpdesk.Rejections().And(ErrNotFound, ErrStaffOnly, ErrFull),
-	Words: fsm.Words{Title: "Answer to a ticket", Act: "answer ticket {ticket:Addition.Ticket}", Group: "customers"},
+	Words: fsm.Words{Title: "Reply to a ticket", Act: "answer ticket {ticket:Addition.Ticket}", Group: "customers"},
 }
 
 func addComment(ctx *fsm.Context, c NewComment) (Extended, error) {
