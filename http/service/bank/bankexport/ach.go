@@ -24,7 +24,7 @@ func dropCorrected(v *store.View, keys *personal.Keys, trial *bankfile.Batch) (u
 	trial.Payouts = slices.DeleteFunc(trial.Payouts, func(p bankfile.Payout) bool {
 		by, isCorrected := payment.CorrectedBy(v, trial.Tenant, payee.AccountKeyOf(hashes, p.To))
 		if isCorrected {
-			unfit = append(unfit, bankfile.Unfit{Payout: p.ID, Reason: "goes to an account that its bank has corrected, as payout " + string(by) + " shows"})
+			unfit = append(unfit, bankfile.Unfit{Payout: p.ID, Reason: "uses account details that the payee's bank has corrected with a notification of change for payout " + string(by)})
 		}
 		return isCorrected
 	})
@@ -45,7 +45,7 @@ func (o Order) numberACH(v *store.View, trial *bankfile.Batch, export *payment.E
 			export.ACH.Businesses = append(export.ACH.Businesses, store.ID(p.ID))
 		}
 		if trial.ACH.OfDay > payment.MaxACHFiles {
-			unfit = append(unfit, bankfile.Unfit{Payout: p.ID, Reason: fmt.Sprintf("waits for the next day in New York, because a day has at most %d NACHA files", payment.MaxACHFiles)})
+			unfit = append(unfit, bankfile.Unfit{Payout: p.ID, Reason: fmt.Sprintf("must wait until the next day (New York time), because at most %d NACHA files can be sent per day", payment.MaxACHFiles)})
 		}
 	}
 	if len(unfit) > 0 {

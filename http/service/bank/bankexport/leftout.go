@@ -16,7 +16,7 @@ import (
 const maxNamed = 20
 
 // uncovered is the cause for which a payout is left out that is payment.Short.
-const uncovered = "is not covered, because the bank has recalled a deposit or its account is overdrawn"
+const uncovered = "is not covered by its account's balance, because the bank has recalled a deposit or the account is overdrawn"
 
 // noneFit is the refusal of an export that has left all payouts out, whether or not the format is to blame.
 func noneFit(unfit []bankfile.Unfit, byFormat bool) error {

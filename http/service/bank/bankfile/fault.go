@@ -23,13 +23,13 @@ func (b *Batch) painFault(p *Payout) string {
 	needsLatinLetters := r.abroad || isSwiss(r.from)
 	switch {
 	case isSwiss(r.from) && !p.isToAccount():
-		return "goes to no bank account, and a Swiss bank pays to nothing else"
+		return "does not go to a bank account, and a Swiss bank pays only to bank accounts"
 	case r.withinSwitzerland() && !isIBAN:
 		return "has no IBAN, which a payment within Switzerland and Liechtenstein needs"
 	case isQRIBAN(p.To.Number) && !isSwissDomestic:
-		return "goes to a QR-IBAN, which takes only CHF and EUR from a bank in Switzerland or Liechtenstein"
+		return "goes to a QR-IBAN, which accepts only CHF and EUR from a bank in Switzerland or Liechtenstein"
 	case isQRIBAN(p.To.Number) && !hasQRReference:
-		return "goes to a QR-IBAN, and its reference is no QR reference of 27 digits with a fitting check digit"
+		return "goes to a QR-IBAN, but its reference is not a QR reference of 27 digits with a valid check digit"
 	case needsLatinLetters && utf8.RuneCountInString(r.spell(p.To.Note)) > longestText:
 		return "has a reference of more than 140 characters in Latin letters"
 	}
@@ -40,13 +40,13 @@ func (b *Batch) painFault(p *Payout) string {
 func (b *Batch) pacsFault(p *Payout) string {
 	switch {
 	case !isoCurrency.MatchString(p.Currency):
-		return "is in " + p.Currency + ", which pacs.008 does not know"
+		return "is in " + p.Currency + ", which the format pacs.008 does not support"
 	case oneLine(p.To.Number) == "":
-		return "has a destination that is erased"
+		return "has no destination account any more, because the payee's data was erased"
 	case !b.routed():
 		return ""
 	case isQRIBAN(p.To.Number):
-		return "goes to a QR-IBAN, whose reference only pain.001 carries"
+		return "goes to a QR-IBAN, whose QR reference can be sent only in the format pain.001"
 	}
 	return b.partyFault(p)
 }
@@ -66,9 +66,9 @@ func (b *Batch) partyFault(p *Payout) string {
 	case unreachable && bank.Name == "":
 		return "has a national account number, and neither a BIC nor a code of its bank"
 	case r.needsPayeeAddress() && r.name(payee.Owner) == notProvided:
-		return "lacks the payee's name, which the bank needs for it"
+		return "lacks the payee's name, which the bank requires"
 	case r.needsPayeeAddress() && payee.Address.Check() != nil:
-		return "lacks the payee's address with town and country, which the bank needs for it"
+		return "lacks the payee's address with town and country, which the bank requires"
 	case r.needsHolderAddress() && b.Debtor.Address.Check() != nil:
 		return "needs the address of the account holder: set " + payment.AddressSetting(b.Tenant)
 	}
@@ -83,15 +83,15 @@ func (p *Payout) fault(debtor settings.Account) string {
 	tooLong := func(code string) bool { return utf8.RuneCountInString(code) > maxCodeLength }
 	switch {
 	case !isoCurrency.MatchString(p.Currency):
-		return "is in " + p.Currency + ", which pain.001 does not know"
+		return "is in " + p.Currency + ", which the format pain.001 does not support"
 	case number == "":
-		return "has a destination that is erased"
+		return "has no destination account any more, because the payee's data was erased"
 	case err != nil:
 		return "has a destination that " + err.Error()
 	case !plainNumber.MatchString(number), !strings.ContainsAny(number, "0123456789"), len(number) > money.MaxAccount:
-		return "has a destination that is no number of at most 34 characters"
+		return "has a destination that is not an account number of at most 34 characters"
 	case tooLong(p.To.BankCode), tooLong(p.To.DocumentNumber), tooLong(p.To.DocumentType), tooLong(p.To.Purpose):
-		return "has a bank code, a document or a purpose of more than 35 characters"
+		return "has a bank code, a document number or type, or a purpose of more than 35 characters"
 	case p.isSEPA(debtor) && len(sepaText(p.To.Note)) > longestText:
 		return "has a reference of more than 140 characters in the Latin letters of SEPA"
 	}

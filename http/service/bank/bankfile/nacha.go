@@ -64,19 +64,19 @@ func (b *Batch) nachaFault(p *Payout) string {
 	account, country := ACHAccount(p.To.Number), p.routeFrom(b.Debtor).to
 	switch {
 	case p.Currency != "USD":
-		return "is in " + p.Currency + ", and ACH pays only dollars"
+		return "is in " + p.Currency + ", but ACH pays only US dollars"
 	case account == "":
-		return "has a destination that is erased"
+		return "has no destination account any more, because the payee's data was erased"
 	case !p.isToAccount(), isIBAN, cmp.Or(country, unitedStates) != unitedStates:
-		return "goes to no bank account in the US"
+		return "does not go to a bank account in the US"
 	case !money.IsRoutingNumber(RoutingNumber(p.To)):
 		return WrongRoutingNumber
 	case len(account) > payment.MaxACHAccount || !achAccountForm.MatchString(account):
-		return fmt.Sprintf("has an account number that is not up to %d letters, digits and hyphens", payment.MaxACHAccount)
+		return fmt.Sprintf("has an account number that is longer than %d characters, or has others than letters, digits and hyphens", payment.MaxACHAccount)
 	case achText(p.To.Owner, 1) == "":
-		return "lacks the payee's name, which the bank needs for it"
+		return "lacks the payee's name, which the bank requires"
 	case p.Amount > maxACHEntry:
-		return "is above the 99,999,999.99 dollars that an ACH entry can have"
+		return "is above the ACH limit of 99,999,999.99 dollars"
 	}
 	return ""
 }

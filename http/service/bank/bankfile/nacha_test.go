@@ -115,16 +115,16 @@ func TestASentNACHAFileTellsItsBatch(t *testing.T) {
 
 func TestWhatACHCannotCarryIsLeftOut(t *testing.T) {
 	for cause, change := range map[string]func(*Payout){
-		"ACH pays only dollars":     func(p *Payout) { p.Currency = "EUR" },
-		"no bank account in the US": func(p *Payout) { p.To.Country = "CA" },
-		"goes to no bank account":   func(p *Payout) { p.To.Number = germanIBAN },
-		"no US routing number":      func(p *Payout) { p.To.BankCode = "987654321" },
-		"routing number of nine":    func(p *Payout) { p.To.BankCode = "000000000" },
-		"not up to 17":              func(p *Payout) { p.To.Number = strings.Repeat("1", 18) },
-		"lacks the payee's name":    func(p *Payout) { p.To.Owner = " " },
-		"99,999,999.99":             func(p *Payout) { p.Amount = maxACHEntry + 1 },
-		"Same Day ACH":              func(p *Payout) { p.Speed, p.Amount = payment.SameDay, maxSameDay+1 },
-		"only pain.001":             func(p *Payout) { p.Speed = payment.Instant },
+		"ACH pays only US dollars":      func(p *Payout) { p.Currency = "EUR" },
+		"a bank account in the US":      func(p *Payout) { p.To.Country = "CA" },
+		"does not go to a bank account": func(p *Payout) { p.To.Number = germanIBAN },
+		"not a US routing number":       func(p *Payout) { p.To.BankCode = "987654321" },
+		"routing number of nine":        func(p *Payout) { p.To.BankCode = "000000000" },
+		"longer than 17":                func(p *Payout) { p.To.Number = strings.Repeat("1", 18) },
+		"lacks the payee's name":        func(p *Payout) { p.To.Owner = " " },
+		"99,999,999.99":                 func(p *Payout) { p.Amount = maxACHEntry + 1 },
+		"Same Day ACH":                  func(p *Payout) { p.Speed, p.Amount = payment.SameDay, maxSameDay+1 },
+		"needs the format pain.001":     func(p *Payout) { p.Speed = payment.Instant },
 	} {
 		b := achBatch(false)
 		change(&b.Payouts[1])

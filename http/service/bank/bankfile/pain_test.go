@@ -119,7 +119,7 @@ func TestABatchHasOneCurrencyAndOneKindAndNoUnfitPayoutHoldsItUp(t *testing.T) {
 	}
 	b.Payouts[5].To.Note = strings.Repeat("щ", 50)
 	_, unfit := b.Choose(Pain001)
-	for i, cause := range []string{"1 is in USDC", "2 has a destination that is an IBAN whose check", "3 has a destination that is no number", "4 has a destination that is erased", "5 has a destination that is no number", "6 has a reference of more"} {
+	for i, cause := range []string{"1 is in USDC", "2 has a destination that is an IBAN whose check", "3 has a destination that is not an account number", "4 has no destination account any more", "5 has a destination that is not an account number", "6 has a reference of more"} {
 		if len(unfit) != 6 || !strings.Contains(unfit[i].String(), cause) {
 			t.Fatalf("%v lacks %s", unfit, cause)
 		}

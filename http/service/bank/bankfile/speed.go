@@ -9,11 +9,11 @@ const instantCode = "INST"
 func (b *Batch) SpeedFault(p *Payout) string {
 	switch {
 	case p.Speed == payment.Instant && !p.routeFrom(b.Debtor).sepa:
-		return "is instant, which only euros between two IBANs of the SEPA area can be"
+		return "is instant, but instant payouts must be in euros between two IBANs of the SEPA area"
 	case p.Speed != payment.SameDay:
 		return ""
 	case p.Amount > maxSameDay:
-		return "is above the 1,000,000 dollars that Same Day ACH takes"
+		return "is above the Same Day ACH limit of 1,000,000 dollars"
 	}
 	return b.nachaFault(p)
 }
@@ -24,9 +24,9 @@ func (b *Batch) speedFaultIn(format string, p *Payout) string {
 	case format == CSV:
 		return ""
 	case p.Speed == payment.Instant && !IsPain(format):
-		return "is instant, which only pain.001 can ask for"
+		return "is instant, which needs the format pain.001"
 	case p.Speed == payment.SameDay && format != NACHA:
-		return "is for the same day, which only nacha can ask for"
+		return "is a same-day payout, which needs the format nacha"
 	}
 	return b.SpeedFault(p)
 }

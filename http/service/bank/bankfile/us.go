@@ -15,7 +15,7 @@ func (p *Payout) isACH(r route) bool {
 }
 
 // WrongRoutingNumber is the cause for which such a payout is left out.
-const WrongRoutingNumber = "has a bank code that is no US routing number of nine digits with a fitting check digit"
+const WrongRoutingNumber = "has a bank code that is not a US routing number of nine digits with a valid check digit"
 
 // HasWrongRoutingNumber reports whether a payout goes to a bank in the US under a code that no such bank can have.
 func (b *Batch) HasWrongRoutingNumber(p *Payout) bool {

@@ -87,7 +87,7 @@ func TestCSVSaysWhatPacsCannot(t *testing.T) {
 	for want, change := range map[string]func(*Batch){
 		"with a BIC": func(b *Batch) { b.Debtor.BIC = "12345678" },
 		"is in USDC": func(b *Batch) { b.Payouts[1].Currency = "USDC" },
-		"is erased":  func(b *Batch) { b.Payouts[1].To.Number = "" },
+		"was erased": func(b *Batch) { b.Payouts[1].To.Number = "" },
 	} {
 		b := batch()
 		change(b)
