@@ -35,7 +35,7 @@ const (
 )
 
 // uncoveredReason names no amount, like shortReason.
-const uncoveredReason = "uncovered: no bank statement and no blockchain shows all that is owed; run coffer books safeguarding"
+const uncoveredReason = "uncovered: customers are owed money in this currency that no bank statement or blockchain shows; run coffer books safeguarding"
 
 // NeedsCover reports whether what the payment APIs owe is checked even though no statement was ever imported.
 func NeedsCover(r store.Reader) bool { return store.VersionOf(r) >= 5 && !settings.Sandbox.Of(r) }

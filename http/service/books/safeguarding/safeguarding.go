@@ -221,7 +221,7 @@ func (c *Comparison) Alarms() (alarms []fsm.Alarm, err error) {
 }
 
 // shortReason names no amount and no day, so that the alarm stays the same while the shortfall lasts.
-const shortReason = "shortfall: the bank holds less than is owed; run coffer books safeguarding"
+const shortReason = "shortfall: the bank holds less than is owed to customers; run coffer books safeguarding"
 
 // reasons says for each currency why it needs an alarm. A shortfall comes before a difference.
 func (all surveys) reasons() (map[string]string, error) {
@@ -233,11 +233,11 @@ func (all surveys) reasons() (map[string]string, error) {
 		}
 		s.of(currency).own = s.of(currency).assets // The books balance, so this is owed and own together.
 		if all.version >= shortfallVersion && all.account.hasLowerIssue(closing{currency, day}) {
-			reasons[currency] = "the bank has issued its statement of " + day.String() + " with two balances, and the lower one may be right; ask it, or import its next statement"
+			reasons[currency] = "the bank has issued its statement of " + day.String() + " with two different closing balances, and the lower one may be right; ask the bank, or import its next statement"
 		}
 		item := s.item(currency)
 		if item.Differs() || s.err != nil {
-			reasons[currency] = "the books do not explain the bank's balance; run coffer books safeguarding --date " + day.String()
+			reasons[currency] = "the balance on the bank's statement differs from the books; run coffer books safeguarding --date " + day.String()
 		}
 	}
 	if all.version < shortfallVersion {
