@@ -40,7 +40,8 @@ func TestMistakesInTheVariablesAreNamed(t *testing.T) {
 		{RolesVariable, ",", true, "has no entry"},
 		{RolesVariable, "ops", true, `"ops" is not of the form group=role`},
 		{RolesVariable, "=auditor", true, "is not of the form group=role"},
-		{RolesVariable, "ops=admin", true, "screening-officer, treasurer, virtuoz:support"},
+		{RolesVariable, "ops=admin", true, "the roles are ledger-admin, auditor, on-call, accountant, screening-officer, treasurer. For the roles of the payment APIs, see docs/operate/sso.md"},
+		{RolesVariable, "ops=virtuoz:ledger-admin", true, `"virtuoz:ledger-admin" is not a role`},
 		{RolesVariable, "ops=virtuoz:customer", true, `"virtuoz:customer" is not a role`},
 		{RolesVariable, `"ops=on-call`, true, "double quotes"},
 	} {
@@ -128,4 +129,17 @@ func FuzzParseRoles(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestAGroupCanBeMappedToTheAliasOfARole(t *testing.T) {
+	p, err := configured(true, map[string]string{RolesVariable: "ops=ledger-admin,payments=qpaynet-admin"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := map[string][]string{identity.AEVION: {identity.MoneyAdmin}}
+	for _, groups := range [][]string{{"ops"}, {"ops", "payments"}} {
+		if diff := cmp.Diff(want, p.rolesOf(groups)); diff != "" {
+			t.Errorf("the roles of %v (-want +got):\n%s", groups, diff)
+		}
+	}
 }

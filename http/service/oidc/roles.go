@@ -46,16 +46,20 @@ func parseMapping(entry string) (mapping, error) {
 	if !qualified {
 		tenant, role = identity.AEVION, name
 	}
+	role = identity.StoredRole(role)
 	if !slices.Contains(identity.RoleNames(tenant), role) {
-		return mapping{}, fmt.Errorf("%s: %q is not a role; the roles are %s", RolesVariable, name, strings.Join(roleNames(), ", "))
+		return mapping{}, fmt.Errorf("%s: %q is not a role; the roles are %s. For the roles of the payment APIs, see docs/operate/sso.md",
+			RolesVariable, name, strings.Join(commonRoles(), ", "))
 	}
 	return mapping{strings.TrimSpace(entry[:at]), tenant, role}, nil
 }
 
-func roleNames() (names []string) {
-	for _, tenant := range identity.StaffTenants {
-		for _, role := range identity.RoleNames(tenant) {
-			names = append(names, strings.TrimPrefix(tenant+":"+role, identity.AEVION+":"))
+// commonRoles lists the roles that every installation has, under their neutral names.
+func commonRoles() []string {
+	names := []string{identity.LedgerAdmin}
+	for _, role := range identity.RoleNames(identity.AEVION) {
+		if role != identity.MoneyAdmin && identity.APIOfRole(role) == "" {
+			names = append(names, role)
 		}
 	}
 	return names
