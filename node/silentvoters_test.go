@@ -31,7 +31,7 @@ func TestADeadVoterReachesTheOperator(t *testing.T) {
 	if err := operator.ShowCluster(t.Context(), leader.dir.Path, &status); err != nil {
 		t.Error(err)
 	}
-	if !strings.Contains(status.String(), "\nwarning: no answer from node-") {
+	if !strings.Contains(status.String(), "\nwarning: no response from node-") {
 		t.Errorf("the status has no warning:\n%s", &status)
 	}
 

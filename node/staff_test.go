@@ -46,12 +46,12 @@ func TestTheClusterPageFollowsThreeNodesDownToOne(t *testing.T) {
 	}
 	text(browser.PostForm(first.URL()+"/console/sign-in", url.Values{"email": {saule.email}, "password": {password}}))
 	first.sample()
-	says("All 3 nodes are healthy", "If 1 node fails, payments go on", "Change leader…", "99th percentile")
+	says("All 3 nodes are healthy", "If 1 node fails, payments continue", "Change leader…", "99th percentile")
 
 	text(browser.PostForm(address, url.Values{"node": {"node-2"}, "reason": {"A new kernel"}}))
 	eventually(t, "node-2 leads", func() bool { return first.cluster.Status().Leader == "node-2" })
 	first.sample()
-	says("a new leader, last node-2")
+	says("leader changes. Latest: node node-2")
 	if record := text(browser.Get(first.URL() + "/console/record?q=saule+leader")); !strings.Contains(record, "A new kernel") {
 		t.Errorf("the change is not on the record:\n%s", record)
 	}
@@ -63,14 +63,14 @@ func TestTheClusterPageFollowsThreeNodesDownToOne(t *testing.T) {
 	}()
 	says("<progress")
 	nodes["node-3"].end(t)
-	says("Only 2 of 3 nodes are healthy", "No voter can be spared", "coffer cluster remove node-3")
+	says("Only 2 of 3 nodes are healthy", "the cluster loses its majority", "coffer cluster remove node-3")
 	if _, err := io.Copy(io.Discard, stream); err != nil {
 		t.Error(err)
 	}
 	first.raiseAlarm(fsm.Diverged, "another digest")
 	says("1 alarm is raised", "another digest", "coffer alarm disarm diverged node-1")
 	nodes["node-2"].end(t)
-	says("This node reaches no leader", "node-2 does not answer", "Last complete one")
+	says("This node cannot reach a leader", "node-2 does not answer", "Last completed backup")
 }
 
 func TestAVerificationComparesTheRoot(t *testing.T) {

@@ -270,7 +270,7 @@ func TestLegacyEntriesAreProvedAndShown(t *testing.T) {
 	}
 	page(h.ConsoleLink())
 	for path, want := range map[string]string{"/console/ledger/4": "Ann Archer sent Bob Baker", "/console/ledger/270": "External note"} {
-		if got := page(h.URL() + path); !strings.Contains(got, want) || !strings.Contains(got, "Proof checked") {
+		if got := page(h.URL() + path); !strings.Contains(got, want) || !strings.Contains(got, "proof was checked") {
 			t.Errorf("%s does not show %q:\n%s", path, want, got)
 		}
 	}

@@ -89,7 +89,7 @@ func (s staffBrowser) decides(t *testing.T) {
 	for _, link := range matterLink.FindAllStringSubmatch(queue, -1) {
 		_, card := s.open(t, link[1], nil)
 		switch {
-		case strings.Contains(card, "Its history is unavailable"):
+		case strings.Contains(card, "The history of this item is unavailable"):
 			refund = card
 		case payout == "" && strings.Contains(card, "Payout to ann"):
 			payout = card

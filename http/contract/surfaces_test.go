@@ -15,7 +15,7 @@ func TestAMisspeltSurfaceIsRefused(t *testing.T) {
 	t.Parallel()
 	var c node.Config
 	err := c.Complete(settings.Development, func(name string) (string, bool) { return "aevoin", name == settings.Surfaces.Name })
-	if err == nil || !strings.Contains(err.Error(), `"aevoin" is none of the surfaces aevion`) {
+	if err == nil || !strings.Contains(err.Error(), `"aevoin" is not an API; choose from aevion`) {
 		t.Errorf("a node starts without any surface: %v", err)
 	}
 	dir := t.TempDir()

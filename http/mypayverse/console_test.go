@@ -35,11 +35,11 @@ func TestTwoPeopleDecidePauseAndRotate(t *testing.T) {
 	f.pays("6", address("1"))
 	olga.Get(root+"/customers").Reads("1 customer needs attention", "Paused")
 	olga.Get(root+"/pending").Reads("2 transactions", "The customer’s payouts are paused").Follows("Payout").Presses("Cancel the payout").Reads("6 TEST: cancelled")
-	olga.Get(customer).Presses("Resume payouts").Reads("Another person has to agree", "is paused")
+	olga.Get(customer).Presses("Resume payouts").Reads("Another approval is needed", "is paused")
 	ada.Get(customer).Presses("Resume payouts").Reads("Payouts have resumed", "999,995 TEST").Lacks("is paused")
 
 	hot := f.call(http.MethodGet, "/customers/"+f.id, nil, "hotwalletAddress")
-	olga.Get(customer).Presses("Rotate the hot wallet").Reads("Another person has to agree", hot)
+	olga.Get(customer).Presses("Rotate the hot wallet").Reads("Another approval is needed", hot)
 	ada.Get(customer).Presses("Rotate the hot wallet").Reads("There is a new hot wallet").Lacks(hot)
 }
 

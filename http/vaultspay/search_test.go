@@ -30,7 +30,7 @@ func TestComplaintsOfCardHoldersAreTraced(t *testing.T) {
 	claim := staff.Searches(fmt.Sprint(dispute)).Follows("Dispute of").Reads("Fraud", pagetest.Hostile)
 	payment := claim.Follows("Purchase of").Reads("Books Dubai", "Lina Example", "−24.00 AED")
 	for _, page := range []*pagetest.Page{claim, payment} {
-		stranger.Get(page.Path).Reads("for another role")
+		stranger.Get(page.Path).Reads("do not have a role that can open")
 		staff.Get(page.Path + "99").Reads("There is no such page")
 	}
 

@@ -19,7 +19,7 @@ func TestTheBankInTheUSReturnsAndCorrectsPayouts(t *testing.T) {
 	equal(t, [2]client.Speed{first.Speed, second.Speed}, [2]client.Speed{client.SameDay, client.Standard})
 	equal(t, first.Payee, payee)
 	refused(t, errorOf(order("1", "standard")), "reference_conflict", "")
-	refused(t, errorOf(order("3", "instant")), "invalid_request", "only euros")
+	refused(t, errorOf(order("3", "instant")), "invalid_request", "must be in euros")
 	refused(t, errorOf(l.CorrectPayout(ctx, first.ID, client.Correction{AccountNumber: "9"})), "test_bank_refuses", "no NACHA file")
 
 	equal(t, must(l.SettlePayout(ctx, first.ID)).TraceNumber, "123456780000001")

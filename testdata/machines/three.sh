@@ -103,7 +103,7 @@ echo '== b starts before the bank is founded, and c much later'
 for name in a b c; do copy site/$name $name; done
 start b
 await grep -q 'waiting to join' b.log
-refused 'only coffer init founds a bank' on a serve
+refused 'only coffer init initializes a cluster' on a serve
 refused 'only node a runs coffer init' on c init
 on a init >out 2>&1
 on a init >out 2>&1
@@ -115,7 +115,7 @@ api 10.0.0.1 accounts '{"name":"ann","type":"liability","currency":"EUR"}' >out
 
 echo '== a folder of another setup'
 copy other/c c
-refused 'another run of coffer setup' on c serve
+refused 'runs* of coffer setup' on c serve
 copy site/c c
 start c
 await on c status
@@ -133,7 +133,7 @@ for name in a c; do
   mkdir $name/volume
   copy site/$name $name
   refused 'volume is mounted' on $name serve
-  [ $name = c ] || refused 'the bank exists already' on a init
+  [ $name = c ] || refused 'the cluster is already initialized' on a init
   ! on b status >out || fail 'a voter is missing'
   rmdir $name/volume
   mv $name/unmounted $name/volume
@@ -150,7 +150,7 @@ rm -r a/volume/* b/volume/* c/volume/*
 refused 'holds its backups' on a init
 rm -r site/a site/b site/c
 copy site/recovery far
-refused 'the recovery folder founds no bank' on far serve
+refused 'the recovery folder cannot initialize a new cluster' on far serve
 on far backup restore "file://$WORK/store" --take-over >out 2>&1 || fail 'the take-over'
 # A container cannot write to its configuration, so the certificate is renewed outside.
 [ ! -d rootfs ] || ./coffer cert renew --host 10.0.0.9 --config far/etc/environment >out

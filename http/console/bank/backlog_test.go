@@ -46,9 +46,9 @@ func TestUnclaimedMoneyIsNotOfferedAgainBehind500NewerRequests(t *testing.T) {
 	o.Transfer(o.Wallet(bob, 0), 5000)
 	o.Send(http.MethodDelete, bob, "/api/auth/account", map[string]any{"password": pagetest.Password})
 	card := dana.Get(consoletest.WaitingPath).Follows("Unclaimed money")
-	card.Presses("Pay out the money", "name", "Bob Example", "account", payerIBAN, "note", "His letter").Reads("A second person has to agree")
+	card.Presses("Pay out the money", "name", "Bob Example", "account", payerIBAN, "note", "His letter").Reads("A second person must approve this")
 	o.Backlog(500)
-	dana.Get(card.Path).Reads("This does not wait for you").Lacks("Pay out…")
+	dana.Get(card.Path).Reads("This item is not in your queue").Lacks("Pay out…")
 }
 
 func TestTheDebitThatHasPaidUnclaimedMoneyIsOfferedBehind50NewerOnes(t *testing.T) {
@@ -87,8 +87,8 @@ func TestTheRestOfABatchThatOneSplitCannotTakeGoesOnWaiting(t *testing.T) {
 	exported(o.Bank, identity.AEVION)
 	consoletest.BankStates(o.Bank, identity.AEVION, fmt.Sprintf("B-77,%d,KZT,bulk order", -100*(payment.MaxParts+1)))
 	dana, timur := o.Enters(o.Dana), o.Enters(o.Timur)
-	dana.Get(consoletest.WaitingPath).Presses("Match 1,001.00 KZT", "ids", "1").Reads("A second person has to agree")
+	dana.Get(consoletest.WaitingPath).Presses("Match 1,001.00 KZT", "ids", "1").Reads("A second person must approve this")
 	timur.Get(consoletest.WaitingPath).Presses("Match 1,000.00 KZT").Reads("1 decision waits", "Unmatched debit B-77#")
-	dana.Get(consoletest.WaitingPath).Presses("Match 1.00 KZT", "ids", "1").Reads("A second person has to agree")
+	dana.Get(consoletest.WaitingPath).Presses("Match 1.00 KZT", "ids", "1").Reads("A second person must approve this")
 	timur.Get(consoletest.WaitingPath).Presses("Match 1.00 KZT").Reads("Nothing waits for you").Lacks("Waiting for the bank")
 }

@@ -25,7 +25,7 @@ func TestOnCallPreviewsABankFileAndCannotImportIt(t *testing.T) {
 
 	file := "reference;amount_minor;currency;details\nNEXT;70000;KZT;" + o.Announce(70_000) + "\n<i>FEE</i>;-250;KZT;Fee\n"
 	for range 2 {
-		upload(operator, file).Reads("1 line would be booked", "700.00", "<i>FEE</i>", "It names no payout")
+		upload(operator, file).Reads("1 line would be booked", "700.00", "<i>FEE</i>", "This line does not refer to any payout")
 	}
 	upload(operator, "reference,amount_minor,currency,details\nA,0.5,KZT,\n").Reads("This file would be refused", "line 2: amount_minor")
 	if page := upload(o.Enters(o.Ann), file); page.Status != http.StatusForbidden {

@@ -34,8 +34,8 @@ func TestTwoPeopleCreditALineToACustomer(t *testing.T) {
 	if _, err := o.Operator.ChangeUser(t.Context(), "verify", identity.AEVION, o.Ann.ID, ""); err != nil {
 		t.Fatal(err)
 	}
-	form.Presses("Credit 7.00 KZT", "payee", " Ann@Example.org", "note", pagetest.Hostile).Reads("A second person has to agree", "Nothing waits for you").
-		Follows("Clearing of a bank line: GIFT").Reads("This waits for another person").Lacks("Approve…")
+	form.Presses("Credit 7.00 KZT", "payee", " Ann@Example.org", "note", pagetest.Hostile).Reads("A second person must approve this", "Nothing waits for you").
+		Follows("Booking of a statement line: GIFT").Reads("Another person must decide this item").Lacks("Approve…")
 	if list := string(o.Send(http.MethodGet, o.Timur, "/api/qpaynet/admin/approvals", nil)); strings.Contains(list, "apr_") {
 		t.Errorf("the API lists what only the console can show: %s", list)
 	}
@@ -84,7 +84,7 @@ func TestAReturnedLineLeavesInTheNextFileAndWaitsAgainIfItComesBack(t *testing.T
 
 	dana.Get(consoletest.WaitingPath).Presses("Return 7.00 KZT", "name", "Eva Example", "account", "DE89 3704 0044 0532 0130 01").Reads("Not cleared", "check digits").
 		Presses("Return 7.00 KZT", "account", "de89 3704 0044 0532 0130 00", "bic", "no").Reads("Not cleared", "must be a BIC").
-		Presses("Return 7.00 KZT", "bic", "").Reads("A second person has to agree")
+		Presses("Return 7.00 KZT", "bic", "").Reads("A second person must approve this")
 	timur.Get(consoletest.WaitingPath).Reads("Payee: Eva Example", payerIBAN, "Return of your transfer", "does not show that the money came from the account").
 		Presses("Return 7.00 KZT").Reads("Approved the return of 7.00 KZT to Eva Example", "Waiting for the bank").
 		Follows("Return of credit STRAY").Reads("goes to the bank with the next payout file")
@@ -99,7 +99,7 @@ func TestAReturnedLineLeavesInTheNextFileAndWaitsAgainIfItComesBack(t *testing.T
 		t.Fatalf("the file lacks the return:\n%s", file)
 	}
 	consoletest.BankSays(o.Bank, identity.AEVION, "payout_id,outcome,reference,reason\n"+regexp.MustCompile(`po_\w+`).FindString(file)+",returned,BACK,account closed\n")
-	dana.Get(consoletest.WaitingPath).Reads("Unmatched credit STRAY", "the bank has refused or returned that", "account closed").Lacks("Return of credit")
+	dana.Get(consoletest.WaitingPath).Reads("Unmatched credit STRAY", "the bank rejected it or sent it back", "account closed").Lacks("Return of credit")
 }
 
 func TestChargesAndInterestAreBookedForThreeBankAccounts(t *testing.T) {

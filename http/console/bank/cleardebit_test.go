@@ -41,7 +41,7 @@ func TestAShortfallIsShownUntilTwoPeopleTakeTheDebitWhateverAEVIONAllows(t *test
 	}
 
 	dana.Get(consoletest.WaitingPath).Presses("Take 7.00 KZT", "payee", "nobody@example.org").Reads("Not cleared", "account or partner was not found").
-		Presses("Take 7.00 KZT", "payee", o.Ann.ID).Reads("A second person has to agree").Follows("Clearing of a bank line: RECALL").Lacks("Approve…")
+		Presses("Take 7.00 KZT", "payee", o.Ann.ID).Reads("A second person must approve this").Follows("Booking of a statement line: RECALL").Lacks("Approve…")
 	timur.Get(consoletest.WaitingPath).Reads("Take from ann", o.WalletID).Presses("Take 7.00 KZT").Reads("Took 7.00 KZT from ann", "Nothing waits for you")
 	awaitShortfall(t, o.Bank, false)
 	dana.Get("/console/customers/" + o.Ann.ID).Reads("9,993.00")

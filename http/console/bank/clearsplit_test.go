@@ -23,7 +23,7 @@ func TestTwoPeopleSplitASumIntoThePayoutsOfItsBatch(t *testing.T) {
 		Presses("Match 10.05 KZT", "ids", "AEVION-20260302-1").Reads("Not cleared", "not a known transaction or payout").
 		Presses("Match 10.05 KZT", "ids", "1", "further", "three").Reads("Not cleared", `"three", which must be an amount`).
 		Presses("Match 10.05 KZT", "ids", "1", "further", "4.00").Reads("Not cleared", "must not exceed the line’s amount").
-		Presses("Match 10.05 KZT", "ids", batch, "further", "3.00\r\n").Reads("A second person has to agree")
+		Presses("Match 10.05 KZT", "ids", batch, "further", "3.00\r\n").Reads("A second person must approve this")
 	timur.Get(consoletest.WaitingPath).Reads("submitted → settled", "B-77#2 Amount: 3.00 KZT", "B-77#3 Amount: 0.05 KZT").
 		Presses("Match 7.00 KZT").Reads("Unmatched debit B-77#2", "Unmatched debit B-77#3")
 }

@@ -13,7 +13,7 @@ func TestTheCardOfARecallNamesWhoHasGotTheCredit(t *testing.T) {
 	consoletest.BankSays(o.Bank, identity.AEVION, noticeOf("CRDT", "false"))
 	dana.Get(consoletest.WaitingPath).Presses("Credit 7.00 KZT", "payee", o.Ann.ID)
 	consoletest.BankSays(o.Bank, identity.AEVION, noticeOf("DBIT", "true"))
-	dana.Get(consoletest.WaitingPath).Reads("It is a recall", "The credit went to ann", o.WalletID).Presses("Take 7.00 KZT", "payee", o.Ann.ID)
+	dana.Get(consoletest.WaitingPath).Reads("This debit is a recall", "The credit went to ann", o.WalletID).Presses("Take 7.00 KZT", "payee", o.Ann.ID)
 	o.Enters(o.Timur).Get(consoletest.WaitingPath).Reads("The credit went to ann", "Debit 7.00 KZT from ann").Lacks("somebody else")
 }
 

@@ -64,7 +64,7 @@ func TestAnAccountThatHasPaidBeforeSuggestsItsCustomer(t *testing.T) {
 	pays("MAY", payerIBAN).Lacks("Suggested").Presses("Credit 7.00 KZT", "payee", o.WalletID)
 	timur.Get(consoletest.WaitingPath).Presses("Credit 7.00 KZT").Reads("Credited 7.00 KZT to ann")
 	pays("OTHER", "GB82WEST12345698765432").Lacks("Suggested")
-	pays("JUNE", payerIBAN).Reads("Suggested ann", "received deposits from the payer’s bank account before").Presses("Credit 7.00 KZT").Reads("A second person has to agree")
+	pays("JUNE", payerIBAN).Reads("Suggested ann", "received deposits from the payer’s bank account before").Presses("Credit 7.00 KZT").Reads("A second person must approve this")
 	timur.Get(consoletest.WaitingPath).Reads("Credit 7.00 KZT to ann")
 }
 
@@ -84,7 +84,7 @@ func TestAPayoutTellsItsWayToTheBankAndBack(t *testing.T) {
 	dana := o.Enters(o.Dana)
 	dana.Get(o.Payout(20_000)).Presses("Reject payout", "reason", "call us")
 	card := o.Payout(10_000)
-	entry := dana.Get(card).Presses("Send 100.00 KZT").Follows("See the entry").Reads("Asked for by ann", "Approved by dana").Lacks("Exported", "Settled")
+	entry := dana.Get(card).Presses("Send 100.00 KZT").Follows("See the entry").Reads("Requested by ann", "Approved by dana").Lacks("Exported", "Settled")
 	if _, err := o.Operator.ExportPayouts(t.Context(), identity.AEVION, "csv", 0, io.Discard); err != nil {
 		t.Fatal(err)
 	}

@@ -30,7 +30,7 @@ func TestTwoPeopleDecideOnARefundAndAPayout(t *testing.T) {
 	r.Writes("Reason", pagetest.Hostile)
 	r.Looks("refund")
 	r.Presses("Refund this part")
-	r.Reads("A second person has to agree", "1 decision waits for you", "First payout to this account", "remaining balance 6,997.00 KZT", pagetest.Hostile, "Waiting for another person")
+	r.Reads("A second person must approve this", "1 decision waits for you", "First payout to this account", "remaining balance 6,997.00 KZT", pagetest.Hostile, "Waiting for another person")
 	r.Looks("waiting")
 	r.Presses("Approve…")
 	r.Presses("Send 2,000.00 KZT")
@@ -46,17 +46,17 @@ func TestTwoPeopleDecideOnARefundAndAPayout(t *testing.T) {
 	}
 	card = timur.Get(payout).Reads("remaining balance 7,397.50 KZT", "The payout is in payout file 1").Lacks("Reject…")
 	card.Presses("Mark 2,000.00 KZT paid", "externalRef", "BANK-7")
-	card.Presses("Mark 2,000.00 KZT paid", "externalRef", "BANK-7").Follows("Payout paid by hand").Reads("This waits for another person", "You asked").Lacks("Approve…", "Reject…")
+	card.Presses("Mark 2,000.00 KZT paid", "externalRef", "BANK-7").Follows("Payout paid manually").Reads("Another person must decide this item", "You asked").Lacks("Approve…", "Reject…")
 
 	r.Open(o.URL + consoletest.WaitingPath)
 	r.Reads("1 decision waits for you")
-	r.Presses("Payout paid by hand")
-	r.Reads("This waits for you", "BANK-7", "No imported statement shows this")
+	r.Presses("Payout paid manually")
+	r.Reads("This item needs your decision", "BANK-7", "No imported statement shows this")
 	r.Presses("Approve…")
 	r.Looks("waiting-card")
 	r.Presses("Mark 2,000.00 KZT paid")
 	r.Reads("Marked 2,000.00 KZT paid", "Nothing waits for you")
-	timur.Get(payout).Reads("This does not wait for you")
+	timur.Get(payout).Reads("This item is not in your queue")
 }
 
 func TestEveryQueueIsWorkedOff(t *testing.T) {
@@ -145,7 +145,7 @@ func TestAlarmsAndDangerousActsWaitForOnCall(t *testing.T) {
 	operate(fsm.RaiseAlarm.Name, store.Encode(&fsm.AlarmChange{Kind: fsm.ActsAlone, Node: "n1", Reason: pagetest.Hostile}))
 	page := onCall.Get(consoletest.WaitingPath).Reads("1 decision waits")
 	page.Follows("Alarm").Reads(pagetest.Hostile, "See the cluster")
-	page.Follows("Dangerous act of olga@n1").Reads("coffer approval approve apr_")
+	page.Follows("Dangerous action requested by olga@n1").Reads("coffer approval approve apr_")
 }
 
 func TestThePageOfALineLeadsToTheApprovalThatClearsIt(t *testing.T) {
@@ -155,8 +155,8 @@ func TestThePageOfALineLeadsToTheApprovalThatClearsIt(t *testing.T) {
 	line := consoletest.Matters(dana.Get(consoletest.WaitingPath))[0]
 	dana.Get(line).Presses("Credit 7.00 KZT", "payee", o.WalletID)
 
-	dana.Get(line).Reads("This waits for another person", "Clearing of a bank line: STRAY")
-	o.Enters(o.Hires("olga", identity.OnCall)).Get(line).Reads("This does not wait for you")
-	timur.Get(line).Reads("This waits for you").Presses("Credit 7.00 KZT").Reads("Credited")
-	timur.Get(line).Reads("This does not wait for you")
+	dana.Get(line).Reads("Another person must decide this item", "Booking of a statement line: STRAY")
+	o.Enters(o.Hires("olga", identity.OnCall)).Get(line).Reads("This item is not in your queue")
+	timur.Get(line).Reads("This item needs your decision").Presses("Credit 7.00 KZT").Reads("Credited")
+	timur.Get(line).Reads("This item is not in your queue")
 }

@@ -22,7 +22,7 @@ func TestTwoOperatorsOfQashWorkOffTheirQueues(t *testing.T) {
 	inquiry := s.Postf("/partner/kyc", `{"userId":%q,"firstName":"Eva","lastName":%q,"email":"eva@example.org"}`, user, pagetest.Hostile)
 	s.SendBody(inquiry.VerificationURL, "multipart/form-data; boundary=b", []byte(strings.ReplaceAll(consoletest.PassportForm, "\n", "\r\n")))
 
-	card := ana.Get(consoletest.WaitingPath).Lacks("AB123456", "Eva").Follows("Show the facts").Reads("PA AB123456", "Eva "+pagetest.Hostile)
+	card := ana.Get(consoletest.WaitingPath).Lacks("AB123456", "Eva").Follows("Show the details").Reads("PA AB123456", "Eva "+pagetest.Hostile)
 	document := card.Follows("Download the front")
 	auditor := b.Enters(b.Hires("audrey", identity.Auditor))
 	auditor.Get(card.Path).Reads("Identity of").Lacks("AB123456", "Approve…")

@@ -80,14 +80,14 @@ func TestAnAccountantReadsEntriesWithoutNamesAndWithoutButtons(t *testing.T) {
 	c.Get("/console/transactions?customer=" + zarina.ID).Reads("There is no such page")
 	c.Get("/console/ledgers").Reads("aevion", "qash", "vaultspay", "virtuoz")
 	b.Enters(b.Hires("dana", identity.Auditor)).Get("/console/books?ledger=virtuoz").Reads("There is no such page")
-	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console/books").Reads("for another role")
+	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console/books").Reads("do not have a role that can open")
 	c.Get("/console/books").Follows("Safeguarding").Reads("No imported bank statement has a balance")
 }
 
 func TestARefusalNamesTheAuditorOnlyForWhatAnAuditorMayDo(t *testing.T) {
 	b := pagetest.Open(t)
 	onCall := b.Enters(b.Hires("olga", identity.OnCall))
-	onCall.Get("/console/books").Reads("for another role", "accountant, auditor.")
-	onCall.Get("/console/search?q=ann").Reads("for another role", ", auditor.")
-	onCall.Do(http.MethodPost, "/console/test-payment", nil).Reads("for another role").Lacks("auditor")
+	onCall.Get("/console/books").Reads("do not have a role that can open", "accountant, auditor.")
+	onCall.Get("/console/search?q=ann").Reads("do not have a role that can open", ", auditor.")
+	onCall.Do(http.MethodPost, "/console/test-payment", nil).Reads("do not have a role that can open").Lacks("auditor")
 }

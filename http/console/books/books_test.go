@@ -87,7 +87,7 @@ func TestATrialBalanceDrillsDownToAStatement(t *testing.T) {
 	c.Get("/console/books?month=2025-03&depth=1").Follows("club:").Reads("Trial balance of club", "fees Revenue")
 	c.Get("/console/books?ledger=shop&month=2024-12").Reads("No account has a balance", "Nothing was booked").Follows("All time").Reads("shop, all time", "507.00 EUR")
 	for query, says := range map[string]string{
-		"month=soon": "Give a month such as", "from=yesterday": "Give a date such as", "from=2025-02-02&to=2025-02-01": "ends before it begins", "ledger=none": "There is no such page",
+		"month=soon": "Give a month such as", "from=yesterday": "Enter a date such as", "from=2025-02-02&to=2025-02-01": "ends before it begins", "ledger=none": "There is no such page",
 	} {
 		c.Get("/console/books?" + query).Reads(says).Lacks("Totals")
 	}
@@ -167,7 +167,7 @@ func TestAClosingIsConfirmedRecordedAndProved(t *testing.T) {
 	late.Presses("Close shop").Reads("The period was not closed", "closed already")
 	c.Get(periods + "&through=2025-03-31").Reads("This day is closed already")
 	entry := c.Get(periods).Follows("Entry").Reads("Closing of shop through 2025-03-31", "checked just now")
-	auditor.Get("/console/record?act=book.close_period").Reads("2 acts", "alma closed the books of shop through 2025-03-31", "refused (period closed)")
+	auditor.Get("/console/record?act=book.close_period").Reads("2 actions", "alma closed the books of shop through 2025-03-31", "refused (period closed)")
 
 	path, form = c.Get(ann).Form("Download proof")
 	var proof ledgerchain.BalanceProof

@@ -104,7 +104,7 @@ func TestTheChecksBeforeAClosingSayThatMoreLinesWaitThanTheyRead(t *testing.T) {
 
 	var closed admin.ClosedPeriod
 	err := b.Operator.Call(t.Context(), http.MethodPost, "/admin/v1/ledgers/aevion/periods", object{"through": dateAgo(9)}, &closed)
-	if err != nil || !strings.HasPrefix(closed.Warning, "more than 10000 statement lines wait") {
+	if err != nil || !strings.HasPrefix(closed.Warning, "more than 10000 statement lines are unmatched") {
 		t.Errorf("the closing warns %q, %v", closed.Warning, err)
 	}
 }

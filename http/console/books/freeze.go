@@ -25,7 +25,7 @@ func freezeBlocks(v *console.Visit, l book.Ledger, name string, a *ledger.Accoun
 			acts = append(acts, ask("Freeze…", ledger.Frozen))
 		}
 		if a.Flags&ledger.Freezes != 0 {
-			acts = append(acts, ask("Thaw…", 0))
+			acts = append(acts, ask("Unfreeze…", 0))
 		}
 	}
 	blocks := stopNotices(v, a)

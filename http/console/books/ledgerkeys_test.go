@@ -47,7 +47,7 @@ func TestALedgerShowsItsKeysAndFailedWebhooksButNoSecret(t *testing.T) {
 	for _, role := range []string{identity.Accountant, identity.QashOperator} {
 		other := b.Enters(b.Hires(role, role))
 		other.Get("/console/ledgers/shop").Lacks("Keys")
-		other.Get(keys).Reads("for another role")
+		other.Get(keys).Reads("do not have a role that can open")
 	}
 
 	r := pagetest.NewReader(t)
@@ -71,7 +71,7 @@ func TestFailingWebhooksOfALedgerAreFoundAndToldApart(t *testing.T) {
 	shop.Posts("/transactions", object{"postings": []any{consoletest.Posting("bank", "ann", 5_00)}})
 
 	c := b.Enters(b.Hires("dana", identity.MoneyAdmin))
-	settled(c, "/console/deliveries", "2 webhooks have not arrived yet").Follows("Ledger shop").Reads(rows...)
-	c.Get("/console/deliveries?tenant=shop").Reads("2 webhooks have not arrived yet")
-	b.Enters(b.Hires("quim", identity.QashOperator)).Get("/console/deliveries").Reads("No webhook waits").Lacks("shop")
+	settled(c, "/console/deliveries", "2 webhooks have not been delivered yet").Follows("Ledger shop").Reads(rows...)
+	c.Get("/console/deliveries?tenant=shop").Reads("2 webhooks have not been delivered yet")
+	b.Enters(b.Hires("quim", identity.QashOperator)).Get("/console/deliveries").Reads("No webhook is queued").Lacks("shop")
 }

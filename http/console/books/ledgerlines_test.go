@@ -18,7 +18,7 @@ func TestTwoTreasurersReopenADismissedLine(t *testing.T) {
 	if _, err := s.Operator.DismissLine(t.Context(), path.Base(line), "A repeat"); err != nil {
 		t.Fatal(err)
 	}
-	first.Get(line).Reads("This line was dismissed, so nothing was booked").Presses("Reopen the line", "note", "Bob has paid twice").Reads("A second person has to agree")
+	first.Get(line).Reads("This line was dismissed, so nothing was booked").Presses("Reopen the line", "note", "Bob has paid twice").Reads("A second person must approve this")
 	reader.Get(line).Reads("This line was dismissed, so nothing was booked")
 	second.Get("/console/waiting").Reads("Bob has paid twice").Presses("Reopen the line").Reads("Reopened the line")
 	reader.Get(line).Reads("How to resolve this line")

@@ -50,7 +50,7 @@ func TestAStatementStandsByValueDate(t *testing.T) {
 	c.Get(ann+"?from=2025-02-01&to=2025-03-05").Lacks("2025-01-10", "−120.00").
 		Reads("Opening balance 500.00 EUR Closing balance 423.00 EUR", "2025-02-01 +7.00 EUR 507.00 EUR Transaction shop: Cake", "2025-03-05 −84.00 EUR 423.00 EUR")
 	c.Get(ann+"?from=2025-04-01&to=2025-04-30").Reads("Opening balance 423.00 EUR Closing balance 423.00 EUR", "Nothing was booked")
-	c.Get(ann + "?from=yesterday").Reads("Give a date such as").Lacks("Opening balance")
+	c.Get(ann + "?from=yesterday").Reads("Enter a date such as").Lacks("Opening balance")
 	c.Get(ann + "?from=2025-02-02&to=2025-02-01").Reads("ends before it begins").Lacks("Opening balance")
 	c.Get("/console/ledgers/shop/accounts/bank").Reads("shop: bank, customers:ann 2025-01-10 +500.00 EUR 500.00 EUR", "Overdraft Unlimited")
 
@@ -146,7 +146,7 @@ func TestLedgersKeepToRolesAndToThemselves(t *testing.T) {
 			t.Errorf("%s answers an administrator %d", path, p.Status)
 		}
 		qash.Get("/console/" + path).Reads("There is no such page")
-		onCall.Get("/console/" + path).Reads("for another role")
+		onCall.Get("/console/" + path).Reads("do not have a role that can open")
 	}
 	for _, path := range []string{"ledgers/other/accounts/bank", "ledgers/aevion/accounts/customers:book:1", "ledgers/virtuoz", "ledgers/ledger", "ledgers/none"} {
 		admin.Get("/console/" + path).Reads("There is no such page")

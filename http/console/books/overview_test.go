@@ -92,10 +92,10 @@ func TestTheOverviewBeginsWithWhatIsWrongAtTheBank(t *testing.T) {
 	awaitSafeguarding(t, b, true)
 	alma, dana := b.Enters(b.Hires("alma", identity.Accountant)), b.Enters(b.Hires("dana", identity.Auditor))
 
-	page := settled(alma, "/console", "Something needs a look A bank's balance differs from the books")
+	page := settled(alma, "/console", "Something needs attention A bank's balance differs from the books")
 	page.Reads("Qash, USD Differs by 25.00 USD "+dateAgo(1)+" 525.00 USD 0.00 USD").Lacks("alarm", "Alarms")
 	page.Follows("See the figures of Qash, USD").Reads("the statement line is not booked yet")
-	dana.Get("/console").Reads("Safeguarding (qash/USD): the books do not explain").Follows("See all alarms").Reads("Safeguarding: qash/USD")
+	dana.Get("/console").Reads("Safeguarding (qash/USD): the balance on the bank").Follows("See all alarms").Reads("Safeguarding: qash/USD")
 	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console").Reads("Nothing waits for you").Lacks("USD", "bank")
 
 	consoletest.BankSays(b, identity.Qash, closingAt(daysAgo(1), 0))

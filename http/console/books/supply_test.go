@@ -26,7 +26,7 @@ func TestTheSupplyOfAPlatformHasWhatItsPartnersUsersBought(t *testing.T) {
 	user := s.Postf("/partner/users", `{"userType":"personal","email":"eva@example.org","countryCode":"CO"}`).Data.User.ID
 	inquiry := s.Postf("/partner/kyc", `{"userId":%q,"firstName":"Eva","lastName":"Ruiz","email":"eva@example.org"}`, user)
 	s.SendBody(inquiry.VerificationURL, "multipart/form-data; boundary=b", []byte(strings.ReplaceAll(consoletest.PassportForm, "\n", "\r\n")))
-	ana.Get("/console").Reads("1 decision waits for you").Follows("See what waits").Follows("Show the facts").Presses("Verify user", "reason", "it is her")
+	ana.Get("/console").Reads("1 decision waits for you").Follows("Review the pending items").Follows("Show the details").Presses("Verify user", "reason", "it is her")
 
 	s.Header.Set("Authorization", "Bearer "+s.Postf("/partner/auth/token", `{"userId":%q}`, user).AccessToken)
 	s.Postf("/user/accounts", `{"description":"pesos","asset":"COP"}`)

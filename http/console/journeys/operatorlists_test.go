@@ -65,7 +65,7 @@ func TestAnOperatorLearnsThatMorePayoutsAreRevivedOrOverdueThanABatchTakes(t *te
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantsWaiting(b, "restored", payment.MaxBatch, "The restore has revived more payouts")
+	wantsWaiting(b, "restored", payment.MaxBatch, "More payouts from the restored backup")
 
 	for _, want := range []admin.Confirmed{{Count: payment.MaxBatch, Remaining: 1}, {Count: 1}} {
 		got, err := b.Operator.ApproveRestored(t.Context(), "shop")

@@ -86,7 +86,7 @@ func TestWatchFailsOnlyIfItFindsNoModule(t *testing.T) {
 	}
 	elsewhere := probe.Watch{Bases: []string{b.URL + "/elsewhere"}, Every: time.Second, Out: io.Discard}
 	for _, err := range []error{elsewhere.Once(t.Context()), elsewhere.Run(t.Context())} {
-		if err == nil || !strings.Contains(err.Error(), "has no module") {
+		if err == nil || !strings.Contains(err.Error(), "serves no API") {
 			t.Errorf("without any API: %v", err)
 		}
 	}

@@ -94,7 +94,7 @@ func TestOneClickAsksForTheSuggestedMatch(t *testing.T) {
 		Presses("Accept the suggestion").Reads(asked, "Credit A-SECOND").Lacks("Accept the suggestion")
 	o.theo.Get(reconciliation).Follows("Z-FIRST").Reads("Matched with Transaction shop: inv-17").Presses("Match 30.00 EUR").Reads("Matched 30.00 EUR")
 	o.has("customers:ann", 160_00)
-	o.Enters(o.Hires("audrey", identity.Auditor)).Get("/console").Reads("Match of a bank line requested", "Match of a bank line approved").Lacks("clerk")
+	o.Enters(o.Hires("audrey", identity.Auditor)).Get("/console").Reads("Match of a statement line requested", "Match of a statement line approved").Lacks("clerk")
 }
 
 func TestTheSearchFindsATransactionByItsReferenceOrAmount(t *testing.T) {

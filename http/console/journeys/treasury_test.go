@@ -199,7 +199,7 @@ func TestARequestAboutALineEndsWhenTheProgramBooksIt(t *testing.T) {
 	line := o.tess.Get("/console/ledgers/shop/lines").Follows("Debit B4")
 	line.Presses("Dismiss the line", "note", "a test of the bank").Reads(asked)
 	line.Presses("Book 1.50 EUR", "account", "fees").Reads(asked)
-	card := o.theo.Get(line.Path).Reads("Booking of a bank line in shop: B4").Lacks("Dismissal", "Match…")
+	card := o.theo.Get(line.Path).Reads("Booking of a statement line in shop: B4").Lacks("Dismissal", "Match…")
 
 	id := regexp.MustCompile(`lin_\w+`).FindString(line.Path)
 	o.shop.Posts("/bank/lines/"+id+"/book", map[string]any{"postings": []any{consoletest.Posting("fees", "bank", 1_50)}})
@@ -313,8 +313,8 @@ func TestOnePersonFreezesAnAccountAndTwoThawIt(t *testing.T) {
 	officer := o.Enters(o.Hires("olga", identity.ScreeningOfficer))
 	officer.Get(officer.Get(waiting).Follows("Freeze an account").Path+"?account=customers:ann").Lacks("100.00").
 		Presses("Freeze the account", "note", "a court order").Reads("Froze the account", "Status Frozen")
-	o.tess.Get(annsPage).Reads("Last freeze by staff olga", "a court order").Presses("Thaw the account", "note", "lifted").Reads(asked, "Status Frozen")
-	officer.Get(waiting).Reads("Thaw of an account in shop: customers:ann", "lifted", "a court order").Presses("Thaw the account").Reads("Thawed the account")
+	o.tess.Get(annsPage).Reads("Last freeze by staff olga", "a court order").Presses("Unfreeze the account", "note", "lifted").Reads(asked, "Status Frozen")
+	officer.Get(waiting).Reads("Unfreezing of an account in shop: customers:ann", "lifted", "a court order").Presses("Unfreeze the account").Reads("Unfroze the account")
 	o.tess.Get(annsPage).Reads("Status Open").Lacks("a court order")
 	o.auditLog().Reads("olga froze the account customers:ann in the ledger shop", "a court order", "request to thaw the account customers:ann")
 }
@@ -324,9 +324,9 @@ func TestTheAuthorOfAThawLearnsThatANewerFreezeHasEndedIt(t *testing.T) {
 	o := openTreasury(t, identity.Treasurer)
 	o.Send("PATCH", o.shop.Key, "/ledger/v1/accounts/customers:ann", map[string]any{"status": "frozen"})
 	account := o.theo.Get(annsPage)
-	o.tess.Get(annsPage).Presses("Thaw the account", "note", "lifted").Reads(asked)
+	o.tess.Get(annsPage).Presses("Unfreeze the account", "note", "lifted").Reads(asked)
 	account.Presses("Freeze the account", "note", "a court order")
-	o.tess.Get(waiting).Reads("Thaw of an account in shop. This request was cancelled")
+	o.tess.Get(waiting).Reads("Unfreezing of an account in shop. This request was cancelled")
 }
 
 // ownList has some invented companies.

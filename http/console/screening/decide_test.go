@@ -21,7 +21,7 @@ func TestTwoOfficersBlockACustomerFileTheReportAndReleaseTheBlock(t *testing.T) 
 	page.Reads("Open. No money can leave", "Hit on the list own", "Entry 1, version 1", "of 100", "P4471902", "Tim "+hostile, "A second officer must approve").
 		Lacks("Reject…", "Release…", "Report…")
 	page.Presses("Block under sanctions", "reason", " ").Reads("Not decided").
-		Presses("Block under sanctions", "reason", "Same passport "+hostile).Reads("A second person has to agree", "Same passport "+hostile).Lacks("Approve…", "Clear…")
+		Presses("Block under sanctions", "reason", "Same passport "+hostile).Reads("A second person must approve this", "Same passport "+hostile).Lacks("Approve…", "Clear…")
 	b.olga.Get(waiting).Reads("Nothing waits for you", "Waiting for another person", "Block under sanctions: Customer Temur Vorlanne")
 
 	b.omar.Get(waiting).Reads("1 decision waits", "olga asked", "Same passport "+hostile, "VORLANE, Temur").
@@ -108,7 +108,7 @@ func TestOtherStaffLearnOfNoCase(t *testing.T) {
 		reader.Get(waiting).Lacks("Temur", "olga", "Dangerous act")
 		reader.Get("/console/record").Lacks(id, "Another man", "Asked by telephone")
 	}
-	dana.Get("/console?show=all").Lacks("Request of staff")
+	dana.Get("/console?show=all").Lacks("Approval request by staff")
 }
 
 func TestVirtuOZsComplianceDecidesOnlyThatAPIsCases(t *testing.T) {
@@ -127,7 +127,7 @@ func TestVirtuOZsComplianceDecidesOnlyThatAPIsCases(t *testing.T) {
 
 	page := clara.Get(waiting).Reads("1 decision waits").Lacks("Temur").Follows("Open the case")
 	page.Follows("Ilse Quandrill").Reads("Customer. Active.")
-	page.Presses("Block under sanctions", "reason", "Confirmed").Reads("A second person has to agree")
+	page.Presses("Block under sanctions", "reason", "Confirmed").Reads("A second person must approve this")
 	admin.Get(waiting).Lacks("Ilse")
 	admin.Get(virtuoz+"/record").Lacks("cas_", "Confirmed")
 	caseOf(b.olga, "Customer Ilse").Reads("Another decision is pending approval", "clara asked")

@@ -23,7 +23,7 @@ func TestAHeldPayoutOffersItsAdministratorsNothing(t *testing.T) {
 	card := waiting + "/" + b.paysOut(b.Ann, b.WalletID, toListed)
 
 	dana.Get(waiting).Reads("Nothing waits for you", "Payout to ann")
-	dana.Get(card).Reads("It waits for screening").Lacks("Approve…", "Reject…", "cas_", "Score")
+	dana.Get(card).Reads("Sanctions screening has not cleared this item yet").Lacks("Approve…", "Reject…", "cas_", "Score")
 	page := caseOf(b.olga, "Payout of ann").Reads("50.00 KZT", "The payment is on hold", "Text of the payment", hostile, "Reject…")
 	for _, link := range page.Links() {
 		wantsStatus(t, b.olga.Get(link), http.StatusOK)
@@ -33,7 +33,7 @@ func TestAHeldPayoutOffersItsAdministratorsNothing(t *testing.T) {
 
 	b.decide("Payout of ann", "Block under sanctions").Reads("neither completed nor returned")
 	dana.Get("/console/transactions").Reads("Pending payouts to Blocked money")
-	dana.Get(card).Reads("It waits for screening").Lacks("Approve…")
+	dana.Get(card).Reads("Sanctions screening has not cleared this item yet").Lacks("Approve…")
 	b.decide("Payout of ann", "Release the block")
 	dana.Get(card).Lacks("screening").Presses("Send 50.00 KZT").Reads("Approved 50.00 KZT")
 }
@@ -43,14 +43,14 @@ func TestThePayoutOfAStoppedCustomerCanOnlyBeRejected(t *testing.T) {
 	card := waiting + "/" + b.paysOut(b.Ann, b.WalletID, "Rent")
 	consoletest.ImportList(b.Bank, "more", "stop", "7,person,Ann Pellworth,,")
 	b.Send(http.MethodPatch, b.Ann, "/api/auth/me", object{"name": "Ann Pellworth"})
-	awaits(t, b.Enters(b.Dana), card, "Reject…").Reads("It waits for screening").Lacks("Approve…").Presses("Reject payout", "reason", "Not now").Reads("Rejected the payout")
+	awaits(t, b.Enters(b.Dana), card, "Reject…").Reads("Sanctions screening has not cleared this item yet").Lacks("Approve…").Presses("Reject payout", "reason", "Not now").Reads("Rejected the payout")
 }
 
 func TestAnAdministratorIsNotToldWhyTheirOwnPayoutWaits(t *testing.T) {
 	b := openBank(t)
 	wallet := b.Wallet(b.Dana, 0)
 	b.Transfer(wallet, 9000)
-	b.Enters(b.Dana).Get(waiting+"/"+b.paysOut(b.Dana, wallet, toListed)).Reads("It concerns your own account").Lacks("screening", "Approve…")
+	b.Enters(b.Dana).Get(waiting+"/"+b.paysOut(b.Dana, wallet, toListed)).Reads("This item concerns your own account").Lacks("screening", "Approve…")
 }
 
 func TestAHeldLineOffersNoClearing(t *testing.T) {
@@ -59,14 +59,14 @@ func TestAHeldLineOffersNoClearing(t *testing.T) {
 	for _, reference := range []string{"FIRST-HIT", "SECOND-HIT"} {
 		consoletest.BankSays(b.Bank, identity.AEVION, consoletest.Notice("CRDT", reference, "<RltdPties><Dbtr><Pty><Nm>Ilse Quandrill</Nm></Pty></Dbtr></RltdPties>"))
 	}
-	line := dana.Get(waiting).Reads("Nothing waits for you").Follows("Unmatched credit FIRST-HIT").Reads("It waits for screening").
+	line := dana.Get(waiting).Reads("Nothing waits for you").Follows("Unmatched credit FIRST-HIT").Reads("Sanctions screening has not cleared this item yet").
 		Lacks("Credit to", "Return…", "Dismiss…", "Book as")
 	b.decide("Credit FIRST-HIT", "Clear as a false alarm")
 	dana.Get(line.Path).Reads("Credit to a customer…").Lacks("screening")
 
 	b.decide("Credit SECOND-HIT", "Reject the payment") // The bank has stated no account to send it back to.
 	dana.Get(waiting).Follows("Unmatched credit SECOND-HIT").Reads("It can only be returned").Lacks("Credit to", "Dismiss…", "screening").
-		Presses("Return 7.00 KZT", "account", iban).Reads("A second person has to agree")
+		Presses("Return 7.00 KZT", "account", iban).Reads("A second person must approve this")
 	b.Enters(b.Timur).Get(waiting + "?kind=second-approvals").Presses("Return 7.00 KZT").Reads("Approved the return")
 }
 

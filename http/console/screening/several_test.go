@@ -78,7 +78,7 @@ func TestTwoOfficersDecideSeveralCasesAtOnce(t *testing.T) {
 	form = form.Presses("Clear as a false alarm", "reason", " ").Reads("Not decided")
 	for range 2 { // a double click
 		form.Presses("Clear as a false alarm", "reason", "Namesakes "+hostile).
-			Reads("3 of 4 done", "Payout of ann Not decided. The case has changed", "Temur Vorlane Asked for")
+			Reads("3 of 4 done", "Payout of ann Not decided. The case has changed", "Temur Vorlane Requested")
 	}
 	b.olga.Get(allCases+"?status=open").Reads("4 cases", "Decision pending approval")
 	reviews(b.olga, "/console", "clear", ids...).Reads("1 case", "Another decision on this case is already pending approval")
@@ -146,7 +146,7 @@ func TestOneNewCodeDecidesSeveralCases(t *testing.T) {
 	clock.Advance(6 * time.Minute) // Now her second factor is old.
 
 	reviews(clara, virtuoz, "clear", idsOn(clara.Get(virtuoz+"/cases"))...).
-		Presses("Clear as a false alarm", "reason", "Namesakes").Reads("This needs a new code").
+		Presses("Clear as a false alarm", "reason", "Namesakes").Reads("This action needs a new second-factor code").
 		Presses("Clear as a false alarm", "second-factor", "000000").Reads("The code is wrong").
 		Presses("Clear as a false alarm", "second-factor", recovery[0]).Reads("2 of 2 done")
 }

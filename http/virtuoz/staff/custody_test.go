@@ -97,7 +97,7 @@ func (c custodian) sign(officer, operator *pagetest.Client) {
 		Follows("trv_").Presses("Accept the transfer").Follows(id).Reads("is waiting for signatures")
 	page := operator.Get(root).Reads("0.25000000 BTC will be sent to "+outside+" on bitcoin", "Bo "+hostile, "2 signatures", "0.00010000 BTC").Follows("Open the withdrawal")
 	page.Reads(fmt.Sprintf("Digest %x", sha256.Sum256([]byte(page.Code()[0])))).
-		Presses("Sign 0.25").Reads("Another person has to agree", "Signed by timur").Lacks("Sign…")
+		Presses("Sign 0.25").Reads("Another approval is needed", "Signed by timur").Lacks("Sign…")
 	officer.Get(root).Presses("Sign 0.25").Reads("The signing service can now fetch the withdrawal")
 	c.hears("transfer_out", body{"withdrawal_id": id, "txid": txID(3), "confirmations": 1})
 	operator.Get(page.Path).Reads("is waiting for confirmations", txID(3), "1 of 3").Lacks("Roll back…")

@@ -37,7 +37,7 @@ func (d *entryDesk) states(side, isReversal string) {
 }
 
 func (d *entryDesk) clears(button string) {
-	d.dana.Get(root+"/reconcile").Presses(button, "payee", d.zarina.Email).Reads("A second person has to agree")
+	d.dana.Get(root+"/reconcile").Presses(button, "payee", d.zarina.Email).Reads("A second person must approve this")
 	d.timur.Get(root).Presses(button)
 }
 
@@ -127,7 +127,7 @@ func TestTheApproverOfAManualCreditReadsOfAnOlderLineWithItsAmount(t *testing.T)
 	d := openEntryDesk(t)
 	d.creditsLineOf(8)
 	d.enter("manual_credit", "7", "PORTAL")
-	d.timur.Get(root).Reads("A statement has credited them the same amount", "under the reference BACK")
+	d.timur.Get(root).Reads("A bank statement already credited the same amount", "under the reference BACK")
 }
 
 // creditsLineOf imports a credit of 7.00 USD that the bank has booked some days ago, and gives it to the customer.

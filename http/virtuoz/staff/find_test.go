@@ -34,7 +34,7 @@ func TestTheSearchFindsWhatARoleCanOpen(t *testing.T) {
 			}
 		}
 	}
-	h.enters(b.buyer).Searches(b.contract).Reads("for another role")
+	h.enters(b.buyer).Searches(b.contract).Reads("do not have a role that can open")
 }
 
 func TestAllTransactionsAreListedOnce(t *testing.T) {

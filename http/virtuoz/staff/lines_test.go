@@ -45,10 +45,10 @@ func TestTwoOperatorsClearLinesWithAFreshSecondFactor(t *testing.T) {
 	h.imports("reference,amount_minor,currency,details\nFEE,-900,USD,account fee\n")
 
 	compliance.Get(root + "/waiting").Lacks("Unmatched")
-	dana.Get(root+"/waiting").Presses("Credit 7.00 USD", "payee", zarina.Email).Reads("This needs a new code").
-		Presses("Credit 7.00 USD", "second-factor", danas[0]).Reads("A second person has to agree").
+	dana.Get(root+"/waiting").Presses("Credit 7.00 USD", "payee", zarina.Email).Reads("This action needs a new second-factor code").
+		Presses("Credit 7.00 USD", "second-factor", danas[0]).Reads("A second person must approve this").
 		Presses("Book 9.00 USD as a charge").Reads("Nothing waits for you")
-	timur.Get(root+"/waiting").Reads("dana asked", "Credit 7.00 USD to zarina").Presses("Credit 7.00 USD").Reads("This needs a new code").
+	timur.Get(root+"/waiting").Reads("dana asked", "Credit 7.00 USD to zarina").Presses("Credit 7.00 USD").Reads("This action needs a new second-factor code").
 		Presses("Credit 7.00 USD", "second-factor", timurs[0]).Reads("Credited 7.00 USD to zarina").
 		Presses("Book 9.00 USD as a charge").Reads("Nothing waits for you")
 	timur.Get(root+"/transactions?user="+zarina.ID).Reads("Bank deposit", "7.00")

@@ -23,7 +23,7 @@ func TestStaffSetUpASecondFactorAndStepUp(t *testing.T) {
 	page := c.Get(user)
 	dana.Token = h.post(dana, "/auth/login", body{"email": dana.Email, "password": pagetest.Password, "recovery_code": recovery[0]}, "access_token")
 	h.allRenewed(dana, 2)
-	question := page.Presses("Suspend the account", "reason", "Fraud").Reads("This needs a new code").
+	question := page.Presses("Suspend the account", "reason", "Fraud").Reads("This action needs a new second-factor code").
 		Presses("Suspend the account", "second-factor", recovery[0]).Reads("The code is wrong")
 	c.Get(user).Reads("Customer. Active.")
 	question.Presses("Suspend the account", "second-factor", recovery[1]).Reads("Customer. Suspended.")

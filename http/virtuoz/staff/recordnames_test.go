@@ -58,7 +58,7 @@ func TestEveryNameInTheRecordOfAWithdrawalIsScreened(t *testing.T) {
 		c.amendsLatestTransfer(body{"status": "accepted"})
 		officer.Get(page).Reads("Sign…")
 		c.amendsLatestTransfer(change)
-		officer.Get(page).Reads("It waits for screening").Lacks("Sign…")
+		officer.Get(page).Reads("Sanctions screening has not cleared this item yet").Lacks("Sign…")
 		officer.Get(root+"/cases?status=open").Follows("Payout of zarina").Presses("Reject the payment", "reason", "Listed")
 	}
 }

@@ -15,7 +15,7 @@ func TestAHeldWithdrawalIsNeitherSignedNorRolledBack(t *testing.T) {
 	operator, officer := c.enters(c.registers("timur", rbac.Operator)), c.enters(c.officer)
 
 	operator.Get(root).Reads("Nothing waits for you").Lacks("Case")
-	operator.Get(page).Reads("It waits for screening").Lacks("Sign…", "Roll back…", "Brindlewick")
+	operator.Get(page).Reads("Sanctions screening has not cleared this item yet").Lacks("Sign…", "Roll back…", "Brindlewick")
 	decision := officer.Get(root+"/cases").Follows("Payout of zarina").Reads("0.00100000 BTC", "Crypto address "+outside, "Brindlewick Shipping")
 	decision.Follows(page[len(root+"/withdrawals/"):]).Reads("This withdrawal waits")
 	decision.Presses("Clear as a false alarm", "reason", "The list is wrong").Reads("Cleared")
@@ -33,7 +33,7 @@ func TestAHeldPayoutIsNeitherApprovedNorDeclined(t *testing.T) {
 		"amount": "1000.00", "currency": "USD", "beneficiary_name": "Brindlewick Shipping", "account": "DE89370400440532013000", "country": "DE",
 	}, "")
 
-	page := operator.Get(root).Reads("Nothing waits for you").Follows("Bank payout").Reads("It waits for screening").Lacks("Approve…", "Decline…")
+	page := operator.Get(root).Reads("Nothing waits for you").Follows("Bank payout").Reads("Sanctions screening has not cleared this item yet").Lacks("Approve…", "Decline…")
 	officer.Get(root).Reads("1 decision waits", "Case: Payout of zarina", "1,000.00 USD").Follows("Open the case").
 		Presses("Clear as a false alarm", "reason", "Another company")
 	operator.Get(page.Path).Reads("Approve…").Lacks("screening")

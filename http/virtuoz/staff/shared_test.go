@@ -26,13 +26,13 @@ func TestTheOneQueueStepsUpInTheOfficeOfTheCard(t *testing.T) {
 	h.imports(reversedDebit)
 	c.Get("/console/waiting").Reads("Set up a second factor")
 	h.alsoEnters(c, identity.QGoodAdmin)
-	offer := c.Get("/console/waiting").Reads("The decisions of VirtuOZ are not listed").Lacks("Unmatched").
+	offer := c.Get("/console/waiting").Reads("The pending items of VirtuOZ are not listed").Lacks("Unmatched").
 		Follows("second factor").Presses("Show the key", "password", pagetest.Password)
 	recovery := strings.Fields(offer.Presses("Turn the second factor on", "code", h.appCode(offer.Code()[0])).Code()[0])
 	h.Clock.Advance(6 * time.Minute) // Now the factor is old.
 
-	done := c.Get("/console/waiting").Presses("Credit 7.00 USD", "payee", zarina.Email).Reads("This needs a new code").
-		Presses("Credit 7.00 USD", "second-factor", recovery[0]).Reads("A second person has to agree", "Waiting for another person")
+	done := c.Get("/console/waiting").Presses("Credit 7.00 USD", "payee", zarina.Email).Reads("This action needs a new second-factor code").
+		Presses("Credit 7.00 USD", "second-factor", recovery[0]).Reads("A second person must approve this", "Waiting for another person")
 	if done.Path != "/console/waiting" {
 		t.Errorf("the decision leads to %s", done.Path)
 	}

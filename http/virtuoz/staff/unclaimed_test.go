@@ -181,7 +181,7 @@ func TestScreeningBlocksAWithdrawalOutOfSuspense(t *testing.T) {
 	e.sets(e.customer, "closed")
 	e.receives(1, 3)
 	_, page := e.ordersCoins("0.01")
-	e.dana.Get(page).Reads("It waits for screening").Lacks("Sign…")
+	e.dana.Get(page).Reads("Sanctions screening has not cleared this item yet").Lacks("Sign…")
 	decision := e.dana.Get(root + "/cases").Follows("Payout of")
 	decision.Presses("Block under sanctions", "reason", "The same address")
 	e.enters(e.registers("omar", rbac.Compliance)).Get(root).Presses("Block under sanctions").Reads("Blocked.")

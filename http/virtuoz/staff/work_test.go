@@ -20,7 +20,7 @@ func TestAnOfficerWorksInABrowser(t *testing.T) {
 	r.Writes("To the seller, in USD", "5000")
 	r.Looks("virtuoz-waiting")
 	r.Writes("Note", "Fair\r")
-	r.Reads("Another person has to agree")
+	r.Reads("Another approval is needed")
 	for _, page := range []string{"kyc/" + b.buyer.ID, "users/" + b.buyer.ID, "history/escrow/" + b.contract} {
 		r.Open(h.URL + root + "/" + page)
 		r.Reads("zarina")
@@ -75,7 +75,7 @@ func (d desks) splitDispute() {
 	page.Presses("Delete the file").Reads("No evidence has been submitted").
 		Presses("Split", "buyer_amount", "3000.01", "seller_amount", "5000", "note", "Fair").Reads("Not resolved", "must add up").
 		Presses("Split", "seller_amount", "5.000").Reads("Not resolved", "This is ambiguous: write 5000 if you mean thousands").
-		Presses("Split", "seller_amount", "4.999,99").Reads("Another person has to agree", "Proposed: 3,000.01 USD to the buyer").
+		Presses("Split", "seller_amount", "4.999,99").Reads("Another approval is needed", "Proposed: 3,000.01 USD to the buyer").
 		Presses("Split", "note", "Again").Reads("Another staff member must decide")
 	d.chief.Get(root).Presses("Split", "note", "Agreed").Reads("Paid out 8,000.00 USD").
 		Follows("See the contract").Reads("is resolved", "4,999.99 USD to the seller").Lacks("Split…").
@@ -107,7 +107,7 @@ func (d desks) payOut() {
 	key := d.post(d.buyer, "/auth/mfa/enroll", body{"password": pagetest.Password}, "secret")
 	d.post(d.buyer, "/auth/mfa/verify", body{"code": d.appCode(key)}, "")
 	d.post(d.buyer, "/wallet/payouts", body{"amount": "1000.00", "currency": "USD", "beneficiary_name": "Zarina", "account": iban, "country": "DE"}, "")
-	d.operator.Get(root).Reads(iban, "2 approvals").Presses("Approve 1,000.00", "note", "Seen").Reads("Another person has to agree", "Nothing waits for you")
+	d.operator.Get(root).Reads(iban, "2 approvals").Presses("Approve 1,000.00", "note", "Seen").Reads("Another approval is needed", "Nothing waits for you")
 	d.officer.Get(root).Reads("Approved by timur").Presses("Approve 1,000.00", "note", "Seen").Reads("Approved 1,000.00 USD").
 		Follows("1,000.00").Reads("Timeline", "Requested by zarina", "Approved by dana")
 }
@@ -133,7 +133,7 @@ func (d desks) manageUsers() {
 		Presses("Restore the account", "reason", "Cleared").Reads("Customer. Active.")
 	second, user := d.enters(d.registers("saule", rbac.Admin)), root+"/users/"+d.registers("marat", rbac.Customer).ID
 	for _, answer := range [][2]string{{"Keep the role", "Customer."}, {"Give the role support", "Support."}} {
-		d.chief.Get(user).Presses("Give the role", "role", rbac.Support, "reason", "Hired").Reads("Another person has to agree")
+		d.chief.Get(user).Presses("Give the role", "role", rbac.Support, "reason", "Hired").Reads("Another approval is needed")
 		second.Get(root).Presses(answer[0], "reason", "Asked").Reads("Nothing waits for you")
 		second.Get(user).Reads(answer[1] + " Active.")
 	}

@@ -18,6 +18,7 @@ func TestTheReferenceOfAlarmsIsCurrent(t *testing.T) {
 			}
 		}
 	}
+	p.printf("\nIn the commands below, `SUBJECT` is what `coffer alarm list` shows in its column `NODE`: a node, a ledger, a setting or a list.\n")
 	p.printf("\n## Alarms that you disarm\n\nThese last until you run `coffer alarm disarm KIND NAME`. `NAME` is what the list shows in its column `NODE`.\n")
 	table(true)
 	p.printf("\n## Alarms that end with their cause\n")

@@ -16,7 +16,7 @@ func TestAnUpgradedLedgerKeepsItsGuardLevelWithoutAnAlarm(t *testing.T) {
 		folder := filepath.Dir(path)
 		n := serveSite(t, folder)
 		n.program.refusal("settings", "set", name, "6")
-		n.expectSaid("After finalizing, set "+name+" to 6 for ", "status")
+		n.expectSaid("After finalizing the upgrade, set "+name+" to 6, to switch on ", "status")
 		n.expectSaid(`"release": "0.6"`, "status", "--json")
 
 		n.program.run("cluster", "finalize-upgrade")
@@ -24,7 +24,7 @@ func TestAnUpgradedLedgerKeepsItsGuardLevelWithoutAnAlarm(t *testing.T) {
 		if got := strings.TrimSpace(n.said("settings", "get", name)); got != level {
 			t.Errorf("the level is %q, and the release had %s", got, level)
 		}
-		n.expectSaid("Set "+name+" to 6 for ", "status")
+		n.expectSaid("Set "+name+" to 6, to switch on ", "status")
 		if strings.Contains(n.said("alarm", "list"), name) {
 			t.Errorf("level %s raises an alarm", level)
 		}

@@ -77,7 +77,7 @@ func (b *setupBench) setUp() {
 	}
 	b.kill(setup...)
 	out, err := b.run(setup...)
-	if err != nil && !strings.Contains(out, "holds a setup already") {
+	if err != nil && !strings.Contains(out, "already holds the configuration bundles") {
 		b.t.Fatalf("setup once more: %v\n%s", err, out)
 	}
 	b.kill(stepOn("a", "init")...)

@@ -49,7 +49,7 @@ func TestT29AllIsWellIsTrueAfterAnyMistake(t *testing.T) {
 			s.up()
 			s.makeMistakes()
 			status, isWell := s.anyMachine().says(allIsWell, 3*time.Second)
-			t.Log(regexp.MustCompile(` Ledger .*? VERSION| Waiting .*`).ReplaceAllString(status, ""))
+			t.Log(regexp.MustCompile(` Cluster name .*? VERSION| Waiting .*`).ReplaceAllString(status, ""))
 			if isWell {
 				harmless.Add(1)
 				s.prove()

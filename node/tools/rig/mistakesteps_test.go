@@ -120,7 +120,7 @@ var wrongSteps = map[string]func(s *story, h, other *machine){
 		check(s.t, err)
 		s.keep(slices.Max(files))
 		check(s.t, os.Truncate(slices.Max(files), 0))
-		h.await("cannot be relied on")
+		h.await("a problem:")
 		s.restarted = append(s.restarted, h)
 	},
 	"has its state copied back while it runs": func(s *story, h, _ *machine) {

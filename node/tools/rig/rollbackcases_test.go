@@ -114,14 +114,14 @@ func TestT31ANodeWithTheProofIsNotRepaired(t *testing.T) {
 	c.launch()
 	a.await("ALARM history_lost epoch-1: nodes were rolled back: node c has acknowledged writes")
 	c.await("Nodes were rolled back, and this node has writes that the leader lacks")
-	a.expect(3, "Nobody can end this alarm", "alarm", "disarm", "history_lost", "epoch-1")
+	a.expect(3, "This alarm cannot be cleared", "alarm", "disarm", "history_lost", "epoch-1")
 	a.stop()
 	a.expect(3, "give --use-newest to continue with the newest copy, or --accept-loss", a.recovering()...)
 	a.expect(3, "this node does not have the newest copy", "recover", "--use-newest", "--cluster-id", a.clusterID())
 	c.stop()
 	c.expect(3, "that could not be asked may hold acknowledged writes", "recover", "--use-newest", "--cluster-id", c.clusterID())
 	check(t, os.Rename(c.data()+"/"+datadir.StateFile, c.home+"/state.db"))
-	c.expect(3, "are not repaired, because it has committed entries that its leader lacks", "serve")
+	c.expect(3, "are not repaired, because they hold committed entries that the cluster's leader lacks", "serve")
 }
 
 // Both histories export a batch 1. That of the rolled-back nodes has the same payout, and a new one.

@@ -90,9 +90,9 @@ func TestLostNodesStopWhenTheyReachTheSurvivor(t *testing.T) {
 	c.pay()
 	b.expect(3, "was already recovered, and is running", b.recovering()...)
 	checkSuperseded(a, b)
-	a.await("Node c was recovered without it")
-	a.expect(3, "Nobody can end this alarm", "alarm", "disarm", fsm.Superseded, a.clusterID())
-	c.await("Node a from before the recovery is running")
+	a.await("recovered on node c, and this node is no longer part")
+	a.expect(3, "This alarm cannot be cleared", "alarm", "disarm", fsm.Superseded, a.clusterID())
+	c.await("Node a was left out when the cluster was recovered")
 	c.pay()
 }
 
@@ -129,8 +129,8 @@ func TestOneNodeBecomesThreeAndEachIsReplaced(t *testing.T) {
 	a.expect(3, "--ignore-peers", a.recovering()...)
 
 	d.moveTo(s.nextIP())
-	d.await("clients would refuse its certificate")
-	d.expect(0, "add --recovery DIR", "cert", "renew")
+	d.await("clients would reject the node's TLS certificate")
+	d.expect(0, "run this again with --recovery DIR", "cert", "renew")
 	d.must("cert", "renew", "--recovery", s.safe())
 	d.restart()
 	d.awaitWell()
@@ -204,7 +204,7 @@ func TestAFindingChangesTheExitCodeOnlyAtGuardLevel5AndNeverReadiness(t *testing
 	t.Parallel()
 	a := newInstallation(t, "a", false).up().machines[0]
 	check(t, os.WriteFile(a.home+"/etc/data", []byte(datadir.RandomHex(32)), 0o600))
-	a.expect(1, "PROBLEM a: It could not start again", "status")
+	a.expect(1, "PROBLEM a: The node would fail to restart", "status")
 	a.call("/readyz", "", "")
 	a.must("settings", "set", "COFFER_GUARD_LEVEL", "4")
 	a.expect(0, `"well": false`, "status", "--json")
@@ -212,12 +212,12 @@ func TestAFindingChangesTheExitCodeOnlyAtGuardLevel5AndNeverReadiness(t *testing
 	check(t, os.Truncate(a.home+"/etc/api.crt", int64(len(a.read(a.home+"/etc/api.crt"))-200)))
 	Eventually(t, "the certificate is refused", func() bool { return bytes.Contains(a.read(a.home+"/log"), []byte("cut off or damaged")) })
 	a.pay()
-	a.await("After a restart, clients would refuse its certificate")
+	a.await("After a restart, clients would reject the node's TLS certificate")
 	a.install(a.dir + "/site/a")
 	check(t, os.RemoveAll(a.home+"/backups"))
 	a.restart()
-	a.await("Mend the scheduled backups")
-	a.expect(0, "Its scheduled backups cannot be relied on", "status")
+	a.await("Fix the scheduled backups")
+	a.expect(0, "The node's scheduled backups have a problem", "status")
 	check(t, os.Mkdir(a.home+"/backups", 0o700))
 	a.awaitWell()
 
@@ -240,7 +240,7 @@ func TestRecoverRefusesANodeWhoseRemovalOnlyTheStoreKnows(t *testing.T) {
 	a.pay()
 	for _, h := range []*machine{a, b} {
 		for _, leaving := range []string{"a", "b"} {
-			h.expect(3, "would remain. remove ["+leaving+"]: too few", "cluster", "remove", leaving)
+			h.expect(3, "refused as unsafe: remove ["+leaving+"]: too few", "cluster", "remove", leaving)
 		}
 	}
 	a.must("cluster", "remove", "c")

@@ -85,13 +85,13 @@ func (c *clerks) ask(l line, button string, fields ...string) (request string, i
 // askOn is ask with a page that shows the line.
 func (c *clerks) askOn(shown *page, l line, button string, fields ...string) (request string, isAsked bool) {
 	queue := shown.press(button, fields...)
-	if queue == nil && bytes.Contains(shown.body, []byte("It waits for screening")) {
+	if queue == nil && bytes.Contains(shown.body, []byte("Sanctions screening has not cleared this item yet")) {
 		return "", false
 	}
 	if queue == nil {
 		c.fail(manualWorks, "the line %+v has no button %q: %s", l, button, shown)
 	}
-	if button == "Credit " && bytes.Contains(shown.body, []byte("Its return went to the bank before a restore")) {
+	if button == "Credit " && bytes.Contains(shown.body, []byte("was sent to the bank before a backup was restored")) {
 		if queue.isGood() {
 			c.fail(paidOnce, "the line %+v has gone back to its payer, and can still be credited", l)
 		}

@@ -46,7 +46,7 @@ func (w *world) addToTables(name string) (dir string, err error) {
 	}
 	export := warehouse.Export{Ledger: name, Dir: t.dir, Source: warehouse.FromSocket(w.first.Call, name)}
 	_, err = export.Run(w.ctx)
-	if err != nil && t.restores != w.restores && strings.Contains(err.Error(), "a restore has cut them off") {
+	if err != nil && t.restores != w.restores && strings.Contains(err.Error(), "a restore has removed them") {
 		w.logEvent("  the tables of %s begin anew", name)
 		export.Dir = w.newDir("tables")
 		_, err = export.Run(w.ctx)

@@ -163,7 +163,7 @@ func (t *tenant) placeObstacle(customer string) {
 	issuer, hasCards := t.api.(*vaultsPayAPI)
 	switch {
 	case t.getsCase(customer):
-		t.expectHeld(heldMoney{why: "the screening case of " + customer, amount: t.inWallet(customer), card: "It waits for screening"})
+		t.expectHeld(heldMoney{why: "the screening case of " + customer, amount: t.inWallet(customer), card: "Sanctions screening has not cleared this item yet"})
 	case !t.canAfford(customer):
 	case obstacle == withPayout:
 		t.orderLastPayout(customer, smallSum)

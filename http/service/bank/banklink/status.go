@@ -66,7 +66,7 @@ func StatusOf(v *store.View, people *personal.Reader, l *link.Link, latest int) 
 	for _, f := range inClear(people, append(files, link.Waiting(v, tenant)...)) {
 		s.Files = append(s.Files, FileStatus{Name: f.Name, SHA256: f.SHA256, Status: f.Status, Reason: f.Reason})
 	}
-	halted := l.WhyHalted(v)
+	halted := l.ExplainHalt(v)
 	if halted != "" {
 		s.Problems = append(s.Problems, halted)
 	}

@@ -22,10 +22,10 @@ func TestStaffAreNotOfferedThePayoutOfTheirOwnCustomerAccount(t *testing.T) {
 		claims said
 		says   string
 	}{
-		"verified": {said{"email": " Alma@Example.org"}, "This waits for another person"},
-		"unsaid":   {said{"email": alma.Email, "email_verified": nil}, "This waits for another person"},
-		"doubted":  {said{"email": alma.Email, "email_verified": false}, "This waits for you"},
-		"another":  {nil, "This waits for you"},
+		"verified": {said{"email": " Alma@Example.org"}, "Another person must decide this item"},
+		"unsaid":   {said{"email": alma.Email, "email_verified": nil}, "Another person must decide this item"},
+		"doubted":  {said{"email": alma.Email, "email_verified": false}, "This item needs your decision"},
+		"another":  {nil, "This item needs your decision"},
 	} {
 		b.enters(saying(employee(subject, "treasury"), c.claims), identity.AEVION).Get(card).Reads(c.says)
 	}
@@ -38,7 +38,7 @@ func TestTheQueueOffersNoApprovalOfALapsedRequest(t *testing.T) {
 				b.T.Fatal(err)
 			}
 		},
-		"has lost the role": func(b bank) { b.enters(employee("dora", "ops")) },
+		"no longer has the required role": func(b bank) { b.enters(employee("dora", "ops")) },
 	} {
 		t.Run(why, func(t *testing.T) {
 			b := openBank(t, "AEVION_FOUR_EYES", "1", "QPAYNET_BANK_ACCOUNT", bankAccount)
@@ -50,7 +50,7 @@ func TestTheQueueOffersNoApprovalOfALapsedRequest(t *testing.T) {
 
 			lapse(b)
 			loadedBefore.Presses("Credit 7.00 KZT").Reads("Not approved", "because the person who made it is suspended, or no longer has")
-			bert.Get(consoletest.WaitingPath).Reads("The person who has asked " + why).Lacks("Approve…").Presses("Reject request").Reads("Rejected the request")
+			bert.Get(consoletest.WaitingPath).Reads("The requester " + why).Lacks("Approve…").Presses("Reject request").Reads("Rejected the request")
 		})
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"coffer/http/service/page/pagetest"
 )
 
-const readersOwn = "It concerns your own account"
+const readersOwn = "This item concerns your own account"
 
 // confirms makes a customer the same person as the employee of that address.
 func (b bank) confirms(who pagetest.Person) {
@@ -66,7 +66,7 @@ func TestASecondApprovalOnTheReadersOwnAccountWaitsForAnotherPerson(t *testing.T
 			offered := b.enters(employee("cleo", "treasury"), identity.AEVION).Get(consoletest.WaitingPath).Reads("1 decision waits", "bob asked", "Approve…")
 			ann := b.enters(employee("ann", "treasury"), identity.AEVION)
 			ann.Get(consoletest.WaitingPath).Reads("Nothing waits for you", "Waiting for another person").Lacks("Waiting for you 1")
-			ann.Get(consoletest.Matters(offered)[0]).Reads("This waits for another person", readersOwn).Lacks("Approve…")
+			ann.Get(consoletest.Matters(offered)[0]).Reads("Another person must decide this item", readersOwn).Lacks("Approve…")
 		})
 	}
 }
@@ -80,7 +80,7 @@ func TestNobodyIsOfferedToApproveWhatConcernsTheAskersOwnAccount(t *testing.T) {
 			bob.Get(consoletest.WaitingPath).Reads("Approve…")
 
 			b.confirms(o.Ann)
-			bob.Get(consoletest.WaitingPath).Reads("the own account of the person who has asked", "Reject…").Lacks("Approve…", readersOwn)
+			bob.Get(consoletest.WaitingPath).Reads("the requester’s own account", "Reject…").Lacks("Approve…", readersOwn)
 		})
 	}
 }
@@ -97,12 +97,12 @@ func TestTheCustomerPageOfStaffSaysWhoTheyAre(t *testing.T) {
 	b := openBank(t, "AEVION_RATE_STRICT", "0")
 	ann, local := b.Joins("ann"), b.Hires("dana", identity.OnCall)
 	bob, cleo := b.enters(employee("bob", "treasury"), identity.AEVION), b.enters(employee("cleo", "treasury"), identity.AEVION)
-	bob.Get("/console/customers/"+ann.ID).Reads("The customer can read it").Lacks("member of staff", "their acts").
+	bob.Get("/console/customers/"+ann.ID).Reads("The customer can read it").Lacks("member of staff", "their actions").
 		Presses("Suspend the account", "reason", "a stolen phone")
 
 	cleo.Get("/console/customers/"+b.linkedUser(identity.AEVION, "bob@example.org")).
-		Reads("user of single sign-on", "roles at present: qpaynet-admin", "Suspend…").Lacks("The customer can read it", "Customer of").
-		Follows("See their acts").Reads("a stolen phone")
+		Reads("single sign-on user", "roles at present: qpaynet-admin", "Suspend…").Lacks("The customer can read it", "Customer of").
+		Follows("See their actions").Reads("a stolen phone")
 	cleo.Get("/console/customers/"+local.ID).Reads("member of staff", "roles at present: on-call").Lacks("The customer can read it")
 }
 

@@ -46,7 +46,7 @@ func TestGroupsDecideWhoGetsIn(t *testing.T) {
 	b.run("roles follow the groups in all sessions", func(_ *testing.T, b bank) {
 		first := b.enters(employee("timur", everyGroup...), identity.StaffTenants...)
 		moved := b.enters(employee("timur", "ops", "tokens"), identity.MyPayVerse)
-		moved.Get("/console/settings").Lacks("This page is for another role").Reads("COFFER_OIDC_SESSION")
+		moved.Get("/console/settings").Lacks("You do not have a role that can open this page").Reads("COFFER_OIDC_SESSION")
 		b.opens(first, identity.MyPayVerse)
 		b.refuses(employee("timur"), http.StatusForbidden, noRole)
 		b.opens(moved)

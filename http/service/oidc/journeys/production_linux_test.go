@@ -76,11 +76,11 @@ func aRoleInVirtuOZTakesTwo(t *testing.T, b bank) {
 	gives := func(p *pagetest.Page) *pagetest.Page {
 		return p.Presses("Give the role", "role", identity.Support, "reason", "Hired")
 	}
-	request := b.follows(c, gives(c.Get(user)).Reads("This needs a recent sign-in"))
+	request := b.follows(c, gives(c.Get(user)).Reads("This action needs a recent sign-in"))
 	if !strings.Contains(request, "prompt=login") {
 		t.Errorf("the provider is not asked to authenticate anew: %s", request)
 	}
-	gives(c.Get(b.approves(request, vera))).Reads("Another person has to agree")
+	gives(c.Get(b.approves(request, vera))).Reads("Another approval is needed")
 
 	b.enters(saying(vera, said{"sid": "another", "email": "married@example.org"}), identity.VirtuOZ).Get(waiting).Reads("Nothing waits for you")
 	second.Get(waiting).Presses("Give the role support", "reason", "Checked").Reads("Nothing waits for you")
@@ -99,9 +99,9 @@ func onePersonIsOneHalf(t *testing.T, b bank) {
 		return b.enters(saying(saying(employee(name, "treasury"), said{"acr": "gold"}), claims), identity.AEVION)
 	}
 	wallet := b.Wallet(b.Joins("ann"), 0)
-	enters("dana", nil).Get(waiting).Presses("Credit 7.00 KZT", "payee", wallet).Reads("A second person has to agree")
+	enters("dana", nil).Get(waiting).Presses("Credit 7.00 KZT", "payee", wallet).Reads("A second person must approve this")
 
 	enters("Dana Married", said{"sub": "id-of-dana", "email": "married@example.org"}).Get(waiting).Reads("Nothing waits for you").
-		Follows("Clearing of a bank line: GIFT").Reads("This waits for another person").Lacks("Approve…", "Credit 7.00 KZT…")
+		Follows("Booking of a statement line: GIFT").Reads("Another person must decide this item").Lacks("Approve…", "Credit 7.00 KZT…")
 	enters("timur", nil).Get(waiting).Reads("Dana Married asked").Presses("Credit 7.00 KZT").Reads("Credited 7.00 KZT to ann", "GIFT")
 }
