@@ -54,7 +54,7 @@ func TestTwoTreasurersAcceptOrDismissAFileThatTheLinkHolds(t *testing.T) {
 	o := openTreasury(t, identity.Treasurer)
 	g := o.links("")
 	o.fetches(g, "day.sta", o.morning())
-	o.tess.Get(waiting).Reads("Held file day.sta of shop", "20.00 EUR", "Nothing in it is booked").Presses("Accept the file", "note", "compared online").Reads(asked)
+	o.tess.Get(waiting).Reads("Held file day.sta of shop", "20.00 EUR", "Nothing in the file is booked").Presses("Accept the file", "note", "compared online").Reads(asked)
 	o.runsLink()
 	o.has("customers:ann", 100_00)
 	o.theo.Get(bankFiles).Reads("compared online", "20.00 EUR from bank to customers:ann").Presses("Accept the file").Reads("Accepted the file")
@@ -86,14 +86,14 @@ func TestAHeldFileCreditsNobodyWhomItsCardHasNotNamed(t *testing.T) {
 	card.Presses("Accept the file").Reads("Accepted the file")
 	o.runsLink()
 	o.has("customers:bob", 0)
-	o.tess.Get(waiting).Reads("something else than two people have approved")
+	o.tess.Get(waiting).Reads("would have differed from what was approved")
 }
 
 func TestOneTreasurerStopsTheLink(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
 	o.links("channel")
-	o.tess.Get(bankFiles).Presses("Stop the link", "note", "the bank has called").Reads("Stopped the link")
+	o.tess.Get(bankFiles).Presses("Stop the bank connection", "note", "the bank has called").Reads("Stopped the bank connection")
 	o.theo.Get(bankFiles).Reads("The bank connection is stopped").Lacks("Stop the bank connection…")
 	if o.Operator.RunLink(t.Context(), "shop") == nil {
 		t.Error("the stopped link has run")
@@ -123,9 +123,9 @@ func TestTwoTreasurersEndTheDoubtAboutAPayout(t *testing.T) {
 	const payouts = "/console/ledgers/shop/payouts/"
 	o.tess.Get(waiting).Reads("2 decisions wait", "Get the bank’s confirmation before you record an outcome").Lacks("Reject…")
 	o.tess.Get(payouts+paid).Presses("Settle 5.00 EUR", "reference", "DEBIT-1", "note", "by letter").Reads(asked)
-	o.tess.Get(payouts+unpaid).Presses("Give 7.00 EUR back", "reference", "LETTER-2", "note", "by letter").Reads(asked)
+	o.tess.Get(payouts+unpaid).Presses("Refund 7.00 EUR", "reference", "LETTER-2", "note", "by letter").Reads(asked)
 	o.has("customers:ann", 100_00)
-	o.theo.Get(waiting).Reads("LETTER-2", "the money has left twice").Presses("Settle 5.00 EUR").Presses("Give 7.00 EUR back").Reads("Nothing waits for you")
+	o.theo.Get(waiting).Reads("LETTER-2", "the money has left twice").Presses("Settle 5.00 EUR").Presses("Refund 7.00 EUR").Reads("Nothing waits for you")
 	o.payoutIs(paid, "settled")
 	o.payoutIs(unpaid, "failed")
 	o.has("customers:ann", 95_00)
