@@ -28,8 +28,8 @@ QUICK_RESULTS = bin/test/results/test-packages.json bin/test/results/test-smoke.
 .DEFAULT_GOAL := help
 
 ## Start here
-run: build ## Build, start one node on 127.0.0.1:4001 and make first payments.
-	bin/coffer dev --tour --brief --log-level warn
+run: build ## Build, start one node on 127.0.0.1:4001 and load a sample company.
+	bin/coffer dev --sample --log-level warn
 
 # Few programs run at once, each with a limit, so that 4 GB are enough on any number of cores.
 test: export GOMEMLIMIT ?= 800MiB

@@ -11,6 +11,7 @@ import (
 	"coffer/http/service/bank/bankimport"
 	"coffer/http/service/testbed"
 	"coffer/node/dev"
+	"coffer/node/dev/sample"
 )
 
 // Tour runs the main workflow of each API once against the node, and prints each request as a curl command that is ready to
@@ -25,6 +26,9 @@ func RunBriefTour(ctx context.Context, c Config, out io.Writer) error {
 	c.Terminal = terminal
 	c.AccessLog = false
 	return Run(ctx, c, func(ctx context.Context, n *Node) error {
+		if err := sample.CheckComplete(c.DataDir); err != nil {
+			return err
+		}
 		err := dev.BriefTour(ctx, tourHost(n), n.ConsoleLink(), out)
 		terminal.Unmute()
 		PlayBank(ctx, n)

@@ -14,6 +14,7 @@ import (
 	"coffer/cluster"
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
 	"coffer/http/api/egress"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
@@ -219,6 +220,9 @@ func (n *Node) start(ctx context.Context) error {
 
 func (n *Node) logReady() {
 	for _, alarm := range n.alarms() {
+		if n.testbed != nil && alarm.Kind == screening.Waiting { // The sample company has an open case on purpose.
+			continue
+		}
 		n.logger.Error("an alarm is raised", "kind", alarm.Kind, "about", alarm.Node, "reason", alarm.Reason)
 	}
 	n.members.LogUpgrade()

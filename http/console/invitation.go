@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"net/http"
+	"sync"
 	"sync/atomic"
 
 	"coffer/fsm"
@@ -23,6 +24,8 @@ type Invitation struct {
 	token string
 	used  atomic.Bool
 	grant Grant
+
+	guests sync.Map // Guest, by the SHA-256 of its token
 }
 
 // Grant gives a user a role, and lets them sign in without having read a mail.
@@ -47,6 +50,8 @@ func accept(v *Visit) (api.Responder, error) {
 	switch {
 	case i == nil || v.Request.Method != http.MethodGet:
 		return nil, ErrNotFound
+	case i.guestOf(v.Param("token")) != nil:
+		return v.admit(i.guestOf(v.Param("token"))), nil
 	case secret.Equal(v.Param("token"), i.token) && !i.used.Swap(true):
 	case len(v.roles) == len(v.rolesInForce()):
 		return Redirect(Prefix), nil

@@ -7,6 +7,7 @@ import (
 
 	"coffer/node"
 	"coffer/node/command/operator"
+	"coffer/node/dev/sample"
 	"coffer/node/exit"
 	"coffer/store/visible"
 )
@@ -15,7 +16,9 @@ type devCommand struct {
 	node.Config
 	Nodes int  `placeholder:"N" help:"Run a cluster of this many nodes on this machine, each in a directory below the data directory. They choose their own cluster ports and log no requests. Of the flags for a node, only --data-dir, --http-addr, --metrics-addr and --config count; set the others as environment variables."`
 	Tour  bool `help:"Make a split payment, a hold, a deposit, a payout and a transfer through the API, and print each call. This happens only on an empty directory."`
-	Brief bool `help:"With --tour: tell each step in one line, and end with the key, the console's link and a call to paste. It logs no requests to the APIs."`
+	Brief bool `help:"With --tour: print each step in one line, and end with the key, the console's link and a call to paste. It logs no requests to the APIs."`
+
+	Sample bool `help:"Load three months of an invented marketplace into the ledger sample, if the data directory is new. Then print links to the console, a key and a call to paste. It logs no requests to the APIs."`
 
 	Attached bool `hidden:"" help:"Stop when standard input ends, and leave Ctrl-C to the process that holds it."`
 }
@@ -31,16 +34,29 @@ func (d *devCommand) Run(ctx context.Context, build Build, from *sources) error 
 	if d.Brief && !d.Tour {
 		return exit.Usage{Err: errors.New("--brief needs --tour")}
 	}
+	if d.Sample && (d.Tour || d.Nodes > 1) {
+		return exit.Usage{Err: errors.New("--sample cannot be combined with --tour or --nodes, because each of them needs a new data directory of its own")}
+	}
 	if d.Attached {
 		ctx = node.Attach(ctx)
 	}
 	if d.Nodes > 1 {
 		return node.RunLocalCluster(ctx, d.Config, d.Nodes, os.Stdout)
 	}
+	if d.Sample {
+		serving, err := node.WithSample(&d.Config, os.Stdout)
+		if err != nil {
+			return err
+		}
+		return node.Run(ctx, d.Config, serving)
+	}
 	if d.Brief {
 		return node.RunBriefTour(ctx, d.Config, os.Stdout)
 	}
 	return node.Run(ctx, d.Config, func(ctx context.Context, n *node.Node) error {
+		if err := sample.CheckComplete(d.DataDir); err != nil {
+			return err
+		}
 		if d.Tour {
 			if err := node.Tour(ctx, n, os.Stdout); err != nil {
 				return err
@@ -54,9 +70,13 @@ func (d *devCommand) Run(ctx context.Context, build Build, from *sources) error 
 
 type serveCommand struct {
 	node.Config
+	Sample bool `hidden:"" help:"This flag belongs to coffer dev, and is refused here."`
 }
 
 func (s *serveCommand) Run(ctx context.Context, build Build, from *sources) error {
+	if s.Sample {
+		return exit.Usage{Err: errors.New("--sample belongs to coffer dev, because invented data must never enter production. Run coffer dev --sample instead")}
+	}
 	if err := from.complete(&s.Config, operator.Production); err != nil {
 		return err
 	}

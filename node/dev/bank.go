@@ -62,7 +62,7 @@ func PlayBankOn(ctx context.Context, now func() time.Time, dataDir string, logge
 		return
 	}
 	if err != nil {
-		logger.Warn("the bank of the tour stays closed", "err", err)
+		logger.Warn("the simulated bank of the tour cannot start", "err", err)
 		return
 	}
 	reported := ""
@@ -72,7 +72,7 @@ func PlayBankOn(ctx context.Context, now func() time.Time, dataDir string, logge
 			err = b.work(ctx, now())
 		}
 		if err != nil && err.Error() != reported && ctx.Err() == nil {
-			logger.Warn("the bank of the tour has a problem", "err", err)
+			logger.Warn("the simulated bank of the tour has failed", "err", err)
 		}
 		reported = fmt.Sprint(err)
 	})

@@ -23,17 +23,17 @@ var (
 		Accounts: []string{"savings-bank"}, Safeguard: []string{"savers:"}, DailyLimits: []string{"EUR:500000"},
 	}
 	openSavings = []api.Step{
-		ledgerStep("Now money moves through a bank, which coffer dev plays. This asset mirrors the account there.",
+		ledgerStep("Next, money moves through a simulated bank. This asset mirrors your account there.",
 			"POST /accounts", `{"name":"savings-bank","type":"asset","currency":"EUR"}`),
-		ledgerStep("Cleo saves with you.", "POST /accounts", `{"name":"savers:cleo","type":"liability","currency":"EUR"}`),
+		ledgerStep("Cleo has a savings account with you.", "POST /accounts", `{"name":"savers:cleo","type":"liability","currency":"EUR"}`),
 	}
-	askReference = ledgerStep("Cleo gets a reference for her transfers.", "POST /accounts/savers:cleo/bank-reference", `{}`)
-	showDeposit  = ledgerStep("The link has fetched the bank's camt.053, and the deposit is booked.", "GET /bank/lines", "")
-	orderPayout  = ledgerStep("A payout of 30.00 EUR holds her money.", "POST /payouts",
+	askReference = ledgerStep("Cleo gets a reference to write on her bank transfers.", "POST /accounts/savers:cleo/bank-reference", `{}`)
+	showDeposit  = ledgerStep("Her transfer of 80.00 EUR is on the bank's statement, and Coffer has booked it.", "GET /bank/lines", "")
+	orderPayout  = ledgerStep("Cleo withdraws 30.00 EUR. The money is held until the bank has paid it.", "POST /payouts",
 		`{"reference":"tour-payout-1","debit":"savers:cleo","amount":3000,"payee":{"name":"Cleo Example","iban":"DE02120300000000202051"},"text":"Savings"}`)
 	showSettled = []api.Step{
-		ledgerStep("The bank has paid, and its next camt.053 has settled the payout.", "GET /payouts", ""),
-		ledgerStep("Bank and books agree on 50.00 EUR.", "GET /bank/reconciliation?date=$TODAY", ""),
+		ledgerStep("The bank's next statement shows the payment, so the payout is settled.", "GET /payouts", ""),
+		ledgerStep("The bank and the ledger agree on a balance of 50.00 EUR.", "GET /bank/reconciliation?date=$TODAY", ""),
 	}
 )
 
@@ -57,7 +57,7 @@ func (t *tour) visitBank(dataDir string) error {
 	if err := b.link(t.ctx); err != nil {
 		return err
 	}
-	t.explain("coffer payment bind has tied that asset to the bank account, and coffer payment link carries the files.")
+	t.explain("The tour has added the bank account with coffer payment bind, and connected to the bank with coffer payment link.")
 	if err := t.deposit(b); err != nil {
 		return err
 	}
@@ -71,7 +71,7 @@ func (t *tour) deposit(b *playedBank) error {
 	}
 	transfer := fmt.Sprint("80.00 ", answer["reference"])
 	path := filepath.Join(b.dataDir, bankDir, depositsDir, "Cleo")
-	t.explain("She transfers 80.00 EUR. Paste this to play another deposit.\necho %s > %s", transfer, quoted(path))
+	t.explain("Cleo transfers 80.00 EUR. Paste this to simulate another deposit.\necho %s > %s", transfer, quoted(path))
 	if err := os.WriteFile(path, []byte(transfer), 0o600); err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func (t *tour) payOut(b *playedBank) error {
 	if _, err := t.call(orderPayout); err != nil {
 		return err
 	}
-	t.explain("This sends all approved payouts as a pain.001. The files are kept in %s.\ncoffer payment link run --tenant %s --data-dir %s",
+	t.explain("This command sends all approved payouts to the bank in a pain.001 file. Copies are kept in %s.\ncoffer payment link run --tenant %s --data-dir %s",
 		filepath.Join(b.dataDir, bankDir, copiesDir), tourLedger, quoted(b.dataDir))
 	for range 2 { // The first exchange sends the file, and the second fetches its answers.
 		if err := t.exchangeFiles(b); err != nil {
@@ -94,7 +94,7 @@ func (t *tour) payOut(b *playedBank) error {
 		}
 	}
 	if len(b.Account.Paid) == 0 {
-		return errors.New("the payout has not left: see coffer payment waiting")
+		return errors.New("the payout was not sent. To see why, run: coffer payment waiting --tenant " + tourLedger)
 	}
 	t.kept["TODAY"] = b.Account.Today.Format(time.DateOnly)
 	return t.walk(showSettled)

@@ -2,8 +2,11 @@ package dev
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"net/http"
+	"regexp"
+	"strings"
 	"sync/atomic"
 
 	"coffer/http/api"
@@ -11,14 +14,26 @@ import (
 	"coffer/store/visible"
 )
 
-// BriefTour makes the calls of Tour, but tells each in one line. It ends with the ledger's key, the link to the console and a call to paste.
+// routeWidth is the width of the brief tour's column of methods and paths.
+const routeWidth = 52
+
+// generatedID matches an id in a path, such as that of a hold.
+var generatedID = regexp.MustCompile(`/[a-z]+_[0-9a-zA-Z]{16,}`)
+
+// routeOf returns the method and the path of a step, without the query and with a placeholder for an id.
+func routeOf(s api.Step) string {
+	path, _, _ := strings.Cut(s.Path, "?")
+	return fmt.Sprintf("%-4s %s", s.Method, generatedID.ReplaceAllString(path, "/{id}"))
+}
+
+// BriefTour makes the calls of Tour, but prints only the method, the path and the comment of each. It ends with the ledger's key, the link to the console and a call to paste.
 func BriefTour(ctx context.Context, h Host, consoleLink string, out io.Writer) error {
 	t := &tour{ctx: ctx, now: clock.Of(h.Node), url: h.URL, out: io.Discard, brief: out, kept: map[string]string{}}
 	err := t.visitAll(h)
 	if err != nil {
 		return err
 	}
-	end := "\n# The node is up at " + h.URL + ". Its API is at /docs, Ctrl-C stops it, and a restart keeps everything.\n"
+	end := "\n# The node is up at " + h.URL + " and describes its API at /docs. Ctrl-C stops it, and a restart keeps everything.\n"
 	key := t.kept[api.LedgerKeyName]
 	if key != "" {
 		end += api.LedgerKeyName + "=" + key + "\n"

@@ -22,7 +22,6 @@ import (
 	"coffer/http/service/bank/banklink/double"
 	"coffer/http/service/books"
 	"coffer/http/service/testbed"
-	"coffer/node/task"
 	"coffer/store"
 )
 
@@ -36,12 +35,19 @@ const (
 
 func refusal(reason string) error { return testbed.ErrRefused.With(fsm.Text("reason", reason)) }
 
-// testAccountOf returns a bank account that follows from the name of a ledger. No bank has its code.
-func testAccountOf(name string) settings.Account {
+// TestBIC is the BIC of the test bank.
+const TestBIC = "TESTDEFF"
+
+// TestIBAN returns a valid IBAN that follows from a name. No bank has its bank code.
+func TestIBAN(name string) string {
 	const germany = 131400 // DE00 in the digits of ISO 7064
 	number := uint64(crc32.ChecksumIEEE([]byte(name)))
-	iban := fmt.Sprintf("DE%02d%018d", 98-(number*1_000_000+germany)%97, number)
-	return settings.Account{Name: "Test Ltd", Number: iban, BIC: "TESTDEFF", Address: money.Address{Town: "Berlin", Country: "DE"}}
+	return fmt.Sprintf("DE%02d%018d", 98-(number*1_000_000+germany)%97, number)
+}
+
+// testAccountOf returns the account of a ledger at the test bank.
+func testAccountOf(name string) settings.Account {
+	return settings.Account{Name: "Test Ltd", Number: TestIBAN(name), BIC: TestBIC, Address: money.Address{Town: "Berlin", Country: "DE"}}
 }
 
 // Bind binds an account as an operator would. A ledger that has a bank account keeps it, and an account that is bound keeps its limit.
@@ -189,7 +195,7 @@ func (t *Testbed) deliver(ctx context.Context, name string, b *playedBank) error
 			return fmt.Errorf("import %s of the test bank into %s: %w", file.Name, name, err)
 		}
 	}
-	if err := t.awaitTasks(ctx, task.Screening(t.Importer.Screener)); err != nil {
+	if err := t.AwaitScreening(ctx); err != nil {
 		return err
 	}
 	b.Account.Outbox = nil

@@ -39,18 +39,18 @@ func Tour(ctx context.Context, h Host, out io.Writer) error {
 	t := &tour{ctx: ctx, now: clock.Of(h.Node), url: h.URL, out: out, kept: map[string]string{}}
 	err := t.visitAll(h)
 	if err == nil {
-		t.say("The node is up at %s - browse its API at %s/docs - Ctrl-C stops it, a restart keeps everything.", t.url, t.url)
+		t.say("The node is up at %s and describes its API at %s/docs. Ctrl-C stops it, and a restart keeps everything.", t.url, t.url)
 	}
 	return err
 }
 
 func (t *tour) visitAll(h Host) error {
-	switch used := h.users(); {
-	case used > 0:
-		t.say("%d accounts exist in %s: the tour is for an empty directory.", used, h.DataDir)
-		t.say("For a key of the ledger API, run: coffer ledger create NAME --data-dir %s", h.DataDir)
+	switch {
+	case h.users() > 0:
+		t.say("The tour does not run, because %s already has users. It needs a new data directory.", h.DataDir)
+		t.say("To create a ledger and get its key, run: coffer ledger create NAME --data-dir %s", h.DataDir)
 	case h.TLS:
-		t.say("The tour speaks plain HTTP: start it without --tls-cert.")
+		t.say("The tour does not run, because it needs plain HTTP. Start the node without --tls-cert.")
 	default:
 		for _, surface := range h.Surfaces {
 			if err := t.visit(h, surface); err != nil {
@@ -100,6 +100,7 @@ const tourLedger = "tour"
 // visit walks the steps of a surface. For those of the ledger API it first creates a ledger, as an operator does.
 func (t *tour) visit(h Host, surface *api.Surface) error {
 	if surface.Name != book.Platform {
+		t.introduce(surface)
 		return t.walk(surface.Tour)
 	}
 	v := h.Latest()
@@ -107,10 +108,10 @@ func (t *tour) visit(h Host, surface *api.Surface) error {
 	v.Close()
 	switch dir := h.DataDir; {
 	case h.Version() < 2:
-		t.say("The ledger API needs the upgrade to be finalized: coffer cluster finalize-upgrade --data-dir %s", dir)
+		t.say("The tour skips the ledger API, which needs a finalized upgrade. Run: coffer cluster finalize-upgrade --data-dir %s", dir)
 		return nil
 	case exists:
-		t.say("The ledger %s exists. For another key, run: coffer ledger key create %[1]s --scope read --scope write --data-dir %s", tourLedger, dir)
+		t.say("The ledger %s already exists. For another key, run: coffer ledger key create %[1]s --scope read --scope write --data-dir %s", tourLedger, dir)
 		return nil
 	}
 	made, err := createLedger(t.ctx, h.DataDir, tourLedger, "UTC")
@@ -122,7 +123,7 @@ func (t *tour) visit(h Host, surface *api.Surface) error {
 		made = wider
 	}
 	t.kept[api.LedgerKeyName] = made.Key
-	t.explain("coffer ledger create %s has made a ledger, and this is a key of it. Paste this to make the calls below yourself.\n%s=%s", tourLedger, api.LedgerKeyName, made.Key)
+	t.explain("The tour has run coffer ledger create %s. Paste this key to make the calls below yourself.\n%s=%s", tourLedger, api.LedgerKeyName, made.Key)
 	if err := t.walk(surface.Tour); err != nil {
 		return err
 	}
@@ -130,7 +131,7 @@ func (t *tour) visit(h Host, surface *api.Surface) error {
 		h.Testbed.Exclusively(func() { noBank = t.visitBank(h.DataDir) })
 	}
 	if noBank != nil { // Settings such as dual control keep the bank from working, but must not stop the node.
-		t.say("The tour goes on without the bank: %v", noBank)
+		t.say("The tour skips the deposit and the payout, because the simulated bank has failed: %v", noBank)
 	}
 	return nil
 }
@@ -158,7 +159,10 @@ func (t *tour) walk(steps []api.Step) error {
 
 // call prints and makes one call.
 func (t *tour) call(s api.Step) (map[string]any, error) {
-	t.say("%s", s.Say)
+	t.explain("%s", s.Say)
+	if t.brief != nil {
+		fmt.Fprintf(t.brief, "%-*s # %s\n", routeWidth, routeOf(s), s.Say)
+	}
 	fmt.Fprintln(t.out, s.Curl(t.url, " "))
 	request, err := s.Request(t.ctx, t.url, t.kept[s.As])
 	if err != nil {

@@ -66,6 +66,8 @@ func tallyInParts(ctx context.Context, reader fsm.Reader, api string, today ledg
 			})
 		case tenant != book.Platform: // That platform has no books itself.
 			err = t.addCreated(ctx, reader, tenant, today)
+		default:
+			err = t.addParties(ctx, reader)
 		}
 		if err != nil {
 			return nil, err
