@@ -120,6 +120,8 @@ func explainUsage(err error) string {
 	message := visible.Error(err)
 	cause, _, _ := strings.Cut(message, ",")
 	switch {
+	case cause == "unknown flag --sample":
+		return "--sample belongs to coffer dev, because invented data must never enter production. Run coffer dev --sample instead."
 	case cause == "unexpected argument restore":
 		return cause + `, did you mean "coffer backup restore"?`
 	case cause == "unexpected argument help":

@@ -16,7 +16,7 @@ type devCommand struct {
 	node.Config
 	Nodes int  `placeholder:"N" help:"Run a cluster of this many nodes on this machine, each in a directory below the data directory. They choose their own cluster ports and log no requests. Of the flags for a node, only --data-dir, --http-addr, --metrics-addr and --config count; set the others as environment variables."`
 	Tour  bool `help:"Make a split payment, a hold, a deposit, a payout and a transfer through the API, and print each call. This happens only on an empty directory."`
-	Brief bool `help:"With --tour: print each step in one line, and end with the key, the console's link and a call to paste. It logs no requests to the APIs."`
+	Brief bool `help:"With --tour: tell each step in one line, and end with the key, the console's link and a call to paste. It logs no requests to the APIs."`
 
 	Sample bool `help:"Load three months of an invented marketplace into the ledger sample, if the data directory is new. Then print links to the console, a key and a call to paste. It logs no requests to the APIs."`
 
@@ -70,13 +70,9 @@ func (d *devCommand) Run(ctx context.Context, build Build, from *sources) error 
 
 type serveCommand struct {
 	node.Config
-	Sample bool `hidden:"" help:"This flag belongs to coffer dev, and is refused here."`
 }
 
 func (s *serveCommand) Run(ctx context.Context, build Build, from *sources) error {
-	if s.Sample {
-		return exit.Usage{Err: errors.New("--sample belongs to coffer dev, because invented data must never enter production. Run coffer dev --sample instead")}
-	}
 	if err := from.complete(&s.Config, operator.Production); err != nil {
 		return err
 	}

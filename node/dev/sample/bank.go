@@ -60,7 +60,7 @@ func (c *company) bindBank() error {
 func (c *company) exchangeWithBank(d date) (err error) {
 	news := dev.BankDay{Movements: c.topUps()}
 	if d.ago == returnDaysAgo {
-		news.Returned = []string{c.latestPayout.ID} // The seller's next payout does not need this money.
+		news.Returned = []string{c.latestPayout.ID} // The money stays on the seller's account.
 	}
 	for _, line := range unmatchedLines {
 		if line.ago == d.ago {
