@@ -40,10 +40,10 @@ func WithSample(c *Config, out io.Writer) (serving func(context.Context, *Node) 
 		defer terminal.Unmute()
 		host := &sample.Host{URL: n.URL(), DataDir: c.DataDir, API: n.server.api, Reader: n, Proposer: n, Personal: n.personal, Testbed: n.testbed}
 		if clock != nil {
-			visible.Fprintln(out, "Loading the sample company. This takes some seconds, and happens only once.")
+			_, _ = visible.Fprintln(out, "Loading the sample company. This takes some seconds, and happens only once.")
 			err := sample.Load(ctx, host, clock)
 			if err != nil && ctx.Err() != nil {
-				visible.Fprintf(out, "The load was interrupted. Remove %s before you start again.\n", c.DataDir)
+				_, _ = visible.Fprintf(out, "The load was interrupted. Remove %s before you start again.\n", c.DataDir)
 			}
 			if err != nil {
 				return fmt.Errorf("load the sample company: %w", err)
