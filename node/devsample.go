@@ -26,7 +26,7 @@ import (
 // loads the sample company if the data directory was new, and prints one screen. The terminal shows mails only after that screen.
 func WithSample(c *Config, out io.Writer) (serving func(context.Context, *Node) error, err error) {
 	if c.Mode != settings.Development || c.Cluster != "" {
-		return nil, exit.Usage{Err: errors.New("--sample needs a single node in development mode. Start without --cluster-addr, and unset AEVION_ENV and NODE_ENV")}
+		return nil, exit.Usage{Err: errors.New("--sample needs a single node in development mode. Start without --cluster-addr, and unset COFFER_MODE and NODE_ENV")}
 	}
 	clock, err := rewindForSample(c)
 	if err != nil {

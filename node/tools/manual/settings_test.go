@@ -18,14 +18,14 @@ var settingHeadings = map[string]string{
 
 func groupOf(s *settings.Setting) string { return settingHeadings[s.API()] }
 
-func nameOf(s *settings.Setting) string { return settings.NeutralName(s.Name) }
+func shownName(s *settings.Setting) string { return settings.NeutralName(s.Name) }
 
 func TestTheReferenceOfSettingsIsCurrent(t *testing.T) {
 	newLedger := fsmtest.New(t, fsmtest.Options{Modules: modules.All()}).View()
 	defer newLedger.Close()
 	all := settings.All()
 	slices.SortFunc(all, func(a, b *settings.Setting) int {
-		return strings.Compare(groupOf(a)+" "+nameOf(a), groupOf(b)+" "+nameOf(b))
+		return strings.Compare(groupOf(a)+" "+shownName(a), groupOf(b)+" "+shownName(b))
 	})
 
 	var p page
@@ -43,24 +43,24 @@ func TestTheReferenceOfSettingsIsCurrent(t *testing.T) {
 		}
 		meaning := s.Doc
 		for _, other := range s.Names() {
-			if other != nameOf(s) {
+			if other != shownName(s) {
 				meaning += "; also called " + code(other)
 			}
 		}
-		p.row(code(nameOf(s)), defaults, meaning)
+		p.row(code(shownName(s)), defaults, meaning)
 	}
 	p.printf("\n## Guarded settings\n\nUnder [dual control](../operate/dual-control.md), changing one of these needs two operators.\n")
 	p.table("setting", "why")
 	for _, s := range all {
 		if s.Danger() != "" {
-			p.row(code(nameOf(s)), s.Danger())
+			p.row(code(shownName(s)), s.Danger())
 		}
 	}
 	p.printf("\nWhile `COFFER_DUAL_CONTROL_STRICT` is 1, so do these.\n")
 	p.table("setting", "why")
 	for _, s := range all {
 		if s.StrictDanger() != "" {
-			p.row(code(nameOf(s)), s.StrictDanger())
+			p.row(code(shownName(s)), s.StrictDanger())
 		}
 	}
 	p.expectIn(t, "settings.md")
