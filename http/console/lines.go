@@ -171,6 +171,6 @@ func (v *Visit) CheckLine(platform string, typed Line, c *Card) {
 }
 
 // NoPayoutField lets staff book a line that payment.Unmatched.CheckNotPayout would refuse.
-var NoPayoutField = Field{Name: "noPayout", Label: "If the account has a payout of a similar amount", Flag: true, Choices: []Choice{
+var NoPayoutField = Field{Name: "noPayout", Label: "If the account has a payout of about this sum", Flag: true, Choices: []Choice{
 	{Value: "false", Label: "Book nothing"}, {Value: "true", Label: "Book it, because the line is not that payout"},
 }}

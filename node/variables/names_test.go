@@ -30,7 +30,7 @@ func TestOnlyVariablesThatWereMeantForUsAreStrays(t *testing.T) {
 	})
 	want := []string{
 		"COFER_BACKUP_DIR is unknown: did you mean COFFER_BACKUP_DIR?", "COFFER_BACKUPDIR is unknown: did you mean COFFER_BACKUP_DIR?",
-		"COFFER_PORT is unknown: did you mean COFFER_PROXY?",
+		"COFFER_PORT is unknown: did you mean COFFER_MODE?",
 	}
 	if difference := cmp.Diff(want, got); difference != "" {
 		t.Errorf("(-want +got):\n%s", difference)

@@ -70,6 +70,7 @@ var knownWaysOut = map[string]string{
 	"node/adminsocket/caller.go http.Transport":     "a command talks to the admin socket",
 	"node/adminsocket/caller.go net.Dialer":         "a command talks to the admin socket",
 	"node/adminsocket/caller.go http.Client":        "a command talks to the admin socket",
+	"node/command/probe/trust.go http.Transport":    "a command calls the node that its user names",
 	"node/command/probe/call.go http.Client":        "a command calls the node that its user names",
 	"node/dev/tour.go http.DefaultClient":           "coffer dev calls itself",
 	"node/dev/localcluster.go exec.Command":         "coffer dev starts its nodes",

@@ -24,9 +24,11 @@ func TestTheManualListsEveryVariable(t *testing.T) {
 			t.Errorf("docs/reference/variables.md lists %s, which no node reads", row[1])
 		}
 	}
+	flags := string(read(t, root+"/docs/reference/commands.md"))
 	for _, line := range program.lines() {
 		name, isVariable := strings.CutPrefix(strings.TrimSuffix(line, "_FILE"), "variable ")
-		if _, isSetting := settings.Find(settings.PresentName(name)); isVariable && !isSetting && !listed["variable "+name] && !listed[line] {
+		isOfFlag := strings.Contains(flags, "`"+name+"`")
+		if _, isSetting := settings.Find(settings.PresentName(name)); isVariable && !isSetting && !isOfFlag && !listed["variable "+name] && !listed[line] {
 			t.Errorf("docs/reference/variables.md lacks %s", name)
 		}
 	}
