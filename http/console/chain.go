@@ -68,7 +68,7 @@ func chainVerdict(size uint64, scans ...ledger.Scan) (string, HTML) {
 	var verified uint64
 	for _, scan := range scans {
 		if scan.At != 0 && !scan.OK {
-			return "The chain is broken at entry " + Number(scan.BrokenAt), Text("%v. Ask an operator to check each node: stop the node, then run %v.", Fail(Words(scan.Reason)), Mono("coffer verify"))
+			return "The chain is broken at entry " + Number(scan.BrokenAt), Text("%v. The stored history may be damaged or altered. Ask an operator to check each node: stop the node, then run %v.", Fail(Words(scan.Reason)), Mono("coffer verify"))
 		}
 		verified = max(verified, scan.To)
 	}

@@ -11,13 +11,13 @@ import (
 func (v *Visit) checkpointState(size uint64) (blocks []Block) {
 	switch {
 	case checkpoint.NeedsOrigin(v.View):
-		blocks = append(blocks, Notice{Failed, "No checkpoint has been signed since the restore", Text("To resume signing, an operator must run %v.", Mono("coffer audit begin-origin"))})
+		blocks = append(blocks, Notice{Failed, "No checkpoint has been signed since the restore", Text("A checkpoint is a signed hash of the ledger history, for auditors. To resume signing, an operator must run %v.", Mono("coffer audit begin-origin"))})
 	case settings.CheckpointEvery.Of(v.View) == 0:
-		blocks = append(blocks, Paragraph("Checkpoint signing is switched off."))
+		blocks = append(blocks, Paragraph("Checkpoint signing is switched off, so auditors get no new signed hashes of the ledger history."))
 	}
 	latest, ok := checkpoint.Latest(v.View)
 	if !ok {
-		return append(blocks, Paragraph(Text("No checkpoint is signed yet. The leader node needs signing keys for that. If it has none, create them there with %v.", Mono("coffer audit make-keys"))))
+		return append(blocks, Paragraph(Text("No checkpoint (a signed hash of the ledger history, for auditors) exists yet. The leader node needs signing keys for that. If it has none, create them there with %v.", Mono("coffer audit make-keys"))))
 	}
 	signer, _ := checkpoint.InForce(v.View)
 	return append(blocks, Facts{

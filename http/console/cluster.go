@@ -92,7 +92,7 @@ func (v *Visit) storageFacts(h Health) Facts {
 		{"State", Text("%v on disk, %v still in memory", byteSize(h.StateBytes), byteSize(h.Unflushed))},
 		{"Log", Text("%v of %v", byteSize(h.LogBytes), byteSize(h.LogBudget))},
 		{"Last flush", flush},
-		{"Flushed", Text("up to log index %v", Number(h.Flushed))},
+		{"Flushed", Text("up to entry %v of the Raft log", Number(h.Flushed))},
 	}
 }
 
@@ -125,7 +125,7 @@ func (c *Console) moveLeader(v *Visit) (api.Responder, error) {
 		err = c.Node.Transfer(v.Call, by, next)
 	}
 	if err != nil {
-		return v.NotDone("The change of leader is not confirmed", Path("cluster"), err), nil
+		return v.NotDone("The change of leader is not confirmed. Check on the cluster page which node is the leader now", Path("cluster"), err), nil
 	}
 	return v.Done(Path("cluster"), Text("<b>Leadership was transferred to %v.</b>", next)), nil
 }

@@ -39,7 +39,7 @@ func commandTitle(a fsm.Answered) string {
 var endsOfRequests = map[string]string{
 	"approval.approve": " approved", "approval.approve_danger": " approved",
 	"approval.reject": " rejected", "approval.reject_danger": " rejected",
-	"approval.withdraw": " withdrawn", "approval.prepare_alone": " announced by one operator",
+	"approval.withdraw": " withdrawn", "approval.prepare_alone": " announced by one operator, to be carried out without an approver",
 }
 
 var abbreviations = strings.NewReplacer("Kyc", "KYC", "kyc", "KYC")
@@ -50,7 +50,7 @@ func plainWords(code string) string { return abbreviations.Replace(Words(code)) 
 func commandFate(a fsm.Answered) string {
 	switch {
 	case a.Waits:
-		return "It is pending approval by a second person."
+		return "The request is pending approval by a second person."
 	case a.Rejection != nil:
 		return plainWords(a.Rejection.Code) + ". No money moved."
 	case a.Replayed:

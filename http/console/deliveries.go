@@ -95,7 +95,7 @@ func undelivered(label, all, givenUp string, counts outbox.Counts) (words HTML) 
 		words = Text("%v: %v, %v queued. ", Link(all, label), Link(givenUp, Number(counts.Dead)+" failed"), Number(counts.Waiting))
 	}
 	if counts.Refused > 0 {
-		words += Text("%v: %v, because the webhook queue was full. ", label, Look(Number(counts.Refused)+" never sent"))
+		words += Text("%v: %v, because the webhook queue was full. ", label, Look(Count(counts.Refused, "webhook was", "webhooks were")+" never sent"))
 	}
 	return words
 }

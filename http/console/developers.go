@@ -190,7 +190,7 @@ func webhookGuide(v *Visit) (Content, error) {
 		return []Block{
 			Paragraph(Plain(cmp.Or(s.Webhooks.Retries, "This payment API sends a failed event again with growing delays, by default for three days. After that it marks the webhook as failed and raises an alarm."))),
 			Paragraph(Plain(cmp.Or(s.Webhooks.Signature, "The signature is HMAC-SHA-256 with your secret over the timestamp, a dot and the raw body."))),
-			Code{Label: "An empty event to test your receiver, signed with the secret " + key, Text: text.String() + "\n" + string(body)},
+			Code{Label: "A sample webhook with an empty event, for testing your signature check. It is signed with the secret " + key, Text: text.String() + "\n" + string(body)},
 			Code{Label: "Types of events", Text: strings.Join(s.Webhooks.Types, "\n")},
 		}, err
 	})

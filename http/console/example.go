@@ -40,7 +40,7 @@ func (v *Visit) example(steps []api.Step) (Section, error) {
 	title, key := "A first transfer in ", ""
 	if steps[0].As == api.LedgerKeyName {
 		title, key = "A split payment and a hold in ", api.LedgerKeyName
-		chosen.Label += ", after: export " + key + "=$(coffer ledger create NAME)"
+		chosen.Label += ". First run: export " + key + "=$(coffer ledger create NAME)"
 	}
 	var text strings.Builder
 	err := examples.ExecuteTemplate(&text, chosen.Value, map[string]any{"Address": address, "Steps": steps, "Key": key})

@@ -70,17 +70,17 @@ var whyUnmatched = map[string]string{
 	payment.Screening:     string(waitsForScreening),
 	payment.NoCheckout:    "No expected deposit has this line’s reference",
 	payment.PaidBefore:    "The deposit that this line refers to was already paid by another payment",
-	payment.OtherAmount:   "The amount is not the expected one",
-	payment.OtherCurrency: "The currency is not the expected one",
-	payment.WalletClosed:  "The wallet or account has been closed",
-	payment.OtherFacts:    "An earlier line had the same bank id, but different details",
-	payment.RefundFailed:  "A refund did not reach the card",
-	payment.Attached:      "The payout for this line was already finished, so nothing was posted",
+	payment.OtherAmount:   "This line’s amount differs from that of the payment that it refers to",
+	payment.OtherCurrency: "This line’s currency differs from that of the payment or account that it refers to",
+	payment.WalletClosed:  "The wallet or account that this line refers to has been closed",
+	payment.OtherFacts:    "An earlier statement line had the same transaction id from the bank, but different details. Check with the bank whether these are two payments",
+	payment.RefundFailed:  "A refund to a payment card failed, so the cardholder has not received the money",
+	payment.Attached:      "The payout that this line refers to already had its final status, so the line was not booked",
 	payment.NoPayout:      "This line does not refer to any payout",
-	payment.OtherState:    "This line contradicts the status of its payout, which may have been returned already, for example",
+	payment.OtherState:    "This line contradicts the status of the payout that it refers to. For example, that payout may have been returned already",
 	payment.NoReturn:      "This credit refers to a payout, but the bank has not marked it as a return",
 	payment.NoAccount:     "This line does not identify exactly one account to credit",
-	payment.NoPartner:     "No partner has this line’s reference",
+	payment.NoPartner:     "The payment reference on this line is not the deposit reference of any partner",
 	payment.NoMatch:       "This line matches no payout, transaction or account",
 	payment.Conflicting:   "This line refers to two transactions, or to a transaction and an unrelated account",
 	payment.PayoutLost:    "This line refers to a payout that was lost when a backup was restored. Your application must create that payout again",
@@ -145,7 +145,7 @@ func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 	c.Unusual = append(c.Unusual, why)
 	c.Facts = append(c.Facts, v.RecallFacts(&u)...)
 	if u.Rail == payment.Bank && u.Waits() && u.ReturnWasSent(v.View) {
-		c.Unusual = append(c.Unusual, "The return of this money was sent to the bank before a backup was restored. Return the line again: this records the return, and sends no second payment")
+		c.Unusual = append(c.Unusual, "The return of this money was sent to the bank before a backup was restored. The restored data lacks that return. Return the line again: this only records the return, and sends no second payment")
 	}
 }
 
@@ -166,8 +166,8 @@ func (v *Visit) CheckLine(platform string, typed Line, c *Card) {
 		return
 	}
 	c.Facts = append(c.Facts, v.statedFacts(u)...)
-	says := Text("A statement has a %v of %v under this id", Side(u.Debit), Sum(u.Amount, u.Currency))
-	c.Check(typed != Line{typed.External, u.Debit, u.Amount, u.Currency}, says+", which is not what would be booked", says)
+	says := Text("The bank statement shows a %v of %v under this transaction id", Side(u.Debit), Sum(u.Amount, u.Currency))
+	c.Check(typed != Line{typed.External, u.Debit, u.Amount, u.Currency}, says+", which differs from what this request would book", says)
 }
 
 // NoPayoutField lets staff book a line that payment.Unmatched.CheckNotPayout would refuse.

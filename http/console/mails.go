@@ -26,9 +26,9 @@ func (v *Visit) mailState() HTML {
 	waiting := Link(Path("mails")+"?which=waiting", Count(count, "mail is queued", "mails are queued"))
 	switch {
 	case v.console.Rehearsal:
-		return Text("%v this node runs a test restore. %v.", Look("Mail is off:"), waiting)
+		return Text("%v this node was started as a test of a restore, so it sends nothing. %v.", Look("Mail is off:"), waiting)
 	case v.console.NoMail:
-		return Text("%v SMTP_HOST is not set. %v.", Look("Mail is off:"), waiting)
+		return Text("%v no mail server is configured in SMTP_HOST. %v.", Look("Mail is off:"), waiting)
 	case !v.console.Production:
 		return "Open a mail to read it. Mails are sent only if SMTP_HOST is set."
 	case count > 0:

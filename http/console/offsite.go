@@ -23,7 +23,7 @@ func (v *Visit) offsite(o Offsite) Block {
 	}
 	lag := o.Lag.Round(100 * time.Millisecond).String()
 	if o.Proven == 0 {
-		return Paragraph(Text("Offsite store: %v, %v behind. No backup in it has been restore-tested yet.", Mono(o.Location), lag))
+		return Paragraph(Text("Offsite store: %v, %v behind the live data. No backup in it has been restore-tested yet.", Mono(o.Location), lag))
 	}
-	return Paragraph(Text("Offsite store: %v, %v behind. Last successful restore test: %v.", Mono(o.Location), lag, v.When(o.Proven)))
+	return Paragraph(Text("Offsite store: %v, %v behind the live data. Last successful restore test: %v.", Mono(o.Location), lag, v.When(o.Proven)))
 }

@@ -20,7 +20,7 @@ func passwordForm(above ...Block) Content {
 
 func mailReset(v *Visit) (api.Responder, error) {
 	if v.console.Rehearsal && v.console.Production {
-		return v.Answer(http.StatusConflict, passwordForm(Notice{Tone: LookAt, Title: "No mail was sent, because this node runs a test restore"})), nil
+		return v.Answer(http.StatusConflict, passwordForm(Notice{Tone: LookAt, Title: "No mail was sent, because this node was started as a test of a restore, and sends nothing"})), nil
 	}
 	if v.console.NoMail {
 		return v.Answer(http.StatusConflict, passwordForm(Notice{Tone: LookAt, Title: "No mail was sent, because this installation has no mail server"})), nil

@@ -54,9 +54,9 @@ func (h Health) verdict(alarms []fsm.Alarm) (headline string, outlook HTML) {
 	case h.Leader == "":
 		return "This node cannot reach a leader", "The node accepts no payments until a majority of the voting nodes can reach each other. Nothing that was confirmed is lost."
 	case len(alarms) > 0 && !slices.ContainsFunc(alarms, func(a fsm.Alarm) bool { return a.Kind != fsm.OffsiteBehind && a.Kind != fsm.OffsiteDamaged }):
-		return Count(len(alarms), "alarm is raised", "alarms are raised"), "The offsite store needs attention. Payments continue, unless the nodes are configured to wait for the offsite store."
+		return Count(len(alarms), "alarm is raised", "alarms are raised"), "The continuous backup in the offsite store is behind or damaged. Payments continue, unless the nodes are configured to wait for the offsite store."
 	case fsm.StopWrites(alarms):
-		return Count(len(alarms), "alarm is raised", "alarms are raised"), "No payment is accepted while a disk is full, a node has diverged, or another site has taken over."
+		return Count(len(alarms), "alarm is raised", "alarms are raised"), "No payment is accepted while a disk is full, nodes disagree about the data, or another site has replaced this cluster in a site failover. Each alarm says what to do."
 	case len(alarms) > 0:
 		return Count(len(alarms), "alarm is raised", "alarms are raised"), "None of the alarms blocks writes, so payments continue."
 	case all == 0:
@@ -66,7 +66,7 @@ func (h Health) verdict(alarms []fsm.Alarm) (headline string, outlook HTML) {
 	case len(h.Reasons) > 0:
 		return "This node is not ready", ""
 	case all == 1:
-		return "The only node is healthy", "If this node fails, payments stop until it is back. No alarm is raised."
+		return "The only node is healthy", "If this node fails, payments stop until it is back. No alarm is active now."
 	}
-	return fmt.Sprintf("All %d nodes are healthy", healthy), outlook + " No alarm is raised."
+	return fmt.Sprintf("All %d nodes are healthy", healthy), outlook + " No alarm is active now."
 }

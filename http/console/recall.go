@@ -17,7 +17,7 @@ func (v *Visit) WhyReversalWaits(u *payment.Unmatched) string {
 	fitsNothing := slices.Contains([]string{payment.NoPayout, payment.NoPartner, payment.NoMatch}, u.Reason)
 	switch {
 	case !l.Reversal && fitsNothing && len(u.Withheld(v.View)) > 0:
-		return "This debit may be a recall: it has the deposit reference and about the amount of an earlier credit. That money is withheld until this line is resolved"
+		return "This debit may be a recall: it has the deposit reference and about the amount of an earlier credit. The customer cannot spend the credited money until this line is resolved"
 	case !l.Reversal || !fitsNothing:
 		return ""
 	case u.Debit:

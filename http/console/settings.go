@@ -62,7 +62,7 @@ func showSetting(v *Visit) (Content, error) {
 	if s.Setting.DangerIn(v.View) != "" && settings.DualControl.Of(v.View) {
 		approved := "the change"
 		if s.Setting == settings.GuardLevel.Setting {
-			approved = "a lower level"
+			approved = "the change if it lowers the level"
 		}
 		label += ", and a second operator must approve " + approved
 	}

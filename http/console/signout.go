@@ -28,7 +28,7 @@ func signOut(v *Visit) (api.Responder, error) {
 	words := HTML("<b>You are signed out.</b>")
 	for _, o := range v.claimed() {
 		if err := o.Send(Post(o.console.office.Logout, nil), nil); err != nil && refusalOf(err).Problem.Code != api.CodeAuthRequired {
-			words = "<b>This browser is signed out.</b> The cluster could not end the session; it ends within 12 hours."
+			words = "<b>This browser is signed out.</b> Your session could not be ended on the server, but it expires by itself within 12 hours."
 		}
 	}
 	return ResponderFunc(func(w http.ResponseWriter) error {

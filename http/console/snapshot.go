@@ -24,7 +24,7 @@ func (v *Visit) snapshotOffer() []Block {
 	}
 	if count := len(settings.Witnesses.Of(v.View)); count > 0 {
 		download.Fields = append(download.Fields, Field{
-			Name: "witnesses", Label: "Cosignatures", Value: strconv.Itoa(count), Hint: "How many witnesses must have cosigned the snapshot. Enter the number that your audit policy file requires.",
+			Name: "witnesses", Label: "Cosignatures", Value: strconv.Itoa(count), Hint: "How many witnesses (outside services that confirm the ledger history) must have cosigned the snapshot. Enter the number that your audit policy file requires.",
 		})
 	}
 	return []Block{

@@ -13,7 +13,7 @@ import (
 
 const (
 	needsFactor = "Your roles need a second factor"
-	staysClosed = "Joining a group at the identity provider does not reopen the account."
+	staysClosed = "Being added to a group at the identity provider does not reopen your closed account."
 )
 
 // ssoRefusals holds the notice to show for each code with which the state machine rejects a sign-in.

@@ -117,7 +117,7 @@ func sourceOf(v *Visit, h *identity.Holding) string {
 	case u.Person() != "":
 		return "From the identity provider"
 	case h.By == "":
-		return "Given before the upgrade"
+		return "Given under an earlier release, which did not record by whom"
 	case !h.Operator:
 		return "Given by " + v.Name(u.Tenant, h.By)
 	case h.Approver != "":

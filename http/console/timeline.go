@@ -63,9 +63,9 @@ var findingSteps = map[payment.Finding]HTML{
 	payment.Checked:      "The bank has accepted the payout file",
 	payment.Accepted:     "The bank has accepted the payout",
 	payment.Paid:         "The bank has paid the payout",
-	payment.Duplicate:    "The bank has rejected the payout as a duplicate, so another copy of it may still be paid",
-	payment.Unexplained:  "The bank has rejected or stopped the payout without giving a reason, so it may still be paid",
-	payment.Contradicted: "The bank has rejected the payout after first accepting it, so it may still be paid",
+	payment.Duplicate:    "The bank has rejected the payout as a duplicate, so an earlier submission of the same payout may still be paid",
+	payment.Unexplained:  "The bank has rejected or stopped the payout without giving a reason. That is not proof that it failed: the bank may still pay it",
+	payment.Contradicted: "The bank first accepted the payout, and then rejected it. The two reports conflict, so the bank may still pay it",
 	payment.NameMismatch: "The payee’s bank has a different holder name for the account",
 }
 

@@ -50,7 +50,7 @@ func showWaiting(v *Visit) (Content, error) {
 	}
 	if !bank.empty() {
 		page.Blocks = append(page.Blocks, Section{
-			Title: "Waiting for the bank", Note: "Open an item to confirm it manually.", Blocks: append(bank.table(v), bankSteps),
+			Title: "Waiting for the bank", Note: "If the bank has confirmed an item in another way, open the item and record the outcome manually.", Blocks: append(bank.table(v), bankSteps),
 		})
 	}
 	var rejected []Block

@@ -12,7 +12,7 @@ import (
 // showBankFiles answers: which statements do the books have, and is one missing?
 func (f *files) showBankFiles(v *console.Visit) (console.Content, error) {
 	const latest = 10
-	page := console.Content{Headline: "No bank account is set", Lead: console.Text("An operator adds a bank account to a ledger with %v, or to a payment API with %v.", console.Mono("coffer payment bind"), console.Mono("coffer settings set"))}
+	page := console.Content{Headline: "No bank account is set", Lead: console.Text("An operator adds a bank account to a ledger with %v. For a payment API, the operator sets that API’s setting whose name ends in _BANK_ACCOUNT.", console.Mono("coffer payment bind"))}
 	missing := 0
 	for _, tenant := range payment.BankTenants(v.View) {
 		account, _ := payment.BankOf(v.View, tenant)

@@ -83,7 +83,7 @@ func checkPayer(v *console.Visit, u *payment.Unmatched, height uint64, c *consol
 	f := lineForms{v: v, u: *u}
 	account, isOther := f.otherPayee(height)
 	if isOther && !slices.Contains(f.namedHeights(), height) {
-		const text = "The statement line mentions neither this transaction nor the account %v. Approve only if that customer sent this money. Otherwise their own payment will credit them a second time when it arrives"
+		const text = "The statement line mentions neither this transaction nor the account %v. Approve only if that customer sent this money. If somebody else sent it, the customer will be credited a second time when their own payment arrives"
 		c.Unusual = append(c.Unusual, console.Text(text, ledger.NameOf(v.View, account)))
 	}
 }

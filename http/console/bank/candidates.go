@@ -30,7 +30,7 @@ var fitWords = map[fit]string{
 	hasAmount:           "Same amount",
 	hasAccount:          "Different amount, but the line’s deposit reference belongs to this account",
 	hasAmountAndAccount: "Same amount, and the line’s deposit reference belongs to this account",
-	namedByLine:         "The statement line contains its reference",
+	namedByLine:         "The statement line contains this item’s reference",
 }
 
 // candidate is a transaction, a payout or a batch without a line.

@@ -45,11 +45,11 @@ func fillLine(v *console.Visit, u payment.Unmatched, c *console.Card, options fo
 	case u.Held(v.View, payment.AsReturn), u.Held(v.View, payment.AsCredit) && !mayReturn:
 		v.AwaitScreening(c, "")
 	case u.Held(v.View, payment.AsCredit):
-		c.Unusual = []console.HTML{"This money must not be credited to an account. It can only be returned to its payer"}
+		c.Unusual = []console.HTML{"Sanctions screening does not allow this money to be credited to an account. It can only be returned to its payer"}
 		c.Acts = []console.Ask{f.ask(payment.AsReturn, "Return…", payerFields(v, u)...)}
 	case u.Rail != payment.Bank:
 	case version < payment.ClearLine.Since:
-		c.Note = console.Text("You can resolve this line here once the cluster’s upgrade is finalized. Until then, an operator can dismiss it with %v.", console.Mono("coffer payment dismiss "+u.ID))
+		c.Note = console.Text("You can resolve this line here once an operator has finished the software upgrade with %v. Until then, an operator can dismiss the line with %v.", console.Mono("coffer cluster finalize-upgrade"), console.Mono("coffer payment dismiss "+u.ID))
 	case len(f.others) > 0:
 		c.Acts = []console.Ask{f.match()}
 	default:
@@ -143,7 +143,7 @@ func (f *lineForms) match() console.Ask {
 		fields = append(fields, rest)
 	}
 	if !f.ofLedger && f.u.MayBeSplit(f.v.View) {
-		hint := "Amounts to split off this line, separated by semicolons. Each becomes a separate unmatched line. Use this, for example, for a payout that was lost when a backup was restored."
+		hint := "Amounts to split off this line, separated by semicolons. Each becomes a separate unmatched line. Use this if part of the line cannot be matched yet, such as a payout that is missing since a backup was restored."
 		fields = append(fields, console.Field{Name: "further", Label: "Further amounts", Optional: true, Hint: hint})
 	}
 	return f.ask(asMatch, "Match…", fields...)

@@ -47,9 +47,9 @@ func (o *order) task(v *store.View, now time.Time) (clerk.Task, error) {
 	case rest == 0 && len(o.transactions) == 1 && len(o.Portions) == 0:
 		booking.Transaction = o.transactions[0]
 	case len(o.in.Others) > 0 && len(o.transactions) > 1:
-		return clerk.Task{}, api.Invalid("ids", "must, together with the ticked items, name only one transaction when you match several statement lines")
+		return clerk.Task{}, api.Invalid("ids", "and the ticked items name several transactions, but several statement lines can be matched with only one transaction")
 	case rest < 0, rest >= o.line.Amount, len(o.in.Others) > 0:
-		return clerk.Task{}, api.Invalid("ids", "must, together with the ticked items, add up to the statement amount; the difference is "+console.Sum(rest, o.line.Currency))
+		return clerk.Task{}, api.Invalid("ids", "must, together with the ticked items, add up to the statement line’s amount; the difference is "+console.Sum(rest, o.line.Currency))
 	default:
 		booking.Cut = true
 		booking.Transactions = o.transactions

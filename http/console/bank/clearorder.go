@@ -81,7 +81,7 @@ func (o *order) resolveRows(v *store.View) error {
 	case rest < 0 && (open >= 0 || !o.in.ChargeRest):
 		return api.Invalid("amounts.0", "and the other amounts add up to "+console.Sum(-rest, o.line.Currency)+" more than the statement line’s amount")
 	case open >= 0 && rest == 0:
-		return api.Invalid("amounts.0", "and the other amounts leave nothing for the row without an amount")
+		return api.Invalid("amounts.0", "and the other amounts already use up the statement line’s amount, so nothing is left for the row whose amount is empty; lower an amount, or clear that row")
 	case open >= 0:
 		o.Portions[open].Amount = rest
 	}

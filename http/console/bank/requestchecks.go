@@ -81,7 +81,7 @@ func checkRecall(v *console.Visit, u *payment.Unmatched, e *fsm.Effects, c *cons
 func checkTransactions(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm.Effects, c *console.Card) {
 	for _, o := range e.Changes {
 		isReversed := o.Kind == fsm.TransactionKind && o.Field("reversed").Value != ""
-		c.Check(isReversed, "A transaction in this match has been reversed, so the money of this statement line would not be booked to any account", "")
+		c.Check(isReversed, "A transaction that this request matches with the statement line has been reversed. If you approve, the line’s money will not be booked to any account", "")
 		if o.Kind == fsm.TransactionKind {
 			_ = console.TryArchive(func() { // The card has its id in any case.
 				c.Facts = append(c.Facts, console.F("Matched with", v.EntryLine(new(ledger.FactAt(v.View, ledger.HeightOf(o.ID)-1)))))

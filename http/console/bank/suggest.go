@@ -60,7 +60,7 @@ func Suggest(v *console.Visit, u payment.Unmatched, c *console.Card) {
 	defer s.show(c)
 	for _, portion := range u.Withheld(v.View) {
 		a, _ := ledger.Get(v.View, portion.Account)
-		s.add(s.payeeOf(&payment.Payment{Wallet: a.ID, Owner: a.Owner}), "The bank is recalling a payment that was credited to them")
+		s.add(s.payeeOf(&payment.Payment{Wallet: a.ID, Owner: a.Owner}), "The bank is recalling a payment that was credited to this recipient")
 	}
 	isCustomersMoney := !u.Debit && u.Rail == payment.Bank && !stated.Stripe
 	if !isCustomersMoney || MayCountTwice(&u) {
@@ -68,7 +68,7 @@ func Suggest(v *console.Visit, u payment.Unmatched, c *console.Card) {
 	}
 	s.byText(strings.Join([]string{u.Reference, details.Text, details.EndToEnd}, "\n"))
 	for _, p := range payment.CreditedFrom(v.View, &stated) {
-		s.add(s.payeeOf(&p), "They have received deposits from the payer’s bank account before")
+		s.add(s.payeeOf(&p), "This recipient has received deposits from the payer’s bank account before")
 	}
 	s.byOpenDeposit()
 }
@@ -89,9 +89,9 @@ func (s *suggester) byText(text string) {
 
 func fitOf(noun, name string, exact bool) console.HTML {
 	if exact {
-		return console.Text("The payment text contains their %v %v", noun, console.Mono(name))
+		return console.Text("The payment text contains this recipient’s %v %v", noun, console.Mono(name))
 	}
-	return console.Text("The payment text contains a near match for their %v %v", noun, console.Mono(name))
+	return console.Text("The payment text contains a near match for this recipient’s %v %v", noun, console.Mono(name))
 }
 
 // named returns the payee who has a reference or an account number, if anybody has.
@@ -120,7 +120,7 @@ func (s *suggester) named(reference string) store.ID {
 func (s *suggester) byOpenDeposit() {
 	for _, p := range payment.ByStatus(s.v.View, s.line.Tenant, payment.In, payment.Requested, nil) {
 		if p.Rail == payment.Bank && p.Amount == s.line.Amount && p.Currency == s.line.Currency {
-			s.add(s.payeeOf(&p), "They have announced a deposit of this amount, which is still open")
+			s.add(s.payeeOf(&p), "This recipient has announced a deposit of this amount, which has not been credited yet")
 		}
 	}
 }

@@ -111,7 +111,7 @@ func fillUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card, offer 
 			offer(v, m, c)
 		}
 	case payment.LostDebit:
-		c.Unusual = append(c.Unusual, "An unmatched bank debit may be a payout of this money that was lost when a backup was restored. If it is, book the debit here. If not, resolve that statement line first")
+		c.Unusual = append(c.Unusual, "This money may have been paid out already: an unmatched bank debit could be a payout whose record was lost when a backup was restored. If it is, book the debit here. If not, resolve that statement line first")
 		offerDebits(v, m, c)
 	case unclaimed.Screening:
 		v.AwaitScreening(c, m.Owner)
@@ -123,7 +123,7 @@ func fillUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card, offer 
 // checkUnclaimed warns both people of what the books cannot decide.
 func checkUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	mayReturn := m.Cause == unclaimed.OwnerSuspended || m.Cause == unclaimed.OwnerUnverified || m.Cause == unclaimed.PartnerSuspended
-	c.Check(mayReturn, "The owner may come back. Pay the money out only if your business with them has ended", "")
+	c.Check(mayReturn, "The owner is only suspended or unverified, and may regain access to this money. Pay the money out only if your business with them has ended", "")
 	restore := payment.RestoreOf(v.View, m.Platform)
 	if restore.Epoch != 0 && m.Exit != unclaimed.ToDonors && m.Exit != unclaimed.ToSponsor {
 		c.Unusual = append(c.Unusual, console.Text("A backup was restored %v. First import the bank statements that cover all payout files sent before the restore, because one of those files may have paid this money out already", v.When(restore.Time)))
@@ -132,7 +132,7 @@ func checkUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 
 func offerExit(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	if store.VersionOf(v.View) < unclaimed.Since {
-		c.Note = "You can pay out or return this money here once an operator has finalized the cluster’s upgrade."
+		c.Note = "You can pay out or return this money here once an operator has finished the software upgrade with coffer cluster finalize-upgrade."
 		return
 	}
 	switch m.Exit {
@@ -144,10 +144,10 @@ func offerExit(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	case unclaimed.ToDonors:
 		c.Acts = []console.Ask{returnForm(v, m, "Return to the donors…")}
 		c.Facts = append(c.Facts, console.F("Campaign", console.Mono(ledger.RailOf(m.Account))))
-		c.Note = console.Text("Each donor and pool is refunded the same percentage of what they gave. One request refunds up to %v donations.", console.Number(unclaimed.MaxDonations))
+		c.Note = console.Text("Each donor and each sponsor’s pool is refunded the same percentage of what they gave. One request refunds up to %v donations.", console.Number(unclaimed.MaxDonations))
 	case unclaimed.ToSponsor:
 		c.Acts = []console.Ask{returnForm(v, m, "Return to the sponsor…")}
-		c.Note = "Instead of returning the money to the sponsor, you can resume the paused pool."
+		c.Note = "Instead of returning the money to the sponsor, you can resume the sponsor’s paused pool, so that its money can be used again."
 	default: // The surface offers its own act.
 	}
 }

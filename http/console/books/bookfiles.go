@@ -148,7 +148,7 @@ func balanceProver(prover *books.Prover) func(*console.Visit) (api.Responder, er
 			return nil, console.ErrNotFound
 		}
 		if books.ErrPending.Is(err) {
-			return v.NotDone("The proof is not ready, because no signed checkpoint includes this period’s closing yet. Try again shortly", console.Path("ledgers", name, "accounts", account), err), nil
+			return v.NotDone("The proof is not ready, because this period’s closing is not yet covered by a checkpoint (a signed hash of the ledger history). Try again shortly", console.Path("ledgers", name, "accounts", account), err), nil
 		}
 		return api.Flow{
 			Media: "application/json", Name: strings.Join([]string{"proof", name, strings.ReplaceAll(account, ":", "-"), through.String()}, "-") + ".json",

@@ -128,7 +128,7 @@ func (p *financialPage) content(v *console.Visit) console.Content {
 		return content
 	}
 	content.Headline += " of " + p.label
-	content.Lead = "Amounts are positive on the account's normal side."
+	content.Lead = "Amounts are positive on the account's normal side: debit for assets and expenses, credit for the other types."
 	if p.period != "" {
 		content.Lead = console.Text("Period: %v. %v", p.period, content.Lead)
 	}

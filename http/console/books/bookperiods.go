@@ -137,7 +137,7 @@ func closingAsk(v *console.Visit, c *bookChoice, through ledger.Day) console.Ask
 		c.label, through,
 	)
 	if l, _ := book.Find(v.View, c.Ledger); l.BuiltIn() {
-		question += console.Text(" Closing also fixes the time zone of all the payment APIs’ built-in ledgers as %v, permanently.", l.Zone)
+		question += console.Text(" After this closing, the accounting time zone of all payment APIs stays %v, and can never be changed.", l.Zone)
 	}
 	return console.Ask{
 		Question: question, Button: "Close " + c.Ledger + " through " + through.String(), Grave: true,

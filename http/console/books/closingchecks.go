@@ -41,7 +41,7 @@ func (c *closingChecks) section(v *console.Visit, name string, through ledger.Da
 	}
 	api := safeguarding.BankTenant(l)
 	if api != l.Name {
-		section.Note = "These checks cover the bank account that all partners of this ledger’s API share"
+		section.Note = "These checks cover the whole bank account, which this ledger shares with all other partners of the same payment API"
 	}
 	waiting, complete := safeguarding.WaitingThrough(v.View, api, through, safeguarding.MaxWaitingLines)
 	table := console.Table{Columns: []console.Column{console.Main("Check"), {Head: "Result", Class: "free state"}}}
@@ -123,7 +123,7 @@ func differenceResult(all []safeguarding.LatestItem) (lines console.HTML) {
 	}
 	for _, s := range all {
 		day := underlined(safeguardingPath(s.Day), s.Day.String())
-		line := console.Text("None in %v on %v", s.Currency, day)
+		line := console.Text("No difference in %v on %v", s.Currency, day)
 		switch {
 		case s.IsHeldInDollars():
 			line = console.Plain(s.Currency + " is included in the comparison for US dollars")

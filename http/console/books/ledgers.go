@@ -35,7 +35,7 @@ func inLedger(show func(ledgerVisit) (console.Content, error)) func(*console.Vis
 
 func beingIndexed() console.Content {
 	return console.Content{Headline: "History is being indexed", Live: 5 * time.Second, Lead: console.Text(
-		"This page is available once Coffer has indexed the existing entries, which it does once after an upgrade is finalized. Payments continue meanwhile, and are listed under %v.", console.Link(console.Path("transactions"), "transactions"))}
+		"This page is available once Coffer has indexed the existing entries, which it does once after a software upgrade. Payments continue meanwhile, and are listed under %v.", console.Link(console.Path("transactions"), "transactions"))}
 }
 
 func showLedgers(v *console.Visit) (console.Content, error) {

@@ -83,7 +83,7 @@ func coverage(v *console.Visit, covered []string) console.HTML {
 	case out == nil:
 		return "These sums cover all ledgers."
 	case in == nil:
-		return console.Text("Not covered: %v.", strings.Join(out, ", "))
+		return console.Text("These sums do not include the ledgers of %v.", strings.Join(out, ", "))
 	}
 	return console.Text("These sums cover %v. Not covered: %v.", strings.Join(in, ", "), strings.Join(out, ", "))
 }

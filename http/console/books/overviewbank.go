@@ -16,7 +16,7 @@ import (
 
 // bankFootnote says why a result is not one column less the other.
 const bankFootnote = console.Markup(`<p class="quiet small">Both amounts are as of the statement date. Your own money, unmatched statement lines and money in transit explain the gap ` +
-	`between the bank’s balance and what is owed to customers. Open a bank account to see them. A difference is the amount that they do not explain.</p>`)
+	`between the bank’s balance and what is owed to customers. Open a bank account to see them. Any amount that these items do not explain is shown as a difference.</p>`)
 
 // bankBlocks hold each bank account that the reader sees against what is owed. A notice comes with what is wrong.
 func (o *overview) bankBlocks(v *console.Visit) []console.Block {
@@ -103,7 +103,7 @@ func bankResult(s *safeguarding.LatestItem) console.HTML {
 	case s.Differs():
 		return console.Fail("Differs by " + console.Sum(*s.Difference, s.Currency))
 	case s.Cover.Uncovered > 0:
-		return console.Fail("No funds cover " + console.Sum(s.Cover.Uncovered, s.Currency))
+		return console.Fail("No known funds cover " + console.Sum(s.Cover.Uncovered, s.Currency) + " owed to customers")
 	case s.Bank == nil && s.Cover.InDollars > 0 && s.Cover.ByHand == 0:
 		return "Covered"
 	case s.Bank == nil:

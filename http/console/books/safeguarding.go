@@ -123,7 +123,7 @@ func coverTable(covers []safeguarding.Cover) console.Block {
 		table.Add(strings.ToUpper(c.API), console.Amount(c.Owed, c.Currency), console.Amount(c.OnChain, c.Currency), console.Amount(c.InDollars, c.Currency),
 			console.Amount(c.ByHand, c.Currency), uncovered)
 	}
-	return console.Titled("Current cover for currencies that have no bank statement", table)
+	return console.Titled("Funds that now back customer balances in currencies without a bank statement", table)
 }
 
 // isOfLedger reports whether the bank account is that of a bound ledger, and not of payment APIs.
@@ -168,7 +168,7 @@ var betweenWords = map[safeguarding.Kind]string{
 	safeguarding.AtStripe:      "In transit: at Stripe",
 	safeguarding.PaidOtherwise: "In transit: card payments and manual debits to be settled",
 	safeguarding.Dismissed:     "Difference: a statement line was dismissed without a posting",
-	safeguarding.Overdue:       "Difference: booked only by the bank or only in the books, for too long to be in transit",
+	safeguarding.Overdue:       "Difference: still missing either at the bank or in the books, and too old to count as in transit",
 }
 
 func entriesBetween(i *safeguarding.Item) console.Block {

@@ -124,7 +124,7 @@ func reconcile(r store.Reader, platform string) (books map[string]*platformBooks
 			sumFor(books, b.Currency).add(r, tenant, b)
 		}
 		for _, fault := range payment.Faults(r, tenant) {
-			notices = append(notices, console.Notice{Tone: console.Failed, Title: "An inconsistency in the books of " + tenant, Text: console.Plain(fault)})
+			notices = append(notices, console.Notice{Tone: console.Failed, Title: "The totals in the books of " + tenant + " are inconsistent. Report this to the on-call operator", Text: console.Plain(fault)})
 		}
 	}
 	if unmatched, _ := store.Collect(payment.AllUnmatched(r, platform, true, nil), 1); len(unmatched) > 0 {

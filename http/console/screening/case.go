@@ -71,9 +71,9 @@ func standingWords(c *screening.Case, about subject) string {
 	isPayment := holdsPayment(c)
 	switch {
 	case stopsNobody(c):
-		return "This case holds no money, because its Travel Rule record is not linked to a customer’s deposit or withdrawal."
+		return "This case puts no money on hold: it concerns a standalone Travel Rule record, which belongs to no customer’s deposit or withdrawal. Only the hit needs a decision."
 	case about.atBank && c.Status == screening.Open:
-		return "The payout is already at the bank, so this case cannot hold it."
+		return "The payout is already at the bank, so this case cannot put it on hold."
 	case c.Status == screening.WasBlocked && isPayment:
 		return "The payment can be neither completed nor returned until the block is released."
 	case c.Status == screening.WasBlocked:
@@ -81,7 +81,7 @@ func standingWords(c *screening.Case, about subject) string {
 	case c.Status == screening.WasRejected:
 		return "The payment was rejected as prohibited, and will not be made."
 	case c.Status != screening.Open || !c.Stops() || c.Overtaken:
-		return "This case does not hold any payment or account."
+		return "This case puts no payment or account on hold."
 	case isPayment:
 		return "The payment is on hold until the case is decided."
 	}
@@ -94,7 +94,7 @@ func warnings(c *screening.Case, about subject) (all []console.HTML) {
 			"Only the bank can stop it there: call the bank now if the hit is a true match", about.batch))
 	}
 	if c.Overtaken {
-		all = append(all, "The bank or the blockchain has already completed or failed this payment despite the case, so it can no longer be blocked or rejected")
+		all = append(all, "The bank or the blockchain has already completed or failed this payment despite the case, so the payment can no longer be blocked or rejected")
 	}
 	if len(c.Booked) > 0 {
 		all = append(all, "Money was debited despite the sanctions hold, because the payment had already been made outside Coffer")

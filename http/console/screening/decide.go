@@ -42,13 +42,13 @@ func effectOf(c *screening.Case, verdict screening.Verdict) string {
 	case verdict == screening.Block && isBooked:
 		return "The money moves to the account for blocked funds. It is not returned to the sender." + drafts
 	case verdict == screening.Block && isPayment:
-		return "The ledger refuses any transaction that refers to this payment’s screening. Coffer does not hold the money, so your application must do that." + drafts
+		return "Your application cannot book this payment: the ledger refuses any transaction that carries its screening id. Coffer does not freeze the money, so your application must do that." + drafts
 	case verdict == screening.Block:
 		return "No money can leave this party’s accounts until the block is released. Incoming payments are still credited." + drafts
 	case verdict == screening.Reject && isBooked:
 		return "The money goes back to its sender, so choose this only if no sanctioned party has an interest in it." + drafts
 	case verdict == screening.Reject:
-		return "The ledger permanently refuses any transaction that refers to this payment’s screening." + drafts
+		return "Your application can never book this payment: the ledger refuses any transaction that carries its screening id." + drafts
 	case verdict == screening.Release && isPayment:
 		return "The block ends, and this payment continues. Another payment to the same party opens a new case."
 	case verdict == screening.Release:

@@ -19,7 +19,7 @@ var whyWords = map[string]string{
 	"weak_alias":   "the name matches an alias that the list marks as weak",
 	"order":        "the words are in a different order",
 	"spelling":     "a word is transliterated differently",
-	"consonants":   "a word has the same consonants",
+	"consonants":   "a word differs, but has the same consonants as a word of the listed name",
 	"typo":         "a word differs by what may be a typo",
 	"initial":      "an initial stands for a word",
 	"missing_word": "the screened name lacks a word of the listed name",
@@ -31,7 +31,7 @@ var whyWords = map[string]string{
 	"in_text":      "the name appears within a longer text",
 	"same_birth":   "the dates of birth agree",
 	"other_birth":  "the dates of birth differ",
-	"other_type":   "one is a person, and the other is not",
+	"other_type":   "only one of the screened party and the listed party is a natural person",
 }
 
 // fieldWords say what a checked name is to its subject.

@@ -94,7 +94,7 @@ func prepareList(v *console.Visit, form *tasks.Upload) (screener.Prepared, error
 	}
 	effect := screening.Effect(form.Fields.Get("effect"))
 	if effect != "" && effectWords[effect] == "" {
-		return screener.Prepared{}, api.Invalid("effect", "must be stop or review")
+		return screener.Prepared{}, api.Invalid("effect", "must be stop (a hit holds payments) or review (a hit only opens a case)")
 	}
 	return v.Console().Screener.Prepare(v.Request.Context(), v.Console().Proposer, screener.Import{
 		Origin: fsm.Origin{Actor: v.AsOperator()}, Files: files, List: strings.TrimSpace(form.Fields.Get("list")), Effect: effect,

@@ -28,7 +28,7 @@ var codes = api.Codes{
 	screening.ErrUnfit.Code:       {Message: "This decision is not possible: the case has been decided in the meantime, or the state of its payment does not allow it. Open the case again."},
 	screening.ErrRevised.Code:     {Message: "The case has changed since you opened it. Read it again before you decide."},
 	screening.ErrNoReason.Code:    {Message: "Enter a reason for your decision on this case."},
-	screening.ErrNoDraft.Code:     {Message: "This case has no report left to file. Its report may already be recorded as filed."},
+	screening.ErrNoDraft.Code:     {Message: "This case has no draft report to the authority. Its report may already be recorded as filed: open the case again to check."},
 }
 
 func areas(c *console.Console) []api.Area {

@@ -157,8 +157,8 @@ func AddEffects(v *console.Visit, w *approval.Wish, c *console.Card) *fsm.Effect
 	case review.Refusal != nil:
 		c.BarApproval(console.Text("This request cannot be approved now. %v", strings.TrimSuffix(refusalWords(review.Refusal), ".")))
 	case review.IsStale():
-		c.Asked = console.Text("%v %v", console.Look("Stale."), c.Asked)
-		c.BarApproval("The data behind this request has changed, so it is stale and cannot be approved. Request it again, or reject it")
+		c.Asked = console.Text("%v %v", console.Look("Out of date."), c.Asked)
+		c.BarApproval("The effect of this request has changed since it was made, so it cannot be approved. Request it again, or reject it")
 		for _, line := range ReaderOf(v).Differences(&review) {
 			c.Unusual = append(c.Unusual, console.Plain(capitalized(line)))
 		}
