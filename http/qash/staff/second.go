@@ -44,7 +44,7 @@ func manualOf(v *console.Visit, w approval.Wish) payment.Manual {
 
 func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
 	m := manualOf(v, w)
-	partner, sum := console.Link(console.Path("partners"), nameOfPartner(v, string(m.Partner))), console.Sum(m.Amount, m.Currency)
+	partner, sum := console.Link(console.Path("partners", m.Partner), nameOfPartner(v, string(m.Partner))), console.Sum(m.Amount, m.Currency)
 	position := settlement.PositionOf(v.View, string(m.Partner), m.Currency)
 	c.Facts = console.Facts{
 		console.F("Partner", partner), console.F("Payout", m.Payout),
@@ -58,7 +58,7 @@ func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
 		v.CheckNotBooked(payment.CreditByHand{Holder: identity.Qash, To: m.Partner, Amount: m.Amount, Currency: m.Currency, External: m.External}, c)
 	}
 	c.Check(m.Kind == payment.CreditLimit && m.Amount > position.CreditLimit, "This raises the partner’s credit limit", "")
-	c.Check(m.Kind == payment.FundingReversed && m.Amount > position.Balance, "The balance would fall below zero", "")
+	c.Check(m.Kind == payment.FundingReversed && m.Amount > position.Balance, "The partner’s settlement balance would fall below zero", "")
 	decide := func(approve bool) console.Request {
 		return asOperator(http.MethodPost, "/entries/"+string(w.ID)+"/decision", map[string]any{"approve": approve})
 	}
