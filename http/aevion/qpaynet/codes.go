@@ -35,7 +35,7 @@ var codes = api.Codes{
 	"wallet_not_found_or_not_frozen": {Status: missing, Message: "The wallet does not exist or is not frozen."},
 	api.CodeForbidden:                {Status: forbidden, Code: "not_admin", Message: "Only a QPayNet administrator can do this."},
 	"not_found_or_not_pending":       {Status: missing, Message: "Nothing with this id is pending. It does not exist, or its status has changed."},
-	"invalid_state_transition":       {Status: refused, Message: "The object's current status does not allow this action."},
+	"invalid_state_transition":       {Status: refused, Message: "The object's current status does not allow this action. Fetch the object again to see its status."},
 	"approval_not_found":             {Status: missing, Message: "The approval request does not exist, or your role cannot decide on it."},
 	"payout_not_found":               {Status: missing, Code: api.CodeNotFound, Message: "There is no such payout."},
 	"payee_corrected":                {Status: http.StatusConflict, Message: "The payee's bank has reported that these account details have changed. Ask the payee for the new details."},
@@ -76,7 +76,7 @@ var codes = api.Codes{
 	"not_found_or_already_read":      {Status: missing, Message: "The notification does not exist or is already marked as read."},
 	"too_many_subscriptions":         {Status: refused, Message: "You have reached the maximum number of webhook subscriptions. Delete one first."},
 	"delivery_not_found":             {Status: missing, Message: "There is no such webhook delivery."},
-	"refund_unanswered":              {Status: http.StatusServiceUnavailable, Code: "unavailable", Message: "The refund is not recorded yet. Send this event again later."},
+	"refund_unanswered":              {Status: http.StatusServiceUnavailable, Code: "unavailable", Message: "This event reports a failed refund, but the payment provider's response to that refund is not recorded yet. Send this event again later."},
 	"ledger_not_founded":             {Status: http.StatusServiceUnavailable, Code: "unavailable", Message: "The ledger is not initialized yet. Try again later."},
 
 	"checkout_not_found":                 {Status: missing, Message: "There is no such checkout."},

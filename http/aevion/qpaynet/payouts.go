@@ -205,7 +205,7 @@ func readDestination(typed string) (string, error) {
 func requireName(v *store.View, method, destination, name string) error {
 	_, isIBAN, _ := money.ReadAccount(destination)
 	if name == "" && (method == "bank_transfer" || isIBAN) && settings.RequirePayeeName.Of(v) {
-		return api.Invalid("payeeName", "is required, because the payee's name is not known")
+		return api.Invalid("payeeName", "is required for a payout to a bank account, because no name is on record for the payee")
 	}
 	return nil
 }

@@ -195,7 +195,7 @@ type allowedMerchant struct {
 // Check wants at most one limit.
 func (m *allowedMerchant) Check() *api.Violation {
 	if m.LimitKzt.Set && m.LimitCents.Set {
-		return &api.Violation{Field: "monthlyLimitKzt", Reason: "conflicting amount fields"}
+		return &api.Violation{Field: "monthlyLimitKzt", Reason: "give either monthlyLimitKzt or monthlyLimitCents"}
 	}
 	return nil
 }

@@ -52,7 +52,7 @@ func offerForLine(v *console.Visit, u payment.Unmatched, c *console.Card) {
 	case known && p.Direction == payment.In && p.External == "" && p.Currency == u.Currency:
 		c.Acts = slices.Insert(c.Acts, 0, creditDeposit(v, &p, console.Sum(u.Amount, u.Currency), map[string]any{"externalRef": u.External, "amount": int64(u.Amount)}))
 	default:
-		c.Note = "If this line pays a deposit that a customer announced, credit that deposit under “Waiting for the bank”."
+		c.Note = "If this statement line is the bank transfer for a deposit that a customer announced, credit that deposit under “Waiting for the bank”."
 	}
 	c.Acts = append(c.Acts, console.Ask{
 		Open: "Dismiss…", Question: console.Text("Dismiss this statement line? No balance changes, and the line can never be credited afterwards. %v", whenItCounts(v)),

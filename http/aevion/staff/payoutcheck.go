@@ -47,7 +47,7 @@ func (h habit) words(currency string) string {
 		words += " Largest so far " + console.Sum(h.largest, currency) + "."
 	}
 	if h.partial {
-		words += " Only the last " + console.Number(mostCompared) + " were compared."
+		words += " Only the last " + console.Number(mostCompared) + " payouts were checked."
 	}
 	return words
 }
@@ -66,7 +66,7 @@ func checkPayout(v *console.Visit, p *payment.Payment, c *console.Card) {
 	}
 	c.Check(!h.sameAccount, "First payout to this account", "A payout to this account was approved before")
 	if h.largest > 0 {
-		c.Check(p.Amount > 3*h.largest, console.Text("%v times the largest payout so far", console.Number(p.Amount/h.largest)), "At most 3 times the largest payout so far")
+		c.Check(p.Amount > 3*h.largest, console.Text("The amount is at least %v times the customer’s largest payout so far", console.Number(p.Amount/h.largest)), "At most 3 times the largest payout so far")
 	}
 	checkSignIns(v, p, c)
 }
@@ -110,7 +110,7 @@ func signIns(v *console.Visit, p *payment.Payment, c *console.Card) iter.Seq[ide
 		var lacking error
 		defer func() {
 			if lacking != nil {
-				c.Check(true, "Older sign-ins were not compared, because the archive cannot be read", "")
+				c.Check(true, "The archive of older sign-ins cannot be read, so a device that the customer used before may be shown as new", "")
 			}
 		}()
 		defer store.CatchArchiveError(&lacking)

@@ -86,12 +86,12 @@ func (r *refund) fill(v *console.Visit, c *console.Card) {
 	if r.payer.ID != "" {
 		keeps := wallet.Balance(v.View, r.payer.ID) - r.Amount
 		c.Facts = append(c.Facts, console.F("Paid back by", console.Text("%v, whose balance will be %v", v.Person(identity.AEVION, r.payer.Owner), console.Sum(keeps, r.Currency))))
-		c.Check(keeps < 0, "The balance would fall below zero", "The balance covers the refund")
+		c.Check(keeps < 0, "The paying wallet’s balance would fall below zero", "The paying wallet’s balance covers the refund")
 	}
 	if r.fee() > 0 {
 		c.Facts = append(c.Facts, console.F("Fee", console.Sum(r.fee(), r.Currency)+", not refunded"))
 	}
-	c.Check(r.Force, "The request allows a balance below zero", "")
+	c.Check(r.Force, "This is a forced refund: it is paid even if the paying wallet falls below zero", "")
 	c.Check(inactive(v, r.payer.ID) || inactive(v, r.payee.ID), "A wallet is frozen or closed", "No wallet is frozen or closed")
 	c.Check(v.Concerned(r.payer.Owner) || v.Concerned(r.payee.Owner), console.ReadersOwn, "")
 }

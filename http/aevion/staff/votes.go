@@ -50,7 +50,7 @@ func voteState(v *console.Visit, p *governance.Proposal, poll *governance.Poll) 
 	case p.Passing(poll):
 		return "Would pass now"
 	case p.Mode == governance.Ranked:
-		return "No winner by first choices"
+		return "No option would win on voters’ first choices alone"
 	}
 	return "Would not pass now"
 }

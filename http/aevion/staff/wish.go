@@ -72,7 +72,7 @@ func checkDeposit(v *console.Visit, act approval.Act, c *console.Card) {
 	c.Facts = append(c.Facts, depositFacts(v, &p)...)
 	v.CheckLine(p.Tenant, console.Line{External: in.External, Amount: in.Amount, Currency: p.Currency}, c)
 	v.CheckNotBooked(payment.CreditByHand{Holder: p.Tenant, To: p.Wallet, Amount: in.Amount, Currency: p.Currency, External: in.External}, c)
-	c.Check(in.Amount != p.Amount, console.Text("The customer announced %v", console.Sum(p.Amount, p.Currency)), "The customer announced this amount")
+	c.Check(in.Amount != p.Amount, console.Text("The amount differs from the %v that the customer announced for this deposit", console.Sum(p.Amount, p.Currency)), "The customer announced this amount for the deposit")
 }
 
 func checkDismissal(v *console.Visit, act approval.Act, c *console.Card) {

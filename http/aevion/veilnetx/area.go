@@ -36,9 +36,9 @@ func New(s api.Services) []api.Area {
 var codes = api.Codes{
 	"entry_not_found":    {Status: http.StatusNotFound, Message: "There is no such entry."},
 	api.CodeForbidden:    {Status: http.StatusForbidden, Code: "not_admin", Message: "Only a QPayNet administrator can do this."},
-	"tile_not_found":     {Status: http.StatusNotFound, Message: "The ledger's Merkle tree has no such tile."},
+	"tile_not_found":     {Status: http.StatusNotFound, Message: "The ledger's Merkle tree has no such tile (block of hashes). Check the path against the tree size in the latest checkpoint."},
 	"tree_not_found":     {Status: http.StatusNotFound, Message: "The ledger's Merkle tree has fewer entries than the size that you asked for."},
-	"checkpoint_pending": {Status: http.StatusConflict, Message: "No such checkpoint is signed yet. Try again, or send wait=true. The checkpoint cannot be signed while COFFER_LOG_KEY is not set on the node, or the node has fewer witnesses than you ask for."},
+	"checkpoint_pending": {Status: http.StatusConflict, Message: "The checkpoint (signed head of the ledger) that you asked for does not exist yet. Try again, or send wait=true. Waiting does not help if COFFER_LOG_KEY is not set on the node, or if you ask for more witnesses (outside co-signers) than the node has."},
 	"module_reserved":    {Status: http.StatusForbidden, Message: "Only the platform can write entries for this module. Set module to external."},
 	"invalid_module":     {Status: http.StatusBadRequest, Message: "The value of module is not known. Set module to external."},
 	"invalid_kind":       {Status: http.StatusBadRequest, Message: "The value of kind is not one of the allowed entry kinds."},

@@ -49,7 +49,7 @@ func (r *verifyRequest) Check() *api.Violation {
 
 // errAbove answers a stretch that begins behind the last entry.
 var errAbove = &api.Problem{Kind: fsm.Invalid, Code: api.CodeValidation, Fields: []api.Field{
-	{Name: "field", Value: "from"}, {Name: "reason", Value: "must not be above the height of the chain"},
+	{Name: "field", Value: "from"}, {Name: "reason", Value: "must not be above the number of entries in the hash chain"},
 }}
 
 // wholeAtOnce is how long a chain may be to be verified at once: what one core

@@ -40,7 +40,7 @@ func (a *amounts) given() (names int) {
 
 func (a *amounts) once() *api.Violation {
 	if a.given() > 1 {
-		return &api.Violation{Field: "amount", Reason: "conflicting amount fields"}
+		return &api.Violation{Field: "amount", Reason: "give only one of amount, amountKzt and amountCents"}
 	}
 	return nil
 }

@@ -23,7 +23,7 @@ var Codes = api.Codes{
 	"currency_mismatch":           {Status: http.StatusUnprocessableEntity, Message: "The currencies do not match. The amount and every wallet in a payment must have the same currency."},
 	"kyc_required":                {Status: http.StatusForbidden, Message: "This payment would exceed the monthly limit for unverified customers. Complete identity verification (KYC) first."},
 	"transfer_amount_exceeds_max": {Status: http.StatusBadRequest, Message: "The amount is above your limit for a single transfer."},
-	"payment_ref_conflict":        {Status: http.StatusConflict, Message: "This reference was already used for a different payment."},
+	"payment_ref_conflict":        {Status: http.StatusConflict, Message: "This reference was already used for a different payment. Use a new reference for a new payment."},
 	"unsupported_currency":        {Status: http.StatusBadRequest, Message: "This currency is not supported for wallets."},
 	"approval_stale":              {Status: http.StatusConflict, Message: "The data behind this approval request has changed since the request was made. Reject it and make a new request."},
 	"requester_not_permitted":     {Status: http.StatusForbidden, Message: "This request can only be rejected, because the person who made it is suspended or has lost the required role or second factor."},

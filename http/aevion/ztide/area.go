@@ -38,7 +38,7 @@ func New(s api.Services) api.Area {
 var codes = api.Codes{
 	api.CodeForbidden:       {Status: http.StatusForbidden, Code: "admin_or_service_key_required", Message: "This request needs the X-ZTide-Service-Key header or a Z-Tide administrator."},
 	"streak_cooldown":       {Status: http.StatusTooManyRequests, Message: "You already claimed the daily sign-in point in the last 20 hours. Try again at nextAvailableAt."},
-	"invalid_source_module": {Status: http.StatusBadRequest, Message: "sourceModule is not one of the known modules."},
-	"invalid_kind":          {Status: http.StatusBadRequest, Message: "This event kind has no default weight. Send a weight with the event."},
+	"invalid_source_module": {Status: http.StatusBadRequest, Message: "sourceModule, which names the product that the event comes from, must be one of the values listed in allowed."},
+	"invalid_kind":          {Status: http.StatusBadRequest, Message: "This event kind has no default weight (the points that it adds to the score). Send a weight with the event."},
 	"meta_too_large":        {Status: http.StatusBadRequest, Message: "meta is larger than 4096 bytes."},
 }

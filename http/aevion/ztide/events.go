@@ -48,7 +48,7 @@ func (k *eventKind) Check() *api.Violation {
 	if kindForm(k.Kind) {
 		return nil
 	}
-	return &api.Violation{Field: "kind", Reason: "must be 2 to 64 of a-z, 0-9 and -"}
+	return &api.Violation{Field: "kind", Reason: "must be 2 to 64 characters from a-z, 0-9 and -"}
 }
 
 // sources are the modules events may come from.
@@ -77,7 +77,7 @@ const maxMeta = 4096
 // Check wants a weight for the kind, and a small meta.
 func (r *eventRequest) Check() *api.Violation {
 	if _, known := wire.Weights[r.Kind]; !known && !r.Weight.Set {
-		return &api.Violation{Field: "kind", Reason: "has no default weight", Code: "invalid_kind",
+		return &api.Violation{Field: "kind", Reason: "has no default number of points; send them in weight", Code: "invalid_kind",
 			Fields: []api.Field{{Name: "allowed", Value: slices.Sorted(maps.Keys(wire.Weights))}}}
 	}
 	if len(r.Meta) > maxMeta {
