@@ -18,7 +18,7 @@ func enterFact(kind payment.ManualKind, sum string, facts map[string]any, fields
 	body, words := maps.Clone(facts), strings.ToLower(console.Words(kind))
 	body["type"] = strings.ToUpper(string(kind))
 	return console.Ask{
-		Open: "Enter as " + words + "…", Question: console.Text("Enter <b>%v</b> as %v? A second operator must approve the entry.", sum, words), Fields: fields,
+		Open: "Enter as " + words + "…", Question: console.Text("Book <b>%v</b> as “%v”? A second operator must approve the entry.", sum, words), Fields: fields,
 		Button: "Enter " + sum, Request: asOperator(http.MethodPost, "/entries", body), Refused: "Not entered",
 		Done: "<b>The entry is pending approval.</b> Nothing is booked until a second operator approves it.",
 	}

@@ -55,7 +55,7 @@ func fillInquiry(v *console.Visit, k kyc.Case, c *console.Card) {
 		return asOperator(http.MethodPost, "/kyc/"+string(k.ID), map[string]any{"decision": decision})
 	}
 	c.Acts = []console.Ask{{
-		Open: "Approve…", Question: console.Text("Verify <b>%v</b>? A pending user becomes active, and the partner is notified.", name),
+		Open: "Approve…", Question: console.Text("Verify <b>%v</b>? If the user’s account is pending, it becomes active. The partner is notified.", name),
 		Fields: []console.Field{reason[0], console.DocumentEnd},
 		Button: "Verify user", Request: decide("approve"), Refused: "Not verified",
 		Done: console.Text("<b>Verified</b> %v.", console.Link(console.Path("customers", k.User), "the user")),

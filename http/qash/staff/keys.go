@@ -25,7 +25,7 @@ func keyTable(v *console.Visit, tenant string, keys *auth.Keys) console.Table {
 		table.Add(shown, v.Time(k.CreatedAt), cmp.Or(v.Time(k.LastUsed), "Never"), state)
 		if k.RevokedAt == 0 && v.Holds(identity.QashOperator) {
 			table.Offer(console.Ask{
-				Open: "Revoke…", Question: console.Text("Requests with the key %v will be rejected. This cannot be undone. User tokens still work with the partner’s other keys.", shown),
+				Open: "Revoke…", Question: console.Text("Requests with the key %v will be rejected. This cannot be undone. The access tokens of the partner’s users stay valid, and work with its other keys.", shown),
 				Button: "Revoke the key", Grave: true, Done: "<b>Revoked the key.</b>", Refused: "Not revoked",
 				Request: asOperator(http.MethodDelete, "/partners/"+tenant+"/keys/"+string(k.ID), nil),
 			})
