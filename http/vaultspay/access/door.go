@@ -77,7 +77,7 @@ func (d *Door) Areas() []api.Area {
 		identity.ErrNoKey: wire.ResourceNotFound, identity.ErrNoPartner: wire.ResourceNotFound,
 		identity.ErrTooManyKeys: wire.InvalidState.At("name", fmt.Sprintf("the app already has the maximum of %d credentials; delete one first", identity.MaxAppKeys)),
 		client.ErrLastAdmin:     wire.InvalidState.At("id", "is the app's last credential with the admin scope; create another one first"),
-		client.ErrFirstApp:      wire.InvalidState.At("status", "the first app cannot be suspended"),
+		client.ErrFirstApp:      wire.InvalidState.At("status", "the first app (that of VAULTSPAY_CLIENT_ID) cannot be suspended, because only it can lift a suspension"),
 	}
 	return []api.Area{
 		wire.Area("service", "/v1", "Access", nil, []api.Route{api.Get("/ping", ping, api.Spec{Summary: "Health", Scope: wire.None, Read: fsm.Stale})}),

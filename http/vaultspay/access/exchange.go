@@ -107,7 +107,7 @@ func device(c *api.Call) (uint64, error) {
 	}
 	app, err := strconv.ParseUint(c.Header(headerApp), 10, 64)
 	if err != nil {
-		amiss = append(amiss, fsm.Text("field", "x-device-id"), fsm.Text("reason", "must be the number of the app"))
+		amiss = append(amiss, fsm.Text("field", "x-device-id"), fsm.Text("reason", "must be your app's numeric id"))
 	}
 	if amiss != nil {
 		return 0, errNoHeader.With(amiss...)

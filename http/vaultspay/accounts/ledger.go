@@ -66,7 +66,7 @@ func linesOf(c *api.Call, v *store.View, of *account.Account, id string) (lines 
 	examined := 0
 	for l := range t.Lines(v) {
 		if examined++; examined > wire.MaxFiltered {
-			return nil, api.Invalid("transactionId", "has too many ledger rows; filter by date instead")
+			return nil, api.Invalid("transactionId", "names a transaction with too many ledger rows to search; filter by date instead")
 		}
 		if l.Account == of.Number {
 			lines = append(lines, l)

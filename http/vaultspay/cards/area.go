@@ -48,7 +48,7 @@ var words = wire.Words{
 	issuing.ErrName:             wire.InvalidPayload.At("cardHolderName", "Not one of the allowed embossing names"),
 	issuing.ErrWrongAccount:     wire.InvalidPayload.At("accountId", "must be an account of this user, in the currency of the card tier"),
 	issuing.ErrWeakPIN:          wire.InvalidPayload.At("pin", "must be four digits that are not all equal, not a sequence, not the end of the card number and not the year of birth"),
-	issuing.ErrNoPAN:            wire.RailUnavailable.At(settings.BINs.Name, "has no unused card number left for this card network; the operator must add a BIN"),
+	issuing.ErrNoPAN:            wire.RailUnavailable.At(settings.BINs.Name, "has no unused card number left for this card network; the operator must add a BIN (card number prefix) to this setting"),
 	issuing.ErrStatus:           wire.CardStateConflict,
 	issuing.ErrQuota:            wire.CardQuotaExceeded,
 	issuing.ErrType:             wire.CardTypeConflict,

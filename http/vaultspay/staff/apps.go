@@ -59,7 +59,7 @@ func showApp(v *console.Visit, a app) (console.Content, error) {
 func decider(v *console.Visit, a app) console.HTML {
 	s, asked := outbox.Decider(v.View, a.tenant)
 	if !asked {
-		return "Decided by the card’s limits and controls"
+		return "Coffer approves or declines each payment by the card’s limits and controls"
 	}
 	silence := "declines"
 	if s.ApproveOnTimeout {

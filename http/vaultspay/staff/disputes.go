@@ -20,6 +20,6 @@ func showDisputes(v *console.Visit, a app) (console.Content, error) {
 	}
 	return console.Content{
 		Headline: a.Name + " has " + console.Count(list.Len(v.View), "dispute", "disputes"),
-		Lead:     "The newest first. If a dispute is credited, the cardholder has the money provisionally, until the dispute is won or lost.", Blocks: []console.Block{table},
+		Lead:     "The newest first. “Credited” means that the cardholder has been refunded provisionally, until the dispute is won or lost.", Blocks: []console.Block{table},
 	}, nil
 }

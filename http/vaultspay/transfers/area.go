@@ -22,7 +22,7 @@ type area struct{ api.Services }
 var words = wire.Words{
 	errIBAN:                   wire.BadRequest.At("iban", "is not valid"),
 	transfer.ErrContactExists: wire.BadRequest.At("iban", "is already saved as a contact"),
-	transfer.ErrManyContacts:  wire.BadRequest.At("userId", "has too many contacts"),
+	transfer.ErrManyContacts:  wire.BadRequest.At("userId", "already has the maximum of 1000 payment contacts"),
 	transfer.ErrNoContact:     wire.Unknown("paymentContactId"),
 	transfer.ErrNoReceiver:    wire.Unknown("receiverAccountId"),
 	transfer.ErrNoEntry:       wire.ResourceNotFound,

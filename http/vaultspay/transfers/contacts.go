@@ -127,7 +127,7 @@ func (in *contactsRequest) find(c *api.Call, v *store.View, hash string) (number
 			break
 		}
 		if seen++; seen > wire.MaxFiltered {
-			return nil, api.Invalid("userId", "is needed to narrow the search, or else iban or startDate: the request covers more than 100000 contacts")
+			return nil, api.Invalid("userId", "is required unless iban or startDate is sent, because the search would cover more than 100000 contacts")
 		}
 		if dates.Covers(at) {
 			numbers = append(numbers, number)
