@@ -57,7 +57,7 @@ func (a *address) Check() *api.Violation {
 
 func checkSlug(slug string) *api.Violation {
 	if slug != "" && !content.IsSlug(slug) {
-		return &api.Violation{Field: "slug", Reason: "must be 1 to 80 of a-z, 0-9 and -"}
+		return &api.Violation{Field: "slug", Reason: "must be 1 to 80 characters from a-z, 0-9 and -"}
 	}
 	return nil
 }

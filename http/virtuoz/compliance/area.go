@@ -27,8 +27,8 @@ var words = api.Codes{
 	compliance.ErrIncomplete.Code:    wire.ValidationFailed,
 	compliance.ErrFactsChanged.Code:  wire.InvalidState,
 	compliance.ErrVersion.Code:       wire.VersionConflict,
-	ledger.ErrNotReady.Code:          {Status: http.StatusServiceUnavailable, Code: api.CodeUnavailable, Message: "The history is being indexed; try again later."},
-	codeIncomplete:                   {Status: http.StatusUnprocessableEntity, Message: "The transfer lacks data that an IVMS101 message requires. Add the fields listed in details.missing."},
+	ledger.ErrNotReady.Code:          {Status: http.StatusServiceUnavailable, Code: api.CodeUnavailable, Message: "The transaction history is still being indexed; try again later."},
+	codeIncomplete:                   {Status: http.StatusUnprocessableEntity, Message: "The transfer lacks data that a Travel Rule message (IVMS101) requires. Add the fields listed in details.missing."},
 }
 
 // New makes the area.

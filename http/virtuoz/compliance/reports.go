@@ -59,7 +59,7 @@ type reportRequest struct {
 // Check refuses a period that ends before it begins, and a deadline that RFC 3339 cannot write.
 func (r *reportRequest) Check() *api.Violation {
 	if r.DetectedAt.Store().Std().Year() >= 9999 {
-		return &api.Violation{Field: "detected_at", Reason: "is out of range"}
+		return &api.Violation{Field: "detected_at", Reason: "must be before the year 9999"}
 	}
 	if r.PeriodTo != "" && r.PeriodTo < r.PeriodFrom {
 		return &api.Violation{Field: "period_to", Reason: "must not be before period_from"}

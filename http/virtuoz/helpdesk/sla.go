@@ -32,7 +32,7 @@ type slaRequest struct {
 // Check refuses due dates that RFC 3339 cannot write.
 func (r *slaRequest) Check() *api.Violation {
 	if year := r.CreatedAt.Store().Std().Year(); year < 1 || year >= 9999 {
-		return &api.Violation{Field: "created_at", Reason: "is out of range"}
+		return &api.Violation{Field: "created_at", Reason: "must be in the years 1 to 9998"}
 	}
 	return nil
 }

@@ -62,7 +62,7 @@ func resetFactor(m *member.Member) console.Ask {
 
 func setRole(m *member.Member) console.Ask {
 	return console.Ask{
-		Open: "Change role…", Question: "The user’s sessions end. For a staff role, a second administrator must approve the change, if there is one.",
+		Open: "Change role…", Question: "The user’s sessions end. A staff role needs the approval of a second administrator, unless you are the only administrator.",
 		Fields: []console.Field{{Name: "role", Label: "Role", Value: m.Role, Choices: choices(rbac.Roles...)}, reason}, Button: "Give the role",
 		Request: console.Post(route("/admin/users/%v/role", m.User.ID), nil), Counts: true, Done: "<b>Gave the role.</b>", Refused: "Not given",
 	}

@@ -21,11 +21,11 @@ func showChains(v *console.Visit) (console.Content, error) {
 		Blocks: []console.Block{networkTable(v, silent), console.Titled("Deposits", depositTable(v))},
 	}
 	if table, restored := branchTable(v); restored {
-		page.Blocks = append(page.Blocks, console.Titled("Deposit addresses issued since a restore", table))
+		page.Blocks = append(page.Blocks, console.Titled("Deposit addresses issued since a backup was restored", table))
 	}
 	switch {
 	case configured == 0:
-		page.Headline = "No blockchain network has an account key configured"
+		page.Headline = "No blockchain network has an extended public key (xpub) to derive deposit addresses from"
 	case len(silent) > 0:
 		page.Headline, page.Lead = "The blockchain scanner is not reporting on "+strings.Join(silent, ", "), "Until the scanner reports again, no deposit is credited and no withdrawal is confirmed there. Check that the scanner is running."
 	}

@@ -79,7 +79,7 @@ func contractHead(v *console.Visit, c escrow.Contract) console.Card {
 
 func fillContract(v *console.Visit, c escrow.Contract, card *console.Card) {
 	card.Facts = console.Facts{
-		console.F("Buyer", person(v, c.Buyer)), console.F("Seller", cmp.Or(person(v, c.Seller), "None: the buyer holds this escrow alone")),
+		console.F("Buyer", person(v, c.Buyer)), console.F("Seller", cmp.Or(person(v, c.Seller), "None: this contract names only a buyer")),
 		console.F("Terms", console.Typed(v.People.Text(c.Terms.Description))), console.F("Reference", v.People.Text(c.Terms.Reference)),
 		console.F("Fee", money.FormatDecimal(c.FeeBPS, 2)+" % of the seller’s share"),
 	}
@@ -94,7 +94,7 @@ func fillContract(v *console.Visit, c escrow.Contract, card *console.Card) {
 	card.Facts = append(card.Facts, console.F("Note", console.Typed(v.People.Text(cmp.Or(c.Resolution.Note, c.Dispute.Note)))))
 	if r, waits := c.Proposed(); waits {
 		card.Facts = append(card.Facts, console.F("Proposed by", agreed(v, c.Approvals.By)))
-		card.Check(true, console.Text("Proposed: %v. A different decision discards the approvals given so far", shares(r, c.Terms.Currency)), "")
+		card.Check(true, console.Text("Proposed: %v. If you decide differently, the approvals of this proposal are discarded", shares(r, c.Terms.Currency)), "")
 	}
 	checkCustomer(v, c.Buyer, card)
 	checkCustomer(v, c.Seller, card)

@@ -57,7 +57,7 @@ func disputeActs(v *console.Visit, c *escrow.Contract) []console.Ask {
 		return acts
 	}
 	return append(acts, console.Ask{
-		Open: "Reject…", Question: "The money stays in escrow, and the buyer can release it again.", Fields: []console.Field{partiesNote}, Button: "Reject the dispute",
+		Open: "Reject…", Question: "The dispute ends and the money stays in escrow. The buyer can then release it to the seller.", Fields: []console.Field{partiesNote}, Button: "Reject the dispute",
 		Request: console.Post(route("/escrow/%v/dispute/reject", c.ID), nil), Done: "<b>Rejected the dispute.</b>", Refused: "Not rejected",
 	})
 }
@@ -66,7 +66,7 @@ func disputeActs(v *console.Visit, c *escrow.Contract) []console.Ask {
 func split(c *escrow.Contract) console.Ask {
 	currency := c.Terms.Currency
 	buyer := console.Field{Name: "buyer_amount", Label: "To the buyer, in " + currency, Hint: amountHint, Currency: currency, Decimal: true}
-	seller := console.Field{Name: "seller_amount", Label: "To the seller, in " + currency, Hint: "Before the fee", Currency: currency, Decimal: true}
+	seller := console.Field{Name: "seller_amount", Label: "To the seller, in " + currency, Hint: "Before the escrow fee is deducted", Currency: currency, Decimal: true}
 	if r, _ := c.Proposed(); r.Outcome == escrow.Split {
 		buyer.Value, seller.Value = money.Editable(r.Buyer, currency), money.Editable(r.Seller, currency)
 	}

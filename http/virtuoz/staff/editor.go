@@ -84,7 +84,7 @@ func (m *manuscript) answer(v *console.Visit) (api.Responder, error) {
 	case content.ErrSavedSince.Code:
 		m.origin, m.base = string(m.id()), fmt.Sprint(r.Problem.Fields[0].Value)
 		notice = console.Notice{Tone: console.LookAt, Title: "Not saved: a newer version was saved while you were editing", Text: console.Text(
-			"Read %v in another tab. If you save again, your text becomes the next version after it.", console.Link(path("texts", m.id()), "version "+m.base))}
+			"Read %v in another tab. If you save again, your text becomes the newest version, without the changes made in that one.", console.Link(path("texts", m.id()), "version "+m.base))}
 	}
 	return v.Answer(r.Answer.Status, m.page(notice)), nil
 }

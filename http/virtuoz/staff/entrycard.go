@@ -27,11 +27,11 @@ func addEntry(v *console.Visit, t *funds.Transaction, c *console.Card) {
 	})
 	switch staleness := t.Staleness(v.View); {
 	case staleness == funds.HasTwin:
-		c.BarApproval(console.Text("This entry is stale and cannot be approved: %v has moved the same amount for this customer. If that was a different payment, make a new entry", linkTo("transactions", t.Twin)))
+		c.BarApproval(console.Text("This entry cannot be approved: transaction %v has already moved the same amount for this customer. If that was a different payment, make a new entry", linkTo("transactions", t.Twin)))
 	case staleness == funds.Recalled:
-		c.BarApproval("This entry is stale and cannot be approved: the bank has recalled the credit")
+		c.BarApproval("This entry cannot be approved: the bank has recalled the incoming payment that it would credit")
 	case staleness == funds.LineBooked:
-		c.BarApproval("This entry is stale and cannot be approved: the statement line with the same bank reference is already booked")
+		c.BarApproval("This entry cannot be approved: the statement line with the same bank reference is already booked")
 	case refusal != nil:
 		c.BarApproval("This entry cannot be booked now. Its bank reference may already be used, or the money may no longer be available")
 	}

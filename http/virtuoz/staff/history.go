@@ -107,7 +107,7 @@ type replayed struct {
 
 func showReplay(v *console.Visit, r replayed) console.Content {
 	page := console.Content{
-		Headline: "The record matches its event history", Lead: console.Text("%v was compared with %v. Nothing was changed.", subject(v), console.Count(r.Events, "event", "events")),
+		Headline: "The record matches its event history", Lead: console.Text("The stored record of %v was compared with the result of replaying its %v. The comparison changed nothing.", subject(v), console.Count(r.Events, "event", "events")),
 	}
 	if r.Diverged {
 		page.Headline = "The record differs from its event history"

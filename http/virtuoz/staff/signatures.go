@@ -45,23 +45,23 @@ func othersSign(v *console.Visit, w *custody.Withdrawal) bool {
 
 // checkWithdrawal notes what stands in the way of an open withdrawal.
 func checkWithdrawal(v *console.Visit, w *custody.Withdrawal, c *console.Card) {
-	c.Check(w.Claim != "", "The withdrawal appeared on the blockchain after it was rolled back", "")
+	c.Check(w.Claim != "", "The withdrawal was paid on the blockchain after its rollback had released the money, so the amount was booked as a debt to be collected", "")
 	if w.Status == custody.Confirmed || w.Status == custody.RolledBack {
 		return
 	}
 	t, _ := funds.Get(v.View, w.Transaction)
 	silent, _ := custody.Silent(v.View, v.Now())
-	c.Check(w.Misdirected(v.View), "Withdrawals to this destination address are not allowed", "")
+	c.Check(w.Misdirected(v.View), "The destination address is no longer allowed, so this withdrawal cannot be signed. Roll it back", "")
 	c.Check(flagged(&t), "The withdrawal’s transaction is flagged for review", "")
 	owed := t.Debt(v.View)
-	c.Check(owed > 0, console.Text("The customer owes %v", console.Sum(owed, t.Currency)), "")
+	c.Check(owed > 0, console.Text("The customer owes the company %v", console.Sum(owed, t.Currency)), "")
 	if w.AskedBy != "" {
 		checkUnclaimed(v, w, &t, c)
 	} else {
 		c.Check(!kyc.Approved(v.View, identity.VirtuOZ, w.User, v.Now()), "The customer’s identity is no longer approved", "The customer’s identity is approved")
 	}
 	if w.Transfer != "" {
-		c.Check(w.TravelOpen, "The withdrawal’s Travel Rule transfer is not accepted", "The withdrawal’s Travel Rule transfer is accepted")
+		c.Check(w.TravelOpen, "The withdrawal’s Travel Rule record (who pays whom) has not been accepted", "The withdrawal’s Travel Rule record (who pays whom) is accepted")
 	}
 	c.Check(slices.Contains(silent, w.Terms.Network), console.Text("The blockchain scanner is not reporting on %v", w.Terms.Network), "")
 	checkCustomer(v, w.User, c)

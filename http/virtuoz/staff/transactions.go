@@ -166,7 +166,7 @@ func addReview(v *console.Visit, t *funds.Transaction, c *console.Card) {
 		c.Facts = append(c.Facts, console.F("Statement", console.Text("%v with %v", state(line.Status), line.External)))
 	}
 	c.Check(flagged(t), console.Text("Flagged: %v", r.Reason), "")
-	c.Check(r.Held > 0, console.Text("%v are held in the wallet", console.Sum(r.Held, t.Currency)), "")
-	c.Check(line.Difference != 0, console.Text("The statement differs by %v", console.Sum(line.Difference, t.Currency)), "")
+	c.Check(r.Held > 0, console.Text("%v are on hold in the customer’s wallet because of this flag", console.Sum(r.Held, t.Currency)), "")
+	c.Check(line.Difference != 0, console.Text("The amount on the bank statement differs from this transaction by %v", console.Sum(line.Difference, t.Currency)), "")
 	c.Check(waiting > 0, console.Text("%v are in the suspense account, not yet assigned to a customer", console.Sum(waiting, t.Currency)), "")
 }

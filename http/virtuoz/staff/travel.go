@@ -114,9 +114,9 @@ func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
 	if row.USD != asset.Unrated {
 		c.Facts = append(c.Facts, console.F("Value", console.Sum(row.USD, "USD")))
 	}
-	c.Check(t.Originator == nil || t.Beneficiary == nil, "The transfer cannot be accepted without the name and account of both originator and beneficiary", "Both sides are named")
+	c.Check(t.Originator == nil || t.Beneficiary == nil, "The transfer cannot be accepted without the name and account of both originator and beneficiary", "Originator and beneficiary are both named")
 	namesAnother := t.To != nil && t.Beneficiary != nil && !sameOnChain(t.Beneficiary.Account, paid)
-	c.Check(namesAnother, "The beneficiary’s account differs from the address that is paid. The IVMS101 message uses the address that is paid", "")
+	c.Check(namesAnother, "The beneficiary’s account differs from the blockchain address that receives the money. The Travel Rule message (IVMS101) uses that blockchain address", "")
 	from := given(t.Originator)
 	lacksPlace := t.To != nil && from.Address != nil && (from.Town == "" || from.Country == "")
 	town, country := complianceapi.PlaceOfOurSide(v.View, v.People, &row)
@@ -124,7 +124,7 @@ func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
 	if lacksPlace && !losesAddress {
 		c.Facts = append(c.Facts, console.F("Originator’s town in IVMS101", town+", "+country))
 	}
-	c.Check(losesAddress, "The IVMS101 message leaves out the originator’s postal address until you add a town and a country", "")
+	c.Check(losesAddress, "The Travel Rule message (IVMS101) leaves out the originator’s postal address until you add a town and a country", "")
 	c.Acts = offer(v, rbac.WriteCompliance, transferActs(&t)...)
 }
 
@@ -139,7 +139,7 @@ func transferActs(t *complianceapi.Transfer) []console.Ask {
 	}}
 	if t.Status != compliance.Accepted && t.Originator != nil && t.Beneficiary != nil {
 		acts = append(acts, console.Ask{
-			Open: "Accept…", Question: console.Text("Accepting records that %v pays %v.", t.Originator.Name, t.Beneficiary.Name),
+			Open: "Accept…", Question: console.Text("Accept this Travel Rule record? You confirm that %v is the originator and %v the beneficiary.", t.Originator.Name, t.Beneficiary.Name),
 			Button: "Accept the transfer", Request: save(compliance.Accepted), Done: "<b>Accepted the transfer.</b>", Refused: "Not accepted",
 		})
 	}

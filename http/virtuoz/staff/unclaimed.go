@@ -32,7 +32,7 @@ func offerUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 // checkUnclaimed tells those who sign that staff have ordered a withdrawal, and what has changed since.
 func checkUnclaimed(v *console.Visit, w *custody.Withdrawal, t *funds.Transaction, c *console.Card) {
 	c.Check(true, console.Text("This is unclaimed money. %v ordered the withdrawal on the owner’s behalf", nameOf(v, w.AskedBy)), "")
-	c.Check(!funds.IsShutOut(v.View, w.User), "The owner can use the account again. Roll back this withdrawal", "")
+	c.Check(!funds.IsShutOut(v.View, w.User), "The owner can use the account again, so the money is no longer unclaimed. Roll back this withdrawal", "")
 	source, _ := funds.Get(v.View, t.PaidFrom)
 	c.Check(source.IsRecalled(v.View), "The deposit that this money came from was recalled. Roll back this withdrawal", "")
 	if w.Status.State() == custody.Requested {

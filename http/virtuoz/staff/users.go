@@ -126,6 +126,6 @@ func activityTable(v *console.Visit, user store.ID) (console.Table, error) {
 func checkCustomer(v *console.Visit, user store.ID, c *console.Card) {
 	if m, ok := member.Get(v.View, user); ok {
 		c.Check(m.Status != member.Active, console.Text("The account of %v is %v", nameOf(v, user), m.Status), "")
-		c.Check(m.BarredUntil > v.Now(), console.Text("The second factor of %v was reset within 24 hours", nameOf(v, user)), "")
+		c.Check(m.BarredUntil > v.Now(), console.Text("The second factor of %v was reset in the last 24 hours, so no money can leave the account yet", nameOf(v, user)), "")
 	}
 }

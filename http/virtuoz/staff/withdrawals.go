@@ -63,7 +63,7 @@ func showWithdrawal(v *console.Visit) (console.Content, error) {
 	}
 	card := withdrawalHead(v, w)
 	fillWithdrawal(v, w, &card)
-	signed := console.Titled("What is signed", console.Code{Label: "The digest is the SHA-256 of these lines", Text: w.Text()})
+	signed := console.Titled("What is signed", console.Code{Label: "Staff sign the digest, which is the SHA-256 hash of these lines", Text: w.Text()})
 	return console.Content{
 		Headline: "This withdrawal " + withdrawalStates[w.Status], Acts: replayActs(v, "withdrawal", w.ID),
 		Blocks: []console.Block{card, signed, trace(v, "withdrawal", w.ID)},

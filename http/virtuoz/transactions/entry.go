@@ -21,7 +21,7 @@ type entryRequest struct {
 // Check refuses a debit with a source.
 func (in *entryRequest) Check() *api.Violation {
 	if in.Source != "" && in.Type != funds.ManualCredit {
-		return &api.Violation{Field: "source_tx_id", Reason: "is for manual_credit only"}
+		return &api.Violation{Field: "source_tx_id", Reason: "is allowed only when type is manual_credit"}
 	}
 	return nil
 }

@@ -36,12 +36,12 @@ var (
 
 	NotFound = answer(http.StatusNotFound, api.CodeNotFound, "There is no such object.")
 
-	InvalidState      = answer(http.StatusConflict, "invalid_state", "The object's current status does not allow this action.")
+	InvalidState      = answer(http.StatusConflict, "invalid_state", "The object's current status does not allow this action. Fetch the object again to see its status.")
 	InsufficientFunds = answer(http.StatusConflict, "insufficient_funds", "The wallet's available balance is too low.")
 	LimitExceeded     = answer(http.StatusConflict, "limit_exceeded", "This request would exceed a limit.")
 	AlreadyExists     = answer(http.StatusConflict, "already_exists", "The object that you want to create already exists.")
 	PayeeCorrected    = answer(http.StatusConflict, "payee_corrected", "The beneficiary's bank has reported that these account details have changed. Ask the beneficiary for the new details.")
-	VersionConflict   = answer(http.StatusConflict, "version_conflict", "The request conflicts with the version that is now in force. Check the current version and try again.")
+	VersionConflict   = answer(http.StatusConflict, "version_conflict", "The version in the request does not fit the object's current version; somebody may have changed the object. Fetch it again, then repeat your change.")
 
 	TooManyAttempts = answer(http.StatusTooManyRequests, "too_many_attempts", "Too many wrong attempts; try again later.")
 	NotConfigured   = answer(http.StatusServiceUnavailable, "not_configured", "This feature is not configured. Ask the operator to set it up.")

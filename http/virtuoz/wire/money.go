@@ -23,7 +23,7 @@ func (a Amount) In(currency, field string) (ledger.Amount, *api.Violation) {
 	_, fraction, _ := strings.Cut(string(a), ".")
 	units, ok := money.ParseDecimal(string(a), decimals)
 	if !ok || units == 0 || len(fraction) > decimals || !amountForm.MatchString(string(a)) {
-		reason := fmt.Sprintf("must be a number from %s to %s, with no more decimal places than these", Format(1, currency), Format(ledger.MaxAmount, currency))
+		reason := fmt.Sprintf("must be a number from %s to %s, with at most %d decimal places", Format(1, currency), Format(ledger.MaxAmount, currency), decimals)
 		return 0, &api.Violation{Field: field, Reason: reason, Code: AmountInvalid.Code}
 	}
 	return ledger.Amount(units), nil
@@ -34,7 +34,7 @@ func CheckCurrency(currency, field string) *api.Violation {
 	if _, ok := asset.Find(currency); ok {
 		return nil
 	}
-	return &api.Violation{Field: field, Reason: "must be one of the currencies that the status endpoint lists", Code: CurrencyUnsupported.Code}
+	return &api.Violation{Field: field, Reason: "must be one of the currencies that GET /api/v1/status lists", Code: CurrencyUnsupported.Code}
 }
 
 // Money is embedded in a request that has an amount and a currency.
