@@ -76,7 +76,7 @@ func showCustomer(v *console.Visit) (console.Content, error) {
 		page.Lead += " You can end the pause once Coffer has read the blockchain up to its latest block."
 	}
 	for _, p := range h.Problems {
-		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: p.Text(), Text: console.Text("The problem %v began %v.", p.Code, v.When(p.Since))})
+		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: p.Text(), Text: console.Text("This problem (code %v) began %v.", p.Code, v.When(p.Since))})
 	}
 	table, _ := transactionTable(v, visible(v, c.Profile.ID, ""))
 	page.Blocks = append(page.Blocks, console.Figures{

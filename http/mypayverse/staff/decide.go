@@ -82,7 +82,7 @@ func fill(v *console.Visit, t hotwallet.Transaction, card *console.Card) {
 		console.F("Exact amount", mono(string(c.Tokens(t.Amount)))), console.F("Payout", console.Link(path("transactions", t.ID), t.ID)),
 	}
 	if _, isDeserted := access.Deserted(v.View, store.ID(t.Customer)); !isDeserted && t.Remark == hotwallet.UnclaimedRemark {
-		t.Remark = "This payout was requested while the tokens were unclaimed. The customer has active members again, so let them decide"
+		t.Remark = "This payout was requested while the tokens were unclaimed. The customer’s staff have access again, so leave the decision to the customer"
 	}
 	card.Check(t.Remark != "", console.Plain(t.Remark), "")
 	card.Check(!c.Custody.Covers(v.View, c.Tokens(t.Amount)), "The hot wallet’s balance is too low for this payout.", "The hot wallet holds enough.")
@@ -128,6 +128,6 @@ func higherFee(t hotwallet.Transaction) console.Ask {
 	return console.Ask{
 		Open: "Speed up…", Question: "Resend the payout with a network fee that is at least 12.5 % higher? Only one version can be mined, so it is not paid twice.",
 		Button: "Raise the fee", Request: console.Post(withdrawals+"speed-up", body{"transactionId": t.ID}),
-		Refused: "Not raised", Done: "<b>Requested a higher fee.</b> The payout is signed again if the fee cap and the gas balance allow it.",
+		Refused: "Not raised", Done: "<b>Requested a higher fee.</b> The payout is signed again if the higher fee is within the configured maximum and the hot wallet has enough gas.",
 	}
 }

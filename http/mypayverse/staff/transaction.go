@@ -69,5 +69,5 @@ func signed(v *console.Visit, s hotwallet.Slot) console.Section {
 	for i, variant := range s.Variants {
 		table.Add(variantName(i, variant.Filler), console.Hash(variant.Hash), v.Time(variant.At))
 	}
-	return console.Section{Title: "Signed with nonce " + console.Number(s.Nonce), Note: "Only one of these versions can be mined.", Blocks: []console.Block{table}}
+	return console.Section{Title: "Signed with nonce " + console.Number(s.Nonce), Note: "These signed versions share one nonce (sequence number), so only one of them can be mined.", Blocks: []console.Block{table}}
 }

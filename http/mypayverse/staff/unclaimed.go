@@ -54,7 +54,7 @@ func fillUnclaimed(v *console.Visit, t unclaimedTokens, card *console.Card) {
 	c, h := t.customer, t.customer.Custody
 	payable := h.Payable(v.View)
 	card.Facts = console.Facts{console.F("Customer", customerLink(c)), console.F("Free in the hot wallet", sum(c, payable))}
-	card.Check(true, "The customer’s members may return. Pay the tokens out only if your business with this customer has ended.", "")
+	card.Check(true, "The customer’s staff may regain access to the account. Pay the tokens out only if your business with this customer has ended.", "")
 	card.Check(h.Standing(v.View).Waiting > 0, "A payout of this customer is already pending approval.", "")
 	card.Check(len(h.Settings.Destinations) > 0, "Payouts can go only to the customer’s allowed destination addresses.", "")
 	checkTroubles(h, card)

@@ -42,7 +42,7 @@ func standing(v *console.Visit, c treasury.Customer, t hotwallet.Transaction) co
 	case t.State == custody.Submitted && t.Request.Cancelling:
 		return "Cancellation requested, but the payout may still be mined"
 	case t.State == custody.Mined && c.Custody.AwaitsFinality(t.Block):
-		return "In a block that is not finalized yet"
+		return "Mined, but the blockchain has not made its block irreversible yet"
 	case t.State == custody.Mined:
 		return console.Text("In a block, %v of %v confirmations", c.Custody.ConfirmationsOf(t), c.Custody.Finality(v.View))
 	}
