@@ -80,7 +80,7 @@ func (n *Node) awaitExport(ctx context.Context, size uint64, witnesses int) (exp
 			case ok:
 				export, err = n.exportOf(v, signed)
 			case witnesses > len(settings.Witnesses.Of(v)) || time.Since(began) > cosignedPatience:
-				err = noSnapshot(fmt.Sprintf("fewer than %d witnesses have cosigned the newest entries", witnesses))
+				err = noSnapshot(fmt.Sprintf("the newest entries are cosigned by fewer witnesses than the %d requested; try again later, or request fewer witnesses", witnesses))
 			}
 			return err
 		})

@@ -122,13 +122,13 @@ func (next *nextStart) tryNewestEntry() error {
 	flushed := n.db.Durable()
 	held, err := n.db.DurableApplied()
 	if err != nil || held.Index < flushed {
-		return errors.Join(fmt.Errorf("%s no longer holds entry %d, so an older copy may have overwritten it", datadir.StateFile, flushed), err)
+		return errors.Join(fmt.Errorf("%s no longer holds entry %d, so the file may have been overwritten with an older copy", datadir.StateFile, flushed), err)
 	}
 	applied := n.machine.Applied()
 	_, err = n.cluster.Entry(applied)
 	log := n.cluster.Status()
 	if err != nil && applied > 0 && log.LogFirst <= applied && applied <= log.LogLast {
-		return fmt.Errorf("%s no longer holds entry %d, so an older copy may have overwritten it", datadir.LogFile, applied)
+		return fmt.Errorf("%s no longer holds entry %d, so the file may have been overwritten with an older copy", datadir.LogFile, applied)
 	}
 	return nil
 }

@@ -127,6 +127,9 @@ func (k *Keeper) StopFor(ctx context.Context, holder string, last uint64) error 
 func reason(holder string, last, own uint64) string {
 	const text = "nodes were rolled back to older data: %s has acknowledged writes that this cluster lacks. The log with those writes ends at entry %d, and has %s. See coffer recover --help"
 	lengths := fmt.Sprintf("%d log entries more than this cluster's", last-min(own, last))
+	if own == last {
+		lengths = "as many log entries as this cluster's, but not the same ones"
+	}
 	if own > last {
 		lengths = fmt.Sprintf("%d log entries fewer than this cluster's, which has written different entries since", own-last)
 	}

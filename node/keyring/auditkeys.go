@@ -85,7 +85,7 @@ func (k *Keyring) auditKeys() (keys keystore.AuditKeys, err error) {
 		return keys, fmt.Errorf("read the snapshot key: %w", err)
 	}
 	if keys.Log.Equal(keys.Snapshot) {
-		return keys, errors.New("the log key and the snapshot key are identical; use two different signing keys")
+		return keys, errors.New("the log key (which signs checkpoints) and the snapshot key (which signs exports for auditors) are identical; use two different signing keys")
 	}
 	return keys, nil
 }

@@ -13,7 +13,7 @@ import (
 func MissingDataKey(r store.Reader, given *secret.DataKeys) string {
 	for _, version := range identity.KeyVersions(r) {
 		if version.Wraps > 0 && !given.Has(version.Fingerprint) {
-			return fmt.Sprintf("personal data needs the data key with fingerprint %s, which is missing from COFFER_DATA_KEY (its newest key has fingerprint %s)", version.Fingerprint, given.Newest())
+			return fmt.Sprintf("personal data needs the data key with fingerprint %s, which is missing from COFFER_DATA_KEY (the newest key in that variable has fingerprint %s)", version.Fingerprint, given.Newest())
 		}
 	}
 	return ""

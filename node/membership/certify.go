@@ -21,7 +21,7 @@ import (
 // asks for another one.
 const renewAhead = 60 * 24 * time.Hour
 
-var errNobodySigns = errors.New("no other node has issued a certificate for this node")
+var errNobodySigns = errors.New("this node needs a new cluster certificate, but none of the other nodes could issue one")
 
 // certified is what a member gets from one that has the authority's key.
 type certified struct {

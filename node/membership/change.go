@@ -140,7 +140,7 @@ func (m *Manager) letDemote(by requester, nodes []string, previous uint64) (uint
 	}
 	now := m.Cluster.Membership()
 	if previous != 0 && previous != now.Index {
-		return 0, fmt.Errorf("%w: the current membership dates from log index %d; check coffer cluster members, and try again", cluster.ErrMembershipChanged, now.Index)
+		return 0, fmt.Errorf("%w: the list of nodes was last changed at log index %d; check coffer cluster members, and try again", cluster.ErrMembershipChanged, now.Index)
 	}
 	voters := votersOf(now.Members)
 	left := slices.DeleteFunc(slices.Clone(voters), func(id string) bool { return slices.Contains(leaving, id) })

@@ -88,7 +88,7 @@ func (m *Manager) judgeClock(ctx context.Context, lead task.Lead, id string, off
 	case err != nil || !member:
 		return err
 	case !named && off.Abs() >= MaxClock:
-		err = m.Alarms.Raise(ctx, fsm.ClockSkew, id, fmt.Sprintf("the node's clock differs by %v from the clocks of the other nodes", off.Round(time.Millisecond)))
+		err = m.Alarms.Raise(ctx, fsm.ClockSkew, id, fmt.Sprintf("the node's clock differs by %v from the clocks of the other nodes; check its time synchronization (NTP)", off.Round(time.Millisecond)))
 	case named && off.Abs() < MaxClock/2:
 		err = m.Alarms.End(ctx, fsm.ClockSkew, id)
 	}

@@ -99,7 +99,7 @@ func (s *ExclusionWatch) StopIfLeftBehind(ctx context.Context) error {
 	if s.Survivor() == "" {
 		return nil
 	}
-	return s.Supersede(ctx, "node "+s.Survivor()+" was recovered without the nodes of this cluster, so they have permanently stopped accepting writes and making outgoing calls")
+	return s.Supersede(ctx, "node "+s.Survivor()+" was made a new cluster with coffer recover, so the nodes that it left out have permanently stopped accepting writes and making outgoing calls")
 }
 
 // Silent returns the other members that have not answered the last question, and all of them before the first one.

@@ -68,7 +68,7 @@ func (a *exportedAccount) root() *exportedAccount {
 func (c exportedChart) learn(f *ledger.Fact) error {
 	if opened, decimals, ok := book.OpenedBy(f); ok {
 		if c[opened.State.ID] != nil || decimals < 0 || decimals > maxDecimals {
-			return fmt.Errorf("entry %d opens an account that already exists, or one with an invalid number of decimal places", f.Entry.Index)
+			return fmt.Errorf("the export is not valid: entry %d opens an account that already exists, or one with an invalid number of decimal places", f.Entry.Index)
 		}
 		c[opened.State.ID] = &exportedAccount{
 			Account:     books.Account{Name: opened.Name, Kind: opened.State.Kind, Currency: opened.State.Currency, Decimals: decimals},
@@ -82,7 +82,7 @@ func (c exportedChart) learn(f *ledger.Fact) error {
 		root := a.root()
 		first = cmp.Or(first, root)
 		if a.Currency != currency || root.ledger != "" && first.ledger != "" && root.ledger != first.ledger {
-			return fmt.Errorf("entry %d moves money between two ledgers or currencies", f.Entry.Index)
+			return fmt.Errorf("the export is not valid: entry %d moves money between two ledgers or currencies", f.Entry.Index)
 		}
 		if root != first {
 			root.peer, first.ledger = first, cmp.Or(first.ledger, root.ledger)

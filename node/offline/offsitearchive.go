@@ -101,7 +101,7 @@ func (s *source) updateArchive(ctx context.Context, db *store.DB, dir, dataDir s
 		if step.What != archiver.Superseded {
 			return nil
 		}
-		s.lines.Say("an archive file was replaced when entry content was erased; the old file was moved to %s", filepath.Join(dir, step.File))
+		s.lines.Say("an archive file was replaced, because the content of some of its entries was erased; the old file, which still holds that content, was moved to %s", filepath.Join(dir, step.File))
 		return osfile.GiveToOwnerOf(dataDir, filepath.Join(dir, store.SupersededDir))
 	})
 	if _, lacksReplacement := errors.AsType[*store.ArchiveError](err); lacksReplacement {

@@ -158,9 +158,9 @@ func (r *restoration) abandon(failure error) error {
 	var advice []string
 	switch {
 	case r.claimed != 0:
-		advice = append(advice, fmt.Sprintf("The site failover has already claimed epoch %d of the offsite store, so the old site is shut out permanently: run the restore again", r.claimed))
+		advice = append(advice, fmt.Sprintf("The site failover has already taken over the offsite store (as epoch %d), so the old site can never write to the store again: run the restore again to finish the failover", r.claimed))
 	case r.mayHaveClaimed != 0:
-		advice = append(advice, fmt.Sprintf("The site failover may already have claimed epoch %d of the offsite store, which shuts the old site out permanently: run the restore again", r.mayHaveClaimed))
+		advice = append(advice, fmt.Sprintf("The site failover may already have taken over the offsite store (as epoch %d), in which case the old site can never write to the store again: run the restore again to finish the failover", r.mayHaveClaimed))
 	}
 	d := r.dir
 	switch {

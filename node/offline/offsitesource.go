@@ -141,7 +141,7 @@ func (s *source) resolve(ctx context.Context, p offsite.Point) (offsite.Goal, er
 	epochs, err := retried(ctx, s, func() ([]uint32, error) { return s.store.Epochs(ctx) })
 	newest := slices.Max(append(epochs, 0))
 	if newest > goal.Epoch {
-		s.lines.Say("epoch %d of the offsite store is empty, as happens after an interrupted site failover, so the log is replayed to the end of epoch %d", newest, goal.Epoch)
+		s.lines.Say("an earlier site failover seems to have been interrupted: its part of the log in the offsite store (epoch %d) is empty, so the log is replayed to the end of the part before it (epoch %d)", newest, goal.Epoch)
 	}
 	return goal, err
 }

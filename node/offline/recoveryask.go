@@ -19,8 +19,8 @@ func (r *recovery) ask(ctx context.Context, done *Recovered) error {
 		return r.chooseHistory(ctx, done)
 	}
 	if _, isLost := r.lostHistory(); isLost {
-		return exit.Refused("this node was rolled back to older data, and another copy has writes that this node lacks. " +
-			"Instead of --i-have-lost-quorum, give --use-newest to continue with the newest copy, or --accept-loss to give those writes up")
+		return exit.Refused("this node was rolled back to older data, and another node or the offsite store has writes that this node lacks. " +
+			"Instead of --i-have-lost-quorum, give --use-newest to continue with the newest data, or --accept-loss to give those writes up")
 	}
 	answers := r.askPeers(ctx, done, r.members)
 	err := r.askStore(ctx, done)
@@ -88,7 +88,7 @@ func (r *recovery) checkPeers(done *Recovered, answers []peerAnswer) error {
 		r.say("warning: --ignore-peers overrides this: %s.", reason)
 		return nil
 	}
-	return exit.Refused("%s. Nothing has changed. To recover this node anyway, add --ignore-peers, which shuts the other nodes out permanently", reason)
+	return exit.Refused("%s. Nothing has changed. To recover this node anyway, add --ignore-peers, which permanently removes the other nodes from the cluster", reason)
 }
 
 // isBehindStore reports whether the replay of the store has reached an entry that the node lacks.

@@ -48,7 +48,7 @@ func (r *recovery) chooseHistory(ctx context.Context, done *Recovered) error {
 	isProvenNewest := !isRolledBack && isForked && r.dir.Has(datadir.ForkFile)
 	r.takesStore = r.flags.UseNewest && (hasMore || isForked) && !isProvenNewest
 	if r.flags.UseNewest && isRolledBack && !r.takesStore {
-		return exit.Refused("this node does not have the newest copy of the data, and could not get it from an offsite store. The node's alarm says that %s. "+
+		return exit.Refused("this node does not have the newest data, and could not get that data from an offsite store. The node's alarm says that %s. "+
 			"Run this command on the node that the alarm names, or give those writes up with --accept-loss and without --use-newest", reason)
 	}
 	r.hasProof = isRolledBack || isForked || r.dir.Has(datadir.ForkFile) || slices.ContainsFunc(answers, saysHistoryIsLost)
@@ -63,7 +63,7 @@ func (r *recovery) chooseHistory(ctx context.Context, done *Recovered) error {
 	switch {
 	case r.flags.AcceptLoss || r.flags.DryRun:
 	case len(done.Losses) > 0:
-		return exit.Refused("the copies of the data have diverged, and each has acknowledged writes; the writes listed above would be lost. Nothing has changed. " +
+		return exit.Refused("the acknowledged writes listed above would be lost, because they are not in the data that this recovery keeps. Nothing has changed. " +
 			"Add --accept-loss to give them up, or run this command on the node whose writes you want to keep")
 	case r.isCopyUnasked:
 		return exit.Refused("a node or offsite store that could not be asked may hold acknowledged writes, which would be lost. Nothing has changed. " +
@@ -106,7 +106,7 @@ func (r *recovery) loadStore(ctx context.Context, done *Recovered) (err error) {
 	case r.flags.UseNewest:
 		return exit.Refused("the log in the offsite store %s cannot be replayed: %v. Fix that and run this command again, or skip the offsite store with --ignore-store", s.store.Location, err)
 	}
-	r.noteUnasked(done, "the offsite store for what it has", err)
+	r.noteUnasked(done, "the offsite store for its writes", err)
 	if s.replay != nil {
 		err = s.replay.Close()
 		s.replay = nil
@@ -146,7 +146,7 @@ func (r *recovery) listLosses(ctx context.Context, done *Recovered, answers []pe
 		copies = append(copies, copyOf{"node " + a.ID, r.copyOfPeer(ctx, a.Member)})
 	}
 	kept := copies[0]
-	r.say("The cluster continues from the history of %s.", kept.holder)
+	r.say("The cluster continues with the data of %s.", kept.holder)
 	var saved history.Surplus
 	for _, other := range copies[1:] {
 		onlyKept, lost, err := history.Compare(kept.read, other.read)
@@ -165,17 +165,17 @@ func (r *recovery) listLosses(ctx context.Context, done *Recovered, answers []pe
 		}
 	}
 	if saved.Count > 0 {
-		r.sayEntries(fmt.Sprintf("These writes are kept. Continuing from the history of %s instead would lose them:", saved.Holder), saved)
+		r.sayEntries(fmt.Sprintf("These writes are kept. They are missing from the data of %s:", saved.Holder), saved)
 	}
 	for _, lost := range done.Losses {
-		r.sayEntries(fmt.Sprintf("These writes will be lost. Only the history of %s has them:", lost.Holder), lost)
+		r.sayEntries(fmt.Sprintf("These writes will be lost. They are in the data of %s, but not in the data that is kept:", lost.Holder), lost)
 	}
 	if len(done.Losses) == 0 {
-		r.say("None of the copies that responded has any additional transaction, payout or payout file.")
+		r.say("The recovery loses no transaction, payout or payout file, as far as the other nodes and the offsite store could be checked.")
 	}
-	r.say("Other writes, such as new holds, accounts, keys and passwords, are not compared.")
+	r.say("Other kinds of writes, such as new holds, accounts, keys and passwords, were not compared, and may be lost without being listed here.")
 	if slices.ContainsFunc(done.Losses, hasBankFile) {
-		r.say("The bank may already have received the payout files listed above. Use coffer payment resume to record each file that was sent.")
+		r.say("The bank may already have received the payout files listed above. So that no payout is paid twice, record each file that was sent with coffer payment resume.")
 	}
 }
 
@@ -205,7 +205,7 @@ func (r *recovery) sayEntries(heading string, s history.Surplus) {
 		r.say("  %s", e)
 	}
 	if more := s.Count - uint64(len(shown)); more > 0 {
-		r.say("  and %d more. With --dry-run, up to %d are listed.", more, history.MaxListed)
+		r.say("  and %d more. To list up to %d writes, add --dry-run.", more, history.MaxListed)
 	}
 }
 

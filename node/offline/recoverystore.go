@@ -51,7 +51,7 @@ func (r *recovery) askStore(ctx context.Context, done *Recovered) error {
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case later != 0:
-		return exit.Refused("a site failover or the recovery of another node has already claimed epoch %d of the offsite store %s. Continue with that node, or fail over with "+
+		return exit.Refused("a site failover or the recovery of another node has already taken over (as epoch %d) the offsite store %s. Continue with the node that took over, or fail over with "+
 			"coffer backup restore URL --take-over. To recover this node anyway, add --ignore-store; the node then needs a new offsite store", later, s.flags.Address.Location)
 	case err != nil:
 		r.noteUnasked(done, "the offsite store", err)
@@ -158,11 +158,11 @@ func (r *recovery) shutOut(ctx context.Context, done *Recovered) error {
 		_, err = offsite.Join(ctx, s.address, s.flags.Keys, s.epoch+1, own)
 	}
 	if err != nil {
-		r.noteUnasked(done, "the offsite store to shut the lost nodes out", err)
+		r.noteUnasked(done, "the offsite store to block further writes from the lost nodes", err)
 	}
 	err = r.catchUp(ctx)
 	if err != nil {
-		return fmt.Errorf("%w. The other nodes may already be shut out of the offsite store", err)
+		return fmt.Errorf("%w. The other nodes may already be blocked from writing to the offsite store; fix the cause, and run this command again", err)
 	}
 	return nil
 }
@@ -173,7 +173,7 @@ func (r *recovery) installReplay(ctx context.Context, done *Recovered) error {
 	s := r.store
 	err := s.updateArchive(ctx, s.replay.DB(), s.flags.ArchiveDir, r.dir.Path)
 	if err != nil {
-		s.warn(fmt.Errorf("the archive is not complete: %w", err))
+		s.warn(fmt.Errorf("some archive files could not be put in place, so old history may be unreadable (see coffer archive list): %w", err))
 	}
 	applied := s.replay.Applied()
 	done.StoreFrom = done.Before.Applied + 1

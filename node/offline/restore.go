@@ -95,7 +95,7 @@ func (f *RestoreFlags) check() error {
 		return exit.Usage{Err: errors.New("--rehearsal and --same-cluster cannot be combined: a test restore always creates a separate cluster")}
 	}
 	if f.SameCluster && f.Epoch == 0 {
-		return exit.Usage{Err: errors.New("--same-cluster needs --epoch: give a number above the epoch of every old node, which coffer recover --inspect shows")}
+		return exit.Usage{Err: errors.New("--same-cluster needs --epoch: give a number above the epoch of every old node. The epoch rises with each recovery or restore; to see it, run coffer recover --inspect on each old node")}
 	}
 	if !f.SameCluster && f.Epoch > 0 {
 		return exit.Usage{Err: errors.New("--epoch needs --same-cluster: a restore into a new cluster chooses the epoch automatically")}

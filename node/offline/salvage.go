@@ -85,11 +85,11 @@ type salvage struct {
 // findDamage returns the first thing that is known or found to be wrong with the state.
 func (s *salvage) findDamage(ctx context.Context, dir string, identity datadir.Identity) string {
 	if identity.IsSalvaged() {
-		return "the state comes from a salvaged copy"
+		return "this node was restored from a salvaged copy of damaged data"
 	}
 	mark, isMarked := datadir.ReadDamage(dir)
 	if isMarked && mark.Kind == datadir.Outvoted {
-		return "the state is not the majority's: " + mark.Cause
+		return "this node's data was found to be wrong: " + mark.Cause
 	}
 	db, err := store.Inspect(s.state)
 	if err == nil {
@@ -120,7 +120,7 @@ func (s *salvage) writeSound(ctx context.Context, to io.Writer) (err error) {
 func (s *salvage) writeDamaged(ctx context.Context, to io.Writer) error {
 	state, err := store.OpenSalvage(s.state)
 	if err != nil {
-		return exit.Refused("nothing can be salvaged, because the part of state.db that describes its contents cannot be read: %v", err)
+		return exit.Refused("nothing can be salvaged, because the part of state.db that describes its contents cannot be read: %v; restore a backup instead", err)
 	}
 	s.Index = state.Applied().Index
 	err = s.copy.WriteDamaged(ctx, to, state, s.Damage, func(lost store.Problem) {

@@ -31,7 +31,7 @@ func (r *restoration) takeOver(ctx context.Context, goal offsite.Goal) error {
 	if err != nil {
 		return err
 	}
-	r.options.Progress(fmt.Sprintf("epoch %d is claimed; waiting for the old site to confirm that it has stopped", r.claimed), 0, 0)
+	r.options.Progress(fmt.Sprintf("this site has taken over the offsite store (as epoch %d); waiting for the old site to confirm that it has stopped", r.claimed), 0, 0)
 	until := time.Now().Add(endMarkTimeout)
 	marks, err := retried(ctx, r.source, func() (map[uint32]offsite.Header, error) { return r.endEarlierEpochs(ctx, until) })
 	if err != nil {

@@ -311,11 +311,11 @@ func (u *Upgrading) report() error {
 	if err := errors.Join(err, db.Close()); err != nil {
 		return err
 	}
-	text := visible.Sprintf("%s is %s at log index %d: %d entries, head %s.\n"+
+	text := visible.Sprintf("%s is %s at log index %d: %d entries in the hash chain, latest hash %s.\n"+
 		"Its state has version %d. Start the node with this program, and then run coffer cluster finalize-upgrade.",
 		u.DataDir, upgradedFrom, index, chain.Head.Size, chain.Head.Chain, upgrade.Version)
 	if id.Epoch != nil && strings.HasPrefix(id.Epoch.Reason, upgradedFrom) {
-		text += visible.Sprintf("\nNode %s is now the only voting node of its cluster, in epoch %d. Never start or upgrade the data directories of the other nodes: "+
+		text += visible.Sprintf("\nNode %s is now the only voting node of its cluster, which was restarted without the other nodes (as epoch %d). Never start or upgrade the data directories of the other nodes: "+
 			"let those nodes join again, each in an empty directory and under a new id.", id.NodeID, id.Epoch.Number)
 	}
 	_, err = visible.WriteLines(u.Out, text+"\n")

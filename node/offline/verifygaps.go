@@ -138,6 +138,31 @@ func (c *coverage) whyUnsealed() string {
 	return fmt.Sprintf("tables that differ from the seal at entry %d, by later business or by tampering", c.seal.Index)
 }
 
+// plainWords rewords gaps and notes for people. The JSON reports keep the original words, which programs may compare.
+var plainWords = strings.NewReplacer(
+	"a rollback: an older copy verifies too", "a rollback to older data, because an older copy would pass this verification too",
+	"keyed hashes, because no salt was given", "the entries' keyed hashes, because no HMAC key was given (COFFER_HMAC_KEY or --salt-file)",
+	"no salt given", "no HMAC key was given (COFFER_HMAC_KEY or --salt-file)",
+	"openings are erased and were not checked", "entries have erased content, which could not be checked",
+	"archive files have their SHA-256", "archive files match their SHA-256 checksums",
+	"the last write never finished", "the last write to the log was interrupted, as by a power cut; the next start discards it",
+	"the root was not compared", "the Merkle root was not compared",
+	"in whose history an erased entry stood", "which account owners the erased entries belonged to",
+	"and all that they have moved or erased", "and every balance change or erasure that those entries made",
+	"the lines of the built-in ledgers", "the account statement lines of the built-in ledgers",
+	"no signed seal commits to it", "its hash is not in any signed seal (an entry that coffer audit seal writes)",
+	"which is the last that a seal commits to", "because later records are not hashed into a seal (an entry that coffer audit seal writes)",
+	"tables to which nothing signed commits", "tables that no signature protects, so changes to them cannot be detected",
+	"tables that a seal would commit to (coffer audit seal, from version 5 on)", "tables whose hashes coffer audit seal has not recorded yet (possible from data version 5 on)",
+	"changes that were taken back from tables which are exactly as at the seal", "whether somebody has undone later changes to these tables, which still match the hashes that coffer audit seal recorded",
+	"tables that differ from the seal", "tables that no longer match the hashes that coffer audit seal recorded",
+	"by later business or by tampering", "because of either normal later activity or tampering",
+	"replayed from the seal", "recomputed from the balances that coffer audit seal recorded",
+	"which is taken on trust", "which are taken on trust",
+	"the balances up to the seal", "the balances that coffer audit seal recorded",
+	"had no balance at a seal", "had no balance whenever coffer audit seal ran",
+)
+
 // GapLines words what a verification has not covered. Unless verbose is set, it sums up in one line the gaps that only concern
 // tables, and keeps a line for each gap that concerns the history itself.
 func GapLines(gaps []rules.Gap, verbose bool) (lines []string) {
@@ -148,7 +173,7 @@ func GapLines(gaps []rules.Gap, verbose bool) (lines []string) {
 	for _, gap := range gaps {
 		isOfHistory := len(gap.Tables) == 0 || slices.Contains(gap.Tables, store.NameOf(ledgerchain.Journal())) || gap.What == withoutArchive
 		if isOfHistory {
-			lines = append(lines, "not covered: "+gap.What)
+			lines = append(lines, "not covered: "+plainWords.Replace(gap.What))
 			continue
 		}
 		for _, table := range gap.Tables {
@@ -181,10 +206,10 @@ func describeGaps(gaps []rules.Gap) (lines []string) {
 			names = append(names, name)
 		}
 		if len(names) == 0 {
-			lines = append(lines, "not covered: "+gap.What)
+			lines = append(lines, "not covered: "+plainWords.Replace(gap.What))
 			continue
 		}
-		lines = append(lines, "not covered: "+gap.What+":")
+		lines = append(lines, "not covered: "+plainWords.Replace(gap.What)+":")
 		for line := range strings.Lines(display.Wrap(strings.Join(slices.Compact(names), " "), 120, 4, 4)) {
 			lines = append(lines, strings.TrimSuffix(line, "\n"))
 		}

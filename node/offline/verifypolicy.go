@@ -16,7 +16,7 @@ func (v *verifier) signatures(done *Check) error {
 	latest, isSigned := checkpoint.Latest(v.view)
 	ledgerID, unfounded := ledgerchain.LedgerID(v.view)
 	if !isSigned || unfounded != nil {
-		return finding{errors.New("the state has no signed checkpoint: its cluster had no signing keys yet")}
+		return finding{errors.New("this data cannot be checked against --policy: it holds no signed checkpoint, because its cluster had no signing keys yet")}
 	}
 	candidates := []checkpoint.Signed{latest}
 	for _, w := range checkpoint.Witnesses(v.view) {

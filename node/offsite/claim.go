@@ -67,7 +67,7 @@ func (s *Store) CheckClaim(ctx context.Context, epoch uint32, clusterID string) 
 }
 
 // errClaimDenied says that a claim is not stored, and will not appear later either.
-var errClaimDenied = errors.New("the offsite store refused the write that claims it for this site")
+var errClaimDenied = errors.New("the offsite store refused the write with which this site would take over the store")
 
 // claim reports whether an epoch is the cluster's afterwards. It reads the claim back, because the
 // answer to a stored one may have been lost.
@@ -158,7 +158,7 @@ func (s *Store) AreClaimedBy(ctx context.Context, prefix string, after, before u
 type SupersededError struct{ Epoch uint32 }
 
 func (e *SupersededError) Error() string {
-	return fmt.Sprintf("another site has taken over, and claimed epoch %d of the offsite store", e.Epoch)
+	return fmt.Sprintf("another site has taken over the offsite store in a site failover (as epoch %d)", e.Epoch)
 }
 
 // Join opens a store for a cluster that is to write an epoch. The first cluster that joins owns the

@@ -128,7 +128,7 @@ func (r *Range) isBrokenBefore(p Point) bool {
 
 func describe(ranges []Range) string {
 	if len(ranges) == 0 {
-		return "the store has no base backup yet"
+		return "the offsite store has no base backup yet"
 	}
 	newest := ranges[len(ranges)-1]
 	return fmt.Sprintf("the newest restorable range is %s to %s, from %s to %s; coffer backup status lists all ranges",

@@ -117,7 +117,7 @@ func (s *Store) Begin(ctx context.Context, epoch uint32, opening Header) error {
 	if err != nil || held == opening {
 		return err
 	}
-	return refused(nil, "a later site failover has ended epoch %d of the offsite store %s; continue with the site that took over last", epoch, s.Location)
+	return refused(nil, "a later site failover has replaced this one (epoch %d) in the offsite store %s; continue with the site that took over last", epoch, s.Location)
 }
 
 // Origin returns the point of an earlier epoch from which a take-over began an epoch. It reports

@@ -11,7 +11,7 @@ import (
 // token names.
 func (f CredentialFiles) Check(token cluster.Token) error {
 	if !token.Names(f.Authority) {
-		return errors.New("the certificate authority is not the one that the join token names")
+		return errors.New("the cluster's certificate authority does not match the join token; check that --peer and the token belong to the same cluster")
 	}
 	_, err := f.Credentials(time.Now())
 	return err

@@ -116,7 +116,7 @@ func CheckSuccessor(inUse, next *tls.Certificate) error {
 	old, _ := ServerAuthority(inUse)
 	authority, _ := ServerAuthority(next)
 	if old != "" && authority != "" && old != authority {
-		return errors.New("the new certificate comes from another run of coffer setup, and so from another certificate authority")
+		return errors.New("the new certificate was issued for another installation (by a separate coffer setup), so clients would not trust its certificate authority")
 	}
 	hosts := HostsOf(inUse.Leaf)
 	if len(hosts) > 0 && !slices.ContainsFunc(hosts, namedBy(next.Leaf)) && !slices.ContainsFunc(HostsOf(next.Leaf), namedBy(inUse.Leaf)) {

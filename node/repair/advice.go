@@ -19,7 +19,7 @@ func (r *repair) advice() error {
 	dir := r.Dir.Path
 	hasLog := r.log.Broken == nil && r.oldestUsable() <= r.log.Last
 	add(!hasLog, "the node's log is too damaged to be replayed on top of a backup")
-	add(hasLog, "if you have a backup of log entry %d or later, run coffer repair --from BACKUP --data-dir %s, which loses nothing", r.oldestUsable(), dir)
+	add(hasLog, "if you have a backup that was made at log entry %d or later (see coffer backup inspect), run coffer repair --from BACKUP --data-dir %s, which loses nothing", r.oldestUsable(), dir)
 	add(hasLog && r.hasLogSinceRestore(), "the backup that this node was restored from also works for coffer repair --from")
 	add(len(r.voters) > 0, "if most voting nodes are damaged but one is intact, run coffer recover on the intact node to continue with its data")
 	add(r.Dir.Has(datadir.StateFile), "coffer backup salvage FILE --data-dir %s makes a backup of state.db if that file is intact, and otherwise copies what is still readable", dir)

@@ -92,7 +92,7 @@ func (r *repair) oldestUsable() uint64 { return max(r.log.First, r.log.LastDamag
 
 func (r *repair) checkReachesLog(index uint64) error {
 	if index < r.oldestUsable() {
-		return fmt.Errorf("this source ends at log entry %d, so restoring it would lose the entries %d to %d", index, index+1, r.log.Last)
+		return fmt.Errorf("its data ends at log entry %d, so repairing from it would lose the entries %d to %d", index, index+1, r.log.Last)
 	}
 	return nil
 }

@@ -87,7 +87,7 @@ func checkSameHistory(log *cluster.Recovery, applied store.Applied) error {
 		return err
 	}
 	if entry.Time != applied.Clock {
-		return fmt.Errorf("entry %d of this source differs from the one in this node's log, so the source comes from a copy of the data directory that ran separately", applied.Index)
+		return fmt.Errorf("entry %d of the backup differs from the one in this node's log, so the backup comes from a copy of the data directory that ran separately", applied.Index)
 	}
 	return nil
 }

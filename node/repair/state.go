@@ -82,7 +82,7 @@ func (r *repair) checkRoom(stateBytes int64) error {
 func (r *repair) checkReserve() error {
 	err := r.checkRoom(0)
 	if err != nil {
-		return fmt.Errorf("the repair stopped partway through rebuilding the state: %w", err)
+		return fmt.Errorf("the repair stopped partway through rebuilding the database (state.db): %w", err)
 	}
 	return nil
 }

@@ -60,7 +60,7 @@ func (a *Addition) Plan(ctx context.Context) (all []Added, warnings []string, er
 		s := a.Folder.newSite(a.Issuing)
 		if checkEmpty(added.Dir) != nil {
 			added.Secret, err = a.earlierToken(added)
-			s.warnings = append(s.warnings, "the configuration bundle "+added.Dir+" exists from an earlier run, and is reused with its ports and certificate unchanged")
+			s.warnings = append(s.warnings, "the configuration bundle "+added.Dir+" was written by an earlier attempt, and is reused with its ports and certificate unchanged")
 		} else {
 			added.Secret = rand.Text() + rand.Text()
 			added.files = s.files

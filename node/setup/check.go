@@ -18,7 +18,7 @@ func (f *Folder) CheckDirectory(dataDir string, id datadir.Identity) error {
 	switch {
 	case f == nil:
 	case id.Setup != "" && id.Setup != f.ID:
-		return exit.Refused("the data directory %s and the configuration bundle %s come from different runs of coffer setup, and have different secrets. "+
+		return exit.Refused("the data directory %s and the configuration bundle %s belong to different installations, and have different secrets. "+
 			"Use the bundle with which this data directory was created", dataDir, f.dir)
 	case id.Setup != "" && !f.IsRecovery() && id.NodeID != f.Node:
 		return exit.Refused("%s is the data directory of node %s, but %s is the configuration bundle of node %s. Use the bundle of node %[2]s", dataDir, id.NodeID, f.dir, f.Node)

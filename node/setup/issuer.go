@@ -49,7 +49,7 @@ func (f *Folder) rootFor(o Issuing) (*signer, error) {
 			return root, nil
 		}
 	}
-	return nil, exit.Refused("a TLS certificate for a new address must be signed with the key of ca.pem, which the nodes do not keep: %s. "+
+	return nil, exit.Refused("a TLS certificate for a new address must be signed with the private key of the certificate authority (ca.pem), which the nodes do not keep: %s. "+
 		"To use a certificate of your own, give --tls-cert and --tls-key", adviceOnRoot)
 }
 
@@ -59,11 +59,11 @@ func (f *Folder) rootIn(dir string) (*signer, error) {
 		return nil, exit.Refused("--recovery %s is not the recovery folder that coffer setup wrote: %v", dir, cmp.Or(errors.Unwrap(err), err))
 	}
 	if safe.ID != f.ID {
-		return nil, exit.Refused("--recovery %s comes from a different run of coffer setup than %s; give the recovery folder of this installation", dir, f.dir)
+		return nil, exit.Refused("--recovery %s belongs to a different installation than the configuration bundle %s; give the recovery folder of this installation", dir, f.dir)
 	}
 	_, root, err := safe.readChain()
 	if err == nil && !isRoot(root.certificate) {
-		err = exit.Refused("--recovery %s is the configuration bundle of a node, and lacks the key of ca.pem; give the recovery folder that coffer setup wrote", dir)
+		err = exit.Refused("--recovery %s is the configuration bundle of a node, and lacks the private key of the certificate authority (ca.pem); give the recovery folder that coffer setup wrote", dir)
 	}
 	return &root, err
 }
@@ -178,7 +178,7 @@ func (f *Folder) Reissue(ctx context.Context, nodeID string, o Issuing) (expires
 	}
 	isCopy := o.Recovery != "" && !isSameFile(filepath.Join(o.Recovery, issuerKeyFile), f.path(issuerKeyFile))
 	if !isCopy && f.mayHoldRootKey() {
-		return expires, exit.Refused("%s may be the only copy of the key of ca.pem, and would be overwritten. "+
+		return expires, exit.Refused("%s may be the only copy of the private key of the certificate authority (ca.pem), and would be overwritten. "+
 			"Copy this configuration bundle to a safe place, and give that copy with --recovery DIR", f.path(issuerKeyFile))
 	}
 	s := f.newSite(o)

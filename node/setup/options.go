@@ -96,7 +96,7 @@ func (o *Options) machines() ([]machine, error) {
 		}
 		for _, claim := range []string{"the address " + m.address(), "the address " + net.JoinHostPort(m.host, strconv.Itoa(m.apiPort))} {
 			if taken[claim] != "" {
-				return nil, fmt.Errorf("--node %s: %s is taken by node %s, for its cluster port or for its API at --api-port", text, claim, taken[claim])
+				return nil, fmt.Errorf("--node %s: %s is already used by node %s, as its cluster port or its API port (--api-port); choose another port", text, claim, taken[claim])
 			}
 			taken[claim] = m.id
 		}

@@ -86,7 +86,7 @@ func (f *Folder) join(ctx context.Context, s Start) error {
 			"that node has joined before or was removed, or the token was revoked or not approved. %s", s.DataDir, f.Node, adviceOnLoss)
 		return errors.Join(err, d.Clear(), d.ForgetAttempt(), d.Leave())
 	case errors.Is(err, pki.ErrOtherAuthority):
-		err = exit.Refused("the node at %s belongs to a different cluster than the configuration bundle %s. Check that both machines have bundles from the same run of coffer setup. "+
+		err = exit.Refused("the node at %s belongs to a different cluster than the configuration bundle %s. Check that both machines have bundles that one coffer setup command wrote together. "+
 			"After a site failover or a change of the cluster's certificate authority, this machine needs a new bundle: "+
 			"run coffer cluster add NAME=HOST:PORT --recovery DIR on a running node", f.Nodes[0].Address, f.dir)
 	}

@@ -23,7 +23,7 @@ func (s *site) prepareStore(ctx context.Context) error {
 	}
 	if err == nil {
 		s.warnings = append(s.warnings, s.Offsite.Location+" was prepared as an offsite store before, but holds no backups yet. "+
-			"If an earlier coffer setup did that, delete the configuration bundles of that run, because two installations cannot share an offsite store")
+			"If an earlier coffer setup did that, delete the configuration bundles that it wrote, because two installations cannot share an offsite store")
 	}
 	if errors.Is(err, offsite.ErrNoMark) || errors.Is(err, place.ErrAbsent) {
 		err = offsite.Init(ctx, s.Offsite)

@@ -106,14 +106,14 @@ func readRates(feed io.Reader, today exchange.Day) (rates []exchange.Rate, err e
 		first, firstErr := readDay(row.First)
 		last, lastErr := readDay(row.Last)
 		if !exact || firstErr != nil || lastErr != nil {
-			return nil, fmt.Errorf("row %d of the feed lacks a valid rate or valid dates", i+1)
+			return nil, fmt.Errorf("row %d of the exchange rate feed lacks a valid rate or valid dates", i+1)
 		}
 		if last >= today && len(rates) < mostRates {
 			rates = append(rates, exchange.Rate{Value: value, First: first, Last: last})
 		}
 	}
 	if len(rates) == 0 {
-		return nil, errors.New("the feed has no rate for today or later")
+		return nil, errors.New("the exchange rate feed has no rate for today or later")
 	}
 	return rates, nil
 }

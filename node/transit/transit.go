@@ -209,7 +209,7 @@ func hintFor(status int) string {
 	case http.StatusNotFound, http.StatusTemporaryRedirect:
 		return ": " + URLVariable + " must point to the mount path of the transit engine on the active server"
 	case http.StatusServiceUnavailable:
-		return ": the key service may be sealed"
+		return ": the key service may be sealed (locked), so check whether Vault needs to be unsealed"
 	}
 	return ""
 }

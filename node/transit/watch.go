@@ -130,7 +130,7 @@ func (w *Watch) check(ctx context.Context, service KeyService, lines []Wrapped) 
 	}
 	for _, wrapped := range lines {
 		if wrapped.Line == "" {
-			return fmt.Errorf("%s held a wrapped secret, and cannot be read now", wrapped.Source)
+			return fmt.Errorf("%s, from which the node read an encrypted (wrapped) secret at its start, cannot be read any more", wrapped.Source)
 		}
 		_, err := service.Unwrap(ctx, wrapped.Line)
 		if err != nil {

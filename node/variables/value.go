@@ -48,7 +48,7 @@ func (v *value) read(lines []string) (further int, err error) {
 		case ends && v.quote != 0:
 			return further, errors.New("has a quote that is not closed")
 		case ends && continued && further+1 < len(lines):
-			return further, errors.New("ends with a backslash, which would join the next entry to it")
+			return further, errors.New("ends with a backslash, which would join the next line to it: remove the backslash")
 		case v.quote != 0 && !continued:
 			v.add('\n')
 		case ends || !continued:

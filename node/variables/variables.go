@@ -44,7 +44,7 @@ const (
 )
 
 // A token acts for a named person without a second factor, so none is made unasked.
-const adviceOnQashTokens = "Qash's staff can work in the console. Their API routes return 404 until each node's configuration has\n" +
+const adviceOnQashTokens = "Qash's staff can work in the console. The API routes for staff return 404 until each node's configuration has\n" +
 	"a token of at least 32 characters for each person:\n  QASH_ADMIN_TOKEN=NAME:TOKEN,NAME:TOKEN"
 
 // Group is one table of docs/reference/variables.md.

@@ -145,7 +145,7 @@ func (c Collector) record(w settings.Witness, err error) {
 	f.retry.Begin()
 	if cause := lastingCause(err); cause != nil && cause != f.alerted {
 		f.alerted = cause
-		c.Alert(fmt.Sprintf("witness %s does not cosign checkpoints: %v", Label(w.Key), err))
+		c.Alert(fmt.Sprintf("witness %s (an independent server that cosigns checkpoints of the hash chain) does not cosign: %v", Label(w.Key), err))
 	} else {
 		c.Logger.Warn("no cosignature", "witness", Label(w.Key), "err", err, "retryIn", f.retry.Length.String())
 	}

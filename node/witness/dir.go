@@ -73,7 +73,7 @@ func (w *Witness) load() error {
 	}
 	name, _, _ := strings.Cut(state.Key, "+")
 	if state.Key != ledgerchain.CosignatureVerifierKey(name, private.Public().(ed25519.PublicKey)) {
-		return fmt.Errorf("%s belongs to another key than %s", stateFile, keyFile)
+		return fmt.Errorf("the witness's %s was written with another key than the one in %s; put back the two files that belong together", stateFile, keyFile)
 	}
 	w.signer, err = ledgerchain.NewCosigner(name, private)
 	return err
@@ -93,7 +93,7 @@ func readKey(file *os.File) (ed25519.PrivateKey, error) {
 	}
 	seed, err := hex.DecodeString(strings.TrimSpace(string(text)))
 	if err != nil || len(seed) != ed25519.SeedSize {
-		return nil, fmt.Errorf("%s is damaged", keyFile)
+		return nil, fmt.Errorf("the witness's key file %s is damaged; put back an intact copy", keyFile)
 	}
 	return ed25519.NewKeyFromSeed(seed), nil
 }

@@ -40,11 +40,11 @@ func (r Refusal) Error() string {
 	case http.StatusBadRequest:
 		return "the request is malformed, or its old checkpoint size is larger than the new one"
 	case http.StatusForbidden:
-		return "the checkpoint is not signed by the key that the witness follows"
+		return "the checkpoint is not signed with the key that the witness was given for this hash chain (with coffer witness follow)"
 	case http.StatusNotFound:
-		return "the witness does not follow this origin (the hash chain's name in the checkpoint); add the log's key with coffer witness follow"
+		return "the witness is not set up to cosign the hash chain that this checkpoint names; add that hash chain's public log key with coffer witness follow"
 	case http.StatusConflict:
-		return fmt.Sprintf("the last checkpoint that the witness cosigned has size %d, which does not match the size in the request", r.Size)
+		return fmt.Sprintf("the last checkpoint that the witness cosigned covers %d entries, but the request starts from a different number of entries", r.Size)
 	}
 	return "the request does not prove that the new checkpoint extends the last one that the witness cosigned"
 }

@@ -64,7 +64,7 @@ func classOf(status int, code string) error {
 func hintFor(status int, code string) string {
 	switch code {
 	case "ExpiredToken", "InvalidToken", "TokenRefreshRequired":
-		return ": renew AWS_SESSION_TOKEN and its access key; their files are read again without a restart"
+		return ": renew AWS_SESSION_TOKEN and its access key; if they are given as files, Coffer reads the new values without a restart"
 	case "InvalidObjectState":
 		return ": a lifecycle rule has moved the object to an archive storage class, so restore the object in S3 first"
 	case "RequestTimeTooSkewed":

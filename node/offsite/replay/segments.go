@@ -180,7 +180,7 @@ func (r *Replay) applyEntry(e offsite.Entry, goal offsite.Goal) (admitted bool, 
 func (r *Replay) checkEnd(mark *offsite.Segment, goal offsite.Goal) error {
 	index := r.At().Index
 	if mark.After > index && mark.After != offsite.Unknown || goal.Index != offsite.ToTheEnd {
-		return r.damaged(fmt.Errorf("this segment marks the end of the epoch, but the log before it reaches only entry %d", index))
+		return r.damaged(fmt.Errorf("this log segment marks where a site failover ended the log, but entries before it are missing: the log reaches only entry %d", index))
 	}
 	return nil
 }
@@ -188,7 +188,7 @@ func (r *Replay) checkEnd(mark *offsite.Segment, goal offsite.Goal) error {
 func (r *Replay) interruption(segment *offsite.Segment) error {
 	index := r.At().Index
 	if segment.Kind != offsite.Start {
-		return r.damaged(fmt.Errorf("this segment begins after entry %d, but the log before it ends at entry %d", segment.After, index))
+		return r.damaged(fmt.Errorf("this log segment begins after entry %d, but the log before it ends at entry %d", segment.After, index))
 	}
 	return r.damaged(fmt.Errorf("%w from entry %d to %d, and there is no later base backup yet; --until %s restores everything before the gap", ErrGap, index+1, segment.Last, r.At()))
 }

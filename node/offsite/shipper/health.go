@@ -139,7 +139,7 @@ func (s *Shipper) Check(ctx context.Context) error {
 	_, cause := s.health.worst(0)
 	current := s.session.Load()
 	if cause != nil || current == nil || current.progress().next == 0 {
-		return cmp.Or(cause, errors.New("the leader has not reached the store yet"))
+		return cmp.Or(cause, errors.New("the leader has not connected to the offsite store yet"))
 	}
 	now := current.progress()
 	if now.next <= now.base.Segment+maxCheckedSegments {

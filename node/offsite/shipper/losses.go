@@ -20,9 +20,9 @@ func (s *session) checkKeys(ctx context.Context) error {
 // withRepair adds to the description of a damaged object whether the leader has written it again.
 func withRepair(damage, failure error) error {
 	if failure != nil {
-		return fmt.Errorf("%w, and the leader cannot write it again: %v", damage, failure)
+		return fmt.Errorf("%w, and the leader cannot replace that object in the offsite store: %v", damage, failure)
 	}
-	return fmt.Errorf("%w, and the leader has written it again", damage)
+	return fmt.Errorf("%w, but the leader has already replaced that object with an intact one", damage)
 }
 
 // findHoles lists the newest base and the segments after it. If one is missing, it raises the alarm

@@ -139,7 +139,7 @@ func (s *session) look(ctx context.Context) error {
 	if err != nil || later == 0 {
 		return err
 	}
-	err = s.supersede(ctx, fmt.Sprintf("another site has taken over, and claimed epoch %d of the offsite store", later))
+	err = s.supersede(ctx, fmt.Sprintf("another site has taken over the offsite store in a site failover (as epoch %d)", later))
 	if err != nil {
 		return err
 	}

@@ -38,9 +38,9 @@ func (s *Site) Check(ctx context.Context) (id string, err error) {
 	case err != nil:
 		return "", err
 	case status.Proven.IsZero():
-		return "", errors.New("no base backup in the store has been restore-tested yet")
+		return "", errors.New("no base backup in the offsite store has been restore-tested yet")
 	case status.Lag >= s.config.Plan.Timing.Behind:
-		return "", fmt.Errorf("the store is %v behind the cluster", status.Lag.Round(time.Second))
+		return "", fmt.Errorf("the offsite store is %v behind the cluster", status.Lag.Round(time.Second))
 	}
 	return opened.ID, nil
 }

@@ -47,7 +47,7 @@ func (s *Site) lagOf(ctx context.Context, opened *offsite.Store) (time.Duration,
 	return max(0, time.Since(oldest.AppendedAt)), nil
 }
 
-var errLagUnknown = errors.New("the offsite store is so far behind that it lacks entries which this node's log no longer holds")
+var errLagUnknown = errors.New("the offsite store is so far behind the cluster that the delay cannot be measured; check that the leader can write to the store")
 
 func lastProof(ctx context.Context, from *offsite.Store) (time.Time, error) {
 	bases, err := from.Bases(ctx)

@@ -13,7 +13,7 @@ import (
 	"coffer/http/api/egress"
 )
 
-var errUnshipped = errors.New("the offsite store does not have the newest writes, and --offsite-wait is set")
+var errUnshipped = errors.New("the offsite store has not received the newest writes yet, and with --offsite-wait no write is confirmed until it has; check the offsite store with coffer backup status")
 
 // askTimeout is how long the leader keeps a follower's question open while the store makes no progress.
 const askTimeout = time.Second
