@@ -50,7 +50,7 @@ func (a *area) addCard(c *api.Call, v *store.View, w *approval.Wish, out *Approv
 	// The effects of a screening decision would name the subject of the case, and every operator can read this preview.
 	if w.Act.Command == screening.Decide.Name {
 		if review.IsStale() {
-			out.Changed = []string{"the subject of the screening case has changed; to see it, run coffer screening case show ID"}
+			out.Changed = []string{"the customer or payment in the screening case has changed since the request was made; to see the case, run coffer screening case show ID"}
 		}
 		return
 	}
@@ -72,7 +72,7 @@ func (a *area) addCard(c *api.Call, v *store.View, w *approval.Wish, out *Approv
 		out.Effects = append(out.Effects, fmt.Sprintf("%s, %q, %q: %s", money.Text(row.Amount, row.Currency), party, row.Text, strings.Join(reader.Row(tenant, &row), "; ")))
 	}
 	if all > len(rows) {
-		out.Effects = append(out.Effects, fmt.Sprintf("%d smaller lines are not shown; to see them, run coffer approval show %s", all-len(rows), w.ID))
+		out.Effects = append(out.Effects, fmt.Sprintf("%d statement lines with smaller amounts are not shown; to see them, run coffer approval show %s", all-len(rows), w.ID))
 	}
 }
 

@@ -24,9 +24,9 @@ func describeFile(f payment.WantedFile) string {
 		content = append(content, fmt.Sprintf("status reports (%d)", f.Reports))
 	}
 	if len(content) == 0 {
-		content = append(content, "no booking")
+		content = append(content, "nothing to book")
 	}
-	words := fmt.Sprintf("let them repeat the import of the bank file with the SHA-256 %s for %s, which has %s", f.SHA256, f.Tenant, strings.Join(content, ", "))
+	words := fmt.Sprintf("let the requester import the bank file with the SHA-256 %s into the ledger %s by repeating their command; the file has %s", f.SHA256, f.Tenant, strings.Join(content, ", "))
 	if f.Columns != "" {
 		words += fmt.Sprintf(", read with the columns %q", f.Columns)
 	}
@@ -36,6 +36,6 @@ func describeFile(f payment.WantedFile) string {
 // describeDismissal says which line an operator wants to close without a booking, and why.
 func describeDismissal(v *store.View, people *personal.Reader, c payment.Ending) string {
 	u := payment.UnmatchedByID(v, c.ID)
-	return fmt.Sprintf("close the line %s of %s %s for %s without a booking, because: %q",
+	return fmt.Sprintf("dismiss the unmatched statement line %s of %s %s for %s without a booking, because: %q",
 		c.ID, money.Format(signed(u.Amount, u.Debit), u.Currency), u.Currency, u.Tenant, people.Text(c.Reason))
 }

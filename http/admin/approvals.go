@@ -29,10 +29,10 @@ var approvalCodes = api.Codes{
 		"Log in to this machine under your own account, then use sudo; a direct login as root, a container or a borrowed account identifies no person. " +
 		"If the node's systemd unit has ProtectProc, or /proc is mounted with hidepid, use sudo -u with the node's user."},
 	identity.ErrSecondPerson.Code: {Status: http.StatusForbidden, Message: "You made this request, so another operator must approve or reject it. " +
-		"In an emergency without a second operator, run coffer approval alone ID. That raises an alarm, and lets you approve the request an hour later."},
+		"In an emergency without a second operator, run coffer approval alone ID. That command raises an alarm, and lets you approve the request an hour later."},
 	approval.ErrNotFound.Code:   {Message: "There is no approval request with this id. To see the pending requests, run coffer approval list."},
 	approval.ErrDecided.Code:    {Message: "The request is no longer pending approval: it was decided, it expired after a day, or its screening case has changed. If you still need it, run the original command again."},
-	approval.ErrNeverAlone.Code: {Status: http.StatusForbidden, Message: "You cannot approve this request alone, because it would end dual control or the alarm about an operator who acts alone. Ask another operator to approve it."},
+	approval.ErrNeverAlone.Code: {Status: http.StatusForbidden, Message: "You cannot approve this request alone, because it would switch off dual control, or clear the alarm that an operator is acting alone. Ask another operator to approve it."},
 	approval.ErrStale.Code:      {Message: "Nothing was done, because the data that the request affects has changed since it was made. To see the changes, run coffer approval show ID. To request approval again, run coffer approval renew ID."},
 	approval.ErrNotStale.Code:   {Message: "The request needs no renewal, because nothing has changed since it was made. Approve, reject or withdraw it."},
 	approval.ErrNotAuthor.Code:  {Message: "Only the operator who made a request can withdraw it. To reject it instead, run coffer approval reject ID."},
@@ -136,12 +136,12 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 	case identity.GrantRole.Name:
 		var change identity.RoleChange
 		err := store.Decode(act.Payload, &change)
-		return "give " + change.Role + " to " + subjectOf(v, people, change.Subject), err
+		return "give the role " + change.Role + " to " + subjectOf(v, people, change.Subject), err
 	case identity.Invite.Name:
 		change := approval.InputOf(act, identity.Invite)
 		return "invite " + subjectOf(v, people, change.Subject) + " as " + change.Role, nil
 	case seal.EraseOpenings.Name:
-		return "erase for good the openings of " + strings.Join(approval.InputOf(act, seal.EraseOpenings).Entries, ", "), nil
+		return "permanently erase the content of the hash chain's entries " + strings.Join(approval.InputOf(act, seal.EraseOpenings).Entries, ", "), nil
 	case payment.ResumeExports.Name:
 		return describeResume(approval.InputOf(act, payment.ResumeExports)), nil
 	case payment.AllowFile.Name:
@@ -175,13 +175,13 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 	case link.Set.Name, link.Start.Name, link.Accept.Name, link.Dismiss.Name, link.Resend.Name:
 		return describeLinkAct(v, act), nil
 	case seal.RotateSalt.Name:
-		return "rotate the chain to salt " + approval.InputOf(act, seal.RotateSalt).ID, nil
+		return "switch the hash chain to the new HMAC key with the id " + approval.InputOf(act, seal.RotateSalt).ID, nil
 	case identity.ResetFactor.Name, identity.VerifyEmail.Name, identity.OfferReset.Name, identity.ResumeUser.Name:
 		var subject identity.Subject
 		err := store.Decode(act.Payload, &subject)
 		verb := map[string]string{
-			identity.ResetFactor.Name: "end the second factor of ", identity.VerifyEmail.Name: "take as proved the address of ",
-			identity.OfferReset.Name: "make a link that replaces the password of ", identity.ResumeUser.Name: "end the suspension of ",
+			identity.ResetFactor.Name: "remove the second sign-in factor of ", identity.VerifyEmail.Name: "mark as verified the e-mail address of ",
+			identity.OfferReset.Name: "create a password reset link for ", identity.ResumeUser.Name: "end the suspension of ",
 		}[act.Command]
 		return verb + subjectOf(v, people, subject), err
 	case fsm.DisarmAlarm.Name, checkpoint.BeginOrigin.Name, checkpoint.RotateKeys.Name:

@@ -129,7 +129,7 @@ func (a *area) checkArchiveDir(c *api.Call) error {
 }
 
 func describeArchiving(p archive.Permission) string {
-	return fmt.Sprintf("let the first %d entries of the chain, and the history that is as old, move from state.db to the archive", p.Entries)
+	return fmt.Sprintf("allow the oldest %d entries of the hash chain, and the history of the same period, to be moved from the database (state.db) to the archive directory", p.Entries)
 }
 
 const linesMedia = "application/x-ndjson"

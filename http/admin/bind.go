@@ -127,10 +127,10 @@ func describeBinding(c book.Binding) string {
 	for _, l := range c.Limits {
 		limits = append(limits, money.Format(l.Amount, l.Currency)+" "+l.Currency)
 	}
-	words := fmt.Sprintf("bind %s of the ledger %s to the bank account %s of %q at %s, and let keys pay out %s a day without a person",
+	words := fmt.Sprintf("make %s of the ledger %s mirror the bank account %s of %q at %s, and let API keys pay out %s a day without a person's approval",
 		strings.Join(c.Accounts, ", "), c.Ledger, c.Bank.Number, c.Bank.Name, c.Bank.BIC, cmp.Or(strings.Join(limits, " and "), "nothing"))
 	if len(c.Safeguard) > 0 {
-		words += "; safeguard only " + strings.Join(c.Safeguard, ", ")
+		words += "; count as customers' money only the accounts whose names begin with " + strings.Join(c.Safeguard, ", ")
 	}
 	return words
 }

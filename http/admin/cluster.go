@@ -57,8 +57,8 @@ var clusterCodes = api.Codes{
 	fsm.ErrMemberRemoved.Code: {Status: http.StatusForbidden, Message: "A removed node had this name. Names cannot be reused, so choose another."},
 	fsm.ErrMemberUnknown.Code: {Status: http.StatusNotFound, Message: "The cluster has no such node. To see its nodes, run coffer cluster members."},
 	fsm.ErrAddressTaken.Code:  {Status: http.StatusConflict, Message: "Another node already has that address. To replace that node, add --replaces"},
-	fsm.ErrNotNewer.Code:      {Status: http.StatusConflict, Message: "The cluster is already at this version or a later one, so there is nothing to finalize."},
-	fsm.ErrMemberTooOld.Code:  {Status: http.StatusConflict, Message: "The upgrade was not finalized, because not every node is ready for this version."},
+	fsm.ErrNotNewer.Code:      {Status: http.StatusConflict, Message: "The cluster is already at this version or a later one, so there is no upgrade to finalize."},
+	fsm.ErrMemberTooOld.Code:  {Status: http.StatusConflict, Message: "The upgrade was not finalized, because not every node is ready for this version. Every node must first run the new release."},
 }
 
 func (a *area) clusterRoutes() []api.Route {
@@ -79,7 +79,7 @@ func (a *area) clusterRoutes() []api.Route {
 		api.Post("/alarms/disarm", a.disarm, api.Spec{
 			Summary: "End an alarm", Auth: auth, Rejections: fsm.DisarmAlarm.Rejects,
 			Words: api.Codes{fsm.ErrNotPermitted.Code: {
-				Status: http.StatusForbidden, Message: "This alarm cannot be cleared, because money could be paid out twice. If the alarm is superseded, stop the nodes of this site. If it is history_lost, see coffer recover --help.",
+				Status: http.StatusForbidden, Message: "This alarm cannot be cleared, because money could be paid out twice. If its kind is superseded (another site has taken over), stop the nodes of this site. If its kind is history_lost (the cluster has lost writes), see coffer recover --help.",
 			}},
 		}),
 	}

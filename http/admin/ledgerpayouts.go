@@ -120,5 +120,5 @@ func uncoveredWarning(v *store.View, p *payment.Payment) string {
 	if lacking == 0 || p.Status != payment.Requested {
 		return ""
 	}
-	return fmt.Sprintf("with the other open payouts it overdraws %s by %s %s, which may be customers' money", ledger.NameOf(v, p.Wallet), money.Format(lacking, p.Currency), p.Currency)
+	return fmt.Sprintf("together with the other open payouts, this payout overdraws %s by %s %s, so that part may be paid with customers' money", ledger.NameOf(v, p.Wallet), money.Format(lacking, p.Currency), p.Currency)
 }

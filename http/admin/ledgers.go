@@ -148,13 +148,13 @@ func (a *area) issueLedgerKey(c *api.Call, in ledgerKeyRequest) (LedgerKey, erro
 // describeKey describes a request for a ledger key, or for a new ledger with its first key, for the second operator. The
 // approval creates nothing itself: it lets the requester create the key.
 func describeKey(k book.WantedKey) string {
-	words := "let them make one key of the ledger " + k.Ledger
+	words := "let the requester create one API key for the ledger " + k.Ledger
 	if k.Zone != "" {
-		words = "let them create the ledger " + k.Ledger + " in the zone " + k.Zone + ", and its first key"
+		words = "let the requester create the ledger " + k.Ledger + " in the time zone " + k.Zone + ", and its first API key"
 	}
 	words += ", with the scopes " + strings.Join(k.Scopes, " ")
 	if k.PerMinute > 0 {
-		words += fmt.Sprintf(" and %d requests a minute", k.PerMinute)
+		words += fmt.Sprintf(" and a limit of %d requests a minute", k.PerMinute)
 	}
 	return words
 }

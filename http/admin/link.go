@@ -29,7 +29,7 @@ var linkCodes = api.Codes{
 	link.ErrNotWaiting.Code: {Message: "The bank connection has no held or refused file with this SHA-256. To see its files, run coffer payment link status."},
 	errLinkDown.Code:        {Message: "The bank connection has failed to"},
 	errLinkNotReady.Code:    {Message: "This node cannot use the bank connection:"},
-	errUnknownBatch.Code:    {Message: "The bank may have received payout batches that the ledger has no record of. Make sure that no other cluster is sending payouts. Then, to record these files, run coffer payment resume FILE."},
+	errUnknownBatch.Code:    {Message: "The bank may have received payout batches that the ledger has no record of. Make sure that no other cluster is sending payouts. Then, to record each of these payout files as sent, run coffer payment resume FILE."},
 }
 
 func (a *area) linkRoutes() []api.Route {
@@ -130,17 +130,17 @@ func describeLinkAct(v *store.View, act approval.Act) string {
 	switch act.Command {
 	case link.Set.Name:
 		config := approval.InputOf(act, link.Set)
-		return fmt.Sprintf("set the link of %s to %s", config.Tenant, banklink.Flags(&config))
+		return fmt.Sprintf("configure the bank connection of %s with %s", config.Tenant, banklink.Flags(&config))
 	case link.Start.Name:
 		l, _ := link.Of(v, approval.InputOf(act, link.Start).Tenant)
-		return fmt.Sprintf("start the link of %s with %s", l.Config.Tenant, banklink.Flags(&l.Config))
+		return fmt.Sprintf("start the bank connection of %s, which then sends payouts and fetches statements, with %s", l.Config.Tenant, banklink.Flags(&l.Config))
 	case link.Accept.Name:
 		file := approval.InputOf(act, link.Accept)
-		return fmt.Sprintf("let the link of %s import the file with the SHA-256 %s", file.Tenant, file.Hash)
+		return fmt.Sprintf("let the bank connection of %s import the held file with the SHA-256 %s", file.Tenant, file.Hash)
 	case link.Dismiss.Name:
 		file := approval.InputOf(act, link.Dismiss)
-		return fmt.Sprintf("dismiss the file of %s with the SHA-256 %s, so that nothing in it is booked", file.Tenant, file.Hash)
+		return fmt.Sprintf("dismiss the bank file of %s with the SHA-256 %s, so that nothing in it is booked", file.Tenant, file.Hash)
 	}
 	batch := approval.InputOf(act, link.Resend)
-	return fmt.Sprintf("resend batch %d of %s, which the bank may then have twice", batch.Number, batch.Tenant)
+	return fmt.Sprintf("send payout batch %d of %s to the bank again; if the bank already has it, it may be paid twice", batch.Number, batch.Tenant)
 }

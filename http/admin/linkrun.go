@@ -77,7 +77,7 @@ func (a *area) surveyCopies(c *api.Call, tenant string) ([]link.Lost, error) {
 	for _, unknown := range survey.Unknown[:min(len(survey.Unknown), maxNamed)] {
 		names = append(names, unknown.Name)
 	}
-	return nil, errUnknownBatch.With(fsm.Text("reason", fmt.Sprintf("the bank connection's folder sent/ has %q (%d in all)", names, len(survey.Unknown))))
+	return nil, errUnknownBatch.With(fsm.Text("reason", fmt.Sprintf("the bank connection's folder of sent files, sent/, has %q (%d in all)", names, len(survey.Unknown))))
 }
 
 func (a *area) stopLink(c *api.Call, in tenantOf) (LinkChanged, error) {

@@ -88,7 +88,7 @@ func (a *area) setRules(c *api.Call, in Rules) (Monitoring, error) {
 
 func describeRules(in screening.Rules) string {
 	text, _ := json.Marshal(showRules(in.Rules)) // Marshal cannot fail, because rules hold only strings and numbers.
-	return "replace all rules of monitoring by " + string(text)
+	return "replace all transaction monitoring rules with " + string(text)
 }
 
 // Backtest is the request that evaluates rules against a past period, to see which alerts they would have raised.

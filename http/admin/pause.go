@@ -75,7 +75,7 @@ func unsentBefore(v *store.View, tenant string, at store.Time) []OpenPayout {
 }
 
 func describeRestore(r payment.Restore) string {
-	return fmt.Sprintf("The cluster was restored or recovered at %s (epoch %d): %s.", r.Time, r.Epoch, r.Reason)
+	return fmt.Sprintf("The cluster was restored or recovered at %s (epoch %d; each restore or recovery starts a new one): %s.", r.Time, r.Epoch, r.Reason)
 }
 
 // checkPause returns payment.ErrPaused while a tenant's exports are paused after a restore. The command would reject the

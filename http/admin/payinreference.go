@@ -43,5 +43,5 @@ func describeReference(v *store.View, s payment.WalletReference) string {
 	if ledger.IsOwn(s.Wallet) {
 		account = ledger.NameOf(v, s.Wallet)
 	}
-	return fmt.Sprintf("credit all transfers with the reference %s to %s of %s", s.Reference, account, s.Tenant)
+	return fmt.Sprintf("credit all incoming bank transfers with the deposit reference %s to %s of %s", s.Reference, account, s.Tenant)
 }

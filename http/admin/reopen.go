@@ -12,7 +12,7 @@ var errLineWaits = fsm.Reject(fsm.Conflict, "line_waits")
 var reopeningCodes = api.Codes{
 	payment.ErrNoUnmatched.Code:  {Message: "No statement line with this id or reference has ever been unmatched. Give the line's id, or the bank's reference together with --ledger NAME."},
 	errLineWaits.Code:            {Message: "The statement line is still unmatched, so there is nothing to reopen. Resolve it in the console."},
-	payment.ErrNotDismissed.Code: {Message: "The line was booked, split or returned, or a payment has taken its place. Only a line that a person has dismissed can be reopened."},
+	payment.ErrNotDismissed.Code: {Message: "The statement line cannot be reopened, because it was booked, split, returned or replaced by a payment. Only a line that a person has dismissed can be reopened."},
 	payment.ErrRecallEnded.Code:  {Message: payment.RecallEndedAdvice},
 }
 

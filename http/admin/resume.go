@@ -236,5 +236,5 @@ func describeResume(c payment.Resume) string {
 	for _, file := range c.Sent {
 		files = append(files, fmt.Sprintf("batch %d with %d payouts", file.Number, len(file.Payouts)))
 	}
-	return fmt.Sprintf("resume the exports of %s: since the backup the bank has had %s", c.Tenant, cmp.Or(strings.Join(files, ", "), "no batch"))
+	return fmt.Sprintf("resume the payout exports of %s after a restore; the requester states that since the backup the bank has received %s", c.Tenant, cmp.Or(strings.Join(files, ", "), "no batch"))
 }

@@ -23,7 +23,7 @@ type revivedOf struct {
 }
 
 var revivalCodes = api.Codes{
-	payment.ErrPaused.Code:      {Message: "The bank may have received the payout after the backup was made."},
+	payment.ErrPaused.Code:      {Message: "The payout was restored from a backup, and the bank may already have received it."},
 	payment.ErrPayoutState.Code: {Message: "No payout from a restored backup is ready for this decision. To see the payouts that need one, run coffer payment waiting."},
 }
 
@@ -76,12 +76,12 @@ func describeRevival(v *store.View, c payment.Revival) string {
 	for _, p := range payouts {
 		sums[p.Currency] = sums[p.Currency].PlusCapped(p.Amount)
 	}
-	words := fmt.Sprintf("send all payouts of %s that the restore has revived (%d)", c.Tenant, len(payouts))
+	words := fmt.Sprintf("send all payouts of %s that were restored from a backup and may have been paid already (%d)", c.Tenant, len(payouts))
 	switch {
 	case c.Payout != "":
-		words = fmt.Sprintf("send payout %s of %s, which the restore has revived", c.Payout, c.Tenant)
+		words = fmt.Sprintf("send payout %s of %s, which was restored from a backup and may have been paid already", c.Payout, c.Tenant)
 	case countRevived(v, c.Tenant) > len(payouts):
-		words = fmt.Sprintf("send the newest payouts of %s that the restore has revived (%d), while older ones go on waiting", c.Tenant, len(payouts))
+		words = fmt.Sprintf("send the newest payouts of %s that were restored from a backup and may have been paid already (%d; older ones stay pending approval)", c.Tenant, len(payouts))
 	}
 	for _, currency := range slices.Sorted(maps.Keys(sums)) {
 		words += fmt.Sprintf(", %s %s", money.Format(sums[currency], currency), currency)

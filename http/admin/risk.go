@@ -114,12 +114,12 @@ func describeInstallation(in risk.Installation) string {
 	m := &in.Model
 	role := "decide on"
 	if in.Shadow {
-		role = "score, without effect,"
+		role = "score (as a trial, declining nothing)"
 	}
-	return fmt.Sprintf("let the risk model %s %s card charges in %s; it was trained from %s until %s, and has declined %.2f %% of those charges",
+	return fmt.Sprintf("let the risk model %s %s card charges in %s; it was trained on the charges from %s until %s, and would have declined %.2f %% of them",
 		m.ID, role, m.Currency, m.From, m.Until, 100*float64(m.Declines)/risk.Million)
 }
 
 func describeRemoval(in risk.Removal) string {
-	return "remove the risk models of " + cmp.Or(in.Currency, "all currencies") + ", so that the fixed rules decide"
+	return "remove the risk models of " + cmp.Or(in.Currency, "all currencies") + ", so that the built-in fixed rules decide on card charges"
 }

@@ -138,7 +138,16 @@ func (a *area) decideCase(c *api.Call, in decideRequest) (Case, error) {
 // describeDecision describes a decision on a case for the second operator. It does not name the subject of the case, because
 // every operator can read the description.
 func describeDecision(d screening.Decision) string {
-	return fmt.Sprintf("decide %s on the case %s", d.Verdict, d.Case)
+	return fmt.Sprintf("decide %s on the screening case %s (%s)", d.Verdict, d.Case, verdictEffects[d.Verdict])
+}
+
+// verdictEffects says in a few words what each verdict does.
+var verdictEffects = map[screening.Verdict]string{
+	screening.FalseAlarm: "it was a false alarm, so any sanctions hold ends",
+	screening.Block:      "a customer stays on sanctions hold, or a payment's money is blocked",
+	screening.Reject:     "the payment's money goes back",
+	screening.Release:    "an earlier block ends",
+	screening.Report:     "the case ends with a report to the authority",
 }
 
 // CaseReport is the request that records that the report of a case has been filed with the authority.

@@ -47,18 +47,18 @@ func (a *area) importList(c *api.Call, in ListImport) (screener.Imported, error)
 
 func describeSwitch(r store.Reader, in screening.Import) string {
 	v := &in.Version
-	words := fmt.Sprintf("switch to version %d of the list %s, with the effect %s and %d entries; "+
-		"it loses %d entries and %d aliases, %d entries lose their main name or an identifier, and its files have the SHA-256 %s",
+	words := fmt.Sprintf("switch to version %d of the sanctions list %s, with %[4]d entries and the effect %[3]s on a match; "+
+		"this removes %[5]d entries and %d aliases, %d entries lose their main name or an identifier, and the files have the SHA-256 %s",
 		v.Number, v.List, v.Effect, v.Entries, v.Removed, v.LostAliases, v.Weakened, v.SHA256)
 	if v.Narrowed > 0 {
-		words += fmt.Sprintf("; %d entries get another birth or type", v.Narrowed)
+		words += fmt.Sprintf("; %d entries will match fewer people, because their birth details or type change", v.Narrowed)
 	}
 	if in.Older {
 		words += "; the files are older than those of the list"
 	}
 	for l := range screening.Lists(r) {
 		if l.Name == v.List && l.Agreed.Entries > 0 {
-			words += fmt.Sprintf("; it had %d entries before single operators changed it, who have removed or weakened %d", l.Agreed.Entries, l.Lost.Entries)
+			words += fmt.Sprintf("; earlier imports that no second operator approved have already removed or weakened %[2]d of the list's %[1]d entries", l.Agreed.Entries, l.Lost.Entries)
 		}
 	}
 	return words

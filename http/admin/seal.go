@@ -30,9 +30,9 @@ var errSaltMissing = fsm.Reject(fsm.Conflict, "salt_missing")
 
 var sealCodes = api.Codes{
 	ledger.ErrUnfounded.Code: {Status: http.StatusServiceUnavailable, Message: "The cluster is not initialized yet. Try again when its first start has finished."},
-	seal.ErrStale.Code:       {Status: http.StatusConflict, Message: "Another seal was written in the meantime. If you still need a new one, run the command again."},
+	seal.ErrStale.Code:       {Status: http.StatusConflict, Message: "The balances were not sealed, because another seal (a hash chain entry that commits to all balances) was written in the meantime. If you still need a new one, run the command again."},
 	seal.ErrNoEntry.Code:     {Status: http.StatusNotFound, Message: "The hash chain has no entry with this id:"},
-	seal.ErrUnsealed.Code:    {Status: http.StatusConflict, Message: "Nothing was erased, because no seal covers this entry yet. Run coffer audit seal, and then try again."},
+	seal.ErrUnsealed.Code:    {Status: http.StatusConflict, Message: "Nothing was erased, because the balances must first be sealed (recorded in the hash chain) after this entry. Run coffer audit seal, and then try again."},
 	seal.ErrNeeded.Code:      {Status: http.StatusConflict, Message: "Nothing was erased, because the content of an entry is still needed:"},
 	seal.ErrSaltUsed.Code:    {Status: http.StatusConflict, Message: "The hash chain has already used the HMAC key with this id. Add a line 'next: KEY' with a new key to COFFER_HMAC_KEY on every node, restart the nodes, and try again."},
 	errSaltMissing.Code:      {Status: http.StatusConflict, Message: "These nodes do not have the new HMAC key, or do not respond. Add the key to their COFFER_HMAC_KEY, restart them, and try again."},

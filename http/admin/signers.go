@@ -16,9 +16,9 @@ import (
 var errAuditKeys = fsm.Reject(fsm.Conflict, "audit_keys_unusable")
 
 var signerCodes = api.Codes{
-	errAuditKeys.Code:            {Status: http.StatusConflict, Message: "This node cannot use its signing keys (the log key and the snapshot key)."},
+	errAuditKeys.Code:            {Status: http.StatusConflict, Message: "This node cannot use its signing keys (the log key for checkpoints, and the snapshot key for audit exports)."},
 	checkpoint.ErrNewEpoch.Code:  {Status: http.StatusConflict, Message: "No checkpoints are signed, because the cluster was restored or recovered. To resume signing, run coffer audit begin-origin."},
-	checkpoint.ErrSameEpoch.Code: {Status: http.StatusConflict, Message: "No new origin is needed, because the cluster has not been restored or recovered since its current origin began."},
+	checkpoint.ErrSameEpoch.Code: {Status: http.StatusConflict, Message: "There is nothing to do: the hash chain needs a new name (origin) only after a restore or a recovery, and there was none since it got its current name."},
 	checkpoint.ErrSameKeys.Code:  {Status: http.StatusConflict, Message: "The cluster already signs with this node's keys. To rotate them, first copy new keys to every node."},
 	checkpoint.ErrBadNote.Code:   {Status: http.StatusUnprocessableEntity, Message: "The file is not a checkpoint of this cluster, or the cluster already has a later checkpoint. Check the file given with --last."},
 }

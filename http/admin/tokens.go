@@ -120,7 +120,7 @@ func describeAddition(c fsm.Addition) string {
 	for _, n := range c.Nodes {
 		nodes = append(nodes, n.Node+" at "+n.Address)
 	}
-	text := "add and promote " + strings.Join(nodes, " and ")
+	text := "add as voting nodes: " + strings.Join(nodes, " and ")
 	if c.Replaces != "" {
 		text += ", and remove " + c.Replaces
 	}
@@ -128,5 +128,5 @@ func describeAddition(c fsm.Addition) string {
 }
 
 func describeToken(c fsm.TokenCreated) string {
-	return fmt.Sprintf("let %s join within %v, and read the books", cmp.Or(c.Node, "any one node"), time.Duration(c.Lifetime)*time.Microsecond)
+	return fmt.Sprintf("create a token that lets %s join the cluster within %v and receive a copy of all its data", cmp.Or(c.Node, "any one node"), time.Duration(c.Lifetime)*time.Microsecond)
 }

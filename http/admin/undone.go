@@ -22,7 +22,7 @@ func (a *area) undoneLater(c *api.Call, changes []settings.Change) (warnings []s
 		})
 	}
 	if err != nil {
-		return []string{"The configurations of the nodes could not be read. A node that is configured with another value applies it at its next start."}
+		return []string{"The change was made, but the nodes' configurations could not be checked. If a node's configuration has another value for this setting, the next start of that node undoes the change."}
 	}
 	return warnings
 }

@@ -21,9 +21,9 @@ var (
 )
 
 var witnessCodes = api.Codes{
-	errNoWitness.Code:                 {Status: http.StatusNotFound, Message: "COFFER_WITNESSES has no witness with this name. To see the witnesses, run coffer settings get COFFER_WITNESSES."},
+	errNoWitness.Code:                 {Status: http.StatusNotFound, Message: "The setting COFFER_WITNESSES, which lists the outside parties that cosign checkpoints, has no witness with this name. To see the witnesses, run coffer settings get COFFER_WITNESSES."},
 	errWitnessAhead.Code:              {Status: http.StatusConflict, Message: "The witness has already cosigned a later checkpoint than this one. Choose a later checkpoint with --size, or check --old."},
-	checkpoint.ErrUnknown.Code:        {Status: http.StatusNotFound, Message: "There is no such checkpoint under the current origin and signing key. Check the checkpoint's size, or use the latest checkpoint."},
+	checkpoint.ErrUnknown.Code:        {Status: http.StatusNotFound, Message: "No such checkpoint was signed with the current signing key and the hash chain's current name (origin), which changes after a restore. Check the checkpoint's size, or use the latest checkpoint."},
 	checkpoint.ErrBadCosignature.Code: {Status: http.StatusUnprocessableEntity, Message: "The file has no valid cosignature from a witness in COFFER_WITNESSES. Check that it is the witness's reply, and that the setting has the witness's key."},
 }
 

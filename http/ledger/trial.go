@@ -60,7 +60,7 @@ func chooseAccounts(body []byte, kept func(string) string) (map[string]string, s
 			}
 		}
 	}
-	return nil, "no hold can be placed on any of the first 200 accounts: name two accounts in the --accounts file, in a line ledger KEY DEBIT CREDIT"
+	return nil, "no hold can be placed on any of the first 200 accounts: add the line 'ledger KEY DEBIT CREDIT' to the --accounts file, with your API key for KEY and two account names for DEBIT and CREDIT"
 }
 
 // chooseExpiry sets the expiry of the test hold to five minutes after the server's time, so that the hold ends by itself if the

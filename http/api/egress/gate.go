@@ -11,7 +11,7 @@ var ErrRehearsal = errors.New("this node is a test restore, so it makes no outgo
 
 // Why a node that is no rehearsal holds a call back.
 var (
-	ErrHistoryLost = errors.New("this cluster was rolled back, so it makes no outgoing calls until it is recovered")
+	ErrHistoryLost = errors.New("this cluster's data was rolled back to an older state, so it makes no outgoing calls until it is recovered")
 	ErrSuperseded  = errors.New("another site has taken over in a failover, so this site makes no outgoing calls")
 	ErrUnshipped   = errors.New("outgoing calls are delayed until the offsite store has the writes that caused them")
 )

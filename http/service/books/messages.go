@@ -24,7 +24,7 @@ var messages = map[string]message{
 	ledger.ErrTooLarge.Code:   {operator: "A sum exceeds 2^63-1 minor units, the largest that Coffer can calculate."},
 	ErrUnsuitable.Code:        {operator: "The format cannot hold this statement:"},
 	ErrPending.Code: {operator: "No signed checkpoint covers the closing of this period yet. " +
-		"Try again shortly. If this persists, check the signing keys and, if you asked for witnesses, that they cosign."},
+		"Try again shortly. If this persists, check the signing keys and, if you asked for witnesses (outside cosigners), that they sign."},
 	ledger.ErrNotReady.Code: {
 		operator: "The transaction history is being indexed, after an upgrade or a change of COFFER_TIMEZONE. Try again later.",
 		staff:    "The transaction history is being indexed. Try again later.",

@@ -18,7 +18,7 @@ func (r *Reader) Differences(review *approval.Review) (lines []string) {
 		return nil
 	}
 	for _, twin := range review.Twins {
-		lines = append(lines, "transaction "+twin+" has moved the same amount between the same accounts")
+		lines = append(lines, "possible duplicate: since the request was made, transaction "+twin+" has moved the same amount between the same accounts")
 	}
 	asked, now := r.facts(&review.Asked), r.facts(&review.Now)
 	before, after := textsByName(asked), textsByName(now)
@@ -26,14 +26,14 @@ func (r *Reader) Differences(review *approval.Review) (lines []string) {
 	for _, f := range slices.Concat(asked, now) {
 		if before[f.name] != after[f.name] && !told[f.name] {
 			told[f.name] = true
-			lines = append(lines, fmt.Sprintf("%s: was %s, and is now %s", f.name, cmp.Or(before[f.name], "none"), cmp.Or(after[f.name], "none")))
+			lines = append(lines, fmt.Sprintf("%s: was %s when requested, and is now %s", f.name, cmp.Or(before[f.name], "none"), cmp.Or(after[f.name], "none")))
 		}
 	}
 	switch {
 	case len(lines) == 0:
-		return []string{"a value that is not shown here has changed"}
+		return []string{"data that the request affects has changed since it was made, in a detail that this preview does not show"}
 	case len(lines) > maxDifferences:
-		return append(lines[:maxDifferences], fmt.Sprintf("and %d more", len(lines)-maxDifferences))
+		return append(lines[:maxDifferences], fmt.Sprintf("and %d more changes", len(lines)-maxDifferences))
 	}
 	return lines
 }

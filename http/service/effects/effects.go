@@ -163,7 +163,7 @@ func (r *Reader) facts(e *fsm.Effects) (all []fact) {
 		}
 	}
 	if e.Unlisted > 0 {
-		all = append(all, fact{"further postings and changes", fmt.Sprint(e.Unlisted)})
+		all = append(all, fact{"number of further postings and changes, not listed here", fmt.Sprint(e.Unlisted)})
 	}
 	return all
 }

@@ -38,9 +38,9 @@ func (r *Reader) Row(tenant string, row *bankimport.PlannedRow) (clauses []strin
 	case e.Transaction != "":
 		clauses = append(clauses, "matched with transaction "+e.Transaction)
 	case row.Waits == payment.Screening && holder != "":
-		clauses = append(clauses, "held for screening, and then goes to "+r.Account(holder))
+		clauses = append(clauses, "is held for sanctions screening; if cleared, it is credited to "+r.Account(holder))
 	case row.Waits != "":
-		clauses = append(clauses, "stays unmatched ("+strings.ReplaceAll(row.Waits, "_", " ")+")")
+		clauses = append(clauses, "stays unmatched until a person resolves it ("+strings.ReplaceAll(row.Waits, "_", " ")+")")
 	case len(clauses) == 0:
 		return []string{"books nothing new"}
 	}
@@ -48,12 +48,12 @@ func (r *Reader) Row(tenant string, row *bankimport.PlannedRow) (clauses []strin
 }
 
 func (r *Reader) endOf(p *payment.Payment, e *payment.RowEffect) string {
-	words := fmt.Sprintf("payout %s to %s becomes %s", cmp.Or(p.Out.Reference, string(p.ID)), r.Payee(p), e.Status)
+	words := fmt.Sprintf("payout %s to %s gets the status %s", cmp.Or(p.Out.Reference, string(p.ID)), r.Payee(p), e.Status)
 	if e.Status != payment.Settled && p.Wallet != "" {
 		words += ", and its amount is refunded to " + r.Account(p.Wallet)
 	}
 	if e.Taken != "" {
-		words += ", although the bank has reported it as " + string(e.Taken)
+		words += ", although the bank had earlier reported the payout as " + string(e.Taken)
 	}
 	return words
 }

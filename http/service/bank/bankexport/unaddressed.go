@@ -11,7 +11,7 @@ import (
 )
 
 // UnaddressedWarning comes with each batch that is Unaddressed.
-const UnaddressedWarning = "The payouts of this batch lack an address or the payee's bank, so the bank may reject it."
+const UnaddressedWarning = "The payouts of this batch lack a postal address or the payee's bank, so your bank may reject the batch."
 
 // unaddressedVersion is that of the state machine from which a batch can be Unaddressed.
 const unaddressedVersion = 4

@@ -127,7 +127,7 @@ func withoutValues(err error) error {
 	if wrong, names := errors.AsType[*ach.FieldError](err); names {
 		field = "the field " + wrong.FieldName
 	}
-	return errors.New("a NACHA file cannot have " + field + " as the batch has it")
+	return errors.New("the batch cannot be written as a NACHA file, because NACHA does not allow its value for " + field)
 }
 
 func (b *Batch) achHeader() ach.FileHeader {

@@ -56,7 +56,7 @@ func (i Importer) Keep(ctx context.Context, by fsm.Actor, plan Plan) (payment.Pl
 }
 
 // ErrPlanGone means that a plan is no longer stored.
-var ErrPlanGone = errors.New("the list of what the bank file would book is no longer stored")
+var ErrPlanGone = errors.New("the preview of what the bank file would book is no longer stored")
 
 // ReadPlan returns up to limit rows of a stored plan from an index on, and how many rows it has in all.
 func ReadPlan(v *store.View, keys *personal.Keys, id payment.PlanID, from, limit int) (rows Plan, all int, err error) {

@@ -24,7 +24,7 @@ func (s *source) caveats(chain []payment.Statement, today payment.Day) []string 
 			"Run coffer cluster finalize-upgrade, and import this file again to find the withdrawn entries.")
 	}
 	if s.Failed > len(s.Cancelled) {
-		notes = append(notes, fmt.Sprintf("Failed rows that could not be compared with earlier files: %d. Check that no earlier import has booked them.", s.Failed-len(s.Cancelled)))
+		notes = append(notes, fmt.Sprintf("Rows that the file marks as failed, and that could not be compared with earlier files: %d. Check that no earlier import has booked them.", s.Failed-len(s.Cancelled)))
 	}
 	if len(s.Accounts) == 0 {
 		notes = append(notes, "The file names no account, so Coffer could not check that it belongs to this bank account.")
@@ -32,7 +32,7 @@ func (s *source) caveats(chain []payment.Statement, today payment.Day) []string 
 	switch {
 	case len(s.Caveats) > 0 && s.Format != statement.CSV: // the reader has said what has become of the balances
 	case s.SharedBalances:
-		notes = append(notes, "A page repeats the balances of its whole statement, so its entries could not be checked against them. Import all pages of that statement.")
+		notes = append(notes, "The file has one page of a longer statement, with the balances of the whole statement, so the page's entries could not be checked against them. Import all pages of that statement.")
 		notes = append(notes, s.missingPages(chain)...)
 	case s.Closing == nil:
 		notes = append(notes, fmt.Sprintf("The %s has no closing balance that goes with its entries, so Coffer could not check that they are complete, and the safeguarding report gets no bank balance from it.", s.kind()))

@@ -170,7 +170,7 @@ func (r *recorder) addWithdrawals(s *source) {
 	r.sources = append(r.sources, s)
 	r.all += len(s.items)
 	r.result.note("Entries that were imported as booked and that the bank has withdrawn: %d. "+
-		"Each is now an unmatched line of the opposite sign, and no balance has changed. See coffer payment waiting.", len(s.items))
+		"No balance has changed: for each, an unmatched line with the opposite amount now needs to be resolved. See coffer payment waiting.", len(s.items))
 }
 
 // noteLeftOut counts the entries of the file that the bank has not booked.

@@ -61,7 +61,7 @@ func (j *job) reports() error {
 		}
 	}
 	if len(j.result.Notes) == notes {
-		j.result.note("The status report on %q fails no payout that is in progress. Later statements will show which payouts were paid.", j.file.Reports[0].Message)
+		j.result.note("The bank's status report on %q marks no payout in progress as failed, so there is nothing to do. Later statements will show which payouts were paid.", j.file.Reports[0].Message)
 	}
 	return nil
 }
@@ -237,8 +237,8 @@ func (j *job) recordVerdicts(verdicts []verdict) error {
 
 // doubts say why a rejection fails nothing.
 var doubts = map[payment.Finding]string{
-	payment.Duplicate:    "for a reason that may mean a duplicate",
-	payment.Unexplained:  "without a reason that rules out a duplicate",
+	payment.Duplicate:    "for a reason that may mean that it already has the file",
+	payment.Unexplained:  "without a clear reason, so it may already have the file",
 	payment.Contradicted: "after it had accepted them or their file, or credited their amount",
 }
 

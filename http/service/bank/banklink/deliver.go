@@ -101,7 +101,7 @@ func (s *sender) contentOf(ctx context.Context, b link.Batch) (exported payment.
 			return exported, content, nil
 		}
 	}
-	return exported, nil, stuck(b, errors.New("the leader's sent/ lacks the file as it was sent before: copy it there from the node that sent it"))
+	return exported, nil, stuck(b, errors.New("the bank connection's folder sent/ on the leader node lacks the file that was sent the first time: copy it there from the node that sent it"))
 }
 
 func (s *sender) keepCopy(ctx context.Context, b link.Batch, exported payment.Batch, content []byte) error {

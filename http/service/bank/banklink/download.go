@@ -111,7 +111,7 @@ func (f *fetcher) decrypt(o *original) (d opened, err error) {
 			return err
 		}
 		if hexOf(raw.Sum(nil)) != o.raw {
-			return &pgp.Refusal{Cause: "its copy in " + inboxDir + "/ has been changed"}
+			return &pgp.Refusal{Cause: "the downloaded file was changed on this node, in the bank connection's folder " + inboxDir + "/"}
 		}
 		return opening
 	})

@@ -110,7 +110,7 @@ func batchesOf(v *store.View, tenant string, latest int) []BatchStatus {
 		case b.Epoch != link.Epoch(v):
 			shown.Reason = "the batch was made before a restore from backup: resend it only if the bank does not have it"
 		case exported.Unaddressed:
-			shown.Reason = "its payouts lack an address or the payee's bank, so the bank may reject it"
+			shown.Reason = "its payouts lack a postal address or the payee's bank, so your bank may reject the batch"
 		}
 		list = append(list, shown)
 	}

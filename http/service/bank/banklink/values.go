@@ -136,7 +136,7 @@ func readClosed(list string, into *link.Calendar) error {
 		}
 		day, err := time.Parse(time.DateOnly, item)
 		if err != nil {
-			return link.Invalid("--closed %q must be target, fed or a date such as 2027-12-24", item)
+			return link.Invalid("--closed %q must be target (the euro area's TARGET holidays), fed (the US Federal Reserve's holidays) or a date such as 2027-12-24", item)
 		}
 		into.Closed = append(into.Closed, payment.DayOf(store.TimeOf(day)))
 	}

@@ -118,7 +118,7 @@ func (l *csvLayout) explainsStatuses() bool {
 func (l *csvLayout) setStatusWord(word string, status rowStatus) error {
 	key := headerKey(word)
 	if key == "" {
-		return fmt.Errorf("booked and unbooked need a status as the file writes it, or %s for an empty cell", emptyStatus)
+		return fmt.Errorf("booked= and unbooked= in --columns need a status as the file writes it, or %s for an empty cell", emptyStatus)
 	}
 	if l.statusWords[key] != statusUnstated {
 		return fmt.Errorf("the status %.40q is named twice: give it once, with either booked= or unbooked=", word)

@@ -68,7 +68,7 @@ func (t *Transaction) original() *Transaction {
 }
 
 func (o origin) copyWarnings() []string {
-	all := []string{"a copy of a ledger has no metadata and no holds: money that was on hold in the old ledger is available in this one"}
+	all := []string{"this export of a ledger (format copy) has no metadata and no holds: money that was on hold in the old ledger is available in this one"}
 	if o.closed > 0 {
 		all = append(all, fmt.Sprintf("the file has %d closed accounts, which an import opens as frozen: close them again", o.closed))
 	}

@@ -24,7 +24,7 @@ func (f *sorting) lookUp(t *Transaction) (bookedAs string, fault Fault) {
 	}
 	if found {
 		if what := f.difference(&earlier, t); what != "" {
-			return earlier.TransactionID(), faultOf("%q is booked already, as %s, with %s (%s)", t.Reference, earlier.TransactionID(), what, book.ErrReference.Code)
+			return earlier.TransactionID(), faultOf("the reference %q is booked already, as transaction %s, but with %s (%s)", t.Reference, earlier.TransactionID(), what, book.ErrReference.Code)
 		}
 		return earlier.TransactionID(), Fault{}
 	}

@@ -114,14 +114,14 @@ const maxSharedWarnings = 20
 func (p *Plan) warnOfShared(accounts []Account, shared []int) {
 	for _, item := range shared[:min(len(shared), maxSharedWarnings)] {
 		a := &accounts[item]
-		p.Warnings = append(p.Warnings, fmt.Sprintf("%q is booked to %s, which has other transactions: if that is another account, rename one with hledger's --alias", a.Original, a.Name))
+		p.Warnings = append(p.Warnings, fmt.Sprintf("the journal's account %q is imported into the ledger's account %s, which has other transactions: if these are different accounts, rename one with hledger's --alias", a.Original, a.Name))
 	}
 	var others []string
 	for _, item := range shared[min(len(shared), maxSharedWarnings):] {
 		others = append(others, strconv.Quote(accounts[item].Original))
 	}
 	if len(others) > 0 {
-		p.Warnings = append(p.Warnings, "these are also booked to accounts that have other transactions: "+strings.Join(others, ", "))
+		p.Warnings = append(p.Warnings, "these accounts of the journal are also imported into accounts that have other transactions: "+strings.Join(others, ", "))
 	}
 }
 

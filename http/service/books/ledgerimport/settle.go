@@ -68,7 +68,7 @@ func (r *reader) settle() {
 	}
 }
 
-const addEquity = ". If the rest belongs to the owners, add a row for it with the type equity"
+const addEquity = ". If the difference is the owners' capital, add a row for it with the type equity"
 
 var balancesAdvice = map[string]string{
 	"debit": addEquity, "closing": addEquity,

@@ -94,7 +94,7 @@ func (e *Entry) addRow(row statement.SheetRow) (fault string) {
 	case kind != Any && !slices.Contains([]Type{Any, kind}, e.Type):
 		return "an earlier row with this id has another type: use one type for each id"
 	case birth != "" && !isBirth:
-		return "the birth must be a date with four digits for the year, such as 1980-02-01, or a year"
+		return "the column birth must be a date with four digits for the year, such as 1980-02-01, or a year"
 	case statement.Rounded(identifier) || statement.Rounded(e.ID):
 		return "a spreadsheet has rounded a number, as in 1.23E+11: format the column as text, and save again"
 	case identifier != "" && !e.addIdentifier(KindOf(identifier), identifier):

@@ -41,7 +41,7 @@ var parameters = map[string][]string{
 func Check(r *screening.Rule) error {
 	needs, known := parameters[r.Name]
 	if !known {
-		return errors.New("rule must be large, structuring, pass_through, fan or dormant")
+		return errors.New("rule must be large (a large amount), structuring (many amounts just below a limit), pass_through (money in and quickly out), fan (many counterparties) or dormant (an idle account becomes active)")
 	}
 	for _, p := range []struct {
 		name               string

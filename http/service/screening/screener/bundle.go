@@ -67,7 +67,7 @@ func placeOf(hash string, number uint64) []byte {
 func (s *Screener) Bundle(ctx context.Context, version *screening.Version) ([]byte, error) {
 	packed, isKept, err := s.Kept(ctx, version.Bundle)
 	if err == nil && !isKept {
-		err = errors.New("a part of its stored files is missing")
+		err = errors.New("a part of its stored files is missing: import them again")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("version %d of the list %s: %w", version.Number, version.List, err)

@@ -35,10 +35,10 @@ func (c *checker) nameHits(findings []screening.Finding) (clauses []string) {
 	bytes := 0
 	for i, f := range findings {
 		hit := personal.Parse[Finding](c.key.Text(f.Sealed))
-		clause := fmt.Sprintf("a further hit is %s %s: %s, score %d", hit.List, hit.Entry, hit.Name, hit.Score)
+		clause := fmt.Sprintf("also matches %s no. %s: %s, score %d", hit.List, hit.Entry, hit.Name, hit.Score)
 		bytes += len(clause)
 		if bytes > maxNamesBytes {
-			return append(clauses, fmt.Sprintf("%d more hits are not named, and a decision counts for them too", len(findings)-i))
+			return append(clauses, fmt.Sprintf("%d more list entries match and are not shown; a decision on this case applies to them too", len(findings)-i))
 		}
 		clauses = append(clauses, clause)
 	}
