@@ -17,7 +17,7 @@ import (
 
 type witnessRequestCommand struct {
 	running
-	Name string `arg:"" help:"Name of a witness in COFFER_WITNESSES."`
+	Name string `arg:"" help:"Name of the witness (an auditor's machine that cosigns checkpoints), as in COFFER_WITNESSES."`
 	Old  *int64 `placeholder:"SIZE" help:"Size (number of entries) of the checkpoint that the witness cosigned last. Needed only if its reply was lost."`
 	Size *int64 `placeholder:"SIZE" help:"Size (number of entries) of the checkpoint to cosign, such as that of a snapshot. Default: the latest."`
 }

@@ -11,7 +11,7 @@ import (
 
 type archiveCommand struct {
 	running
-	Move archiveMoveCommand `cmd:"" default:"withargs" help:"Move all history that is sealed and in closed periods into the node's --archive-dir. This is the default, so coffer archive alone does the same."`
+	Move archiveMoveCommand `cmd:"" default:"withargs" help:"Move all history that is in closed periods and covered by a seal (coffer audit seal) into the node's --archive-dir. This is the default, so coffer archive alone does the same."`
 	List archiveListCommand `cmd:"" help:"List the files of the archive. The exit code is 1 if a file is missing or damaged on this node."`
 }
 

@@ -17,7 +17,7 @@ type auditCommand struct {
 
 	MakeKeys    makeAuditKeysCommand   `cmd:"" help:"Create the two keys that sign checkpoints and exports (log key and snapshot key), if this node lacks them. Nodes that join afterwards receive them."`
 	Policy      auditPolicyCommand     `cmd:"" help:"Print the policy file for auditors. It holds the public keys of the log, the snapshots and the witnesses."`
-	BeginOrigin beginOriginCommand     `cmd:"" help:"Resume signing checkpoints after a restore or a recovery. From then on, checkpoints name the hash chain by a new name (origin)."`
+	BeginOrigin beginOriginCommand     `cmd:"" help:"Resume signing checkpoints after a restore or a recovery. From then on, checkpoints carry a new log name (their origin line), so that they cannot conflict with those signed before."`
 	RotateKeys  rotateAuditKeysCommand `cmd:"" help:"Make the cluster sign with this node's log key and snapshot key. Copy the new keys to every node first."`
 }
 

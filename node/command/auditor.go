@@ -15,7 +15,7 @@ import (
 
 type auditExportCommand struct {
 	Dir       string `arg:"" help:"Directory to create for the export. The export contains all accounts and amounts."`
-	Witnesses int    `placeholder:"N" help:"Wait until this many witnesses have cosigned the export's checkpoint."`
+	Witnesses int    `placeholder:"N" help:"Wait until this many witnesses (independent servers in COFFER_WITNESSES) have cosigned the export's checkpoint."`
 }
 
 func (e *auditExportCommand) Run(ctx context.Context, a *auditCommand) error {

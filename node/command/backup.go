@@ -183,10 +183,10 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	}
 	b.printVerdict(os.Stderr, "verified, and restored to "+b.DataDir, &report)
 	if b.Verbose {
-		visible.Eprintln("  The report's sha256 is the checksum inside the backup, so it is meant to differ from the file's.")
+		visible.Eprintln("  The report's sha256 is the checksum stored inside the backup. It is normal that it differs from the SHA-256 of the whole file.")
 	}
 	if report.WithoutArchives {
-		visible.Eprintln("  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal.")
+		visible.Eprintln("  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal (an entry that records all balances).")
 	}
 	if report.MissingDataKey != "" {
 		visible.Eprintf("warning: the node will not start yet, because %s. Find that key; the restore need not be repeated.\n", report.MissingDataKey)

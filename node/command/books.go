@@ -240,7 +240,7 @@ type proofCommand struct {
 	Account   string `arg:"" help:"Name of the account."`
 	Ledger    string `required:"" placeholder:"NAME" help:"Ledger that holds the account."`
 	Through   string `required:"" placeholder:"DATE" help:"Last day of a closed period."`
-	Witnesses int    `placeholder:"N" help:"Wait until this many witnesses have cosigned the checkpoint."`
+	Witnesses int    `placeholder:"N" help:"Wait until this many witnesses (independent servers in COFFER_WITNESSES) have cosigned the checkpoint."`
 }
 
 func (c proofCommand) Run(ctx context.Context, b *booksCommand) error {

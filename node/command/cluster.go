@@ -78,7 +78,7 @@ func (t *clusterTransferCommand) Run(ctx context.Context, c *clusterCommand) err
 
 type clusterFinalizeCommand struct {
 	Version *int64 `arg:"" optional:"" help:"State-machine version to switch to. Default: the newest that this program knows."`
-	Strand  bool   `name:"strand-payouts" help:"Finalize even if some queued payouts can no longer be exported in a pain.001 file afterwards."`
+	Strand  bool   `name:"strand-payouts" help:"Finish the upgrade even if some queued payouts can no longer be exported in a pain.001 file afterwards."`
 }
 
 func (f *clusterFinalizeCommand) Run(ctx context.Context, c *clusterCommand) error {

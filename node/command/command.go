@@ -27,13 +27,13 @@ import (
 type program struct {
 	File string `name:"config" env:"COFFER_CONFIG" placeholder:"FILE" help:"Configuration file with lines of NAME=value. It can set any of Coffer's environment variables. Flags and the real environment override it."`
 
-	Dev    devCommand    `cmd:"" topic:"Start a node" summary:"Run a node for development, with a tour" help:"Run a single node in development mode, with the same code as in production."`
+	Dev    devCommand    `cmd:"" topic:"Start a node" summary:"Run a node for development or a demo" help:"Run a single node in development mode, with the same code as in production."`
 	Setup  setupCommand  `cmd:"" topic:"Start a node" summary:"Write the configuration for a new installation" help:"Write the configuration for a new installation: a bundle for each machine and a recovery folder, with secrets, certificates and join tokens. It needs no running node."`
 	Init   initCommand   `cmd:"" topic:"Start a node" summary:"Initialize a new cluster on its first node" help:"Initialize the first node of a new cluster, or prepare a stopped single node so that other nodes can join it."`
 	Serve  serveCommand  `cmd:"" topic:"Start a node" summary:"Run a node in production" help:"Run a node in production mode."`
 	Config configCommand `cmd:"" topic:"Start a node" summary:"Check a configuration" help:"Check the configuration of a node before it starts."`
 
-	Status statusCommand `cmd:"" topic:"Watch it" summary:"Show whether all is well" help:"Show on one screen whether all is well, and what production still lacks. The exit code is 1 if an alarm is raised or a voting node is missing (at guard level 5, for any problem), and 4 if the node is not running."`
+	Status statusCommand `cmd:"" topic:"Watch it" summary:"Show whether all is well" help:"Show on one screen whether all is well, and what production still lacks. The exit code is 1 if an alarm is raised or a voting node is missing (with the setting COFFER_GUARD_LEVEL at 5 or higher, for any problem), and 4 if the node is not running."`
 	Alarm  alarmCommand  `cmd:"" topic:"Watch it" summary:"List and clear alarms" help:"List and clear alarms."`
 	Watch  watchCommand  `cmd:"" topic:"Watch it" summary:"Show health and response times from outside" help:"Show health and response times of each API of running servers."`
 	Smoke  smokeCommand  `cmd:"" topic:"Watch it" summary:"Smoke-test each API of a running server" help:"Run a smoke test of each API of a running server."`
@@ -65,7 +65,7 @@ type program struct {
 	Compact compactCommand `cmd:"" topic:"Backups and repair" summary:"Shrink a stopped node's state file" help:"Shrink the state file of a stopped node by rewriting it without its free pages."`
 	Upgrade upgradeCommand `cmd:"" topic:"Backups and repair" summary:"Convert a data directory of the first release" help:"Convert the data directory of a stopped node from Coffer's first release (8e3049b) to the current format."`
 
-	Audit   auditCommand   `cmd:"" topic:"Audit" summary:"Read the audit log; export, seal and sign the chain" help:"Read the audit log, export the hash chain for auditors, and manage seals and signing keys."`
+	Audit   auditCommand   `cmd:"" topic:"Audit" summary:"Read the audit log; export, seal and sign the chain" help:"Read the audit log, export the hash chain for auditors, record all balances in the chain (a seal), and manage the signing keys."`
 	Verify  verifyCommand  `cmd:"" topic:"Audit" summary:"Verify snapshots, receipts and proofs" help:"Verify files: those of a stopped node, a snapshot, a receipt, the proof of a balance or of screening, or two checkpoints."`
 	Witness witnessCommand `cmd:"" topic:"Audit" summary:"Cosign checkpoints on an auditor's machine" help:"Run a witness on an auditor's machine. It cosigns the hash chain's checkpoints, over HTTP or by files, so that a rewritten history is detected."`
 
@@ -169,5 +169,5 @@ func exitCode(err error, advice help.Completer) int {
 
 // printError writes why the program ends. The message may quote what anybody has written.
 func printError(err error, advice help.Completer) {
-	_, _ = visible.WriteLines(os.Stderr, "coffer: "+advice.Complete(visible.Error(err))+"\n")
+	_, _ = visible.WriteLines(os.Stderr, "coffer: "+advice.Complete(visible.Error(err)+diskAdvice(err, advice.Running))+"\n")
 }

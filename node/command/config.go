@@ -51,7 +51,7 @@ func (c *configCheckCommand) Run(s *sources) error {
 	case len(mistakes) > 0 || c.FailOnWarning && len(warnings) > 0:
 		return exit.Usage{Err: fmt.Errorf("the configuration has %s", counts)}
 	case len(review.Needs) > 0:
-		visible.Println("Every entry is valid, but coffer serve would not start with these alone. Add what the warnings above ask for.")
+		visible.Println("Every entry is valid, but coffer serve would not start, because required entries are missing. Add what the warnings above ask for.")
 	case len(warnings) > 0:
 		visible.Printf("The configuration is valid, with %s.\n", english.Plural(len(warnings), "warning", ""))
 	default:

@@ -25,7 +25,7 @@ type keysRotateCommand struct{}
 func (keysRotateCommand) Run(ctx context.Context, k *keysCommand) error {
 	err := operator.RotateKeys(ctx, k.DataDir, os.Stdout)
 	if err == nil {
-		sayRecoveryIsOutdated("the file named data, while it holds both the old and the new key,")
+		sayRecoveryIsOutdated("the data key file (named data), while it holds both the old and the new key,")
 	}
 	return err
 }

@@ -184,7 +184,7 @@ func (b *backupStatusCommand) Run(ctx context.Context) error {
 		return offsiteError(err)
 	}
 	if end.Index > 0 && (len(ranges) == 0 || ranges[len(ranges)-1].To.Compare(end) < 0) {
-		visible.Eprintf("warning: the log in the offsite store continues to entry %s, which cannot be restored. Unless a base backup is being made right now, a file of the store is lost. To find it, run coffer backup verify URL.\n", end)
+		visible.Eprintf("warning: the offsite store has writes up to log entry %s, but the newest of them cannot be restored. Unless a base backup is being made right now, a file of the store is lost. To find it, run coffer backup verify URL.\n", end)
 	}
 	if b.JSON {
 		return display.PrintJSON(os.Stdout, map[string][]offsite.Range{"ranges": ranges})

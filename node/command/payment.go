@@ -24,12 +24,12 @@ type paymentCommand struct {
 	Approve paymentApproveCommand `cmd:"" help:"Approve a payout that is above its ledger's daily limit, or that is pending again after a restore, so that it goes to the bank."`
 	Reject  paymentRejectCommand  `cmd:"" help:"Cancel a payout and release its money. This works for a ledger's payout that is not in a batch yet, and for any payout that is pending again after a restore."`
 
-	ApproveRestored paymentApproveRestoredCommand `cmd:"" name:"approve-restored" help:"Approve all payouts that are pending again after a restore, up to 5,000 at a time. First reject those that had been cancelled after the backup."`
+	ApproveRestored paymentApproveRestoredCommand `cmd:"" name:"approve-restored" help:"Approve all payouts that a restore has put back to pending approval, up to 5,000 at a time. First reject those that had been cancelled after the backup."`
 	Reference       paymentReferenceCommand       `cmd:"" help:"Re-add a deposit reference that was issued after the restored backup."`
 
-	LeftOut paymentLeftOutCommand `cmd:"" name:"left-out" help:"List the approved payouts that an export could not write, with the causes."`
+	LeftOut paymentLeftOutCommand `cmd:"" name:"left-out" help:"List the approved payouts that could not be written to a bank file, with the causes."`
 	Address paymentAddressCommand `cmd:"" help:"Set the payee's postal address on a payout that is not in a batch yet."`
-	Fail    paymentFailCommand    `cmd:"" help:"Mark a payout as failed that an export could not write, and refund its money to the payer."`
+	Fail    paymentFailCommand    `cmd:"" help:"Give up on a payout that could not be written to a bank file: mark it as failed, and refund its money to the payer."`
 
 	Statements paymentStatementsCommand `cmd:"" help:"List the balances of the imported statements, and show the gaps where a statement is missing."`
 

@@ -27,7 +27,7 @@ type linkSetCommand struct {
 	Fetch       string         `name:"fetch" required:"" placeholder:"URL" help:"Folder from which statements and status reports are fetched."`
 	HostKey     string         `name:"host-key" placeholder:"KEY" help:"The SFTP server's public key, as in 'ssh-ed25519 AAAA…'."`
 	PGP         string         `name:"pgp" placeholder:"FILE" help:"The bank's public OpenPGP key. Payouts are then signed and encrypted."`
-	Trust       string         `name:"trust" placeholder:"WHAT" help:"Which fetched files are imported automatically: signature (those that the bank has signed) or channel (all). By default every file is held until you accept it."`
+	Trust       string         `name:"trust" placeholder:"WHAT" help:"Which fetched files are imported automatically: signature (those that the bank has signed) or channel (all files, trusting the connection). By default every file is held until you accept it."`
 	Every       time.Duration  `name:"every" default:"5m" help:"Time between two fetches."`
 	Silence     *time.Duration `name:"silence" placeholder:"DURATION" help:"Raise an alarm if the bank has not confirmed a batch within this time. Default: 4h, or 132h for nacha, where the only confirmation is the debit on the statement."`
 	Cutoff      []string       `name:"cutoff" placeholder:"HH:MM[:SS]" help:"Times of day at which payouts are sent. Without any, payouts are sent only by coffer payment link run."`
@@ -115,7 +115,7 @@ func (a *linkAcceptCommand) Run(ctx context.Context, p *paymentCommand, ledger l
 	}
 	visible.Println("accepted:", a.SHA256)
 	if err := p.operator().AwaitRun(ctx, string(ledger), run); err != nil {
-		visible.Eprintln("The file is accepted, but its import may have to wait for a later fetch.", err)
+		visible.Eprintln("The file is accepted. It is imported now or at a later fetch; to check, run coffer payment link status.", err)
 	}
 	return nil
 }

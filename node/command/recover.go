@@ -15,8 +15,8 @@ type recoverCommand struct {
 	DataDir    string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of the stopped node."`
 	Inspect    bool   `xor:"what,newest,loss" help:"Print what the node's files hold, and change nothing."`
 	LostQuorum bool   `name:"i-have-lost-quorum" xor:"what,newest,loss" help:"Make this node the only voting node, with all data that it and the offsite store have. Writes that only the other nodes had are lost."`
-	UseNewest  bool   `name:"use-newest" xor:"newest" help:"After a rollback: make this node the only voting node, with the newest copy of the data, whether its own or the offsite store's."`
-	AcceptLoss bool   `name:"accept-loss" xor:"loss" help:"After a rollback: accept the loss of the writes that only other copies of the data have. Without --use-newest, this node continues alone with its own data."`
+	UseNewest  bool   `name:"use-newest" xor:"newest" help:"After a node was reset to older data (a rollback): make this node the only voting node, with the newest copy of the data, whether its own or the offsite store's."`
+	AcceptLoss bool   `name:"accept-loss" xor:"loss" help:"After a node was reset to older data (a rollback): accept the loss of the writes that only other nodes or the offsite store have. Without --use-newest, this node continues alone with its own data."`
 	ClusterID  string `name:"cluster-id" placeholder:"ID" help:"The id of the cluster, as a confirmation. Required except with --inspect, which prints it."`
 	Advertise  string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"New address of the cluster port, if it has changed."`
 	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"File with the HMAC key of the hash chain. Default: COFFER_HMAC_KEY, or else the key that coffer dev created."`

@@ -40,7 +40,7 @@ func (b *backupSalvageCommand) Run(ctx context.Context, build Build) error {
 		visible.Printf("The file lacks the entries %d to %d, which only the node's log has.\n", report.Index+1, report.LastInLog)
 	}
 	if report.Damage == "" {
-		visible.Println("Its pages, chain, books and invariants are intact, so the file is an ordinary backup.")
+		visible.Println("The database, the hash chain and the books passed their checks, so the file is an ordinary backup.")
 		visible.Println("Keyed hashes and archived entries were not checked: run coffer backup verify FILE --salt-file FILE --archive-dir DIR.")
 		return nil
 	}
@@ -49,5 +49,5 @@ func (b *backupSalvageCommand) Run(ctx context.Context, build Build) error {
 	for _, place := range report.Lost {
 		visible.Printf("  %s\n", place)
 	}
-	return coded{offline.VerifyDamaged, errors.New("rows of the copy may be missing or old, so it can be restored only as a test restore, with --rehearsal")}
+	return coded{offline.VerifyDamaged, errors.New("rows in the salvaged file may be missing or old, so it can be restored only as a test restore, with --rehearsal")}
 }

@@ -60,10 +60,10 @@ func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) e
 	visible.Printf("%s version %d, set %d, effect %s: %d entries, %d added, %d changed, %d removed\n",
 		done.List, done.Version, done.Set, done.Effect, done.Entries, done.Added, done.Changed, done.Removed)
 	if done.Weakened > 0 {
-		visible.Printf("entries in which the main name or an identifier was replaced or removed: %d\n", done.Weakened)
+		visible.Printf("list entries in which the main name or an identifier was replaced or removed: %d\n", done.Weakened)
 	}
 	if done.Narrowed > 0 {
-		visible.Printf("further entries whose date of birth or type has changed: %d\n", done.Narrowed)
+		visible.Printf("further list entries whose date of birth or type has changed: %d\n", done.Narrowed)
 	}
 	if done.Skipped > 0 {
 		visible.Printf("records left out, because they belong to no entry or have no name: %d\n", done.Skipped)
@@ -142,7 +142,7 @@ func (c *screeningFilesCommand) Run(ctx context.Context, s *screeningCommand) er
 
 type screeningProofCommand struct {
 	Payment   string `arg:"" help:"Id of a settled payout, a deposit, a transaction or an entry of the hash chain."`
-	Witnesses int    `placeholder:"N" help:"Wait until this many witnesses have cosigned the checkpoint."`
+	Witnesses int    `placeholder:"N" help:"Wait until this many witnesses (independent servers in COFFER_WITNESSES) have cosigned the checkpoint."`
 }
 
 func (c *screeningProofCommand) Run(ctx context.Context, s *screeningCommand) error {

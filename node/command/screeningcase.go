@@ -54,8 +54,8 @@ func (c *caseShowCommand) Run(ctx context.Context, s *screeningCommand) error {
 
 type caseDecideCommand struct {
 	oneCase
-	Decision string `arg:"" enum:"clear,block,reject,release,report" help:"The decision: clear, block, reject, release or report."`
-	Revision int64  `placeholder:"N" help:"Refuse the decision if something was added to the case after this revision."`
+	Decision string `arg:"" enum:"clear,block,reject,release,report" help:"The decision: clear (a false alarm; everything continues), block (keep the customer on hold, or freeze the payment), reject (refuse the payment and return its money), release (end a block) or report (end a case that holds no money with a report to the authority)."`
+	Revision int64  `placeholder:"N" help:"The revision of the case that you reviewed, as coffer screening case show prints it. The decision is refused if something was added since."`
 }
 
 func (c *caseDecideCommand) Run(ctx context.Context, s *screeningCommand) error {
@@ -78,7 +78,7 @@ type rulesCommand struct {
 // rulesFile holds the argument and the flag shared by the commands that read a file of monitoring rules.
 type rulesFile struct {
 	jsonLines
-	File string `arg:"" type:"existingfile" help:"File with a JSON array of rules. The kinds of rule are large, structuring, pass_through, fan and dormant."`
+	File string `arg:"" type:"existingfile" help:"File with a JSON array of rules. The kinds of rule are large (one large payment), structuring (many just below an amount), pass_through (money that comes in and leaves again), fan (many payers or payees) and dormant (a payment after a long pause)."`
 }
 
 type rulesSetCommand struct{ rulesFile }

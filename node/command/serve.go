@@ -16,9 +16,9 @@ type devCommand struct {
 	node.Config
 	Nodes int  `placeholder:"N" help:"Run a cluster of this many nodes on this machine, each in a directory below the data directory. They choose their own cluster ports and log no requests. Of the flags for a node, only --data-dir, --http-addr, --metrics-addr and --config count; set the others as environment variables."`
 	Tour  bool `help:"Make a split payment, a hold, a deposit, a payout and a transfer through the API, and print each call. This happens only on an empty directory."`
-	Brief bool `help:"With --tour: tell each step in one line, and end with the key, the console's link and a call to paste. It logs no requests to the APIs."`
+	Brief bool `help:"With --tour: print each step in one line, and end with the API key, the console's link and an example curl command. It logs no requests to the APIs."`
 
-	Sample bool `help:"Load three months of an invented marketplace into the ledger sample, if the data directory is new. Then print links to the console, a key and a call to paste. It logs no requests to the APIs."`
+	Sample bool `help:"Load three months of an invented marketplace into the ledger sample, if the data directory is new. Then print links to the console, an API key and an example curl command. It logs no requests to the APIs."`
 
 	Attached bool `hidden:"" help:"Stop when standard input ends, and leave Ctrl-C to the process that holds it."`
 }

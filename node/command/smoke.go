@@ -25,7 +25,8 @@ type smokeCommand struct {
 func (smokeCommand) Help() string {
 	return `The exit code is 0 if every step succeeds in every API that the server serves.
 
-The file of --accounts has these lines. Without its line, an API is only asked for its health.
+The file of --accounts has these lines. Write the first word as shown, and your own values for the
+words in capitals. Without its line, an API is only asked for its health.
 
   ledger KEY [DEBIT CREDIT]
   qash KEY SECRET

@@ -22,7 +22,7 @@ type verifyCommand struct {
 
 // Help lists the exit codes.
 func (verifyCommand) Help() string {
-	return "Exit codes: 0 ok, 1 usage or I/O, 2 signature or policy, 3 tree, 4 chain or commitment, 5 accounts, 6 rollback or fork, 7 damaged file."
+	return "The exit code says what failed: 0 nothing, 1 usage or I/O, 2 a signature or the policy file, 3 the Merkle tree, 4 the hash chain or the hash of an entry, 5 the balances, 6 the history was rolled back or rewritten, 7 a file is damaged."
 }
 
 // signedBy lets a command that verifies a state also check who has signed it.
@@ -48,7 +48,7 @@ type verifyNodeCommand struct {
 	detailed
 	DataDir  string   `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of the stopped node."`
 	SaltFile string   `name:"salt-file" placeholder:"FILE" help:"File with the HMAC key of the hash chain. Default: COFFER_HMAC_KEY, or else the key that coffer dev created."`
-	Only     []string `placeholder:"CHECK" help:"Checks to run: pages, rows, log, chain, tree, balances, invariants. Default all."`
+	Only     []string `placeholder:"CHECK" help:"Checks to run: pages and rows (of state.db), log (raft.db), chain (hash chain), tree (Merkle tree), balances, invariants (consistency rules). Default all."`
 	JSON     bool     `name:"json" help:"Print the report as JSON."`
 
 	quick bool // it is coffer check, which needs no archive

@@ -20,7 +20,7 @@ type witnessCommand struct {
 	Follow     witnessFollowCommand     `cmd:"" help:"Add a cluster's log key to a stopped witness, so that the witness cosigns that cluster's checkpoints."`
 	Serve      witnessServeCommand      `cmd:"" default:"withargs" help:"Cosign checkpoints over HTTP, with the C2SP tlog-witness protocol."`
 	Status     witnessStatusCommand     `cmd:"" help:"Print the public key and how far each log is cosigned. The exit code is 3 if a log has signed two conflicting histories (a fork)."`
-	Checkpoint witnessCheckpointCommand `cmd:"" help:"Print the checkpoint that was cosigned last, for use with coffer verify snapshot --pin."`
+	Checkpoint witnessCheckpointCommand `cmd:"" help:"Print the checkpoint that was cosigned last, to save as the file for coffer verify snapshot --pin, which checks that a snapshot continues it."`
 	Request    witnessRequestCommand    `cmd:"" help:"Offline step 1, on the node: print the request to carry to a witness."`
 	Cosign     witnessCosignCommand     `cmd:"" help:"Offline step 2, on the witness: cosign a request and print the reply."`
 	Accept     witnessAcceptCommand     `cmd:"" help:"Offline step 3, on the node: store the cosignature from a reply."`
@@ -96,7 +96,7 @@ func (c *witnessStatusCommand) Run() error {
 		visible.Printf("%s is cosigned up to size %d\n", origin, log.Size())
 		for _, signed := range log.Fork {
 			_, _ = visible.WriteLines(os.Stdout, "\n"+signed)
-			err = coded{exit.ExitRefused, fmt.Errorf("%s has signed two trees of one size, so its history has forked. Keep the conflicting checkpoints above as evidence", origin)}
+			err = coded{exit.ExitRefused, fmt.Errorf("%s has signed two different histories of the same length (a fork). Keep the conflicting checkpoints above as evidence", origin)}
 		}
 	}
 	return err

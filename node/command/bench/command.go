@@ -17,7 +17,7 @@ import (
 // Command is `coffer bench`: the program measures itself, or a running server. Its flags and
 // its report are a promise to the scripts of operators. A flag that is zero takes its default.
 type Command struct {
-	Only          []string      `placeholder:"ID" help:"Benchmarks to run: full-ledger, transfers, latency, reads, batches, growth, backup, start or verification. The codes of the report work too. Default all."`
+	Only          []string      `placeholder:"ID" help:"Benchmarks to run: full-ledger, transfers, latency, reads, batches, growth, backup, start or verification. The ids in the report's first column work too. Default all."`
 	URL           string        `name:"url" placeholder:"URL" help:"Measure the running node at this URL, instead of starting a temporary node."`
 	Dir           string        `placeholder:"DIR" help:"Where temporary directories go."`
 	Keep          bool          `help:"Leave the temporary directory behind."`
@@ -95,13 +95,13 @@ func (c *Command) check() error {
 			mistakes = append(mistakes, errors.New(text))
 		}
 	}
-	refuse(c.Users < 2, "users below 2")
-	refuse(min(c.Wallets, c.GrowthWallets) < c.Users, "fewer wallets than users")
-	refuse(min(c.Clients, c.BatchClients) < 1, "clients below 1")
-	refuse(min(c.Duration, c.BatchDuration) < 0, "negative duration")
-	refuse(min(c.Growth, c.Load, c.State) < 1, "growth, load or state below 1")
-	refuse(c.Nodes < 0 || c.Nodes == 2 || c.Nodes > 7, "nodes neither 1 nor 3 to 7")
-	refuse(c.Nodes > 1 && c.URL != "", "a cluster is made of nodes of our own, without url")
+	refuse(c.Users < 2, "--users must be at least 2")
+	refuse(min(c.Wallets, c.GrowthWallets) < c.Users, "--wallets and --growth-wallets must be at least --users")
+	refuse(min(c.Clients, c.BatchClients) < 1, "--clients and --batch-clients must be at least 1")
+	refuse(min(c.Duration, c.BatchDuration) < 0, "--duration and --batch-duration must not be negative")
+	refuse(min(c.Growth, c.Load, c.State) < 1, "--growth, --load and --state must be at least 1")
+	refuse(c.Nodes < 0 || c.Nodes == 2 || c.Nodes > 7, "--nodes must be 1, or from 3 to 7")
+	refuse(c.Nodes > 1 && c.URL != "", "--nodes starts a temporary cluster, so it cannot be combined with --url")
 	if c.URL != "" {
 		_, err := addressOf(c.URL)
 		mistakes = append(mistakes, err)

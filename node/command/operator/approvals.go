@@ -61,6 +61,9 @@ func printCard(out io.Writer, a *admin.Approval) {
 		visible.Fprintf(out, "  %s\n", line)
 	}
 	for _, line := range a.Changed {
-		visible.Fprintf(out, "  STALE: %s\n", line)
+		visible.Fprintf(out, "  CHANGED since the request: %s\n", line)
+	}
+	if len(a.Changed) > 0 {
+		visible.Fprintf(out, "  This request is out of date, so do not approve it. Reject it, or if it is still right, run coffer approval renew %s.\n", a.ID)
 	}
 }

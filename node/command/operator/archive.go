@@ -45,16 +45,16 @@ func (o *Operator) Archive(ctx context.Context, keep bool, out io.Writer, termin
 	}
 	for _, f := range after.Files {
 		if f.Problem != "" {
-			return fmt.Errorf("the run is complete, but the archive file %s is not in place on this node: %s. To see all files, run coffer archive list", f.Name, f.Problem)
+			return fmt.Errorf("archiving is complete, but the archive file %s is not in place on this node: %s. To see all files, run coffer archive list", f.Name, f.Problem)
 		}
 	}
 	verdict := "The archive is up to date in " + before.Dir + ". Keep a copy of it, and give every node its files: backups do not contain them."
 	switch {
 	case left > 0:
-		verdict = "Some work was left, because it needs archive files that are new in this run, which you cannot have copied yet. " +
+		verdict = "Some history is not archived yet, because it needs archive files that were written just now, which you cannot have copied yet. " +
 			"To finish it, run coffer archive --keep, copy the files, and run coffer archive."
 	case steps == 0 && !slices.ContainsFunc(after.Files, waits):
-		verdict = "Nothing was archived: history moves in units of 256 rows, once they are all sealed and in closed periods."
+		verdict = "Nothing was archived: history moves in units of 256 rows, once they are all in closed periods and covered by a seal (an entry that records all balances)."
 	case keep:
 		verdict = "The archive files are written, and no row has left state.db. Copy the files from " + before.Dir + ", and then run coffer archive without --keep."
 	}
@@ -74,7 +74,7 @@ func describeOpen(open []admin.OpenLedger) string {
 	}
 	lines := []string{fmt.Sprintf("Ledgers whose open periods keep history from being archived: %d. To close them, run: coffer books close --all --through DATE", len(open))}
 	for _, l := range open[:min(len(open), openShown)] {
-		lines = append(lines, visible.Sprintf("  %s: entry %d, dated %s", l.Name, l.Entry, l.Date))
+		lines = append(lines, visible.Sprintf("  %s: entry %d, dated %s, is in an open period", l.Name, l.Entry, l.Date))
 	}
 	if len(open) > openShown {
 		lines = append(lines, fmt.Sprintf("  and %d more; to see all, run coffer archive list --json", len(open)-openShown))
@@ -127,7 +127,7 @@ func describeStep(s admin.ArchiveStep) string {
 	case archiver.Outdated:
 		return fmt.Sprintf("%-10s %s: it still holds data that was erased since; to write its replacement, run coffer archive --keep", s.What, s.File)
 	case archiver.Unknown:
-		return fmt.Sprintf("%-10s %s: left alone, because it is not part of this cluster's archive, and it may hold erased data. It comes from another cluster, or from a run that was killed, undone by a restore or outdated by an erasure", s.What, s.File)
+		return fmt.Sprintf("%-10s %s: left alone, because it is not part of this cluster's archive, and it may hold erased data. It comes from another cluster, or from an archiving run that was killed, undone by a restore or outdated by an erasure", s.What, s.File)
 	}
 	return fmt.Sprintf("%-10s %s: %d rows, %d bytes", s.What, s.File, s.Rows, s.Bytes)
 }

@@ -57,7 +57,7 @@ func showUpgrade(ctx context.Context, o *Operator, out io.Writer) error {
 		_, err = visible.Fprintf(out, "state-machine version %d is in force: when every node can run %d, run coffer cluster finalize-upgrade\n",
 			s.MachineVersion, s.NewestMachineVersion)
 	case len(s.Filling) > 0:
-		_, err = visible.Fprintf(out, "new indexes are being filled: %s\n", strings.Join(s.Filling, ", "))
+		_, err = visible.Fprintf(out, "new database indexes are being built in the background: %s\n", strings.Join(s.Filling, ", "))
 	}
 	return err
 }

@@ -48,7 +48,7 @@ func withAdvice(err error, advice string) error {
 
 // PrintLedgerKey writes a new key alone, so that a script can take it, and a hint to standard error.
 func PrintLedgerKey(out io.Writer, k admin.LedgerKey) error {
-	visible.Eprintf("Key %s of the ledger %s. It is shown only now.\n", k.ID, k.Ledger)
+	visible.Eprintf("Key %s of the ledger %s. Save it now: it cannot be shown again.\n", k.ID, k.Ledger)
 	_, err := visible.Fprintln(out, k.Key)
 	return err
 }

@@ -201,7 +201,7 @@ func (s *screen) alarms(all []admin.Alarm) {
 		s.say(2, "%s (%s)", raised[0].Remedy, raised[0].Manual)
 	}
 	if hidden > 0 {
-		s.say(0, "%d more are not shown: see coffer alarm list.", hidden)
+		s.say(0, "%d more alarms are not shown: see coffer alarm list.", hidden)
 	}
 }
 
@@ -222,7 +222,7 @@ func (s *screen) findings(all []admin.Finding) {
 		s.say(0, "PROBLEM %s: %s", strings.Join(nodes[text], ", "), text)
 	}
 	if len(texts) > maxFindings {
-		s.say(0, "%d more are not shown: see coffer status --json.", len(texts)-maxFindings)
+		s.say(0, "%d more problems are not shown: see coffer status --json.", len(texts)-maxFindings)
 	}
 }
 
@@ -241,7 +241,7 @@ func (s *screen) facts(o *admin.Overview) {
 	s.fact("Backup", s.backup(o))
 	s.fact("Offsite", offsiteLag(o.Offsite))
 	if o.Scrubs != nil {
-		s.fact("Scrub", "state.db "+s.scrubbed(o.Scrubs.State)+"; raft.db "+s.scrubbed(o.Scrubs.Log))
+		s.fact("Disk check", "state.db "+s.scrubbed(o.Scrubs.State)+"; raft.db "+s.scrubbed(o.Scrubs.Log))
 	}
 	s.fact("Bank link", some(links))
 	s.fact("Sanctions", some(lists))
@@ -250,10 +250,10 @@ func (s *screen) facts(o *admin.Overview) {
 		s.fact("Expires", name+" on "+o.Expiring.At.Store().Std().UTC().Format(time.DateOnly)+", "+s.age(o.Expiring.At))
 	}
 	if o.Node.MachineVersion < o.Node.NewestMachineVersion {
-		s.fact("Upgrade", "not finalized: see coffer cluster status")
+		s.fact("Upgrade", "not finalized, so new features are off: see coffer cluster status")
 	}
 	if o.Node.Rehearsal {
-		s.fact("Rehearsal", "this node calls nobody, and never becomes a live node")
+		s.fact("Rehearsal", "this node is a test restore: it contacts no outside service, and never becomes a live node")
 	}
 	if len(o.Node.Reasons) > 0 {
 		s.fact("Not ready", some(o.Node.Reasons))
@@ -272,7 +272,7 @@ func (s *screen) age(t api.Time) string {
 
 func (s *screen) scrubbed(at api.Time) string {
 	if at.IsZero() {
-		return "not yet since the start"
+		return "not verified since the start"
 	}
 	return "verified at " + at.Store().Std().UTC().Format("2006-01-02 15:04 UTC")
 }
@@ -281,9 +281,9 @@ func (s *screen) backup(o *admin.Overview) string {
 	var parts []string
 	describe := func(proven api.Time, where string) {
 		if proven.IsZero() {
-			parts = append(parts, "none proven yet in "+where)
+			parts = append(parts, "none restore-tested yet in "+where)
 		} else {
-			parts = append(parts, "last proven at "+proven.Store().Std().UTC().Format("2006-01-02 15:04 UTC")+" in "+where)
+			parts = append(parts, "last restore-tested at "+proven.Store().Std().UTC().Format("2006-01-02 15:04 UTC")+" in "+where)
 		}
 	}
 	if o.Offsite != nil && o.Offsite.Problem == "" {
@@ -301,7 +301,7 @@ func (s *screen) backup(o *admin.Overview) string {
 func offsiteLag(o *admin.Offsite) string {
 	switch {
 	case o == nil:
-		return "no store"
+		return "no offsite store is configured"
 	case o.Problem != "":
 		return o.Location + " has an unknown lag: " + o.Problem
 	}

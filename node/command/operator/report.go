@@ -88,7 +88,7 @@ func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
 	for _, m := range r.Moved {
 		visible.Fprintf(&text, "| %s | %d | %s %s | %s |\n", m.Kind, m.Count, format(m.Amount, m.Currency), m.Currency, format(m.Fees, m.Currency))
 	}
-	visible.Fprintf(&text, "\n| Books | Owed to customers | Drift | Drift of cards |\n|---|--:|--:|--:|\n")
+	visible.Fprintf(&text, "\n| Books | Owed to customers | Difference from money in less money out | Difference from the card provider |\n|---|--:|--:|--:|\n")
 	for _, b := range r.Books {
 		visible.Fprintf(&text, "| %s | %s | %s | %s |\n", b.Currency, format(b.Owed, b.Currency), format(b.Drift, b.Currency), format(b.Cards, b.Currency))
 	}
@@ -102,7 +102,7 @@ func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
 		r.Payouts.Requested, r.Payouts.Approved, r.Payouts.Submitted)
 	visible.Fprintf(&text, "* Unmatched statement lines: %d, of which debits: %d\n", r.Lines.Credits+r.Lines.Debits, r.Lines.Debits)
 	visible.Fprintf(&text, "* Webhook deliveries: %d failed, %d queued\n", r.Deliveries.Dead, r.Deliveries.Waiting)
-	visible.Fprintf(&text, "* Chain: %s\n", chainLine(&r.Chain))
+	visible.Fprintf(&text, "* Hash chain: %s\n", chainLine(&r.Chain))
 	visible.Fprintf(&text, "* Alarms: %d\n", len(r.Alarms))
 	for _, a := range r.Alarms {
 		since := ""

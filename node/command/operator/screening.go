@@ -97,20 +97,20 @@ func PrintScreeningStatus(out io.Writer, s *admin.ScreeningStatus) error {
 	if s.Set == 0 {
 		table.Row("Screening is off until a list is imported.")
 	} else {
-		table.Printf("Set %d, threshold %d.\n", s.Set, s.Threshold)
+		table.Printf("Set %d of the lists is in force (each change of a list makes a new set). A match score of %d or more is a hit.\n", s.Set, s.Threshold)
 		table.Row("LIST", "VERSION", "EFFECT", "ENTRIES", "ALIASES", "IMPORTED", "CHANGED")
 	}
 	for _, l := range s.Lists {
 		table.Printf("%s\t%d\t%s\t%d\t%d\t%s\t%s\n", l.List, l.Version, l.Effect, l.Entries, l.Aliases, l.ImportedAt.Store(), l.ChangedAt.Store())
 	}
 	if r := s.Rescreened; r != nil {
-		table.Printf("All customers were screened under set %d at %s: %d checked, %d with new hits.\n", r.Set, r.EndedAt.Store(), r.Checked, r.Hits)
+		table.Printf("All customers were screened against set %d of the lists at %s: %d checked, %d with new hits.\n", r.Set, r.EndedAt.Store(), r.Checked, r.Hits)
 	}
 	if r := s.Rescreening; r != nil {
-		table.Printf("Customers are being screened again under set %d: %d checked so far, %d with new hits.\n", r.Set, r.Checked, r.Hits)
+		table.Printf("Customers are being screened again against set %d of the lists: %d checked so far, %d with new hits.\n", r.Set, r.Checked, r.Hits)
 	}
 	if m := s.Monitoring; m != nil {
-		table.Printf("Monitoring has version %d of its rules, and %d entries left to check.\n", m.Version, m.Behind)
+		table.Printf("Transaction monitoring uses version %d of its rules, and has %d ledger entries left to check.\n", m.Version, m.Behind)
 		for _, rule := range m.Rules {
 			table.Printf("  %s\n", ruleText(&rule))
 		}

@@ -103,13 +103,13 @@ func PrintCase(out io.Writer, c *admin.Case) error {
 		lines = append(lines, fmt.Sprintf("alert: %s, on %s", ruleText(&a.Rule), strings.Join(a.Transactions, " ")))
 	}
 	if len(c.Booked) > 0 {
-		lines = append(lines, fmt.Sprintf("booked in spite of the case, as the entries %v of the hash chain", c.Booked))
+		lines = append(lines, fmt.Sprintf("booked in spite of the case, because the money had already moved outside Coffer: entries %v of the hash chain", c.Booked))
 	}
 	if c.Omitted > 0 {
 		lines = append(lines, fmt.Sprintf("further alerts or bookings: %d", c.Omitted))
 	}
 	if c.Overtaken {
-		lines = append(lines, "the bank or the blockchain has ended the payment in spite of the case")
+		lines = append(lines, "the case could not hold the payment: the bank or the blockchain has already paid or rejected it")
 	}
 	for _, d := range c.Decisions {
 		lines = append(lines, fmt.Sprintf("decision: %s at %s by %s: %s", d.Decision, d.At.Store(), joinKnown(" and ", d.By, d.Second), d.Reason))

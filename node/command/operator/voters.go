@@ -28,7 +28,7 @@ func voterWarning(members []admin.Member) string {
 	}
 	answering := voters - len(silent)
 	spare := answering - (voters/2 + 1)
-	outlook := fmt.Sprintf("writes go on, and %d more may fail", spare)
+	outlook := fmt.Sprintf("writes go on, even if %d more of them should fail", spare)
 	switch {
 	case spare < 0:
 		outlook = "that is no majority, so this node cannot write"

@@ -31,7 +31,7 @@ func ReadAccounts(file io.Reader) (map[string]*Account, error) {
 		}
 		account, form := readAccount(strings.ToLower(who), rest)
 		if account == nil {
-			return fmt.Errorf("line %d of the --accounts file must have the form: %s", number, form)
+			return fmt.Errorf("line %d of the --accounts file must have the form %s, with your own values for the words in capitals", number, form)
 		}
 		accounts[strings.ToUpper(who)] = account
 		return nil
@@ -58,14 +58,14 @@ func readAccount(who, rest string) (account *Account, form string) {
 	if at < 0 {
 		email, password := cutWord(rest)
 		if password == "" {
-			return nil, "payer ann@example.org PASSWORD"
+			return nil, `"payer EMAIL PASSWORD" (or with payee or admin as its first word)`
 		}
 		return &Account{Email: email, Password: password}, ""
 	}
 	words, names := strings.Fields(rest), all[at].Credential
 	required := slices.DeleteFunc(slices.Clone(names), isOptional)
 	if len(words) != len(required) && len(words) != len(names) {
-		return nil, lineOf(&all[at])
+		return nil, `"` + lineOf(&all[at]) + `"`
 	}
 	return &Account{Words: words}, ""
 }

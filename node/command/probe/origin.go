@@ -88,7 +88,7 @@ func (r everydayRoute) fault(a *answer) string {
 	case a.status != http.StatusOK:
 		return unlikeCoffer(a.status)
 	case r.member == "":
-		return "answered without asking for a credential"
+		return "answered a request without credentials, which Coffer refuses: check the URL and any proxy"
 	case !a.has(r.member):
 		return unlikeCoffer(a.status)
 	}

@@ -81,7 +81,7 @@ func (t *trial) greet(ctx context.Context, w *api.Walk, m *Module) (bool, error)
 	if t.hasHealth && !t.note(m, health, a, a.healthFault()) {
 		return false, nil
 	}
-	refuse := api.Check{Step: api.Step{Say: "refuse a stranger", Method: http.MethodGet, Path: w.Locked}}
+	refuse := api.Check{Step: api.Step{Say: "refuse a request without credentials", Method: http.MethodGet, Path: w.Locked}}
 	return w.Locked == "" || t.note(m, refuse, locked, everydayRouteOf(w).fault(&locked)), nil
 }
 
@@ -106,7 +106,7 @@ func (t *trial) walk(ctx context.Context, w *api.Walk, m *Module) error {
 		return err
 	}
 	if w.Credential != nil && !t.lendCredential(w) {
-		t.smoke.end(m, Partly, "the remaining steps need this line in --accounts: "+lineOf(w))
+		t.smoke.end(m, Partly, "the remaining steps need this line in the --accounts file, with your values for the capitals: "+lineOf(w))
 		return nil
 	}
 	t.prepare = w.Prepare
@@ -160,10 +160,10 @@ func (t *trial) enter(ctx context.Context, m *Module, who string) (bool, error) 
 	switch {
 	case p.Account != nil:
 	case slices.Contains(t.Staff, who):
-		t.smoke.end(m, Partly, "the remaining steps need an account for "+name+" in --accounts")
+		t.smoke.end(m, Partly, "the remaining steps need a test user for the role "+name+" in the --accounts file")
 		return false, nil
 	case !t.fresh():
-		return false, exit.Usage{Err: fmt.Errorf("%s needs an account for %s: add it to the --accounts file. The test creates accounts only on test installations", m.Name, name)}
+		return false, exit.Usage{Err: fmt.Errorf("%s needs a test user for the role %s: add one to the --accounts file. The test creates accounts only on test installations", m.Name, name)}
 	default:
 		p.registered, p.Account = true, &Account{Email: "smoke-" + t.kept["RUN"].text + "-" + name + "@example.org", Password: rand.Text()}
 		step = t.Register

@@ -118,7 +118,7 @@ func checkEnough(charges []*charge) error {
 		return fmt.Errorf("%d charges are reported as fraud %s, and a model needs at least %d", all.reports, period, MinReports)
 	}
 	if all.goods < MinGoods {
-		return fmt.Errorf("%d charges are good %s, and a model needs at least %d", all.goods, period, MinGoods)
+		return fmt.Errorf("%d charges are legitimate %s, and a model needs at least %d", all.goods, period, MinGoods)
 	}
 	return nil
 }
@@ -134,7 +134,7 @@ func (t *Training) fit(ctx context.Context, step string, charges []*charge) (*ri
 
 func describe(charges []*charge) string {
 	all := count(charges)
-	text := fmt.Sprintf("%d charges, %d of them reported, from %s to %s",
+	text := fmt.Sprintf("%d charges, %d of them reported as fraud, from %s to %s",
 		len(charges), all.reports, dateOf(charges[0].time), dateOf(charges[len(charges)-1].time))
 	if all.suspects > 0 {
 		text += fmt.Sprintf("; %d were declined and not reported", all.suspects)

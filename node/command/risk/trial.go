@@ -35,7 +35,7 @@ func (t *Training) test(ctx context.Context, model *risk.Model, learned, later [
 	if err != nil {
 		return err
 	}
-	t.Progress.Say("A second model has learned until %s, and was tested on days that it has not seen: %s.", dateOf(cutoff), describe(last))
+	t.Progress.Say("For the test, a second model was trained on the charges until %s, and tested on days that it has not seen: %s.", dateOf(cutoff), describe(last))
 	t.report(second, last)
 	return nil
 }
@@ -65,7 +65,7 @@ func (t *Training) reportSuspects(model *risk.Model, charges []*charge) {
 		return
 	}
 	declined := declinedBy(model, charges)
-	t.Progress.Say("These are estimates, because a decline is no proof of fraud. They assume that only the lowest %d of the %d unreported declines were good.",
+	t.Progress.Say("These are estimates, because a decline is no proof of fraud. They assume that only the %d lowest-scoring of the %d declined charges without a fraud report were legitimate.",
 		goodSuspects(charges), all.suspects)
 	t.Progress.Say("By count, the model declines %s of those %d, %s of the reported charges, and %s of the others.",
 		percent(declined.suspects, all.suspects), all.suspects, percent(declined.reports, all.reports), percent(declined.goods, all.goods))

@@ -133,7 +133,7 @@ func (d *directory) checkNoLaterFile() error {
 			var number int64
 			_, _ = fmt.Sscanf(entry.Name(), "%d.parquet", &number) // Another name leaves it 0.
 			if number > d.state.Part {
-				return exit.Refused("%s does not list the file %s, so it is an old copy: export into a new directory",
+				return exit.Refused("%s does not list the file %s, so it is older than the exported files: export into a new directory",
 					filepath.Join(d.path, stateName), filepath.Join(table, entry.Name()))
 			}
 		}
