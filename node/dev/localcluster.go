@@ -85,7 +85,7 @@ const (
 // only starts them again.
 func RunCluster(ctx context.Context, c Cluster, size int, out io.Writer) error {
 	if runtime.GOOS == "windows" {
-		return exit.Usage{Err: errors.New("--nodes: Windows keeps open files in their place, and a node that is far behind replaces its state while it serves")}
+		return exit.Usage{Err: errors.New("--nodes does not work on Windows, where a running node cannot replace its open state file: leave the flag out to run a single node")}
 	}
 	host, port, err := net.SplitHostPort(c.HTTPAddr)
 	if err != nil {
@@ -96,7 +96,7 @@ func RunCluster(ctx context.Context, c Cluster, size int, out io.Writer) error {
 		return exit.Usage{Err: fmt.Errorf("--nodes needs a port in --http-addr, not %q", port)}
 	}
 	if last := first + clusterPorts + size - 1; first < 1 || last > highestPort {
-		return exit.Usage{Err: fmt.Errorf("--nodes %d needs the ports %d to %d and %d to %d, and there is none above %d: give a lower one in --http-addr",
+		return exit.Usage{Err: fmt.Errorf("--nodes %d needs the ports %d to %d and %d to %d, but the highest port is %d: give a lower port in --http-addr",
 			size, first, first+size-1, first+clusterPorts, last, highestPort)}
 	}
 	program, err := os.Executable()
@@ -140,7 +140,7 @@ func (f *localCluster) watch(ctx context.Context) error {
 			if left--; left == 0 {
 				return err
 			}
-			fmt.Fprintf(f.out, "%v\nThe others go on. To start it again:\n", err)
+			fmt.Fprintf(f.out, "%v\nThe other nodes keep running. To start this node again:\n", err)
 			if dead := new(ending); errors.As(err, dead) {
 				verb := "dev"
 				if f.config != "" {
@@ -237,7 +237,7 @@ func (f *localCluster) promote(ctx context.Context) error {
 		}
 		if err == nil && !slices.Equal(waiting, asked) {
 			asked = waiting
-			fmt.Fprintf(f.out, "%s follow the log; they get a vote when they have been healthy for 10 s.\n", strings.Join(waiting, " and "))
+			fmt.Fprintf(f.out, "%s have joined, and become voting nodes once they have been healthy for 10 s.\n", strings.Join(waiting, " and "))
 		}
 		if err == nil {
 			err = giveVotes(ctx, founder, waiting)
@@ -247,7 +247,7 @@ func (f *localCluster) promote(ctx context.Context) error {
 		}
 		if time.Now().After(tell) {
 			tell = time.Now().Add(tellAfter)
-			fmt.Fprintf(f.out, "%s have no vote yet: %v\n", strings.Join(asked, " and "), err)
+			fmt.Fprintf(f.out, "%s are not voting nodes yet: %v\n", strings.Join(asked, " and "), err)
 		}
 		if err := pause(ctx, f.ended, 500*time.Millisecond); err != nil {
 			return err
@@ -353,7 +353,7 @@ func (f *localCluster) printAddresses() {
 		fmt.Fprintf(f.out, "curl -s http://%s/api/veilnetx-ledger/chain/head   # %s, log %s.log\n", m.http, m.id, m.dir)
 	}
 	fmt.Fprintf(f.out, "\ngrep 'The console' %s.log | tail -1   # the link that signs you in\n", f.nodes[0].dir)
-	fmt.Fprintf(f.out, "\n%s cluster status --data-dir %s\n\nCtrl-C stops all of them; the next start goes on.\n", f.program, f.nodes[0].dir)
+	fmt.Fprintf(f.out, "\n%s cluster status --data-dir %s\n\nCtrl-C stops all of them; a restart keeps the data.\n", f.program, f.nodes[0].dir)
 }
 
 // stop asks all nodes to end and waits for them.

@@ -100,7 +100,7 @@ func (t *Testbed) CorrectPayout(c testbed.Call, id store.ID, details payment.Cor
 		return err
 	}
 	if p.State.Out.ACH.Trace == "" {
-		return refusal("The payout is in no NACHA file. Submit or settle it first, on a ledger that is bound with ach.")
+		return refusal("The payout is in no NACHA file. Submit or settle it first, on a ledger whose test bank account was added with ach.")
 	}
 	_, err = t.atBank(c, p.State.Currency, func(b *playedBank) (string, error) {
 		if err := t.handOver(c, b.Account, &p); err != nil {

@@ -96,7 +96,7 @@ func (t *Testbed) checkOnlyBank(v *store.View, name string) error {
 	switch {
 	case LinkDirOf(t.DataDir, name) != "":
 	case isLinked:
-		return refusal("The ledger has a link to another bank. Use a new ledger.")
+		return refusal("The ledger already has a bank connection to another bank. Use a new ledger.")
 	case unused != nil && payment.IntakeOf(v, name).Steps > 0:
 		return refusal("The ledger has statements that the test bank does not know. Use a new ledger.")
 	}

@@ -28,7 +28,7 @@ func (t *Testbed) Deposit(c testbed.Call, d testbed.Deposit) (store.ID, error) {
 			d.Currency = bank.Accounts[0].Currency
 		}
 		if _, isBound := bank.In(d.Currency); !isBound {
-			return api.Invalid("currency", "must be that of a bound account")
+			return api.Invalid("currency", "must be a currency of the ledger's bank account")
 		}
 		return nil
 	})
@@ -59,7 +59,7 @@ func (t *Testbed) Recall(c testbed.Call, id store.ID) (store.ID, error) {
 	reference, err := t.atBank(c, credit.Currency, func(b *playedBank) (string, error) {
 		switch {
 		case credit.Amount <= 0 || credit.Reversal:
-			return "", refusal("The line is not that of a deposit.")
+			return "", refusal("This statement line is a debit or a reversal. Only a deposit can be recalled.")
 		case slices.Contains(b.Recalled, credit.External):
 			return "", refusal("The deposit is recalled already.")
 		}
@@ -83,7 +83,7 @@ func (t *Testbed) latestLine(c testbed.Call, fits func(*payment.Line) bool) (id 
 				return nil
 			}
 		}
-		return errors.New("the ledger lacks a line of the test bank")
+		return errors.New("the test bank's statement line was not found in the ledger after the import")
 	})
 	return id, unfinished(err)
 }

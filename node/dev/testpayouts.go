@@ -84,11 +84,11 @@ func (p *testPayout) check(bank *double.Bank, step testbed.PayoutStep) error {
 		reason := fmt.Sprintf("The payout is %s. To %s it, it must be %s.", p.Status(), step, strings.Join(wanted, " or "))
 		return payment.ErrPayoutState.With(fsm.Text("reason", reason))
 	case isReturn && !isPaid:
-		return refusal("The bank has returned the payout already, or has never paid it. See the lines that wait.")
+		return refusal("The bank has returned the payout already, or has never paid it. See the ledger's unmatched statement lines.")
 	case !isReturn && isPaid:
 		return refusal("The bank has paid the payout already.")
 	case !isReturn && p.byLink:
-		return refusal("The link of the tour has sent the payout, so the bank pays it by itself.")
+		return refusal("The tour's bank connection has sent the payout, so the simulated bank pays it automatically.")
 	}
 	return nil
 }
@@ -117,13 +117,13 @@ func (t *Testbed) export(c testbed.Call, p *testPayout) (batch payment.Batch, er
 		return err
 	})
 	if len(plan.Unfit) > 0 {
-		return batch, refusal("An export would leave the payout out: " + plan.Unfit[0].Reason)
+		return batch, refusal("The payout cannot be written to a bank file: " + plan.Unfit[0].Reason)
 	}
 	if err == nil {
 		batch, err = payment.ExportPayouts.Submit(asOperator{c}, t.Node, plan.Export)
 	}
 	if payment.ErrNothingApproved.Is(err) {
-		return batch, refusal("The payout is stopped, as by a frozen account or by screening.")
+		return batch, refusal("The payout is on hold, for example because of a frozen account or a screening case.")
 	}
 	return batch, err
 }
