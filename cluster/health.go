@@ -250,7 +250,7 @@ func (c *Cluster) judge(p Peer) observed {
 		now.err = fmt.Errorf("its release supports data versions %d to %d, and the leader's supports %d to %d; run the same release on both", s.MachineMin, s.MachineMax, mine.MachineMin, mine.MachineMax)
 	}
 	if s.Epoch != mine.Epoch {
-		now.err = fmt.Errorf("it is in epoch %d and the leader in epoch %d, so one of them has data from before a restore or recovery", s.Epoch, mine.Epoch)
+		now.err = fmt.Errorf("it is in epoch %d and the leader in epoch %d; each restore or recovery starts a new epoch, so the node with the lower one has outdated data", s.Epoch, mine.Epoch)
 	}
 	if c.cfg.DigestAt == nil {
 		now.equal = true

@@ -63,19 +63,19 @@ func (s *storage) summarize(state State, found finding) (LogSummary, error) {
 	}
 	term, err := s.logs.termAt(r.Last)
 	if err != nil {
-		return r, refuse(err, "the Raft log is damaged at entry %d", r.Last)
+		return r, refuse(err, "the Raft log (raft.db) is damaged at entry %d", r.Last)
 	}
 	r.LastIndex, r.LastTerm = r.Last, term
 	for index := max(r.First, state.Index+1); index <= r.Last; index++ {
 		var entry raft.Log
 		if err := s.logs.GetLog(index, &entry); err != nil {
-			return r, refuse(err, "the Raft log is damaged at entry %d", index)
+			return r, refuse(err, "the Raft log (raft.db) is damaged at entry %d", index)
 		}
 		if entry.Type != raft.LogConfiguration {
 			continue
 		}
 		if r.Membership, err = DecodeMembership(index, entry.Data); err != nil {
-			return r, refuse(err, "the Raft log is damaged at entry %d", index)
+			return r, refuse(err, "the Raft log (raft.db) is damaged at entry %d", index)
 		}
 	}
 	return r, nil

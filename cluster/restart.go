@@ -23,30 +23,30 @@ func decide(s State, first, last uint64, termAt func(uint64) (uint64, error)) (p
 	case s.Index == 0 && last == 0:
 		return planEmpty, nil
 	case s.Index == 0 && first > 1:
-		return 0, refuse(nil, "the Raft log begins at entry %d but state.db is empty: the earlier entries are lost", first)
+		return 0, refuse(nil, "state.db is empty, and the Raft log (raft.db) only begins at entry %d: the earlier entries are lost on this node, so it cannot rebuild state.db", first)
 	case s.Index == 0:
 		return planReplay, nil
 	case last < s.Index && s.Installed:
 		return planClear, nil
 	case last < s.Index:
-		return 0, refuse(nil, "the Raft log ends at entry %d but state.db is at entry %d: entries are lost", last, s.Index)
+		return 0, refuse(nil, "the Raft log (raft.db) ends at entry %d but state.db is already at entry %d: raft.db is damaged or outdated, and its newest entries are lost on this node", last, s.Index)
 	case first == s.Index+1:
 		return planReplay, nil
 	case first > s.Index+1:
-		return 0, refuse(nil, "the Raft log begins at entry %d but state.db is at entry %d: entries are lost", first, s.Index)
+		return 0, refuse(nil, "the Raft log (raft.db) begins at entry %d but state.db is only at entry %d: state.db is outdated, and the missing entries are lost on this node", first, s.Index)
 	}
 	term, err := termAt(s.Index)
 	switch {
 	case errors.Is(err, raft.ErrLogNotFound):
-		return 0, refuse(nil, "the Raft log has no entry %d, although it covers entries %d to %d", s.Index, first, last)
+		return 0, refuse(nil, "raft.db is damaged: it has no entry %d, although it covers entries %d to %d", s.Index, first, last)
 	case err != nil:
-		return 0, refuse(err, "the Raft log is damaged at entry %d", s.Index)
+		return 0, refuse(err, "the Raft log (raft.db) is damaged at entry %d", s.Index)
 	case term == s.Term:
 		return planReplay, nil
 	case s.Installed:
 		return planClear, nil
 	}
-	return 0, refuse(nil, "entry %d has term %d in raft.db but term %d in state.db: the two files do not belong together", s.Index, term, s.Term)
+	return 0, refuse(nil, "entry %d has election term %d in raft.db but term %d in state.db: the two files do not belong together", s.Index, term, s.Term)
 }
 
 // finding is what a start knows about raft.db before it writes to it.
@@ -91,10 +91,10 @@ func (s *storage) reachesBehind(dir string, damaged uint64) error {
 	}
 	first, last, _ := s.logs.measure()
 	if end.index > last {
-		return refuse(nil, "the Raft log ends at entry %d but had reached entry %d before: entries are lost", last, end.index)
+		return refuse(nil, "the Raft log (raft.db) ends at entry %d but had reached entry %d before: raft.db is damaged or outdated, and its newest entries are lost on this node", last, end.index)
 	}
 	if end.exact && last > end.index {
-		return refuse(nil, "the Raft log ends at entry %d but was last cut back to entry %d: raft.db is an older copy", last, end.index)
+		return refuse(nil, "the Raft log ends at entry %d but was last cut back to entry %d: raft.db was replaced by an older copy of itself", last, end.index)
 	}
 	bounds, err := readTermBounds(dir)
 	if err != nil {
@@ -106,9 +106,9 @@ func (s *storage) reachesBehind(dir string, damaged uint64) error {
 		}
 		switch term, err := s.logs.termAt(known.index); {
 		case err != nil:
-			return refuse(err, "the Raft log is damaged at entry %d", known.index)
+			return refuse(err, "the Raft log (raft.db) is damaged at entry %d", known.index)
 		case term != known.term:
-			return refuse(nil, "Raft log entry %d has term %d but had term %d before: raft.db is an older copy", known.index, term, known.term)
+			return refuse(nil, "Raft log entry %d has election term %d but had term %d before: raft.db was replaced by an older copy of itself", known.index, term, known.term)
 		}
 	}
 	return nil
@@ -119,7 +119,7 @@ func (s *storage) judge(cfg Config) (plan, error) {
 	first, last, _ := s.logs.measure()
 	for _, end := range []uint64{first, last} {
 		if _, err := s.logs.termAt(end); err != nil && end > 0 {
-			return 0, refuse(err, "the Raft log is damaged at entry %d", end)
+			return 0, refuse(err, "the Raft log (raft.db) is damaged at entry %d", end)
 		}
 	}
 	decided, err := decide(cfg.State, first, last, s.logs.termAt)
@@ -155,10 +155,10 @@ func (s *storage) scan(from, last uint64, state State) error {
 	for index := from; index <= last; index++ {
 		found, err := s.logs.termAt(index)
 		if err != nil {
-			return refuse(err, "the Raft log is damaged at entry %d", index)
+			return refuse(err, "the Raft log (raft.db) is damaged at entry %d", index)
 		}
 		if found < term {
-			return refuse(nil, "the Raft log is out of order: it falls from term %d to term %d at entry %d", term, found, index)
+			return refuse(nil, "raft.db is damaged: its entries are out of order, and fall from term %d to term %d at entry %d", term, found, index)
 		}
 		term = found
 	}
@@ -168,7 +168,7 @@ func (s *storage) scan(from, last uint64, state State) error {
 // checkTerm refuses a node whose current term is older than what it holds: its promises are lost.
 func (s *storage) checkTerm(held uint64) error {
 	if s.votes.term < held {
-		return refuse(nil, "raft.db records election term %d, but this node has data from term %d: it has lost its record of leader elections", s.votes.term, held)
+		return refuse(nil, "raft.db records election term %d, but this node has data from term %d: raft.db has lost its record of leader elections, so the node could vote twice in one election", s.votes.term, held)
 	}
 	return nil
 }

@@ -90,7 +90,7 @@ func (s *LogSurvey) readEntries(logs *logStore) (term uint64, err error) {
 			continue
 		}
 		if entry.Term < term {
-			return 0, refuse(nil, "the Raft log is out of order: it falls from term %d to term %d at entry %d", term, entry.Term, index)
+			return 0, refuse(nil, "raft.db is damaged: its entries are out of order, and fall from term %d to term %d at entry %d", term, entry.Term, index)
 		}
 		term = entry.Term
 		if entry.Type != raft.LogConfiguration {

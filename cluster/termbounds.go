@@ -41,11 +41,11 @@ func readTermBounds(dir string) (termBounds, error) {
 		return nil, nil
 	}
 	if err != nil {
-		return nil, fmt.Errorf("read the log's watermark: %w", err)
+		return nil, fmt.Errorf("read the file that records where raft.db ends: %w", err)
 	}
 	content, err := io.ReadAll(io.LimitReader(file, sectorSize)) // A damaged file may have any length.
 	if err = errors.Join(err, file.Close()); err != nil {
-		return nil, fmt.Errorf("read the log's watermark: %w", err)
+		return nil, fmt.Errorf("read the file that records where raft.db ends: %w", err)
 	}
 	return decodeTermBounds(content), nil
 }

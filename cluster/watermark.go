@@ -52,7 +52,7 @@ func openWatermark(dir string) (*watermark, error) {
 	}
 	file, err := os.OpenFile(filepath.Join(dir, watermarkName), os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
-		return nil, fmt.Errorf("open the log's watermark: %w", err)
+		return nil, fmt.Errorf("open the file that records where raft.db ends: %w", err)
 	}
 	// Whatever was read, the disk may hold an exact end: the last process may have died in release, before the sync.
 	return &watermark{file: file, cut: &end, end: end, bounds: bounds}, nil
@@ -65,14 +65,14 @@ func readWatermark(dir string) (end logEnd, err error) {
 		return logEnd{}, nil
 	}
 	if err != nil {
-		return logEnd{}, fmt.Errorf("read the log's watermark: %w", err)
+		return logEnd{}, fmt.Errorf("read the file that records where raft.db ends: %w", err)
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
 	mark := make([]byte, watermarkSize)
 	if _, err := io.ReadFull(file, mark); err == io.EOF || err == io.ErrUnexpectedEOF {
 		return logEnd{}, nil
 	} else if err != nil {
-		return logEnd{}, fmt.Errorf("read the log's watermark: %w", err)
+		return logEnd{}, fmt.Errorf("read the file that records where raft.db ends: %w", err)
 	}
 	body, sum := mark[:watermarkSize-checksumSize], mark[watermarkSize-checksumSize:]
 	title := string(body[:len(watermarkTitle)])
