@@ -16,9 +16,9 @@ type Corruption struct {
 
 func (c Corruption) Error() string {
 	if len(c.Key) == 0 {
-		return fmt.Sprintf("damaged data in %s: %v", c.Bucket, c.Err)
+		return fmt.Sprintf("the state file has damaged data in %s: %v", c.Bucket, c.Err)
 	}
-	return fmt.Sprintf("damaged data in %s, key %x: %v", c.Bucket, c.Key, c.Err)
+	return fmt.Sprintf("the state file has damaged data in %s, key %x: %v", c.Bucket, c.Key, c.Err)
 }
 
 func (c Corruption) Unwrap() error { return c.Err }

@@ -24,8 +24,8 @@ var (
 )
 
 var (
-	errRunsLost        = errors.New("the sorted runs or their catalog are missing")
-	errRunsWithoutTree = errors.New("the table or partition of some sorted runs is missing")
+	errRunsLost        = errors.New("the blocks of rows, or the catalog that lists them, are missing")
+	errRunsWithoutTree = errors.New("some stored rows belong to a missing table or partition")
 )
 
 // readCatalog returns the catalog of a file, which is empty if the file has never had a run.

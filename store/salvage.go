@@ -150,7 +150,7 @@ func (s *Salvage) runRows(report func(Problem)) iter.Seq[Row] {
 				return
 			}
 			if err != nil {
-				report(Problem{Bucket: name.Table, Err: fmt.Errorf("the rest of its sorted runs is lost: %w", err)})
+				report(Problem{Bucket: name.Table, Err: fmt.Errorf("some of its rows are lost: %w", err)})
 			}
 		}
 	}

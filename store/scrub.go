@@ -28,7 +28,7 @@ func (db *DB) runScrub(filters []filterWork) {
 func (db *DB) runToEnd(work func() error) bool {
 	err := withoutPanic(work)
 	if err != nil && !errors.Is(err, errStopped) {
-		db.fail(fmt.Errorf("scrub %s: %w", db.options.Path, err))
+		db.fail(fmt.Errorf("check %s for damage: %w", db.options.Path, err))
 	}
 	return err == nil
 }

@@ -65,7 +65,7 @@ func (db *DB) scrubDisk() (err error) {
 		return asDamage(err)
 	}
 	if err != nil {
-		db.options.Logger.Warn("the state file cannot be scrubbed now", "err", err)
+		db.options.Logger.Warn("the state file cannot be checked for damage now", "err", err)
 		return nil
 	}
 	defer func() { err = errors.Join(err, disk.Close()) }()

@@ -26,13 +26,13 @@ const ChecksumSize = 4
 
 // The ways in which runs can be damaged.
 var (
-	errMissingPart = errors.New("a part of a run is missing")
-	errHeader      = errors.New("the header of a part of a run is damaged")
-	errBlock       = errors.New("a block of a run is malformed")
-	errRowChecksum = errors.New("a row for a run fails its checksum")
-	errFilter      = errors.New("the filter of a run is damaged")
-	errUnfiltered  = errors.New("the filter of a run lacks one of its keys")
-	errOrder       = errors.New("the keys of a run are out of order")
-	errCount       = errors.New("a run has other rows than the catalog says")
-	errStray       = errors.New("a part belongs to no run of the catalog")
+	errMissingPart = errors.New("a block of rows or of their search index is missing")
+	errHeader      = errors.New("the header of a block is damaged")
+	errBlock       = errors.New("a block of rows is malformed")
+	errRowChecksum = errors.New("a row does not match its checksum")
+	errFilter      = errors.New("the search index of a group of rows is damaged")
+	errUnfiltered  = errors.New("the search index of a group of rows lacks one of their keys")
+	errOrder       = errors.New("the rows are out of order")
+	errCount       = errors.New("a group of rows differs from what the file's catalog records for it")
+	errStray       = errors.New("a block is not listed in the file's catalog")
 )
