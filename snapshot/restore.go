@@ -122,7 +122,7 @@ func (o *Restoration) admit(h Header) (store.Applied, error) {
 		o.Epoch = past + 1
 	}
 	if o.Epoch <= past {
-		return applied, fmt.Errorf("%w: the new epoch %d is not above %d, the epoch of the backup; give a higher --epoch", ErrEpoch, o.Epoch, past)
+		return applied, fmt.Errorf("%w: the new epoch %d is not above %d, the epoch of the backup; each restore must raise this number, so give a higher --epoch", ErrEpoch, o.Epoch, past)
 	}
 	applied.Epoch, applied.Installed = o.Epoch, true
 	applied.Membership, applied.MembershipIndex = soleVoter(o.NodeID, o.Address), applied.Index

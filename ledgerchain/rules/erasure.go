@@ -61,11 +61,11 @@ func (b *Books) checkErasures() *Fault {
 		sealed = max(sealed, s.Size)
 	}
 	if sealed < b.given.From {
-		return broken("archived_without_seal", "a seal that covers the archived entries", "none")
+		return broken("archived_without_seal", "a seal (an entry with a hash of all balances) that covers the archived entries", "none")
 	}
 	for _, index := range b.Erased {
 		if index >= sealed {
-			return broken("erased_without_seal", "a seal that covers this erased entry", "none").at(index)
+			return broken("erased_without_seal", "a seal (an entry with a hash of all balances) that covers this erased entry", "none").at(index)
 		}
 		if b.RecordsErasures && !b.recorded[index] {
 			return broken("erasure_unsigned", "its content, or an entry that records its erasure", "neither").at(index)

@@ -18,7 +18,7 @@ func (f *Finding) advise(advice string) *Finding {
 }
 
 // adviceOnQuorum is for a checkpoint that the company has signed and too few witnesses have cosigned.
-const adviceOnQuorum = "The file may have been fetched before your witnesses cosigned. Request it again with ?witnesses=N in the URL, where N is the number of witnesses that you require. " +
+const adviceOnQuorum = "The file may have been fetched before your witnesses (the outside parties in your policy file) cosigned it. Request it again with ?witnesses=N in the URL, where N is the number of witnesses that you require. " +
 	"If the file is older than your witnesses, verify it with the policy of that time."
 
 // adviceOnOrder is for two checkpoints of which the first is the larger.
@@ -31,10 +31,10 @@ var meanings = map[string]string{
 	"wrong_signer":           "This file is not signed with the key that your policy requires for it, so it proves nothing.",
 	"wrong_origin":           "The checkpoint belongs to another installation than the snapshot. Check that you gave the right files.",
 	"other_origin":           "The entries in this proof were not all signed for the same hash chain. Ask the company for a new proof.",
-	"no_quorum":              "Fewer witnesses have cosigned this checkpoint than your policy requires.",
+	"no_quorum":              "Fewer witnesses (outside parties that confirm the history) have cosigned this checkpoint than your policy file requires.",
 	"missing_file":           "The snapshot lacks this file. Check that your copy is complete, or ask the company for a new export.",
 	"unlisted_file":          "The snapshot's signed list of files (the manifest) must name this file, and does not. Keep the files as evidence.",
-	"file_mismatch":          "This file is not the one that the company has signed. It was changed or damaged afterwards.",
+	"file_mismatch":          "This file is not the one that the company has signed. It was changed or damaged afterwards. Keep it as evidence, and ask the company for a new copy.",
 	"tree_mismatch":          "The checkpoint and the snapshot's manifest describe different entries. If you gave --checkpoint, check that it belongs to this snapshot.",
 	"root_mismatch":          "The entries are not the ones that the company has signed. Keep the files as evidence.",
 	"hash_mismatch":          "The entries do not match the hashes that the snapshot stores for them. Keep the files as evidence.",
@@ -46,15 +46,15 @@ var meanings = map[string]string{
 	"salt_mismatch":          "The HMAC key of the hash chain does not match this entry. If you gave --salt-file, check that it is the key of this installation.",
 	"time_not_rising":        "This entry is not dated later than the entry before it. Keep the files as evidence.",
 	"head_mismatch":          "The hash chain does not end with the hash that the snapshot's manifest states. Keep the files as evidence.",
-	"commitment_mismatch":    "The content of this entry is not what the company has signed. It was changed or damaged afterwards.",
-	"opening_needed":         "The content of this entry is missing, and Coffer never erases an entry of this kind. Somebody has emptied it.",
-	"erasure_unsigned":       "The content of this entry is missing, and the company has signed no erasure of it. Somebody has emptied it.",
+	"commitment_mismatch":    "The content of this entry is not what the company has signed. It was changed or damaged afterwards. Keep it as evidence, and ask the company for a new copy.",
+	"opening_needed":         "The content of this entry is missing, and Coffer never erases an entry of this kind. Somebody has emptied it. Keep the files as evidence.",
+	"erasure_unsigned":       "The content of this entry is missing, and the company has signed no erasure of it. Somebody has emptied it. Keep the files as evidence.",
 	"unbalanced_postings":    "The debits and credits of this entry are not equal. Keep the files as evidence.",
 	"unbalanced_total":       "The balances of all accounts in this currency do not add up to zero. Keep the files as evidence.",
 	"balance_mismatch":       "The snapshot states a balance for this account that differs from the sum of its postings. Both are in minor units. Keep the files as evidence.",
 	"total_mismatch":         "The totals in the snapshot's manifest differ from the sums of its balances. Keep the files as evidence.",
 	"balances_root_mismatch": "The account balances are not the ones that the company has signed. Keep the files as evidence.",
-	"period_closed":          "This entry was booked into a period that an earlier entry had closed.",
+	"period_closed":          "This entry was booked into a period that an earlier entry had closed. Keep the files as evidence.",
 	"closing_mismatch":       "The balances recorded when this period was closed differ from the sums of the postings. Keep the files as evidence.",
 	"balance_not_included":   "The balance in this file is not one of those that the company recorded when it closed the period. Keep the file as evidence.",
 	"not_screened":           "This file shows no sanctions screening before the payment.",
@@ -85,7 +85,7 @@ func (p *Policy) adviceOnPolicy(unknown []note.Signature) string {
 	for _, signature := range unknown {
 		name := signature.Name
 		if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return log.Name() == name }) {
-			return fmt.Sprintf("Your policy has another key for %s. After a key rotation, older files and pins need the old key, and newer ones need the new key. %s", name, remedy)
+			return fmt.Sprintf("Your policy has another key for %s. After a key rotation, older files, including your pin file from the last audit, need the old key, and newer ones need the new key. %s", name, remedy)
 		}
 		if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return isOriginOf(ledgerIDOf(log.Name()), name) }) {
 			return fmt.Sprintf("Your policy has no key for the origin %s. The origin is the name under which the company signs. It changes after a restore or a recovery, and older files keep the old name. %s", name, remedy)

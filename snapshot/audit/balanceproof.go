@@ -44,7 +44,7 @@ func (c *balanceCheck) parse(text []byte) error {
 	}
 	salt, err := hex.DecodeString(c.proof.Salt)
 	if err != nil || len(salt) != ledgerchain.BlindSize {
-		return errors.New("the salt is not 32 hexadecimal digits")
+		return errors.New("the field \"salt\" is not 32 hexadecimal digits")
 	}
 	c.leaf = c.proof.Leaf(salt)
 	for _, digits := range c.proof.Path {

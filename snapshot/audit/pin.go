@@ -62,7 +62,7 @@ func (v *verification) adviceOnPin() string {
 	if isOriginOf(v.manifest.ledgerID, v.pinned.Origin) {
 		return ""
 	}
-	return fmt.Sprintf("Your pin file belongs to the installation %s, and this snapshot belongs to %s. Keep a pin for each installation, in separate files.", v.pinned.Origin, v.manifest.ledgerID)
+	return fmt.Sprintf("Your pin file, which records your last audit, belongs to the installation %s, and this snapshot belongs to %s. Use a separate pin file for each installation.", v.pinned.Origin, v.manifest.ledgerID)
 }
 
 // pinnedRoot is the root that the entries give at the size of the pin.

@@ -158,11 +158,41 @@ func (r *Report) signers() string {
 	return "signed by " + r.Origin + ", cosigned by " + strings.Join(r.Witnesses, ", ")
 }
 
-// Print writes a line for each check, the entry of a receipt, and the verdict.
+// explanations say on a terminal what the checks are about. The notes cannot, because programs read them in the JSON.
+var explanations = map[string]string{
+	"manifest":   "The manifest is the signed list of the snapshot's files.",
+	"checkpoint": "This is the company's signed hash of all entries. Witnesses are outside parties that cosign it.",
+	"entries":    "Each entry must follow from the one before, and all together must give the signed hash.",
+	"pin":        "The pin file (--pin) records the entries up to your last audit. None of them may have changed.",
+	"openings":   "The content of each entry must match its signed hash, unless the content was erased.",
+	"keyed":      "These hashes need the company's secret HMAC key (--salt-file), so outside auditors skip them.",
+	"balances":   "Balances are recomputed from the postings. A seal is an entry with a hash of all balances.",
+	"closings":   "The balances that were recorded at the close of each accounting period are recomputed.",
+	"inclusion":  "An entry must be part of the history that the company has signed.",
+	"content":    "If the file includes an entry's content, the content must match its signed hash (commitment).",
+	"balance":    "The balance must be one of those that the company recorded when it closed the period.",
+	"screening":  "A set is a numbered combination of versions of the sanctions lists.",
+}
+
+// shownNote rewords the notes that make no sense to a person when there was nothing to do.
+func (r *Report) shownNote(c Check) string {
+	if rest, ok := strings.CutPrefix(c.Note, fmt.Sprintf("moved from %d to %d:", r.Entries, r.Entries)); ok {
+		return fmt.Sprintf("stays at %d:%s", r.Entries, rest)
+	}
+	if strings.HasPrefix(c.Note, "0 of 0 recomputed") {
+		return "the entries show no closed period"
+	}
+	return c.Note
+}
+
+// Print writes a line for each check with its explanation, the entry of a receipt, and the verdict.
 func (r *Report) Print(out io.Writer) error {
 	var text strings.Builder
 	for _, c := range r.Checks {
-		visible.Fprintf(&text, "%-11s %-6s %s\n", c.Name, Verdict(c.OK, c.Skipped), c.Note)
+		visible.Fprintf(&text, "%-11s %-6s %s\n", c.Name, Verdict(c.OK, c.Skipped), r.shownNote(c))
+		if explanation := explanations[c.Name]; c.OK && explanation != "" {
+			visible.Fprintf(&text, "%-18s %s\n", "", explanation)
+		}
 	}
 	for _, gap := range r.NotCovered {
 		visible.Fprintln(&text, "not covered: "+gap.What)
