@@ -32,10 +32,10 @@ func addressAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	if !configured || settings.BranchAfterRestore.Of(r) || settings.Mode.Of(r) != settings.Production {
 		return alarms
 	}
-	reason := "after a restore, a deposit address could be issued to a second customer; make sure that your signer also watches new branches of the account key, then run coffer settings set " +
+	reason := "after a restore, a deposit address could be issued to a second customer; make sure that your signer (the machine with the private keys) also watches the new derivation branch that a restore starts, then run coffer settings set " +
 		settings.BranchAfterRestore.Name + " 1"
 	if store.VersionOf(r) < 2 {
-		reason += ", once the upgrade is finalized"
+		reason += ", once the upgrade is finalized with coffer cluster finalize-upgrade"
 	}
 	return append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: settings.BranchAfterRestore.Name, Reason: reason})
 }

@@ -40,7 +40,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: fsm.Diverged, NeedsDisarming: true, Page: "operate/bad-disk.md#when-nodes-disagree",
 		Meaning: "Two nodes computed different data from the same writes, and no majority of the voting nodes shows which of them is right. Writes fail with HTTP 503.",
-		Remedy:  "If a voting node is down, start it: its vote decides, and the alarm ends. Otherwise compare the nodes' digests with `coffer cluster status`, and replace the node whose digest differs.",
+		Remedy:  "If a voting node is down, start it: its vote decides, and the alarm ends. Otherwise compare the nodes' digests (checksums of their data) with `coffer cluster status`, and replace the node whose digest differs.",
 	}, {
 		Name: fsm.Unrecovered, Page: "operate/recovery.md#if-the-store-was-not-asked",
 		Meaning: "The offsite store has writes that `coffer recover` did not replay, so they are missing from the books.",
@@ -52,14 +52,14 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: fsm.RolledBack, NeedsDisarming: true, Page: "operate/cluster.md#replace-a-dead-node",
 		Meaning: "A node has lost writes that it had confirmed, for example because its disk was reset to an older snapshot.",
-		Remedy:  "Replace that node with a new one under a new name. With the recovery folder from the setup as DIR, run `coffer cluster add NAME=HOST:PORT --replaces SUBJECT --recovery DIR`, and start the new node.",
+		Remedy:  "Replace that node with a new one under a new name. With DIR as the recovery folder that was written when the cluster was set up, run `coffer cluster add NAME=HOST:PORT --replaces SUBJECT --recovery DIR`, and start the new node.",
 	}, {
 		Name: account.Overdrawn, NeedsDisarming: true,
 		Meaning: "An account of a VaultsPay app is overdrawn beyond its credit limit.",
 		Remedy:  "Ask the owner of the VaultsPay app to pay money into its accounts that have a negative balance.",
 	}, {
 		Name: fsm.ActsAlone, NeedsDisarming: true, Page: "operate/dual-control.md#when-no-second-operator-is-available",
-		Meaning: "An operator has announced that they will approve their own request without a second operator, or a cluster under dual control was recovered or restored.",
+		Meaning: "An operator has announced that they will approve their own request without a second operator, or a cluster under dual control was recovered or restored, which one person can do alone.",
 		Remedy:  "Ask the operator whether this was intended. To see the pending requests, run `coffer approval list`. Stop an unwanted one with `coffer approval reject ID`. A second operator must approve the disarming of this alarm.",
 	}, {
 		Name: fsm.OffsiteDamaged, NeedsDisarming: true, Page: "operate/losing-a-site.md#trouble",
@@ -83,7 +83,7 @@ var AlarmKinds = []AlarmKind{
 		Remedy:  "Renew or replace the certificate, key or token that the alarm names. For certificates that Coffer has issued, go to that node and run `coffer cert renew --config FILE`, where FILE is its configuration file. The node loads a new certificate or token file without a restart.",
 	}, {
 		Name: fsm.RestartBlocked, Page: "operate/keys.md#a-key-service",
-		Meaning: "The key service no longer decrypts a node's secrets. The node still runs, but would fail to start again.",
+		Meaning: "The external key management service no longer decrypts a node's secrets. The node still runs, but would fail to start again.",
 		Remedy:  "Do not restart that node. Repair the key service or replace the node's token for it, depending on the cause that the alarm names. The node loads a new token file without a restart.",
 	}, {
 		Name: fsm.NotSigning, Page: "operate/checkpoints.md#keys",
@@ -92,7 +92,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: VoterMissing, Page: "operate/setup.md#when-something-goes-wrong",
 		Meaning: "A node that was planned with `coffer setup` or `coffer cluster add` is not a voting node yet.",
-		Remedy:  "Start all planned nodes, and wait ten seconds after the last one has joined. New nodes get their votes as soon as that makes the number of voting nodes odd. To see which nodes have joined, run `coffer cluster status`. If a running node never joins because it belongs to another cluster, the cluster was initialized twice: stop the node that shows this alarm.",
+		Remedy:  "Start all planned nodes, and wait ten seconds after the last one has joined. New nodes become voting nodes automatically, as soon as that gives an odd number of voting nodes. To see which nodes have joined, run `coffer cluster status`. If a running node never joins because it belongs to another cluster, the cluster was initialized twice: stop the node that shows this alarm.",
 	}, {
 		Name: NoRate, Page: "accounting/chart-of-accounts.md#currencies",
 		Meaning: "A currency is in use, but has no exchange rate with which its amounts can be checked against limits. AEVION then counts one minor unit as one tiyin (1/100 KZT), and VirtuOZ counts every amount as above all limits.",
@@ -136,7 +136,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: RecallWaits, Page: "treasury/unmatched-lines.md#recalls",
 		Meaning: "The bank has recalled (taken back) an incoming payment, and the recall is not booked yet. Until it is, the amount may be blocked on the customer's account.",
-		Remedy:  "Open the unmatched line under Reconciliation in the console. If it may be a duplicate of an earlier recall, ask the bank first. Otherwise debit the customer who got the payment, or book the line as a charge if you bear the loss.",
+		Remedy:  "Open the unmatched line under Reconciliation in the console. If it may be a duplicate of an earlier recall, ask the bank first. Otherwise debit the customer who got the payment, or book the line as a charge (your own expense) if you bear the loss.",
 	}, {
 		Name: PayoutOverdue, Page: "treasury/payouts.md#status-reports",
 		Meaning: "A payout was exported for the bank, but no imported statement shows its debit, which is overdue.",
@@ -151,7 +151,7 @@ var AlarmKinds = []AlarmKind{
 		Remedy:  "To see the cause, run `coffer payment link status --ledger SUBJECT`. Fix the cause. If the bank connection has stopped, start it again with `coffer payment link start --ledger SUBJECT`.",
 	}, {
 		Name: link.BankSilent, Page: "operate/bank-link.md#sending",
-		Meaning: "The bank has not confirmed a batch of payouts within the time set by `--silence`, the upload of a batch was interrupted and may have arrived, or no statement has arrived for two banking days.",
+		Meaning: "The bank has not confirmed a batch of payouts within the bank connection's time limit (`--silence`), the upload of a batch was interrupted and may have arrived, or no statement has arrived for two banking days.",
 		Remedy:  "To see the batches and the fetched files, run `coffer payment link status --ledger SUBJECT`. Ask the bank about the batch or the missing statements. Do not send a batch again before the bank confirms that it does not have it, or the payouts may be paid twice.",
 	}, {
 		Name: link.BankFile, Page: "operate/bank-link.md#files-that-wait",
@@ -184,7 +184,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: SettingsDisagree, Page: "operate/configuration.md#settings-in-the-configuration",
 		Meaning: "The configurations of two nodes give different values to the same setting, so its value depends on which node started last.",
-		Remedy:  "Give the setting the same value in the configuration of all nodes, and restart each node that you have changed. The old value of a demoted node still counts until that node votes again or is removed.",
+		Remedy:  "Give the setting the same value in the configuration of all nodes, and restart each node that you have changed. If one of the two is no longer a voting node, the alarm stays until that node is promoted again or removed.",
 	}, {
 		Name: fsm.OffsiteBehind, Page: "operate/losing-a-site.md#trouble",
 		Meaning: "For at least ten seconds, new writes have not been copied to the offsite store. They would be lost if this site were destroyed.",

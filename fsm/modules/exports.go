@@ -27,7 +27,7 @@ func exportAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	}
 	reason := "after a restore, payouts that the bank has already received would be exported again; run coffer settings set " + settings.PauseExports.Name + " 1"
 	if store.VersionOf(r) < 2 {
-		reason += ", once the upgrade is finalized"
+		reason += ", once the upgrade is finalized with coffer cluster finalize-upgrade"
 	}
 	return append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: settings.PauseExports.Name, Reason: reason})
 }

@@ -19,7 +19,7 @@ func leftOutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 		if len(waiting) == 0 {
 			continue
 		}
-		reason := fmt.Sprintf("payout %s %s, so it was left out of the payout file; run coffer payment left-out --ledger %s", waiting[0].Payout, waiting[0].Cause, tenant)
+		reason := fmt.Sprintf("payout %s %s, so it was left out of the payout file; to see all such payouts, run coffer payment left-out --ledger %s", waiting[0].Payout, waiting[0].Cause, tenant)
 		alarms = append(alarms, fsm.Alarm{Kind: PayoutsLeftOut, Node: tenant, Reason: reason})
 	}
 	return alarms

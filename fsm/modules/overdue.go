@@ -26,7 +26,7 @@ func overdueAlarms(r store.Reader) (alarms []fsm.Alarm) {
 		l, found := payment.Unconfirmed(r, tenant, v.Applied().Time.Add(-days*store.Day))
 		if found {
 			alarms = append(alarms, fsm.Alarm{Kind: StatementOverdue, Node: tenant, Raised: l.At.Add(days * store.Day), Reason: fmt.Sprintf(
-				"no closing balance from the bank confirms the %s statement lines that were imported more than %d days ago; import a statement with a closing balance", l.Currency, days)})
+				"no closing balance from the bank confirms the %s statement lines that were imported more than %d days ago, so a duplicate would go unnoticed; import a statement with a closing balance", l.Currency, days)})
 		}
 	}
 	return alarms

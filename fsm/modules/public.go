@@ -19,7 +19,7 @@ func publicAlarms(r store.Reader) []fsm.Alarm {
 	for range ledger.Supplies(r, identity.AEVION) {
 		reason := "everybody can read the amount and time of AEVION's payments; run coffer settings set " + settings.NeutralName(private.Name) + " 1, or set it to 0 if that is intended"
 		if store.VersionOf(r) < 2 {
-			reason += ", once the upgrade is finalized"
+			reason += ", once the upgrade is finalized with coffer cluster finalize-upgrade"
 		}
 		return []fsm.Alarm{{Kind: access.GuardOff, Node: private.Name, Reason: reason}}
 	}

@@ -21,7 +21,7 @@ func recallAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	}
 	for _, tenant := range payment.BankTenants(r) {
 		if u, waits := payment.AnyOpenRecall(r, tenant); waits {
-			reason := fmt.Sprintf("the bank has recalled an incoming payment with the unmatched line %s; unless that line is a duplicate of an earlier recall, debit the customer or book the line as a charge", u.ID)
+			reason := fmt.Sprintf("the bank has recalled an incoming payment with the unmatched line %s; unless that line is a duplicate of an earlier recall, debit the customer or book the line as a charge (your own expense)", u.ID)
 			if l, _ := payment.LineOf(r, tenant, u.External); !l.Reversal {
 				reason = fmt.Sprintf("the unmatched debit %s has the deposit reference and about the amount of an earlier credit, so the bank may have recalled that credit; the amount is blocked until you book or dismiss the line", u.ID)
 			}

@@ -16,7 +16,7 @@ func strangerAlarms(r store.Reader) []fsm.Alarm {
 	}
 	reason := "callers of the VaultsPay API can overload a node with RSA decryptions, even without a token; run coffer settings set " + settings.StrangerKeys.Name + " 30"
 	if store.VersionOf(r) < 2 {
-		reason += ", once the upgrade is finalized"
+		reason += ", once the upgrade is finalized with coffer cluster finalize-upgrade"
 	}
 	return []fsm.Alarm{{Kind: access.GuardOff, Node: settings.StrangerKeys.Name, Reason: reason}}
 }

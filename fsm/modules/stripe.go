@@ -22,7 +22,7 @@ func stripeAlarms(r store.Reader) []fsm.Alarm {
 		}
 		reason := "payments in Stripe's test mode would credit real wallets; run coffer settings set " + settings.StripeLiveOnly.Name + " 1"
 		if store.VersionOf(r) < 2 {
-			reason += ", once the upgrade is finalized"
+			reason += ", once the upgrade is finalized with coffer cluster finalize-upgrade"
 		}
 		return []fsm.Alarm{{Kind: access.GuardOff, Node: settings.StripeLiveOnly.Name, Reason: reason}}
 	}

@@ -21,15 +21,15 @@ var (
 // its signer may not know of branches, and its key may be of another depth.
 var (
 	BranchAfterRestore = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("VIRTUOZ_BRANCH_AFTER_RESTORE", false, false,
-		"after a restore, new deposit addresses come from a new branch of the account key, which the signer has to watch")))
+		"after a restore, new deposit addresses come from a new derivation branch, so that no address is issued twice; your signer (the machine with the private keys) must watch that branch")))
 	RequireAccountKey = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("VIRTUOZ_REQUIRE_ACCOUNT_KEY", false, false,
-		"deposit addresses come only from an extended public key that has depth 3 and is hardened")))
+		"deposit addresses come only from an account-level extended public key (depth 3, hardened)")))
 )
 
 // Values of the MyPayVerse surface and its chains (contract, section 9).
 var (
-	MyPayVerseAdmins   = addressList("MYPAYVERSE_ADMIN_EMAILS", "e-mail addresses of the MyPayVerse administrators, which count once they are verified; empty means nobody")
-	MyPayVerseHosts    = wordList("COFFER_HOST_MYPAYVERSE", "api.mypayverse.xyz,api.mypayverse.com", "host names of the MyPayVerse API; on these it serves the paths that it shares with other APIs")
+	MyPayVerseAdmins   = addressList("MYPAYVERSE_ADMIN_EMAILS", "e-mail addresses of the MyPayVerse administrators, who get the role once they have verified the address; empty means nobody")
+	MyPayVerseHosts    = wordList("COFFER_HOST_MYPAYVERSE", "api.mypayverse.xyz,api.mypayverse.com", "host names of the MyPayVerse API; if another API has the same path, requests to these hosts go to MyPayVerse")
 	MyPayVerseWait     = duration("MYPAYVERSE_SYNC_WAIT", "10s", "how long the response to a payout waits for the blockchain")
 	MyPayVerseRequests = integer("MYPAYVERSE_RATE_LIMIT_PER_MIN", 60, 0, maxCount, "requests per minute for each client; 0 is no limit, for API keys too")
 
@@ -38,7 +38,7 @@ var (
 	MyPayVerseMFA = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_REQUIRE_MFA", false, false,
 		"administrators, and those who manage or approve for a customer, need a login with a second factor")))
 	MyPayVerseIndependent = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_INDEPENDENT_APPROVAL", false, false,
-		"two accounts cannot approve for each other if one of them alone gave the other its role")))
+		"two users cannot approve each other's requests if one of them alone gave the other the role, because both could be the same person")))
 
 	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations that a blockchain transaction needs to count as final, by chain id, such as 56:20; other blockchains keep their defaults", byChain)
 	ChainPoll          = duration("COFFER_CHAIN_POLL", "3s", "how often a blockchain is polled")

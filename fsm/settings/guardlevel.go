@@ -18,7 +18,7 @@ const (
 var GuardLevel = declareGuardLevel()
 
 func declareGuardLevel() Int {
-	const doc = "which safety checks of newer releases apply: 4 allows what release 0.4 allowed, 5 adds the checks of release 0.5, and 6 those of release 0.6"
+	const doc = "switches on the safety checks that newer releases have added: 4 means none of them, 5 means those of release 0.5, and 6 also those of release 0.6"
 	level := Since(5, integer("COFFER_GUARD_LEVEL", minGuardLevel, minGuardLevel, MaxGuardLevel, doc))
 	// While version 5 is in force, nodes of release 0.5 may apply the same log. So every node must refuse an invalid value
 	// with exactly the message of that release, which knows only the levels 4 and 5.
@@ -42,9 +42,9 @@ func (g Guard) On(r store.Reader) bool { return GuardLevel.Of(r) >= g.Level }
 
 // The guards of level 5.
 var (
-	MembersTakeTwo = Guard{Level: 5, Hole: "under dual control, one operator alone can add a node, or demote all voting nodes but one"}
-	EventIDsExist  = Guard{Level: 5, Hole: "the list of events accepts the id of an event that was lost in a restore as its starting point, and reports no error"}
-	StatusFails    = Guard{Level: 5, Hole: "coffer status exits with 0 for a problem that raises no alarm"}
+	MembersTakeTwo = Guard{Level: 5, Hole: "despite dual control, one operator alone can add a node, or demote all voting nodes but one"}
+	EventIDsExist  = Guard{Level: 5, Hole: "an application that lists the events after one that a restore has lost gets no error, and so does not notice the loss"}
+	StatusFails    = Guard{Level: 5, Hole: "coffer status reports success (exit code 0) despite a problem, if that problem raises no alarm"}
 
 	PayoutsCountOnce   = Guard{Level: 5, Hole: "a statement line can debit or refund the same payout a second time"}
 	RecallsWithhold    = Guard{Level: 5, Hole: "money that the bank has recalled can be spent until the recall is booked"}
@@ -52,7 +52,7 @@ var (
 
 	ApprovalsBind    = Guard{Level: 5, Hole: "an operator or an application can approve a request although its approval preview has changed since it was made"}
 	StaffFreezesHold = Guard{Level: 5, Hole: "a ledger's API key can unfreeze an account that staff have frozen"}
-	AddressesTakeTwo = Guard{Level: 5, Hole: "under dual control, one operator can replace the address of a payee"}
+	AddressesTakeTwo = Guard{Level: 5, Hole: "despite dual control, one operator alone can replace the address of a payee"}
 
 	FreezesHoldUnclaimed = Guard{Level: 5, Hole: "unclaimed money can be paid out of a wallet that staff have frozen"}
 	TravelRuleScreened   = Guard{Level: 5, Hole: "a Travel Rule record can name a person on a sanctions list without opening a screening case"}
@@ -67,7 +67,7 @@ var (
 	CapBoundsAllPayments    = Guard{Level: 6, Hole: "a customer of AEVION can exceed the limit per payment by paying with a virtual card or a donation"}
 	EntriesCountOnce        = Guard{Level: 6, Hole: "a deposit can be credited twice, by its statement line and by a ledger's own posting or a later manual entry"}
 	UnmarkedRecallsWithhold = Guard{Level: 6, Hole: "a credit can be spent although the bank has recalled it with a debit that is not marked as a reversal"}
-	ExchangesAreWhole       = Guard{Level: 6, Hole: "the field upTo can reduce one side of a currency exchange, while the other side is booked in full"}
+	ExchangesAreWhole       = Guard{Level: 6, Hole: "the field upTo, which lets a transfer move less than its amount, can reduce one side of a currency exchange while the other side is booked in full"}
 	AmountsAreNotNull       = Guard{Level: 6, Hole: "a request with the amount null refunds or captures the full amount"}
 )
 

@@ -8,7 +8,7 @@ var (
 	StrictDualControl = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_DUAL_CONTROL_STRICT", false, false,
 		"under dual control, a second operator must also approve importing bank files, dismissing statement lines, changing customers' accounts or limits, and shrinking a sanctions list in small steps")))
 	StrictScopes = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_STRICT_SCOPES", false, false,
-		"a ledger's API key without the scope write can book no more than the amount of a statement line or of its payouts")))
+		"a ledger's API key without the scope write, when it books a statement line, can move no more than the amount of the line or of the line's payouts")))
 	StrictScreening = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_STRICT_SCREENING", false, false,
 		"nothing can be posted to the loan and other asset accounts of a party on sanctions hold, and an older file cannot replace a sanctions list")))
 )
@@ -17,12 +17,12 @@ var (
 var strictDangers = map[*Setting]string{
 	DailyDepositCap.Setting:      "it limits what unverified customers can deposit",
 	MaxTransfer.Setting:          "it limits what unverified customers can send",
-	KYCThreshold.Setting:         "below this sum nobody has to prove who they are",
+	KYCThreshold.Setting:         "customers can send up to this sum each month without an identity check",
 	VerifiedFactor.Setting:       "it limits the loss from a stolen account",
 	CapRates.Setting:             "a rate that is too low lets large amounts pass every limit",
 	MerchantCharges.Setting:      "any merchant could charge a new wallet",
 	StripeReconcileEvery.Setting: "refunds and disputes at Stripe would go unnoticed",
-	StripeReconcileFrom.Setting:  "wallets are corrected back to that day",
+	StripeReconcileFrom.Setting:  "wallet balances are corrected from Stripe's records back to the day that is set here",
 	RateStrict.Setting:           "passwords and codes could be guessed",
 	VirtuOZRateStrict.Setting:    "passwords and codes could be guessed",
 	TokenLifetime.Setting:        "a stolen session would last longer",
@@ -31,11 +31,11 @@ var strictDangers = map[*Setting]string{
 	RequirePayeeName.Setting:     "a payee without a name is not screened by name",
 	StatementDays.Setting:        "nobody would notice that statements are missing",
 	ChainScan.Setting:            "damage to the hash chain would go unnoticed",
-	Banks.Setting:                "transfers go to the banks that it names",
+	Banks.Setting:                "it decides which bank a transfer goes to",
 	Limits.Setting:               "it limits the loss from a stolen card",
-	Tiers.Setting:                "they set the limits and fees of cards",
-	HomeCountry.Setting:          "it decides which payments the controls of a card call foreign",
-	FirstApp.Setting:             "it says which app is the operator's own",
+	Tiers.Setting:                "the card tiers set the limits and fees of cards",
+	HomeCountry.Setting:          "it decides which payments count as foreign for a card's spending controls",
+	FirstApp.Setting:             "it decides which VaultsPay app counts as your company's own",
 	RequireAccountKey.Setting:    "deposit addresses could come from a key that exposes all others",
 	Audience.Setting:             "requests that were signed for another installation would be accepted",
 }

@@ -19,9 +19,9 @@ const (
 
 // Values of the audit trail.
 var (
-	CheckpointEvery = duration("COFFER_CHECKPOINT_INTERVAL", "1s", "how often a checkpoint is signed while the hash chain grows; 0 is never")
+	CheckpointEvery = duration("COFFER_CHECKPOINT_INTERVAL", "1s", "how often a checkpoint (a hash of all entries so far) is signed while the hash chain grows; 0 is never")
 	SealEvery       = oneOf("COFFER_SEAL_EVERY", Never, Never, "whether all balances are automatically recorded (sealed) in the hash chain at the end of each day or month (UTC)", Never, Day, Month)
-	Witnesses       = parsed("COFFER_WITNESSES", "", "", "witnesses that cosign checkpoints, separated by commas; each is a public key, then a space and its URL unless it works offline", parseWitnesses)
+	Witnesses       = parsed("COFFER_WITNESSES", "", "", "witnesses (outside parties that cosign checkpoints of the hash chain), separated by commas; each is a public key, then a space and its URL unless it works offline", parseWitnesses)
 )
 
 // Witness is somebody who cosigns checkpoints.

@@ -85,7 +85,7 @@ var PrivateLedger = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("AEVION_P
 
 // QashCheckEntries closes a hole of release 55a99afe, as PauseExports does.
 var QashCheckEntries = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("QASH_CHECK_ENTRIES", false, false,
-	"a manual entry is refused if a statement has booked the same amount for its partner in the last three days")))
+	"a manual entry for a partner is refused if a bank statement has booked the same amount for that partner in the last three days")))
 
 // CheckPayouts closes three holes of release 38a5aa41, as PauseExports does.
 var CheckPayouts = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_CHECK_PAYOUTS", false, false,
@@ -138,7 +138,7 @@ var Registration = Since(4, boolean("AEVION_REGISTRATION", true, true, "anybody 
 
 // StaffEntries closes a hole of release 38a5aa41, as PauseExports does.
 var StaffEntries = DefaultForNewLedgers(4, "0", "1", Since(4, boolean("AEVION_STAFF_ENTRIES", false, false,
-	"only a qpaynet-admin or the service key can append external entries to the hash chain; otherwise every user can")))
+	"only a ledger-admin or the service key can append external entries to the hash chain; otherwise every user can")))
 
 // StaffTasks gives roles of earlier releases their powers over money in the console. It is opt-in, and coffer setup switches it on.
 var StaffTasks = Since(4, boolean("COFFER_STAFF_TASKS", true, false,
@@ -146,7 +146,7 @@ var StaffTasks = Since(4, boolean("COFFER_STAFF_TASKS", true, false,
 
 // Values of the AEVION surface (contract, Configuration).
 var (
-	Compat = oneOf("AEVION_COMPAT", Seed, Seed, "legacy repeats some response fields under their older names", Seed, Legacy)
+	Compat = oneOf("AEVION_COMPAT", Seed, Seed, "format of AEVION's responses: seed is the standard one, and legacy also repeats some fields under their older names", Seed, Legacy)
 
 	TokenLifetime   = durationFrom(store.Minute, "AUTH_JWT_EXPIRES_IN", "7d", "how long a user's session token is valid, at least a minute")
 	RequireVerified = boolean("AEVION_REQUIRE_VERIFIED_EMAIL", false, true, "users must verify their e-mail address before they can use a staff role or receive payments sent to that address; always on in production").
@@ -165,7 +165,7 @@ var (
 	CapRates        = pairList("QPAYNET_CAP_RATES", "USD:500", "value of one minor unit of each currency in tiyin (1/100 KZT), used for limits only", positive)
 	Currencies      = wordList("QPAYNET_CURRENCIES", "KZT,USD", "currencies of wallets; each but KZT needs a rate in QPAYNET_CAP_RATES first")
 	AutoVerify      = boolean("QPAYNET_KYC_AUTO_VERIFY", false, false, "KYC applications are approved automatically, without review")
-	BankAccount     = accountOf("QPAYNET_BANK_ACCOUNT", "name;number or IBAN;BIC of the bank account for deposits and payouts; empty means no bank", onlyIBAN).withAddress("QPAYNET_HOLDER_ADDRESS")
+	BankAccount     = accountOf("QPAYNET_BANK_ACCOUNT", "bank account for deposits and payouts, as NAME;IBAN;BIC (an account number may replace the IBAN); empty means no bank", onlyIBAN).withAddress("QPAYNET_HOLDER_ADDRESS")
 	StubDeposit     = boolean("QPAYNET_STUB_DEPOSIT", true, false, "users can make simulated deposits, which credit a wallet without a real payment")
 	MerchantCharges = oneOf("QPAYNET_MERCHANT_CHARGES", "allow", "listed", "which merchants may charge a new wallet: all (allow), those on its list (listed) or none (deny)", "allow", "listed", "deny")
 	HideBalance     = boolean("QPAYNET_HIDE_COUNTERPARTY_BALANCE", false, true, "a transfer does not show the receiver's balance")
@@ -200,13 +200,13 @@ var (
 	RatePublic  = integer("AEVION_RATE_PUBLIC", 60, 0, maxCount, "public reads of wallets, payment requests and web pages per minute for each client")
 	RateEvents  = integer("AEVION_RATE_EVENTS", 6000, 0, maxCount, "signed events from payment providers per minute for each client")
 	RateCSV     = integer("AEVION_RATE_CSV", 5, 0, maxCount, "CSV exports per minute for each user")
-	RateTiers   = addressPairs("QPAYNET_RATE_TIERS", "money movements per minute for single users, by e-mail address; in production the address must be verified before the login", positive)
+	RateTiers   = addressPairs("QPAYNET_RATE_TIERS", "individual limits of money movements per minute, by the e-mail address of the user; in production a limit applies only if the user verified the address before signing in", positive)
 	RequestKeep = durationFrom(leastKept, "COFFER_REQUEST_RETENTION", "24h", "how long request ids and idempotency keys are remembered")
 )
 
 // Values of the Qash surface (contract, Settings).
 var (
-	QashBankAccount = accountOf("QASH_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that partners pay into and that pays out; empty means no bank", anyNumber).withAddress("QASH_HOLDER_ADDRESS")
+	QashBankAccount = accountOf("QASH_BANK_ACCOUNT", "bank account for partners' deposits and payouts, as NAME;IBAN;BIC (an account number may replace the IBAN); empty means no bank", anyNumber).withAddress("QASH_HOLDER_ADDRESS")
 	QashRate        = rateOf("QASH_TRM", "exchange rate in COP per USD, or the URL of a rate feed; empty means 4200.00 on the sandbox, and otherwise no rate")
 	QashSpread      = integer("QASH_FX_SPREAD_BPS", 100, 0, 5000, "spread of an exchange to or from COP, in basis points")
 	QashPosition    = integer("QASH_FX_LIMIT", 10_000, 0, 1_000_000_000, "whole USD that a partner may exchange in a day, net of exchanges in the other direction")
@@ -216,16 +216,16 @@ var (
 
 // Values of the VaultsPay surface (contract, section 13).
 var (
-	FirstApp      = integer("VAULTSPAY_APP_ID", 17, 1, 999_999_999, "number of the operator's own app")
-	IssuerAccount = accountOf("VAULTSPAY_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that holds the money of all apps; empty means no bank", anyNumber).withAddress("VAULTSPAY_HOLDER_ADDRESS")
+	FirstApp      = integer("VAULTSPAY_APP_ID", 17, 1, 999_999_999, "id of your company's own VaultsPay app")
+	IssuerAccount = accountOf("VAULTSPAY_BANK_ACCOUNT", "bank account that holds the money of all apps, as NAME;IBAN;BIC (an account number may replace the IBAN); empty means no bank", anyNumber).withAddress("VAULTSPAY_HOLDER_ADDRESS")
 	BINs          = parsed("VAULTSPAY_BINS", "", "MASTERCARD=11111100,VISA=11111200", "first eight digits of card numbers, such as VISA=11111200; if empty, only the sandbox issues cards", parseBINs)
 	IBANBankCode  = parsed("VAULTSPAY_IBAN_BANK_CODE", "", "998", "bank code in the IBANs of accounts; if empty, only accounts on the sandbox have IBANs", matching(`|\d{3}`, "three digits"))
 	VerifyHolders = parsed("VAULTSPAY_KYC_AUTO_VERIFY", "", "true", "complete KYC data is verified automatically; empty means true on the sandbox only", parseSwitch)
 	HomeCountry   = parsed("VAULTSPAY_HOME_COUNTRY", "ARE", "", "home country; payments to merchants elsewhere are foreign", matching(`[A-Z]{3}`, "a code of ISO 3166-1 alpha-3"))
-	DayOffset     = parsed("VAULTSPAY_TIMEZONE", "UTC", "", "time zone of the days of limits and settlement: a zone without summer time, or an offset such as +04:00", parseOffset)
+	DayOffset     = parsed("VAULTSPAY_TIMEZONE", "UTC", "", "time zone in which a day begins for daily limits and settlement: a zone without summer time, or an offset such as +04:00", parseOffset)
 	CardsPerUser  = integer("VAULTSPAY_MAX_CARDS_PER_USER", 10, 1, 1000, "highest number of cards per user, not counting closed and expired ones")
 	AppRequests   = integer("VAULTSPAY_RATE_LIMIT_RPM", 600, 0, maxCount, "requests per minute for each app; 0 is no limit")
-	StrangerKeys  = DefaultForNewLedgers(2, "30", "30", Since(2, integer("VAULTSPAY_RATE_LIMIT_NO_TOKEN", 0, 0, 1_000_000, "session keys per minute that are decrypted for an IP address without a valid token; with 0, only VAULTSPAY_RATE_LIMIT_RPM applies")))
+	StrangerKeys  = DefaultForNewLedgers(2, "30", "30", Since(2, integer("VAULTSPAY_RATE_LIMIT_NO_TOKEN", 0, 0, 1_000_000, "most session keys per minute that a node decrypts for an IP address without a valid token, which protects the node from overload; with 0, only VAULTSPAY_RATE_LIMIT_RPM applies")))
 	FrameOrigins  = wordList("VAULTSPAY_FRAME_ORIGINS", "", "web origins that may embed the card page in a frame")
 	Tiers         = parsed("VAULTSPAY_TIERS", "", "", "card tiers, as JSON; empty means the three standard ones", parseTiers)
 	Limits        = parsed("VAULTSPAY_LIMITS", "", "", "limits of cards and transfers, as JSON; empty means the standard limits", parseLimits)
@@ -255,7 +255,7 @@ var dangers = []struct {
 	why     string
 }{
 	{DualControl.Setting, "an operator who switches it off can act alone from then on"},
-	{GuardLevel.Setting, "a lower level turns safety checks off; raising the level needs no approval"},
+	{GuardLevel.Setting, "a lower number turns safety checks of newer releases off; raising the number needs no approval"},
 	{DualControlKeys.Setting, "one operator alone could create an API key and book anything with it"},
 	{StrictDualControl.Setting, "one operator alone could credit money with a made-up bank file, or take over a customer's account"},
 	{StrictScopes.Setting, "an API key that is only meant to book statement lines could move any amount between any accounts"},
@@ -273,29 +273,29 @@ var dangers = []struct {
 	{QGoodAdmins.Setting, "the users that it lists can decide on donated money"},
 	{AutoVerify.Setting, "identity documents would be accepted without review"},
 	{StubDeposit.Setting, "customers could deposit money without paying it"},
-	{BankAccount.Setting, "customers pay to the account that it names"},
+	{BankAccount.Setting, "customers send their deposits to this bank account, so a wrong value diverts their money"},
 	{PauseExports.Setting, "after a restore the bank would get payouts a second time"},
 	{StripeLiveOnly.Setting, "payments with test cards would be credited as real money"},
 	{PrivateLedger.Setting, "everybody could read the amount and time of each payment"},
 	{StaffEntries.Setting, "any user could write entries that look like deposits into the hash chain"},
 	{Registration.Setting, "strangers could open accounts"},
 	{StaffTasks.Setting, "accountants could move money, and screening officers could remove entries from sanctions lists"},
-	{QashBankAccount.Setting, "partners pay to the account that it names"},
+	{QashBankAccount.Setting, "partners send their deposits to this bank account, so a wrong value diverts their money"},
 	{QashCheckEntries.Setting, "a manual entry could credit money that a bank statement has already credited"},
 	{CheckPayouts.Setting, "a payout could spend money that the bank has recalled, or be debited from the customer twice"},
-	{QashRate.Setting, "money is exchanged at the rate that it names"},
+	{QashRate.Setting, "money is exchanged at this rate, so a wrong value causes losses"},
 	{QashSpread.Setting, "this spread is charged on every exchange"},
 	{QashPosition.Setting, "it limits the loss from a wrong exchange rate"},
-	{QashHosts.Setting, "users upload their identity documents to that host"},
-	{IssuerAccount.Setting, "transfers of apps leave from the account that it names"},
-	{IBANBankCode.Setting, "people pay to the bank that it names"},
+	{QashHosts.Setting, "users upload their identity documents to this host, so a wrong value exposes them"},
+	{IssuerAccount.Setting, "the outgoing transfers of all apps are paid from this bank account"},
+	{IBANBankCode.Setting, "this bank code is part of customers' IBANs, so a wrong value sends incoming payments to another bank"},
 	{VerifyHolders.Setting, "the documents of card holders would be accepted without review"},
 	{Charges.Setting, "every card holder pays these fees"},
-	{CardRates.Setting, "cards pay at the rates that it names"},
+	{CardRates.Setting, "card payments in other currencies are converted at these rates"},
 	{FrameOrigins.Setting, "the sites that it names show card numbers and ask for PINs"},
-	{IssuerHosts.Setting, "card holders enter their PINs on that host"},
+	{IssuerHosts.Setting, "card holders enter their PINs on this host, so a wrong value exposes them"},
 	{VirtuOZAdmins.Setting, "the users that it lists can grant roles and decide on money"},
-	{VirtuOZBankAccount.Setting, "customers pay to the account that it names"},
+	{VirtuOZBankAccount.Setting, "customers send their deposits to this bank account, so a wrong value diverts their money"},
 	{VirtuOZOrigins.Setting, "the sites that it names can act on behalf of any signed-in user"},
 	{OperatorKeys.Setting, "the holders of these keys can change error messages and take nodes out of service"},
 	{StaffMFA.Setting, "a stolen password would be enough to use a staff role"},
@@ -304,9 +304,9 @@ var dangers = []struct {
 	{OutLimit.Setting, "it limits the loss from a stolen account"},
 	{Approvals.Setting, "one person alone would decide on any amount"},
 	{USDRates.Setting, "a rate that is too low lets large amounts pass every limit"},
-	{BitcoinKey.Setting, "customers' deposits go to whoever holds its private key"},
-	{EthereumKey.Setting, "customers' deposits go to whoever holds its private key"},
-	{TronKey.Setting, "customers' deposits go to whoever holds its private key"},
+	{BitcoinKey.Setting, "customers' deposits go to whoever holds the private key for this public key"},
+	{EthereumKey.Setting, "customers' deposits go to whoever holds the private key for this public key"},
+	{TronKey.Setting, "customers' deposits go to whoever holds the private key for this public key"},
 	{WithdrawalFees.Setting, "these fees are charged on every withdrawal"},
 	{TravelRuleUSD.Setting, "below this amount nobody has to identify the payee"},
 	{MyPayVerseAdmins.Setting, "the users that it lists can decide on the money of all customers"},
@@ -320,7 +320,7 @@ var dangers = []struct {
 	{BackendURL.Setting, "customers' API clients send their credentials to this URL"},
 	{AlertURL.Setting, "alerts about alarms could be switched off or sent elsewhere"},
 	{PrivateTargets.Setting, "customers could reach machines of the internal network"},
-	{Witnesses.Setting, "without witnesses no outsider would notice if history were rewritten"},
+	{Witnesses.Setting, "without witnesses (outside parties that cosign the hash chain) nobody else would notice if history were rewritten"},
 	{CheckpointEvery.Setting, "history that no signed checkpoint covers could be rewritten unnoticed"},
 	{Retention.Setting, "a shorter time would destroy customer data that auditors still need"},
 }

@@ -12,14 +12,14 @@ import (
 
 // Values of the VirtuOZ surface (contract, section 15).
 var (
-	VirtuOZAdmins      = addressList("VIRTUOZ_ADMIN_EMAILS", "e-mail addresses of the VirtuOZ administrators, which count once they are confirmed; empty means nobody")
-	VirtuOZBankAccount = accountOf("VIRTUOZ_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that customers pay into and that pays out; empty means no bank", anyNumber).withAddress("VIRTUOZ_HOLDER_ADDRESS")
-	VirtuOZHosts       = wordList("COFFER_HOST_VIRTUOZ", "", "host names of the VirtuOZ API; on these it serves the paths that it shares with other APIs")
+	VirtuOZAdmins      = addressList("VIRTUOZ_ADMIN_EMAILS", "e-mail addresses of the VirtuOZ administrators, who get the role once they have confirmed the address; empty means nobody")
+	VirtuOZBankAccount = accountOf("VIRTUOZ_BANK_ACCOUNT", "bank account for customers' deposits and payouts, as NAME;IBAN;BIC (an account number may replace the IBAN); empty means no bank", anyNumber).withAddress("VIRTUOZ_HOLDER_ADDRESS")
+	VirtuOZHosts       = wordList("COFFER_HOST_VIRTUOZ", "", "host names of the VirtuOZ API; if another API has the same path, requests to these hosts go to VirtuOZ")
 	VirtuOZOrigins     = wordList("VIRTUOZ_ALLOWED_ORIGINS", "", "further web origins that may use cookies")
 	VirtuOZDocs        = truth("VIRTUOZ_DOCS_ENABLED", true, true, "the interactive API documentation includes VirtuOZ")
 
 	OperatorKeys = parsed("VIRTUOZ_OPERATOR_KEYS", "", "", "keys that may sign operator requests, such as reloads, each as key_id:Ed25519 public key in base64url", parseKeys)
-	Audience     = freeText("VIRTUOZ_CLUSTER_ID", "", "audience of signed payloads; empty is the installation's --ledger-id")
+	Audience     = freeText("VIRTUOZ_CLUSTER_ID", "", "name by which signed requests must address this installation; empty means the installation's --ledger-id")
 	StaffMFA     = truth("VIRTUOZ_STAFF_MFA_REQUIRED", false, true, "staff without a second factor can access only their own account")
 
 	OpeningBalance = parsed("VIRTUOZ_OPENING_BALANCE", "USD:10000.00", "", "opening balance of each new customer on the sandbox", parseFigures)

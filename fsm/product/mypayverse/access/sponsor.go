@@ -102,7 +102,7 @@ func GuardsOff(r store.Reader) (alarms []fsm.Alarm) {
 	note := func(on bool, name, danger string) {
 		remedy := "; run coffer settings set " + name + " 1"
 		if store.VersionOf(r) < 2 {
-			remedy += ", once the upgrade is finalized"
+			remedy += ", once the upgrade is finalized with coffer cluster finalize-upgrade"
 		}
 		if !on {
 			alarms = append(alarms, fsm.Alarm{Kind: GuardOff, Node: name, Reason: danger + remedy})
