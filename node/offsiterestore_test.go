@@ -202,7 +202,7 @@ func TestATakeOverThatTheStoreInterruptsIsRunAgainToItsEnd(t *testing.T) {
 	a := s.takeOver()
 	for _, c := range []struct{ name, advice string }{
 		{offsite.SegmentName(1, uint64(len(s.objects("log")))), "running the command again resumes from there"},
-		{"claims/2", "may already have claimed epoch 2"},
+		{"claims/2", "may already have taken over the offsite store (as epoch 2)"},
 	} {
 		a.Address.Place = &tripwire{Faulty: &offsitetest.Faulty{Place: place.NewDirectory(s.root)}, prefix: c.name}
 		_, err := a.run()
@@ -228,7 +228,7 @@ func TestAMoveIsNotCompleteIfALaterEpochHasVanished(t *testing.T) {
 	a := s.takeOver()
 	again, err := a.run()
 	noError(t, err)
-	if !report.Complete || again.Complete || !strings.Contains(a.messages.String(), "epoch 2 of the offsite store is empty") {
+	if !report.Complete || again.Complete || !strings.Contains(a.messages.String(), "offsite store (epoch 2) is empty") {
 		t.Errorf("the first move is complete: %v, and the second: %v\n%s", report.Complete, again.Complete, a.messages)
 	}
 }

@@ -288,7 +288,7 @@ func TestLegacyFollowerBecomesTheOnlyVoter(t *testing.T) {
 	l, dir := readLegacyNode(t, "dev"), legacyDir(t, "follower")
 	said, err := l.upgrade(t, dir)
 	succeed(t, err)
-	if !strings.Contains(said, "only voting node of its cluster, in epoch 2") {
+	if !strings.Contains(said, "only voting node of its cluster, which was restarted without the other nodes (as epoch 2)") {
 		t.Errorf("the upgrade says:\n%s", said)
 	}
 	for _, name := range []string{pki.AuthorityFile, pki.AuthorityKeyFile, pki.NodeKeyFile, pki.CertificateFile} {

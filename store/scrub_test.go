@@ -38,7 +38,7 @@ func TestScrub(t *testing.T) {
 			db.scrubber.Wait()
 			var damage Corruption
 			err := <-fatal
-			if !errors.As(err, &damage) || !strings.HasSuffix(string(damage.Key), string(key)) || !strings.Contains(err.Error(), "scrub") {
+			if !errors.As(err, &damage) || !strings.HasSuffix(string(damage.Key), string(key)) || !strings.Contains(err.Error(), " for damage: ") {
 				t.Fatal(err)
 			}
 			if db.base.file.sound.Load() || len(fatal) > 0 {

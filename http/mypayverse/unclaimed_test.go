@@ -54,7 +54,7 @@ func TestTwoAdministratorsPayOutAllTokensOfACustomerWithoutPeople(t *testing.T) 
 		Presses("Sweep deposits").Reads("Free in the hot wallet 1,000,000 TEST").
 		Presses("Request the payout", "walletAddress", address("1")).Reads("Requested the payout", "is already pending approval").Lacks("Approve…")
 	f.changes("resume", olga, "")
-	ben.Get(root).Reads("has active members again")
+	ben.Get(root).Reads("staff have access again")
 	f.changes("suspend", olga, "")
 	ben.Get(root).Reads("The tokens are unclaimed").Presses("Send 1,000,000 TEST").Reads("Nothing waits for you")
 	f.hasUnclaimed(0)

@@ -38,7 +38,7 @@ func TestAMistypedAccountNumberSuggestsItsAccount(t *testing.T) {
 	number := call[struct{ AccountNumber string }](p, http.MethodPost, "/be/api/v1/accounts", fmt.Sprintf(`{"userId":%d,"currencyCode":"USD","accountType":"DIGITAL"}`, user)).AccountNumber
 	consoletest.BankStates(p.Bank, identity.VaultsPay, "L1,700,USD,account "+number[:5]+number[6:])
 	p.Enters(p.Hires("sara", identity.CardStaff)).Get(consoletest.WaitingPath).
-		Reads("Suggested Lina Example", "near match for their account number "+number).Presses("Credit 7.00 USD").Lacks("Not cleared", "Suggested")
+		Reads("Suggested Lina Example", "near match for this recipient’s account number "+number).Presses("Credit 7.00 USD").Lacks("Not cleared", "Suggested")
 }
 
 func TestATransferToABankHasATimeline(t *testing.T) {

@@ -65,7 +65,7 @@ func TestARecallWithholdsTheMoneyOfItsOwnDeposit(t *testing.T) {
 	equal(t, l.account("bob").Recalled, 10000)
 	equal(t, l.account("ann").Recalled, 0)
 	refused(t, errorOf(l.RecallDeposit(ctx, line.ID)), "test_bank_refuses", "already")
-	refused(t, errorOf(l.RecallDeposit(ctx, recall.ID)), "test_bank_refuses", "not that of a deposit")
+	refused(t, errorOf(l.RecallDeposit(ctx, recall.ID)), "test_bank_refuses", "Only a deposit can be recalled")
 	l.expectBank("", 20000)
 }
 

@@ -40,7 +40,7 @@ func TestACertificateThatClientsWouldRefuseIsNoSuccessor(t *testing.T) {
 		"incompatible key usage": serve(forClients, issuer),
 		"not 10.0.0.1":           serve(serverTemplate([]string{"10.0.0.2"}, now), issuer),
 		"covers none of":         serve(serverTemplate([]string{"mail.example"}, now), newIssuer("The bank's own")),
-		"another run":            serve(serverTemplate(hosts, now), newIssuer("Coffer TWO")),
+		"another installation":   serve(serverTemplate(hosts, now), newIssuer("Coffer TWO")),
 		"lacks the issuer's":     {Leaf: inUse.Leaf, Certificate: inUse.Certificate[:1]},
 	} {
 		err := cmp.Or(pki.CheckServer(next, hosts[0], now), pki.CheckSuccessor(inUse, next))

@@ -138,7 +138,7 @@ func TestALostAnswerIsMadeUpFor(t *testing.T) {
 }
 
 func TestTheOperatorHearsOnceOfEachNo(t *testing.T) {
-	for alert, otherTree := range map[string]uint64{"does not prove that the new checkpoint extends": 1, "cosigned has size 1000": 1000, "cosignature_invalid": 0} {
+	for alert, otherTree := range map[string]uint64{"does not prove that the new checkpoint extends": 1, "cosigned covers 1000 entries": 1000, "cosignature_invalid": 0} {
 		t.Run(alert, func(t *testing.T) {
 			l := newLeader(t)
 			w, key := newWitness(t, l.signer.LogKey())

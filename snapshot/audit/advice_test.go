@@ -30,7 +30,7 @@ func TestAnOldPolicyIsNamedAsACauseAndTheFileStaysRefused(t *testing.T) {
 		{"after a restore", ledgerID + "/e3", logLine(ledgerID) + "quorum none\n", afterRestore},
 		{"after a second restore", ledgerID + "/e3", logLine(ledgerID+"/e2") + "quorum none\n", afterRestore},
 		{"after a restore that a witness follows", ledgerID + "/e3", policyText, afterRestore},
-		{"after a rotation", ledgerID, rotated, "Your policy has another key for " + ledgerID + ". After a key rotation, older files and pins need the old key"},
+		{"after a rotation", ledgerID, rotated, "Your policy has another key for " + ledgerID + ". After a key rotation, older files, including your pin file from the last audit, need the old key"},
 		{"a stranger's signature has no honest cause", "stranger.example", policyText, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -79,7 +79,7 @@ func TestThePinOfAnotherInstallationIsNamed(t *testing.T) {
 	other.origin = "other.example"
 	both := must(ParsePolicy([]byte(logLine(other.origin) + policyText)))
 	report := Snapshot{Dir: newHistory(5).files(), Policy: both, Pin: fileWith(t, other.export(9).Signed)}.Verify(t.Context())
-	expect(t, report, ExitPin, "Your pin file belongs to the installation other.example, and this snapshot belongs to "+ledgerID+".")
+	expect(t, report, ExitPin, "Your pin file, which records your last audit, belongs to the installation other.example, and this snapshot belongs to "+ledgerID+".")
 }
 
 func TestAPolicyAndAPinThatWereSavedOnWindowsAreRead(t *testing.T) {

@@ -143,7 +143,7 @@ for name in a c; do
 done
 
 echo '== the site burns'
-await says b 'last proven at'
+await says b 'last restore-tested at'
 await says b ' is 0.0 s behind'
 for name in a b c; do destroy $name; done
 rm -r a/volume/* b/volume/* c/volume/*

@@ -74,7 +74,7 @@ func TestAMistypedFundingMakesTheCreditOfItsLineStale(t *testing.T) {
 	entry := s.Postf("/admin/qash/entries", `{"type":"FUNDING","partnerId":%q,"amount":5000000,"asset":"COP","bankReference":"WIRE1"}`, partner).Data.Entry.ID
 	s.Header.Set("X-Admin-Token", second)
 	s.Postf("/admin/qash/entries/"+entry+"/decision", `{"approve":true}`)
-	ben.Get(consoletest.WaitingPath).Reads("it is stale", "moved the same amount").Lacks("Approve…")
+	ben.Get(consoletest.WaitingPath).Reads("The effect of this request has changed", "moved the same amount").Lacks("Approve…")
 }
 
 func TestAReturnedLineLeavesInTheNextFileAndWaitsAgainIfItComesBack(t *testing.T) {

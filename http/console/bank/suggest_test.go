@@ -34,7 +34,7 @@ func TestAMistypedReferenceSuggestsItsCustomer(t *testing.T) {
 		mistyped(standing), "rent " + standing[2:], standing[:6] + standing[7:], standing[:4] + " 7" + standing[4:], mistyped(deposit) + " 2026-01-05",
 	} {
 		consoletest.BankStates(o.Bank, identity.AEVION, fmt.Sprintf("NEAR%d,%d,KZT,%s", i, 700+i, text))
-		card := dana.Get(consoletest.WaitingPath).Follows(fmt.Sprint("Unmatched credit NEAR", i)).Reads("Suggested ann", "near match for their reference RF")
+		card := dana.Get(consoletest.WaitingPath).Follows(fmt.Sprint("Unmatched credit NEAR", i)).Reads("Suggested ann", "near match for this recipient’s reference RF")
 		suggests(t, card, o.WalletID)
 	}
 	consoletest.BankStates(o.Bank, identity.AEVION, "FAR,800,KZT,RF00123456789\nEURO,800,EUR,"+mistyped(standing))

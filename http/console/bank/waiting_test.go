@@ -64,9 +64,9 @@ func TestEveryQueueIsWorkedOff(t *testing.T) {
 	dana, timur := o.Enters(o.Dana), o.Enters(o.Timur)
 
 	consoletest.BankStates(o.Bank, identity.AEVION, "LESS,40000,KZT,"+o.Announce(50_000)+"\nSTRAY,700,KZT,gift")
-	dana.Get(consoletest.WaitingPath).Reads("The amount is not the expected one").Presses("Credit 400.00 KZT").
+	dana.Get(consoletest.WaitingPath).Reads("This line’s amount differs from that of the payment").Presses("Credit 400.00 KZT").
 		Presses("Dismiss the line", "reason", pagetest.Hostile).Reads("Nothing waits for you")
-	timur.Get(consoletest.WaitingPath).Reads("2 decisions wait", "The customer announced 500.00 KZT", pagetest.Hostile).
+	timur.Get(consoletest.WaitingPath).Reads("2 decisions wait", "differs from the 500.00 KZT that the customer announced", pagetest.Hostile).
 		Presses("Credit 400.00 KZT").Reads("Credited 400.00 KZT to ann").Presses("Dismiss the line").Reads("Nothing waits for you")
 	deposit := "Deposit " + o.Announce(30_000)
 	dana.Get(consoletest.WaitingPath).Follows(deposit).Presses("Credit", "externalRef", "SEEN", "amount", "300").Lacks(deposit)
@@ -89,7 +89,7 @@ func TestEveryQueueIsWorkedOff(t *testing.T) {
 	o.Send(http.MethodPost, o.Dana, "/api/qgood/donations/"+gift+"/refund", map[string]any{"reason": "by mistake"})
 	o.Send(http.MethodPost, o.Dana, "/api/qpaynet/admin/refund/bulk", map[string]any{"items": []any{map[string]any{"txId": paid}}})
 	timur.Get(consoletest.WaitingPath).Presses("Pay 200.00 KZT").Reads("Paid 200.00 KZT", "balance no longer covers the amount", "Refund 1: The amount is more than is left to refund")
-	dana.Get("/console/refund/"+paid).Reads("The balance would fall below zero").Presses("Refund this part", "reason", "no amount").Reads("Not refunded", "field amount")
+	dana.Get("/console/refund/"+paid).Reads("balance would fall below zero").Presses("Refund this part", "reason", "no amount").Reads("Not refunded", "field amount")
 
 	o.Create("/api/qpaynet/webhook-subs/"+o.Create("/api/qpaynet/webhook-subs", map[string]any{"url": "https://127.0.0.1:1/hook"})+"/test", map[string]any{})
 	for end := time.Now().Add(2 * time.Minute); !strings.Contains(dana.Get(consoletest.WaitingPath).Text, "could not be delivered") && time.Now().Before(end); {
@@ -109,7 +109,7 @@ func TestPayoutsAreShownOldestFirstAndOnlyToWhoMaySeeThem(t *testing.T) {
 	}
 	o.Send(http.MethodPost, o.Ann, "/api/auth/password/change", map[string]string{"currentPassword": pagetest.Password, "newPassword": "another long sentence"})
 	o.Stranger().Do(http.MethodPost, "/console/sign-in", url.Values{"email": {o.Ann.Email}, "password": {"another long sentence"}}, "User-Agent", "Thief/1")
-	dana.Get(large).Reads("4 times the largest", "Password changed today", "from a new device today")
+	dana.Get(large).Reads("4 times the customer’s largest", "Password changed today", "from a new device today")
 
 	dana.Get(consoletest.WaitingPath).Reads("6 decisions wait", "Waiting for you 6").Lacks("Approve…").Follows("Payout to ann").Reads("Send 300.00 KZT").
 		Presses("Reject payout", "reason", "call us").Reads("5 decisions wait", "Approve…")

@@ -53,8 +53,8 @@ func TestTheChecksBeforeAClosingAreOfItsLedgerAndDay(t *testing.T) {
 	c := b.Enters(b.Hires("alma", identity.Accountant))
 
 	c.Get(closingPath("aevion", 11)).Reads("Unmatched lines None up to this day")
-	settled(c, closingPath("aevion", 9), "None in KZT on "+dateAgo(10)).Reads("1 statement line up to this day is still unmatched", "Bank statements None is missing")
-	settled(c, closingPath("aevion", 8), "None in KZT on "+dateAgo(8)).Reads("2 statement lines up to this day are still unmatched", "Bank statements None is missing")
+	settled(c, closingPath("aevion", 9), "No difference in KZT on "+dateAgo(10)).Reads("1 statement line up to this day is still unmatched", "Bank statements None is missing")
+	settled(c, closingPath("aevion", 8), "No difference in KZT on "+dateAgo(8)).Reads("2 statement lines up to this day are still unmatched", "Bank statements None is missing")
 	page := settled(c, closingPath("aevion", 2), "Safeguarding difference 500.00 KZT on "+dateAgo(4)).Reads("3 statement lines up to this day are still unmatched",
 		"The last statement in KZT closes on "+dateAgo(4), "missing between those of "+dateAgo(8)+" and "+dateAgo(4), "This cannot be undone")
 	page.Follows(dateAgo(4)).Reads("differs from the books")
@@ -67,7 +67,7 @@ func TestTheChecksBeforeAClosingAreOfItsLedgerAndDay(t *testing.T) {
 
 	consoletest.BankSays(b, identity.AEVION, strayCredit(3, 6, 1000))
 	c.Get(closingPath("aevion", 4)).Lacks("500.00 KZT on")
-	settled(c, closingPath("aevion", 4), "None in KZT on "+dateAgo(4)).Reads("4 statement lines", "None is missing")
+	settled(c, closingPath("aevion", 4), "No difference in KZT on "+dateAgo(4)).Reads("4 statement lines", "None is missing")
 
 	wider := b.Enters(b.Hires("wanda", identity.Accountant, identity.MoneyAdmin, identity.OnCall)).Get(closingPath("aevion", 4))
 	wider.Follows("Unmatched lines").Reads("Unmatched")

@@ -126,7 +126,7 @@ func TestABoundLedgerIsAmongTheBankAccountsOfTheBooks(t *testing.T) {
 	s := openBoundShop(t)
 	c := s.Enters(s.Hires("wanda", identity.Accountant, identity.OnCall))
 	whenCompared(c, "/console").Follows("shop, EUR").Reads("Reconciling items between the bank and shop, in EUR").Follows("shop").Reads("Bank account of shop")
-	whenCompared(c, "/console/books/periods?ledger=shop&through=2026-03-03").Lacks("no bank account", "all partners").
-		Reads("1 statement line up to this day is still unmatched", "None in EUR on 2026-03-03", "None is missing").Follows("Unmatched lines").Reads("Credit B2")
+	whenCompared(c, "/console/books/periods?ledger=shop&through=2026-03-03").Lacks("no bank account", "all other partners").
+		Reads("1 statement line up to this day is still unmatched", "No difference in EUR on 2026-03-03", "None is missing").Follows("Unmatched lines").Reads("Credit B2")
 	c.Get("/console/bank-files").Reads("shop, "+consoletest.ShopIBAN, "97.00 EUR")
 }

@@ -101,7 +101,7 @@ func TestAPayoutsCardSaysThatItHasComparedOnly200Payouts(t *testing.T) {
 		last = o.Payout(1000)
 	}
 	dana.Get(last).Lacks("Only the last", "First payout to this account")
-	dana.Get(o.Payout(1000)).Reads("Only the last 200 were compared", "First payout to this account")
+	dana.Get(o.Payout(1000)).Reads("Only the last 200 payouts were checked", "First payout to this account")
 }
 
 func TestTheFormForSeveralPayoutsFindsOneBehind500ThatCannotBeDecided(t *testing.T) {

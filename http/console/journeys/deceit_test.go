@@ -51,7 +51,7 @@ func TestALineWithOtherFactsVouchesForNoBooking(t *testing.T) {
 	deposit := "Deposit " + o.Announce(70_000)
 	dana.Get(consoletest.WaitingPath).Follows(deposit).Presses("Credit", "externalRef", "SMALL", "amount", "700")
 	consoletest.BankStates(o.Bank, identity.AEVION, "SMALL,700,KZT,gift")
-	timur.Get(consoletest.WaitingPath).Reads("Look at this first", "7.00 KZT under this id, which is not what would be booked")
+	timur.Get(consoletest.WaitingPath).Reads("Look at this first", "7.00 KZT under this transaction id, which differs from what this request would book")
 }
 
 func TestNoTextTurnsTheLineRound(t *testing.T) {

@@ -41,7 +41,7 @@ func TestARecallMakesTheReturnOfItsCreditStaleAndCannotBeDismissedAfterIt(t *tes
 	o.statesCredit()
 	o.tess.Get(reconciliation).Presses("Return 30.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN).Reads(asked)
 	o.statesRecall()
-	o.theo.Get(waiting).Reads("it is stale").Presses("Request again")
+	o.theo.Get(waiting).Reads("The effect of this request has changed").Presses("Request again")
 	o.tess.Get(waiting).Reads("The bank has recalled this incoming payment").Presses("Return 30.00 EUR")
 	o.line("Debit B-77001").Presses("Dismiss the line", "note", "is returned").Reads("recall_must_be_booked")
 }

@@ -38,7 +38,7 @@ func TestALineIsSharedAmongAccountsAndItsRestWaits(t *testing.T) {
 
 	o.tess.Get(reconciliation).
 		Presses("Book 30.00 EUR", "account", "customers:ann", "amounts.0", "25", "parts.1", "customers:bob", "amounts.1", "8").Reads("add up to 3.00 EUR more than the statement line’s amount").
-		Presses("Book 30.00 EUR", "amounts.0", "30", "amounts.1", "").Reads("leave nothing for the row without an amount").
+		Presses("Book 30.00 EUR", "amounts.0", "30", "amounts.1", "").Reads("nothing is left for the row whose amount is empty").
 		Presses("Book 30.00 EUR", "amounts.0", "12,50", "amounts.1", "8").Reads(asked)
 	o.theo.Get(waiting).Reads("bank customers:ann 12.50 EUR", "bank customers:bob 8.00 EUR").Presses("Book 20.50 EUR")
 	o.has("customers:ann", 112_50)
@@ -117,7 +117,7 @@ func TestAMatchRefusesAHugeDifferenceAndWarnsOfAReversal(t *testing.T) {
 
 	o.tess.Get(reconciliation).Presses("Match 30.00 EUR", "ids", large, "account", "fees").Reads("more than half of the statement line’s amount")
 	o.tess.Get(reconciliation).Presses("Match 30.00 EUR", "ids", reversed).Reads(asked)
-	o.theo.Get(waiting).Reads("A transaction in this match has been reversed")
+	o.theo.Get(waiting).Reads("A transaction that this request matches with the statement line has been reversed")
 }
 
 func TestALedgersCreditGoesBackToItsPayer(t *testing.T) {
@@ -141,11 +141,11 @@ func TestAStaleRequestSaysWhatHasChangedAndIsAskedAnew(t *testing.T) {
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 	o.tess.Get(reconciliation).Presses("Book 30.00 EUR", "account", "customers:ann")
 	o.posts("bank", "customers:ann", 1_00)
-	card := o.theo.Get(waiting).Lacks("stale")
+	card := o.theo.Get(waiting).Lacks("The effect of this request has changed")
 
 	twin := o.posts("bank", "customers:ann", 30_00)
 	card.Presses("Book 30.00 EUR").Reads("Nothing was changed", "The data behind this request has changed")
-	o.theo.Get(waiting).Reads("it is stale", twin).Lacks("Approve…").Presses("Request again").Reads(asked).Lacks("Approve…")
+	o.theo.Get(waiting).Reads("The effect of this request has changed", twin).Lacks("Approve…").Presses("Request again").Reads(asked).Lacks("Approve…")
 	o.has("customers:ann", 131_00)
 	o.tess.Get(waiting).Reads("theo asked", "First requested by tess", twin, "This money may be booked already").Presses("Book 30.00 EUR")
 	o.has("customers:ann", 161_00)

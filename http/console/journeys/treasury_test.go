@@ -102,7 +102,7 @@ func TestTwoTreasurersTakeAStatementToAReconciledDay(t *testing.T) {
 	card.Presses("Import the file").After(importing).Reads("1 line was booked")
 	o.has("customers:ann", 120_00)
 
-	lines := o.tess.Get(waiting).Reads("2 decisions wait", "near match for their reference")
+	lines := o.tess.Get(waiting).Reads("2 decisions wait", "near match for this recipient’s reference")
 	stale := o.theo.Get(waiting)
 	lines.Presses("Book 1.50 EUR", "account", "nobody", "note", "March").Reads("must be the name of an account").
 		Presses("Book 1.50 EUR", "account", "fees").Reads(asked)

@@ -36,7 +36,7 @@ func TestTwoOfficersBlockACustomerFileTheReportAndReleaseTheBlock(t *testing.T) 
 	page = b.olga.Get(page.Path).Reads("Blocked by olga, approved by omar Passport P4471902", "Due").Lacks("Block…", "Clear…")
 	page.Presses("Record the report as filed", "reference", "R-17 "+hostile).Reads("Recorded as filed", "R-17 "+hostile).Lacks("Record as filed…").
 		Presses("Release the block", "reason", "Licence 12")
-	b.omar.Get(page.Path).Reads("A decision is pending approval by a second officer", "Licence 12").Presses("Release the block").Reads("Released. This case does not hold any payment")
+	b.omar.Get(page.Path).Reads("A decision is pending approval by a second officer", "Licence 12").Presses("Release the block").Reads("Released. This case puts no payment or account on hold")
 	b.omar.Get(waiting).Reads("Nothing waits for you")
 	b.omar.Get(allCases+"?status=released").Reads("1 case", "Temur Vorlanne", "own Holds payments 1 3")
 	b.omar.Get(allCases + "?status=open").Reads("No cases match this filter")
@@ -148,7 +148,7 @@ func TestAnOfficerBeginsAtTheQueueAndDecidesAloneInDevelopment(t *testing.T) {
 	consoletest.ImportList(b, "own", "stop", listed)
 	registers(b, "temur", "Temur Vorlane")
 	olga.Get("/console").Reads("1 decision waits for you")
-	caseOf(olga, "Customer Temur").Reads("This takes effect immediately").Presses("Clear as a false alarm", "reason", "Another man").Reads("Cleared. This case does not hold any payment")
+	caseOf(olga, "Customer Temur").Reads("This takes effect immediately").Presses("Clear as a false alarm", "reason", "Another man").Reads("Cleared. This case puts no payment or account on hold")
 	awaits(t, olga, allCases, "All customers were last screened today")
 }
 

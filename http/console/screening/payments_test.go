@@ -116,7 +116,7 @@ func TestAnAlertShowsItsTransactions(t *testing.T) {
 	b.Transfer(to, 9700)
 
 	page := awaits(t, b.olga, allCases, "Payments of ann").Follows("Payments of ann")
-	page.Reads("This case does not hold any payment", "2 or more payments just below 100.00 KZT within 72 hours", "ann to bob", "95.00 KZT", "97.00 KZT").Lacks("Block…", "Reject…")
+	page.Reads("This case puts no payment or account on hold", "2 or more payments just below 100.00 KZT within 72 hours", "ann to bob", "95.00 KZT", "97.00 KZT").Lacks("Block…", "Reject…")
 	if links := strings.Join(page.Links(), " "); strings.Contains(links, "/ledger/") || strings.Contains(links, "/customers/") {
 		t.Errorf("an officer is led to pages that they may not open: %s", links)
 	}

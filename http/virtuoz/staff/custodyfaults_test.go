@@ -43,7 +43,7 @@ func TestSignersLearnOfWhatACustomerOwes(t *testing.T) {
 	c.post(c.officer, "/platform/crypto/withdrawals/"+first+"/rollback", body{"reason": "Asked"}, "")
 	officer.Get(second).Lacks("owes")
 	c.hears("transfer_out", body{"withdrawal_id": first, "txid": txID(2), "confirmations": 3})
-	officer.Get(second).Reads("The customer owes 0.01010000 BTC")
+	officer.Get(second).Reads("The customer owes the company 0.01010000 BTC")
 }
 
 func TestReadinessWarnsOfASilentNetwork(t *testing.T) {

@@ -47,18 +47,18 @@ func TestAManualEntryIsStaleOnceItsGroundsAreGone(t *testing.T) {
 		happens               func(*entryDesk)
 		says, balance         string
 	}{
-		"its line is taken":           {"DBIT", "manual_debit", "BACK", func(d *entryDesk) { d.clears("Take 7.00") }, "has moved the same amount", "93.00 USD"},
-		"a mistyped line is credited": {"CRDT", "manual_credit", "BAKC", func(d *entryDesk) { d.clears("Credit 7.00") }, "has moved the same amount", "107.00 USD"},
-		"its line is recalled":        {"CRDT", "manual_credit", "BACK", func(d *entryDesk) { d.states("DBIT", "true") }, "has recalled the credit", "100.00 USD"},
+		"its line is taken":           {"DBIT", "manual_debit", "BACK", func(d *entryDesk) { d.clears("Take 7.00") }, "has already moved the same amount", "93.00 USD"},
+		"a mistyped line is credited": {"CRDT", "manual_credit", "BAKC", func(d *entryDesk) { d.clears("Credit 7.00") }, "has already moved the same amount", "107.00 USD"},
+		"its line is recalled":        {"CRDT", "manual_credit", "BACK", func(d *entryDesk) { d.states("DBIT", "true") }, "has recalled the incoming payment", "100.00 USD"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := openEntryDesk(t)
 			d.states(c.side, "false")
 			d.enter(c.kind, "7", c.reference)
-			card := d.timur.Get(root).Lacks("stale")
+			card := d.timur.Get(root).Lacks("stale", "cannot be approved")
 			c.happens(d)
 			card.Presses("Approve 7.00", "note", "Seen").Reads("invalid_state")
-			d.timur.Get(root).Reads("This entry is stale", c.says).Lacks("Approve…", "Withdraw the entry")
+			d.timur.Get(root).Reads("This entry cannot be approved", c.says).Lacks("Approve…", "Withdraw the entry")
 			d.dana.Get(root).Follows("Manual").Presses("Withdraw the entry").Reads("Withdrew the entry")
 			d.dana.Get(root + "/users/" + d.zarina.ID).Reads(c.balance + " 0.00 USD")
 		})
@@ -69,7 +69,7 @@ func TestTheLineOfAManualDebitIsNotTakenAgain(t *testing.T) {
 	d := openEntryDesk(t)
 	d.states("DBIT", "false")
 	d.enter("manual_debit", "7", "BACK")
-	d.timur.Get(root).Reads("A statement has a debit of 7.00 USD").Presses("Approve 7.00", "note", "Seen")
+	d.timur.Get(root).Reads("The bank statement shows a debit of 7.00 USD").Presses("Approve 7.00", "note", "Seen")
 	d.dana.Get(root+"/reconcile").Presses("Take 7.00", "payee", d.zarina.Email).Reads("has already been booked")
 }
 
@@ -93,7 +93,7 @@ func TestAMistypedManualDebitMakesTheTakingOfItsLineStale(t *testing.T) {
 	d.states("DBIT", "false")
 	d.dana.Get(root+"/reconcile").Presses("Take 7.00", "payee", d.zarina.Email)
 	d.enter("manual_debit", "7", "BAKC")
-	d.timur.Get(root).Lacks("stale").Presses("Approve 7.00", "note", "Seen").Reads("it is stale").Lacks("Approve…")
+	d.timur.Get(root).Lacks("stale", "The effect of this request has changed").Presses("Approve 7.00", "note", "Seen").Reads("The effect of this request has changed").Lacks("Approve…")
 }
 
 func TestThePayerGetsWhatTheBankHasNotRecalled(t *testing.T) {

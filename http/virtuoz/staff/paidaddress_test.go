@@ -38,7 +38,7 @@ func TestIVMS101OfAWithdrawalHasTheAddressThatIsPaid(t *testing.T) {
 		if strings.Contains(message, "acct-88") {
 			t.Errorf("the message has an account that is not paid: %s", message)
 		}
-		c.enters(c.officer).Get(root+"/travel-rule/"+transfer).Reads("differs from the address that is paid", "until you add a town and a country")
+		c.enters(c.officer).Get(root+"/travel-rule/"+transfer).Reads("differs from the blockchain address that receives the money", "until you add a town and a country")
 	}
 	customer := body{"name": "Zarina", "account": c.customer.ID, "address": "Abay 1", "town": "Almaty", "country": "KZ"}
 	c.ivms101Of(c.officer, c.amendsLatestTransfer(body{"originator": customer}), "Abay 1")

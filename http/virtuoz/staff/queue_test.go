@@ -27,7 +27,7 @@ func TestMoneyInSuspenseSuggestsTheCustomerOfAMistypedReference(t *testing.T) {
 	}
 	reference := wallet.PayIn.Reference
 	consoletest.BankStates(h.Bank, identity.VirtuOZ, "SLIP,700,USD,"+reference[:7]+reference[8:])
-	card := h.enters(h.registers("timur", rbac.Operator)).Get(root).Reads("Suggested zarina", "near match for their reference "+reference)
+	card := h.enters(h.registers("timur", rbac.Operator)).Get(root).Reads("Suggested zarina", "near match for this recipient’s reference "+reference)
 	if _, form := card.Form("Make the entry"); form.Get("user_id") != zarina.ID {
 		t.Errorf("the form has the customer %q, want %q", form.Get("user_id"), zarina.ID)
 	}

@@ -88,7 +88,7 @@ func (d desks) reviewEntries() {
 	entry, customer := root+"/transactions?id="+d.entry, root+"/users/"+d.buyer.ID
 	d.chief.Get(entry).Reads("another staff member must decide").Lacks("Approve…")
 	d.officer.Get(entry).Presses("Approve 250.00 USD", "note", "Seen").Reads("Posted.", "zarina +250.00 USD").
-		Presses("Flag the", "reason", "fraud", "hold", "true", "note", hostile).Reads("250.00 USD are held").Lacks("Clear…")
+		Presses("Flag the", "reason", "fraud", "hold", "true", "note", hostile).Reads("250.00 USD are on hold").Lacks("Clear…")
 	d.operator.Get(root).Reads("Flagged: fraud").Presses("Reverse 250.00 USD", "note", "Recalled").Reads("Reversed 250.00 USD")
 
 	form := d.operator.Get(customer)
@@ -98,7 +98,7 @@ func (d desks) reviewEntries() {
 	d.officer.Get(customer).Reads("5,000.00 USD 0.01 USD")
 	d.officer.Get(root).Presses("Approve 0.01 USD", "note", "Seen")
 	d.operator.Get(customer).Follows("Their transactions").Follows("Manual debit").
-		Presses("Compare with the statement", "external_reference", "line 2", "external_amount", "0,03 USD", "value_date", "2026-01-05").Reads("differs by 0.02 USD")
+		Presses("Compare with the statement", "external_reference", "line 2", "external_amount", "0,03 USD", "value_date", "2026-01-05").Reads("differs from this transaction by 0.02 USD")
 	d.officer.Get(root).Presses("Clear 0.01 USD", "note", "A typing error").Reads("Cleared 0.01 USD")
 }
 
@@ -116,7 +116,7 @@ func (d desks) comply() {
 	before := d.officer.Get(root + "/travel-rule/" + d.transfer).Lacks("Accept…")
 	before.Presses("Save the transfer", "beneficiary.name", "Zarina", "beneficiary.account", "b-2").Reads("Zarina b-2", hostile).
 		Presses("Accept the transfer").Reads("This transfer is accepted")
-	before.Presses("Reject the transfer", "note", "Unseen").Reads("conflicts with the version")
+	before.Presses("Reject the transfer", "note", "Unseen").Reads("somebody may have changed the object")
 	d.officer.Get(root+"/travel-rule").Presses("Add the transfer", "amount", "1").Reads("2 transfers").
 		Follows("Waiting for you").Presses("Reject the transfer", "note", "No names").Reads("Rejected the transfer")
 

@@ -94,11 +94,11 @@ func TestAFailedBenchmarkIsARowAndAnError(t *testing.T) {
 
 func TestWrongFlagsAreNamed(t *testing.T) {
 	for want, c := range map[string]Command{
-		"users below 2":              {Users: 1},
-		"fewer wallets than users":   {Wallets: 3},
-		"nodes neither 1 nor 3 to 7": {Nodes: 2},
-		"without url":                {Nodes: 3, URL: "http://127.0.0.1:1"},
-		"http://host:port":           {URL: "127.0.0.1:1"},
+		"--users must be at least 2":        {Users: 1},
+		"must be at least --users":          {Wallets: 3},
+		"--nodes must be 1, or from 3 to 7": {Nodes: 2},
+		"cannot be combined with --url":     {Nodes: 3, URL: "http://127.0.0.1:1"},
+		"http://host:port":                  {URL: "127.0.0.1:1"},
 		`no benchmark "P2" for this number of nodes; one node has full-ledger, transfers, latency, reads, batches, growth, backup, start, verification, three have backup, cluster-transfers, cluster-batches, failover, rejoin`: {Only: []string{"P2"}},
 	} {
 		var out bytes.Buffer

@@ -63,7 +63,7 @@ func TestStatusSaysThatNeitherFileIsScrubbedYet(t *testing.T) {
 	var received admin.Overview
 	err := PrintAsAPI(&sent, admin.Overview{Time: api.Time(store.Day), Scrubs: &admin.Scrubs{}})
 	err = errors.Join(err, json.Unmarshal(sent.Bytes(), &received), PrintOverview(&screen, &received, help.Completer{}))
-	want := "state.db not yet since the start; raft.db not yet since the start"
+	want := "state.db not verified since the start; raft.db not verified since the start"
 	if err != nil || !strings.Contains(screen.String(), want) {
 		t.Errorf("%v:\n%s", err, &screen)
 	}

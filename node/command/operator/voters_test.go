@@ -12,7 +12,7 @@ func TestTheStatusSaysWhatSilentVotersMeanForWrites(t *testing.T) {
 	for want, members := range map[string][]admin.Member{
 		"": {up, {ID: "no voter"}},
 		"warning: no response from c. 2 of 3 voting nodes respond: the next failure stops all writes.\n":                 {up, up, c},
-		"warning: no response from c. 4 of 5 voting nodes respond: writes go on, and 1 more may fail.\n":                 {up, up, up, up, c},
+		"warning: no response from c. 4 of 5 voting nodes respond: writes go on, even if 1 more of them should fail.\n":  {up, up, up, up, c},
 		"warning: no response from b, c. 1 of 3 voting nodes respond: that is no majority, so this node cannot write.\n": {up, b, c},
 	} {
 		if got := voterWarning(members); got != want {

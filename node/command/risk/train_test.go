@@ -67,7 +67,7 @@ func TestAModelDependsOnNoRowFromItsLastDayOn(t *testing.T) {
 	if whole.ID != blind.ID {
 		t.Errorf("later labels have changed the model from %s to %s", whole.ID, blind.ID)
 	}
-	if !strings.Contains(report, "A second model has learned until 2025-02-18") {
+	if !strings.Contains(report, "a second model was trained on the charges until 2025-02-18") {
 		t.Errorf("without later reports, the test is:\n%s", report)
 	}
 }
@@ -80,7 +80,7 @@ func TestTrainingIsRefusedWithItsCause(t *testing.T) {
 	}{
 		"a model needs at least 200":   {simulate(1, 14, 100), Training{}},
 		"0 charges are reported":       {enough, Training{From: "2025-02-24"}},
-		"0 charges are good":           {strings.ReplaceAll(enough, ",0\n", ",1\n"), Training{}},
+		"0 charges are legitimate":     {strings.ReplaceAll(enough, ",0\n", ",1\n"), Training{}},
 		"a new model would forget":     {withDeclines(37, 100), Training{}},
 		"120 charges are reported":     {withDeclines(10, 90_000), Training{Until: "2025-01-31"}},
 		"no column fraud":              {"time,customer,merchant,cents\n", Training{}},

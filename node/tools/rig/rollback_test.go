@@ -233,7 +233,7 @@ func (r *rollback) recover(stopped *machine) (end string) {
 		r.t.Fatalf("the dry run on %s: %v: %s", newest.name, err, said)
 	}
 	if strings.Contains(string(said), "will be lost") {
-		newest.expect(3, "have diverged, and each has acknowledged writes", "recover", "--cluster-id", newest.clusterID(), "--use-newest")
+		newest.expect(3, "the acknowledged writes listed above would be lost", "recover", "--cluster-id", newest.clusterID(), "--use-newest")
 		flags = append(flags, "--accept-loss")
 	}
 	losses := newest.recoverWith(flags...).Losses

@@ -59,7 +59,7 @@ func TestRecoverReplaysTheStoreAndShutsTheLostNodesOut(t *testing.T) {
 		t.Errorf("a dry run has changed %s to %s", before, after)
 	}
 	c.expect(0, `"storeTo"`, c.recovering()...)
-	b.expect(3, "has already claimed epoch 2", b.recovering()...)
+	b.expect(3, "has already taken over (as epoch 2)", b.recovering()...)
 	checkSuperseded(a, b)
 	a.kill()
 	b.kill()

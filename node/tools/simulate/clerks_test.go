@@ -271,13 +271,13 @@ func (c *clerks) bookPayouts(l line, orders []*order) {
 	switch first := orders[0]; {
 	case len(orders) == 1 && first.isLost && first.returns == nil:
 		c.book(l, purpose{customer: first.customer})
-	case l.Reason == "not_as_approved" && c.offers(l, "The statement line contains its reference"):
+	case l.Reason == "not_as_approved" && c.offers(l, "The statement line contains this item’s reference"):
 		c.decide(l, "Match ", "ids", first.digits())
 	case l.Reason == "not_as_approved":
 		c.importFilesAbout(first)
 	case l.Amount < 0 && !c.isUnfinalized:
 		c.split(l, orders)
-	case l.Reason == "ach_return", l.Reason == "maybe_repeat" && c.offers(l, "The statement line contains its reference"):
+	case l.Reason == "ach_return", l.Reason == "maybe_repeat" && c.offers(l, "The statement line contains this item’s reference"):
 		c.decide(l, "Match ", "ids", first.digits())
 	case l.Reason == "maybe_repeat" && first.isReported:
 		c.dismiss(l)

@@ -128,7 +128,7 @@ func TestAnImportSaysWhatItCouldNotCheck(t *testing.T) {
 		"a whole statement":            {whole, "", 0, 600},
 		"a closing balance alone":      {wire("1", "2", "A", 100), "The BAI2 file has no opening balance", 1, 100},
 		"an interim file":              {wire("1", "3", "A", 100), "is an interim report", 2, 0},
-		"all pages":                    {third + first + second, "A page repeats the balances", 1, 600},
+		"all pages":                    {third + first + second, "one page of a longer statement", 1, 600},
 		"a page is left out":           {first + third, "Page 2 of the statement that closes on 2026-03-02 is missing.", 2, 600},
 		"an entry in another currency": {strings.Replace(whole, `<Ntry><Amt Ccy="COP">`, `<Ntry><Amt Ccy="USD">`, 1), "balances of a statement could not be checked", 1, 600},
 		"a statement of a far day":     {strings.ReplaceAll(whole, "2026-03-02", "2062-03-02"), "closes on 2062-03-02, more than 7 days from now", 2, 0},

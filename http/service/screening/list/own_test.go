@@ -55,7 +55,7 @@ func TestAFaultOfAnOwnListNamesItsLine(t *testing.T) {
 		"line 1: the header has unknown columns":                  ownWith("identifier", "wallet"),
 		"line 2: the type must be":                                ownWith("person", "Vorlane"),
 		"the row has 6 cells, but line 1 has 5":                   ownWith("Timur Vorlan", "Vorlan, Timur"),
-		"line 2: the birth must be":                               ownWith("1971-03-14", "14/03/71"),
+		"line 2: the column birth must be":                        ownWith("1971-03-14", "14/03/71"),
 		"line 2: a spreadsheet has rounded a number":              ownWith("4471902", "4.4719E+11"),
 		"line 2: the identifier must be":                          ownWith("4471902", "44719"),
 		"line 3: an earlier row with this id has another type":    ownWith("7,,", "7,company,"),

@@ -45,14 +45,14 @@ func TestHitsBeyondTheHundredthAreNamedAndNeedADecision(t *testing.T) {
 		return slices.ContainsFunc(hundred, func(cleared screening.Finding) bool { return cleared.Pair == f.Pair })
 	}
 	got := []any{len(findings), findings[99].Stops, isCleared(findings[99]), isCleared(legacy[99]), last.Why[len(last.Why)-1]}
-	want := []any{100, true, false, true, "a further hit is own 0101: Temur Vorlane, score 100"}
+	want := []any{100, true, false, true, "also matches own no. 0101: Temur Vorlane, score 100"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("-want +got:\n%s", diff)
 	}
 
 	_, last = checkNamesakes(t, key, 6, 800)
 	counted := last.Why[len(last.Why)-1]
-	if !strings.HasPrefix(counted, "58 more hits are not named") {
+	if !strings.HasPrefix(counted, "58 more list entries match and are not shown") {
 		t.Errorf("the last reason is %q", counted)
 	}
 }
