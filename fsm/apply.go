@@ -73,7 +73,7 @@ func (m *Machine) applyEntry(log *raft.Log) ([][]byte, error) {
 		return nil, err
 	}
 	if own := m.options.Salt.ID(); entry.SaltID != own {
-		return nil, fmt.Errorf("the entry was sealed under chain salt %x, this node has %x", entry.SaltID, own)
+		return nil, fmt.Errorf("the entry was written with the HMAC key whose fingerprint is %x, but this node has the key %x; set COFFER_HMAC_KEY to the key of the cluster", entry.SaltID, own)
 	}
 	entryHash := store.HashAside(log.Data)
 	m.keepTime(entry.Time)

@@ -54,7 +54,7 @@ func tamperings(wallet string) []tampering {
 	}
 	entry := string([]byte{0, 0, 0, 0, 0, 0, 0, 7})
 	return []tampering{
-		{"a stored tile", "ledgerchain.tiles", func([]byte) bool { return true }, flip(60), offline.VerifyTree, "tree", "tile"},
+		{"a stored tile", "ledgerchain.tiles", func([]byte) bool { return true }, flip(60), offline.VerifyTree, "tree", "of the Merkle tree"},
 		{"an entry", "ledgerchain.entries", is(entry), flip(40), offline.VerifyChain, "chain", "entry 7"},
 		{"an opening", "ledgerchain.entries", is(entry), func(value []byte) []byte { return flip(len(value) - 20)(value) }, offline.VerifyChain, "chain", "entry 7"},
 		{"a balance", "ledger.accounts", is(wallet + "\x00"), func(value []byte) []byte {

@@ -271,7 +271,7 @@ func TestRestoreRefuses(t *testing.T) {
 		want error
 		text string
 	}{
-		"the same cluster by mistake":     {func(o *Restoration) { o.ClusterID = testCluster }, nil, "of cluster cluster-1 itself"},
+		"the same cluster by mistake":     {func(o *Restoration) { o.ClusterID = testCluster }, nil, "already has the cluster id cluster-1"},
 		"the same cluster, no epoch":      {func(o *Restoration) { o.ClusterID, o.SameCluster = testCluster, true }, nil, "not above 3"},
 		"the same cluster, an old epoch":  {func(o *Restoration) { o.ClusterID, o.SameCluster, o.Epoch = testCluster, true, 3 }, nil, "not above 3"},
 		"the same cluster, another in it": {func(o *Restoration) { o.SameCluster, o.Epoch = true, 9 }, ErrForeign, ""},

@@ -21,7 +21,7 @@ func AppendEpoch(ctx *fsm.Context, origin string, last ledgerchain.Checkpoint) (
 // AppendRotation writes the last entry under the present salt. A node that lacks the next one halts.
 func AppendRotation(ctx *fsm.Context, next ledgerchain.SaltID) (Posted, error) {
 	if _, known := ctx.Salts().Salt(next); !known {
-		return Posted{}, ctx.Halt(fmt.Errorf("the chain rotates to salt %s, which this node was not given beside %s", next, ctx.Salt.ID()))
+		return Posted{}, ctx.Halt(fmt.Errorf("the hash chain changes to the HMAC key %s, but this node has only the key %s; add the later keys to COFFER_HMAC_KEY", next, ctx.Salt.ID()))
 	}
 	return Post(ctx, &Transaction{Module: AuditModule, Kind: ledgerchain.KindSaltRotate, nextSalt: next.String()})
 }

@@ -208,7 +208,7 @@ func AnyOpenRecall(r store.Reader, tenant string) (Unmatched, bool) {
 var ErrRecallOpen = fsm.Reject(fsm.Conflict, "recall_must_be_booked")
 
 // RecallAdvice is the explanation that every interface shows with ErrRecallOpen.
-const RecallAdvice = "The bank has taken a credit back, so somebody has to bear this line. Book it to the customer or as a charge. If its credit still waits, or the bank has undone the recall, dismiss that line first."
+const RecallAdvice = "The bank has recalled a credit, so this debit cannot be dismissed. Book it to the customer or as a charge. If the recalled credit is still unmatched, or the bank has undone the recall, dismiss that other line first."
 
 func (u *Unmatched) checkDismissal(r store.Reader) error {
 	if u.Reason == Doubtful { // Only a person can tell whether the bank has reported the same recall twice.

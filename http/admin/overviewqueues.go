@@ -84,9 +84,9 @@ func (p *pending) commands(command string) string {
 		}
 	}
 	if len(p.ledgers) > most {
-		all = append(all, "and likewise for "+english.Plural(len(p.ledgers)-most, "more ledger", ""))
+		all = append(all, "the same for "+english.Plural(len(p.ledgers)-most, "more ledger", ""))
 	}
-	return strings.Join(all, ", ")
+	return strings.Join(all, ", or ")
 }
 
 func countUpTo[T any](rows iter.Seq2[store.Cursor, T], limit int) (count int) {

@@ -134,16 +134,16 @@ func (m *Mux) unrouted(c *Call, problem *Problem) *Problem {
 func (m *Mux) areaOfUnrouted(r *http.Request) *area {
 	var byPath *area
 	for _, a := range m.areas {
-		if !a.AlwaysOn && !a.surface.on() {
-			continue
-		}
 		rest, isBelow := strings.CutPrefix(r.URL.Path, a.Prefix)
 		if byPath == nil && isBelow && (rest == "" || rest[0] == '/') {
 			byPath = a
 		}
-		if a.KeyPrefix != "" && strings.HasPrefix(r.Header.Get("Authorization"), "Bearer "+a.KeyPrefix) {
+		if a.KeyPrefix != "" && a.surface.on() && strings.HasPrefix(r.Header.Get("Authorization"), "Bearer "+a.KeyPrefix) {
 			return a
 		}
+	}
+	if byPath == nil || !byPath.surface.on() {
+		return nil
 	}
 	return byPath
 }

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"slices"
 	"strings"
 
 	"coffer/fsm/identity"
@@ -15,18 +16,18 @@ func (v *Visit) roleList(roles []string) string {
 	return strings.Join(names, ", ")
 }
 
-// roleName returns the name under which this installation shows a role. A page without a state shows the stored name.
+// roleName is identity.RoleNameIn without a state, which the frame of a page and a refusal may lack.
 func (v *Visit) roleName(role string) string {
-	if v.View == nil {
-		return role
+	if role == identity.MoneyAdmin && !v.console.Serves(identity.AEVION) {
+		return identity.LedgerAdmin
 	}
-	return identity.RoleNameIn(v.View, role)
+	return role
 }
 
 // relevantRoles leaves out the roles of payment APIs that are switched off.
 func (v *Visit) relevantRoles(roles []string) []string {
-	if v.View == nil {
-		return roles
-	}
-	return identity.RelevantRoles(v.View, roles)
+	return slices.DeleteFunc(slices.Clone(roles), func(role string) bool {
+		api := identity.APIOfRole(role)
+		return api != "" && !v.console.Serves(api)
+	})
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -43,6 +44,10 @@ func TestEveryCommandInTheRemedyOfAnAlarmIsComplete(t *testing.T) {
 	for _, kind := range modules.AlarmKinds {
 		for _, line := range display.CommandClause.FindAllString(kind.RemedyFor("shop"), -1) {
 			count++
+			before, _, _ := strings.Cut(kind.RemedyFor("shop"), line)
+			if !regexp.MustCompile(`(?i)(run|see|with|or|:) $`).MatchString(before) {
+				t.Errorf("%s names %q in a way that gets no --data-dir", kind.Name, line)
+			}
 			parsed, err := parseOnly(t, line)
 			if err != nil {
 				t.Errorf("%s recommends %q: %v", kind.Name, line, err)
@@ -68,15 +73,16 @@ func TestARecommendedCommandGetsTheFlagsThatLedToTheNode(t *testing.T) {
 	advice.Running = parsed.Selected()
 	const dir = ` --data-dir 'it'\''s'`
 	for text, want := range map[string]string{
-		"see coffer payment waiting.":                             "see coffer payment waiting" + dir + " --ledger shop.",
-		"(coffer payment waiting --ledger rent, coffer status)":   "(coffer payment waiting" + dir + " --ledger rent, coffer status" + dir + ")",
-		"run coffer alarm disarm no_space a":                      "run coffer alarm disarm" + dir + " no_space a",
-		"run coffer serve --data-dir other":                       "",
-		"Stop it, and run coffer status there.":                   "",
-		"run coffer cluster remove b on a voting node":            "",
-		"coffer payment export has written nothing":               "",
-		"coffer setup writes a bundle; see coffer recover --help": "",
-		"the coffer package":                                      "",
+		"see coffer payment waiting.":                              "see coffer payment waiting" + dir + " --ledger shop.",
+		"(coffer payment waiting --ledger rent, or coffer status)": "(coffer payment waiting" + dir + " --ledger rent, or coffer status" + dir + ")",
+		"run coffer alarm disarm no_space a":                       "run coffer alarm disarm" + dir + " no_space a",
+		"run coffer serve --data-dir other":                        "",
+		"Stop it, and run coffer status there.":                    "",
+		"run coffer cluster remove b on a voting node":             "",
+		"coffer payment export has written nothing":                "",
+		"coffer setup writes a bundle; see coffer recover --help":  "",
+		"X is not set, and coffer serve does not generate it":      "",
+		"the coffer package":                                       "",
 	} {
 		if got := advice.Complete(text); got != cmp.Or(want, text) {
 			t.Errorf("%q becomes %q, want %q", text, got, cmp.Or(want, text))

@@ -44,7 +44,7 @@ func TestTheBankInTheUSReturnsAndCorrectsPayouts(t *testing.T) {
 func TestTheBankInEuropePaysInstantPayouts(t *testing.T) {
 	l, ctx := newSite(t).newShop("shop"), t.Context()
 	order := client.NewPayout{Reference: "1", Debit: "ann", Amount: 1000, Payee: client.Payee{Name: "Ann", IBAN: "DE02120300000000202051"}, Speed: "same_day"}
-	refused(t, errorOf(l.OrderPayout(ctx, order)), "invalid_request", "does not fit")
+	refused(t, errorOf(l.OrderPayout(ctx, order)), "invalid_request", "ACH pays only US dollars")
 	order.Speed = "instant"
 	paid := must(l.SettlePayout(ctx, must(l.OrderPayout(ctx, order)).ID))
 	equal(t, paid.Status+" "+string(paid.Speed), "settled instant")

@@ -45,6 +45,9 @@ func TestReportsAreCompared(t *testing.T) {
 func TestSecretsAreComparedAndNotRevealed(t *testing.T) {
 	sharedOf := func(name, value string) Shared {
 		given := map[string]string{"VEILNETX_SALT": strings.Repeat("s", 32), name: value}
+		if name == variables.HMACKey {
+			delete(given, variables.OlderHMACKey)
+		}
 		secrets, unreadable := keystore.SecretsFrom(func(name string) (string, bool) { return given[name], given[name] != "" })
 		salt, _, invalid := keystore.ParseSalts(keystore.Secret(strings.Repeat("s", 32)))
 		shared, err := SharedSecrets(&secrets, salt)

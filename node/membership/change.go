@@ -191,7 +191,7 @@ func changeError(err error) error {
 		return fsm.ErrNoVote
 	}
 	if errors.Is(err, fsm.ErrMemberUnknown) || errors.Is(err, cluster.ErrNotEligible) && strings.HasSuffix(err.Error(), "is no member") {
-		err = fmt.Errorf("%w; coffer cluster members lists the ids", err)
+		err = fmt.Errorf("%w; to see the ids, run coffer cluster members", err)
 	}
 	for _, known := range []struct {
 		cause  error

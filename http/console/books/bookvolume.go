@@ -107,7 +107,7 @@ func showVolume(v *console.Visit) (console.Content, error) {
 		return content, nil
 	}
 	content.Headline += " of " + c.label + ", " + c.period()
-	content.Lead = "Volume is the sum of all debits. Fees are the net income on the fee accounts or, in a ledger of the ledger API, on all revenue accounts."
+	content.Lead = "Volume is the sum of all debits. Fees are the net income on the fee accounts or, in a ledger that you have created, on all revenue accounts."
 	all, complete := turnovers(v, c.Scope, c.ledgers)
 	if !complete {
 		content.Blocks = append(content.Blocks, tooManySums)

@@ -51,7 +51,7 @@ func TestTheFeedShowsRefusalsAndRepeatsButNoSecrets(t *testing.T) {
 	overview.Follows("Show all").Reads("by System")
 
 	overview.Presses("Make a test payment").Reads("Entry 4,")
-	overview.Presses("Make a test payment").Reads("Entry 4,", "came 1 more time")
+	overview.Presses("Make a test payment").Reads("Entry 4,", "received 1 more time")
 	request, _ := http.NewRequest(http.MethodPost, b.URL+"/api/qpaynet/withdraw", strings.NewReader(`{"walletId":"`+from+`","amountKzt":900000}`))
 	request.Header = http.Header{"Authorization": {"Bearer " + ann.Token}, "Content-Type": {"application/json"}}
 	if response, err := http.DefaultClient.Do(request); err != nil || response.Body.Close() != nil {
@@ -110,7 +110,7 @@ func TestALongLedgerIsReadInParts(t *testing.T) {
 	row := map[string]any{"fromWalletId": from, "toWalletId": to, "amountKzt": 100}
 	b.Send(http.MethodPost, ann, "/api/qpaynet/transfers/batch", map[string]any{"transfers": slices.Repeat([]any{row}, 2100), "atomic": true})
 
-	c.Get("/console").Reads("the first 2 of its entries").Follows("Batch of transfers").Reads("The first 50")
+	c.Get("/console").Reads("only the first 2 ledger entries").Follows("Batch of transfers").Reads("The first 50")
 	c.Get("/console/transactions").Reads("2,102", "2,053").Lacks("2,052").Follows("Older").Reads("2,052").Lacks("2,053")
 	c.Get("/console/transactions?day=2001-01-01").Reads("No money has moved")
 	c.Get("/console/transactions?wallet="+to).Reads("holds 4,600.00 KZT").Follows("Older").Follows("Transfer").Reads("Entry 2,052,", "4,550.00 KZT")

@@ -33,7 +33,7 @@ func TestWhoComesSecondHearsOfTheFirst(t *testing.T) {
 	dana, timur, payout := o.Enters(o.Dana), o.Enters(o.Timur), o.Payout(200_000)
 	late := timur.Get(payout)
 	dana.Get(payout).Presses("Send 2,000.00 KZT").Reads("coffer payment export")
-	late.Presses("Send 2,000.00 KZT").Reads("Its status is “Approved” now").Lacks("Not sent", "Send 2,000.00 KZT").Follows("Back").Reads("Nothing waits for you")
+	late.Presses("Send 2,000.00 KZT").Reads("is now “Approved”").Lacks("Not sent", "Send 2,000.00 KZT").Follows("Back").Reads("Nothing waits for you")
 
 	till := o.Wallet(o.Joins("bob"), 0)
 	refund := "/console/refund/" + o.Transfer(till, 100_000)

@@ -92,7 +92,7 @@ func TestScansOfALongLedgerGoOnWhereTheyStopped(t *testing.T) {
 	c.Searches("2500 "+today).Reads("1 hit", "entry 2 ", "The search is incomplete")
 	c.Searches("1 "+today).Reads("50 hits", "entry 52 ").Lacks("entry 53 ").Follows("Older").Reads("entry 53 ").Lacks("entry 52 ")
 
-	large := c.Get("/console/transactions?min=100").Reads("No transaction in this part", "A page looks at 2,000 records")
+	large := c.Get("/console/transactions?min=100").Reads("No transaction in this part", "One page searches up to 2,000 records")
 	large.Follows("Older").Reads("2,500.00 KZT", "10,000.00 KZT").Lacks("Older", "1.00 KZT")
 	if got := large.Exported("amount"); !slices.Equal(got, []string{"2500.00", "10000.00"}) {
 		t.Errorf("the export has %v", got)

@@ -143,7 +143,7 @@ func TestAnOfficerBeginsAtTheQueueAndDecidesAloneInDevelopment(t *testing.T) {
 	who := b.Joins("olga")
 	b.Grants(who, identity.ScreeningOfficer)
 	olga := b.Stranger()
-	olga.Get("/console").Presses("Sign in", "email", who.Email, "password", pagetest.Password).Reads("Nothing waits for you", "appears here")
+	olga.Get("/console").Presses("Sign in", "email", who.Email, "password", pagetest.Password).Reads("Nothing waits for you", "appear here")
 	olga.Get(allCases).Reads("Screening is off")
 	consoletest.ImportList(b, "own", "stop", listed)
 	registers(b, "temur", "Temur Vorlane")

@@ -24,27 +24,28 @@ type Completer struct {
 // elsewhere matches the rest of a clause whose command is meant for another machine, or only for reading its help.
 var elsewhere = regexp.MustCompile(` (there|on)\b| --help\b`)
 
-// Complete adds the Flags to each command in text that takes them and lacks them.
+// recommends matches the end of a text after which a command is a recommendation, and not the subject of a sentence.
+var recommends = regexp.MustCompile(`(?i)(\b(run|see|with|or) |: |\()$`)
+
+// Complete adds the Flags to each command that text recommends, if the command takes them and lacks them.
 func (c Completer) Complete(text string) string {
-	if len(c.Flags) == 0 {
+	at := display.CommandClause.FindStringIndex(text)
+	if at == nil || len(c.Flags) == 0 {
 		return text
 	}
-	return display.CommandClause.ReplaceAllStringFunc(text, c.completeClause)
-}
-
-func (c Completer) completeClause(clause string) string {
+	before, clause := text[:at[0]], text[at[0]:at[1]]
 	words := strings.Split(clause, " ")
 	command, length := Find(c.Root, words[1:])
 	head := strings.Join(words[:1+length], " ")
-	rest := strings.TrimPrefix(clause, head)
-	own, _, _ := strings.Cut(rest, " coffer ") // The clause may go on with another command.
+	rest := text[at[0]+len(head):]
+	own, _, _ := strings.Cut(clause[len(head):], " coffer ") // The clause may go on with another command.
 	isForThisNode := takes(command, "data-dir") && command != c.Running && !elsewhere.MatchString(own)
 	for _, flag := range c.Flags {
-		if isForThisNode && takes(command, flag.Name) && !hasFlag(own, flag.Name) {
+		if isForThisNode && recommends.MatchString(before) && takes(command, flag.Name) && !hasFlag(own, flag.Name) {
 			head += " --" + flag.Name + " " + flag.Value
 		}
 	}
-	return head + c.Complete(rest)
+	return before + head + c.Complete(rest)
 }
 
 // Find returns the command that the first words name, and how many words that takes. It is root if the first word is no

@@ -179,7 +179,7 @@ func TestT28ADamagedStateIsSalvagedOnlyForARehearsal(t *testing.T) {
 	}
 	expect(offline.VerifyDamaged, "ledgerchain.entries", "backup", "salvage", backup, "--data-dir", s.Dir)
 	expect(offline.VerifyDamaged, "salvaged copy", "backup", "verify", backup)
-	expect(exit.ExitRefused, "only with --rehearsal", "backup", "restore", backup, "--data-dir", t.TempDir())
+	expect(exit.ExitRefused, "only as a test restore, with --rehearsal", "backup", "restore", backup, "--data-dir", t.TempDir())
 	s.restore(backup, "--rehearsal")
 	expect(exit.ExitFailed, "salvaged copy", "status", "--data-dir", s.Dir)
 	if !s.load.read(t.Context(), randomOf(s.load.Seed), s.Node, s.load.client) {

@@ -57,9 +57,9 @@ func TestAKilledExportIsRepeatedAsTheManualSays(t *testing.T) {
 	want := `new rows: 0 postings, 0 transactions, 0 accounts
 {"postings":3500,"transactions":3500,"accounts":2,"holds":0,"limits":2,"erasures":0}
 0,0
-coffer: refused: the key is one of the ledger shop, not of club
+coffer: refused: the API key belongs to the ledger shop, not to club
 exit 3
-coffer: refused: unauthorized: The key is unknown or revoked.
+coffer: refused: unauthorized: The API key is unknown or revoked. Check the key, or ask an operator for a new one.
 exit 3
 `
 	if got != want {

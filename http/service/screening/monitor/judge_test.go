@@ -156,7 +156,7 @@ func TestABacktestTakesManyViewsAndEndsWithItsContext(t *testing.T) {
 	_, err = Backtest(ended, reader, allRules, 0, 0)
 	b.Equal(errors.Is(err, context.Canceled), true)
 	_, err = Backtest(t.Context(), reader, []screening.Rule{large1000, {Name: Fan}}, 0, 0)
-	b.Equal(err.Error(), "rule 2: fan needs count, from 2 to 1000")
+	b.Equal(err.Error(), "rule 2: the rule fan needs count, from 2 to 1000")
 }
 
 func TestTheArchiveIsReadOnlyWhereARuleReachesIntoIt(t *testing.T) {

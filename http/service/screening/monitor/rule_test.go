@@ -115,7 +115,7 @@ func TestCheckSaysWhatIsWrongWithARule(t *testing.T) {
 		"dormant needs days, from 1 to 3660":   {Name: Dormant, Currency: "EUR", Amount: 1, Days: -1},
 		"pass_through needs amount, from 1 to": {Name: PassThrough, Currency: "EUR", Amount: ledger.MaxAmount + 1, Hours: 1},
 	} {
-		if err := Check(&rule); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if err := Check(&rule); err == nil || !strings.HasPrefix(strings.TrimPrefix(err.Error(), "the rule "), want) {
 			t.Errorf("got %v, want %s", err, want)
 		}
 	}
