@@ -2,6 +2,7 @@ package console
 
 import (
 	"cmp"
+	"strconv"
 	"time"
 
 	"coffer/fsm/identity"
@@ -40,9 +41,13 @@ func (c *Console) showChain(v *Visit) (Content, error) {
 	if jobs.Unverified {
 		content.Blocks = append(content.Blocks, Notice{Failed, "The last verification did not finish", "See this node’s log for the cause, then press “Verify now”."})
 	}
-	end := Facts{F("Ledger", name), F("Entries", Number(size)), {"Chain hash", Mono(state.Head.Chain)}, {"Merkle root", Mono(state.Tree.Root())}}
+	end := Facts{F("Cluster name", name), F("Entries", Number(size)), {"Chain hash", Mono(state.Head.Chain)}, {"Merkle root", Mono(state.Tree.Root())}}
 	if size > 0 {
-		end = append(end, Fact{"Newest", Link(Path("ledger", size), "Entry "+Number(size))}, Fact{"HMAC key id", Mono(state.Head.SaltID)})
+		newest := Plain("Entry " + Number(size))
+		if _, isVisible := v.entryAt(strconv.FormatUint(size, 10)); isVisible { // An entry of screening may be hidden from the reader.
+			newest = Link(Path("ledger", size), newest)
+		}
+		end = append(end, Fact{"Newest", newest}, Fact{"HMAC key id", Mono(state.Head.SaltID)})
 	}
 	schedule := HTML("Switched off")
 	if settings.ChainScan.Of(v.View) > 0 {
