@@ -115,7 +115,7 @@ api 10.0.0.1 accounts '{"name":"ann","type":"liability","currency":"EUR"}' >out
 
 echo '== a folder of another setup'
 copy other/c c
-refused 'runs* of coffer setup' on c serve
+refused 'one coffer setup command' on c serve
 copy site/c c
 start c
 await on c status
