@@ -37,7 +37,7 @@ func (s *sender) uploadDirectly(ctx context.Context, b link.Batch, message strin
 		_ = s.endDirectUpload(ctx, upload) // If this fails too, the next attempt does it.
 		return err
 	case errors.Is(err, fs.ErrExist):
-		err = stuck(b, errors.New("the bank's folder still has a file with the same name: ask the bank whether it has processed that file"))
+		err = stuck(b, errors.New("the bank's folder still has a file with the same name as this batch's file: ask the bank whether it has processed that file"))
 	}
 	upload.Unwritten = b.SHA256 == ""
 	if _, failure := submit(ctx, s.Engine, link.CancelUpload, upload); failure == nil {

@@ -29,7 +29,7 @@ type location struct {
 	hostKey ssh.PublicKey
 }
 
-var errAddress = errors.New("the address must be file:///path or sftp://user@host[:port]/path")
+var errAddress = errors.New("the address of the bank's folder must be file:///path or sftp://user@host[:port]/path")
 
 // Check says what is wrong with an address, without reaching it. Only SFTP needs the host key.
 // The error never repeats the address, which might hold a password.
@@ -40,14 +40,14 @@ func Check(address, hostKey string) error {
 
 func parse(address, hostKey string) (location, error) {
 	if len(address) > maxAddressBytes {
-		return location{}, fmt.Errorf("the address is longer than the limit of %d bytes", maxAddressBytes)
+		return location{}, fmt.Errorf("the address of the bank's folder is longer than the limit of %d bytes", maxAddressBytes)
 	}
 	u, err := url.Parse(address)
 	if err != nil || !path.IsAbs(u.Path) || strings.ContainsAny(address, "?#") {
 		return location{}, errAddress
 	}
 	if !isPrintable(u.User.Username() + u.Host + u.Path) {
-		return location{}, errors.New("the address has a character that cannot be printed")
+		return location{}, errors.New("the address of the bank's folder has a character that cannot be printed")
 	}
 	if u.Scheme == "sftp" {
 		return parseSFTP(u, hostKey)
@@ -64,7 +64,7 @@ func parse(address, hostKey string) (location, error) {
 func parseSFTP(u *url.URL, hostKey string) (location, error) {
 	_, hasPassword := u.User.Password()
 	if hasPassword {
-		return location{}, errors.New("the address must have no password, because the bank connection signs in with an SSH key (COFFER_LINK_SSH_KEY)")
+		return location{}, errors.New("the address of the bank's folder must have no password, because the bank connection signs in with an SSH key (COFFER_LINK_SSH_KEY)")
 	}
 	if u.User.Username() == "" || u.Hostname() == "" {
 		return location{}, errAddress
@@ -72,7 +72,7 @@ func parseSFTP(u *url.URL, hostKey string) (location, error) {
 	port := cmp.Or(u.Port(), "22")
 	number, err := strconv.ParseUint(port, 10, 16)
 	if err != nil || number == 0 {
-		return location{}, errors.New("the port must be from 1 to 65535")
+		return location{}, errors.New("the port in the sftp:// address must be from 1 to 65535")
 	}
 	key, err := parseHostKey(hostKey)
 	if err != nil {
@@ -84,11 +84,11 @@ func parseSFTP(u *url.URL, hostKey string) (location, error) {
 func parseHostKey(line string) (ssh.PublicKey, error) {
 	line = strings.TrimSpace(line)
 	if line == "" {
-		return nil, errors.New("SFTP needs the host key of the server (--host-key)")
+		return nil, errors.New("SFTP needs the host key of the bank's server (--host-key)")
 	}
 	key, _, _, _, err := ssh.ParseAuthorizedKey([]byte(line))
 	if err != nil || strings.Contains(line, "\n") {
-		return nil, errors.New("the host key must be one public key, such as 'ssh-ed25519 AAAA...'")
+		return nil, errors.New("the host key of the bank's server (--host-key) must be one public key, such as 'ssh-ed25519 AAAA...'")
 	}
 	return key, nil
 }

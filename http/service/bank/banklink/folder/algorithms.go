@@ -28,11 +28,11 @@ func algorithmsOf(key ssh.PublicKey) []string {
 func explainMismatch(mismatch *ssh.AlgorithmNegotiationError, pinned ssh.PublicKey) error {
 	if mismatch.What != "host key" {
 		offered := strings.Join(mismatch.RequestedAlgorithms, ",")
-		return fmt.Errorf("the server offers no %s that Coffer supports, only %.300q: ask the bank to enable a current algorithm", mismatch.What, offered)
+		return fmt.Errorf("the bank's SFTP server offers no %s that Coffer supports, only %.300q: ask the bank to enable a current algorithm", mismatch.What, offered)
 	}
 	signsWithSHA1 := pinned.Type() == ssh.KeyAlgoRSA && slices.Contains(mismatch.RequestedAlgorithms, ssh.KeyAlgoRSA)
 	if signsWithSHA1 {
-		return errors.New("the server's RSA key signs only with SHA-1 (ssh-rsa): ask the bank for rsa-sha2-256, or for another kind of host key")
+		return errors.New("the RSA host key of the bank's SFTP server signs only with SHA-1 (ssh-rsa): ask the bank for rsa-sha2-256, or for another kind of host key")
 	}
-	return fmt.Errorf("%w: it offers none of %v", ErrHostKey, algorithmsOf(pinned))
+	return fmt.Errorf("%w: the server offers no key of the type %v. Ask the bank for its current host key", ErrHostKey, algorithmsOf(pinned))
 }

@@ -118,7 +118,7 @@ func (f *Folder) Remove(name string) error {
 	return nil
 }
 
-var errName = errors.New("the name of a file must be printable, and have no slash")
+var errName = errors.New("the name of a file to send to the bank or fetch from it must be printable, and have no slash")
 
 func (f *Folder) find(name string) (fs.FileInfo, error) {
 	if !isPlain(name) {
@@ -131,7 +131,7 @@ func (f *Folder) find(name string) (fs.FileInfo, error) {
 	case err != nil:
 		return nil, f.failure("look for a file", err)
 	case !info.Mode().IsRegular():
-		return nil, errors.New("the name is taken by something that is not a regular file, such as a folder or a symbolic link")
+		return nil, fmt.Errorf("in the folder %s, the name of the file to send or fetch is taken by something that is not a regular file, such as a folder or a symbolic link: have that entry moved away", f.path)
 	}
 	return info, nil
 }
@@ -159,7 +159,7 @@ func (f *Folder) checkSize(name string, size int64) error {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	case err == nil && info.Size() != size:
-		return fmt.Errorf("write a file: only %d of %d bytes have arrived", info.Size(), size)
+		return fmt.Errorf("write a file to the folder %s: only %d of %d bytes have arrived", f.path, info.Size(), size)
 	}
 	return err
 }

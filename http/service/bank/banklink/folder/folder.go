@@ -91,7 +91,7 @@ func (f *Folder) List() ([]File, error) {
 		return nil, f.failure("list the folder", err)
 	}
 	if len(entries) > MaxFiles {
-		return nil, fmt.Errorf("the folder has more than %d entries, which is the limit: have old files moved out of it", MaxFiles)
+		return nil, fmt.Errorf("the folder %s has more than %d entries, which is the limit: have old files moved out of it", f.path, MaxFiles)
 	}
 	var files []File
 	for _, entry := range entries {

@@ -42,7 +42,7 @@ func (local) open(path string, seen fs.FileInfo) (io.ReadCloser, error) {
 	opened, err := file.Stat()
 	if err != nil || !opened.Mode().IsRegular() || !os.SameFile(seen, opened) {
 		_ = file.Close()
-		return nil, cmp.Or(err, errors.New("the file was replaced while it was being opened"))
+		return nil, cmp.Or(err, errors.New("the bank's file was replaced while it was being opened"))
 	}
 	return file, nil
 }

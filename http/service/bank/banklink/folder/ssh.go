@@ -14,7 +14,7 @@ import (
 )
 
 // ErrHostKey says that the server does not have the pinned key. It has learned nothing, not even the name of the user.
-var ErrHostKey = errors.New("the host key of the server differs from the one set with --host-key")
+var ErrHostKey = errors.New("the host key of the bank's SFTP server differs from the one set with --host-key")
 
 // The limits of one exchange with a server. Between two exchanges a connection may be idle for any time.
 const (
@@ -33,7 +33,7 @@ type connection struct {
 func (c *connection) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
 	if c.received.Add(int64(n)) > maxAnswerBytes {
-		c.end(fmt.Errorf("a response of the SFTP server has more than %d MiB, which is the limit", maxAnswerBytes>>20))
+		c.end(fmt.Errorf("a response of the bank's SFTP server has more than %d MiB, which is the limit", maxAnswerBytes>>20))
 	}
 	return n, err
 }
@@ -41,7 +41,7 @@ func (c *connection) Read(p []byte) (int, error) {
 // exchange runs one call of the server within the limits.
 func (c *connection) exchange(call func() error) error {
 	c.received.Store(0)
-	timer := time.AfterFunc(callTimeout, func() { c.end(fmt.Errorf("the server has not answered within %v", callTimeout)) })
+	timer := time.AfterFunc(callTimeout, func() { c.end(fmt.Errorf("the bank's SFTP server has not answered within %v", callTimeout)) })
 	defer timer.Stop()
 	err := call()
 	if err != nil && c.ctx.Err() != nil {
@@ -49,7 +49,7 @@ func (c *connection) exchange(call func() error) error {
 	}
 	status, isStatus := errors.AsType[*sftp.StatusError](err)
 	if isStatus { // The server's own words may name the file.
-		return fmt.Errorf("the server answers %q (SFTP status %d)", status.FxCode().Error(), status.Code)
+		return fmt.Errorf("the bank's SFTP server answers %q (SFTP status %d)", status.FxCode().Error(), status.Code)
 	}
 	return err
 }
@@ -96,7 +96,7 @@ func signIn(conn net.Conn, at location, signer ssh.Signer) (*sftp.Client, error)
 		HostKeyAlgorithms: algorithmsOf(at.hostKey),
 		HostKeyCallback: func(_ string, _ net.Addr, shown ssh.PublicKey) error {
 			if !bytes.Equal(shown.Marshal(), at.hostKey.Marshal()) {
-				return fmt.Errorf("%w: it is %s. Confirm the new key with the bank before you change --host-key", ErrHostKey, ssh.FingerprintSHA256(shown))
+				return fmt.Errorf("%w: the server now presents %s. Confirm the new key with the bank before you change --host-key", ErrHostKey, ssh.FingerprintSHA256(shown))
 			}
 			return nil
 		},
