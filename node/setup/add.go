@@ -106,7 +106,8 @@ func (a *Addition) machines() (all []machine, err error) {
 		case m.apiPort == m.port:
 			return nil, fmt.Errorf("%s: %d is the port of the API; give the port for traffic between nodes instead, such as 7001", text, m.port)
 		case isLoopback(m.host) != isLoopback(listen.ClientHost(a.Members[0].Address)):
-			return nil, fmt.Errorf("%s: a node on a loopback address cannot share a cluster with a node on another machine; use addresses that all nodes can reach", text)
+			return nil, fmt.Errorf("%s: the new node %s at %s cannot share a cluster with the existing node %s at %s. "+
+				"Only one of the two is a loopback address, which other machines cannot reach; use addresses that all nodes can reach", text, m.id, m.address(), a.Members[0].ID, a.Members[0].Address)
 		}
 		all = append(all, m)
 	}
@@ -128,7 +129,7 @@ func (a *Addition) neighbours(m machine) (count int) {
 func (a *Addition) draw(ctx context.Context, s *site, m machine, added Added) error {
 	others := slices.DeleteFunc(slices.Clone(a.Members), func(n Node) bool { return n.Address == added.Address || n.ID == added.ID })
 	if len(others) == 0 {
-		return exit.Refused("the new node %s has the name or the address of the existing node: give it a name and an address of its own", m.id)
+		return exit.Refused("the new node %s has the name or the address of an existing node, and the cluster has no other node to join: give the new node a name and an address of its own", m.id)
 	}
 	plan := Folder{ID: a.Folder.ID, Node: m.id, Host: m.host, Nodes: append(others, added.Node), Authority: a.Authority, IsAdded: true}
 	s.addSecretFile("", tokenFile, []byte(added.Secret))

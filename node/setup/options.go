@@ -101,7 +101,8 @@ func (o *Options) machines() ([]machine, error) {
 			taken[claim] = m.id
 		}
 		if len(all) > 0 && isLoopback(m.host) != isLoopback(all[0].host) {
-			return nil, fmt.Errorf("--node %s: a node on a loopback address cannot share a cluster with a node on another machine; use addresses that all nodes can reach", text)
+			return nil, fmt.Errorf("--node %s: node %s at %s cannot share a cluster with node %s at %s. "+
+				"Only one of the two is a loopback address, which other machines cannot reach; use addresses that all nodes can reach", text, m.id, m.address(), all[0].id, all[0].address())
 		}
 		all = append(all, m)
 	}

@@ -203,7 +203,7 @@ func (s *Service) postOnce(ctx context.Context, verb, name string, in fields) (f
 func hintFor(status int) string {
 	switch status {
 	case http.StatusBadRequest:
-		return ": the service has no key of that name, or the secret was wrapped with another key"
+		return ": the key service has no transit key with the name in that request, or the secret was wrapped with another key"
 	case http.StatusForbidden:
 		return ": " + TokenVariable + " has expired, or lacks the permission"
 	case http.StatusNotFound, http.StatusTemporaryRedirect:

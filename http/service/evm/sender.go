@@ -12,7 +12,7 @@ import (
 	"coffer/http/service/evm/eth"
 )
 
-var errNoKey = errors.New("no key leads to the address of a wallet")
+var errNoKey = errors.New("none of this node's master keys derives the address of the sending wallet")
 
 // sender is a wallet at the head, less all that its signed transactions can still take.
 type sender struct {

@@ -74,7 +74,7 @@ func (t *tokens) access(ctx context.Context) (string, error) {
 		return "", errors.New(egress.Reason(err))
 	}
 	if err != nil {
-		return "", errors.New("the response holds no access token")
+		return "", errors.New("the response of the OAuth server holds no access token")
 	}
 	t.latest.Store(token)
 	return token.AccessToken, nil

@@ -43,7 +43,7 @@ var (
 	// ErrSilent accompanies ErrUnusable when a call has taken too long.
 	ErrSilent = errors.New("it does not respond")
 	// ErrBusy accompanies ErrUnusable when the server has answered that a later attempt may succeed.
-	ErrBusy = errors.New("the server asks for another attempt")
+	ErrBusy = errors.New("the offsite store's server asks for another attempt")
 	// ErrDenied accompanies ErrUnusable when the request itself is refused, as for wrong credentials or rights.
 	ErrDenied = errors.New("the request is denied")
 	// ErrHidden says that an object has been deleted from a bucket with versions, and that no version of it can be read.

@@ -75,7 +75,7 @@ func (e *Endpoint) Call(ctx context.Context, result any, method string, params .
 	case answer.Error != nil:
 		return answer.Error
 	case answer.Result == nil:
-		return errors.New("the answer has neither a result nor an error")
+		return errors.New("the blockchain node's response has neither a result nor an error")
 	}
 	return json.Unmarshal(answer.Result, result)
 }
