@@ -106,7 +106,7 @@ func (c *Console) verifyChain(v *Visit) (api.Responder, error) {
 		err = c.Node.Verify(v.Call, by)
 	}
 	if err != nil {
-		return v.NotDone("The verification was not started", Path("ledger"), err), nil
+		return v.NotDone("The request to start the verification ended with an error", Path("ledger"), err), nil
 	}
 	return v.Done(Path("ledger"), "<b>The verification was started.</b> The result will appear on this page and in the audit log."), nil
 }

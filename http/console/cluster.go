@@ -125,7 +125,7 @@ func (c *Console) moveLeader(v *Visit) (api.Responder, error) {
 		err = c.Node.Transfer(v.Call, by, next)
 	}
 	if err != nil {
-		return v.NotDone("The change of leader is not confirmed. Check on the cluster page which node is the leader now", Path("cluster"), err), nil
+		return v.NotDone("The request to change the leader ended with an error. The cluster page shows which node is the leader now", Path("cluster"), err), nil
 	}
 	return v.Done(Path("cluster"), Text("<b>Leadership was transferred to %v.</b>", next)), nil
 }

@@ -28,7 +28,7 @@ func OfferTestPayment(v *console.Visit) []console.Ask {
 func payForTest(v *console.Visit) (api.Responder, error) {
 	index, err := sendTestPayment(v)
 	if err != nil {
-		return v.Refused("The test payment failed", err), nil
+		return v.Refused("The request for a test payment ended with an error", err), nil
 	}
 	return v.Done(console.Path("ledger", index+1), "<b>Made a test payment.</b> You can copy its API request below."), nil
 }
