@@ -13,7 +13,7 @@ import (
 // These settings configure VirtuOZ's regulatory reports and Travel Rule exports.
 var (
 	FilingDays = Since(4, pairList("VIRTUOZ_FILING_DAYS", "",
-		"days from detection to filing for new reports, by jurisdiction or by jurisdiction and type, such as US:30,DE:1,CA.CTR:15; otherwise 30, and 15 for a CTR", filingDays))
+		"filing deadlines of new compliance reports, in days after detection; each applies to a jurisdiction or to one report type in it, such as US:30,DE:1,CA.CTR:15; the default is 30 days, or 15 for a currency transaction report (CTR)", filingDays))
 	OwnVASP = Since(4, parsed("VIRTUOZ_VASP", "", "",
 		"name;street;building number;postcode;town;country of this institution, and optionally ;LEI, for Travel Rule exports", parseVASP))
 )

@@ -21,7 +21,7 @@ var (
 // its signer may not know of branches, and its key may be of another depth.
 var (
 	BranchAfterRestore = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("VIRTUOZ_BRANCH_AFTER_RESTORE", false, false,
-		"after a restore, new deposit addresses come from a new derivation branch, so that no address is issued twice; your signer (the machine with the private keys) must watch that branch")))
+		"prevents a deposit address from being issued twice: after a restore, new addresses come from a new branch of the key's derivation path; your signer (the machine with the private keys) must watch that branch")))
 	RequireAccountKey = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("VIRTUOZ_REQUIRE_ACCOUNT_KEY", false, false,
 		"deposit addresses come only from an account-level extended public key (depth 3, hardened)")))
 )
@@ -38,7 +38,7 @@ var (
 	MyPayVerseMFA = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_REQUIRE_MFA", false, false,
 		"administrators, and those who manage or approve for a customer, need a login with a second factor")))
 	MyPayVerseIndependent = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_INDEPENDENT_APPROVAL", false, false,
-		"two users cannot approve each other's requests if one of them alone gave the other the role, because both could be the same person")))
+		"prevents self-approval through a second account: two users cannot approve each other's requests if one of them alone gave the other their role")))
 
 	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations that a blockchain transaction needs to count as final, by chain id, such as 56:20; other blockchains keep their defaults", byChain)
 	ChainPoll          = duration("COFFER_CHAIN_POLL", "3s", "how often a blockchain is polled")

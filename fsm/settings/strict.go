@@ -6,11 +6,11 @@ import "coffer/store"
 // gets an alarm while it has one of them off and uses the feature that the setting protects.
 var (
 	StrictDualControl = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_DUAL_CONTROL_STRICT", false, false,
-		"under dual control, a second operator must also approve importing bank files, dismissing statement lines, changing customers' accounts or limits, and shrinking a sanctions list in small steps")))
+		"extends dual control to four more actions, which a second operator must then approve: importing a bank file, dismissing a statement line, changing a customer's account or limits, and removing entries from a sanctions list through several small imports")))
 	StrictScopes = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_STRICT_SCOPES", false, false,
-		"a ledger's API key without the scope write, when it books a statement line, can move no more than the amount of the line or of the line's payouts")))
+		"limits a ledger's API keys that lack the scope write: when such a key books a statement line, it can move at most the amount of that line, or of the payouts that the line belongs to")))
 	StrictScreening = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_STRICT_SCREENING", false, false,
-		"nothing can be posted to the loan and other asset accounts of a party on sanctions hold, and an older file cannot replace a sanctions list")))
+		"two safeguards for sanctions screening: (1) a sanctions hold also blocks the party's asset accounts, such as loans; (2) a sanctions list cannot be replaced by an older file")))
 )
 
 // strictDangers lists the further settings that DualControl guards while StrictDualControl is on, each with the reason.

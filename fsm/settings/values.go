@@ -64,7 +64,10 @@ var SSOTwoFactors = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("COFFER_O
 	"at single sign-on, a one-time code or a hardware key alone does not count as two factors")))
 
 // StrictRequests refuses what would otherwise be ignored in the body of a request.
-var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "refuse a request whose JSON body has an unknown field (otherwise the field is ignored, and named in the header Coffer-Ignored), or has null in a field whose absence means all or no limit; also leave payouts with an invalid US routing number out of payout files of every format"))
+var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false,
+	"three stricter checks of input: (1) a request with an unknown JSON field is refused, whereas otherwise the field is ignored and named in the header Coffer-Ignored; "+
+		"(2) null is refused in a field whose absence means everything or no limit; "+
+		"(3) a payout with an invalid US routing number is left out of payout files of every format"))
 
 // RequirePayeeName refuses a payout to a bank account while no name of its payee is known.
 var RequirePayeeName = Since(2, boolean("COFFER_REQUIRE_PAYEE_NAME", false, false, "a payout to a bank account needs the name of its payee; otherwise a missing name is sent to the bank as NOTPROVIDED"))
@@ -89,12 +92,13 @@ var QashCheckEntries = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("QASH_
 
 // CheckPayouts closes three holes of release 38a5aa41, as PauseExports does.
 var CheckPayouts = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_CHECK_PAYOUTS", false, false,
-	"hold a payout back while a recall leaves its account without enough money, do not debit a customer again for a statement line that looks like their payout, "+
-		"and after a restore, reject no token payout until the blockchain has been read")))
+	"three safeguards for payouts: (1) a payout is delayed while its account lacks money because the bank has recalled (taken back) an incoming payment; "+
+		"(2) a statement line that looks like a customer's payout cannot be booked to that customer a second time; "+
+		"(3) after a restore, a payout of crypto tokens cannot be rejected until Coffer has read the blockchain, because it may already be paid")))
 
 // PayoutsWithoutAddress keeps the clients of release 55a99afe working, which have no field for an address.
 var PayoutsWithoutAddress = DefaultForNewLedgers(3, "0", "0", Since(4, boolean("COFFER_PAYOUTS_WITHOUT_ADDRESS", true, true,
-	"payouts that lack a required postal address or the payee's bank are exported in a separate batch; otherwise they are left out of the payout file")))
+	"what happens to payouts that lack a required postal address or the payee's bank: if on, they are exported in a separate batch; if off, they are left out of the payout file")))
 
 // ScreeningThreshold is the lowest score that is a hit on a sanctions list.
 var ScreeningThreshold = Since(3, integer("COFFER_SCREENING_THRESHOLD", 85, 50, 100,
@@ -200,7 +204,7 @@ var (
 	RatePublic  = integer("AEVION_RATE_PUBLIC", 60, 0, maxCount, "public reads of wallets, payment requests and web pages per minute for each client")
 	RateEvents  = integer("AEVION_RATE_EVENTS", 6000, 0, maxCount, "signed events from payment providers per minute for each client")
 	RateCSV     = integer("AEVION_RATE_CSV", 5, 0, maxCount, "CSV exports per minute for each user")
-	RateTiers   = addressPairs("QPAYNET_RATE_TIERS", "individual limits of money movements per minute, by the e-mail address of the user; in production a limit applies only if the user verified the address before signing in", positive)
+	RateTiers   = addressPairs("QPAYNET_RATE_TIERS", "rate limits for individual users, as pairs of e-mail address and money movements per minute; in production a limit applies only if the user verified the address before signing in", positive)
 	RequestKeep = durationFrom(leastKept, "COFFER_REQUEST_RETENTION", "24h", "how long request ids and idempotency keys are remembered")
 )
 
@@ -211,7 +215,7 @@ var (
 	QashSpread      = integer("QASH_FX_SPREAD_BPS", 100, 0, 5000, "spread of an exchange to or from COP, in basis points")
 	QashPosition    = integer("QASH_FX_LIMIT", 10_000, 0, 1_000_000_000, "whole USD that a partner may exchange in a day, net of exchanges in the other direction")
 	QashRequests    = integer("QASH_RATE_LIMIT_PER_MIN", 600, 0, maxCount, "requests per minute for each key of a partner; 0 is no limit")
-	QashHosts       = wordList("COFFER_HOST_QASH", "", "host names of the Qash API; in production its links use the first, or the responding node's address if there is none")
+	QashHosts       = wordList("COFFER_HOST_QASH", "", "host names of the Qash API; in production, links in its responses use the first name, or the node's own address if the list is empty")
 )
 
 // Values of the VaultsPay surface (contract, section 13).
@@ -225,14 +229,14 @@ var (
 	DayOffset     = parsed("VAULTSPAY_TIMEZONE", "UTC", "", "time zone in which a day begins for daily limits and settlement: a zone without summer time, or an offset such as +04:00", parseOffset)
 	CardsPerUser  = integer("VAULTSPAY_MAX_CARDS_PER_USER", 10, 1, 1000, "highest number of cards per user, not counting closed and expired ones")
 	AppRequests   = integer("VAULTSPAY_RATE_LIMIT_RPM", 600, 0, maxCount, "requests per minute for each app; 0 is no limit")
-	StrangerKeys  = DefaultForNewLedgers(2, "30", "30", Since(2, integer("VAULTSPAY_RATE_LIMIT_NO_TOKEN", 0, 0, 1_000_000, "most session keys per minute that a node decrypts for an IP address without a valid token, which protects the node from overload; with 0, only VAULTSPAY_RATE_LIMIT_RPM applies")))
+	StrangerKeys  = DefaultForNewLedgers(2, "30", "30", Since(2, integer("VAULTSPAY_RATE_LIMIT_NO_TOKEN", 0, 0, 1_000_000, "overload protection: how many session keys per minute a node decrypts for an IP address that sends no valid token; with 0, only VAULTSPAY_RATE_LIMIT_RPM applies")))
 	FrameOrigins  = wordList("VAULTSPAY_FRAME_ORIGINS", "", "web origins that may embed the card page in a frame")
 	Tiers         = parsed("VAULTSPAY_TIERS", "", "", "card tiers, as JSON; empty means the three standard ones", parseTiers)
 	Limits        = parsed("VAULTSPAY_LIMITS", "", "", "limits of cards and transfers, as JSON; empty means the standard limits", parseLimits)
 	Charges       = parsed("VAULTSPAY_CHARGES", "", "", "fees on top of the amounts of payments, as JSON", listOf[Charge])
 	CardRates     = parsed("VAULTSPAY_RATES", "", sandboxRates, `rates for card payments in other currencies, such as {"USD/AED":"3.6725"}`, parseRates)
 	Banks         = parsed("VAULTSPAY_BANKS", "", sandboxBanks, "names and BICs of banks by their codes, as JSON", fromJSON[map[string]Bank])
-	IssuerHosts   = wordList("COFFER_HOST_VAULTSPAY", "", "host names of the VaultsPay API; in production its links use the first, or the responding node's address if there is none")
+	IssuerHosts   = wordList("COFFER_HOST_VAULTSPAY", "", "host names of the VaultsPay API; in production, links in its responses use the first name, or the node's own address if the list is empty")
 )
 
 // Frontend is where people open links; it is empty for the node's own address.

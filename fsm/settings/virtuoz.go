@@ -26,7 +26,7 @@ var (
 	EscrowFee      = integer("VIRTUOZ_ESCROW_FEE_BPS", 0, 0, 500, "fee that the seller of an escrow contract pays, in basis points")
 	EscrowLimits   = parsed("VIRTUOZ_ESCROW_LIMITS", "10000,1000000", "", "largest escrow contract in whole USD, as two numbers: without and with verified KYC", parseBounds)
 	OutLimit       = integer("VIRTUOZ_OUT_LIMIT", 100_000, 0, maxDollars, "most that a verified customer may send out in 24 hours, in whole USD")
-	Approvals      = parsed("VIRTUOZ_APPROVALS", "0:1,1000:2,50000:3", "", "approvals that an amount needs, as pairs of lowest amount in whole USD and number of people", parseQuorums)
+	Approvals      = parsed("VIRTUOZ_APPROVALS", "0:1,1000:2,50000:3", "", "how many people must approve an amount, as pairs of a threshold in whole USD and a number of people; 1000:2 means two people from 1000 USD upwards", parseQuorums)
 	USDRates       = parsed("VIRTUOZ_USD_RATES", usdRates, "", "value of one unit of each currency in USD, used for limits only and never to convert money", parseUSDRates)
 
 	VirtuOZRateRead   = integer("VIRTUOZ_RATE_READ", 240, 0, maxCount, "reads per minute for each client; 0 is no limit")
@@ -38,7 +38,7 @@ var (
 // VirtuOZSuspense is on as in earlier releases. Money in suspense cannot become the operator's, so the bank's interest and the
 // operator's own money need it off.
 var VirtuOZSuspense = Since(4, boolean("VIRTUOZ_SUSPENSE", true, true,
-	"a credit that names no active customer is booked to the suspense account; otherwise its statement line stays unmatched, as in the other APIs"))
+	"what happens to an incoming bank payment that names no active customer: if on, it is booked to the suspense account; if off, its statement line stays unmatched, as in the other APIs"))
 
 const (
 	maxDollars = 1<<40 - 1
