@@ -44,11 +44,11 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: fsm.Unrecovered, Page: "operate/recovery.md#if-the-store-was-not-asked",
 		Meaning: "The offsite store has writes that `coffer recover` did not replay, so they are missing from the books.",
-		Remedy:  "Make a test restore of the offsite store up to the last entry that the alarm names, and compare its books with the live ones. Either fail over to the restored data, or book the missing transactions again. Then run `coffer alarm disarm unrecovered SUBJECT`.",
+		Remedy:  "Make a test restore of the offsite store up to the last entry that the alarm names, or as far as possible if the alarm reports damage, and compare its books with the live ones. Either fail over to the restored data, or book the missing transactions again. Then run `coffer alarm disarm unrecovered SUBJECT`.",
 	}, {
 		Name: fsm.Repaired, Page: "operate/bad-disk.md",
 		Meaning: "Within the last day, a node found that its files were damaged, and repaired them.",
-		Remedy:  "Check the disk and the memory of that node for hardware faults. The node's log says what was damaged. The alarm ends by itself after a day.",
+		Remedy:  "Check the disk and the memory of that node for hardware faults. The node's log says what was damaged. Make a new backup, because the node's transaction log may no longer reach back to the older backups. The alarm ends by itself after a day.",
 	}, {
 		Name: fsm.RolledBack, NeedsDisarming: true, Page: "operate/cluster.md#replace-a-dead-node",
 		Meaning: "A node has lost writes that it had confirmed, for example because its disk was reset to an older snapshot.",
@@ -60,10 +60,10 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: fsm.ActsAlone, NeedsDisarming: true, Page: "operate/dual-control.md#when-no-second-operator-is-available",
 		Meaning: "An operator has announced that they will approve their own request without a second operator, or a cluster under dual control was recovered or restored, which one person can do alone.",
-		Remedy:  "Ask the operator whether this was intended. To see the pending requests, run `coffer approval list`. Stop an unwanted one with `coffer approval reject ID`. A second operator must approve the disarming of this alarm.",
+		Remedy:  "If the alarm is about a recovery or a restore, find out who did it and whether it was agreed. If it is about a request, ask the operator who made it whether it is intended. To see the pending requests, run `coffer approval list`. Stop an unwanted one with `coffer approval reject ID`. A second operator must approve the disarming of this alarm.",
 	}, {
 		Name: fsm.OffsiteDamaged, NeedsDisarming: true, Page: "operate/losing-a-site.md#trouble",
-		Meaning: "A file in the offsite store is missing or damaged, so some points in time may not be restorable.",
+		Meaning: "A file in the offsite store is missing or damaged, or an automatic test restore has failed, so some points in time may not be restorable.",
 		Remedy:  "Find out who or what changes the offsite store. Check what can still be restored with `coffer backup verify URL`, where URL is the address of the offsite store.",
 	}, {
 		Name: PayoutAcceptedLate, NeedsDisarming: true, Page: "treasury/payouts.md#status-reports",
@@ -83,8 +83,8 @@ var AlarmKinds = []AlarmKind{
 		Remedy:  "Renew or replace the certificate, key or token that the alarm names. For certificates that Coffer has issued, go to that node and run `coffer cert renew --config FILE`, where FILE is its configuration file. The node loads a new certificate or token file without a restart.",
 	}, {
 		Name: fsm.RestartBlocked, Page: "operate/keys.md#a-key-service",
-		Meaning: "The external key management service no longer decrypts a node's secrets. The node still runs, but would fail to start again.",
-		Remedy:  "Do not restart that node. Repair the key service or replace the node's token for it, depending on the cause that the alarm names. The node loads a new token file without a restart.",
+		Meaning: "A node could no longer get its secrets: the external key management service does not decrypt them, or a file with an encrypted secret or with the token for that service cannot be read. The node still runs, but would fail to start again.",
+		Remedy:  "Do not restart that node until the alarm has ended. If the alarm names a file that cannot be read or is damaged, restore that file or its permissions. If the node's token for the key service is refused or used up, replace the token. Otherwise repair the key service or the connection to it. The node rereads these files without a restart.",
 	}, {
 		Name: fsm.NotSigning, Page: "operate/checkpoints.md#keys",
 		Meaning: "A node cannot sign checkpoints of the hash chain. While this node is the leader, payments get no signed receipts.",
@@ -100,7 +100,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: access.GuardOff, Page: "operate/upgrading.md#settings-that-raise-guard_off",
 		Meaning: "A setting that protects against a known risk is off in production, usually because the installation was upgraded from a release without it.",
-		Remedy:  "Check on the manual's upgrade page for your previous release whether your applications need a change first. Then change the setting with the command that the alarm names.",
+		Remedy:  "Check on the manual's upgrade page for your previous release whether your applications need a change first. If an upgrade is not finalized yet, finalize it first. Then change the setting with the command that the alarm names.",
 	}, {
 		Name: WrongKeyDepth, Page: "api/virtuoz-custody.md",
 		Meaning: "The extended public key from which VirtuOZ derives deposit addresses is not an account-level key (depth 3, hardened, such as m/84'/0'/0').",
@@ -120,7 +120,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: PayoutInDoubt, Page: "treasury/payouts.md#status-reports",
 		Meaning: "The outcome of a payout is unknown: the bank's status report does not say whether the bank will pay it, or says that the payee's name does not match the account.",
-		Remedy:  "Ask the bank whether it has paid the payout. If it has, import the statement with the debit. If it will not pay, import a CSV of payout outcomes that marks the payout as failed. For either file, run `coffer payment import --ledger SUBJECT FILE`.",
+		Remedy:  "If the payee's name does not match, check the name, and release or cancel the payout at the bank. Otherwise ask the bank whether it has paid the payout. If it has, import the statement with the debit. If it will not pay, import a CSV of payout outcomes that marks the payout as failed. For either file, run `coffer payment import --ledger SUBJECT FILE`.",
 	}, {
 		Name: PayoutRestored, Page: "operate/bank-payouts-restored.md#revived-payouts",
 		Meaning: "A payout is approved in the restored backup, but may have been cancelled after the backup was made. It is not sent to the bank until an operator decides.",
@@ -128,15 +128,15 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: fsm.WebhookLost, NeedsDisarming: true, Page: "api/conventions.md#webhooks",
 		Meaning: "A webhook was never delivered, because all its retries failed or the receiver's queue was full.",
-		Remedy:  "Find the failed deliveries under Mails and webhooks in the console. Ask the owner of the receiving application to fix it, and to fetch the missed data from the API.",
+		Remedy:  "Find the failed deliveries under Mails and webhooks in the console; events that were dropped because the queue was full are not listed there. Ask the owner of the receiving application to fix it, and to fetch the missed data from the API.",
 	}, {
 		Name: webhook.Failing, Page: "api/ledger-events.md#when-the-receiver-fails",
 		Meaning: "Events of a ledger could not be delivered to its webhook for half an hour. No event is lost, and Coffer keeps retrying.",
 		Remedy:  "Ask the developers of the receiving application to fix it. Coffer then delivers the queued events with the next retry, or at once if they call the webhook's resend route. If the webhook is no longer needed, remove it.",
 	}, {
 		Name: RecallWaits, Page: "treasury/unmatched-lines.md#recalls",
-		Meaning: "The bank has recalled (taken back) an incoming payment, and the recall is not booked yet. Until it is, the amount may be blocked on the customer's account.",
-		Remedy:  "Open the unmatched line under Reconciliation in the console. If it may be a duplicate of an earlier recall, ask the bank first. Otherwise debit the customer who got the payment, or book the line as a charge (your own expense) if you bear the loss.",
+		Meaning: "The bank has recalled (taken back) an incoming payment, or a debit looks like such a recall, and it is not booked yet. Until it is, the amount may be blocked on the customer's account.",
+		Remedy:  "Open the unmatched line under Reconciliation in the console. If the line may be a duplicate of an earlier recall, or no recall at all, ask the bank first. Dismiss a duplicate, and book any other debit as what it is. For a real recall, debit the customer who got the payment, or book the line as a charge (your own expense) if you bear the loss.",
 	}, {
 		Name: PayoutOverdue, Page: "treasury/payouts.md#status-reports",
 		Meaning: "A payout was exported for the bank, but no imported statement shows its debit, which is overdue.",
@@ -148,7 +148,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: link.BankLink, Page: "operate/bank-link.md",
 		Meaning: "A bank connection does not work: three attempts in a row have failed, the bank's server has shown an unexpected SSH host key, or the connection has stopped by itself.",
-		Remedy:  "To see the cause, run `coffer payment link status --ledger SUBJECT`. Fix the cause. If the bank connection has stopped, start it again with `coffer payment link start --ledger SUBJECT`.",
+		Remedy:  "To see the cause, run `coffer payment link status --ledger SUBJECT`. If transfers fail, check the network, the login and the bank's server. If the SSH host key has changed, have the bank confirm the new key before you set it. If the bank connection has stopped after a restore or because of an unknown batch, first find out which payout files the bank has received, then start the connection again with `coffer payment link start --ledger SUBJECT`.",
 	}, {
 		Name: link.BankSilent, Page: "operate/bank-link.md#sending",
 		Meaning: "The bank has not confirmed a batch of payouts within the bank connection's time limit (`--silence`), the upload of a batch was interrupted and may have arrived, or no statement has arrived for two banking days.",
@@ -167,8 +167,8 @@ var AlarmKinds = []AlarmKind{
 		Remedy:  "Ask the bank whether the entry is really cancelled. Then book or dismiss the unmatched line that the alarm names, under Reconciliation in the console.",
 	}, {
 		Name: fsm.Safeguarding, Page: "accounting/safeguarding.md#a-shortfall",
-		Meaning: "A bank account holds less money than is owed to customers, its balance differs from the books, or money is owed in a currency that no bank statement or blockchain covers.",
-		Remedy:  "To see the amounts and the items that make up the difference, run `coffer books safeguarding`. Import any missing statement, and book the unmatched lines. If a shortfall remains, pay the company's own money into the bank account.",
+		Meaning: "A bank account holds less money than is owed to customers, its balance differs from the books, the bank has stated two different closing balances for one day, or money is owed in a currency that no bank statement or blockchain covers.",
+		Remedy:  "To see the amounts and the items that make up the difference, run `coffer books safeguarding`. Import any missing statement, and book the unmatched lines. If a shortfall remains, pay the company's own money into the bank account. If the bank has stated two closing balances, ask it which is right, or import its next statement. If a currency is not covered, hold enough of that currency, and import the statements that show it.",
 	}, {
 		Name: screening.ListStale, Page: "compliance/screening.md#import-lists",
 		Meaning: "An official sanctions list may be out of date: it was not imported for 48 hours, or its content has not changed for 45 days.",
@@ -176,7 +176,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: screening.Behind, Page: "compliance/screening.md",
 		Meaning: "Screening is behind: the re-screening of customers or transaction monitoring is an hour late, or the check of one customer or payment is five minutes late.",
-		Remedy:  "Find the leader node with `coffer cluster status`, and look for errors of screening in its log. To see the progress, run `coffer screening status`.",
+		Remedy:  "Find the leader node with `coffer cluster status`, and look for errors of screening in its log. If transaction monitoring is late, also check that the leader can read the archive. To see the progress, run `coffer screening status`.",
 	}, {
 		Name: screening.Waiting, Page: "compliance/cases.md",
 		Meaning: "A screening case needs a decision, or the report of a case is not filed with the authority yet.",
@@ -188,7 +188,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: fsm.OffsiteBehind, Page: "operate/losing-a-site.md#trouble",
 		Meaning: "For at least ten seconds, new writes have not been copied to the offsite store. They would be lost if this site were destroyed.",
-		Remedy:  "Fix the cause that the alarm names, such as an offsite store that is unreachable or full. The alarm ends when the copy has caught up. If you have removed the offsite store from all nodes on purpose, run `coffer alarm disarm offsite_behind SUBJECT`.",
+		Remedy:  "Fix the cause that the alarm names, such as an offsite store that is unreachable or full, or a leader that was started without `--offsite`. If another cluster or a copy of this one has written to the offsite store, give this cluster a new offsite store, and stop any such copy. The alarm ends when the copy has caught up. If you have removed the offsite store from all nodes on purpose, run `coffer alarm disarm offsite_behind SUBJECT`.",
 	}, {
 		Name: fsm.Superseded, Page: "operate/losing-a-site.md#take-over",
 		Meaning: "This cluster has been replaced, by a site failover or by the recovery of another node. It refuses all writes for good, with HTTP 503 `writes_frozen`.",
