@@ -84,7 +84,7 @@ func fill(v *console.Visit, t hotwallet.Transaction, card *console.Card) {
 	if _, isDeserted := access.Deserted(v.View, store.ID(t.Customer)); !isDeserted && t.Remark == hotwallet.UnclaimedRemark {
 		t.Remark = "This payout was requested while the tokens were unclaimed. The customer’s staff have access again, so leave the decision to the customer"
 	}
-	card.Check(t.Remark != "", console.Plain(t.Remark), "")
+	card.Check(t.Remark != "", console.Plain(explainRemark(t.Remark)), "")
 	card.Check(!c.Custody.Covers(v.View, c.Tokens(t.Amount)), "The hot wallet’s balance is too low for this payout.", "The hot wallet holds enough.")
 	checkTroubles(c.Custody, card)
 	card.Acts, card.Note = verdicts(c, t), console.Text("Unless it is approved or rejected, the payout expires %v.", v.When(t.ExpiresAt))

@@ -22,7 +22,7 @@ func showTransaction(v *console.Visit) (console.Content, error) {
 	}
 	page := console.Content{Headline: kinds[t.Kind] + " of " + sum(c, t.Amount) + ": " + strings.ToLower(console.Words(t.Status())), Lead: asked(v, t)}
 	if t.Remark != "" {
-		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "Look at this first", Text: console.Typed(t.Remark)})
+		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "Look at this first", Text: console.Typed(explainRemark(t.Remark))})
 	}
 	page.Blocks = append(page.Blocks, facts(v, c, t))
 	if t.Kind == hotwallet.Withdraw {

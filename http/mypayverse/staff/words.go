@@ -28,6 +28,14 @@ var failures = map[hotwallet.Code]string{
 	hotwallet.CancelledByRequest: "Cancelled by request",
 }
 
+// remarks reword the remarks that are stored with transactions, and so cannot change.
+var remarks = map[string]string{
+	"Found by comparing the balance with the chain": "The wallet’s balance on the blockchain differed from Coffer’s records, and no known transfer explains that. This transaction books the difference",
+	"The destination was taken off the list":        "Payouts to this address are no longer allowed, usually because it was removed from the customer’s list of allowed addresses",
+}
+
+func explainRemark(remark string) string { return cmp.Or(remarks[remark], remark) }
+
 var states = map[custody.State]string{
 	custody.Requested: "Pending approval", custody.Approved: "Waiting to be signed", custody.Submitted: "Signed, not mined yet",
 }

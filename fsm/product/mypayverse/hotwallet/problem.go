@@ -16,21 +16,21 @@ type Problem struct {
 }
 
 var problemTexts = map[Code]string{
-	RPCUnavailable:     "The node behind rpcUrl does not answer as it should",
-	InsufficientGas:    "The hot wallet has too few coins for gas",
-	InsufficientFunds:  "The hot wallet holds less than its payouts need",
-	GasPriceTooHigh:    "The price of gas is above the cap",
-	HistoryMissing:     "The node lacks blocks that are needed; set rpcUrl to one that has them",
-	Restored:           "A backup was restored; check the DEBIT transactions, then end the pause",
-	ForeignTransaction: "A transaction that the books do not know has used a wallet; check it, then end the pause",
-	ChainChanged:       "The node shows another chain than before; check rpcUrl, then end the pause",
-	GasLow:             "The coins of the hot wallet are enough for fewer than 50 payouts",
-	DepositsOff:        "The node gives neither logs nor block receipts, so deposits are not seen",
-	KeysMissing:        "COFFER_CHAIN_KEY lacks a key of this customer, so nothing is signed",
-	LedgerOverflow:     "An amount was too large for the ledger and is not posted; transactions and balances are exact",
-	ReadingLags:        "Blocks are read too slowly to reach the newest one, so nothing is signed; if it lasts, set rpcUrl to a faster node",
-	FinalityStalled:    "The node names no recent finalized block, so deposits stay pending",
-	BroadcastRefused:   "The node refuses a signed transaction",
+	RPCUnavailable:     "The blockchain node at the customer's rpcUrl is unreachable or gives unusable responses; if this lasts, check rpcUrl and tokenAddress",
+	InsufficientGas:    "The hot wallet cannot pay network fees (gas); send it some of the blockchain's native coin",
+	InsufficientFunds:  "The hot wallet holds too few tokens for its pending payouts; send tokens to the hot wallet",
+	GasPriceTooHigh:    "Payouts are delayed because the network fee (gas price) is above the limit in COFFER_CHAIN_MAX_GAS_GWEI; wait, or ask an operator to raise the limit",
+	HistoryMissing:     "The blockchain node lacks older blocks that Coffer needs, so nothing is booked or signed; set the customer's rpcUrl to a node that has those blocks",
+	Restored:           "Payouts are paused because a backup was restored; check the DEBIT transactions, which may be payouts that the backup lacks, then resume payouts",
+	ForeignTransaction: "Payouts are paused because one of the customer's wallets has sent a transaction that Coffer has no record of; make sure that the wallet's key was not stolen, then resume payouts",
+	ChainChanged:       "Payouts are paused because the blockchain node reports a different blockchain or history than before; check the customer's rpcUrl, then resume payouts",
+	GasLow:             "The hot wallet can pay the network fees (gas) of fewer than 50 payouts; send it more of the blockchain's native coin",
+	DepositsOff:        "Deposits are not detected because the blockchain node provides neither event logs nor block receipts; set the customer's rpcUrl to another node",
+	KeysMissing:        "No payout can be signed because COFFER_CHAIN_KEY lacks a master key of this customer's wallets; ask an operator to restart Coffer's nodes with that key",
+	LedgerOverflow:     "A token amount was too large to be booked, so the accounting ledger lacks it; the customer's transactions and wallet balances are still correct",
+	ReadingLags:        "No payout is signed until Coffer has read the blockchain up to its newest block; if this lasts, set the customer's rpcUrl to a faster blockchain node",
+	FinalityStalled:    "Deposits stay pending because the blockchain node reports no recent block as final; if this lasts, set the customer's rpcUrl to another node",
+	BroadcastRefused:   "The blockchain node refuses a signed transaction, and Coffer keeps sending it; if this lasts, set the customer's rpcUrl to another node",
 }
 
 // Text says it to people.
