@@ -116,8 +116,23 @@ func fillUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card, offer 
 	case unclaimed.Screening:
 		v.AwaitScreening(c, m.Owner)
 	default:
-		c.BarApproval(console.Text("This money cannot be paid out or returned while %v", hold))
+		c.BarApproval(console.Text("This money cannot be paid out or returned while %v", explainHold(hold)))
 	}
+}
+
+// explainHold words a hold for people. The hold's own text is part of rejections, and so cannot change.
+func explainHold(hold unclaimed.Hold) string {
+	switch hold {
+	case payment.NotResumed:
+		return "payout exports are paused after a restore from backup. Ask an operator to resume them"
+	case payment.LostFile:
+		return "it is unknown what the bank has paid from a payout file that was sent before a backup was restored. Import a newer bank statement"
+	case unclaimed.Reserved:
+		return "a pending payment, a review or a recall (the bank taking back an incoming payment) holds all of it"
+	case unclaimed.PartnerDebt:
+		return "the partner that it is held with has exceeded a credit limit"
+	}
+	return string(hold)
 }
 
 // checkUnclaimed warns both people of what the books cannot decide.
