@@ -394,7 +394,7 @@ groups:
           severity: page
         annotations:
           summary: The key service no longer decrypts the secrets of a node of {{ $labels.job }}. The node still runs, but would fail to start again.
-          action: Do not restart that node. To see the node and the cause, run coffer alarm list. Repair the key service, or replace the node's token for it. See docs/operate/keys.md.
+          action: Do not restart that node. To see the node and the cause, run coffer alarm list. Restore a file that cannot be read, repair the key service, or replace the node's token for it. See docs/operate/keys.md.
       - alert: CofferNotSigning
         expr: max by (job) (coffer_alarm{type="not_signing"}) > 0
         labels:
