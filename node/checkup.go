@@ -236,7 +236,7 @@ func (c *checkup) examineCertificates(r *findings.Report, next *Config) {
 	if inUse == nil {
 		return
 	}
-	const remedy = " Put the correct certificate and key files back, or run coffer cert renew --recovery DIR."
+	const remedy = " Put the correct certificate and key files back, or run coffer cert renew --config FILE --recovery DIR."
 	unusable := pki.CheckServer(inUse, n.config.clientHost(inUse), time.Now())
 	r.Add(findings.Clients, "Clients reject the node's TLS certificate: %s."+remedy, unusable)
 	onDisk, err := next.loadKeyPair()
@@ -255,7 +255,7 @@ func (c *checkup) examineCertificates(r *findings.Report, next *Config) {
 		r.Todo = append(r.Todo, admin.Todo{
 			Name: "own-authority", Manual: "docs/operate/certificates.md",
 			Text: "Node " + id + " has its own certificate authority. Make clients trust the ca.pem in its configuration bundle, " +
-				"or run coffer cert renew --recovery DIR on that node.",
+				"or run coffer cert renew --config FILE --recovery DIR on that node.",
 		})
 	} else {
 		r.Shared["the authority of the API's certificate"] = authority
@@ -264,7 +264,7 @@ func (c *checkup) examineCertificates(r *findings.Report, next *Config) {
 		r.Todo = append(r.Todo, admin.Todo{
 			Name: "root-key", Manual: "docs/operate/certificates.md",
 			Text: file + " on node " + id + " is the private key of the certificate authority (ca.pem), which only the recovery folder should hold. " +
-				"To remove the key, run coffer cert renew --recovery DIR on that node.",
+				"To remove the key, run coffer cert renew --config FILE --recovery DIR on that node.",
 		})
 	}
 }

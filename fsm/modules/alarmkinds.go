@@ -108,7 +108,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: ExportsPaused, Page: "operate/bank-payouts-restored.md",
 		Meaning: "Payout exports are paused after a restore or a recovery. The bank may have received payout files that the restored data does not know, and those payouts would be paid twice.",
-		Remedy:  "Ask the bank which payout files it has received since the backup. Pass all of them to `coffer payment resume --ledger SUBJECT FILE`. If it has received none, run `coffer payment resume --ledger SUBJECT --none-sent`.",
+		Remedy:  "Ask the bank which payout files it has received since the backup. Name all of them with `coffer payment resume --ledger SUBJECT FILE`. If it has received none, run `coffer payment resume --ledger SUBJECT --none-sent`.",
 	}, {
 		Name: PayoutsLeftOut, Page: "treasury/payouts.md#payouts-that-are-left-out",
 		Meaning: "Approved payouts were left out of the payout file, because the bank would refuse them or their accounts lack the money. Their amounts stay on hold.",

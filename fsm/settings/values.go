@@ -185,7 +185,7 @@ var (
 	VotingDays = integer("QCHAINGOV_VOTING_DAYS", 7, 1, 3650, "days that a vote stays open, unless it is given another end")
 
 	FrontendURL    = freeText("FRONTEND_URL", "", "base URL of links in receipts and mails; empty means PUBLIC_BACKEND_URL if that is set, or else the node's own address")
-	BackendURL     = DefaultSince(2, "", "", freeText("PUBLIC_BACKEND_URL", "https://api.aevion.app", "public URL of the API, which AEVION's OpenAPI documents offer as a server once it is set"))
+	BackendURL     = DefaultSince(2, "", "", freeText("PUBLIC_BACKEND_URL", "https://api.aevion.app", "the public URL of the API; once it is set, OpenAPI documents may offer it as their server"))
 	AlertURL       = freeText("QPAYNET_ALERT_URL", "", "URL to which Coffer posts an alert, as JSON with the field text, for an alarm, a reconciliation difference, a failed webhook or a broken hash chain; empty sends no alerts")
 	CORSOrigins    = wordList("CORS_ALLOWED_ORIGINS", "*", "web origins from which browsers may call the API (CORS)")
 	WebhookPauses  = durations("QPAYNET_WEBHOOK_RETRY", "1s,30m,2h,8h,24h,37h", "5m,30m,2h,8h,24h,37h", "delays between the retries of a failed webhook")

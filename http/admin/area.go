@@ -242,5 +242,5 @@ func (a *area) update(c *api.Call, in Update) (Updated, error) {
 	if err != nil {
 		return Updated{}, err
 	}
-	return Updated{Changed: done.Count, Warnings: a.undoneLater(c, command.Changes)}, nil
+	return Updated{Changed: done.Count, Warnings: append(a.undoneLater(c, command.Changes), unusableAlertURL(in.Changes)...)}, nil
 }

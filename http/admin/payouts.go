@@ -26,7 +26,7 @@ var (
 var payoutCodes = api.Codes{
 	errFormat.Code:                  {Message: "No payout file was written. Fix this, or choose another --format."},
 	errPartner.Code:                 {Status: http.StatusUnprocessableEntity, Message: "A partner has no bank account of its own. To use the bank account of its platform, give --ledger"},
-	errNoBank.Code:                  {Status: http.StatusUnprocessableEntity, Message: "This ledger has no bank account. To add one to a ledger that you have created, see coffer payment bind --help. MyPayVerse cannot have a bank account."},
+	errNoBank.Code:                  {Status: http.StatusUnprocessableEntity, Message: "This ledger has no bank account. To add one to a ledger that you have created, see coffer payment bind --help."},
 	payment.ErrNoUnmatched.Code:     {Message: "There is no unmatched statement line with this id. To see the unmatched lines, run coffer payment waiting. Rows of that list with the reason unclaimed are money owed to a customer, which must be paid out and cannot be dismissed."},
 	payment.ErrRecallOpen.Code:      {Message: payment.RecallAdvice},
 	payment.ErrLineScreened.Code:    {Message: "The statement line is held for sanctions screening until its case is decided. To see the cases, run coffer screening case list."},

@@ -37,6 +37,8 @@ func detail(p *api.Problem, name string) string {
 func cause(r *api.Refusal) string {
 	field, reason, status := detail(r.Problem, "field"), detail(r.Problem, "reason"), detail(r.Problem, "currentStatus")
 	switch {
+	case r.Problem.Code == api.CodeOutcomeUnknown: // The API's own message is for programs, which can repeat a request safely.
+		return "The cluster did not confirm the action in time, so it may have been carried out. Reload the page and check before you try again."
 	case field != "" && strings.HasPrefix(reason, "must "):
 		return "The " + field + " " + reason + "."
 	case status != "":

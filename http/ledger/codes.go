@@ -20,7 +20,7 @@ var codes = api.Codes{
 	api.CodeUnknownField:  {Code: invalid},
 	api.CodeInvalidCursor: {Code: invalid},
 	api.CodeAuthRequired:  {Code: "unauthorized", Message: "The request has no API key. Send a key of the ledger as Authorization: Bearer ck_…"},
-	api.CodeNotFound:      {Message: "The ledger API has no such route. Its paths begin with " + Prefix + ", and /docs lists them."},
+	api.CodeNotFound:      {Message: "The ledger API has no such route. Accounts are at " + Prefix + "/accounts, transfers at " + Prefix + "/transactions, and /docs lists all routes."},
 	invalid:               {Message: "The request is not valid."},
 	"invalid_api_key":     {Code: "unauthorized", Message: "The API key is unknown or revoked. Check the key, or ask an operator for a new one."},
 	"scope_missing":       {Code: api.CodeForbidden, Message: "The API key lacks the scope that this route needs. Ask an operator for a key with that scope."},

@@ -101,7 +101,7 @@ func (r *paymentResumeCommand) Run(ctx context.Context, parsed *kong.Context, p 
 	case r.NoneSent && len(r.Files) > 0:
 		return exit.Usage{Err: errors.New("give either files or --none-sent, not both")}
 	case !r.NoneSent && len(r.Files) == 0:
-		return p.operator().ShowPause(ctx, string(ledger), os.Stdout)
+		return p.operator().ShowPause(ctx, string(ledger), os.Stdout, completerOf(parsed))
 	}
 	done, err := p.operator().ResumeExports(ctx, string(ledger), r.Files, r.DryRun, os.Stdout)
 	if err != nil {

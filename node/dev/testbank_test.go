@@ -123,7 +123,7 @@ func TestTheBankSaysWhyItRefuses(t *testing.T) {
 	refused(t, errorOf(l.SettlePayout(ctx, above)), "invalid_state_transition", "is requested")
 	refused(t, errorOf(l.RejectPayout(ctx, within, "closed")), "invalid_request", "reason")
 	must(l.ChangeAccount(ctx, "ann", client.AccountChange{Status: "frozen"}))
-	refused(t, errorOf(l.SettlePayout(ctx, within)), "test_bank_refuses", "stopped")
+	refused(t, errorOf(l.SettlePayout(ctx, within)), "test_bank_refuses", "on hold")
 	l.expectBank("", 5000)
 
 	equal(t, os.RemoveAll(filepath.Join(s.config.DataDir, "test-banks")), nil) // as after a restore

@@ -57,7 +57,7 @@ func TestTwoOperatorsCreditALineToAPartnerWhateverAEVIONAllows(t *testing.T) {
 	partner := consoletest.PartnerServer{Bank: b, Header: http.Header{"X-Admin-Token": {token}}}.Postf("/admin/qash/partners", `{"name":%q}`, pagetest.Hostile).Data.Partner.ID
 	consoletest.BankStates(b, identity.Qash, "WIRE-1,5000000,COP,no reference")
 
-	ana.Get(consoletest.WaitingPath).Presses("Credit 50,000.00 COP", "payee", partner).Reads("Nothing waits for you").Follows("Clearing").Lacks("Approve…")
+	ana.Get(consoletest.WaitingPath).Presses("Credit 50,000.00 COP", "payee", partner).Reads("Nothing waits for you").Follows("Booking of a statement line").Lacks("Approve…")
 	ben.Get(consoletest.WaitingPath).Reads("ana asked", pagetest.Hostile+" (settlement:"+partner+":COP) 50,000.00 COP").Presses("Credit 50,000.00 COP").Reads("Credited", "Nothing waits for you")
 	ben.Get("/console/partners/" + partner).Reads("50,000.00")
 }

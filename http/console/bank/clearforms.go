@@ -45,7 +45,7 @@ func fillLine(v *console.Visit, u payment.Unmatched, c *console.Card, options fo
 	case u.Held(v.View, payment.AsReturn), u.Held(v.View, payment.AsCredit) && !mayReturn:
 		v.AwaitScreening(c, "")
 	case u.Held(v.View, payment.AsCredit):
-		c.Unusual = []console.HTML{"Sanctions screening does not allow this money to be credited to an account. It can only be returned to its payer"}
+		c.Unusual = []console.HTML{"This money may not be credited to an account. It can only be returned to its payer"}
 		c.Acts = []console.Ask{f.ask(payment.AsReturn, "Return…", payerFields(v, u)...)}
 	case u.Rail != payment.Bank:
 	case version < payment.ClearLine.Since:

@@ -141,7 +141,7 @@ func TestVolumeAndFeesStandByCurrencyAndTime(t *testing.T) {
 	openClub(b)
 	c := b.Enters(b.Hires("dana", identity.Auditor))
 	c.Get("/console/books/volume?month=2025-03").Reads("Volume by day 95.00 EUR", "Fees by day 7.00 EUR", "1 Mar 2025 9.00 EUR 9.00 EUR 2 Mar 2025 0.00 EUR",
-		"31 Mar 2025 2.00 EUR −2.00 EUR", "club:POINTS Volume by day 5.00 POINTS", "shop:POINTS Volume by day 1,234 POINTS", "VirtuOZ and MyPayVerse are left out")
+		"31 Mar 2025 2.00 EUR −2.00 EUR", "club:POINTS Volume by day 5.00 POINTS", "shop:POINTS Volume by day 1,234 POINTS", "VirtuOZ and MyPayVerse are not included")
 	c.Get("/console/books/volume?from=2025-03-02&to=2025-03-30").Reads("Volume by day 84.00 EUR").Lacks("club:POINTS")
 	c.Get("/console/books/volume?ledger=shop&from=&to=2025-12-31").Reads("Jan 2025 500.00 EUR 0.00 EUR Feb 2025 7.00 EUR 0.00 EUR Mar 2025 84.00 EUR")
 	c.Get("/console/books/volume?ledger=club&from=2015-06-01&to=2025-12-31").Reads("2024 0.00 EUR 0.00 EUR 2025 11.00 EUR 7.00 EUR")

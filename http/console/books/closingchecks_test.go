@@ -100,7 +100,7 @@ func TestTheChecksBeforeAClosingSayThatMoreLinesWaitThanTheyRead(t *testing.T) {
 	b := pagetest.OpenProduction(t, "QPAYNET_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
 	consoletest.BankSays(b, identity.AEVION, strayCredit(1, 10, 0))
 	consoletest.StrayLines(b, identity.AEVION, "KZT", 1, safeguarding.MaxWaitingLines)
-	b.Enters(b.Hires("alma", identity.Accountant)).Get(closingPath("aevion", 9)).Reads("More than 10,000 lines wait").Lacks("None up to this day")
+	b.Enters(b.Hires("alma", identity.Accountant)).Get(closingPath("aevion", 9)).Reads("More than 10,000 statement lines are unmatched").Lacks("None up to this day")
 
 	var closed admin.ClosedPeriod
 	err := b.Operator.Call(t.Context(), http.MethodPost, "/admin/v1/ledgers/aevion/periods", object{"through": dateAgo(9)}, &closed)

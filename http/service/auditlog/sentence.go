@@ -293,7 +293,8 @@ func (s *sentence) fill(braces string) {
 		s.plain(identity.RoleNameIn(s.View, s.in.text(braces)))
 		return
 	}
-	if braces == "Subject.Tenant" && s.in.text(braces) == identity.AEVION && !settings.Serves(s.View, identity.AEVION) {
+	isOfStaff := strings.HasPrefix(s.Command, "identity.") && strings.HasSuffix(braces, "Tenant") && s.in.text(braces) == identity.AEVION
+	if isOfStaff && !settings.Serves(s.View, identity.AEVION) {
 		s.plain("the console") // The staff of every installation are stored as users of AEVION.
 		return
 	}

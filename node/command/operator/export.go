@@ -13,6 +13,7 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/service/bank/bankfile"
+	"coffer/node/command/help"
 	"coffer/node/exit"
 	"coffer/store/visible"
 )
@@ -32,7 +33,7 @@ func (o *Operator) NewBatch(ctx context.Context, tenant, format, currency, date 
 
 // ShowPause prints the last restore, the last batch of its backup, and the payouts that may have
 // left since.
-func (o *Operator) ShowPause(ctx context.Context, tenant string, out io.Writer) error {
+func (o *Operator) ShowPause(ctx context.Context, tenant string, out io.Writer, advice help.Completer) error {
 	var pause admin.Pause
 	if err := o.Call(ctx, http.MethodGet, "/admin/v1/payouts/pause?"+url.Values{"tenant": {tenant}}.Encode(), nil, &pause); err != nil {
 		return err
@@ -52,7 +53,7 @@ func (o *Operator) ShowPause(ctx context.Context, tenant string, out io.Writer) 
 	if !pause.Resumed {
 		state += fmt.Sprintf(" Collect every payout file that the bank has received since the time of that data, and run coffer payment resume --ledger %s FILE... If there is none, give --none-sent instead of files.", tenant)
 	}
-	table.Row(state)
+	table.Row(advice.Complete(state))
 	return table.Flush()
 }
 

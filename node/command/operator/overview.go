@@ -77,7 +77,7 @@ func PrintAsAPI(out io.Writer, answer any) error {
 // PrintOverview prints an overview for people.
 func PrintOverview(out io.Writer, o *admin.Overview, advice help.Completer) error {
 	s := screen{width: cmp.Or(display.Width(out), 100), now: o.Time.Store().Std(), advice: advice}
-	headline := fmt.Sprintf("%s Cluster name %s, coffer %s, asked at node %s. It runs release %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID, o.Node.Release)
+	headline := fmt.Sprintf("%s Cluster name %s, program version %s, asked at node %s. It runs release %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID, o.Node.Release)
 	s.text.WriteString(display.Wrap(headline, s.width, 0, 2))
 	if isRemoved(o) { // All else that it knows is old, and its silent peers would look lost.
 		s.findings(o.Findings)
@@ -182,7 +182,7 @@ func (s *screen) say(indent int, format string, values ...any) {
 	s.text.WriteString(display.WrapAdvice(s.advice.Complete(fmt.Sprintf(format, values...)), s.width, indent, indent+2))
 }
 
-// alarms shows each kind with its remedy once.
+// alarms shows each kind, and then what to do about it.
 func (s *screen) alarms(all []admin.Alarm) {
 	var kinds []string
 	for _, a := range all {
@@ -198,7 +198,11 @@ func (s *screen) alarms(all []admin.Alarm) {
 			s.say(0, "ALARM %s %s: %s", a.Kind, settings.NeutralName(a.Node), cmp.Or(a.Reason, "no reason given"))
 			hidden--
 		}
-		s.say(2, "%s (%s)", raised[0].Remedy, raised[0].Manual)
+		// A remedy may name what its alarm is about, so alarms of one kind can have several.
+		shown := slices.CompactFunc(raised[:min(len(raised), maxAlarmsOfAKind)], func(a, b admin.Alarm) bool { return a.Remedy == b.Remedy })
+		for _, a := range shown {
+			s.say(2, "%s (%s)", a.Remedy, a.Manual)
+		}
 	}
 	if hidden > 0 {
 		s.say(0, "%d more alarms are not shown: see coffer alarm list.", hidden)
