@@ -90,7 +90,7 @@ var faults = []fault{
 		log.Data[20] ^= 4
 		return log
 	}},
-	{"another salt", "salt", func(p *probe) *raft.Log {
+	{"another salt", "HMAC key", func(p *probe) *raft.Log {
 		return p.sealed(func(e *fsm.Entry) { e.SaltID = ledgerchain.SaltID{1} })
 	}},
 	{"an unknown command", `unknown command "probe.later/1"`, func(p *probe) *raft.Log {

@@ -73,16 +73,18 @@ func TestARecommendedCommandGetsTheFlagsThatLedToTheNode(t *testing.T) {
 	advice.Running = parsed.Selected()
 	const dir = ` --data-dir 'it'\''s'`
 	for text, want := range map[string]string{
-		"see coffer payment waiting.":                              "see coffer payment waiting" + dir + " --ledger shop.",
-		"(coffer payment waiting --ledger rent, or coffer status)": "(coffer payment waiting" + dir + " --ledger rent, or coffer status" + dir + ")",
-		"run coffer alarm disarm no_space a":                       "run coffer alarm disarm" + dir + " no_space a",
-		"run coffer serve --data-dir other":                        "",
-		"Stop it, and run coffer status there.":                    "",
-		"run coffer cluster remove b on a voting node":             "",
-		"coffer payment export has written nothing":                "",
-		"coffer setup writes a bundle; see coffer recover --help":  "",
-		"X is not set, and coffer serve does not generate it":      "",
-		"the coffer package":                                       "",
+		"see coffer payment waiting.":                                   "see coffer payment waiting" + dir + " --ledger shop.",
+		"(coffer payment waiting --ledger rent, or coffer status)":      "(coffer payment waiting" + dir + " --ledger rent, or coffer status" + dir + ")",
+		"run coffer alarm disarm no_space a":                            "run coffer alarm disarm" + dir + " no_space a",
+		"run coffer serve --data-dir other":                             "",
+		"Stop it, and run coffer status there.":                         "",
+		"run coffer cluster remove b on a voting node":                  "",
+		"coffer payment export has written nothing":                     "",
+		"coffer setup writes a bundle; see coffer recover --help":       "",
+		"X is not set, and coffer serve does not generate it":           "",
+		"run this on a voting node: coffer cluster add b=10.0.0.2:7001": "",
+		"To give these writes up, run coffer recover --accept-loss.":    "",
+		"the coffer package":                                            "",
 	} {
 		if got := advice.Complete(text); got != cmp.Or(want, text) {
 			t.Errorf("%q becomes %q, want %q", text, got, cmp.Or(want, text))

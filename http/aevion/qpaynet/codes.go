@@ -80,7 +80,7 @@ var codes = api.Codes{
 	"ledger_not_founded":             {Status: http.StatusServiceUnavailable, Code: "unavailable", Message: "The ledger is not initialized yet. Try again later."},
 
 	"checkout_not_found":                 {Status: missing, Message: "There is no such checkout."},
-	"line_waits_for_screening":           {Status: http.StatusConflict, Message: "The statement line is on sanctions hold. A screening officer must decide its case first."},
+	"line_waits_for_screening":           {Status: http.StatusConflict, Message: "Sanctions screening has not cleared the statement line yet. Try again when it has."},
 	payment.ErrRecallOpen.Code:           {Message: payment.RecallAdvice},
 	"unmatched_not_found":                {Status: missing, Message: "There is no unmatched line with this id. It may already be resolved."},
 	"unclaimed_not_found":                {Status: missing, Message: "The wallet has no unclaimed money: it is empty, or its owner can still use it."},

@@ -119,7 +119,7 @@ func (v ledgerVisit) accountLinks(transaction string) (links console.HTML) {
 func (v ledgerVisit) lineDecisions(l *payment.Line) []console.Block {
 	u, _ := payment.FindUnmatched(v.View, l.Tenant, payment.Bank, l.External)
 	if u.Held(v.View, payment.AsCredit) {
-		return []console.Block{console.Paragraph("This statement line is on sanctions hold. Nobody can book or dismiss it until a screening officer lifts the hold.")}
+		return []console.Block{console.Paragraph("Sanctions screening has not cleared this statement line yet. Nobody can book or dismiss it until then.")}
 	}
 	return append(tasks.Blocks(v.Visit, string(u.ID)), console.Titled("How to resolve this line",
 		console.Paragraph("A treasurer can match, book, return or dismiss this line on the Reconciliation page."),

@@ -24,10 +24,14 @@ type Completer struct {
 // elsewhere matches the rest of a clause whose command is meant for another machine, or only for reading its help.
 var elsewhere = regexp.MustCompile(` (there|on)\b| --help\b`)
 
+// afterAnotherNode matches the end of a text whose last sentence has named the node on which to run a command.
+var afterAnotherNode = regexp.MustCompile(`(?i)\bon (a|any|the|that|each|another) [a-z ]*node\b[^.]*$`)
+
 // recommends matches the end of a text after which a command is a recommendation, and not the subject of a sentence.
 var recommends = regexp.MustCompile(`(?i)(\b(run|see|with|or) |: |\()$`)
 
 // Complete adds the Flags to each command that text recommends, if the command takes them and lacks them.
+// It leaves coffer recover alone, which is for a stopped node, and so never for the one that gave the advice.
 func (c Completer) Complete(text string) string {
 	at := display.CommandClause.FindStringIndex(text)
 	if at == nil || len(c.Flags) == 0 {
@@ -39,9 +43,10 @@ func (c Completer) Complete(text string) string {
 	head := strings.Join(words[:1+length], " ")
 	rest := text[at[0]+len(head):]
 	own, _, _ := strings.Cut(clause[len(head):], " coffer ") // The clause may go on with another command.
-	isForThisNode := takes(command, "data-dir") && command != c.Running && !elsewhere.MatchString(own)
+	isRecommended := recommends.MatchString(before) && command != c.Running
+	isForThisNode := takes(command, "data-dir") && !elsewhere.MatchString(own) && !afterAnotherNode.MatchString(before) && command.Name != "recover"
 	for _, flag := range c.Flags {
-		if isForThisNode && recommends.MatchString(before) && takes(command, flag.Name) && !hasFlag(own, flag.Name) {
+		if isRecommended && isForThisNode && takes(command, flag.Name) && !hasFlag(own, flag.Name) {
 			head += " --" + flag.Name + " " + flag.Value
 		}
 	}
