@@ -145,11 +145,27 @@ func (c Collector) record(w settings.Witness, err error) {
 	f.retry.Begin()
 	if cause := lastingCause(err); cause != nil && cause != f.alerted {
 		f.alerted = cause
-		c.Alert(fmt.Sprintf("witness %s (an independent server that cosigns checkpoints of the hash chain) does not cosign: %v", Label(w.Key), err))
+		c.Alert(fmt.Sprintf("witness %s (an independent server that cosigns checkpoints of the hash chain) does not cosign: %v%s", Label(w.Key), err, adviceOn(cause)))
 	} else {
 		c.Logger.Warn("no cosignature", "witness", Label(w.Key), "err", err, "retryIn", f.retry.Length.String())
 	}
 	c.failures[w] = f
+}
+
+func adviceOn(cause error) string {
+	refusal, refused := errors.AsType[Refusal](cause)
+	switch {
+	case !refused:
+		return ". Check that the key in COFFER_WITNESSES belongs to the witness at that URL."
+	case refusal.Status == http.StatusForbidden:
+		return ". If the log key was rotated, give the new public key to whoever runs the witness."
+	case refusal.Status == http.StatusNotFound:
+		return ". Whoever runs the witness must do that, for a new cluster and again after each restore."
+	case refusal.Status == http.StatusBadRequest:
+		return ". Retrying will not help, so compare the checkpoints with whoever runs the witness."
+	}
+	return ". The witness has seen a different history: this cluster was restored, rolled back or tampered with, or a copy of it is running. " +
+		"Retrying will not help. Keep all files, and investigate with whoever runs the witness."
 }
 
 // lastingCause is the kind of a failure that asking again will not end; nil for all others.
