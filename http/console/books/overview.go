@@ -55,13 +55,13 @@ func (o *overview) sharesOf(v *console.Visit) (shares []share, note console.HTML
 		known := o.tallyOf(v, api.Value)
 		switch {
 		case known.Pending:
-			note += console.Text(" The ledgers of %v are being added up.", api.Label)
+			note += console.Text(" The totals of %v are still being calculated; reload the page shortly to include them.", api.Label)
 			continue
 		case known.Err != nil:
-			note += " " + console.Look("The ledgers of "+api.Label+" could not be added up.")
+			note += " " + console.Look("The totals of "+api.Label+" could not be calculated, so they are left out.")
 			continue
 		case known.Dated != 0:
-			note += console.Text(" The ledgers of %v were added up %v.", api.Label, v.When(known.Dated))
+			note += console.Text(" The totals of %v were last calculated %v.", api.Label, v.When(known.Dated))
 		}
 		covered = append(covered, api.Value)
 		shares = append(shares, share{known.Value, strings.Replace(api.Label, "the ledger", "Ledger", 1)})
@@ -85,7 +85,7 @@ func coverage(v *console.Visit, covered []string) console.HTML {
 	case in == nil:
 		return console.Text("These sums do not include the ledgers of %v.", strings.Join(out, ", "))
 	}
-	return console.Text("These sums cover %v. Not covered: %v.", strings.Join(in, ", "), strings.Join(out, ", "))
+	return console.Text("These sums cover %v. Not included: %v.", strings.Join(in, ", "), strings.Join(out, ", "))
 }
 
 // heldList has one sum for each currency in which something is held, and below it where that is.

@@ -112,8 +112,8 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 
 func coverTable(covers []safeguarding.Cover) console.Block {
 	table := console.Table{Columns: []console.Column{
-		console.Main("API"), console.Numeric("Owed"), console.Numeric("On a blockchain"), console.Numeric("Held as dollars"),
-		console.Numeric("Only confirmed by staff"), console.Numeric("Uncovered, excluding any bank shortfall"),
+		console.Main("API"), console.Numeric("Owed"), console.Numeric("On a blockchain"), console.Numeric("Spare dollars at the bank"),
+		console.Numeric("Only confirmed by staff"), console.Numeric("Not backed by funds"),
 	}}
 	for _, c := range covers {
 		uncovered := console.Quiet("None")
@@ -123,7 +123,10 @@ func coverTable(covers []safeguarding.Cover) console.Block {
 		table.Add(strings.ToUpper(c.API), console.Amount(c.Owed, c.Currency), console.Amount(c.OnChain, c.Currency), console.Amount(c.InDollars, c.Currency),
 			console.Amount(c.ByHand, c.Currency), uncovered)
 	}
-	return console.Titled("Funds that now back customer balances in currencies without a bank statement", table)
+	legend := console.Paragraph("Spare dollars are US dollars at the bank that are owed to nobody, and that back dollar stablecoins one for one. " +
+		"The last column is money owed to customers that no known funds back; a shortfall that is shown for a bank account is not counted again. " +
+		"If it shows an amount, import any missing bank statements, or pay in the funds.")
+	return console.Titled("Funds that now back customer balances in currencies without a bank statement", table, legend)
 }
 
 // isOfLedger reports whether the bank account is that of a bound ledger, and not of payment APIs.

@@ -52,7 +52,7 @@ func checkWithdrawal(v *console.Visit, w *custody.Withdrawal, c *console.Card) {
 	t, _ := funds.Get(v.View, w.Transaction)
 	silent, _ := custody.Silent(v.View, v.Now())
 	c.Check(w.Misdirected(v.View), "The destination address is no longer allowed, so this withdrawal cannot be signed. Roll it back", "")
-	c.Check(flagged(&t), "The withdrawal’s transaction is flagged for review", "")
+	c.Check(flagged(&t), "The withdrawal’s transaction is flagged for review in VirtuOZ, so the withdrawal cannot be signed yet. Open the transaction to see the reason, and have the flag resolved", "")
 	owed := t.Debt(v.View)
 	c.Check(owed > 0, console.Text("The customer owes the company %v", console.Sum(owed, t.Currency)), "")
 	if w.AskedBy != "" {
