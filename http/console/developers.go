@@ -174,12 +174,11 @@ func codeTable(s *api.Surface) (Table, error) {
 }
 
 func webhookGuide(v *Visit) (Content, error) {
-	return v.bySurface(Content{
-		Headline: "Every event arrives at least once, signed",
-		Lead:     "Respond with a status of 2xx, or the event is sent again. Ignore an event whose id you have already seen.",
-	}, func(s *api.Surface) ([]Block, error) {
-		if len(s.Webhooks.Types) == 0 {
-			return []Block{Paragraph("This API sends no webhooks.")}, nil
+	sendsWebhooks := false
+	content, err := v.bySurface(Content{Headline: "Webhooks"}, func(s *api.Surface) ([]Block, error) {
+		sendsWebhooks = len(s.Webhooks.Types) > 0
+		if !sendsWebhooks {
+			return []Block{Paragraph("This API sends no webhooks. To learn of changes, poll the API.")}, nil
 		}
 		const key = "whsec_ZXhhbXBsZS1zZWNyZXQtb2YtY29mZmVy"
 		letter := api.Letter{ID: "evt_1", Type: s.Webhooks.Types[0], At: v.Now(), Data: struct{}{}}
@@ -194,6 +193,11 @@ func webhookGuide(v *Visit) (Content, error) {
 			Code{Label: "Types of events", Text: strings.Join(s.Webhooks.Types, "\n")},
 		}, err
 	})
+	if sendsWebhooks {
+		content.Headline = "Every event arrives at least once, signed"
+		content.Lead = "Respond with a status of 2xx, or the event is sent again. Ignore an event whose id you have already seen."
+	}
+	return content, err
 }
 
 func rateLimits(v *Visit) (Content, error) {
