@@ -92,7 +92,12 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 				Done:    "Took parts of {sum}",
 				Warning: "If a customer’s balance is too low, the rest is recorded as that customer’s debt.",
 			},
-			"charge in parts": {Act: "book the recalled part of {line:ID} as a refunded charge", Button: "Book {sum} as a charge", Warning: "The rest of the credit can then be returned to the payer."},
+			"charge in parts": {
+				Act:    "book the recalled part of {line:ID} as a refunded charge",
+				Button: "Book {sum} as a charge",
+				Warning: "Only the part that the bank has recalled is booked. It goes to the company’s own account for bank charges, as a refund, and no customer’s balance changes. " +
+					"The rest of the credit can then be returned to the payer in a separate step.",
+			},
 			"debit": {
 				Act:     "debit {lineSum:ID} from {party:To} (bank line {lineName:ID})",
 				Noun:    "debit of {lineSum:ID} from {party:To} (bank line {lineName:ID})",

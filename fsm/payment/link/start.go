@@ -20,7 +20,7 @@ type Starting struct {
 // restore it waits for payment.ResumeExports, also where exports by hand do not.
 var Start = fsm.Command[Starting, Link]{
 	Name: "link.start/1", Since: 3, Rejects: ofLink.And(ErrChanged, ErrInvalid, payment.ErrPaused),
-	Words: fsm.Words{RequestTitle: "Start of a bank connection", Act: "start the bank link of {Tenant}", Group: "money"},
+	Words: fsm.Words{RequestTitle: "Start of file transfers with a bank", Act: "start the bank link of {Tenant}", Group: "money"},
 	Guard: fsm.Guard[Starting]{Operators: fsm.Always[Starting]},
 }
 
@@ -72,7 +72,7 @@ type Named struct {
 var Stop = fsm.Command[Named, Link]{
 	Name: "link.stop/1", Since: 3, System: true, Rejects: ofLink,
 	Words: fsm.Words{
-		RequestTitle: "Stop of a bank connection",
+		RequestTitle: "Manual stop of file transfers with a bank",
 		Act:          "stop the bank link of {Tenant}",
 		Button:       "Stop the bank connection",
 		Warning:      "No more files are sent to the bank or fetched from it, but a batch that is being uploaded may still arrive. Only an operator can start the connection again, on the command line.",
