@@ -91,11 +91,15 @@ func replayFlags(url, saltFile, archiveDir string, retryTimeout time.Duration) (
 	return f, err
 }
 
+// adviceOnOffsiteDamage follows every error about a missing or damaged object of an offsite store.
+const adviceOnOffsiteDamage = "The other files of the offsite store may be intact, so delete nothing. If you have a good copy of what is named above, put it back and run the command again. " +
+	"Otherwise use another backup; if only a log segment or a base backup is affected, a restore to an earlier point with --until may still work."
+
 // offsiteError attaches the matching exit code to an error from an offsite store.
 func offsiteError(err error) error {
 	switch {
 	case offsite.IsDamage(err):
-		return coded{offline.VerifyDamaged, errors.Join(err, adviceOnVersions(err))}
+		return coded{offline.VerifyDamaged, errors.Join(err, adviceOnVersions(err), visible.ErrorOfLines(adviceOnOffsiteDamage))}
 	case errors.Is(err, context.Canceled):
 		return interrupted(err)
 	case errors.Is(err, place.ErrUnusable):
