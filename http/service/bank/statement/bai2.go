@@ -189,13 +189,13 @@ func (r *bai2Reader) endAccount() {
 	case r.isVoid():
 		s.Opening = nil
 		s.Closing = nil
-		s.Caveats = []string{"A group of the BAI2 file is a test or deletes an interim report, and is left out."}
+		s.Caveats = []string{"A statement (group) in the BAI2 file is a test or deletes an interim report, and is left out."}
 	case r.isInterim():
 		s.Pending = len(s.Entries)
 		s.Opening = nil
 		s.Closing = nil
 		s.Entries = nil
-		s.Caveats = []string{"A group of the BAI2 file is an interim report, " +
+		s.Caveats = []string{"A statement (group) in the BAI2 file is an interim report, " +
 			"so its entries and balances are left out. Import the final file of that day."}
 	case s.Closing == nil:
 		s.Opening = nil
@@ -213,8 +213,9 @@ func (r *bai2Reader) endAccount() {
 	r.into.Statements = append(r.into.Statements, s)
 }
 
-const deletionCaveat = "A group of the BAI2 file deletes an earlier group. " +
-	"A closing balance of that group is kept until another one is imported."
+const deletionCaveat = "The BAI2 file withdraws a statement (a BAI2 group) that the bank sent earlier. " +
+	"Any entry that was booked from it gets an unmatched line of the opposite sign, for you to resolve. " +
+	"Its closing balance is kept until another one is imported, so import the bank's replacement statement."
 
 // deleteGroup ends a deletion that names no account, and so stands for all accounts of its day.
 func (r *bai2Reader) deleteGroup(trailer bai2Record) error {
