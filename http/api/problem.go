@@ -124,6 +124,9 @@ func rejected(r *fsm.Rejection) *Problem {
 			p.RetryAfter = time.Duration(detail.Number) * time.Second
 		}
 		if detail.IsText {
+			if detail.Name == "reason" {
+				detail.Text = plainReason(detail.Text)
+			}
 			p.Fields = append(p.Fields, Field{Name: detail.Name, Value: detail.Text})
 			continue
 		}
