@@ -162,7 +162,7 @@ func askerDeleted(ctx *fsm.Context, user store.ID) error {
 func decisionsWhole(v *store.View) error {
 	for _, w := range wishes.Scan(v, store.All{}, nil) {
 		if (w.Status == Approved || w.Status == Rejected) != (w.DecidedBy != "") || (w.Status == Waiting) != (w.DecidedAt == 0) {
-			return fmt.Errorf("wish %s is %s, decided by %q at %d", w.ID, w.Status, w.DecidedBy, w.DecidedAt)
+			return fmt.Errorf("approval request %s is %s, decided by %q at %d", w.ID, w.Status, w.DecidedBy, w.DecidedAt)
 		}
 	}
 	return nil

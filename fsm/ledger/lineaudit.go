@@ -98,7 +98,7 @@ func (f *linesFollower) Finish() error {
 		}
 	}
 	if blocks.hasNext || rows.hasNext {
-		return fmt.Errorf("account %s has days or stretches that are out of place", cmp.Or(blocks.next.Account, rows.next.Account))
+		return fmt.Errorf("account %s has daily totals or index rows of its entries that are out of place", cmp.Or(blocks.next.Account, rows.next.Account))
 	}
 	return cmp.Or(f.compareJournal(), f.compareTurnovers())
 }
@@ -116,7 +116,7 @@ func (f *linesFollower) compareAccount(a *Account, blocks *peeker[dayBlock], row
 		}
 		for _, d := range block.Days {
 			if d.Day <= all.Day || uint64(d.Day/blockDays) != block.Number || !f.takeStretches(a.ID, d, l, rows) {
-				return fmt.Errorf("the sums of %s are out of place, or not those of its stretches", d.Day)
+				return fmt.Errorf("the sums of %s are out of place, or differ from the index of that day's entries", d.Day)
 			}
 			all.Day = d.Day
 			all.Debits += d.Debits
@@ -131,7 +131,7 @@ func (f *linesFollower) compareAccount(a *Account, blocks *peeker[dayBlock], row
 		}
 	}
 	if f.From == 0 && (l.hashes != 0 || l.newest != a.Newest) {
-		return errors.New("its stretches are not those of its entries")
+		return errors.New("the index of the account's entries differs from the hash chain")
 	}
 	return nil
 }

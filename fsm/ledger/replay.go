@@ -136,7 +136,7 @@ func (s *Step) Read(v *store.View, index uint64, stored store.JournalRow) {
 	s.Restore(legs)
 }
 
-var errErasureNotOnRecord = errors.New("its opening is erased, and its erasure is not on record")
+var errErasureNotOnRecord = errors.New("the entry's content is erased, but there is no record of an erasure")
 
 // Covers reports whether the replay includes the entry at the given height. It is false only for skipped archived
 // entries.

@@ -130,7 +130,7 @@ func (f *accountsFollower) compareOwners() error {
 func (p *Replay) compareErasures() error {
 	for _, e := range erasures.Scan(p.View, store.All{}, nil) {
 		if e.Index >= p.From && !p.Books.IsErased(e.Index) {
-			return fmt.Errorf("entry %d: its erasure is on record, and its opening is not erased", e.Index)
+			return fmt.Errorf("entry %d: an erasure is recorded, but the entry's content is not erased", e.Index)
 		}
 	}
 	return nil

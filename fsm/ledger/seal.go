@@ -71,10 +71,10 @@ func (p *Replay) compareSeals() error {
 	for _, s := range p.Books.Seals {
 		row, _ := seals.Get(p.View, store.Uint64(^s.Size))
 		if row != (Seal{s.Size, s.Balances, s.Root, latest.Key, s.Index + 1, store.Time(s.Time)}) {
-			return fmt.Errorf("entry %d is a seal, and its row says something else", s.Index)
+			return fmt.Errorf("entry %d is a seal (a summary entry of the hash chain), but differs from the stored record of that seal", s.Index)
 		}
 		if s.AuditHash != "" && ledgerchain.Hash(fsm.AuditHashAt(p.View, s.AuditRecords)).String() != s.AuditHash {
-			return fmt.Errorf("entry %d seals %d records of the audit log, which have changed since", s.Index, s.AuditRecords)
+			return fmt.Errorf("entry %d holds the hash of %d records of the audit log, but those records have changed since", s.Index, s.AuditRecords)
 		}
 	}
 	rows := 0
@@ -84,7 +84,7 @@ func (p *Replay) compareSeals() error {
 		}
 	}
 	if rows != len(p.Books.Seals) {
-		return fmt.Errorf("%d seals are on record, the chain has %d", rows, len(p.Books.Seals))
+		return fmt.Errorf("%d seals (summary entries) are recorded, but the hash chain has %d", rows, len(p.Books.Seals))
 	}
 	return nil
 }

@@ -68,12 +68,12 @@ func backlogsRight(v *store.View) error {
 	}
 	for _, b := range backlogs.Scan(v, store.All{}, nil) {
 		if right[b.Subscription] != b.Waiting || b.Waiting == 0 {
-			return fmt.Errorf("%d deliveries wait for %s, %d are counted", right[b.Subscription], b.Subscription, b.Waiting)
+			return fmt.Errorf("%d webhook deliveries are queued for %s, but the stored count is %d", right[b.Subscription], b.Subscription, b.Waiting)
 		}
 		delete(right, b.Subscription)
 	}
 	if len(right) > 0 {
-		return fmt.Errorf("what waits for %d subscriptions is not counted", len(right))
+		return fmt.Errorf("the queued deliveries of %d webhook subscriptions have no stored count", len(right))
 	}
 	return nil
 }

@@ -55,11 +55,11 @@ func deliveriesWhole(v *store.View) error {
 	kept := 0
 	for _, l := range letters.Scan(v, store.All{}, nil) {
 		if kept++; l.Copies != copies[l.ID] || l.Copies == 0 {
-			return fmt.Errorf("letter %s has %d copies, %d are counted", l.ID, copies[l.ID], l.Copies)
+			return fmt.Errorf("webhook event %s has %d deliveries, but the stored count is %d", l.ID, copies[l.ID], l.Copies)
 		}
 	}
 	if kept != len(copies) {
-		return fmt.Errorf("%d letters are sent, %d are there", len(copies), kept)
+		return fmt.Errorf("deliveries refer to %d webhook events, but %d are stored", len(copies), kept)
 	}
 	return nil
 }

@@ -41,7 +41,7 @@ func advanceLine(ctx *fsm.Context, d *Delivery) {
 func linesMove(v *store.View) error {
 	for _, d := range deliveries.Scan(v, store.All{}, nil) {
 		if first, _ := firstInLine(v, &d); d.Status.waits() && d.NextAt == 0 && first.NextAt == 0 {
-			return fmt.Errorf("delivery %s waits behind nothing that is due", d.ID)
+			return fmt.Errorf("webhook delivery %s is queued, but no delivery before it is scheduled", d.ID)
 		}
 	}
 	return nil

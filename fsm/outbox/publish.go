@@ -126,7 +126,7 @@ func archiveListed(v *store.View) error {
 	for _, a := range archive.Scan(v, store.All{}, nil) {
 		for _, list := range []serial.List{Archive(a.Tenant, ""), Archive(a.Tenant, a.Type)} {
 			if list.At(v, seen[list]) != a.Number {
-				return fmt.Errorf("letter %d is not at place %d of %s", a.Number, seen[list], list)
+				return fmt.Errorf("webhook event %d is not at position %d of the list %s", a.Number, seen[list], list)
 			}
 			seen[list]++
 		}

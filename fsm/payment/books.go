@@ -149,7 +149,7 @@ func totalsAddUp(v *store.View) error {
 		delete(sums, t.key())
 	}
 	if len(sums) > 0 {
-		return fmt.Errorf("%d rails have payments and no total", len(sums))
+		return fmt.Errorf("%d payment channels have payments but no stored total", len(sums))
 	}
 	return nil
 }

@@ -255,7 +255,7 @@ func recallsAddUp(v *store.View) error {
 	withheld := map[store.ID]ledger.Amount{}
 	for _, o := range openRecalls.Scan(v, store.All{}, nil) {
 		if u, isSetAside := FindUnmatched(v, o.Tenant, Bank, o.External); !isSetAside || !u.Waits() {
-			return fmt.Errorf("the recall %q of %s is open, and its line does not wait", o.External, o.Tenant)
+			return fmt.Errorf("the recall %q of %s is open, but its statement line is not listed as unmatched", o.External, o.Tenant)
 		}
 		for _, portion := range o.Withheld {
 			withheld[portion.Account] += portion.Amount

@@ -307,7 +307,7 @@ func linesAddUp(v *store.View) error {
 		accountedFor := used || unmatched.Has(v, id) || splits.Has(v, id)
 		hasOwnMoney := !entry.Whole && l.Amount != 0
 		if hasOwnMoney && !accountedFor {
-			return fmt.Errorf("line %d of %s is not booked and does not wait", l.Number, l.Tenant)
+			return fmt.Errorf("statement line %d of %s is neither booked nor listed as unmatched", l.Number, l.Tenant)
 		}
 	}
 	return nil

@@ -17,15 +17,15 @@ func refundsAddUp(v *store.View) error {
 		refund, found := ledger.Find(v, string(row.Transaction))
 		original, ok := ledger.Find(v, OriginalOf(&refund))
 		if !found || !ok {
-			return fmt.Errorf("refund %s gives nothing back", row.Transaction)
+			return fmt.Errorf("refund %s or the payment that it refunds is missing from the ledger", row.Transaction)
 		}
 		if sums[original.Height] += ledger.Amount(refund.Amount); sums[original.Height] > ledger.Amount(original.Amount) {
-			return fmt.Errorf("%d was given back of %s, which moved %d", sums[original.Height], original.ID, original.Amount)
+			return fmt.Errorf("%d was refunded of payment %s, whose amount is only %d", sums[original.Height], original.ID, original.Amount)
 		}
 	}
 	for _, sum := range givenBacks.Scan(v, store.All{}, nil) {
 		if sums[sum.Height] != sum.Amount {
-			return fmt.Errorf("%d was given back of entry %d, %d is counted", sums[sum.Height], sum.Height, sum.Amount)
+			return fmt.Errorf("%d was refunded of entry %d, but the stored total is %d", sums[sum.Height], sum.Height, sum.Amount)
 		}
 		delete(sums, sum.Height)
 	}

@@ -80,7 +80,7 @@ func (f *detailsFollower) Finish() error {
 	marks := 0
 	for _, p := range pages.Scan(f.View, store.All{}, nil) {
 		if p.Marks == (page{}).Marks {
-			return fmt.Errorf("page %d of %s marks no transaction", p.Number, p.Ledger)
+			return fmt.Errorf("page %d of the transaction index of %s lists no transaction", p.Number, p.Ledger)
 		}
 		for place := range uint64(pageHeights) {
 			if height := p.Number*pageHeights + place; p.has(height) && f.Covers(height) {
@@ -94,7 +94,7 @@ func (f *detailsFollower) Finish() error {
 		}
 	}
 	if length := allDetails.Length(f.View); length != f.number || marks != 2*f.booked || f.reversing != 0 {
-		return fmt.Errorf("%d transactions have %d details and %d marks, or a reversal has no entry", f.number, length, marks)
+		return fmt.Errorf("%d transactions have %d detail records and %d index entries, or a reversal has no entry", f.number, length, marks)
 	}
 	return f.compareLedgers()
 }
@@ -192,7 +192,7 @@ func checkStoppedAccounts(v *store.View) error {
 	}
 	for _, a := range ledger.AllAccounts(v) {
 		if stopped := a.Flags&ledger.Stopped != 0; a.Code == ledger.Own && stopped != hasStop[a.ID] {
-			return fmt.Errorf("account %s is stopped: %t, and its parties say otherwise", a.ID, stopped)
+			return fmt.Errorf("account %s is on sanctions hold: %t, which contradicts the screening status of its parties", a.ID, stopped)
 		}
 	}
 	return nil

@@ -144,7 +144,7 @@ func (a *BoundAccount) indexedFrom(r store.Reader, first ledger.Day) iter.Seq[Un
 func checkUnstated(v *store.View) error {
 	for _, u := range unstated.Scan(v, store.All{}, nil) {
 		if !IsUnstated(v, u.Height) {
-			return fmt.Errorf("the transaction at height %d has a line or a reversal, and is still listed as unstated", u.Height)
+			return fmt.Errorf("the transaction at height %d has a statement line or a reversal, but is still listed as missing from the bank's statements", u.Height)
 		}
 	}
 	return nil

@@ -40,7 +40,7 @@ func batchesAreSound(v *store.View) error {
 	for _, b := range batches.Scan(v, store.All{}, nil) {
 		_, exported := payment.BatchOf(v, b.Tenant, b.Number)
 		if !exported || !links.Has(v, store.Text(b.Tenant)) {
-			return fmt.Errorf("batch %d of %s has no export or no link", b.Number, b.Tenant)
+			return fmt.Errorf("batch %d of %s has no export or no bank connection", b.Number, b.Tenant)
 		}
 		lacksHash := (b.Status == Sending || b.Status == Sent) && !b.SHA256.Valid()
 		if lacksHash || (b.Status == Sending) != (b.Part != "") {
@@ -54,7 +54,7 @@ func filesAreSound(v *store.View) error {
 	for _, f := range files.Scan(v, store.All{}, nil) {
 		isDecided := f.Status == Accepted || f.Status == Imported || f.Status == Dismissed
 		if !isDecided || !f.SHA256.Valid() || !links.Has(v, store.Text(f.Tenant)) {
-			return fmt.Errorf("file %q of %s is %s, or has no link", f.SHA256, f.Tenant, f.Status)
+			return fmt.Errorf("file %q of %s is %s, or has no bank connection", f.SHA256, f.Tenant, f.Status)
 		}
 	}
 	return nil

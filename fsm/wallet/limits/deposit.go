@@ -97,12 +97,12 @@ func windowsAddUp(v *store.View) error {
 	}
 	for _, w := range windows.Scan(v, store.All{}, nil) {
 		if sums[w.User] != w.Sum {
-			return fmt.Errorf("deposits of %s add up to %d, the window says %d", w.User, sums[w.User], w.Sum)
+			return fmt.Errorf("deposits of %s add up to %d, but the total kept for the deposit limit is %d", w.User, sums[w.User], w.Sum)
 		}
 		delete(sums, w.User)
 	}
 	if len(sums) > 0 {
-		return fmt.Errorf("%d users have deposits but no window", len(sums))
+		return fmt.Errorf("%d users have deposits but no total for the deposit limit", len(sums))
 	}
 	return nil
 }
