@@ -76,7 +76,8 @@ func TestEverySettingIsClassifiedByItsDanger(t *testing.T) {
 
 func TestAKeyWithADangerousScopeTakesTwoOperators(t *testing.T) {
 	listed := regexp.MustCompile("`--scope`.*What the key may do: ([^.]+)").FindStringSubmatch(manualPage(t, "reference/commands.md"))
-	scopes := regexp.MustCompile(`, | or `).Split(listed[1], -1)
+	withoutExplanations := regexp.MustCompile(` \([^)]*\)`).ReplaceAllString(listed[1], "")
+	scopes := regexp.MustCompile(`, | or `).Split(withoutExplanations, -1)
 	b := bank.New(t, fsmtest.Options{})
 	b.Equal(slices.Sorted(slices.Values(scopes)), slices.Sorted(maps.Keys(scopeDangers)))
 	b.CreateLedger("shop")

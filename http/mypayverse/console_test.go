@@ -133,7 +133,7 @@ func TestAStuckPayoutSaysWhyInABrowser(t *testing.T) {
 	r.Presses("Approve…")
 	r.Looks("mypayverse-waiting")
 	for _, page := range [][3]string{
-		{"pending", "/pending", "does not answer"}, {"transactions", "/transactions", "3 transactions"}, {"payout", "/transactions/" + id, "Signed with nonce 0"},
+		{"pending", "/pending", "is unreachable"}, {"transactions", "/transactions", "3 transactions"}, {"payout", "/transactions/" + id, "Signed with nonce 0"},
 		{"customers", "/customers", "GAS_LOW"}, {"customer", "/customers/" + f.id, "fewer than 50 payouts"},
 	} {
 		r.Open(f.URL + root + page[1])

@@ -147,7 +147,7 @@ func Refusal(status int, body []byte) error {
 	text := fmt.Sprintf("the node responded with HTTP status %d %s", status, http.StatusText(status))
 	if err := json.Unmarshal(body, &problem); err == nil && problem.Code != "" {
 		problem.Field = cmp.Or(problem.Account, problem.Today, problem.ClosedThrough, problem.Field) // A value says more than its name.
-		if problem.Code == "invalid_file" && problem.Name != "" { // The name says where, and the reason is a whole clause.
+		if problem.Code == "invalid_file" && problem.Name != "" {                                    // The name says where, and the reason is a whole clause.
 			problem.Name += ":"
 		}
 		text = withDetails(problem.Title, problem.Name, problem.Field, problem.Reason, problem.ApprovalID, problem.File) + " (" + problem.Code + ")"

@@ -206,8 +206,8 @@ func TestTheOverviewSaysWhatItsFiguresCover(t *testing.T) {
 	figures := []string{"Held for customers 9,997.50 KZT", "Volume today: 12,502.50 KZT", "Volume by day 12,502.50 KZT", "Fees by day 2.50 KZT"}
 	for role, covers := range map[string]string{
 		identity.Accountant: "cover all ledgers.",
-		identity.Auditor:    "cover AEVION, Qash, VaultsPay, the ledger API. Not covered: VirtuOZ, MyPayVerse.",
-		identity.MoneyAdmin: "cover AEVION, the ledger API. Not covered: Qash, VaultsPay, VirtuOZ, MyPayVerse.",
+		identity.Auditor:    "cover AEVION, Qash, VaultsPay, the ledger API. Not included: VirtuOZ, MyPayVerse.",
+		identity.MoneyAdmin: "cover AEVION, the ledger API. Not included: Qash, VaultsPay, VirtuOZ, MyPayVerse.",
 	} {
 		c := b.Enters(b.Hires(role, role))
 		if c.Get("/console").Reads(append(slices.Clip(figures), covers)...); role != identity.Accountant {
