@@ -71,7 +71,7 @@ func (s *shop) uploadDirectly(b blow, point string) {
 	if s.bank.Received[last.MessageID] > 0 {
 		return
 	}
-	if !strings.Contains(last.Reason, "broke off") {
+	if !strings.Contains(last.Reason, "was interrupted") {
 		s.t.Fatalf("the bank lacks the batch %+v, and nobody is told", last)
 	}
 	s.awaitAlarm("bank_silent")
