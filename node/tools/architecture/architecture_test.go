@@ -88,7 +88,7 @@ func (s source) imports() []string {
 
 func TestTopLevelHasOnlyKnownDirectories(t *testing.T) {
 	folders := list("main.go main_test.go node fsm store http ledgerchain snapshot cluster testdata go.mod go.sum Makefile README.md LICENSE docs")
-	made := list("bin coffer-data") // by make
+	made := list("bin coffer-data coffer-cluster screenshots") // by make
 	entries, err := os.ReadDir(root)
 	if err != nil {
 		t.Fatal(err)
