@@ -17,7 +17,7 @@ func TestTheBlockedMoneyOfABoundLedgerStaysWhereItIs(t *testing.T) {
 	timur := b.Enters(b.Timur)
 	for _, c := range []struct{ title, amount, effect, id, held string }{
 		{"Payout pay-17 of customers:ann", "30.00 EUR", "stays held on its account", "po_", "Sanctions screening is holding this payout"},
-		{"Credit B2", "7.00 EUR", "The statement line stays unmatched", "lin_", "This statement line is on sanctions hold"},
+		{"Credit B2", "7.00 EUR", "The statement line stays unmatched", "lin_", "has not cleared this statement line yet"},
 	} {
 		page := awaits(t, b.olga, allCases, c.title).Follows(c.title).Reads("Ledger API: shop", c.amount, c.effect).Lacks("account for blocked funds")
 		for _, link := range page.Links() {
