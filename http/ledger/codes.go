@@ -118,8 +118,6 @@ func detailOf(answer api.Answer, p *api.Problem) string {
 		return namingAccount(answer.Message, account)
 	case text("closedThrough") != "":
 		return "The books are closed through " + text("closedThrough") + ". Use a later date."
-	case text("today") != "":
-		return answer.Message + " Today is " + text("today") + " in the ledger's time zone."
 	}
 	return answer.Message
 }

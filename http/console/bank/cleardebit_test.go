@@ -56,7 +56,7 @@ func TestAFileForALedgerIsRefusedWithoutAdviceThatCannotWork(t *testing.T) {
 	}
 	for _, tenant := range []string{"shop", "ledger", identity.MyPayVerse} {
 		_, err = o.Operator.ImportFile(t.Context(), tenant, "cleardebit_test.go") // The tenant is refused before the file is read.
-		if err == nil || !strings.Contains(err.Error(), "cannot have a bank account") || strings.Contains(err.Error(), "--tenant") {
+		if err == nil || !strings.Contains(err.Error(), "has no bank account") || strings.Contains(err.Error(), "--tenant") {
 			t.Errorf("%s: %v", tenant, err)
 		}
 	}

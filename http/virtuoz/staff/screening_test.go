@@ -17,7 +17,7 @@ func TestAHeldWithdrawalIsNeitherSignedNorRolledBack(t *testing.T) {
 	operator.Get(root).Reads("Nothing waits for you").Lacks("Case")
 	operator.Get(page).Reads("Sanctions screening has not cleared this item yet").Lacks("Sign…", "Roll back…", "Brindlewick")
 	decision := officer.Get(root+"/cases").Follows("Payout of zarina").Reads("0.00100000 BTC", "Crypto address "+outside, "Brindlewick Shipping")
-	decision.Follows(page[len(root+"/withdrawals/"):]).Reads("This withdrawal waits")
+	decision.Follows(page[len(root+"/withdrawals/"):]).Reads("This withdrawal is waiting")
 	decision.Presses("Clear as a false alarm", "reason", "The list is wrong").Reads("Cleared")
 	operator.Get(page).Reads("Roll back…").Lacks("screening")
 }
