@@ -210,7 +210,8 @@ func (it *item) card(recorded bool) Card {
 	c := it.head()
 	c.ID, c.API = string(it.ID), it.api
 	if it.Audited != nil && !recorded {
-		if c.Note = "Only staff who can decide this item can see its personal data."; it.decidable() {
+		c.Note = "Only staff who can decide this item can see its personal data."
+		if it.decidable() {
 			c.Note = Text("%v. Viewing them is recorded in the audit log.", Link(it.path(), "Show the details"))
 		}
 		c.AtStake(Stake{Reader: it.Own})
