@@ -27,7 +27,8 @@ func TestTheManualListsEveryVariable(t *testing.T) {
 	flags := string(read(t, root+"/docs/reference/commands.md"))
 	for _, line := range program.lines() {
 		name, isVariable := strings.CutPrefix(strings.TrimSuffix(line, "_FILE"), "variable ")
-		isOfFlag := strings.Contains(flags, "`"+name+"`")
+		// A start reads both variables of --trust-proxy to compare them, and the reference lists them with that flag.
+		isOfFlag := strings.HasSuffix(name, "_TRUST_PROXY") && strings.Contains(flags, "`"+name+"`")
 		if _, isSetting := settings.Find(settings.PresentName(name)); isVariable && !isSetting && !isOfFlag && !listed["variable "+name] && !listed[line] {
 			t.Errorf("docs/reference/variables.md lacks %s", name)
 		}
