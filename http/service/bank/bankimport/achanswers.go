@@ -276,6 +276,9 @@ func (j *job) recordACHAnswers(all []achRow, tried triedAnswers) error {
 		if j.Origin.DryRun {
 			tried.add(&rows[i], result)
 		}
+		if j.Origin.DryRun && result == payment.ACHBooked && !rows[i].IsChange() {
+			j.tried.returned[rows[i].Payout] = rows[i].File
+		}
 	}
 	return j.followPayouts(keys, done.Followed)
 }

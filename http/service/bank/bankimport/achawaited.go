@@ -75,7 +75,8 @@ func (a *achSums) sharesOf(b *payment.Batch) (shares []*achShare) {
 		known[p.Out.ACH.Group] += p.Amount
 		shares = append(shares, &achShare{
 			payout: p.ID, amount: p.Amount, file: b.Number, group: p.Out.ACH.Group,
-			isTaken: p.HasDebit(a.view), isAwaited: p.AwaitsDebit(a.view), returnedIn: p.Out.ACH.ReturnedIn,
+			isTaken: p.HasDebit(a.view) || a.tried.debited[p.ID] != 0, isAwaited: p.AwaitsDebit(a.view),
+			returnedIn: cmp.Or(p.Out.ACH.ReturnedIn, a.tried.returned[p.ID]),
 		})
 	}
 	for _, sum := range b.ACH.Sums {
@@ -140,6 +141,9 @@ func (u *achUnit) mayBeDebitedOn(day payment.Day) bool {
 
 // returnsSince returns the credits for the returns in the files of returns from a day on, oldest first.
 func (a *achSums) returnsSince(first payment.Day) (returns []*achShare) {
+	add := func(p *payment.Payment, in payment.ACHReturnFile, hasCredit bool) {
+		returns = append(returns, &achShare{payout: p.ID, amount: -p.Amount, file: p.Out.Batch, isTaken: hasCredit || a.tried.credited[p.ID], returnedIn: in})
+	}
 	oldest := first.Plus(-lateReturnDays)
 	for _, status := range []payment.Status{payment.Returned, payment.Failed} {
 		for _, p := range payment.ByStatus(a.view, a.tenant, payment.Out, status, nil) {
@@ -148,8 +152,13 @@ func (a *achSums) returnsSince(first payment.Day) (returns []*achShare) {
 			}
 			in := p.Out.ACH.ReturnedIn
 			if in.ID != 0 && in.Day >= first {
-				returns = append(returns, &achShare{payout: p.ID, amount: -p.Amount, file: p.Out.Batch, isTaken: !p.AwaitsReturn(a.view), returnedIn: in})
+				add(&p, in, !p.AwaitsReturn(a.view))
 			}
+		}
+	}
+	for id, in := range a.tried.returned {
+		if p, _ := payment.Get(a.view, a.tenant, id); p.Out.ACH.ReturnedIn.ID == 0 && in.Day >= first {
+			add(&p, in, false)
 		}
 	}
 	slices.SortFunc(returns, func(x, y *achShare) int {

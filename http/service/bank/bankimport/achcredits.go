@@ -17,14 +17,23 @@ func (a *achSums) waitingCredits() (credits []*achDebit) {
 		}
 		l, isFree := a.freeLineOf(&u)
 		if isFree && l.ReturnOf == "" {
-			kind := achKind{amount: -l.Amount, day: l.Day}
-			credits = append(credits, &achDebit{achKind: kind, entry: new(statement.Entry), line: l})
+			credits = append(credits, creditOf(&l))
 		}
 	}
+	credits = a.withTriedLines(credits, func(t *triedLine) *achDebit {
+		if t.line.Amount < 0 || t.line.ReturnOf != "" {
+			return nil
+		}
+		return creditOf(&t.line)
+	})
 	slices.SortFunc(credits, func(x, y *achDebit) int {
 		return cmp.Or(cmp.Compare(x.day, y.day), cmp.Compare(x.line.Number, y.line.Number))
 	})
 	return credits
+}
+
+func creditOf(l *payment.Line) *achDebit {
+	return &achDebit{achKind: achKind{amount: -l.Amount, day: l.Day}, entry: new(statement.Entry), line: *l}
 }
 
 // matchWaitingCredits finds the returns of credits that each fit several, such as two credits for two returns of one amount.

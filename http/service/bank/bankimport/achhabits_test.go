@@ -197,21 +197,50 @@ func TestTwoCreditsWithoutNamesFindTwoReturnsOfTheirAmount(t *testing.T) {
 	}
 }
 
-func TestAWaitingDebitIsBookedOnlyByAPlanThatShowsIt(t *testing.T) {
+// planOf makes the plan of a file, as two people would see it.
+func (s *usShop) planOf(file string) (plan bankimport.Plan) {
+	s.Helper()
+	_, err := s.importer.Import(s.Context(), bankimport.Request{Origin: fsm.Origin{Actor: operator, DryRun: true}, Tenant: "shop", File: strings.NewReader(file), Planned: &plan})
+	s.must(err)
+	return plan
+}
+
+func (s *usShop) takeAsPlanned(file string, plan bankimport.Plan) {
+	s.Helper()
+	agreed, err := s.importer.Keep(s.Context(), operator, plan)
+	s.must(err)
+	_, err = s.importer.Import(s.Context(), bankimport.Request{Origin: fsm.Origin{Actor: operator}, Tenant: "shop", File: strings.NewReader(file), Follows: agreed})
+	s.must(err)
+}
+
+func TestThePlanOfAFileShowsTheDebitsThatItMakesCertain(t *testing.T) {
 	s := newUSShop(t, double.US{})
 	s.send(double.Handling{}, 30)
 	s.send(double.Handling{}, 30)
 	statement := s.night()[0]
-	for _, want := range []string{"submitted submitted no_match:30 no_match:30", "settled settled"} {
-		request := bankimport.Request{Origin: fsm.Origin{Actor: operator, DryRun: true}, Tenant: "shop", File: strings.NewReader(statement), Planned: new(bankimport.Plan)}
-		_, err := s.importer.Import(s.Context(), request)
-		s.must(err)
-		agreed, err := s.importer.Keep(s.Context(), operator, *request.Planned)
-		s.must(err)
-		_, err = s.importer.Import(s.Context(), bankimport.Request{Origin: fsm.Origin{Actor: operator}, Tenant: "shop", File: strings.NewReader(statement), Follows: agreed})
-		s.must(err)
-		s.shows(want)
+	plan := s.planOf(statement)
+	s.Equal(len(plan), 2)
+	for i, row := range plan {
+		s.Equal([]any{row.Effect.Payout, row.Effect.Status, row.Waits}, []any{s.payouts[i], payment.Settled, ""})
 	}
+	s.takeAsPlanned(statement, plan)
+	s.shows("settled settled")
+}
+
+func TestAWaitingDebitIsBookedOnlyByAPlanThatShowsIt(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.sendUndebited(30)
+	s.sendUndebited(30)
+	s.debit("466", 30, "")
+	first := s.night()[0]
+	s.debit("466", 30, "")
+	second := s.night()[0]
+	plan := s.planOf(second)
+	s.takeAll(first)
+	s.takeAsPlanned(second, plan)
+	s.shows("submitted submitted no_match:30 no_match:30")
+	s.takeAsPlanned(second, s.planOf(second))
+	s.shows("settled settled")
 }
 
 func TestADebitThatMayBeALostFilesSettlesNoOther(t *testing.T) {
@@ -319,7 +348,7 @@ func (s *usShop) checkEnd(days achDays) {
 }
 
 func TestEveryOrderOfFilesEndsAlikeUnderEveryHabit(t *testing.T) {
-	const banks, orders = 12, 3
+	const banks, orders = 12, 4
 	seed := testenv.Seed(t)
 	for number := range uint64(banks) {
 		habits := randomACHHabits(rand.New(rand.NewPCG(seed, number)))
@@ -330,7 +359,13 @@ func TestEveryOrderOfFilesEndsAlikeUnderEveryHabit(t *testing.T) {
 				random := rand.New(rand.NewPCG(seed+2+order, number))
 				files := append(slices.Clone(days.files), days.files[random.IntN(len(days.files))])
 				random.Shuffle(len(files), func(i, j int) { files[i], files[j] = files[j], files[i] })
-				s.takeAll(files...)
+				for _, file := range files {
+					if isApproved := order%2 == 1; isApproved {
+						s.takeAsPlanned(file, s.planOf(file))
+					} else {
+						s.takeAll(file)
+					}
+				}
 				s.checkEnd(days)
 			})
 		}

@@ -3,6 +3,7 @@ package bankimport
 import (
 	"cmp"
 	"slices"
+	"sync"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
@@ -16,6 +17,7 @@ type achMatching struct {
 	// unnamed counts, by amount, the debits that may be that of one payout.
 	unnamed  map[ledger.Amount]int
 	itemized map[innerBatch]bool
+	calendar achCalendar
 }
 
 type innerBatch struct {
@@ -45,6 +47,12 @@ func newACHMatching(a *achSums, debits []*achDebit) *achMatching {
 	if len(files) > 0 {
 		returns = a.returnsSince(first.Plus(-payment.NearDays))
 	}
+	m.calendar = achCalendar{
+		timing:      sync.OnceValue(a.learnTiming),
+		statedUntil: sync.OnceValue(func() payment.Day { return max(a.lastStatedDay(), m.debits[len(m.debits)-1].day) }),
+		batches:     sync.OnceValue(func() []payment.Batch { return achBatchesSince(a.view, a.tenant, first.Plus(-achDebitDays)) }),
+		awaited:     files,
+	}
 	day := new(achDay)
 	for _, d := range m.debits {
 		if day.day != d.day {
@@ -65,14 +73,14 @@ func (m *achMatching) choiceOf(kind achKind, day *achDay) *achChoice {
 	slices.SortStableFunc(ways, func(x, y *achWay) int { return cmp.Or(cmp.Compare(x.due, y.due), cmp.Compare(x.habit, y.habit)) })
 	isMentioned := func(s *achShare) bool { return s.payout == kind.mentioned }
 	earliestDue := kind.day.Plus(-payment.NearDays)
+	ways = slices.DeleteFunc(ways, func(w *achWay) bool {
+		return kind.mentioned != "" && !slices.ContainsFunc(w.parts, isMentioned) || kind.mayBeForeign && w.due < earliestDue
+	})
 	c := new(achChoice)
-	for _, w := range ways {
-		switch {
-		case kind.mentioned != "" && !slices.ContainsFunc(w.parts, isMentioned):
-		case kind.mayBeForeign && w.due < earliestDue:
-		case w.isUnproven:
+	for _, w := range m.calendar.weigh(kind, ways) {
+		if w.isUnproven {
 			c.unproven = append(c.unproven, w)
-		default:
+		} else {
 			c.proven = append(c.proven, w)
 		}
 	}

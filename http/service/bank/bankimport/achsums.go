@@ -39,15 +39,18 @@ type achSums struct {
 	view    *store.View
 	tenant  string
 	profile payment.ACHProfile
+	// ownWords are those of the names under which the tenant sends its files.
+	ownWords []string
+	tried    *achTried
 }
 
 // newACHSums is nil for a tenant that sends no NACHA files.
-func newACHSums(v *store.View, tenant string) *achSums {
-	originator, sendsACH := payment.OriginatorOf(v, tenant)
+func (j *job) newACHSums(v *store.View) *achSums {
+	originator, sendsACH := payment.OriginatorOf(v, j.Tenant)
 	if !sendsACH {
 		return nil
 	}
-	return &achSums{view: v, tenant: tenant, profile: originator.Profile}
+	return &achSums{view: v, tenant: j.Tenant, profile: originator.Profile, ownWords: ownWordsOf(j.holder, &originator.Profile), tried: j.tried}
 }
 
 // achKind is all that decides which payouts a debit may be for.
@@ -67,6 +70,8 @@ type achDebit struct {
 	entry *statement.Entry
 	line  payment.Line // as it is stored, if it is
 	pays  *achWay      // nil until that is certain
+	// triedAs is its key in the plan, if only a dry run has recorded it.
+	triedAs string
 }
 
 // debitOf returns nil for an entry that is no such debit.
@@ -76,7 +81,7 @@ func (a *achSums) debitOf(e *statement.Entry) *achDebit {
 	}
 	text := strings.ToUpper(e.EndToEnd + " " + e.Name + " " + strings.ReplaceAll(e.Text, "\n", ""))
 	isOwn := e.Code == achFundingCode || e.Code == achSettlementCode || a.profile.IsNamedIn(text)
-	if !isOwn && e.Code != achReceivedCode {
+	if !isOwn && (e.Code != achReceivedCode || a.namesAnotherCompany(strings.ToUpper(e.EndToEnd+" "+e.Name+" "+e.Text))) {
 		return nil
 	}
 	n := nameOf(a.view, a.tenant, &e.Detail, true)

@@ -16,14 +16,15 @@ import (
 
 // settleWaitingDebits books the stored ACH debits whose payouts are certain by now, whichever file has brought the last proof.
 // It does the same for the credits for returns. A return that a debit has netted gets no credit, and one that has its
-// credit was not netted, so a match of either kind may decide one of the other.
+// credit was not netted, so a match of either kind may decide one of the other. A match may also show when the bank debits.
 func (j *job) settleWaitingDebits() error {
 	for {
-		if _, err := j.recordMatches(j.matchWaitingDebits); err != nil {
+		hasDebited, err := j.recordMatches(j.matchWaitingDebits)
+		if err != nil {
 			return err
 		}
 		hasCredited, err := j.recordMatches((*achSums).matchWaitingCredits)
-		if err != nil || !hasCredited || j.Origin.DryRun {
+		if err != nil || !hasDebited && !hasCredited {
 			return err
 		}
 	}
@@ -67,14 +68,14 @@ type waitingDebits struct {
 }
 
 func (w *waitingDebits) find(v *store.View) error {
-	a := newACHSums(v, w.Tenant)
+	a := w.newACHSums(v)
 	if a == nil {
 		return nil
 	}
 	w.debits = slices.DeleteFunc(w.match(a), func(d *achDebit) bool { return d.pays == nil || !w.isAgreed(d) })
 	intake := payment.IntakeOf(v, w.Tenant)
 	binding, _ := payment.BindingOf(v, w.Tenant)
-	w.last = intake.Lines
+	w.last = max(intake.Lines, w.tried.lastLine)
 	w.step = payment.Step{Tenant: w.Tenant, After: intake.Steps, Offset: binding.Offset}
 	return nil
 }
@@ -82,8 +83,7 @@ func (w *waitingDebits) find(v *store.View) error {
 // waiting returns the ACH debits that wait only because their payouts were not certain, in the order of their recording.
 func (a *achSums) waiting(people *personal.Reader) (debits []*achDebit) {
 	for _, u := range payment.AllUnmatched(a.view, a.tenant, true, nil) {
-		matchesNothing := u.Reason == payment.NoMatch || u.Reason == payment.NoPayout || u.Reason == payment.BatchTotal
-		if !u.Debit || !matchesNothing {
+		if !u.Debit || !matchesNothing(u.Reason) {
 			continue
 		}
 		l, isFree := a.freeLineOf(&u)
@@ -100,8 +100,13 @@ func (a *achSums) waiting(people *personal.Reader) (debits []*achDebit) {
 			debits = append(debits, d)
 		}
 	}
+	debits = a.withTriedLines(debits, func(t *triedLine) *achDebit { return a.debitOf(t.entry) })
 	slices.SortFunc(debits, func(x, y *achDebit) int { return cmp.Compare(x.line.Number, y.line.Number) })
 	return debits
+}
+
+func matchesNothing(reason string) bool {
+	return reason == payment.NoMatch || reason == payment.NoPayout || reason == payment.BatchTotal
 }
 
 // freeLineOf returns the line that waits, and whether an import may still split and book it.
@@ -127,14 +132,16 @@ func (a *achSums) mayBeUndone(l *payment.Line) bool {
 	return false
 }
 
-// keyOf names a part of a stored debit in a plan.
+// keyOf names a part of a waiting line in a plan. A new line gets its number only when it is recorded, so the key has none.
 func (d *achDebit) keyOf(s *achShare) string {
-	return fmt.Sprintf("%d of payout %s in stored line %d", s.amount, s.payout, d.line.Number)
+	return fmt.Sprintf("%d of payout %s in a line of %d on %s", s.amount, s.payout, d.amount, d.day)
 }
 
-// isAgreed is false for a debit that two people have not seen in the plan of this import. It goes on waiting as one line.
+// isAgreed is false for a debit with a payout that two people have not seen in the plan of this import. It goes on waiting
+// as one line. Only the payouts are compared, because a part can do nothing but end its payout, and its postings depend on
+// whether that payout's return is booked first. A credit only confirms returns that are booked, so it needs no plan.
 func (w *waitingDebits) isAgreed(d *achDebit) bool {
-	return w.agreed == nil || !slices.ContainsFunc(d.pays.parts, func(s *achShare) bool {
+	return w.agreed == nil || d.amount < 0 || !slices.ContainsFunc(d.pays.parts, func(s *achShare) bool {
 		_, isPlanned := w.agreed[d.keyOf(s)]
 		return !isPlanned
 	})
@@ -168,7 +175,11 @@ func (w *waitingDebits) record() error {
 func (w *waitingDebits) add(d *achDebit) error {
 	whole := d.line
 	whole.Parts = int64(len(d.pays.parts))
-	w.step.Lines = append(w.step.Lines, payment.Stated{Line: whole, Known: true})
+	stated := payment.Stated{Line: whole, Known: true}
+	if d.triedAs != "" {
+		stated = payment.Stated{Line: whole, Receipt: payment.Receipt{External: whole.External}}
+	}
+	w.step.Lines = append(w.step.Lines, stated)
 	w.rows = append(w.rows, PlannedRow{})
 	for i, part := range d.pays.partsOf(d.entry) {
 		if len(w.step.Lines) == payment.MaxBatch {
@@ -177,8 +188,10 @@ func (w *waitingDebits) add(d *achDebit) error {
 			}
 		}
 		w.step.Lines = append(w.step.Lines, w.stated(&whole, &part))
-		text := fmt.Sprintf("Part of the unmatched line %s of %s", whole.External, whole.Day)
-		w.rows = append(w.rows, PlannedRow{Key: d.keyOf(d.pays.parts[i]), Text: text, Amount: ledger.Amount(part.Amount), Currency: dollars})
+		text := fmt.Sprintf("Part of the line %s of %s", whole.External, whole.Day)
+		row := PlannedRow{Key: d.keyOf(d.pays.parts[i]), Text: text, Amount: ledger.Amount(part.Amount), Currency: dollars}
+		row.Effect.Payout = d.pays.parts[i].payout
+		w.rows = append(w.rows, row)
 	}
 	w.done = append(w.done, d)
 	return nil
@@ -207,25 +220,19 @@ func (w *waitingDebits) flush() error {
 	if len(w.step.Lines) == 0 {
 		return nil
 	}
-	keys := make([]string, len(w.rows))
-	for i := range w.rows {
-		keys[i] = w.rows[i].Key
-	}
-	w.step.Plan = w.planFor(keys)
+	w.step.Plan = payment.Plan{Wanted: w.Planned != nil}
 	done, err := submit(w.job, payment.RecordLines, w.step)
 	if err != nil {
 		return err
 	}
-	for i, effect := range done.Followed.Effects {
-		row := w.rows[i]
-		row.Effect = effect
-		row.Waits = done.Rows[i].Reason
-		if row.Key != "" {
-			*w.Planned = append(*w.Planned, row)
-		}
+	if w.Planned != nil {
+		w.addToPlan(&done)
 	}
 	for _, d := range w.done {
 		w.tell(d)
+		if w.Origin.DryRun {
+			w.tried.addMatch(d)
+		}
 	}
 	if !w.Origin.DryRun {
 		w.step.After++
@@ -234,6 +241,28 @@ func (w *waitingDebits) flush() error {
 	w.rows = nil
 	w.done = nil
 	return nil
+}
+
+// addToPlan adds the parts of a step to the plan, where they replace the lines of this file that it has as unmatched.
+func (w *waitingDebits) addToPlan(done *payment.Credits) {
+	isReplaced := map[string]bool{}
+	for _, d := range w.done {
+		isReplaced[d.triedAs] = true
+	}
+	*w.Planned = slices.DeleteFunc(*w.Planned, func(row PlannedRow) bool { return isReplaced[row.Key] })
+	for i, effect := range done.Followed.Effects {
+		row := w.rows[i]
+		isReturnedByThisFile := w.tried.returned[row.Effect.Payout].ID != 0
+		if row.Amount > 0 && isReturnedByThisFile { // The step could not see the return that this credit confirms.
+			row.Effect.Status = payment.Returned
+		} else {
+			row.Effect = effect
+			row.Waits = done.Rows[i].Reason
+		}
+		if row.Key != "" {
+			*w.Planned = append(*w.Planned, row)
+		}
+	}
 }
 
 // tell counts a debit of this file as booked, and notes one of an earlier file.

@@ -142,12 +142,14 @@
 //
 // Debits settle payouts only if together they pay every payout that any of them may be for. So two debits
 // of one amount settle two files of that sum when both are there, the earlier debit the file that is due first.
-// A debit with the type code 451 and without the company id may be another company's. It counts only up to
-// seven days after its file is due, and only if no further debit could be for the same payouts.
+// A debit with the type code 451 and without the company id may be another company's. It counts only if its text
+// names nobody else (achforeign.go), up to seven days after its file is due, and if no further debit could be for
+// the same payouts. achtiming.go learns from the last files whether the bank debits before a file is due, and
+// weighs the ways in which a debit would be early.
 //
 // Every import ends by trying the debits that wait, so the order of the files makes no difference. It leaves out
-// those that are doubtful, reopened, withdrawn or reversed. A dry run tries only those that waited before it.
-// So where two people approve each file, a debit that had to wait is in the plan of the next import.
+// those that are doubtful, reopened, withdrawn or reversed. A dry run does the same with what it would have
+// stored (achdryrun.go), so the plan on which two people agree has these debits too.
 //
 // # Ids
 //

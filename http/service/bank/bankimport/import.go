@@ -167,6 +167,7 @@ type job struct {
 	agreed  map[string]uint64 // the digests of Follows by key; nil without one
 
 	answered []store.ID // the payouts that its NACHA files are about
+	tried    *achTried
 }
 
 // strictCSVVersion is the version of the state machine from which a new ledger refuses a CSV file

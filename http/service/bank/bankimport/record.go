@@ -23,6 +23,7 @@ const (
 // statements records the statements of the file.
 func (j *job) statements() error {
 	j.result = Result{}
+	j.tried = newACHTried()
 	if j.Planned != nil {
 		*j.Planned = nil
 	}
@@ -72,6 +73,7 @@ type recorder struct {
 	caveats   []string        // of all sources
 	done, all int
 	entries   uint32 // that were added
+	triesACH  bool   // this is a dry run for a tenant that sends NACHA files
 
 	step  payment.Step
 	items []*item  // of the step
@@ -94,6 +96,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	oldestFirst(r.file.Statements)
 	ours := map[uint64]bool{}
 	ach := r.splitSums(v)
+	r.triesACH = ach != nil && r.Origin.DryRun
 	for i := range r.file.Statements {
 		dropPostdatedBalances(&r.file.Statements[i], payment.DayOf(v.Applied().Time))
 		if r.file.Statements[i].Format == statement.BAI2SameDay && store.VersionOf(v) < 3 {
@@ -165,7 +168,7 @@ func (r *recorder) splitSums(v *store.View) *achSums {
 	for i := range r.file.Statements {
 		r.splitBatches(v, &r.file.Statements[i])
 	}
-	ach := newACHSums(v, r.Tenant)
+	ach := r.newACHSums(v)
 	ach.split(r.file.Statements)
 	return ach
 }
@@ -333,6 +336,9 @@ func (r *recorder) flush() (err error) {
 		if it.send && r.Planned != nil {
 			effect = done.Followed.Effects[len(r.step.Lines)-len(done.Rows)]
 		}
+		if it.send && r.triesACH {
+			r.tried.addLine(it, &r.step.Lines[len(r.step.Lines)-len(done.Rows)], done.Rows[0])
+		}
 		if it.send {
 			credit = done.Rows[0]
 			done.Rows = done.Rows[1:]
@@ -354,6 +360,9 @@ func (r *recorder) flush() (err error) {
 		if !it.split() && r.Planned != nil {
 			r.planLine(it, credit, effect)
 		}
+	}
+	if r.triesACH {
+		r.tried.addStatements(r.step.Statements)
 	}
 	r.done += len(r.items)
 	if r.Progress != nil {

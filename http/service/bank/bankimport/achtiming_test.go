@@ -1,0 +1,146 @@
+package bankimport_test
+
+import (
+	"strings"
+	"testing"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/http/service/bank/banklink/double"
+	"coffer/store"
+)
+
+// waitUntilDue imports the bank's statements until the day on which the newest file is due.
+func (s *usShop) waitUntilDue() {
+	s.Helper()
+	var due payment.Day
+	s.Read(func(v *store.View) {
+		for b := range payment.Batches(v, "shop") {
+			due = payment.DayOf(b.Date)
+			break
+		}
+	})
+	for payment.DayOf(store.TimeOf(s.bank.Today)) < due {
+		s.takeAll(s.night()...)
+	}
+}
+
+// newShopWithOneDebit has had a file of 7 cents debited, on the day on which it was due or else at once.
+func newShopWithOneDebit(t *testing.T, isEarly bool) *usShop {
+	s := newUSShop(t, double.US{})
+	s.sendUndebited(7)
+	if !isEarly {
+		s.waitUntilDue()
+	}
+	s.debit("466", 7, "")
+	s.takeAll(s.night()...)
+	s.shows("settled")
+	return s
+}
+
+func TestDailyFilesOfOneSumAreSettledOnTheDayOfTheirDebit(t *testing.T) {
+	t.Run("at a bank that debits them when they are due", func(t *testing.T) {
+		s := newShopWithOneDebit(t, false)
+		s.sendUndebited(100)
+		for day := range 7 {
+			s.waitUntilDue()
+			s.sendUndebited(100)
+			s.debit("466", 100, "")
+			s.takeAll(s.night()...)
+			s.shows(strings.Repeat("settled ", day+2) + "submitted")
+		}
+	})
+	t.Run("at a bank that debits them at once", func(t *testing.T) {
+		s := newShopWithOneDebit(t, true)
+		for day := range 7 {
+			s.sendUndebited(100)
+			s.debit("466", 100, "")
+			s.takeAll(s.night()...)
+			s.shows(strings.Repeat("settled ", day+1) + "settled")
+			s.waitUntilDue()
+		}
+	})
+}
+
+func TestTheFirstDebitWaitsIfItMayBeThatOfTodaysFileOrOfTomorrows(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.sendUndebited(100)
+	s.waitUntilDue()
+	s.sendUndebited(100)
+	s.debit("466", 100, "")
+	s.takeAll(s.night()...)
+	s.shows("submitted submitted no_match:100")
+	s.waitUntilDue()
+	s.debit("466", 100, "")
+	s.takeAll(s.night()...)
+	s.shows("settled settled")
+}
+
+func TestASecondDebitDoesNotSettleTomorrowsFileOfThatSum(t *testing.T) {
+	s := newShopWithOneDebit(t, false)
+	s.sendUndebited(100)
+	s.waitUntilDue()
+	s.sendUndebited(100)
+	s.debit("466", 100, "")
+	s.debit("466", 100, "")
+	s.takeAll(s.night()...)
+	s.shows("settled settled submitted no_match:100")
+	s.waitUntilDue()
+	own := s.debit("466", 100, "")
+	s.takeAll(s.night()...)
+	s.shows("settled settled settled no_match:100")
+	s.Equal(s.payout(2).External, own+"#1")
+}
+
+func TestANetDebitBeforeItsReturnsDoesNotSettleTomorrowsFile(t *testing.T) {
+	s := newShopWithOneDebit(t, false)
+	s.sendUndebited(107)
+	s.waitUntilDue()
+	s.sendUndebited(100)
+	s.debit("466", 107-s.returnNet(0), "")
+	files := s.night()
+	s.takeAll(files[1])
+	s.shows("settled submitted submitted no_match:100")
+	s.takeAll(files[0])
+	s.shows("returned settled submitted")
+}
+
+func TestAnEarlyDebitThatMayBeASecondOneCountsOnceItsDayHasBroughtNoOther(t *testing.T) {
+	s := newShopWithOneDebit(t, false)
+	s.sendUndebited(7)
+	s.debit("466", 7, "")
+	s.takeAll(s.night()...)
+	s.shows("settled submitted no_match:7")
+	s.waitUntilDue()
+	s.takeAll(s.night()...)
+	s.shows("settled settled")
+}
+
+func TestAnEarlyDebitThatNothingElseExplainsCountsAtOnce(t *testing.T) {
+	s := newShopWithOneDebit(t, false)
+	s.sendUndebited(100)
+	s.debit("466", 100, "")
+	s.takeAll(s.night()...)
+	s.shows("settled settled")
+}
+
+func TestADebitThatNamesAnotherCompanySettlesNoFile(t *testing.T) {
+	const amount = ledger.Amount(100)
+	for text, want := range map[string]string{
+		"":                                   "settled",
+		"ACH DEBIT RECEIVED":                 "settled",
+		"ACH SETTLEMENT EXAMPLE IN PAYOUT":   "settled",
+		"ACH OFFSET CO ID: 1999999999 ROUND": "settled",
+		"ACH DEBIT CITY WATER":               "submitted no_match:100",
+		"ACH DEBIT CO ID: 1234567890":        "submitted no_match:100",
+		"ORIG CO NAME:CITY WATER SEC:CCD IND NAME:EXAMPLE INC": "submitted no_match:100",
+	} {
+		t.Run(text, func(t *testing.T) {
+			s := newUSShop(t, double.US{})
+			s.sendUndebited(amount)
+			s.bank.Book(double.Movement{Amount: -int64(amount), Code: "451", Text: text})
+			s.takeAll(s.night()...)
+			s.shows(want)
+		})
+	}
+}
