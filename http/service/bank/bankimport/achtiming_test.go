@@ -144,3 +144,21 @@ func TestADebitThatNamesAnotherCompanySettlesNoFile(t *testing.T) {
 		})
 	}
 }
+
+func TestADebitThatWaitedInAClosedMonthIsBookedInTheOpenOne(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.sendUndebited(100)
+	s.sendUndebited(100)
+	s.debit("466", 100, "")
+	s.takeAll(s.night()...)
+	closed := ledger.DayOf(s.Clock) - 1
+	s.CloseThrough("shop", closed)
+	s.debit("466", 100, "")
+	s.takeAll(s.night()...)
+	s.shows("settled settled")
+	s.has("cash", 200)
+	s.Read(func(v *store.View) {
+		first, _ := payment.LedgerPayout(v, s.payouts[0])
+		s.Equal(first.HasDebit(v), true)
+	})
+}
