@@ -17,6 +17,8 @@ type Address struct {
 	Postcode string `cbor:"3,keyasint,omitempty" json:"postcode,omitempty"`
 	Town     string `cbor:"4,keyasint,omitempty" json:"town,omitempty"`
 	Country  string `cbor:"5,keyasint,omitempty" json:"country,omitempty"` // a code of ISO 3166-1 alpha-2
+
+	State string `cbor:"6,keyasint,omitempty" json:"state,omitempty" since:"6"` // or a province
 }
 
 // How many characters ISO 20022 allows the parts of an address.
@@ -25,6 +27,7 @@ const (
 	MaxBuilding = 16
 	MaxPostcode = 16
 	MaxTown     = 35
+	MaxState    = 35
 )
 
 var countryForm = regexp.MustCompile(`^[A-Z]{2}$`)
@@ -43,12 +46,14 @@ func (a Address) Check() error {
 		return errors.New("has a building number or a postcode of more than 16 characters")
 	case length(a.Town) > MaxTown:
 		return errors.New("has a town of more than 35 characters")
+	case length(a.State) > MaxState:
+		return errors.New("has a state of more than 35 characters")
 	}
 	return nil
 }
 
 // String is the address on one line, for people.
 func (a Address) String() string {
-	parts := []string{strings.TrimSpace(a.Street + " " + a.Building), strings.TrimSpace(a.Postcode + " " + a.Town), a.Country}
+	parts := []string{strings.TrimSpace(a.Street + " " + a.Building), strings.TrimSpace(a.Postcode + " " + a.Town), a.State, a.Country}
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ", ")
 }

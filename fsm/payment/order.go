@@ -32,6 +32,16 @@ type BankAccount struct {
 	Birth string `json:"birth,omitempty"`
 	// Business says that the owner is no person, which decides the class of an ACH entry. It is given from version 5 on.
 	Business bool `json:"business,omitzero"`
+	// Payer is given from version 6 on, and only for a ledger's payout. It is kept here so that it is encrypted, screened
+	// and compared together with the payee.
+	Payer Payer `json:"payer,omitzero"`
+}
+
+// Payer is the party on whose behalf the holder of the bank account pays. It is zero if the holder pays for itself.
+type Payer struct {
+	Name     string `json:"name"`
+	Birth    string `json:"birth,omitempty"` // Birth and Business are as in BankAccount
+	Business bool   `json:"business,omitzero"`
 }
 
 // Electronic returns the account with its IBAN and BIC as banks read them. A bank code that is a

@@ -28,6 +28,7 @@ type SentFile struct {
 	Payouts []string         `json:"payouts" validate:"required,min=1,max=5000,dive,min=15,max=32,hexadecimal,lowercase" doc:"The 32 digits of their ids, or the first 15 in a NACHA file"`
 	Terms   []bankfile.Terms `json:"terms,omitempty" validate:"max=5000,dive,max=16" doc:"For a ledger: a hash of amount and payee of each payout"`
 	ACH     *SentACH         `json:"ach,omitempty"`
+	Sender  *bankfile.Sender `json:"sender,omitempty" doc:"Of a NACHA file whose reference code holds its batch number"`
 }
 
 // Resume is the request that resumes payout exports after a restore. It lists the files that the bank has received since the
@@ -69,6 +70,9 @@ func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
 		}
 		if command.Epoch = payment.RestoreOf(v, in.Tenant).Epoch; command.Epoch == 0 {
 			return payment.ErrNoRestore
+		}
+		if err := in.checkSenders(v); err != nil {
+			return err
 		}
 		out = Resumed{Gaps: gapsOf(v, command), Reused: reusedNumbers(v, command)}
 		out.PassedOver, out.Restored = passedOver(v, command)

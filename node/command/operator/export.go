@@ -110,7 +110,10 @@ func readSent(tenant, path string) (admin.SentFile, error) {
 	if number, _ := bankfile.BatchNumber(name); sent.Message == "" && number == sent.Number {
 		sent.Message = name
 	}
-	return admin.SentFile{Number: int64(sent.Number), Message: sent.Message, Payouts: sent.Payouts, Terms: bankfile.SentTerms(data), ACH: admin.SentACHOf(&sent)}, nil
+	return admin.SentFile{
+		Number: int64(sent.Number), Message: sent.Message, Payouts: sent.Payouts, Terms: bankfile.SentTerms(data),
+		ACH: admin.SentACHOf(&sent), Sender: bankfile.UnprovenSender(tenant, data),
+	}, nil
 }
 
 func describeResumed(r *admin.Resumed) string {

@@ -36,20 +36,15 @@ func dropCorrected(v *store.View, keys *personal.Keys, trial *bankfile.Batch) (u
 func (o Order) numberACH(v *store.View, trial *bankfile.Batch, export *payment.Export) (unfit []bankfile.Unfit) {
 	export.ACH, export.Date = bankfile.ACHDays(trial.At, o.Date, o.IsClosed)
 	originator, _ := payment.OriginatorOf(v, o.Tenant)
-	trial.ACH = originator.NextFile(&export.ACH, len(trial.Payouts))
+	trial.NumberACH(&originator, &export.ACH)
 	trial.Date = export.Date
+	if trial.ACH.OfDay <= payment.MaxACHFiles {
+		return nil
+	}
+	reason := fmt.Sprintf("must wait until the next day (New York time), because at most %d NACHA files can be sent per day", payment.MaxACHFiles)
 	for i := range trial.Payouts {
-		p := &trial.Payouts[i]
-		p.ACH = trial.ACH.Entry(len(trial.Payouts)-1-i, p.Speed, p.To.Business)
-		if p.To.Business {
-			export.ACH.Businesses = append(export.ACH.Businesses, store.ID(p.ID))
-		}
-		if trial.ACH.OfDay > payment.MaxACHFiles {
-			unfit = append(unfit, bankfile.Unfit{Payout: p.ID, Reason: fmt.Sprintf("must wait until the next day (New York time), because at most %d NACHA files can be sent per day", payment.MaxACHFiles)})
-		}
+		unfit = append(unfit, bankfile.Unfit{Payout: trial.Payouts[i].ID, Reason: reason})
 	}
-	if len(unfit) > 0 {
-		trial.Payouts = nil
-	}
+	trial.Payouts = nil
 	return unfit
 }

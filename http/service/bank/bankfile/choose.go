@@ -23,7 +23,7 @@ func (u Unfit) String() string { return "payout " + u.Payout + " " + u.Reason }
 // whole file for one payout, so the unfit ones are left out, and returned with their reasons.
 func (b *Batch) Choose(format string) (chosen []Payout, unfit []Unfit) {
 	var first string
-	room := b.maxNACHASum()
+	room, payers := b.maxNACHASum(), achPayers{}
 	for _, p := range b.Payouts {
 		reason, kind := b.Fault(format, &p), ""
 		if IsPain(format) {
@@ -35,6 +35,9 @@ func (b *Batch) Choose(format string) (chosen []Payout, unfit []Unfit) {
 		}
 		first = cmp.Or(first, kind)
 		hasRoom := len(chosen) < payment.MaxBatch && (format != NACHA || p.Amount <= room)
+		if hasRoom && format == NACHA {
+			_, hasRoom = payers.add(b.payerAsCompany(&p))
+		}
 		if kind == first && hasRoom {
 			chosen = append(chosen, p)
 			room -= p.Amount

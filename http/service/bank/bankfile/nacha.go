@@ -99,15 +99,20 @@ func writeNACHA(b *Batch) ([]byte, error) {
 	}
 	file := newACHFile(b.achHeader())
 	payouts := slices.Clone(b.Payouts)
-	slices.SortFunc(payouts, func(a, b Payout) int { return strings.Compare(a.ACH.Trace, b.ACH.Trace) })
-	for _, group := range [payment.MaxACHGroups]payment.ACHGroup{{SameDay: true}, {SameDay: true, Business: true}, {}, {Business: true}} {
-		inner, err := b.innerBatch(group, payouts, len(file.Batches))
+	slices.SortFunc(payouts, func(a, b Payout) int {
+		return cmp.Or(a.ACH.Group.Compare(b.ACH.Group), strings.Compare(a.ACH.Trace, b.ACH.Trace))
+	})
+	for len(payouts) > 0 {
+		count := 1
+		for count < len(payouts) && payouts[count].ACH.Group == payouts[0].ACH.Group {
+			count++
+		}
+		inner, err := b.innerBatch(payouts[:count], len(file.Batches))
 		if err != nil {
 			return nil, err
 		}
-		if inner != nil {
-			file.AddBatch(inner)
-		}
+		file.AddBatch(inner)
+		payouts = payouts[count:]
 	}
 	return encodeACHFile(file)
 }
@@ -153,30 +158,43 @@ func (b *Batch) achHeader() ach.FileHeader {
 	return header
 }
 
-// innerBatch is nil for a group without payouts. So many inner batches come before it.
-func (b *Batch) innerBatch(group payment.ACHGroup, payouts []Payout, before int) (ach.Batcher, error) {
-	inner, err := ach.NewBatch(b.innerHeader(group))
+// innerBatch wants the payouts of one group, in the order of their trace numbers. So many inner batches come before it.
+func (b *Batch) innerBatch(payouts []Payout, before int) (ach.Batcher, error) {
+	last := &payouts[len(payouts)-1]
+	header := b.innerHeader(last.ACH.Group)
+	if b.namesPayerInHeader(last) {
+		header.CompanyName = b.payerAsCompany(last)
+	}
+	inner, err := ach.NewBatch(header)
 	if err != nil {
 		return nil, err
 	}
 	var sum ledger.Amount
 	for i := range payouts {
-		if p := &payouts[i]; p.ACH.Group == group {
-			inner.AddEntry(p.achEntry())
-			sum += p.Amount
-		}
+		inner.AddEntry(b.achEntry(&payouts[i]))
+		sum += payouts[i].Amount
 	}
-	if sum == 0 {
-		return nil, nil
-	}
-	if profile := &b.ACH.Profile; profile.Balanced {
-		own := payment.BankAccount{Number: b.Debtor.Number, BankCode: profile.Routing, Owner: b.Debtor.Name}
-		inner.AddEntry(newEntry(ach.CheckingDebit, own, sum, "OFFSET", profile.Trace(b.ACH.LastTrace+1+int64(before))))
+	if b.ACH.Profile.Balanced {
+		inner.AddEntry(b.offset(last, sum, before))
 	}
 	if err := inner.Create(); err != nil {
 		return nil, withoutValues(err)
 	}
 	return inner, nil
+}
+
+// offset returns the debit that balances the inner batch which ends with a payout. So many inner batches come before it.
+func (b *Batch) offset(last *Payout, sum ledger.Amount, before int) *ach.EntryDetail {
+	sequence := last.ACH.Sequence() + 1
+	if b.Version < payment.AscendingTracesVersion {
+		sequence = b.ACH.LastTrace + 1 + int64(before)
+	}
+	own := payment.BankAccount{Number: b.Debtor.Number, BankCode: b.ACH.Profile.Routing, Owner: b.Debtor.Name}
+	entry := newEntry(ach.CheckingDebit, own, sum, "OFFSET", b.ACH.Profile.Trace(sequence))
+	if last.ACH.Group.Web {
+		entry.SetPaymentType(singlePayment)
+	}
+	return entry
 }
 
 func (b *Batch) innerHeader(group payment.ACHGroup) *ach.BatchHeader {
@@ -199,6 +217,10 @@ func (b *Batch) innerHeader(group payment.ACHGroup) *ach.BatchHeader {
 	if group.Business {
 		header.StandardEntryClassCode = ach.CCD
 	}
+	if group.Web {
+		header.StandardEntryClassCode = ach.WEB
+		header.CompanyEntryDescription = personToPerson
+	}
 	if group.SameDay {
 		header.EffectiveEntryDate = b.ACH.SameDay.Std().Format("060102")
 	}
@@ -206,13 +228,17 @@ func (b *Batch) innerHeader(group payment.ACHGroup) *ach.BatchHeader {
 }
 
 // achEntry has the payee's text in an addenda, since an entry has no field for it.
-func (p *Payout) achEntry() *ach.EntryDetail {
+func (b *Batch) achEntry(p *Payout) *ach.EntryDetail {
 	code := ach.CheckingCredit
 	if p.To.Savings {
 		code = ach.SavingsCredit
 	}
-	entry := newEntry(code, p.To, p.Amount, strings.ToUpper(clip(p.digits(), payment.ACHDigits)), p.ACH.Trace)
-	if text := achText(p.To.Note, 80); text != "" {
+	entry := newEntry(code, p.To, p.Amount, p.achDigits(), p.ACH.Trace)
+	if p.ACH.Group.Web {
+		entry.IdentificationNumber = p.achPayer(payment.ACHDigits)
+		entry.SetPaymentType(singlePayment)
+	}
+	if text := b.addendaText(p); text != "" {
 		addenda := ach.NewAddenda05()
 		addenda.PaymentRelatedInformation = text
 		entry.AddAddenda05(addenda)
@@ -220,6 +246,8 @@ func (p *Payout) achEntry() *ach.EntryDetail {
 	}
 	return entry
 }
+
+func (p *Payout) achDigits() string { return strings.ToUpper(clip(p.digits(), payment.ACHDigits)) }
 
 func newEntry(code int, account payment.BankAccount, amount ledger.Amount, id, trace string) *ach.EntryDetail {
 	entry := ach.NewEntryDetail()

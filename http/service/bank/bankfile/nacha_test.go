@@ -39,11 +39,7 @@ func achBatch(isBalanced bool) *Batch {
 	times, b.Date = ACHDays(dayOf("2027-07-02").Add(14*store.Hour), 0, nil)
 	profile := payment.ACHProfile{Routing: "123456780", CompanyID: "1999999999", Origin: "1999999999", Description: "PAYOUT", Balanced: isBalanced}
 	sender := payment.Originator{Profile: profile, LastTrace: 10, Day: 20270702, Files: 26}
-	b.ACH = sender.NextFile(&times, len(b.Payouts))
-	for i := range b.Payouts {
-		p := &b.Payouts[i]
-		p.ACH = b.ACH.Entry(len(b.Payouts)-1-i, p.Speed, p.To.Business)
-	}
+	b.NumberACH(&sender, &times)
 	return b
 }
 
@@ -98,7 +94,7 @@ func TestASentNACHAFileTellsItsBatch(t *testing.T) {
 	for _, saved := range []string{file, strings.ReplaceAll(file, "\r\n", ""), "\ufeff" + strings.ReplaceAll(file, "\r", "")} {
 		sent, err := ReadSent("shop", []byte(saved))
 		got := fmt.Sprint(sent.Number, sent.Payouts, sent.ACH.OfDay, sent.ACH.LastTrace, sent.ACH.Sums, sent.Date == b.Date, sent.Entries[0] == b.Payouts[3].ACH, err)
-		const want = "7 [abcdef000000004 abcdef000000001 abcdef000000003 abcdef000000002] 27 14 [{{false true} 40} {{false false} 1053} {{true false} 200}] true true <nil>"
+		const want = "7 [abcdef000000004 abcdef000000001 abcdef000000003 abcdef000000002] 27 14 [{{false true false 0} 40} {{false false false 0} 1053} {{true false false 0} 200}] true true <nil>"
 		if got != want {
 			t.Errorf("got %s", got)
 		}

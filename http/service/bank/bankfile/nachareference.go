@@ -14,6 +14,7 @@ import (
 // of a NACHA file names the tenant, and the discretionary data has the number. If the bank prescribes the discretionary
 // data, the eight characters of the reference code have to do both jobs. They then hold the number plus an offset that
 // depends on the tenant. With the offset of another tenant, about 656 of 657 files yield a number that no batch can have.
+// Sender.Fits refuses the rest.
 const (
 	referenceLength = 8
 	referenceBase   = 36

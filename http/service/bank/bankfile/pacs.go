@@ -42,6 +42,7 @@ type transfer struct {
 	ID              string    `xml:"PmtId>TxId"`
 	Amount          isoAmount `xml:"IntrBkSttlmAmt"`
 	ChargeBearer    string    `xml:"ChrgBr"`
+	Payer           *party    `xml:"UltmtDbtr"`
 	Debtor          party     `xml:"Dbtr"`
 	DebtorAccount   account   `xml:"DbtrAcct"`
 	DebtorAgent     agent     `xml:"DbtrAgt>FinInstnId"`
@@ -103,6 +104,7 @@ func writePacs(b *Batch) ([]byte, error) {
 			t = p.routedTransfer(b.Debtor)
 			p.To.Note = p.routeFrom(b.Debtor).spell(p.To.Note)
 		}
+		t.Payer = p.ultimateDebtor(p.routeFrom(b.Debtor))
 		if note := oneLine(p.To.Note); !b.legacy() && !strings.HasSuffix(t.Remittance[0], note) {
 			t.Remittance = textLines(note) // the digits give way, and stay in EndToEndId
 		}

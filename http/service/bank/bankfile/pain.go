@@ -52,6 +52,7 @@ type executionDay struct {
 type painTransfer struct {
 	EndToEnd        string      `xml:"PmtId>EndToEndId"`
 	Amount          isoAmount   `xml:"Amt>InstdAmt"`
+	Payer           *party      `xml:"UltmtDbtr"`
 	CreditorAgent   *agent      `xml:"CdtrAgt>FinInstnId"`
 	Creditor        party       `xml:"Cdtr"`
 	CreditorAccount account     `xml:"CdtrAcct"`
@@ -105,7 +106,9 @@ func (b *Batch) legacyInstruction(version string) instruction {
 	sepa := b.Payouts[0].isSEPA(b.Debtor)
 	order := b.instruction(version, sepa)
 	for _, p := range b.Payouts {
-		order.Transfers = append(order.Transfers, p.painTransfer(version, sepa))
+		t := p.painTransfer(version, sepa)
+		t.Payer = p.ultimateDebtor(p.routeFrom(b.Debtor))
+		order.Transfers = append(order.Transfers, t)
 	}
 	return order
 }

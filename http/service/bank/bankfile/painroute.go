@@ -35,7 +35,7 @@ func (b *Batch) routedPainTransfer(p Payout, version string) painTransfer {
 		t.Purpose = nil
 	}
 	out := painTransfer{
-		EndToEnd: t.EndToEnd, Amount: t.Amount, CreditorAgent: t.CreditorAgent.in(version, r.sepa),
+		EndToEnd: t.EndToEnd, Amount: t.Amount, Payer: p.ultimateDebtor(r), CreditorAgent: t.CreditorAgent.in(version, r.sepa),
 		Creditor: t.Creditor, CreditorAccount: t.CreditorAccount, Purpose: t.Purpose, Remittance: remittanceOf(r.spell(p.To.Note)),
 	}
 	if isQRIBAN(p.To.Number) {

@@ -14,6 +14,7 @@ type postalAddress struct {
 	Building string `xml:"BldgNb,omitempty"`
 	Postcode string `xml:"PstCd,omitempty"`
 	Town     string `xml:"TwnNm,omitempty"`
+	State    string `xml:"CtrySubDvsn,omitempty"`
 	Country  string `xml:"Ctry"`
 }
 
@@ -25,8 +26,16 @@ func (r route) address(a money.Address) *postalAddress {
 	}
 	return &postalAddress{
 		Street: r.fit(a.Street, money.MaxStreet), Building: r.fit(a.Building, money.MaxBuilding), Postcode: r.fit(a.Postcode, money.MaxPostcode),
-		Town: cmp.Or(r.fit(a.Town, money.MaxTown), notProvided), Country: a.Country,
+		Town: cmp.Or(r.fit(a.Town, money.MaxTown), notProvided), State: r.fit(a.State, money.MaxState), Country: a.Country,
 	}
+}
+
+// ultimateDebtor returns the payer of a payout, or nil if it has none.
+func (p *Payout) ultimateDebtor(r route) *party {
+	if p.To.Payer.Name == "" {
+		return nil
+	}
+	return &party{Name: r.name(p.To.Payer.Name)}
 }
 
 // clearingSystems has ISO's code for the system in which the banks of a country have their numbers.

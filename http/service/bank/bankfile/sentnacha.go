@@ -59,6 +59,7 @@ func sentNACHA(tenant string, file []byte) (sent payment.Sent, err error) {
 		lastDay = max(lastDay, read.Entries[i].Batch.Day)
 	}
 	sent.Date = store.TimeOf(payment.Day(lastDay).Time())
+	groups := sentGroups(read, lastDay)
 	for i := range read.Entries {
 		e := &read.Entries[i]
 		if !e.IsCredit() {
@@ -68,11 +69,41 @@ func sentNACHA(tenant string, file []byte) (sent payment.Sent, err error) {
 		if hasPrefix {
 			number = batchInData(e.Batch.Data)
 		}
-		if err := addSentEntry(&sent, e, number, e.Batch.Day < lastDay); err != nil {
+		if err := addSentEntry(&sent, e, number, groups[e.Batch]); err != nil {
 			return sent, err
 		}
 	}
 	return sent, nil
+}
+
+// sentGroups returns a group of its own for each inner batch. The file does not say which company names are those of
+// payers, so the inner batches of one class and day are simply counted.
+func sentGroups(file *statement.ACHFile, lastDay statement.Day) map[*statement.ACHBatch]payment.ACHGroup {
+	groups, counts := map[*statement.ACHBatch]payment.ACHGroup{}, map[payment.ACHGroup]int64{}
+	for i := range file.Entries {
+		inner := file.Entries[i].Batch
+		if _, isKnown := groups[inner]; isKnown {
+			continue
+		}
+		kind := payment.ACHGroup{Business: inner.Class == ach.CCD, Web: inner.Class == ach.WEB, SameDay: inner.Day < lastDay}
+		group := kind
+		group.Payer = counts[kind]
+		counts[kind]++
+		groups[inner] = group
+	}
+	return groups
+}
+
+// sentDigits returns what an entry has in the place of a payout's digits.
+func sentDigits(e *statement.ACHEntry) string {
+	if e.Batch.Class != ach.WEB {
+		return strings.ToLower(e.ID)
+	}
+	found := digitsInAddenda.FindStringSubmatch(e.Text)
+	if found == nil {
+		return ""
+	}
+	return strings.ToLower(found[1])
 }
 
 // batchInData returns the batch number in the discretionary data, or zero if that holds none.
@@ -84,13 +115,13 @@ func batchInData(data string) uint64 {
 	return number
 }
 
-func addSentEntry(sent *payment.Sent, e *statement.ACHEntry, number uint64, isSameDay bool) error {
-	digits := strings.ToLower(e.ID)
+func addSentEntry(sent *payment.Sent, e *statement.ACHEntry, number uint64, group payment.ACHGroup) error {
+	digits := sentDigits(e)
 	isOfBatch := number != 0 && (sent.Number == 0 || number == sent.Number)
 	if !isOfBatch || e.Code != "" || !sentID.MatchString(digits) || !sentTrace.MatchString(e.Trace) {
 		return fmt.Errorf("has an entry on line %d that is not a payout of the file's batch: use an unchanged copy of the file", e.Line)
 	}
-	entry := payment.ACHEntry{Trace: e.Trace, Group: payment.ACHGroup{Business: e.Batch.Class == ach.CCD, SameDay: isSameDay}}
+	entry := payment.ACHEntry{Trace: e.Trace, Group: group}
 	sent.Number = number
 	sent.Payouts = append(sent.Payouts, digits)
 	sent.Entries = append(sent.Entries, entry)

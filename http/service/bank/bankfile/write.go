@@ -122,6 +122,14 @@ func writeCSV(b *Batch) ([]byte, error) {
 	if hasSpeeds {
 		rows[0] = append(rows[0], "speed")
 	}
+	hasStates := slices.ContainsFunc(b.Payouts, func(p Payout) bool { return p.To.Address.State != "" })
+	if hasStates {
+		rows[0] = append(rows[0], "state")
+	}
+	hasPayers := slices.ContainsFunc(b.Payouts, func(p Payout) bool { return p.To.Payer.Name != "" })
+	if hasPayers {
+		rows[0] = append(rows[0], "payer")
+	}
 	for _, p := range b.Payouts {
 		if p.To = p.To.Electronic(); p.To.Number != "" { // else the payee's data is erased
 			p.To.Owner = cmp.Or(oneLine(p.To.Owner), notProvided)
@@ -138,6 +146,12 @@ func writeCSV(b *Batch) ([]byte, error) {
 		}
 		if hasSpeeds {
 			row = append(row, string(p.Speed))
+		}
+		if hasStates {
+			row = append(row, escapeFormula(oneLine(p.To.Address.State)))
+		}
+		if hasPayers {
+			row = append(row, escapeFormula(oneLine(p.To.Payer.Name)))
 		}
 		rows = append(rows, row)
 	}

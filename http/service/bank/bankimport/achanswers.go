@@ -238,7 +238,7 @@ func (m *achMatcher) tracedAs(trace string) (ids []store.ID) {
 	}
 	sequence := (&payment.ACHEntry{Trace: trace}).Sequence()
 	for _, b := range m.batches {
-		if sequence > b.ACH.LastTrace || sequence <= b.ACH.LastTrace-payment.MaxBatch {
+		if sequence > b.ACH.LastTrace || sequence <= b.ACH.LastTrace-payment.MaxACHTraces {
 			continue
 		}
 		if m.traces[b.Number] == nil {

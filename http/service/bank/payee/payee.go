@@ -25,7 +25,7 @@ func AddressOf(stored money.Address) *Address {
 	if stored == (money.Address{}) {
 		return nil
 	}
-	return new(Address(stored))
+	return &Address{Street: stored.Street, Building: stored.Building, Postcode: stored.Postcode, Town: stored.Town, Country: stored.Country}
 }
 
 // Check refuses a town without a letter. The rules of the members have checked all else.
@@ -41,7 +41,7 @@ func (a *Address) Stored() money.Address {
 	if a == nil {
 		return money.Address{}
 	}
-	return money.Address(*a)
+	return money.Address{Street: a.Street, Building: a.Building, Postcode: a.Postcode, Town: a.Town, Country: a.Country}
 }
 
 // CheckBIC refuses a member that is neither empty nor a BIC.

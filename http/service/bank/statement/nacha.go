@@ -31,6 +31,8 @@ type ACHBatch struct {
 	Class string // such as PPD, COR or IAT
 	Data  string // the sender's discretionary data
 	Day   Day    // on which its entries are to be paid; zero if it states none
+
+	CompanyID string
 }
 
 // ACHEntry is an entry with its addenda. A return and a notification repeat the entry that they answer.
@@ -41,6 +43,7 @@ type ACHEntry struct {
 	Account, ID     string // the receiver's, and the sender's identification number; both are empty in an IAT
 	Amount          int64  // in cents
 	Trace           string
+	Text            string // of its last addenda with a payment's text
 
 	Code          string // of its last return or notification, such as R03 or C01, or of its reject, such as REJ06030; empty in an order
 	Words         string // what the code of a return means, if it is a standard one
@@ -182,6 +185,7 @@ func (r *achReader) beginBatch(record string) {
 	var header ach.BatchHeader
 	header.Parse(record)
 	r.batch = &ACHBatch{Class: header.StandardEntryClassCode, Data: header.CompanyDiscretionaryData, Day: shortDay(header.EffectiveEntryDate)}
+	r.batch.CompanyID = strings.TrimSpace(record[40:50])
 	if strings.TrimSpace(record[4:20]) == ach.IATCOR {
 		r.batch.Class = ach.IAT
 	}
@@ -216,14 +220,16 @@ func (r *achReader) entry(line int, record string) error {
 
 func (r *achReader) addenda(line int, record string) error {
 	r.inner.records++
-	kind := record[1:3]
+	e, kind := &r.open.Entries[len(r.open.Entries)-1], record[1:3]
+	if kind == "05" {
+		e.Text = strings.TrimSpace(record[3:83])
+	}
 	if kind != "98" && kind != "99" {
 		return nil
 	}
 	if !achAnswer.MatchString(record) {
 		return refuse(line, "a return or a notification of change must have a code such as R03 or C01, and a trace number of 15 digits: ask the bank for a corrected file")
 	}
-	e := &r.open.Entries[len(r.open.Entries)-1]
 	if kind == "99" {
 		e.readReturn(record)
 	} else {
