@@ -107,6 +107,9 @@ func describeApproval(v *store.View, people *personal.Reader, c book.OfPayout) s
 	to := personal.Value[payment.BankAccount](people, p.Destination)
 	text := fmt.Sprintf("pay %s %s from %s of the ledger %s to %q, %s (%s)",
 		money.Format(p.Amount, p.Currency), p.Currency, ledger.NameOf(v, p.Wallet), p.Tenant, to.Owner, to.Number, p.ID)
+	if to.Payer.Name != "" {
+		text += fmt.Sprintf(" on behalf of %q", to.Payer.Name)
+	}
 	if warning := uncoveredWarning(v, &p); warning != "" {
 		text += "; " + warning
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -38,6 +39,9 @@ type payeeDetails struct {
 	AccountNumber string `json:"accountNumber,omitempty" mod:"trim" validate:"max=34" doc:"A national number in place of iban. It needs bankCode or bic"`
 	BankCode      string `json:"bankCode,omitempty" mod:"trim" validate:"max=35" doc:"The bank's code in its country, such as a routing number or a sort code"`
 	BIC           string `json:"bic,omitempty" validate:"max=20"`
+	Street        string `json:"street,omitempty" mod:"trim" validate:"max=70" doc:"With the number of the building. Like postcode and state, it needs town and country"`
+	Postcode      string `json:"postcode,omitempty" mod:"trim" validate:"max=16"`
+	State         string `json:"state,omitempty" mod:"trim" validate:"max=35" doc:"Or a province, such as NY or ON"`
 	Town          string `json:"town,omitempty" mod:"trim" validate:"max=35" doc:"Banks need town and country for most payouts that leave the European Economic Area"`
 	Country       string `json:"country,omitempty" validate:"omitempty,iso3166_1_alpha2"`
 	Birth         string `json:"birth,omitempty" mod:"trim" validate:"max=10" doc:"A date such as 1980-02-01, or a year. Only screening reads it, and no bank gets it"`
@@ -65,13 +69,17 @@ func (p *newPayee) Check() *api.Violation {
 		return &api.Violation{Field: "iban", Reason: "must be a valid IBAN, with the right length for its country and correct check digits"}
 	case p.Town != "" && p.Country == "":
 		return &api.Violation{Field: "country", Reason: "must be given with town"}
+	case p.Street+p.Postcode+p.State != "" && p.Town == "":
+		return &api.Violation{Field: "town", Reason: "must be given with street, postcode or state"}
 	case p.Country != "" && p.address().Check() != nil:
 		return &api.Violation{Field: "town", Reason: "must be the name of a town if country is given"}
 	}
 	return cmp.Or(payee.CheckBIC("bic", p.BIC), payee.CheckBirth("birth", p.Birth))
 }
 
-func (p *newPayee) address() money.Address { return money.Address{Town: p.Town, Country: p.Country} }
+func (p *newPayee) address() money.Address {
+	return money.Address{Street: p.Street, Postcode: p.Postcode, Town: p.Town, State: p.State, Country: p.Country}
+}
 
 // payeeOf converts a stored payee for a response. A number that is an IBAN appears as iban, even if
 // the request gave it as accountNumber.
@@ -79,6 +87,7 @@ func payeeOf(to payment.BankAccount) payoutPayee {
 	var p payoutPayee
 	p.payeeDetails = payeeDetails{
 		Name: to.Owner, AccountNumber: to.Number, BankCode: to.BankCode, BIC: to.BIC, Town: to.Address.Town, Country: to.Address.Country, Birth: to.Birth,
+		Street: streetOf(to.Address), Postcode: to.Address.Postcode, State: to.Address.State,
 	}
 	p.AccountType, p.HolderType = payee.TypesOf(to)
 	if _, isIBAN := money.ParseIBAN(to.Number); isIBAN {
@@ -87,11 +96,22 @@ func payeeOf(to payment.BankAccount) payoutPayee {
 	return p
 }
 
+// streetOf returns the street with the number of the building, which staff supply as a part of its own. It leaves that
+// number out if the field has no room for it.
+func streetOf(a money.Address) string {
+	street := strings.TrimSpace(a.Street + " " + a.Building)
+	if utf8.RuneCountInString(street) > money.MaxStreet {
+		return a.Street
+	}
+	return street
+}
+
 type payoutRequest struct {
 	Reference string        `json:"reference" validate:"required,max=200" doc:"Unique among the ledger's payouts for ever, and stored in clear. The id follows from it"`
 	Debit     string        `json:"debit" required:"true" doc:"An account that grows by credits"`
 	Amount    ledger.Amount `json:"amount" validate:"required,min=1,max=9007199254740991" doc:"Minor units of that account's currency"`
 	Payee     newPayee      `json:"payee" validate:"required" doc:"Stored encrypted, like text"`
+	Payer     *payee.Payer  `json:"payer,omitempty" doc:"On whose behalf you pay. The payee's bank gets the name. Screened and stored encrypted, like payee"`
 	Text      string        `json:"text,omitempty" validate:"max=140" doc:"For the payee's statement"`
 	Speed     string        `json:"speed,omitempty" validate:"omitempty,oneof=standard instant same_day" doc:"The default is standard. instant is for euros within SEPA, and same_day for dollars by ACH"`
 }
@@ -103,6 +123,7 @@ func (r *payoutRequest) destination() payment.BankAccount {
 	p := &r.Payee
 	to := payment.BankAccount{
 		Owner: p.Name, Number: cmp.Or(p.IBAN, p.AccountNumber), BankCode: p.BankCode, BIC: p.BIC, Address: p.address(), Note: r.Text, Birth: p.Birth,
+		Payer: r.Payer.Stored(),
 	}
 	return payee.WithTypes(to.Electronic(), p.AccountType, p.HolderType)
 }
@@ -159,10 +180,10 @@ type orderedPayout struct {
 }
 
 func (a *area) orderPayout(c *api.Call, in payoutRequest) (orderedPayout, error) {
-	if err := cmp.Or(payee.CheckBirthVersion(c, in.Payee.Birth), payee.CheckHolderVersion(c, in.Payee.HolderType)); err != nil {
+	to := in.destination()
+	if err := cmp.Or(payee.CheckPayerVersion(c, to), payee.CheckBirthVersion(c, in.Payee.Birth), payee.CheckHolderVersion(c, in.Payee.HolderType)); err != nil {
 		return orderedPayout{}, err
 	}
-	to := in.destination()
 	offset, errZone := a.offset(c)
 	key, errKey := a.Personal.Of(c, "")
 	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.facts()...)

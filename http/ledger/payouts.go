@@ -48,6 +48,7 @@ type payoutView struct {
 	Amount      ledger.Amount `json:"amount"`
 	Currency    string        `json:"currency"`
 	Payee       payoutPayee   `json:"payee"`
+	Payer       *payee.Payer  `json:"payer,omitempty" doc:"Absent unless the order has named one"`
 	Text        string        `json:"text"`
 	Speed       string        `json:"speed" validate:"oneof=standard instant same_day"`
 	Status      string        `json:"status" validate:"oneof=requested approved submitted settled cancelled failed returned" doc:"An approved payout stays out of files while its account is frozen, while exports leave it out, or after a restore has revived it. A submitted payout is approved again if it is stopped before the bank connection uploads it. A payout also fails if a statement shows its return before its debit, and then neither line gets a transaction"`
@@ -66,7 +67,7 @@ func showPayout(p book.Payout, open func(sealed string) string) payoutView {
 	to.Address = cmp.Or(personal.Parse[money.Address](open(s.Out.Address)), to.Address)
 	view := payoutView{
 		ID: s.ID, Reference: s.Out.Reference, Debit: p.Debit, Amount: s.Amount, Currency: s.Currency, Text: to.Note, Status: p.Status(),
-		Payee: payeeOf(to), Speed: payee.ShowSpeed(s.Out.Speed), BankState: payee.ShowBankState(s.BankState(), open),
+		Payee: payeeOf(to), Payer: payee.PayerOf(to), Speed: payee.ShowSpeed(s.Out.Speed), BankState: payee.ShowBankState(s.BankState(), open),
 		Hold: s.Out.Hold, Transaction: orNull(s.Transaction), Return: orNull(s.Out.ReturnTransaction), CreatedAt: api.Time(s.CreatedAt),
 	}
 	if s.Reason != payment.Cancelled {

@@ -94,6 +94,18 @@ func TestALedgersPayoutsAreListedByStatusAndLeadToTheirLines(t *testing.T) {
 	c.Get(shopPath+"/payouts").Lacks("pay-3").Follows("Older").Reads("pay-3", "pay-1").Lacks("later-")
 }
 
+func TestAPayoutShowsItsPayerAndThePayeesAddressExceptToAnAccountant(t *testing.T) {
+	s := openBoundShop(t)
+	id := s.Posts("/payouts", map[string]any{
+		"reference": "pay-4", "debit": "customers:ann", "amount": 30_00, "payer": map[string]any{"name": "Acme Ltd"},
+		"payee": map[string]any{
+			"name": "Ann Example", "iban": consoletest.PayeeIBAN, "street": "1 Main St", "postcode": "12207", "town": "Albany", "state": "NY", "country": "US",
+		},
+	})
+	s.Enters(s.Hires("dana", identity.Auditor)).Searches(id).Reads("Acme Ltd", "1 Main St, 12207 Albany, NY, US")
+	s.Enters(s.Hires("wanda", identity.Accountant)).Searches(id).Lacks("Acme").Lacks("Main St")
+}
+
 func TestOnlyWhoSeesALedgerFindsItsBankAccount(t *testing.T) {
 	s := openBoundShop(t)
 	consoletest.CreateLedger(s.Bank, "other")

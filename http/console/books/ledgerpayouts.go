@@ -3,7 +3,6 @@ package books
 import (
 	"encoding/hex"
 	"slices"
-	"strings"
 
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
@@ -66,7 +65,7 @@ func showPayout(v ledgerVisit) (console.Content, error) {
 	facts := console.Facts{
 		console.F("Payee", to.Owner), console.F("Payee’s account", to.Number), console.F("BIC", to.BIC), console.F("Bank code", to.BankCode),
 		console.F("Type", typesOf(to)), console.F("Speed", console.SpeedOf(p.Out.Speed)),
-		console.F("Town", strings.TrimSpace(to.Address.Town+" "+to.Address.Country)), console.F("Text", console.Typed(to.Note)),
+		console.F("Address", to.Address.String()), console.F("Payer", to.Payer.Name), console.F("Text", console.Typed(to.Note)),
 		console.F("Ordered", v.Time(p.CreatedAt)), console.F("Approved", v.Time(p.ApprovedAt)),
 	}
 	if p.Out.Batch != 0 {

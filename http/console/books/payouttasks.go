@@ -54,7 +54,7 @@ func fillPayout(v *console.Visit, p *payment.Payment, c *console.Card) {
 	to := bankexport.PayeeOf(v.View, v.People, p)
 	c.Facts = append(c.Facts,
 		console.F("Payee", to.Owner), console.F("Payee’s account", to.Number), console.F("BIC", to.BIC), console.F("Address", to.Address.String()),
-		console.F("Text", console.Typed(to.Note)), console.F("From", statementLink(v, p.Wallet)),
+		console.F("Payer", to.Payer.Name), console.F("Text", console.Typed(to.Note)), console.F("From", statementLink(v, p.Wallet)),
 	)
 	checkPayout(v, p, c)
 }

@@ -113,7 +113,11 @@ func (v ledgerVisit) severalTable(chosen []payment.Payment) console.Table {
 		if isUncovered(v.Visit, &p) {
 			what += console.Text("<br>%v", console.Look(uncoveredWarning(v.Visit, &p)))
 		}
-		table.Add(what, console.Text("%v <small>%v</small>", to.Owner, to.Address.String()), to.Number, ledger.NameOf(v.View, p.Wallet), console.Amount(p.Amount, p.Currency))
+		from := console.Text("%v", ledger.NameOf(v.View, p.Wallet))
+		if to.Payer.Name != "" {
+			from += console.Text(" <small>on behalf of %v</small>", to.Payer.Name)
+		}
+		table.Add(what, console.Text("%v <small>%v</small>", to.Owner, to.Address.String()), to.Number, from, console.Amount(p.Amount, p.Currency))
 	}
 	return table
 }

@@ -143,6 +143,9 @@ func (r *Reader) Payee(p *payment.Payment) string {
 		parts = append(parts, "a savings account")
 	}
 	parts = append(parts, strings.TrimSpace(to.DocumentType+" "+to.DocumentNumber))
+	if to.Payer.Name != "" {
+		parts = append(parts, "on behalf of "+to.Payer.Name)
+	}
 	if to.Note != "" {
 		parts = append(parts, "with the text “"+to.Note+"”")
 	}

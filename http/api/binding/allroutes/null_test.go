@@ -33,7 +33,7 @@ var harmlessNulls = map[string]string{
 	"the caller names no version that it has seen": `submittedAt base_version compliance.exchangeRequest.version`,
 	"a fact is not stated": `metadata meta variables args address payeeAddress ownerAddress beneficiary_address longitude latitude
 		estimateManufacturingTime estimateDeliveryTime network.authorizeRequest.expiryDate threeDs network.fact.merchant
-		originator beneficiary counterparty_vasp ivms101 address_index`,
+		originator beneficiary counterparty_vasp ivms101 address_index ledger.payoutRequest.payer`,
 }
 
 // bodyMember is a member of a request at any depth.

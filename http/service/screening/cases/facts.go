@@ -29,6 +29,9 @@ type Payment struct {
 	Batch    uint64   `json:"batch,omitzero" doc:"The number of that file"`
 	Creditor string   `json:"creditor,omitempty" doc:"The account to which the payer has sent a credit"`
 	Texts    []string `json:"texts,omitempty"`
+
+	Payer      string `json:"payer,omitempty" doc:"On whose behalf a payout is made"`
+	PayerBirth string `json:"payerBirth,omitempty"`
 }
 
 // Party is a person or a company.
@@ -124,6 +127,8 @@ func (f *Facts) Lines() (lines []Line) {
 		add("Accounts in the ledger", p.Balances...)
 	}
 	if p := f.Payment; p != nil {
+		add("Payer", p.Payer)
+		add("Payer born", p.PayerBirth)
 		add("Amount", joined(" ", p.Amount, p.Currency))
 		add("Status", p.statusWords())
 		add("Sent to", p.Creditor)

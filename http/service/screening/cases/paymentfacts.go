@@ -64,6 +64,7 @@ func (r factReader) payout(p *payment.Payment) Facts {
 	shown := paymentOf(p.Amount, p.Currency, string(p.Status), to.Note, to.Purpose, r.people.Text(p.Memo))
 	shown.AtBank = IsAtBank(p)
 	shown.Batch = p.Out.Batch
+	shown.Payer, shown.PayerBirth = to.Payer.Name, to.Payer.Birth
 	return Facts{Payment: shown, Party: payeeOf(&to)}
 }
 

@@ -46,6 +46,8 @@ func (s *subject) side(n *Name) string {
 		return fmt.Sprintf("%q %q", s.ref.ID, s.names)
 	case list.Plain(s.account) == "":
 		return fmt.Sprintf("%q %q", s.only, *n)
+	case n.paysFrom != "": // The payee's account alone would clear every namesake who pays the same landlord.
+		return fmt.Sprintf("payer %q %q %q %q", n.paysFrom, list.Plain(s.account), n.Name, n.Birth)
 	}
 	return fmt.Sprintf("%q %q %q %q", list.Plain(s.account), n.Name, n.Birth, n.Identifiers)
 }

@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/http/service/screening/list"
 	"coffer/http/service/screening/match"
+	"coffer/store"
 )
 
 // Name is one name, text or identifier of a subject.
@@ -23,6 +24,8 @@ type Name struct {
 	never []list.Type // of the entries that it cannot stand for
 	// isClaimed says that a customer has typed the birth of somebody else. Such a birth clears no exact name.
 	isClaimed bool
+	// paysFrom is the ledger's account that a payout debits, if this is the name of its payer.
+	paysFrom store.ID
 }
 
 // Format prints only the facts of a name. The pair of a clearance is a hash of that text, so whatever changes it ends all clearances.

@@ -18,7 +18,9 @@ import (
 // addPayment adds the other side of a payout or a crypto deposit, whichever domain has it.
 func (r *reading) addPayment(s *subject) {
 	if p, found := payment.Get(r.view, s.ref.Tenant, s.ref.ID); found {
-		r.addPayee(s, PayeeOf(r.view, r.text, &p), r.text(p.Memo))
+		to := PayeeOf(r.view, r.text, &p)
+		r.addPayee(s, to, r.text(p.Memo))
+		s.addPayoutsPayer(to.Payer, p.Wallet)
 		return
 	}
 	if w, found := custody.GetWithdrawal(r.view, s.ref.ID); found {
@@ -79,6 +81,14 @@ func (r *reading) addPayee(s *subject, to payment.BankAccount, memo string) {
 	s.add(Name{Field: "identifier", Identifiers: append(identifiers(to.Number, to.DocumentNumber), list.Identifier{Kind: list.BIC, Text: to.BIC})})
 	for _, text := range [...]string{to.Note, to.Purpose, memo} {
 		s.add(Name{Field: textField, Name: text})
+	}
+}
+
+// addPayoutsPayer adds the payer even if the payee has the same name, because neither the payee's birth nor a false alarm about
+// the payee says anything of the payer.
+func (s *subject) addPayoutsPayer(payer payment.Payer, from store.ID) {
+	if payer.Name != "" {
+		s.names = append(s.names, Name{Field: "payer", Name: payer.Name, Type: list.Any, Birth: payer.Birth, paysFrom: from})
 	}
 }
 
