@@ -93,7 +93,7 @@ func TestTheTypeScriptClientBooksLinesAndPaysOut(t *testing.T) {
 	t.Parallel()
 	b := openBoundBooks(t)
 	b.state(double.Movement{Amount: 70, Reference: "B-70", Payer: "Bob Example"})
-	b.runTypeScript("coffer-typescript-bank", shopIBAN+"\nbooked line_ended\nBob Example\n70 null\napproved cancelled\npay-17\nB-70\nAnn Example\n")
+	b.runTypeScript("coffer-typescript-bank", shopIBAN+"\nbooked line_ended\nBob Example\n70 null\napproved cancelled\npay-17\nB-70\nAnn Example 1 Rue Haute Acme Ltd\n")
 }
 
 func TestAWebhookHearsOfLinesAndPayoutsAsTheyWereThen(t *testing.T) {

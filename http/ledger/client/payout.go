@@ -23,6 +23,17 @@ type Payee struct {
 	// AccountType is checking (the default) or savings, and HolderType person (the default) or business. ACH needs them.
 	AccountType string `json:"accountType,omitempty"`
 	HolderType  string `json:"holderType,omitempty"`
+	// Street includes the number of the building. Like Postcode and State, it needs Town and Country.
+	Street   string `json:"street,omitempty"`
+	Postcode string `json:"postcode,omitempty"`
+	State    string `json:"state,omitempty"`
+}
+
+// Payer is the party on whose behalf a payout is made. The payee's bank gets the name. Birth and HolderType are as in Payee.
+type Payer struct {
+	Name       string `json:"name"`
+	Birth      string `json:"birth,omitempty"`
+	HolderType string `json:"holderType,omitempty"`
 }
 
 // NewPayout asks the bank to pay out money from the account Debit.
@@ -33,6 +44,7 @@ type NewPayout struct {
 	Payee     Payee  `json:"payee"`
 	Text      string `json:"text,omitempty"` // for the payee's statement
 	Speed     Speed  `json:"speed,omitempty"`
+	Payer     Payer  `json:"payer,omitzero"` // zero if you pay for yourself
 }
 
 // Speed is how fast a payout is paid.

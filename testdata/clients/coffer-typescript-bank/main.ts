@@ -14,8 +14,8 @@ for await (const line of ledger.bankLines({ status: "waiting" })) {
 }
 console.log((await ledger.reconciliation()).items[0].bank, (await ledger.reconciliation("2026-01-01")).items[0].bank);
 
-const payee = { name: "Ann Example", iban: "FR7630006000011234567890189" };
-const { id } = await ledger.orderPayout({ reference: "pay-17", debit: "ann", amount: 300, payee });
+const payee = { name: "Ann Example", iban: "FR7630006000011234567890189", street: "1 Rue Haute", town: "Lille", country: "FR" };
+const { id } = await ledger.orderPayout({ reference: "pay-17", debit: "ann", amount: 300, payee, payer: { name: "Acme Ltd" } });
 console.log((await ledger.payout(id)).status, (await ledger.cancelPayout(id)).status);
 for await (const payout of ledger.payouts({ status: "cancelled" })) {
   console.log(payout.reference);
@@ -24,6 +24,6 @@ for await (const event of ledger.events()) {
   if (event.type === "line.updated") {
     console.log(event.data.bankReference);
   } else if (event.type === "payout.created") {
-    console.log(event.data.payee.name);
+    console.log(event.data.payee.name, event.data.payee.street, event.data.payer?.name);
   }
 }

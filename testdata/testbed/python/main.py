@@ -3,7 +3,7 @@
 import os
 from datetime import timedelta
 
-from coffer_ledger import Ledger, Payee
+from coffer_ledger import Ledger, Payee, Payer
 
 ledger = Ledger([os.environ["URL"]], os.environ["KEY"])
 test = ledger.test()
@@ -13,8 +13,11 @@ print(test.bind_bank("bank")[:2])
 line = test.deposit({"amount": 900, "text": ledger.bank_reference("ann")["reference"]})
 start = test.now()
 print((test.advance_to(test.advance(86400) + timedelta(days=2)) - start).days)
-payee: Payee = {"name": "Ann", "iban": "DE02120300000000202051"}
-first = ledger.order_payout({"reference": "1", "debit": "ann", "amount": 100, "payee": payee})["id"]
+payee: Payee = {"name": "Ann", "iban": "DE02120300000000202051", "street": "Am Hof 1", "town": "Bonn", "country": "DE"}
+payer: Payer = {"name": "Acme Ltd", "holderType": "business"}
+ordered = ledger.order_payout({"reference": "1", "debit": "ann", "amount": 100, "payee": payee, "payer": payer})
+assert (ordered["payee"], ordered["payer"]) == (payee, payer)
+first = ordered["id"]
 second = ledger.order_payout({"reference": "2", "debit": "ann", "amount": 100, "payee": payee})["id"]
 for payout in test.submit_payout(first), test.settle_payout(first), test.return_payout(first), test.reject_payout(second, "AC01"):
     print(payout["status"], (payout["reason"] or "-")[:4])

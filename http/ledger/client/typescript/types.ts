@@ -273,6 +273,10 @@ export interface Payee {
   accountNumber?: string;
   bankCode?: string;
   bic?: string;
+  /** With the number of the building. Like postcode and state, it needs town and country. */
+  street?: string;
+  postcode?: string;
+  state?: string;
   town?: string;
   /** Two capital letters. */
   country?: string;
@@ -280,6 +284,15 @@ export interface Payee {
   birth?: string;
   /** For ACH. The default is checking. */
   accountType?: "checking" | "savings";
+  /** For ACH. The default is person. */
+  holderType?: "person" | "business";
+}
+
+/** The party on whose behalf a payout is made. The payee's bank gets the name. */
+export interface Payer {
+  name: string;
+  /** A date such as 1980-02-01, or a year. Only screening reads it, and no bank gets it. */
+  birth?: string;
   /** For ACH. The default is person. */
   holderType?: "person" | "business";
 }
@@ -293,13 +306,16 @@ export interface NewPayout {
   debit: string;
   amount: Amount;
   payee: Payee;
+  payer?: Payer;
   /** For the payee's statement. */
   text?: string;
   speed?: Speed;
 }
 
-export interface Payout extends Required<Omit<NewPayout, "speed">> {
+export interface Payout extends Required<Omit<NewPayout, "speed" | "payer">> {
   id: string;
+  /** Absent unless the order has named one. */
+  payer?: Payer;
   currency: string;
   status: "requested" | "approved" | "submitted" | "settled" | "cancelled" | "failed" | "returned";
   /** Why the payout failed or was returned. It begins with the bank's code, if there is one. */

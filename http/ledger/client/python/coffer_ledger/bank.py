@@ -67,10 +67,24 @@ class Payee(_Payee, total=False):
     accountNumber: str  # a national number in place of iban, which needs bankCode or bic
     bankCode: str
     bic: str
+    street: str  # with the number of the building; like postcode and state, it needs town and country
+    postcode: str
+    state: str
     town: str
     country: str  # two capital letters
     birth: str  # a date or a year; only screening reads it
     accountType: Literal["checking", "savings"]  # for ACH; the default is checking
+    holderType: Literal["person", "business"]  # for ACH; the default is person
+
+
+class _Payer(TypedDict):
+    name: str
+
+
+class Payer(_Payer, total=False):
+    """The party on whose behalf a payout is made. The payee's bank gets the name."""
+
+    birth: str  # a date or a year; only screening reads it
     holderType: Literal["person", "business"]  # for ACH; the default is person
 
 
@@ -84,6 +98,7 @@ class _NewPayout(TypedDict):
 class NewPayout(_NewPayout, total=False):
     """Asks the bank to pay out money from the account debit."""
 
+    payer: Payer
     text: str  # for the payee's statement
     speed: Literal["standard", "instant", "same_day"]  # instant is for euros within SEPA, same_day for dollars by ACH
 
@@ -113,6 +128,7 @@ class Payout(TypedDict):
     amount: int
     currency: str
     payee: Payee
+    payer: "NotRequired[Payer]"  # absent unless the order has named one
     text: str
     status: Literal["requested", "approved", "submitted", "settled", "cancelled", "failed", "returned"]
     reason: str | None  # why it failed or was returned; begins with the bank's code, if there is one
