@@ -275,9 +275,7 @@ func (j *job) recordACHAnswers(all []achRow, tried triedAnswers) error {
 		j.answered = append(j.answered, rows[i].Payout)
 		if j.Origin.DryRun {
 			tried.add(&rows[i], result)
-		}
-		if j.Origin.DryRun && result == payment.ACHBooked && !rows[i].IsChange() {
-			j.tried.returned[rows[i].Payout] = rows[i].File
+			j.tried.addAnswer(&rows[i], result)
 		}
 	}
 	return j.followPayouts(keys, done.Followed)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
@@ -18,6 +19,8 @@ type achShare struct {
 	group     payment.ACHGroup
 	isTaken   bool // a line has it
 	isAwaited bool // without being taken, this is false for a payout that has failed before it left
+	// isRejected says that a file of rejects has the payout. Most banks then leave it out of their debit.
+	isRejected bool
 	// returnedIn is zero unless a file of returns has the payout.
 	returnedIn payment.ACHReturnFile
 }
@@ -31,12 +34,19 @@ type achUnit struct {
 
 // achFile is a NACHA file that may still await a debit.
 type achFile struct {
-	whole achUnit
-	days  []achUnit // what is due on each of its days
-	units []achUnit // all of its sums, the whole first
+	achCuts
+	// passed is the same without the payouts that the bank has rejected, or that have failed before they left.
+	passed achCuts
+	units  []achUnit // all of its sums, the whole first
 	// singles has its payouts by their amounts, and dues the day of each inner batch.
 	singles map[ledger.Amount][]*achShare
 	dues    map[payment.ACHGroup]payment.Day
+}
+
+// achCuts are the units of a file that a bank may debit together with those of other files.
+type achCuts struct {
+	whole achUnit
+	days  []achUnit // what is due on each of its days
 }
 
 // awaitedFiles returns the files that debits from a day on may be for, oldest first. It reads the payouts of a debited file only
@@ -77,6 +87,7 @@ func (a *achSums) sharesOf(b *payment.Batch) (shares []*achShare) {
 			payout: p.ID, amount: p.Amount, file: b.Number, group: p.Out.ACH.Group,
 			isTaken: p.HasDebit(a.view) || a.tried.debited[p.ID] != 0, isAwaited: p.AwaitsDebit(a.view),
 			returnedIn: cmp.Or(p.Out.ACH.ReturnedIn, a.tried.returned[p.ID]),
+			isRejected: strings.Contains(p.Out.ACH.Codes, payment.ACHRejectMark) || a.tried.rejected[p.ID],
 		})
 	}
 	for _, sum := range b.ACH.Sums {
@@ -96,7 +107,7 @@ func (a *achSums) fileOf(b *payment.Batch) *achFile {
 		if s.group.SameDay {
 			f.dues[s.group] = payment.DayOf(b.ACH.SameDay)
 		}
-		if s.isAwaited {
+		if s.isAwaited && !s.isRejected {
 			f.singles[s.amount] = append(f.singles[s.amount], s)
 		}
 	}
@@ -115,17 +126,17 @@ func (a *achSums) fileOf(b *payment.Batch) *achFile {
 		}
 		return u
 	}
-	withAndWithoutFailed := func(includes func(*achShare) bool) achUnit {
-		u := add(includes)
-		add(func(s *achShare) bool { return includes(s) && s.isSent() })
-		return u
+	addBoth := func(includes func(*achShare) bool) (all, passed achUnit) {
+		return add(includes), add(func(s *achShare) bool { return includes(s) && s.isSent() && !s.isRejected })
 	}
-	f.whole = withAndWithoutFailed(func(*achShare) bool { return true })
+	f.whole, f.passed.whole = addBoth(func(*achShare) bool { return true })
 	for _, isSameDay := range []bool{true, false} {
-		f.days = append(f.days, withAndWithoutFailed(func(s *achShare) bool { return s.group.SameDay == isSameDay }))
+		all, passed := addBoth(func(s *achShare) bool { return s.group.SameDay == isSameDay })
+		f.days = append(f.days, all)
+		f.passed.days = append(f.passed.days, passed)
 	}
 	for _, sum := range b.ACH.Sums {
-		withAndWithoutFailed(func(s *achShare) bool { return s.group == sum.Group })
+		addBoth(func(s *achShare) bool { return s.group == sum.Group })
 	}
 	return f
 }

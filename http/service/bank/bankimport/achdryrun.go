@@ -18,6 +18,7 @@ type achTried struct {
 	debited       map[store.ID]payment.Day
 	credited      map[store.ID]bool
 	returned      map[store.ID]payment.ACHReturnFile
+	rejected      map[store.ID]bool
 	lastLine      uint64
 	lastStatedDay payment.Day
 }
@@ -32,7 +33,7 @@ type triedLine struct {
 func newACHTried() *achTried {
 	return &achTried{
 		matched: map[uint64]bool{}, debited: map[store.ID]payment.Day{}, credited: map[store.ID]bool{},
-		returned: map[store.ID]payment.ACHReturnFile{},
+		returned: map[store.ID]payment.ACHReturnFile{}, rejected: map[store.ID]bool{},
 	}
 }
 
@@ -50,6 +51,16 @@ func (t *achTried) addLine(it *item, stated *payment.Stated, credit payment.Cred
 	case l.Amount < 0 && matchesNothing(credit.Reason), credit.Reason == payment.ACHReturn:
 		l.External = credit.Line
 		t.lines = append(t.lines, triedLine{line: l, entry: it.entry, key: it.key()})
+	}
+}
+
+// addAnswer notes what a step has made of a return or a reject.
+func (t *achTried) addAnswer(row *achRow, result payment.ACHResult) {
+	switch {
+	case result == payment.ACHDoubted:
+		t.rejected[row.Payout] = true
+	case result == payment.ACHBooked && !row.IsChange():
+		t.returned[row.Payout] = row.File
 	}
 }
 

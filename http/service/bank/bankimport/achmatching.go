@@ -97,7 +97,7 @@ func (m *achMatching) isItemized(f *achFile, group payment.ACHGroup) bool {
 	needed := map[ledger.Amount]int{}
 	m.itemized[key] = true
 	for _, s := range f.whole.shares {
-		if s.group == group && s.isAwaited && s.returnedIn.ID == 0 {
+		if s.group == group && s.isAwaited && !s.isRejected && s.returnedIn.ID == 0 {
 			needed[s.amount]++
 			m.itemized[key] = m.itemized[key] && needed[s.amount] <= m.unnamed[s.amount]
 		}

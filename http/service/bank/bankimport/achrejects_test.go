@@ -1,10 +1,13 @@
 package bankimport_test
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"coffer/fsm"
+	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/http/service/bank/bankexport"
 	"coffer/http/service/bank/bankfile"
@@ -15,15 +18,19 @@ import (
 
 // rejectsOf returns the first NACHA file as a bank sends it back, with a reject code in the entry of the first payout. That
 // entry gets the given identification number.
-func (s *usShop) rejectsOf(id string) string {
+func (s *usShop) rejectsOf(id string) string { return s.rejectOf(0, id) }
+
+// rejectOf is rejectsOf for any payout.
+func (s *usShop) rejectOf(payout int, id string) string {
+	rejected := s.payout(payout)
 	var file []byte
 	s.Read(func(v *store.View) {
-		batch, _ := payment.BatchOf(v, "shop", 1)
+		batch, _ := payment.BatchOf(v, "shop", rejected.Out.Batch)
 		var err error
 		file, err = bankexport.File(v, s.importer.Personal, batch, bankfile.NACHA)
 		s.must(err)
 	})
-	trace := s.payout(0).Out.ACH.Trace
+	trace := rejected.Out.ACH.Trace
 	records := strings.Split(string(file), "\n")
 	for i, record := range records {
 		if strings.HasPrefix(record, "6") && record[79:94] == trace {
@@ -48,6 +55,33 @@ func TestAnACHRejectPutsItsPayoutInDoubt(t *testing.T) {
 
 		s.takeAll("payout_id,outcome,reference,reason\n"+string(rejected.ID)+",returned,call-1,Rejected\n", file)
 		s.shows("failed submitted")
+	}
+}
+
+func TestDebitsLeaveOutTheRejectedPayouts(t *testing.T) {
+	type amounts = []ledger.Amount
+	for name, c := range map[string]struct{ second, debits amounts }{
+		"of each file":  {amounts{10, 20}, amounts{20, 10}},
+		"of both files": {amounts{400, 8}, amounts{420}},
+	} {
+		for _, isDebitFirst := range []bool{false, true} {
+			t.Run(fmt.Sprint(name, " ", isDebitFirst), func(t *testing.T) {
+				s := newUSShop(t, double.US{})
+				s.sendUndebited(10, 20)
+				s.sendUndebited(c.second...)
+				for _, amount := range c.debits {
+					s.debit("466", amount, "")
+				}
+				files := append([]string{s.rejectOf(0, s.id(0)), s.rejectOf(3, s.id(3))}, s.night()...)
+				if isDebitFirst {
+					slices.Reverse(files)
+				}
+				for _, file := range files {
+					s.takeAsPlanned(file, s.planOf(file))
+				}
+				s.shows("submitted settled settled submitted")
+			})
+		}
 	}
 }
 

@@ -72,20 +72,14 @@ type achDay struct {
 	day        payment.Day
 	files      []*achFile
 	units      map[ledger.Amount][]achUnit
-	wholes     []achUnit                     // of the files, oldest first
-	wholesAt   map[ledger.Amount][]int       // their indexes by their sums
-	runEnds    map[ledger.Amount]int         // how many of the first wholes add up to an amount
-	dueAlike   map[ledger.Amount][][]achUnit // what several files have due on one day, by its sum
+	series     []achSeries // with all payouts, and also without the rejected ones if there are any
 	deductions []achUnit
 }
 
 func newACHDay(day payment.Day, files []*achFile, returns []*achShare) *achDay {
-	d := &achDay{
-		day: day, deductions: deductionsOn(day, returns), units: map[ledger.Amount][]achUnit{},
-		wholesAt: map[ledger.Amount][]int{}, runEnds: map[ledger.Amount]int{}, dueAlike: map[ledger.Amount][][]achUnit{},
-	}
-	byDue := map[payment.Day][]achUnit{}
-	var total ledger.Amount
+	d := &achDay{day: day, deductions: deductionsOn(day, returns), units: map[ledger.Amount][]achUnit{}}
+	var all, passed []achCuts
+	hasRejects := false
 	for _, f := range files {
 		if !f.whole.mayBeDebitedOn(day) {
 			continue
@@ -94,24 +88,15 @@ func newACHDay(day payment.Day, files []*achFile, returns []*achShare) *achDay {
 		for _, u := range f.units {
 			d.units[u.sum] = append(d.units[u.sum], u)
 		}
-		for _, u := range f.days {
-			if u.isSent() {
-				byDue[u.due] = append(byDue[u.due], u)
-			}
+		all = append(all, f.achCuts)
+		if f.passed.whole.isSent() {
+			passed = append(passed, f.passed)
 		}
-		d.wholesAt[f.whole.sum] = append(d.wholesAt[f.whole.sum], len(d.wholes))
-		d.wholes = append(d.wholes, f.whole)
-		total += f.whole.sum
-		d.runEnds[total] = len(d.wholes)
+		hasRejects = hasRejects || f.passed.whole.sum != f.whole.sum
 	}
-	for _, due := range slices.Sorted(maps.Keys(byDue)) {
-		var sum ledger.Amount
-		for _, u := range byDue[due] {
-			sum += u.sum
-		}
-		if len(byDue[due]) > 1 {
-			d.dueAlike[sum] = append(d.dueAlike[sum], byDue[due])
-		}
+	d.series = []achSeries{newACHSeries(all)}
+	if hasRejects {
+		d.series = append(d.series, newACHSeries(passed))
 	}
 	return d
 }
@@ -121,17 +106,59 @@ func (d *achDay) sums(amount ledger.Amount) (ways []*achWay) {
 	for _, u := range d.units[amount] {
 		ways = append(ways, wayOf(debitsUnit, u))
 	}
-	for _, units := range d.dueAlike[amount] {
+	for i := range d.series {
+		ways = append(ways, d.series[i].sums(amount)...)
+	}
+	return ways
+}
+
+// achSeries finds the sums of several files.
+type achSeries struct {
+	wholes   []achUnit                     // of the files, oldest first
+	wholesAt map[ledger.Amount][]int       // their indexes by their sums
+	runEnds  map[ledger.Amount]int         // how many of the first wholes add up to an amount
+	dueAlike map[ledger.Amount][][]achUnit // what several files have due on one day, by its sum
+}
+
+func newACHSeries(files []achCuts) achSeries {
+	s := achSeries{wholesAt: map[ledger.Amount][]int{}, runEnds: map[ledger.Amount]int{}, dueAlike: map[ledger.Amount][][]achUnit{}}
+	byDue := map[payment.Day][]achUnit{}
+	var total ledger.Amount
+	for _, f := range files {
+		for _, u := range f.days {
+			if u.isSent() {
+				byDue[u.due] = append(byDue[u.due], u)
+			}
+		}
+		s.wholesAt[f.whole.sum] = append(s.wholesAt[f.whole.sum], len(s.wholes))
+		s.wholes = append(s.wholes, f.whole)
+		total += f.whole.sum
+		s.runEnds[total] = len(s.wholes)
+	}
+	for _, due := range slices.Sorted(maps.Keys(byDue)) {
+		var sum ledger.Amount
+		for _, u := range byDue[due] {
+			sum += u.sum
+		}
+		if len(byDue[due]) > 1 {
+			s.dueAlike[sum] = append(s.dueAlike[sum], byDue[due])
+		}
+	}
+	return s
+}
+
+func (s *achSeries) sums(amount ledger.Amount) (ways []*achWay) {
+	for _, units := range s.dueAlike[amount] {
 		ways = append(ways, wayOf(debitsSeveralFiles, units...))
 	}
 	var before ledger.Amount
-	for i, u := range d.wholes {
-		if end := d.runEnds[before+amount]; end > i+2 {
-			ways = append(ways, wayOf(debitsSeveralFiles, d.wholes[i:end]...))
+	for i, u := range s.wholes {
+		if end := s.runEnds[before+amount]; end > i+2 {
+			ways = append(ways, wayOf(debitsSeveralFiles, s.wholes[i:end]...))
 		}
-		for _, other := range d.wholesAt[amount-u.sum] {
+		for _, other := range s.wholesAt[amount-u.sum] {
 			if other > i {
-				ways = append(ways, wayOf(debitsSeveralFiles, u, d.wholes[other]))
+				ways = append(ways, wayOf(debitsSeveralFiles, u, s.wholes[other]))
 			}
 		}
 		before += u.sum
@@ -148,11 +175,11 @@ func (d *achDay) nets(amount ledger.Amount) (ways []*achWay) {
 		}
 	}
 	for _, f := range d.files {
-		mayBeReturned := f.singles[f.whole.sum-amount]
+		mayBeReturned := f.singles[f.passed.whole.sum-amount]
 		if len(mayBeReturned) == 0 {
 			continue
 		}
-		w := wayOf(debitsNet, f.whole)
+		w := wayOf(debitsNet, f.passed.whole)
 		w.isUnproven = true
 		w.moved = slices.DeleteFunc(slices.Clone(w.parts), func(s *achShare) bool { return s == mayBeReturned[0] })
 		isKnown := slices.ContainsFunc(mayBeReturned, func(s *achShare) bool { return s.returnedIn.ID != 0 })

@@ -132,8 +132,8 @@
 // Such a debit has the type code 447 or 466, or the company id in its text. It is dated from the day on
 // which its file was made to 31 days after the file is due. It may be for any of these:
 //
-//   - A file, a day of a file, or an inner batch, with or without the payouts that have failed before they left.
-//   - Two files, a run of files that follow each other, or all that is due on one day.
+//   - A file, a day of a file, or an inner batch, with or without the payouts that the bank has rejected.
+//   - Two files, a run of files that follow each other, or all that is due on one day, likewise.
 //   - One of those less returns: those of one file of returns, of one day, or of one file of payouts so far.
 //     The debit then gets a credit as its part for each return.
 //   - One payout of a file, unless the type code is 466. This settles the payout only once each payout
