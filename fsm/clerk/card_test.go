@@ -41,13 +41,14 @@ var meanwhile = map[string]struct {
 		o.Book(bank.Move("cash", "ann", 2000))
 		o.Book(bank.Move("ann", "cash", 1000))
 	}, approval.ErrStale},
-	"thaw":           {func(o *office, _ *clerk.Task) { bank.By(o.Bank, o.second, clerk.Do, freezing("ann", ledger.Frozen)) }, approval.ErrDecided},
-	"dismiss a line": {doneByOperators, payment.ErrNoUnmatched},
-	"reopen a line":  {doneByOperators, payment.ErrNotDismissed},
-	"accept a file":  {doneByOperators, link.ErrNotWaiting},
-	"dismiss a file": {doneByOperators, link.ErrNotWaiting},
-	"weaken a list":  {doneByOperators, screening.ErrOtherImport},
-	"import a file":  {doneByOperators, nil}, // Each line is compared when it is imported.
+	"thaw":            {func(o *office, _ *clerk.Task) { bank.By(o.Bank, o.second, clerk.Do, freezing("ann", ledger.Frozen)) }, approval.ErrDecided},
+	"requeue a batch": {doneByOperators, payment.ErrNotRequeued},
+	"dismiss a line":  {doneByOperators, payment.ErrNoUnmatched},
+	"reopen a line":   {doneByOperators, payment.ErrNotDismissed},
+	"accept a file":   {doneByOperators, link.ErrNotWaiting},
+	"dismiss a file":  {doneByOperators, link.ErrNotWaiting},
+	"weaken a list":   {doneByOperators, screening.ErrOtherImport},
+	"import a file":   {doneByOperators, nil}, // Each line is compared when it is imported.
 }
 
 func doneByOperators(o *office, t *clerk.Task) { o.byTwoOperators(*t) }

@@ -102,6 +102,11 @@ var guards = map[string]guard{
 		rows := []payment.Outcome{{Payout: payoutInDoubt(o), Returned: true, External: "LETTER"}}
 		return clerk.TaskOf("shop", payment.ImportOutcomes, payment.Outcomes{Tenant: "shop", Rows: rows})
 	}},
+	"requeue a batch": {identity.Treasurer, true, func(o *office) clerk.Task {
+		o.PayOut("refused", "ann", 50)
+		b := bank.By(o.Bank, bank.Root, payment.ExportPayouts, payment.Export{Tenant: "shop"})
+		return clerk.TaskOf("shop", payment.RequeueBatch, payment.Requeuing{Tenant: "shop", Number: b.Number, Reference: "LETTER"})
+	}},
 	"book a line": {identity.Treasurer, true, func(o *office) clerk.Task {
 		return clerk.TaskOf("shop", book.BookLine, book.LineBooking{Line: o.StateLine(70, payment.Receipt{}), Postings: []book.Posting{bank.Move("cash", "bob", 70)}})
 	}},

@@ -67,8 +67,8 @@ var AlarmKinds = []AlarmKind{
 		Remedy:  "Find out who or what changes the offsite store. Check what can still be restored with `coffer backup verify URL`, where URL is the address of the offsite store.",
 	}, {
 		Name: PayoutAcceptedLate, NeedsDisarming: true, Page: "back-office/payouts.md#payouts-in-doubt",
-		Meaning: "The bank accepted a payout that Coffer had already failed and refunded. If the bank pays it, the money is paid out twice.",
-		Remedy:  "Ask the bank whether it will pay the payout that the alarm names, and if so, ask it to stop the payment.",
+		Meaning: "The bank accepted a payout that Coffer had already failed and refunded, or may have executed a file whose payouts were requeued. If the bank pays, the money is paid out twice.",
+		Remedy:  "Ask the bank whether it will pay the payout or the batch that the alarm names, and if so, ask it to stop the payment.",
 	}, {
 		Name: payment.ACHReturnUnclear, NeedsDisarming: true, Page: "back-office/ach.md#returns",
 		Meaning: "The bank has returned an ACH payout as a duplicate, has disputed a return, or has sent a return that cannot be booked. Coffer has not changed any balance.",

@@ -47,6 +47,7 @@ var takesTwo = map[string]guarded{
 	"payment approve-restored": {releases, "payment.decide_revived"},
 	"payment reference":        {credits, "payment.enter_reference"},
 	"payment reopen":           {credits, "payment.reopen_line"},
+	"payment requeue":          {releases, "payment.requeue_batch"},
 	"payment resume":           {releases, "payment.resume_exports"},
 	"risk install":             {weakens, "risk.install"},
 	"risk remove":              {weakens, "risk.remove"},

@@ -201,6 +201,9 @@ func payouts(b *bank.Bank, ann, admin fsm.Actor) {
 	fsmtest.Must(b.Machine, payment.LeaveOut, payment.Omissions{Tenant: identity.AEVION, Payouts: []payment.Omission{{Payout: ids[4], Cause: "has no bank"}}})
 	fsmtest.Must(b.Machine, payment.FailLeftOut, payment.Omitted{Tenant: identity.AEVION, Payout: ids[4]})
 	fsmtest.Must(b.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.AEVION})
+	fsmtest.Must(b.Machine, payment.RequeueBatch, payment.Requeuing{Tenant: identity.AEVION, Number: 1, Reference: "TICKET-1"})
+	fsmtest.Must(b.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.AEVION})
+	fsmtest.Must(b.Machine, payment.NoteRewrite, payment.BatchNumber{Tenant: identity.AEVION, Number: 2})
 	fsmtest.Must(b.Machine, payment.RecordVerdicts, payment.Verdicts{Tenant: identity.AEVION, Rows: []payment.Verdict{
 		{Payout: ids[2], Finding: payment.Accepted}, {Payout: ids[2], Finding: payment.Rejected, External: "RJCT 2", Reason: "sealed"},
 	}})

@@ -85,7 +85,8 @@ var takesNothing = map[string]string{
 	"outbox": "add_endpoint change_endpoint change_subscription dispatch dispatch_postponed forget mail_news prefer read_notice read_notices " +
 		"record_attempts record_mails remove_endpoint resend resend_letter revoke_subscription set_target subscribe test",
 	"payment": "allow_file supply_address book_provider close_refund confirm end_unmatched expire_checkouts fail_left_out give_reference leave_out open_checkout " +
-		"record_verdicts reject_payout reopen_line resume_exports decide_revived enter_reference settle_sandbox set_ach record_ach_answers attach_returns",
+		"record_verdicts reject_payout reopen_line resume_exports decide_revived enter_reference settle_sandbox set_ach record_ach_answers attach_returns " +
+		"requeue_batch note_rewrite",
 	"platform":   "raise_epoch reload_policy reload_texts",
 	"reputation": "claim_streak close_days ingest",
 	"risk":       "install remove",

@@ -36,6 +36,9 @@ type ACHAnswer struct {
 	Details string     `cbor:"6,keyasint,omitempty"`
 	Old     AccountKey `cbor:"7,keyasint,omitempty"` // zero if the account stays the same
 	New     AccountKey `cbor:"8,keyasint,omitempty"`
+
+	// Refused is set if the answer has the trace number from a batch that the payout has left. See RequeueBatch.
+	Refused uint64 `cbor:"9,keyasint,omitempty" since:"6"`
 }
 
 // IsChange reports whether the code is that of a notification of change.
@@ -155,6 +158,9 @@ func (p *Payment) takeKeptAnswers(ctx *fsm.Context, answers []ACHAnswer) error {
 }
 
 func (p *Payment) takeACHAnswer(ctx *fsm.Context, a *ACHAnswer) (ACHResult, error) {
+	if result := p.takeFormerACHAnswer(ctx, a); result != "" {
+		return result, nil
+	}
 	if a.IsReject() && ctx.Version >= 6 {
 		return p.takeACHReject(ctx, a), nil
 	}

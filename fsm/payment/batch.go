@@ -35,6 +35,8 @@ type Batch struct {
 	InFile int64 `cbor:"12,keyasint,omitempty" since:"4"`
 
 	ACH ACHFile `cbor:"13,keyasint,omitempty" since:"5"`
+	// Rewritten says that an operator has got its file more than once. The bank link records that for its own batches.
+	Rewritten bool `cbor:"14,keyasint,omitempty" since:"6"`
 }
 
 type (

@@ -25,6 +25,8 @@ func StopsOf(r store.Reader, tenant string, number uint64) (s Stops) {
 		unsent.Status = Approved
 		switch {
 		case p.Status != Submitted:
+		case p.mayBePaidTwice():
+			s.Stopped = append(s.Stopped, p)
 		case screening.Holds(r, p.ID) && subject.Due != 0:
 			s.Due++
 		case screening.Holds(r, p.ID) && !subject.Stops():
@@ -44,7 +46,7 @@ func (s *Stops) Rescreen(ctx *fsm.Context) {
 }
 
 // TakeOut removes the stopped payouts from their batch and makes them Approved again. The caller must be sure that no part
-// of the batch's file has been sent.
+// of the batch's file has been sent. A payout whose refused file the bank may pay after all goes back into that batch instead.
 func (s *Stops) TakeOut(ctx *fsm.Context) {
 	for _, p := range s.Stopped {
 		b, _ := BatchOf(ctx, p.holder(), p.Out.Batch)
@@ -56,6 +58,10 @@ func (s *Stops) TakeOut(ctx *fsm.Context) {
 		batches.Put(ctx, b)
 		p.Status = Approved
 		p.Out.Batch = 0
+		if p.mayBePaidTwice() {
+			former, _ := formerEntries.Get(ctx, store.PairOf(p.ID, store.Uint64(p.Out.RefusedIn)))
+			p.returnTo(&former)
+		}
 		p.save(ctx)
 	}
 }

@@ -164,6 +164,7 @@ func (r *Receipt) mayMean(ctx *fsm.Context, p *Payment) bool {
 
 // matchPayout settles a payout by its debit, and gives it back by a return.
 func (p *Payment) matchPayout(ctx *fsm.Context, r *Receipt) (Credit, error) {
+	p.heedLineWhileRequeued(ctx, r)
 	switch {
 	case r.Currency != p.Currency:
 		return Credit{Payment: p.ID, Reason: OtherCurrency}, nil

@@ -17,6 +17,7 @@ func Module() fsm.Module {
 			Unbound: []store.Shape{
 				omissions, sums, batches, resumptions, splits, totals, statements,
 				intakes, files, aliases, providerEntries, providerChecks, transits, releases, filePermits, originators, correctedAccounts,
+				refusals, formerEntries,
 			},
 		},
 		Commands: []fsm.Handler{
@@ -24,6 +25,7 @@ func Module() fsm.Module {
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
 			fsm.Handle(SettlePayout, settlePayout), fsm.Handle(RejectPayout, rejectPayout),
 			fsm.Handle(ExportPayouts, exportPayouts), fsm.Handle(ResumeExports, resumeExports), fsm.Handle(ImportOutcomes, importOutcomes),
+			fsm.Handle(RequeueBatch, requeueBatch), fsm.Handle(NoteRewrite, noteRewrite),
 			fsm.Handle(DecideRevived, decideRevived), fsm.Handle(EnterReference, enterReference),
 			fsm.Handle(RecordVerdicts, recordVerdicts), fsm.Handle(AllowFile, allowFile),
 			fsm.Handle(SetACH, setACH), fsm.Handle(RecordACHAnswers, recordACHAnswers), fsm.Handle(AttachReturns, attachReturns),

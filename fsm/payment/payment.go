@@ -126,6 +126,9 @@ type Outgoing struct {
 
 	Speed Speed    `cbor:"26,keyasint,omitempty" since:"5"`
 	ACH   ACHEntry `cbor:"27,keyasint,omitempty" since:"5"`
+
+	// RefusedIn is the latest batch that the payout has left because the bank refused its file. See RequeueBatch.
+	RefusedIn uint64 `cbor:"29,keyasint,omitempty" since:"6"`
 }
 
 // Incoming is what only money in has.

@@ -114,6 +114,7 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 		}
 	}
 	findRecalledCredits(ctx, c.Tenant)
+	heedUnnamedDebits(ctx, c.Tenant)
 	if c.File != 0 {
 		files.Put(ctx, file{c.Tenant, c.File})
 	}

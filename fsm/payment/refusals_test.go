@@ -15,7 +15,7 @@ import (
 
 func TestRefusals(t *testing.T) {
 	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), verdictRefusals(), leftOutRefusals(), restoreRefusals(), revivalRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals(), claimRefusals(), clearRefusals(), splitRefusals(),
-		statementRefusals(), providerRefusals(), screeningRefusals(), achRefusals()))
+		statementRefusals(), providerRefusals(), screeningRefusals(), achRefusals(), requeueRefusals()))
 }
 
 func requestRefusals() []bank.Refusal {

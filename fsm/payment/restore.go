@@ -149,6 +149,9 @@ func resumeExports(ctx *fsm.Context, c Resume) (marked int64, err error) {
 		return 0, err
 	}
 	for _, file := range c.Sent {
+		if file.IsRefused(ctx, c.Tenant) {
+			continue
+		}
 		count, err := file.enter(ctx, c.Tenant)
 		if err != nil {
 			return 0, err
@@ -203,6 +206,8 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 			p.Out.ACH = entry
 			p.save(ctx)
 			marked++
+		} else if !taken && p.followLostRequeue(ctx, &b, entry) {
+			b.Count++
 		}
 	}
 	if marked > 0 || !taken {

@@ -67,7 +67,9 @@ func TestWhatTheBankHasHadSinceTheBackupIsNeverExportedAgain(t *testing.T) {
 	files := sentAs(2, before, approved, requested, store.ID(strings.Repeat("0", 32)))
 	c.Equal(fsmtest.Must(c.Machine, payment.ResumeExports, files), int64(2))
 	c.Equal(fsmtest.Must(c.Machine, payment.ResumeExports, files), int64(0))
-	c.Equal([]any{c.status(approved), c.status(requested), c.status(unsent), len(c.alarms())}, []any{payment.Submitted, payment.Submitted, payment.Approved, 0})
+	c.Equal([]any{c.status(approved), c.status(requested), c.status(unsent), c.alarms()}, []any{
+		payment.Submitted, payment.Submitted, payment.Approved, []string{"payout_in_doubt aevion"}, // The first payout is in two files.
+	})
 	next := fsmtest.Must(c.Machine, payment.ExportPayouts, exportAll)
 	c.Equal([]any{next.Count, next.Number > 1e9}, []any{int64(1), true})
 	c.As(c.admin)

@@ -56,6 +56,8 @@ type Verdict struct {
 	// WithholdsCause says that the ISO code only states that the bank gives no reason. Such a rejection may be that of a
 	// duplicate, so it fails only a payout that was sent once.
 	WithholdsCause bool `cbor:"10,keyasint,omitempty" since:"6"`
+	// Refused is set if the report is about a batch that the payout has left. See RequeueBatch.
+	Refused uint64 `cbor:"11,keyasint,omitempty" since:"6"`
 }
 
 // WithheldCauseVersion is the state-machine version from which a Verdict may have WithholdsCause.
@@ -110,7 +112,7 @@ func recordVerdicts(ctx *fsm.Context, c Verdicts) (VerdictsRecorded, error) {
 		if !ok || p.Direction != Out || p.Rail != Bank {
 			return nil, ErrNoPayout
 		}
-		if departs { // The refund was not approved, so put the payout in doubt instead.
+		if departs && !p.WasIn(ctx, v.Refused) { // The refund was not approved, so put the payout in doubt instead.
 			v.Finding = Unexplained
 		}
 		before := p
@@ -133,6 +135,8 @@ type Copies struct {
 	SentOnce          bool // the bank link has uploaded it, with no resend, export or restore since
 	Resent            bool
 	MayHaveLostResend bool // a restore may have lost the record of a resend
+	AwaitsUpload      bool // the bank link has yet to send it
+	Rewritten         bool // an operator has got its file after the bank link or another operator had it
 }
 
 // CopiesAsked asks the bank link to fill in what it knows about the uploads of a batch.
@@ -141,6 +145,9 @@ var CopiesAsked = fsm.NewHook[*Copies]("payment.copies_asked")
 func (p *Payment) takeVerdict(ctx *fsm.Context, v Verdict) (Heeded, error) {
 	if ctx.Version < 5 {
 		return p.takeVerdictInVersion4(ctx, v)
+	}
+	if p.WasIn(ctx, v.Refused) {
+		return p.takeFormerVerdict(ctx, &v), nil
 	}
 	a := answer{Verdict: v, payout: p, copies: Copies{Tenant: p.holder(), Batch: p.Out.Batch}}
 	if v.Finding.Fails() || p.Status == Failed {
@@ -161,6 +168,7 @@ func (p *Payment) takeVerdict(ctx *fsm.Context, v Verdict) (Heeded, error) {
 		if p.Attention() != InDoubt {
 			p.Out.Doubt = heeded.Finding
 		}
+		p.hardenDoubt(ctx, &v)
 		heeded.Finding = p.Out.Doubt
 	case GetsNameCheck:
 		p.Out.Doubt = NameMismatch

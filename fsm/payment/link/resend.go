@@ -57,7 +57,10 @@ func resend(ctx *fsm.Context, c Resending) (Batch, error) {
 		return Batch{}, err
 	}
 	b, known := BatchOf(ctx, c.Tenant, c.Number)
+	_, isRequeued := payment.RefusalOf(ctx, c.Tenant, c.Number)
 	switch {
+	case isRequeued:
+		return Batch{}, refuseBatch("its payouts were requeued, and leave in another batch")
 	case !known:
 		return Batch{}, refuseBatch("the link has not made it, or a restore has lost it and the link was not started since")
 	case b.Status == Exported:
@@ -100,6 +103,18 @@ func countCopies(ctx *fsm.Context, c *payment.Copies) error {
 	c.MayHaveLostResend = MayHaveLostResend(ctx, c.Tenant, c.Batch)
 	onlyLinkHadIt := b.SHA256 != "" && b.Status != Exported && !b.WrittenOut && made.Version >= 5
 	c.SentOnce = onlyLinkHadIt && !c.Resent && !c.MayHaveLostResend
+	c.AwaitsUpload = b.outgoing(ctx)
+	c.Rewritten = b.WrittenOut || b.Status == Exported && b.SHA256 != ""
+	return nil
+}
+
+// endRequeued ends the wait for the bank's answer to a batch whose payouts have returned to the queue.
+func endRequeued(ctx *fsm.Context, c payment.Requeuing) error {
+	b, known := BatchOf(ctx, c.Tenant, c.Number)
+	if known {
+		b.Over = true
+		batches.Put(ctx, b)
+	}
 	return nil
 }
 
