@@ -154,6 +154,7 @@ func (m *achMatcher) answerOf(e *statement.ACHEntry) (a payment.ACHAnswer, isMat
 		return a, false, nil
 	}
 	a.Payout = cmp.Or(p.ID, store.ID("po_"+digits))
+	a.Refused = p.RefusedUnder(m.view, e.OriginalTrace)
 	if a.IsReject() {
 		return a, true, nil
 	}
@@ -223,6 +224,7 @@ func (m *achMatcher) payoutOf(e *statement.ACHEntry, digits string, isChange boo
 	for _, id := range m.tracedAs(e.OriginalTrace) {
 		p, _ := payment.Get(m.view, m.Tenant, id)
 		hasTrace := p.Out.ACH.Trace == e.OriginalTrace || e.IsReject() // The code of a reject replaces the first eight digits.
+		hasTrace = hasTrace || p.RefusedUnder(m.view, e.OriginalTrace) != 0
 		if hasTrace && fits(&p) && e.Account != "" && bankfile.BareACHAccount(bankexport.PayeeOf(m.view, m.people, &p).Number) == bankfile.BareACHAccount(e.Account) {
 			return p, true
 		}
@@ -245,6 +247,9 @@ func (m *achMatcher) tracedAs(trace string) (ids []store.ID) {
 			m.traces[b.Number] = map[int64]store.ID{}
 			for _, p := range payment.InBatch(m.view, m.Tenant, b.Number) {
 				m.traces[b.Number][p.Out.ACH.Sequence()] = p.ID
+			}
+			for _, e := range payment.FormerEntries(m.view, m.Tenant, b.Number) {
+				m.traces[b.Number][e.ACH.Sequence()] = e.Payout
 			}
 		}
 		if id, found := m.traces[b.Number][sequence]; found {
@@ -272,7 +277,7 @@ func (j *job) recordACHAnswers(all []achRow, tried triedAnswers) error {
 	}
 	for i, result := range done.Rows {
 		j.tellACH(&rows[i], result)
-		j.answered = append(j.answered, rows[i].Payout)
+		j.answered = append(j.answered, rows[i].ACHAnswer)
 		if j.Origin.DryRun {
 			tried.add(&rows[i], result)
 			j.tried.addAnswer(&rows[i], result)

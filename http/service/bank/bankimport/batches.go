@@ -63,7 +63,7 @@ func (j *job) splitBatches(v *store.View, s *statement.Statement) {
 		for i := 0; i < len(named) && len(paid) == 0; i++ {
 			b := named[i]
 			if loaded[b.Number] == nil {
-				loaded[b.Number] = payoutsOf(v, b)
+				loaded[b.Number] = payoutsInFile(v, b)
 			}
 			if int64(len(loaded[b.Number])) >= b.InFile { // Otherwise the debit may be that of payouts which a restore has lost.
 				paid = paidBy(e, loaded[b.Number])

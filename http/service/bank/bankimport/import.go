@@ -166,7 +166,7 @@ type job struct {
 	result  Result
 	agreed  map[string]uint64 // the digests of Follows by key; nil without one
 
-	answered []store.ID // the payouts that its NACHA files are about
+	answered []payment.ACHAnswer // what its NACHA files say about payouts
 	tried    *achTried
 }
 

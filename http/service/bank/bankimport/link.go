@@ -1,6 +1,7 @@
 package bankimport
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm/payment"
@@ -17,22 +18,29 @@ func (j *job) reportedBatches(v *store.View) (numbers []uint64) {
 		for _, block := range report.Groups {
 			ids = append(ids, block.Of)
 		}
+		var named []payment.Batch
 		for _, id := range ids {
 			b, known := batchIn(v, j.Tenant, id)
 			if known {
+				named = append(named, b)
 				numbers = append(numbers, b.Number)
 			}
 		}
 		for _, s := range report.Payments {
 			p, known := payment.PayoutByDigits(v, j.Tenant, statement.FindPayout(s.Of))
-			if known {
-				numbers = append(numbers, p.Out.Batch)
+			if !known {
+				continue
 			}
+			refused, isUnclear := j.fileOfListed(v, &report, named, &p)
+			if isUnclear {
+				p.Out.Batch = 0 // The report does not prove that the bank has the payout's present batch.
+			}
+			numbers = append(numbers, cmp.Or(refused, p.Out.Batch))
 		}
 	}
-	for _, id := range j.answered {
-		p, _ := payment.Get(v, j.Tenant, id)
-		numbers = append(numbers, p.Out.Batch)
+	for _, a := range j.answered {
+		p, _ := payment.Get(v, j.Tenant, a.Payout)
+		numbers = append(numbers, cmp.Or(a.Refused, p.Out.Batch))
 	}
 	slices.Sort(numbers)
 	return slices.Compact(numbers)

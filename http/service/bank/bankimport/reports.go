@@ -75,7 +75,9 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 			found.Verdict = payment.Verdict{Finding: j.findingInVersion4(v, &found)}
 		}
 		found.Payout = p.ID
-		found.Finding = j.afterDeposit(v, p, found.Finding)
+		if found.Refused == 0 {
+			found.Finding = j.afterDeposit(v, p, found.Finding)
+		}
 		verdicts = append(verdicts, found)
 	}
 	batches, statuses := j.batchesOf(v, report)
@@ -83,7 +85,9 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 	listsMismatch := false
 	for _, own := range report.Payments {
 		p, known := payment.PayoutByDigits(v, j.Tenant, statement.FindPayout(own.Of))
-		whole := cmp.Or(statuses[p.Out.Batch], wholeOf(report, report.Groups))
+		refused, isUnclear := j.fileOfListed(v, report, batches, &p)
+		batch := cmp.Or(refused, p.Out.Batch)
+		whole := cmp.Or(statuses[batch], wholeOf(report, report.Groups))
 		s := inherit(own, whole)
 		if !known || p.Rail != payment.Bank {
 			if s.Verdict == rejects {
@@ -91,7 +95,11 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 			}
 			continue
 		}
-		read := around.readListed(own, whole, p.Out.Batch)
+		read := around.readListed(own, whole, batch)
+		read.Refused = refused
+		if isUnclear && read.Finding.Fails() {
+			read.Finding = payment.Unexplained
+		}
 		listed[p.ID] = true
 		listsMismatch = listsMismatch || read.Finding == payment.NameMismatch
 		add(&p, s, read)
@@ -108,6 +116,10 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 			if !listed[p.ID] {
 				add(&p, s, read)
 			}
+		}
+		if p, found := firstRequeued(v, b); found { // One verdict is enough, because it counts for the whole file.
+			read.Refused = b.Number
+			add(&p, s, read)
 		}
 	}
 	return verdicts
@@ -279,6 +291,8 @@ var doubts = map[payment.Finding]string{
 func (j *job) tell(v *verdict, h payment.Heeded) {
 	said := strings.TrimSpace(v.status.Verdict + " " + v.status.Code)
 	switch {
+	case v.Refused != 0:
+		j.tellOfRefused(v)
 	case h.Late:
 		j.result.note("The bank has accepted payout %s, whose amount was already refunded. "+
 			"If the bank pays it, the customer has the money twice. Ask the bank to stop the payment.", v.Payout)

@@ -99,7 +99,10 @@ func batchesOf(v *store.View, tenant string, latest int) []BatchStatus {
 	for _, b := range append(older, recent...) {
 		exported, _ := payment.BatchOf(v, tenant, b.Number)
 		shown := BatchStatus{Number: b.Number, MessageID: bankfile.MessageID(exported), Status: b.Status, Payouts: b.Count, Resends: b.Resends}
+		_, isRequeued := payment.RefusalOf(v, tenant, b.Number)
 		switch {
+		case isRequeued:
+			shown.Reason = "its payouts were requeued, and leave in another batch"
 		case b.Status == link.Confirmed || b.Status == link.Exported:
 		case b.Count == 0:
 			shown.Reason = "all its payouts were stopped by screening, a freeze or a recall, and removed from the batch"

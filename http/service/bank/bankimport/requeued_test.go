@@ -1,0 +1,219 @@
+package bankimport_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"coffer/fsm"
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/modules"
+	"coffer/fsm/payment"
+	"coffer/fsm/payment/link"
+	"coffer/http/service/bank/bankfile"
+	"coffer/http/service/bank/banklink/double"
+	"coffer/store"
+)
+
+const disputed = modules.PayoutAcceptedLate + " " + modules.PayoutInDoubt
+
+func requeueOf(tenant string) payment.Requeuing {
+	return payment.Requeuing{Tenant: tenant, Number: 1, Reference: "CASE-1"}
+}
+
+// newRequeuedBatch is two payouts that are back in the queue. MESSAGE stands for their refused file.
+func newRequeuedBatch(t *testing.T) *sentBatch {
+	t.Helper()
+	b := newSentBatch(t, fsmtest.Options{}, 2)
+	b.answer(ofFile("RJCT"))
+	bank.By(b.Bank, bank.Root, payment.RequeueBatch, requeueOf(identity.Qash))
+	b.wants("", payment.Approved, payment.Approved)
+	return b
+}
+
+// exportAgain returns the MsgId of the new file.
+func (b *sentBatch) exportAgain() string {
+	return bankfile.MessageID(bank.By(b.Bank, bank.Root, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}))
+}
+
+func debitOfFile(ref, message string) string {
+	return inSeptember(notice("N"+ref, entry{day: 22, amount: -800, ref: ref, text: message}))
+}
+
+func TestALateRejectionOfARequeuedFileFailsNothing(t *testing.T) {
+	rejections := []string{ofFile("RJCT", because("FF01", "")), ofFirst("RJCT", because("AC04", "")), ofFile("RJCT")}
+	b := newRequeuedBatch(t)
+	b.Equal(strings.Contains(b.answer(rejections...), "were requeued, so it changes nothing"), true)
+	b.wants("", payment.Approved, payment.Approved)
+	message := b.exportAgain()
+	b.answer(rejections...)
+	b.wants("", underWay, underWay)
+	b.answer(strings.ReplaceAll(rejections[1], "MESSAGE", message))
+	b.wants("", refunded, underWay)
+}
+
+func TestARejectionThatNamesNeitherFileLeavesARequeuedPayoutInDoubt(t *testing.T) {
+	b := newRequeuedBatch(t)
+	b.exportAgain()
+	b.answer(strings.ReplaceAll(ofFirst("RJCT", because("AC04", "")), "MESSAGE", "NOTPROVIDED"))
+	b.wants(modules.PayoutInDoubt, underWay, underWay)
+}
+
+func TestARejectionOfAFileThatARestoreHasLostFailsNothing(t *testing.T) {
+	b := newBooks(t, fsmtest.Options{})
+	b.Book(payment.Funded, 10_000, "seed")
+	b.Deposit(b.Pesos, 10_000)
+	id := fsmtest.Must(b.Machine, payment.OrderPayout, bank.Payout(400, "p")).ID
+	s := &sentBatch{books: b, digits: []string{strings.TrimPrefix(string(id), "pay_")}, message: "QASH-20260921-1"}
+	bank.By(b.Bank, fsm.Actor{Kind: fsm.Node, ID: "node-1"}, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored"})
+	sent := payment.Sent{Number: 2, Message: "QASH-20260921-2", Payouts: s.digits}
+	bank.By(b.Bank, bank.Root, payment.ResumeExports, payment.Resume{Tenant: identity.Qash, Epoch: 2, Sent: []payment.Sent{sent}})
+	s.answer(ofFirst("RJCT", because("AC04", "")))
+	s.wants(modules.PayoutInDoubt, underWay)
+}
+
+func TestASignThatTheBankPaysARequeuedFileStopsAllItsPayouts(t *testing.T) {
+	for _, report := range []string{ofFile("ACSP"), ofFirst("ACSC", ""), ofFile("RJCT", because("DU01", ""))} {
+		for _, hasLeftAgain := range []bool{false, true} {
+			b := newRequeuedBatch(t)
+			message := b.message
+			if hasLeftAgain {
+				message = b.exportAgain()
+			}
+			b.answer(report, strings.ReplaceAll(ofFirst("RJCT", because("AC04", "")), "MESSAGE", message))
+			b.wants(disputed, underWay, underWay)
+		}
+	}
+}
+
+func TestADebitOfARequeuedFileKeepsItsPayoutsFromLeavingAgain(t *testing.T) {
+	b := newRequeuedBatch(t)
+	b.answer(debitOfFile("D", "MESSAGE"))
+	b.wants(modules.PayoutAcceptedLate, paid, paid)
+
+	b = newRequeuedBatch(t)
+	b.answer(notice("N", debitOfFirst("D")))
+	b.wants(disputed, paid, underWay)
+
+	b = newRequeuedBatch(t)
+	b.answer(debitOfFile("D", "Bulk payment"))
+	b.wants(disputed, underWay, underWay)
+}
+
+func TestTheSecondDebitOfRequeuedPayoutsRaisesPaidTwice(t *testing.T) {
+	for name, debits := range map[string][]string{
+		"the old file comes first": {debitOfFile("D", "MESSAGE"), debitOfFile("E", "SECOND")},
+		"the new file comes first": {debitOfFile("D", "SECOND"), debitOfFile("E", "MESSAGE")},
+		"a bare sum comes first":   {debitOfFile("D", "Bulk payment"), debitOfFile("E", "SECOND")},
+		"a payout is named":        {debitOfFile("D", "SECOND"), notice("N", debitOfFirst("E"))},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newRequeuedBatch(t)
+			message := b.exportAgain()
+			for _, debit := range debits {
+				b.answer(strings.ReplaceAll(debit, "SECOND", message))
+			}
+			b.wants(modules.PayoutPaidTwice, paid, paid)
+		})
+	}
+}
+
+func TestUnnamedDebitsCountForARequeuedFileOnceEachPayoutHasOne(t *testing.T) {
+	debit := func(ref string) string {
+		return inSeptember(notice("N"+ref, entry{day: 22, amount: -400, ref: ref, text: "Transfer " + ref}))
+	}
+	b := newRequeuedBatch(t)
+	b.answer(debit("D"))
+	b.wants("", payment.Approved, payment.Approved)
+	b.answer(debit("E"))
+	b.wants(disputed, underWay, underWay)
+
+	b = newRequeuedBatch(t)
+	b.answer(debitOfFile("S", b.exportAgain()), debit("D"), debit("E"))
+	b.wants(modules.PayoutPaidTwice, paid, paid)
+}
+
+func TestAnUnmatchedDebitThatMayBeForABatchKeepsItFromBeingRequeued(t *testing.T) {
+	for amount, isRequeued := range map[int64]bool{-800: false, -805: false, -400: false, -2000: false, -15: true} {
+		b := newSentBatch(t, fsmtest.Options{}, 2)
+		b.answer(inSeptember(notice("N", entry{day: 22, amount: amount, ref: "D", text: "Bulk payment"})))
+		b.As(bank.Root)
+		b.Equal(bank.Submit(b.Bank, payment.RequeueBatch, requeueOf(identity.Qash)) == nil, isRequeued)
+	}
+}
+
+func TestAReportOnARequeuedFileDoesNotConfirmTheNewBatch(t *testing.T) {
+	b := newLinkedBatch(t, fsmtest.Options{}, 1)
+	bank.By(b.Bank, bank.Root, payment.RequeueBatch, requeueOf(identity.Qash))
+	var l link.Link
+	b.Read(func(v *store.View) { l, _ = link.Of(v, identity.Qash) })
+	b.AsNode(func() {
+		fsmtest.Must(b.Machine, link.MakeBatch, link.Making{Link: link.Ref{Tenant: identity.Qash, Revision: l.Revision}})
+	})
+	b.answer(ofFirst("RJCT", because("AC04", "")))
+	b.Read(func(v *store.View) { b.Equal(len(link.Outgoing(v, identity.Qash)), 1) })
+}
+
+// newRequeuedShop is a NACHA file of 10 and 20 cents that is back in the queue, although the bank executes it.
+func newRequeuedShop(t *testing.T) (s *usShop, rejects []string) {
+	t.Helper()
+	s = newUSShop(t, double.US{})
+	s.send(double.Handling{AsOneSum: true}, 10, 20)
+	rejects = []string{s.rejectsOf(s.id(0)), s.rejectsOf(strings.Repeat(" ", payment.ACHDigits))}
+	s.takeAll(rejects[0])
+	bank.By(s.Bank, bank.Root, payment.RequeueBatch, requeueOf("shop"))
+	s.shows("approved approved")
+	return s, rejects
+}
+
+func (s *usShop) paysTwice() (count int) {
+	s.Read(func(v *store.View) {
+		for range payment.PaidTwice(v, "shop") {
+			count++
+		}
+	})
+	return count
+}
+
+func TestAnACHRejectOfARequeuedFileChangesNothing(t *testing.T) {
+	s, rejects := newRequeuedShop(t)
+	s.takeAll(rejects...)
+	s.shows("approved approved")
+	s.send(double.Handling{})
+	s.Equal(s.takeAll(rejects...).Known, int64(1))
+	s.shows("submitted submitted")
+	p := s.payout(0)
+	s.Equal(p.BankState(), payment.BankState{Trace: p.Out.ACH.Trace})
+}
+
+func TestTheSumOfARequeuedNACHAFileSettlesPayoutsThatAreInTheQueue(t *testing.T) {
+	s, _ := newRequeuedShop(t)
+	s.takeAll(s.night()...)
+	s.shows("settled settled " + modules.PayoutAcceptedLate)
+}
+
+func TestTheSecondSumOfARequeuedNACHAFileRaisesPaidTwice(t *testing.T) {
+	for _, added := range [][]ledger.Amount{nil, {44}} {
+		t.Run(fmt.Sprint(added), func(t *testing.T) {
+			s, _ := newRequeuedShop(t)
+			s.send(double.Handling{AsOneSum: true}, added...)
+			s.takeAll(s.night()...)
+			s.Equal([]any{s.payout(0).Status, s.payout(1).Status, s.paysTwice()}, []any{paid, paid, 1})
+		})
+	}
+}
+
+func TestAReturnFromARequeuedFileRefundsNoPayoutOfTheNewFile(t *testing.T) {
+	s, _ := newRequeuedShop(t)
+	s.bank.BringBack(s.id(0))
+	bank.By(s.Bank, bank.Root, payment.ExportPayouts, s.plan(bankfile.NACHA).Export)
+	for _, file := range s.night() {
+		if bankfile.IsNACHA([]byte(file)) {
+			s.takeAll(file)
+		}
+	}
+	s.shows("submitted submitted " + payment.ACHReturnUnclear + " " + modules.PayoutAcceptedLate)
+}
