@@ -18,12 +18,14 @@ import (
 var errForgotten = fsm.Reject(fsm.Conflict, "batch_forgotten")
 
 var exportCodes = api.Codes{
-	payment.ErrPaused.Code:     {Message: "Payout exports are paused, because the bank may have received payouts that a restore or a recovery has lost."},
-	payment.ErrNoRestore.Code:  {Message: "No restore or recovery is on record, so there is nothing to resume or approve. If the cluster was restored again after this request was made, run the original command again."},
-	errForgotten.Code:          {Message: "This batch cannot be written again: it went to the bank before a restore, which lost its details. Use the original file."},
-	payment.ErrNotLeftOut.Code: {Message: "This payout is not among those that an export has left out. It may be in a batch, being paid by hand, or held by screening or a block on its customer. To see the list, run coffer payment left-out."},
-	errStranded.Code:           {Message: "The upgrade was not finalized, because some payouts could no longer be exported as pain.001 afterwards. Export or reject them first, or add --strand-payouts to finalize anyway."},
-	errSent.Code:               {Status: http.StatusUnprocessableEntity, Message: "Payout exports were not resumed:"},
+	payment.ErrPaused.Code:      {Message: "Payout exports are paused, because the bank may have received payouts that a restore or a recovery has lost."},
+	payment.ErrNoRestore.Code:   {Message: "No restore or recovery is on record, so there is nothing to resume or approve. If the cluster was restored again after this request was made, run the original command again."},
+	errForgotten.Code:           {Message: "This batch cannot be written again: it went to the bank before a restore, which lost its details. Use the original file."},
+	payment.ErrNotLeftOut.Code:  {Message: "This payout is not among those that an export has left out. It may be in a batch, being paid by hand, or held by screening or a block on its customer. To see the list, run coffer payment left-out."},
+	payment.ErrNotRequeued.Code: {Message: "The batch was not requeued:"},
+	payment.ErrRequeued.Code:    {Message: "This batch cannot be written again, because its payouts were requeued and leave in another batch. To make a new batch, export without --batch."},
+	errStranded.Code:            {Message: "The upgrade was not finalized, because some payouts could no longer be exported as pain.001 afterwards. Export or reject them first, or add --strand-payouts to finalize anyway."},
+	errSent.Code:                {Status: http.StatusUnprocessableEntity, Message: "Payout exports were not resumed:"},
 }
 
 func (a *area) exportRoutes() []api.Route {
@@ -33,7 +35,11 @@ func (a *area) exportRoutes() []api.Route {
 			Summary: "Put approved payouts into a new batch for the bank", Auth: auth, Rejections: payment.ExportPayouts.Rejects.And(holder...).And(errFormat, errLinkNotReady, errUnknownBatch),
 		}),
 		api.Get("/payouts/batch", a.payoutBatch, api.Spec{
-			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten, link.ErrBatchState),
+			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten, link.ErrBatchState, payment.ErrRequeued),
+		}),
+		api.Post("/payouts/requeue", a.requeueBatch, api.Spec{
+			Summary: "Return the payouts of a file that the bank has refused to the queue", Auth: auth, Version: payment.RequeueVersion,
+			Rejections: payment.RequeueBatch.Rejects.And(holder...),
 		}),
 		api.Get("/payouts/trial", a.trialFile, api.Spec{
 			Summary: "A file for the bank's test, with real headers and no payout", Auth: auth, Rejections: holder.And(errFormat),
@@ -135,6 +141,7 @@ func (in *exportRequest) day(now store.Time) (store.Time, error) {
 type batchRequest struct {
 	fileRequest
 	Number int64 `query:"number" validate:"min=1"`
+	Again  bool  `query:"again" doc:"The file has been written before, so the bank may get it twice"`
 }
 
 func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) {
@@ -149,9 +156,12 @@ func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) 
 			return err
 		}
 		b, ok := payment.BatchOf(v, in.Tenant, uint64(in.Number))
+		_, isRequeued := payment.RefusalOf(v, in.Tenant, b.Number)
 		switch {
 		case !ok:
 			return errNoBatch
+		case isRequeued:
+			return payment.ErrRequeued
 		case b.Forgotten:
 			return errForgotten
 		case b.Count == 0:
@@ -166,6 +176,11 @@ func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) 
 	})
 	if err != nil {
 		return Batch{}, err
+	}
+	if in.Again && linked.Number == 0 {
+		if err := a.noteRewrite(c, in.Tenant, out.Number); err != nil {
+			return Batch{}, err
+		}
 	}
 	ofLink, err := a.takeFromLink(c, linked, epoch)
 	out.Warning = strings.TrimSpace(strings.Join(append(warnings, ofLink), " "))

@@ -74,7 +74,9 @@ func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
 		if err := in.checkSenders(v); err != nil {
 			return err
 		}
-		out = Resumed{Gaps: gapsOf(v, command), Reused: reusedNumbers(v, command)}
+		out = Resumed{Gaps: gapsOf(v, command)}
+		command.Sent = slices.DeleteFunc(command.Sent, func(file payment.Sent) bool { return file.IsRefused(v, in.Tenant) })
+		out.Reused = reusedNumbers(v, command)
 		out.PassedOver, out.Restored = passedOver(v, command)
 		renumber(v, &command)
 		err = out.compareSent(v, command)

@@ -30,6 +30,7 @@ type paymentCommand struct {
 	LeftOut paymentLeftOutCommand `cmd:"" name:"left-out" help:"List the approved payouts that could not be written to a bank file, with the causes."`
 	Address paymentAddressCommand `cmd:"" help:"Set the payee's postal address on a payout that is not in a batch yet."`
 	Fail    paymentFailCommand    `cmd:"" help:"Give up on a payout that could not be written to a bank file: mark it as failed, and refund its money to the payer."`
+	Requeue paymentRequeueCommand `cmd:"" help:"Return the payouts of a file that the bank has refused as a whole to the queue, so that they leave in a new file."`
 
 	Statements paymentStatementsCommand `cmd:"" help:"List the balances of the imported statements, and show the gaps where a statement is missing."`
 

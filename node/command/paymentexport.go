@@ -51,7 +51,7 @@ dismiss its two statement lines.
 
 With --batch, the file stays the same until a payee's data is erased. You may choose another format, but a batch cannot become a NACHA
 file later. The command warns if the bank has answered for a payout of the batch, if a payout has been stopped, or if the sanctions
-lists have changed. Give the bank only one file of each batch.`
+lists have changed. Give the bank only one file of each batch. A batch that was written again can no longer be requeued.`
 }
 
 // Run writes a payout file to standard output. It first reports the payouts that a new batch has left out, because
@@ -63,8 +63,9 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, ledge
 	if e.Trial {
 		return e.runTrial(ctx, p, ledger)
 	}
-	number := e.Batch
+	number, write := e.Batch, p.operator().RewriteBatch
 	if number == 0 {
+		write = p.operator().ExportPayouts
 		made, err := p.operator().NewBatch(ctx, string(ledger), e.Format, e.Currency, e.Date)
 		if err != nil {
 			return err
@@ -80,7 +81,7 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, ledge
 			visible.Eprintln("warning:", made.Warning)
 		}
 	}
-	b, err := p.operator().ExportPayouts(ctx, string(ledger), e.Format, number, os.Stdout)
+	b, err := write(ctx, string(ledger), e.Format, number, os.Stdout)
 	if err == nil {
 		visible.Eprintf("batch %d: %d payouts\n", b.Number, b.Count)
 	}

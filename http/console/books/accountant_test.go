@@ -30,6 +30,7 @@ var ofAccountants = []string{
 	// The routes of tasks share their roles. Package clerk lets an accountant ask only for corrections and reversals.
 	"POST /console/tasks/ask", "POST /console/tasks/decide", "POST /console/tasks/renew", "POST /console/tasks/withdraw",
 	"POST /console/ledger-tasks/correction", "POST /console/ledger-tasks/address", "POST /console/ledger-tasks/outcome",
+	"POST /console/ledger-tasks/requeue",
 }
 
 func TestAnAccountantOpensTheBooksAndNothingElse(t *testing.T) {

@@ -27,7 +27,10 @@ func payoutActs(v *console.Visit, p *payment.Payment) (acts []console.Ask) {
 		return nil
 	}
 	if p.InDoubt() {
-		return []console.Ask{outcomeAsk(v, p, "It was paid…", false), outcomeAsk(v, p, "It was not paid…", true)}
+		acts = []console.Ask{outcomeAsk(v, p, "It was paid…", false), outcomeAsk(v, p, "It was not paid…", true)}
+	}
+	if p.Status == payment.Submitted {
+		return append(acts, requeueAsks(v, p)...)
 	}
 	sum := console.PaymentValue(v, *p)
 	if p.Status == payment.Requested && !p.Waits(v.View) {

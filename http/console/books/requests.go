@@ -33,6 +33,7 @@ func areas(c *console.Console) []api.Area {
 	return append(closingAreas(c), tasks.Area(c, formsPath,
 		tasks.Route(c, "/address", f.completeAddress),
 		tasks.Route(c, "/outcome", f.completeOutcome),
+		tasks.Route(c, "/requeue", completeRequeue),
 		tasks.Route(c, "/correction", f.completeCorrection),
 	))
 }

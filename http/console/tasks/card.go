@@ -76,7 +76,7 @@ func Subject(e *fsm.Effects) (fsm.Object, bool) {
 			return o, true
 		}
 	}
-	return e.First(fsm.PayoutKind, fsm.PaymentKind, fsm.CampaignRestKind, "donation")
+	return e.First(payment.RefusedFileKind, fsm.PayoutKind, fsm.PaymentKind, fsm.CampaignRestKind, "donation")
 }
 
 func titleOf(w *approval.Wish) string {

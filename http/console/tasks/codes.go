@@ -70,6 +70,7 @@ var ownCodes = api.Codes{
 	payment.ErrRecallEnded.Code:  {Message: payment.RecallEndedAdvice},
 	payment.ErrLineScreened.Code: {Message: "Sanctions screening has not cleared the statement line yet. Try again when it has."},
 	payment.ErrMayBePayout.Code:  {Message: "This statement line may belong to a payout of about the same amount from this account, so booking it could debit or refund the account twice. Match the line with that payout, or confirm in the form that the line is not that payout."},
+	payment.ErrNotRequeued.Code:  {Message: "The payouts of this file cannot return to the queue:"},
 	payment.ErrNoPayout.Code:     {Message: "The ledger has no such payout. Check the id or reference."},
 	payment.ErrWalletClosed.Code: {Message: "The money cannot be refunded, because the account that it would return to is closed."},
 	wallet.ErrRefConflict.Code:   {Message: "This bank reference has already been booked, or belongs to a statement line with a different amount. Check the reference."},

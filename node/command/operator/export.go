@@ -133,7 +133,7 @@ func describeResumed(r *admin.Resumed) string {
 		text.WriteString(visible.Sprintf("given back: %s was paid by the bank, but Coffer has rejected it and refunded the wallet, so recover the money from the customer\n", id))
 	}
 	for _, id := range r.Twice {
-		text.WriteString(visible.Sprintf("twice: %s is in two batches and may be paid twice; have the bank stop one of the two payments\n", id))
+		text.WriteString(visible.Sprintf("twice: %s is in two batches and may be paid twice; unless the bank has refused the earlier file, have it stop one of the two payments\n", id))
 	}
 	for _, number := range r.Reused {
 		text.WriteString(visible.Sprintf("reused: different files were made as batch %d: ask the bank which it has taken, because it may have refused one as a duplicate\n", number))

@@ -17,13 +17,21 @@ import (
 // ExportPayouts writes the file of a batch for the bank. Number 0 makes a new one of
 // all approved payouts; what is written says which it is.
 func (o *Operator) ExportPayouts(ctx context.Context, tenant, format string, number uint64, out io.Writer) (b admin.Batch, err error) {
-	query := url.Values{"tenant": {tenant}, "format": {format}}
 	if number == 0 {
 		if b, err = o.NewBatch(ctx, tenant, format, "", ""); err != nil {
 			return b, err
 		}
 		number = b.Number
 	}
+	return o.writeBatch(ctx, url.Values{"tenant": {tenant}, "format": {format}}, number, out)
+}
+
+// RewriteBatch writes the file of a batch that has been written before. The node records that the bank may get it twice.
+func (o *Operator) RewriteBatch(ctx context.Context, tenant, format string, number uint64, out io.Writer) (admin.Batch, error) {
+	return o.writeBatch(ctx, url.Values{"tenant": {tenant}, "format": {format}, "again": {"true"}}, number, out)
+}
+
+func (o *Operator) writeBatch(ctx context.Context, query url.Values, number uint64, out io.Writer) (b admin.Batch, err error) {
 	query.Set("number", strconv.FormatUint(number, 10))
 	if err := o.Call(ctx, http.MethodGet, "/admin/v1/payouts/batch?"+query.Encode(), nil, &b); err != nil {
 		return b, fmt.Errorf("batch %d: %w", number, err)
