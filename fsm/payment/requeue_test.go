@@ -191,3 +191,19 @@ func TestAfterALostRequeueThePayoutsAreInDoubtInTheLaterFile(t *testing.T) {
 		})
 	}
 }
+
+func TestARequeuedPayoutIsScreenedAgainOnEveryAPI(t *testing.T) {
+	withEveryPayer(t, func(p *payer) {
+		p.ImportList()
+		p.Check(p.payout.Ref())
+		p.Equal(p.exported(), true)
+		available := p.available()
+		bank.By(p.Bank, bank.Root, payment.RequeueBatch, payment.Requeuing{Tenant: p.holder, Number: 1, Reference: "CASE-1"})
+		p.stands(payment.Approved, 0)
+		p.isHeld()
+		p.Check(p.payout.Ref())
+		p.Equal([]any{p.exported(), p.available()}, []any{true, available})
+		p.bankSays(payment.Outcome{External: "paid"})
+		p.stands(payment.Settled, 0)
+	})
+}
