@@ -11,8 +11,14 @@ import (
 const (
 	achSettlement = "466"
 	achFunding    = "447"
+	achReceived   = "451"
 	returnedItem  = "257"
 	returnedItems = "168"
+)
+
+const (
+	companyName      = "EXAMPLE LTD"
+	sumOfReturnsText = "ACH RETURN SETTLEMENT"
 )
 
 // Answer is a return or a notification of change for an entry.
@@ -47,90 +53,81 @@ func (b *Bank) Keep(o Order) {
 	}
 }
 
-// receiveACH debits a file as a whole or by batch. It drops a file whose day and modifier it has had, and tells
-// only a person. It refuses another file that has those, or a trace number, again.
+// receiveACH accepts a file, and debits it as is the bank's habit. It drops a file that it has had, and tells
+// only a person. It refuses another file that has the same day and modifier, or a trace number, again.
 func (b *Bank) receiveACH(file []byte, h Handling) (Receipt, error) {
 	o, err := b.ReadOrder(file)
 	if err != nil {
 		return Receipt{}, fmt.Errorf("read a NACHA file: %w", err)
 	}
-	entries := slices.Concat(o.Batches...)
+	key, entries := o.Key(), slices.Concat(o.Batches...)
 	first, isRepeat := b.US.Files[o.Stamp]
 	isTraced := func(e Entry) bool { return b.US.Traces[e.Trace] }
-	if isRepeat && first != o.Number || !isRepeat && slices.ContainsFunc(entries, isTraced) {
-		return Receipt{}, fmt.Errorf("the file %s has the modifier or a trace number of an earlier one", o.Number)
+	if isRepeat && first != key || !isRepeat && slices.ContainsFunc(entries, isTraced) {
+		return Receipt{}, fmt.Errorf("the file %s has the modifier or a trace number of an earlier one", key)
 	}
-	b.US.Files[o.Stamp] = o.Number
-	b.Received[o.Number]++
+	b.US.Files[o.Stamp] = key
+	b.Received[key]++
 	for _, e := range entries {
 		b.US.Traces[e.Trace] = true
 		b.Given[strings.ToLower(e.ID)]++
 	}
-	receipt := Receipt{ID: o.Number}
 	if isRepeat {
-		return receipt, nil
+		return Receipt{ID: key}, nil
 	}
-	b.Keep(o)
-	if h.AsOneSum {
-		o.Batches = [][]Entry{entries}
+	if h.RejectsFirst && b.US.SendsRejects {
+		b.rejectACH(entries[0])
+		o.Batches[0] = o.Batches[0][1:]
 	}
-	for _, batch := range o.Batches {
-		receipt.Paid = append(receipt.Paid, b.debitACH(batch, h)...)
+	receipt := Receipt{ID: key, Paid: b.acceptACH(key, o, h)}
+	if waitsForTheEvening := b.US.Debits == EachDay || b.US.NetsReturns; !waitsForTheEvening {
+		b.DebitWhatIsDue()
 	}
 	return receipt, nil
 }
 
-func (b *Bank) debitACH(entries []Entry, h Handling) (paid []string) {
-	sum := Movement{Code: achFunding, Text: "ACH CREDITS SENT"}
-	switch {
-	case h.HidesBatch:
-		sum = Movement{Text: "MISCELLANEOUS DEBIT"}
-	case h.AsOneSum:
-		sum.Code = achSettlement
-	case b.US.WantsBalance: // The debit is an entry like that of any other company.
-		sum = Movement{Code: "455", Text: "OFFSET CO ID " + b.US.CompanyID}
+func (b *Bank) acceptACH(key string, o Order, h Handling) (paid []string) {
+	b.Keep(o)
+	for i, batch := range o.Batches {
+		for _, e := range batch {
+			id := strings.ToLower(e.ID)
+			b.Paid[id] = Movement{Amount: -e.Amount, EndToEnd: id}
+			b.US.Due = append(b.US.Due, DueEntry{Entry: e, File: key, Batch: i, Handling: h})
+			paid = append(paid, id)
+		}
 	}
-	for _, e := range entries {
-		debit := b.Numbered(Movement{Amount: -e.Amount, EndToEnd: strings.ToLower(e.ID)})
-		b.Paid[debit.EndToEnd] = debit
-		paid = append(paid, debit.EndToEnd)
-		sum.Amount += debit.Amount
-		sum.Shares = append(sum.Shares, debit)
-	}
-	b.Book(sum)
 	return paid
 }
 
+// rejectACH sends an entry back as it came, but with a reject code in its trace number. The bank never debits it.
+func (b *Bank) rejectACH(e Entry) {
+	b.Rejected[strings.ToLower(e.ID)] = true
+	sums := totals{records: 1, hash: record(e.Routing).number(1, 8), credits: e.Amount}
+	b.send(File{Name: "rejects.ach", Text: b.achFile(1, sums, []string{
+		b.US.batchHeader(e, b.US.Routing, 1),
+		fmt.Sprintf("6%d%s%-17s%010d%-15s%-22s  0REJ06030%s", e.Code, e.Routing, e.Account, e.Amount, e.shownID(), e.Name, e.Trace[8:]),
+		b.US.batchControl(sums, b.US.Routing, 1),
+	})})
+}
+
 // idOf is the identification number of the entry that has paid a payout.
-func idOf(endToEnd string) string { return endToEnd[:min(len(endToEnd), 15)] }
+func idOf(endToEnd string) string { return endToEnd[:min(len(endToEnd), idLength)] }
 
 // PaidByACH reports whether the bank has an entry for a payout.
 func (b *Bank) PaidByACH(endToEnd string) bool {
 	return b.US != nil && b.US.Entries[idOf(endToEnd)].Amount > 0
 }
 
-// returnACH credits a return. Its file follows at once, or with the statement if the bank sums returns.
+// returnACH credits a return. Its file follows at once, or with the statement if the bank sums or nets returns.
+// A payout that is not yet debited comes back on the day of its debit.
 func (b *Bank) returnACH(endToEnd, code string) Movement {
+	if due := b.dueEntry(endToEnd); due != nil {
+		due.Return = code
+		return Movement{}
+	}
 	e := b.US.Entries[idOf(endToEnd)]
 	b.US.Answers = append(b.US.Answers, Answer{Entry: e, Reason: code})
-	share := b.Numbered(Movement{Amount: e.Amount, EndToEnd: idOf(endToEnd)})
-	if !b.US.SumsReturns {
-		b.handOverAnswers()
-		text := "ACH RETURN " + code
-		if !b.US.BlanksIDs {
-			text += " IND ID " + e.ID
-		}
-		return b.Book(Movement{Amount: e.Amount, Code: returnedItem, Text: text, Shares: []Movement{share}})
-	}
-	at := slices.IndexFunc(b.Bookings, func(m Movement) bool { return m.Code == returnedItems })
-	if at < 0 {
-		at = len(b.Bookings)
-		b.Book(Movement{Code: returnedItems, Text: "ACH RETURN SETTLEMENT"})
-	}
-	b.Balance += e.Amount
-	b.Bookings[at].Amount += e.Amount
-	b.Bookings[at].Shares = append(b.Bookings[at].Shares, share)
-	return b.Bookings[at]
+	return b.creditReturn(e, code)
 }
 
 // Correct writes a notification of change for a payout that the bank has had. It moves no money.
@@ -166,10 +163,10 @@ func (b *Bank) handOverAnswers() {
 // answerFile has a batch for each answer, as from so many receiving banks.
 func (b *Bank) answerFile(answers []Answer) string {
 	us := b.US
-	lines := []string{fmt.Sprintf("101 %s %[1]s%s%02d%02dA094101%-23s%s", us.Routing, b.Today.Format("060102"), b.Written/60%24, b.Written%60, "EXAMPLE LTD", "TEST BANK")}
+	var lines []string
 	var all totals
 	for i, a := range answers {
-		id, trace := a.ID, fmt.Sprintf("%.8s%07d", a.Routing, (b.Written+i+1)%10_000_000)
+		id, trace := a.shownID(), fmt.Sprintf("%.8s%07d", a.Routing, (b.Written+i+1)%10_000_000)
 		if us.BlanksIDs {
 			id = ""
 		}
@@ -180,13 +177,30 @@ func (b *Bank) answerFile(answers []Answer) string {
 		sums := totals{records: 2, hash: record(us.Routing).number(1, 8), credits: a.Amount}
 		all.add(sums)
 		lines = append(lines,
-			fmt.Sprintf("5220%-16s%20s%-10s%s%-10s%6s%s0001%.8s%07d", "EXAMPLE LTD", "", us.CompanyID, a.Class, "PAYOUT", "", a.Day, a.Routing, i+1),
+			us.batchHeader(a.Entry, a.Routing, i+1),
 			fmt.Sprintf("6%d%s%-17s%010d%-15s%-22s  1%s", a.Code-1, us.Routing, a.Account, a.Amount, id, a.Name, trace),
 			fmt.Sprintf("7%s%s%s%6s%.8s%-44s%s", kind, a.Reason, a.Trace, "", a.Routing, a.Corrected, trace),
-			fmt.Sprintf("8220%06d%010d%012d%012d%-10s%25s%.8s%07d", sums.records, sums.hash, 0, sums.credits, us.CompanyID, "", a.Routing, i+1))
+			us.batchControl(sums, a.Routing, i+1))
 	}
+	return b.achFile(len(answers), all, lines)
+}
+
+// batchHeader begins a batch that the bank with a routing number writes about an entry.
+func (us *US) batchHeader(e Entry, routing string, number int) string {
+	return fmt.Sprintf("5220%-16s%20s%-10s%s%-10s%6s%s0001%.8s%07d", companyName, "", us.CompanyID, e.Class, "PAYOUT", "", e.Day, routing, number)
+}
+
+func (us *US) batchControl(sums totals, routing string, number int) string {
+	return fmt.Sprintf("8220%06d%010d%012d%012d%-10s%25s%.8s%07d", sums.records, sums.hash, 0, sums.credits, us.CompanyID, "", routing, number)
+}
+
+// achFile puts a file header and a file control around the records of some batches.
+func (b *Bank) achFile(batches int, all totals, records []string) string {
+	us := b.US
+	header := fmt.Sprintf("101 %s %[1]s%s%02d%02dA094101%-23s%s", us.Routing, b.Today.Format("060102"), b.Written/60%24, b.Written%60, companyName, "TEST BANK")
+	lines := append([]string{header}, records...)
 	blocks := len(lines)/10 + 1
-	lines = append(lines, fmt.Sprintf("9%06d%06d%08d%010d%012d%012d", len(answers), blocks, all.records, all.hash, 0, all.credits))
+	lines = append(lines, fmt.Sprintf("9%06d%06d%08d%010d%012d%012d", batches, blocks, all.records, all.hash, 0, all.credits))
 	for len(lines) < 10*blocks {
 		lines = append(lines, string(filler))
 	}

@@ -30,13 +30,14 @@ type Bank struct {
 	Bookings  []Movement // since the last statement
 	Count     int        // of all bookings
 
-	Received map[string]int      // how often each file of payouts has come, by MsgId
+	Received map[string]int      // how often each file of payouts has come, by MsgId or by the key of its Order
 	Given    map[string]int      // how often each payout has come, by EndToEndId, in copies too
 	Paid     map[string]Movement // the debit of each payout that has not come back
 	Rejected map[string]bool     // the payouts that it will never pay
 
-	Outbox  []File // written, and not yet handed over
-	Written int
+	Outbox      []File // written, and not yet handed over
+	LateReports []File `json:",omitempty"` // that follow the next statement
+	Written     int
 }
 
 // Movement is one booking on the account. A debit is below zero.

@@ -20,10 +20,23 @@ type US struct {
 	SumsReturns        bool   // it credits the returns of a day as one sum, and hands them over in one file
 	TrimsLines         bool   // its files have no trailing blanks, and a line feed alone
 
+	// DestinationName makes the bank prescribe the headers, as Chase does. It then wants this name, CompanyID as the
+	// origin too, and the account number with leading zeros as the discretionary data.
+	DestinationName string `json:",omitempty"`
+
+	Debits         DebitUnit `json:",omitempty"`
+	OnEffectiveDay bool      `json:",omitempty"` // it debits an entry on the day of its batch, and not as soon as it has the file
+	NetsReturns    bool      `json:",omitempty"` // it takes the returns of a day off the first debit that is greater
+	DebitCode      string    `json:",omitempty"` // the type code of all its debits for payouts
+	NamesCompany   bool      `json:",omitempty"` // their text has the company's name and id
+	ReturnCode     string    `json:",omitempty"` // the type code of all its credits for returns
+	SendsRejects   bool      `json:",omitempty"` // it sends an entry that it rejects back in a file of rejects
+
 	Entries map[string]Entry  // by identification number, in lower case
-	Files   map[string]string // the number that the sender has given each file, by its day and modifier
+	Files   map[string]string // the key of each file, by its day and modifier
 	Traces  map[string]bool
-	Answers []Answer // that are in no file yet
+	Answers []Answer   // that are in no file yet
+	Due     []DueEntry `json:",omitempty"`
 }
 
 // Entry is a credit in a NACHA file.
@@ -33,13 +46,35 @@ type Entry struct {
 	Amount                    int64
 	ID, Name, Trace, Addendum string
 	Class, Day                string // of its batch; the day is YYMMDD
+	// Payer is the person who pays another one. The class WEB has that name in place of the identification number, so
+	// ID is then the end of the addendum.
+	Payer string `json:",omitempty"`
+}
+
+// idLength is that of an identification number.
+const idLength = 15
+
+// shownID is what the entry has in the field of the identification number.
+func (e *Entry) shownID() string { return cmp.Or(e.Payer, e.ID) }
+
+func (e *Entry) takeAddendum(text string) {
+	e.Addendum = text
+	if e.Class == "WEB" && len(text) >= idLength {
+		e.Payer, e.ID = e.ID, text[len(text)-idLength:]
+	}
 }
 
 // Order is a NACHA file of credits.
 type Order struct {
-	Number  string // the sender's, from the discretionary data
+	Number  string // the discretionary data, in which a sender may number its files
 	Stamp   string // its day and modifier, by which a bank knows a file that it has had
 	Batches [][]Entry
+}
+
+// Key tells a file from all others, whatever its headers have: it is the stamp with the first trace and identification number.
+func (o *Order) Key() string {
+	first := o.Batches[0][0]
+	return o.Stamp + "/" + first.Trace + "/" + first.ID
 }
 
 // record is one line of 94 characters.
@@ -75,6 +110,9 @@ func (b *Bank) ReadOrder(file []byte) (o Order, err error) {
 	header, blocks := records[0], int64(len(records)/10)
 	if header.at(1, 13) != "101 "+cmp.Or(b.US.Destination, b.US.Routing) || header.at(35, 40) != "094101" || header.number(24, 33) < 0 || !isCapitalOrDigit(header[33]) {
 		return o, errors.New("the file header is wrong, or for another bank")
+	}
+	if name := b.US.DestinationName; name != "" && (header.at(41, 63) != name || header.at(14, 23) != b.US.CompanyID) {
+		return o, errors.New("the file header lacks the prescribed origin or name of the bank")
 	}
 	o.Stamp = header.at(24, 29) + header.at(34, 34)
 	var all totals
@@ -123,6 +161,9 @@ func (b *Bank) readBatch(records []record, created string, o *Order) (sums total
 	if err := b.US.checkHeader(header, created, len(o.Batches)); err != nil {
 		return sums, err
 	}
+	if b.US.DestinationName != "" && o.Number != fmt.Sprintf("%020s", b.IBAN) {
+		return sums, errors.New("its discretionary data are not the account number")
+	}
 	credits, trace := &o.Batches[len(o.Batches)-1], ""
 	for i, r := range records[1 : len(records)-1] {
 		sums.records++
@@ -131,7 +172,7 @@ func (b *Bank) readBatch(records []record, created string, o *Order) (sums total
 			return sums, errors.New("an addenda record does not fit its entry")
 		}
 		if hasAddendum {
-			(*credits)[len(*credits)-1].Addendum = r.at(4, 83)
+			(*credits)[len(*credits)-1].takeAddendum(r.at(4, 83))
 			continue
 		}
 		e := Entry{
@@ -142,6 +183,8 @@ func (b *Bank) readBatch(records []record, created string, o *Order) (sums total
 		switch trace = e.Trace; {
 		case r[0] != '6' || !isTraced || !hasCheckDigit(e.Routing) || e.Amount < 1 || e.Account == "" || e.Name == "":
 			return sums, fmt.Errorf("the entry with the trace number %s is wrong", e.Trace)
+		case e.Class == "WEB" && r.at(77, 78) != "S" && r.at(77, 78) != "R":
+			return sums, fmt.Errorf("the entry with the trace number %s lacks its payment type", e.Trace)
 		case e.Code == 22 || e.Code == 32:
 			sums.add(totals{hash: r.number(4, 11), credits: e.Amount})
 			*credits = append(*credits, e)
@@ -167,7 +210,7 @@ func (us *US) checkHeader(header record, created string, number int) error {
 	}
 	day, err := time.Parse("060102", header.at(70, 75))
 	switch class := header.at(51, 53); {
-	case header.at(2, 4) != service || class != "PPD" && class != "CCD":
+	case header.at(2, 4) != service || class != "PPD" && class != "CCD" && class != "WEB":
 		return errors.New("its service class or its entry class is not agreed")
 	case header.at(41, 50) != us.CompanyID || header.at(5, 20) == "" || header.at(54, 63) == "":
 		return errors.New("it has another company id, or lacks a name or a description")

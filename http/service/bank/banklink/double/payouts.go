@@ -9,13 +9,18 @@ import (
 	"strconv"
 )
 
-// closedAccount is the code of ISO 20022 with which the bank usually rejects and returns.
-const closedAccount = "AC04"
+// The codes of ISO 20022 with which the bank rejects and returns.
+const (
+	closedAccount = "AC04"
+	causeNotGiven = "MS03"
+)
 
 // Handling is how the bank treats a file of payouts.
 type Handling struct {
 	AsOneSum      bool
 	RejectsFirst  bool   // the first payee's account is closed
+	HidesCause    bool   // it rejects that payout with MS03
+	ReportsLate   bool   // its report about that payout follows the next statement
 	BooksGross    bool   // it debits that payout all the same, and credits it again at once
 	IDLength      int    // how many characters of an id its statements have, or zero for all
 	HidesBatch    bool   // a sum has no id at all
@@ -26,7 +31,7 @@ type Handling struct {
 
 // Receipt says what the bank has done with a file of payouts.
 type Receipt struct {
-	ID   string   // its MsgId
+	ID   string   // its MsgId, or the key of its Order
 	Paid []string // by EndToEndId
 }
 
@@ -56,16 +61,29 @@ func (b *Bank) Receive(pain001 []byte, h Handling) (Receipt, error) {
 	}
 	switch {
 	case h.RejectsFirst:
-		b.Reject(id, debits[0].EndToEnd, closedAccount)
-		if h.BooksGross {
-			b.Book(debits[0])
-			b.Book(returnOf(debits[0]))
-		}
+		b.rejectFirst(id, debits[0], h)
 		debits = debits[1:]
 	case h.QuestionsName, !b.byChance():
 		b.send(File{Name: "pain.002-acceptance.xml", Text: b.pain002(id, acceptance), Accepts: id})
 	}
 	return Receipt{ID: id, Paid: b.pay(id, debits, h)}, nil
+}
+
+func (b *Bank) rejectFirst(id string, debit Movement, h Handling) {
+	code := closedAccount
+	if h.HidesCause {
+		code = causeNotGiven
+	}
+	b.Reject(id, debit.EndToEnd, code)
+	if h.ReportsLate {
+		last := len(b.Outbox) - 1
+		b.LateReports = append(b.LateReports, b.Outbox[last])
+		b.Outbox = b.Outbox[:last]
+	}
+	if h.BooksGross {
+		b.Book(debit)
+		b.Book(returnOf(debit))
+	}
 }
 
 // Report writes a rejection about the file with a MsgId. It moves no money.
