@@ -36,7 +36,14 @@ type ACHAnswer struct {
 	Details string     `cbor:"6,keyasint,omitempty"`
 	Old     AccountKey `cbor:"7,keyasint,omitempty"` // zero if the account stays the same
 	New     AccountKey `cbor:"8,keyasint,omitempty"`
+
+	// IsCreditMarked says of a return that the bank marks the credits for returns in its BAI2 statements. So a deposit of
+	// such a statement is not this return's credit.
+	IsCreditMarked bool `cbor:"9,keyasint,omitempty" since:"6"`
 }
+
+// MarkedCreditsVersion is the first version that takes ACHAnswer.IsCreditMarked.
+const MarkedCreditsVersion = 6
 
 // IsChange reports whether the code is that of a notification of change.
 func (a *ACHAnswer) IsChange() bool { return strings.HasPrefix(a.Code, "C") }
@@ -188,7 +195,7 @@ func (p *Payment) takeACHAnswer(ctx *fsm.Context, a *ACHAnswer) (ACHResult, erro
 		p.save(ctx)
 		return ACHKnown, nil
 	}
-	if l, found := p.creditBookedAlready(ctx, a.File); found {
+	if l, found := p.creditBookedAlready(ctx, a); found {
 		p.save(ctx)
 		return p.leaveUnbooked(ctx, a, fmt.Sprintf("a credit of %s, which is booked already, may be this return", l.Day)), nil
 	}

@@ -118,15 +118,21 @@ func (l *Line) matchACHReturn(ctx *fsm.Context, r *Receipt) (Credit, error) {
 
 // creditBookedAlready returns a line that may be the bank's credit for the payout's return, and that has already been booked
 // as something else. Booking the return from the file would then count the same money twice.
-func (p *Payment) creditBookedAlready(r store.Reader, file ACHReturnFile) (Line, bool) {
-	if l, found := DepositLike(r, p, file.Day); found {
+func (p *Payment) creditBookedAlready(r store.Reader, a *ACHAnswer) (Line, bool) {
+	file := a.File
+	isPlainDeposit := func(l *Line) bool {
+		_, isInBAI2 := l.In("bai2")
+		return a.IsCreditMarked && isInBAI2 && l.ReturnSum == 0
+	}
+	if l, found := depositLike(r, p, file.Day, isPlainDeposit); found {
 		return l, true
 	}
 	first := max(file.Day.Plus(-NearDays), DayOf(p.CreatedAt).Plus(-1))
 	for _, amount := range slices.Compact([]ledger.Amount{p.Amount, file.Sum}) {
 		clue := Clue{Tenant: p.holder(), Currency: p.Currency, Amount: amount}
 		for l := range Lines(r, clue, first, file.Day.Plus(NearDays)) {
-			if l.wasBookedInPlaceOfReturn(r, p) {
+			isOwnersDeposit := isPlainDeposit(&l) && l.wasDepositedTo(r, p)
+			if !isOwnersDeposit && l.wasBookedInPlaceOfReturn(r, p) {
 				return l, true
 			}
 		}

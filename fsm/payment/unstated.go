@@ -77,6 +77,11 @@ func UnstatedDeposits(r store.Reader, tenant string, since store.Time) (found []
 // looks at the lines within NearDays of today. For a payout that is still Submitted, only lines known from a CSV file alone
 // count, because no other format reports such a return as a plain credit without the payout's debit.
 func DepositLike(r store.Reader, p *Payment, today Day) (Line, bool) {
+	return depositLike(r, p, today, func(*Line) bool { return false })
+}
+
+// depositLike is DepositLike without the lines that are known to be no return.
+func depositLike(r store.Reader, p *Payment, today Day, isNoReturn func(*Line) bool) (Line, bool) {
 	isUnderWay := p.Status == Submitted && store.VersionOf(r) >= 4
 	if p.Status != Settled && !isUnderWay {
 		return Line{}, false
@@ -87,7 +92,7 @@ func DepositLike(r store.Reader, p *Payment, today Day) (Line, bool) {
 		first = max(first, debit.Day)
 	}
 	for l := range Lines(r, clue, first, today.Plus(NearDays)) {
-		if isUnderWay && !l.mayReturnUndebited(r, p) {
+		if isUnderWay && !l.mayReturnUndebited(r, p) || isNoReturn(&l) {
 			continue
 		}
 		if l.wasDepositedTo(r, p) {

@@ -93,6 +93,7 @@ func (p *planner) doubtManualReturns(sources []*source) {
 			}
 		}
 	}
+	marksReturns := slices.ContainsFunc(returned, isInFileOfReturns) && p.marksACHReturns(sources)
 	for i := range returned {
 		payout := &returned[i]
 		items := credits[payout.Amount]
@@ -101,6 +102,7 @@ func (p *planner) doubtManualReturns(sources []*source) {
 			isNewMoney := payout.Status == payment.Failed && !inCSV[it] && payout.Out.ACH.ReturnedIn.ID == 0
 			// An ACH return has a type code of its own in BAI2, and a credit that names nobody waits anyway.
 			isNewMoney = isNewMoney || payout.Out.ACH.Trace != "" && inBAI2[it] && it.named == nil
+			isNewMoney = isNewMoney || marksReturns && inBAI2[it] && isInFileOfReturns(*payout)
 			return !it.byHand && !isNewMoney && p.mayReturn(it, payout)
 		})
 		if at >= 0 && !stated[payout.Out.ReturnedBy] {

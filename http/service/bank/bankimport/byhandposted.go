@@ -43,6 +43,7 @@ func (p *planner) doubtPostedDeposits(d *newDeposits) {
 	}
 	for _, currency := range slices.Sorted(maps.Keys(amounts)) {
 		near, older := p.postedFor(d, currency, amounts[currency])
+		near = p.withoutACHReturns(near, d.first.Plus(-payment.NearDays))
 		if len(near)+len(older) > 0 { // Most imports meet no such transaction.
 			p.newPostedDeposits(d, currency).compare(near, older)
 		}
