@@ -28,6 +28,10 @@ type bankSide struct {
 	mistakeDays map[int]time.Time // by their numbers
 	lastRefusal string            // of a line in the console, for whoever reads a failure
 	isMisstated bool              // the bank has yet to correct its latest file
+	rests       bool              // it writes a statement on each banking day, and on no other
+	statedOn    time.Time         // the day of its latest statement
+	closedDays  []closedDay       // of a bank that rests, until the judge has seen their balances
+	waits       map[int]*wait     // of the lines that a story counts, by the numbers of their movements
 	link        *link             // nil while an operator carries the files
 	sent        []string          // paths of the files that an operator has carried
 	imported    []string          // likewise, in the order of their first import
@@ -55,6 +59,7 @@ func (t *tenant) openBank(iban, currency string) {
 	t.bank = double.New(iban, currency, t.today)
 	t.purposes = map[int]purpose{}
 	t.parts = map[string]*order{}
+	t.waits = map[int]*wait{}
 	t.mistakeDays = map[int]time.Time{}
 	if t.isInUS() {
 		t.enrolForACH()
@@ -158,26 +163,31 @@ func (t *tenant) charge(s step) {
 	t.explain(t.lastMovement(), purpose{kind: bankCharge})
 }
 
-// passDays has each bank write its statement, and moves all clocks on to a later morning.
+// passDays has each bank write its statement, and moves all clocks on to a later morning. That is one on which no bank rests.
 func (w *world) passDays(days int64) {
 	w.today = w.today.AddDate(0, 0, int(days))
+	for w.isDayOfRest() {
+		w.today = w.today.AddDate(0, 0, 1)
+	}
 	for _, t := range w.tenantsWithBanks() {
 		if cards, hasCards := t.api.(*vaultsPayAPI); hasCards {
 			cards.settleWithTheNetwork()
 		}
 		t.writeStatement()
-		t.bank.Today = w.today
+		t.passDaysBetween()
 	}
 	w.clock.Advance(max(time.Hour, w.today.Sub(w.clock.Now())))
 }
 
 // writeStatement has the bank state all that it has booked since its last statement.
 func (t *tenant) writeStatement() {
+	t.bank.DebitWhatIsDue()
 	for _, m := range t.bank.Bookings {
 		t.logEvent("  the bank of %s has booked %+v", t.name, m)
 	}
 	t.past = append(t.past, t.bank.Bookings...)
 	t.bank.State()
+	t.statedOn = t.bank.Today
 	t.isMisstated = false
 }
 
@@ -213,6 +223,7 @@ func (t *tenant) importAll() {
 	}
 	t.readOutcomes()
 	t.judgeReports()
+	t.judgeSettled()
 	t.judgeAgreement()
 }
 

@@ -41,7 +41,9 @@ func (t *tenant) stagesOf(o *order) [2]bool {
 
 // reportOutcome lets staff enter what the bank's portal shows of a payout, ahead of the statement.
 func (t *tenant) reportOutcome(s step) {
-	isPaid := func(o *order) bool { return o.timesPaid > 0 && !o.isLost && !o.isGivenBack && o.returns == nil }
+	isPaid := func(o *order) bool {
+		return o.timesPaid > 0 && !o.isLost && !o.isGivenBack && o.returns == nil && !t.bank.IsDue(o.digits())
+	}
 	o, _, found := fromNewest(those(t.allOrders, isPaid), s.number(0))
 	if !found {
 		return

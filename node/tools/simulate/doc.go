@@ -10,12 +10,14 @@
 //
 // # Running it
 //
-// make test-system runs six weeks of the first seed, and one week of the busy firm. make simulate takes these variables:
+// make test-system runs six weeks of the first seed, one week of the busy firm, and ten days of the measurement.
+// make simulate takes these variables:
 //
 //	SEED, COUNT  the first seed, and how many years run; both default to 1
 //	DAYS         the length of a year; default 365
 //	US           1 opens only the ledger and VirtuOZ, both at a bank in the US, and gives every year restores
 //	BUSY         1 plays the years of the busy firm
+//	HABITS       1 measures how many lines need a person; DAYS is then 60, and US=1 leaves Europe out
 //	SHRINK       seconds for shrinking a story that fails; default 300
 //	WAIT         seconds after which the node's own work counts as stuck; default 60
 //	STORY        a file with a story, which is played instead of any seed
@@ -38,10 +40,14 @@
 //     dispute payments, leave, and have their data erased.
 //   - The bank writes camt or MT940, gives notices, and reorders, repeats and corrects files. It debits sums, cuts ids, loses
 //     batches, and rejects and returns payouts, also after accepting them. It questions names, states a return under two dates,
-//     takes charges, and recalls credits in full or in part.
+//     takes charges, and recalls credits in full or in part. It rejects with MS03, and debits and credits a rejected payout before
+//     or after its report. Half of the banks state each banking day and no other, and the story then skips their days of rest.
 //   - A third of the ledgers and of the VirtuOZ sites have their bank in the US. That bank reads NACHA files with code of its
 //     own, and refuses a repeated trace number or modifier. It writes BAI2, returns and notifications of change, and may replace
 //     trace numbers, drop ids or sum returns. It gives no notices and corrects no statement.
+//   - The seed gives such a bank its habits for the whole year. It may prescribe the headers, and send files of rejects. It debits
+//     each payout, batch, file or day, gross or net of returns, at once or on the effective day. Its type codes and texts differ
+//     too, and other companies debit the account under the code 451.
 //   - The blockchain replaces blocks, and its RPC node goes away.
 //   - A sanctions list names customers and payees, and officers decide the cases. Operators suspend customers.
 //   - Staff work off the queue as the manual says, in the console or with a key, and sometimes credit the wrong customer. They
@@ -67,7 +73,7 @@
 //  3. Nothing leaves for a customer, a payee or a card that is stopped. Recalled money does not leave.
 //  4. No single operator, and no key beyond its scope, moves money.
 //  5. Bank and books agree, or an alarm is up. Once the outside is calm and staff have followed the manual, nothing is stuck and
-//     every alarm has ended.
+//     every alarm has ended. No payout is settled before its debit, and safeguarding has the bank's balance on a day of rest.
 //  6. Closed months never change, and proofs give the balances of the closing. Erased text is gone from the state, the archive
 //     and the export, and the export verifies. The exported tables of every ledger add up to its trial balance.
 //  7. When the bank is wound up, every balance leaves once, or names the case that holds it.
@@ -85,6 +91,20 @@
 // The treasurers accept a ticked match without a look. Otherwise they ask the payer, choose a suggested transaction of that
 // customer, and book the line if there is none. A few of the usual steps come between the days, but no restore, crash, offsite
 // store, rotation of keys, screening or corrected statement.
+//
+// # The measurement
+//
+// With HABITS=1, each seed deals all habits out to seven firms in the US and eight in Europe. Their banks make no mistake. Customers
+// pay five round amounts, and some firms send files of one sum every day. About half of the firms have dual control. Odd seeds use
+// the ledger API, and even seeds the others. Staff approve payouts and ask the bank about a payout in doubt, but clear no line.
+//
+// A line needs a person if it waits at the end, or has waited for five days, after which payout_overdue calls one. The run prints
+// for each habit how many lines for deposits, payouts and returns need a person. It fails unless there are none, apart from those
+// that the bank's own records show to be ambiguous:
+//
+//   - A sum has neither the id of its file nor a type code of ACH, so it could be any other debit.
+//   - A customer has paid in the amount of a payout that then comes back by ACH, and no statement has had a return before. So that
+//     deposit could be how this bank credits a return.
 //
 // # The consumers
 //
@@ -168,6 +188,8 @@
 //	operations                            every kind of step, with its feature, weight and arguments
 //	tenant                                what each API must be able to do; each has a file, and the ledger API's is shop
 //	usbank                                what differs at a bank in the US
+//	habits                                the habits that a bank keeps, and their judges
+//	measure, plainfirm                    the measurement, and the stories of its firms
 //	busy*                                 the busy firm
 //	lateapproval                          approvers who take days, while applications and the bank go on
 //	staff, clerks                         the manual's remedies for alarms and unmatched lines

@@ -12,7 +12,7 @@ import (
 // hasAllFiles reports whether the books have been told all that the bank has booked. Notices tell only of some
 // of the day's bookings, so there must be none.
 func (t *tenant) hasAllFiles() bool {
-	return len(t.bank.Bookings) == 0 && len(t.bank.Outbox) == 0 && !t.isMisstated
+	return len(t.bank.Bookings) == 0 && len(t.bank.Outbox) == 0 && !t.isMisstated && !t.bank.HasDebitsDue() && len(t.bank.LateReports) == 0
 }
 
 // judgePaidTwice lets no alarm say that a payout was paid twice, since the first rule has held so far.
@@ -29,6 +29,7 @@ func (t *tenant) judgeAgreement() {
 		return
 	}
 	t.judgePaidTwice()
+	t.judgeClosedDays()
 	var waiting []line
 	t.await(booksAgree, func() error {
 		waiting = t.bankAPI().waitingLines()

@@ -90,7 +90,7 @@ func (t *tenant) fetch(files []double.File) {
 // resendLostBatches asks the bank about each batch that it has not confirmed.
 func (t *tenant) resendLostBatches() {
 	for _, b := range t.linkStatus().Batches {
-		if b.Status != "sent" || t.bank.Received[b.MessageID]+t.bank.Received[fmt.Sprint(b.Number)] > 0 {
+		if b.Status != "sent" || t.hasArrived(b.MessageID) {
 			continue
 		}
 		err := t.together(func(o *operator.Operator) error { return o.ResendBatch(t.ctx, t.name, b.Number) })
@@ -99,6 +99,23 @@ func (t *tenant) resendLostBatches() {
 		}
 		t.runLink(handling{})
 	}
+}
+
+// hasArrived reports whether the bank has had a file of the link. A bank in the US knows no message id, so staff show it the link's copy.
+func (t *tenant) hasArrived(messageID string) bool {
+	if !t.isInUS() {
+		return t.bank.Received[messageID] > 0
+	}
+	return slices.ContainsFunc(t.filesToTheBank(), func(path string) bool {
+		if !strings.HasPrefix(filepath.Base(path), messageID+".") {
+			return false
+		}
+		file, err := os.ReadFile(path)
+		t.must(err)
+		read, err := t.bank.ReadOrder(file)
+		t.must(err)
+		return t.bank.Received[read.Key()] > 0
+	})
 }
 
 // filesIn returns the paths of the files in a directory, in the order of their names. The directory need not exist.

@@ -37,7 +37,7 @@ func (m *mix) drawHabits(seed uint64, inUS bool) {
 	m.inUS = usSteps(seed, m.apis, inUS)
 	factors := map[feature]int{}
 	for _, o := range operations {
-		if o.name == windUpName || o.name == inTheUSName || o.name == busyDayName { // They are drawn apart.
+		if o.isDrawnApart {
 			m.weights = append(m.weights, 0)
 			continue
 		}
@@ -102,7 +102,7 @@ func (m *mix) beginning() (s story) {
 		s = append(s, step{name: openName, arguments: []string{api}})
 	}
 	isTrait := func(o operation) bool {
-		return o.weight == 0 && !slices.Contains([]string{beginWithName, inTheUSName, openName, nightName, windUpName, busyDayName}, o.name)
+		return o.weight == 0 && !o.isDrawnApart && !slices.Contains([]string{beginWithName, openName, nightName}, o.name)
 	}
 	for _, o := range those(operations, isTrait) {
 		if len(o.apis) == 0 && m.random.IntN(2) == 0 {

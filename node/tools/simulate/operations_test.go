@@ -1,6 +1,7 @@
 package simulate
 
 import (
+	"maps"
 	"math/rand/v2"
 	"slices"
 )
@@ -53,6 +54,8 @@ type operation struct {
 	// isEssential keeps it in every year, since little would happen without it. It also comes before an upgrade is
 	// finalized, whereas any other operation finalizes first.
 	isEssential bool
+	// isDrawnApart keeps it out of the steps and the traits that a mix draws.
+	isDrawnApart bool
 	// apis are those at which it can happen, or none if it concerns the whole site. With several, its first argument names one.
 	apis  []string
 	takes []argument
@@ -109,29 +112,36 @@ func essential(o operation) operation {
 	return o
 }
 
+func apart(o operation) operation {
+	o.isDrawnApart = true
+	return o
+}
+
 var someDays = argument{draw: func(r *rand.Rand) int64 { return 1 + r.Int64N(5) }}
 
 // operations are all that can happen. A new row changes the story of every seed, but no story in testdata.
 var operations []operation
 
 func init() {
-	operations = slices.Concat(beginnings(), customerOperations(), cardOperations(), bankOperations(), staffOperations(), siteOperations(), feedOperations())
+	operations = slices.Concat(beginnings(), customerOperations(), cardOperations(), bankOperations(), staffOperations(), siteOperations(), feedOperations(), measuringOperations())
 }
 
 func beginnings() []operation {
 	return []operation{
 		essential(onSite(beginWithName, upgrades, 0, (*world).beginWith, oneOf("0.3", "0.2", "0.1", "0.4", "0.5"))),
-		essential(onSite(inTheUSName, bankHabits, 0, (*world).planUSBank, slices.Concat([]argument{oneOf(usAPIs...)}, usHabits)...)),
+		apart(essential(onSite(inTheUSName, bankHabits, 0, (*world).planUSBank, slices.Concat([]argument{oneOf(usAPIs...)}, usHabits)...))),
+		apart(essential(onSite(usHabitName, bankHabits, 0, (*world).planUSHabit, oneOf(usAPIs...), oneOf(slices.Sorted(maps.Keys(moreUSHabits))...)))),
 		essential(onSite(openName, deposits, 0, (*world).open, oneOf(allAPIs...))),
 		essential(onTenant(bankAPIs, "bank-writes-mt940", bankHabits, 0, (*tenant).useSwift)),
 		essential(onTenant(bankAPIs, "bank-gives-notices", bankHabits, 0, (*tenant).useNotices)),
+		essential(onTenant(bankAPIs, restsName, bankHabits, 0, (*tenant).keepBankingDays)),
 		essential(onTenant(bankAPIs, "use-link", bankLink, 0, (*tenant).useLink, oneOf("trusting-the-channel", "holding-files"))),
 		essential(onAPI(virtuOZ, "use-suspense", deposits, 0, (*virtuOZAPI).useSuspense)),
 		essential(onSite("switch-dual-control-on", dualControl, 0, (*world).switchDualControlOn)),
 		essential(onSite("ship-offsite", offsiteCopy, 0, (*world).shipOffsite)),
 		essential(onSite(nightName, bankHabits, 0, (*world).night, someDays)),
-		onAPI(ledgerName, busyDayName, deposits, 0, (*shop).haveBusyDay, aPosition),
-		essential(onTenant(allAPIs, windUpName, leaving, 0, (*tenant).planWindUp, aCustomer, oneOf(departures...), oneOf(obstacles...))),
+		apart(onAPI(ledgerName, busyDayName, deposits, 0, (*shop).haveBusyDay, aPosition)),
+		apart(essential(onTenant(allAPIs, windUpName, leaving, 0, (*tenant).planWindUp, aCustomer, oneOf(departures...), oneOf(obstacles...)))),
 	}
 }
 
@@ -181,6 +191,7 @@ func bankOperations() []operation {
 		onTenant(bankAPIs, "bank-returns-overnight", bankHabits, 2, (*tenant).returnPayoutOvernight, aPosition),
 		onTenant(bankAPIs, "spend-recalled-money", recalls, 1, (*tenant).spendRecalledMoney, anAmount, oneOf("whole", "half"), oneOf("by-reference", "by-end-to-end-id")),
 		onTenant(bankAPIs, "bank-charges", bankHabits, 3, (*tenant).charge, oneOf("the-account", "a-payout")),
+		onTenant(usAPIs, directDebitName, bankHabits, 2, (*tenant).debitDirectly, anAmount),
 		onTenant(bankAPIs, "bank-misstates", corrections, 2, (*tenant).misstate, oneOf(misstatements...), aCustomer, anAmount),
 		onTenant(bankAPIs, "bank-recalls", recalls, 4, (*tenant).recall, aPosition, oneOf("by-reference", "silently")),
 	}

@@ -126,12 +126,14 @@ var handlings = map[string]handling{
 	"first-debited-and-back": {Handling: double.Handling{RejectsFirst: true, BooksGross: true}},
 	"accepted-then-rejected": {Handling: double.Handling{Acknowledges: true, RejectsFirst: true}},
 	"name-questioned":        {Handling: double.Handling{QuestionsName: true}},
+	"first-rejected-as-ms03": {Handling: double.Handling{RejectsFirst: true, HidesCause: true}},
+	"first-back-then-report": {Handling: double.Handling{RejectsFirst: true, BooksGross: true, ReportsLate: true}},
 	"lost-on-the-way":        {isLost: true},
 }
 
 var handlingNames = []string{
 	"paid-singly", "paid-as-one-sum", "paid-as-a-nameless-sum", "paid-with-cut-ids", "first-rejected", "first-rejected-in-sum", "first-debited-and-back",
-	"lost-on-the-way", "accepted-then-rejected", "name-questioned",
+	"lost-on-the-way", "accepted-then-rejected", "name-questioned", "first-rejected-as-ms03", "first-back-then-report",
 }
 
 func (t *tenant) sendBatch(s step) {
@@ -163,8 +165,10 @@ func (t *tenant) send(h handling) {
 // handOver judges a file that has left the node, and gives it to the bank.
 func (t *tenant) handOver(file []byte, h handling) {
 	orders := t.ordersInFile(file)
+	isPlainRejection := h.RejectsFirst && !h.ReportsLate && !h.comesTwice
 	for _, o := range orders {
-		o.failsAlone = o == orders[0] && h.RejectsFirst && !h.comesTwice && !o.isSent && o.returns == nil && t.link != nil && !t.isUnfinalized && !o.isACH
+		o.failsAlone = o == orders[0] && isPlainRejection && !o.isSent && o.returns == nil && t.link != nil && !t.isUnfinalized && !o.isACH
+		o.predatesUpgrade = o.predatesUpgrade || t.isUnfinalized
 		t.judgeSent(o)
 		if h != (handling{}) {
 			t.meetings.note(o.reference, bankHabits)

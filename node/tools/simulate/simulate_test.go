@@ -37,6 +37,10 @@ func TestYears(t *testing.T) {
 		tell(t, path, readStory(t, path), options{meetings: met, keepIn: os.Getenv("KEEP"), keepsAlways: true})
 		count = 0
 	}
+	if isWished && wish("HABITS", 0) != 0 {
+		measureHabits(t, first, count, int64(wish("DAYS", 60)))
+		return
+	}
 	for year := range count {
 		seed := first + year
 		o := options{meetings: met}
@@ -179,6 +183,9 @@ func TestTheJudgeNoticesAnEventThatAConsumerHasLost(t *testing.T) {
 
 func TestASeedHasOneStoryWhichIsReadAsItIsWritten(t *testing.T) {
 	used := map[string]bool{busyDayName: true} // Only the busy firm has it.
+	for _, o := range measuringOperations() {
+		used[o.name] = true
+	}
 	for seed := range uint64(20) {
 		s := storyOf(seed, 365)
 		read, err := parseStory("\ufeff# A comment.\n\n" + strings.ReplaceAll(s.String(), "\n", " # Another.\r\n"))

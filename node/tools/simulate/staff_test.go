@@ -206,7 +206,12 @@ func (t *tenant) clearPayoutLine(l line, m double.Movement) {
 		t.bankAPI().bookPayouts(l, orders)
 		return
 	}
-	for _, opposite := range t.movements() { // The bank has debited a rejected payout, and credited it again.
+	// The bank has debited a rejected payout, and credited it again. The node matches both lines, unless it lacks the payout
+	// or has failed it by the rules of an earlier release.
+	if !orders[0].isLost && !orders[0].predatesUpgrade {
+		return
+	}
+	for _, opposite := range t.movements() {
 		if opposite.EndToEnd == m.EndToEnd && opposite.Amount == -m.Amount {
 			t.dismissWithItsOpposite(l, opposite.Reference)
 		}

@@ -46,6 +46,7 @@ func usSteps(seed uint64, apis []string, isForced bool) (s story) {
 		}
 		if isDrawn := random.IntN(3) == 0; slices.Contains(apis, api) && (isDrawn || isForced) {
 			s = append(s, next)
+			s = append(s, drawUSHabits(seed, api)...)
 		}
 	}
 	return s
@@ -90,8 +91,12 @@ func (t *tenant) enrolForACH() {
 	double.NewUS(t.bank, us).BAI2 = true
 	t.corrections = map[string]int{}
 	t.returnIDs = map[string]string{}
+	profile := admin.ACHProfile{Routing: us.Routing, CompanyID: us.CompanyID, Balanced: us.WantsBalance, DestinationName: us.DestinationName}
+	if us.DestinationName != "" {
+		profile.Discretionary = fmt.Sprintf("%020s", t.bank.IBAN)
+	}
 	t.must(t.together(func(o *operator.Operator) error {
-		_, err := o.SetACHProfile(t.ctx, t.name, admin.ACHProfile{Routing: us.Routing, CompanyID: us.CompanyID, Balanced: us.WantsBalance})
+		_, err := o.SetACHProfile(t.ctx, t.name, profile)
 		return err
 	}))
 }
@@ -194,6 +199,7 @@ func (t *tenant) ordersInNACHA(file []byte) (orders []*order) {
 // answerByACH does to the first payout of a file what a bank in Europe would say in a status report.
 func (t *tenant) answerByACH(o *order, h handling) {
 	switch {
+	case o.isDropped: // It is in a file of rejects.
 	case h.RejectsFirst:
 		o.isReturned = true
 		t.bank.BringBack(o.digits())
@@ -206,14 +212,14 @@ func (t *tenant) answerByACH(o *order, h handling) {
 // isACHCredit reports whether a movement is the credit of one or more ACH returns.
 func isACHCredit(m double.Movement) bool { return m.Amount > 0 && len(m.Shares) > 0 }
 
-// returnsBookedBefore lists the payouts of an ACH credit that a file of returns or of outcomes has given back already.
+// returnsBookedBefore lists the returns in an ACH line that a file of returns or of outcomes has given back already.
 func (t *tenant) returnsBookedBefore(l line) []*order {
-	m := t.movementOf(l)
-	if !isACHCredit(m) {
+	returned := those(t.movementOf(l).Shares, func(share double.Movement) bool { return share.Amount > 0 })
+	if len(returned) == 0 {
 		return nil
 	}
 	return those(t.ordersAt(givenBack), func(o *order) bool {
-		return slices.ContainsFunc(m.Shares, func(share double.Movement) bool { return t.orderOf(share.EndToEnd) == o })
+		return slices.ContainsFunc(returned, func(share double.Movement) bool { return t.orderOf(share.EndToEnd) == o })
 	})
 }
 

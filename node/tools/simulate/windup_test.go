@@ -233,11 +233,14 @@ func (w *world) windUpDay() (hasBookings bool) {
 		if t.bank != nil {
 			t.returnOnePayout()
 			t.send(handling{})
-			hasBookings = hasBookings || len(t.bank.Bookings) > 0
+			hasBookings = hasBookings || len(t.bank.Bookings) > 0 || t.bank.HasDebitsDue()
 		}
 	}
 	if hasBookings {
 		w.passDays(1)
+		for slices.ContainsFunc(w.tenantsWithBanks(), func(t *tenant) bool { return t.bank.HasDebitsDue() }) {
+			w.passDays(1)
+		}
 		for _, t := range w.tenantsWithBanks() {
 			t.importAll()
 		}

@@ -33,6 +33,7 @@ const (
 	historyHolds  rule = "closed months never change, proofs are true, erased text is gone, and the export verifies"
 	allCanLeave   rule = "when the bank is wound up, every balance leaves once, or names the case that holds it"
 	noEventLost   rule = "each consumer of the feed agrees with the ledger, or has been told why not"
+	needsNobody   rule = "if the bank makes no mistake, no deposit with a reference, payout or return needs a person"
 	manualWorks   rule = "each request gets an answer that the manual foresees"
 )
 
@@ -84,6 +85,7 @@ type world struct {
 	hasList  bool
 	listed   []listing
 	meetings *meetings
+	measured *tally   // as in options
 	closers  []func() // of the servers outside
 
 	isWindingUp bool
@@ -93,6 +95,7 @@ type world struct {
 // options are what a story is played with. All may be zero.
 type options struct {
 	meetings    *meetings
+	measured    *tally            // gets the lines of a story that counts them
 	variables   map[string]string // of the node, beside its secrets
 	keepIn      string            // a directory for the files of a story that fails
 	keepsAlways bool              // also if it holds
@@ -108,6 +111,7 @@ func play(ctx context.Context, s story, o options) (broken *violation) {
 	}
 	w := &world{ctx: ctx, root: root, clock: clocktest.At(firstDay), today: firstDay, logins: map[string]login{}, tables: map[string]tables{}, meetings: cmp.Or(o.meetings, newMeetings())}
 	w.usBanks = map[string]double.US{}
+	w.measured = cmp.Or(o.measured, new(tally))
 	defer func() {
 		caught := recover()
 		w.abandonNode()
