@@ -151,6 +151,10 @@ func (t *tenant) movementOf(l line) double.Movement {
 		if at := slices.IndexFunc(m.Shares, isPart); at >= 0 {
 			return m.Shares[at]
 		}
+		hasAmount := func(share double.Movement) bool { return share.Amount == l.Amount }
+		if l.Reason == "not_as_approved" && slices.ContainsFunc(m.Shares, hasAmount) { // An import has split the sum.
+			return m
+		}
 	}
 	for _, m := range t.mistakes {
 		if m.Reference == l.atBank() && (m.Amount == l.Amount || m.Amount == -l.Amount) {
