@@ -116,18 +116,19 @@ func (t *tenant) kindOf(m double.Movement) (kind lineKind, isMeasured bool) {
 }
 
 // ambiguityOf says why the bank's files cannot prove what a line is for, or nothing if they can. It looks only at the bank's records.
-func (t *tenant) ambiguityOf(m double.Movement) string {
+func (t *tenant) ambiguityOf(m double.Movement, l line) string {
 	switch {
 	case m.Amount < 0 && len(m.Shares) > 0 && m.Batch == "" && m.Code == "":
 		return "a sum without the id of its file or a type code of ACH, which could be any other debit"
-	case t.meetsFirstReturns(m):
+	case t.meetsFirstReturns(m, l):
 		return "a deposit and an ACH return of one customer and amount, before the bank has shown how it marks returns"
 	}
 	return ""
 }
 
 // meetsFirstReturns reports whether a movement is a deposit that looks like one of the bank's first ACH returns, or has such a return.
-func (t *tenant) meetsFirstReturns(m double.Movement) bool {
+// While that return's credit waits, it cannot be told from another one of its amount in that week, which may then wait instead.
+func (t *tenant) meetsFirstReturns(m double.Movement, l line) bool {
 	firstStatement := 0
 	for _, booked := range t.movements() {
 		for _, share := range those(booked.Shares, func(share double.Movement) bool { return share.Amount > 0 }) {
@@ -139,7 +140,8 @@ func (t *tenant) meetsFirstReturns(m double.Movement) bool {
 				p := t.purposes[deposit.Number]
 				return p.credit != nil && deposit.Amount == share.Amount && deposit.Statement < firstStatement && p.customer == t.orderOf(share.EndToEnd).customer
 			}
-			if isAlike(m) || m.Number == booked.Number && slices.ContainsFunc(t.movements(), isAlike) {
+			mayBeItsCredit := m.Number == booked.Number || isACHCredit(m) && l.Amount == share.Amount && m.Statement <= firstStatement+7
+			if isAlike(m) || mayBeItsCredit && slices.ContainsFunc(t.movements(), isAlike) {
 				return true
 			}
 		}
@@ -164,15 +166,16 @@ func (t *tenant) countLines(s step) {
 		case waited == nil:
 		case waited.last.Before(t.today) && waited.last.Sub(waited.first) < patience:
 			t.measured.late++
-		case t.ambiguityOf(m) != "":
-			t.measured.addAmbiguous(t.ambiguityOf(m), 1)
+		case t.ambiguityOf(m, waited.line) != "":
+			t.measured.addAmbiguous(t.ambiguityOf(m, waited.line), 1)
 		default:
 			t.measured.needPerson[kind]++
 			needed = append(needed, fmt.Sprintf("%+v has waited from %s to %s: %s %s", waited.line, waited.first.Format(time.DateOnly), waited.last.Format(time.DateOnly), m.Code, m.Text))
 		}
 	}
 	if len(needed) > 0 {
-		t.fail(needsNobody, "a person is needed at %s for %d lines:\n%s", t.name, len(needed), strings.Join(needed[:min(len(needed), 5)], "\n"))
+		first := strings.Join(needed[:min(len(needed), 5)], "\n")
+		t.fail(needsNobody, "a person is needed at %s for %d lines:\n%s\nThe alarms: %+v", t.name, len(needed), first, t.alarms())
 	}
 	if alarms := t.alarms(); len(alarms) > 0 && len(t.measured.ambiguous) == 0 {
 		t.fail(needsNobody, "an alarm is up although no line needs a person: %+v", alarms)
@@ -180,9 +183,9 @@ func (t *tenant) countLines(s step) {
 }
 
 // TestNoLineNeedsAPersonAtABankThatMakesNoMistake has no bank connection, because each of its runs waits for the real clock.
-// It also leaves out two equal files on each day, whose debits may still need a person. HABITS=1 has both.
+// It also leaves out two habits under which debits may still need a person. HABITS=1 has all three.
 func TestNoLineNeedsAPersonAtABankThatMakesNoMistake(t *testing.T) {
-	measureHabits(t, 1, 1, 10, "files-by-link", "equal-files-twice-a-day")
+	measureHabits(t, 1, 1, 10, "files-by-link", "equal-files-twice-a-day", "debits-each-day-net")
 }
 
 // measureHabits is make simulate HABITS=1.
