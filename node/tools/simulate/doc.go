@@ -106,8 +106,8 @@
 //   - A customer has paid in the amount of a payout that then comes back by ACH, and no statement has had a return before. So that
 //     deposit could be how this bank credits a return.
 //
-// The run does not pass for every seed yet. Debits without an identification number may wait for a person if a firm sends two equal
-// files on each day, or if its bank nets returns. So make test-system leaves out such firms, and net debits of a whole day.
+// The run does not pass for every seed yet. Debits without an identification number may wait for a person if a firm sends equal
+// files on each day, or if its bank nets returns. So make test-system leaves out two equal files a day, and net debits of a whole day.
 //
 // # The consumers
 //
