@@ -39,7 +39,14 @@ type ACHAnswer struct {
 
 	// Refused is set if the answer has the trace number from a batch that the payout has left. See RequeueBatch.
 	Refused uint64 `cbor:"9,keyasint,omitempty" since:"6"`
+
+	// IsCreditMarked says of a return that the bank marks the credits for returns in its BAI2 statements. So a deposit of
+	// such a statement is not this return's credit.
+	IsCreditMarked bool `cbor:"10,keyasint,omitempty" since:"6"`
 }
+
+// MarkedCreditsVersion is the first version that takes ACHAnswer.IsCreditMarked.
+const MarkedCreditsVersion = 6
 
 // IsChange reports whether the code is that of a notification of change.
 func (a *ACHAnswer) IsChange() bool { return strings.HasPrefix(a.Code, "C") }
@@ -194,7 +201,7 @@ func (p *Payment) takeACHAnswer(ctx *fsm.Context, a *ACHAnswer) (ACHResult, erro
 		p.save(ctx)
 		return ACHKnown, nil
 	}
-	if l, found := p.creditBookedAlready(ctx, a.File); found {
+	if l, found := p.creditBookedAlready(ctx, a); found {
 		p.save(ctx)
 		return p.leaveUnbooked(ctx, a, fmt.Sprintf("a credit of %s, which is booked already, may be this return", l.Day)), nil
 	}

@@ -151,6 +151,10 @@ func (t *tenant) movementOf(l line) double.Movement {
 		if at := slices.IndexFunc(m.Shares, isPart); at >= 0 {
 			return m.Shares[at]
 		}
+		hasAmount := func(share double.Movement) bool { return share.Amount == l.Amount }
+		if l.Reason == "not_as_approved" && slices.ContainsFunc(m.Shares, hasAmount) { // An import has split the sum.
+			return m
+		}
 	}
 	for _, m := range t.mistakes {
 		if m.Reference == l.atBank() && (m.Amount == l.Amount || m.Amount == -l.Amount) {
@@ -206,7 +210,12 @@ func (t *tenant) clearPayoutLine(l line, m double.Movement) {
 		t.bankAPI().bookPayouts(l, orders)
 		return
 	}
-	for _, opposite := range t.movements() { // The bank has debited a rejected payout, and credited it again.
+	// The bank has debited a rejected payout, and credited it again. The node matches both lines, unless it lacks the payout
+	// or has failed it by the rules of an earlier release.
+	if !orders[0].isLost && !orders[0].predatesUpgrade {
+		return
+	}
+	for _, opposite := range t.movements() {
 		if opposite.EndToEnd == m.EndToEnd && opposite.Amount == -m.Amount {
 			t.dismissWithItsOpposite(l, opposite.Reference)
 		}
