@@ -127,7 +127,7 @@ func (a *achSums) fileOf(b *payment.Batch) *achFile {
 		return u
 	}
 	addBoth := func(includes func(*achShare) bool) (all, passed achUnit) {
-		return add(includes), add(func(s *achShare) bool { return includes(s) && s.isSent() && !s.isRejected })
+		return add(includes), add(func(s *achShare) bool { return includes(s) && !s.isOmissible() })
 	}
 	f.whole, f.passed.whole = addBoth(func(*achShare) bool { return true })
 	for _, isSameDay := range []bool{true, false} {
@@ -142,6 +142,9 @@ func (a *achSums) fileOf(b *payment.Batch) *achFile {
 }
 
 func (s *achShare) isSent() bool { return s.isAwaited || s.isTaken }
+
+// isOmissible reports whether a bank may leave the payout out of the debit of its file.
+func (s *achShare) isOmissible() bool { return s.amount > 0 && (s.isRejected || !s.isSent()) }
 
 func (u *achUnit) isSent() bool { return slices.ContainsFunc(u.shares, (*achShare).isSent) }
 

@@ -15,12 +15,12 @@ type achTried struct {
 	lines   []triedLine     // that are new, and would wait
 	matched map[uint64]bool // the lines that would have got their parts, by number
 	// debited has the day of each payout's debit, and credited the payouts whose returns would have their credit.
-	debited       map[store.ID]payment.Day
-	credited      map[store.ID]bool
-	returned      map[store.ID]payment.ACHReturnFile
-	rejected      map[store.ID]bool
-	lastLine      uint64
-	lastStatedDay payment.Day
+	debited    map[store.ID]payment.Day
+	credited   map[store.ID]bool
+	returned   map[store.ID]payment.ACHReturnFile
+	rejected   map[store.ID]bool
+	lastLine   uint64
+	statements []payment.Statement
 }
 
 // triedLine is a line that a dry run has left unmatched.
@@ -61,14 +61,6 @@ func (t *achTried) addAnswer(row *achRow, result payment.ACHResult) {
 		t.rejected[row.Payout] = true
 	case result == payment.ACHBooked && !row.IsChange():
 		t.returned[row.Payout] = row.File
-	}
-}
-
-func (t *achTried) addStatements(statements []payment.Statement) {
-	for i := range statements {
-		if !statements[i].Interim {
-			t.lastStatedDay = max(t.lastStatedDay, statements[i].Closing.Day)
-		}
 	}
 }
 

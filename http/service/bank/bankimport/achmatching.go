@@ -27,7 +27,7 @@ type innerBatch struct {
 
 // achChoice is the ways that the debits of one kind share.
 type achChoice struct {
-	proven   []*achWay // what is due first stands first
+	proven   []*achWay // those without rejected payouts stand first, and then what is due first
 	unproven []*achWay
 }
 
@@ -48,10 +48,11 @@ func newACHMatching(a *achSums, debits []*achDebit) *achMatching {
 		returns = a.returnsSince(first.Plus(-payment.NearDays))
 	}
 	m.calendar = achCalendar{
-		timing:      sync.OnceValue(a.learnTiming),
-		statedUntil: sync.OnceValue(func() payment.Day { return max(a.lastStatedDay(), m.debits[len(m.debits)-1].day) }),
-		batches:     sync.OnceValue(func() []payment.Batch { return achBatchesSince(a.view, a.tenant, first.Plus(-achDebitDays)) }),
-		awaited:     files,
+		timing:    sync.OnceValue(a.learnTiming),
+		stated:    sync.OnceValue(a.statedDays),
+		lastDebit: m.debits[len(m.debits)-1].day,
+		batches:   sync.OnceValue(func() []payment.Batch { return achBatchesSince(a.view, a.tenant, first.Plus(-achDebitDays)) }),
+		awaited:   files,
 	}
 	day := new(achDay)
 	for _, d := range m.debits {
@@ -70,7 +71,9 @@ func (m *achMatching) choiceOf(kind achKind, day *achDay) *achChoice {
 	if !kind.isSum {
 		ways = append(ways, day.singles(kind.amount, m.isItemized)...)
 	}
-	slices.SortStableFunc(ways, func(x, y *achWay) int { return cmp.Or(cmp.Compare(x.due, y.due), cmp.Compare(x.habit, y.habit)) })
+	slices.SortStableFunc(ways, func(x, y *achWay) int {
+		return cmp.Or(cmp.Compare(x.rejects, y.rejects), cmp.Compare(x.due, y.due), cmp.Compare(x.habit, y.habit))
+	})
 	isMentioned := func(s *achShare) bool { return s.payout == kind.mentioned }
 	earliestDue := kind.day.Plus(-payment.NearDays)
 	ways = slices.DeleteFunc(ways, func(w *achWay) bool {
@@ -150,8 +153,13 @@ func (m *achMatching) pending() []*achDebit {
 func (m *achMatching) matchSingly() {
 	for hasMatched := true; hasMatched; {
 		hasMatched = false
+		hasFailed := map[achKind]bool{} // Equal debits would each fail in the same way.
 		for _, d := range m.pending() {
-			hasMatched = !d.mayBeForeign && m.match([]*achDebit{d}) || hasMatched
+			if d.mayBeForeign || hasFailed[d.achKind] {
+				continue
+			}
+			hasFailed[d.achKind] = !m.match([]*achDebit{d})
+			hasMatched = hasMatched || d.pays != nil
 		}
 	}
 }
@@ -223,46 +231,9 @@ func (m *achMatching) sharingFiles(debits []*achDebit) [][]*achDebit {
 
 // match gives each debit of a set a way, if these ways leave out no payout that one of the debits may be for.
 func (m *achMatching) match(set []*achDebit) bool {
-	ways := m.choose(set, debitsNet)
-	if ways == nil && len(set) > 1 {
-		ways = m.choose(set, debitsUnit)
-	}
+	ways := m.cover(set)
 	for i, w := range ways {
 		set[i].take(w)
 	}
 	return ways != nil
-}
-
-// choose gives each debit in turn the way that is due first, among those up to a habit. It returns nil unless these pay all.
-func (m *achMatching) choose(set []*achDebit, rarest achHabit) (ways []*achWay) {
-	isUsed, isPaid := map[*achShare]bool{}, map[*achShare]bool{}
-	isUnfit := func(s *achShare) bool { return s.isTaken || isUsed[s] }
-	tried := map[*achChoice]int{}
-	for _, d := range set {
-		c := m.choices[d.achKind]
-		at := slices.IndexFunc(c.proven[tried[c]:], func(w *achWay) bool { return w.habit <= rarest && !slices.ContainsFunc(w.parts, isUnfit) })
-		if at < 0 {
-			return nil
-		}
-		tried[c] += at
-		w := c.proven[tried[c]]
-		for _, s := range w.parts {
-			isUsed[s] = true
-		}
-		for _, s := range w.moved {
-			if s.amount < 0 && w.habit == debitsNet && len(set) > 1 { // The same debits would also fit without this return and a payout of its amount.
-				return nil
-			}
-			isPaid[s] = true
-		}
-		ways = append(ways, w)
-	}
-	isUnpaid := func(s *achShare) bool { return !isPaid[s] }
-	isRival := func(w *achWay) bool { return slices.ContainsFunc(w.moved, isUnpaid) && !w.isTaken() }
-	for c := range tried {
-		if slices.ContainsFunc(c.proven, isRival) || slices.ContainsFunc(c.unproven, isRival) {
-			return nil
-		}
-	}
-	return ways
 }

@@ -85,6 +85,31 @@ func TestDebitsLeaveOutTheRejectedPayouts(t *testing.T) {
 	}
 }
 
+func TestARejectInOneOfTwoEqualFilesLeavesBothDebitsCertain(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.sendUndebited(10, 21)
+	s.sendUndebited(10, 21)
+	s.debit("447", 21, "")
+	s.debit("447", 31, "")
+	s.takeAll(s.rejectsOf(s.id(0)))
+	s.takeAll(s.night()...)
+	s.shows("submitted settled settled settled")
+}
+
+func TestADebitThatARejectMakesCertainAfterItsPlanStaysOneLine(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.sendUndebited(10, 20, 40)
+	s.debit("466", 60, "")
+	statement := s.night()[0]
+	plan := s.planOf(statement)
+	s.takeAll(s.rejectsOf(s.id(0)))
+	s.takeAsPlanned(statement, plan)
+	s.shows("submitted submitted submitted no_match:60")
+	next := s.night()[0]
+	s.takeAsPlanned(next, s.planOf(next))
+	s.shows("submitted settled settled")
+}
+
 func TestAnACHRejectOfASettledPayoutRaisesAnAlarm(t *testing.T) {
 	s := newUSShop(t, double.US{})
 	s.send(double.Handling{}, 10)

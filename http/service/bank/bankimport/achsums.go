@@ -42,6 +42,8 @@ type achSums struct {
 	// ownWords are those of the names under which the tenant sends its files.
 	ownWords []string
 	tried    *achTried
+	// agreed is nil unless the import follows a plan.
+	agreed map[string]agreedDebit
 }
 
 // newACHSums is nil for a tenant that sends no NACHA files.
@@ -50,7 +52,10 @@ func (j *job) newACHSums(v *store.View) *achSums {
 	if !sendsACH {
 		return nil
 	}
-	return &achSums{view: v, tenant: j.Tenant, profile: originator.Profile, ownWords: ownWordsOf(j.holder, &originator.Profile), tried: j.tried}
+	return &achSums{
+		view: v, tenant: j.Tenant, profile: originator.Profile, ownWords: ownWordsOf(j.holder, &originator.Profile),
+		tried: j.tried, agreed: j.agreedDebits,
+	}
 }
 
 // achKind is all that decides which payouts a debit may be for.
@@ -130,10 +135,17 @@ func (a *achSums) split(statements []statement.Statement) {
 	m.finishCutShort()
 	m.matchSingly()
 	for _, d := range debits {
-		if d.pays != nil {
+		if d.pays != nil && !a.departsFromPlan(d) {
 			d.entry.Parts = d.pays.partsOf(d.entry)
 		}
 	}
+}
+
+// departsFromPlan reports whether a new debit has become certain only after its file was planned. It then stays one line
+// that the next import can book, instead of many parts that each need a person.
+func (a *achSums) departsFromPlan(d *achDebit) bool {
+	isUnplanned := func(s *achShare) bool { return s.amount > 0 && a.agreed[s.digits()] != asLineOfFile }
+	return a.agreed != nil && !d.line.Open && slices.ContainsFunc(d.pays.parts, isUnplanned)
 }
 
 // isToSplit looks at the stored debits of an entry's day and amount. If there is one, the entry may repeat it, and must not

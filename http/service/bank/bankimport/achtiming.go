@@ -1,6 +1,7 @@
 package bankimport
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm/ledger"
@@ -57,23 +58,29 @@ func (a *achSums) debitDayOf(b *payment.Batch) payment.Day {
 	return 0
 }
 
-// lastStatedDay returns the latest day for which the bank has stated a closing balance.
-func (a *achSums) lastStatedDay() payment.Day {
-	last := a.tried.lastStatedDay
-	for _, s := range payment.Statements(a.view, a.tenant) {
-		if !s.Interim {
-			last = max(last, s.Closing.Day)
-		}
+// daySpan is the days from first through last.
+type daySpan struct{ first, last payment.Day }
+
+// statedDays returns the latest days that the statements cover without a gap.
+func (a *achSums) statedDays() (days daySpan) {
+	all := slices.Concat(payment.Statements(a.view, a.tenant), a.tried.statements)
+	all = slices.DeleteFunc(all, func(s payment.Statement) bool { return s.Interim || s.Currency != dollars })
+	for i := range all {
+		days.first = min(all[i].FirstDay(), cmp.Or(days.first, all[i].FirstDay()))
+		days.last = max(days.last, all[i].Closing.Day)
 	}
-	return last
+	for _, gap := range payment.Gaps(all) {
+		days.first = max(days.first, gap.Before.FirstDay())
+	}
+	return days
 }
 
-// achCalendar weighs the ways in which a debit would have come before its payouts are due. Few debits have such a way, so
-// it reads the state only when asked.
+// achCalendar says what the days of files and statements prove about a way. Few debits need that, so it reads the state
+// only when asked.
 type achCalendar struct {
-	timing func() achTiming
-	// statedUntil is the last day on which the bank's debits are known.
-	statedUntil func() payment.Day
+	timing    func() achTiming
+	stated    func() daySpan
+	lastDebit payment.Day // of those that are being matched
 	// batches are the recent files, with or without a debit, and awaited are those that may still lack one.
 	batches func() []payment.Batch
 	awaited []*achFile
@@ -97,10 +104,15 @@ func (c *achCalendar) weigh(kind achKind, ways []*achWay) []*achWay {
 	}
 	if c.mayBeOfDueFile(kind) {
 		for _, w := range ways {
-			w.isUnproven = w.isUnproven || isEarly(w) && w.due > c.statedUntil()
+			w.isUnproven = w.isUnproven || isEarly(w) && w.due > max(c.lastDebit, c.stated().last)
 		}
 	}
 	return ways
+}
+
+// hasAllDebits reports whether the statements cover every day on which the bank would debit the payouts of a way.
+func (c *achCalendar) hasAllDebits(w *achWay) bool {
+	return c.stated().first <= w.created && w.due <= c.stated().last
 }
 
 // mayBeOfDueFile reports whether a file that is due by the day of a debit could explain it.

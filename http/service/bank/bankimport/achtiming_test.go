@@ -124,6 +124,20 @@ func TestAnEarlyDebitThatNothingElseExplainsCountsAtOnce(t *testing.T) {
 	s.shows("settled settled")
 }
 
+func TestANetDebitThatAlsoFitsAPartOfItsFileCountsOnceTheRestHasNoDebit(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.send(double.Handling{}, 30)
+	s.takeAll(s.night()...)
+	s.waitUntilDue()
+	s.sendUndebited(51, 30)
+	s.debit("447", 81-s.returnNet(0), "")
+	s.takeAll(s.night()...)
+	s.shows("returned submitted submitted no_match:51")
+	s.waitUntilDue()
+	s.takeAll(s.night()...)
+	s.shows("returned settled settled")
+}
+
 func TestADebitThatNamesAnotherCompanySettlesNoFile(t *testing.T) {
 	const amount = ledger.Amount(100)
 	for text, want := range map[string]string{

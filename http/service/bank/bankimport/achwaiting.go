@@ -132,19 +132,17 @@ func (a *achSums) mayBeUndone(l *payment.Line) bool {
 	return false
 }
 
-// keyOf names a part of a waiting line in a plan. A new line gets its number only when it is recorded, so the key has none.
-func (d *achDebit) keyOf(s *achShare) string {
-	return fmt.Sprintf("%d of payout %s in a line of %d on %s", s.amount, s.payout, d.amount, d.day)
+// key names a part of a waiting line in a plan. A new line gets its number only when it is recorded, so the key has none.
+func (s *achShare) key() string {
+	return fmt.Sprintf("part %d of payout %s", s.amount, s.payout)
 }
 
 // isAgreed is false for a debit with a payout that two people have not seen in the plan of this import. It goes on waiting
 // as one line. Only the payouts are compared, because a part can do nothing but end its payout, and its postings depend on
 // whether that payout's return is booked first. A credit only confirms returns that are booked, so it needs no plan.
 func (w *waitingDebits) isAgreed(d *achDebit) bool {
-	return w.agreed == nil || d.amount < 0 || !slices.ContainsFunc(d.pays.parts, func(s *achShare) bool {
-		_, isPlanned := w.agreed[d.keyOf(s)]
-		return !isPlanned
-	})
+	isUnplanned := func(s *achShare) bool { return s.amount > 0 && w.agreedDebits[s.digits()] == 0 }
+	return w.agreed == nil || !slices.ContainsFunc(d.pays.parts, isUnplanned)
 }
 
 // record keeps the parts of a debit in one step, so that a crash leaves it either booked or waiting. Only a debit for
@@ -189,8 +187,11 @@ func (w *waitingDebits) add(d *achDebit) error {
 		}
 		w.step.Lines = append(w.step.Lines, w.stated(&whole, &part))
 		text := fmt.Sprintf("Part of the line %s of %s", whole.External, whole.Day)
-		row := PlannedRow{Key: d.keyOf(d.pays.parts[i]), Text: text, Amount: ledger.Amount(part.Amount), Currency: dollars}
+		row := PlannedRow{Key: d.pays.parts[i].key(), Text: text, Amount: ledger.Amount(part.Amount), Currency: dollars}
 		row.Effect.Payout = d.pays.parts[i].payout
+		if part.Amount < 0 {
+			row.Pays = part.EndToEnd
+		}
 		w.rows = append(w.rows, row)
 	}
 	w.done = append(w.done, d)

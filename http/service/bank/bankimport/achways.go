@@ -1,6 +1,7 @@
 package bankimport
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -26,7 +27,9 @@ type achWay struct {
 	// moved are the parts without each payout whose return is among them, because those two cancel out.
 	moved []*achShare
 	habit achHabit
-	due   payment.Day // of the payout that is due last
+	// created is the day of its oldest file, and due that of the payout which is due last.
+	created, due payment.Day
+	rejects      int // how many of its payouts the bank may have left out
 	// isUnproven says that the way only keeps its debit from being taken for another's.
 	isUnproven bool
 }
@@ -36,7 +39,13 @@ func wayOf(habit achHabit, units ...achUnit) *achWay {
 	w := &achWay{habit: habit}
 	for _, u := range units {
 		w.parts = append(w.parts, u.shares...)
+		w.created = min(u.created, cmp.Or(w.created, u.created))
 		w.due = max(w.due, u.due)
+	}
+	for _, s := range w.parts {
+		if s.isOmissible() {
+			w.rejects++
+		}
 	}
 	w.moved = w.parts
 	w.isUnproven = slices.ContainsFunc(w.parts, func(s *achShare) bool { return s.payout == "" })
@@ -58,10 +67,12 @@ func (w *achWay) isTaken() bool {
 	return slices.ContainsFunc(w.parts, func(s *achShare) bool { return s.isTaken })
 }
 
+func (s *achShare) digits() string { return statement.FindPayout(string(s.payout)) }
+
 // partsOf returns the parts of an entry, as if the bank had listed each payout and each return.
 func (w *achWay) partsOf(e *statement.Entry) (parts []statement.Part) {
 	for at, s := range w.parts {
-		detail := statement.Detail{EndToEnd: statement.FindPayout(string(s.payout)), Code: e.Code}
+		detail := statement.Detail{EndToEnd: s.digits(), Code: e.Code}
 		parts = append(parts, statement.Part{Line: e.Line, Position: at + 1, Amount: -int64(s.amount), Inferred: true, Detail: detail})
 	}
 	return parts

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/go-json-experiment/json"
 
@@ -17,6 +18,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/http/api/personal"
+	"coffer/http/service/bank/statement"
 	"coffer/http/service/screening/screener"
 	"coffer/store"
 )
@@ -33,6 +35,8 @@ type PlannedRow struct {
 	Waits    string `json:",omitempty"` // the reason
 	// Reference is the pay-in reference that the line names. Screening may let it be credited later.
 	Reference string `json:",omitempty"`
+	// Pays is the payout that the row is taken to debit, as a part of a sum. Its Effect lacks that if it changes no status.
+	Pays string `json:",omitempty"`
 }
 
 // Plan has a row for all that a file would book, let wait or skip.
@@ -99,12 +103,34 @@ func (p Plan) digests() map[string]uint64 {
 	return byKey
 }
 
+// agreedDebit says in which form a plan has the debit of a payout. The zero value is none.
+type agreedDebit int
+
+const (
+	asLineOfFile agreedDebit = iota + 1
+	asPartOfWaitingLine
+)
+
+// debits is keyed by the digits of the payouts' ids.
+func (p Plan) debits() map[string]agreedDebit {
+	byPayout := map[string]agreedDebit{}
+	for i := range p {
+		switch row := &p[i]; {
+		case row.Amount < 0 && strings.HasPrefix(row.Key, lineKey): // A plan of version 5 has only the Effect.
+			byPayout[cmp.Or(row.Pays, statement.FindPayout(string(row.Effect.Payout)))] = asLineOfFile
+		case row.Pays != "":
+			byPayout[row.Pays] = asPartOfWaitingLine
+		}
+	}
+	return byPayout
+}
+
 // Allows reports whether a later plan of the same file books nothing that this one lacks.
 func (p Plan) Allows(later Plan) bool {
-	agreed := p.digests()
+	agreed, debits := p.digests(), p.debits()
 	return !slices.ContainsFunc(later, func(row PlannedRow) bool {
 		digest := row.Effect.Digest()
-		return digest != 0 && digest != agreed[row.Key]
+		return digest != 0 && digest != agreed[row.Key] || row.Pays != "" && debits[row.Pays] == 0
 	})
 }
 
@@ -116,6 +142,7 @@ func (j *job) loadPlan() error {
 	return j.view(func(v *store.View) error {
 		plan, _, err := ReadPlan(v, j.Personal, j.Follows, 0, WholePlan)
 		j.agreed = plan.digests()
+		j.agreedDebits = plan.debits()
 		if errors.Is(err, ErrPlanGone) {
 			return nil
 		}
@@ -145,15 +172,21 @@ func (j *job) planLine(it *item, credit payment.Credit, effect payment.RowEffect
 	if it.named != nil {
 		row.Reference = it.named.reference
 	}
+	if it.part != nil && it.part.Inferred && it.amount() < 0 {
+		row.Pays = it.part.EndToEnd
+	}
 	*j.Planned = append(*j.Planned, row)
 }
+
+// lineKey begins the key of each row for a line of the file.
+const lineKey = "line "
 
 // key does not depend on how the state splits other entries into parts.
 func (it *item) key() string {
 	if it.part == nil {
-		return fmt.Sprint("line ", it.ordinal)
+		return fmt.Sprint(lineKey, it.ordinal)
 	}
-	return fmt.Sprint("line ", it.ordinal, " ", it.part.Position)
+	return fmt.Sprint(lineKey, it.ordinal, " ", it.part.Position)
 }
 
 // followPayouts adds the payouts that a step ends to the plan that is being made, and tells of those that have departed from one.

@@ -104,7 +104,7 @@
 //
 // A NACHA file gives the money of its returns back, and a statement only confirms that. achanswers.go
 // matches the entries of the first. Of the second, achnames.go reads the identification numbers, achways.go
-// lists what a debit may be for, and achmatching.go decides among those ways.
+// lists what a debit may be for, and achmatching.go and achcover.go decide among those ways.
 //
 //   - A return matches its payout by identification number and amount, or within 120 days by trace
 //     number, account and amount. The money comes back on the day of the import.

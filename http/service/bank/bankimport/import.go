@@ -165,6 +165,8 @@ type job struct {
 	notes   []string // about the file itself
 	result  Result
 	agreed  map[string]uint64 // the digests of Follows by key; nil without one
+	// agreedDebits has the payouts whose debits are in that plan.
+	agreedDebits map[string]agreedDebit
 
 	answered []payment.ACHAnswer // what its NACHA files say about payouts
 	tried    *achTried

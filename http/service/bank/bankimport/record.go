@@ -362,7 +362,7 @@ func (r *recorder) flush() (err error) {
 		}
 	}
 	if r.triesACH {
-		r.tried.addStatements(r.step.Statements)
+		r.tried.statements = append(r.tried.statements, r.step.Statements...)
 	}
 	r.done += len(r.items)
 	if r.Progress != nil {

@@ -1,0 +1,135 @@
+package bankimport
+
+import (
+	"slices"
+
+	"coffer/fsm/ledger"
+)
+
+// achCover searches for one way for each debit of a set, such that these ways pay all that any of the debits may be for.
+type achCover struct {
+	choices []*achChoice // of each debit
+	// isFit says whether a way may be taken at all.
+	isFit  func(*achWay) bool
+	needed map[*achShare]bool
+
+	ways   []*achWay // of the first debits
+	isUsed map[*achShare]bool
+	// budget is how many more parts the search may look at. A search that has used it up finds nothing.
+	budget int
+}
+
+// cover returns nil if no choice of ways pays all.
+func (m *achMatching) cover(set []*achDebit) []*achWay {
+	const budget = 2_000_000
+	c := achCover{needed: map[*achShare]bool{}, isUsed: map[*achShare]bool{}, budget: budget}
+	var debited ledger.Amount
+	isRead := map[*achChoice]bool{}
+	for _, d := range set {
+		choice := m.choices[d.achKind]
+		c.choices = append(c.choices, choice)
+		debited += d.amount
+		if !isRead[choice] {
+			isRead[choice] = true
+			c.need(choice.proven)
+			c.need(choice.unproven)
+		}
+	}
+	if !c.mayAddUpTo(debited) {
+		return nil
+	}
+	// Debits that fit with a return deducted also fit without that return and a payout of its amount. Unless the debit can be
+	// nothing else, only the statements can show that this payout has no debit of its own.
+	c.isFit = func(w *achWay) bool {
+		isOnlyWay := len(set) == 1 && c.choices[0].isFirst(w)
+		return isOnlyWay || !w.deductsAnother() || m.calendar.hasAllDebits(w)
+	}
+	if !c.search(0) {
+		return nil
+	}
+	return c.ways
+}
+
+func (c *achChoice) isFirst(w *achWay) bool {
+	return w == c.proven[slices.IndexFunc(c.proven, func(other *achWay) bool { return !other.isTaken() })]
+}
+
+// deductsAnother reports whether the way nets the return of a payout that it does not pay.
+func (w *achWay) deductsAnother() bool {
+	return w.habit == debitsNet && slices.ContainsFunc(w.moved, func(s *achShare) bool { return s.amount < 0 })
+}
+
+// need adds what some ways would move. A rejected payout may well have no debit, so it is not needed.
+func (c *achCover) need(ways []*achWay) {
+	for _, w := range ways {
+		if w.isTaken() {
+			continue
+		}
+		for _, s := range w.moved {
+			c.needed[s] = !s.isOmissible()
+		}
+	}
+}
+
+// mayAddUpTo rules out most sets without a search, because the debits must have the sum of what they pay.
+func (c *achCover) mayAddUpTo(debited ledger.Amount) bool {
+	var least, most ledger.Amount
+	for s, isNeeded := range c.needed {
+		most += s.amount
+		if isNeeded {
+			least += s.amount
+		}
+	}
+	return least <= debited && debited <= most
+}
+
+// search gives each further debit the way that is due first, and tries the next one if the rest then fails. Debits of one
+// kind take their ways in order, so each begins where the one before has stopped.
+func (c *achCover) search(first int) bool {
+	at := len(c.ways)
+	if at == len(c.choices) {
+		return c.paysAll()
+	}
+	if at == 0 || c.choices[at] != c.choices[at-1] {
+		first = 0
+	}
+	isUnavailable := func(s *achShare) bool { return s.isTaken || c.isUsed[s] }
+	proven := c.choices[at].proven
+	for i := first; i < len(proven) && c.budget > 0; i++ {
+		w := proven[i]
+		c.budget -= len(w.parts)
+		if slices.ContainsFunc(w.parts, isUnavailable) || !c.isFit(w) {
+			continue
+		}
+		c.ways = append(c.ways, w)
+		c.use(w, true)
+		if c.search(i + 1) {
+			return true
+		}
+		c.use(w, false)
+		c.ways = c.ways[:at]
+	}
+	return false
+}
+
+func (c *achCover) use(w *achWay, isUsed bool) {
+	for _, s := range w.parts {
+		c.isUsed[s] = isUsed
+	}
+}
+
+func (c *achCover) paysAll() bool {
+	c.budget -= len(c.needed)
+	isPaid := make(map[*achShare]bool, len(c.needed))
+	for _, w := range c.ways {
+		for _, s := range w.moved {
+			isPaid[s] = true
+		}
+	}
+	for s, isNeeded := range c.needed {
+		if isNeeded && !isPaid[s] {
+			return false
+		}
+	}
+	return true
+}
