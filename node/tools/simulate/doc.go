@@ -104,10 +104,10 @@
 //
 //   - A sum has neither the id of its file nor a type code of ACH, so it could be any other debit.
 //   - A customer has paid in the amount of a payout that then comes back by ACH, and no statement has had a return before. So that
-//     deposit could be how this bank credits a return.
+//     deposit could be how this bank credits a return. If the bank nets that return, its debit and equal later ones wait too.
 //
-// The run does not pass for every seed yet. Debits without an identification number may wait for a person if a firm sends equal
-// files on each day, or if its bank nets returns. So make test-system leaves out two equal files a day, and net debits of a whole day.
+// Each firm's first file has a sum of its own. If the very first files are equal and one follows on each day, a debit may be that of
+// today's file, or that of tomorrow's at a bank that debits at once and has lost the first. A person then has to match the first debit.
 //
 // # The consumers
 //

@@ -86,7 +86,11 @@ func (f *plainFirm) do(name string, arguments ...any) {
 func (f *plainFirm) story(days int64) story {
 	f.open()
 	for day := range days + quietDays {
-		if day < days {
+		switch {
+		case day == 0: // If the very first files are equal, they cannot show whether the bank debits early.
+			f.do("deposit", f.anyCustomer(), 6999, "with-reference")
+			f.sendFirstFile()
+		case day < days:
 			f.doBusiness()
 		}
 		f.steps = append(f.steps, step{name: nightName, arguments: []string{"1"}})
@@ -148,6 +152,13 @@ func (f *plainFirm) doBusiness() {
 			f.sendFile(amounts[f.random.IntN(len(amounts)):]...)
 		}
 	}
+}
+
+// sendFirstFile sends one payout of an amount that no later one has.
+func (f *plainFirm) sendFirstFile() {
+	f.do("order-payout", f.anyCustomer(), 700, payeeNames[0])
+	f.do(approveName)
+	f.do("send-batch", "paid-singly", "once")
 }
 
 // sendFile orders payouts, and takes them to the bank. A bank rejects a payout in some files only.

@@ -38,21 +38,21 @@ func (m *achMatching) cover(set []*achDebit) []*achWay {
 	if !c.mayAddUpTo(debited) {
 		return nil
 	}
-	// Debits that fit with a return deducted also fit without that return and a payout of its amount. Unless the debit can be
+	// Debits that fit with a return deducted also fit without that return and a payout of its amount. Unless a debit can be
 	// nothing else, only the statements can show that this payout has no debit of its own.
-	c.isFit = func(w *achWay) bool {
-		isOnlyWay := len(set) == 1 && c.choices[0].isFirst(w)
-		return isOnlyWay || !w.deductsAnother() || m.calendar.hasAllDebits(w)
+	mayOnlyBeNet := len(set) == 1 && !slices.ContainsFunc(slices.Concat(c.choices[0].proven, c.choices[0].unproven), isOpenAndGross)
+	c.isFit = func(w *achWay) bool { return mayOnlyBeNet || !w.deductsAnother() }
+	if c.search(0) {
+		return c.ways
 	}
-	if !c.search(0) {
-		return nil
+	c.isFit = m.calendar.hasAllLines
+	if c.search(0) {
+		return c.ways
 	}
-	return c.ways
+	return nil
 }
 
-func (c *achChoice) isFirst(w *achWay) bool {
-	return w == c.proven[slices.IndexFunc(c.proven, func(other *achWay) bool { return !other.isTaken() })]
-}
+func isOpenAndGross(w *achWay) bool { return !w.isTaken() && !w.deductsAnother() }
 
 // deductsAnother reports whether the way nets the return of a payout that it does not pay.
 func (w *achWay) deductsAnother() bool {

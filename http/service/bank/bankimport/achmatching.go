@@ -47,6 +47,12 @@ func newACHMatching(a *achSums, debits []*achDebit) *achMatching {
 	if len(files) > 0 {
 		returns = a.returnsSince(first.Plus(-payment.NearDays))
 	}
+	isCredited := map[ledger.Amount]bool{}
+	if len(returns) > 0 {
+		for _, credit := range a.waitingCredits() {
+			isCredited[credit.amount] = true
+		}
+	}
 	m.calendar = achCalendar{
 		timing:    sync.OnceValue(a.learnTiming),
 		stated:    sync.OnceValue(a.statedDays),
@@ -57,7 +63,7 @@ func newACHMatching(a *achSums, debits []*achDebit) *achMatching {
 	day := new(achDay)
 	for _, d := range m.debits {
 		if day.day != d.day {
-			day = newACHDay(d.day, files, returns)
+			day = newACHDay(d.day, files, returns, isCredited)
 		}
 		if m.choices[d.achKind] == nil {
 			m.choices[d.achKind] = m.choiceOf(d.achKind, day)
@@ -191,10 +197,10 @@ func (m *achMatching) matchEarliest(sets [][]*achDebit) (hasMatched bool) {
 	return hasMatched
 }
 
-// setsOf groups debits by a key, and keeps their order.
-func setsOf[K comparable](debits []*achDebit, keyOf func(*achDebit) K) (sets [][]*achDebit) {
+// setsOf groups debits or files by a key, and keeps their order.
+func setsOf[T any, K comparable](all []T, keyOf func(T) K) (sets [][]T) {
 	at := map[K]int{}
-	for _, d := range debits {
+	for _, d := range all {
 		key := keyOf(d)
 		if _, known := at[key]; !known {
 			at[key] = len(sets)

@@ -110,9 +110,14 @@ func (c *achCalendar) weigh(kind achKind, ways []*achWay) []*achWay {
 	return ways
 }
 
-// hasAllDebits reports whether the statements cover every day on which the bank would debit the payouts of a way.
-func (c *achCalendar) hasAllDebits(w *achWay) bool {
-	return c.stated().first <= w.created && w.due <= c.stated().last
+// hasAllLines reports whether the statements cover every day on which the bank would debit the payouts of a way, or credit
+// its returns. For a way with returns they must reach one day further, so that the files of that day are there too.
+func (c *achCalendar) hasAllLines(w *achWay) bool {
+	last := w.due
+	if w.returned != 0 {
+		last = max(w.due, w.returned).Plus(1)
+	}
+	return c.stated().first <= w.created && last <= c.stated().last
 }
 
 // mayBeOfDueFile reports whether a file that is due by the day of a debit could explain it.

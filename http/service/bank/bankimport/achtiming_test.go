@@ -4,7 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"coffer/fsm/fsmtest"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/service/bank/banklink/double"
 	"coffer/store"
@@ -135,7 +137,41 @@ func TestANetDebitThatAlsoFitsAPartOfItsFileCountsOnceTheRestHasNoDebit(t *testi
 	s.shows("returned submitted submitted no_match:51")
 	s.waitUntilDue()
 	s.takeAll(s.night()...)
+	s.takeAll(s.night()...)
 	s.shows("returned settled settled")
+}
+
+func TestAReturnWhoseCreditMayStillComeDoesNotMakeOneDebitPayTwoFiles(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.sendUndebited(100)
+	for range 2 {
+		s.waitUntilDue()
+		s.sendUndebited(100)
+		s.debit("466", 100, "")
+		s.takeAll(s.night()...)
+	}
+	s.bank.BringBack(s.id(0))
+	files := s.night()
+	s.takeAll(files[0])
+	s.shows("failed submitted submitted no_match:100 no_match:100")
+}
+
+func TestOnceStaffHaveMatchedTheFirstOfEqualDebitsTheOthersFollow(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.sendUndebited(100)
+	var debits []string
+	for range 3 {
+		s.waitUntilDue()
+		s.sendUndebited(100)
+		debits = append(debits, s.debit("466", 100, ""))
+		s.takeAll(s.night()...)
+	}
+	s.shows("submitted submitted submitted submitted no_match:100 no_match:100 no_match:100")
+	var first payment.Unmatched
+	s.Read(func(v *store.View) { first, _ = payment.FindUnmatched(v, "shop", payment.Bank, debits[0]) })
+	fsmtest.Must(s.Machine, book.BookLine, book.LineBooking{Line: first.ID, Payouts: []payment.Share{{Payout: s.payouts[0]}}})
+	s.takeAll(s.night()...)
+	s.shows("settled settled settled submitted")
 }
 
 func TestADebitThatNamesAnotherCompanySettlesNoFile(t *testing.T) {

@@ -29,7 +29,8 @@ type achWay struct {
 	habit achHabit
 	// created is the day of its oldest file, and due that of the payout which is due last.
 	created, due payment.Day
-	rejects      int // how many of its payouts the bank may have left out
+	returned     payment.Day // of the latest file of returns that it nets
+	rejects      int         // how many of its payouts the bank may have left out
 	// isUnproven says that the way only keeps its debit from being taken for another's.
 	isUnproven bool
 }
@@ -53,9 +54,10 @@ func wayOf(habit achHabit, units ...achUnit) *achWay {
 }
 
 // deduct nets returns.
-func (w *achWay) deduct(returns []*achShare) {
+func (w *achWay) deduct(returns achUnit) {
 	w.habit = debitsNet
-	w.parts = slices.Concat(w.parts, returns)
+	w.returned = returns.due
+	w.parts = slices.Concat(w.parts, returns.shares)
 	net := map[store.ID]ledger.Amount{}
 	for _, s := range w.parts {
 		net[s.payout] += s.amount
@@ -82,13 +84,16 @@ func (w *achWay) partsOf(e *statement.Entry) (parts []statement.Part) {
 type achDay struct {
 	day        payment.Day
 	files      []*achFile
+	together   [][]*achFile // each file alone, and the files that were made on one day
 	units      map[ledger.Amount][]achUnit
 	series     []achSeries // with all payouts, and also without the rejected ones if there are any
 	deductions []achUnit
+	// isCredited has the amounts, below zero, of the credits for returns that wait. Such returns may not be netted at all.
+	isCredited map[ledger.Amount]bool
 }
 
-func newACHDay(day payment.Day, files []*achFile, returns []*achShare) *achDay {
-	d := &achDay{day: day, deductions: deductionsOn(day, returns), units: map[ledger.Amount][]achUnit{}}
+func newACHDay(day payment.Day, files []*achFile, returns []*achShare, isCredited map[ledger.Amount]bool) *achDay {
+	d := &achDay{day: day, deductions: deductionsOn(day, returns), isCredited: isCredited, units: map[ledger.Amount][]achUnit{}}
 	var all, passed []achCuts
 	hasRejects := false
 	for _, f := range files {
@@ -96,6 +101,7 @@ func newACHDay(day payment.Day, files []*achFile, returns []*achShare) *achDay {
 			continue
 		}
 		d.files = append(d.files, f)
+		d.together = append(d.together, []*achFile{f})
 		for _, u := range f.units {
 			d.units[u.sum] = append(d.units[u.sum], u)
 		}
@@ -104,6 +110,11 @@ func newACHDay(day payment.Day, files []*achFile, returns []*achShare) *achDay {
 			passed = append(passed, f.passed)
 		}
 		hasRejects = hasRejects || f.passed.whole.sum != f.whole.sum
+	}
+	for _, files := range setsOf(d.files, func(f *achFile) payment.Day { return f.whole.created }) {
+		if len(files) > 1 {
+			d.together = append(d.together, files)
+		}
 	}
 	d.series = []achSeries{newACHSeries(all)}
 	if hasRejects {
@@ -177,28 +188,56 @@ func (s *achSeries) sums(amount ledger.Amount) (ways []*achWay) {
 	return ways
 }
 
+// maxReturnFileDelay is by how many days a file of returns may be dated after the debit that nets them. It spans a weekend.
+const maxReturnFileDelay = 3
+
 // nets returns the ways in which files less returns make an amount. The file of returns may be imported later than the debit.
 func (d *achDay) nets(amount ledger.Amount) (ways []*achWay) {
+	mayHaveCredit := func(s *achShare) bool { return d.isCredited[s.amount] }
+	latest := d.day.Plus(maxReturnFileDelay)
 	for _, returns := range d.deductions {
+		if returns.due > latest {
+			continue
+		}
 		for _, w := range d.sums(amount - returns.sum) {
-			w.deduct(returns.shares)
+			w.deduct(returns)
+			w.isUnproven = w.isUnproven || d.isCredited[returns.sum] || slices.ContainsFunc(returns.shares, mayHaveCredit)
 			ways = append(ways, w)
 		}
 	}
-	for _, f := range d.files {
-		mayBeReturned := f.singles[f.passed.whole.sum-amount]
-		if len(mayBeReturned) == 0 {
-			continue
-		}
-		w := wayOf(debitsNet, f.passed.whole)
-		w.isUnproven = true
-		w.moved = slices.DeleteFunc(slices.Clone(w.parts), func(s *achShare) bool { return s == mayBeReturned[0] })
-		isKnown := slices.ContainsFunc(mayBeReturned, func(s *achShare) bool { return s.returnedIn.ID != 0 })
-		if !isKnown {
+	for _, files := range d.together {
+		if w := lessOnePayout(files, amount); w != nil {
 			ways = append(ways, w)
 		}
 	}
 	return ways
+}
+
+// lessOnePayout returns the way in which files make an amount if the bank has returned or rejected one of their payouts, and
+// the file that says so is not imported yet. It is nil if no payout has the missing amount.
+func lessOnePayout(files []*achFile, amount ledger.Amount) *achWay {
+	missing := -amount
+	for _, f := range files {
+		missing += f.passed.whole.sum
+	}
+	var candidates []*achShare
+	for _, f := range files {
+		candidates = append(candidates, f.singles[missing]...)
+	}
+	isKnown := slices.ContainsFunc(candidates, func(s *achShare) bool { return s.returnedIn.ID != 0 })
+	if len(candidates) == 0 || isKnown {
+		return nil
+	}
+	var wholes []achUnit
+	for _, f := range files {
+		wholes = append(wholes, f.passed.whole)
+	}
+	w := wayOf(debitsNet, wholes...)
+	w.isUnproven = true
+	if len(candidates) == 1 { // Otherwise each of them may be among those that are paid.
+		w.moved = slices.DeleteFunc(slices.Clone(w.parts), func(s *achShare) bool { return s == candidates[0] })
+	}
+	return w
 }
 
 // singles returns a way for each payout of an amount. It is unproven unless its inner batch is debited payout by payout.

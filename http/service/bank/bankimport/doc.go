@@ -138,7 +138,7 @@
 //     The debit then gets a credit as its part for each return.
 //   - One payout of a file, unless the type code is 466. This settles the payout only once each payout
 //     of its inner batch has such a debit.
-//   - A file less one payout whose return is not imported yet. This settles nothing.
+//   - A file, or the files of one day, less one payout whose return or reject is not imported yet. This settles nothing.
 //
 // Debits settle payouts only if together they pay every payout that any of them may be for. So two debits
 // of one amount settle two files of that sum when both are there, the earlier debit the file that is due first.
