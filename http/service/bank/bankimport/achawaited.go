@@ -30,6 +30,7 @@ type achUnit struct {
 	shares       []*achShare
 	sum          ledger.Amount
 	created, due payment.Day
+	isInner      bool // it is a day or an inner batch of a file that has more
 }
 
 // achFile is a NACHA file that may still await a debit.
@@ -111,6 +112,7 @@ func (a *achSums) fileOf(b *payment.Batch) *achFile {
 			f.singles[s.amount] = append(f.singles[s.amount], s)
 		}
 	}
+	hasWholes := false
 	add := func(includes func(*achShare) bool) achUnit {
 		u := achUnit{created: payment.DayOf(b.ACH.Created)}
 		for _, s := range shares {
@@ -120,6 +122,7 @@ func (a *achSums) fileOf(b *payment.Batch) *achFile {
 				u.due = max(u.due, f.dues[s.group])
 			}
 		}
+		u.isInner = hasWholes
 		isKnown := slices.ContainsFunc(f.units, func(other achUnit) bool { return slices.Equal(other.shares, u.shares) })
 		if !isKnown && u.isSent() {
 			f.units = append(f.units, u)
@@ -130,6 +133,7 @@ func (a *achSums) fileOf(b *payment.Batch) *achFile {
 		return add(includes), add(func(s *achShare) bool { return includes(s) && !s.isOmissible() })
 	}
 	f.whole, f.passed.whole = addBoth(func(*achShare) bool { return true })
+	hasWholes = true
 	for _, isSameDay := range []bool{true, false} {
 		all, passed := addBoth(func(s *achShare) bool { return s.group.SameDay == isSameDay })
 		f.days = append(f.days, all)
@@ -182,7 +186,7 @@ func (a *achSums) returnsSince(first payment.Day) (returns []*achShare) {
 }
 
 // deductionsOn returns the sets of returns that a bank may have netted in a debit of a day: those of one file of returns,
-// those of one day, and those that one file of payouts has had up to some day.
+// those of one day, all that have no credit by that day, and those that one file of payouts has had up to some day.
 func deductionsOn(day payment.Day, returns []*achShare) (deductions []achUnit) {
 	first, last := day.Plus(-payment.NearDays), day.Plus(payment.NearDays)
 	ofFile, ofDay, ofBatch := map[uint64][]*achShare{}, map[uint64][]*achShare{}, map[uint64][]*achShare{}
@@ -201,6 +205,10 @@ func deductionsOn(day payment.Day, returns []*achShare) (deductions []achUnit) {
 			u.due = max(u.due, s.returnedIn.Day)
 		}
 		deductions = append(deductions, u)
+	}
+	untaken := slices.DeleteFunc(slices.Clone(returns), func(s *achShare) bool { return s.isTaken || s.returnedIn.Day < first || s.returnedIn.Day > day })
+	if len(untaken) > 1 && untaken[0].returnedIn.Day != untaken[len(untaken)-1].returnedIn.Day {
+		add(untaken)
 	}
 	for _, sets := range []map[uint64][]*achShare{ofFile, ofDay} {
 		for _, key := range slices.Sorted(maps.Keys(sets)) {

@@ -6,11 +6,13 @@ import (
 	"coffer/fsm/ledger"
 )
 
-// achCover searches for one way for each debit of a set, such that these ways pay all that any of the debits may be for.
+// achCover searches for one way for each debit of a set, such that no two have a payout or a return in common.
 type achCover struct {
 	choices []*achChoice // of each debit
-	// isFit says whether a way may be taken at all.
+	waysOf  func(*achChoice) []*achWay
+	// isFit says whether a way may be taken at all, and isDone whether the ways of all debits are good together.
 	isFit  func(*achWay) bool
+	isDone func() bool
 	needed map[*achShare]bool
 
 	ways   []*achWay // of the first debits
@@ -19,16 +21,25 @@ type achCover struct {
 	budget int
 }
 
-// cover returns nil if no choice of ways pays all.
-func (m *achMatching) cover(set []*achDebit) []*achWay {
+func newACHCover(choices []*achChoice) *achCover {
 	const budget = 2_000_000
-	c := achCover{needed: map[*achShare]bool{}, isUsed: map[*achShare]bool{}, budget: budget}
+	return &achCover{choices: choices, needed: map[*achShare]bool{}, isUsed: map[*achShare]bool{}, budget: budget}
+}
+
+func (m *achMatching) choicesOf(set []*achDebit) (choices []*achChoice) {
+	for _, d := range set {
+		choices = append(choices, m.choices[d.achKind])
+	}
+	return choices
+}
+
+// cover returns ways that pay all that any debit of a set may be for, or else nil.
+func (m *achMatching) cover(set []*achDebit) []*achWay {
+	c := newACHCover(m.choicesOf(set))
 	var debited ledger.Amount
 	isRead := map[*achChoice]bool{}
-	for _, d := range set {
-		choice := m.choices[d.achKind]
-		c.choices = append(c.choices, choice)
-		debited += d.amount
+	for i, choice := range c.choices {
+		debited += set[i].amount
 		if !isRead[choice] {
 			isRead[choice] = true
 			c.need(choice.proven)
@@ -38,15 +49,22 @@ func (m *achMatching) cover(set []*achDebit) []*achWay {
 	if !c.mayAddUpTo(debited) {
 		return nil
 	}
+	c.waysOf = func(choice *achChoice) []*achWay { return choice.proven }
+	c.isDone = c.paysAll
 	// Debits that fit with a return deducted also fit without that return and a payout of its amount. Unless a debit can be
 	// nothing else, only the statements can show that this payout has no debit of its own.
 	mayOnlyBeNet := len(set) == 1 && !slices.ContainsFunc(slices.Concat(c.choices[0].proven, c.choices[0].unproven), isOpenAndGross)
 	c.isFit = func(w *achWay) bool { return mayOnlyBeNet || !w.deductsAnother() }
+	// At a bank that nets returns, any debit may lack some that are not imported yet.
+	isTooSoon := set[0].amount > 0 && m.calendar.nets() && m.calendar.stated().last <= set[len(set)-1].day
+	if isTooSoon {
+		return nil
+	}
 	if c.search(0) {
 		return c.ways
 	}
 	c.isFit = m.calendar.hasAllLines
-	if c.search(0) {
+	if set[0].amount > 0 && c.search(0) {
 		return c.ways
 	}
 	return nil
@@ -88,34 +106,32 @@ func (c *achCover) mayAddUpTo(debited ledger.Amount) bool {
 func (c *achCover) search(first int) bool {
 	at := len(c.ways)
 	if at == len(c.choices) {
-		return c.paysAll()
+		return c.isDone()
 	}
 	if at == 0 || c.choices[at] != c.choices[at-1] {
 		first = 0
 	}
 	isUnavailable := func(s *achShare) bool { return s.isTaken || c.isUsed[s] }
-	proven := c.choices[at].proven
-	for i := first; i < len(proven) && c.budget > 0; i++ {
-		w := proven[i]
+	ways := c.waysOf(c.choices[at])
+	for i := first; i < len(ways) && c.budget > 0; i++ {
+		w := ways[i]
 		c.budget -= len(w.parts)
 		if slices.ContainsFunc(w.parts, isUnavailable) || !c.isFit(w) {
 			continue
 		}
 		c.ways = append(c.ways, w)
-		c.use(w, true)
+		for _, s := range w.parts {
+			c.isUsed[s] = true
+		}
 		if c.search(i + 1) {
 			return true
 		}
-		c.use(w, false)
+		for _, s := range w.parts {
+			delete(c.isUsed, s)
+		}
 		c.ways = c.ways[:at]
 	}
 	return false
-}
-
-func (c *achCover) use(w *achWay, isUsed bool) {
-	for _, s := range w.parts {
-		c.isUsed[s] = isUsed
-	}
 }
 
 func (c *achCover) paysAll() bool {

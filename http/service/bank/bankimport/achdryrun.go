@@ -19,6 +19,7 @@ type achTried struct {
 	credited   map[store.ID]bool
 	returned   map[store.ID]payment.ACHReturnFile
 	rejected   map[store.ID]bool
+	hasNetted  bool
 	lastLine   uint64
 	statements []payment.Statement
 }
@@ -72,6 +73,7 @@ func (t *achTried) addMatch(d *achDebit) {
 			t.debited[s.payout] = d.day
 		} else {
 			t.credited[s.payout] = true
+			t.hasNetted = t.hasNetted || d.amount > 0
 		}
 	}
 }

@@ -18,6 +18,7 @@ type achMatching struct {
 	unnamed  map[ledger.Amount]int
 	itemized map[innerBatch]bool
 	calendar achCalendar
+	returns  []*achShare
 }
 
 type innerBatch struct {
@@ -29,6 +30,8 @@ type innerBatch struct {
 type achChoice struct {
 	proven   []*achWay // those without rejected payouts stand first, and then what is due first
 	unproven []*achWay
+	// exact has all ways that add up to the debit, also those that only a balance can prove.
+	exact []*achWay
 }
 
 func newACHMatching(a *achSums, debits []*achDebit) *achMatching {
@@ -37,23 +40,21 @@ func newACHMatching(a *achSums, debits []*achDebit) *achMatching {
 	isCutShort := false
 	for _, d := range debits {
 		isCutShort = isCutShort || d.line.Open
-		if !d.isSum {
-			m.unnamed[d.amount]++
-		}
+		m.unnamed[d.amount]++
 	}
 	first := m.debits[0].day
 	files := a.awaitedFiles(first, isCutShort)
-	var returns []*achShare
 	if len(files) > 0 {
-		returns = a.returnsSince(first.Plus(-payment.NearDays))
+		m.returns = a.returnsSince(first.Plus(-payment.NearDays))
 	}
 	isCredited := map[ledger.Amount]bool{}
-	if len(returns) > 0 {
+	if len(m.returns) > 0 {
 		for _, credit := range a.waitingCredits() {
 			isCredited[credit.amount] = true
 		}
 	}
 	m.calendar = achCalendar{
+		nets:      sync.OnceValue(a.netsReturns),
 		timing:    sync.OnceValue(a.learnTiming),
 		stated:    sync.OnceValue(a.statedDays),
 		lastDebit: m.debits[len(m.debits)-1].day,
@@ -63,7 +64,7 @@ func newACHMatching(a *achSums, debits []*achDebit) *achMatching {
 	day := new(achDay)
 	for _, d := range m.debits {
 		if day.day != d.day {
-			day = newACHDay(d.day, files, returns, isCredited)
+			day = newACHDay(d.day, files, m.returns, isCredited)
 		}
 		if m.choices[d.achKind] == nil {
 			m.choices[d.achKind] = m.choiceOf(d.achKind, day)
@@ -74,8 +75,10 @@ func newACHMatching(a *achSums, debits []*achDebit) *achMatching {
 
 func (m *achMatching) choiceOf(kind achKind, day *achDay) *achChoice {
 	ways := slices.Concat(day.sums(kind.amount), day.nets(kind.amount))
-	if !kind.isSum {
-		ways = append(ways, day.singles(kind.amount, m.isItemized)...)
+	for _, w := range day.singles(kind.amount, m.isItemized) {
+		if !kind.isSum || !w.isUnproven {
+			ways = append(ways, w)
+		}
 	}
 	slices.SortStableFunc(ways, func(x, y *achWay) int {
 		return cmp.Or(cmp.Compare(x.rejects, y.rejects), cmp.Compare(x.due, y.due), cmp.Compare(x.habit, y.habit))
@@ -85,7 +88,7 @@ func (m *achMatching) choiceOf(kind achKind, day *achDay) *achChoice {
 	ways = slices.DeleteFunc(ways, func(w *achWay) bool {
 		return kind.mentioned != "" && !slices.ContainsFunc(w.parts, isMentioned) || kind.mayBeForeign && w.due < earliestDue
 	})
-	c := new(achChoice)
+	c := &achChoice{exact: slices.DeleteFunc(slices.Clone(ways), func(w *achWay) bool { return w.isPartial })}
 	for _, w := range m.calendar.weigh(kind, ways) {
 		if w.isUnproven {
 			c.unproven = append(c.unproven, w)
@@ -173,6 +176,9 @@ func (m *achMatching) matchSingly() {
 // matchAll also matches the debits that are certain only together: those of one amount, or else those that share a file.
 func (m *achMatching) matchAll() {
 	for hasMatched := true; hasMatched; {
+		if hasMatched = m.debits[0].amount > 0 && m.matchBalance(); hasMatched {
+			continue
+		}
 		m.matchSingly()
 		pending := m.pending()
 		hasMatched = m.matchEarliest(setsOf(pending, func(d *achDebit) ledger.Amount { return d.amount }))

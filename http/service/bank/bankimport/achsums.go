@@ -13,7 +13,7 @@ import (
 // The type codes of BAI2 for the debit of ACH credits that an account holder has sent.
 const (
 	achFundingCode    = "447" // ACH Disbursement Funding
-	achSettlementCode = "466" // ACH Settlement, which is always a sum
+	achSettlementCode = "466" // ACH Settlement, which is a sum at most banks
 	achReceivedCode   = "451" // ACH Debit Received, which is also the code of any other company's direct debit
 )
 
@@ -62,7 +62,7 @@ func (j *job) newACHSums(v *store.View) *achSums {
 type achKind struct {
 	amount ledger.Amount // below zero only for a credit for returns
 	day    payment.Day
-	isSum  bool // its type code rules out that it is one payout of several
+	isSum  bool // its type code makes it unlikely that it is one payout of several
 	// mayBeForeign says that nothing but its amount and day tells it from another company's direct debit.
 	mayBeForeign bool
 	// mentioned is a payout of another amount that its text names, and which must be among its payouts.

@@ -126,7 +126,7 @@ func TestAnEarlyDebitThatNothingElseExplainsCountsAtOnce(t *testing.T) {
 	s.shows("settled settled")
 }
 
-func TestANetDebitThatAlsoFitsAPartOfItsFileCountsOnceTheRestHasNoDebit(t *testing.T) {
+func TestANetDebitThatBalancesAllThatIsOpenPaysTheWholeFile(t *testing.T) {
 	s := newUSShop(t, double.US{})
 	s.send(double.Handling{}, 30)
 	s.takeAll(s.night()...)
@@ -134,11 +134,26 @@ func TestANetDebitThatAlsoFitsAPartOfItsFileCountsOnceTheRestHasNoDebit(t *testi
 	s.sendUndebited(51, 30)
 	s.debit("447", 81-s.returnNet(0), "")
 	s.takeAll(s.night()...)
-	s.shows("returned submitted submitted no_match:51")
-	s.waitUntilDue()
-	s.takeAll(s.night()...)
-	s.takeAll(s.night()...)
 	s.shows("returned settled settled")
+
+	// The bank is now known to net, so a debit that fits an inner batch waits for the returns of its day.
+	s.sendUndebited(71, 30)
+	s.debit("447", 101-s.returnNet(2), "")
+	files := s.night()
+	s.takeAll(files[1])
+	s.shows("returned settled settled submitted submitted no_match:71")
+	s.takeAll(files[0])
+	s.shows("returned settled returned settled settled")
+}
+
+func TestABankMayDebitEachPayoutUnderTheCodeOfASum(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.sendUndebited(100, 200, 400)
+	for _, amount := range []ledger.Amount{100, 200, 400} {
+		s.debit("466", amount, "")
+	}
+	s.takeAll(s.night()...)
+	s.shows("settled settled settled")
 }
 
 func TestAReturnWhoseCreditMayStillComeDoesNotMakeOneDebitPayTwoFiles(t *testing.T) {

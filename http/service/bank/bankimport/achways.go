@@ -25,14 +25,17 @@ const (
 type achWay struct {
 	parts []*achShare
 	// moved are the parts without each payout whose return is among them, because those two cancel out.
-	moved []*achShare
-	habit achHabit
+	moved   []*achShare
+	habit   achHabit
+	isInner bool // as in achUnit
 	// created is the day of its oldest file, and due that of the payout which is due last.
 	created, due payment.Day
 	returned     payment.Day // of the latest file of returns that it nets
 	rejects      int         // how many of its payouts the bank may have left out
 	// isUnproven says that the way only keeps its debit from being taken for another's.
 	isUnproven bool
+	// isPartial says that its parts are not the whole debit, because a restore has lost some or a return is not imported.
+	isPartial bool
 }
 
 // wayOf joins units. A way is unproven if a restore has lost some of its payouts.
@@ -49,7 +52,9 @@ func wayOf(habit achHabit, units ...achUnit) *achWay {
 		}
 	}
 	w.moved = w.parts
-	w.isUnproven = slices.ContainsFunc(w.parts, func(s *achShare) bool { return s.payout == "" })
+	w.isPartial = slices.ContainsFunc(w.parts, func(s *achShare) bool { return s.payout == "" })
+	w.isUnproven = w.isPartial
+	w.isInner = units[0].isInner
 	return w
 }
 
@@ -201,7 +206,7 @@ func (d *achDay) nets(amount ledger.Amount) (ways []*achWay) {
 		}
 		for _, w := range d.sums(amount - returns.sum) {
 			w.deduct(returns)
-			w.isUnproven = w.isUnproven || d.isCredited[returns.sum] || slices.ContainsFunc(returns.shares, mayHaveCredit)
+			w.isUnproven = w.isUnproven || w.isInner || d.isCredited[returns.sum] || slices.ContainsFunc(returns.shares, mayHaveCredit)
 			ways = append(ways, w)
 		}
 	}
@@ -234,6 +239,7 @@ func lessOnePayout(files []*achFile, amount ledger.Amount) *achWay {
 	}
 	w := wayOf(debitsNet, wholes...)
 	w.isUnproven = true
+	w.isPartial = true
 	if len(candidates) == 1 { // Otherwise each of them may be among those that are paid.
 		w.moved = slices.DeleteFunc(slices.Clone(w.parts), func(s *achShare) bool { return s == candidates[0] })
 	}

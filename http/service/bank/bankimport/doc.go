@@ -136,7 +136,7 @@
 //   - Two files, a run of files that follow each other, or all that is due on one day, likewise.
 //   - One of those less returns: those of one file of returns, of one day, or of one file of payouts so far.
 //     The debit then gets a credit as its part for each return.
-//   - One payout of a file, unless the type code is 466. This settles the payout only once each payout
+//   - One payout of a file. This settles the payout only once each payout
 //     of its inner batch has such a debit.
 //   - A file, or the files of one day, less one payout whose return or reject is not imported yet. This settles nothing.
 //
@@ -145,7 +145,8 @@
 // A debit with the type code 451 and without the company id may be another company's. It counts only if its text
 // names nobody else (achforeign.go), up to seven days after its file is due, and if no further debit could be for
 // the same payouts. achtiming.go learns from the last files whether the bank debits before a file is due, and
-// weighs the ways in which a debit would be early.
+// weighs the ways in which a debit would be early. At a bank that nets returns, debits are matched once they balance
+// with all that is open (achbalance.go). Any other match there waits for the statement of the next day.
 //
 // Every import ends by trying the debits that wait, so the order of the files makes no difference. It leaves out
 // those that are doubtful, reopened, withdrawn or reversed. A dry run does the same with what it would have
