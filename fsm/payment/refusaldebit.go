@@ -2,6 +2,8 @@ package payment
 
 import (
 	"iter"
+	"maps"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/store"
@@ -28,16 +30,36 @@ func heedUnnamedDebits(ctx *fsm.Context, tenant string) {
 }
 
 // refusedFilesPaidTwice yields an unmatched debit for each refused file that it may be for, if a payout of that debit has
-// already been debited or refunded.
+// already been debited or refunded. It passes over a debit for as long as an open batch may be its cause.
 func refusedFilesPaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
 	return func(yield func(Unmatched) bool) {
 		for _, f := range refusals.Scan(r, store.Text(tenant), nil) {
 			u, found := f.unnamedDebit(r, func(p *Payment) bool { return p.expectsNoDebit(r) })
-			if found && !yield(u) {
+			if found && !u.fitsOpenBatch(r) && !yield(u) {
 				return
 			}
 		}
 	}
+}
+
+// fitsOpenBatch reports whether a debit has the amount of a submitted payout, or of one of the sums of such a payout's batch.
+// A batch that is too new for the debit does not count.
+func (u *Unmatched) fitsOpenBatch(r store.Reader) bool {
+	l, _ := LineOf(r, u.Tenant, u.External)
+	submitted := map[uint64][]Payment{}
+	for _, p := range ByStatus(r, u.Tenant, Out, Submitted, nil) {
+		submitted[p.Out.Batch] = append(submitted[p.Out.Batch], p)
+	}
+	isSum := func(s refusedSum) bool { return s.Currency == u.Currency && s.Amount == u.Amount }
+	isPayout := func(p Payment) bool { return p.Currency == u.Currency && p.Amount == u.Amount }
+	for _, number := range slices.Sorted(maps.Keys(submitted)) {
+		b, _ := BatchOf(r, u.Tenant, number)
+		file := b.refusal(u.At, submitted[number])
+		if file.FirstDay <= l.Day && (slices.ContainsFunc(file.Sums, isSum) || slices.ContainsFunc(submitted[number], isPayout)) {
+			return true
+		}
+	}
+	return false
 }
 
 // unnamedDebit returns an unmatched debit that may be for the refused file, and for a payout that fits. The result has that

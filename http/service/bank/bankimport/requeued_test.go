@@ -206,6 +206,19 @@ func TestTheSecondSumOfARequeuedNACHAFileRaisesPaidTwice(t *testing.T) {
 	}
 }
 
+func TestADebitThatAnOpenFileAwaitsIsNoSecondDebitOfARequeuedFile(t *testing.T) {
+	s, _ := newRequeuedShop(t)
+	bank.By(s.Bank, bank.Root, payment.ExportPayouts, s.plan(bankfile.NACHA).Export)
+	s.takeAll(s.night()...)
+	s.shows("settled settled")
+	s.send(double.Handling{AsOneSum: true}, 30)
+	s.send(double.Handling{AsOneSum: true}, 30)
+	s.bank.Balance += 30 // The bank has yet to debit one of the two, so the other debit stays unmatched.
+	s.bank.Bookings = s.bank.Bookings[:1]
+	s.takeAll(s.night()...)
+	s.Equal([]any{s.payout(2).Status, s.payout(3).Status, s.paysTwice()}, []any{underWay, underWay, 0})
+}
+
 func TestAReturnFromARequeuedFileRefundsNoPayoutOfTheNewFile(t *testing.T) {
 	s, _ := newRequeuedShop(t)
 	s.bank.BringBack(s.id(0))
