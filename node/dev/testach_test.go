@@ -50,3 +50,30 @@ func TestTheBankInEuropePaysInstantPayouts(t *testing.T) {
 	equal(t, paid.Status+" "+string(paid.Speed), "settled instant")
 	refused(t, errorOf(l.BindUSBank(ctx, "bank")), "test_bank_refuses", "IBAN")
 }
+
+func TestTheBankInTheUSSettlesAndReturnsPayoutsFromPersonToPerson(t *testing.T) {
+	l, ctx := newSite(t).newLedger("shop", "America/New_York"), t.Context()
+	l.open("bank", "ann", "USD")
+	must(l.BindUSBank(ctx, "bank"))
+	l.payIn("ann", 10000)
+	settle := func(reference string) client.Payout {
+		order := client.NewPayout{
+			Reference: reference, Debit: "ann", Amount: 1000, Payer: client.Payer{Name: "Annika Vorlane-Example"},
+			Payee: client.Payee{Name: "Bob", AccountNumber: "7700123", BankCode: "987654320"},
+		}
+		return must(l.SettlePayout(ctx, must(l.OrderPayout(ctx, order)).ID))
+	}
+	first, second := settle("1"), settle("2") // Their entries differ only in the trace number and the addenda.
+	equal(t, first.Status+" "+second.Status, "settled settled")
+	l.expectBank("", 8000)
+
+	for i, payout := range []client.Payout{second, first} {
+		returned := must(l.ReturnPayout(ctx, payout.ID, "R03"))
+		equal(t, returned.Status+" "+returned.BankReason, "returned R03")
+		equal(t, must(l.Reconciliation(ctx, "")).Items[0].Unmatched, 0)
+		if i == 0 {
+			l.expectBank("", 9000)
+		}
+	}
+	l.expectBank("", 10000)
+}
