@@ -111,7 +111,7 @@ var UnmatchedReasons = []UnmatchedReason{
 		Reason:  payment.ACHReturn,
 		Meaning: "This credit is for ACH returns that are not imported yet, or it matches several returns",
 		Remedy: "Import the bank’s returns file, which refunds the payouts. If the line is still unmatched then, match it with those payouts in a ledger, " +
-			"or dismiss it in a payment API",
+			"or dismiss it in a payment API. There, first credit the return of any payout that a restore has lost to its customer",
 	},
 	{
 		Reason:  payment.NoReturn,
