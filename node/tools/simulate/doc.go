@@ -28,7 +28,7 @@
 // also waits for the node, so two or three runs for each core use a machine best.
 //
 // A node asks the kernel which operator has connected. So only a root process without a login, as in a container, can be two
-// people. For any other user, the steps of dual control and screening do nothing, and the run says so.
+// people. For any other user, the steps of dual control, screening and refused files do nothing, and the run says so.
 //
 // # What happens
 //
@@ -37,7 +37,8 @@
 // the data of an earlier release.
 //
 //   - Customers deposit, pay, hold, borrow, fund escrow, order payouts and cancel them. They use, block and renew cards,
-//     dispute payments, leave, and have their data erased.
+//     dispute payments, leave, and have their data erased. Some of the ledger's payouts name a person or a business as their
+//     payer. A bank that replaces trace numbers gets no WEB credits.
 //   - The bank writes camt or MT940, gives notices, and reorders, repeats and corrects files. It debits sums, cuts ids, loses
 //     batches, and rejects and returns payouts, also after accepting them. It questions names, states a return under two dates,
 //     takes charges, and recalls credits in full or in part. It rejects with MS03, and debits and credits a rejected payout before
@@ -48,6 +49,8 @@
 //   - The seed gives such a bank its habits for the whole year. It may prescribe the headers, and send files of rejects. It debits
 //     each payout, batch, file or day, gross or net of returns, at once or on the effective day. Its type codes and texts differ
 //     too, and other companies debit the account under the code 451.
+//   - A bank refuses a whole file, by mail or with a reject for each entry. Two operators requeue its payouts, at once or with
+//     their next work on the queue. They import a CSV of outcomes if the file may have been sent twice.
 //   - The blockchain replaces blocks, and its RPC node goes away.
 //   - A sanctions list names customers and payees, and officers decide the cases. Operators suspend customers.
 //   - Staff work off the queue as the manual says, in the console or with a key, and sometimes credit the wrong customer. They
@@ -154,6 +157,9 @@
 // and their arguments. Save a story in testdata to make it a test. If staff did what the manual says and were wrong, correct the
 // manual and the staff's code together.
 //
+// One failure is known. If VirtuOZ's bank takes the return of a known payout off the debit of one that a restore has lost, staff can
+// put all balances right. But they cannot give the return its credit, so the alarm safeguarding stays.
+//
 // # What it catches
 //
 // To measure that, we took one fix at a time out of the product, and ran seeds from 1 on until one failed for that reason. Seeds
@@ -195,7 +201,8 @@
 //	measure, plainfirm                    the measurement, and the stories of its firms
 //	busy*                                 the busy firm
 //	lateapproval                          approvers who take days, while applications and the bank go on
-//	staff, clerks                         the manual's remedies for alarms and unmatched lines
+//	refusals, payers                      files that the bank refuses, and payouts on behalf of somebody
+//	staff, clerk*                         the manual's remedies for alarms and unmatched lines
 //	records, judge, history               what is known outside the node, and the rules
 //	consumers, receiver, polling, tables  the judge of the consumers, and the three consumers
 //	windup*                               the wind-up, with its fates, payouts and judge

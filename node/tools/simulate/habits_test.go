@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	"coffer/http/service/bank/banklink/double"
@@ -69,16 +68,12 @@ func usHabitSteps(api string, habits []string) (s story) {
 	return s
 }
 
-// drawUSHabits gives the bank of an API one habit of each choice. A bank of clerks nets no returns, for the reason that planUSBank gives.
+// drawUSHabits gives the bank of an API one habit of each choice.
 func drawUSHabits(seed uint64, api string) story {
 	random := rand.New(rand.NewPCG(seed, 3+uint64(slices.Index(usAPIs, api))))
 	var habits []string
 	for _, choice := range usChoices {
-		habit := choice[random.IntN(len(choice))]
-		if api != ledgerName {
-			habit = strings.TrimSuffix(habit, "-net")
-		}
-		habits = append(habits, habit)
+		habits = append(habits, choice[random.IntN(len(choice))])
 	}
 	return usHabitSteps(api, possibleHabits(habits))
 }

@@ -57,7 +57,7 @@ func (t *tenant) runLink(h handling) {
 	for _, path := range t.filesIn(t.link.In) {
 		file, err := os.ReadFile(path)
 		t.must(errors.Join(err, os.Remove(path)))
-		t.handOver(file, h)
+		t.handOver(file, t.batchOf(path), h)
 	}
 }
 

@@ -21,6 +21,8 @@ const (
 	refunds      feature = "refund"
 	disputes     feature = "dispute"
 	payouts      feature = "payout"
+	payers       feature = "payer"
+	refusedFiles feature = "refused file"
 	cancels      feature = "cancel"
 	returns      feature = "return"
 	leaving      feature = "leaving"
@@ -151,6 +153,7 @@ func customerOperations() []operation {
 		onTenant([]string{ledgerName}, "deposit-quoting-a-transfer", deposits, 3, (*tenant).depositQuoting, aCustomer, anAmount),
 		essential(onTenant([]string{ledgerName, aevion, qash, vaultsPay}, "transfer", transfers, 15, (*tenant).transfer, aCustomer, aCustomer, anAmount)),
 		essential(onTenant(allAPIs, "order-payout", payouts, 36, (*tenant).orderPayout, aCustomer, anAmount, oneOf(payeeNames...))),
+		onTenant([]string{ledgerName}, "order-payout-on-behalf", payers, 8, (*tenant).orderPayoutOnBehalf, aCustomer, anAmount, oneOf(payeeNames...), oneOf("person", "business")),
 		onTenant(allAPIs, "cancel-payout", cancels, 8, (*tenant).cancelPayout, aPosition),
 		onTenant([]string{aevion, vaultsPay, virtuOZ}, "leave", leaving, 1, (*tenant).leave, oneOf("dev", "cara")),
 
@@ -186,6 +189,7 @@ func bankOperations() []operation {
 	return []operation{
 		essential(onTenant(bankAPIs, "send-batch", payouts, 16, (*tenant).sendBatch, oneOf(handlingNames...), oneOf("once", "twice"))),
 		essential(onTenant(bankAPIs, "import", deposits, 20, (*tenant).importFiles, oneOf("in-order", "reversed", "newest-only"))),
+		onTenant(bankAPIs, "bank-refuses-batch", refusedFiles, 4, (*tenant).sendRefusedBatch, oneOf(forItsHeader, entryByEntry), oneOf("noticed-at-once", "noticed-later")),
 		onTenant(bankAPIs, "import-again", bankHabits, 4, (*tenant).importAgain, aPosition),
 		onTenant(bankAPIs, "bank-returns-payout", bankHabits, 5, (*tenant).returnPayout, aPosition),
 		onTenant(bankAPIs, "bank-returns-overnight", bankHabits, 2, (*tenant).returnPayoutOvernight, aPosition),

@@ -11,13 +11,20 @@ import (
 	"coffer/node/command/operator"
 )
 
-func (t *tenant) orderPayout(s step) {
-	o := &order{reference: t.reference("payout"), customer: s.arguments[0], amount: 1 + s.number(1), payee: s.arguments[2]}
+func (t *tenant) orderPayout(s step) { t.place(t.newOrder(s)) }
+
+func (t *tenant) newOrder(s step) *order {
+	return &order{reference: t.reference("payout"), customer: s.arguments[0], amount: 1 + s.number(1), payee: s.arguments[2]}
+}
+
+// place reports whether the API has accepted a new order.
+func (t *tenant) place(o *order) bool {
 	if !t.api.submit(o) {
-		return
+		return false
 	}
 	t.noteLeaving(o.customer, o.reference)
 	t.addOrder(o)
+	return true
 }
 
 func (t *tenant) addOrder(o *order) {
@@ -53,11 +60,17 @@ func (t *tenant) noteGivenBack(o *order) {
 }
 
 // repeatForgottenOrders lets a ledger's program order its lost payouts again. What is refused waits for the next attempt.
+// The answer to a WEB credit names no payout, so staff import it again afterwards.
 func (t *tenant) repeatForgottenOrders() {
-	for _, o := range t.allOrders {
-		if o.isLost && t.name == ledgerName {
-			o.isLost = !t.api.submit(o)
+	var byWEB *order
+	for _, o := range those(t.allOrders, func(o *order) bool { return o.isLost && t.name == ledgerName }) {
+		o.isLost = !t.api.submit(o)
+		if !o.isLost && o.isSent && t.isByWEB(o) {
+			byWEB = o
 		}
+	}
+	if byWEB != nil {
+		t.importFilesAbout(byWEB)
 	}
 }
 
@@ -114,6 +127,7 @@ func (t *tenant) approvePayouts() {
 type handling struct {
 	double.Handling
 	isLost, comesTwice bool
+	refusal            string // how the bank refuses the whole file, or empty
 }
 
 var handlings = map[string]handling{
@@ -153,17 +167,17 @@ func (t *tenant) send(h handling) {
 	}
 	t.repeatForgottenOrders()
 	var file bytes.Buffer
-	_, err := t.first.ExportPayouts(t.ctx, t.name, t.format(), 0, &file)
+	batch, err := t.first.ExportPayouts(t.ctx, t.name, t.format(), 0, &file)
 	if isRefusedAs(err, "nothing_to_export") {
 		return
 	}
 	t.must(err)
 	t.sent = append(t.sent, t.write("batch.xml", file.Bytes()))
-	t.handOver(file.Bytes(), h)
+	t.handOver(file.Bytes(), batch.Number, h)
 }
 
 // handOver judges a file that has left the node, and gives it to the bank.
-func (t *tenant) handOver(file []byte, h handling) {
+func (t *tenant) handOver(file []byte, batch uint64, h handling) {
 	orders := t.ordersInFile(file)
 	isPlainRejection := h.RejectsFirst && !h.ReportsLate && !h.comesTwice
 	for _, o := range orders {
@@ -178,6 +192,10 @@ func (t *tenant) handOver(file []byte, h handling) {
 		}
 	}
 	if h.isLost {
+		return
+	}
+	if h.refusal != "" {
+		t.refuse(file, batch, orders, h.refusal)
 		return
 	}
 	receipt, err := t.bank.Receive(file, h.Handling)
@@ -207,6 +225,7 @@ func (t *tenant) ordersInFile(file []byte) (orders []*order) {
 			EndToEnd string `xml:"PmtId>EndToEndId"`
 			Amount   string `xml:"Amt>InstdAmt"`
 			Text     string `xml:"RmtInf>Ustrd"`
+			Payer    string `xml:"UltmtDbtr>Nm"`
 		} `xml:"CstmrCdtTrfInitn>PmtInf>CdtTrfTxInf"`
 	}
 	t.must(xml.Unmarshal(file, &read))
@@ -221,6 +240,9 @@ func (t *tenant) ordersInFile(file []byte) (orders []*order) {
 		amount, _ := double.ReadAmount(transfer.Amount)
 		if amount != o.amount {
 			t.fail(paidOnce, "a file has %s with %d, and it was ordered with %d", o.reference, amount, o.amount)
+		}
+		if transfer.Payer != payerNames[o.payer] {
+			t.fail(paidOnce, "a file has %s with the payer %q, and it was ordered for %q", o.reference, transfer.Payer, payerNames[o.payer])
 		}
 		orders = append(orders, o)
 	}
@@ -242,7 +264,7 @@ func (t *tenant) orderOfReturn(digits, text string) *order {
 	return nil
 }
 
-// judgeSent lets only a payout leave again of which the bank has said that it never came.
+// judgeSent lets only a payout leave again of which the bank has said that it never came, or that its file is refused.
 func (t *tenant) judgeSent(o *order) {
 	t.noteLeaving(o.customer, o.reference)
 	if !o.isReleased && o.returns == nil {
@@ -253,6 +275,7 @@ func (t *tenant) judgeSent(o *order) {
 		t.fail(paidOnce, "%s has sent %s, which has arrived before: %v, or was given back: %v", t.name, o.reference, hasArrived, o.isGivenBack)
 	}
 	o.isSent = true
+	o.refusedIn = nil
 }
 
 func (t *tenant) judgePaid(o *order) {

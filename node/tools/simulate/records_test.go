@@ -40,8 +40,11 @@ type order struct {
 	id              string
 	returns         *credit // if it takes a credit back to its payer
 	unclaimedIn     string  // the account, if clerks have ordered it in the wind-up
+	payer           string  // the holder type of the payer whom it names, or empty
 
-	isSent      bool // it has gone to the bank or the blockchain
+	refusedIn *refusal // if the bank has refused its latest file
+
+	isSent      bool // it has gone to the bank or the blockchain, and has not been requeued since
 	timesPaid   int
 	isReturned  bool // the bank has credited it again
 	isDropped   bool // the bank has said that it will never pay it
@@ -79,6 +82,22 @@ func (o *order) cost() int64 {
 	}
 	return o.amount + o.fee
 }
+
+// refusal is the bank's mail that it will pay nothing of a file.
+type refusal struct {
+	batch       uint64
+	isForHeader bool
+	restores    int // how many the site had had by then
+}
+
+// refusalAnswer is what staff have done about a refusal.
+type refusalAnswer int
+
+const (
+	unanswered refusalAnswer = iota
+	byRequeuing
+	byOutcomes
+)
 
 // credit is money that a payer has sent to the bank or to a deposit address.
 type credit struct {
@@ -162,6 +181,9 @@ type acknowledged struct {
 	bookedFirst    map[*credit]int64     // the amount of a recalled credit if staff have booked it to the heir before its recall, or else that of the recall
 	timesReturned  map[*credit]int       // how often staff have approved the return of a credit
 
+	answered     map[*refusal]refusalAnswer
+	bookedShares map[int]bool // the debits and returns of lost payouts that clerks have booked, by the numbers of their movements
+
 	suspended, gone map[string]bool // by customer
 	stolen, blocked map[string]bool // by the number of a card
 }
@@ -169,6 +191,7 @@ type acknowledged struct {
 func newAcknowledged() acknowledged {
 	return acknowledged{
 		moved: map[string]int64{}, assigned: map[string]assignment{}, closedMistakes: map[int]bool{}, timesReturned: map[*credit]int{}, bookedFirst: map[*credit]int64{},
+		answered: map[*refusal]refusalAnswer{}, bookedShares: map[int]bool{},
 		suspended: map[string]bool{}, gone: map[string]bool{}, stolen: map[string]bool{}, blocked: map[string]bool{},
 	}
 }
@@ -182,6 +205,8 @@ func (a acknowledged) cloneAcknowledged() acknowledged {
 	a.closedMistakes = maps.Clone(a.closedMistakes)
 	a.timesReturned = maps.Clone(a.timesReturned)
 	a.bookedFirst = maps.Clone(a.bookedFirst)
+	a.answered = maps.Clone(a.answered)
+	a.bookedShares = maps.Clone(a.bookedShares)
 	a.suspended = maps.Clone(a.suspended)
 	a.gone = maps.Clone(a.gone)
 	a.stolen = maps.Clone(a.stolen)
@@ -199,6 +224,7 @@ func (a *acknowledged) move(from, to string, amount int64) {
 type records struct {
 	acknowledged
 	allOrders    []*order
+	refusals     []*refusal
 	credits      []*credit
 	cardPayments []*cardPayment
 	stopped      map[string]bool // customers and payees whom a list has hit, and no officer has let go on

@@ -146,6 +146,9 @@ func (w *world) takeOver(b backup, dataDir string) bool {
 // forget takes the records of what the node has acknowledged back to a backup. What has happened outside stays.
 func (t *tenant) forget(m mark) {
 	t.acknowledged = m.known.cloneAcknowledged()
+	for _, r := range t.refusals {
+		t.noteAnswer(r, t.answered[r])
+	}
 	for i, o := range t.allOrders {
 		isUnknown := i >= m.known.orders || slices.Contains(m.lost, o)
 		if o.returns != nil { // The records learn of a return only when it is sent.

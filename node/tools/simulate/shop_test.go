@@ -236,6 +236,9 @@ func (s *shop) submit(o *order) bool {
 	var ordered struct{ ID string }
 	payee := object{"name": fullNames[o.payee], "iban": payeeAccounts[o.payee]}
 	in := object{"reference": o.reference, "debit": accountOf(o.customer), "amount": o.amount, "payee": payee}
+	if o.payer != "" {
+		in["payer"] = object{"name": payerNames[o.payer], "holderType": o.payer}
+	}
 	byACH := func(account, speed string) string {
 		delete(payee, "iban")
 		maps.Copy(payee, usPayees[o.payee])

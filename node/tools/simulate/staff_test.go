@@ -24,7 +24,7 @@ type line struct {
 }
 
 var (
-	referenceSuffix = regexp.MustCompile(`[#~/].*`)
+	referenceSuffix = regexp.MustCompile(`[#~/+].*`)
 	payoutID        = regexp.MustCompile(`\b(po|pay)_[0-9a-f]{32}`)
 )
 
@@ -55,6 +55,7 @@ func (t *tenant) workQueue() {
 	t.approvePayouts()
 	if t.bank != nil {
 		t.clearLines()
+		t.answerRefusals()
 	}
 	if api, hasMore := t.api.(worker); hasMore {
 		api.work()
@@ -72,6 +73,9 @@ func (t *tenant) remedy(a admin.Alarm) {
 			t.askTheBank()
 		}
 	case "acts_alone", "payout_accepted_late":
+		for _, concerned := range t.tenants {
+			concerned.noteDisputedRefusal(a)
+		}
 		t.must(t.together(func(o *operator.Operator) error { return o.Disarm(t.ctx, a.Kind, a.Node) }))
 	case "ach_return_unclear": // It comes after staff have matched the line with its payout.
 		isTheirs := strings.HasPrefix(a.Node, t.name+"/")
@@ -180,6 +184,8 @@ func (t *tenant) clear(l line) {
 	case l.Reason == "recalled" && t.dismissWithItsOpposite(l, l.atBank()):
 	case isACHCredit(m):
 		t.clearACHCredit(l, m)
+	case isNetDebit(m) && t.name == virtuOZ:
+		t.api.(*virtuOZAPI).clearNetDebit(l, m.Shares)
 	case isExplained && p.kind == inTheBooks:
 		t.dismiss(l)
 	case isExplained:

@@ -52,8 +52,7 @@ func usSteps(seed uint64, apis []string, isForced bool) (s story) {
 	return s
 }
 
-// planUSBank counts if it comes before the API opens. Clerks have no form for a sum of returns of which a restore has lost
-// some, so a bank of theirs credits each return under its id.
+// planUSBank counts if it comes before the API opens. A bank of clerks keeps the ids in its returns.
 func (w *world) planUSBank(s step) {
 	api := s.arguments[0]
 	if w.tenantOf(api) != nil {
@@ -62,7 +61,7 @@ func (w *world) planUSBank(s step) {
 	w.finalize()
 	w.usBanks[api] = double.US{
 		Routing: usRouting, CompanyID: "1" + usAccounts[api][1:], WantsBalance: s.arguments[1] == "balanced",
-		SumsReturns: s.arguments[2] == "sums-returns" && api == ledgerName, TrimsLines: s.arguments[1] == "balanced",
+		SumsReturns: s.arguments[2] == "sums-returns", TrimsLines: s.arguments[1] == "balanced",
 		ReplacesTraces: s.arguments[3] == "replaces-traces", BlanksIDs: s.arguments[3] == "blanks-ids" && api == ledgerName,
 	}
 }
@@ -87,11 +86,16 @@ func (t *tenant) format() string {
 
 // enrolForACH comes once the tenant has its bank account.
 func (t *tenant) enrolForACH() {
-	us := t.usBanks[t.name]
-	double.NewUS(t.bank, us).BAI2 = true
+	double.NewUS(t.bank, t.usBanks[t.name]).BAI2 = true
 	t.corrections = map[string]int{}
 	t.returnIDs = map[string]string{}
-	profile := admin.ACHProfile{Routing: us.Routing, CompanyID: us.CompanyID, Balanced: us.WantsBalance, DestinationName: us.DestinationName}
+	t.setACHProfile("")
+}
+
+// setACHProfile enters what the bank prescribes, and a name of the origin unless that is empty.
+func (t *tenant) setACHProfile(originName string) {
+	us := t.usBanks[t.name]
+	profile := admin.ACHProfile{Routing: us.Routing, CompanyID: us.CompanyID, Balanced: us.WantsBalance, DestinationName: us.DestinationName, OriginName: originName}
 	if us.DestinationName != "" {
 		profile.Discretionary = fmt.Sprintf("%020s", t.bank.IBAN)
 	}
@@ -191,6 +195,7 @@ func (t *tenant) ordersInNACHA(file []byte) (orders []*order) {
 		if got != want {
 			t.fail(paidOnce, "a file has %s as %q, and it was ordered as %q", o.reference, got, want)
 		}
+		t.judgePayerInNACHA(o, e)
 		orders = append(orders, o)
 	}
 	return orders
@@ -225,26 +230,24 @@ func (t *tenant) returnsBookedBefore(l line) []*order {
 
 // clearACHCredit deals with a credit, or with the rest of one, that no import has attached.
 func (t *tenant) clearACHCredit(l line, m double.Movement) {
-	var orders []*order
-	for _, share := range m.Shares {
+	if escrow, hasClerks := t.api.(*virtuOZAPI); hasClerks {
+		escrow.clearReturns(l, m.Shares)
+		return
+	}
+	orders := t.ordersOf(m.Shares)
+	for _, some := range append(subsetsWithSum(orders, l.Amount), t.returnsLike(l, orders)...) {
+		t.bankAPI().bookPayouts(l, some)
+		if !slices.ContainsFunc(t.bankAPI().waitingLines(), func(now line) bool { return now.ID == l.ID }) {
+			return
+		}
+	}
+}
+
+func (t *tenant) ordersOf(shares []double.Movement) (orders []*order) {
+	for _, share := range shares {
 		orders = append(orders, t.orderOf(share.EndToEnd))
 	}
-	first := orders[0]
-	switch {
-	case t.name == ledgerName:
-		for _, some := range append(subsetsWithSum(orders, l.Amount), t.returnsLike(l, orders)...) {
-			t.bankAPI().bookPayouts(l, some)
-			if !slices.ContainsFunc(t.bankAPI().waitingLines(), func(now line) bool { return now.ID == l.ID }) {
-				return
-			}
-		}
-	case first.isLost && first.returns == nil:
-		t.bankAPI().book(l, purpose{customer: first.customer})
-	case slices.Contains(t.ordersAt(givenBack), first):
-		t.dismiss(l)
-	case t.isReturnUnclear(first):
-		t.bankAPI().bookPayouts(l, orders)
-	}
+	return orders
 }
 
 // returnsLike lists the other returns that a line may credit. Once its own payout has come back, another credit of the

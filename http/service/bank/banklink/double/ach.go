@@ -53,30 +53,43 @@ func (b *Bank) Keep(o Order) {
 	}
 }
 
-// receiveACH accepts a file, and debits it as is the bank's habit. It drops a file that it has had, and tells
-// only a person. It refuses another file that has the same day and modifier, or a trace number, again.
-func (b *Bank) receiveACH(file []byte, h Handling) (Receipt, error) {
-	o, err := b.ReadOrder(file)
+// registerACH reads a file, and notes that it has come. It is an error if another file has had the same day and modifier, or
+// one of the trace numbers.
+func (b *Bank) registerACH(file []byte) (o Order, isRepeat bool, err error) {
+	o, err = b.ReadOrder(file)
 	if err != nil {
-		return Receipt{}, fmt.Errorf("read a NACHA file: %w", err)
+		return o, false, fmt.Errorf("read a NACHA file: %w", err)
 	}
 	key, entries := o.Key(), slices.Concat(o.Batches...)
 	first, isRepeat := b.US.Files[o.Stamp]
 	isTraced := func(e Entry) bool { return b.US.Traces[e.Trace] }
 	if isRepeat && first != key || !isRepeat && slices.ContainsFunc(entries, isTraced) {
-		return Receipt{}, fmt.Errorf("the file %s has the modifier or a trace number of an earlier one", key)
+		return o, false, fmt.Errorf("the file %s has the modifier or a trace number of an earlier one", key)
 	}
 	b.US.Files[o.Stamp] = key
 	b.Received[key]++
 	for _, e := range entries {
 		b.US.Traces[e.Trace] = true
+	}
+	return o, isRepeat, nil
+}
+
+// receiveACH accepts a file, and debits it as is the bank's habit. It drops a file that it has had, and tells only a person.
+func (b *Bank) receiveACH(file []byte, h Handling) (Receipt, error) {
+	o, isRepeat, err := b.registerACH(file)
+	if err != nil {
+		return Receipt{}, err
+	}
+	key, entries := o.Key(), slices.Concat(o.Batches...)
+	for _, e := range entries {
 		b.Given[strings.ToLower(e.ID)]++
 	}
 	if isRepeat {
 		return Receipt{ID: key}, nil
 	}
 	if h.RejectsFirst && b.US.SendsRejects {
-		b.rejectACH(entries[0])
+		b.Rejected[strings.ToLower(entries[0].ID)] = true
+		b.sendRejects(entries[:1])
 		o.Batches[0] = o.Batches[0][1:]
 	}
 	receipt := Receipt{ID: key, Paid: b.acceptACH(key, o, h)}
@@ -99,15 +112,19 @@ func (b *Bank) acceptACH(key string, o Order, h Handling) (paid []string) {
 	return paid
 }
 
-// rejectACH sends an entry back as it came, but with a reject code in its trace number. The bank never debits it.
-func (b *Bank) rejectACH(e Entry) {
-	b.Rejected[strings.ToLower(e.ID)] = true
-	sums := totals{records: 1, hash: record(e.Routing).number(1, 8), credits: e.Amount}
-	b.send(File{Name: "rejects.ach", Text: b.achFile(1, sums, []string{
-		b.US.batchHeader(e, b.US.Routing, 1),
-		fmt.Sprintf("6%d%s%-17s%010d%-15s%-22s  0REJ06030%s", e.Code, e.Routing, e.Account, e.Amount, e.shownID(), e.Name, e.Trace[8:]),
-		b.US.batchControl(sums, b.US.Routing, 1),
-	})})
+// sendRejects sends entries back as they came, but with a reject code in their trace numbers.
+func (b *Bank) sendRejects(entries []Entry) {
+	var lines []string
+	var all totals
+	for i, e := range entries {
+		sums := totals{records: 1, hash: record(e.Routing).number(1, 8), credits: e.Amount}
+		all.add(sums)
+		lines = append(lines,
+			b.US.batchHeader(e, b.US.Routing, i+1),
+			fmt.Sprintf("6%d%s%-17s%010d%-15s%-22s  0REJ06030%s", e.Code, e.Routing, e.Account, e.Amount, e.shownID(), e.Name, e.Trace[8:]),
+			b.US.batchControl(sums, b.US.Routing, i+1))
+	}
+	b.send(File{Name: "rejects.ach", Text: b.achFile(len(entries), all, lines)})
 }
 
 // idOf is the identification number of the entry that has paid a payout.

@@ -48,7 +48,8 @@ type Entry struct {
 	Class, Day                string // of its batch; the day is YYMMDD
 	// Payer is the person who pays another one. The class WEB has that name in place of the identification number, so
 	// ID is then the end of the addendum.
-	Payer string `json:",omitempty"`
+	Payer   string `json:",omitempty"`
+	Company string `json:",omitempty"` // the name in the header of its batch
 }
 
 // idLength is that of an identification number.
@@ -177,7 +178,7 @@ func (b *Bank) readBatch(records []record, created string, o *Order) (sums total
 		}
 		e := Entry{
 			Code: int(r.number(2, 3)), Routing: r.at(4, 12), Account: r.at(13, 29), Amount: r.number(30, 39), ID: r.at(40, 54), Name: r.at(55, 76),
-			Trace: r.at(80, 94), Class: header.at(51, 53), Day: header.at(70, 75),
+			Trace: r.at(80, 94), Class: header.at(51, 53), Day: header.at(70, 75), Company: header.at(5, 20),
 		}
 		isTraced := r.number(80, 94) > 0 && e.Trace > trace && e.Trace[:8] == b.US.Routing[:8]
 		switch trace = e.Trace; {
