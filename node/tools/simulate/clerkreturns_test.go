@@ -104,7 +104,7 @@ func (v *virtuOZAPI) bookLostShare(o *order, share double.Movement) bool {
 	if share.Amount < 0 {
 		kind = "manual_debit"
 	}
-	if v.bookByHand(kind, v.heirOr(o.customer), o.amount, object{"external_reference": v.reference("lost")}) == "" {
+	if v.bookByHand(kind, v.heirOr(o.customer), o.amount, object{"external_reference": fmt.Sprint(v.reference("lost"), "-", share.Number)}) == "" {
 		return false
 	}
 	v.bookedShares[share.Number] = true

@@ -157,8 +157,9 @@
 // and their arguments. Save a story in testdata to make it a test. If staff did what the manual says and were wrong, correct the
 // manual and the staff's code together.
 //
-// One failure is known. If VirtuOZ's bank takes the return of a known payout off the debit of one that a restore has lost, staff can
-// put all balances right. But they cannot give the return its credit, so the alarm safeguarding stays.
+// Two failures are known, both at a bank that nets returns. A ledger's staff cannot match a net debit that no import has matched.
+// And if a restore has lost some payouts of such a debit at VirtuOZ, staff can put all balances right, but the alarm safeguarding
+// may stay, because no form gives a return in that debit its credit.
 //
 // # What it catches
 //

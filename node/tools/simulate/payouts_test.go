@@ -297,7 +297,8 @@ func (t *tenant) returnPayout(s step) {
 }
 
 func (t *tenant) returnPayoutOvernight(s step) {
-	if t.isInUS() { // Its bank gives no notices.
+	hasRested := t.rests && !t.bank.IsOpenOn(t.today.AddDate(0, 0, -1))
+	if t.isInUS() || hasRested { // A bank in the US gives no notices, and no bank dates one on its day of rest.
 		t.returnPayout(s)
 		return
 	}
