@@ -40,13 +40,13 @@ type ACHAnswer struct {
 	// Refused is set if the answer has the trace number from a batch that the payout has left. See RequeueBatch.
 	Refused uint64 `cbor:"9,keyasint,omitempty" since:"6"`
 
-	// IsCreditMarked says of a return that the bank marks the credits for returns in its BAI2 statements. So a deposit of
-	// such a statement is not this return's credit.
-	IsCreditMarked bool `cbor:"10,keyasint,omitempty" since:"6"`
+	// HasNoReference says of a return that the payout's entry had no deposit reference. So a line of a BAI2 statement that has
+	// one is not this return's credit.
+	HasNoReference bool `cbor:"10,keyasint,omitempty" since:"6"`
 }
 
-// MarkedCreditsVersion is the first version that takes ACHAnswer.IsCreditMarked.
-const MarkedCreditsVersion = 6
+// NoReferenceVersion is the first version that takes ACHAnswer.HasNoReference.
+const NoReferenceVersion = 6
 
 // IsChange reports whether the code is that of a notification of change.
 func (a *ACHAnswer) IsChange() bool { return strings.HasPrefix(a.Code, "C") }

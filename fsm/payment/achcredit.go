@@ -122,7 +122,7 @@ func (p *Payment) creditBookedAlready(r store.Reader, a *ACHAnswer) (Line, bool)
 	file := a.File
 	isPlainDeposit := func(l *Line) bool {
 		_, isInBAI2 := l.In("bai2")
-		return a.IsCreditMarked && isInBAI2 && l.ReturnSum == 0
+		return a.HasNoReference && isInBAI2 && l.Names != 0 && l.ReturnSum == 0
 	}
 	if l, found := depositLike(r, p, file.Day, isPlainDeposit); found {
 		return l, true

@@ -44,7 +44,7 @@ func (u *Unmatched) PartsOf(r store.Reader, c *Clear) (payouts []Payment, rest l
 		payouts = append(payouts, p)
 		amounts = append(amounts, p.Amount)
 	}
-	rest = u.Amount
+	rest = u.Amount + u.netted(r, c, payouts)
 	for _, amount := range amounts {
 		if amount < 1 || amount > rest {
 			return nil, 0, ErrPartsMisfitted
@@ -56,6 +56,19 @@ func (u *Unmatched) PartsOf(r store.Reader, c *Clear) (payouts []Payment, rest l
 		return nil, 0, ErrPartsMisfitted
 	}
 	return payouts, rest, nil
+}
+
+// netted returns the sum of the ACH returns that the bank has taken off the debit for these payouts.
+func (u *Unmatched) netted(r store.Reader, c *Clear, payouts []Payment) ledger.Amount {
+	var sum ledger.Amount
+	for i := range payouts {
+		sum = sum.PlusCapped(payouts[i].Amount)
+	}
+	l, _ := LineOf(r, u.Tenant, u.External)
+	if len(c.Amounts) > 0 || len(l.NettedReturns(r, sum-u.Amount)) == 0 {
+		return 0
+	}
+	return sum - u.Amount
 }
 
 // split checks the parts that staff have named, and hands them to Line.Pay.

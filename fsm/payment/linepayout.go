@@ -3,6 +3,7 @@ package payment
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -19,7 +20,7 @@ type Share struct {
 
 // Pay resolves a debit, or a credit for ACH returns, that is the sum of several payouts. It serves both ledgers and payment
 // APIs. Each payout gets a line of its own, as if the bank had listed it separately. Each further amount, and any remainder,
-// becomes a new unmatched line. The caller must have validated the payouts.
+// becomes a new unmatched line. If the payouts exceed a debit, its NettedReturns get lines too. The caller must have validated the payouts.
 func (l *Line) Pay(ctx *fsm.Context, shares []Share, further ...ledger.Amount) error {
 	var parts []Line
 	rest, sign := l.Amount, ledger.Amount(cmp.Compare(l.Amount, 0))
@@ -27,6 +28,11 @@ func (l *Line) Pay(ctx *fsm.Context, shares []Share, further ...ledger.Amount) e
 		p, _ := payments.Get(ctx, share.Payout)
 		parts = append(parts, Line{Amount: sign * p.Amount, Names: share.Names})
 		rest -= sign * p.Amount
+	}
+	for _, p := range l.NettedReturns(ctx, rest) {
+		shares = append(slices.Clip(shares), Share{Payout: p.ID})
+		parts = append(parts, Line{Amount: p.Amount, ReturnSum: p.Amount})
+		rest -= p.Amount
 	}
 	for _, amount := range further {
 		parts = append(parts, Line{Amount: sign * amount})
@@ -137,7 +143,7 @@ func (l *Line) unmatched() Unmatched {
 	}
 }
 
-// divide stores parts that replace an unmatched line. The caller sets only Amount and Names in each part, and divide fills
+// divide stores parts that replace an unmatched line. The caller sets only Amount, Names and ReturnSum in each part, and divide fills
 // in the rest from the line. Afterwards the caller must book each part or store it as unmatched, and must resolve the
 // original line.
 func (l *Line) divide(ctx *fsm.Context, parts []Line) {
@@ -148,8 +154,9 @@ func (l *Line) divide(ctx *fsm.Context, parts []Line) {
 			Tenant: l.Tenant, Number: intake.Lines, External: fmt.Sprintf("%s#%d", l.External, i+1), Entry: l.Number,
 			Amount: given.Amount, Names: given.Names, Account: l.Account, Currency: l.Currency,
 			Day: l.Day, ValueDay: l.ValueDay, Undated: l.Undated, At: l.At, References: l.References, Mentions: l.Mentions,
-			ReturnSum: l.ReturnSum, Reversal: l.ReturnSum != 0,
+			ReturnSum: cmp.Or(l.ReturnSum, given.ReturnSum),
 		}
+		part.Reversal = part.ReturnSum != 0
 		for part.idIsUsed(ctx) {
 			part.External += "~"
 		}

@@ -21,7 +21,7 @@ func wrongPayouts(format string, values ...any) error {
 }
 
 // namedPayouts returns the payouts that a booking names. If the booking has no postings, the payouts must add up to the
-// line's amount. A debit may exceed their sum by the bank's charges.
+// line's amount. A debit may exceed their sum by the bank's charges, or lack the ACH returns that the bank has netted.
 func (w *waitingLine) namedPayouts(r store.Reader, c *LineBooking) (named []payment.Payment, err error) {
 	isSumOfReturns := w.line.ReturnSum != 0 && len(c.Postings) == 0
 	exceedsBatch := len(c.Payouts) > payment.MaxBatch
@@ -51,7 +51,7 @@ func (w *waitingLine) namedPayouts(r store.Reader, c *LineBooking) (named []paym
 	}
 	rest := w.row.Amount - sum
 	isCharges := w.row.Debit && rest > 0 && rest <= payment.MaxCharges(sum)
-	if len(named) > 0 && len(c.Postings) == 0 && rest != 0 && !isCharges {
+	if len(named) > 0 && len(c.Postings) == 0 && rest != 0 && !isCharges && len(w.line.NettedReturns(r, -rest)) == 0 {
 		return nil, wrongPayouts("add up to %d, and the line has %d; name all its payouts, or give postings for the whole line", sum, w.row.Amount)
 	}
 	return named, nil

@@ -103,11 +103,7 @@
 //
 // A line needs a person if it waits at the end, or has waited for five days, after which payout_overdue calls one. The run prints
 // for each habit how many lines for deposits, payouts and returns need a person. It fails unless there are none, apart from those
-// that the bank's own records show to be ambiguous:
-//
-//   - A sum has neither the id of its file nor a type code of ACH, so it could be any other debit.
-//   - A customer has paid in the amount of a payout that then comes back by ACH, and no statement has had a return before. So that
-//     deposit could be how this bank credits a return. If the bank nets that return, its debit and equal later ones wait too.
+// of one ambiguous kind: a sum that has neither the id of its file nor a type code of ACH, and so could be any other debit.
 //
 // Each firm's first file has a sum of its own. If the very first files are equal and one follows on each day, a debit may be that of
 // today's file, or that of tomorrow's at a bank that debits at once and has lost the first. A person then has to match the first debit.

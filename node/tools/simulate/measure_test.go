@@ -1,7 +1,6 @@
 package simulate
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"os"
@@ -116,53 +115,11 @@ func (t *tenant) kindOf(m double.Movement) (kind lineKind, isMeasured bool) {
 }
 
 // ambiguityOf says why the bank's files cannot prove what a line is for, or nothing if they can. It looks only at the bank's records.
-func (t *tenant) ambiguityOf(m double.Movement, l line) string {
-	switch {
-	case m.Amount < 0 && len(m.Shares) > 0 && m.Batch == "" && m.Code == "":
+func ambiguityOf(m double.Movement) string {
+	if m.Amount < 0 && len(m.Shares) > 0 && m.Batch == "" && m.Code == "" {
 		return "a sum without the id of its file or a type code of ACH, which could be any other debit"
-	case t.meetsFirstReturns(m, l):
-		return "a deposit and an ACH return of one customer and amount, before the bank has shown how it marks returns"
-	case t.followsNetOfFirstReturns(m):
-		return "a debit that may also be for the payouts of such a return's net debit"
 	}
 	return ""
-}
-
-// followsNetOfFirstReturns reports whether a debit has a payout's amount in common with an earlier one that is ambiguous
-// because of the returns that it nets.
-func (t *tenant) followsNetOfFirstReturns(m double.Movement) bool {
-	isShared := func(share double.Movement) bool {
-		return slices.ContainsFunc(m.Shares, func(own double.Movement) bool { return own.Amount == share.Amount })
-	}
-	return m.Amount < 0 && slices.ContainsFunc(t.movements(), func(net double.Movement) bool {
-		waited := t.waits[net.Number]
-		isEarlier := waited != nil && net.Amount < 0 && net.Statement <= m.Statement
-		return isEarlier && slices.ContainsFunc(net.Shares, isShared) && t.meetsFirstReturns(net, waited.line)
-	})
-}
-
-// meetsFirstReturns reports whether a movement is a deposit that looks like one of the bank's first ACH returns, or has such a return.
-// While that return's credit waits, it cannot be told from another one of its amount in that week, which may then wait instead.
-func (t *tenant) meetsFirstReturns(m double.Movement, l line) bool {
-	firstStatement := 0
-	for _, booked := range t.movements() {
-		for _, share := range those(booked.Shares, func(share double.Movement) bool { return share.Amount > 0 }) {
-			firstStatement = cmp.Or(firstStatement, booked.Statement)
-			if booked.Statement > firstStatement {
-				return false
-			}
-			isAlike := func(deposit double.Movement) bool {
-				p := t.purposes[deposit.Number]
-				isUnmarkedYet := deposit.Statement < firstStatement || deposit.Statement == firstStatement && booked.Amount < 0
-				return p.credit != nil && deposit.Amount == share.Amount && isUnmarkedYet && p.customer == t.orderOf(share.EndToEnd).customer
-			}
-			mayBeItsCredit := m.Number == booked.Number || isACHCredit(m) && l.Amount == share.Amount && m.Statement <= firstStatement+7
-			if isAlike(m) || mayBeItsCredit && slices.ContainsFunc(t.movements(), isAlike) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // countLines comes when the bank has booked everything. A line needs a person if it still waits, or has waited too long.
@@ -182,8 +139,8 @@ func (t *tenant) countLines(s step) {
 		case waited == nil:
 		case waited.last.Before(t.today) && waited.last.Sub(waited.first) < patience:
 			t.measured.late++
-		case t.ambiguityOf(m, waited.line) != "":
-			t.measured.addAmbiguous(t.ambiguityOf(m, waited.line), 1)
+		case ambiguityOf(m) != "":
+			t.measured.addAmbiguous(ambiguityOf(m), 1)
 		default:
 			t.measured.needPerson[kind]++
 			needed = append(needed, fmt.Sprintf("%+v has waited from %s to %s: %s %s", waited.line, waited.first.Format(time.DateOnly), waited.last.Format(time.DateOnly), m.Code, m.Text))

@@ -197,6 +197,9 @@ func (t *tenant) clear(l line) {
 
 func (t *tenant) clearPayoutLine(l line, m double.Movement) {
 	shares := m.Shares
+	if isNetDebit(m) { // Staff name only the payouts, and the node finds the returns.
+		shares = those(shares, func(share double.Movement) bool { return share.Amount < 0 })
+	}
 	if len(shares) == 0 {
 		shares = []double.Movement{m}
 	}
@@ -212,7 +215,7 @@ func (t *tenant) clearPayoutLine(l line, m double.Movement) {
 		t.dismiss(l)
 		return
 	}
-	if !t.bank.Rejected[orders[0].digits()] {
+	if t.isInUS() || !t.bank.Rejected[orders[0].digits()] {
 		t.bankAPI().bookPayouts(l, orders)
 		return
 	}

@@ -28,6 +28,9 @@ var (
 	wordLikeDigits  = regexp.MustCompile(`\b([0-9A-F]{14})[0-9A-F]\b`)
 )
 
+// ACHText returns a text as a NACHA file would spell it, without cutting it.
+func ACHText(text string) string { return achText(text, 8*len(text)) }
+
 // achPayer returns the payer's name, cut to a field. Banks repeat it in returns and statements, so a word that could be
 // taken for the digits of another payout loses its last character.
 func (p *Payout) achPayer(longest int) string {

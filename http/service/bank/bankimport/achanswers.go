@@ -73,7 +73,6 @@ func (j *job) rowsOf(file *statement.ACHFile) (rows []achRow, err error) {
 		}
 		m := achMatcher{job: j, view: v, people: j.Personal.In(v), hasher: hasher{hashes}, file: returnFileOf(v, hasher{hashes}, file)}
 		m.people.Auditor = true // The owner may have left since.
-		m.marksCredits = store.VersionOf(v) >= payment.MarkedCreditsVersion && marksACHReturns(v, j.Tenant)
 		orders := 0
 		for i := range file.Entries {
 			e := &file.Entries[i]
@@ -118,8 +117,6 @@ type achMatcher struct {
 	people *personal.Reader
 	hasher hasher
 	file   payment.ACHReturnFile
-
-	marksCredits bool // as ACHAnswer.IsCreditMarked
 
 	batches []payment.Batch               // the NACHA files that may still be answered, once they are needed
 	traces  map[uint64]map[int64]store.ID // of those that have been read, by their numbers and then by ACHEntry.Sequence
@@ -169,7 +166,7 @@ func (m *achMatcher) answerOf(e *statement.ACHEntry) (a payment.ACHAnswer, isMat
 		a.Amount = ledger.Amount(e.Amount)
 		a.Reason = cmp.Or(key.Seal(strings.TrimSpace(e.Code+" "+e.Words)), e.Code)
 		a.File = m.file
-		a.IsCreditMarked = m.marksCredits
+		a.HasNoReference = store.VersionOf(m.view) >= payment.NoReferenceVersion && hasNoReference(m.view, m.people, &p)
 		return a, true, nil
 	}
 	old := bankexport.PayeeOf(m.view, m.people, &p)

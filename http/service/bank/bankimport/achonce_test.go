@@ -130,7 +130,7 @@ func TestAReturnThatLooksLikeADepositCountsOnce(t *testing.T) {
 	for want, isCreditFirst := range map[string]bool{"settled " + payment.ACHReturnUnclear: true, "returned maybe_repeat:10": false} {
 		s := newUSShop(t, double.US{SumsReturns: true})
 		reference := fsmtest.Must(s.Machine, book.GiveReference, book.OfAccount{Name: "ann"}).Reference
-		s.send(double.Handling{}, 10)
+		s.sendTo(reference, 10)
 		s.takeAll(s.night()...)
 		s.bank.Credit(10, reference)
 		credit := s.night()

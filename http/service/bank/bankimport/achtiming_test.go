@@ -146,6 +146,32 @@ func TestANetDebitThatBalancesAllThatIsOpenPaysTheWholeFile(t *testing.T) {
 	s.shows("returned settled returned settled settled")
 }
 
+func TestStaffMatchADebitThatIsNetOfAReportedReturn(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.send(double.Handling{}, 30)
+	s.takeAll(s.night()...)
+	s.sendUndebited(50, 20)
+	reference := s.debit("699", 70-s.returnNet(0), "")
+	files := s.night()
+	s.takeAll(files[1])
+	booking := book.LineBooking{Payouts: []payment.Share{{Payout: s.payouts[1]}, {Payout: s.payouts[2]}}}
+	s.Read(func(v *store.View) {
+		u, _ := payment.FindUnmatched(v, "shop", payment.Bank, reference)
+		booking.Line = u.ID
+	})
+	fsmtest.Rejects(s.Machine, book.BookLine, booking, book.ErrLineMismatch)
+
+	s.takeAll(files[0])
+	fsmtest.Must(s.Machine, book.BookLine, booking)
+	s.takeAll(files...)
+	s.shows("returned settled settled")
+	s.has("cash", 70)
+	s.Read(func(v *store.View) {
+		returned, _ := payment.LedgerPayout(v, s.payouts[0])
+		s.Equal(returned.AwaitsReturn(v), false)
+	})
+}
+
 func TestABankMayDebitEachPayoutUnderTheCodeOfASum(t *testing.T) {
 	s := newUSShop(t, double.US{})
 	s.sendUndebited(100, 200, 400)

@@ -93,16 +93,16 @@ func (p *planner) doubtManualReturns(sources []*source) {
 			}
 		}
 	}
-	marksReturns := slices.ContainsFunc(returned, isInFileOfReturns) && p.marksACHReturns(sources)
 	for i := range returned {
 		payout := &returned[i]
 		items := credits[payout.Amount]
+		cannotNameOwner := len(items) > 0 && isInFileOfReturns(*payout) && hasNoReference(p.view, p.people, payout)
 		at := slices.IndexFunc(items, func(it *item) bool {
 			// Other formats mark the return of a rejected payout, or show its debit too, which raises an alarm.
 			isNewMoney := payout.Status == payment.Failed && !inCSV[it] && payout.Out.ACH.ReturnedIn.ID == 0
 			// An ACH return has a type code of its own in BAI2, and a credit that names nobody waits anyway.
 			isNewMoney = isNewMoney || payout.Out.ACH.Trace != "" && inBAI2[it] && it.named == nil
-			isNewMoney = isNewMoney || marksReturns && inBAI2[it] && isInFileOfReturns(*payout)
+			isNewMoney = isNewMoney || cannotNameOwner && inBAI2[it]
 			return !it.byHand && !isNewMoney && p.mayReturn(it, payout)
 		})
 		if at >= 0 && !stated[payout.Out.ReturnedBy] {

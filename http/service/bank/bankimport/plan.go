@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"coffer/fsm/payment"
+	"coffer/http/api/personal"
 	"coffer/http/service/bank/statement"
 	"coffer/store"
 )
@@ -41,6 +42,7 @@ func (l *stored) places() (hashes []uint64) {
 // planner compares the statements of one file with one view of the state, and with each other.
 type planner struct {
 	view    *store.View
+	people  *personal.Reader
 	tenant  string
 	today   payment.Day
 	formats []string // in which lines are stored or planned

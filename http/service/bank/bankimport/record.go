@@ -119,6 +119,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 		return err
 	}
 	p := planner{view: v, tenant: r.Tenant, last: intake.Lines, lines: map[uint64]*stored{}, loaded: map[search][]*stored{}, planned: map[payment.Clue][]*stored{}}
+	p.people = r.Personal.In(v)
 	p.withdrawals = map[payment.Clue][]*stored{}
 	p.today = payment.DayOf(v.Applied().Time)
 	p.formats = slices.Clone(intake.Formats)
