@@ -111,7 +111,7 @@ var AlarmKinds = []AlarmKind{
 		Remedy:  "Ask the bank which payout files it has received since the backup. Name all of them with `coffer payment resume --ledger SUBJECT FILE`. If it has received none, run `coffer payment resume --ledger SUBJECT --none-sent`.",
 	}, {
 		Name: PayoutsLeftOut, Page: "back-office/payouts.md#payouts-that-are-left-out",
-		Meaning: "Approved payouts were left out of the payout file, because the bank would refuse them or their accounts lack the money. Their amounts stay on hold.",
+		Meaning: "Approved payouts were left out of the payout file, because the bank would refuse them, their accounts lack the money, or an unmatched debit may be for the refused file that they were requeued from. Their amounts stay on hold.",
 		Remedy:  "To see the payouts and the causes, run `coffer payment left-out --ledger SUBJECT`. Fix each cause, so that the next export includes the payout. Or fail a payout and release its money with `coffer payment fail --ledger SUBJECT ID`.",
 	}, {
 		Name: risk.DeclinesTooMany, Page: "payment-apis/aevion-risk.md#watch-a-model",

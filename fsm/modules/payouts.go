@@ -22,7 +22,7 @@ const (
 )
 
 // payoutAlarms returns up to three alarms for each bank account: for a payout whose outcome at the bank is unclear, for one
-// that a restore has revived, and for one that was paid twice. Each alarm names only one payout, so the check stays cheap
+// that a restore has revived, and for one that was paid twice. Each alarm names only one payout or batch, so the check stays cheap
 // however many there are.
 func payoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	for _, tenant := range payment.BankTenants(r) {
@@ -39,6 +39,12 @@ func payoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 			alarms = append(alarms, fsm.Alarm{Kind: PayoutRestored, Node: tenant, Reason: fmt.Sprintf(
 				"payout %s is approved in the restored backup, but may have been cancelled since; run coffer payment waiting --ledger %s, and approve or reject each such payout", p.ID, tenant)})
 			break
+		}
+		if number, u := payment.RefusedFilePaidTwice(r, tenant); number != 0 {
+			alarms = append(alarms, fsm.Alarm{Kind: PayoutPaidTwice, Node: tenant, Raised: u.At, Reason: fmt.Sprintf(
+				"the bank seems to have debited the refused batch %d, whose payouts were requeued and are already debited or refunded; "+
+					"ask the bank which of them it has paid, get the money back, and book or dismiss the unmatched line %s", number, u.ID)})
+			continue
 		}
 		for u := range payment.PaidTwice(r, tenant) {
 			alarms = append(alarms, fsm.Alarm{Kind: PayoutPaidTwice, Node: tenant, Raised: u.At, Reason: fmt.Sprintf(

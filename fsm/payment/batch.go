@@ -114,8 +114,9 @@ func exportPayouts(ctx *fsm.Context, c Export) (Batch, error) {
 	}
 	var ready []Payment
 	payable, short := Payable(ctx, c.Tenant), Short(ctx, c.Tenant)
+	whyMayBeDebited := WhyMayBeDebited(ctx)
 	for p := range c.approved(ctx) {
-		if payable(&p) && !short(&p) && len(ready) < MaxBatch {
+		if payable(&p) && !short(&p) && whyMayBeDebited(&p) == "" && len(ready) < MaxBatch {
 			ready = append(ready, p)
 		}
 	}

@@ -19,13 +19,14 @@ func (s *Stops) Any() bool { return len(s.Outdated)+s.Due+len(s.Stopped) > 0 }
 // StopsOf checks the Submitted payouts of a batch again, by the same conditions that an export applies.
 func StopsOf(r store.Reader, tenant string, number uint64) (s Stops) {
 	payable, short := Payable(r, tenant), Short(r, tenant)
+	whyMayBeDebited := WhyMayBeDebited(r)
 	for _, p := range InBatch(r, tenant, number) {
 		subject, _ := screening.SubjectOf(r, p.ID)
 		unsent := p
 		unsent.Status = Approved
 		switch {
 		case p.Status != Submitted:
-		case p.mayBePaidTwice():
+		case p.mayBePaidTwice(), whyMayBeDebited(&p) != "":
 			s.Stopped = append(s.Stopped, p)
 		case screening.Holds(r, p.ID) && subject.Due != 0:
 			s.Due++

@@ -29,7 +29,6 @@ func PayoutsInDoubt(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payme
 
 // PaidTwice iterates, newest first, over the unmatched debits that name a payout which was refunded to the customer, or
 // which another line has already settled. Such a debit means that the customer or the payee has received the money twice.
-// The debits of a whole file whose payouts were requeued come last.
 func PaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
 	return func(yield func(Unmatched) bool) {
 		if !namingDebits.Ready(r) {
@@ -47,7 +46,6 @@ func PaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
 				return
 			}
 		}
-		refusedFilesPaidTwice(r, tenant)(yield)
 	}
 }
 

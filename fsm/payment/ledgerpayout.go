@@ -151,12 +151,18 @@ func (p *Payment) Approve(ctx *fsm.Context) {
 	p.save(ctx)
 }
 
-// Cancel frees the money of a payout that is Undispatched.
-func (p *Payment) Cancel(ctx *fsm.Context) error { return p.release(ctx, Cancelled, "") }
+// Cancel frees the money of a payout that is Undispatched, unless the bank may have paid it in a refused file.
+func (p *Payment) Cancel(ctx *fsm.Context) error {
+	if err := p.checkRefund(ctx, ErrPayoutState.With(fsm.Text("currentStatus", p.LedgerStatus()))); err != nil {
+		return err
+	}
+	return p.release(ctx, Cancelled, "")
+}
 
 // EndBy settles a ledger's payout with an unmatched debit, or returns it with an unmatched credit. The caller has already
 // posted the money in the given transaction.
 func (p *Payment) EndBy(ctx *fsm.Context, u *Unmatched, transaction string) {
+	wasRequeued := p.isRequeued()
 	if p.taken(ctx, u.External) {
 		u = &Unmatched{Debit: u.Debit} // A file of outcomes has used the line's id.
 	}
@@ -174,6 +180,9 @@ func (p *Payment) EndBy(ctx *fsm.Context, u *Unmatched, transaction string) {
 		p.Out.ReturnedAt = ctx.Now
 	}
 	p.save(ctx)
+	if wasRequeued {
+		p.disputeByLine(ctx)
+	}
 }
 
 // PayoutRule returns the guard's rule for a staff action on a payout of the named ledger. It rejects with ErrNoPayout if the

@@ -75,9 +75,9 @@ var ErrNotLeftOut = fsm.Reject(fsm.Conflict, "payout_not_left_out")
 
 // FailLeftOut fails a payout that an export has left out. Amount and fee go back to the customer. If the payout was the
 // return of a credit, that credit becomes unmatched again. The command is rejected as long as the money may have left in
-// another way: by a manual payment, or in a file that a restore has lost.
+// another way: by a manual payment, in a file that a restore has lost, or in a refused file that the bank may have debited.
 var FailLeftOut = fsm.Command[Omitted, Payment]{
-	Name: "payment.fail_left_out/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotLeftOut, ErrPaused},
+	Name: "payment.fail_left_out/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotLeftOut, ErrPaused, ErrMayBeDebited},
 	Words: fsm.Words{Act: "give up {payout:Payout}, which no file for the bank could take", Group: "money"},
 }
 
@@ -95,6 +95,9 @@ func failLeftOut(ctx *fsm.Context, c Omitted) (Payment, error) {
 	mayBeInLostFile := restore.Epoch != 0 && !restore.Resumed && p.CreatedAt <= restore.Time
 	if mayBeInLostFile {
 		return Payment{}, ErrPaused
+	}
+	if err := p.checkRefund(ctx, ErrMayBeDebited); err != nil {
+		return Payment{}, err
 	}
 	err := p.release(ctx, Unwritable, "")
 	return p, err

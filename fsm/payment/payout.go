@@ -193,8 +193,9 @@ func walletCloses(ctx *fsm.Context, w wallet.Wallet) error {
 // more. The wallet is frozen, not closed.
 func ownerDeleted(ctx *fsm.Context, owner store.ID) error {
 	var left []Payment
+	whyMayBeDebited := WhyMayBeDebited(ctx)
 	for _, p := range ByOwner(ctx, owner, Out, nil) {
-		if p.open() && p.Status != Submitted && p.Out.AskedBy == "" && !screening.Stops(ctx, p.ID) {
+		if p.open() && p.Status != Submitted && p.Out.AskedBy == "" && !screening.Stops(ctx, p.ID) && whyMayBeDebited(&p) == "" {
 			left = append(left, p)
 		}
 	}

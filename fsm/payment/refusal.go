@@ -84,6 +84,19 @@ func (p *Payment) RefusedUnder(r store.Reader, trace string) uint64 {
 	return 0
 }
 
+// WasInACHFile reports whether the payout is in a NACHA file, or was requeued from one.
+func (p *Payment) WasInACHFile(r store.Reader) bool {
+	if p.Out.ACH.Trace != "" || p.Out.RefusedIn == 0 {
+		return p.Out.ACH.Trace != ""
+	}
+	for _, e := range formerEntries.Scan(r, p.ID, nil) {
+		if e.ACH.Trace != "" {
+			return true
+		}
+	}
+	return false
+}
+
 // leaveBatch takes the payout out of its refused batch, and forgets what the bank has said about it there. The caller stores it.
 func (p *Payment) leaveBatch(ctx *fsm.Context) {
 	p.noteFormerEntry(ctx, p.Out.Batch, p.Out.ACH)
@@ -141,14 +154,14 @@ func sumsByCurrency(payouts []Payment) (sums []refusedSum) {
 	return sums
 }
 
-// payoutIn returns the first payout that has left the refused batch, is part of one of its sums, and fits.
-func (f *Refusal) payoutIn(r store.Reader, s *refusedSum, fits func(*Payment) bool) (Payment, bool) {
+// hasPayoutIn reports whether a payout that has left the refused batch is part of one of its sums, and fits.
+func (f *Refusal) hasPayoutIn(r store.Reader, s *refusedSum, fits func(*Payment, *refusedSum) bool) bool {
 	for _, e := range FormerEntries(r, f.Tenant, f.Number) {
 		p, _ := payments.Get(r, e.Payout)
 		isPart := p.Currency == s.Currency && (len(s.Groups) == 0 || slices.Contains(s.Groups, e.ACH.Group))
-		if isPart && fits(&p) {
-			return p, true
+		if isPart && fits(&p, s) {
+			return true
 		}
 	}
-	return Payment{}, false
+	return false
 }

@@ -1,7 +1,7 @@
 package payment
 
 import (
-	"iter"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/store"
@@ -10,15 +10,31 @@ import (
 // A bank may debit a file without naming it or its payouts: as one of its sums, or with one line for each payout. No batch
 // awaits such a debit of a refused file, so it stays unmatched, and only its amount and day show what it is.
 
-// heedUnnamedDebits disputes the refusal of each file that unmatched debits may be for, while payouts of them are in the
-// queue. Once those are in a new file, the debits may be that file's.
+// heedUnnamedDebits disputes the refusal of each file whose amounts unmatched debits have, unless these debits may be for the
+// file that the payouts are in now. Payouts in the queue are safe without it, as refusalhold.go explains. But the dispute
+// puts them back into their batch, where an import can settle them.
 func heedUnnamedDebits(ctx *fsm.Context, tenant string) {
+	sums := map[uint64][]refusedSum{}
+	expectsOtherDebit := func(p *Payment, debit *refusedSum) bool {
+		if p.Status != Submitted {
+			return p.isRequeued()
+		}
+		if sums[p.Out.Batch] == nil {
+			b, _ := BatchOf(ctx, tenant, p.Out.Batch)
+			sums[p.Out.Batch] = b.refusal(ctx.Now, b.payouts(ctx)).Sums
+		}
+		return !slices.ContainsFunc(sums[p.Out.Batch], func(s refusedSum) bool { return s.Currency == debit.Currency && s.Amount == debit.Amount })
+	}
 	var disputed []uint64
 	for _, f := range refusals.Scan(ctx, store.Text(tenant), nil) {
 		if f.Disputed {
 			continue
 		}
-		if _, found := f.unnamedDebit(ctx, (*Payment).isRequeued); found {
+		_, found := f.debitOfSum(ctx, expectsOtherDebit)
+		if !found {
+			_, found = f.itemizedDebit(ctx, (*Payment).isRequeued)
+		}
+		if found {
 			disputed = append(disputed, f.Number)
 		}
 	}
@@ -27,36 +43,34 @@ func heedUnnamedDebits(ctx *fsm.Context, tenant string) {
 	}
 }
 
-// refusedFilesPaidTwice yields an unmatched debit for each refused file that it may be for, if a payout of that debit has
-// already been debited or refunded.
-func refusedFilesPaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
-	return func(yield func(Unmatched) bool) {
-		for _, f := range refusals.Scan(r, store.Text(tenant), nil) {
-			u, found := f.unnamedDebit(r, func(p *Payment) bool { return p.expectsNoDebit(r) })
-			if found && !yield(u) {
-				return
-			}
+// RefusedFilePaidTwice returns the latest refused batch whose amounts unmatched debits have, although payouts of them have
+// already been debited or refunded. It also returns one of these debits. The number is zero if there is no such batch.
+func RefusedFilePaidTwice(r store.Reader, tenant string) (number uint64, debit Unmatched) {
+	hasEnded := func(p *Payment) bool { return p.expectsNoDebit(r) }
+	for _, f := range refusals.Scan(r, store.Text(tenant), nil) {
+		u, found := f.debitOfSum(r, func(p *Payment, _ *refusedSum) bool { return hasEnded(p) })
+		if !found {
+			u, found = f.itemizedDebit(r, hasEnded)
+		}
+		if found {
+			return f.Number, u
 		}
 	}
+	return 0, Unmatched{}
 }
 
-// unnamedDebit returns an unmatched debit that may be for the refused file, and for a payout that fits. The result has that
-// payout as its Payment.
-func (f *Refusal) unnamedDebit(r store.Reader, fits func(*Payment) bool) (Unmatched, bool) {
+// debitOfSum returns an unmatched debit of one of the refused file's sums, if a payout of that sum fits.
+func (f *Refusal) debitOfSum(r store.Reader, fits func(*Payment, *refusedSum) bool) (Unmatched, bool) {
 	for _, s := range f.Sums {
 		debits := f.unnamedDebitsOf(r, sumOf{s.Currency, s.Amount})
-		if len(debits) == 0 {
-			continue
-		}
-		if p, found := f.payoutIn(r, &s, fits); found {
-			debits[0].Payment = p.ID
+		if len(debits) > 0 && f.hasPayoutIn(r, &s, fits) {
 			return debits[0], true
 		}
 	}
-	return f.itemizedDebit(r, fits)
+	return Unmatched{}, false
 }
 
-// itemizedDebit is unnamedDebit for a bank that debits each payout. Every payout of the file needs a debit of its own, because
+// itemizedDebit is debitOfSum for a bank that debits each payout. Every payout of the file needs a debit of its own, because
 // one amount that fits proves little. So the search usually ends at the first payout.
 func (f *Refusal) itemizedDebit(r store.Reader, fits func(*Payment) bool) (debit Unmatched, found bool) {
 	unused := map[sumOf][]Unmatched{}
@@ -73,7 +87,6 @@ func (f *Refusal) itemizedDebit(r store.Reader, fits func(*Payment) bool) (debit
 		unused[amount] = debits[1:]
 		if !found && fits(&p) {
 			debit, found = debits[0], true
-			debit.Payment = p.ID
 		}
 	}
 	return debit, found

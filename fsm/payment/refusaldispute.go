@@ -106,6 +106,10 @@ func (p *Payment) heedLineWhileRequeued(ctx *fsm.Context, r *Receipt) {
 	if !p.isRequeued() || isCharge || !r.Debit && !r.Reversal {
 		return
 	}
-	disputeRefusal(ctx, p.holder(), p.Out.RefusedIn, "a statement has a line for payout "+string(p.ID))
+	p.disputeByLine(ctx)
 	*p, _ = payments.Get(ctx, p.ID)
+}
+
+func (p *Payment) disputeByLine(ctx *fsm.Context) {
+	disputeRefusal(ctx, p.holder(), p.Out.RefusedIn, "a statement has a line for payout "+string(p.ID))
 }

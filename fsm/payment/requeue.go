@@ -1,7 +1,6 @@
 package payment
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -120,13 +119,27 @@ func (f *Refusal) obstacle(ctx *fsm.Context, b *Batch, payouts []Payment) string
 	if !slices.ContainsFunc(payouts, func(p Payment) bool { return p.Status == Submitted }) {
 		return "none of its payouts is submitted; order those that have failed again"
 	}
-	if u, found := f.possibleDebit(ctx, payouts); found {
-		return fmt.Sprintf("the unmatched debit %s may be for this batch; resolve that line first", u.ID)
+	return f.debitObstacle(ctx, payouts)
+}
+
+// debitObstacle is empty unless an unmatched debit may be for the batch, or for an earlier file of one of its payouts.
+func (f *Refusal) debitObstacle(r store.Reader, payouts []Payment) string {
+	for _, s := range sumsByCurrency(payouts) {
+		if debit := f.possibleDebit(r, s.Currency); debit != "" {
+			return fmt.Sprintf("the unmatched debit %s may be for this batch; match, book or dismiss that line first", debit)
+		}
+	}
+	whyMayBeDebited := WhyMayBeDebited(r)
+	for i := range payouts {
+		if cause := whyMayBeDebited(&payouts[i]); cause != "" {
+			return fmt.Sprintf("payout %s %s", payouts[i].ID, cause)
+		}
 	}
 	return ""
 }
 
-const endByOutcomes = "ask the bank about each payout, and import a CSV of outcomes"
+const endByOutcomes = "ask the bank about each payout, and import a CSV of outcomes with a different reference in each row; " +
+	"the payouts that it gives as returned then fail, and must be ordered again"
 
 // whyNotSentOnce is empty if nothing suggests that the bank has had the file more than once. Nobody but the two people
 // knows how often a person has delivered a file, so a file that Coffer has written only once counts as sent once.
@@ -171,36 +184,6 @@ func (p *Payment) whyMayBePaid() string {
 
 // MayBeRefused reports whether the payout is at the bank, and nothing that the bank has said about it rules out RequeueBatch.
 func (p *Payment) MayBeRefused() bool { return p.Status == Submitted && p.whyMayBePaid() == "" }
-
-// possibleDebit returns an unmatched debit that names one of the payouts, or that names no payment and has the amount of one
-// of them. So does a debit of nearly one of the file's sums or more, because a bank may debit several files together.
-func (f *Refusal) possibleDebit(r store.Reader, payouts []Payment) (Unmatched, bool) {
-	since := f.FirstDay
-	byID, isAmount := map[store.ID]*Payment{}, map[sumOf]bool{}
-	for i := range payouts {
-		p := &payouts[i]
-		byID[p.ID] = p
-		isAmount[sumOf{p.Currency, p.Amount}] = true
-		if p.Out.RefusedIn != 0 { // The debit may be that of its earlier file.
-			since = min(since, DayOf(p.CreatedAt).Plus(-1))
-		}
-	}
-	for _, u := range AllUnmatched(r, f.Tenant, true, nil) {
-		if !u.Debit || u.Rail != Bank {
-			continue
-		}
-		if named := byID[u.Payment]; named != nil && !u.isCharge(named) {
-			return u, true
-		}
-		covers := func(s refusedSum) bool { return s.Currency == u.Currency && u.Amount >= s.Amount-s.Amount/10 }
-		fits := isAmount[sumOf{u.Currency, u.Amount}] || slices.ContainsFunc(f.Sums, covers)
-		l, _ := LineOf(r, u.Tenant, u.External)
-		if fits && u.Payment == "" && cmp.Or(l.Day, DayOf(u.At)) >= since {
-			return u, true
-		}
-	}
-	return Unmatched{}, false
-}
 
 // RefusedFileKind is the kind of the object that describes the file in the effects of RequeueBatch.
 const RefusedFileKind = "file of batch"

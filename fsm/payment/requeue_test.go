@@ -57,6 +57,15 @@ func (f *refusedFile) ends(returned bool) {
 	fsmtest.Must(f.Machine, payment.ImportOutcomes, payment.Outcomes{Tenant: identity.AEVION, Rows: rows})
 }
 
+// debited records a debit of today that names nothing.
+func (f *refusedFile) debited(amount ledger.Amount) {
+	f.Helper()
+	var p payment.Payment
+	f.Read(func(v *store.View) { p, _ = payment.Get(v, identity.AEVION, f.ids[0]) })
+	l := payment.Line{Number: 1, Day: payment.DayOf(f.Clock), Amount: -amount, Currency: p.Currency}
+	fsmtest.Must(f.Machine, payment.RecordLines, payment.Step{Tenant: identity.AEVION, Lines: []payment.Stated{{Line: l, Receipt: payment.Receipt{External: "D"}}}})
+}
+
 // wants compares the status, the batch and the doubt of both payouts.
 func (f *refusedFile) wants(status payment.Status, batch uint64, doubt payment.Finding) {
 	f.Helper()
@@ -74,6 +83,13 @@ func requeueRefusals() []bank.Refusal {
 		bank.On(payment.RequeueBatch.Name, "batch_not_requeued", func(b *bank.Bank) error {
 			b.As(operator)
 			return bank.Submit(b, payment.RequeueBatch, requeueFirst)
+		}),
+		bank.On(payment.FailLeftOut.Name, "payout_may_be_debited", func(b *bank.Bank) error {
+			f := openRefusedFile(b)
+			f.requeue()
+			f.debited(7)
+			fsmtest.Must(f.Machine, payment.LeaveOut, payment.Omissions{Tenant: identity.AEVION, Payouts: []payment.Omission{{Payout: f.ids[0]}}})
+			return bank.Submit(b, payment.FailLeftOut, payment.Omitted{Tenant: identity.AEVION, Payout: f.ids[0]})
 		}),
 		bank.On(payment.NoteRewrite.Name, "not_permitted", func(b *bank.Bank) error { return bank.Submit(b, payment.NoteRewrite, firstBatch) }),
 		bank.On(payment.NoteRewrite.Name, "batch_requeued", func(b *bank.Bank) error {
@@ -152,6 +168,14 @@ func TestARequeuedPayoutCanBeRejected(t *testing.T) {
 		bank.By(f.Bank, f.admin, payment.RejectPayout, payment.Review{ID: id})
 	}
 	f.Equal(f.left(payment.Bank), []ledger.Amount{0, 0, 0})
+}
+
+func TestARequeuedPayoutThatMayBeDebitedIsNotRejected(t *testing.T) {
+	f := openRefusedFile(bank.New(t, fsmtest.Options{}))
+	f.requeue()
+	f.debited(305)
+	f.As(f.admin)
+	_ = fsmtest.Rejects(f.Machine, payment.RejectPayout, payment.Review{ID: f.ids[0]}, payment.ErrPayoutState)
 }
 
 func TestResumePassesOverAFileThatTheBackupHasAsRefused(t *testing.T) {

@@ -109,6 +109,9 @@ func rejectPayout(ctx *fsm.Context, c Review) (Payment, error) {
 	if p.Held(ctx) {
 		return Payment{}, wallet.ErrInactive
 	}
+	if err := p.checkRefund(ctx, ErrPayoutState.With(fsm.Text("currentStatus", string(p.Status)))); err != nil {
+		return Payment{}, err
+	}
 	err = p.release(ctx, c.Reason, "")
 	return p, err
 }

@@ -55,6 +55,9 @@ func screened(ctx *fsm.Context, c *screening.Change) error {
 	case stopsPayout && !p.Undispatched():
 		return screening.ErrUnfit
 	case c.Rejects():
+		if err := p.checkRefund(ctx, screening.ErrUnfit); err != nil {
+			return err
+		}
 		return p.release(ctx, Declined, "")
 	case p.Carried() || !changesBlock:
 		return nil

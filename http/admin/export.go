@@ -18,14 +18,15 @@ import (
 var errForgotten = fsm.Reject(fsm.Conflict, "batch_forgotten")
 
 var exportCodes = api.Codes{
-	payment.ErrPaused.Code:      {Message: "Payout exports are paused, because the bank may have received payouts that a restore or a recovery has lost."},
-	payment.ErrNoRestore.Code:   {Message: "No restore or recovery is on record, so there is nothing to resume or approve. If the cluster was restored again after this request was made, run the original command again."},
-	errForgotten.Code:           {Message: "This batch cannot be written again: it went to the bank before a restore, which lost its details. Use the original file."},
-	payment.ErrNotLeftOut.Code:  {Message: "This payout is not among those that an export has left out. It may be in a batch, being paid by hand, or held by screening or a block on its customer. To see the list, run coffer payment left-out."},
-	payment.ErrNotRequeued.Code: {Message: "The batch was not requeued:"},
-	payment.ErrRequeued.Code:    {Message: "This batch cannot be written again, because its payouts were requeued and leave in another batch. To make a new batch, export without --batch."},
-	errStranded.Code:            {Message: "The upgrade was not finalized, because some payouts could no longer be exported as pain.001 afterwards. Export or reject them first, or add --strand-payouts to finalize anyway."},
-	errSent.Code:                {Status: http.StatusUnprocessableEntity, Message: "Payout exports were not resumed:"},
+	payment.ErrPaused.Code:       {Message: "Payout exports are paused, because the bank may have received payouts that a restore or a recovery has lost."},
+	payment.ErrNoRestore.Code:    {Message: "No restore or recovery is on record, so there is nothing to resume or approve. If the cluster was restored again after this request was made, run the original command again."},
+	errForgotten.Code:            {Message: "This batch cannot be written again: it went to the bank before a restore, which lost its details. Use the original file."},
+	payment.ErrNotLeftOut.Code:   {Message: "This payout is not among those that an export has left out. It may be in a batch, being paid by hand, or held by screening or a block on its customer. To see the list, run coffer payment left-out."},
+	payment.ErrMayBeDebited.Code: {Message: "The payout was not failed, because its money may have left."},
+	payment.ErrNotRequeued.Code:  {Message: "The batch was not requeued:"},
+	payment.ErrRequeued.Code:     {Message: "This batch cannot be written again, because its payouts were requeued and leave in another batch. To make a new batch, export without --batch."},
+	errStranded.Code:             {Message: "The upgrade was not finalized, because some payouts could no longer be exported as pain.001 afterwards. Export or reject them first, or add --strand-payouts to finalize anyway."},
+	errSent.Code:                 {Status: http.StatusUnprocessableEntity, Message: "Payout exports were not resumed:"},
 }
 
 func (a *area) exportRoutes() []api.Route {

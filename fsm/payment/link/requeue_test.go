@@ -62,3 +62,17 @@ func TestALateAcceptanceTakesThePayoutsOutOfANewBatchThatHasNotLeft(t *testing.T
 		l.Equal([]any{p.InDoubt(), p.Out.Batch}, []any{true, uint64(1)})
 	})
 }
+
+func TestAnUnmatchedDebitTakesRequeuedPayoutsOutOfANewBatchThatHasNotLeft(t *testing.T) {
+	l := open(bank.New(t, fsmtest.Options{}))
+	l.send()
+	fsmtest.Must(l.Machine, payment.RequeueBatch, requeueFirst)
+	bank.By(l.Bank, node, link.MakeBatch, link.Making{Link: l.ref()})
+	var p payment.Payment
+	l.Read(func(v *store.View) { p, _ = payment.Get(v, tenant, l.payouts[0]) })
+	debit := payment.Stated{Line: payment.Line{Number: 1, Day: payment.DayOf(l.Clock), Amount: -7, Currency: p.Currency}, Receipt: payment.Receipt{External: "D"}}
+	fsmtest.Must(l.Machine, payment.RecordLines, payment.Step{Tenant: tenant, Lines: []payment.Stated{debit}})
+	l.Equal(fsmtest.Must(l.Machine, link.Recheck, link.Numbered{Tenant: tenant, Number: 2}).Count, int64(0))
+	l.As(node)
+	_ = fsmtest.Rejects(l.Machine, link.MakeBatch, link.Making{Link: l.ref()}, payment.ErrNothingApproved)
+}

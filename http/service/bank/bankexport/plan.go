@@ -70,7 +70,7 @@ func (o Order) planOf(v *store.View, keys *personal.Keys, now store.Time, c cand
 	if err := trial.CheckFormat(o.Format); err != nil && o.Format == bankfile.NACHA {
 		return plan, ErrFormat.With(fsm.Text("reason", err.Error()))
 	}
-	if len(c.ready)+len(c.short) == 0 {
+	if len(c.ready)+len(c.held) == 0 {
 		return plan, o.nothingApproved(v)
 	}
 	if err := o.fill(v, keys, c, &trial, &plan); err != nil {
@@ -110,13 +110,13 @@ func (o Order) nothingApproved(v *store.View) error {
 
 // fill puts the payouts of one file into a trial batch, and those that are left out into the plan.
 func (o Order) fill(v *store.View, keys *personal.Keys, c candidates, trial *bankfile.Batch, plan *Plan) error {
-	for _, p := range slices.Backward(c.short) {
-		plan.Unfit = append(plan.Unfit, bankfile.Unfit{Payout: string(p.ID), Reason: uncovered})
+	for i, p := range slices.Backward(c.held) {
+		plan.Unfit = append(plan.Unfit, bankfile.Unfit{Payout: string(p.ID), Reason: c.causes[i]})
 	}
 	if !o.leavesOut(v) {
 		slices.Reverse(c.ready)
 		trial.Payouts = inClear(v, keys, c.ready[:min(len(c.ready), payment.MaxBatch)])
-		plan.Omissions = omissionsAfter(v, o.Tenant, c.short, plan.Unfit)
+		plan.Omissions = omissionsAfter(v, o.Tenant, c.held, plan.Unfit)
 		return nil
 	}
 	trial.Payouts = inClear(v, keys, c.ready)
@@ -131,15 +131,16 @@ func (o Order) fill(v *store.View, keys *personal.Keys, c candidates, trial *ban
 	if o.Format == bankfile.NACHA {
 		plan.Unfit = append(plan.Unfit, o.numberACH(v, trial, &plan.Export)...)
 	}
-	plan.Omissions = omissionsAfter(v, o.Tenant, slices.Concat(c.short, c.ready), plan.Unfit)
+	plan.Omissions = omissionsAfter(v, o.Tenant, slices.Concat(c.held, c.ready), plan.Unfit)
 	return nil
 }
 
-// candidates are the payouts of an order that may go to the bank now, and those that are short, each the oldest first.
+// candidates are the payouts of an order that may go to the bank now, and those that no format may take, each the oldest first.
 type candidates struct {
-	ready, short []payment.Payment
-	all          int  // includes those that the order leaves out
-	isCut        bool // newer ones were not read, and all counts the stopped ones too
+	ready, held []payment.Payment
+	causes      []string // one for each held payout
+	all         int      // includes those that the order leaves out
+	isCut       bool     // newer ones were not read, and all counts the stopped ones too
 }
 
 // readyPayouts stops once so many are ready.
@@ -149,6 +150,7 @@ func (o Order) readyPayouts(v *store.View, limit int) (c candidates) {
 		approved = payment.InstantPayouts(v, o.Tenant)
 	}
 	payable, isShort := payment.Payable(v, o.Tenant), payment.Short(v, o.Tenant)
+	whyMayBeDebited := payment.WhyMayBeDebited(v)
 	for _, p := range approved {
 		if len(c.ready) == limit {
 			c.all = payment.CountApproved(v, o.Tenant)
@@ -162,12 +164,18 @@ func (o Order) readyPayouts(v *store.View, limit int) (c candidates) {
 		inTime := o.ApprovedBy == 0 || p.ApprovedAt <= o.ApprovedBy
 		inCurrency := o.Currency == "" || p.Currency == o.Currency
 		isMeant := o.Payout == "" || p.ID == o.Payout
-		switch {
-		case !inTime || !inCurrency || !isMeant:
-		case isShort(&p):
-			c.short = append(c.short, p)
-		default:
+		if !inTime || !inCurrency || !isMeant {
+			continue
+		}
+		cause := whyMayBeDebited(&p)
+		if cause == "" && isShort(&p) {
+			cause = uncovered
+		}
+		if cause == "" {
 			c.ready = append(c.ready, p)
+		} else {
+			c.held = append(c.held, p)
+			c.causes = append(c.causes, cause)
 		}
 	}
 	return c

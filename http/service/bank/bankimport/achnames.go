@@ -31,7 +31,7 @@ func (m *achMention) fits(amount int64) bool {
 	return m.payout.ID == "" || int64(m.payout.Amount) == max(amount, -amount)
 }
 
-// achMentionsIn returns the payouts of NACHA files whose identification numbers stand in the texts of a payment.
+// achMentionsIn returns the payouts of NACHA files, even refused ones, whose identification numbers stand in the texts of a payment.
 func achMentionsIn(v *store.View, tenant string, d *statement.Detail) (found []achMention) {
 	text := d.EndToEnd + " " + d.Text
 	if strings.Contains(d.Text, "\n") { // Banks break lines anywhere.
@@ -43,7 +43,7 @@ func achMentionsIn(v *store.View, tenant string, d *statement.Detail) (found []a
 			continue
 		}
 		p, isKnown := payment.PayoutByDigits(v, tenant, digits)
-		if isKnown && p.Out.ACH.Trace != "" || !isKnown && payment.IsLost(v, digits) {
+		if isKnown && p.WasInACHFile(v) || !isKnown && payment.IsLost(v, digits) {
 			found = append(found, achMention{digits: digits, payout: p})
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
@@ -137,7 +138,7 @@ func TestUnnamedDebitsCountForARequeuedFileOnceEachPayoutHasOne(t *testing.T) {
 }
 
 func TestAnUnmatchedDebitThatMayBeForABatchKeepsItFromBeingRequeued(t *testing.T) {
-	for amount, isRequeued := range map[int64]bool{-800: false, -805: false, -400: false, -2000: false, -15: true} {
+	for amount, isRequeued := range map[int64]bool{-800: false, -805: false, -400: false, -2000: false, -15: false, 15: true} {
 		b := newSentBatch(t, fsmtest.Options{}, 2)
 		b.answer(inSeptember(notice("N", entry{day: 22, amount: amount, ref: "D", text: "Bulk payment"})))
 		b.As(bank.Root)
@@ -169,13 +170,109 @@ func newRequeuedShop(t *testing.T) (s *usShop, rejects []string) {
 	return s, rejects
 }
 
-func (s *usShop) paysTwice() (count int) {
+// reasonOf returns the text of an alarm, or "" if it is not raised.
+func (s *usShop) reasonOf(kind string) (reason string) {
 	s.Read(func(v *store.View) {
-		for range payment.PaidTwice(v, "shop") {
-			count++
+		for _, a := range modules.Alarms(v) {
+			if a.Kind == kind {
+				reason = a.Reason
+			}
 		}
 	})
-	return count
+	return reason
+}
+
+// newRefusedShop has a NACHA file that the bank has never executed.
+func newRefusedShop(t *testing.T, amounts ...ledger.Amount) *usShop {
+	t.Helper()
+	s := newUSShop(t, double.US{})
+	s.export(amounts...)
+	return s
+}
+
+// export orders payouts, and makes a NACHA file that the bank does not get.
+func (s *usShop) export(amounts ...ledger.Amount) {
+	s.Helper()
+	s.order(amounts...)
+	bank.By(s.Bank, bank.Root, payment.ExportPayouts, s.plan(bankfile.NACHA).Export)
+}
+
+func (s *usShop) requeue() {
+	s.Helper()
+	bank.By(s.Bank, bank.Root, payment.RequeueBatch, requeueOf("shop"))
+}
+
+// debitsUnnamed imports a debit that stays unmatched, and returns its id.
+func (s *usShop) debitsUnnamed(code string, amount ledger.Amount) (id store.ID) {
+	s.Helper()
+	s.debit(code, amount, "")
+	s.takeAll(s.night()...)
+	s.Read(func(v *store.View) {
+		for _, u := range payment.AllUnmatched(v, "shop", true, nil) {
+			id = u.ID
+		}
+	})
+	return id
+}
+
+func TestADebitWithTheNumberOfARequeuedPayoutSettlesItInTheFirstImport(t *testing.T) {
+	for debits, want := range map[int]string{1: "settled submitted ", 2: "settled settled "} {
+		s := newRefusedShop(t, 100, 200)
+		s.requeue()
+		for i := range debits {
+			s.debit("455", s.payout(i).Amount, s.id(i))
+		}
+		s.takeAll(s.night()...)
+		s.shows(want + modules.PayoutAcceptedLate)
+	}
+}
+
+func TestAnyUnmatchedDebitKeepsRequeuedPayoutsFromLeavingAndFromARefund(t *testing.T) {
+	for name, amount := range map[string]ledger.Amount{"with another file": 700, "with a charge": 305, "less a return": 100, "one payout": 200} {
+		t.Run(name, func(t *testing.T) {
+			s := newRefusedShop(t, 100, 200)
+			s.requeue()
+			line := s.debitsUnnamed("466", amount)
+			s.order(400)
+			s.As(bank.Root)
+			requeued := payment.Export{Tenant: "shop", Only: s.payouts[:2]}
+			_ = fsmtest.Rejects(s.Machine, payment.ExportPayouts, requeued, payment.ErrNothingApproved)
+			for _, format := range []string{"csv", bankfile.NACHA} {
+				plan := s.plan(format)
+				s.Equal([]any{len(plan.Payouts), len(plan.Unfit), strings.Contains(plan.Unfit[0].Reason, string(line))}, []any{1, 2, true})
+			}
+			bank.By(s.Bank, bank.Root, payment.LeaveOut, *s.plan(bankfile.NACHA).Omissions)
+			s.Equal(strings.Contains(s.reasonOf(modules.PayoutsLeftOut), string(line)), true)
+			_ = fsmtest.Rejects(s.Machine, payment.FailLeftOut, payment.Omitted{Tenant: "shop", Payout: s.payouts[0]}, payment.ErrMayBeDebited)
+			bank.By(s.Bank, bank.Root, payment.EndUnmatched, payment.Ending{ID: line})
+			s.export()
+			s.shows("submitted submitted submitted")
+		})
+	}
+}
+
+func TestARequeuedPayoutThatMayBeDebitedIsNotCancelled(t *testing.T) {
+	s := newRefusedShop(t, 100, 200)
+	s.requeue()
+	s.debitsUnnamed("466", 305)
+	_ = fsmtest.Rejects(s.Machine, book.CancelPayout, book.OfPayout{ID: s.payouts[0]}, payment.ErrPayoutState)
+}
+
+func TestADebitNetOfAReturnKeepsABatchFromBeingRequeued(t *testing.T) {
+	s := newRefusedShop(t, 200_000, 240_000, 260_000)
+	line := s.debitsUnnamed("466", 500_000)
+	s.As(bank.Root)
+	reason, _ := fsmtest.Rejects(s.Machine, payment.RequeueBatch, requeueOf("shop"), payment.ErrNotRequeued).Detail("reason")
+	s.Equal(strings.Contains(reason.Text, string(line)), true)
+}
+
+func TestTheSumOfTheOldFileRaisesAnAlarmBeforeALargerNewFileIsDebited(t *testing.T) {
+	s := newRefusedShop(t, 100, 200)
+	s.requeue()
+	s.export(400)
+	s.debitsUnnamed("466", 300)
+	s.Equal(strings.HasPrefix(s.reasonOf(modules.PayoutAcceptedLate), "batch 1 "), true)
+	s.Equal([]any{s.payout(0).Out.Doubt, s.payout(2).Out.Doubt}, []any{payment.Duplicate, payment.Finding("")})
 }
 
 func TestAnACHRejectOfARequeuedFileChangesNothing(t *testing.T) {
@@ -195,13 +292,14 @@ func TestTheSumOfARequeuedNACHAFileSettlesPayoutsThatAreInTheQueue(t *testing.T)
 	s.shows("settled settled " + modules.PayoutAcceptedLate)
 }
 
-func TestTheSecondSumOfARequeuedNACHAFileRaisesPaidTwice(t *testing.T) {
+func TestTheSecondSumOfARequeuedNACHAFileRaisesPaidTwiceForItsBatch(t *testing.T) {
 	for _, added := range [][]ledger.Amount{nil, {44}} {
 		t.Run(fmt.Sprint(added), func(t *testing.T) {
 			s, _ := newRequeuedShop(t)
 			s.send(double.Handling{AsOneSum: true}, added...)
 			s.takeAll(s.night()...)
-			s.Equal([]any{s.payout(0).Status, s.payout(1).Status, s.paysTwice()}, []any{paid, paid, 1})
+			namesBatch := strings.Contains(s.reasonOf(modules.PayoutPaidTwice), "refused batch 1,")
+			s.Equal([]any{s.payout(0).Status, s.payout(1).Status, namesBatch}, []any{paid, paid, true})
 		})
 	}
 }
