@@ -1,6 +1,7 @@
 package journeys_test
 
 import (
+	"io"
 	"testing"
 
 	"coffer/fsm/identity"
@@ -20,4 +21,18 @@ func TestTwoTreasurersRequeueAFileThatTheBankHasRefused(t *testing.T) {
 	o.payoutIs(first, "approved")
 	o.payoutIs(second, "approved")
 	o.auditLog().Reads("batch 1 of shop", "CASE-4711")
+}
+
+func TestTheApproverReadsWhyAFileCanNoLongerBeRequeued(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.links("channel")
+	payout := o.shop.PaysOut("one", "Eva Example", 5_00)
+	o.runsLink()
+	o.tess.Get("/console/ledgers/shop/payouts/"+payout).Presses("Requeue the payouts", "reference", "CASE-4711", "note", "by letter").Reads(asked)
+
+	if _, err := o.Operator.RewriteBatch(t.Context(), "shop", "csv", 1, io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	o.theo.Get(waiting).Reads("cannot return to the queue: its file was written again", "a different reference in each row", "must be ordered again")
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	"coffer/fsm"
@@ -125,5 +126,9 @@ func refusalWords(err error) string {
 	if !refused {
 		return "Coffer could not calculate a preview of this request. Reload the page."
 	}
-	return cmp.Or(codes()[r.Code].Message, console.Words(r.Code)+".")
+	words := cmp.Or(codes()[r.Code].Message, console.Words(r.Code)+".")
+	if strings.HasSuffix(words, ":") { // The reason completes such a message.
+		return words + " " + api.Reason(r) + "."
+	}
+	return words
 }
