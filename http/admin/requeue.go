@@ -2,6 +2,8 @@ package admin
 
 import (
 	"errors"
+	"strings"
+	"unicode"
 
 	"coffer/fsm"
 	"coffer/fsm/payment"
@@ -13,6 +15,14 @@ type requeueRequest struct {
 	tenantOf
 	Number    int64  `json:"number" validate:"min=1"`
 	Reference string `json:"reference" mod:"trim" validate:"required,max=100" doc:"Under which the bank has refused the file"`
+}
+
+// Check keeps the reference on one line, as the approver and the audit log show it.
+func (in *requeueRequest) Check() *api.Violation {
+	if strings.ContainsFunc(in.Reference, unicode.IsControl) {
+		return &api.Violation{Field: "reference", Reason: "must not contain a line break or another control character"}
+	}
+	return nil
 }
 
 // requeueBatch responds with the number of payouts that have returned to the queue.

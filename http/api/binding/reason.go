@@ -95,6 +95,7 @@ var reasons = map[string]string{
 	"numeric":          "must be digits",
 	"alphanum":         "must be letters and digits",
 	"hexadecimal":      "must be hexadecimal",
+	"iso3166_1_alpha2": "must be an ISO 3166 country code of two capital letters, such as DE",
 	"unique":           "must not repeat an item",
 }
 

@@ -17,6 +17,8 @@ var errTrialFormat = errors.New("a trial file is written only as pain.001 or nac
 func (o Order) TrialFile(v *store.View, now store.Time) (file []byte, err error) {
 	b := bankfile.NewTrial(v, o.Tenant, now)
 	switch {
+	case o.Format == bankfile.NACHA && o.Currency != "" && o.Currency != "USD":
+		err = errors.New("a NACHA file is always in USD: leave --currency out")
 	case o.Format == bankfile.NACHA:
 		var times payment.ACHExport
 		times, b.Date = bankfile.ACHDays(now, o.Date, o.IsClosed)

@@ -68,6 +68,8 @@ func WriteTrialPain(format string, b *Batch, currency string) ([]byte, error) {
 	own.Currency = cmp.Or(currency, b.usualCurrency(&own))
 	route := own.routeFrom(b.Debtor)
 	switch {
+	case currency != "" && !money.Known(currency):
+		return nil, fmt.Errorf("%q is not the code of a currency: give that of your bank account, such as EUR", currency)
 	case !money.Known(own.Currency):
 		return nil, errors.New("a trial file needs the currency of your bank account: give its code with --currency")
 	case route.needsPayeeAddress() && b.Debtor.Address.Check() != nil:
