@@ -118,7 +118,7 @@ func (f *Refusal) itemizedDebit(r store.Reader, fits func(*Payment) bool) (debit
 func (f *Refusal) unnamedDebitsOf(r store.Reader, s sumOf) (debits []Unmatched) {
 	for l := range Lines(r, Clue{Tenant: f.Tenant, Currency: s.currency, Amount: -s.amount}, f.FirstDay, f.LastDay) {
 		u, found := FindUnmatched(r, f.Tenant, Bank, l.External)
-		if found && u.Waits() && u.Payment == "" && u.Reason != Doubtful && !l.Reversal {
+		if found && u.Waits() && u.Payment == "" && u.Reference == "" && u.Reason != Doubtful && !l.Reversal {
 			debits = append(debits, u)
 		}
 	}

@@ -30,6 +30,7 @@ type bankSide struct {
 	isMisstated bool              // the bank has yet to correct its latest file
 	rests       bool              // it writes a statement on each banking day, and on no other
 	statedOn    time.Time         // the day of its latest statement
+	misstatedOn time.Time         // of the latest wrong file
 	closedDays  []closedDay       // of a bank that rests, until the judge has seen their balances
 	waits       map[int]*wait     // of the lines that a story counts, by the numbers of their movements
 	link        *link             // nil while an operator carries the files

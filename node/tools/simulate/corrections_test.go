@@ -16,6 +16,7 @@ func (t *tenant) misstate(s step) {
 		return
 	}
 	t.isMisstated = true
+	t.misstatedOn = t.today
 	how, customer, amount := s.arguments[0], s.arguments[1], 1+s.number(2)
 	before := slices.Clone(t.bank.Bookings)
 	wrong := double.Movement{Amount: amount + 90, Payer: fullNames[customer], Text: "Top-up " + t.bankAPI().payInText(customer)}

@@ -136,6 +136,9 @@ func (t *tenant) judgeClosedDays() {
 		return
 	}
 	t.closedDays = t.closedDays[at+1:]
+	if t.misstatedOn.After(closed.day.AddDate(0, 0, -7)) { // Two statements of one day may then prove nothing.
+		return
+	}
 	var text bytes.Buffer
 	t.must(t.first.Safeguarding(t.ctx, closed.day.Format(time.DateOnly), "json", &text))
 	var report struct {

@@ -15,10 +15,23 @@ func (t *tenant) hasAllFiles() bool {
 	return len(t.bank.Bookings) == 0 && len(t.bank.Outbox) == 0 && !t.isMisstated && !t.bank.HasDebitsDue() && len(t.bank.LateReports) == 0
 }
 
+// mistakesOtherDebit reports whether an alarm takes a waiting debit that is for no payout, and says nothing of its cause, for
+// that of a refused file. Only its amount and day could tell, so staff have to look.
+func (t *tenant) mistakesOtherDebit(reason string) bool {
+	return strings.Contains(reason, "refused batch") && slices.ContainsFunc(t.bankAPI().waitingLines(), func(l line) bool {
+		if !strings.Contains(reason, l.ID) {
+			return false
+		}
+		m := t.movementOf(l)
+		_, isExplained := t.purposes[m.Number]
+		return isExplained && !m.Reversal
+	})
+}
+
 // judgePaidTwice lets no alarm say that a payout was paid twice, since the first rule has held so far.
 func (t *tenant) judgePaidTwice() {
 	for _, a := range t.alarms() {
-		if a.Kind == "payout_paid_twice" && strings.Contains(a.Node, t.name) {
+		if a.Kind == "payout_paid_twice" && strings.Contains(a.Node, t.name) && !t.mistakesOtherDebit(a.Reason) {
 			t.fail(booksAgree, "an alarm says wrongly that %s has paid a payout twice: %s", t.name, a.Reason)
 		}
 	}

@@ -70,6 +70,14 @@ func (t *tenant) fetch(files []double.File) {
 	t.runLink(handling{})
 	var held int
 	for _, f := range t.linkStatus().Files {
+		// Rejects of payouts that a restore has lost match nothing. Staff ask the bank, and dismiss the file.
+		if f.Status == "refused" && strings.Contains(f.Reason, "rejected entries") && slices.ContainsFunc(t.allOrders, func(o *order) bool { return o.isLost }) {
+			t.must(t.together(func(o *operator.Operator) error {
+				_, err := operator.Post[admin.LinkRun](t.ctx, o, "/admin/v1/link/dismiss?tenant="+t.name, map[string]any{"sha256": f.SHA256})
+				return err
+			}))
+			continue
+		}
 		if f.Status == "refused" {
 			t.fail(manualWorks, "the link refuses %s: %s", f.Name, f.Reason)
 		}

@@ -12,36 +12,65 @@ import (
 // amount proves little. What does prove is a balance: the debits through a day equal all payouts that were due by then,
 // less all returns that have no credit.
 
-// netsReturns reports whether the bank has netted one of its last returns in a debit. It is false without the archive.
-func (a *achSums) netsReturns() (nets bool) {
+// achNetting is how a bank has given the money of its last returns back.
+type achNetting int
+
+const (
+	nettingUnknown achNetting = iota
+	creditsReturns            // each had a credit of its own, or one for a sum of returns
+	netsReturns               // at least one was taken off a debit
+)
+
+// learnNetting looks at the last returns. It learns nothing from those that are in an archive which is away.
+func (a *achSums) learnNetting() (netting achNetting) {
 	const maxRead = 20
+	if a.tried.hasNetted {
+		return netsReturns
+	}
 	var unreadable error
 	defer store.CatchArchiveError(&unreadable)
 	for _, status := range []payment.Status{payment.Returned, payment.Failed} {
 		read := 0
 		for _, p := range payment.ByStatus(a.view, a.tenant, payment.Out, status, nil) {
 			read++
-			if read > maxRead {
+			if read > maxRead || netting == netsReturns {
 				break
 			}
-			if p.Out.ACH.ReturnedIn.ID != 0 && a.hasNettedCredit(&p) {
-				return true
+			if p.Out.ACH.ReturnedIn.ID != 0 && !p.AwaitsReturn(a.view) {
+				netting = a.nettingOf(&p)
 			}
 		}
 	}
-	return a.tried.hasNetted
+	return netting
 }
 
-// hasNettedCredit reports whether a debit near the day of a payout's return has a credit of its amount as a part.
-func (a *achSums) hasNettedCredit(p *payment.Payment) bool {
+// nettingOf looks for a debit near the day of a payout's return that has a credit of its amount as a part.
+func (a *achSums) nettingOf(p *payment.Payment) achNetting {
 	day := p.Out.ACH.ReturnedIn.Day
 	clue := payment.Clue{Tenant: a.tenant, Currency: p.Currency, Amount: p.Amount}
 	for l := range payment.Lines(a.view, clue, day.Plus(-payment.NearDays), day.Plus(payment.NearDays)) {
 		if whole, _ := payment.LineAt(a.view, a.tenant, l.Entry); whole.Amount < 0 {
-			return true
+			return netsReturns
 		}
 	}
-	return false
+	return creditsReturns
+}
+
+func (c *achCalendar) nets() bool { return c.netting() == netsReturns }
+
+// doubtNets keeps a debit that has the sum of whole files from being taken for a net debit, at a bank that has credited its
+// returns so far. That lasts for as long as the credit may still come.
+func (c *achCalendar) doubtNets(ways []*achWay) {
+	isPlain := func(w *achWay) bool { return w.habit != debitsNet && !w.isInner && !w.isUnproven && !w.isTaken() }
+	if !slices.ContainsFunc(ways, (*achWay).deductsAnother) || !slices.ContainsFunc(ways, isPlain) || c.netting() != creditsReturns {
+		return
+	}
+	for _, w := range ways {
+		if w.deductsAnother() && c.stated().last < w.returned.Plus(payment.NearDays) {
+			w.isUnproven = true
+			w.isPartial = true
+		}
+	}
 }
 
 // matchBalance matches the debits through the first day on which they balance, and reports whether there is one.

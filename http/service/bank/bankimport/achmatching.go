@@ -54,7 +54,7 @@ func newACHMatching(a *achSums, debits []*achDebit) *achMatching {
 		}
 	}
 	m.calendar = achCalendar{
-		nets:      sync.OnceValue(a.netsReturns),
+		netting:   sync.OnceValue(a.learnNetting),
 		timing:    sync.OnceValue(a.learnTiming),
 		stated:    sync.OnceValue(a.statedDays),
 		lastDebit: m.debits[len(m.debits)-1].day,
@@ -88,6 +88,7 @@ func (m *achMatching) choiceOf(kind achKind, day *achDay) *achChoice {
 	ways = slices.DeleteFunc(ways, func(w *achWay) bool {
 		return kind.mentioned != "" && !slices.ContainsFunc(w.parts, isMentioned) || kind.mayBeForeign && w.due < earliestDue
 	})
+	m.calendar.doubtNets(ways)
 	c := &achChoice{exact: slices.DeleteFunc(slices.Clone(ways), func(w *achWay) bool { return w.isPartial })}
 	for _, w := range m.calendar.weigh(kind, ways) {
 		if w.isUnproven {

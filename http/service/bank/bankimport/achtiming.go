@@ -78,7 +78,7 @@ func (a *achSums) statedDays() (days daySpan) {
 // achCalendar says what the days of files and statements prove about a way. Few debits need that, so it reads the state
 // only when asked.
 type achCalendar struct {
-	nets      func() bool // as achSums.netsReturns
+	netting   func() achNetting
 	timing    func() achTiming
 	stated    func() daySpan
 	lastDebit payment.Day // of those that are being matched

@@ -146,6 +146,22 @@ func TestANetDebitThatBalancesAllThatIsOpenPaysTheWholeFile(t *testing.T) {
 	s.shows("returned settled returned settled settled")
 }
 
+func TestALateFileAndALateCreditDoNotMakeAPlainDebitNet(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.send(double.Handling{}, 30, 20)
+	s.bank.BringBack(s.id(0))
+	s.takeAll(s.night()...)
+	s.sendUndebited(20)
+	s.sendUndebited(500)
+	owed := s.returnNet(1)
+	s.debit("466", 500, "")
+	s.takeAll(s.night()...)
+	s.shows("failed returned submitted submitted no_match:500")
+	s.bank.Book(double.Movement{Amount: int64(owed), Code: "257", Text: "ACH RETURN"})
+	s.takeAll(s.night()...)
+	s.shows("failed returned submitted settled")
+}
+
 func TestStaffMatchADebitThatIsNetOfAReportedReturn(t *testing.T) {
 	s := newUSShop(t, double.US{})
 	s.send(double.Handling{}, 30)

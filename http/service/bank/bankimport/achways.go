@@ -34,7 +34,7 @@ type achWay struct {
 	rejects      int         // how many of its payouts the bank may have left out
 	// isUnproven says that the way only keeps its debit from being taken for another's.
 	isUnproven bool
-	// isPartial says that its parts are not the whole debit, because a restore has lost some or a return is not imported.
+	// isPartial says that not even a balance proves it, for example because a restore has lost some of its parts.
 	isPartial bool
 }
 

@@ -314,7 +314,7 @@ func TestADebitThatAnOpenFileAwaitsIsNoSecondDebitOfARequeuedFile(t *testing.T) 
 	s.bank.Balance += 30 // The bank has yet to debit one of the two, so the other debit stays unmatched.
 	s.bank.Bookings = s.bank.Bookings[:1]
 	s.takeAll(s.night()...)
-	s.Equal([]any{s.payout(2).Status, s.payout(3).Status, s.paysTwice()}, []any{underWay, underWay, 0})
+	s.Equal([]any{s.payout(2).Status, s.payout(3).Status, s.reasonOf(modules.PayoutPaidTwice)}, []any{underWay, underWay, ""})
 }
 
 func TestAReturnFromARequeuedFileRefundsNoPayoutOfTheNewFile(t *testing.T) {
