@@ -72,7 +72,7 @@ func (t *tenant) answerRefusals() {
 		switch {
 		case err == nil:
 			t.noteAnswer(r, byRequeuing)
-		case says("resolve that line first"): // Staff try again after their next work on the lines.
+		case says("dismiss that line first"): // Staff try again after their next work on the lines.
 		case slices.ContainsFunc(mayBeSentTwice, says), says("none of its payouts is submitted"), r.restores < t.restores && says("returned to the queue before"):
 			t.noteAnswer(r, byOutcomes)
 			t.failPayouts(func(o *order) bool { return o.refusedIn == r })

@@ -133,7 +133,7 @@ func (w *world) decideCase(c admin.Case, verdict productscreening.Verdict) {
 	})
 	at := slices.IndexFunc(w.tenants, func(t *tenant) bool { return t.api.owns(c.Tenant) })
 	mayAwaitTheBlockchain := verdict == "reject" && at >= 0 && w.tenants[at].name == myPayVerse
-	if mayAwaitTheBlockchain && isRefusedAs(err, "decision_unfit") {
+	if isRefusedAs(err, "decision_unfit") && (mayAwaitTheBlockchain || strings.Contains(err.Error(), "may have been paid in the refused batch")) {
 		return
 	}
 	w.must(err)

@@ -55,6 +55,11 @@ func TestABankOfItsOwnReadsTheNACHAFile(t *testing.T) {
 		},
 		{{Code: 22, Routing: payeesBank, Account: "12345678901234567", Amount: 200, ID: "ABCDEF000000002", Name: "SHOP LLC", Trace: "123456780000012", Class: "CCD", Day: "270706"}},
 	}}
+	for _, batch := range want.Batches {
+		for i := range batch {
+			batch[i].Company = "MULLER & SOHNE I"
+		}
+	}
 	for _, isBalanced := range []bool{false, true} {
 		file := written(t, NACHA, achBatch(isBalanced))
 		bank := double.NewUS(double.New("4400123456", "USD", time.Time{}), double.US{Routing: "123456780", CompanyID: "1999999999", WantsBalance: isBalanced})

@@ -51,23 +51,28 @@ func (m *achMatching) cover(set []*achDebit) []*achWay {
 	}
 	c.waysOf = func(choice *achChoice) []*achWay { return choice.proven }
 	c.isDone = c.paysAll
-	// Debits that fit with a return deducted also fit without that return and a payout of its amount. Unless a debit can be
-	// nothing else, only the statements can show that this payout has no debit of its own.
-	mayOnlyBeNet := len(set) == 1 && !slices.ContainsFunc(slices.Concat(c.choices[0].proven, c.choices[0].unproven), isOpenAndGross)
-	c.isFit = func(w *achWay) bool { return mayOnlyBeNet || !w.deductsAnother() }
-	// At a bank that nets returns, any debit may lack some that are not imported yet.
-	isTooSoon := set[0].amount > 0 && m.calendar.nets() && m.calendar.stated().last <= set[len(set)-1].day
-	if isTooSoon {
-		return nil
-	}
-	if c.search(0) {
-		return c.ways
-	}
-	c.isFit = m.calendar.hasAllLines
-	if set[0].amount > 0 && c.search(0) {
-		return c.ways
+	for _, c.isFit = range m.rulesFor(set) {
+		if c.search(0) {
+			return c.ways
+		}
 	}
 	return nil
+}
+
+// rulesFor returns the rules by which the ways of a set are tried, one after the other.
+func (m *achMatching) rulesFor(set []*achDebit) []func(*achWay) bool {
+	if isCredits := set[0].amount < 0; isCredits {
+		return []func(*achWay) bool{func(*achWay) bool { return true }}
+	}
+	// At a bank that nets returns, any debit may lack some that are not imported yet.
+	if m.calendar.nets() && m.calendar.lastKnownDay() <= set[len(set)-1].day {
+		return nil
+	}
+	// Debits that fit with a return deducted also fit without that return and a payout of its amount. Unless a debit can be
+	// nothing else, only the statements can show that this payout has no debit of its own.
+	first := m.choices[set[0].achKind]
+	mayOnlyBeNet := len(set) == 1 && !slices.ContainsFunc(slices.Concat(first.proven, first.unproven), isOpenAndGross)
+	return []func(*achWay) bool{func(w *achWay) bool { return mayOnlyBeNet || !w.deductsAnother() }, m.calendar.hasAllLines}
 }
 
 func isOpenAndGross(w *achWay) bool { return !w.isTaken() && !w.deductsAnother() }

@@ -65,7 +65,7 @@ func (t *achTried) addAnswer(row *achRow, result payment.ACHResult) {
 	}
 }
 
-// addMatch notes that a waiting line would have got its parts.
+// addMatch notes that a line would have got its parts.
 func (t *achTried) addMatch(d *achDebit) {
 	t.matched[d.line.Number] = true
 	for _, s := range d.pays.parts {

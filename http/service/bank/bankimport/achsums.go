@@ -42,6 +42,7 @@ type achSums struct {
 	// ownWords are those of the names under which the tenant sends its files.
 	ownWords []string
 	tried    *achTried
+	isDryRun bool
 	// agreed is nil unless the import follows a plan.
 	agreed map[string]agreedDebit
 }
@@ -54,7 +55,7 @@ func (j *job) newACHSums(v *store.View) *achSums {
 	}
 	return &achSums{
 		view: v, tenant: j.Tenant, profile: originator.Profile, ownWords: ownWordsOf(j.holder, &originator.Profile),
-		tried: j.tried, agreed: j.agreedDebits,
+		tried: j.tried, isDryRun: j.Origin.DryRun, agreed: j.agreedDebits,
 	}
 }
 
@@ -135,8 +136,12 @@ func (a *achSums) split(statements []statement.Statement) {
 	m.finishCutShort()
 	m.matchSingly()
 	for _, d := range debits {
-		if d.pays != nil && !a.departsFromPlan(d) {
-			d.entry.Parts = d.pays.partsOf(d.entry)
+		if d.pays == nil || a.departsFromPlan(d) {
+			continue
+		}
+		d.entry.Parts = d.pays.partsOf(d.entry)
+		if a.isDryRun {
+			a.tried.addMatch(d)
 		}
 	}
 }

@@ -105,11 +105,14 @@ func (c *achCalendar) weigh(kind achKind, ways []*achWay) []*achWay {
 	}
 	if c.mayBeOfDueFile(kind) {
 		for _, w := range ways {
-			w.isUnproven = w.isUnproven || isEarly(w) && w.due > max(c.lastDebit, c.stated().last)
+			w.isUnproven = w.isUnproven || isEarly(w) && w.due > c.lastKnownDay()
 		}
 	}
 	return ways
 }
+
+// lastKnownDay is the last day of which a statement is imported. Some statements have no balances, so their debits count too.
+func (c *achCalendar) lastKnownDay() payment.Day { return max(c.lastDebit, c.stated().last) }
 
 // hasAllLines reports whether the statements cover every day on which the bank would debit the payouts of a way, or credit
 // its returns. For a way with returns they must reach one day further, so that the files of that day are there too.

@@ -136,8 +136,7 @@
 //   - Two files, a run of files that follow each other, or all that is due on one day, likewise.
 //   - One of those less returns: those of one file of returns, of one day, or of one file of payouts so far.
 //     The debit then gets a credit as its part for each return.
-//   - One payout of a file. This settles the payout only once each payout
-//     of its inner batch has such a debit.
+//   - One payout of a file. This settles the payout only once each payout of its inner batch has such a debit.
 //   - A file, or the files of one day, less one payout whose return or reject is not imported yet. This settles nothing.
 //
 // Debits settle payouts only if together they pay every payout that any of them may be for. So two debits
