@@ -175,7 +175,7 @@ func TestStaffMatchADebitThatIsNetOfAReportedReturn(t *testing.T) {
 		u, _ := payment.FindUnmatched(v, "shop", payment.Bank, reference)
 		booking.Line = u.ID
 	})
-	fsmtest.Rejects(s.Machine, book.BookLine, booking, book.ErrLineMismatch)
+	_ = fsmtest.Rejects(s.Machine, book.BookLine, booking, book.ErrLineMismatch)
 
 	s.takeAll(files[0])
 	fsmtest.Must(s.Machine, book.BookLine, booking)
