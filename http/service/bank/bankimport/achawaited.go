@@ -65,14 +65,17 @@ func (a *achSums) awaitedFiles(first payment.Day, all bool) (files []*achFile) {
 	return files
 }
 
-// mayLackDebit is false for a file whose inner batches each begin with a payout that has its debit.
+// mayLackDebit is false for a file whose payouts all have their debits. One payout that was debited in a sum stands for its
+// whole inner batch, so most files need only a few reads.
 func (a *achSums) mayLackDebit(b *payment.Batch) bool {
 	seen := map[payment.ACHGroup]bool{}
 	for _, p := range payment.InBatch(a.view, a.tenant, b.Number) {
 		if !p.HasDebit(a.view) {
 			return true
 		}
-		seen[p.Out.ACH.Group] = true
+		if a.isDebitedInSum(&p) {
+			seen[p.Out.ACH.Group] = true
+		}
 		if len(seen) == len(b.ACH.Sums) {
 			break
 		}
@@ -80,13 +83,23 @@ func (a *achSums) mayLackDebit(b *payment.Batch) bool {
 	return false
 }
 
+func (a *achSums) isDebitedInSum(p *payment.Payment) bool {
+	part, _ := payment.LineOf(a.view, a.tenant, p.External)
+	if part.Entry == 0 {
+		return false
+	}
+	whole, _ := payment.LineAt(a.view, a.tenant, part.Entry)
+	return whole.Parts > 1
+}
+
 func (a *achSums) sharesOf(b *payment.Batch) (shares []*achShare) {
 	known := map[payment.ACHGroup]ledger.Amount{}
 	for _, p := range payment.InBatch(a.view, a.tenant, b.Number) {
 		known[p.Out.ACH.Group] += p.Amount
+		isTried := a.tried.debited[p.ID] != 0
 		shares = append(shares, &achShare{
 			payout: p.ID, amount: p.Amount, file: b.Number, group: p.Out.ACH.Group,
-			isTaken: p.HasDebit(a.view) || a.tried.debited[p.ID] != 0, isAwaited: p.AwaitsDebit(a.view),
+			isTaken: isTried || p.HasDebit(a.view), isAwaited: !isTried && p.AwaitsDebit(a.view),
 			returnedIn: cmp.Or(p.Out.ACH.ReturnedIn, a.tried.returned[p.ID]),
 			isRejected: strings.Contains(p.Out.ACH.Codes, payment.ACHRejectMark) || a.tried.rejected[p.ID],
 		})

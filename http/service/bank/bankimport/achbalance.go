@@ -86,7 +86,7 @@ func (m *achMatching) matchBalance() bool {
 		if sum != debited || !hasReturns && !m.calendar.nets() {
 			continue
 		}
-		ways := coverExactly(m.choicesOf(set[:i+1]), open)
+		ways := m.coverExactly(m.choicesOf(set[:i+1]), open)
 		for k, w := range ways {
 			set[k].take(w)
 		}
@@ -128,13 +128,13 @@ func (m *achMatching) openThrough(day payment.Day) (open map[*achShare]bool, sum
 
 // coverExactly returns a way for each debit, such that these ways have just the open payouts and returns, or else nil. The
 // debits must have the sum of those.
-func coverExactly(choices []*achChoice, open map[*achShare]bool) []*achWay {
+func (m *achMatching) coverExactly(choices []*achChoice, open map[*achShare]bool) []*achWay {
 	isOther := func(s *achShare) bool { return !open[s] }
 	c := newACHCover(choices)
 	c.waysOf = func(choice *achChoice) []*achWay { return choice.exact }
 	c.isFit = func(w *achWay) bool { return !slices.ContainsFunc(w.parts, isOther) }
 	c.isDone = func() bool { return len(c.isUsed) == len(open) }
-	if !c.search(0) {
+	if !m.search(c) {
 		return nil
 	}
 	return c.ways

@@ -52,11 +52,18 @@ func (m *achMatching) cover(set []*achDebit) []*achWay {
 	c.waysOf = func(choice *achChoice) []*achWay { return choice.proven }
 	c.isDone = c.paysAll
 	for _, c.isFit = range m.rulesFor(set) {
-		if c.search(0) {
+		if m.search(c) {
 			return c.ways
 		}
 	}
 	return nil
+}
+
+// search reports whether a cover has found its ways, and notes if it has used up its budget instead.
+func (m *achMatching) search(c *achCover) bool {
+	isFound := c.search(0)
+	m.hasGivenUp = m.hasGivenUp || !isFound && c.budget <= 0
+	return isFound
 }
 
 // rulesFor returns the rules by which the ways of a set are tried, one after the other.

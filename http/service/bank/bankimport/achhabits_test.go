@@ -119,6 +119,21 @@ func TestDebitsWaitWhileTheyMayBeAnothers(t *testing.T) {
 	}
 }
 
+// These files have the sum of twelve debits of 20, but cannot be paired up into them.
+func TestAnImportSaysThatItHasNotTriedEveryWayOfItsDebits(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	files := slices.Concat([]ledger.Amount{5, 15, 5}, slices.Repeat([]ledger.Amount{10}, 21), []ledger.Amount{5})
+	for _, amount := range files {
+		s.sendUndebited(amount)
+	}
+	for range 12 {
+		s.debit("466", 20, "")
+	}
+	result := s.takeAll(s.night()...)
+	s.Equal(len(result.Waiting), 12)
+	s.Equal(strings.Count(strings.Join(result.Notes, " "), "has not tried them all"), 1)
+}
+
 func TestADebitThatMayBeForeignCountsOnlyNearTheDayOfItsFile(t *testing.T) {
 	for days, want := range map[int]string{1: "settled", 20: "submitted no_match:100"} {
 		s := newUSShop(t, double.US{})
@@ -241,6 +256,33 @@ func TestAWaitingDebitIsBookedOnlyByAPlanThatShowsIt(t *testing.T) {
 	s.shows("submitted submitted no_match:30 no_match:30")
 	s.takeAsPlanned(second, s.planOf(second))
 	s.shows("settled settled")
+}
+
+func TestThePlanOfAFileShowsEqualDebitsBesideOneThatIsCertainAlone(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.sendUndebited(10, 20, 20)
+	for _, amount := range []ledger.Amount{10, 20, 20} {
+		s.debit("447", amount, "")
+	}
+	statement := s.night()[0]
+	s.takeAsPlanned(statement, s.planOf(statement))
+	s.shows("settled settled settled")
+}
+
+// Both payouts take each role, because the ids decide which of them is read first.
+func TestAReturnedPayoutTakesItsDebitAfterTheRestOfItsFileIsSettled(t *testing.T) {
+	amounts := []ledger.Amount{10, 20}
+	for returned, want := range []string{"failed settled", "settled failed"} {
+		s := newUSShop(t, double.US{})
+		s.sendUndebited(amounts...)
+		paid := 1 - returned
+		s.debit("447", amounts[paid], s.id(paid))
+		s.bank.BringBack(s.id(returned))
+		s.takeAll(s.night()...)
+		s.debit("447", amounts[returned], "")
+		s.takeAll(s.night()...)
+		s.shows(want)
+	}
 }
 
 func TestADebitThatMayBeALostFilesSettlesNoOther(t *testing.T) {

@@ -19,6 +19,8 @@ type achMatching struct {
 	itemized map[innerBatch]bool
 	calendar achCalendar
 	returns  []*achShare
+	// hasGivenUp says that some debits had too many ways to try them all.
+	hasGivenUp bool
 }
 
 type innerBatch struct {

@@ -24,16 +24,27 @@ func (j *job) settleWaitingDebits() error {
 			return err
 		}
 		hasCredited, err := j.recordMatches((*achSums).matchWaitingCredits)
-		if err != nil || !hasDebited && !hasCredited {
+		if err != nil {
 			return err
 		}
+		if !hasDebited && !hasCredited {
+			break
+		}
 	}
+	if j.hasGivenUp {
+		j.result.note("Some unmatched ACH debits fit so many combinations of payouts that Coffer has not tried them all. " +
+			"Match the oldest of these debits by hand, and the next import tries the others again.")
+	}
+	return nil
 }
 
 func (j *job) matchWaitingDebits(a *achSums) []*achDebit {
 	debits := a.waiting(j.Personal.In(a.view))
+	j.hasGivenUp = false
 	if len(debits) > 0 {
-		newACHMatching(a, debits).matchAll()
+		m := newACHMatching(a, debits)
+		m.matchAll()
+		j.hasGivenUp = m.hasGivenUp
 	}
 	return debits
 }

@@ -170,6 +170,8 @@ type job struct {
 
 	answered []payment.ACHAnswer // what its NACHA files say about payouts
 	tried    *achTried
+	// hasGivenUp says that the last matching of unmatched ACH debits has not tried all their ways.
+	hasGivenUp bool
 }
 
 // strictCSVVersion is the version of the state machine from which a new ledger refuses a CSV file
