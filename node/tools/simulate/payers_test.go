@@ -12,8 +12,8 @@ import (
 // payerNames are invented, and longer than the fields of a NACHA file. The keys are the holder types.
 var payerNames = map[string]string{"person": "Perpetua Haldorwyn", "business": "Brightwick Toolmakers"}
 
-// orderPayoutOnBehalf takes a business instead of a person if the bank replaces trace numbers, because nothing else tells whose
-// WEB credit has come back.
+// orderPayoutOnBehalf takes a business instead of a person if the bank replaces trace numbers, because nothing would tell which
+// of two equal WEB credits has come back.
 func (t *tenant) orderPayoutOnBehalf(s step) {
 	o := t.newOrder(s)
 	o.payer = s.arguments[3]

@@ -13,7 +13,7 @@ import (
 // A NACHA file names the payer of a payout in one of three places:
 //
 //   - A person's payment to a person is a WEB credit, whose identification number must be the payer's name. The payout's
-//     digits move to the end of the addenda. A return does not repeat that, so it is matched by its trace number.
+//     digits move to the end of the addenda. A return does not repeat that, so it is matched by its other fields.
 //   - A business is the company name of an inner batch of its own, unless the bank prescribes that name.
 //   - Any other payer stands at the start of the addenda.
 const (

@@ -120,6 +120,8 @@ type achMatcher struct {
 
 	batches []payment.Batch               // the NACHA files that may still be answered, once they are needed
 	traces  map[uint64]map[int64]store.ID // of those that have been read, by their numbers and then by ACHEntry.Sequence
+
+	webCredits map[string][]webCredit // of those files by their accounts, once they are needed
 }
 
 // leaveOutRepeats takes the returns that an earlier file has brought out of this file's sum. Some banks repeat them
@@ -230,17 +232,21 @@ func (m *achMatcher) payoutOf(e *statement.ACHEntry, digits string, isChange boo
 			return p, true
 		}
 	}
-	return payment.Payment{}, false
+	return m.webPayoutOf(e, fits)
 }
 
-// tracedAs returns the payouts of the last lateReturnDays whose trace numbers end like this one, newest first. It reads a batch at most once.
-func (m *achMatcher) tracedAs(trace string) (ids []store.ID) {
+func (m *achMatcher) answerableBatches() []payment.Batch {
 	if m.traces == nil {
 		m.traces = map[uint64]map[int64]store.ID{}
 		m.batches = achBatchesSince(m.view, m.Tenant, m.file.Day.Plus(-lateReturnDays))
 	}
+	return m.batches
+}
+
+// tracedAs returns the payouts of the last lateReturnDays whose trace numbers end like this one, newest first. It reads a batch at most once.
+func (m *achMatcher) tracedAs(trace string) (ids []store.ID) {
 	sequence := (&payment.ACHEntry{Trace: trace}).Sequence()
-	for _, b := range m.batches {
+	for _, b := range m.answerableBatches() {
 		if sequence > b.ACH.LastTrace || sequence <= b.ACH.LastTrace-payment.MaxACHTraces {
 			continue
 		}

@@ -42,6 +42,7 @@ type achFile struct {
 	// singles has its payouts by their amounts, and dues the day of each inner batch.
 	singles map[ledger.Amount][]*achShare
 	dues    map[payment.ACHGroup]payment.Day
+	lost    []*achShare // for each inner batch, the sum of the payouts that a restore has lost
 }
 
 // achCuts are the units of a file that a bank may debit together with those of other files.
@@ -117,12 +118,12 @@ func (a *achSums) fileOf(b *payment.Batch) *achFile {
 	f := &achFile{singles: map[ledger.Amount][]*achShare{}, dues: map[payment.ACHGroup]payment.Day{}}
 	shares := a.sharesOf(b)
 	for _, s := range shares {
-		f.dues[s.group] = payment.DayOf(b.Date)
-		if s.group.SameDay {
-			f.dues[s.group] = payment.DayOf(b.ACH.SameDay)
-		}
+		f.dues[s.group] = dueDayOf(b, s.group)
 		if s.isAwaited && !s.isRejected {
 			f.singles[s.amount] = append(f.singles[s.amount], s)
+		}
+		if s.payout == "" {
+			f.lost = append(f.lost, s)
 		}
 	}
 	hasWholes := false
@@ -156,6 +157,14 @@ func (a *achSums) fileOf(b *payment.Batch) *achFile {
 		addBoth(func(s *achShare) bool { return s.group == sum.Group })
 	}
 	return f
+}
+
+// dueDayOf returns the effective day of an inner batch.
+func dueDayOf(b *payment.Batch, group payment.ACHGroup) payment.Day {
+	if group.SameDay {
+		return payment.DayOf(b.ACH.SameDay)
+	}
+	return payment.DayOf(b.Date)
 }
 
 func (s *achShare) isSent() bool { return s.isAwaited || s.isTaken }

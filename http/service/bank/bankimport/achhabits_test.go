@@ -300,6 +300,21 @@ func TestADebitThatMayBeALostFilesSettlesNoOther(t *testing.T) {
 	s.shows("submitted approved no_match:100 payout_lost:100")
 }
 
+func TestADebitThatMayBeOneOfSeveralLostPayoutsSettlesNoOther(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.sendUndebited(100)
+	s.order(2)
+	export := s.plan(bankfile.NACHA).Export
+	lost := payment.Sent{Number: 9, Payouts: []string{"abcdef012345678", "abcdef012345679"}, Date: export.Date}
+	lost.ACH = payment.ACHFile{Created: export.ACH.Created, OfDay: 2, Sums: []payment.ACHSum{{Amount: 130}}}
+	s.AsNode(func() { fsmtest.Must(s.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored"}) })
+	bank.By(s.Bank, bank.Root, payment.ResumeExports, payment.Resume{Tenant: "shop", Epoch: 2, Sent: []payment.Sent{lost}})
+	s.debit("447", 100, "")
+	s.debit("447", 30, "")
+	s.takeAll(s.night()...)
+	s.shows("submitted approved no_match:100 no_match:30")
+}
+
 // achHabits are how one bank writes its statements.
 type achHabits struct {
 	Debits     string // "named" or "unnamed" for each payout, or else for each "file" or each "day"

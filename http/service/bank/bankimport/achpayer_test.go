@@ -54,10 +54,15 @@ func (s *usShop) takeLine(code, amount int, text string) {
 // takeReturnOfWeb imports the return of a WEB credit of 10, which has the payer's name and not the payout's digits.
 func (s *usShop) takeReturnOfWeb(trace string) {
 	s.Helper()
+	s.takeReturnOfWebDue(trace, s.Clock.Std().Format("060102"))
+}
+
+func (s *usShop) takeReturnOfWebDue(trace, due string) {
+	s.Helper()
 	day := s.Clock.Std().Format("060102")
 	s.takeAll(strings.Join([]string{
 		"101 123456780 123456780" + day + "0600A094101EXAMPLE INC            EXAMPLE BANK",
-		"5220EXAMPLE INC                         1999999999WEBP2P             " + day + "   1987654320000001",
+		"5220EXAMPLE INC                         1999999999WEBP2P             " + due + "   1987654320000001",
 		fmt.Sprintf("621123456780%-17s0000000010%-15s%-22sS 1987654320000001", usPayee(10).Number, "ANN EXAMPLE", "BOB EXAMPLE"),
 		fmt.Sprintf("799R03%s      98765432%44s987654320000001", trace, ""),
 		"822000000200123456780000000000000000000000101999999999                         987654320000001",
@@ -97,4 +102,42 @@ func TestPayoutsWithPayersThatARestoreHasLostAreNotSentAgain(t *testing.T) {
 	}
 	s.takeReturnOfWeb(lost.payout(0).Out.ACH.Trace)
 	s.shows("returned settled settled settled settled")
+}
+
+// sendWebCredit sends a file with a payout of 10 to one account, and returns its day of payment as a NACHA file writes it.
+func (s *usShop) sendWebCredit(payer string) (due string) {
+	key, err := s.importer.Personal.Of(s.Context(), "")
+	s.must(err)
+	to := usPayee(10)
+	to.Payer = payment.Payer{Name: payer}
+	order := bank.PayoutOrder(fmt.Sprint("payout-", len(s.payouts)), "ann", 10)
+	order.Payee = personal.SealValue(key, to)
+	s.payouts = append(s.payouts, fsmtest.Must(s.Machine, book.OrderPayout, order).State.ID)
+	return strings.Split(string(s.exportedNACHA()), "\n")[1][69:75]
+}
+
+func TestTheReturnOfAWebCreditIsFoundThoughTheBankHasReplacedItsTraceNumber(t *testing.T) {
+	const banksOwn = "091000019999999"
+	for name, c := range map[string]struct {
+		secondPayer string
+		daysBetween int
+		want        string
+	}{
+		"another payer has paid the same":     {"Cara Example", 0, "failed submitted"},
+		"the payer pays the same each week":   {"Ann Example", 7, "failed submitted"},
+		"the payer has paid twice on one day": {"Ann Example", 0, "submitted submitted"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newUSShop(t, double.US{})
+			due := s.sendWebCredit("Ann Example")
+			for range c.daysBetween {
+				s.Advance(store.Day)
+			}
+			s.sendWebCredit(c.secondPayer)
+			for range 2 {
+				s.takeReturnOfWebDue(banksOwn, due)
+				s.shows(c.want)
+			}
+		})
+	}
 }

@@ -254,6 +254,19 @@ func (d *achDay) singles(amount ledger.Amount, isItemized func(*achFile, payment
 			w.isUnproven = w.isUnproven || !isItemized(f, s.group)
 			ways = append(ways, w)
 		}
+		ways = append(ways, d.lostSingles(f, amount)...)
+	}
+	return ways
+}
+
+// lostSingles returns the ways in which a debit may be for one of the payouts that a restore has lost of a file. Only their
+// sum is known, so any smaller debit near the file's day may be theirs.
+func (d *achDay) lostSingles(f *achFile, amount ledger.Amount) (ways []*achWay) {
+	for _, s := range f.lost {
+		due := f.dues[s.group]
+		if amount < s.amount && d.day <= due.Plus(payment.NearDays) {
+			ways = append(ways, wayOf(debitsEachPayout, achUnit{shares: []*achShare{s}, due: due}))
+		}
 	}
 	return ways
 }

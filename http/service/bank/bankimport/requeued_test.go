@@ -227,6 +227,20 @@ func TestADebitWithTheNumberOfARequeuedPayoutSettlesItInTheFirstImport(t *testin
 	}
 }
 
+func TestABatchOfAClosedMonthIsRequeuedAndPaidWithoutTheArchive(t *testing.T) {
+	s := newRefusedShop(t, 100, 200)
+	s.ArchiveAway()
+	s.bank.Today = s.Clock.Std()
+	s.requeue()
+	s.shows("approved approved")
+	s.send(double.Handling{})
+	for range 2 { // An early debit may be that of the refused file, until the new file's day has brought no other.
+		s.takeAll(s.night()...)
+	}
+	s.shows("settled settled")
+	s.has("cash", 300)
+}
+
 func TestAnyUnmatchedDebitKeepsRequeuedPayoutsFromLeavingAndFromARefund(t *testing.T) {
 	for name, amount := range map[string]ledger.Amount{"with another file": 700, "with a charge": 305, "less a return": 100, "one payout": 200} {
 		t.Run(name, func(t *testing.T) {
