@@ -40,7 +40,8 @@ type Clear struct {
 	// key.
 	Payer string `cbor:"5,keyasint,omitempty"`
 	Note  string `cbor:"6,keyasint,omitempty"` // encrypted like Payer
-	// Payouts and Amounts are the parts of a split.
+	// Payouts and Amounts are the parts of a split. From version 6 on, an amount below zero is an ACH return that the bank
+	// has taken off the debit.
 	Payouts []Share         `cbor:"7,keyasint,omitempty" since:"4"`
 	Amounts []ledger.Amount `cbor:"8,keyasint,omitempty" since:"4"`
 	// NoPayout waives Unmatched.CheckNotPayout. With it the author declares that a line which is booked to a customer is not

@@ -2,7 +2,6 @@ package payment
 
 import (
 	"cmp"
-	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -33,7 +32,6 @@ func (u *Unmatched) PartsOf(r store.Reader, c *Clear) (payouts []Payment, rest l
 	if !u.MayBeSplit(r) {
 		return nil, 0, ErrLineUnfit
 	}
-	amounts := slices.Clone(c.Amounts)
 	isNamed := map[store.ID]bool{}
 	for _, share := range c.Payouts {
 		p, _ := Get(r, u.Tenant, share.Payout)
@@ -42,33 +40,57 @@ func (u *Unmatched) PartsOf(r store.Reader, c *Clear) (payouts []Payment, rest l
 		}
 		isNamed[p.ID] = true
 		payouts = append(payouts, p)
-		amounts = append(amounts, p.Amount)
 	}
-	rest = u.Amount + u.netted(r, c, payouts)
+	amounts, returned, err := u.furtherParts(r, c)
+	if err != nil {
+		return nil, 0, err
+	}
+	for i := range payouts {
+		amounts = append(amounts, payouts[i].Amount)
+	}
+	rest = u.Amount.PlusCapped(returned)
+	rest += u.netted(r, amounts, rest)
 	for _, amount := range amounts {
 		if amount < 1 || amount > rest {
 			return nil, 0, ErrPartsMisfitted
 		}
 		rest -= amount
 	}
-	staysWhole := len(payouts) == 0 && (len(amounts) == 0 || amounts[0] == u.Amount)
-	if staysWhole || len(amounts) > MaxParts {
+	staysWhole := len(payouts) == 0 && (len(amounts) == 0 || amounts[0] == u.Amount && returned == 0)
+	if staysWhole || returned > 0 && rest > 0 || len(payouts)+len(c.Amounts) > MaxParts {
 		return nil, 0, ErrPartsMisfitted
 	}
 	return payouts, rest, nil
 }
 
-// netted returns the sum of the ACH returns that the bank has taken off the debit for these payouts.
-func (u *Unmatched) netted(r store.Reader, c *Clear, payouts []Payment) ledger.Amount {
+// furtherParts returns the further debits of a split, and the sum of its amounts below zero. Those are ACH returns that the
+// bank has taken off the debit and that no file has booked, such as the return of a payout that a restore has lost.
+func (u *Unmatched) furtherParts(r store.Reader, c *Clear) (debits []ledger.Amount, returned ledger.Amount, err error) {
+	for _, amount := range c.Amounts {
+		if amount >= 0 {
+			debits = append(debits, amount)
+			continue
+		}
+		_, sendsACH := OriginatorOf(r, u.Tenant)
+		if !sendsACH || store.VersionOf(r) < nettedVersion || amount < -ledger.MaxAmount {
+			return nil, 0, ErrPartsMisfitted
+		}
+		returned = returned.PlusCapped(-amount)
+	}
+	return debits, returned, nil
+}
+
+// netted returns the sum of the booked ACH returns that explain why some debits exceed what the line has for them.
+func (u *Unmatched) netted(r store.Reader, debits []ledger.Amount, available ledger.Amount) ledger.Amount {
 	var sum ledger.Amount
-	for i := range payouts {
-		sum = sum.PlusCapped(payouts[i].Amount)
+	for _, amount := range debits {
+		sum = sum.PlusCapped(amount)
 	}
 	l, _ := LineOf(r, u.Tenant, u.External)
-	if len(c.Amounts) > 0 || len(l.NettedReturns(r, sum-u.Amount)) == 0 {
+	if len(l.NettedReturns(r, sum-available)) == 0 {
 		return 0
 	}
-	return sum - u.Amount
+	return sum - available
 }
 
 // split checks the parts that staff have named, and hands them to Line.Pay.

@@ -84,6 +84,27 @@ func TestASplitTakesAPayoutThatWasSettledByHandOnce(t *testing.T) {
 	})
 }
 
+func TestAReturnThatIsSplitOffANetDebitBecomesACreditOfItsOwn(t *testing.T) {
+	d := openClearing(bankInTheUS(t, fsmtest.Options{}), identity.VirtuOZ)
+	split := d.debitedAsOneSum(870)
+	split.Amounts = []ledger.Amount{50, -80}
+	_ = fsmtest.Rejects(d.Machine, payment.ClearLine, split, payment.ErrPartsMisfitted) // This account sends no NACHA files.
+
+	bank.By(d.Bank, bank.Root, payment.SetACH, plainACHSetting())
+	d.As(d.first)
+	for _, returned := range []ledger.Amount{-79, -81} {
+		unbalanced := split
+		unbalanced.Amounts = []ledger.Amount{50, returned}
+		_ = fsmtest.Rejects(d.Machine, payment.ClearLine, unbalanced, payment.ErrPartsMisfitted)
+	}
+	fsmtest.Must(d.Machine, payment.ClearLine, split)
+	d.Equal(d.waitingAmounts(), []ledger.Amount{50, 80})
+	credit := d.line("sum#4")
+	d.Equal([]any{credit.Debit, credit.Reason}, []any{false, payment.ACHReturn})
+	d.Equal(d.payment(split.Payouts[0].Payout).Status, payment.Settled)
+	d.CheckInvariants()
+}
+
 func TestOnlyADebitIsSplit(t *testing.T) {
 	d := openClearing(bank.New(t, fsmtest.Options{}), identity.AEVION)
 	split := d.splitOf("credit", 700)

@@ -20,7 +20,8 @@ type Share struct {
 
 // Pay resolves a debit, or a credit for ACH returns, that is the sum of several payouts. It serves both ledgers and payment
 // APIs. Each payout gets a line of its own, as if the bank had listed it separately. Each further amount, and any remainder,
-// becomes a new unmatched line. If the payouts exceed a debit, its NettedReturns get lines too. The caller must have validated the payouts.
+// becomes a new unmatched line, and an amount below zero becomes a credit for returns. If the parts exceed a debit, its
+// NettedReturns get lines too. The caller must have validated the parts.
 func (l *Line) Pay(ctx *fsm.Context, shares []Share, further ...ledger.Amount) error {
 	var parts []Line
 	rest, sign := l.Amount, ledger.Amount(cmp.Compare(l.Amount, 0))
@@ -29,14 +30,16 @@ func (l *Line) Pay(ctx *fsm.Context, shares []Share, further ...ledger.Amount) e
 		parts = append(parts, Line{Amount: sign * p.Amount, Names: share.Names})
 		rest -= sign * p.Amount
 	}
+	for _, amount := range further {
+		rest -= sign * amount
+	}
 	for _, p := range l.NettedReturns(ctx, rest) {
 		shares = append(slices.Clip(shares), Share{Payout: p.ID})
 		parts = append(parts, Line{Amount: p.Amount, ReturnSum: p.Amount})
 		rest -= p.Amount
 	}
 	for _, amount := range further {
-		parts = append(parts, Line{Amount: sign * amount})
-		rest -= sign * amount
+		parts = append(parts, Line{Amount: sign * amount, ReturnSum: max(-amount, 0)})
 	}
 	if rest != 0 {
 		parts = append(parts, Line{Amount: rest})
@@ -53,16 +56,17 @@ func (l *Line) Pay(ctx *fsm.Context, shares []Share, further ...ledger.Amount) e
 		dropLine(ctx, externalOf(l.Tenant, Bank, l.External))
 		touchLine(ctx, l.Tenant, l.External)
 	}
-	if l.ReturnSum != 0 {
-		reason = ACHReturn
-	}
 	for i, share := range shares {
 		if err := parts[i].Attach(ctx, share.Payout); err != nil {
 			return err
 		}
 	}
 	for _, part := range parts[len(shares):] {
-		part.follow(ctx, Credit{Reason: reason})
+		waits := Credit{Reason: reason}
+		if part.ReturnSum != 0 {
+			waits.Reason = ACHReturn
+		}
+		part.follow(ctx, waits)
 	}
 	return nil
 }

@@ -144,6 +144,9 @@ func (f *lineForms) match() console.Ask {
 	}
 	if !f.ofLedger && f.u.MayBeSplit(f.v.View) {
 		hint := "Amounts to split off this line, separated by semicolons. Each becomes a separate unmatched line. Use this if part of the line cannot be matched yet, such as a payout that is missing since a backup was restored."
+		if _, sendsACH := payment.OriginatorOf(f.v.View, f.u.Tenant); sendsACH {
+			hint += " Write a minus before an ACH return that the bank has taken off this debit, if no file of returns has refunded it."
+		}
 		fields = append(fields, console.Field{Name: "further", Label: "Further amounts", Optional: true, Hint: hint})
 	}
 	return f.ask(asMatch, "Match…", fields...)

@@ -139,9 +139,14 @@ func (o *order) resolveMatches(v *store.View) error {
 		payouts = append(payouts, slices.DeleteFunc(found, func(id store.ID) bool { return slices.Contains(payouts, id) })...)
 	}
 	for typed := range strings.FieldsFuncSeq(o.in.Further, func(r rune) bool { return r == ';' }) {
-		amount, err := money.ReadAmount(strings.TrimSpace(typed), o.line.Currency)
+		typed = strings.TrimSpace(typed)
+		unsigned, isReturn := strings.CutPrefix(strings.Replace(typed, "−", "-", 1), "-")
+		amount, err := money.ReadAmount(unsigned, o.line.Currency)
 		if err != nil {
-			return api.Invalid("further", fmt.Sprintf("contains %.40q, which %v", strings.TrimSpace(typed), err))
+			return api.Invalid("further", fmt.Sprintf("contains %.40q, which %v", typed, err))
+		}
+		if isReturn {
+			amount = -amount
 		}
 		o.Amounts = append(o.Amounts, ledger.Amount(amount))
 	}

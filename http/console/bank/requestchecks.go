@@ -48,6 +48,8 @@ func checkClearing(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm
 	checkNotCreditedByHand(v, u, e, c)
 	order := clerk.InputOf(t, payment.ClearLine)
 	c.Facts = append(c.Facts, customerFact(v, &order))
+	hasReturns := slices.ContainsFunc(order.Amounts, func(amount ledger.Amount) bool { return amount < 0 })
+	c.Check(hasReturns, "This request says that the bank has taken ACH returns off this debit, and makes a credit for each. Approve only if the bank’s file of returns has these amounts", "")
 	named, _ := payment.Get(v.View, u.Tenant, u.Payment)
 	isPaid := named.Direction == payment.Out && named.Status == payment.Settled
 	c.Check(isPaid && order.As == payment.AsDebit, "This debit refers to a payout that was already charged to the customer. Approve only if the bank paid that payout twice", "")

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"coffer/http/service/bank/banklink/double"
 )
@@ -70,46 +71,39 @@ func isNetDebit(m double.Movement) bool {
 	return m.Amount < 0 && slices.ContainsFunc(m.Shares, func(share double.Movement) bool { return share.Amount > 0 })
 }
 
-// clearNetDebit books each part of a debit by itself, and then dismisses the line, because no form takes parts that exceed their
-// line. It waits for the file with the returns.
-func (v *virtuOZAPI) clearNetDebit(l line, shares []double.Movement) {
-	refunded, open := v.ordersAt(givenBack), v.ordersAt(underWay)
-	if slices.ContainsFunc(shares, func(share double.Movement) bool {
-		o := v.orderOf(share.EndToEnd)
-		return o.isLost && o.returns != nil || !o.isLost && o.returns == nil && share.Amount > 0 && !slices.Contains(refunded, o)
-	}) {
-		return
-	}
-	isBooked := true
-	for _, share := range slices.Backward(shares) { // The returns come first, because a debit may need their money.
-		switch o := v.orderOf(share.EndToEnd); {
-		case o.isLost:
-			isBooked = v.bookLostShare(o, share) && isBooked
-		case share.Amount < 0 && (slices.Contains(open, o) || o.returns != nil && v.isReturnOpen(o)):
-			o.isReported = true
-			v.importFile(v.write("outcomes.csv", fmt.Appendf(nil, "payout_id,outcome,reference,reason\n%s,settled,portal debit %s,\n", o.id, o.reference)))
+// clearNetDebit waits for the file with the returns. It names each return that the file has not refunded as an amount below zero.
+func (c *clerks) clearNetDebit(l line, shares []double.Movement) {
+	refunded := c.ordersAt(givenBack)
+	var ids []string
+	var further, booked []double.Movement
+	for _, share := range shares {
+		switch o := c.orderOf(share.EndToEnd); {
+		case o.isLost && o.returns != nil:
+			return // Its credit has to be returned again first.
+		case o.isLost, share.Amount > 0 && c.isReturnUnclear(o):
+			further = append(further, share)
+		case share.Amount < 0:
+			ids = append(ids, o.id)
+		case o.returns == nil && !slices.Contains(refunded, o):
+			return
+		default:
+			booked = append(booked, share)
 		}
 	}
-	if isBooked {
-		v.dismiss(l)
+	var amounts []string
+	for _, share := range further {
+		if share.Amount > 0 {
+			amounts = append(amounts, "-"+decimalOf(share.Amount))
+		} else {
+			amounts = append(amounts, decimalOf(-share.Amount))
+		}
 	}
-}
-
-// bookLostShare makes a manual entry for the debit or the return of a lost payout, unless it has one.
-func (v *virtuOZAPI) bookLostShare(o *order, share double.Movement) bool {
-	if v.bookedShares[share.Number] {
-		return true
+	if !c.decide(l, "Match ", "ids", strings.Join(ids, " "), "further", strings.Join(amounts, ";")) {
+		return
 	}
-	kind := "manual_credit"
-	if share.Amount < 0 {
-		kind = "manual_debit"
+	for i, share := range further {
+		c.parts[fmt.Sprint(l.BankReference, "#", 1+len(ids)+len(booked)+i)] = c.orderOf(share.EndToEnd)
 	}
-	if v.bookByHand(kind, v.heirOr(o.customer), o.amount, object{"external_reference": fmt.Sprint(v.reference("lost"), "-", share.Number)}) == "" {
-		return false
-	}
-	v.bookedShares[share.Number] = true
-	v.move(o.customer, v.heirOr(o.customer), share.Amount)
-	return true
 }
 
 // heirOr returns the heir for a customer who has left, and otherwise that customer.

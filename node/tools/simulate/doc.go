@@ -153,10 +153,6 @@
 // and their arguments. Save a story in testdata to make it a test. If staff did what the manual says and were wrong, correct the
 // manual and the staff's code together.
 //
-// Two failures are known, both at a bank that nets returns. A ledger's staff cannot match a net debit that no import has matched.
-// And if a restore has lost some payouts of such a debit at VirtuOZ, staff can put all balances right, but the alarm safeguarding
-// may stay, because no form gives a return in that debit its credit.
-//
 // # What it catches
 //
 // To measure that, we took one fix at a time out of the product, and ran seeds from 1 on until one failed for that reason. Seeds

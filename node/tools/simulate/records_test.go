@@ -182,7 +182,7 @@ type acknowledged struct {
 	timesReturned  map[*credit]int       // how often staff have approved the return of a credit
 
 	answered     map[*refusal]refusalAnswer
-	bookedShares map[int]bool // the debits and returns of lost payouts that clerks have booked, by the numbers of their movements
+	bookedShares map[int]bool // the returns of lost payouts that clerks have booked, by the numbers of their movements
 
 	suspended, gone map[string]bool // by customer
 	stolen, blocked map[string]bool // by the number of a card

@@ -148,11 +148,15 @@ func (t *tenant) movementOf(l line) double.Movement {
 		if m.Reference != reference {
 			continue
 		}
-		if m.Amount == l.Amount || isACHCredit(m) {
-			return m
+		isPart := func(share double.Movement) bool {
+			return share.Amount == l.Amount && t.parts[l.BankReference] == t.orderOf(share.EndToEnd)
 		}
-		isPart := func(share double.Movement) bool { return t.parts[l.BankReference] == t.orderOf(share.EndToEnd) }
-		if at := slices.IndexFunc(m.Shares, isPart); at >= 0 {
+		switch at := slices.IndexFunc(m.Shares, isPart); {
+		case isACHCredit(m), at < 0 && m.Amount == l.Amount:
+			return m
+		case at >= 0 && l.Amount > 0: // Clerks have split a return off a net debit.
+			return double.Movement{Number: m.Shares[at].Number, Amount: l.Amount, Shares: m.Shares[at : at+1]}
+		case at >= 0:
 			return m.Shares[at]
 		}
 		hasAmount := func(share double.Movement) bool { return share.Amount == l.Amount }
