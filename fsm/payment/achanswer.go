@@ -173,6 +173,7 @@ func (p *Payment) takeACHAnswer(ctx *fsm.Context, a *ACHAnswer) (ACHResult, erro
 	}
 	taken := strings.Fields(p.Out.ACH.Codes)
 	if slices.Contains(taken, a.mark()) {
+		p.noteFileOfUnclearReturn(ctx, a)
 		return ACHKnown, nil
 	}
 	if a.IsChange() && len(taken) >= maxAnswers {
@@ -215,6 +216,16 @@ func (p *Payment) takeACHAnswer(ctx *fsm.Context, a *ACHAnswer) (ACHResult, erro
 		return ACHBooked, err
 	}
 	return p.leaveUnbooked(ctx, a, "it cannot be booked ("+matched.Reason+")"), nil
+}
+
+// noteFileOfUnclearReturn is for a return that was left unbooked, and that staff have since confirmed by an outcome. With its
+// file, the payout can take its credit, also out of a net debit.
+func (p *Payment) noteFileOfUnclearReturn(ctx *fsm.Context, a *ACHAnswer) {
+	isReturn := !a.IsChange() && !a.IsDisputed() && a.Amount == p.Amount
+	if ctx.Version >= 6 && isReturn && p.Out.ACH.ReturnedIn.ID == 0 && p.AwaitsReturn(ctx) {
+		p.Out.ACH.ReturnedIn = a.File
+		p.save(ctx)
+	}
 }
 
 // leaveUnbooked raises the alarm ACHReturnUnclear for a response that cannot be booked. Each payout gets a separate alarm,

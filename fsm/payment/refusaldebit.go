@@ -61,13 +61,21 @@ func RefusedFilePaidTwice(r store.Reader, tenant string) (number uint64, debit U
 	return 0, Unmatched{}
 }
 
-// fitsOpenBatch reports whether a debit has the amount of a submitted payout, or of one of the sums of such a payout's batch.
-// A batch that is too new for the debit does not count.
+// fitsOpenBatch reports whether a debit has the amount of a payout that is submitted or has come back before its debit, or of
+// one of the sums of such payouts in a batch. A batch that is too new for the debit does not count.
 func (u *Unmatched) fitsOpenBatch(r store.Reader) bool {
 	l, _ := LineOf(r, u.Tenant, u.External)
 	submitted := map[uint64][]Payment{}
 	for _, p := range ByStatus(r, u.Tenant, Out, Submitted, nil) {
 		submitted[p.Out.Batch] = append(submitted[p.Out.Batch], p)
+	}
+	for _, p := range ByStatus(r, u.Tenant, Out, Failed, nil) {
+		if DayOf(p.CreatedAt) < l.Day.Plus(-debitDays) {
+			break
+		}
+		if p.AwaitsDebit(r) {
+			submitted[p.Out.Batch] = append(submitted[p.Out.Batch], p)
+		}
 	}
 	isSum := func(s refusedSum) bool { return s.Currency == u.Currency && s.Amount == u.Amount }
 	isPayout := func(p Payment) bool { return p.Currency == u.Currency && p.Amount == u.Amount }

@@ -146,6 +146,9 @@ func (v *vaultsPayAPI) changeIssue(c card, action string) {
 
 var merchant = object{"name": "Books", "mcc": "5942", "city": "Dubai", "countryCode": "ARE"}
 
+// hotel gets holds of 30 days instead of 7. A wind-up with a long weekend would outlast any other hold.
+var hotel = object{"name": "Hotel", "mcc": "7011", "city": "Dubai", "countryCode": "ARE"}
+
 // authorize tries a customer's latest cards, the oldest first, as somebody would who has found them all.
 func (v *vaultsPayAPI) authorize(s step) {
 	all := v.cardsOf(s.arguments[0])
@@ -154,11 +157,15 @@ func (v *vaultsPayAPI) authorize(s step) {
 
 // authorizeWith tries some cards until one pays.
 func (v *vaultsPayAPI) authorizeWith(customer string, amount int64, tried []card) {
+	seller := merchant
+	if v.isWindingUp {
+		seller = hotel
+	}
 	for _, c := range tried {
 		h := hold{id: fmt.Sprint(v.reference("purchase"), "-", c.ID), customer: customer, amount: amount, number: c.number, placedOn: v.today}
 		decided, _ := v.post("cn/authorizations", object{
 			"networkReference": h.id, "pan": c.number, "expiryDate": c.expiry, "transactionType": "PURCHASE", "entryMode": "CONTACTLESS",
-			"amount": amount, "currencyCode": "AED", "merchant": merchant,
+			"amount": amount, "currencyCode": "AED", "merchant": seller,
 		})
 		v.meetStop(c.number, customer)
 		if decided.Data.Status == "HELD" {

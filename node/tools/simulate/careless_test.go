@@ -45,9 +45,12 @@ func (t *tenant) reportOutcome(s step) {
 		return o.timesPaid > 0 && !o.isLost && !o.isGivenBack && o.returns == nil && !t.bank.IsDue(o.digits())
 	}
 	o, _, found := fromNewest(those(t.allOrders, isPaid), s.number(0))
-	if !found {
-		return
+	if found {
+		t.reportOutcomeOf(o)
 	}
+}
+
+func (t *tenant) reportOutcomeOf(o *order) {
 	var rows string
 	if slices.Contains(t.ordersAt(underWay), o) {
 		rows += fmt.Sprintf("%s,settled,portal debit %s,\n", o.id, o.reference)

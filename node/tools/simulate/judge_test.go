@@ -15,8 +15,8 @@ func (t *tenant) hasAllFiles() bool {
 	return len(t.bank.Bookings) == 0 && len(t.bank.Outbox) == 0 && !t.isMisstated && !t.bank.HasDebitsDue() && len(t.bank.LateReports) == 0
 }
 
-// mistakesOtherDebit reports whether an alarm takes a waiting debit that is for no payout, and says nothing of its cause, for
-// that of a refused file. Only its amount and day could tell, so staff have to look.
+// mistakesOtherDebit reports whether an alarm takes a waiting debit for that of a refused file, although it is for no payout or
+// for payouts that a restore has lost. Only its amount and day could tell, so staff have to look.
 func (t *tenant) mistakesOtherDebit(reason string) bool {
 	return strings.Contains(reason, "refused batch") && slices.ContainsFunc(t.bankAPI().waitingLines(), func(l line) bool {
 		if !strings.Contains(reason, l.ID) {
@@ -24,7 +24,7 @@ func (t *tenant) mistakesOtherDebit(reason string) bool {
 		}
 		m := t.movementOf(l)
 		_, isExplained := t.purposes[m.Number]
-		return isExplained && !m.Reversal
+		return isExplained && !m.Reversal || slices.ContainsFunc(t.ordersOf(m.Shares), func(o *order) bool { return o.isLost })
 	})
 }
 

@@ -88,6 +88,7 @@ type refusal struct {
 	batch       uint64
 	isForHeader bool
 	restores    int // how many the site had had by then
+	orders      []*order
 }
 
 // refusalAnswer is what staff have done about a refusal.

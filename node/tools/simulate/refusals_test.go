@@ -33,7 +33,7 @@ func (t *tenant) sendRefusedBatch(s step) {
 
 func (t *tenant) refuse(file []byte, batch uint64, orders []*order, how string) {
 	t.must(t.bank.Refuse(file, how == entryByEntry))
-	r := &refusal{batch: batch, isForHeader: how == forItsHeader, restores: t.restores}
+	r := &refusal{batch: batch, isForHeader: how == forItsHeader, restores: t.restores, orders: orders}
 	t.refusals = append(t.refusals, r)
 	for _, o := range orders {
 		o.refusedIn = r
@@ -117,8 +117,12 @@ func (t *tenant) noteAnswer(r *refusal, how refusalAnswer) {
 // batch and in doubt, so staff ask the bank.
 func (t *tenant) noteDisputedRefusal(a admin.Alarm) {
 	for _, r := range t.refusals {
-		if a.Node == fmt.Sprint(t.name, "/", r.batch) {
-			t.noteAnswer(r, byOutcomes)
+		if a.Node != fmt.Sprint(t.name, "/", r.batch) {
+			continue
+		}
+		t.noteAnswer(r, byOutcomes)
+		for _, o := range those(r.orders, func(o *order) bool { return o.refusedIn != nil }) { // A later file may be refused too.
+			o.isSent = true
 		}
 	}
 }

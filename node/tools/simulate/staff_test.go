@@ -203,6 +203,9 @@ func (t *tenant) clearPayoutLine(l line, m double.Movement) {
 	shares := m.Shares
 	if isNetDebit(m) { // Staff name only the payouts, and the node finds the returns.
 		shares = those(shares, func(share double.Movement) bool { return share.Amount < 0 })
+		if !t.confirmUnclearReturns(l, m) {
+			return
+		}
 	}
 	if len(shares) == 0 {
 		shares = []double.Movement{m}

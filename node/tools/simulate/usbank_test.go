@@ -270,6 +270,21 @@ func (t *tenant) isReturnUnclear(o *order) bool {
 	})
 }
 
+// confirmUnclearReturns refunds the returns in a net debit that their file has left unbooked, and imports that file again. It
+// reports whether the debit is still unmatched.
+func (t *tenant) confirmUnclearReturns(l line, debit double.Movement) bool {
+	for _, share := range those(debit.Shares, func(share double.Movement) bool { return share.Amount > 0 }) {
+		o := t.orderOf(share.EndToEnd)
+		if t.isReturnUnclear(o) && !o.isReported {
+			t.reportOutcomeOf(o)
+		}
+		if o.isReported {
+			t.importFilesAbout(o)
+		}
+	}
+	return slices.ContainsFunc(t.bankAPI().waitingLines(), func(now line) bool { return now.ID == l.ID })
+}
+
 func subsetsWithSum(orders []*order, sum int64) (found [][]*order) {
 	for chosen := range 1 << len(orders) {
 		var some []*order

@@ -103,9 +103,6 @@ func (w *world) windUp() {
 	w.steps++
 	w.during = "the wind-up"
 	w.isWindingUp = true
-	for _, t := range w.tenantsWithBanks() {
-		t.rests = false // With a long weekend, the wind-up would outlast its card holds.
-	}
 	w.start()
 	for _, t := range w.endingTenants() {
 		t.endBusiness()

@@ -14,6 +14,7 @@ import (
 	"coffer/http/api/personal"
 	"coffer/http/service/bank/bankexport"
 	"coffer/http/service/bank/bankfile"
+	"coffer/http/service/bank/bankimport"
 	"coffer/http/service/bank/banklink/double"
 	"coffer/store"
 )
@@ -57,10 +58,10 @@ func (s *usShop) takeReturnOfWeb(trace string) {
 	s.takeReturnOfWebDue(trace, s.Clock.Std().Format("060102"))
 }
 
-func (s *usShop) takeReturnOfWebDue(trace, due string) {
+func (s *usShop) takeReturnOfWebDue(trace, due string) bankimport.Result {
 	s.Helper()
 	day := s.Clock.Std().Format("060102")
-	s.takeAll(strings.Join([]string{
+	return s.takeAll(strings.Join([]string{
 		"101 123456780 123456780" + day + "0600A094101EXAMPLE INC            EXAMPLE BANK",
 		"5220EXAMPLE INC                         1999999999WEBP2P             " + due + "   1987654320000001",
 		fmt.Sprintf("621123456780%-17s0000000010%-15s%-22sS 1987654320000001", usPayee(10).Number, "ANN EXAMPLE", "BOB EXAMPLE"),
@@ -140,4 +141,22 @@ func TestTheReturnOfAWebCreditIsFoundThoughTheBankHasReplacedItsTraceNumber(t *t
 			}
 		})
 	}
+}
+
+func TestTheReturnOfAWebCreditStaysKnownWhenAnEqualOneHasLeftSince(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	due := s.sendWebCredit("Ann Example")
+	s.takeReturnOfWebDue("091000019999999", due)
+	s.sendWebCredit("Ann Example")
+	s.Equal(s.takeReturnOfWebDue("091000019999999", due).Known, int64(1))
+	s.shows("failed submitted")
+}
+
+func TestTheReturnOfARequeuedWebCreditIsFoundWithoutItsTraceNumber(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	due := s.sendWebCredit("Ann Example")
+	s.requeue()
+	s.exportedNACHA()
+	s.takeReturnOfWebDue("091000019999999", due)
+	s.shows("failed")
 }

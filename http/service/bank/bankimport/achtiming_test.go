@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
@@ -186,6 +187,25 @@ func TestStaffMatchADebitThatIsNetOfAReportedReturn(t *testing.T) {
 		returned, _ := payment.LedgerPayout(v, s.payouts[0])
 		s.Equal(returned.AwaitsReturn(v), false)
 	})
+}
+
+func TestANetDebitIsMatchedOnceStaffHaveConfirmedItsUnclearReturn(t *testing.T) {
+	s := newUSShop(t, double.US{})
+	s.send(double.Handling{}, 30)
+	s.takeAll(s.night()...)
+	s.bank.Credit(30, "from a friend")
+	s.bookWaiting(s.night()[0], "ann")
+	s.sendUndebited(70)
+	s.debit("466", 70-s.returnNet(0), "")
+	files := s.night()
+	s.takeAll(files...)
+	s.shows("settled submitted " + payment.ACHReturnUnclear + " no_match:40")
+
+	confirmed := payment.Outcome{Payout: s.payouts[0], Returned: true, External: "CALL"}
+	bank.By(s.Bank, bank.Root, payment.ImportOutcomes, payment.Outcomes{Tenant: "shop", Rows: []payment.Outcome{confirmed}})
+	s.takeAll(files[0])
+	s.shows("returned settled " + payment.ACHReturnUnclear)
+	s.has("cash", 40)
 }
 
 func TestABankMayDebitEachPayoutUnderTheCodeOfASum(t *testing.T) {

@@ -36,7 +36,11 @@ func (m *achMatcher) webPayoutOf(e *statement.ACHEntry, fits func(*payment.Payme
 	if len(found) > 1 {
 		found = slices.DeleteFunc(found, func(c webCredit) bool { return c.due != payment.Day(e.Batch.Day) })
 	}
-	if len(found) != 1 || found[0].payout.Out.RefusedIn != 0 { // A requeued payout has been in two files.
+	isReturnedByFile := func(c webCredit) bool { return c.payout.Out.ACH.ReturnedIn.ID == m.file.ID }
+	if at := slices.IndexFunc(found, isReturnedByFile); at >= 0 { // An equal payout has left since the file was first imported.
+		return found[at].payout, true
+	}
+	if len(found) != 1 {
 		return payment.Payment{}, false
 	}
 	return found[0].payout, true

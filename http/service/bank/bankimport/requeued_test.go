@@ -331,6 +331,20 @@ func TestADebitThatAnOpenFileAwaitsIsNoSecondDebitOfARequeuedFile(t *testing.T) 
 	s.Equal([]any{s.payout(2).Status, s.payout(3).Status, s.reasonOf(modules.PayoutPaidTwice)}, []any{underWay, underWay, ""})
 }
 
+func TestADebitThatAReturnedPayoutAwaitsIsNoSecondDebitOfARequeuedFile(t *testing.T) {
+	s, _ := newRequeuedShop(t)
+	bank.By(s.Bank, bank.Root, payment.ExportPayouts, s.plan(bankfile.NACHA).Export)
+	s.takeAll(s.night()...)
+	for payout := 2; payout < 4; payout++ {
+		s.sendUndebited(30)
+		s.bank.BringBack(s.id(payout))
+	}
+	s.debit("466", 30, "")
+	s.takeAll(s.night()...)
+	s.shows("settled settled failed failed no_match:30")
+	s.Equal(s.reasonOf(modules.PayoutPaidTwice), "")
+}
+
 func TestAReturnFromARequeuedFileRefundsNoPayoutOfTheNewFile(t *testing.T) {
 	s, _ := newRequeuedShop(t)
 	s.bank.BringBack(s.id(0))
