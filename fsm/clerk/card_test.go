@@ -41,6 +41,10 @@ var meanwhile = map[string]struct {
 		o.Book(bank.Move("cash", "ann", 2000))
 		o.Book(bank.Move("ann", "cash", 1000))
 	}, approval.ErrStale},
+	"undo a line": {func(o *office, _ *clerk.Task) { o.Book(bank.Move("bob", "ann", 70)) }, approval.ErrStale},
+	"open an account": {func(o *office, t *clerk.Task) {
+		fsmtest.Must(o.Machine, book.OpenAccount, clerk.InputOf(t, book.OpenAccount))
+	}, book.ErrAccountExists},
 	"thaw":            {func(o *office, _ *clerk.Task) { bank.By(o.Bank, o.second, clerk.Do, freezing("ann", ledger.Frozen)) }, approval.ErrDecided},
 	"requeue a batch": {doneByOperators, payment.ErrNotRequeued},
 	"dismiss a line":  {doneByOperators, payment.ErrNoUnmatched},

@@ -118,6 +118,14 @@ var guards = map[string]guard{
 		bank.By(o.Bank, bank.Root, payment.EndUnmatched, payment.Ending{ID: line, Reason: "sealed"})
 		return clerk.TaskOf("shop", payment.ReopenLine, payment.Reopening{ID: line})
 	}},
+	"undo a line": {identity.Treasurer, true, func(o *office) clerk.Task {
+		line := o.StateLine(70, payment.Receipt{})
+		fsmtest.Must(o.Machine, book.BookLine, book.LineBooking{Line: line, Postings: []book.Posting{bank.Move("cash", "bob", 70)}})
+		return clerk.TaskOf("shop", book.UndoLine, book.Undoing{Line: line})
+	}},
+	"open an account": {identity.Accountant, true, func(*office) clerk.Task {
+		return clerk.TaskOf("shop", book.OpenAccount, book.Opening{Name: "loan", Kind: ledger.Liability, Currency: "EUR"})
+	}},
 	"import a file": {identity.Treasurer, true, func(*office) clerk.Task {
 		return clerk.TaskOf("", payment.AllowFile, payment.WantedFile{Tenant: "shop", SHA256: "hash"})
 	}},

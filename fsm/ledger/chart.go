@@ -62,10 +62,13 @@ const (
 	legacySuffix = ":legacy"
 )
 
+// NamedID returns the id of a named account by its number. The accounts of all ledgers are numbered together, from 1.
+func NamedID(number uint64) store.ID { return store.ID(Own + ":" + strconv.FormatUint(number, 36)) }
+
 // OpenNamed creates a named account, and returns it with its new id. The caller must have checked that the tenant has no
 // account with that name.
 func OpenNamed(ctx *fsm.Context, name string, a Account) Account {
-	a.ID = store.ID(Own + ":" + strconv.FormatUint(accountNumbers.Next(ctx), 36))
+	a.ID = NamedID(accountNumbers.Next(ctx))
 	a.Code = Own
 	Open(ctx, a)
 	chart.Put(ctx, Title{Tenant: a.Tenant, Name: name, Account: a.ID, CreatedAt: ctx.Now})

@@ -92,6 +92,15 @@ func boundLedger(b *bank.Bank) {
 	bank.By(b, bank.Root, payment.EndUnmatched, payment.Ending{ID: stray, Reason: "sealed"})
 	bank.By(b, bank.Root, payment.ReopenLine, payment.Reopening{ID: stray})
 
+	fromPayer := payment.Line{Day: payment.DayOf(b.Clock), Amount: 4, Currency: "EUR", Party: 1, PartyName: 2, Wording: 3}
+	for _, isWrong := range []bool{false, true} {
+		line := b.ImportLine(fromPayer, payment.Receipt{})
+		fsmtest.Must(b.Machine, book.BookLine, book.LineBooking{Line: line, Postings: []book.Posting{bank.Move("cash", "ann", 4)}})
+		if isWrong {
+			fsmtest.Must(b.Machine, book.UndoLine, book.Undoing{Line: line})
+		}
+	}
+
 	b.Book(bank.Move("cash", "ann", 6)) // No statement line ever shows this transaction.
 }
 

@@ -23,7 +23,7 @@ var staysHere = map[string]string{
 
 // obeysStops lists, by domain, those that take money, but not theirs.
 var obeysStops = map[string]string{
-	"book":       "adjust_hold approve_payout book_line capture_hold import_step order_payout place_hold post post_batch reverse",
+	"book":       "adjust_hold approve_payout book_line capture_hold import_step order_payout place_hold post post_batch reverse undo_line",
 	"card":       "charge refund",
 	"clearing":   "authorize",
 	"custody":    "request sign",

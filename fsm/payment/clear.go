@@ -107,10 +107,10 @@ var ClearLine = fsm.Command[Clear, Unmatched]{
 			},
 			"return": {
 				RequestTitle: "Return of a credit",
-				Act:          "return {line:ID} to its payer",
+				Act:          "return the money of {line:ID}",
 				Button:       "Return {sum}",
 				Done:         "Approved the return of {sum}",
-				Warning:      "The money is sent back to the payer with the next payout file.",
+				Warning:      "The money leaves with the next payout file, to the bank account that the request names.",
 			},
 			"payout": {
 				Act:     "end the payout that {line:ID} names, and book the rest as a charge",
@@ -213,6 +213,9 @@ func (c *Clear) end(ctx *fsm.Context, u Unmatched) (Unmatched, error) {
 		return Unmatched{}, err
 	}
 	FollowRecalls(ctx, u.Tenant, u.External)
+	if l, isStated := LineOf(ctx, u.Tenant, u.External); isStated && u.Cleared.IsOwn() {
+		l.SetPrecedent(ctx, u.Cleared, "")
+	}
 	concerns := u.EndedBy
 	if p.Tenant == ctx.Actor.Tenant {
 		concerns = cmp.Or(p.Owner, concerns)

@@ -89,6 +89,10 @@ type Line struct {
 	// ReturnOf holds the ACHDigits of the payout that the text of a credit for ACH returns names. A restore may have lost
 	// that payout.
 	ReturnOf string `cbor:"32,keyasint,omitempty" since:"5"`
+	// PartyName is a keyed hash of the other party's name. Wording is one of the line's text without its dates and numbers.
+	// They are set only in a line that names no account or payout. See Precedent.
+	PartyName uint64 `cbor:"33,keyasint,omitempty" since:"6"`
+	Wording   uint64 `cbor:"34,keyasint,omitempty" since:"6"`
 }
 
 // Mention records how a line appeared in the first file of one format that reported it. A line has one Mention for each

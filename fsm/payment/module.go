@@ -17,7 +17,7 @@ func Module() fsm.Module {
 			Unbound: []store.Shape{
 				omissions, sums, batches, resumptions, splits, totals, statements,
 				intakes, files, aliases, providerEntries, providerChecks, transits, releases, filePermits, originators, correctedAccounts,
-				refusals, formerEntries,
+				refusals, formerEntries, precedents,
 			},
 		},
 		Commands: []fsm.Handler{

@@ -6,7 +6,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -25,7 +24,7 @@ var (
 )
 
 // RecallEndedAdvice is the explanation that every interface shows with ErrRecallEnded.
-const RecallEndedAdvice = "The line belongs to a recall that is dismissed or booked, so its money may have left the bank. If the recall is dismissed, reopen the recall first."
+const RecallEndedAdvice = "The line belongs to a recall that is dismissed or booked, so its money may have left the bank. If the recall is dismissed, reopen the recall first. If it is booked in a ledger, undo that booking first."
 
 // ReopenLine makes a statement line that a person has dismissed unmatched again, under the same id. It posts nothing, and
 // needs the same roles and approvals as the dismissal.
@@ -78,18 +77,7 @@ func reopenLine(ctx *fsm.Context, c Reopening) (Unmatched, error) {
 	if !u.Debit && l.hasEndedRecall(ctx) {
 		return Unmatched{}, ErrRecallEnded
 	}
-	u.EndedAt = 0
-	u.EndedBy = ""
-	u.Ending = ""
-	u.Cleared = ""
-	u.Reopened = true
-	unmatched.Put(ctx, u)
-	if u.IsScreened() { // The payer was not screened again while the line was dismissed.
-		screening.Ask(ctx, u.Ref())
-	}
-	l.openRecall(ctx)
-	findRecalledCredits(ctx, u.Tenant)
-	touchLine(ctx, u.Tenant, u.External)
+	u.waitAgain(ctx, &l)
 	return u, nil
 }
 

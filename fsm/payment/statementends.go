@@ -32,3 +32,14 @@ func LatestStatements(r store.Reader, tenant string, currencies []string) (lates
 	slices.SortStableFunc(latest, compareStatements)
 	return latest
 }
+
+// Statement returns the statement with balances that first reported the line. A notification or a CSV file has none.
+func (l *Line) Statement(r store.Reader) (Statement, bool) {
+	whole := l.uncut(r)
+	for _, s := range statements.Scan(r, store.Text(l.Tenant), store.CursorBefore(store.Uint64(l.Day))) {
+		if slices.ContainsFunc(whole.Mentions, func(m Mention) bool { return m.Source == s.Source }) {
+			return s, true
+		}
+	}
+	return Statement{}, false
+}

@@ -40,8 +40,11 @@ type Unmatched struct {
 	Credited []Portion `cbor:"17,keyasint,omitempty" since:"5"`
 	// TakenBack is how much of a credit its payer has got back through recalls that are booked. No return of the line may leave then.
 	TakenBack ledger.Amount `cbor:"18,keyasint,omitempty" since:"5"`
-	// Reopened says that it was dismissed once. People may have booked its money in another way since, so no import books it.
+	// Reopened says that it was dismissed once, or is Undone. People may have booked its money in another way, so no import books it.
 	Reopened bool `cbor:"19,keyasint,omitempty" since:"6"`
+	// Undone says that staff have undone its booking or match. The ledger's application may not book it either, because it
+	// would repeat the mistake.
+	Undone bool `cbor:"20,keyasint,omitempty" since:"6"`
 }
 
 // Waits tells that a person still has to look.

@@ -165,7 +165,37 @@ const openingEntry = ledgerchain.KindAccount
 // limits and metadata, OpenAccount returns it.
 var OpenAccount = fsm.Command[Opening, Account]{
 	Name: "book.open_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrAccountExists, ErrUnknownCurrency},
-	Words: fsm.Words{Title: "New account"},
+	Words: fsm.Words{
+		Title:        "New account",
+		RequestTitle: "New account",
+		Act:          "open the account {Name} in the ledger {ledger:Ledger}",
+		Button:       "Open the account",
+		Done:         "Opened the account",
+		Warning:      "The name, type and currency of an account cannot be changed later.",
+		Group:        "money",
+	},
+	Guard: fsm.Guard[Opening]{
+		Roles: []string{identity.Accountant},
+		Staff: openingRule,
+	},
+}
+
+// StaffOpeningVersion is the state-machine version from which staff can open accounts.
+const StaffOpeningVersion = 6
+
+// OpeningSubject returns the subject (see fsm.Rule) of the request by which staff open an account.
+func OpeningSubject(name, account string) string { return "opening " + name + " " + account }
+
+// openingRule lets staff open an account that does not exist yet, with the usual limits of its type.
+func openingRule(r store.Reader, name string, c Opening) (fsm.Rule, error) {
+	hasUsualLimits := c.Overdraft == UsualOverdraft(c.Kind) && c.Ceiling == nil && !c.Frozen
+	if store.VersionOf(r) < StaffOpeningVersion || !hasUsualLimits {
+		return fsm.Rule{}, fsm.ErrNoTask
+	}
+	if _, exists := ledger.Named(r, name, c.Name); exists {
+		return fsm.Rule{}, ErrAccountExists
+	}
+	return fsm.Rule{Subject: OpeningSubject(name, c.Name), AsKey: true}, nil
 }
 
 func openAccount(ctx *fsm.Context, c Opening) (Account, error) {
@@ -205,6 +235,12 @@ func openIn(ctx *fsm.Context, name string, c Opening) (Account, error) {
 	}})
 	opened := Account{State: a, Name: c.Name, Texts: c.Texts.Sealed, CreatedAt: ctx.Now}
 	recordAccount(ctx, AccountCreated, &opened)
+	if ctx.IsRecording() && ctx.Version >= StaffOpeningVersion {
+		ctx.NoteObject(fsm.Object{Kind: "new account", ID: c.Name, Fields: []fsm.Field{
+			{Name: "type", Value: KindNames[c.Kind], Changes: true},
+			{Name: "currency", Value: c.Currency, Changes: true},
+		}})
+	}
 	return opened, err
 }
 

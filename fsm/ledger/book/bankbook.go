@@ -60,12 +60,12 @@ var BookLine = fsm.Command[LineBooking, ListedLine]{
 		Variants: map[string]fsm.Words{
 			"return": {
 				RequestTitle: "Return of a credit",
-				Act:          "return {ledgerLine:Line} in the ledger {ledger:Ledger} to its payer",
+				Act:          "return the money of {ledgerLine:Line} in the ledger {ledger:Ledger}",
 				Button:       "Return {sum}",
 				Done:         "Approved the return of {sum}",
-				Warning:      "The money is sent back to the payer with the next payout file.",
+				Warning:      "The money leaves with the next payout file, to the bank account that the request names.",
 			},
-			"match": {RequestTitle: "Match of a statement line", Button: "Match {sum}", Warning: "A match cannot be undone."},
+			"match": {RequestTitle: "Match of a statement line", Button: "Match {sum}", Warning: "A match books nothing. A match with payouts marks them as paid, and cannot be undone."},
 		},
 	},
 	Guard: fsm.Guard[LineBooking]{
@@ -140,6 +140,9 @@ func (c *LineBooking) findWaiting(ctx *fsm.Context, b *Bank, id store.ID) (waiti
 	if w.row.Held(ctx, as) {
 		return waitingLine{}, payment.ErrLineScreened.With(field("id"))
 	}
+	if w.row.Undone && !isByStaff(ctx) {
+		return waitingLine{}, ErrLineMismatch.With(field("id"), fsm.Text("reason", "had a booking or match that staff have undone, so only staff can resolve it, in the console"))
+	}
 	if c.Payer == "" && w.row.MustGoBack(ctx) {
 		return waitingLine{}, ErrLineMismatch.With(field("id"), fsm.Text("reason", "went back to its payer before a restore, and can only be returned again"))
 	}
@@ -202,7 +205,7 @@ func (w *waitingLine) match(ctx *fsm.Context, c *LineBooking) (transaction strin
 	if !w.bank.Moves(f.Legs, w.line.Amount, w.line.Currency) {
 		return "", w.mismatch(ctx, member)
 	}
-	noteMatch(ctx, &f)
+	noteMatched(ctx, &f, true)
 	if payment.NamedIn(&f) != "" {
 		return f.TransactionID(), nil
 	}
@@ -251,6 +254,9 @@ func (w *waitingLine) post(ctx *fsm.Context, c *LineBooking, named []payment.Pay
 	}
 	if len(named) == 1 {
 		w.row.Payment = named[0].ID
+	}
+	if len(ended) == 0 {
+		w.setPrecedent(ctx, c.Postings)
 	}
 	return done.ID, nil
 }

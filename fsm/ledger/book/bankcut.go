@@ -23,9 +23,9 @@ func (b *Bank) Movement(legs []ledger.Leg, currency string) ledger.Amount {
 	return 0
 }
 
-// noteMatch adds the transaction that a line is matched to, with its accounts and amounts, to the command's effects, so
+// noteMatched adds the transaction that gets or loses a line, with its accounts and amounts, to the command's effects, so
 // that an approver sees it. It does nothing unless effects are being recorded.
-func noteMatch(ctx *fsm.Context, f *ledger.Fact) {
+func noteMatched(ctx *fsm.Context, f *ledger.Fact, isMatched bool) {
 	if !ctx.IsRecording() {
 		return
 	}
@@ -43,7 +43,10 @@ func noteMatch(ctx *fsm.Context, f *ledger.Fact) {
 	if reversals.Has(ctx, store.Uint64(f.Entry.Index+1)) {
 		o.Fields = append(o.Fields, fsm.Flag("reversed", true))
 	}
-	o.Fields = append(o.Fields, fsm.Field{Name: "matched", Value: "yes", Format: fsm.AsFlag, Changes: true})
+	matched := fsm.Flag("matched", isMatched)
+	matched.Changes = true
+	matched.Before = fsm.Flag("matched", !isMatched).Value
+	o.Fields = append(o.Fields, matched)
 	ctx.NoteObject(o)
 }
 

@@ -77,6 +77,13 @@ func LineOfEntry(r store.Reader, height uint64) (ListedLine, bool) {
 	return ListedLine{}, false
 }
 
+// LinesOfEntry returns all statement lines that are matched to the transaction at the given height. There are several if staff
+// have matched them together.
+func LinesOfEntry(r store.Reader, height uint64) []ListedLine {
+	lines, _ := store.Collect(linesByHeight.Scan(r, store.Uint64(height), nil), payment.MaxPieces)
+	return lines
+}
+
 // stateOf returns the state in which a line is listed, or zero if the line is not to be listed. A line with the total
 // of a batch is listed only if it arrived before the lines of the batch's parts.
 func stateOf(r store.Reader, stated *payment.Line, wasListed bool) payment.LineState {
@@ -96,12 +103,16 @@ func onLineTouched(ctx *fsm.Context, stated *payment.Line) error {
 	if l.State.Status == "" || l == before {
 		return nil
 	}
+	if before.State.Status == payment.LineBooked && l.State.Status == payment.LineWaiting && ctx.Version >= 6 { // See UndoLine.
+		l.PostedOn = 0
+	}
 	if l.State.Transaction != "" && l.PostedOn == 0 {
 		f := ledger.FactAt(ctx, ledger.HeightOf(l.State.Transaction)-1)
 		l.PostedOn = f.Day(ctx)
 		endUnstated(ctx, l.Ledger, l.PostedOn, f.Entry.Index+1)
 	}
 	listedLines.Put(ctx, l)
+	l.recordStep(ctx, before.State)
 	e := Event{Ledger: l.Ledger, At: ctx.Tick(), Type: LineCreated, Line: &l}
 	if wasListed {
 		e.Type = LineUpdated
@@ -148,7 +159,11 @@ func OriginOf(r store.Reader, f *ledger.Fact) (payment.Payment, payment.Line) {
 	if f.PrivateText(lineMember) == "" {
 		return payment.Payment{}, payment.Line{}
 	}
-	l, _ := LineOfEntry(r, f.Entry.Index+1)
+	l, hasLine := LineOfEntry(r, f.Entry.Index+1)
+	if !hasLine { // Staff have undone the booking.
+		a, _ := ledger.Get(r, f.Legs[0].Account)
+		l, _ = FindLine(r, a.Tenant, store.ID(f.PrivateText(lineMember)))
+	}
 	p, _ := payment.LedgerPayout(r, l.State.Payout)
 	if p.Transaction == f.TransactionID() || p.Out.ReturnTransaction == f.TransactionID() {
 		return p, payment.Line{}

@@ -109,7 +109,7 @@ func payoutRefusals() []bank.Refusal {
 }
 
 func bankRefusals() []bank.Refusal {
-	return slices.Concat(lineRefusals(), payoutRefusals(),
+	return slices.Concat(lineRefusals(), undoRefusals(), payoutRefusals(),
 		refusals(book.Bind, "not_permitted", byOperator(cases[book.Binding]{
 			"ledger_not_found": func(*shop) book.Binding { return bank.Binding("none") },
 			"read_only":        func(*shop) book.Binding { return bank.Binding(identity.AEVION) },

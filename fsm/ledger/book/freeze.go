@@ -2,7 +2,6 @@ package book
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
 	"coffer/store"
@@ -53,7 +52,7 @@ func freezeRule(r store.Reader, name string, c Change) (fsm.Rule, error) {
 // both. Staff can also end a key's freeze if it is the only one.
 func (c *Change) setStatus(ctx *fsm.Context, a *ledger.Account) error {
 	const statuses = ledger.Frozen | ledger.Closed
-	_, isStaff := identity.Get(ctx, identity.AEVION, store.ID(ctx.Actor.ID))
+	isStaff := isByStaff(ctx)
 	freezes := c.Status == ledger.Frozen
 	endsOwnFreeze := c.Status == 0 && a.Flags&ledger.Frozen != 0
 	switch {

@@ -30,7 +30,7 @@ func Module() fsm.Module {
 			Unbound: []store.Shape{
 				keyRates, accountTexts, accountTags, events, allDetails, transactionTags, references, importPermits, payees,
 				keyPermits, revisions, holdDetails, holdTags, endedHoldings, screenings, screeningEvents, approvedSums,
-				unstated, indexStarts,
+				unstated, indexStarts, lineSteps,
 			},
 			Underived: map[store.Shape]string{
 				periods:    "the times of closings, and closings that have no entry yet",
@@ -48,7 +48,7 @@ func Module() fsm.Module {
 			fsm.Handle(AnnotateAccount, annotateAccount), fsm.Handle(AnnotateTransaction, annotateTransaction),
 			fsm.Handle(PutParty, putParty), fsm.Handle(AskScreening, askScreening),
 			fsm.Handle(ClosePeriod, closePeriod), fsm.Handle(HashBalances, hashBalances),
-			fsm.Handle(Bind, bind), fsm.Handle(GiveReference, giveReference), fsm.Handle(BookLine, bookLine),
+			fsm.Handle(Bind, bind), fsm.Handle(GiveReference, giveReference), fsm.Handle(BookLine, bookLine), fsm.Handle(UndoLine, undoLine),
 			fsm.Handle(OrderPayout, orderPayout), fsm.Handle(CancelPayout, cancelPayout), fsm.Handle(ApprovePayout, approvePayout), fsm.Handle(RejectPayout, rejectPayout),
 		},
 		Listens: []fsm.Listener{

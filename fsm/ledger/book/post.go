@@ -78,8 +78,8 @@ var Post = fsm.Command[Draft, Booked]{
 	Name: "book.post/1", Since: 2, Rejects: postingRejections,
 	Words: fsm.Words{
 		Title:        "Transaction",
-		RequestTitle: "Correcting entry",
-		Act:          "book a correction in the ledger {ledger:Ledger} on {Day}{postings:Postings}",
+		RequestTitle: "Journal entry",
+		Act:          "book a journal entry in the ledger {ledger:Ledger} on {Day}{postings:Postings}",
 		Button:       "Book {sum}",
 		Group:        "money",
 	},

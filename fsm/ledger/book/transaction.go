@@ -155,6 +155,14 @@ func PostingsOf(r store.Reader, f *ledger.Fact) (postings []ledger.Posting) {
 	return postings
 }
 
+// PairUp returns postings that have the effect of some legs, which must balance and be in one currency.
+func PairUp(r store.Reader, legs []ledger.Leg) (postings []Posting) {
+	for _, s := range pairUp(legs) {
+		postings = append(postings, Posting{Debit: ledger.NameOf(r, legs[s.Debit].Account), Credit: ledger.NameOf(r, legs[s.Credit].Account), Amount: s.Amount})
+	}
+	return postings
+}
+
 // pairUp derives postings from legs in one currency. It assigns each debit to the credits in their order.
 func pairUp(legs []ledger.Leg) (splits []split) {
 	left := slices.Clone(legs)

@@ -98,7 +98,7 @@ func TestEverySentenceNamesAGroupThatTheFilterHas(t *testing.T) {
 var braces = regexp.MustCompile(`\{(?:(\w+):)?([\w.]+)\}`)
 
 // ofTasks are the commands of keys that get on the record only inside a task of staff, which names the ledger.
-var ofTasks = []string{"book.book_line", "book.change_account", "book.post", "book.reverse"}
+var ofTasks = []string{"book.book_line", "book.change_account", "book.open_account", "book.post", "book.reverse", "book.undo_line"}
 
 func TestSentencesNameOnlyWhatARecordHolds(t *testing.T) {
 	for key, words := range allSentences() {

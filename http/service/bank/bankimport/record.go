@@ -66,6 +66,7 @@ type recorder struct {
 	key       *secret.Key              // of the appliance: a payer is no user
 	credits   *screener.Credits        // nil if this import screens nothing
 	ownerKeys map[store.ID]*secret.Key // of those whose payouts the file returns
+	hasher    hasher
 	sources   []*source
 	recorded  map[uint64]bool // the statements whose balances are stored
 	fileHash  uint64          // of a new file that is CSV, or that takes entries back
@@ -84,6 +85,7 @@ type recorder struct {
 // plan compares the file with one view of the state.
 func (r *recorder) plan(v *store.View, h hasher) error {
 	intake := payment.IntakeOf(v, r.Tenant)
+	r.hasher = h
 	r.step = payment.Step{Tenant: r.Tenant, After: intake.Steps}
 	r.recorded = map[uint64]bool{}
 	if r.Columns != intake.Columns && statement.NamesColumns(r.Columns) {
@@ -261,6 +263,9 @@ func (r *recorder) add(s *source, it *item) error {
 		stated.ByHand = it.byHand && stated.Known && it.same.waits != nil && s.version >= 4
 		stated.Line.Account = r.account
 		stated.Line.Details = personal.SealValue(r.key, r.detailsOf(it))
+		if s.version >= 6 && it.named == nil {
+			r.hasher.describeLikeness(&stated.Line, it.detail())
+		}
 		r.screen(&stated, it)
 		const rest = 600 // bytes that the members of a line take at most, without its two encrypted texts
 		r.step.Lines = append(r.step.Lines, stated)
