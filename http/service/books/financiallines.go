@@ -27,10 +27,14 @@ type total struct {
 	of          func(*Bottom) ledger.Amount
 }
 
+// noAccounts is the kind of a section that has only totals.
+const noAccounts ledger.Kind = 0
+
 var (
 	incomeSections = []section{
 		{"Revenue", ledger.Revenue, []total{{"revenue", "Total revenue", func(b *Bottom) ledger.Amount { return b.Revenue }}}},
-		{"Expenses", ledger.Expense, []total{{"expenses", "Total expenses", func(b *Bottom) ledger.Amount { return b.Expenses }}, resultTotal}},
+		{"Expenses", ledger.Expense, []total{{"expenses", "Total expenses", func(b *Bottom) ledger.Amount { return b.Expenses }}}},
+		{"Profit or loss", noAccounts, []total{resultTotal}},
 	}
 	balanceSections = []section{
 		{"Assets", ledger.Asset, []total{{"assets", "Total assets", func(b *Bottom) ledger.Amount { return b.Assets }}}},
@@ -117,6 +121,9 @@ func (s section) lines(figures iter.Seq2[Figure, error], totals BottomLines, yie
 		return false
 	}
 	for figure, err := range figures {
+		if s.kind == noAccounts {
+			break
+		}
 		if err != nil {
 			yield(FinancialLine{}, err)
 			return false

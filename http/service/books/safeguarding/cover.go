@@ -50,6 +50,7 @@ type balance struct {
 	behindUSDC   ledger.Amount // see Item
 	// isAtBank says that the bank has stated a balance or a line for it, so that a lack is a shortfall.
 	isAtBank bool
+	parts    Workings
 }
 
 func (b *balance) shortfall() ledger.Amount {
@@ -80,6 +81,11 @@ func (all surveys) balances(s *survey) (map[string]*balance, error) {
 		b.owed = s.sum(max(s.sum(f.owed, -f.elsewhere, -f.paidOut), 0), f.unclaimed)
 		b.held = max(held, 0) // An overdraft holds nothing, and is owed to no customer.
 		b.proven = b.held
+		b.parts = Workings{StatedDay: stated, Stated: all.account.stated[closing{currency, stated}].Closing.Amount, Unclaimed: f.unclaimed}
+		b.parts.Moved = s.sum(held, -b.parts.Stated)
+		b.parts.Overdraft = max(-held, 0)
+		b.parts.InBooks = max(s.sum(f.owed, -f.elsewhere), 0)
+		b.parts.PaidOut = s.sum(b.parts.InBooks, f.unclaimed, -b.owed)
 		if stated == 0 {
 			b.proven = max(b.held-max(f.overdue, 0), 0)
 			withLines := max(b.proven-max(f.confirmed, 0), 0)

@@ -45,6 +45,9 @@ type Item struct {
 	// it does at present. They are nil if the bank has stated neither a balance nor a line.
 	Shortfall    *ledger.Amount `json:"shortfall"`
 	ShortfallNow *ledger.Amount `json:"shortfallNow"`
+	// Workings lead to Shortfall, and WorkingsNow to ShortfallNow. Each is nil if that is.
+	Workings    *Workings `json:"-"`
+	WorkingsNow *Workings `json:"-"`
 	// BehindUSDC is how many of Qash's dollars have to stay at the bank for the USDC that it owes. Own includes them.
 	BehindUSDC ledger.Amount `json:"behindUsdc,omitzero"`
 	// CarriedFrom is set if no statement closes on the day, but those around it prove Bank. It is the last stated day before.
@@ -155,10 +158,11 @@ func (all surveys) items(day ledger.Day) (items []Item, err error) {
 	if all.account.number == "" {
 		return nil, nil
 	}
-	now, err := all.present()
+	present, err := all.presentBalances()
 	if err != nil {
 		return nil, err
 	}
+	now := shortfallsOf(present)
 	s, err := all.withPositions(day)
 	if err != nil {
 		return nil, err
@@ -177,6 +181,8 @@ func (all surveys) items(day ledger.Day) (items []Item, err error) {
 	for _, currency := range slices.Sorted(maps.Keys(s.currencies)) {
 		item := s.item(currency)
 		item.Shortfall, item.ShortfallNow = known(then, currency), known(now, currency)
+		item.Workings = balances[currency].workings()
+		item.WorkingsNow = present[currency].workings()
 		if b := balances[currency]; b != nil {
 			item.BehindUSDC = b.behindUSDC
 		}

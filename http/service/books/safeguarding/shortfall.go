@@ -76,8 +76,17 @@ func (all surveys) now() (*survey, error) {
 	return all.withPositions(day + payment.NearDays)
 }
 
-// present returns what the bank lacks now, by currency.
+// present returns what the bank lacks now, by currency. It leaves out the currencies of which the bank has said nothing.
 func (all surveys) present() (map[string]ledger.Amount, error) {
+	balances, err := all.presentBalances()
+	if balances == nil {
+		return nil, err
+	}
+	return shortfallsOf(balances), err
+}
+
+// presentBalances is nil if nothing was ever imported. If a sum is too large, it returns the balances with that error.
+func (all surveys) presentBalances() (map[string]*balance, error) {
 	if !all.account.imported {
 		return nil, nil
 	}
@@ -85,17 +94,11 @@ func (all surveys) present() (map[string]ledger.Amount, error) {
 	if err != nil {
 		return nil, err
 	}
-	return all.shortfalls(s)
-}
-
-// shortfalls returns by how much the bank holds less than is owed at the end of a survey's day. It leaves out
-// the currencies of which the bank has said nothing. The survey must have its positions.
-func (all surveys) shortfalls(s *survey) (map[string]ledger.Amount, error) {
 	balances, err := all.balances(s)
 	if err != nil {
 		return nil, err
 	}
-	return shortfallsOf(balances), s.err
+	return balances, s.err
 }
 
 func shortfallsOf(balances map[string]*balance) map[string]ledger.Amount {
