@@ -50,15 +50,52 @@ func ChangeOn(r store.Reader, a *ledger.Account, units ledger.Amount) HTML {
 	return AmountOn(r, a, units)
 }
 
+// AccountOptions examines at most maxAccountOptions accounts, and at most maxInGroup of a group of liabilities.
+const (
+	maxAccountOptions = 300
+	maxInGroup        = 30
+)
+
 // AccountOptions returns suggestions for Field.Options: the names of a created ledger's accounts that begin with prefix, are
-// not closed, and have the given currency. An empty currency matches all. It examines at most PageRows accounts, however many
-// the ledger has.
+// not closed, and have the given currency. An empty currency matches all. It skips the rest of a large group of liabilities,
+// such as the customers, so that the company's own accounts are offered however many customers the ledger has.
 func AccountOptions(r store.Reader, name, prefix, currency string) (names []string) {
-	accounts, _ := store.Collect(ledger.Accounts(r, name, prefix, nil), PageRows)
-	for _, a := range accounts {
-		if a.ID != "" && a.Flags&ledger.Closed == 0 && cmp.Or(currency, a.Currency) == a.Currency {
-			names = append(names, ledger.NameOf(r, a.ID))
+	var after store.Cursor
+	members := map[string]int{} // how many liabilities each group has had
+	for range maxAccountOptions {
+		next, _ := store.Collect(ledger.Accounts(r, name, prefix, after), 1)
+		if len(next) == 0 {
+			break
+		}
+		a, account := &next[0], ledger.NameOf(r, next[0].ID)
+		if a.Flags&ledger.Closed == 0 && cmp.Or(currency, a.Currency) == a.Currency {
+			names = append(names, account)
+		}
+		after = store.Cursor(ledger.NameAfter(account))
+		if group, isFull := countInGroups(members, account, a.Kind); isFull {
+			after = store.Cursor(group + "\xff") // No name has this byte.
 		}
 	}
 	return names
+}
+
+// countInGroups counts a liability in each group that its name has, such as "customers:". It returns the innermost group that is
+// now full.
+func countInGroups(members map[string]int, account string, kind ledger.Kind) (full string, isFull bool) {
+	for i, letter := range account {
+		if letter != ':' || kind != ledger.Liability {
+			continue
+		}
+		group := account[:i+1]
+		members[group]++
+		if members[group] >= maxInGroup {
+			full = group
+		}
+	}
+	for i, letter := range full { // The groups around it go on, as "liabilities:" does behind "liabilities:customers:".
+		if letter == ':' {
+			members[full[:i+1]] = 0
+		}
+	}
+	return full, full != ""
 }

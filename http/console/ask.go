@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 
 	"coffer/http/api"
 )
@@ -68,6 +69,9 @@ type act struct {
 	Back string
 
 	NeedsCode bool // the API has asked for a fresh second factor
+
+	IsChecklist bool `json:",omitzero"` // its form says which of its Items to send
+	IsChosen    bool `json:",omitzero"` // its Items are those that such a form has chosen
 }
 
 // question is an act as its form shows it.
@@ -120,7 +124,10 @@ func relayAct(v *Visit) (api.Responder, error) {
 			Headline: "Nothing was done", Lead: "This form was loaded during an earlier sign-in and is no longer valid. Reload the page and submit the form again.",
 		}), nil
 	}
-	if len(a.Items) > 0 {
+	if a.IsChecklist && !a.IsChosen {
+		a.choose(v.Request.PostForm)
+	}
+	if len(a.Items) > 0 || a.IsChosen {
 		return v.relayItems(a), nil
 	}
 	var answer recorder
@@ -157,9 +164,12 @@ func (v *Visit) askAgain(a act, err error) api.Responder {
 		return v.NotDone("Nothing was changed", cmp.Or(a.Then, a.Back), err)
 	}
 	for i := range a.Fields {
+		if a.Fields[i].After == r.Problem.Code {
+			a.Fields[i].After = ""
+		}
 		if f := &a.Fields[i]; detail(r.Problem, "field") == f.Name {
 			f.Wrong = "This " + cmp.Or(detail(r.Problem, "reason"), "was refused") + "."
-			if f.InRow { // Its name is a path, such as "amounts.0".
+			if strings.Contains(f.Name, ".") && (f.InRow || f.Fold != "") { // Its name is a path, such as "amounts.0".
 				content.Blocks = []Block{Notice{Tone: LookAt, Title: f.Label + " " + detail(r.Problem, "reason") + "."}}
 			}
 		}

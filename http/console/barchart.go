@@ -24,3 +24,13 @@ type Bar struct {
 	X, Y, Width, Height float64
 	Label               string
 }
+
+// BalanceChart draws the balance of an account over a period. Its coordinates are like those of a BarChart.
+type BalanceChart struct {
+	First, Last string // the days at the two ends
+	Summary     string
+	Grid        []ChartLine
+	Path        string // of SVG
+}
+
+func (BalanceChart) name() string { return "balanceChart" }

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"iter"
 	"strings"
 
 	"coffer/fsm/ledger/book"
@@ -39,7 +40,25 @@ func (s *Search) inBoundLedgers() {
 		if stated {
 			s.addLedgerLine(name, line.ID())
 		}
+		s.amongLedgerLines(name)
 	}
+}
+
+// amongLedgerLines finds the unmatched lines of a ledger by their amount. No entry has the amount of such a line yet.
+func (s *Search) amongLedgerLines(name string) {
+	if !s.IsAmountAlone() {
+		return
+	}
+	want := s.Selection()
+	waiting := func(after store.Cursor) iter.Seq2[store.Cursor, book.ListedLine] {
+		return book.BankLines(store.Descending, s.View, name, payment.LineWaiting, after)
+	}
+	Scan(s, "lines-of-"+name, func(after string) iter.Seq2[string, book.ListedLine] { return Behind(after, waiting) }, func(l book.ListedLine) {
+		if want.Admits(ValueOf(l.Amount, l.Currency)) {
+			s.addLedgerLine(name, new(l.Stated(s.View)).ID())
+			s.found.listed = true
+		}
+	})
 }
 
 func (s *Search) addLedgerPayout(id store.ID) {

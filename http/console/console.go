@@ -67,6 +67,8 @@ type Console struct {
 	denials    denials
 	codeTables sync.Map              // Table of error codes, by the name of a surface
 	tiles      ledgerchain.TileCache // spares the proof on an entry's page up to 65,000 hashes
+
+	accountNames names.Accounts
 }
 
 // own lists the pages that belong to no part, in the order of the menu.

@@ -28,6 +28,13 @@ addEventListener("keydown", (e) => {
   }
 });
 
+// Enter in the input of a row presses that row's button, and not the one that sends all ticked rows.
+addEventListener("keydown", (e) => {
+  if (e.key !== "Enter" || !e.target.matches("input[data-in-row]")) return;
+  e.preventDefault();
+  e.target.closest("tr").querySelector("button").click();
+});
+
 // An upload may take minutes, so its form says that it is under way.
 addEventListener("submit", ({ target }) => {
   if (target.enctype !== "multipart/form-data" || target.querySelector("progress")) return;

@@ -188,6 +188,8 @@ type Form struct {
 	Button string
 	// Preview makes it an editor of long texts, with a second button that sends "preview" too.
 	Preview bool
+	// IsJournal sets the fields in rows of three: an account, a debit and a credit.
+	IsJournal bool
 }
 
 // Field is one input. In an Ask it becomes a member of the request, unless it stays empty.
@@ -210,6 +212,10 @@ type Field struct {
 	Options []string `json:"-"`         // are offered while it is typed
 	Ticks   []Tick   `json:",omitzero"` // it is sent as the list of those that are ticked
 	InRow   bool     `json:",omitzero"` // it takes half the width, beside the next such field
+	// Fold hides a field that few need behind these words, together with the following fields that have the same Fold.
+	Fold string `json:",omitzero"`
+	// After is the code of a refusal. The form of an Ask shows the field only once it has been refused with that code.
+	After string `json:",omitzero"`
 
 	CurrencyIn string `json:",omitzero"` // names the field in which the Currency of this one is chosen
 	Decimal    bool   `json:",omitzero"` // an amount is sent as a text such as "12.50", not in minor units
@@ -222,6 +228,50 @@ type Tick struct {
 	Units         int64 // of the amount, which the script adds up
 	On            bool
 	IsSure        bool `json:"-"` // one click may choose it
+}
+
+// Tabs lead to the other pages about the same subject.
+type Tabs []Tab
+
+// Tab is one of Tabs.
+type Tab struct {
+	Title, Path string
+	IsCurrent   bool
+}
+
+func (Tabs) name() string { return "tabs" }
+
+// Fold is blocks that few need, behind a summary that opens them.
+type Fold struct {
+	Summary string
+	IsOpen  bool
+	Blocks  []Block
+}
+
+func (Fold) name() string { return "fold" }
+
+// fieldGroup is fields that follow each other in a form, and have the same Fold.
+type fieldGroup struct {
+	Fold   string
+	IsOpen bool // one of them is filled in or refused
+	Fields []Field
+}
+
+// Groups arranges the fields of a form for its template. It leaves out those that wait for a refusal.
+func (scope) Groups(fields []Field) (groups []fieldGroup) {
+	for _, f := range fields {
+		if f.After != "" {
+			continue
+		}
+		if len(groups) == 0 || groups[len(groups)-1].Fold != f.Fold {
+			groups = append(groups, fieldGroup{Fold: f.Fold})
+		}
+		last := &groups[len(groups)-1]
+		isChosen := f.Value != "" && (len(f.Choices) == 0 || f.Value != f.Choices[0].Value)
+		last.IsOpen = last.IsOpen || isChosen || f.Wrong != ""
+		last.Fields = append(last.Fields, f)
+	}
+	return groups
 }
 
 // Sides are two columns of blocks. A narrow screen has one below the other.

@@ -37,13 +37,13 @@ func (v *Visit) bookStory(f *ledger.Fact) string {
 		if len(f.Legs) > 2 {
 			accounts += " and " + Number(len(f.Legs)-2) + " more"
 		}
-		story = cmp.Or(shortened(v.BookTexts(t.Texts).Description), t.Reference, accounts)
+		story = cmp.Or(Shortened(v.BookTexts(t.Texts).Description), t.Reference, accounts)
 	}
 	return EntryTenant(v.View, f) + ": " + story
 }
 
-// shortened truncates a description to the length that a table row shows.
-func shortened(text string) string {
+// Shortened truncates a description to the length that a table row shows.
+func Shortened(text string) string {
 	const most = 120
 	if letters := []rune(text); len(letters) > most {
 		return string(letters[:most]) + "…"

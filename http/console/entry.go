@@ -2,6 +2,7 @@ package console
 
 import (
 	"net/url"
+	"slices"
 	"strconv"
 
 	"coffer/fsm"
@@ -85,9 +86,7 @@ func (v *Visit) entryFacts(f *ledger.Fact) Facts {
 		if p, ok := payment.OfMovement(v.View, &m); ok {
 			facts = append(facts, F("Payout", Text("Current status: %v<br>%v", Words(p.Status), Mono(p.ID))))
 		}
-		if refunded := wallet.RefundedOf(v.View, &m); refunded > 0 {
-			facts = append(facts, F("Refunded", Sum(refunded, f.Currency)))
-		}
+		facts = append(facts, F("Refunded", v.refundLinks(f, &m)))
 		for _, part := range v.console.ServedParts() {
 			if part.EntryFacts != nil {
 				facts = append(facts, part.EntryFacts(v, m.ID)...)
@@ -97,7 +96,7 @@ func (v *Visit) entryFacts(f *ledger.Fact) Facts {
 			facts = append(facts, F("Refund of", Link(Path("ledger", original), "Entry "+Number(original))))
 		}
 	}
-	return append(facts, F("Ledger entry", Mono(f.ID)))
+	return slices.Concat(facts, v.AuthorFacts(f.Authors()), Facts{F("Ledger entry", Mono(f.ID))})
 }
 
 // accountPath is the address of an account's history. That of a named account is its statement.

@@ -24,6 +24,11 @@ func (c *Card) Lapsed(lapse approval.Lapse) {
 	}
 }
 
+// MayBeApproved reports whether the Card still has its approve action.
+func (c *Card) MayBeApproved() bool {
+	return slices.ContainsFunc(c.Acts, func(a Ask) bool { return a.Open == approveOpens })
+}
+
 // BarApproval removes the approve action from a Card. It adds why as the first warning, unless the Card has that warning
 // already.
 func (c *Card) BarApproval(why HTML) {

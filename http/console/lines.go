@@ -15,10 +15,10 @@ import (
 
 // Booking tells that a wish waits to book a payment or a bank's line, by any id of theirs, or to
 // decide a case of screening. The wish then stands in its place.
-func (v *Visit) Booking(tenant string, id store.ID) bool { return v.bookingWish(tenant, id) != "" }
+func (v *Visit) Booking(tenant string, id store.ID) bool { return v.BookingWish(tenant, id) != "" }
 
-// bookingWish is the id of that wish, or empty.
-func (v *Visit) bookingWish(tenant string, id store.ID) store.ID {
+// BookingWish is the id of that wish, or empty.
+func (v *Visit) BookingWish(tenant string, id store.ID) store.ID {
 	if v.bookings == nil {
 		v.bookings = map[string]map[store.ID]store.ID{}
 	}
@@ -92,7 +92,12 @@ func (v *Visit) statedFacts(u payment.Unmatched) (facts Facts) {
 // DescribeLine adds to a card what is known of an unmatched line.
 func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 	c.Facts = append(c.Facts, v.statedFacts(u)...)
-	c.Facts = append(c.Facts, F("Rail", Words(u.Rail)), F("External id", Mono(u.External)), F("Reference", u.Reference))
+	label := "Bank’s reference"
+	if u.Rail != payment.Bank {
+		c.Facts = append(c.Facts, F("Reported by", Words(u.Rail)))
+		label = "Provider’s id"
+	}
+	c.Facts = append(c.Facts, F(label, Mono(u.External)), F("Deposit reference", u.Reference))
 	if p, ofLedger := payment.LedgerPayout(v.View, u.Payment); ofLedger {
 		c.Facts = append(c.Facts, F("Related payout", Link(PayoutPath(&p), p.Out.Reference)))
 	} else if p, ok := payment.Get(v.View, u.Tenant, u.Payment); ok && p.Owner != "" {
@@ -100,18 +105,37 @@ func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 	} else if ok {
 		c.Facts = append(c.Facts, F("Belongs to", Text("%v<br>%v", Sum(p.Amount, p.Currency), Mono(p.ID))), F("The bank’s reason", v.People.Text(p.Reason)))
 	}
-	why := Plain(cmp.Or(v.WhyReversalWaits(&u), WhyItWaits(u.Reason)))
-	if v.MayBePosted(&u) {
-		why = "This line may be a duplicate of money that is booked already. If an unmatched transaction records this money, match the two. If another statement line records it, dismiss this line"
+	switch why, isRisk := v.WhyUnmatched(&u); {
+	case u.Cleared == payment.AsPosted: // The card is about undoing it.
+	case isRisk:
+		c.Unusual = append(c.Unusual, why)
+	default:
+		c.Facts = append(c.Facts, F("Why unmatched", why))
 	}
-	if u.TakenBack > 0 {
-		why = Text("The bank has recalled %v of this credit, and the recall is booked. Book the same amount of this line to the account that was charged for the recall. You can then return any remainder to the payer", Sum(u.TakenBack, u.Currency))
-	}
-	c.Unusual = append(c.Unusual, why)
 	c.Facts = append(c.Facts, v.RecallFacts(&u)...)
 	if u.Rail == payment.Bank && u.Waits() && u.ReturnWasSent(v.View) {
 		c.Unusual = append(c.Unusual, "The return of this money was sent to the bank before a backup was restored. The restored data lacks that return. Return the line again: this only records the return, and sends no second payment")
 	}
+}
+
+// WhyUnmatched says why a line is unmatched. It reports whether that reason is a risk, such as money that may be counted twice.
+// The text for a risk also says what to do about it.
+func (v *Visit) WhyUnmatched(u *payment.Unmatched) (why HTML, isRisk bool) {
+	reversal := v.WhyReversalWaits(u)
+	switch {
+	case u.TakenBack > 0:
+		return Text("The bank has recalled %v of this credit, and the recall is booked. Book the same amount of this line to the account that was charged for the recall. You can then return any remainder to the payer", Sum(u.TakenBack, u.Currency)), true
+	case v.MayBePosted(u):
+		return "This line may be a duplicate of money that is booked already. If an unmatched transaction records this money, match the two. If another statement line records it, dismiss this line", true
+	case reversal != "":
+		return Plain(reversal), true
+	case u.Undone && u.Reason == payment.NoMatch:
+		return "Staff have undone this line’s earlier booking or match", false
+	}
+	if reason := reasonOf(u.Reason); reason.IsOrdinary {
+		return Plain(reason.Meaning), false
+	}
+	return Plain(WhyItWaits(u.Reason)), true
 }
 
 // Line is what a person has typed in as a line of a statement.
@@ -135,7 +159,7 @@ func (v *Visit) CheckLine(platform string, typed Line, c *Card) {
 	c.Check(typed != Line{typed.External, u.Debit, u.Amount, u.Currency}, says+", which differs from what this request would book", says)
 }
 
-// NoPayoutField lets staff book a line that payment.Unmatched.CheckNotPayout would refuse.
-var NoPayoutField = Field{Name: "noPayout", Label: "If the account has a payout of about this sum", Flag: true, Choices: []Choice{
+// NoPayoutField lets staff book a line that payment.Unmatched.CheckNotPayout would refuse. A form shows it only after that refusal.
+var NoPayoutField = Field{Name: "noPayout", Label: "If the account has a payout of about this sum", Flag: true, After: payment.ErrMayBePayout.Code, Choices: []Choice{
 	{Value: "false", Label: "Book nothing"}, {Value: "true", Label: "Book it, because the line is not that payout"},
 }}

@@ -27,15 +27,11 @@ func showOverview(v *Visit) (Content, error) {
 	if warns {
 		content.Headline = "Something needs attention"
 	}
-	var pages HTML
 	for _, group := range v.menu {
 		for _, item := range group.Items {
 			mayWait := item.Count > 0 || item.AtLeast && !warns
 			if item.Path == Path("waiting") && mayWait {
 				content.Headline, content.Lead = decisionsWaiting(item), Link(item.Path, "Review the pending items")
-			}
-			if !item.Current {
-				pages += Text("<li>%v</li>", Link(item.Path, item.Title))
 			}
 		}
 	}
@@ -46,8 +42,6 @@ func showOverview(v *Visit) (Content, error) {
 	}
 	if v.Reads(v.console.staff()...) {
 		content.Blocks = append(content.Blocks, v.feedSection())
-	} else {
-		content.Blocks = append(content.Blocks, Titled("Your pages", Markup(Text(`<ul class="notes">%v</ul>`, pages))))
 	}
 	return content, nil
 }

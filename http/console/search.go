@@ -102,9 +102,11 @@ func Across[T any](tenants []string, rows func(tenant, after string) iter.Seq2[s
 	}
 }
 
-// Find looks in the list for the query's amount on its day in the reader's time zone, if it has one.
+// Find looks in the list for the query's amount, on its day in the reader's time zone if it has one. An amount alone that
+// may be the number or the reference of something else counts only if nothing else was found.
 func (l List[T]) Find(s *Search) {
-	if s.Date == 0 {
+	mayBeOther := s.Number != 0 || s.Amount.Currency != "" && s.MayBeReference()
+	if s.Date == 0 && (!s.IsAmountAlone() || mayBeOther && len(s.found.hits) > 0) {
 		return
 	}
 	want := s.Selection()
@@ -116,8 +118,8 @@ func (l List[T]) Find(s *Search) {
 	})
 }
 
-const searchHelp = "Enter whole words of a customer’s name, a complete e-mail address, id or reference, the last four digits of a card, an amount and a day such as “12.50 2026-12-01”, " +
-	"the number of an entry, or at least 8 digits of its hash."
+const searchHelp = "Enter whole words of a customer’s name, a part of an account’s name, an e-mail address, an id or a reference, the last four digits of a card, " +
+	"an amount such as “12.50” or “12.50 2026-12-01”, the number of an entry, or at least 8 digits of its hash."
 
 func serveSearch(v *Visit) (answer api.Responder, err error) {
 	s := Search{Query: readQuery(v.Param("q")), found: &findings{resumed: v.Param("more") != "", places: url.Values{}}}
@@ -200,6 +202,9 @@ func (s *Search) content() Content {
 	if len(s.found.places) > 0 {
 		table.Older = WithQuery(Path("search"), s.found.places, "q", s.Text, "more", "1")
 		content.Lead += Text(" The search is incomplete: it reads up to %v records of each kind at a time. Choose “Older” to search further back.", Number(MaxExamined))
+		if s.IsAmountAlone() {
+			content.Lead += " To go straight to a day, write it behind the amount, as in “12.50 2026-12-01”."
+		}
 	}
 	if s.found.lacksNames {
 		content.Lead += namesIncomplete

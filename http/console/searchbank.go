@@ -57,7 +57,7 @@ func (s *Search) amongLines(platform string) {
 		line, details := s.Stated(u)
 		onDay := s.Date != 0 && slices.Contains([]string{line.Day.String(), line.ValueDay.String(), payment.DayOf(u.At).String()}, s.Date.String())
 		if isReference && u.Reference == reference || slices.Contains(line.References, plain) || details.EndToEnd == s.Text ||
-			strings.EqualFold(details.UETR, s.Text) || onDay && want.Admits(ValueOf(u.Amount, u.Currency)) {
+			strings.EqualFold(details.UETR, s.Text) || (onDay || s.IsAmountAlone()) && want.Admits(ValueOf(u.Amount, u.Currency)) {
 			s.addLine(u)
 		}
 	})

@@ -71,11 +71,13 @@ func (s *Search) byEmail(tenant string) store.ID {
 }
 
 // inLedgers finds an entry by its number, a ledger by its name, and the objects of created ledgers. It also scans the hash
-// chain for what has no index: an entry's payment reference, or a prefix of its hash.
+// chain for what has no index: an entry's payment reference, or a prefix of its hash. Unless the text is the whole name or
+// reference of something, it may also be a part of an account's name or of a reference.
 func (s *Search) inLedgers() {
 	if f, ok := s.entryAt(strconv.FormatUint(s.Number, 10)); ok {
 		s.addEntry(f)
 	}
+	before := len(s.found.hits)
 	if l, ok := book.Find(s.View, s.Text); ok && (!l.BuiltIn() || s.OnlyBooks(l.Name)) {
 		s.addInBooks(l.Name, Path("ledgers", l.Name), l.Name, "Ledger")
 	}
@@ -95,12 +97,40 @@ func (s *Search) inLedgers() {
 	if !s.MayBeReference() {
 		return
 	}
-	digits := strings.ToLower(s.Text)
+	mayBePart := len(s.found.hits) == before && len(s.Text) >= minPartLength
+	if mayBePart && s.SeesBooks(book.Platform) {
+		s.amongAccountNames()
+	}
+	s.amongEntries(mayBePart)
+}
+
+// minPartLength is the shortest text that the search takes for a part of a name or a reference.
+const minPartLength = 2
+
+// amongEntries scans the hash chain, newest entry first.
+func (s *Search) amongEntries(mayBePart bool) {
+	lower, scale := strings.ToLower(s.Text), s.scales()
+	mayBePart = mayBePart && s.Number == 0 // Nearly every short number is a part of some reference.
 	Scan(s, chainScan, func(after string) iter.Seq2[string, *ledger.Fact] { return s.entriesBelow(&Selection{}, after) }, func(f *ledger.Fact) {
-		if f.PrivateText("paymentRef") == s.Text || len(digits) >= minHashLength && strings.HasPrefix(f.Entry.Chain.String(), digits) {
+		before := len(s.found.hits)
+		switch {
+		case f.PrivateText("paymentRef") == s.Text, len(lower) >= minHashLength && strings.HasPrefix(f.Entry.Chain.String(), lower):
 			s.addEntry(*f)
+		case s.IsAmountAlone() && s.moves(f, scale), mayBePart && strings.Contains(strings.ToLower(book.ReferenceOf(f)), lower):
+			s.addEntry(*f)
+			s.found.listed = s.found.listed || len(s.found.hits) > before // Older entries may fit too.
 		}
 	})
+}
+
+// moves reports whether an entry has the query's amount. The amount may also match what a single account has paid or received,
+// because a customer's statement shows the amount including its fee.
+func (s *Search) moves(f *ledger.Fact, scale scales) bool {
+	want := s.Selection()
+	moved := func(leg ledger.Leg) bool {
+		return want.Admits(scale.value(f, leg.Net, cmp.Or(leg.Currency, f.Currency)))
+	}
+	return len(f.Legs) > 0 && (want.Admits(scale.shown(f)...) || slices.ContainsFunc(f.Legs, moved))
 }
 
 // inCreatedLedgers searches the oldest created ledgers, as Tenants limits them, for an account name, the reference of a
@@ -119,8 +149,7 @@ func (s *Search) inCreatedLedgers() {
 	s.onDay(book.Platform, tenants)
 }
 
-// onDay finds the entries that have the query's day as their value date, and the query's amount. The amount may also match what
-// a single account has paid or received, because a customer's statement shows the amount including its fee.
+// onDay finds the entries that have the query's day as their value date, and the query's amount.
 func (s *Search) onDay(platform string, tenants []string) {
 	if s.Date == 0 || !ledger.Ready(s.View) {
 		return
@@ -135,12 +164,9 @@ func (s *Search) onDay(platform string, tenants []string) {
 			}
 		}
 	}
-	want, scale := s.Selection(), s.scales()
+	scale := s.scales()
 	Scan(s, "journal-"+platform, Across(tenants, journal), func(f ledger.Fact) {
-		moved := func(leg ledger.Leg) bool {
-			return want.Admits(scale.value(&f, leg.Net, cmp.Or(leg.Currency, f.Currency)))
-		}
-		if len(f.Legs) > 0 && (want.Admits(scale.shown(&f)...) || slices.ContainsFunc(f.Legs, moved)) {
+		if s.moves(&f, scale) {
 			s.addEntry(f)
 		}
 	})

@@ -14,7 +14,7 @@ import (
 // remaining steps.
 const maxNameSteps = 4
 
-const namesIncomplete = " This node is still indexing customer names, so the results may be incomplete. Try again in a minute."
+const namesIncomplete = " This node is still indexing names, so the results may be incomplete. Try again in a minute."
 
 // nameIn returns the words of a query that may be a name. It returns nil for an e-mail address, an amount on a day and a text
 // without letters, so that no customer can interfere with such searches by their choice of name.

@@ -19,7 +19,7 @@ type Query struct {
 	Address  string     // an e-mail address in its canonical form
 	Number   uint64     // a number without leading zeros; only card digits and references have those
 	LastFour string     // the last four digits of a card, in lower case
-	Date     ledger.Day // the day on which Amount was moved
+	Date     ledger.Day // the day on which Amount was moved; zero for an amount alone
 	Amount   Value      // its currency may be empty
 
 	wrong string // the error message if the text looks like an amount on a day, but is invalid
@@ -34,6 +34,7 @@ var (
 	numberForm   = regexp.MustCompile(`^[1-9](\d*|\d{0,2}(,\d{3})+)$`)
 	lastFourForm = regexp.MustCompile(`^(?:[*•·X.…][*•·X.… -]*)?([0-9A-F]{4})$`)
 	amountFirst  = regexp.MustCompile(`^` + amountPattern + `,?(?: ON)? ` + datePattern + `$`)
+	amountAlone  = regexp.MustCompile(`^` + amountPattern + `$`)
 	dateFirst    = regexp.MustCompile(`^(?:ON )?` + datePattern + `[,:]? ` + amountPattern + `$`)
 )
 
@@ -52,9 +53,22 @@ func readQuery(text string) Query {
 		q.readAmount(parts[2], cmp.Or(parts[3], parts[1]), parts[4])
 	} else if parts := dateFirst.FindStringSubmatch(words); parts != nil {
 		q.readAmount(parts[3], cmp.Or(parts[4], parts[2]), parts[1])
+	} else if parts := amountAlone.FindStringSubmatch(words); parts != nil {
+		q.readAmountAlone(parts[2], cmp.Or(parts[3], parts[1]))
 	}
 	return q
 }
+
+// readAmountAlone leaves the query as it is if the text is no amount after all, because it may be a name or a reference.
+func (q *Query) readAmountAlone(amount, currency string) {
+	hasLeadingZero := amount[0] == '0' && !strings.HasPrefix(amount, "0.") && !strings.HasPrefix(amount, "0,")
+	if decimal, err := readDecimal(amount, currency); err == nil && !hasLeadingZero {
+		q.Amount = Value{decimal, currency}
+	}
+}
+
+// IsAmountAlone reports whether the text may be an amount without a day.
+func (q *Query) IsAmountAlone() bool { return q.Date == 0 && q.Amount != Value{} }
 
 func (q *Query) readAmount(amount, currency, date string) {
 	decimal, err := readDecimal(amount, currency)

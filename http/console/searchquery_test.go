@@ -15,7 +15,8 @@ func TestAQueryIsReadAsPeopleTypeIt(t *testing.T) {
 	}
 	const day = "2026-12-01"
 	for text, want := range map[string]reading{
-		"52": {number: 52}, "2,052": {number: 2052}, "2052": {number: 2052, lastFour: "2052"}, "052": {}, "5,2": {}, "0": {},
+		"52": {number: 52, amount: "52.00"}, "2,052": {number: 2052}, "2052": {number: 2052, lastFour: "2052", amount: "2052.00"}, "052": {}, "0": {},
+		"5,2": {amount: "5.20"}, "-0.5 eur": {amount: "0.50", currency: "EUR"}, "12.50 JPY": {},
 		"0052": {lastFour: "0052"}, "**** **** 0052": {lastFour: "0052"}, "•••• 4242": {lastFour: "4242"}, "xxxx-0052": {lastFour: "0052"}, "0A5f": {lastFour: "0a5f"},
 		"12.50 " + day:                     {day: day, amount: "12.50"},
 		"12,50 EUR on " + day:              {day: day, amount: "12.50", currency: "EUR"},

@@ -3,6 +3,7 @@ package console
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
@@ -21,20 +22,43 @@ func settingsPages() []Page {
 func showSettings(v *Visit) (Content, error) {
 	const latest = 10
 	set := Table{Columns: []Column{Main("Setting"), Free("Current value"), Free("Set by"), State("Since")}, Empty: "No setting has been changed from its default."}
-	defaults := Table{Columns: []Column{{Head: "Setting", Class: "what"}, Free("Current value"), Free("Meaning")}, Empty: "No setting uses its default."}
+	search := Field{Name: "q", Label: "Find a setting by its name or meaning", Value: v.Param("q"), Optional: true}
+	defaults := map[string][][]HTML{} // by group
+	count := 0
 	all := settings.List(v.View)
+	slices.SortFunc(all, func(a, b settings.Current) int {
+		return strings.Compare(settings.NameIn(v.View, a.Setting.Name), settings.NameIn(v.View, b.Setting.Name))
+	})
 	for _, s := range all {
-		if link := v.settingLink(s.Setting.Name); s.At != 0 {
+		switch link := v.settingLink(s.Setting.Name); {
+		case !v.fitsSearch(s.Setting, search.Value):
+		case s.At != 0:
 			set.Add(link, v.inForce(s), s.Origin, v.Time(s.At))
-		} else if s.Setting.IsRelevant(v.View) {
-			defaults.Add(link, v.inForce(s), Quiet(s.Setting.Doc))
+		case s.Setting.IsRelevant(v.View) && (search.Value != "" || v.answers(s.Setting.API())):
+			group := groupOfSetting(s.Setting)
+			defaults[group] = append(defaults[group], []HTML{Text("%v <small>%v</small>", link, s.Setting.Doc), v.inForce(s)})
+			count++
 		}
 	}
-	return Content{
-		Headline: fmt.Sprintf("%s, %d use their defaults", Count(len(set.Rows), "setting was set", "settings were set"), len(defaults.Rows)),
-		Lead:     "Settings apply to all nodes of the cluster. Open a setting to see its history and the command that changes it.",
-		Blocks:   []Block{set, Titled("Latest changes", v.settingChanges(settings.History(v.View, latest))), Titled("Defaults", defaults)},
-	}, nil
+	page := Content{
+		Headline: fmt.Sprintf("%s, %d use their defaults", Count(len(set.Rows), "setting was set", "settings were set"), count),
+		Lead:     "Settings apply to all nodes of the cluster. Open a setting to see its history and the command that changes it. The defaults of APIs that are off are not listed.",
+		Blocks:   []Block{v.Filter(search)},
+	}
+	if search.Value != "" {
+		set.Empty = "No setting that was changed from its default has these words."
+	}
+	page.Blocks = append(page.Blocks, set)
+	for _, group := range settingGroups() {
+		if rows := defaults[group]; len(rows) > 0 {
+			columns := []Column{{Head: "Setting", Class: "what free meaning"}, Free("Default")}
+			page.Blocks = append(page.Blocks, Titled(group, Table{Columns: columns, Rows: rows}))
+		}
+	}
+	if search.Value == "" {
+		page.Blocks = append(page.Blocks, Titled("Latest changes", v.settingChanges(settings.History(v.View, latest))))
+	}
+	return page, nil
 }
 
 // changesSearched bounds the look into the history of all settings.

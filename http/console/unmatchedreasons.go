@@ -15,6 +15,8 @@ type UnmatchedReason struct {
 	Reason  string // the code that the APIs and the commands show
 	Meaning string
 	Remedy  string // what staff do about it
+	// IsOrdinary means that the reason holds no risk, so the console shows it as a fact and not as a warning.
+	IsOrdinary bool
 }
 
 const (
@@ -26,9 +28,10 @@ const (
 // the line, and docs/reference/unmatched-reasons.md is generated from the list.
 var UnmatchedReasons = []UnmatchedReason{
 	{
-		Reason:  payment.NoMatch,
-		Meaning: "This line matches no payout, transaction or account",
-		Remedy:  "If the books have this money already, match the line with its transactions or payouts. Otherwise book the line to an account, or return a credit to its payer",
+		Reason:     payment.NoMatch,
+		IsOrdinary: true,
+		Meaning:    "No reference on this line fits a payout, transaction or account",
+		Remedy:     "If the books have this money already, match the line with its transactions or payouts. Otherwise book the line to an account, or return a credit to its payer",
 	},
 	{
 		Reason:  payment.Doubtful,
@@ -42,24 +45,28 @@ var UnmatchedReasons = []UnmatchedReason{
 		Remedy:  "Nobody can resolve the line meanwhile. If screening finds a possible match, a screening officer decides",
 	},
 	{
-		Reason:  payment.NoCheckout,
-		Meaning: "No expected deposit has this line’s reference",
-		Remedy:  findTheOwner,
+		Reason:     payment.NoCheckout,
+		IsOrdinary: true,
+		Meaning:    "No expected deposit has this line’s reference",
+		Remedy:     findTheOwner,
 	},
 	{
-		Reason:  payment.NoPartner,
-		Meaning: "The payment reference on this line is not the deposit reference of any partner",
-		Remedy:  findTheOwner,
+		Reason:     payment.NoPartner,
+		IsOrdinary: true,
+		Meaning:    "The payment reference on this line is not the deposit reference of any partner",
+		Remedy:     findTheOwner,
 	},
 	{
-		Reason:  payment.NoAccount,
-		Meaning: "This line does not identify exactly one account to credit",
-		Remedy:  findTheOwner,
+		Reason:     payment.NoAccount,
+		IsOrdinary: true,
+		Meaning:    "This line does not identify exactly one account to credit",
+		Remedy:     findTheOwner,
 	},
 	{
-		Reason:  payment.NoPayout,
-		Meaning: "This line does not refer to any payout",
-		Remedy:  "If it is a bank charge or interest, book it as that. If it is a payout, a payout’s return or the sum of a batch, match it with those payouts",
+		Reason:     payment.NoPayout,
+		IsOrdinary: true,
+		Meaning:    "This line does not refer to any payout",
+		Remedy:     "If it is a bank charge or interest, book it as that. If it is a payout, a payout’s return or the sum of a batch, match it with those payouts",
 	},
 	{
 		Reason:  payment.OtherAmount,
@@ -68,9 +75,10 @@ var UnmatchedReasons = []UnmatchedReason{
 			"If it is only a charge or the refund of one, book it as a charge. If it is a deposit, credit the amount that has arrived, or return it",
 	},
 	{
-		Reason:  payment.SeveralPayees,
-		Meaning: "This line has the references of several customers",
-		Remedy:  "Give each customer their share, or return the money to the payer",
+		Reason:     payment.SeveralPayees,
+		IsOrdinary: true,
+		Meaning:    "This line has the references of several customers",
+		Remedy:     "Give each customer their share, or return the money to the payer",
 	},
 	{
 		Reason:  payment.Conflicting,
@@ -78,14 +86,16 @@ var UnmatchedReasons = []UnmatchedReason{
 		Remedy:  "Two payers may have chosen the same id, so check who has paid. Then match the line with that payer’s transaction, or book it to their account",
 	},
 	{
-		Reason:  ledger.ErrClosed.Code,
-		Meaning: "The account that this line refers to has been closed",
-		Remedy:  bookOrReturn,
+		Reason:     ledger.ErrClosed.Code,
+		IsOrdinary: true,
+		Meaning:    "The account that this line refers to has been closed",
+		Remedy:     bookOrReturn,
 	},
 	{
-		Reason:  payment.WalletClosed,
-		Meaning: "The wallet or account that this line refers to has been closed",
-		Remedy:  bookOrReturn,
+		Reason:     payment.WalletClosed,
+		IsOrdinary: true,
+		Meaning:    "The wallet or account that this line refers to has been closed",
+		Remedy:     bookOrReturn,
 	},
 	{
 		Reason:  payment.OtherCurrency,
@@ -189,12 +199,21 @@ var UnmatchedReasons = []UnmatchedReason{
 
 // WhyItWaits says why a line is not booked, and what to do about it.
 func WhyItWaits(reason string) string {
-	at := slices.IndexFunc(UnmatchedReasons, func(r UnmatchedReason) bool { return r.Reason == reason })
+	known := reasonOf(reason)
 	switch {
-	case at < 0:
+	case known.Reason == "":
 		return Words(reason)
 	case reason == payment.Screening: // Staff learn no more than waitsForScreening, which AwaitScreening shows too.
-		return UnmatchedReasons[at].Meaning
+		return known.Meaning
 	}
-	return UnmatchedReasons[at].Meaning + ". " + UnmatchedReasons[at].Remedy
+	return known.Meaning + ". " + known.Remedy
+}
+
+// reasonOf returns the entry of UnmatchedReasons for a code. It is zero for an unknown code.
+func reasonOf(code string) UnmatchedReason {
+	at := slices.IndexFunc(UnmatchedReasons, func(r UnmatchedReason) bool { return r.Reason == code })
+	if at < 0 {
+		return UnmatchedReason{}
+	}
+	return UnmatchedReasons[at]
 }

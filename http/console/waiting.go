@@ -135,10 +135,10 @@ func findBooking(v *Visit, id store.ID) (item, bool) {
 		if part.Platform == "" || id == "" {
 			continue
 		}
-		wish := v.bookingWish(part.Platform, id)
+		wish := v.BookingWish(part.Platform, id)
 		line, isLine := payment.GetUnmatched(v.View, part.Platform, id)
 		if wish == "" && isLine && line.External != "" {
-			wish = v.bookingWish(part.Platform, store.ID(line.External))
+			wish = v.BookingWish(part.Platform, store.ID(line.External))
 		}
 		if wish != "" {
 			return findMatter(v, wish)

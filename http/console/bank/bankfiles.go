@@ -49,3 +49,16 @@ func (f *files) showBankFiles(v *console.Visit) (console.Content, error) {
 	page.Blocks = append(page.Blocks, console.Titled(title, uploadForm(v)))
 	return page, nil
 }
+
+func mayUpload(v *console.Visit) bool {
+	return tasks.May(v, payment.AllowFile) && len(payment.BankTenants(v.View)) > 0
+}
+
+// showUpload has only the form for the day's statement, so that the menu can lead straight to it.
+func showUpload(v *console.Visit) (console.Content, error) {
+	if !mayUpload(v) {
+		return console.Content{Redirect: bankFilesPath}, nil
+	}
+	lead := console.Text("You see what the file would book before anything is imported. %v lists the statements so far.", console.Link(bankFilesPath, "Bank files"))
+	return console.Content{Headline: "Upload a statement", Lead: lead, Blocks: []console.Block{uploadForm(v)}}, nil
+}

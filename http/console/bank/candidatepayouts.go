@@ -13,8 +13,28 @@ import (
 	"coffer/store"
 )
 
-// payouts returns the one that the line names, or else for a debit all that are at the bank, behind their batches.
-func (f *lineForms) payouts() (found []candidate) {
+// submittedPayouts are those of one bank account that are at the bank. A page reads them once for all its lines.
+type submittedPayouts struct {
+	all    []payment.Payment
+	isRead bool
+}
+
+func (s *submittedPayouts) of(v *console.Visit, tenant string) []payment.Payment {
+	if !s.isRead {
+		for _, p := range payment.PayoutsIn(store.Ascending, v.View, tenant, payment.Submitted, nil) {
+			s.all = append(s.all, p)
+		}
+		s.isRead = true
+	}
+	return s.all
+}
+
+// payoutCandidates returns the payout that the line names, or else for a debit those that are at the bank, behind their
+// batches. A payout of another amount is among them only if withUnfit is set.
+func (f *lineForms) payoutCandidates(withUnfit bool) (found []candidate) {
+	if len(f.others) > 0 {
+		return nil
+	}
 	named, _ := payment.Get(f.v.View, f.u.Tenant, f.u.Payment)
 	_, _, fits := f.u.AsPayout(f.v.View)
 	if fits || named.OfLedger() {
@@ -24,12 +44,18 @@ func (f *lineForms) payouts() (found []candidate) {
 		return nil
 	}
 	sums, counts := map[uint64]ledger.Amount{}, map[uint64]int{}
-	for _, p := range payment.PayoutsIn(store.Ascending, f.v.View, f.u.Tenant, payment.Submitted, nil) {
-		if p.Currency == f.u.Currency {
-			found = append(found, f.payout(&p, f.fitOfDebit(p.Amount)))
-			sums[p.Out.Batch] = sums[p.Out.Batch].PlusCapped(p.Amount)
-			counts[p.Out.Batch]++
+	f.payouts = cmp.Or(f.payouts, &submittedPayouts{})
+	submitted := f.payouts.of(f.v, f.u.Tenant)
+	for i := range submitted {
+		p := &submitted[i]
+		if p.Currency != f.u.Currency {
+			continue
 		}
+		if why := f.fitOfDebit(p.Amount); why != noFit || withUnfit {
+			found = append(found, f.payout(p, why))
+		}
+		sums[p.Out.Batch] = sums[p.Out.Batch].PlusCapped(p.Amount)
+		counts[p.Out.Batch]++
 	}
 	for _, batch := range slices.Sorted(maps.Keys(sums)) {
 		describe := func() (string, console.HTML) {

@@ -62,31 +62,33 @@ func (o *offer) caveat() string {
 
 // candidates lists the suggestions first. Nothing is booked on a suggestion, because a payer can write any reference.
 func (f *lineForms) candidates() (o offer) {
-	var payouts []candidate
-	if len(f.others) == 0 {
-		payouts = f.payouts()
-	}
-	suggested := slices.DeleteFunc(slices.Clone(payouts), func(c candidate) bool { return c.fit == noFit })
-	unreadable := console.TryArchive(func() { f.suggestTransactions(&suggested) })
-	slices.SortStableFunc(suggested, func(a, b candidate) int { return cmp.Compare(b.fit, a.fit) })
-	isClear := unreadable == nil && f.isClear(suggested)
+	suggested, isClear, unreadable := f.suggested()
 	unlisted := console.TryArchive(func() {
 		for i := range suggested {
 			f.list(&o, &suggested[i], isClear && i == 0)
 		}
 		if f.browse {
-			f.listOthers(&o, payouts, suggested)
+			f.listOthers(&o, f.payoutCandidates(true), suggested)
 		}
 	})
 	o.lacksArchive = unreadable != nil || unlisted != nil
 	return o
 }
 
+// suggested returns the candidates that fit the line, the best first, and reports whether the first may be ticked. The error
+// says that the archive is missing, so that some may be left out.
+func (f *lineForms) suggested() (suggested []candidate, isClear bool, unreadable error) {
+	suggested = slices.DeleteFunc(f.payoutCandidates(false), func(c candidate) bool { return c.fit == noFit })
+	unreadable = console.TryArchive(func() { f.suggestTransactions(&suggested) })
+	slices.SortStableFunc(suggested, func(a, b candidate) int { return cmp.Compare(b.fit, a.fit) })
+	return suggested, unreadable == nil && f.isClear(suggested), unreadable
+}
+
 // isClear reports whether the first suggestion may be ticked. It must be the only one with its reason. An equal
 // amount is not enough if other lines have that amount too, because the candidate may then wait for another payer's line.
 func (f *lineForms) isClear(suggested []candidate) bool {
 	switch {
-	case len(suggested) == 0, suggested[0].fit == hasAccount:
+	case len(suggested) == 0, suggested[0].fit == hasAccount, f.u.Undone:
 		return false
 	case MayCountTwice(&f.u) && (suggested[0].fit != hasAmountAndAccount || !f.v.MayBePosted(&f.u)):
 		return false

@@ -85,7 +85,7 @@ func TestAReturnedLineLeavesInTheNextFileAndWaitsAgainIfItComesBack(t *testing.T
 	dana.Get(consoletest.WaitingPath).Presses("Return 7.00 KZT", "name", "Eva Example", "account", "DE89 3704 0044 0532 0130 01").Reads("Not cleared", "check digits").
 		Presses("Return 7.00 KZT", "account", "de89 3704 0044 0532 0130 00", "bic", "no").Reads("Not cleared", "must be a BIC").
 		Presses("Return 7.00 KZT", "bic", "").Reads("A second person must approve this")
-	timur.Get(consoletest.WaitingPath).Reads("Payee: Eva Example", payerIBAN, "Return of your transfer", "does not show that the money came from the account").
+	timur.Get(consoletest.WaitingPath).Reads("Payee: Eva Example", payerIBAN, "Return of your transfer", "but the statement does not show that it came from that account").
 		Presses("Return 7.00 KZT").Reads("Approved the return of 7.00 KZT to Eva Example", "Waiting for the bank").
 		Follows("Return of credit STRAY").Reads("goes to the bank with the next payout file")
 	if list := string(o.Send(http.MethodGet, o.Dana, "/api/qpaynet/admin/payouts", nil)); strings.Contains(list, "po_") {

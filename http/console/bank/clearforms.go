@@ -25,6 +25,8 @@ type formOptions struct {
 	search string              // for accounts, transactions and payouts
 	browse bool                // it offers what has another amount too
 	others []payment.Unmatched // lines that are matched together with it
+
+	payouts *submittedPayouts // nil until they are needed, unless the page has several lines
 }
 
 // lineForms makes the forms of one waiting line, of a ledger or a payment API.
@@ -104,22 +106,22 @@ func (f *lineForms) ask(as payment.ClearAs, open string, fields ...console.Field
 		words = book.BookLine.Words
 	}
 	if assigns && (f.ofLedger || store.VersionOf(f.v.View) >= 5) || as == asMatch && f.ofLedger {
-		fields = append(fields, console.NoPayoutField)
+		noPayout := console.NoPayoutField
+		if f.u.Payment != "" { // The line names a payout, which a booking would end without any refusal.
+			noPayout.After = ""
+		}
+		fields = append(fields, noPayout)
 	}
 	note := tasks.NoteField("Note", true)
+	note.Fold = "Add a note"
 	if as == payment.AsDismissed {
 		note = tasks.NoteField("What was done", false)
 	}
-	others := []store.ID{}
-	for _, other := range f.others {
-		others = append(others, other.ID)
-	}
-	request := console.Post(f.v.Console().Root()+linesPath+"/clear", map[string]any{"tenant": f.u.Tenant, "id": f.u.ID, "others": others, "as": as})
 	sum := max(f.sum(), -f.sum())
 	if as == payment.AsCharge {
 		sum = cmp.Or(f.u.TakenBack, sum)
 	}
-	ask := tasks.Question(words, console.ValueOf(sum, f.u.Currency), "", request)
+	ask := tasks.Question(words, console.ValueOf(sum, f.u.Currency), "", f.request(as))
 	ask.Open = open
 	ask.Refused = "Not cleared"
 	ask.Fields = append(fields, note)
@@ -127,12 +129,28 @@ func (f *lineForms) ask(as payment.ClearAs, open string, fields ...console.Field
 	return ask
 }
 
+// request is the call that resolves the chosen lines in one way, without what a form adds to it.
+func (f *lineForms) request(as payment.ClearAs) console.Request {
+	others := append([]store.ID{}, idsOf(f.others)...)
+	return console.Post(f.v.Console().Root()+linesPath+"/clear", map[string]any{"tenant": f.u.Tenant, "id": f.u.ID, "others": others, "as": as})
+}
+
+// assignedAs is the way in which the line is given to an account or a customer.
+func (f *lineForms) assignedAs() payment.ClearAs {
+	if f.u.Debit {
+		return payment.AsDebit
+	}
+	return payment.AsCredit
+}
+
 func (f *lineForms) match() console.Ask {
+	const differenceFold = "The amounts differ"
 	offered := f.candidates()
 	fields := []console.Field{{Name: "ids", Label: "Ids or references", List: true, Optional: true, Hint: "Enter the ids or references of transactions or payouts that are not listed, or the number of a payout batch."}}
 	if len(offered.ticks) == 0 {
 		fields[0].Hint += offered.caveat()
 	} else {
+		fields[0].Fold = "Match something that is not listed"
 		fields = slices.Insert(fields, 0, console.Field{Name: "matches", Label: "Transactions and payouts that are not yet matched to a statement line." + offered.caveat(), Ticks: offered.ticks})
 	}
 	if f.ofLedger && f.browse && len(f.others) == 0 {
@@ -140,6 +158,7 @@ func (f *lineForms) match() console.Ask {
 		rest.Label = "Account for the difference"
 		rest.Hint = "For example, an account for bank charges. If you leave this empty, the rest of the line’s amount stays unmatched."
 		rest.Optional = true
+		rest.Fold = differenceFold
 		fields = append(fields, rest)
 	}
 	if !f.ofLedger && f.u.MayBeSplit(f.v.View) {
@@ -147,7 +166,7 @@ func (f *lineForms) match() console.Ask {
 		if _, sendsACH := payment.OriginatorOf(f.v.View, f.u.Tenant); sendsACH {
 			hint += " Write a minus before an ACH return that the bank has taken off this debit, if no file of returns has refunded it."
 		}
-		fields = append(fields, console.Field{Name: "further", Label: "Further amounts", Optional: true, Hint: hint})
+		fields = append(fields, console.Field{Name: "further", Label: "Further amounts", Optional: true, Fold: differenceFold, Hint: hint})
 	}
 	return f.ask(asMatch, "Match…", fields...)
 }
@@ -172,9 +191,8 @@ func (f *lineForms) safeguardingHint() string {
 // assign gives the line to one or several accounts.
 func (f *lineForms) assign(suggested string) console.Ask {
 	to, noun := payeeField(f.v, f.u)
-	as, open := payment.AsCredit, "Credit to "+noun+"…"
+	as, open := f.assignedAs(), "Credit to "+noun+"…"
 	if f.u.Debit {
-		as = payment.AsDebit
 		open = "Take from " + noun + "…"
 	}
 	if f.ofLedger {
@@ -186,19 +204,26 @@ func (f *lineForms) assign(suggested string) console.Ask {
 	if f.rows == 1 {
 		return f.ask(as, open, to)
 	}
-	var fields []console.Field
-	to.InRow = true
-	amount := console.Field{Label: "Amount", Currency: f.u.Currency, Decimal: true, Optional: true, InRow: true, Hint: "Leave empty to use the remaining amount."}
-	for row := range f.rows {
+	return f.ask(as, open, append([]console.Field{to}, f.splitFields(to)...)...)
+}
+
+// splitFields ask for the amount of the first account, and for further accounts with their amounts.
+func (f *lineForms) splitFields(first console.Field) []console.Field {
+	const fold = "Split the line, or book a part of it"
+	amount := console.Field{Name: "amounts.0", Label: "Amount", Currency: f.u.Currency, Decimal: true, Optional: true, Fold: fold}
+	amount.Hint = "One amount may stay empty, and gets what the others leave."
+	fields := []console.Field{amount}
+	amount.Hint = ""
+	amount.InRow = true
+	for row := 1; row < f.rows; row++ {
+		to := console.Field{Name: fmt.Sprint("parts.", row), Label: fmt.Sprint(first.Label, " ", row+1), Options: first.Options, Choices: first.Choices, Optional: true, InRow: true, Fold: fold}
 		amount.Name = fmt.Sprint("amounts.", row)
+		amount.Label = fmt.Sprint("Amount ", row+1)
 		fields = append(fields, to, amount)
-		to = console.Field{Name: fmt.Sprint("parts.", row+1), Label: fmt.Sprint(fields[0].Label, " ", row+2), Options: to.Options, Choices: to.Choices, Optional: true, InRow: true}
-		amount.Label = fmt.Sprint("Amount ", row+2)
-		amount.Hint = ""
 	}
 	if !f.ofLedger {
 		choices := []console.Choice{{Value: "false", Label: "Stays unmatched"}, {Value: "true", Label: "Is a bank charge"}}
-		fields = append(fields, console.Field{Name: "chargeRest", Label: "Any difference", Flag: true, Choices: choices})
+		fields = append(fields, console.Field{Name: "chargeRest", Label: "Any difference", Flag: true, Choices: choices, Fold: fold})
 	}
-	return f.ask(as, open, fields...)
+	return fields
 }

@@ -5,9 +5,10 @@
 //
 // # Suggestions
 //
-// The page Reconciliation gives a reason for each suggestion. An account is suggested for a mistyped reference, and in a
-// payment API also for an earlier deposit from the same IBAN or an open deposit of the same amount. A transaction, payout or
-// batch is suggested if it has the line's amount, or if the line names it. "Accept the suggestion" appears if both hold, or
+// The page Reconciliation gives a reason for each suggestion. An account is suggested for a mistyped reference, for the way in
+// which similar lines were booked (see findHabit), and in a payment API also for an earlier deposit from the same IBAN or an
+// open deposit of the same amount. A transaction, payout or
+// batch is suggested if it has the line's amount, or if the line names it. A line's own page has "Accept the suggestion" if both hold, or
 // if a transaction of that amount has moved the account whose deposit reference the line has.
 //
 // A suggestion is ticked only if no other is as good. An equal amount alone is not enough if another line within 31 days has
@@ -51,6 +52,8 @@ func Part() console.Part {
 		Pages: []console.Page{{
 			Path: "/bank-files", Title: "Bank files", Menu: console.Money, After: "/books", Roles: []string{identity.OnCall, identity.Treasurer},
 			Show: f.showBankFiles, Do: f.previewUpload, FormLimit: statement.MaxBytes + tasks.FormOverhead,
+		}, {
+			Path: "/upload-statement", Title: "Upload a statement", Menu: console.Money, After: "/books", Roles: treasurers, Listed: mayUpload, Show: showUpload,
 		}, {
 			Path: "/bank-files/{tenant}/{sha256}", Title: "Import", Under: "/bank-files", Roles: treasurers, Show: f.showImport, Do: f.continueImport,
 		}, {

@@ -36,9 +36,14 @@ func checkRequest(v *console.Visit, w *approval.Wish, e *fsm.Effects, c *console
 		fillUpload(v, &t, c)
 	case held.SHA256 != "":
 		fillHeldFile(v, &held, c)
+	case isLine && !u.Waits(): // The request makes it unmatched again.
+		v.DescribeLine(u, c)
 	case isLine:
 		v.DescribeLine(u, c)
 		checkClearing(v, &u, &t, e, c)
+		if slices.Contains(bankAccounts(v), u.Tenant) && v.PagePath() != reconcilePath && tasks.MayDecide(v, w) {
+			c.Note += console.Text(" %v", console.Link(ReconcilePath(v, u.Tenant), "Approve several lines at once"))
+		}
 	}
 }
 
@@ -54,11 +59,17 @@ func checkClearing(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e *fsm
 	isPaid := named.Direction == payment.Out && named.Status == payment.Settled
 	c.Check(isPaid && order.As == payment.AsDebit, "This debit refers to a payout that was already charged to the customer. Approve only if the bank paid that payout twice", "")
 	if payer := cmp.Or(order.Payer, clerk.InputOf(t, book.BookLine).Payer); payer != "" {
-		_, said := v.Stated(*u)
-		from, _, _ := money.ReadAccount(said.Account) // One that cannot be read equals none.
-		isOther := from != personal.Value[payment.BankAccount](v.People, payer).Number
-		c.Check(isOther, "The statement does not show that the money came from the account to which it would be returned. Check that account before you approve", "")
+		checkReturn(v, u, personal.Value[payment.BankAccount](v.People, payer), c)
 	}
+}
+
+// checkReturn puts the account that a return would pay first on its card, and warns unless the money has come from there.
+func checkReturn(v *console.Visit, u *payment.Unmatched, to payment.BankAccount, c *console.Card) {
+	_, said := v.Stated(*u)
+	from, _, _ := money.ReadAccount(said.Account) // One that cannot be read equals none.
+	c.Facts = slices.Insert(c.Facts, 0, console.F("Will be paid to", console.Text("%v<br>%v", to.Owner, console.Mono(to.Number))))
+	warning := console.Text("The money would go to %v, but the statement does not show that it came from that account. Check that account before you approve", console.Mono(to.Number))
+	c.Check(from != to.Number, warning, "")
 }
 
 func checkRecall(v *console.Visit, u *payment.Unmatched, e *fsm.Effects, c *console.Card) {

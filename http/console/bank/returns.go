@@ -38,7 +38,11 @@ func payerFields(v *console.Visit, u payment.Unmatched) []console.Field {
 	if _, sendsACH := payment.OriginatorOf(v.View, u.Tenant); sendsACH {
 		fields = append(fields, savingsField())
 	}
-	return append(fields, console.AddressFields("address")...)
+	for _, f := range console.AddressFields("address") {
+		f.Fold = "Add the payer’s address, which a payment abroad may need"
+		fields = append(fields, f)
+	}
+	return fields
 }
 
 func savingsField() console.Field {

@@ -42,6 +42,15 @@ func NearReferences(text string) (references []string) {
 type suggestion struct {
 	payee   store.ID // as the form takes it
 	reasons []console.HTML
+	isFirm  bool // earlier bookings support it, so the list ticks it unless another payee fits too
+}
+
+// typed is the payee as people type it into a form.
+func (s *suggestion) typed(v *console.Visit) string {
+	if ledger.IsOwn(s.payee) {
+		return ledger.NameOf(v.View, s.payee)
+	}
+	return string(s.payee)
 }
 
 // suggester collects the suggestions for one line, those with the better reasons first.
@@ -50,27 +59,44 @@ type suggester struct {
 	line  payment.Unmatched
 	rules console.Clearing
 	found []suggestion
+	habit habit // zero if no earlier line resembles this one
 }
 
-// Suggest says on a card to whom a credit of the bank may belong, and why. If that is one payee, it
+// Suggest says on a card to whom a line of the bank may belong, and why. If that is one payee, it
 // sets Card.Suggested for the forms. It books nothing: a payer can write any reference.
-func Suggest(v *console.Visit, u payment.Unmatched, c *console.Card) {
+func Suggest(v *console.Visit, u payment.Unmatched, c *console.Card) { suggestPayees(v, u).show(c) }
+
+func suggestPayees(v *console.Visit, u payment.Unmatched) *suggester {
 	stated, details := v.Stated(u)
-	s := suggester{v: v, line: u, rules: rulesOf(v.Console(), u.Tenant)}
-	defer s.show(c)
+	s := &suggester{v: v, line: u, rules: rulesOf(v.Console(), u.Tenant)}
 	for _, portion := range u.Withheld(v.View) {
 		a, _ := ledger.Get(v.View, portion.Account)
 		s.add(s.payeeOf(&payment.Payment{Wallet: a.ID, Owner: a.Owner}), "The bank is recalling a payment that was credited to this recipient")
 	}
-	isCustomersMoney := !u.Debit && u.Rail == payment.Bank && !stated.Stripe
-	if !isCustomersMoney || MayCountTwice(&u) {
-		return
+	if u.Rail != payment.Bank || MayCountTwice(&u) || u.Undone {
+		return s
 	}
-	s.byText(strings.Join([]string{u.Reference, details.Text, details.EndToEnd}, "\n"))
-	for _, p := range payment.CreditedFrom(v.View, &stated) {
-		s.add(s.payeeOf(&p), "This recipient has received deposits from the payer’s bank account before")
+	if !u.Debit && !stated.Stripe {
+		s.byText(strings.Join([]string{u.Reference, details.Text, details.EndToEnd}, "\n"))
+		for _, p := range payment.CreditedFrom(v.View, &stated) {
+			s.addFirm(s.payeeOf(&p), "This recipient has received deposits from the payer’s bank account before", true)
+		}
+		s.byOpenDeposit()
 	}
-	s.byOpenDeposit()
+	if len(u.Withheld(v.View)) == 0 {
+		s.habit, _ = findHabit(v, &u)
+		s.addFirm(s.habit.account, s.habit.reason, s.habit.isFirm)
+	}
+	slices.SortStableFunc(s.found, func(a, b suggestion) int { return cmp.Compare(len(b.reasons), len(a.reasons)) })
+	return s
+}
+
+// addFirm is add for a reason that rests on earlier bookings.
+func (s *suggester) addFirm(payee store.ID, reason console.HTML, isFirm bool) {
+	s.add(payee, reason)
+	for i := range s.found {
+		s.found[i].isFirm = s.found[i].isFirm || isFirm && s.found[i].payee == payee
+	}
 }
 
 // byText looks for references and account numbers with at most one typing error.
@@ -155,14 +181,13 @@ func (s *suggester) add(payee store.ID, reason console.HTML) {
 }
 
 func (s *suggester) show(c *console.Card) {
-	slices.SortStableFunc(s.found, func(a, b suggestion) int { return cmp.Compare(len(b.reasons), len(a.reasons)) })
+	if s.habit.as.IsOwn() {
+		c.Facts = append(c.Facts, console.F("Suggested", console.Text("Book as %v<br>%v.", ownWords[s.habit.as], s.habit.reason)))
+	}
 	label := "May be for"
 	if len(s.found) == 1 {
 		label = "Suggested"
-		c.Suggested = s.found[0].payee
-	}
-	if ledger.IsOwn(c.Suggested) {
-		c.Suggested = store.ID(ledger.NameOf(s.v.View, c.Suggested))
+		c.Suggested = store.ID(s.found[0].typed(s.v))
 	}
 	for _, found := range s.found[:min(len(s.found), maxSuggested)] {
 		text := describePayee(s.v, s.line.Tenant, found.payee)

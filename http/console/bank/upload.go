@@ -38,7 +38,7 @@ func uploadForm(v *console.Visit) console.Form {
 	}
 	return console.Form{Path: bankFilesPath, Button: "Preview", Fields: []console.Field{
 		{Name: "tenant", Label: "Bank account", Choices: accounts},
-		{Name: "columns", Label: "Columns", Optional: true, Hint: "Needed only the first time that you import a bank’s own CSV layout. Say which column holds what, for example: date=Booking date,amount=Amount."},
+		{Name: "columns", Label: "Columns", Optional: true, Fold: "The file is the first in my bank’s own CSV layout", Hint: "Say which column holds what, for example: date=Booking date,amount=Amount."},
 		{Name: "file", Label: "File", Type: "file", Hint: fmt.Sprintf("Up to %d MiB. The preview books nothing.", statement.MaxBytes>>20)},
 	}}
 }

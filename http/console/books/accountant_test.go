@@ -25,12 +25,12 @@ var ofAccountants = []string{
 	"GET /console/ledgers/{ledger}/accounts/{account}/statement", "GET /console/ledgers/{ledger}/accounts/{account}/proof",
 	"GET /console/ledgers/{ledger}/bank", "GET /console/ledgers/{ledger}/lines", "GET /console/ledgers/{ledger}/lines/{id}",
 	"GET /console/ledgers/{ledger}/payouts", "GET /console/ledgers/{ledger}/payouts/{id}",
-	"POST /console/closings",
+	"GET /console/payouts", "POST /console/closings",
 	"GET /console/waiting/{id}", "GET /console/ledgers/{ledger}/correction", "GET /console/ledgers/{ledger}/reversals/{id}",
-	// The routes of tasks share their roles. Package clerk lets an accountant ask only for corrections and reversals.
+	// The routes of tasks share their roles. Package clerk lets an accountant ask only for journal entries, reversals and new accounts.
 	"POST /console/tasks/ask", "POST /console/tasks/decide", "POST /console/tasks/renew", "POST /console/tasks/withdraw",
 	"POST /console/ledger-tasks/correction", "POST /console/ledger-tasks/address", "POST /console/ledger-tasks/outcome",
-	"POST /console/ledger-tasks/requeue",
+	"POST /console/ledger-tasks/requeue", "POST /console/ledger-tasks/account", "GET /console/ledgers/{ledger}/new-account",
 }
 
 func TestAnAccountantOpensTheBooksAndNothingElse(t *testing.T) {
@@ -72,7 +72,7 @@ func TestAnAccountantReadsEntriesWithoutNamesAndWithoutButtons(t *testing.T) {
 	zarina := b.Joins("zarina")
 	wallet := b.Wallet(zarina, 10_00)
 	c := b.Enters(b.Hires("alma", identity.Accountant))
-	statement := c.Get("/console/transactions?wallet="+wallet).Reads("Closing balance 10.00 KZT", zarina.ID, "salary")
+	statement := c.Get("/console/transactions?wallet="+wallet).Reads("Balance 10.00 KZT", zarina.ID, "salary")
 	for _, page := range []*pagetest.Page{statement, statement.Follows("Deposit").Reads("customers:"+wallet, "checked just now"), c.Get("/console"), c.Get("/console/books")} {
 		if page.Lacks("zarina", "curl"); strings.Count(page.Body, `method="post"`) != 1 {
 			t.Errorf("%s offers more than to sign out", page.Path)

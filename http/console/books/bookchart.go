@@ -42,18 +42,14 @@ func (s series) bars(title string, total *big.Int, spans []span, units []*big.In
 			peak = i
 		}
 	}
-	step := gridStep(high - low)
-	bottom := math.Floor(low / step)
-	top := max(math.Ceil(high/step), bottom+1)
-	height := func(value float64) float64 { return 100 * (top - value/step) / (top - bottom) }
+	scale := scaleFor(low, high)
+	height := scale.height
 	exact := func(units *big.Int) string { return console.Decimal(units.String(), s.Decimals) + " " + s.Code }
 	c := console.BarChart{
 		Title: title, Total: s.amount(total),
 		Summary: exact(total) + " in all, at most " + exact(units[peak]) + " (" + spans[peak].label + ")",
 	}
-	for line := bottom; line <= top; line++ {
-		c.Grid = append(c.Grid, console.ChartLine{Label: roughly(line * step), Y: height(line * step)})
-	}
+	c.Grid = scale.grid()
 	width := 100 / float64(len(spans))
 	for i, value := range values {
 		if value != 0 {
@@ -65,6 +61,31 @@ func (s series) bars(title string, total *big.Int, spans []span, units []*big.In
 		}
 	}
 	return c
+}
+
+// chartScale is the vertical axis of a chart. Its top and bottom are counted in steps.
+type chartScale struct{ step, bottom, top float64 }
+
+// scaleFor returns an axis that covers two values and zero.
+func scaleFor(low, high float64) chartScale {
+	low = min(low, 0)
+	high = max(high, 0)
+	s := chartScale{step: gridStep(high - low)}
+	s.bottom = math.Floor(low / s.step)
+	s.top = max(math.Ceil(high/s.step), s.bottom+1)
+	return s
+}
+
+// height is in percent from the top.
+func (s chartScale) height(value float64) float64 {
+	return 100 * (s.top - value/s.step) / (s.top - s.bottom)
+}
+
+func (s chartScale) grid() (lines []console.ChartLine) {
+	for line := s.bottom; line <= s.top; line++ {
+		lines = append(lines, console.ChartLine{Label: roughly(line * s.step), Y: s.height(line * s.step)})
+	}
+	return lines
 }
 
 // gridStep is 1, 2 or 5 times a power of ten, so that about four steps cover a range.

@@ -159,7 +159,7 @@ func (p *financialPage) sections(v *console.Visit) (blocks []console.Block) {
 	case p.unlisted > 0:
 		blocks = append(blocks, console.Notice{
 			Tone: console.LookAt, Title: console.Count(p.unlisted, "account is", "accounts are") + " not listed",
-			Text: "The totals include the unlisted accounts. To see everything, choose fewer segments under “Group by”, or download the report.",
+			Text: "The totals include the unlisted accounts. To see everything, choose a higher level of the account tree under “Group by”, or download the report.",
 		})
 	}
 	var titles []string

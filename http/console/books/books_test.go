@@ -193,7 +193,7 @@ func TestAWalletHasItsStatementAsAFile(t *testing.T) {
 			t.Errorf("the statement as %s lacks %q:\n%s", link, has, file.Body)
 		}
 	}
-	path := wallet.Follows("Choose a period").Reads("Closing balance 7,497.50 KZT").Path
+	path := wallet.Follows("Choose a period").Reads("Balance 7,497.50 KZT").Path
 	if file := b.Enters(b.Hires("alma", identity.Accountant)).Get(path + "?from=2025-01-01&to=2025-01-31").Follows("Statement as CSV"); strings.Count(file.Body, "\n") != 1 {
 		t.Errorf("a period without lines has the statement %s", file.Body)
 	}

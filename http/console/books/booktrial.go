@@ -82,7 +82,7 @@ func depthField(chosen int) console.Field {
 	depth := console.Field{Name: "depth", Label: "Group by", Value: strconv.Itoa(chosen), Choices: []console.Choice{{Value: "0", Label: "Each account"}}}
 	for segments := 1; segments <= max(4, chosen); segments++ {
 		depth.Choices = append(depth.Choices, console.Choice{
-			Value: strconv.Itoa(segments), Label: console.Count(segments, "segment", "segments") + " of the name",
+			Value: strconv.Itoa(segments), Label: "Level " + strconv.Itoa(segments) + " of the account tree",
 		})
 	}
 	return depth

@@ -2,46 +2,15 @@ package books
 
 import (
 	"cmp"
-	"net/url"
 
 	"coffer/fsm/clerk"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
-	"coffer/fsm/money"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
 	"coffer/http/service/books"
 )
-
-// correctionLink leads to the form of a correcting entry, if the reader may ask for one.
-func (v ledgerVisit) correctionLink(query url.Values) console.HTML {
-	if v.books.BuiltIn() || !tasks.May(v.Visit, book.Post) {
-		return ""
-	}
-	return console.Link(console.WithQuery(console.Path("ledgers", v.books.Name, "correction"), query), "Book a correcting entry")
-}
-
-// showCorrection answers: what would this correcting entry book?
-func showCorrection(v ledgerVisit) (console.Content, error) {
-	if v.books.BuiltIn() {
-		return console.Content{}, console.ErrNotFound
-	}
-	draft, date, err := v.datedDraft()
-	if err != nil {
-		return console.Content{}, err
-	}
-	posting, fields := v.typedPosting()
-	form := v.Filter(append(fields, date)...)
-	form.Button = "Preview"
-	page := console.Content{Headline: "Correcting entry in " + v.books.Name, Lead: v.link(), Blocks: []console.Block{form}}
-	if posting.Amount == 0 || date.Wrong != "" {
-		return page, nil
-	}
-	draft.Postings = []book.Posting{posting}
-	page.Blocks = append(page.Blocks, v.confirmation(clerk.TaskOf(v.books.Name, book.Post, draft), draft.Postings))
-	return page, nil
-}
 
 // showReversal answers: what would reversing this transaction book?
 func showReversal(v ledgerVisit) (console.Content, error) {
@@ -90,53 +59,6 @@ func (v ledgerVisit) datedDraft() (book.Draft, console.Field, error) {
 		field.Value = day.String()
 	}
 	return book.Draft{Day: day, Offset: offset}, field, err
-}
-
-// typedPosting reads a posting from the query. Its amount is zero while a field is empty or wrong.
-func (v ledgerVisit) typedPosting() (book.Posting, []console.Field) {
-	debit, from := v.accountField("debit", "Debit account")
-	credit, to := v.accountField("credit", "Credit account")
-	debit.Options = console.AccountOptions(v.View, v.books.Name, debit.Value, "")
-	credit.Options = console.AccountOptions(v.View, v.books.Name, credit.Value, from.Currency)
-	amount := console.Field{Name: "amount", Label: "Amount", Value: v.Param("amount"), Currency: from.Currency}
-	posting := book.Posting{Debit: debit.Value, Credit: credit.Value}
-	switch {
-	case from.ID == "" || to.ID == "" || amount.Value == "":
-	case from.ID == to.ID:
-		credit.Wrong = "The credit account must be different from the debit account."
-	case from.Currency != to.Currency:
-		credit.Wrong = "This account is in " + to.Currency + ", but the debit account is in " + from.Currency + ". Both must have the same currency."
-	default:
-		posting.Amount, amount.Wrong = v.readAmount(amount.Value, from.Currency)
-	}
-	return posting, []console.Field{debit, credit, amount}
-}
-
-func (v ledgerVisit) readAmount(text, currency string) (amount ledger.Amount, wrong string) {
-	decimals, _ := book.Decimals(v.View, v.books.Name, currency)
-	units, err := money.ReadAmountWith(text, currency, decimals)
-	switch {
-	case err != nil:
-		return 0, "This " + err.Error() + "."
-	case units == 0:
-		return 0, "The amount must be above zero."
-	case ledger.Amount(units) > ledger.MaxAmount:
-		return 0, "The amount is too large."
-	}
-	return ledger.Amount(units), ""
-}
-
-// accountField reads the name of an account from the query. The account is zero unless the ledger has it.
-func (v ledgerVisit) accountField(name, label string) (console.Field, ledger.Account) {
-	f := console.Field{Name: name, Label: label, Value: v.Param(name)}
-	if f.Value == "" {
-		return f, ledger.Account{}
-	}
-	a, found := ledger.Named(v.View, v.books.Name, f.Value)
-	if !found {
-		f.Wrong = "The ledger has no such account."
-	}
-	return f, a
 }
 
 // confirmation shows what a task would book, above the form that asks for it.

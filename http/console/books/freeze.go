@@ -105,3 +105,16 @@ func ledgerToFreezeIn(v *console.Visit) (console.Field, book.Ledger) {
 	}
 	return field, l
 }
+
+// accountField reads the name of an account from the query. The account is zero unless the ledger has it.
+func (v ledgerVisit) accountField(name, label string) (console.Field, ledger.Account) {
+	f := console.Field{Name: name, Label: label, Value: v.Param(name)}
+	if f.Value == "" {
+		return f, ledger.Account{}
+	}
+	a, found := ledger.Named(v.View, v.books.Name, f.Value)
+	if !found {
+		f.Wrong = "The ledger has no such account."
+	}
+	return f, a
+}

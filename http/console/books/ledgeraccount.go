@@ -3,6 +3,7 @@ package books
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"net/url"
 	"slices"
 	"strconv"
@@ -60,83 +61,116 @@ func showAccount(v ledgerVisit) (console.Content, error) {
 				console.F("Available", console.AmountOn(v.View, &a, a.Free())),
 			},
 		}, freezeBlocks(v.Visit, v.books, described.Name, &a), tasks.PostingOn(v.Visit, a.ID), []console.Block{
-			console.Section{Title: "Statement", Note: console.Text("By value date in %v, oldest first", v.books.Zone), Blocks: v.statementOrFilter(&a)},
+			console.Section{Title: "Statement", Note: console.Text("By value date in %v, newest first", v.books.Zone), Blocks: v.statement(&a)},
 		}, metadataBlocks(texts)),
 		Aside: console.Facts{
 			console.F("Type", console.Words(book.KindNames[a.Kind])), console.F("Status", cmp.Or(accountStatus(&a), "Open")), console.F("Overdraft", overdraft),
 			console.F("Ceiling", ceiling),
 			console.F("Holds", console.Link(holds, "Holds on this account")), console.F("Owner", v.Person(a.Tenant, a.Owner)),
 			console.F("Description", console.Typed(texts.Description)), console.F("Created", v.Day(described.CreatedAt)),
-			console.F("To correct it", v.correctionLink(url.Values{"debit": {described.Name}})),
+			console.F("To correct it", v.journalEntryLink(described.Name)),
 		},
 	}, nil
 }
 
-// statementOrFilter is statement. Where the reader has named no period and the first lines are
-// unavailable, it offers to choose one, so that the account's page still opens.
-func (v ledgerVisit) statementOrFilter(a *ledger.Account) (blocks []console.Block) {
-	if v.Request.URL.RawQuery != "" {
-		return v.statement(a)
-	}
-	if console.TryArchive(func() { blocks = v.statement(a) }) != nil {
-		first, last, _, _ := periodFields(v.Visit)
-		return []console.Block{v.Filter(first, last), console.OlderUnavailable}
-	}
-	return blocks
-}
-
-// statement is one page of an account's lines. Opening and closing balance are those of the whole period.
+// statement is one page of an account's lines, the latest first. The first page has a chart of the balance.
 func (v ledgerVisit) statement(a *ledger.Account) []console.Block {
 	first, last, from, to := periodFields(v.Visit)
+	blocks := []console.Block{v.Filter(first, last)}
 	if first.Wrong != "" || last.Wrong != "" {
-		return []console.Block{v.Filter(first, last)}
+		return blocks
 	}
 	files := statementFiles(v.Visit, a, from, to)
-	to = cmp.Or(to, ledger.LastDay)
-	through := func(day ledger.Day) console.HTML {
-		debits, credits := a.Through(v.View, day)
-		return console.AmountOn(v.View, a, a.Signed(credits-debits))
+	end := cmp.Or(to, ledger.LastDay)
+	if from != 0 || to != 0 {
+		through := func(day ledger.Day) console.HTML {
+			debits, credits := a.Through(v.View, day)
+			return console.AmountOn(v.View, a, a.Signed(credits-debits))
+		}
+		blocks = append(blocks, console.Facts{console.F("Opening balance", through(from-1)), console.F("Closing balance", through(end))})
 	}
 	table := console.Table{
-		Columns: []console.Column{console.Main("What"), console.State("Value date"), console.Amounts("Change"), console.Numeric("Balance")},
-		Empty:   "Nothing was booked in this period.",
+		Columns: []console.Column{
+			console.Main("What"), {Head: "Other account", Class: "free other", Labeled: true}, console.State("Value date"), console.Amounts("Change"), console.Numeric("Balance"),
+		},
+		Empty: "Nothing was booked in this period.",
 	}
-	at := lineAfter(v.Visit, from)
-	for line := range a.Lines(v.View, at, to) {
-		if len(table.Rows) == console.PageRows {
-			table.Next = v.With("after", fmt.Sprintf("%s.%d", at.Day, at.Height))
-			break
+	var latest ledger.Day
+	unreadable := console.TryArchive(func() {
+		at := lineBefore(v.Visit, end)
+		for line := range a.LinesBack(v.View, at, from) {
+			if len(table.Rows) == console.PageRows {
+				table.Older = v.With("before", fmt.Sprintf("%s.%d", at.Day, at.Height))
+				return
+			}
+			v.addLine(&table, a, &line)
+			at = line.Position
+			latest = max(latest, line.Day)
 		}
-		what := console.Quiet("Erased entry")
-		at = line.Position
-		if !line.Fact.Erased {
-			what = v.statementLine(line.Fact)
-		}
-		table.Add(what, valueDate(line.Day), console.ChangeOn(v.View, a, a.Signed(line.Net)), console.AmountOn(v.View, a, a.Signed(line.Balance)))
+	})
+	if latest != 0 && v.Param("before") == "" {
+		blocks = append([]console.Block{v.balanceChart(a, from, latest)}, blocks...)
 	}
-	return append([]console.Block{
-		v.Filter(first, last), console.Facts{console.F("Opening balance", through(from-1)), console.F("Closing balance", through(to))},
-		table,
-	}, files...)
+	return slices.Concat(blocks, table.UpToArchive(unreadable), files)
 }
 
-// statementLine describes a payout or a bank's line as the files of the statement do.
+func (v ledgerVisit) addLine(table *console.Table, a *ledger.Account, line *ledger.Line) {
+	what, others := console.Quiet("Erased entry"), console.HTML("")
+	if !line.Fact.Erased {
+		f := ledger.FactAt(v.View, line.Height-1)
+		what = v.statementLine(&f)
+		others = v.otherAccounts(a, &f, line.Net)
+	}
+	table.Add(what, others, valueDate(line.Day), console.ChangeOn(v.View, a, a.Signed(line.Net)), console.AmountOn(v.View, a, a.Signed(line.Balance)))
+}
+
+// statementLine is an entry's description with its reference. A payout or a bank's line is described as in the files of the statement.
 func (v ledgerVisit) statementLine(f *ledger.Fact) console.HTML {
-	if console.OfCreatedLedger(f) && book.Summary(v.View, f).Texts == "" {
-		if description := books.DescribeBankEntry(v.View, v.Console().Personal, f); description != "" {
-			return v.EntryLineWith(f, description)
+	reference := book.ReferenceOf(f)
+	what := v.EntryLine(f)
+	if console.OfCreatedLedger(f) {
+		description := v.BookTexts(book.Summary(v.View, f).Texts).Description
+		if description == "" {
+			description = books.DescribeBankEntry(v.View, v.Console().Personal, f)
 		}
+		if book.OriginalOf(f) != "" {
+			description = cmp.Or(description, "Reversal")
+		}
+		what = console.Link(console.Path("ledger", f.Entry.Index+1), cmp.Or(console.Shortened(description), "Transaction"))
 	}
-	return v.EntryLine(f)
+	if reference == "" {
+		return what
+	}
+	return console.Text("%v <small>%v</small>", what, reference)
 }
 
-// lineAfter is where the page before has ended, but never before the first day of the period.
-func lineAfter(v *console.Visit, from ledger.Day) ledger.Position {
-	date, digits, _ := strings.Cut(v.Param("after"), ".")
+// otherAccounts links to the first accounts that stand on the other side of an entry, in the currency of the account a.
+func (v ledgerVisit) otherAccounts(a *ledger.Account, f *ledger.Fact, net ledger.Amount) (links console.HTML) {
+	const maxNamed = 2
+	count := 0
+	for _, leg := range f.Legs {
+		isOpposite := leg.Net != 0 && (leg.Net < 0) != (net < 0) && cmp.Or(leg.Currency, f.Currency) == a.Currency
+		if !isOpposite {
+			continue
+		}
+		count++
+		if other, _ := ledger.Get(v.View, leg.Account); count <= maxNamed && other.Tenant == a.Tenant {
+			links += console.Text("%v<br>", statementLink(v.Visit, leg.Account))
+		}
+	}
+	if count > maxNamed {
+		links += console.Quiet("and " + console.Number(count-maxNamed) + " more")
+	}
+	return links
+}
+
+// lineBefore is where the page before has ended, but never behind the last day of the period.
+func lineBefore(v *console.Visit, last ledger.Day) ledger.Position {
+	date, digits, _ := strings.Cut(v.Param("before"), ".")
 	day, ok := ledger.ParseDay(date)
 	height, err := strconv.ParseUint(digits, 10, 64)
-	if !ok || err != nil || day < from {
-		return ledger.Position{Day: from}
+	if !ok || err != nil || day > last {
+		return ledger.Position{Day: last, Height: math.MaxUint64}
 	}
 	return ledger.Position{Day: day, Height: height}
 }

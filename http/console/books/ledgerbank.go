@@ -24,21 +24,6 @@ func inBoundLedger(show func(ledgerVisit) (console.Content, error)) func(*consol
 	})
 }
 
-// bankLinks lead to the pages of the ledger's bank account, if it has one.
-func (v ledgerVisit) bankLinks() console.HTML {
-	if !payment.IsBound(v.View, v.books.Name) {
-		return ""
-	}
-	return console.Dotted([]console.HTML{
-		console.Link(console.Path("ledgers", v.books.Name, "bank"), "Bank account"),
-		console.Link(console.Path("ledgers", v.books.Name, "lines"), "Bank lines"),
-		console.Link(console.Path("ledgers", v.books.Name, "payouts"), "Payouts"),
-	})
-}
-
-// bankTrail is the lead of those pages.
-func (v ledgerVisit) bankTrail() console.HTML { return console.Text("%v: %v", v.link(), v.bankLinks()) }
-
 // keptReconciliations are those of bound ledgers. Each reads all accounts of its ledger.
 type keptReconciliations struct {
 	slow console.Slow[closingQuestion, []safeguarding.LatestItem]
@@ -53,7 +38,7 @@ func (kept *keptReconciliations) showBank(v ledgerVisit) (console.Content, error
 	binding, _ := payment.BindingOf(v.View, v.books.Name)
 	known := kept.compare(v)
 	page := console.Content{
-		Headline: "Bank account of " + v.books.Name, Lead: v.bankTrail(),
+		Headline: "Bank account of " + v.books.Name, Lead: v.link(),
 		Blocks: slices.Concat(bankNotices(known.Value), v.reconciliation(known), []console.Block{v.boundAccounts(&bank)}),
 		Aside: console.Facts{
 			console.F("Holder", binding.Account.Name), console.F("Account", console.Mono(binding.Account.Number)), console.F("BIC", binding.Account.BIC),
@@ -97,6 +82,7 @@ func (v ledgerVisit) reconciliation(known console.SlowAnswer[[]safeguarding.Late
 			section.Note += console.Text(" · Compared %v", v.When(known.Dated))
 		}
 		blocks = append(blocks, section)
+		blocks = append(blocks, workingsBlocks(&s.Item, s.Day.String())...)
 		if len(s.Between) > 0 {
 			blocks = append(blocks, entriesBetween(&s.Item))
 		}
@@ -130,7 +116,11 @@ func (v ledgerVisit) boundAccounts(bank *book.Bank) console.Block {
 func statusField[S ~string](v ledgerVisit, statuses ...S) console.Field {
 	choices := []console.Choice{{Value: "", Label: "All"}}
 	for _, status := range statuses {
-		choices = append(choices, console.Choice{Value: string(status), Label: console.Words(status)})
+		label := console.Words(status)
+		if string(status) == string(payment.LineWaiting) {
+			label = "Unmatched"
+		}
+		choices = append(choices, console.Choice{Value: string(status), Label: label})
 	}
 	return v.Choose("status", "Status", choices...)
 }

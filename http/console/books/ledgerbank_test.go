@@ -67,7 +67,7 @@ func TestTheQueueLeadsToWhatWaitsInALedger(t *testing.T) {
 	queue := c.Get("/console/waiting").Reads("Nothing waits for you")
 	line := queue.Follows("Unmatched bank lines of shop").Follows("Show them").Lacks("Credit B1").Follows("Credit B2")
 	id := path.Base(line.Path)
-	line.Reads("Payer Bob Example", "This line matches no payout, transaction or account", "/bank/lines/"+id+"/book", "coffer payment dismiss "+id)
+	line.Reads("Payer Bob Example", "No reference on this line fits a payout, transaction or account", "/bank/lines/"+id+"/book", "coffer payment dismiss "+id)
 	payout := queue.Follows("Requested payouts of shop").Follows("Show them").Lacks("pay-1").Follows("pay-2").Reads("coffer payment approve " + s.requested)
 
 	s.Posts("/bank/lines/"+id+"/book", object{"postings": []any{consoletest.Posting("bank", "customers:ann", 7_00)}})

@@ -38,6 +38,10 @@ func (v ledgerVisit) holdTable(account store.ID, status ledger.HoldStatus) conso
 		},
 		Empty: "No holds match this filter.",
 	}
+	if named, found := ledger.HoldOf(v.View, store.ID(v.Param("hold"))); found && named.Account == account {
+		v.addHold(&table, &named)
+		return table
+	}
 	last, examined := "", 0
 	for at, h := range ledger.Holds(v.View, v.books.Name, account, v.After()) {
 		if len(table.Rows) == console.PageRows || examined == console.MaxExamined {

@@ -36,18 +36,6 @@ func showKeys(v ledgerVisit) (console.Content, error) {
 	return page, nil
 }
 
-// keysLink leads to the page, if the reader may open it.
-func (v ledgerVisit) keysLink() console.HTML {
-	words := "Keys and webhooks"
-	switch {
-	case !v.Reads(keyReaders...):
-		return ""
-	case v.books.BuiltIn():
-		words = "Keys"
-	}
-	return console.Link(console.Path("ledgers", v.books.Name, "keys"), words)
-}
-
 func keyTable(v ledgerVisit, keys []identity.Key) console.Table {
 	table := console.Table{Empty: "This ledger has no API key.", Columns: []console.Column{
 		console.Main("Key"), console.Free("Scopes"), console.Free("Requests a minute"), console.Free("Issued"), console.Free("Last write"), console.State("State"),

@@ -3,6 +3,8 @@ package books
 import (
 	"cmp"
 	"iter"
+	"slices"
+	"strings"
 
 	"coffer/fsm/clerk"
 	"coffer/fsm/ledger"
@@ -30,7 +32,7 @@ func showLines(v ledgerVisit) (console.Content, error) {
 		what := console.Text("%v %v", lineLink(&stated), console.Quiet(v.lineDetails(&stated).Name))
 		table.Add(what, lineStatus(l.State.Status), l.Day.String(), console.Change(l.Amount, l.Currency))
 	}
-	return console.Content{Headline: "Bank lines of " + v.books.Name, Lead: v.bankTrail(), Blocks: []console.Block{v.Filter(status), table}}, nil
+	return console.Content{Headline: "Bank lines of " + v.books.Name, Lead: v.link(), Blocks: []console.Block{v.Filter(status), table}}, nil
 }
 
 // showLine answers: what has become of this line, and who can end its wait?
@@ -54,7 +56,7 @@ func showLine(v ledgerVisit) (console.Content, error) {
 		why = cmp.Or(v.WhyReversalWaits(&u), why)
 	}
 	page := console.Content{
-		Headline: console.LineTitle(&stated), Lead: v.bankTrail(),
+		Headline: console.LineTitle(&stated), Lead: v.link(),
 		Blocks: []console.Block{
 			console.Figures{console.F("Amount", console.Change(l.Amount, l.Currency)), console.F("Status", lineStatus(l.State.Status))},
 			append(console.Facts{
@@ -64,7 +66,7 @@ func showLine(v ledgerVisit) (console.Content, error) {
 		},
 		Aside: console.Facts{
 			console.F("Transaction", transactionLink(v.Visit, l.State.Transaction)), console.F("Accounts", v.accountLinks(l.State.Transaction)),
-			console.F("Payout", payoutLink(v.Visit, l.State.Payout)), console.F("Imported", v.Time(l.At)), console.F("Line", console.Mono(stated.ID())),
+			console.F("Payout", payoutLink(v.Visit, l.State.Payout)), console.F("Statement", statementOf(v.View, &stated)), console.F("Line", console.Mono(stated.ID())),
 		},
 	}
 	if l.State.Status == payment.LineWaiting {
@@ -73,7 +75,19 @@ func showLine(v ledgerVisit) (console.Content, error) {
 	if u.MayReopen(v.View) {
 		page.Blocks = append(page.Blocks, v.reopening(&u)...)
 	}
+	page.Blocks = slices.Concat(page.Blocks, v.undoing(&l, &stated), []console.Block{v.lineHistory(&l)})
 	return page, nil
+}
+
+// statementOf names the bank's statement that has a line, or else the format of the file that reported the line.
+func statementOf(r store.Reader, l *payment.Line) string {
+	if s, found := l.Statement(r); found {
+		return strings.TrimSpace(s.Format+" "+s.Sequence) + ", closing on " + s.Closing.Day.String()
+	}
+	if len(l.Mentions) == 0 {
+		return ""
+	}
+	return "A " + l.Mentions[0].Format + " file without balances"
 }
 
 func (v ledgerVisit) lineDetails(l *payment.Line) payment.Details {
@@ -86,7 +100,7 @@ func lineLink(l *payment.Line) console.HTML {
 
 func lineStatus(s payment.LineStatus) console.HTML {
 	if s == payment.LineWaiting {
-		return console.Look("Waiting")
+		return console.Look("Unmatched")
 	}
 	return console.Plain(console.Words(s))
 }

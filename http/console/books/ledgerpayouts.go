@@ -17,7 +17,7 @@ import (
 func showPayouts(v ledgerVisit) (console.Content, error) {
 	status := statusField(v, payment.Requested, payment.Approved, payment.Submitted, payment.Settled, payment.Cancelled, payment.Failed, payment.Returned)
 	return console.Content{
-		Headline: "Payouts of " + v.books.Name, Lead: v.bankTrail(),
+		Headline: "Payouts of " + v.books.Name, Lead: v.link(),
 		Blocks: append([]console.Block{v.Filter(status), v.payoutTable(status.Value)}, v.choiceBlocks()...),
 	}, nil
 }
@@ -78,7 +78,7 @@ func showPayout(v ledgerVisit) (console.Content, error) {
 	facts = append(facts, console.F("Rejected by", tasks.Remark(v.Visit, string(p.ID), book.RejectPayout)))
 	figures := console.Figures{console.F("Amount", console.Amount(p.Amount, p.Currency)), console.F("Status", payoutStatus(&found))}
 	return console.Content{
-		Headline: "Payout " + p.Out.Reference, Lead: v.bankTrail(),
+		Headline: "Payout " + p.Out.Reference, Lead: v.link(),
 		Blocks: slices.Concat([]console.Block{figures, facts}, v.payoutSteps(p), tasks.Blocks(v.Visit, string(p.ID), payoutActs(v.Visit, p)...)),
 		Aside: console.Facts{
 			console.F("From", statementLink(v.Visit, p.Wallet)), console.F("Settled by", transactionLink(v.Visit, p.Transaction)),

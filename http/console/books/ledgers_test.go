@@ -28,7 +28,7 @@ func TestADeveloperReadsALedgerFromItsTreeToATransaction(t *testing.T) {
 	r.Presses("customers:")
 	r.Reads("customers:bob")
 	r.Presses("customers:ann")
-	r.Reads("Opening balance", "303.00", pagetest.Hostile)
+	r.Reads("Other account", "303.00", pagetest.Hostile)
 	r.Looks("ledger-account")
 	r.Presses("Holds on this account")
 	r.Reads("stay-4", "Held until", "180.00")
@@ -46,13 +46,13 @@ func TestAStatementStandsByValueDate(t *testing.T) {
 	shop, payment := consoletest.OpenShop(b)
 	c, ann := b.Enters(b.Hires("dana", identity.Auditor)), "/console/ledgers/shop/accounts/customers:ann"
 
-	c.Get(ann).Reads("Balance 303.00 EUR Held 180.00 EUR Available 123.00 EUR", "Opening balance 0.00 EUR Closing balance 303.00 EUR")
+	c.Get(ann).Reads("Balance 303.00 EUR Held 180.00 EUR Available 123.00 EUR").Lacks("Opening balance")
 	c.Get(ann+"?from=2025-02-01&to=2025-03-05").Lacks("2025-01-10", "−120.00").
-		Reads("Opening balance 500.00 EUR Closing balance 423.00 EUR", "2025-02-01 +7.00 EUR 507.00 EUR Transaction shop: Cake", "2025-03-05 −84.00 EUR 423.00 EUR")
+		Reads("Opening balance 500.00 EUR Closing balance 423.00 EUR", "order-17 merchants:bakery", "2025-03-05 −84.00 EUR 423.00 EUR Transaction late bank 2025-02-01 +7.00 EUR 507.00 EUR")
 	c.Get(ann+"?from=2025-04-01&to=2025-04-30").Reads("Opening balance 423.00 EUR Closing balance 423.00 EUR", "Nothing was booked")
 	c.Get(ann + "?from=yesterday").Reads("Enter a date such as").Lacks("Opening balance")
 	c.Get(ann + "?from=2025-02-02&to=2025-02-01").Reads("ends before it begins").Lacks("Opening balance")
-	c.Get("/console/ledgers/shop/accounts/bank").Reads("shop: bank, customers:ann 2025-01-10 +500.00 EUR 500.00 EUR", "Overdraft Unlimited")
+	c.Get("/console/ledgers/shop/accounts/bank").Reads("Transaction customers:ann 2025-01-10 +500.00 EUR 500.00 EUR", "Overdraft Unlimited")
 
 	shop.Posts("/transactions/"+payment+"/reverse", object{})
 	entry := c.Get("/console/search?q="+payment).Reads("customers:ann merchants:bakery 80.00 EUR", "customers:ann −84.00 EUR 423.00 EUR", "rewards +1,234 POINTS 1,234 POINTS", "Reversed by Entry 12")
@@ -61,9 +61,9 @@ func TestAStatementStandsByValueDate(t *testing.T) {
 
 	shop.Posts("/transactions/batch", object{"transactions": slices.Repeat([]any{object{"date": "2025-06-01", "postings": []any{consoletest.Posting("bank", "customers:bob", 1_00)}}}, 120)})
 	sums := "Opening balance 0.00 EUR Closing balance 120.00 EUR"
-	c.Get("/console/ledgers/shop/accounts/customers:bob?from=2025-06-01").Reads(sums, "EUR 50.00 EUR").Lacks("51.00").
-		Follows("Next page").Reads(sums, "EUR 51.00 EUR", "EUR 100.00 EUR").Lacks("EUR 50.00 EUR").
-		Follows("Next page").Reads(sums, "EUR 101.00 EUR", "EUR 120.00 EUR").Lacks("Next page")
+	c.Get("/console/ledgers/shop/accounts/customers:bob?from=2025-06-01").Reads(sums, "EUR 120.00 EUR", "EUR 71.00 EUR").Lacks("EUR 70.00 EUR").
+		Follows("Older").Reads(sums, "EUR 70.00 EUR", "EUR 21.00 EUR").Lacks("EUR 71.00 EUR", "EUR 20.00 EUR").
+		Follows("Older").Reads(sums, "EUR 20.00 EUR", "EUR 1.00 EUR").Lacks("Older")
 }
 
 func TestHoldsAreListedByAccountAndStatus(t *testing.T) {
@@ -76,7 +76,7 @@ func TestHoldsAreListedByAccountAndStatus(t *testing.T) {
 		}
 	}
 	c := b.Enters(b.Hires("dana", identity.Auditor))
-	c.Get("/console/ledgers/shop").Follows("Holds of this ledger").Reads("300.00 EUR 120.00 EUR 180.00 EUR", "small-48").Lacks("small-49").
+	c.Get("/console/ledgers/shop").Follows("Holds").Reads("300.00 EUR 120.00 EUR 180.00 EUR", "small-48").Lacks("small-49").
 		Follows("Next page").Reads("small-49", "small-50").Lacks("small-48", "Next page")
 	c.Get("/console/ledgers/shop/holds?status=released").Reads("small-07").Lacks("small-08", "stay-4")
 	c.Get("/console/ledgers/shop/holds?account=customers:ann").Reads("stay-4").Lacks("small-")
@@ -118,7 +118,7 @@ func TestABuiltInLedgerHasATreeAndStatements(t *testing.T) {
 	c := b.Enters(b.Hires("dana", identity.MoneyAdmin))
 	c.Get("/console/ledgers").Follows("aevion").Reads("customers: 2 accounts Liability 9,997.50 KZT", "fees: 1 account Revenue 2.50 KZT", "funding: 1 account Asset 10,000.00 KZT").
 		Follows("customers:").Reads(pagetest.Hostile).
-		Follows("customers:"+from).Reads("Owner ann", "+10,000.00 KZT 10,000.00 KZT", "−2,502.50 KZT 7,497.50 KZT", "Closing balance 7,497.50 KZT").
+		Follows("customers:"+from).Reads("Owner ann", "+10,000.00 KZT 10,000.00 KZT", "−2,502.50 KZT 7,497.50 KZT", "Balance 7,497.50 KZT").
 		Follows("Holds on this account").Reads("No holds match this filter")
 	c.Get("/console/ledgers/aevion?prefix=customers:wal_none").Reads("No account has such a name")
 }

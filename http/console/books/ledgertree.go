@@ -39,12 +39,7 @@ func showAccounts(v ledgerVisit) (console.Content, error) {
 	find := console.Field{Name: "prefix", Label: "Name of an account", Value: prefix, Optional: true}
 	if !v.books.BuiltIn() {
 		find.Label = "Name of an account, or its beginning"
-		content.Lead += console.Text(" %v", console.Link(console.Path("ledgers", v.books.Name, "holds"), "Holds of this ledger"))
 	}
-	if v.Reads(accountants...) {
-		content.Lead += console.Text(" %v", console.Link(console.WithQuery(console.Path("books"), url.Values{"ledger": {v.books.Name}}), "Trial balance"))
-	}
-	content.Lead += console.Text(" %v %v", v.keysLink(), v.bankLinks())
 	table := console.Table{
 		Columns: []console.Column{console.Main("Name"), console.State("Type"), console.Amounts("Balance")},
 		Empty:   "This ledger has no account yet.",

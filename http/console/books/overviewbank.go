@@ -16,7 +16,7 @@ import (
 
 // bankFootnote says why a result is not one column less the other.
 const bankFootnote = console.Markup(`<p class="quiet small">Both amounts are as of the statement date. Your own money, unmatched statement lines and money in transit explain the gap ` +
-	`between the bank’s balance and what is owed to customers. Open a bank account to see them. Any amount that these items do not explain is shown as a difference.</p>`)
+	`between the bank’s balance and what is owed to customers. Open a bank account to see them. Any amount that these items do not explain is shown as a difference. A shortfall also counts what has happened since the statement, as that page shows row by row.</p>`)
 
 // bankBlocks hold each bank account that the reader sees against what is owed. A notice comes with what is wrong.
 func (o *overview) bankBlocks(v *console.Visit) []console.Block {

@@ -35,6 +35,7 @@ func areas(c *console.Console) []api.Area {
 		tasks.Route(c, "/outcome", f.completeOutcome),
 		tasks.Route(c, "/requeue", completeRequeue),
 		tasks.Route(c, "/correction", f.completeCorrection),
+		tasks.Route(c, "/account", f.completeAccount),
 	))
 }
 
@@ -51,6 +52,7 @@ func checkRequest(v *console.Visit, w *approval.Wish, e *fsm.Effects, c *console
 	if a, isThaw := ledger.Named(v.View, t.Ledger, clerk.InputOf(&t, book.ChangeAccount).Name); isThaw {
 		c.Facts = append(c.Facts, console.F("Available", console.AmountOn(v.View, &a, a.Free())), lastFreeze(v, &a))
 	}
+	c.Unusual = append(c.Unusual, undoingWarnings(v.View, e)...)
 	c.Unusual = append(c.Unusual, postingWarnings(v.View, t.Ledger, e)...)
 }
 

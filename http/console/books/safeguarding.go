@@ -84,6 +84,7 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 		wasShort = wasShort || i.WasShort()
 		table.Add(console.Text("%v<br>%v", holderLink(&i), console.Quiet(i.Account)), bank, console.Amount(i.Owed, i.Currency), console.Amount(i.Own, i.Currency),
 			console.Amount(i.Unmatched, i.Currency), console.Amount(i.InTransit, i.Currency), rest, shortfallCell(&i))
+		between = append(between, workingsBlocks(&i, report.Date)...)
 		if len(i.Between) > 0 {
 			between = append(between, entriesBetween(&i))
 		}

@@ -89,7 +89,7 @@ func (v ledgerVisit) canDecide(p *payment.Payment) bool {
 // showSeveral answers: may all these payouts go to the bank?
 func showSeveral(v ledgerVisit) (console.Content, error) {
 	chosen, notices := v.chosenPayouts()
-	page := console.Content{Headline: console.Count(len(chosen), "payout needs", "payouts need") + " your decision", Lead: v.bankTrail(), Blocks: notices}
+	page := console.Content{Headline: console.Count(len(chosen), "payout needs", "payouts need") + " your decision", Lead: v.link(), Blocks: notices}
 	if len(chosen) == 0 {
 		return page, nil
 	}

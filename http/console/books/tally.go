@@ -97,7 +97,9 @@ func (t *tally) addBuiltIn(r store.Reader, api, tenant string, today ledger.Day)
 // addCreated reads every account of a ledger of the ledger API.
 func (t *tally) addCreated(ctx context.Context, reader fsm.Reader, name string, today ledger.Day) error {
 	var group books.Group
+	var bank book.Bank
 	err := readPart(ctx, reader, func(view *store.View) (err error) {
+		bank, _ = book.BankOf(view, name) // Without a bank account, every liability counts as a customer's.
 		t.addVolume(view, name, today)
 		group, err = books.OpenGroup(ctx, view, reader, name)
 		return err
@@ -105,8 +107,11 @@ func (t *tally) addCreated(ctx context.Context, reader fsm.Reader, name string, 
 	if err != nil {
 		return err
 	}
-	positions, err := group.Positions(0)
+	positions, err := group.PositionsOf(0, bank.Safeguards)
 	if err != nil {
+		return err
+	}
+	if err := t.addAccountsWithoutParty(ctx, reader, name, &bank); err != nil {
 		return err
 	}
 	return readPart(ctx, reader, func(view *store.View) error {

@@ -137,7 +137,7 @@ func TestLedgersBeyondTheChoiceCanBeFrozenInAndTheSearchSaysThatItSkipsThem(t *t
 	accountant.Searches("customers:eva").Reads("Nothing was found").Lacks("only the oldest")
 	last := consoletest.CreateLedger(b, "last")
 	last.Opens("liability", "EUR", "customers:ann", "customers:eva")
-	accountant.Searches("customers:eva").Reads("Nothing was found", "only the oldest 300")
+	accountant.Searches("customers:eva").Reads("1 hit", "only the oldest 300") // Names of accounts have an index of all ledgers.
 	accountant.Searches("customers:ann").Reads("1 hit", "only the oldest 300")
 
 	officer.Get("/console/freeze?account=customers:ann&ledger=last").Presses("Freeze the account", "note", "a court order").Reads("Froze the account")

@@ -28,8 +28,8 @@ func TestOnABusyAccountTheMatchIsOfferedAndTheApproverIsWarned(t *testing.T) {
 	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "inv-9", "postings": []any{consoletest.Posting("bank", "customers:ann", 30_00)}})
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation + "&q=other-300").Reads("shop: other-300").Lacks("Not all possible matches are listed")
-	o.tess.Get(reconciliation).Reads("shop: inv-9", "Suggested: Same amount", "Not all possible matches are listed").
+	o.tess.Get(opensFirstLine(o.tess).Path + "&q=other-300").Reads("shop: other-300").Lacks("Not all possible matches are listed")
+	opensFirstLine(o.tess).Reads("shop: inv-9", "Suggested: Same amount", "Not all possible matches are listed").
 		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
 	o.theo.Get(waiting).Reads("This money may be booked already", "shop: inv-9")
 }
@@ -42,7 +42,7 @@ func TestTheWarningNamesTheTransactionOfTheBookedAccountAmongManyOfOneAmount(t *
 	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "inv-9", "postings": []any{consoletest.Posting("bank", "customers:bob", 30_00)}})
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation).Reads("Not all possible matches are listed").Presses("Book 30.00 EUR", "account", "customers:bob").Reads(asked)
+	opensFirstLine(o.tess).Reads("Not all possible matches are listed").Presses("Book 30.00 EUR", "account", "customers:bob").Reads(asked)
 	o.theo.Get(waiting).Reads("This money may be booked already", "shop: inv-9").Lacks("shop: other-0")
 }
 
@@ -53,7 +53,7 @@ func TestAnotherCustomersEqualDepositIsNamedWithoutAWarning(t *testing.T) {
 	o.postsMany("inv", 2, 30_00)
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation).Presses("Book 30.00 EUR", "account", "customers:bob").Reads(asked)
+	opensFirstLine(o.tess).Presses("Book 30.00 EUR", "account", "customers:bob").Reads(asked)
 	o.theo.Get(waiting).Reads("Unmatched transaction of the same amount, for another customer", "shop: inv-0", "and 1 other transaction").Lacks("This money may be booked already")
 }
 
@@ -63,7 +63,7 @@ func TestALineWithoutTheReferenceIsNotTakenForACustomersPostedDeposit(t *testing
 	posted := o.posts("bank", "customers:ann", 30_00)
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation).Reads("Suggested: Same amount", "Not matched 30.00 EUR").Presses("Match 30.00 EUR", "ids", posted).Reads(asked)
+	opensFirstLine(o.tess).Reads("Suggested: Same amount", "Not matched 30.00 EUR").Presses("Match 30.00 EUR", "ids", posted).Reads(asked)
 	o.theo.Get(waiting).Reads("The statement line mentions neither this transaction nor the account customers:ann")
 }
 
@@ -73,7 +73,7 @@ func TestAnEqualAmountIsTickedOnlyIfNoOtherLineHasIt(t *testing.T) {
 	o.shop.Opens("revenue", "EUR", "sales")
 	o.posts("bank", "sales", 100_00) // The first statement has this amount too.
 	o.states("200,00", "C100,00NTRFNONREF//B2")
-	o.tess.Get(reconciliation).Reads("Suggested: Same amount", "Not matched 100.00 EUR")
+	opensFirstLine(o.tess).Reads("Suggested: Same amount", "Not matched 100.00 EUR")
 }
 
 func TestADepositThatTheProgramHasPostedIsMatchedInsteadOfCreditedAgain(t *testing.T) {
@@ -82,7 +82,7 @@ func TestADepositThatTheProgramHasPostedIsMatchedInsteadOfCreditedAgain(t *testi
 	o.posts("bank", "customers:ann", 30_00)
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
 
-	o.tess.Get(reconciliation).Reads("If an unmatched transaction records this money, match the two", "Same amount, and the line’s deposit reference belongs to this account").
+	opensFirstLine(o.tess).Reads("If an unmatched transaction records this money, match the two", "Same amount, and the line’s deposit reference belongs to this account").
 		Presses("Accept the suggestion").Reads(asked)
 	o.theo.Get(waiting).Presses("Match 30.00 EUR")
 	o.has("customers:ann", 130_00)
@@ -97,7 +97,7 @@ func TestADepositWithinALargerTransactionIsPointedOut(t *testing.T) {
 	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "reference": "both", "postings": both})
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
 
-	o.tess.Get(reconciliation+"&q=customers:bob").Reads("shop: both", "Different amount, but the line’s deposit reference belongs to this account").Lacks("Accept the suggestion").
+	o.tess.Get(opensFirstLine(o.tess).Path+"&q=customers:bob").Reads("shop: both", "Different amount, but the line’s deposit reference belongs to this account").Lacks("Accept the suggestion").
 		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
 	o.theo.Get(waiting).Reads("This money may be booked already", "shop: both")
 }
@@ -112,7 +112,7 @@ func TestADepositWhoseFeeWasPostedSeparatelyIsNotCreditedAgain(t *testing.T) {
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
 	o.has("customers:ann", 129_00)
 
-	o.tess.Get(reconciliation).Reads("Different amount, but the line’s deposit reference belongs to this account").Lacks("Accept the suggestion").
+	opensFirstLine(o.tess).Reads("Different amount, but the line’s deposit reference belongs to this account").Lacks("Accept the suggestion").
 		Presses("Book 30.00 EUR", "account", "customers:ann").Reads(asked)
 	o.theo.Get(waiting).Reads("This money may be booked already", "which uses the same account", "29.00 EUR")
 }
@@ -123,7 +123,7 @@ func TestOnePaymentForTwoPostedInvoicesIsMatchedWithBoth(t *testing.T) {
 	o.postsMany("inv", 2, 15_00)
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//B2", ":86:"+o.reference, ":62F:C260303EUR130,00")
 
-	o.tess.Get(reconciliation).Reads("shop: inv-0", "shop: inv-1").Presses("Match 30.00 EUR", "ids", "inv-0 inv-1").Reads(asked)
+	opensFirstLine(o.tess).Reads("shop: inv-0", "shop: inv-1").Presses("Match 30.00 EUR", "ids", "inv-0 inv-1").Reads(asked)
 	o.theo.Get(waiting).Presses("Match 30.00 EUR")
 	o.has("customers:ann", 130_00)
 	o.isReconciledAt("130.00 EUR")
@@ -140,7 +140,7 @@ func TestABatchOfMoreThan300PayoutsIsOfferedForItsDebit(t *testing.T) {
 		t.Fatal(err)
 	}
 	o.states("96,99", "D3,01NTRFNONREF//B2")
-	o.tess.Get(reconciliation).Reads("The 301 payouts of batch 1 Suggested: Same amount")
+	opensFirstLine(o.tess).Reads("The 301 payouts of batch 1 Suggested: Same amount")
 }
 
 func TestTheApproverOfAPayoutReadsThatItOverdrawsTheFees(t *testing.T) {

@@ -19,8 +19,8 @@ func TestTheCardOfARecallWarnsOfAnAccountThatHasNotGotTheCredit(t *testing.T) {
 		":61:260303RC7,00NTRFNONREF//B2", ":86:" + o.reference, ":62F:C260303EUR93,00", "-", "",
 	}, "\n"))
 	line := o.tess.Get("/console/ledgers/shop/lines").Follows("Debit B2").Reads("This debit is a recall", "The credit may have gone to customers:ann")
-	line = line.Presses("Book 7.00 EUR", "account", "customers:ann").Reads(asked).Lacks(warning)
-	line.Presses("Withdraw the request").Presses("Book 7.00 EUR", "account", "fees").Reads(asked)
+	line.Presses("Book 7.00 EUR", "account", "customers:ann").Reads(asked)
+	o.tess.Get(line.Path).Lacks(warning).Presses("Withdraw the request").Presses("Book 7.00 EUR", "account", "fees").Reads(asked)
 	o.theo.Get(waiting).Reads(warning)
 }
 
@@ -39,7 +39,7 @@ func TestARecallMakesTheReturnOfItsCreditStaleAndCannotBeDismissedAfterIt(t *tes
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
 	o.statesCredit()
-	o.tess.Get(reconciliation).Presses("Return 30.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN).Reads(asked)
+	opensFirstLine(o.tess).Presses("Return 30.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN).Reads(asked)
 	o.statesRecall()
 	o.theo.Get(waiting).Reads("The effect of this request has changed").Presses("Request again")
 	o.tess.Get(waiting).Reads("The bank has recalled this incoming payment").Presses("Return 30.00 EUR")
@@ -57,7 +57,7 @@ func TestTheRecallOfAPartlyBookedCreditTakesOnlyThatPart(t *testing.T) {
 		line.Presses("Dismiss the line", "note", "recalled").Reads(asked)
 		o.theo.Get(line.Path).Presses("Dismiss the line")
 	}
-	bookPart(o.tess.Get(reconciliation)).Reads(asked)
+	bookPart(opensFirstLine(o.tess)).Reads(asked)
 	o.theo.Get(waiting).Presses("Book 20.00 EUR")
 	o.statesRecall()
 
@@ -67,7 +67,7 @@ func TestTheRecallOfAPartlyBookedCreditTakesOnlyThatPart(t *testing.T) {
 	dismiss(o.line("Credit B-77001+2"))
 	bookPart(o.line("Debit B-77001")).Reads(asked)
 	o.theo.Get(waiting).Presses("Book 20.00 EUR")
-	dismiss(o.tess.Get(reconciliation))
+	dismiss(opensFirstLine(o.tess))
 	o.has("customers:ann", 100_00)
 	o.isReconciledAt("100.00 EUR")
 }
@@ -76,7 +76,7 @@ func TestTheReturnOfACreditDoesNotLeaveOnceItsRecallIsBooked(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
 	o.statesCredit()
-	o.tess.Get(reconciliation).Presses("Return 30.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN)
+	opensFirstLine(o.tess).Presses("Return 30.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN)
 	o.theo.Get(waiting).Presses("Return 30.00 EUR").Reads("Approved the return of 30.00 EUR to Eva Example")
 	o.statesRecall()
 	o.line("Debit B-77001").Presses("Book 30.00 EUR", "account", "fees")
@@ -92,23 +92,23 @@ func TestTheReturnOfACreditDoesNotLeaveOnceItsRecallIsBooked(t *testing.T) {
 	row := regexp.MustCompile(`po_\w+,returned,stopped-po_\w+,`).FindString(card.Body)
 	consoletest.BankSays(o.Bank, "shop", "payout_id,outcome,reference,reason\n"+row+"\n")
 
-	o.tess.Get(reconciliation).Lacks("Return…").Presses("Book 30.00 EUR", "account", "fees", "amounts.0", "1")
+	opensFirstLine(o.tess).Lacks("Return…").Presses("Book 30.00 EUR", "account", "fees", "amounts.0", "1")
 	o.theo.Get(waiting).Presses("Book 1.00 EUR")
-	o.tess.Get(reconciliation).Reads("has recalled 29.00 EUR of this credit").Lacks("Return…")
+	opensFirstLine(o.tess).Reads("has recalled 29.00 EUR of this credit").Lacks("Return…")
 }
 
 func TestACreditWhoseRecallIsBookedCannotBeReturned(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
 	o.statesCredit()
-	form := o.tess.Get(reconciliation)
+	form := opensFirstLine(o.tess)
 	o.statesRecall()
 	recall := o.line("Debit B-77001")
 	recall.Presses("Book 30.00 EUR", "account", "fees")
 	o.theo.Get(recall.Path).Presses("Book 30.00 EUR").Reads("Booked 30.00 EUR")
 
 	form.Presses("Return 30.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN).Reads("Not cleared")
-	o.tess.Get(reconciliation).Reads("and the recall is booked").Lacks("Return…").Presses("Book 30.00 EUR", "account", "fees")
+	opensFirstLine(o.tess).Reads("and the recall is booked").Lacks("Return…").Presses("Book 30.00 EUR", "account", "fees")
 	o.theo.Get(waiting).Presses("Book 30.00 EUR")
 	o.has("fees", 0)
 	o.isReconciledAt("100.00 EUR")

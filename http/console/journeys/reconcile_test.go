@@ -36,7 +36,7 @@ func TestALineIsSharedAmongAccountsAndItsRestWaits(t *testing.T) {
 	o.shop.Opens("liability", "EUR", "customers:bob")
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation).
+	opensFirstLine(o.tess).
 		Presses("Book 30.00 EUR", "account", "customers:ann", "amounts.0", "25", "parts.1", "customers:bob", "amounts.1", "8").Reads("add up to 3.00 EUR more than the statement line’s amount").
 		Presses("Book 30.00 EUR", "amounts.0", "30", "amounts.1", "").Reads("nothing is left for the row whose amount is empty").
 		Presses("Book 30.00 EUR", "amounts.0", "12,50", "amounts.1", "8").Reads(asked)
@@ -45,7 +45,7 @@ func TestALineIsSharedAmongAccountsAndItsRestWaits(t *testing.T) {
 	o.has("customers:bob", 8_00)
 
 	o.states("130,00", "C30,00NTRFNONREF//B2")
-	o.tess.Get(reconciliation).Reads("B2+2").Presses("Book 9.50 EUR", "account", "customers:bob").Reads(asked)
+	opensFirstLine(o.tess).Reads("B2+2").Presses("Book 9.50 EUR", "account", "customers:bob").Reads(asked)
 	o.theo.Get(waiting).Presses("Book 9.50 EUR")
 	o.isReconciledAt("130.00 EUR")
 }
@@ -56,7 +56,7 @@ func TestALineIsMatchedWithSeveralTransactionsLessACharge(t *testing.T) {
 	ids := o.posts("bank", "customers:ann", 10_00) + "\n" + o.posts("bank", "customers:ann", 20_00)
 	o.states("129,00", "C29,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation).Presses("Match 29.00 EUR", "ids", ids).Reads("the difference is", "1.00 EUR").
+	opensFirstLine(o.tess).Presses("Match 29.00 EUR", "ids", ids).Reads("the difference is", "1.00 EUR").
 		Presses("Match 29.00 EUR", "account", "fees").Reads(asked)
 	o.theo.Get(waiting).Reads("fees bank 1.00 EUR", "customers:ann with 10.00 EUR", "customers:ann with 20.00 EUR").Presses("Book 29.00 EUR")
 	o.has("customers:ann", 130_00)
@@ -70,7 +70,7 @@ func TestSeveralLinesAreMatchedWithOneTransaction(t *testing.T) {
 	o.states("130,00", "C10,00NTRFNONREF//B2", "C20,00NTRFNONREF//B3")
 
 	var both string
-	for _, link := range o.tess.Get(reconciliation).Lacks("Suggested").Links() {
+	for _, link := range opensFirstLine(o.tess).Lacks("Suggested").Links() {
 		if strings.Count(link, "line=") == 2 {
 			both = link
 		}
@@ -90,7 +90,7 @@ func TestOneClickAsksForTheSuggestedMatch(t *testing.T) {
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C30,00NTRFNONREF//Z-FIRST", ":86:For inv-17, thanks",
 		":61:260303C30,00NTRFNONREF//A-SECOND", ":86:For inv-99", ":61:260303C7,00NTRFNONREF//THIRD", ":62F:C260303EUR167,00")
 
-	o.tess.Get(reconciliation).Reads("At the bank on 2026-03-03 167.00 EUR", "In the books now 160.00 EUR", "Credit Z-FIRST").
+	o.tess.Get(reconciliation).Reads("At the bank on 2026-03-03 167.00 EUR", "In the books now 160.00 EUR", "Match with Transaction shop: inv-17").Follows("Z-FIRST").
 		Presses("Accept the suggestion").Reads(asked, "Credit A-SECOND").Lacks("Accept the suggestion")
 	o.theo.Get(reconciliation).Follows("Z-FIRST").Reads("Matched with Transaction shop: inv-17").Presses("Match 30.00 EUR").Reads("Matched 30.00 EUR")
 	o.has("customers:ann", 160_00)
@@ -104,7 +104,7 @@ func TestTheSearchFindsATransactionByItsReferenceOrAmount(t *testing.T) {
 	o.posts("bank", "customers:ann", 44_00)
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 	for _, typed := range []string{"inv-17", "12,50", "12.5"} {
-		o.tess.Get(reconciliation + "&q=" + typed).Reads("+12.50 EUR").Lacks("+44.00 EUR")
+		o.tess.Get(opensFirstLine(o.tess).Path + "&q=" + typed).Reads("+12.50 EUR").Lacks("+44.00 EUR")
 	}
 }
 
@@ -115,8 +115,8 @@ func TestAMatchRefusesAHugeDifferenceAndWarnsOfAReversal(t *testing.T) {
 	o.shop.Posts("/transactions/"+reversed+"/reverse", map[string]any{})
 	o.states("130,00", "C30,00NTRFNONREF//B2")
 
-	o.tess.Get(reconciliation).Presses("Match 30.00 EUR", "ids", large, "account", "fees").Reads("more than half of the statement line’s amount")
-	o.tess.Get(reconciliation).Presses("Match 30.00 EUR", "ids", reversed).Reads(asked)
+	opensFirstLine(o.tess).Presses("Match 30.00 EUR", "ids", large, "account", "fees").Reads("more than half of the statement line’s amount")
+	opensFirstLine(o.tess).Presses("Match 30.00 EUR", "ids", reversed).Reads(asked)
 	o.theo.Get(waiting).Reads("A transaction that this request matches with the statement line has been reversed")
 }
 
@@ -124,7 +124,7 @@ func TestALedgersCreditGoesBackToItsPayer(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
 	o.states("107,00", "C7,00NTRFNONREF//B2")
-	o.tess.Get(reconciliation).Presses("Return 7.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN).Reads(asked)
+	opensFirstLine(o.tess).Presses("Return 7.00 EUR", "name", "Eva Example", "account", consoletest.PayeeIBAN).Reads(asked)
 	o.theo.Get(waiting).Reads("Payee: Eva Example, " + consoletest.PayeeIBAN).Presses("Return 7.00 EUR")
 
 	var file strings.Builder
@@ -139,7 +139,7 @@ func TestAStaleRequestSaysWhatHasChangedAndIsAskedAnew(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
 	o.states("130,00", "C30,00NTRFNONREF//B2")
-	o.tess.Get(reconciliation).Presses("Book 30.00 EUR", "account", "customers:ann")
+	opensFirstLine(o.tess).Presses("Book 30.00 EUR", "account", "customers:ann")
 	o.posts("bank", "customers:ann", 1_00)
 	card := o.theo.Get(waiting).Lacks("The effect of this request has changed")
 
@@ -181,7 +181,7 @@ func TestACreditIsSharedAmongTheCustomersOfAPaymentAPI(t *testing.T) {
 	bobsWallet := o.Wallet(bob, 0)
 	consoletest.BankStates(o.Bank, identity.AEVION, "BOTH,2900,KZT,for two")
 
-	dana.Get("/console/reconcile").
+	dana.Get("/console/reconcile").Follows("BOTH").
 		Presses("Credit 29.00 KZT", "payee", o.WalletID, "amounts.0", "10", "parts.1", o.Wallet(o.Dana, 0), "amounts.1", "20", "chargeRest", "true").Reads("it concerns your own wallet").
 		Presses("Credit 29.00 KZT", "parts.1", bobsWallet).Reads(asked)
 	timur.Get(waiting).Reads(o.WalletID+") 10.00 KZT", bobsWallet+") 20.00 KZT", "bank-charges:aevion:KZT bank:aevion:KZT 1.00 KZT").Presses("Credit 29.00 KZT")

@@ -2,6 +2,7 @@ package journeys_test
 
 import (
 	"net/http"
+	"slices"
 	"strconv"
 	"testing"
 
@@ -31,8 +32,9 @@ func TestEveryExportedIDAndEveryEntryThatOpensIsFound(t *testing.T) {
 	for _, c := range []*pagetest.Client{alma, b.Enters(b.Hires("dana", identity.MoneyAdmin))} {
 		for height := 1; height <= 25; height++ {
 			entry := "/console/ledger/" + strconv.Itoa(height)
-			if opens, got := c.Get(entry).Status == http.StatusOK, c.Searches(strconv.Itoa(height)).Path; opens != (got == entry) {
-				t.Errorf("%s opens: %v, and its number leads to %s", entry, opens, got)
+			found := c.Searches(strconv.Itoa(height)) // The number may be the amount of other entries too.
+			if opens := c.Get(entry).Status == http.StatusOK; opens != (found.Path == entry || slices.Contains(found.Links(), entry)) {
+				t.Errorf("%s opens: %v, and its number leads to %s", entry, opens, found.Path)
 			}
 		}
 	}
@@ -46,7 +48,7 @@ func TestAnAccountantFindsTheBooksAndNoCustomer(t *testing.T) {
 	consoletest.OpenShop(b)
 	alma := b.Enters(b.Hires("alma", identity.Accountant))
 	for text, says := range map[string]string{
-		wallet: "Closing balance 10.00 KZT", zarina.ID: "Closing balance 10.00 KZT", "10 KZT " + pagetest.Today(): zarina.ID,
+		wallet: "Balance 10.00 KZT", zarina.ID: "Balance 10.00 KZT", "10 KZT " + pagetest.Today(): zarina.ID,
 		"order-17": "Transaction in shop", "stay-4": "300.00 EUR", "shop": "customers", zarina.Email: "Nothing was found",
 	} {
 		if page := alma.Searches(text).Reads(says); text != zarina.Email {

@@ -276,7 +276,7 @@ func TestUnderDualControlAPayoutTakesTwoTreasurers(t *testing.T) {
 func TestTwoAccountantsCorrectAndReverse(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Accountant)
-	form := o.tess.Get(annsPage).Follows("Book a correcting entry").Path + "&credit=fees&amount="
+	form := o.tess.Get(annsPage).Follows("Book a journal entry").Path + "&credit=fees&amount="
 	o.tess.Get(form + "2,500").Reads("is ambiguous").Lacks("What will be booked")
 	preview := o.tess.Get(form + "2,50").Reads("customers:ann 100.00 EUR −2.50 EUR 97.50 EUR")
 	preview.Presses("Book 2.50 EUR", "note", "Fee of March").Reads(asked)
@@ -293,7 +293,7 @@ func TestTwoAccountantsCorrectAndReverse(t *testing.T) {
 	o.theo.Get(waiting).Presses("Reverse the transaction").Reads("Reversed the transaction")
 	o.has("customers:ann", 97_50)
 	o.tess.Get(annsPage).Reads("Fee of March", "Charged twice")
-	o.auditLog().Reads("request to book a correction in the ledger shop", "(2.50 EUR from customers:ann to fees)", "(10.00 EUR from fees to customers:ann)")
+	o.auditLog().Reads("request to book a journal entry in the ledger shop", "(2.50 EUR from customers:ann to fees)", "(10.00 EUR from fees to customers:ann)")
 }
 
 func TestRolesOfEarlierReleasesGainNothingWithoutTheSetting(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/http/console"
@@ -69,14 +70,18 @@ func clearedBy(e *fsm.Effects) (sum ledger.Amount, currency string) {
 	return sum, currency
 }
 
-// Subject returns the line whose wait some effects end, or else their first payment or donation.
+// Subject returns the line whose wait some effects end, or else their first payment or donation, or else the line that
+// they make unmatched again.
 func Subject(e *fsm.Effects) (fsm.Object, bool) {
 	for _, o := range e.Changes {
 		if o.Kind == fsm.LineKind && o.Field("waits").Before != "" {
 			return o, true
 		}
 	}
-	return e.First(payment.RefusedFileKind, fsm.PayoutKind, fsm.PaymentKind, fsm.CampaignRestKind, "donation")
+	if o, found := e.First(payment.RefusedFileKind, fsm.PayoutKind, fsm.PaymentKind, fsm.CampaignRestKind, "donation"); found {
+		return o, true
+	}
+	return e.First(fsm.LineKind)
 }
 
 func titleOf(w *approval.Wish) string {
@@ -104,11 +109,16 @@ func headOf(v *console.Visit, w approval.Wish) console.Card {
 		title += ": " + p.Out.Reference
 	case isPayment && p.Owner != "":
 		title += ": " + v.Name(p.Tenant, p.Owner)
+	case TaskIn(&w).Command == book.OpenAccount.Name:
+		title += ": " + clerk.InputOf(new(TaskIn(&w)), book.OpenAccount).Name
 	case len(e.Postings) == 0 && len(e.Changes) == 1 && e.Changes[0].Kind == fsm.AccountKind:
 		title += ": " + ReaderOf(v).Account(store.ID(e.Changes[0].ID))
 	}
 	return console.Card{ID: string(w.ID), Title: console.Plain(title), Sum: valueOf(v, e).Amount(), Asked: v.WishAsked(w)}
 }
+
+// NoteLabel is the label of the fact in which a card has the note of who asks.
+const NoteLabel = "Note"
 
 // Fill makes the card of a wish from its guard and its effects, which it returns. The two calls decide on it.
 func Fill(v *console.Visit, w *approval.Wish, c *console.Card, approve, reject console.Request) *fsm.Effects {
@@ -129,7 +139,7 @@ func Fill(v *console.Visit, w *approval.Wish, c *console.Card, approve, reject c
 		Name: func(u identity.User) string { return v.Name(u.Tenant, u.ID) },
 	}
 	act, note := log.Request(w)
-	c.Facts = append(c.Facts, console.F("Request", capitalized(act)), console.F("Effect", words.Warning), console.F("Note", console.Typed(note)))
+	c.Facts = append(c.Facts, console.F("Request", capitalized(act)), console.F("Effect", words.Warning), console.F(NoteLabel, console.Typed(note)))
 	return AddEffects(v, w, c)
 }
 
@@ -155,7 +165,7 @@ func AddEffects(v *console.Visit, w *approval.Wish, c *console.Card) *fsm.Effect
 	case errors.Is(review.Refusal, fsm.ErrArchived):
 		c.Check(true, console.HistoryUnavailable, "")
 	case review.Refusal != nil:
-		c.BarApproval(console.Text("This request cannot be approved now. %v", strings.TrimSuffix(refusalWords(review.Refusal), ".")))
+		c.BarApproval(console.Text("This request cannot be approved now. %v", strings.TrimSuffix(RefusalWords(review.Refusal), ".")))
 	case review.IsStale():
 		c.Asked = console.Text("%v %v", console.Look("Out of date."), c.Asked)
 		c.BarApproval("The effect of this request has changed since it was made, so it cannot be approved. Request it again, or reject it")
@@ -177,7 +187,7 @@ func Preview(v *console.Visit, t clerk.Task) (blocks []console.Block, sum consol
 	w := approval.WishOf(v.Actor(), approval.ActOf("task", clerk.Do, t), v.Now())
 	review := w.Review(v.View, v.Now(), v.Console().Preview)
 	if review.Refusal != nil {
-		return []console.Block{console.Notice{Tone: console.LookAt, Title: "This would be refused", Text: console.Plain(refusalWords(review.Refusal))}}, sum, nil
+		return []console.Block{console.Notice{Tone: console.LookAt, Title: "This would be refused", Text: console.Plain(RefusalWords(review.Refusal))}}, sum, nil
 	}
 	return EffectBlocks(v, &review.Now), valueOf(v, &review.Now), &review.Now
 }

@@ -40,24 +40,26 @@ var ownCodes = api.Codes{
 	fsm.ErrNotPermitted.Code:      {Message: "Staff cannot carry out this action in the console. Ask an operator."},
 	fsm.ErrAlarmNotFound.Code:     {Message: "This alarm is no longer active, so you do not need to disarm (clear) it."},
 
-	book.ErrReadOnly.Code:      {Message: "This ledger belongs to a payment API, and can be changed only through that API."},
-	book.ErrInvalid.Code:       {Message: "The ledger refused the request as invalid. Check the accounts, amounts and date."},
-	book.ErrNoAccount.Code:     {Message: "The ledger has no such account. Check the account name."},
-	book.ErrNoTransaction.Code: {Message: "The ledger has no such transaction. Check the id or reference."},
-	book.ErrReversed.Code:      {Message: "The transaction has already been reversed."},
-	book.ErrReference.Code:     {Message: "Another transaction in this ledger already has this reference. Check whether it is the same payment."},
-	book.ErrFuture.Code:        {Message: "The value date is in the future in the ledger’s time zone. Choose today or an earlier day."},
-	book.ErrPeriodClosed.Code:  {Message: "The books are closed for this date. Choose a value date after the closed period."},
-	book.ErrAssertion.Code:     {Message: "The transaction’s balance check failed: an account would not have the expected balance. Check the current balances."},
-	book.ErrNotClear.Code:      {Message: "Sanctions screening has not cleared this payment or party. Ask a screening officer."},
-	ledger.ErrCurrency.Code:    {Message: "The account is in a different currency. Choose an account in the currency of the amount."},
-	ledger.ErrFunds.Code:       {Message: "The available balance of the account is too low for this amount."},
-	ledger.ErrFrozen.Code:      {Message: "The account is frozen, or sanctions screening has not cleared the payment yet. Try again when that has changed."},
-	ledger.ErrClosed.Code:      {Message: "The account is closed, so nothing can be booked to it."},
-	ledger.ErrCeiling.Code:     {Message: "The balance would exceed the account’s ceiling, which is its maximum allowed balance."},
-	ledger.ErrTooLarge.Code:    {Message: "The amount, or a balance that would result from it, exceeds the largest amount that the ledger can hold."},
-	ledger.ErrNotEmpty.Code:    {Message: "The account still has a balance or open holds. Bring both to zero first."},
-	ledger.ErrUnfounded.Code:   {Message: "The cluster has not finished initializing its hash chain, so nothing can be booked yet. Try again shortly, or ask an operator."},
+	book.ErrReadOnly.Code:        {Message: "This ledger belongs to a payment API, and can be changed only through that API."},
+	book.ErrInvalid.Code:         {Message: "The ledger refused the request as invalid. Check the accounts, amounts and date."},
+	book.ErrNoAccount.Code:       {Message: "The ledger has no such account. Check the account name."},
+	book.ErrAccountExists.Code:   {Message: "The ledger already has an account with this name. Choose another name."},
+	book.ErrUnknownCurrency.Code: {Message: "The ledger does not know this currency. Enter a code such as EUR, or one that the ledger’s application has defined."},
+	book.ErrNoTransaction.Code:   {Message: "The ledger has no such transaction. Check the id or reference."},
+	book.ErrReversed.Code:        {Message: "The transaction has already been reversed."},
+	book.ErrReference.Code:       {Message: "Another transaction in this ledger already has this reference. Check whether it is the same payment."},
+	book.ErrFuture.Code:          {Message: "The value date is in the future in the ledger’s time zone. Choose today or an earlier day."},
+	book.ErrPeriodClosed.Code:    {Message: "The books are closed for this date. Choose a value date after the closed period."},
+	book.ErrAssertion.Code:       {Message: "The transaction’s balance check failed: an account would not have the expected balance. Check the current balances."},
+	book.ErrNotClear.Code:        {Message: "Sanctions screening has not cleared this payment or party. Ask a screening officer."},
+	ledger.ErrCurrency.Code:      {Message: "The account is in a different currency. Choose an account in the currency of the amount."},
+	ledger.ErrFunds.Code:         {Message: "The available balance of the account is too low for this amount."},
+	ledger.ErrFrozen.Code:        {Message: "The account is frozen, or sanctions screening has not cleared the payment yet. Try again when that has changed."},
+	ledger.ErrClosed.Code:        {Message: "The account is closed, so nothing can be booked to it."},
+	ledger.ErrCeiling.Code:       {Message: "The balance would exceed the account’s ceiling, which is its maximum allowed balance."},
+	ledger.ErrTooLarge.Code:      {Message: "The amount, or a balance that would result from it, exceeds the largest amount that the ledger can hold."},
+	ledger.ErrNotEmpty.Code:      {Message: "The account still has a balance or open holds. Bring both to zero first."},
+	ledger.ErrUnfounded.Code:     {Message: "The cluster has not finished initializing its hash chain, so nothing can be booked yet. Try again shortly, or ask an operator."},
 
 	book.ErrNoBank.Code:          {Message: "The ledger has no bank account. An operator can add one with coffer payment bind."},
 	book.ErrNoLine.Code:          {Message: "This statement line was not found in the ledger. Reload the page."},
@@ -65,7 +67,9 @@ var ownCodes = api.Codes{
 	payment.ErrNoUnmatched.Code:  {Message: "The statement line has been booked or dismissed in the meantime. Reload the page to see its status."},
 	book.ErrLineMismatch.Code:    {Message: "This booking does not fit the statement line. Check that the amounts add up to the line’s amount, and that no selected payout is already matched. If the bank has recalled a credit, book the same amount for the recall as for the credit; that credit can then no longer be returned to its payer."},
 	book.ErrBeyondLine.Code:      {Message: "This booking would move more money than the amount of the statement line. Reduce the amounts."},
-	book.ErrHasLine.Code:         {Message: "The transaction is already matched to a bank statement line, so it cannot be matched again or reversed. To fix it, book a correcting entry that does not use the account that mirrors the bank account."},
+	book.ErrHasLine.Code:         {Message: "The transaction is already matched to a bank statement line, so it cannot be matched again or reversed. If that match is wrong, a treasurer can undo it on the page of that line."},
+	book.ErrLineNotBooked.Code:   {Message: "The statement line is not booked or matched, so there is nothing to undo. Reload the page to see its status."},
+	book.ErrLineFinal.Code:       {Message: "This statement line is final, so only a journal entry can correct a mistake in it:"},
 	payment.ErrRecallOpen.Code:   {Message: payment.RecallAdvice},
 	payment.ErrNotDismissed.Code: {Message: "The statement line cannot be reopened: it is no longer dismissed, or a payment has been booked in its place."},
 	payment.ErrRecallEnded.Code:  {Message: payment.RecallEndedAdvice},
@@ -120,8 +124,8 @@ var codes = sync.OnceValue(func() api.Codes {
 	return all
 })
 
-// refusalWords says why a command would be refused.
-func refusalWords(err error) string {
+// RefusalWords says why a command would be refused.
+func RefusalWords(err error) string {
 	r, refused := fsm.AsRejection(err)
 	if !refused {
 		return "Coffer could not calculate a preview of this request. Reload the page."

@@ -1,11 +1,13 @@
 package tasks
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
 	"coffer/http/console"
 	"coffer/store"
 )
@@ -22,7 +24,9 @@ func EffectBlocks(v *console.Visit, e *fsm.Effects) (blocks []console.Block) {
 	for _, o := range e.Changes {
 		byChange := map[bool]console.HTML{}
 		for _, f := range o.Fields {
-			byChange[f.Changes] += console.Text("<div>%v %v</div>", console.Quiet(capitalized(f.Name)+":"), reader.Field(&o, &f))
+			if f, isShown := inPlainWords(&o, f); isShown {
+				byChange[f.Changes] += console.Text("<div>%v %v</div>", console.Quiet(capitalized(f.Name)+":"), reader.Field(&o, &f))
+			}
 		}
 		changes.Add(capitalized(reader.Title(&o)), byChange[true], byChange[false])
 	}
@@ -35,6 +39,38 @@ func EffectBlocks(v *console.Visit, e *fsm.Effects) (blocks []console.Block) {
 		}
 	}
 	return blocks
+}
+
+// resolutions say in what way a statement line is resolved.
+var resolutions = map[payment.ClearAs]string{
+	"": "unmatched", payment.AsPosted: "booked or matched", payment.AsCredit: "credited to a customer", payment.AsDebit: "taken from a customer",
+	payment.AsReturn: "returned", payment.AsCharge: "booked as a bank charge", payment.AsInterest: "booked as interest", payment.AsCapital: "booked as capital",
+	payment.AsDismissed: "dismissed", payment.AsSplit: "split", payment.AsPayout: "matched with a payout",
+}
+
+// inPlainWords rewords the fields of a statement line. Requests store those fields, so they cannot be renamed where they
+// are made.
+func inPlainWords(o *fsm.Object, f fsm.Field) (plain fsm.Field, isShown bool) {
+	if o.Kind != fsm.LineKind {
+		return f, true
+	}
+	resolution := o.Field("cleared as")
+	switch f.Name {
+	case "cause": // The facts of the card explain it in a sentence.
+		return f, false
+	case "waits":
+		status := map[string]string{"yes": "unmatched", "": "resolved"}
+		isNew := o.Field("amount").Changes && o.Field("amount").Before == ""
+		plain = fsm.Field{Name: "status", Value: status[f.Value], Before: status[f.Before], Changes: f.Changes}
+		if isNew {
+			plain.Before = ""
+		}
+		return plain, !resolution.Changes
+	case resolution.Name:
+		word := func(as string) string { return cmp.Or(resolutions[payment.ClearAs(as)], as) }
+		return fsm.Field{Name: "status", Value: word(f.Value), Before: word(f.Before), Changes: f.Changes}, true
+	}
+	return f, true
 }
 
 // balances shows what some postings would make of the present balances of a ledger's accounts. No approval is bound to them.

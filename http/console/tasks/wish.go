@@ -29,7 +29,7 @@ func Queue(tenant string, roles []string, fits func(*approval.Wish) bool) consol
 			if !fits(&w) || !v.Reads(w.Act.Roles...) {
 				return console.Matter{}
 			}
-			return console.Matter{ID: w.ID, Since: w.CreatedAt, Others: !mayDecide(v, &w), Own: stakeIn(v, &w).Reader}
+			return console.Matter{ID: w.ID, Since: w.CreatedAt, Others: !MayDecide(v, &w), Own: stakeIn(v, &w).Reader}
 		},
 		Value:    func(v *console.Visit, w approval.Wish) console.Value { return valueOf(v, effectsOf(v, &w)) },
 		Fill:     fillOwn,
@@ -37,7 +37,8 @@ func Queue(tenant string, roles []string, fits func(*approval.Wish) bool) consol
 	}
 }
 
-func mayDecide(v *console.Visit, w *approval.Wish) bool {
+// MayDecide reports whether the reader may approve or reject a wish.
+func MayDecide(v *console.Visit, w *approval.Wish) bool {
 	return v.Holds(w.Act.Roles...) && (!v.Is(w.AskedBy) || !w.Act.TakesTwo(v.View))
 }
 
@@ -74,7 +75,7 @@ func fillOwn(v *console.Visit, w approval.Wish, c *console.Card) {
 func CardOf(v *console.Visit, w *approval.Wish) console.Card {
 	card := headOf(v, *w)
 	fillOwn(v, *w, &card)
-	if !mayDecide(v, w) {
+	if !MayDecide(v, w) {
 		card.Acts = nil
 	}
 	return card

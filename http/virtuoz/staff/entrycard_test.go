@@ -37,7 +37,7 @@ func (d *entryDesk) states(side, isReversal string) {
 }
 
 func (d *entryDesk) clears(button string) {
-	d.dana.Get(root+"/reconcile").Presses(button, "payee", d.zarina.Email).Reads("A second person must approve this")
+	d.dana.Get(root+"/reconcile").FollowsPath("line=").Presses(button, "payee", d.zarina.Email).Reads("A second person must approve this")
 	d.timur.Get(root).Presses(button)
 }
 
@@ -70,7 +70,7 @@ func TestTheLineOfAManualDebitIsNotTakenAgain(t *testing.T) {
 	d.states("DBIT", "false")
 	d.enter("manual_debit", "7", "BACK")
 	d.timur.Get(root).Reads("The bank statement shows a debit of 7.00 USD").Presses("Approve 7.00", "note", "Seen")
-	d.dana.Get(root+"/reconcile").Presses("Take 7.00", "payee", d.zarina.Email).Reads("has already been booked")
+	d.dana.Get(root+"/reconcile").FollowsPath("line=").Presses("Take 7.00", "payee", d.zarina.Email).Reads("has already been booked")
 }
 
 func TestALineThatWasTakenIsNotDebitedByHand(t *testing.T) {
@@ -91,7 +91,7 @@ func TestARecallThatIsBookedIsNotDebitedByHandUnderTheIDOfItsCredit(t *testing.T
 func TestAMistypedManualDebitMakesTheTakingOfItsLineStale(t *testing.T) {
 	d := openEntryDesk(t)
 	d.states("DBIT", "false")
-	d.dana.Get(root+"/reconcile").Presses("Take 7.00", "payee", d.zarina.Email)
+	d.dana.Get(root+"/reconcile").FollowsPath("line=").Presses("Take 7.00", "payee", d.zarina.Email)
 	d.enter("manual_debit", "7", "BAKC")
 	d.timur.Get(root).Lacks("stale", "The effect of this request has changed").Presses("Approve 7.00", "note", "Seen").Reads("The effect of this request has changed").Lacks("Approve…")
 }
@@ -113,7 +113,7 @@ func TestTheApproverOfALineReadsThatItsAmountWasCreditedByHand(t *testing.T) {
 	d.enter("manual_credit", "7", "PORTAL")
 	d.timur.Get(root).Presses("Approve 7.00", "note", "Seen")
 	d.states("CRDT", "false")
-	d.dana.Get(root+"/reconcile").Presses("Credit 7.00", "payee", d.zarina.Email)
+	d.dana.Get(root+"/reconcile").FollowsPath("line=").Presses("Credit 7.00", "payee", d.zarina.Email)
 	d.timur.Get(root).Reads("Staff credited the same amount manually under the reference PORTAL")
 }
 

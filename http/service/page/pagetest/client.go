@@ -210,3 +210,15 @@ func (p *Page) Presses(button string, fields ...string) *Page {
 	path, values := p.Form(button, fields...)
 	return p.client.Do(http.MethodPost, path, values)
 }
+
+// FollowsPath opens the first link whose address contains a text.
+func (p *Page) FollowsPath(part string) *Page {
+	p.client.bank.T.Helper()
+	for _, path := range p.Links() {
+		if strings.Contains(path, part) {
+			return p.client.Get(path)
+		}
+	}
+	p.client.bank.T.Fatalf("%s has no link to %q:\n%s", p.Path, part, p.Text)
+	return nil
+}
