@@ -2,9 +2,12 @@ package command
 
 import (
 	"context"
+	"fmt"
 	"os"
 
+	"coffer/fsm/money"
 	"coffer/node/command/operator"
+	"coffer/node/display"
 	"coffer/store/visible"
 )
 
@@ -97,7 +100,7 @@ func (i *paymentImportCommand) Run(ctx context.Context, p *paymentCommand, ledge
 	}
 	visible.Printf("%d new, %d known\n", done.New, done.Known)
 	for _, w := range done.Waiting {
-		visible.Printf("waiting: %s, %d %s, %s %s\n", w.Reference, w.Amount, w.Currency, w.Reason, w.Payment)
+		visible.Printf("waiting: %s, %s, %s %s\n", w.Reference, lineAmount(w.Amount, w.Currency), w.Reason, w.Payment)
 	}
 	for _, totals := range done.Totals {
 		visible.Eprintln(totals)
@@ -109,6 +112,14 @@ func (i *paymentImportCommand) Run(ctx context.Context, p *paymentCommand, ledge
 		visible.Eprintln(dryRunNotice)
 	}
 	return nil
+}
+
+// lineAmount is the amount of a statement line with its currency. Scripts read it in minor units, and a terminal gets decimals.
+func lineAmount[U ~int64](units U, currency string) string {
+	if display.Width(os.Stdout) > 0 {
+		return money.Format(units, currency) + " " + currency
+	}
+	return fmt.Sprint(int64(units), " ", currency)
 }
 
 type paymentStatementsCommand struct{}
@@ -139,7 +150,7 @@ type paymentDismissCommand struct {
 func (d *paymentDismissCommand) Run(ctx context.Context, p *paymentCommand) error {
 	line, err := p.operator().DismissLine(ctx, d.ID, d.Reason)
 	if err == nil {
-		visible.Printf("dismissed: %s, %d %s\n", line.Reference, line.Amount, line.Currency)
+		visible.Printf("dismissed: %s, %s\n", line.Reference, lineAmount(line.Amount, line.Currency))
 	}
 	return err
 }
@@ -152,7 +163,7 @@ type paymentReopenCommand struct {
 func (r *paymentReopenCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
 	line, err := p.operator().ReopenLine(ctx, string(ledger), r.Line, r.Reason)
 	if err == nil {
-		visible.Printf("reopened: %s, %d %s\n", line.Reference, line.Amount, line.Currency)
+		visible.Printf("reopened: %s, %s\n", line.Reference, lineAmount(line.Amount, line.Currency))
 	}
 	return err
 }

@@ -40,6 +40,7 @@
 //	pages                   P30  every page of the console on a full ledger
 //	reconciliation               the reconciliation page on a large ledger and on a hundredth of it
 //	busy-reconciliation          that page with 100,000 matched transactions and with 1,000
+//	daily-pages                  a treasurer's pages and searches with a million postings and with 10,000
 //	ten-months              P29  the size and backups of a ledger that is archived each month
 //	bank-day                P35  a day of statement lines and payouts
 //	ach                     P45  payouts and their returns in NACHA files, against pain.001 and against ten times as many

@@ -32,7 +32,7 @@ var errSkipped = errors.New("skipped")
 // benchmarks stand in the order in which they run.
 var benchmarks = []benchmark{
 	fullAgainstEmpty, transfers, floor, postgres, latency, reads, batches, growth, backups, restarts, verification, snapshots, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
-	postings, history, monthEnd, transferCosts, postingCosts, tenMonths, pages, reconciliation, busyReconciliation, offsite, builders, screening, bankDay, achFiles, warehouse, riskModels, wholeAudit, tenTimesAsFull,
+	postings, history, monthEnd, transferCosts, postingCosts, tenMonths, pages, reconciliation, busyReconciliation, dailyPages, offsite, builders, screening, bankDay, achFiles, warehouse, riskModels, wholeAudit, tenTimesAsFull,
 	fullOperations, coldState,
 	clusterTransfers, clusterBatches, clusterTransferCosts, clusterPostingCosts, failover, rejoin, rescreening, webhookOutage, webhookBacklog,
 }

@@ -3,17 +3,18 @@
 package bench
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 )
 
 // reconciliation compares the page for reconciling on a large ledger with the same on a hundredth of it. The default of
 // --transfers gives 200,000 accounts and 1,000 waiting lines. Target: at most twice as long.
 var reconciliation = benchmark{id: "reconciliation", verb: "ledger", empty: true, measure: measureReconciliation}
+
+// linesOfPage is how many lines the page lists. The small ledger has as many, so that both pages are equally long.
+const linesOfPage = 50
 
 func measureReconciliation(ctx context.Context, b *bank) ([]figure, error) {
 	const name = "treasury"
@@ -25,7 +26,7 @@ func measureReconciliation(ctx context.Context, b *bank) ([]figure, error) {
 	var figures []figure
 	opened := 0
 	for _, divisor := range []int{100, 1} {
-		accounts, lines := int(b.Transfers/50)/divisor, max(1, int(b.Transfers/10_000)/divisor)
+		accounts, lines := int(b.Transfers/50)/divisor, max(linesOfPage, int(b.Transfers/10_000)/divisor)
 		errAccounts := b.each(ctx, accounts-opened, func(c *client, i int) error {
 			account := object{"name": fmt.Sprint("customers:", opened+i), "type": "liability", "currency": "EUR"}
 			return c.call("POST", "/ledger/v1/accounts", key, account, new(any))
@@ -44,15 +45,5 @@ func measureReconciliation(ctx context.Context, b *bank) ([]figure, error) {
 
 // timeReconciliation returns the median of many requests.
 func (s *screen) timeReconciliation(ledger string) (time.Duration, error) {
-	times := make([]time.Duration, 300)
-	for i := range times {
-		began := time.Now()
-		page, err := s.get("/console/reconcile?of=" + ledger)
-		times[i] = time.Since(began)
-		if !bytes.Contains(page, []byte(`name="account"`)) {
-			return 0, errors.Join(err, errors.New("the page has no form for booking a line"))
-		}
-	}
-	slices.Sort(times)
-	return percentile(times, 50), nil
+	return s.median(timedPage{path: "/console/reconcile?of=" + ledger, shows: "Unmatched lines"}, 300)
 }

@@ -36,7 +36,7 @@ var unmatchedLines = []struct {
 	{2, dev.Movement{Amount: 60_00, Payer: "Hugo Specimen"}},
 	{2, dev.Movement{Amount: 2_500_00, Payer: companyName, Text: "Own funds from the operating account"}},
 	{1, dev.Movement{Amount: 45_00, Payer: "Grandma Example", Text: "Birthday present for Zoe Example"}},
-	{1, dev.Movement{Amount: -8_00, Text: "Charge for a balance confirmation"}},
+	{1, dev.Movement{Amount: -8_00, Text: "Account fee"}},
 	{0, dev.Movement{Amount: 200_00, Payer: "Mina Placeholder", Text: "Example Market"}},
 }
 
