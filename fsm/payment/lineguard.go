@@ -150,13 +150,13 @@ var ErrMayBePayout = fsm.Reject(fsm.Conflict, "line_may_be_payout")
 // amount. A debit may exceed its payouts by this much and still count as their debit.
 func MaxCharges(paid ledger.Amount) ledger.Amount { return paid / 2 }
 
-// mayPay reports whether a debit may be the payment of the given amount. The debit may be up to a tenth smaller, or larger
+// MayPay reports whether a debit may be the payment of the given amount. The debit may be up to a tenth smaller, or larger
 // by up to MaxCharges.
-func mayPay(debit, amount ledger.Amount) bool {
+func MayPay(debit, amount ledger.Amount) bool {
 	return debit >= amount-amount/10 && debit-amount <= MaxCharges(amount)
 }
 
-// checkNotDebitOf returns ErrMayBePayout if the amount taken is close, in the sense of mayPay, to any of these: one of the
+// checkNotDebitOf returns ErrMayBePayout if the amount taken is close, in the sense of MayPay, to any of these: one of the
 // given payouts, the sum of those that share a batch, or the sum of all payouts in such a batch whose debit is still
 // expected.
 func checkNotDebitOf(r store.Reader, taken ledger.Amount, payouts []Payment) error {
@@ -165,13 +165,13 @@ func checkNotDebitOf(r store.Reader, taken ledger.Amount, payouts []Payment) err
 		ofBatch[p.Out.Batch] = min(ofBatch[p.Out.Batch]+p.Amount, ledger.MaxAmount)
 	}
 	for _, p := range payouts {
-		if mayPay(taken, p.Amount) || mayPay(taken, ofBatch[p.Out.Batch]) {
+		if MayPay(taken, p.Amount) || MayPay(taken, ofBatch[p.Out.Batch]) {
 			return p.refuseAgain()
 		}
 	}
 	isSummed := map[uint64]bool{}
 	for _, p := range payouts {
-		if !isSummed[p.Out.Batch] && mayPay(taken, p.awaitedInItsBatch(r)) {
+		if !isSummed[p.Out.Batch] && MayPay(taken, p.awaitedInItsBatch(r)) {
 			return p.refuseAgain()
 		}
 		isSummed[p.Out.Batch] = true

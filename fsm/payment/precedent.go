@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/ledger"
 	"coffer/store"
 )
 
@@ -24,6 +25,8 @@ type Precedent struct {
 	Party     uint64 `cbor:"8,keyasint,omitempty"`
 	PartyName uint64 `cbor:"9,keyasint,omitempty"`
 	Wording   uint64 `cbor:"10,keyasint,omitempty"`
+
+	Amount ledger.Amount `cbor:"11,keyasint"` // without a sign
 }
 
 type (
@@ -54,6 +57,7 @@ var (
 func (l *Line) asPrecedent() Precedent {
 	return Precedent{
 		Tenant: l.Tenant, Number: l.Number, Debit: l.Amount < 0, Currency: l.Currency, Party: l.Party, PartyName: l.PartyName, Wording: l.Wording,
+		Amount: max(l.Amount, -l.Amount),
 	}
 }
 

@@ -155,7 +155,9 @@ func (o openRecall) conclude(ctx *fsm.Context, recall *Unmatched) {
 	for _, external := range withPieces(ctx, o.Tenant, o.Credits) {
 		credit, isSetAside := FindUnmatched(ctx, o.Tenant, Bank, external)
 		mayGoBack := credit.Cleared == AsReturn || credit.Waits() && len(o.Credits) == 1
-		if isSetAside && mayGoBack {
+		// Only TakenBack tells Unpost of a recall that the bank has not marked.
+		mayBeUndone := o.IsUnmarked && credit.Cleared == AsPosted
+		if isSetAside && (mayGoBack || mayBeUndone) {
 			addTakenBack(ctx, o.Tenant, external, -stated.Amount)
 		}
 	}

@@ -22,7 +22,7 @@ func (l *Line) IsRecallPiece(r store.Reader) bool {
 // the unmatched credit could be returned to its payer a second time.
 func (l *Line) Unpost(ctx *fsm.Context) error {
 	u, _ := FindUnmatched(ctx, l.Tenant, Bank, l.External)
-	if !u.Debit && l.hasEndedRecall(ctx) {
+	if !u.Debit && (u.TakenBack > 0 || l.hasEndedRecall(ctx)) {
 		return ErrRecallEnded
 	}
 	u.Transaction = ""

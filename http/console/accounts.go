@@ -52,8 +52,8 @@ func ChangeOn(r store.Reader, a *ledger.Account, units ledger.Amount) HTML {
 
 // AccountOptions examines at most maxAccountOptions accounts, and at most maxInGroup of a group of liabilities.
 const (
-	maxAccountOptions = 300
-	maxInGroup        = 30
+	maxAccountOptions = 400
+	maxInGroup        = 250
 )
 
 // AccountOptions returns suggestions for Field.Options: the names of a created ledger's accounts that begin with prefix, are

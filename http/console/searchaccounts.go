@@ -30,3 +30,20 @@ func (s *Search) amongAccountNames() {
 		}
 	})
 }
+
+// AccountsContaining returns the names of up to PageRows accounts of a ledger that are not closed, have a currency, and contain
+// the words of a text.
+func (v *Visit) AccountsContaining(name, text, currency string) (names []string) {
+	index := &v.console.trunk.accountNames
+	index.CatchUp(v.View) // A list of suggestions may lack the newest accounts.
+	for number := range index.Containing(text, 0) {
+		a, _ := ledger.Get(v.View, ledger.NamedID(number))
+		if a.Tenant == name && a.Currency == currency && a.Flags&ledger.Closed == 0 {
+			names = append(names, ledger.NameOf(v.View, a.ID))
+		}
+		if len(names) == PageRows {
+			break
+		}
+	}
+	return names
+}

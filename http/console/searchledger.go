@@ -110,7 +110,7 @@ const minPartLength = 2
 // amongEntries scans the hash chain, newest entry first.
 func (s *Search) amongEntries(mayBePart bool) {
 	lower, scale := strings.ToLower(s.Text), s.scales()
-	mayBePart = mayBePart && s.Number == 0 // Nearly every short number is a part of some reference.
+	mayBePart = mayBePart && (s.Number == 0 || s.Number >= 1000) // Nearly every short number is a part of some reference.
 	Scan(s, chainScan, func(after string) iter.Seq2[string, *ledger.Fact] { return s.entriesBelow(&Selection{}, after) }, func(f *ledger.Fact) {
 		before := len(s.found.hits)
 		switch {

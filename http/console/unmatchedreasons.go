@@ -209,6 +209,14 @@ func WhyItWaits(reason string) string {
 	return known.Meaning + ". " + known.Remedy
 }
 
+// OrdinaryRemedy says what to do about a line with an ordinary reason. It is empty for any other, whose warning has its remedy.
+func OrdinaryRemedy(reason string) string {
+	if known := reasonOf(reason); known.IsOrdinary {
+		return known.Remedy
+	}
+	return ""
+}
+
 // reasonOf returns the entry of UnmatchedReasons for a code. It is zero for an unknown code.
 func reasonOf(code string) UnmatchedReason {
 	at := slices.IndexFunc(UnmatchedReasons, func(r UnmatchedReason) bool { return r.Reason == code })

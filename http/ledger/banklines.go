@@ -21,7 +21,7 @@ const linesDescription = "Unless a line may repeat another one, the import appli
 	"2. A line whose bank reference or end-to-end id is the reference of a transaction is matched with it, and nothing is posted. The " +
 	"transaction must have the line's amount, must have no line yet, and must not be reversed.\n" +
 	"3. A credit with a deposit reference goes to that account whatever its limits, unless the account is closed or has another currency.\n" +
-	"4. Any other line is unmatched, and has the status waiting until it is booked or dismissed. Staff can reopen a dismissed line.\n\n" +
+	"4. Any other line is unmatched, and has the status waiting until it is booked or dismissed. Staff can reopen a dismissed line, and undo a booked one.\n\n" +
 	"The reason is conflicting_rules if the line names two transactions, or if it has an account's deposit reference but names a " +
 	"transaction that does not credit that account. The reason is maybe_repeat in these cases too:\n\n" +
 	"* The line has a deposit reference, but you may have posted its money already.\n" +

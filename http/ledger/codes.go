@@ -70,6 +70,7 @@ var codes = api.Codes{
 
 	"no_bank_account":          {Message: "The ledger has no bank account. Ask an operator to add one with coffer payment bind."},
 	"line_ended":               {Message: "The statement line is already booked or dismissed, so it cannot be booked again."},
+	"line_undone":              {Message: "Staff have undone the booking or match of this statement line, so only staff can resolve it, in the console."},
 	"line_mismatch":            {Status: unprocessable, Message: "The transaction does not match the statement line. It must change the account that mirrors the bank account by the line's amount."},
 	"booking_exceeds_line":     {Message: "The postings move more money than the statement line or its payouts account for. Reduce them, or use an API key with the scope write."},
 	"line_may_be_payout":       {Message: "The statement line may belong to a payout, which would then be charged or refunded twice. Name the payout in payoutIds, or send noPayout if there is none."},

@@ -47,7 +47,7 @@ type LineBooking struct {
 var BookLine = fsm.Command[LineBooking, ListedLine]{
 	Name: "book.book_line/1", Since: BankVersion, Rejects: fsm.Rejections{
 		ErrReadOnly, ErrNoBank, ErrNoLine, ErrLineEnded, payment.ErrLineScreened, ErrLineMismatch, ErrNoTransaction, ErrHasLine,
-		payment.ErrNoPayout, payment.ErrMayBePayout, ErrBeyondLine,
+		payment.ErrNoPayout, payment.ErrMayBePayout, ErrBeyondLine, ErrLineUndone,
 		ErrNoAccount, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,
 	},
 	Words: fsm.Words{
@@ -141,7 +141,7 @@ func (c *LineBooking) findWaiting(ctx *fsm.Context, b *Bank, id store.ID) (waiti
 		return waitingLine{}, payment.ErrLineScreened.With(field("id"))
 	}
 	if w.row.Undone && !isByStaff(ctx) {
-		return waitingLine{}, ErrLineMismatch.With(field("id"), fsm.Text("reason", "had a booking or match that staff have undone, so only staff can resolve it, in the console"))
+		return waitingLine{}, ErrLineUndone.With(field("id"))
 	}
 	if c.Payer == "" && w.row.MustGoBack(ctx) {
 		return waitingLine{}, ErrLineMismatch.With(field("id"), fsm.Text("reason", "went back to its payer before a restore, and can only be returned again"))

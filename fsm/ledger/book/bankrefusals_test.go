@@ -68,6 +68,11 @@ func lineRefusals() []bank.Refusal {
 			s.actForLinesOnly()
 			return beside(s, move("ann", "bob", 6))
 		},
+		"line_undone": func(s *shop) book.LineBooking {
+			line := s.booksCredit("bob", 5)
+			s.undo(line)
+			return posting(line, move("cash", "ann", 5))
+		},
 		"transaction_has_line": func(s *shop) book.LineBooking {
 			s.matched()
 			return match(s, s.paid.ID)

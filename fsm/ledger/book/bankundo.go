@@ -22,6 +22,9 @@ var (
 	ErrLineFinal = fsm.Reject(fsm.Conflict, "line_is_final")
 )
 
+// ErrLineUndone refuses an API key the booking of a line that staff have undone.
+var ErrLineUndone = fsm.Reject(fsm.Conflict, "line_undone")
+
 // ReversalKind is the Kind of the fsm.Object with which UndoLine tells its approver how it reverses a booking. The object has
 // these fields.
 const (

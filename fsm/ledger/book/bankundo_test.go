@@ -91,7 +91,7 @@ func TestUndoingABookingReversesItOnItsDay(t *testing.T) {
 	s.Equal(s.unstated(ofAmount(70)), []uint64(nil))
 	s.Equal(s.unstated(ofAmount(-70)), []uint64(nil))
 
-	s.refusesBooking(posting(line, move("cash", "bob", 70)), book.ErrLineMismatch)
+	s.refusesBooking(posting(line, move("cash", "bob", 70)), book.ErrLineUndone)
 	s.staffBooks(posting(line, move("cash", "ann", 70)))
 	s.has("ann", 1070, 300)
 	s.has("bob", 0, 0)
@@ -243,4 +243,17 @@ func TestOnlyABookingThatStandsIsAPrecedent(t *testing.T) {
 	s.undo(byHand)
 	s.undo(byReference)
 	s.Equal(accountsFor(next), []string(nil))
+}
+
+func TestACreditIsNotUndoneAfterItsUnmarkedRecallIsBooked(t *testing.T) {
+	s := boundShop(t)
+	receipt := s.payIn("bob")
+	credit := s.ImportLine(payment.Line{Day: payment.DayOf(s.Clock), Amount: 50, Currency: "EUR", Names: 7}, receipt)
+	recall := s.ImportLine(payment.Line{Day: payment.DayOf(s.Clock), Amount: -50, Currency: "EUR", Names: 7}, receipt)
+	s.Equal(s.recalled("bob"), []ledger.Amount{50})
+	fsmtest.Must(s.Machine, book.BookLine, posting(recall, move("bob", "cash", 50)))
+	_ = fsmtest.Rejects(s.Machine, book.UndoLine, book.Undoing{Line: credit}, payment.ErrRecallEnded)
+	s.undo(recall)
+	s.undo(credit)
+	s.has("bob", 0, 0)
 }

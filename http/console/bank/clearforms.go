@@ -41,6 +41,9 @@ type lineForms struct {
 func fillLine(v *console.Visit, u payment.Unmatched, c *console.Card, options formOptions) {
 	f := lineForms{options, v, u, payment.IsBound(v.View, u.Tenant)}
 	v.DescribeLine(u, c)
+	if _, isRisk := v.WhyUnmatched(&u); !isRisk {
+		c.Facts = append(c.Facts, console.F("What to do", console.OrdinaryRemedy(u.Reason)))
+	}
 	version := store.VersionOf(v.View)
 	mayReturn := u.MayGoBack(v.View) && (!f.ofLedger || version >= 5)
 	switch {
@@ -174,7 +177,13 @@ func (f *lineForms) match() console.Ask {
 func (f *lineForms) accountField() console.Field {
 	bank, _ := book.BankOf(f.v.View, f.u.Tenant) // A ledger with lines has a bank account.
 	bound, isBound := bank.In(f.u.Currency)
-	names := console.AccountOptions(f.v.View, f.u.Tenant, f.search, f.u.Currency)
+	var names []string
+	if f.search != "" {
+		names = f.v.AccountsContaining(f.u.Tenant, f.search, f.u.Currency)
+	}
+	if len(names) == 0 {
+		names = console.AccountOptions(f.v.View, f.u.Tenant, "", f.u.Currency)
+	}
 	names = slices.DeleteFunc(names, func(name string) bool { return isBound && name == ledger.NameOf(f.v.View, bound.ID) })
 	return console.Field{Name: "account", Label: "Account", Options: names}
 }

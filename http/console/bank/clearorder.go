@@ -109,7 +109,7 @@ func (o *order) find(v *store.View, field, typed string) (store.ID, error) {
 	case o.bound(v) == "":
 		return "", api.Invalid(field, "cannot be used yet: an operator must first run coffer payment bind to add the account that mirrors the bank account in "+o.line.Currency)
 	case !found:
-		return "", api.Invalid(field, "must be the name of an account of the ledger")
+		return "", api.Invalid(field, fmt.Sprintf("must be the name of an account of the ledger, which %.60q is not; capitals count", typed))
 	case a.ID == o.bound(v):
 		return "", api.Invalid(field, "must not be the account that mirrors the bank account; choose the other side of the booking")
 	case a.Currency != o.line.Currency:

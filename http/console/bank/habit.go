@@ -1,6 +1,7 @@
 package bank
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm/ledger"
@@ -11,6 +12,9 @@ import (
 
 // agreeing is how many of the latest similar lines must have been booked alike for a suggestion to be ticked.
 const agreeing = 3
+
+// maxGrowth is how many times as large as the earlier ones a charge or an income may be, and still be ticked.
+const maxGrowth = 3
 
 // habit is how earlier lines that resemble a line were booked.
 type habit struct {
@@ -65,7 +69,13 @@ func habitOf(v *console.Visit, l *payment.Line, latest []payment.Precedent, inCo
 	}
 	a, _ := ledger.Get(v.View, last.Account)
 	hasSameIBAN := l.Party != 0 && l.Party == last.Party
+	isCustomers := a.Kind == ledger.Liability
+	largest := slices.MaxFunc(latest, func(a, b payment.Precedent) int { return cmp.Compare(a.Amount, b.Amount) }).Amount
 	switch {
+	case !isCustomers && max(l.Amount, -l.Amount)/maxGrowth > largest:
+		h.reason += ", but had a much smaller amount"
+	case isCustomers && len(latest) == 1 && l.Wording != last.Wording: // The payer may be a service that pays for many customers.
+		h.reason += ", but had another text"
 	case hasSameIBAN:
 		h.isFirm = true
 	case l.Party != 0 && last.Party != 0:
@@ -74,7 +84,7 @@ func habitOf(v *console.Visit, l *payment.Line, latest []payment.Precedent, inCo
 		h.reason += ", but this line has another counterparty"
 	default:
 		// Many customers write the same text, so a text alone does not tell whose money a line is.
-		h.isFirm = l.PartyName != 0 || a.Kind != ledger.Liability
+		h.isFirm = l.PartyName != 0 || !isCustomers
 	}
 	return h
 }

@@ -20,7 +20,7 @@
 // before the first statement is compared only if it is at most 31 days older than the line, because the opening balance has
 // the money of older ones. Among transactions from before the ledger got its bank account, the search goes back a year.
 //
-// The same search fills the account picker with the accounts whose names begin with the text. If staff book a line although a
+// The same search fills the account picker with the accounts whose names contain the text. If staff book a line although a
 // transaction without a line has its amount or its customer, the approver is warned. The top of the page shows the bank's
 // latest balance, and for a ledger the balance of its books beside it. For a bank account in the US, the forms for a return
 // to the payer and for unclaimed money also ask for the kind of account.

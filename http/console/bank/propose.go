@@ -30,6 +30,8 @@ func (p *proposal) label() console.HTML {
 	return label
 }
 
+const undoneWords = "Staff have undone this line’s earlier booking or match"
+
 // propose finds the best suggestion for a line. A transaction or payout that fits comes before any booking, because booking
 // the line would then count its money twice. A line with a warning is never ticked.
 func (f *lineForms) propose() proposal {
@@ -42,8 +44,10 @@ func (f *lineForms) propose() proposal {
 		return proposal{what: console.Quiet("Sanctions screening has not cleared this line")}
 	case u.Rail != payment.Bank || store.VersionOf(v.View) < payment.PayoutVersion:
 		return proposal{what: console.Quiet(why)}
+	case u.Undone && isRisk:
+		return proposal{what: console.Quiet(undoneWords), warning: why}
 	case u.Undone:
-		return proposal{what: console.Quiet("Staff have undone this line’s earlier booking or match")}
+		return proposal{what: console.Quiet(undoneWords)}
 	}
 	p, fits := f.proposeMatch()
 	switch {
@@ -115,6 +119,13 @@ func (f *lineForms) proposePayee(found []suggestion) proposal {
 	}
 	if len(found) > 1 {
 		p.warning = console.Text("%v may fit too. Open the line to compare", console.Count(len(found)-1, "other recipient", "other recipients"))
+	}
+	if !f.ofLedger {
+		return p
+	}
+	if risks := f.risksOfBooking(best.payee); len(risks) > 0 {
+		p.warning = risks[0]
+		p.isTicked = false
 	}
 	return p
 }

@@ -2,7 +2,6 @@ package bank
 
 import (
 	"cmp"
-	"encoding/hex"
 	"maps"
 	"net/url"
 	"slices"
@@ -11,6 +10,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/console"
+	"coffer/http/console/tasks"
 	"coffer/store"
 )
 
@@ -72,23 +72,19 @@ func showReconciliation(v *console.Visit) (console.Content, error) {
 	if !slices.Contains(tenants, tenant) {
 		return console.Content{}, console.ErrNotFound
 	}
-	waiting, next := waitingLines(v, tenant)
+	b := backlogOf(v, tenant)
 	if chosen := chosenLines(v, tenant); len(chosen) > 0 {
-		return linePage(v, chosen, waiting), nil
+		return linePage(v, chosen, b.open), nil
 	}
 	page := console.Content{Headline: "Reconciliation of " + tenant, Lead: accountLinks(v, tenants, tenant), Blocks: balances(v, tenant)}
-	if len(waiting) == 0 && v.After() != nil { // The lines of this page were cleared.
+	lists := lineLists(v, tenant, &b)
+	switch {
+	case len(lists) == 0 && v.After() != nil: // The lines of this page were cleared.
 		return console.Content{Redirect: v.Console().Root() + reconcilePath + "?of=" + url.QueryEscape(tenant)}, nil
+	case len(lists) == 0:
+		lists = []console.Block{console.Paragraph("This bank account has no unmatched statement lines.")}
 	}
-	if len(waiting) == 0 {
-		page.Blocks = append(page.Blocks, console.Paragraph("This bank account has no unmatched statement lines."))
-		return page, nil
-	}
-	page.Blocks = append(page.Blocks, lineLists(v, tenant, waiting)...)
-	if next != nil {
-		older := console.WithQuery(v.Console().Root()+reconcilePath, url.Values{}, "of", tenant, "after", hex.EncodeToString(next))
-		page.Blocks = append(page.Blocks, console.Paragraph(console.Text(`<a href="%v" rel="next">Older</a>`, older)))
-	}
+	page.Blocks = append(page.Blocks, lists...)
 	return page, nil
 }
 
@@ -119,18 +115,56 @@ func accountLinks(v *console.Visit, tenants []string, current string) console.HT
 	return console.Dotted(links)
 }
 
-// waitingLines returns one page of the unmatched lines: the latest import first, and each import in the order of its file.
-func waitingLines(v *console.Visit, tenant string) (waiting []payment.Unmatched, next store.Cursor) {
-	waiting, next = store.Collect(payment.AllUnmatched(v.View, tenant, true, v.After()), console.PageRows)
+// backlog is one page of a bank account's unmatched lines. Each list has at most console.PageRows lines, so that lines which
+// wait for an approval never crowd out the others.
+type backlog struct {
+	open, own, others []payment.Unmatched // without a request, with one that the reader can decide, and with any other
+	counts            [3]int              // of those three kinds from this page on, also those that are not listed
+	isCut             bool                // there are more lines than were counted
+	next              store.Cursor        // behind the last open line that is listed, if more follow
+}
+
+func backlogOf(v *console.Visit, tenant string) (b backlog) {
+	var last store.Cursor
+	for cursor, u := range payment.AllUnmatched(v.View, tenant, true, v.After()) {
+		if b.counts[0]+b.counts[1]+b.counts[2] == console.MaxExamined {
+			b.isCut = true
+			b.next = last
+			break
+		}
+		kind := 0
+		if w, isRequested := requestFor(v, &u); isRequested && tasks.MayDecide(v, &w) {
+			kind = 1
+		} else if isRequested {
+			kind = 2
+		}
+		b.counts[kind]++
+		if len(b.open) < console.PageRows {
+			last = slices.Clone(cursor)
+		}
+		if list := [...]*[]payment.Unmatched{&b.open, &b.own, &b.others}[kind]; len(*list) < console.PageRows {
+			*list = append(*list, u)
+		}
+	}
+	if b.counts[0] > len(b.open) {
+		b.next = last
+	}
+	for _, list := range [][]payment.Unmatched{b.open, b.own, b.others} {
+		sortAsStated(v, list)
+	}
+	return b
+}
+
+// sortAsStated puts the latest import first, and the lines of each import in the order of its file.
+func sortAsStated(v *console.Visit, lines []payment.Unmatched) {
 	numbers := map[store.ID]uint64{}
-	for _, u := range waiting {
-		stated, _ := payment.LineOf(v.View, tenant, u.External)
+	for _, u := range lines {
+		stated, _ := payment.LineOf(v.View, u.Tenant, u.External)
 		numbers[u.ID] = stated.Number
 	}
-	slices.SortFunc(waiting, func(a, b payment.Unmatched) int {
+	slices.SortFunc(lines, func(a, b payment.Unmatched) int {
 		return cmp.Or(cmp.Compare(b.At, a.At), cmp.Compare(numbers[a.ID], numbers[b.ID]))
 	})
-	return waiting, next
 }
 
 // balances are the latest that the bank has stated in each currency, and those of a ledger's books.

@@ -2,6 +2,8 @@ package bank
 
 import (
 	"cmp"
+	"encoding/hex"
+	"net/url"
 	"slices"
 
 	"coffer/fsm/approval"
@@ -13,30 +15,41 @@ import (
 
 // lineLists shows first the requests that the reader can decide, then the lines that still need a request, and last the
 // requests that wait for somebody else.
-func lineLists(v *console.Visit, tenant string, waiting []payment.Unmatched) []console.Block {
+func lineLists(v *console.Visit, tenant string, b *backlog) []console.Block {
 	open := newOpenList(v, tenant)
-	requests := newRequestLists(v, tenant)
-	for i := range waiting {
-		u := &waiting[i]
-		w, isRequested := requestFor(v, u)
-		if isRequested {
-			requests.add(u, &w)
-		} else {
-			open.add(u)
-		}
+	for i := range b.open {
+		open.add(&b.open[i])
 	}
-	return slices.Concat(
-		listSection("Waiting for your approval", &requests.own),
-		listSection("Unmatched lines", &open.Checklist),
-		listSection("Waiting for another person’s approval", &requests.others),
+	requests := newRequestLists(v, tenant)
+	for _, u := range slices.Concat(b.own, b.others) {
+		w, _ := requestFor(v, &u)
+		requests.add(&u, &w)
+	}
+	blocks := slices.Concat(
+		b.section("Waiting for your approval", &requests.own, b.counts[1]),
+		b.section("Unmatched lines", &open.Checklist, b.counts[0]),
 	)
+	if b.next != nil {
+		older := console.WithQuery(v.Console().Root()+reconcilePath, url.Values{}, "of", tenant, "after", hex.EncodeToString(b.next))
+		blocks = append(blocks, console.Paragraph(console.Text(`<a href="%v" rel="next">Older</a>`, older)))
+	}
+	return append(blocks, b.section("Waiting for another person’s approval", &requests.others, b.counts[2])...)
 }
 
-func listSection(title string, list *console.Checklist) []console.Block {
-	if len(list.Table.Rows) == 0 {
+// section is a list with the count of all lines of its kind. It is nothing for an empty list.
+func (b *backlog) section(title string, list *console.Checklist, count int) []console.Block {
+	listed := len(list.Table.Rows)
+	if listed == 0 {
 		return nil
 	}
-	section := console.Section{Title: title, Note: console.Plain(console.Count(len(list.Table.Rows), "line", "lines")), Blocks: []console.Block{*list}}
+	note := console.Count(count, "line", "lines")
+	if b.isCut {
+		note = "at least " + note
+	}
+	if listed < count || b.isCut {
+		note = console.Number(listed) + " of " + note
+	}
+	section := console.Section{Title: title, Note: console.Plain(note), Blocks: []console.Block{*list}}
 	if len(list.Ask.Items) == 0 {
 		section.Blocks = []console.Block{list.Table}
 	}

@@ -103,7 +103,11 @@ func checkTransactions(v *console.Visit, u *payment.Unmatched, t *clerk.Task, e 
 		}
 	}
 	booking := clerk.InputOf(t, book.BookLine)
-	if len(booking.Postings) > 0 || booking.Payer != "" {
+	_, endsPayout := e.First(fsm.PayoutKind)
+	switch {
+	case len(booking.Postings) > 0 && !endsPayout && !booking.NoPayout:
+		(&lineForms{v: v, u: *u}).checkBooking(booking.Postings, c)
+	case len(booking.Postings) > 0 || booking.Payer != "":
 		checkNotPosted(v, u, booking.Postings, c)
 	}
 }

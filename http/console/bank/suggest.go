@@ -107,6 +107,12 @@ func (s *suggester) byText(text string) {
 		}
 		return
 	}
+	for word := range strings.FieldsSeq(text) {
+		name := strings.TrimRight(word, ".,;")
+		if account, isNamed := ledger.OwnID(s.v.View, s.line.Tenant, console.Key(name)); isNamed && strings.Contains(name, ":") {
+			s.add(account, "The payment text contains this account’s name")
+		}
+	}
 	exact := slices.Collect(payment.References(text))
 	for _, reference := range NearReferences(text) {
 		s.add(s.named(reference), fitOf("reference", reference, slices.Contains(exact, reference)))

@@ -53,7 +53,11 @@ func showJournalEntry(v ledgerVisit) (console.Content, error) {
 	form := v.Filter()
 	form.Button = "Preview"
 	form.IsJournal = true
+	options := console.AccountOptions(v.View, v.books.Name, "", "")
 	for _, row := range rows {
+		if row.account.ID == "" {
+			row.name.Options = options
+		}
 		form.Fields = append(form.Fields, row.name, row.debit, row.credit)
 	}
 	form.Fields = append(form.Fields, date)
@@ -78,7 +82,6 @@ func showJournalEntry(v ledgerVisit) (console.Content, error) {
 func (v ledgerVisit) journalRows() []journalRow {
 	first := [][3]string{{v.Param("debit"), v.Param("amount"), ""}, {v.Param("credit"), "", v.Param("amount")}}
 	query := v.Request.URL.Query()
-	options := console.AccountOptions(v.View, v.books.Name, "", "")
 	rows := make([]journalRow, maxJournalRows)
 	shown := minJournalRows
 	for i := range rows {
@@ -92,7 +95,6 @@ func (v ledgerVisit) journalRows() []journalRow {
 			return console.Field{Name: name + number, Label: label + " " + number, Value: cmp.Or(typed, value), Optional: true}
 		}
 		rows[i] = journalRow{name: field("account", "Account", given[0]), debit: field("debit", "Debit", given[1]), credit: field("credit", "Credit", given[2])}
-		rows[i].name.Options = options
 		if !rows[i].isEmpty() {
 			shown = max(shown, i+1+spareJournalRows)
 		}
@@ -126,6 +128,12 @@ func (v ledgerVisit) checkRows(rows []journalRow) (isComplete bool) {
 func (v ledgerVisit) checkRow(row *journalRow, needsAmount bool) {
 	var found bool
 	row.account, found = ledger.Named(v.View, v.books.Name, row.name.Value)
+	isZero := func(amount string) bool { return amount != "" && strings.Trim(amount, "0.,") == "" }
+	if isZero(row.debit.Value) && row.credit.Value != "" { // Spreadsheets have a zero in the unused column.
+		row.debit.Value = ""
+	} else if isZero(row.credit.Value) && row.debit.Value != "" {
+		row.credit.Value = ""
+	}
 	switch {
 	case row.name.Value == "":
 		row.name.Wrong = "Enter the account for this amount."

@@ -11,6 +11,7 @@ import (
 	"coffer/http/console"
 	"coffer/http/console/tasks"
 	"coffer/http/service/books"
+	"coffer/store"
 )
 
 var accountTypes = []console.Choice{
@@ -85,4 +86,21 @@ func (f forms) completeAccount(call *api.Call, in accountForm) (clerk.Task, erro
 	opening := book.Opening{Name: in.Name, Kind: kind, Currency: strings.ToUpper(in.Currency), Overdraft: book.UsualOverdraft(kind)}
 	opening.Texts, err = books.Texts{Description: in.Note}.Stored(call, f.Personal, t.Ledger, books.OfAccounts)
 	return clerk.TaskOf(t.Ledger, book.OpenAccount, opening), err
+}
+
+// checkOpening tells the approver of a new account whether its balance will count as customers' money.
+func checkOpening(r store.Reader, name string, o *book.Opening, c *console.Card) {
+	bank, err := book.BankOf(r, name)
+	if err != nil || o.Name == "" {
+		return
+	}
+	hasCustomersName := bank.Safeguards(o.Name)
+	switch {
+	case o.Kind == ledger.Liability && hasCustomersName:
+		c.Facts = append(c.Facts, console.F("Safeguarded", "Yes: its balance counts as owed to customers"))
+	case o.Kind == ledger.Liability:
+		c.Unusual = append(c.Unusual, console.Text("This liability is not safeguarded, because its name does not begin with %v. Approve only if it will hold no customer’s money", console.Mono(strings.Join(bank.Safeguard, " or "))))
+	case hasCustomersName && len(bank.Safeguard) > 0:
+		c.Unusual = append(c.Unusual, "This account is named like a customer’s, but is not a liability. Its balance would not count as owed to a customer")
+	}
 }

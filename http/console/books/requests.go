@@ -52,6 +52,7 @@ func checkRequest(v *console.Visit, w *approval.Wish, e *fsm.Effects, c *console
 	if a, isThaw := ledger.Named(v.View, t.Ledger, clerk.InputOf(&t, book.ChangeAccount).Name); isThaw {
 		c.Facts = append(c.Facts, console.F("Available", console.AmountOn(v.View, &a, a.Free())), lastFreeze(v, &a))
 	}
+	checkOpening(v.View, t.Ledger, new(clerk.InputOf(&t, book.OpenAccount)), c)
 	c.Unusual = append(c.Unusual, undoingWarnings(v.View, e)...)
 	c.Unusual = append(c.Unusual, postingWarnings(v.View, t.Ledger, e)...)
 }

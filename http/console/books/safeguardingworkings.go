@@ -42,7 +42,7 @@ func workingsTable(w *safeguarding.Workings, currency string) console.Table {
 	}
 	table.Add("Owed to customers in the books", console.Change(-w.InBooks, currency))
 	add("Payouts among that which the bank has paid already", w.PaidOut)
-	add("Unmatched credits, which count as owed until they are resolved", -w.Unclaimed)
+	add("Unmatched credits that the books may lack, which count as owed until they are resolved", -w.Unclaimed)
 	add("Backed by spare US dollars at the bank", w.InDollars)
 	if w.Surplus() < 0 {
 		total("Shortfall", console.Fail(console.Amount(w.Surplus(), currency)))

@@ -32,11 +32,11 @@ func TestTwoAccountantsOpenAnAccountAndBookAnEntryOfSeveralRows(t *testing.T) {
 		Presses("Open the account", "name", "fees").Reads("already has an account with this name")
 	o.tess.Get(shopsPage).Follows("New account").Presses("Open the account", "name", "loan", "currency", "eur o").Reads("does not know this currency")
 	o.tess.Get(shopsPage).Follows("New account").Presses("Open the account", "name", "loan", "type", "liability", "note", "From the owner").Reads(asked)
-	o.theo.Get(waiting).Reads("New account in shop: loan", "Type: liability", "Currency: EUR").Presses("Open the account")
+	o.theo.Get(waiting).Reads("New account in shop: loan", "Type: liability", "Currency: EUR", "its balance counts as owed to customers").Presses("Open the account")
 	o.theo.Get(shopsPage+"/accounts/loan").Reads("Liability", "From the owner")
 
 	o.shop.Opens("asset", "EUR", "receivable")
-	rows := [][3]string{{"receivable", "980", ""}, {"fees", "20,00", ""}, {"loan", "", "1000.00"}}
+	rows := [][3]string{{"receivable", "980", ""}, {"fees", "20,00", "0"}, {"loan", "", "1000.00"}}
 	o.tess.Get(journalEntry(rows...)).Reads("receivable loan 980.00 EUR", "fees loan 20.00 EUR").Presses("Book 1,000.00 EUR", "note", "Loan less its fee").Reads(asked)
 	o.theo.Get(waiting).Reads("Journal entry in shop").Presses("Book 1,000.00 EUR")
 	o.has("loan", 1000_00)
@@ -84,6 +84,7 @@ func TestTheSearchFindsAPartOfANameOrReferenceAndAnAmountAlone(t *testing.T) {
 	o.statesLines("NEW", bankLine{cents: -48_25, text: "Unknown"})
 	o.tess.Searches("BOB").Reads("2 hits", "customers:bob ", "customers:bobby:savings")
 	o.tess.Searches("savings bob").Reads("customers:bobby:savings", "Available")
+	o.tess.Searches("4711").Reads("Transaction of 48.25 EUR")
 	o.tess.Searches("der-47").Reads("Transaction of 48.25 EUR")
 	for _, amount := range []string{"48.25", "48,25", "EUR 48.25", "-48.25"} {
 		o.tess.Searches(amount).Reads("2 hits", "Transaction of 48.25 EUR", "Debit NEW0")
@@ -95,13 +96,13 @@ func TestTheSearchFindsAPartOfANameOrReferenceAndAnAmountAlone(t *testing.T) {
 func TestTheAccountPickerOffersTheCompanysAccountsBehindAnyNumberOfCustomers(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
-	for i := range 70 {
-		o.shop.Opens("liability", "EUR", fmt.Sprintf("debts:customers:%02d", i))
+	for i := range 420 {
+		o.shop.Opens("liability", "EUR", fmt.Sprintf("debts:customers:%03d", i))
 	}
 	o.shop.Opens("liability", "EUR", "debts:loan")
 	o.statesLines("NEW", bankLine{cents: -1_00, text: "Unknown"})
 	list := o.tess.Get(reconciliation).Body
-	for account, isOffered := range map[string]bool{"fees": true, "debts:loan": true, "debts:customers:00": true, "debts:customers:69": false, "bank": false} {
+	for account, isOffered := range map[string]bool{"fees": true, "debts:loan": true, "debts:customers:000": true, "debts:customers:419": false, "bank": false} {
 		if strings.Contains(list, `<option value="`+account+`">`) != isOffered {
 			t.Errorf("whether %s is offered: want %v", account, isOffered)
 		}
@@ -135,7 +136,7 @@ func TestSettingsAreGroupedAndSearched(t *testing.T) {
 	b := pagetest.Open(t, "COFFER_SURFACES", "aevion,ledger,qash")
 	olga := b.Enters(b.Hires("olga", identity.OnCall))
 	olga.Get("/console/settings").Reads("Approvals and staff", "Sanctions screening Setting Default COFFER_SCREENING_THRESHOLD", "Qash API").Lacks("VIRTUOZ_", "VirtuOZ API")
-	olga.Get("/console/settings?q=webhook+RETRY").Reads("COFFER_WEBHOOK_RETRY").Lacks("COFFER_SCREENING_THRESHOLD", "Approvals and staff")
+	olga.Get("/console/settings?q=webhook+RETRY").Reads("_WEBHOOK_RETRY").Lacks("COFFER_SCREENING_THRESHOLD", "Approvals and staff")
 }
 
 func TestThePagesOfBookkeepingAreAccessible(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 
@@ -91,7 +92,12 @@ func TestASuggestionFollowsEarlierBookings(t *testing.T) {
 		"a customer's text alone": {
 			[]booking{{bankLine{cents: 7_00, text: "Top-up"}, "customers:bob"}}, bankLine{cents: 5_00, text: "Top-up"}, "Book to customers:bob", 0,
 		},
-		"the other direction": {[]booking{{fee, "fees"}}, bankLine{cents: 9_90, text: fee.text}, "Unmatched lines 1 line", 0},
+		"a payer who has paid once, with another text": {[]booking{{deposit, "customers:bob"}}, bankLine{5_00, deposit.name, deposit.iban, "From Zed"}, "but had another text", 0},
+		"a text that names another account": {
+			[]booking{{deposit, "customers:bob"}, {deposit, "customers:bob"}}, bankLine{5_00, deposit.name, deposit.iban, "For customers:ann."}, "1 other recipient may fit too", 0,
+		},
+		"a much larger charge": {[]booking{{fee, "fees"}}, bankLine{cents: -900_00, text: fee.text}, "but had a much smaller amount", 0},
+		"the other direction":  {[]booking{{fee, "fees"}}, bankLine{cents: 9_90, text: fee.text}, "Unmatched lines 1 line", 0},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -226,4 +232,50 @@ func TestTheListsOfReconciliationAreAccessible(t *testing.T) {
 
 func opensFirstLine(c *pagetest.Client) *pagetest.Page {
 	return c.Get(reconciliation).FollowsPath("line=")
+}
+
+func TestAHabitIsNotTickedIfAPayoutOrATransactionMayBeTheMoney(t *testing.T) {
+	t.Parallel()
+	fee := bankLine{cents: -9_00, text: "Transfer 1"}
+	deposit := bankLine{20_00, "Ann Example", consoletest.PayeeIBAN, "Top-up"}
+	for warning, line := range map[string]bankLine{
+		"This debit may be for the payout first of 10.00 EUR":         {cents: -10_50, text: fee.text},
+		"This debit may be for the payouts of batch 1 with 17.00 EUR": {cents: -17_50, text: fee.text},
+		"This credit may be the return of the payout first":           {10_00, deposit.name, deposit.iban, deposit.text},
+		"This money may be booked already":                            {88_50, deposit.name, deposit.iban, deposit.text},
+	} {
+		t.Run(warning, func(t *testing.T) {
+			t.Parallel()
+			o := openTreasury(t, identity.Treasurer)
+			o.booksLine("FEE", fee, "fees")
+			o.booksLine("DEPOSIT", deposit, "customers:ann")
+			o.shop.PaysOut("first", "Ann Example", 10_00)
+			o.shop.PaysOut("second", "Ann Example", 7_00)
+			if _, err := o.Operator.ExportPayouts(t.Context(), "shop", "csv", 0, new(strings.Builder)); err != nil {
+				t.Fatal(err)
+			}
+			if line.cents == 88_50 {
+				o.shop.Posts("/transactions", map[string]any{"postings": []any{consoletest.Posting("bank", "customers:ann", 90_00)}})
+			}
+			o.statesLines("NEW", line)
+			list := o.tess.Get(reconciliation).Reads(warning)
+			list.Presses(acceptTicked, "only", "0")
+			if got := ticked(list, acceptTicked) + ticked(o.theo.Get(reconciliation).Reads(warning), approveTicked); got != 0 {
+				t.Errorf("%d of the two treasurers find the line ticked", got)
+			}
+		})
+	}
+}
+
+func TestRequestsDoNotCrowdOutTheLinesThatStillNeedOne(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	fee := bankLine{cents: -1_00, text: "Account fee"}
+	o.booksLine("OLD", fee, "fees")
+	o.statesLines("NEW", slices.Repeat([]bankLine{fee}, 60)...)
+	first := o.tess.Get(reconciliation).Reads("Unmatched lines 50 of 60 lines")
+	first.Follows("Older").Reads("Unmatched lines 10 lines").Lacks("Older")
+	first.Presses(acceptTicked).Reads("Unmatched lines 10 lines", "another person’s approval 50 lines").Presses(acceptTicked)
+	o.theo.Get(reconciliation).Reads("Waiting for your approval 50 of 60 lines").Presses(approveTicked).Presses(approveTicked).Reads("has no unmatched statement lines")
+	o.has("fees", 61_00)
 }

@@ -58,7 +58,7 @@ func TestThePreviewOfAnUndoingSaysThatTheMoneyIsSpentAndTheMonthClosed(t *testin
 	request.Header.Set("Authorization", "Bearer "+o.shop.Key.Token)
 	request.Header.Set("Content-Type", "application/json")
 	refusal, err := http.DefaultClient.Do(request)
-	if err != nil || refusal.Body.Close() != nil || refusal.StatusCode != http.StatusUnprocessableEntity {
+	if err != nil || refusal.Body.Close() != nil || refusal.StatusCode != http.StatusConflict {
 		t.Errorf("the application books an undone line: %v, %v", refusal, err)
 	}
 
@@ -66,6 +66,7 @@ func TestThePreviewOfAnUndoingSaysThatTheMoneyIsSpentAndTheMonthClosed(t *testin
 	o.theo.Get(reconciliation).Presses(approveTicked)
 	o.has("customers:bob", 100_00)
 	o.tess.Get(bookedLines).Follows("Credit B1").Reads("Booked as Entry", "reverses the booking")
+	o.tess.Get(annsPage).Reads("Reversal of the booking of the bank line B1")
 }
 
 func TestTheLineOfAPayoutIsFinal(t *testing.T) {
@@ -78,4 +79,16 @@ func TestTheLineOfAPayoutIsFinal(t *testing.T) {
 	o.shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303D10,00NTRFNONREF//B2", ":86:"+strings.TrimPrefix(id, "po_"), ":62F:C260303EUR90,00")
 	o.tess.Get(bookedLines).Follows("Debit B2").Reads("is final", "it has settled or returned a payout").Lacks("Undo…").
 		Follows("Entry").Reads("Bank line Debit B2", "Payout rent", "Made by A bank’s file").Reads("Captures the hold")
+}
+
+func TestLinesThatWereMatchedTogetherAreUndoneForTheirSum(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	posted := o.posts("bank", "customers:ann", 30_00)
+	o.states("130,00", "C10,00NTRFNONREF//B2", "C20,00NTRFNONREF//B3")
+	opensFirstLine(o.tess).Follows("Add").Presses("Match 30.00 EUR", "matches", posted)
+	o.theo.Get(reconciliation).Reads("Together with 1 other line").Presses(approveTicked, "only", "0")
+	o.tess.Get(bookedLines).Follows("Credit B3").Follows("Undo…").Reads("Bank line B2", "Bank line B3").Presses("Undo 30.00 EUR", "note", "Wrong.")
+	o.theo.Get(waiting).Presses("Undo 30.00 EUR")
+	o.tess.Get(reconciliation).Reads("Unmatched lines 2 lines")
 }

@@ -35,8 +35,10 @@ func effectsOf(v *console.Visit, w *approval.Wish) *fsm.Effects {
 
 // valueOf is the amount of the line or payment that some effects are about, or else the sum of their postings in one currency.
 func valueOf(v *console.Visit, e *fsm.Effects) console.Value {
-	if cleared, currency := clearedBy(e); cleared > 0 {
-		return console.ValueOf(cleared, currency)
+	cleared, currency := clearedBy(e)
+	subject, _ := Subject(e)
+	if makesLinesWait := cleared < 0 && subject.Kind == fsm.LineKind && subject.Field("waits").Before == ""; cleared > 0 || makesLinesWait {
+		return console.ValueOf(cleared, cmp.Or(currency, subject.Currency))
 	}
 	if o, found := Subject(e); found {
 		return console.ValueOf(ledger.Amount(o.Amount), o.Currency)

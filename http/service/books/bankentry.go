@@ -14,6 +14,9 @@ import (
 // neither party nor text. It is empty for any other transaction.
 func DescribeBankEntry(v *store.View, keys *personal.Keys, f *ledger.Fact) string {
 	payout, line := book.OriginOf(v, f)
+	if undone := undoneLineOf(v, f); undone != "" {
+		return "Reversal of the booking of the bank line " + undone
+	}
 	open := func(sealed string) string {
 		if keys == nil {
 			return ""
@@ -33,6 +36,18 @@ func DescribeBankEntry(v *store.View, keys *personal.Keys, f *ledger.Fact) strin
 		return sentence("Recalled credit", " from ", said.Name, said.Text)
 	case line.Amount < 0:
 		return sentence("Bank debit", " to ", said.Name, said.Text)
+	}
+	return ""
+}
+
+// undoneLineOf returns the bank's reference of the line whose booking an entry reverses. It is empty for any other entry, and
+// if the booking is in an archive that cannot be read.
+func undoneLineOf(v *store.View, f *ledger.Fact) (reference string) {
+	var unreadable error
+	defer store.CatchArchiveError(&unreadable)
+	if original := book.OriginalOf(f); original != "" {
+		_, line := book.OriginOf(v, new(ledger.FactAt(v, ledger.HeightOf(original)-1)))
+		return line.External
 	}
 	return ""
 }
