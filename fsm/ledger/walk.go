@@ -217,6 +217,19 @@ func HeightAfter(r store.Reader, at store.Time) uint64 {
 	return 1 + firstAfter(r, 0, at)
 }
 
+// HeightAfterRecent is like HeightAfter, for a time that few entries follow. It searches back from the end of the chain, so
+// its cost depends on the number of those entries, and not on the length of the chain.
+func HeightAfterRecent(r store.Reader, at store.Time) uint64 {
+	kept := Size(r) - ledgerchain.Journal().First(r)
+	for back := uint64(4); back < kept; back *= 8 {
+		from := Size(r) - back
+		if e, _ := ledgerchain.EntryAt(r, from); store.Time(e.Time) <= at {
+			return 1 + firstAfter(r, from, at)
+		}
+	}
+	return HeightAfter(r, at)
+}
+
 func firstAfter(r store.Reader, from uint64, at store.Time) uint64 {
 	return ledgerchain.Journal().Search(r, from, func(index uint64) bool {
 		e, _ := ledgerchain.EntryAt(r, index)

@@ -75,7 +75,7 @@ var actorKinds = map[fsm.ActorKind]HTML{fsm.Service: "Service", fsm.Node: "Syste
 // commandEntries returns what the reader sees of the first entries that a command has
 // written, and whether it has written more.
 func (v *Visit) commandEntries(a fsm.Answered, most uint64) (entries []ledger.Fact, more bool) {
-	first := ledger.HeightAfter(v.View, a.At-1) - 1
+	first := ledger.HeightAfterRecent(v.View, a.At-1) - 1
 	for index := first; index < ledger.Size(v.View); index++ {
 		if e, _ := ledgerchain.EntryAt(v.View, index); store.Time(e.Time) > a.Until {
 			break

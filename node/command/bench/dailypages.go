@@ -24,7 +24,8 @@ const (
 	dailyLedger      = "treasury"
 	dailyLines       = 20 // that are unmatched
 	postingsOfBatch  = 500
-	dailyPageSamples = 101
+	dailyPageSamples = 51 // More would meet the rate limit of the console.
+	restForSums      = 5 * time.Second
 )
 
 // growingLedger is a bound ledger whose customers pay the account suppliers.
@@ -54,6 +55,12 @@ func measureDailyPages(ctx context.Context, b *bank) ([]figure, error) {
 		if err := errors.Join(errGrow, b.nodes[0].flushed(ctx)); err != nil {
 			return nil, err
 		}
+		// A visit of the overview starts sums over all accounts in the background, which would slow the pages that are timed
+		// meanwhile.
+		if _, err := s.get("/console"); err != nil {
+			return nil, err
+		}
+		time.Sleep(restForSums)
 		for _, page := range l.pages() {
 			took, err := s.median(page, dailyPageSamples)
 			if err != nil {
@@ -76,7 +83,6 @@ func (l *growingLedger) pages() []timedPage {
 	const books = "/console/ledgers/" + dailyLedger
 	search := func(text string) string { return "/console/search?q=" + url.QueryEscape(text) }
 	return []timedPage{
-		{"overview", "/console", "Held for customers"},
 		{"reconciliation", "/console/reconcile?of=" + dailyLedger, "were booked this way"},
 		{"booked line", books + "/lines/" + l.bookedLine, "Booked as"},
 		{"undoing", books + "/lines/" + l.bookedLine + "/undo", "Reversal of the booking"},
@@ -91,6 +97,7 @@ func (l *growingLedger) pages() []timedPage {
 		{"search for a common part of a name", search("name-"), "customers:name-"},
 		{"search that finds nothing", search("nobody"), "Nothing was found"},
 		{"search for an amount", search("10.07"), "10.07"},
+		{"overview", "/console", "Held for customers"},
 	}
 }
 

@@ -76,9 +76,11 @@
 // In pages, the first visit of a page also starts the figures that are computed in the background, and costs up to 228 ms. The
 // target for later visits is 100 ms.
 //
-// In reconciliation, the page of that name takes 3.3 ms with 200,000 accounts and 1,000 unmatched lines, which is 1.14 x its time
-// with a hundredth of each. In busy-reconciliation, it takes 3.3 ms just after 100,000 transactions were matched, which is 1.68 x
-// its time with 1,000. The target for both ratios is 2.
+// In reconciliation, the page of that name takes 9.7 ms with 200,000 accounts and 1,000 unmatched lines, which is 1.28 x its time
+// with a hundredth of each. In busy-reconciliation, it takes 1.7 ms just after 100,000 transactions were matched, which is 1.40 x
+// its time with 1,000. In daily-pages, no page or search takes more than 1.48 x as long with 200,000 accounts and a million postings
+// as with a hundredth of that. The target for all three ratios is 2. While the overview's sums over all accounts are renewed in the
+// background, that page takes 2.1 x as long.
 //
 // bank-day needs at most 505 MiB, and a tenth of its volume takes 3.6 s. ach exports 10,000 payouts as NACHA files, and takes them
 // all back by returns. That takes 0.96 x the time with pain.001, in four runs of each. Ten times as many take 11.0 x as long.
