@@ -8,7 +8,8 @@
 //   - account-open has the id of a new account in "account", with its "ledger", "name", "type", currency and "decimals".
 //     It moves nothing.
 //   - posting has a transaction, with its legs in "postings" and its value "date", which can be earlier than the time of
-//     the entry. It may also have a "reference", the transaction that it "reverses", or the "hold" that it captures.
+//     the entry. It may also have a "reference", the transaction that it "reverses" as a whole or "refunds" in part, the
+//     "hold" that it captures, or the payout whose fee it books or gives back, in "feeOf".
 //
 // A leg is an account's id and its net amount, which is its credits less its debits. In a transaction with several
 // currencies, a leg's third element is its currency, and the legs of each currency sum to zero.

@@ -23,7 +23,8 @@ type Given struct {
 	Stated
 	// From is the index of the first entry that will be added. Those before it are archived.
 	From uint64
-	// Reread visits entries that were added before. A seal needs those that came after its balances were read.
+	// Reread visits entries that were added before. A seal needs those that came after its balances were read,
+	// and a refund needs its original.
 	Reread func(from, to uint64, visit func(*Entry))
 	Cores  int // all when zero
 }
@@ -47,7 +48,8 @@ type Books struct {
 	lostBelow      uint64 // the index after the last entry whose legs are unknown
 	firstLost      uint64 // valid once lostBelow is not zero
 	recorded       map[uint64]bool
-	calendarClosed int64 // the time up to which a closing has fixed the calendar
+	givenBack      map[uint64]givenBack // by the index of the original
+	calendarClosed int64                // the time up to which a closing has fixed the calendar
 }
 
 // NewBooks returns the books before their first entry.
@@ -55,6 +57,7 @@ func NewBooks(given Given) *Books {
 	b := &Books{
 		given: given, size: given.From, lostBelow: given.From,
 		byID: make(map[string]*Account, len(given.Accounts)), books: map[string]*book{}, recorded: map[uint64]bool{},
+		givenBack: map[uint64]givenBack{},
 	}
 	for _, a := range given.Accounts {
 		b.fault = cmp.Or(b.fault, b.list(a))
@@ -106,7 +109,7 @@ func (b *Books) add(e *Entry) *Fault {
 	case e.Kind == ledgerchain.KindErasure && isOfAudit:
 		return b.recordErasure(e)
 	}
-	return nil
+	return b.noteGivenBack(e)
 }
 
 func (b *Books) post(e *Entry) *Fault {
@@ -141,7 +144,7 @@ func (b *Books) IsComplete() bool { return b.lostBelow == 0 }
 
 // Finish compares the stated balances with the entries, once all are added. It returns the first fault of all.
 func (b *Books) Finish() *Fault {
-	for _, check := range []func() *Fault{b.checkErasures, b.checkChart, b.checkBalances} {
+	for _, check := range []func() *Fault{b.checkErasures, b.checkChart, b.checkBalances, b.checkRefunds} {
 		if b.fault == nil {
 			b.fault = check()
 		}

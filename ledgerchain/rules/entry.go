@@ -21,8 +21,9 @@ type Entry struct {
 	// IsLost says that nobody knows what an erased entry has moved.
 	IsLost bool
 	// These private members are asked of every entry, so Read finds them while it runs on any core.
-	Actor, Reference, Reverses []byte
+	Actor, Reference, Reverses, Refunds []byte
 
+	amount                    int64 // the sum of the postings, or zero if they have several currencies
 	module, currency, private []byte
 	namesSource               bool // version 5 or a later one has written it
 	lastDate                  parsedDate
@@ -59,6 +60,8 @@ func (e *Entry) Read(index uint64, row ledgerchain.Row) {
 			e.Reference = unquote(value)
 		case "reverses":
 			e.Reverses = unquote(value)
+		case "refunds":
+			e.Refunds = unquote(value)
 		case ledgerchain.SourceMember:
 			e.namesSource = true
 		}
@@ -86,7 +89,7 @@ func (e *Entry) readMember(name, value []byte) *Fault {
 	isValid := true
 	switch string(name) {
 	case "amountCents":
-		_, isValid = ledgerchain.ParseInt(value)
+		e.amount, isValid = ledgerchain.ParseInt(value)
 	case "currency":
 		e.currency = unquote(value)
 		isValid = e.currency != nil
