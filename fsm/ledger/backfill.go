@@ -50,7 +50,8 @@ func Ready(r store.Reader) bool {
 // ErrNotReady rejects a request that needs the history while Ready is false.
 var ErrNotReady = fsm.Reject(fsm.Unavailable, "history_not_indexed")
 
-// IndexLines runs one step of the backfill. The leader repeats the command until Indexed is true.
+// IndexLines runs one step of the backfill. The leader repeats the command until Indexed is true, and then for as long as
+// LacksBackdated is true.
 var IndexLines = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "ledger.index_lines/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
 
 func indexLines(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
@@ -60,6 +61,8 @@ func indexLines(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 	if !Indexed(ctx) {
 		b, _ := backfills.Get(ctx, backfillKey)
 		b.step(ctx)
+	} else if LacksBackdated(ctx) {
+		fillBackdated(ctx)
 	}
 	return fsm.Nothing{}, nil
 }

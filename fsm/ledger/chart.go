@@ -187,6 +187,32 @@ func AccountsIn(order store.Order, r store.Reader, tenant, prefix string, after 
 	}
 }
 
+// AccountsUnder is like AccountsIn, for the account with the given name and the accounts below it, whose names continue with a
+// colon.
+func AccountsUnder(order store.Order, r store.Reader, tenant, name string, after store.Cursor) iter.Seq2[store.Cursor, Account] {
+	itself := func(yield func(store.Cursor, Account) bool) bool {
+		a, exists := Named(r, tenant, name)
+		if order == store.Ascending {
+			return !exists || string(after) > name || yield(store.Cursor(NameAfter(name)), a)
+		}
+		isPast := len(after) > 0 && string(after) <= name
+		return !exists || isPast || yield(store.Cursor(name), a)
+	}
+	return func(yield func(store.Cursor, Account) bool) {
+		if order == store.Ascending && !itself(yield) {
+			return
+		}
+		for at, a := range AccountsIn(order, r, tenant, name+":", after) {
+			if !yield(at, a) {
+				return
+			}
+		}
+		if order != store.Ascending {
+			itself(yield)
+		}
+	}
+}
+
 // chartIsWhole checks that every account with the code Own has a name in the chart of its own tenant, and that the chart
 // names no other account.
 func chartIsWhole(v *store.View) error {

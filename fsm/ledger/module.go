@@ -12,8 +12,8 @@ func Module() fsm.Module {
 		Name: "ledger",
 		Tables: fsm.Tables{
 			Bound:   []store.Shape{ledgerchain.Journal(), accounts, chart, holds, erasures, supplies, calendars},
-			Derived: append(ledgerchain.DerivedTables(), owners, debtors, seals, stretches, dayBlocks, journals, turnovers, locks),
-			Unbound: []store.Shape{scans, counts, kindSums, backfills, watches, watchFilters},
+			Derived: append(ledgerchain.DerivedTables(), owners, debtors, seals, stretches, dayBlocks, journals, turnovers, locks, backdated),
+			Unbound: []store.Shape{scans, counts, kindSums, backfills, backdatedFills, watches, watchFilters},
 			Underived: map[store.Shape]string{
 				accounts:  "the limits, freezes and reserved amounts of accounts, and the owners of those that had no balance at a seal",
 				chart:     "the times at which accounts were opened",
@@ -39,6 +39,9 @@ func Module() fsm.Module {
 
 // LineTables are those that can be recomputed only once the history is Indexed.
 func LineTables() []store.Shape { return []store.Shape{stretches, dayBlocks, journals, turnovers} }
+
+// BackdatedTable is the index of back-dated entries, which can be recomputed only once BackdatedIndexed is true.
+func BackdatedTable() store.Shape { return backdated }
 
 // OwnersTable says where the history of each user goes on, which may be at an erased entry.
 func OwnersTable() store.Shape { return owners }

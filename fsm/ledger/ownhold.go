@@ -14,7 +14,30 @@ var (
 	holdsOfAccount = store.AddIndex(holds, "account", func(h *Hold) (store.Pair[store.ID, store.Time], bool) {
 		return store.PairOf(h.Account, h.CreatedAt), true
 	}).Since(2)
+	holdsOfCredit = store.AddIndex(holds, "credit", func(h *Hold) (store.Pair[store.ID, store.Time], bool) {
+		return store.PairOf(h.Credit, h.CreatedAt), h.Credit != ""
+	}).Since(CreditHoldsVersion)
+	openHoldsOfCredit = store.AddIndex(holds, "open_credit", func(h *Hold) (store.Pair[store.ID, store.Time], bool) {
+		return store.PairOf(h.Credit, h.CreatedAt), h.Credit != "" && h.Status == Held
+	}).Since(CreditHoldsVersion)
 )
+
+// CreditHoldsVersion is the state-machine version from which holds can be listed by the account that they pay to.
+const CreditHoldsVersion = 6
+
+// ListsHoldsByCredit reports whether HoldsPaying can be used. After an upgrade it is false until the older holds are indexed.
+func ListsHoldsByCredit(r store.Reader) bool {
+	return holdsOfCredit.Ready(r) && openHoldsOfCredit.Ready(r)
+}
+
+// HoldsPaying iterates over the holds that pay to an account, in the order in which they were placed. With onlyOpen it does
+// not read the holds that have ended.
+func HoldsPaying(order store.Order, r store.Reader, credit store.ID, onlyOpen bool, after store.Cursor) iter.Seq2[store.Cursor, Hold] {
+	if onlyOpen {
+		return openHoldsOfCredit.ScanIn(order, r, credit, after)
+	}
+	return holdsOfCredit.ScanIn(order, r, credit, after)
+}
 
 // HoldExpired is fired when a hold on a named account has expired.
 var HoldExpired = fsm.NewHook[Hold]("ledger.hold_expired")

@@ -61,6 +61,7 @@ func Rules() []Rule {
 	return []Rule{
 		{"balances are the sums of the postings in the chain", followAccounts},
 		{"the lines of accounts are their entries", followLines},
+		{"back-dated entries are indexed", followBackdated},
 	}
 }
 

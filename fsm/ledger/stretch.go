@@ -85,6 +85,7 @@ var (
 func (a *Account) index(ctx *fsm.Context, at Position, net Amount) {
 	s := &a.Newest
 	if s.endsBefore(at.Day) {
+		a.indexIfBackdated(ctx, at)
 		b, _ := dayBlocks.Get(ctx, a.newestBlock())
 		switch p, d := b.add(a); p.Number {
 		case 0:

@@ -16,6 +16,7 @@ const (
 	InDoubt   Attention = "in_doubt"   // the bank may or may not pay it
 	NameCheck Attention = "name_check" // the payee's name does not match, so the bank may hold it until the sender releases it
 	Restored  Attention = "restored"   // see Outgoing.Revived
+	IsLeftOut Attention = "left_out"   // see Outgoing.Omission
 )
 
 // Attention returns why the payout needs a person's decision, or "" if it needs none.
@@ -23,6 +24,8 @@ func (p *Payment) Attention() Attention {
 	switch {
 	case p.Status == Approved && p.Out.Revived:
 		return Restored
+	case p.Status == Approved && p.Out.Omission != "":
+		return IsLeftOut
 	case !p.InDoubt():
 		return ""
 	case p.Out.Doubt == NameMismatch:
@@ -82,6 +85,7 @@ type BankState struct {
 	Report     Report     `cbor:"2,keyasint,omitempty"`
 	Trace      string     `cbor:"3,keyasint,omitempty"`
 	Correction Correction `cbor:"4,keyasint,omitempty"`
+	Omission   string     `cbor:"5,keyasint,omitempty" since:"6"` // set if Attention is IsLeftOut
 }
 
 // BankState returns the payout's current BankState. It is zero if the payout needs no attention, has no trace number, and
@@ -89,6 +93,9 @@ type BankState struct {
 func (p *Payment) BankState() BankState {
 	s := BankState{Attention: p.Attention(), Report: p.Out.Report, Trace: p.Out.ACH.Trace, Correction: p.Out.ACH.Correction}
 	s.Report.At = 0
+	if s.Attention == IsLeftOut {
+		s.Omission = p.Out.Omission
+	}
 	return s
 }
 
@@ -101,6 +108,9 @@ func (s BankState) Facts() []fsm.Detail {
 		fsm.Text("name_check", string(s.Report.NameCheck)),
 		fsm.Text("name", s.Report.Name),
 	}
+	if s.Omission != "" {
+		facts = append(facts, fsm.Text("omission", s.Omission))
+	}
 	if s.Trace == "" && s.Correction.Code == "" {
 		return facts
 	}
@@ -111,7 +121,9 @@ func (s BankState) Facts() []fsm.Detail {
 func BankStateOf(e *outbox.Event) BankState {
 	report := Report{Status: e.Text("bank_status"), Reason: e.Text("bank_reason"), NameCheck: NameResult(e.Text("name_check")), Name: e.Text("name")}
 	correction := Correction{Code: e.Text("correction"), Details: e.Text("corrected")}
-	return BankState{Attention: Attention(e.Text("attention")), Report: report, Trace: e.Text("trace_number"), Correction: correction}
+	return BankState{
+		Attention: Attention(e.Text("attention")), Report: report, Trace: e.Text("trace_number"), Correction: correction, Omission: e.Text("omission"),
+	}
 }
 
 // RewindTo makes a copy of a payout show an earlier BankState. The caller sets the earlier status.
@@ -119,6 +131,7 @@ func (p *Payment) RewindTo(s BankState) {
 	p.Out.Report = s.Report
 	p.Out.ACH.Trace = s.Trace
 	p.Out.ACH.Correction = s.Correction
+	p.Out.Omission = s.Omission
 	p.Out.Revived = s.Attention == Restored
 	p.Out.Doubt = map[Attention]Finding{InDoubt: Unexplained, NameCheck: NameMismatch}[s.Attention]
 }

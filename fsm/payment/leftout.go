@@ -60,8 +60,36 @@ func leaveOut(ctx *fsm.Context, c Omissions) (fsm.Nothing, error) {
 		return fsm.Nothing{}, fsm.ErrNotPermitted
 	}
 	c.Payouts = c.Payouts[:min(len(c.Payouts), MaxBatch)]
+	if ctx.Version >= AttentionVersion {
+		c.markPayouts(ctx)
+	}
 	omissions.Put(ctx, c)
 	return fsm.Nothing{}, nil
+}
+
+// AttentionVersion is the state-machine version from which a payout itself says that exports leave it out.
+const AttentionVersion = 6
+
+// markPayouts stores the cause in each payout of the new list, and removes it from those that only the old list has. Saving
+// a payout announces the change to its owner.
+func (c *Omissions) markPayouts(ctx *fsm.Context) {
+	causes := map[store.ID]string{}
+	for _, o := range c.Payouts {
+		causes[o.Payout] = o.Cause
+	}
+	for _, o := range slices.Concat(LeftOut(ctx, c.Tenant), c.Payouts) {
+		p, _ := Get(ctx, c.Tenant, o.Payout)
+		if p.Direction == Out && p.Status == Approved && p.Out.Omission != causes[p.ID] {
+			p.Out.Omission = causes[p.ID]
+			p.save(ctx)
+		}
+	}
+}
+
+// IsMarked reports whether the payout itself shows this omission. That is not so if it was left out before AttentionVersion.
+func (o Omission) IsMarked(r store.Reader, tenant string) bool {
+	p, _ := Get(r, tenant, o.Payout)
+	return store.VersionOf(r) < AttentionVersion || p.Out.Omission == o.Cause
 }
 
 // Omitted is the input of FailLeftOut.

@@ -129,6 +129,8 @@ type Outgoing struct {
 
 	// RefusedIn is the latest batch that the payout has left because the bank refused its file. See RequeueBatch.
 	RefusedIn uint64 `cbor:"29,keyasint,omitempty" since:"6"`
+	// Omission is the cause for which exports leave out an approved payout. See LeaveOut.
+	Omission string `cbor:"30,keyasint,omitempty" since:"6"`
 }
 
 // Incoming is what only money in has.

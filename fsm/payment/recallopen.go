@@ -92,6 +92,9 @@ func (o openRecall) follow(ctx *fsm.Context) {
 		return
 	}
 	claims := o.claims(ctx, &u)
+	if ctx.Version >= 6 && len(o.Credits)+len(claims) > 0 {
+		defer touchLine(ctx, o.Tenant, o.External) // The ledger's program learns of the RecallTarget by an event.
+	}
 	if slices.Equal(claims, o.Withheld) {
 		return
 	}
@@ -186,6 +189,28 @@ func (u *Unmatched) MayGoBack(r store.Reader) bool {
 func (u *Unmatched) Withheld(r store.Reader) []Portion {
 	o, _ := openRecalls.Get(r, lineNamed(u.Tenant, u.External))
 	return o.Withheld
+}
+
+// RecallTarget is what a recall takes back, as far as that is certain.
+type RecallTarget struct {
+	Credit  uint64   `cbor:"1,keyasint,omitempty"` // the number of the credit's line, if only one credit fits
+	Account store.ID `cbor:"2,keyasint,omitempty"` // the account on which the money is withheld, if there is only one
+}
+
+// RecallTarget returns what the line takes back. It is zero unless the line is an unmatched recall.
+func (l *Line) RecallTarget(r store.Reader) (target RecallTarget) {
+	if l.Amount >= 0 {
+		return target
+	}
+	o, _ := openRecalls.Get(r, lineNamed(l.Tenant, l.External))
+	if len(o.Credits) == 1 {
+		credit, _ := LineOf(r, l.Tenant, o.Credits[0])
+		target.Credit = credit.Number
+	}
+	if len(o.Withheld) > 0 && !slices.ContainsFunc(o.Withheld, func(p Portion) bool { return p.Account != o.Withheld[0].Account }) {
+		target.Account = o.Withheld[0].Account
+	}
+	return target
 }
 
 // KnowsCredit reports whether exactly one credit fits this unmatched recall. If not, Withheld lists the accounts that only

@@ -39,6 +39,9 @@ func (p *Payment) save(ctx *fsm.Context) {
 	if known {
 		before.count(ctx, -1)
 	}
+	if p.Status != Approved {
+		p.Out.Omission = ""
+	}
 	p.screenPayee(ctx, &before)
 	p.count(ctx, 1)
 	payments.Put(ctx, *p)

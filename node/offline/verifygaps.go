@@ -77,6 +77,9 @@ func (c *coverage) addChain() {
 	if !ledger.Indexed(c.view) {
 		c.add("the lines of the built-in ledgers, which are being indexed", ledger.LineTables()...)
 	}
+	if ledger.LacksBackdated(c.view) {
+		c.add("the index of back-dated transactions, which is being built", ledger.BackdatedTable())
+	}
 }
 
 func (c *coverage) addAuditLog() {

@@ -149,7 +149,13 @@ type Opening struct {
 	Texts     Texts          `cbor:"5,keyasint,omitempty"`
 	Frozen    bool           `cbor:"6,keyasint,omitempty" since:"3"` // opens it frozen, so that no money leaves it during an import
 	Ceiling   *ledger.Amount `cbor:"7,keyasint,omitempty" since:"3"` // nil for none
+	// IsRepeat says that the node has found this to be the request that opened the account, whose limits or metadata have
+	// changed since.
+	IsRepeat bool `cbor:"8,keyasint,omitempty" since:"6"`
 }
+
+// RepeatVersion is the state-machine version from which an Opening can have IsRepeat.
+const RepeatVersion = 6
 
 func (o *Opening) ceiling() ledger.Amount {
 	if o.Ceiling == nil {
@@ -210,7 +216,7 @@ func openIn(ctx *fsm.Context, name string, c Opening) (Account, error) {
 	if a, exists := ledger.Named(ctx, name, c.Name); exists {
 		t, _ := accountTexts.Get(ctx, a.ID)
 		sameTerms := a.Kind == c.Kind && a.Currency == c.Currency && OverdraftOf(&a) == c.Overdraft && CeilingOf(&a) == c.ceiling()
-		if !sameTerms || !slices.Equal(t.Texts.Tags, c.Texts.Tags) {
+		if isSame := sameTerms && slices.Equal(t.Texts.Tags, c.Texts.Tags); !isSame && !c.IsRepeat {
 			return Account{}, ErrAccountExists.With(field("name"))
 		}
 		found := Describe(ctx, a)

@@ -250,6 +250,9 @@ func (w *waitingLine) post(ctx *fsm.Context, c *LineBooking, named []payment.Pay
 		recordCapture(ctx, hold, done.ID)
 	}
 	for i := range ended {
+		if err := w.followFee(ctx, &ended[i], c.Postings, done.Day); err != nil {
+			return "", err
+		}
 		ended[i].EndBy(ctx, &w.row, done.ID)
 	}
 	if len(named) == 1 {

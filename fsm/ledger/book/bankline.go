@@ -1,6 +1,7 @@
 package book
 
 import (
+	"cmp"
 	"fmt"
 	"iter"
 
@@ -23,6 +24,9 @@ type ListedLine struct {
 	Amount   ledger.Amount `cbor:"6,keyasint"`
 	Currency string        `cbor:"7,keyasint"`
 	At       store.Time    `cbor:"8,keyasint"`
+
+	// Recall says what the line takes back. It is kept once the line has been booked.
+	Recall payment.RecallTarget `cbor:"9,keyasint,omitempty" since:"6"`
 }
 
 type lineKey = store.Pair[store.Text, store.Uint64]
@@ -100,6 +104,9 @@ func onLineTouched(ctx *fsm.Context, stated *payment.Line) error {
 		Ledger: stated.Tenant, Number: stated.Number, Day: stated.Day, State: stateOf(ctx, stated, wasListed), PostedOn: before.PostedOn,
 		Amount: stated.Amount, Currency: stated.Currency, At: stated.At,
 	}
+	if ctx.Version >= 6 {
+		l.Recall = cmp.Or(stated.RecallTarget(ctx), before.Recall)
+	}
 	if l.State.Status == "" || l == before {
 		return nil
 	}
@@ -149,10 +156,16 @@ func checkLineTransactions(v *store.View) error {
 	return nil
 }
 
-// OriginOf returns the payout that an entry settles or returns, or else the statement line for which the entry was
+// payoutNamedIn returns the id of the payout that an entry settles or returns, or whose fee it books or gives back.
+func payoutNamedIn(f *ledger.Fact) store.ID { return cmp.Or(payment.NamedIn(f), FeeOf(f)) }
+
+// hasOrigin reports whether an entry was posted for a statement line or a payout.
+func hasOrigin(f *ledger.Fact) bool { return f.PrivateText(lineMember) != "" || payoutNamedIn(f) != "" }
+
+// OriginOf returns the payout that an entry settles, returns or charges for, or else the statement line for which the entry was
 // posted. Both results are zero for any other entry.
 func OriginOf(r store.Reader, f *ledger.Fact) (payment.Payment, payment.Line) {
-	if id := payment.NamedIn(f); id != "" {
+	if id := payoutNamedIn(f); id != "" {
 		p, _ := payment.LedgerPayout(r, id)
 		return p, payment.Line{}
 	}

@@ -92,6 +92,14 @@ func payoutRefusals() []bank.Refusal {
 		"insufficient_funds": func(*shop) book.PayoutOrder { return from("bob") },
 		"account_frozen":     func(s *shop) book.PayoutOrder { return from(s.status("ann", ledger.Frozen)) },
 		"account_closed":     func(s *shop) book.PayoutOrder { return from(s.status("owner", ledger.Closed)) },
+		"currency_mismatch": func(s *shop) book.PayoutOrder {
+			s.OpenAccounts(ledger.Revenue, "USD", 0, "fees")
+			return feeOrder("p", "ann", 1, 1)
+		},
+		identity.ErrScopeMissing.Code: func(s *shop) book.PayoutOrder {
+			s.actAsKeyWith(book.Pay)
+			return feeOrder("p", "ann", 1, 1)
+		},
 		"amount_overflow": func(s *shop) book.PayoutOrder {
 			s.full()
 			return from("owner")

@@ -145,6 +145,23 @@ func TestAccountsAreListedByPrefix(t *testing.T) {
 	})
 }
 
+func TestAccountsUnderANameIncludeItAndNoLongerName(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{})
+	b.CreateLedger("shop")
+	b.OpenAccounts(ledger.Liability, "EUR", 0, "ann", "ann-b", "ann:a", "ann:b:c", "anna")
+	b.Read(func(v *store.View) {
+		for order, want := range map[store.Order][]string{store.Ascending: {"ann", "ann:a", "ann:b:c"}, store.Descending: {"ann:b:c", "ann:a", "ann"}} {
+			var got []string
+			for _, a := range paged(func(after store.Cursor) func(func(store.Cursor, ledger.Account) bool) {
+				return ledger.AccountsUnder(order, v, "shop", "ann", after)
+			}) {
+				got = append(got, ledger.NameOf(v, a.ID))
+			}
+			b.Equal(got, want)
+		}
+	})
+}
+
 func TestTheEventsOfABuiltInLedgerAreItsTransactions(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{})
 	ann := b.Register("ann@example.org")

@@ -35,6 +35,37 @@ func same[T comparable](t *trial, what string, got, want []T) {
 	}
 }
 
+// compareBalancesAsBooked wants the balance right before and right after a tenth of the bookings.
+func (t *trial) compareBalancesAsBooked(v *store.View, a *ledger.Account, name string) {
+	var want ledger.Amount
+	for _, b := range t.bookings {
+		before := want
+		want += t.accounts[name].sign * netOf(b.Postings, name)
+		if t.oneIn(10) {
+			at := store.Time(ledger.FactAt(v, b.at.Height-1).Entry.Time)
+			gotBefore, errBefore := book.BalanceAsBooked(v, a, at-1)
+			got, err := book.BalanceAsBooked(v, a, at)
+			t.Equal([]any{name, gotBefore, got, cmp.Or(errBefore, err)}, []any{name, before, want, nil})
+		}
+	}
+}
+
+func (t *trial) compareHoldsPaying(v *store.View, a *ledger.Account, name string) {
+	l, _ := book.Find(v, t.name)
+	for _, status := range []ledger.HoldStatus{"", ledger.Held} {
+		var got, want []store.ID
+		for _, h := range t.holds {
+			if h.Posting.Credit == name && (status == "" || h.status == status) {
+				want = append(want, h.id)
+			}
+		}
+		for _, h := range book.SearchHolds(v, book.HoldFilter{Ledger: l, Credit: a.ID, Status: status}) {
+			got = append(got, h.ID) // The hold is never nil, because no other hold is read.
+		}
+		same(t, "holds that pay to "+name, got, want)
+	}
+}
+
 func (t *trial) compareHistory(v *store.View) {
 	sorted := slices.SortedFunc(slices.Values(t.bookings), func(a, b *booking) int { return comparePositions(a.at, b.at) })
 	for _, name := range names {
@@ -46,6 +77,8 @@ func (t *trial) compareHistory(v *store.View) {
 			t.compareSearch(v, name, sorted, book.Filter{Ledger: t.name, Account: pick(t.random, &a, nil), Span: book.Days(0, through, store.Ascending).Past(after)})
 			t.compareBackward(v, &a, name, sorted)
 		}
+		t.compareBalancesAsBooked(v, &a, name)
+		t.compareHoldsPaying(v, &a, name)
 	}
 	for _, b := range t.bookings {
 		f, err := book.FindEntry(v, t.name, b.ID)

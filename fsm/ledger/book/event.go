@@ -9,7 +9,6 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
-	"coffer/ledgerchain"
 	"coffer/store"
 )
 
@@ -170,23 +169,27 @@ func (e *Event) Account(r store.Reader) Account {
 	return a
 }
 
+// AsOpened returns a named account as its AccountCreated event shows it. It needs no archive.
+func AsOpened(r store.Reader, a ledger.Account) Account {
+	now := Describe(r, a)
+	for _, e := range events.Scan(r, store.Text(a.Tenant), store.CursorBefore(now.CreatedAt-1)) {
+		if e.Subject == a.ID {
+			return e.Account(r)
+		}
+	}
+	return now
+}
+
 // Transaction returns the event's transaction as it was right after the event.
 func (e *Event) Transaction(r store.Reader) Transaction {
 	f := ledger.BookedAt(r, e.Height-1)
-	t := asBooked(r, &f)
+	t := asBooked(r, &f, e.At)
 	if e.Type == TransactionCreated {
-		t.ReversedBy = ""
 		return t
 	}
 	t.Texts = ""
 	if e.Type == TransactionUpdated {
 		t.Texts = revisedAt(r, e.Height, e.At).Sealed
-	}
-	if reversed, ok := reversals.Get(r, store.Uint64(e.Height)); ok {
-		reversal, _ := ledgerchain.EntryAt(r, reversed.By-1)
-		if store.Time(reversal.Time) > e.At {
-			t.ReversedBy = ""
-		}
 	}
 	return t
 }

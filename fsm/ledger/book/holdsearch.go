@@ -18,6 +18,8 @@ type holdDetail struct {
 	Screening store.ID `cbor:"4,keyasint,omitempty"`
 	// Payout is the payout that owns the hold. Only that payout can end the hold.
 	Payout store.ID `cbor:"5,keyasint,omitempty"`
+	// Fee is set on the hold of a payout that has a fee.
+	Fee FeeRecord `cbor:"6,keyasint,omitempty" since:"6"`
 }
 
 type holdTag struct {
@@ -49,6 +51,7 @@ func storeHoldDetails(ctx *fsm.Context, h *ledger.Hold, p *Placing) {
 type HoldFilter struct {
 	Ledger    Ledger
 	Account   store.ID // the account on which the money is reserved
+	Credit    store.ID // the account that the hold pays to; requires ledger.ListsHoldsByCredit
 	Status    ledger.HoldStatus
 	Reference string
 	Tags      []store.Bytes16
@@ -87,6 +90,8 @@ func (want *HoldFilter) candidates(r store.Reader) iter.Seq2[store.Cursor, ledge
 					return
 				}
 			}
+		case want.Credit != "" && want.Account == "":
+			ledger.HoldsPaying(want.Order, r, want.Credit, want.Status == ledger.Held, want.After)(yield)
 		default:
 			ledger.HoldsIn(want.Order, r, want.Ledger.Name, want.Account, want.After)(yield)
 		}
@@ -96,6 +101,7 @@ func (want *HoldFilter) candidates(r store.Reader) iter.Seq2[store.Cursor, ledge
 func (want *HoldFilter) matches(r store.Reader, h *ledger.Hold) bool {
 	switch {
 	case want.Account != "" && h.Account != want.Account,
+		want.Credit != "" && h.Credit != want.Credit,
 		want.Status != "" && h.Status != want.Status,
 		want.Reference != "" && h.Reference != want.Reference:
 		return false

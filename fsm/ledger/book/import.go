@@ -97,6 +97,8 @@ type Original struct {
 	Draft     uint64 `cbor:"1,keyasint,omitempty"` // index in Step.Drafts
 	ID        string `cbor:"2,keyasint,omitempty"`
 	Reference string `cbor:"3,keyasint,omitempty"`
+	// IsRefund says that the draft keeps its own postings, which give back only a part of the original.
+	IsRefund bool `cbor:"4,keyasint,omitempty" since:"6"`
 }
 
 // Stepped is the result of ImportStep.
@@ -196,7 +198,11 @@ func (c *postingContext) importDraft(s *Step, i int) (Booked, error) {
 	if id == "" && c.ctx.DryRun {
 		return c.book(d, forced)
 	}
-	return c.reverse(&Reversal{ID: id, Draft: *d, Force: true})
+	reversal := Reversal{ID: id, Draft: *d, Force: true}
+	if s.Originals[at].IsRefund {
+		reversal.Postings = d.Postings
+	}
+	return c.reverse(&reversal)
 }
 
 // id returns the id of the original transaction. It is empty if o has no ID and no transaction has the reference.

@@ -42,6 +42,8 @@ type booking struct {
 	at    ledger.Position
 	draft book.Draft
 	tags  []store.Bytes16 // as they are now
+
+	givenBack []book.Posting // by its refunds, with their debits and credits
 }
 
 type hold struct {
@@ -186,11 +188,52 @@ func (m *model) reverse(original *booking, r book.Reversal, today ledger.Day) (*
 	if codes := slices.Concat(when(original.ReversedBy != "", "already_reversed"), when(cmp.Or(r.Draft.Day, today) < original.Day, "invalid_request")); len(codes) > 0 {
 		return nil, codes
 	}
-	for _, p := range original.Postings {
-		r.Draft.Postings = append(r.Draft.Postings, move(p.Credit, p.Debit, p.Amount))
+	r.Draft.Postings = r.Postings
+	if len(r.Postings) == 0 {
+		r.Draft.Postings = original.remainder()
+	}
+	var codes []string
+	for _, p := range r.Postings {
+		paid := sumBetween(original.Postings, p.Credit, p.Debit)
+		back := sumBetween(slices.Concat(original.givenBack, r.Postings), p.Debit, p.Credit)
+		codes = slices.Concat(codes, when(paid == 0, "invalid_request"), when(paid > 0 && back > paid, "exceeds_original"))
+	}
+	if len(codes) > 0 {
+		return nil, codes
 	}
 	r.Draft.Force = r.Force
 	return m.post(r.Draft, today, unforced)
+}
+
+func sumBetween(postings []book.Posting, debit, credit string) (sum ledger.Amount) {
+	for _, p := range postings {
+		if p.Debit == debit && p.Credit == credit {
+			sum += p.Amount
+		}
+	}
+	return sum
+}
+
+// remainder mirrors what the refunds have left of a booking. They take from postings between the same accounts in order.
+func (b *booking) remainder() (postings []book.Posting) {
+	for i, p := range b.Postings {
+		left := sumBetween(b.Postings[:i+1], p.Debit, p.Credit) - sumBetween(b.givenBack, p.Credit, p.Debit)
+		if left > 0 {
+			postings = append(postings, move(p.Credit, p.Debit, min(left, p.Amount)))
+		}
+	}
+	return postings
+}
+
+// noteRefund records a new refund or reversal of a booking.
+func (b *booking) noteRefund(refund *booking) {
+	refund.Reverses = b.ID
+	b.givenBack = append(b.givenBack, refund.Postings...)
+	b.Refunds = append(b.Refunds, refund.ID)
+	b.Refundable = b.remainder()
+	if len(b.Refundable) == 0 {
+		b.ReversedBy = refund.ID
+	}
 }
 
 // row books a draft of a batch, unless its name is known.

@@ -26,7 +26,7 @@ func Module() fsm.Module {
 		Name: "book",
 		Tables: fsm.Tables{
 			Bound:   []store.Shape{ledgers, currencies, periods, parties, holdings, banks, listedLines},
-			Derived: []store.Shape{pages, reversals, blocks},
+			Derived: []store.Shape{pages, reversals, refunds, blocks},
 			Unbound: []store.Shape{
 				keyRates, accountTexts, accountTags, events, allDetails, transactionTags, references, importPermits, payees,
 				keyPermits, revisions, holdDetails, holdTags, endedHoldings, screenings, screeningEvents, approvedSums,

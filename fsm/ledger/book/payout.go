@@ -3,8 +3,10 @@ package book
 import (
 	"cmp"
 	"encoding/hex"
+	"iter"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
@@ -15,12 +17,36 @@ import (
 type Payout struct {
 	State    payment.Payment `cbor:"1,keyasint"`
 	Debit    string          `cbor:"2,keyasint"`
-	Repeated bool            `cbor:"3,keyasint,omitempty"` // the request repeated an earlier one with the same reference
+	Repeated bool            `cbor:"3,keyasint,omitempty"`           // the request repeated an earlier one with the same reference
+	Texts    string          `cbor:"4,keyasint,omitempty" since:"6"` // its metadata, sealed
+	Fee      *PayoutFee      `cbor:"5,keyasint,omitempty" since:"6"`
 }
 
-// DescribePayout returns a payout together with the name of its account.
+// DescribePayout returns a payout together with the name of its account, its metadata and its fee.
 func DescribePayout(r store.Reader, p payment.Payment) Payout {
-	return Payout{State: p, Debit: ledger.NameOf(r, p.Wallet)}
+	detail, hold, hasFee := feeOfPayout(r, &p)
+	described := Payout{State: p, Debit: ledger.NameOf(r, p.Wallet), Texts: detail.Texts.Sealed}
+	if hasFee {
+		described.Fee = &PayoutFee{Terms: Fee{Credit: ledger.NameOf(r, hold.Credit), Amount: hold.Amount}, Record: detail.Fee}
+	}
+	return described
+}
+
+// TaggedPayouts iterates over the payouts whose metadata has all the given tags, in the order in which they were made. A
+// payout keeps its metadata with its hold, so it yields a zero payout for each other hold that has the first tag.
+func TaggedPayouts(order store.Order, r store.Reader, l Ledger, tags []store.Bytes16, after store.Cursor) iter.Seq2[store.Cursor, payment.Payment] {
+	return func(yield func(store.Cursor, payment.Payment) bool) {
+		for at, hold := range SearchHolds(r, HoldFilter{Ledger: l, Tags: tags, Order: order, After: after}) {
+			var p payment.Payment
+			if hold != nil {
+				detail, _ := holdDetails.Get(r, hold.ID)
+				p, _ = payment.LedgerPayout(r, detail.Payout)
+			}
+			if !yield(at, p) {
+				return
+			}
+		}
+	}
 }
 
 // Status is the status that the ledger API shows.
@@ -43,6 +69,8 @@ type PayoutOrder struct {
 	Payee     string        `cbor:"4,keyasint"` // a payment.BankAccount, encrypted with the appliance's key
 	Offset    Offset        `cbor:"5,keyasint,omitempty"`
 	Speed     payment.Speed `cbor:"6,keyasint,omitempty" since:"5"`
+	Texts     Texts         `cbor:"7,keyasint,omitempty" since:"6"` // become those of the payout's hold
+	Fee       *Fee          `cbor:"8,keyasint,omitempty" since:"6"`
 }
 
 // OrderPayout creates a payout, and holds its money until the bank has paid it. A repeated request returns the original
@@ -50,6 +78,7 @@ type PayoutOrder struct {
 var OrderPayout = fsm.Command[PayoutOrder, Payout]{
 	Name: "book.order_payout/1", Since: BankVersion, Rejects: fsm.Rejections{
 		ErrReadOnly, ErrNoBank, ErrReference, ErrNoAccount, ErrInvalid, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+		ledger.ErrCurrency, identity.ErrScopeMissing,
 	},
 	Words: fsm.Words{Title: "Payout request"},
 }
@@ -69,7 +98,9 @@ func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 		return Payout{}, ErrReference.With(field("reference"), fsm.Text("payoutId", string(p.ID)))
 	}
 	if used {
-		return Payout{State: first, Debit: c.Debit, Repeated: true}, nil
+		repeated := DescribePayout(ctx, first)
+		repeated.Repeated = true
+		return repeated, nil
 	}
 	debit, err := (&postingContext{ctx: ctx, ledger: b.Ledger}).account(c.Debit, "debit")
 	if err != nil {
@@ -79,20 +110,32 @@ func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 	if !hasCurrency {
 		return Payout{}, ErrNoBank.With(field("debit"), fsm.Text("reason", "is in "+debit.Currency+", in which no account is bound to the bank"))
 	}
-	hold, err := placeHold(ctx, Placing{Posting: Posting{Debit: c.Debit, Credit: ledger.NameOf(ctx, bound.ID), Amount: c.Amount}})
+	p.Out.Hold, err = c.placeHolds(ctx, p.ID, ledger.NameOf(ctx, bound.ID))
 	if err != nil {
 		return Payout{}, err
 	}
-	holdDetails.Put(ctx, holdDetail{Hold: hold.State.ID, Payout: p.ID})
 	p.Wallet = debit.ID
 	p.Currency = debit.Currency
-	p.Out.Hold = hold.State.ID
 	needsApproval := settings.OwnMoneyCoversPayouts.On(ctx) && Uncovered(ctx, &p) > 0
 	if !needsApproval && bound.useLimit(ctx, c.Offset.today(ctx), c.Amount) {
 		p.Status = payment.Approved
 	}
 	p, err = payment.Enter(ctx, p)
-	return Payout{State: p, Debit: c.Debit}, err
+	return DescribePayout(ctx, p), err
+}
+
+// placeHolds reserves the amount of a new payout for the bound account, and its fee. It returns the hold of the amount.
+func (c *PayoutOrder) placeHolds(ctx *fsm.Context, payout store.ID, bound string) (store.ID, error) {
+	hold, err := placeHold(ctx, Placing{Posting: Posting{Debit: c.Debit, Credit: bound, Amount: c.Amount}, Texts: c.Texts})
+	if err != nil {
+		return "", err
+	}
+	detail := holdDetail{Hold: hold.State.ID, Texts: c.Texts, Payout: payout}
+	if c.Fee != nil {
+		detail.Fee.Hold, err = c.holdFee(ctx, payout, bound)
+	}
+	holdDetails.Put(ctx, detail)
+	return hold.State.ID, err
 }
 
 // Uncovered returns how much of a payout is not covered by the balance of its account, if that is a revenue or equity
@@ -155,5 +198,12 @@ func (e *Event) Payout(r store.Reader) Payout {
 	if p.Status != payment.Settled {
 		p.Transaction = ""
 	}
-	return DescribePayout(r, p)
+	described := DescribePayout(r, p)
+	if fee := described.Fee; fee != nil {
+		fee.Record.ReturnTransaction = ""
+		if p.Status != payment.Settled {
+			fee.Record.Transaction = ""
+		}
+	}
+	return described
 }

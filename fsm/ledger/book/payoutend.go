@@ -26,22 +26,27 @@ func onPaymentConcluded(ctx *fsm.Context, p *payment.Payment) error {
 	case payment.Returned:
 		return returnPayout(ctx, p, hold.Credit)
 	default:
-		released, err := ledger.Release(ctx, hold.ID)
-		if err == nil {
-			recordHold(ctx, HoldReleased, released)
+		if err := releaseAndRecord(ctx, hold.ID); err != nil {
+			return err
 		}
-		return err
+		return releaseFee(ctx, p)
 	}
 }
 
-// settlePayout captures the payout's hold. The bank has already paid, so this is the only posting that overrides a stop
-// by screening. The posting is noted in the screening cases of the parties of both accounts.
+func releaseAndRecord(ctx *fsm.Context, hold store.ID) error {
+	released, err := ledger.Release(ctx, hold)
+	if err == nil {
+		recordHold(ctx, HoldReleased, released)
+	}
+	return err
+}
+
+// settlePayout captures the holds of the payout and of its fee.
 func settlePayout(ctx *fsm.Context, p *payment.Payment, bound store.ID) error {
-	ledger.SetStopped(ctx, p.Wallet, false)
-	ledger.SetStopped(ctx, bound, false)
 	posting := ledger.Posting{Debit: p.Wallet, Credit: bound, Amount: p.Amount}
-	done, err := postBankMovement(ctx, lineOrToday(ctx, p, p.External), posting, ledger.Text(holdMember, string(p.Out.Hold)), p.Member())
-	updateStopped(ctx, []store.ID{p.Wallet, bound})
+	done, err := pastStops(ctx, posting, func() (Booked, error) {
+		return postBankMovement(ctx, lineOrToday(ctx, p, p.External), posting, ledger.Text(holdMember, string(p.Out.Hold)), p.Member())
+	})
 	if err != nil {
 		return err
 	}
@@ -51,19 +56,39 @@ func settlePayout(ctx *fsm.Context, p *payment.Payment, bound store.ID) error {
 	}
 	p.Transaction = done.ID
 	recordCapture(ctx, hold, done.ID)
-	for _, party := range append(PartiesOf(ctx, p.Wallet), PartiesOf(ctx, bound)...) {
-		screening.Note(ctx, p.Tenant, party, ledger.HeightOf(done.ID))
+	noteInCases(ctx, p.Tenant, posting, done.ID)
+	return bookFee(ctx, p, done.Day)
+}
+
+// pastStops calls post while screening does not stop the two accounts of a posting. Only the postings of a payout that the
+// bank has already paid or returned may do so, and the caller must then call noteInCases.
+func pastStops(ctx *fsm.Context, posting ledger.Posting, post func() (Booked, error)) (Booked, error) {
+	ledger.SetStopped(ctx, posting.Debit, false)
+	ledger.SetStopped(ctx, posting.Credit, false)
+	defer updateStopped(ctx, []store.ID{posting.Debit, posting.Credit})
+	return post()
+}
+
+// noteInCases notes a transaction in the screening cases of the parties of both accounts of its posting.
+func noteInCases(ctx *fsm.Context, name string, posting ledger.Posting, transaction string) {
+	for _, party := range append(PartiesOf(ctx, posting.Debit), PartiesOf(ctx, posting.Credit)...) {
+		screening.Note(ctx, name, party, ledger.HeightOf(transaction))
 	}
-	return nil
 }
 
 func returnPayout(ctx *fsm.Context, p *payment.Payment, bound store.ID) error {
+	if checkFeeCanReturn(ctx, p) != nil {
+		return payment.ErrWalletClosed
+	}
 	done, err := postBankMovement(ctx, lineOrToday(ctx, p, p.Out.ReturnedBy), ledger.Posting{Debit: bound, Credit: p.Wallet, Amount: p.Amount}, p.Member())
 	if ledger.ErrClosed.Is(err) {
 		return payment.ErrWalletClosed
 	}
 	p.Out.ReturnTransaction = done.ID
-	return err
+	if err != nil {
+		return err
+	}
+	return returnFee(ctx, p, p.Wallet, done.Day)
 }
 
 // lineOrToday returns the statement line with the bank's id external. If that id came from a file of payout outcomes,
@@ -83,7 +108,7 @@ func takeHold(ctx *fsm.Context, p *payment.Payment) (ledger.Hold, error) {
 // whose line is still to come.
 func isBankTransaction(r store.Reader, f *ledger.Fact) bool {
 	_, hasLine := LineOfEntry(r, f.Entry.Index+1)
-	return hasLine || payment.NamedIn(f) != ""
+	return hasLine || payoutNamedIn(f) != ""
 }
 
 func checkPayoutHolds(v *store.View) error {
@@ -97,6 +122,9 @@ func checkPayoutHolds(v *store.View) error {
 			follows := hold.Status == wanted[p.Status] && hold.Amount == p.Amount && hold.Account == p.Wallet
 			if p.OfLedger() && !follows {
 				return fmt.Errorf("payout %s of %d is %s, and its hold of %d is %s", p.ID, p.Amount, p.Status, hold.Amount, hold.Status)
+			}
+			if err := checkPayoutFee(v, &p, wanted[p.Status]); err != nil {
+				return err
 			}
 		}
 	}

@@ -133,6 +133,9 @@ func reversalRefusals() []bank.Refusal {
 			old := fsmtest.Must(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("cash", "bob", 1)}, Day: s.paid.Day - 2})
 			return book.Reversal{ID: old.ID, Draft: book.Draft{Day: s.closedDay()}, Force: true}
 		},
+		"exceeds_original": func(s *shop) book.Reversal {
+			return book.Reversal{ID: s.paid.ID, Postings: []book.Posting{move("ann", "cash", 1001)}}
+		},
 		"already_reversed": func(s *shop) book.Reversal {
 			return book.Reversal{ID: fsmtest.Must(s.Machine, book.Reverse, book.Reversal{ID: s.paid.ID, Force: true}).Reverses}
 		},

@@ -14,17 +14,20 @@ type Reversal struct {
 	ID    string `cbor:"1,keyasint"`
 	Draft Draft  `cbor:"2,keyasint"`
 	Force bool   `cbor:"3,keyasint,omitempty"` // overrides limits and freezes
+	// Postings, if given, refund only a part. Each must mirror a posting of the original.
+	Postings []Posting `cbor:"4,keyasint,omitempty" since:"6"`
 }
 
-// ErrReversed refuses a second reversal of a transaction. Its detail "reversedBy" is the id of the first reversal.
+// ErrReversed refuses to give back anything of a transaction of which nothing is left. Its detail "reversedBy" is the id of
+// the reversal, or of the last refund.
 var ErrReversed = fsm.Reject(fsm.Conflict, "already_reversed")
 
-// Reverse books the postings of a transaction with debit and credit swapped. The reversal has its own value date. A
-// transaction can be reversed only once.
+// Reverse books postings of a transaction with debit and credit swapped: those that the request gives, or else all that
+// earlier refunds have left. The new transaction has its own value date. Nothing is given back twice.
 var Reverse = fsm.Command[Reversal, Transaction]{
 	Name: "book.reverse/1", Since: 2, Rejects: fsm.Rejections{
 		ErrReadOnly, ErrNoTransaction, ErrReversed, ErrInvalid, ErrReference, ErrFuture, ErrPeriodClosed, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
-		ledger.ErrCeiling, ErrHasLine,
+		ledger.ErrCeiling, ErrHasLine, ErrExceedsOriginal,
 	},
 	Words: fsm.Words{
 		RequestTitle: "Reversal",
@@ -43,7 +46,7 @@ var Reverse = fsm.Command[Reversal, Transaction]{
 func ReversalSubject(transaction string) string { return "reversal " + transaction }
 
 func reversalRule(r store.Reader, name string, c Reversal) (fsm.Rule, error) {
-	if c.Force || c.Draft.Day == 0 {
+	if c.Force || c.Draft.Day == 0 || len(c.Postings) > 0 {
 		return fsm.Rule{}, fsm.ErrNoTask
 	}
 	return fsm.Rule{Subject: ReversalSubject(c.ID), AsKey: true}, checkDayOpen(r, name, c.Draft.Day)
@@ -83,14 +86,5 @@ func (c *postingContext) reverse(r *Reversal) (Booked, error) {
 	if cmp.Or(d.Day, d.Offset.today(c.ctx)) < original.Day {
 		return Booked{}, invalid("date", "must not be before that of the original, "+original.Day.String())
 	}
-	d.Postings = nil
-	for _, p := range original.Postings {
-		d.Postings = append(d.Postings, Posting{Debit: p.Credit, Credit: p.Debit, Amount: p.Amount})
-	}
-	done, err := c.book(d, ledger.Transaction{Overdraft: r.Force, Private: []ledger.Member{ledger.Text(reversesMember, original.ID)}})
-	if err == nil {
-		reversals.Put(c.ctx, reversal{Height: f.Entry.Index + 1, By: c.posted.Height})
-		endUnstated(c.ctx, c.ledger, original.Day, f.Entry.Index+1)
-	}
-	return done, err
+	return c.giveBack(r, &original, f.Entry.Index+1)
 }

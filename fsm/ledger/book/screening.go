@@ -6,7 +6,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -100,7 +99,7 @@ func screeningOfCapture(r store.Reader, hold, named store.ID) (store.ID, error) 
 // screeningOfEntry returns the id of the screening that a transaction named, or an empty id.
 func screeningOfEntry(f *ledger.Fact) store.ID {
 	check, named := ledgerchain.Member(f.Private, ledgerchain.CheckMember)
-	if !named || f.PrivateText(lineMember) != "" || payment.NamedIn(f) != "" { // The entry of a line or a payout cites that item's own check.
+	if !named || hasOrigin(f) { // The entry of a line or a payout cites that item's own check.
 		return ""
 	}
 	quoted, _ := ledgerchain.Member(check, "subject")

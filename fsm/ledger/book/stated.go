@@ -41,6 +41,7 @@ func Rules() []ledger.Rule {
 	return []ledger.Rule{
 		{Name: "the transactions of ledgers are their entries", Follow: followDetails},
 		{Name: "references lead to what has them", Follow: followReferences},
+		{Name: "refunds are listed with their originals", Follow: followRefunds},
 		{Name: "closed periods have the balances of their closing", Follow: followPeriods},
 	}
 }

@@ -75,7 +75,7 @@ func TestLedgersAgreeWithAModel(t *testing.T) {
 		b.Advance(pick(random, store.Second, store.Second, store.Second, 60*store.Second, 3*store.Hour))
 		on := pick(random, trials[0], trials[0], trials[1])
 		b.As(on.key)
-		pick(random, on.postOne, on.postOne, on.postOne, on.postBatch, on.reverseOne, on.placeOne, on.captureOne, on.captureOne, on.endHolds, on.changeOne,
+		pick(random, on.postOne, on.postOne, on.postOne, on.postBatch, on.reverseOne, on.reverseOne, on.placeOne, on.captureOne, on.captureOne, on.endHolds, on.changeOne,
 			on.adjustOne, on.annotateOne)()
 		if step%100 == 0 {
 			b.Reopen(on.oneIn(2))
@@ -240,12 +240,22 @@ func (t *trial) reverseOne() {
 	if reversals := slices.DeleteFunc(slices.Clone(t.bookings), func(b *booking) bool { return b.Reverses == "" }); len(reversals) > 0 && t.oneIn(3) {
 		original = pick(t.random, reversals...)
 	}
-	r := book.Reversal{ID: original.ID, Force: t.oneIn(2), Draft: book.Draft{Day: pick(t.random, t.day(), original.Day), Offset: t.offset, Reference: t.reference(original.ID)}}
+	if refunded := slices.DeleteFunc(slices.Clone(t.bookings), func(b *booking) bool { return len(b.Refundable) == 0 }); len(refunded) > 0 && t.oneIn(2) {
+		original = pick(t.random, refunded...)
+	}
+	r := book.Reversal{ID: original.ID, Force: t.oneIn(2), Draft: book.Draft{Day: pick(t.random, t.day(), original.Day), Offset: t.offset}}
+	for range pick(t.random, 0, 1, 1, 2) {
+		p := pick(t.random, original.Postings...)
+		r.Postings = append(r.Postings, pick(t.random, move(p.Credit, p.Debit, 1+p.Amount/4), move(p.Credit, p.Debit, 1+p.Amount/2), move(p.Credit, p.Debit, p.Amount), t.posting()))
+	}
+	r.Draft.Reference = t.reference(original.ID, r.Postings)
 	for range 1 + t.random.IntN(2) {
 		want, codes := t.reverse(original, r, t.today())
 		if got, err := submit(t, book.Reverse, r); t.agree(err, codes) {
 			t.booked(want, got.ID, got.Repeated)
-			want.Reverses, original.ReversedBy = original.ID, got.ID
+			if !got.Repeated {
+				original.noteRefund(want)
+			}
 		}
 	}
 }

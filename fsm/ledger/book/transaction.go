@@ -15,6 +15,7 @@ const (
 	transactionEntry = ledgerchain.KindPosting
 	referenceMember  = "reference"
 	reversesMember   = "reverses"
+	refundsMember    = "refunds"
 	holdMember       = "hold"
 	forceMember      = "force"
 )
@@ -28,15 +29,20 @@ type Transaction struct {
 	Reference  string     `cbor:"5,keyasint,omitempty"`
 	Texts      string     `cbor:"6,keyasint,omitempty"` // sealed
 	Postings   []Posting  `cbor:"7,keyasint"`
-	Balances   []Balance  `cbor:"8,keyasint,omitempty"` // right after the booking; none in a built-in ledger
-	Reverses   string     `cbor:"9,keyasint,omitempty"`
-	ReversedBy string     `cbor:"10,keyasint,omitempty"`
+	Balances   []Balance  `cbor:"8,keyasint,omitempty"`  // right after the booking; none in a built-in ledger
+	Reverses   string     `cbor:"9,keyasint,omitempty"`  // the original of a reversal or of a refund
+	ReversedBy string     `cbor:"10,keyasint,omitempty"` // the reversal, or the refund that has left nothing
 	Hold       store.ID   `cbor:"11,keyasint,omitempty"` // the hold that the transaction captures
 	Kind       string     `cbor:"12,keyasint,omitempty"` // of the entry, in a built-in ledger
 	Repeated   bool       `cbor:"13,keyasint,omitempty"` // Reverse found that the request repeated an earlier one
 	Forced     bool       `cbor:"14,keyasint,omitempty" since:"3"`
 	Screening  store.ID   `cbor:"15,keyasint,omitempty" since:"3"` // the screening that was clear at booking
 	TextsAt    store.Time `cbor:"16,keyasint,omitempty" since:"5"` // in the result of an annotation; see AnnotatedTexts
+
+	Refunds    []string  `cbor:"17,keyasint,omitempty" since:"6"` // the ids of its refunds or of its reversal, oldest first
+	Refundable []Posting `cbor:"18,keyasint,omitempty" since:"6"` // what its refunds have left; see Remainder
+	// HasOrigin says that the transaction was posted for a statement line or a payout. OriginOf finds them.
+	HasOrigin bool `cbor:"19,keyasint,omitempty" since:"6"`
 }
 
 // ErrNoTransaction means that a transaction id is unknown, or belongs to another ledger.
@@ -54,11 +60,12 @@ func FindEntry(r store.Reader, name, id string) (ledger.Fact, error) {
 // Summary returns the transaction of an entry, without postings and balances. The entry must have legs. The metadata is
 // as it was booked, without later annotations.
 func Summary(r store.Reader, f *ledger.Fact) Transaction {
-	t, _ := summary(r, f)
+	t, _ := summary(r, f, End.At)
 	return t
 }
 
-func summary(r store.Reader, f *ledger.Fact) (Transaction, details) {
+// summary is like Summary, but leaves out a reversal or a last refund that was booked after the given time.
+func summary(r store.Reader, f *ledger.Fact, by store.Time) (Transaction, details) {
 	t := Transaction{ID: f.TransactionID(), Entry: f.ID, At: store.Time(f.Entry.Time), Day: f.Day(r)}
 	e, own := detailsOf(r, f)
 	if !own {
@@ -67,16 +74,31 @@ func summary(r store.Reader, f *ledger.Fact) (Transaction, details) {
 		return t, e
 	}
 	t.Reference = f.PrivateText(referenceMember)
-	t.Reverses = f.PrivateText(reversesMember)
+	t.Reverses = GivenBackBy(f)
+	t.HasOrigin = hasOrigin(f)
 	t.Hold = store.ID(f.PrivateText(holdMember))
 	t.Forced = IsForced(f)
 	t.Screening = screeningOfEntry(f)
 	t.Texts = e.Texts.Sealed
-	if reversed, ok := reversals.Get(r, store.Uint64(f.Entry.Index+1)); ok {
-		reversal := ledger.FactAt(r, reversed.By-1)
-		t.ReversedBy = reversal.TransactionID()
+	if by > t.At {
+		t.ReversedBy = reversedBy(r, f.Entry.Index+1, by)
 	}
 	return t, e
+}
+
+// reversedBy returns the id of the transaction that has given back the last of the one at the given height, if it was booked
+// by the given time.
+func reversedBy(r store.Reader, height uint64, by store.Time) string {
+	if reversed, ok := reversals.Get(r, store.Uint64(height)); ok {
+		reversal := ledger.FactAt(r, reversed.By-1)
+		if store.Time(reversal.Entry.Time) <= by {
+			return reversal.TransactionID()
+		}
+	}
+	if latest, ok := latestRefund(r, height, by); ok && !hasAny(latest.Left) {
+		return latest.ID
+	}
+	return ""
 }
 
 // ReferenceOf returns the client's name for the transaction of an entry, in any ledger.
@@ -84,7 +106,15 @@ func ReferenceOf(f *ledger.Fact) string {
 	return cmp.Or(f.PrivateText(referenceMember), f.PrivateText("paymentRef"))
 }
 
-// OriginalOf returns the id of the transaction that an entry reverses, or an empty string.
+// GivenBackBy returns the id of the transaction that an entry reverses or refunds, or an empty string.
+func GivenBackBy(f *ledger.Fact) string {
+	if f.Module != Platform {
+		return ""
+	}
+	return cmp.Or(f.PrivateText(reversesMember), f.PrivateText(refundsMember))
+}
+
+// OriginalOf returns the id of the transaction that an entry reverses as a whole, or an empty string.
 func OriginalOf(f *ledger.Fact) string {
 	if f.Module != Platform {
 		return ""
@@ -110,7 +140,7 @@ func OpenedBy(f *ledger.Fact) (a Account, decimals int, ok bool) {
 
 // TransactionOf returns the transaction of an entry, with its current texts. The entry must have legs.
 func TransactionOf(r store.Reader, f *ledger.Fact) Transaction {
-	t := asBooked(r, f)
+	t := asBooked(r, f, End.At)
 	t.Texts = textsNow(r, f.Entry.Index+1, Texts{Sealed: t.Texts}).Sealed
 	return t
 }
@@ -125,9 +155,10 @@ func resultOf(ctx *fsm.Context, f *ledger.Fact) Transaction {
 	return t
 }
 
-// asBooked is like TransactionOf, but returns the texts with which the transaction was booked.
-func asBooked(r store.Reader, f *ledger.Fact) Transaction {
-	t, e := summary(r, f)
+// asBooked is like TransactionOf, but returns the texts with which the transaction was booked. It shows only the
+// refunds and the reversal that were booked by the given time.
+func asBooked(r store.Reader, f *ledger.Fact, by store.Time) Transaction {
+	t, e := summary(r, f, by)
 	names := make([]string, len(f.Legs))
 	for i, leg := range f.Legs {
 		names[i] = ledger.NameOf(r, leg.Account)
@@ -141,6 +172,9 @@ func asBooked(r store.Reader, f *ledger.Fact) Transaction {
 	}
 	for _, s := range splits {
 		t.Postings = append(t.Postings, Posting{Debit: names[s.Debit], Credit: names[s.Credit], Amount: s.Amount})
+	}
+	if by > t.At {
+		t.listRefunds(r, f.Entry.Index+1, by)
 	}
 	return t
 }
