@@ -55,20 +55,22 @@ type Node struct {
 	screener *screener.Screener
 	gate     egress.Gate  // guards every way out
 	egress   *http.Client // for all calls to others
-	rail     *evm.Rail    // to the chains of customers
-	alerts   chan string  // to the operator's URL
-	db       *store.DB
-	machine  *fsm.Machine
-	recent   *console.Recent  // what it has applied last
-	cluster  *cluster.Cluster // from opened on
-	opened   chan struct{}    // closed when cluster is set: joining nodes and the machine may be earlier
-	metrics  *metrics
-	server   *server
-	url      string        // of the public API
-	office   *mail.Office  // writes mails
-	port     *cluster.Port // nil without peers
-	disk     *disk
-	snaps    *snapshot.Virtual
+	// ledgerEgress is like egress, for the webhooks of ledgers.
+	ledgerEgress *http.Client
+	rail         *evm.Rail   // to the chains of customers
+	alerts       chan string // to the operator's URL
+	db           *store.DB
+	machine      *fsm.Machine
+	recent       *console.Recent  // what it has applied last
+	cluster      *cluster.Cluster // from opened on
+	opened       chan struct{}    // closed when cluster is set: joining nodes and the machine may be earlier
+	metrics      *metrics
+	server       *server
+	url          string        // of the public API
+	office       *mail.Office  // writes mails
+	port         *cluster.Port // nil without peers
+	disk         *disk
+	snaps        *snapshot.Virtual
 
 	// These parts do the work that is no request. parts.go wires them.
 	raiser    *alarm.Raiser

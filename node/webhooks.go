@@ -20,7 +20,7 @@ import (
 func (n *Node) webhooks() []task.Task {
 	failures := &rate.Sometimes{Interval: time.Minute}
 	courier := task.Courier{
-		Surfaces: n.server.api.On, Personal: n.personal, Client: n.egress, Alert: n.alert, EventBody: ledger.EventBody,
+		Surfaces: n.server.api.On, Personal: n.personal, Client: n.egress, LedgerClient: n.ledgerEgress, Alert: n.alert, EventBody: ledger.EventBody,
 		Lag:       func(lane outbox.Lane, events uint64) { n.untold[lane].Store(events) },
 		Attempted: func(sent task.Sent) { n.noteWebhook(sent, failures) },
 	}

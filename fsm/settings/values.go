@@ -191,8 +191,9 @@ var (
 	BackendURL     = DefaultSince(2, "", "", freeText("PUBLIC_BACKEND_URL", "https://api.aevion.app", "the public URL of the API; once it is set, OpenAPI documents may offer it as their server"))
 	AlertURL       = freeText("QPAYNET_ALERT_URL", "", "URL to which Coffer posts an alert, as JSON with the field text, for an alarm, a reconciliation difference, a failed webhook or a broken hash chain; empty sends no alerts")
 	CORSOrigins    = wordList("CORS_ALLOWED_ORIGINS", "*", "web origins from which browsers may call the API (CORS)")
-	WebhookPauses  = durations("QPAYNET_WEBHOOK_RETRY", "1s,30m,2h,8h,24h,37h", "5m,30m,2h,8h,24h,37h", "delays between the retries of a failed webhook; each is lengthened by up to a tenth at random")
+	WebhookPauses  = DefaultSince(6, "1s,5s,10s,15s,30s,1m,2m,5m,30m,2h,8h,24h,37h", "5m,30m,2h,8h,24h,37h", durations("QPAYNET_WEBHOOK_RETRY", "1s,30m,2h,8h,24h,37h", "5m,30m,2h,8h,24h,37h", "delays between the retries of a failed webhook; each is lengthened by up to a tenth at random"))
 	PrivateTargets = boolean("AEVION_WEBHOOK_ALLOW_PRIVATE", true, false, "outgoing calls, such as webhooks, may go to loopback and private networks")
+	LedgerTargets  = Since(6, hostList("COFFER_LEDGER_WEBHOOK_ALLOW", "private host names, addresses and networks that the webhooks of ledgers may call, such as backend.internal,10.1.0.0/16"))
 	ChainScan      = duration("AEVION_CHAIN_VERIFY_INTERVAL", "1h", "how often the whole hash chain is verified; a value above one day counts as one day, and 0 means never")
 	Retention      = duration("COFFER_RETENTION", "1826d", "how long auditors can read a verified customer's data after the account is deleted")
 )
@@ -327,6 +328,7 @@ var dangers = []struct {
 	{BackendURL.Setting, "customers' API clients send their credentials to this URL"},
 	{AlertURL.Setting, "alerts about alarms could be switched off or sent elsewhere"},
 	{PrivateTargets.Setting, "customers could reach machines of the internal network"},
+	{LedgerTargets.Setting, "whoever has a ledger's key could reach these machines of the internal network"},
 	{Witnesses.Setting, "without witnesses (outside parties that cosign the hash chain) nobody else would notice if history were rewritten"},
 	{CheckpointEvery.Setting, "history that no signed checkpoint covers could be rewritten unnoticed"},
 	{Retention.Setting, "a shorter time would destroy customer data that auditors still need"},

@@ -16,6 +16,8 @@ type Courier struct {
 	Surfaces func() []*api.Surface // those that are on
 	Personal *personal.Keys
 	Client   *http.Client // which checks where letters go
+	// LedgerClient, if it is set, takes the place of Client for the webhooks of ledgers.
+	LedgerClient *http.Client
 	// EventBody returns the JSON of a ledger's event, for a reader of the feed.
 	EventBody func(v *store.View, feed book.Feed, e *book.Event, people *personal.Reader) ([]byte, error)
 	// Alert tells the operator of what needs a person.

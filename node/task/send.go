@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
 	"coffer/http/api/clock"
@@ -102,7 +103,7 @@ func (l *lane) send(ctx context.Context, d *sender) {
 					r.unsent = true
 				default:
 					begun := time.Now()
-					r.Error, r.Silent = l.post(ctx, d.Client, p, clock.Real(d.lead))
+					r.Error, r.Silent = l.post(ctx, d.clientFor(l), p, clock.Real(d.lead))
 					r.Answer, r.DurationMillis = int64(p.answer), time.Since(begun).Milliseconds()
 					if r.Error != "" && l.jitters {
 						r.JitterPermille = rand.Int64N(outbox.MaxJitterPermille + 1)
@@ -121,6 +122,13 @@ func (l *lane) send(ctx context.Context, d *sender) {
 		})
 	}
 	workers.Wait()
+}
+
+func (c *Courier) clientFor(l *lane) *http.Client {
+	if l.subscription.Surface == book.Platform && c.LedgerClient != nil {
+		return c.LedgerClient
+	}
+	return c.Client
 }
 
 // post does one attempt. It returns why it failed, empty if the parcel was taken.

@@ -31,6 +31,8 @@ type Options struct {
 	// AEVION_WEBHOOK_ALLOW_PRIVATE says now. Link-local addresses, behind which clouds
 	// keep credentials, are never allowed.
 	Private func() bool
+	// Listed allows some private hosts and networks although Private is false.
+	Listed Listed
 	// Resolver looks names up; nil for that of the system.
 	Resolver *net.Resolver
 	// Dial makes the connections, such as within a Fence; nil leaves that to the guarded dialer.
@@ -43,10 +45,14 @@ type Options struct {
 // for it: no later answer of a name server gets round that, unless the proxy takes names. It
 // follows no redirects, and uses no proxy but that of the options.
 func New(o Options) *http.Client {
+	return clientOf(limited{gate: o.Gate, next: NewTransport(o)})
+}
+
+func clientOf(transport http.RoundTripper) *http.Client {
 	return &http.Client{
 		Timeout:       Timeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		Transport:     limited{gate: o.Gate, next: NewTransport(o)},
+		Transport:     transport,
 	}
 }
 

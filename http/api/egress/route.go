@@ -28,18 +28,19 @@ func (o *Options) connect(ctx context.Context, network, address string) (net.Con
 	if err := o.Gate.Check(); err != nil {
 		return nil, err
 	}
+	host, port, err := net.SplitHostPort(address)
+	if err != nil {
+		return nil, err
+	}
 	direct := net.Dialer{
 		Timeout: dialTimeout, Resolver: o.Resolver,
 		ControlContext: func(_ context.Context, network, address string, c syscall.RawConn) error {
-			return guard(o.Private()).Safe(network, address, c)
+			to, _ := netip.ParseAddrPort(address) // The guard refuses an address that cannot be parsed.
+			return guard(o.mayBePrivate(host, to.Addr())).Safe(network, address, c)
 		},
 	}
 	if !o.Proxy.serves(address) {
 		return o.dial(ctx, direct, network, address)
-	}
-	host, port, err := net.SplitHostPort(address)
-	if err != nil {
-		return nil, err
 	}
 	checked, err := o.check(ctx, host)
 	switch {
@@ -59,6 +60,11 @@ func (o *Options) connect(ctx context.Context, network, address string) (net.Con
 	return connection, err
 }
 
+// mayBePrivate reports whether a call to a host may go to the given address even if that is private.
+func (o *Options) mayBePrivate(host string, address netip.Addr) bool {
+	return o.Private() || o.Listed.hasName(host) || o.Listed.hasAddress(address)
+}
+
 // dial makes a connection with a dialer, within the fence if there is one.
 func (o *Options) dial(ctx context.Context, dialer net.Dialer, network, address string) (net.Conn, error) {
 	if o.Dial != nil {
@@ -74,7 +80,7 @@ var hostName = regexp.MustCompile(`^([a-z0-9_-]+\.)*[a-z][a-z0-9-]*\.?$`)
 // check returns the addresses of a host, IPv4 first, if the guard admits them all. It returns
 // none, and no error, only for a name that is left to a proxy which takes names.
 func (o *Options) check(ctx context.Context, host string) ([]netip.Addr, error) {
-	timeout, private := dialTimeout, o.Private()
+	timeout, private := dialTimeout, o.Private() || o.Listed.hasName(host)
 	if o.Proxy.byName {
 		timeout = lookupTimeout
 	}
@@ -91,7 +97,7 @@ func (o *Options) check(ctx context.Context, host string) ([]netip.Addr, error) 
 		return nil, ssrf.ErrProhibitedIP
 	}
 	for i := range found {
-		if found[i] = found[i].Unmap(); !admitsAddress(found[i], private) {
+		if found[i] = found[i].Unmap(); !admitsAddress(found[i], o.mayBePrivate(host, found[i])) {
 			return nil, ssrf.ErrProhibitedIP
 		}
 	}
