@@ -31,6 +31,14 @@ type BankLine struct {
 	EndToEndID      string       `json:"endToEndId"`
 	Account         string       `json:"account"`         // the ledger account that its transaction credited or debited; empty if there are several
 	CreditorAccount string       `json:"creditorAccount"` // the creditor's account at the bank, which may be a virtual one
+	Recall          Recall       `json:"recall,omitzero"`
+}
+
+// Recall names the deposit that a line takes back. A field is empty unless Coffer has found exactly one value for it.
+type Recall struct {
+	Account       string `json:"account"` // the account that has received the deposit
+	LineID        string `json:"lineId"`
+	TransactionID string `json:"transactionId"`
 }
 
 // Counterparty is the payer of a credit, or the payee of a debit.

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"time"
 )
 
 func pathOf(list, id, action string) string { return list + "/" + url.PathEscape(id) + action }
@@ -19,6 +20,14 @@ func (c *Client) OpenAccount(ctx context.Context, a NewAccount, options ...Optio
 // Account returns an account with today's balance.
 func (c *Client) Account(ctx context.Context, name string) (Account, error) {
 	return call[Account](ctx, c, http.MethodGet, pathOf("/accounts", name, ""), nil, nil)
+}
+
+// BalanceAt returns the balance of an account as it was booked at an instant. Later transactions do not change it, whatever
+// their value dates.
+func (c *Client) BalanceAt(ctx context.Context, name string, at time.Time) (int64, error) {
+	path := withQuery(pathOf("/accounts", name, ""), url.Values{"at": {at.UTC().Format(time.RFC3339Nano)}})
+	a, err := call[Account](ctx, c, http.MethodGet, path, nil, nil)
+	return a.Balance, err
 }
 
 // ChangeAccount sets the status or the limits of an account.
@@ -40,7 +49,7 @@ func (c *Client) PostBatch(ctx context.Context, b NewBatch, options ...Option) (
 	return answer.Results, err
 }
 
-// Reverse books a transaction again with its debits and credits swapped, and returns the reversal.
+// Reverse refunds a part of a transaction, or gives back all that is left of it. It returns the new transaction.
 func (c *Client) Reverse(ctx context.Context, id string, r Reversal, options ...Option) (Transaction, error) {
 	return call[Transaction](ctx, c, http.MethodPost, pathOf("/transactions", id, "/reverse"), r, options)
 }
@@ -89,7 +98,8 @@ func (c *Client) Statement(ctx context.Context, name string, query url.Values) i
 	return List[Line](ctx, c, pathOf("/accounts", name, "/statement"), query)
 }
 
-// Holds lists holds in the order in which they were placed.
+// Holds lists holds in the order in which they were placed. The query may name an account, a credit, a status or a
+// reference.
 func (c *Client) Holds(ctx context.Context, query url.Values) iter.Seq2[Hold, error] {
 	return List[Hold](ctx, c, "/holds", query)
 }

@@ -45,6 +45,15 @@ type NewPayout struct {
 	Text      string `json:"text,omitempty"` // for the payee's statement
 	Speed     Speed  `json:"speed,omitempty"`
 	Payer     Payer  `json:"payer,omitzero"` // zero if you pay for yourself
+	Fee       Fee    `json:"fee,omitzero"`
+	Metadata  Pairs  `json:"metadata,omitzero"` // see PairsOf
+}
+
+// Fee is what the account of a payout pays to the account Credit, on top of the payout's amount. It is held with the payout,
+// booked when the payout settles, and goes back if the payout is cancelled, fails or is returned. It needs the scope write.
+type Fee struct {
+	Credit string `json:"credit"`
+	Amount int64  `json:"amount"`
 }
 
 // Speed is how fast a payout is paid.
@@ -78,13 +87,17 @@ type Payout struct {
 	ReturnTransactionID string    `json:"returnTransactionId"` // the transaction that credited it back
 	CreatedAt           time.Time `json:"createdAt"`
 
-	Attention  string    `json:"attention"`  // why it waits for a person: in_doubt, name_check, restored, or empty
+	Attention  string    `json:"attention"`  // why it waits for a person: in_doubt, name_check, restored, left_out, or empty
 	BankStatus string    `json:"bankStatus"` // the code in the bank's latest status report
 	BankReason string    `json:"bankReason"`
 	NameCheck  NameCheck `json:"nameCheck,omitzero"`
 
 	TraceNumber string     `json:"traceNumber"` // in its NACHA file
 	Correction  Correction `json:"correction,omitzero"`
+
+	LeftOutReason          string `json:"leftOutReason,omitempty"` // why exports leave it out, while Attention is left_out
+	FeeTransactionID       string `json:"feeTransactionId,omitempty"`
+	FeeReturnTransactionID string `json:"feeReturnTransactionId,omitempty"`
 }
 
 // Correction is a notification of change from the payee's bank. An empty member stays as it is. Further

@@ -63,6 +63,7 @@ type Account struct {
 	Recalled  int64             `json:"recalled,omitempty"` // the part of Available that the bank has taken back
 	Metadata  map[string]string `json:"metadata"`
 	CreatedAt time.Time         `json:"createdAt"`
+	Spendable *int64            `json:"spendable,omitempty"` // the part of Available that can be spent; nil unless there is Recalled
 }
 
 // Posting debits one account and credits another.
@@ -111,13 +112,17 @@ type BatchResult struct {
 	Available *int64 `json:"available"`
 }
 
-// Reversal has the fields of a NewTransaction that do not follow from the original transaction.
+// Reversal gives back all that is left of a transaction, unless it has postings. An empty list of postings is refused. A
+// nil list counts as not given, so begin a refund with []Posting{}.
 type Reversal struct {
 	Reference   string            `json:"reference,omitempty"`
 	Date        string            `json:"date,omitempty"`
 	Description string            `json:"description,omitempty"`
 	Metadata    map[string]string `json:"metadata,omitempty"`
 	Force       bool              `json:"force,omitempty"`
+	// Postings refund only a part. Each has the debit and the credit of a posting of the original, swapped.
+	Postings        []Posting `json:"postings,omitzero"`
+	InheritMetadata bool      `json:"inheritMetadata,omitempty"` // copies the metadata of the original
 }
 
 // Transaction is a booked transaction.
@@ -135,6 +140,11 @@ type Transaction struct {
 	HoldID      string            `json:"holdId"`
 	Force       bool              `json:"force"`
 	Screening   string            `json:"screening"`
+
+	Refunds    []string  `json:"refunds,omitempty"`    // the ids of its refunds or of its reversal, oldest first
+	Refundable []Posting `json:"refundable,omitempty"` // while it is refunded in part, the postings that would give back the rest
+	LineID     string    `json:"lineId,omitempty"`     // the bank line for which it was posted, unless it has a PayoutID
+	PayoutID   string    `json:"payoutId,omitempty"`   // the payout that it settles or returns, or whose fee it moves
 }
 
 // Line is a line of an account's statement. Its amount is positive if it raises the balance.
@@ -177,6 +187,8 @@ type Capture struct {
 	Metadata    map[string]string `json:"metadata,omitempty"`
 	Screening   string            `json:"screening,omitempty"` // a newer screening of the same payee, in place of the hold's own
 	Also        []Posting         `json:"also,omitempty"`      // further postings of the same transaction, which do not draw on the hold
+
+	InheritMetadata bool `json:"inheritMetadata,omitempty"` // copies the metadata of the hold
 }
 
 // Hold is reserved money. Its status is held, captured, released or expired.

@@ -257,7 +257,7 @@ func TestEveryClientHasTheSameCallsAndGetsThroughTheSameFailures(t *testing.T) {
 				t.Fatal(err)
 			}
 			toured := call(t, callOrder{URLs: urls, Key: key, Tour: true, TimeoutMs: Patience.Milliseconds()})
-			if want := `["invalid_request",true,201,"insufficient_funds",450,4,1507,57,1000,"whsec_",1,0,2,true,"%PDF"]`; toured.Message != want {
+			if want := `["invalid_request",true,201,"insufficient_funds",450,4,1507,57,1000,"whsec_",1,0,2,true,"%PDF",[34,0,33,33],true,466,416]`; toured.Message != want {
 				t.Errorf("the calls give %+v, want %s", toured, want)
 			}
 			checkWebhookCalls(t, c, l, call)

@@ -61,7 +61,7 @@ func tour(ctx context.Context, ledger *client.Client) []any {
 	var raw []byte
 	must(0, ledger.Do(ctx, "GET", "/balance-sheet?format=pdf", nil, &raw))
 	must(0, ledger.Do(ctx, "GET", "/openapi.json", nil, nil))
-	return []any{
+	return append([]any{
 		client.Code(empty),
 		slices.Equal(must(ledger.Hold(ctx, hold.ID)).Captures, []string{captured.TransactionID}),
 		results[0].Status,
@@ -77,7 +77,15 @@ func tour(ctx context.Context, ledger *client.Client) []any {
 		listed,
 		bytes.Equal(pdf, raw),
 		string(pdf[:4]),
-	}
+	}, refund(ctx, ledger, captured.TransactionID)...)
+}
+
+func refund(ctx context.Context, ledger *client.Client, capture string) []any {
+	shares := must(client.Split(100, []int64{1, 0, 1, 1}))
+	postings := []client.Posting{{Debit: "seller", Credit: "ann", Amount: shares[0]}, {Debit: "seller", Credit: "ann", Amount: shares[1]}}
+	part := must(ledger.Reverse(ctx, capture, client.Reversal{Postings: postings}))
+	original := must(ledger.Transaction(ctx, capture))
+	return []any{shares, slices.Equal(original.Refunds, []string{part.ID}), original.Refundable[0].Amount, must(ledger.BalanceAt(ctx, "seller", part.CreatedAt))}
 }
 
 func collect(events iter.Seq2[client.Event, error]) (all []client.Event, failure *client.Error) {

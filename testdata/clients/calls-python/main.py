@@ -5,7 +5,7 @@ import sys
 import time
 from typing import Any
 
-from coffer_ledger import Delivery, Ledger, LedgerError, NewTransaction, verify_webhook
+from coffer_ledger import Delivery, Ledger, LedgerError, NewTransaction, split, verify_webhook
 
 
 def tour(ledger: Ledger) -> list[object]:
@@ -38,7 +38,15 @@ def tour(ledger: Ledger) -> list[object]:
         len([*ledger.list("/accounts?type=liability", {"limit": 1})]),
         ledger.download("/balance-sheet", {"format": "pdf"}) == ledger.request("GET", "/balance-sheet?format=pdf"),
         ledger.download("/balance-sheet?format=pdf")[:4].decode(),
+        *refund(ledger, captured["transactionId"]),
     ]
+
+
+def refund(ledger: Ledger, capture: str) -> list[object]:
+    shares = split(100, [1, 0, 1, 1])
+    part = ledger.reverse(capture, {"postings": [{"debit": "seller", "credit": "ann", "amount": amount} for amount in shares[:2]]})
+    original = ledger.transaction(capture)
+    return [shares, original["refunds"] == [part["id"]], original["refundable"][0]["amount"], ledger.balance_at("seller", part["createdAt"])]
 
 
 def refusal(ledger: Ledger, types: list[str], after: str | None = None) -> LedgerError:

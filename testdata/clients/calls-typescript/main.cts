@@ -1,6 +1,6 @@
 // This program makes the call that each line of its standard input describes, and prints a line with its result.
 // It is a CommonJS module, whereas the other programs load the client as an ES module.
-import { type Delivery, Ledger, LedgerError, type LedgerEvent, type NewTransaction, verifyWebhook } from "coffer-ledger";
+import { type Delivery, Ledger, LedgerError, type LedgerEvent, type NewTransaction, split, verifyWebhook } from "coffer-ledger";
 
 declare const process: { stdin: object };
 declare function require(name: "node:readline"): { createInterface(options: { input: object }): AsyncIterable<string> };
@@ -47,7 +47,17 @@ async function tour(ledger: Ledger): Promise<unknown[]> {
     listed,
     String(pdf) === String(await ledger.request("GET", "/balance-sheet?format=pdf")),
     String.fromCharCode(...pdf.slice(0, 4)),
+    ...(await refund(ledger, captured.transactionId ?? "")),
   ];
+}
+
+async function refund(ledger: Ledger, capture: string): Promise<unknown[]> {
+  const shares = split(100, [1, 0, 1, 1]);
+  // Plain JavaScript may give an amount as a bigint.
+  const postings = shares.slice(0, 2).map((share) => ({ debit: "seller", credit: "ann", amount: BigInt(share) as unknown as number }));
+  const part = await ledger.reverse(capture, { postings });
+  const original = await ledger.transaction(capture);
+  return [shares, String(original.refunds) === part.id, original.refundable?.[0].amount, await ledger.balanceAt("seller", new Date(part.createdAt))];
 }
 
 function refusal(events: AsyncGenerator<LedgerEvent>): Promise<LedgerError | undefined> {

@@ -5,7 +5,7 @@ import { Nodes } from "./retry.js";
 import { Testbed } from "./testbed.js";
 import { byFetch, trusting } from "./transport.js";
 import type {
-  Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount,
+  Account, AccountChange, Adjustment, Amount, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount,
   NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Options, Party, Payout, Query, Reconciliation, Reversal, Screening,
   Standing, Transaction,
 } from "./types.js";
@@ -13,6 +13,7 @@ import type {
 export { LedgerError, type Problem } from "./error.js";
 export type * from "./events.js";
 export type * from "./reports.js";
+export { split } from "./split.js";
 export type { Deposit, NewCorrection, Testbed } from "./testbed.js";
 export type * from "./types.js";
 export { verifyWebhook, type WebhookHeaders } from "./webhook.js";
@@ -75,6 +76,12 @@ export class Ledger {
     return this.request("GET", pathOf("/accounts", name), undefined, options);
   }
 
+  /** Returns the balance as it was booked at an instant. Later transactions do not change it, whatever their value dates. */
+  async balanceAt(name: string, at: Date | string, options?: Options): Promise<Amount> {
+    const path = withQuery(pathOf("/accounts", name), { at: at instanceof Date ? at.toISOString() : String(at) });
+    return (await this.request<Account>("GET", path, undefined, options)).balance;
+  }
+
   changeAccount(name: string, change: AccountChange, options?: Options): Promise<Account> {
     return this.request("PATCH", pathOf("/accounts", name), change, options);
   }
@@ -93,7 +100,7 @@ export class Ledger {
     return this.request("GET", pathOf("/transactions", id), undefined, options);
   }
 
-  /** Books a transaction again with its debits and credits swapped, and returns the reversal. */
+  /** Refunds a part of a transaction, or gives back all that is left of it. Returns the new transaction. */
   reverse(id: string, reversal: Reversal = {}, options?: Options): Promise<Transaction> {
     return this.request("POST", pathOf("/transactions", id, "/reverse"), reversal, options);
   }
@@ -349,8 +356,12 @@ function requireTypes(types: EventFilter): EventFilter {
   return types;
 }
 
-/** Refuses numbers that are not safe integers. JSON would send NaN as null, which the API reads as "no limit given". */
-function requireIntegers(field: string, value: unknown): unknown {
+/**
+ * Refuses numbers that are not safe integers. JSON would send NaN as null, which the API reads as "no limit given". A bigint is
+ * sent as a number if it fits into one.
+ */
+function requireIntegers(field: string, given: unknown): unknown {
+  const value = typeof given === "bigint" ? Number(given) : given;
   if (typeof value === "number" && !Number.isSafeInteger(value)) {
     const units = field === "amount" ? ", in minor units: 10050 is 100.50 in a currency with two decimals" : "";
     throw new LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1${units}` });

@@ -1,10 +1,12 @@
 """The client of Coffer's ledger API. It needs only the standard library. Begin with Ledger."""
 
+from ._split import split
 from .bank import (
     BankLine,
     BankReference,
     Correction,
     Counterparty,
+    Fee,
     LineBooking,
     NameCheck,
     NewPayout,
@@ -12,6 +14,7 @@ from .bank import (
     Payee,
     Payer,
     Payout,
+    Recall,
     Reconciliation,
     ReconciliationItem,
 )
@@ -77,6 +80,7 @@ __all__ = [
     "DeliveryFailure",
     "Deposit",
     "EventRange",
+    "Fee",
     "Figure",
     "Hit",
     "Hold",
@@ -106,6 +110,7 @@ __all__ = [
     "Payout",
     "Posting",
     "Query",
+    "Recall",
     "Reconciliation",
     "ReconciliationItem",
     "Restore",
@@ -125,5 +130,6 @@ __all__ = [
     "WebhookHeaders",
     "WebhookWithSecret",
     "Who",
+    "split",
     "verify_webhook",
 ]

@@ -25,6 +25,14 @@ class Counterparty(TypedDict):
     account: str
 
 
+class Recall(TypedDict):
+    """The deposit that a line takes back. A member is None unless Coffer has found exactly one value for it."""
+
+    account: str | None  # that has received the deposit
+    lineId: str | None
+    transactionId: str | None
+
+
 class BankLine(TypedDict):
     """A line of the bank's statements. Its amount is below zero for a debit."""
 
@@ -42,6 +50,7 @@ class BankLine(TypedDict):
     endToEndId: str
     account: str | None  # that its transaction has credited or debited; None if there are several
     creditorAccount: str  # the account at the bank to which the payer has sent it, which may be a virtual one
+    recall: "NotRequired[Recall]"  # present if the line takes a deposit back
 
 
 class LineBooking(TypedDict, total=False):
@@ -88,6 +97,16 @@ class Payer(_Payer, total=False):
     holderType: Literal["person", "business"]  # for ACH; the default is person
 
 
+class Fee(TypedDict):
+    """What the account of a payout pays to the account credit, on top of the payout's amount. It needs the scope write.
+
+    It is held with the payout, booked when the payout settles, and goes back if the payout is cancelled, fails or is returned.
+    """
+
+    credit: str
+    amount: int
+
+
 class _NewPayout(TypedDict):
     reference: str  # permanently unique among the ledger's payouts
     debit: str
@@ -99,6 +118,8 @@ class NewPayout(_NewPayout, total=False):
     """Asks the bank to pay out money from the account debit."""
 
     payer: Payer
+    fee: Fee
+    metadata: Metadata
     text: str  # for the payee's statement
     speed: Literal["standard", "instant", "same_day"]  # instant is for euros within SEPA, same_day for dollars by ACH
 
@@ -137,13 +158,19 @@ class Payout(TypedDict):
     returnTransactionId: str | None  # that has credited it back
     createdAt: str
     # A node of release 0.4 lacks the following.
-    attention: "NotRequired[Literal['in_doubt', 'name_check', 'restored'] | None]"  # why it waits for a person
+    attention: "NotRequired[Literal['in_doubt', 'name_check', 'restored', 'left_out'] | None]"  # why it waits for a person
     bankStatus: "NotRequired[str | None]"  # the code in the bank's latest status report
     bankReason: "NotRequired[str | None]"
     nameCheck: "NotRequired[NameCheck | None]"
     speed: "NotRequired[Literal['standard', 'instant', 'same_day']]"
     traceNumber: "NotRequired[str | None]"  # in its NACHA file
     correction: "NotRequired[Correction | None]"  # payouts to the old details are refused with payee_corrected
+    # A node of release 0.5 lacks the following.
+    metadata: "NotRequired[Metadata]"
+    fee: "NotRequired[Fee]"
+    feeTransactionId: "NotRequired[str]"
+    feeReturnTransactionId: "NotRequired[str]"
+    leftOutReason: "NotRequired[str]"  # why exports leave it out, while attention is left_out
 
 
 class _OpenItem(TypedDict):

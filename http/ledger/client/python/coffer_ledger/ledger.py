@@ -8,6 +8,7 @@ import re
 import ssl
 import uuid
 from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
 from typing import TYPE_CHECKING, Any, Literal, cast
 from urllib.parse import parse_qsl, quote, urlencode
 
@@ -100,6 +101,11 @@ class Ledger:
         """Returns an account with today's balance."""
         return cast(Account, self.request("GET", _path("/accounts", name), **options))
 
+    def balance_at(self, name: str, at: datetime | str, **options: Unpack[Options]) -> int:
+        """Returns the balance as it was booked at an instant, which needs a time zone. Later transactions do not change it."""
+        instant = at.isoformat() if isinstance(at, datetime) else str(at)
+        return cast(int, self.request("GET", _with_query(_path("/accounts", name), {"at": instant}), **options)["balance"])
+
     def change_account(self, name: str, change: AccountChange, **options: Unpack[Options]) -> Account:
         """Sets the status or the limits of an account."""
         return cast(Account, self.request("PATCH", _path("/accounts", name), change, **options))
@@ -125,8 +131,9 @@ class Ledger:
         return cast(Transaction, self.request("GET", _path("/transactions", id), **options))
 
     def reverse(self, id: str, reversal: Reversal | None = None, **options: Unpack[Options]) -> Transaction:
-        """Books a transaction again with its debits and credits swapped, and returns the reversal."""
-        return cast(Transaction, self.request("POST", _path("/transactions", id, "/reverse"), reversal or {}, **options))
+        """Refunds a part of a transaction, or gives back all that is left of it. Returns the new transaction."""
+        body = {} if reversal is None else reversal  # An empty list of postings by mistake must not give back everything.
+        return cast(Transaction, self.request("POST", _path("/transactions", id, "/reverse"), body, **options))
 
     def transactions(self, query: Query | None = None, **options: Unpack[Options]) -> Iterator[Transaction]:
         """Lists transactions in the order of their value dates."""

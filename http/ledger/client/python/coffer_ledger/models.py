@@ -61,6 +61,7 @@ class Account(TypedDict):
     held: int
     available: int
     recalled: "NotRequired[int]"  # the part of available that the bank has taken back
+    spendable: "NotRequired[int]"  # the part of available that can be spent; it comes only with recalled
     metadata: Metadata
     createdAt: str | None
 
@@ -96,16 +97,21 @@ class _Details(TypedDict, total=False):
     metadata: Metadata
 
 
-class Reversal(_Details, total=False):
-    """Has the members of a new transaction that do not follow from the original one."""
-
+class _Forcing(_Details, total=False):
     force: bool  # overrides overdraft limits, ceilings and freezes
+
+
+class Reversal(_Forcing, total=False):
+    """Gives back all that is left of a transaction, unless it has postings."""
+
+    postings: Sequence[Posting]  # refunds only these; each has the debit and the credit of a posting of the original, swapped
+    inheritMetadata: bool  # copies the metadata of the original
 
 
 _Asserting = TypedDict("_Asserting", {"assert": Sequence[Assertion]}, total=False)
 
 
-class _NewTransaction(Reversal, _Asserting):
+class _NewTransaction(_Forcing, _Asserting):
     postings: Sequence[Posting]
 
 
@@ -133,6 +139,10 @@ class Transaction(_Transaction, total=False):
 
     reverses: str
     reversedBy: str
+    refunds: list[str]  # the ids of its refunds or of its reversal, oldest first
+    refundable: list[Posting]  # while it is refunded in part, the postings that would give back the rest
+    lineId: str  # the bank line for which it was posted, unless it has a payoutId
+    payoutId: str  # the payout that it settles or returns, or whose fee it moves
     holdId: str
     force: bool
     screening: str
@@ -203,6 +213,7 @@ class Capture(_Details, total=False):
     amount: int
     postings: Sequence[Posting]
     also: Sequence[Posting]  # further postings of the same transaction, which do not draw on the hold
+    inheritMetadata: bool  # copies the metadata of the hold
     final: bool  # unless this is False, the rest of the hold is released
     screening: str  # a newer screening of the same payee, in place of the hold's own
 

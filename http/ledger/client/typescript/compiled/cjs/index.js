@@ -1,12 +1,14 @@
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.Ledger = exports.verifyWebhook = exports.LedgerError = void 0;
+exports.Ledger = exports.verifyWebhook = exports.split = exports.LedgerError = void 0;
 const error_js_1 = require("./error.js");
 const retry_js_1 = require("./retry.js");
 const testbed_js_1 = require("./testbed.js");
 const transport_js_1 = require("./transport.js");
 var error_js_2 = require("./error.js");
 Object.defineProperty(exports, "LedgerError", { enumerable: true, get: function () { return error_js_2.LedgerError; } });
+var split_js_1 = require("./split.js");
+Object.defineProperty(exports, "split", { enumerable: true, get: function () { return split_js_1.split; } });
 var webhook_js_1 = require("./webhook.js");
 Object.defineProperty(exports, "verifyWebhook", { enumerable: true, get: function () { return webhook_js_1.verifyWebhook; } });
 const prefix = "/ledger/v1";
@@ -32,6 +34,10 @@ class Ledger {
     }
     account(name, options) {
         return this.request("GET", pathOf("/accounts", name), undefined, options);
+    }
+    async balanceAt(name, at, options) {
+        const path = withQuery(pathOf("/accounts", name), { at: at instanceof Date ? at.toISOString() : String(at) });
+        return (await this.request("GET", path, undefined, options)).balance;
     }
     changeAccount(name, change, options) {
         return this.request("PATCH", pathOf("/accounts", name), change, options);
@@ -220,7 +226,8 @@ function requireTypes(types) {
     }
     return types;
 }
-function requireIntegers(field, value) {
+function requireIntegers(field, given) {
+    const value = typeof given === "bigint" ? Number(given) : given;
     if (typeof value === "number" && !Number.isSafeInteger(value)) {
         const units = field === "amount" ? ", in minor units: 10050 is 100.50 in a currency with two decimals" : "";
         throw new error_js_1.LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1${units}` });

@@ -1,10 +1,11 @@
 import type { EventFilter, EventRange, LedgerEvent, SecretRotation, Webhook, WebhookChange, WebhookDetails } from "./events.js";
 import type { BalanceSheet, IncomeStatement, Sum, TrialBalance } from "./reports.js";
 import { Testbed } from "./testbed.js";
-import type { Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount, NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Options, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing, Transaction } from "./types.js";
+import type { Account, AccountChange, Adjustment, Amount, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount, NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Options, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing, Transaction } from "./types.js";
 export { LedgerError, type Problem } from "./error.js";
 export type * from "./events.js";
 export type * from "./reports.js";
+export { split } from "./split.js";
 export type { Deposit, NewCorrection, Testbed } from "./testbed.js";
 export type * from "./types.js";
 export { verifyWebhook, type WebhookHeaders } from "./webhook.js";
@@ -34,13 +35,15 @@ export declare class Ledger {
     /** Opens an account. If the same account exists already, returns it. */
     openAccount(account: NewAccount, options?: Options): Promise<Account>;
     account(name: string, options?: Options): Promise<Account>;
+    /** Returns the balance as it was booked at an instant. Later transactions do not change it, whatever their value dates. */
+    balanceAt(name: string, at: Date | string, options?: Options): Promise<Amount>;
     changeAccount(name: string, change: AccountChange, options?: Options): Promise<Account>;
     /** Books postings, all or none. */
     post(transaction: NewTransaction, options?: Options): Promise<Transaction>;
     /** Books up to 8,190 transactions in their order. An atomic batch books all, or throws its first refusal. */
     postBatch(batch: NewBatch, options?: Options): Promise<BatchResult[]>;
     transaction(id: string, options?: Options): Promise<Transaction>;
-    /** Books a transaction again with its debits and credits swapped, and returns the reversal. */
+    /** Refunds a part of a transaction, or gives back all that is left of it. Returns the new transaction. */
     reverse(id: string, reversal?: Reversal, options?: Options): Promise<Transaction>;
     placeHold(hold: NewHold, options?: Options): Promise<Hold>;
     hold(id: string, options?: Options): Promise<Hold>;

@@ -3,6 +3,7 @@ import { Nodes } from "./retry.js";
 import { Testbed } from "./testbed.js";
 import { byFetch, trusting } from "./transport.js";
 export { LedgerError } from "./error.js";
+export { split } from "./split.js";
 export { verifyWebhook } from "./webhook.js";
 const prefix = "/ledger/v1";
 const visible = /^[!-~]+$/;
@@ -36,6 +37,11 @@ export class Ledger {
     account(name, options) {
         return this.request("GET", pathOf("/accounts", name), undefined, options);
     }
+    /** Returns the balance as it was booked at an instant. Later transactions do not change it, whatever their value dates. */
+    async balanceAt(name, at, options) {
+        const path = withQuery(pathOf("/accounts", name), { at: at instanceof Date ? at.toISOString() : String(at) });
+        return (await this.request("GET", path, undefined, options)).balance;
+    }
     changeAccount(name, change, options) {
         return this.request("PATCH", pathOf("/accounts", name), change, options);
     }
@@ -50,7 +56,7 @@ export class Ledger {
     transaction(id, options) {
         return this.request("GET", pathOf("/transactions", id), undefined, options);
     }
-    /** Books a transaction again with its debits and credits swapped, and returns the reversal. */
+    /** Refunds a part of a transaction, or gives back all that is left of it. Returns the new transaction. */
     reverse(id, reversal = {}, options) {
         return this.request("POST", pathOf("/transactions", id, "/reverse"), reversal, options);
     }
@@ -260,8 +266,12 @@ function requireTypes(types) {
     }
     return types;
 }
-/** Refuses numbers that are not safe integers. JSON would send NaN as null, which the API reads as "no limit given". */
-function requireIntegers(field, value) {
+/**
+ * Refuses numbers that are not safe integers. JSON would send NaN as null, which the API reads as "no limit given". A bigint is
+ * sent as a number if it fits into one.
+ */
+function requireIntegers(field, given) {
+    const value = typeof given === "bigint" ? Number(given) : given;
     if (typeof value === "number" && !Number.isSafeInteger(value)) {
         const units = field === "amount" ? ", in minor units: 10050 is 100.50 in a currency with two decimals" : "";
         throw new LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1${units}` });

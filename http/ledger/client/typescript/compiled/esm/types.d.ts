@@ -39,6 +39,8 @@ export interface Account extends Required<NewAccount> {
     available: Amount;
     /** The part of available that the bank has taken back. */
     recalled?: Amount;
+    /** The part of available that can be spent. It comes only with recalled. */
+    spendable?: Amount;
     createdAt: string | null;
 }
 export interface Posting {
@@ -55,11 +57,18 @@ export interface Details {
     description?: string;
     metadata?: Metadata;
 }
+/** A reversal gives back all that is left of a transaction, unless it has postings. */
 export interface Reversal extends Details {
     /** Overrides overdraft limits, ceilings and freezes. */
     force?: boolean;
+    /** Refunds only these. Each has the debit and the credit of a posting of the original, swapped. */
+    postings?: Posting[];
+    /** Copies the metadata of the original. */
+    inheritMetadata?: boolean;
 }
-export interface NewTransaction extends Reversal {
+export interface NewTransaction extends Details {
+    /** Overrides overdraft limits, ceilings and freezes. */
+    force?: boolean;
     /** With upTo, a posting books as much of its amount as the limits allow. */
     postings: (Posting & {
         upTo?: boolean;
@@ -85,6 +94,14 @@ export interface Transaction {
     createdAt: string;
     reverses?: string;
     reversedBy?: string;
+    /** The ids of its refunds or of its reversal, oldest first. */
+    refunds?: string[];
+    /** While it is refunded in part, the postings that would give back the rest. */
+    refundable?: Posting[];
+    /** The bank line for which it was posted, unless it has a payoutId. */
+    lineId?: string;
+    /** The payout that it settles or returns, or whose fee it moves. */
+    payoutId?: string;
     holdId?: string;
     force?: boolean;
     screening?: string;
@@ -139,6 +156,8 @@ export interface Capture extends Details {
     screening?: string;
     /** Further postings of the same transaction, which do not draw on the hold. */
     also?: Posting[];
+    /** Copies the metadata of the hold. */
+    inheritMetadata?: boolean;
 }
 export interface Hold {
     id: string;
@@ -246,6 +265,15 @@ export interface BankLine {
     account: string | null;
     /** The account at the bank to which the payer has sent it, which may be a virtual one. */
     creditorAccount: string;
+    /** Present if the line takes a deposit back. */
+    recall?: Recall;
+}
+/** The deposit that a line takes back. A member is null unless Coffer has found exactly one value for it. */
+export interface Recall {
+    /** The account that has received the deposit. */
+    account: string | null;
+    lineId: string | null;
+    transactionId: string | null;
 }
 /** New postings, the payouts that the line pays or returns, or a transaction that has no line yet. */
 export type LineBooking = {
@@ -318,9 +346,26 @@ export interface NewPayout {
     /** For the payee's statement. */
     text?: string;
     speed?: Speed;
+    fee?: Fee;
+    metadata?: Metadata;
 }
-export interface Payout extends Required<Omit<NewPayout, "speed" | "payer">> {
+/**
+ * What the account of a payout pays to the account credit, on top of the payout's amount. It is held with the payout, booked
+ * when the payout settles, and goes back if the payout is cancelled, fails or is returned. It needs the scope write.
+ */
+export interface Fee {
+    credit: string;
+    amount: Amount;
+}
+export interface Payout extends Required<Omit<NewPayout, "speed" | "payer" | "fee" | "metadata">> {
     id: string;
+    /** A node of release 0.5 lacks this member. */
+    metadata?: Metadata;
+    fee?: Fee;
+    feeTransactionId?: string;
+    feeReturnTransactionId?: string;
+    /** Why exports leave the payout out, while attention is left_out. */
+    leftOutReason?: string;
     /** Absent unless the order has named one. */
     payer?: Payer;
     currency: string;
@@ -334,7 +379,7 @@ export interface Payout extends Required<Omit<NewPayout, "speed" | "payer">> {
     returnTransactionId: string | null;
     createdAt: string;
     /** Why the payout waits for a person. A node of release 0.4 lacks this member and the following. */
-    attention?: "in_doubt" | "name_check" | "restored" | null;
+    attention?: "in_doubt" | "name_check" | "restored" | "left_out" | null;
     /** The code in the bank's latest status report. */
     bankStatus?: string | null;
     bankReason?: string | null;
