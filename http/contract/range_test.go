@@ -21,7 +21,8 @@ var (
 func (e *endpoint) rangeEnd(t testing.TB) (name string, onlyDates bool) {
 	for _, p := range e.described.Parameters {
 		schema := p.Value.Schema.Value
-		if p.Value.In != "query" || e.ofLedgers() && p.Value.Name == "date" || !strings.HasPrefix(schema.Format, "date") && !timeName.MatchString(p.Value.Name) {
+		// The ledger API's ranges are of value dates, which are not the times that its rows show.
+		if p.Value.In != "query" || e.ofLedgers() || !strings.HasPrefix(schema.Format, "date") && !timeName.MatchString(p.Value.Name) {
 			continue
 		}
 		if _, ends := rangeStarts[p.Value.Name]; ends {

@@ -1,8 +1,10 @@
 package ledger
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 
 	"coffer/fsm/ledger"
@@ -11,9 +13,21 @@ import (
 	"coffer/store"
 )
 
+// isOutdatedRepeat reports whether a request is the one that opened its account, and the account's limits or metadata have
+// changed since. The command cannot find that out, because only the node can decrypt the account's first metadata.
+func (a *area) isOutdatedRepeat(v *store.View, l book.Ledger, wanted book.Opening, wantedTexts texts) bool {
+	found, exists := ledger.Named(v, l.Name, wanted.Name)
+	if !exists || !hasKindAndCurrency(&found, wanted) || store.VersionOf(v) < book.RepeatVersion {
+		return false
+	}
+	open := a.textsIn(v)
+	isAsWanted := func(has book.Account) bool { return len(differingTerms(&has.State, open(has.Texts), wanted, wantedTexts)) == 0 }
+	return !isAsWanted(book.Describe(v, found)) && isAsWanted(book.AsOpened(v, found))
+}
+
 // explainOpening adds to the refusal of a new account what the ledger already has. The command's rejection cannot say that,
 // because its details are part of the replicated state. Any other error is returned unchanged.
-func (a *area) explainOpening(c *api.Call, wanted book.Opening, err error) error {
+func (a *area) explainOpening(c *api.Call, wanted book.Opening, wantedTexts texts, err error) error {
 	exists := errors.Is(err, book.ErrAccountExists)
 	if !exists && !errors.Is(err, book.ErrUnknownCurrency) {
 		return err
@@ -22,7 +36,9 @@ func (a *area) explainOpening(c *api.Call, wanted book.Opening, err error) error
 	// If the state cannot be read, the refusal keeps its general message.
 	_ = a.readAgain(c, func(v *store.View, l book.Ledger) error {
 		if exists {
-			problem.Detail = describeExisting(v, l, wanted)
+			found, _ := ledger.Named(v, l.Name, wanted.Name)
+			hasTexts := a.textsIn(v)(book.Describe(v, found).Texts)
+			problem.Detail = describeExisting(&found, wanted, differingTerms(&found, hasTexts, wanted, wantedTexts))
 		} else {
 			problem.Detail = describeCurrency(v, l, wanted.Currency)
 		}
@@ -31,13 +47,30 @@ func (a *area) explainOpening(c *api.Call, wanted book.Opening, err error) error
 	return problem
 }
 
-func describeExisting(v *store.View, l book.Ledger, wanted book.Opening) string {
-	found, _ := ledger.Named(v, l.Name, wanted.Name)
+func hasKindAndCurrency(found *ledger.Account, wanted book.Opening) bool {
+	return found.Kind == wanted.Kind && found.Currency == wanted.Currency
+}
+
+// differingTerms names the changeable properties in which an account differs from a request.
+func differingTerms(has *ledger.Account, hasTexts texts, wanted book.Opening, wantedTexts texts) (names []string) {
+	if book.OverdraftOf(has) != wanted.Overdraft {
+		names = append(names, "overdraft")
+	}
+	if book.CeilingOf(has) != *cmp.Or(wanted.Ceiling, new(book.Unlimited)) {
+		names = append(names, "ceiling")
+	}
+	if !maps.Equal(hasTexts.Metadata, wantedTexts.Metadata) {
+		names = append(names, "metadata")
+	}
+	return names
+}
+
+func describeExisting(found *ledger.Account, wanted book.Opening, differing []string) string {
 	text := fmt.Sprintf("Account %s already exists, with type %s and currency %s", wanted.Name, book.KindNames[found.Kind], found.Currency)
-	if found.Kind != wanted.Kind || found.Currency != wanted.Currency {
+	if !hasKindAndCurrency(found, wanted) {
 		return text + ". These cannot be changed, so choose another name."
 	}
-	return text + ", but with another overdraft, ceiling or metadata. Change these with PATCH " + Prefix + "/accounts/" + wanted.Name + "."
+	return fmt.Sprintf("%s, but differs in %s. Change that with PATCH %s/accounts/%s.", text, cmp.Or(strings.Join(differing, " and "), "its terms"), Prefix, wanted.Name)
 }
 
 func describeCurrency(v *store.View, l book.Ledger, code string) string {

@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"cmp"
+	"iter"
 	"strings"
 
 	"coffer/fsm/ledger"
@@ -10,8 +12,37 @@ import (
 	"coffer/store"
 )
 
+// branch chooses accounts by their names.
+type branch struct {
+	Prefix string `query:"prefix" validate:"max=200" doc:"With which names begin, such as customers:"`
+	Under  string `query:"under" validate:"max=200" doc:"The account of this name and those below it. Unlike a prefix, customers:ann covers customers:ann:bonus but not customers:anna"`
+}
+
+// Check accepts only one of the two filters.
+func (b *branch) Check() *api.Violation {
+	if b.Prefix != "" && b.Under != "" {
+		return &api.Violation{Field: "under", Reason: "cannot be sent together with prefix"}
+	}
+	b.Under = strings.TrimSuffix(b.Under, ":")
+	return nil
+}
+
+func (b *branch) accounts(order store.Order, v *store.View, l book.Ledger, after store.Cursor) iter.Seq2[store.Cursor, ledger.Account] {
+	if b.Under != "" {
+		return ledger.AccountsUnder(order, v, l.Name, b.Under, after)
+	}
+	return ledger.AccountsIn(order, v, l.Name, b.Prefix, after)
+}
+
+func (b *branch) covers(name string) bool {
+	if b.Under != "" {
+		return strings.HasPrefix(name+":", b.Under+":")
+	}
+	return strings.HasPrefix(name, b.Prefix)
+}
+
 type accountsRequest struct {
-	Prefix   string      `query:"prefix" validate:"max=200" doc:"With which names begin, such as customers:"`
+	branch
 	Status   string      `query:"status" validate:"omitempty,oneof=open frozen closed"`
 	Type     string      `query:"type" validate:"omitempty,oneof=asset liability equity revenue expense"`
 	Currency string      `query:"currency" validate:"max=16"`
@@ -42,11 +73,11 @@ type accountList struct {
 
 func (a *area) accounts(c *api.Call, in accountsRequest) (out accountList, err error) {
 	tags, err := a.wantedTags(c, books.OfAccounts)
-	if err != nil {
+	if err := cmp.Or(err, checkFiltersGiven(c, "under")); err != nil {
 		return out, err
 	}
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
-		rows := ledger.AccountsIn(in.order(), v, l.Name, in.Prefix, in.Cursor.Store())
+		rows := in.accounts(in.order(), v, l, in.Cursor.Store())
 		if len(tags) > 0 {
 			rows = book.Tagged(in.order(), v, l.Name, tags, in.Cursor.Store())
 		}
@@ -55,8 +86,8 @@ func (a *area) accounts(c *api.Call, in accountsRequest) (out accountList, err e
 			if !in.fits(&row) {
 				return accountView{}, false
 			}
-			described := book.Describe(v, row)
-			return showAccount(&described, open(described.Texts)), strings.HasPrefix(described.Name, in.Prefix)
+			view := showAccountNow(v, row, open)
+			return view, in.covers(view.Name)
 		})
 		return nil
 	})

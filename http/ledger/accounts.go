@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"net/http"
 	"slices"
+	"strings"
+	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -16,15 +18,17 @@ import (
 func (a *area) accountRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/accounts", a.openAccount, api.Spec{
-			Summary: "Open an account", Operation: "openAccount", Description: "The same facts again answer 200 with that account.",
-			Status: http.StatusCreated, Repeats: true, Rejections: book.OpenAccount.Rejects,
+			Summary: "Open an account", Operation: "openAccount",
+			Description: "Repeating the request that opened an account returns 200 with the account as it is now, whatever has changed since.",
+			Status:      http.StatusCreated, Repeats: true, Rejections: book.OpenAccount.Rejects,
 		}),
 		api.Get("/accounts", a.accounts, api.Spec{
 			Summary: "List accounts by name", Operation: "listAccounts", Description: "metadata.NAME=value chooses by metadata.",
 			Prefixed: metadataPrefix, Rejections: fsm.Rejections{ledger.ErrNotReady},
 		}),
 		api.Get("/accounts/{name}", a.account, api.Spec{
-			Summary: "Show an account, today or at a date", Operation: "getAccount", Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady},
+			Summary: "Show an account, today, at a value date or at an instant", Operation: "getAccount",
+			Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady, fsm.ErrNotFinalized},
 		}),
 		api.Patch("/accounts/{name}", a.changeAccount, api.Spec{
 			Summary: "Change status, overdraft, ceiling or metadata", Operation: "changeAccount",
@@ -37,21 +41,23 @@ func (a *area) accountRoutes() []api.Route {
 }
 
 type accountView struct {
-	Name      string        `json:"name"`
-	ID        store.ID      `json:"id" doc:"By which receipts and exports name it"`
-	Type      string        `json:"type" validate:"oneof=asset liability equity revenue expense"`
-	Currency  string        `json:"currency"`
-	Status    string        `json:"status" validate:"oneof=open frozen closed"`
-	Overdraft api.JSON      `json:"overdraft" holds:"integer string" doc:"How far available may fall below zero, or unlimited"`
-	Ceiling   api.JSON      `json:"ceiling" holds:"integer string" doc:"The highest balance to which it may be raised, or unlimited"`
-	Debits    ledger.Amount `json:"debits"`
-	Credits   ledger.Amount `json:"credits"`
-	Balance   ledger.Amount `json:"balance" doc:"On the side on which the account grows"`
-	Held      ledger.Amount `json:"held" doc:"Today, whatever date is asked for"`
-	Available ledger.Amount `json:"available" doc:"Today's balance less held"`
-	Recalled  ledger.Amount `json:"recalled,omitzero" doc:"What the bank has taken back by lines that wait. At guard level 5, so much of available cannot be spent"`
-	Metadata  api.JSON      `json:"metadata" validate:"object"`
-	CreatedAt api.Time      `json:"createdAt" nullable:"true" doc:"Null in a built-in ledger"`
+	Name      string         `json:"name"`
+	ID        store.ID       `json:"id" doc:"By which receipts and exports name it"`
+	Type      string         `json:"type" validate:"oneof=asset liability equity revenue expense"`
+	Currency  string         `json:"currency"`
+	Status    string         `json:"status" validate:"oneof=open frozen closed"`
+	Overdraft api.JSON       `json:"overdraft" holds:"integer string" doc:"How far available may fall below zero, or unlimited"`
+	Ceiling   api.JSON       `json:"ceiling" holds:"integer string" doc:"The highest balance to which it may be raised, or unlimited"`
+	Debits    ledger.Amount  `json:"debits" doc:"Through date if that is asked for, and otherwise today's, also with at"`
+	Credits   ledger.Amount  `json:"credits" doc:"Like debits"`
+	Balance   ledger.Amount  `json:"balance" doc:"On the side on which the account grows"`
+	AsOf      string         `json:"balanceAsOf,omitempty" doc:"The date or the instant that was asked for. If it is present, held and available are still today's"`
+	Held      ledger.Amount  `json:"held" doc:"Today, whatever date is asked for"`
+	Available ledger.Amount  `json:"available" doc:"Today's balance less held"`
+	Recalled  ledger.Amount  `json:"recalled,omitzero" doc:"What the bank has taken back by lines that wait. At guard level 5, so much of available cannot be spent"`
+	Spendable *ledger.Amount `json:"spendable,omitempty" doc:"When an account with recalled is read: what of available can be spent. A refusal reports this amount"`
+	Metadata  api.JSON       `json:"metadata" validate:"object"`
+	CreatedAt api.Time       `json:"createdAt" nullable:"true" doc:"Null in a built-in ledger"`
 }
 
 var statuses = map[string]ledger.Flags{"open": 0, "frozen": ledger.Frozen, "closed": ledger.Closed}
@@ -64,6 +70,16 @@ func showAccount(a *book.Account, t texts) accountView {
 		Debits: s.Debits, Credits: s.Credits, Balance: s.Signed(s.Balance()), Held: s.Pending, Available: s.Free(), Recalled: s.Recalled,
 		Metadata: t.shown(), CreatedAt: api.Time(a.CreatedAt),
 	}
+}
+
+// showAccountNow shows an account as the view has it.
+func showAccountNow(v *store.View, a ledger.Account, open func(string) texts) accountView {
+	described := book.Describe(v, a)
+	view := showAccount(&described, open(described.Texts))
+	if a.Recalled != 0 {
+		view.Spendable = new(a.Spendable(v))
+	}
+	return view
 }
 
 type openRequest struct {
@@ -98,8 +114,21 @@ func (a *area) openAccount(c *api.Call, in openRequest) (openedAccount, error) {
 	if err != nil {
 		return openedAccount{}, err
 	}
+	err = read(c, func(v *store.View, l book.Ledger) error {
+		o.IsRepeat = a.isOutdatedRepeat(v, l, o, t)
+		return nil
+	})
+	if err != nil {
+		return openedAccount{}, err
+	}
 	opened, err := book.OpenAccount.Submit(c, a.Proposer, o)
-	return openedAccount{showAccount(&opened, t), made{opened.Repeated}}, a.explainOpening(c, o, err)
+	if err != nil {
+		return openedAccount{}, a.explainOpening(c, o, t, err)
+	}
+	if opened.Repeated {
+		t, err = a.open(c, opened.Texts)
+	}
+	return openedAccount{showAccount(&opened, t), made{opened.Repeated}}, err
 }
 
 type named struct {
@@ -147,17 +176,39 @@ func (a *area) changeAccount(c *api.Call, in changeRequest) (_ accountView, err 
 
 type accountRequest struct {
 	named
-	Date string `query:"date" doc:"Shows debits, credits and balance through this value date"`
+	Date string `query:"date" format:"date" doc:"Shows debits, credits and balance through this value date"`
+	At   string `query:"at" format:"date-time" doc:"Shows the balance as it was booked at this instant, such as 2026-11-30T18:00:00Z. Later transactions do not change it, whatever their value date"`
 
-	day ledger.Day
+	day     ledger.Day
+	instant store.Time
 }
 
-// Check reads the date.
-func (r *accountRequest) Check() *api.Violation { return books.ReadDay("date", r.Date, &r.day) }
+// Check reads the date or the instant.
+func (r *accountRequest) Check() *api.Violation {
+	if r.At == "" {
+		return books.ReadDay("date", r.Date, &r.day)
+	}
+	at, err := time.Parse(time.RFC3339Nano, strings.ReplaceAll(r.At, " ", "+")) // An offset's plus arrives as a space unless it was escaped.
+	switch {
+	case r.Date != "":
+		return &api.Violation{Field: "at", Reason: "cannot be sent together with date"}
+	case err != nil:
+		return &api.Violation{Field: "at", Reason: "must be a time with its offset, such as 2026-11-30T18:00:00Z; use date for a whole day"}
+	}
+	r.instant = store.TimeOf(at)
+	if at.Nanosecond()%int(time.Millisecond) == 0 {
+		// Responses show times in milliseconds, so the createdAt of a transaction has to include that transaction.
+		r.instant = store.TimeOf(at.Add(time.Millisecond - time.Microsecond))
+	}
+	return nil
+}
 
 func (a *area) account(c *api.Call, in accountRequest) (out accountView, err error) {
+	if err := checkFiltersGiven(c, "at"); err != nil {
+		return out, err
+	}
 	reading := read
-	if in.day != 0 {
+	if in.day != 0 || in.At != "" {
 		reading = readHistory
 	}
 	err = reading(c, func(v *store.View, l book.Ledger) error {
@@ -165,12 +216,17 @@ func (a *area) account(c *api.Call, in accountRequest) (out accountView, err err
 		if err != nil {
 			return err
 		}
-		described := book.Describe(v, found)
-		if out = showAccount(&described, a.textsIn(v)(described.Texts)); in.day != 0 {
+		out = showAccountNow(v, found, a.textsIn(v))
+		switch {
+		case in.day != 0:
 			out.Debits, out.Credits = found.Through(v, in.day)
 			out.Balance = found.Signed(out.Credits - out.Debits)
+			out.AsOf = in.day.String()
+		case in.At != "":
+			out.Balance, err = book.BalanceAsBooked(v, &found, in.instant)
+			out.AsOf = strings.ReplaceAll(in.At, " ", "+")
 		}
-		return nil
+		return err
 	})
 	return out, err
 }

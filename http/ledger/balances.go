@@ -19,14 +19,16 @@ func (a *area) balanceRoutes() []api.Route {
 }
 
 type balancesRequest struct {
-	Prefix string `query:"prefix" validate:"max=200" doc:"With which names begin, such as customers:"`
-	Date   string `query:"date" doc:"Adds up the balances through this value date"`
+	branch
+	Date string `query:"date" format:"date" doc:"Adds up the balances through this value date"`
 
 	day ledger.Day
 }
 
-// Check reads the date.
-func (r *balancesRequest) Check() *api.Violation { return books.ReadDay("date", r.Date, &r.day) }
+// Check validates the choice of accounts, and reads the date.
+func (r *balancesRequest) Check() *api.Violation {
+	return cmp.Or(r.branch.Check(), books.ReadDay("date", r.Date, &r.day))
+}
 
 type sumView struct {
 	Currency string        `json:"currency"`
@@ -62,9 +64,12 @@ func (l *sumList) add(a *ledger.Account, balance ledger.Amount) error {
 // balances adds up the accounts in a single view, unlike a report, because held amounts cannot be reconstructed
 // for an earlier moment. The view stays open only until the sum is complete or the client stops waiting.
 func balances(c *api.Call, in balancesRequest) (out sumList, err error) {
+	if err := checkFiltersGiven(c, "under"); err != nil {
+		return out, err
+	}
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
 		out.Items = []sumView{}
-		for _, a := range ledger.Accounts(v, l.Name, in.Prefix, nil) {
+		for _, a := range in.accounts(store.Ascending, v, l, nil) {
 			debits, credits := a.Debits, a.Credits
 			if in.day != 0 {
 				debits, credits = a.Through(v, in.day)

@@ -65,7 +65,7 @@ func (a *area) bankReference(c *api.Call, in bankReferenceRequest) (bankReferenc
 }
 
 type reconciliationRequest struct {
-	Date string `query:"date" doc:"The last stated day unless given, or yesterday without a statement"`
+	Date string `query:"date" format:"date" doc:"The last stated day unless given, or yesterday without a statement"`
 
 	day ledger.Day
 }
@@ -74,7 +74,7 @@ type reconciliationRequest struct {
 func (r *reconciliationRequest) Check() *api.Violation { return books.ReadDay("date", r.Date, &r.day) }
 
 type reconciliationView struct {
-	Date  string              `json:"date"`
+	Date  string              `json:"date" format:"date"`
 	Items []safeguarding.Item `json:"items" doc:"One for each currency"`
 }
 

@@ -30,7 +30,7 @@ const linesDescription = "Unless a line may repeat another one, the import appli
 	"* The transaction that the line names is in an archive that is not mounted.\n" +
 	"* A later file supplies the deposit reference of an unmatched line, but you have meanwhile posted the same amount on the asset account " +
 	"that mirrors the bank.\n\n" +
-	"Unless you give a line's transaction a description, account statements describe it by the line's party and text."
+	"Unless you give a line's transaction a description, it is described by the line's party and text."
 
 const bookLineDescription = "The postings, or the transaction, must change the asset account that mirrors the bank by the line's amount. Postings take the bank's " +
 	"booking day, or the nearest open day. While COFFER_STRICT_SCOPES is 1, a key without the scope write can book no more than the amount " +
@@ -71,7 +71,7 @@ func (a *area) lineRoutes() []api.Route {
 type bankLineView struct {
 	ID            store.ID           `json:"id"`
 	BankReference string             `json:"bankReference" doc:"With a suffix such as #2 or ~17 if several lines have it"`
-	Date          string             `json:"date" doc:"On which the bank has booked it"`
+	Date          string             `json:"date" format:"date" doc:"On which the bank has booked it"`
 	Amount        ledger.Amount      `json:"amount" doc:"Below zero for a debit"`
 	Currency      string             `json:"currency"`
 	Party         otherParty         `json:"party" doc:"The payer of a credit, or the payee of a debit"`
@@ -83,6 +83,28 @@ type bankLineView struct {
 	Reason        *string            `json:"reason" doc:"Why the line is not booked. A dismissed line keeps its reason. Never show it to a customer, because it may be screening"`
 	Transaction   *string            `json:"transactionId"`
 	Payout        *string            `json:"payoutId" doc:"That it names"`
+	Recall        *recallView        `json:"recall,omitempty" doc:"Present if the line takes a deposit back, and Coffer has found that deposit or its account. It may arrive with line.updated"`
+}
+
+type recallView struct {
+	Account     *string `json:"account" doc:"That has received the deposit. Null if none or several have"`
+	Line        *string `json:"lineId" doc:"Of the deposit. Null if none or several deposits fit"`
+	Transaction *string `json:"transactionId" doc:"Of the deposit. Null unless it is booked"`
+}
+
+func showRecall(v *store.View, l *book.ListedLine) *recallView {
+	if l.Recall == (payment.RecallTarget{}) {
+		return nil
+	}
+	var view recallView
+	if l.Recall.Account != "" {
+		view.Account = new(ledger.NameOf(v, l.Recall.Account))
+	}
+	if deposit, found := payment.LineAt(v, l.Ledger, l.Recall.Credit); found {
+		view.Line = new(string(deposit.ID()))
+		view.Transaction = orNull(deposit.State(v).Transaction)
+	}
+	return &view
 }
 
 type otherParty struct {
@@ -107,6 +129,7 @@ func showBankLine(v *store.View, l *book.ListedLine, people *personal.Reader) ba
 		ID: stated.ID(), BankReference: stated.External, Date: l.Day.String(), Amount: l.Amount, Currency: l.Currency,
 		Party: otherParty{Name: decrypted.Name, Account: decrypted.Account}, Text: decrypted.Text,
 		Status: l.State.Status, Reason: orNull(reason), Transaction: orNull(l.State.Transaction), Payout: orNull(string(payout.ID)),
+		Recall: showRecall(v, l),
 	}
 }
 
@@ -208,7 +231,7 @@ func (r *bookLineRequest) Check() *api.Violation {
 	case r.Transaction == "" && len(r.Postings)+len(r.Payouts) == 0:
 		return &api.Violation{Field: "postings", Reason: "must have at least 1 item, unless transactionId or payoutIds is given"}
 	}
-	return cmp.Or(checkExact(r.Postings...), r.annotated.Check())
+	return cmp.Or(dropZeros(&r.Postings), checkExact(r.Postings...), r.annotated.Check())
 }
 
 func (a *area) bookLine(c *api.Call, in bookLineRequest) (bankLineView, error) {

@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"cmp"
+	"slices"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
@@ -18,6 +19,7 @@ type captureRequest struct {
 	Final    *bool                       `json:"final,omitempty" doc:"Frees the rest; true unless given"`
 	dated
 	described
+	inheriting
 	screened
 }
 
@@ -32,12 +34,23 @@ func (r *captureRequest) Check() *api.Violation {
 	if len(r.Postings)+len(r.Also) > book.MaxPostings {
 		return &api.Violation{Field: "also", Reason: "must have at most 128 items together with postings"}
 	}
-	return cmp.Or(checkExact(r.Postings...), checkExact(r.Also...), r.dated.Check(), r.annotated.Check(), r.screened.Check())
+	r.Also = slices.DeleteFunc(r.Also, posting.isZero) // The capture itself always moves money.
+	return cmp.Or(dropZeros(&r.Postings), checkExact(r.Postings...), checkExact(r.Also...), r.dated.Check(), r.annotated.Check(), r.screened.Check())
 }
 
 func (a *area) captureHold(c *api.Call, in captureRequest) (holdView, error) {
+	t, err := a.inherit(c, in.inheriting, in.texts(), func(v *store.View, l book.Ledger) (string, error) {
+		h, err := book.FindHold(v, l.Name, in.ID)
+		if err != nil {
+			return "", err
+		}
+		return book.DescribeHold(v, h).Texts, nil
+	})
+	if err != nil {
+		return holdView{}, err
+	}
 	offset, errZone := a.offset(c)
-	sealed, errSeal := a.seal(c, books.OfTransactions, in.texts())
+	sealed, errSeal := a.seal(c, books.OfTransactions, t)
 	capture := book.Capture{
 		ID: in.ID, Amount: in.Amount.Value, Postings: postingsOf(in.Postings), Partial: in.Final != nil && !*in.Final, Texts: sealed, Offset: offset, Day: in.day,
 		Screening: in.screeningID(),
@@ -48,7 +61,7 @@ func (a *area) captureHold(c *api.Call, in captureRequest) (holdView, error) {
 		capture.Also = postingsOf(in.Also)
 		facts = append(facts, in.Also)
 	}
-	reference, errHash := books.Reference(c, a.Personal, in.Reference, facts...)
+	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.addFact(facts)...)
 	if err := cmp.Or(errZone, errSeal, errHash); err != nil {
 		return holdView{}, err
 	}

@@ -51,6 +51,7 @@ var codes = api.Codes{
 	"period_closed":          {Message: "The books are closed for this date. Use a date after the one in closedThrough."},
 	"period_not_found":       {Message: "No closed period ends on this day. To list the closed periods, use GET " + Prefix + "/periods."},
 	"hold_ended":             {Message: "The hold was already captured, was released or has expired. Place a new hold if you still need one."},
+	"exceeds_original":       {Message: "The refund is more than what is left of the original's posting. The field remaining says how much is left. Send at most that, or leave postings out to give back all that remains."},
 	"exceeds_hold":           {Message: "The amount is more than what remains of the hold. Send a smaller amount, or increase the hold first."},
 	"screening_not_clear":    {Message: "The screening that the request names is unknown, does not have the result clear, or is older than the newest sanctions list. Screen again with POST " + Prefix + "/screenings."},
 	"no_list":                {Message: "Screening is off, because no sanctions list has been imported. Ask an operator to import one."},
@@ -77,7 +78,7 @@ var codes = api.Codes{
 	"payee_corrected":          {Message: "The payee's bank has reported a correction of these account details. Get the payout that payoutId names, and use the details in its correction."},
 	"bank_reference_refused":   {Message: "The account cannot get this deposit reference. The field reason says why."},
 	"line_waits_for_screening": {Message: "The statement line is held for sanctions screening. Try again after its screening case is decided."},
-	"transaction_has_line":     {Message: "The transaction already records a bank statement line, so it cannot be reversed or used for another line. To correct it, post a transfer between other accounts."},
+	"transaction_has_line":     {Message: "The transaction already records a bank statement line, a payout or the fee of a payout, so it cannot be reversed or used for another line. To correct it, post a transfer between other accounts."},
 	"hold_of_payout":           {Message: "The hold belongs to a payout, and ends when the payout does. To release the money, cancel the payout that payoutId names."},
 	"invalid_state_transition": {Message: "The payout can no longer be changed, because it has ended or may already be at the bank. Get the payout to see its status."},
 }

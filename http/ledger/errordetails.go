@@ -13,7 +13,7 @@ type errorDetails struct {
 	RetryAfterSeconds int64    `json:"retryAfterSeconds,omitzero"`
 
 	Balance       int64  `json:"balance,omitzero" doc:"With assertion_failed"`
-	Remaining     int64  `json:"remaining,omitzero" doc:"With exceeds_hold"`
+	Remaining     int64  `json:"remaining,omitzero" doc:"With exceeds_hold and exceeds_original"`
 	Decimals      int64  `json:"decimals,omitzero" doc:"With currency_exists"`
 	ClosedThrough string `json:"closedThrough,omitzero" doc:"With period_closed"`
 	Today         string `json:"today,omitzero" doc:"With date_in_future"`

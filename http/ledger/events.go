@@ -56,8 +56,7 @@ func showEvent(v *store.View, feed book.Feed, e *book.Event, people *personal.Re
 	case book.LedgerRestored:
 		view.Data = restoreView{e.Ledger, book.EventID(feed.LastBefore(v, book.Position{At: e.At - 1, Height: e.Height}))}
 	case book.TransactionCreated, book.TransactionUpdated, book.TransactionErased:
-		t := e.Transaction(v)
-		view.Data = showTransaction(&t, open(t.Texts))
+		view.Data = showBooked(v, e.Transaction(v), people)
 	case book.AccountCreated, book.AccountUpdated:
 		account := e.Account(v)
 		view.Data = showAccount(&account, open(account.Texts))

@@ -23,7 +23,7 @@ func (a *area) financialRoutes() []api.Route {
 
 // layout holds the query parameters that both financial statements share.
 type layout struct {
-	From   string      `query:"from" doc:"First value date of the result: 1 January of the last day's year unless given"`
+	From   string      `query:"from" format:"date" doc:"First value date of the result: 1 January of the last day's year unless given"`
 	Depth  api.Integer `query:"depth" validate:"min=1,max=100" doc:"Adds up the accounts that share so many segments, type and currency"`
 	Format string      `query:"format" validate:"omitempty,oneof=json csv pdf"`
 }
@@ -44,7 +44,7 @@ func (l *layout) request(report string) books.Request {
 
 type incomeRequest struct {
 	layout
-	To string `query:"to" doc:"Last value date: today unless given"`
+	To string `query:"to" format:"date" doc:"Last value date: today unless given"`
 
 	span period
 }
@@ -69,7 +69,7 @@ func (a *area) incomeStatement(c *api.Call, in incomeRequest) (out incomeStateme
 
 type balanceSheetRequest struct {
 	layout
-	Date string `query:"date" doc:"At whose end the balances stand: today unless given"`
+	Date string `query:"date" format:"date" doc:"At whose end the balances stand: today unless given"`
 
 	span period
 }

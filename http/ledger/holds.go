@@ -100,6 +100,9 @@ type placeRequest struct {
 
 // Check validates the posting, the metadata and the screening. It refuses upTo, which only a transaction accepts.
 func (r *placeRequest) Check() *api.Violation {
+	if r.isZero() {
+		return cmp.Or(r.posting.Check(), wrongAmount())
+	}
 	return cmp.Or(r.posting.Check(), r.annotated.Check(), r.screened.Check(), checkExact(r.posting))
 }
 
@@ -139,7 +142,7 @@ func (a *area) placeHold(c *api.Call, in placeRequest) (placedHold, error) {
 		return placedHold{}, err
 	}
 	h, err := book.PlaceHold.Submit(c, a.Proposer, book.Placing{
-		Posting: book.Posting(in.posting), ExpiresAt: expiry, Reference: reference, Texts: sealed, Screening: in.screeningID(),
+		Posting: in.stored(), ExpiresAt: expiry, Reference: reference, Texts: sealed, Screening: in.screeningID(),
 	})
 	return placedHold{a.showResult(h, in.texts()), made{h.Repeated}}, err
 }

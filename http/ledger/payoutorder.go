@@ -114,10 +114,36 @@ type payoutRequest struct {
 	Payer     *payee.Payer  `json:"payer,omitempty" doc:"On whose behalf you pay. The payee's bank gets the name. Screened and stored encrypted, like payee"`
 	Text      string        `json:"text,omitempty" validate:"max=140" doc:"For the payee's statement"`
 	Speed     string        `json:"speed,omitempty" validate:"omitempty,oneof=standard instant same_day" doc:"The default is standard. instant is for euros within SEPA, and same_day for dollars by ACH"`
+	Fee       *payoutFee    `json:"fee,omitempty" doc:"What debit pays on top of amount. It is held with the payout, booked when the payout settles, and goes back if the payout is cancelled, fails or is returned. It needs the scope write as well"`
+	annotated
 }
 
-// Check requires debit to be a valid account name.
-func (r *payoutRequest) Check() *api.Violation { return checkName("debit", r.Debit) }
+type payoutFee struct {
+	Credit string         `json:"credit" required:"true" doc:"The account that earns it"`
+	Amount *ledger.Amount `json:"amount" required:"true" nullable:"false" doc:"Minor units. A fee of 0 is left out"`
+}
+
+// Check validates the account names, the fee and the metadata. It leaves out a fee of 0.
+func (r *payoutRequest) Check() *api.Violation {
+	if wrong := cmp.Or(checkName("debit", r.Debit), r.annotated.Check()); wrong != nil || r.Fee == nil {
+		return wrong
+	}
+	fee := posting{Debit: r.Debit, Credit: r.Fee.Credit, Amount: r.Fee.Amount}
+	if wrong := fee.Check(); wrong != nil {
+		return &api.Violation{Field: "fee." + wrong.Field, Reason: wrong.Reason}
+	}
+	if fee.isZero() {
+		r.Fee = nil
+	}
+	return nil
+}
+
+func (r *payoutRequest) fee() *book.Fee {
+	if r.Fee == nil {
+		return nil
+	}
+	return &book.Fee{Credit: r.Fee.Credit, Amount: *r.Fee.Amount}
+}
 
 func (r *payoutRequest) destination() payment.BankAccount {
 	p := &r.Payee
@@ -128,12 +154,15 @@ func (r *payoutRequest) destination() payment.BankAccount {
 	return payee.WithTypes(to.Electronic(), p.AccountType, p.HolderType)
 }
 
-// facts returns the values that a repeated request with the same reference must match. The standard speed is left out, so that
-// references stored by releases without payout speeds still match.
+// facts returns the values that a repeated request with the same reference must match. The standard speed, a missing fee and
+// empty metadata are left out, so that references stored by releases without them still match.
 func (r *payoutRequest) facts() []any {
 	facts := []any{r.Debit, r.Amount, r.destination()}
 	if speed := payee.ReadSpeed(r.Speed); speed != payment.Standard {
-		return append(facts, speed)
+		facts = append(facts, speed)
+	}
+	if r.Fee != nil || len(r.pairs) > 0 {
+		facts = append(facts, r.Fee, texts{Metadata: r.pairs})
 	}
 	return facts
 }
@@ -188,7 +217,8 @@ func (a *area) orderPayout(c *api.Call, in payoutRequest) (orderedPayout, error)
 	key, errKey := a.Personal.Of(c, "")
 	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.facts()...)
 	hashes, errHashes := a.Personal.Hashes(c)
-	if err := cmp.Or(errZone, errKey, errHash, errHashes); err != nil {
+	sealed, errSeal := a.seal(c, books.OfHolds, texts{Metadata: in.pairs})
+	if err := cmp.Or(errZone, errKey, errHash, errHashes, errSeal); err != nil {
 		return orderedPayout{}, err
 	}
 	err := read(c, func(v *store.View, l book.Ledger) error { return in.checkWritable(v, l, a.Personal, hashes) })
@@ -197,6 +227,7 @@ func (a *area) orderPayout(c *api.Call, in payoutRequest) (orderedPayout, error)
 	}
 	p, err := book.OrderPayout.Submit(c, a.Proposer, book.PayoutOrder{
 		Reference: reference, Debit: in.Debit, Amount: in.Amount, Payee: personal.SealValue(key, to), Offset: offset, Speed: payee.ReadSpeed(in.Speed),
+		Texts: sealed, Fee: in.fee(),
 	})
 	if err != nil {
 		return orderedPayout{}, err

@@ -13,6 +13,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/personal"
 	"coffer/http/service/bank/payee"
+	"coffer/http/service/books"
 	"coffer/store"
 )
 
@@ -36,28 +37,34 @@ func (a *area) payoutRoutes() []api.Route {
 			Summary: "Show a payout", Operation: "getPayout", Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, payment.ErrNoPayout},
 		}),
 		api.Get("/payouts", a.payouts, api.Spec{
-			Summary: "List payouts, the oldest first", Operation: "listPayouts", Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrNoAccount},
+			Summary: "List payouts, the oldest first", Operation: "listPayouts", Description: "metadata.NAME=value chooses by metadata.",
+			Prefixed: metadataPrefix, Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrNoAccount},
 		}),
 	}
 }
 
 type payoutView struct {
-	ID          store.ID      `json:"id"`
-	Reference   string        `json:"reference"`
-	Debit       string        `json:"debit"`
-	Amount      ledger.Amount `json:"amount"`
-	Currency    string        `json:"currency"`
-	Payee       payoutPayee   `json:"payee"`
-	Payer       *payee.Payer  `json:"payer,omitempty" doc:"Absent unless the order has named one"`
-	Text        string        `json:"text"`
-	Speed       string        `json:"speed" validate:"oneof=standard instant same_day"`
-	Status      string        `json:"status" validate:"oneof=requested approved submitted settled cancelled failed returned" doc:"An approved payout stays out of files while its account is frozen, while exports leave it out, or after a restore has revived it. A submitted payout is approved again if it is stopped before the bank connection uploads it. A payout also fails if a statement shows its return before its debit, and then neither line gets a transaction"`
-	Reason      *string       `json:"reason" doc:"Why it has failed or come back. It begins with the bank's code, if the bank has given one"`
-	Hold        store.ID      `json:"holdId"`
-	Transaction *string       `json:"transactionId" doc:"That has settled it"`
-	Return      *string       `json:"returnTransactionId" doc:"That has credited it back"`
-	CreatedAt   api.Time      `json:"createdAt"`
+	ID             store.ID      `json:"id"`
+	Reference      string        `json:"reference"`
+	Debit          string        `json:"debit"`
+	Amount         ledger.Amount `json:"amount"`
+	Currency       string        `json:"currency"`
+	Payee          payoutPayee   `json:"payee"`
+	Payer          *payee.Payer  `json:"payer,omitempty" doc:"Absent unless the order has named one"`
+	Text           string        `json:"text"`
+	Speed          string        `json:"speed" validate:"oneof=standard instant same_day"`
+	Status         string        `json:"status" validate:"oneof=requested approved submitted settled cancelled failed returned" doc:"An approved payout stays out of files while its account is frozen, while exports leave it out, or after a restore has revived it. A submitted payout is approved again if it is stopped before the bank connection uploads it. A payout also fails if a statement shows its return before its debit, and then neither line gets a transaction"`
+	Reason         *string       `json:"reason" doc:"Why it has failed or come back. It begins with the bank's code, if the bank has given one"`
+	Hold           store.ID      `json:"holdId"`
+	Transaction    *string       `json:"transactionId" doc:"That has settled it"`
+	Return         *string       `json:"returnTransactionId" doc:"That has credited it back"`
+	CreatedAt      api.Time      `json:"createdAt"`
+	Metadata       api.JSON      `json:"metadata" validate:"object"`
+	Fee            *payoutFee    `json:"fee,omitempty" doc:"Absent unless the order has one"`
+	FeeTransaction string        `json:"feeTransactionId,omitempty" doc:"That has booked the fee, when the payout settled"`
+	FeeReturn      string        `json:"feeReturnTransactionId,omitempty" doc:"That has given the fee back, when the payout was returned"`
 	payee.BankState
+	LeftOut string `json:"leftOutReason,omitempty" doc:"While attention is left_out: why exports leave the payout out, as a sentence for people"`
 }
 
 // showPayout converts a payout for a response. It decrypts the payee and the reason with open.
@@ -69,6 +76,15 @@ func showPayout(p book.Payout, open func(sealed string) string) payoutView {
 		ID: s.ID, Reference: s.Out.Reference, Debit: p.Debit, Amount: s.Amount, Currency: s.Currency, Text: to.Note, Status: p.Status(),
 		Payee: payeeOf(to), Payer: payee.PayerOf(to), Speed: payee.ShowSpeed(s.Out.Speed), BankState: payee.ShowBankState(s.BankState(), open),
 		Hold: s.Out.Hold, Transaction: orNull(s.Transaction), Return: orNull(s.Out.ReturnTransaction), CreatedAt: api.Time(s.CreatedAt),
+		Metadata: personal.Parse[texts](open(p.Texts)).shown(),
+	}
+	if fee := p.Fee; fee != nil {
+		view.Fee = &payoutFee{Credit: fee.Terms.Credit, Amount: &fee.Terms.Amount}
+		view.FeeTransaction = fee.Record.Transaction
+		view.FeeReturn = fee.Record.ReturnTransaction
+	}
+	if cause := s.BankState().Omission; cause != "" {
+		view.LeftOut = "The payout " + cause + "."
 	}
 	if s.Reason != payment.Cancelled {
 		view.Reason = orNull(open(s.Reason))
@@ -107,7 +123,7 @@ type payoutsRequest struct {
 	Debit     string            `query:"debit" validate:"max=200" doc:"The account from which they are paid"`
 	Reference string            `query:"reference" validate:"max=200"`
 	Status    string            `query:"status" validate:"omitempty,oneof=requested approved submitted settled cancelled failed returned"`
-	Attention payment.Attention `query:"attention" validate:"omitempty,oneof=in_doubt name_check restored"`
+	Attention payment.Attention `query:"attention" validate:"omitempty,oneof=in_doubt name_check restored left_out"`
 	ordered
 	paging
 }
@@ -119,8 +135,10 @@ type payoutList struct {
 
 // candidates iterates over the payouts that may match the request, using the most selective index that applies. The caller
 // still has to filter them with fits.
-func (r *payoutsRequest) candidates(v *store.View, l book.Ledger, account store.ID) iter.Seq2[store.Cursor, payment.Payment] {
+func (r *payoutsRequest) candidates(v *store.View, l book.Ledger, account store.ID, tags []store.Bytes16) iter.Seq2[store.Cursor, payment.Payment] {
 	switch {
+	case len(tags) > 0:
+		return book.TaggedPayouts(r.order(), v, l, tags, r.Cursor.Store())
 	case r.Reference != "":
 		return func(yield func(store.Cursor, payment.Payment) bool) {
 			p, found := payment.Ordered(v, l.Name, r.Reference)
@@ -130,7 +148,7 @@ func (r *payoutsRequest) candidates(v *store.View, l book.Ledger, account store.
 		}
 	case account != "":
 		return payment.PayoutsOfAccount(r.order(), v, l.Name, account, r.Cursor.Store())
-	case r.Attention == payment.Restored:
+	case r.Attention == payment.Restored, r.Attention == payment.IsLeftOut:
 		return payment.PayoutsIn(r.order(), v, l.Name, payment.Approved, r.Cursor.Store())
 	case r.Attention != "":
 		return payment.PayoutsIn(r.order(), v, l.Name, payment.Submitted, r.Cursor.Store())
@@ -152,12 +170,9 @@ func (r *payoutsRequest) fits(p *book.Payout) bool {
 }
 
 func (a *area) payouts(c *api.Call, in payoutsRequest) (out payoutList, err error) {
-	query := c.Request().URL.Query()
-	// Reject an empty filter. It would be ignored, so a client with an unset variable would get somebody else's payout.
-	for _, filter := range []string{"debit", "reference"} {
-		if query.Has(filter) && query.Get(filter) == "" {
-			return out, api.Invalid(filter, "must not be empty")
-		}
+	tags, err := a.wantedTags(c, books.OfHolds)
+	if err := cmp.Or(err, checkFiltersGiven(c, "debit", "reference")); err != nil {
+		return out, err
 	}
 	err = readBound(c, func(v *store.View, l book.Ledger) (err error) {
 		var account ledger.Account
@@ -168,7 +183,7 @@ func (a *area) payouts(c *api.Call, in payoutsRequest) (out payoutList, err erro
 			return err
 		}
 		people := a.Personal.In(v)
-		out.Items, out.Next = page(c, in.paging, in.candidates(v, l, account.ID), storeCursor, func(p payment.Payment) (payoutView, bool) {
+		out.Items, out.Next = page(c, in.paging, in.candidates(v, l, account.ID, tags), storeCursor, func(p payment.Payment) (payoutView, bool) {
 			if !p.OfLedger() {
 				return payoutView{}, false
 			}

@@ -22,22 +22,25 @@ func (a *area) postingRoutes() []api.Route {
 		api.Post("/transactions/batch", a.postBatch, api.Spec{
 			Summary: "Book up to 8,190 transactions in their order", Operation: "postBatch",
 			Description: "Each transaction gets a result of its own. An atomic batch books all transactions, or books none and returns the first refusal with " +
-				"its index. One malformed transaction, such as one with an amount of 0 or a refused null, makes Coffer refuse the whole batch, atomic " +
+				"its index. One malformed transaction, such as one without an amount or with a refused null, makes Coffer refuse the whole batch, atomic " +
 				"or not.",
 			Rejections: book.PostBatch.Rejects,
 		}),
 		api.Post("/transactions/{id}/reverse", a.reverse, api.Spec{
-			Summary: "Book a transaction the other way round", Operation: "reverseTransaction",
+			Summary: "Refund a part of a transaction, or reverse all that is left of it", Operation: "reverseTransaction",
+			Description: "With postings, only those are given back. Without postings, all that earlier refunds have left is given back. Refunds never add " +
+				"up to more than the original. A repeat with the same reference and the same content returns 200 with the first refund. Reversing a " +
+				"refund charges its money again, but does not make that money refundable again.",
 			Status: http.StatusCreated, Repeats: true, Rejections: book.Reverse.Rejects,
 		}),
 	}
 }
 
 type posting struct {
-	Debit  string        `json:"debit" required:"true"`
-	Credit string        `json:"credit" required:"true"`
-	Amount ledger.Amount `json:"amount" required:"true" doc:"Minor units, from 1 to 2^53-1"`
-	UpTo   bool          `json:"upTo,omitzero" doc:"In a new transaction: books as much of the amount as both accounts allow after the earlier postings. If they allow nothing, the posting is left out. If all postings are left out, the error is insufficient_funds, even if the cause is a ceiling or a freeze. With force it can take from a frozen account, but no more than without the freeze. At guard level 6 it lowers no posting of a transaction with several currencies, which gets insufficient_funds with the cause exchange instead"`
+	Debit  string         `json:"debit" required:"true"`
+	Credit string         `json:"credit" required:"true"`
+	Amount *ledger.Amount `json:"amount" required:"true" nullable:"false" doc:"Minor units, up to 2^53-1. In a list of postings, one with 0 is left out, provided that another one moves money"`
+	UpTo   bool           `json:"upTo,omitzero" doc:"In a new transaction: books as much of the amount as both accounts allow after the earlier postings. If they allow nothing, the posting is left out. If all postings are left out, the error is insufficient_funds, even if the cause is a ceiling or a freeze. With force it can take from a frozen account, but no more than without the freeze. At guard level 6 it lowers no posting of a transaction with several currencies, which gets insufficient_funds with the cause exchange instead"`
 }
 
 // Check requires two different account names and an amount in range. It does not use the validator's
@@ -48,16 +51,49 @@ func (p *posting) Check() *api.Violation {
 		return wrong
 	case p.Debit == p.Credit:
 		return &api.Violation{Field: "credit", Reason: "must be a different account from debit"}
-	case p.Amount < 1 || p.Amount > ledger.MaxAmount:
-		return &api.Violation{Field: "amount", Reason: "must be an integer from 1 to 9007199254740991"}
+	case p.Amount == nil || *p.Amount < 0 || *p.Amount > ledger.MaxAmount:
+		return wrongAmount()
 	}
 	return nil
+}
+
+func wrongAmount() *api.Violation {
+	return &api.Violation{Field: "amount", Reason: "must be an integer from 1 to 9007199254740991"}
+}
+
+func (p posting) isZero() bool { return p.Amount != nil && *p.Amount == 0 }
+
+// dropZeros removes the postings with an amount of 0, such as a fee that was rounded down. It refuses a list that has only
+// such postings, because some requests take an empty list to mean everything.
+func dropZeros(postings *[]posting) *api.Violation {
+	if !slices.ContainsFunc(*postings, posting.isZero) {
+		return nil
+	}
+	moving := slices.DeleteFunc(slices.Clone(*postings), posting.isZero)
+	if len(moving) == 0 {
+		return &api.Violation{Field: "amount", Reason: "must be an integer from 1 to 9007199254740991 in at least one posting"}
+	}
+	*postings = moving
+	return nil
+}
+
+func (p posting) stored() book.Posting {
+	return book.Posting{Debit: p.Debit, Credit: p.Credit, Amount: *p.Amount, UpTo: p.UpTo}
+}
+
+func showPostings(stored []book.Posting) []posting {
+	shown := make([]posting, len(stored))
+	for i := range stored {
+		p := &stored[i]
+		shown[i] = posting{Debit: p.Debit, Credit: p.Credit, Amount: &p.Amount, UpTo: p.UpTo}
+	}
+	return shown
 }
 
 func postingsOf(given []posting) []book.Posting {
 	postings := make([]book.Posting, len(given))
 	for i, p := range given {
-		postings[i] = book.Posting(p)
+		postings[i] = p.stored()
 	}
 	return postings
 }
@@ -73,7 +109,7 @@ func (d *described) texts() texts { return texts{d.Description, d.pairs} }
 // dated holds the value date and the reference of a request.
 type dated struct {
 	Reference string `json:"reference,omitempty" validate:"max=200" doc:"Unique among the ledger's transactions for ever, and stored in clear. An empty reference counts as none"`
-	Date      string `json:"date,omitempty" doc:"The value date, such as 2026-11-30: today unless given, never later"`
+	Date      string `json:"date,omitempty" format:"date" doc:"The value date, such as 2026-11-30: today unless given, never later"`
 
 	day ledger.Day
 }
@@ -91,9 +127,9 @@ type draft struct {
 	Key      *string     `json:"idempotencyKey,omitempty" rowkey:"true" doc:"Only in a batch: what the header Idempotency-Key is to a single request. The two share their keys"`
 }
 
-// Check validates the date, the metadata, the screening id and the idempotency key.
+// Check leaves out postings of 0, and validates the date, the metadata, the screening id and the idempotency key.
 func (d *draft) Check() *api.Violation {
-	wrong := cmp.Or(d.dated.Check(), d.annotated.Check(), d.screened.Check())
+	wrong := cmp.Or(dropZeros(&d.Postings), d.dated.Check(), d.annotated.Check(), d.screened.Check())
 	if wrong == nil && d.Key != nil {
 		return api.CheckKey("idempotencyKey", *d.Key)
 	}
@@ -155,27 +191,4 @@ func showPosted(in *draft, d *book.Draft, done *book.Booked) postedTransaction {
 		}
 	}
 	return postedTransaction{transactionView: showTransaction(&t, in.texts())}
-}
-
-type reverseRequest struct {
-	transactionID
-	dated
-	described
-	Force bool `json:"force,omitempty" doc:"Passes overdrafts, ceilings and freezes, as a chargeback does"`
-}
-
-// Check validates the date and the metadata.
-func (r *reverseRequest) Check() *api.Violation { return cmp.Or(r.dated.Check(), r.annotated.Check()) }
-
-func (a *area) reverse(c *api.Call, in reverseRequest) (postedTransaction, error) {
-	offset, errZone := a.offset(c)
-	sealed, errSeal := a.seal(c, books.OfTransactions, in.texts())
-	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.ID, in.texts())
-	if err := cmp.Or(errZone, errSeal, errHash); err != nil {
-		return postedTransaction{}, err
-	}
-	t, err := book.Reverse.Submit(c, a.Proposer, book.Reversal{
-		ID: in.ID, Force: in.Force, Draft: book.Draft{Day: in.day, Reference: reference, Texts: sealed, Offset: offset},
-	})
-	return postedTransaction{showTransaction(&t, in.texts()), made{t.Repeated}}, err
 }

@@ -16,7 +16,6 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
-	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/api/auth"
 	"coffer/http/api/clock"
@@ -36,12 +35,12 @@ const anonymousRate = 600
 
 type area struct {
 	api.Services
-	testbed        testbed.Testbed
-	privateTargets func() *bool
-	prover         books.Prover
-	mergeLocks     *stripedLock
-	zones          sync.Map // caches the name of each ledger's time zone, which never changes, by ledger name
-	rates          sync.Map // caches each key's rate limit, an int that never changes, by key id
+	testbed    testbed.Testbed
+	targets    func() *webhookTargets
+	prover     books.Prover
+	mergeLocks *stripedLock
+	zones      sync.Map // caches the name of each ledger's time zone, which never changes, by ledger name
+	rates      sync.Map // caches each key's rate limit, an int that never changes, by key id
 }
 
 // New returns the ledger API without the test routes.
@@ -50,7 +49,7 @@ func New(s api.Services) api.Surface { return NewWithTestbed(s, nil) }
 // NewWithTestbed returns the ledger API. If tests is not nil, the API also has the routes below /test, which control the test
 // clock and the test bank.
 func NewWithTestbed(s api.Services, tests testbed.Testbed) api.Surface {
-	a := &area{Services: s, testbed: tests, mergeLocks: newStripedLock(), prover: books.Prover{Services: s}, privateTargets: api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
+	a := &area{Services: s, testbed: tests, mergeLocks: newStripedLock(), prover: books.Prover{Services: s}, targets: api.Settings(s, readWebhookTargets)}
 	parts := []api.Area{
 		part("accounts", a.accountRoutes(), a.statementRoutes(), a.balanceRoutes(), a.currencyRoutes()),
 		part("transactions", a.postingRoutes(), a.transactionRoutes()),

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/http/api/personal"
 	"coffer/http/service/books"
 	"coffer/store"
 )
@@ -34,15 +35,19 @@ func (a *area) transactionRoutes() []api.Route {
 type transactionView struct {
 	ID          string    `json:"id"`
 	Reference   *string   `json:"reference"`
-	Date        string    `json:"date"`
-	Description string    `json:"description" doc:"In a built-in ledger the kind of the entry"`
+	Date        string    `json:"date" format:"date"`
+	Description string    `json:"description" doc:"For a statement line or a payout, its party and text unless a description was given. In a built-in ledger the kind of the entry"`
 	Metadata    api.JSON  `json:"metadata" validate:"object"`
 	Postings    []posting `json:"postings"`
 	Balances    api.JSON  `json:"balances" validate:"object" values:"integer" doc:"By account, as this booking has left them. Empty in a built-in ledger"`
 	Entry       string    `json:"entry" doc:"The id of its entry in the hash chain"`
 	CreatedAt   api.Time  `json:"createdAt"`
-	Reverses    string    `json:"reverses,omitempty"`
-	ReversedBy  string    `json:"reversedBy,omitempty"`
+	Reverses    string    `json:"reverses,omitempty" doc:"The transaction that it reverses or refunds"`
+	ReversedBy  string    `json:"reversedBy,omitempty" doc:"Its reversal, or the refund that has left nothing of it"`
+	Refunds     []string  `json:"refunds,omitempty" doc:"The ids of its refunds or of its reversal, the oldest first"`
+	Refundable  []posting `json:"refundable,omitempty" doc:"While it is refunded in part: the postings that would give back the rest"`
+	Line        store.ID  `json:"lineId,omitempty" doc:"The statement line for which it was posted, unless it has payoutId"`
+	Payout      store.ID  `json:"payoutId,omitempty" doc:"The payout that it settles or returns, or whose fee it books or gives back"`
 	Hold        store.ID  `json:"holdId,omitempty" doc:"The hold that it captures"`
 	Force       bool      `json:"force,omitzero" doc:"It was booked past limits and freezes"`
 	Screening   store.ID  `json:"screening,omitempty" doc:"The screening that was clear when it was booked"`
@@ -51,11 +56,8 @@ type transactionView struct {
 func showTransaction(t *book.Transaction, decrypted texts) transactionView {
 	view := transactionView{
 		ID: t.ID, Reference: orNull(t.Reference), Date: t.Day.String(), Description: cmp.Or(t.Kind, decrypted.Description), Metadata: decrypted.shown(),
-		Postings: make([]posting, len(t.Postings)), Entry: t.Entry, CreatedAt: api.Time(t.At), Reverses: t.Reverses, ReversedBy: t.ReversedBy, Hold: t.Hold,
-		Force: t.Forced, Screening: t.Screening,
-	}
-	for i, p := range t.Postings {
-		view.Postings[i] = posting(p)
+		Postings: showPostings(t.Postings), Entry: t.Entry, CreatedAt: api.Time(t.At), Reverses: t.Reverses, ReversedBy: t.ReversedBy, Hold: t.Hold,
+		Force: t.Forced, Screening: t.Screening, Refunds: t.Refunds, Refundable: showPostings(t.Refundable),
 	}
 	balances := append(make([]byte, 0, 64), '{')
 	for i, b := range t.Balances {
@@ -68,9 +70,15 @@ func showTransaction(t *book.Transaction, decrypted texts) transactionView {
 	return view
 }
 
-func showEntry(v *store.View, f *ledger.Fact, open func(string) texts) transactionView {
-	t := book.TransactionOf(v, f)
-	return showTransaction(&t, open(t.Texts))
+// showBooked is like showTransaction for a stored transaction. It adds the statement line or the payout for which the
+// transaction was posted.
+func showBooked(v *store.View, t book.Transaction, people *personal.Reader) transactionView {
+	view := showTransaction(&t, textsOf(people)(t.Texts))
+	origin := books.OriginOf(v, people, &t)
+	view.Description = cmp.Or(view.Description, origin.Description)
+	view.Line = origin.Line
+	view.Payout = origin.Payout
+	return view
 }
 
 type transactionID struct {
@@ -81,7 +89,7 @@ func (a *area) transaction(c *api.Call, in transactionID) (out transactionView, 
 	err = read(c, func(v *store.View, l book.Ledger) error {
 		f, err := book.FindEntry(v, l.Name, in.ID)
 		if err == nil {
-			out = showEntry(v, &f, a.textsIn(v))
+			out = showBooked(v, book.TransactionOf(v, &f), a.Personal.In(v))
 		}
 		return err
 	})
@@ -115,12 +123,12 @@ func (a *area) transactions(c *api.Call, in transactionsRequest) (out transactio
 				return err
 			}
 		}
-		open := a.textsIn(v)
+		people := a.Personal.In(v)
 		out.Items, out.Next = page(c, in.paging, book.Search(v, want), positionCursor, func(f *ledger.Fact) (transactionView, bool) {
 			if f == nil {
 				return transactionView{}, false
 			}
-			return showEntry(v, f, open), true
+			return showBooked(v, book.TransactionOf(v, f), people), true
 		})
 		return nil
 	})

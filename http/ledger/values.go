@@ -20,8 +20,8 @@ func checkName(member, name string) *api.Violation {
 
 // period is a range of value dates, both ends included.
 type period struct {
-	From string `query:"from" doc:"First value date, such as 2026-11-01"`
-	To   string `query:"to" doc:"Last value date"`
+	From string `query:"from" format:"date" doc:"First value date, such as 2026-11-01"`
+	To   string `query:"to" format:"date" doc:"Last value date"`
 
 	first, last ledger.Day
 }

@@ -16,6 +16,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/outbox"
+	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/api/egress"
@@ -168,11 +169,25 @@ func scopeMissing(scope string) error {
 	return identity.ErrScopeMissing.With(fsm.Text("required", scope))
 }
 
+// webhookTargets says which private targets the webhooks of ledgers may call.
+type webhookTargets struct {
+	anyPrivate bool
+	listed     egress.Listed
+}
+
+func readWebhookTargets(v *store.View) webhookTargets {
+	return webhookTargets{settings.PrivateTargets.Of(v), egress.Listed(settings.LedgerTargets.Of(v))}
+}
+
 func (a *area) checkTarget(url string) error {
-	if !egress.Admits(url, *a.privateTargets()) {
-		return api.Invalid("url", "must be a public https address")
+	targets := a.targets()
+	switch {
+	case egress.Admits(url, targets.anyPrivate), targets.listed.Admits(url):
+		return nil
+	case egress.Admits(url, true):
+		return api.Invalid("url", "must be a public https address, unless an operator has added its host to "+settings.LedgerTargets.Name)
 	}
-	return nil
+	return api.Invalid("url", "must be a public https address")
 }
 
 func newSecret() string {

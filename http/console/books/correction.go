@@ -35,8 +35,9 @@ func showReversal(v ledgerVisit) (console.Content, error) {
 		return page, nil
 	}
 	// The command reads the postings from the original. These let the audit log show them without the archive.
-	for _, p := range original.Postings {
-		draft.Postings = append(draft.Postings, book.Posting{Debit: p.Credit, Credit: p.Debit, Amount: p.Amount})
+	draft.Postings = original.Remainder()
+	if len(original.Refunds) > 0 {
+		page.Blocks = append(page.Blocks, console.Paragraph("A part of this transaction has been refunded. The reversal gives back only what remains."))
 	}
 	t := clerk.TaskOf(v.books.Name, book.Reverse, book.Reversal{ID: original.ID, Draft: draft})
 	page.Blocks = append(page.Blocks, v.confirmation(t, draft.Postings))

@@ -135,6 +135,8 @@ func (v ledgerVisit) statementLine(f *ledger.Fact) console.HTML {
 		}
 		if book.OriginalOf(f) != "" {
 			description = cmp.Or(description, "Reversal")
+		} else if book.GivenBackBy(f) != "" {
+			description = cmp.Or(description, "Refund")
 		}
 		what = console.Link(console.Path("ledger", f.Entry.Index+1), cmp.Or(console.Shortened(description), "Transaction"))
 	}

@@ -57,8 +57,17 @@ func bookEntry(v *console.Visit, f *ledger.Fact) console.Content {
 		credit, _ := ledger.Named(v.View, tenant, p.Credit)
 		postings.Add(statementLink(v, debit.ID), statementLink(v, credit.ID), console.AmountOn(v.View, &debit, p.Amount))
 	}
+	givesBack := "Reverses"
+	if book.OriginalOf(f) == "" {
+		givesBack = "Refunds a part of"
+	}
 	facts = append(facts, console.F("Description", console.Typed(texts.Description)), console.F("Reference", t.Reference), console.F("Value date", valueDate(t.Day)),
-		console.F("Reverses", transactionLink(v, t.Reverses)), console.F("Reversed by", transactionLink(v, t.ReversedBy)))
+		console.F(givesBack, transactionLink(v, t.Reverses)), console.F("Reversed by", transactionLink(v, t.ReversedBy)))
+	for _, refund := range t.Refunds {
+		if refund != t.ReversedBy {
+			facts = append(facts, console.F("Refunded in part by", transactionLink(v, refund)))
+		}
+	}
 	facts = append(facts, v.AuthorFacts(f.Authors())...)
 	facts = append(facts, console.F("Captures the hold", holdLink(v, t.Hold)))
 	payout, postedFor := book.OriginOf(v.View, f)

@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"slices"
 
+	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/console"
@@ -80,12 +81,24 @@ func showPayout(v ledgerVisit) (console.Content, error) {
 	return console.Content{
 		Headline: "Payout " + p.Out.Reference, Lead: v.link(),
 		Blocks: slices.Concat([]console.Block{figures, facts}, v.payoutSteps(p), tasks.Blocks(v.Visit, string(p.ID), payoutActs(v.Visit, p)...)),
-		Aside: console.Facts{
+		Aside: slices.Concat(console.Facts{
 			console.F("From", statementLink(v.Visit, p.Wallet)), console.F("Settled by", transactionLink(v.Visit, p.Transaction)),
 			console.F("Credited back by", transactionLink(v.Visit, p.Out.ReturnTransaction)),
-			console.F("Hold", console.Mono(p.Out.Hold)), console.F("Payout", console.Mono(p.ID)),
-		},
+		}, v.feeFacts(found.Fee), console.Facts{console.F("Hold", console.Mono(p.Out.Hold)), console.F("Payout", console.Mono(p.ID))}),
 	}, nil
+}
+
+// feeFacts say who earns the fee of a payout, and which transactions have moved it. There are none without a fee.
+func (v ledgerVisit) feeFacts(fee *book.PayoutFee) console.Facts {
+	if fee == nil {
+		return nil
+	}
+	credit, _ := ledger.Named(v.View, v.books.Name, fee.Terms.Credit)
+	return console.Facts{
+		console.F("Fee", console.Text("%v for %v", console.AmountOn(v.View, &credit, fee.Terms.Amount), statementLink(v.Visit, credit.ID))),
+		console.F("Fee booked by", transactionLink(v.Visit, fee.Record.Transaction)),
+		console.F("Fee given back by", transactionLink(v.Visit, fee.Record.ReturnTransaction)),
+	}
 }
 
 // typesOf is empty for an account of which no bank asks that.

@@ -27,7 +27,7 @@ type Booking struct {
 
 // BookingOf reads an entry.
 func BookingOf(f *ledger.Fact) Booking {
-	b := Booking{Authors: f.Authors(), Entry: f.ID, At: store.Time(f.Entry.Time), Undoes: book.OriginalOf(f), IsForced: book.IsForced(f)}
+	b := Booking{Authors: f.Authors(), Entry: f.ID, At: store.Time(f.Entry.Time), Undoes: book.GivenBackBy(f), IsForced: book.IsForced(f)}
 	if refunded := f.PublicText("originalTransactionId"); refunded != "" {
 		b.Undoes = ledger.SiblingOf(refunded, 0)
 	}

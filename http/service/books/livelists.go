@@ -74,7 +74,7 @@ func (b *Live) Transactions(s Scope) iter.Seq2[Transaction, error] {
 					continue
 				}
 				f := ledger.BookedAt(v, after.Height-1)
-				t := Transaction{Entry: EntryOf(v, b.keys, &f), Reverses: book.OriginalOf(&f)}
+				t := Transaction{Entry: EntryOf(v, b.keys, &f), Reverses: book.GivenBackBy(&f)}
 				if s.WithBookings {
 					t.Booking = BookingOf(&f)
 				}

@@ -51,7 +51,7 @@ func omissionsAfter(v *store.View, tenant string, judged []payment.Payment, unfi
 		after = append(after, payment.Omission{Payout: store.ID(u.Payout), Cause: u.Reason})
 	}
 	after = after[:min(len(after), payment.MaxBatch)]
-	if slices.Equal(before, after) {
+	if slices.Equal(before, after) && !slices.ContainsFunc(after, func(o payment.Omission) bool { return !o.IsMarked(v, tenant) }) {
 		return nil
 	}
 	return &payment.Omissions{Tenant: tenant, Payouts: after}

@@ -8,7 +8,7 @@ import (
 
 // BankState is what every API shows of the answers about a payee and their payout. The zero value shows nothing, and is for other transactions.
 type BankState struct {
-	Attention api.Optional[string]    `json:"attention,omitzero" doc:"Of a payout: why it waits for a person. It is in_doubt, name_check, restored or null"`
+	Attention api.Optional[string]    `json:"attention,omitzero" doc:"Of a payout: why it waits for a person. It is in_doubt, name_check, restored, left_out or null"`
 	Status    api.Optional[string]    `json:"bankStatus,omitzero" doc:"The code in the bank's latest status report, such as ACSP"`
 	Reason    api.Optional[string]    `json:"bankReason,omitzero" doc:"The code of its reason, such as AC04, or that of an ACH return, such as R03"`
 	NameCheck api.Optional[NameCheck] `json:"nameCheck,omitzero" doc:"Null until the bank has compared the payee's name with the account"`
@@ -35,7 +35,7 @@ type SnakeCorrection struct {
 
 // SnakeBankState is BankState in the spelling of VirtuOZ.
 type SnakeBankState struct {
-	Attention api.Optional[string]    `json:"attention,omitzero" doc:"Of a payout: why it waits for a person. It is in_doubt, name_check, restored or null"`
+	Attention api.Optional[string]    `json:"attention,omitzero" doc:"Of a payout: why it waits for a person. It is in_doubt, name_check, restored, left_out or null"`
 	Status    api.Optional[string]    `json:"bank_status,omitzero" doc:"The code in the bank's latest status report, such as ACSP"`
 	Reason    api.Optional[string]    `json:"bank_reason,omitzero" doc:"The code of its reason, such as AC04, or that of an ACH return, such as R03"`
 	NameCheck api.Optional[NameCheck] `json:"name_check,omitzero" doc:"Null until the bank has compared the payee's name with the account"`

@@ -70,7 +70,7 @@ func (p *pageWriter) addTransaction(t book.Transaction, e *book.Event, sequence 
 	}
 	row.Description, row.Metadata = p.open(t.Texts)
 	if p.people != nil {
-		row.Description = cmp.Or(t.Kind, row.Description)
+		row.Description = cmp.Or(t.Kind, row.Description, books.OriginOf(p.view, p.people, &t).Description)
 	}
 	if e.Type == book.TransactionCreated {
 		for _, posting := range t.Postings {

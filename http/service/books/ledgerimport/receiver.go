@@ -108,7 +108,9 @@ func (f *sorting) sort(s *Step) {
 		}
 		if t.Reverses != nil {
 			original, _ := f.lookUp(t.original()) // A contradiction is reported with the original itself.
-			f.originals = append(f.originals, book.Original{Draft: uint64(len(f.fresh)), ID: original, Reference: t.Reverses.Reference})
+			f.originals = append(f.originals, book.Original{
+				Draft: uint64(len(f.fresh)), ID: original, Reference: t.Reverses.Reference, IsRefund: len(t.Reverses.Postings) > 0,
+			})
 		}
 		f.fresh = append(f.fresh, t)
 	}
@@ -192,6 +194,7 @@ var reasons = map[string]string{
 	book.ErrFuture.Code:          "the date is in the future: today is {today} in the ledger's time zone",
 	book.ErrReference.Code:       "the transaction {transactionId} already has this reference, with different details",
 	book.ErrReversed.Code:        "the transaction that this one reverses is reversed already, by {reversedBy}",
+	book.ErrExceedsOriginal.Code: "this refund is more than what is left of its original in the ledger, which is {remaining} minor units on {account}",
 	book.ErrUnknownCurrency.Code: "the ledger does not know the currency",
 	ledger.ErrClosed.Code:        "the account {account} is closed",
 	ledger.ErrTooLarge.Code:      "a sum would exceed 2^63-1 minor units",

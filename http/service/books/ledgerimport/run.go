@@ -163,6 +163,7 @@ func (t *Transaction) size() int {
 	size := len(t.Reference) + len(t.ID) + len(t.Description)
 	if t.Reverses != nil {
 		size += len(t.Reverses.Reference) + len(t.Reverses.ID) + members
+		size += (&Transaction{Postings: t.Reverses.Postings}).size()
 	}
 	for name, value := range t.Metadata {
 		size += len(name) + len(value) + members

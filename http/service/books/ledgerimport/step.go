@@ -80,6 +80,8 @@ type Original struct {
 	Reference string     `json:"reference" validate:"max=200"`
 	ID        string     `json:"id" validate:"max=200"`
 	Day       ledger.Day `json:"day" doc:"Since 1970"`
+	// Postings are set if the other transaction refunds only a part of this one. They are this one's own.
+	Postings []Posting `json:"postings,omitempty" validate:"max=128"`
 }
 
 // Step is a part of a file.
