@@ -160,6 +160,9 @@ func customerOperations() []operation {
 		onAPI(ledgerName, "post-a-batch", transfers, 2, (*shop).postBatch, aCustomer, aCustomer),
 		onAPI(ledgerName, "hold", holds, 5, (*shop).placeHold, aCustomer, anAmount),
 		onAPI(ledgerName, "end-hold", holds, 5, (*shop).endHold, aPosition, oneOf("capture", "release")),
+		onAPI(ledgerName, "buy", refunds, 6, (*shop).buy, aCustomer, aCustomer, anAmount),
+		onAPI(ledgerName, "refund-purchase", refunds, 12, (*shop).refund, aPosition, oneOf("part", "part", "rest")),
+		onTenant([]string{ledgerName}, "order-payout-with-fee", payouts, 12, (*tenant).orderPayoutWithFee, aCustomer, anAmount, oneOf(payeeNames...)),
 		onAPI(ledgerName, "borrow", loans, 4, (*shop).borrow, aCustomer, anAmount),
 
 		essential(onAPI(virtuOZ, "fund-escrow", escrow, 6, (*virtuOZAPI).fundEscrow, aCustomer, aCustomer, anAmount)),

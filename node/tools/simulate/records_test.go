@@ -41,6 +41,7 @@ type order struct {
 	returns         *credit // if it takes a credit back to its payer
 	unclaimedIn     string  // the account, if clerks have ordered it in the wind-up
 	payer           string  // the holder type of the payer whom it names, or empty
+	namesFee        bool    // a ledger's program has given the fee, which may be 0
 
 	refusedIn *refusal // if the bank has refused its latest file
 

@@ -21,6 +21,7 @@ type shop struct {
 	references                map[string]string // that payers write, by customer
 	treasurers                *clerks           // nil in a ledger that an earlier release has founded
 	invoices                  []*invoice        // of busy days, until they are paid and have a line
+	purchases                 []purchase        // also those that were refused, or that a restore has lost
 
 	receiver       *receiver
 	polled         []event // what the consumer of /events has
@@ -238,6 +239,10 @@ func (s *shop) submit(o *order) bool {
 	in := object{"reference": o.reference, "debit": accountOf(o.customer), "amount": o.amount, "payee": payee}
 	if o.payer != "" {
 		in["payer"] = object{"name": payerNames[o.payer], "holderType": o.payer}
+	}
+	if o.namesFee {
+		in["fee"] = object{"credit": "sales", "amount": o.fee}
+		in["metadata"] = object{"order": o.reference}
 	}
 	byACH := func(account, speed string) string {
 		delete(payee, "iban")
