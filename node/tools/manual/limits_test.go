@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	banklink "coffer/fsm/payment/link"
@@ -51,6 +52,7 @@ func moneyLimits(p *page) {
 	p.count("One amount, in minor units", int64(ledger.MaxAmount))
 	p.size("Content of one entry of the hash chain", ledgerchain.MaxPayload)
 	p.count("Transfers in one batch", wallet.MaxTransfers)
+	p.count("Partial refunds of one transaction of the ledger API; the rest can always be given back", book.MaxRefunds)
 	p.count("Payouts in one payout file, and payout outcomes in one file from the bank", payment.MaxBatch)
 	p.count("NACHA files created on one day, in New York time", payment.MaxACHFiles)
 	p.size("Size of a file from the bank, or of all that a ZIP from the bank unpacks to", statement.MaxBytes)
