@@ -131,7 +131,7 @@ func (n *Node) services() (api.Services, error) {
 	}
 	private := api.Settings(services, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })
 	n.egress = n.newEgress(n.gate, func() bool { return *private() })
-	n.ledgerEgress = n.newLedgerEgress(services)
+	n.ledgerEgress = newLedgerEgress(services, &n.config, n.gate)
 	services.Egress, services.Rehearsal = n.egress, n.gate.Rehearsal
 	services.ObserveStripe = n.observeStripe
 	n.openRail(services)
@@ -140,21 +140,21 @@ func (n *Node) services() (api.Services, error) {
 
 // newEgress makes a client for calls to others. That of an isolated node reaches this machine alone.
 func (n *Node) newEgress(gate egress.Gate, private func() bool) *http.Client {
-	return n.egressWith(egress.Options{Gate: gate, Private: private})
+	return egressWith(&n.config, egress.Options{Gate: gate, Private: private})
 }
 
 // newLedgerEgress makes the client for the webhooks of ledgers, which may also call what the operator has listed for them.
-func (n *Node) newLedgerEgress(services api.Services) *http.Client {
+func newLedgerEgress(services api.Services, config *Config, gate egress.Gate) *http.Client {
 	current := api.Settings(services, func(v *store.View) *http.Client {
 		private := settings.PrivateTargets.Of(v)
-		return n.egressWith(egress.Options{Gate: n.gate, Private: func() bool { return private }, Listed: egress.Listed(settings.LedgerTargets.Of(v))})
+		return egressWith(config, egress.Options{Gate: gate, Private: func() bool { return private }, Listed: egress.Listed(settings.LedgerTargets.Of(v))})
 	})
 	return egress.Following(func() *http.Client { return *current() })
 }
 
-func (n *Node) egressWith(o egress.Options) *http.Client {
-	o.Proxy = n.config.Proxy
-	if n.config.Isolated {
+func egressWith(config *Config, o egress.Options) *http.Client {
+	o.Proxy = config.Proxy
+	if config.Isolated {
 		o.Dial, o.Proxy = egress.Fence(egress.Loopback), nil // a proxy on this machine would lead out
 	}
 	return egress.New(o)

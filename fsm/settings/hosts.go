@@ -16,9 +16,10 @@ type Hosts struct {
 var hostName = regexp.MustCompile(`^([a-z0-9_-]+\.)*[a-z][a-z0-9_-]*$`)
 
 // hostList declares a list of hosts and networks, which is empty by default.
-func hostList(name, doc string) Parsed[Hosts] { return parsed(name, "", "", doc, parseHosts) }
+func hostList(name, doc string) Parsed[Hosts] { return parsed(name, "", "", doc, ParseHosts) }
 
-func parseHosts(text string) (hosts Hosts, err error) {
+// ParseHosts reads a list whose items are separated by commas or spaces.
+func ParseHosts(text string) (hosts Hosts, err error) {
 	for _, item := range strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return r == ',' || r == ' ' }) {
 		network, errNetwork := netip.ParsePrefix(item)
 		if address, errAddress := netip.ParseAddr(item); errAddress == nil {

@@ -1,9 +1,11 @@
-package settings
+package settings_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"coffer/fsm/settings"
 )
 
 func TestAListOfHostsHasNamesAddressesAndNetworks(t *testing.T) {
@@ -15,7 +17,7 @@ func TestAListOfHostsHasNamesAddressesAndNetworks(t *testing.T) {
 		"10.1":                                  "no host name",
 		"169.254.0.0/16":                        "link-local",
 	} {
-		hosts, err := parseHosts(text)
+		hosts, err := settings.ParseHosts(text)
 		if got := fmt.Sprint(hosts, err); !strings.Contains(got, want) {
 			t.Errorf("%q gives %s", text, got)
 		}
@@ -25,7 +27,7 @@ func TestAListOfHostsHasNamesAddressesAndNetworks(t *testing.T) {
 func FuzzAListOfHostsIsReadAsItIsWrittenBack(f *testing.F) {
 	f.Add("backend.internal,10.1.0.0/16,::ffff:10.0.0.1")
 	f.Fuzz(func(t *testing.T, text string) {
-		hosts, err := parseHosts(text)
+		hosts, err := settings.ParseHosts(text)
 		if err != nil {
 			return
 		}
@@ -33,7 +35,7 @@ func FuzzAListOfHostsIsReadAsItIsWrittenBack(f *testing.F) {
 		for _, network := range hosts.Networks {
 			items = append(items, network.String())
 		}
-		if again, err := parseHosts(strings.Join(items, ",")); err != nil || fmt.Sprint(again) != fmt.Sprint(hosts) {
+		if again, err := settings.ParseHosts(strings.Join(items, ",")); err != nil || fmt.Sprint(again) != fmt.Sprint(hosts) {
 			t.Errorf("%q gives %v, and then %v: %v", text, hosts, again, err)
 		}
 	})

@@ -21,7 +21,9 @@ func (a *area) isOutdatedRepeat(v *store.View, l book.Ledger, wanted book.Openin
 		return false
 	}
 	open := a.textsIn(v)
-	isAsWanted := func(has book.Account) bool { return len(differingTerms(&has.State, open(has.Texts), wanted, wantedTexts)) == 0 }
+	isAsWanted := func(has book.Account) bool {
+		return len(differingTerms(&has.State, open(has.Texts), wanted, wantedTexts)) == 0
+	}
 	return !isAsWanted(book.Describe(v, found)) && isAsWanted(book.AsOpened(v, found))
 }
 

@@ -224,7 +224,7 @@ func (a *area) account(c *api.Call, in accountRequest) (out accountView, err err
 			out.AsOf = in.day.String()
 		case in.At != "":
 			out.Balance, err = book.BalanceAsBooked(v, &found, in.instant)
-			out.AsOf = strings.ReplaceAll(in.At, " ", "+")
+			out.AsOf = in.instant.Std().UTC().Format("2006-01-02T15:04:05.000Z")
 		}
 		return err
 	})

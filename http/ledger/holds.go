@@ -52,6 +52,7 @@ type holdView struct {
 	ExpiresAt   api.Time          `json:"expiresAt" nullable:"true"`
 	CreatedAt   api.Time          `json:"createdAt"`
 	Screening   store.ID          `json:"screening,omitempty" doc:"The screening with which it was placed"`
+	Payout      store.ID          `json:"payoutId,omitempty" doc:"The payout whose amount or fee it reserves"`
 	Transaction string            `json:"transactionId,omitempty" doc:"Of the capture that answers"`
 	Captures    []string          `json:"captures,omitzero" doc:"The transactions of its latest 100 captures, oldest first. Left out in a built-in ledger, and while an upgrade or a missing archive hides them"`
 }
@@ -61,7 +62,7 @@ func showHold(v *store.View, h book.Hold, decrypted texts) holdView {
 	return holdView{
 		ID: s.ID, Debit: h.Debit, Credit: orNull(h.Credit), Amount: s.Amount, Captured: s.Taken, Remaining: s.Remaining(), Status: s.Status,
 		Reference: orNull(s.Reference), ExpiresAt: api.Time(s.ExpiresAt), CreatedAt: api.Time(s.CreatedAt), Transaction: h.Transaction,
-		Description: decrypted.Description, Metadata: decrypted.shown(), Screening: h.Screening, Captures: capturesOf(v, &h),
+		Description: decrypted.Description, Metadata: decrypted.shown(), Screening: h.Screening, Payout: h.Payout, Captures: capturesOf(v, &h),
 	}
 }
 

@@ -15,8 +15,6 @@ type details struct {
 	Splits   []split         `cbor:"1,keyasint,omitempty"` // none for a single posting
 	Balances []ledger.Amount `cbor:"2,keyasint,omitempty"` // the balance after the transaction, for each leg
 	Texts    Texts           `cbor:"3,keyasint,omitempty"`
-	// IsErased is set by an erasure on a transaction that would otherwise be described by the party of its line or payout.
-	IsErased bool `cbor:"4,keyasint,omitempty" since:"6"`
 }
 
 // split is a posting between two legs of an entry. Debit and Credit are indexes of legs.
@@ -130,13 +128,6 @@ func heightsOf(r store.Reader, name string, above uint64) iter.Seq[uint64] {
 	}
 }
 
-// HidesParty reports whether a transaction that was posted for a line or a payout has been erased. Its description must then
-// name neither the party nor the text of that line or payout.
-func HidesParty(r store.Reader, f *ledger.Fact) bool {
-	d, _ := detailsOf(r, f)
-	return d.IsErased
-}
-
 // EraseTexts deletes the description and metadata of the entry at the given index. It reports whether
 // the entry is a transaction of the ledger API. The rest of such an entry is kept, because it is not
 // personal data and statements need it.
@@ -144,8 +135,10 @@ func EraseTexts(ctx *fsm.Context, index uint64) bool {
 	f := ledger.FactAt(ctx, index)
 	d, own := detailsOf(ctx, &f)
 	eraseRevisions(ctx, &f)
-	d.IsErased = own && ctx.Version >= 6 && hasOrigin(&f)
-	if d.Texts.Sealed == "" && len(d.Texts.Tags) == 0 && !d.IsErased {
+	if own && hasOrigin(&f) {
+		hiddenParties.Put(ctx, hiddenParty{Height: index + 1})
+	}
+	if d.Texts.Sealed == "" && len(d.Texts.Tags) == 0 {
 		return own
 	}
 	retag(ctx, &f, d.Texts.Tags, nil)

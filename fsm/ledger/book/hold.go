@@ -22,6 +22,7 @@ type Hold struct {
 	// HasCaptures stays false until the cluster has indexed the existing captures.
 	Captures    []Captured `cbor:"8,keyasint,omitempty" since:"4"`
 	HasCaptures bool       `cbor:"9,keyasint,omitempty" since:"4"`
+	Payout      store.ID   `cbor:"10,keyasint,omitempty" since:"6"` // the payout whose amount or fee the hold reserves
 }
 
 // Rejections of holds.
@@ -41,6 +42,7 @@ func describeHoldAt(r store.Reader, h ledger.Hold, at store.Time) Hold {
 		detail, _ := holdDetails.Get(r, h.ID)
 		named.Texts = detail.Texts.Sealed
 		named.Screening = detail.Screening
+		named.Payout = detail.Payout
 		named.Captures, named.HasCaptures = capturesOf(r, &h, at)
 	}
 	return named

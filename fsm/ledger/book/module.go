@@ -30,7 +30,7 @@ func Module() fsm.Module {
 			Unbound: []store.Shape{
 				keyRates, accountTexts, accountTags, events, allDetails, transactionTags, references, importPermits, payees,
 				keyPermits, revisions, holdDetails, holdTags, endedHoldings, screenings, screeningEvents, approvedSums,
-				unstated, indexStarts, lineSteps,
+				unstated, indexStarts, lineSteps, undescribed, hiddenParties,
 			},
 			Underived: map[store.Shape]string{
 				periods:    "the times of closings, and closings that have no entry yet",
@@ -54,7 +54,7 @@ func Module() fsm.Module {
 		Listens: []fsm.Listener{
 			ledger.HoldExpired.Listen(onHoldExpired), screening.Changed.Listen(onScreeningChanged), payment.ReferenceEntered.Listen(onReferenceEntered),
 			payment.Offered.Listen(onLineOffered), payment.LineTouched.Listen(onLineTouched), payment.Advanced.Listen(onPayoutAdvanced), payment.Concluded.Listen(onPaymentConcluded),
-			fsm.HistoryCut.Listen(onRestored),
+			fsm.HistoryCut.Listen(onRestored), fsm.Finalized.Listen(noteUndescribedHistory),
 		},
 		Invariants: append([]fsm.Invariant{
 			{Name: "an account is stopped while one of its parties is not clear", Check: checkStoppedAccounts},

@@ -108,7 +108,9 @@ func TestAPayoutAndItsFeeAreHeldTogetherOrNotAtAll(t *testing.T) {
 func (s *shop) actAsKeyWith(scopes ...string) {
 	key := bank.LedgerKey
 	key.Scopes = scopes
-	s.As(bank.By(s.Bank, bank.Root, book.IssueKey, book.KeyOrder{Ledger: "shop", Key: key}).Actor())
+	key.Hash = "of another key"
+	issued := bank.By(s.Bank, bank.Root, book.IssueKey, book.KeyOrder{Ledger: "shop", Key: key})
+	s.As(issued.Actor())
 }
 
 func TestAFeeIsBookedWhenStaffBookADebitWithCharges(t *testing.T) {

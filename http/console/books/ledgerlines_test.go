@@ -29,6 +29,6 @@ func TestAnUnmatchedLineShowsItsRemedy(t *testing.T) {
 	explained := []string{"No reference on this line fits a payout, transaction or account", "If the books have this money already, match the line"}
 	s := openBoundShop(t)
 	reader, treasurer := s.Enters(s.Hires("dana", identity.MoneyAdmin)), s.Enters(s.Hires("tess", identity.Treasurer))
-	reader.Get(shopPath+"/lines").Follows("Credit B2").Reads("How to resolve this line").Reads(explained...)
-	treasurer.Get(shopPath+"/lines").Follows("Credit B2").Reads("All unmatched lines of shop").Reads(explained...)
+	reader.Get(shopPath + "/lines").Follows("Credit B2").Reads("How to resolve this line").Reads(explained...)
+	treasurer.Get(shopPath + "/lines").Follows("Credit B2").Reads("All unmatched lines of shop").Reads(explained...)
 }

@@ -207,7 +207,8 @@ type Hold struct {
 	CreatedAt     time.Time         `json:"createdAt"`
 	TransactionID string            `json:"transactionId"` // the transaction of the capture that returned this Hold
 	Screening     string            `json:"screening"`
-	Captures      []string          `json:"captures"` // the transactions of its latest 100 captures, oldest first
+	Captures      []string          `json:"captures"`           // the transactions of its latest 100 captures, oldest first
+	PayoutID      string            `json:"payoutId,omitempty"` // the payout whose amount or fee it reserves
 }
 
 // Event is one change of a ledger. The first word of its type says whether Data is a Transaction, an Account, a Hold,

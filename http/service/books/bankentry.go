@@ -23,7 +23,10 @@ func OriginOf(v *store.View, people *personal.Reader, t *book.Transaction) Origi
 	}
 	f := ledger.FactAt(v, ledger.HeightOf(t.ID)-1)
 	payout, line := book.OriginOf(v, &f)
-	origin := Origin{Payout: payout.ID, Description: describeOrigin(v, people, &f, &payout, &line)}
+	origin := Origin{Payout: payout.ID}
+	if book.IsDescribed(v, &f) {
+		origin.Description = describeOrigin(v, people, &f, &payout, &line)
+	}
 	if line.Number != 0 {
 		origin.Line = line.ID()
 	}

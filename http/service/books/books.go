@@ -42,6 +42,8 @@ type Scope struct {
 	BalanceDays bool
 	// WithBookings asks for that of each Transaction.
 	WithBookings bool
+	// WithPostings gives each posting a debit and a credit of its own in Transaction.Legs. Only Live tells them.
+	WithPostings bool
 }
 
 // Last is the last day that counts. Nothing is dated after today.

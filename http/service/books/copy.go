@@ -15,7 +15,7 @@ import (
 var copyHeader = slices.Concat(journalHeader, []string{"reverses", "type", "overdraft", "account_status", "ceiling"})
 
 // journalCopy writes a whole ledger for the import: a row for each account, also an unused one, and
-// then the journal with its reversals marked.
+// then the journal with its postings, and with its reversals and refunds marked.
 func journalCopy(out *bufio.Writer, books Source, r Request) error {
 	live, isLive := books.(*Live)
 	if !isLive || r.Ledger == "" || r.From != 0 || r.To != 0 {
@@ -26,6 +26,7 @@ func journalCopy(out *bufio.Writer, books Source, r Request) error {
 		return err
 	}
 	file := csv.NewWriter(out) // It shares the buffer, so only the caller flushes.
+	r.WithPostings = true      // A refund mirrors postings, so the net effect on each account is not enough.
 	for t, err := range live.Transactions(r.Scope) {
 		if err != nil {
 			return err

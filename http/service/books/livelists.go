@@ -63,6 +63,16 @@ func (b *Live) rowsOf(l *liveLedger, names *namer, from string, yield func(Row, 
 	return more
 }
 
+// listPostings replaces the legs with the debit and the credit of each posting, if there are several postings.
+func (t *Transaction) listPostings(postings []ledger.Posting, accounts map[store.ID]Account) {
+	if len(postings) > 0 {
+		t.Legs = nil
+	}
+	for _, p := range postings {
+		t.Legs = append(t.Legs, Leg{accounts[p.Debit], p.Amount}, Leg{accounts[p.Credit], -p.Amount})
+	}
+}
+
 // Transactions merges the journals of the ledgers.
 func (b *Live) Transactions(s Scope) iter.Seq2[Transaction, error] {
 	return func(yield func(Transaction, error) bool) {
@@ -86,6 +96,9 @@ func (b *Live) Transactions(s Scope) iter.Seq2[Transaction, error] {
 					if leg.Net != 0 {
 						t.Legs = append(t.Legs, Leg{shown[leg.Account], -leg.Net})
 					}
+				}
+				if s.WithPostings {
+					t.listPostings(book.PostingsOf(v, &f), shown)
 				}
 				if len(t.Legs) > 0 {
 					part = append(part, t)

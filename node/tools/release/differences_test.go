@@ -49,7 +49,7 @@ var obviousLedger = difference{`command (payment|report)[a-z -]*: --tenant defau
 var silenceByFormat = difference{`command payment link set: --silence defaults to "4h"`, "that is still the default for every format of the release, and the node now applies it"}
 
 // clientDifferences are by release. Only a change with which all callers still compile belongs here, such as a new optional parameter.
-var clientDifferences = map[string][]difference{"38a5aa41": {optionalSpeed}, "a5479d73": {optionalSpeed}, "6d008242": {widerTestbed}}
+var clientDifferences = map[string][]difference{"38a5aa41": {optionalSpeed}, "a5479d73": {optionalSpeed}, "6d008242": {widerTestbed, furtherAttention}}
 
 // movedInClients names the module that now defines a name. The module in which a release had it still exports it.
 var movedInClients = strings.NewReplacer(
@@ -58,6 +58,8 @@ var movedInClients = strings.NewReplacer(
 )
 
 var widerTestbed = difference{`Testbed: .*\(.*ledger: Ledger\)`, "it takes an interface that every Ledger satisfies"}
+
+var furtherAttention = difference{`python bank.Payout: attention: `, "it has the same values as before, and left_out"}
 
 var optionalSpeed = difference{`typescript interface Payout extends Required<NewPayout>`, "it requires the same members as before, and not the new speed"}
 

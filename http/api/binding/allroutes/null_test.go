@@ -20,6 +20,7 @@ var harmlessNulls = map[string]string{
 		customers.settingsRequest.dailyUserLimit customers.settingsRequest.dailyLimit customers.settingsRequest.sweepMinimum`,
 	"nothing changes": `qpaynet.updateRequest.allowedMerchants accounts.updateRequest.creditLimit customers.settingsRequest.destinations
 		mutedKinds hotwalletAddress hotwalletPvtKey`,
+	"nothing is charged": `ledger.payoutRequest.fee`,
 	"a limited default": `qmaskcard.issueRequest.limitPeriod qmaskcard.issueRequest.expiresAt qmaskcard.issueRequest.ttlHours
 		qgood.openPoolRequest.maxMatchPerDonationCents kyc.decisionRequest.expires_at matchRatio timeoutMs`,
 	"another default": `atomic upTo results weight quorum quorumPercent threshold passThreshold valueDate ledger.dated.date detected_at now

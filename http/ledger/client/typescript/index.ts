@@ -266,7 +266,7 @@ export class Ledger {
     await this.request("DELETE", pathOf("/webhooks", id), undefined, options);
   }
 
-  /** Adds up accounts by currency and type, at one moment. The query may name a prefix and a date. */
+  /** Adds up accounts by currency and type, at one moment. The query may have prefix or under, and date. */
   async balances(query?: Query, options?: Options): Promise<Sum[]> {
     return (await this.request<{ items: Sum[] }>("GET", withQuery("/balances", query), undefined, options)).items;
   }

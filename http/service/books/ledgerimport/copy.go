@@ -3,6 +3,7 @@ package ledgerimport
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"coffer/fsm/ledger"
@@ -34,69 +35,84 @@ func (r *reader) status(line, at int, text string) error {
 	return nil
 }
 
-// givenBack is how much of a transaction the reversal or the refunds so far have given back.
+// readPostings takes the postings of a transaction from its rows, if those come as a debit and a credit of the same amount in
+// turn. Otherwise it reports false. A copy from release 0.5 or earlier has only one row for each account.
+func (r *reader) readPostings(t *Transaction, e *entry, way int) bool {
+	if len(e.rows)%2 != 0 || len(e.rows) > 2*book.MaxPostings {
+		return false
+	}
+	// The caller has summed the rows, so every amount can be read.
+	debitOf := func(one row) ledger.Amount {
+		debit, _ := r.value(one.debit, way, one.line, one.account)
+		credit, _ := r.value(one.credit, way, one.line, one.account)
+		return debit - credit
+	}
+	var postings []Posting
+	for pair := range slices.Chunk(e.rows, 2) {
+		debit, credit, amount := &r.Accounts[pair[0].account], &r.Accounts[pair[1].account], debitOf(pair[0])
+		if amount <= 0 || amount > ledger.MaxAmount || debitOf(pair[1]) != -amount || debit == credit || debit.Currency != credit.Currency {
+			return false
+		}
+		postings = append(postings, Posting{Debit: debit.Name, Credit: credit.Name, Amount: amount})
+	}
+	t.Postings = postings
+	return true
+}
+
+// givenBack is what the reversal or the refunds so far have left of a transaction.
 type givenBack struct {
-	line  int             // of the latest of them
-	total ledger.Amount   // of their postings
-	left  []ledger.Amount // of each posting of the original
+	line int             // of the latest of them
+	left []ledger.Amount // of each posting of the original
+}
+
+func (g *givenBack) hasRest() bool {
+	return slices.ContainsFunc(g.left, func(amount ledger.Amount) bool { return amount != 0 })
 }
 
 // linkReversals finds the original of each reversal and refund, in transactions that stand as they will be booked. It
 // checks all that the ledger will, because a dry run does not see the originals in the steps before.
 func (r *reader) linkReversals() {
 	earlier := make(map[string]*Transaction, len(r.Transactions))
-	given := map[string]*givenBack{} // by the id of the original
+	given := map[string]givenBack{} // by the id of the original
 	for i := range r.Transactions {
 		t := &r.Transactions[i]
 		if t.Reverses != nil {
 			id := t.Reverses.ID
-			if given[id] == nil {
-				given[id] = &givenBack{}
-			}
-			r.link(t, earlier[id], given[id])
+			given[id] = r.link(t, earlier[id], given[id])
 		}
 		earlier[t.ID] = t
 	}
 }
 
-func (r *reader) link(t, original *Transaction, given *givenBack) {
+// link ties a reversal or a refund to its original, and returns what is left of that afterwards.
+func (r *reader) link(t, original *Transaction, before givenBack) givenBack {
+	isFirst := before.line == 0
 	switch {
 	case original == nil:
 		r.refuse(t.line, "the transaction %.60q that this one reverses must come earlier in the file, or have an earlier date", t.Reverses.ID)
-		return
-	case given.line != 0 && given.total >= original.total():
-		r.refuse(t.line, "the transaction of line %d is reversed in line %d already, and can be reversed only once", original.line, given.line)
-		return
-	case given.line == 0 && maps.Equal(original.nets(), t.original().nets()):
-		t.Reverses = &Original{Reference: original.Reference, ID: original.ID, Day: original.Day}
-		*given = givenBack{line: t.line, total: original.total()}
-		return
-	case t.total() > original.total()-given.total:
-		r.refuse(t.line, "a reversal or a refund must not give back more than is left of line %d", original.line)
-		return
-	}
-	if given.line == 0 {
+		return before
+	case isFirst:
+		before.left = nil
 		for _, p := range original.Postings {
-			given.left = append(given.left, p.Amount)
+			before.left = append(before.left, p.Amount)
 		}
+	case !before.hasRest():
+		r.refuse(t.line, "the transaction of line %d is reversed in line %d already, and can be reversed only once", original.line, before.line)
+		return before
 	}
-	given.line = t.line
-	given.total += t.total()
-	left, err := book.TakeRefund(original.booked(), given.left, t.booked())
-	if err != nil { // A journal has only the net effect on each account, so it may have lost the posting that this refund mirrors.
-		t.Reverses = nil
-		r.origin.loneRefunds++
-		return
+	left, err := book.TakeRefund(original.booked(), before.left, t.booked())
+	// In a copy with one row for each account, a reversal may pair its accounts in another way than its original.
+	isPairedOtherwise := isFirst && maps.Equal(original.nets(), t.original().nets())
+	if err != nil && !isPairedOtherwise {
+		r.refuse(t.line, "a reversal or a refund must mirror postings of line %d, and must not give back more than is left of them", original.line)
+		return before
 	}
-	given.left = left
-	t.Reverses = &Original{Reference: original.Reference, ID: original.ID, Day: original.Day, Postings: original.Postings}
-}
-
-func (t *Transaction) total() (sum ledger.Amount) {
-	for _, p := range t.Postings {
-		sum = sum.PlusCapped(p.Amount)
+	after := givenBack{line: t.line, left: left}
+	t.Reverses = &Original{Reference: original.Reference, ID: original.ID, Day: original.Day}
+	if !isFirst || after.hasRest() {
+		t.Reverses.Postings = original.Postings
 	}
-	return sum
+	return after
 }
 
 func (t *Transaction) booked() (postings []book.Posting) {
@@ -122,10 +138,6 @@ func (o origin) copyWarnings() []string {
 	all := []string{"this export of a ledger (format copy) has no metadata and no holds: money that was on hold in the old ledger is available in this one"}
 	if o.closed > 0 {
 		all = append(all, fmt.Sprintf("the file has %d closed accounts, which an import opens as frozen: close them again", o.closed))
-	}
-	if o.loneRefunds > 0 {
-		all = append(all, fmt.Sprintf("%d refunds are booked as ordinary transactions, because the file shows only the net effect of their originals: "+
-			"the ledger does not count them when it limits further refunds of those originals", o.loneRefunds))
 	}
 	return all
 }

@@ -31,11 +31,11 @@ func TestACopyHasStatusesUnusedAccountsAndReversals(t *testing.T) {
 
 func TestAReversalThatTheLedgerWouldRefuseIsFoundInTheFile(t *testing.T) {
 	for want, rows := range map[string]string{
-		"must come earlier in the file": copiedRefund + copiedPayment,
-		"is reversed in line 7":         copiedPayment + copiedRefund + strings.ReplaceAll(copiedRefund, ",b,", ",c,"),
-		"more than is left of line 5":   copiedPayment + strings.ReplaceAll(copiedRefund, "5.00", "6.00"),
-		"a refund must not give back":   copiedPayment + strings.NewReplacer("5.00", "1.00", ",b,", ",c,").Replace(copiedRefund) + copiedRefund,
-		`the status "dormant" must be`:  ",,,,bob,EUR,,,,liability,,dormant\n",
+		"must come earlier in the file":  copiedRefund + copiedPayment,
+		"is reversed in line 7":          copiedPayment + copiedRefund + strings.ReplaceAll(copiedRefund, ",b,", ",c,"),
+		"must mirror postings of line 5": copiedPayment + strings.ReplaceAll(copiedRefund, "5.00", "6.00"),
+		"more than is left of them":      copiedPayment + strings.NewReplacer("5.00", "1.00", ",b,", ",c,").Replace(copiedRefund) + copiedRefund,
+		`the status "dormant" must be`:   ",,,,bob,EUR,,,,liability,,dormant\n",
 	} {
 		wantNamed(t, read(t, copiedAccounts+rows, Options{}).Problems, want)
 	}

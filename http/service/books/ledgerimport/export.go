@@ -16,7 +16,6 @@ type origin struct {
 	journalRows  int  // that have the id of one of Coffer's transactions
 	accountRows  int  // of a copy, that only declare an account
 	closed       int  // accounts of a copy
-	loneRefunds  int  // refunds of a copy that are booked as ordinary transactions
 	reformatted  bool // an amount is not written as Coffer writes it
 }
 

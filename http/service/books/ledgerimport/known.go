@@ -66,10 +66,12 @@ func (f *sorting) difference(earlier *ledger.Fact, t *Transaction) string {
 			nets[ledger.NameOf(f.view, leg.Account)] = -leg.Net
 		}
 	}
+	wanted := t.nets()
+	maps.DeleteFunc(wanted, func(_ string, net ledger.Amount) bool { return net == 0 })
 	switch was, is := words(personal.Value[books.Texts](f.people, booked.Texts).Description), words(t.Description); {
 	case booked.Day != t.Day:
 		return "the date " + booked.Day.String()
-	case !maps.Equal(nets, t.nets()):
+	case !maps.Equal(nets, wanted):
 		return "other accounts or amounts"
 	case was != "" && is != "" && was != is:
 		return "another description"

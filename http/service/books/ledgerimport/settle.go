@@ -48,6 +48,8 @@ func (r *reader) settle() {
 		case r.kind == Balances:
 			balances = append(balances, legs...)
 			r.throughEquity(t, legs)
+		case r.isCopy && r.readPostings(&t, e, amounts):
+			r.add(t)
 		default:
 			if balanced, ok := r.exchanged(e, legs); ok {
 				err = r.book(t, balanced)

@@ -270,7 +270,7 @@ class Ledger:
         self.request("DELETE", _path("/webhooks", id), **options)
 
     def balances(self, query: Query | None = None, **options: Unpack[Options]) -> builtins.list[Sum]:
-        """Adds up accounts by currency and type, at one moment. The query may name a prefix and a date."""
+        """Adds up accounts by currency and type, at one moment. The query may have prefix or under, and date."""
         return [*self.list("/balances", query, **options)]
 
     def trial_balance(self, query: Query | None = None, **options: Unpack[Options]) -> TrialBalance:

@@ -97,13 +97,10 @@ class _Details(TypedDict, total=False):
     metadata: Metadata
 
 
-class _Forcing(_Details, total=False):
-    force: bool  # overrides overdraft limits, ceilings and freezes
-
-
-class Reversal(_Forcing, total=False):
+class Reversal(_Details, total=False):
     """Gives back all that is left of a transaction, unless it has postings."""
 
+    force: bool  # overrides overdraft limits, ceilings and freezes
     postings: Sequence[Posting]  # refunds only these; each has the debit and the credit of a posting of the original, swapped
     inheritMetadata: bool  # copies the metadata of the original
 
@@ -111,13 +108,14 @@ class Reversal(_Forcing, total=False):
 _Asserting = TypedDict("_Asserting", {"assert": Sequence[Assertion]}, total=False)
 
 
-class _NewTransaction(_Forcing, _Asserting):
+class _NewTransaction(_Details, _Asserting):
     postings: Sequence[Posting]
 
 
 class NewTransaction(_NewTransaction, total=False):
     """Asks for postings, of which either all or none are booked."""
 
+    force: bool  # overrides overdraft limits, ceilings and freezes
     screening: str  # the id of a screening that must be clear
     idempotencyKey: str  # only in a batch, where each transaction may have a key of its own
 
@@ -237,6 +235,7 @@ class Hold(_Hold, total=False):
     """Reserved money."""
 
     transactionId: str  # that of the capture which has returned this hold
+    payoutId: str  # the payout whose amount or fee it reserves
     captures: list[str]  # the transactions of its latest 100 captures, oldest first
     screening: str
 

@@ -106,7 +106,7 @@ export declare class Ledger {
     webhooks(options?: Options): Promise<Webhook[]>;
     /** Ends a webhook, and drops the events that wait for it. */
     removeWebhook(id: string, options?: Options): Promise<void>;
-    /** Adds up accounts by currency and type, at one moment. The query may name a prefix and a date. */
+    /** Adds up accounts by currency and type, at one moment. The query may have prefix or under, and date. */
     balances(query?: Query, options?: Options): Promise<Sum[]>;
     /**
      * Returns all pages of the trial balance. Each page shows its own moment, so name a period in which nobody books any

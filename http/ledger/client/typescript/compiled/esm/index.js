@@ -186,7 +186,7 @@ export class Ledger {
     async removeWebhook(id, options) {
         await this.request("DELETE", pathOf("/webhooks", id), undefined, options);
     }
-    /** Adds up accounts by currency and type, at one moment. The query may name a prefix and a date. */
+    /** Adds up accounts by currency and type, at one moment. The query may have prefix or under, and date. */
     async balances(query, options) {
         return (await this.request("GET", withQuery("/balances", query), undefined, options)).items;
     }

@@ -66,9 +66,9 @@ export interface Reversal extends Details {
     /** Copies the metadata of the original. */
     inheritMetadata?: boolean;
 }
-export interface NewTransaction extends Details {
-    /** Overrides overdraft limits, ceilings and freezes. */
-    force?: boolean;
+export interface NewTransaction extends Reversal {
+    /** A new transaction has no original. */
+    inheritMetadata?: never;
     /** With upTo, a posting books as much of its amount as the limits allow. */
     postings: (Posting & {
         upTo?: boolean;
@@ -175,6 +175,8 @@ export interface Hold {
     /** The transaction of the capture that returned this hold. */
     transactionId?: string;
     screening?: string;
+    /** The payout whose amount or fee it reserves. */
+    payoutId?: string;
     /** The transactions of its latest 100 captures, oldest first. */
     captures?: string[];
 }
