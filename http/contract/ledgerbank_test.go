@@ -28,7 +28,7 @@ type boundBooks struct {
 func openBoundBooks(t *testing.T) boundBooks {
 	b := openShopBooksWith(t, map[string]string{"COFFER_CHECKPOINT_INTERVAL": "10ms"}) // Proofs wait for a checkpoint.
 	b.key = ledgerKey(t, b.node, "shop.all")
-	o := newOutside(t, b.dataDir, nil)
+	o := newOutside(t, b.node, b.dataDir, nil)
 	o.must("bind", outsideWish{Bind: admin.Bind{
 		Tenant: "shop", Bank: "Example Ltd;" + shopIBAN + ";COBADEFF", Accounts: []string{"bank"}, DailyLimits: []string{"EUR:500"},
 	}})

@@ -14,10 +14,14 @@ import (
 	"testing"
 	"time"
 
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
 	"coffer/http/admin"
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/service/bank/banklink/double"
+	"coffer/node"
 	"coffer/node/command/operator"
+	"coffer/store"
 )
 
 const shopIBAN = "DE89370400440532013000"
@@ -26,14 +30,15 @@ const shopIBAN = "DE89370400440532013000"
 // their work, so scripts ask for it with POST /outside/ACT, which never reaches the node. The method act lists the acts.
 type outside struct {
 	t        *testing.T
+	node     *node.Node
 	operator *operator.Operator
 	tenant   string // whose bank it is
 	bank     *double.Bank
 	api      http.RoundTripper // gets all other requests
 }
 
-func newOutside(t *testing.T, dataDir string, api http.RoundTripper) *outside {
-	return &outside{t, operator.NewOperator(dataDir), "shop", double.New(shopIBAN, "EUR", clocktest.Now()), api}
+func newOutside(t *testing.T, n *node.Node, dataDir string, api http.RoundTripper) *outside {
+	return &outside{t, n, operator.NewOperator(dataDir), "shop", double.New(shopIBAN, "EUR", clocktest.Now()), api}
 }
 
 // outsideWish is the body of any act.
@@ -79,6 +84,8 @@ func (o *outside) act(act string, wish outsideWish) (err error) {
 		_, err = o.operator.DecidePayout(o.t.Context(), act, wish.ID)
 	case "dismiss":
 		_, err = o.operator.DismissLine(o.t.Context(), wish.ID, "Not ours")
+	case "undo":
+		err = o.undo(wish.ID)
 	case "batch":
 		err = o.sendBatch(wish.Handling)
 	case "ach":
@@ -92,6 +99,17 @@ func (o *outside) act(act string, wish outsideWish) (err error) {
 	default:
 		err = errors.New("there is no such act")
 	}
+	return err
+}
+
+// undo submits the command that the console submits once two treasurers have agreed to undo the booking of a line.
+func (o *outside) undo(line string) error {
+	var key identity.Key
+	look(o.t, o.node, func(v *store.View) {
+		l, _ := book.Find(v, o.tenant)
+		key = book.Keys(v, l)[0]
+	})
+	_, err := book.UndoLine.Submit(askedBy(o.t, key.Actor()), o.node, book.Undoing{Line: store.ID(line)})
 	return err
 }
 

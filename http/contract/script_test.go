@@ -80,7 +80,7 @@ func playScript(t *testing.T, path string, contract *apiContract) {
 		Transport:     payloadSigner{signer{&apiWitness{t: t, contract: contract, node: n, surface: surface, origin: originOf(path, environment), once: limited(environment)}}},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
-	server.Client.Transport = newOutside(t, dir, server.Client.Transport)
+	server.Client.Transport = newOutside(t, n, dir, server.Client.Transport)
 	apitest.RunFile(t, path, server)
 	checkHealth(t, n)
 	contract.checkWebhooks(t, n, surface)

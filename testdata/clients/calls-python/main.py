@@ -46,7 +46,8 @@ def refund(ledger: Ledger, capture: str) -> list[object]:
     shares = split(100, [1, 0, 1, 1])
     part = ledger.reverse(capture, {"postings": [{"debit": "seller", "credit": "ann", "amount": amount} for amount in shares[:2]]})
     original = ledger.transaction(capture)
-    return [shares, original["refunds"] == [part["id"]], original["refundable"][0]["amount"], ledger.balance_at("seller", part["createdAt"])]
+    balance = ledger.balance_at("seller", part["createdAt"])
+    return [shares, original["refunds"] == [part["id"]], original["refundable"][0]["amount"], balance]
 
 
 def refusal(ledger: Ledger, types: list[str], after: str | None = None) -> LedgerError:

@@ -13,7 +13,7 @@ def split(total: int, weights: Sequence[int]) -> list[int]:
     numbers, so write 97.5 % and 2.5 % as 975 and 25.
     """
     if not _is_whole(total):
-        raise LedgerError({"code": "invalid_request", "field": "total", "detail": "total must be an int of minor units that is not negative"})
+        raise LedgerError({"code": "invalid_request", "field": "total", "detail": "total must be an int of minor units, from 0 on"})
     if not all(_is_whole(weight) for weight in weights) or not any(weights):
         detail = "weights must be of type int and not negative, and at least one must be above 0"
         raise LedgerError({"code": "invalid_request", "field": "weights", "detail": detail})
