@@ -44,10 +44,10 @@ type transactionView struct {
 	CreatedAt   api.Time  `json:"createdAt"`
 	Reverses    string    `json:"reverses,omitempty" doc:"The transaction that it reverses or refunds"`
 	ReversedBy  string    `json:"reversedBy,omitempty" doc:"Its reversal, or the refund that has left nothing of it"`
-	Refunds     []string  `json:"refunds,omitempty" doc:"The ids of its refunds or of its reversal, the oldest first"`
-	Refundable  []posting `json:"refundable,omitempty" doc:"While it is refunded in part: the postings that would give back the rest"`
-	Line        store.ID  `json:"lineId,omitempty" doc:"The statement line for which it was posted, unless it has payoutId"`
-	Payout      store.ID  `json:"payoutId,omitempty" doc:"The payout that it settles or returns, or whose fee it books or gives back"`
+	Refunds     []string  `json:"refunds,omitzero" doc:"The ids of its refunds or of its reversal, the oldest first"`
+	Refundable  []posting `json:"refundable,omitzero" doc:"While it is refunded in part: the postings that would give back the rest"`
+	Line        store.ID  `json:"lineId,omitzero" doc:"The statement line for which it was posted, unless it has payoutId"`
+	Payout      store.ID  `json:"payoutId,omitzero" doc:"The payout that it settles or returns, or whose fee it books or gives back"`
 	Hold        store.ID  `json:"holdId,omitempty" doc:"The hold that it captures"`
 	Force       bool      `json:"force,omitzero" doc:"It was booked past limits and freezes"`
 	Screening   store.ID  `json:"screening,omitempty" doc:"The screening that was clear when it was booked"`
@@ -57,7 +57,10 @@ func showTransaction(t *book.Transaction, decrypted texts) transactionView {
 	view := transactionView{
 		ID: t.ID, Reference: orNull(t.Reference), Date: t.Day.String(), Description: cmp.Or(t.Kind, decrypted.Description), Metadata: decrypted.shown(),
 		Postings: showPostings(t.Postings), Entry: t.Entry, CreatedAt: api.Time(t.At), Reverses: t.Reverses, ReversedBy: t.ReversedBy, Hold: t.Hold,
-		Force: t.Forced, Screening: t.Screening, Refunds: t.Refunds, Refundable: showPostings(t.Refundable),
+		Force: t.Forced, Screening: t.Screening, Refunds: t.Refunds,
+	}
+	if len(t.Refundable) > 0 {
+		view.Refundable = showPostings(t.Refundable)
 	}
 	balances := append(make([]byte, 0, 64), '{')
 	for i, b := range t.Balances {
