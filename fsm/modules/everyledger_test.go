@@ -38,6 +38,9 @@ func ownLedgers(b *bank.Bank) {
 		{Postings: []book.Posting{bank.Move("cash", "ann", 900)}}, {Postings: []book.Posting{bank.Move("hotel", "ann", 1)}},
 	}})
 	fsmtest.Must(b.Machine, book.Reverse, book.Reversal{ID: first.ID})
+	refunded := fsmtest.Must(b.Machine, book.Post, book.Draft{Postings: []book.Posting{bank.Move("ann", "hotel", 10)}})
+	fsmtest.Must(b.Machine, book.Reverse, book.Reversal{ID: refunded.ID, Postings: []book.Posting{bank.Move("hotel", "ann", 4)}})
+	fsmtest.Must(b.Machine, book.Reverse, book.Reversal{ID: refunded.ID})
 	stay := fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 300), Reference: book.Reference{Facts: []byte{1}, Text: "stay-4"}})
 	fsmtest.Must(b.Machine, book.CaptureHold, book.Capture{ID: stay.State.ID, Amount: 120, Partial: true})
 	hook := fsmtest.Must(b.Machine, outbox.AddEndpoint, outbox.Endpoint{Surface: book.Platform, URL: "sealed", Secret: "sealed"})

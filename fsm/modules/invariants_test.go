@@ -127,6 +127,8 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a payout under way without its hold", "payment.payments", once(with(16, "cancelled"), 5, "submitted"), "the hold of a payout ends with it"},
 		{"recalled money that is free again", "ledger.accounts", once(with(16, uint64(2)), 16, uint64(1)), "what accounts have as recalled is what waiting recalls withhold"},
 		{"a reversal by another entry", "book.reversals", once(anyRow, 2, uint64(1)), "the transactions of ledgers are their entries"},
+		{"a refund that leaves too much", "book.refunds", once(anyRow, 5, []any{uint64(99)}), "refunds are listed with their originals"},
+		{"a back-dated entry of another day", "ledger.backdated", once(anyRow, 3, uint64(1)), "back-dated entries are indexed"},
 		{"a reference of another entry", "book.references", once(with(4, nil), 3, uint64(1)), "references lead to what has them"},
 		{"a stop without a party", "ledger.accounts", once(with(11, "screened"), 9, uint64(1|64)), "an account is stopped while one of its parties is not clear"},
 		{"a day with more turnover than lines", "ledger.turnovers", once(anyRow, 4, uint64(1)<<50), "the lines of accounts are their entries"},

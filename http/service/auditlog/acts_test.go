@@ -21,7 +21,7 @@ var unrecorded = map[string]string{
 	"account":    "close_days open update",
 	"approval":   "expire",
 	"archive":    "add_file keep release",
-	"book":       "adjust_hold annotate_account annotate_transaction ask_screening cancel_payout capture_hold give_reference hash_balances import_step open_account order_payout place_hold post_batch put_party release_hold",
+	"book":       "adjust_hold annotate_account annotate_transaction ask_screening cancel_payout capture_hold give_reference hash_balances import_step order_payout place_hold post_batch put_party release_hold",
 	"card":       "charge issue refund renew report revoke",
 	"clearing":   "authorize clear decide expire open_dispute refund reverse set_controls set_limit set_security",
 	"client":     "claim_nonce create_credential delete_credential log_in refresh use_key_pair",

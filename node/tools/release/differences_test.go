@@ -75,11 +75,15 @@ var requestDifferences = map[string][]difference{
 
 var keyWithSpaces = difference{"`Idempotency-Key` from " + regexp.QuoteMeta("`^[!-~]+$` to `^[ -~]+$`"), "the new pattern takes all that the old one took"}
 
+var namedDates = difference{"(/ledger/v1/|webhook:).*`format` (was )?changed from `none` to `date`", "the node takes the same dates as before, and the document now says so"}
+
 // apiDifferences are by release. The document for partners has the paths of QPayNet without their prefix.
 var apiDifferences = map[string][]difference{
-	"a5479d73": {wideNumbers, typedEvents, listOrText},
-	"38a5aa41": {wideNumbers, typedEvents, listOrText},
+	"6d008242": {namedDates},
+	"a5479d73": {wideNumbers, typedEvents, listOrText, namedDates},
+	"38a5aa41": {wideNumbers, typedEvents, listOrText, namedDates},
 	"55a99afe": {
+		namedDates,
 		wideNumbers,
 		typedEvents,
 		listOrText,
