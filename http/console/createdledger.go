@@ -32,7 +32,7 @@ func (v *Visit) BookTexts(sealed string) (t BookTexts) {
 func (v *Visit) bookStory(f *ledger.Fact) string {
 	story := f.PrivateText("name")
 	if len(f.Legs) > 1 {
-		t := book.Summary(v.View, f)
+		t := book.Heading(v.View, f)
 		accounts := v.AccountName(f.Legs[0].Account) + ", " + v.AccountName(f.Legs[1].Account)
 		if len(f.Legs) > 2 {
 			accounts += " and " + Number(len(f.Legs)-2) + " more"

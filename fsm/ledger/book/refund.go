@@ -40,8 +40,14 @@ func keyOfRefund(height, number uint64) refundKey {
 
 var refunds = store.NewTable("book.refunds", func(r *refund) refundKey { return keyOfRefund(r.Height, r.Number) }).Since(RefundVersion)
 
+// isRefunded reports whether the transaction at the given height has a refund. Most have none, and this costs less than a scan.
+func isRefunded(r store.Reader, height uint64) bool { return refunds.Has(r, keyOfRefund(height, 1)) }
+
 // latestRefund returns the last refund of the transaction at the given height that was booked by the given time.
 func latestRefund(r store.Reader, height uint64, by store.Time) (refund, bool) {
+	if !isRefunded(r, height) {
+		return refund{}, false
+	}
 	for _, row := range refunds.ScanIn(store.Descending, r, store.Uint64(height), nil) {
 		if row.At <= by {
 			return row, true
@@ -83,10 +89,12 @@ func (t *Transaction) Remainder() []Posting {
 // listRefunds fills in the refunds that a transaction had at the given time. A reversal counts as its only refund. The
 // transaction must have its postings and its field ReversedBy.
 func (t *Transaction) listRefunds(r store.Reader, height uint64, by store.Time) {
-	for _, row := range refunds.Scan(r, store.Uint64(height), nil) {
-		if row.At <= by {
-			t.Refunds = append(t.Refunds, row.ID)
-			t.Refundable = mirror(t.Postings, row.Left)
+	if isRefunded(r, height) {
+		for _, row := range refunds.Scan(r, store.Uint64(height), nil) {
+			if row.At <= by {
+				t.Refunds = append(t.Refunds, row.ID)
+				t.Refundable = mirror(t.Postings, row.Left)
+			}
 		}
 	}
 	if len(t.Refunds) == 0 && t.ReversedBy != "" {

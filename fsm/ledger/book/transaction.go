@@ -64,22 +64,38 @@ func Summary(r store.Reader, f *ledger.Fact) Transaction {
 	return t
 }
 
-// summary is like Summary, but leaves out a reversal or a last refund that was booked after the given time.
-func summary(r store.Reader, f *ledger.Fact, by store.Time) (Transaction, details) {
-	t := Transaction{ID: f.TransactionID(), Entry: f.ID, At: store.Time(f.Entry.Time), Day: f.Day(r)}
-	e, own := detailsOf(r, f)
+// Heading returns what a list shows of a transaction: its ids, dates, reference, kind and texts. It costs far less than
+// Summary, which also looks for everything that the transaction is linked to.
+func Heading(r store.Reader, f *ledger.Fact) Transaction {
+	t, _, _ := heading(r, f)
+	return t
+}
+
+// heading is like Heading. It also returns the entry's details, and whether the entry is one of the ledger API.
+func heading(r store.Reader, f *ledger.Fact) (t Transaction, e details, own bool) {
+	t = Transaction{ID: f.TransactionID(), Entry: f.ID, At: store.Time(f.Entry.Time), Day: f.Day(r)}
+	e, own = detailsOf(r, f)
 	if !own {
 		t.Kind = f.Kind
 		t.Reference = ReferenceOf(f)
-		return t, e
+		return t, e, false
 	}
 	t.Reference = f.PrivateText(referenceMember)
+	t.Texts = e.Texts.Sealed
+	return t, e, true
+}
+
+// summary is like Summary, but leaves out a reversal or a last refund that was booked after the given time.
+func summary(r store.Reader, f *ledger.Fact, by store.Time) (Transaction, details) {
+	t, e, own := heading(r, f)
+	if !own {
+		return t, e
+	}
 	t.Reverses = GivenBackBy(f)
 	t.HasOrigin = hasOrigin(f)
 	t.Hold = store.ID(f.PrivateText(holdMember))
 	t.Forced = IsForced(f)
 	t.Screening = screeningOfEntry(f)
-	t.Texts = e.Texts.Sealed
 	if by > t.At {
 		t.ReversedBy = reversedBy(r, f.Entry.Index+1, by)
 	}

@@ -129,7 +129,7 @@ func (v ledgerVisit) statementLine(f *ledger.Fact) console.HTML {
 	reference := book.ReferenceOf(f)
 	what := v.EntryLine(f)
 	if console.OfCreatedLedger(f) {
-		description := v.BookTexts(book.Summary(v.View, f).Texts).Description
+		description := v.BookTexts(book.Heading(v.View, f).Texts).Description
 		if description == "" {
 			description = books.DescribeBankEntry(v.View, v.Console().Personal, f)
 		}

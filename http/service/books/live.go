@@ -164,7 +164,7 @@ func newNamer(s Scope) *namer { return &namer{s, map[[2]string]knownCurrency{}} 
 
 // EntryOf describes an entry that has legs. That of a built-in ledger is described by its kind and the payer's note.
 func EntryOf(v *store.View, keys *personal.Keys, f *ledger.Fact) Entry {
-	t := book.Summary(v, f)
+	t := book.Heading(v, f)
 	e := Entry{ID: t.ID, Day: t.Day, Reference: t.Reference, Description: t.Kind}
 	if memo := f.PrivateText("memo"); memo != "" && keys != nil {
 		if memo = keys.In(v).Text(memo); memo != "" {

@@ -24,7 +24,7 @@ type options struct {
 	Program   string        `placeholder:"FILE" default:"bin/coffer" type:"existingfile" help:"Build to measure."`
 	Against   string        `placeholder:"FILE" type:"existingfile" help:"Another build: both take turns, and the ratios of their medians are printed."`
 	Pairs     int           `default:"3" help:"How many turns each of the two takes."`
-	Bursts    int           `placeholder:"N" help:"With --against: each pair runs side by side, and takes N bursts of 150 ms in turns. --only then names postings, transfers, batches, bank-batches, full-postings, full-batches, full-balances, holds, charges, cluster, forwarded or lone."`
+	Bursts    int           `placeholder:"N" help:"With --against: each pair runs side by side, and takes N bursts of 150 ms in turns. --only then names postings, transfers, batches, bank-batches, full-postings, full-batches, full-balances, full-statements, holds, charges, cluster, forwarded or lone."`
 	Nodes     int           `placeholder:"N" help:"Run only the benchmarks of a cluster, with so many nodes on this machine. Those of a cluster take 3 otherwise."`
 	Duration  time.Duration `default:"20s" help:"Of a timed phase; P3 takes three times as long."`
 	Clients   int           `default:"64" help:"Connections with one request each under way; batches take 4."`

@@ -29,6 +29,7 @@ var workloads = []workload{
 	{"full-postings", 1, postingsOnFullLedger},
 	{"full-batches", 1, batchesOnFullLedger},
 	{"full-balances", 1, balancesOnFullLedger},
+	{"full-statements", 1, statementsOnFullLedger},
 	{holdsAndCaptures, 1, placedHolds},
 	{"charges", 1, func(ctx context.Context, b *bank) (phase, error) {
 		err := b.open(ctx, b.Wallets)
@@ -83,6 +84,14 @@ func balancesOnFullLedger(ctx context.Context, b *bank) (phase, error) {
 		return phase{}, err
 	}
 	return l.readsOf("", `"balance":`), nil
+}
+
+func statementsOnFullLedger(ctx context.Context, b *bank) (phase, error) {
+	l, err := b.openFullLedger(ctx, b.fullSize())
+	if err != nil {
+		return phase{}, err
+	}
+	return l.statementReads(), nil
 }
 
 // burstsInBlock is how many bursts of each build give one sample. That spans several flushes and collections of garbage.

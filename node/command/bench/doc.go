@@ -141,8 +141,8 @@
 //
 // With --against and --bursts, each build is suspended during the other's turns on Linux, so that it pays for its own flushes.
 // Bursts have loads of their own, which --help lists. There, batches are those of bare postings, and bank-batches those of a
-// bank. full-postings and full-batches send a bank's postings to the ledger of full-ledger, without TLS, and full-balances reads
-// its accounts. holds places holds and captures them, and charges charges virtual cards.
+// bank. full-postings and full-batches send a bank's postings to the ledger of full-ledger, without TLS. full-balances and
+// full-statements read its accounts. holds places holds and captures them, and charges charges virtual cards.
 //
 // Without bursts, the four benchmarks of costs suit a comparison of two builds best.
 package bench

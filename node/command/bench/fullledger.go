@@ -210,4 +210,9 @@ func (l *fullLedger) readsOf(path, wanted string) phase {
 	return p
 }
 
+// statementReads is a phase that asks for the whole statement of a random customer's account.
+func (l *fullLedger) statementReads() phase {
+	return l.readsOf("/statement?from="+daysAgo(l.size.days), `"closing":`)
+}
+
 func daysAgo(days int) string { return time.Now().UTC().AddDate(0, 0, -days).Format(time.DateOnly) }

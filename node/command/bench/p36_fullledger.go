@@ -45,7 +45,7 @@ func (l *fullLedger) readRates(ctx context.Context) ([]figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	statements, err := l.load(ctx, l.readsOf("/statement?from="+daysAgo(l.size.days), `"closing":`))
+	statements, err := l.load(ctx, l.statementReads())
 	if err != nil {
 		return nil, err
 	}

@@ -60,7 +60,7 @@ func (f *sorting) byReference(text string) (ledger.Fact, bool) {
 // difference names what a booked transaction has otherwise, if anything. A description that was
 // erased, or that one side lacks, is no difference.
 func (f *sorting) difference(earlier *ledger.Fact, t *Transaction) string {
-	booked, nets := book.Summary(f.view, earlier), map[string]ledger.Amount{}
+	booked, nets := book.Heading(f.view, earlier), map[string]ledger.Amount{}
 	for _, leg := range earlier.Legs {
 		if leg.Net != 0 {
 			nets[ledger.NameOf(f.view, leg.Account)] = -leg.Net
