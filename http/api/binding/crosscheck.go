@@ -30,7 +30,7 @@ func (m *Member) Shape() Shape {
 	switch m.scalar {
 	case scalarBool:
 		shape.Scalar = reflect.Bool
-	case scalarInt, scalarInteger:
+	case scalarInt, scalarIntPointer, scalarInteger:
 		shape.Scalar = reflect.Int
 	case scalarText, scalarTextPointer:
 		shape.Scalar = reflect.String

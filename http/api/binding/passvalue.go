@@ -15,6 +15,7 @@ const (
 	scalarTextPointer
 	scalarBool
 	scalarInt
+	scalarIntPointer
 	scalarInteger
 	scalarPairs
 )
@@ -35,6 +36,8 @@ func scalarOf(t reflect.Type) scalar {
 		return scalarBool
 	case reflect.Zero(t).CanInt():
 		return scalarInt
+	case t.Kind() == reflect.Pointer && scalarOf(t.Elem()) == scalarInt:
+		return scalarIntPointer
 	}
 	return scalarNone
 }
@@ -55,6 +58,13 @@ func (p *Pass) plainValue(s scalar, v reflect.Value) bool {
 		return v.Bool() || p.takeWord("false")
 	case scalarInt:
 		return p.integer(v)
+	case scalarIntPointer:
+		number := reflect.New(v.Type().Elem())
+		isPlain := p.integer(number.Elem())
+		if isPlain {
+			v.Set(number)
+		}
+		return isPlain
 	case scalarInteger:
 		isPlain := p.integer(v.Field(0))
 		v.Field(1).SetBool(isPlain)
