@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/store"
@@ -21,6 +22,15 @@ func (c *counter) leftOut(amount ledger.Amount) payment.Omitted {
 	c.As(operator)
 	fsmtest.Must(c.Machine, payment.LeaveOut, payment.Omissions{Tenant: identity.AEVION, Payouts: []payment.Omission{{Payout: id, Cause: "has no bank"}}})
 	return payment.Omitted{Tenant: identity.AEVION, Payout: id}
+}
+
+func TestTheOwnerOfAPayoutThatIsLeftOutGetsAnEvent(t *testing.T) {
+	c := open(bank.New(t, fsmtest.Options{}), true)
+	c.leftOut(100)
+	c.Read(func(v *store.View) {
+		last := outbox.At(v, outbox.Length(v)-1)
+		c.Equal([]any{last.Kind, payment.BankStateOf(&last).Attention}, []any{payment.UpdatedEvent, payment.IsLeftOut})
+	})
 }
 
 func (c *counter) alarmsOfLeftOut() bool {

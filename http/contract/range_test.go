@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -21,8 +22,9 @@ var (
 func (e *endpoint) rangeEnd(t testing.TB) (name string, onlyDates bool) {
 	for _, p := range e.described.Parameters {
 		schema := p.Value.Schema.Value
-		// The ledger API's ranges are of value dates, which are not the times that its rows show.
-		if p.Value.In != "query" || e.ofLedgers() || !strings.HasPrefix(schema.Format, "date") && !timeName.MatchString(p.Value.Name) {
+		// In the ledger API, these are value dates or the instant of a balance, and not the times that its rows show.
+		isOfBooks := e.ofLedgers() && slices.Contains([]string{"date", "from", "to", "at"}, p.Value.Name)
+		if p.Value.In != "query" || isOfBooks || !strings.HasPrefix(schema.Format, "date") && !timeName.MatchString(p.Value.Name) {
 			continue
 		}
 		if _, ends := rangeStarts[p.Value.Name]; ends {

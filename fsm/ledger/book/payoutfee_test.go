@@ -123,6 +123,17 @@ func TestAFeeIsBookedWhenStaffBookADebitWithCharges(t *testing.T) {
 	_ = fsmtest.Rejects(s.Machine, book.Reverse, book.Reversal{ID: s.payout(p).Fee.Record.Transaction}, book.ErrHasLine)
 }
 
+func TestTheFeeOfAPayoutThatTheBankHasPaidPassesAStopAndIsNotedInTheCase(t *testing.T) {
+	s := shopWithFees(t)
+	p := s.sentWithFee("ann", 50, 7)
+	ann := s.party("ann", "Ann", "ann")
+	s.Stop(ann.Ref())
+	s.StateLine(-50, bank.Naming(p, false))
+	s.has("fees", 7, 0)
+	paid := s.payout(p)
+	s.Equal(s.CaseOf(ann.Subject).Booked, []uint64{ledger.HeightOf(paid.State.Transaction), ledger.HeightOf(paid.Fee.Record.Transaction)})
+}
+
 func TestAFeeThatWasSpentStillGoesBack(t *testing.T) {
 	s := shopWithFees(t)
 	p := s.sentWithFee("ann", 50, 7)
