@@ -55,7 +55,8 @@ func (ctx *Context) AttributeToBank() {
 // The following chain entries name asker as Maker and the sender as Approver. If both are the same person, Approver stays
 // empty.
 func (ctx *Context) Approves(asker Actor, isSamePerson bool) {
-	ctx.authors = Authors{Source: sourceOf(asker, true), Maker: asker.ChainID(ctx.Salt)}
+	isOfStaff := asker.Kind != Key || ctx.Version >= CredentialAuditVersion
+	ctx.authors = Authors{Source: sourceOf(asker, isOfStaff), Maker: asker.ChainID(ctx.Salt)}
 	if !isSamePerson {
 		ctx.authors.Approver = ctx.sender.ChainID(ctx.Salt)
 	}
@@ -65,6 +66,8 @@ func sourceOf(a Actor, usesRole bool) string {
 	switch {
 	case a.Kind == Node || a.Kind == Anonymous: // An anonymous sign-up may post an opening balance.
 		return SourceSystem
+	case a.Kind == Key && usesRole:
+		return SourceStaff
 	case a.Kind == Key || a.Kind == Service || a.Key != "":
 		return SourceAPI
 	case a.Kind == Operator && !a.IsVouchedFor():

@@ -11,6 +11,8 @@ type Danger struct {
 	OfMembers bool
 	// Unchecked says that the handler has not run yet, so it may still refuse the act.
 	Unchecked bool
+	// Subject is set for an act that needs an approver among a platform's staff, see Command.AgreedByStaff.
+	Subject string
 }
 
 // Dangerous is fired before an operator does such an act alone. A listener may refuse it.
@@ -45,4 +47,18 @@ func (c Command[In, Out]) agreedIfGuarded(ctx *Context, in In) error {
 		return nil
 	}
 	return Dangerous.Fire(ctx, Danger{Command: c.Name, Payload: store.Encode(&in), OfMembers: true})
+}
+
+// ErrApproverRequired says that a command waits for a second person among a platform's staff. Its detail "approvalId" names
+// the request.
+var ErrApproverRequired = Reject(Conflict, "approver_required")
+
+// AgreedByStaff is like Agreed for an operator or an administrative API key of a payment API. Unless somebody has approved
+// the command, it becomes a request for the staff of that API, and is refused with ErrApproverRequired. The caller asks the
+// guard level first. Requests of one command with the same subject are the same request, whatever their encrypted notes.
+func (c Command[In, Out]) AgreedByStaff(ctx *Context, in In, subject string) error {
+	if ctx.Approver != "" {
+		return nil
+	}
+	return Dangerous.Fire(ctx, Danger{Command: c.Name, Payload: store.Encode(&in), Subject: subject})
 }

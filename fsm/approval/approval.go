@@ -46,6 +46,8 @@ type Wish struct {
 	Ending Ending `cbor:"16,keyasint,omitempty" since:"5"`
 	// FirstAskedBy has written the notes of an act that was asked for anew.
 	FirstAskedBy store.ID `cbor:"17,keyasint,omitempty" since:"5"`
+	// KeyOf is the tenant of the API key that has asked, if staff of that tenant's platform decide. Session then proves the key.
+	KeyOf string `cbor:"18,keyasint,omitempty" since:"6"`
 }
 
 // Act is what is to be done, as its surface asks for it.

@@ -76,6 +76,10 @@ func (w *Wish) asker() fsm.Actor {
 	if w.Operator {
 		who.Kind = fsm.Operator
 	}
+	if w.KeyOf != "" {
+		who.Kind = fsm.Key
+		who.Tenant = w.KeyOf
+	}
 	return who
 }
 

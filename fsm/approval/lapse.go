@@ -18,6 +18,7 @@ const (
 	AskerSuspended     Lapse = "suspended"
 	AskerWithoutRole   Lapse = "role_lost"
 	AskerWithoutFactor Lapse = "second_factor_lost"
+	KeyRevoked         Lapse = "key_revoked"
 )
 
 // ErrLapsed refuses the approval of a lapsed request. Its detail "reason" is the Lapse.
@@ -56,6 +57,8 @@ func (w *Wish) Lapse(r store.Reader) Lapse {
 	switch {
 	case w.Tenant == "" || store.VersionOf(r) < 3:
 		return ""
+	case w.KeyOf != "":
+		return w.lapseOfKey(r)
 	case w.Operator: // only Qash's operators ask under a user's id, from the console
 		return LapseOf(r, w.AskedBy, identity.QashOperator)
 	}
@@ -64,4 +67,16 @@ func (w *Wish) Lapse(r store.Reader) Lapse {
 		return AskerWithoutFactor
 	}
 	return lapse
+}
+
+// lapseOfKey checks that the API key which has asked is not revoked, and that its tenant is not suspended.
+func (w *Wish) lapseOfKey(r store.Reader) Lapse {
+	key, isValid := identity.KeyOf(r, w.asker(), w.CreatedAt)
+	switch {
+	case isValid:
+		return ""
+	case key.ID != "":
+		return AskerSuspended
+	}
+	return KeyRevoked
 }

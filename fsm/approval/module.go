@@ -16,7 +16,7 @@ func Module() fsm.Module {
 			fsm.Handle(ApproveDanger, approve), fsm.Handle(RejectDanger, reject), fsm.Handle(PrepareAlone, prepareAlone),
 			fsm.Handle(WithdrawWish, withdraw), fsm.Handle(RenewWish, renew),
 		},
-		Listens:    []fsm.Listener{identity.AccountDeleted.Listen(askerDeleted), fsm.Dangerous.Listen(secondOperator)},
+		Listens:    []fsm.Listener{identity.AccountDeleted.Listen(askerDeleted), fsm.Dangerous.Listen(secondPerson)},
 		Invariants: []fsm.Invariant{{Name: "decisions name who has made them", Check: decisionsWhole}},
 	}
 }

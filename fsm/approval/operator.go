@@ -78,6 +78,8 @@ func (w *Wish) apart(ctx *fsm.Context) error {
 		return fsm.ErrUnknownOperator
 	case w.Tenant != "" && settings.Mode.Of(ctx) == settings.Development && !settings.FourEyes.Of(ctx):
 		return nil // a developer plays both
+	case w.IsOfEmployee() && w.MayBeAuthor(ctx, store.ID(person)):
+		return identity.ErrSecondPerson
 	case identity.SamePerson(ctx, store.ID(person), w.AskedBy) && (w.AloneFrom == 0 || ctx.Now < w.AloneFrom):
 		return identity.ErrSecondPerson
 	}
@@ -88,7 +90,7 @@ func (w *Wish) apart(ctx *fsm.Context) error {
 func decidedByOperator(ctx *fsm.Context, w Wish) Wish {
 	w.DecidedBy = store.ID(ctx.Actor.Person())
 	w.end(ctx)
-	row := fsm.AuditRecord{Actor: w.asker(), Reason: w.Act.Request, Command: w.Act.Command, Input: w.Act.Payload, Second: ctx.Actor.From}
+	row := fsm.AuditRecord{Actor: w.recordedAsker(), Reason: w.Act.Request, Command: w.Act.Command, Input: w.Act.Payload, Second: ctx.Actor.From}
 	if w.Status == Rejected {
 		row.Refused = "approval_rejected"
 	}
@@ -131,7 +133,7 @@ func prepareAlone(ctx *fsm.Context, c Decide) (Wish, error) {
 	switch {
 	case err != nil:
 		return Wish{}, err
-	case w.Act.endsControl():
+	case w.Act.endsControl(), w.IsOfEmployee():
 		return Wish{}, ErrNeverAlone
 	case w.AloneFrom != 0:
 		return w, nil

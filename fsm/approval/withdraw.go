@@ -79,6 +79,9 @@ func renew(ctx *fsm.Context, c Decide) (Wish, error) {
 	if w.AskedBy == "" {
 		return Wish{}, fsm.ErrUnknownOperator
 	}
+	if old.KeyOf != "" { // The key renews its own request by repeating it.
+		return Wish{}, ErrNotFound
+	}
 	w.FirstAskedBy = cmp.Or(old.FirstAskedBy, old.AskedBy)
 	effects, err := w.try(ctx)
 	if err != nil {

@@ -83,7 +83,7 @@ func TestEveryRejectionOfIdentityIsReached(t *testing.T) {
 			return bank.Submit(b, command, identity.Subject{Tenant: ann.Tenant, User: "usr_0"})
 		})))
 	}
-	cases = slices.Concat(cases, partnerRefusals(), linkedRefusals(), invitationRefusals())
+	cases = slices.Concat(cases, partnerRefusals(), partnerKeyRefusals(), linkedRefusals(), invitationRefusals())
 	bank.CheckRefusals(t, "identity.", append(cases, []bank.Refusal{
 		bank.On("identity.create_tenant/1", "not_permitted", ann(func(b *bank.Bank) error {
 			return bank.Submit(b, identity.CreateTenant, identity.NewTenant{ID: "shop"})

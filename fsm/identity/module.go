@@ -16,7 +16,7 @@ func Module() fsm.Module {
 			Bound: []store.Shape{tenants, users},
 			Unbound: []store.Shape{
 				grants, keys, credentials, factors, guessed, challenged, missed, paced,
-				sessions, dataKeys, keyVersions, auditRows, trailEnds, censuses, statusCounts, addresses,
+				sessions, dataKeys, keyVersions, auditRows, trailEnds, censuses, statusCounts, addresses, keyPermits,
 			},
 		},
 		Commands: []fsm.Handler{
@@ -36,6 +36,7 @@ func Module() fsm.Module {
 			fsm.Handle(ProveAddress, proveAddressOf), fsm.Handle(OpenAccount, openAccount), fsm.Handle(Invite, invite),
 			fsm.Handle(AddPartner, addPartner), fsm.Handle(SuspendPartner, suspendPartner),
 			fsm.Handle(IssuePartnerKey, issuePartnerKey), fsm.Handle(RevokePartnerKey, revokePartnerKey),
+			fsm.Handle(AllowKey, allowKey), fsm.Handle(ReplaceOwnKey, replaceOwnKey),
 			fsm.Handle(Apply, apply), fsm.Handle(RequestOTP, requestOTP), fsm.Handle(RedeemOTP, redeemOTP),
 			fsm.Handle(StartVerified, startVerified), fsm.Handle(ResetByOTP, resetByOTP),
 			fsm.Handle(EnrolUser, enrol), fsm.Handle(ChangeStatus, changeStatus),

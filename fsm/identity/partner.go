@@ -111,12 +111,15 @@ type NewPartnerKey struct {
 
 // IssuePartnerKey makes an API key of a partner, by order of an operator.
 var IssuePartnerKey = fsm.Command[NewPartnerKey, Key]{
-	Name: "identity.issue_partner_key/1", Rejects: fsm.Rejections{ErrNoPartner, ErrTooManyKeys},
+	Name: "identity.issue_partner_key/1", Rejects: fsm.Rejections{ErrNoPartner, ErrTooManyKeys, fsm.ErrApproverRequired},
 	Words: fsm.Words{Act: "issue {partnerKey:Partner}{scopes:Key.Scopes} for {party:Partner}", Group: "access"},
 }
 
 func issuePartnerKey(ctx *fsm.Context, c NewPartnerKey) (Key, error) {
 	if _, err := Operated(ctx, c.Partner); err != nil {
+		return Key{}, err
+	}
+	if err := approvePartnerKey(ctx, c.Key.Wanted(c.Partner)); err != nil {
 		return Key{}, err
 	}
 	return AddKey(ctx, c.Key, Key{Tenant: string(c.Partner)})

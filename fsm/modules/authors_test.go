@@ -16,7 +16,7 @@ import (
 func TestEveryEntryNamesItsAuthorsByID(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{Unchecked: true})
 	everything(b)
-	allowed := regexp.MustCompile(`^(system  |customer usr_\w+ |api \w+ (\w+_\w+)?|(staff|operator|import|bank) ((usr|opr)_\w+|stripe) ((usr|opr)_\w+)?)$`)
+	allowed := regexp.MustCompile(`^(system  |customer usr_\w+ |api \w+ (\w+_\w+)?|staff cid_\w+ (cid_\w+)?|(staff|operator|import|bank) ((usr|opr)_\w+|stripe) ((usr|opr)_\w+)?)$`)
 	var approved []string
 	b.Read(func(v *store.View) {
 		for index := range ledger.Size(v) {
@@ -31,5 +31,5 @@ func TestEveryEntryNamesItsAuthorsByID(t *testing.T) {
 		}
 	})
 	slices.Sort(approved)
-	b.Equal(slices.Compact(approved), strings.Fields("qash/settlement:staff vaultspay/refund:api vaultspay/withdrawal:api virtuoz/bank-interest:staff virtuoz/deposit:staff"))
+	b.Equal(slices.Compact(approved), strings.Fields("qash/settlement:staff vaultspay/refund:staff vaultspay/withdrawal:staff virtuoz/bank-interest:staff virtuoz/deposit:staff"))
 }

@@ -115,11 +115,11 @@ func refundedDonation(b *bank.Bank) {
 	bank.By(b, admin, donation.RefundDonation, donation.Return{ID: bank.By(b, bob, donation.Donate, gift).Donation.ID})
 }
 
-// The tasks of staff have such a test in package clerk.
+// The tasks of staff have such a test in package clerk, and the requests of credentials in employeeapproval_test.go.
 func TestEachGuardedCommandDoesWhatItsCardSaysOrNothing(t *testing.T) {
 	unwalked := map[string]bool{}
 	for name, h := range modules.Handlers() {
-		if h.Words().RequestTitle != "" && h.Guard().Staff == nil {
+		if h.Words().RequestTitle != "" && h.Guard().Staff == nil && requestsOfCredentials[name] == nil {
 			unwalked[name] = true
 		}
 	}

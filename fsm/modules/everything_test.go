@@ -73,6 +73,7 @@ func everything(b *bank.Bank) {
 	screenings(b)
 	invitations(b)
 	staffTasks(b)
+	approvedKeys(b)
 	restored(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})

@@ -67,7 +67,7 @@ var takesNothing = map[string]string{
 	"governance": "close decide open propose vote",
 	"holder":     "decide delete hand_in register state_address state_personal update view_file",
 	"hotwallet":  "expire note pin rewind",
-	"identity": "add_partner apply change_status confirm_factor create_key create_tenant delete_account destroy_data_keys enrol " +
+	"identity": "add_partner allow_key replace_own_key apply change_status confirm_factor create_key create_tenant delete_account destroy_data_keys enrol " +
 		"invite issue_partner_key judge_user offer_factor offer_reset open_account prove_address record_failure redeem_otp register remove_factor rename " +
 		"replace_password request_letter request_otp reset_by_otp reset_factor resume_user revoke_key revoke_others revoke_partner_key " +
 		"revoke_role revoke_session rewrap_data_keys set_password start_session start_verified suspend_partner suspend_user " +

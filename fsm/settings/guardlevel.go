@@ -34,11 +34,16 @@ type Guard struct {
 	Level int64
 	// Hole says in a clause what is possible without the guard. Operators read it in docs/reference/guard-levels.md.
 	Hole string
+	// StaffOf is set if the guard keeps one employee from taking money, and names the API. coffer status lists these holes.
+	StaffOf string
 }
 
 // On reports whether the guard applies. A level cannot be set before the version with its number is in force, so a handler
 // that calls On need not check the version as well.
 func (g Guard) On(r store.Reader) bool { return GuardLevel.Of(r) >= g.Level }
+
+// InProduction is like On, but is false in development mode, where one developer plays all roles.
+func (g Guard) InProduction(r store.Reader) bool { return g.On(r) && Mode.Of(r) != Development }
 
 // The guards of level 5.
 var (
@@ -69,6 +74,13 @@ var (
 	UnmarkedRecallsWithhold = Guard{Level: 6, Hole: "a credit can be spent although the bank has recalled it with a debit that is not marked as a reversal"}
 	ExchangesAreWhole       = Guard{Level: 6, Hole: "the field upTo, which lets a transfer move less than its amount, can reduce one side of a currency exchange while the other side is booked in full"}
 	AmountsAreNotNull       = Guard{Level: 6, Hole: "a request with the amount null refunds or captures the full amount"}
+
+	PartnerKeysTakeTwo    = Guard{Level: 6, StaffOf: "qash", Hole: "one member of Qash's staff can issue a key for a partner, and pay out its users' money with that key"}
+	CredentialsTakeTwo    = Guard{Level: 6, StaffOf: "vaultspay", Hole: "one VaultsPay credential can create money and send it away, with credentials that it has issued itself"}
+	AdministratorsTakeTwo = Guard{Level: 6, StaffOf: "mypayverse", Hole: "one administrator of MyPayVerse can pay out a customer's tokens, alone or through accounts and keys that they have let in"}
+	StaffRolesTakeTwo     = Guard{Level: 6, StaffOf: "virtuoz", Hole: "the only administrator of VirtuOZ can give staff roles to accounts of their own, and so approve their own entries"}
+	DisputesTakeTwo       = Guard{Level: 6, StaffOf: "virtuoz", Hole: "one officer of VirtuOZ can give the money of a small contract to either party"}
+	WriteOffsTakeTwo      = Guard{Level: 6, StaffOf: "virtuoz", Hole: "one member of VirtuOZ's staff can end a debt to customers, by reversing a deposit or by marking a payout as paid"}
 )
 
 // Guards lists every Guard of this program.
@@ -78,6 +90,7 @@ func Guards() []Guard {
 		MembersTakeTwo, StatusFails, PayoutsCountOnce, RecallsWithhold, RevivedPayoutsWait, ApprovalsBind, StaffFreezesHold, AddressesTakeTwo,
 		FreezesHoldUnclaimed, UnclaimedTokensTakeTwo, TravelRuleScreened, RestoresHoldUnclaimed,
 		OwnMoneyCoversPayouts, CapBoundsAllPayments, EntriesCountOnce, UnmarkedRecallsWithhold, ExchangesAreWhole, AmountsAreNotNull,
+		PartnerKeysTakeTwo, CredentialsTakeTwo, AdministratorsTakeTwo, StaffRolesTakeTwo, DisputesTakeTwo, WriteOffsTakeTwo,
 	}
 }
 

@@ -40,6 +40,10 @@ func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
 	lacks(settings.Sandbox.Of(r), "sandbox", "docs/operate/deploy.md#production-checklist", "Set COFFER_SANDBOX to 0: payments now settle without real money.")
 	lacks(!settings.RequireFactor.Of(r), "second-factor", "docs/operate/access.md", "Require two-factor sign-in for staff: coffer settings set COFFER_REQUIRE_MFA 1.")
 	lacks(settings.GuardLevel.Of(r) < settings.MaxGuardLevel, "guard-level", "docs/reference/guard-levels.md", guardLevelAdvice(r, settings.Guards()))
+	for _, guard := range settings.Guards() {
+		isOpen := guard.StaffOf != "" && settings.Serves(r, guard.StaffOf) && !guard.On(r)
+		lacks(isOpen, "one-employee", "docs/SECURITY.md#one-of-the-staff", fmt.Sprintf("Below guard level %d, %s.", guard.Level, guard.Hole))
+	}
 	lacks(!node.HasTLS, "tls", "docs/operate/configuration.md#ports", "Encrypt API traffic: set COFFER_TLS_CERT, or put the API behind a TLS proxy.")
 	lacks(voters < 3, "three-voters", "docs/operate/high-availability.md", "Run three voting nodes, to survive the loss of a machine.")
 	lacks(node.Offsite == nil && node.Backups == nil, "backups", "docs/operate/backups.md", "Set COFFER_OFFSITE or COFFER_BACKUP_DIR: no backups are being made.")

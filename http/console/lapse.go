@@ -13,6 +13,7 @@ const approveOpens = "Approve…"
 var lapseWords = map[approval.Lapse]HTML{
 	approval.AskerSuspended:     "The requester is suspended, so this request cannot be approved",
 	approval.AskerWithoutRole:   "The requester no longer has the required role, so this request cannot be approved",
+	approval.KeyRevoked:         "The API key that made this request has been revoked, so the request cannot be approved",
 	approval.AskerWithoutFactor: "The requester no longer has the second factor that they signed in with, so this request cannot be approved",
 }
 

@@ -24,6 +24,11 @@ func refusalOf(err error) *api.Refusal {
 	return &api.Refusal{Answer: api.Codes{}.Answer(p), Problem: p}
 }
 
+// IsRefusal reports whether the API has answered a relayed request with the given rejection.
+func IsRefusal(err error, rejection *fsm.Rejection) bool {
+	return err != nil && refusalOf(err).Problem.Code == rejection.Code
+}
+
 func detail(p *api.Problem, name string) string {
 	for _, f := range p.Fields {
 		if f.Name == name {

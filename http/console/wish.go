@@ -31,6 +31,10 @@ func (v *Visit) WishAsked(w approval.Wish) HTML {
 	if string(w.AskedBy) == v.who.ID {
 		name = "You"
 	}
+	if key, isKey := identity.FindKey(v.View, w.AskedBy); isKey {
+		app, _ := identity.Partner(v.View, w.Tenant, store.ID(key.Tenant))
+		name = "The credential “" + key.Name + "” of " + app.Name
+	}
 	return Text("%v asked %v. A second person must approve the request.", name, v.When(w.CreatedAt))
 }
 

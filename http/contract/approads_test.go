@@ -96,9 +96,9 @@ func walkPaths(t *testing.T, c *apiContract) {
 }
 
 // walkTransport calls VaultsPay in production, where a proxy ends TLS: past it, and through
-// it without encryption.
+// it without encryption. At guard level 5 the test's credentials need no approver.
 func walkTransport(t *testing.T, c *apiContract) {
-	n := startAPI(t, map[string]string{"AEVION_ENV": "production", "AEVION_TRUST_PROXY": "1"})
+	n := startAPI(t, map[string]string{"AEVION_ENV": "production", "AEVION_TRUST_PROXY": "1", "COFFER_GUARD_LEVEL": "5"})
 	r := bareRoad(t, c, n)
 	for _, e := range c.reached() {
 		if !e.ofApps() {

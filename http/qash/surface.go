@@ -47,7 +47,7 @@ func New(s api.Services) api.Surface {
 	surface.Schemes = wire.Schemes(keys, tokens, operators)
 	documents := wire.Area("qash", "/api/v1/qash", "Documents")
 	documents.Routes = []api.Route{api.HealthRoute()}
-	surface.Areas = []api.Area{partner.New(s, tokens), user.New(s), operator.New(s, keys), documents}
+	surface.Areas = []api.Area{partner.New(s, tokens, keys), user.New(s), operator.New(s, keys), documents}
 	surface.Areas = append(surface.Areas, inquiry.New(s)...)
 	openapi.Serve(&surface, openapi.Served{Area: "qash", Pattern: "/openapi.json", Options: func(string) openapi.Options {
 		return openapi.Options{Title: surface.Title, Version: s.Version, Description: description, Tags: tags, Servers: []string{"/"}}

@@ -17,7 +17,11 @@ import (
 var kept = map[string]string{
 	"access.grant/1":              "Customer Role",
 	"access.revoke/1":             "Customer Grant",
+	"account.update/1":            "Account SetCredit CreditLimit",
 	"card.dismiss_report/1":       "Charge Reason",
+	"clearing.decide_dispute/1":   "Dispute Status",
+	"client.create_app/1":         "Name",
+	"client.create_credential/1":  "Name Scopes",
 	"clerk.do/1":                  "Command Payload Ledger Note",
 	"compliance.add_report/1":     "Jurisdiction Type Filed Subject",
 	"compliance.decide_kyc/1":     "User Status Note",
@@ -73,6 +77,8 @@ var kept = map[string]string{
 	"ticket.create/1":             "Requester",
 	"ticket.link/1":               "Addition.Ticket Object",
 	"ticket.note/1":               "Addition.Ticket Status Assignee",
+	"transfer.decide_entry/1":     "Entry Approve",
+	"transfer.report_entry/1":     "Type Account Amount Currency Reference",
 	"treasury.cancel/1":           "ID",
 	"treasury.configure/1":        "Profile.ID Fields",
 	"treasury.create/1":           "Profile.ID",
@@ -120,6 +126,10 @@ func waits(h fsm.Handler, encoded []byte) bool {
 	switch h.Name() {
 	case "member.appoint/1":
 		return store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Approvals").Interface().(approval.Count).Waits()
+	case "funds.resolve/1", "funds.reconcile/1":
+		return store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "WriteOff").Interface().(approval.Count).Waits()
+	case "transfer.report_entry/1":
+		return true
 	case "clerk.do/1":
 		return store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Wish").Len() > 0
 	case "treasury.configure/1", "treasury.rotate/1": // No other domain may import theirs.

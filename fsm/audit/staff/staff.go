@@ -49,6 +49,9 @@ func addRoles(ctx *fsm.Context, row *fsm.AuditRecord) error {
 // record names the act itself, also where a command of package approval has carried it.
 func record(ctx *fsm.Context, act fsm.StaffAct) (err error) {
 	row := fsm.AuditRecord{Actor: bare(act.Actor.Tenant, act.Actor.ID), Roles: act.Roles, Command: act.Command, Input: act.Payload}
+	if act.Actor.Kind == fsm.Key {
+		row.Actor.Kind = fsm.Key
+	}
 	result := act.Result
 	switch act.Command {
 	case approval.AskFor.Name:

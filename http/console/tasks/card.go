@@ -174,7 +174,7 @@ func AddEffects(v *console.Visit, w *approval.Wish, c *console.Card) *fsm.Effect
 		for _, line := range ReaderOf(v).Differences(&review) {
 			c.Unusual = append(c.Unusual, console.Plain(capitalized(line)))
 		}
-		if v.Holds(w.Act.Roles...) || w.Operator && v.Holds(identity.QashOperator) {
+		if v.Holds(w.Act.Roles...) && w.KeyOf == "" || w.Operator && v.Holds(identity.QashOperator) {
 			c.OwnActs = append(c.OwnActs, console.Ask{Button: "Request again", Request: call("/renew")})
 		}
 	}

@@ -144,37 +144,49 @@ type decision struct {
 type decider struct{ *console.Console }
 
 func (d decider) decide(call *api.Call, in decision) (Answer, error) {
+	caller, err := callerFor(call, in.ID)
+	if err != nil {
+		return Answer{}, err
+	}
 	if !in.Approve {
 		reason, err := Seal(call, d.Console, in.Reason)
 		if err == nil {
-			_, err = approval.RejectWish.Submit(call, d.Proposer, approval.Decide{ID: in.ID, Reason: reason})
+			_, err = approval.RejectWish.Submit(caller, d.Proposer, approval.Decide{ID: in.ID, Reason: reason})
 		}
 		return Answer{}, err
 	}
-	w, err := approval.ApproveWish.Submit(call, d.Proposer, approval.Decide{ID: in.ID})
+	w, err := approval.ApproveWish.Submit(caller, d.Proposer, approval.Decide{ID: in.ID})
 	if err == nil {
 		tellParts(d.Console, call.Actor(), new(TaskIn(&w)))
 	}
 	return Answer{}, err
 }
 
-// handler submits a command about a wish. For one of Qash it does so as an operator there, as its author has.
+// handler submits a command about a wish.
 func (d decider) handler(command fsm.Command[approval.Decide, approval.Wish]) func(*api.Call, decision) (Answer, error) {
 	return func(call *api.Call, in decision) (Answer, error) {
-		caller := actingAs{call, call.Origin()}
-		err := call.Read(func(v *store.View) error {
-			_, isQashs := approval.Get(v, identity.Qash, in.ID)
-			if isQashs && identity.Holds(v, call.Actor(), identity.QashOperator) {
-				caller.origin.Actor = console.OperatorOf(identity.Qash, call.Actor())
-			}
-			return nil
-		})
+		caller, err := callerFor(call, in.ID)
 		if err != nil {
 			return Answer{}, err
 		}
 		w, err := command.Submit(caller, d.Proposer, approval.Decide{ID: in.ID})
 		return Answer{Waits: w.Status == approval.Waiting}, err
 	}
+}
+
+// callerFor returns who acts on a wish. The staff of Qash and VaultsPay act on their platform's wishes as its operators.
+func callerFor(call *api.Call, wish store.ID) (actingAs, error) {
+	caller := actingAs{call, call.Origin()}
+	err := call.Read(func(v *store.View) error {
+		for platform, role := range approval.ApproverRoles {
+			_, isTheirs := approval.Get(v, platform, wish)
+			if isTheirs && identity.Holds(v, call.Actor(), role) {
+				caller.origin.Actor = console.OperatorOf(platform, call.Actor())
+			}
+		}
+		return nil
+	})
+	return caller, err
 }
 
 type actingAs struct {

@@ -37,8 +37,23 @@ func Queue(tenant string, roles []string, fits func(*approval.Wish) bool) consol
 	}
 }
 
+// EmployeeQueue is what the operators or the administrative API keys of a platform have asked its staff to approve.
+func EmployeeQueue(platform, role string) console.Queue {
+	queue := Queue(platform, []string{role}, (*approval.Wish).IsOfEmployee)
+	queue.Fill = func(v *console.Visit, w approval.Wish, c *console.Card) {
+		fillOwn(v, w, c)
+		if w.Operator && identity.TenantOf(v.View, w.AskedBy) == "" {
+			c.Note += " This request was made with an operator token. To approve it, a colleague sends the same request with their own token."
+		}
+	}
+	return queue
+}
+
 // MayDecide reports whether the reader may approve or reject a wish.
 func MayDecide(v *console.Visit, w *approval.Wish) bool {
+	if w.IsOfEmployee() && w.MayBeAuthor(v.View, store.ID(v.Actor().ID)) {
+		return false
+	}
 	return v.Holds(w.Act.Roles...) && (!v.Is(w.AskedBy) || !w.Act.TakesTwo(v.View))
 }
 

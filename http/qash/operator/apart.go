@@ -15,8 +15,7 @@ func MayBeAsker(r store.Reader, who fsm.Actor, w approval.Wish) bool {
 	if settings.Mode.Of(r) == settings.Development && !settings.FourEyes.Of(r) {
 		return false // a developer plays both
 	}
-	id := store.ID(who.ID)
-	return identity.SamePerson(r, id, w.AskedBy) || identity.TenantOf(r, id) != identity.TenantOf(r, w.AskedBy)
+	return w.MayBeAuthor(r, store.ID(who.ID))
 }
 
 // checkApart refuses an approval under what may be the asker's other name. The command

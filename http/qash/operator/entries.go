@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"iter"
 	"net/http"
 	"strings"
 
@@ -125,10 +126,21 @@ func (a *area) entries(c *api.Call, in entriesRequest) (wire.Data[entryList], er
 		if status != "" {
 			rows = approval.In(v, identity.Qash, status, in.Cursor.Store())
 		}
-		out.Entries, out.Next = api.List(rows, in.Limit, entryOf)
+		out.Entries, out.Next = api.List(onlyEntries(rows), in.Limit, entryOf)
 		return nil
 	})
 	return wire.OK(out), err
+}
+
+// onlyEntries leaves out the requests for keys.
+func onlyEntries(wishes iter.Seq2[store.Cursor, approval.Wish]) iter.Seq2[store.Cursor, approval.Wish] {
+	return func(yield func(store.Cursor, approval.Wish) bool) {
+		for at, w := range wishes {
+			if !w.IsOfEmployee() && !yield(at, w) {
+				return
+			}
+		}
+	}
 }
 
 type decisionRequest struct {
@@ -137,6 +149,9 @@ type decisionRequest struct {
 }
 
 func (a *area) decide(c *api.Call, in decisionRequest) (wire.Data[oneEntry], error) {
+	if err := checkIsEntry(c, in.ID); err != nil {
+		return wire.Data[oneEntry]{}, err
+	}
 	decision := approval.RejectWish
 	if *in.Approve {
 		if err := checkApart(c, in.ID); err != nil {
@@ -146,4 +161,14 @@ func (a *area) decide(c *api.Call, in decisionRequest) (wire.Data[oneEntry], err
 	}
 	w, err := decision.Submit(c, a.Proposer, approval.Decide{ID: in.ID})
 	return wire.OK(oneEntry{entryOf(w)}), wire.NameConflict("bankReference", err)
+}
+
+// checkIsEntry refuses the id of a request for a key, which the response could not describe.
+func checkIsEntry(c *api.Call, id store.ID) error {
+	return c.Read(func(v *store.View) error {
+		if w, _ := approval.Get(v, identity.Qash, id); w.IsOfEmployee() {
+			return approval.ErrNotFound
+		}
+		return nil
+	})
 }

@@ -2,7 +2,6 @@ package operator
 
 import (
 	"net/http"
-	"strings"
 
 	"coffer/fsm/identity"
 	"coffer/http/api"
@@ -14,6 +13,8 @@ func (a *area) keyRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/partners/{partnerId}/keys", a.issueKey, api.Spec{
 			Summary: "Issue a key pair", Auth: wire.Operator, Status: http.StatusCreated,
+			Description: "In production at guard level 6, a key needs a second person, unless it is the first key of a partner that has no money. " +
+				"The request then gets 403 and stays pending for seven days. A colleague sends the same request with their own token, and gets the key.",
 			Rejections: identity.IssuePartnerKey.Rejects, NotFound: identity.ErrNoPartner,
 		}),
 		api.Get("/partners/{partnerId}/keys", a.listKeys, api.Spec{Summary: "List keys without their secrets", Auth: wire.Operator, NotFound: identity.ErrNoPartner}),
@@ -24,19 +25,14 @@ func (a *area) keyRoutes() []api.Route {
 	}
 }
 
-type keyPair struct {
-	ID        store.ID `json:"keyId"`
-	Key       string   `json:"apiKey"`
-	Secret    string   `json:"apiSecret,omitzero" doc:"Shown this once"`
-	CreatedAt api.Time `json:"createdAt"`
-}
+// keyPair keeps the name under which generated clients know the response.
+type keyPair wire.KeyPair
 
 func (a *area) issueKey(c *api.Call, in ofPartner) (wire.Data[keyPair], error) {
 	k, text, err := a.keys.Create(identity.NewKey{Scopes: []string{wire.Scope}}, func(n identity.NewKey) (identity.Key, error) {
 		return identity.IssuePartnerKey.Submit(c, a.Proposer, identity.NewPartnerKey{Partner: in.Partner, Key: n})
 	})
-	shown := a.keys.Shown(k.ID)
-	return wire.OK(keyPair{k.ID, shown, strings.TrimPrefix(text, shown), api.Time(k.CreatedAt)}), err
+	return wire.OK(keyPair(wire.KeyPairOf(a.keys, &k, text))), err
 }
 
 type keyView struct {

@@ -12,12 +12,13 @@ import (
 type area struct {
 	api.Services
 	tokens *auth.Tokens
+	keys   *auth.Keys
 }
 
 // New makes the area.
-func New(s api.Services, tokens *auth.Tokens) api.Area {
-	a := &area{s, tokens}
-	made := wire.Area("qash-partner", "/api/v1/partner", "Partner", a.userRoutes(), a.settlementRoutes(), a.statementRoutes(), a.webhookRoutes())
+func New(s api.Services, tokens *auth.Tokens, keys *auth.Keys) api.Area {
+	a := &area{s, tokens, keys}
+	made := wire.Area("qash-partner", "/api/v1/partner", "Partner", a.userRoutes(), a.settlementRoutes(), a.statementRoutes(), a.webhookRoutes(), a.keyRoutes())
 	made.Events = describedEvents
 	made.Tellers = map[string]api.Teller{outbox.StatusEvent: a.tellStatus, payment.FundedEvent: a.tellFunding}
 	return made

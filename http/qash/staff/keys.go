@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/url"
 
+	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
 	"coffer/http/api/auth"
@@ -47,10 +48,14 @@ func issueKey(v *console.Visit) (api.Responder, error) {
 		Data struct{ APIKey, APISecret string }
 	}
 	partner := v.Param("id")
-	if err := v.Send(asOperator(http.MethodPost, "/partners/"+url.PathEscape(partner)+"/keys", nil), &issued); err != nil {
+	back := console.Path("partners", partner)
+	err := v.Send(asOperator(http.MethodPost, "/partners/"+url.PathEscape(partner)+"/keys", nil), &issued)
+	if console.IsRefusal(err, fsm.ErrApproverRequired) {
+		return v.Done(back, "<b>A second person must approve this key.</b> Once a colleague has done so, press “Issue a key…” again to get it."), nil
+	}
+	if err != nil {
 		return nil, err
 	}
-	back := console.Path("partners", partner)
 	if issued.Data.APISecret == "" {
 		return v.Done(back, "<b>This key was already issued, and its secret cannot be shown again.</b> If you do not have the secret, revoke the key and issue another."), nil
 	}

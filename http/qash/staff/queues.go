@@ -11,13 +11,14 @@ import (
 	"coffer/fsm/payment/unclaimed"
 	"coffer/http/console"
 	"coffer/http/console/bank"
+	"coffer/http/console/tasks"
 	"coffer/http/qash/wire"
 	"coffer/store"
 )
 
 // Queues are what waits for the operators of Qash.
 func Queues() []console.Queue {
-	own := []console.Queue{inquiryQueue(), entryQueue(), payoutQueue()}
+	own := []console.Queue{inquiryQueue(), entryQueue(), tasks.EmployeeQueue(identity.Qash, identity.QashOperator), payoutQueue()}
 	return slices.Concat(own, bank.LineQueues(identity.Qash, offerForLine), bank.UnclaimedQueues(identity.Qash, offerForUnclaimed))
 }
 

@@ -22,6 +22,9 @@ func entryQueue() console.Queue {
 			return console.ValueOf(m.Amount, m.Currency)
 		},
 		Matter: func(v *console.Visit, w approval.Wish) console.Matter {
+			if w.IsOfEmployee() {
+				return console.Matter{}
+			}
 			return console.Matter{ID: w.ID, Since: w.CreatedAt, Others: operator.MayBeAsker(v.View, v.Actor(), w)}
 		},
 		Head: func(v *console.Visit, w approval.Wish) console.Card {

@@ -61,6 +61,7 @@ var codes = api.Codes{
 	identity.ErrNoKey.Code:        {Status: http.StatusNotFound, Code: "Key not found"},
 	identity.ErrTooManyKeys.Code:  {Status: http.StatusBadRequest, Code: "Key limit reached"},
 	identity.ErrSecondPerson.Code: {Status: http.StatusForbidden, Code: "Needs a second person"},
+	fsm.ErrApproverRequired.Code:  {Status: http.StatusForbidden, Code: "Needs a second person, pending as <approvalId>"},
 	approval.ErrNotFound.Code:     {Status: http.StatusNotFound, Code: "Entry not found"},
 	approval.ErrLapsed.Code:       {Status: http.StatusForbidden, Code: "Who has entered it is suspended or has lost the role"},
 	approval.ErrStale.Code:        {Status: http.StatusConflict, Code: "The facts have changed since it was entered"},

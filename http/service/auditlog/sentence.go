@@ -40,7 +40,7 @@ func (a *act) source() string {
 	switch {
 	case a.Actor.NoVote:
 		return Operators
-	case a.Actor.Kind == fsm.User:
+	case a.Actor.Kind == fsm.User, a.Actor.Kind == fsm.Key:
 		return Staff
 	case a.Actor.Kind == fsm.Service && a.Actor.ID == identity.Provider:
 		return Provider
@@ -130,7 +130,7 @@ func (a *act) outcome() string {
 	switch {
 	case a.Refused == staff.Rejected:
 		return Rejected
-	case a.Refused == fsm.ErrSecondOperator.Code:
+	case a.Refused == fsm.ErrSecondOperator.Code, a.Refused == fsm.ErrApproverRequired.Code:
 		return Waiting
 	case a.Refused != "":
 		return Refused
@@ -201,6 +201,8 @@ func (r *Reader) who(a *act) Person {
 		p.Name, p.User = r.name(u), true
 	case a.source() == Provider:
 		p.Name = "The identity provider"
+	case a.Actor.Kind == fsm.Key && !a.Actor.NoVote:
+		p.Name = "Credential " + a.Actor.ID
 	case a.Actor.Kind == fsm.Node:
 		p.Name = "The node " + a.Actor.ID
 	case isOfPlatform(a.Actor):
@@ -217,6 +219,9 @@ func (r *Reader) second(a *act) Person {
 		return Person{}
 	}
 	who := fsm.Actor{Kind: a.Actor.Kind, ID: a.Second, Tenant: a.Actor.Tenant}
+	if who.Kind == fsm.Key { // Staff approve what a key has asked for, as operators of its platform.
+		who.Kind = fsm.Operator
+	}
 	if who.Kind == fsm.Operator {
 		who.From = a.Second
 		who.ID = cmp.Or(who.Person(), a.Second)

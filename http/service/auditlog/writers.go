@@ -126,6 +126,10 @@ func (s *sentence) party(id store.ID) {
 		s.object("partner", string(id), p.Name)
 		return
 	}
+	if app, isApp := identity.Partner(s.View, identity.VaultsPay, id); isApp {
+		s.plain(app.Name)
+		return
+	}
 	w, _ := wallet.Get(s.View, identity.AEVION, id)
 	ofCards, _ := account.OfWallet(s.View, id)
 	owner := cmp.Or(w.Owner, ofCards.Owner)

@@ -3,6 +3,7 @@ package cards
 import (
 	"fmt"
 
+	"coffer/fsm/identity"
 	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/carddata"
@@ -82,7 +83,11 @@ func (a *area) production(c *api.Call, in wire.Paging) (out wire.List[production
 	if err != nil || len(shown.Cards) == 0 {
 		return out, err
 	}
-	if _, err := issuing.RevealBatch.Submit(c.Aside(), a.Proposer, shown); err != nil {
+	_, err = issuing.RevealBatch.Submit(c.Aside(), a.Proposer, shown)
+	if identity.ErrScopeMissing.Is(err) {
+		return wire.List[productionView]{}, err
+	}
+	if err != nil {
 		return wire.List[productionView]{}, fmt.Errorf("%w: record a look at cards: %v", api.ErrNotApplied, err)
 	}
 	return out, nil

@@ -1,8 +1,10 @@
 // Package staff is what the operator's staff see of VaultsPay in the console. Each app decides
-// through the API. Staff only clear the lines of the bank account, which belong to no app, and pay out unclaimed money.
+// through the API. Staff approve what one credential may not do alone, clear the lines of the bank account, which belong to no app,
+// and pay out unclaimed money.
 package staff
 
 import (
+	"slices"
 	"strconv"
 
 	"coffer/fsm/identity"
@@ -11,6 +13,7 @@ import (
 	"coffer/fsm/serial"
 	"coffer/http/console"
 	"coffer/http/console/bank"
+	"coffer/http/console/tasks"
 	"coffer/store"
 )
 
@@ -40,9 +43,10 @@ func Pages() []console.Page {
 	return pages
 }
 
-// Queues show the lines of statements that fit no account, of which no app hears, and the money that holders cannot reach.
+// Queues show what credentials have asked staff to approve, the lines of statements that fit no account, of which no app hears, and the money that holders cannot reach.
 func Queues() []console.Queue {
-	return append(bank.LineQueues(identity.VaultsPay, nil), bank.UnclaimedQueues(identity.VaultsPay, offerForUnclaimed)...)
+	requests := []console.Queue{tasks.EmployeeQueue(identity.VaultsPay, identity.CardStaff)}
+	return slices.Concat(requests, bank.LineQueues(identity.VaultsPay, nil), bank.UnclaimedQueues(identity.VaultsPay, offerForUnclaimed))
 }
 
 func offerForUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {

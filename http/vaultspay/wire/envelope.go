@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"coffer/fsm"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 )
@@ -62,6 +63,10 @@ func (envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
 	out := problem{code, table[code].message, table[code].kind, entries(answer, p)}
 	if (code == LimitExceeded || code == RailUnavailable) && len(out.Errors) > 0 { // they name their cause
 		out.Message += " " + out.Errors[0].Key + ": " + out.Errors[0].Reason
+	}
+	if p.Code == fsm.ErrApproverRequired.Code {
+		out.Message = "The request is pending until a member of the operator's staff approves it in the console. " +
+			"The approval carries it out, except that you must send a request for a credential or an app again."
 	}
 	dst, _ = binding.AppendJSON(dst, out) // valid text always encodes
 	return dst

@@ -34,6 +34,7 @@ func common() api.Codes {
 	}
 	codes[api.CodeNotFinalized] = ServiceUnavailable.At("upgrade", api.NotFinalized).answer(nil)
 	codes[identity.ErrScopeMissing.Code] = Forbidden.At("scope", "<required> is required").answer(nil)
+	codes[fsm.ErrApproverRequired.Code] = SecondPersonRequired.At("approvalId", "<approvalId>").answer(nil)
 	return codes
 }
 

@@ -5,7 +5,6 @@ import (
 	"iter"
 
 	"coffer/fsm/money"
-	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/product/virtuoz/escrow"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
@@ -72,7 +71,7 @@ func contractHead(v *console.Visit, c escrow.Contract) console.Card {
 		card.Title = "Dispute: " + card.Title
 	}
 	if c.Status.Holds() {
-		card.Asked += console.Text(" A decision needs the approval of %v.", console.Count(asset.People(v.View, c.Terms.Amount, c.Terms.Currency), "person", "people"))
+		card.Asked += console.Text(" A decision needs the approval of %v.", console.Count(c.Deciders(v.View), "person", "people"))
 	}
 	return card
 }

@@ -21,22 +21,40 @@ var outcomes = []struct {
 }
 
 func resolveActs(v *console.Visit, t *funds.Transaction) (acts []console.Ask) {
-	if !may(v, rbac.ResolveTransaction) || v.Is(t.Askers()...) {
+	if !may(v, rbac.ResolveTransaction) {
 		return nil
 	}
 	sum := console.Sum(t.Amount, t.Currency)
 	for _, o := range outcomes {
-		if !t.Allows(v.View, o.Outcome, v.Now()) || t.Approvals.Call == string(o.Outcome) && awaitsOthers(v, t.Approvals) {
+		isWriteOff := o.Outcome == funds.Reverse && funds.WriteOffTakesTwo(v.View)
+		isBarred := v.Is(t.Askers()...) || t.Approvals.Call == string(o.Outcome) && awaitsOthers(v, t.Approvals)
+		if isWriteOff {
+			isBarred = t.WriteOff.Call == string(o.Outcome) && awaitsOthers(v, t.WriteOff)
+		}
+		if isBarred || !t.Allows(v.View, o.Outcome, v.Now()) {
 			continue
 		}
 		acts = append(acts, console.Ask{
 			Open: o.verb + "…", Question: o.effect, Fields: []console.Field{note("Only staff see this note.")}, Button: o.verb + " " + sum, Grave: o.Outcome == funds.Reverse,
 			Request: console.Post(route("/admin/transactions/%v/resolve", t.ID), body{"outcome": o.Outcome}),
-			Counts:  !t.Submitted() && (o.Outcome == funds.Approve || o.Outcome == funds.Decline),
+			Counts:  isWriteOff || !t.Submitted() && (o.Outcome == funds.Approve || o.Outcome == funds.Decline),
 			Done:    console.Text("<b>%v %v.</b>", console.Words(o.Outcome), console.Link(path("transactions", t.ID), sum)), Refused: "Not " + string(o.Outcome),
 		})
 	}
 	return acts
+}
+
+// addWriteOff says who has asked to reverse a transaction or to mark it as paid, if that waits for a second person.
+func addWriteOff(v *console.Visit, t *funds.Transaction, c *console.Card) {
+	if !t.WriteOff.Waits() {
+		return
+	}
+	wanted := console.HTML("to reverse this transaction")
+	if reference, isMatch := t.ProposedMatch(); isMatch {
+		wanted = console.Text("to mark this payout as paid, with the bank’s reference %v", console.Mono(reference))
+	}
+	first := t.WriteOff.By[0]
+	c.Note = console.Text("%v asked %v %v. That happens once another staff member does the same.", person(v, first.User), v.When(first.At), wanted)
 }
 
 func flagActs(v *console.Visit, t *funds.Transaction) []console.Ask {
@@ -65,7 +83,7 @@ func reconcileActs(v *console.Visit, t *funds.Transaction) []console.Ask {
 			{Name: "external_reference", Label: "Bank’s reference"}, {Name: "external_amount", Label: "Amount", Hint: amountHint, CurrencyIn: "external_currency", Decimal: true},
 			{Name: "external_currency", Label: "Currency", Value: t.Currency, Choices: append(currencies(false), currencies(true)...)}, {Name: "value_date", Label: "Value date", Type: "date"},
 		},
-		Button: "Compare with the statement", Request: console.Post(route("/admin/transactions/%v/reconcile", t.ID), nil),
+		Button: "Compare with the statement", Request: console.Post(route("/admin/transactions/%v/reconcile", t.ID), nil), Counts: t.Submitted(),
 		Done: "<b>Compared the transaction with the statement line.</b>", Refused: "Not compared",
 	})
 }

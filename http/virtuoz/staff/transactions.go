@@ -43,6 +43,9 @@ func transactionQueue() console.Queue {
 			return console.ValueOf(t.Amount, t.Currency)
 		},
 		Matter: func(v *console.Visit, t funds.Transaction) console.Matter {
+			if t.WriteOff.Waits() && !t.ConcernsPerson(v.View, reader(v)) {
+				return console.Matter{ID: t.ID, Since: t.CreatedAt, Others: awaitsOthers(v, t.WriteOff)}
+			}
 			if withBank := t.Submitted() && !flagged(&t); withBank || t.ConcernsPerson(v.View, reader(v)) {
 				return console.Matter{}
 			}
@@ -135,6 +138,7 @@ func fillTransaction(v *console.Visit, t funds.Transaction, c *console.Card) {
 	if (flagged(&t) || t.Status == funds.Pending) && v.Is(t.Askers()...) {
 		c.Note = "You entered or flagged this transaction, so another staff member must decide on it."
 	}
+	addWriteOff(v, &t, c)
 }
 
 // externalFact is the id that the bank or the chain has given.

@@ -62,6 +62,9 @@ func Show(t funds.Transaction, text func(string) string) Transaction {
 		Review:         review{cmp.Or(r.Status, "none"), wire.Text(r.Reason), wire.Text(text(r.Note)), unlessZero(r.Held, t.Currency), wire.Text(r.By), wire.Time(r.At)},
 		Reconciliation: reconciliation{cmp.Or(line.Status, "open"), wire.Text(line.External), unlessZero(line.Difference, t.Currency)},
 	}
+	if t.WriteOff.Waits() {
+		out.Approvals = wire.ApprovalsOf(t.WriteOff, true)
+	}
 	for _, leg := range t.Legs {
 		out.Postings = append(out.Postings, posting{AccountOf(leg), wallet.Side(leg.Net), wire.Format(leg.Net, t.Currency)})
 	}

@@ -42,7 +42,7 @@ func newPlatform(t *testing.T, chain *gethtest.Chain, nodes int, variables ...st
 		"COFFER_DATA_KEY=data-key-of-the-platform-of-payouts", "COFFER_CHAIN_KEY=" + chainKey, "COFFER_PROBATION=100ms",
 		"SMTP_HOST=" + mailHost, "SMTP_PORT=" + mailPort, "SMTP_FROM=no-reply@example.org", "AEVION_WEBHOOK_ALLOW_PRIVATE=1",
 		"MYPAYVERSE_ADMIN_EMAILS=ada@example.org", "MYPAYVERSE_RATE_LIMIT_PER_MIN=0", "MYPAYVERSE_SYNC_WAIT=0", "COFFER_CHAIN_POLL=100ms",
-		"MYPAYVERSE_REQUIRE_MFA=0", "MYPAYVERSE_INDEPENDENT_APPROVAL=0", // its two people have passwords alone, and she lets him in
+		"MYPAYVERSE_REQUIRE_MFA=0", "MYPAYVERSE_INDEPENDENT_APPROVAL=0", "COFFER_GUARD_LEVEL=5", // its two people have passwords alone, and she lets him in
 	}, variables...)...)
 	mustRun(t, "init", "--data-dir", filepath.Join(p.dir, "n1"))
 	p.production = true

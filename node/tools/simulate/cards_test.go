@@ -257,7 +257,9 @@ func (v *vaultsPayAPI) endDispute(s step) {
 }
 
 func (v *vaultsPayAPI) decideDispute(p *cardPayment, status string) {
-	v.as(v.treasury).post(fmt.Sprint("/tme/api/v1/disputes/", p.disputeID, "/decision"), object{"status": status}, nil)
+	if !v.as(v.treasury).post(fmt.Sprint("/tme/api/v1/disputes/", p.disputeID, "/decision"), object{"status": status}, nil, awaitsStaff) {
+		v.approveRequest("Decide for the holder")
+	}
 	p.dispute = status
 }
 

@@ -70,14 +70,18 @@ func (m *myPayVerseAPI) open() {
 	m.set("AEVION_WEBHOOK_ALLOW_PRIVATE", "1")
 	m.set("COFFER_CHAIN_POLL", "100ms")
 	m.set("MYPAYVERSE_SYNC_WAIT", "0")
-	administrator := m.join("ada.mypayverse")
-	m.changeUser("grant", myPayVerse, emailOf(administrator.name), "admin")
+	administrator, colleague := m.join("ada.mypayverse"), m.join("bea.mypayverse")
+	for _, p := range []*person{administrator, colleague} {
+		m.changeUser("grant", myPayVerse, emailOf(p.name), "admin")
+	}
 	m.owners = [2]*person{m.join("tilda.mypayverse"), m.join("ulric.mypayverse")}
 	var opened result[struct{ CustomerID, HotwalletAddress, Token, Address string }]
 	m.at(administrator).post("/v1/customers/create", object{"name": "Games", "rpcUrl": m.chain.server.URL, "tokenAddress": gethtest.ModelToken}, &opened)
 	m.id = opened.Result.CustomerID
 	access := "/v1/customers/" + m.id + "/access"
-	m.at(administrator).post(access, object{"email": emailOf(m.owners[0].name), "role": "owner"}, nil)
+	for _, p := range []*person{administrator, colleague} {
+		m.at(p).post(access, object{"email": emailOf(m.owners[0].name), "role": "owner"}, nil)
+	}
 	for _, p := range []*person{administrator, m.owners[0]} {
 		m.at(p).post(access, object{"email": emailOf(m.owners[1].name), "role": "owner"}, nil)
 	}

@@ -108,7 +108,7 @@ func (v *virtuOZAPI) takeBackAssignment(recall virtuOZTransaction) {
 	}
 	v.admin(0).post("/admin/transactions/"+a.id+"/flag", object{"reason": "mismatch", "note": "The bank has recalled it"}, nil, "invalid_state")
 	before := v.available(a.to)
-	if v.resolve(a.id, "reversed", 1).Status != "reversed" {
+	if v.resolve(a.id, "reversed", 1).Status != "reversed" && v.resolve(a.id, "reversed", 0).Status != "reversed" {
 		return
 	}
 	v.resolve(recall.ID, "cleared", 0)

@@ -19,6 +19,7 @@ type credential struct{ ClientID, ClientSecret string }
 type vaultsPayAPI struct {
 	clerks
 	door                   caller
+	first                  credential // issues the others
 	app, treasury, reading credential
 	ownAccount             int64
 	holders                map[string]*holder
@@ -65,13 +66,14 @@ func fullPath(path string) string {
 }
 
 func (v *vaultsPayAPI) open() {
-	v.app = credential{ClientID: "first", ClientSecret: "the-secret-of-the-first-app-of-the-year"}
-	v.configure("VAULTSPAY_CLIENT_ID", v.app.ClientID, "VAULTSPAY_CLIENT_SECRET", v.app.ClientSecret)
+	v.first = credential{ClientID: "first", ClientSecret: "the-secret-of-the-first-app-of-the-year"}
+	v.configure("VAULTSPAY_CLIENT_ID", v.first.ClientID, "VAULTSPAY_CLIENT_SECRET", v.first.ClientSecret)
 	v.openAccount("VAULTSPAY", "AE070331234567890123456", "BOMLAEAD", "AED")
 	v.set("VAULTSPAY_BINS", "MASTERCARD=11111100")
 	v.set("VAULTSPAY_TIERS", `[{"id":1,"title":"Four months","expiryPeriod":4,"enableAutoRenewalCard":true}]`)
 	v.hire("vaultspay-staff")
 	v.agreeOnKey()
+	v.app = v.newCredential("read", "issuing", "transfer", "reveal", "cardpage", "fulfilment", "kyc", "network", "admin")
 	v.treasury = v.newCredential("read", "transfer", "treasury")
 	v.reading = v.newCredential("read")
 	own, _ := v.post("be/accounts", object{"currencyCode": "AED", "accountType": "DIGITAL"})
@@ -106,8 +108,23 @@ func (v *vaultsPayAPI) agreeOnKey() {
 
 func (v *vaultsPayAPI) newCredential(scopes ...string) credential {
 	var issued data[credential]
-	v.as(v.app).post("/as/api/v1/credentials", object{"name": strings.Join(scopes, " "), "scopes": scopes}, &issued)
+	in := object{"name": strings.Join(scopes, " "), "scopes": scopes}
+	if !v.as(v.first).post("/as/api/v1/credentials", in, &issued, awaitsStaff) {
+		v.approveRequest("Allow the key")
+		v.as(v.first).post("/as/api/v1/credentials", in, &issued)
+	}
 	return issued.Data
+}
+
+// awaitsStaff is in the refusal of a request that staff must approve, as at guard level 6.
+const awaitsStaff = "approvalId"
+
+// approveRequest has a clerk approve what a credential has just asked for.
+func (v *vaultsPayAPI) approveRequest(button string) {
+	shown := v.browserOf(1).open(v.console + "/waiting?kind=second-approvals")
+	if outcome := shown.press(button); outcome == nil || !outcome.isGood() {
+		v.fail(manualWorks, "staff cannot press %q: %s", button, shown)
+	}
 }
 
 // admit makes a verified user with an account.

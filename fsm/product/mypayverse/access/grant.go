@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -17,6 +18,8 @@ type Grant struct {
 	Role      Role       `cbor:"4,keyasint"`
 	By        store.ID   `cbor:"5,keyasint"` // of two people the second, who alone sees a key
 	CreatedAt store.Time `cbor:"6,keyasint"`
+	// IsKeyOfTwo says that two people have issued the key, so that it does not count as an administrator's own.
+	IsKeyOfTwo bool `cbor:"7,keyasint,omitempty" since:"6"`
 }
 
 var (
@@ -88,6 +91,9 @@ func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
 	}
 	firstOwner := c.Role == Owner && owners(all) == 0
 	byTwo := c.Role.May(Decide) && !firstOwner && TwoPeople(ctx)
+	if c.Role.May(Pay|Decide) && ActsForAdministrator(ctx, ctx.Actor, c.Customer) {
+		byTwo = true
+	}
 	if byTwo && !agree(ctx, c.Customer, "grant "+string(c.Role)+" "+c.Email+" "+c.Fingerprint, mayAdmitTogether) {
 		return Granted{Waiting: true}, nil
 	}
@@ -97,6 +103,7 @@ func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
 			return Granted{}, ErrFull
 		}
 		g.Holder, g.ID = done.Key.ID, done.Key.ID[len(c.Key.Prefix)+1:][:identity.ShortDigits] // so payouts name it alike
+		g.IsKeyOfTwo = byTwo && settings.AdministratorsTakeTwo.InProduction(ctx)
 	} else {
 		noteSponsor(ctx, c.Customer, g.Holder, c.Role, byTwo)
 	}

@@ -81,12 +81,19 @@ func related(r store.Reader, customer, one, other store.ID) bool {
 
 // independent is the rule for approving a payout or a change.
 func independent(r store.Reader, customer, one, other store.ID) bool {
+	if shareAdministrator(r, customer, one, other) {
+		return false
+	}
 	return !settings.MyPayVerseIndependent.Of(r) || !related(r, customer, one, other)
 }
 
 // mayAdmitTogether is the rule for letting somebody in. An administrator counts as a second person
-// even for those they have let in, or a customer with one owner could never get another.
+// even for those they have let in, or a customer with one owner could never get another. That ends with
+// settings.AdministratorsTakeTwo, under which two administrators let the first owner in.
 func mayAdmitTogether(r store.Reader, customer, one, other store.ID) bool {
+	if shareAdministrator(r, customer, one, other) {
+		return false
+	}
 	return !identity.SamePerson(r, one, other) && (administers(r, one) || administers(r, other) || independent(r, customer, one, other))
 }
 

@@ -66,7 +66,7 @@ func Pay(ctx *fsm.Context, o Order) (Transaction, error) {
 		case b.count(ctx, openSum, string(Waiting))+b.count(ctx, openSum, string(Pending)) >= MaxOpen:
 			return t, ErrTooMany
 		}
-		t.Remark = cmp.Or(b.doubt(t), b.unclaimedRemark())
+		t.Remark = cmp.Or(b.doubt(t), b.unclaimedRemark(), b.administratorRemark())
 		if t.Remark != "" || !b.withinLimits(t) {
 			b.enter(&t, custody.Requested, "")
 			return t, nil
@@ -74,6 +74,14 @@ func Pay(ctx *fsm.Context, o Order) (Transaction, error) {
 		t.Request.Automatic = true
 		return b.approve(t, o.Sight)
 	})
+}
+
+// administratorRemark makes the payout wait for a second person if one administrator may be behind its author.
+func (b *books) administratorRemark() string {
+	if !access.ActsForAdministrator(b.ctx, b.ctx.Actor, store.ID(b.ID)) {
+		return ""
+	}
+	return "The payout was requested by an administrator, or by an account or key that one administrator has let in alone"
 }
 
 // Covers tells that the books know of enough free tokens for a payout.

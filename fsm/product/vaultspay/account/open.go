@@ -2,13 +2,17 @@ package account
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/product/vaultspay/holder"
+	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -86,8 +90,15 @@ const lends = "treasury"
 
 // UpdateAccount blocks, closes or reopens an account of the acting app, or sets its credit limit.
 var UpdateAccount = fsm.Command[Update, Standing]{
-	Name: "account.update/1", Rejects: fsm.Rejections{identity.ErrScopeMissing, ErrNotFound, ErrNotEmpty, ErrHolderGone},
-	Words: fsm.Words{Title: "Change of an account"},
+	Name: "account.update/1", Rejects: fsm.Rejections{identity.ErrScopeMissing, ErrNotFound, ErrNotEmpty, ErrHolderGone, fsm.ErrApproverRequired},
+	Words: fsm.Words{
+		Title:        "Change of an account",
+		RequestTitle: "Higher credit limit",
+		Act:          "change the credit limit of account {Account}",
+		Button:       "Raise the credit limit",
+		Warning:      "The holder can then spend this much more than the account has.",
+		Group:        "money",
+	},
 }
 
 func update(ctx *fsm.Context, c Update) (Standing, error) {
@@ -106,6 +117,11 @@ func update(ctx *fsm.Context, c Update) (Standing, error) {
 	case c.Status == Closed && !a.empty(ctx):
 		return Standing{}, ErrNotEmpty
 	}
+	if c.SetCredit {
+		if err := c.approveCredit(ctx, &a); err != nil {
+			return Standing{}, err
+		}
+	}
 	a.Status = cmp.Or(c.Status, a.Status)
 	accounts.Put(ctx, a)
 	if c.SetCredit {
@@ -116,6 +132,19 @@ func update(ctx *fsm.Context, c Update) (Standing, error) {
 	identity.Audit(ctx, identity.MoneyTrail, a.Owner, "wallet_updated", fsm.Text("walletId", string(a.Wallet)),
 		fsm.Text("status", string(a.Status)), fsm.Number("creditLimit", int64(now.Funds.CreditLimit)))
 	return now, nil
+}
+
+// approveCredit records who sets a credit limit, and asks for an approver if the limit rises.
+func (c Update) approveCredit(ctx *fsm.Context, a *Account) error {
+	client.ActsAsStaff(ctx, lends)
+	before := a.Funds(ctx).CreditLimit
+	ctx.NoteObject(fsm.Object{Kind: fsm.AccountKind, ID: string(a.Wallet), Fields: []fsm.Field{
+		{Name: "credit limit", Before: money.Text(before, a.Currency), Value: money.Text(c.CreditLimit, a.Currency), Changes: true},
+	}})
+	if c.CreditLimit <= before || !settings.CredentialsTakeTwo.InProduction(ctx) {
+		return nil
+	}
+	return UpdateAccount.AgreedByStaff(ctx, c, fmt.Sprint("account ", c.Account, " ", c.CreditLimit, " ", c.Status))
 }
 
 func (a *Account) empty(r store.Reader) bool {

@@ -38,6 +38,9 @@ func TestEveryRejectionIsReached(t *testing.T) {
 		return account.Update{Account: a.Number, Status: account.Closed}
 	}
 	bank.CheckRefusals(t, "account.", []bank.Refusal{
+		bank.AwaitingStaff(account.UpdateAccount, func(app *bank.App) account.Update {
+			return account.Update{Account: app.Account(app.Own, "AED").Number, SetCredit: true, CreditLimit: 1}
+		}),
 		refusal(account.OpenAccount, holder.ErrNoHolder, func(b *bank.App, a account.Account) account.Open { b.NewApp(); return another(a) }),
 		refusal(account.OpenAccount, holder.ErrNotActive, func(b *bank.App, a account.Account) account.Open {
 			fsmtest.Must(b.Machine, holder.Update, holder.Change{Holder: a.Holder, Status: holder.Blocked})

@@ -5,6 +5,8 @@ package clearing
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/store"
 )
@@ -18,8 +20,8 @@ func Module() fsm.Module {
 			Unbound: []store.Shape{unlisted, allRules, earlies},
 		},
 		Commands: []fsm.Handler{
-			fsm.Handle(Authorize, authorize), fsm.Handle(Decide, decide), fsm.Handle(Expire, expire),
-			fsm.Handle(Clear, clearOnce), fsm.Handle(Reverse, reverseOrWait), fsm.Handle(Refund, once(refund)),
+			ofNetwork(Authorize, authorize), fsm.Handle(Decide, decide), fsm.Handle(Expire, expire),
+			ofNetwork(Clear, clearOnce), ofNetwork(Reverse, reverseOrWait), ofNetwork(Refund, once(refund)),
 			fsm.Handle(SetSecurity, setSecurity), fsm.Handle(SetControls, setControls), fsm.Handle(SetLimit, setLimit),
 			fsm.Handle(OpenDispute, openDispute), fsm.Handle(DecideDispute, decideDispute),
 		},
@@ -29,4 +31,15 @@ func Module() fsm.Module {
 			{Name: "disputes have credited what their status says", Check: disputesAddUp},
 		},
 	}
+}
+
+// ofNetwork is like fsm.Handle for a message of the card network, which the first credential may not send.
+func ofNetwork[In any](command fsm.Command[In, Answer], handle func(*fsm.Context, In) (Answer, error)) fsm.Handler {
+	command.Rejects = command.Rejects.And(identity.ErrScopeMissing)
+	return fsm.Handle(command, func(ctx *fsm.Context, in In) (Answer, error) {
+		if err := client.RefuseFirst(ctx); err != nil {
+			return Answer{}, err
+		}
+		return handle(ctx, in)
+	})
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"coffer/fsm"
+	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
@@ -95,6 +96,15 @@ func TestEveryRejectionIsReached(t *testing.T) {
 	bank.CheckRefusals(t, "clearing.", slices.Concat(ofMessages(), ofDisputes(),
 		ofRules(clearing.SetSecurity, clearing.NewSetting{Card: 1}), ofRules(clearing.SetControls, clearing.NewControls{Card: 1}),
 		ofRules(clearing.SetLimit, clearing.NewLimit{Card: 1}), []bank.Refusal{
+			bank.OfFirstCredential(clearing.Authorize), bank.OfFirstCredential(clearing.Clear),
+			bank.OfFirstCredential(clearing.Reverse), bank.OfFirstCredential(clearing.Refund),
+			refused(clearing.DecideDispute, fsm.ErrApproverRequired, func(s *shop) clearing.Ruling {
+				paid := s.authorize(s.purchase(100, "AED"))
+				fsmtest.Must(s.Machine, clearing.Clear, clearing.Message{Reference: "clearing", Authorization: paid.Number, Money: account.Money{Amount: 100}})
+				d := fsmtest.Must(s.Machine, clearing.OpenDispute, clearing.Claim{Payment: paid.Number})
+				s.EnterProduction()
+				return clearing.Ruling{Dispute: d.Number, Status: clearing.Won}
+			}),
 			limit(clearing.ErrNoLimit, clearing.NewLimit{ID: 1, Type: account.Transfer}),
 			limit(clearing.ErrLimitType, clearing.NewLimit{Card: 1, ID: 1, Type: account.Withdrawal}),
 			limit(clearing.ErrLimitValue, clearing.NewLimit{Card: 1, ID: 1, Type: account.Purchase, Value: 5_000_001}),

@@ -1,10 +1,14 @@
 package clearing
 
 import (
+	"fmt"
+
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/client"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -43,8 +47,14 @@ var (
 
 // DecideDispute takes a dispute one step on. Whoever has opened it gives the holder nothing.
 var DecideDispute = fsm.Command[Ruling, Dispute]{
-	Name: "clearing.decide_dispute/1", Rejects: fsm.Rejections{ErrNoDispute, ErrDisputeState, identity.ErrSecondPerson, ledger.ErrTooLarge},
-	Words: fsm.Words{Act: "set card dispute {Dispute} to {words:Status}", Group: "money"},
+	Name: "clearing.decide_dispute/1", Rejects: fsm.Rejections{ErrNoDispute, ErrDisputeState, identity.ErrSecondPerson, ledger.ErrTooLarge, fsm.ErrApproverRequired},
+	Words: fsm.Words{
+		RequestTitle: "Decision on a card dispute",
+		Act:          "set card dispute {Dispute} to {words:Status}",
+		Button:       "Decide for the holder",
+		Warning:      "The holder can spend the money at once. Approve only if the card network has the dispute too.",
+		Group:        "money",
+	},
 }
 
 func decideDispute(ctx *fsm.Context, c Ruling) (Dispute, error) {
@@ -55,10 +65,12 @@ func decideDispute(ctx *fsm.Context, c Ruling) (Dispute, error) {
 		return Dispute{}, ErrNoDispute
 	case !allowed:
 		return Dispute{}, ErrDisputeState
-	case c.Status.favoursHolder() && ctx.Actor.ID == d.OpenedBy:
-		return Dispute{}, identity.ErrSecondPerson
 	}
+	client.ActsAsStaff(ctx, client.Treasury)
 	if c.Status.favoursHolder() {
+		if err := c.requireSecondPerson(ctx, &d); err != nil {
+			return Dispute{}, err
+		}
 		ctx.Approves(fsm.Actor{Kind: fsm.Key, ID: d.OpenedBy}, false)
 		if err := d.deductRefunds(ctx); err != nil {
 			return Dispute{}, err
@@ -70,6 +82,17 @@ func decideDispute(ctx *fsm.Context, c Ruling) (Dispute, error) {
 	d.DecidedBy, d.Remarks = ctx.Actor.ID, c.Remarks
 	d.become(ctx, c.Status)
 	return d, nil
+}
+
+// requireSecondPerson asks for an approver among staff, or else for another credential than the one that opened the dispute.
+func (c Ruling) requireSecondPerson(ctx *fsm.Context, d *Dispute) error {
+	switch {
+	case settings.CredentialsTakeTwo.InProduction(ctx):
+		return DecideDispute.AgreedByStaff(ctx, c, fmt.Sprint("dispute ", c.Dispute, " ", c.Status))
+	case ctx.Actor.ID == d.OpenedBy:
+		return identity.ErrSecondPerson
+	}
+	return nil
 }
 
 // deductRefunds lowers the claim, and a credit for it, to what the merchant still has.

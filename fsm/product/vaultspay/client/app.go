@@ -49,7 +49,7 @@ type Created struct {
 
 // CreateApp opens another app, whose credential has no scope that the actor lacks.
 var CreateApp = fsm.Command[NewApp, Created]{
-	Name: "client.create_app/1", Rejects: fsm.Rejections{identity.ErrScopeMissing},
+	Name: "client.create_app/1", Rejects: fsm.Rejections{identity.ErrScopeMissing, fsm.ErrApproverRequired},
 	Words: fsm.Words{Act: "create the app “{Name}”", Group: "customers"},
 }
 
@@ -59,6 +59,11 @@ func createApp(ctx *fsm.Context, c NewApp) (Created, error) {
 	}
 	if slices.Contains(c.Credential.Scopes, platform) {
 		return Created{}, identity.ErrScopeMissing.With(fsm.Text("field", "scopes"), fsm.Text("reason", "platform is for the first app only"))
+	}
+	if canSpend(c.Credential.Scopes) {
+		if err := approveCredential(ctx, platform, identity.WantedKey{Name: c.Name, Scopes: c.Credential.Scopes}); err != nil {
+			return Created{}, err
+		}
 	}
 	latest := AppAt(ctx, uint64(Apps.Len(ctx)))
 	t := addApp(ctx, c, latest.Tenant.Number+1)

@@ -104,6 +104,10 @@ func ofSuspended(a *bank.App) client.Token {
 
 func TestRefusals(t *testing.T) {
 	bank.CheckRefusals(t, "client.", []bank.Refusal{
+		bank.AwaitingStaff(client.CreateCredential, func(*bank.App) identity.NewKey { return identity.NewKey{Scopes: []string{"reveal"}} }),
+		bank.AwaitingStaff(client.CreateApp, func(*bank.App) client.NewApp {
+			return client.NewApp{Credential: identity.NewKey{Scopes: []string{"transfer"}}}
+		}),
 		refusal(client.FoundApp, fsm.ErrNotPermitted, just(client.NewApp{})),
 		refusal(client.FoundApp, identity.ErrTooManyKeys, func(a *bank.App) client.NewApp {
 			a.As(a.Second)

@@ -80,12 +80,18 @@ func permit(ctx *fsm.Context, scope string, passed ...string) error {
 
 // CreateCredential makes one for the acting app, with no scope that the actor lacks.
 var CreateCredential = fsm.Command[identity.NewKey, Credential]{
-	Name: "client.create_credential/1", Rejects: fsm.Rejections{identity.ErrScopeMissing, identity.ErrTooManyKeys},
+	Name: "client.create_credential/1", Rejects: fsm.Rejections{identity.ErrScopeMissing, identity.ErrTooManyKeys, fsm.ErrApproverRequired},
+	Words: fsm.Words{Act: "create the credential “{Name}”{scopes:Scopes}", Group: "access"},
 }
 
 func createCredential(ctx *fsm.Context, c identity.NewKey) (Credential, error) {
 	if err := permit(ctx, admin, c.Scopes...); err != nil {
 		return Credential{}, err
+	}
+	if needsApprover(ctx, c.Scopes) {
+		if err := approveCredential(ctx, admin, c.Wanted(store.ID(ctx.Actor.Tenant))); err != nil {
+			return Credential{}, err
+		}
 	}
 	return addCredential(ctx, ctx.Actor.Tenant, c)
 }

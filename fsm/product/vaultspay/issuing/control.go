@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/product/vaultspay/client"
 )
 
 // Subject is the card that a command is about.
@@ -19,12 +21,15 @@ type aboutCard interface{ number() uint64 }
 
 // command declares one that is about a card of the actor's tenant.
 func command[In aboutCard, Out any](verb string, refusals ...*fsm.Rejection) fsm.Command[In, Out] {
-	return fsm.Command[In, Out]{Name: "issuing." + verb + "/1", Rejects: fsm.Rejections{ErrNoCard}.And(refusals...)}
+	return fsm.Command[In, Out]{Name: "issuing." + verb + "/1", Rejects: fsm.Rejections{ErrNoCard, identity.ErrScopeMissing}.And(refusals...)}
 }
 
 // handle runs such a command on its card.
 func handle[In aboutCard, Out any](command fsm.Command[In, Out], run func(*fsm.Context, *Card, In) (Out, error)) fsm.Handler {
 	return fsm.Handle(command, func(ctx *fsm.Context, in In) (out Out, err error) {
+		if err := client.RefuseFirst(ctx); err != nil {
+			return out, err
+		}
 		c, err := load(ctx, ctx.Actor.Tenant, in.number())
 		if err != nil {
 			return out, err

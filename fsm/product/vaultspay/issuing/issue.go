@@ -4,7 +4,9 @@ import (
 	"cmp"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/store"
 )
@@ -38,11 +40,14 @@ var (
 // IssueCard makes a card. A virtual one is active at once.
 var IssueCard = fsm.Command[Order, Card]{
 	Name:    "issuing.issue/1",
-	Rejects: eligibility.And(funding...).And(ErrNoTier, holder.ErrNoHolder, ErrNotOffered, ErrName, ErrQuota, ErrNoPAN),
+	Rejects: eligibility.And(funding...).And(ErrNoTier, holder.ErrNoHolder, ErrNotOffered, ErrName, ErrQuota, ErrNoPAN, identity.ErrScopeMissing),
 	Words:   fsm.Words{Title: "New card"},
 }
 
 func issue(ctx *fsm.Context, in Order) (Card, error) {
+	if err := client.RefuseFirst(ctx); err != nil {
+		return Card{}, err
+	}
 	t, _ := FindTier(ctx, in.Tier)
 	h, err := holder.Find(ctx, in.Holder)
 	if err := cmp.Or(unless(t.Offered, ErrNoTier), err, unless(t.Types == "BOTH" || t.Types == string(in.Type), ErrNotOffered)); err != nil {

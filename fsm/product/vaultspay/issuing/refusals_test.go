@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/fsm/product/vaultspay/issuing"
@@ -101,6 +102,10 @@ func but[T any](t trial, refusal *fsm.Rejection, value T) (zero T) {
 // each makes a case for every refusal of a command.
 func each[In, Out any](c fsm.Command[In, Out], input func(trial) In) (cases []bank.Refusal) {
 	for _, want := range c.Rejects {
+		if want == identity.ErrScopeMissing {
+			cases = append(cases, bank.OfFirstCredential(c))
+			continue
+		}
 		cases = append(cases, bank.On(c.Name, want.Code, func(b *bank.Bank) error {
 			i := issuerOn(b)
 			return bank.Submit(b, c, input(trial{i, want, i.active(issuing.Physical)}))
@@ -131,6 +136,7 @@ func TestRefusals(t *testing.T) {
 		each(issuing.CloseCard, trial.caused), each(issuing.DeclineReport, trial.caused), each(issuing.RenewCard, trial.reviewed),
 		each(issuing.EnrolCard, trial.choice), each(issuing.DecideConversion, trial.choice),
 		each(issuing.TrackManufacturing, trial.step), each(issuing.TrackDelivery, trial.step), each(issuing.UseLink, trial.visit),
+		[]bank.Refusal{bank.OfFirstCredential(issuing.RevealBatch)},
 		each(issuing.AttendDue, func(trial) fsm.Nothing { return fsm.Nothing{} }),
 		each(issuing.ActivateCard, func(t trial) issuing.Activation { return issuing.Activation{Subject: t.caused()} }),
 		each(issuing.RevealCard, func(t trial) issuing.Look { return issuing.Look{Subject: t.caused(), At: issuing.ItsCVV} }),

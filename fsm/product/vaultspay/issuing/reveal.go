@@ -2,6 +2,8 @@ package issuing
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/store"
 )
 
@@ -61,9 +63,12 @@ type Batch struct {
 }
 
 // RevealBatch records that the bureau gets the data of some cards.
-var RevealBatch = fsm.Command[Batch, fsm.Nothing]{Name: "issuing.reveal_batch/1"}
+var RevealBatch = fsm.Command[Batch, fsm.Nothing]{Name: "issuing.reveal_batch/1", Rejects: fsm.Rejections{identity.ErrScopeMissing}}
 
 func revealBatch(ctx *fsm.Context, in Batch) (fsm.Nothing, error) {
+	if err := client.RefuseFirst(ctx); err != nil {
+		return fsm.Nothing{}, err
+	}
 	for _, number := range in.Cards {
 		if c, found := Get(ctx, ctx.Actor.Tenant, number); found {
 			c.audit(ctx, "card_revealed", fsm.Text("shown", "production"))

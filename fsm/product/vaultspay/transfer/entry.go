@@ -9,7 +9,9 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/serial"
+	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -111,9 +113,13 @@ var ErrNoEntry = fsm.Reject(fsm.NotFound, "bank_entry_not_found")
 // DecideEntry is the word of a second credential. An entry that other facts have overtaken
 // can only be rejected.
 var DecideEntry = fsm.Command[Decision, Entry]{
-	Name:    "transfer.decide_entry/1",
-	Rejects: fsm.Rejections{ErrNoEntry, approval.ErrDecided, identity.ErrSecondPerson, account.ErrInactive, wallet.ErrRefConflict, ledger.ErrTooLarge},
+	Name: "transfer.decide_entry/1",
+	Rejects: fsm.Rejections{ErrNoEntry, approval.ErrDecided, identity.ErrSecondPerson, account.ErrInactive, wallet.ErrRefConflict, ledger.ErrTooLarge,
+		fsm.ErrApproverRequired},
 	Words: fsm.Words{
+		RequestTitle: "Bank entry",
+		Button:       "Book {sum}",
+		Warning:      "No imported statement has this booking. Approve only if you have seen it at the bank.",
 		Act:          "reject reported entry {Entry}",
 		Group:        "money",
 		VariantField: "Approve",
@@ -126,6 +132,12 @@ func decideEntry(ctx *fsm.Context, c Decision) (Entry, error) {
 	if !ok || ctx.Actor.Kind != fsm.Key {
 		return Entry{}, ErrNoEntry
 	}
+	if c.Approve && settings.CredentialsTakeTwo.InProduction(ctx) {
+		if err := DecideEntry.AgreedByStaff(ctx, c, fmt.Sprint("entry ", c.Entry)); err != nil {
+			return Entry{}, err
+		}
+	}
+	client.ActsAsStaff(ctx, client.Treasury)
 	e.Status, e.DecidedBy, e.Remarks = approval.Rejected, serial.Of(ctx, store.ID(ctx.Actor.ID)), c.Remarks
 	var act func() error
 	if c.Approve {

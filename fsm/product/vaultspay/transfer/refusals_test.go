@@ -34,7 +34,16 @@ func refusals[In, Out any](c fsm.Command[In, Out], good func(*fixture) In, cases
 }
 
 func TestEveryRejectionIsReached(t *testing.T) {
-	bank.CheckRefusals(t, "transfer.", slices.Concat(ofContacts, ofRemovals, ofOrders, ofReports, ofDecisions, ofFundings))
+	bank.CheckRefusals(t, "transfer.", slices.Concat(ofContacts, ofRemovals, ofOrders, ofReports, ofDecisions, ofFundings, inProduction))
+}
+
+var inProduction = []bank.Refusal{
+	bank.OfFirstCredential(transfer.Send),
+	bank.AwaitingStaff(transfer.DecideEntry, func(app *bank.App) transfer.Decision {
+		app.Set("VAULTSPAY_BANK_ACCOUNT", "Example LLC;0012345678;TESTUS33")
+		credit := transfer.Report{Type: transfer.Credit, Account: app.Account(app.Own, "AED").Number, Amount: 1, Currency: "AED", Reference: "in"}
+		return transfer.Decision{Entry: fsmtest.Must(app.Machine, transfer.ReportEntry, credit).Number, Approve: true}
+	}),
 }
 
 var ofContacts = refusals(transfer.AddContact, func(f *fixture) transfer.Contact { return transfer.Contact{Holder: f.ann.Holder, IBAN: "hash"} }, spoilers[transfer.Contact]{

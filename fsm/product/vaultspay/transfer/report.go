@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/serial"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
@@ -21,6 +22,7 @@ var ReportEntry = fsm.Command[Report, Entry]{
 	Name: "transfer.report_entry/1",
 	Rejects: fsm.Rejections{account.ErrNotFound, account.ErrNoTransaction, account.ErrReference, account.ErrCurrency, account.ErrInactive,
 		payment.ErrOtherAmount, payment.ErrPayoutState, wallet.ErrRefConflict, ledger.ErrTooLarge, payment.ErrStatedBefore},
+	Words: fsm.Words{Act: "enter “{words:Type}” of {sum:Amount} with the bank’s reference {Reference}", Group: "money"},
 }
 
 func reportEntry(ctx *fsm.Context, c Report) (Entry, error) {
@@ -47,6 +49,7 @@ func reportEntry(ctx *fsm.Context, c Report) (Entry, error) {
 		return Entry{}, err
 	}
 	e := Entry{Tenant: a.Tenant, Report: c, Status: w.Status, Wish: w.ID, Payment: fact.Of.ID, RequestedBy: serial.Of(ctx, w.AskedBy)}
+	client.ActsAsStaff(ctx, client.Treasury)
 	e.add(ctx)
 	payment.Withhold(ctx, e.Payment, 1)
 	return e, nil

@@ -4,9 +4,11 @@ import (
 	"fmt"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/product/vaultspay/account"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/product/vaultspay/holder"
 	"coffer/fsm/wallet"
 	"coffer/store"
@@ -29,11 +31,15 @@ const orders account.References[Sent] = "transfer"
 var Send = fsm.Command[Order, Sent]{
 	Name: "transfer.send/1",
 	Rejects: fsm.Rejections{account.ErrReference, account.ErrNotFound, ErrNoReceiver, ErrNoContact, wallet.ErrSameWallet, holder.ErrNotActive,
-		holder.ErrUnverified, account.ErrInactive, account.ErrCurrency, wallet.ErrNoRail, ErrLimit, ledger.ErrInsufficient, ledger.ErrTooLarge},
+		holder.ErrUnverified, account.ErrInactive, account.ErrCurrency, wallet.ErrNoRail, ErrLimit, ledger.ErrInsufficient, ledger.ErrTooLarge,
+		identity.ErrScopeMissing},
 	Words: fsm.Words{Title: "Transfer"},
 }
 
 func send(ctx *fsm.Context, o Order) (Sent, error) {
+	if err := client.RefuseFirst(ctx); err != nil {
+		return Sent{}, err
+	}
 	facts := fmt.Sprintln(o.Sender, o.Currency, o.Amount, o.Receiver, o.To.Contact, o.Facts)
 	if first, used, err := orders.Recall(ctx, ctx.Actor.Tenant, o.Reference, facts); used {
 		return first, err

@@ -14,6 +14,7 @@ import (
 	"coffer/fsm/product/virtuoz/history"
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/fsm/product/virtuoz/rbac"
+	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -118,11 +119,21 @@ func (c *Contract) Proposed() (r Resolution, waits bool) {
 	return Resolution{Outcome: Outcome(words[0]), Buyer: ledger.Amount(buyer), Seller: c.Terms.Amount - ledger.Amount(buyer)}, true
 }
 
+// Deciders returns how many members of staff must agree on who gets the contract's money. One is not enough under
+// settings.DisputesTakeTwo, because an officer could be a party under another address.
+func (c *Contract) Deciders(r store.Reader) int {
+	people := asset.People(r, c.Terms.Amount, c.Terms.Currency)
+	if settings.DisputesTakeTwo.InProduction(r) {
+		return max(people, 2)
+	}
+	return people
+}
+
 // callFor is what staff agree on. Whoever has lost the role since then counts no more.
 func (c *Contract) callFor(r store.Reader, wanted Resolution) approval.Call {
 	return approval.Call{
 		What:     fmt.Sprintf("%s %s %s", wanted.Outcome, asset.Format(wanted.Buyer, c.Terms.Currency), asset.Format(wanted.Seller, c.Terms.Currency)),
-		Required: asset.People(r, c.Terms.Amount, c.Terms.Currency),
+		Required: c.Deciders(r),
 		Stands: func(user store.ID) bool {
 			return rbac.DecideDispute.HeldBy(r, user) && rbac.ListEscrows.HeldBy(r, user)
 		},

@@ -65,6 +65,10 @@ func reconcile(ctx *fsm.Context, c StatementLine) (Transaction, error) {
 	case c.belongsToAnother(ctx, &t):
 		return t, ErrReference
 	}
+	settles := t.Submitted() && c.compare(&t).Status == Matched
+	if settles && WriteOffTakesTwo(ctx) && !t.agreeOnMatch(ctx, c.External) {
+		return t, nil
+	}
 	t.Reconciliation = c.compare(&t)
 	t.Reconciliation.By = actingUser(ctx)
 	t.note(ctx, fsm.Text("reconciliation", string(t.Reconciliation.Status)), fsm.Text("external_reference", c.External), fsm.Text("value_date", c.ValueDate))

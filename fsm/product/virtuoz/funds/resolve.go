@@ -119,6 +119,9 @@ func (t *Transaction) Askers() []store.ID {
 
 // agree counts the actor. A review is not counted in the row, where a customer would see it.
 func (t *Transaction) agree(ctx *fsm.Context, o Outcome) (enough bool, err error) {
+	if o == Reverse && WriteOffTakesTwo(ctx) {
+		return t.agreeOnWriteOff(ctx, string(Reverse), rbac.ResolveTransaction)
+	}
 	call := approval.Call{What: string(o), Required: 1, Askers: t.Askers(), Stands: func(user store.ID) bool {
 		return rbac.ResolveTransaction.HeldBy(ctx, user)
 	}}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
@@ -106,6 +107,7 @@ func (t *Transaction) endReview(ctx *fsm.Context, outcome Outcome, note string) 
 	if err := t.unfreeze(ctx); err != nil {
 		return err
 	}
+	t.WriteOff = approval.Count{}
 	t.Review = Review{Status: Resolved, Reason: t.Review.Reason, Note: note, By: actingUser(ctx), At: ctx.Now}
 	payment.Withhold(ctx, t.ID, -1)
 	t.note(ctx, fsm.Text("review", string(Resolved)), fsm.Text("outcome", string(outcome)))

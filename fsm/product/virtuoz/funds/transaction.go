@@ -109,6 +109,9 @@ type Transaction struct {
 	PaidFrom store.ID `cbor:"23,keyasint,omitempty" since:"5"`
 
 	Speed payment.Speed `cbor:"24,keyasint,omitempty" since:"5"` // of a payout
+
+	// WriteOff counts the staff who have asked to reverse the transaction, or to mark it as paid. Customers never see it.
+	WriteOff approval.Count `cbor:"25,keyasint,omitempty" since:"6"`
 }
 
 var (

@@ -58,7 +58,7 @@ type Appointed struct {
 }
 
 // Appoint gives a member a role and ends their sessions. A staff role waits until a second
-// administrator has sent the same call, if there is one.
+// administrator has sent the same call, see needsSecondAdmin.
 var Appoint = fsm.Command[Appointment, Appointed]{
 	Name: "member.appoint/1", Rejects: orderRejections.And(identity.ErrSecondPerson),
 	Words: fsm.Words{Title: "New role", Act: "give {user:Order.User} the role {Role}", Group: "access"},
@@ -75,7 +75,7 @@ func appoint(ctx *fsm.Context, c Appointment) (Appointed, error) {
 	if err := MayTake(ctx, m, c.Role); err != nil {
 		return Appointed{}, err
 	}
-	if c.Role != rbac.Customer && c.Role != m.Role && (hasOusted(ctx) || hasSecondAdmin(ctx, m.User.ID)) {
+	if c.Role != rbac.Customer && c.Role != m.Role && needsSecondAdmin(ctx, m.User.ID) {
 		if count, err := c.second(ctx); err != nil || count.Waits() {
 			return Appointed{current(ctx, m.User.ID), count}, err
 		}
@@ -99,6 +99,12 @@ func (c *Appointment) second(ctx *fsm.Context) (count approval.Count, err error)
 	nominations.Put(ctx, n)
 	c.Order.audit(ctx, "role.nominate", fsm.Text("role", c.Role))
 	return n.Approvals(), nil
+}
+
+// needsSecondAdmin reports whether the actor may not give a staff role alone. Without settings.StaffRolesTakeTwo, the only
+// administrator may. With it, an operator grants the roles until there are two administrators.
+func needsSecondAdmin(ctx *fsm.Context, concerned store.ID) bool {
+	return settings.StaffRolesTakeTwo.InProduction(ctx) || hasOusted(ctx) || hasSecondAdmin(ctx, concerned)
 }
 
 // hasSecondAdmin tells that an active administrator is neither the actor nor the member concerned.

@@ -1,0 +1,40 @@
+package access
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// An administrator is an owner of every customer, but the tokens are not theirs. Under settings.AdministratorsTakeTwo, an
+// administrator needs a second person to pay out and to let anybody in who may pay or decide. The same goes for every account
+// and key that the administrator has let in alone, however many steps lie between them.
+
+// administratorBehind returns the administrator who may be acting through a person's account, or an empty id. A former
+// administrator counts too: they are recognized by having let somebody in without ever having had a role in the customer.
+func administratorBehind(r store.Reader, customer, user store.ID) store.ID {
+	line := lineOf(r, customer, user)
+	if len(line) == 0 || !settings.AdministratorsTakeTwo.InProduction(r) {
+		return ""
+	}
+	first := line[len(line)-1]
+	key := store.PairOf(first, customer)
+	hasHadRole := sponsors.Has(r, key) || grants.Has(r, key)
+	if hasHadRole && !administers(r, first) {
+		return ""
+	}
+	return first
+}
+
+// ActsForAdministrator reports whether one administrator alone may be behind an actor in a customer. It is false while
+// settings.AdministratorsTakeTwo is off.
+func ActsForAdministrator(r store.Reader, who fsm.Actor, customer store.ID) bool {
+	g, _ := grants.Get(r, store.PairOf(store.ID(who.ID), customer))
+	return !g.IsKeyOfTwo && administratorBehind(r, customer, Person(r, who)) != ""
+}
+
+// shareAdministrator reports whether the same administrator may be behind two accounts.
+func shareAdministrator(r store.Reader, customer, one, other store.ID) bool {
+	administrator := administratorBehind(r, customer, one)
+	return administrator != "" && administrator == administratorBehind(r, customer, other)
+}
