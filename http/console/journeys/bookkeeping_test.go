@@ -146,7 +146,7 @@ func TestThePagesOfBookkeepingAreAccessible(t *testing.T) {
 	r := pagetest.NewReader(t)
 	r.Enters(b, b.Hires("tara", identity.Treasurer, identity.Accountant))
 	for name, path := range map[string]string{
-		"new-account": shopsPage + "/new-account", "upload": "/console/upload-statement",
+		"new-account": shopsPage + "/new-account", "upload": "/console/upload-statement", "income-statement": "/console/books/income-statement?ledger=shop",
 		"journal-entry": journalEntry([3]string{"fees", "5", ""}, [3]string{"nobody", "", "5"}),
 	} {
 		r.Open(b.URL + path)
