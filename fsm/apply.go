@@ -280,7 +280,7 @@ func (m *Machine) run(ctx *Context, h Handler, r *Request) (result []byte, err e
 		}
 	}
 	result, err = h.run(ctx, r.Payload)
-	return result, m.checkRejection(h, err)
+	return result, m.checkRejection(h, ctx.finish(err))
 }
 
 // checkRejection makes an error that is no rejection a failed command, and a

@@ -41,6 +41,7 @@ type Context struct {
 	staffRoles []string // see ActsAsStaff
 	unchecked  bool     // see AwaitCheck
 
+	postponed []any      // see Postpone
 	recording *recording // see EffectsOf
 	title     string     // see Announce
 	waits     bool       // see AnnounceRequest

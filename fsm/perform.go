@@ -33,6 +33,7 @@ func (ctx *Context) Perform(as Actor, command string, payload []byte) (result []
 // Undo takes back all that the command has written so far, and it goes on.
 func (ctx *Context) Undo() {
 	ctx.Batch.Undo()
+	ctx.postponed = nil
 	ctx.Version = store.VersionOf(ctx)
 }
 

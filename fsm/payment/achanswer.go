@@ -105,7 +105,7 @@ var RecordACHAnswers = fsm.Command[ACHAnswers, ACHAnswered]{
 }
 
 func recordACHAnswers(ctx *fsm.Context, c ACHAnswers) (ACHAnswered, error) {
-	ctx.AttributeToBank()
+	attributeToFile(ctx, c.Tenant, c.Plan.File)
 	if ctx.Actor.Kind != fsm.Operator || len(c.Rows) > MaxBatch {
 		return ACHAnswered{}, fsm.ErrNotPermitted
 	}

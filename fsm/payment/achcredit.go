@@ -158,6 +158,8 @@ func (l *Line) wasBookedInPlaceOfReturn(r store.Reader, p *Payment) bool {
 type CreditOfReturns struct {
 	Tenant string `cbor:"1,keyasint"`
 	Line   string `cbor:"2,keyasint"` // the Line.External of the credit
+
+	File string `cbor:"3,keyasint,omitempty" since:"6"` // see Plan.File
 }
 
 // AttachReturns attaches an unmatched credit to the payouts that Line.ReturnsCredited finds, and returns the sum of their
@@ -182,7 +184,7 @@ func (u *Unmatched) AttachableReturns(r store.Reader) []Payment {
 }
 
 func attachReturns(ctx *fsm.Context, c CreditOfReturns) (sum ledger.Amount, err error) {
-	ctx.AttributeToBank()
+	attributeToFile(ctx, c.Tenant, c.File)
 	if ctx.Actor.Kind != fsm.Operator {
 		return 0, fsm.ErrNotPermitted
 	}

@@ -48,12 +48,17 @@ func (p *Payment) matchRecall(ctx *fsm.Context, r *Receipt) (Credit, error) {
 
 func (p *Payment) arrive(ctx *fsm.Context, external string) {
 	p.ID, p.Direction, p.Status, p.External, p.CreatedAt, p.EndedAt = ctx.NewID("dep"), In, Credited, external, ctx.Now, ctx.Now
+	if p.Rail == Bank {
+		p.Height = ledger.Size(ctx) // The domain has just posted the deposit.
+		traceToPayment(ctx, p.holder(), external)
+	}
 	payments.Put(ctx, *p)
 	total(ctx, p, p.Amount, 0)
 }
 
 func (p *Payment) recall(ctx *fsm.Context, external string) error {
 	p.Status, p.Out.ReturnedAt, p.Out.ReturnedBy = Reversed, ctx.Now, external
+	defer p.keepPosting(ctx, ledger.Size(ctx), true)
 	if err := Concluded.Fire(ctx, p); err != nil {
 		return err
 	}

@@ -256,7 +256,7 @@ func outcomeRule(r store.Reader, name string, c Outcomes) (fsm.Rule, error) {
 }
 
 func importOutcomes(ctx *fsm.Context, c Outcomes) (done Imported, err error) {
-	ctx.AttributeToBank()
+	attributeToFile(ctx, c.Tenant, c.Plan.File)
 	if ctx.Actor.Kind != fsm.Operator {
 		return Imported{}, fsm.ErrNotPermitted
 	}

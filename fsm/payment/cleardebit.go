@@ -49,6 +49,7 @@ func (u *Unmatched) takeFrom(ctx *fsm.Context, c *Clear) (Payment, error) {
 	if err := c.checkNotPayout(ctx, u); err != nil {
 		return Payment{}, err
 	}
+	defer u.traceToPostingAfter(ctx, ledger.Size(ctx))
 	if platformOf(u.Tenant).payee == aWallet {
 		return u.takeFromWallet(ctx, from)
 	}

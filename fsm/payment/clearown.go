@@ -42,6 +42,7 @@ func (u *Unmatched) OwnAccount(as ClearAs) string {
 // bookOwn posts a line as the operator's own expense, revenue or equity.
 func (u *Unmatched) bookOwn(ctx *fsm.Context, as ClearAs) error {
 	e := bankEntry{kind: ownEntries[as], tenant: u.Tenant, currency: u.Currency, against: u.OwnAccount(as), amount: u.Amount, debit: u.Debit}
+	defer u.traceToPostingAfter(ctx, ledger.Size(ctx))
 	_, err := e.post(ctx, ledger.Text(unmatchedID, string(u.ID)))
 	return err
 }

@@ -90,6 +90,7 @@ func (u *Unmatched) sendBack(ctx *fsm.Context, payer string) (Payment, error) {
 		p.Status = Submitted
 		p.Out.Batch = lost.Batch
 	}
+	defer u.traceToPostingAfter(ctx, ledger.Size(ctx))
 	transaction, err := p.postReturn(ctx, false)
 	if err != nil {
 		return Payment{}, err

@@ -160,6 +160,9 @@ func (p Payment) credit(ctx *fsm.Context, external string) (Payment, error) {
 	payments.Put(ctx, p)
 	total(ctx, &p, p.Amount, 0)
 	dropLine(ctx, externalOf(p.Tenant, p.Rail, external))
+	if p.Rail == Bank {
+		traceToPayment(ctx, p.Tenant, external)
+	}
 	notify(ctx, &p, "deposit_received", done.In, p.Amount)
 	p, _, err = p.followReversal(ctx)
 	return p, err

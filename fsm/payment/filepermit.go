@@ -79,11 +79,15 @@ func allowFile(ctx *fsm.Context, c WantedFile) (fsm.Nothing, error) {
 	ctx.NoteChange("bank file", c.SHA256, "may be imported for", c.Tenant)
 	permit, _ := filePermits.Get(ctx, c.key())
 	if permit.Until > ctx.Now && bytes.Equal(store.Encode(&permit.File), store.Encode(&c)) {
+		if ctx.Approver != "" {
+			KeepFileAuthors(ctx, c.Tenant, c.SHA256)
+		}
 		return fsm.Nothing{}, nil
 	}
 	if err := AllowFile.Agreed(ctx, c); err != nil {
 		return fsm.Nothing{}, err
 	}
+	KeepFileAuthors(ctx, c.Tenant, c.SHA256)
 	forgetExpiredFilePermits(ctx)
 	filePermits.Put(ctx, filePermit{File: c, Until: ctx.Now.Add(FilePermitLifetime)})
 	return fsm.Nothing{}, nil

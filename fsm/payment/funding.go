@@ -63,6 +63,7 @@ func fund(ctx *fsm.Context, partner identity.Tenant, status Status, r *Receipt) 
 	}
 	p.Transaction = posted.Transaction(0)
 	payments.Put(ctx, p)
+	traceToPayment(ctx, p.holder(), p.External)
 	settlement.AddLine(ctx, p.Tenant, p.Currency, p.Transaction)
 	if status == Credited {
 		outbox.Emit(ctx, outbox.Event{Kind: FundedEvent, Tenant: p.Tenant, First: posted.Height, Count: 1,

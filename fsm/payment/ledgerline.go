@@ -110,6 +110,7 @@ var LineTouched = fsm.NewHook[*Line]("payment.line_touched")
 
 func touchLine(ctx *fsm.Context, tenant, external string) {
 	if !IsBound(ctx, tenant) {
+		traceToPayment(ctx, tenant, external)
 		return
 	}
 	if l, stated := LineOf(ctx, tenant, external); stated {

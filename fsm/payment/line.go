@@ -93,6 +93,8 @@ type Line struct {
 	// They are set only in a line that names no account or payout. See Precedent.
 	PartyName uint64 `cbor:"33,keyasint,omitempty" since:"6"`
 	Wording   uint64 `cbor:"34,keyasint,omitempty" since:"6"`
+	// ReportedIn names the statement that first reported the line. See StatementName.
+	ReportedIn string `cbor:"35,keyasint,omitempty" since:"6"`
 }
 
 // Mention records how a line appeared in the first file of one format that reported it. A line has one Mention for each

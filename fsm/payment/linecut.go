@@ -95,7 +95,7 @@ func (l *Line) addPiece(ctx *fsm.Context, u *Unmatched, intake *Intake, amount l
 	piece := Line{
 		Tenant: l.Tenant, Number: intake.Lines, External: fmt.Sprintf("%s+%d", l.External, len(l.Pieces)), IsPiece: true,
 		Amount: amount, Currency: l.Currency, Account: l.Account, Details: l.Details, Reversal: l.Reversal, Doubt: l.Doubt,
-		Day: l.Day, ValueDay: l.ValueDay, Undated: l.Undated, At: l.At,
+		Day: l.Day, ValueDay: l.ValueDay, Undated: l.Undated, At: l.At, ReportedIn: l.ReportedIn,
 	}
 	for piece.idIsUsed(ctx) {
 		piece.External += "~"

@@ -158,7 +158,7 @@ func (l *Line) divide(ctx *fsm.Context, parts []Line) {
 			Tenant: l.Tenant, Number: intake.Lines, External: fmt.Sprintf("%s#%d", l.External, i+1), Entry: l.Number,
 			Amount: given.Amount, Names: given.Names, Account: l.Account, Currency: l.Currency,
 			Day: l.Day, ValueDay: l.ValueDay, Undated: l.Undated, At: l.At, References: l.References, Mentions: l.Mentions,
-			ReturnSum: cmp.Or(l.ReturnSum, given.ReturnSum),
+			ReturnSum: cmp.Or(l.ReturnSum, given.ReturnSum), ReportedIn: l.ReportedIn,
 		}
 		part.Reversal = part.ReturnSum != 0
 		for part.idIsUsed(ctx) {

@@ -13,11 +13,11 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name: "payment",
 		Tables: fsm.Tables{
-			Bound: []store.Shape{payments, unmatched, lines, standings, lostPayouts, heldCredits, bindings, reversals, openRecalls},
+			Bound: []store.Shape{payments, unmatched, lines, standings, lostPayouts, heldCredits, bindings, reversals, openRecalls, traces},
 			Unbound: []store.Shape{
 				omissions, sums, batches, resumptions, splits, totals, statements,
 				intakes, files, aliases, providerEntries, providerChecks, transits, releases, filePermits, originators, correctedAccounts,
-				refusals, formerEntries, precedents,
+				refusals, formerEntries, precedents, allowedFiles,
 			},
 		},
 		Commands: []fsm.Handler{
@@ -38,7 +38,8 @@ func Module() fsm.Module {
 			fsm.Handle(PayUnclaimed, payUnclaimed), fsm.Handle(ClearLine, clearLine), fsm.Handle(BookProvider, bookProvider),
 		},
 		Listens: []fsm.Listener{identity.AccountDeleted.Listen(ownerDeleted), wallet.Closing.Listen(walletCloses),
-			wallet.Returning.Listen(returns), wallet.Returned.Listen(returned), screening.Changed.Listen(screened), fsm.StateRestored.Listen(markRevived)},
+			wallet.Returning.Listen(returns), wallet.Returned.Listen(returned), screening.Changed.Listen(screened), fsm.StateRestored.Listen(markRevived),
+			fsm.Finishing.Listen(recordTraces)},
 		Invariants: []fsm.Invariant{
 			{Name: "what is on its way out is the sum of open payouts", Check: leavingAddsUp},
 			{Name: "each line of a statement is booked, waits or was dealt with", Check: linesAddUp},

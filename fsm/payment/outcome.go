@@ -40,6 +40,7 @@ func (p *Payment) conclude(ctx *fsm.Context, o *Outcome) (known bool, err error)
 			return false, err
 		}
 		p.save(ctx)
+		traceToPayment(ctx, p.holder(), o.External)
 		return true, nil
 	case TakesLine:
 		p.takeLine(ctx, &l)
@@ -70,6 +71,7 @@ func (p *Payment) settle(ctx *fsm.Context, external string) error {
 		return err
 	}
 	defer screening.Cite(ctx, p.ID)()
+	defer p.keepPosting(ctx, ledger.Size(ctx), false)
 	if p.ReturnsLine() {
 		return p.settleReturn(ctx)
 	}
@@ -107,11 +109,15 @@ func (p *Payment) settle(ctx *fsm.Context, external string) error {
 	return nil
 }
 
+// releaseEntry is the kind of the chain entry that gives a payout back to its wallet.
+const releaseEntry = "escrow-release"
+
 // release gives amount and fee back, to a frozen or closed wallet too: they are the customer's.
 func (p *Payment) release(ctx *fsm.Context, reason, external string) error {
 	if err := screening.Overtake(ctx, p.ID); err != nil {
 		return err
 	}
+	defer p.keepPosting(ctx, ledger.Size(ctx), true)
 	if p.ReturnsLine() {
 		return p.failReturn(ctx, reason, external)
 	}
@@ -129,7 +135,7 @@ func (p *Payment) release(ctx *fsm.Context, reason, external string) error {
 		from, fees, status = wallet.Side{System: ledger.Payout, Rail: p.Rail}, ledger.Fees, Returned
 	}
 	unlock := wallet.Operation{
-		Kind: "escrow-release", Action: "payout_rejected", Event: RejectedEvent,
+		Kind: releaseEntry, Action: "payout_rejected", Event: RejectedEvent,
 		Payer: from, Payee: wallet.Side{Missing: wallet.ErrNotFound}, FeeTo: fees, Back: p.Fee,
 	}
 	unlock.Public, unlock.Private = p.members()

@@ -76,6 +76,10 @@ type Payment struct {
 	Platform    string     `cbor:"21,keyasint,omitempty"` // whose partner the tenant is
 	In          Incoming   `cbor:"22,keyasint,omitempty"`
 	Out         Outgoing   `cbor:"23,keyasint,omitempty"`
+	// Height is that of the chain entry that has settled a payment API's payout over the bank, or has credited a carried
+	// deposit. ReturnHeight is that of the entry that has given the money back. See keepPosting.
+	Height       uint64 `cbor:"24,keyasint,omitempty" since:"6"`
+	ReturnHeight uint64 `cbor:"25,keyasint,omitempty" since:"6"`
 }
 
 // holder is the tenant over whose accounts at banks a payment goes. Lists, batches and

@@ -21,6 +21,8 @@ type Plan struct {
 	Wanted bool `cbor:"1,keyasint,omitempty"` // asks for the effect of each row in Followed.Effects
 	// Agreed holds the digest of the approved effect of each row. A row either has exactly that effect or books nothing.
 	Agreed []uint64 `cbor:"2,keyasint,omitempty"`
+	// File is the SHA-256 of the file, in hexadecimal, if the step runs under a permit or an acceptance. See KeepFileAuthors.
+	File string `cbor:"3,keyasint,omitempty" since:"6"`
 }
 
 // RowEffect is what one row of a file books. A row is a statement line, an Outcome, a Verdict or an ACHAnswer.

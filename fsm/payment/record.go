@@ -91,7 +91,7 @@ var RecordLines = fsm.Command[Step, Credits]{
 }
 
 func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
-	ctx.AttributeToBank()
+	attributeToFile(ctx, c.Tenant, c.Plan.File)
 	intake := IntakeOf(ctx, c.Tenant)
 	switch {
 	case ctx.Actor.Kind != fsm.Operator || len(c.Lines) > MaxBatch:

@@ -141,6 +141,7 @@ func (u *Unmatched) park(ctx *fsm.Context, c *screening.Change) error {
 	if IsBound(ctx, c.Ref.Tenant) {
 		return nil
 	}
+	defer u.traceToPostingAfter(ctx, ledger.Size(ctx))
 	err := screening.Park(ctx, c, u.Tenant, ledger.System(u.Tenant, ledger.Bank, u.Currency), blockedCredits(u.Tenant, u.Currency), u.Currency, u.Amount)
 	if err != nil {
 		return err

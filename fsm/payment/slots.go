@@ -107,6 +107,7 @@ func (p *Payment) takeLine(ctx *fsm.Context, l *Line) {
 		p.Out.ReturnedBy = l.External
 	}
 	payments.Put(ctx, *p)
+	traceToPayment(ctx, l.Tenant, l.External)
 
 	u := l.unmatched()
 	endWait(ctx, externalOf(l.Tenant, Bank, l.External), u.Amount, u.Currency)

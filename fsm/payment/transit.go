@@ -111,5 +111,6 @@ func (t *transit) arrive(ctx *fsm.Context, u Unmatched) error {
 	u.EndedAt = cmp.Or(u.EndedAt, ctx.Now)
 	transits.Put(ctx, *t)
 	unmatched.Put(ctx, u)
+	defer u.traceToPostingAfter(ctx, ledger.Size(ctx))
 	return postSigned(ctx, ledger.Transaction{Tenant: t.Tenant, Kind: providerPayoutEntry, Currency: t.Currency}, posting, t.ID)
 }

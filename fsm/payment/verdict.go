@@ -101,7 +101,7 @@ var RecordVerdicts = fsm.Command[Verdicts, VerdictsRecorded]{
 }
 
 func recordVerdicts(ctx *fsm.Context, c Verdicts) (VerdictsRecorded, error) {
-	ctx.AttributeToBank()
+	attributeToFile(ctx, c.Tenant, c.Plan.File)
 	if ctx.Actor.Kind != fsm.Operator || len(c.Rows) > MaxBatch {
 		return VerdictsRecorded{}, fsm.ErrNotPermitted
 	}

@@ -39,7 +39,7 @@ var entryKinds = map[string]string{
 	"bank-charge": "Bank charge", "bank-interest": "Interest", "bank-capital": "Capital or drawing", "bank-return": "Return to a payer",
 	"provider-fee": "Stripe’s fee", "provider-payout": "Stripe’s payout", "provider-exchange": "Converted by Stripe", "provider-other": "Other money at Stripe",
 	"posting": "Transaction", "account-open": "New account", "period-close": "Closing",
-	ledgerchain.KindScreening: "Screening record",
+	ledgerchain.KindScreening: "Screening record", ledgerchain.KindBankLines: "Record of bank lines",
 }
 
 // entryKind is what an entry is called. Customers choose the kind of their own notes, which

@@ -38,7 +38,10 @@ type Books struct {
 	Erased   []uint64 // indexes, rising
 	// RecordsErasures says that version 5 has written to the chain, so that an entry names each erasure.
 	RecordsErasures bool
+	// FirstTime and LastTime are those of the first and the last entry that was added, in microseconds since 1970.
+	FirstTime, LastTime int64
 
+	unplaced       activity // of the accounts whose ledger is unknown
 	given          Given
 	fault          *Fault
 	byID           map[string]*Account
@@ -80,6 +83,8 @@ func (b *Books) State(balance ledgerchain.Balance) {
 func (b *Books) Add(e *Entry) *Fault {
 	if b.fault == nil {
 		b.size = e.Index + 1
+		b.FirstTime = cmp.Or(b.FirstTime, e.Time)
+		b.LastTime = e.Time
 		b.fault = b.add(e).at(e.Index)
 	}
 	return b.fault
@@ -108,6 +113,8 @@ func (b *Books) add(e *Entry) *Fault {
 		return b.setCalendar(e)
 	case e.Kind == ledgerchain.KindErasure && isOfAudit:
 		return b.recordErasure(e)
+	case e.Kind == ledgerchain.KindBankLines && isOfAudit:
+		return checkBankLines(e)
 	}
 	return b.noteGivenBack(e)
 }
@@ -135,6 +142,9 @@ func (b *Books) post(e *Entry) *Fault {
 			return wrong
 		}
 		a.countForClosing(e.Day, leg.Net)
+	}
+	if len(e.Legs) > 0 {
+		b.activityOf(e.Legs[0].Account.book).add(e.Day)
 	}
 	return nil
 }

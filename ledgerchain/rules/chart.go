@@ -81,6 +81,7 @@ type book struct {
 	accounts      []*Account // the named ones in the order of their opening, unless they were listed
 	closedThrough int64
 	closings      uint64
+	activity      activity
 	expected      []*period // the closings that were stated and have not come yet, oldest first
 }
 

@@ -10,7 +10,7 @@ import (
 // neverErased are the kinds of entries whose content no release has erased.
 var neverErased = []string{
 	ledgerchain.KindSeal, ledgerchain.KindSaltRotate, ledgerchain.KindEpoch, ledgerchain.KindClosing, ledgerchain.KindCalendar,
-	ledgerchain.KindErasure, ledgerchain.KindScreening, ledgerchain.KindAccount, ledgerchain.KindPosting,
+	ledgerchain.KindErasure, ledgerchain.KindScreening, ledgerchain.KindAccount, ledgerchain.KindPosting, ledgerchain.KindBankLines,
 }
 
 func (b *Books) noteErased(e *Entry) *Fault {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"os"
+	"time"
 
 	"coffer/node/command/operator"
 	"coffer/node/display"
@@ -33,18 +34,26 @@ type offlineFlags struct {
 }
 
 // run prints the report of a verification, and ends with its exit code.
-func (o offlineFlags) run(verify func(*audit.Policy) (*audit.Report, error)) (err error) {
+func (o offlineFlags) run(verify func(*audit.Policy) (*audit.Report, error)) error {
+	return exitOf(o.print(verify))
+}
+
+// print prints the report of a verification, and returns it. The report is nil if the verification could not begin.
+func (o offlineFlags) print(verify func(*audit.Policy) (*audit.Report, error)) (report *audit.Report, err error) {
 	policy, report := audit.ReadPolicy(o.Policy)
 	if policy != nil {
 		if report, err = verify(policy); err != nil {
-			return coded{audit.ExitUsage, err}
+			return nil, err
 		}
 	}
 	if o.JSON {
-		err = display.PrintJSON(os.Stdout, report)
-	} else {
-		err = report.Print(os.Stdout)
+		return report, display.PrintJSON(os.Stdout, report)
 	}
+	return report, report.Print(os.Stdout)
+}
+
+// exitOf ends a command with the exit code of its report, unless the report could not be made or written.
+func exitOf(report *audit.Report, err error) error {
 	if err != nil {
 		return coded{audit.ExitUsage, err}
 	}
@@ -57,16 +66,28 @@ type verifySnapshotCommand struct {
 	Pin        string `placeholder:"FILE" help:"File that remembers the last verified checkpoint. The snapshot must continue the same history. The command updates the file, or creates it."`
 	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"File with the HMAC key of the hash chain. Without the key, keyed hashes are not checked."`
 	Checkpoint string `placeholder:"FILE" help:"File with the snapshot's checkpoint and cosignatures that were added later."`
+	PDF        string `name:"pdf" placeholder:"FILE" help:"Also write the report to this new file as a PDF, for the audit file."`
 }
 
 func (v *verifySnapshotCommand) Run(ctx context.Context) error {
-	return v.run(func(policy *audit.Policy) (*audit.Report, error) {
-		report, err := offline.VerifySnapshot(ctx, audit.Snapshot{Dir: os.DirFS(v.Dir), Policy: policy, Pin: v.Pin, Cosigned: v.Checkpoint}, v.SaltFile, os.Stderr)
+	now := time.Now()
+	verify := func(policy *audit.Policy) (*audit.Report, error) {
+		snapshot := audit.Snapshot{Dir: os.DirFS(v.Dir), Policy: policy, Pin: v.Pin, Cosigned: v.Checkpoint, Now: now}
+		report, err := offline.VerifySnapshot(ctx, snapshot, v.SaltFile, os.Stderr)
 		if err == nil && report.Finding != nil {
 			report.Finding.Advice = cmp.Or(adviceOnFolder(v.Dir), report.Finding.Advice)
 		}
 		return report, err
-	})
+	}
+	if v.PDF == "" {
+		return v.run(verify)
+	}
+	file, err := createReportFile(v.PDF)
+	if err != nil {
+		return coded{audit.ExitUsage, err}
+	}
+	report, err := v.print(verify)
+	return exitOf(report, errors.Join(err, file.finish(report, now)))
 }
 
 // adviceOnFolder is empty unless the path of a snapshot names a file, or nothing at all.

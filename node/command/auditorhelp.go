@@ -2,7 +2,10 @@ package command
 
 // Help says what each file of an export proves, and what older exports leave open.
 func (verifySnapshotCommand) Help() string {
-	return `Each part of the export proves one thing:
+	return `The report names the installation, the date, the period and each ledger with its totals, and says what was proved and what is not covered.
+Its last line is the verdict. With --pdf it is also written as a PDF, whatever the verdict. An existing file is never replaced.
+
+Each part of the export proves one thing:
 
   - checkpoint: the company stands behind exactly this history. A witness's cosignature adds that this history continues
     every history that the witness has cosigned.

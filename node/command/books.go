@@ -98,7 +98,10 @@ func (f reportFlags) print(ctx context.Context, b *booksCommand, r books.Request
 		code, err := offline.WriteBooks(ctx, f.Snapshot, f.Policy, r, os.Stdout, os.Stderr)
 		return coded{code, err}
 	}
-	return b.operator().Books(ctx, r, os.Stdout)
+	if err := b.operator().Books(ctx, r, os.Stdout); err != nil {
+		return err
+	}
+	return b.operator().WarnOfPartners(ctx, r.Ledger, os.Stderr)
 }
 
 type trialBalanceCommand struct {

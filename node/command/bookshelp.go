@@ -5,6 +5,8 @@ func (booksCommand) Help() string {
 	return `A report shows the books as they stood when it began. JSON has amounts in minor units, such as cents, and all other formats have decimals.
 The trial balance shows debits as positive. The income statement and the balance sheet show each amount as positive on the account's normal side.
 
+Qash, VaultsPay and MyPayVerse keep their customers' money in one ledger for each partner. A report on the ledger qash, vaultspay or mypayverse leaves those out, and names them in a warning.
+
 With --snapshot, a report reads all entries of the export up to four times, and keeps the accounts in memory. It differs from a node's report in these ways:
 
   - It has no descriptions. For a built-in ledger it shows the kind of each entry instead.
@@ -45,6 +47,8 @@ The format audit has these further columns:
   - reverses: the transaction that it reverses or refunds.
   - forced: true if it was booked with force.
   - total_transactions, total_lines, total_debit, total_credit: the control totals. A transaction counts in the total of each of its currencies, and once in end.
+  - bank_statement, bank_reference, bank_date: the statement line that booked it or was matched with it. Several lines are separated by |.
+    With --snapshot, they are empty for a line that was cleared before release 0.6.
 
 The source is one of these:
 
@@ -53,7 +57,8 @@ The source is one of these:
   - staff: a person with a role, with usr_, or the operator of a payment API with a token, with opr_.
   - operator: a person at the command line, with opr_.
   - import: coffer ledger import. The maker is the operator who ran it.
-  - bank: a bank's file or a card provider's receipt. The maker is who imported it. A bank connection has an id of its own, with opr_.
+  - bank: a bank's file or a card provider's receipt. The maker is who uploaded, imported or accepted the file, and the approver is who approved that.
+    For a file that nobody had to accept, the maker is the bank connection, which has an id of its own, with opr_.
   - system: the cluster itself, also for an opening balance and after the decision on a screening case. There is no maker.`
 }
 

@@ -152,8 +152,12 @@ func (b *exportedBooks) ErasedEntries(s books.Scope) int {
 
 // introduce refuses a ledger that the export does not show, and says where the report can differ from a node's.
 func (b *exportedBooks) introduce(s books.Scope, terminal io.Writer) error {
+	ofPartners := books.PartnersRemark(s.Ledger, b.partnersOf(s.Ledger))
 	if !slices.Contains([]string{"", identity.AEVION, identity.VirtuOZ}, s.Ledger) &&
 		!slices.ContainsFunc(b.accounts, func(a *exportedAccount) bool { return a.in(s) }) {
+		if ofPartners != "" {
+			return fmt.Errorf("the export has no account in a ledger named %q; %s", s.Ledger, ofPartners)
+		}
 		return fmt.Errorf("the export has no account in a ledger named %q; check the ledger's name", s.Ledger)
 	}
 	remarks, unplaced := "", 0
@@ -169,8 +173,21 @@ func (b *exportedBooks) introduce(s books.Scope, terminal io.Writer) error {
 	if unplaced > 0 {
 		remarks += fmt.Sprintf("Accounts whose ledger cannot be determined from the export: %d. They are listed under the ledger %s.\n", unplaced, unknownLedger)
 	}
+	if ofPartners != "" {
+		remarks += "warning: " + ofPartners + "\n"
+	}
 	_, err := visible.WriteLines(terminal, remarks)
 	return err
+}
+
+// partnersOf returns the ledgers in which a payment API keeps its partners' money, by name.
+func (b *exportedBooks) partnersOf(platform string) (names []string) {
+	for _, a := range b.accounts {
+		if platform != "" && a.platform == platform && a.ledger != platform {
+			names = append(names, a.ledger)
+		}
+	}
+	return slices.Compact(names)
 }
 
 // Today is the day on which the export was made, or its latest value date if a ledger's zone was ahead.

@@ -26,12 +26,16 @@ type exportedAccount struct {
 	books.Account
 	ownCurrency bool
 	ledger      string
+	platform    string // the payment API whose entries have moved its money, if that API has partners
 	// peer leads to the account that stands for all with which this one is connected by entries.
 	peer *exportedAccount
 	// forward is credits less debits of the erased entries.
 	forward ledger.Amount
 	lastDay ledger.Day // the latest value date of a named account
 }
+
+// platformsByModule has the payment APIs with partners, by the module that their entries name.
+var platformsByModule = map[string]string{identity.Qash: identity.Qash, identity.VaultsPay: identity.VaultsPay, "hotwallet": identity.MyPayVerse}
 
 // exportedChart holds the accounts of an export by id.
 type exportedChart map[store.ID]*exportedAccount
@@ -90,6 +94,7 @@ func (c exportedChart) learn(f *ledger.Fact) error {
 		if ledger.IsOwn(leg.Account) {
 			a.lastDay = max(a.lastDay, f.DayIn(ledger.Calendar{}))
 		}
+		a.platform = cmp.Or(a.platform, platformsByModule[f.Module])
 		a.forward -= leg.Net
 	}
 	return nil

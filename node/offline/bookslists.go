@@ -67,7 +67,7 @@ func (b *exportedBooks) Rows(s books.Scope, first string) iter.Seq2[books.Row, e
 	}
 }
 
-// Transactions keeps 16 bytes for each one of the scope.
+// Transactions keeps 16 bytes for each one of the scope, and with Scope.WithBookings also its statement lines.
 func (b *exportedBooks) Transactions(s books.Scope) iter.Seq2[books.Transaction, error] {
 	return b.transactions(s, func(a *exportedAccount) bool { return a.in(s) })
 }
@@ -77,7 +77,11 @@ func (b *exportedBooks) transactions(s books.Scope, wanted func(*exportedAccount
 	counts := func(leg ledger.Leg) bool { return leg.Net != 0 && wanted(b.chart[leg.Account]) }
 	return func(yield func(books.Transaction, error) bool) {
 		var positions []ledger.Position
+		bankLines := exportedLines{}
 		err := b.scan("dates", func(f *ledger.Fact) error {
+			if s.WithBookings {
+				bankLines.learn(f, positions)
+			}
 			if day := f.DayIn(b.calendar); day >= s.From && day <= s.Last() && slices.ContainsFunc(f.Legs, counts) {
 				positions = append(positions, ledger.Position{Day: day, Height: f.Entry.Index + 1})
 			}
@@ -99,6 +103,7 @@ func (b *exportedBooks) transactions(s books.Scope, wanted func(*exportedAccount
 			t := books.Transaction{Entry: books.Entry{ID: f.TransactionID(), Day: at.Day, Reference: book.ReferenceOf(&f)}}
 			if s.WithBookings {
 				t.Booking = books.BookingOf(&f)
+				t.Booking.BankLines = bankLines[at.Height]
 			}
 			if !ledger.IsOwn(f.Legs[0].Account) {
 				t.Description = f.Kind

@@ -38,9 +38,9 @@ func (v *verification) checkPin() (string, *Finding) {
 	case v.badPin != nil:
 		return "", v.badPin
 	case v.Pin == "":
-		return "none given: a rollback would not be seen", notMade
+		return noteWithoutPin, notMade
 	case v.pinned.Origin == "":
-		note = fmt.Sprintf("none yet: set to %d", v.manifest.size)
+		note = fmt.Sprint(noteOfNewPin, v.manifest.size)
 	case v.pinned.Size > v.manifest.size:
 		return "", rollback(v.pinned.Size, v.manifest.size).advise(v.adviceOnPin())
 	case v.pinnedRoot() != v.pinned.Root:

@@ -39,6 +39,7 @@ type Report struct {
 	Finding   *Finding `json:"finding,omitempty"`
 
 	NotCovered []rules.Gap `json:"notCovered,omitempty"` // of a snapshot that is verified
+	Snapshot   *Summary    `json:"snapshot,omitempty"`
 
 	Balance *ledgerchain.ClosingBalance `json:"balance,omitempty"` // of a proof of a balance
 
@@ -165,7 +166,7 @@ var explanations = map[string]string{
 	"entries":    "Each entry must follow from the one before, and all together must give the signed hash.",
 	"pin":        "The pin file (--pin) records the entries up to your last audit. None of them may have changed.",
 	"openings":   "The content of each entry must match its signed hash, unless the content was erased.",
-	"keyed":      "These hashes need the company's secret HMAC key (--salt-file), so outside auditors skip them.",
+	"keyed":      "These hashes show that the company's secret HMAC key (--salt-file) has written the entries.",
 	"balances":   "Balances are recomputed from the postings. A seal is an entry with a hash of all balances.",
 	"closings":   "The balances that were recorded at the close of each accounting period are recomputed.",
 	"inclusion":  "An entry must be part of the history that the company has signed.",
@@ -185,17 +186,18 @@ func (r *Report) shownNote(c Check) string {
 	return c.Note
 }
 
-// Print writes a line for each check with its explanation, the entry of a receipt, and the verdict.
+// Print writes the summary of a snapshot, a line for each check with its explanation, the entry of a receipt, and the verdict.
 func (r *Report) Print(out io.Writer) error {
 	var text strings.Builder
-	for _, c := range r.Checks {
-		visible.Fprintf(&text, "%-11s %-6s %s\n", c.Name, Verdict(c.OK, c.Skipped), r.shownNote(c))
-		if explanation := explanations[c.Name]; c.OK && explanation != "" {
-			visible.Fprintf(&text, "%-18s %s\n", "", explanation)
+	r.printSummary(&text)
+	for _, c := range r.ShownChecks() {
+		visible.Fprintf(&text, "%-11s %-6s %s\n", c.Name, c.Result, c.Note)
+		if c.Explanation != "" {
+			visible.Fprintf(&text, "%-18s %s\n", "", c.Explanation)
 		}
 	}
-	for _, gap := range r.NotCovered {
-		visible.Fprintln(&text, "not covered: "+gap.What)
+	for _, gap := range r.ShownGaps() {
+		visible.Fprintln(&text, "not covered: "+gap)
 	}
 	if e := r.Entry; e != nil {
 		visible.Fprintln(&text, strings.TrimSpace(fmt.Sprintf("%s %s %s %s", e.ID, e.Time, e.Kind, string(e.Payload))))
@@ -215,12 +217,6 @@ func (r *Report) Print(out io.Writer) error {
 	if r.Finding != nil && r.Finding.Advice != "" {
 		visible.Fprintln(&text, r.Finding.Advice)
 	}
-	verdict := "verified\n"
-	if r.ExitCode == ExitUsage || r.Finding != nil && r.Finding.mistaken {
-		verdict = "NOT JUDGED\n"
-	} else if !r.OK {
-		verdict = "REFUSED\n"
-	}
-	_, err := io.WriteString(out, text.String()+verdict)
+	_, err := io.WriteString(out, text.String()+r.Conclusion()+"\n")
 	return err
 }

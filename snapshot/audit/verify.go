@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
+	"time"
 
 	"coffer/ledgerchain"
 	"coffer/ledgerchain/rules"
@@ -18,6 +19,7 @@ type Snapshot struct {
 	Cosigned string               // file of the same checkpoint with later cosignatures; may be empty
 	Salts    *ledgerchain.KeyRing // nil leaves keyed hashes unchecked
 	Cores    int                  // all when zero
+	Now      time.Time            // the date of the report; it decides nothing, and may be zero
 	// Progress may be nil.
 	Progress func(check string, done, all uint64)
 }
@@ -57,6 +59,7 @@ func (v *verification) run() *Report {
 	if v.report.OK {
 		v.report.NotCovered = v.gaps()
 	}
+	v.report.Snapshot = v.summarize()
 	return &v.report
 }
 
@@ -192,7 +195,7 @@ func (v *verification) checkKeyed() (string, *Finding) {
 	case v.faults.keyed != nil:
 		return "", v.faults.keyed
 	case v.Salts == nil:
-		return "keyed check not done", notMade
+		return noteWithoutKey, notMade
 	case unkeyed == 0:
 		return fmt.Sprintf("%d recomputed", v.manifest.size), nil
 	case unkeyed == v.manifest.size:

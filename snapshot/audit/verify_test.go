@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"coffer/ledgerchain"
@@ -73,7 +74,9 @@ func TestCosignaturesMayComeLater(t *testing.T) {
 
 func TestARotationMayEndATile(t *testing.T) {
 	h, salts := newHistory(255).rotate(), must(ledgerchain.NewKeyRing(salt, otherSalt))
-	expect(t, verify(t, Snapshot{Dir: h.files()}), ExitOK, "keyed check not done")
+	if r := verify(t, Snapshot{Dir: h.files()}); !r.OK || !slices.Contains(r.Checks, Check{Name: "keyed", OK: true, Note: "keyed check not done", Skipped: true}) {
+		t.Errorf("without a key, the checks are %+v", r.Checks)
+	}
 	expect(t, verify(t, Snapshot{Dir: h.transfer(1).files(), Salts: salts}), ExitOK, "257 recomputed\n")
 	h = newHistory(255).rotate()
 	h.state.Head.AnySalt, h.salt = true, salt

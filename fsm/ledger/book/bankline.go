@@ -118,6 +118,9 @@ func onLineTouched(ctx *fsm.Context, stated *payment.Line) error {
 		l.PostedOn = f.Day(ctx)
 		endUnstated(ctx, l.Ledger, l.PostedOn, f.Entry.Index+1)
 	}
+	if l.State.Transaction != "" && l.State.Transaction != before.State.Transaction {
+		stated.Trace(ctx, ledger.HeightOf(l.State.Transaction))
+	}
 	listedLines.Put(ctx, l)
 	l.recordStep(ctx, before.State)
 	e := Event{Ledger: l.Ledger, At: ctx.Tick(), Type: LineCreated, Line: &l}

@@ -125,8 +125,13 @@ func undoLine(ctx *fsm.Context, c Undoing) (ListedLine, error) {
 	f := ledger.FactAt(ctx, height-1)
 	if IsUnstated(ctx, height) && f.PrivateText(lineMember) == string(c.Line) {
 		err = b.reverseBooking(ctx, &f, c.Offset)
+		// The booking keeps its trace and the reversal gets one too, so the postings of a line still add up to its amount.
+		stated := l.Stated(ctx)
+		stated.Trace(ctx, height)
+		stated.Trace(ctx, ledger.Size(ctx))
 	} else {
 		b.endMatch(ctx, &f)
+		untraceMatches(ctx, &f, together)
 	}
 	if err != nil {
 		return ListedLine{}, err
@@ -177,6 +182,16 @@ func (b *Bank) endMatch(ctx *fsm.Context, f *ledger.Fact) {
 		amount := b.Movement(f.Legs, bound.Currency)
 		if amount != 0 && hasIndex && height >= start.Height && IsUnstated(ctx, height) {
 			unstated.Put(ctx, Unstated{Account: bound.ID, Day: f.Day(ctx), Height: height, Amount: amount})
+		}
+	}
+}
+
+// untraceMatches takes the lines off a transaction that they were matched with. A line that has booked it stays.
+func untraceMatches(ctx *fsm.Context, f *ledger.Fact, lines []ListedLine) {
+	for i := range lines {
+		stated := lines[i].Stated(ctx)
+		if f.PrivateText(lineMember) != string(stated.ID()) {
+			stated.Untrace(ctx, f.Entry.Index+1)
 		}
 	}
 }

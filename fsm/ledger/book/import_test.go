@@ -69,7 +69,11 @@ func TestAnImportTakesTwoOperatorsOnceADay(t *testing.T) {
 
 	bank.By(s.Bank, fsm.Actor{Kind: fsm.Operator, ID: "coffer", From: "bob@b"}, approval.ApproveDanger, approval.Decide{ID: store.ID(wish.Text)})
 	fsmtest.Must(s.Machine, book.BeginImport, announced)
-	s.Equal(fsmtest.Must(s.Machine, book.ImportStep, eveOwes()).Booked, uint64(1))
+	s.Equal(bank.By(s.Bank, bank.FirstOperator, book.ImportStep, eveOwes()).Booked, uint64(1))
+	s.Read(func(v *store.View) {
+		by := new(ledger.FactAt(v, ledger.Size(v)-1)).Authors()
+		s.Equal([2]string{by.Maker, by.Approver}, s.ChainIDs(s.Actor, fsm.Actor{Kind: fsm.Operator, From: "bob@b"}))
+	})
 
 	otherwise := announced
 	otherwise.Options = "--decimal comma"

@@ -183,6 +183,7 @@ func accept(ctx *fsm.Context, c Acceptance) (Link, error) {
 	// An operator who repeats an acceptance does not free the file from its plan.
 	accepted.Plan = cmp.Or(AgreedPlan(ctx, c.Tenant, c.Hash), accepted.Plan)
 	files.Put(ctx, accepted)
+	payment.KeepFileAuthors(ctx, c.Tenant, string(c.Hash))
 	l.Fetching.Asked++
 	links.Put(ctx, l)
 	return l, nil

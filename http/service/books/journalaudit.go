@@ -13,16 +13,19 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
+	"coffer/ledgerchain"
 	"coffer/store"
 )
 
-// Booking says when and by whom a transaction was booked. All of it is in its chain entry.
+// Booking says when and by whom a transaction was booked. All of it but BankLines is in its chain entry.
 type Booking struct {
 	fsm.Authors
 	Entry    string
 	At       store.Time
 	Undoes   string // the transaction that it reverses or refunds
 	IsForced bool
+	// BankLines are the statement lines that have booked it or are matched with it.
+	BankLines []ledgerchain.BankLine
 }
 
 // BookingOf reads an entry.
@@ -49,15 +52,16 @@ func journalAudit(out *bufio.Writer, books Source, r Request) error {
 	var all controlTotal
 	byCurrency := map[string]*controlTotal{}
 	r.WithBookings = true
-	err := writeCSV(out, books.Transactions(r.Scope), slices.Concat(auditLineHeader, auditTotalHeader), func(t Transaction) (rows [][]string) {
+	err := writeCSV(out, books.Transactions(r.Scope), slices.Concat(auditLineHeader, auditTotalHeader, auditBankHeader), func(t Transaction) (rows [][]string) {
 		all.transactions++
 		all.lines += len(t.Legs)
+		bank := bankCells(t.Booking.BankLines)
 		for i, leg := range t.Legs {
 			if byCurrency[leg.Currency] == nil {
 				byCurrency[leg.Currency] = &controlTotal{decimals: leg.Decimals}
 			}
 			byCurrency[leg.Currency].add(all.transactions, leg.Debit)
-			rows = append(rows, t.auditRow(all.transactions, i))
+			rows = append(rows, append(t.auditRow(all.transactions, i), bank...))
 		}
 		return rows
 	})
@@ -116,5 +120,6 @@ func (t *controlTotal) row(record, currency, debits, credits string) []string {
 	row := make([]string, len(auditLineHeader))
 	row[0] = record
 	row[len(row)-1] = api.Cell(currency)
-	return append(row, strconv.Itoa(t.transactions), strconv.Itoa(t.lines), debits, credits)
+	row = append(row, strconv.Itoa(t.transactions), strconv.Itoa(t.lines), debits, credits)
+	return append(row, bankCells(nil)...)
 }

@@ -87,6 +87,7 @@ func (b *Live) Transactions(s Scope) iter.Seq2[Transaction, error] {
 				t := Transaction{Entry: EntryOf(v, b.keys, &f), Reverses: book.GivenBackBy(&f)}
 				if s.WithBookings {
 					t.Booking = BookingOf(&f)
+					t.Booking.BankLines = bankLinesOf(v, &f)
 				}
 				for _, leg := range f.Legs {
 					if _, known := shown[leg.Account]; !known {

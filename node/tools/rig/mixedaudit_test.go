@@ -26,6 +26,8 @@ func TestT23ThePreviousReleaseVerifiesAndWitnessesTodaysFiles(t *testing.T) {
 	check(t, json.Unmarshal([]byte(h.call("/ledger/v1/transactions", s.key, s.nextPayment())), &paid))
 	check(t, json.Unmarshal([]byte(h.call("/api/auth/register", "", `{"email":"ann@example.org","password":"Plum-Orchard-in-May-7"}`)), &user))
 	note := h.call("/api/veilnetx-ledger/entries", user.Token, `{"module":"external","kind":"mint","fromIdentifier":"a","toIdentifier":"b","amountCents":1,"currency":"EUR"}`)
+	h.must("settings", "set", "QPAYNET_BANK_ACCOUNT", "Example Ltd;DE89370400440532013000;COBADEFFXXX")
+	depositByBank(t, h, user.Token, save)
 	h.must("books", "close", "--ledger", "shop", "--month", "2025-11")
 	h.must("audit", "seal")
 	h.must("audit", "erase", paid.Entry, regexp.MustCompile(`vnx_\w+`).FindString(note))
@@ -45,6 +47,11 @@ func TestT23ThePreviousReleaseVerifiesAndWitnessesTodaysFiles(t *testing.T) {
 		t.Errorf("the previous release reads the journal as\n%s\nand this one as\n%s", old, current)
 	}
 
+	traced := []string{"books", "journal", "--format", "audit", "--ledger", "aevion", "--snapshot", snapshot, "--policy", policy}
+	if old, current := previous(traced...), h.must(traced...); !strings.Contains(old, ",deposit,") || !strings.Contains(current, ",BANK-1,") {
+		t.Errorf("the previous release reads the deposit as\n%s\nand this one as\n%s", old, current)
+	}
+
 	const name = "auditor.example/w1"
 	witness := "--dir=" + s.dir + "/witness"
 	h.must("settings", "set", "COFFER_WITNESSES", regexp.MustCompile(name+`\+\S+`).FindString(previous("witness", "init", name, witness)))
@@ -61,4 +68,16 @@ func TestT23ThePreviousReleaseVerifiesAndWitnessesTodaysFiles(t *testing.T) {
 	// The same policy ties a backup to the witness.
 	h.must("backup", "create", s.dir+"/backup")
 	h.expect(0, "cosigned by w1", "backup", "verify", s.dir+"/backup", "--policy", policy)
+}
+
+// depositByBank credits a new wallet of a user by the statement line BANK-1.
+func depositByBank(t *testing.T, h *machine, token string, save func(name, content string) string) {
+	t.Helper()
+	var wallet struct{ ID string }
+	check(t, json.Unmarshal([]byte(h.call("/api/qpaynet/wallets", token, `{}`)), &wallet))
+	var checkout struct{ Bank struct{ Reference string } }
+	order := `{"walletId":"` + wallet.ID + `","amountKzt":100000,"provider":"bank"}`
+	check(t, json.Unmarshal([]byte(h.call("/api/qpaynet/deposit/checkout", token, order)), &checkout))
+	statement := "reference,amount_minor,currency,details\nBANK-1,100000,KZT," + checkout.Bank.Reference + "\n"
+	h.must("payment", "import", "--ledger", "aevion", save("statement.csv", statement))
 }

@@ -140,7 +140,7 @@ func (j *job) attachReturns() error {
 		}
 		hasRest := false
 		for _, u := range credits {
-			sum, err := submit(j, payment.AttachReturns, payment.CreditOfReturns{Tenant: j.Tenant, Line: u.External})
+			sum, err := submit(j, payment.AttachReturns, payment.CreditOfReturns{Tenant: j.Tenant, Line: u.External, File: j.allowed})
 			if err != nil {
 				return err
 			}

@@ -217,7 +217,7 @@ func (w *waitingDebits) stated(whole *payment.Line, part *statement.Part) paymen
 	l := payment.Line{
 		Number: w.last, Entry: whole.Number, Account: whole.Account, Day: whole.Day, ValueDay: whole.ValueDay, Occurrence: 1,
 		Amount: ledger.Amount(part.Amount), Currency: whole.Currency, References: whole.References, Mentions: []payment.Mention{mention},
-		Names: w.hashes.of(part.EndToEnd), Details: personal.SealValue(w.key, detailsOf(&part.Detail)),
+		Names: w.hashes.of(part.EndToEnd), Details: personal.SealValue(w.key, detailsOf(&part.Detail)), ReportedIn: whole.ReportedIn,
 	}
 	if l.Amount > 0 {
 		l.Reversal = true
@@ -232,7 +232,7 @@ func (w *waitingDebits) flush() error {
 	if len(w.step.Lines) == 0 {
 		return nil
 	}
-	w.step.Plan = payment.Plan{Wanted: w.Planned != nil}
+	w.step.Plan = payment.Plan{Wanted: w.Planned != nil, File: w.allowed}
 	done, err := submit(w.job, payment.RecordLines, w.step)
 	if err != nil {
 		return err

@@ -152,7 +152,7 @@ func (j *job) loadPlan() error {
 
 // planFor ties the rows of a step, which have these keys.
 func (j *job) planFor(keys []string) payment.Plan {
-	plan := payment.Plan{Wanted: j.Planned != nil}
+	plan := payment.Plan{Wanted: j.Planned != nil, File: j.allowed}
 	if j.agreed == nil {
 		return plan
 	}

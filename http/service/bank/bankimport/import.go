@@ -162,6 +162,7 @@ type job struct {
 	columns string // by which a CSV file is read
 	file    *statement.File
 	digest  string   // of its bytes
+	allowed string   // see payment.Plan.File
 	notes   []string // about the file itself
 	result  Result
 	agreed  map[string]uint64 // the digests of Follows by key; nil without one

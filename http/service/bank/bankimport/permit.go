@@ -13,8 +13,11 @@ import (
 // askPermit refuses a file that a person brings until a second operator has agreed, if settings want that. It ties the
 // import to the plan of that request. A link has its own rules for which files it trusts.
 func (j *job) askPermit() error {
-	if j.Unattended || j.Agreed || j.Origin.DryRun {
+	if j.Origin.DryRun {
 		return nil
+	}
+	if j.Unattended || j.Agreed {
+		return j.nameAllowedFile()
 	}
 	var needsTwo, needsPlan bool
 	wanted := j.wanted()
@@ -36,7 +39,20 @@ func (j *job) askPermit() error {
 	}
 	j.Follows = wanted.Plan
 	_, err = submit(j, payment.AllowFile, wanted)
-	return err
+	if err != nil {
+		return err
+	}
+	return j.nameAllowedFile()
+}
+
+// nameAllowedFile makes the steps name their file, so that their entries name the people who have allowed it, if any have.
+func (j *job) nameAllowedFile() error {
+	return j.view(func(v *store.View) error {
+		if store.VersionOf(v) >= payment.FileAuthorsVersion {
+			j.allowed = hex.EncodeToString([]byte(j.digest))
+		}
+		return nil
+	})
 }
 
 // planAnew returns the earlier plan, if there is one and the file would still book nothing else. Another plan makes another request.

@@ -1,6 +1,7 @@
 package bankimport
 
 import (
+	"encoding/hex"
 	"slices"
 	"strings"
 	"sync"
@@ -262,6 +263,9 @@ func (r *recorder) add(s *source, it *item) error {
 		stated := payment.Stated{Line: s.line(it), Receipt: r.receipt(it), Known: it.same != nil, Certain: it.certain, Closes: it.closes}
 		stated.ByHand = it.byHand && stated.Known && it.same.waits != nil && s.version >= 4
 		stated.Line.Account = r.account
+		if s.version >= payment.TraceVersion && !stated.Known {
+			stated.Line.ReportedIn = r.nameOf(s)
+		}
 		stated.Line.Details = personal.SealValue(r.key, r.detailsOf(it))
 		if s.version >= 6 && it.named == nil {
 			r.hasher.describeLikeness(&stated.Line, it.detail())
@@ -276,6 +280,21 @@ func (r *recorder) add(s *source, it *item) error {
 		return r.flush()
 	}
 	return nil
+}
+
+// nameOf names a statement for auditors. One without an id, a number and a closing day, as in many CSV files, gets the
+// beginning of its file's SHA-256.
+func (r *recorder) nameOf(s *source) string {
+	var closing payment.Day
+	if s.Closing != nil {
+		closing = payment.Day(s.Closing.Day)
+	}
+	id, sequence := s.Names()
+	name := payment.StatementName(id, sequence, closing)
+	if name == "" {
+		return "file " + hex.EncodeToString([]byte(r.digest[:8]))
+	}
+	return name
 }
 
 // screen adds the check of its payer and its text to a credit.

@@ -99,6 +99,9 @@ type Statement struct {
 	Caveats []string
 }
 
+// Names returns ID and Sequence as they may enter the log. Each is empty if it is too long or not printable.
+func (s *Statement) Names() (id, sequence string) { return bankID(s.ID), bankID(s.Sequence) }
+
 // Scope is the entries of one day in one currency, or in all if Currency is empty.
 type Scope struct {
 	Day      Day

@@ -1,0 +1,137 @@
+package audit
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// This file words a report for people. The terminal and the PDF both show these texts. The notes and gaps in the JSON keep
+// their wording, because programs read them.
+
+// Notes and gaps that are reworded or left out for people.
+const (
+	noteWithoutKey = "keyed check not done"
+	noteWithoutPin = "none given: a rollback would not be seen"
+	noteOfNewPin   = "none yet: set to "
+
+	gapOfKey      = "keyed hashes, which only the company can recompute"
+	gapOfPin      = "a rollback or another history, because no pin was compared"
+	gapOfOwners   = "the owners of wallets that had no balance at a seal: the manifest signs them, but no entry does"
+	gapOfSnapshot = "what no snapshot has: holds, limits, parties, descriptions and the audit log; see coffer backup verify"
+)
+
+var plainGaps = map[string]string{
+	gapOfPin: "whether the company rewrote its history before this export, because there was no pin file of an earlier audit to compare it with. " +
+		"That is normal for a first audit",
+	gapOfOwners: "whether a wallet has had another owner, unless it had a balance at a seal. The company has signed only who owns it now",
+	gapOfSnapshot: "whether everything was recorded, and was true. Holds, limits, parties, descriptions and the audit log are in no export; " +
+		"coffer backup verify checks those",
+}
+
+// ShownCheck is a Check as people read it.
+type ShownCheck struct{ Name, Result, Note, Explanation string }
+
+// ShownChecks leaves out the two checks that nobody has asked for: the pin without --pin, and the keyed hashes without
+// --salt-file. ShownGaps says what is open without a pin. The keyed hashes add nothing to what an auditor relies on.
+func (r *Report) ShownChecks() (shown []ShownCheck) {
+	for _, c := range r.Checks {
+		if c.Skipped && (c.Note == noteWithoutKey || c.Note == noteWithoutPin) {
+			continue
+		}
+		s := ShownCheck{Name: c.Name, Result: Verdict(c.OK, c.Skipped), Note: r.shownNote(c)}
+		if c.OK {
+			s.Explanation = explanations[c.Name]
+		}
+		if c.Skipped && strings.HasPrefix(c.Note, noteOfNewPin) {
+			s.Result = "new"
+			s.Explanation = "There was no pin file, as on a first audit. It now records these entries, so keep it for your next audit."
+		}
+		shown = append(shown, s)
+	}
+	return shown
+}
+
+// ShownGaps returns what could be false although no check has failed. Each text continues the words "not covered:".
+func (r *Report) ShownGaps() (gaps []string) {
+	for _, gap := range r.NotCovered {
+		if gap.What != gapOfKey {
+			gaps = append(gaps, cmp.Or(plainGaps[gap.What], gap.What))
+		}
+	}
+	return gaps
+}
+
+// Conclusion is the verdict on the whole report: verified, REFUSED or NOT JUDGED.
+func (r *Report) Conclusion() string {
+	switch {
+	case r.ExitCode == ExitUsage || r.Finding != nil && r.Finding.mistaken:
+		return "NOT JUDGED"
+	case !r.OK:
+		return "REFUSED"
+	}
+	return "verified"
+}
+
+// Facts returns the labelled facts that head the report on a snapshot. It is empty without a Summary.
+func (r *Report) Facts() (facts [][2]string) {
+	s := r.Snapshot
+	if s == nil {
+		return nil
+	}
+	facts = append(facts, [2]string{"Installation", s.Installation}, [2]string{"Exported", shownTime(s.ExportedAt)})
+	if !s.VerifiedAt.IsZero() {
+		facts = append(facts, [2]string{"Checked", shownTime(s.VerifiedAt)})
+	}
+	if !s.FirstEntryAt.IsZero() {
+		facts = append(facts, [2]string{"Period", fmt.Sprintf("entries booked from %s to %s", shownTime(s.FirstEntryAt), shownTime(s.LastEntryAt))})
+	}
+	if r.OK {
+		facts = append(facts, [2]string{"Entries", fmt.Sprintf("%d, with the root hash %s", r.Entries, r.Root)})
+	}
+	return facts
+}
+
+func shownTime(t time.Time) string { return t.Format("2006-01-02 15:04:05 UTC") }
+
+// TotalsHeader names the cells of LedgerTotals.Rows.
+var TotalsHeader = []string{"Currency", "Debits", "Credits", "Assets", "Liabilities"}
+
+// Rows returns a row for each currency of the ledger.
+func (l *LedgerTotals) Rows() (rows [][]string) {
+	for _, t := range l.Totals {
+		rows = append(rows, []string{t.Currency, t.Debits, t.Credits, t.Assets, t.Liabilities})
+	}
+	return rows
+}
+
+// Heading names the ledger, with its transactions and their period.
+func (l *LedgerTotals) Heading() string {
+	heading := "Ledger " + l.Name + ": "
+	if l.Name == "" {
+		heading = "Payment APIs, in minor units, because this export does not state their ledgers: "
+	}
+	switch l.Transactions {
+	case 0:
+		heading += "no transactions"
+	case 1:
+		heading += "1 transaction, dated " + l.FirstValueDate
+	default:
+		heading += strconv.FormatUint(l.Transactions, 10) + " transactions, dated " + l.FirstValueDate + " to " + l.LastValueDate
+	}
+	if l.ClosedThrough != "" {
+		heading += ", closed through " + l.ClosedThrough
+	}
+	return heading
+}
+
+// TotalsNote explains the totals of the ledgers.
+func (r *Report) TotalsNote() string {
+	note := "Debits and credits add up all postings. Assets and liabilities are the balances at the time of the export."
+	if r.Erased > 0 {
+		note += " Erased entries count in these balances, but not in the transactions, debits and credits."
+	}
+	return note
+}
