@@ -5,14 +5,15 @@ package ledgerchain
 // line long after it was booked. Such entries exist from version 6 on.
 const KindBankLines = "bank-lines"
 
-// BankLinesMember is the private member of such an entry. It is a list of BankLine, in the order in which they happened.
+// BankLinesMember is the private member of such an entry. It is a list of BankLine, in the order in which they happened. A later
+// one replaces an earlier one with the same Index and Reference.
 const BankLinesMember = "lines"
 
 // BankLine ties a line of a bank's statement to the entry that the line has booked or was matched with.
 type BankLine struct {
 	Index     uint64 // of that entry
 	Reference string // the bank's, with a suffix if several lines of the bank account have it
-	Statement string // names the statement that has reported the line first
+	Statement string // names the statement that has reported the line
 	Date      string // of the bank's booking, or empty if the bank has given none
 	IsUndone  bool   // the line no longer stands for the entry
 }

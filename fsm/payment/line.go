@@ -93,7 +93,7 @@ type Line struct {
 	// They are set only in a line that names no account or payout. See Precedent.
 	PartyName uint64 `cbor:"33,keyasint,omitempty" since:"6"`
 	Wording   uint64 `cbor:"34,keyasint,omitempty" since:"6"`
-	// ReportedIn names the statement that first reported the line. See StatementName.
+	// ReportedIn names the first final statement that has reported the line, and until then the first file. See StatementName.
 	ReportedIn string `cbor:"35,keyasint,omitempty" since:"6"`
 }
 
@@ -156,6 +156,10 @@ func (l *Line) Learn(again *Line) (learnt bool) {
 		l.Day = again.Day
 		l.ValueDay = again.ValueDay
 		l.Undated = false
+		learnt = true
+	}
+	if again.ReportedIn != "" && again.ReportedIn != l.ReportedIn {
+		l.ReportedIn = again.ReportedIn
 		learnt = true
 	}
 	if !l.Reversal && again.Reversal {

@@ -158,7 +158,11 @@ func (s *Stated) record(ctx *fsm.Context, tenant string, basis screening.Basis, 
 	r.Debit = s.Line.Amount < 0
 	splitBefore, twice := l.Parts > 0, false
 	if stored {
+		before := l
 		l.Learn(&s.Line)
+		if l.ReportedIn != before.ReportedIn || l.Undated != before.Undated {
+			l.retrace(ctx)
+		}
 		twice = l.answerTo(ctx, r)
 		if s.Certain {
 			l.Doubt = ""

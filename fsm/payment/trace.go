@@ -24,13 +24,17 @@ type traceKey = store.Pair[store.Uint64, store.Uint64]
 
 func (t *trace) key() traceKey { return store.PairOf(store.Uint64(t.Height), store.Uint64(t.Line)) }
 
-var traces = store.NewTable("payment.traces", (*trace).key).Since(TraceVersion)
+var (
+	traces       = store.NewTable("payment.traces", (*trace).key).Since(TraceVersion)
+	tracesOfLine = store.AddIndex(traces, "line", func(t *trace) (numbered, bool) { return lineAt(t.Tenant, t.Line), true })
+)
 
 // tracing is a change of a trace that waits for the end of its command.
 type tracing struct {
 	tenant, external string
 	height           uint64 // zero stands for the entry of the payment that the line belongs to by then
 	isUndone         bool
+	isRestated       bool // the trace exists, and its line has a new statement or date
 }
 
 func (t tracing) postpone(ctx *fsm.Context) {
@@ -47,6 +51,16 @@ func (l *Line) Trace(ctx *fsm.Context, height uint64) {
 // Untrace records that the line no longer stands for the entry at a height.
 func (l *Line) Untrace(ctx *fsm.Context, height uint64) {
 	tracing{tenant: l.Tenant, external: l.External, height: height, isUndone: true}.postpone(ctx)
+}
+
+// retrace writes the line's traces to the chain again, because a later file has told more about the line.
+func (l *Line) retrace(ctx *fsm.Context) {
+	if ctx.Version < TraceVersion {
+		return
+	}
+	for _, t := range tracesOfLine.Scan(ctx, lineAt(l.Tenant, l.Number), nil) {
+		tracing{tenant: l.Tenant, external: l.External, height: t.Height, isRestated: true}.postpone(ctx)
+	}
 }
 
 // traceToPayment traces a payment API's line, if there is one with this id, to the posting of the payment that it belongs to.
@@ -122,7 +136,8 @@ func (t tracing) apply(ctx *fsm.Context) (ledgerchain.BankLine, bool) {
 		t.height = l.heightOfPayment(ctx)
 	}
 	row := trace{Height: t.height, Line: l.Number, Tenant: t.tenant}
-	if !isStated || t.height == 0 || traces.Has(ctx, row.key()) != t.isUndone {
+	needsRow := t.isUndone || t.isRestated
+	if !isStated || t.height == 0 || traces.Has(ctx, row.key()) != needsRow {
 		return ledgerchain.BankLine{}, false
 	}
 	if t.isUndone {

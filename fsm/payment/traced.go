@@ -28,7 +28,7 @@ func (l *Line) BankLine(r store.Reader, height uint64) ledgerchain.BankLine {
 	return line
 }
 
-// statementName names the statement that has reported the line first. A line from before TraceVersion does not have the
+// statementName names the statement that has reported the line. A line from before TraceVersion does not have the
 // bank's id of it, so the name is then made of the statement's number and closing day, if a statement with balances is known.
 func (l *Line) statementName(r store.Reader) string {
 	if l.ReportedIn != "" {

@@ -46,6 +46,8 @@ type item struct {
 
 	isACHReturn bool   // it is a credit for ACH returns
 	returnOf    string // the digits of the payout that the text of such a credit names
+
+	isFirstFinal bool // the stored line was known only from notifications, intraday reports or files without balances
 }
 
 func (it *item) detail() *statement.Detail {

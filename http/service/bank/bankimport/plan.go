@@ -246,6 +246,7 @@ func (p *planner) decide(s *source, it *item) {
 	lineMayWait := l.waits != nil || l.planned
 	itemMayMatch := it.named != nil || it.reversal() || len(it.transactions) > 0
 	retry := lineMayWait && itemMayMatch
+	it.isFirstFinal = s.isFinal(s.id) && !slices.ContainsFunc(l.Mentions, func(m payment.Mention) bool { return s.isFinal(m.Source) })
 	it.send = l.Learn(&again) || it.opens || it.certain || retry
 	it.again = l.planned
 	if it.certain {

@@ -263,7 +263,7 @@ func (r *recorder) add(s *source, it *item) error {
 		stated := payment.Stated{Line: s.line(it), Receipt: r.receipt(it), Known: it.same != nil, Certain: it.certain, Closes: it.closes}
 		stated.ByHand = it.byHand && stated.Known && it.same.waits != nil && s.version >= 4
 		stated.Line.Account = r.account
-		if s.version >= payment.TraceVersion && !stated.Known {
+		if s.version >= payment.TraceVersion && (!stated.Known || it.isFirstFinal) {
 			stated.Line.ReportedIn = r.nameOf(s)
 		}
 		stated.Line.Details = personal.SealValue(r.key, r.detailsOf(it))

@@ -52,6 +52,16 @@ func TestALineIsTracedToThePostingThatCameBeforeIt(t *testing.T) {
 	b.Equal(regexp.MustCompile(`^file [0-9a-f]{16},IN,$`).MatchString(b.bankColumns()[0]), true)
 }
 
+func TestTheStatementReplacesTheNotificationThatHasBookedItsLine(t *testing.T) {
+	b := newBooks(t, fsmtest.Options{})
+	b.take(notice("N", topUp(2, 25, "IN")))
+	b.Equal(b.bankColumns(), []string{"N,IN,2026-03-02"})
+	b.take(statementOf(7, 0, topUp(2, 25, "IN")))
+	b.take(report("R", topUp(2, 25, "IN")))
+	b.Equal(b.bankColumns(), []string{"S7 no. 7 of 2026-03-02,IN,2026-03-02"})
+	b.Equal(b.Traces(), []string{"settlement IN"})
+}
+
 func TestANodeTracesTheLinesOfVersion5(t *testing.T) {
 	b := newSentBatch(t, fsmtest.Options{Version: 5}, 1)
 	b.answer(statementOf(7, 0, topUp(2, 500, "IN"), entry{day: 3, amount: -400, ref: "OUT", endToEnd: b.digits[0]}))
