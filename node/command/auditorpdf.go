@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 	"time"
 
 	"coffer/http/service/books"
@@ -29,11 +30,40 @@ func createReportFile(path string) (reportFile, error) {
 // finish writes the report. It removes the file if that fails, or if there is no report.
 func (f reportFile) finish(report *audit.Report, at time.Time) (err error) {
 	if report != nil {
-		err = books.WriteVerification(f.file, report, at)
+		err = verificationOf(report, at).WritePDF(f.file)
 	}
 	err = errors.Join(err, f.file.Close())
 	if report == nil || err != nil {
 		return errors.Join(err, os.Remove(f.file.Name()))
 	}
 	return nil
+}
+
+// verdictWords say what the last line of a verification means.
+var verdictWords = map[string]string{
+	"verified":   "Verified: no check has failed.",
+	"REFUSED":    "REFUSED: a check has failed, so do not rely on this export.",
+	"NOT JUDGED": "NOT JUDGED: the export could not be checked.",
+}
+
+// verificationOf words a report for the PDF, whatever its verdict.
+func verificationOf(r *audit.Report, at time.Time) *books.Verification {
+	v := &books.Verification{At: at, Facts: r.Facts(), Verdict: verdictWords[r.Conclusion()], TotalsNote: r.TotalsNote()}
+	if r.Finding != nil {
+		v.Finding = r.Finding.Meaning + " " + r.Finding.Advice
+	}
+	for _, gap := range r.ShownGaps() {
+		v.NotCovered = append(v.NotCovered, strings.ToUpper(gap[:1])+gap[1:]+".")
+	}
+	for _, c := range r.ShownChecks() {
+		v.Checks = append(v.Checks, books.VerifiedCheck(c))
+	}
+	if r.Snapshot == nil {
+		return v
+	}
+	v.Proved = r.Snapshot.Proved
+	for _, l := range r.Snapshot.Ledgers {
+		v.Ledgers = append(v.Ledgers, books.VerifiedLedger{Heading: l.Heading(), Rows: l.Rows()})
+	}
+	return v
 }

@@ -18,7 +18,7 @@ func (r *Report) printSummary(text *strings.Builder) {
 	for i := range r.Snapshot.Ledgers {
 		l := &r.Snapshot.Ledgers[i]
 		table.Printf("\n%s\n", l.Heading())
-		for _, row := range append([][]string{TotalsHeader}, l.Rows()...) {
+		for _, row := range l.Rows() {
 			table.Row(append([]string{""}, row...)...)
 		}
 	}

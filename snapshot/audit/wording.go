@@ -96,11 +96,9 @@ func (r *Report) Facts() (facts [][2]string) {
 
 func shownTime(t time.Time) string { return t.Format("2006-01-02 15:04:05 UTC") }
 
-// TotalsHeader names the cells of LedgerTotals.Rows.
-var TotalsHeader = []string{"Currency", "Debits", "Credits", "Assets", "Liabilities"}
-
-// Rows returns a row for each currency of the ledger.
-func (l *LedgerTotals) Rows() (rows [][]string) {
+// Rows returns a row that names the columns, and then one for each currency of the ledger.
+func (l *LedgerTotals) Rows() [][]string {
+	rows := [][]string{{"Currency", "Debits", "Credits", "Assets", "Liabilities"}}
 	for _, t := range l.Totals {
 		rows = append(rows, []string{t.Currency, t.Debits, t.Credits, t.Assets, t.Liabilities})
 	}

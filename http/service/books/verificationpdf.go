@@ -3,53 +3,51 @@ package books
 import (
 	"fmt"
 	"io"
-	"strings"
 	"time"
 
 	"coffer/http/service/books/typeset"
-	"coffer/snapshot/audit"
 )
 
 const verificationTitle = "Verification of exported books"
 
-// verdictWords say what the last line of a verification means.
-var verdictWords = map[string]string{
-	"verified":   "Verified: no check has failed.",
-	"REFUSED":    "REFUSED: a check has failed, so do not rely on this export.",
-	"NOT JUDGED": "NOT JUDGED: the export could not be checked.",
+// Verification is the wording of the report on an auditor's export. Only Verdict and Checks are never empty.
+type Verification struct {
+	At         time.Time   // the date of the file
+	Facts      [][2]string // with their labels; each further page repeats the first two
+	Verdict    string
+	Finding    string
+	Proved     []string
+	NotCovered []string
+	TotalsNote string
+	Ledgers    []VerifiedLedger
+	Checks     []VerifiedCheck
 }
 
-// WriteVerification writes the report of coffer verify snapshot as a PDF, whatever its verdict. The file is dated at the given time.
-func WriteVerification(out io.Writer, r *audit.Report, at time.Time) error {
-	p := verificationSheets{paper: newPaper(verificationTitle, at)}
-	p.head(verificationTitle, r.Facts())
-	if r.Snapshot != nil {
-		p.facts = r.Facts()[:2]
-	}
+// VerifiedLedger is a table with the totals of a ledger. Its first row names the columns. All cells but the first are amounts.
+type VerifiedLedger struct {
+	Heading string
+	Rows    [][]string
+}
+
+// VerifiedCheck is one step of a verification.
+type VerifiedCheck struct{ Name, Result, Note, Explanation string }
+
+// WritePDF writes the report for an audit file.
+func (v *Verification) WritePDF(out io.Writer) error {
+	p := verificationSheets{paper: newPaper(verificationTitle, v.At), facts: v.Facts[:min(len(v.Facts), 2)]}
+	p.head(verificationTitle, v.Facts)
 	p.y += rowHeight
-	p.banner(verdictWords[r.Conclusion()])
-	if r.Finding != nil {
-		p.paragraph(left+padding, plainStyle, strings.TrimSpace(r.Finding.Meaning+" "+r.Finding.Advice))
-	}
-	if r.Snapshot != nil {
-		p.list("What was proved", r.Snapshot.Proved)
-		p.list("What is not covered", sentences(r.ShownGaps()))
-		p.ledgers(r)
-	}
-	p.checks(r.ShownChecks())
+	p.banner(v.Verdict)
+	p.paragraph(left+padding, plainStyle, v.Finding)
+	p.list("What was proved", v.Proved)
+	p.list("What is not covered", v.NotCovered)
+	p.ledgers(v)
+	p.checks(v.Checks)
 	p.numberPages()
 	if err := p.pdf.Output(out); err != nil {
 		return fmt.Errorf("write the PDF: %w", err)
 	}
 	return nil
-}
-
-// sentences gives each text a capital letter and a full stop. The texts begin with a Latin letter.
-func sentences(texts []string) (all []string) {
-	for _, text := range texts {
-		all = append(all, strings.ToUpper(text[:1])+text[1:]+".")
-	}
-	return all
 }
 
 // verificationSheets are the pages of a verification's report while they are filled.
@@ -106,21 +104,19 @@ func (p verificationSheets) list(heading string, items []string) {
 	}
 }
 
-func (p verificationSheets) ledgers(r *audit.Report) {
-	if len(r.Snapshot.Ledgers) == 0 {
+func (p verificationSheets) ledgers(v *Verification) {
+	if len(v.Ledgers) == 0 {
 		return
 	}
 	p.section("Ledgers and their totals")
-	p.paragraph(left+padding, plainStyle, r.TotalsNote())
-	for i := range r.Snapshot.Ledgers {
-		l := &r.Snapshot.Ledgers[i]
+	p.paragraph(left+padding, plainStyle, v.TotalsNote)
+	for _, l := range v.Ledgers {
 		p.y += 2 * padding
 		p.need(4 * sumHeight)
-		p.paragraph(left+padding, strongStyle, l.Heading())
+		p.paragraph(left+padding, strongStyle, l.Heading)
 		p.y += padding
 		p.band()
-		p.totals(audit.TotalsHeader)
-		for _, row := range l.Rows() {
+		for _, row := range l.Rows {
 			p.need(sumHeight)
 			p.totals(row)
 		}
@@ -139,7 +135,7 @@ func (p verificationSheets) totals(cells []string) {
 	p.pdf.Line(left, p.y, right, p.y)
 }
 
-func (p verificationSheets) checks(checks []audit.ShownCheck) {
+func (p verificationSheets) checks(checks []VerifiedCheck) {
 	const noteLeft = textLeft + 16
 	p.section("The checks")
 	for _, c := range checks {
