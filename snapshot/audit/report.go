@@ -191,13 +191,13 @@ func (r *Report) Print(out io.Writer) error {
 	var text strings.Builder
 	r.printSummary(&text)
 	for _, c := range r.ShownChecks() {
-		visible.Fprintf(&text, "%-11s %-6s %s\n", c.Name, c.Result, c.Note)
+		_, _ = visible.Fprintf(&text, "%-11s %-6s %s\n", c.Name, c.Result, c.Note)
 		if c.Explanation != "" {
-			visible.Fprintf(&text, "%-18s %s\n", "", c.Explanation)
+			_, _ = visible.Fprintf(&text, "%-18s %s\n", "", c.Explanation)
 		}
 	}
 	for _, gap := range r.ShownGaps() {
-		visible.Fprintln(&text, "not covered: "+gap)
+		_, _ = visible.Fprintln(&text, "not covered: "+gap)
 	}
 	if e := r.Entry; e != nil {
 		visible.Fprintln(&text, strings.TrimSpace(fmt.Sprintf("%s %s %s %s", e.ID, e.Time, e.Kind, string(e.Payload))))
