@@ -201,3 +201,39 @@ func TestTwoOfVirtuOZsStaffWriteOffDecideAndAppoint(t *testing.T) {
 	e.Equal(isDone, slices.Concat(slices.Repeat([]bool{false}, 4), slices.Repeat([]bool{true}, 4)))
 	e.CheckInvariants()
 }
+
+// lastRecord returns the command of the newest record of the audit log, and whether that act waits for a second person.
+func (c *company) lastRecord() (logged []any) {
+	c.Read(func(v *store.View) {
+		length, _ := fsm.AuditLength(v)
+		for _, r := range fsm.Audit(v, length-2, 2) {
+			logged = []any{r.Command, r.Waits}
+		}
+	})
+	return logged
+}
+
+func TestTheAuditLogHasTheFirstOfTwoVotesAsARequest(t *testing.T) {
+	e := hire(t, "mypayverse admin", "6")
+	for i, who := range []fsm.Actor{e.disguises[0], e.colleague()} {
+		bank.By(e.Bank, who, access.GrantAccess, access.NewGrant{Customer: e.newFirm.ID, Role: access.Owner, Email: "second"})
+		e.Equal(e.lastRecord(), []any{access.GrantAccess.Name, i == 0})
+	}
+	e = hire(t, "virtuoz admin", "6")
+	for i, who := range []fsm.Actor{e.disguises[0], e.Staff("colleague", rbac.Admin)} {
+		bank.By(e.Bank, who, escrow.Resolve, escrow.Decision{ID: e.virtuoz.contract, Outcome: escrow.ToBuyer})
+		e.Equal(e.lastRecord(), []any{escrow.Resolve.Name, i == 0})
+	}
+}
+
+func TestTheAuditLogHasCredentialsAndAppsThatNeedNoApprover(t *testing.T) {
+	c := cardCompany(t)
+	made := fsmtest.Must(c.Machine, client.CreateCredential, identity.NewKey{Name: "books", Scopes: []string{client.Treasury}, Hash: "books"})
+	c.Equal(c.lastRecord(), []any{client.CreateCredential.Name, false})
+	fsmtest.Must(c.Machine, client.DeleteCredential, client.Deletion{Number: made.Number})
+	c.Equal(c.lastRecord(), []any{client.DeleteCredential.Name, false})
+	app := fsmtest.Must(c.Machine, client.CreateApp, client.NewApp{Name: "Viewer", Credential: identity.NewKey{Scopes: []string{"read"}, Hash: "viewer"}})
+	c.Equal(c.lastRecord(), []any{client.CreateApp.Name, false})
+	fsmtest.Must(c.Machine, client.ChangeApp, client.AppChange{Number: app.App.Tenant.Number, Suspend: true})
+	c.Equal(c.lastRecord(), []any{client.ChangeApp.Name, false})
+}

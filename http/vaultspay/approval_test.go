@@ -54,11 +54,11 @@ func TestStaffApproveInTheConsoleWhatACredentialAsksFor(t *testing.T) {
 	submit(b, first, account.UpdateAccount, account.Update{Account: own.Number, SetCredit: true, CreditLimit: 5000}, fsm.ErrApproverRequired)
 	staff.Get("/console/waiting").Reads("Higher credit limit", "0.00 AED → 50.00 AED").Presses("Reject request")
 
-	name := "Credential " + first.ID
+	name := "Credential “Settings” (" + first.ID + ")"
 	b.Enters(b.Hires("aida", identity.Auditor)).Get("/console/record").Reads(
 		name+" asked to enter “CREDIT” of 25,000.00 AED with the bank’s reference BANK-7",
 		"sara approved "+name+"’s request to approve reported entry 1",
 		name+" created the credential",
-		"sara rejected "+name+"’s request to change the credit limit",
+		"sara rejected "+name+"’s request to change the credit limit of account 1 to 50.00 AED",
 	)
 }

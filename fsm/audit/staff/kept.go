@@ -20,6 +20,8 @@ var kept = map[string]string{
 	"account.update/1":            "Account SetCredit CreditLimit",
 	"card.dismiss_report/1":       "Charge Reason",
 	"clearing.decide_dispute/1":   "Dispute Status",
+	"client.change_app/1":         "Number Suspend",
+	"client.delete_credential/1":  "Number",
 	"client.create_app/1":         "Name",
 	"client.create_credential/1":  "Name Scopes",
 	"clerk.do/1":                  "Command Payload Ledger Note",
@@ -121,9 +123,13 @@ func keptInput(h fsm.Handler, payload []byte) (store.Raw, error) {
 }
 
 // waits tells from its result that a command which counts its own approvals has changed nothing yet.
-func waits(h fsm.Handler, encoded []byte) bool {
+func waits(ctx *fsm.Context, h fsm.Handler, encoded []byte) bool {
 	result := h.Result()
 	switch h.Name() {
+	case "access.grant/1":
+		return ctx.Version >= 6 && store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Waiting").Bool()
+	case "escrow.resolve/1":
+		return ctx.Version >= 6 && store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Contract.Resolution.At").IsZero()
 	case "member.appoint/1":
 		return store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Approvals").Interface().(approval.Count).Waits()
 	case "funds.resolve/1", "funds.reconcile/1":

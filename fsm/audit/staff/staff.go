@@ -66,7 +66,7 @@ func record(ctx *fsm.Context, act fsm.StaffAct) (err error) {
 	if err != nil {
 		return err
 	}
-	row.Waits = row.Waits || waits(h, result)
+	row.Waits = row.Waits || waits(ctx, h, result)
 	row.Input, err = keptInput(h, row.Input)
 	if err != nil {
 		return fmt.Errorf("%s: %w", row.Command, err)

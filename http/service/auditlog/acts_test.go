@@ -24,7 +24,7 @@ var unrecorded = map[string]string{
 	"book":       "adjust_hold annotate_account annotate_transaction ask_screening cancel_payout capture_hold give_reference hash_balances import_step order_payout place_hold post_batch put_party release_hold",
 	"card":       "charge issue refund renew report revoke",
 	"clearing":   "authorize clear decide expire open_dispute refund reverse set_controls set_limit set_security",
-	"client":     "claim_nonce delete_credential log_in refresh use_key_pair",
+	"client":     "claim_nonce log_in refresh use_key_pair",
 	"compliance": "submit_kyc",
 	"custody":    "attend_due ingest request",
 	"donation":   "donate start_campaign",

@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
+	"coffer/store"
 )
 
 // writeLedgerKey names the new key of the ledger at a path.
@@ -49,4 +50,13 @@ func writeScopes(s *sentence, path string) {
 	default:
 		s.plain(" with the scopes " + strings.Join(scopes, ", "))
 	}
+}
+
+// credentialName adds a credential's name to its id, so that a reader can find the record of who created it.
+func (r *Reader) credentialName(id string) string {
+	k, _ := identity.FindKey(r.View, store.ID(usable(id)))
+	if k.Name == "" {
+		return "Credential " + id
+	}
+	return "Credential “" + k.Name + "” (" + id + ")"
 }

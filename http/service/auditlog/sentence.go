@@ -202,7 +202,7 @@ func (r *Reader) who(a *act) Person {
 	case a.source() == Provider:
 		p.Name = "The identity provider"
 	case a.Actor.Kind == fsm.Key && !a.Actor.NoVote:
-		p.Name = "Credential " + a.Actor.ID
+		p.Name = r.credentialName(a.Actor.ID)
 	case a.Actor.Kind == fsm.Node:
 		p.Name = "The node " + a.Actor.ID
 	case isOfPlatform(a.Actor):

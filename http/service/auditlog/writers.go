@@ -25,6 +25,7 @@ var writers = map[string]func(s *sentence, path string){
 	"entries": writeEntries,
 	"lines":   writeImported,
 
+	"creditLimit": writeCreditLimit,
 	"dailyLimits": writeDailyLimits,
 	"fileSums":    writeFileSums,
 	"lineSums":    writeLineSums,
@@ -139,6 +140,14 @@ func (s *sentence) party(id store.ID) {
 	}
 	s.user(owner)
 	s.object("wallet", string(id), "’s wallet")
+}
+
+// writeCreditLimit adds the new credit limit of a VaultsPay account, if the account is known.
+func writeCreditLimit(s *sentence, path string) {
+	number, _ := s.in.value("Account").(uint64)
+	if a, found := account.Get(s.View, usable(s.Actor.Tenant), number); found {
+		s.plain(" to " + money.Text(s.in.number(path), a.Currency))
+	}
 }
 
 func writeCustomer(s *sentence, path string) {

@@ -258,7 +258,7 @@ func (v *vaultsPayAPI) endDispute(s step) {
 
 func (v *vaultsPayAPI) decideDispute(p *cardPayment, status string) {
 	if !v.as(v.treasury).post(fmt.Sprint("/tme/api/v1/disputes/", p.disputeID, "/decision"), object{"status": status}, nil, awaitsStaff) {
-		v.approveRequest("Decide for the holder")
+		v.approveRequest("Award the dispute")
 	}
 	p.dispute = status
 }

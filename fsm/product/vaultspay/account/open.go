@@ -94,7 +94,7 @@ var UpdateAccount = fsm.Command[Update, Standing]{
 	Words: fsm.Words{
 		Title:        "Change of an account",
 		RequestTitle: "Higher credit limit",
-		Act:          "change the credit limit of account {Account}",
+		Act:          "change the credit limit of account {Account}{creditLimit:CreditLimit}",
 		Button:       "Raise the credit limit",
 		Warning:      "The holder can then spend this much more than the account has.",
 		Group:        "money",

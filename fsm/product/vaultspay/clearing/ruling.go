@@ -51,7 +51,7 @@ var DecideDispute = fsm.Command[Ruling, Dispute]{
 	Words: fsm.Words{
 		RequestTitle: "Decision on a card dispute",
 		Act:          "set card dispute {Dispute} to {words:Status}",
-		Button:       "Decide for the holder",
+		Button:       "Award the dispute",
 		Warning:      "The holder can spend the money at once. Approve only if the card network has the dispute too.",
 		Group:        "money",
 	},

@@ -36,9 +36,8 @@ func needsApprover(ctx *fsm.Context, scopes []string) bool {
 	return slices.Contains(scopes, network)
 }
 
-// approveCredential records that an administrative credential issues another, and asks for an approver.
-func approveCredential(ctx *fsm.Context, scope string, wanted identity.WantedKey) error {
-	ActsAsStaff(ctx, scope)
+// approveCredential asks for the approver of a new credential.
+func approveCredential(ctx *fsm.Context, wanted identity.WantedKey) error {
 	if !settings.CredentialsTakeTwo.InProduction(ctx) {
 		return nil
 	}

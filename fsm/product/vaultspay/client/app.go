@@ -60,8 +60,9 @@ func createApp(ctx *fsm.Context, c NewApp) (Created, error) {
 	if slices.Contains(c.Credential.Scopes, platform) {
 		return Created{}, identity.ErrScopeMissing.With(fsm.Text("field", "scopes"), fsm.Text("reason", "platform is for the first app only"))
 	}
+	ActsAsStaff(ctx, platform)
 	if canSpend(c.Credential.Scopes) {
-		if err := approveCredential(ctx, platform, identity.WantedKey{Name: c.Name, Scopes: c.Credential.Scopes}); err != nil {
+		if err := approveCredential(ctx, identity.WantedKey{Name: c.Name, Scopes: c.Credential.Scopes}); err != nil {
 			return Created{}, err
 		}
 	}
@@ -104,6 +105,7 @@ func changeApp(ctx *fsm.Context, c AppChange) (App, error) {
 	if err := permit(ctx, platform); err != nil {
 		return App{}, err
 	}
+	ActsAsStaff(ctx, platform)
 	t, known := identity.PartnerByNumber(ctx, identity.VaultsPay, c.Number)
 	switch {
 	case !known:

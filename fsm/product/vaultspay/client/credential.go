@@ -88,8 +88,9 @@ func createCredential(ctx *fsm.Context, c identity.NewKey) (Credential, error) {
 	if err := permit(ctx, admin, c.Scopes...); err != nil {
 		return Credential{}, err
 	}
+	ActsAsStaff(ctx, admin)
 	if needsApprover(ctx, c.Scopes) {
-		if err := approveCredential(ctx, admin, c.Wanted(store.ID(ctx.Actor.Tenant))); err != nil {
+		if err := approveCredential(ctx, c.Wanted(store.ID(ctx.Actor.Tenant))); err != nil {
 			return Credential{}, err
 		}
 	}
@@ -113,12 +114,14 @@ type Deletion struct {
 // DeleteCredential ends one of the acting app with its tokens, unless none with admin would hold.
 var DeleteCredential = fsm.Command[Deletion, fsm.Nothing]{
 	Name: "client.delete_credential/1", Rejects: fsm.Rejections{identity.ErrScopeMissing, identity.ErrNoKey, ErrLastAdmin},
+	Words: fsm.Words{Act: "delete credential {Number}", Group: "access"},
 }
 
 func deleteCredential(ctx *fsm.Context, c Deletion) (fsm.Nothing, error) {
 	if err := permit(ctx, admin); err != nil {
 		return fsm.Nothing{}, err
 	}
+	ActsAsStaff(ctx, admin)
 	id, _ := credentialNumbers.Find(ctx, ctx.Actor.Tenant, c.Number)
 	if err := endCredential(ctx, ctx.Actor.Tenant, id); err != nil {
 		return fsm.Nothing{}, err
