@@ -108,6 +108,8 @@ func (e *endpoint) classOf(a api.Answer) string {
 var impossible = map[string]bool{
 	// An account's debits never exceed its credits, which overflow first.
 	"aevion POST /api/qpaynet/withdraw 400 amount_overflow": true,
+	// The first call ends the key pair, so a second one gets 401 before anything looks at its Idempotency-Key.
+	"qash POST /api/v1/partner/key/replace 409 Idempotency-Key already used with different parameters": true,
 	// Only version 1 gives these, and the domains' tests of refusals reach them there.
 	"aevion POST /api/qgood/donations/{id}/refund 400 wallet_inactive":     true,
 	"aevion POST /api/qpaynet/admin/payouts/{id}/reject 400 wallet_closed": true,

@@ -79,8 +79,9 @@ func TestTheMoneyOfCustomersComesAndLeavesByBankFilesInProduction(t *testing.T) 
 	b.imports(notice, "5 0 []", "60.00", "30.00")
 	b.imports(notice, "0 5 []", "60.00", "30.00")
 	b.imports("payout_id,outcome,reference,reason\n"+sent[2]+",returned,O1,closed\n", "1 0 []", "70.00", "20.00")
-	b.call("operator", "POST", "admin/transactions/pay_"+sent[3]+"/reconcile",
-		`{"external_reference":"H1","external_amount":"10","external_currency":"AED","value_date":"2026-03-02"}`, `"status":"posted".*"matched"`)
+	const line = `{"external_reference":"H1","external_amount":"10","external_currency":"AED","value_date":"2026-03-02"}`
+	b.call("operator", "POST", "admin/transactions/pay_"+sent[3]+"/reconcile", line, `"status":"pending"`)
+	b.call("admin", "POST", "admin/transactions/pay_"+sent[3]+"/reconcile", line, `"status":"posted".*"matched"`)
 	b.imports("reference,amount_minor,currency,details\nH1,-1000,AED,"+sent[3]+"\n", "0 1 []", "70.00", "10.00")
 
 	b.call("ann", "GET", "wallet/payouts", "", "requested.*settled.*failed.*returned.*settled")
