@@ -3,6 +3,7 @@ package rules
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"coffer/ledgerchain"
 )
@@ -143,7 +144,7 @@ func (b *Books) post(e *Entry) *Fault {
 		}
 		a.countForClosing(e.Day, leg.Net)
 	}
-	if len(e.Legs) > 0 {
+	if slices.ContainsFunc(e.Legs, func(leg Leg) bool { return leg.Net != 0 }) { // The journal has no row for any other.
 		b.activityOf(e.Legs[0].Account.book).add(e.Day)
 	}
 	return nil

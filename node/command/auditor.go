@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"os"
+	"path/filepath"
 	"time"
 
 	"coffer/node/command/operator"
@@ -81,6 +82,9 @@ func (v *verifySnapshotCommand) Run(ctx context.Context) error {
 	}
 	if v.PDF == "" {
 		return v.run(verify)
+	}
+	if filepath.Clean(v.PDF) == filepath.Clean(v.Pin) {
+		return coded{audit.ExitUsage, errors.New("--pdf and --pin name the same file, so nothing was verified; choose another name for the PDF")}
 	}
 	file, err := createReportFile(v.PDF)
 	if err != nil {

@@ -22,7 +22,7 @@ func createReportFile(path string) (reportFile, error) {
 		return reportFile{}, fmt.Errorf("--pdf: %s already exists, and nothing was verified; choose another name", path)
 	}
 	if err != nil {
-		return reportFile{}, fmt.Errorf("--pdf: %w", err)
+		return reportFile{}, fmt.Errorf("--pdf: the report cannot be written, so nothing was verified: %w", err)
 	}
 	return reportFile{file}, nil
 }

@@ -42,7 +42,7 @@ func showAs[T any](l *ledgerCommand, plain func(io.Writer, T) error) func(T, err
 }
 
 type ledgerCreateCommand struct {
-	Name     string `arg:"" help:"Name of the ledger. It may contain letters, digits, _, . and -."`
+	Name     string `arg:"" help:"Name of the ledger. It may contain ASCII letters, digits, _, . and -."`
 	Timezone string `default:"UTC" placeholder:"ZONE" help:"Time zone of the ledger's days, such as Europe/Berlin. It cannot be changed later."`
 }
 

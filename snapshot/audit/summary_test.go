@@ -57,3 +57,11 @@ func TestStatementLinesMustNameEarlierEntriesAndKeepTheirContent(t *testing.T) {
 		expect(t, verify(t, Snapshot{Dir: withLines(lines).files()}), ExitAccounts, "entry 2: malformed_entry")
 	}
 }
+
+func TestAReportCountsTheTransactionsThatTheJournalHas(t *testing.T) {
+	h := newHistory(3)
+	posting(`[["a",0],["b",0]]`)(h)
+	if text := printed(verify(t, Snapshot{Dir: h.files()})); !strings.Contains(text, "3 transactions") {
+		t.Errorf("a transaction that changes no balance is counted:\n%s", text)
+	}
+}

@@ -24,11 +24,11 @@ const (
 )
 
 var plainGaps = map[string]string{
-	gapOfPin: "whether the company rewrote its history before this export, because there was no pin file of an earlier audit to compare it with. " +
-		"That is normal for a first audit",
+	gapOfPin: "whether the company rewrote its history before this export, because no pin file of an earlier audit was compared. " +
+		"That is normal only for a first audit; from then on, give the same file to --pin",
 	gapOfOwners: "whether a wallet has had another owner, unless it had a balance at a seal. The company has signed only who owns it now",
-	gapOfSnapshot: "whether everything was recorded, and was true. Holds, limits, parties, descriptions and the audit log are in no export; " +
-		"coffer backup verify checks those",
+	gapOfSnapshot: "whether everything was recorded, and was true. An export also has no holds, limits, parties, descriptions or audit log. " +
+		"A backup has those, and coffer backup verify checks it",
 }
 
 // ShownCheck is a Check as people read it.
@@ -115,9 +115,9 @@ func (l *LedgerTotals) Heading() string {
 	case 0:
 		heading += "no transactions"
 	case 1:
-		heading += "1 transaction, dated " + l.FirstValueDate
+		heading += "1 transaction, with the value date " + l.FirstValueDate
 	default:
-		heading += strconv.FormatUint(l.Transactions, 10) + " transactions, dated " + l.FirstValueDate + " to " + l.LastValueDate
+		heading += strconv.FormatUint(l.Transactions, 10) + " transactions, with value dates from " + l.FirstValueDate + " to " + l.LastValueDate
 	}
 	if l.ClosedThrough != "" {
 		heading += ", closed through " + l.ClosedThrough
@@ -127,7 +127,8 @@ func (l *LedgerTotals) Heading() string {
 
 // TotalsNote explains the totals of the ledgers.
 func (r *Report) TotalsNote() string {
-	note := "Debits and credits add up all postings. Assets and liabilities are the balances at the time of the export."
+	note := "Debits and credits add up all postings. Assets and liabilities are the balances at the time of the export, and differ by equity and the result. " +
+		"Ledgers without accounts, and transactions that change no balance, are left out."
 	if r.Erased > 0 {
 		note += " Erased entries count in these balances, but not in the transactions, debits and credits."
 	}
