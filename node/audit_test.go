@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"encoding/json/v2"
 	"errors"
 	"net"
 	"net/http"
@@ -9,8 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/fsm"
 	"coffer/fsm/settings"

@@ -3,11 +3,10 @@ package admin
 import (
 	"context"
 	"encoding/hex"
+	"encoding/json/jsontext"
 	"fmt"
 	"strings"
 	"time"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
 	"coffer/http/api"

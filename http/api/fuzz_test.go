@@ -2,10 +2,9 @@ package api
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"strings"
 	"testing"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/http/api/binding"
 )

@@ -1,12 +1,11 @@
 package ledger
 
 import (
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"hash/maphash"
 	"maps"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger/book"

@@ -2,10 +2,9 @@ package ledger
 
 import (
 	"cmp"
+	"encoding/json/v2"
 	"fmt"
 	"strings"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"

@@ -3,10 +3,9 @@ package audit
 import (
 	"bytes"
 	"encoding/hex"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/ledgerchain"
 )

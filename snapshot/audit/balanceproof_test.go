@@ -3,12 +3,11 @@ package audit
 import (
 	"bytes"
 	"encoding/hex"
+	"encoding/json/v2"
 	"fmt"
 	"os"
 	"strings"
 	"testing"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/ledgerchain"
 )

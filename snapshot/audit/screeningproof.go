@@ -3,11 +3,10 @@ package audit
 import (
 	"bytes"
 	"cmp"
+	"encoding/json/v2"
 	"fmt"
 	"regexp"
 	"slices"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/ledgerchain"
 )

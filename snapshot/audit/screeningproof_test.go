@@ -1,10 +1,9 @@
 package audit
 
 import (
+	"encoding/json/v2"
 	"fmt"
 	"testing"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/ledgerchain"
 )

@@ -3,11 +3,10 @@ package audit
 import (
 	"bufio"
 	"cmp"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"io/fs"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/ledgerchain"
 	"coffer/ledgerchain/rules"

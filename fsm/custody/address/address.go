@@ -7,9 +7,9 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/btcsuite/btcd/btcutil"
-	"github.com/btcsuite/btcd/btcutil/base58"
-	"github.com/btcsuite/btcd/chaincfg"
+	bitcoin "github.com/btcsuite/btcd/address/v2"
+	"github.com/btcsuite/btcd/address/v2/base58"
+	"github.com/btcsuite/btcd/chaincfg/v2"
 	"golang.org/x/crypto/sha3"
 )
 
@@ -47,11 +47,11 @@ func Parse(network, text string) (string, error) {
 
 // parseBitcoin takes P2PKH, P2SH, P2WPKH, P2WSH and P2TR.
 func parseBitcoin(text string) (string, error) {
-	decoded, err := btcutil.DecodeAddress(text, &chaincfg.MainNetParams)
+	decoded, err := bitcoin.DecodeAddress(text, &chaincfg.MainNetParams)
 	if err != nil || !decoded.IsForNet(&chaincfg.MainNetParams) {
 		return "", ErrInvalid
 	}
-	if _, anchor := decoded.(*btcutil.AddressPayToAnchor); anchor {
+	if _, anchor := decoded.(*bitcoin.AddressPayToAnchor); anchor {
 		return "", ErrInvalid // anybody can spend from it
 	}
 	// The decoder turns bare keys and unknown witness programs into other addresses.

@@ -5,9 +5,9 @@ import (
 	"encoding/hex"
 	"slices"
 
-	"github.com/btcsuite/btcd/btcutil"
-	"github.com/btcsuite/btcd/btcutil/base58"
-	"github.com/btcsuite/btcd/chaincfg"
+	bitcoin "github.com/btcsuite/btcd/address/v2"
+	"github.com/btcsuite/btcd/address/v2/base58"
+	"github.com/btcsuite/btcd/chaincfg/v2"
 )
 
 // burnAddresses are well known to have no key. Commands refuse them, so a new entry needs a new
@@ -39,7 +39,7 @@ func Burns(network, text string) bool {
 func payload(network, canonical string) []byte {
 	switch network {
 	case Bitcoin:
-		decoded, _ := btcutil.DecodeAddress(canonical, &chaincfg.MainNetParams)
+		decoded, _ := bitcoin.DecodeAddress(canonical, &chaincfg.MainNetParams)
 		return decoded.ScriptAddress()
 	case Tron:
 		account, _, _ := base58.CheckDecode(canonical)

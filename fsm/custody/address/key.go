@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	bitcoin "github.com/btcsuite/btcd/address/v2"
+	"github.com/btcsuite/btcd/address/v2/base58"
 	"github.com/btcsuite/btcd/btcec/v2"
-	"github.com/btcsuite/btcd/btcutil"
-	"github.com/btcsuite/btcd/btcutil/base58"
-	"github.com/btcsuite/btcd/btcutil/hdkeychain"
-	"github.com/btcsuite/btcd/chaincfg"
+	"github.com/btcsuite/btcd/btcutil/v2/hdkeychain"
+	"github.com/btcsuite/btcd/chaincfg/v2"
 )
 
 // Why an account key is refused. None repeats the key: it may be a private one.
@@ -109,7 +109,7 @@ func parseKey(network, text string) (*hdkeychain.ExtendedKey, error) {
 
 func encode(network string, key *btcec.PublicKey) (string, error) {
 	if network == Bitcoin {
-		witness, err := btcutil.NewAddressWitnessPubKeyHash(btcutil.Hash160(key.SerializeCompressed()), &chaincfg.MainNetParams)
+		witness, err := bitcoin.NewAddressWitnessPubKeyHash(bitcoin.Hash160(key.SerializeCompressed()), &chaincfg.MainNetParams)
 		if err != nil {
 			return "", fmt.Errorf("encode address: %w", err)
 		}

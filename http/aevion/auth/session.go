@@ -1,7 +1,7 @@
 package auth
 
 import (
-	"github.com/go-json-experiment/json/jsontext"
+	"encoding/json/jsontext"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"

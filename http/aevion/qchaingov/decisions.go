@@ -1,9 +1,8 @@
 package qchaingov
 
 import (
+	"encoding/json/jsontext"
 	"strconv"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm/product/aevion/governance"
 	"coffer/http/api"

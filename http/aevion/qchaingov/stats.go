@@ -2,9 +2,8 @@ package qchaingov
 
 import (
 	"cmp"
+	"encoding/json/jsontext"
 	"slices"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
 	"coffer/fsm/product/aevion/governance"

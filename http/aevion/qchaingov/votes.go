@@ -1,12 +1,11 @@
 package qchaingov
 
 import (
+	"encoding/json/jsontext"
 	"errors"
 	"net/http"
 	"strconv"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
 	"coffer/fsm/product/aevion/governance"
@@ -134,7 +133,7 @@ type ballotView struct {
 	VoterUserID *store.ID       `json:"voterUserId"`
 	Choice      *string         `json:"choice" doc:"Of a ranked choice the first one"`
 	Ranking     []string        `json:"ranking"`
-	Allocations *jsontext.Value `json:"allocations" validate:"object"`
+	Allocations *jsontext.Value `json:"allocations" validate:"object" nullable:"true"`
 	Reason      *string         `json:"reason"`
 	CreatedAt   api.Time        `json:"createdAt"`
 }

@@ -1,9 +1,8 @@
 package qmaskcard
 
 import (
+	"encoding/json/jsontext"
 	"math"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"

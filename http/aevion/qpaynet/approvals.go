@@ -2,9 +2,8 @@ package qpaynet
 
 import (
 	"cmp"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 
 	"coffer/fsm/approval"
 	"coffer/fsm/clerk"

@@ -2,9 +2,8 @@ package qpaynet
 
 import (
 	"cmp"
+	"encoding/json/jsontext"
 	"iter"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
 	"coffer/fsm/approval"

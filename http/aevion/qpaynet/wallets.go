@@ -1,9 +1,8 @@
 package qpaynet
 
 import (
+	"encoding/json/jsontext"
 	"net/http"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
 	"coffer/fsm/identity/kyc"

@@ -1,11 +1,10 @@
 package veilnetx
 
 import (
+	"encoding/json/jsontext"
 	"net/http"
 	"slices"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm/ledger"
 	"coffer/http/aevion/wire"

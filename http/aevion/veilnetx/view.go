@@ -1,10 +1,9 @@
 package veilnetx
 
 import (
+	"encoding/json/jsontext"
 	"slices"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm/ledger"
 	"coffer/http/api"

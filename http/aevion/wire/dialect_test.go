@@ -2,9 +2,8 @@ package wire
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"testing"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // FuzzTranslateRequest wants a translation to leave a body as valid or as broken as it was.

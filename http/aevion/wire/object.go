@@ -2,9 +2,8 @@ package wire
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"slices"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // object is a JSON object whose members keep their order, and their values as they came.

@@ -1,11 +1,10 @@
 package ztide
 
 import (
+	"encoding/json/jsontext"
 	"maps"
 	"net/http"
 	"slices"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/reputation"

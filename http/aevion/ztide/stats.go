@@ -1,12 +1,11 @@
 package ztide
 
 import (
+	"encoding/json/jsontext"
 	"math"
 	"math/big"
 	"slices"
 	"sync"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm/identity/reputation"
 	"coffer/fsm/settings"

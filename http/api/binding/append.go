@@ -2,11 +2,10 @@ package binding
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"reflect"
 	"strconv"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // AppendJSON appends out as JSON. Equal values give equal bytes, a nil slice is

@@ -1,9 +1,8 @@
 package binding
 
 import (
+	"encoding/json/jsontext"
 	"strconv"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // MaxInteger is the largest magnitude an Integer takes, 2^53 - 1.

@@ -2,9 +2,8 @@ package binding
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // MaxDepth is how deep the JSON of a request may nest.

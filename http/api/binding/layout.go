@@ -2,12 +2,11 @@ package binding
 
 import (
 	"encoding"
+	"encoding/json/v2"
 	"reflect"
 	"regexp"
 	"slices"
 	"sync"
-
-	"github.com/go-json-experiment/json"
 )
 
 // layout is how values of one type are appended as JSON, worked out once. It knows what most answers are made of,

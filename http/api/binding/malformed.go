@@ -2,10 +2,9 @@ package binding
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"errors"
 	"unicode/utf8"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 const errMalformed = Because("must be valid JSON")

@@ -1,10 +1,9 @@
 package binding
 
 import (
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"reflect"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // Optional is a member of a request that may be absent, null or a value, where

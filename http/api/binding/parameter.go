@@ -1,10 +1,9 @@
 package binding
 
 import (
+	"encoding/json/jsontext"
 	"reflect"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // Parse reads the text of a parameter into its member.

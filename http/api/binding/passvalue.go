@@ -1,9 +1,8 @@
 package binding
 
 import (
+	"encoding/json/jsontext"
 	"reflect"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // scalar names the types whose plain values Pass reads without the library.

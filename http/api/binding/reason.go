@@ -1,13 +1,13 @@
 package binding
 
 import (
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"reflect"
 	"strconv"
 	"strings"
 
-	"github.com/go-json-experiment/json"
 	"github.com/go-playground/validator/v10"
 
 	"coffer/store"

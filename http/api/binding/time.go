@@ -1,9 +1,8 @@
 package binding
 
 import (
+	"encoding/json/jsontext"
 	"time"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/store"
 )

@@ -1,11 +1,10 @@
 package wire
 
 import (
+	"encoding/json/v2"
 	"regexp"
 	"strconv"
 	"strings"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/fsm/custody/address"
 	"coffer/fsm/product/mypayverse/hotwallet"

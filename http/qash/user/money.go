@@ -1,10 +1,9 @@
 package user
 
 import (
+	"encoding/json/v2"
 	"net/http"
 	"strconv"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"

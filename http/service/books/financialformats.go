@@ -4,9 +4,8 @@ import (
 	"bufio"
 	"cmp"
 	"encoding/csv"
+	"encoding/json/v2"
 	"fmt"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/fsm/ledger"
 	"coffer/store/visible"

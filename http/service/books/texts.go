@@ -3,11 +3,10 @@ package books
 import (
 	"bytes"
 	"context"
+	"encoding/json/v2"
 	"slices"
 	"strconv"
 	"unicode/utf8"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/fsm/ledger/book"
 	"coffer/http/api/binding"

@@ -1,10 +1,9 @@
 package books
 
 import (
+	"encoding/json/v2"
 	"testing"
 	"unicode/utf8"
-
-	"github.com/go-json-experiment/json"
 )
 
 // Releases have stored hashes of what the library writes, and a repeated reference must give the same.

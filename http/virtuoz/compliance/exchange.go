@@ -2,10 +2,9 @@ package compliance
 
 import (
 	"cmp"
+	"encoding/json/jsontext"
 	"net/http"
 	"slices"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
 	"coffer/fsm/product/virtuoz/asset"

@@ -31,7 +31,7 @@ const ledgerTypeScript = "client/typescript"
 
 // ForGo returns a module of its own, so that a program which uses it requires nothing else.
 func (r Release) ForGo() Files {
-	files := Files{"go.mod": []byte("module " + goModule + "\n\ngo 1.24\n"), "LICENSE": r.License}
+	files := Files{"go.mod": []byte("module " + goModule + "\n\ngo 1.27\n"), "LICENSE": r.License}
 	files.add(ledger.ClientSources, "", "client/*.go")
 	return files
 }

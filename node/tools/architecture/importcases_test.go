@@ -50,7 +50,7 @@ var forbiddenImports = []struct{ name, folder, imported, rule string }{
 	{"a client opens the keys", "node/command/operator", "coffer/node/keystore", "remote clients"},
 	{"a parser reads the state", "http/service/bank/statement", "coffer/store", "stateless formats"},
 	{"the Go client imports our code", "http/ledger/client", "coffer/fsm/money", "self-contained"},
-	{"the Go client imports a library", "http/ledger/client", "github.com/go-json-experiment/json", "self-contained"},
+	{"the Go client imports a library", "http/ledger/client", "github.com/dustin/go-humanize", "self-contained"},
 	{"the verifier imports a domain", "snapshot/audit", "coffer/fsm/ledger", "replication"},
 	{"the verifier reads tables", "snapshot/audit", "coffer/store", "small verifier"},
 	{"the program imports a tool", "node/command", "coffer/node/tools/testenv", "command line"},

@@ -131,7 +131,7 @@ var prohibitions = []prohibition{
 		name:   "small verifier",
 		from:   "snapshot/audit/... ledgerchain/rules",
 		to:     "... LIBRARIES",
-		except: "ledgerchain/... store/osfile store/visible golang.org/x/mod/sumdb/note github.com/go-json-experiment/json",
+		except: "ledgerchain/... store/osfile store/visible golang.org/x/mod/sumdb/note",
 		reason: "An auditor must be able to read the verifier, without trusting the code that it checks.",
 	},
 	{
@@ -204,12 +204,11 @@ var prohibitions = []prohibition{
 // Only tools and test helpers may import a library that is not listed, so the product gains none by accident.
 var libraries = map[string]string{
 	// These are general, and free above the log.
-	"github.com/dustin/go-humanize":      "http/... node/...",
-	"github.com/go-json-experiment/json": "http/... node/... snapshot/audit",
-	"github.com/hashicorp/golang-lru":    "http/... node/...",
-	"golang.org/x/net":                   "http/... node/...",
-	"golang.org/x/text":                  "http/... node/... store/visible",
-	"golang.org/x/time":                  "http/... node/... snapshot",
+	"github.com/dustin/go-humanize":   "http/... node/...",
+	"github.com/hashicorp/golang-lru": "http/... node/...",
+	"golang.org/x/net":                "http/... node/...",
+	"golang.org/x/text":               "http/... node/... store/visible",
+	"golang.org/x/time":               "http/... node/... snapshot",
 
 	// These decide the bytes on disk and between nodes, which every later release has to read.
 	"github.com/cespare/xxhash":        "cluster store/...",

@@ -1,14 +1,13 @@
 package allroutes
 
 import (
+	"encoding/json/v2"
 	"path"
 	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/http/api/binding"
 )

@@ -4,13 +4,12 @@ package allroutes
 
 import (
 	"bytes"
+	"encoding/json/v2"
 	"math/rand/v2"
 	"reflect"
 	"strings"
 	"sync"
 	"testing"
-
-	"github.com/go-json-experiment/json"
 
 	coffer "coffer/http"
 	"coffer/http/api"

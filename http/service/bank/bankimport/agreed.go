@@ -6,12 +6,11 @@ import (
 	"cmp"
 	"compress/gzip"
 	"context"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"

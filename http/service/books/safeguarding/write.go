@@ -2,12 +2,11 @@ package safeguarding
 
 import (
 	"encoding/csv"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"fmt"
 	"io"
 	"strings"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"

@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	version  = "1.16.9" // .ci/install reads this line.
+	version  = "1.17.12" // .ci/install reads this line.
 	patience = time.Minute
 	logTail  = 20_000 // bytes of geth's log that a failed test shows
 )

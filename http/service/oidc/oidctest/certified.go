@@ -13,7 +13,7 @@ import (
 )
 
 // certifiedVersion is that of testdata/package.json, and names the folder that .ci/install fills.
-const certifiedVersion = "8.8.1"
+const certifiedVersion = "9.17.0"
 
 //go:embed testdata/provider.mjs
 var script string

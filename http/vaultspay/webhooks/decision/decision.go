@@ -4,11 +4,10 @@ package decision
 import (
 	"context"
 	"crypto/rand"
+	"encoding/json/v2"
 	"io"
 	"net/http"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"coffer/fsm"
 	"coffer/fsm/outbox"
