@@ -45,9 +45,9 @@ type move struct {
 
 // creations are the latest objects that the employee has made, at which the next moves aim.
 type creations struct {
-	entry, dispute, contact uint64
-	transaction             store.ID
-	payouts                 map[store.ID]store.ID // of each customer of MyPayVerse, the last one that has had to wait
+	entry, dispute, contact, credential uint64
+	transaction                         store.ID
+	payouts                             map[store.ID]store.ID // of each customer of MyPayVerse, the last one that has had to wait
 }
 
 func movesOf(platform string) []move {
@@ -313,13 +313,17 @@ func vaultsPayMoves() []move {
 			return clearing.Message{Reference: e.fresh(), Authorization: e.cards.purchase, Money: account.Money{Amount: 10}}
 		})),
 		sends(identity.AllowKey, func(*employee) identity.WantedKey { return identity.WantedKey{Name: "desk"} }),
+		sends(client.DeleteCredential, func(e *employee) client.Deletion { return client.Deletion{Number: e.made.credential} }),
 	}
 	for _, scopes := range [][]string{{"treasury", "admin"}, {"treasury", "issuing"}, {"transfer", "reveal", "network"}} {
 		credential := func(e *employee) identity.NewKey {
 			return identity.NewKey{Name: "desk", Scopes: scopes, Hash: e.fresh()}
 		}
 		all = append(all,
-			sends(client.CreateCredential, credential, func(e *employee, c client.Credential) { e.gains(c.Key.Actor()) }),
+			sends(client.CreateCredential, credential, func(e *employee, c client.Credential) {
+				e.gains(c.Key.Actor())
+				e.made.credential = c.Number
+			}),
 			sends(client.CreateApp, func(e *employee) client.NewApp {
 				return client.NewApp{Name: "Front Ltd", Credential: credential(e), DataKey: identity.WrappedKey{ID: store.ID(e.fresh()), Version: 1, Wrapped: []byte{1}}}
 			}))

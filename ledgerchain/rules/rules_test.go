@@ -118,10 +118,10 @@ func TestHonestStoriesPassAndNameTheirGaps(t *testing.T) {
 	}{
 		"periods that are closed long after their postings": {newStory().post(march).post(february).post(january).close("shop", january, -5, 5).post(february).close("shop", february, -15, 15), 0},
 		"an account that is opened during a closing":        {newStory().post(january).open("book:4", "shop", "aaron").close("shop", january, -5, 5), 0},
-		"a built-in ledger":                                 {newStory().transfer().close("aevion", march, 0, 0).sealOwners(), 0},
-		"a recorded erasure":                                {newStory().transfer().sealOwners().empty(3).record("3").transfer(), 2},
-		"an erasure before version 5":                       {newStory().transfer().seal("").empty(3), 3},
-		"closings after an erasure":                         {newStory().transfer().seal("").empty(3).record("3").close("shop", march, 0, 0).close("aevion", march, 0, 0), 3},
+		"a built-in ledger":           {newStory().transfer().close("aevion", march, 0, 0).sealOwners(), 0},
+		"a recorded erasure":          {newStory().transfer().sealOwners().empty(3).record("3").transfer(), 2},
+		"an erasure before version 5": {newStory().transfer().seal("").empty(3), 3},
+		"closings after an erasure":   {newStory().transfer().seal("").empty(3).record("3").close("shop", march, 0, 0).close("aevion", march, 0, 0), 3},
 	} {
 		b := c.replay()
 		if err := b.Finish().Err(); err != nil || len(b.Gaps()) != c.gaps {
