@@ -19,7 +19,10 @@ func (s *signing) fuel(ctx context.Context, sweep hotwallet.Transaction, cost, h
 	if err != nil || hot.room <= 0 {
 		return "", err
 	}
-	t, err := s.draft(ctx, s.Hot, sweep.From, nil)
+	if hot.coins.Sign() <= 0 { // A node would refuse to estimate the gas.
+		return hotwallet.InsufficientGas, nil
+	}
+	t, err := s.draftCoins(ctx, s.Hot, sweep.From)
 	if err != nil {
 		return "", err
 	}
@@ -50,10 +53,11 @@ func (s *signing) drainOne(ctx context.Context, address string) error {
 	if err != nil || from.room <= 0 || from.coins.Cmp(s.PayoutCost.Big()) <= 0 {
 		return err
 	}
-	t, err := s.draft(ctx, address, s.Hot, nil)
+	t, err := s.draftCoins(ctx, address, s.Hot)
 	if err != nil || from.coins.Cmp(times(t.cost(), dust)) <= 0 {
 		return err
 	}
+	t.value.SetInt64(0) // so that the cost is only the fee
 	t.value.Sub(from.coins, withMargin(t.cost()))
 	return s.open(from, t, hotwallet.Signature{})
 }

@@ -95,8 +95,21 @@ func (s *signing) signTransfer(ctx context.Context, t hotwallet.Transaction) (ho
 
 // draft makes a transaction with gas limit and fees, still without nonce and coins.
 func (s *signing) draft(ctx context.Context, from, to string, data []byte) (transaction, error) {
+	return s.estimate(ctx, from, transaction{to: eth.HexToAddress(to), value: new(big.Int), data: data})
+}
+
+// draftCoins is like draft for a transaction that moves coins. It moves one wei, until the caller sets the amount. From the fork
+// Amsterdam on, moving any amount takes more gas than moving none, and far more if the recipient has never had coins.
+func (s *signing) draftCoins(ctx context.Context, from, to string) (transaction, error) {
+	return s.estimate(ctx, from, transaction{to: eth.HexToAddress(to), value: big.NewInt(1)})
+}
+
+// estimate gives a transaction its chain, its fees and its gas limit.
+func (s *signing) estimate(ctx context.Context, from string, t transaction) (transaction, error) {
 	market, err := s.market()
-	t := transaction{chain: s.Chain.ID, fees: market.fees, to: eth.HexToAddress(to), value: new(big.Int), data: data, dataFee: market.dataFee}
+	t.chain = s.Chain.ID
+	t.fees = market.fees
+	t.dataFee = market.dataFee
 	if err == nil {
 		t.gas, err = s.node.try(ctx, from, t, s.Read.Number)
 	}

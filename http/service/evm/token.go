@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"math/big"
 	"slices"
@@ -91,10 +92,13 @@ func (c client) account(ctx context.Context, token, address string, block uint64
 	return a, err
 }
 
-// try runs a transaction at a block without its coins, and returns a gas limit for it.
+// try runs a transaction at a block without its fee, and returns a gas limit for it.
 // A token may answer true or, like Tether, nothing.
 func (c client) try(ctx context.Context, from string, t transaction, block uint64) (gas uint64, err error) {
 	call := map[string]any{"from": from, "to": t.to, "data": eth.Bytes(t.data)}
+	if t.value != nil && t.value.Sign() > 0 {
+		call["value"] = fmt.Sprintf("%#x", t.value)
+	}
 	answer, err := ask[eth.Bytes](ctx, c, "eth_call", call, eth.Uint64(block))
 	if err == nil {
 		gas, err = c.count(ctx, "eth_estimateGas", call, eth.Uint64(block))

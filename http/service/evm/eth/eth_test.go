@@ -133,11 +133,28 @@ func TestCallsAreThoseOfGeth(t *testing.T) {
 	for _, status := range []int{200, 201, 204, 304, 403, 429, 500} {
 		for _, body := range []string{
 			``, `null`, `{}`, `[]`, `[{"result":"0x1"}]`, `<html>`, `{"result":"0x1"`, `{"result":"0x1"} more`, `{"id":9,"result":"0x1"}`,
-			`{"result":null}`, `{"result":5}`, `{"result":"0x1","error":null}`, `{"result":"0x1","error":{}}`, `{"error":"no"}`,
-			`{"error":{"code":3,"message":"Reverted","data":[1]}}`, `{"error":{"code":"3"}}`, `{"jsonrpc":2,"result":"0x1"}`, `{"method":1,"result":"0x1"}`,
+			`{"result":null}`, `{"result":5}`, `{"result":"0x1","error":null}`, `{"result":"0x1","error":{}}`,
+			`{"error":{"code":3,"message":"Reverted","data":[1]}}`, `{"jsonrpc":2,"result":"0x1"}`, `{"method":1,"result":"0x1"}`,
 		} {
 			compareCalls(t, status, body)
 		}
+	}
+}
+
+// Geth's client takes these for refusals. Ours must not, because the rail draws conclusions from a refusal.
+func TestAMalformedErrorIsNoRefusal(t *testing.T) {
+	for _, body := range []string{`{"error":"no"}`, `{"error":{"code":"3"}}`} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, body) }))
+		endpoint, err := NewEndpoint(server.URL, server.Client())
+		if err != nil {
+			t.Fatal(err)
+		}
+		var result *Uint64
+		err = endpoint.Call(t.Context(), &result, "eth_call")
+		if got := outcome(result, err); got != "failed" {
+			t.Errorf("%s: got %s, want failed", body, got)
+		}
+		server.Close()
 	}
 }
 

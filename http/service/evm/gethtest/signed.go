@@ -20,7 +20,7 @@ func Swallow(call Call) Answer {
 // Spend broadcasts a transfer under a private key, as any wallet would, and returns its hash.
 func (c *Chain) Spend(private []byte, nonce uint64, to, amount string) string {
 	c.t.Helper()
-	const price, gas uint64 = 2e9, 100_000
+	const price, gas uint64 = 2e9, 300_000
 	fields := []any{nonce, price, gas, hexutil.MustDecode(c.Token), uint(0), hexutil.MustDecode(c.call(transfer, number(to), base(amount))["data"])}
 	message, err := rlp.EncodeToBytes(append(fields, uint(chainID), uint(0), uint(0)))
 	c.check(err)
