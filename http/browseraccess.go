@@ -23,13 +23,16 @@ const browserStyle = `<style>
 .swagger-ui .opblock.opblock-delete .opblock-summary-method { background: #b3261e }
 </style>`
 
-// browserLabels names the choice of servers, which appears once a document is loaded.
+// browserLabels names the choice of servers, and puts the document's title below the page's own heading. Both appear once a document is loaded.
 const browserLabels = `<script>
-new MutationObserver(() => document.querySelector("#servers:not([aria-label])")?.setAttribute("aria-label", "Server"))
-  .observe(document.body, { childList: true, subtree: true });
+new MutationObserver(() => {
+  document.querySelector("#servers:not([aria-label])")?.setAttribute("aria-label", "Server");
+  document.querySelector(".info h1:not([aria-level])")?.setAttribute("aria-level", "2");
+}).observe(document.body, { childList: true, subtree: true });
 </script>`
 
-// browserPlugins shows the path of a route as text, because it stands inside a button.
-const browserPlugins = `[SwaggerUIBundle.plugins.DownloadUrl, () => ({ wrapComponents: {
+// browserPlugins shows the path of a route as text, because it stands inside a button. It also removes the dark mode, which
+// the colours above do not suit.
+const browserPlugins = `[SwaggerUIBundle.plugins.DownloadUrl, () => ({ components: { DarkModeToggle: () => null }, wrapComponents: {
   DeepLink: (Link, { React }) => (props) => props.path.includes("/") ? React.createElement("span", null, props.text) : React.createElement(Link, props),
 } })]`

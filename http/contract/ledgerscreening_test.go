@@ -207,7 +207,7 @@ func (b shopBooks) runTypeScript(name, want string) {
 			t.Fatal(err)
 		}
 	}
-	program := exec.CommandContext(t.Context(), "sh", "-ec", `"$1" --strict --skipLibCheck --target es2022 --module nodenext main.ts; node main.js`, "sh", tsc)
+	program := exec.CommandContext(t.Context(), "sh", "-ec", `"$1" --ignoreConfig --strict --skipLibCheck --target es2022 --module nodenext main.ts; node main.js`, "sh", tsc)
 	program.Dir = dir
 	program.Env = append(os.Environ(), "URL="+b.node.URL(), "KEY="+b.key)
 	got, err := program.CombinedOutput()

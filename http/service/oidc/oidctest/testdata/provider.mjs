@@ -25,6 +25,8 @@ const provider = new Provider(issuer, {
   }],
   jwks: { keys: [generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' })] },
   cookies: { keys: [randomUUID()], long: { sameSite: 'lax' } },
+  // By default the library calls no loopback address, and the client of these tests has one.
+  fetch: (url, options) => fetch(url, url.toString() === logout ? { ...options, dispatcher: undefined } : options),
   pkce: { required: () => true },
   ttl: { AccessToken: 300, Grant: 600, IdToken: 300, Interaction: 600, Session: 600 },
   claims: { openid: ['sub', 'amr'], email: ['email', 'email_verified'], profile: ['name'], groups: ['groups'] },
