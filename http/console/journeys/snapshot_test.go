@@ -72,11 +72,11 @@ func TestTheAuditorsJournalNamesMakerAndApproverAndAddsUp(t *testing.T) {
 		t.Fatal(rows, err)
 	}
 	for row, want := range map[int]string{
-		1: `^line,1,1,` + first + `,vnx_\w+,[\d-]+T[\d:.]+Z,[\d-]+,api,key_\w+,,,false,'=1\+1,,bank,asset,0.05,,EUR,,,,$`,
+		1: `^line,1,1,` + first + `,vnx_\w+,[\d-]+T[\d:.]+Z,[\d-]+,api,key_\w+,,,false,'=1\+1,,bank,asset,0.05,,EUR,,,,,,,$`,
 		4: `^line,2,2,.*,api,key_\w+,,` + first + `,false,.*,bank,asset,,0.05,EUR`,
 		5: `^line,3,1,.*,staff,` + tess.ID + `,` + theo.ID + `,,false,.*,77.31,,EUR`,
-		7: `^total,+EUR,3,6,77.41,77.41$`,
-		8: `^end,+3,6,,$`,
+		7: `^total,+EUR,3,6,77.41,77.41,,,$`,
+		8: `^end,+3,6,,,,,$`,
 	} {
 		if got := strings.Join(rows[row], ","); !regexp.MustCompile(want).MatchString(got) {
 			t.Errorf("row %d is %s, want %s", row, got, want)
