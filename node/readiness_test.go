@@ -152,11 +152,13 @@ func askRoles(t *testing.T, c operators, leader, follower *hosted) {
 	wantReadiness(t, follower, "", http.StatusOK, "")
 	wantReadiness(t, follower, "?role=stale-read", http.StatusOK, "")
 	wantReadiness(t, follower, "?role=leader", http.StatusServiceUnavailable, "is not the leader")
-	if !leader.raiseAlarm(fsm.NoSpace, "a test") {
-		t.Fatal("no alarm")
+	// A node whose disk has room ends its own alarm at any moment, so this one names a node that does not run.
+	alarm := fsm.AlarmChange{Kind: fsm.NoSpace, Node: "c", Reason: "a test"}
+	if _, err := fsm.RaiseAlarm.Submit(leader.self(t.Context()), leader, alarm); err != nil {
+		t.Fatal(err)
 	}
-	wantReadiness(t, follower, "", http.StatusServiceUnavailable, "alarm no_space of node a")
+	wantReadiness(t, follower, "", http.StatusServiceUnavailable, "alarm no_space of node c")
 	wantReadiness(t, follower, "?role=stale-read", http.StatusOK, "")
-	c.done("POST", "/admin/v1/alarms/disarm", `{"kind":"no_space","node":"a"}`)
+	c.done("POST", "/admin/v1/alarms/disarm", `{"kind":"no_space","node":"c"}`)
 	wantReadiness(t, follower, "", http.StatusOK, "")
 }
