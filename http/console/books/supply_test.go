@@ -18,10 +18,10 @@ func TestTheSupplyOfAPlatformHasWhatItsPartnersUsersBought(t *testing.T) {
 	ana := b.Enters(b.Hires("ana", identity.QashOperator))
 	s := consoletest.PartnerServer{Bank: b, Header: http.Header{"X-Admin-Token": {token}}}
 	partner := s.Postf("/admin/qash/partners", `{"name":"Acme"}`).Data.Partner.ID
+	key := s.Postf("/admin/qash/partners/"+partner+"/keys", `{}`).Data
 	s.Postf("/admin/qash/entries", `{"type":"FUNDING","partnerId":%q,"amount":50000,"asset":"USD","bankReference":"WIRE-1"}`, partner)
 	entry := path.Base(ana.Get(consoletest.WaitingPath).Follows("Funding").Path)
 	consoletest.PartnerServer{Bank: b, Header: http.Header{"X-Admin-Token": {"b" + token}}}.Postf("/admin/qash/entries/"+entry+"/decision", `{"approve":true}`)
-	key := s.Postf("/admin/qash/partners/"+partner+"/keys", `{}`).Data
 	s.Header = http.Header{"X-Api-Key": {key.APIKey}, "X-Api-Secret": {key.APISecret}}
 	user := s.Postf("/partner/users", `{"userType":"personal","email":"eva@example.org","countryCode":"CO"}`).Data.User.ID
 	inquiry := s.Postf("/partner/kyc", `{"userId":%q,"firstName":"Eva","lastName":"Ruiz","email":"eva@example.org"}`, user)
