@@ -52,7 +52,8 @@ func TestTheStampTellsEntriesOfOneTermApart(t *testing.T) {
 	for _, sum := range []uint32{logSum(own), logSum(own) + 1} {
 		isTaken := sum == logSum(own)
 		call := &raft.AppendEntriesRequest{
-			RPCHeader: l.header(), Term: oldTerm, PrevLogEntry: commonEnd, PrevLogTerm: oldTerm, Leader: binary.BigEndian.AppendUint32([]byte(stampPrefix), sum),
+			RPCHeader: l.header(), Term: oldTerm, PrevLogEntry: commonEnd, PrevLogTerm: oldTerm,
+			Leader: binary.BigEndian.AppendUint32([]byte(stampPrefix), sum), //nolint:staticcheck // See stampPrefix.
 		}
 		err := l.network.AppendEntries(l.id, l.address, call, new(raft.AppendEntriesResponse))
 		if (err == nil) != isTaken {

@@ -37,7 +37,10 @@ func (b boundBooks) exportedPayers() (names []string) {
 func (b boundBooks) caseAbout(c *ledger.Client, payout string) (found ledger.Case) {
 	b.t.Helper()
 	eventually(b.t, "a case is open", func() bool {
-		for each := range c.Cases(b.t.Context(), nil) {
+		for each, err := range c.Cases(b.t.Context(), nil) {
+			if err != nil {
+				b.t.Fatal(err)
+			}
 			if each.Subject == payout && each.Status == "open" {
 				found = each
 			}

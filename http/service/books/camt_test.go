@@ -44,7 +44,10 @@ func TestTheImporterReadsOurCamt(t *testing.T) {
 			for _, e := range read.Entries {
 				got = append(got, fmt.Sprintln(e.Reference, e.ValueDay, e.Amount, e.Currency))
 			}
-			for l := range s.Lines {
+			for l, err := range s.Lines {
+				if err != nil {
+					t.Fatal(err)
+				}
 				want = append(want, fmt.Sprintln(l.ID, 20261102, int64(l.Amount), s.Currency))
 			}
 			if diff := cmp.Diff(want, got); diff != "" {

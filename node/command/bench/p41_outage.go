@@ -109,7 +109,7 @@ func runBlocks(ctx context.Context, sides [2]*contestant) (blocks [][2]sample, e
 	ctx, cancel := context.WithCancel(ctx) // This closes the connections.
 	defer cancel()
 	for _, side := range sides {
-		defer side.wake()
+		defer func() { _ = side.wake() }()
 		if err := side.connect(ctx, workload{}); err != nil {
 			return nil, err
 		}
