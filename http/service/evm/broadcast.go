@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/http/service/evm/eth"
 )
 
 // Bytes that are in no block are sent again and again, whatever the node has said: pools forget.
@@ -73,6 +74,15 @@ func (p *pass) sendOnce(ctx context.Context, signed []byte, a *attempt) {
 		p.observer.Sent("unknown")
 		a.silence = err
 	}
+}
+
+// send hands signed bytes to the node. No outcome proves anything: only a block does.
+func (c client) send(ctx context.Context, signed []byte) error {
+	_, err := ask[eth.Hash](ctx, c, "eth_sendRawTransaction", eth.Bytes(signed))
+	if refusal(err, "already known", "known transaction", "nonce too low") {
+		return nil
+	}
+	return err
 }
 
 // reasonOf turns a refusal into a code. The node's own words are kept nowhere: they may repeat the URL.

@@ -95,14 +95,5 @@ func (c client) coins(ctx context.Context, address string, block uint64) (*big.I
 	return c.amount(ctx, "eth_getBalance", address, eth.Uint64(block))
 }
 
-// send hands signed bytes to the node. No outcome proves anything: only a block does.
-func (c client) send(ctx context.Context, signed []byte) error {
-	_, err := ask[eth.Hash](ctx, c, "eth_sendRawTransaction", eth.Bytes(signed))
-	if refusal(err, "already known", "known transaction", "nonce too low") {
-		return nil
-	}
-	return err
-}
-
 // lower writes an address as state keeps it.
 func lower(a eth.Address) string { return eth.Hex(a[:]) }
