@@ -438,6 +438,14 @@ groups:
         annotations:
           summary: A node that was planned for {{ $labels.job }} is not a voting node yet, so the cluster tolerates fewer failures than planned.
           action: To see which nodes have joined, run coffer cluster status. Start all planned nodes. See docs/operate/deploy.md.
+      - alert: CofferChainUnreadable
+        expr: max by (job) (coffer_alarm{type="chain_unreadable"}) > 0
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: The blockchain of a MyPayVerse customer on {{ $labels.job }} has not been read for ten minutes, so its deposits are not booked.
+          action: To see the customer, run coffer alarm list. Check the RPC node at its rpcUrl. See docs/payment-apis/mypayverse.md.
       - alert: CofferHotWalletStopped
         expr: max by (job, code) (coffer_hotwallet_problems{code=~"KEYS_MISSING|FOREIGN_TRANSACTION|CHAIN_CHANGED|RESTORED|HISTORY_MISSING|BROADCAST_REFUSED"}) > 0
         for: 1m

@@ -103,6 +103,7 @@ var faults = []incident{
 	{"witness_behind", seriesSet{`a coffer_witness_lag_seconds{witness="w",via="http"}`: "3000+60x30"}, "CofferWitnessBehind"},
 	{"stripe_refuses", seriesSet{`b coffer_stripe_refused{use="refunds"}`: "0+0x29 1"}, "CofferStripeRefused"},
 	{"certificate_ends", seriesSet{`b coffer_cert_expiry_seconds{role="api"}`: "605000-60x30"}, "CofferCertificateEnds"},
+	{"chain_unreadable", seriesSet{`a coffer_alarm{type="chain_unreadable"}`: "_x20 1+0x10"}, "CofferChainUnreadable"},
 	{"hot_wallet", seriesSet{`a coffer_hotwallet_problems{code="KEYS_MISSING"}`: "_x20 1+0x10"}, "CofferHotWalletStopped"},
 }
 

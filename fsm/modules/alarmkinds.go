@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/payment/link"
 	"coffer/fsm/product/aevion/risk"
 	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/screening"
 )
@@ -169,6 +170,10 @@ var AlarmKinds = []AlarmKind{
 		Name: fsm.Safeguarding, Page: "back-office/safeguarding.md#a-shortfall",
 		Meaning: "A bank account holds less money than is owed to customers, its balance differs from the books, the bank has stated two different closing balances for one day, or money is owed in a currency that no bank statement or blockchain covers.",
 		Remedy:  "To see the amounts and the items that make up the difference, run `coffer books safeguarding`. Import any missing statement, and book the unmatched lines. If a shortfall remains, pay the company's own money into the bank account. If the bank has stated two closing balances, ask it which is right, or import its next statement. If a currency is not covered, hold enough of that currency, and import the statements that show it.",
+	}, {
+		Name: hotwallet.ChainUnreadable, Page: "payment-apis/mypayverse.md#how-a-blockchain-is-read",
+		Meaning: "The blockchain of a MyPayVerse customer has not been read for ten minutes, so its deposits are not booked.",
+		Remedy:  "Look for the cause in the leader's log, and in the `problems` of `GET /api/v1/customers/SUBJECT/status`. Repair the RPC node, or set the customer's `rpcUrl` to another one. If the customer is no longer in use, pause it.",
 	}, {
 		Name: screening.ListStale, Page: "compliance/screening.md#import-lists",
 		Meaning: "An official sanctions list may be out of date: it was not imported for 48 hours, or its content has not changed for 45 days.",

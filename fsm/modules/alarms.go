@@ -6,6 +6,7 @@ import (
 	"coffer/fsm/payment/link"
 	"coffer/fsm/product/aevion/risk"
 	"coffer/fsm/product/mypayverse/access"
+	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/screening"
 	"coffer/store"
 )
@@ -18,6 +19,7 @@ var standing = []func(store.Reader) []fsm.Alarm{
 	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,
 	disagreementAlarms, overduePayoutAlarms, payoutGuardAlarms, strictAlarms,
 	factorAlarms, screening.Alarms, link.Alarms, risk.Alarms, plannedAlarms, openEntryAlarms, webhook.Alarms,
+	hotwallet.Alarms,
 }
 
 // Alarms returns every alarm that an operator has to look at: first the stored alarms, then those derived from the state.

@@ -74,6 +74,7 @@ func (c client) has(ctx context.Context, b hotwallet.Block) (bool, error) {
 
 // confirm fails unless all blocks are on the node's present branch.
 func (c client) confirm(ctx context.Context, blocks ...hotwallet.Block) error {
+	defer c.place.inAnyOrder()()
 	there, err := inWaves(len(blocks), func(i int) (bool, error) { return c.has(ctx, blocks[i]) })
 	if slices.Contains(there, false) {
 		return errMoved

@@ -29,6 +29,8 @@ type books struct {
 	drained   []string                           // retired hot wallets that have only coins left
 	lacksKeys bool
 
+	hasUnsigned bool // a payout or a sweep waits for its signature
+
 	version          uint32 // of the state machine
 	poll, stuckAfter time.Duration
 	maxPrice         *big.Int
@@ -47,6 +49,10 @@ func (p *pass) load(ctx context.Context) error {
 			poll:       max(time.Duration(settings.ChainPoll.Of(v))*time.Microsecond, beat),
 			stuckAfter: time.Duration(settings.ChainStuckAfter.Of(v)) * time.Microsecond,
 			maxPrice:   big.NewInt(settings.ChainMaxGas.Of(v) * gwei),
+		}
+		for range hotwallet.Unsigned(v, c.ID) {
+			p.hasUnsigned = true
+			break
 		}
 		for _, address := range c.HotWallets() {
 			p.loadWallet(v, address)

@@ -18,7 +18,11 @@ import (
 const callLimit = 8 * time.Second
 
 // client asks a customer's node.
-type client struct{ rpc *eth.Endpoint }
+type client struct {
+	rpc    *eth.Endpoint
+	source *source // nil for the look of a request, which shares no calls
+	place  *place  // in the round of the present pass
+}
 
 // nodeError is a call without a useful answer. Its text has nothing of the URL, which may hold
 // a key, and nothing that the node has written.
@@ -41,15 +45,37 @@ func dial(url string, through *http.Client) (client, error) {
 	if err != nil {
 		return client{}, &nodeError{method: "rpcUrl", reason: "not a URL"}
 	}
-	return client{c}, nil
+	return client{rpc: c}, nil
 }
 
-// ask makes one call. An answer of null is a refusal.
-func ask[T any](ctx context.Context, c client, method string, args ...any) (result T, err error) {
-	ctx, cancel := context.WithTimeout(ctx, callLimit)
-	defer cancel()
+// ask makes one call, or takes the answer that another pass of the round has got. So the caller must not change the result.
+func ask[T any](ctx context.Context, c client, method string, args ...any) (T, error) {
+	if c.place == nil {
+		return askAlone[T](ctx, c, method, args...)
+	}
+	question := fmt.Sprintf("%T %s %v", new(T), method, args)
+	answer, err := c.place.share(ctx, question, func() (any, error) { return askAlone[T](ctx, c, method, args...) })
+	result, _ := answer.(T) // There is none if the context has ended.
+	return result, err
+}
+
+// askAlone makes one call. An answer of null is a refusal.
+func askAlone[T any](ctx context.Context, c client, method string, args ...any) (result T, err error) {
 	var answer *T
-	if err := c.rpc.Call(ctx, &answer, method, args...); err != nil {
+	call := func() error {
+		ctx, cancel := context.WithTimeout(ctx, callLimit)
+		defer cancel()
+		return c.rpc.Call(ctx, &answer, method, args...)
+	}
+	if c.source == nil {
+		err = call()
+	} else {
+		err = c.source.throttle.do(ctx, method, call)
+	}
+	if errors.Is(err, errLimited) {
+		return result, err
+	}
+	if err != nil {
 		return result, explain(method, err)
 	}
 	if answer == nil {

@@ -47,10 +47,8 @@ func (c client) contact(ctx context.Context, of hotwallet.Customer, chain hotwal
 
 // connect makes sure of the chain, and pins it at first contact.
 func (p *pass) connect(ctx context.Context) (err error) {
-	if p.node.rpc == nil {
-		if p.node, err = p.rail.dial(p.Customer); err != nil {
-			return err
-		}
+	if err := p.joinRound(); err != nil {
+		return err
 	}
 	var chain hotwallet.Chain
 	if chain, p.head, err = p.node.identify(ctx, p.Chain); err != nil {

@@ -91,7 +91,7 @@ func (p *pass) lacksHead(ctx context.Context, entries []logEntry) bool {
 	if shown || p.head.excludes(p.Settings.Token) || !p.scanner.asksForLogs() {
 		return false
 	}
-	own, err := ask[[]logEntry](ctx, p.node, "eth_getLogs", map[string]any{"address": p.Settings.Token, "blockHash": p.head.Hash})
+	own, err := p.node.logsWhere(ctx, p.Settings.Token, map[string]any{"blockHash": p.head.Hash})
 	return len(own) > 0 || refusal(err, "unknown block", "not found") || err != nil && !refusal(err)
 }
 

@@ -34,6 +34,9 @@ type leading struct {
 	observer Observer
 	workers  map[string]*handle
 	working  sync.WaitGroup
+	sources  sources
+
+	surveyedAt time.Time
 }
 
 // handle steers the worker of one customer.
@@ -69,6 +72,7 @@ func (r *Rail) Work(ctx context.Context, lead Lead, o Observer) {
 
 // survey starts and wakes workers. A new URL gets a new one, which ends a call that hangs.
 func (l *leading) survey(ctx context.Context) {
+	l.surveyedAt = time.Now()
 	v := l.rail.services.Latest()
 	defer v.Close()
 	for c := range hotwallet.Customers(v) {
@@ -95,7 +99,9 @@ func (l *leading) start(ctx context.Context, customer string, m mark) {
 	ctx, stop := context.WithCancel(ctx)
 	h := &handle{mark: m, wake: make(chan struct{}, 1), stop: stop}
 	l.workers[customer] = h
-	l.working.Go(func() { newWorker(l.rail, l.lead, l.observer, customer).work(ctx, h.wake) })
+	w := newWorker(l.rail, l.lead, l.observer, customer, &l.sources)
+	w.due = l.surveyedAt // so that the workers of a new leader share their first round
+	l.working.Go(func() { w.work(ctx, h.wake) })
 }
 
 func markOf(r store.Reader, c hotwallet.Customer) mark {

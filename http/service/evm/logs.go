@@ -57,7 +57,12 @@ func transfers(token string, entries []logEntry) (logs []hotwallet.Log) {
 
 // logs asks for all events of a token in some blocks. It names no wallet, so their number costs nothing.
 func (c client) logs(ctx context.Context, token string, first, last uint64) ([]logEntry, error) {
-	filter := map[string]any{"address": token, "fromBlock": eth.Uint64(first), "toBlock": eth.Uint64(last)}
+	return c.logsWhere(ctx, token, map[string]any{"fromBlock": eth.Uint64(first), "toBlock": eth.Uint64(last)})
+}
+
+// logsWhere returns the events of a token that a filter selects, and those of the round's other tokens.
+func (c client) logsWhere(ctx context.Context, token string, filter map[string]any) ([]logEntry, error) {
+	filter["address"] = c.place.contracts(token)
 	return ask[[]logEntry](ctx, c, "eth_getLogs", filter)
 }
 
@@ -68,6 +73,7 @@ func (c client) receipts(ctx context.Context, block uint64) ([]receipt, error) {
 // logsOfReceipts is logs for a node that refuses them. It fails only if it has read no block, so a
 // node that limits its callers' rate is still read.
 func (c client) logsOfReceipts(ctx context.Context, token string, first, last uint64) (logs []logEntry, reached uint64, err error) {
+	defer c.place.inAnyOrder()()
 	blocks, err := inWaves(int(last-first+1), func(i int) (own []logEntry, err error) {
 		receipts, err := c.receipts(ctx, first+uint64(i))
 		for _, r := range receipts {

@@ -42,8 +42,11 @@ func (p *pass) observe(ctx context.Context) error {
 	if err := p.node.confirm(ctx, distinct(r.Blocks, append(p.finality.block, r.After, end.block())...)...); err != nil {
 		return err
 	}
-	p.reportedAt, p.reported = time.Now(), true
+	p.reportedAt, p.reported = time.Now(), len(r.Accounts) > 0
 	err = submit(ctx, p, hotwallet.Observe, r)
+	if err == nil && p.reported {
+		p.countedAt = r.To
+	}
 	p.more = p.more && p.Read == r.To && p.Gap == r.Gap // a report that was not believed is no reason to hurry
 	return err
 }
@@ -51,12 +54,22 @@ func (p *pass) observe(ctx context.Context) error {
 // wantsReport tells that the books need one though no block is new.
 func (p *pass) wantsReport() bool {
 	finalized := min(p.finality.unfinal, p.Read.Number+1) > p.Unfinal
-	return finalized || p.Pause.Unread || !p.wallets[p.Hot].Counted || time.Since(p.reportedAt) > heartbeat
+	isUncounted := p.wantsAccounts() && p.countedAt != p.Read
+	return finalized || isUncounted || p.Pause.Unread || !p.wallets[p.Hot].Counted || time.Since(p.reportedAt) > heartbeat
+}
+
+// wantsAccounts reports whether the customer's wallets are read even if no transfer concerns them. That takes calls of its own,
+// so an idle customer waits for its turn.
+func (p *pass) wantsAccounts() bool {
+	return p.hasTurn || p.hasUnsigned || len(p.slots) > 0 || p.Pause.Unread || !p.wallets[p.Hot].Counted
 }
 
 // addAccounts gives a report the wallets that send. Nodes keep the state of recent blocks only,
 // so a report that catches up may go without.
 func (p *pass) addAccounts(ctx context.Context, r *hotwallet.Report) error {
+	if len(r.Logs) == 0 && !p.wantsAccounts() {
+		return nil
+	}
 	senders := p.HotWallets()
 	for _, slot := range p.slots {
 		senders = append(senders, slot.Sender)

@@ -6,7 +6,10 @@ import (
 	"maps"
 	"slices"
 
+	"coffer/fsm"
 	"coffer/fsm/product/mypayverse/hotwallet"
+	"coffer/http/api/clock"
+	"coffer/store"
 )
 
 // failureThreshold is how many passes in a row fail before that is a problem: nodes drop single calls.
@@ -28,13 +31,27 @@ func (p *pass) conclude(ctx context.Context, failure error) {
 			trouble.Clear = append(trouble.Clear, code)
 		}
 	}
-	if len(trouble.Raise)+len(trouble.Clear)+len(trouble.Waits)+len(trouble.Refusals) > 0 {
+	if len(trouble.Raise)+len(trouble.Clear)+len(trouble.Waits)+len(trouble.Refusals) > 0 || p.isAlarmDue(ctx) {
 		if err := submit(ctx, p, hotwallet.Note, trouble); err != nil && ctx.Err() == nil {
 			p.more = false
 			p.rail.services.Logger.Warn("problems of a hot wallet cannot be recorded yet", "customer", p.ID, "err", err)
 		}
 	}
 	p.alert()
+}
+
+// isAlarmDue reports whether the chain has gone unread for too long while no entry of the log is that late. The alarm takes
+// its time from the log, so on a quiet cluster it needs an entry.
+func (p *pass) isAlarmDue(ctx context.Context) (isDue bool) {
+	from := p.UnreadableFrom()
+	if clock.Now(p.lead).Before(timeOf(from)) {
+		return false
+	}
+	err := p.lead.Read(ctx, fsm.Stale, func(v *store.View) error {
+		isDue = v.Applied().Time < from
+		return nil
+	})
+	return isDue && err == nil
 }
 
 // noteLag follows a pass that has read what it could.

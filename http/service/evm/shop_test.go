@@ -80,8 +80,9 @@ func inShop(t *testing.T, version uint32, test func(s *shop), manners ...func(*g
 func (s *shop) lead() {
 	rail := &Rail{must(NewKeys(oldKey)), api.Services{Logger: slog.New(slog.NewTextHandler(&s.log, nil))}}
 	observer := Observer{Alert: func(text string, _ ...any) { s.alerts = append(s.alerts, text) }, Sent: func(string) {}}
-	s.worker = newWorker(rail, leader{s.Proposer(), s.Bank}, observer, customer)
+	s.worker = newWorker(rail, leader{s.Proposer(), s.Bank}, observer, customer, &sources{})
 	s.worker.node = must(dial("http://model.invalid", &http.Client{Transport: s.chain}))
+	s.worker.node.source = s.worker.sources.at("http://model.invalid")
 }
 
 type leader struct {

@@ -144,7 +144,7 @@ func (p *pass) body(ctx context.Context, number uint64) (body, error) {
 	if err != nil {
 		return b, err
 	}
-	b.Transactions = slices.Clone(slices.DeleteFunc(b.Transactions, func(t included) bool { return len(p.slotsOf(lower(t.From))) == 0 }))
+	b.Transactions = slices.Clone(slices.DeleteFunc(slices.Clone(b.Transactions), func(t included) bool { return len(p.slotsOf(lower(t.From))) == 0 }))
 	p.bodies[number] = b
 	return b, nil
 }

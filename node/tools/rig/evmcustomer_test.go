@@ -53,9 +53,14 @@ func (p *platform) register(t *testing.T, chain *gethtest.Chain) *business {
 
 // registerUnder has the customer's node fail from its first call on.
 func (p *platform) registerUnder(t *testing.T, chain *gethtest.Chain, fault gethtest.Fault) *business {
-	b := &business{T: t, platform: p, chain: chain.For(t)}
-	b.rpc = gethtest.NewProxy(b.chain)
-	b.rpc.Inject(fault)
+	rpc := gethtest.NewProxy(chain.For(t))
+	rpc.Inject(fault)
+	return p.registerAt(t, chain, rpc)
+}
+
+// registerAt makes a customer whose node is the given proxy, which other customers may use too.
+func (p *platform) registerAt(t *testing.T, chain *gethtest.Chain, rpc *gethtest.Proxy) *business {
+	b := &business{T: t, platform: p, chain: chain.For(t), rpc: rpc}
 	url := strings.Replace(b.rpc.URL, "127.0.0.1", "localhost", 1)
 	b.id = resultOf[struct{ CustomerID string }](t, b.ask(p.ada, "POST customers/create", object{"name": "Arcade", "rpcUrl": url, "tokenAddress": chain.Token})).CustomerID
 	b.says(b.ask(p.ada, "POST customers/{id}/access", object{"email": "bob@example.org", "role": "owner"}), "SUCCESS")

@@ -9,7 +9,9 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"strconv"
 	"sync/atomic"
+	"time"
 )
 
 // Endpoint is the URL of a node. Several goroutines may call it at once.
@@ -33,7 +35,10 @@ func (e *CallError) Error() string {
 }
 
 // StatusError is a response whose status is not 2xx. Its body is dropped.
-type StatusError struct{ StatusCode int }
+type StatusError struct {
+	StatusCode int
+	RetryAfter time.Duration // zero unless the header of that name has a number of seconds
+}
 
 func (e StatusError) Error() string { return fmt.Sprintf("HTTP status %d", e.StatusCode) }
 
@@ -60,8 +65,9 @@ func (e *Endpoint) Call(ctx context.Context, result any, method string, params .
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode/100 != 2 {
-		_, _ = io.Copy(io.Discard, response.Body) // so that the connection can be used again
-		return StatusError{response.StatusCode}
+		_, _ = io.Copy(io.Discard, response.Body)                                   // so that the connection can be used again
+		seconds, _ := strconv.ParseUint(response.Header.Get("Retry-After"), 10, 16) // A larger number gives the largest.
+		return StatusError{response.StatusCode, time.Duration(seconds) * time.Second}
 	}
 	var answer struct {
 		JSONRPC, Method string // only their type is checked
