@@ -2,7 +2,11 @@
 // same for every signer; rows and commands are those of the external one, which has the keys.
 package custody
 
-import "slices"
+import (
+	"slices"
+
+	"coffer/fsm"
+)
 
 // State says what is certain of a withdrawal.
 type State string
@@ -35,12 +39,29 @@ func (s State) Final() bool { return s == Settled || s == Failed }
 // InFlight tells that the money may have left. Only a proof frees it, never time or a person.
 func (s State) InFlight() bool { return s == Submitted || s == Mined }
 
+// On BNB Smart Chain, a block is safe without the validators' votes once more than two thirds of them have built
+// on it, and each validator makes several blocks in its turn (BEP-341). The chain's governance sets the length of
+// a turn. BEP-619 names 16 blocks and BEP-714 names 8, so the longer turn counts here. At 0.45 seconds a block,
+// the 240 blocks take 108 seconds.
+const (
+	bscValidators = 21
+	bscSafeTurns  = 2*bscValidators/3 + 1
+	bscTurnBlocks = 16
+)
+
 // Confirmations is how many blocks make a transaction final on an EVM chain whose node names no
 // finalized block, unless a setting says otherwise. Its own block is the first.
-func Confirmations(chainID uint64) uint64 {
+// It is the rule of the newest version. A command calls ConfirmationsAt instead.
+func Confirmations(chainID uint64) uint64 { return ConfirmationsAt(fsm.NewestVersion, chainID) }
+
+// ConfirmationsAt is Confirmations while a version of the state machine is in force.
+func ConfirmationsAt(version uint32, chainID uint64) uint64 {
 	switch chainID {
 	case 56, 97: // BNB Smart Chain
-		return 15
+		if version < 6 { // These versions take every block for a turn.
+			return 15
+		}
+		return bscSafeTurns * bscTurnBlocks
 	case 137: // Polygon
 		return 128
 	case 1337, 31337: // development chains make no blocks while idle

@@ -40,7 +40,7 @@ var (
 	MyPayVerseIndependent = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_INDEPENDENT_APPROVAL", false, false,
 		"prevents self-approval through a second account: two users cannot approve each other's requests if one of them alone gave the other their role")))
 
-	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations that a blockchain transaction needs to count as final, by chain id, such as 56:20; other blockchains keep their defaults", byChain)
+	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations that a blockchain transaction needs to count as final, by chain id, such as 56:300; other blockchains keep their defaults", byChain)
 	ChainPoll          = duration("COFFER_CHAIN_POLL", "3s", "how often a blockchain is polled")
 	ChainStuckAfter    = duration("COFFER_CHAIN_STUCK_AFTER", "90s", "time after which a transaction that is not mined gets higher fees")
 	ChainMaxGas        = integer("COFFER_CHAIN_MAX_GAS_GWEI", 100, 1, 1_000_000, "gas price in gwei above which payouts are delayed")
