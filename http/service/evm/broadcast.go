@@ -79,21 +79,10 @@ func (p *pass) sendOnce(ctx context.Context, signed []byte, a *attempt) {
 // send hands signed bytes to the node. No outcome proves anything: only a block does.
 func (c client) send(ctx context.Context, signed []byte) error {
 	_, err := ask[eth.Hash](ctx, c, "eth_sendRawTransaction", eth.Bytes(signed))
-	if refusal(err, "already known", "known transaction", "nonce too low") {
+	if refusal(err) && reasonOf(err) == noRefusal {
 		return nil
 	}
 	return err
-}
-
-// reasonOf turns a refusal into a code. The node's own words are kept nowhere: they may repeat the URL.
-func reasonOf(err error) hotwallet.Code {
-	switch {
-	case refusal(err, "insufficient funds"):
-		return hotwallet.InsufficientGas
-	case refusal(err, "underpriced", "price below minimum", "less than block base fee"):
-		return hotwallet.FeeTooLow
-	}
-	return hotwallet.BroadcastRefused
 }
 
 // noteAnswer has the books learn of a refusal that lasts, and of its end. It tells that the node has taken the slot.
