@@ -26,13 +26,10 @@ const defaultMapFloor = 1 << (30 + 6*(^uint(0)>>63)) // 64 GiB, on 32-bit machin
 
 func (o *Options) mappedBytes() int {
 	info, err := os.Stat(o.Path)
-	switch {
-	case err != nil:
+	if err != nil {
 		return o.mapFloor
-	case runtime.GOOS == "windows":
-		return max(o.mapFloor, int(info.Size())) // the file was given the room already
 	}
-	return max(o.mapFloor, 4*int(info.Size()))
+	return mappingFor(runtime.GOOS, o.mapFloor, int(info.Size()))
 }
 
 // openState opens the file for writing, after it has been opened for reading
