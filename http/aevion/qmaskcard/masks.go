@@ -95,7 +95,11 @@ func (a *Area) proof(number string) string {
 
 func (a *Area) issue(c *api.Call, in issueRequest) (maskView, error) {
 	now := wire.Now(c).Store()
-	if ends := in.ExpiresAt.Store(); ends != 0 && (ends <= now || ends > now.Add(longestLife)) {
+	ends := in.ExpiresAt.Store()
+	if ends != 0 && ends <= now {
+		return maskView{}, api.Invalid("expiresAt", "has already passed; it must be in the future")
+	}
+	if ends > now.Add(longestLife) {
 		return maskView{}, api.Invalid("expiresAt", "must be within the next 5 years")
 	}
 	key, err := a.Personal.Of(c, user(c))
