@@ -187,7 +187,7 @@ func webhookGuide(v *Visit) (Content, error) {
 		s.Webhooks.Sign(header, api.Signing{ID: letter.ID, Type: letter.Type, At: v.Call.Time(), Secrets: []string{key}, Body: body})
 		err = errors.Join(err, header.Write(text))
 		return []Block{
-			Paragraph(Plain(cmp.Or(s.Webhooks.Retries, "This payment API sends a failed event again with growing delays, by default for three days. After that it marks the webhook as failed and raises an alarm."))),
+			Paragraph(Plain(cmp.Or(s.Webhooks.Retries, "This payment API sends a failed event again with growing delays, by default for three days. After the last retry it gives that event up and raises an alarm. To end the retries of one event sooner, respond with status 410."))),
 			Paragraph(Plain(cmp.Or(s.Webhooks.Signature, "The signature is HMAC-SHA-256 with your secret over the timestamp, a dot and the raw body."))),
 			Code{Label: "A sample webhook with an empty event, for testing your signature check. It is signed with the secret " + key, Text: text.String() + "\n" + string(body)},
 			Code{Label: "Types of events", Text: strings.Join(s.Webhooks.Types, "\n")},

@@ -12,7 +12,8 @@ func introduce(surface *api.Surface) {
 	surface.Featured = true
 	surface.Webhooks.Signature = "The signature is that of Standard Webhooks: HMAC-SHA-256 over the id, the timestamp and the raw body, joined by dots. " +
 		"Its key is what follows whsec_ in your secret, decoded from base64."
-	surface.Webhooks.Retries = "A failed event is sent again with growing delays until it arrives. No event is ever given up."
+	surface.Webhooks.Retries = "A failed event is sent again with growing delays until it arrives, however long that takes. " +
+		"To end the retries of one event, respond with status 410."
 	surface.Tour = []api.Step{
 		open("The money at the bank is an asset.", "bank", "asset"),
 		open("What you owe Ann is a liability.", "customers:ann", "liability"),

@@ -50,6 +50,13 @@ func TestThePagesForDevelopersOpenOnTheLedgerAPI(t *testing.T) {
 	b.Stranger().Get("/developers/webhooks").Reads("Standard Webhooks", "Webhook-Signature")
 }
 
+func TestTheWebhookPageSaysWhatEachAPIDoesWithAFailedEvent(t *testing.T) {
+	t.Parallel()
+	b := pagetest.Open(t)
+	b.Stranger().Get("/developers/webhooks").Reads("until it arrives, however long that takes", "status 410")
+	b.Stranger().Get("/developers/webhooks?api=qash").Reads("by default for three days", "gives that event up", "status 410")
+}
+
 func TestTheReferenceOfTheSDKSaysWhatItsMethodsCall(t *testing.T) {
 	t.Parallel()
 	pagetest.Open(t).Stranger().Get("/developers").Follows("Fintech SDK").
