@@ -81,6 +81,9 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 		if i.BehindUSDC > 0 {
 			drawable = append(drawable, console.Paragraph(console.Plain(i.DrawableText())))
 		}
+		if i.BehindExchange > 0 {
+			drawable = append(drawable, console.Paragraph(console.Plain(i.BehindExchangeText())))
+		}
 		wasShort = wasShort || i.WasShort()
 		table.Add(console.Text("%v<br>%v", holderLink(&i), console.Quiet(i.Account)), bank, console.Amount(i.Owed, i.Currency), console.Amount(i.Own, i.Currency),
 			console.Amount(i.Unmatched, i.Currency), console.Amount(i.InTransit, i.Currency), rest, shortfallCell(&i))

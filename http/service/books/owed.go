@@ -56,6 +56,8 @@ type Position struct {
 	Decimals int
 	Owed     ledger.Amount // all liabilities above zero: one customer's debt never lessens it
 	Own      ledger.Amount // revenue and equity less expenses and such debts
+	// Exchanged is the part of Own that customers have sold to a payment API, less what they have bought from it.
+	Exchanged ledger.Amount
 }
 
 // SummedCurrency names a currency in a sum over ledgers. One whose decimals are its ledger's own is kept apart by that name.
@@ -103,6 +105,9 @@ func (p *Position) add(row Row) (err error) {
 		p.Owed, err = p.Owed.Plus(-row.Closing)
 	case row.Kind != ledger.Asset:
 		p.Own, err = p.Own.Plus(-row.Closing)
+	}
+	if err == nil && row.Kind == ledger.Revenue && strings.HasPrefix(row.Name, ledger.Exchange+":") {
+		p.Exchanged, err = p.Exchanged.Plus(-row.Closing)
 	}
 	return err
 }

@@ -53,6 +53,9 @@ type balance struct {
 	parts    Workings
 }
 
+// lack is what nothing covers. It is either a shortfall or uncovered.
+func (b *balance) lack() ledger.Amount { return max(b.owed-b.inDollars-b.proven, 0) }
+
 func (b *balance) shortfall() ledger.Amount {
 	if !b.isAtBank {
 		return 0
@@ -61,7 +64,7 @@ func (b *balance) shortfall() ledger.Amount {
 }
 
 func (b *balance) uncovered() ledger.Amount {
-	return max(b.owed-b.inDollars-b.proven, 0) - b.shortfall()
+	return b.lack() - b.shortfall()
 }
 
 // balances has every currency of the books and of the statements at the end of a survey's day. The survey must have its positions.

@@ -31,6 +31,12 @@
 //   - Among the possible repeats after the last statement, debits count and credits do not.
 //   - For Qash's USDC, the statements in dollars count.
 //
+// # Exchanges
+//
+// An exchange happens only in the books, so the bank still holds the currency that the customer has sold. The books call
+// that money revenue. As long as the bought currency lacks cover, the report counts it as owed instead. No shortfall
+// includes it, because the bought currency already shows the same debt as its own shortfall, or as uncovered.
+//
 // # Dismissed lines
 //
 // A dismissed line counts towards the difference from the day on which the bank booked it, unless the books have its money

@@ -65,6 +65,7 @@ type survey struct {
 // figures are those of one currency.
 type figures struct {
 	owed, own, assets ledger.Amount
+	exchanged         ledger.Amount // of own, what customers have sold, less what they have bought
 	elsewhere         ledger.Amount // assets of the sandbox and on chains
 	onChain           ledger.Amount // the latter
 	ownAtStripe       ledger.Amount // what conversions and other movements at Stripe have brought

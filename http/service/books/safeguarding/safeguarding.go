@@ -50,6 +50,8 @@ type Item struct {
 	WorkingsNow *Workings `json:"-"`
 	// BehindUSDC is how many of Qash's dollars have to stay at the bank for the USDC that it owes. Own includes them.
 	BehindUSDC ledger.Amount `json:"behindUsdc,omitzero"`
+	// BehindExchange is what customers have paid for another currency that still lacks cover. Owed includes it, and Own does not.
+	BehindExchange ledger.Amount `json:"behindExchange,omitzero" doc:"Only for a payment API that exchanges currencies: the part of owed that customers have paid for another currency, which still lacks cover"`
 	// CarriedFrom is set if no statement closes on the day, but those around it prove Bank. It is the last stated day before.
 	CarriedFrom string `json:"carriedFrom,omitempty" doc:"The day of the last closing balance, if bank is carried over from it to a day without a statement"`
 }
@@ -175,6 +177,7 @@ func (all surveys) items(day ledger.Day) (items []Item, err error) {
 		return nil, err
 	}
 	then := shortfallsOf(balances)
+	backing := s.behindExchanges(balances)
 	for currency := range now {
 		s.of(currency)
 	}
@@ -186,6 +189,9 @@ func (all surveys) items(day ledger.Day) (items []Item, err error) {
 		if b := balances[currency]; b != nil {
 			item.BehindUSDC = b.behindUSDC
 		}
+		item.BehindExchange = min(backing[currency], item.Drawable())
+		item.Own -= item.BehindExchange
+		item.Owed = s.sum(item.Owed, item.BehindExchange)
 		if item.listed() {
 			items = append(items, item)
 		}

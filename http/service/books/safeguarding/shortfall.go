@@ -57,7 +57,7 @@ func (all surveys) withPositions(day ledger.Day) (*survey, error) {
 	positions, err := all.account.books.Positions(day)
 	for _, p := range positions {
 		f := s.of(p.Currency)
-		f.owed, f.own = p.Owed, p.Own
+		f.owed, f.own, f.exchanged = p.Owed, p.Own, p.Exchanged
 		if all.account.name() == identity.MyPayVerse { // Its books mirror addresses, so a balance below zero is no debt but a rounding.
 			f.owed = s.sum(f.owed, min(f.own, 0))
 		}

@@ -97,6 +97,9 @@ func (r Report) addRemarks(table *visible.Table) {
 		if i.BehindUSDC > 0 {
 			table.Printf("\n%s\n", i.DrawableText())
 		}
+		if i.BehindExchange > 0 {
+			table.Printf("\n%s\n", i.BehindExchangeText())
+		}
 	}
 	for _, c := range r.Cover {
 		if c.Uncovered > 0 {
@@ -117,4 +120,11 @@ func (r Report) NotCoveredText() string {
 func (i *Item) DrawableText() string {
 	const text = "%s USD must stay at the bank to cover the USDC that %s owes, so only %s USD of your own funds may be withdrawn."
 	return fmt.Sprintf(text, money.Format(i.BehindUSDC, i.Currency), i.API, money.Format(i.Drawable(), i.Currency))
+}
+
+// BehindExchangeText is the sentence that says why Owed is more than the customers' balances in this currency.
+func (i *Item) BehindExchangeText() string {
+	const text = "Customers of %s have changed %s %s into another currency, which you do not hold in full. " +
+		"This money counts as owed, not as your own, until you have bought that currency."
+	return fmt.Sprintf(text, i.API, money.Format(i.BehindExchange, i.Currency), i.Currency)
 }
