@@ -56,6 +56,9 @@ func checkWebhookTypes(t *testing.T, surface *api.Surface, document *openapi3.T)
 // amountsByName matches the paths of raw objects whose values are amounts.
 var amountsByName = regexp.MustCompile(` properties (balances|spend|tally|tallyNow)$`)
 
+// ledgerMetadata matches the paths of the ledger API's metadata, whose values are strings.
+var ledgerMetadata = regexp.MustCompile(`^ledger .* properties metadata$`)
+
 func lackForGenerators(path string, object map[string]any) string {
 	_, isProperty := object["type"].(map[string]any) // A member may be called type.
 	isNumber := !isProperty && strings.Contains(fmt.Sprint(object["type"]), "number")
@@ -65,6 +68,8 @@ func lackForGenerators(path string, object map[string]any) string {
 	case isNumber && object["format"] != "double":
 		return "the format double"
 	case object["type"] == "object" && amountsByName.MatchString(path) && object["additionalProperties"] == nil:
+		return "the type of its values"
+	case ledgerMetadata.MatchString(path) && object["additionalProperties"] == nil:
 		return "the type of its values"
 	case isOperation && object["security"] == nil:
 		return "its security requirements"

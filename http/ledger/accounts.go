@@ -56,7 +56,7 @@ type accountView struct {
 	Available ledger.Amount  `json:"available" doc:"Today's balance less held"`
 	Recalled  ledger.Amount  `json:"recalled,omitzero" doc:"What the bank has taken back by lines that wait. At guard level 5, so much of available cannot be spent"`
 	Spendable *ledger.Amount `json:"spendable,omitempty" doc:"When an account with recalled is read: what of available can be spent. A refusal reports this amount"`
-	Metadata  api.JSON       `json:"metadata" validate:"object"`
+	Metadata  api.JSON       `json:"metadata" validate:"object" values:"string"`
 	CreatedAt api.Time       `json:"createdAt" nullable:"true" doc:"Null in a built-in ledger"`
 }
 

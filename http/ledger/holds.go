@@ -48,7 +48,7 @@ type holdView struct {
 	Status      ledger.HoldStatus `json:"status" validate:"oneof=held captured released expired"`
 	Reference   *string           `json:"reference"`
 	Description string            `json:"description"`
-	Metadata    api.JSON          `json:"metadata" validate:"object"`
+	Metadata    api.JSON          `json:"metadata" validate:"object" values:"string"`
 	ExpiresAt   api.Time          `json:"expiresAt" nullable:"true"`
 	CreatedAt   api.Time          `json:"createdAt"`
 	Screening   store.ID          `json:"screening,omitempty" doc:"The screening with which it was placed"`

@@ -59,7 +59,7 @@ type payoutView struct {
 	Transaction    *string       `json:"transactionId" doc:"That has settled it"`
 	Return         *string       `json:"returnTransactionId" doc:"That has credited it back"`
 	CreatedAt      api.Time      `json:"createdAt"`
-	Metadata       api.JSON      `json:"metadata" validate:"object"`
+	Metadata       api.JSON      `json:"metadata" validate:"object" values:"string"`
 	Fee            *payoutFee    `json:"fee,omitempty" doc:"Absent unless the order has one"`
 	FeeTransaction string        `json:"feeTransactionId,omitempty" doc:"That has booked the fee, when the payout settled"`
 	FeeReturn      string        `json:"feeReturnTransactionId,omitempty" doc:"That has given the fee back, when the payout was returned"`

@@ -19,7 +19,7 @@ type texts books.Texts
 
 // annotated holds the metadata field of a request, both as it was sent and as Check has parsed it.
 type annotated struct {
-	Metadata api.JSON `json:"metadata,omitzero" validate:"omitempty,object" doc:"Up to 32 pairs of texts, stored encrypted. A name has at most 64 characters, a value 512"`
+	Metadata api.JSON `json:"metadata,omitzero" validate:"omitempty,object" values:"string" doc:"Up to 32 pairs of texts, stored encrypted. A name has at most 64 characters, a value 512"`
 
 	pairs map[string]string
 }

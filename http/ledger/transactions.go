@@ -37,7 +37,7 @@ type transactionView struct {
 	Reference   *string   `json:"reference"`
 	Date        string    `json:"date" format:"date"`
 	Description string    `json:"description" doc:"For a statement line or a payout, its party and text unless a description was given. In a built-in ledger the kind of the entry"`
-	Metadata    api.JSON  `json:"metadata" validate:"object"`
+	Metadata    api.JSON  `json:"metadata" validate:"object" values:"string"`
 	Postings    []posting `json:"postings"`
 	Balances    api.JSON  `json:"balances" validate:"object" values:"integer" doc:"By account, as this booking has left them. Empty in a built-in ledger"`
 	Entry       string    `json:"entry" doc:"The id of its entry in the hash chain"`

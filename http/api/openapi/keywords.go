@@ -16,7 +16,7 @@ var wideFormats = map[jsonschema.SimpleType]string{jsonschema.Integer: "int64", 
 // keywords writes the tags doc, holds, either, values, validate and clamp of a member as keywords of
 // its schema. The tag holds lists JSON types, of which array means one of strings.
 // The tag either lists them as alternatives, for ogen, which refuses a list of types.
-// The tag values says whether the members of a raw object are of the type integer or number.
+// The tag values says whether the members of a raw object are of the type integer, number or string.
 func keywords(p jsonschema.InterceptPropParams) error {
 	if !p.Processed {
 		return nil
@@ -41,7 +41,11 @@ func keywords(p jsonschema.InterceptPropParams) error {
 		p.PropertySchema.AnyOf = append(p.PropertySchema.AnyOf, alternative.ToSchemaOrBool())
 	}
 	if kind := jsonschema.SimpleType(p.Field.Tag.Get("values")); kind != "" {
-		p.PropertySchema.WithAdditionalProperties(new(jsonschema.Schema).WithType(kind.Type()).WithFormat(wideFormats[kind]).ToSchemaOrBool())
+		values := new(jsonschema.Schema).WithType(kind.Type())
+		if format, isNumeric := wideFormats[kind]; isNumeric {
+			values.WithFormat(format)
+		}
+		p.PropertySchema.WithAdditionalProperties(values.ToSchemaOrBool())
 	}
 	if usual, most, clamped := strings.Cut(p.Field.Tag.Get("clamp"), ","); clamped {
 		if err := clamp(p.PropertySchema, usual, most); err != nil {

@@ -79,11 +79,12 @@ var namedDates = difference{"(/ledger/v1/|webhook:).*`format` (was )?changed fro
 
 // apiDifferences are by release. The document for partners has the paths of QPayNet without their prefix.
 var apiDifferences = map[string][]difference{
-	"6d008242": {namedDates},
-	"a5479d73": {wideNumbers, typedEvents, listOrText, namedDates},
-	"38a5aa41": {wideNumbers, typedEvents, listOrText, namedDates},
+	"6d008242": {namedDates, stringMetadata},
+	"a5479d73": {wideNumbers, typedEvents, listOrText, namedDates, stringMetadata},
+	"38a5aa41": {wideNumbers, typedEvents, listOrText, namedDates, stringMetadata},
 	"55a99afe": {
 		namedDates,
+		stringMetadata,
 		wideNumbers,
 		typedEvents,
 		listOrText,
@@ -120,4 +121,9 @@ var typedEvents = difference{
 var listOrText = difference{
 	"/webhook-subs\\S*: response-property-list-of-types-widened: .*events` .* `string`",
 	"only the document has changed: it writes the same two types as alternatives",
+}
+
+var stringMetadata = difference{
+	"^\\w+ /ledger/v1/\\S+: request-property-additional-properties-narrowed: .*[`/]metadata` from `true` to `schema`",
+	"only the document has changed: the node has always refused metadata whose values are not strings",
 }

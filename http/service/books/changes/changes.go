@@ -44,7 +44,7 @@ type Account struct {
 	Currency  string   `json:"currency"`
 	Decimals  int      `json:"decimals"`
 	Status    string   `json:"status"`
-	Metadata  api.JSON `json:"metadata,omitzero" validate:"omitempty,object"`
+	Metadata  api.JSON `json:"metadata,omitzero" validate:"omitempty,object" values:"string"`
 	ChangedAt api.Time `json:"changedAt"`
 }
 
@@ -55,7 +55,7 @@ type Transaction struct {
 	Date        string    `json:"date"`
 	Reference   string    `json:"reference,omitempty"`
 	Description string    `json:"description,omitempty"`
-	Metadata    api.JSON  `json:"metadata,omitzero" validate:"omitempty,object"`
+	Metadata    api.JSON  `json:"metadata,omitzero" validate:"omitempty,object" values:"string"`
 	Postings    []Posting `json:"postings,omitempty" doc:"Only the first version has them"`
 	Reverses    string    `json:"reverses,omitempty"`
 	Hold        store.ID  `json:"holdId,omitempty"`

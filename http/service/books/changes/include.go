@@ -26,7 +26,7 @@ type Hold struct {
 	ExpiresAt   api.Time      `json:"expiresAt,omitzero"`
 	Reference   string        `json:"reference,omitempty"`
 	Description string        `json:"description,omitempty"`
-	Metadata    api.JSON      `json:"metadata,omitzero" validate:"omitempty,object"`
+	Metadata    api.JSON      `json:"metadata,omitzero" validate:"omitempty,object" values:"string"`
 	ChangedAt   api.Time      `json:"changedAt"`
 }
 
