@@ -82,6 +82,7 @@ as in aevion+qash. The figures are:
     For the ledger API, only those that coffer payment bind --safeguard has named.
   - own: capital, fees, exchange and interest, less the charges of the bank and of Stripe, and less what customers owe. For the ledger API, books less owed.
   - behindUsdc (for Qash): the dollars of own that must stay at the bank because they cover USDC.
+  - behindExchange (for Qash): the part of owed that customers have paid for another currency, which still lacks cover.
   - unmatched: the unmatched statement lines up to that day, credits less debits.
   - inTransit: other money that only the bank had booked by then, less what only the books had.
   - difference: bank less owed, own, unmatched and inTransit.
@@ -107,5 +108,5 @@ In production, the table cover shows the present cover of each currency in which
   - byHand: deposits that staff have confirmed in the last seven days, and that have no statement line yet.
   - uncovered: the rest, unless statement lines cover it or it is a shortfall already.
 
-The sandbox's play money is never counted as owed. The CSV omits the date, the reconciling items, behindUsdc and cover.`
+The sandbox's play money is never counted as owed. The CSV omits the date, the reconciling items, behindUsdc, behindExchange and cover.`
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/custody"
 	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/store"
 )
@@ -35,7 +34,7 @@ func (c client) identify(ctx context.Context, pinned hotwallet.Chain) (chain hot
 // contact is what gets pinned. Reading begins at a final block from before the customer
 // existed: its addresses may have got money while the node was away.
 func (c client) contact(ctx context.Context, of hotwallet.Customer, chain hotwallet.Chain, head header) (hotwallet.Contact, error) {
-	start, err := c.header(ctx, below(uint64(head.Number), custody.Confirmations(chain.ID)))
+	start, err := c.newestFinal(ctx, chain, head)
 	if err == nil {
 		start, err = c.before(ctx, start, timeOf(of.CreatedAt))
 	}

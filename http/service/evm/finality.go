@@ -32,6 +32,20 @@ func lacksTag(err error) bool {
 		"unsupported block tag", "invalid argument", "invalid param", "invalid block", "invalid syntax")
 }
 
+// newestFinal returns the block that enough others have confirmed, or the finalized one if that is newer. On BNB Smart Chain
+// the finalized block is hundreds of blocks newer, each of which may cost a call.
+func (c client) newestFinal(ctx context.Context, chain hotwallet.Chain, head header) (header, error) {
+	depth := custody.Confirmations(chain.ID)
+	confirmed := below(uint64(head.Number), depth)
+	if depth > 1 { // The finalized block of a development chain means nothing.
+		h, err := ask[header](ctx, c, "eth_getBlockByNumber", "finalized", false)
+		if err == nil && uint64(h.Number) > confirmed && h.Number <= head.Number {
+			return h, nil
+		}
+	}
+	return c.header(ctx, confirmed)
+}
+
 // askFinality never fails a pass: without an answer nothing becomes final, and payouts go on. A node
 // that has once named a finalized block knows the tag, whatever it says after a restart.
 // Development chains make no blocks while idle, so their finalized block would never come.

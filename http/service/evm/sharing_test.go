@@ -19,6 +19,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/http/api"
+	"coffer/http/service/evm/eth"
 	"coffer/http/service/evm/gethtest"
 	"coffer/store"
 )
@@ -345,6 +346,30 @@ func TestAChainThatIsNotReadForTenMinutesRaisesOneAlarm(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestALimitOnSomethingElseThanTheRateStopsNobody(t *testing.T) {
+	for method, message := range map[string]string{"eth_getLogs": "limit exceeded", "eth_estimateGas": "Transaction gas limit cap exceeded"} {
+		_, isLimited := limitOf(method, &eth.CallError{Code: -32005, Message: message})
+		equal(t, method+" is limited", isLimited, false)
+	}
+}
+
+func TestANewCustomerIsReadFromTheFinalizedBlock(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		chain := gethtest.NewModel()
+		chain.Mine(1000)
+		time.Sleep(time.Minute)
+		node := must(dial("http://model.invalid", &http.Client{Transport: chain}))
+		start := func() uint64 {
+			created := hotwallet.Customer{CreatedAt: store.TimeOf(time.Now())}
+			return must(node.contact(t.Context(), created, hotwallet.Chain{ID: 56}, must(node.head(t.Context())))).Start.Number
+		}
+		chain.Finalized = 998
+		equal(t, "the start", start(), uint64(998))
+		chain.NoFinal = new(gethtest.Refusal("unsupported block tag"))
+		equal(t, "the start without the tag", start(), uint64(760))
+	})
 }
 
 func TestAPassTakesNoAnswerThatWasAskedForBeforeItsOwnLastCallEnded(t *testing.T) {

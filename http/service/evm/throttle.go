@@ -37,9 +37,10 @@ func limitOf(method string, err error) (asked time.Duration, isLimited bool) {
 	}
 	said := strings.ToLower(refused.Message)
 	hasLimitWords := slices.ContainsFunc(limitWords, func(words string) bool { return strings.Contains(said, words) })
-	// EIP-1474 has one code for all limits. For logs it mostly means too many blocks or results, or that the node gives none.
-	const limitExceeded = -32005
-	return 0, hasLimitWords || refused.Code == http.StatusTooManyRequests || refused.Code == limitExceeded && method != "eth_getLogs"
+	// EIP-1474 has these words for any limit. For logs they mostly mean too many blocks or results, or that the node gives none.
+	// Their code, -32005, proves nothing, because Besu uses it for limits on gas too.
+	isOverLimit := said == "limit exceeded" && method != "eth_getLogs"
+	return 0, hasLimitWords || isOverLimit || refused.Code == http.StatusTooManyRequests
 }
 
 // errLimited is no refusal, because it says nothing about what was asked.
