@@ -27,6 +27,8 @@ import (
 	"coffer/store"
 )
 
+const serviceKeyVariable = "ZTIDE_SERVICE_KEY"
+
 // New makes the surface.
 func New(s api.Services) api.Surface {
 	surface := api.Surface{Name: "aevion", Title: "AEVION Fintech", Tenant: identity.AEVION, Tour: tour, Webhooks: wire.Webhooks}
@@ -45,7 +47,11 @@ func New(s api.Services) api.Surface {
 		surface.Off = fmt.Sprintf("AUTH_JWT_SECRET: %v", err)
 		return surface
 	}
-	service, err := credentials.NewServiceKey("ztide", "X-Ztide-Service-Key", []string{s.Secret("ZTIDE_SERVICE_KEY")}, errServiceKey)
+	serviceKey := s.Secret(serviceKeyVariable)
+	if serviceKey == "" && s.MakeSecret != nil {
+		serviceKey = s.MakeSecret(serviceKeyVariable)
+	}
+	service, err := credentials.NewServiceKey("ztide", "X-Ztide-Service-Key", []string{serviceKey}, errServiceKey)
 	if err != nil {
 		surface.Off = err.Error()
 		return surface
