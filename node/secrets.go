@@ -13,10 +13,15 @@ import (
 
 // deriveSecret makes up a secret for development, the same on all nodes and at each start.
 func (n *Node) deriveSecret(name string) string {
-	sum := n.salt.BodyHash([]byte(name + "\n" + string(n.config.Secrets.JWT)))
-	text := base64.RawURLEncoding.EncodeToString(sum[:])
+	text := n.derivedSecret(name)
 	n.showSecret(name, text)
 	return text
+}
+
+// derivedSecret returns the value of deriveSecret without writing a file.
+func (n *Node) derivedSecret(name string) string {
+	sum := n.salt.BodyHash([]byte(name + "\n" + string(n.config.Secrets.JWT)))
+	return base64.RawURLEncoding.EncodeToString(sum[:])
 }
 
 // showSecret writes a secret to a file for the developer; no node reads it. A file that holds

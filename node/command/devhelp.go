@@ -1,8 +1,12 @@
 package command
 
-// Help describes a development node, the sample company and the tour's bank.
+// Help describes a development node, --try, the sample company and the tour's bank.
 func (*devCommand) Help() string {
 	return `A development node generates its own secrets, serves plain HTTP on loopback, and simulates the bank.
+
+--try creates what the first calls of an API need, such as a partner, a verified user and an account with test money. It works
+on any development directory, and keeps the credentials in the folder secrets there. A later start prints the same ones with
+a new token. If they have been revoked, it creates others.
 
 The company of --sample has fees, holds, refunds, daily statements, weekly payouts, one returned payout and two closed months.
 Only a new data directory gets the sample, because a node's time never goes back. If the load is interrupted, coffer dev refuses

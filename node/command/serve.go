@@ -20,6 +20,8 @@ type devCommand struct {
 
 	Sample bool `help:"Load three months of an invented marketplace into the ledger sample, if the data directory is new. Then print links to the console, an API key and an example curl command. It logs no requests to the APIs."`
 
+	Try string `placeholder:"API" help:"Print ready credentials and a first curl command for one API: ledger, aevion, qash, vaultspay, virtuoz or mypayverse. It logs no requests to the APIs."`
+
 	Attached bool `hidden:"" help:"Stop when standard input ends, and leave Ctrl-C to the process that holds it."`
 }
 
@@ -37,6 +39,9 @@ func (d *devCommand) Run(ctx context.Context, build Build, from *sources) error 
 	if d.Sample && (d.Tour || d.Nodes > 1) {
 		return exit.Usage{Err: errors.New("--sample cannot be combined with --tour or --nodes, because each of them needs a new data directory of its own")}
 	}
+	if d.Try != "" && (d.Tour || d.Sample || d.Nodes > 1) {
+		return exit.Usage{Err: errors.New("--try cannot be combined with --tour, --sample or --nodes. It also works on a directory that has the tour or the sample")}
+	}
 	if d.Attached {
 		ctx = node.Attach(ctx)
 	}
@@ -49,6 +54,9 @@ func (d *devCommand) Run(ctx context.Context, build Build, from *sources) error 
 			return err
 		}
 		return node.Run(ctx, d.Config, serving)
+	}
+	if d.Try != "" {
+		return node.RunTry(ctx, d.Config, d.Try, os.Stdout)
 	}
 	if d.Brief {
 		return node.RunBriefTour(ctx, d.Config, os.Stdout)

@@ -1,9 +1,7 @@
 package sample
 
 import (
-	"bytes"
 	"context"
-	"io"
 	"net/http"
 
 	"coffer/fsm"
@@ -27,7 +25,7 @@ type Host struct {
 
 // client returns a client of the ledger API. It calls the node's handler directly, so it need not trust the node's certificate.
 func (h *Host) client(key string) (*client.Client, error) {
-	return client.New(client.Config{URLs: []string{h.URL}, Key: key, Transport: inProcess{h.API}})
+	return client.New(client.Config{URLs: []string{h.URL}, Key: key, Transport: dev.InProcess{Handler: h.API}})
 }
 
 // operate makes one call as the command line does. The path is relative to /admin/v1, and out may be nil.
@@ -46,31 +44,3 @@ func (h *Host) read(ctx context.Context, read func(*store.View)) error {
 		return nil
 	})
 }
-
-// inProcess is a transport that hands each request to a handler of this process.
-type inProcess struct{ handler http.Handler }
-
-func (p inProcess) RoundTrip(sent *http.Request) (*http.Response, error) {
-	if err := sent.Context().Err(); err != nil {
-		return nil, err
-	}
-	received := sent.Clone(sent.Context())
-	received.RemoteAddr = "127.0.0.1:0"
-	if received.Body == nil {
-		received.Body = http.NoBody
-	}
-	answer := &recorder{header: http.Header{}, status: http.StatusOK}
-	p.handler.ServeHTTP(answer, received)
-	return &http.Response{StatusCode: answer.status, Header: answer.header, Body: io.NopCloser(answer), Request: sent}, nil
-}
-
-// recorder keeps the response of a handler.
-type recorder struct {
-	bytes.Buffer
-	header http.Header
-	status int
-}
-
-func (r *recorder) Header() http.Header { return r.header }
-
-func (r *recorder) WriteHeader(status int) { r.status = status }
