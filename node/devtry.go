@@ -55,6 +55,6 @@ func tryHost(n *Node) dev.TryHost {
 		DataDir: n.config.DataDir,
 		API:     n.server.api,
 		Latest:  n.db.Latest,
-		Secret:  func(name string) string { return cmp.Or(n.secret(name), n.derivedSecret(name)) },
+		Secret:  func(name string) string { return cmp.Or(n.secret(name), derivedSecret(n, name)) },
 	}
 }

@@ -13,13 +13,13 @@ import (
 
 // deriveSecret makes up a secret for development, the same on all nodes and at each start.
 func (n *Node) deriveSecret(name string) string {
-	text := n.derivedSecret(name)
+	text := derivedSecret(n, name)
 	n.showSecret(name, text)
 	return text
 }
 
 // derivedSecret returns the value of deriveSecret without writing a file.
-func (n *Node) derivedSecret(name string) string {
+func derivedSecret(n *Node, name string) string {
 	sum := n.salt.BodyHash([]byte(name + "\n" + string(n.config.Secrets.JWT)))
 	return base64.RawURLEncoding.EncodeToString(sum[:])
 }

@@ -4,7 +4,7 @@ package command
 func (*devCommand) Help() string {
 	return `A development node generates its own secrets, serves plain HTTP on loopback, and simulates the bank.
 
---try creates what the first calls of an API need, such as a partner, a verified user and an account with test money. It works
+The flag --try creates what the first calls of an API need, such as a partner, a verified user and an account with test money. It works
 on any development directory, and keeps the credentials in the folder secrets there. A later start prints the same ones with
 a new token. If they have been revoked, it creates others.
 
