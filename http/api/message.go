@@ -30,6 +30,9 @@ type Message struct {
 // times is told entry by entry: First is the one to tell, Count how many are left with it.
 type Teller func(v *store.View, e outbox.Event) []Message
 
+// Supplement adds messages to an event of any kind. It is asked after the tellers of all areas, whose letters are told.
+type Supplement func(v *store.View, e outbox.Event, told []Letter) []Message
+
 // Letter is a message with what a surface writes around it.
 type Letter struct {
 	ID     store.ID // receivers drop what they have seen before
@@ -57,17 +60,24 @@ func (s *Surface) Tell(v *store.View, e outbox.Event, entry uint64) (letters []L
 	if tenant := e.TenantIn(v); tenant != "" && !identity.Within(v, tenant, s.Tenant) {
 		return nil, nil
 	}
-	for i := range s.Areas {
-		area := &s.Areas[i]
-		if tell := area.Tellers[e.Kind]; tell != nil {
-			for _, m := range tell(v, e) {
-				hash := sha256.Sum256(fmt.Appendf(nil, "%s %s %d %d", s.Name, e.ID, entry, len(letters)))
-				id := store.ID("evt_" + hex.EncodeToString(hash[:16])) // the same whoever tells it
-				if s.Webhooks.ID != nil {
-					id = s.Webhooks.ID(e.At, hash)
-				}
-				letters = append(letters, Letter{ID: cmp.Or(m.ID, id), User: m.User, Type: m.Type, Module: area.Name, At: e.At, Data: m.Data})
+	add := func(area *Area, messages []Message) {
+		for _, m := range messages {
+			hash := sha256.Sum256(fmt.Appendf(nil, "%s %s %d %d", s.Name, e.ID, entry, len(letters)))
+			id := store.ID("evt_" + hex.EncodeToString(hash[:16])) // the same whoever tells it
+			if s.Webhooks.ID != nil {
+				id = s.Webhooks.ID(e.At, hash)
 			}
+			letters = append(letters, Letter{ID: cmp.Or(m.ID, id), User: m.User, Type: m.Type, Module: area.Name, At: e.At, Data: m.Data})
+		}
+	}
+	for i := range s.Areas {
+		if tell := s.Areas[i].Tellers[e.Kind]; tell != nil {
+			add(&s.Areas[i], tell(v, e))
+		}
+	}
+	for i := range s.Areas {
+		if supplement := s.Areas[i].Supplement; supplement != nil {
+			add(&s.Areas[i], supplement(v, e, letters))
 		}
 	}
 	return letters, nil

@@ -99,5 +99,7 @@ type Area struct {
 	Events []Event
 	// Tellers say what the area tells outside, by the kind of event.
 	Tellers map[string]Teller
-	Routes  []Route
+	// Supplement may be nil.
+	Supplement Supplement
+	Routes     []Route
 }

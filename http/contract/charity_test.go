@@ -54,8 +54,10 @@ func TestDonorAndOrganizerHearOfDonations(t *testing.T) {
 		"ann balance.updated balanceKzt:10000 status:active",
 		"olga campaign.approved raisedCents:0 donorCount:0 status:active",
 		"olga donation.received donorName:ann status:completed", "ann donation.received donorName:ann status:completed",
+		"ann balance.updated balanceKzt:8500 status:active",
 		"olga donation.received donorName:null status:completed", "ann donation.received donorName:null status:completed",
 		"olga campaign.goal_reached raisedCents:3000 donorCount:2 status:active",
+		"ann balance.updated balanceKzt:7000 status:active",
 		"olga balance.updated balanceKzt:1000 status:active",
 		"ann refund.issued status:completed", "ann balance.updated balanceKzt:8500 status:active",
 	}

@@ -20,26 +20,20 @@ func told(t *testing.T, n *node.Node, see func(m api.Message, data []byte)) {
 	t.Helper()
 	surfaces := coffer.Surfaces(api.Services{Secret: anySecret, Personal: n.Personal()})
 	look(t, n, func(v *store.View) {
-		for number := range outbox.Length(v) {
-			e := outbox.At(v, number)
-			for _, area := range surfaces[0].Areas {
-				tell := area.Tellers[e.Kind]
-				if tell == nil {
-					continue
-				}
-				for one := e; ; one.First, one.Count = one.First+1, one.Count-1 { // entry by entry
-					for _, m := range tell(v, one) {
-						data, err := binding.AppendJSON(nil, m.Data)
-						if err != nil {
-							t.Fatal(err)
-						}
-						see(m, data)
-					}
-					if one.Count <= 1 {
-						break
-					}
-				}
+		for at := (outbox.Position{}); at.Event < outbox.Length(v); {
+			e, behind := at.Next(v)
+			letters, err := surfaces[0].Tell(v, e, at.Entry)
+			if err != nil {
+				t.Fatal(err)
 			}
+			for _, l := range letters {
+				data, err := binding.AppendJSON(nil, l.Data)
+				if err != nil {
+					t.Fatal(err)
+				}
+				see(api.Message{User: l.User, Type: l.Type, Data: l.Data}, data)
+			}
+			at = behind
 		}
 	})
 }

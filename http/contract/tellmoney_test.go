@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/product/aevion/donation"
 	coffer "coffer/http"
 	"coffer/http/api"
 )
@@ -44,8 +45,11 @@ func TestMoneyOverARailIsTold(t *testing.T) {
 	}
 }
 
-// silent are the events that nobody outside hears of (contract, section 11).
-var silent = []string{"ledger.appended", "ledger.chain_verified", "matching_pool.opened", "payment.unmatched", "reputation.scored", "wallet.opened"}
+// silent are the events without a teller. Nobody outside hears of them, except for the balances that they change.
+var silent = []string{
+	donation.DisbursedEvent, "ledger.appended", "ledger.chain_verified", "matching_pool.opened", "payment.unmatched", "reputation.scored",
+	"wallet.opened", "wallet.passed_on",
+}
 
 // The golden rows hold an event of each command there is: each kind has a teller, or
 // somebody has decided that it is silent.

@@ -79,6 +79,7 @@ func New(s api.Services, keys *auth.Keys) api.Area {
 	return api.Area{
 		Events: describedEvents,
 		Name:   "qpaynet", Prefix: "/api/qpaynet", Tag: "QPayNet", Codes: codes, Routes: routes, Tellers: a.tellers(),
+		Supplement: a.tellOtherBalances,
 	}
 }
 

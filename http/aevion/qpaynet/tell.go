@@ -6,11 +6,9 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
-	"coffer/fsm/product/aevion/donation"
 	"coffer/fsm/product/aevion/mask"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
-	"coffer/http/api/personal"
 	"coffer/store"
 )
 
@@ -22,8 +20,7 @@ func (a *Area) tellers() map[string]api.Teller {
 		"wallet.withdrawal":        a.tellMovement("withdrawal.completed"),
 		"wallet.charged":           a.tellMovement("merchant.charge.success"),
 		"wallet.refunded":          a.tellMovement("refund.issued"),
-		"wallet.passed_on":         a.tellBalances,
-		mask.AuthorizedEvent:       a.tellBalances,
+		mask.AuthorizedEvent:       a.tellBalancesFirst,
 		"wallet.request_paid":      a.tellRequest(requestPaid),
 		"wallet.request_expired":   a.tellRequest("request.expired"),
 		"wallet.request_cancelled": a.tellRequest("request.cancelled"),
@@ -31,7 +28,6 @@ func (a *Area) tellers() map[string]api.Teller {
 		"wallet.unfrozen":          a.tellWallet("wallet.unfrozen"),
 		kyc.Verified.Event():       a.tellKYC("kyc.verified"),
 		kyc.Rejected.Event():       a.tellKYC("kyc.rejected"),
-		donation.DisbursedEvent:    a.tellBalances,
 
 		payment.RequestedEvent: a.tellPayout,
 		payment.ApprovedEvent:  a.tellPayout,
@@ -49,41 +45,12 @@ func (a *Area) tellMovement(kind string) api.Teller {
 			account, _ := ledger.Get(v, m.Account)
 			all = append(all, api.Message{User: account.Owner, Type: kind, Data: transactionOf(&m, people)})
 			if m.Net < 0 && e.Count > 1 {
-				continue // who pays many hears of the balance once, in the end
+				continue // tellOtherBalances decides when the payer of a batch hears of the balance
 			}
-			all = append(all, tellBalance(v, e, &m, people))
+			all = append(all, a.tellBalance(v, e, &m)...)
 		}
 		return all
 	}
-}
-
-// tellBalances tells the balances that a movement leaves, where another area tells the
-// movement itself.
-func (a *Area) tellBalances(v *store.View, e outbox.Event) (all []api.Message) {
-	for _, m := range ledger.MovementsAt(v, e.First) {
-		all = append(all, tellBalance(v, e, &m, a.Personal.In(v)))
-	}
-	return all
-}
-
-// tellBalance tells the owner of a wallet what a movement has left in it.
-func tellBalance(v *store.View, e outbox.Event, m *ledger.Movement, people *personal.Reader) api.Message {
-	account, _ := ledger.Get(v, m.Account)
-	w, _ := wallet.Owned(v, account.Owner, m.Account)
-	return api.Message{User: account.Owner, Type: "balance.updated", Data: viewOf(w, balanceAfter(v, e, m), people.Text)}
-}
-
-// balanceAfter is what a movement has left in its wallet. Of one among many only the
-// balance of now is known.
-func balanceAfter(v *store.View, e outbox.Event, m *ledger.Movement) ledger.Amount {
-	side := "toBalance"
-	if m.Net < 0 {
-		side = "fromBalance"
-	}
-	if left, known := e.Number(side); known {
-		return ledger.Amount(left)
-	}
-	return wallet.Balance(v, m.Account)
 }
 
 // tellKYC tells a user what was decided.
@@ -110,7 +77,7 @@ var describedEvents = []api.Event{
 	},
 	{
 		Name: "Wallet", Summary: "A wallet has another balance or status", Data: walletView{},
-		Types: []string{"balance.updated", "wallet.frozen", "wallet.unfrozen"},
+		Types: []string{balanceUpdated, "wallet.frozen", "wallet.unfrozen"},
 	},
 	{
 		Name: "Payout", Summary: "A payout was requested or has changed", Data: payoutView{},
