@@ -96,7 +96,12 @@ func AuthorizeKey(r store.Reader, who fsm.Actor, scope string, now store.Time) (
 // Keys visits the API keys of a user, or of the tenant itself when the user is
 // empty, newest first. Revoked ones are among them.
 func Keys(r store.Reader, tenant string, owner store.ID) iter.Seq2[store.Cursor, Key] {
-	return keysByOwner.Scan(r, store.PairOf(store.Text(tenant), owner), nil)
+	return KeysAfter(r, tenant, owner, nil)
+}
+
+// KeysAfter is Keys from a cursor on.
+func KeysAfter(r store.Reader, tenant string, owner store.ID, after store.Cursor) iter.Seq2[store.Cursor, Key] {
+	return keysByOwner.Scan(r, store.PairOf(store.Text(tenant), owner), after)
 }
 
 // MaxKeys is how many keys an owner may have. Revoked ones make room for new ones.

@@ -99,6 +99,17 @@ func Sessions(r store.Reader, tenant string, user store.ID) iter.Seq[Session] {
 	}
 }
 
+// SessionsAfter is Sessions from a cursor on.
+func SessionsAfter(r store.Reader, tenant string, user store.ID, after store.Cursor) iter.Seq2[store.Cursor, Session] {
+	return func(yield func(store.Cursor, Session) bool) {
+		for cursor, s := range sessionsByUser.Scan(r, user, after) {
+			if s.Tenant != tenant || !yield(cursor, s) {
+				return
+			}
+		}
+	}
+}
+
 // MaxSessions is how many sessions of a user are kept, open or not. A login
 // beyond forgets one that has ended; if none has, it ends the oldest.
 const MaxSessions = 100

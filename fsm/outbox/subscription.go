@@ -97,7 +97,12 @@ var (
 
 // Subscriptions visits those of a user: the active ones first, then the revoked.
 func Subscriptions(r store.Reader, owner store.ID) iter.Seq2[store.Cursor, Subscription] {
-	return byOwner.Scan(r, owner, nil)
+	return SubscriptionsAfter(r, owner, nil)
+}
+
+// SubscriptionsAfter is Subscriptions from a cursor on.
+func SubscriptionsAfter(r store.Reader, owner store.ID, after store.Cursor) iter.Seq2[store.Cursor, Subscription] {
+	return byOwner.Scan(r, owner, after)
 }
 
 // Subscribers visits the active subscriptions of a user, or of a whole tenant.

@@ -28,9 +28,6 @@ func (a *Area) sessionRoutes() []api.Route {
 	}
 }
 
-// maxSessions is how many sessions the list shows.
-const maxSessions = 100
-
 type sessionView struct {
 	ID           store.ID `json:"id"`
 	CreatedAt    api.Time `json:"createdAt"`
@@ -44,16 +41,16 @@ type sessionView struct {
 type sessionsResponse struct {
 	Current string        `json:"currentSessionId"`
 	Items   []sessionView `json:"items"`
+	Next    api.Cursor    `json:"nextCursor,omitzero"`
 }
 
-func (a *Area) sessions(c *api.Call, _ api.Empty) (sessionsResponse, error) {
+func (a *Area) sessions(c *api.Call, in wire.ShortPage) (sessionsResponse, error) {
 	out := sessionsResponse{Current: c.Actor().Session, Items: []sessionView{}}
 	err := c.Read(func(v *store.View) error {
 		own := a.Personal.In(v)
-		for s := range identity.Sessions(v, c.Actor().Tenant, store.ID(c.Actor().ID)) {
-			if len(out.Items) == maxSessions {
-				break
-			}
+		page, next := store.Collect(identity.SessionsAfter(v, c.Actor().Tenant, store.ID(c.Actor().ID), in.Cursor.Store()), in.Limit)
+		out.Next = api.Cursor(next)
+		for _, s := range page {
 			address, program := own.From(s.From)
 			out.Items = append(out.Items, sessionView{
 				ID: s.ID, CreatedAt: api.Time(s.CreatedAt), LastActiveAt: api.Time(s.LastActive),

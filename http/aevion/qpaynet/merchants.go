@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/wallet"
+	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"
 )
@@ -86,13 +87,16 @@ type listedKeyView struct {
 
 type merchantKeysResponse struct {
 	Keys []listedKeyView `json:"keys"`
+	Next api.Cursor      `json:"nextCursor,omitzero"`
 }
 
-func (a *Area) merchantKeys(c *api.Call, _ api.Empty) (merchantKeysResponse, error) {
+func (a *Area) merchantKeys(c *api.Call, in wire.ShortPage) (merchantKeysResponse, error) {
 	out := merchantKeysResponse{Keys: []listedKeyView{}}
 	err := c.Read(func(v *store.View) error {
 		own := a.Personal.In(v)
-		for _, k := range identity.Keys(v, c.Actor().Tenant, user(c)) {
+		keys, next := store.Collect(identity.KeysAfter(v, c.Actor().Tenant, user(c), in.Cursor.Store()), in.Limit)
+		out.Next = api.Cursor(next)
+		for _, k := range keys {
 			out.Keys = append(out.Keys, listedKeyView{a.keyView(k, own.Text), api.Time(k.LastUsed), api.Time(k.RevokedAt)})
 		}
 		return nil

@@ -27,7 +27,7 @@ func (a *Area) webhookRoutes() []api.Route {
 		}),
 		api.Get("/webhook-subs", a.subscriptions, api.Spec{
 			Summary: "List own subscriptions", Auth: api.Bearer,
-			Description: "It lists all active ones, and then ended ones until it has 200.",
+			Description: "It lists the active ones first, and then those that have ended.",
 		}),
 		api.Patch("/webhook-subs/{id}", a.changeSubscription, api.Spec{
 			Summary:     "Change URL, events or secret",
@@ -159,21 +159,18 @@ func randomHex() string {
 	return hex.EncodeToString(bits[:])
 }
 
-// mostListed bounds the subscriptions that a user sees: the active ones come first.
-const mostListed = 200
-
 type subscriptionsResponse struct {
 	Subscriptions []subscriptionView `json:"subscriptions"`
+	Next          api.Cursor         `json:"nextCursor,omitzero"`
 }
 
-func (a *Area) subscriptions(c *api.Call, _ api.Empty) (subscriptionsResponse, error) {
+func (a *Area) subscriptions(c *api.Call, in wire.ShortPage) (subscriptionsResponse, error) {
 	out := subscriptionsResponse{Subscriptions: []subscriptionView{}}
 	err := c.Read(func(v *store.View) error {
 		own := a.Personal.In(v)
-		for _, s := range outbox.Subscriptions(v, user(c)) {
-			if len(out.Subscriptions) == mostListed {
-				break
-			}
+		page, next := store.Collect(outbox.SubscriptionsAfter(v, user(c), in.Cursor.Store()), in.Limit)
+		out.Next = api.Cursor(next)
+		for _, s := range page {
 			view, err := subscriptionOf(s, own.Text)
 			if err != nil {
 				return err

@@ -30,3 +30,9 @@ func (p *Page) Behind() (uint64, error) {
 
 // CursorBehind leads to the page behind a row of a journal.
 func CursorBehind(number uint64) api.Cursor { return binary.BigEndian.AppendUint64(nil, number) }
+
+// ShortPage is the query of a list that comes whole, up to 200 items, unless the caller names a limit.
+type ShortPage struct {
+	Cursor api.Cursor `query:"cursor" doc:"nextCursor of the page before"`
+	Limit  int        `query:"limit" clamp:"200,200" doc:"Items per page, at most 200"`
+}
