@@ -38,7 +38,8 @@ func sdkBasics() console.Table {
 	for _, row := range [][2]string{
 		{"new FintechClient(config)", "Takes baseUrl, and optionally token, serviceKey, fetch and timeoutMs. The default timeout is 10,000 ms."},
 		{"withToken(token)", "Returns a client with another token."},
-		{"request(method, path, body?)", "Calls any other route, such as /api/auth/login. If a write gets no response, it is retried only where that is safe."},
+		{"request(method, path, input?, options?)", "Calls any other route. The input is the query of a GET, and the body of any other request. " +
+			"Its options may also have query and merchantKey. If a write gets no response, it is retried only where that is safe."},
 		{"Options", "The last argument of every call, with idempotencyKey, dryRun and signal."},
 		{"SDKError", "Has status, code and body. After the code outcome_unknown, repeat the call with the error's idempotencyKey."},
 		{"verifyWebhook(delivery)", "Takes signature and timestamp, which are the headers X-Aevion-Signature and X-Aevion-Timestamp, as well as rawBody and secret. " +

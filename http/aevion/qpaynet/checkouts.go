@@ -78,8 +78,8 @@ type bankView struct {
 type checkoutResponse struct {
 	ID       store.ID `json:"id"`
 	URL      string   `json:"url" doc:"Where the customer pays"`
-	Provider string   `json:"provider"`
-	Status   string   `json:"status"`
+	Provider string   `json:"provider" validate:"oneof=stripe bank stub"`
+	Status   string   `json:"status" validate:"oneof=open"`
 	wire.AmountSum
 	Currency string    `json:"currency"`
 	Bank     *bankView `json:"bank,omitzero" doc:"Where a bank transfer goes"`
@@ -152,8 +152,8 @@ type depositView struct {
 	WalletID store.ID `json:"walletId"`
 	wire.AmountSum
 	Currency      string    `json:"currency"`
-	Provider      string    `json:"provider"`
-	Status        string    `json:"status"`
+	Provider      string    `json:"provider" validate:"oneof=stripe bank stub"`
+	Status        string    `json:"status" validate:"oneof=open paid expired reversed"`
 	TransactionID *string   `json:"transactionId"`
 	CreatedAt     api.Time  `json:"createdAt"`
 	CompletedAt   *api.Time `json:"completedAt"`

@@ -65,7 +65,7 @@ func (n *number) Check() *api.Violation {
 
 type kycResponse struct {
 	OK           bool       `json:"ok"`
-	Status       kyc.Status `json:"status"`
+	Status       kyc.Status `json:"status" validate:"oneof=none created pending info_requested verified rejected expired"`
 	AutoVerified bool       `json:"autoVerified"`
 }
 
@@ -89,7 +89,7 @@ func (a *Area) submitKYC(c *api.Call, in kycRequest) (kycResponse, error) {
 }
 
 type kycStatusResponse struct {
-	Status       kyc.Status `json:"status"`
+	Status       kyc.Status `json:"status" validate:"oneof=none created pending info_requested verified rejected expired"`
 	Threshold    int64      `json:"thresholdKzt"`
 	Outgoing     int64      `json:"monthlyOutgoingKzt"`
 	Remaining    *int64     `json:"remainingKztBeforeKycRequired" doc:"Null once verified"`

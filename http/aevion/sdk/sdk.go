@@ -44,21 +44,50 @@ var (
 	stats  = Method{"stats()", "GET /stats"}
 )
 
-// Modules have the names of AEVION's own package. After a change, run make golden and make compiled-client.
+// Modules keep the names of AEVION's own package, and add what a merchant needs beyond it.
+// After a change, run make golden and make compiled-client.
 var Modules = []Module{
+	{"auth", "Auth", "/api/auth", []Method{
+		{"register(body)", "POST /register"},
+		{"login(body)", "POST /login"},
+		{"me()", "GET /me"},
+		{"listSessions(query?)", "GET /sessions"},
+		{"revokeSession(id)", "DELETE /sessions/{id}"},
+		{"logout()", "POST /logout"},
+		{"logoutAll()", "POST /logout-all"},
+	}},
 	{"qpaynet", "QPayNet", "/api/qpaynet", []Method{
 		{"openWallet(body?)", "POST /wallets"},
 		{"listWallets(query?)", "GET /wallets"},
+		{"getWallet(id)", "GET /wallets/{id}"},
+		{"updateWallet(id, body)", "PATCH /wallets/{id}"},
 		{"getPublicWallet(id)", "GET /wallets/{id}/public"},
 		{"deposit(body)", "POST /deposit"},
+		{"createCheckout(body)", "POST /deposit/checkout"},
+		{"getCheckout(id)", "GET /deposit/checkout/{id}"},
+		{"listCheckouts(query?)", "GET /me/deposits"},
+		{"confirmStubCheckout(body)", "POST /deposit/confirm-stub"},
 		{"transfer(body)", "POST /transfer"},
 		{"listTransactions(query?)", "GET /transactions"},
+		{"getTransaction(id)", "GET /transactions/{id}"},
 		{"createPaymentRequest(body)", "POST /requests"},
 		{"getPaymentRequest(token)", "GET /requests/{id}"},
 		{"payPaymentRequest(token, body)", "POST /requests/{id}/pay"},
+		{"listPaymentRequests(query?)", "GET /requests"},
+		{"cancelPaymentRequest(id)", "DELETE /requests/{id}"},
 		{"mintMerchantKey(body)", "POST /merchant/keys"},
 		{"listMerchantKeys()", "GET /merchant/keys"},
+		{"revokeMerchantKey(id)", "DELETE /merchant/keys/{id}"},
 		{"merchantCharge(secret, body)", "POST /merchant/charge"},
+		{"listMerchantCharges(secret, query?)", "GET /merchant/charges"},
+		{"merchantRefund(secret, body)", "POST /merchant/refund"},
+		{"requestPayout(body)", "POST /payouts"},
+		{"listPayouts(query?)", "GET /payouts"},
+		{"submitKyc(body)", "POST /kyc/submit"},
+		{"getKycStatus()", "GET /kyc/status"},
+		{"subscribeWebhook(body)", "POST /webhook-subs"},
+		{"listWebhooks(query?)", "GET /webhook-subs"},
+		{"revokeWebhook(id)", "DELETE /webhook-subs/{id}"},
 		health, stats,
 	}},
 	{"qmaskcard", "QMaskCard", "/api/qmaskcard", []Method{
@@ -67,6 +96,7 @@ var Modules = []Module{
 		{"revokeMask(id)", "POST /masks/{id}/revoke"},
 		{"authorize(body)", "POST /charges"},
 		{"listCharges(query?)", "GET /charges"},
+		{"refundCharge(id, body?)", "POST /charges/{id}/refund"},
 		health, stats,
 	}},
 	{"veilnetxLedger", "VeilNetXLedger", "/api/veilnetx-ledger", []Method{

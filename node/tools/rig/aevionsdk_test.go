@@ -27,7 +27,7 @@ func TestTheSDKOfAEVION(t *testing.T) {
 		p.Shell(t, "PROXY="+loseFirstAnswers(t, n)+" "+AEVION.Run)
 	})
 	t.Run("the six examples of the quickstart run", func(t *testing.T) {
-		const public = `^(\w+ ok\n){6}campaigns 1\nheight 11\n`
+		const public = `^(\w+ ok\n){6}campaigns 1\nheight 17\n`
 		for user, own := range map[string]string{"ANN": `leaders are private\nproposals 0\nmasks 1\n$`, "ADA": `leaders [1-3]\nproposals 0\nmasks 0\n$`} {
 			printed := p.Shell(t, "TOKEN=$"+user+" node node_modules/coffer-aevion/quickstart.mjs")
 			if !regexp.MustCompile(public + own).MatchString(printed) {
@@ -72,6 +72,7 @@ func serveForSDK(t *testing.T, p *Project) *Node {
 
 // loseFirstAnswers returns the URL of a proxy that forwards every request, and loses every other answer of the SDK's
 // routes. So a program that makes one call at a time loses the first answer of each. The test fails if it leaves a method out.
+// The writes of auth ignore idempotency keys and are not retried, so their answers arrive.
 func loseFirstAnswers(t *testing.T, n *Node) string {
 	node := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: n.HTTP})
 	routes := http.NewServeMux()
@@ -80,15 +81,17 @@ func loseFirstAnswers(t *testing.T, n *Node) string {
 		for _, method := range module.Methods {
 			var requests atomic.Int64
 			verb, path := module.Route(method)
+			isRetried := module.Member != "auth" || verb == http.MethodGet
 			routes.HandleFunc(verb+" "+path, func(w http.ResponseWriter, r *http.Request) {
-				if requests.Add(1)%2 == 1 {
+				if requests.Add(1)%2 == 1 && isRetried {
 					node.ServeHTTP(httptest.NewRecorder(), r)
 					panic(http.ErrAbortHandler)
 				}
 				node.ServeHTTP(w, r)
 			})
 			t.Cleanup(func() {
-				if !t.Failed() && requests.Load() < 2 {
+				isLeftOut := requests.Load() == 0 || isRetried && requests.Load() < 2
+				if !t.Failed() && isLeftOut {
 					t.Errorf("%s.%s was not called and retried", module.Member, method.Signature)
 				}
 			})

@@ -92,6 +92,20 @@ test("a refusal names its cause", async () => {
   await assert.rejects(client.qpaynet.health(), { code: "unavailable", body: { status: "down" } });
 });
 
+test("request joins the query of its path, its input and its options", async () => {
+  const queries = [];
+  const note = (url, init) => {
+    queries.push(new URL(url).search);
+    return fetch(url, init);
+  };
+  const [client] = meeting(note, note);
+  const { id, balanceKzt } = await wallet();
+  await client.request("GET", "/api/qpaynet/transactions?limit=1", { since: new Date(0), type: undefined }, { query: { type: "deposit", until: null } });
+  await client.request("POST", "/api/qpaynet/deposit", { walletId: id, amountKzt: 700 }, { query: { a: "b&c", d: true }, dryRun: true });
+  assert.deepEqual(queries, ["?limit=1&type=deposit&since=1970-01-01T00%3A00%3A00.000Z", "?dryRun=true&a=b%26c&d=1"]);
+  assert.equal((await wallet()).balanceKzt, balanceKzt);
+});
+
 test("a mistaken call is not sent", async () => {
   const [client, attempts] = meeting();
   for (const [call, message] of [
@@ -104,6 +118,15 @@ test("a mistaken call is not sent", async () => {
     [() => client.qgood.getCampaign(".."), /needs an id/],
     [() => client.request("POST", "/api/auth/logout", {}, { idempotencyKey: "1" }), /not known to honour/],
     [() => client.request("GET", "api/health"), /a path such as/],
+    [() => client.request("GET", "/api/qpaynet/payouts", { status: ["paid"] }), /status must be a text/],
+    [() => client.request("GET", "/api/qpaynet/payouts", new URLSearchParams("status=paid")), /query must be a plain object/],
+    [() => client.request("GET", "/api/qpaynet/payouts?status=paid", { status: "rejected" }), /has status twice/],
+    [() => client.request("GET", "/api/qpaynet/payouts", { limit: 1 }, { query: { limit: 2 } }), /has limit twice/],
+    [() => client.request("GET", "/api/qpaynet/merchant/charges", { merchantKey: "qpn_live_1" }), /merchantKey belongs in the options/],
+    [() => client.request("POST", "/api/qpaynet/merchant/refund", {}, { merchantKey: undefined }), /merchant's key is missing/],
+    [() => client.request("POST", "/api/qpaynet/merchant/refund", new Map([["amountKzt", 1]])), /body must be a plain object/],
+    [() => client.request("POST", "/api/qpaynet/transfer", {}, { headers: {} }), /headers is none/],
+    [() => client.qpaynet.listPayouts({}, { query: { status: "paid" } }), /query is none/],
     [async () => client.withToken("two\nlines"), /^the token is missing, or is not one line of ASCII$/],
     [async () => new FintechClient({}), /baseUrl/],
     [async () => new FintechClient({ ...config, timeoutMs: Infinity }), /timeoutMs/],

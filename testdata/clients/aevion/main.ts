@@ -53,7 +53,7 @@ const charge = { customerWalletId: walletId, amountKzt: 3_000, memo: "Гүлде
 const { code, idempotencyKey } = await anybody.qpaynet.merchantCharge(key, charge).catch((error) => error);
 equal(code, "outcome_unknown");
 await isRefused(anybody.qpaynet.merchantCharge(key, charge, { idempotencyKey }), 403, "payer_not_authorized");
-await ann.request("PATCH", `/api/qpaynet/wallets/${walletId}`, { merchantCharges: "allow" });
+await ann.qpaynet.updateWallet(walletId, { merchantCharges: "allow" });
 await anybody.qpaynet.merchantCharge(key, charge);
 await has(ann, 941_942);
 
@@ -62,7 +62,7 @@ const mask = await ann.qmaskcard.issueMask({
   label: "Music", kind: "merchant-locked", lockedToMerchant: "music.example", currency: "KZT", spendLimitCents: 10_000, walletId,
 });
 const purchase = { virtualPan: mask.virtualPan, merchantName: "music.example", amountCents: 1_200 };
-await bob.qmaskcard.authorize(purchase);
+const authorized = await bob.qmaskcard.authorize(purchase);
 await has(ann, 940_742);
 await has(bob, 59_200);
 await ann.qmaskcard.revokeMask(mask.id);
@@ -113,6 +113,68 @@ equal((await ann.veilnetxLedger.getEntry(entry.id)).integrity, "ok");
 // The next entry has the hash too, as its prevHash.
 equal((await ada.veilnetxLedger.search(entry.entryHash.slice(0, 16), 5)).matches.map((match) => match.height), [entry.height + 1, entry.height]);
 equal((await anybody.veilnetxLedger.verifyChain()).valid, true);
+
+// A new merchant signs in.
+const account = { email: "sam@example.org", password: "correct horse battery" };
+const registered = await anybody.auth.register(account);
+const signIn = async () => anybody.withToken((await anybody.auth.login(account)).token);
+const sam = await signIn();
+equal((await sam.auth.me()).user.id, registered.user.id);
+const sessions = await sam.auth.listSessions({ limit: 1 });
+equal((await sam.auth.listSessions({ cursor: sessions.nextCursor })).items.map(({ id }) => id), [registered.sessionId]);
+equal((await sam.auth.revokeSession(registered.sessionId)).revoked, true);
+equal((await (await signIn()).auth.logout()).ok, true);
+await signIn();
+equal((await sam.auth.logoutAll()).revokedCount, 1);
+
+// KYC
+equal((await sam.qpaynet.getKycStatus()).status, "none");
+equal((await sam.qpaynet.submitKyc({ fullName: "Sam Seitov", iin: "900101300126" })).status, "pending");
+await ada.request("POST", `/api/qpaynet/admin/kyc/${registered.user.id}/verify`);
+equal((await sam.qpaynet.getKycStatus()).status, "verified");
+
+// Checkouts
+const shop = (await sam.qpaynet.openWallet()).id;
+const checkout = await sam.qpaynet.createCheckout({ walletId: shop, amountKzt: 20_000, provider: "stub" });
+const { transactionId } = await sam.qpaynet.confirmStubCheckout({ id: checkout.id });
+equal((await sam.qpaynet.getCheckout(checkout.id)).status, "paid");
+equal((await sam.qpaynet.listCheckouts()).deposits.map(({ id }) => id), [checkout.id]);
+equal((await sam.qpaynet.getTransaction(transactionId)).amountKzt, 20_000);
+equal((await sam.qpaynet.getWallet(shop)).balanceKzt, 20_000);
+
+const unwanted = await sam.qpaynet.createPaymentRequest({ toWalletId: shop, amountKzt: 100 });
+await sam.qpaynet.cancelPaymentRequest(unwanted.id);
+equal((await sam.qpaynet.listPaymentRequests({ status: "cancelled" })).requests.map(({ id }) => id), [unwanted.id]);
+
+// Refunds, with a key that requires signatures.
+const minted = await direct.withToken((await anybody.auth.login(account)).token).qpaynet
+  .mintMerchantKey({ walletId: shop, scopes: ["charge", "read", "refund"], requireSignature: true });
+const merchantKey = minted.key ?? "";
+const order = { paymentRef: "order-1" };
+await anybody.qpaynet.merchantCharge(merchantKey, { customerWalletId: walletId, amountKzt: 3_000, ...order });
+equal((await anybody.qpaynet.merchantRefund(merchantKey, { ...order, amountKzt: 1_000 })).remainingKzt, 2_000);
+await has(sam, 22_000);
+equal((await anybody.qpaynet.listMerchantCharges(merchantKey, order)).charges.map(({ refundedKzt }) => refundedKzt), [1_000]);
+await ann.request("POST", "/api/qpaynet/merchant/refund", order, { merchantKey });
+await has(sam, 20_000);
+equal(await anybody.request("GET", "/api/qpaynet/merchant/charges", { paymentRef: "order-2" }, { merchantKey }), { charges: [] });
+await sam.qpaynet.revokeMerchantKey(minted.id);
+equal(await anybody.qpaynet.listMerchantCharges(merchantKey).catch((error) => error.code), "invalid_or_revoked_key");
+equal((await bob.qmaskcard.refundCharge(authorized.id, { amountCents: 200 })).remainingCents, 1_000);
+
+// Payouts
+const payout = await sam.qpaynet.requestPayout({ walletId: shop, amountKzt: 10_000, method: "kaspi", destination: "+77011234567" });
+await has(sam, 9_990);
+equal((await sam.qpaynet.listPayouts({ status: "requested" })).payouts.map(({ id }) => id), [payout.id]);
+equal(await sam.request("GET", "/api/qpaynet/payouts", { status: "paid" }), { payouts: [] });
+equal(await sam.request("GET", "/api/qpaynet/payouts?limit=1", undefined, { query: { status: "paid" } }), { payouts: [] });
+// @ts-expect-error A payout has no such status.
+await isRefused(sam.qpaynet.listPayouts({ status: "sent" }), 400, "validation_failed");
+
+// Webhooks, for an event that does not happen here.
+const subscription = await sam.qpaynet.subscribeWebhook({ url: "https://shop.invalid/events", events: ["kyc.rejected"] });
+await sam.qpaynet.revokeWebhook(subscription.id);
+equal((await sam.qpaynet.listWebhooks({ limit: 5 })).subscriptions.map(({ active }) => active), [false]);
 
 for (const module of [ada.qpaynet, ada.qmaskcard, ada.veilnetxLedger, ada.ztide, ada.qchaingov, ada.qgood]) {
   const health = await module.health();

@@ -1,14 +1,14 @@
-import { credential, type Operation, type Options, type Send } from "./call.js";
+import { credential, type Operation, type Options, type RequestOptions, type Send } from "./call.js";
 import { LedgerError } from "./error.js";
-import { QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
+import { Auth, QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
 import { readRefusal, SDKError } from "./refusal.js";
-import { callOf } from "./request.js";
+import { callOf, operationOf } from "./request.js";
 import { Nodes } from "./retry.js";
 import { byFetch, through } from "./transport.js";
 import { aevionWebhookHeaders } from "./webhook.js";
 
-export type { Options } from "./call.js";
-export type { QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
+export type { Options, Query, RequestOptions } from "./call.js";
+export type { Auth, QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
 export { SDKError } from "./refusal.js";
 export type * from "./schemas.js";
 export * from "./webhook.js";
@@ -16,7 +16,7 @@ export * from "./webhook.js";
 export interface Config {
   /** The address of a node or a load balancer, such as https://pay.example.org. */
   baseUrl: string;
-  /** A user's token from /api/auth/login. Public routes need none. */
+  /** A user's token from auth.login. Public routes need none. */
   token?: string | undefined;
   /** ZTIDE_SERVICE_KEY, which emitEvent and appendEntry then send instead of the token. */
   serviceKey?: string | undefined;
@@ -30,15 +30,17 @@ export interface Config {
 const maxTimeoutMs = 2 ** 31 - 1;
 
 /**
- * FintechClient calls the AEVION API. Every write of a module gets an idempotency key, and is retried with it until its
- * outcome is known or its time is up. So it takes effect once. A generated key is lost if your own program crashes, so
- * also give payments a paymentRef. A call that fails throws an SDKError, and one that cannot be sent a TypeError.
+ * FintechClient calls the AEVION API. Every write of a module other than auth gets an idempotency key, and is retried
+ * with it until its outcome is known or its time is up. So it takes effect once. A generated key is lost if your own
+ * program crashes, so also give payments a paymentRef.
+ * A call that fails throws an SDKError, and one that cannot be sent a TypeError.
  */
 export class FintechClient {
   readonly #config: Config;
   #nodes: Nodes;
   readonly #send: Send = (operation, options) => this.#call(operation, options);
 
+  readonly auth = new Auth(this.#send);
   readonly qpaynet = new QPayNet(this.#send);
   readonly qmaskcard = new QMaskCard(this.#send);
   readonly veilnetxLedger = new VeilNetXLedger(this.#send);
@@ -67,11 +69,12 @@ export class FintechClient {
   }
 
   /**
-   * Calls any route with the token, by a path such as /api/auth/login. If the route ignores idempotency keys, a write
-   * whose answer is lost is not retried, and throws outcome_unknown without a key.
+   * Calls any route, by a path such as /api/qpaynet/me/dashboard. The input is the query of a GET, and the body of any
+   * other request. If the route ignores idempotency keys, a write whose answer is lost is not retried, and throws
+   * outcome_unknown without a key.
    */
-  request<Answer>(method: Operation["method"], path: string, body?: object, options?: Options): Promise<Answer> {
-    return this.#call({ method, path, body }, options);
+  async request<Answer>(method: Operation["method"], path: string, input?: object, options: RequestOptions = {}): Promise<Answer> {
+    return this.#call(...operationOf(method, path, input, options));
   }
 
   async #call<Answer>(operation: Operation, options: Options = {}): Promise<Answer> {
@@ -87,7 +90,7 @@ export class FintechClient {
   async #credentials(operation: Operation, body: string): Promise<Record<string, string>> {
     const { token, serviceKey } = this.#config;
     if ("merchantKey" in operation) {
-      // A key does not show whether it requires a signature, so every charge has one.
+      // A key does not show whether it requires a signature, so every request has one.
       const secret = credential("the merchant's key", operation.merchantKey);
       return { ...(await aevionWebhookHeaders({ body, secret })), "X-API-Key": secret };
     }

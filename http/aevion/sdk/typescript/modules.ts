@@ -2,6 +2,49 @@
 import type { Options, Send } from "./call.js";
 import type * as api from "./schemas.js";
 
+export class Auth {
+  readonly #send: Send;
+
+  constructor(send: Send) {
+    this.#send = send;
+  }
+
+  /** Create an account */
+  register(body: api.AuthRegisterRequest, options?: Options): Promise<api.AuthLoginResponse> {
+    return this.#send({ method: "POST", path: "/api/auth/register", body }, options);
+  }
+
+  /** Exchange e-mail and password for a token */
+  login(body: api.AuthLoginRequest, options?: Options): Promise<api.AuthLoginResponse> {
+    return this.#send({ method: "POST", path: "/api/auth/login", body }, options);
+  }
+
+  /** Current profile */
+  me(options?: Options): Promise<api.AuthMeResponse> {
+    return this.#send({ method: "GET", path: "/api/auth/me" }, options);
+  }
+
+  /** Own sessions, newest first */
+  listSessions(query?: api.ListSessionsQuery, options?: Options): Promise<api.AuthSessionsResponse> {
+    return this.#send({ method: "GET", path: "/api/auth/sessions", query }, options);
+  }
+
+  /** Revoke one own session */
+  revokeSession(id: string, options?: Options): Promise<api.AuthRevokeResponse> {
+    return this.#send({ method: "DELETE", path: "/api/auth/sessions/{id}", id: id }, options);
+  }
+
+  /** Revoke the current session */
+  logout(options?: Options): Promise<api.AuthOkResponse> {
+    return this.#send({ method: "POST", path: "/api/auth/logout" }, options);
+  }
+
+  /** Revoke all other sessions */
+  logoutAll(options?: Options): Promise<api.AuthLogoutAllResponse> {
+    return this.#send({ method: "POST", path: "/api/auth/logout-all" }, options);
+  }
+}
+
 export class QPayNet {
   readonly #send: Send;
 
@@ -19,6 +62,16 @@ export class QPayNet {
     return this.#send({ method: "GET", path: "/api/qpaynet/wallets", query }, options);
   }
 
+  /** One own wallet */
+  getWallet(id: string, options?: Options): Promise<api.QpaynetOwnWalletView> {
+    return this.#send({ method: "GET", path: "/api/qpaynet/wallets/{id}", id: id }, options);
+  }
+
+  /** Rename, metadata, charge policy */
+  updateWallet(id: string, body: api.QpaynetUpdateRequest, options?: Options): Promise<api.QpaynetUpdateResponse> {
+    return this.#send({ method: "PATCH", path: "/api/qpaynet/wallets/{id}", id: id, body }, options);
+  }
+
   /** Public-safe wallet card for receive links */
   getPublicWallet(id: string, options?: Options): Promise<api.QpaynetPublicView> {
     return this.#send({ method: "GET", path: "/api/qpaynet/wallets/{id}/public", id: id }, options);
@@ -29,6 +82,26 @@ export class QPayNet {
     return this.#send({ method: "POST", path: "/api/qpaynet/deposit", body }, options);
   }
 
+  /** Top up by card or bank transfer */
+  createCheckout(body: api.QpaynetCheckoutRequest, options?: Options): Promise<api.QpaynetCheckoutResponse> {
+    return this.#send({ method: "POST", path: "/api/qpaynet/deposit/checkout", body }, options);
+  }
+
+  /** One own checkout */
+  getCheckout(id: string, options?: Options): Promise<api.QpaynetDepositView> {
+    return this.#send({ method: "GET", path: "/api/qpaynet/deposit/checkout/{id}", id: id }, options);
+  }
+
+  /** Own checkouts, newest first */
+  listCheckouts(query?: api.ListCheckoutsQuery, options?: Options): Promise<api.QpaynetDepositsResponse> {
+    return this.#send({ method: "GET", path: "/api/qpaynet/me/deposits", query }, options);
+  }
+
+  /** Pay a checkout of the sandbox */
+  confirmStubCheckout(body: api.QpaynetConfirmStubRequest, options?: Options): Promise<api.QpaynetCreditedResponse> {
+    return this.#send({ method: "POST", path: "/api/qpaynet/deposit/confirm-stub", body }, options);
+  }
+
   /** Move money between two wallets, 0.1% fee */
   transfer(body: api.QpaynetTransferRequest, options?: Options): Promise<api.QpaynetTransferResponse> {
     return this.#send({ method: "POST", path: "/api/qpaynet/transfer", body }, options);
@@ -37,6 +110,11 @@ export class QPayNet {
   /** Own transaction history, newest first */
   listTransactions(query?: api.ListTransactionsQuery, options?: Options): Promise<api.QpaynetHistoryResponse> {
     return this.#send({ method: "GET", path: "/api/qpaynet/transactions", query }, options);
+  }
+
+  /** One own transaction */
+  getTransaction(id: string, options?: Options): Promise<api.QpaynetTransactionView> {
+    return this.#send({ method: "GET", path: "/api/qpaynet/transactions/{id}", id: id }, options);
   }
 
   /** Ask for a payment by a link */
@@ -54,6 +132,16 @@ export class QPayNet {
     return this.#send({ method: "POST", path: "/api/qpaynet/requests/{id}/pay", id: token, body }, options);
   }
 
+  /** Own payment requests, newest first */
+  listPaymentRequests(query?: api.ListPaymentRequestsQuery, options?: Options): Promise<api.QpaynetRequestsResponse> {
+    return this.#send({ method: "GET", path: "/api/qpaynet/requests", query }, options);
+  }
+
+  /** Cancel a pending payment request */
+  cancelPaymentRequest(id: string, options?: Options): Promise<api.QpaynetOkResponse> {
+    return this.#send({ method: "DELETE", path: "/api/qpaynet/requests/{id}", id: id }, options);
+  }
+
   /** Create a merchant key */
   mintMerchantKey(body: api.QpaynetMerchantKeyRequest, options?: Options): Promise<api.QpaynetMerchantKeyResponse> {
     return this.#send({ method: "POST", path: "/api/qpaynet/merchant/keys", body }, options);
@@ -64,9 +152,59 @@ export class QPayNet {
     return this.#send({ method: "GET", path: "/api/qpaynet/merchant/keys" }, options);
   }
 
+  /** Revoke a merchant key */
+  revokeMerchantKey(id: string, options?: Options): Promise<api.QpaynetOkResponse> {
+    return this.#send({ method: "DELETE", path: "/api/qpaynet/merchant/keys/{id}", id: id }, options);
+  }
+
   /** Charge a customer's wallet, 0.1% fee */
   merchantCharge(secret: string, body: api.QpaynetChargeRequest, options?: Options): Promise<api.QpaynetChargeResponse> {
     return this.#send({ method: "POST", path: "/api/qpaynet/merchant/charge", merchantKey: secret, body }, options);
+  }
+
+  /** Charges of the key's wallet, newest first */
+  listMerchantCharges(secret: string, query?: api.ListMerchantChargesQuery, options?: Options): Promise<api.QpaynetChargesResponse> {
+    return this.#send({ method: "GET", path: "/api/qpaynet/merchant/charges", merchantKey: secret, query }, options);
+  }
+
+  /** Give a customer money of a charge back */
+  merchantRefund(secret: string, body: api.QpaynetChargeRefundRequest, options?: Options): Promise<api.QpaynetChargeRefundResponse> {
+    return this.#send({ method: "POST", path: "/api/qpaynet/merchant/refund", merchantKey: secret, body }, options);
+  }
+
+  /** Request a payout, 0.1% fee */
+  requestPayout(body: api.QpaynetPayoutRequest, options?: Options): Promise<api.QpaynetRequestedView> {
+    return this.#send({ method: "POST", path: "/api/qpaynet/payouts", body }, options);
+  }
+
+  /** List own payouts */
+  listPayouts(query?: api.ListPayoutsQuery, options?: Options): Promise<api.QpaynetPayoutsResponse> {
+    return this.#send({ method: "GET", path: "/api/qpaynet/payouts", query }, options);
+  }
+
+  /** Submit KYC data */
+  submitKyc(body: api.QpaynetKycRequest, options?: Options): Promise<api.QpaynetKycResponse> {
+    return this.#send({ method: "POST", path: "/api/qpaynet/kyc/submit", body }, options);
+  }
+
+  /** Own KYC state and limits */
+  getKycStatus(options?: Options): Promise<api.QpaynetKycStatusResponse> {
+    return this.#send({ method: "GET", path: "/api/qpaynet/kyc/status" }, options);
+  }
+
+  /** Subscribe a URL to events */
+  subscribeWebhook(body: api.QpaynetSubscribeRequest, options?: Options): Promise<api.QpaynetSubscriptionView> {
+    return this.#send({ method: "POST", path: "/api/qpaynet/webhook-subs", body }, options);
+  }
+
+  /** List own subscriptions */
+  listWebhooks(query?: api.ListWebhooksQuery, options?: Options): Promise<api.QpaynetSubscriptionsResponse> {
+    return this.#send({ method: "GET", path: "/api/qpaynet/webhook-subs", query }, options);
+  }
+
+  /** End a subscription */
+  revokeWebhook(id: string, options?: Options): Promise<api.QpaynetDone> {
+    return this.#send({ method: "DELETE", path: "/api/qpaynet/webhook-subs/{id}", id: id }, options);
   }
 
   /** Liveness, storage, wallet count */
@@ -110,6 +248,11 @@ export class QMaskCard {
   /** Charges of own masks, or those that the caller has made, newest first */
   listCharges(query?: api.ListChargesQuery, options?: Options): Promise<api.QmaskcardChargesResponse> {
     return this.#send({ method: "GET", path: "/api/qmaskcard/charges", query }, options);
+  }
+
+  /** Give money of a charge back */
+  refundCharge(id: string, body?: api.QmaskcardRefundRequest, options?: Options): Promise<api.QmaskcardRefundResponse> {
+    return this.#send({ method: "POST", path: "/api/qmaskcard/charges/{id}/refund", id: id, body }, options);
   }
 
   /** Liveness */

@@ -1,7 +1,7 @@
 import { FintechClient } from "coffer-aevion";
 
 const client = new FintechClient({ baseUrl: process.env.URL });
-const user = client.withToken(process.env.TOKEN); // The token comes from /api/auth/login.
+const user = client.withToken(process.env.TOKEN); // The token comes from client.auth.login.
 
 // 1. Ask each module whether it is up.
 for (const name of ["qpaynet", "qmaskcard", "veilnetxLedger", "ztide", "qchaingov", "qgood"]) {

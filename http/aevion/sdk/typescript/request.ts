@@ -1,4 +1,4 @@
-import type { Operation, Options } from "./call.js";
+import type { Operation, Options, RequestOptions } from "./call.js";
 import { keyedRoutes } from "./modules.js";
 import type { Call } from "./retry.js";
 
@@ -6,9 +6,31 @@ const gaps = /\{\w+\}/g;
 const keyed = new RegExp(`^(${keyedRoutes.join("|").replace(gaps, "[^/?]+")})(\\?|$)`);
 const optionNames = ["idempotencyKey", "dryRun", "signal"];
 
+/** Turns the arguments of request into an operation, and the options that every method has. */
+export function operationOf(method: Operation["method"], path: string, input: object | undefined, options: RequestOptions): [Operation, Options] {
+  checkMembers("the options", options);
+  const { query = {}, merchantKey, ...common } = options;
+  checkMembers("the query", query);
+  const operation: Operation = { method, path, query, body: input };
+  if (method === "GET") {
+    checkMembers("the query", input ?? {});
+    const given = Object.entries(input ?? {}).filter(([, value]) => isGiven(value));
+    const repeated = given.find(([name]) => Object.hasOwn(query, name) && isGiven(query[name]));
+    if (repeated !== undefined) {
+      throw new TypeError(`the query has ${repeated[0]} twice`);
+    }
+    operation.query = { ...query, ...Object.fromEntries(given) };
+    operation.body = undefined;
+  }
+  if ("merchantKey" in options) {
+    operation.merchantKey = merchantKey; // One that is undefined is refused, and is not replaced by the token.
+  }
+  return [operation, common];
+}
+
 /** Returns the call for an operation, without credentials. It has an idempotency key only if its route honours one. */
 export function callOf(operation: Operation, options: Options): Call {
-  checkOptions(options, operation.body ?? {});
+  checkOptions(options, operation.body ?? {}, operation.query ?? {});
   const { method, body } = operation;
   if (!["GET", "POST", "PUT", "PATCH", "DELETE"].includes(method) || !/^\/[^#]*$/.test(operation.path)) {
     throw new TypeError("a request needs a method in capitals, and a path such as /api/auth/me");
@@ -36,29 +58,59 @@ function keyOf(route: string, given: string | undefined): string | undefined {
 }
 
 /** Refuses an option that is misspelt or stands in the body, where the API ignores it. A dry run would pay, or a repeat pay twice. */
-function checkOptions(options: Options, body: object): void {
+function checkOptions(options: Options, body: object, query: object): void {
   if (typeof options !== "object" || typeof body !== "object") {
     throw new TypeError("the body and the options of a call must be objects");
+  }
+  checkMembers("the query", query);
+  if (!Array.isArray(body)) {
+    checkMembers("the body", "toJSON" in body ? {} : body);
   }
   const unknown = Object.keys(options).find((name) => !optionNames.includes(name));
   if (unknown !== undefined) {
     throw new TypeError(`${unknown} is none of the options ${optionNames.join(", ")}`);
   }
-  const misplaced = optionNames.find((name) => name in body);
+  const misplaced = [...optionNames, "merchantKey"].find((name) => name in body || name in query);
   if (misplaced !== undefined) {
-    throw new TypeError(`${misplaced} belongs in the options, which follow the body`);
+    throw new TypeError(`${misplaced} belongs in the options, which are the last argument`);
   }
+}
+
+/** Refuses a collection such as a Map or URLSearchParams, whose content would be lost because it is not in its members. */
+function checkMembers(name: string, value: unknown): void {
+  if (typeof value !== "object" || value === null || Symbol.iterator in value) {
+    throw new TypeError(`${name} must be a plain object`);
+  }
+}
+
+function isGiven(value: unknown): boolean {
+  return value !== undefined && value !== null;
 }
 
 function targetOf(operation: Operation, dryRun: boolean): string {
   const path = operation.path.replace(gaps, () => segmentOf(operation.id));
+  const inPath = new URLSearchParams(/\?(.*)/s.exec(path)?.[1]);
   const query = new URLSearchParams(dryRun ? { dryRun: "true" } : {});
   for (const [name, value] of Object.entries(operation.query ?? {})) {
-    if (value !== undefined && value !== null) {
-      query.set(name, String(typeof value === "boolean" ? Number(value) : value));
+    if (!isGiven(value)) {
+      continue;
     }
+    if (inPath.has(name)) {
+      throw new TypeError(`the query has ${name} twice`);
+    }
+    query.set(name, parameterOf(name, value));
   }
   return String(query) ? `${path}${path.includes("?") ? "&" : "?"}${query}` : path;
+}
+
+function parameterOf(name: string, value: unknown): string {
+  if (value instanceof Date && !Number.isNaN(value.getTime())) {
+    return value.toISOString();
+  }
+  if (!["string", "number", "bigint", "boolean"].includes(typeof value)) {
+    throw new TypeError(`${name} must be a text, a number, a boolean or a valid Date`);
+  }
+  return String(typeof value === "boolean" ? Number(value) : requireFinite(name, value));
 }
 
 /** An empty id or one of dots would lead to another route. */

@@ -31,6 +31,7 @@ class FintechClient {
     #config;
     #nodes;
     #send = (operation, options) => this.#call(operation, options);
+    auth = new modules_js_1.Auth(this.#send);
     qpaynet = new modules_js_1.QPayNet(this.#send);
     qmaskcard = new modules_js_1.QMaskCard(this.#send);
     veilnetxLedger = new modules_js_1.VeilNetXLedger(this.#send);
@@ -54,8 +55,8 @@ class FintechClient {
         client.#nodes = this.#nodes;
         return client;
     }
-    request(method, path, body, options) {
-        return this.#call({ method, path, body }, options);
+    async request(method, path, input, options = {}) {
+        return this.#call(...(0, request_js_1.operationOf)(method, path, input, options));
     }
     async #call(operation, options = {}) {
         const call = (0, request_js_1.callOf)(operation, options);

@@ -1,6 +1,34 @@
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.keyedRoutes = exports.QGood = exports.QChainGov = exports.ZTide = exports.VeilNetXLedger = exports.QMaskCard = exports.QPayNet = void 0;
+exports.keyedRoutes = exports.QGood = exports.QChainGov = exports.ZTide = exports.VeilNetXLedger = exports.QMaskCard = exports.QPayNet = exports.Auth = void 0;
+class Auth {
+    #send;
+    constructor(send) {
+        this.#send = send;
+    }
+    register(body, options) {
+        return this.#send({ method: "POST", path: "/api/auth/register", body }, options);
+    }
+    login(body, options) {
+        return this.#send({ method: "POST", path: "/api/auth/login", body }, options);
+    }
+    me(options) {
+        return this.#send({ method: "GET", path: "/api/auth/me" }, options);
+    }
+    listSessions(query, options) {
+        return this.#send({ method: "GET", path: "/api/auth/sessions", query }, options);
+    }
+    revokeSession(id, options) {
+        return this.#send({ method: "DELETE", path: "/api/auth/sessions/{id}", id: id }, options);
+    }
+    logout(options) {
+        return this.#send({ method: "POST", path: "/api/auth/logout" }, options);
+    }
+    logoutAll(options) {
+        return this.#send({ method: "POST", path: "/api/auth/logout-all" }, options);
+    }
+}
+exports.Auth = Auth;
 class QPayNet {
     #send;
     constructor(send) {
@@ -12,17 +40,38 @@ class QPayNet {
     listWallets(query, options) {
         return this.#send({ method: "GET", path: "/api/qpaynet/wallets", query }, options);
     }
+    getWallet(id, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/wallets/{id}", id: id }, options);
+    }
+    updateWallet(id, body, options) {
+        return this.#send({ method: "PATCH", path: "/api/qpaynet/wallets/{id}", id: id, body }, options);
+    }
     getPublicWallet(id, options) {
         return this.#send({ method: "GET", path: "/api/qpaynet/wallets/{id}/public", id: id }, options);
     }
     deposit(body, options) {
         return this.#send({ method: "POST", path: "/api/qpaynet/deposit", body }, options);
     }
+    createCheckout(body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/deposit/checkout", body }, options);
+    }
+    getCheckout(id, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/deposit/checkout/{id}", id: id }, options);
+    }
+    listCheckouts(query, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/me/deposits", query }, options);
+    }
+    confirmStubCheckout(body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/deposit/confirm-stub", body }, options);
+    }
     transfer(body, options) {
         return this.#send({ method: "POST", path: "/api/qpaynet/transfer", body }, options);
     }
     listTransactions(query, options) {
         return this.#send({ method: "GET", path: "/api/qpaynet/transactions", query }, options);
+    }
+    getTransaction(id, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/transactions/{id}", id: id }, options);
     }
     createPaymentRequest(body, options) {
         return this.#send({ method: "POST", path: "/api/qpaynet/requests", body }, options);
@@ -33,14 +82,50 @@ class QPayNet {
     payPaymentRequest(token, body, options) {
         return this.#send({ method: "POST", path: "/api/qpaynet/requests/{id}/pay", id: token, body }, options);
     }
+    listPaymentRequests(query, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/requests", query }, options);
+    }
+    cancelPaymentRequest(id, options) {
+        return this.#send({ method: "DELETE", path: "/api/qpaynet/requests/{id}", id: id }, options);
+    }
     mintMerchantKey(body, options) {
         return this.#send({ method: "POST", path: "/api/qpaynet/merchant/keys", body }, options);
     }
     listMerchantKeys(options) {
         return this.#send({ method: "GET", path: "/api/qpaynet/merchant/keys" }, options);
     }
+    revokeMerchantKey(id, options) {
+        return this.#send({ method: "DELETE", path: "/api/qpaynet/merchant/keys/{id}", id: id }, options);
+    }
     merchantCharge(secret, body, options) {
         return this.#send({ method: "POST", path: "/api/qpaynet/merchant/charge", merchantKey: secret, body }, options);
+    }
+    listMerchantCharges(secret, query, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/merchant/charges", merchantKey: secret, query }, options);
+    }
+    merchantRefund(secret, body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/merchant/refund", merchantKey: secret, body }, options);
+    }
+    requestPayout(body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/payouts", body }, options);
+    }
+    listPayouts(query, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/payouts", query }, options);
+    }
+    submitKyc(body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/kyc/submit", body }, options);
+    }
+    getKycStatus(options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/kyc/status" }, options);
+    }
+    subscribeWebhook(body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/webhook-subs", body }, options);
+    }
+    listWebhooks(query, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/webhook-subs", query }, options);
+    }
+    revokeWebhook(id, options) {
+        return this.#send({ method: "DELETE", path: "/api/qpaynet/webhook-subs/{id}", id: id }, options);
     }
     health(options) {
         return this.#send({ method: "GET", path: "/api/qpaynet/health" }, options);
@@ -69,6 +154,9 @@ class QMaskCard {
     }
     listCharges(query, options) {
         return this.#send({ method: "GET", path: "/api/qmaskcard/charges", query }, options);
+    }
+    refundCharge(id, body, options) {
+        return this.#send({ method: "POST", path: "/api/qmaskcard/charges/{id}/refund", id: id, body }, options);
     }
     health(options) {
         return this.#send({ method: "GET", path: "/api/qmaskcard/health" }, options);

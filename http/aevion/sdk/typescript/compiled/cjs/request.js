@@ -1,12 +1,33 @@
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
+exports.operationOf = operationOf;
 exports.callOf = callOf;
 const modules_js_1 = require("./modules.js");
 const gaps = /\{\w+\}/g;
 const keyed = new RegExp(`^(${modules_js_1.keyedRoutes.join("|").replace(gaps, "[^/?]+")})(\\?|$)`);
 const optionNames = ["idempotencyKey", "dryRun", "signal"];
+function operationOf(method, path, input, options) {
+    checkMembers("the options", options);
+    const { query = {}, merchantKey, ...common } = options;
+    checkMembers("the query", query);
+    const operation = { method, path, query, body: input };
+    if (method === "GET") {
+        checkMembers("the query", input ?? {});
+        const given = Object.entries(input ?? {}).filter(([, value]) => isGiven(value));
+        const repeated = given.find(([name]) => Object.hasOwn(query, name) && isGiven(query[name]));
+        if (repeated !== undefined) {
+            throw new TypeError(`the query has ${repeated[0]} twice`);
+        }
+        operation.query = { ...query, ...Object.fromEntries(given) };
+        operation.body = undefined;
+    }
+    if ("merchantKey" in options) {
+        operation.merchantKey = merchantKey;
+    }
+    return [operation, common];
+}
 function callOf(operation, options) {
-    checkOptions(options, operation.body ?? {});
+    checkOptions(options, operation.body ?? {}, operation.query ?? {});
     const { method, body } = operation;
     if (!["GET", "POST", "PUT", "PATCH", "DELETE"].includes(method) || !/^\/[^#]*$/.test(operation.path)) {
         throw new TypeError("a request needs a method in capitals, and a path such as /api/auth/me");
@@ -31,28 +52,54 @@ function keyOf(route, given) {
     }
     return given;
 }
-function checkOptions(options, body) {
+function checkOptions(options, body, query) {
     if (typeof options !== "object" || typeof body !== "object") {
         throw new TypeError("the body and the options of a call must be objects");
+    }
+    checkMembers("the query", query);
+    if (!Array.isArray(body)) {
+        checkMembers("the body", "toJSON" in body ? {} : body);
     }
     const unknown = Object.keys(options).find((name) => !optionNames.includes(name));
     if (unknown !== undefined) {
         throw new TypeError(`${unknown} is none of the options ${optionNames.join(", ")}`);
     }
-    const misplaced = optionNames.find((name) => name in body);
+    const misplaced = [...optionNames, "merchantKey"].find((name) => name in body || name in query);
     if (misplaced !== undefined) {
-        throw new TypeError(`${misplaced} belongs in the options, which follow the body`);
+        throw new TypeError(`${misplaced} belongs in the options, which are the last argument`);
     }
+}
+function checkMembers(name, value) {
+    if (typeof value !== "object" || value === null || Symbol.iterator in value) {
+        throw new TypeError(`${name} must be a plain object`);
+    }
+}
+function isGiven(value) {
+    return value !== undefined && value !== null;
 }
 function targetOf(operation, dryRun) {
     const path = operation.path.replace(gaps, () => segmentOf(operation.id));
+    const inPath = new URLSearchParams(/\?(.*)/s.exec(path)?.[1]);
     const query = new URLSearchParams(dryRun ? { dryRun: "true" } : {});
     for (const [name, value] of Object.entries(operation.query ?? {})) {
-        if (value !== undefined && value !== null) {
-            query.set(name, String(typeof value === "boolean" ? Number(value) : value));
+        if (!isGiven(value)) {
+            continue;
         }
+        if (inPath.has(name)) {
+            throw new TypeError(`the query has ${name} twice`);
+        }
+        query.set(name, parameterOf(name, value));
     }
     return String(query) ? `${path}${path.includes("?") ? "&" : "?"}${query}` : path;
+}
+function parameterOf(name, value) {
+    if (value instanceof Date && !Number.isNaN(value.getTime())) {
+        return value.toISOString();
+    }
+    if (!["string", "number", "bigint", "boolean"].includes(typeof value)) {
+        throw new TypeError(`${name} must be a text, a number, a boolean or a valid Date`);
+    }
+    return String(typeof value === "boolean" ? Number(value) : requireFinite(name, value));
 }
 function segmentOf(id) {
     if (typeof id !== "string" || /^\.{0,2}$/.test(id)) {

@@ -6,6 +6,15 @@ export interface Options {
     dryRun?: boolean | undefined;
     signal?: AbortSignal | undefined;
 }
+/** The parameters of a query. One that is undefined or null is left out, and a boolean is sent as 0 or 1. */
+export type Query = Record<string, string | number | bigint | boolean | Date | null | undefined>;
+/** The last argument of request. */
+export interface RequestOptions extends Options {
+    /** Is added to the query that the path may have. */
+    query?: Query | undefined;
+    /** A merchant's key, which is sent instead of the token and also signs the request. */
+    merchantKey?: string;
+}
 /** A route with the arguments of one method. */
 export interface Operation {
     method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";

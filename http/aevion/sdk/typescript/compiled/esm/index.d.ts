@@ -1,14 +1,14 @@
-import { type Operation, type Options } from "./call.js";
-import { QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
-export type { Options } from "./call.js";
-export type { QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
+import { type Operation, type RequestOptions } from "./call.js";
+import { Auth, QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
+export type { Options, Query, RequestOptions } from "./call.js";
+export type { Auth, QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
 export { SDKError } from "./refusal.js";
 export type * from "./schemas.js";
 export * from "./webhook.js";
 export interface Config {
     /** The address of a node or a load balancer, such as https://pay.example.org. */
     baseUrl: string;
-    /** A user's token from /api/auth/login. Public routes need none. */
+    /** A user's token from auth.login. Public routes need none. */
     token?: string | undefined;
     /** ZTIDE_SERVICE_KEY, which emitEvent and appendEntry then send instead of the token. */
     serviceKey?: string | undefined;
@@ -18,12 +18,14 @@ export interface Config {
     timeoutMs?: number | undefined;
 }
 /**
- * FintechClient calls the AEVION API. Every write of a module gets an idempotency key, and is retried with it until its
- * outcome is known or its time is up. So it takes effect once. A generated key is lost if your own program crashes, so
- * also give payments a paymentRef. A call that fails throws an SDKError, and one that cannot be sent a TypeError.
+ * FintechClient calls the AEVION API. Every write of a module other than auth gets an idempotency key, and is retried
+ * with it until its outcome is known or its time is up. So it takes effect once. A generated key is lost if your own
+ * program crashes, so also give payments a paymentRef.
+ * A call that fails throws an SDKError, and one that cannot be sent a TypeError.
  */
 export declare class FintechClient {
     #private;
+    readonly auth: Auth;
     readonly qpaynet: QPayNet;
     readonly qmaskcard: QMaskCard;
     readonly veilnetxLedger: VeilNetXLedger;
@@ -34,8 +36,9 @@ export declare class FintechClient {
     /** Returns a client with another token. Both know the same unknown outcomes, so a call can be repeated after a new sign-in. */
     withToken(token: string): FintechClient;
     /**
-     * Calls any route with the token, by a path such as /api/auth/login. If the route ignores idempotency keys, a write
-     * whose answer is lost is not retried, and throws outcome_unknown without a key.
+     * Calls any route, by a path such as /api/qpaynet/me/dashboard. The input is the query of a GET, and the body of any
+     * other request. If the route ignores idempotency keys, a write whose answer is lost is not retried, and throws
+     * outcome_unknown without a key.
      */
-    request<Answer>(method: Operation["method"], path: string, body?: object, options?: Options): Promise<Answer>;
+    request<Answer>(method: Operation["method"], path: string, input?: object, options?: RequestOptions): Promise<Answer>;
 }

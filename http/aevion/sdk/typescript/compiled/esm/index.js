@@ -1,8 +1,8 @@
 import { credential } from "./call.js";
 import { LedgerError } from "./error.js";
-import { QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
+import { Auth, QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
 import { readRefusal, SDKError } from "./refusal.js";
-import { callOf } from "./request.js";
+import { callOf, operationOf } from "./request.js";
 import { Nodes } from "./retry.js";
 import { byFetch, through } from "./transport.js";
 import { aevionWebhookHeaders } from "./webhook.js";
@@ -11,14 +11,16 @@ export * from "./webhook.js";
 /** A timer with a longer delay would fire at once. */
 const maxTimeoutMs = 2 ** 31 - 1;
 /**
- * FintechClient calls the AEVION API. Every write of a module gets an idempotency key, and is retried with it until its
- * outcome is known or its time is up. So it takes effect once. A generated key is lost if your own program crashes, so
- * also give payments a paymentRef. A call that fails throws an SDKError, and one that cannot be sent a TypeError.
+ * FintechClient calls the AEVION API. Every write of a module other than auth gets an idempotency key, and is retried
+ * with it until its outcome is known or its time is up. So it takes effect once. A generated key is lost if your own
+ * program crashes, so also give payments a paymentRef.
+ * A call that fails throws an SDKError, and one that cannot be sent a TypeError.
  */
 export class FintechClient {
     #config;
     #nodes;
     #send = (operation, options) => this.#call(operation, options);
+    auth = new Auth(this.#send);
     qpaynet = new QPayNet(this.#send);
     qmaskcard = new QMaskCard(this.#send);
     veilnetxLedger = new VeilNetXLedger(this.#send);
@@ -44,11 +46,12 @@ export class FintechClient {
         return client;
     }
     /**
-     * Calls any route with the token, by a path such as /api/auth/login. If the route ignores idempotency keys, a write
-     * whose answer is lost is not retried, and throws outcome_unknown without a key.
+     * Calls any route, by a path such as /api/qpaynet/me/dashboard. The input is the query of a GET, and the body of any
+     * other request. If the route ignores idempotency keys, a write whose answer is lost is not retried, and throws
+     * outcome_unknown without a key.
      */
-    request(method, path, body, options) {
-        return this.#call({ method, path, body }, options);
+    async request(method, path, input, options = {}) {
+        return this.#call(...operationOf(method, path, input, options));
     }
     async #call(operation, options = {}) {
         const call = callOf(operation, options);
@@ -63,7 +66,7 @@ export class FintechClient {
     async #credentials(operation, body) {
         const { token, serviceKey } = this.#config;
         if ("merchantKey" in operation) {
-            // A key does not show whether it requires a signature, so every charge has one.
+            // A key does not show whether it requires a signature, so every request has one.
             const secret = credential("the merchant's key", operation.merchantKey);
             return { ...(await aevionWebhookHeaders({ body, secret })), "X-API-Key": secret };
         }

@@ -1,5 +1,23 @@
 import type { Options, Send } from "./call.js";
 import type * as api from "./schemas.js";
+export declare class Auth {
+    #private;
+    constructor(send: Send);
+    /** Create an account */
+    register(body: api.AuthRegisterRequest, options?: Options): Promise<api.AuthLoginResponse>;
+    /** Exchange e-mail and password for a token */
+    login(body: api.AuthLoginRequest, options?: Options): Promise<api.AuthLoginResponse>;
+    /** Current profile */
+    me(options?: Options): Promise<api.AuthMeResponse>;
+    /** Own sessions, newest first */
+    listSessions(query?: api.ListSessionsQuery, options?: Options): Promise<api.AuthSessionsResponse>;
+    /** Revoke one own session */
+    revokeSession(id: string, options?: Options): Promise<api.AuthRevokeResponse>;
+    /** Revoke the current session */
+    logout(options?: Options): Promise<api.AuthOkResponse>;
+    /** Revoke all other sessions */
+    logoutAll(options?: Options): Promise<api.AuthLogoutAllResponse>;
+}
 export declare class QPayNet {
     #private;
     constructor(send: Send);
@@ -7,26 +25,64 @@ export declare class QPayNet {
     openWallet(body?: api.QpaynetOpenRequest, options?: Options): Promise<api.QpaynetWalletView>;
     /** List own wallets with balances */
     listWallets(query?: api.ListWalletsQuery, options?: Options): Promise<api.QpaynetWalletsResponse>;
+    /** One own wallet */
+    getWallet(id: string, options?: Options): Promise<api.QpaynetOwnWalletView>;
+    /** Rename, metadata, charge policy */
+    updateWallet(id: string, body: api.QpaynetUpdateRequest, options?: Options): Promise<api.QpaynetUpdateResponse>;
     /** Public-safe wallet card for receive links */
     getPublicWallet(id: string, options?: Options): Promise<api.QpaynetPublicView>;
     /** Direct top-up (sandbox rail) */
     deposit(body: api.QpaynetPaymentRequest, options?: Options): Promise<api.QpaynetPaymentResponse>;
+    /** Top up by card or bank transfer */
+    createCheckout(body: api.QpaynetCheckoutRequest, options?: Options): Promise<api.QpaynetCheckoutResponse>;
+    /** One own checkout */
+    getCheckout(id: string, options?: Options): Promise<api.QpaynetDepositView>;
+    /** Own checkouts, newest first */
+    listCheckouts(query?: api.ListCheckoutsQuery, options?: Options): Promise<api.QpaynetDepositsResponse>;
+    /** Pay a checkout of the sandbox */
+    confirmStubCheckout(body: api.QpaynetConfirmStubRequest, options?: Options): Promise<api.QpaynetCreditedResponse>;
     /** Move money between two wallets, 0.1% fee */
     transfer(body: api.QpaynetTransferRequest, options?: Options): Promise<api.QpaynetTransferResponse>;
     /** Own transaction history, newest first */
     listTransactions(query?: api.ListTransactionsQuery, options?: Options): Promise<api.QpaynetHistoryResponse>;
+    /** One own transaction */
+    getTransaction(id: string, options?: Options): Promise<api.QpaynetTransactionView>;
     /** Ask for a payment by a link */
     createPaymentRequest(body: api.QpaynetAskRequest, options?: Options): Promise<api.QpaynetAskResponse>;
     /** What the link of a payment request shows */
     getPaymentRequest(token: string, options?: Options): Promise<api.QpaynetPublicRequestView>;
     /** Pay a payment request, 0.1% fee */
     payPaymentRequest(token: string, body: api.QpaynetPayRequest, options?: Options): Promise<api.QpaynetPayResponse>;
+    /** Own payment requests, newest first */
+    listPaymentRequests(query?: api.ListPaymentRequestsQuery, options?: Options): Promise<api.QpaynetRequestsResponse>;
+    /** Cancel a pending payment request */
+    cancelPaymentRequest(id: string, options?: Options): Promise<api.QpaynetOkResponse>;
     /** Create a merchant key */
     mintMerchantKey(body: api.QpaynetMerchantKeyRequest, options?: Options): Promise<api.QpaynetMerchantKeyResponse>;
     /** List own merchant keys */
     listMerchantKeys(options?: Options): Promise<api.QpaynetMerchantKeysResponse>;
+    /** Revoke a merchant key */
+    revokeMerchantKey(id: string, options?: Options): Promise<api.QpaynetOkResponse>;
     /** Charge a customer's wallet, 0.1% fee */
     merchantCharge(secret: string, body: api.QpaynetChargeRequest, options?: Options): Promise<api.QpaynetChargeResponse>;
+    /** Charges of the key's wallet, newest first */
+    listMerchantCharges(secret: string, query?: api.ListMerchantChargesQuery, options?: Options): Promise<api.QpaynetChargesResponse>;
+    /** Give a customer money of a charge back */
+    merchantRefund(secret: string, body: api.QpaynetChargeRefundRequest, options?: Options): Promise<api.QpaynetChargeRefundResponse>;
+    /** Request a payout, 0.1% fee */
+    requestPayout(body: api.QpaynetPayoutRequest, options?: Options): Promise<api.QpaynetRequestedView>;
+    /** List own payouts */
+    listPayouts(query?: api.ListPayoutsQuery, options?: Options): Promise<api.QpaynetPayoutsResponse>;
+    /** Submit KYC data */
+    submitKyc(body: api.QpaynetKycRequest, options?: Options): Promise<api.QpaynetKycResponse>;
+    /** Own KYC state and limits */
+    getKycStatus(options?: Options): Promise<api.QpaynetKycStatusResponse>;
+    /** Subscribe a URL to events */
+    subscribeWebhook(body: api.QpaynetSubscribeRequest, options?: Options): Promise<api.QpaynetSubscriptionView>;
+    /** List own subscriptions */
+    listWebhooks(query?: api.ListWebhooksQuery, options?: Options): Promise<api.QpaynetSubscriptionsResponse>;
+    /** End a subscription */
+    revokeWebhook(id: string, options?: Options): Promise<api.QpaynetDone>;
     /** Liveness, storage, wallet count */
     health(options?: Options): Promise<api.QpaynetHealthResponse>;
     /** Public aggregates */
@@ -45,6 +101,8 @@ export declare class QMaskCard {
     authorize(body: api.QmaskcardChargeRequest, options?: Options): Promise<api.QmaskcardChargeResponse>;
     /** Charges of own masks, or those that the caller has made, newest first */
     listCharges(query?: api.ListChargesQuery, options?: Options): Promise<api.QmaskcardChargesResponse>;
+    /** Give money of a charge back */
+    refundCharge(id: string, body?: api.QmaskcardRefundRequest, options?: Options): Promise<api.QmaskcardRefundResponse>;
     /** Liveness */
     health(options?: Options): Promise<api.ModuleHealth>;
     /** What the caller's masks were used for */

@@ -1,3 +1,37 @@
+export class Auth {
+    #send;
+    constructor(send) {
+        this.#send = send;
+    }
+    /** Create an account */
+    register(body, options) {
+        return this.#send({ method: "POST", path: "/api/auth/register", body }, options);
+    }
+    /** Exchange e-mail and password for a token */
+    login(body, options) {
+        return this.#send({ method: "POST", path: "/api/auth/login", body }, options);
+    }
+    /** Current profile */
+    me(options) {
+        return this.#send({ method: "GET", path: "/api/auth/me" }, options);
+    }
+    /** Own sessions, newest first */
+    listSessions(query, options) {
+        return this.#send({ method: "GET", path: "/api/auth/sessions", query }, options);
+    }
+    /** Revoke one own session */
+    revokeSession(id, options) {
+        return this.#send({ method: "DELETE", path: "/api/auth/sessions/{id}", id: id }, options);
+    }
+    /** Revoke the current session */
+    logout(options) {
+        return this.#send({ method: "POST", path: "/api/auth/logout" }, options);
+    }
+    /** Revoke all other sessions */
+    logoutAll(options) {
+        return this.#send({ method: "POST", path: "/api/auth/logout-all" }, options);
+    }
+}
 export class QPayNet {
     #send;
     constructor(send) {
@@ -11,6 +45,14 @@ export class QPayNet {
     listWallets(query, options) {
         return this.#send({ method: "GET", path: "/api/qpaynet/wallets", query }, options);
     }
+    /** One own wallet */
+    getWallet(id, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/wallets/{id}", id: id }, options);
+    }
+    /** Rename, metadata, charge policy */
+    updateWallet(id, body, options) {
+        return this.#send({ method: "PATCH", path: "/api/qpaynet/wallets/{id}", id: id, body }, options);
+    }
     /** Public-safe wallet card for receive links */
     getPublicWallet(id, options) {
         return this.#send({ method: "GET", path: "/api/qpaynet/wallets/{id}/public", id: id }, options);
@@ -19,6 +61,22 @@ export class QPayNet {
     deposit(body, options) {
         return this.#send({ method: "POST", path: "/api/qpaynet/deposit", body }, options);
     }
+    /** Top up by card or bank transfer */
+    createCheckout(body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/deposit/checkout", body }, options);
+    }
+    /** One own checkout */
+    getCheckout(id, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/deposit/checkout/{id}", id: id }, options);
+    }
+    /** Own checkouts, newest first */
+    listCheckouts(query, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/me/deposits", query }, options);
+    }
+    /** Pay a checkout of the sandbox */
+    confirmStubCheckout(body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/deposit/confirm-stub", body }, options);
+    }
     /** Move money between two wallets, 0.1% fee */
     transfer(body, options) {
         return this.#send({ method: "POST", path: "/api/qpaynet/transfer", body }, options);
@@ -26,6 +84,10 @@ export class QPayNet {
     /** Own transaction history, newest first */
     listTransactions(query, options) {
         return this.#send({ method: "GET", path: "/api/qpaynet/transactions", query }, options);
+    }
+    /** One own transaction */
+    getTransaction(id, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/transactions/{id}", id: id }, options);
     }
     /** Ask for a payment by a link */
     createPaymentRequest(body, options) {
@@ -39,6 +101,14 @@ export class QPayNet {
     payPaymentRequest(token, body, options) {
         return this.#send({ method: "POST", path: "/api/qpaynet/requests/{id}/pay", id: token, body }, options);
     }
+    /** Own payment requests, newest first */
+    listPaymentRequests(query, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/requests", query }, options);
+    }
+    /** Cancel a pending payment request */
+    cancelPaymentRequest(id, options) {
+        return this.#send({ method: "DELETE", path: "/api/qpaynet/requests/{id}", id: id }, options);
+    }
     /** Create a merchant key */
     mintMerchantKey(body, options) {
         return this.#send({ method: "POST", path: "/api/qpaynet/merchant/keys", body }, options);
@@ -47,9 +117,49 @@ export class QPayNet {
     listMerchantKeys(options) {
         return this.#send({ method: "GET", path: "/api/qpaynet/merchant/keys" }, options);
     }
+    /** Revoke a merchant key */
+    revokeMerchantKey(id, options) {
+        return this.#send({ method: "DELETE", path: "/api/qpaynet/merchant/keys/{id}", id: id }, options);
+    }
     /** Charge a customer's wallet, 0.1% fee */
     merchantCharge(secret, body, options) {
         return this.#send({ method: "POST", path: "/api/qpaynet/merchant/charge", merchantKey: secret, body }, options);
+    }
+    /** Charges of the key's wallet, newest first */
+    listMerchantCharges(secret, query, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/merchant/charges", merchantKey: secret, query }, options);
+    }
+    /** Give a customer money of a charge back */
+    merchantRefund(secret, body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/merchant/refund", merchantKey: secret, body }, options);
+    }
+    /** Request a payout, 0.1% fee */
+    requestPayout(body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/payouts", body }, options);
+    }
+    /** List own payouts */
+    listPayouts(query, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/payouts", query }, options);
+    }
+    /** Submit KYC data */
+    submitKyc(body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/kyc/submit", body }, options);
+    }
+    /** Own KYC state and limits */
+    getKycStatus(options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/kyc/status" }, options);
+    }
+    /** Subscribe a URL to events */
+    subscribeWebhook(body, options) {
+        return this.#send({ method: "POST", path: "/api/qpaynet/webhook-subs", body }, options);
+    }
+    /** List own subscriptions */
+    listWebhooks(query, options) {
+        return this.#send({ method: "GET", path: "/api/qpaynet/webhook-subs", query }, options);
+    }
+    /** End a subscription */
+    revokeWebhook(id, options) {
+        return this.#send({ method: "DELETE", path: "/api/qpaynet/webhook-subs/{id}", id: id }, options);
     }
     /** Liveness, storage, wallet count */
     health(options) {
@@ -84,6 +194,10 @@ export class QMaskCard {
     /** Charges of own masks, or those that the caller has made, newest first */
     listCharges(query, options) {
         return this.#send({ method: "GET", path: "/api/qmaskcard/charges", query }, options);
+    }
+    /** Give money of a charge back */
+    refundCharge(id, body, options) {
+        return this.#send({ method: "POST", path: "/api/qmaskcard/charges/{id}/refund", id: id, body }, options);
     }
     /** Liveness */
     health(options) {
