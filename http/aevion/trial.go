@@ -57,7 +57,7 @@ var authWalk = api.Walk{Module: "auth", Health: "/api/auth/health", Locked: "/ap
 
 const payment = `{"fromWalletId":"$WALLET","toWalletId":"$TILL","amountKzt":1,"memo":"smoke test"}`
 
-var moneyWalk = api.Walk{Module: "qpaynet", Health: "/api/qpaynet/health", Locked: "/api/qpaynet/wallets", Checks: append(slices.Clip(wallets), []api.Check{
+var moneyWalk = api.Walk{Module: "qpaynet", Health: "/api/qpaynet/health", Locked: "/api/qpaynet/wallets", Checks: slices.Concat(wallets, []api.Check{
 	{Step: api.Step{Say: "transfer", Method: "POST", Path: "/api/qpaynet/transfer", As: payer, Key: "smoke-$RUN",
 		Body: payment, Keep: "TRANSFER", Member: "transactionId"}},
 	{Want: "transactionId=$TRANSFER", Step: api.Step{Say: "repeat the request with the same idempotency key", Method: "POST",
@@ -67,7 +67,7 @@ var moneyWalk = api.Walk{Module: "qpaynet", Health: "/api/qpaynet/health", Locke
 	{Want: "walletId=$WALLET", Step: api.Step{Say: "find the transfer in the history", Method: "GET", Path: "/api/qpaynet/transactions/$TRANSFER", As: payer,
 		Keep: "ENTRY", Member: "ledgerEntryId"}},
 	{Want: "integrity=ok", Step: api.Step{Say: "find the transfer in the hash chain", Method: "GET", Path: "/api/veilnetx-ledger/entries/$ENTRY", As: payer}},
-}...)}
+}, requestChecks, payoutChecks, webhookChecks, []api.Check{reconcileCheck}), Credential: []string{"WEBHOOK_URL"}, CredentialIsOptional: true}
 
 var chainWalk = api.Walk{Module: "veilnetx-ledger", Health: "/api/veilnetx-ledger/health", Checks: []api.Check{
 	{Step: api.Step{Say: "read the head of the hash chain", Method: "GET", Path: "/api/veilnetx-ledger/chain/head", Keep: "HEIGHT", Member: "height"}},
@@ -81,7 +81,8 @@ var scoreWalk = api.Walk{Module: "ztide", Health: "/api/ztide/health", Locked: "
 	{Unless: wire.ErrPrivate.Code, Step: api.Step{Say: "read the leaderboard", Method: "GET", Path: "/api/ztide/leaderboard?limit=1"}},
 	{Step: api.Step{Say: "read your own score", Method: "GET", Path: "/api/ztide/me", As: payer, Keep: "USER", Member: "userId"}},
 	{Want: "userId=$USER", Unless: wire.ErrPrivate.Code, Step: api.Step{Say: "read your public score", Method: "GET", Path: "/api/ztide/rank/$USER"}},
-}}
+	serviceKeyCheck,
+}, Credential: []string{"SERVICE_KEY"}, CredentialIsOptional: true}
 
 var maskWalk = api.Walk{Module: "qmaskcard", Health: "/api/qmaskcard/health", Locked: "/api/qmaskcard/masks", Checks: append(slices.Clip(wallets), []api.Check{
 	{Step: api.Step{Say: "issue a mask for an hour", Method: "POST", Path: "/api/qmaskcard/masks", As: payer,
@@ -118,5 +119,6 @@ var giftWalk = api.Walk{Module: "qgood", Health: "/api/qgood/health", Checks: sl
 	{Fresh: true, Step: api.Step{Say: "donate", Method: "POST", Path: "/api/qgood/campaigns/$CAMPAIGN/donations", As: payer,
 		Body: `{"walletId":"$WALLET","amountKzt":100}`, Keep: "DONATION", Member: "donationId"}},
 	{Fresh: true, Want: "campaignId=$CAMPAIGN", Step: api.Step{Say: "read the receipt", Method: "GET", Path: "/api/qgood/donations/$DONATION/receipt", As: payer}},
+}, donationRefundChecks, []api.Check{
 	{Fresh: true, Want: "ok=true", Step: api.Step{Say: "close the campaign", Method: "POST", Path: "/api/qgood/campaigns/$CAMPAIGN/close", As: payee}},
 })}

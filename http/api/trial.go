@@ -30,6 +30,8 @@ type Walk struct {
 	// Credential names the words of the module's line in the file of accounts. Without that line no check is made.
 	// Those in brackets are optional.
 	Credential []string
+	// CredentialIsOptional lets the checks run without that line. Those that need a word of it name the word in Needs.
+	CredentialIsOptional bool
 	// Prepare sets what every check of the module sends beyond its step, from what was kept. It may return a function
 	// that decodes the body of the answer.
 	Prepare func(r *http.Request, kept func(name string) string) (decode Decoder, err error)
@@ -54,4 +56,20 @@ type Check struct {
 	Choose func(body []byte, kept func(name string) string) (values map[string]string, reason string)
 	// Declined is why the walk ends without a fault if the answer is 403, as for a key that may only read.
 	Declined string
+
+	// Optional lets the walk go on without the step. It is skipped with a reason if it lacks a credential or a right, or
+	// if it is Fresh and the accounts are not. The members below count only for optional steps.
+	Optional bool
+	// Needs names a value that an earlier step keeps, or a word of the walk's Credential. Without it the step is not made.
+	Needs string
+	// Excuses are the codes of refusals that skip the step, because a setting or a limit may cause them.
+	Excuses []string
+	// Awaited repeats the step for a few seconds until its answer has what Want says.
+	Awaited bool
+	// Cleans marks a step that removes what an earlier one has created. It is also made after a failure.
+	Cleans  bool
+	Headers []CheckHeader
 }
+
+// CheckHeader is a header that a check sends. Its value may use $NAME.
+type CheckHeader struct{ Name, Value string }

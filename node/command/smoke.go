@@ -26,6 +26,7 @@ func (smokeCommand) Help() string {
 	return `The exit code is 0 if every step succeeds in every API that the server serves.
 Otherwise it is 1, also if the cluster has no majority. A proxy's own 403, 404 or 429 is a failure, and an API
 is shown as absent only if Coffer itself says so. An API whose test lacks credentials is shown as partly.
+A single step that lacks its credential, or is unsafe in production, is skipped with a reason and does not fail.
 
 The file of --accounts has these lines. Write the first word as shown, and your own values for the
 words in capitals. Without its line, an API is only asked for its health.
@@ -36,6 +37,12 @@ words in capitals. Without its line, an API is only asked for its health.
   virtuoz EMAIL PASSWORD
   mypayverse KEY
   payer EMAIL PASSWORD       (also payee and admin, for AEVION)
+
+Two more lines each add a step for AEVION. With the first, the server sends a test event to your receiver
+of webhooks, which must accept it within 15 seconds. With the second, Z-Tide's service key is tried in a dry run.
+
+  qpaynet WEBHOOK_URL
+  ztide SERVICE_KEY
 
 The first five APIs are only read, except that one minor unit of the ledger is held and released. Unless you
 name two accounts, the hold is on the ledger's own money if possible, and otherwise on a customer's. DEBIT
@@ -48,16 +55,20 @@ and their transactions.
 For AEVION on a test installation, the command registers its own users, gives them test money (which needs
 QPAYNET_STUB_DEPOSIT), and closes their accounts at the end. Their entries stay in the ledger. If
 --accounts names an admin, a decided proposal and a closed campaign stay too. Without an admin,
-proposals and campaigns are only read.
+proposals and campaigns are only read. The users also pay a payment request, subscribe to webhooks
+and try a payout in a dry run. If the admin has the roles, a payout is requested and rejected, and a
+donation is refunded unless that needs a second administrator.
 
 In production, and whenever --accounts names a payer, it creates no account and makes no deposit.
 Payer and payee must be customers with a KZT wallet and a little money.
 
 One tiyin goes from payer to payee and back, each time with a fee of one tiyin (0.01 KZT). The command
 also creates a virtual card that is valid for an hour, charges one tiyin to it, refunds the charge and
-revokes the card. These payments stay in the customers' histories and in the ledger. Proposals and
-campaigns are only read, and all accounts are signed out at the end. To test production without
-accounts, name the parts that need none: veilnetx-ledger, qchaingov and qgood.`
+revokes the card. These payments stay in the customers' histories and in the ledger. The payee
+creates a payment request and cancels it. Payouts, proposals and campaigns are only read, and all
+accounts are signed out at the end. Wherever an admin may read the reconciliation, the test fails if
+the books in KZT have a drift. To test production without accounts,
+name the parts that need none: veilnetx-ledger, qchaingov and qgood.`
 }
 
 func (s *smokeCommand) Run(ctx context.Context) error {

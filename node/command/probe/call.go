@@ -34,12 +34,15 @@ type answer struct {
 }
 
 // ask makes a call with what was kept.
-func (t *trial) ask(ctx context.Context, s api.Step) answer {
+func (t *trial) ask(ctx context.Context, s api.Step, headers ...api.CheckHeader) answer {
 	token := t.kept[s.As].text
 	s.Path, s.Key, s.Body = t.kept.fill(s.Path, asIs), t.kept.fill(s.Key, asIs), t.kept.fill(s.Body, asJSON)
 	request, err := s.Request(ctx, t.smoke.Base, token)
 	if err != nil {
 		return answer{err: err}
+	}
+	for _, h := range headers {
+		request.Header.Set(h.Name, t.kept.fill(h.Value, asIs))
 	}
 	if t.prepare == nil {
 		return send(request)

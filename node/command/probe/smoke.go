@@ -79,6 +79,7 @@ const (
 type Step struct {
 	Say          string  `json:"step"`
 	Milliseconds float64 `json:"ms"`
+	Skipped      string  `json:"skipped,omitempty"` // why the call was not made, or does not count
 	Fault        string  `json:"fault,omitempty"`
 	Request      string  `json:"request,omitempty"`
 	Answer       string  `json:"answer,omitempty"`

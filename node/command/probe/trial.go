@@ -20,6 +20,7 @@ type trial struct {
 	report    *Report
 	kept      values
 	entered   []person
+	refused   []string                                                      // Staff who could not sign in for an optional step.
 	hasHealth bool                                                          // The server answers the health of the walk that is under way.
 	prepare   func(*http.Request, func(string) string) (api.Decoder, error) // of the walk that is under way
 }
@@ -105,12 +106,19 @@ func (t *trial) walk(ctx context.Context, w *api.Walk, m *Module) error {
 	if !isHealthy {
 		return err
 	}
-	if w.Credential != nil && !t.lendCredential(w) {
+	if w.Credential != nil && !t.lendCredential(w) && !w.CredentialIsOptional {
 		t.smoke.end(m, Partly, "the remaining steps need this line in the --accounts file, with your values for the capitals: "+lineOf(w))
 		return nil
 	}
 	t.prepare = w.Prepare
-	for _, c := range w.Checks {
+	for i, c := range w.Checks {
+		if c.Optional {
+			if !t.checkOptional(ctx, w, m, c) {
+				t.cleanUp(ctx, w, m, w.Checks[i+1:])
+				return nil
+			}
+			continue
+		}
 		if c.Path == w.Health && !t.hasHealth {
 			t.smoke.end(m, Partly, "the remaining steps need a server of a later release")
 			return nil
