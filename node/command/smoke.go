@@ -56,8 +56,8 @@ For AEVION on a test installation, the command registers its own users, gives th
 QPAYNET_STUB_DEPOSIT), and closes their accounts at the end. Their entries stay in the ledger. If
 --accounts names an admin, a decided proposal and a closed campaign stay too. Without an admin,
 proposals and campaigns are only read. The users also pay a payment request, subscribe to webhooks
-and try a payout in a dry run. If the admin has the roles, a payout is requested and rejected, and a
-donation is refunded unless that needs a second administrator.
+and try a payout in a dry run. The admin needs the roles qchaingov-admin and qgood-admin. With ledger-admin
+too, a payout is requested and rejected. A donation is refunded unless that needs a second administrator.
 
 In production, and whenever --accounts names a payer, it creates no account and makes no deposit.
 Payer and payee must be customers with a KZT wallet and a little money.

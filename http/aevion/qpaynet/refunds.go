@@ -16,7 +16,7 @@ func (a *Area) refundRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/admin/refund", a.refund, api.Spec{
 			Summary: "Refund a transaction",
-			Description: "Money goes back the way it came: a deposit to the card that paid it, a transfer to its sender, a charge to the customer. Fees stay. A deposit by bank transfer is paid out instead, which its owner asks for. " +
+			Description: "Money goes back the way it came: a deposit to the card that paid it, a transfer to its sender, a charge to the customer. Name a transfer by the recipient's transaction, of the type transfer_in. Fees stay. A deposit by bank transfer is paid out instead, which its owner asks for. " +
 				"If Stripe refuses the refund of a card payment, or cannot express its amount, the money returns to the wallet and Coffer sends an alert.",
 			Auth: api.Bearer, Roles: administrators, FourEyes: "refund", Rate: api.RateMoney, Rejections: wallet.IssueRefunds.Rejects,
 		}),

@@ -44,7 +44,7 @@ func limitOf(method string, err error) (asked time.Duration, isLimited bool) {
 }
 
 // errLimited is no refusal, because it says nothing about what was asked.
-var errLimited = &nodeError{method: "calls", reason: "the node limits their rate"}
+var errLimited = &nodeError{method: "rpcUrl", reason: "the node limits the rate of calls"}
 
 // throttle keeps all calls away from a node for a while after it has limited the rate.
 type throttle struct {

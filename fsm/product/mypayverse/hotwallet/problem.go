@@ -16,7 +16,7 @@ type Problem struct {
 }
 
 var problemTexts = map[Code]string{
-	RPCUnavailable:     "The blockchain node at the customer's rpcUrl is unreachable or gives unusable responses; if this lasts, check rpcUrl and tokenAddress",
+	RPCUnavailable:     "The blockchain node at the customer's rpcUrl is unreachable, limits the rate of calls, or gives unusable responses; if this lasts, check rpcUrl and tokenAddress",
 	InsufficientGas:    "The hot wallet cannot pay network fees (gas); send it some of the blockchain's native coin",
 	InsufficientFunds:  "The hot wallet holds too few tokens for its pending payouts; send tokens to the hot wallet",
 	GasPriceTooHigh:    "Payouts are delayed because the network fee (gas price) is above the limit in COFFER_CHAIN_MAX_GAS_GWEI; wait, or ask an operator to raise the limit",

@@ -10,6 +10,7 @@ const optionNames = ["idempotencyKey", "dryRun", "signal"];
 export function operationOf(method: Operation["method"], path: string, input: object | undefined, options: RequestOptions): [Operation, Options] {
   checkMembers("the options", options);
   const { query = {}, merchantKey, ...common } = options;
+  checkOptionNames(options, [...optionNames, "query", "merchantKey"]);
   checkMembers("the query", query);
   const operation: Operation = { method, path, query, body: input };
   if (method === "GET") {
@@ -66,13 +67,17 @@ function checkOptions(options: Options, body: object, query: object): void {
   if (!Array.isArray(body)) {
     checkMembers("the body", "toJSON" in body ? {} : body);
   }
-  const unknown = Object.keys(options).find((name) => !optionNames.includes(name));
-  if (unknown !== undefined) {
-    throw new TypeError(`${unknown} is none of the options ${optionNames.join(", ")}`);
-  }
+  checkOptionNames(options, optionNames);
   const misplaced = [...optionNames, "merchantKey"].find((name) => name in body || name in query);
   if (misplaced !== undefined) {
     throw new TypeError(`${misplaced} belongs in the options, which are the last argument`);
+  }
+}
+
+function checkOptionNames(options: object, known: string[]): void {
+  const unknown = Object.keys(options).find((name) => !known.includes(name));
+  if (unknown !== undefined) {
+    throw new TypeError(`${unknown} is none of the options ${known.join(", ")}`);
   }
 }
 

@@ -6,6 +6,7 @@ const optionNames = ["idempotencyKey", "dryRun", "signal"];
 export function operationOf(method, path, input, options) {
     checkMembers("the options", options);
     const { query = {}, merchantKey, ...common } = options;
+    checkOptionNames(options, [...optionNames, "query", "merchantKey"]);
     checkMembers("the query", query);
     const operation = { method, path, query, body: input };
     if (method === "GET") {
@@ -59,13 +60,16 @@ function checkOptions(options, body, query) {
     if (!Array.isArray(body)) {
         checkMembers("the body", "toJSON" in body ? {} : body);
     }
-    const unknown = Object.keys(options).find((name) => !optionNames.includes(name));
-    if (unknown !== undefined) {
-        throw new TypeError(`${unknown} is none of the options ${optionNames.join(", ")}`);
-    }
+    checkOptionNames(options, optionNames);
     const misplaced = [...optionNames, "merchantKey"].find((name) => name in body || name in query);
     if (misplaced !== undefined) {
         throw new TypeError(`${misplaced} belongs in the options, which are the last argument`);
+    }
+}
+function checkOptionNames(options, known) {
+    const unknown = Object.keys(options).find((name) => !known.includes(name));
+    if (unknown !== undefined) {
+        throw new TypeError(`${unknown} is none of the options ${known.join(", ")}`);
     }
 }
 /** Refuses a collection such as a Map or URLSearchParams, whose content would be lost because it is not in its members. */
