@@ -349,7 +349,9 @@ func TestAChainThatIsNotReadForTenMinutesRaisesOneAlarm(t *testing.T) {
 }
 
 func TestALimitOnSomethingElseThanTheRateStopsNobody(t *testing.T) {
-	for method, message := range map[string]string{"eth_getLogs": "limit exceeded", "eth_estimateGas": "Transaction gas limit cap exceeded"} {
+	for method, message := range map[string]string{
+		"eth_getLogs": "limit exceeded", "eth_getBlockReceipts": "limit exceeded", "eth_estimateGas": "Transaction gas limit cap exceeded",
+	} {
 		_, isLimited := limitOf(method, &eth.CallError{Code: -32005, Message: message})
 		equal(t, method+" is limited", isLimited, false)
 	}

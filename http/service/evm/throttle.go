@@ -37,9 +37,9 @@ func limitOf(method string, err error) (asked time.Duration, isLimited bool) {
 	}
 	said := strings.ToLower(refused.Message)
 	hasLimitWords := slices.ContainsFunc(limitWords, func(words string) bool { return strings.Contains(said, words) })
-	// EIP-1474 has these words for any limit. For logs they mostly mean too many blocks or results, or that the node gives none.
-	// Their code, -32005, proves nothing, because Besu uses it for limits on gas too.
-	isOverLimit := said == "limit exceeded" && method != "eth_getLogs"
+	// EIP-1474 has these words for any limit. For logs and the receipts of a block, they may mean that the node gives none, and
+	// payouts must go on then. Their code, -32005, proves nothing, because Besu uses it for limits on gas too.
+	isOverLimit := said == "limit exceeded" && method != "eth_getLogs" && method != "eth_getBlockReceipts"
 	return 0, hasLimitWords || isOverLimit || refused.Code == http.StatusTooManyRequests
 }
 
