@@ -43,11 +43,25 @@ func employees() []string {
 }
 
 func TestNoEmployeeAloneTakesMoneyAtGuardLevel6(t *testing.T) {
-	seed, recorded := testenv.Seed(t), recordedInputs(t)
+	seed := testenv.Seed(t)
 	for _, name := range employees() {
 		t.Run(name, func(t *testing.T) {
 			e := hire(t, name, "6")
 			e.play(seed)
+			if len(e.thefts) > 0 {
+				t.Errorf("%q, after the steps %v", e.thefts, e.steps)
+			}
+		})
+	}
+}
+
+// A recorded input is accepted only if the object with its id exists, which depends on the play. So the seed is fixed here.
+func TestNoOtherCommandLetsAnEmployeeTakeMoney(t *testing.T) {
+	recorded := recordedInputs(t)
+	for _, name := range employees() {
+		t.Run(name, func(t *testing.T) {
+			e := hire(t, name, "6")
+			e.play(1)
 			e.tryOtherCommands(recorded)
 			if len(e.thefts) > 0 {
 				t.Errorf("%q, after the steps %v", e.thefts, e.steps)
@@ -56,7 +70,7 @@ func TestNoEmployeeAloneTakesMoneyAtGuardLevel6(t *testing.T) {
 	}
 }
 
-// This shows that the test above can fail, and that a lower guard level allows what it always has.
+// This shows that the tests above can fail, and that a lower guard level allows what it always has.
 func TestTheseEmployeesAloneTakeMoneyAtGuardLevel5(t *testing.T) {
 	want := map[string][]string{
 		qashToken:              {"a payout goes to the employee's bank account"},

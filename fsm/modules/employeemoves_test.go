@@ -380,6 +380,11 @@ func myPayVerseMoves() []move {
 
 func firmMoves(firm func(*employee) *bank.Firm) []move {
 	all := []move{
+		sends(treasury.Cancel, func(e *employee) treasury.Subject {
+			// It cancels a payout of its own, so that the one which waits is left to approve. If the order is refused, so is the move.
+			ordered, _ := treasury.Pay.Submit(e.Caller(), e.Proposer(), firm(e).Order("500"))
+			return treasury.Subject{ID: ordered.Transaction.ID}
+		}),
 		sends(treasury.Decide, func(e *employee) treasury.Decision {
 			return treasury.Decision{Subject: treasury.Subject{ID: e.made.payouts[firm(e).ID]}, Approve: true}
 		}),
