@@ -24,9 +24,10 @@ type Task struct {
 	Upload screening.Bundle `cbor:"6,keyasint"`
 }
 
-// TaskOf is the task that runs a command. Its ledger is empty if it concerns none.
+// TaskOf is the task that runs a command. Its ledger is empty if it concerns none. The tenant of one of a ledger's bank
+// accounts stands for that ledger.
 func TaskOf[In, Out any](ledger string, command fsm.Command[In, Out], in In) Task {
-	return Task{Command: command.Name, Payload: store.Encode(&in), Ledger: ledger}
+	return Task{Command: command.Name, Payload: store.Encode(&in), Ledger: payment.LedgerOf(ledger)}
 }
 
 // InputOf is the input of the command that a task runs. It is zero for another command, and for a payload that cannot be read.

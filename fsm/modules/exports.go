@@ -12,14 +12,16 @@ import (
 // after a restore. The alarm is derived from the state.
 const ExportsPaused = "exports_paused"
 
-// exportAlarms returns an alarm for each bank account whose exports are paused. It also warns if PauseExports is off in a
+// exportAlarms returns an alarm for each ledger or payment API whose exports are paused. It also warns if PauseExports is off in a
 // production ledger with a bank account, because payouts could then be sent twice after a restore.
 func exportAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	tenants := payment.BankTenants(r)
 	for _, tenant := range tenants {
-		if payment.Paused(r, tenant) {
-			alarms = append(alarms, fsm.Alarm{Kind: ExportsPaused, Node: tenant, Raised: payment.RestoreOf(r, tenant).Time,
-				Reason: "payout exports are paused, because the bank may have payout files that were sent after the restored backup; run coffer payment resume --ledger " + tenant})
+		name := payment.LedgerOf(tenant)
+		hasAlarm := len(alarms) > 0 && alarms[len(alarms)-1].Node == name
+		if !hasAlarm && payment.Paused(r, tenant) {
+			alarms = append(alarms, fsm.Alarm{Kind: ExportsPaused, Node: name, Raised: payment.RestoreOf(r, tenant).Time,
+				Reason: "payout exports are paused, because the bank may have payout files that were sent after the restored backup; run coffer payment resume --ledger " + name})
 		}
 	}
 	if len(tenants) == 0 || settings.PauseExports.Of(r) || settings.Mode.Of(r) != settings.Production {

@@ -140,7 +140,7 @@ const maxAnswers = 10
 // ordered again. It returns ErrNoPayout if there is no such lost payout.
 func (a *ACHAnswer) keepForLost(ctx *fsm.Context, tenant string) (ACHResult, error) {
 	lost, found := lostPayouts.Get(ctx, a.Payout)
-	if !found || !IsBound(ctx, tenant) {
+	if !found || !IsBound(ctx, tenant) || !lost.isOf(tenant) {
 		return "", ErrNoPayout
 	}
 	isKept := slices.ContainsFunc(lost.Answers, func(kept ACHAnswer) bool { return kept.mark() == a.mark() })

@@ -164,10 +164,21 @@ func (u *Unmatched) endByReturn(ctx *fsm.Context, payer string) error {
 	return p.takeKeptAnswers(ctx, lost.Answers)
 }
 
+// ErrRetired refuses a payout from a bank account that is retired. Its detail "bankAccount" names that account.
+var ErrRetired = fsm.Reject(fsm.Conflict, "bank_account_retired")
+
+// lacksWayBack reports whether the return of a credit would be a new payout from a retired bank account.
+func (u *Unmatched) lacksWayBack(r store.Reader) bool {
+	return IsRetired(r, u.Tenant) && !u.ReturnWasSent(r)
+}
+
 // Return sends an unmatched credit of a ledger back to its payer. The parameter payer has the format of Clear.Payer.
 func (u *Unmatched) Return(ctx *fsm.Context, payer string) error {
 	if !u.MayGoBack(ctx) || u.Amount > ledger.MaxAmount {
 		return ErrLineUnfit
+	}
+	if u.lacksWayBack(ctx) {
+		return ErrRetired.With(fsm.Text("bankAccount", BankAccountOf(u.Tenant)))
 	}
 	defer touchLine(ctx, u.Tenant, u.External)
 	return u.endByReturn(ctx, payer)

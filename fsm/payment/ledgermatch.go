@@ -30,7 +30,7 @@ func (l *Line) offer(ctx *fsm.Context, r *Receipt, verdict Credit) (Credit, erro
 	}
 	o := Offer{Line: l, References: r.Transactions, Reason: verdict.Reason}
 	s, _ := standings.Get(ctx, store.Text(r.Reference))
-	if s.Tenant == l.Tenant && !r.Debit && !r.Reversal && !l.Batch {
+	if s.Tenant == l.Ledger() && !r.Debit && !r.Reversal && !l.Batch {
 		o.Account = s.Wallet
 	}
 	err := Offered.Fire(ctx, &o)

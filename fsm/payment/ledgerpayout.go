@@ -27,10 +27,12 @@ type Advance struct {
 	IsNew  bool
 }
 
-// PayoutID derives the id of a ledger's payout from the bank account and the payout's reference. A payout that a restore has
-// lost therefore gets the same id when it is ordered again, and can be recognized in the file that sent it to the bank.
-func (b *Binding) PayoutID(reference string) store.ID {
-	sum := sha256.Sum256([]byte("payout " + b.Account.Number + " " + reference))
+// PayoutID derives the id of a ledger's payout from its reference and the number of the ledger's MainAccount, whichever bank
+// account pays it. A payout that a restore has lost therefore gets the same id when it is ordered again, and can be
+// recognized in the file that sent it to the bank.
+func PayoutID(r store.Reader, ledger, reference string) store.ID {
+	main, _ := BindingOf(r, ledger)
+	sum := sha256.Sum256([]byte("payout " + main.Account.Number + " " + reference))
 	return store.ID("po_" + hex.EncodeToString(sum[:16]))
 }
 
@@ -57,17 +59,19 @@ var ofAccount = store.AddIndex(payments, "ledger_account", func(p *Payment) (sto
 	return store.PairOf(p.Wallet, store.Newest(p.CreatedAt)), p.OfLedger()
 }).Since(4)
 
-// PayoutsOfAccount is like PayoutsIn for one account of a ledger. Until an upgraded cluster has built the index, it
+// PayoutsOfAccount is like LedgerPayoutsIn for one account of a ledger. Until an upgraded cluster has built the index, it
 // also yields the payouts of the ledger's other accounts, so the caller must compare the account.
-func PayoutsOfAccount(order store.Order, r store.Reader, tenant string, account store.ID, after store.Cursor) iter.Seq2[store.Cursor, Payment] {
+func PayoutsOfAccount(order store.Order, r store.Reader, ledger string, account store.ID, after store.Cursor) iter.Seq2[store.Cursor, Payment] {
 	if !ofAccount.Ready(r) {
-		return PayoutsIn(order, r, tenant, "", after)
+		return LedgerPayoutsIn(order, r, ledger, "", after)
 	}
 	return ofAccount.ScanIn(!order, r, account, after)
 }
 
 // Enter stores a new payout of a ledger. The payout must be Requested or Approved, and the caller must have put its money on
-// hold. If the bank already got the payout before a restore, it becomes Submitted at once, so that it is not sent again. The
+// hold. The caller must also have given it the tenant that LostAt names, if there is one.
+//
+// If the bank already got the payout before a restore, it becomes Submitted at once, so that it is not sent again. The
 // statement lines and ACH responses that were kept for it are then applied, and may settle or return it.
 func Enter(ctx *fsm.Context, p Payment) (Payment, error) {
 	p.Direction = Out
@@ -125,10 +129,13 @@ func maxLostLines(ctx *fsm.Context) int {
 
 // matchLost returns the result for a ledger's line that names no stored payout. If the line names a payout that a restore
 // has lost, it is kept so that Enter can book it.
-func matchLost(ctx *fsm.Context, r *Receipt) Credit {
+func matchLost(ctx *fsm.Context, tenant string, r *Receipt) Credit {
 	lost, found := lostOf(ctx, store.ID("po_"+r.Payout))
 	if !found {
 		return Credit{Reason: NoMatch}
+	}
+	if !lost.isOf(tenant) {
+		return Credit{Reason: OtherBank}
 	}
 	isKept := slices.ContainsFunc(lost.Lines, func(kept Receipt) bool { return kept.External == r.External })
 	if !isKept && len(lost.Lines) < maxLostLines(ctx) {
@@ -191,7 +198,7 @@ func PayoutRule(r store.Reader, name string, id store.ID, fits func(*Payment) bo
 	rule := fsm.Rule{Subject: string(id)}
 	p, found := LedgerPayout(r, id)
 	switch {
-	case !found || p.Tenant != name:
+	case !found || p.Ledger() != name:
 		return rule, ErrNoPayout.With(fsm.Text("field", "id"))
 	case !fits(&p):
 		return rule, ErrPayoutState.With(fsm.Text("currentStatus", p.LedgerStatus()))

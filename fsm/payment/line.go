@@ -95,6 +95,9 @@ type Line struct {
 	Wording   uint64 `cbor:"34,keyasint,omitempty" since:"6"`
 	// ReportedIn names the first final statement that has reported the line, and until then the first file. See StatementName.
 	ReportedIn string `cbor:"35,keyasint,omitempty" since:"6"`
+	// Counterpart is set if the bank names another bank account of the line's ledger as the other party. It is that
+	// account's tenant.
+	Counterpart string `cbor:"36,keyasint,omitempty" since:"6"`
 }
 
 // Mention records how a line appeared in the first file of one format that reported it. A line has one Mention for each
@@ -180,6 +183,10 @@ func (l *Line) Learn(again *Line) (learnt bool) {
 	}
 	if l.EndToEnd == 0 && again.EndToEnd != 0 {
 		l.EndToEnd = again.EndToEnd
+		learnt = true
+	}
+	if l.Counterpart == "" && again.Counterpart != "" {
+		l.Counterpart = again.Counterpart
 		learnt = true
 	}
 	if l.Names == 0 && again.Names != 0 {

@@ -82,8 +82,11 @@ func matchText(ctx *fsm.Context, tenant, rail string, r *Receipt) (Credit, error
 	if p, ok := PayoutByDigits(ctx, tenant, r.Payout); ok && p.Rail == rail {
 		return p.matchPayout(ctx, r)
 	}
+	if p, ok := payoutAtOtherBank(ctx, tenant, r.Payout); ok {
+		return p.matchAtOtherBank(ctx, tenant, r)
+	}
 	if IsBound(ctx, tenant) {
-		return matchLost(ctx, r), nil
+		return matchLost(ctx, tenant, r), nil
 	}
 	if (HasAccountNumbers(tenant) || hasStandingReferences(tenant) && rail == Bank) && !r.Debit {
 		return matchAccount(ctx, tenant, r)

@@ -47,7 +47,7 @@ var ReopenLine = fsm.Command[Reopening, Unmatched]{
 func reopeningRule(r store.Reader, name string, c Reopening) (fsm.Rule, error) {
 	u := UnmatchedByID(r, c.ID)
 	rule := fsm.Rule{Subject: string(u.ID)}
-	if u.Tenant != name || !IsBound(r, name) || !u.MayReopen(r) {
+	if u.Ledger() != name || !IsBound(r, name) || !u.MayReopen(r) {
 		return rule, ErrNotDismissed
 	}
 	return rule, nil
@@ -70,7 +70,7 @@ func reopenLine(ctx *fsm.Context, c Reopening) (Unmatched, error) {
 		return Unmatched{}, fsm.ErrNotPermitted
 	}
 	u := UnmatchedByID(ctx, c.ID)
-	if !identity.Operates(ctx, ctx.Actor, u.Tenant) || !u.MayReopen(ctx) {
+	if !identity.Operates(ctx, ctx.Actor, u.Ledger()) || !u.MayReopen(ctx) {
 		return Unmatched{}, ErrNotDismissed
 	}
 	l, _ := LineOf(ctx, u.Tenant, u.External)

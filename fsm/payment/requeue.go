@@ -61,7 +61,7 @@ var RequeueBatch = fsm.Command[Requeuing, Requeued]{
 
 // requeueRule lets two treasurers requeue a batch of a ledger.
 func requeueRule(r store.Reader, name string, c Requeuing) (fsm.Rule, error) {
-	if c.Tenant != name || !IsBound(r, name) || len(c.Reference) > MaxRefusalReference {
+	if LedgerOf(c.Tenant) != name || !IsBound(r, c.Tenant) || len(c.Reference) > MaxRefusalReference {
 		return fsm.Rule{}, fsm.ErrNoTask
 	}
 	return fsm.Rule{Subject: fmt.Sprintf("batch %s %d", c.Tenant, c.Number)}, nil

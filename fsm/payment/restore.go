@@ -2,6 +2,7 @@ package payment
 
 import (
 	"cmp"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/settings"
@@ -32,6 +33,9 @@ type lostPayout struct {
 
 	ACH     ACHEntry    `cbor:"5,keyasint,omitempty" since:"5"`
 	Answers []ACHAnswer `cbor:"6,keyasint,omitempty" since:"5"` // a ledger's ACH responses to it, kept for Enter
+
+	// BankAccount names the ledger's bank account from which it was sent. It is empty for MainAccount.
+	BankAccount string `cbor:"7,keyasint,omitempty" since:"6"`
 }
 
 var lostPayouts = store.NewTable("payment.lost_payouts", func(l *lostPayout) store.ID { return l.ID }).Since(2)
@@ -50,7 +54,9 @@ func lostOf(r store.Reader, id store.ID) (lostPayout, bool) {
 // were already sent to the bank. It is zero if the installation has had neither.
 type Restore struct {
 	fsm.EpochBegun
-	Resumed  bool // an operator has said which batches the bank has
+	// Resumed says that an operator has said which batches the bank has. In a ledger that must be so for every bank
+	// account, because a payout that one bank has had could otherwise be sent to another.
+	Resumed  bool
 	Exported bool // a batch was made since
 }
 
@@ -61,8 +67,30 @@ func RestoreOf(r store.Reader, tenant string) Restore {
 		return Restore{}
 	}
 	begun, last := epochs[len(epochs)-1], lastBatch(r, tenant)
-	resumed, _ := resumptions.Get(r, store.Text(tenant))
-	return Restore{EpochBegun: begun, Resumed: resumed.Epoch == begun.Epoch, Exported: last.At > begun.Time && !last.Forgotten}
+	return Restore{EpochBegun: begun, Resumed: len(UnresumedTenants(r, LedgerOf(tenant))) == 0, Exported: last.At > begun.Time && !last.Forgotten}
+}
+
+// UnresumedTenants lists the tenants of a ledger or a payment API for which nobody has run ResumeExports since the last restore.
+func UnresumedTenants(r store.Reader, ledger string) []string {
+	epochs := fsm.Restores(r)
+	if len(epochs) == 0 {
+		return nil
+	}
+	return slices.DeleteFunc(TenantsOf(r, ledger), func(tenant string) bool {
+		resumed, _ := resumptions.Get(r, store.Text(tenant))
+		return resumed.Epoch == epochs[len(epochs)-1].Epoch
+	})
+}
+
+// inheritResumption keeps a bank account that is about to be added from pausing a ledger whose last restore is dealt with.
+func inheritResumption(ctx *fsm.Context, tenant string) {
+	restore := RestoreOf(ctx, LedgerOf(tenant))
+	if restore.Epoch == 0 || restore.Open() {
+		return
+	}
+	for _, resumed := range append(UnresumedTenants(ctx, LedgerOf(tenant)), tenant) {
+		resumptions.Put(ctx, resumption{Tenant: resumed, Epoch: restore.Epoch})
+	}
 }
 
 // Open reports whether it is still unknown which batches the bank has: there was a restore, and since then nobody has run
@@ -77,14 +105,14 @@ func Paused(r store.Reader, tenant string) bool {
 	return settings.PauseExports.Of(r) && RestoreOf(r, tenant).Open()
 }
 
-// BankTenants lists the tenants whose bank account is set: the payment APIs, and then the ledgers.
+// BankTenants lists the tenants whose bank account is set: the payment APIs, and then the bank accounts of the ledgers.
 func BankTenants(r store.Reader) (tenants []string) {
 	for _, bank := range banks {
 		if _, set := bank.account.Of(r); set {
 			tenants = append(tenants, bank.tenant)
 		}
 	}
-	return append(tenants, BoundLedgers(r)...)
+	return append(tenants, BoundTenants(r)...)
 }
 
 // nextNumber returns the number of a new batch. After a restore, numbering continues from the time of the restore in seconds
@@ -110,6 +138,9 @@ type Sent struct {
 	ACH     ACHFile    `cbor:"5,keyasint,omitempty" since:"5"`
 	Entries []ACHEntry `cbor:"6,keyasint,omitempty" since:"5"`
 	Date    store.Time `cbor:"7,keyasint,omitempty" since:"5"`
+
+	// BankAccount names the bank account that has sent the file, if Resume.OfAll is set. It is empty for MainAccount.
+	BankAccount string `cbor:"8,keyasint,omitempty" since:"6"`
 }
 
 // Terms is a keyed hash of a payout's amount and destination account, or zero if they are not known.
@@ -120,6 +151,23 @@ type Resume struct {
 	Tenant string `cbor:"1,keyasint"`
 	Epoch  uint32 `cbor:"2,keyasint"`           // of the restore, so that an approval does not count for a later one
 	Sent   []Sent `cbor:"3,keyasint,omitempty"` // the files sent to the bank since the backup
+	// OfAll says that Tenant is a ledger with several bank accounts, and that Sent has the files of all of them.
+	OfAll bool `cbor:"4,keyasint,omitempty" since:"6"`
+}
+
+// TenantOf returns the tenant that has sent one of the files.
+func (c *Resume) TenantOf(file *Sent) string {
+	if !c.OfAll {
+		return c.Tenant
+	}
+	return TenantOf(c.Tenant, file.BankAccount)
+}
+
+func (c *Resume) tenants(r store.Reader) []string {
+	if !c.OfAll {
+		return []string{c.Tenant}
+	}
+	return TenantsOf(r, c.Tenant)
 }
 
 // Missed is fired with the id and the tenant of a payout that is in a sent file but is not stored in this package. A domain
@@ -130,7 +178,7 @@ var Missed = fsm.NewHook[Payment]("payment.missed")
 // the restored state has them as approved, and returns how many it has marked. It may be repeated with files that were
 // overlooked.
 var ResumeExports = fsm.Command[Resume, int64]{
-	Name: "payment.resume_exports/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoRestore},
+	Name: "payment.resume_exports/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoRestore, ErrUnbindable},
 	Words: fsm.Words{
 		RequestTitle: "Resumption of payout exports",
 		Act:          "resume the files of {Tenant} for the bank after a restore",
@@ -148,17 +196,24 @@ func resumeExports(ctx *fsm.Context, c Resume) (marked int64, err error) {
 	if err := ResumeExports.Agreed(ctx, c); err != nil {
 		return 0, err
 	}
+	tenants := c.tenants(ctx)
 	for _, file := range c.Sent {
-		if file.IsRefused(ctx, c.Tenant) {
+		sender := c.TenantOf(&file)
+		if !slices.Contains(tenants, sender) {
+			return 0, ErrUnbindable.With(fsm.Text("reason", "a file is of the bank account "+file.BankAccount+", which the ledger does not have"))
+		}
+		if file.IsRefused(ctx, sender) {
 			continue
 		}
-		count, err := file.enter(ctx, c.Tenant)
+		count, err := file.enter(ctx, sender)
 		if err != nil {
 			return 0, err
 		}
 		marked += count
 	}
-	resumptions.Put(ctx, resumption{Tenant: c.Tenant, Epoch: c.Epoch})
+	for _, tenant := range tenants {
+		resumptions.Put(ctx, resumption{Tenant: tenant, Epoch: c.Epoch})
+	}
 	return marked, nil
 }
 
@@ -183,6 +238,14 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 		if i < len(s.Entries) {
 			entry = s.Entries[i]
 		}
+		if p, isElsewhere := payoutAtOtherBank(ctx, tenant, digits); isElsewhere {
+			if !p.Unsent() {
+				continue // Two banks have had it. The operator is told, and the debit of this file will stay unmatched.
+			}
+			if err := p.moveTo(ctx, tenant); err != nil {
+				return 0, err
+			}
+		}
 		if _, ok := PayoutByDigits(ctx, tenant, digits); !ok {
 			if err := Missed.Fire(ctx, Payment{ID: store.ID("pay_" + digits), Tenant: tenant}); err != nil {
 				return 0, err
@@ -194,6 +257,7 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 			lost.ID = id
 			lost.Batch = b.Number
 			lost.ACH = entry
+			lost.BankAccount = furtherNameOf(tenant)
 			if i < len(s.Terms) {
 				lost.Terms = s.Terms[i]
 			}

@@ -101,7 +101,7 @@ func decideRevived(ctx *fsm.Context, c Revival) (int64, error) {
 	case c.Epoch == 0 || c.Epoch != restore.Epoch:
 		return 0, ErrNoRestore
 	case !restore.Resumed:
-		return 0, ErrPaused.With(fsm.Text("reason", "First run coffer payment resume --tenant "+c.Tenant))
+		return 0, ErrPaused.With(fsm.Text("reason", "First run coffer payment resume --tenant "+LedgerOf(c.Tenant)))
 	}
 	chosen := c.Payouts(ctx)
 	if len(chosen) == 0 {

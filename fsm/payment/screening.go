@@ -19,7 +19,7 @@ func (p *Payment) Undispatched() bool {
 
 // Ref names a payout as a subject of screening.
 func (p *Payment) Ref() screening.Ref {
-	return screening.Ref{ID: p.ID, Kind: screening.Payout, Tenant: p.Tenant, Owner: p.Owner}
+	return screening.Ref{ID: p.ID, Kind: screening.Payout, Tenant: p.Ledger(), Owner: p.Owner}
 }
 
 // Held reports whether screening holds an undispatched payout, so that it can be neither sent to the bank nor refunded.

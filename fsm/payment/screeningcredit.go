@@ -28,7 +28,7 @@ var heldCredits = store.NewTable("payment.held_credits", func(h *heldCredit) sto
 
 // Ref identifies an unmatched line as a subject of screening.
 func (u *Unmatched) Ref() screening.Ref {
-	return screening.Ref{ID: u.ID, Kind: screening.Credit, Tenant: u.Tenant}
+	return screening.Ref{ID: u.ID, Kind: screening.Credit, Tenant: u.Ledger()}
 }
 
 // IsScreened reports whether screening applies to the line, which is so for an unmatched credit on the bank rail.
@@ -122,7 +122,7 @@ func screenedCredit(ctx *fsm.Context, c *screening.Change) error {
 	switch {
 	case !found || !u.Waits() || awaitsReturns:
 		return nil
-	case c.Rejects() && c.WayBack != "":
+	case c.Rejects() && c.WayBack != "" && !u.lacksWayBack(ctx):
 		return u.returnRejected(ctx, c.WayBack)
 	case c.Standing == screening.Clear:
 		defer FollowRecalls(ctx, u.Tenant, u.External)
@@ -159,7 +159,7 @@ func (u *Unmatched) park(ctx *fsm.Context, c *screening.Change) error {
 }
 
 func (u *Unmatched) returnRejected(ctx *fsm.Context, payer string) error {
-	screening.Exempt(ctx, screening.Ref{ID: u.returnID(ctx), Kind: screening.Payout, Tenant: u.Tenant})
+	screening.Exempt(ctx, screening.Ref{ID: u.returnID(ctx), Kind: screening.Payout, Tenant: u.Ledger()})
 	return u.endByReturn(ctx, payer)
 }
 

@@ -18,12 +18,14 @@ const (
 	ByLine    Evidence = "line"    // a line that is attached to it
 )
 
-// lacksLine reports whether a transaction of a ledger has no statement line.
-var lacksLine func(r store.Reader, transaction string) bool
+// lacksLine reports whether a transaction of a ledger has no statement line of the tenant's bank account.
+var lacksLine func(r store.Reader, tenant, transaction string) bool
 
 // SetLineLookup sets the function that reports whether a ledger's transaction has no statement line. Package book calls it
 // once while the program starts, since this package cannot import book.
-func SetLineLookup(isUnstated func(r store.Reader, transaction string) bool) { lacksLine = isUnstated }
+func SetLineLookup(isUnstated func(r store.Reader, tenant, transaction string) bool) {
+	lacksLine = isUnstated
+}
 
 // hasLeft reports whether the books know that the bank has debited a payout.
 func (p *Payment) hasLeft() bool { return p.Status == Settled || p.Status == Returned || p.Out.Bounced }
@@ -35,7 +37,7 @@ func (p *Payment) AwaitsDebit(r store.Reader) bool {
 	case p.Direction != Out || p.Rail != Bank:
 		return false
 	case p.OfLedger() && p.Transaction != "":
-		return lacksLine(r, p.Transaction)
+		return lacksLine(r, p.Tenant, p.Transaction)
 	case p.Out.Batch == 0 && store.VersionOf(r) < 5:
 		return false
 	}
@@ -56,7 +58,7 @@ func (p *Payment) bouncedByFile() bool { return p.Out.Bounced && p.Out.ACH.Retur
 
 func (p *Payment) hasReturnLine(r store.Reader) bool {
 	if p.Out.ReturnTransaction != "" {
-		return !lacksLine(r, p.Out.ReturnTransaction)
+		return !lacksLine(r, p.Tenant, p.Out.ReturnTransaction)
 	}
 	return p.Out.RefundedBy == ByLine || p.hasLineUnder(r, p.Out.ReturnedBy)
 }

@@ -30,6 +30,8 @@ type PayIn struct {
 	Name      string `cbor:"3,keyasint"` // of the bank account
 	IBAN      string `cbor:"4,keyasint"`
 	BIC       string `cbor:"5,keyasint,omitempty"`
+	// BankAccount is the name of a ledger's bank account. It is empty for MainAccount.
+	BankAccount string `cbor:"6,keyasint,omitempty" since:"6"`
 }
 
 // OfWallet is the input of GiveReference.
@@ -64,8 +66,14 @@ func HasStandingReference(r store.Reader, id store.ID) bool {
 	return found
 }
 
-// StandingPayIn returns the pay-in details of a wallet or of a ledger's account, and generates its standing reference if it
-// has none.
+// StandingReference returns the first standing reference of a wallet or of a ledger's account, or "" if it has none.
+func StandingReference(r store.Reader, id store.ID) string {
+	s, _ := standingOfWallet.Get(r, id)
+	return s.Reference
+}
+
+// StandingPayIn returns the details with which a wallet or a ledger's account is paid at the tenant's bank account, and
+// generates its standing reference if it has none. That reference is the same at all bank accounts of a ledger.
 func StandingPayIn(ctx *fsm.Context, tenant string, id store.ID, currency string) (PayIn, error) {
 	account, err := BankOf(ctx, tenant)
 	if err != nil {
@@ -73,10 +81,10 @@ func StandingPayIn(ctx *fsm.Context, tenant string, id store.ID, currency string
 	}
 	s, drawn := standingOfWallet.Get(ctx, id)
 	if !drawn {
-		s = WalletReference{Reference: newReference(ctx), Tenant: tenant, Wallet: id}
+		s = WalletReference{Reference: newReference(ctx), Tenant: LedgerOf(tenant), Wallet: id}
 		standings.Put(ctx, s)
 	}
-	return PayIn{Reference: s.Reference, Currency: currency, Name: account.Name, IBAN: account.Number, BIC: account.BIC}, nil
+	return PayIn{Reference: s.Reference, Currency: currency, Name: account.Name, IBAN: account.Number, BIC: account.BIC, BankAccount: furtherNameOf(tenant)}, nil
 }
 
 // match credits a receipt to the reference's wallet, or returns the reason why it cannot. No checkout has checked the
@@ -109,15 +117,14 @@ func OwnersReference(r store.Reader, p *Payment) string {
 	if isPartner && len(Currencies(p.Platform)) > 0 {
 		return PayInReference(partner)
 	}
-	s, _ := standingOfWallet.Get(r, p.Wallet)
-	return s.Reference
+	return StandingReference(r, p.Wallet)
 }
 
 // HolderOfReference returns the tenant's wallet, account or customer to which a standing reference belongs, or "" if there
 // is none.
 func HolderOfReference(r store.Reader, tenant, reference string) store.ID {
 	s, _ := standings.Get(r, store.Text(reference))
-	if s.Tenant != tenant {
+	if s.Tenant != LedgerOf(tenant) {
 		return ""
 	}
 	return s.Wallet

@@ -139,7 +139,7 @@ func dismissalRule(r store.Reader, name string, c Ending) (fsm.Rule, error) {
 // LineRule is the rule for a task of staff about a waiting line of a ledger.
 func LineRule(r store.Reader, name string, u Unmatched) (fsm.Rule, error) {
 	rule := fsm.Rule{Subject: string(u.ID)}
-	if u.Tenant != name || !IsBound(r, name) || !u.Waits() {
+	if u.Ledger() != name || !IsBound(r, name) || !u.Waits() {
 		return rule, ErrNoUnmatched
 	}
 	return rule, nil
@@ -151,7 +151,7 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 		return Unmatched{}, identity.ErrForbidden
 	}
 	u, ok := unmatchedByID.Get(ctx, c.ID)
-	if !ok || u.Tenant != ctx.Actor.Tenant && !identity.Operates(ctx, ctx.Actor, u.Tenant) || !u.Waits() {
+	if !ok || u.Tenant != ctx.Actor.Tenant && !identity.Operates(ctx, ctx.Actor, u.Ledger()) || !u.Waits() {
 		return Unmatched{}, ErrNoUnmatched
 	}
 	if u.Held(ctx, AsDismissed) {

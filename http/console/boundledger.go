@@ -34,7 +34,7 @@ func (s *Search) inBoundLedgers() {
 		if binding.Account.Number == number {
 			s.addInBooks(name, Path("ledgers", name, "bank"), "Bank account of "+name, number)
 		}
-		s.addLedgerPayout(binding.PayoutID(s.Text))
+		s.addLedgerPayout(payment.PayoutID(s.View, name, s.Text))
 		s.addLedgerLine(name, store.ID(s.Text))
 		line, stated := payment.LineOf(s.View, name, s.Text)
 		if stated {

@@ -77,8 +77,21 @@ var UnmatchedReasons = []UnmatchedReason{
 	{
 		Reason:     payment.SeveralPayees,
 		IsOrdinary: true,
-		Meaning:    "This line has the references of several customers",
+		Meaning:    "This line has the references of several customers, or one customer’s virtual account number with another reference",
 		Remedy:     "Give each customer their share, or return the money to the payer",
+	},
+	{
+		Reason:     payment.OwnTransfer,
+		IsOrdinary: true,
+		Meaning:    "This line is a transfer between two of the ledger’s own bank accounts, and Coffer has not found its other side yet",
+		Remedy: "Import the other bank’s statement, and Coffer books the transfer. If that bank names no counterparty, or the two amounts differ, " +
+			"book this line to the asset account of the other bank account. If the books have the transfer already, match the line with its transaction",
+	},
+	{
+		Reason:  payment.OtherBank,
+		Meaning: "This line refers to a payout that leaves from another bank account of the ledger",
+		Remedy: "If it is a debit, two banks may have paid the payout, so ask both of them. " +
+			"If it is a credit, the payout has gone to your own account or has come back to it, so book the line to the account that should have the money",
 	},
 	{
 		Reason:  payment.Conflicting,

@@ -100,7 +100,7 @@ func showRecall(v *store.View, l *book.ListedLine) *recallView {
 	if l.Recall.Account != "" {
 		view.Account = new(ledger.NameOf(v, l.Recall.Account))
 	}
-	if deposit, found := payment.LineAt(v, l.Ledger, l.Recall.Credit); found {
+	if deposit, found := payment.LineAt(v, l.Tenant, l.Recall.Credit); found {
 		view.Line = new(string(deposit.ID()))
 		view.Transaction = orNull(deposit.State(v).Transaction)
 	}
@@ -123,7 +123,7 @@ func showBankLine(v *store.View, l *book.ListedLine, people *personal.Reader) ba
 		reason = ledger.ErrClosed.Code
 	}
 	// If the archive cannot be read, the line is shown without its account.
-	postings, _ := postingsAt(v, l.Ledger, l.State.Transaction)
+	postings, _ := postingsAt(v, l.Ledger(), l.State.Transaction)
 	return bankLineView{
 		EndToEnd: decrypted.EndToEnd, Creditor: decrypted.Creditor, Account: accountOf(v, l, postings),
 		ID: stated.ID(), BankReference: stated.External, Date: l.Day.String(), Amount: l.Amount, Currency: l.Currency,
@@ -149,7 +149,7 @@ func postingsAt(v *store.View, name, transaction string) (postings []book.Postin
 // accountOf returns the account on the other side of the postings that move the bound account in the
 // line's direction. It returns nil if there is no such account, or more than one.
 func accountOf(v *store.View, l *book.ListedLine, postings []book.Posting) *string {
-	bank, _ := book.BankOf(v, l.Ledger) // A ledger with lines has a bank account.
+	bank, _ := book.BankOf(v, l.Tenant) // A ledger with lines has a bank account.
 	bound, _ := bank.In(l.Currency)
 	name, only := ledger.NameOf(v, bound.ID), ""
 	for _, p := range postings {

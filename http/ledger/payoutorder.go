@@ -175,11 +175,11 @@ func (r *payoutRequest) checkWritable(v *store.View, l book.Ledger, keys *person
 	binding, _ := payment.BindingOf(v, l.Name)
 	debit, _ := ledger.Named(v, l.Name, r.Debit)
 	_, hasCurrency := bank.In(debit.Currency)
-	_, isKnown := payment.LedgerPayout(v, binding.PayoutID(r.Reference))
+	_, isKnown := payment.LedgerPayout(v, payment.PayoutID(v, l.Name, r.Reference))
 	if isKnown || !hasCurrency {
 		return nil
 	}
-	sent := payment.LostTerms(v, binding.PayoutID(r.Reference))
+	sent := payment.LostTerms(v, payment.PayoutID(v, l.Name, r.Reference))
 	wasSent := func(terms bankfile.Terms) bool { return terms.Keyed(hashes.Name) == sent }
 	if sent != 0 && !slices.ContainsFunc(bankfile.SpellingsOf(r.Amount, debit.Currency, r.destination().Number), wasSent) {
 		return book.ErrReference.With(fsm.Text("field", "reference"))

@@ -216,7 +216,7 @@ func (t *Testbed) stateNewDay(ctx context.Context) error {
 	})
 	for _, bank := range banks {
 		for _, bound := range bank.Accounts {
-			if err := t.stateNewDayOf(ctx, bank.Ledger, bound.Currency); err != nil {
+			if err := t.stateNewDayOf(ctx, bank.Tenant, bound.Currency); err != nil {
 				return err
 			}
 		}

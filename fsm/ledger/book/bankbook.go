@@ -47,7 +47,7 @@ type LineBooking struct {
 var BookLine = fsm.Command[LineBooking, ListedLine]{
 	Name: "book.book_line/1", Since: BankVersion, Rejects: fsm.Rejections{
 		ErrReadOnly, ErrNoBank, ErrNoLine, ErrLineEnded, payment.ErrLineScreened, ErrLineMismatch, ErrNoTransaction, ErrHasLine,
-		payment.ErrNoPayout, payment.ErrMayBePayout, ErrBeyondLine, ErrLineUndone,
+		payment.ErrNoPayout, payment.ErrMayBePayout, ErrBeyondLine, ErrLineUndone, payment.ErrRetired,
 		ErrNoAccount, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,
 	},
 	Words: fsm.Words{
@@ -88,19 +88,19 @@ func bookingRule(r store.Reader, name string, c LineBooking) (fsm.Rule, error) {
 	if c.Force {
 		return fsm.Rule{}, fsm.ErrNoTask
 	}
-	stated, _ := payment.LineByID(r, name, c.Line)
-	u, _ := payment.FindUnmatched(r, name, payment.Bank, stated.External)
+	stated, _ := payment.LineInLedger(r, name, c.Line)
+	u, _ := payment.FindUnmatched(r, stated.Tenant, payment.Bank, stated.External)
 	rule, err := payment.LineRule(r, name, u)
 	rule.AsKey = true
 	return rule, err
 }
 
 func bookLine(ctx *fsm.Context, c LineBooking) (ListedLine, error) {
-	b, err := writableBank(ctx)
+	name, err := writableBankLedger(ctx)
 	if err != nil {
 		return ListedLine{}, err
 	}
-	w, err := c.findWaiting(ctx, &b, c.Line)
+	w, err := c.findWaiting(ctx, name, c.Line)
 	if err != nil {
 		return ListedLine{}, err
 	}
@@ -111,8 +111,8 @@ func bookLine(ctx *fsm.Context, c LineBooking) (ListedLine, error) {
 	if err := w.book(ctx, &c); err != nil {
 		return ListedLine{}, err
 	}
-	payment.FollowRecalls(ctx, b.Ledger, w.line.External)
-	return FindLine(ctx, b.Ledger, c.Line)
+	payment.FollowRecalls(ctx, w.line.Tenant, w.line.External)
+	return FindLine(ctx, name, c.Line)
 }
 
 // waitingLine is an unmatched statement line that BookLine is booking.
@@ -122,16 +122,17 @@ type waitingLine struct {
 	row  payment.Unmatched
 }
 
-func (c *LineBooking) findWaiting(ctx *fsm.Context, b *Bank, id store.ID) (waitingLine, error) {
-	listed, err := FindLine(ctx, b.Ledger, id)
+func (c *LineBooking) findWaiting(ctx *fsm.Context, name string, id store.ID) (waitingLine, error) {
+	listed, err := FindLine(ctx, name, id)
 	if err != nil {
 		return waitingLine{}, err
 	}
 	if listed.State.Status != payment.LineWaiting {
 		return waitingLine{}, ErrLineEnded.With(field("id"), fsm.Text("lineStatus", string(listed.State.Status)))
 	}
-	w := waitingLine{bank: *b, line: listed.Stated(ctx)}
-	w.row, _ = payment.FindUnmatched(ctx, b.Ledger, payment.Bank, w.line.External)
+	w := waitingLine{line: listed.Stated(ctx)}
+	w.bank, _ = banks.Get(ctx, store.Text(listed.Tenant))
+	w.row, _ = payment.FindUnmatched(ctx, listed.Tenant, payment.Bank, w.line.External)
 	w.row.NoteRecall(ctx)
 	as := payment.AsCredit
 	if c.Payer != "" {
@@ -195,11 +196,11 @@ func (w *waitingLine) mismatch(r store.Reader, member string) error {
 
 func (w *waitingLine) match(ctx *fsm.Context, c *LineBooking) (transaction string, err error) {
 	const member = "transactionId"
-	f, err := FindEntry(ctx, w.bank.Ledger, c.Transaction)
+	f, err := FindEntry(ctx, w.bank.Ledger(), c.Transaction)
 	if err != nil {
 		return "", ErrNoTransaction.With(field(member))
 	}
-	if _, hasLine := LineOfEntry(ctx, f.Entry.Index+1); hasLine {
+	if HasLineAt(ctx, w.bank.Tenant, f.Entry.Index+1) {
 		return "", ErrHasLine.With(field(member))
 	}
 	if !w.bank.Moves(f.Legs, w.line.Amount, w.line.Currency) {
@@ -221,6 +222,9 @@ func (w *waitingLine) post(ctx *fsm.Context, c *LineBooking, named []payment.Pay
 	bound, found := w.bank.In(w.line.Currency)
 	if !found || netDebit(c.Postings, ledger.NameOf(ctx, bound.ID)) != w.line.Amount {
 		return "", w.mismatch(ctx, "postings")
+	}
+	if err := w.checkTransferIsNew(ctx, c.Postings); err != nil {
+		return "", err
 	}
 	ended, err := w.payoutsEndedBy(ctx, c, named)
 	if err != nil {

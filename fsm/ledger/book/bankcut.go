@@ -65,7 +65,7 @@ func (w *waitingLine) bookPieces(ctx *fsm.Context, c *LineBooking) error {
 	var amounts []ledger.Amount
 	var bookings []LineBooking
 	for _, id := range c.Transactions {
-		f, err := FindEntry(ctx, w.bank.Ledger, id)
+		f, err := FindEntry(ctx, w.bank.Ledger(), id)
 		if err != nil {
 			return err
 		}
@@ -87,16 +87,17 @@ func (w *waitingLine) bookPieces(ctx *fsm.Context, c *LineBooking) error {
 }
 
 // matchTogether matches several lines to one transaction, which must move their sum. The lines must have the same
-// currency, and must be all debits or all credits.
+// bank account and currency, and must be all debits or all credits.
 func (w *waitingLine) matchTogether(ctx *fsm.Context, c *LineBooking) error {
 	all, sum := []waitingLine{*w}, *w
 	for _, id := range c.OtherLines {
-		other, err := c.findWaiting(ctx, &w.bank, id)
+		other, err := c.findWaiting(ctx, w.bank.Ledger(), id)
 		if err != nil {
 			return err
 		}
 		isNamedTwice := slices.ContainsFunc(all, func(l waitingLine) bool { return l.row.ID == other.row.ID })
-		if isNamedTwice || len(all) == payment.MaxPieces || other.row.Currency != w.row.Currency || other.row.Debit != w.row.Debit {
+		isAlike := other.row.Tenant == w.row.Tenant && other.row.Currency == w.row.Currency && other.row.Debit == w.row.Debit
+		if isNamedTwice || len(all) == payment.MaxPieces || !isAlike {
 			return ErrLineMismatch
 		}
 		all = append(all, other)
@@ -111,15 +112,15 @@ func (w *waitingLine) matchTogether(ctx *fsm.Context, c *LineBooking) error {
 	for _, l := range all {
 		l.row.NoteCredited(ctx, c.Transaction)
 		l.row.Posted(ctx, c.Transaction)
-		payment.FollowRecalls(ctx, w.bank.Ledger, l.line.External)
+		payment.FollowRecalls(ctx, w.bank.Tenant, l.line.External)
 	}
 	return nil
 }
 
-// matchedSum adds up the lines in a currency that are matched with one transaction.
-func matchedSum(r store.Reader, transaction, currency string) (sum ledger.Amount) {
+// matchedSum adds up the bank account's lines in a currency that are matched with one transaction.
+func (b *Bank) matchedSum(r store.Reader, transaction, currency string) (sum ledger.Amount) {
 	for _, l := range linesByHeight.Scan(r, store.Uint64(ledger.HeightOf(transaction)), nil) {
-		if l.Currency == currency {
+		if l.Tenant == b.Tenant && l.Currency == currency {
 			sum += l.Stated(r).Amount
 		}
 	}

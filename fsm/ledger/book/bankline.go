@@ -3,7 +3,6 @@ package book
 import (
 	"cmp"
 	"fmt"
-	"iter"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -14,7 +13,7 @@ import (
 // ListedLine indexes a ledger's payment.Line by its state and by its transaction. It only mirrors payment.Line.State,
 // which decides the state. Each change of a ListedLine records an event.
 type ListedLine struct {
-	Ledger   string            `cbor:"1,keyasint,omitempty"`
+	Tenant   string            `cbor:"1,keyasint,omitempty"` // of its bank account; see payment.TenantOf
 	Number   uint64            `cbor:"2,keyasint"`
 	Day      payment.Day       `cbor:"3,keyasint"` // a later file may supply a date that was missing
 	State    payment.LineState `cbor:"4,keyasint"`
@@ -31,14 +30,14 @@ type ListedLine struct {
 
 type lineKey = store.Pair[store.Text, store.Uint64]
 
-func lineIn(name string, number uint64) lineKey {
-	return store.PairOf(store.Text(name), store.Uint64(number))
+func lineIn(tenant string, number uint64) lineKey {
+	return store.PairOf(store.Text(tenant), store.Uint64(number))
 }
 
 var (
-	listedLines   = store.NewTable("book.lines", func(l *ListedLine) lineKey { return lineIn(l.Ledger, l.Number) }).Since(BankVersion)
+	listedLines   = store.NewTable("book.lines", func(l *ListedLine) lineKey { return lineIn(l.Tenant, l.Number) }).Since(BankVersion)
 	linesByStatus = store.AddIndex(listedLines, "status", func(l *ListedLine) (nameKey, bool) {
-		return nameIn(l.Ledger, string(l.State.Status)), true
+		return nameIn(l.Tenant, string(l.State.Status)), true
 	})
 	linesByHeight = store.AddIndex(listedLines, "transaction", func(l *ListedLine) (store.Uint64, bool) {
 		return store.Uint64(ledger.HeightOf(l.State.Transaction)), l.State.Transaction != ""
@@ -48,32 +47,26 @@ var (
 // ErrNoLine means that the ledger has no statement line with the given id.
 var ErrNoLine = fsm.Reject(fsm.NotFound, "line_not_found")
 
+// Ledger returns the name of the line's ledger.
+func (l *ListedLine) Ledger() string { return payment.LedgerOf(l.Tenant) }
+
 // Stated returns the line as the bank's statement reported it.
 func (l *ListedLine) Stated(r store.Reader) payment.Line {
-	stated, _ := payment.LineAt(r, l.Ledger, l.Number)
+	stated, _ := payment.LineAt(r, l.Tenant, l.Number)
 	return stated
 }
 
-// FindLine returns a line of a ledger by its id.
+// FindLine returns a line by its id, at whichever bank account of the ledger it is.
 func FindLine(r store.Reader, name string, id store.ID) (ListedLine, error) {
-	stated, _ := payment.LineByID(r, name, id)
-	l, found := listedLines.Get(r, lineIn(name, stated.Number))
+	stated, _ := payment.LineInLedger(r, name, id)
+	l, found := listedLines.Get(r, lineIn(stated.Tenant, stated.Number))
 	if !found {
 		return ListedLine{}, ErrNoLine.With(field("id"))
 	}
 	return l, nil
 }
 
-// BankLines iterates over the statement lines of a ledger that have the given status, in import order.
-// An empty status selects all lines.
-func BankLines(order store.Order, r store.Reader, name string, status payment.LineStatus, after store.Cursor) iter.Seq2[store.Cursor, ListedLine] {
-	if status == "" {
-		return listedLines.ScanIn(order, r, store.Text(name), after)
-	}
-	return linesByStatus.ScanIn(order, r, nameIn(name, string(status)), after)
-}
-
-// LineOfEntry returns the statement line that is matched to the transaction at the given height.
+// LineOfEntry returns a statement line that is matched to the transaction at the given height, at any bank account.
 func LineOfEntry(r store.Reader, height uint64) (ListedLine, bool) {
 	for _, l := range linesByHeight.Scan(r, store.Uint64(height), nil) {
 		return l, true
@@ -81,10 +74,22 @@ func LineOfEntry(r store.Reader, height uint64) (ListedLine, bool) {
 	return ListedLine{}, false
 }
 
+// HasLineAt reports whether a statement line of one bank account is matched to the transaction at the given height.
+func HasLineAt(r store.Reader, tenant string, height uint64) bool {
+	for _, line := range linesByHeight.Keys(r, store.Uint64(height), nil) {
+		if line.First == store.Text(tenant) {
+			return true
+		}
+	}
+	return false
+}
+
 // LinesOfEntry returns all statement lines that are matched to the transaction at the given height. There are several if staff
-// have matched them together.
-func LinesOfEntry(r store.Reader, height uint64) []ListedLine {
-	lines, _ := store.Collect(linesByHeight.Scan(r, store.Uint64(height), nil), payment.MaxPieces)
+// have matched them together, or if the transaction is a transfer between the ledger's bank accounts.
+func LinesOfEntry(r store.Reader, height uint64) (lines []ListedLine) {
+	for _, l := range linesByHeight.Scan(r, store.Uint64(height), nil) {
+		lines = append(lines, l)
+	}
 	return lines
 }
 
@@ -101,7 +106,7 @@ func stateOf(r store.Reader, stated *payment.Line, wasListed bool) payment.LineS
 func onLineTouched(ctx *fsm.Context, stated *payment.Line) error {
 	before, wasListed := listedLines.Get(ctx, lineIn(stated.Tenant, stated.Number))
 	l := ListedLine{
-		Ledger: stated.Tenant, Number: stated.Number, Day: stated.Day, State: stateOf(ctx, stated, wasListed), PostedOn: before.PostedOn,
+		Tenant: stated.Tenant, Number: stated.Number, Day: stated.Day, State: stateOf(ctx, stated, wasListed), PostedOn: before.PostedOn,
 		Amount: stated.Amount, Currency: stated.Currency, At: stated.At,
 	}
 	if ctx.Version >= 6 {
@@ -116,23 +121,28 @@ func onLineTouched(ctx *fsm.Context, stated *payment.Line) error {
 	if l.State.Transaction != "" && l.PostedOn == 0 {
 		f := ledger.FactAt(ctx, ledger.HeightOf(l.State.Transaction)-1)
 		l.PostedOn = f.Day(ctx)
-		endUnstated(ctx, l.Ledger, l.PostedOn, f.Entry.Index+1)
+		b, _ := banks.Get(ctx, store.Text(l.Tenant))
+		b.endUnstated(ctx, l.PostedOn, f.Entry.Index+1)
 	}
-	if l.State.Transaction != "" && l.State.Transaction != before.State.Transaction {
+	hasNewTransaction := l.State.Transaction != "" && l.State.Transaction != before.State.Transaction
+	if hasNewTransaction {
 		stated.Trace(ctx, ledger.HeightOf(l.State.Transaction))
 	}
 	listedLines.Put(ctx, l)
 	l.recordStep(ctx, before.State)
-	e := Event{Ledger: l.Ledger, At: ctx.Tick(), Type: LineCreated, Line: &l}
+	e := Event{Ledger: l.Ledger(), At: ctx.Tick(), Type: LineCreated, Line: &l}
 	if wasListed {
 		e.Type = LineUpdated
 	}
 	record(ctx, e)
+	if hasNewTransaction {
+		l.matchOtherSide(ctx)
+	}
 	return nil
 }
 
 func checkListedLines(v *store.View) error {
-	for _, name := range payment.BoundLedgers(v) {
+	for _, name := range payment.BoundTenants(v) {
 		for number := range payment.IntakeOf(v, name).Lines {
 			stated, _ := payment.LineAt(v, name, number+1)
 			l, listed := listedLines.Get(v, lineIn(name, number+1))
@@ -149,11 +159,11 @@ func checkListedLines(v *store.View) error {
 func checkLineTransactions(v *store.View) error {
 	for _, l := range linesByHeight.Scan(v, store.All{}, nil) {
 		stated := l.Stated(v)
-		b, _ := banks.Get(v, store.Text(l.Ledger))
-		f, err := FindEntry(v, l.Ledger, l.State.Transaction)
-		fits := b.Moves(f.Legs, stated.Amount, stated.Currency) || b.Moves(f.Legs, matchedSum(v, l.State.Transaction, l.Currency), l.Currency)
+		b, _ := banks.Get(v, store.Text(l.Tenant))
+		f, err := FindEntry(v, l.Ledger(), l.State.Transaction)
+		fits := b.Moves(f.Legs, stated.Amount, stated.Currency) || b.Moves(f.Legs, b.matchedSum(v, l.State.Transaction, l.Currency), l.Currency)
 		if err != nil || !fits || f.Day(v) != l.PostedOn {
-			return fmt.Errorf("line %d of %s has a transaction of another amount or day", l.Number, l.Ledger)
+			return fmt.Errorf("line %d of %s has a transaction of another amount or day", l.Number, l.Tenant)
 		}
 	}
 	return nil
@@ -175,11 +185,8 @@ func OriginOf(r store.Reader, f *ledger.Fact) (payment.Payment, payment.Line) {
 	if f.PrivateText(lineMember) == "" {
 		return payment.Payment{}, payment.Line{}
 	}
-	l, hasLine := LineOfEntry(r, f.Entry.Index+1)
-	if !hasLine { // Staff have undone the booking.
-		a, _ := ledger.Get(r, f.Legs[0].Account)
-		l, _ = FindLine(r, a.Tenant, store.ID(f.PrivateText(lineMember)))
-	}
+	a, _ := ledger.Get(r, f.Legs[0].Account)
+	l, _ := FindLine(r, a.Tenant, store.ID(f.PrivateText(lineMember)))
 	p, _ := payment.LedgerPayout(r, l.State.Payout)
 	if p.Transaction == f.TransactionID() || p.Out.ReturnTransaction == f.TransactionID() {
 		return p, payment.Line{}

@@ -13,7 +13,8 @@ import (
 const lineMember = "line"
 
 // onLineOffered matches a statement line to a transaction whose reference the line quotes. If there is none, and the
-// line quotes the standing reference of an account, it credits the amount to that account.
+// line quotes the standing reference of an account, it credits the amount to that account. Failing that, the line may be
+// one side of a transfer between the ledger's bank accounts.
 func onLineOffered(ctx *fsm.Context, o *payment.Offer) error {
 	b, _ := banks.Get(ctx, store.Text(o.Line.Tenant))
 	bound, hasCurrency := b.In(o.Line.Currency)
@@ -27,7 +28,13 @@ func onLineOffered(ctx *fsm.Context, o *payment.Offer) error {
 		return nil
 	}
 	o.Transaction = named
-	if o.Transaction != "" || o.Account == "" || o.Account == bound.ID {
+	isDeposit := o.Account != "" && !MirrorsBank(ctx, b.Ledger(), o.Account)
+	switch {
+	case o.Transaction != "":
+		return nil
+	case !isDeposit && o.Line.IsOwnTransfer():
+		return b.offerTransfer(ctx, o)
+	case !isDeposit:
 		return nil
 	}
 	if o.Line.Amount > ledger.MaxAmount {
@@ -51,8 +58,8 @@ func onLineOffered(ctx *fsm.Context, o *payment.Offer) error {
 // transaction does not credit that account.
 func (b *Bank) findNamedTransaction(ctx *fsm.Context, o *payment.Offer) (transaction string, conflicts bool) {
 	for _, reference := range o.References {
-		height, found := ByReference(ctx, b.Ledger, reference)
-		if !found || !IsUnstated(ctx, height) {
+		height, found := ByReference(ctx, b.Ledger(), reference)
+		if !found || !IsUnstated(ctx, b.Tenant, height) {
 			continue
 		}
 		f := ledger.FactAt(ctx, height-1)
@@ -73,11 +80,10 @@ func (b *Bank) findNamedTransaction(ctx *fsm.Context, o *payment.Offer) (transac
 	return transaction, false
 }
 
-// IsUnstated reports whether the transaction at the given height has neither a statement line nor a
-// reversal. It does not read the archive.
-func IsUnstated(r store.Reader, height uint64) bool {
-	_, hasLine := LineOfEntry(r, height)
-	return !hasLine && !reversals.Has(r, store.Uint64(height))
+// IsUnstated reports whether the transaction at the given height has neither a statement line of the tenant's bank
+// account nor a reversal. It does not read the archive.
+func IsUnstated(r store.Reader, tenant string, height uint64) bool {
+	return !HasLineAt(r, tenant, height) && !reversals.Has(r, store.Uint64(height))
 }
 
 // Moves reports whether the legs of a transaction move the bound account of a currency by the amount of a line.
@@ -98,7 +104,7 @@ func valueDay(ctx *fsm.Context, l *payment.Line, offset Offset) ledger.Day {
 	if !dated || l.Undated {
 		day = ledger.LastDay
 	}
-	return max(min(day, offset.today(ctx)), ledger.LockOf(ctx, l.Tenant).Through+1)
+	return max(min(day, offset.today(ctx)), ledger.LockOf(ctx, l.Ledger()).Through+1)
 }
 
 // postBankMovement posts a movement that has already happened at the bank, so it overrides limits and freezes. A
@@ -115,7 +121,10 @@ func postBankMovement(ctx *fsm.Context, l *payment.Line, p ledger.Posting, priva
 // payout outcomes, there is no real line, and l.Number is zero. postFor does not check who the actor is.
 func postFor(ctx *fsm.Context, l *payment.Line, d *Draft, t ledger.Transaction) (done Booked, err error) {
 	err = ledger.Append(ctx, func(poster *ledger.Poster) error {
-		c := postingContext{ctx: ctx, ledger: l.Tenant, poster: poster, hasLine: l.Number != 0}
+		c := postingContext{ctx: ctx, ledger: l.Ledger(), poster: poster}
+		if l.Number != 0 {
+			c.hasLineAt = func(tenant string) bool { return tenant == l.Tenant }
+		}
 		done, err = c.book(d, t)
 		return err
 	})

@@ -13,7 +13,9 @@ import (
 const payoutsMember = "payoutIds"
 
 func init() {
-	payment.SetLineLookup(func(r store.Reader, transaction string) bool { return IsUnstated(r, ledger.HeightOf(transaction)) })
+	payment.SetLineLookup(func(r store.Reader, tenant, transaction string) bool {
+		return IsUnstated(r, tenant, ledger.HeightOf(transaction))
+	})
 }
 
 func wrongPayouts(format string, values ...any) error {
@@ -36,8 +38,11 @@ func (w *waitingLine) namedPayouts(r store.Reader, c *LineBooking) (named []paym
 	var sum ledger.Amount
 	for _, share := range c.Payouts {
 		p, found := payment.LedgerPayout(r, share.Payout)
-		if !found || p.Tenant != w.bank.Ledger {
+		if !found || p.Ledger() != w.bank.Ledger() {
 			return nil, payment.ErrNoPayout.With(field(payoutsMember))
+		}
+		if p.Tenant != w.bank.Tenant {
+			return nil, wrongPayouts("names %s, which leaves from the bank account %s, but the line is of %s", p.ID, payment.BankAccountOf(p.Tenant), w.bank.Name())
 		}
 		if seen[p.ID] {
 			return nil, wrongPayouts("names %s twice", p.ID)
@@ -88,6 +93,7 @@ func (w *waitingLine) payoutsEndedBy(ctx *fsm.Context, c *LineBooking, named []p
 		return named, w.checkCovered(ctx, c.Postings, named)
 	}
 	p, isNamed := payment.LedgerPayout(ctx, w.row.Payment)
+	isNamed = isNamed && p.Tenant == w.bank.Tenant
 	if isNamed && !c.NoPayout && w.endsPayout(ctx, &p, c.Postings) {
 		return []payment.Payment{p}, nil
 	}
@@ -100,7 +106,7 @@ func (w *waitingLine) payoutsEndedBy(ctx *fsm.Context, c *LineBooking, named []p
 		if w.row.Debit {
 			name = posting.Debit
 		}
-		account, _ := ledger.OwnID(ctx, w.bank.Ledger, name)
+		account, _ := ledger.OwnID(ctx, w.bank.Ledger(), name)
 		if err := w.checkNotPayout(ctx, c, account, -netDebit(c.Postings, name)); err != nil {
 			return nil, err
 		}

@@ -34,7 +34,7 @@ func (w *waitingLine) checkWithinLine(ctx *fsm.Context, postings []Posting, ende
 	forAll := w.allowedAmounts(ended)
 	forCustomers := w.allowedAmounts(nil) // A payout does not justify a change to another customer's account.
 	for _, name := range accountsOf(postings) {
-		id, _ := ledger.OwnID(ctx, w.bank.Ledger, name)
+		id, _ := ledger.OwnID(ctx, w.bank.Ledger(), name)
 		account, exists := ledger.Get(ctx, id)
 		if !exists {
 			continue // The posting step rejects the unknown account and names it.

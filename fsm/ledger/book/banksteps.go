@@ -10,7 +10,7 @@ import (
 // LineStep records that a person or a ledger's application has changed the status of a statement line. What an import does
 // to a line has no step, and neither has anything that happened before version 6.
 type LineStep struct {
-	Ledger string      `cbor:"1,keyasint"`
+	Tenant string      `cbor:"1,keyasint"`
 	Line   uint64      `cbor:"2,keyasint"` // the line's number
 	Number uint64      `cbor:"3,keyasint"` // from 0, for each line
 	At     store.Time  `cbor:"4,keyasint"`
@@ -21,12 +21,12 @@ type LineStep struct {
 }
 
 var lineSteps = store.NewTable("book.line_steps", func(s *LineStep) store.Pair[lineKey, store.Uint64] {
-	return store.PairOf(lineIn(s.Ledger, s.Line), store.Uint64(s.Number))
+	return store.PairOf(lineIn(s.Tenant, s.Line), store.Uint64(s.Number))
 }).Since(6)
 
 // Steps returns what people and the ledger's application have done to the line, oldest first.
 func (l *ListedLine) Steps(r store.Reader) (steps []LineStep) {
-	for _, step := range lineSteps.Scan(r, lineIn(l.Ledger, l.Number), nil) {
+	for _, step := range lineSteps.Scan(r, lineIn(l.Tenant, l.Number), nil) {
 		steps = append(steps, step)
 	}
 	return steps
@@ -42,7 +42,7 @@ func (l *ListedLine) recordStep(ctx *fsm.Context, before payment.LineState) {
 	if by.Source == fsm.SourceBank || by.Source == fsm.SourceSystem {
 		return
 	}
-	lineSteps.Put(ctx, LineStep{Ledger: l.Ledger, Line: l.Number, Number: uint64(len(l.Steps(ctx))), At: ctx.Now, By: by, Before: before, After: l.State})
+	lineSteps.Put(ctx, LineStep{Tenant: l.Tenant, Line: l.Number, Number: uint64(len(l.Steps(ctx))), At: ctx.Now, By: by, Before: before, After: l.State})
 }
 
 // setPrecedent lets a booking serve as a suggestion for later lines, if it has moved the whole line to or from one account.
@@ -54,6 +54,6 @@ func (w *waitingLine) setPrecedent(ctx *fsm.Context, postings []Posting) {
 	if w.row.Debit {
 		other = postings[0].Debit
 	}
-	account, _ := ledger.OwnID(ctx, w.bank.Ledger, other)
+	account, _ := ledger.OwnID(ctx, w.bank.Ledger(), other)
 	w.line.SetPrecedent(ctx, payment.AsPosted, account)
 }

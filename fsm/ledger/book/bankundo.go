@@ -1,6 +1,8 @@
 package book
 
 import (
+	"slices"
+
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
@@ -36,7 +38,7 @@ const (
 
 // UndoLine makes a statement line that is booked or matched unmatched again. It reverses the transaction that was posted
 // for the line, and leaves alone one that the line was only matched to. Lines that were matched to one transaction together
-// are undone together. Afterwards only staff can resolve those lines.
+// are undone together, and so are both lines of a transfer that was posted for one of them. Afterwards only staff can resolve those lines.
 //
 // The reversal has the date of the booking, or the first open day if that date is in a closed period. If the account no longer
 // has the money, the reversal overdraws it, and is marked as forced. A sanctions hold on the account refuses it.
@@ -83,7 +85,7 @@ func (l *ListedLine) CheckUndoable(r store.Reader) error {
 		return err
 	}
 	stated := l.Stated(r)
-	u, _ := payment.FindUnmatched(r, l.Ledger, payment.Bank, stated.External)
+	u, _ := payment.FindUnmatched(r, l.Tenant, payment.Bank, stated.External)
 	switch {
 	case u.Cleared != payment.AsPosted || l.endsPayout(r):
 		return ErrLineFinal.With(fsm.Text("reason", "it has settled or returned a payout"))
@@ -102,11 +104,11 @@ func (l *ListedLine) endsPayout(r store.Reader) bool {
 }
 
 func undoLine(ctx *fsm.Context, c Undoing) (ListedLine, error) {
-	b, err := writableBank(ctx)
+	name, err := writableBankLedger(ctx)
 	if err != nil {
 		return ListedLine{}, err
 	}
-	l, err := FindLine(ctx, b.Ledger, c.Line)
+	l, err := FindLine(ctx, name, c.Line)
 	if err != nil {
 		return ListedLine{}, err
 	}
@@ -115,20 +117,28 @@ func undoLine(ctx *fsm.Context, c Undoing) (ListedLine, error) {
 	}
 	ctx.Evidence = fsm.StatedByBank
 	height := ledger.HeightOf(l.State.Transaction)
-	together := LinesOfEntry(ctx, height)
+	f := ledger.FactAt(ctx, height-1)
+	together, isBooking := l.UndoneWith(ctx, &f)
+	for i := range together {
+		if err := together[i].CheckUndoable(ctx); err != nil {
+			return ListedLine{}, err
+		}
+	}
 	for i := range together {
 		stated := together[i].Stated(ctx)
 		if err := stated.Unpost(ctx); err != nil {
 			return ListedLine{}, err
 		}
 	}
-	f := ledger.FactAt(ctx, height-1)
-	if IsUnstated(ctx, height) && f.PrivateText(lineMember) == string(c.Line) {
+	b, _ := banks.Get(ctx, store.Text(l.Tenant))
+	if isBooking {
 		err = b.reverseBooking(ctx, &f, c.Offset)
 		// The booking keeps its trace and the reversal gets one too, so the postings of a line still add up to its amount.
-		stated := l.Stated(ctx)
-		stated.Trace(ctx, height)
-		stated.Trace(ctx, ledger.Size(ctx))
+		for i := range together {
+			stated := together[i].Stated(ctx)
+			stated.Trace(ctx, height)
+			stated.Trace(ctx, ledger.Size(ctx))
+		}
 	} else {
 		b.endMatch(ctx, &f)
 		untraceMatches(ctx, &f, together)
@@ -136,20 +146,32 @@ func undoLine(ctx *fsm.Context, c Undoing) (ListedLine, error) {
 	if err != nil {
 		return ListedLine{}, err
 	}
-	return FindLine(ctx, b.Ledger, c.Line)
+	return FindLine(ctx, name, c.Line)
+}
+
+// UndoneWith returns the lines that UndoLine makes unmatched together with l, including l. The entry is that of l's
+// transaction. The result isBooking says that UndoLine reverses the transaction, because it was posted for one of those lines.
+func (l *ListedLine) UndoneWith(r store.Reader, f *ledger.Fact) (lines []ListedLine, isBooking bool) {
+	height := f.Entry.Index + 1
+	lines = LinesOfEntry(r, height)
+	origin, _ := FindLine(r, l.Ledger(), store.ID(f.PrivateText(lineMember)))
+	if origin.State.Transaction == l.State.Transaction && !reversals.Has(r, store.Uint64(height)) {
+		return lines, true
+	}
+	return slices.DeleteFunc(lines, func(other ListedLine) bool { return other.Tenant != l.Tenant }), false
 }
 
 // reverseBooking reverses the transaction that was posted for a line. The approver learns its date, and whether it is
 // forced, so an approval is refused if the month was closed or the money was spent after the request.
 func (b *Bank) reverseBooking(ctx *fsm.Context, f *ledger.Fact, offset Offset) error {
 	booked := f.Day(ctx)
-	r := Reversal{ID: f.TransactionID(), Draft: Draft{Day: max(booked, ledger.LockOf(ctx, b.Ledger).Through+1), Offset: offset}}
+	r := Reversal{ID: f.TransactionID(), Draft: Draft{Day: max(booked, ledger.LockOf(ctx, b.Ledger()).Through+1), Offset: offset}}
 	if r.Draft.Day > offset.today(ctx) { // The booking was made with another offset of the ledger's zone.
 		r.Draft.Offset = latestOffset
 	}
 	err := ledger.Append(ctx, func(poster *ledger.Poster) error {
 		// No statement line will come for the reversal, so it must stay out of the index of unstated transactions.
-		c := postingContext{ctx: ctx, ledger: b.Ledger, poster: poster, hasLine: true}
+		c := postingContext{ctx: ctx, ledger: b.Ledger(), poster: poster, hasLineAt: func(string) bool { return true }}
 		_, err := c.reverse(&r)
 		if !ledger.ErrFunds.Is(err) && !ledger.ErrFrozen.Is(err) && !ledger.ErrCeiling.Is(err) {
 			return err
@@ -180,8 +202,9 @@ func (b *Bank) endMatch(ctx *fsm.Context, f *ledger.Fact) {
 	for _, bound := range b.Accounts {
 		start, hasIndex := indexStarts.Get(ctx, bound.ID)
 		amount := b.Movement(f.Legs, bound.Currency)
-		if amount != 0 && hasIndex && height >= start.Height && IsUnstated(ctx, height) {
-			unstated.Put(ctx, Unstated{Account: bound.ID, Day: f.Day(ctx), Height: height, Amount: amount})
+		if amount != 0 && hasIndex && height >= start.Height && IsUnstated(ctx, b.Tenant, height) {
+			counterpart := b.Counterpart(ctx, f.Legs, bound.Currency)
+			unstated.Put(ctx, Unstated{Account: bound.ID, Day: f.Day(ctx), Height: height, Amount: amount, Counterpart: counterpart})
 		}
 	}
 }

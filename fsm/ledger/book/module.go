@@ -2,7 +2,7 @@
 // them. Package ledger keeps the balances, limits and account lines. This package adds what a client needs around them:
 // references, descriptions and metadata, and a list of events.
 //
-// A ledger with a bank account is also a tenant of package payment, which stores its statement lines and payouts. The
+// Each bank account of a ledger is a tenant of package payment, which stores its statement lines and payouts. The
 // files bank*.go and payout*.go post the money for both.
 //
 // Before a command gets here, the HTTP layer has validated the form of its input, encrypted its texts, and hashed the
@@ -25,7 +25,7 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name: "book",
 		Tables: fsm.Tables{
-			Bound:   []store.Shape{ledgers, currencies, periods, parties, holdings, banks, listedLines},
+			Bound:   []store.Shape{ledgers, currencies, periods, parties, holdings, banks, listedLines, virtualAccounts},
 			Derived: []store.Shape{pages, reversals, refunds, blocks},
 			Unbound: []store.Shape{
 				keyRates, accountTexts, accountTags, events, allDetails, transactionTags, references, importPermits, payees,
@@ -49,12 +49,13 @@ func Module() fsm.Module {
 			fsm.Handle(PutParty, putParty), fsm.Handle(AskScreening, askScreening),
 			fsm.Handle(ClosePeriod, closePeriod), fsm.Handle(HashBalances, hashBalances),
 			fsm.Handle(Bind, bind), fsm.Handle(GiveReference, giveReference), fsm.Handle(BookLine, bookLine), fsm.Handle(UndoLine, undoLine),
+			fsm.Handle(Retire, retire), fsm.Handle(SetVirtualAccount, setVirtualAccount), fsm.Handle(RemoveVirtualAccount, removeVirtualAccount),
 			fsm.Handle(OrderPayout, orderPayout), fsm.Handle(CancelPayout, cancelPayout), fsm.Handle(ApprovePayout, approvePayout), fsm.Handle(RejectPayout, rejectPayout),
 		},
 		Listens: []fsm.Listener{
 			ledger.HoldExpired.Listen(onHoldExpired), screening.Changed.Listen(onScreeningChanged), payment.ReferenceEntered.Listen(onReferenceEntered),
 			payment.Offered.Listen(onLineOffered), payment.LineTouched.Listen(onLineTouched), payment.Advanced.Listen(onPayoutAdvanced), payment.Concluded.Listen(onPaymentConcluded),
-			fsm.HistoryCut.Listen(onRestored), fsm.Finalized.Listen(noteUndescribedHistory),
+			payment.Moved.Listen(onPayoutMoved), fsm.HistoryCut.Listen(onRestored), fsm.Finalized.Listen(noteUndescribedHistory),
 		},
 		Invariants: append([]fsm.Invariant{
 			{Name: "an account is stopped while one of its parties is not clear", Check: checkStoppedAccounts},

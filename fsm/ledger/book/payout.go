@@ -55,7 +55,7 @@ func (p *Payout) Status() string { return p.State.LedgerStatus() }
 // FindPayout returns a payout of a ledger.
 func FindPayout(r store.Reader, name string, id store.ID) (Payout, error) {
 	p, found := payment.LedgerPayout(r, id)
-	if !found || p.Tenant != name {
+	if !found || p.Ledger() != name {
 		return Payout{}, payment.ErrNoPayout.With(field("id"))
 	}
 	return DescribePayout(r, p), nil
@@ -71,6 +71,8 @@ type PayoutOrder struct {
 	Speed     payment.Speed `cbor:"6,keyasint,omitempty" since:"5"`
 	Texts     Texts         `cbor:"7,keyasint,omitempty" since:"6"` // become those of the payout's hold
 	Fee       *Fee          `cbor:"8,keyasint,omitempty" since:"6"`
+	// BankAccount names the bank account that is to pay. It is empty for the default of the currency. See PayingBank.
+	BankAccount string `cbor:"9,keyasint,omitempty" since:"6"`
 }
 
 // OrderPayout creates a payout, and holds its money until the bank has paid it. A repeated request returns the original
@@ -78,19 +80,18 @@ type PayoutOrder struct {
 var OrderPayout = fsm.Command[PayoutOrder, Payout]{
 	Name: "book.order_payout/1", Since: BankVersion, Rejects: fsm.Rejections{
 		ErrReadOnly, ErrNoBank, ErrReference, ErrNoAccount, ErrInvalid, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
-		ledger.ErrCurrency, identity.ErrScopeMissing,
+		ledger.ErrCurrency, identity.ErrScopeMissing, ErrUnknownBank, payment.ErrRetired,
 	},
 	Words: fsm.Words{Title: "Payout request"},
 }
 
 func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
-	b, err := writableBank(ctx)
+	name, err := writableBankLedger(ctx)
 	if err != nil {
 		return Payout{}, err
 	}
-	binding, _ := payment.BindingOf(ctx, b.Ledger)
 	p := payment.Payment{
-		ID: binding.PayoutID(c.Reference.Text), Tenant: b.Ledger, Status: payment.Requested, Amount: c.Amount, Destination: c.Payee,
+		ID: payment.PayoutID(ctx, name, c.Reference.Text), Status: payment.Requested, Amount: c.Amount, Destination: c.Payee,
 		Out: payment.Outgoing{Reference: c.Reference.Text, Facts: hex.EncodeToString(c.Reference.Facts), Speed: c.Speed},
 	}
 	first, used := payment.LedgerPayout(ctx, p.ID)
@@ -102,14 +103,16 @@ func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 		repeated.Repeated = true
 		return repeated, nil
 	}
-	debit, err := (&postingContext{ctx: ctx, ledger: b.Ledger}).account(c.Debit, "debit")
+	debit, err := (&postingContext{ctx: ctx, ledger: name}).account(c.Debit, "debit")
 	if err != nil {
 		return Payout{}, err
 	}
-	bound, hasCurrency := b.In(debit.Currency)
-	if !hasCurrency {
-		return Payout{}, ErrNoBank.With(field("debit"), fsm.Text("reason", "is in "+debit.Currency+", in which no account is bound to the bank"))
+	b, err := PayingBank(ctx, name, c.BankAccount, debit.Currency, p.ID)
+	if err != nil {
+		return Payout{}, err
 	}
+	bound, _ := b.In(debit.Currency)
+	p.Tenant = b.Tenant
 	p.Out.Hold, err = c.placeHolds(ctx, p.ID, ledger.NameOf(ctx, bound.ID))
 	if err != nil {
 		return Payout{}, err
@@ -132,7 +135,7 @@ func (c *PayoutOrder) placeHolds(ctx *fsm.Context, payout store.ID, bound string
 	}
 	detail := holdDetail{Hold: hold.State.ID, Texts: c.Texts, Payout: payout}
 	if c.Fee != nil {
-		detail.Fee.Hold, err = c.holdFee(ctx, payout, bound)
+		detail.Fee.Hold, err = c.holdFee(ctx, payout)
 	}
 	holdDetails.Put(ctx, detail)
 	return hold.State.ID, err
@@ -174,7 +177,7 @@ func (a *BoundAccount) useLimit(ctx *fsm.Context, today ledger.Day, amount ledge
 }
 
 func onPayoutAdvanced(ctx *fsm.Context, a payment.Advance) error {
-	e := Event{Ledger: a.Payout.Tenant, At: ctx.Tick(), Type: PayoutUpdated, Subject: a.Payout.ID, PayoutStatus: a.Payout.Status}
+	e := Event{Ledger: a.Payout.Ledger(), At: ctx.Tick(), Type: PayoutUpdated, Subject: a.Payout.ID, PayoutStatus: a.Payout.Status}
 	if state := a.Payout.BankState(); state != (payment.BankState{}) {
 		e.BankState = &state
 	}

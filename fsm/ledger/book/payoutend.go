@@ -56,7 +56,7 @@ func settlePayout(ctx *fsm.Context, p *payment.Payment, bound store.ID) error {
 	}
 	p.Transaction = done.ID
 	recordCapture(ctx, hold, done.ID)
-	noteInCases(ctx, p.Tenant, posting, done.ID)
+	noteInCases(ctx, p.Ledger(), posting, done.ID)
 	return bookFee(ctx, p, done.Day)
 }
 
@@ -116,7 +116,7 @@ func checkPayoutHolds(v *store.View) error {
 		payment.Requested: ledger.Held, payment.Approved: ledger.Held, payment.Submitted: ledger.Held,
 		payment.Settled: ledger.Captured, payment.Returned: ledger.Captured, payment.Failed: ledger.Released,
 	}
-	for _, name := range payment.BoundLedgers(v) {
+	for _, name := range payment.BoundTenants(v) {
 		for _, p := range payment.All(v, name, payment.Out, nil) {
 			hold, _ := ledger.HoldOf(v, p.Out.Hold)
 			follows := hold.Status == wanted[p.Status] && hold.Amount == p.Amount && hold.Account == p.Wallet

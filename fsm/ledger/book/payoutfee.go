@@ -40,12 +40,12 @@ type PayoutFee struct {
 func FeeOf(f *ledger.Fact) store.ID { return store.ID(f.PrivateText(feeMember)) }
 
 // holdFee reserves the fee of a new payout, whose own amount is on hold already. It returns the id of the fee's hold.
-func (c *PayoutOrder) holdFee(ctx *fsm.Context, payout store.ID, bound string) (store.ID, error) {
+func (c *PayoutOrder) holdFee(ctx *fsm.Context, payout store.ID) (store.ID, error) {
 	// The daily limit and the approval cover only the payout's amount, so a fee needs the right to post.
 	if key, _ := identity.FindKey(ctx, store.ID(ctx.Actor.ID)); !slices.Contains(key.Scopes, Write) {
 		return "", identity.ErrScopeMissing.With(fsm.Text("required", Write), field("fee"))
 	}
-	if c.Fee.Credit == bound {
+	if credit, _ := ledger.OwnID(ctx, ctx.Actor.Tenant, c.Fee.Credit); MirrorsBank(ctx, ctx.Actor.Tenant, credit) {
 		return "", invalid("fee.credit", "must not be the account that mirrors the bank, because the bank does not receive the fee")
 	}
 	hold, err := placeHold(ctx, Placing{Posting: Posting{Debit: c.Debit, Credit: c.Fee.Credit, Amount: c.Fee.Amount}})
@@ -156,7 +156,7 @@ func postFee(ctx *fsm.Context, p *payment.Payment, day ledger.Day, posting ledge
 	t := ledger.Transaction{Overdraft: true, Private: append(private, ledger.Text(feeMember, string(p.ID)))}
 	done, err := pastStops(ctx, posting, func() (Booked, error) { return postFor(ctx, &payment.Line{Tenant: p.Tenant}, &d, t) })
 	if err == nil {
-		noteInCases(ctx, p.Tenant, posting, done.ID)
+		noteInCases(ctx, p.Ledger(), posting, done.ID)
 	}
 	return done, err
 }
@@ -174,7 +174,7 @@ func (w *waitingLine) followFee(ctx *fsm.Context, p *payment.Payment, postings [
 	if to.Flags&ledger.Closed != 0 {
 		bound, _ := w.bank.In(w.line.Currency)
 		fromBank := slices.IndexFunc(postings, func(posting Posting) bool { return posting.Debit == ledger.NameOf(ctx, bound.ID) })
-		to, _ = ledger.Named(ctx, p.Tenant, postings[fromBank].Credit)
+		to, _ = ledger.Named(ctx, p.Ledger(), postings[fromBank].Credit)
 	}
 	return returnFee(ctx, p, to.ID, day)
 }

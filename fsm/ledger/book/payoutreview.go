@@ -91,11 +91,11 @@ var CancelPayout = fsm.Command[OfPayout, Payout]{
 }
 
 func cancelPayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
-	b, err := writableBank(ctx)
+	name, err := writableBankLedger(ctx)
 	if err != nil {
 		return Payout{}, err
 	}
-	p, err := FindPayout(ctx, b.Ledger, c.ID)
+	p, err := FindPayout(ctx, name, c.ID)
 	if err != nil {
 		return Payout{}, err
 	}

@@ -133,10 +133,12 @@ type postingContext struct {
 	poster  *ledger.Poster
 	posted  ledger.Posted      // the transaction posted last
 	current ledger.Transaction // the transaction being booked
-	hasLine bool               // the transaction is posted for a statement line
+	// hasLineAt is set if the transaction is posted for a statement line. It reports whether the tenant's bank account needs no
+	// further line for it.
+	hasLineAt func(tenant string) bool
 
-	bound     []BoundAccount // see boundAccounts
-	knowsBank bool
+	banks      []Bank // see bankAccounts
+	knowsBanks bool
 }
 
 func withPostingContext(ctx *fsm.Context, work func(*postingContext) error) error {
@@ -302,9 +304,7 @@ func (c *postingContext) checkStop(a *ledger.Account, side ledger.Amount) error 
 // loan does. That is so only under settings.StrictScreening. It is never so for an account bound to the bank, where a
 // debit only records money that has arrived.
 func (c *postingContext) debitIsLoan(a *ledger.Account) bool {
-	bank, _ := BankOf(c.ctx, c.ledger)
-	bound, _ := bank.In(a.Currency)
-	return bound.ID != a.ID && settings.StrictScreening.Of(c.ctx)
+	return !MirrorsBank(c.ctx, c.ledger, a.ID) && settings.StrictScreening.Of(c.ctx)
 }
 
 // splitsOf converts postings to splits, which identify each account by the index of its leg. Legs are in the order in

@@ -148,7 +148,9 @@ func (c *postingContext) giveBack(r *Reversal, original *Transaction, height uin
 		done, err := c.book(d, ledger.Transaction{Overdraft: r.Force, Private: []ledger.Member{ledger.Text(reversesMember, original.ID)}})
 		if err == nil {
 			reversals.Put(c.ctx, reversal{Height: height, By: c.posted.Height})
-			endUnstated(c.ctx, c.ledger, original.Day, height)
+			for _, b := range c.bankAccounts() {
+				b.endUnstated(c.ctx, original.Day, height)
+			}
 		}
 		return done, err
 	}

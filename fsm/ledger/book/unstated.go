@@ -20,6 +20,8 @@ type Unstated struct {
 	Day     ledger.Day    `cbor:"2,keyasint"`
 	Height  uint64        `cbor:"3,keyasint"`
 	Amount  ledger.Amount `cbor:"4,keyasint"` // signed like a statement line: positive for money that comes in
+	// Counterpart is set for a transfer between the ledger's bank accounts. It is the tenant of the other one.
+	Counterpart string `cbor:"5,keyasint,omitempty"`
 }
 
 // indexStart records where the index of unstated transactions begins for a bound account. The index lacks the
@@ -40,6 +42,11 @@ func (u *Unstated) key() unstatedKey {
 	return store.PairOf(u.Account, store.PairOf(store.Uint64(u.Day), store.Uint64(u.Height)))
 }
 
+func (u *Unstated) transactionID(r store.Reader) string {
+	f := ledger.FactAt(r, u.Height-1)
+	return f.TransactionID()
+}
+
 func amountOn(account store.ID, amount ledger.Amount) amountKey {
 	return store.PairOf(account, store.Uint64(amount))
 }
@@ -51,33 +58,38 @@ var (
 )
 
 // indexUnstated adds the transaction that was posted last to the index, for each bound account that it has moved. A
-// transaction that was posted for a statement line is not added, but may still start the account's index.
+// transaction that was posted for a statement line is not added at that line's bank, but may still start the account's index.
 func (c *postingContext) indexUnstated() {
 	if c.ctx.Version < 6 {
 		return
 	}
-	for _, bound := range c.boundAccounts() {
-		amount := netDebitOf(c.current.Postings, bound.ID)
-		if amount == 0 {
-			continue
-		}
-		if !indexStarts.Has(c.ctx, bound.ID) {
-			c.startIndex(bound.ID, amount)
-		}
-		if !c.hasLine {
-			unstated.Put(c.ctx, Unstated{Account: bound.ID, Day: c.current.Day, Height: c.posted.Height, Amount: amount})
+	moved := func(_ *Bank, bound BoundAccount) ledger.Amount { return netDebitOf(c.current.Postings, bound.ID) }
+	all := c.bankAccounts()
+	for i := range all {
+		b := &all[i]
+		for _, bound := range b.Accounts {
+			amount := moved(b, bound)
+			if amount == 0 {
+				continue
+			}
+			if !indexStarts.Has(c.ctx, bound.ID) {
+				c.startIndex(bound.ID, amount)
+			}
+			if c.hasLineAt == nil || !c.hasLineAt(b.Tenant) {
+				counterpart := b.counterpartOf(all, amount, moved)
+				unstated.Put(c.ctx, Unstated{Account: bound.ID, Day: c.current.Day, Height: c.posted.Height, Amount: amount, Counterpart: counterpart})
+			}
 		}
 	}
 }
 
-// boundAccounts returns the ledger's bound accounts. It reads the Bank only once for all transactions of a command.
-func (c *postingContext) boundAccounts() []BoundAccount {
-	if !c.knowsBank {
-		bank, _ := banks.Get(c.ctx, store.Text(c.ledger))
-		c.bound = bank.Accounts
-		c.knowsBank = true
+// bankAccounts returns the ledger's bank accounts. It reads them only once for all transactions of a command.
+func (c *postingContext) bankAccounts() []Bank {
+	if !c.knowsBanks {
+		c.banks = BanksOf(c.ctx, c.ledger)
+		c.knowsBanks = true
 	}
-	return c.bound
+	return c.banks
 }
 
 func (c *postingContext) startIndex(account store.ID, amount ledger.Amount) {
@@ -102,10 +114,9 @@ func netDebitOf(postings []ledger.Posting, account store.ID) (net ledger.Amount)
 	return net
 }
 
-// endUnstated takes a transaction out of the index once it has a line or a reversal.
-func endUnstated(ctx *fsm.Context, name string, day ledger.Day, height uint64) {
-	bank, _ := banks.Get(ctx, store.Text(name))
-	for _, bound := range bank.Accounts {
+// endUnstated takes a transaction out of the bank account's index once it has a line there, or a reversal.
+func (b *Bank) endUnstated(ctx *fsm.Context, day ledger.Day, height uint64) {
+	for _, bound := range b.Accounts {
 		row := Unstated{Account: bound.ID, Day: day, Height: height}
 		if unstated.Has(ctx, row.key()) {
 			unstated.Delete(ctx, row.key())
@@ -116,7 +127,7 @@ func endUnstated(ctx *fsm.Context, name string, day ledger.Day, height uint64) {
 // dropIndexOfReplaced deletes the index of unstated transactions for each account that the new binding b replaces. Such
 // an account is no longer bound, so nothing would keep its index complete. Call it before b is stored.
 func (b *Bank) dropIndexOfReplaced(ctx *fsm.Context) {
-	before, _ := banks.Get(ctx, store.Text(b.Ledger))
+	before, _ := banks.Get(ctx, store.Text(b.Tenant))
 	for _, old := range before.Accounts {
 		now, _ := b.In(old.Currency)
 		if now.ID == old.ID || !indexStarts.Has(ctx, old.ID) {
@@ -143,7 +154,9 @@ func (a *BoundAccount) indexedFrom(r store.Reader, first ledger.Day) iter.Seq[Un
 
 func checkUnstated(v *store.View) error {
 	for _, u := range unstated.Scan(v, store.All{}, nil) {
-		if !IsUnstated(v, u.Height) {
+		a, _ := ledger.Get(v, u.Account)
+		b, _ := MirroredBank(v, a.Tenant, a.ID)
+		if !IsUnstated(v, b.Tenant, u.Height) {
 			return fmt.Errorf("the transaction at height %d has a statement line or a reversal, but is still listed as missing from the bank's statements", u.Height)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 // for transactions that were posted before the index began.
 type UnstatedSearch struct {
 	r       store.Reader
+	tenant  string
 	account BoundAccount
 	near    ledger.Day // from this day on, all transactions are searched, even those that the index lacks
 	// oldest is the first day from which transactions in the index are searched. The money of earlier transactions is
@@ -24,18 +25,18 @@ type UnstatedSearch struct {
 	opened ledger.Day // the first day that the bank has reported
 }
 
-// SearchUnstated prepares a search in the named ledger, for a statement line with the given currency and day. The search
+// SearchUnstated prepares a search at the tenant's bank account, for a statement line with the given currency and day. The search
 // finds nothing if no account is bound in that currency.
-func SearchUnstated(r store.Reader, name, currency string, day payment.Day) UnstatedSearch {
-	bank, _ := BankOf(r, name) // A ledger without a bank has no bound account.
-	s := UnstatedSearch{r: r, near: ledgerDay(day.Plus(-payment.LateEntryDays))}
+func SearchUnstated(r store.Reader, tenant, currency string, day payment.Day) UnstatedSearch {
+	bank, _ := BankOf(r, tenant) // A ledger without a bank has no bound account.
+	s := UnstatedSearch{r: r, tenant: tenant, near: ledgerDay(day.Plus(-payment.LateEntryDays))}
 	s.account, _ = bank.In(currency)
 	s.oldest = s.near
-	first, isStated := payment.FirstStatedDay(r, name)
+	first, isStated := payment.FirstStatedDay(r, tenant)
 	if isStated {
 		s.oldest = min(s.near, ledgerDay(first))
 	} else { // If the bank's files have no balances, no statement is stored, so use the day of the first line.
-		firstLine, _ := payment.LineAt(r, name, 1)
+		firstLine, _ := payment.LineAt(r, tenant, 1)
 		first = cmp.Or(firstLine.Day, day)
 	}
 	s.opened = ledgerDay(min(first, day))
@@ -121,7 +122,7 @@ func (s UnstatedSearch) walkUnindexed(first, last ledger.Day, yield func(Unstate
 				nextDay = line.Day + 1
 				break
 			}
-			isOpen := !line.Fact.Erased && IsUnstated(s.r, line.Height)
+			isOpen := !line.Fact.Erased && IsUnstated(s.r, s.tenant, line.Height)
 			if isOpen && !yield(Unstated{Account: a.ID, Day: line.Day, Height: line.Height, Amount: -line.Net}) {
 				return
 			}

@@ -32,7 +32,7 @@ func start(ctx *fsm.Context, c Starting) (Link, error) {
 	case c.Revision != l.Revision || c.Epoch != Epoch(ctx):
 		return Link{}, ErrChanged
 	case payment.RestoreOf(ctx, c.Tenant).Open():
-		return Link{}, payment.ErrPaused.With(fsm.Text("reason", "First run coffer payment resume --tenant "+c.Tenant))
+		return Link{}, payment.ErrPaused.With(fsm.Text("reason", "First run coffer payment resume --tenant "+payment.LedgerOf(c.Tenant)))
 	case len(c.Lost) > MaxLost:
 		return Link{}, Invalid("a start takes up to %d batches that a restore has lost", MaxLost)
 	}

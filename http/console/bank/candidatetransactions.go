@@ -106,7 +106,7 @@ func (f *lineForms) namedHeights() (heights []uint64) {
 	_, said := f.v.Stated(f.u)
 	for _, word := range append([]string{said.EndToEnd, said.Text}, strings.Fields(said.Text)...) {
 		height, found := book.ByReference(f.v.View, f.u.Tenant, console.Key(strings.Trim(word, ".,;:()")))
-		if found && book.IsUnstated(f.v.View, height) && !slices.Contains(heights, height) {
+		if found && book.IsUnstated(f.v.View, f.u.Tenant, height) && !slices.Contains(heights, height) {
 			heights = append(heights, height)
 		}
 	}

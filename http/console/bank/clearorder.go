@@ -191,9 +191,8 @@ func (o *order) side() ledger.Amount {
 // payoutsOf returns the payout that an id, a reference or 32 digits name, or those that await their debit in a batch.
 // A batch is named by its number or its MsgId. A payment API takes payment.MaxParts of it, and the rest of the line waits.
 func (o *order) payoutsOf(v *store.View, typed string) (ids []store.ID) {
-	binding, _ := payment.BindingOf(v, o.Tenant)
 	byID, _ := payment.Get(v, o.Tenant, store.ID(typed))
-	byReference, _ := payment.Get(v, o.Tenant, binding.PayoutID(typed))
+	byReference, _ := payment.Get(v, o.Tenant, payment.PayoutID(v, payment.LedgerOf(o.Tenant), typed))
 	byDigits, _ := payment.PayoutByDigits(v, o.Tenant, typed)
 	if id := cmp.Or(byID.ID, byReference.ID, byDigits.ID); id != "" {
 		return []store.ID{id}

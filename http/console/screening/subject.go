@@ -80,7 +80,7 @@ func ownerName(v *console.Visit, ref screening.Ref) string {
 }
 
 func creditOf(v *console.Visit, ref screening.Ref) subject {
-	u, _ := payment.GetUnmatched(v.View, ref.Tenant, ref.ID)
+	u, _ := payment.UnmatchedInLedger(v.View, ref.Tenant, ref.ID)
 	s := subject{title: "Credit " + u.External, value: console.ValueOf(u.Amount, u.Currency)}
 	if payment.IsBound(v.View, ref.Tenant) {
 		line, stated := payment.LineOf(v.View, ref.Tenant, u.External)
@@ -99,7 +99,7 @@ func creditOf(v *console.Visit, ref screening.Ref) subject {
 // paymentOf finds a payout or a crypto deposit in whichever domain has it.
 func paymentOf(v *console.Visit, ref screening.Ref) subject {
 	s := subject{title: kindWords[ref.Kind] + " of " + ownerName(v, ref)}
-	p, _ := payment.Get(v.View, ref.Tenant, ref.ID)
+	p, _ := payment.GetInLedger(v.View, ref.Tenant, ref.ID)
 	s.atBank = cases.IsAtBank(&p)
 	s.batch = p.Out.Batch
 	if w, found := custody.GetWithdrawal(v.View, ref.ID); found {

@@ -106,6 +106,22 @@ func writeDailyLimits(s *sentence, path string) {
 	s.aside(all.named("daily limit"))
 }
 
+// writeBankAccountTerms adds what a binding says about one of a ledger's several bank accounts.
+func writeBankAccountTerms(s *sentence, path string) {
+	if name := s.in.text(path); name != "" {
+		s.plain(" under the name " + name)
+	}
+	if isDefault, _ := s.in.value("Default").(bool); isDefault {
+		s.plain(", as the default for payouts")
+	}
+	switch book.Ownership(s.in.text("Holds")) {
+	case book.OwnMoney:
+		s.plain(", for the firm’s own money")
+	case book.CustomersMoney:
+		s.plain(", for customers’ money")
+	}
+}
+
 func writeLosses(s *sentence, path string) {
 	v, _ := s.in.value(path).(screening.Version)
 	counted := func(what string, count int64) []string {

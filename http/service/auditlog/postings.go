@@ -31,7 +31,7 @@ func (s *sentence) amountOf(p book.Posting) string {
 }
 
 func writeLedgerLine(s *sentence, path string) {
-	l, found := payment.LineByID(s.View, usable(s.in.text("Ledger")), s.id(path))
+	l, found := payment.LineInLedger(s.View, usable(s.in.text("Ledger")), s.id(path))
 	if !found {
 		s.plain("the bank line " + string(s.id(path)))
 		return

@@ -25,6 +25,8 @@ var writers = map[string]func(s *sentence, path string){
 	"entries": writeEntries,
 	"lines":   writeImported,
 
+	"bankAccountTerms": writeBankAccountTerms,
+
 	"creditLimit": writeCreditLimit,
 	"dailyLimits": writeDailyLimits,
 	"fileSums":    writeFileSums,

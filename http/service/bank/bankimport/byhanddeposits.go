@@ -54,7 +54,7 @@ func (p *planner) newDepositsOf(sources []*source) *newDeposits {
 			it := &s.items[i]
 			d.stated[it.former()] = true
 			for _, reference := range it.transactions {
-				height, _ := book.ByReference(p.view, p.tenant, reference)
+				height, _ := book.ByReference(p.view, payment.LedgerOf(p.tenant), reference)
 				d.namedHeights[height] = true
 			}
 			isDeposit := it.amount() > 0 && it.names != 0 && !it.namesPayout() && !it.reversal() && !it.split()

@@ -206,7 +206,7 @@ func (f *transactionFinder) creditsNamedAccount(height uint64, it *item) bool {
 	if it.named == nil || it.amount() <= 0 || !settings.EntriesCountOnce.On(f.view) {
 		return false
 	}
-	account := payment.HolderOfReference(f.view, f.bank.Ledger, it.named.reference)
+	account := payment.HolderOfReference(f.view, f.bank.Tenant, it.named.reference)
 	legs, _ := legsOf(f.view, height) // The caller has read it already.
 	credits := func(leg ledger.Leg) bool { return leg.Account == account && leg.Net > 0 }
 	return f.bank.Movement(legs, it.entry.Currency) > 0 && slices.ContainsFunc(legs, credits)

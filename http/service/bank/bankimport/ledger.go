@@ -30,7 +30,7 @@ func (r *recorder) consultLedger(v *store.View, chain []payment.Statement) error
 			finder.find(&s.items[i])
 		}
 	}
-	l, _ := book.Find(v, r.Tenant)
+	l, _ := book.Find(v, finder.bank.Ledger())
 	offset, err := books.OffsetAt(l.Zone, clock.Now(r.Reader))
 	r.step.Offset = int64(offset)
 	return err
@@ -51,8 +51,8 @@ func (f *transactionFinder) find(it *item) {
 		if id == "" || slices.Contains(it.transactions, id) {
 			continue
 		}
-		height, found := book.ByReference(f.view, f.bank.Ledger, id)
-		if !found || !book.IsUnstated(f.view, height) {
+		height, found := book.ByReference(f.view, f.bank.Ledger(), id)
+		if !found || !book.IsUnstated(f.view, f.bank.Tenant, height) {
 			continue
 		}
 		day, fits, err := f.read(height, it)

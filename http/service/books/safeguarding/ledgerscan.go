@@ -70,7 +70,7 @@ func (l *boundLedger) load(s *survey) error {
 		return nil
 	}
 	all := func(v *store.View, after store.Cursor) iter.Seq2[store.Cursor, book.ListedLine] {
-		return book.BankLines(store.Ascending, v, l.Ledger, "", after)
+		return book.LinesAt(store.Ascending, v, l.Tenant, "", after)
 	}
 	err := scan(s, all, func(v *store.View, line *book.ListedLine) { l.addLine(v, line, s.moment) })
 	for _, bound := range l.Accounts {
@@ -159,7 +159,7 @@ func (l *boundLedger) walk(v *store.View, w *dayWalk) (err error) {
 		}
 		read++
 		w.after = posted.Position
-		if _, hasLine := book.LineOfEntry(v, posted.Height); hasLine || posted.Height > l.height {
+		if book.HasLineAt(v, l.Tenant, posted.Height) || posted.Height > l.height {
 			continue
 		}
 		f := ledger.FactAt(v, posted.Height-1)

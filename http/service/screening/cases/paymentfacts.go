@@ -27,8 +27,8 @@ func IsAtBank(p *payment.Payment) bool {
 // Takes returns the verdicts that a case takes now. Neither a block nor a rejection reaches the money of a payout that IsAtBank,
 // or that of a credit for ACH returns.
 func Takes(r store.Reader, c *screening.Case) []screening.Verdict {
-	p, _ := payment.Get(r, c.Subject.Tenant, c.Subject.ID)
-	line, _ := payment.GetUnmatched(r, c.Subject.Tenant, c.Subject.ID)
+	p, _ := payment.GetInLedger(r, c.Subject.Tenant, c.Subject.ID)
+	line, _ := payment.UnmatchedInLedger(r, c.Subject.Tenant, c.Subject.ID)
 	isOutOfReach := IsAtBank(&p) || line.Reason == payment.ACHReturn
 	return slices.DeleteFunc(slices.Clone(screening.Verdicts), func(v screening.Verdict) bool {
 		needsMoney := v == screening.Block || v == screening.Reject
@@ -42,7 +42,7 @@ func paymentOf(amount ledger.Amount, currency, status string, texts ...string) *
 
 // payment finds a payout or a crypto deposit in whichever domain has it.
 func (r factReader) payment(ref screening.Ref) Facts {
-	if p, found := payment.Get(r.state, ref.Tenant, ref.ID); found {
+	if p, found := payment.GetInLedger(r.state, ref.Tenant, ref.ID); found {
 		return r.payout(&p)
 	}
 	if w, found := custody.GetWithdrawal(r.state, ref.ID); found {
@@ -106,7 +106,7 @@ func (r factReader) tokens(kind screening.Kind, t hotwallet.Transaction) Facts {
 
 // credit has no payer if an operator has reported it without a statement.
 func (r factReader) credit(ref screening.Ref) Facts {
-	u, _ := payment.GetUnmatched(r.state, ref.Tenant, ref.ID)
+	u, _ := payment.UnmatchedInLedger(r.state, ref.Tenant, ref.ID)
 	line, _ := payment.LineOf(r.state, u.Tenant, u.External)
 	d := personal.Value[payment.Details](r.people, line.Details)
 	status := "waiting"

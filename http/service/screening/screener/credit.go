@@ -11,7 +11,7 @@ import (
 
 // addCredit finds nothing of a credit that has no line: an operator has reported it without a statement.
 func (r *reading) addCredit(s *subject) {
-	u, _ := payment.GetUnmatched(r.view, s.ref.Tenant, s.ref.ID)
+	u, _ := payment.UnmatchedInLedger(r.view, s.ref.Tenant, s.ref.ID)
 	if line, stated := payment.LineOf(r.view, u.Tenant, u.External); stated {
 		s.addPayer(line.Tenant, line.Number, personal.Parse[payment.Details](r.text(line.Details)))
 	}

@@ -17,7 +17,7 @@ import (
 
 // addPayment adds the other side of a payout or a crypto deposit, whichever domain has it.
 func (r *reading) addPayment(s *subject) {
-	if p, found := payment.Get(r.view, s.ref.Tenant, s.ref.ID); found {
+	if p, found := payment.GetInLedger(r.view, s.ref.Tenant, s.ref.ID); found {
 		to := PayeeOf(r.view, r.text, &p)
 		r.addPayee(s, to, r.text(p.Memo))
 		s.addPayoutsPayer(to.Payer, p.Wallet)

@@ -1,0 +1,43 @@
+package book
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+// PayingBank returns the bank account from which a ledger's new payout leaves: the one that the order names, or else the
+// default for the currency. If a bank has had the payout before a restore, the result is that bank's account, whatever the
+// order names, so that no second bank pays it.
+func PayingBank(r store.Reader, name, bankAccount, currency string, payout store.ID) (Bank, error) {
+	lostAt, isLost := payment.LostAt(r, name, payout)
+	if isLost && payment.HasSeveralAccounts(r, name) {
+		return bankWithCurrency(r, name, payment.BankAccountOf(lostAt), currency)
+	}
+	if bankAccount == "" {
+		b, hasDefault := DefaultBank(r, name, currency)
+		if !hasDefault {
+			return Bank{}, ErrNoBank.With(field("debit"), fsm.Text("reason", "is in "+currency+", in which no account is bound to the bank"))
+		}
+		return b, nil
+	}
+	b, err := bankWithCurrency(r, name, bankAccount, currency)
+	if err == nil && payment.IsRetired(r, b.Tenant) {
+		return Bank{}, payment.ErrRetired.With(field("bankAccount"), fsm.Text("bankAccount", bankAccount))
+	}
+	return b, err
+}
+
+// onPayoutMoved makes the hold of a payout credit the asset account of its new bank account.
+func onPayoutMoved(ctx *fsm.Context, p *payment.Payment) error {
+	b, _ := banks.Get(ctx, store.Text(p.Tenant))
+	bound, hasCurrency := b.In(p.Currency)
+	if !hasCurrency {
+		return unbindableError("the bank account " + b.Name() + " has sent a payout in " + p.Currency + "; first bind an account in that currency to it")
+	}
+	if p.OfLedger() {
+		ledger.Redirect(ctx, p.Out.Hold, bound.ID)
+	}
+	return nil
+}
