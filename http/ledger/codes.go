@@ -70,6 +70,8 @@ var codes = api.Codes{
 	"date_in_future":         {Status: unprocessable, Message: "The date is after today in the ledger's time zone, or the day to close is not over yet. Use an earlier date."},
 
 	"no_bank_account":          {Message: "The ledger has no bank account. Ask an operator to add one with coffer payment bind."},
+	"bank_account_not_found":   {Message: "The ledger has no bank account of this name. To list its bank accounts, use GET " + Prefix + "/bank/accounts."},
+	"bank_account_retired":     {Message: "The bank account is retired, so no payout can leave from it. Use another bank account."},
 	"line_ended":               {Message: "The statement line is already booked or dismissed, so it cannot be booked again."},
 	"line_undone":              {Message: "Staff have undone the booking or match of this statement line, so only staff can resolve it, in the console."},
 	"line_mismatch":            {Status: unprocessable, Message: "The transaction does not match the statement line. It must change the account that mirrors the bank account by the line's amount."},

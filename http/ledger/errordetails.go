@@ -24,4 +24,5 @@ type errorDetails struct {
 	TransactionID string `json:"transactionId,omitzero" doc:"The transaction with which the request conflicts"`
 	HoldID        string `json:"holdId,omitzero" doc:"The hold with which the request conflicts"`
 	PayoutID      string `json:"payoutId,omitzero" doc:"The payout with which the request conflicts"`
+	BankAccount   string `json:"bankAccount,omitzero" doc:"The bank account that is retired, or at which the account has no virtual account number"`
 }
