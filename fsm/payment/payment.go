@@ -135,6 +135,9 @@ type Outgoing struct {
 	RefusedIn uint64 `cbor:"29,keyasint,omitempty" since:"6"`
 	// Omission is the cause for which exports leave out an approved payout. See LeaveOut.
 	Omission string `cbor:"30,keyasint,omitempty" since:"6"`
+	// NamedBank is the bank account that the order of a ledger's payout has named, if any. After a restore, the payout may be
+	// at another one. See LostAt.
+	NamedBank string `cbor:"31,keyasint,omitempty" since:"6"`
 }
 
 // Incoming is what only money in has.

@@ -130,7 +130,7 @@ func onLineTouched(ctx *fsm.Context, stated *payment.Line) error {
 	}
 	listedLines.Put(ctx, l)
 	l.recordStep(ctx, before.State)
-	e := Event{Ledger: l.Ledger(), At: ctx.Tick(), Type: LineCreated, Line: &l}
+	e := Event{Ledger: l.Ledger(), At: ctx.Tick(), Type: LineCreated, Line: &l, BankAccount: payment.BankAccountOf(l.Tenant)}
 	if wasListed {
 		e.Type = LineUpdated
 	}

@@ -67,6 +67,10 @@ type Event struct {
 	Capture string `cbor:"17,keyasint,omitempty" since:"4"` // the id of the transaction that a capture posted
 
 	BankState *payment.BankState `cbor:"18,keyasint,omitempty" since:"5"` // the payout's state at the bank; nil if that is zero
+
+	// BankAccount names the bank account of the line or the payout. It is empty in an event from before version 6, which was
+	// delivered without that name.
+	BankAccount string `cbor:"19,keyasint,omitempty" since:"6"`
 }
 
 // AccountState holds the properties of an account that can change.

@@ -92,10 +92,10 @@ func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 	}
 	p := payment.Payment{
 		ID: payment.PayoutID(ctx, name, c.Reference.Text), Status: payment.Requested, Amount: c.Amount, Destination: c.Payee,
-		Out: payment.Outgoing{Reference: c.Reference.Text, Facts: hex.EncodeToString(c.Reference.Facts), Speed: c.Speed},
+		Out: payment.Outgoing{Reference: c.Reference.Text, Facts: hex.EncodeToString(c.Reference.Facts), Speed: c.Speed, NamedBank: c.BankAccount},
 	}
 	first, used := payment.LedgerPayout(ctx, p.ID)
-	if used && first.Out.Facts != p.Out.Facts {
+	if used && (first.Out.Facts != p.Out.Facts || c.namesOtherBankThan(&first)) {
 		return Payout{}, ErrReference.With(field("reference"), fsm.Text("payoutId", string(p.ID)))
 	}
 	if used {
@@ -178,6 +178,7 @@ func (a *BoundAccount) useLimit(ctx *fsm.Context, today ledger.Day, amount ledge
 
 func onPayoutAdvanced(ctx *fsm.Context, a payment.Advance) error {
 	e := Event{Ledger: a.Payout.Ledger(), At: ctx.Tick(), Type: PayoutUpdated, Subject: a.Payout.ID, PayoutStatus: a.Payout.Status}
+	e.BankAccount = payment.BankAccountOf(a.Payout.Tenant)
 	if state := a.Payout.BankState(); state != (payment.BankState{}) {
 		e.BankState = &state
 	}

@@ -1,6 +1,8 @@
 package book
 
 import (
+	"cmp"
+
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
@@ -27,6 +29,13 @@ func PayingBank(r store.Reader, name, bankAccount, currency string, payout store
 		return Bank{}, payment.ErrRetired.With(field("bankAccount"), fsm.Text("bankAccount", bankAccount))
 	}
 	return b, err
+}
+
+// namesOtherBankThan reports whether an order names another bank account than the first order with its reference did. If
+// the first order named none, the payout's own bank account counts. An order that names none fits any payout, because the
+// default may have changed since.
+func (c *PayoutOrder) namesOtherBankThan(first *payment.Payment) bool {
+	return c.BankAccount != "" && c.BankAccount != cmp.Or(first.Out.NamedBank, payment.BankAccountOf(first.Tenant))
 }
 
 // onPayoutMoved makes the hold of a payout credit the asset account of its new bank account.
