@@ -1,9 +1,12 @@
 package ledger
 
 import (
+	"cmp"
+
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/service/bank/statement"
 	"coffer/http/service/books"
@@ -11,7 +14,8 @@ import (
 	"coffer/store"
 )
 
-const referenceDescription = "An account always gets the same deposit reference, unless the request names a lost one.\n\n" +
+const referenceDescription = "An account always gets the same deposit reference, unless the request names a lost one. The reference works at " +
+	"each of the ledger's bank accounts.\n\n" +
 	"A statement line with this reference credits the account, so do not post such a deposit yourself. At guard level 6, Coffer notices a " +
 	"transaction without a line that has credited the account from the asset account that mirrors the bank. It then leaves these lines " +
 	"unmatched, with the reason maybe_repeat:\n\n" +
@@ -48,20 +52,22 @@ func readBound(c *api.Call, show func(v *store.View, l book.Ledger) error) error
 }
 
 type bankReferenceView struct {
-	Reference string `json:"reference" doc:"A creditor reference of ISO 11649, which the payer writes on each transfer"`
-	Name      string `json:"name" doc:"Of the holder of the bank account"`
-	IBAN      string `json:"iban"`
-	BIC       string `json:"bic"`
+	Reference   string `json:"reference" doc:"A creditor reference of ISO 11649, which the payer writes on each transfer"`
+	Name        string `json:"name" doc:"Of the holder of the bank account"`
+	IBAN        string `json:"iban"`
+	BIC         string `json:"bic"`
+	BankAccount string `json:"bankAccount" doc:"The bank account whose details these are"`
 }
 
 type bankReferenceRequest struct {
 	named
-	Reference string `json:"reference,omitempty" validate:"max=40" doc:"Gives the account a deposit reference again that a restore has lost. It is refused if another account has it"`
+	Reference   string `json:"reference,omitempty" validate:"max=40" doc:"Gives the account a deposit reference again that a restore has lost. It is refused if another account has it"`
+	BankAccount string `json:"bankAccount,omitempty" validate:"max=200" doc:"The bank account whose details you want. Without it, you get the default for the account's currency. If that holds the firm's own money, you get the oldest one that is in use for customers' money"`
 }
 
 func (a *area) bankReference(c *api.Call, in bankReferenceRequest) (bankReferenceView, error) {
-	to, err := book.GiveReference.Submit(c, a.Proposer, book.OfAccount{Name: in.Name, Reference: statement.Compact(in.Reference)})
-	return bankReferenceView{Reference: to.Reference, Name: to.Name, IBAN: to.IBAN, BIC: to.BIC}, err
+	to, err := book.GiveReference.Submit(c, a.Proposer, book.OfAccount{Name: in.Name, Reference: statement.Compact(in.Reference), BankAccount: in.BankAccount})
+	return bankReferenceView{Reference: to.Reference, Name: to.Name, IBAN: to.IBAN, BIC: to.BIC, BankAccount: cmp.Or(to.BankAccount, payment.MainAccount)}, err
 }
 
 type reconciliationRequest struct {

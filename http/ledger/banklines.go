@@ -3,6 +3,7 @@ package ledger
 import (
 	"cmp"
 	"fmt"
+	"iter"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -20,8 +21,13 @@ const linesDescription = "Unless a line may repeat another one, the import appli
 	"party and text.\n" +
 	"2. A line whose bank reference or end-to-end id is the reference of a transaction is matched with it, and nothing is posted. The " +
 	"transaction must have the line's amount, must have no line yet, and must not be reversed.\n" +
-	"3. A credit with a deposit reference goes to that account whatever its limits, unless the account is closed or has another currency.\n" +
-	"4. Any other line is unmatched, and has the status waiting until it is booked or dismissed. Staff can reopen a dismissed line, and undo a booked one.\n\n" +
+	"3. A line whose party is another of the ledger's bank accounts is one side of a transfer. It is matched with the transaction that you " +
+	"have posted between the two asset accounts. Without one, it waits with the reason own_transfer until the other bank's line arrives, and " +
+	"Coffer then posts one transaction for both.\n" +
+	"4. A credit with a deposit reference, or to a virtual account number, goes to that account whatever its limits, unless the account is " +
+	"closed or has another currency.\n" +
+	"5. Any other line is unmatched, and has the status waiting until it is booked or dismissed. Staff can reopen a dismissed line, and undo a booked one.\n\n" +
+	"The reason is other_bank_account if the line names a payout of another of the ledger's bank accounts. " +
 	"The reason is conflicting_rules if the line names two transactions, or if it has an account's deposit reference but names a " +
 	"transaction that does not credit that account. The reason is maybe_repeat in these cases too:\n\n" +
 	"* The line has a deposit reference, but you may have posted its money already.\n" +
@@ -55,7 +61,7 @@ func (a *area) lineRoutes() []api.Route {
 	return []api.Route{
 		api.Get("/bank/lines", a.bankLines, api.Spec{
 			Summary: "List the lines of the bank's statements in the order of their import", Operation: "listBankLines", Description: linesDescription,
-			Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank},
+			Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrUnknownBank},
 		}),
 		api.Get("/bank/lines/{id}", a.bankLine, api.Spec{
 			Summary: "Show a line of a statement", Operation: "getBankLine", Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrNoLine},
@@ -70,6 +76,7 @@ func (a *area) lineRoutes() []api.Route {
 
 type bankLineView struct {
 	ID            store.ID           `json:"id"`
+	BankAccount   string             `json:"bankAccount,omitempty" doc:"On whose statement it is. Absent only in an event from before the upgrade from release 0.5 was finalized, where it is main"`
 	BankReference string             `json:"bankReference" doc:"With a suffix such as #2 or ~17 if several lines have it"`
 	Date          string             `json:"date" format:"date" doc:"On which the bank has booked it"`
 	Amount        ledger.Amount      `json:"amount" doc:"Below zero for a debit"`
@@ -126,7 +133,7 @@ func showBankLine(v *store.View, l *book.ListedLine, people *personal.Reader) ba
 	postings, _ := postingsAt(v, l.Ledger(), l.State.Transaction)
 	return bankLineView{
 		EndToEnd: decrypted.EndToEnd, Creditor: decrypted.Creditor, Account: accountOf(v, l, postings),
-		ID: stated.ID(), BankReference: stated.External, Date: l.Day.String(), Amount: l.Amount, Currency: l.Currency,
+		ID: stated.ID(), BankAccount: payment.BankAccountOf(l.Tenant), BankReference: stated.External, Date: l.Day.String(), Amount: l.Amount, Currency: l.Currency,
 		Party: otherParty{Name: decrypted.Name, Account: decrypted.Account}, Text: decrypted.Text,
 		Status: l.State.Status, Reason: orNull(reason), Transaction: orNull(l.State.Transaction), Payout: orNull(string(payout.ID)),
 		Recall: showRecall(v, l),
@@ -170,6 +177,7 @@ func accountOf(v *store.View, l *book.ListedLine, postings []book.Posting) *stri
 
 type bankLinesRequest struct {
 	Status payment.LineStatus `query:"status" validate:"omitempty,oneof=waiting booked dismissed"`
+	atBankAccount
 	ordered
 	paging
 }
@@ -179,11 +187,24 @@ type bankLineList struct {
 	Next  api.Cursor     `json:"nextCursor,omitzero"`
 }
 
+// lines iterates over the lines that match the request.
+func (r *bankLinesRequest) lines(v *store.View, l book.Ledger) iter.Seq2[store.Cursor, book.ListedLine] {
+	if r.BankAccount == "" {
+		return book.BankLines(r.order(), v, l.Name, r.Status, r.Cursor.Store())
+	}
+	return book.LinesAt(r.order(), v, payment.TenantOf(l.Name, r.BankAccount), r.Status, r.Cursor.Store())
+}
+
 func (a *area) bankLines(c *api.Call, in bankLinesRequest) (out bankLineList, err error) {
+	if err := checkFiltersGiven(c, "bankAccount"); err != nil {
+		return out, err
+	}
 	err = readBound(c, func(v *store.View, l book.Ledger) error {
+		if err := in.checkKnown(v, l); err != nil {
+			return err
+		}
 		people := a.Personal.In(v)
-		rows := book.BankLines(in.order(), v, l.Name, in.Status, in.Cursor.Store())
-		out.Items, out.Next = page(c, in.paging, rows, storeCursor, func(line book.ListedLine) (bankLineView, bool) {
+		out.Items, out.Next = page(c, in.paging, in.lines(v, l), storeCursor, func(line book.ListedLine) (bankLineView, bool) {
 			return showBankLine(v, &line, people), true
 		})
 		return nil

@@ -66,9 +66,13 @@ func showEvent(v *store.View, feed book.Feed, e *book.Event, people *personal.Re
 	case book.ScreeningUpdated:
 		view.Data = showStatus(string(e.Subject), *e.Screened)
 	case book.LineCreated, book.LineUpdated:
-		view.Data = showBankLine(v, e.Line, people)
+		line := showBankLine(v, e.Line, people)
+		line.BankAccount = e.BankAccount // The body of an event never changes.
+		view.Data = line
 	case book.PayoutCreated, book.PayoutUpdated:
-		view.Data = showPayout(e.Payout(v), people.Text)
+		payout := showPayout(e.Payout(v), people.Text)
+		payout.BankAccount = e.BankAccount
+		view.Data = payout
 	default:
 		h := e.Hold(v)
 		h.Transaction = e.Capture

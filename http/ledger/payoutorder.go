@@ -115,6 +115,8 @@ type payoutRequest struct {
 	Text      string        `json:"text,omitempty" validate:"max=140" doc:"For the payee's statement"`
 	Speed     string        `json:"speed,omitempty" validate:"omitempty,oneof=standard instant same_day" doc:"The default is standard. instant is for euros within SEPA, and same_day for dollars by ACH"`
 	Fee       *payoutFee    `json:"fee,omitempty" doc:"What debit pays on top of amount. It is held with the payout, booked when the payout settles, and goes back if the payout is cancelled, fails or is returned. It needs the scope write as well"`
+
+	BankAccount string `json:"bankAccount,omitempty" validate:"max=200" doc:"The bank account that is to pay. It must have the currency, and must not be retired. Without it, the default for the currency pays"`
 	annotated
 }
 
@@ -155,7 +157,8 @@ func (r *payoutRequest) destination() payment.BankAccount {
 }
 
 // facts returns the values that a repeated request with the same reference must match. The standard speed, a missing fee and
-// empty metadata are left out, so that references stored by releases without them still match.
+// empty metadata are left out, so that references stored by releases without them still match. The command itself compares
+// the bank account.
 func (r *payoutRequest) facts() []any {
 	facts := []any{r.Debit, r.Amount, r.destination()}
 	if speed := payee.ReadSpeed(r.Speed); speed != payment.Standard {
@@ -167,19 +170,20 @@ func (r *payoutRequest) facts() []any {
 	return facts
 }
 
-// checkWritable refuses a new payout that cannot be written into a pain.001 file for the ledger's bank account. It
+// checkWritable refuses a new payout that cannot be written into a pain.001 file for the bank account that pays. It
 // also refuses a reference that was used for a different payout before a restore. The command makes all other checks.
 func (r *payoutRequest) checkWritable(v *store.View, l book.Ledger, keys *personal.Keys, hashes *secret.Tokens) error {
-	// An unbound ledger yields an empty Bank, so hasCurrency is false and the command rejects the payout.
-	bank, _ := book.BankOf(v, l.Name)
-	binding, _ := payment.BindingOf(v, l.Name)
+	id := payment.PayoutID(v, l.Name, r.Reference)
 	debit, _ := ledger.Named(v, l.Name, r.Debit)
+	// If no bank account can pay, the Bank is empty, so hasCurrency is false and the command rejects the payout.
+	bank, _ := book.PayingBank(v, l.Name, r.BankAccount, debit.Currency, id)
+	binding, _ := payment.BindingOf(v, bank.Tenant)
 	_, hasCurrency := bank.In(debit.Currency)
-	_, isKnown := payment.LedgerPayout(v, payment.PayoutID(v, l.Name, r.Reference))
+	_, isKnown := payment.LedgerPayout(v, id)
 	if isKnown || !hasCurrency {
 		return nil
 	}
-	sent := payment.LostTerms(v, payment.PayoutID(v, l.Name, r.Reference))
+	sent := payment.LostTerms(v, id)
 	wasSent := func(terms bankfile.Terms) bool { return terms.Keyed(hashes.Name) == sent }
 	if sent != 0 && !slices.ContainsFunc(bankfile.SpellingsOf(r.Amount, debit.Currency, r.destination().Number), wasSent) {
 		return book.ErrReference.With(fsm.Text("field", "reference"))
@@ -188,13 +192,13 @@ func (r *payoutRequest) checkWritable(v *store.View, l book.Ledger, keys *person
 	// A payout that a restore has lost is at the bank already. So it skips this check, which may depend on later information,
 	// such as a correction of the payee's details.
 	if sent == 0 {
-		if err := payee.CheckOrder(v, keys, l.Name, &order, "payee.bankCode"); err != nil {
+		if err := payee.CheckOrder(v, keys, bank.Tenant, &order, "payee.bankCode"); err != nil {
 			return err
 		}
 	}
 	order.Speed = payment.Standard // payee.CheckOrder is responsible for the speed, so the pain.001 trial below leaves it out.
 	trial := bankfile.Batch{
-		Batch:   payment.Batch{Tenant: l.Name, Version: store.VersionOf(v), Debtor: binding.Account},
+		Batch:   payment.Batch{Tenant: bank.Tenant, Version: store.VersionOf(v), Debtor: binding.Account},
 		Payouts: []bankfile.Payout{order},
 	}
 	if _, unfit := trial.Choose(bankfile.Pain001); len(unfit) > 0 {
@@ -227,7 +231,7 @@ func (a *area) orderPayout(c *api.Call, in payoutRequest) (orderedPayout, error)
 	}
 	p, err := book.OrderPayout.Submit(c, a.Proposer, book.PayoutOrder{
 		Reference: reference, Debit: in.Debit, Amount: in.Amount, Payee: personal.SealValue(key, to), Offset: offset, Speed: payee.ReadSpeed(in.Speed),
-		Texts: sealed, Fee: in.fee(),
+		Texts: sealed, Fee: in.fee(), BankAccount: in.BankAccount,
 	})
 	if err != nil {
 		return orderedPayout{}, err

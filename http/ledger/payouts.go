@@ -24,8 +24,11 @@ func (a *area) payoutRoutes() []api.Route {
 			Description: "A repeat with the same reference and the same content returns 200 with the first payout. A payout needs a person's approval if it " +
 				"takes the day's automatically approved payouts above the daily limit. Cancelled payouts count towards that limit too. At guard level 6 " +
 				"a payout also needs approval if it overdraws a revenue or equity account, because it might spend your customers' money.\n\n" +
+				"A reference is unique across all of the ledger's bank accounts. A repeat may leave bankAccount out, also after the default has changed. " +
+				"It gets reference_conflict if it names another bank account than the first request did, or than the payout has if that request named none.\n\n" +
 				"After a restore, order each lost payout again with its old reference. It gets its old id, so it is not sent again if coffer payment resume has " +
-				"found it in a sent file. Its debit stays unmatched as payout_lost until it has been ordered again. If the amount or the payee's account differs " +
+				"found it in a sent file. It then stays with the bank account that sent it, whatever bankAccount says. " +
+				"Its debit stays unmatched as payout_lost until it has been ordered again. If the amount or the payee's account differs " +
 				"from the XML file that was sent, the order gets reference_conflict. Until coffer payment resume has run, do not use an old reference for a new " +
 				"payout. No payout can be cancelled during that time.",
 			Scope: book.Pay, Version: book.BankVersion, Status: http.StatusCreated, Repeats: true, Rejections: book.OrderPayout.Rejects.And(payment.ErrPayeeCorrected),
@@ -38,7 +41,7 @@ func (a *area) payoutRoutes() []api.Route {
 		}),
 		api.Get("/payouts", a.payouts, api.Spec{
 			Summary: "List payouts, the oldest first", Operation: "listPayouts", Description: "metadata.NAME=value chooses by metadata.",
-			Prefixed: metadataPrefix, Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrNoAccount},
+			Prefixed: metadataPrefix, Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrNoAccount, book.ErrUnknownBank},
 		}),
 	}
 }
@@ -47,6 +50,7 @@ type payoutView struct {
 	ID             store.ID      `json:"id"`
 	Reference      string        `json:"reference"`
 	Debit          string        `json:"debit"`
+	BankAccount    string        `json:"bankAccount,omitempty" doc:"From which it leaves. Absent only in an event from before the upgrade from release 0.5 was finalized, where it is main"`
 	Amount         ledger.Amount `json:"amount"`
 	Currency       string        `json:"currency"`
 	Payee          payoutPayee   `json:"payee"`
@@ -76,7 +80,7 @@ func showPayout(p book.Payout, open func(sealed string) string) payoutView {
 		ID: s.ID, Reference: s.Out.Reference, Debit: p.Debit, Amount: s.Amount, Currency: s.Currency, Text: to.Note, Status: p.Status(),
 		Payee: payeeOf(to), Payer: payee.PayerOf(to), Speed: payee.ShowSpeed(s.Out.Speed), BankState: payee.ShowBankState(s.BankState(), open),
 		Hold: s.Out.Hold, Transaction: orNull(s.Transaction), Return: orNull(s.Out.ReturnTransaction), CreatedAt: api.Time(s.CreatedAt),
-		Metadata: personal.Parse[texts](open(p.Texts)).shown(),
+		Metadata: personal.Parse[texts](open(p.Texts)).shown(), BankAccount: payment.BankAccountOf(s.Tenant),
 	}
 	if fee := p.Fee; fee != nil {
 		view.Fee = &payoutFee{Credit: fee.Terms.Credit, Amount: &fee.Terms.Amount}
@@ -124,6 +128,7 @@ type payoutsRequest struct {
 	Reference string            `query:"reference" validate:"max=200"`
 	Status    string            `query:"status" validate:"omitempty,oneof=requested approved submitted settled cancelled failed returned"`
 	Attention payment.Attention `query:"attention" validate:"omitempty,oneof=in_doubt name_check restored left_out"`
+	atBankAccount
 	ordered
 	paging
 }
@@ -141,7 +146,7 @@ func (r *payoutsRequest) candidates(v *store.View, l book.Ledger, account store.
 		return book.TaggedPayouts(r.order(), v, l, tags, r.Cursor.Store())
 	case r.Reference != "":
 		return func(yield func(store.Cursor, payment.Payment) bool) {
-			p, found := payment.Ordered(v, l.Name, r.Reference)
+			p, found := payment.GetInLedger(v, l.Name, payment.PayoutID(v, l.Name, r.Reference))
 			if found && len(r.Cursor) == 0 { // A single payout is always on the first page.
 				yield(nil, p)
 			}
@@ -149,19 +154,28 @@ func (r *payoutsRequest) candidates(v *store.View, l book.Ledger, account store.
 	case account != "":
 		return payment.PayoutsOfAccount(r.order(), v, l.Name, account, r.Cursor.Store())
 	case r.Attention == payment.Restored, r.Attention == payment.IsLeftOut:
-		return payment.PayoutsIn(r.order(), v, l.Name, payment.Approved, r.Cursor.Store())
+		return r.withStatus(v, l, payment.Approved)
 	case r.Attention != "":
-		return payment.PayoutsIn(r.order(), v, l.Name, payment.Submitted, r.Cursor.Store())
+		return r.withStatus(v, l, payment.Submitted)
 	case r.Status == payment.Cancelled:
-		return payment.PayoutsIn(r.order(), v, l.Name, payment.Failed, r.Cursor.Store())
+		return r.withStatus(v, l, payment.Failed)
 	}
-	return payment.PayoutsIn(r.order(), v, l.Name, payment.Status(r.Status), r.Cursor.Store())
+	return r.withStatus(v, l, payment.Status(r.Status))
+}
+
+// withStatus iterates over the payouts in a status, at the bank account that the request names or else at all of them.
+func (r *payoutsRequest) withStatus(v *store.View, l book.Ledger, status payment.Status) iter.Seq2[store.Cursor, payment.Payment] {
+	if r.BankAccount == "" {
+		return payment.LedgerPayoutsIn(r.order(), v, l.Name, status, r.Cursor.Store())
+	}
+	return payment.PayoutsIn(r.order(), v, payment.TenantOf(l.Name, r.BankAccount), status, r.Cursor.Store())
 }
 
 func (r *payoutsRequest) fits(p *book.Payout) bool {
 	switch {
 	case r.Debit != "" && p.Debit != r.Debit,
 		r.Reference != "" && p.State.Out.Reference != r.Reference,
+		r.BankAccount != "" && payment.BankAccountOf(p.State.Tenant) != r.BankAccount,
 		r.Attention != "" && p.State.Attention() != r.Attention,
 		r.Status != "" && p.Status() != r.Status:
 		return false
@@ -171,7 +185,7 @@ func (r *payoutsRequest) fits(p *book.Payout) bool {
 
 func (a *area) payouts(c *api.Call, in payoutsRequest) (out payoutList, err error) {
 	tags, err := a.wantedTags(c, books.OfHolds)
-	if err := cmp.Or(err, checkFiltersGiven(c, "debit", "reference")); err != nil {
+	if err := cmp.Or(err, checkFiltersGiven(c, "debit", "reference", "bankAccount")); err != nil {
 		return out, err
 	}
 	err = readBound(c, func(v *store.View, l book.Ledger) (err error) {
@@ -179,7 +193,7 @@ func (a *area) payouts(c *api.Call, in payoutsRequest) (out payoutList, err erro
 		if in.Debit != "" {
 			account, err = find(v, l, "debit", in.Debit)
 		}
-		if err != nil {
+		if err := cmp.Or(err, in.checkKnown(v, l)); err != nil {
 			return err
 		}
 		people := a.Personal.In(v)

@@ -57,7 +57,7 @@ func NewWithTestbed(s api.Services, tests testbed.Testbed) api.Surface {
 		part("events", a.eventRoutes(), a.changeRoutes(), a.webhookRoutes(), a.webhookChangeRoutes()),
 		part("books", a.reportRoutes(), a.financialRoutes(), a.periodRoutes()),
 		part("screening", a.partyRoutes(), a.screeningRoutes(), a.caseRoutes()),
-		part("bank", a.bankRoutes(), a.lineRoutes(), a.payoutRoutes()),
+		part("bank", a.bankRoutes(), a.bankAccountRoutes(), a.virtualAccountRoutes(), a.lineRoutes(), a.payoutRoutes()),
 		chainPart(s),
 		part("documents"),
 	}
@@ -92,7 +92,7 @@ var tags = []openapi.Tag{
 	{Name: "events", Description: "All that has happened, by cursor or by webhook"},
 	{Name: "books", Description: "Trial balance, financial statements, journal, closed periods and the proofs of their balances"},
 	{Name: "screening", Description: "Parties and payees that are checked against sanctions lists, and the cases that follow"},
-	{Name: "bank", Description: "The lines, payouts and reconciliation of a ledger that coffer payment bind has given a bank account"},
+	{Name: "bank", Description: "The bank accounts that coffer payment bind has given a ledger, with their lines, payouts and reconciliation"},
 	{Name: "chain", Description: "The signed checkpoint of the installation's hash chain and its proofs, which need no key, and an auditor's snapshot"},
 	{Name: "documents", Description: "This document, and the health of the API"},
 }
