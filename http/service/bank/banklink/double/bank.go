@@ -54,6 +54,10 @@ type Movement struct {
 	Code      string     // the type code of BAI2, for ACH
 	Batch     string     // the id of a file whose payouts are debited as one sum
 	Shares    []Movement // those payouts, or the returns in a credit, which no statement lists
+
+	// Only camt files name the two accounts.
+	DebtorAccount   string `json:",omitempty"` // from which the money comes
+	CreditorAccount string `json:",omitempty"` // to which it was sent; for a credit, that may be a virtual account number
 }
 
 // File is a file of the bank, with what it says in the bank's own terms.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"html"
+	"regexp"
 	"strings"
 	"time"
 )
@@ -43,7 +44,9 @@ func (b *Bank) camtAmount(amount int64) string {
 }
 
 func (b *Bank) camtEntry(m Movement) string {
-	details := tag("TxDtls", tag("Refs", textTag("EndToEndId", m.EndToEnd)), tag("RltdPties", tag("Dbtr", tag("Pty", textTag("Nm", m.Payer)))),
+	parties := tag("RltdPties", tag("Dbtr", tag("Pty", textTag("Nm", m.Payer))),
+		tag("DbtrAcct", camtNumber(m.DebtorAccount)), tag("CdtrAcct", camtNumber(m.CreditorAccount)))
+	details := tag("TxDtls", tag("Refs", textTag("EndToEndId", m.EndToEnd)), parties,
 		tag("RmtInf", textTag("Ustrd", m.Text)), tag("RtrInf", tag("Rsn", tag("Cd", m.Reason))))
 	if m.Batch != "" {
 		details = tag("Btch", textTag("PmtInfId", m.Batch), tag("NbOfTxs", fmt.Sprint(len(m.Shares))))
@@ -53,11 +56,16 @@ func (b *Bank) camtEntry(m Movement) string {
 		tag("BookgDt", date), tag("ValDt", date), tag("AcctSvcrRef", m.Reference), tag("BkTxCd", tag("Prtry", tag("Cd", cmp.Or(m.Code, "NTRF")))), tag("NtryDtls", details)) + "\n"
 }
 
-func (b *Bank) camtAccount() string {
-	if strings.IndexAny(b.IBAN, "0123456789") == 0 {
-		return tag("Acct", tag("Id", tag("Othr", tag("Id", b.IBAN))))
+func (b *Bank) camtAccount() string { return tag("Acct", camtNumber(b.IBAN)) }
+
+var ibanForm = regexp.MustCompile(`^[A-Z]{2}\d\d[A-Z\d]{11,30}$`)
+
+// camtNumber identifies an account by its IBAN or its national number. It is empty without a number.
+func camtNumber(number string) string {
+	if ibanForm.MatchString(number) {
+		return tag("Id", tag("IBAN", number))
 	}
-	return tag("Acct", tag("Id", tag("IBAN", b.IBAN)))
+	return tag("Id", tag("Othr", textTag("Id", number)))
 }
 
 func (b *Bank) camt054(m Movement) string {
