@@ -20,6 +20,8 @@ type Entry struct {
 	Amount    ledger.Amount `json:"amount"`              // what it adds to its figure
 	Reference string        `json:"reference,omitempty"` // the bank's
 	Payment   store.ID      `json:"payment,omitempty"`
+	// BankAccount is set if the Item has BankAccounts.
+	BankAccount string `json:"bankAccount,omitempty" doc:"The name of its bank account, if the item lists bankAccounts"`
 }
 
 // Figure names the member of an Item that an Entry is part of.
@@ -44,6 +46,7 @@ const (
 	PaidOtherwise Kind = "paid_otherwise" // card payments and manual debits that the bank has not settled
 	Dismissed     Kind = "dismissed"      // a line that a person has closed, and that nothing in the books stands for
 	Overdue       Kind = "overdue"        // the other side has not booked it within transitDays
+	OwnTransfer   Kind = "own_transfer"   // one side of a transfer between a ledger's bank accounts
 )
 
 // MaxEntries is how many entries an Item lists for each figure. The figures count all.

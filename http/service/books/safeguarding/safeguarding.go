@@ -54,6 +54,23 @@ type Item struct {
 	BehindExchange ledger.Amount `json:"behindExchange,omitzero" doc:"Only for a payment API that exchanges currencies: the part of owed that customers have paid for another currency, which still lacks cover"`
 	// CarriedFrom is set if no statement closes on the day, but those around it prove Bank. It is the last stated day before.
 	CarriedFrom string `json:"carriedFrom,omitempty" doc:"The day of the last closing balance, if bank is carried over from it to a day without a statement"`
+	// BankAccounts is set for a ledger that has several bank accounts, or one with the firm's own money. Bank, Books,
+	// Unmatched, InTransit and Difference are then the sums over those that cover customers, and Between has the entries of all.
+	BankAccounts []BankAccountItem `json:"bankAccounts,omitempty" doc:"Each bank account that has the currency. It is left out if the ledger has only one bank account, and that holds customers' money"`
+}
+
+// BankAccountItem is one of a ledger's bank accounts in the currency of an Item. Amounts are minor units.
+type BankAccountItem struct {
+	Name            string         `json:"name"`
+	Account         string         `json:"account" doc:"The number of the bank account"`
+	CoversCustomers bool           `json:"coversCustomers" doc:"False for an account with the firm's own money, which is in none of the ledger's sums"`
+	Retired         bool           `json:"retired"`
+	Bank            *ledger.Amount `json:"bank"` // nil, like Difference, if the balance of the day is unknown
+	Books           ledger.Amount  `json:"books"`
+	Unmatched       ledger.Amount  `json:"unmatched"`
+	InTransit       ledger.Amount  `json:"inTransit"`
+	Difference      *ledger.Amount `json:"difference"`
+	CarriedFrom     string         `json:"carriedFrom,omitempty" doc:"The day of the last closing balance, if bank is carried over from it to a day without a statement"`
 }
 
 // Drawable is how much of Own is needed for no USDC.
