@@ -9,10 +9,11 @@ import (
 
 // BankReference says where a payer sends money, and which reference the transfer needs to reach one account of the ledger.
 type BankReference struct {
-	Reference string `json:"reference"`
-	Name      string `json:"name"` // the holder of the bank account
-	IBAN      string `json:"iban"`
-	BIC       string `json:"bic"`
+	Reference   string `json:"reference"`
+	Name        string `json:"name"` // the holder of the bank account
+	IBAN        string `json:"iban"`
+	BIC         string `json:"bic"`
+	BankAccount string `json:"bankAccount,omitempty"` // the bank account whose details these are
 }
 
 // BankLine is a line of the bank's statements. Its status is waiting, booked or dismissed.
@@ -32,6 +33,7 @@ type BankLine struct {
 	Account         string       `json:"account"`         // the ledger account that its transaction credited or debited; empty if there are several
 	CreditorAccount string       `json:"creditorAccount"` // the creditor's account at the bank, which may be a virtual one
 	Recall          Recall       `json:"recall,omitzero"`
+	BankAccount     string       `json:"bankAccount,omitempty"` // on whose statement it is; empty for main in an event of release 0.5 or earlier
 }
 
 // Recall names the deposit that a line takes back. A field is empty unless Coffer has found exactly one value for it.
@@ -86,21 +88,46 @@ type ReconciliationItem struct {
 	ShortfallNow *int64 `json:"shortfallNow"`
 	// CarriedFrom is the day of the last closing balance, if Bank is carried over from it to a day without a statement.
 	CarriedFrom string `json:"carriedFrom,omitempty"`
+	// BankAccounts has the figures of each bank account in the currency. It is empty if the ledger has only one bank account,
+	// and that holds customers' money.
+	BankAccounts []ReconciledBankAccount `json:"bankAccounts,omitempty"`
+}
+
+// ReconciledBankAccount is the comparison for one bank account in one currency. Bank is Books + Unmatched + InTransit +
+// Difference.
+type ReconciledBankAccount struct {
+	Name            string `json:"name"`
+	Account         string `json:"account"`         // its number at the bank
+	CoversCustomers bool   `json:"coversCustomers"` // false if it holds the firm's own money
+	Retired         bool   `json:"retired"`
+	Bank            *int64 `json:"bank"` // nil, like Difference, unless the statements give the balance of the day
+	Books           int64  `json:"books"`
+	Unmatched       int64  `json:"unmatched"`
+	InTransit       int64  `json:"inTransit"`
+	Difference      *int64 `json:"difference"`
+	CarriedFrom     string `json:"carriedFrom,omitempty"` // as in ReconciliationItem
 }
 
 // OpenItem is one part of the gap between the bank's balance and the books.
 type OpenItem struct {
-	Figure    string `json:"figure"` // unmatched, inTransit or difference
-	Kind      string `json:"kind"`   // waiting, bank_only, books_only, dismissed or overdue
-	Date      string `json:"date"`
-	Amount    int64  `json:"amount"` // what it adds to its figure
-	Reference string `json:"reference"`
-	PayoutID  string `json:"payment"`
+	Figure      string `json:"figure"` // unmatched, inTransit or difference
+	Kind        string `json:"kind"`   // waiting, bank_only, books_only, dismissed or overdue
+	Date        string `json:"date"`
+	Amount      int64  `json:"amount"` // what it adds to its figure
+	Reference   string `json:"reference"`
+	PayoutID    string `json:"payment"`
+	BankAccount string `json:"bankAccount,omitempty"` // set if the ReconciliationItem lists BankAccounts
 }
 
 // BankReference returns the details for paying into an account. Every call returns the same reference. It needs the scope bank.
 func (c *Client) BankReference(ctx context.Context, name string, options ...Option) (BankReference, error) {
 	return call[BankReference](ctx, c, http.MethodPost, pathOf("/accounts", name, "/bank-reference"), nil, options)
+}
+
+// BankReferenceAt is like BankReference, but returns the details of the named bank account. The reference is the same at all
+// bank accounts.
+func (c *Client) BankReferenceAt(ctx context.Context, name, bankAccount string, options ...Option) (BankReference, error) {
+	return call[BankReference](ctx, c, http.MethodPost, pathOf("/accounts", name, "/bank-reference"), map[string]string{"bankAccount": bankAccount}, options)
 }
 
 // RestoreBankReference gives an account a reference again that a restore has lost. It needs the scope bank.
@@ -113,7 +140,7 @@ func (c *Client) BankLine(ctx context.Context, id string) (BankLine, error) {
 	return call[BankLine](ctx, c, http.MethodGet, pathOf("/bank/lines", id, ""), nil, nil)
 }
 
-// BankLines lists the lines in the order in which they were imported.
+// BankLines lists the lines in the order in which they were imported. The query may name a status or a bankAccount.
 func (c *Client) BankLines(ctx context.Context, query url.Values) iter.Seq2[BankLine, error] {
 	return List[BankLine](ctx, c, "/bank/lines", query)
 }

@@ -47,6 +47,8 @@ type NewPayout struct {
 	Payer     Payer  `json:"payer,omitzero"` // zero if you pay for yourself
 	Fee       Fee    `json:"fee,omitzero"`
 	Metadata  Pairs  `json:"metadata,omitzero"` // see PairsOf
+	// BankAccount names the bank account that is to pay. If it is empty, the default for the currency pays.
+	BankAccount string `json:"bankAccount,omitempty"`
 }
 
 // Fee is what the account of a payout pays to the account Credit, on top of the payout's amount. It is held with the payout,
@@ -98,6 +100,10 @@ type Payout struct {
 	LeftOutReason          string `json:"leftOutReason,omitempty"` // why exports leave it out, while Attention is left_out
 	FeeTransactionID       string `json:"feeTransactionId,omitempty"`
 	FeeReturnTransactionID string `json:"feeReturnTransactionId,omitempty"`
+
+	// BankAccount is the bank account from which the payout leaves. It is empty for main in an event of release 0.5 or earlier.
+	// It hides the field of NewPayout, which stays empty, so that NewPayout still repeats the order.
+	BankAccount string `json:"bankAccount,omitempty"`
 }
 
 // Correction is a notification of change from the payee's bank. An empty member stays as it is. Further
@@ -131,7 +137,8 @@ func (c *Client) Payout(ctx context.Context, id string) (Payout, error) {
 	return call[Payout](ctx, c, http.MethodGet, pathOf("/payouts", id, ""), nil, nil)
 }
 
-// Payouts lists payouts, oldest first. The query may name a status, an attention, a debit account or a reference.
+// Payouts lists payouts, oldest first. The query may name a status, an attention, a debit account, a reference or a
+// bankAccount.
 func (c *Client) Payouts(ctx context.Context, query url.Values) iter.Seq2[Payout, error] {
 	return List[Payout](ctx, c, "/payouts", query)
 }

@@ -20,6 +20,35 @@ type Deposit struct {
 	Payer      string `json:"payer,omitempty"`
 	Text       string `json:"text,omitempty"` // such as the bank reference of an account
 	EndToEndID string `json:"endToEndId,omitempty"`
+	// BankAccount is where the money arrives. If it is empty, VirtualAccount decides, or else the currency.
+	BankAccount    string `json:"bankAccount,omitempty"`
+	VirtualAccount string `json:"virtualAccount,omitempty"` // the number to which the payer sends the money
+}
+
+// NewTestBankAccount is a named bank account at the test bank, with an asset account that mirrors it.
+type NewTestBankAccount struct {
+	BankAccount string `json:"bankAccount"` // the first one of a ledger must be main
+	Account     string `json:"account"`
+	ACH         bool   `json:"ach,omitempty"`     // the bank is in the US, and takes NACHA files
+	Default     bool   `json:"default,omitempty"` // it becomes the default for the currency of Account
+	Own         bool   `json:"own,omitempty"`     // it holds the firm's own money
+}
+
+// BankTransfer moves money between two of the ledger's bank accounts, which From and To name.
+type BankTransfer struct {
+	From       string `json:"from"`
+	To         string `json:"to"`
+	Amount     int64  `json:"amount"`
+	Currency   string `json:"currency,omitempty"` // needed if the two have several in common
+	Text       string `json:"text,omitempty"`
+	EndToEndID string `json:"endToEndId,omitempty"`
+	Only       string `json:"only,omitempty"` // debit or credit, if only one bank is to book its side
+}
+
+// TransferLines are the statement lines of a BankTransfer. A line is zero if its side was not booked.
+type TransferLines struct {
+	Debit  BankLine `json:"debit,omitzero"`
+	Credit BankLine `json:"credit,omitzero"`
 }
 
 type testClock struct{ Now time.Time }
@@ -55,6 +84,17 @@ func (t Testbed) BindBank(ctx context.Context, account string, options ...Option
 func (t Testbed) BindUSBank(ctx context.Context, account string, options ...Option) (string, error) {
 	bank, err := call[struct{ IBAN string }](ctx, t.client, http.MethodPost, "/test/bank", map[string]any{"account": account, "ach": true}, options)
 	return bank.IBAN, err
+}
+
+// BindBankAccount adds a bank account or changes its terms, and returns its number.
+func (t Testbed) BindBankAccount(ctx context.Context, b NewTestBankAccount, options ...Option) (string, error) {
+	bank, err := call[struct{ IBAN string }](ctx, t.client, http.MethodPost, "/test/bank", b, options)
+	return bank.IBAN, err
+}
+
+// Transfer moves money between two of the ledger's bank accounts, and returns the statement lines.
+func (t Testbed) Transfer(ctx context.Context, transfer BankTransfer, options ...Option) (TransferLines, error) {
+	return call[TransferLines](ctx, t.client, http.MethodPost, "/test/transfers", transfer, options)
 }
 
 // Deposit pays money in, and returns its statement line.

@@ -5,16 +5,16 @@ import { Nodes } from "./retry.js";
 import { Testbed } from "./testbed.js";
 import { byFetch, trusting } from "./transport.js";
 import type {
-  Account, AccountChange, Adjustment, Amount, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount,
-  NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Options, Party, Payout, Query, Reconciliation, Reversal, Screening,
-  Standing, Transaction,
+  Account, AccountChange, Adjustment, Amount, BankAccount, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking,
+  NewAccount, NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, NewVirtualAccount, Options, Party, Payout, Query,
+  Reconciliation, Reversal, Screening, Standing, Transaction, VirtualAccount,
 } from "./types.js";
 
 export { LedgerError, type Problem } from "./error.js";
 export type * from "./events.js";
 export type * from "./reports.js";
 export { split } from "./split.js";
-export type { Deposit, NewCorrection, Testbed } from "./testbed.js";
+export type { BankTransfer, Deposit, NewCorrection, NewTestBankAccount, Testbed, TransferLines } from "./testbed.js";
 export type * from "./types.js";
 export { verifyWebhook, type WebhookHeaders } from "./webhook.js";
 
@@ -156,9 +156,34 @@ export class Ledger {
     return this.request("POST", pathOf("/accounts", name, "/bank-reference"), {}, options);
   }
 
+  /** Is like bankReference, but returns the details of the named bank account. The reference is the same at all bank accounts. */
+  bankReferenceAt(name: string, bankAccount: string, options?: Options): Promise<BankReference> {
+    return this.request("POST", pathOf("/accounts", name, "/bank-reference"), { bankAccount }, options);
+  }
+
   /** Gives an account a reference again that a restore has lost. It needs the scope bank. */
   restoreBankReference(name: string, reference: string, options?: Options): Promise<BankReference> {
     return this.request("POST", pathOf("/accounts", name, "/bank-reference"), { reference }, options);
+  }
+
+  /** Returns the bank accounts of the ledger, oldest first. */
+  async bankAccounts(options?: Options): Promise<BankAccount[]> {
+    return (await this.request<{ items: BankAccount[] }>("GET", "/bank/accounts", undefined, options)).items;
+  }
+
+  /** Gives an account a virtual account number, in place of the one that it had at that bank account. It needs the scope bank. */
+  setVirtualAccount(name: string, virtual: NewVirtualAccount, options?: Options): Promise<VirtualAccount> {
+    return this.request("PUT", virtualAccountPath(name), virtual, options);
+  }
+
+  /** Returns an account's virtual account number at a bank account, by default at the one that bankReference names. */
+  virtualAccount(name: string, bankAccount?: string, options?: Options): Promise<VirtualAccount> {
+    return this.request("GET", virtualAccountPath(name, bankAccount), undefined, options);
+  }
+
+  /** Takes the number that virtualAccount returns from its account. It needs the scope bank. */
+  async removeVirtualAccount(name: string, bankAccount?: string, options?: Options): Promise<void> {
+    await this.request("DELETE", virtualAccountPath(name, bankAccount), undefined, options);
   }
 
   bankLine(id: string, options?: Options): Promise<BankLine> {
@@ -379,6 +404,10 @@ function withQuery(path: string, query: Query = {}): string {
     }
   }
   return String(all) ? `${bare}?${all}` : bare;
+}
+
+function virtualAccountPath(name: string, bankAccount?: string): string {
+  return withQuery(pathOf("/accounts", name, "/virtual-account"), { bankAccount });
 }
 
 function pathOf(list: string, id: string, action = ""): string {

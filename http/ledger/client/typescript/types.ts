@@ -253,6 +253,49 @@ export interface BankReference {
   name: string;
   iban: string;
   bic: string;
+  /** The bank account whose details these are. A node of release 0.5 lacks this member. */
+  bankAccount?: string;
+}
+
+/** One of the ledger's accounts at a bank. The first one is named main. */
+export interface BankAccount {
+  name: string;
+  holder: string;
+  /** An IBAN or a national number. */
+  number: string;
+  /** Or the routing number of a bank in the US. */
+  bic: string;
+  accounts: BoundAccount[];
+  /** It holds the firm's own money. */
+  own: boolean;
+  /** No payout can leave from it. */
+  retired: boolean;
+}
+
+/** The asset account that mirrors a bank account in one currency. */
+export interface BoundAccount {
+  account: string;
+  currency: string;
+  /** Up to this sum, a day's payouts are approved automatically. */
+  dailyLimit: Amount;
+  /** Payouts in the currency leave from this bank account, unless they name another. */
+  default: boolean;
+}
+
+/** A number that your bank has issued for one account of the ledger. */
+export interface NewVirtualAccount {
+  /** An IBAN or a national number. Spaces, hyphens and case do not matter. */
+  number: string;
+  /** By default the one that the account's bank reference names. */
+  bankAccount?: string;
+}
+
+/** A number whose credits are booked to an account without a reference. */
+export interface VirtualAccount {
+  account: string;
+  number: string;
+  /** The bank account on which the money arrives. */
+  bankAccount: string;
 }
 
 /** A line of the bank's statements. Its amount is below zero for a debit. */
@@ -277,6 +320,8 @@ export interface BankLine {
   creditorAccount: string;
   /** Present if the line takes a deposit back. */
   recall?: Recall;
+  /** The bank account on whose statement it is. Release 0.5 and its events lack this member, and mean main. */
+  bankAccount?: string;
 }
 
 /** The deposit that a line takes back. A member is null unless Coffer has found exactly one value for it. */
@@ -343,6 +388,8 @@ export interface NewPayout {
   speed?: Speed;
   fee?: Fee;
   metadata?: Metadata;
+  /** The bank account that is to pay. Without it, the default for the currency pays. */
+  bankAccount?: string;
 }
 
 /**
@@ -354,8 +401,10 @@ export interface Fee {
   amount: Amount;
 }
 
-export interface Payout extends Required<Omit<NewPayout, "speed" | "payer" | "fee" | "metadata">> {
+export interface Payout extends Required<Omit<NewPayout, "speed" | "payer" | "fee" | "metadata" | "bankAccount">> {
   id: string;
+  /** The bank account from which it leaves. Release 0.5 and its events lack this member, and mean main. */
+  bankAccount?: string;
   /** A node of release 0.5 lacks this member. */
   metadata?: Metadata;
   fee?: Fee;
@@ -433,6 +482,26 @@ export interface ReconciliationItem {
   shortfallNow: Amount | null;
   /** The day of the last closing balance, if bank is carried over from it to a day without a statement. */
   carriedFrom?: string;
+  /** The figures of each bank account in the currency. Absent if the ledger has only one, which holds customers' money. */
+  bankAccounts?: ReconciledBankAccount[];
+}
+
+/** The comparison for one bank account in one currency: bank = books + unmatched + inTransit + difference. */
+export interface ReconciledBankAccount {
+  name: string;
+  /** Its number at the bank. */
+  account: string;
+  /** It is false if the bank account holds the firm's own money. */
+  coversCustomers: boolean;
+  retired: boolean;
+  /** It is null, like difference, unless the statements give the balance of the day. */
+  bank: Amount | null;
+  books: Amount;
+  unmatched: Amount;
+  inTransit: Amount;
+  difference: Amount | null;
+  /** As in ReconciliationItem. */
+  carriedFrom?: string;
 }
 
 /** One part of the gap between the bank's balance and the books. It adds its amount to the figure that it names. */
@@ -444,4 +513,6 @@ export interface OpenItem {
   reference?: string;
   /** The id of a payout. */
   payment?: string;
+  /** Present if the ReconciliationItem lists bankAccounts. */
+  bankAccount?: string;
 }

@@ -2,21 +2,26 @@
 
 from ._split import split
 from .bank import (
+    BankAccount,
     BankLine,
     BankReference,
+    BoundAccount,
     Correction,
     Counterparty,
     Fee,
     LineBooking,
     NameCheck,
     NewPayout,
+    NewVirtualAccount,
     OpenItem,
     Payee,
     Payer,
     Payout,
     Recall,
+    ReconciledBankAccount,
     Reconciliation,
     ReconciliationItem,
+    VirtualAccount,
 )
 from .errors import LedgerError
 from .ledger import Ledger
@@ -56,7 +61,7 @@ from .models import (
 )
 from .reports import BalanceSheet, BalanceTotal, Figure, IncomeStatement, IncomeTotal, Sum, TrialBalance, TrialRow, TrialTotal
 from .screening import Case, Hit, NewParty, NewScreening, Party, Screening, Standing, Who
-from .testbed import Deposit, NewCorrection, Testbed
+from .testbed import BankTransfer, Deposit, NewCorrection, NewTestBankAccount, Testbed, TransferLines
 from .webhook import WebhookHeaders, verify_webhook
 
 __all__ = [
@@ -69,9 +74,12 @@ __all__ = [
     "Assertion",
     "BalanceSheet",
     "BalanceTotal",
+    "BankAccount",
     "BankLine",
     "BankReference",
+    "BankTransfer",
     "BatchResult",
+    "BoundAccount",
     "Capture",
     "Case",
     "Correction",
@@ -101,7 +109,9 @@ __all__ = [
     "NewParty",
     "NewPayout",
     "NewScreening",
+    "NewTestBankAccount",
     "NewTransaction",
+    "NewVirtualAccount",
     "OpenItem",
     "Options",
     "Party",
@@ -111,6 +121,7 @@ __all__ = [
     "Posting",
     "Query",
     "Recall",
+    "ReconciledBankAccount",
     "Reconciliation",
     "ReconciliationItem",
     "Restore",
@@ -121,9 +132,11 @@ __all__ = [
     "Sum",
     "Testbed",
     "Transaction",
+    "TransferLines",
     "TrialBalance",
     "TrialRow",
     "TrialTotal",
+    "VirtualAccount",
     "Webhook",
     "WebhookChange",
     "WebhookDetails",

@@ -1,4 +1,4 @@
-"""The lines and payouts of a ledger with a bank account, with the members of the API."""
+"""The bank accounts of a ledger, and their lines and payouts, with the members of the API."""
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Literal, TypedDict
@@ -16,6 +16,46 @@ class BankReference(TypedDict):
     name: str  # the holder of the bank account
     iban: str
     bic: str
+    bankAccount: "NotRequired[str]"  # whose details these are; a node of release 0.5 lacks it
+
+
+class BoundAccount(TypedDict):
+    """The asset account that mirrors a bank account in one currency."""
+
+    account: str
+    currency: str
+    dailyLimit: int  # up to this sum, a day's payouts are approved automatically
+    default: bool  # payouts in the currency leave from this bank account, unless they name another
+
+
+class BankAccount(TypedDict):
+    """One of the ledger's accounts at a bank. The first one is named main."""
+
+    name: str
+    holder: str
+    number: str  # an IBAN or a national number
+    bic: str  # or the routing number of a bank in the US
+    accounts: list[BoundAccount]
+    own: bool  # it holds the firm's own money
+    retired: bool  # no payout can leave from it
+
+
+class _Number(TypedDict):
+    number: str  # an IBAN or a national number; spaces, hyphens and case do not matter
+
+
+class NewVirtualAccount(_Number, total=False):
+    """A number that your bank has issued for one account of the ledger."""
+
+    bankAccount: str  # by default the one that the account's bank reference names
+
+
+class VirtualAccount(TypedDict):
+    """A number whose credits are booked to an account without a reference."""
+
+    account: str
+    number: str
+    bankAccount: str  # on which the money arrives
 
 
 class Counterparty(TypedDict):
@@ -51,6 +91,7 @@ class BankLine(TypedDict):
     account: str | None  # that its transaction has credited or debited; None if there are several
     creditorAccount: str  # the account at the bank to which the payer has sent it, which may be a virtual one
     recall: "NotRequired[Recall]"  # present if the line takes a deposit back
+    bankAccount: "NotRequired[str]"  # on whose statement it is; release 0.5 and its events lack it, and mean main
 
 
 class LineBooking(TypedDict, total=False):
@@ -122,6 +163,7 @@ class NewPayout(_NewPayout, total=False):
     metadata: Metadata
     text: str  # for the payee's statement
     speed: Literal["standard", "instant", "same_day"]  # instant is for euros within SEPA, same_day for dollars by ACH
+    bankAccount: str  # that is to pay; without it, the default for the currency pays
 
 
 class Correction(TypedDict):
@@ -171,6 +213,7 @@ class Payout(TypedDict):
     feeTransactionId: "NotRequired[str]"
     feeReturnTransactionId: "NotRequired[str]"
     leftOutReason: "NotRequired[str]"  # why exports leave it out, while attention is left_out
+    bankAccount: "NotRequired[str]"  # from which it leaves; the events of release 0.5 lack it too, and mean main
 
 
 class _OpenItem(TypedDict):
@@ -185,6 +228,22 @@ class OpenItem(_OpenItem, total=False):
 
     reference: str
     payment: str  # the id of a payout
+    bankAccount: str  # present if the ReconciliationItem lists bankAccounts
+
+
+class ReconciledBankAccount(TypedDict):
+    """The comparison for one bank account in one currency: bank = books + unmatched + inTransit + difference."""
+
+    name: str
+    account: str  # its number at the bank
+    coversCustomers: bool  # False if it holds the firm's own money
+    retired: bool
+    bank: int | None  # None, like difference, unless the statements give the balance of the day
+    books: int
+    unmatched: int
+    inTransit: int
+    difference: int | None
+    carriedFrom: "NotRequired[str]"  # as in ReconciliationItem
 
 
 class ReconciliationItem(TypedDict):
@@ -205,6 +264,7 @@ class ReconciliationItem(TypedDict):
     shortfall: int | None  # how much less the bank held than was owed; None until the bank has reported anything
     shortfallNow: int | None
     carriedFrom: "NotRequired[str]"  # the day of the last closing balance, if bank is carried over from it
+    bankAccounts: "NotRequired[list[ReconciledBankAccount]]"  # absent if the ledger has only one, which holds customers' money
 
 
 class Reconciliation(TypedDict):

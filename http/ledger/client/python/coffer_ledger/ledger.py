@@ -14,7 +14,7 @@ from urllib.parse import parse_qsl, quote, urlencode
 
 from ._retry import Call, Cluster
 from ._transport import Node
-from .bank import BankLine, BankReference, LineBooking, NewPayout, Payout, Reconciliation
+from .bank import BankAccount, BankLine, BankReference, LineBooking, NewPayout, NewVirtualAccount, Payout, Reconciliation, VirtualAccount
 from .errors import LedgerError
 from .models import (
     Account,
@@ -192,16 +192,37 @@ class Ledger:
         """Returns the details for paying into an account. Every call returns the same reference. It needs the scope bank."""
         return cast(BankReference, self.request("POST", _path("/accounts", name, "/bank-reference"), {}, **options))
 
+    def bank_reference_at(self, name: str, bank_account: str, **options: Unpack[Options]) -> BankReference:
+        """Is like bank_reference, but returns the details of the named bank account. The reference is the same at all."""
+        body = {"bankAccount": bank_account}
+        return cast(BankReference, self.request("POST", _path("/accounts", name, "/bank-reference"), body, **options))
+
     def restore_bank_reference(self, name: str, reference: str, **options: Unpack[Options]) -> BankReference:
         """Gives an account a reference again that a restore has lost. It needs the scope bank."""
         return cast(BankReference, self.request("POST", _path("/accounts", name, "/bank-reference"), {"reference": reference}, **options))
+
+    def bank_accounts(self, **options: Unpack[Options]) -> builtins.list[BankAccount]:
+        """Returns the bank accounts of the ledger, oldest first."""
+        return [*self.list("/bank/accounts", **options)]
+
+    def set_virtual_account(self, name: str, virtual: NewVirtualAccount, **options: Unpack[Options]) -> VirtualAccount:
+        """Gives an account a virtual account number, in place of the one that it had at that bank account. It needs the scope bank."""
+        return cast(VirtualAccount, self.request("PUT", _virtual_account_path(name, None), virtual, **options))
+
+    def virtual_account(self, name: str, bank_account: str | None = None, **options: Unpack[Options]) -> VirtualAccount:
+        """Returns an account's virtual account number at a bank account, by default at the one that bank_reference names."""
+        return cast(VirtualAccount, self.request("GET", _virtual_account_path(name, bank_account), **options))
+
+    def remove_virtual_account(self, name: str, bank_account: str | None = None, **options: Unpack[Options]) -> None:
+        """Takes the number that virtual_account returns from its account. It needs the scope bank."""
+        self.request("DELETE", _virtual_account_path(name, bank_account), **options)
 
     def bank_line(self, id: str, **options: Unpack[Options]) -> BankLine:
         """Returns a line of the bank's statements by its id."""
         return cast(BankLine, self.request("GET", _path("/bank/lines", id), **options))
 
     def bank_lines(self, query: Query | None = None, **options: Unpack[Options]) -> Iterator[BankLine]:
-        """Lists the lines in the order in which they were imported."""
+        """Lists the lines in the order in which they were imported. The query may name a status or a bankAccount."""
         return self.list("/bank/lines", query, **options)
 
     def book_bank_line(self, id: str, booking: LineBooking, **options: Unpack[Options]) -> BankLine:
@@ -225,7 +246,7 @@ class Ledger:
         return cast(Payout, self.request("GET", _path("/payouts", id), **options))
 
     def payouts(self, query: Query | None = None, **options: Unpack[Options]) -> Iterator[Payout]:
-        """Lists payouts, oldest first. The query may name a status, an attention, a debit account or a reference."""
+        """Lists payouts, oldest first. The query may name a status, an attention, a debit account, a reference or a bankAccount."""
         return self.list("/payouts", query, **options)
 
     def events(self, after: str | None = None, **options: Unpack[Options]) -> Iterator[LedgerEvent]:
@@ -366,6 +387,10 @@ def _with_query(path: str, query: Query | None) -> str:
         if value is not None:
             parameters[name] = str(value).lower() if isinstance(value, bool) else str(value)
     return f"{bare}?{urlencode(parameters)}" if parameters else bare
+
+
+def _virtual_account_path(name: str, bank_account: str | None) -> str:
+    return _with_query(_path("/accounts", name, "/virtual-account"), {"bankAccount": bank_account})
 
 
 def _path(collection: str, id: str, action: str = "") -> str:

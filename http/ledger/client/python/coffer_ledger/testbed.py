@@ -25,6 +25,40 @@ class Deposit(_Amount, total=False):
     payer: str
     text: str  # What the payer writes, such as the bank reference of an account.
     endToEndId: str
+    bankAccount: str  # Where the money arrives. Without it, virtualAccount decides, or else the currency.
+    virtualAccount: str  # The number to which the payer sends the money.
+
+
+class _TestBankAccount(TypedDict):
+    bankAccount: str  # The first one of a ledger must be main.
+    account: str
+
+
+class NewTestBankAccount(_TestBankAccount, total=False):
+    """A named bank account at the test bank, with an asset account that mirrors it."""
+
+    ach: bool  # The bank is in the US, and takes NACHA files.
+    default: bool  # It becomes the default for the account's currency.
+    own: bool  # It holds the firm's own money.
+
+
+_BankTransfer = TypedDict("_BankTransfer", {"from": str, "to": str, "amount": int})
+
+
+class BankTransfer(_BankTransfer, total=False):
+    """Moves money between two of the ledger's bank accounts, which from and to name."""
+
+    currency: str  # Needed if the two have several currencies in common.
+    text: str
+    endToEndId: str
+    only: Literal["debit", "credit"]  # Lets only one of the two banks book its side.
+
+
+class TransferLines(TypedDict, total=False):
+    """The statement lines of a BankTransfer. A line is absent if its side was not booked."""
+
+    debit: BankLine
+    credit: BankLine
 
 
 class NewCorrection(TypedDict, total=False):
@@ -79,6 +113,14 @@ class Testbed:
     def bind_us_bank(self, account: str, **options: Unpack[Options]) -> str:
         """Binds an asset account to a test bank in the US, which takes NACHA files, and returns the account's number."""
         return cast(str, self._request("POST", "/test/bank", {"account": account, "ach": True}, **options)["iban"])
+
+    def bind_bank_account(self, bank: NewTestBankAccount, **options: Unpack[Options]) -> str:
+        """Adds a bank account or changes its terms, and returns its number."""
+        return cast(str, self._request("POST", "/test/bank", bank, **options)["iban"])
+
+    def transfer(self, transfer: BankTransfer, **options: Unpack[Options]) -> TransferLines:
+        """Moves money between two of the ledger's bank accounts, and returns the statement lines."""
+        return cast(TransferLines, self._request("POST", "/test/transfers", transfer, **options))
 
     def deposit(self, deposit: Deposit, **options: Unpack[Options]) -> BankLine:
         """Pays money in, and returns its statement line."""

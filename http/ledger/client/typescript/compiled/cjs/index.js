@@ -90,8 +90,23 @@ class Ledger {
     bankReference(name, options) {
         return this.request("POST", pathOf("/accounts", name, "/bank-reference"), {}, options);
     }
+    bankReferenceAt(name, bankAccount, options) {
+        return this.request("POST", pathOf("/accounts", name, "/bank-reference"), { bankAccount }, options);
+    }
     restoreBankReference(name, reference, options) {
         return this.request("POST", pathOf("/accounts", name, "/bank-reference"), { reference }, options);
+    }
+    async bankAccounts(options) {
+        return (await this.request("GET", "/bank/accounts", undefined, options)).items;
+    }
+    setVirtualAccount(name, virtual, options) {
+        return this.request("PUT", virtualAccountPath(name), virtual, options);
+    }
+    virtualAccount(name, bankAccount, options) {
+        return this.request("GET", virtualAccountPath(name, bankAccount), undefined, options);
+    }
+    async removeVirtualAccount(name, bankAccount, options) {
+        await this.request("DELETE", virtualAccountPath(name, bankAccount), undefined, options);
     }
     bankLine(id, options) {
         return this.request("GET", pathOf("/bank/lines", id), undefined, options);
@@ -243,6 +258,9 @@ function withQuery(path, query = {}) {
         }
     }
     return String(all) ? `${bare}?${all}` : bare;
+}
+function virtualAccountPath(name, bankAccount) {
+    return withQuery(pathOf("/accounts", name, "/virtual-account"), { bankAccount });
 }
 function pathOf(list, id, action = "") {
     return `${list}/${encodeURIComponent(id)}${action}`;

@@ -21,6 +21,12 @@ class Testbed {
     async bindUSBank(account, options) {
         return (await this.#ledger.request("POST", "/test/bank", { account, ach: true }, options)).iban;
     }
+    async bindBankAccount(bank, options) {
+        return (await this.#ledger.request("POST", "/test/bank", bank, options)).iban;
+    }
+    transfer(transfer, options) {
+        return this.#ledger.request("POST", "/test/transfers", transfer, options);
+    }
     deposit(deposit, options) {
         return this.#ledger.request("POST", "/test/deposits", deposit, options);
     }

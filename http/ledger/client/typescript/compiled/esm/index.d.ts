@@ -1,12 +1,12 @@
 import type { EventFilter, EventRange, LedgerEvent, SecretRotation, Webhook, WebhookChange, WebhookDetails } from "./events.js";
 import type { BalanceSheet, IncomeStatement, Sum, TrialBalance } from "./reports.js";
 import { Testbed } from "./testbed.js";
-import type { Account, AccountChange, Adjustment, Amount, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount, NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Options, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing, Transaction } from "./types.js";
+import type { Account, AccountChange, Adjustment, Amount, BankAccount, BankLine, BankReference, BatchResult, Capture, Case, Hold, Line, LineBooking, NewAccount, NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, NewVirtualAccount, Options, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing, Transaction, VirtualAccount } from "./types.js";
 export { LedgerError, type Problem } from "./error.js";
 export type * from "./events.js";
 export type * from "./reports.js";
 export { split } from "./split.js";
-export type { Deposit, NewCorrection, Testbed } from "./testbed.js";
+export type { BankTransfer, Deposit, NewCorrection, NewTestBankAccount, Testbed, TransferLines } from "./testbed.js";
 export type * from "./types.js";
 export { verifyWebhook, type WebhookHeaders } from "./webhook.js";
 export interface Config {
@@ -60,8 +60,18 @@ export declare class Ledger {
     cases(query?: Query, options?: Options): AsyncGenerator<Case>;
     /** Returns the details for paying into an account. Every call returns the same reference. It needs the scope bank. */
     bankReference(name: string, options?: Options): Promise<BankReference>;
+    /** Is like bankReference, but returns the details of the named bank account. The reference is the same at all bank accounts. */
+    bankReferenceAt(name: string, bankAccount: string, options?: Options): Promise<BankReference>;
     /** Gives an account a reference again that a restore has lost. It needs the scope bank. */
     restoreBankReference(name: string, reference: string, options?: Options): Promise<BankReference>;
+    /** Returns the bank accounts of the ledger, oldest first. */
+    bankAccounts(options?: Options): Promise<BankAccount[]>;
+    /** Gives an account a virtual account number, in place of the one that it had at that bank account. It needs the scope bank. */
+    setVirtualAccount(name: string, virtual: NewVirtualAccount, options?: Options): Promise<VirtualAccount>;
+    /** Returns an account's virtual account number at a bank account, by default at the one that bankReference names. */
+    virtualAccount(name: string, bankAccount?: string, options?: Options): Promise<VirtualAccount>;
+    /** Takes the number that virtualAccount returns from its account. It needs the scope bank. */
+    removeVirtualAccount(name: string, bankAccount?: string, options?: Options): Promise<void>;
     bankLine(id: string, options?: Options): Promise<BankLine>;
     bankLines(query?: Query, options?: Options): AsyncGenerator<BankLine>;
     /** Posts an unmatched line, or matches it with a transaction. It needs the scope bank. */

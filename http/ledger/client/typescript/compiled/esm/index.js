@@ -99,9 +99,29 @@ export class Ledger {
     bankReference(name, options) {
         return this.request("POST", pathOf("/accounts", name, "/bank-reference"), {}, options);
     }
+    /** Is like bankReference, but returns the details of the named bank account. The reference is the same at all bank accounts. */
+    bankReferenceAt(name, bankAccount, options) {
+        return this.request("POST", pathOf("/accounts", name, "/bank-reference"), { bankAccount }, options);
+    }
     /** Gives an account a reference again that a restore has lost. It needs the scope bank. */
     restoreBankReference(name, reference, options) {
         return this.request("POST", pathOf("/accounts", name, "/bank-reference"), { reference }, options);
+    }
+    /** Returns the bank accounts of the ledger, oldest first. */
+    async bankAccounts(options) {
+        return (await this.request("GET", "/bank/accounts", undefined, options)).items;
+    }
+    /** Gives an account a virtual account number, in place of the one that it had at that bank account. It needs the scope bank. */
+    setVirtualAccount(name, virtual, options) {
+        return this.request("PUT", virtualAccountPath(name), virtual, options);
+    }
+    /** Returns an account's virtual account number at a bank account, by default at the one that bankReference names. */
+    virtualAccount(name, bankAccount, options) {
+        return this.request("GET", virtualAccountPath(name, bankAccount), undefined, options);
+    }
+    /** Takes the number that virtualAccount returns from its account. It needs the scope bank. */
+    async removeVirtualAccount(name, bankAccount, options) {
+        await this.request("DELETE", virtualAccountPath(name, bankAccount), undefined, options);
     }
     bankLine(id, options) {
         return this.request("GET", pathOf("/bank/lines", id), undefined, options);
@@ -288,6 +308,9 @@ function withQuery(path, query = {}) {
         }
     }
     return String(all) ? `${bare}?${all}` : bare;
+}
+function virtualAccountPath(name, bankAccount) {
+    return withQuery(pathOf("/accounts", name, "/virtual-account"), { bankAccount });
 }
 function pathOf(list, id, action = "") {
     return `${list}/${encodeURIComponent(id)}${action}`;

@@ -14,6 +14,39 @@ export interface Deposit {
     /** What the payer writes, such as the bank reference of an account. */
     text?: string;
     endToEndId?: string;
+    /** Where the money arrives. Without it, virtualAccount decides, or else the currency. */
+    bankAccount?: string;
+    /** The number to which the payer sends the money. */
+    virtualAccount?: string;
+}
+/** A named bank account at the test bank, with an asset account that mirrors it. */
+export interface NewTestBankAccount {
+    /** The first one of a ledger must be main. */
+    bankAccount: string;
+    account: string;
+    /** The bank is in the US, and takes NACHA files. */
+    ach?: boolean;
+    /** It becomes the default for the account's currency. */
+    default?: boolean;
+    /** It holds the firm's own money. */
+    own?: boolean;
+}
+/** Moves money between two of the ledger's bank accounts, which from and to name. */
+export interface BankTransfer {
+    from: string;
+    to: string;
+    amount: number;
+    /** Needed if the two have several currencies in common. */
+    currency?: string;
+    text?: string;
+    endToEndId?: string;
+    /** Lets only one of the two banks book its side. */
+    only?: "debit" | "credit";
+}
+/** The statement lines of a BankTransfer. A line is absent if its side was not booked. */
+export interface TransferLines {
+    debit?: BankLine;
+    credit?: BankLine;
 }
 /** The part of a Ledger through which a Testbed makes its calls. */
 interface Requester {
@@ -36,6 +69,10 @@ export declare class Testbed {
     bindBank(account: string, options?: Options): Promise<string>;
     /** Binds an asset account to a test bank in the US, which takes NACHA files, and returns the account's number. */
     bindUSBank(account: string, options?: Options): Promise<string>;
+    /** Adds a bank account or changes its terms, and returns its number. */
+    bindBankAccount(bank: NewTestBankAccount, options?: Options): Promise<string>;
+    /** Moves money between two of the ledger's bank accounts, and returns the statement lines. */
+    transfer(transfer: BankTransfer, options?: Options): Promise<TransferLines>;
     /** Pays money in, and returns its statement line. */
     deposit(deposit: Deposit, options?: Options): Promise<BankLine>;
     /** Has the bank take the deposit of a line back, and returns the line of that debit. */

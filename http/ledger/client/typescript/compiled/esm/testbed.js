@@ -27,6 +27,14 @@ export class Testbed {
     async bindUSBank(account, options) {
         return (await this.#ledger.request("POST", "/test/bank", { account, ach: true }, options)).iban;
     }
+    /** Adds a bank account or changes its terms, and returns its number. */
+    async bindBankAccount(bank, options) {
+        return (await this.#ledger.request("POST", "/test/bank", bank, options)).iban;
+    }
+    /** Moves money between two of the ledger's bank accounts, and returns the statement lines. */
+    transfer(transfer, options) {
+        return this.#ledger.request("POST", "/test/transfers", transfer, options);
+    }
     /** Pays money in, and returns its statement line. */
     deposit(deposit, options) {
         return this.#ledger.request("POST", "/test/deposits", deposit, options);
