@@ -49,17 +49,20 @@ func showVirtualAccount(account string, virtual book.VirtualAccount) virtualAcco
 	return virtualAccountView{Account: account, Number: virtual.Number, BankAccount: payment.BankAccountOf(virtual.Tenant)}
 }
 
+// shortestIBAN is the length below which a number is a national one even if it begins like an IBAN, as VA7700123 does.
+const shortestIBAN = 15
+
 var nationalNumber = regexp.MustCompile(`^[A-Z0-9]{4,34}$`)
 
 // readVirtualNumber rewrites a virtual account number from the form in which people type it to the one in which statements
 // have it. The argument member is the request field that holds the number.
 func readVirtualNumber(member string, number *string) *api.Violation {
-	read, _, err := money.ReadAccount(*number)
-	if err != nil {
-		return &api.Violation{Field: member, Reason: err.Error()}
-	}
+	read, _, errIBAN := money.ReadAccount(*number)
 	*number = statement.Compact(strings.ReplaceAll(read, "-", ""))
-	if !nationalNumber.MatchString(*number) {
+	switch {
+	case errIBAN != nil && len(*number) >= shortestIBAN:
+		return &api.Violation{Field: member, Reason: errIBAN.Error()}
+	case !nationalNumber.MatchString(*number):
 		return &api.Violation{Field: member, Reason: "must be an IBAN, or 4 to 34 letters and digits, which spaces or hyphens may separate"}
 	}
 	return nil
@@ -67,7 +70,7 @@ func readVirtualNumber(member string, number *string) *api.Violation {
 
 type newVirtualAccount struct {
 	named
-	Number      string `json:"number" validate:"required,max=100" doc:"An IBAN with correct check digits, or a national number of 4 to 34 letters and digits. Spaces, hyphens and case do not matter"`
+	Number      string `json:"number" validate:"required,max=100" doc:"An IBAN with correct check digits, or a national number of 4 to 34 letters and digits. A number of 15 or more that begins like an IBAN must be one. Spaces, hyphens and case do not matter"`
 	BankAccount string `json:"bankAccount,omitempty" validate:"max=200" doc:"The bank account for which the bank has issued the number. Without it, the one that the account's bank-reference names"`
 }
 
