@@ -22,9 +22,9 @@ import (
 var testTag = openapi.Tag{Name: "test", Description: "The test clock and the test bank, which only coffer dev has. Each call returns when its effects can be read. A repeat with the same " +
 	"Idempotency-Key acts once, and shows the present state. The clock and each bank account remember their last 1,000 calls for that, also " +
 	"across a restart. The bank writes camt.053, pain.002 and NACHA files, which are imported without a second operator. It refuses a " +
-	"ledger that has earlier statements or a bank connection, except the ledger tour. " +
+	"bank account that has earlier statements or a bank connection, except that of the ledger tour. " +
 	"A payout whose status does not fit the call gets invalid_state_transition. Any other refusal by the bank is test_bank_refuses, with the cause in detail. " +
-	"Tests of the bank can share a node, up to its limit of ledgers with a bank account."}
+	"Tests of the bank can share a node, up to its limit of bank accounts."}
 
 // testPart returns the route group of the test clock and the test bank. Only a node with a Testbed serves it.
 func (a *area) testPart() api.Area {
@@ -58,12 +58,19 @@ func (a *area) testRoutes() []api.Route {
 		}),
 		api.Post("/test/bank", a.bindTestBank, api.Spec{
 			Summary: "Give the ledger an account at the test bank, without a daily limit", Operation: "bindTestBank",
-			Description: "For a daily limit, or under dual control, use coffer payment bind instead.",
-			Scope:       book.BookLines, Rejections: book.Bind.Rejects.And(book.ErrNoAccount, testbed.ErrRefused, payment.ErrACHProfile),
+			Description: "Name a bankAccount to add a further one, which gets a number of its own. For a daily limit, or under dual control, use " +
+				"coffer payment bind instead.",
+			Scope: book.BookLines, Rejections: book.Bind.Rejects.And(book.ErrNoAccount, testbed.ErrRefused, payment.ErrACHProfile),
 		}),
 		api.Post("/test/deposits", a.testDeposit, api.Spec{
 			Summary: "Pay money in, and show its statement line", Operation: "makeTestDeposit",
-			Scope: book.BookLines, Status: http.StatusCreated, Rejections: ofBank,
+			Scope: book.BookLines, Status: http.StatusCreated, Rejections: ofBank.And(book.ErrUnknownBank),
+		}),
+		api.Post("/test/transfers", a.testTransfer, api.Spec{
+			Summary: "Move money between two of the ledger's bank accounts, and show the statement lines", Operation: "makeTestTransfer",
+			Description: "Each line names the other bank account as its party. To test money in transit, send the transfer twice with only: " +
+				"first for its debit, and later for its credit.",
+			Scope: book.BookLines, Status: http.StatusCreated, Version: payment.BankAccountsVersion, Rejections: ofBank.And(book.ErrUnknownBank),
 		}),
 		api.Post("/test/deposits/{id}/recall", a.recallDeposit, api.Spec{
 			Summary: "Have the bank take a deposit back, and show the line of that debit", Operation: "recallTestDeposit",
@@ -139,7 +146,11 @@ func (a *area) advanceClock(c *api.Call, in advanceRequest) (out clockView, err 
 
 type testBankRequest struct {
 	Account string `json:"account" validate:"required,max=200" doc:"An asset account. Bind one for each currency"`
-	ACH     bool   `json:"ach,omitzero" doc:"The bank is in the US, and takes NACHA files. The first binding of a ledger decides"`
+	ACH     bool   `json:"ach,omitzero" doc:"The bank is in the US, and takes NACHA files. The first binding of a bank account decides"`
+
+	BankAccount string `json:"bankAccount,omitempty" validate:"max=200" doc:"The name of the bank account. The default is main, which must be the first"`
+	Default     bool   `json:"default,omitzero" doc:"Makes the bank account the default for the account's currency"`
+	Own         bool   `json:"own,omitzero" doc:"Marks the bank account as holding the firm's own money"`
 }
 
 type testBankView struct {
@@ -155,9 +166,10 @@ func (a *area) bindTestBank(c *api.Call, in testBankRequest) (out testBankView, 
 	if err != nil {
 		return out, err
 	}
-	bind := func(call testbed.Call) error { return a.testbed.Bind(call, account, in.ACH) }
+	wanted := testbed.Binding{Account: account, BankAccount: in.BankAccount, ACH: in.ACH, Default: in.Default, Own: in.Own}
+	bind := func(call testbed.Call) error { return a.testbed.Bind(call, wanted) }
 	err = a.onTestbed(c, bind, func(v *store.View, l book.Ledger) error {
-		binding, _ := payment.BindingOf(v, l.Name)
+		binding, _ := payment.BindingOf(v, payment.TenantOf(l.Name, in.BankAccount))
 		out.IBAN = binding.Account.Number
 		return nil
 	})
@@ -166,10 +178,21 @@ func (a *area) bindTestBank(c *api.Call, in testBankRequest) (out testBankView, 
 
 type testDepositRequest struct {
 	Amount   ledger.Amount `json:"amount" validate:"min=1,max=99999999999"`
-	Currency string        `json:"currency,omitempty" validate:"max=3" doc:"Needed if the ledger is bound in several"`
+	Currency string        `json:"currency,omitempty" validate:"max=3" doc:"Needed if the ledger is bound in several, unless bankAccount or virtualAccount decides it"`
 	Payer    string        `json:"payer,omitempty" validate:"max=140" doc:"The payer's name"`
 	Text     string        `json:"text,omitempty" validate:"max=140" doc:"What the payer writes, such as the bank reference of an account"`
 	EndToEnd string        `json:"endToEndId,omitempty" validate:"max=35"`
+
+	BankAccount    string `json:"bankAccount,omitempty" validate:"max=200" doc:"At which the money arrives. Without it, the one of virtualAccount, or else the one that bank-reference names for the currency"`
+	VirtualAccount string `json:"virtualAccount,omitempty" validate:"max=100" doc:"The virtual account number to which the payer sends the money. It may be one that no account has"`
+}
+
+// Check reads the virtual account number.
+func (r *testDepositRequest) Check() *api.Violation {
+	if r.VirtualAccount == "" {
+		return nil
+	}
+	return readVirtualNumber("virtualAccount", &r.VirtualAccount)
 }
 
 func (a *area) testDeposit(c *api.Call, in testDepositRequest) (bankLineView, error) {

@@ -32,7 +32,7 @@ const (
 	bankEvery    = 500 * time.Millisecond
 )
 
-// playedBank is a ledger's bank account in one currency. Only that of the tour has a link, and works by itself.
+// playedBank is a bank account of a ledger in one currency. Only that of the tour has a link, and works by itself.
 type playedBank struct {
 	Account  *double.Bank
 	LinkedAt string    // its directory as the link knows it

@@ -23,23 +23,23 @@ func testUSAccountOf(name string) settings.Account {
 	return settings.Account{Name: "Test Inc", Number: fmt.Sprintf("%010d", crc32.ChecksumIEEE([]byte(name))), BIC: testRouting}
 }
 
-// setACHProfile gives a ledger in the US a profile, unless it has one.
-func (t *Testbed) setACHProfile(c testbed.Call) error {
+// setACHProfile gives a bank account in the US a profile, unless it has one.
+func (t *Testbed) setACHProfile(c testbed.Call, tenant string) error {
 	var hasProfile bool
 	err := t.read(c, func(v *store.View) error {
-		_, hasProfile = payment.OriginatorOf(v, c.Ledger)
+		_, hasProfile = payment.OriginatorOf(v, tenant)
 		return nil
 	})
 	if err != nil || hasProfile {
 		return err
 	}
-	id := testUSAccountOf(c.Ledger).Number
+	id := testUSAccountOf(tenant).Number
 	profile := payment.ACHProfile{Routing: testRouting, CompanyID: id, Origin: id, Description: "PAYOUT"}
-	_, err = payment.SetACH.Submit(asOperator{c}, t.Node, payment.ACHSetting{Tenant: c.Ledger, Profile: profile})
+	_, err = payment.SetACH.Submit(asOperator{c}, t.Node, payment.ACHSetting{Tenant: tenant, Profile: profile})
 	return err
 }
 
-// formatOf is NACHA for a payout that such a file of its ledger can carry, and pain.001 for any other.
+// formatOf is NACHA for a payout that such a file of its bank account can carry, and pain.001 for any other.
 func (t *Testbed) formatOf(v *store.View, p *payment.Payment) string {
 	trial := bankfile.NewTrial(v, p.Tenant, 0)
 	order := bankfile.Payout{Amount: p.Amount, Currency: p.Currency, Method: p.Method, To: bankexport.PayeeOf(v, t.Importer.Personal.In(v), p)}
@@ -101,9 +101,9 @@ func (t *Testbed) CorrectPayout(c testbed.Call, id store.ID, details payment.Cor
 		return err
 	}
 	if p.State.Out.ACH.Trace == "" {
-		return refusal("The payout is in no NACHA file. Submit or settle it first, on a ledger whose test bank account was added with ach.")
+		return refusal("The payout is in no NACHA file. Submit or settle it first, at a test bank account that was added with ach.")
 	}
-	_, err = t.atBank(c, p.State.Currency, func(b *playedBank) (string, error) {
+	_, err = t.atBank(c, p.State.Tenant, p.State.Currency, func(b *playedBank) (string, error) {
 		if err := t.handOver(c, b.Account, &p); err != nil {
 			return "", err
 		}

@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
@@ -26,9 +25,9 @@ import (
 )
 
 const (
-	// testBanksDir has a directory for each ledger that has used the test bank, and in that one for each currency.
+	// testBanksDir has a directory for each bank account that has used the test bank, and in that one for each currency.
 	testBanksDir = "test-banks"
-	// numbersPerCurrency keeps the references of a ledger's currencies apart, since they share one IBAN.
+	// numbersPerCurrency keeps the references of a bank account's currencies apart, since they share one IBAN.
 	numbersPerCurrency = 1_000_000
 	noDailyLimit       = 1<<53 - 1
 )
@@ -45,72 +44,46 @@ func TestIBAN(name string) string {
 	return fmt.Sprintf("DE%02d%018d", 98-(number*1_000_000+germany)%97, number)
 }
 
-// testAccountOf returns the account of a ledger at the test bank.
-func testAccountOf(name string) settings.Account {
-	return settings.Account{Name: "Test Ltd", Number: TestIBAN(name), BIC: TestBIC, Address: money.Address{Town: "Berlin", Country: "DE"}}
+// testAccountOf returns the details of a tenant's account at the test bank.
+func testAccountOf(tenant string) settings.Account {
+	return settings.Account{Name: "Test Ltd", Number: TestIBAN(tenant), BIC: TestBIC, Address: money.Address{Town: "Berlin", Country: "DE"}}
 }
 
-// Bind binds an account as an operator would. A ledger that has a bank account keeps it, and an account that is bound keeps its limit.
-func (t *Testbed) Bind(c testbed.Call, account ledger.Account, withACH bool) error {
-	binding := book.Binding{Ledger: c.Ledger, Bank: testAccountOf(c.Ledger), Limits: []book.DailyLimit{{Currency: account.Currency, Amount: noDailyLimit}}}
-	if withACH {
-		binding.Bank = testUSAccountOf(c.Ledger)
-	}
-	isBound := false
-	err := t.read(c, func(v *store.View) (err error) {
-		if before, hasBank := payment.BindingOf(v, c.Ledger); hasBank {
-			binding.Bank = before.Account
-		}
-		bank, _ := book.BankOf(v, c.Ledger) // Without one, no account is bound.
-		bound, _ := bank.In(account.Currency)
-		isBound = bound.ID == account.ID
-		binding.Accounts = []string{ledger.NameOf(v, account.ID)}
-		l, _ := book.Find(v, c.Ledger)
-		binding.Offset, err = books.OffsetAt(l.Zone, t.Clock.Now())
-		if err != nil {
-			return err
-		}
-		return t.checkOnlyBank(v, c.Ledger)
-	})
-	if _, isIBAN := money.ParseIBAN(binding.Bank.Number); err == nil && withACH && isIBAN {
-		return refusal("The ledger has a bank account with an IBAN, so it cannot pay by ACH. Use a new ledger.")
-	}
-	if err == nil && !isBound {
-		_, err = book.Bind.Submit(asOperator{c}, t.Node, binding)
-	}
-	if err != nil || !withACH {
-		return err
-	}
-	return t.setACHProfile(c)
+// dirOf names a bank account by the prefix of its files, which is unique also where a file system ignores case.
+func (t *Testbed) dirOf(tenant string) string {
+	return filepath.Join(t.DataDir, testBanksDir, payment.MessagePrefix(tenant))
 }
 
-// dirOf names a ledger by the prefix of its files, which is unique also where a file system ignores case.
-func (t *Testbed) dirOf(name string) string {
-	return filepath.Join(t.DataDir, testBanksDir, payment.MessagePrefix(name))
-}
-
-// checkOnlyBank refuses a ledger that hears from another bank, whose balances the test bank would contradict.
-func (t *Testbed) checkOnlyBank(v *store.View, name string) error {
-	_, isLinked := link.Of(v, name)
-	_, unused := os.Stat(t.dirOf(name))
+// checkOnlyBank refuses a bank account that hears from another bank, whose balances the test bank would contradict.
+func (t *Testbed) checkOnlyBank(v *store.View, tenant string) error {
+	_, isLinked := link.Of(v, tenant)
+	_, unused := os.Stat(t.dirOf(tenant))
 	switch {
-	case LinkDirOf(t.DataDir, name) != "":
+	case LinkDirOf(t.DataDir, tenant) != "":
 	case isLinked:
-		return refusal("The ledger already has a bank connection to another bank. Use a new ledger.")
-	case unused != nil && payment.IntakeOf(v, name).Steps > 0:
-		return refusal("The ledger has statements that the test bank does not know. Use a new ledger.")
+		return refusal(subjectOf(v, tenant) + " already has a bank connection to another bank. Use a new ledger.")
+	case unused != nil && payment.IntakeOf(v, tenant).Steps > 0:
+		return refusal(subjectOf(v, tenant) + " has statements that the test bank does not know. Use a new ledger.")
 	}
 	return nil
 }
 
-// bankOf returns a bound ledger's account in a currency, and sets its day. The account is new if no call has used it.
-func (t *Testbed) bankOf(ctx context.Context, name, currency string) (b *playedBank, isNewDay bool, err error) {
+// subjectOf begins a sentence about a tenant. It names the bank account only if the ledger has several.
+func subjectOf(v *store.View, tenant string) string {
+	if payment.HasSeveralAccounts(v, tenant) {
+		return "The bank account " + payment.BankAccountOf(tenant)
+	}
+	return "The ledger"
+}
+
+// bankOf returns the account of a bound tenant in a currency, and sets its day. The account is new if no call has used it.
+func (t *Testbed) bankOf(ctx context.Context, tenant, currency string) (b *playedBank, isNewDay bool, err error) {
 	var l book.Ledger
 	var binding payment.Binding
 	err = t.read(ctx, func(v *store.View) error {
-		l, _ = book.Find(v, name)
-		binding, _ = payment.BindingOf(v, name)
-		return t.checkOnlyBank(v, name)
+		l, _ = book.Find(v, payment.LedgerOf(tenant))
+		binding, _ = payment.BindingOf(v, tenant)
+		return t.checkOnlyBank(v, tenant)
 	})
 	if err != nil {
 		return nil, false, err
@@ -120,8 +93,8 @@ func (t *Testbed) bankOf(ctx context.Context, name, currency string) (b *playedB
 		return nil, false, err
 	}
 	now := t.Clock.Now().In(zone)
-	b = &playedBank{dir: filepath.Join(t.dirOf(name), currency)}
-	if currency == tourCurrency && LinkDirOf(t.DataDir, name) != "" {
+	b = &playedBank{dir: filepath.Join(t.dirOf(tenant), currency)}
+	if currency == tourCurrency && LinkDirOf(t.DataDir, tenant) != "" {
 		b.dir = filepath.Join(t.DataDir, bankDir)
 	}
 	err = b.load()
@@ -144,20 +117,20 @@ func fitToCurrency(account *double.Bank) error {
 	return err
 }
 
-// atBank lets a ledger's bank act, unless the call is a repeat, and imports what the bank has written. It returns
+// atBank lets a tenant's bank act, unless the call is a repeat, and imports what the bank has written. It returns
 // the reference that act has returned for the first such call. An act that fails leaves no trace at the bank.
-func (t *Testbed) atBank(c testbed.Call, currency string, act func(*playedBank) (reference string, err error)) (string, error) {
+func (t *Testbed) atBank(c testbed.Call, tenant, currency string, act func(*playedBank) (reference string, err error)) (string, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if err := t.checkWritable(c); err != nil {
 		return "", err
 	}
-	b, _, err := t.bankOf(c, c.Ledger, currency)
+	b, _, err := t.bankOf(c, tenant, currency)
 	if err != nil {
 		return "", err
 	}
 	// An earlier call may have been cut off, and this one must see its effects.
-	if err := t.deliver(c, c.Ledger, b); err != nil {
+	if err := t.deliver(c, tenant, b); err != nil {
 		return "", unfinished(err)
 	}
 	call, isRepeat, err := b.Calls.find(c)
@@ -169,11 +142,11 @@ func (t *Testbed) atBank(c testbed.Call, currency string, act func(*playedBank) 
 		return "", err
 	}
 	b.Calls = b.Calls.with(call)
-	return call.Reference, unfinished(t.state(c, c.Ledger, b))
+	return call.Reference, unfinished(t.state(c, tenant, b))
 }
 
 // state has the bank write a statement, and imports it. The bank says nothing that a crash could make it forget.
-func (t *Testbed) state(ctx context.Context, name string, b *playedBank) error {
+func (t *Testbed) state(ctx context.Context, tenant string, b *playedBank) error {
 	b.Account.State()
 	if err := os.MkdirAll(b.dir, 0o700); err != nil {
 		return err
@@ -181,18 +154,18 @@ func (t *Testbed) state(ctx context.Context, name string, b *playedBank) error {
 	if err := b.save(); err != nil {
 		return err
 	}
-	return t.deliver(ctx, name, b)
+	return t.deliver(ctx, tenant, b)
 }
 
 // deliver imports the bank's files, and waits for their payers to be screened. A file that is imported again books nothing.
-func (t *Testbed) deliver(ctx context.Context, name string, b *playedBank) error {
+func (t *Testbed) deliver(ctx context.Context, tenant string, b *playedBank) error {
 	if len(b.Account.Outbox) == 0 {
 		return nil
 	}
 	for _, file := range b.Account.Outbox {
-		request := bankimport.Request{Origin: fsm.Origin{Actor: testOperator}, Tenant: name, File: strings.NewReader(file.Text), Unattended: true}
+		request := bankimport.Request{Origin: fsm.Origin{Actor: testOperator}, Tenant: tenant, File: strings.NewReader(file.Text), Unattended: true}
 		if _, err := t.Importer.Import(ctx, request); err != nil {
-			return fmt.Errorf("import %s of the test bank into %s: %w", file.Name, name, err)
+			return fmt.Errorf("import %s of the test bank into %s: %w", file.Name, tenant, err)
 		}
 	}
 	if err := t.AwaitScreening(ctx); err != nil {
@@ -206,9 +179,9 @@ func (t *Testbed) deliver(ctx context.Context, name string, b *playedBank) error
 func (t *Testbed) stateNewDay(ctx context.Context) error {
 	var banks []book.Bank
 	err := t.read(ctx, func(v *store.View) error {
-		for _, name := range payment.BoundLedgers(v) {
-			bank, err := book.BankOf(v, name)
-			if err == nil && t.checkOnlyBank(v, name) == nil {
+		for _, tenant := range payment.BoundTenants(v) {
+			bank, err := book.BankOf(v, tenant)
+			if err == nil && t.checkOnlyBank(v, tenant) == nil {
 				banks = append(banks, bank)
 			}
 		}
@@ -224,13 +197,13 @@ func (t *Testbed) stateNewDay(ctx context.Context) error {
 	return err
 }
 
-func (t *Testbed) stateNewDayOf(ctx context.Context, name, currency string) error {
-	b, isNewDay, err := t.bankOf(ctx, name, currency)
+func (t *Testbed) stateNewDayOf(ctx context.Context, tenant, currency string) error {
+	b, isNewDay, err := t.bankOf(ctx, tenant, currency)
 	switch {
 	case err != nil:
 		return err
 	case isNewDay:
-		return t.state(ctx, name, b)
+		return t.state(ctx, tenant, b)
 	}
-	return t.deliver(ctx, name, b)
+	return t.deliver(ctx, tenant, b)
 }

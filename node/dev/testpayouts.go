@@ -38,7 +38,7 @@ func (t *Testbed) MovePayout(c testbed.Call, id store.ID, step testbed.PayoutSte
 	if err != nil {
 		return err
 	}
-	_, err = t.atBank(c, found.State.Currency, func(b *playedBank) (string, error) {
+	_, err = t.atBank(c, found.State.Tenant, found.State.Currency, func(b *playedBank) (string, error) {
 		p, err := t.findPayout(c, id) // Another call may have moved it while this one waited.
 		if err == nil {
 			err = p.check(b.Account, step)
@@ -64,8 +64,8 @@ func (t *Testbed) findPayout(c testbed.Call, id store.ID) (p testPayout, err err
 	err = t.read(c, func(v *store.View) (err error) {
 		p.Payout, err = book.FindPayout(v, c.Ledger, id)
 		if err == nil {
-			p.batch, _ = payment.BatchOf(v, c.Ledger, p.State.Out.Batch)
-			_, p.byLink = link.BatchOf(v, c.Ledger, p.State.Out.Batch)
+			p.batch, _ = payment.BatchOf(v, p.State.Tenant, p.State.Out.Batch)
+			_, p.byLink = link.BatchOf(v, p.State.Tenant, p.State.Out.Batch)
 			p.isACH = p.State.Out.ACH.Trace != "" || p.batch.Number == 0 && t.formatOf(v, &p.State) == bankfile.NACHA
 		}
 		return err
@@ -112,7 +112,7 @@ func (p *testPayout) answer(bank *double.Bank, step testbed.PayoutStep, reason s
 func (t *Testbed) export(c testbed.Call, p *testPayout) (batch payment.Batch, err error) {
 	var plan bankexport.Plan
 	err = t.read(c, func(v *store.View) (err error) {
-		order := bankexport.Order{Tenant: c.Ledger, Format: t.formatOf(v, &p.State), Payout: p.State.ID}
+		order := bankexport.Order{Tenant: p.State.Tenant, Format: t.formatOf(v, &p.State), Payout: p.State.ID}
 		plan, err = order.Plan(v, t.Importer.Personal, store.TimeOf(t.Clock.Now()))
 		return err
 	})
