@@ -11,21 +11,26 @@ import (
 	"coffer/http/service/bank/statement"
 )
 
-// keepOwn leaves out the statements of other accounts. A file that has nothing else is refused.
-func (j *job) keepOwn() error {
+// keepOwn leaves out the statements of other accounts. A file that has nothing else is refused. It adds no note
+// about the accounts with the numbers imported, for which other jobs take the file.
+func (j *job) keepOwn(imported []string) error {
 	var refusal error
 	j.file.Statements = slices.DeleteFunc(j.file.Statements, func(s statement.Statement) bool {
-		needsNoAccount := s.Format == statement.CSV || s.Deletion
-		isTakenAsOwn := len(s.Accounts) == 0 && needsNoAccount
-		if isTakenAsOwn || slices.ContainsFunc(s.Accounts, j.isOwn) {
+		isOf := func(number string) bool {
+			return slices.ContainsFunc(s.Accounts, func(named string) bool { return isSameAccount(number, named) })
+		}
+		if namesNoAccount(s) || isOf(j.account) {
 			return false
+		}
+		if slices.ContainsFunc(imported, isOf) {
+			return true
 		}
 		named := ""
 		if len(s.Accounts) > 0 {
 			named = s.Accounts[0]
 		}
 		refusal = cmp.Or(refusal, refuse(s.Place, "the statement is for account %q, but the bank account set up here is %q: "+
-			"choose the right ledger with --ledger NAME", named, j.account))
+			"%s", named, j.account, j.adviceForOtherAccount()))
 		j.notes = append(j.notes, fmt.Sprintf("What the file says of account %q is not imported, because the bank account set up here is %q.", named, j.account))
 		return true
 	})
@@ -40,11 +45,18 @@ func (j *job) keepOwn() error {
 	return refusal
 }
 
-// isOwn reports whether a file means the account that is set up. Where one of them is an IBAN, the
+func (j *job) adviceForOtherAccount() string {
+	if j.hasSiblings {
+		return "choose the right ledger with --ledger NAME, and leave out --bank-account"
+	}
+	return "choose the right ledger with --ledger NAME"
+}
+
+// isSameAccount reports whether a file means an account that is set up. Where one of them is an IBAN, the
 // other may be the national number in it, as MT940 often has it.
-func (j *job) isOwn(named string) bool {
-	sameNumber := plain(named) == plain(j.account) && plain(named) != ""
-	return sameNumber || within(j.account, named) || within(named, j.account)
+func isSameAccount(number, named string) bool {
+	sameNumber := plain(named) == plain(number) && plain(named) != ""
+	return sameNumber || within(number, named) || within(named, number)
 }
 
 // plain is a number without its punctuation and its leading zeros.

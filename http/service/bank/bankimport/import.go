@@ -1,10 +1,7 @@
 package bankimport
 
 import (
-	"cmp"
 	"context"
-	"crypto/sha256"
-	"errors"
 	"fmt"
 	"io"
 	"time"
@@ -27,17 +24,18 @@ type Importer struct {
 	Screener *screener.Screener
 }
 
-// Request is one file of one bank account.
+// Request is one file of a bank.
 type Request struct {
 	// Origin says who imports and why, and whether this is a dry run. Each step gets an id of its own.
 	Origin fsm.Origin
 	Tenant string // which holds the bank account
+	Reach  Reach
 	File   io.Reader
 	// Columns names those of a bank's own CSV. They are kept for later files of the account.
 	Columns string
 	// Progress is told after each step how many lines are done. It may be nil.
 	Progress func(done, all int)
-	// Described is told what the file is, once it has been read. It may be nil.
+	// Described is told what the file is for each of its bank accounts, once it has been read. It may be nil.
 	Described func(payment.WantedFile)
 	// Agreed says that two members of staff have agreed on this very file, so no operator is asked.
 	Agreed bool
@@ -70,32 +68,46 @@ var turn = make(chan struct{}, 1)
 // Import takes a file, or with a dry run says what it would do. After an error other than ErrFile
 // some steps may have been recorded. A large file takes minutes, so ctx should have no deadline.
 func (i Importer) Import(ctx context.Context, r Request) (Result, error) {
-	select {
-	case turn <- struct{}{}:
-		defer func() { <-turn }()
-	case <-ctx.Done():
-		return Result{}, fmt.Errorf("wait for another import: %w", ctx.Err())
+	release, err := takeTurn(ctx)
+	if err != nil {
+		return Result{}, err
 	}
+	defer release()
 	file := &weighed{Reader: r.File}
 	defer file.release()
-	job := job{Importer: i, Request: r, ctx: ctx}
-	if err := job.read(file); err != nil {
+	whole := job{Importer: i, Request: r, ctx: ctx}
+	tenants, err := whole.readAndFindAccounts(file)
+	if err != nil {
 		return Result{}, err
 	}
-	if r.Described != nil {
-		r.Described(job.wanted())
-	}
-	if err := job.refuseForeignReports(); err != nil || r.ReadOnly {
+	jobs, err := whole.jobsFor(tenants)
+	if err != nil {
 		return Result{}, err
 	}
-	if err := job.askPermit(); err != nil {
+	for _, j := range jobs {
+		if r.Described != nil {
+			r.Described(j.wanted())
+		}
+		if err := j.refuseForeignReports(); err != nil {
+			return Result{}, err
+		}
+	}
+	if r.ReadOnly {
+		return Result{}, nil
+	}
+	if err := askPermits(jobs); err != nil {
 		return Result{}, err
 	}
-	if err := job.loadPlan(); err != nil {
-		return Result{}, err
+	return runAll(jobs, r.Planned)
+}
+
+func takeTurn(ctx context.Context) (release func(), err error) {
+	select {
+	case turn <- struct{}{}:
+		return func() { <-turn }, nil
+	case <-ctx.Done():
+		return nil, fmt.Errorf("wait for another import: %w", ctx.Err())
 	}
-	err := job.run()
-	return job.result, err
 }
 
 // run takes a file that has been read through the log.
@@ -169,53 +181,13 @@ type job struct {
 	// agreedDebits has the payouts whose debits are in that plan.
 	agreedDebits map[string]agreedDebit
 
+	hasSiblings  bool   // the ledger has other bank accounts
+	firstOrdinal uint32 // is added to the ordinals of the file's entries
+
 	answered []payment.ACHAnswer // what its NACHA files say about payouts
 	tried    *achTried
 	// hasGivenUp says that the last matching of unmatched ACH debits has not tried all their ways.
 	hasGivenUp bool
-}
-
-// strictCSVVersion is the version of the state machine from which a new ledger refuses a CSV file
-// that leaves a doubt. An older ledger has programs that rely on such files being read.
-const strictCSVVersion = 3
-
-// read reads the whole file, and leaves out the statements of other accounts.
-func (j *job) read(from io.Reader) error {
-	var options statement.Options
-	err := j.view(func(v *store.View) error {
-		bank, err := payment.BankOf(v, j.Tenant)
-		if err != nil {
-			return ErrFile.With(fsm.Text("reason", "no bank account is set for "+j.Tenant+": choose the right ledger with --ledger NAME, "+
-				"or add a bank account with coffer payment bind (for a payment API, see coffer settings list)"))
-		}
-		j.account = bank.Number
-		j.holder = bank.Name
-		j.columns = cmp.Or(j.Columns, payment.IntakeOf(v, j.Tenant).Columns)
-		options.Columns = j.columns
-		options.Legacy = fsm.BeganAt(v) < strictCSVVersion
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	if j.Columns != "" {
-		if err := statement.CheckColumns(j.Columns); err != nil {
-			return ErrFile.With(fsm.Text("name", "--columns"), fsm.Text("reason", err.Error()))
-		}
-	}
-	digest := sha256.New()
-	j.file, err = statement.Read(io.TeeReader(from, digest), options)
-	j.digest = string(digest.Sum(nil))
-	if wrong, refused := errors.AsType[*statement.Error](err); refused {
-		return refuse(wrong.Place, "%s", wrong.Reason)
-	}
-	if err != nil {
-		return err
-	}
-	for _, name := range j.file.Skipped {
-		j.notes = append(j.notes, fmt.Sprintf("%q in the archive is not a bank file, and is left out.", name))
-	}
-	return j.keepOwn()
 }
 
 // step is the caller of one command.

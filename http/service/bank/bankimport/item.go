@@ -47,6 +47,8 @@ type item struct {
 	isACHReturn bool   // it is a credit for ACH returns
 	returnOf    string // the digits of the payout that the text of such a credit names
 
+	counterpart string // see payment.Line.Counterpart
+
 	isFirstFinal bool // the stored line was known only from notifications, intraday reports or files without balances
 }
 
@@ -140,6 +142,7 @@ type source struct {
 	hasBothDirections bool // it has balances, a credit and a debit
 	// version is the state machine's, which says whether a line may wait for a reason of version 3.
 	version uint32
+	numbers ledgerNumbers
 }
 
 // hasher hides texts from whoever lacks the data key. Equal texts have equal hashes on all nodes.
@@ -167,6 +170,7 @@ func newSource(v *store.View, tenant string, h hasher, s *statement.Statement) *
 		count += len(s.Entries[i].Parts)
 	}
 	src := &source{Statement: s, version: store.VersionOf(v), items: make([]item, 0, count)} // never grows: parts point to their entry
+	src.numbers = ledgerNumbersOf(v, tenant)
 	for _, reversals := range []bool{false, true} {
 		for i := range s.Entries {
 			if e := &s.Entries[i]; (e.Reversal || e.Returned) == reversals {
@@ -219,6 +223,10 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 			it.party = h.of(string(iban))
 		}
 		n := nameOf(v, tenant, d, it.amount() < 0)
+		if it.amount() > 0 && !it.reversal() {
+			s.numbers.addVirtual(&n, d)
+		}
+		it.counterpart = s.numbers.counterpart(d)
 		isSumOfBatch := it.part == nil && e.Batch
 		if n != (named{}) && !isSumOfBatch {
 			it.named = &n
@@ -254,6 +262,7 @@ func (s *source) line(it *item) payment.Line {
 		Mentions:   []payment.Mention{{Format: string(s.Format), Source: s.id, Text: it.text, Day: it.day, Paper: s.paper, Page: s.page}},
 		Party:      it.party, TxID: it.txID, EndToEnd: it.endToEnd, Reversal: it.reversal(), Stripe: strings.Contains(words(it.detail()), "STRIPE"),
 	}
+	l.Counterpart = it.counterpart
 	if it.part != nil {
 		l.Entry = it.whole.number
 	} else {

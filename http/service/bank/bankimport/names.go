@@ -50,10 +50,11 @@ func nameOf(v *store.View, tenant string, d *statement.Detail, debit bool) (n na
 	return n
 }
 
-// payoutByDigits returns the first 32 digits of a text that are those of a payout, and its owner. A lost payout has none.
+// payoutByDigits returns the first 32 digits of a text that are those of a payout, and its owner. A lost payout has none. The
+// payout may be at another bank account of the tenant's ledger.
 func payoutByDigits(v *store.View, tenant, text string) (string, store.ID) {
 	for digits := range statement.Payouts(text) {
-		p, found := payment.PayoutByDigits(v, tenant, digits)
+		p, found := payment.PayoutInLedger(v, payment.LedgerOf(tenant), digits)
 		if found {
 			return digits, p.Owner
 		}
@@ -70,9 +71,11 @@ var cutID = regexp.MustCompile(`\b[0-9a-fA-F]{16,31}\b`)
 // payoutByPrefix returns all 32 digits and the owner of the payout whose id a bank has cut short.
 func payoutByPrefix(v *store.View, tenant, text string) (digits string, owner store.ID) {
 	for _, word := range cutID.FindAllString(text, -1) {
-		p, found := payment.PayoutByPrefix(v, tenant, strings.ToLower(word))
-		if found {
-			return statement.FindPayout(string(p.ID)), p.Owner
+		for _, holder := range payment.TenantsOf(v, payment.LedgerOf(tenant)) {
+			p, found := payment.PayoutByPrefix(v, holder, strings.ToLower(word))
+			if found {
+				return statement.FindPayout(string(p.ID)), p.Owner
+			}
 		}
 	}
 	return "", ""

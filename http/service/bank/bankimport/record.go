@@ -38,7 +38,7 @@ func (j *job) statements() error {
 	if err != nil {
 		return err
 	}
-	r := recorder{job: j, ownerKeys: map[store.ID]*secret.Key{}}
+	r := recorder{job: j, entries: j.firstOrdinal, ownerKeys: map[store.ID]*secret.Key{}}
 	r.key, err = j.Personal.Of(j.ctx, "")
 	if err != nil {
 		return err

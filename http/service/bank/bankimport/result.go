@@ -18,6 +18,8 @@ type Result struct {
 	Waiting []Waiting `json:"waiting,omitempty" doc:"The first 5,000 lines that wait"`
 	Totals  []Totals  `json:"totals,omitempty" doc:"Of the statements in the file, by currency"`
 	Notes   []string  `json:"notes,omitempty" doc:"What an operator should know, such as a missing statement"`
+
+	BankAccounts []string `json:"bankAccounts,omitempty" doc:"Those for which the file was imported, if the ledger has several"`
 }
 
 // Waiting is money that a person has to look at.
@@ -27,6 +29,8 @@ type Waiting struct {
 	Currency  string        `json:"currency"`
 	Reason    string        `json:"reason"`
 	Payment   store.ID      `json:"payment,omitempty" doc:"That it seems to be for"`
+
+	BankAccount string `json:"bankAccount,omitempty" doc:"If the ledger has several"`
 }
 
 // Totals account for every line of a file in one currency: File is the sum of the other three.
@@ -36,6 +40,8 @@ type Totals struct {
 	Booked   Sum    `json:"booked"`
 	Waiting  Sum    `json:"waiting"`
 	Known    Sum    `json:"known"`
+
+	BankAccount string `json:"bankAccount,omitempty" doc:"If the ledger has several"`
 }
 
 // Sum counts lines, and adds their credits less their debits.
@@ -51,7 +57,14 @@ func (s *Sum) add(amount ledger.Amount) {
 
 func (t Totals) String() string {
 	in := func(s Sum) string { return fmt.Sprintf("%s (%d)", money.Format(s.Amount, t.Currency), s.Lines) }
-	return fmt.Sprintf("%s: %s in the file = %s booked + %s waiting + %s known before", t.Currency, in(t.File), in(t.Booked), in(t.Waiting), in(t.Known))
+	return fmt.Sprintf("%s: %s in the file = %s booked + %s waiting + %s known before", t.Currency+t.place(), in(t.File), in(t.Booked), in(t.Waiting), in(t.Known))
+}
+
+func (t Totals) place() string {
+	if t.BankAccount == "" {
+		return ""
+	}
+	return " at the bank account " + t.BankAccount
 }
 
 // Summary says in sentences what a dry run has found, with its first notes.
@@ -63,7 +76,7 @@ func (r *Result) Summary() string {
 	}
 	for _, t := range r.Totals {
 		in := func(s Sum) string { return money.Format(s.Amount, t.Currency) + " " + t.Currency }
-		sentences = append(sentences, fmt.Sprintf("The import would book %s, leave %s unmatched, and skip %s that was imported before.", in(t.Booked), in(t.Waiting), in(t.Known)))
+		sentences = append(sentences, fmt.Sprintf("The import would book %s%s, leave %s unmatched, and skip %s that was imported before.", in(t.Booked), t.place(), in(t.Waiting), in(t.Known)))
 	}
 	return strings.Join(sentences, " ")
 }
@@ -95,7 +108,7 @@ func (r *Result) count(amount ledger.Amount, currency string, c payment.Credit) 
 		t.Booked.add(amount)
 	default:
 		if t.Waiting.add(amount); len(r.Waiting) < maxWaiting {
-			r.Waiting = append(r.Waiting, Waiting{c.Line, amount, currency, c.Reason, c.Payment})
+			r.Waiting = append(r.Waiting, Waiting{Reference: c.Line, Amount: amount, Currency: currency, Reason: c.Reason, Payment: c.Payment})
 		} else {
 			r.note("There are more unmatched lines than are listed here: see coffer payment waiting.")
 		}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"strings"
 
 	"coffer/fsm"
@@ -28,7 +29,7 @@ type Survey struct {
 	Lost    []link.Lost // batches that they have from coffer payment resume, and the link does not
 }
 
-// Survey compares the copies of a tenant with the latest state.
+// Survey compares the copies of a tenant with the latest state. Unknown also has the batches that UnknownAtOtherBanks finds.
 func (m Machine) Survey(ctx context.Context, reader fsm.Reader, tenant string) (s Survey, err error) {
 	dir := m.copiesOf(tenant)
 	all, err := dir.sent()
@@ -51,6 +52,11 @@ func (m Machine) Survey(ctx context.Context, reader fsm.Reader, tenant string) (
 	if err != nil {
 		return s, err
 	}
+	elsewhere, err := m.UnknownAtOtherBanks(ctx, reader, tenant)
+	if err != nil {
+		return s, err
+	}
+	s.Unknown = append(s.Unknown, elsewhere...)
 	for _, c := range lost {
 		content, err := dir.readSent(c.Name)
 		if err != nil {
@@ -63,6 +69,37 @@ func (m Machine) Survey(ctx context.Context, reader fsm.Reader, tenant string) (
 		s.Lost = append(s.Lost, link.Lost{Number: c.Number, Count: int64(len(sent.Payouts)), SHA256: hashOf(content)})
 	}
 	return s, nil
+}
+
+// UnknownAtOtherBanks returns the batches that the books lack, and that were sent from the other bank accounts of the tenant's
+// ledger. Their payouts could be ordered again, and leave from this one. It goes by the folders of copies, because a restore may
+// have lost a whole bank account. Each name includes its folder.
+func (m Machine) UnknownAtOtherBanks(ctx context.Context, reader fsm.Reader, tenant string) (unknown []Copy, err error) {
+	root := m.DirOf(tenant)
+	folders, _ := os.ReadDir(root) // A missing directory has no copies, and the link reports any other fault of it.
+	for _, folder := range folders {
+		other := folder.Name()
+		if other == tenant || payment.LedgerOf(other) != payment.LedgerOf(tenant) {
+			continue
+		}
+		all, err := copies{root, other}.sent()
+		if err != nil {
+			return nil, err
+		}
+		err = reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
+			for _, c := range all {
+				if _, known := c.batch(v, other); !known {
+					c.Name = path.Join(other, sentDir, c.Name)
+					unknown = append(unknown, c)
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return unknown, nil
 }
 
 // sent lists the files of sent/ that are named after a MsgId. A batch is committed before its copy is

@@ -141,6 +141,7 @@ func (f *fetcher) importFile(ctx context.Context, path string, r bankimport.Requ
 	defer func() { _ = file.Close() }()
 	r.Origin.Actor = link.Operator
 	r.Tenant = f.ref.Tenant
+	r.Reach = bankimport.SameBank
 	r.File = file
 	r.Unattended = true
 	return f.Import(ctx, r)

@@ -46,7 +46,7 @@ func (w *watcher) step(ctx context.Context) error {
 			isNews = isNews || b.IsOver(v)
 		}
 		days, err := calendarOf(l.Config.Calendar)
-		if err == nil && l.Running(v) {
+		if err == nil && l.Running(v) && !payment.IsRetired(v, w.ref.Tenant) { // A closed account gets no more statements.
 			since := max(l.StartedAt, w.lastStatement(v))
 			silence.Statements = now.After(days.twoDaysAfter(since.Std()))
 		}
