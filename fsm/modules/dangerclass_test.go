@@ -36,6 +36,7 @@ var takesTwo = map[string]guarded{
 	"payment ach":              {releases, "payment.set_ach"},
 	"payment address":          {releases, "payment.supply_address"},
 	"payment approve":          {releases, "book.approve_payout"},
+	"payment retire": {releases, "book.retire_bank_account"},
 	"payment bind":             {releases, "book.bind"},
 	"payment dismiss":          {releases, "payment.end_unmatched"},
 	"payment import":           {credits, "payment.allow_file"},

@@ -163,7 +163,8 @@ func (c *Resume) TenantOf(file *Sent) string {
 	return TenantOf(c.Tenant, file.BankAccount)
 }
 
-func (c *Resume) tenants(r store.Reader) []string {
+// Tenants lists the tenants whose exports the command resumes.
+func (c *Resume) Tenants(r store.Reader) []string {
 	if !c.OfAll {
 		return []string{c.Tenant}
 	}
@@ -196,7 +197,7 @@ func resumeExports(ctx *fsm.Context, c Resume) (marked int64, err error) {
 	if err := ResumeExports.Agreed(ctx, c); err != nil {
 		return 0, err
 	}
-	tenants := c.tenants(ctx)
+	tenants := c.Tenants(ctx)
 	for _, file := range c.Sent {
 		sender := c.TenantOf(&file)
 		if !slices.Contains(tenants, sender) {

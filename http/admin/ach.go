@@ -18,7 +18,7 @@ var achCodes = api.Codes{
 }
 
 func (a *area) achRoutes() []api.Route {
-	auth, holder := api.Require(operator), fsm.Rejections{errNoTenant, errPartner, errNoBank}
+	auth, holder := api.Require(operator), holderRejections
 	return []api.Route{
 		api.Get("/payments/ach", a.achProfile, api.Spec{
 			Summary: "How the bank knows the sender of NACHA files", Auth: auth, Rejections: holder.And(errNoACHProfile), Words: achCodes,

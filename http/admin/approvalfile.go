@@ -26,7 +26,7 @@ func describeFile(f payment.WantedFile) string {
 	if len(content) == 0 {
 		content = append(content, "nothing to book")
 	}
-	words := fmt.Sprintf("let the requester import the bank file with the SHA-256 %s into the ledger %s by repeating their command; the file has %s", f.SHA256, f.Tenant, strings.Join(content, ", "))
+	words := fmt.Sprintf("let the requester import the bank file with the SHA-256 %s into the ledger %s by repeating their command; the file has %s", f.SHA256, describeTenant(f.Tenant), strings.Join(content, ", "))
 	if f.Columns != "" {
 		words += fmt.Sprintf(", read with the columns %q", f.Columns)
 	}
@@ -37,5 +37,5 @@ func describeFile(f payment.WantedFile) string {
 func describeDismissal(v *store.View, people *personal.Reader, c payment.Ending) string {
 	u := payment.UnmatchedByID(v, c.ID)
 	return fmt.Sprintf("dismiss the unmatched statement line %s of %s %s for %s without a booking, because: %q",
-		c.ID, money.Format(signed(u.Amount, u.Debit), u.Currency), u.Currency, u.Tenant, people.Text(c.Reason))
+		c.ID, money.Format(signed(u.Amount, u.Debit), u.Currency), u.Currency, describeTenant(u.Tenant), people.Text(c.Reason))
 }

@@ -135,6 +135,7 @@ func codes() api.Codes {
 	maps.Copy(all, witnessCodes)
 	maps.Copy(all, exportCodes)
 	maps.Copy(all, payoutCodes)
+	maps.Copy(all, bankAccountCodes)
 	maps.Copy(all, importCodes)
 	maps.Copy(all, approvalCodes)
 	maps.Copy(all, ledgerCodes)

@@ -27,11 +27,15 @@ func (a *area) bindRoute() api.Route {
 // Bind is the request that gives a ledger a bank account, or changes the terms of its binding. See book.Bind.
 type Bind struct {
 	Tenant      string   `json:"tenant" validate:"required,max=100"`
-	Bank        string   `json:"bank" validate:"required,max=200" doc:"name;IBAN;BIC"`
+	Bank        string   `json:"bank,omitempty" validate:"max=200" doc:"name;IBAN;BIC. Only a new bank account needs it"`
 	Address     string   `json:"address,omitempty" validate:"max=200" doc:"street;building number;postcode;town;country"`
-	Accounts    []string `json:"accounts" validate:"required,min=1,max=50,dive,max=200"`
+	Accounts    []string `json:"accounts,omitempty" validate:"max=50,dive,max=200" doc:"Only a new bank account needs them"`
 	Safeguard   []string `json:"safeguard,omitempty" validate:"max=50,dive,min=1,max=200"`
 	DailyLimits []string `json:"dailyLimits,omitempty" validate:"max=50,dive,max=40" doc:"Such as EUR:500000, in minor units"`
+
+	BankAccount string `json:"bankAccount,omitempty" validate:"max=100" doc:"Its name. The default is main"`
+	Default     bool   `json:"default,omitzero" doc:"Makes it the default for the currencies of accounts, or else for all of its currencies"`
+	Own         *bool  `json:"own,omitzero" doc:"Whether it holds the firm's own money. It stays as it was unless given"`
 }
 
 // Bound is the response to Bind. It describes the ledger's binding to its bank account.
@@ -40,6 +44,11 @@ type Bound struct {
 	Accounts  []BoundAccount `json:"accounts"`
 	Safeguard []string       `json:"safeguard" doc:"Empty for all liabilities"`
 	Unmatched []string       `json:"unmatched,omitempty" doc:"The prefixes of safeguard under which the ledger has no liability"`
+
+	BankAccount string `json:"bankAccount,omitempty" doc:"Its name, if the ledger has several"`
+	Own         bool   `json:"own,omitzero"`
+	Retired     bool   `json:"retired,omitzero"`
+	WasRetired  bool   `json:"wasRetired,omitzero" doc:"The request has put it back in use"`
 }
 
 // BoundAccount is the ledger account that mirrors the bank account in one currency.
@@ -47,11 +56,23 @@ type BoundAccount struct {
 	Name       string        `json:"name"`
 	Currency   string        `json:"currency"`
 	DailyLimit ledger.Amount `json:"dailyLimit"`
+	IsDefault  bool          `json:"default,omitzero" doc:"The ledger has several bank accounts, and payouts in the currency leave from this one"`
 }
 
 func (in *Bind) command() (c book.Binding, err error) {
-	c = book.Binding{Ledger: in.Tenant, Accounts: in.Accounts, Safeguard: in.Safeguard}
-	c.Bank, err = settings.ParseLedgerAccount(in.Bank)
+	c = book.Binding{Ledger: in.Tenant, Accounts: in.Accounts, Safeguard: in.Safeguard, Default: in.Default}
+	if in.BankAccount != payment.MainAccount {
+		c.BankAccount = in.BankAccount
+	}
+	if in.Own != nil {
+		c.Holds = book.CustomersMoney
+		if *in.Own {
+			c.Holds = book.OwnMoney
+		}
+	}
+	if in.Bank != "" {
+		c.Bank, err = settings.ParseLedgerAccount(in.Bank)
+	}
 	if err != nil {
 		return c, api.Invalid("bank", err.Error())
 	}
@@ -79,15 +100,18 @@ func (a *area) bind(c *api.Call, in Bind) (Bound, error) {
 	if err != nil {
 		return Bound{}, err
 	}
+	var wasRetired bool
 	err = c.Read(func(v *store.View) error {
+		wasRetired = payment.IsRetired(v, payment.TenantOf(in.Tenant, in.BankAccount))
 		l, err := book.Writable(v, in.Tenant)
 		if book.ErrReadOnly.Is(err) {
 			return payment.ErrUnbindable.With(fsm.Text("reason", "--ledger must name a ledger that you have created; the bank account of a payment API is a setting (see coffer settings list)"))
 		}
-		if err == nil {
-			command.Offset, err = books.OffsetAt(l.Zone, c.Time())
+		if err != nil {
+			return err
 		}
-		return err
+		command.Offset, err = books.OffsetAt(l.Zone, c.Time())
+		return cmp.Or(err, completeBinding(v, &command))
 	})
 	if err != nil {
 		return Bound{}, err
@@ -96,10 +120,13 @@ func (a *area) bind(c *api.Call, in Bind) (Bound, error) {
 	if err != nil {
 		return Bound{}, err
 	}
-	out := Bound{Number: command.Bank.Number, Safeguard: b.Safeguard}
+	out := Bound{Number: command.Bank.Number, Safeguard: b.Safeguard, Own: b.Own}
 	err = c.Read(func(v *store.View) error {
-		for _, bound := range b.Accounts {
-			out.Accounts = append(out.Accounts, BoundAccount{Name: ledger.NameOf(v, bound.ID), Currency: bound.Currency, DailyLimit: bound.DailyLimit})
+		out.Accounts = showBoundAccounts(v, &b)
+		out.Retired = payment.IsRetired(v, b.Tenant)
+		out.WasRetired = wasRetired && !out.Retired
+		if payment.HasSeveralAccounts(v, b.Tenant) {
+			out.BankAccount = b.Name()
 		}
 		for _, prefix := range b.Safeguard {
 			if lacksLiability(v, in.Tenant, prefix) {
@@ -109,6 +136,22 @@ func (a *area) bind(c *api.Call, in Bind) (Bound, error) {
 		return nil
 	})
 	return out, err
+}
+
+// completeBinding gives a binding without bank details those that its bank account has. It refuses a binding for a new bank
+// account that lacks the details or the accounts.
+func completeBinding(r store.Reader, c *book.Binding) error {
+	before, isBound := payment.BindingOf(r, payment.TenantOf(c.Ledger, c.BankAccount))
+	if !isBound && (c.Bank.Number == "" || len(c.Accounts) == 0) {
+		name := cmp.Or(c.BankAccount, payment.MainAccount)
+		return payment.ErrUnbindable.With(fsm.Text("reason", "the ledger has no bank account named "+name+", and a new one needs --bank and --account"))
+	}
+	if c.Bank.Number == "" {
+		address := c.Bank.Address
+		c.Bank = before.Account
+		c.Bank.Address = address // Without a new one, the command keeps the address.
+	}
+	return nil
 }
 
 // lacksLiability reports whether no liability of a ledger has a name with this prefix.
@@ -129,6 +172,21 @@ func describeBinding(c book.Binding) string {
 	}
 	words := fmt.Sprintf("make %s of the ledger %s mirror the bank account %s of %q at %s, and let API keys pay out %s a day without a person's approval",
 		strings.Join(c.Accounts, ", "), c.Ledger, c.Bank.Number, c.Bank.Name, c.Bank.BIC, cmp.Or(strings.Join(limits, " and "), "nothing"))
+	if len(c.Accounts) == 0 {
+		words = fmt.Sprintf("change the bank account %s of %q at %s in the ledger %s", c.Bank.Number, c.Bank.Name, c.Bank.BIC, c.Ledger)
+	}
+	if c.BankAccount != "" {
+		words += "; the bank account's name is " + c.BankAccount
+	}
+	if c.Default {
+		words += "; make it the default for payouts in its currencies"
+	}
+	switch c.Holds {
+	case book.OwnMoney:
+		words += "; count it as the firm's own money, which covers no customer"
+	case book.CustomersMoney:
+		words += "; count it as cover for customers' money"
+	}
 	if len(c.Safeguard) > 0 {
 		words += "; count as customers' money only the accounts whose names begin with " + strings.Join(c.Safeguard, ", ")
 	}

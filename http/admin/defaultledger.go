@@ -38,7 +38,8 @@ func ledgerChoice(c *api.Call, _ api.Empty) (out LedgerChoice, err error) {
 // ledgerChoiceIn keeps AEVION as the default wherever a script may rely on that. Otherwise the default is the only ledger
 // with a bank account or, if none has one, the only ledger.
 func ledgerChoiceIn(r store.Reader) LedgerChoice {
-	choice := LedgerChoice{WithBank: payment.BankTenants(r)}
+	isFurtherAccount := func(tenant string) bool { return payment.LedgerOf(tenant) != tenant }
+	choice := LedgerChoice{WithBank: slices.DeleteFunc(payment.BankTenants(r), isFurtherAccount)}
 	for l := range book.All(r) {
 		if l.BuiltIn() {
 			break // The built-in ledgers come last.

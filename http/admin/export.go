@@ -30,7 +30,7 @@ var exportCodes = api.Codes{
 }
 
 func (a *area) exportRoutes() []api.Route {
-	auth, holder := api.Require(operator), fsm.Rejections{errNoTenant, errPartner, errNoBank}
+	auth, holder := api.Require(operator), holderRejections
 	return append(a.achRoutes(),
 		api.Post("/payouts/export", a.exportPayouts, api.Spec{
 			Summary: "Put approved payouts into a new batch for the bank", Auth: auth, Rejections: payment.ExportPayouts.Rejects.And(holder...).And(errFormat, errLinkNotReady, errUnknownBatch),

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/service/bank/bankimport"
 	"coffer/http/service/bank/statement"
@@ -18,6 +19,15 @@ type importRequest struct {
 	tenantOf
 	File    string `json:"file" doc:"A file from the bank in base64: not every bank writes UTF-8"`
 	Columns string `json:"columns,omitempty" validate:"max=2000" doc:"Names the columns of a bank's own CSV"`
+
+	OnlyMain bool `json:"onlyMain,omitzero" doc:"A tenant that is a ledger's name means only its main bank account. Otherwise the file says which ones it is for"`
+}
+
+func (in *importRequest) reach() bankimport.Reach {
+	if in.OnlyMain || payment.LedgerOf(in.Tenant) != in.Tenant {
+		return bankimport.OneAccount
+	}
+	return bankimport.WholeLedger
 }
 
 // Imported counts what was new in a file, and what was known.
@@ -37,7 +47,7 @@ func (a *area) take(c *api.Call, in importRequest, file io.Reader, progress func
 	}
 	importer := bankimport.Importer{Reader: a.Personal.Reader, Proposer: a.Proposer, Personal: a.Personal, Screener: a.Screener}
 	return importer.Import(c.Context, bankimport.Request{ // the call itself has a deadline
-		Origin: c.Origin(), Tenant: in.Tenant, File: file, Columns: in.Columns, Progress: progress,
+		Origin: c.Origin(), Tenant: in.Tenant, Reach: in.reach(), File: file, Columns: in.Columns, Progress: progress,
 	})
 }
 
@@ -56,10 +66,10 @@ const uploadPatience = 10 * time.Minute
 func (a *area) uploadRoute() api.Route {
 	return api.Unbound(http.MethodPost, "/payments/upload", func(_ *api.Call, r *http.Request) (api.Responder, error) {
 		query := r.URL.Query()
-		return upload{a, importRequest{tenantOf: tenantOf{query.Get("tenant")}, Columns: query.Get("columns")}, r.Body}, nil
+		return upload{a, importRequest{tenantOf: tenantOf{query.Get("tenant")}, Columns: query.Get("columns"), OnlyMain: query.Get("onlyMain") == "true"}, r.Body}, nil
 	}, api.Spec{
 		Summary: "Import a file of any size, with progress", Auth: api.Require(operator), Hidden: true,
-		BodyLimit: statement.MaxBytes + 1, Rejections: bankimport.Rejections.And(errNoTenant, errPartner, errNoBank), Words: outcomeCodes,
+		BodyLimit: statement.MaxBytes + 1, Rejections: bankimport.Rejections.And(holderRejections...), Words: outcomeCodes,
 	})
 }
 

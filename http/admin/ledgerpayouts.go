@@ -106,7 +106,10 @@ func describeApproval(v *store.View, people *personal.Reader, c book.OfPayout) s
 	p, _ := payment.LedgerPayout(v, c.ID)
 	to := personal.Value[payment.BankAccount](people, p.Destination)
 	text := fmt.Sprintf("pay %s %s from %s of the ledger %s to %q, %s (%s)",
-		money.Format(p.Amount, p.Currency), p.Currency, ledger.NameOf(v, p.Wallet), p.Tenant, to.Owner, to.Number, p.ID)
+		money.Format(p.Amount, p.Currency), p.Currency, ledger.NameOf(v, p.Wallet), p.Ledger(), to.Owner, to.Number, p.ID)
+	if payment.HasSeveralAccounts(v, p.Tenant) {
+		text += " out of the bank account " + payment.BankAccountOf(p.Tenant)
+	}
 	if to.Payer.Name != "" {
 		text += fmt.Sprintf(" on behalf of %q", to.Payer.Name)
 	}

@@ -45,6 +45,7 @@ func (a *area) failLeftOut(c *api.Call, in failRequest) (LeftOutPayout, error) {
 		if err := in.checkHolder(v); err != nil {
 			return err
 		}
+		in.Tenant = in.payingTenant(v, in.ID)
 		return checkPause(v, in.Tenant)
 	})
 	if err != nil {

@@ -34,7 +34,7 @@ var linkCodes = api.Codes{
 
 func (a *area) linkRoutes() []api.Route {
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
-		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 3, Rejections: rejections.And(errNoTenant, errPartner, errNoBank, link.ErrNoLink)}
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 3, Rejections: rejections.And(holderRejections...).And(link.ErrNoLink)}
 	}
 	set := spec("Replace all values of the link to a bank", link.Set.Rejects.And(errLinkNotReady))
 	set.BodyLimit = 4 * link.MaxBankKey

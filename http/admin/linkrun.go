@@ -52,32 +52,45 @@ func (a *area) lostBatches(c *api.Call, config *link.Config) ([]link.Lost, error
 // would pay that batch's payouts again. It skips the check while exports are paused, since the pause rejects the export with an
 // error of its own.
 func (a *area) checkCopies(c *api.Call, tenant string) error {
-	applies := false
+	var isLinked, isPaused bool
 	err := c.Read(func(v *store.View) error {
-		_, linked := link.Of(v, tenant)
-		applies = linked && checkPause(v, tenant) == nil
+		_, isLinked = link.Of(v, tenant)
+		isPaused = checkPause(v, tenant) != nil
 		return nil
 	})
-	if applies && a.Link.DirOf(tenant) != "" {
-		_, err = a.surveyCopies(c, tenant)
+	if err != nil || isPaused || a.Link.DirOf(tenant) == "" {
+		return err
 	}
-	return err
+	if isLinked {
+		_, err = a.surveyCopies(c, tenant)
+		return err
+	}
+	unknown, err := a.Link.UnknownAtOtherBanks(c, a.Personal.Reader, tenant)
+	if err != nil {
+		return errLinkNotReady.With(fsm.Text("reason", err.Error()))
+	}
+	return refuseUnknown(unknown)
 }
 
 func (a *area) surveyCopies(c *api.Call, tenant string) ([]link.Lost, error) {
-	const maxNamed = 20
 	survey, err := a.Link.Survey(c, a.Personal.Reader, tenant)
 	if err != nil {
 		return nil, errLinkNotReady.With(fsm.Text("reason", err.Error()))
 	}
-	if len(survey.Unknown) == 0 {
-		return survey.Lost, nil
+	return survey.Lost, refuseUnknown(survey.Unknown)
+}
+
+// refuseUnknown returns nil for an empty list.
+func refuseUnknown(copies []banklink.Copy) error {
+	const maxNamed = 20
+	if len(copies) == 0 {
+		return nil
 	}
 	var names []string
-	for _, unknown := range survey.Unknown[:min(len(survey.Unknown), maxNamed)] {
+	for _, unknown := range copies[:min(len(copies), maxNamed)] {
 		names = append(names, unknown.Name)
 	}
-	return nil, errUnknownBatch.With(fsm.Text("reason", fmt.Sprintf("the bank connection's folder of sent files, sent/, has %q (%d in all)", names, len(survey.Unknown))))
+	return errUnknownBatch.With(fsm.Text("reason", fmt.Sprintf("the bank connection's folder of sent files, sent/, has %q (%d in all)", names, len(copies))))
 }
 
 func (a *area) stopLink(c *api.Call, in tenantOf) (LinkChanged, error) {

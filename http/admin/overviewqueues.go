@@ -31,7 +31,7 @@ func queuesIn(r store.Reader) []Queue {
 	var requests, payouts int
 	var lines, ledgerPayouts, files pending
 	platforms := slices.Concat(identity.StaffTenants, []string{identity.Qash, identity.VaultsPay})
-	for _, tenant := range slices.Concat(platforms, payment.BoundLedgers(r)) {
+	for _, tenant := range slices.Concat(platforms, payment.BoundTenants(r)) {
 		requests += countUpTo(approval.In(r, tenant, approval.Waiting, nil), MaxCounted-requests)
 		lines.add(tenant, countUpTo(payment.AllUnmatched(r, tenant, true, nil), lines.room()))
 		requested := payment.ByStatus(r, tenant, payment.Out, payment.Requested, nil)
@@ -65,9 +65,9 @@ type pending struct {
 // room returns how many items are worth counting. It is at least 1, which shows whether a further ledger has any.
 func (p *pending) room() int { return max(MaxCounted-p.count, 1) }
 
-func (p *pending) add(ledger string, count int) {
+func (p *pending) add(tenant string, count int) {
 	p.count = min(p.count+count, MaxCounted)
-	if count > 0 {
+	if ledger := payment.LedgerOf(tenant); count > 0 && !slices.Contains(p.ledgers, ledger) {
 		p.ledgers = append(p.ledgers, ledger)
 	}
 }

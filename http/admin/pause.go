@@ -87,7 +87,7 @@ func checkPause(v *store.View, tenant string) error {
 	case fsm.RestoredEpoch(v) > max(restore.Epoch, 1):
 		return payment.ErrPaused.With(fsm.Text("reason", "the node is still recording the restore. Try again shortly."))
 	case payment.Paused(v, tenant):
-		return payment.ErrPaused.With(fsm.Text("reason", describeRestore(restore)+" To see which payouts may have been sent and how to resume, run coffer payment resume --ledger "+tenant))
+		return payment.ErrPaused.With(fsm.Text("reason", describeRestore(restore)+" To see which payouts may have been sent and how to resume, run coffer payment resume --ledger "+payment.LedgerOf(tenant)))
 	}
 	return nil
 }

@@ -34,12 +34,13 @@ func (a *area) supplyAddress(c *api.Call, in addressRequest) (LeftOutPayout, err
 	if !payee.IsCountry(address.Country) {
 		return LeftOutPayout{}, api.Invalid("address", "must end with an ISO 3166 country code, such as DE")
 	}
-	command := payment.Addressed{Tenant: in.Tenant, Payout: in.ID}
+	command := payment.Addressed{Payout: in.ID}
 	err = c.Read(func(v *store.View) error {
 		if err := in.checkHolder(v); err != nil {
 			return err
 		}
-		p, _ := payment.Get(v, in.Tenant, in.ID) // An unknown payout is left for the command to reject.
+		command.Tenant = in.payingTenant(v, in.ID)
+		p, _ := payment.Get(v, command.Tenant, in.ID) // An unknown payout is left for the command to reject.
 		if p.Out.AskedBy != "" {
 			// An administrator has requested this payout of unclaimed money in place of its owner, whose key may no longer
 			// exist.

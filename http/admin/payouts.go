@@ -1,7 +1,9 @@
 package admin
 
 import (
+	"cmp"
 	"net/http"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -22,6 +24,9 @@ var (
 	errPartner = fsm.Reject(fsm.Invalid, "tenant_is_partner")
 	errNoBank  = fsm.Reject(fsm.Invalid, "tenant_has_no_bank_account")
 )
+
+// holderRejections are those of tenantOf.checkHolder.
+var holderRejections = fsm.Rejections{errNoTenant, errPartner, errNoBank, book.ErrUnknownBank}
 
 var payoutCodes = api.Codes{
 	errFormat.Code:                  {Message: "No payout file was written. Fix this, or choose another --format."},
@@ -47,19 +52,19 @@ var outcomeCodes = api.Codes{payment.ErrPayoutState.Code: {Message: "Nothing was
 
 func (a *area) payoutRoutes() []api.Route {
 	auth := api.Require(operator)
-	return append(a.ledgerPayoutRoutes(),
+	return append(slices.Concat(a.ledgerPayoutRoutes(), a.bankAccountRoutes()),
 		a.bindRoute(),
 		api.Post("/payments/import", a.importFile, api.Spec{
 			Summary: "Take what the bank says, of payouts or of money that has come", Auth: auth, BodyLimit: api.MaxBodyLimit,
-			Rejections: bankimport.Rejections.And(errNoTenant, errPartner, errNoBank), Words: outcomeCodes,
+			Rejections: bankimport.Rejections.And(holderRejections...), Words: outcomeCodes,
 		}),
 		a.uploadRoute(),
 		a.reopenRoute(),
 		api.Get("/payments/statements", a.statements, api.Spec{
-			Summary: "The balances of imported statements, and where one is missing", Auth: auth, Rejections: fsm.Rejections{errNoTenant, errPartner, errNoBank},
+			Summary: "The balances of imported statements, and where one is missing", Auth: auth, Rejections: holderRejections,
 		}),
 		api.Get("/payments/waiting", a.waitingLines, api.Spec{
-			Summary: "Money that fits no payment and waits for a person, newest first", Auth: auth, Rejections: fsm.Rejections{errNoTenant, errPartner, errNoBank},
+			Summary: "Money that fits no payment and waits for a person, newest first", Auth: auth, Rejections: holderRejections,
 		}),
 		api.Post("/payments/dismiss", a.dismissLine, api.Spec{
 			Summary: "Say what was done about a line that waits; no balance changes", Auth: auth, Rejections: fsm.Rejections{payment.ErrNoUnmatched, payment.ErrLineScreened, payment.ErrRecallOpen},
@@ -84,11 +89,14 @@ func (t *tenantOf) check(c *api.Call) error {
 
 // checkHolder wants a tenant that is there, and no partner: files are about a whole bank account.
 func (t *tenantOf) checkHolder(v *store.View) error {
-	if !identity.HasTenant(v, t.Tenant) {
-		return errNoTenant
-	}
 	if payment.IsBound(v, t.Tenant) {
 		return nil
+	}
+	if name := payment.LedgerOf(t.Tenant); name != t.Tenant {
+		return checkFurtherAccount(v, name, payment.BankAccountOf(t.Tenant))
+	}
+	if !identity.HasTenant(v, t.Tenant) {
+		return errNoTenant
 	}
 	if identity.Within(v, t.Tenant, book.Platform) {
 		return errNoBank
@@ -97,6 +105,21 @@ func (t *tenantOf) checkHolder(v *store.View) error {
 		return errPartner.With(fsm.Text("name", platform))
 	}
 	return nil
+}
+
+// checkFurtherAccount says why a ledger has no further bank account of a name.
+func checkFurtherAccount(v *store.View, name, bankAccount string) error {
+	if !identity.HasTenant(v, name) {
+		return errNoTenant
+	}
+	if !identity.Within(v, name, book.Platform) {
+		return book.ErrUnknownBank.With(fsm.Text("reason", "is only for a ledger that you have created, because a payment API has one bank account"))
+	}
+	if !payment.IsBound(v, name) {
+		return errNoBank
+	}
+	_, err := book.NamedBank(v, name, bankAccount)
+	return cmp.Or[error](err, errNoTenant) // The main account has no tenant of this form.
 }
 
 // checkBank is checkHolder for a file of a bank. It also refuses MyPayVerse, for which no setting names a bank account.

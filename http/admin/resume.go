@@ -29,6 +29,8 @@ type SentFile struct {
 	Terms   []bankfile.Terms `json:"terms,omitempty" validate:"max=5000,dive,max=16" doc:"For a ledger: a hash of amount and payee of each payout"`
 	ACH     *SentACH         `json:"ach,omitempty"`
 	Sender  *bankfile.Sender `json:"sender,omitempty" doc:"Of a NACHA file whose reference code holds its batch number"`
+
+	BankAccount string `json:"bankAccount,omitempty" validate:"max=100" doc:"That has sent it, if the request has ofAll. The default is main"`
 }
 
 // Resume is the request that resumes payout exports after a restore. It lists the files that the bank has received since the
@@ -38,6 +40,7 @@ type Resume struct {
 	Files    []SentFile `json:"files,omitempty" validate:"max=1000"`
 	NoneSent bool       `json:"noneSent,omitzero" doc:"Takes the place of files"`
 	Preview  bool       `json:"preview,omitzero" doc:"Changes nothing"`
+	OfAll    bool       `json:"ofAll,omitzero" doc:"The tenant is a ledger with several bank accounts, and the request covers all of them"`
 }
 
 // Resumed is the response to Resume. It reports how the payouts in the sent files compare with the restored state.
@@ -53,6 +56,16 @@ type Resumed struct {
 	PassedOver []store.ID `json:"passedOver,omitempty" doc:"Payouts that the backup has as approved, and that none of the files has: they may have been cancelled since"`
 	Restored   []store.ID `json:"restored,omitempty" doc:"Such payouts that wait until an operator approves or rejects them"`
 	OfLedger   bool       `json:"ofLedger,omitzero" doc:"The tenant is a ledger"`
+
+	Numbers []BatchNumbers `json:"numbers,omitempty" doc:"Takes the place of gaps and reused if the request has ofAll"`
+	Waiting []string       `json:"waiting,omitempty" doc:"The other bank accounts of the ledger that have to be resumed before any of them exports"`
+}
+
+// BatchNumbers says what is irregular about the batch numbers of one of a ledger's bank accounts. See Resumed.
+type BatchNumbers struct {
+	BankAccount string   `json:"bankAccount"`
+	Gaps        []uint64 `json:"gaps,omitempty"`
+	Reused      []uint64 `json:"reused,omitempty"`
 }
 
 func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
@@ -74,11 +87,8 @@ func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
 		if err := in.checkSenders(v); err != nil {
 			return err
 		}
-		out = Resumed{Gaps: gapsOf(v, command)}
-		command.Sent = slices.DeleteFunc(command.Sent, func(file payment.Sent) bool { return file.IsRefused(v, in.Tenant) })
-		out.Reused = reusedNumbers(v, command)
-		out.PassedOver, out.Restored = passedOver(v, command)
-		renumber(v, &command)
+		out, command.Sent = compareAccounts(v, command)
+		out.Waiting = stillToResume(v, command)
 		err = out.compareSent(v, command)
 		out.OfLedger = payment.IsBound(v, in.Tenant)
 		out.Other = in.withOtherTerms(v, a.Personal.In(v))
@@ -95,7 +105,7 @@ func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
 // command validates the request, and converts it to a payment.Resume. It sorts the files, so that two operators who give the
 // same files in different orders produce the same command.
 func (in *Resume) command(hashes *secret.Tokens) (payment.Resume, error) {
-	command, count := payment.Resume{Tenant: in.Tenant}, 0
+	command, count := payment.Resume{Tenant: in.Tenant, OfAll: in.OfAll}, 0
 	if in.NoneSent == (len(in.Files) > 0) {
 		return command, errSent.With(fsm.Text("reason", "give either the payout files that were sent since the backup, or --none-sent"))
 	}
@@ -107,6 +117,9 @@ func (in *Resume) command(hashes *secret.Tokens) (payment.Resume, error) {
 			return command, errSent.With(fsm.Text("reason", fmt.Sprintf("the file of batch %d lists more amounts and payees than payouts; give the file as it was sent", file.Number)))
 		}
 		sent := payment.Sent{Number: uint64(file.Number), Message: file.Message, Payouts: file.Payouts, Terms: file.keyedTerms(hashes)}
+		if in.OfAll && file.BankAccount != payment.MainAccount {
+			sent.BankAccount = file.BankAccount
+		}
 		if err := file.addACH(&sent); err != nil {
 			return command, err
 		}
@@ -117,7 +130,7 @@ func (in *Resume) command(hashes *secret.Tokens) (payment.Resume, error) {
 		return command, errSent.With(fsm.Text("reason", fmt.Sprintf("give files of at most %d payouts at a time, and all of them before the next export", MaxSentPayouts)))
 	}
 	slices.SortStableFunc(command.Sent, func(a, b payment.Sent) int {
-		return cmp.Or(cmp.Compare(a.Number, b.Number), slices.Compare(a.Payouts, b.Payouts))
+		return cmp.Or(cmp.Compare(a.BankAccount, b.BankAccount), cmp.Compare(a.Number, b.Number), slices.Compare(a.Payouts, b.Payouts))
 	})
 	return command, nil
 }
@@ -139,14 +152,15 @@ func gapsOf(v *store.View, command payment.Resume) (gaps []uint64) {
 // however many files have it.
 func (out *Resumed) compareSent(v *store.View, command payment.Resume) error {
 	type sentFile struct {
+		tenant  string
 		number  uint64
 		content string
 	}
 	fileOf := map[string]sentFile{}
 	for _, file := range command.Sent {
-		this := sentFile{file.Number, contentOf(&file)}
+		this := sentFile{command.TenantOf(&file), file.Number, contentOf(&file)}
 		for _, digits := range file.Payouts {
-			p, known := payment.PayoutByDigits(v, command.Tenant, digits)
+			p, known := payment.PayoutInLedger(v, payment.LedgerOf(command.Tenant), digits)
 			start := digits[:payment.ACHDigits] // Every file format has at least this prefix of the id.
 			first, seen := fileOf[start]
 			switch fileOf[start] = this; {
@@ -154,7 +168,7 @@ func (out *Resumed) compareSent(v *store.View, command payment.Resume) error {
 				out.addTwice(cmp.Or(p.ID, store.ID(digits)))
 			case seen:
 			case known:
-				out.count(v, &p, file.Number)
+				out.count(v, &p, this.tenant, file.Number)
 			default:
 				if err := out.countMissing(v, command.Tenant, digits); err != nil {
 					return err
@@ -175,11 +189,16 @@ func (out *Resumed) addTwice(id store.ID) {
 // were approved before the restore. A batch made after the backup would have included them, so they may have been cancelled
 // since. That list is empty unless one of the files is such a batch. The list revived has the payouts that the restore has
 // revived, which need an operator's decision.
-func passedOver(v *store.View, command payment.Resume) (ids, revived []store.ID) {
+//
+// The command is that of one bank account. All has the files of the ledger's other accounts too, because a payout may have left
+// from another one.
+func passedOver(v *store.View, command payment.Resume, all []payment.Sent) (ids, revived []store.ID) {
 	sent, isLater := map[string]bool{}, false
 	for _, file := range command.Sent {
 		b, known := payment.BatchOf(v, command.Tenant, file.Number)
 		isLater = isLater || !known || b.Forgotten
+	}
+	for _, file := range all {
 		for _, digits := range file.Payouts {
 			sent[digits] = true
 		}
@@ -198,14 +217,14 @@ func passedOver(v *store.View, command payment.Resume) (ids, revived []store.ID)
 	return ids, revived
 }
 
-// count classifies a known payout that the bank has received in the batch with the given number, and records it in out.
-func (out *Resumed) count(v *store.View, p *payment.Payment, number uint64) {
+// count classifies a known payout that the bank has received in the sender's batch with the given number, and records it in out.
+func (out *Resumed) count(v *store.View, p *payment.Payment, sender string, number uint64) {
 	tenant := cmp.Or(p.Platform, p.Tenant)
 	b, batched := payment.BatchOf(v, tenant, p.Out.Batch)
 	switch {
 	case p.Unsent():
 		out.Marked++
-	case batched && !b.Forgotten && b.Number != number:
+	case batched && (tenant != sender || !b.Forgotten && b.Number != number):
 		out.Twice = append(out.Twice, p.ID)
 	case !batched && p.Status == payment.Failed && !p.Out.Bounced && (p.Out.ReturnedBy == "" || strings.HasPrefix(p.Out.ReturnedBy, string(funds.Decline)+"_")):
 		out.GivenBack = append(out.GivenBack, p.ID)
@@ -220,7 +239,7 @@ func (out *Resumed) count(v *store.View, p *payment.Payment, number uint64) {
 func (out *Resumed) countMissing(v *store.View, tenant, digits string) error {
 	for _, other := range payment.BankTenants(v) {
 		if _, theirs := payment.PayoutByDigits(v, other, digits); theirs {
-			return errSent.With(fsm.Text("reason", "one of the files belongs to another ledger's bank account; give that file with --ledger "+other))
+			return errSent.With(fsm.Text("reason", "one of the files belongs to another ledger's bank account; give that file with --ledger "+payment.LedgerOf(other)))
 		}
 	}
 	switch t, known := funds.PayoutByDigits(v, digits); {
@@ -240,7 +259,11 @@ func (out *Resumed) countMissing(v *store.View, tenant, digits string) error {
 func describeResume(c payment.Resume) string {
 	var files []string
 	for _, file := range c.Sent {
-		files = append(files, fmt.Sprintf("batch %d with %d payouts", file.Number, len(file.Payouts)))
+		batch := fmt.Sprintf("batch %d", file.Number)
+		if c.OfAll {
+			batch += " of the bank account " + payment.BankAccountOf(c.TenantOf(&file))
+		}
+		files = append(files, fmt.Sprintf("%s with %d payouts", batch, len(file.Payouts)))
 	}
-	return fmt.Sprintf("resume the payout exports of %s after a restore; the requester states that since the backup the bank has received %s", c.Tenant, cmp.Or(strings.Join(files, ", "), "no batch"))
+	return fmt.Sprintf("resume the payout exports of %s after a restore; the requester states that since the backup the bank has received %s", describeTenant(c.Tenant), cmp.Or(strings.Join(files, ", "), "no batch"))
 }

@@ -46,12 +46,17 @@ func SentACHOf(sent *payment.Sent) *SentACH {
 	return &file
 }
 
-// checkSenders refuses a NACHA file whose reference code has only by chance yielded a batch number for the tenant.
+// checkSenders refuses a file of a bank account that the ledger does not have. It also refuses a NACHA file whose reference code
+// has only by chance yielded a batch number for the tenant.
 func (in *Resume) checkSenders(v *store.View) error {
 	for _, file := range in.Files {
-		if s := file.Sender; s != nil && !s.Fits(v, in.Tenant, uint64(file.Number)) {
+		sender := tenantOf{in.tenantOf(&file)}
+		if err := sender.checkHolder(v); err != nil {
+			return err
+		}
+		if s := file.Sender; s != nil && !s.Fits(v, sender.Tenant, uint64(file.Number)) {
 			return errSent.With(fsm.Text("reason", fmt.Sprintf("a NACHA file with the company id %q fits neither the batch numbers nor the ACH profile of %s: "+
-				"check that it belongs to this ledger, and if it does, first set the profile that it was sent with, by coffer payment ach", s.CompanyID, in.Tenant)))
+				"check that it belongs to this ledger, and if it does, first set the profile that it was sent with, by coffer payment ach", s.CompanyID, describeTenant(sender.Tenant))))
 		}
 	}
 	return nil

@@ -24,7 +24,7 @@ func (f *SentFile) keyedTerms(hashes *secret.Tokens) (keyed []payment.Terms) {
 func (in *Resume) withOtherTerms(v *store.View, people *personal.Reader) (ids []store.ID) {
 	for _, file := range in.Files {
 		for i, sent := range file.Terms {
-			p, known := payment.PayoutByDigits(v, in.Tenant, file.Payouts[i])
+			p, known := payment.PayoutInLedger(v, payment.LedgerOf(in.Tenant), file.Payouts[i])
 			if !known || !p.OfLedger() || sent == "" {
 				continue
 			}

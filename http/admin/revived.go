@@ -76,12 +76,12 @@ func describeRevival(v *store.View, c payment.Revival) string {
 	for _, p := range payouts {
 		sums[p.Currency] = sums[p.Currency].PlusCapped(p.Amount)
 	}
-	words := fmt.Sprintf("send all payouts of %s that were restored from a backup and may have been paid already (%d)", c.Tenant, len(payouts))
+	words := fmt.Sprintf("send all payouts of %s that were restored from a backup and may have been paid already (%d)", describeTenant(c.Tenant), len(payouts))
 	switch {
 	case c.Payout != "":
-		words = fmt.Sprintf("send payout %s of %s, which was restored from a backup and may have been paid already", c.Payout, c.Tenant)
+		words = fmt.Sprintf("send payout %s of %s, which was restored from a backup and may have been paid already", c.Payout, describeTenant(c.Tenant))
 	case countRevived(v, c.Tenant) > len(payouts):
-		words = fmt.Sprintf("send the newest payouts of %s that were restored from a backup and may have been paid already (%d; older ones stay pending approval)", c.Tenant, len(payouts))
+		words = fmt.Sprintf("send the newest payouts of %s that were restored from a backup and may have been paid already (%d; older ones stay pending approval)", describeTenant(c.Tenant), len(payouts))
 	}
 	for _, currency := range slices.Sorted(maps.Keys(sums)) {
 		words += fmt.Sprintf(", %s %s", money.Format(sums[currency], currency), currency)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"strings"
 
 	"coffer/fsm/money"
 	"coffer/node/command/operator"
@@ -15,6 +16,8 @@ const dryRunNotice = "This was a dry run: nothing has changed."
 
 type paymentCommand struct {
 	inLedger
+	BankAccount *string `name:"bank-account" placeholder:"NAME" help:"The bank account, if the ledger has several. The first one is named main. --ledger LEDGER@NAME is a short form."`
+
 	Export  paymentExportCommand  `cmd:"" help:"Write the approved payouts to a file for the bank. From then on they count as sent."`
 	Resume  paymentResumeCommand  `cmd:"" help:"Resume payout exports after a restore or a recovery. Give the payout files that were sent to the bank after the time of the restored or recovered data, so that nothing is paid twice. Without arguments, list the payouts that may have been sent."`
 	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A damaged file changes nothing, and neither does importing a file twice."`
@@ -22,10 +25,12 @@ type paymentCommand struct {
 	Dismiss paymentDismissCommand `cmd:"" help:"Close an unmatched statement line, without changing any balance."`
 	Reopen  paymentReopenCommand  `cmd:"" help:"Make a dismissed statement line unmatched again, without changing any balance. A ledger's application gets the event line.updated."`
 
-	Bind    paymentBindCommand    `cmd:"" help:"Add a bank account to a ledger, or change its settings, such as the daily payout limit."`
-	ACH     paymentACHCommand     `cmd:"" name:"ach" help:"Set the details that identify you to a US bank in NACHA (ACH) files. Without flags, show the current details."`
-	Approve paymentApproveCommand `cmd:"" help:"Approve a payout that is above its ledger's daily limit, or that is pending again after a restore, so that it goes to the bank."`
-	Reject  paymentRejectCommand  `cmd:"" help:"Cancel a payout and release its money. This works for a ledger's payout that is not in a batch yet, and for any payout that is pending again after a restore."`
+	Bind     paymentBindCommand     `cmd:"" help:"Add a bank account to a ledger, or change its settings, such as the daily payout limit."`
+	Accounts paymentAccountsCommand `cmd:"" help:"List the bank accounts of a ledger."`
+	Retire   paymentRetireCommand   `cmd:"" help:"End the payouts from a bank account. Its late statements and returns can still be imported."`
+	ACH      paymentACHCommand      `cmd:"" name:"ach" help:"Set the details that identify you to a US bank in NACHA (ACH) files. Without flags, show the current details."`
+	Approve  paymentApproveCommand  `cmd:"" help:"Approve a payout that is above its ledger's daily limit, or that is pending again after a restore, so that it goes to the bank."`
+	Reject   paymentRejectCommand   `cmd:"" help:"Cancel a payout and release its money. This works for a ledger's payout that is not in a batch yet, and for any payout that is pending again after a restore."`
 
 	ApproveRestored paymentApproveRestoredCommand `cmd:"" name:"approve-restored" help:"Approve all payouts that a restore has put back to pending approval, up to 5,000 at a time. First reject those that had been cancelled after the backup."`
 	Reference       paymentReferenceCommand       `cmd:"" help:"Re-add a deposit reference that was issued after the restored backup."`
@@ -49,6 +54,9 @@ type paymentImportCommand struct {
 func (paymentImportCommand) Help() string {
 	return `The command prints how many lines are new, and each line that stays unmatched, in minor units. Totals and notes go to standard error.
 In a file of more than 5,000 lines, --dry-run may show a recall as unmatched although the recalled credit is in the file.
+
+If the ledger has several bank accounts, the file is imported for each that it concerns. A CSV statement has no account number, so it
+needs --bank-account, unless only one bank account has its currency.
 
 Coffer recognises two kinds of CSV file by their headers. A statement has the columns reference, amount_minor, currency and details.
 Its amounts are in minor units, and negative for debits, so both 7000 and 7000.00 mean 70 dollars. Two credits may not share a reference,
@@ -93,14 +101,19 @@ must report one unmatched line. Otherwise the row has matched no booked entry, o
 }
 
 // Run prints counts and waiting lines for programs, and totals and notes on standard error.
-func (i *paymentImportCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	done, err := p.operator().Import(ctx, operator.BankFile{Tenant: string(ledger), Path: i.File, Columns: i.Columns, DryRun: i.DryRun, Progress: os.Stderr})
+func (i *paymentImportCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	done, err := p.operator().Import(ctx, operator.BankFile{
+		Tenant: string(bank.tenant()), OnlyMain: bank.namesMain(), Path: i.File, Columns: i.Columns, DryRun: i.DryRun, Progress: os.Stderr,
+	})
 	if err != nil {
 		return err
 	}
 	visible.Printf("%d new, %d known\n", done.New, done.Known)
 	for _, w := range done.Waiting {
 		visible.Printf("waiting: %s, %s, %s %s\n", w.Reference, lineAmount(w.Amount, w.Currency), w.Reason, w.Payment)
+	}
+	if len(done.Totals) == 0 && len(done.BankAccounts) > 0 { // Totals name their bank accounts.
+		visible.Eprintln("bank account:", strings.Join(done.BankAccounts, ", "))
 	}
 	for _, totals := range done.Totals {
 		visible.Eprintln(totals)
@@ -124,8 +137,10 @@ func lineAmount[U ~int64](units U, currency string) string {
 
 type paymentStatementsCommand struct{}
 
-func (*paymentStatementsCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	return p.operator().ShowStatements(ctx, string(ledger), os.Stdout)
+func (*paymentStatementsCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	return bank.each(isAny, func(tenant ledgerName) error {
+		return p.operator().ShowStatements(ctx, string(tenant), os.Stdout)
+	})
 }
 
 type paymentWaitingCommand struct{}
@@ -138,8 +153,10 @@ A payout is overdue once a final statement without its debit closes more than CO
 Without statements it is overdue once that many days have passed, but never before five days.`
 }
 
-func (*paymentWaitingCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	return p.operator().ShowWaiting(ctx, string(ledger), os.Stdout)
+func (*paymentWaitingCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	return bank.each(isAny, func(tenant ledgerName) error {
+		return p.operator().ShowWaiting(ctx, string(tenant), os.Stdout)
+	})
 }
 
 type paymentDismissCommand struct {
@@ -160,8 +177,12 @@ type paymentReopenCommand struct {
 	Reason string `name:"reason" env:"COFFER_REASON" required:"" placeholder:"TEXT" help:"Why the dismissal was wrong."`
 }
 
-func (r *paymentReopenCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	line, err := p.operator().ReopenLine(ctx, string(ledger), r.Line, r.Reason)
+func (r *paymentReopenCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	reopen := p.operator().ReopenLine
+	if bank.namesMain() {
+		reopen = p.operator().ReopenLineOfMain
+	}
+	line, err := reopen(ctx, string(bank.tenant()), r.Line, r.Reason)
 	if err == nil {
 		visible.Printf("reopened: %s, %s\n", line.Reference, lineAmount(line.Amount, line.Currency))
 	}

@@ -31,7 +31,7 @@ and have the bank check a file of coffer payment export --trial. Texts are writt
 to fit, but a value that you give is refused if it is too long. An origin of nine characters gets a leading space. Wages need
 --description PAYROLL.
 
-Two ledgers at one bank need different company ids. If the bank wants zeros as the company id, they need different discretionary data,
+Two bank accounts at one bank need different company ids. If the bank wants zeros as the company id, they need different discretionary data,
 which then names the account.
 
 A payment API has its bank account in a setting, with the bank's BIC. AEVION and VirtuOZ can pay by ACH. Qash pays only to Colombia,
@@ -43,15 +43,19 @@ the next banking day.`
 }
 
 // Run sets the ACH profile and prints it. Without flags it only prints the current profile.
-func (a *paymentACHCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) (err error) {
+func (a *paymentACHCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	tenant, err := bank.one()
+	if err != nil {
+		return err
+	}
 	profile := admin.ACHProfile(*a)
 	switch {
 	case profile == admin.ACHProfile{}:
-		profile, err = operator.Get[admin.ACHProfile](ctx, p.operator(), ledger.in("/admin/v1/payments/ach"))
+		profile, err = operator.Get[admin.ACHProfile](ctx, p.operator(), tenant.in("/admin/v1/payments/ach"))
 	case a.Routing == "" || a.CompanyID == "":
 		return exit.Usage{Err: errors.New("give both --routing and --company-id, because the command replaces the whole profile")}
 	default:
-		profile, err = p.operator().SetACHProfile(ctx, string(ledger), profile)
+		profile, err = p.operator().SetACHProfile(ctx, string(tenant), profile)
 	}
 	if err != nil {
 		return err

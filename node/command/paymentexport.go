@@ -5,9 +5,6 @@ import (
 	"errors"
 	"os"
 
-	"github.com/alecthomas/kong"
-
-	"coffer/fsm/modules"
 	"coffer/fsm/money"
 	"coffer/http/admin"
 	"coffer/http/service/bank/bankfile"
@@ -38,6 +35,9 @@ of payout, so repeat the export while it says that other payouts remain. The kin
                 ask for ACH, not for a wire
   card, kaspi   AEVION's methods; ask whether your bank takes them
 
+Each bank account of a ledger has files of its own. Without --bank-account, the command exports the payouts of main, and says where
+else payouts are waiting. Once main is retired, it takes the only bank account in use.
+
 Texts are transliterated for SEPA and abroad, and SEPA cuts names at 70 characters. Outside SEPA you bear all charges, unless both banks
 are in the European Economic Area. A national account number needs a BIC or a bank code. Abroad, a bank code is enough only where Coffer
 knows the country's clearing system. An account in Switzerland or Liechtenstein cannot use pain.001.001.03, and a payout to a QR-IBAN
@@ -56,17 +56,25 @@ lists have changed. Give the bank only one file of each batch. A batch that was 
 
 // Run writes a payout file to standard output. It first reports the payouts that a new batch has left out, because
 // writing the file may fail.
-func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
 	if e.earlierBatch() != 0 && e.Currency+e.Date != "" {
 		return exit.Usage{Err: errors.New("--batch writes an earlier batch again unchanged, so it takes neither --currency nor --date")}
 	}
+	choose := bank.toExport
+	if e.earlierBatch() != 0 { // Each bank account has a batch of that number.
+		choose = bank.one
+	}
+	tenant, err := choose()
+	if err != nil {
+		return err
+	}
 	if e.Trial {
-		return e.runTrial(ctx, p, ledger)
+		return e.runTrial(ctx, p, tenant)
 	}
 	number, write := e.earlierBatch(), p.operator().RewriteBatch
 	if number == 0 {
 		write = p.operator().ExportPayouts
-		made, err := p.operator().NewBatch(ctx, string(ledger), e.Format, e.Currency, e.Date)
+		made, err := p.operator().NewBatch(ctx, string(tenant), e.Format, e.Currency, e.Date)
 		if err != nil {
 			return err
 		}
@@ -84,7 +92,7 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, ledge
 			visible.Eprintln("warning:", made.Warning)
 		}
 	}
-	b, err := write(ctx, string(ledger), e.Format, number, os.Stdout)
+	b, err := write(ctx, string(tenant), e.Format, number, os.Stdout)
 	if err == nil {
 		visible.Eprintf("batch %d: %d payouts\n", b.Number, b.Count)
 	}
@@ -123,8 +131,10 @@ func (e *paymentExportCommand) runTrial(ctx context.Context, p *paymentCommand, 
 type paymentLeftOutCommand struct{}
 
 // Run prints a line for each payout that an export has left out.
-func (paymentLeftOutCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	return p.operator().ShowLeftOut(ctx, string(ledger), os.Stdout)
+func (paymentLeftOutCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	return bank.each(isAny, func(tenant ledgerName) error {
+		return p.operator().ShowLeftOut(ctx, string(tenant), os.Stdout)
+	})
 }
 
 type paymentAddressCommand struct {
@@ -133,9 +143,9 @@ type paymentAddressCommand struct {
 }
 
 // Run sets the payee's address. The confirmation names the payout but omits the address, which is personal data.
-func (a *paymentAddressCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+func (a *paymentAddressCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
 	in := map[string]string{"id": a.ID, "address": a.Address}
-	_, err := operator.Post[admin.LeftOutPayout](ctx, p.operator(), ledger.in("/admin/v1/payouts/address"), in)
+	_, err := operator.Post[admin.LeftOutPayout](ctx, p.operator(), bank.tenant().in("/admin/v1/payouts/address"), in)
 	return sayUnless(err, "addressed: %s\n", a.ID)
 }
 
@@ -144,45 +154,11 @@ type paymentFailCommand struct {
 }
 
 // Run fails the payout, and prints the amount that is returned to the payer.
-func (f *paymentFailCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	failed, err := p.operator().FailLeftOut(ctx, string(ledger), f.ID)
+func (f *paymentFailCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	failed, err := p.operator().FailLeftOut(ctx, string(bank.tenant()), f.ID)
 	if err != nil {
 		return err
 	}
 	visible.Printf("failed: %s, %s %s\n", failed.ID, money.Format(failed.Amount, failed.Currency), failed.Currency)
-	return nil
-}
-
-type paymentResumeCommand struct {
-	Files    []string `arg:"" optional:"" type:"existingfile" help:"Every payout file that was sent to the bank after the time of the restored or recovered data: pain.001, pacs.008, NACHA or CSV."`
-	NoneSent bool     `name:"none-sent" help:"Confirm that no payout file was sent to the bank after the time of the restored or recovered data."`
-	DryRun   bool     `name:"dry-run" help:"Show how the files compare with the books, and change nothing."`
-}
-
-// Run resumes exports once the operator says what was sent to the bank, with files or --none-sent. Without either, it
-// only shows the state of the pause.
-func (r *paymentResumeCommand) Run(ctx context.Context, parsed *kong.Context, p *paymentCommand, ledger ledgerName) error {
-	switch {
-	case r.NoneSent && len(r.Files) > 0:
-		return exit.Usage{Err: errors.New("give either files or --none-sent, not both")}
-	case !r.NoneSent && len(r.Files) == 0:
-		return p.operator().ShowPause(ctx, string(ledger), os.Stdout, completerOf(parsed))
-	}
-	done, err := p.operator().ResumeExports(ctx, string(ledger), r.Files, r.DryRun, os.Stdout)
-	if err != nil {
-		return err
-	}
-	if r.DryRun {
-		visible.Eprintln(dryRunNotice)
-		return nil
-	}
-	visible.Printf("resumed: %d payouts are marked as sent, and exports go on\n", done.Marked)
-	advice := completerOf(parsed)
-	raised, _ := p.operator().Alarms(ctx) // The exports are resumed, so a failure to read the alarms is no reason to fail.
-	for _, alarm := range raised.Alarms {
-		if alarm.Kind == modules.ExportsPaused && alarm.Node != string(ledger) {
-			visible.Eprintln(advice.Complete("The exports of the ledger " + alarm.Node + " are still paused. Run coffer payment resume --ledger " + alarm.Node))
-		}
-	}
 	return nil
 }

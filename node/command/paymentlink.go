@@ -45,6 +45,10 @@ func (linkSetCommand) Help() string {
 	return `Both folders must exist, and each ledger needs a folder of its own for --fetch. A batch keeps the format and the initiator id with which
 it was made. The format nacha needs coffer payment ach first.
 
+Each bank account of a ledger has a connection of its own. A connection also imports what its files say about the ledger's other
+accounts at the same bank, which are those with the same BIC or routing number. Without --bank-account, the commands start, stop, run and
+status work on all of the ledger's connections.
+
 The command refuses an OpenPGP key of the bank that has expired or is too weak: DSA, ElGamal, or RSA below 2048 bits. The alarm expiring
 rises 30 days before the bank's key or your own expires. A key without usage flags serves for both signing and encryption. The RSA key
 of an SFTP server must sign with SHA-2.
@@ -55,7 +59,11 @@ change, a cut-off time in the skipped hour comes an hour later, and one in the r
 }
 
 // Run configures the link and prints the result, so that the operator can check the fingerprint of the bank's key.
-func (s *linkSetCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+func (s *linkSetCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	tenant, err := bank.one()
+	if err != nil {
+		return err
+	}
 	values := admin.LinkValues{
 		Send: s.Send, Fetch: s.Fetch, HostKey: s.HostKey, Trust: s.Trust, Every: s.Every.String(),
 		Cutoff: strings.Join(s.Cutoff, ","), Zone: s.Zone, Days: strings.Join(s.Days, ","), Closed: strings.Join(s.Closed, ","),
@@ -64,10 +72,10 @@ func (s *linkSetCommand) Run(ctx context.Context, p *paymentCommand, ledger ledg
 	if s.Silence != nil {
 		values.Silence = s.Silence.String()
 	}
-	if err := p.operator().SetLink(ctx, string(ledger), values, s.PGP); err != nil {
+	if err := p.operator().SetLink(ctx, string(tenant), values, s.PGP); err != nil {
 		return err
 	}
-	status, err := p.operator().LinkStatus(ctx, string(ledger))
+	status, err := p.operator().LinkStatus(ctx, string(tenant))
 	return sayUnless(err, "state: %s\nset: %s\n", status.State, status.Flags)
 }
 
@@ -81,25 +89,33 @@ func sayUnless(err error, format string, values ...any) error {
 
 type linkStartCommand struct{}
 
-func (linkStartCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	return sayUnless(p.operator().StartLink(ctx, string(ledger)), "state: running\n")
+func (linkStartCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	return bank.each(isLinked, func(tenant ledgerName) error {
+		return sayUnless(p.operator().StartLink(ctx, string(tenant)), "state: running\n")
+	})
 }
 
 type linkStopCommand struct{}
 
-func (linkStopCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	_, err := operator.Post[admin.LinkChanged](ctx, p.operator(), ledger.in("/admin/v1/link/stop"), struct{}{})
-	return sayUnless(err, "state: stopped\n")
+func (linkStopCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	return bank.each(isLinked, func(tenant ledgerName) error {
+		_, err := operator.Post[admin.LinkChanged](ctx, p.operator(), tenant.in("/admin/v1/link/stop"), struct{}{})
+		return sayUnless(err, "state: stopped\n")
+	})
 }
 
 type linkRunCommand struct{}
 
-func (linkRunCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	if err := p.operator().RunLink(ctx, string(ledger)); err != nil {
+func (linkRunCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	return bank.each(isLinked, func(tenant ledgerName) error { return runLink(ctx, p, tenant) })
+}
+
+func runLink(ctx context.Context, p *paymentCommand, tenant ledgerName) error {
+	if err := p.operator().RunLink(ctx, string(tenant)); err != nil {
 		return err
 	}
 	visible.Println("sent and fetched")
-	status, _ := p.operator().LinkStatus(ctx, string(ledger)) // The run has succeeded, and an alarm also reports waiting files, so an error is ignored.
+	status, _ := p.operator().LinkStatus(ctx, string(tenant)) // The run has succeeded, and an alarm also reports waiting files, so an error is ignored.
 	waiting := status.WaitingFiles()
 	if waiting > 0 {
 		visible.Printf("files held or refused: %d (see coffer payment link status)\n", waiting)
@@ -111,8 +127,16 @@ type linkStatusCommand struct {
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-func (s *linkStatusCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	return p.operator().ShowLink(ctx, string(ledger), s.JSON, os.Stdout)
+func (s *linkStatusCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	show := func(tenant ledgerName) error { return p.operator().ShowLink(ctx, string(tenant), s.JSON, os.Stdout) }
+	if !s.JSON {
+		return bank.each(isLinked, show)
+	}
+	tenant, err := bank.one()
+	if err != nil {
+		return err
+	}
+	return show(tenant)
 }
 
 type linkAcceptCommand struct {
@@ -121,13 +145,17 @@ type linkAcceptCommand struct {
 
 // Run accepts a held file and waits for its import. The file stays accepted even if the link is stopped or down, so a
 // failed wait only prints a notice.
-func (a *linkAcceptCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	run, err := p.operator().AcceptFile(ctx, string(ledger), a.SHA256)
+func (a *linkAcceptCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	tenant, err := bank.one()
+	if err != nil {
+		return err
+	}
+	run, err := p.operator().AcceptFile(ctx, string(tenant), a.SHA256)
 	if err != nil {
 		return err
 	}
 	visible.Println("accepted:", a.SHA256)
-	if err := p.operator().AwaitRun(ctx, string(ledger), run); err != nil {
+	if err := p.operator().AwaitRun(ctx, string(tenant), run); err != nil {
 		visible.Eprintln("The file is accepted. It is imported now or at a later fetch; to check, run coffer payment link status.", err)
 	}
 	return nil
@@ -137,9 +165,13 @@ type linkDismissCommand struct {
 	SHA256 string `arg:"" name:"sha256" help:"The file's SHA-256, as coffer payment link status shows it."`
 }
 
-func (d *linkDismissCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+func (d *linkDismissCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	tenant, err := bank.one()
+	if err != nil {
+		return err
+	}
 	in := map[string]string{"sha256": d.SHA256}
-	_, err := operator.Post[admin.LinkRun](ctx, p.operator(), ledger.in("/admin/v1/link/dismiss"), in)
+	_, err = operator.Post[admin.LinkRun](ctx, p.operator(), tenant.in("/admin/v1/link/dismiss"), in)
 	return sayUnless(err, "dismissed: %s\n", d.SHA256)
 }
 
@@ -147,6 +179,10 @@ type linkResendCommand struct {
 	Number uint64 `arg:"" help:"Number of the batch."`
 }
 
-func (r *linkResendCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	return sayUnless(p.operator().ResendBatch(ctx, string(ledger), r.Number), "batch %d will be sent again as soon as the bank connection runs\n", r.Number)
+func (r *linkResendCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	tenant, err := bank.one()
+	if err != nil {
+		return err
+	}
+	return sayUnless(p.operator().ResendBatch(ctx, string(tenant), r.Number), "batch %d will be sent again as soon as the bank connection runs\n", r.Number)
 }

@@ -39,12 +39,16 @@ go back into the old batch. A second debit raises payout_paid_twice.`
 }
 
 // Run returns the payouts of a refused batch to the queue, and prints how many they are.
-func (r *paymentRequeueCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
+func (r *paymentRequeueCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	tenant, err := bank.one()
+	if err != nil {
+		return err
+	}
 	if r.Batch == 0 {
 		return exit.Usage{Err: errors.New("there is no batch 0: give --batch the number that the export has printed")}
 	}
 	in := map[string]any{"number": r.Batch, "reference": r.Reference}
-	b, err := operator.Post[admin.Batch](ctx, p.operator(), ledger.in("/admin/v1/payouts/requeue"), in)
+	b, err := operator.Post[admin.Batch](ctx, p.operator(), tenant.in("/admin/v1/payouts/requeue"), in)
 	if err != nil {
 		return err
 	}

@@ -11,8 +11,13 @@ import (
 type paymentApproveRestoredCommand struct{}
 
 // Run approves the payouts that a restore has made pending again, and prints how many will go to the bank.
-func (*paymentApproveRestoredCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	done, err := p.operator().ApproveRestored(ctx, string(ledger))
+func (*paymentApproveRestoredCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	hasRestored := func(a admin.BankAccount) bool { return a.Restored > 0 }
+	return bank.each(hasRestored, func(tenant ledgerName) error { return approveRestored(ctx, p, tenant) })
+}
+
+func approveRestored(ctx context.Context, p *paymentCommand, tenant ledgerName) error {
+	done, err := p.operator().ApproveRestored(ctx, string(tenant))
 	if err != nil {
 		return err
 	}
@@ -29,8 +34,8 @@ type paymentReferenceCommand struct {
 }
 
 // Run assigns the reference to the account, and prints which account transfers with that reference now credit.
-func (r *paymentReferenceCommand) Run(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
-	lost := admin.PayInReference{Tenant: string(ledger), Account: r.Account, Reference: r.Reference}
+func (r *paymentReferenceCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	lost := admin.PayInReference{Tenant: bank.ledger, Account: r.Account, Reference: r.Reference}
 	entered, err := operator.Post[admin.PayInReference](ctx, p.operator(), "/admin/v1/payments/reference", lost)
 	if err == nil {
 		visible.Printf("%s now credits %s\n", entered.Reference, entered.Account)

@@ -188,6 +188,10 @@ func (paymentResumeCommand) Help() string {
 	return `Run this for each ledger with a bank account before you export, even if COFFER_PAUSE_EXPORTS is off. Leave out files that you never sent.
 You can repeat the command with further files until the next export. See step 6 of docs/operate/disaster-recovery.md.
 
+If the ledger has several bank accounts, give the files of all of them. No bank account exports until all are resumed, because a payout that one
+bank has had could otherwise be sent to another. If the restore has lost a bank account, first add it again under its old name. A CSV file that you have
+exported by hand does not say which bank account has sent it. In that case, run the command once for each bank account, with --bank-account.
+
 While exports are paused, no payout can be cancelled, and coffer payment fail is refused. Your application must not use an old reference for
 a new payout during that time. It orders a lost payout again under its old reference, which gives the payout its old id. If the amount or the payee's
 account differs from the XML file that was sent, that order gets reference_conflict. To find the payee of an unknown payout, search the file for its 32 digits.

@@ -23,6 +23,7 @@ import (
 type BankFile struct {
 	Tenant, Path string
 	Columns      string // of a bank's own CSV; may be empty
+	OnlyMain     bool   // the name of a ledger in Tenant means its main bank account, and not those that the file names
 	DryRun       bool
 	Progress     io.Writer // gets a line a second while a large file is recorded
 }
@@ -44,6 +45,9 @@ func (o *Operator) Import(ctx context.Context, i BankFile) (admin.Imported, erro
 		return admin.Imported{}, exit.Usage{Err: fmt.Errorf("%s is too large: a file may have %d MiB at most, so have the bank export a shorter period", i.Path, statement.MaxBytes>>20)}
 	}
 	query := url.Values{"tenant": {i.Tenant}, "columns": {i.Columns}, "dryRun": {strconv.FormatBool(i.DryRun)}}
+	if i.OnlyMain {
+		query.Set("onlyMain", "true")
+	}
 	response, err := o.stream(ctx, http.MethodPost, "/admin/v1/payments/upload?"+query.Encode(), file)
 	if err != nil {
 		return admin.Imported{}, withAdvice(err, "after the approval, import the file again")

@@ -74,11 +74,20 @@ func (o *Operator) DismissLine(ctx context.Context, id, reason string) (line adm
 }
 
 // ReopenLine lets a dismissed line wait again. The name is the line's id, or the reference that the tenant's bank has given it.
-func (o *Operator) ReopenLine(ctx context.Context, tenant, name, reason string) (line admin.WaitingLine, err error) {
+// The name of a ledger covers all of its bank accounts.
+func (o *Operator) ReopenLine(ctx context.Context, tenant, name, reason string) (admin.WaitingLine, error) {
+	return o.reopen(ctx, map[string]any{"tenant": tenant, "line": name}, reason)
+}
+
+// ReopenLineOfMain is like ReopenLine, but looks for a reference only at a ledger's main bank account.
+func (o *Operator) ReopenLineOfMain(ctx context.Context, ledger, name, reason string) (admin.WaitingLine, error) {
+	return o.reopen(ctx, map[string]any{"tenant": ledger, "line": name, "onlyMain": true}, reason)
+}
+
+func (o *Operator) reopen(ctx context.Context, request map[string]any, reason string) (admin.WaitingLine, error) {
 	signed := *o
 	signed.Reason = reason // so that the record of operators shows it
-	err = signed.Call(ctx, http.MethodPost, "/admin/v1/payments/reopen", map[string]string{"tenant": tenant, "line": name}, &line)
-	return line, err
+	return Post[admin.WaitingLine](ctx, &signed, "/admin/v1/payments/reopen", request)
 }
 
 // ExportTrial writes a file for the bank's test, and changes nothing. Currency and date may be empty.

@@ -21,6 +21,11 @@ var (
 	sentRow     = regexp.MustCompile(`(?m)^"?([^,;\t"\r\n]*)"?[,;\t]"?[a-z]+_([0-9a-f]{32})"?[,;\t]`)
 )
 
+var errForeign = errors.New("check that the file belongs to this ledger")
+
+// IsForeign reports whether ReadSent has refused a file because it is not one of the tenant's.
+func IsForeign(err error) bool { return errors.Is(err, errForeign) }
+
 // ReadSent finds the batch and the payouts in a file that Write has made for a tenant, in any
 // format. It refuses a file of which it can tell that it is not whole.
 func ReadSent(tenant string, file []byte) (sent payment.Sent, err error) {
@@ -53,7 +58,7 @@ func sentXML(tenant, message string, file []byte) (payment.Sent, error) {
 	number, ok := BatchNumber(message)
 	sent := payment.Sent{Number: number, Message: message}
 	if !ok || !strings.HasPrefix(message, messagePrefix(tenant)) {
-		return sent, fmt.Errorf("has the MsgId %q, which is not that of a batch of %s: check that the file belongs to this ledger", message, tenant)
+		return sent, fmt.Errorf("has the MsgId %q, which is not that of a batch of %s: %w", message, payment.LedgerOf(tenant), errForeign)
 	}
 	for _, found := range sentPayout.FindAllSubmatch(file, payment.MaxBatch+1) {
 		sent.Payouts = append(sent.Payouts, strings.ToLower(string(found[1])))

@@ -51,8 +51,8 @@ func sentNACHA(tenant string, file []byte) (sent payment.Sent, err error) {
 	hasPrefix := read.Reference == payment.MessagePrefix(tenant)
 	referenced, hasNumber := batchInReference(tenant, &sent.ACH, read.Reference)
 	if err != nil || sent.ACH.OfDay == 0 || !hasPrefix && !hasNumber {
-		return sent, fmt.Errorf("has a header with the reference code %q, which is not that of a batch of %s: "+
-			"check that the file belongs to this ledger", read.Reference, tenant)
+		return sent, fmt.Errorf("has a header with the reference code %q, which is not that of a batch of %s: %w",
+			read.Reference, payment.LedgerOf(tenant), errForeign)
 	}
 	var lastDay statement.Day
 	for i := range read.Entries {
