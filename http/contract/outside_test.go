@@ -80,6 +80,8 @@ func (o *outside) act(act string, wish outsideWish) (err error) {
 	switch act {
 	case "bind":
 		_, err = o.operator.Bind(o.t.Context(), wish.Bind)
+	case "retire":
+		_, err = o.operator.Retire(o.t.Context(), wish.Tenant, wish.BankAccount)
 	case "approve", "reject":
 		_, err = o.operator.DecidePayout(o.t.Context(), act, wish.ID)
 	case "dismiss":

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"iter"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -57,6 +58,9 @@ const bookLineDescription = "The postings, or the transaction, must change the a
 	"* **A charge or its refund:** postings. The payout stays as it is.\n\n" +
 	"Postings that would charge or refund a payout again are refused with line_may_be_payout. If the line is other money, add noPayout."
 
+// bookingRejections lacks payment.ErrRetired, which refuses only the return of a credit. This API does not offer that.
+var bookingRejections = slices.DeleteFunc(slices.Clone(book.BookLine.Rejects), func(r *fsm.Rejection) bool { return r == payment.ErrRetired })
+
 func (a *area) lineRoutes() []api.Route {
 	return []api.Route{
 		api.Get("/bank/lines", a.bankLines, api.Spec{
@@ -69,7 +73,7 @@ func (a *area) lineRoutes() []api.Route {
 		api.Post("/bank/lines/{id}/book", a.bookLine, api.Spec{
 			Summary: "Book an unmatched line, or match it with a transaction", Operation: "bookBankLine",
 			Description: bookLineDescription,
-			Scope:       book.BookLines, Version: book.BankVersion, Rejections: book.BookLine.Rejects,
+			Scope:       book.BookLines, Version: book.BankVersion, Rejections: bookingRejections,
 		}),
 	}
 }
