@@ -30,6 +30,8 @@ type account struct {
 	imported   bool // a file of the bank has been recorded for one of its APIs
 	// ledger is set if its one tenant is a ledger of the ledger API.
 	ledger *boundLedger
+	// banks is set in a ledger's main account if the ledger's figures are sums. The report then reads it instead of this account.
+	banks *ledgerBanks
 }
 
 type closing struct {
@@ -48,17 +50,26 @@ func numberedOf(s *payment.Statement) numbered {
 	return numbered{closing{s.Currency, dayOf(s.Closing.Day)}, s.Format, s.Sequence, s.Opening}
 }
 
+func newAccount(number string) *account {
+	return &account{
+		number: number, stated: map[closing]payment.Statement{}, lowest: map[numbered]ledger.Amount{}, linesSince: map[string]store.Time{},
+		statements: map[closing][]payment.Statement{}, lastLine: map[string]uint64{},
+	}
+}
+
+// accountsOf has one account for a ledger, which leads to its further ones.
 func accountsOf(r store.Reader, tenants []string) (all []*account) {
 	for _, api := range tenants {
+		if api != payment.LedgerOf(api) {
+			continue
+		}
 		bank, _ := payment.BankOf(r, api) // An API without one gets an account without a number.
 		at := slices.IndexFunc(all, func(a *account) bool { return a.number == bank.Number })
 		if at < 0 || bank.Number == "" || payment.IsBound(r, api) {
-			at, all = len(all), append(all, &account{
-				number: bank.Number, stated: map[closing]payment.Statement{}, lowest: map[numbered]ledger.Amount{}, linesSince: map[string]store.Time{},
-				statements: map[closing][]payment.Statement{}, lastLine: map[string]uint64{},
-			})
+			at, all = len(all), append(all, newAccount(bank.Number))
 		}
 		all[at].add(r, api)
+		all[at].banks = banksOf(r, all[at])
 	}
 	return all
 }

@@ -9,7 +9,7 @@ import (
 // carriedBalance is the bank's balance on a day that no statement closes, as the statements around that day prove it.
 type carriedBalance struct {
 	amount ledger.Amount
-	from   ledger.Day // the last stated day before it
+	from   ledger.Day // the last stated day before it; zero for a new account, see inferBalance
 }
 
 // movements are the lines of a span that one API has imported.

@@ -17,7 +17,7 @@
 //     the day, or the lines lead exactly from one closing balance to the next. The latter needs no opening balance.
 //     Possible repeats count if the sum needs all of them, and are left out if it needs none.
 //
-// Nothing is carried past the last statement, so the alarm never rests on a balance that was carried over.
+// Nothing is carried past the last statement, except for a retired bank account. The alarm never rests on a balance that was carried over.
 //
 // # What the bank holds now
 //
@@ -30,6 +30,22 @@
 //   - A payout is no longer owed from the day on which the bank paid it.
 //   - Among the possible repeats after the last statement, debits count and credits do not.
 //   - For Qash's USDC, the statements in dollars count.
+//
+// # Several bank accounts
+//
+// Each bank account of a ledger is compared with its own asset accounts, so no difference hides in a sum. What is owed is
+// the ledger's. It is compared with the sum of what the accounts for customers hold, in which an overdraft counts as zero.
+//
+// A transfer between them is never assumed to be booked by a bank, as a confirmed deposit is. Each bank's balance follows
+// its lines, and is then corrected in two ways:
+//
+//   - A debit towards another account for customers counts at the receiver, until it arrives or comes back, and for at most
+//     [payment.TransferDays]. The debit must be matched with the transfer, or name the receiver.
+//   - Money that a sender's bank has not debited yet no longer counts there once it has arrived. If it goes to an own
+//     account or into another currency, it stops counting as soon as the books have the transfer.
+//
+// The two lines of a transfer need not share a transaction. They may both be unmatched because of a charge, or be booked
+// through a clearing account. So the package also pairs lines by their counterparties, amounts and days.
 //
 // # Exchanges
 //

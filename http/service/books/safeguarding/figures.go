@@ -165,6 +165,11 @@ func (s *survey) add(currency string, e Entry) {
 		return
 	}
 	s.noteForShortfall(currency, e)
+	s.list(currency, e)
+}
+
+// list is like add, but assumes nothing about the bank's balance because of the entry.
+func (s *survey) list(currency string, e Entry) {
 	f := s.of(currency)
 	f.sums[e.Figure] = s.sum(f.sums[e.Figure], e.Amount)
 	if f.counts[e.Figure]++; f.counts[e.Figure] <= MaxEntries {
@@ -184,7 +189,7 @@ func (s *survey) item(currency string) Item {
 	if s.account.ledger != nil {
 		i.Books = &f.assets
 	}
-	if carried, found := s.carried[currency]; found {
+	if carried, found := s.carried[currency]; found && carried.from != 0 {
 		i.CarriedFrom = carried.from.String()
 	}
 	bank, stated := s.bankBalance(currency)

@@ -21,6 +21,16 @@ type LatestItem struct {
 	StatedLater bool
 	// Cover is zero for a currency that needs none beside the bank's.
 	Cover Cover
+	// Accounts has each of the item's BankAccounts on its own last day, which may be later than Day.
+	Accounts []LatestBankAccount
+}
+
+// LatestBankAccount is one of a ledger's bank accounts, on the last day for which its balance is known.
+// Day and StatedLater mean the same as in LatestItem.
+type LatestBankAccount struct {
+	BankAccountItem
+	Day         ledger.Day
+	StatedLater bool
 }
 
 // APIs lists those that share the bank account.
@@ -49,6 +59,9 @@ func (c *Comparison) LatestItems(until ledger.Day) (all []LatestItem, err error)
 }
 
 func (c *Comparison) latestItemsOf(a *account, until ledger.Day) (all []LatestItem, err error) {
+	if a.banks != nil {
+		return c.latestItemsOfBanks(a.banks, until)
+	}
 	if a.number == "" {
 		return nil, nil
 	}
@@ -103,23 +116,25 @@ func BankTenant(l book.Ledger) string {
 // MaxWaitingLines bounds the waiting lines that are read before a closing.
 const MaxWaitingLines = 10_000
 
-// WaitingThrough counts the lines of an API that wait for a person and are dated on or before a day.
+// WaitingThrough counts the lines of an API, or of all bank accounts of a ledger, that wait for a person and are dated on or before a day.
 // It reads at most limit waiting lines, and reports whether these were all.
 func WaitingThrough(r store.Reader, api string, day ledger.Day, limit int) (count int, complete bool) {
 	calendar := ledger.CalendarOf(r)
 	read := 0
-	for _, u := range payment.AllUnmatched(r, api, true, nil) {
-		if read == limit {
-			return count, false
-		}
-		read++
-		dated := calendar.DayAt(u.At)
-		line, stored := payment.LineOf(r, api, u.External)
-		if stored && u.Rail == payment.Bank {
-			dated = dayOfLine(calendar, &line)
-		}
-		if dated <= day {
-			count++
+	for _, tenant := range payment.TenantsOf(r, api) {
+		for _, u := range payment.AllUnmatched(r, tenant, true, nil) {
+			if read == limit {
+				return count, false
+			}
+			read++
+			dated := calendar.DayAt(u.At)
+			line, stored := payment.LineOf(r, tenant, u.External)
+			if stored && u.Rail == payment.Bank {
+				dated = dayOfLine(calendar, &line)
+			}
+			if dated <= day {
+				count++
+			}
 		}
 	}
 	return count, true

@@ -26,6 +26,7 @@ func (s *survey) readLedger() error {
 		case line.State.Status == payment.LineWaiting:
 			s.addWaiting(&line)
 		case line.State.Transaction != "":
+			line.isTransfer = l.transfers[ledger.HeightOf(line.State.Transaction)]
 			s.pair(line.Currency, line.State.Payout, line.booking, booking{day: line.PostedOn, amount: -line.Amount, reference: line.reference})
 		case line.State.Status == payment.LineBooked, line.State.Reason == payment.ReturnedToPayer:
 			unposted[line.State.Payout] = append(unposted[line.State.Payout], line)
@@ -57,7 +58,14 @@ func (s *survey) addBoundAccounts(v *store.View) {
 
 func (s *survey) addWaiting(line *openLine) {
 	s.lines.awaited[sum{line.Currency, line.Amount}] = true
+	if line.counterpart != "" {
+		s.lines.awaitedTransfers[sum{line.Currency, line.Amount}] = true
+	}
 	if line.day > s.day {
+		return
+	}
+	if line.State.Reason == payment.OwnTransfer && s.day <= line.day+payment.TransferDays { // Later it needs a person.
+		s.list(line.Currency, line.entry(InTransit, OwnTransfer, ""))
 		return
 	}
 	s.wait(&payment.Unmatched{Currency: line.Currency, Reason: line.State.Reason, Payment: line.State.Payout}, line.booking)
@@ -92,7 +100,9 @@ func (s *survey) addLineless(t *lineless, share booking) {
 		other.day = ledger.LastDay
 	}
 	s.pair(t.currency, t.payout, t.booking, other)
-	if s.lines.awaited[sum{t.currency, -t.amount}] && t.amount < 0 && t.day <= s.day && s.day < other.day {
+	line := sum{t.currency, -t.amount}
+	isUnclaimed := s.lines.awaited[line] && !s.lines.awaitedTransfers[line]
+	if isUnclaimed && !t.isTransfer && t.amount < 0 && t.day <= s.day && s.day < other.day {
 		f := s.of(t.currency)
 		f.unclaimed = max(s.sum(f.unclaimed, t.amount), 0) // The books owe that credit already.
 	}

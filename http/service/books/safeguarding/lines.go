@@ -16,6 +16,8 @@ type strayLines struct {
 	// awaited has the amounts of the waiting lines, and named the payments that a waiting or dismissed debit names.
 	awaited map[sum]bool
 	named   map[store.ID]bool
+	// awaitedTransfers has the amounts of those waiting lines that name another bank account of their ledger.
+	awaitedTransfers map[sum]bool
 
 	dismissed []*dismissal
 	bySum     map[sum][]*dismissal
@@ -25,7 +27,7 @@ type strayLines struct {
 
 func newStrayLines() strayLines {
 	return strayLines{
-		waiting: map[lineID]bool{}, awaited: map[sum]bool{}, named: map[store.ID]bool{},
+		waiting: map[lineID]bool{}, awaited: map[sum]bool{}, named: map[store.ID]bool{}, awaitedTransfers: map[sum]bool{},
 		bySum: map[sum][]*dismissal{}, byPayment: map[store.ID][]*dismissal{},
 		alike: lookalikes{restated: map[original]bool{}, returns: map[sum][]statedReturn{}},
 	}

@@ -27,7 +27,7 @@ type Report struct {
 	Cover []Cover `json:"cover,omitempty"`
 }
 
-// Item is one bank account in one currency. Amounts are minor units.
+// Item is the bank account of payment APIs, or all bank accounts of a ledger, in one currency. Amounts are minor units.
 type Item struct {
 	API        string         `json:"api"` // several that share the account are joined by "+"
 	Account    string         `json:"account"`
@@ -82,8 +82,12 @@ func (i *Item) WasShort() bool { return i.Shortfall != nil && *i.Shortfall > 0 }
 // IsShort reports whether the bank holds less than is owed at present.
 func (i *Item) IsShort() bool { return i.ShortfallNow != nil && *i.ShortfallNow > 0 }
 
-// Differs reports whether the bank has stated a balance which the books do not explain.
+// Differs reports whether the bank has stated a balance which the books do not explain. It looks only at the sum of
+// BankAccounts, in which their differences may cancel out.
 func (i *Item) Differs() bool { return i.Difference != nil && *i.Difference != 0 }
+
+// Differs reports whether the bank has stated a balance of this account which the books do not explain.
+func (b *BankAccountItem) Differs() bool { return b.Difference != nil && *b.Difference != 0 }
 
 // Comparison is the books and the statements of all bank accounts as they stood in one view.
 type Comparison struct {
@@ -117,13 +121,18 @@ func Open(ctx context.Context, v *store.View, reader fsm.Reader) (*Comparison, e
 	return c, nil
 }
 
-// OpenFor is Open for some tenants, which share their bank accounts with no others.
+// OpenFor is Open for some tenants, which share their bank accounts with no others. A ledger's name stands for all its bank accounts.
 func OpenFor(ctx context.Context, v *store.View, reader fsm.Reader, tenants ...string) (c *Comparison, err error) {
 	c = &Comparison{accounts: accountsOf(v, tenants), moment: v.Applied().Time, calendar: ledger.CalendarOf(v), version: store.VersionOf(v)}
 	c.needsCover = NeedsCover(v)
 	for _, a := range c.accounts {
 		if a.books, err = books.OpenGroup(ctx, v, reader, a.apis...); err != nil {
 			return nil, err
+		}
+		if a.banks != nil {
+			for _, further := range a.banks.accounts {
+				further.books = a.books
+			}
 		}
 	}
 	return c, nil
@@ -142,9 +151,14 @@ func (c *Comparison) Keep(sees func(api string) bool) {
 	})
 }
 
-// UsualDay is the last day on which any statement closes, or yesterday if there is none.
+// UsualDay is the last day on which any statement closes, or yesterday if there is none. For a ledger with several bank accounts,
+// it counts only a day that the statements of all its accounts for customers have reached.
 func (c *Comparison) UsualDay(now time.Time) (day ledger.Day) {
 	for _, a := range c.accounts {
+		if a.banks != nil {
+			day = max(day, a.banks.usualDay())
+			continue
+		}
 		for _, last := range a.lastDays() {
 			day = max(day, last)
 		}
@@ -174,6 +188,9 @@ func (c *Comparison) Report(day ledger.Day) (Report, error) {
 
 // items returns the figures of each currency that is worth listing.
 func (all surveys) items(day ledger.Day) (items []Item, err error) {
+	if all.account.banks != nil {
+		return all.itemsOfBanks(all.account.banks, day)
+	}
 	if all.account.number == "" {
 		return nil, nil
 	}
@@ -240,6 +257,14 @@ func (i *Item) listed() bool {
 // It reads all accounts and payments. In a sandbox, it reads only those of bank accounts that have imports.
 func (c *Comparison) Alarms() (alarms []fsm.Alarm, err error) {
 	for _, a := range c.accounts {
+		if a.banks != nil {
+			ofBanks, err := c.alarmsOfBanks(a.banks)
+			if err != nil {
+				return nil, err
+			}
+			alarms = append(alarms, ofBanks...)
+			continue
+		}
 		reasons, err := c.surveysOf(a).reasons()
 		if err != nil {
 			return nil, err
@@ -262,13 +287,8 @@ func (all surveys) reasons() (map[string]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		s.of(currency).own = s.of(currency).assets // The books balance, so this is owed and own together.
-		if all.version >= shortfallVersion && all.account.hasLowerIssue(closing{currency, day}) {
-			reasons[currency] = "the bank has issued its statement of " + day.String() + " with two different closing balances, and the lower one may be right; ask the bank, or import its next statement"
-		}
-		item := s.item(currency)
-		if item.Differs() || s.err != nil {
-			reasons[currency] = "the balance on the bank's statement differs from the books; run coffer books safeguarding --date " + day.String()
+		if reason := s.statementReason(currency); reason != "" {
+			reasons[currency] = reason
 		}
 	}
 	if all.version < shortfallVersion {
@@ -294,6 +314,19 @@ func (all surveys) reasons() (map[string]string, error) {
 		}
 	}
 	return reasons, nil
+}
+
+// statementReason says why the statement that closes the survey's day needs an alarm. It is empty if it needs none.
+func (s *survey) statementReason(currency string) string {
+	s.of(currency).own = s.of(currency).assets // The books balance, so this is owed and own together.
+	item := s.item(currency)
+	switch {
+	case item.Differs() || s.err != nil:
+		return "the balance on the bank's statement differs from the books; run coffer books safeguarding --date " + s.day.String()
+	case s.version >= shortfallVersion && s.account.hasLowerIssue(closing{currency, s.day}):
+		return "the bank has issued its statement of " + s.day.String() + " with two different closing balances, and the lower one may be right; ask the bank, or import its next statement"
+	}
+	return ""
 }
 
 // Imports counts the steps of all imports. It is cheap, and zero while no statement can have a difference.

@@ -5,7 +5,6 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/store"
 )
 
 // maxDaysWithoutStatement is how many days in a row may lack a statement if no sequence numbers show that none is missing.
@@ -30,7 +29,7 @@ func (a *account) spanAround(currency string, day ledger.Day) *span {
 	if before.day == 0 || before.day == day || after.day == 0 {
 		return nil
 	}
-	sp := &span{day: payment.DayOf(store.Time(int64(day) * store.Day)), last: a.stated[before], next: a.stated[after], sequel: map[uint64]bool{}}
+	sp := &span{day: bankDayOf(day), last: a.stated[before], next: a.stated[after], sequel: map[uint64]bool{}}
 	isCovered := a.hasStatementOver(before, after)
 	lasts := lastByFormat(a.statements[before])
 	for format, first := range firstByFormat(a.statements[after]) {

@@ -19,6 +19,8 @@ type booking struct {
 	day       ledger.Day
 	amount    ledger.Amount // what it adds to the bank's balance less that of the books
 	reference string
+	// isTransfer says that it belongs to a transfer between a ledger's bank accounts.
+	isTransfer bool
 }
 
 func (b booking) entry(figure Figure, kind Kind, of store.ID) Entry {
@@ -143,9 +145,15 @@ func (s *survey) pair(currency string, of store.ID, first, second booking) {
 		}
 	}
 	awaited := second.day != 0 || s.lines.named[of] || s.lines.awaited[sum{currency, -first.amount}]
+	isOverdue := !awaited && s.day > first.day+transitDays
+	isTransfer := first.isTransfer || second.isTransfer // What a transfer means for the cover depends on both banks. See underWay.
 	switch {
 	case first.day > s.day, second.day != 0 && second.day <= s.day:
-	case !awaited && s.day > first.day+transitDays:
+	case isTransfer && isOverdue:
+		s.list(currency, first.entry(Difference, Overdue, of))
+	case isTransfer:
+		s.list(currency, first.entry(InTransit, OwnTransfer, of))
+	case isOverdue:
 		s.add(currency, first.entry(Difference, Overdue, of))
 	case first.bank:
 		s.add(currency, first.entry(InTransit, BankOnly, of))

@@ -6,6 +6,7 @@ import (
 	"encoding/json/v2"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"coffer/fsm/ledger"
@@ -14,7 +15,7 @@ import (
 )
 
 // Write writes the report as "json", as "csv" with decimal amounts, or else as tables for a terminal.
-// CSV has the figures without their entries, without the cover, and without the ledgers that are not covered.
+// CSV has the figures without their entries and single bank accounts, without the cover, and without the ledgers that are not covered.
 func (r Report) Write(to io.Writer, format string) error {
 	switch format {
 	case "json":
@@ -38,12 +39,16 @@ func (r Report) Write(to io.Writer, format string) error {
 }
 
 func (i *Item) cells(unstated string) []string {
-	cells := []string{i.API, i.Account, i.Currency}
-	for _, amount := range [...]*ledger.Amount{i.Bank, &i.Owed, &i.Own, &i.Unmatched, &i.InTransit, i.Difference, i.Shortfall, i.ShortfallNow} {
+	amounts := amountCells(i.Currency, unstated, i.Bank, &i.Owed, &i.Own, &i.Unmatched, &i.InTransit, i.Difference, i.Shortfall, i.ShortfallNow)
+	return append([]string{i.API, i.Account, i.Currency}, amounts...)
+}
+
+func amountCells(currency, unstated string, amounts ...*ledger.Amount) (cells []string) {
+	for _, amount := range amounts {
 		if amount == nil {
 			cells = append(cells, unstated)
 		} else {
-			cells = append(cells, money.Format(*amount, i.Currency))
+			cells = append(cells, money.Format(*amount, currency))
 		}
 	}
 	return cells
@@ -57,19 +62,79 @@ func (r Report) addFigures(table *visible.Table) {
 	}
 	table.Printf("At the end of %s\n\nAPI\tACCOUNT\tCURRENCY\tBANK\tOWED\tOWN\tUNMATCHED\tIN TRANSIT\tDIFFERENCE\tSHORTFALL\tSHORTFALL NOW\n", r.Date)
 	for i := range r.Items {
-		table.Row(r.Items[i].cells("-")...)
+		cells := r.Items[i].cells("-")
+		if len(r.Items[i].BankAccounts) > 0 {
+			cells[1] = "see below"
+		}
+		table.Row(cells...)
 	}
 	for _, i := range r.Items {
-		if len(i.Between) > 0 {
-			table.Printf("\nBetween the bank and %s, in %s\n\nDATE\tFIGURE\tKIND\tAMOUNT\tREFERENCE\n", i.API, i.Currency)
+		i.addBankAccounts(table)
+		i.addEntries(table)
+	}
+}
+
+func (i *Item) addBankAccounts(table *visible.Table) {
+	if len(i.BankAccounts) == 0 {
+		return
+	}
+	table.Printf("\nBank accounts of %s, in %s\n\nNAME\tACCOUNT\tHOLDS\tBANK\tBOOKS\tUNMATCHED\tIN TRANSIT\tDIFFERENCE\n", i.API, i.Currency)
+	for _, b := range i.BankAccounts {
+		amounts := amountCells(i.Currency, "-", b.Bank, &b.Books, &b.Unmatched, &b.InTransit, b.Difference)
+		table.Row(append([]string{b.Name, b.Account, b.Purpose()}, amounts...)...)
+	}
+}
+
+// Purpose says in a few words whose money the bank account holds, and whether it is retired.
+func (b *BankAccountItem) Purpose() string {
+	purpose := "own money"
+	if b.CoversCustomers {
+		purpose = "customers' money"
+	}
+	if b.Retired {
+		purpose += ", retired"
+	}
+	return purpose
+}
+
+func (i *Item) addEntries(table *visible.Table) {
+	addRow := func(bankAccount string, cells ...string) {
+		if len(i.BankAccounts) > 0 {
+			cells = slices.Insert(cells, 1, bankAccount)
 		}
-		for _, e := range i.Between {
-			table.Printf("%s\t%s\t%s\t%s\t%s\n", e.Date, e.Figure, e.Kind, money.Format(e.Amount, i.Currency), strings.TrimSpace(e.Reference+" "+string(e.Payment)))
+		table.Row(cells...)
+	}
+	if len(i.Between) > 0 {
+		table.Printf("\nBetween the bank and %s, in %s\n\n", i.API, i.Currency)
+		addRow("BANK ACCOUNT", "DATE", "FIGURE", "KIND", "AMOUNT", "REFERENCE")
+	}
+	for _, e := range i.Between {
+		addRow(e.BankAccount, e.Date, string(e.Figure), string(e.Kind), money.Format(e.Amount, i.Currency), strings.TrimSpace(e.Reference+" "+string(e.Payment)))
+	}
+	if i.Omitted > 0 {
+		table.Printf("and %d more\n", i.Omitted)
+	}
+}
+
+// BankAccountRemarks are the sentences about single bank accounts that the ledger's sums do not show.
+func (i *Item) BankAccountRemarks() (remarks []string) {
+	for _, b := range i.BankAccounts {
+		subject := fmt.Sprintf("bank account %s of %s", b.Name, i.API)
+		switch {
+		case b.Differs():
+			remarks = append(remarks, fmt.Sprintf("The balance of %s differs from the books by %s %s.", subject, money.Format(*b.Difference, i.Currency), i.Currency))
+		case b.Bank == nil && b.CoversCustomers:
+			remarks = append(remarks, fmt.Sprintf("No statement gives the balance of %s in %s on this day, so the sum at the banks is unknown.", subject, i.Currency))
 		}
-		if i.Omitted > 0 {
-			table.Printf("and %d more\n", i.Omitted)
+		if b.CarriedFrom != "" && !b.Retired {
+			remarks = append(remarks, fmt.Sprintf("The balance of %s in %s is carried over from %s, with the lines booked since.", subject, i.Currency, b.CarriedFrom))
 		}
 	}
+	covers := func(b BankAccountItem) bool { return b.CoversCustomers }
+	if len(i.BankAccounts) > 0 && i.Owed > 0 && !slices.ContainsFunc(i.BankAccounts, covers) {
+		remarks = append(remarks, fmt.Sprintf("%s owes its customers %s, but has only bank accounts for its own money in that currency.", i.API, i.Currency))
+	}
+	return remarks
 }
 
 func (r Report) addCover(table *visible.Table) {
@@ -87,6 +152,9 @@ func (r Report) addRemarks(table *visible.Table) {
 	for _, i := range r.Items {
 		if i.CarriedFrom != "" {
 			table.Printf("\nNo statement in %s closes on this day for %s. The bank's balance is carried over from %s, with the lines booked since.\n", i.Currency, i.API, i.CarriedFrom)
+		}
+		for _, remark := range i.BankAccountRemarks() {
+			table.Printf("\n%s\n", remark)
 		}
 		if i.IsShort() {
 			table.Printf("\nThe bank now holds %s %s less than %s owes.\n", money.Format(*i.ShortfallNow, i.Currency), i.Currency, i.API)
