@@ -248,7 +248,11 @@ func outcomeRule(r store.Reader, name string, c Outcomes) (fsm.Rule, error) {
 	if len(c.Rows) != 1 {
 		return fsm.Rule{}, fsm.ErrNoTask
 	}
-	line, _ := FindUnmatched(r, name, Bank, c.Rows[0].External)
+	tenant := name
+	if LedgerOf(c.Tenant) == name {
+		tenant = c.Tenant
+	}
+	line, _ := FindUnmatched(r, tenant, Bank, c.Rows[0].External)
 	if line.ID != "" && line.Waits() {
 		return fsm.Rule{}, ErrNamesLine
 	}
