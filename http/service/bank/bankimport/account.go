@@ -31,7 +31,11 @@ func (j *job) keepOwn(imported []string) error {
 		}
 		refusal = cmp.Or(refusal, refuse(s.Place, "the statement is for account %q, but the bank account set up here is %q: "+
 			"%s", named, j.account, j.adviceForOtherAccount()))
-		j.notes = append(j.notes, fmt.Sprintf("What the file says of account %q is not imported, because the bank account set up here is %q.", named, j.account))
+		note := fmt.Sprintf("What the file says of account %q is not imported, because the bank account set up here is %q.", named, j.account)
+		if j.hasSiblings && j.Reach == OneAccount {
+			note = fmt.Sprintf("What the file says of account %q needs an import of its own, because this one is only for %q.", named, j.account)
+		}
+		j.notes = append(j.notes, note)
 		return true
 	})
 	for _, s := range j.file.Statements {
