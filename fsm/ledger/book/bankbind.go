@@ -56,6 +56,8 @@ var Bind = fsm.Command[Binding, Bank]{
 		RequestTitle: "Bank account of a ledger",
 		Act:          "give the ledger {ledger:Ledger} the bank account {Bank.Number}{dailyLimits:Limits}{bankAccountTerms:BankAccount}",
 		Group:        "books",
+		Variant:      fsm.VariantOf(func(in Binding) string { return in.way() }),
+		Variants:     map[string]fsm.Words{"use": {Act: "designate {bankAccountUse:BankAccount}"}},
 	},
 	Guard: fsm.Guard[Binding]{Operators: fsm.Always[Binding]},
 }
@@ -91,6 +93,14 @@ func bind(ctx *fsm.Context, c Binding) (Bank, error) {
 
 func unbindableError(reason string) error {
 	return payment.ErrUnbindable.With(fsm.Text("reason", reason))
+}
+
+// way is "use" for a binding that names no accounts, and says what an existing bank account is used for.
+func (c *Binding) way() string {
+	if len(c.Accounts) == 0 && (c.Default || c.Holds != "") {
+		return "use"
+	}
+	return ""
 }
 
 func (c *Binding) tenant() string { return payment.TenantOf(c.Ledger, c.BankAccount) }

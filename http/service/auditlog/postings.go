@@ -37,6 +37,7 @@ func writeLedgerLine(s *sentence, path string) {
 		return
 	}
 	s.plain("the bank line " + l.External + " of " + money.Text(l.Amount, l.Currency))
+	s.atBankAccount(l.Tenant)
 }
 
 // writeLineBooking says what stands for a line in the books.

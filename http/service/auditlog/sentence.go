@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/audit/staff"
 	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
+	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/store"
@@ -80,7 +81,9 @@ func (a *act) openTask() {
 	a.in.texts = map[string]string{"Note": task.text("Note")}
 	if name := task.text("Ledger"); name != "" {
 		a.in.texts["Ledger"] = name
-		a.in.texts["Tenant"] = name
+		if payment.LedgerOf(a.in.text("Tenant")) != name { // Otherwise the input says which of the ledger's bank accounts it concerns.
+			a.in.texts["Tenant"] = name
+		}
 	}
 }
 
@@ -121,9 +124,9 @@ func (r *Reader) heading(a *act) Line {
 	return l
 }
 
-// tenant is the one that the input names, if it names one.
+// tenant is the one that the input names, if it names one. For a ledger's bank account, it is that ledger.
 func (a *act) tenant() string {
-	return usable(cmp.Or(a.in.text("Tenant"), a.in.text("Subject.Tenant")))
+	return payment.LedgerOf(usable(cmp.Or(a.in.text("Tenant"), a.in.text("Subject.Tenant"))))
 }
 
 func (a *act) outcome() string {
@@ -303,6 +306,12 @@ func (s *sentence) fill(braces string) {
 	if isOfStaff && !settings.Serves(s.View, identity.AEVION) {
 		s.plain("the console") // The staff of every installation are stored as users of AEVION.
 		return
+	}
+	if braces == "Tenant" && concernsBankAccount(s.Command) {
+		if name, isOfSeveral := BankAccountName(s.View, s.in.text(braces)); isOfSeveral {
+			s.plain(name)
+			return
+		}
 	}
 	if !named {
 		s.plain(s.in.text(braces))

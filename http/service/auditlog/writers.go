@@ -26,6 +26,7 @@ var writers = map[string]func(s *sentence, path string){
 	"lines":   writeImported,
 
 	"bankAccountTerms": writeBankAccountTerms,
+	"bankAccountUse":   writeBankAccountUse,
 
 	"creditLimit": writeCreditLimit,
 	"dailyLimits": writeDailyLimits,
@@ -185,15 +186,19 @@ func writePayment(noun string) func(*sentence, string) {
 func writeLedgerPayout(s *sentence, path string) {
 	s.plain("payout " + string(s.id(path)))
 	if p, found := payment.LedgerPayout(s.View, s.id(path)); found {
-		s.plain(" of " + money.Text(p.Amount, p.Currency) + " in the ledger ")
-		s.object("ledger", p.Tenant, p.Tenant)
+		s.plain(" of " + money.Text(p.Amount, p.Currency))
+		if payment.HasSeveralAccounts(s.View, p.Tenant) {
+			s.plain(" from the bank account " + payment.BankAccountOf(p.Tenant))
+		}
+		s.plain(" in the ledger ")
+		s.object("ledger", p.Ledger(), p.Ledger())
 	}
 }
 
 // bankLine has only an id if it is unknown.
 func (s *sentence) bankLine(path string) payment.Unmatched {
 	for _, tenant := range s.tenants() {
-		if u, found := payment.GetUnmatched(s.View, tenant, s.id(path)); found {
+		if u, found := payment.UnmatchedInLedger(s.View, tenant, s.id(path)); found {
 			return u
 		}
 	}
@@ -210,6 +215,7 @@ func writeLine(s *sentence, path string) {
 	s.lineName(u)
 	if u.Currency != "" {
 		s.plain(" of " + money.Text(u.Amount, u.Currency))
+		s.atBankAccount(u.Tenant)
 	}
 }
 

@@ -78,10 +78,13 @@ func (r *Reader) user(id store.ID) string {
 
 // Title names an object, such as "payout rent-5".
 func (r *Reader) Title(o *fsm.Object) string {
+	if title := r.titleOfTerms(o); title != "" {
+		return title
+	}
 	name := o.ID
 	switch {
 	case o.ID == fsm.NewObjectID:
-		return "new " + o.Kind
+		return "new " + o.Kind + r.placeOf(o)
 	case o.Kind == fsm.AccountKind:
 		name = r.Account(store.ID(o.ID))
 	case o.Kind == fsm.UserKind:
@@ -90,11 +93,14 @@ func (r *Reader) Title(o *fsm.Object) string {
 		p, _ := payment.LedgerPayout(r.View, store.ID(o.ID))
 		name = cmp.Or(p.Out.Reference, name)
 	}
-	return strings.TrimSpace(o.Kind + " " + name)
+	return strings.TrimSpace(o.Kind+" "+name) + r.placeOf(o)
 }
 
 // Field is the value of a field, or its change as in "requested → approved".
 func (r *Reader) Field(o *fsm.Object, f *fsm.Field) string {
+	if name := r.bankAccountIn(o, f); name != "" {
+		return name
+	}
 	if !f.Changes || f.Before == "" && f.Format != fsm.AsFlag && f.Format != fsm.AsSetting {
 		return r.value(o, f.Format, f.Value)
 	}
