@@ -56,12 +56,12 @@ func sentStages() []stage {
 	})
 }
 
-// ofBankAccounts makes a stage for each payment API, and one for all ledgers.
+// ofBankAccounts makes a stage for each payment API, and one for the bank accounts of all ledgers.
 func ofBankAccounts(stageOf func(tenant string) stage) (all []stage) {
 	for _, platform := range platforms {
 		all = append(all, stageOf(platform))
 	}
-	return append(all, ofLedgers(payment.BoundLedgers, stageOf))
+	return append(all, ofLedgers(payment.BoundTenants, stageOf))
 }
 
 func payoutStage(status payment.Status) func(tenant string) stage {
