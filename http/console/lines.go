@@ -91,6 +91,7 @@ func (v *Visit) statedFacts(u payment.Unmatched) (facts Facts) {
 
 // DescribeLine adds to a card what is known of an unmatched line.
 func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
+	c.Facts = append(c.Facts, BankAccountFact(v.View, u.Tenant))
 	c.Facts = append(c.Facts, v.statedFacts(u)...)
 	label := "Bank’s reference"
 	if u.Rail != payment.Bank {

@@ -154,7 +154,7 @@ func underID(external string) HTML {
 // entryTimeline is the timeline of the payout that an entry belongs to, if it belongs to one.
 func (v *Visit) entryTimeline(f *ledger.Fact) Timeline {
 	p, found := payment.OfEntry(v.View, f)
-	if !found || p.Direction != payment.Out || !v.Sees(p.Tenant) {
+	if !found || p.Direction != payment.Out || !v.Sees(p.Ledger()) {
 		return nil
 	}
 	return v.PayoutTimeline(&p)

@@ -15,8 +15,10 @@ func (f *files) showBankFiles(v *console.Visit) (console.Content, error) {
 	page := console.Content{Headline: "No bank account is set", Lead: console.Text("An operator adds a bank account to a ledger with %v. For a payment API, the operator sets that API’s setting whose name ends in _BANK_ACCOUNT.", console.Mono("coffer payment bind"))}
 	missing := 0
 	for _, tenant := range payment.BankTenants(v.View) {
-		account, _ := payment.BankOf(v.View, tenant)
-		name := tenant + ", " + account.Number
+		name := console.BankAccountLabel(v.View, tenant)
+		if payment.IsRetired(v.View, tenant) {
+			name += " (retired)"
+		}
 		all, section := payment.Statements(v.View, tenant), console.Titled(name)
 		for _, gap := range payment.Gaps(all) {
 			section.Blocks, missing = append(section.Blocks, console.Notice{

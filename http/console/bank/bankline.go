@@ -66,7 +66,7 @@ func isAsked(v *console.Visit, u *payment.Unmatched) bool {
 func lineHead(v *console.Visit, u payment.Unmatched) console.Card {
 	title := "Unmatched " + console.Side(u.Debit) + " " + u.External
 	if payment.IsBound(v.View, u.Tenant) {
-		title += " of " + u.Tenant
+		title += " of " + console.BankAccountTitle(v.View, u.Tenant)
 	}
 	if _, said := v.Stated(u); said.Name != "" {
 		title += ": " + said.Name

@@ -17,7 +17,7 @@ import (
 func checkNotPosted(v *console.Visit, u *payment.Unmatched, postings []book.Posting, c *console.Card) {
 	f := lineForms{v: v, u: *u}
 	var found postedAlready
-	unreadable := console.TryArchive(func() { f.findPosted(accountsOf(v, u.Tenant, postings), &found) })
+	unreadable := console.TryArchive(func() { f.findPosted(accountsOf(v, u.Ledger(), postings), &found) })
 	c.Check(unreadable != nil, "This statement line may be booked already: older transactions could not be checked, because the archive is not mounted. Ask an operator to mount it", "")
 	switch {
 	case len(found.ofAccount) > 0:
@@ -60,7 +60,8 @@ func (f *lineForms) findPosted(accounts []store.ID, found *postedAlready) {
 	}
 	for u := range search.Near() {
 		hasPart := func(id store.ID) bool {
-			return f.goesTheSameWay(&u, id) && (isCustomer(id) || u.Net(f.v.View, id) == f.sum())
+			isTransfer := u.Counterpart != "" && book.MirrorsBank(f.v.View, f.u.Ledger(), id)
+			return f.goesTheSameWay(&u, id) && (isCustomer(id) || isTransfer || u.Net(f.v.View, id) == f.sum())
 		}
 		if u.Amount != f.sum() && !search.IsOpening(&u) && slices.ContainsFunc(accounts, hasPart) {
 			found.ofAccount = append(found.ofAccount, u)

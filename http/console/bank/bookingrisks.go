@@ -26,6 +26,9 @@ func (f *lineForms) risksOfBooking(account store.ID) []console.HTML {
 // checkBooking warns if the postings for a ledger's line may count its money twice.
 func (f *lineForms) checkBooking(postings []book.Posting, c *console.Card) {
 	checkNotPosted(f.v, &f.u, postings, c)
+	for _, account := range accountsOf(f.v, f.u.Ledger(), postings) {
+		f.checkOtherSideNotAsked(account, c)
+	}
 	if f.u.Payment != "" { // The reason for which the line is unmatched speaks of its payout.
 		return
 	}
@@ -33,7 +36,7 @@ func (f *lineForms) checkBooking(postings []book.Posting, c *console.Card) {
 		f.checkNotDebitOfPayouts(c)
 		return
 	}
-	for _, account := range accountsOf(f.v, f.u.Tenant, postings) {
+	for _, account := range accountsOf(f.v, f.u.Ledger(), postings) {
 		f.checkNotReturnOfPayout(account, c)
 	}
 }
@@ -77,13 +80,13 @@ func (f *lineForms) checkNotDebitOfPayouts(c *console.Card) {
 func (f *lineForms) checkNotReturnOfPayout(account store.ID, c *console.Card) {
 	stated, _ := f.v.Stated(f.u)
 	since := stated.Day.Plus(-payment.LateEntryDays)
-	for _, p := range payment.PayoutsOfAccount(store.Descending, f.v.View, f.u.Tenant, account, nil) {
+	for _, p := range payment.PayoutsOfAccount(store.Descending, f.v.View, f.u.Ledger(), account, nil) {
 		if payment.DayOf(p.CreatedAt) < since {
 			return
 		}
 		isAtBank := p.Status == payment.Submitted || p.Status == payment.Settled
 		hasAmount := p.Amount-p.Amount/10 <= f.u.Amount && f.u.Amount <= p.Amount
-		if p.Wallet == account && isAtBank && hasAmount && f.mayBePayee(&p) {
+		if p.Wallet == account && p.Tenant == f.u.Tenant && isAtBank && hasAmount && f.mayBePayee(&p) {
 			const warning = "This credit may be the return of the payout %v of %v. If it is, match the two instead"
 			c.Unusual = append(c.Unusual, console.Text(warning, p.Out.Reference, console.Sum(p.Amount, p.Currency)))
 			return

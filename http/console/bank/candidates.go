@@ -22,7 +22,9 @@ const (
 	noFit fit = iota
 	hasAmount
 	hasAccount
+	isSimilarTransfer
 	hasAmountAndAccount
+	isSameTransfer
 	namedByLine
 )
 
@@ -30,6 +32,8 @@ var fitWords = map[fit]string{
 	hasAmount:           "Same amount",
 	hasAccount:          "Different amount, but the line’s deposit reference belongs to this account",
 	hasAmountAndAccount: "Same amount, and the line’s deposit reference belongs to this account",
+	isSimilarTransfer:   "Different amount, but a transfer with the bank account that the line names",
+	isSameTransfer:      "Same amount, and a transfer with the bank account that the line names",
 	namedByLine:         "The statement line contains this item’s reference",
 }
 
@@ -88,7 +92,7 @@ func (f *lineForms) suggested() (suggested []candidate, isClear bool, unreadable
 // amount is not enough if other lines have that amount too, because the candidate may then wait for another payer's line.
 func (f *lineForms) isClear(suggested []candidate) bool {
 	switch {
-	case len(suggested) == 0, suggested[0].fit == hasAccount, f.u.Undone:
+	case len(suggested) == 0, suggested[0].fit == hasAccount, suggested[0].fit == isSimilarTransfer, f.u.Undone:
 		return false
 	case MayCountTwice(&f.u) && (suggested[0].fit != hasAmountAndAccount || !f.v.MayBePosted(&f.u)):
 		return false
@@ -166,7 +170,7 @@ func (f *lineForms) searchFinds(c *candidate, id string, label console.HTML) boo
 	if strings.Contains(text, strings.ToLower(string(console.Plain(f.search)))) {
 		return true
 	}
-	if height, isReference := book.ByReference(f.v.View, f.u.Tenant, f.search); isReference {
+	if height, isReference := book.ByReference(f.v.View, f.u.Ledger(), f.search); isReference {
 		return height == c.height
 	}
 	amount, err := money.ReadAmount(strings.TrimLeft(f.search, "+-−"), f.u.Currency)

@@ -59,15 +59,21 @@ func (f *lineForms) suggestTransactions(suggested *[]candidate) {
 		}
 	}
 	account := payment.HolderOfReference(view, f.u.Tenant, f.u.Reference)
+	counterpart := f.counterpart()
 	search := f.unstated()
 	for u := range search.OfAmount(f.sum()) {
 		switch {
 		case slices.Contains(named, u.Height):
+		case counterpart != "" && u.Counterpart == counterpart:
+			*suggested = append(*suggested, f.transaction(u, isSameTransfer))
 		case account != "" && u.Net(view, account) != 0:
 			*suggested = append(*suggested, f.transaction(u, hasAmountAndAccount))
 		default:
 			*suggested = append(*suggested, f.transaction(u, hasAmount))
 		}
+	}
+	if counterpart != "" {
+		f.suggestSimilarTransfers(counterpart, named, suggested)
 	}
 	if account == "" {
 		return
@@ -105,7 +111,7 @@ func (f *lineForms) otherPayee(height uint64) (account store.ID, found bool) {
 func (f *lineForms) namedHeights() (heights []uint64) {
 	_, said := f.v.Stated(f.u)
 	for _, word := range append([]string{said.EndToEnd, said.Text}, strings.Fields(said.Text)...) {
-		height, found := book.ByReference(f.v.View, f.u.Tenant, console.Key(strings.Trim(word, ".,;:()")))
+		height, found := book.ByReference(f.v.View, f.u.Ledger(), console.Key(strings.Trim(word, ".,;:()")))
 		if found && book.IsUnstated(f.v.View, f.u.Tenant, height) && !slices.Contains(heights, height) {
 			heights = append(heights, height)
 		}

@@ -46,6 +46,10 @@ func fillLine(v *console.Visit, u payment.Unmatched, c *console.Card, options fo
 	}
 	version := store.VersionOf(v.View)
 	mayReturn := u.MayGoBack(v.View) && (!f.ofLedger || version >= 5)
+	if mayReturn && payment.IsRetired(v.View, u.Tenant) && !u.ReturnWasSent(v.View) {
+		mayReturn = false
+		c.Facts = append(c.Facts, retiredFact(v, &u))
+	}
 	switch {
 	case u.Held(v.View, payment.AsReturn), u.Held(v.View, payment.AsCredit) && !mayReturn:
 		v.AwaitScreening(c, "")
@@ -179,10 +183,10 @@ func (f *lineForms) accountField() console.Field {
 	bound, isBound := bank.In(f.u.Currency)
 	var names []string
 	if f.search != "" {
-		names = f.v.AccountsContaining(f.u.Tenant, f.search, f.u.Currency)
+		names = f.v.AccountsContaining(f.u.Ledger(), f.search, f.u.Currency)
 	}
 	if len(names) == 0 {
-		names = console.AccountOptions(f.v.View, f.u.Tenant, "", f.u.Currency)
+		names = console.AccountOptions(f.v.View, f.u.Ledger(), "", f.u.Currency)
 	}
 	names = slices.DeleteFunc(names, func(name string) bool { return isBound && name == ledger.NameOf(f.v.View, bound.ID) })
 	return console.Field{Name: "account", Label: "Account", Options: names}

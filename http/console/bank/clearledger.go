@@ -19,7 +19,7 @@ func (o *order) task(v *store.View, now time.Time) (clerk.Task, error) {
 	if o.As == payment.AsDismissed {
 		return clerk.TaskOf(o.Tenant, payment.EndUnmatched, payment.Ending{ID: o.ID, Reason: o.Note}), nil
 	}
-	l, _ := book.Find(v, o.Tenant)
+	l, _ := book.Find(v, o.line.Ledger())
 	offset, err := books.OffsetAt(l.Zone, now)
 	if err != nil {
 		return clerk.Task{}, err

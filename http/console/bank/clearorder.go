@@ -104,7 +104,7 @@ func (o *order) find(v *store.View, field, typed string) (store.ID, error) {
 	case !o.ofLedger:
 		return partnerOrUser(v, &o.line, typed, o.emails[typed]), nil
 	}
-	a, found := ledger.Named(v, o.Tenant, typed)
+	a, found := ledger.Named(v, o.line.Ledger(), typed)
 	switch {
 	case o.bound(v) == "":
 		return "", api.Invalid(field, "cannot be used yet: an operator must first run coffer payment bind to add the account that mirrors the bank account in "+o.line.Currency)
@@ -131,6 +131,10 @@ func (o *order) resolveMatches(v *store.View) error {
 		typed = console.Key(typed)
 		if o.addTransaction(v, typed) {
 			continue
+		}
+		if p, isElsewhere := o.payoutElsewhere(v, typed); isElsewhere {
+			const reason = "contains %.40q, a payout that leaves from the bank account %s; a line can be matched only with payouts of its own bank account"
+			return api.Invalid("ids", fmt.Sprintf(reason, typed, payment.BankAccountOf(p.Tenant)))
 		}
 		found := o.payoutsOf(v, typed)
 		if len(found) == 0 || len(payouts) > payment.MaxBatch {
@@ -166,10 +170,10 @@ func (o *order) resolveMatches(v *store.View) error {
 
 // addTransaction reports whether a text is the id or the reference of one of the ledger's transactions.
 func (o *order) addTransaction(v *store.View, typed string) bool {
-	if height, isReference := book.ByReference(v, o.Tenant, typed); isReference {
+	if height, isReference := book.ByReference(v, o.line.Ledger(), typed); isReference {
 		typed = new(ledger.FactAt(v, height-1)).TransactionID()
 	}
-	f, err := book.FindEntry(v, o.Tenant, typed)
+	f, err := book.FindEntry(v, o.line.Ledger(), typed)
 	if err != nil || !o.ofLedger {
 		return false
 	}
@@ -186,6 +190,17 @@ func (o *order) side() ledger.Amount {
 		return -1
 	}
 	return 1
+}
+
+// payoutElsewhere returns the payout with an id or a reference, if it leaves from another bank account of the line's ledger.
+func (o *order) payoutElsewhere(v *store.View, typed string) (payment.Payment, bool) {
+	name := o.line.Ledger()
+	for _, id := range []store.ID{store.ID(typed), payment.PayoutID(v, name, typed)} {
+		if p, found := payment.GetInLedger(v, name, id); found {
+			return p, o.ofLedger && p.Tenant != o.Tenant
+		}
+	}
+	return payment.Payment{}, false
 }
 
 // payoutsOf returns the payout that an id, a reference or 32 digits name, or those that await their debit in a batch.

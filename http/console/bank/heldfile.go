@@ -24,7 +24,18 @@ func waitingFiles(r store.Reader, tenant string) (waiting []link.File) {
 
 func subjectOf(file *link.File) string { return payment.FileSubject(file.Tenant, string(file.SHA256)) }
 
-func heldFileID(file *link.File) store.ID { return store.ID("file-" + string(file.SHA256)) }
+func heldFileID(file *link.File) store.ID {
+	return fileMatterID("file", file.Tenant, string(file.SHA256))
+}
+
+// fileMatterID identifies a file in the queue. One file may wait for several bank accounts of a ledger.
+func fileMatterID(kind, tenant, sha256 string) store.ID {
+	id := kind + "-" + sha256
+	if name := payment.BankAccountOf(tenant); name != payment.MainAccount {
+		id += "-" + name
+	}
+	return store.ID(id)
+}
 
 // heldFileQueue is the files that a link has fetched, and does not import by itself.
 func (f *files) heldFileQueue() console.Queue {
@@ -39,7 +50,7 @@ func (f *files) heldFileQueue() console.Queue {
 		},
 		Head: func(v *console.Visit, file link.File) console.Card {
 			return console.Card{
-				Title: console.Text("%v file %v of %v", console.Words(file.Status), v.People.Text(file.Name), file.Tenant), Asked: "The bank connection downloaded this file, but did not import it. Nothing in it is booked.",
+				Title: console.Text("%v file %v of %v", console.Words(file.Status), v.People.Text(file.Name), console.BankAccountTitle(v.View, file.Tenant)), Asked: "The bank connection downloaded this file, but did not import it. Nothing in it is booked.",
 			}
 		},
 		Fill: func(v *console.Visit, file link.File, c *console.Card) {

@@ -222,10 +222,10 @@ func importQueue() console.Queue {
 		Kind: "Bank files", Roles: treasurers,
 		Rows: func(v *console.Visit) iter.Seq2[store.Cursor, clerk.Import] { return clerk.Imports(v.View) },
 		Matter: func(_ *console.Visit, i clerk.Import) console.Matter {
-			return console.Matter{ID: store.ID("import-" + i.File.SHA256), Since: i.At}
+			return console.Matter{ID: fileMatterID("import", i.File.Tenant, i.File.SHA256), Since: i.At}
 		},
 		Head: func(v *console.Visit, i clerk.Import) console.Card {
-			return console.Card{Title: console.Text("Unfinished import for %v", i.File.Tenant), Asked: console.Text("Approved %v.", v.When(i.At))}
+			return console.Card{Title: console.Text("Unfinished import for %v", console.BankAccountTitle(v.View, i.File.Tenant)), Asked: console.Text("Approved %v.", v.When(i.At))}
 		},
 		Fill: func(v *console.Visit, i clerk.Import, c *console.Card) {
 			c.Acts = importActs(v, i.ID())

@@ -25,7 +25,12 @@
 // latest balance, and for a ledger the balance of its books beside it. For a bank account in the US, the forms for a return
 // to the payer and for unclaimed money also ask for the kind of account.
 //
+// A line whose counterparty is another bank account of its ledger gets the transaction of that transfer as its suggestion,
+// or else the other bank account's asset account. That account is never ticked.
+//
 // # Importing an uploaded file
+//
+// A file with statements of several of a ledger's bank accounts becomes one request for each of them.
 //
 // The import runs on the node that took the approval, and the file's page shows its progress. If that node stops, the queue
 // lists an unfinished import, which staff can continue on any voting node.

@@ -3,6 +3,7 @@ package bank
 import (
 	"slices"
 
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/console"
 	"coffer/store"
@@ -113,6 +114,8 @@ func (f *lineForms) proposePayee(found []suggestion) proposal {
 	if f.ofLedger {
 		p.what = console.Text("Book to %v", accountName(f.v, best.payee))
 		p.request.Body["account"] = best.typed(f.v)
+		// A transfer has a line at each bank, and only one of the two may be booked.
+		p.isTicked = p.isTicked && !book.MirrorsBank(f.v.View, f.u.Ledger(), best.payee)
 	} else {
 		p.what = console.Text("Credit to %v", describePayee(f.v, f.u.Tenant, best.payee))
 		p.request.Body["payee"] = best.typed(f.v)

@@ -45,7 +45,7 @@ func rolesFor(v *console.Visit, tenant string) (roles []string, isHere bool) {
 	if payment.IsBound(v.View, tenant) {
 		roles = treasurers
 	}
-	return roles, home == v.Console().Tenant() && v.Sees(tenant)
+	return roles, home == v.Console().Tenant() && v.Sees(payment.LedgerOf(tenant))
 }
 
 // mayClear reports whether the reader may ask to clear a tenant's lines. An auditor only reads them.
@@ -76,7 +76,7 @@ func showReconciliation(v *console.Visit) (console.Content, error) {
 	if chosen := chosenLines(v, tenant); len(chosen) > 0 {
 		return linePage(v, chosen, b.open), nil
 	}
-	page := console.Content{Headline: "Reconciliation of " + tenant, Lead: accountLinks(v, tenants, tenant), Blocks: balances(v, tenant)}
+	page := console.Content{Headline: "Reconciliation of " + console.BankAccountTitle(v.View, tenant), Lead: accountLinks(v, tenants, tenant), Blocks: balances(v, tenant)}
 	lists := lineLists(v, tenant, &b)
 	switch {
 	case len(lists) == 0 && v.After() != nil: // The lines of this page were cleared.
@@ -91,26 +91,39 @@ func showReconciliation(v *console.Visit) (console.Content, error) {
 // firstWithLines returns the first of the tenants that has an unmatched line, or else the first of all.
 func firstWithLines(v *console.Visit, tenants []string) string {
 	for _, tenant := range tenants {
-		for range payment.AllUnmatched(v.View, tenant, true, nil) {
+		if hasUnmatched(v, tenant) {
 			return tenant
 		}
 	}
 	return tenants[0]
 }
 
+func hasUnmatched(v *console.Visit, tenant string) bool {
+	for range payment.AllUnmatched(v.View, tenant, true, nil) {
+		return true
+	}
+	return false
+}
+
 // accountLinks lead to the other bank accounts, and to the lines of a ledger that are resolved.
 func accountLinks(v *console.Visit, tenants []string, current string) console.HTML {
 	var links []console.HTML
 	for _, name := range tenants {
-		account, _ := payment.BankOf(v.View, name)
-		label := console.Plain(name + ", " + account.Number)
+		label := console.Plain(console.BankAccountLabel(v.View, name))
 		if name != current {
 			label = console.Link(v.Console().Root()+reconcilePath+"?of="+url.QueryEscape(name), label)
+		}
+		if name != current && payment.HasSeveralAccounts(v.View, name) && hasUnmatched(v, name) {
+			label += console.Text(" %v", console.Look("has unmatched lines"))
 		}
 		links = append(links, label)
 	}
 	if payment.IsBound(v.View, current) {
-		links = append(links, console.Link(console.Path("ledgers", current, "lines")+"?status=booked", "Booked lines"))
+		booked := url.Values{"status": {string(payment.LineBooked)}}
+		if payment.HasSeveralAccounts(v.View, current) {
+			booked.Set("bankAccount", payment.BankAccountOf(current))
+		}
+		links = append(links, console.Link(console.WithQuery(console.Path("ledgers", payment.LedgerOf(current), "lines"), booked), "Booked lines"))
 	}
 	return console.Dotted(links)
 }

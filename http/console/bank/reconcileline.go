@@ -44,7 +44,7 @@ func linePage(v *console.Visit, chosen, listed []payment.Unmatched) console.Cont
 	u := chosen[0]
 	page := console.Content{
 		Headline: console.Words(console.Side(u.Debit)) + " " + u.External,
-		Lead:     console.Link(ReconcilePath(v, u.Tenant), "All unmatched lines of "+u.Tenant),
+		Lead:     console.Link(ReconcilePath(v, u.Tenant), "All unmatched lines of "+console.BankAccountTitle(v.View, u.Tenant)),
 	}
 	then := ReconcilePath(v, u.Tenant)
 	if next, found := nextLine(v, chosen, listed); found {

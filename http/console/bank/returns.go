@@ -45,6 +45,17 @@ func payerFields(v *console.Visit, u payment.Unmatched) []console.Field {
 	return fields
 }
 
+// retiredFact says why a credit at a retired bank account cannot be returned, and what staff can do instead.
+func retiredFact(v *console.Visit, u *payment.Unmatched) console.Fact {
+	text := console.Text("The bank account %v is retired, so no money can be returned from it. ", payment.BankAccountOf(u.Tenant))
+	if u.Held(v.View, payment.AsCredit) {
+		text += console.Text("An operator must first put it back in use with %v.", console.Mono("coffer payment bind"))
+	} else {
+		text += "Book the line to a liability, and let your application pay that money out from another bank account."
+	}
+	return console.F("To return it", text)
+}
+
 func savingsField() console.Field {
 	kinds := []console.Choice{{Value: "false", Label: "Checking"}, {Value: "true", Label: "Savings"}}
 	return console.Field{Name: "savings", Label: "Kind of account", Choices: kinds, Flag: true, Optional: true}
@@ -88,13 +99,13 @@ func returnQueue(roles []string, tenants func(*console.Visit) []string, ofStuck 
 		},
 		Head: func(v *console.Visit, p payment.Payment) console.Card {
 			return console.Card{
-				Title: console.Text("Return of credit %v", p.Out.Line), Sum: console.Amount(p.Amount, p.Currency),
+				Title: console.Text("Return of credit %v%v", p.Out.Line, console.AtBankAccount(v.View, p.Tenant)), Sum: console.Amount(p.Amount, p.Currency),
 				Asked: console.Text("Approved %v.", v.When(p.ApprovedAt)),
 			}
 		},
 		Fill: func(v *console.Visit, p payment.Payment, c *console.Card) {
-			c.Facts = append(payerFacts(bankexport.PayeeOf(v.View, v.People, &p)), console.F("Payout", console.Mono(p.ID)))
-			c.Checked = []console.HTML{console.Text("The return goes to the bank with the next payout file, from the bank connection or from %v", console.Mono("coffer payment export --ledger "+p.Tenant))}
+			c.Facts = append(payerFacts(bankexport.PayeeOf(v.View, v.People, &p)), console.BankAccountFact(v.View, p.Tenant), console.F("Payout", console.Mono(p.ID)))
+			c.Checked = []console.HTML{console.Text("The return goes to the bank with the next payout file, from the bank connection or from %v", console.Mono("coffer payment export "+console.BankAccountFlags(v.View, p.Tenant)))}
 			if p.Out.Batch != 0 {
 				c.Checked = []console.HTML{console.Text("The return is in payout file %v for the bank", p.Out.Batch)}
 			}

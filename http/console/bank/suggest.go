@@ -76,6 +76,7 @@ func suggestPayees(v *console.Visit, u payment.Unmatched) *suggester {
 	if u.Rail != payment.Bank || MayCountTwice(&u) || u.Undone {
 		return s
 	}
+	s.byTransfer(&stated)
 	if !u.Debit && !stated.Stripe {
 		s.byText(strings.Join([]string{u.Reference, details.Text, details.EndToEnd}, "\n"))
 		for _, p := range payment.CreditedFrom(v.View, &stated) {
@@ -109,7 +110,7 @@ func (s *suggester) byText(text string) {
 	}
 	for word := range strings.FieldsSeq(text) {
 		name := strings.TrimRight(word, ".,;")
-		if account, isNamed := ledger.OwnID(s.v.View, s.line.Tenant, console.Key(name)); isNamed && strings.Contains(name, ":") {
+		if account, isNamed := ledger.OwnID(s.v.View, s.line.Ledger(), console.Key(name)); isNamed && strings.Contains(name, ":") {
 			s.add(account, "The payment text contains this account’s name")
 		}
 	}
@@ -128,7 +129,7 @@ func fitOf(noun, name string, exact bool) console.HTML {
 
 // named returns the payee who has a reference or an account number, if anybody has.
 func (s *suggester) named(reference string) store.ID {
-	view, platform := s.v.View, s.line.Tenant
+	view, platform := s.v.View, s.line.Ledger()
 	if s.rules.Named != nil {
 		return s.rules.Named(view, reference)
 	}

@@ -31,13 +31,8 @@ const maxPackedBytes = 32 << 20
 var bankFilesPath = console.Path("bank-files")
 
 func uploadForm(v *console.Visit) console.Form {
-	var accounts []console.Choice
-	for _, tenant := range payment.BankTenants(v.View) {
-		account, _ := payment.BankOf(v.View, tenant)
-		accounts = append(accounts, console.Choice{Value: tenant, Label: tenant + ", " + account.Number})
-	}
 	return console.Form{Path: bankFilesPath, Button: "Preview", Fields: []console.Field{
-		{Name: "tenant", Label: "Bank account", Choices: accounts},
+		{Name: "tenant", Label: "Bank account", Choices: uploadChoices(v.View)},
 		{Name: "columns", Label: "Columns", Optional: true, Fold: "The file is the first in my bank’s own CSV layout", Hint: "Say which column holds what, for example: date=Booking date,amount=Amount."},
 		{Name: "file", Label: "File", Type: "file", Hint: fmt.Sprintf("Up to %d MiB. The preview books nothing.", statement.MaxBytes>>20)},
 	}}
@@ -82,13 +77,17 @@ func (f *files) previewUpload(v *console.Visit) (api.Responder, error) {
 			if err != nil {
 				return refusalPage(v, err, form.Refill(uploadForm(v)))
 			}
-			return http.StatusOK, f.previewPage(v, &found, upload)
+			if len(found) > 1 {
+				return http.StatusOK, previewOfSeveral(v, found, upload)
+			}
+			return http.StatusOK, f.previewPage(v, &found[0], upload)
 		})
 	})
 }
 
-// readUpload returns the file compressed. It reads all of it before the dry run, because other imports wait while one runs.
-func readUpload(v *console.Visit, form *tasks.Upload) (found trial, packed []byte, err error) {
+// readUpload returns a trial for each bank account that the file is for, and the file compressed. It reads all of it before
+// the dry runs, because other imports wait while one runs.
+func readUpload(v *console.Visit, form *tasks.Upload) (found []trial, packed []byte, err error) {
 	part, err := form.NextFile()
 	if err != nil {
 		return found, nil, api.Invalid("file", "is required")
@@ -100,9 +99,25 @@ func readUpload(v *console.Visit, form *tasks.Upload) (found trial, packed []byt
 	if err != nil {
 		return found, nil, err
 	}
-	request, err := unpack(&payment.WantedFile{Tenant: console.Key(form.Fields.Get("tenant")), Columns: bareColumns(form.Fields.Get("columns"))}, kept.Bytes())
+	tenants, err := tenantsOfUpload(v, console.Key(form.Fields.Get("tenant")), kept.Bytes())
 	if err != nil {
-		return found, nil, err
+		return nil, nil, err
+	}
+	for _, tenant := range tenants {
+		tried, err := tryUpload(v, &payment.WantedFile{Tenant: tenant, Columns: bareColumns(form.Fields.Get("columns"))}, kept.Bytes())
+		if err != nil {
+			return nil, nil, err
+		}
+		found = append(found, tried)
+	}
+	return found, kept.Bytes(), nil
+}
+
+// tryUpload makes the dry run for one bank account. For a treasurer it keeps the plan.
+func tryUpload(v *console.Visit, file *payment.WantedFile, packed []byte) (found trial, err error) {
+	request, err := unpack(file, packed)
+	if err != nil {
+		return found, err
 	}
 	latest := v.Console().Latest()
 	if store.VersionOf(latest) >= approval.CardVersion && v.Holds(treasurers...) {
@@ -113,7 +128,7 @@ func readUpload(v *console.Visit, form *tasks.Upload) (found trial, packed []byt
 	if err == nil && request.Planned != nil {
 		found.file.Plan, err = importerOf(v.Console()).Keep(v.Request.Context(), v.AsOperator(), *request.Planned)
 	}
-	return found, kept.Bytes(), err
+	return found, err
 }
 
 // bareColumns takes the flag and its quotes off columns that were pasted from a message or a command line.
@@ -203,7 +218,12 @@ func refusalNotice(v *console.Visit, err error) console.Notice {
 }
 
 // fieldsForFlags words a refusal of the command line for the form.
-var fieldsForFlags = strings.NewReplacer("choose the right ledger with --ledger NAME", "check which bank account you have chosen", "--columns", "the field Columns")
+var fieldsForFlags = strings.NewReplacer(
+	"choose the right ledger with --ledger NAME, and leave out --bank-account", "check which bank account you have chosen",
+	"choose the right ledger with --ledger NAME", "check which bank account you have chosen",
+	"choose one with --bank-account", "choose one in the field Bank account",
+	"--columns", "the field Columns",
+)
 
 func refusalPage(v *console.Visit, err error, form console.Form) (int, console.Content) {
 	return http.StatusUnprocessableEntity, console.Content{Headline: "This file would be refused", Blocks: []console.Block{refusalNotice(v, err), form}}
@@ -212,7 +232,10 @@ func refusalPage(v *console.Visit, err error, form console.Form) (int, console.C
 func (f *files) previewPage(v *console.Visit, found *trial, upload screening.Bundle) console.Content {
 	page := console.Content{
 		Headline: console.Count(int(found.result.New), "line", "lines") + " would be booked", Blocks: resultBlocks(&found.result, wouldWords),
-		Lead: console.Text("This is a preview, and nothing has been booked. A treasurer can import the file here, or an operator can run %v.", console.Mono("coffer payment import --ledger "+found.file.Tenant+" FILE")),
+		Lead: console.Text("This is a preview, and nothing has been booked. A treasurer can import the file here, or an operator can run %v.", console.Mono("coffer payment import "+console.BankAccountFlags(v.View, found.file.Tenant)+" FILE")),
+	}
+	if payment.HasSeveralAccounts(v.View, found.file.Tenant) {
+		page.Headline += " for " + console.BankAccountTitle(v.View, found.file.Tenant)
 	}
 	subject := payment.FileSubject(found.file.Tenant, found.file.SHA256)
 	if !tasks.May(v, payment.AllowFile) {
@@ -224,16 +247,26 @@ func (f *files) previewPage(v *console.Visit, found *trial, upload screening.Bun
 		page.Blocks = append(page.Blocks, tasks.Blocks(v, subject)...)
 		return page
 	}
-	t := clerk.TaskOf("", payment.AllowFile, found.file)
-	t.Upload = upload
-	t.Seen = found.summary
-	ask := tasks.Ask(v, "", t, tasks.NoteField("Where the file is from", true))
+	t := found.task(upload)
+	ask := importAsk(v, t)
 	if !tasks.TakesTwo(v, &t) {
 		ask.Then = importPath(clerk.FileID{Tenant: found.file.Tenant, SHA256: found.file.SHA256})
 	}
 	page.Blocks = append(page.Blocks, planBlocks(v, found.file.Tenant, found.file.SHA256, found.file.Plan, 0, cardRows)...)
 	page.Blocks = append(page.Blocks, v.Confirm(ask, bankFilesPath))
 	return page
+}
+
+// task is the request to import the file that was tried.
+func (found *trial) task(upload screening.Bundle) clerk.Task {
+	t := clerk.TaskOf("", payment.AllowFile, found.file)
+	t.Upload = upload
+	t.Seen = found.summary
+	return t
+}
+
+func importAsk(v *console.Visit, t clerk.Task) console.Ask {
+	return tasks.Ask(v, "", t, tasks.NoteField("Where the file is from", true))
 }
 
 func fillUpload(v *console.Visit, t *clerk.Task, c *console.Card) {

@@ -63,13 +63,13 @@ func showAccount(v ledgerVisit) (console.Content, error) {
 		}, freezeBlocks(v.Visit, v.books, described.Name, &a), tasks.PostingOn(v.Visit, a.ID), []console.Block{
 			console.Section{Title: "Statement", Note: console.Text("By value date in %v, newest first", v.books.Zone), Blocks: v.statement(&a)},
 		}, metadataBlocks(texts)),
-		Aside: console.Facts{
+		Aside: append(console.Facts{
 			console.F("Type", console.Words(book.KindNames[a.Kind])), console.F("Status", cmp.Or(accountStatus(&a), "Open")), console.F("Overdraft", overdraft),
 			console.F("Ceiling", ceiling),
 			console.F("Holds", console.Link(holds, "Holds on this account")), console.F("Owner", v.Person(a.Tenant, a.Owner)),
 			console.F("Description", console.Typed(texts.Description)), console.F("Created", v.Day(described.CreatedAt)),
 			console.F("To correct it", v.journalEntryLink(described.Name)),
-		},
+		}, v.accountBankFacts(&a)...),
 	}, nil
 }
 

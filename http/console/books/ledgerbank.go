@@ -1,14 +1,11 @@
 package books
 
 import (
-	"cmp"
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"coffer/fsm/ledger"
-	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/console"
 	"coffer/http/service/books/safeguarding"
@@ -34,17 +31,12 @@ func (kept *keptReconciliations) showBank(v ledgerVisit) (console.Content, error
 	if !ledger.Ready(v.View) {
 		return beingIndexed(), nil
 	}
-	bank, _ := book.BankOf(v.View, v.books.Name) // inBoundLedger has found it.
-	binding, _ := payment.BindingOf(v.View, v.books.Name)
+	terms, aside := v.bankTerms()
 	known := kept.compare(v)
 	page := console.Content{
-		Headline: "Bank account of " + v.books.Name, Lead: v.link(),
-		Blocks: slices.Concat(bankNotices(known.Value), v.reconciliation(known), []console.Block{v.boundAccounts(&bank)}),
-		Aside: console.Facts{
-			console.F("Holder", binding.Account.Name), console.F("Account", console.Mono(binding.Account.Number)), console.F("BIC", binding.Account.BIC),
-			console.F("Safeguarded", cmp.Or(strings.Join(bank.Safeguard, ", "), "All liabilities")), console.F("Added", v.Day(bank.BoundAt)),
-			console.F("To change these settings", console.Mono("coffer payment bind")),
-		},
+		Headline: v.bankTitle() + " of " + v.books.Name, Lead: v.link(),
+		Blocks: slices.Concat(bankNotices(known.Value), v.reconciliation(known), terms),
+		Aside:  aside,
 	}
 	if known.Pending || known.Renewing {
 		page.Live = 2 * time.Second
@@ -101,15 +93,6 @@ func latestItemFacts(s *safeguarding.LatestItem) console.Facts {
 		console.F("Result", bankResult(s)), fact("At the bank", s.Bank), fact("In the books", s.Books), fact("Of which owed to customers", &s.Owed), fact("Of which own money", &s.Own),
 		fact("Unmatched", &s.Unmatched), fact("In transit", &s.InTransit), fact("Difference", s.Difference),
 	}
-}
-
-func (v ledgerVisit) boundAccounts(bank *book.Bank) console.Block {
-	table := console.Table{Columns: []console.Column{console.Main("Account"), console.Numeric("Daily limit"), console.Amounts("Balance now")}}
-	for _, bound := range bank.Accounts {
-		a, _ := ledger.Get(v.View, bound.ID)
-		table.Add(statementLink(v.Visit, a.ID), console.Amount(bound.DailyLimit, a.Currency), console.Amount(a.Signed(a.Balance()), a.Currency))
-	}
-	return console.Section{Title: "Accounts that mirror the bank account", Note: "Payouts that exceed the daily limit need approval", Blocks: []console.Block{table}}
 }
 
 // statusField chooses one of some statuses, or all.

@@ -73,11 +73,11 @@ func bookEntry(v *console.Visit, f *ledger.Fact) console.Content {
 	payout, postedFor := book.OriginOf(v.View, f)
 	lines := book.LinesOfEntry(v.View, f.Entry.Index+1)
 	for _, line := range lines {
-		facts = append(facts, console.F("Bank line", lineLink(new(line.Stated(v.View)))))
+		facts = append(facts, console.F("Bank line", lineLinkAt(v, new(line.Stated(v.View)))))
 		payout.ID = cmp.Or(payout.ID, line.State.Payout)
 	}
 	if len(lines) == 0 && postedFor.Number != 0 {
-		facts = append(facts, console.F("Bank line", console.Text("%v, undone", lineLink(&postedFor))))
+		facts = append(facts, console.F("Bank line", console.Text("%v, undone", lineLinkAt(v, &postedFor))))
 	}
 	facts = append(facts, console.F("Payout", payoutLink(v, payout.ID)))
 	if t.ReversedBy == "" && len(lines) == 0 && payout.ID == "" && tasks.May(v, book.Reverse) {

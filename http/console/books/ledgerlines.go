@@ -20,19 +20,23 @@ import (
 // showLines answers: what has the bank stated, and what of it do the books lack?
 func showLines(v ledgerVisit) (console.Content, error) {
 	status := statusField(v, payment.LineWaiting, payment.LineBooked, payment.LineDismissed)
+	filter, tenant := v.bankFilter(status)
 	lines, older := console.Paged(v.Visit, func(after store.Cursor) iter.Seq2[store.Cursor, book.ListedLine] {
+		if tenant != "" {
+			return book.LinesAt(store.Descending, v.View, tenant, payment.LineStatus(status.Value), after)
+		}
 		return book.BankLines(store.Descending, v.View, v.books.Name, payment.LineStatus(status.Value), after)
 	})
 	table := console.Table{
-		Columns: []console.Column{console.Main("Line"), console.State("Status"), console.State("Booked on"), console.Amounts("Amount")},
+		Columns: v.bankColumns(console.Main("Line"), console.State("Status"), console.State("Booked on"), console.Amounts("Amount")),
 		Empty:   "No statement lines match this filter.", Older: older,
 	}
 	for _, l := range lines {
 		stated := l.Stated(v.View)
 		what := console.Text("%v %v", lineLink(&stated), console.Quiet(v.lineDetails(&stated).Name))
-		table.Add(what, lineStatus(l.State.Status), l.Day.String(), console.Change(l.Amount, l.Currency))
+		table.Add(v.bankCells(l.Tenant, what, lineStatus(l.State.Status), l.Day.String(), console.Change(l.Amount, l.Currency))...)
 	}
-	return console.Content{Headline: "Bank lines of " + v.books.Name, Lead: v.link(), Blocks: []console.Block{v.Filter(status), table}}, nil
+	return console.Content{Headline: "Bank lines of " + v.books.Name, Lead: v.link(), Blocks: []console.Block{filter, table}}, nil
 }
 
 // showLine answers: what has become of this line, and who can end its wait?
@@ -65,6 +69,7 @@ func showLine(v ledgerVisit) (console.Content, error) {
 			}, v.RecallFacts(&u)...),
 		},
 		Aside: console.Facts{
+			console.BankAccountFact(v.View, l.Tenant), console.F("Other side of the transfer", v.lineLinks(v.otherSide(&l))),
 			console.F("Transaction", transactionLink(v.Visit, l.State.Transaction)), console.F("Accounts", v.accountLinks(l.State.Transaction)),
 			console.F("Payout", payoutLink(v.Visit, l.State.Payout)), console.F("Statement", statementOf(v.View, &stated)), console.F("Line", console.Mono(stated.ID())),
 		},
@@ -96,6 +101,28 @@ func (v ledgerVisit) lineDetails(l *payment.Line) payment.Details {
 
 func lineLink(l *payment.Line) console.HTML {
 	return console.Link(console.LinePath(l), console.LineTitle(l))
+}
+
+// lineLinkAt is lineLink for a page that does not name the line's bank account otherwise.
+func lineLinkAt(v *console.Visit, l *payment.Line) console.HTML {
+	return lineLink(l) + console.Plain(console.AtBankAccount(v.View, l.Tenant))
+}
+
+func (v ledgerVisit) lineLinks(lines []book.ListedLine) console.HTML {
+	var links []console.HTML
+	for i := range lines {
+		links = append(links, lineLinkAt(v.Visit, new(lines[i].Stated(v.View))))
+	}
+	return console.Dotted(links)
+}
+
+// otherSide returns the lines of other bank accounts that have the same transaction as a line.
+func (v ledgerVisit) otherSide(l *book.ListedLine) []book.ListedLine {
+	if l.State.Transaction == "" {
+		return nil
+	}
+	lines := book.LinesOfEntry(v.View, ledger.HeightOf(l.State.Transaction))
+	return slices.DeleteFunc(lines, func(other book.ListedLine) bool { return other.Tenant == l.Tenant })
 }
 
 func lineStatus(s payment.LineStatus) console.HTML {

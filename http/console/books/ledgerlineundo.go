@@ -47,10 +47,11 @@ func showUndoing(v ledgerVisit) (console.Content, error) {
 	}
 	t := clerk.TaskOf(v.books.Name, book.UndoLine, book.Undoing{Line: id, Offset: offset})
 	blocks, sum, e := tasks.Preview(v.Visit, t)
-	page := console.Content{Headline: "Undo the line " + stated.External, Lead: console.Text("%v: %v", v.link(), lineLink(&stated)), Blocks: blocks}
+	page := console.Content{Headline: "Undo the line " + stated.External, Lead: console.Text("%v: %v", v.link(), lineLinkAt(v.Visit, &stated)), Blocks: blocks}
 	if e == nil {
 		return page, nil
 	}
+	page.Blocks = append(page.Blocks, v.undoingOfTransfer(&l)...)
 	for _, warning := range undoingWarnings(v.View, e) {
 		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "Look at this first", Text: warning + "."})
 	}
@@ -59,6 +60,20 @@ func showUndoing(v ledgerVisit) (console.Content, error) {
 	ask.Refused = "Not undone"
 	page.Blocks = append(page.Blocks, v.Confirm(ask, ask.Then))
 	return page, nil
+}
+
+// undoingOfTransfer says what becomes of the other side, if the line is one side of a transfer between the ledger's bank accounts.
+func (v ledgerVisit) undoingOfTransfer(l *book.ListedLine) []console.Block {
+	others := v.otherSide(l)
+	if len(others) == 0 {
+		return nil
+	}
+	text := console.Text("The transfer’s transaction stays, and its other side stays matched with it: %v.", v.lineLinks(others))
+	f := ledger.FactAt(v.View, ledger.HeightOf(l.State.Transaction)-1)
+	if _, isBooking := l.UndoneWith(v.View, &f); isBooking {
+		text = console.Text("The transfer’s transaction is reversed, so its other side becomes unmatched too: %v.", v.lineLinks(others))
+	}
+	return []console.Block{console.Notice{Tone: console.LookAt, Title: "This line is a transfer between your own bank accounts", Text: text}}
 }
 
 // undoingWarnings say what happens if the money of an undone booking is spent, or if its month is closed.
@@ -129,7 +144,7 @@ func (v ledgerVisit) resolution(l *book.ListedLine, state payment.LineState) con
 		return console.Text("Matched with the payout %v", payoutLink(v.Visit, state.Payout))
 	}
 	f := ledger.FactAt(v.View, ledger.HeightOf(state.Transaction)-1)
-	if _, postedFor := book.OriginOf(v.View, &f); postedFor.Number == l.Number {
+	if _, postedFor := book.OriginOf(v.View, &f); postedFor.Tenant == l.Tenant && postedFor.Number == l.Number {
 		return console.Text("Booked as %v", transactionLink(v.Visit, state.Transaction))
 	}
 	return console.Text("Matched with %v", transactionLink(v.Visit, state.Transaction))
@@ -141,7 +156,7 @@ func (v ledgerVisit) reversalOf(step *book.LineStep) console.HTML {
 		return ""
 	}
 	f := ledger.FactAt(v.View, ledger.HeightOf(step.Before.Transaction)-1)
-	if _, postedFor := book.OriginOf(v.View, &f); postedFor.Number != step.Line {
+	if _, postedFor := book.OriginOf(v.View, &f); postedFor.Tenant != step.Tenant || postedFor.Number != step.Line {
 		return ""
 	}
 	return console.Text(". %v reverses the booking", transactionLink(v.Visit, book.Summary(v.View, &f).ReversedBy))

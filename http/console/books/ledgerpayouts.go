@@ -17,25 +17,31 @@ import (
 // showPayouts answers: what has this ledger's program ordered, and how far has each payout come?
 func showPayouts(v ledgerVisit) (console.Content, error) {
 	status := statusField(v, payment.Requested, payment.Approved, payment.Submitted, payment.Settled, payment.Cancelled, payment.Failed, payment.Returned)
+	filter, tenant := v.bankFilter(status)
 	return console.Content{
 		Headline: "Payouts of " + v.books.Name, Lead: v.link(),
-		Blocks: append([]console.Block{v.Filter(status), v.payoutTable(status.Value)}, v.choiceBlocks()...),
+		Blocks: append([]console.Block{filter, v.payoutTable(status.Value, tenant)}, v.choiceBlocks()...),
 	}, nil
 }
 
 // payoutTable is a page of the payouts with a status, or with any, newest first. It may be empty and still lead to older ones.
-func (v ledgerVisit) payoutTable(status string) console.Table {
+// It has those of the tenant's bank account, or those of the whole ledger if tenant is empty.
+func (v ledgerVisit) payoutTable(status, tenant string) console.Table {
 	table := console.Table{
-		Columns: []console.Column{console.Main("Payout"), console.Free("From"), console.State("Status"), console.State("Ordered"), console.Amounts("Amount")},
+		Columns: v.bankColumns(console.Main("Payout"), console.Free("From"), console.State("Status"), console.State("Ordered"), console.Amounts("Amount")),
 		Empty:   "No payouts match this filter.",
 	}
 	stored := payment.Status(status)
 	if status == payment.Cancelled {
 		stored = payment.Failed
 	}
+	rows := payment.LedgerPayoutsIn(store.Descending, v.View, v.books.Name, stored, v.After())
+	if tenant != "" {
+		rows = payment.PayoutsIn(store.Descending, v.View, tenant, stored, v.After())
+	}
 	last := ""
 	examined := 0
-	for at, row := range payment.PayoutsIn(store.Descending, v.View, v.books.Name, stored, v.After()) {
+	for at, row := range rows {
 		if len(table.Rows) == console.PageRows || examined == console.MaxExamined {
 			table.Older = v.With("after", last)
 			table.Empty = "None of the " + console.Number(console.MaxExamined) + " payouts searched so far matches this filter. Continue with the older ones."
@@ -49,7 +55,7 @@ func (v ledgerVisit) payoutTable(status string) console.Table {
 		p := book.DescribePayout(v.View, row)
 		if status == "" || p.Status() == status {
 			what := console.Text("%v%v %v", v.tick(&row), payoutLink(v.Visit, row.ID), console.Quiet(v.payee(&row).Owner))
-			table.Add(what, p.Debit, payoutStatus(&p), v.Time(row.CreatedAt), console.Amount(row.Amount, row.Currency))
+			table.Add(v.bankCells(row.Tenant, what, p.Debit, payoutStatus(&p), v.Time(row.CreatedAt), console.Amount(row.Amount, row.Currency))...)
 		}
 	}
 	return table
@@ -82,7 +88,7 @@ func showPayout(v ledgerVisit) (console.Content, error) {
 		Headline: "Payout " + p.Out.Reference, Lead: v.link(),
 		Blocks: slices.Concat([]console.Block{figures, facts}, v.payoutSteps(p), tasks.Blocks(v.Visit, string(p.ID), payoutActs(v.Visit, p)...)),
 		Aside: slices.Concat(console.Facts{
-			console.F("From", statementLink(v.Visit, p.Wallet)), console.F("Settled by", transactionLink(v.Visit, p.Transaction)),
+			console.F("From", statementLink(v.Visit, p.Wallet)), console.BankAccountFact(v.View, p.Tenant), console.F("Settled by", transactionLink(v.Visit, p.Transaction)),
 			console.F("Credited back by", transactionLink(v.Visit, p.Out.ReturnTransaction)),
 		}, v.feeFacts(found.Fee), console.Facts{console.F("Hold", console.Mono(p.Out.Hold)), console.F("Payout", console.Mono(p.ID))}),
 	}, nil

@@ -37,7 +37,7 @@ func oldestWaitingLine(r store.Reader, name string) store.Time {
 }
 
 func oldestRequestedPayout(r store.Reader, name string) store.Time {
-	for _, p := range payment.PayoutsIn(store.Ascending, r, name, payment.Requested, nil) {
+	for _, p := range payment.LedgerPayoutsIn(store.Ascending, r, name, payment.Requested, nil) {
 		return p.CreatedAt
 	}
 	return 0

@@ -2,6 +2,7 @@ package books
 
 import (
 	"net/url"
+	"strings"
 
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
@@ -33,7 +34,7 @@ func (v ledgerVisit) tabs() (tabs console.Tabs) {
 	}
 	add(true, "Accounts", console.Path("ledgers", name))
 	add(isCreated, "Holds", console.Path("ledgers", name, "holds"))
-	add(isBound, "Bank account", console.Path("ledgers", name, "bank"))
+	add(isBound, v.bankTitle(), console.Path("ledgers", name, "bank"))
 	add(isBound, "Bank lines", console.Path("ledgers", name, "lines"))
 	add(isBound, "Payouts", console.Path("ledgers", name, "payouts"))
 	add(isCreated && tasks.May(v.Visit, book.Post), "Journal entry", console.Path("ledgers", name, "correction"))
@@ -62,8 +63,12 @@ func showPayoutLedgers(v *console.Visit) (console.Content, error) {
 	}
 	table := console.Table{Columns: []console.Column{console.Main("Ledger"), console.Free("Bank account")}, Empty: "No ledger that your role can see has a bank account."}
 	for _, name := range names {
-		account, _ := payment.BankOf(v.View, name)
-		table.Add(console.Link(console.Path("ledgers", name, "payouts"), name), account.Number)
+		var numbers []string
+		for _, tenant := range payment.TenantsOf(v.View, name) {
+			account, _ := payment.BankOf(v.View, tenant)
+			numbers = append(numbers, account.Number)
+		}
+		table.Add(console.Link(console.Path("ledgers", name, "payouts"), name), strings.Join(numbers, ", "))
 	}
 	return console.Content{Headline: "Payouts", Lead: "Choose a ledger.", Blocks: []console.Block{table}}, nil
 }

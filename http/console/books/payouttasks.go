@@ -63,7 +63,7 @@ func fillPayout(v *console.Visit, p *payment.Payment, c *console.Card) {
 }
 
 func checkPayout(v *console.Visit, p *payment.Payment, c *console.Card) {
-	c.Facts = append(c.Facts, console.F("Payout", payoutLink(v, p.ID)))
+	c.Facts = append(c.Facts, console.BankAccountFact(v.View, p.Tenant), console.F("Payout", payoutLink(v, p.ID)))
 	c.Check(p.Held(v.View), "Sanctions screening is holding this payout", "")
 	c.Check(!p.Held(v.View) && p.Undispatched() && p.Waits(v.View), "The account that this payout debits is frozen", "")
 	c.Check(isUncovered(v, p), uncoveredWarning(v, p), "")

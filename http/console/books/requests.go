@@ -60,12 +60,13 @@ func checkRequest(v *console.Visit, w *approval.Wish, e *fsm.Effects, c *console
 // postingWarnings name movements of the bank account without a line, and credited liabilities that the bank account need
 // not cover. Money that is parked there can hide a shortfall.
 func postingWarnings(r store.Reader, name string, e *fsm.Effects) (warnings []console.HTML) {
-	bank, _ := book.BankOf(r, name) // Without one, no account is bound, and Safeguards holds for every name.
+	bank, _ := book.BankOf(r, name) // Without one, Safeguards holds for every name.
 	_, isOfBank := tasks.Subject(e)
 	for _, m := range e.Postings {
-		bound, _ := bank.In(m.Currency)
-		if !isOfBank && (bound.ID == m.Debit || bound.ID == m.Credit) {
-			warnings = append(warnings, console.Text("%v mirrors the bank account. Unless a bank statement shows the same movement, this entry makes the books differ from the bank", ledger.NameOf(r, bound.ID)))
+		for _, side := range []store.ID{m.Debit, m.Credit} {
+			if !isOfBank && book.MirrorsBank(r, name, side) {
+				warnings = append(warnings, console.Text("%v mirrors the bank account. Unless a bank statement shows the same movement, this entry makes the books differ from the bank", ledger.NameOf(r, side)))
+			}
 		}
 		credited, _ := ledger.Get(r, m.Credit)
 		if credited.Kind == ledger.Liability && !bank.Safeguards(ledger.NameOf(r, m.Credit)) {

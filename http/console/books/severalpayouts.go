@@ -65,7 +65,7 @@ func (v ledgerVisit) chosenPayouts() (chosen []payment.Payment, notices []consol
 
 // oldestPayouts reads past any number of payouts that the reader cannot decide, such as those that they have approved.
 func (v ledgerVisit) oldestPayouts() (oldest []payment.Payment, notices []console.Block) {
-	for _, p := range payment.PayoutsIn(store.Ascending, v.View, v.books.Name, payment.Requested, nil) {
+	for _, p := range payment.LedgerPayoutsIn(store.Ascending, v.View, v.books.Name, payment.Requested, nil) {
 		if !v.canDecide(&p) {
 			continue
 		}
@@ -101,9 +101,9 @@ func showSeveral(v ledgerVisit) (console.Content, error) {
 }
 
 func (v ledgerVisit) severalTable(chosen []payment.Payment) console.Table {
-	table := console.Table{Columns: []console.Column{
+	table := console.Table{Columns: v.bankColumns(
 		console.Main("Payout"), console.Free("Payee"), console.Free("Payee’s account"), console.Free("From"), console.Amounts("Amount"),
-	}}
+	)}
 	for _, p := range chosen {
 		to, what := v.payee(&p), payoutLink(v.Visit, p.ID)
 		w, waits := clerk.Waiting(v.View, string(p.ID), v.Now())
@@ -117,7 +117,8 @@ func (v ledgerVisit) severalTable(chosen []payment.Payment) console.Table {
 		if to.Payer.Name != "" {
 			from += console.Text(" <small>on behalf of %v</small>", to.Payer.Name)
 		}
-		table.Add(what, console.Text("%v <small>%v</small>", to.Owner, to.Address.String()), to.Number, from, console.Amount(p.Amount, p.Currency))
+		payee := console.Text("%v <small>%v</small>", to.Owner, to.Address.String())
+		table.Add(v.bankCells(p.Tenant, what, payee, to.Number, from, console.Amount(p.Amount, p.Currency))...)
 	}
 	return table
 }

@@ -25,18 +25,18 @@ func treasuryQueues() []console.Queue {
 	}
 	stuck := payoutQueue("Stuck payout")
 	stuck.Rows = stuckPayouts
-	return append([]console.Queue{lineQueue(), requested, stuck}, bank.ReturnQueues(treasurers, ledgersOfTreasurer)...)
+	return append([]console.Queue{lineQueue(), requested, stuck}, bank.ReturnQueues(treasurers, bankAccountsOfTreasurer)...)
 }
 
-// ledgersOfTreasurer lists the ledgers whose matters a reader gets one by one. Others get a backlog for each ledger.
-func ledgersOfTreasurer(v *console.Visit) []string {
+// bankAccountsOfTreasurer lists the tenants of the bank accounts whose matters a reader gets one by one. Others get a backlog for each ledger.
+func bankAccountsOfTreasurer(v *console.Visit) []string {
 	if !v.Holds(identity.Treasurer) {
 		return nil
 	}
-	return payment.BoundLedgers(v.View)
+	return payment.BoundTenants(v.View)
 }
 
-// ofBoundLedgers merges the scans of one index for all bound ledgers. Their cursors do not hold the ledger, so one cursor fits all.
+// ofBoundLedgers merges the scans of one index for all bank accounts of all ledgers. Their cursors do not hold the tenant, so one cursor fits all.
 func ofBoundLedgers[T any](scan func(store.Reader, string, store.Cursor) iter.Seq2[store.Cursor, T]) func(*console.Visit, store.Cursor) iter.Seq2[store.Cursor, T] {
 	type head struct {
 		at   store.Cursor
@@ -53,7 +53,7 @@ func ofBoundLedgers[T any](scan func(store.Reader, string, store.Cursor) iter.Se
 					heads = slices.Insert(heads, place, head{slices.Clone(at), row, next})
 				}
 			}
-			for _, name := range ledgersOfTreasurer(v) {
+			for _, name := range bankAccountsOfTreasurer(v) {
 				next, stop := iter.Pull2(scan(v.View, name, after))
 				defer stop()
 				advance(next)
@@ -85,7 +85,7 @@ func payoutQueue(noun string) console.QueueOf[payment.Payment] {
 		},
 		Head: func(v *console.Visit, p payment.Payment) console.Card {
 			return console.Card{
-				Title: console.Text("%v %v of %v", noun, p.Out.Reference, p.Tenant), Sum: console.Amount(p.Amount, p.Currency),
+				Title: console.Text("%v %v of %v", noun, p.Out.Reference, console.BankAccountTitle(v.View, p.Tenant)), Sum: console.Amount(p.Amount, p.Currency),
 				Asked: console.Text("Your application ordered this payout %v.", v.When(p.CreatedAt)),
 			}
 		},
@@ -93,7 +93,7 @@ func payoutQueue(noun string) console.QueueOf[payment.Payment] {
 			c.Acts = payoutActs(v, &p)
 			fillPayout(v, &p, c)
 			if p.Status == payment.Requested {
-				c.Note = console.Text("%v. %v", whyRequested(v, &p), console.Link(severalPath(p.Tenant), "Decide several at once"))
+				c.Note = console.Text("%v. %v", whyRequested(v, &p), console.Link(severalPath(p.Ledger()), "Decide several at once"))
 			}
 		},
 	}
@@ -107,7 +107,7 @@ func stuckPayouts(v *console.Visit) iter.Seq2[store.Cursor, payment.Payment] {
 			count++
 			return count <= console.MaxExamined && yield(nil, p)
 		}
-		for _, name := range ledgersOfTreasurer(v) {
+		for _, name := range bankAccountsOfTreasurer(v) {
 			for _, p := range payment.PayoutsInDoubt(v.View, name) {
 				if p.OfLedger() && !offer(p) {
 					return

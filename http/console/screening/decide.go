@@ -25,7 +25,7 @@ var verdicts = map[screening.Verdict]verdictWords{
 const drafts = " Coffer drafts a report, which you must file with the authority within ten business days."
 
 // effectOf says what a verdict does to a case.
-func effectOf(c *screening.Case, verdict screening.Verdict) string {
+func effectOf(v *console.Visit, c *screening.Case, verdict screening.Verdict) string {
 	isPayment := holdsPayment(c)
 	isBooked := isPayment && c.Subject.Kind != screening.Payment // A ledger's own program moves its money.
 	switch {
@@ -45,6 +45,8 @@ func effectOf(c *screening.Case, verdict screening.Verdict) string {
 		return "Your application cannot book this payment: the ledger refuses any transaction that carries its screening id. Coffer does not freeze the money, so your application must do that." + drafts
 	case verdict == screening.Block:
 		return "No money can leave this party’s accounts until the block is released. Incoming payments are still credited." + drafts
+	case verdict == screening.Reject && isCreditAtRetired(v, c.Subject):
+		return "The bank account is retired, so the money is not returned yet, and its line stays unmatched. A treasurer can return it once an operator has put the bank account back in use." + drafts
 	case verdict == screening.Reject && isBooked:
 		return "The money goes back to its sender, so choose this only if no sanctioned party has an interest in it." + drafts
 	case verdict == screening.Reject:
@@ -62,7 +64,7 @@ func decisionAsks(v *console.Visit, c *screening.Case) (asks []console.Ask) {
 	for _, verdict := range cases.Takes(v.View, c) {
 		words := verdicts[verdict]
 		asks = append(asks, console.Ask{
-			Open: words.open, Question: console.Text("<b>%v?</b> %v %v", words.button, effectOf(c, verdict), countsWords(v, verdict)),
+			Open: words.open, Question: console.Text("<b>%v?</b> %v %v", words.button, effectOf(v, c, verdict), countsWords(v, verdict)),
 			Fields: []console.Field{reasonField(words.hint)}, Button: words.button, Grave: verdict == screening.Reject,
 			Request: decideRequestOf(v, c, verdict),
 			Done:    console.Text("<b>%v.</b>", words.done), Refused: "Not decided",

@@ -115,7 +115,7 @@ func (s *several) addDecisions(v *console.Visit, chosen []screening.Case, verdic
 		case v.Booking(v.Console().Tenant(), c.ID):
 			s.leftOut.Add(titleLink(v, &c), "Another decision on this case is already pending approval.")
 		default:
-			card := headOf(v, &c, "Case", console.Plain(effectOf(&c, verdict)))
+			card := headOf(v, &c, "Case", console.Plain(effectOf(v, &c, verdict)))
 			card.ID = string(c.ID)
 			describe(v, &c, &card)
 			s.add(v, &c, card, verdict, decideRequestOf(v, &c, verdict))

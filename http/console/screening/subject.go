@@ -79,11 +79,18 @@ func ownerName(v *console.Visit, ref screening.Ref) string {
 	return tenantName(v, ref.Tenant)
 }
 
+// isCreditAtRetired reports whether a subject is a credit at a retired bank account, from which no return can leave.
+func isCreditAtRetired(v *console.Visit, ref screening.Ref) bool {
+	var u payment.Unmatched
+	_ = console.TryArchive(func() { u, _ = payment.UnmatchedInLedger(v.View, ref.Tenant, ref.ID) }) // An archived line is resolved.
+	return u.ID != "" && payment.IsRetired(v.View, u.Tenant)
+}
+
 func creditOf(v *console.Visit, ref screening.Ref) subject {
 	u, _ := payment.UnmatchedInLedger(v.View, ref.Tenant, ref.ID)
-	s := subject{title: "Credit " + u.External, value: console.ValueOf(u.Amount, u.Currency)}
+	s := subject{title: "Credit " + u.External + console.AtBankAccount(v.View, u.Tenant), value: console.ValueOf(u.Amount, u.Currency)}
 	if payment.IsBound(v.View, ref.Tenant) {
-		line, stated := payment.LineOf(v.View, ref.Tenant, u.External)
+		line, stated := payment.LineOf(v.View, u.Tenant, u.External)
 		if stated && opensLedger(v, ref.Tenant) {
 			s.path = console.LinePath(&line)
 		}
@@ -119,8 +126,8 @@ func paymentOf(v *console.Visit, ref screening.Ref) subject {
 	}
 	s.value = console.ValueOf(p.Amount, p.Currency)
 	if p.OfLedger() {
-		s.title = "Payout " + p.Out.Reference + " of " + ledger.NameOf(v.View, p.Wallet)
-		if opensLedger(v, p.Tenant) {
+		s.title = "Payout " + p.Out.Reference + " of " + ledger.NameOf(v.View, p.Wallet) + console.AtBankAccount(v.View, p.Tenant)
+		if opensLedger(v, p.Ledger()) {
 			s.path = console.PayoutPath(&p)
 		}
 		return s

@@ -59,14 +59,14 @@ func fillWish(v *console.Visit, c *screening.Case, w *approval.Wish, card *conso
 	d := decisionOf(w)
 	words := verdicts[d.Verdict]
 	card.Facts = append(console.Facts{
-		console.F("Decision", console.Text("<b>%v</b>", words.button)), console.F("Reason", reasonOf(v, w)), console.F("Effect", effectOf(c, d.Verdict)),
+		console.F("Decision", console.Text("<b>%v</b>", words.button)), console.F("Reason", reasonOf(v, w)), console.F("Effect", effectOf(v, c, d.Verdict)),
 	}, card.Facts...)
 	reject := console.Ask{
 		Open: "Reject…", Question: "The case stays as it is, and can be decided again.", Fields: []console.Field{reasonField("The officer who requested the decision will see your reason.")},
 		Button: "Reject request", Request: request(v, "/second", map[string]any{"id": w.ID}), Done: "<b>Rejected the request.</b>", Refused: "Not rejected",
 	}
 	card.Acts = []console.Ask{{
-		Open: "Approve…", Question: console.Text("<b>%v?</b> %v", words.button, effectOf(c, d.Verdict)), Button: words.button, Grave: d.Verdict == screening.Reject,
+		Open: "Approve…", Question: console.Text("<b>%v?</b> %v", words.button, effectOf(v, c, d.Verdict)), Button: words.button, Grave: d.Verdict == screening.Reject,
 		Request: request(v, "/second", map[string]any{"id": w.ID, "approve": true}), Done: console.Text("<b>%v.</b>", words.done), Refused: "Not approved",
 	}, reject}
 	tasks.AddEffects(v, w, card)

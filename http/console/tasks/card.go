@@ -57,11 +57,14 @@ func valueOf(v *console.Visit, e *fsm.Effects) console.Value {
 	return console.Value{Decimal: ReaderOf(v).Posting(sum).Amount, Currency: sum.Currency}
 }
 
-// clearedBy is by how much some effects lower the sum of the waiting lines.
+// clearedBy is by how much some effects lower the sum of the waiting lines at the bank account of their Subject. A transfer
+// between two bank accounts has a line at each, and counts once.
 func clearedBy(e *fsm.Effects) (sum ledger.Amount, currency string) {
+	subject, _ := Subject(e)
 	for _, o := range e.Changes {
 		switch waits := o.Field("waits"); {
 		case o.Kind != fsm.LineKind || !waits.Changes:
+		case subject.Kind == fsm.LineKind && o.Tenant != subject.Tenant:
 		case waits.Value == "":
 			sum += ledger.Amount(o.Amount)
 			currency = o.Currency
@@ -86,13 +89,13 @@ func Subject(e *fsm.Effects) (fsm.Object, bool) {
 	return e.First(fsm.LineKind)
 }
 
-func titleOf(w *approval.Wish) string {
+func titleOf(r store.Reader, w *approval.Wish) string {
 	t := TaskIn(w)
 	title := WordsOf(&t).RequestTitle
 	tenant := cmp.Or(clerk.InputOf(&t, payment.AllowFile).Tenant, clerk.InputOf(&t, link.Accept).Tenant)
 	switch {
 	case tenant != "":
-		return title + " for " + tenant
+		return title + " for " + console.BankAccountTitle(r, tenant)
 	case t.Ledger != "":
 		return title + " in " + t.Ledger
 	}
@@ -100,13 +103,13 @@ func titleOf(w *approval.Wish) string {
 }
 
 func headOf(v *console.Visit, w approval.Wish) console.Card {
-	e, title := effectsOf(v, &w), titleOf(&w)
+	e, title := effectsOf(v, &w), titleOf(v.View, &w)
 	o, _ := Subject(e)
 	p, isPayment := payment.Get(v.View, o.Tenant, store.ID(o.ID))
 	switch {
 	case o.Kind == fsm.LineKind:
 		_, said := v.Stated(payment.Unmatched{Tenant: o.Tenant, Rail: payment.Bank, External: o.ID})
-		title += ": " + strings.TrimSuffix(o.ID+", "+said.Name, ", ")
+		title += ": " + strings.TrimSuffix(o.ID+console.AtBankAccount(v.View, o.Tenant)+", "+said.Name, ", ")
 	case isPayment && p.OfLedger():
 		title += ": " + p.Out.Reference
 	case isPayment && p.Owner != "":

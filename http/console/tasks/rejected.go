@@ -17,7 +17,7 @@ const rejectedShownFor = 7 * store.Day
 func rejected(v *console.Visit, tenant string, fits func(*approval.Wish) bool) (blocks []console.Block) {
 	ended := slices.DeleteFunc(endedLately(v, tenant), func(w approval.Wish) bool { return !fits(&w) || endOf(v, &w) == "" })
 	for _, w := range ended[:min(len(ended), console.PageRows)] {
-		blocks = append(blocks, console.Paragraph(console.Text("<b>%v.</b> %v", titleOf(&w), endOf(v, &w))))
+		blocks = append(blocks, console.Paragraph(console.Text("<b>%v.</b> %v", titleOf(v.View, &w), endOf(v, &w))))
 	}
 	if len(ended) > console.PageRows {
 		more := console.Count(len(ended)-console.PageRows, "more request of yours was", "more requests of yours were")
