@@ -24,7 +24,8 @@ func TestScriptsDirectTheTestClockAndTheTestBank(t *testing.T) {
 				return regexp.MustCompile(`(?m)^ck_\S+`).FindString(said)
 			}
 			p.Variables = append(p.Variables, "URL=http://"+n.HTTP, "KEY="+keyOfNew(l.Name), "US_KEY="+keyOfNew(l.Name+"-us"))
-			const want = "DE\n3\nsubmitted -\nsettled -\nreturned AC04\nfailed AC01\n-900\nsame_day 123456780000001 7700999\n"
+			const want = "DE\n3\nsubmitted -\nsettled -\nreturned AC04\nfailed AC01\n-900\nsame_day 123456780000001 7700999\n" +
+				"new\nnew bob VA7700123\n3 new\nmain 300\nnew 101\n"
 			if got := p.Shell(t, l.Run); got != want {
 				t.Errorf("it prints\n%swant\n%s", got, want)
 			}

@@ -34,3 +34,22 @@ us.test().settle_payout(by_ach)
 corrected = us.test().correct_payout(by_ach, {"accountNumber": "7700999"})
 correction = corrected["correction"]
 print(corrected["speed"], corrected["traceNumber"], correction and correction["accountNumber"])
+
+ledger.open_account({"name": "bank:new", "type": "asset", "currency": "EUR"})
+ledger.open_account({"name": "bob", "type": "liability", "currency": "EUR"})
+iban = test.bind_bank_account({"bankAccount": "new", "account": "bank:new"})
+assert ledger.bank_reference_at("bob", "new")["iban"] == iban
+print(*(bank["name"] for bank in ledger.bank_accounts() if not bank["accounts"][0]["default"]))
+virtual = ledger.set_virtual_account("bob", {"number": "va-7700 123", "bankAccount": "new"})
+assert ledger.virtual_account("bob", "new") == virtual
+credit = test.deposit({"amount": 500, "virtualAccount": virtual["number"]})
+print(credit["bankAccount"], credit["account"], credit["creditorAccount"])
+ledger.remove_virtual_account("bob", "new")
+assert test.deposit({"amount": 1, "virtualAccount": virtual["number"], "bankAccount": "new"})["status"] == "waiting"
+ledger.order_payout({"reference": "3", "debit": "bob", "amount": 100, "payee": payee, "bankAccount": "new"})
+for payout in ledger.payouts({"bankAccount": "new"}):
+    print(payout["reference"], test.settle_payout(payout["id"])["bankAccount"])
+moved = test.transfer({"from": "new", "to": "main", "amount": 300})
+assert moved["debit"]["transactionId"] == moved["credit"]["transactionId"]
+for figures in ledger.reconciliation()["items"][0]["bankAccounts"]:
+    print(figures["name"], figures["bank"])

@@ -32,3 +32,30 @@ const { id: byACH } = await us.orderPayout({ reference: "1", debit: "ann", amoun
 await us.test().settlePayout(byACH);
 const corrected = await us.test().correctPayout(byACH, { accountNumber: "7700999" });
 console.log(corrected.speed, corrected.traceNumber, corrected.correction?.accountNumber);
+
+function assertEqual(got: unknown, want: unknown): void {
+  if (got !== want) {
+    throw new Error(`got ${got}, want ${want}`);
+  }
+}
+
+await ledger.openAccount({ name: "bank:new", type: "asset", currency: "EUR" });
+await ledger.openAccount({ name: "bob", type: "liability", currency: "EUR" });
+const iban = await test.bindBankAccount({ bankAccount: "new", account: "bank:new" });
+assertEqual((await ledger.bankReferenceAt("bob", "new")).iban, iban);
+console.log(...(await ledger.bankAccounts()).filter((bank) => !bank.accounts[0]?.default).map((bank) => bank.name));
+const virtual = await ledger.setVirtualAccount("bob", { number: "va-7700 123", bankAccount: "new" });
+assertEqual((await ledger.virtualAccount("bob", "new")).number, virtual.number);
+const credit = await test.deposit({ amount: 500, virtualAccount: virtual.number });
+console.log(credit.bankAccount, credit.account, credit.creditorAccount);
+await ledger.removeVirtualAccount("bob", "new");
+assertEqual((await test.deposit({ amount: 1, virtualAccount: virtual.number, bankAccount: "new" })).status, "waiting");
+await ledger.orderPayout({ reference: "3", debit: "bob", amount: 100, payee, bankAccount: "new" });
+for await (const payout of ledger.payouts({ bankAccount: "new" })) {
+  console.log(payout.reference, (await test.settlePayout(payout.id)).bankAccount);
+}
+const moved = await test.transfer({ from: "new", to: "main", amount: 300 });
+assertEqual(moved.debit?.transactionId, moved.credit?.transactionId);
+for (const figures of (await ledger.reconciliation()).items[0]?.bankAccounts ?? []) {
+  console.log(figures.name, figures.bank);
+}
