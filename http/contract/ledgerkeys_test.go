@@ -65,6 +65,7 @@ func ledgerKey(t testing.TB, n *node.Node, name string) string {
 		wanted.Scopes = append(wanted.Scopes, book.Screen)
 		importList(t, n, sanctioned)
 	case "slow":
+		wanted.Scopes = append(wanted.Scopes, book.Screen, book.BookLines, book.Pay) // A refusal for a scope shows the limit of strangers.
 		rate = 1
 	}
 	look(t, n, func(v *store.View) { _, exists = book.Find(v, name) })
