@@ -71,6 +71,20 @@ func TestACurrencyThatIsOnlyAtOwnAccountsIsShort(t *testing.T) {
 	f.Equal(f.total(1).BankAccountRemarks(), []string{"shop owes its customers EUR, but has only bank accounts for its own money in that currency."})
 }
 
+func TestEachCurrencyIsComparedWithTheBankAccountsThatHaveIt(t *testing.T) {
+	f := newFirm(t)
+	f.OpenAccounts(ledger.Asset, "USD", book.Unlimited, "dollars")
+	f.OpenAccounts(ledger.Liability, "USD", book.Unlimited, "customers:bob")
+	binding := book.Binding{Ledger: "shop", BankAccount: "own", Bank: bank.Binding("shop").Bank, Accounts: []string{"dollars"}}
+	binding.Bank.Number = f.own.number
+	bank.By(f.Bank, bank.Root, book.Bind, binding)
+	f.post(1, "", bank.Move("dollars", "customers:bob", 80))
+
+	dollars := f.report(1).Items[1]
+	f.Equal([]any{dollars.Currency, len(dollars.BankAccounts), dollars.Owed, *dollars.Books}, []any{"USD", 1, ledger.Amount(80), ledger.Amount(0)})
+	f.Equal(f.alarms(), []string{"shop/USD"})
+}
+
 func TestAnOverdraftAtOneBankTakesNothingFromTheMoneyAtAnother(t *testing.T) {
 	f := newFirm(t)
 	f.on(2)

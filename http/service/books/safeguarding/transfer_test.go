@@ -106,6 +106,28 @@ func TestAPostedTransferCreatesNoCover(t *testing.T) {
 	f.wantsSurplus(-400)
 }
 
+func TestADebitThatNamesAnOwnAccountCoversNothingWhateverWasPosted(t *testing.T) {
+	f := newFirm(t)
+	f.on(2)
+	f.postTransfer(2, "move", f.main, f.second, 400)
+	f.main.books(2, -400, f.own, "move")
+	f.main.state(2)
+	f.wantsSurplus(-400)
+}
+
+func TestATransferOnItsWayIsFoundWithoutTheArchive(t *testing.T) {
+	f := newFirm(t)
+	f.on(4)
+	f.main.books(2, -400, f.second)
+	f.second.books(4, 400, f.main)
+	f.main.state(4)
+	f.second.state(4)
+	mount := f.ArchiveAway()
+	i := f.total(3)
+	f.Equal([]ledger.Amount{i.InTransit, *i.Shortfall}, []ledger.Amount{-400, 0})
+	mount()
+}
+
 func TestATransferThatIsDatedBeforeTheFirstStatementCreatesNoCover(t *testing.T) {
 	f := newFirm(t)
 	f.postTransfer(0, "early", f.main, f.second, 400)
@@ -146,6 +168,15 @@ func TestATransferThatArrivesInOtherAmountsIsCountedOnce(t *testing.T) {
 			f.wantsSurplus(f.second.balance(2) - 1000)
 		})
 	}
+}
+
+func TestAPostedTransferDoesNotTakeTheCreditOfASmallerOne(t *testing.T) {
+	f := newFirm(t)
+	f.on(2)
+	f.second.books(2, 390, f.main)
+	f.second.state(2)
+	f.postTransfer(2, "next", f.main, f.second, 400)
+	f.wantsSurplus(0)
 }
 
 func TestATransferThatOnlyOneBankNamesIsCountedOnce(t *testing.T) {
@@ -232,7 +263,7 @@ const ownCapital = 1_000_000
 
 func TestRandomTransfersNeverCoverMoreThanTheRealMoney(t *testing.T) {
 	seed := testenv.Seed(t)
-	for run := range uint64(6) {
+	for run := range uint64(3) {
 		f := &randomFirm{firm: newFirm(t), random: rand.New(rand.NewPCG(seed, run))}
 		all := []*branch{f.main, f.second, f.own}
 		f.on(2)

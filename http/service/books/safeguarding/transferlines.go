@@ -41,6 +41,9 @@ func (s *transferSearch) namedLineAfterCharges(t *transfer, missing *transferSid
 	if other.account == missing.account {
 		other = t.sides[1]
 	}
+	if len(other.lines) == 0 {
+		return nil
+	}
 	s.takeNamed(t, missing, func(line *openLine) bool {
 		debit, credit, sender := booking{day: t.day(), amount: other.amount}, line.booking, other.account
 		if missing.amount < 0 {

@@ -101,7 +101,21 @@ func (s *transferSearch) addTransaction(r store.Reader, height uint64) {
 		a.ledger.transfers[height] = true
 	}
 	for _, currency := range slices.Sorted(maps.Keys(byCurrency)) {
+		byCurrency[currency].heedCounterparts(r, lines)
 		s.found = append(s.found, *byCurrency[currency])
+	}
+}
+
+// heedCounterparts believes the bank if it says that a matched line is with another bank account than the books do.
+func (t *transfer) heedCounterparts(r store.Reader, lines []book.ListedLine) {
+	sideAt := func(tenant string) int {
+		return slices.IndexFunc(t.sides, func(side transferSide) bool { return side.account.ledger.Tenant == tenant })
+	}
+	for _, line := range lines {
+		named := line.Stated(r).Counterpart
+		if line.Currency == t.currency && named != "" && sideAt(named) < 0 {
+			t.sides[sideAt(line.Tenant)].isPresumed = true
+		}
 	}
 }
 
