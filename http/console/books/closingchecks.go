@@ -116,31 +116,60 @@ func waitingResult(count int, complete bool) console.HTML {
 	return "None up to this day"
 }
 
-// differenceResult has a line for each currency, with the period's last day for which the statements give a balance.
+// differenceResult has a line for each bank account and currency, with the period's last day for which the statements give a balance.
 func differenceResult(all []safeguarding.LatestItem) (lines console.HTML) {
 	if len(all) == 0 {
 		return "The bank account holds no money on this day"
 	}
 	for _, s := range all {
-		day := underlined(safeguardingPath(s.Day), s.Day.String())
-		line := console.Text("No difference in %v on %v", s.Currency, day)
+		var results []console.HTML
+		for _, b := range comparedBalances(&s) {
+			results = append(results, b.differenceResult())
+		}
+		if s.IsHeldInDollars() {
+			results[0] = console.Plain(s.Currency + " is included in the comparison for US dollars")
+		}
 		switch {
-		case s.IsHeldInDollars():
-			line = console.Plain(s.Currency + " is included in the comparison for US dollars")
-		case s.Bank == nil:
-			line = console.Look("Unknown in " + s.Currency + ", because there is no bank statement")
-		case s.Differs():
-			line = console.Fail(console.Text("%v on %v", console.Sum(*s.Difference, s.Currency), day))
+		case s.WasShort() && len(s.Accounts) > 0:
+			results = append(results, console.Fail("On "+s.Day.String()+" the banks held "+console.Sum(*s.Shortfall, s.Currency)+" less than was owed to customers"))
+		case s.WasShort():
+			results[0] += console.Text(". %v", console.Fail("The bank held "+console.Sum(*s.Shortfall, s.Currency)+" less than was owed to customers"))
 		}
-		if s.CarriedFrom != "" {
-			line += console.Text(", with the bank’s balance carried over from %v", s.CarriedFrom)
+		for _, result := range results {
+			lines += console.Text("<div>%v</div>", result)
 		}
-		if s.WasShort() {
-			line += console.Text(". %v", console.Fail("The bank held "+console.Sum(*s.Shortfall, s.Currency)+" less than was owed to customers"))
-		}
-		lines += console.Text("<div>%v</div>", line)
 	}
 	return lines
+}
+
+func (b *comparedBalance) differenceResult() console.HTML {
+	day := underlined(safeguardingPath(b.Day), b.Day.String())
+	line := console.Text("No difference in %v on %v", b.subject, day)
+	switch {
+	case b.Bank == nil:
+		line = console.Look("Unknown in " + b.subject + ", because there is no bank statement")
+	case b.Differs() && b.Name != "":
+		line = console.Fail(console.Text("%v on %v", console.Sum(*b.Difference, b.currency)+atBankAccount(b.Name), day))
+	case b.Differs():
+		line = console.Fail(console.Text("%v on %v", console.Sum(*b.Difference, b.currency), day))
+	}
+	if b.CarriedFrom != "" {
+		line += console.Text(", with the bank’s balance carried over from %v", b.CarriedFrom)
+	}
+	return line
+}
+
+// missingStatement says which statement the bank account lacks for a day. It is empty if none is missing.
+func (b *comparedBalance) missingStatement(through ledger.Day) string {
+	switch {
+	case b.Bank == nil:
+		return "No statement in " + b.subject + " closes on or before this day"
+	case b.Day < through && !b.StatedLater:
+		return "The last statement in " + b.subject + " closes on " + b.Day.String()
+	case b.Day < through:
+		return "The statements in " + b.subject + " do not prove the balance on this day, so it is compared on " + b.Day.String()
+	}
+	return ""
 }
 
 // statementResult names the statements that the period lacks. A day without one, such as a Sunday, lacks nothing
@@ -148,19 +177,19 @@ func differenceResult(all []safeguarding.LatestItem) (lines console.HTML) {
 func statementResult(r store.Reader, l book.Ledger, all []safeguarding.LatestItem, through ledger.Day) (lines console.HTML) {
 	var missing []string
 	for _, s := range all {
-		switch {
-		case s.IsHeldInDollars():
-		case s.Bank == nil:
-			missing = append(missing, "No statement in "+s.Currency+" closes on or before this day")
-		case s.Day < through && !s.StatedLater:
-			missing = append(missing, "The last statement in "+s.Currency+" closes on "+s.Day.String())
-		case s.Day < through:
-			missing = append(missing, "The statements in "+s.Currency+" do not prove the balance on this day, so it is compared on "+s.Day.String())
+		for _, b := range comparedBalances(&s) {
+			if words := b.missingStatement(through); words != "" && !s.IsHeldInDollars() {
+				missing = append(missing, words)
+			}
 		}
 	}
 	gaps := gapsWithin(r, safeguarding.BankTenant(l), ledger.LockOf(r, l.Name).Through, through)
 	for _, gap := range gaps[:min(len(gaps), maxGaps)] {
-		missing = append(missing, fmt.Sprintf("A statement in %s is missing between those of %s and %s", gap.After.Currency, gap.After.Closing.Day, gap.Before.Closing.Day))
+		subject := gap.After.Currency
+		if payment.HasSeveralAccounts(r, gap.After.Tenant) {
+			subject += atBankAccount(payment.BankAccountOf(gap.After.Tenant))
+		}
+		missing = append(missing, fmt.Sprintf("A statement in %s is missing between those of %s and %s", subject, gap.After.Closing.Day, gap.Before.Closing.Day))
 	}
 	if len(gaps) > maxGaps {
 		missing = append(missing, "and "+console.Number(len(gaps)-maxGaps)+" more")
@@ -174,10 +203,15 @@ func statementResult(r store.Reader, l book.Ledger, all []safeguarding.LatestIte
 	return lines
 }
 
-// gapsWithin returns the gaps between an API's statements that may hide a day after closed and up to through.
+// gapsWithin returns the gaps between the statements of an API, or of each bank account of a ledger, that may hide a day after
+// closed and up to through.
 func gapsWithin(r store.Reader, api string, closed, through ledger.Day) []payment.Gap {
 	dayOf := func(s *payment.Statement) ledger.Day { return ledger.DayOf(store.TimeOf(s.Closing.Day.Time())) }
-	return slices.DeleteFunc(payment.Gaps(payment.Statements(r, api)), func(gap payment.Gap) bool {
+	var gaps []payment.Gap
+	for _, tenant := range payment.TenantsOf(r, api) {
+		gaps = append(gaps, payment.Gaps(payment.Statements(r, tenant))...)
+	}
+	return slices.DeleteFunc(gaps, func(gap payment.Gap) bool {
 		liesBefore := dayOf(&gap.Before) <= closed
 		liesAfter := dayOf(&gap.After) >= through && dayOf(&gap.Before) > through
 		return liesBefore || liesAfter

@@ -47,7 +47,10 @@ func (kept *keptReconciliations) showBank(v ledgerVisit) (console.Content, error
 func (kept *keptReconciliations) compare(v ledgerVisit) console.SlowAnswer[[]safeguarding.LatestItem] {
 	reader := v.Console().Reader
 	now := v.Call.Time()
-	q := closingQuestion{api: v.books.Name, through: ledger.CalendarOf(v.View).DayAt(v.Now()), imports: payment.IntakeOf(v.View, v.books.Name).Steps}
+	q := closingQuestion{api: v.books.Name, through: ledger.CalendarOf(v.View).DayAt(v.Now())}
+	for _, tenant := range payment.TenantsOf(v.View, q.api) {
+		q.imports += payment.IntakeOf(v.View, tenant).Steps
+	}
 	q.waiting, _ = safeguarding.WaitingThrough(v.View, q.api, ledger.LastDay, console.MaxExamined)
 	return kept.slow.Answer(v.Visit, q, func(ctx context.Context) ([]safeguarding.LatestItem, error) {
 		comparison, err := openComparison(ctx, reader)
@@ -74,6 +77,7 @@ func (v ledgerVisit) reconciliation(known console.SlowAnswer[[]safeguarding.Late
 			section.Note += console.Text(" · Compared %v", v.When(known.Dated))
 		}
 		blocks = append(blocks, section)
+		blocks = append(blocks, bankAccountsBlocks(&s.Item)...)
 		blocks = append(blocks, workingsBlocks(&s.Item, s.Day.String())...)
 		if len(s.Between) > 0 {
 			blocks = append(blocks, entriesBetween(&s.Item))

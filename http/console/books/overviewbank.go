@@ -74,7 +74,7 @@ func bankTable(all []safeguarding.LatestItem) console.Table {
 			day = valueDate(s.Day)
 			bank = console.Amount(*s.Bank, s.Currency)
 		}
-		table.Add(console.Link(safeguardingPath(s.Day), accountLabel(&s.Item)), bankResult(&s), day, bank, console.Amount(s.Owed, s.Currency))
+		table.Add(console.Link(safeguardingPath(dayToSee(&s)), accountLabel(&s.Item)), bankResult(&s), day, bank, console.Amount(s.Owed, s.Currency))
 	}
 	return table
 }
@@ -95,17 +95,20 @@ func accountLabel(i *safeguarding.Item) string {
 
 // bankResult is the worst that can be said of an account.
 func bankResult(s *safeguarding.LatestItem) console.HTML {
+	difference := differenceWords(s)
 	switch {
-	case s.IsShort() && s.Differs():
-		return console.Fail("Now short by " + console.Sum(*s.ShortfallNow, s.Currency) + ", and differs by " + console.Sum(*s.Difference, s.Currency))
+	case s.IsShort() && difference != "":
+		return console.Fail("Now short by " + console.Sum(*s.ShortfallNow, s.Currency) + ", and differs by " + difference)
 	case s.IsShort():
 		return console.Fail("Now short by " + console.Sum(*s.ShortfallNow, s.Currency))
-	case s.Differs():
-		return console.Fail("Differs by " + console.Sum(*s.Difference, s.Currency))
+	case difference != "":
+		return console.Fail("Differs by " + difference)
 	case s.Cover.Uncovered > 0:
 		return console.Fail("No known funds cover " + console.Sum(s.Cover.Uncovered, s.Currency) + " owed to customers")
 	case s.Bank == nil && s.Cover.InDollars > 0 && s.Cover.ByHand == 0:
 		return "Covered"
+	case s.Bank == nil && len(s.Accounts) > 1:
+		return console.Quiet("A statement is missing")
 	case s.Bank == nil:
 		return console.Quiet("No statement yet")
 	case s.WasShort():
@@ -117,7 +120,7 @@ func bankResult(s *safeguarding.LatestItem) console.HTML {
 // bankNotices is one notice about the first account that is short, the first that differs and the first without cover, or none.
 func bankNotices(all []safeguarding.LatestItem) []console.Block {
 	short := slices.IndexFunc(all, func(s safeguarding.LatestItem) bool { return s.IsShort() })
-	differing := slices.IndexFunc(all, func(s safeguarding.LatestItem) bool { return s.Differs() })
+	differing := slices.IndexFunc(all, func(s safeguarding.LatestItem) bool { return differenceWords(&s) != "" })
 	uncovered := slices.IndexFunc(all, func(s safeguarding.LatestItem) bool { return s.Cover.Uncovered > 0 })
 	var title string
 	switch {
@@ -135,7 +138,7 @@ func bankNotices(all []safeguarding.LatestItem) []console.Block {
 	var links []console.HTML
 	for _, i := range slices.Compact([]int{short, differing, uncovered}) {
 		if i >= 0 {
-			links = append(links, console.Link(safeguardingPath(all[i].Day), "See the figures of "+accountLabel(&all[i].Item)))
+			links = append(links, console.Link(safeguardingPath(dayToSee(&all[i])), "See the figures of "+accountLabel(&all[i].Item)))
 		}
 	}
 	return []console.Block{console.Notice{Tone: console.Failed, Title: title, Text: console.Dotted(links)}}

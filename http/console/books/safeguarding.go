@@ -60,20 +60,14 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 	var between []console.Block
 	var notices []console.Block
 	var drawable []console.Block
-	stated, differs, wasShort := false, false, false
+	var stated, partlyStated, differs, wasShort bool
 	for _, i := range report.Items {
-		bank, rest := console.Quiet("No statement"), console.HTML("")
-		if i.Bank != nil {
-			bank = console.Amount(*i.Bank, i.Currency)
-			rest = console.Quiet("None")
-			stated = true
-		}
-		if i.CarriedFrom != "" {
-			bank = console.Text("%v<br>%v", bank, console.Quiet("Carried over from "+i.CarriedFrom))
-		}
-		if i.Differs() {
-			rest = console.Fail(console.Amount(*i.Difference, i.Currency))
-			differs = true
+		bank, rest := balanceCell(i.Bank, i.CarriedFrom, i.Currency), differenceCell(i.Difference, i.Currency)
+		stated = stated || i.Bank != nil
+		differs = differs || i.Differs()
+		for _, b := range i.BankAccounts {
+			differs = differs || b.Differs()
+			partlyStated = partlyStated || i.Bank == nil && b.Bank != nil
 		}
 		if i.IsShort() {
 			notices = append(notices, shortfallNotice(&i))
@@ -85,8 +79,9 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 			drawable = append(drawable, console.Paragraph(console.Plain(i.BehindExchangeText())))
 		}
 		wasShort = wasShort || i.WasShort()
-		table.Add(console.Text("%v<br>%v", holderLink(&i), console.Quiet(i.Account)), bank, console.Amount(i.Owed, i.Currency), console.Amount(i.Own, i.Currency),
+		table.Add(console.Text("%v<br>%v", holderLink(&i), console.Quiet(accountNumbers(&i))), bank, console.Amount(i.Owed, i.Currency), console.Amount(i.Own, i.Currency),
 			console.Amount(i.Unmatched, i.Currency), console.Amount(i.InTransit, i.Currency), rest, shortfallCell(&i))
+		between = append(between, bankAccountsBlocks(&i)...)
 		between = append(between, workingsBlocks(&i, report.Date)...)
 		if len(i.Between) > 0 {
 			between = append(between, entriesBetween(&i))
@@ -111,6 +106,8 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 		content.Headline = "A bank's balance differs from the books"
 	case wasShort:
 		content.Headline = "A bank held less than was owed to customers on " + report.Date
+	case partlyStated:
+		content.Headline = "Not every bank account has a balance for " + report.Date
 	case stated:
 		content.Headline = "All bank statement balances reconcile with the books"
 	}
@@ -175,6 +172,7 @@ var betweenWords = map[safeguarding.Kind]string{
 	safeguarding.Waiting:       "Unmatched: the statement line is not booked yet",
 	safeguarding.BankOnly:      "In transit: booked by the bank, but not yet in the books",
 	safeguarding.BooksOnly:     "In transit: in the books, but not yet booked by the bank",
+	safeguarding.OwnTransfer:   "In transit: a transfer between the ledger’s bank accounts",
 	safeguarding.AtStripe:      "In transit: at Stripe",
 	safeguarding.PaidOtherwise: "In transit: card payments and manual debits to be settled",
 	safeguarding.Dismissed:     "Difference: a statement line was dismissed without a posting",
@@ -184,7 +182,11 @@ var betweenWords = map[safeguarding.Kind]string{
 func entriesBetween(i *safeguarding.Item) console.Block {
 	table := console.Table{Columns: []console.Column{console.Main("Item"), console.Free("Date"), console.Free("Reference"), console.Numeric("Amount")}}
 	for _, e := range i.Between {
-		table.Add(betweenWords[e.Kind], e.Date, books.OneLine(e.Reference+" "+string(e.Payment)), console.Change(e.Amount, i.Currency))
+		words := console.Plain(betweenWords[e.Kind])
+		if e.BankAccount != "" {
+			words = console.Text("%v<br>%v", words, console.Quiet("Bank account "+e.BankAccount))
+		}
+		table.Add(words, e.Date, books.OneLine(e.Reference+" "+string(e.Payment)), console.Change(e.Amount, i.Currency))
 	}
 	blocks := []console.Block{table}
 	if i.Omitted > 0 {

@@ -32,12 +32,17 @@ func workingsTable(w *safeguarding.Workings, currency string) console.Table {
 	}
 	moved := "Statement lines and confirmed payments, since no statement has a balance"
 	if w.StatedDay != 0 {
-		table.Add("The bank’s closing balance on "+w.StatedDay.String(), console.Amount(w.Stated, currency))
+		stated := "The bank’s closing balance on "
+		if w.IsSum {
+			stated = "The last closing balances of the accounts for customers, up to "
+		}
+		table.Add(stated+w.StatedDay.String(), console.Amount(w.Stated, currency))
 		moved = "Statement lines and payments in the books that this balance does not have yet"
 	}
 	add(moved, w.Moved)
+	add("Transfers between the bank accounts that only one bank has booked, or none", w.Transfers)
 	add("Overdraft, which is not owed to customers", w.Overdraft)
-	if w.Moved != 0 || w.Overdraft != 0 {
+	if w.Moved != 0 || w.Transfers != 0 || w.Overdraft != 0 {
 		total("At the bank", console.Amount(w.Held(), currency))
 	}
 	table.Add("Owed to customers in the books", console.Change(-w.InBooks, currency))
