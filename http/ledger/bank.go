@@ -35,8 +35,10 @@ func (a *area) bankRoutes() []api.Route {
 		}),
 		api.Get("/bank/reconciliation", a.reconciliation, api.Spec{
 			Summary: "Compare the bank's balance with the books at the end of a day", Operation: "getReconciliation",
-			Description: "bank = books + unmatched + inTransit + difference, and books = owed + own.",
-			Version:     book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, ledger.ErrNotReady},
+			Description: "bank = books + unmatched + inTransit + difference, and books = owed + own.\n\n" +
+				"If the ledger has several bank accounts, bankAccounts lists them. The figures are then the sums over those that hold " +
+				"customers' money, and owed is the ledger's. Differences can cancel out in a sum, so check the difference of each bank account.",
+			Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, ledger.ErrNotReady},
 		}),
 	}
 }
@@ -71,7 +73,7 @@ func (a *area) bankReference(c *api.Call, in bankReferenceRequest) (bankReferenc
 }
 
 type reconciliationRequest struct {
-	Date string `query:"date" format:"date" doc:"The last stated day unless given, or yesterday without a statement"`
+	Date string `query:"date" format:"date" doc:"Unless given, the last day that the statements of all bank accounts for customers have reached, or yesterday without a statement"`
 
 	day ledger.Day
 }

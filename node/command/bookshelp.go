@@ -70,8 +70,8 @@ their names. It reveals no other name or amount.`
 
 // Help explains the figures and the reconciling items.
 func (safeguardingCommand) Help() string {
-	return `The report has a row for each bank account and currency. A payment API counts together with its partners, and APIs that share a bank account count together,
-as in aevion+qash. The figures are:
+	return `The report has a row for each currency of a ledger, or of a payment API's bank account. A payment API counts together with its partners, and APIs that share a bank account
+count together, as in aevion+qash. The figures are:
 
   - bank: the closing balance of a statement that ends on the day. On a day between two statements, such as a Sunday, it is the last closing balance plus the lines
     booked since. That needs proof: no statement is missing, and the next one opens with that closing balance or the lines lead to its own. Unless the statements have
@@ -88,13 +88,16 @@ as in aevion+qash. The figures are:
   - difference: bank less owed, own, unmatched and inTransit.
   - shortfall: how far the money at the bank fell short of owed plus the unmatched credits. It is unknown if the bank has stated nothing in the currency.
   - shortfallNow: the shortfall at the present moment.
+  - bankAccounts: the figures of each bank account, if a ledger has several or one with its own money. The ledger's bank, books, unmatched, inTransit and difference
+    are then the sums over the accounts that hold customers' money. Without --date, the report is of the last day that the statements of all these have reached.
 
-The report lists up to 200 reconciling items for each figure. Their kinds are:
+The report lists up to 200 reconciling items for each bank account and figure. Their kinds are:
 
   - waiting (in unmatched): an unmatched line. Possible duplicates are left out if the bank's balance agrees without them.
   - bank_only (in transit): a line that was imported or resolved on a later day. A line without a date counts from the day of its import.
   - books_only (in transit): a deposit, payout or return that was confirmed before the bank booked it. For the ledger API, also a transaction on the bank's account that has no
     statement line, unless it is reversed or older than the first statement.
+  - own_transfer (in transit): one side of a transfer between a ledger's bank accounts. A line whose other side is missing for more than 10 days counts as waiting.
   - at_stripe (in transit): Stripe's balance and its payouts under way, as a negative amount.
   - paid_otherwise (in transit): VaultsPay's card payments and VirtuOZ's manual debits, which have left the wallets but not yet the bank.
   - dismissed (in difference): a line that was dismissed although the books lack its money.
@@ -108,5 +111,5 @@ In production, the table cover shows the present cover of each currency in which
   - byHand: deposits that staff have confirmed in the last seven days, and that have no statement line yet.
   - uncovered: the rest, unless statement lines cover it or it is a shortfall already.
 
-The sandbox's play money is never counted as owed. The CSV omits the date, the reconciling items, behindUsdc, behindExchange and cover.`
+The sandbox's play money is never counted as owed. The CSV omits the date, the reconciling items, bankAccounts, behindUsdc, behindExchange and cover.`
 }
