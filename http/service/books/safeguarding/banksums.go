@@ -109,7 +109,7 @@ func (all *bankSurveys) workingsNow(currency string) (*Workings, error) {
 func (all *bankSurveys) workings(currency string, day, today ledger.Day) (*Workings, error) {
 	covering := slices.DeleteFunc(all.banks.in(currency), func(a *account) bool { return a.ledger.Own })
 	if len(covering) > 0 && !slices.ContainsFunc(covering, func(a *account) bool { return a.imported }) {
-		return nil, nil //nolint:nilnil // The shortfall is unknown, which is no error.
+		return nil, nil
 	}
 	owed, err := all.owedOn(day)
 	if err != nil {
