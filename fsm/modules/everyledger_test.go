@@ -1,6 +1,8 @@
 package modules_test
 
 import (
+	"strings"
+
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
@@ -50,6 +52,7 @@ func ownLedgers(b *bank.Bank) {
 	failedWebhook(b, &hook)
 	laterChanges(b, first.ID)
 	boundLedger(b)
+	secondBankAccount(b)
 	closedPeriods(b)
 }
 
@@ -105,6 +108,21 @@ func boundLedger(b *bank.Bank) {
 	}
 
 	b.Book(bank.Move("cash", "ann", 6)) // No statement line ever shows this transaction.
+}
+
+// secondBankAccount gives the bakery another bank account with virtual account numbers, moves money there, and retires it.
+func secondBankAccount(b *bank.Bank) {
+	b.OpenAccounts(ledger.Asset, "EUR", book.Unlimited, "savings")
+	further := bank.FurtherBinding("bakery", "savings")
+	further.Holds = book.OwnMoney
+	bank.By(b, bank.Root, book.Bind, further)
+	for _, account := range []string{"ann", "hotel"} {
+		fsmtest.Must(b.Machine, book.SetVirtualAccount, book.Numbering{Name: account, Number: "V" + strings.ToUpper(account), BankAccount: "savings"})
+	}
+	fsmtest.Must(b.Machine, book.RemoveVirtualAccount, book.Numbering{Name: "hotel", BankAccount: "savings"})
+	b.StateTransfer(payment.MainAccount, "savings", -8)
+	b.StateTransfer("savings", payment.MainAccount, 8)
+	bank.By(b, bank.Root, book.Retire, book.Retirement{Ledger: "bakery", BankAccount: "savings"})
 }
 
 // closedPeriods dates the built-in ledgers in another zone, and closes one of them and the bakery.

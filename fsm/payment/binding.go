@@ -82,17 +82,10 @@ func (b *Binding) Check(r store.Reader) error {
 	refuse := func(reason string) error { return ErrUnbindable.With(fsm.Text("reason", reason)) }
 	before, bound := BindingOf(r, b.Tenant)
 	if bound && before.Account.Number != b.Account.Number && isNumberFixed(r, b.Tenant) {
-		reason := "the ledger has statements or payouts of the bank account " + before.Account.Number + ", and can have no other"
-		if store.VersionOf(r) >= BankAccountsVersion {
-			reason += " under the name " + BankAccountOf(b.Tenant) + "; to add a bank account, give it a new name with --bank-account"
-		}
-		return refuse(reason)
+		return refuse("the ledger has statements or payouts of the bank account " + before.Account.Number + ", and can have no other")
 	}
 	if !bound && len(BoundTenants(r)) >= MaxBindings {
-		if store.VersionOf(r) < BankAccountsVersion {
-			return refuse(fmt.Sprintf("at most %d ledgers can have a bank account", MaxBindings))
-		}
-		return refuse(fmt.Sprintf("all ledgers together can have at most %d bank accounts", MaxBindings))
+		return refuse(fmt.Sprintf("at most %d ledgers can have a bank account", MaxBindings))
 	}
 	for _, other := range BankTenants(r) {
 		theirs, _ := BankOf(r, other) // BankTenants lists only tenants with a bank account.

@@ -32,12 +32,13 @@ var reasonReplacer = func() *strings.Replacer {
 var plainReasons = []struct{ stored, plain string }{
 	// Bank accounts of ledgers.
 	{"the tenant has no bank account yet", "the ledger has no bank account yet; to add one, see coffer payment bind --help"},
-	{"the bank account is that of ", "a bank account can belong to only one ledger, and this one already belongs to "},
+	{"the bank account is that of ", "a bank account can be added only once, and this one already belongs to "},
 	{
 		"the ledger's files would have the ids of those of ",
-		"the ids of payout files are derived from the ledger's name, so use a ledger with another name; this name gives the same ids as ",
+		"the ids of payout files are derived from the names of the ledger and its bank account, so choose another name; this name gives the same ids as ",
 	},
-	{", and can have no other", ", so its bank account cannot change; create a new ledger for the other bank account"},
+	{", and can have no other", ", so that number cannot change; to add another bank account, give it a new name with --bank-account"},
+	{" ledgers can have a bank account", " bank accounts can exist in all ledgers together"},
 	{
 		", and none of the named accounts is",
 		", but none of the named accounts has that currency; remove the limit, or name an account in that currency",

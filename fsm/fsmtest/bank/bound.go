@@ -17,6 +17,16 @@ func Binding(name string) book.Binding {
 	}
 }
 
+// FurtherBinding gives a ledger a second bank account, which has the name of the asset account that mirrors it.
+func FurtherBinding(name, account string) book.Binding {
+	c := Binding(name)
+	c.BankAccount = account
+	c.Accounts = []string{account}
+	c.Bank.Number = "DE02120300000000202051"
+	c.Bank.BIC = "BYLADEM1001"
+	return c
+}
+
 // PayoutOrder asks a ledger for a payout.
 func PayoutOrder(reference, debit string, amount ledger.Amount) book.PayoutOrder {
 	return book.PayoutOrder{Reference: book.Reference{Text: reference, Facts: []byte{1}}, Debit: debit, Amount: amount, Payee: "sealed"}
@@ -42,7 +52,20 @@ func (b *Bank) StateLine(amount ledger.Amount, r payment.Receipt) store.ID {
 // ImportLine is StateLine for any line. It gives the line its number.
 func (b *Bank) ImportLine(l payment.Line, r payment.Receipt) store.ID {
 	b.Helper()
-	name := b.Actor.Tenant
+	return b.ImportLineAt(payment.MainAccount, l, r)
+}
+
+// StateTransfer imports a new line of today in euros whose counterparty is another bank account of the acting key's ledger.
+func (b *Bank) StateTransfer(bankAccount, counterpart string, amount ledger.Amount) store.ID {
+	b.Helper()
+	l := payment.Line{Day: payment.DayOf(b.Clock), Amount: amount, Currency: "EUR", Counterpart: payment.TenantOf(b.Actor.Tenant, counterpart)}
+	return b.ImportLineAt(bankAccount, l, payment.Receipt{})
+}
+
+// ImportLineAt is ImportLine for any bank account of the ledger.
+func (b *Bank) ImportLineAt(bankAccount string, l payment.Line, r payment.Receipt) store.ID {
+	b.Helper()
+	name := payment.TenantOf(b.Actor.Tenant, bankAccount)
 	var intake payment.Intake
 	b.Read(func(v *store.View) { intake = payment.IntakeOf(v, name) })
 	l.Number = intake.Lines + 1

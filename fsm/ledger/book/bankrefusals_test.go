@@ -77,6 +77,10 @@ func lineRefusals() []bank.Refusal {
 			s.matched()
 			return match(s, s.paid.ID)
 		},
+		"bank_account_retired": func(s *shop) book.LineBooking {
+			s.withSavings().retire("savings")
+			return book.LineBooking{Line: s.lineAt("savings", 5, payment.Receipt{}), Payer: "sealed"}
+		},
 		"line_waits_for_screening": func(s *shop) book.LineBooking {
 			s.listed()
 			return match(s, s.paid.ID)
@@ -104,6 +108,11 @@ func payoutRefusals() []bank.Refusal {
 			s.full()
 			return from("owner")
 		},
+		"bank_account_not_found": func(*shop) book.PayoutOrder { return orderFrom("savings", "p", 1) },
+		"bank_account_retired": func(s *shop) book.PayoutOrder {
+			s.withSavings().retire("savings")
+			return orderFrom("savings", "p", 1)
+		},
 		"reference_conflict": func(s *shop) book.PayoutOrder {
 			s.PayOut("p", "ann", 1)
 			return book.PayoutOrder{Reference: reference("p", 2)}
@@ -121,8 +130,43 @@ func payoutRefusals() []bank.Refusal {
 		refusals(book.ApprovePayout, "not_permitted", byOperator(decisions)), refusals(book.RejectPayout, "not_permitted", byOperator(decisions)))
 }
 
+func retirementRefusals() []bank.Refusal {
+	of := func(ledger, bankAccount string) book.Retirement {
+		return book.Retirement{Ledger: ledger, BankAccount: bankAccount}
+	}
+	return refusals(book.Retire, "not_permitted", byOperator(cases[book.Retirement]{
+		"ledger_not_found":       func(*shop) book.Retirement { return of("none", "main") },
+		"read_only":              func(*shop) book.Retirement { return of(identity.AEVION, "main") },
+		"no_bank_account":        func(s *shop) book.Retirement { return of(openShop(s.Bank, "other").Actor.Tenant, "main") },
+		"bank_account_not_found": func(*shop) book.Retirement { return of("shop", "savings") },
+		"bank_account_in_use":    func(*shop) book.Retirement { return of("shop", "main") },
+	}))
+}
+
+func virtualAccountRefusals() []bank.Refusal {
+	unknownAccount := func(*shop) book.Numbering { return book.Numbering{Name: "nobody", Number: "V1"} }
+	unknownBank := func(*shop) book.Numbering { return book.Numbering{Name: "ann", Number: "V1", BankAccount: "savings"} }
+	removals := whenBound(cases[book.Numbering]{
+		"account_not_found":         unknownAccount,
+		"bank_account_not_found":    unknownBank,
+		"virtual_account_not_found": func(*shop) book.Numbering { return book.Numbering{Name: "ann"} },
+	})
+	removals["no_bank_account"] = func(*shop) book.Numbering { return book.Numbering{Name: "ann"} }
+	return slices.Concat(
+		refusals(book.RemoveVirtualAccount, "read_only", removals),
+		refusals(book.SetVirtualAccount, "read_only", whenBound(cases[book.Numbering]{
+			"account_not_found":      unknownAccount,
+			"bank_account_not_found": unknownBank,
+			"invalid_request":        func(*shop) book.Numbering { return book.Numbering{Name: "cash", Number: "V1"} },
+			"virtual_account_taken": func(s *shop) book.Numbering {
+				fsmtest.Must(s.Machine, book.SetVirtualAccount, book.Numbering{Name: "bob", Number: "V1"})
+				return book.Numbering{Name: "ann", Number: "V1"}
+			},
+		})))
+}
+
 func bankRefusals() []bank.Refusal {
-	return slices.Concat(lineRefusals(), undoRefusals(), payoutRefusals(),
+	return slices.Concat(lineRefusals(), undoRefusals(), payoutRefusals(), retirementRefusals(), virtualAccountRefusals(),
 		refusals(book.Bind, "not_permitted", byOperator(cases[book.Binding]{
 			"ledger_not_found": func(*shop) book.Binding { return bank.Binding("none") },
 			"read_only":        func(*shop) book.Binding { return bank.Binding(identity.AEVION) },
@@ -131,6 +175,7 @@ func bankRefusals() []bank.Refusal {
 		refusals(book.GiveReference, "read_only", whenBound(cases[book.OfAccount]{
 			"account_not_found":      func(*shop) book.OfAccount { return book.OfAccount{Name: "nobody"} },
 			"invalid_request":        func(*shop) book.OfAccount { return book.OfAccount{Name: "cash"} },
+			"bank_account_not_found": func(*shop) book.OfAccount { return book.OfAccount{Name: "ann", BankAccount: "savings"} },
 			"bank_reference_refused": func(*shop) book.OfAccount { return book.OfAccount{Name: "ann", Reference: "RF1"} },
 		})))
 }

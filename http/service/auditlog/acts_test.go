@@ -17,11 +17,12 @@ import (
 // unrecorded lists, by domain, the commands that only customers, keys and nodes send, or that stay
 // off the record as steps of another one. A new command gets a sentence, or a place here.
 var unrecorded = map[string]string{
-	"access":     "claim_account",
-	"account":    "close_days open",
-	"approval":   "expire",
-	"archive":    "add_file keep release",
-	"book":       "adjust_hold annotate_account annotate_transaction ask_screening cancel_payout capture_hold give_reference hash_balances import_step order_payout place_hold post_batch put_party release_hold",
+	"access":   "claim_account",
+	"account":  "close_days open",
+	"approval": "expire",
+	"archive":  "add_file keep release",
+	"book": "adjust_hold annotate_account annotate_transaction ask_screening cancel_payout capture_hold give_reference hash_balances import_step order_payout place_hold post_batch put_party release_hold " +
+		"remove_virtual_account set_virtual_account",
 	"card":       "charge issue refund renew report revoke",
 	"clearing":   "authorize clear decide expire open_dispute refund reverse set_controls set_limit set_security",
 	"client":     "claim_nonce log_in refresh use_key_pair",

@@ -30,7 +30,7 @@ func ledgerAPILimits(p *page) {
 	p.count("Captures that a hold lists, which are the latest ones", book.MaxCaptures)
 	p.count("Webhooks of a ledger", outbox.MaxEndpoints)
 	p.count("API keys of a ledger, and likewise of all built-in ledgers together", identity.MaxKeys)
-	p.count("Ledgers that have a bank account", payment.MaxBindings)
+	p.count("Bank accounts of all ledgers together", payment.MaxBindings)
 }
 
 func paymentAPILimits(p *page) {
