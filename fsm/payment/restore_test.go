@@ -52,6 +52,12 @@ func restoreRefusals() []bank.Refusal {
 	return []bank.Refusal{
 		on("payment.export/1", "exports_paused", func(c *counter) error { return bank.Submit(c.Bank, payment.ExportPayouts, exportAll) }),
 		on("payment.resume_exports/1", "not_restored", resume), // for the restore before
+		on("payment.resume_exports/1", "cannot_bind", func(c *counter) error {
+			var epoch uint32
+			c.Read(func(v *store.View) { epoch = payment.RestoreOf(v, identity.AEVION).Epoch })
+			files := payment.Resume{Tenant: identity.AEVION, Epoch: epoch, OfAll: true, Sent: []payment.Sent{{Number: 1, BankAccount: "unknown"}}}
+			return bank.Submit(c.Bank, payment.ResumeExports, files)
+		}),
 		on("payment.resume_exports/1", "not_permitted", func(c *counter) error { c.As(c.admin); return resume(c) }),
 	}
 }
