@@ -26,16 +26,20 @@ func TestPayoutsOfALedgerKeepTheirStateAndGoOn(t *testing.T) {
 
 // repeatPayoutSteps repeats an order, the export and the import of the release. None may count again.
 func (n *boundNode) repeatPayoutSteps() {
-	id := n.askLedger("POST", "/payouts", payoutOrder("submitted", 200))["id"]
-	if id != n.expand("po_$PAYOUT_submitted") {
-		n.t.Errorf("an old reference makes the new payout %s", id)
-	}
+	n.repeatPayoutOrder()
 	released := read(n.t, filepath.Join(n.folder, boundBatchFixture))
 	today := n.program.run("payment", "export", "--tenant", "rent", "--format", "pain.001", "--batch", "1")
 	if diff := cmp.Diff(string(released), string(today)); diff != "" {
 		n.t.Errorf("the file of the batch has changed (-released +today):\n%s", diff)
 	}
 	n.program.run("payment", "import", "--tenant", "rent", filepath.Join(n.folder, boundStatementFixture))
+}
+
+func (n *boundNode) repeatPayoutOrder() {
+	id := n.askLedger("POST", "/payouts", payoutOrder("submitted", 200))["id"]
+	if id != n.expand("po_$PAYOUT_submitted") {
+		n.t.Errorf("an old reference makes the new payout %s", id)
+	}
 }
 
 // exportWaitingPayouts makes the next batch, which must have only the two payouts that were waiting.
