@@ -55,7 +55,7 @@ type Movement struct {
 	Batch     string     // the id of a file whose payouts are debited as one sum
 	Shares    []Movement // those payouts, or the returns in a credit, which no statement lists
 
-	// Only camt files name the two accounts.
+	// A camt file names both accounts. MT940 names that of the other party, and a virtual account number. BAI2 names neither.
 	DebtorAccount   string `json:",omitempty"` // from which the money comes
 	CreditorAccount string `json:",omitempty"` // to which it was sent; for a credit, that may be a virtual account number
 }

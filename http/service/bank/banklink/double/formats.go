@@ -97,6 +97,22 @@ func swiftMark(amount int64, reversal bool) string {
 	return "C"
 }
 
+// swiftAccounts returns what follows the text of a booking in the field 86. That field has a place only for the account of the
+// other party, so a virtual account number becomes part of the text.
+func (b *Bank) swiftAccounts(m Movement) (fields string) {
+	otherParty := m.DebtorAccount
+	if m.Amount < 0 {
+		otherParty = m.CreditorAccount
+	}
+	if m.Amount > 0 && m.CreditorAccount != "" && m.CreditorAccount != b.IBAN {
+		fields = " " + m.CreditorAccount
+	}
+	if otherParty != "" {
+		fields += "?31" + otherParty
+	}
+	return fields
+}
+
 func (b *Bank) mt940(closing int64, bookings []Movement) string {
 	date := b.Today.Format("060102")
 	balance := func(amount int64) string {
@@ -104,7 +120,7 @@ func (b *Bank) mt940(closing int64, bookings []Movement) string {
 	}
 	lines := []string{fmt.Sprint(":20:S", b.Statement), ":25:" + b.IBAN, fmt.Sprint(":28C:", b.Statement), ":60F:" + balance(b.Opening)}
 	for _, m := range bookings {
-		text := "SVWZ+" + m.Text
+		text := "SVWZ+" + m.Text + b.swiftAccounts(m)
 		if m.EndToEnd != "" {
 			text = "EREF+" + m.EndToEnd + "?21" + text
 		}
