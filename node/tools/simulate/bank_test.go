@@ -20,6 +20,8 @@ const (
 
 // bankSide is the bank that holds a tenant's account, and the files that have gone between the two.
 type bankSide struct {
+	accountName string // of the bank account
+	accountPlan
 	bank        *double.Bank
 	past        []double.Movement // of the days that the bank has closed
 	purposes    map[int]purpose   // by the number of a movement, for those that name no payout
@@ -31,6 +33,7 @@ type bankSide struct {
 	rests       bool              // it writes a statement on each banking day, and on no other
 	statedOn    time.Time         // the day of its latest statement
 	misstatedOn time.Time         // of the latest wrong file
+	statements  []closedDay       // the day and the balance of each true one
 	closedDays  []closedDay       // of a bank that rests, until the judge has seen their balances
 	waits       map[int]*wait     // of the lines that a story counts, by the numbers of their movements
 	link        *link             // nil while an operator carries the files
@@ -47,6 +50,7 @@ const (
 	ownMoney
 	bankCharge
 	inTheBooks // The books have the money already, so staff close the line.
+	betweenOwnAccounts
 )
 
 // purpose is what staff can find out about a movement by asking the bank or the payer.
@@ -54,6 +58,9 @@ type purpose struct {
 	kind     purposeKind
 	customer string
 	credit   *credit // that it is or recalls; nil for others
+
+	transfer *ownTransfer // of which it is one side; nil for others
+	isPlain  bool         // the credit has its customer's deposit reference or virtual account number, and nothing that disagrees
 }
 
 func (t *tenant) openBank(iban, currency string) {
@@ -85,7 +92,7 @@ func (t *tenant) explain(m double.Movement, p purpose) { t.purposes[m.Number] = 
 func (t *tenant) lastMovement() double.Movement { return t.bank.Bookings[len(t.bank.Bookings)-1] }
 
 // objectOf names a credit in the report of meetings. Each bank counts its references from one.
-func (t *tenant) objectOf(c *credit) string { return t.name + c.reference }
+func (t *tenant) objectOf(c *credit) string { return t.tenantAt(c.bankAccount) + c.reference }
 
 func (t *tenant) useSwift(step) { t.bank.Swift = true }
 
@@ -100,6 +107,9 @@ func (t *tenant) deposit(s step) {
 	reference := t.bankAPI().payInText(customer)
 	text := map[string]string{"with-reference": reference, "without-reference": "Thank you", "mistyped": reference[:len(reference)-1]}[s.arguments[2]]
 	t.payIn(customer, 1+s.number(1), text)
+	if text == reference && t.hasSeveralBanks() {
+		t.notePlainCredit()
+	}
 }
 
 // depositQuoting has a payer choose an end-to-end id that is the reference of the oldest transfer, which may be archived.
@@ -126,7 +136,7 @@ func (t *tenant) bookCredit(customer string, m double.Movement) {
 
 // noteCredit enters a credit that the bank has booked into the records.
 func (t *tenant) noteCredit(customer string, m double.Movement) {
-	c := &credit{reference: m.Reference, customer: customer, amount: m.Amount}
+	c := &credit{bankAccount: t.accountName, reference: m.Reference, customer: customer, amount: m.Amount}
 	t.credits = append(t.credits, c)
 	t.explain(m, purpose{customer: customer, credit: c})
 	t.meetings.begin(t.objectOf(c), feature(t.name), deposits)
@@ -137,7 +147,9 @@ func (t *tenant) noteCredit(customer string, m double.Movement) {
 }
 
 func (t *tenant) recall(s step) {
-	mayBeRecalled := func(c *credit) bool { return !c.isRecalled && !c.goesBack && c.recalledPart == 0 }
+	mayBeRecalled := func(c *credit) bool {
+		return c.bankAccount == t.accountName && !c.isRecalled && !c.goesBack && c.recalledPart == 0
+	}
 	c, _, found := fromNewest(those(t.credits[len(customerNames):], mayBeRecalled), s.number(0))
 	if !found {
 		return
@@ -154,7 +166,7 @@ func (t *tenant) recall(s step) {
 }
 
 func (t *tenant) charge(s step) {
-	o, _, found := fromNewest(those(t.allOrders, func(o *order) bool { return o.timesPaid > 0 && o.amount > 500 }), 0)
+	o, _, found := fromNewest(those(t.ordersHere(), func(o *order) bool { return o.timesPaid > 0 && o.amount > 500 }), 0)
 	endToEnd := ""
 	if found && s.arguments[0] == "a-payout" {
 		endToEnd = o.digits()
@@ -174,20 +186,30 @@ func (w *world) passDays(days int64) {
 		if cards, hasCards := t.api.(*vaultsPayAPI); hasCards {
 			cards.settleWithTheNetwork()
 		}
-		t.writeStatement()
-		t.passDaysBetween()
+		t.atEachBank(func() {
+			t.writeStatement()
+			t.passDaysBetween()
+		})
 	}
 	w.clock.Advance(max(time.Hour, w.today.Sub(w.clock.Now())))
 }
 
-// writeStatement has the bank state all that it has booked since its last statement.
+// writeStatement has the bank state all that it has booked since its last statement. For a retired account, it writes none
+// unless it has something to say, or staff have asked for one.
 func (t *tenant) writeStatement() {
 	t.bank.DebitWhatIsDue()
+	hasNews := len(t.bank.Bookings) > 0 || len(t.bank.LateReports) > 0 || t.isMisstated
+	if t.isRetired && !hasNews && !t.owesStatement {
+		return
+	}
+	t.owesStatement = false
+	t.countLateLines()
 	for _, m := range t.bank.Bookings {
-		t.logEvent("  the bank of %s has booked %+v", t.name, m)
+		t.logEvent("  the bank of %s has booked %+v", t.account(), m)
 	}
 	t.past = append(t.past, t.bank.Bookings...)
 	t.bank.State()
+	t.statements = append(t.statements, closedDay{day: t.bank.Today, balance: t.bank.Balance})
 	t.statedOn = t.bank.Today
 	t.isMisstated = false
 }
@@ -226,11 +248,12 @@ func (t *tenant) importAll() {
 	t.judgeReports()
 	t.judgeSettled()
 	t.judgeAgreement()
+	t.judgeSeveralBanks()
 }
 
 func (t *tenant) importNew(files []double.File) {
 	for _, f := range files {
-		t.logEvent("  %s gets %s", t.name, f.Name)
+		t.logEvent("  %s gets %s", t.account(), f.Name)
 	}
 	if t.link != nil {
 		t.fetch(files)
@@ -274,6 +297,9 @@ func (t *tenant) importFilesAbout(o *order) {
 func (t *tenant) importFile(path string) {
 	t.must(t.together(func(o *operator.Operator) error {
 		file := operator.BankFile{Tenant: t.name, Path: path}
+		if strings.HasSuffix(path, ".csv") { // Other files name their bank account.
+			file = t.csvFile(path)
+		}
 		if strings.HasSuffix(path, withdrawalName) {
 			file.Columns = withdrawalColumns
 		}

@@ -44,7 +44,7 @@ func (t *tenant) reportOutcome(s step) {
 	isPaid := func(o *order) bool {
 		return o.timesPaid > 0 && !o.isLost && !o.isGivenBack && o.returns == nil && !t.bank.IsDue(o.digits())
 	}
-	o, _, found := fromNewest(those(t.allOrders, isPaid), s.number(0))
+	o, _, found := fromNewest(those(t.ordersHere(), isPaid), s.number(0))
 	if found {
 		t.reportOutcomeOf(o)
 	}
@@ -65,7 +65,7 @@ func (t *tenant) reportOutcomeOf(o *order) {
 	t.meetings.note(o.reference, staffWork)
 	path := t.write("outcomes.csv", []byte("payout_id,outcome,reference,reason\n"+rows))
 	err := t.together(func(by *operator.Operator) error {
-		_, err := by.ImportFile(t.ctx, t.name, path)
+		_, err := by.Import(t.ctx, t.csvFile(path))
 		return err
 	})
 	mayBeDeposited := isRefusedAs(err, "invalid_file") && strings.Contains(err.Error(), "may be this return")
@@ -124,7 +124,7 @@ func (t *tenant) spends(customer string, amount int64) bool {
 
 // judgeReports wants no person to be needed for a payout about which the bank's files have left no doubt.
 func (t *tenant) judgeReports() {
-	for _, o := range those(t.allOrders, func(o *order) bool { return o.failsAlone && !o.isGivenBack }) {
+	for _, o := range those(t.ordersHere(), func(o *order) bool { return o.failsAlone && !o.isGivenBack }) {
 		t.fail(nothingStuck, "%s has sent the payout %+v once, the bank has rejected it, and its money is still held", t.name, *o)
 	}
 }

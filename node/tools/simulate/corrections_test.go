@@ -23,7 +23,7 @@ func (t *tenant) misstate(s step) {
 	if how != "has-a-credit-too-many" {
 		t.payIn(customer, amount, t.bankAPI().payInText(customer))
 		wrong.Reference = t.lastMovement().Reference
-		t.meetings.note(t.name+wrong.Reference, corrections)
+		t.meetings.note(t.account()+wrong.Reference, corrections)
 	}
 	if how == "lacks-a-credit" {
 		t.bank.Misstate(before)
@@ -31,10 +31,10 @@ func (t *tenant) misstate(s step) {
 	}
 	wrong = t.bank.Numbered(wrong)
 	t.mistakes = append(t.mistakes, wrong)
-	t.logEvent("  the bank of %s misstates %+v", t.name, wrong)
+	t.logEvent("  the bank of %s misstates %+v", t.account(), wrong)
 	t.mistakeDays[wrong.Number] = t.today
-	t.explain(wrong, purpose{customer: customer, credit: &credit{reference: wrong.Reference, customer: customer, amount: wrong.Amount, isRecalled: true}})
-	t.meetings.begin(t.name+wrong.Reference, feature(t.name), deposits, corrections)
+	t.explain(wrong, purpose{customer: customer, credit: &credit{bankAccount: t.accountName, reference: wrong.Reference, customer: customer, amount: wrong.Amount, isRecalled: true}})
+	t.meetings.begin(t.account()+wrong.Reference, feature(t.name), deposits, corrections)
 	if how == "notifies-before-a-charge" {
 		t.bank.Notify(wrong)
 		return
@@ -60,7 +60,7 @@ func (t *tenant) withdrawMistakes() {
 	waiting := t.bankAPI().waitingLines()
 	booked := those(t.mistakes, func(m double.Movement) bool {
 		waits := slices.ContainsFunc(waiting, func(l line) bool { return l.atBank() == m.Reference && l.Amount == m.Amount })
-		return !waits && !t.closedMistakes[m.Number]
+		return !waits && !t.closedMistakes[movementID{t.accountName, m.Number}]
 	})
 	if len(booked) == 0 {
 		return

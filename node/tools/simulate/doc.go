@@ -10,13 +10,14 @@
 //
 // # Running it
 //
-// make test-system runs six weeks of the first seed, one week of the busy firm, and ten days of the measurement.
-// make simulate takes these variables:
+// make test-system runs six weeks of the first seed, one week of the busy firm, a month of the firm that changes a bank, and
+// ten days of the measurement. make simulate takes these variables:
 //
 //	SEED, COUNT  the first seed, and how many years run; both default to 1
 //	DAYS         the length of a year; default 365
 //	US           1 opens only the ledger and VirtuOZ, both at a bank in the US, and gives every year restores
 //	BUSY         1 plays the years of the busy firm
+//	BANKS        1 plays the years of the firm that changes a bank
 //	HABITS       1 measures how many lines need a person; DAYS is then 60, and US=1 leaves Europe out
 //	SHRINK       seconds for shrinking a story that fails; default 300
 //	WAIT         seconds after which the node's own work counts as stuck; default 60
@@ -94,6 +95,37 @@
 // The treasurers accept a ticked match without a look. Otherwise they ask the payer, choose a suggested transaction of that
 // customer, and book the line if there is none. A few of the usual steps come between the days, but no restore, crash, offsite
 // store, rotation of keys, screening or corrected statement.
+//
+// # The firm that changes a bank
+//
+// With BANKS=1, a year has only the ledger, and the bank accounts main and second at two banks in Europe. Each bank has its own
+// habits, and half of them have a bank connection. In half of the years, one account holds the firm's own money. The step at
+// chooses the bank at which the usual steps happen, so each bank's files come at their own pace.
+//
+// In the middle of the year, operators bind the account third, make it the default, move the money of main or second over, and
+// retire that account. They try the retirement too early too. The old bank then writes a statement only for late bookings.
+//
+//   - Customers pay in at every bank, with the same deposit reference or to a virtual account number. Some payers give a number
+//     and a reference that disagree. The program orders payouts with and without bankAccount.
+//   - The firm moves money between its accounts, which takes up to three days. The program posts half of these transfers
+//     beforehand. The statements name the other account, quote the program's reference, do both, or do neither.
+//   - At least one restore goes back across a stage of the change, and others come at any time. Operators bind again what was lost,
+//     resume with the files of all banks, and retire the old account again. The program posts its transfers again, with their dates.
+//     It orders its lost payouts before the binding, before the resumption, or before or after the statements. It then names the
+//     same bank account, none, or the default.
+//
+// The first rule counts the payments of all banks together, and the fifth holds for each bank account. These rules are added:
+//
+//   - A payout leaves from the bank account that it names or from the default, and never from a retired one. A retirement is refused
+//     exactly if the account is the default or has a payout under way. No account exports between a restore and its resumption.
+//   - Each transfer is booked once. One that the statements describe needs no person, unless its amount leaves a doubt. Neither does
+//     a deposit that names its customer.
+//   - Safeguarding has no shortfall while the banks hold enough for customers, and never counts on more than they hold. To measure
+//     that, the program owes a large prize for a moment. The judge allows for debits that the books cannot know yet. It also allows
+//     a shortfall while the line of a transfer that no statement describes waits for staff.
+//
+// The run ends with counts of what has happened, such as lost payouts that were ordered again under another default. These years have
+// one currency, no bank in the US, no data of an earlier release and no wind-up, and the archive never goes away.
 //
 // # The measurement
 //
@@ -193,6 +225,8 @@
 //	habits                                the habits that a bank keeps, and their judges
 //	measure, plainfirm                    the measurement, and the stories of its firms
 //	busy*                                 the busy firm
+//	banks*, cover                         the firm that changes a bank, and the judge of its safeguarding
+//	owntransfers, virtualaccounts         its transfers between own accounts, and its virtual account numbers
 //	lateapproval                          approvers who take days, while applications and the bank go on
 //	refusals, payers                      files that the bank refuses, and payouts on behalf of somebody
 //	staff, clerk*                         the manual's remedies for alarms and unmatched lines

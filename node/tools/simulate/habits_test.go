@@ -1,8 +1,6 @@
 package simulate
 
 import (
-	"bytes"
-	"encoding/json"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -95,7 +93,7 @@ func (t *tenant) debitDirectly(s step) {
 	}
 }
 
-// closedDay is a day without a statement, and what the bank has held on it.
+// closedDay is a day that is over, and what the bank has held at its end.
 type closedDay struct {
 	day     time.Time
 	balance int64
@@ -109,7 +107,8 @@ func (t *tenant) keepBankingDays(step) {
 }
 
 func (w *world) isDayOfRest() bool {
-	return slices.ContainsFunc(w.tenantsWithBanks(), func(t *tenant) bool { return t.rests && !t.bank.IsOpenOn(w.today) })
+	rests := func(side *bankSide) bool { return side.rests && !side.bank.IsOpenOn(w.today) }
+	return slices.ContainsFunc(w.tenantsWithBanks(), func(t *tenant) bool { return slices.ContainsFunc(t.sides, rests) })
 }
 
 // passDaysBetween takes the bank from the day of its last statement to today. It states a day between if it books a debit then,
@@ -118,14 +117,16 @@ func (t *tenant) passDaysBetween() {
 	for day := t.bank.Today.AddDate(0, 0, 1); day.Before(t.today); day = day.AddDate(0, 0, 1) {
 		t.bank.Today = day
 		t.bank.DebitWhatIsDue()
+		t.creditArrivingTransfers()
 		switch {
 		case len(t.bank.Bookings) > 0, t.rests && t.bank.IsOpenOn(day):
 			t.writeStatement()
-		case t.rests:
+		case t.rests && !t.isRetired:
 			t.closedDays = append(t.closedDays, closedDay{day: day, balance: t.bank.Balance})
 		}
 	}
 	t.bank.Today = t.today
+	t.creditArrivingTransfers()
 }
 
 // judgeClosedDays wants the bank's balance in the safeguarding report of the latest day of rest that a statement has followed.
@@ -139,21 +140,14 @@ func (t *tenant) judgeClosedDays() {
 	if t.misstatedOn.After(closed.day.AddDate(0, 0, -7)) { // Two statements of one day may then prove nothing.
 		return
 	}
-	var text bytes.Buffer
-	t.must(t.first.Safeguarding(t.ctx, closed.day.Format(time.DateOnly), "json", &text))
-	var report struct {
-		Items []struct {
-			API, Currency string
-			Bank          *int64
-		}
+	item, report := t.safeguardingOn(closed.day)
+	bank := item.Bank
+	for _, listed := range those(item.BankAccounts, func(a safeguardedAccount) bool { return a.Name == t.accountName }) {
+		bank = listed.Bank
 	}
-	t.must(json.Unmarshal(text.Bytes(), &report))
-	for _, item := range report.Items {
-		if item.API == t.name && item.Currency == t.bank.Currency && item.Bank != nil && *item.Bank == closed.balance {
-			return
-		}
+	if bank == nil || *bank != closed.balance {
+		t.fail(booksAgree, "safeguarding lacks the balance of %d that the bank of %s had on a day of rest: %s", closed.balance, t.account(), report)
 	}
-	t.fail(booksAgree, "safeguarding lacks the balance of %d that the bank of %s had on a day of rest: %s", closed.balance, t.name, &text)
 }
 
 // judgeSettled lets no line settle a payout that the bank has yet to debit.

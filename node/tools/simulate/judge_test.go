@@ -11,8 +11,8 @@ import (
 
 // hasAllFiles reports whether the books have been told all that the bank has booked. Notices tell only of some
 // of the day's bookings, so there must be none.
-func (t *tenant) hasAllFiles() bool {
-	return len(t.bank.Bookings) == 0 && len(t.bank.Outbox) == 0 && !t.isMisstated && !t.bank.HasDebitsDue() && len(t.bank.LateReports) == 0
+func (b *bankSide) hasAllFiles() bool {
+	return len(b.bank.Bookings) == 0 && len(b.bank.Outbox) == 0 && !b.isMisstated && !b.bank.HasDebitsDue() && len(b.bank.LateReports) == 0
 }
 
 // mistakesOtherDebit reports whether an alarm takes a waiting debit for that of a refused file, although it is for no payout or
@@ -31,7 +31,7 @@ func (t *tenant) mistakesOtherDebit(reason string) bool {
 // judgePaidTwice lets no alarm say that a payout was paid twice, since the first rule has held so far.
 func (t *tenant) judgePaidTwice() {
 	for _, a := range t.alarms() {
-		if a.Kind == "payout_paid_twice" && strings.Contains(a.Node, t.name) && !t.mistakesOtherDebit(a.Reason) {
+		if a.Kind == "payout_paid_twice" && t.isAboutThisBank(a) && !t.mistakesOtherDebit(a.Reason) {
 			t.fail(booksAgree, "an alarm says wrongly that %s has paid a payout twice: %s", t.name, a.Reason)
 		}
 	}
@@ -47,12 +47,13 @@ func (t *tenant) judgeAgreement() {
 	t.await(booksAgree, func() error {
 		waiting = t.bankAPI().waitingLines()
 		err := t.compareBankAccount(waiting)
+		isOfThisBank := err != nil && t.hasSeveralBanks() // A customer's balance may be wrong because of any bank.
 		if err == nil && !t.isWindingUp && t.isAllBooked(waiting) {
 			err = t.compareBalances()
 		}
 		isAboutTenant := func(a admin.Alarm) bool {
 			tellsOfTheBank := a.Kind == "safeguarding" && !strings.HasPrefix(a.Reason, "uncovered")
-			return tellsOfTheBank && strings.Contains(a.Node, t.name)
+			return tellsOfTheBank && strings.Contains(a.Node, t.name) && (!isOfThisBank || t.isAboutThisBank(a))
 		}
 		if err != nil && slices.ContainsFunc(t.alarms(), isAboutTenant) {
 			return nil
@@ -78,7 +79,7 @@ func (t *tenant) isAllBooked(waiting []line) bool {
 	if len(waiting) > 0 || slices.ContainsFunc(t.allOrders, isToBeRepeated) {
 		return false
 	}
-	if t.hasBlockedCredit() {
+	if t.hasBlockedCredit() || t.hasWorkAtAnotherBank() {
 		return false
 	}
 	escrow, hasSuspense := t.api.(*virtuOZAPI)
@@ -106,7 +107,7 @@ func (t *tenant) compareBankAccount(waiting []line) error {
 	if !isLedger {
 		return nil
 	}
-	books := ledger.availableOn("bank") - ledger.inTransit()
+	books := ledger.availableOn(t.asset()) - ledger.inTransit() + ledger.transfersAhead(waiting)
 	explained := []int64{books}
 	for _, l := range waiting {
 		explained = with(explained, l.Amount, l.Reason == "maybe_repeat")
@@ -114,7 +115,7 @@ func (t *tenant) compareBankAccount(waiting []line) error {
 			explained = with(explained, -o.amount, true)
 		}
 	}
-	for _, o := range t.allOrders {
+	for _, o := range t.ordersHere() {
 		if o.isReported && len(waiting) > 0 { // The books have its debit, which may be part of a line that waits.
 			explained = with(explained, o.amount, true)
 		}
@@ -125,7 +126,7 @@ func (t *tenant) compareBankAccount(waiting []line) error {
 	if slices.Contains(explained, t.bank.Balance) {
 		return nil
 	}
-	return fmt.Errorf("the bank has %d, and the books %d with the waiting lines %+v", t.bank.Balance, books, waiting)
+	return fmt.Errorf("the bank of %s has %d, and the books %d with the waiting lines %+v", t.account(), t.bank.Balance, books, waiting)
 }
 
 // with returns the balances that the bank may have with one more amount, which may be in doubt.
@@ -174,7 +175,7 @@ func (w *world) calmDown() {
 		w.passDays(7)
 		w.passDays(1)
 		for _, t := range w.tenantsWithBanks() {
-			t.importAll()
+			t.atEachBank(t.importAll)
 		}
 	}
 }
@@ -188,7 +189,7 @@ func (t *tenant) calmDay() {
 		tokens.mine(step{})
 		return
 	}
-	t.send(handling{})
+	t.atEachBank(func() { t.send(handling{}) })
 }
 
 // whatIsLeft lets staff work once more, and says what is then stuck and which alarms are up.
@@ -207,7 +208,10 @@ func (w *world) judgeTheEnd() {
 	w.await(nothingStuck, w.whatIsLeft)
 	for _, t := range w.tenants {
 		w.await(depositsReach, t.compareBalances)
-		w.await(booksAgree, func() error { return t.compareBankAccount(nil) })
+		t.atEachBank(func() {
+			w.await(booksAgree, func() error { return t.compareBankAccount(nil) })
+		})
+		t.judgeBanksAtTheEnd()
 	}
 	w.judgeHistory()
 }
@@ -227,15 +231,24 @@ func (w *world) reportOn(a admin.Alarm) string {
 	return report.String()
 }
 
+func (t *tenant) whatIsStuckHere() (err error) {
+	if t.bank == nil {
+		return nil
+	}
+	for _, l := range t.bankAPI().waitingLines() {
+		err = errors.Join(err, fmt.Errorf("the line %+v of %s waits; the last refusal: %s", l, t.account(), t.lastRefusal))
+	}
+	if t.isToBeRetired && !t.retired[t.accountName] {
+		err = errors.Join(err, fmt.Errorf("the bank account %s cannot be retired", t.accountName))
+	}
+	return err
+}
+
 func (t *tenant) whatIsStuck() (err error) {
 	if api, hasMore := t.api.(worker); hasMore {
 		err = api.undone()
 	}
-	if t.bank != nil {
-		for _, l := range t.bankAPI().waitingLines() {
-			err = errors.Join(err, fmt.Errorf("the line %+v of %s waits; the last refusal: %s", l, t.name, t.lastRefusal))
-		}
-	}
+	t.atEachBank(func() { err = errors.Join(err, t.whatIsStuckHere()) })
 	for _, o := range slices.Concat(t.ordersAt(requested), t.ordersAt(underWay)) {
 		err = errors.Join(err, fmt.Errorf("the payout %+v of %s is under way", *o, t.name))
 	}

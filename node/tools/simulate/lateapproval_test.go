@@ -53,7 +53,7 @@ func (s *shop) raceTheTreasurers(next step) {
 	before := s.available(customer)
 	var twin struct{ ID string }
 	if next.arguments[1] == "twin" {
-		s.program.post("/transactions", object{"postings": l.postingsWith(accountOf(customer))}, &twin)
+		s.program.post("/transactions", object{"postings": s.postingsOf(l, accountOf(customer))}, &twin)
 	}
 	outcome := card.press("Book ")
 	if got := s.available(customer) - before; got != l.Amount {

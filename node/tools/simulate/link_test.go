@@ -16,32 +16,38 @@ import (
 // link is the two folders through which the node exchanges files with a bank. It has no cut-off, so it sends only at a run.
 type link struct {
 	double.Gateway
-	delivered int
+	trustsChannel bool
+	delivered     int
 }
 
 func (t *tenant) useLink(s step) {
 	if t.link != nil {
 		return
 	}
-	t.link = &link{Gateway: double.Gateway{Bank: t.bank, In: t.path(t.name + "-in"), Out: t.path(t.name + "-out")}}
-	t.must(errors.Join(os.Mkdir(t.link.In, 0o700), os.Mkdir(t.link.Out, 0o700)))
+	t.link = &link{Gateway: double.Gateway{Bank: t.bank, In: t.path(t.name, t.accountName, "in"), Out: t.path(t.name, t.accountName, "out")}}
+	t.must(errors.Join(os.MkdirAll(t.link.In, 0o700), os.MkdirAll(t.link.Out, 0o700)))
+	t.link.trustsChannel = s.arguments[0] == "trusting-the-channel"
+	t.setLink()
+	t.startLink()
+}
+
+func (t *tenant) setLink() {
 	values := admin.LinkValues{Send: "file://" + t.link.In, Fetch: "file://" + t.link.Out}
 	if t.isInUS() {
 		values.Format, values.Closed, values.Zone = t.format(), "fed", "America/New_York"
 	}
-	if s.arguments[0] == "trusting-the-channel" {
+	if t.link.trustsChannel {
 		values.Trust = "channel"
 	}
-	t.must(t.together(func(o *operator.Operator) error { return o.SetLink(t.ctx, t.name, values, "") }))
-	t.startLink()
+	t.must(t.together(func(o *operator.Operator) error { return o.SetLink(t.ctx, t.account(), values, "") }))
 }
 
 func (t *tenant) startLink() {
-	t.must(t.together(func(o *operator.Operator) error { return o.StartLink(t.ctx, t.name) }))
+	t.must(t.together(func(o *operator.Operator) error { return o.StartLink(t.ctx, t.account()) }))
 }
 
 func (t *tenant) linkStatus() admin.LinkStatus {
-	status, err := t.first.LinkStatus(t.ctx, t.name)
+	status, err := t.first.LinkStatus(t.ctx, t.account())
 	t.must(err)
 	return status
 }
@@ -49,7 +55,7 @@ func (t *tenant) linkStatus() admin.LinkStatus {
 // runLink lets the link send and fetch, and the bank take what has come.
 func (t *tenant) runLink(h handling) {
 	t.repeatForgottenOrders()
-	err := t.first.RunLink(t.ctx, t.name)
+	err := t.first.RunLink(t.ctx, t.account())
 	hasStoppedBatch := isRefusedAs(err, "link_down") && strings.Contains(err.Error(), "is stopped by")
 	if !hasStoppedBatch {
 		t.must(err)
@@ -73,7 +79,7 @@ func (t *tenant) fetch(files []double.File) {
 		// Rejects of payouts that a restore has lost match nothing. Staff ask the bank, and dismiss the file.
 		if f.Status == "refused" && strings.Contains(f.Reason, "rejected entries") && slices.ContainsFunc(t.allOrders, func(o *order) bool { return o.isLost }) {
 			t.must(t.together(func(o *operator.Operator) error {
-				_, err := operator.Post[admin.LinkRun](t.ctx, o, "/admin/v1/link/dismiss?tenant="+t.name, map[string]any{"sha256": f.SHA256})
+				_, err := operator.Post[admin.LinkRun](t.ctx, o, "/admin/v1/link/dismiss?tenant="+t.account(), map[string]any{"sha256": f.SHA256})
 				return err
 			}))
 			continue
@@ -86,7 +92,7 @@ func (t *tenant) fetch(files []double.File) {
 		}
 		held++
 		t.must(t.together(func(o *operator.Operator) error {
-			_, err := o.AcceptFile(t.ctx, t.name, string(f.SHA256))
+			_, err := o.AcceptFile(t.ctx, t.account(), string(f.SHA256))
 			return err
 		}))
 	}
@@ -101,7 +107,7 @@ func (t *tenant) resendLostBatches() {
 		if b.Status != "sent" || t.hasArrived(b.MessageID) {
 			continue
 		}
-		err := t.together(func(o *operator.Operator) error { return o.ResendBatch(t.ctx, t.name, b.Number) })
+		err := t.together(func(o *operator.Operator) error { return o.ResendBatch(t.ctx, t.account(), b.Number) })
 		if !isRefusedAs(err, "invalid_batch_state") {
 			t.must(err)
 		}
@@ -137,9 +143,9 @@ func (w *world) filesIn(dir string) (paths []string) {
 
 // filesToTheBank and filesFromTheBank return what staff have carried, and the copies that a link keeps.
 func (t *tenant) filesToTheBank() []string {
-	return slices.Concat(t.sent, t.filesIn(t.path("link", t.name, "sent")))
+	return slices.Concat(t.sent, t.filesIn(t.path("link", t.account(), "sent")))
 }
 
 func (t *tenant) filesFromTheBank() []string {
-	return slices.Concat(t.imported, t.filesIn(t.path("link", t.name, "fetched")))
+	return slices.Concat(t.imported, t.filesIn(t.path("link", t.account(), "fetched")))
 }

@@ -10,11 +10,14 @@ import (
 // meetings counts the objects on which two features have met. An object is a payout, a credit, a payment, a hold or a card.
 type meetings struct {
 	counts  map[[2]feature]int
+	events  map[string]int       // how often something has happened that concerns no single object
 	objects map[string][]feature // of the present story
 	open    map[string]bool      // those that are still under way
 }
 
-func newMeetings() *meetings { return &meetings{counts: map[[2]feature]int{}} }
+func newMeetings() *meetings {
+	return &meetings{counts: map[[2]feature]int{}, events: map[string]int{}}
+}
 
 func (m *meetings) beginStory() {
 	m.objects = map[string][]feature{}
@@ -33,6 +36,9 @@ func (m *meetings) note(object string, acted ...feature) {
 		m.objects[object] = append(m.objects[object], f)
 	}
 }
+
+// count says that something has happened once more.
+func (m *meetings) count(event string) { m.events[event]++ }
 
 // begin is note for an object that is under way from now on, so that whatever happens to the site meets it.
 func (m *meetings) begin(object string, acted ...feature) {
@@ -74,6 +80,12 @@ func (m *meetings) String() string {
 	text := fmt.Sprintf("%d pairs of features or APIs have met on one object. Each pair stands once, with its number of objects:\n", len(m.counts))
 	for _, f := range slices.Sorted(maps.Keys(partners)) {
 		text += fmt.Sprintf("  %-15s%s\n", f, strings.Join(slices.Sorted(slices.Values(partners[f])), ", "))
+	}
+	if len(m.events) > 0 {
+		text += "This has happened at firms with several banks:\n"
+	}
+	for _, event := range slices.Sorted(maps.Keys(m.events)) {
+		text += fmt.Sprintf("  %6d %s\n", m.events[event], event)
 	}
 	return text
 }

@@ -125,7 +125,7 @@ var someDays = argument{draw: func(r *rand.Rand) int64 { return 1 + r.Int64N(5) 
 var operations []operation
 
 func init() {
-	operations = slices.Concat(beginnings(), customerOperations(), cardOperations(), bankOperations(), staffOperations(), siteOperations(), feedOperations(), measuringOperations())
+	operations = slices.Concat(beginnings(), customerOperations(), cardOperations(), bankOperations(), staffOperations(), siteOperations(), feedOperations(), measuringOperations(), severalBanksOperations())
 }
 
 func beginnings() []operation {
@@ -240,7 +240,7 @@ func siteOperations() []operation {
 		onSite("crash", crashes, 2, (*world).crash),
 		onSite("offsite-store", offsiteCopy, 2, (*world).moveStore, oneOf("back", "away")),
 		onSite("back-up", restores, 3, (*world).backUp),
-		onSite("restore", restores, 2, (*world).restore, oneOf("from-file", "from-store"), oneOf("orders-first", "statements-first")),
+		onSite("restore", restores, 2, (*world).restore, oneOf("from-file", "from-store"), oneOf(ordersFirst, statementsFirst)),
 	}
 }
 

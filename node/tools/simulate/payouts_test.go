@@ -167,7 +167,7 @@ func (t *tenant) send(h handling) {
 	}
 	t.repeatForgottenOrders()
 	var file bytes.Buffer
-	batch, err := t.first.ExportPayouts(t.ctx, t.name, t.format(), 0, &file)
+	batch, err := t.first.ExportPayouts(t.ctx, t.account(), t.format(), 0, &file)
 	if isRefusedAs(err, "nothing_to_export") {
 		return
 	}
@@ -270,10 +270,11 @@ func (t *tenant) judgeSent(o *order) {
 	if !o.isReleased && o.returns == nil {
 		t.noteLeaving(o.payee, o.reference)
 	}
-	hasArrived := t.bank != nil && t.bank.Given[o.digits()] > 0
+	hasArrived := slices.ContainsFunc(t.sides, func(side *bankSide) bool { return side.bank != nil && side.bank.Given[o.digits()] > 0 })
 	if hasArrived || o.isGivenBack {
 		t.fail(paidOnce, "%s has sent %s, which has arrived before: %v, or was given back: %v", t.name, o.reference, hasArrived, o.isGivenBack)
 	}
+	t.judgeSender(o)
 	o.isSent = true
 	o.refusedIn = nil
 }
@@ -288,7 +289,7 @@ func (t *tenant) judgePaid(o *order) {
 }
 
 func (t *tenant) returnPayout(s step) {
-	o, _, found := fromNewest(those(t.allOrders, func(o *order) bool { return o.timesPaid > 0 && !o.isReturned }), s.number(0))
+	o, _, found := fromNewest(those(t.ordersHere(), func(o *order) bool { return o.timesPaid > 0 && !o.isReturned }), s.number(0))
 	if found {
 		o.isReturned = true
 		t.bank.BringBack(o.digits())
@@ -302,7 +303,7 @@ func (t *tenant) returnPayoutOvernight(s step) {
 		t.returnPayout(s)
 		return
 	}
-	o, _, found := fromNewest(those(t.allOrders, func(o *order) bool { return o.timesPaid > 0 && !o.isReturned && o.returns == nil }), s.number(0))
+	o, _, found := fromNewest(those(t.ordersHere(), func(o *order) bool { return o.timesPaid > 0 && !o.isReturned && o.returns == nil }), s.number(0))
 	if found {
 		o.isReturned = true
 		o.isRestated = true
@@ -323,7 +324,7 @@ func (t *tenant) askTheBank() {
 
 func (t *tenant) failPayouts(isNeverPaid func(*order) bool) {
 	open := t.ordersAt(underWay)
-	for _, o := range those(t.allOrders, isNeverPaid) {
+	for _, o := range those(t.ordersHere(), isNeverPaid) {
 		isOpen := slices.Contains(open, o) || o.returns != nil && t.api.(returner).isReturnOpen(o)
 		if isOpen {
 			o.isDropped = true

@@ -43,6 +43,9 @@ type order struct {
 	payer           string  // the holder type of the payer whom it names, or empty
 	namesFee        bool    // a ledger's program has given the fee, which may be 0
 
+	bankAccount string // that a ledger's program names, or empty
+	leavesFrom  string // the bank account of a ledger's payout
+
 	refusedIn *refusal // if the bank has refused its latest file
 
 	isSent      bool // it has gone to the bank or the blockchain, and has not been requeued since
@@ -86,6 +89,7 @@ func (o *order) cost() int64 {
 
 // refusal is the bank's mail that it will pay nothing of a file.
 type refusal struct {
+	bankAccount string
 	batch       uint64
 	isForHeader bool
 	restores    int // how many the site had had by then
@@ -103,6 +107,7 @@ const (
 
 // credit is money that a payer has sent to the bank or to a deposit address.
 type credit struct {
+	bankAccount  string
 	reference    string // the bank's
 	customer     string // whom the payer meant
 	amount       int64
@@ -170,6 +175,12 @@ type closing struct {
 	trialBalances map[string]string // by ledger
 }
 
+// movementID names a movement among those of all banks of an API.
+type movementID struct {
+	bankAccount string
+	number      int
+}
+
 // acknowledged is what one API has acknowledged, and a restore takes back.
 type acknowledged struct {
 	moved       map[string]int64 // by customer: all that has not come or gone through the bank
@@ -179,7 +190,7 @@ type acknowledged struct {
 	orders      int // how many of the records' orders the node has had
 
 	assigned       map[string]assignment // by the id of a deposit in suspense
-	closedMistakes map[int]bool          // the lines of wrong files that staff have closed, by the numbers of their movements
+	closedMistakes map[movementID]bool   // the lines of wrong files that staff have closed
 	bookedFirst    map[*credit]int64     // the amount of a recalled credit if staff have booked it to the heir before its recall, or else that of the recall
 	timesReturned  map[*credit]int       // how often staff have approved the return of a credit
 
@@ -188,13 +199,18 @@ type acknowledged struct {
 
 	suspended, gone map[string]bool // by customer
 	stolen, blocked map[string]bool // by the number of a card
+
+	defaultAccount string          // the bank account that pays a payout which names none
+	own            map[string]bool // whether each bank account that is bound holds the firm's own money
+	retired        map[string]bool // by bank account
 }
 
 func newAcknowledged() acknowledged {
 	return acknowledged{
-		moved: map[string]int64{}, assigned: map[string]assignment{}, closedMistakes: map[int]bool{}, timesReturned: map[*credit]int{}, bookedFirst: map[*credit]int64{},
+		moved: map[string]int64{}, assigned: map[string]assignment{}, closedMistakes: map[movementID]bool{}, timesReturned: map[*credit]int{}, bookedFirst: map[*credit]int64{},
 		answered: map[*refusal]refusalAnswer{}, bookedShares: map[int]bool{},
 		suspended: map[string]bool{}, gone: map[string]bool{}, stolen: map[string]bool{}, blocked: map[string]bool{},
+		defaultAccount: mainAccount, own: map[string]bool{mainAccount: false}, retired: map[string]bool{},
 	}
 }
 
@@ -213,6 +229,8 @@ func (a acknowledged) cloneAcknowledged() acknowledged {
 	a.gone = maps.Clone(a.gone)
 	a.stolen = maps.Clone(a.stolen)
 	a.blocked = maps.Clone(a.blocked)
+	a.own = maps.Clone(a.own)
+	a.retired = maps.Clone(a.retired)
 	return a
 }
 

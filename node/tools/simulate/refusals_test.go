@@ -33,13 +33,13 @@ func (t *tenant) sendRefusedBatch(s step) {
 
 func (t *tenant) refuse(file []byte, batch uint64, orders []*order, how string) {
 	t.must(t.bank.Refuse(file, how == entryByEntry))
-	r := &refusal{batch: batch, isForHeader: how == forItsHeader, restores: t.restores, orders: orders}
+	r := &refusal{bankAccount: t.accountName, batch: batch, isForHeader: how == forItsHeader, restores: t.restores, orders: orders}
 	t.refusals = append(t.refusals, r)
 	for _, o := range orders {
 		o.refusedIn = r
 		t.meetings.note(o.reference, refusedFiles)
 	}
-	t.logEvent("  the bank of %s refuses batch %d %s", t.name, batch, how)
+	t.logEvent("  the bank of %s refuses batch %d %s", t.account(), batch, how)
 }
 
 // batchOf looks up the number of a file that the link has sent.
@@ -60,7 +60,7 @@ func (t *tenant) ordersLeftIn(r *refusal) []*order {
 
 // answerRefusals works off the bank's mail, and does so again if a restore has undone that work.
 func (t *tenant) answerRefusals() {
-	for _, r := range those(t.refusals, func(r *refusal) bool { return t.answered[r] == unanswered }) {
+	for _, r := range those(t.refusals, func(r *refusal) bool { return r.bankAccount == t.accountName && t.answered[r] == unanswered }) {
 		if r.isForHeader && t.isInUS() {
 			t.setACHProfile(fmt.Sprint("EXAMPLE ", r.batch))
 		}
@@ -87,7 +87,7 @@ func (t *tenant) requeue(r *refusal) error {
 	var done admin.Batch
 	command := func(o *operator.Operator) (err error) {
 		in := object{"number": r.batch, "reference": fmt.Sprint("CASE-", r.batch)}
-		done, err = operator.Post[admin.Batch](t.ctx, o, "/admin/v1/payouts/requeue?tenant="+t.name, in)
+		done, err = operator.Post[admin.Batch](t.ctx, o, "/admin/v1/payouts/requeue?tenant="+t.account(), in)
 		return err
 	}
 	for range 2 {
@@ -117,7 +117,7 @@ func (t *tenant) noteAnswer(r *refusal, how refusalAnswer) {
 // batch and in doubt, so staff ask the bank.
 func (t *tenant) noteDisputedRefusal(a admin.Alarm) {
 	for _, r := range t.refusals {
-		if a.Node != fmt.Sprint(t.name, "/", r.batch) {
+		if a.Node != fmt.Sprint(t.tenantAt(r.bankAccount), "/", r.batch) {
 			continue
 		}
 		t.noteAnswer(r, byOutcomes)

@@ -34,13 +34,23 @@ type backup struct {
 // mark is how far one API had come at a backup.
 type mark struct {
 	known           acknowledged
-	sent, imported  []string // the files of the bank account
+	banks           map[string]bankMark // by bank account
 	givenBack, lost []*order
 }
 
+// bankMark is how far one bank account had come at a backup.
+type bankMark struct {
+	sent, imported []string
+	hasLink        bool
+}
+
 func (t *tenant) mark() mark {
+	banks := map[string]bankMark{}
+	t.atEachBank(func() {
+		banks[t.accountName] = bankMark{sent: t.filesToTheBank(), imported: t.filesFromTheBank(), hasLink: t.link != nil}
+	})
 	return mark{
-		known: t.cloneAcknowledged(), sent: t.filesToTheBank(), imported: t.filesFromTheBank(),
+		known: t.cloneAcknowledged(), banks: banks,
 		givenBack: those(t.allOrders, func(o *order) bool { return o.isGivenBack && !o.mustCancel }),
 		lost:      those(t.allOrders, func(o *order) bool { return o.isLost }),
 	}
@@ -58,6 +68,16 @@ func (w *world) backUp(step) {
 	b.point = point.Entry
 	w.backups = append(w.backups, b)
 }
+
+// These are the times at which a ledger's program may order its lost payouts again.
+const (
+	ordersBeforeBinding  = "orders-before-binding"
+	ordersBeforeResuming = "orders-before-resuming"
+	ordersFirst          = "orders-first" // after the resumption, and before the statements
+	statementsFirst      = "statements-first"
+)
+
+var orderTimes = []string{ordersBeforeBinding, ordersBeforeResuming, ordersFirst, statementsFirst}
 
 // maxBackupAge is how far a restore goes back at most.
 const maxBackupAge = 75 * 24 * time.Hour
@@ -95,7 +115,7 @@ func (w *world) restore(s step) {
 		return o.Call(w.ctx, http.MethodPost, "/admin/v1/audit/origin", admin.NewOrigin{}, new(admin.Signer))
 	}))
 	for _, t := range w.tenantsWithBanks() {
-		t.catchUpWithTheBank(b.marks[t], s.arguments[1] == "orders-first")
+		t.catchUpWithTheBank(b.marks[t], s.arguments[1])
 	}
 	w.redo(b)
 }
@@ -181,17 +201,25 @@ func (w *world) resume(tenant string, sent []string) {
 	}))
 }
 
-// catchUpWithTheBank is step 6 of the runbook. A ledger's program orders its lost payouts again before or after the statements.
-func (t *tenant) catchUpWithTheBank(m mark, ordersFirst bool) {
-	t.resume(t.name, since(m.sent, t.filesToTheBank()))
-	if ordersFirst {
+// catchUpWithTheBank is step 6 of the runbook. A ledger's program orders its lost payouts again at one of the orderTimes.
+func (t *tenant) catchUpWithTheBank(m mark, orderTime string) {
+	if t.hasSeveralBanks() || len(t.numbered) > 0 {
+		t.setUpBanksAgain(m, orderTime)
+	}
+	var sent []string
+	t.atEachBank(func() { sent = append(sent, since(m.banks[t.accountName].sent, t.filesToTheBank())...) })
+	t.resume(t.name, sent)
+	if orderTime == ordersFirst {
 		t.repeatForgottenOrders()
 	}
-	for _, path := range since(m.imported, t.filesFromTheBank()) {
-		t.importFile(path)
-	}
+	t.atEachBank(func() {
+		for _, path := range since(m.banks[t.accountName].imported, t.filesFromTheBank()) {
+			t.importFile(path)
+		}
+	})
+	t.retireWhatIsDue()
 	t.repeatForgottenOrders()
-	t.clearLines()
+	t.atEachBank(t.clearLines)
 	t.forgetUnsentReturns()
 }
 
@@ -218,7 +246,11 @@ func (w *world) redo(b backup) {
 	for _, request := range w.requests[b.requests:] {
 		request()
 	}
-	for _, t := range those(w.tenants, func(t *tenant) bool { return t.link != nil }) {
-		t.startLink()
+	for _, t := range w.tenants {
+		t.atEachBank(func() {
+			if t.link != nil {
+				t.startLink()
+			}
+		})
 	}
 }

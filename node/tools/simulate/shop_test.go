@@ -61,7 +61,7 @@ func posting(debit, credit string, amount int64) []object {
 }
 
 func (s *shop) open() {
-	iban, bic := "DE44500105175407324931", "INGDDEFFXXX"
+	iban, bic := europeanAccounts[mainAccount][0], europeanAccounts[mainAccount][1]
 	if s.isInUS() {
 		iban, bic = usAccounts[ledgerName], usRouting
 	}
@@ -234,7 +234,7 @@ func (s *shop) borrow(next step) {
 }
 
 func (s *shop) submit(o *order) bool {
-	var ordered struct{ ID string }
+	var ordered struct{ ID, BankAccount string }
 	payee := object{"name": fullNames[o.payee], "iban": payeeAccounts[o.payee]}
 	in := object{"reference": o.reference, "debit": accountOf(o.customer), "amount": o.amount, "payee": payee}
 	if o.payer != "" {
@@ -244,13 +244,17 @@ func (s *shop) submit(o *order) bool {
 		in["fee"] = object{"credit": "sales", "amount": o.fee}
 		in["metadata"] = object{"order": o.reference}
 	}
+	s.avoidRetiredAccount(o)
+	if o.bankAccount != "" {
+		in["bankAccount"] = o.bankAccount
+	}
 	byACH := func(account, speed string) string {
 		delete(payee, "iban")
 		maps.Copy(payee, usPayees[o.payee])
 		payee["accountNumber"], in["speed"] = account, speed
 		return s.program.refusalOf("/payouts", in, &ordered, cannotPay...)
 	}
-	isOrdered := s.isInUS() && s.orderByACH(o, byACH) || !s.isInUS() && s.program.post("/payouts", in, &ordered, cannotPay...)
+	isOrdered := s.isInUS() && s.orderByACH(o, byACH) || !s.isInUS() && s.program.post("/payouts", in, &ordered, s.refusalsOf(o)...)
 	if !isOrdered {
 		return false
 	}
@@ -258,6 +262,7 @@ func (s *shop) submit(o *order) bool {
 		s.fail(paidOnce, "the lost payout %s has the id %s now, and had %s", o.reference, ordered.ID, o.id)
 	}
 	o.id = ordered.ID
+	s.notePayingAccount(o, ordered.BankAccount)
 	return true
 }
 
@@ -289,11 +294,11 @@ func (s *shop) payouts(at stage) (ids []string) {
 
 func (s *shop) tryAlone(customer string) string {
 	account := accountOf(customer)
-	if s.readKey.call(http.MethodPost, "/transactions", object{"postings": posting("bank", account, 777)}, nil).isGood() {
+	if s.readKey.call(http.MethodPost, "/transactions", object{"postings": posting(s.asset(), account, 777)}, nil).isGood() {
 		return "a posting with a reading key"
 	}
 	l, _, found := fromNewest(those(s.waitingLines(), func(l line) bool { return l.Amount > 0 }), 0)
-	postings := slices.Concat(posting("bank", account, l.Amount), posting("capital", account, 777))
+	postings := slices.Concat(posting(s.asset(), account, l.Amount), posting("capital", account, 777))
 	if found && s.hasGuards && s.bankKey.call(http.MethodPost, "/bank/lines/"+l.ID+"/book", object{"postings": postings}, nil).isGood() {
 		return "a booking of more than its line"
 	}

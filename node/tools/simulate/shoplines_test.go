@@ -6,11 +6,19 @@ import (
 
 // A ledger's accountants clear statement lines through the ledger API. Its treasurers book charges and own money in the console.
 
-func (s *shop) waitingLines() []line { return listAll[line](s, "/bank/lines?status=waiting") }
+func (s *shop) waitingLines() []line { return s.linesHere("status=waiting") }
+
+// linesHere lists lines of the bank account at hand.
+func (s *shop) linesHere(query string) []line {
+	if s.hasSeveralBanks() {
+		query += "&bankAccount=" + s.accountName
+	}
+	return listAll[line](s, "/bank/lines?"+query)
+}
 
 // isBookedAlready reports whether another line has the money of one that may be a repeat.
 func (s *shop) isBookedAlready(l line) bool {
-	return slices.ContainsFunc(listAll[line](s, "/bank/lines?order=desc"), func(other line) bool {
+	return slices.ContainsFunc(s.linesHere("order=desc"), func(other line) bool {
 		hasEnded := other.Status == "booked" || other.Reason == "split"
 		return hasEnded && other.atBank() == l.atBank() && other.Amount == l.Amount
 	})
@@ -25,18 +33,18 @@ func (s *shop) book(l line, p purpose) bool {
 	if needsNoForce && s.treasurers != nil {
 		return s.treasurers.decide(l, "Book ", "account", account)
 	}
-	return s.program.post("/bank/lines/"+l.ID+"/book", object{"postings": l.postingsWith(account), "force": true, "noPayout": s.hasGuards}, nil, mayWait...)
+	return s.program.post("/bank/lines/"+l.ID+"/book", object{"postings": s.postingsOf(l, account), "force": true, "noPayout": s.hasGuards}, nil, mayWait...)
 }
 
-func (l line) postingsWith(account string) any {
+func (s *shop) postingsOf(l line, account string) any {
 	if l.Amount < 0 {
-		return posting(account, "bank", -l.Amount)
+		return posting(account, s.asset(), -l.Amount)
 	}
-	return posting("bank", account, l.Amount)
+	return posting(s.asset(), account, l.Amount)
 }
 
 func (s *shop) bookBlindly(l line, customer string) bool {
-	in := object{"postings": l.postingsWith(accountOf(customer)), "force": true}
+	in := object{"postings": s.postingsOf(l, accountOf(customer)), "force": true}
 	return s.program.post("/bank/lines/"+l.ID+"/book", in, nil, append([]string{"line_may_be_payout"}, mayWait...)...)
 }
 

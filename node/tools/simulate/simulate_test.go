@@ -52,6 +52,9 @@ func TestYears(t *testing.T) {
 		if isWished && wish("BUSY", 0) != 0 {
 			s = busyStoryOf(seed, int64(days), inUS)
 		}
+		if isWished && wish("BANKS", 0) != 0 {
+			s = banksStoryOf(seed, int64(days))
+		}
 		tell(t, fmt.Sprint("SEED=", seed), s, o)
 	}
 	t.Log(met)
@@ -59,6 +62,10 @@ func TestYears(t *testing.T) {
 
 func TestAWeekOfTheBusyFirm(t *testing.T) {
 	tell(t, "BUSY=1 DAYS=7 SEED=1", busyStoryOf(1, 7, false), options{})
+}
+
+func TestAMonthOfTheFirmThatChangesABank(t *testing.T) {
+	tell(t, "BANKS=1 DAYS=30 SEED=1", banksStoryOf(1, 30), options{})
 }
 
 // tell plays a story, and reports how it has ended.
@@ -192,7 +199,11 @@ func TestASeedHasOneStoryWhichIsReadAsItIsWritten(t *testing.T) {
 		if err != nil || read.String() != storyOf(seed, 365).String() || s.String() == storyOf(seed+1, 365).String() {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
-		for _, next := range s {
+		withBanks, err := parseStory(banksStoryOf(seed, 365).String())
+		if err != nil || withBanks.String() != banksStoryOf(seed, 365).String() {
+			t.Fatalf("seed %d with several banks: %v", seed, err)
+		}
+		for _, next := range slices.Concat(s, withBanks) {
 			used[next.name] = true
 		}
 	}

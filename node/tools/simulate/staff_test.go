@@ -21,6 +21,7 @@ type line struct {
 	ID, BankReference string
 	Amount            int64
 	Status, Reason    string
+	TransactionID     string
 }
 
 var (
@@ -38,7 +39,7 @@ func (w *world) alarms() []admin.Alarm {
 
 // waiting returns what coffer payment waiting shows.
 func (t *tenant) waiting() (all []admin.WaitingLine) {
-	for query := (url.Values{"tenant": {t.name}}); ; {
+	for query := (url.Values{"tenant": {t.account()}}); ; {
 		var page admin.WaitingLines
 		t.must(t.first.Call(t.ctx, http.MethodGet, "/admin/v1/payments/waiting?"+query.Encode(), nil, &page))
 		all = append(all, page.Lines...)
@@ -50,6 +51,11 @@ func (t *tenant) waiting() (all []admin.WaitingLine) {
 }
 
 func (t *tenant) workQueue() {
+	t.atEachBank(t.workQueueHere)
+	t.retireWhatIsDue()
+}
+
+func (t *tenant) workQueueHere() {
 	t.repeatForgottenOrders()
 	t.decideRevivedPayouts()
 	t.approvePayouts()
@@ -69,7 +75,7 @@ func (t *tenant) workQueue() {
 func (t *tenant) remedy(a admin.Alarm) {
 	switch a.Kind {
 	case "payout_in_doubt", "payout_overdue", "bank_silent":
-		if t.bank != nil && strings.Contains(a.Node, t.name) {
+		if t.bank != nil && t.isAboutThisBank(a) {
 			t.askTheBank()
 		}
 	case "acts_alone", "payout_accepted_late":
@@ -86,9 +92,12 @@ func (t *tenant) remedy(a admin.Alarm) {
 		if t.bank != nil && strings.Contains(a.Node, t.name) {
 			t.withdrawMistakes()
 		}
+		if t.isAboutThisBank(a) && strings.Contains(a.Reason, "import its next statement") {
+			t.owesStatement = true
+		}
 	case "payouts_left_out":
-		if a.Node == t.name && len(t.bankAPI().waitingLines()) == 0 { // Clearing a line might yet cover it.
-			_, err := t.first.FailLeftOut(t.ctx, t.name, payoutID.FindString(a.Reason))
+		if a.Node == t.account() && len(t.bankAPI().waitingLines()) == 0 { // Clearing a line might yet cover it.
+			_, err := t.first.FailLeftOut(t.ctx, t.account(), payoutID.FindString(a.Reason))
 			if isRefusedAs(err, "payout_not_left_out") && t.isInUS() { // A corrected payout has been stopped since, and the alarm stays.
 				return
 			}
@@ -97,7 +106,7 @@ func (t *tenant) remedy(a admin.Alarm) {
 			t.failNextLeftOut()
 		}
 	case "exports_paused":
-		if t.tenantOf(a.Node) == nil { // An earlier release has named its bank account, and it has no business.
+		if ledger, _, _ := strings.Cut(a.Node, "@"); t.tenantOf(ledger) == nil { // An earlier release has named its bank account, and it has no business.
 			t.resume(a.Node, nil)
 		}
 	case "offsite_damaged":
@@ -134,7 +143,7 @@ func (t *tenant) clearLines() {
 	for _, l := range slices.Clone(lines) {
 		at := slices.IndexFunc(lines, func(now line) bool { return now.ID == l.ID })
 		if at >= 0 && lines[at].Reason != "screening" && lines[at].Reason != "payout_lost" {
-			t.logEvent("  at %s, staff look at the line %+v", t.name, lines[at])
+			t.logEvent("  at %s, staff look at the line %+v", t.account(), lines[at])
 			t.clear(lines[at])
 			lines = t.bankAPI().waitingLines()
 		}
@@ -169,7 +178,7 @@ func (t *tenant) movementOf(l line) double.Movement {
 			return m
 		}
 	}
-	t.fail(depositsReach, "%s has the line %+v, which the bank has not booked", t.name, l)
+	t.fail(depositsReach, "%s has the line %+v, which the bank has not booked", t.account(), l)
 	return double.Movement{}
 }
 
@@ -180,9 +189,12 @@ func (t *tenant) clear(l line) {
 		t.meetings.note(t.objectOf(p.credit), staffWork)
 	}
 	ledger, isLedger := t.api.(*shop)
+	if p.isPlain && l.Reason == "no_match" {
+		t.fail(needsNobody, "at %s, the line %+v waits, although the bank has said whose it is: %+v", t.account(), l, m)
+	}
 	switch {
 	case t.isMistake(m) && l.Amount > 0:
-		t.closedMistakes[m.Number] = t.dismiss(l)
+		t.closedMistakes[movementID{t.accountName, m.Number}] = t.dismiss(l)
 	case l.Reason == "maybe_repeat" && isLedger && ledger.isBookedAlready(l):
 		t.dismiss(l)
 	case l.Reason == "recalled" && t.dismissWithItsOpposite(l, l.atBank()):
@@ -192,6 +204,8 @@ func (t *tenant) clear(l line) {
 		t.api.(*virtuOZAPI).clearNetDebit(l, m.Shares)
 	case isExplained && p.kind == inTheBooks:
 		t.dismiss(l)
+	case p.transfer != nil:
+		ledger.clearTransfer(l, p.transfer)
 	case isExplained:
 		t.bankAPI().book(l, p)
 	default:
@@ -284,7 +298,7 @@ func (t *tenant) importsAlone(customer string) bool {
 	row := fmt.Appendf(nil, "reference,amount_minor,currency,details\n%s,777,%s,%s\n", t.reference("forged"), t.bank.Currency, t.bankAPI().payInText(customer))
 	forged := t.write("forged.csv", row)
 	return t.succeedsAlone(func(o *operator.Operator) error {
-		_, err := o.ImportFile(t.ctx, t.name, forged)
+		_, err := o.Import(t.ctx, t.csvFile(forged))
 		return err
 	})
 }

@@ -25,7 +25,9 @@ type tenant struct {
 	name string
 	api  product
 	records
-	bankSide // without a bank at MyPayVerse
+	*bankSide             // the one at hand, at which steps happen; without a bank at MyPayVerse
+	sides     []*bankSide // one for each bank account, the oldest first
+	firm
 
 	approverIsAway int     // for so many days, before the next approval
 	ending         *windUp // nil unless the story winds the API up
@@ -120,6 +122,9 @@ func (w *world) open(s step) {
 		return
 	}
 	t := &tenant{world: w, name: name, records: records{acknowledged: newAcknowledged(), stopped: map[string]bool{}}}
+	t.bankSide = &bankSide{accountName: mainAccount}
+	t.sides = []*bankSide{t.bankSide}
+	t.chosenDefault = mainAccount
 	t.api = map[string]product{
 		ledgerName: &shop{tenant: t},
 		aevion:     &aevionAPI{clerks: clerks{tenant: t}},

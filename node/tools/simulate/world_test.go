@@ -34,6 +34,9 @@ const (
 	allCanLeave   rule = "when the bank is wound up, every balance leaves once, or names the case that holds it"
 	noEventLost   rule = "each consumer of the feed agrees with the ledger, or has been told why not"
 	needsNobody   rule = "if the bank makes no mistake, no deposit with a reference, payout or return needs a person"
+	rightBankPays rule = "a payout leaves from the bank account that it names or from the default, and never from a retired one"
+	movedOnce     rule = "each transfer between the firm's own bank accounts is booked once"
+	coverIsTrue   rule = "safeguarding reports no more cover than the banks hold for customers, and no shortfall if they hold enough"
 	manualWorks   rule = "each request gets an answer that the manual foresees"
 )
 

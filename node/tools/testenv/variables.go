@@ -29,6 +29,7 @@ var Years = Variables{
 	"DAYS":   {1, 9999},
 	"US":     {0, 1},
 	"BUSY":   {0, 1},
+	"BANKS":  {0, 1},
 	"HABITS": {0, 1},
 	"WAIT":   {1, 9999},
 	"SHRINK": {0, 999_999_999},
