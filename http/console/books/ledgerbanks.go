@@ -61,7 +61,7 @@ func holdingOf(b *book.Bank) string {
 func (v ledgerVisit) bankSection(b *book.Bank) console.Section {
 	binding, _ := payment.BindingOf(v.View, b.Tenant)
 	facts := append(v.bankDetails(b),
-		console.F("Holds", holdingOf(b)), console.F("Default for payouts in", strings.Join(b.DefaultFor(v.View), ", ")), console.F("Added", v.Day(b.BoundAt)),
+		console.F("Holds", holdingOf(b)), console.F("Default for", strings.Join(b.DefaultFor(v.View), ", ")), console.F("Added", v.Day(b.BoundAt)),
 	)
 	section := console.Titled("Bank account " + b.Name())
 	if binding.RetiredAt != 0 {

@@ -2,11 +2,14 @@ package journeys_test
 
 import (
 	"net/http"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"coffer/fsm/identity"
 	"coffer/http/console/consoletest"
+	"coffer/http/service/bank/banklink/double"
 	"coffer/http/service/page/pagetest"
 )
 
@@ -48,8 +51,8 @@ func (o *treasury) linksWork(page *pagetest.Page) {
 
 func TestTheBankPageListsEachBankAccount(t *testing.T) {
 	o := openTwoBanks(t)
-	o.linksWork(o.tess.Get(bankPage).Reads("Bank accounts of shop", "Bank account main", consoletest.ShopIBAN, "Default for payouts in EUR", "bank 20.00 EUR",
-		"Bank account reserve", consoletest.ReserveIBAN, "second-bank 5.00 EUR").Lacks("retired", "own money, which", "@"))
+	o.linksWork(o.tess.Get(bankPage).Reads("Bank accounts of shop", "Bank account main", consoletest.ShopIBAN, "Default for EUR", "bank 20.00 EUR",
+		"Bank account reserve", consoletest.ReserveIBAN, "second-bank 5.00 EUR").Lacks("retired", "own money, which", "@", "could not be compared"))
 	o.tess.Get("/console/ledgers/shop/accounts/second-bank").Reads("Mirrors Bank account reserve")
 
 	o.shop.Operates("/payments/bind", map[string]any{"tenant": "shop", "bankAccount": "reserve", "own": true})
@@ -190,6 +193,47 @@ func TestAnUploadForTwoBankAccountsMakesARequestForEach(t *testing.T) {
 	}
 	o.has("bank", 120_00)
 	o.has("second-bank", 5_00)
+}
+
+func TestAHeldFileOfAFurtherBankAccountIsInTheQueue(t *testing.T) {
+	o := openTwoBanks(t)
+	g := o.linksAt(consoletest.ReserveTenant, consoletest.ReserveIBAN, "")
+	file := consoletest.ReserveStatement("20,00", ":61:260303C20,00NTRFNONREF//R1", ":86:"+o.reference)
+	if err := os.WriteFile(filepath.Join(g.Out, "day.sta"), []byte(file), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	o.runsLinkOf(consoletest.ReserveTenant)
+	o.tess.Get(waiting).Reads("Held file day.sta of shop, bank account reserve").Follows("Held file").Presses("Accept the file").Reads(asked)
+	o.theo.Get(bankFiles).Reads("The bank connection is running", "20.00 EUR from second-bank to customers:ann").Presses("Accept the file")
+	o.runsLinkOf(consoletest.ReserveTenant)
+	o.has("second-bank", 20_00)
+	o.tess.Get(bankFiles).Presses("Stop", "note", "The bank has called.")
+	o.auditLog().Reads("stopped the bank link of bank account reserve of ledger shop")
+}
+
+func TestADoubtAtAFurtherBankAccountIsNotEndedUnderTheReferenceOfItsUnmatchedLine(t *testing.T) {
+	o := openTwoBanks(t)
+	payout := o.shop.PaysOutOfReserve("rent", "Eva Example", 4_00)
+	o.shop.ReserveStates("7,00", ":61:260303C7,00NTRFNONREF//R1")
+	g := o.linksAt(consoletest.ReserveTenant, consoletest.ReserveIBAN, "channel")
+	o.runsLinkOf(consoletest.ReserveTenant)
+	receipts, err := g.Collect(double.Handling{})
+	if err != nil || len(receipts) != 1 {
+		t.Fatalf("the bank has received %v: %v", receipts, err)
+	}
+	g.Outbox = nil // The acceptance is lost.
+	g.Report(receipts[0].ID, double.DuplicateFile)
+	if err := g.Deliver(); err != nil {
+		t.Fatal(err)
+	}
+	o.runsLinkOf(consoletest.ReserveTenant)
+
+	o.tess.Get(waiting).Reads("Stuck payout rent of shop, bank account reserve").
+		Presses("Settle 4.00 EUR", "reference", "R1", "note", "By letter.").Reads("An unmatched statement line has this bank reference").
+		Presses("Settle 4.00 EUR", "reference", "DEBIT-1").Reads(asked)
+	o.theo.Get(waiting).Presses("Settle 4.00 EUR")
+	o.payoutIs(payout, "settled")
+	o.has("second-bank", -4_00)
 }
 
 func TestThePagesOfSeveralBankAccountsFitEveryScreen(t *testing.T) {

@@ -1,6 +1,7 @@
 package journeys_test
 
 import (
+	"strings"
 	"testing"
 
 	"coffer/http/console/consoletest"
@@ -84,4 +85,50 @@ func TestBookingOneSideOfATransferMatchesTheOtherThatWaits(t *testing.T) {
 	o.theo.Get(reserveReconciliation).Follows("T2").Presses("Book 30.00 EUR")
 	o.tess.Get(waiting).Reads("Nothing waits for you")
 	o.has("second-bank", 30_00)
+}
+
+func TestTheUploadOfATransfersSecondSideBooksIt(t *testing.T) {
+	o := openTwoBanks(t)
+	o.sendsToReserve("30,00", "70,00")
+	file := consoletest.ReserveStatement("30,00", ":61:260303C30,00NTRFNONREF//T2", transferText(consoletest.ShopIBAN))
+	upload(o.tess, bankFiles, "tenant", "shop", "@day.sta", file).Reads("30.00 EUR from second-bank to bank").Presses("Import the file")
+	o.theo.Get(waiting).Presses("Import the file").After(importing).Reads("1 line was booked")
+	o.tess.Get(waiting).Reads("Nothing waits for you")
+	o.has("second-bank", 30_00)
+}
+
+func TestATransferWithBothSidesInOneUploadIsBookedOnce(t *testing.T) {
+	o := openTwoBanks(t)
+	ofMain := ":20:SHOP\n:25:" + consoletest.ShopIBAN + "\n:28C:2\n:60F:C260302EUR100,00\n:61:260303D30,00NTRFNONREF//T1\n" +
+		transferText(consoletest.ReserveIBAN) + "\n:62F:C260303EUR70,00\n-\n"
+	file := ofMain + consoletest.ReserveStatement("30,00", ":61:260303C30,00NTRFNONREF//T2", transferText(consoletest.ShopIBAN))
+	importFile := func() {
+		upload(o.tess, bankFiles, "tenant", "shop", "@day.sta", file).Presses("Import the file")
+		for range 2 {
+			o.theo.Get(waiting).Presses("Import the file").After(importing)
+		}
+	}
+	importFile()
+	o.has("second-bank", 0) // Neither preview has shown a posting.
+	importFile()
+	o.has("second-bank", 30_00)
+	o.tess.Get(waiting).Reads("Nothing waits for you")
+}
+
+func TestATransferBetweenCurrenciesIsMatchedWithOneEntry(t *testing.T) {
+	o := openTwoBanks(t)
+	o.shop.Opens("asset", "USD", "dollars")
+	o.shop.Opens("equity", "USD", "exchange:usd")
+	o.shop.Opens("asset", "EUR", "exchange:eur")
+	o.shop.Operates("/payments/bind", map[string]any{"tenant": "shop", "bankAccount": "reserve", "accounts": []string{"dollars"}})
+	o.sendsToReserve("30,00", "70,00")
+	statement := consoletest.ReserveStatement("33,00", ":61:260303C33,00NTRFNONREF//T2", transferText(consoletest.ShopIBAN))
+	consoletest.BankSays(o.Bank, consoletest.ReserveTenant, strings.ReplaceAll(statement, "EUR", "USD"))
+	o.tess.Get(reserveReconciliation).Lacks("Book to")
+
+	postings := []any{consoletest.Posting("exchange:eur", "bank", 30_00), consoletest.Posting("dollars", "exchange:usd", 33_00)}
+	o.shop.Posts("/transactions", map[string]any{"date": "2026-03-03", "postings": postings})
+	opensReservesLine(o.tess).Presses("Accept the suggestion").Reads(asked)
+	o.theo.Get(reserveReconciliation).Follows("Example Ltd").Presses("Match 33.00 USD")
+	o.tess.Get(waiting).Reads("Nothing waits for you")
 }

@@ -18,12 +18,18 @@ import (
 // links gives the shop a running link to a simulated bank.
 func (o *treasury) links(trust string) *double.Gateway {
 	o.T.Helper()
+	return o.linksAt("shop", consoletest.ShopIBAN, trust)
+}
+
+// linksAt is links for any bank account of the shop.
+func (o *treasury) linksAt(tenant, iban, trust string) *double.Gateway {
+	o.T.Helper()
 	day := time.Date(2026, time.March, 3, 0, 0, 0, 0, time.UTC)
-	g := &double.Gateway{Bank: double.New(consoletest.ShopIBAN, "EUR", day), In: o.T.TempDir(), Out: o.T.TempDir()}
+	g := &double.Gateway{Bank: double.New(iban, "EUR", day), In: o.T.TempDir(), Out: o.T.TempDir()}
 	values := admin.LinkValues{Send: "file://" + g.In, Fetch: "file://" + g.Out, Trust: trust}
 	err := errors.Join(
-		o.Operator.SetLink(o.T.Context(), "shop", values, ""),
-		o.Operator.StartLink(o.T.Context(), "shop"),
+		o.Operator.SetLink(o.T.Context(), tenant, values, ""),
+		o.Operator.StartLink(o.T.Context(), tenant),
 	)
 	if err != nil {
 		o.T.Fatal(err)
@@ -33,7 +39,12 @@ func (o *treasury) links(trust string) *double.Gateway {
 
 func (o *treasury) runsLink() {
 	o.T.Helper()
-	err := o.Operator.RunLink(o.T.Context(), "shop")
+	o.runsLinkOf("shop")
+}
+
+func (o *treasury) runsLinkOf(tenant string) {
+	o.T.Helper()
+	err := o.Operator.RunLink(o.T.Context(), tenant)
 	if err != nil {
 		o.T.Fatal(err)
 	}
