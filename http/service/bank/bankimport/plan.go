@@ -244,7 +244,7 @@ func (p *planner) decide(s *source, it *item) {
 	it.certain = p.isNoRepeat(s, it, l)
 	again := s.line(it)
 	lineMayWait := l.waits != nil || l.planned
-	itemMayMatch := it.named != nil || it.reversal() || len(it.transactions) > 0
+	itemMayMatch := it.named != nil || it.reversal() || len(it.transactions) > 0 || it.counterpart != ""
 	retry := lineMayWait && itemMayMatch
 	it.isFirstFinal = s.isFinal(s.id) && !slices.ContainsFunc(l.Mentions, func(m payment.Mention) bool { return s.isFinal(m.Source) })
 	it.send = l.Learn(&again) || it.opens || it.certain || retry
