@@ -82,13 +82,6 @@ func Place(ctx *fsm.Context, h Hold) (Hold, error) {
 	return h, nil
 }
 
-// Redirect gives an open hold another account to credit.
-func Redirect(ctx *fsm.Context, id, credit store.ID) {
-	h, _ := holds.Get(ctx, id)
-	h.Credit = credit
-	holds.Put(ctx, h)
-}
-
 // Take captures an amount, at most h.Remaining, from a hold. It only removes the reservation: the caller must then post
 // the transaction, with the held account in Transaction.Covered. If final is true, Take also frees the rest and ends the
 // hold.

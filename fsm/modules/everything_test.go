@@ -223,7 +223,7 @@ func restored(b *bank.Bank) {
 	sent := payment.Sent{Number: 9, Message: "AEVION-20260302-9", Payouts: []string{"0"}}
 	before := b.Actor
 	bank.By(b, bank.Root, payment.ResumeExports, payment.Resume{Tenant: identity.AEVION, Epoch: 2, Sent: []payment.Sent{sent}})
-	bank.By(b, bank.Root, payment.ResumeExports, payment.Resume{Tenant: "bakery", Epoch: 2})
+	bank.By(b, bank.Root, payment.ResumeExports, payment.Resume{Tenant: "bakery", Epoch: 2, OfAll: true})
 	bank.By(b, bank.Root, payment.DecideRevived, payment.Revival{Tenant: "bakery", Epoch: 2})
 	b.As(before)
 }

@@ -22,7 +22,7 @@ type CorrectedDetails struct {
 // AccountKey is a keyed hash of the routing number, the number and the type of an account in the US.
 type AccountKey uint64
 
-// correctedAccount is an account to which a tenant must send no further payout.
+// correctedAccount is an account to which a ledger or a payment API must send no further payout, from any of its bank accounts.
 type correctedAccount struct {
 	Tenant string     `cbor:"1,keyasint"`
 	Key    AccountKey `cbor:"2,keyasint"`
@@ -30,7 +30,7 @@ type correctedAccount struct {
 }
 
 func correctedAt(tenant string, key AccountKey) numbered {
-	return store.PairOf(store.Text(tenant), store.Uint64(key))
+	return store.PairOf(store.Text(LedgerOf(tenant)), store.Uint64(key))
 }
 
 var correctedAccounts = store.NewTable("payment.corrected_accounts", func(c *correctedAccount) numbered { return correctedAt(c.Tenant, c.Key) }).Since(5)
@@ -46,7 +46,7 @@ func CorrectedBy(r store.Reader, tenant string, key AccountKey) (payout store.ID
 
 // HasCorrections reports whether a notification has replaced any account that a tenant pays to.
 func HasCorrections(r store.Reader, tenant string) bool {
-	for range correctedAccounts.Scan(r, store.Text(tenant), nil) {
+	for range correctedAccounts.Scan(r, store.Text(LedgerOf(tenant)), nil) {
 		return true
 	}
 	return false
@@ -58,7 +58,7 @@ func (p *Payment) correct(ctx *fsm.Context, a *ACHAnswer) {
 	p.Out.ACH.Correction = Correction{Code: a.Code, Details: a.Details}
 	p.save(ctx)
 	if a.Old != 0 {
-		correctedAccounts.Put(ctx, correctedAccount{Tenant: p.holder(), Key: a.Old, Payout: p.ID})
+		correctedAccounts.Put(ctx, correctedAccount{Tenant: LedgerOf(p.holder()), Key: a.Old, Payout: p.ID})
 	}
 	correctedAccounts.Delete(ctx, correctedAt(p.holder(), a.New))
 }

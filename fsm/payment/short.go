@@ -27,6 +27,11 @@ func Short(r store.Reader, tenant string) func(*Payment) bool {
 		return func(*Payment) bool { return false }
 	}
 	recalls := sync.OnceValue(func() recalled { return waitingRecalls(r, tenant) })
+	// Only the main account can have recalls from before version 5, and they hold back the payouts of all bank accounts.
+	ofMain := recalls
+	if LedgerOf(tenant) != tenant {
+		ofMain = sync.OnceValue(func() recalled { return waitingRecalls(r, LedgerOf(tenant)) })
+	}
 	return func(p *Payment) bool {
 		if p.ReturnsLine() {
 			return recalls().lines[p.Out.Line] || IsRecalled(r, tenant, p.Out.Line)
@@ -37,7 +42,7 @@ func Short(r store.Reader, tenant string) func(*Payment) bool {
 			}
 		}
 		a, _ := ledger.Get(r, p.Wallet)
-		withheld := max(a.Withheld(r), recalls().from[p.Wallet])
+		withheld := max(a.Withheld(r), recalls().from[p.Wallet], ofMain().from[p.Wallet])
 		return a.Flags&ledger.NoOverdraft != 0 && a.Free() < withheld-a.CreditLimit
 	}
 }

@@ -328,3 +328,27 @@ func TestTheListsOfALedgerMergeItsBankAccounts(t *testing.T) {
 		s.Equal(len(rest), 6)
 	})
 }
+
+func TestACorrectionOfAPayeeCountsAtEveryBankAccount(t *testing.T) {
+	s := boundShop(t).withSavings()
+	p := s.payOutFrom("savings", "p", 5)
+	s.exportAt(savingsTenant)
+	change := payment.ACHAnswer{Payout: p.ID, Code: "C01", Old: 7, New: 8}
+	bank.By(s.Bank, bank.Root, payment.RecordACHAnswers, payment.ACHAnswers{Tenant: savingsTenant, Rows: []payment.ACHAnswer{change}})
+	s.Read(func(v *store.View) {
+		by, _ := payment.CorrectedBy(v, "shop", 7)
+		s.Equal([]any{by, payment.HasCorrections(v, "shop")}, []any{p.ID, true})
+	})
+}
+
+func TestARecallAtOneBankHoldsBackPayoutsAtAnother(t *testing.T) {
+	s := boundShop(t).withSavings()
+	deposit := s.payIn("bob")
+	s.ImportLine(payment.Line{Day: payment.DayOf(s.Clock), Amount: 50, Currency: "EUR", References: []string{"A"}}, deposit)
+	order := orderFrom("savings", "p", 50)
+	order.Debit = "bob"
+	fsmtest.Must(s.Machine, book.OrderPayout, order)
+	deposit.Reversal = true
+	s.ImportLine(payment.Line{Day: payment.DayOf(s.Clock), Amount: -50, Currency: "EUR", References: []string{"A"}, Reversal: true}, deposit)
+	refusedToOperator(s, payment.ExportPayouts, payment.Export{Tenant: savingsTenant}, payment.ErrNothingApproved)
+}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/store"
 )
@@ -38,15 +37,12 @@ func (c *PayoutOrder) namesOtherBankThan(first *payment.Payment) bool {
 	return c.BankAccount != "" && c.BankAccount != cmp.Or(first.Out.NamedBank, payment.BankAccountOf(first.Tenant))
 }
 
-// onPayoutMoved makes the hold of a payout credit the asset account of its new bank account.
+// onPayoutMoved refuses a bank account that lacks the payout's currency. The payout's hold keeps the account that it was placed
+// for, because its earlier events show that account. The capture credits the asset account of the bank that has paid.
 func onPayoutMoved(ctx *fsm.Context, p *payment.Payment) error {
 	b, _ := banks.Get(ctx, store.Text(p.Tenant))
-	bound, hasCurrency := b.In(p.Currency)
-	if !hasCurrency {
+	if _, hasCurrency := b.In(p.Currency); !hasCurrency {
 		return unbindableError("the bank account " + b.Name() + " has sent a payout in " + p.Currency + "; first bind an account in that currency to it")
-	}
-	if p.OfLedger() {
-		ledger.Redirect(ctx, p.Out.Hold, bound.ID)
 	}
 	return nil
 }

@@ -19,14 +19,15 @@ func onPaymentConcluded(ctx *fsm.Context, p *payment.Payment) error {
 	if !p.OfLedger() {
 		return nil
 	}
-	hold, _ := ledger.HoldOf(ctx, p.Out.Hold)
+	b, _ := banks.Get(ctx, store.Text(p.Tenant))
+	bound, _ := b.In(p.Currency)
 	switch p.Status {
 	case payment.Settled:
-		return settlePayout(ctx, p, hold.Credit)
+		return settlePayout(ctx, p, bound.ID)
 	case payment.Returned:
-		return returnPayout(ctx, p, hold.Credit)
+		return returnPayout(ctx, p, bound.ID)
 	default:
-		if err := releaseAndRecord(ctx, hold.ID); err != nil {
+		if err := releaseAndRecord(ctx, p.Out.Hold); err != nil {
 			return err
 		}
 		return releaseFee(ctx, p)

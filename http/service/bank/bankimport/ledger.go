@@ -57,7 +57,7 @@ func (f *transactionFinder) find(it *item) {
 		}
 		day, fits, err := f.read(height, it)
 		// The money of a transaction before the first statement may be in its opening balance.
-		isTypedByPayer := it.amount() > 0 && id != best && id != other
+		isTypedByPayer := it.amount() > 0 && id != best && id != other && it.counterpart == ""
 		isWeak := fits && isTypedByPayer && day < f.firstDays[it.entry.Currency]
 		switch {
 		case err != nil, isWeak, !fits && f.creditsNamedAccount(height, it):
