@@ -61,6 +61,7 @@ func (t *tenant) setUpBanksAgain(m mark, orderTime string) {
 		t.repeatForgottenOrders()
 	}
 	t.atEachBank(t.judgePause)
+	s.judgeConsumer(fromEvents) // It must later be told what the resumption changes.
 }
 
 func (s *shop) countRestore(m mark) {

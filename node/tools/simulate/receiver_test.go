@@ -14,6 +14,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 // The states of a receiver. It refuses events by their type, because their ids and their order differ between two runs of a seed.
@@ -134,7 +136,8 @@ func (s *shop) copyFromWebhooks() (ledgerCopy, error) {
 	case d.NextRetryAt.After(s.clock.Now()):
 		s.program.post(s.receiver.path+"/resend", object{}, nil)
 	}
-	return ledgerCopy{}, fmt.Errorf("webhooks do not reach a receiver in the state %s: %+v", s.receiver.state, d)
+	lacking := cmp.Diff(s.readLedger(), replay(s.receiver.surviving(s.receiver.offered)))
+	return ledgerCopy{}, fmt.Errorf("webhooks do not reach a receiver in the state %s: %+v (-ledger +offered):\n%s", s.receiver.state, d, lacking)
 }
 
 // explainsBacklog reports whether the last error of the webhook has a cause that lasts. A refused event excuses only itself.
