@@ -40,7 +40,8 @@
 // its lines, and is then corrected in two ways:
 //
 //   - A debit towards another account for customers counts at the receiver, until it arrives or comes back, and for at most
-//     [payment.TransferDays]. The debit must be matched with the transfer, or name the receiver.
+//     [payment.TransferDays]. The debit must be matched with the transfer, or name the receiver. It does not count while a
+//     statement of the receiver is missing that may have the credit, because a later closing balance would include it.
 //   - Money that a sender's bank has not debited yet no longer counts there once it has arrived. If it goes to an own
 //     account or into another currency, it stops counting as soon as the books have the transfer.
 //

@@ -58,6 +58,21 @@ func (t *transfer) isKnownOn(day ledger.Day) bool {
 	return isPosted || slices.ContainsFunc(t.sides, func(s transferSide) bool { return s.bookedBy(day) != 0 })
 }
 
+// mayBeInGap reports whether a receiver's balance of a day may have the transfer already, although the line is unknown, because a
+// statement is missing since the money has left.
+func (t *transfer) mayBeInGap(receiver *transferSide, day ledger.Day) bool {
+	if len(receiver.lines) > 0 {
+		return false
+	}
+	var statements []payment.Statement
+	for at, closed := range receiver.account.statements {
+		if at.currency == t.currency && at.day <= day {
+			statements = append(statements, closed...)
+		}
+	}
+	return slices.ContainsFunc(payment.Gaps(statements), func(gap payment.Gap) bool { return dayOf(gap.Before.Opening.Day) >= t.day() })
+}
+
 // underWay says, for each bank account, by how much transfers make its bank's balance differ from what covers customers.
 type underWay struct {
 	// incoming has left another account that covers customers, and has not arrived.
@@ -95,6 +110,7 @@ func (u *underWay) add(t *transfer, day, today ledger.Day) {
 			receivers = append(receivers, side)
 			received += side.amount
 			credited += side.bookedBy(day)
+			isOnItsWay = isOnItsWay && !t.mayBeInGap(&side, day)
 		}
 	}
 	kept := min(sent, received)
