@@ -38,15 +38,16 @@ func (s *shop) refusalsOf(o *order) []string {
 }
 
 // notePayingAccount judges the bank account that the node has chosen for an order. A lost payout that has been in a file stays
-// with the bank of that file. The node may learn that only later, so judgeSent watches over such a payout.
+// with the bank of that file. The node learns that only from the resumption.
 func (s *shop) notePayingAccount(o *order, chosen string) {
 	wanted := cmp.Or(o.bankAccount, s.defaultAccount)
 	if o.isSent {
 		s.countReorder(o, wanted)
-		return
+	} else {
+		o.leavesFrom = wanted
 	}
-	o.leavesFrom = wanted
-	if cmp.Or(chosen, mainAccount) != wanted || s.retired[wanted] {
+	isChosenWrongly := cmp.Or(chosen, mainAccount) != o.leavesFrom && (!o.isSent || !s.isPaused)
+	if isChosenWrongly || !o.isSent && s.retired[wanted] {
 		s.fail(rightBankPays, "the payout %+v is to leave from %s; the retired accounts: %v", *o, chosen, s.retired)
 	}
 }

@@ -126,12 +126,12 @@ func (t *tenant) overdrafts() (sum int64) {
 }
 
 // unknownLosses is how much more the covering banks may seem to hold, because the books lack some of their files. A transfer
-// between two of them is no loss.
+// between two of them is no loss, unless the books have seen neither line, and have its credit in a later closing balance.
 func (t *tenant) unknownLosses() (sum int64) {
 	for _, side := range t.coveringSides() {
 		for _, m := range side.unimported() {
 			moved := side.purposes[m.Number].transfer
-			if m.Amount < 0 && (moved == nil || moved.to.holdsOwnMoney) {
+			if m.Amount < 0 && (moved == nil || moved.to.holdsOwnMoney || moved.to.hides(moved)) {
 				sum -= m.Amount
 			}
 		}
@@ -140,6 +140,17 @@ func (t *tenant) unknownLosses() (sum int64) {
 		}
 	}
 	return sum
+}
+
+// hides reports whether the books lack the statement with a transfer's line, and have a later one.
+func (b *bankSide) hides(moved *ownTransfer) bool {
+	for _, m := range those(b.unimported(), func(m double.Movement) bool { return b.purposes[m.Number].transfer == moved }) {
+		isSince := func(f double.File) bool {
+			return f.Closing != nil && f.Closing.Issue > 0 && f.Closing.Statement >= m.Statement
+		}
+		return len(those(b.bank.Outbox, isSince)) < b.bank.Statement-m.Statement
+	}
+	return false
 }
 
 // oldestUnimported returns the number of the first statement that the books lack.

@@ -121,8 +121,8 @@
 //   - Each transfer is booked once. One that the statements describe needs no person, unless its amount leaves a doubt. Neither does
 //     a deposit that names its customer.
 //   - Safeguarding has no shortfall while the banks hold enough for customers, and never counts on more than they hold. To measure
-//     that, the program owes a large prize for a moment. The judge allows for debits that the books cannot know yet. It also allows
-//     a shortfall while the line of a transfer that no statement describes waits for staff.
+//     that, the program owes a large prize for a moment. The judge allows for debits that the books cannot know yet, and counts an
+//     overdrawn account as empty. It allows a shortfall while a line waits for staff whose transfer no statement describes.
 //
 // The run ends with counts of what has happened, such as lost payouts that were ordered again under another default. These years have
 // one currency, no bank in the US, no data of an earlier release and no wind-up, and the archive never goes away.

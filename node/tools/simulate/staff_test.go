@@ -97,11 +97,14 @@ func (t *tenant) remedy(a admin.Alarm) {
 		}
 	case "payouts_left_out":
 		if a.Node == t.account() && len(t.bankAPI().waitingLines()) == 0 { // Clearing a line might yet cover it.
-			_, err := t.first.FailLeftOut(t.ctx, t.account(), payoutID.FindString(a.Reason))
-			if isRefusedAs(err, "payout_not_left_out") && t.isInUS() { // A corrected payout has been stopped since, and the alarm stays.
+			id := payoutID.FindString(a.Reason)
+			_, err := t.first.FailLeftOut(t.ctx, t.account(), id)
+			if isRefusedAs(err, "payout_not_left_out") && (t.isInUS() || t.isHeldUp(id)) { // It has been stopped since, and the alarm stays.
 				return
 			}
-			t.must(err)
+			if err != nil {
+				t.fail(manualWorks, "%v; the alarm: %s", err, a.Reason)
+			}
 			t.readOutcomes()
 			t.failNextLeftOut()
 		}
@@ -126,6 +129,12 @@ func (t *tenant) remedy(a admin.Alarm) {
 			t.archive()
 		}
 	}
+}
+
+// isHeldUp reports whether the customer or the payee of a payout is stopped.
+func (t *tenant) isHeldUp(id string) bool {
+	o := t.orderOf(id)
+	return o != nil && (t.suspended[o.customer] || t.stopped[o.customer] || t.stopped[o.payee])
 }
 
 // failNextLeftOut goes on in the US, where one correction leaves out all waiting payouts to an account.
