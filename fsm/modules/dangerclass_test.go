@@ -50,6 +50,7 @@ var takesTwo = map[string]guarded{
 	"payment requeue":          {releases, "payment.requeue_batch"},
 	"payment resume":           {releases, "payment.resume_exports"},
 	"payment retire":           {releases, "book.retire_bank_account"},
+	"payment unbind":           {releases, "book.unbind"},
 	"risk install":             {weakens, "risk.install"},
 	"risk remove":              {weakens, "risk.remove"},
 	"screening case decide":    {releases, "screening.decide"},

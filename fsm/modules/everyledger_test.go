@@ -116,6 +116,8 @@ func secondBankAccount(b *bank.Bank) {
 	further := bank.FurtherBinding("bakery", "savings")
 	further.Holds = book.OwnMoney
 	bank.By(b, bank.Root, book.Bind, further)
+	bank.By(b, bank.Root, book.Unbind, book.Retirement{Ledger: "bakery", BankAccount: "savings"})
+	bank.By(b, bank.Root, book.Bind, further)
 	for _, account := range []string{"ann", "hotel"} {
 		fsmtest.Must(b.Machine, book.SetVirtualAccount, book.Numbering{Name: account, Number: "V" + strings.ToUpper(account), BankAccount: "savings"})
 	}

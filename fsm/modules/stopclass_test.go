@@ -51,7 +51,7 @@ var takesNothing = map[string]string{
 	"archive":  "add_file keep permit release",
 	"book": "allow_key annotate_account annotate_transaction ask_screening begin_import bind cancel_payout change_account close_period create define_currency " +
 		"define_currency_in give_reference hash_balances issue_key open_account put_party reject_payout release_hold remove_virtual_account " +
-		"retire_bank_account revoke_key set_virtual_account",
+		"retire_bank_account revoke_key set_virtual_account unbind",
 	"card":       "dismiss_report issue renew report revoke",
 	"checkpoint": "begin_origin cosign publish rotate_keys",
 	"clearing":   "decide expire open_dispute refund reverse set_controls set_limit set_security",

@@ -30,7 +30,8 @@ func (l *Line) offer(ctx *fsm.Context, r *Receipt, verdict Credit) (Credit, erro
 	}
 	o := Offer{Line: l, References: r.Transactions, Reason: verdict.Reason}
 	s, _ := standings.Get(ctx, store.Text(r.Reference))
-	if s.Tenant == l.Ledger() && !r.Debit && !r.Reversal && !l.Batch {
+	// The firm may quote a customer's reference when it forwards their deposit, which the customer has got already.
+	if s.Tenant == l.Ledger() && !r.Debit && !r.Reversal && !l.Batch && !l.IsOwnTransfer() {
 		o.Account = s.Wallet
 	}
 	err := Offered.Fire(ctx, &o)

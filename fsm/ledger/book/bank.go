@@ -22,8 +22,10 @@ type Bank struct {
 	// empty, they must cover all liabilities. All bank accounts of a ledger have the same list.
 	Safeguard []string   `cbor:"3,keyasint,omitempty"`
 	BoundAt   store.Time `cbor:"4,keyasint"` // when the bank account was first bound
-	// Own says that the bank account holds the firm's own money, so that it covers no liability.
+	// Own says that the bank account holds the firm's own money, so that it covers no liability. Use OwnOn for a past day.
 	Own bool `cbor:"5,keyasint,omitempty" since:"6"`
+	// OwnChanges lists the days on which Own has changed after the first statement or payout.
+	OwnChanges []ledger.Day `cbor:"6,keyasint,omitempty" since:"6"`
 }
 
 // BoundAccount is the asset account that mirrors a bank account in one currency.
@@ -136,6 +138,18 @@ func (b *Bank) Ledger() string { return payment.LedgerOf(b.Tenant) }
 
 // Name returns the name of the bank account in its ledger.
 func (b *Bank) Name() string { return payment.BankAccountOf(b.Tenant) }
+
+// OwnOn reports whether the bank account held the firm's own money at the end of a day. So marking an account does not change
+// the safeguarding reports of earlier days.
+func (b *Bank) OwnOn(day ledger.Day) bool {
+	own := b.Own
+	for _, changed := range b.OwnChanges {
+		if changed > day {
+			own = !own
+		}
+	}
+	return own
+}
 
 // In returns the bound account of a currency.
 func (b *Bank) In(currency string) (BoundAccount, bool) {

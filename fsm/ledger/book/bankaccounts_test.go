@@ -231,7 +231,7 @@ func TestABankAccountIsRetiredOnlyOnceNothingDependsOnIt(t *testing.T) {
 	s := boundShop(t).withSavings()
 	refused := func(words string) {
 		t.Helper()
-		s.contains(refusedToOperator(s, book.Retire, book.Retirement{Ledger: "shop", BankAccount: "main"}, book.ErrStillInUse), words)
+		s.contains(refusedToOperator(s, book.Retire, book.Retirement{Ledger: "shop", BankAccount: "main"}, payment.ErrStillInUse), words)
 	}
 	p := s.PayOut("p", "ann", 101)
 	refused("main is the default for payouts in EUR")
@@ -351,4 +351,25 @@ func TestARecallAtOneBankHoldsBackPayoutsAtAnother(t *testing.T) {
 	deposit.Reversal = true
 	s.ImportLine(payment.Line{Day: payment.DayOf(s.Clock), Amount: -50, Currency: "EUR", References: []string{"A"}, Reversal: true}, deposit)
 	refusedToOperator(s, payment.ExportPayouts, payment.Export{Tenant: savingsTenant}, payment.ErrNothingApproved)
+}
+
+func TestABankAccountIsRemovedOnlyWhileItIsUnused(t *testing.T) {
+	s := boundShop(t).withSavings()
+	removal := book.Retirement{Ledger: "shop", BankAccount: "savings"}
+	fsmtest.Must(s.Machine, book.SetVirtualAccount, book.Numbering{Name: "ann", Number: "V1", BankAccount: "savings"})
+	s.Book(move("savings", "cash", 5))
+	s.makeDefault("savings")
+	s.contains(refusedToOperator(s, book.Unbind, removal, payment.ErrStillInUse), "savings is the default")
+	s.makeDefault("main")
+	bank.By(s.Bank, bank.Root, book.Unbind, removal)
+	s.Read(func(v *store.View) {
+		s.Equal([]any{payment.TenantsOf(v, "shop"), book.HasVirtualAccounts(v, "shop")}, []any{[]string{"shop"}, false})
+	})
+
+	renamed := bank.FurtherBinding("shop", "savings")
+	renamed.BankAccount = "reserve"
+	bank.By(s.Bank, bank.Root, book.Bind, renamed)
+	s.lineAt("reserve", 5, payment.Receipt{})
+	removal.BankAccount = "reserve"
+	s.contains(refusedToOperator(s, book.Unbind, removal, payment.ErrStillInUse), "it has statements or payouts")
 }

@@ -155,8 +155,11 @@ func (c *Binding) buildBank(ctx *fsm.Context) (Bank, error) {
 	if err := b.keepTerms(ctx); err != nil {
 		return Bank{}, err
 	}
-	if c.Holds != "" {
-		b.Own = c.Holds == OwnMoney
+	if c.Holds != "" && b.Own != (c.Holds == OwnMoney) {
+		b.Own = !b.Own
+		if payment.HasUsedBank(ctx, b.Tenant) {
+			b.OwnChanges = append(slices.Clip(b.OwnChanges), c.Offset.today(ctx))
+		}
 	}
 	for i := range b.Accounts {
 		before, hasDefault := DefaultBank(ctx, c.Ledger, b.Accounts[i].Currency)
@@ -180,6 +183,7 @@ func (b *Bank) keepTerms(r store.Reader) error {
 	}
 	b.BoundAt = before.BoundAt
 	b.Own = before.Own
+	b.OwnChanges = before.OwnChanges
 	for _, old := range before.Accounts {
 		now, named := b.In(old.Currency)
 		if !named {

@@ -12,9 +12,9 @@ import (
 // for.
 const lineMember = "line"
 
-// onLineOffered matches a statement line to a transaction whose reference the line quotes. If there is none, and the
-// line quotes the standing reference of an account, it credits the amount to that account. Failing that, the line may be
-// one side of a transfer between the ledger's bank accounts.
+// onLineOffered matches a statement line to a transaction whose reference the line quotes. Otherwise the line may be one
+// side of a transfer between the ledger's bank accounts. If it is not, and quotes the standing reference of an account,
+// onLineOffered credits the amount to that account.
 func onLineOffered(ctx *fsm.Context, o *payment.Offer) error {
 	b, _ := banks.Get(ctx, store.Text(o.Line.Tenant))
 	bound, hasCurrency := b.In(o.Line.Currency)
@@ -28,13 +28,12 @@ func onLineOffered(ctx *fsm.Context, o *payment.Offer) error {
 		return nil
 	}
 	o.Transaction = named
-	isDeposit := o.Account != "" && !MirrorsBank(ctx, b.Ledger(), o.Account)
 	switch {
 	case o.Transaction != "":
 		return nil
-	case !isDeposit && o.Line.IsOwnTransfer():
+	case o.Line.IsOwnTransfer():
 		return b.offerTransfer(ctx, o)
-	case !isDeposit:
+	case o.Account == "" || MirrorsBank(ctx, b.Ledger(), o.Account):
 		return nil
 	}
 	if o.Line.Amount > ledger.MaxAmount {

@@ -22,7 +22,7 @@ type OfAccount struct {
 // GiveReference returns the details that payers put on a bank transfer so that the money reaches an account. The first
 // call for an account generates its reference.
 var GiveReference = fsm.Command[OfAccount, payment.PayIn]{
-	Name: "book.give_reference/1", Since: BankVersion, Rejects: fsm.Rejections{ErrReadOnly, ErrNoBank, ErrUnknownBank, ErrNoAccount, ErrInvalid, payment.ErrReferenceRefused},
+	Name: "book.give_reference/1", Since: BankVersion, Rejects: fsm.Rejections{ErrReadOnly, ErrNoBank, ErrUnknownBank, ErrNoAccount, ErrInvalid, payment.ErrReferenceRefused, payment.ErrRetired},
 	Words: fsm.Words{Title: "New deposit reference"},
 }
 
@@ -30,6 +30,9 @@ func giveReference(ctx *fsm.Context, c OfAccount) (payment.PayIn, error) {
 	a, b, err := depositTarget(ctx, c.Name, c.BankAccount)
 	if err != nil {
 		return payment.PayIn{}, err
+	}
+	if c.BankAccount != "" && payment.IsRetired(ctx, b.Tenant) { // Its bank may close the account at any time.
+		return payment.PayIn{}, payment.ErrRetired.With(field("bankAccount"), fsm.Text("bankAccount", c.BankAccount))
 	}
 	if c.Reference != "" {
 		lost := payment.WalletReference{Reference: c.Reference, Tenant: b.Ledger(), Wallet: a.ID}

@@ -134,13 +134,14 @@ func retirementRefusals() []bank.Refusal {
 	of := func(ledger, bankAccount string) book.Retirement {
 		return book.Retirement{Ledger: ledger, BankAccount: bankAccount}
 	}
-	return refusals(book.Retire, "not_permitted", byOperator(cases[book.Retirement]{
+	inputs := byOperator(cases[book.Retirement]{
 		"ledger_not_found":       func(*shop) book.Retirement { return of("none", "main") },
 		"read_only":              func(*shop) book.Retirement { return of(identity.AEVION, "main") },
 		"no_bank_account":        func(s *shop) book.Retirement { return of(openShop(s.Bank, "other").Actor.Tenant, "main") },
 		"bank_account_not_found": func(*shop) book.Retirement { return of("shop", "savings") },
 		"bank_account_in_use":    func(*shop) book.Retirement { return of("shop", "main") },
-	}))
+	})
+	return slices.Concat(refusals(book.Retire, "not_permitted", inputs), refusals(book.Unbind, "not_permitted", inputs))
 }
 
 func virtualAccountRefusals() []bank.Refusal {
@@ -176,6 +177,10 @@ func bankRefusals() []bank.Refusal {
 			"account_not_found":      func(*shop) book.OfAccount { return book.OfAccount{Name: "nobody"} },
 			"invalid_request":        func(*shop) book.OfAccount { return book.OfAccount{Name: "cash"} },
 			"bank_account_not_found": func(*shop) book.OfAccount { return book.OfAccount{Name: "ann", BankAccount: "savings"} },
+			"bank_account_retired": func(s *shop) book.OfAccount {
+				s.withSavings().retire("savings")
+				return book.OfAccount{Name: "ann", BankAccount: "savings"}
+			},
 			"bank_reference_refused": func(*shop) book.OfAccount { return book.OfAccount{Name: "ann", Reference: "RF1"} },
 		})))
 }

@@ -72,7 +72,7 @@ func TestNoBankAccountExportsUntilAllAreResumed(t *testing.T) {
 	s.PayOut("p", "ann", 5)
 	bank.By(s.Bank, bank.Root, payment.ResumeExports, payment.Resume{Tenant: "shop", Epoch: 2})
 	refusedToOperator(s, payment.ExportPayouts, payment.Export{Tenant: "shop"}, payment.ErrPaused)
-	s.contains(refusedToOperator(s, book.Retire, book.Retirement{Ledger: "shop", BankAccount: "savings"}, book.ErrStillInUse), "coffer payment resume")
+	s.contains(refusedToOperator(s, book.Retire, book.Retirement{Ledger: "shop", BankAccount: "savings"}, payment.ErrStillInUse), "coffer payment resume")
 	bank.By(s.Bank, bank.Root, payment.ResumeExports, payment.Resume{Tenant: savingsTenant, Epoch: 2})
 	s.Equal(s.exportAt("shop").Count, int64(1))
 }

@@ -9,20 +9,17 @@ import (
 	"coffer/store"
 )
 
-// Retirement is the input of Retire.
+// Retirement is the input of Retire and of Unbind.
 type Retirement struct {
 	Ledger      string `cbor:"1,keyasint"`
 	BankAccount string `cbor:"2,keyasint"`
 }
 
-// ErrStillInUse refuses to retire a bank account. Its detail "reason" says what has to happen first.
-var ErrStillInUse = fsm.Reject(fsm.Conflict, "bank_account_in_use")
-
 // Retire ends the payouts from a bank account. Its statements and returns can still be imported, and Bind puts it back in
 // use. Retiring an account again changes nothing.
 var Retire = fsm.Command[Retirement, Bank]{
 	Name: "book.retire_bank_account/1", Since: payment.BankAccountsVersion,
-	Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly, ErrNoBank, ErrUnknownBank, ErrStillInUse},
+	Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly, ErrNoBank, ErrUnknownBank, payment.ErrStillInUse},
 	Words: fsm.Words{
 		RequestTitle: "Retirement of a bank account",
 		Act:          "retire the bank account {BankAccount} of the ledger {ledger:Ledger}",
@@ -41,7 +38,7 @@ func retire(ctx *fsm.Context, c Retirement) (Bank, error) {
 		return b, err
 	}
 	if obstacle := b.whyInUse(ctx); obstacle != "" {
-		return Bank{}, ErrStillInUse.With(fsm.Text("reason", obstacle))
+		return Bank{}, payment.ErrStillInUse.With(fsm.Text("reason", obstacle))
 	}
 	ctx.NoteChange(bankAccountKind, b.Name(), "status", "retired")
 	account, _ := payment.BindingOf(ctx, b.Tenant)
@@ -53,8 +50,7 @@ func retire(ctx *fsm.Context, c Retirement) (Bank, error) {
 // whyInUse says why the bank account cannot be retired, and is empty if it can.
 func (b *Bank) whyInUse(r store.Reader) string {
 	if currencies := b.DefaultFor(r); len(currencies) > 0 {
-		return fmt.Sprintf("%s is the default for payouts in %s; first choose another one with coffer payment bind --ledger %s --bank-account NAME --default",
-			b.Name(), strings.Join(currencies, " and "), b.Ledger())
+		return b.isDefaultReason(currencies) + ". If no other bank account has that currency, set the daily limit to 0 instead, so that each payout needs an approval"
 	}
 	if payment.RestoreOf(r, b.Tenant).Open() {
 		return "its bank may have payouts that a restore has lost; first run coffer payment resume --ledger " + b.Ledger()
@@ -73,4 +69,9 @@ func (b *Bank) whyInUse(r store.Reader) string {
 		}
 	}
 	return ""
+}
+
+func (b *Bank) isDefaultReason(currencies []string) string {
+	return fmt.Sprintf("%s is the default for payouts in %s; first choose another one with coffer payment bind --ledger %s --bank-account NAME --default",
+		b.Name(), strings.Join(currencies, " and "), b.Ledger())
 }

@@ -170,3 +170,15 @@ func transferOf(toSavings ledger.Amount) book.Posting {
 	}
 	return bank.Move("savings", "cash", toSavings)
 }
+
+func TestATransferThatQuotesADepositReferenceIsNeitherADepositNorARecall(t *testing.T) {
+	s := boundShop(t).withSavings()
+	quoted := s.payIn("bob")
+	today := payment.DayOf(s.Clock)
+	s.ImportLine(payment.Line{Day: today, Amount: 60, Currency: "EUR", Names: 1}, quoted)
+	debit := s.ImportLine(payment.Line{Day: today, Amount: -60, Currency: "EUR", Names: 1, Counterpart: savingsTenant}, quoted)
+	s.Equal(s.line(debit).Recall, payment.RecallTarget{})
+	credit := s.ImportLineAt("savings", payment.Line{Day: today, Amount: 60, Currency: "EUR", Names: 1, Counterpart: "shop"}, quoted)
+	s.shareTransaction(debit, credit)
+	s.has("bob", 60, 0)
+}

@@ -49,7 +49,7 @@ func Module() fsm.Module {
 			fsm.Handle(PutParty, putParty), fsm.Handle(AskScreening, askScreening),
 			fsm.Handle(ClosePeriod, closePeriod), fsm.Handle(HashBalances, hashBalances),
 			fsm.Handle(Bind, bind), fsm.Handle(GiveReference, giveReference), fsm.Handle(BookLine, bookLine), fsm.Handle(UndoLine, undoLine),
-			fsm.Handle(Retire, retire), fsm.Handle(SetVirtualAccount, setVirtualAccount), fsm.Handle(RemoveVirtualAccount, removeVirtualAccount),
+			fsm.Handle(Retire, retire), fsm.Handle(Unbind, unbind), fsm.Handle(SetVirtualAccount, setVirtualAccount), fsm.Handle(RemoveVirtualAccount, removeVirtualAccount),
 			fsm.Handle(OrderPayout, orderPayout), fsm.Handle(CancelPayout, cancelPayout), fsm.Handle(ApprovePayout, approvePayout), fsm.Handle(RejectPayout, rejectPayout),
 		},
 		Listens: []fsm.Listener{

@@ -28,7 +28,7 @@ func Module() fsm.Module {
 			fsm.Handle(BeginUpload, beginUpload), fsm.Handle(CancelUpload, cancelUpload), fsm.Handle(RetryUpload, retryUpload),
 			fsm.Handle(Dismiss, dismiss), fsm.Handle(Recheck, recheck),
 		},
-		Listens: []fsm.Listener{payment.CopiesAsked.Listen(countCopies), payment.BatchRequeued.Listen(endRequeued)},
+		Listens: []fsm.Listener{payment.CopiesAsked.Listen(countCopies), payment.BatchRequeued.Listen(endRequeued), payment.Unbinding.Listen(removeWithBankAccount)},
 		Invariants: []fsm.Invariant{
 			{Name: "the batches of a link are exported, and have one upload while they are sent", Check: batchesAreSound},
 			{Name: "the files of a link are known by their hashes", Check: filesAreSound},

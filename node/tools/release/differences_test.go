@@ -28,7 +28,12 @@ func expectOnly(t *testing.T, known []difference, breaks []string) {
 }
 
 // storedDifferences are by release. Only a field that is renamed in Go, and keeps its meaning, belongs here.
-var storedDifferences = map[string][]difference{}
+var storedDifferences = map[string][]difference{"38a5aa41": {tenantOfBank}, "a5479d73": {tenantOfBank}, "6d008242": {tenantOfBank}}
+
+var tenantOfBank = difference{
+	`member book\.((banks|lines|bind/1 result|book_line/1 result) |(screening_)?events 15\.)1: (Ledger|Tenant) string`,
+	"the field is now called Tenant, and the tenant of a ledger's first bank account is still the ledger's name",
+}
 
 // offeredDifferences are by release. Where 8e3049b and b52b99c contradict each other, b52b99c stands.
 var offeredDifferences = map[string][]difference{
