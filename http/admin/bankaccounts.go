@@ -31,16 +31,16 @@ type BankAccount struct {
 	Restored int            `json:"restored" doc:"Payouts from a restored backup that wait for a decision, at most 1000"`
 }
 
-// Retirement is the request that ends the payouts from a bank account.
+// Retirement is the request that ends the payouts from a bank account, or removes an unused one.
 type Retirement struct {
 	Tenant      string `json:"tenant" validate:"required,max=100" doc:"The ledger"`
 	BankAccount string `json:"bankAccount" validate:"required,max=100"`
 }
 
 var bankAccountCodes = api.Codes{
-	book.ErrUnknownBank.Code: {Message: "The ledger has no bank account with this name. --bank-account"},
-	book.ErrStillInUse.Code:  {Message: "The bank account was not retired, because"},
-	book.ErrNoBank.Code:      payoutCodes[errNoBank.Code],
+	book.ErrUnknownBank.Code:   {Message: "The ledger has no bank account with this name:"},
+	payment.ErrStillInUse.Code: {Message: "The bank account stays in use, because"},
+	book.ErrNoBank.Code:        payoutCodes[errNoBank.Code],
 }
 
 func (a *area) bankAccountRoutes() []api.Route {
@@ -49,6 +49,9 @@ func (a *area) bankAccountRoutes() []api.Route {
 		api.Get("/payments/accounts", bankAccounts, api.Spec{Summary: "The bank accounts of a ledger", Auth: api.Require(operator), Read: fsm.Stale}),
 		api.Post("/payments/retire", a.retire, api.Spec{
 			Summary: "End the payouts from a bank account", Auth: api.Require(operator), Version: book.Retire.Since, Rejections: book.Retire.Rejects,
+		}),
+		api.Post("/payments/unbind", a.unbind, api.Spec{
+			Summary: "Remove a bank account that was never used", Auth: api.Require(operator), Version: book.Unbind.Since, Rejections: book.Unbind.Rejects,
 		}),
 	}
 }
@@ -98,6 +101,11 @@ func (a *area) retire(c *api.Call, in Retirement) (out BankAccount, err error) {
 		return nil
 	})
 	return out, err
+}
+
+func (a *area) unbind(c *api.Call, in Retirement) (Retirement, error) {
+	_, err := book.Unbind.Submit(c, a.Proposer, book.Retirement{Ledger: in.Tenant, BankAccount: in.BankAccount})
+	return in, err
 }
 
 // payingTenant returns the tenant of the bank account that has a payout, if that belongs to the request's ledger. So an operator

@@ -49,6 +49,15 @@ type Bound struct {
 	Own         bool   `json:"own,omitzero"`
 	Retired     bool   `json:"retired,omitzero"`
 	WasRetired  bool   `json:"wasRetired,omitzero" doc:"The request has put it back in use"`
+
+	FormerNumber string       `json:"formerNumber,omitempty" doc:"That the request has replaced"`
+	LostLimits   []DailyLimit `json:"lostLimits,omitempty" doc:"Those that are 0 now, because the request has left them out"`
+}
+
+// DailyLimit is how much may be paid out in a currency on one day without an approval.
+type DailyLimit struct {
+	Currency string        `json:"currency"`
+	Amount   ledger.Amount `json:"amount"`
 }
 
 // BoundAccount is the ledger account that mirrors the bank account in one currency.
@@ -100,9 +109,11 @@ func (a *area) bind(c *api.Call, in Bind) (Bound, error) {
 	if err != nil {
 		return Bound{}, err
 	}
-	var wasRetired bool
+	var before payment.Binding
+	var bankBefore book.Bank
 	err = c.Read(func(v *store.View) error {
-		wasRetired = payment.IsRetired(v, payment.TenantOf(in.Tenant, in.BankAccount))
+		before, _ = payment.BindingOf(v, payment.TenantOf(in.Tenant, in.BankAccount))
+		bankBefore, _ = book.BankOf(v, before.Tenant) // A new bank account has none.
 		l, err := book.Writable(v, in.Tenant)
 		if book.ErrReadOnly.Is(err) {
 			return payment.ErrUnbindable.With(fsm.Text("reason", "--ledger must name a ledger that you have created; the bank account of a payment API is a setting (see coffer settings list)"))
@@ -120,11 +131,14 @@ func (a *area) bind(c *api.Call, in Bind) (Bound, error) {
 	if err != nil {
 		return Bound{}, err
 	}
-	out := Bound{Number: command.Bank.Number, Safeguard: b.Safeguard, Own: b.Own}
+	out := Bound{Number: command.Bank.Number, Safeguard: b.Safeguard, Own: b.Own, LostLimits: lostLimits(&bankBefore, &b, command.Limits)}
+	if before.Account.Number != out.Number {
+		out.FormerNumber = before.Account.Number
+	}
 	err = c.Read(func(v *store.View) error {
 		out.Accounts = showBoundAccounts(v, &b)
 		out.Retired = payment.IsRetired(v, b.Tenant)
-		out.WasRetired = wasRetired && !out.Retired
+		out.WasRetired = before.RetiredAt != 0 && !out.Retired
 		if payment.HasSeveralAccounts(v, b.Tenant) {
 			out.BankAccount = b.Name()
 		}
@@ -138,8 +152,20 @@ func (a *area) bind(c *api.Call, in Bind) (Bound, error) {
 	return out, err
 }
 
-// completeBinding gives a binding without bank details those that its bank account has. It refuses a binding for a new bank
-// account that lacks the details or the accounts.
+// lostLimits returns the daily limits that a binding has set to zero without naming them.
+func lostLimits(before, after *book.Bank, named []book.DailyLimit) (lost []DailyLimit) {
+	for _, old := range before.Accounts {
+		now, _ := after.In(old.Currency)
+		isNamed := slices.ContainsFunc(named, func(l book.DailyLimit) bool { return l.Currency == old.Currency })
+		if old.DailyLimit > 0 && now.DailyLimit == 0 && !isNamed {
+			lost = append(lost, DailyLimit{Currency: old.Currency, Amount: old.DailyLimit})
+		}
+	}
+	return lost
+}
+
+// completeBinding gives a binding without bank details those that its bank account has. If the binding has daily limits and no
+// accounts, it gets the accounts in those currencies. A binding for a new bank account must have both details and accounts.
 func completeBinding(r store.Reader, c *book.Binding) error {
 	before, isBound := payment.BindingOf(r, payment.TenantOf(c.Ledger, c.BankAccount))
 	if !isBound && (c.Bank.Number == "" || len(c.Accounts) == 0) {
@@ -150,6 +176,15 @@ func completeBinding(r store.Reader, c *book.Binding) error {
 		address := c.Bank.Address
 		c.Bank = before.Account
 		c.Bank.Address = address // Without a new one, the command keeps the address.
+	}
+	if len(c.Accounts) > 0 {
+		return nil
+	}
+	bank, _ := book.BankOf(r, before.Tenant) // It is bound.
+	for _, limit := range c.Limits {
+		if bound, hasCurrency := bank.In(limit.Currency); hasCurrency {
+			c.Accounts = append(c.Accounts, ledger.NameOf(r, bound.ID))
+		}
 	}
 	return nil
 }

@@ -1,9 +1,10 @@
 package admin
 
 import (
-	"cmp"
+	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -113,13 +114,16 @@ func checkFurtherAccount(v *store.View, name, bankAccount string) error {
 		return errNoTenant
 	}
 	if !identity.Within(v, name, book.Platform) {
-		return book.ErrUnknownBank.With(fsm.Text("reason", "is only for a ledger that you have created, because a payment API has one bank account"))
+		return book.ErrUnknownBank.With(fsm.Text("reason", "a payment API has one bank account, so leave out --bank-account"))
 	}
 	if !payment.IsBound(v, name) {
 		return errNoBank
 	}
-	_, err := book.NamedBank(v, name, bankAccount)
-	return cmp.Or[error](err, errNoTenant) // The main account has no tenant of this form.
+	var names []string
+	for _, tenant := range payment.TenantsOf(v, name) {
+		names = append(names, payment.BankAccountOf(tenant))
+	}
+	return book.ErrUnknownBank.With(fsm.Text("reason", fmt.Sprintf("%q is not among those of %s (%s)", bankAccount, name, strings.Join(names, ", "))))
 }
 
 // checkBank is checkHolder for a file of a bank. It also refuses MyPayVerse, for which no setting names a bank account.

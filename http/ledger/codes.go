@@ -71,7 +71,7 @@ var codes = api.Codes{
 
 	"no_bank_account":           {Message: "The ledger has no bank account. Ask an operator to add one with coffer payment bind."},
 	"bank_account_not_found":    {Message: "The ledger has no bank account of this name. To list its bank accounts, use GET " + Prefix + "/bank/accounts."},
-	"bank_account_retired":      {Message: "The bank account is retired, so no payout can leave from it. Use another bank account."},
+	"bank_account_retired":      {Message: "The bank account is retired, so it takes no new payouts or deposits. Use another bank account."},
 	"virtual_account_taken":     {Message: "The account already has this virtual account number, and a number belongs to one account only. Remove it there first, or use another number."},
 	"virtual_account_not_found": {Message: "The account has no virtual account number at this bank account. Check bankAccount, or set a number with PUT " + Prefix + "/accounts/{name}/virtual-account."},
 	"line_ended":                {Message: "The statement line is already booked or dismissed, so it cannot be booked again."},

@@ -98,7 +98,11 @@ func (c bankChoice) one() (ledgerName, error) {
 }
 
 func (c bankChoice) askForName() error {
-	return exit.Usage{Err: fmt.Errorf("the ledger %s has several bank accounts: %s. Choose one with --bank-account NAME", c.ledger, listLedgers(c.those(isAny)))}
+	names := c.those(isInUse)
+	for _, retired := range c.those(func(a admin.BankAccount) bool { return a.Retired }) {
+		names = append(names, retired+" (retired)")
+	}
+	return exit.Usage{Err: fmt.Errorf("the ledger %s has several bank accounts: %s. Choose one with --bank-account NAME", c.ledger, listLedgers(names))}
 }
 
 // toExport is like one, but chooses the main account as long as that is in use. So a script that takes its files to the first bank

@@ -7,6 +7,8 @@ import (
 	"os"
 	"strings"
 
+	"coffer/http/admin"
+	"coffer/node/command/operator"
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/store/visible"
@@ -44,7 +46,7 @@ func (paymentRetireCommand) Help() string {
 its payouts is requested, approved or submitted.
 
 Deposits that still arrive there are booked as before, but they can no longer be returned to their payers from that account. A bank
-connection goes on fetching until you stop it. To put the account back in use, run coffer payment bind with --account again.`
+connection goes on fetching until you stop it. To put the account back in use, run coffer payment bind with its --daily-limit.`
 }
 
 // Run retires the bank account that the command line names.
@@ -54,4 +56,15 @@ func (paymentRetireCommand) Run(ctx context.Context, p *paymentCommand, bank ban
 	}
 	retired, err := p.operator().Retire(ctx, bank.ledger, bank.named)
 	return sayUnless(err, "retired: %s, %s\n", retired.Name, retired.Number)
+}
+
+type paymentUnbindCommand struct{}
+
+// Run removes the bank account that the command line names.
+func (paymentUnbindCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
+	if bank.named == "" {
+		return exit.Usage{Err: errors.New("name the bank account to remove with --bank-account NAME. To list them, run coffer payment accounts")}
+	}
+	_, err := operator.Post[admin.Retirement](ctx, p.operator(), "/admin/v1/payments/unbind", admin.Retirement{Tenant: bank.ledger, BankAccount: bank.named})
+	return sayUnless(err, "removed: %s\n", bank.named)
 }

@@ -20,23 +20,24 @@ type paymentBindCommand struct {
 	Safeguard  []string `name:"safeguard" placeholder:"PREFIX" help:"Name prefix of the liability accounts that the bank balance must cover, such as customers:. Initially it must cover all liabilities. Without the flag, the current prefixes stay."`
 	DailyLimit []string `name:"daily-limit" placeholder:"CODE:AMOUNT" help:"Amount that API keys may pay out per day without a person's approval, in minor units, such as EUR:500000. If you leave it out, it is 0 for the currencies of --account."`
 	Address    string   `name:"address" placeholder:"TEXT" help:"Address of the account holder, as street;building number;postcode;town;country. Payouts abroad need it."`
-	Default    bool     `name:"default" help:"Let payouts that name no bank account leave from this one. That applies to the currencies of --account, or without that flag to all of its currencies."`
-	Own        *bool    `name:"own" negatable:"" help:"Mark the bank account as holding the firm's own money, so that safeguarding does not count it as cover. --no-own takes the mark back."`
+	Default    bool     `name:"default" help:"Let payouts that name no bank account leave from this one. That applies to the currencies of --account or --daily-limit, or without those flags to all of its currencies."`
+	Own        *bool    `name:"own" negatable:"" help:"Mark the bank account as holding the firm's own money, so that safeguarding does not count it as cover from today on. --no-own takes the mark back."`
 }
 
 // Help says which flags the command needs, and which ledger it chooses.
 func (*paymentBindCommand) Help() string {
 	return `A new bank account needs --bank and --account. A ledger's first bank account is named main, and each further one needs a name with
---bank-account. To change a bank account later, give only the flags for what changes. The first bank account in a currency is the default
-for its payouts. A retired bank account is put back in use by --account or --default.
+--bank-account. To change a bank account later, give only the flags for what changes. --account also sets the daily limit of its currency,
+which is 0 unless you give it. The first bank account in a currency is the default for its payouts. A retired bank account is put back in
+use by --account, --daily-limit or --default.
 
 Without --ledger, this command chooses a ledger only if you have created exactly one. Otherwise it exits with 3.`
 }
 
 // Run binds the ledger to a bank account, and prints the terms that now apply.
 func (b *paymentBindCommand) Run(ctx context.Context, p *paymentCommand) error {
-	if err := b.checkFlags(); err != nil {
-		return exit.Usage{Err: err}
+	if !b.changesOneAccount() && len(b.Safeguard) == 0 {
+		return exit.Usage{Err: errors.New("a new bank account needs --bank and --account. To change one, give the flags for what changes")}
 	}
 	given, err := p.ledgerToBind(ctx)
 	if err != nil {
@@ -60,31 +61,32 @@ func (b *paymentBindCommand) Run(ctx context.Context, p *paymentCommand) error {
 		visible.Printf("bank account %s: %s\n", cmp.Or(bound.BankAccount, payment.MainAccount), describeBound(&bound))
 	}
 	visible.Println("safeguarded:", cmp.Or(strings.Join(bound.Safeguard, " "), "all liabilities"))
+	warnOfSurprises(&bound)
 	for _, prefix := range bound.Unmatched {
 		visible.Eprintf("warning: no liability account begins with %q. If that is misspelt, a shortfall stays hidden: run this command again with the right --safeguard\n", prefix)
 	}
 	return nil
 }
 
-// checkFlags refuses a command line that would change nothing, or whose daily limit has no account.
-func (b *paymentBindCommand) checkFlags() error {
-	changesTerms := b.Default || b.Own != nil || b.Address != "" || len(b.Safeguard) > 0
-	switch {
-	case len(b.Account) > 0:
-		return nil
-	case len(b.DailyLimit) > 0:
-		return errors.New("--daily-limit needs --account, with the asset account in that currency")
-	case b.Bank == "" && !changesTerms:
-		return errors.New("a new bank account needs --bank and --account. To change one, give the flags for what changes")
+// changesOneAccount is false if the command line has only --safeguard, which concerns the whole ledger.
+func (b *paymentBindCommand) changesOneAccount() bool {
+	return b.Bank != "" || len(b.Account)+len(b.DailyLimit) > 0 || b.Default || b.Own != nil || b.Address != ""
+}
+
+// warnOfSurprises names what the command has changed although the operator may not have meant it.
+func warnOfSurprises(bound *admin.Bound) {
+	if bound.FormerNumber != "" {
+		visible.Eprintf("warning: this has replaced the bank account %s. To keep both, run the command for that one again, and add the other with --bank-account NAME\n", bound.FormerNumber)
 	}
-	return nil
+	for _, lost := range bound.LostLimits {
+		visible.Eprintf("note: the daily limit in %s is 0 now, because --account was given without one. To restore it, run the command with --daily-limit %[1]s:%d\n", lost.Currency, lost.Amount)
+	}
 }
 
 // checkNamed refuses a command line that means one of several bank accounts, and says neither by its name nor by its number that
 // this is the main account.
 func (b *paymentBindCommand) checkNamed(ctx context.Context, p *paymentCommand, ledger, name string) error {
-	changesOneAccount := b.Bank != "" || len(b.Account) > 0 || b.Default || b.Own != nil || b.Address != ""
-	if name != "" || !changesOneAccount {
+	if name != "" || !b.changesOneAccount() {
 		return nil
 	}
 	all, err := p.operator().BankAccounts(ctx, ledger)

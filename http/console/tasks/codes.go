@@ -63,7 +63,7 @@ var ownCodes = api.Codes{
 
 	book.ErrNoBank.Code:          {Message: "The ledger has no bank account. An operator can add one with coffer payment bind."},
 	book.ErrUnknownBank.Code:     {Message: "The ledger has no bank account of this name. The ledger’s page Bank accounts lists them."},
-	book.ErrStillInUse.Code:      {Message: "The bank account cannot be retired yet:"},
+	payment.ErrStillInUse.Code:   {Message: "The bank account cannot be retired yet:"},
 	payment.ErrRetired.Code:      {Message: "The bank account is retired, so no money can be sent from it. Book the line to a liability, and let your application pay that money out from another bank account."},
 	book.ErrNoLine.Code:          {Message: "This statement line was not found in the ledger. Reload the page."},
 	book.ErrLineEnded.Code:       {Message: "The statement line has been booked or dismissed in the meantime. Reload the page to see its status."},

@@ -64,7 +64,8 @@ func adviceForLostAccount(tenant string, refusal error) string {
 	if isPaymentAPI || !bankfile.IsForeign(refusal) {
 		return ""
 	}
-	return ". If it is from a bank account that was added after the backup, first add that account again under its old name, with coffer payment bind"
+	return ". If it is from a bank account that was added after the backup, first add that account again under its old name, with coffer payment bind. " +
+		"If you have added it under another name, remove that with coffer payment unbind"
 }
 
 // mayHaveSent reports whether the bank account that a reading names may really be the file's sender. A CSV file has no sign of its

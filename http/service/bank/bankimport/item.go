@@ -223,10 +223,14 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 			it.party = h.of(string(iban))
 		}
 		n := nameOf(v, tenant, d, it.amount() < 0)
-		if it.amount() > 0 && !it.reversal() {
+		it.counterpart = s.numbers.counterpart(d)
+		switch {
+		case it.reversal():
+		case it.counterpart != "": // A transfer between the ledger's own accounts is no deposit, whatever its text quotes.
+			n = named{payout: n.payout, owner: n.owner}
+		case it.amount() > 0:
 			s.numbers.addVirtual(&n, d)
 		}
-		it.counterpart = s.numbers.counterpart(d)
 		isSumOfBatch := it.part == nil && e.Batch
 		if n != (named{}) && !isSumOfBatch {
 			it.named = &n

@@ -19,7 +19,11 @@ type ledgerBanks struct {
 
 // banksOf returns nil for a payment API, and for a ledger with one bank account that holds customers' money.
 func banksOf(r store.Reader, main *account) *ledgerBanks {
-	if main.ledger == nil || !main.ledger.Own && !payment.HasSeveralAccounts(r, main.ledger.Tenant) {
+	if main.ledger == nil {
+		return nil
+	}
+	wasEverOwn := main.ledger.Own || len(main.ledger.OwnChanges) > 0
+	if !wasEverOwn && !payment.HasSeveralAccounts(r, main.ledger.Tenant) {
 		return nil
 	}
 	b := &ledgerBanks{accounts: []*account{main}}

@@ -60,15 +60,33 @@ func TestMoneyAtAnOwnAccountCoversNothing(t *testing.T) {
 	f.Equal([]ledger.Amount{*f.total(1).Shortfall, *f.total(2).Shortfall}, []ledger.Amount{0, 40})
 }
 
+func TestMarkingAnAccountAsOwnLeavesEarlierDaysAlone(t *testing.T) {
+	f := newFirm(t)
+	f.on(3)
+	binding := book.Binding{Ledger: "shop", Bank: bank.Binding("shop").Bank, Holds: book.OwnMoney}
+	binding.Bank.Number = iban
+	bank.By(f.Bank, bank.Root, book.Bind, binding)
+	f.wantsSurplus(-1000)
+	before := f.total(1)
+	f.Equal([]any{*before.Bank, *before.Shortfall, before.BankAccounts[0].CoversCustomers}, []any{ledger.Amount(1000), ledger.Amount(0), true})
+
+	f.on(5)
+	binding.Holds = book.CustomersMoney
+	bank.By(f.Bank, bank.Root, book.Bind, binding)
+	f.wantsSurplus(0)
+	f.Equal([]ledger.Amount{*f.total(2).Shortfall, *f.total(3).Shortfall, *f.total(5).Shortfall}, []ledger.Amount{0, 1000, 0})
+}
+
 func TestACurrencyThatIsOnlyAtOwnAccountsIsShort(t *testing.T) {
 	f := oneBankFirm(t)
 	binding := bank.Binding("shop")
 	binding.Bank.Number = iban
 	binding.Accounts = []string{"main"}
 	binding.Holds = book.OwnMoney
+	f.on(2)
 	bank.By(f.Bank, bank.Root, book.Bind, binding)
 	f.wantsSurplus(-1000)
-	f.Equal(f.total(1).BankAccountRemarks(), []string{"shop owes its customers EUR, but has only bank accounts for its own money in that currency."})
+	f.Equal(f.total(2).BankAccountRemarks(), []string{"shop owes its customers EUR, but has only bank accounts for its own money in that currency."})
 }
 
 func TestEachCurrencyIsComparedWithTheBankAccountsThatHaveIt(t *testing.T) {

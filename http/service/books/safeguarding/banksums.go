@@ -43,7 +43,7 @@ func (all *bankSurveys) item(currency string, day ledger.Day) (Item, error) {
 		if err != nil {
 			return Item{}, err
 		}
-		all.addPart(&total, a, &part)
+		all.addPart(&total, a, &part, day)
 	}
 	slices.SortStableFunc(total.Between, func(a, b Entry) int { return cmp.Compare(a.Date, b.Date) })
 	owed, err := all.owedOn(day)
@@ -65,11 +65,11 @@ func leadingAccount(accounts []*account) *account {
 }
 
 // addPart lists a bank account in the ledger's item, and adds its figures to the sums if it covers customers.
-func (all *bankSurveys) addPart(total *Item, a *account, part *Item) {
-	total.BankAccounts = append(total.BankAccounts, bankAccountItem(a, part))
+func (all *bankSurveys) addPart(total *Item, a *account, part *Item, day ledger.Day) {
+	total.BankAccounts = append(total.BankAccounts, bankAccountItem(a, part, day))
 	total.Between = append(total.Between, part.Between...)
 	total.Omitted += part.Omitted
-	if a.ledger.Own {
+	if a.ledger.OwnOn(day) {
 		return
 	}
 	*total.Books = all.sum(*total.Books, *part.Books)
@@ -84,9 +84,9 @@ func (all *bankSurveys) addPart(total *Item, a *account, part *Item) {
 	*total.Difference = all.sum(*total.Difference, *part.Difference)
 }
 
-func bankAccountItem(a *account, part *Item) BankAccountItem {
+func bankAccountItem(a *account, part *Item, day ledger.Day) BankAccountItem {
 	return BankAccountItem{
-		Name: a.ledger.Name(), Account: a.number, CoversCustomers: !a.ledger.Own, Retired: a.ledger.isRetired,
+		Name: a.ledger.Name(), Account: a.number, CoversCustomers: !a.ledger.OwnOn(day), Retired: a.ledger.isRetired,
 		Bank: part.Bank, Books: *part.Books, Unmatched: part.Unmatched, InTransit: part.InTransit, Difference: part.Difference,
 		CarriedFrom: part.CarriedFrom,
 	}
@@ -107,7 +107,7 @@ func (all *bankSurveys) workingsNow(currency string) (*Workings, error) {
 // workings compares what the ledger owes at the end of a day with what covers it. The age of transfers is counted until today.
 // It returns nil if accounts for customers have the currency, and nothing was ever imported for any of them.
 func (all *bankSurveys) workings(currency string, day, today ledger.Day) (*Workings, error) {
-	covering := slices.DeleteFunc(all.banks.in(currency), func(a *account) bool { return a.ledger.Own })
+	covering := slices.DeleteFunc(all.banks.in(currency), func(a *account) bool { return a.ledger.OwnOn(day) })
 	if len(covering) > 0 && !slices.ContainsFunc(covering, func(a *account) bool { return a.imported }) {
 		return nil, nil
 	}
@@ -123,7 +123,7 @@ func (all *bankSurveys) workings(currency string, day, today ledger.Day) (*Worki
 			return nil, err
 		}
 		w.PaidOut = min(all.sum(w.PaidOut, s.of(currency).paidOut), w.InBooks)
-		if a.ledger.Own {
+		if a.ledger.OwnOn(day) {
 			continue
 		}
 		if held[a], err = all.addHeld(w, s, currency); err != nil {
@@ -255,5 +255,5 @@ func (all *bankSurveys) latestOf(a *account, currency string, until ledger.Day) 
 	if err != nil {
 		return LatestBankAccount{}, err
 	}
-	return LatestBankAccount{BankAccountItem: bankAccountItem(a, &part), Day: day, StatedLater: a.lastDays()[currency] > until}, nil
+	return LatestBankAccount{BankAccountItem: bankAccountItem(a, &part, until), Day: day, StatedLater: a.lastDays()[currency] > until}, nil
 }

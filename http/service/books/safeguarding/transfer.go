@@ -100,7 +100,7 @@ func (u *underWay) add(t *transfer, day, today ledger.Day) {
 	isOnItsWay := true
 	for _, side := range t.sides {
 		switch {
-		case side.account.ledger.Own:
+		case side.account.ledger.OwnOn(day):
 		case side.amount < 0:
 			senders = append(senders, side)
 			sent -= side.amount

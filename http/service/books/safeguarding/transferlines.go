@@ -53,7 +53,7 @@ func (s *transferSearch) namedLineAfterCharges(t *transfer, missing *transferSid
 		if charge < 0 || charge > -debit.amount/100*maxChargePercent {
 			return false
 		}
-		bothCover := !other.account.ledger.Own && !missing.account.ledger.Own
+		bothCover := !other.account.ledger.OwnOn(credit.day) && !missing.account.ledger.OwnOn(credit.day)
 		isLate := credit.day >= debit.day && sender.isStatedThrough(t.currency, credit.day)
 		return isLate || bothCover && areNear(debit.day, credit.day)
 	})
