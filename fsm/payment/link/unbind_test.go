@@ -26,7 +26,7 @@ func TestABankAccountIsRemovedWithItsLinkOnceThatIsStopped(t *testing.T) {
 	fsmtest.Must(b.Machine, link.Start, link.Starting{Tenant: savings, Revision: 1})
 
 	removal := book.Retirement{Ledger: "shop", BankAccount: "savings"}
-	fsmtest.Rejects(b.Machine, book.Unbind, removal, payment.ErrStillInUse)
+	_ = fsmtest.Rejects(b.Machine, book.Unbind, removal, payment.ErrStillInUse)
 	fsmtest.Must(b.Machine, link.Stop, link.Named{Tenant: savings})
 	fsmtest.Must(b.Machine, book.Unbind, removal)
 	b.Read(func(v *store.View) { b.Equal(len(link.All(v)), 0) })

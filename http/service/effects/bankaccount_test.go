@@ -20,7 +20,7 @@ import (
 func previewOf[In, Out any](b *bank.Bank, command fsm.Command[In, Out], in In) (lines []string) {
 	b.Helper()
 	b.Actor = bank.FirstOperator
-	fsmtest.Rejects(b.Machine, command, in, fsm.ErrSecondOperator)
+	_ = fsmtest.Rejects(b.Machine, command, in, fsm.ErrSecondOperator)
 	b.Read(func(v *store.View) {
 		for _, w := range approval.In(v, "", approval.Waiting, nil) {
 			e, _ := approval.EffectsOf(v, w.ID)
