@@ -51,8 +51,10 @@ func SentACHOf(sent *payment.Sent) *SentACH {
 func (in *Resume) checkSenders(v *store.View) error {
 	for _, file := range in.Files {
 		sender := tenantOf{in.tenantOf(&file)}
-		if err := sender.checkHolder(v); err != nil {
-			return err
+		if sender.Tenant != in.Tenant {
+			if err := sender.checkHolder(v); err != nil {
+				return err
+			}
 		}
 		if s := file.Sender; s != nil && !s.Fits(v, sender.Tenant, uint64(file.Number)) {
 			return errSent.With(fsm.Text("reason", fmt.Sprintf("a NACHA file with the company id %q fits neither the batch numbers nor the ACH profile of %s: "+
