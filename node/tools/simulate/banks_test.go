@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"coffer/http/admin"
 	"coffer/http/service/bank/banklink/double"
@@ -46,6 +47,7 @@ type firm struct {
 // accountPlan is what they have decided about one bank account.
 type accountPlan struct {
 	holdsOwnMoney bool
+	markedOwnOn   time.Time // the day from which the node knows that, or zero if it has from the start
 	isToBeRetired bool
 	isRetired     bool     // The node has retired it once, and the bank has been told.
 	owesStatement bool     // Staff have asked the bank of the retired account for one more.
@@ -142,6 +144,9 @@ func (s *shop) bindHere() {
 		Bank: "Example Ltd;" + details[0] + ";" + details[1], Accounts: []string{s.asset()},
 		DailyLimits: []string{fmt.Sprint(s.currency(), ":", dailyLimit)}, Own: new(s.holdsOwnMoney),
 	})
+	if wasOwn, wasBound := s.own[s.accountName]; wasBound && !wasOwn && s.holdsOwnMoney {
+		s.markedOwnOn = s.today
+	}
 	s.own[s.accountName] = s.holdsOwnMoney
 }
 

@@ -66,7 +66,10 @@ func (t *tenant) judgeSafeguarding() {
 		t.fail(coverIsTrue, "safeguarding has a shortfall, although the banks hold %d for customers: %s", t.cover(), report)
 	}
 	var held int64
-	for _, side := range t.coveringSides() {
+	coveredThen := func(side *bankSide) bool {
+		return !side.holdsOwnMoney || t.statedOn.Format(time.DateOnly) < side.markedOwnOn.Format(time.DateOnly)
+	}
+	for _, side := range those(t.sides, coveredThen) {
 		mayMislead := (side.isRetired || len(side.mistakes) > 0 || !side.misstatedOn.IsZero()) && !side.hasAllFiles()
 		if mayMislead { // The books may have a wrong statement, or take the last one of a retired account as final.
 			return
