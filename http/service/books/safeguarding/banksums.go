@@ -35,7 +35,8 @@ func (all *bankSurveys) item(currency string, day ledger.Day) (Item, error) {
 		Bank: new(ledger.Amount), Books: new(ledger.Amount), Difference: new(ledger.Amount),
 	}
 	var err error
-	if total.WorkingsNow, err = all.workingsNow(currency); err != nil {
+	total.WorkingsNow, err = all.workingsNow(currency)
+	if err != nil {
 		return Item{}, err
 	}
 	for _, a := range accounts {
@@ -236,7 +237,8 @@ func (c *Comparison) latestItemsOfBanks(b *ledgerBanks, until ledger.Day) (items
 			latest.StatedLater = latest.StatedLater || part.StatedLater
 		}
 		latest.Day = cmp.Or(b.commonDay(func(a *account) ledger.Day { return stated[a] }), until)
-		if latest.Item, err = all.item(currency, latest.Day); err != nil {
+		latest.Item, err = all.item(currency, latest.Day)
+		if err != nil {
 			return nil, err
 		}
 		items = append(items, latest)

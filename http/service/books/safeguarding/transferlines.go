@@ -45,9 +45,12 @@ func (s *transferSearch) namedLineAfterCharges(t *transfer, missing *transferSid
 		return nil
 	}
 	s.takeNamed(t, missing, func(line *openLine) bool {
-		debit, credit, sender := booking{day: t.day(), amount: other.amount}, line.booking, other.account
+		debit := booking{day: t.day(), amount: other.amount}
+		credit := line.booking
+		sender := other.account
 		if missing.amount < 0 {
-			debit, credit, sender = credit, debit, missing.account
+			debit, credit = credit, debit
+			sender = missing.account
 		}
 		charge := -debit.amount - credit.amount
 		if charge < 0 || charge > -debit.amount/100*maxChargePercent {
