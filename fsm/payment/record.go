@@ -281,7 +281,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	}
 	doubtEnds := u.Reason == Doubtful && credit.Reason != Doubtful
 	isDoubtfulOrConflicting := credit.Reason == Doubtful || credit.Reason == Conflicting
-	concernsOtherBank := credit.Reason == OwnTransfer || credit.Reason == OtherBank
+	concernsOtherBank := credit.Reason == OwnTransfer || credit.Reason == MaybeOwnTransfer || credit.Reason == OtherBank
 	learnsReason := ctx.Version >= 4 && (isDoubtfulOrConflicting || concernsOtherBank)
 	learnsPayment := u.Payment == "" && credit.Payment != ""
 	switch {

@@ -88,6 +88,13 @@ var UnmatchedReasons = []UnmatchedReason{
 			"book this line to the asset account of the other bank account. If the books have the transfer already, match the line with its transaction",
 	},
 	{
+		Reason: payment.MaybeOwnTransfer,
+		Meaning: "This credit has a deposit reference, but it may be money that your firm has forwarded from another of its bank accounts. " +
+			"The bank names no payer’s account, and the ledger has a line or a transfer of this amount at that other account",
+		Remedy: "Look up who has paid. If it was a customer, book the line to their account. If it was your firm, match the line with the transfer’s transaction, " +
+			"or book it to the asset account of the other bank account",
+	},
+	{
 		Reason:  payment.OtherBank,
 		Meaning: "This line refers to a payout that leaves from another bank account of the ledger",
 		Remedy: "If it is a debit, two banks may have paid the payout, so ask both of them. " +

@@ -35,6 +35,9 @@ func onLineOffered(ctx *fsm.Context, o *payment.Offer) error {
 		return b.offerTransfer(ctx, o)
 	case o.Account == "" || MirrorsBank(ctx, b.Ledger(), o.Account):
 		return nil
+	case b.mayBeForwarded(ctx, o.Line):
+		o.Reason = payment.MaybeOwnTransfer
+		return nil
 	}
 	if o.Line.Amount > ledger.MaxAmount {
 		o.Reason = ledger.ErrTooLarge.Code

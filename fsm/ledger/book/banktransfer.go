@@ -1,8 +1,6 @@
 package book
 
 import (
-	"fmt"
-
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
@@ -96,31 +94,6 @@ func (l *ListedLine) matchOtherSide(ctx *fsm.Context) {
 			}
 		}
 	}
-}
-
-// checkTransferIsNew refuses postings that would book a transfer between two bank accounts a second time: the books have such
-// a transfer already, and it still lacks its line at this bank.
-func (w *waitingLine) checkTransferIsNew(r store.Reader, postings []Posting) error {
-	for _, other := range BanksOf(r, w.bank.Ledger()) {
-		if other.Tenant == w.bank.Tenant || !other.isMovedBy(r, postings) {
-			continue
-		}
-		if posted, found := w.bank.unstatedTransfer(r, &w.line, other.Tenant); found {
-			reason := fmt.Sprintf("would book a transfer with the bank account %s again, which the books have as %s; match the line with that transaction instead",
-				other.Name(), posted.transactionID(r))
-			return ErrLineMismatch.With(field("postings"), fsm.Text("reason", reason))
-		}
-	}
-	return nil
-}
-
-func (b *Bank) isMovedBy(r store.Reader, postings []Posting) bool {
-	for _, bound := range b.Accounts {
-		if netDebit(postings, ledger.NameOf(r, bound.ID)) != 0 {
-			return true
-		}
-	}
-	return false
 }
 
 // counterpartOf returns the tenant of another bank account that a transaction moves in the opposite direction, or "" if the

@@ -31,7 +31,7 @@ type Capture struct {
 var CaptureHold = fsm.Command[Capture, Hold]{
 	Name: "book.capture_hold/1", Since: 2, Rejects: fsm.Rejections{
 		ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrHoldOfPayout, ErrExceedsHold, ErrInvalid, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed,
-		ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling, ErrNotClear,
+		ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling, ErrNotClear, ErrTransferBooked,
 	},
 	Words: fsm.Words{Title: "Capture of a hold"},
 }

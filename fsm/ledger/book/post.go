@@ -69,7 +69,7 @@ var (
 
 	postingRejections = fsm.Rejections{
 		ErrReadOnly, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed, ErrAssertion,
-		ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling, ErrNotClear,
+		ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling, ErrNotClear, ErrTransferBooked,
 	}
 )
 
@@ -229,6 +229,9 @@ func (c *postingContext) prepare(d *Draft, t *ledger.Transaction) (amounts []led
 	}
 	if err := c.poster.Prepare(t); err != nil {
 		return nil, withField(err, "postings")
+	}
+	if err := c.checkTransferNotBooked(t); err != nil {
+		return nil, err
 	}
 	return amounts, c.checkAssertions(d)
 }

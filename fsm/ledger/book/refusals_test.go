@@ -103,12 +103,13 @@ func wrapped[Part, In any](parts cases[Part], wrap func(*shop, Part) In, more ca
 func postingRefusals() []bank.Refusal {
 	one := []book.Posting{move("ann", "bob", 1)}
 	drafts := wrapped(refusedPostings, func(_ *shop, p book.Posting) book.Draft { return draft(p) }, cases[book.Draft]{
-		"reference_conflict":  func(*shop) book.Draft { return book.Draft{Postings: one, Reference: reference("paid", 2)} },
-		"date_in_future":      func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.paid.Day + 1} },
-		"period_closed":       func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.closedDay()} },
-		"ceiling_exceeded":    func(s *shop) book.Draft { return draft(move("ann", s.capped("bob"), 1)) },
-		"screening_not_clear": func(*shop) book.Draft { return book.Draft{Postings: one, Screening: "scr_0"} },
-		"assertion_failed":    func(*shop) book.Draft { return book.Draft{Postings: one, Asserts: []book.Balance{{Account: "bob"}}} },
+		"reference_conflict":      func(*shop) book.Draft { return book.Draft{Postings: one, Reference: reference("paid", 2)} },
+		"date_in_future":          func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.paid.Day + 1} },
+		"period_closed":           func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.closedDay()} },
+		"ceiling_exceeded":        func(s *shop) book.Draft { return draft(move("ann", s.capped("bob"), 1)) },
+		"screening_not_clear":     func(*shop) book.Draft { return book.Draft{Postings: one, Screening: "scr_0"} },
+		"transfer_already_booked": func(s *shop) book.Draft { return draft(s.bookedTransfer()) },
+		"assertion_failed":        func(*shop) book.Draft { return book.Draft{Postings: one, Asserts: []book.Balance{{Account: "bob"}}} },
 	})
 	atomic := func(_ *shop, d book.Draft) book.Batch { return book.Batch{Drafts: []book.Draft{d}, Atomic: true} }
 	batches := wrapped(drafts, atomic, cases[book.Batch]{fsm.ErrKeyReused.Code: func(*shop) book.Batch {
@@ -171,8 +172,11 @@ func holdRefusals() []bank.Refusal {
 		"date_in_future":      func(s *shop) book.Capture { return book.Capture{ID: s.hold, Day: s.paid.Day + 1} },
 		"period_closed":       func(s *shop) book.Capture { return book.Capture{ID: s.hold, Day: s.closedDay()} },
 		"screening_not_clear": func(s *shop) book.Capture { return book.Capture{ID: s.outdatedHold()} },
-		"exceeds_hold":        func(s *shop) book.Capture { return book.Capture{ID: s.hold, Amount: 301} },
-		"invalid_request":     func(s *shop) book.Capture { return capture(s, move("owner", "bob", 1)) },
+		"transfer_already_booked": func(s *shop) book.Capture {
+			return book.Capture{ID: s.hold, Also: []book.Posting{s.bookedTransfer()}}
+		},
+		"exceeds_hold":    func(s *shop) book.Capture { return book.Capture{ID: s.hold, Amount: 301} },
+		"invalid_request": func(s *shop) book.Capture { return capture(s, move("owner", "bob", 1)) },
 	}))...)
 	return append(all, refusals(book.ReleaseHold, "read_only", cases[book.Releasing]{
 		"hold_not_found": func(*shop) book.Releasing { return book.Releasing{ID: "hld_0"} },

@@ -49,6 +49,9 @@ func (s UnstatedSearch) IsOpening(u *Unstated) bool { return u.Day < s.opened }
 
 func ledgerDay(day payment.Day) ledger.Day { return max(ledger.DayOf(store.TimeOf(day.Time())), 1) }
 
+// BankDayOf converts a ledger's date to the form that statement lines have.
+func BankDayOf(day ledger.Day) payment.Day { return payment.DayOf(store.Time(int64(day) * store.Day)) }
+
 // Near iterates over the transactions that are dated at most payment.LateEntryDays before the line, or later.
 func (s UnstatedSearch) Near() iter.Seq[Unstated] {
 	return func(yield func(Unstated) bool) {

@@ -71,6 +71,7 @@ var ownCodes = api.Codes{
 	book.ErrLineMismatch.Code:    {Message: "This booking does not fit the statement line. Check that the amounts add up to the line’s amount, and that no selected payout is already matched. If the books have a transfer between your own bank accounts already, match the line with its transaction. If the bank has recalled a credit, book the same amount for the recall as for the credit; that credit can then no longer be returned to its payer."},
 	book.ErrBeyondLine.Code:      {Message: "This booking would move more money than the amount of the statement line. Reduce the amounts."},
 	book.ErrHasLine.Code:         {Message: "The transaction is already matched to a bank statement line, so it cannot be matched again or reversed. If that match is wrong, a treasurer can undo it on the page of that line."},
+	book.ErrTransferBooked.Code:  {Message: "A transfer of this amount between these bank accounts is already booked from a bank statement. If this is another transfer, book it from its statement line once that is imported."},
 	book.ErrLineUndone.Code:      {Message: "Staff have undone this statement line, so only staff can resolve it."},
 	book.ErrLineNotBooked.Code:   {Message: "The statement line is not booked or matched, so there is nothing to undo. Reload the page to see its status."},
 	book.ErrLineFinal.Code:       {Message: "This statement line is final, so only a journal entry can correct a mistake in it:"},

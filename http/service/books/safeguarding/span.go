@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 )
 
@@ -29,7 +30,7 @@ func (a *account) spanAround(currency string, day ledger.Day) *span {
 	if before.day == 0 || before.day == day || after.day == 0 {
 		return nil
 	}
-	sp := &span{day: bankDayOf(day), last: a.stated[before], next: a.stated[after], sequel: map[uint64]bool{}}
+	sp := &span{day: book.BankDayOf(day), last: a.stated[before], next: a.stated[after], sequel: map[uint64]bool{}}
 	isCovered := a.hasStatementOver(before, after)
 	lasts := lastByFormat(a.statements[before])
 	for format, first := range firstByFormat(a.statements[after]) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/store"
 )
@@ -82,7 +83,7 @@ func (s *transferSearch) takeNamed(t *transfer, missing *transferSide, fits func
 // lineOfAmount finds a line that has the side's amount, at a bank that does not name the other bank account.
 func (s *transferSearch) lineOfAmount(t *transfer, missing *transferSide) error {
 	clue := payment.Clue{Tenant: missing.account.ledger.Tenant, Currency: t.currency, Amount: missing.amount}
-	near := bankDayOf(t.day())
+	near := book.BankDayOf(t.day())
 	return missing.account.books.Part(func(v *store.View) {
 		for l := range payment.Lines(v, clue, near.Plus(-payment.TransferDays), near.Plus(payment.TransferDays)) {
 			id := lineNumber{l.Tenant, l.Number}

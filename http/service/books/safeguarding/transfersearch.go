@@ -240,7 +240,7 @@ func (s *transferSearch) noteReturn(v *store.View, t *transfer) {
 			continue
 		}
 		clue := payment.Clue{Tenant: side.account.ledger.Tenant, Currency: t.currency, Amount: -side.amount}
-		debited := bankDayOf(side.lines[0].day)
+		debited := book.BankDayOf(side.lines[0].day)
 		for l := range payment.Lines(v, clue, debited, debited.Plus(payment.TransferDays)) {
 			if l.Reversal && l.At <= s.moment && l.State(v).Payout == "" {
 				side.returnedOn = dayOf(l.Day)
@@ -251,5 +251,3 @@ func (s *transferSearch) noteReturn(v *store.View, t *transfer) {
 }
 
 func areNear(a, b ledger.Day) bool { return max(a-b, b-a) <= payment.TransferDays }
-
-func bankDayOf(day ledger.Day) payment.Day { return payment.DayOf(store.Time(int64(day) * store.Day)) }
