@@ -54,4 +54,10 @@ func LostAt(r store.Reader, ledger string, id store.ID) (tenant string, isLost b
 	return TenantOf(ledger, lost.BankAccount), isLost
 }
 
+// IsLostAt is like IsLost, but only for a payout that was sent from the tenant's bank account.
+func IsLostAt(r store.Reader, tenant, digits string) bool {
+	lost, isLost := lostOf(r, store.ID("po_"+digits))
+	return isLost && lost.isOf(tenant)
+}
+
 func (l *lostPayout) isOf(tenant string) bool { return l.BankAccount == furtherNameOf(tenant) }

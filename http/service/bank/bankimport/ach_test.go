@@ -58,13 +58,18 @@ func usPayee(amount ledger.Amount) payment.BankAccount {
 
 // order pays each amount to an account of its own. Odd ones go to businesses.
 func (s *usShop) order(amounts ...ledger.Amount) {
+	for _, amount := range amounts {
+		s.payouts = append(s.payouts, fsmtest.Must(s.Machine, book.OrderPayout, s.orderTo(usPayee(amount), amount)).State.ID)
+	}
+}
+
+// orderTo returns the order of the next payout.
+func (s *usShop) orderTo(to payment.BankAccount, amount ledger.Amount) book.PayoutOrder {
 	key, err := s.importer.Personal.Of(s.Context(), "")
 	s.must(err)
-	for _, amount := range amounts {
-		order := bank.PayoutOrder(fmt.Sprint("payout-", len(s.payouts)), "ann", amount)
-		order.Payee = personal.SealValue(key, usPayee(amount))
-		s.payouts = append(s.payouts, fsmtest.Must(s.Machine, book.OrderPayout, order).State.ID)
-	}
+	order := bank.PayoutOrder(fmt.Sprint("payout-", len(s.payouts)), "ann", amount)
+	order.Payee = personal.SealValue(key, to)
+	return order
 }
 
 func (s *usShop) plan(format string) (plan bankexport.Plan) {

@@ -73,6 +73,7 @@ func (j *job) rowsOf(file *statement.ACHFile) (rows []achRow, err error) {
 		}
 		m := achMatcher{job: j, view: v, people: j.Personal.In(v), hasher: hasher{hashes}, file: returnFileOf(v, hasher{hashes}, file)}
 		m.people.Auditor = true // The owner may have left since.
+		m.addSiblings()
 		orders := 0
 		for i := range file.Entries {
 			e := &file.Entries[i]
@@ -103,11 +104,15 @@ func (j *job) rowsOf(file *statement.ACHFile) (rows []achRow, err error) {
 func returnFileOf(v *store.View, h hasher, file *statement.ACHFile) payment.ACHReturnFile {
 	f := payment.ACHReturnFile{ID: h.of("returns " + hex.EncodeToString(file.Digest[:])), Day: cmp.Or(payment.Day(file.Day), payment.DayOf(v.Applied().Time))}
 	for i := range file.Entries {
-		if e := &file.Entries[i]; strings.HasPrefix(e.Code, "R") && !e.IsReject() && e.IsCredit() {
+		if e := &file.Entries[i]; isCreditedBack(e) {
 			f.Sum += ledger.Amount(e.Amount)
 		}
 	}
 	return f
+}
+
+func isCreditedBack(e *statement.ACHEntry) bool {
+	return strings.HasPrefix(e.Code, "R") && !e.IsReject() && e.IsCredit()
 }
 
 // achMatcher finds the payouts that the entries of one file answer, in one view.
@@ -122,12 +127,15 @@ type achMatcher struct {
 	traces  map[uint64]map[int64]store.ID // of those that have been read, by their numbers and then by ACHEntry.Sequence
 
 	webCredits map[string][]webCredit // of those files by their accounts, once they are needed
+
+	siblings   []*achMatcher // for the other bank accounts that the file concerns
+	siblingSum ledger.Amount // of the returns that are theirs, and that the bank therefore credits to them
 }
 
 // leaveOutRepeats takes the returns that an earlier file has brought out of this file's sum. Some banks repeat them
 // in each file, and credit only the new ones.
 func (m *achMatcher) leaveOutRepeats(rows []achRow) {
-	sum := m.file.Sum
+	sum := m.file.Sum - m.siblingSum
 	for i := range rows {
 		p, _ := payment.Get(m.view, m.Tenant, rows[i].Payout)
 		if first := p.Out.ACH.ReturnedIn.ID; first != 0 && first != m.file.ID && !rows[i].IsDisputed() {
@@ -147,9 +155,11 @@ var achID = regexp.MustCompile(`\b[0-9a-fA-F]{15}\b`)
 func (m *achMatcher) answerOf(e *statement.ACHEntry) (a payment.ACHAnswer, isMatched bool, err error) {
 	a = payment.ACHAnswer{Code: e.Code}
 	digits := strings.ToLower(achID.FindString(e.ID))
-	p, isKnown := m.payoutOf(e, digits, a.IsChange())
-	isLost := !isKnown && digits != "" && e.IsCredit() && payment.IsBound(m.view, m.Tenant) && payment.IsLost(m.view, digits)
-	if !isKnown && !isLost {
+	p, isOwn := m.ownPayoutOf(e, digits, a.IsChange())
+	if m.leavesToSibling(e, digits, a.IsChange(), isOwn) {
+		return a, false, nil
+	}
+	if !isOwn {
 		m.result.note("The %s on line %d, of %s %s with the trace number %s, matches no payout of this bank account, and moves no money. "+
 			"Ask the bank which payment it is about.",
 			e.Code, e.Line, money.Format(ledger.Amount(e.Amount), dollars), dollars, e.OriginalTrace)
@@ -204,6 +214,13 @@ func correct(old payment.BankAccount, c statement.Corrected) (payment.CorrectedD
 		corrected.Savings = details.AccountType == savings
 	}
 	return details, corrected
+}
+
+// ownPayoutOf is like payoutOf, but also reports true if the entry is about a payout that a restore has lost.
+func (m *achMatcher) ownPayoutOf(e *statement.ACHEntry, digits string, isChange bool) (payment.Payment, bool) {
+	p, isKnown := m.payoutOf(e, digits, isChange)
+	isLost := digits != "" && e.IsCredit() && payment.IsBound(m.view, m.Tenant) && payment.IsLostAt(m.view, m.Tenant, digits)
+	return p, isKnown || isLost
 }
 
 // payoutOf goes by the identification number and the amount, or else by the trace number, the account and the amount,

@@ -20,10 +20,11 @@ func (j *job) jobsFor(tenants []string) ([]*job, error) {
 		for i, tenant := range tenants {
 			own := *j
 			own.Tenant = tenant
+			own.concerned = tenants
 			if err := own.loadAccount(v); err != nil {
 				return err
 			}
-			if j.Reach == SameBank && tenant != j.Tenant { // The accounts share one plan, so their rows need different keys.
+			if j.Reach.isOfLink() && tenant != j.Tenant { // The accounts share one plan, so their rows need different keys.
 				own.firstOrdinal = uint32(1+slices.Index(payment.TenantsOf(v, payment.LedgerOf(tenant)), tenant)) * ordinalsOfAccount
 			}
 			jobs[i] = &own

@@ -22,9 +22,15 @@ const (
 	// WholeLedger imports it for each bank account that it concerns, and refuses a file that names none.
 	WholeLedger
 	// SameBank imports it for each bank account at the bank of Request.Tenant that it concerns, because a bank puts the
-	// statements of all of a customer's accounts into one folder or file. A file that names none is for Request.Tenant.
+	// statements of all of a customer's accounts into one folder or file. A file that names none is for Request.Tenant,
+	// unless only another account has its currency.
 	SameBank
+	// SharedFolder is SameBank for a file that the connection of another bank account may fetch too. It refuses a statement
+	// that could be of either, since both connections would book it.
+	SharedFolder
 )
+
+func (r Reach) isOfLink() bool { return r == SameBank || r == SharedFolder }
 
 // AccountsOf returns the tenants of those bank accounts of a ledger that a file concerns. It rejects with ErrFile if the file
 // is damaged or does not say. For a ledger with one bank account and for a payment API, it returns the given name without
@@ -64,7 +70,7 @@ func (r *Request) candidates(v *store.View) []string {
 	return slices.DeleteFunc(payment.TenantsOf(v, payment.LedgerOf(r.Tenant)), func(tenant string) bool {
 		other, _ := payment.BindingOf(v, tenant)
 		isAtSameBank := own.Account.BIC != "" && bankOfBIC(other.Account.BIC) == bankOfBIC(own.Account.BIC)
-		return r.Reach == SameBank && tenant != r.Tenant && !isAtSameBank
+		return r.Reach.isOfLink() && tenant != r.Tenant && !isAtSameBank
 	})
 }
 
@@ -84,7 +90,12 @@ func (j *job) findAccounts(v *store.View) ([]string, error) {
 		return f.candidates, nil
 	}
 	err := f.search(j.file)
-	if j.Reach == SameBank && (err != nil || slices.ContainsFunc(j.file.Statements, namesNoAccount)) {
+	isNameless := slices.ContainsFunc(j.file.Statements, func(s statement.Statement) bool { return namesNoAccount(s) && len(s.Entries) > 0 })
+	if err != nil && j.Reach == SharedFolder && isNameless {
+		return nil, ErrFile.With(fsm.Text("reason", "the file does not say which bank account it is for, and several connections fetch from its folder: "+
+			"import it with coffer payment import --bank-account NAME, and give each connection its own --fetch-only"))
+	}
+	if err != nil && j.Reach.isOfLink() {
 		return []string{j.Tenant}, nil
 	}
 	return slices.DeleteFunc(f.candidates, func(tenant string) bool { return !slices.Contains(f.found, tenant) }), err

@@ -181,8 +181,9 @@ type job struct {
 	// agreedDebits has the payouts whose debits are in that plan.
 	agreedDebits map[string]agreedDebit
 
-	hasSiblings  bool   // the ledger has other bank accounts
-	firstOrdinal uint32 // is added to the ordinals of the file's entries
+	hasSiblings  bool     // the ledger has other bank accounts
+	concerned    []string // the tenants for which the file is imported
+	firstOrdinal uint32   // is added to the ordinals of the file's entries
 
 	answered []payment.ACHAnswer // what its NACHA files say about payouts
 	tried    *achTried

@@ -141,10 +141,35 @@ func (f *fetcher) importFile(ctx context.Context, path string, r bankimport.Requ
 	defer func() { _ = file.Close() }()
 	r.Origin.Actor = link.Operator
 	r.Tenant = f.ref.Tenant
-	r.Reach = bankimport.SameBank
+	r.Reach, err = f.reach(ctx)
+	if err != nil {
+		return bankimport.Result{}, err
+	}
 	r.File = file
 	r.Unattended = true
 	return f.Import(ctx, r)
+}
+
+// reach says whether the link of another bank account of the ledger may fetch the same files.
+func (f *fetcher) reach(ctx context.Context) (bankimport.Reach, error) {
+	reach := bankimport.SameBank
+	err := f.view(ctx, func(v *store.View) error {
+		for _, tenant := range payment.TenantsOf(v, payment.LedgerOf(f.ref.Tenant)) {
+			other, isLinked := link.Of(v, tenant)
+			if isLinked && tenant != f.ref.Tenant && fetchesAlike(&f.config, &other.Config) {
+				reach = bankimport.SharedFolder
+			}
+		}
+		return nil
+	})
+	return reach, err
+}
+
+// fetchesAlike reports whether two links have one folder, and no patterns that tell their files apart.
+func fetchesAlike(a, b *link.Config) bool {
+	isCommon := func(pattern string) bool { return slices.Contains(b.FetchOnly, pattern) }
+	fetchesAll := len(a.FetchOnly) == 0 || len(b.FetchOnly) == 0
+	return strings.TrimSuffix(a.Fetch, "/") == strings.TrimSuffix(b.Fetch, "/") && (fetchesAll || slices.ContainsFunc(a.FetchOnly, isCommon))
 }
 
 // filesRetried is by how many files a debit may have overtaken its status report.
