@@ -48,7 +48,7 @@ func payoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 		}
 		for u := range payment.PaidTwice(r, tenant) {
 			alarms = append(alarms, fsm.Alarm{Kind: PayoutPaidTwice, Node: tenant, Raised: u.At, Reason: fmt.Sprintf(
-				"the bank has debited payout %s, which was already refunded or debited; get the money back, and book or dismiss the unmatched line %s", u.Payment, u.ID)})
+				"the bank has debited payout %s, which was already refunded, debited or sent to another bank; get the money back, and book or dismiss the unmatched line %s", u.Payment, u.ID)})
 			break
 		}
 	}

@@ -28,7 +28,8 @@ func PayoutsInDoubt(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payme
 }
 
 // PaidTwice iterates, newest first, over the unmatched debits that name a payout which was refunded to the customer, or
-// which another line has already settled, or which was also sent to another of the ledger's banks. Such a debit means that the customer or the payee has received the money twice.
+// which another line has already settled, or which was also sent to another of the ledger's banks. Such a debit means that the
+// customer or the payee has received the money twice.
 func PaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
 	return func(yield func(Unmatched) bool) {
 		if !namingDebits.Ready(r) {
@@ -36,9 +37,11 @@ func PaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
 		}
 		debits := map[store.ID]int{}
 		for _, u := range namingDebits.Scan(r, store.Text(tenant), nil) {
-			p, _ := payments.Get(r, u.Payment)
+			p, isStored := payments.Get(r, u.Payment)
+			isLostElsewhere := u.Reason == OtherBank && !isStored
 			isAtOtherBank := u.Reason == OtherBank && p.Out.Batch != 0
-			if p.Direction != Out || !isAtOtherBank && !p.expectsNoDebit(r) || u.isCharge(&p) {
+			isSurplus := p.Direction == Out && (isAtOtherBank || p.expectsNoDebit(r)) && !u.isCharge(&p)
+			if !isSurplus && !isLostElsewhere {
 				continue
 			}
 			debits[p.ID]++

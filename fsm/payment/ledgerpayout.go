@@ -135,7 +135,7 @@ func matchLost(ctx *fsm.Context, tenant string, r *Receipt) Credit {
 		return Credit{Reason: NoMatch}
 	}
 	if !lost.isOf(tenant) {
-		return Credit{Reason: OtherBank}
+		return Credit{Payment: lost.ID, Reason: OtherBank}
 	}
 	isKept := slices.ContainsFunc(lost.Lines, func(kept Receipt) bool { return kept.External == r.External })
 	if !isKept && len(lost.Lines) < maxLostLines(ctx) {

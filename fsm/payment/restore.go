@@ -254,6 +254,9 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 		}
 		if p, known := PayoutByDigits(ctx, tenant, digits); !known {
 			id := store.ID("po_" + digits)
+			if before, isLost := lostOf(ctx, id); isLost && !before.isOf(tenant) {
+				continue // Two banks have had it. It stays with the first, which may have lines for it already.
+			}
 			lost, _ := lostPayouts.Get(ctx, id)
 			lost.ID = id
 			lost.Batch = b.Number

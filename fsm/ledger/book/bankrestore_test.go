@@ -1,6 +1,7 @@
 package book_test
 
 import (
+	"slices"
 	"testing"
 
 	"coffer/fsm"
@@ -35,11 +36,22 @@ func TestALostPayoutStaysWithTheBankThatHasHadIt(t *testing.T) {
 	s.resumeAll(unnamed, named)
 	s.retire("savings")
 	s.Equal(s.fate(s.StateLine(-5, bank.Naming(unnamed, false))), "waiting other_bank_account")
+	s.Read(func(v *store.View) { s.Equal(len(slices.Collect(payment.PaidTwice(v, "shop"))), 1) })
 	s.Equal(s.fate(s.lineAt("savings", -5, bank.Naming(unnamed, false))), "waiting payout_lost")
 	s.Equal(s.where(s.PayOut("unnamed", "ann", 5)), "settled at savings")
 	s.Equal(s.where(s.payOutFrom("main", "named", 6)), "submitted at savings")
 	s.exportsNothing()
 	s.has("savings", -5, 0)
+}
+
+func TestALostPayoutThatTwoBanksHaveHadStaysWithTheFirst(t *testing.T) {
+	p := boundShop(t).PayOut("p", "ann", 5)
+	s := boundShop(t).withSavings().restored()
+	s.resumeAll(p)
+	s.lineAt("savings", -5, bank.Naming(p, false))
+	overlooked := payment.Sent{Number: 1, Payouts: []string{bank.Naming(p, false).Payout}}
+	bank.By(s.Bank, bank.Root, payment.ResumeExports, payment.Resume{Tenant: "shop", Epoch: 2, OfAll: true, Sent: []payment.Sent{overlooked}})
+	s.Equal(s.where(s.PayOut("p", "ann", 5)), "settled at savings")
 }
 
 func TestResumingMovesAPayoutThatWasOrderedAgainAtAnotherBank(t *testing.T) {
