@@ -373,3 +373,17 @@ func TestABankAccountIsRemovedOnlyWhileItIsUnused(t *testing.T) {
 	removal.BankAccount = "reserve"
 	s.contains(refusedToOperator(s, book.Unbind, removal, payment.ErrStillInUse), "it has statements or payouts")
 }
+
+func TestACursorOfLinesOutlastsTheRemovalOfABankAccount(t *testing.T) {
+	s := boundShop(t).withSavings()
+	s.StateLine(1, payment.Receipt{})
+	second := s.StateLine(2, payment.Receipt{})
+	var after store.Cursor
+	s.Read(func(v *store.View) { _, after = store.Collect(book.BankLines(store.Ascending, v, "shop", "", nil), 1) })
+	bank.By(s.Bank, bank.Root, book.Unbind, book.Retirement{Ledger: "shop", BankAccount: "savings"})
+	var rest []book.ListedLine
+	s.Read(func(v *store.View) {
+		rest, _ = store.Collect(book.BankLines(store.Ascending, v, "shop", "", after), 10)
+	})
+	s.Equal(rest, []book.ListedLine{s.line(second)})
+}

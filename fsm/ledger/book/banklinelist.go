@@ -2,7 +2,9 @@ package book
 
 import (
 	"encoding/binary"
+	"hash/crc32"
 	"iter"
+	"slices"
 
 	"coffer/fsm/payment"
 	"coffer/store"
@@ -21,18 +23,18 @@ func LinesAt(order store.Order, r store.Reader, tenant string, status payment.Li
 // are merged by the time of import.
 func BankLines(order store.Order, r store.Reader, name string, status payment.LineStatus, after store.Cursor) iter.Seq2[store.Cursor, ListedLine] {
 	tenants := payment.TenantsOf(r, name)
-	if len(tenants) == 1 {
+	if len(tenants) == 1 && !isMerged(after) {
 		return LinesAt(order, r, name, status, after)
 	}
 	return func(yield func(store.Cursor, ListedLine) bool) {
-		position := parseLinePosition(after, len(tenants))
+		position := parseLinePosition(after, tenants)
 		heads := make([]*ListedLine, len(tenants))
 		for i, tenant := range tenants {
 			heads[i] = lineAfter(order, r, tenant, status, position[i])
 		}
 		for at := firstOf(order, heads); at >= 0; at = firstOf(order, heads) {
 			position[at] = heads[at].Number
-			if !yield(position.cursor(), *heads[at]) {
+			if !yield(position.cursor(tenants), *heads[at]) {
 				return
 			}
 			heads[at] = lineAfter(order, r, tenants[at], status, position[at])
@@ -73,33 +75,41 @@ type linePosition []uint64
 // mergedCursor is the first byte of a cursor that holds a linePosition. No cursor of LinesAt begins with it.
 const mergedCursor = 0xff
 
-func (p linePosition) cursor() store.Cursor {
+func isMerged(cursor store.Cursor) bool { return len(cursor) > 0 && cursor[0] == mergedCursor }
+
+// cursor has a short mark of each bank account before its number, so that it stays valid when a bank account is removed.
+func (p linePosition) cursor(tenants []string) store.Cursor {
 	cursor := store.Cursor{mergedCursor}
-	for _, number := range p {
+	for i, number := range p {
+		cursor = binary.BigEndian.AppendUint32(cursor, markOf(tenants[i]))
 		cursor = binary.AppendUvarint(cursor, number)
 	}
 	return cursor
 }
 
+func markOf(tenant string) uint32 { return crc32.ChecksumIEEE([]byte(tenant)) }
+
 // parseLinePosition also reads a cursor from the time when the ledger had only its main account. Such a cursor ends in the
 // number of a line.
-func parseLinePosition(cursor store.Cursor, accounts int) linePosition {
+func parseLinePosition(cursor store.Cursor, tenants []string) linePosition {
 	const numberBytes = 8
-	position := make(linePosition, accounts)
-	if len(cursor) == 0 || cursor[0] != mergedCursor {
+	position := make(linePosition, len(tenants))
+	if !isMerged(cursor) {
 		if len(cursor) >= numberBytes {
 			position[0] = binary.BigEndian.Uint64(cursor[len(cursor)-numberBytes:])
 		}
 		return position
 	}
-	rest := cursor[1:]
-	for i := range position {
-		number, size := binary.Uvarint(rest)
+	for rest := cursor[1:]; len(rest) > crc32.Size; {
+		mark := binary.BigEndian.Uint32(rest)
+		number, size := binary.Uvarint(rest[crc32.Size:])
 		if size <= 0 {
 			break
 		}
-		position[i] = number
-		rest = rest[size:]
+		if at := slices.IndexFunc(tenants, func(tenant string) bool { return markOf(tenant) == mark }); at >= 0 {
+			position[at] = number
+		}
+		rest = rest[crc32.Size+size:]
 	}
 	return position
 }
