@@ -185,7 +185,7 @@ func (l *Line) Learn(again *Line) (learnt bool) {
 		l.EndToEnd = again.EndToEnd
 		learnt = true
 	}
-	if l.Counterpart == "" && again.Counterpart != "" {
+	if again.Counterpart != "" && again.Counterpart != l.Counterpart { // The account may have been added again under another name.
 		l.Counterpart = again.Counterpart
 		learnt = true
 	}

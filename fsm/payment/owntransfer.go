@@ -2,6 +2,7 @@ package payment
 
 import (
 	"iter"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/screening"
@@ -48,20 +49,12 @@ func WaitingTransfer(r store.Reader, c Clue, counterpart string, near Day) (Line
 	return Line{}, false
 }
 
-// HasTwinAtOtherBank reports whether another bank account of the ledger has a line near a credit's day that suggests a
-// forwarded deposit. That is an unmatched debit of the credit's amount which names the credit's bank account as its
-// counterparty, or a debit or credit of that amount with the same deposit reference.
-func (l *Line) HasTwinAtOtherBank(r store.Reader) bool {
-	for _, tenant := range TenantsOf(r, l.Ledger()) {
-		if tenant == l.Tenant {
-			continue
-		}
-		_, isSent := WaitingTransfer(r, Clue{Tenant: tenant, Currency: l.Currency, Amount: -l.Amount}, l.Tenant, l.Day)
-		if isSent || l.isQuotedAt(r, tenant) {
-			return true
-		}
-	}
-	return false
+// MayBeForwarded reports whether a credit with a deposit reference may be the firm's own transfer instead, whose text quotes
+// that reference. That is so if the bank does not say from which account the money has come, and another bank account of the
+// ledger has a debit or a deposit near that day with the same amount and reference.
+func (l *Line) MayBeForwarded(r store.Reader) bool {
+	isTwinAt := func(tenant string) bool { return tenant != l.Tenant && l.isQuotedAt(r, tenant) }
+	return l.Party == 0 && slices.ContainsFunc(TenantsOf(r, l.Ledger()), isTwinAt)
 }
 
 func (l *Line) isQuotedAt(r store.Reader, tenant string) bool {
@@ -76,11 +69,11 @@ func (l *Line) isQuotedAt(r store.Reader, tenant string) bool {
 	return false
 }
 
-// CreditTakenForDeposit is for a debit that staff book as a transfer to the bank account of a tenant. It returns a credit
-// there that may be the other side of that transfer, but was booked by its deposit reference. It returns none if an
-// unmatched credit could be the other side.
+// CreditTakenForDeposit is for a debit that is about to become a transfer to the bank account of a tenant. It returns a credit
+// there that may be the other side of that transfer, but was booked by the deposit reference that both lines quote. It returns
+// none if an unmatched credit could be the other side.
 func (l *Line) CreditTakenForDeposit(r store.Reader, tenant string) (deposit Line, found bool) {
-	if l.Amount > 0 {
+	if l.Amount > 0 || l.Names == 0 {
 		return Line{}, false
 	}
 	for credit := range LinesNear(r, Clue{Tenant: tenant, Currency: l.Currency, Amount: -l.Amount}, l.Day) {
@@ -89,7 +82,7 @@ func (l *Line) CreditTakenForDeposit(r store.Reader, tenant string) (deposit Lin
 			return Line{}, false
 		}
 		isDeposit := u.Cleared == AsPosted && u.Reference != "" && u.Reason == ""
-		if isDeposit && credit.Party == 0 && (l.Names == 0 || l.Names == credit.Names) {
+		if isDeposit && credit.Party == 0 && credit.Names == l.Names {
 			deposit, found = credit, true
 		}
 	}

@@ -19,7 +19,7 @@ func Unbind(ctx *fsm.Context, tenant string) error {
 	case tenant == LedgerOf(tenant):
 		return ErrStillInUse.With(fsm.Text("reason", "a ledger always keeps the bank account "+MainAccount+"; to correct its details, run coffer payment bind again"))
 	case HasUsedBank(ctx, tenant) || lastBatch(ctx, tenant).Number != 0:
-		return ErrStillInUse.With(fsm.Text("reason", "it has statements or payouts, which the ledger must keep; to end its payouts, run coffer payment retire"))
+		return ErrStillInUse.With(fsm.Text("reason", "it has statements or payouts, which the ledger must keep; to end its payouts, run coffer payment retire --bank-account "+BankAccountOf(tenant)))
 	}
 	if err := Unbinding.Fire(ctx, tenant); err != nil {
 		return err

@@ -90,7 +90,7 @@ var UnmatchedReasons = []UnmatchedReason{
 	{
 		Reason: payment.MaybeOwnTransfer,
 		Meaning: "This credit has a deposit reference, but it may be money that your firm has forwarded from another of its bank accounts. " +
-			"The bank names no payer’s account, and the ledger has a line or a transfer of this amount at that other account",
+			"The bank names no payer’s account, and that other account has a line with this amount and reference",
 		Remedy: "Look up who has paid. If it was a customer, book the line to their account. If it was your firm, match the line with the transfer’s transaction, " +
 			"or book it to the asset account of the other bank account",
 	},

@@ -30,7 +30,7 @@ const linesDescription = "Unless a line may repeat another one, the import appli
 	"5. Any other line is unmatched, and has the status waiting until it is booked or dismissed. Staff can reopen a dismissed line, and undo a booked one.\n\n" +
 	"The reason is other_bank_account if the line names a payout of another of the ledger's bank accounts. " +
 	"The reason is maybe_own_transfer if a credit has a deposit reference and no payer's account, and may be your own transfer: within ten days, " +
-	"another of the ledger's bank accounts has a transfer of that amount, or a line with that amount and reference. " +
+	"another of the ledger's bank accounts has a line with that amount and reference. " +
 	"The reason is conflicting_rules if the line names two transactions, or if it has an account's deposit reference but names a " +
 	"transaction that does not credit that account. The reason is maybe_repeat in these cases too:\n\n" +
 	"* The line has a deposit reference, but you may have posted its money already.\n" +

@@ -83,7 +83,7 @@ var codes = api.Codes{
 	"bank_reference_refused":    {Message: "The account cannot get this deposit reference. The field reason says why."},
 	"line_waits_for_screening":  {Message: "The statement line is held for sanctions screening. Try again after its screening case is decided."},
 	"transaction_has_line":      {Message: "The transaction already records a bank statement line, a payout or the fee of a payout, so it cannot be reversed or used for another line. To correct it, post a transfer between other accounts."},
-	"transfer_already_booked":   {Message: "A transfer of this amount between these bank accounts is already booked from the banks' statements, as the transaction that transactionId names. If yours is another transfer, send it with force, or leave it to the import of its statement lines."},
+	"transfer_already_booked":   {Message: "A transfer of this amount between the ledger's bank accounts is already booked from a bank statement, as the transaction that transactionId names. If yours is another transfer, send it with force, or leave it to the import of its statement lines."},
 	"hold_of_payout":            {Message: "The hold belongs to a payout, and ends when the payout does. To release the money, cancel the payout that payoutId names."},
 	"invalid_state_transition":  {Message: "The payout can no longer be changed, because it has ended or may already be at the bank. Get the payout to see its status."},
 }

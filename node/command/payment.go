@@ -28,7 +28,7 @@ type paymentCommand struct {
 	Bind     paymentBindCommand     `cmd:"" help:"Add a bank account to a ledger, or change its settings, such as the daily payout limit."`
 	Accounts paymentAccountsCommand `cmd:"" help:"List the bank accounts of a ledger."`
 	Retire   paymentRetireCommand   `cmd:"" help:"End the payouts from a bank account. Its late statements and returns can still be imported."`
-	Unbind   paymentUnbindCommand   `cmd:"" help:"Remove a bank account that has no statement or payout yet, for example to add it again under another name."`
+	Unbind   paymentUnbindCommand   `cmd:"" help:"Remove a bank account that has no statement or payout yet, for example to add it again under another name. Its virtual account numbers are removed too."`
 	ACH      paymentACHCommand      `cmd:"" name:"ach" help:"Set the details that identify you to a US bank in NACHA (ACH) files. Without flags, show the current details."`
 	Approve  paymentApproveCommand  `cmd:"" help:"Approve a payout that is above its ledger's daily limit, or that is pending again after a restore, so that it goes to the bank."`
 	Reject   paymentRejectCommand   `cmd:"" help:"Cancel a payout and release its money. This works for a ledger's payout that is not in a batch yet, and for any payout that is pending again after a restore."`

@@ -206,6 +206,9 @@ func (w *waitingLine) match(ctx *fsm.Context, c *LineBooking) (transaction strin
 	if !w.bank.Moves(f.Legs, w.line.Amount, w.line.Currency) {
 		return "", w.mismatch(ctx, member)
 	}
+	if deposit, found := w.bank.depositForTransfer(ctx, &w.line, f.TransactionID()); found {
+		return "", bookedAsDepositError(member, &deposit)
+	}
 	noteMatched(ctx, &f, true)
 	if payment.NamedIn(&f) != "" {
 		return f.TransactionID(), nil

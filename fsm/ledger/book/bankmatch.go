@@ -27,15 +27,19 @@ func onLineOffered(ctx *fsm.Context, o *payment.Offer) error {
 		o.Reason = payment.Conflicting
 		return nil
 	}
+	if _, isDeposit := b.depositForTransfer(ctx, o.Line, named); isDeposit {
+		o.Reason = payment.Conflicting
+		return nil
+	}
 	o.Transaction = named
 	switch {
 	case o.Transaction != "":
 		return nil
 	case o.Line.IsOwnTransfer():
 		return b.offerTransfer(ctx, o)
-	case o.Account == "" || MirrorsBank(ctx, b.Ledger(), o.Account):
+	case o.Account == "" || o.Account == bound.ID || b.isMirrorOfOther(ctx, o.Account):
 		return nil
-	case b.mayBeForwarded(ctx, o.Line):
+	case o.Line.MayBeForwarded(ctx):
 		o.Reason = payment.MaybeOwnTransfer
 		return nil
 	}
@@ -50,6 +54,12 @@ func onLineOffered(ctx *fsm.Context, o *payment.Offer) error {
 	}
 	o.Transaction = done.ID
 	return err
+}
+
+// isMirrorOfOther reports whether an account mirrors another bank account of the ledger.
+func (b *Bank) isMirrorOfOther(r store.Reader, account store.ID) bool {
+	other, mirrors := MirroredBank(r, b.Ledger(), account)
+	return mirrors && other.Tenant != b.Tenant
 }
 
 // findNamedTransaction returns the transaction whose reference a line quotes, if that transaction has the line's amount

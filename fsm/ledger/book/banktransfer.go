@@ -1,6 +1,8 @@
 package book
 
 import (
+	"iter"
+
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
@@ -18,7 +20,9 @@ func (b *Bank) offerTransfer(ctx *fsm.Context, o *payment.Offer) error {
 	l := o.Line
 	o.Reason = payment.OwnTransfer
 	if posted, found := b.unstatedTransfer(ctx, l, l.Counterpart); found {
-		o.Transaction = posted.transactionID(ctx)
+		if _, isDeposit := b.depositForTransfer(ctx, l, posted); !isDeposit {
+			o.Transaction = posted
+		}
 		return nil
 	}
 	other, _ := banks.Get(ctx, store.Text(l.Counterpart))
@@ -42,29 +46,88 @@ func (b *Bank) offerTransfer(ctx *fsm.Context, o *payment.Offer) error {
 	return err
 }
 
-// unstatedNear returns the oldest indexed transaction that fits, has the amount of a line of the bank account, and is dated
-// near it.
-func (b *Bank) unstatedNear(r store.Reader, l *payment.Line, fits func(*Unstated) bool) (Unstated, bool) {
+// unstatedOfAmount iterates over the indexed transactions that have the amount of a line of the bank account, oldest first.
+func (b *Bank) unstatedOfAmount(r store.Reader, l *payment.Line) iter.Seq2[store.Cursor, Unstated] {
 	bound, _ := b.In(l.Currency)
-	first, last := ledgerDay(l.Day.Plus(-payment.TransferDays)), ledgerDay(l.Day.Plus(payment.TransferDays))
-	for _, u := range unstatedByAmount.Scan(r, amountOn(bound.ID, l.Amount), nil) {
-		if first <= u.Day && u.Day <= last && fits(&u) {
-			return u, true
-		}
-	}
-	return Unstated{}, false
+	return unstatedByAmount.Scan(r, amountOn(bound.ID, l.Amount), nil)
 }
 
-// unstatedTransfer returns a transfer with the tenant counterpart that the books have, and that may be the line's. It leaves
-// out what is archived, because an import must not depend on the archive.
-func (b *Bank) unstatedTransfer(r store.Reader, l *payment.Line, counterpart string) (Unstated, bool) {
-	return b.unstatedNear(r, l, func(u *Unstated) bool { return u.Counterpart == counterpart && !ledger.ArchivedAt(r, u.Height) })
+// unstatedNear is like unstatedOfAmount, for the transactions that are dated near the line.
+func (b *Bank) unstatedNear(r store.Reader, l *payment.Line) iter.Seq[Unstated] {
+	return func(yield func(Unstated) bool) {
+		first, last := transferDays(l)
+		for _, u := range b.unstatedOfAmount(r, l) {
+			if first <= u.Day && u.Day <= last && !yield(u) {
+				return
+			}
+		}
+	}
+}
+
+// heightsOfLines iterates over the heights of the transactions of those lines that payment.LinesNear finds.
+func heightsOfLines(r store.Reader, c payment.Clue, near payment.Day) iter.Seq[uint64] {
+	return func(yield func(uint64) bool) {
+		for l := range payment.LinesNear(r, c, near) {
+			listed, _ := listedLines.Get(r, lineIn(c.Tenant, l.Number))
+			if listed.State.Transaction != "" && !yield(ledger.HeightOf(listed.State.Transaction)) {
+				return
+			}
+		}
+	}
+}
+
+// unstatedTransfer returns the id of a transfer with the tenant counterpart that the books have, and that may be the line's.
+func (b *Bank) unstatedTransfer(r store.Reader, l *payment.Line, counterpart string) (transaction string, found bool) {
+	for height := range b.transferCandidates(r, l, counterpart) {
+		if !IsUnstated(r, b.Tenant, height) || b.CounterpartAt(r, height, l.Currency) != counterpart {
+			continue
+		}
+		if f := ledger.FactAt(r, height-1); b.Moves(f.Legs, l.Amount, l.Currency) {
+			return f.TransactionID(), true
+		}
+	}
+	return "", false
+}
+
+// transferCandidates iterates over the heights of the transactions that may be the transfer of a line. Those dated near the line
+// come first. One with another date counts too, unless it belongs to the opening balance.
+//
+// The index of unstated transactions lacks a transfer that was posted before the bank account was bound. Such a transfer is
+// found through its line at the other bank, or among the account lines of a further bank account, which are few at that time.
+func (b *Bank) transferCandidates(r store.Reader, l *payment.Line, counterpart string) iter.Seq[uint64] {
+	return func(yield func(uint64) bool) {
+		for u := range b.unstatedNear(r, l) {
+			if !yield(u.Height) {
+				return
+			}
+		}
+		for height := range heightsOfLines(r, payment.Clue{Tenant: counterpart, Currency: l.Currency, Amount: -l.Amount}, l.Day) {
+			if !yield(height) {
+				return
+			}
+		}
+		search := SearchUnstated(r, b.Tenant, l.Currency, l.Day)
+		for _, u := range b.unstatedOfAmount(r, l) {
+			if !search.IsOpening(&u) && !yield(u.Height) {
+				return
+			}
+		}
+		if b.Name() != payment.MainAccount {
+			first, last := transferDays(l)
+			search.walkUnindexed(first, last, func(u Unstated) bool { return yield(u.Height) })
+		}
+	}
+}
+
+// transferDays returns the first and the last value date that the transfer of a line may have.
+func transferDays(l *payment.Line) (first, last ledger.Day) {
+	return ledgerDay(l.Day.Plus(-payment.TransferDays)), ledgerDay(l.Day.Plus(payment.TransferDays))
 }
 
 // mayHaveOtherwise reports whether the books may have a line's money in another form than a transfer: in a transaction
 // without a line, such as one through a clearing account, or in a payout whose id the bank has dropped.
 func (b *Bank) mayHaveOtherwise(r store.Reader, l *payment.Line) bool {
-	if _, isPosted := b.unstatedNear(r, l, func(*Unstated) bool { return true }); isPosted {
+	for range b.unstatedNear(r, l) {
 		return true
 	}
 	for _, p := range payment.PayoutsIn(store.Ascending, r, b.Tenant, payment.Submitted, nil) {
@@ -81,36 +144,19 @@ func (l *ListedLine) matchOtherSide(ctx *fsm.Context) {
 	if !payment.HasSeveralAccounts(ctx, l.Tenant) {
 		return
 	}
+	height := ledger.HeightOf(l.State.Transaction)
+	f := ledger.FactAt(ctx, height-1)
 	for _, other := range BanksOf(ctx, l.Ledger()) {
 		for _, bound := range other.Accounts {
-			side := Unstated{Account: bound.ID, Day: l.PostedOn, Height: ledger.HeightOf(l.State.Transaction)}
-			side, _ = unstated.Get(ctx, side.key())
-			if side.Counterpart != l.Tenant {
+			if other.Counterpart(ctx, f.Legs, bound.Currency) != l.Tenant || !IsUnstated(ctx, other.Tenant, height) {
 				continue
 			}
-			clue := payment.Clue{Tenant: other.Tenant, Currency: bound.Currency, Amount: side.Amount}
+			clue := payment.Clue{Tenant: other.Tenant, Currency: bound.Currency, Amount: other.Movement(f.Legs, bound.Currency)}
 			if waiting, found := payment.WaitingTransfer(ctx, clue, l.Tenant, l.Day); found {
 				waiting.MatchTransfer(ctx, l.State.Transaction)
 			}
 		}
 	}
-}
-
-// counterpartOf returns the tenant of another bank account that a transaction moves in the opposite direction, or "" if the
-// transaction is no transfer between the ledger's bank accounts. The function moved says by how much the transaction changes a
-// bound account, and amount is that change at b.
-func (b *Bank) counterpartOf(all []Bank, amount ledger.Amount, moved func(*Bank, BoundAccount) ledger.Amount) string {
-	for i := range all {
-		if all[i].Tenant == b.Tenant {
-			continue
-		}
-		for _, bound := range all[i].Accounts {
-			if there := moved(&all[i], bound); there != 0 && (there < 0) != (amount < 0) {
-				return all[i].Tenant
-			}
-		}
-	}
-	return ""
 }
 
 // Counterpart returns the tenant of the other bank account, if the legs are those of a transfer that changes this bank
@@ -120,7 +166,22 @@ func (b *Bank) Counterpart(r store.Reader, legs []ledger.Leg, currency string) s
 	if amount == 0 {
 		return ""
 	}
-	return b.counterpartOf(BanksOf(r, b.Ledger()), amount, func(other *Bank, bound BoundAccount) ledger.Amount {
-		return other.Movement(legs, bound.Currency)
-	})
+	for _, other := range BanksOf(r, b.Ledger()) {
+		for _, bound := range other.Accounts {
+			there := other.Movement(legs, bound.Currency)
+			if other.Tenant != b.Tenant && there != 0 && (there < 0) != (amount < 0) {
+				return other.Tenant
+			}
+		}
+	}
+	return ""
+}
+
+// CounterpartAt is Counterpart for the transaction at a height. It returns "" for an archived one, because an import must not
+// depend on the archive.
+func (b *Bank) CounterpartAt(r store.Reader, height uint64, currency string) string {
+	if ledger.ArchivedAt(r, height) {
+		return ""
+	}
+	return b.Counterpart(r, ledger.FactAt(r, height-1).Legs, currency)
 }

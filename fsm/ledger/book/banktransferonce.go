@@ -10,16 +10,19 @@ import (
 	"coffer/store"
 )
 
-// A transfer between two bank accounts of a ledger can reach the books in four ways: from the application, from staff, from
-// its two lines, or as a supposed deposit. This file keeps a second way from booking what a first one has booked.
+// A transfer between two bank accounts of a ledger can reach the books from the application, from staff, or from its two
+// lines. This file keeps a second of those ways from booking what a first one has booked.
 
 // ErrTransferBooked refuses a transaction that repeats a transfer which was booked from a statement line. Its detail
 // "transactionId" names that booking.
 var ErrTransferBooked = fsm.Reject(fsm.Conflict, "transfer_already_booked")
 
-// checkTransferNotBooked refuses a transfer between two bank accounts, if the latest one of that amount near its day was
-// booked from a statement line. Refusing a different transfer loses nothing, because its own lines will come. A forced
-// transaction is not checked, and it becomes the latest transfer, so the application's later ones pass again.
+// checkTransferNotBooked refuses a transfer between a bank account and another asset account, if the latest such transfer of
+// that amount near its day was booked from a statement line. The other account may be a clearing account, through which the
+// application posts a transfer in two halves.
+//
+// Refusing a different transfer loses nothing, because its own lines will come. A forced transaction is not checked, and it
+// becomes the latest transfer, so the application's later ones pass again.
 func (c *postingContext) checkTransferNotBooked(t *ledger.Transaction) error {
 	if c.ctx.Version < payment.BankAccountsVersion || t.Overdraft || c.hasLineAt != nil {
 		return nil
@@ -28,17 +31,16 @@ func (c *postingContext) checkTransferNotBooked(t *ledger.Transaction) error {
 	if len(all) < 2 || slices.ContainsFunc(t.Private, namesOriginal) {
 		return nil
 	}
-	moved := func(_ *Bank, bound BoundAccount) ledger.Amount { return netDebitOf(t.Postings, bound.ID) }
 	for i := range all {
-		b := &all[i]
-		for _, bound := range b.Accounts {
-			amount := moved(b, bound)
-			if amount == 0 {
+		for _, bound := range all[i].Accounts {
+			side := payment.Line{Day: BankDayOf(t.Day), Amount: netDebitOf(t.Postings, bound.ID), Currency: bound.Currency}
+			if side.Amount == 0 || !movesOtherAsset(c.ctx, legsOf(t.Postings), side.Amount) {
 				continue
 			}
-			side := payment.Line{Day: BankDayOf(t.Day), Amount: amount, Currency: bound.Currency, Counterpart: b.counterpartOf(all, amount, moved)}
-			if booking, isBooked := b.latestTransferIfBooked(c.ctx, &side); isBooked {
-				return ErrTransferBooked.With(field("postings"), fsm.Text("transactionId", booking))
+			if booking, isBooked := all[i].latestTransferIfBooked(c.ctx, &side); isBooked {
+				reason := fmt.Sprintf("repeat the transfer %s, which is already booked from a bank statement; "+
+					"if yours is another transfer, send it with force, or leave it to the import of its statement lines", booking)
+				return ErrTransferBooked.With(field("postings"), fsm.Text("reason", reason), fsm.Text("transactionId", booking))
 			}
 		}
 	}
@@ -47,67 +49,99 @@ func (c *postingContext) checkTransferNotBooked(t *ledger.Transaction) error {
 
 func namesOriginal(m ledger.Member) bool { return m.Name == reversesMember || m.Name == refundsMember }
 
-// latestTransferIfBooked looks for the latest transfer that would give the bank account a line like side. It returns the id of
-// its transaction, if that was posted for a statement line. It does not read the archive.
+// legsOf returns two legs for each posting.
+func legsOf(postings []ledger.Posting) []ledger.Leg {
+	legs := make([]ledger.Leg, 0, 2*len(postings))
+	for _, p := range postings {
+		legs = append(legs, ledger.Leg{Account: p.Debit, Net: -p.Amount}, ledger.Leg{Account: p.Credit, Net: p.Amount})
+	}
+	return legs
+}
+
+// movesOtherAsset reports whether a transaction that changes a bank account by an amount changes an asset account in the
+// opposite direction.
+func movesOtherAsset(r store.Reader, legs []ledger.Leg, amount ledger.Amount) bool {
+	return slices.ContainsFunc(legs, func(leg ledger.Leg) bool {
+		a, _ := ledger.Get(r, leg.Account)
+		return a.Kind == ledger.Asset && leg.Net != 0 && (leg.Net > 0) == (amount > 0)
+	})
+}
+
+// latestTransferIfBooked looks for the latest transfer that gives the bank account a line like side. It returns the id of its
+// transaction, if that was posted for a statement line and moves another bank account. It does not read the archive.
 func (b *Bank) latestTransferIfBooked(r store.Reader, side *payment.Line) (transaction string, isBooked bool) {
-	if side.Counterpart == "" {
+	var latest ledger.Fact
+	var latestHeight uint64
+	consider := func(height uint64) {
+		if height <= latestHeight || ledger.ArchivedAt(r, height) {
+			return
+		}
+		if f := ledger.FactAt(r, height-1); movesOtherAsset(r, f.Legs, side.Amount) {
+			latest, latestHeight = f, height
+		}
+	}
+	for u := range b.unstatedNear(r, side) {
+		consider(u.Height)
+	}
+	for height := range heightsOfLines(r, payment.Clue{Tenant: b.Tenant, Currency: side.Currency, Amount: side.Amount}, side.Day) {
+		consider(height)
+	}
+	if latestHeight == 0 || latest.PrivateText(lineMember) == "" || b.Counterpart(r, latest.Legs, side.Currency) == "" {
 		return "", false
 	}
-	var latest uint64
-	b.unstatedNear(r, side, func(u *Unstated) bool {
-		if u.Counterpart == side.Counterpart {
-			latest = max(latest, u.Height)
-		}
-		return false
-	})
-	for l := range payment.LinesNear(r, payment.Clue{Tenant: b.Tenant, Currency: side.Currency, Amount: side.Amount}, side.Day) {
-		listed, _ := listedLines.Get(r, lineIn(b.Tenant, l.Number))
-		height := ledger.HeightOf(listed.State.Transaction)
-		if height <= latest || ledger.ArchivedAt(r, height) {
-			continue
-		}
-		f := ledger.FactAt(r, height-1)
-		if b.Counterpart(r, f.Legs, side.Currency) == side.Counterpart {
-			latest = height
-			transaction = f.TransactionID()
-			isBooked = f.PrivateText(lineMember) != ""
-		}
-	}
-	return transaction, isBooked
+	return latest.TransactionID(), true
 }
 
-// mayBeForwarded reports whether a credit with a deposit reference may be the firm's own transfer instead, whose text quotes
-// that reference. That is possible only if the bank does not say from which account the money has come.
-func (b *Bank) mayBeForwarded(r store.Reader, credit *payment.Line) bool {
-	if credit.Party != 0 || !payment.HasSeveralAccounts(r, b.Tenant) {
-		return false
-	}
-	if _, isPosted := b.unstatedNear(r, credit, func(u *Unstated) bool { return u.Counterpart != "" }); isPosted {
-		return true
-	}
-	return credit.HasTwinAtOtherBank(r)
-}
-
-// checkTransferIsNew refuses postings that would book a transfer between two bank accounts a second time: the books have such
-// a transfer already, and it still lacks its line at this bank.
+// checkTransferIsNew refuses postings that would book a line as a transfer between two bank accounts, if the books may have
+// that transfer already.
 func (w *waitingLine) checkTransferIsNew(r store.Reader, postings []Posting) error {
 	for _, other := range BanksOf(r, w.bank.Ledger()) {
 		if other.Tenant == w.bank.Tenant || !other.isMovedBy(r, postings) {
 			continue
 		}
+		refuse := func(format, posted string) error {
+			return ErrLineMismatch.With(field("postings"), fsm.Text("reason", fmt.Sprintf(format, other.Name(), posted)))
+		}
 		if posted, found := w.bank.unstatedTransfer(r, &w.line, other.Tenant); found {
-			reason := fmt.Sprintf("would book a transfer with the bank account %s again, which the books have as %s; match the line with that transaction instead",
-				other.Name(), posted.transactionID(r))
-			return ErrLineMismatch.With(field("postings"), fsm.Text("reason", reason))
+			return refuse("would book a transfer with the bank account %s again, which the books have as %s; match the line with that transaction instead", posted)
+		}
+		if posted, found := w.bank.similarTransfer(r, &w.line, &other); found {
+			return refuse("would book a transfer with the bank account %s, which the books may already have as %s; first match that transaction with its line. "+
+				"The console can also match it with several lines, or book a difference", posted)
 		}
 		if deposit, found := w.line.CreditTakenForDeposit(r, other.Tenant); found {
-			reason := fmt.Sprintf("would book a transfer to the bank account %s, whose credit %s of this amount is booked as a deposit; "+
-				"if that credit is this transfer, undo it first, and otherwise book the transfer from its own credit once that is imported", other.Name(), deposit.External)
-			return ErrLineMismatch.With(field("postings"), fsm.Text("reason", reason))
+			return bookedAsDepositError("postings", &deposit)
 		}
 	}
 	return nil
 }
+
+// similarTransfer returns the id of a transaction near a line's day that lacks its line at this bank, and may contain the
+// line's transfer with another bank account. It may differ by a bank's charge, have further postings, or go through a clearing
+// account.
+func (b *Bank) similarTransfer(r store.Reader, l *payment.Line, other *Bank) (transaction string, found bool) {
+	bound, _ := b.In(l.Currency)
+	first, last := transferDays(l)
+	for u := range bound.indexedFrom(r, first) {
+		if u.Day > last {
+			break
+		}
+		if (u.Amount < 0) != (l.Amount < 0) || ledger.ArchivedAt(r, u.Height) {
+			continue
+		}
+		f := ledger.FactAt(r, u.Height-1)
+		there := other.Movement(f.Legs, l.Currency)
+		isDirect := there != 0 && (differsByCharge(-there, l.Amount) || differsByCharge(u.Amount, l.Amount))
+		isCleared := u.Amount == l.Amount && movesOtherAsset(r, f.Legs, l.Amount) && b.Counterpart(r, f.Legs, l.Currency) == ""
+		if isDirect || isCleared {
+			return f.TransactionID(), true
+		}
+	}
+	return "", false
+}
+
+// differsByCharge reports whether two amounts differ by at most a tenth of the second.
+func differsByCharge(a, b ledger.Amount) bool { return max(a-b, b-a) <= max(b, -b)/10 }
 
 func (b *Bank) isMovedBy(r store.Reader, postings []Posting) bool {
 	for _, bound := range b.Accounts {
@@ -116,4 +150,24 @@ func (b *Bank) isMovedBy(r store.Reader, postings []Posting) bool {
 		}
 	}
 	return false
+}
+
+// depositForTransfer is for a debit that is about to be matched with a transaction. If that is a transfer which lacks its line
+// at the other bank, it returns the credit there that was taken for a deposit, as payment.Line.CreditTakenForDeposit does.
+func (b *Bank) depositForTransfer(r store.Reader, debit *payment.Line, transaction string) (deposit payment.Line, found bool) {
+	if transaction == "" || debit.Names == 0 || !payment.HasSeveralAccounts(r, b.Tenant) {
+		return payment.Line{}, false
+	}
+	height := ledger.HeightOf(transaction)
+	counterpart := b.CounterpartAt(r, height, debit.Currency)
+	if counterpart == "" || !IsUnstated(r, counterpart, height) {
+		return payment.Line{}, false
+	}
+	return debit.CreditTakenForDeposit(r, counterpart)
+}
+
+func bookedAsDepositError(member string, deposit *payment.Line) error {
+	reason := fmt.Sprintf("would record a transfer to the bank account %s, whose credit %s has this amount and reference, and is booked as a deposit; "+
+		"if that credit is this transfer, undo it first, and otherwise first import the transfer's own credit", payment.BankAccountOf(deposit.Tenant), deposit.External)
+	return ErrLineMismatch.With(field(member), fsm.Text("reason", reason))
 }

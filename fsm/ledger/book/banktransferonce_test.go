@@ -31,6 +31,7 @@ func TestAnApplicationCannotRepeatATransferThatWasBookedFromItsLines(t *testing.
 	booking := s.shareTransaction(s.leaves(100), s.arrives(100))
 	s.refusesTransfer(draft(move("savings", "cash", 100)), booking)
 	s.refusesTransfer(draft(move("savings", "cash", 100), move("owner", "cash", 2)), booking) // It adds the bank's charge.
+	s.refusesTransfer(draft(move("till", "cash", 100)), booking)                              // It goes through a clearing account.
 	s.hasMoved(100)
 
 	s.Book(move("savings", "cash", 101))
@@ -77,10 +78,8 @@ func (s *shop) quoting(bankAccount string, amount ledger.Amount) store.ID {
 
 func TestACreditWithoutAPayerIsNoDepositIfItMayBeForwarded(t *testing.T) {
 	for name, prepare := range map[string]func(*shop){
-		"the other account has had the deposit":   func(s *shop) { s.quoting("main", 60) },
-		"the debit quotes the reference":          func(s *shop) { s.quoting("main", -60) },
-		"the debit names the receiving account":   func(s *shop) { s.leaves(60) },
-		"the application has posted the transfer": func(s *shop) { s.Book(move("savings", "cash", 60)) },
+		"the other account has had the deposit": func(s *shop) { s.quoting("main", 60) },
+		"the debit quotes the reference":        func(s *shop) { s.quoting("main", -60) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := boundShop(t).withSavings()
@@ -115,4 +114,93 @@ func TestADebitIsNoTransferWhileItsCreditIsBookedAsADeposit(t *testing.T) {
 	fsmtest.Must(s.Machine, book.BookLine, transfer)
 	s.has("bob", 0, 0)
 	s.hasMoved(60)
+}
+
+func TestADebitIsNotMatchedWithATransferWhileItsCreditIsBookedAsADeposit(t *testing.T) {
+	s := boundShop(t).withSavings()
+	credit := s.quoting("savings", 60)
+	posted := fsmtest.Must(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("savings", "cash", 60)}, Reference: reference("sweep", 1)})
+	quoted := s.payIn("bob")
+	quoted.Transactions = []string{"sweep"}
+	debit := s.ImportLine(payment.Line{Day: payment.DayOf(s.Clock), Amount: -60, Currency: "EUR", Names: 1}, quoted)
+	s.Equal(s.line(debit).State.Status, payment.LineWaiting)
+	_ = fsmtest.Rejects(s.Machine, book.BookLine, book.LineBooking{Line: debit, Transaction: posted.ID}, book.ErrLineMismatch)
+
+	s.undo(credit)
+	fsmtest.Must(s.Machine, book.BookLine, book.LineBooking{Line: debit, Transaction: posted.ID})
+	s.has("bob", 0, 0)
+	s.hasMoved(60)
+}
+
+func TestATransferThatWasPostedBeforeItsBankAccountWasBoundCountsOnce(t *testing.T) {
+	for name, isCreditFirst := range map[string]bool{"the credit comes first": true, "the debit comes first": false} {
+		t.Run(name, func(t *testing.T) {
+			s := boundShop(t)
+			s.OpenAccounts(ledger.Asset, "EUR", book.Unlimited, "savings")
+			posted := s.Book(move("savings", "cash", 100))
+			bank.By(s.Bank, bank.Root, book.Bind, bank.FurtherBinding("shop", "savings"))
+			if isCreditFirst {
+				s.Equal(s.shareTransaction(s.arrives(100), s.leaves(100)), posted.ID)
+			} else {
+				s.Equal(s.shareTransaction(s.leaves(100), s.arrives(100)), posted.ID)
+			}
+			s.hasMoved(100)
+		})
+	}
+}
+
+func TestATransferIsFoundAfterItsBankAccountWasRenamed(t *testing.T) {
+	s := boundShop(t).withSavings()
+	posted := s.Book(move("savings", "cash", 100))
+	bank.By(s.Bank, bank.Root, book.Unbind, book.Retirement{Ledger: "shop", BankAccount: "savings"})
+	renamed := bank.FurtherBinding("shop", "savings")
+	renamed.BankAccount = "reserve"
+	bank.By(s.Bank, bank.Root, book.Bind, renamed)
+	s.Equal(s.shareTransaction(s.StateTransfer("main", "reserve", -100), s.StateTransfer("reserve", "main", 100)), posted.ID)
+}
+
+func TestAnOpenTransferHoldsUpNoEqualDeposit(t *testing.T) {
+	s := boundShop(t).withSavings()
+	s.Book(move("savings", "cash", 60))
+	s.Equal([]string{s.fate(s.leaves(60)), s.fate(s.quoting("savings", 60))}, []string{"booked", "booked"})
+}
+
+func TestADebitThatNamesTheOtherAccountWaitsWhileItsCreditIsBookedAsADeposit(t *testing.T) {
+	s := boundShop(t).withSavings()
+	s.quoting("savings", 60)
+	s.Book(move("savings", "cash", 60))
+	debit := payment.Line{Day: payment.DayOf(s.Clock), Amount: -60, Currency: "EUR", Names: 1, Counterpart: savingsTenant}
+	s.Equal(s.fate(s.ImportLine(debit, payment.Receipt{})), "waiting own_transfer")
+}
+
+func TestStaffCannotBookATransferThatTheBooksHaveInAnotherForm(t *testing.T) {
+	for name, postings := range map[string][]book.Posting{
+		"less the bank's charge":     {move("savings", "cash", 98)},
+		"with further postings":      {move("savings", "cash", 100), move("owner", "cash", 70)},
+		"through a clearing account": {move("till", "cash", 100)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := boundShop(t).withSavings()
+			posted := s.Book(postings...)
+			reason, _ := fsmtest.Rejects(s.Machine, book.BookLine, posting(s.leaves(100), move("savings", "cash", 100)), book.ErrLineMismatch).Detail("reason")
+			s.contains(reason.Text, posted.ID)
+			fsmtest.Must(s.Machine, book.BookLine, posting(s.leaves(50), move("savings", "cash", 50)))
+		})
+	}
+}
+
+func TestTheCreditOfATransferFollowsADebitThatIsBookedWithItsCharge(t *testing.T) {
+	s := boundShop(t).withSavings()
+	debit, credit := s.leaves(100), s.arrives(98)
+	fsmtest.Must(s.Machine, book.BookLine, book.LineBooking{Line: debit, Postings: []book.Posting{move("savings", "cash", 98), move("owner", "cash", 2)}})
+	s.shareTransaction(debit, credit)
+}
+
+func TestATransferThatIsDatedLongBeforeItsLinesCountsOnce(t *testing.T) {
+	s := boundShop(t).withSavings()
+	s.StateLine(1, payment.Receipt{})
+	posted := s.Book(move("savings", "cash", 100))
+	s.Advance(2 * payment.TransferDays * store.Day)
+	s.Equal(s.shareTransaction(s.arrives(100), s.leaves(100)), posted.ID)
+	s.hasMoved(100)
 }

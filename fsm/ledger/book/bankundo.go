@@ -203,8 +203,7 @@ func (b *Bank) endMatch(ctx *fsm.Context, f *ledger.Fact) {
 		start, hasIndex := indexStarts.Get(ctx, bound.ID)
 		amount := b.Movement(f.Legs, bound.Currency)
 		if amount != 0 && hasIndex && height >= start.Height && IsUnstated(ctx, b.Tenant, height) {
-			counterpart := b.Counterpart(ctx, f.Legs, bound.Currency)
-			unstated.Put(ctx, Unstated{Account: bound.ID, Day: f.Day(ctx), Height: height, Amount: amount, Counterpart: counterpart})
+			unstated.Put(ctx, Unstated{Account: bound.ID, Day: f.Day(ctx), Height: height, Amount: amount})
 		}
 	}
 }

@@ -20,8 +20,6 @@ type Unstated struct {
 	Day     ledger.Day    `cbor:"2,keyasint"`
 	Height  uint64        `cbor:"3,keyasint"`
 	Amount  ledger.Amount `cbor:"4,keyasint"` // signed like a statement line: positive for money that comes in
-	// Counterpart is set for a transfer between the ledger's bank accounts. It is the tenant of the other one.
-	Counterpart string `cbor:"5,keyasint,omitempty"`
 }
 
 // indexStart records where the index of unstated transactions begins for a bound account. The index lacks the
@@ -42,11 +40,6 @@ func (u *Unstated) key() unstatedKey {
 	return store.PairOf(u.Account, store.PairOf(store.Uint64(u.Day), store.Uint64(u.Height)))
 }
 
-func (u *Unstated) transactionID(r store.Reader) string {
-	f := ledger.FactAt(r, u.Height-1)
-	return f.TransactionID()
-}
-
 func amountOn(account store.ID, amount ledger.Amount) amountKey {
 	return store.PairOf(account, store.Uint64(amount))
 }
@@ -63,12 +56,11 @@ func (c *postingContext) indexUnstated() {
 	if c.ctx.Version < 6 {
 		return
 	}
-	moved := func(_ *Bank, bound BoundAccount) ledger.Amount { return netDebitOf(c.current.Postings, bound.ID) }
 	all := c.bankAccounts()
 	for i := range all {
 		b := &all[i]
 		for _, bound := range b.Accounts {
-			amount := moved(b, bound)
+			amount := netDebitOf(c.current.Postings, bound.ID)
 			if amount == 0 {
 				continue
 			}
@@ -76,8 +68,7 @@ func (c *postingContext) indexUnstated() {
 				c.startIndex(bound.ID, amount)
 			}
 			if c.hasLineAt == nil || !c.hasLineAt(b.Tenant) {
-				counterpart := b.counterpartOf(all, amount, moved)
-				unstated.Put(c.ctx, Unstated{Account: bound.ID, Day: c.current.Day, Height: c.posted.Height, Amount: amount, Counterpart: counterpart})
+				unstated.Put(c.ctx, Unstated{Account: bound.ID, Day: c.current.Day, Height: c.posted.Height, Amount: amount})
 			}
 		}
 	}

@@ -60,7 +60,7 @@ func (f *lineForms) findPosted(accounts []store.ID, found *postedAlready) {
 	}
 	for u := range search.Near() {
 		hasPart := func(id store.ID) bool {
-			isTransfer := u.Counterpart != "" && book.MirrorsBank(f.v.View, f.u.Ledger(), id)
+			isTransfer := book.MirrorsBank(f.v.View, f.u.Ledger(), id) && f.counterpartOf(&u) != ""
 			return f.goesTheSameWay(&u, id) && (isCustomer(id) || isTransfer || u.Net(f.v.View, id) == f.sum())
 		}
 		if u.Amount != f.sum() && !search.IsOpening(&u) && slices.ContainsFunc(accounts, hasPart) {

@@ -64,7 +64,7 @@ func (f *lineForms) suggestTransactions(suggested *[]candidate) {
 	for u := range search.OfAmount(f.sum()) {
 		switch {
 		case slices.Contains(named, u.Height):
-		case counterpart != "" && u.Counterpart == counterpart:
+		case counterpart != "" && f.counterpartOf(&u) == counterpart:
 			*suggested = append(*suggested, f.transaction(u, isSameTransfer))
 		case account != "" && u.Net(view, account) != 0:
 			*suggested = append(*suggested, f.transaction(u, hasAmountAndAccount))

@@ -19,7 +19,10 @@ func (s *suggester) byTransfer(l *payment.Line) {
 	if !l.IsOwnTransfer() {
 		return
 	}
-	other, _ := book.BankOf(s.v.View, l.Counterpart) // The import has found it.
+	other, err := book.BankOf(s.v.View, l.Counterpart)
+	if err != nil { // The bank account has been removed since the import.
+		return
+	}
 	bound, _ := other.In(l.Currency)
 	s.add(bound.ID, console.Text("The counterparty is your own bank account %v, which this account mirrors", other.Name()))
 }
@@ -33,13 +36,19 @@ func (f *lineForms) counterpart() string {
 	return l.Counterpart
 }
 
+// counterpartOf is like counterpart for a transaction that has moved the line's bank account.
+func (f *lineForms) counterpartOf(u *book.Unstated) string {
+	bank, _ := book.BankOf(f.v.View, f.u.Tenant) // A ledger with lines has a bank account.
+	return bank.CounterpartAt(f.v.View, u.Height, f.u.Currency)
+}
+
 // suggestSimilarTransfers adds the transfers with the tenant counterpart whose amount differs from the line's by no more than
 // a bank's charges. It leaves out the transactions at the named heights.
 func (f *lineForms) suggestSimilarTransfers(counterpart string, named []uint64, suggested *[]candidate) {
 	for u := range f.unstated().Near() {
 		difference := max(u.Amount-f.sum(), f.sum()-u.Amount)
 		isSimilar := difference != 0 && difference <= payment.MaxCharges(f.u.Amount)
-		if u.Counterpart == counterpart && isSimilar && !slices.Contains(named, u.Height) {
+		if isSimilar && f.counterpartOf(&u) == counterpart && !slices.Contains(named, u.Height) {
 			*suggested = append(*suggested, f.transaction(u, isSimilarTransfer))
 		}
 	}

@@ -227,6 +227,9 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 		switch {
 		case it.reversal():
 		case it.counterpart != "": // A transfer between the ledger's own accounts is no deposit, whatever its text quotes.
+			if it.amount() < 0 { // The hash still leads to a credit at the other bank that was taken for a deposit.
+				it.names = h.of(n.reference)
+			}
 			n = named{payout: n.payout, owner: n.owner}
 		case it.amount() > 0:
 			s.numbers.addVirtual(&n, d)
