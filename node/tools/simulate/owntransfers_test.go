@@ -155,9 +155,19 @@ func (s *shop) clearTransfer(l line, moved *ownTransfer) {
 		return
 	}
 	s.judgeNeedOfStaff(l, moved)
-	if s.program.post("/bank/lines/"+l.ID+"/book", in, nil, "line_waits_for_screening") {
+	foreseen := []string{"line_waits_for_screening"}
+	if in["postings"] != nil && slices.ContainsFunc(s.ownTransfers, moved.isLike) { // Staff try again once the other has its line.
+		foreseen = append(foreseen, "line_mismatch")
+	}
+	if s.program.post("/bank/lines/"+l.ID+"/book", in, nil, foreseen...) {
 		s.meetings.count(how)
 	}
+}
+
+// isLike reports whether the books could take another transfer for this one with a bank's charge.
+func (moved *ownTransfer) isLike(other *ownTransfer) bool {
+	difference := max(moved.amount-other.amount, other.amount-moved.amount)
+	return other.from == moved.from && other.to == moved.to && difference != 0 && difference <= moved.amount/10
 }
 
 // judgeNeedOfStaff wants no person to be needed for a transfer that the statements describe, unless its amount leaves a doubt.
