@@ -42,7 +42,7 @@ type benchmark struct {
 	id      string
 	cluster bool   // it takes several nodes
 	empty   bool   // its ledger begins without wallets
-	served  bool   // its node runs under `serve`, with TLS
+	served  bool   // its nodes run under `serve`, with TLS
 	verb    string // of the program that it needs and an earlier release lacks; may be empty
 	// environment of its nodes beside that of all.
 	environment []string

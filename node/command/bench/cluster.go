@@ -15,10 +15,10 @@ type cluster struct {
 	program, dir string
 	environment  []string
 	nodes        []*node
-	served       bool // its one node runs under `serve`, with TLS
+	served       bool // its nodes run under `serve`, with TLS
 }
 
-// found makes so many nodes and waits until all serve. Several are made by
+// found makes so many nodes and waits until all serve. Unless they are served, several are made by
 // `dev --nodes`, which ends when one of them does: each is started again by itself.
 func (c *cluster) found(ctx context.Context, size int) error {
 	port, err := freePorts(size)
@@ -33,6 +33,9 @@ func (c *cluster) found(ctx context.Context, size int) error {
 		if err := c.prepareServe(); err != nil {
 			return err
 		}
+	}
+	if size > 1 && c.served {
+		return c.joinServed(ctx, port+peerPortOffset)
 	}
 	if size > 1 {
 		if err := c.assemble(ctx); err != nil {

@@ -24,6 +24,7 @@
 //	verification            P6   coffer verify on a data directory
 //	audit                   P40  coffer verify, a restore and verify snapshot, each on a million of a bank's postings
 //	snapshots               P21  the check of an auditor's export
+//	cluster-full-ledger          the load of full-ledger on three nodes, with the processor time of the leader and of a follower
 //	cluster-transfers       P2   transfers on three nodes
 //	cluster-batches         P4   batches on three nodes
 //	webhook-outage          P41  postings on three nodes while a ledger's webhook fails, against none
@@ -72,13 +73,15 @@
 // # Operating a full ledger
 //
 // full-operations is made for --against. It fills the larger ledger of full-ledger once, with the sandbox on to fund cards and
-// wallets. It then measures, in this order:
+// wallets, and at guard level 5, which needs no staff to approve the credential for cards. It then measures, in this order:
 //
 //   - The disk space of state.db, with and without its free pages.
 //   - The size of a backup, which a copy of the node makes. That copy then closes, seals and archives all days, stops, and is
 //     measured again after coffer compact.
 //   - The turns and reads of full-ledger, without the empty ledger.
+//   - The time of coffer backup create on the idle node, and the rate of single postings while backups run.
 //   - Single postings without reference, description or metadata.
+//   - The processor time of the goroutine that applies the log, from a profile of the node under batches.
 //   - Card authorizations with TLS: 2,000 a second beside as many transfers, and then 500 of each. A latency counts from when
 //     its request was due, so a p50 of seconds means that the machine cannot keep the rate.
 //   - The time until the node is ready after kill -9. It is the median of --kills kills, each after a random 10 to 30 % of

@@ -34,7 +34,7 @@ var benchmarks = []benchmark{
 	fullAgainstEmpty, transfers, floor, postgres, latency, reads, batches, growth, backups, restarts, verification, snapshots, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
 	postings, history, monthEnd, transferCosts, postingCosts, tenMonths, pages, reconciliation, busyReconciliation, dailyPages, offsite, builders, screening, bankDay, achFiles, warehouse, riskModels, wholeAudit, tenTimesAsFull,
 	fullOperations, coldState,
-	clusterTransfers, clusterBatches, clusterTransferCosts, clusterPostingCosts, failover, rejoin, rescreening, webhookOutage, webhookBacklog,
+	clusterFullLedger, clusterTransfers, clusterBatches, clusterTransferCosts, clusterPostingCosts, failover, rejoin, rescreening, webhookOutage, webhookBacklog,
 }
 
 // Main is the command line of `make bench`.

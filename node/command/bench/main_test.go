@@ -52,7 +52,7 @@ func small(t *testing.T, flags ...string) options {
 func TestBenchmarksRunOnTheRealProgram(t *testing.T) {
 	rows := "P1,floor,P5,P6,P8,P9,P10,P12,P13,P15,P16,P17,P21,P22,P23,P24,P26,P35,P36,P38,failover"
 	if os.Getenv("FAULTS") != "" {
-		rows += ",P29,P33,P34,P37,P41,P42,P43,P44" // Each of these takes long to prepare its data.
+		rows += ",P29,P33,P34,P37,P41,P42,P43,P44,cluster-full-ledger" // Each of these takes long to prepare its data.
 	}
 	o := small(t, "--only", rows)
 	chosen, err := o.chosen()

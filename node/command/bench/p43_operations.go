@@ -11,11 +11,12 @@ import (
 )
 
 // fullOperations is P43: what two builds are compared by on the full ledger of P36, from one filling. Those are
-// its size, the rates of P36, bare postings, the latency of P15, and a start after kill -9. The figures are
-// meant for --against. Under `serve`, only the sandbox gives money to cards and wallets.
+// its size, the rates of P36, the time of the applying goroutine, backups, bare postings, the latency of P15, and a
+// start after kill -9. The figures are meant for --against. Under `serve`, only the sandbox gives money to cards and
+// wallets. From guard level 6 on, the credential for cards would need the approval of staff.
 var fullOperations = benchmark{
 	id: "P43", verb: "archive", empty: true, served: true, measure: measureOperations,
-	environment: slices.Concat(issuerEnvironment, []string{"COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1"}),
+	environment: slices.Concat(issuerEnvironment, []string{"COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1", "COFFER_PPROF=true", "COFFER_GUARD_LEVEL=5"}),
 }
 
 func measureOperations(ctx context.Context, b *bank) (figures []figure, err error) {
@@ -27,9 +28,9 @@ func measureOperations(ctx context.Context, b *bank) (figures []figure, err erro
 		return nil, err
 	}
 	b.Wallets = wallets
-	// The kills come last: a faster build books more between them, and each start begins a scrub.
+	// The steps with a fixed duration come last, because a faster build books more in them. Each start also begins a scrub.
 	for _, step := range []func(context.Context) ([]figure, error){
-		l.storedBytes, l.postingRates, l.readRates, l.bareRate, l.cardLatency, l.readyAfterKills,
+		l.storedBytes, l.postingRates, l.readRates, l.idleBackup, l.rateBesideBackups, l.bareRate, l.applyingTime, l.cardLatency, l.readyAfterKills,
 	} {
 		more, err := step(ctx)
 		if err != nil {
@@ -46,7 +47,8 @@ func (l *fullLedger) postingRates(ctx context.Context) ([]figure, error) {
 			return nil, err
 		}
 	}
-	return slices.Concat(l.batches.rate("a bank's postings in batches"), l.singles.rate("a bank's single postings")), nil
+	highest := figure{what: "anonymous memory, highest", value: float64(l.memory.Load()) / (1 << 20), unit: "MiB"}
+	return append(slices.Concat(l.batches.rate("a bank's postings in batches"), l.singles.rate("a bank's single postings")), highest), nil
 }
 
 func (l *fullLedger) bareRate(ctx context.Context) ([]figure, error) {
@@ -56,9 +58,13 @@ func (l *fullLedger) bareRate(ctx context.Context) ([]figure, error) {
 	return bare.rate("bare single postings"), err
 }
 
-// rate gives the processor time a figure of its own, since --against prints no notes.
+// rate gives the processor time and the written bytes figures of their own, since --against prints no notes.
 func (w *work) rate(what string) []figure {
-	return []figure{w.figure(what), {what: "  processor time of the program for each", value: w.processorMicros(), unit: "us"}}
+	return []figure{
+		w.figure(what),
+		{what: "  processor time of the program for each", value: w.processorMicros(), unit: "us"},
+		{what: "  bytes written for each", value: w.writtenEach(), unit: "B"},
+	}
 }
 
 // cardLatency adds the wallets and cards of P15 to the node, and measures them beside transfers.

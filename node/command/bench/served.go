@@ -53,7 +53,7 @@ func newCertificate() (certificate, error) {
 	return c, nil
 }
 
-// prepareServe gives the one node of a cluster what `coffer serve` needs in production: secrets and a certificate.
+// prepareServe gives the nodes of a cluster what `coffer serve` needs in production: secrets and a certificate.
 func (c *cluster) prepareServe() error {
 	own, err := ownCertificate()
 	if err != nil {
@@ -61,9 +61,10 @@ func (c *cluster) prepareServe() error {
 	}
 	certFile := filepath.Join(c.dir, "cert.pem")
 	keyFile := filepath.Join(c.dir, "key.pem")
-	n := c.nodes[0]
-	n.address = tlsScheme + n.address
-	n.flags = []string{"--tls-cert", certFile, "--tls-key", keyFile}
+	for _, n := range c.nodes {
+		n.address = tlsScheme + n.address
+		n.flags = []string{"--tls-cert", certFile, "--tls-key", keyFile}
+	}
 	for _, secret := range []string{"AUTH_JWT_SECRET", "VEILNETX_SALT", "COFFER_DATA_KEY"} {
 		c.environment = append(c.environment, secret+"="+rand.Text()+rand.Text())
 	}
