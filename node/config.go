@@ -50,7 +50,7 @@ type Config struct {
 	LogBudget   int64         `name:"log-budget" env:"COFFER_LOG_BUDGET" type:"size" default:"1GiB" help:"Maximum size of the replication log that the node keeps in raft.db."`
 	TwoSyncs    bool          `name:"log-two-syncs" env:"COFFER_LOG_TWO_SYNCS" help:"Write the replication log (raft.db) with the standard method of the storage library bbolt. It is slower, with two disk syncs per write instead of one."`
 	DiskReserve int64         `name:"disk-reserve" env:"COFFER_DISK_RESERVE" type:"size" default:"64MiB" help:"The node stops when less disk space than this is free. Payments and other business writes stop earlier, below four times this amount. 0 turns the check off."`
-	BackupRate  int64         `name:"backup-rate" env:"COFFER_BACKUP_RATE" type:"size" default:"64MiB" help:"Maximum bytes per second that a backup copies, so that it does not slow other work. While the node reads and compresses its state, each byte counts twice. 0 is no limit."`
+	BackupRate  int64         `name:"backup-rate" env:"COFFER_BACKUP_RATE" type:"size" default:"64MiB" help:"Maximum bytes per second that a backup copies. The default applies only while the node has other work, but a value that you give always applies. While the node reads and compresses its state, each byte counts twice. 0 is no limit."`
 	Connections int           `name:"max-connections" env:"COFFER_MAX_CONNECTIONS" default:"16384" help:"Maximum number of connections to the public API. At the limit, the node closes a connection that is waiting for its client. The limit cannot exceed half of the file descriptors, and 0 selects that maximum."`
 	IdleTimeout time.Duration `name:"idle-timeout" env:"COFFER_IDLE_TIMEOUT" default:"75s" help:"How long an idle connection stays open. Set it higher than the idle timeout of your load balancer."`
 	MaxMemory   int64         `name:"max-memory" env:"COFFER_MAX_MEMORY" type:"size" default:"768MiB" help:"Soft limit of the node's heap memory, capped at half of the memory of the container or the machine. 0 is no limit."`
@@ -84,6 +84,8 @@ type Config struct {
 	EagerRuns   bool              `kong:"-"` // for tests: even a small ledger has sorted runs
 	File        string            `kong:"-"` // path of the configuration file; empty for none
 	Warnings    []string          `kong:"-"` // about the file and the variables, for the log
+	// IsBackupRateGiven says that BackupRate is the operator's choice and not the default.
+	IsBackupRateGiven bool `kong:"-"`
 	// Clock decides every date and expiry (see package clock), and peers compare theirs with it; time.Now when nil.
 	Clock func() time.Time `kong:"-"`
 	// ArchiveDisk takes the place of the disk of ArchiveDir, unless it is nil. Tests give one that hangs.

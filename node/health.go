@@ -86,6 +86,7 @@ func (c *Config) summary() map[string]any {
 		"mode": c.Mode, "dataDir": c.DataDir, "httpAddr": c.HTTPAddr, "metricsAddr": c.MetricsAddr, "tls": c.TLSCert != "", "proxy": c.Proxy.String(),
 		"flushBytes": c.FlushBytes, "flushInterval": c.FlushEvery.String(), "logBudget": c.LogBudget, "logTwoSyncs": c.TwoSyncs,
 		"maxConnections": c.Connections, "maxMemory": c.MaxMemory, "ztideKey": c.Secrets.ZTideKey != "",
+		"backupRate": c.BackupRate, "backupRateGiven": c.IsBackupRateGiven,
 	}
 }
 

@@ -71,6 +71,7 @@ type Node struct {
 	port         *cluster.Port // nil without peers
 	disk         *disk
 	snaps        *snapshot.Virtual
+	activity     activity
 
 	// These parts do the work that is no request. parts.go wires them.
 	raiser    *alarm.Raiser

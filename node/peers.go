@@ -112,8 +112,9 @@ func (n *Node) exchange() (*snapshot.Virtual, error) {
 	}
 	return snapshot.NewExchange(snapshot.Config{
 		DB: n.db, Schema: schema, Stamp: n.dir.Identity.Stamp(), Dir: n.dir.File(datadir.SnapshotDir),
-		Source: snapshot.Source{ClusterID: n.dir.Identity.ClusterID, Program: n.config.Version, Sums: offline.Sums}, Newest: fsm.NewestVersion, BackupRate: n.config.BackupRate,
-		Logger: n.logger, Observe: n.metrics.exchange(), Distrust: n.distrust,
+		Source: snapshot.Source{ClusterID: n.dir.Identity.ClusterID, Program: n.config.Version, Sums: offline.Sums}, Newest: fsm.NewestVersion,
+		BackupPace: n.activity.backupPace(&n.config, n.db.Published),
+		Logger:     n.logger, Observe: n.metrics.exchange(), Distrust: n.distrust,
 		Check: n.checkReceived, Installing: func() error { return repair.NoteCopied(n.dir) },
 	}), nil
 }

@@ -34,7 +34,7 @@ func (v *Virtual) Backup(ctx context.Context, to io.Writer, recipients []string,
 		return Summary{}, ErrBusy
 	}
 	defer v.unreserve()
-	rate := v.config.BackupRate
+	rate := v.config.BackupPace
 	stream, err := v.config.spool(ctx, rate, progress.of("copy"))
 	if err != nil {
 		return Summary{}, fmt.Errorf("back up: %w", err)

@@ -15,20 +15,20 @@ type Copy struct {
 	Summary Summary
 
 	file *spooled
-	rate int64
+	rate Pace
 }
 
-// Copy writes the current state to a temporary file, limited to Config.BackupRate. Unlike Backup, it provides the stream's
+// Copy writes the current state to a temporary file, limited to Config.BackupPace. Unlike Backup, it provides the stream's
 // Summary before the stream is read, and it does not keep an operator from making a backup at the same time.
 func (v *Virtual) Copy(ctx context.Context) (*Copy, error) {
-	file, err := v.config.spool(ctx, v.config.BackupRate, nil)
+	file, err := v.config.spool(ctx, v.config.BackupPace, nil)
 	if err != nil {
 		return nil, fmt.Errorf("copy the state: %w", err)
 	}
-	return &Copy{Summary: file.summary, file: file, rate: v.config.BackupRate}, nil
+	return &Copy{Summary: file.summary, file: file, rate: v.config.BackupPace}, nil
 }
 
-// Reader returns a reader for the stream from its start, limited to Config.BackupRate.
+// Reader returns a reader for the stream from its start, limited to Config.BackupPace.
 func (c *Copy) Reader(ctx context.Context) io.Reader {
 	whole := io.NewSectionReader(c.file, 0, c.Summary.Bytes)
 	return io.TeeReader(untilDone(ctx, whole), paced(ctx, io.Discard, c.rate))

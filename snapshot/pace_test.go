@@ -18,7 +18,7 @@ func TestAPacedCopyTakesItsTime(t *testing.T) {
 		var copied bytes.Buffer
 		original := bytes.Repeat([]byte("coffer"), size/6+1)[:size]
 		began := time.Now()
-		n, err := paced(t.Context(), &copied, bytesPerSecond).Write(original)
+		n, err := paced(t.Context(), &copied, Pace{BytesPerSecond: bytesPerSecond}).Write(original)
 		must(t, err)
 		if n != size || !bytes.Equal(copied.Bytes(), original) {
 			t.Errorf("%d bytes of %d, or others", n, size)
@@ -34,7 +34,7 @@ func TestAPacedCopyTakesItsTime(t *testing.T) {
 func TestAPausedCopyIsNotMadeUpFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var copied bytes.Buffer
-		w := paced(t.Context(), &copied, 1<<20)
+		w := paced(t.Context(), &copied, Pace{BytesPerSecond: 1 << 20})
 		time.Sleep(time.Hour)
 		began := time.Now()
 		_, err := w.Write(make([]byte, 2<<20))
@@ -45,12 +45,33 @@ func TestAPausedCopyIsNotMadeUpFor(t *testing.T) {
 	})
 }
 
+func TestACopyIsPacedOnlyWhileTheNodeHasOtherWork(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		isIdle := true
+		ctx, cancel := context.WithCancel(t.Context())
+		w := paced(ctx, io.Discard, Pace{BytesPerSecond: 1 << 20, IsIdle: func() bool { return isIdle }})
+		for _, want := range []time.Duration{0, 4 * time.Second, 0} {
+			isIdle = want == 0
+			began := time.Now()
+			_, err := w.Write(make([]byte, 4<<20+paceStep))
+			must(t, err)
+			if took := time.Since(began).Round(time.Millisecond); took != want {
+				t.Errorf("4 MiB took %v, want %v", took, want)
+			}
+		}
+		cancel()
+		if _, err := w.Write([]byte{1}); !errors.Is(err, context.Canceled) {
+			t.Errorf("a cancelled copy on an idle node ends with %v", err)
+		}
+	})
+}
+
 func TestAPacedCopyEndsWithItsContext(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		time.AfterFunc(time.Second, cancel)
 		var copied bytes.Buffer
-		n, err := paced(ctx, &copied, 1<<20).Write(make([]byte, 100<<20))
+		n, err := paced(ctx, &copied, Pace{BytesPerSecond: 1 << 20}).Write(make([]byte, 100<<20))
 		if !errors.Is(err, context.Canceled) || n != copied.Len() || n < 1<<20 || n > 2<<20 {
 			t.Errorf("after %d bytes: %v", n, err)
 		}
@@ -63,7 +84,7 @@ func TestRowsThatAreCompressedCountTwiceAgainstTheRate(t *testing.T) {
 	for version, want := range map[uint32]time.Duration{firstCompressed - 1: 8 * time.Second, firstCompressed: 16 * time.Second} {
 		synctest.Test(t, func(t *testing.T) {
 			began := time.Now()
-			w, err := newWriter(t.Context(), io.Discard, version, bytesPerSecond)
+			w, err := newWriter(t.Context(), io.Discard, version, Pace{BytesPerSecond: bytesPerSecond})
 			must(t, err)
 			for range rows {
 				must(t, w.row(row))

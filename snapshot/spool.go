@@ -36,7 +36,7 @@ const keepsOpenFiles = runtime.GOOS == "windows"
 
 // spool flushes and copies the state to a file at a rate of our own, so that
 // its pages are not pinned while a slow peer reads.
-func (c *Config) spool(ctx context.Context, rate int64, progress func(done, total int64)) (_ *spooled, err error) {
+func (c *Config) spool(ctx context.Context, rate Pace, progress func(done, total int64)) (_ *spooled, err error) {
 	if err := ask(c.Distrust); err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func (c *Config) spool(ctx context.Context, rate int64, progress func(done, tota
 	return s, nil
 }
 
-func (c *Config) write(ctx context.Context, to io.Writer, e *store.Export, used, rate int64, progress func(done, total int64)) (Summary, error) {
+func (c *Config) write(ctx context.Context, to io.Writer, e *store.Export, used int64, rate Pace, progress func(done, total int64)) (Summary, error) {
 	to = &roomWriter{to: to, config: c, room: used}
 	if progress != nil {
 		to = &meter{to: to, tell: func(done int64) { progress(done, max(done, used)) }}

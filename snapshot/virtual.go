@@ -23,9 +23,8 @@ type Config struct {
 	Dir    string
 	Source Source
 	Newest uint32 // state-machine version this program can run
-	// BackupRate is how many bytes a second a backup copies and sends at most; 0
-	// is without a limit. Peers get the state as fast as it goes.
-	BackupRate int64
+	// BackupPace limits how fast a backup copies and sends. Peers get the state as fast as it goes.
+	BackupPace Pace
 	Logger     *slog.Logger // slog.Default when nil
 	Observe    Observe
 	// Distrust says why the state must not be copied now, or returns nil. It may be nil.

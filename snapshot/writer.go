@@ -29,7 +29,7 @@ func Write(ctx context.Context, to io.Writer, e *store.Export, source Source) (S
 
 // writeAtRate is Write for at most so many bytes of rows a second. They count before compression, because the work grows with those.
 // A stream that is compressed gets half the rate, because each row then takes twice the work.
-func writeAtRate(ctx context.Context, to io.Writer, e *store.Export, source Source, rate int64) (Summary, error) {
+func writeAtRate(ctx context.Context, to io.Writer, e *store.Export, source Source, rate Pace) (Summary, error) {
 	summary, err := source.describe(e)
 	if err != nil {
 		return Summary{}, err
@@ -99,7 +99,7 @@ type writer struct {
 }
 
 // newWriter begins a stream in the form of a state-machine version.
-func newWriter(ctx context.Context, to io.Writer, version uint32, rate int64) (*writer, error) {
+func newWriter(ctx context.Context, to io.Writer, version uint32, rate Pace) (*writer, error) {
 	c, err := newCompressor(version)
 	if err != nil {
 		return nil, err
@@ -109,7 +109,7 @@ func newWriter(ctx context.Context, to io.Writer, version uint32, rate int64) (*
 		return nil, err
 	}
 	if version >= firstCompressed {
-		rate -= rate / 2
+		rate.BytesPerSecond -= rate.BytesPerSecond / 2
 	}
 	return &writer{ctx: ctx, frames: frames, compressor: c, pace: paced(ctx, io.Discard, rate)}, nil
 }

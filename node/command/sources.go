@@ -130,12 +130,19 @@ func (s *sources) locate(messages ...string) (located []string) {
 	return located
 }
 
+// isGiven reports whether a flag has its value from the command line, the environment or the configuration file.
+func (s *sources) isGiven(flag string) bool {
+	names, isAbsent := s.flags[flag]
+	return !isAbsent || slices.ContainsFunc(names, func(name string) bool { return os.Getenv(name) != "" })
+}
+
 // complete finishes the configuration of a starting node. An unknown variable is only a warning. It is also listed when
 // the configuration is invalid, because a misspelt name may be the cause.
 func (s *sources) complete(c *node.Config, mode string) error {
 	c.File = s.file.Path
 	c.Reread = s.rereader(mode).read
 	c.Exit = s.exit
+	c.IsBackupRateGiven = s.isGiven("--backup-rate")
 	err := c.Complete(mode, os.LookupEnv)
 	if _, wrong := errors.AsType[exit.Usage](err); wrong {
 		return exit.Usage{Err: visible.ErrorOfLines(append(s.locate(strings.Split(err.Error(), "\n")...), s.unknown...)...)}
