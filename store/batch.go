@@ -170,6 +170,7 @@ func (db *DB) WriteSet(sum hash.Hash) {
 	b.order = b.writeOrder()
 	for _, r := range b.order {
 		b.writeRank(r)
+		db.live.active.finish(r)
 		b.digest.handOver(sum)
 	}
 	b.forget()

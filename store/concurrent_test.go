@@ -35,12 +35,15 @@ func TestConcurrentReaders(t *testing.T) {
 	if raceDetector {
 		entries = 100
 	}
-	for seed, interval := range []time.Duration{time.Hour, time.Millisecond, -1} {
+	for seed, interval := range []time.Duration{time.Hour, time.Millisecond, -1, 2 * time.Millisecond} {
 		t.Run(interval.String(), func(t *testing.T) {
 			a := newAtlas(t)
+			if interval == 2*time.Millisecond {
+				a.scatter()
+			}
 			db, err := Open(Options{
 				Path: filepath.Join(t.TempDir(), "state.db"), Schema: a.schema, Stamp: []byte("atlas"),
-				FlushBytes: 3000, FlushInterval: interval, Fatal: func(err error) { t.Error(err) },
+				FlushBytes: 3000, FlushInterval: interval, EagerRuns: true, Fatal: func(err error) { t.Error(err) },
 			})
 			if err != nil {
 				t.Fatal(err)
@@ -68,6 +71,7 @@ func TestConcurrentReaders(t *testing.T) {
 				}
 			})
 			random := rand.New(rand.NewPCG(uint64(seed), 4))
+			entries := entries
 			if interval < 0 {
 				entries = 60
 			}
@@ -112,7 +116,7 @@ func (a *atlas) entryUnseen(t testing.TB, random *rand.Rand, db *DB, m *model, p
 		*m = *attempt
 	}
 	past.add(m.clone())
-	db.Commit(Applied{Index: m.index, Term: 1})
+	db.Commit(Applied{Index: m.index, Term: 1, Version: a.version})
 }
 
 // readAlong opens, compares and closes views, some of them much later.

@@ -38,13 +38,15 @@ func (db *DB) startsRuns(g *generation, r rank) bool {
 	return mayHaveRuns && (isCostly || db.options.EagerRuns)
 }
 
-// weigh counts a row that is new in the generation. For one in sampleEvery rows it estimates the cost in pages, and adds
-// that cost for the whole sample to the generation's load.
-func (g *generation) weigh(stored fileRows, r rank, it item) {
+// isSample counts a row of the generation, and reports true for one in sampleEvery.
+func (g *generation) isSample(r rank) bool {
 	g.load.rows[r]++
-	if g.load.rows[r]%sampleEvery != 0 {
-		return
-	}
+	return g.load.rows[r]%sampleEvery == 0
+}
+
+// weigh estimates the cost in pages of a row that is new in the generation, and adds that cost for its whole sample to the
+// generation's load.
+func (g *generation) weigh(stored fileRows, r rank, it item) {
 	cost := int64(sampleEvery * g.costOf(stored, r, it))
 	g.load.pages[r] += cost
 	g.load.total += cost
@@ -82,7 +84,8 @@ func (g *generation) costOf(stored fileRows, r rank, it item) (cost float64) {
 
 // neighbours returns the keys before and after a row of the generation, nil for none.
 func (g *generation) neighbours(r rank, it item) (before, after []byte) {
-	tree := rowsOf(g.trees[r])
+	own, _ := g.treeOf(r) // No snapshot is newer than the writer's generation.
+	tree := rowsOf(own)
 	tree.Descend(it, func(other item) bool {
 		if other.key != it.key {
 			before = bytesOf(other.key)

@@ -61,10 +61,11 @@ func (db *DB) writeTree(tx *bbolt.Tx, sums *sumWriter, sorted *runWriter, g *gen
 		rows.FillPercent = appendFill
 	}
 	w := treeWriter{sorted: sorted, startsRuns: db.startsRuns(g, r), version: g.applied.Version}
+	below := g.sorted(r)
 	if !stored.parent {
-		return w.write(sums.tree(rows, stored.bucket, nil), stored, g.below(r, nil))
+		return w.write(sums.tree(rows, stored.bucket, nil), stored, below(nil))
 	}
-	for _, hour := range g.hours(r) {
+	for _, hour := range g.hoursOf(r) {
 		if hour < g.floors[r] {
 			continue
 		}
@@ -74,7 +75,7 @@ func (db *DB) writeTree(tx *bbolt.Tx, sums *sumWriter, sorted *runWriter, g *gen
 		if err != nil {
 			return err
 		}
-		if err := w.write(sums.tree(partition, stored.bucket, name), before, g.below(r, name)); err != nil {
+		if err := w.write(sums.tree(partition, stored.bucket, name), before, below(name)); err != nil {
 			return err
 		}
 	}

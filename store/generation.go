@@ -2,8 +2,11 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"iter"
+	"slices"
+	"strings"
 	"time"
 	"unsafe"
 
@@ -37,6 +40,17 @@ func isBefore(a, b item) bool {
 	return a.key < b.key
 }
 
+// compareItems is isBefore with three results.
+func compareItems(a, b *item) int {
+	if a.head0 != b.head0 {
+		return cmp.Compare(a.head0, b.head0)
+	}
+	if a.head1 != b.head1 {
+		return cmp.Compare(a.head1, b.head1)
+	}
+	return strings.Compare(a.key, b.key)
+}
+
 // treeDegree weighs search depth against what a write after a copy must copy.
 const treeDegree = 16
 
@@ -65,22 +79,25 @@ func (t tail) end() uint64 { return t.first + uint64(len(t.rows)) }
 // generation holds what was applied since the one before it was frozen. The
 // writer changes it under the database's mutex; once frozen it never changes.
 type generation struct {
-	trees   []opaque // by rank; nil without rows
-	tails   []tail   // by rank; only journals use theirs
-	floors  []int64  // by rank; partitions below are dropped
-	applied Applied  // of its last entry
-	memory  arena
-	load    flushLoad
-	born    time.Time // of its first row; zero while empty
+	trees    []opaque     // by rank: a tree or a *rowLog; nil without rows
+	hours    []rankedHour // the partitions that have rows
+	tails    []tail       // by rank; only journals use theirs
+	floors   []int64      // by rank; partitions below are dropped
+	expected []int        // by rank: how many rows the generation before had
+	applied  Applied      // of its last entry
+	memory   arena
+	load     flushLoad
+	born     time.Time // of its first row; zero while empty
 }
 
 func newGeneration(before *generation) *generation {
 	g := &generation{
-		trees:   make([]opaque, len(before.tails)),
-		tails:   make([]tail, len(before.tails)),
-		floors:  append([]int64(nil), before.floors...),
-		applied: before.applied,
-		load:    flushLoad{rows: make([]int, len(before.tails)), pages: make([]int64, len(before.tails))},
+		trees:    make([]opaque, len(before.tails)),
+		tails:    make([]tail, len(before.tails)),
+		floors:   append([]int64(nil), before.floors...),
+		expected: before.load.rows,
+		applied:  before.applied,
+		load:     flushLoad{rows: make([]int, len(before.tails)), pages: make([]int64, len(before.tails))},
 	}
 	for i, t := range before.tails {
 		g.tails[i] = tail{first: t.end(), rows: make([][]byte, 0, len(t.rows)*5/4)} // The load mostly stays as it was.
@@ -94,7 +111,9 @@ func (g *generation) snapshot() *generation {
 	copied := *g
 	copied.trees = make([]opaque, len(g.trees))
 	for r, tree := range g.trees {
-		if tree != nil {
+		if log, isLog := tree.(*rowLog); isLog {
+			copied.trees[r] = new(*log)
+		} else if tree != nil {
 			copied.trees[r] = rowsOf(tree).Copy()
 		}
 	}
@@ -115,28 +134,86 @@ func (g *generation) get(r rank, key []byte) (value []byte, found bool) {
 	if !g.holds(r) {
 		return nil, false
 	}
+	if log, isLog := g.trees[r].(*rowLog); isLog {
+		return log.get(textOf(key))
+	}
 	it, found := rowsOf(g.trees[r]).Get(itemOf(textOf(key), nil))
 	return it.value, found
 }
 
-// below visits the rows whose keys begin with a prefix, and leaves the prefix out. A tombstone has nil.
-func (g *generation) below(r rank, prefix []byte) iter.Seq2[[]byte, []byte] {
-	return func(yield func(key, sealed []byte) bool) {
-		rowsOf(g.trees[r]).Ascend(itemOf(string(prefix), nil), func(it item) bool {
-			key, found := bytes.CutPrefix(bytesOf(it.key), prefix)
-			return found && yield(key, it.value)
-		})
+// sortedRows visits, in key order, the rows whose keys begin with a prefix, and leaves the prefix out. A tombstone has nil.
+type sortedRows func(prefix []byte) iter.Seq2[[]byte, []byte]
+
+// sorted returns the rows of a bucket for the flush.
+func (g *generation) sorted(r rank) sortedRows {
+	ascend := func(first item, visit func(item) bool) { rowsOf(g.trees[r]).Ascend(first, visit) }
+	if log, isLog := g.trees[r].(*rowLog); isLog {
+		rows := sortLog(log.rows)
+		ascend = func(first item, visit func(item) bool) {
+			at, _ := slices.BinarySearchFunc(rows, first.key, func(it item, key string) int { return strings.Compare(it.key, key) })
+			slices.Values(rows[at:])(visit)
+		}
 	}
+	return func(prefix []byte) iter.Seq2[[]byte, []byte] {
+		return func(yield func(key, sealed []byte) bool) {
+			ascend(itemOf(string(prefix), nil), func(it item) bool {
+				key, found := bytes.CutPrefix(bytesOf(it.key), prefix)
+				return found && yield(key, it.value)
+			})
+		}
+	}
+}
+
+// treeOf returns the tree of a bucket. If it also returns a log, the tree is newer than the generation, and only the log says
+// which of its keys exist, and with which values.
+func (g *generation) treeOf(r rank) (tree opaque, current *rowLog) {
+	log, isLog := g.trees[r].(*rowLog)
+	if !isLog {
+		return g.trees[r], nil
+	}
+	tree, isAhead := log.tree()
+	if isAhead {
+		return tree, log
+	}
+	return tree, nil
 }
 
 // set puts a row whose bytes are in the generation's memory, above the rows of a base.
 func (g *generation) set(under *base, r rank, it item, near *btree.PathHint) {
-	if g.trees[r] == nil {
+	stored := &under.rows[r]
+	if g.trees[r] == nil && stored.hasRunsFor(it.key) {
+		g.trees[r] = newRowLog(g.expected[r])
+	} else if g.trees[r] == nil {
 		g.trees[r] = newTree()
 	}
 	g.memory.bytes += rowOverhead
-	if _, replaced := rowsOf(g.trees[r]).SetHint(it, near); !replaced {
-		g.weigh(under.rows[r], r, it)
+	if stored.parent {
+		g.noteHour(r, it.key)
+	}
+	if log, isLog := g.trees[r].(*rowLog); isLog {
+		g.addToLog(stored, r, log, it)
+	} else if _, replaced := rowsOf(g.trees[r]).SetHint(it, near); !replaced && g.isSample(r) {
+		g.weigh(*stored, r, it)
+	}
+}
+
+// finish makes the rows that were set in a bucket readable.
+func (g *generation) finish(r rank) {
+	if log, isLog := g.trees[r].(*rowLog); isLog {
+		log.indexNewRows()
+	}
+}
+
+// addToLog looks only for a sample of the rows whether they replace an older one, which costs the flush nothing more.
+func (g *generation) addToLog(stored *fileRows, r rank, log *rowLog, it item) {
+	isWeighed := g.isSample(r)
+	if isWeighed {
+		_, replaces := log.get(it.key)
+		isWeighed = !replaces
+	}
+	log.add(it)
+	if isWeighed {
+		g.weigh(*stored, r, it)
 	}
 }
 

@@ -84,6 +84,7 @@ func (db *DB) openLive() (err error) {
 // emptyGeneration is what a database starts with over a file.
 func emptyGeneration(b *base, applied Applied) *generation {
 	before := &generation{tails: make([]tail, len(b.ends)), floors: b.floors, applied: applied}
+	before.load.rows = make([]int, len(b.ends))
 	for i, end := range b.ends {
 		before.tails[i].first = end
 	}

@@ -159,7 +159,7 @@ func (v *View) hours(r rank) []int64 {
 	hours := v.base.rows[r].hours()
 	for _, g := range []*generation{v.frozen, v.active} {
 		if g.holds(r) {
-			hours = append(hours, g.hours(r)...)
+			hours = append(hours, g.hoursOf(r)...)
 		}
 	}
 	slices.Sort(hours)
@@ -168,21 +168,29 @@ func (v *View) hours(r rank) []int64 {
 	return hours
 }
 
-// hours lists the partitions with rows in a generation; it skips from one to
-// the next.
-func (g *generation) hours(r rank) (hours []int64) {
-	var from []byte
-	for {
-		found := false
-		rowsOf(g.trees[r]).Ascend(itemOf(string(from), nil), func(it item) bool {
-			hours, found = append(hours, int64(binary.BigEndian.Uint64(bytesOf(it.key)))), true
-			return false
-		})
-		if !found {
-			return hours
-		}
-		from = appendHour(nil, hours[len(hours)-1]+1)
+// rankedHour names a partition.
+type rankedHour struct {
+	rank rank
+	hour int64
+}
+
+// noteHour records that the partition of a key has a row in the generation.
+func (g *generation) noteHour(r rank, key string) {
+	partition := rankedHour{r, int64(binary.BigEndian.Uint64(bytesOf(key)))}
+	if !slices.Contains(g.hours, partition) {
+		g.hours = append(g.hours, partition)
 	}
+}
+
+// hoursOf lists the partitions with rows in a generation, oldest first.
+func (g *generation) hoursOf(r rank) (hours []int64) {
+	for _, partition := range g.hours {
+		if partition.rank == r {
+			hours = append(hours, partition.hour)
+		}
+	}
+	slices.Sort(hours)
+	return hours
 }
 
 // getPartition returns the sealed row under hour and key, newest layer first.

@@ -127,6 +127,15 @@ func (f fileRows) runName() runs.Name {
 	return name
 }
 
+// hasRunsFor reports whether the table, or the partition of a key, has sorted runs.
+func (f *fileRows) hasRunsFor(key string) bool {
+	if !f.parent {
+		return f.runs != nil
+	}
+	partition, _ := f.partition(bytesOf(key)[:8])
+	return partition.runs != nil
+}
+
 // runLayer is the runs of a table as one layer of a scan.
 type runLayer struct{ cursor *runs.Cursor }
 

@@ -47,7 +47,7 @@ func (v *View) openLayers(b *bucket, prefix []byte, after Cursor, above []item) 
 	}
 	for _, g := range [...]*generation{v.active, v.frozen} {
 		if g.holds(r) {
-			layers = append(layers, openTree(rowsOf(g.trees[r]), start))
+			layers = append(layers, openTree(g, r, start))
 		}
 	}
 	return v.base.rows[r].appendLayers(layers, start)
@@ -101,13 +101,23 @@ func (l *sliceLayer) close() {}
 
 // treeLayer is a generation.
 type treeLayer struct {
-	rows btree.IterG[item]
-	more bool
+	rows     btree.IterG[item]
+	more     bool
+	value    []byte
+	backward bool
+	current  *rowLog // see generation.treeOf
 }
 
-func openTree(tree *btree.BTreeG[item], start []byte) *treeLayer {
-	l := &treeLayer{rows: tree.Iter()}
+func seekTree(g *generation, r rank, start []byte) *treeLayer {
+	tree, current := g.treeOf(r)
+	l := &treeLayer{rows: rowsOf(tree).Iter(), current: current}
 	l.more = l.rows.Seek(itemOf(textOf(start), nil))
+	return l
+}
+
+func openTree(g *generation, r rank, start []byte) *treeLayer {
+	l := seekTree(g, r, start)
+	l.settle()
 	return l
 }
 
@@ -115,9 +125,35 @@ func (l *treeLayer) peek() (key, value []byte, ok bool) {
 	if !l.more {
 		return nil, nil, false
 	}
-	it := l.rows.Item()
-	return bytesOf(it.key), it.value, true
+	return bytesOf(l.rows.Item().key), l.value, true
 }
 
-func (l *treeLayer) next()  { l.more = l.rows.Next() }
+func (l *treeLayer) next() {
+	l.move()
+	l.settle()
+}
+
+func (l *treeLayer) move() {
+	if l.backward {
+		l.more = l.rows.Prev()
+	} else {
+		l.more = l.rows.Next()
+	}
+}
+
+// settle reads the value at the layer's place. It first moves past the keys that are newer than the generation.
+func (l *treeLayer) settle() {
+	for ; l.more; l.move() {
+		it := l.rows.Item()
+		exists := true
+		l.value = it.value
+		if l.current != nil {
+			l.value, exists = l.current.get(it.key)
+		}
+		if exists {
+			return
+		}
+	}
+}
+
 func (l *treeLayer) close() { l.rows.Release() }

@@ -5,8 +5,6 @@ import (
 	"iter"
 	"runtime/debug"
 	"sort"
-
-	"github.com/tidwall/btree"
 )
 
 // Order is the direction of a scan.
@@ -55,7 +53,7 @@ func (v *View) openBackward(b *bucket, end []byte, above []item) []layer {
 	layers := []layer{&backSlice{above[:count]}}
 	for _, g := range [...]*generation{v.active, v.frozen} {
 		if g.holds(r) {
-			layers = append(layers, openBackTree(rowsOf(g.trees[r]), end))
+			layers = append(layers, openBackTree(g, r, end))
 		}
 	}
 	stored := v.base.rows[r]
@@ -101,20 +99,18 @@ func (l *backSlice) peek() (key, value []byte, ok bool) {
 func (l *backSlice) next()  { l.rows = l.rows[:len(l.rows)-1] }
 func (l *backSlice) close() {}
 
-// backTree is the scan layer for a generation's rows, in descending order.
-type backTree struct{ *treeLayer }
-
-func openBackTree(tree *btree.BTreeG[item], end []byte) backTree {
-	l := backTree{openTree(tree, end)}
+// openBackTree returns the scan layer for a generation's rows, in descending order.
+func openBackTree(g *generation, r rank, end []byte) *treeLayer {
+	l := seekTree(g, r, end)
+	l.backward = true
 	if l.more {
-		l.next()
+		l.move()
 	} else {
 		l.more = l.rows.Last()
 	}
+	l.settle()
 	return l
 }
-
-func (l backTree) next() { l.more = l.rows.Prev() }
 
 // backFile is the scan layer for the rows in the file, in descending order. Its cursor only ever moves within verified
 // leaves.
