@@ -132,8 +132,8 @@ func (db *DB) buildFilter(w filterWork) {
 	w.filter.stored.Store(filter)
 }
 
-// bloom is a Bloom filter with ten bits and four probes a key: about one in a
-// hundred lookups is in vain.
+// bloom is a Bloom filter in which all bits of a key lie in one word, so a lookup reads memory once. When it is full, about
+// one in a hundred absent keys passes.
 type bloom struct {
 	words    []uint64
 	capacity int
@@ -142,8 +142,8 @@ type bloom struct {
 
 const (
 	smallestFilter = 16 << 10
-	bitsPerKey     = 10
-	probes         = 4
+	bitsPerKey     = 12
+	probes         = 5
 )
 
 func newBloom(capacity int) *bloom {
@@ -154,24 +154,22 @@ func (f *bloom) full() bool { return f.keys >= f.capacity }
 
 func (f *bloom) add(sum uint64) {
 	f.keys++
-	for i := range uint64(probes) {
-		bit := f.bit(sum, i)
-		f.words[bit/64] |= 1 << (bit % 64)
-	}
+	*f.wordOf(sum) |= bloomBits(sum)
 }
 
 func (f *bloom) holds(sum uint64) bool {
-	for i := range uint64(probes) {
-		bit := f.bit(sum, i)
-		if f.words[bit/64]&(1<<(bit%64)) == 0 {
-			return false
-		}
-	}
-	return true
+	bits := bloomBits(sum)
+	return *f.wordOf(sum)&bits == bits
 }
 
-// bit is the i-th probe, by double hashing of the halves.
-func (f *bloom) bit(sum, i uint64) uint64 {
-	low, high := sum&0xffffffff, sum>>32|1
-	return (low + i*high) % uint64(len(f.words)*64)
+// wordOf chooses a word by the upper half of a key's hash.
+func (f *bloom) wordOf(sum uint64) *uint64 { return &f.words[(sum>>32)*uint64(len(f.words))>>32] }
+
+// bloomBits chooses the bits in that word by the lower half.
+func bloomBits(sum uint64) (bits uint64) {
+	for range probes {
+		bits |= 1 << (sum % 64)
+		sum /= 64
+	}
+	return bits
 }
