@@ -30,20 +30,22 @@ type Batch struct {
 	version uint32 // in force, see Activate
 	merged  uint32 // version in force before this command
 
-	tables   []*cells      // by rank, of tables and partitions; nil until touched
-	cached   int64         // bytes of the known rows of all tables
-	overflow *encodedCache // nil until the known rows have outgrown their memory
-	passing  []passingCell // see admit
-	touched  []rank        // those with rows of this entry
-	changed  []rank        // those with rows of this command; may repeat
-	order    []rank        // those of the last write set
-	index    *overlay      // index entries
-	journals []pendingTail // by rank
-	appended []rank        // of journals with rows of this entry
-	marks    []journalMark // where journals stood before this command
-	drops    []partitionDrop
-	dropped  int           // of drops, those before this command
-	attached []ArchivedRow // see Attach
+	tables     []*cells      // by rank, of tables and partitions; nil until touched
+	cached     int64         // bytes of the known rows of all tables
+	overflow   *encodedCache // nil until the known rows have outgrown their memory
+	passing    []passingCell // see admit
+	preloading *Preloading   // nil unless the command preloads
+	preloaders []*Preloader  // idle ones
+	touched    []rank        // those with rows of this entry
+	changed    []rank        // those with rows of this command; may repeat
+	order      []rank        // those of the last write set
+	index      *overlay      // index entries
+	journals   []pendingTail // by rank
+	appended   []rank        // of journals with rows of this entry
+	marks      []journalMark // where journals stood before this command
+	drops      []partitionDrop
+	dropped    int           // of drops, those before this command
+	attached   []ArchivedRow // see Attach
 
 	memory  arena                                                   // of rows of journals
 	digest  writeDigest                                             // the write set, as the digest sees it

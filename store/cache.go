@@ -1,6 +1,7 @@
 package store
 
 import (
+	"bytes"
 	"math/rand/v2"
 	"slices"
 	"unsafe"
@@ -52,26 +53,40 @@ type passingCell struct {
 }
 
 // admit adds a cell that fillCell has filled to the cache; uncached is the result of fillCell. If the cache is full, admit
-// marks most cells of a large table as passing, and copies the sealed row into the encodedCache.
-func (s *cells) admit(key []byte, c *cell, uncached []byte) {
-	s.add(key, c)
+// marks most cells of a large table as passing.
+func (s *cells) admit(c *cell, uncached []byte) {
+	s.add(c)
 	b := s.owner
-	if !b.isCacheFull() || !b.isLive || b.bulk {
+	if !b.overflows() {
 		return
 	}
-	isLarge := s.bytes > b.db.options.CacheBytes/largeShare
-	if isLarge && rand.Uint32N(admittedShare) != 0 && len(b.passing) < maxPassing {
+	if s.isLarge() && rand.Uint32N(admittedShare) != 0 && len(b.passing) < maxPassing {
 		c.isPassing = true
 		b.passing = append(b.passing, passingCell{s, c})
 	}
-	if uncached == nil {
+	if uncached != nil {
+		s.keepEncoded(c.key, uncached)
+	}
+}
+
+func (s *cells) isLarge() bool { return s.bytes > s.owner.db.options.CacheBytes/largeShare }
+
+// overflows reports whether newly read rows go into the encodedCache.
+func (b *Batch) overflows() bool { return b.isCacheFull() && b.isLive && !b.bulk }
+
+// keepEncoded copies a sealed row of the layers into the encodedCache. While other goroutines read that cache, the row waits
+// until they have ended.
+func (s *cells) keepEncoded(key, sealed []byte) {
+	b := s.owner
+	if p := b.preloading; p != nil {
+		p.unkept = append(p.unkept, unkeptRow{s, bytes.Clone(key), sealed})
 		return
 	}
 	if b.overflow == nil {
 		b.overflow = newEncodedCache(b.db.options.CacheBytes * overflowShare)
 	}
 	s.overflow = b.overflow
-	s.overflow.add(s.rank, c.key, uncached)
+	s.overflow.add(s.rank, key, sealed)
 }
 
 // isCacheFull reports whether the cache is near its limit. The threshold leaves a margin of two evictions, so that the cache
@@ -127,7 +142,7 @@ func (s *cells) evict() {
 	}
 }
 
-// trimCache evicts rows until the cache is within Options.CacheBytes. It runs between two log entries.
+// trimCache evicts rows until the cache is within its limit. It runs between two log entries.
 func (b *Batch) trimCache() {
 	limit := b.db.options.CacheBytes
 	for b.cached > limit {

@@ -3,7 +3,7 @@ package store
 import (
 	"bytes"
 	"encoding/binary"
-	"hash/maphash"
+	"runtime"
 )
 
 // encodedCache is the second level of the writer's cache. It holds sealed rows that do not fit into the first level. They
@@ -12,30 +12,29 @@ import (
 // Rows are appended to a ring of segments, and the oldest segment is evicted as a whole. Every write to a row calls update,
 // so a cached row is never stale. Several goroutines may call get concurrently as long as none writes.
 type encodedCache struct {
-	seed         maphash.Seed
-	places       map[uint64]recordPlace // by the hash of rank and key
+	places       placeIndex
 	segments     [cacheSegments][]byte
 	current      int // the segment that is being filled
 	segmentBytes int
 }
 
-type recordPlace struct{ segment, offset uint32 }
-
 const (
 	cacheSegments   = 1024
 	minSegmentBytes = 256
+	// Records begin at multiples of recordUnit bytes, so that 32 bits can name each place of a cache of 32 GiB.
+	recordUnit      = 8
+	maxSegmentBytes = (1<<32/cacheSegments - 1) * recordUnit
 	// growthRoom is the spare bytes in a record, so that a row whose encoded numbers get longer can still be overwritten in
 	// place.
-	growthRoom = 12
+	growthRoom = 16
 	// maxRecordBytes keeps large rows from pushing many small ones out.
 	maxRecordBytes = 2 << 10
 )
 
 func newEncodedCache(maxBytes int64) *encodedCache {
 	return &encodedCache{
-		seed:         maphash.MakeSeed(),
-		places:       map[uint64]recordPlace{},
-		segmentBytes: max(int(maxBytes/cacheSegments), minSegmentBytes),
+		places:       newPlaceIndex(),
+		segmentBytes: int(min(max(maxBytes/cacheSegments, minSegmentBytes), maxSegmentBytes)),
 	}
 }
 
@@ -69,27 +68,60 @@ func (r cacheRecord) setRow(sealed []byte) bool {
 	return true
 }
 
-func (c *encodedCache) hash(r rank, key []byte) uint64 { return maphash.Bytes(c.seed, key) + uint64(r) }
+// recordPlace is the segment and the offset of a record. It is never zero.
+type recordPlace uint32
 
-// find returns nil for a row that is not cached.
-func (c *encodedCache) find(r rank, key []byte) cacheRecord {
-	place, found := c.places[c.hash(r, key)]
-	if !found {
+func placeOf(segment, offset int) recordPlace {
+	return recordPlace((1+offset/recordUnit)*cacheSegments + segment)
+}
+
+func (c *encodedCache) recordAt(place recordPlace) cacheRecord {
+	return c.segments[place%cacheSegments][(place/cacheSegments-1)*recordUnit:]
+}
+
+// recordHash makes the hash of a record from that of its cell.
+func recordHash(r rank, cellHash uint64) uint32 { return uint32(cellHash>>32) + uint32(r) }
+
+// find returns the record with the key of a cell, or nil if that row is not cached.
+func (c *encodedCache) find(r rank, wanted *cell) cacheRecord {
+	place := c.places.get(recordHash(r, wanted.hash))
+	if place == 0 {
 		return nil
 	}
-	record := cacheRecord(c.segments[place.segment][place.offset:])
-	if record.rank() != r || !bytes.Equal(record.key(), key) {
+	record := c.recordAt(place)
+	if record.rank() != r || !bytes.Equal(record.key(), wanted.key) {
 		return nil
 	}
 	return record
 }
 
+// prefetch has the processor fetch the records of some cells from memory. The loads of each loop do not depend on each other,
+// so they overlap, whereas find waits for one after the other.
+func (c *encodedCache) prefetch(r rank, cells []*cell) {
+	if c == nil {
+		return
+	}
+	var touched byte
+	for _, wanted := range cells {
+		touched += byte(c.places.slots[c.places.wrap(recordHash(r, wanted.hash))].place)
+	}
+	for _, wanted := range cells {
+		if place := c.places.get(recordHash(r, wanted.hash)); place != 0 {
+			record := c.recordAt(place)
+			touched += record[0] + record[min(cacheLine, len(record)-1)]
+		}
+	}
+	runtime.KeepAlive(touched)
+}
+
+const cacheLine = 64
+
 // get returns a sealed row, which is valid until the next write to the cache. A nil cache has no rows.
-func (c *encodedCache) get(r rank, key []byte) (sealed []byte, found bool) {
+func (c *encodedCache) get(r rank, wanted *cell) (sealed []byte, found bool) {
 	if c == nil {
 		return nil, false
 	}
-	record := c.find(r, key)
+	record := c.find(r, wanted)
 	if record == nil {
 		return nil, false
 	}
@@ -98,7 +130,7 @@ func (c *encodedCache) get(r rank, key []byte) (sealed []byte, found bool) {
 
 // add keeps a copy of a row that is not cached, unless the row is too large.
 func (c *encodedCache) add(r rank, key, sealed []byte) {
-	size := recordKeyAt + len(key) + len(sealed) + growthRoom
+	size := (recordKeyAt + len(key) + len(sealed) + growthRoom) &^ (recordUnit - 1)
 	if size > min(maxRecordBytes, c.segmentBytes) {
 		return
 	}
@@ -113,24 +145,24 @@ func (c *encodedCache) add(r rank, key, sealed []byte) {
 	record.setNumber(recordKeyEndAt, recordKeyAt+len(key))
 	copy(record.key(), key)
 	record.setRow(sealed)
-	c.places[c.hash(r, key)] = recordPlace{uint32(c.current), uint32(offset)}
+	c.places.set(recordHash(r, cellHash(key)), placeOf(c.current, offset))
 }
 
 // update replaces a row if it is cached. A nil row deletes it.
-func (c *encodedCache) update(r rank, key, sealed []byte) {
+func (c *encodedCache) update(r rank, changed *cell, sealed []byte) {
 	if c == nil {
 		return
 	}
-	record := c.find(r, key)
+	record := c.find(r, changed)
 	if record == nil {
 		return
 	}
 	if sealed != nil && record.setRow(sealed) {
 		return
 	}
-	delete(c.places, c.hash(r, key))
+	c.places.delete(recordHash(r, changed.hash))
 	if sealed != nil {
-		c.add(r, key, sealed)
+		c.add(r, changed.key, sealed)
 	}
 }
 
@@ -140,10 +172,10 @@ func (c *encodedCache) advance() {
 	segment := c.segments[c.current]
 	for offset := 0; offset < len(segment); {
 		record := cacheRecord(segment[offset:])
-		hash := c.hash(record.rank(), record.key())
-		hasMoved := c.places[hash] != recordPlace{uint32(c.current), uint32(offset)}
+		hash := recordHash(record.rank(), cellHash(record.key()))
+		hasMoved := c.places.get(hash) != placeOf(c.current, offset)
 		if !hasMoved {
-			delete(c.places, hash)
+			c.places.delete(hash)
 		}
 		offset += record.number(recordSizeAt)
 	}

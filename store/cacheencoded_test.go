@@ -19,7 +19,7 @@ func TestACachedRowIsCurrentOrAbsent(t *testing.T) {
 		r := rank(random.IntN(len(current)))
 		key := fmt.Append(nil, random.IntN(2000))
 		want := current[r][string(key)]
-		got, found := cache.get(r, key)
+		got, found := cache.get(r, cellFor(key))
 		switch {
 		case found && !bytes.Equal(got, want):
 			t.Fatalf("seed %d, step %d: the cache has %q, want %q", seed, step, got, want)
@@ -33,7 +33,7 @@ func TestACachedRowIsCurrentOrAbsent(t *testing.T) {
 			row = fmt.Appendf(nil, "%0*d", random.IntN(minSegmentBytes), step)
 		}
 		current[r][string(key)] = row
-		cache.update(r, key, row)
+		cache.update(r, cellFor(key), row)
 	}
 	if hits < steps/10 || hits > steps/2 {
 		t.Errorf("%d of %d rows were cached, but about a quarter fit", hits, steps)
@@ -71,7 +71,7 @@ func TestTheWriterReadsItsOwnWritesToRowsThatOutgrowItsCache(t *testing.T) {
 		b.Discard()
 		db.Commit(Applied{Index: db.Published() + 1})
 	}
-	if cached := len(db.write.overflow.places); cached < rows/2 {
+	if cached := db.write.overflow.places.count; cached < rows/2 {
 		t.Errorf("the second level has %d of %d rows", cached, rows)
 	}
 }

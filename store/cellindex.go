@@ -3,6 +3,7 @@ package store
 import (
 	"hash/maphash"
 	"iter"
+	"runtime"
 )
 
 // cellIndex finds the cells of a table by key. It is a hash table with linear probing. On a large ledger each log entry adds
@@ -27,9 +28,12 @@ func newCellIndex() cellIndex { return cellIndex{slots: make([]cellSlot, minCell
 // wrap reduces a hash, or a position past the last slot, to a valid slot index.
 func (x *cellIndex) wrap(at uint64) uint64 { return at & uint64(len(x.slots)-1) }
 
+func cellHash(key []byte) uint64 { return maphash.Bytes(cellSeed, key) }
+
 // find returns nil for an unknown key.
-func (x *cellIndex) find(key []byte) *cell {
-	hash := maphash.Bytes(cellSeed, key)
+func (x *cellIndex) find(key []byte) *cell { return x.findHashed(key, cellHash(key)) }
+
+func (x *cellIndex) findHashed(key []byte, hash uint64) *cell {
 	for at := x.wrap(hash); ; at = x.wrap(at + 1) {
 		slot := x.slots[at]
 		if slot.cell == nil || slot.hash == hash && string(slot.cell.key) == string(key) {
@@ -38,13 +42,21 @@ func (x *cellIndex) find(key []byte) *cell {
 	}
 }
 
-// add inserts a cell. Its key must not be in the index yet.
+// prefetch has the processor fetch the slots for some cells from memory, as encodedCache.prefetch does for its records.
+func (x *cellIndex) prefetch(cells []*cell) {
+	var touched uint64
+	for _, c := range cells {
+		touched += x.slots[x.wrap(c.hash)].hash
+	}
+	runtime.KeepAlive(touched)
+}
+
+// add inserts a cell that has its key and hash. The key must not be in the index yet.
 func (x *cellIndex) add(c *cell) {
 	x.count++
 	if x.count > len(x.slots)/2 {
 		x.resize(2 * len(x.slots))
 	}
-	c.hash = maphash.Bytes(cellSeed, c.key)
 	x.place(cellSlot{c.hash, c})
 }
 

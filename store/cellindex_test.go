@@ -7,6 +7,8 @@ import (
 	"testing"
 )
 
+func cellFor(key []byte) *cell { return &cell{key: key, hash: cellHash(key)} }
+
 func TestTheCellIndexFindsWhatAMapFinds(t *testing.T) {
 	t.Parallel()
 	// Few keys make small tables, in which many lookups wrap around the end.
@@ -21,7 +23,7 @@ func TestTheCellIndexFindsWhatAMapFinds(t *testing.T) {
 				t.Fatalf("seed %d, step %d: %q finds %p, want %p", seed, step, key, c, model[key])
 			}
 			if c == nil {
-				model[key] = &cell{key: []byte(key)}
+				model[key] = cellFor([]byte(key))
 				index.add(model[key])
 				continue
 			}

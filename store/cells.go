@@ -53,7 +53,7 @@ type cells struct {
 	changed  []*cell       // written by this entry
 	mark     int           // of changed, those before this command
 	undo     []saved
-	pool     []*cell
+	pool     cellPool
 	spares   []any    // rows for the undo list
 	order    []placed // see sorted
 	hours    []int64  // of a partitioned table, those that this entry has put rows into
@@ -83,22 +83,48 @@ func (s *cells) find(key []byte) *cell {
 	return c
 }
 
-// blank returns a cell with an empty row that does not exist, for add.
-func (s *cells) blank() *cell {
-	last := len(s.pool) - 1
-	if last < 0 {
-		c := s.kind.newCell()
-		c.key = c.room[:0]
-		return c
+// cellPool keeps unused cells of one table. Their rows may still point to the texts of their last use.
+type cellPool []*cell
+
+// keptCells bounds what a reused batch keeps from a large entry.
+const keptCells = 16 << 10
+
+func (p *cellPool) put(c *cell) {
+	if c != nil && len(*p) < keptCells {
+		*p = append(*p, c)
 	}
-	c := s.pool[last]
-	s.pool = s.pool[:last]
+}
+
+// take returns nil if the pool is empty.
+func (p *cellPool) take() *cell {
+	last := len(*p) - 1
+	if last < 0 {
+		return nil
+	}
+	c := (*p)[last]
+	*p = (*p)[:last]
 	return c
 }
 
-// add makes a blank cell that of a row which is not known.
-func (s *cells) add(key []byte, c *cell) *cell {
+// blank returns a cell for key, with an empty row that does not exist.
+func (p *cellPool) blank(kind *rowKind, key []byte) *cell {
+	c := p.take()
+	if c == nil {
+		c = kind.newCell()
+		c.key = c.room[:0]
+	}
+	kind.copy(c.row, kind.zero)
+	c.cellState = cellState{}
+	c.encoded = 0
 	c.key = append(c.key[:0], key...)
+	c.hash = cellHash(key)
+	return c
+}
+
+func (s *cells) blank(key []byte) *cell { return s.pool.blank(s.kind, key) }
+
+// add makes a cell known. No known cell may have its key.
+func (s *cells) add(c *cell) *cell {
 	if len(s.changed) == 0 && s.bytes > s.owner.db.options.CacheBytes {
 		s.evict() // One entry may read any number of rows.
 	}
@@ -165,9 +191,6 @@ func (s *cells) restore() {
 	s.keep()
 }
 
-// keptCells bounds what a reused batch keeps from a large entry.
-const keptCells = 16 << 10
-
 // addSpare keeps a row for takeSpare. It may still point to the texts of its last use.
 func (s *cells) addSpare(row any) {
 	if row != nil && len(s.spares) < keptCells {
@@ -193,12 +216,7 @@ func (s *cells) drop(c *cell) {
 	s.count(-s.weight(c))
 	s.last = [2]*cell{}
 	c.isPassing = false
-	if len(s.pool) < keptCells {
-		s.kind.copy(c.row, s.kind.zero)
-		c.cellState = cellState{}
-		c.encoded = 0
-		s.pool = append(s.pool, c)
-	}
+	s.pool.put(c)
 }
 
 // reset ends the entry: what it has written is in the layers now.
@@ -230,16 +248,17 @@ func (s *cells) sorted() []placed {
 
 // write moves the changed rows into the generation.
 func (s *cells) write(b *Batch, declared *bucket) {
+	s.overflow.prefetch(s.rank, s.changed)
 	for _, c := range s.sorted() {
 		if !c.exists {
 			b.remove(s.rank, declared, c.key)
-			s.overflow.update(s.rank, c.key, nil)
+			s.overflow.update(s.rank, c.cell, nil)
 			continue
 		}
 		b.encoded = appendEncoded(b.encoded[:0], c.row)
 		s.resize(c.cell, len(b.encoded))
 		sealed := b.set(s.rank, declared, c.key, b.encoded)
-		s.overflow.update(s.rank, c.key, sealed)
+		s.overflow.update(s.rank, c.cell, sealed)
 		if declared.kind == partitionBucket {
 			b.db.filters[s.rank].add(int64(binary.BigEndian.Uint64(c.key)), c.key[8:])
 		}

@@ -259,15 +259,15 @@ func (a *atlas) mutate(random *rand.Rand, b *Batch, m *model) {
 }
 
 // preloadAll preloads each row that the model may have, which must change nothing.
-func (a *atlas) preloadAll(b *Batch) {
+func (a *atlas) preloadAll(p *Preloader, _, _ int) {
 	var cities []Text
 	var notes []ID
 	for number := range names {
 		cities = append(cities, Text(fmt.Sprint("n", number)))
 		notes = append(notes, ID(fmt.Sprint("n", number)))
 	}
-	a.cities.Preload(b, cities)
-	a.notes.Preload(b, notes)
+	a.cities.Preload(p, cities)
+	a.notes.Preload(p, notes)
 }
 
 func (a *atlas) putCity(random *rand.Rand, b *Batch, m *model, name string) {
@@ -297,12 +297,15 @@ func (a *atlas) entry(t testing.TB, random *rand.Rand, db *DB, m *model) [32]byt
 			b.Bulk()
 		}
 		attempt := m.clone()
+		var preloading *Preloading
+		if m.index%3 == 0 {
+			preloading = StartPreloading(b, 6*partItems, a.preloadAll)
+		}
 		for step := range random.IntN(6) {
-			if (m.index+uint64(step))%4 == 0 {
-				a.preloadAll(b)
-			}
+			preloading.Reach(step * partItems)
 			a.mutate(random, b, attempt)
 		}
+		preloading.Stop()
 		if random.IntN(4) == 0 {
 			a.compare(t, b, attempt)
 		}

@@ -63,7 +63,7 @@ func (p untypedPartitions) put(w Writer, at Time, row any) {
 	absent := c == nil
 	if absent {
 		checkLength(p.bucket, key[8:])
-		c = set.add(key, set.blank())
+		c = set.add(set.blank(key))
 	}
 	if !slices.Contains(set.hours, hour) {
 		set.hours = append(set.hours, hour)

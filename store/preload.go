@@ -3,90 +3,100 @@ package store
 import (
 	"math/bits"
 	"runtime"
-	"sync"
-	"sync/atomic"
 )
 
-// Preload reads the rows with the given keys in parallel, so that the command then finds them in the writer's cache. It has
-// the effect of a Get for each key, so it changes only the speed and never a result.
-func (t *Table[K, T]) Preload(w Writer, keys []K) {
-	t.untyped.preload(w.writable(), len(keys), func(dst []byte, i int) []byte { return keys[i].appendKey(dst) })
-}
-
 // IsCold reports whether many recent lookups in the table have missed the writer's cache. The result differs between nodes,
-// so use it only to decide whether to call Preload. Any other use would make the replicas diverge.
+// so use it only to decide whether to preload. Any other use would make the replicas diverge.
 func (t *Table[K, T]) IsCold(w Writer) bool { return t.untyped.isCold(w.writable()) }
 
 // A table is cold if at least coldMisses of its last 64 lookups have missed the cache.
-const coldMisses = 16
+const coldMisses = 32
 
 func (t *untypedTable) isCold(b *Batch) bool {
 	return bits.OnesCount64(t.cells(b).misses) >= coldMisses
 }
 
-func (t *untypedTable) preload(b *Batch, count int, appendKey func(dst []byte, i int) []byte) {
-	set := t.cells(b)
-	var missing []*cell
-	for i := range count {
-		key := appendKey(keyRoom(b), i)
-		if c := set.find(key); c != nil {
-			set.noteHit(c)
-			continue
-		}
-		c := set.blank()
-		c.key = append(c.key[:0], key...)
-		missing = append(missing, c)
-	}
-	uncached := make([][]byte, len(missing))
-	inParallel(len(missing), func(i int) { uncached[i] = t.fillCell(missing[i], set, missing[i].key) })
-	for i, c := range missing {
-		isRepeated := set.find(c.key) != nil
-		if !isRepeated {
-			set.admit(c.key, c, uncached[i])
-			set.noteMiss(c)
-		}
-	}
+// Preloading reads rows for a command that works through a long list of items. While the command works on one part of the list,
+// other goroutines read the rows of the next parts, which the command then finds in the writer's cache. That changes only the
+// speed, and never a result.
+//
+// Those goroutines read the encodedCache and the layers, which hold the state before the log entry. A row that the entry has
+// changed is always in the writer's cache, and there it is never replaced.
+type Preloading struct {
+	batch   *Batch
+	items   int
+	read    func(p *Preloader, from, to int)
+	started int          // how many items belong to the parts that were started
+	running []*Preloader // in the order of their parts
+	unkept  []unkeptRow  // see keepEncoded
+}
+
+type unkeptRow struct {
+	set         *cells
+	key, sealed []byte
 }
 
 const (
-	// jobsPerTurn is how many jobs a goroutine takes at once.
-	jobsPerTurn = 16
-	maxHelpers  = 7
+	// partItems is small enough for the rows of a part to stay in the processor's cache.
+	partItems = 64
+	// maxPreloaders bounds how many parts are read at once.
+	maxPreloaders = 8
 )
 
-// inParallel calls job for each i from 0 to count-1, on the calling goroutine and up to maxHelpers others. The caller takes
-// jobs too, so it never waits for a helper that has not been scheduled yet. If a job panics, inParallel panics with the same
-// value once all goroutines have finished their jobs.
-func inParallel(count int, job func(i int)) {
-	turns := (count + jobsPerTurn - 1) / jobsPerTurn
-	var (
-		next  atomic.Int64
-		open  sync.WaitGroup
-		fault atomic.Pointer[any]
-	)
-	takeTurn := func(first int) {
-		defer open.Done()
-		defer func() {
-			if value := recover(); value != nil {
-				fault.CompareAndSwap(nil, new(value))
-			}
-		}()
-		for i := first; i < min(first+jobsPerTurn, count); i++ {
-			job(i)
-		}
+// StartPreloading begins to preload rows for a list of items. The function read calls Table.Preload for the items from one
+// index up to another. It runs on several goroutines, so it must not use the writer or change anything.
+//
+// The command must call Reach before each item, and Stop when it ends, even by a panic.
+func StartPreloading(w Writer, items int, read func(p *Preloader, from, to int)) *Preloading {
+	b := w.writable()
+	if b.preloading != nil {
+		panic("store: the command preloads already")
 	}
-	work := func() {
-		for turn := int(next.Add(1)) - 1; turn < turns; turn = int(next.Add(1)) - 1 {
-			takeTurn(turn * jobsPerTurn)
-		}
+	b.preloading = &Preloading{batch: b, items: items, read: read}
+	return b.preloading
+}
+
+// Reach says that the command has come to an item. At the first item of a part, it waits for the rows of that part. If reading
+// them has panicked, Reach panics with the same value. A nil Preloading does nothing.
+func (p *Preloading) Reach(item int) {
+	if p == nil || item%partItems != 0 {
+		return
 	}
-	open.Add(turns)
-	for range min(runtime.GOMAXPROCS(0)-1, turns-1, maxHelpers) {
-		go work()
+	parts := min(max(runtime.GOMAXPROCS(0), 2), maxPreloaders)
+	for len(p.running) < parts && p.started < p.items {
+		p.startPart()
 	}
-	work()
-	open.Wait()
-	if value := fault.Load(); value != nil {
-		panic(*value)
+	first := p.running[0]
+	p.running = p.running[1:]
+	if fault := <-first.done; fault != nil {
+		panic(fault)
+	}
+	first.handOver(p.batch)
+	p.batch.preloaders = append(p.batch.preloaders, first)
+}
+
+func (p *Preloading) startPart() {
+	from := p.started
+	to := min(from+partItems, p.items)
+	p.started = to
+	loader := p.batch.idlePreloader()
+	p.running = append(p.running, loader)
+	go func() {
+		defer func() { loader.done <- recover() }()
+		p.read(loader, from, to)
+	}()
+}
+
+// Stop waits for the goroutines that are still reading, and discards their rows. A nil Preloading does nothing.
+func (p *Preloading) Stop() {
+	if p == nil {
+		return
+	}
+	for _, loader := range p.running {
+		<-loader.done
+	}
+	p.batch.preloading = nil
+	for _, row := range p.unkept {
+		row.set.keepEncoded(row.key, row.sealed)
 	}
 }

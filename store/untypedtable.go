@@ -58,22 +58,22 @@ func (t *untypedTable) get(r Reader, key []byte) any {
 
 // loadCell adds a new cell for key to the cache and returns it. The cell holds the stored row, if there is one.
 func (t *untypedTable) loadCell(set *cells, key []byte) *cell {
-	c := set.blank()
-	uncached := t.fillCell(c, set, key)
-	set.admit(key, c, uncached)
+	c := set.blank(key)
+	uncached := t.fillCell(c, set.overflow, set.owner.under)
+	set.admit(c, uncached)
 	return c
 }
 
-// fillCell loads the row for key into the blank cell c. It modifies nothing else, so several goroutines may each fill their
+// fillCell loads the row of a blank cell. It modifies nothing else, so several goroutines may each fill their
 // own cell concurrently. It returns the sealed row if that came from the layers rather than from the encodedCache.
-func (t *untypedTable) fillCell(c *cell, set *cells, key []byte) (uncached []byte) {
-	sealed, found := set.overflow.get(set.rank, key)
+func (t *untypedTable) fillCell(c *cell, cache *encodedCache, under *View) (uncached []byte) {
+	sealed, found := cache.get(under.db.schema.rank(t.bucket), c)
 	if !found {
-		sealed, found = set.owner.under.get(t.bucket, key)
+		sealed, found = under.get(t.bucket, c.key)
 		uncached = sealed
 	}
 	if found {
-		t.decodeInto(c.row, key, sealed)
+		t.decodeInto(c.row, c.key, sealed)
 		c.exists = true
 		c.encoded = int32(len(sealed))
 	}
@@ -160,7 +160,7 @@ func (t *untypedTable) open(b *Batch, set *cells, key []byte, kind changeKind) *
 		c = t.loadCell(set, key)
 		c.read = c.exists // a new row may never be asked for
 	case absent:
-		c = set.add(key, set.blank())
+		c = set.add(set.blank(key))
 	}
 	set.save(b, c, absent)
 	return c

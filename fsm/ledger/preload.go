@@ -15,25 +15,21 @@ type Upcoming struct {
 // with store.Table.IsCold, the result differs between nodes, so a command must use it for no other decision.
 func AccountsAreCold(ctx *fsm.Context) bool { return accounts.IsCold(ctx) }
 
-// Preload reads ahead, in parallel, the rows that booking these lines will need. It affects only speed, never a result.
-func Preload(ctx *fsm.Context, tenant string, lines []Upcoming) {
+// Preload reads ahead the rows that booking these lines will need. It affects only speed, never a result.
+func Preload(p *store.Preloader, tenant string, lines []Upcoming) {
 	names := make([]textPair, len(lines))
 	for i, line := range lines {
 		names[i] = pairOf(tenant, line.Account)
 	}
-	chart.Preload(ctx, names)
-
 	ids := make([]store.ID, len(lines))
-	for i, line := range lines {
-		ids[i], _ = OwnID(ctx, tenant, line.Account)
+	for i, title := range chart.Preload(p, names) {
+		ids[i] = title.Account
 	}
-	accounts.Preload(ctx, ids)
-
 	blocks := make([]numberOf, 0, len(lines))
-	for i, line := range lines {
-		if a, _ := accounts.Get(ctx, ids[i]); a.Newest.endsBefore(line.Day) {
+	for i, a := range accounts.Preload(p, ids) {
+		if a.Newest.endsBefore(lines[i].Day) {
 			blocks = append(blocks, a.newestBlock())
 		}
 	}
-	dayBlocks.Preload(ctx, blocks)
+	dayBlocks.Preload(p, blocks)
 }

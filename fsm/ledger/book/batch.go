@@ -59,10 +59,10 @@ var PostBatch = fsm.Command[Batch, Results]{
 func postBatch(ctx *fsm.Context, b Batch) (Results, error) {
 	results := Results{First: ledger.Size(ctx)}
 	err := withPostingContext(ctx, func(c *postingContext) error {
+		preloading := c.startPreloading(b.Drafts)
+		defer preloading.Stop()
 		for i := range b.Drafts {
-			if i%preloadedDrafts == 0 {
-				c.preload(b.Drafts[i:])
-			}
+			preloading.Reach(i)
 			done, replayed, err := c.postBatchRow(&b.Drafts[i], b.Full)
 			refusal, refused := fsm.AsRejection(err)
 			if refused && b.Atomic {

@@ -7,31 +7,39 @@ import (
 	"coffer/store"
 )
 
-// On a large ledger, a batch reads the rows for its next preloadedDrafts drafts in parallel. It does so only for the
-// first preloadedPostings postings of each draft.
 const (
-	preloadedDrafts   = 256
+	// minPreloadedDrafts is the smallest batch for which preloading is worth another goroutine.
+	minPreloadedDrafts = 16
+	// preloadedPostings is how many postings of each draft have their rows preloaded.
 	preloadedPostings = 4
 )
 
-// preload reads ahead the rows that the first preloadedDrafts drafts will need. It affects only speed, never a result.
-func (c *postingContext) preload(drafts []Draft) {
-	if !ledger.AccountsAreCold(c.ctx) {
-		return
+// startPreloading has other goroutines read the rows of a batch's next drafts, while the batch books the earlier ones. That
+// affects only speed, never a result. It returns nil if the batch is small, or if its accounts are likely to be cached.
+func (c *postingContext) startPreloading(drafts []Draft) *store.Preloading {
+	if len(drafts) < minPreloadedDrafts || !ledger.AccountsAreCold(c.ctx) {
+		return nil
 	}
-	drafts = drafts[:min(len(drafts), preloadedDrafts)]
+	name := c.ledger
+	today := drafts[0].Offset.today(c.ctx)
+	return store.StartPreloading(c.ctx, len(drafts), func(p *store.Preloader, from, to int) {
+		preloadDrafts(p, name, today, drafts[from:to])
+	})
+}
+
+func preloadDrafts(p *store.Preloader, ledgerName string, today ledger.Day, drafts []Draft) {
 	lines := make([]ledger.Upcoming, 0, 2*len(drafts))
 	texts := make([]store.Pair[store.Text, nameKey], 0, len(drafts))
 	for i := range drafts {
 		d := &drafts[i]
-		day := cmp.Or(d.Day, d.Offset.today(c.ctx))
-		for _, p := range d.Postings[:min(len(d.Postings), preloadedPostings)] {
-			lines = append(lines, ledger.Upcoming{Account: p.Debit, Day: day}, ledger.Upcoming{Account: p.Credit, Day: day})
+		day := cmp.Or(d.Day, today)
+		for _, posting := range d.Postings[:min(len(d.Postings), preloadedPostings)] {
+			lines = append(lines, ledger.Upcoming{Account: posting.Debit, Day: day}, ledger.Upcoming{Account: posting.Credit, Day: day})
 		}
 		if d.Reference.Text != "" {
-			texts = append(texts, referenceKey(c.ledger, d.Reference.Text, false))
+			texts = append(texts, referenceKey(ledgerName, d.Reference.Text, false))
 		}
 	}
-	references.Preload(c.ctx, texts)
-	ledger.Preload(c.ctx, c.ledger, lines)
+	references.Preload(p, texts)
+	ledger.Preload(p, ledgerName, lines)
 }
