@@ -6,7 +6,9 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
+	"sync"
 )
 
 // Key encrypts the personal data of one person with AES-256-GCM. It is safe for
@@ -75,12 +77,23 @@ func (k *Key) Seal(text string) string {
 	if text == "" {
 		return ""
 	}
-	const overhead = 12 + 16
-	room := make([]byte, 0, len(text)+overhead)
-	sealed := k.aead.Seal(room, nil, []byte(text), nil)
-	out := make([]byte, 0, len(sealedPrefix)+keyLength+base64.RawURLEncoding.EncodedLen(len(sealed)))
-	out = append(append(out, sealedPrefix...), k.id...)
+	room := sealRooms.Get().(*[]byte)
+	defer sealRooms.Put(room)
+	plain := append(slices.Grow((*room)[:0], sealRoomFor(text)), text...)
+	*room = plain
+	sealed := k.aead.Seal(plain[len(plain):], nil, plain, nil)
+	clear(plain)
+	out := append(append(sealed[len(sealed):], sealedPrefix...), k.id...)
 	return string(base64.RawURLEncoding.AppendEncode(out, sealed))
+}
+
+// sealRooms has the memory in which Seal puts a text, its ciphertext and the result one behind the other.
+var sealRooms = sync.Pool{New: func() any { return new([]byte) }}
+
+func sealRoomFor(text string) int {
+	const overhead = 12 + 16
+	sealed := len(text) + overhead
+	return len(text) + sealed + len(sealedPrefix) + keyLength + base64.RawURLEncoding.EncodedLen(sealed)
 }
 
 // Open reads what Seal of this key wrote.

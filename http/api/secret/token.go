@@ -18,7 +18,7 @@ import (
 // state can neither use a token nor test a guess. It is safe for concurrent use.
 type Tokens struct {
 	random io.Reader
-	macs   *sync.Pool // of hash.Hash; the key is hidden there from fmt and encoders
+	macs   *sync.Pool // of *keyedHash; the key is hidden there from fmt and encoders
 }
 
 // minKey is the shortest key of token hashes, in bytes.
@@ -34,7 +34,7 @@ func NewTokens(key []byte, random io.Reader) (*Tokens, error) {
 		random = rand.Reader
 	}
 	own := append([]byte(nil), key...)
-	return &Tokens{random: random, macs: &sync.Pool{New: func() any { return hmac.New(sha256.New, own) }}}, nil
+	return &Tokens{random: random, macs: &sync.Pool{New: func() any { return &keyedHash{mac: hmac.New(sha256.New, own)} }}}, nil
 }
 
 // New returns a token: the prefix and as many random bytes, at least 16, in
@@ -52,18 +52,39 @@ func (t *Tokens) New(prefix string, bytes int) (string, error) {
 
 // Hash returns the hash under which state keeps and finds a token: HMAC-SHA-256
 // in lower-case hex.
-func (t *Tokens) Hash(token string) string { return hex.EncodeToString(t.sum(token)) }
+func (t *Tokens) Hash(token string) string {
+	sum := t.sum(token)
+	return hex.EncodeToString(sum[:])
+}
 
 // Name returns 128 bits that stand for a text, such as an address. Only who has
 // the key can tell which.
-func (t *Tokens) Name(text string) [16]byte { return [16]byte(t.sum("name\n" + text)) }
+func (t *Tokens) Name(text string) [16]byte { return t.JoinedName(text) }
 
-func (t *Tokens) sum(text string) []byte {
-	mac := t.macs.Get().(hash.Hash)
-	defer t.macs.Put(mac)
-	mac.Reset()
-	_, _ = io.WriteString(mac, text) // a hash takes everything
-	return mac.Sum(nil)
+// JoinedName is the Name of the text that the parts make with nothing between them. It spares the caller an allocation.
+func (t *Tokens) JoinedName(parts ...string) [16]byte {
+	sum := t.sum("name\n", parts...)
+	return [16]byte(sum[:])
+}
+
+// keyedHash is an HMAC with memory for its input and its result, so that hashing allocates nothing.
+type keyedHash struct {
+	mac  hash.Hash
+	room []byte
+}
+
+func (t *Tokens) sum(first string, rest ...string) [sha256.Size]byte {
+	h := t.macs.Get().(*keyedHash)
+	defer t.macs.Put(h)
+	h.room = append(h.room[:0], first...)
+	for _, part := range rest {
+		h.room = append(h.room, part...)
+	}
+	h.mac.Reset()
+	h.mac.Write(h.room)
+	clear(h.room) // The text may be a secret.
+	h.room = h.mac.Sum(h.room[:0])
+	return [sha256.Size]byte(h.room)
 }
 
 // Matches tells in constant time whether a hash is that of a token.

@@ -3,7 +3,6 @@ package books
 import (
 	"bytes"
 	"context"
-	"encoding/json/v2"
 	"slices"
 	"strconv"
 	"unicode/utf8"
@@ -23,7 +22,7 @@ type Texts struct {
 // EncodedTexts are texts with their JSON, which is both what is encrypted and a fact of a Reference.
 type EncodedTexts struct {
 	pairs map[string]string
-	json  []byte // nil for no texts
+	json  string // empty for no texts
 }
 
 // Encode writes the JSON that the library would write of the texts, with the names in order.
@@ -31,8 +30,8 @@ func (t Texts) Encode() EncodedTexts {
 	if t.Description == "" && len(t.Metadata) == 0 {
 		return EncodedTexts{}
 	}
-	const usualPairs = 128
-	object := append(make([]byte, 0, len(t.Description)+usualPairs), '{')
+	const usualBytes = 512
+	object := append(make([]byte, 0, usualBytes), '{')
 	if t.Description != "" {
 		object = binding.AppendText(append(object, `"description":`...), t.Description)
 		object = append(object, ',')
@@ -42,7 +41,7 @@ func (t Texts) Encode() EncodedTexts {
 		object = append(object, ',')
 	}
 	object[len(object)-1] = '}'
-	return EncodedTexts{pairs: t.Metadata, json: object}
+	return EncodedTexts{pairs: t.Metadata, json: string(object)}
 }
 
 // AppendPairs appends metadata as a JSON object, with its names in order.
@@ -64,14 +63,14 @@ func AppendPairs(dst []byte, pairs map[string]string) []byte {
 }
 
 func (e EncodedTexts) seal(ctx context.Context, keys *personal.Keys) (string, error) {
-	if e.json == nil {
+	if e.json == "" {
 		return "", nil
 	}
 	key, err := keys.Of(ctx, "")
 	if err != nil {
 		return "", err
 	}
-	return key.Seal(string(e.json)), nil
+	return key.Seal(e.json), nil
 }
 
 // Reference ties a client's name to the facts that a repetition must have too. It is empty without a name.
@@ -84,34 +83,33 @@ func Reference(ctx context.Context, keys *personal.Keys, text string, facts ...a
 		return book.Reference{}, err
 	}
 	canonical, err := encodeFacts(facts)
-	hash := hashes.Name("ledger reference " + text + " " + string(canonical))
+	hash := hashes.JoinedName("ledger reference ", text, " ", string(canonical))
 	return book.Reference{Text: text, Facts: hash[:]}, err
 }
 
 // encodeFacts writes a JSON list. Hashes of these bytes are stored forever, so they must never change.
-func encodeFacts(facts []any) ([]byte, error) {
-	list := append(make([]byte, 0, 256), '[')
+func encodeFacts(facts []any) (list []byte, err error) {
+	list = append(make([]byte, 0, 256), '[')
 	for i, fact := range facts {
 		if i > 0 {
 			list = append(list, ',')
 		}
-		encoded, err := encodeFact(fact)
+		list, err = appendFact(list, fact)
 		if err != nil {
 			return nil, err
 		}
-		list = append(list, encoded...)
 	}
 	return append(list, ']'), nil
 }
 
-func encodeFact(fact any) ([]byte, error) {
+func appendFact(dst []byte, fact any) ([]byte, error) {
 	switch texts, isEncoded := fact.(EncodedTexts); {
 	case !isEncoded:
-		return json.Marshal(fact, json.Deterministic(true))
-	case texts.json == nil:
-		return []byte("{}"), nil
+		return binding.AppendJSON(dst, fact)
+	case texts.json == "":
+		return append(dst, "{}"...), nil
 	default:
-		return texts.json, nil
+		return append(dst, texts.json...), nil
 	}
 }
 
@@ -159,7 +157,7 @@ func Tags(ctx context.Context, keys *personal.Keys, ledgerName, kind string, pai
 	}
 	tags = make([]store.Bytes16, 0, len(pairs))
 	for name, value := range pairs {
-		tags = append(tags, hashes.Name("ledger tag "+ledgerName+" "+kind+" "+strconv.Itoa(len(name))+" "+name+value))
+		tags = append(tags, hashes.JoinedName("ledger tag ", ledgerName, " ", kind, " ", strconv.Itoa(len(name)), " ", name, value))
 	}
 	slices.SortFunc(tags, func(x, y store.Bytes16) int { return bytes.Compare(x[:], y[:]) })
 	return tags, nil
