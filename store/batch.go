@@ -32,6 +32,7 @@ type Batch struct {
 
 	tables     []*cells      // by rank, of tables and partitions; nil until touched
 	cached     int64         // bytes of the known rows of all tables
+	size       cacheSize     // decides how many bytes they may take
 	overflow   *encodedCache // nil until the known rows have outgrown their memory
 	passing    []passingCell // see admit
 	preloading *Preloading   // nil unless the command preloads

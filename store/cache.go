@@ -69,7 +69,7 @@ func (s *cells) admit(c *cell, uncached []byte) {
 	}
 }
 
-func (s *cells) isLarge() bool { return s.bytes > s.owner.db.options.CacheBytes/largeShare }
+func (s *cells) isLarge() bool { return s.bytes > s.owner.cacheLimit()/largeShare }
 
 // overflows reports whether newly read rows go into the encodedCache.
 func (b *Batch) overflows() bool { return b.isCacheFull() && b.isLive && !b.bulk }
@@ -92,7 +92,7 @@ func (s *cells) keepEncoded(key, sealed []byte) {
 // isCacheFull reports whether the cache is near its limit. The threshold leaves a margin of two evictions, so that the cache
 // still counts as full just after one.
 func (b *Batch) isCacheFull() bool {
-	limit := b.db.options.CacheBytes
+	limit := b.cacheLimit()
 	return b.cached > limit-2*limit/evictedShare
 }
 
@@ -117,6 +117,7 @@ func (s *cells) noteHit(c *cell) {
 	if c.asked != s.owner.command {
 		s.hits++
 		s.misses <<= 1
+		s.noteForSize(c, true)
 	}
 	s.noteAsked(c)
 }
@@ -124,7 +125,14 @@ func (s *cells) noteHit(c *cell) {
 // noteMiss records that the command has asked for a row that had to be read from the layers.
 func (s *cells) noteMiss(c *cell) {
 	s.misses = s.misses<<1 | 1
+	s.noteForSize(c, false)
 	s.noteAsked(c)
+}
+
+func (s *cells) noteForSize(c *cell, isHit bool) {
+	if c.exists && s.isLarge() && s.owner.overflows() {
+		s.owner.size.note(isHit)
+	}
 }
 
 func (s *cells) noteAsked(c *cell) {
@@ -140,11 +148,13 @@ func (s *cells) evict() {
 	for group := range slices.Chunk(known, evictedShare) {
 		s.drop(group[rand.IntN(len(group))])
 	}
+	s.known.shrink()
 }
 
 // trimCache evicts rows until the cache is within its limit. It runs between two log entries.
 func (b *Batch) trimCache() {
-	limit := b.db.options.CacheBytes
+	b.size.judge()
+	limit := b.cacheLimit()
 	for b.cached > limit {
 		var victim *cells
 		for _, s := range b.tables {

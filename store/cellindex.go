@@ -60,6 +60,13 @@ func (x *cellIndex) add(c *cell) {
 	x.place(cellSlot{c.hash, c})
 }
 
+// shrink halves the slots if few of them are used.
+func (x *cellIndex) shrink() {
+	if len(x.slots) > minCellSlots && x.count < len(x.slots)/8 {
+		x.resize(len(x.slots) / 2)
+	}
+}
+
 func (x *cellIndex) place(slot cellSlot) {
 	at := x.wrap(slot.hash)
 	for x.slots[at].cell != nil {

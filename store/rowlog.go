@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 )
 
-// rowLog holds a generation's rows of a large scattered table. In a tree, each of those rows would land in another leaf, and
+// rowLog holds a generation's rows of a table that has sorted runs. In a tree, each of those rows would land in another leaf, and
 // the writer would mostly wait for memory. Here it only appends the row, and notes it in a hash table. The rows are sorted once,
 // for the flush. A scan needs their order earlier, so whoever scans builds a tree.
 //

@@ -127,13 +127,13 @@ func (f fileRows) runName() runs.Name {
 	return name
 }
 
-// hasRunsFor reports whether the table, or the partition of a key, has sorted runs.
+// hasRunsFor reports whether the table, or the partition of a key, has sorted runs. It reads no page, so it cannot meet damage.
 func (f *fileRows) hasRunsFor(key string) bool {
 	if !f.parent {
 		return f.runs != nil
 	}
-	partition, _ := f.partition(bytesOf(key)[:8])
-	return partition.runs != nil
+	partition := fileRows{bucket: f.bucket, hour: bytesOf(key)[:8]}
+	return f.base.runs[partition.runName()] != nil
 }
 
 // runLayer is the runs of a table as one layer of a scan.

@@ -37,11 +37,16 @@
 // A transaction indexes all filters of a run only after it has made as many lookups as the run has
 // filters. So it never touches more filters of a run than it looks up keys.
 //
-// Two more measures keep a large ledger fast. When its accounts outgrow the writer's cache of decoded
-// rows, which has a sixteenth of --max-memory, a second level keeps them encoded. That level takes up
-// to an eighth of --max-memory, and an index of about 30 bytes for each row. A batch then also
-// preloads the rows of its next transactions on all cores. The commands still run on one core, in
-// order. See store/cacheencoded.go and store/preload.go.
+// Three more measures keep a large ledger fast:
+//
+//   - Until the next flush, the new rows of a table with runs wait in an unsorted log with a hash
+//     table. See store/rowlog.go.
+//   - When the accounts outgrow the writer's cache of decoded rows, which has up to a sixteenth of
+//     --max-memory, a second level keeps them encoded. That level takes up to an eighth of
+//     --max-memory, and an index of about 16 bytes for each row. See store/cacheencoded.go and
+//     store/cachesize.go.
+//   - While a batch books some of its transactions, other cores read the rows of the next ones. The
+//     commands still run on one core, in order. See store/preload.go.
 //
 // # Packed rows
 //
