@@ -125,10 +125,17 @@ func transferDays(l *payment.Line) (first, last ledger.Day) {
 }
 
 // mayHaveOtherwise reports whether the books may have a line's money in another form than a transfer: in a transaction
-// without a line, such as one through a clearing account, or in a payout whose id the bank has dropped.
+// without a line, such as one through a clearing account, or in a payout whose id the bank has dropped. An archived transaction
+// counts whatever its date, because an import cannot read whether it is the transfer.
 func (b *Bank) mayHaveOtherwise(r store.Reader, l *payment.Line) bool {
 	for range b.unstatedNear(r, l) {
 		return true
+	}
+	search := SearchUnstated(r, b.Tenant, l.Currency, l.Day)
+	for _, u := range b.unstatedOfAmount(r, l) {
+		if ledger.ArchivedAt(r, u.Height) && !search.IsOpening(&u) {
+			return true
+		}
 	}
 	for _, p := range payment.PayoutsIn(store.Ascending, r, b.Tenant, payment.Submitted, nil) {
 		if p.Currency == l.Currency && p.Amount == -l.Amount {

@@ -204,3 +204,18 @@ func TestATransferThatIsDatedLongBeforeItsLinesCountsOnce(t *testing.T) {
 	s.Equal(s.shareTransaction(s.arrives(100), s.leaves(100)), posted.ID)
 	s.hasMoved(100)
 }
+
+func TestLinesThatMayBelongToAnArchivedTransferAreLeftToStaff(t *testing.T) {
+	s := boundShop(t).withSavings()
+	s.StateLine(1, payment.Receipt{})
+	posted := s.Book(move("savings", "cash", 100))
+	s.Advance(2 * payment.TransferDays * store.Day)
+	mount := s.ArchiveAway()
+	credit, debit := s.arrives(100), s.leaves(100)
+	s.Equal([]string{s.fate(credit), s.fate(debit)}, []string{"waiting own_transfer", "waiting own_transfer"})
+	s.hasMoved(100)
+
+	mount()
+	fsmtest.Must(s.Machine, book.BookLine, book.LineBooking{Line: debit, Transaction: posted.ID})
+	s.Equal(s.shareTransaction(debit, credit), posted.ID)
+}
