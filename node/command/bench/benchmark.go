@@ -26,13 +26,13 @@ type options struct {
 	Pairs     int           `default:"3" help:"How many turns each of the two takes."`
 	Bursts    int           `placeholder:"N" help:"With --against: each pair runs side by side, and takes N bursts of 150 ms in turns. --only then names postings, transfers, batches, bank-batches, full-postings, full-batches, full-balances, full-statements, holds, charges, cluster, forwarded or lone."`
 	Nodes     int           `placeholder:"N" help:"Run only the benchmarks of a cluster, with so many nodes on this machine. Those of a cluster take 3 otherwise."`
-	Duration  time.Duration `default:"20s" help:"Of a timed phase; P3 takes three times as long."`
+	Duration  time.Duration `default:"20s" help:"Length of a timed phase. That of the benchmark batches is three times as long."`
 	Clients   int           `default:"64" help:"Connections with one request each under way; batches take 4."`
 	Wallets   int           `default:"10000" help:"Wallets, of 4 owners."`
-	Transfers int64         `default:"10000000" help:"Transfers on disk for P7, P8, P37 and P44; P36 and P43 take a twentieth; P6, P9, P21, P23, P24, P30, P32, P40, P42 and each month of P29 take a tenth, P16 a hundredth as contracts, P30, P32 and P34 as customers, and P35 as lines."`
+	Transfers int64         `default:"10000000" help:"Size of the largest ledgers, which are those of growth, start, ten-million and cold-state. It scales all others too: full-ledger and full-operations take a twentieth, and most other benchmarks a tenth. Contracts, customers and statement lines are a hundredth."`
 	State     int64         `default:"1073741824" help:"Bytes of state that a follower lacks when it joins again."`
-	Kills     int           `default:"10" help:"How often the leader is killed, and the node of P43."`
-	Lists     []string      `placeholder:"DIR" type:"existingdir" help:"Folders with the files of one sanctions list each, for P33 and P34. Default a made-up list."`
+	Kills     int           `default:"10" help:"How often the leader is killed, and the node of full-operations."`
+	Lists     []string      `placeholder:"DIR" type:"existingdir" help:"Folders with the files of one sanctions list each, for screening and rescreening. Default a made-up list."`
 	Verify    bool          `help:"After each benchmark, kill its nodes and run coffer verify on their files."`
 	Dir       string        `placeholder:"DIR" type:"existingdir" help:"Where temporary files go. Default the system's directory, or the working one if that is in memory."`
 }

@@ -4,7 +4,6 @@ package bench
 
 import (
 	"context"
-	"errors"
 	"time"
 )
 
@@ -17,18 +16,8 @@ func (l *fullLedger) idleBackup(ctx context.Context) ([]figure, error) {
 
 // rateBesideBackups measures single postings while one backup follows the other.
 func (l *fullLedger) rateBesideBackups(ctx context.Context) ([]figure, error) {
-	loaded, end := context.WithCancel(ctx)
-	defer end()
-	backedUp := make(chan error, 1)
-	go func() {
-		var err error
-		for err == nil && loaded.Err() == nil {
-			err = l.backUp(ctx)
-		}
-		backedUp <- err
-	}()
 	var beside work
-	err := l.send(ctx, &beside, l.singlesOn(""), l.size.postings/10)
-	end()
-	return []figure{beside.figure("a bank's single postings beside a backup")}, errors.Join(err, <-backedUp)
+	backUp := func(context.Context) error { return l.backUp(ctx) }
+	_, err := repeatBeside(ctx, backUp, func() error { return l.send(ctx, &beside, l.singlesOn(""), l.size.postings/10) })
+	return []figure{beside.figure("a bank's single postings beside a backup")}, err
 }

@@ -13,10 +13,10 @@ import (
 // fullOperations is P43: what two builds are compared by on the full ledger of P36, from one filling. Those are
 // its size, the rates of P36, the time of the applying goroutine, backups, bare postings, the latency of P15, and a
 // start after kill -9. The figures are meant for --against. Under `serve`, only the sandbox gives money to cards and
-// wallets. From guard level 6 on, the credential for cards would need the approval of staff.
+// wallets.
 var fullOperations = benchmark{
 	id: "P43", verb: "archive", empty: true, served: true, measure: measureOperations,
-	environment: slices.Concat(issuerEnvironment, []string{"COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1", "COFFER_PPROF=true", "COFFER_GUARD_LEVEL=5"}),
+	environment: slices.Concat(issuerEnvironment, []string{"COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1", "COFFER_PPROF=true"}),
 }
 
 func measureOperations(ctx context.Context, b *bank) (figures []figure, err error) {
@@ -68,7 +68,11 @@ func (w *work) rate(what string) []figure {
 }
 
 // cardLatency adds the wallets and cards of P15 to the node, and measures them beside transfers.
+// It lowers the guard level, because from level 6 on the credential for cards would need the approval of staff.
 func (l *fullLedger) cardLatency(ctx context.Context) ([]figure, error) {
+	if _, err := l.execute(ctx, "settings", "set", "--data-dir", l.nodes[0].dir, "COFFER_GUARD_LEVEL", "5"); err != nil {
+		return nil, err
+	}
 	if err := l.open(ctx, l.Wallets); err != nil {
 		return nil, err
 	}

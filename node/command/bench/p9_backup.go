@@ -37,6 +37,15 @@ var backups = benchmark{id: "P9", environment: []string{"AEVION_CHAIN_VERIFY_INT
 // beside measures the load of P1 while some work is done again and again, and counts how often. The
 // context of the work ends with the load.
 func (b *bank) beside(ctx context.Context, work func(loaded context.Context) error) (m measured, times int, err error) {
+	times, err = repeatBeside(ctx, work, func() (err error) {
+		m, err = b.transfer(ctx, b.singles())
+		return err
+	})
+	return m, times, err
+}
+
+// repeatBeside does some work again and again for as long as a load runs, and counts how often.
+func repeatBeside(ctx context.Context, work func(loaded context.Context) error, load func() error) (times int, err error) {
 	loaded, end := context.WithCancel(ctx)
 	defer end()
 	worked := make(chan error, 1)
@@ -47,10 +56,10 @@ func (b *bank) beside(ctx context.Context, work func(loaded context.Context) err
 		}
 		worked <- err
 	}()
-	m, err = b.transfer(ctx, b.singles())
+	err = load()
 	end()
 	err = errors.Join(err, <-worked)
-	return m, times, err
+	return times, err
 }
 
 // backUp makes a backup and removes it.
