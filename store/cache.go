@@ -8,9 +8,9 @@ import (
 )
 
 // The writer caches decoded rows between log entries, so that a busy row is not read and decoded for each command. All
-// tables share the budget Options.CacheBytes. When it is exceeded, the table with the fewest recent hits per byte evicts
-// some rows at random. While the cache is full, most rows that are newly read from a large table are kept only in the
-// encodedCache.
+// tables share one budget, which is at most Options.CacheBytes: see cacheSize. When it is exceeded, the table with the fewest
+// recent hits per byte evicts some rows at random. While the cache is full, most rows that are newly read from a large table
+// are kept only in the encodedCache.
 const (
 	// cellOverhead is the memory of a cell and its slot in the cellIndex, excluding the row.
 	cellOverhead = int64(unsafe.Sizeof(cell{})) + 48

@@ -128,10 +128,11 @@ func (c *encodedCache) get(r rank, wanted *cell) (sealed []byte, found bool) {
 	return record.row(), true
 }
 
-// add keeps a copy of a row that is not cached, unless the row is too large.
+// add keeps a copy of a row, unless it is cached already or too large.
 func (c *encodedCache) add(r rank, key, sealed []byte) {
 	size := (recordKeyAt + len(key) + len(sealed) + growthRoom) &^ (recordUnit - 1)
-	if size > min(maxRecordBytes, c.segmentBytes) {
+	hash := cellHash(key)
+	if size > min(maxRecordBytes, c.segmentBytes) || c.find(r, &cell{key: key, hash: hash}) != nil {
 		return
 	}
 	if len(c.segments[c.current])+size > cap(c.segments[c.current]) {
@@ -145,7 +146,7 @@ func (c *encodedCache) add(r rank, key, sealed []byte) {
 	record.setNumber(recordKeyEndAt, recordKeyAt+len(key))
 	copy(record.key(), key)
 	record.setRow(sealed)
-	c.places.set(recordHash(r, cellHash(key)), placeOf(c.current, offset))
+	c.places.set(recordHash(r, hash), placeOf(c.current, offset))
 }
 
 // update replaces a row if it is cached. A nil row deletes it.

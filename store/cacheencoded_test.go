@@ -25,6 +25,11 @@ func TestACachedRowIsCurrentOrAbsent(t *testing.T) {
 			t.Fatalf("seed %d, step %d: the cache has %q, want %q", seed, step, got, want)
 		case found:
 			hits++
+			used := len(cache.segments[cache.current])
+			cache.add(r, key, want)
+			if len(cache.segments[cache.current]) != used {
+				t.Fatalf("seed %d, step %d: the cache has added a row that it had", seed, step)
+			}
 		case want != nil:
 			cache.add(r, key, want)
 		}

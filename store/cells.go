@@ -216,8 +216,15 @@ func (s *cells) drop(c *cell) {
 	s.count(-s.weight(c))
 	s.last = [2]*cell{}
 	c.isPassing = false
+	if c.encoded == 0 || c.encoded > maxPooledRow {
+		s.kind.copy(c.row, s.kind.zero)
+	}
 	s.pool.put(c)
 }
+
+// maxPooledRow is the encoded size up to which a row may keep its texts in a cellPool. Clearing every row would cost the writer a
+// fetch from memory for each.
+const maxPooledRow = 256
 
 // reset ends the entry: what it has written is in the layers now.
 func (s *cells) reset() {

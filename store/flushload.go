@@ -69,6 +69,8 @@ func (g *generation) costOf(stored fileRows, r rank, it item) (cost float64) {
 		return 4 * leafCost // a delete rewrites a block and its neighbour, in about two runs
 	case stored.runs != nil:
 		return 2 * stored.runs.Set().Cost() * float64(len(key)+len(it.value)) // Each block is held as a value and as a page.
+	case rowsOf(g.trees[r]) == nil:
+		return leafCost // A rowLog knows no neighbours. This is a new partition, and the one before it has runs.
 	}
 	// The row costs a whole leaf, unless one of its neighbours in the generation already changes the same leaf.
 	before, after := g.neighbours(r, it)
@@ -84,8 +86,7 @@ func (g *generation) costOf(stored fileRows, r rank, it item) (cost float64) {
 
 // neighbours returns the keys before and after a row of the generation, nil for none.
 func (g *generation) neighbours(r rank, it item) (before, after []byte) {
-	own, _ := g.treeOf(r) // No snapshot is newer than the writer's generation.
-	tree := rowsOf(own)
+	tree := rowsOf(g.trees[r])
 	tree.Descend(it, func(other item) bool {
 		if other.key != it.key {
 			before = bytesOf(other.key)

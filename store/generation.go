@@ -149,7 +149,7 @@ func (a *arena) grow(n int) []byte {
 	return a.block[start : start : start+n]
 }
 
-// rowOverhead is what one row costs in a tree besides its bytes.
+// rowOverhead is about what one row costs in a tree or a rowLog besides its bytes.
 const rowOverhead = 64
 
 // textOf is the text over bytes that will never change again.

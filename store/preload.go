@@ -56,8 +56,11 @@ func StartPreloading(w Writer, items int, read func(p *Preloader, from, to int))
 	return b.preloading
 }
 
-// Reach says that the command has come to an item. At the first item of a part, it waits for the rows of that part. If reading
-// them has panicked, Reach panics with the same value. A nil Preloading does nothing.
+// Reach says that the command has come to an item. At the first item of a part, it waits for the rows of that part. A nil
+// Preloading does nothing.
+//
+// If reading the part has met damage, Reach panics with that Corruption, which stops the node. After any other panic it discards
+// the part. That panic would fail the command only on the replicas that preload, and the command may never ask for that row.
 func (p *Preloading) Reach(item int) {
 	if p == nil || item%partItems != 0 {
 		return
@@ -68,11 +71,13 @@ func (p *Preloading) Reach(item int) {
 	}
 	first := p.running[0]
 	p.running = p.running[1:]
-	if fault := <-first.done; fault != nil {
+	switch fault := (<-first.done).(type) {
+	case nil:
+		first.handOver(p.batch)
+		p.batch.preloaders = append(p.batch.preloaders, first)
+	case Corruption:
 		panic(fault)
 	}
-	first.handOver(p.batch)
-	p.batch.preloaders = append(p.batch.preloaders, first)
 }
 
 func (p *Preloading) startPart() {

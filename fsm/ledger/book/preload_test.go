@@ -35,3 +35,20 @@ func TestABatchOnAColdCacheBooksEachReferenceOnce(t *testing.T) {
 		s.Advance(store.Day)
 	}
 }
+
+// The name cannot be a key of the store. The batch refuses the draft for its date, and so never looks the name up.
+func TestADraftThatCannotBePreloadedHasTheSameResultOnAColdCache(t *testing.T) {
+	const accounts = 200
+	s := openShop(bank.New(t, fsmtest.Options{CacheBytes: 2 << 10}), "shop")
+	var batch book.Batch
+	for number := range accounts {
+		name := fmt.Sprint("customer-", number)
+		fsmtest.Must(s.Machine, book.OpenAccount, book.Opening{Name: name, Kind: ledger.Liability, Currency: "EUR"})
+		batch.Drafts = append(batch.Drafts, draft(move("cash", name, 1)))
+	}
+	batch.Drafts = append(batch.Drafts, book.Draft{Postings: []book.Posting{move("cash", "a\x00b", 1)}, Day: ledger.DayOf(s.Clock) + 9})
+	for range 2 {
+		rows := fsmtest.Must(s.Machine, book.PostBatch, batch).Rows()
+		s.Equal([]any{rows[accounts-1].Refusal == nil, rows[accounts].Refusal.Code}, []any{true, book.ErrFuture.Code})
+	}
+}
