@@ -80,10 +80,10 @@ func (t *Tokens) sum(first string, rest ...string) [sha256.Size]byte {
 	for _, part := range rest {
 		h.room = append(h.room, part...)
 	}
-	h.mac.Reset()
 	h.mac.Write(h.room)
-	clear(h.room) // The text may be a secret.
+	clear(h.room)
 	h.room = h.mac.Sum(h.room[:0])
+	h.mac.Reset()
 	return [sha256.Size]byte(h.room)
 }
 
