@@ -18,15 +18,27 @@ var ErrEncrypted = errors.New("the backup is encrypted: a key is needed")
 // ErrRecipient is returned for a recipient that is none.
 var ErrRecipient = errors.New("a backup recipient is not a valid public key, such as coffer backup key prints")
 
+// ErrFIPSOnly is returned by CheckEncryptionAllowed. It says nothing about a backup or a key.
+var ErrFIPSOnly = errors.New("encrypted backups need X25519, which GODEBUG=fips140=only forbids: use fips140=on")
+
 // encryptedTitle begins every file in the format of age-encryption.org.
 const encryptedTitle = "age-encryption.org/"
+
+// CheckEncryptionAllowed returns an error if Go refuses the cryptography of encrypted backups. Call it before any use of a key:
+// the library would call a good public key malformed, and would try for ever to derive a secret one.
+func CheckEncryptionAllowed() error {
+	if fips140.Enforced() {
+		return ErrFIPSOnly
+	}
+	return nil
+}
 
 // GenerateKey makes a key for backups. The recipient encrypts and is no secret;
 // the secret decrypts and must be kept away from the nodes. It also holds
 // against quantum computers.
 func GenerateKey() (secret, recipient string, err error) {
-	if fips140.Enforced() { // The library would draw keys for ever, because Go refuses each.
-		return "", "", errors.New("encrypted backups need X25519, which GODEBUG=fips140=only forbids: use fips140=on")
+	if err := CheckEncryptionAllowed(); err != nil {
+		return "", "", err
 	}
 	key, err := age.GenerateHybridIdentity()
 	if err != nil {
@@ -40,6 +52,9 @@ func GenerateKey() (secret, recipient string, err error) {
 func encrypt(to io.Writer, recipients []string) (io.WriteCloser, error) {
 	if len(recipients) == 0 {
 		return openEnd{to}, nil
+	}
+	if err := CheckEncryptionAllowed(); err != nil {
+		return nil, err
 	}
 	parsed, err := age.ParseRecipients(strings.NewReader(strings.Join(recipients, "\n")))
 	if err != nil {
@@ -68,6 +83,9 @@ func decrypt(from io.Reader, secrets []string) (stream io.Reader, encrypted bool
 	}
 	if len(secrets) == 0 {
 		return nil, true, ErrEncrypted
+	}
+	if err := CheckEncryptionAllowed(); err != nil {
+		return nil, true, err
 	}
 	parsed, err := age.ParseIdentities(strings.NewReader(strings.Join(secrets, "\n")))
 	if err != nil {

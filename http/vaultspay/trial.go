@@ -33,6 +33,9 @@ func encryptTrial(r *http.Request, kept func(string) string) (api.Decoder, error
 	if kept("PUBLIC_KEY") == "" {
 		return nil, nil
 	}
+	if err := session.CheckAllowed(); err != nil {
+		return nil, err
+	}
 	var key session.Key
 	_, _ = rand.Read(key[:]) // It never fails.
 	wrapped, err := wrapFor(kept("PUBLIC_KEY"), &key)

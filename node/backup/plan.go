@@ -54,6 +54,9 @@ func (p Plan) keys() (recipients, secrets []string, err error) {
 	if len(p.Recipients) == 0 {
 		return nil, nil, nil
 	}
+	if err := snapshot.CheckEncryptionAllowed(); err != nil {
+		return nil, nil, err
+	}
 	given, err := age.ParseRecipients(strings.NewReader(strings.Join(p.Recipients, "\n")))
 	if err == nil {
 		_, err = age.Encrypt(io.Discard, given...)

@@ -187,6 +187,8 @@ func containerError(err error) error {
 	switch {
 	case err == nil, errors.As(err, &system), errors.Is(err, store.ErrNoArchive), errors.As(err, new(exit.Usage)), errors.Is(err, snapshot.ErrNoSpace), errors.Is(err, context.Canceled):
 		return err
+	case errors.Is(err, snapshot.ErrFIPSOnly):
+		return err
 	case errors.Is(err, snapshot.ErrEncrypted):
 		return exit.Usage{Err: fmt.Errorf("%w: give --key-file", err)}
 	}

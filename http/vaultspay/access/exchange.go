@@ -120,6 +120,9 @@ func (d *Door) encrypt(c *api.Call, e api.Exchange, app uint64) (api.Exchange, e
 	if err := d.ration(c, app); err != nil {
 		return e, err
 	}
+	if err := session.CheckAllowed(); err != nil {
+		return e, err
+	}
 	nonce, ok := session.ParseNonce(c.Header(headerNonce))
 	if !ok {
 		return e, errUnreadable.With(fsm.Text("field", "x-session-nonce"), fsm.Text("reason", "must be Base64 of 12 bytes"))

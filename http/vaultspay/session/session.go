@@ -5,11 +5,13 @@ package session
 import (
 	"crypto/aes"
 	"crypto/cipher"
+	"crypto/fips140"
 	"crypto/rand"
 	"crypto/rsa"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json/v2"
+	"errors"
 	"fmt"
 )
 
@@ -50,6 +52,14 @@ func Unwrap(private *rsa.PrivateKey, header string) (k Key, ok bool) {
 	raw, err := rsa.DecryptOAEP(sha256.New(), nil, private, wrapped, nil)
 	copy(k[:], raw)
 	return k, err == nil && len(raw) == len(k)
+}
+
+// CheckAllowed returns an error if Go refuses the cipher of these calls, so that Seal and Open cannot be used.
+func CheckAllowed() error {
+	if fips140.Enforced() {
+		return errors.New("encrypted calls to VaultsPay need AES-GCM with a given nonce, which GODEBUG=fips140=only forbids: use fips140=on")
+	}
+	return nil
 }
 
 // Seal makes an encrypted body.
