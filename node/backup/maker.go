@@ -81,8 +81,9 @@ func (m *Maker) Write(ctx context.Context, to io.Writer, recipients []string) (s
 		return "", err
 	}
 	m.Observe.Made(m.Clock(), summary.Bytes)
-	m.Logger.Info("backup made", "index", summary.Header.Index, "bytes", summary.Bytes, "sha256", hex.EncodeToString(summary.SHA256[:]))
-	return hex.EncodeToString(hash.Sum(nil)), nil
+	sum := hex.EncodeToString(hash.Sum(nil))
+	m.Logger.Info("backup made", "index", summary.Header.Index, "bytes", summary.Bytes, "sha256", sum)
+	return sum, nil
 }
 
 // copyAfterSchedule returns snapshot.ErrBusy at once beside another request, and after scheduleTimeout beside a scheduled backup.
