@@ -32,8 +32,12 @@ func TestT4CrashedInstall(t *testing.T) {
 		}
 		c.Agree(l)
 	}
+	hasHitCut := func() bool { return slices.ContainsFunc(slices.Collect(maps.Keys(sites.at)), isCut) }
+	for extra := 0; extra < maxExtraRounds && !hasHitCut() && !t.Failed(); extra++ {
+		c.crashCut(t, tracer, f, l, sites, random)
+	}
 	sites.report(t)
-	if !slices.ContainsFunc(slices.Collect(maps.Keys(sites.at)), isCut) {
+	if !hasHitCut() {
 		t.Errorf("seed %d: no crash has hit a cut of the log", seed)
 	}
 	if !t.Failed() {
