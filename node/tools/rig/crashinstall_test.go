@@ -92,6 +92,10 @@ func (c *Cluster) crashInstalls(t *testing.T, tracer string, f *filler, l *Load,
 // cutSite begins the name of every crash that has hit a cut of the log.
 const cutSite = "a node drops its oldest entries, "
 
+// entriesForCut is how many entries a log needs before a node cuts it. A cut leaves 1,024 entries
+// whatever their size, and the node waits until it can remove at least 64.
+const entriesForCut = 1024 + 64
+
 // crashCut kills a node while it drops the oldest entries of its log: it is started
 // with a smaller budget than the log has.
 func (c *Cluster) crashCut(t *testing.T, tracer string, f *filler, l *Load, sites *crashes, random *rand.Rand) {
@@ -105,14 +109,19 @@ func (c *Cluster) crashCut(t *testing.T, tracer string, f *filler, l *Load, site
 		status, err := victim.Status()
 		return err == nil && status.LogBytes > 60<<20
 	})
+	Eventually(t, "a log with enough entries for a cut", func() bool {
+		status, err := victim.Status()
+		return err == nil && status.LogLast-status.LogFirst >= entriesForCut
+	})
 	done()
 	<-poured
 	c.AwaitLevel()
 	was := inspectStopped(t, victim.stopped())
 	victim.Start()
 	// Raft cuts nothing before it has applied an entry, and the node then waits for its next look
-	// at the log. That entry is the leader's note of this start, after which the cluster is quiet.
-	Eventually(t, "the start is noted", func() bool {
+	// at the log. The cluster still appends the note of this start and, within ten seconds, the leader's
+	// comparison of digests. A kill that hits one of those entries counts as an append.
+	Eventually(t, "an entry is applied after the start", func() bool {
 		status, err := victim.Status()
 		return err == nil && status.Applied > was.LastIndex
 	})
