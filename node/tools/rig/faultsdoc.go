@@ -9,8 +9,8 @@
 //
 // # The larger faults
 //
-// T4 (crash) kills a process under load, in a command, in a step of the setup, or while it installs a snapshot. It takes about
-// three hours on two cores. Each of its tests, and each command of TestT4CrashedVerbs, can run by itself:
+// T4 (crash) kills a process under load, in a command, in a step of the setup, or while it installs a snapshot. It takes
+// several hours on two cores. Each of its tests, and each command of TestT4CrashedVerbs, can run by itself:
 //
 //	FAULTS=1 go test -v -timeout 24h ./node/tools/rig -run 'TestT4CrashedVerbs/compact'
 //
