@@ -64,6 +64,21 @@ func (b *Bank) unstatedNear(r store.Reader, l *payment.Line) iter.Seq[Unstated] 
 	}
 }
 
+// unindexedNear iterates over the unstated transactions that are dated near a line, and that the index lacks because they were
+// posted before the bank account was bound. It reads the account's lines, from the archive if they are there.
+//
+// It yields nothing for the main account, which may have too many lines for one command to read. That hides no transfer, because
+// one side of each is a further bank account.
+func (b *Bank) unindexedNear(r store.Reader, l *payment.Line) iter.Seq[Unstated] {
+	return func(yield func(Unstated) bool) {
+		if b.Name() == payment.MainAccount {
+			return
+		}
+		first, last := transferDays(l)
+		SearchUnstated(r, b.Tenant, l.Currency, l.Day).walkUnindexed(first, last, yield)
+	}
+}
+
 // heightsOfLines iterates over the heights of the transactions of those lines that payment.LinesNear finds.
 func heightsOfLines(r store.Reader, c payment.Clue, near payment.Day) iter.Seq[uint64] {
 	return func(yield func(uint64) bool) {
@@ -77,16 +92,27 @@ func heightsOfLines(r store.Reader, c payment.Clue, near payment.Day) iter.Seq[u
 }
 
 // unstatedTransfer returns the id of a transfer with the tenant counterpart that the books have, and that may be the line's.
+// It is for imports, so it leaves out archived transactions.
 func (b *Bank) unstatedTransfer(r store.Reader, l *payment.Line, counterpart string) (transaction string, found bool) {
 	for height := range b.transferCandidates(r, l, counterpart) {
-		if !IsUnstated(r, b.Tenant, height) || b.CounterpartAt(r, height, l.Currency) != counterpart {
+		if ledger.ArchivedAt(r, height) {
 			continue
 		}
-		if f := ledger.FactAt(r, height-1); b.Moves(f.Legs, l.Amount, l.Currency) {
-			return f.TransactionID(), true
+		if posted, fits := b.transferAt(r, height, l, counterpart); fits {
+			return posted, true
 		}
 	}
 	return "", false
+}
+
+// transferAt returns the id of the transaction at a height, and whether it is a transfer with the tenant counterpart that has the
+// amount of a line and still lacks its line at this bank. It reads the archive if the transaction is there.
+func (b *Bank) transferAt(r store.Reader, height uint64, l *payment.Line, counterpart string) (transaction string, fits bool) {
+	if !IsUnstated(r, b.Tenant, height) {
+		return "", false
+	}
+	f := ledger.FactAt(r, height-1)
+	return f.TransactionID(), b.Counterpart(r, f.Legs, l.Currency) == counterpart && b.Moves(f.Legs, l.Amount, l.Currency)
 }
 
 // transferCandidates iterates over the heights of the transactions that may be the transfer of a line. Those dated near the line
@@ -112,9 +138,10 @@ func (b *Bank) transferCandidates(r store.Reader, l *payment.Line, counterpart s
 				return
 			}
 		}
-		if b.Name() != payment.MainAccount {
-			first, last := transferDays(l)
-			search.walkUnindexed(first, last, func(u Unstated) bool { return yield(u.Height) })
+		for u := range b.unindexedNear(r, l) {
+			if !yield(u.Height) {
+				return
+			}
 		}
 	}
 }
@@ -139,6 +166,11 @@ func (b *Bank) mayHaveOtherwise(r store.Reader, l *payment.Line) bool {
 	}
 	for _, p := range payment.PayoutsIn(store.Ascending, r, b.Tenant, payment.Submitted, nil) {
 		if p.Currency == l.Currency && p.Amount == -l.Amount {
+			return true
+		}
+	}
+	for u := range b.unindexedNear(r, l) {
+		if u.Amount == l.Amount {
 			return true
 		}
 	}

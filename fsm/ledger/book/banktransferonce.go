@@ -102,7 +102,7 @@ func (w *waitingLine) checkTransferIsNew(r store.Reader, postings []Posting) err
 		refuse := func(format, posted string) error {
 			return ErrLineMismatch.With(field("postings"), fsm.Text("reason", fmt.Sprintf(format, other.Name(), posted)))
 		}
-		if posted, found := w.bank.unstatedTransfer(r, &w.line, other.Tenant); found {
+		if posted, found := w.bank.postedTransfer(r, &w.line, other.Tenant); found {
 			return refuse("would book a transfer with the bank account %s again, which the books have as %s; match the line with that transaction instead", posted)
 		}
 		if posted, found := w.bank.similarTransfer(r, &w.line, &other); found {
@@ -116,6 +116,16 @@ func (w *waitingLine) checkTransferIsNew(r store.Reader, postings []Posting) err
 	return nil
 }
 
+// postedTransfer is like unstatedTransfer, for a booking by staff. It also looks among the archived transactions.
+func (b *Bank) postedTransfer(r store.Reader, l *payment.Line, counterpart string) (transaction string, found bool) {
+	for height := range b.transferCandidates(r, l, counterpart) {
+		if posted, fits := b.transferAt(r, height, l, counterpart); fits {
+			return posted, true
+		}
+	}
+	return "", false
+}
+
 // similarTransfer returns the id of a transaction near a line's day that lacks its line at this bank, and may contain the
 // line's transfer with another bank account. It may differ by a bank's charge, have further postings, or go through a clearing
 // account.
@@ -126,18 +136,37 @@ func (b *Bank) similarTransfer(r store.Reader, l *payment.Line, other *Bank) (tr
 		if u.Day > last {
 			break
 		}
-		if (u.Amount < 0) != (l.Amount < 0) || ledger.ArchivedAt(r, u.Height) {
-			continue
+		if posted, resembles := b.resemblesTransfer(r, u, l, other); resembles {
+			return posted, true
 		}
-		f := ledger.FactAt(r, u.Height-1)
-		there := other.Movement(f.Legs, l.Currency)
-		isDirect := there != 0 && (differsByCharge(-there, l.Amount) || differsByCharge(u.Amount, l.Amount))
-		isCleared := u.Amount == l.Amount && movesOtherAsset(r, f.Legs, l.Amount) && b.Counterpart(r, f.Legs, l.Currency) == ""
-		if isDirect || isCleared {
-			return f.TransactionID(), true
+	}
+	for u := range b.unindexedNear(r, l) {
+		if posted, resembles := b.resemblesTransfer(r, u, l, other); resembles {
+			return posted, true
+		}
+	}
+	// A transaction from before the main account was bound can only be found from the other side.
+	otherSide := payment.Line{Day: l.Day, Amount: -l.Amount, Currency: l.Currency}
+	for u := range other.unindexedNear(r, &otherSide) {
+		if posted, resembles := other.resemblesTransfer(r, u, &otherSide, b); resembles && IsUnstated(r, b.Tenant, u.Height) {
+			return posted, true
 		}
 	}
 	return "", false
+}
+
+// resemblesTransfer makes the decision of similarTransfer for one transaction, and returns its id. It reads an archived
+// transaction only if the amount is close to the line's, so that other bookings need no archive.
+func (b *Bank) resemblesTransfer(r store.Reader, u Unstated, l *payment.Line, other *Bank) (transaction string, resembles bool) {
+	hasCloseAmount := differsByCharge(u.Amount, l.Amount)
+	if (u.Amount < 0) != (l.Amount < 0) || (ledger.ArchivedAt(r, u.Height) && !hasCloseAmount) {
+		return "", false
+	}
+	f := ledger.FactAt(r, u.Height-1)
+	there := other.Movement(f.Legs, l.Currency)
+	isDirect := there != 0 && (differsByCharge(-there, l.Amount) || hasCloseAmount)
+	isCleared := u.Amount == l.Amount && movesOtherAsset(r, f.Legs, l.Amount) && b.Counterpart(r, f.Legs, l.Currency) == ""
+	return f.TransactionID(), isDirect || isCleared
 }
 
 // differsByCharge reports whether two amounts differ by at most a tenth of the second.

@@ -3,6 +3,7 @@ package book_test
 import (
 	"testing"
 
+	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
@@ -218,4 +219,115 @@ func TestLinesThatMayBelongToAnArchivedTransferAreLeftToStaff(t *testing.T) {
 	mount()
 	fsmtest.Must(s.Machine, book.BookLine, book.LineBooking{Line: debit, Transaction: posted.ID})
 	s.Equal(s.shareTransaction(debit, credit), posted.ID)
+}
+
+// shopWithEarlyPostings books each posting as a transaction, and only then binds both bank accounts. The index of unstated
+// transactions therefore lacks them.
+func shopWithEarlyPostings(t *testing.T, postings ...book.Posting) *shop {
+	t.Helper()
+	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
+	s.OpenAccounts(ledger.Asset, "EUR", book.Unlimited, "savings")
+	for _, p := range postings {
+		s.Book(p)
+	}
+	s.bindBoth()
+	return s
+}
+
+func (s *shop) bindBoth() {
+	s.Helper()
+	bank.By(s.Bank, bank.Root, book.Bind, bank.Binding("shop"))
+	bank.By(s.Bank, bank.Root, book.Bind, bank.FurtherBinding("shop", "savings"))
+}
+
+func TestATransferThatWasPostedBeforeBothBankAccountsWereBoundCountsOnce(t *testing.T) {
+	direct := []book.Posting{move("savings", "cash", 100)}
+	cleared := []book.Posting{move("till", "cash", 100), move("savings", "till", 100)}
+	for name, c := range map[string]struct {
+		postings   []book.Posting
+		isArchived bool
+		fate       string
+	}{
+		"in one transaction":         {postings: direct, fate: "booked"},
+		"and is archived":            {postings: direct, isArchived: true, fate: "waiting own_transfer"},
+		"through a clearing account": {postings: cleared, fate: "waiting own_transfer"},
+	} {
+		for order, isCreditFirst := range map[string]bool{"credit first": true, "debit first": false} {
+			t.Run(name+", "+order, func(t *testing.T) {
+				s := shopWithEarlyPostings(t, c.postings...)
+				if c.isArchived {
+					mount := s.ArchiveAway()
+					mount()
+				}
+				var credit, debit store.ID
+				if isCreditFirst {
+					credit, debit = s.arrives(100), s.leaves(100)
+				} else {
+					debit, credit = s.leaves(100), s.arrives(100)
+				}
+				s.Equal([]string{s.fate(credit), s.fate(debit)}, []string{c.fate, c.fate})
+				s.hasMoved(100)
+
+				s.shareTransaction(s.leaves(70), s.arrives(70)) // Another amount is another transfer.
+				s.hasMoved(170)
+			})
+		}
+	}
+}
+
+func TestStaffCannotRepeatATransferThatIsArchivedOrOlderThanItsBinding(t *testing.T) {
+	transfer := move("savings", "cash", 100)
+	archivedAfter := func(days int64, p book.Posting) func(*testing.T) (*shop, store.ID) {
+		return func(t *testing.T) (*shop, store.ID) {
+			s := boundShop(t).withSavings()
+			s.StateLine(1, payment.Receipt{})
+			s.Book(p)
+			s.Advance(days * store.Day)
+			mount := s.ArchiveAway()
+			mount()
+			return s, s.lineAt("main", -100, payment.Receipt{})
+		}
+	}
+	early := func(bankAccount string, amount ledger.Amount, postings ...book.Posting) func(*testing.T) (*shop, store.ID) {
+		return func(t *testing.T) (*shop, store.ID) {
+			s := shopWithEarlyPostings(t, postings...)
+			return s, s.lineAt(bankAccount, amount, payment.Receipt{})
+		}
+	}
+	for name, prepare := range map[string]func(*testing.T) (*shop, store.ID){
+		"archived": archivedAfter(0, transfer),
+		"archived and dated long before the line":   archivedAfter(2*payment.TransferDays, transfer),
+		"archived and less the bank's charge":       archivedAfter(0, move("savings", "cash", 98)),
+		"older, with a line of the main account":    early("main", -100, transfer),
+		"older, with a line of the further account": early("savings", 100, transfer),
+		"older and through a clearing account":      early("savings", 100, move("till", "cash", 100), move("savings", "till", 100)),
+		"older and cleared, with a main line":       early("main", -100, move("till", "cash", 100), move("savings", "till", 100)),
+		"older, less a charge, with a main line":    early("main", -100, move("savings", "cash", 98)),
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, line := prepare(t)
+			reason, _ := fsmtest.Rejects(s.Machine, book.BookLine, posting(line, transfer), book.ErrLineMismatch).Detail("reason")
+			s.contains(reason.Text, "would book a transfer with the bank account")
+		})
+	}
+}
+
+func TestStaffCanBookAnEqualTransferOnceTheOlderOneHasItsLine(t *testing.T) {
+	transfer := move("savings", "cash", 100)
+	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
+	s.OpenAccounts(ledger.Asset, "EUR", book.Unlimited, "savings")
+	older := s.Book(transfer)
+	s.bindBoth()
+	fsmtest.Must(s.Machine, book.BookLine, book.LineBooking{Line: s.lineAt("main", -100, payment.Receipt{}), Transaction: older.ID})
+	fsmtest.Must(s.Machine, book.BookLine, posting(s.lineAt("main", -100, payment.Receipt{}), transfer))
+	s.hasMoved(200)
+}
+
+func TestStaffNeedTheArchiveOnlyForATransferThatItMayHave(t *testing.T) {
+	s := boundShop(t).withSavings()
+	s.Book(move("savings", "cash", 100))
+	s.ArchiveAway()
+	_ = fsmtest.Rejects(s.Machine, book.BookLine, posting(s.lineAt("main", -100, payment.Receipt{}), move("savings", "cash", 100)), fsm.ErrArchived)
+	fsmtest.Must(s.Machine, book.BookLine, posting(s.lineAt("main", -70, payment.Receipt{}), move("savings", "cash", 70)))
+	s.hasMoved(170)
 }
