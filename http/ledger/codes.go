@@ -125,6 +125,10 @@ func detailOf(answer api.Answer, p *api.Problem) string {
 		return namingAccount(answer.Message, account)
 	case text("closedThrough") != "":
 		return "The books are closed through " + text("closedThrough") + ". Use a later date."
+	case text("today") != "" && text("field") == "through":
+		return "The day to close is not over yet in the ledger's time zone. Use a day before the one in the field today."
+	case text("today") != "":
+		return "The date is in the future in the ledger's time zone. Use the day in the field today, or an earlier one."
 	}
 	return answer.Message
 }
