@@ -8,6 +8,7 @@ import (
 	"coffer/node/exit"
 	"coffer/node/offsite"
 	"coffer/node/offsite/place"
+	"coffer/snapshot"
 	"coffer/store/osfile"
 )
 
@@ -15,6 +16,9 @@ import (
 func (s *site) prepareStore(ctx context.Context) error {
 	if s.OffsiteURL == "" {
 		return nil
+	}
+	if err := snapshot.CheckEncryptionAllowed(); err != nil {
+		s.warnings = append(s.warnings, "nodes that run with this GODEBUG will copy nothing to the offsite store, because "+err.Error())
 	}
 	isUsed, err := offsite.IsUsed(ctx, s.Offsite)
 	if isUsed {
