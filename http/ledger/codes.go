@@ -76,7 +76,7 @@ var codes = api.Codes{
 	"virtual_account_not_found": {Message: "The account has no virtual account number at this bank account. Check bankAccount, or set a number with PUT " + Prefix + "/accounts/{name}/virtual-account."},
 	"line_ended":                {Message: "The statement line is already booked or dismissed, so it cannot be booked again."},
 	"line_undone":               {Message: "Staff have undone the booking or match of this statement line, so only staff can resolve it, in the console."},
-	"line_mismatch":             {Status: unprocessable, Message: "The transaction does not match the statement line. It must change the account that mirrors the bank account by the line's amount."},
+	"line_mismatch":             {Status: unprocessable, Message: "The transaction does not fit the statement line. It must change the account that mirrors the bank account by the line's amount, and must not repeat a transfer that is already posted."},
 	"booking_exceeds_line":      {Message: "The postings move more money than the statement line or its payouts account for. Reduce them, or use an API key with the scope write."},
 	"line_may_be_payout":        {Message: "The statement line may belong to a payout, which would then be charged or refunded twice. Name the payout in payoutIds, or send noPayout if there is none."},
 	"payee_corrected":           {Message: "The payee's bank has reported a correction of these account details. Get the payout that payoutId names, and use the details in its correction."},

@@ -66,17 +66,20 @@ func (b *Bank) unstatedNear(r store.Reader, l *payment.Line) iter.Seq[Unstated] 
 
 // unindexedNear iterates over the unstated transactions that are dated near a line, and that the index lacks because they were
 // posted before the bank account was bound. It reads the account's lines, from the archive if they are there.
-//
-// It yields nothing for the main account, which may have too many lines for one command to read. That hides no transfer, because
-// one side of each is a further bank account.
 func (b *Bank) unindexedNear(r store.Reader, l *payment.Line) iter.Seq[Unstated] {
 	return func(yield func(Unstated) bool) {
-		if b.Name() == payment.MainAccount {
-			return
-		}
 		first, last := transferDays(l)
 		SearchUnstated(r, b.Tenant, l.Currency, l.Day).walkUnindexed(first, last, yield)
 	}
+}
+
+// unindexedForImport is unindexedNear for an import. It yields nothing for the main account, which may have too many lines to read
+// for each line of a statement. That hides no complete transfer, because one side of each is another bank account.
+func (b *Bank) unindexedForImport(r store.Reader, l *payment.Line) iter.Seq[Unstated] {
+	if b.Name() == payment.MainAccount {
+		return func(func(Unstated) bool) {}
+	}
+	return b.unindexedNear(r, l)
 }
 
 // heightsOfLines iterates over the heights of the transactions of those lines that payment.LinesNear finds.
@@ -138,7 +141,7 @@ func (b *Bank) transferCandidates(r store.Reader, l *payment.Line, counterpart s
 				return
 			}
 		}
-		for u := range b.unindexedNear(r, l) {
+		for u := range b.unindexedForImport(r, l) {
 			if !yield(u.Height) {
 				return
 			}
@@ -169,7 +172,7 @@ func (b *Bank) mayHaveOtherwise(r store.Reader, l *payment.Line) bool {
 			return true
 		}
 	}
-	for u := range b.unindexedNear(r, l) {
+	for u := range b.unindexedForImport(r, l) {
 		if u.Amount == l.Amount {
 			return true
 		}

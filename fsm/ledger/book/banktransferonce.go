@@ -100,13 +100,14 @@ func (w *waitingLine) checkTransferIsNew(r store.Reader, postings []Posting) err
 			continue
 		}
 		refuse := func(format, posted string) error {
-			return ErrLineMismatch.With(field("postings"), fsm.Text("reason", fmt.Sprintf(format, other.Name(), posted)))
+			return ErrLineMismatch.With(field("postings"), fsm.Text("reason", fmt.Sprintf(format, other.Name(), posted)), fsm.Text("transactionId", posted))
 		}
 		if posted, found := w.bank.postedTransfer(r, &w.line, other.Tenant); found {
 			return refuse("would book a transfer with the bank account %s again, which the books have as %s; match the line with that transaction instead", posted)
 		}
 		if posted, found := w.bank.similarTransfer(r, &w.line, &other); found {
-			return refuse("would book a transfer with the bank account %s, which the books may already have as %s; first match that transaction with its line. "+
+			return refuse("would book a transfer with the bank account %s, which the books may already have as %s; "+
+				"match this line with that transaction, or else first match that transaction with its own line. "+
 				"The console can also match it with several lines, or book a difference", posted)
 		}
 		if deposit, found := w.line.CreditTakenForDeposit(r, other.Tenant); found {
@@ -142,13 +143,6 @@ func (b *Bank) similarTransfer(r store.Reader, l *payment.Line, other *Bank) (tr
 	}
 	for u := range b.unindexedNear(r, l) {
 		if posted, resembles := b.resemblesTransfer(r, u, l, other); resembles {
-			return posted, true
-		}
-	}
-	// A transaction from before the main account was bound can only be found from the other side.
-	otherSide := payment.Line{Day: l.Day, Amount: -l.Amount, Currency: l.Currency}
-	for u := range other.unindexedNear(r, &otherSide) {
-		if posted, resembles := other.resemblesTransfer(r, u, &otherSide, b); resembles && IsUnstated(r, b.Tenant, u.Height) {
 			return posted, true
 		}
 	}

@@ -323,11 +323,27 @@ func TestStaffCanBookAnEqualTransferOnceTheOlderOneHasItsLine(t *testing.T) {
 	s.hasMoved(200)
 }
 
+func TestAnOlderHalfOfATransferIsFoundAfterTheOtherHalfHasItsLine(t *testing.T) {
+	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
+	s.OpenAccounts(ledger.Asset, "EUR", book.Unlimited, "savings")
+	first, second := s.Book(move("till", "cash", 100)), s.Book(move("savings", "till", 100))
+	s.bindBoth()
+	debit, credit := s.leaves(100), s.arrives(100)
+	fsmtest.Must(s.Machine, book.BookLine, book.LineBooking{Line: credit, Transaction: second.ID})
+
+	named, _ := fsmtest.Rejects(s.Machine, book.BookLine, posting(debit, move("savings", "cash", 100)), book.ErrLineMismatch).Detail("transactionId")
+	s.Equal(named.Text, first.ID)
+	fsmtest.Must(s.Machine, book.BookLine, book.LineBooking{Line: debit, Transaction: first.ID})
+	s.hasMoved(100)
+}
+
 func TestStaffNeedTheArchiveOnlyForATransferThatItMayHave(t *testing.T) {
 	s := boundShop(t).withSavings()
+	s.shareTransaction(s.leaves(5), s.arrives(5)) // The index of unstated transactions starts here, long before the lines below.
+	s.Advance(2 * payment.TransferDays * store.Day)
 	s.Book(move("savings", "cash", 100))
 	s.ArchiveAway()
 	_ = fsmtest.Rejects(s.Machine, book.BookLine, posting(s.lineAt("main", -100, payment.Receipt{}), move("savings", "cash", 100)), fsm.ErrArchived)
 	fsmtest.Must(s.Machine, book.BookLine, posting(s.lineAt("main", -70, payment.Receipt{}), move("savings", "cash", 70)))
-	s.hasMoved(170)
+	s.hasMoved(175)
 }
