@@ -65,7 +65,8 @@ func (b *Bank) unstatedNear(r store.Reader, l *payment.Line) iter.Seq[Unstated] 
 }
 
 // unindexedNear iterates over the unstated transactions that are dated near a line, and that the index lacks because they were
-// posted before the bank account was bound. It reads the account's lines, from the archive if they are there.
+// posted before the bank account was bound, or before version 6. It reads all of the account's lines from those days, from the
+// archive if they are there. It reads nothing for a line that is dated well after the start of the index.
 func (b *Bank) unindexedNear(r store.Reader, l *payment.Line) iter.Seq[Unstated] {
 	return func(yield func(Unstated) bool) {
 		first, last := transferDays(l)

@@ -150,7 +150,7 @@ func (b *Bank) similarTransfer(r store.Reader, l *payment.Line, other *Bank) (tr
 }
 
 // resemblesTransfer makes the decision of similarTransfer for one transaction, and returns its id. It reads an archived
-// transaction only if the amount is close to the line's, so that other bookings need no archive.
+// transaction only if the amount is close to the line's, which keeps the need for the archive rare.
 func (b *Bank) resemblesTransfer(r store.Reader, u Unstated, l *payment.Line, other *Bank) (transaction string, resembles bool) {
 	hasCloseAmount := differsByCharge(u.Amount, l.Amount)
 	if (u.Amount < 0) != (l.Amount < 0) || (ledger.ArchivedAt(r, u.Height) && !hasCloseAmount) {
