@@ -144,13 +144,6 @@ groups:
         annotations:
           summary: An operator of {{ $labels.job }} has announced that they will approve their own request without a second operator, or the cluster was recovered or restored under dual control.
           action: Ask the operator at once whether this was intended, because they can act alone one hour after the alarm. To see the pending requests, run coffer approval list. See docs/operate/dual-control.md.
-      - alert: CofferGuardOff
-        expr: max by (job) (coffer_alarm{type="guard_off"}) > 0
-        labels:
-          severity: page
-        annotations:
-          summary: A setting of {{ $labels.job }} that protects against a known risk is off in production. Payments continue.
-          action: To see the setting, run coffer alarm list. Check in docs/release-notes.md whether your applications need a change first. Then change the setting with the command that the alarm names.
       - alert: CofferOverdrawn
         expr: max by (job) (coffer_alarm{type="overdrawn"}) > 0
         labels:

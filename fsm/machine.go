@@ -125,8 +125,12 @@ func NewMachine(o Options) (*Machine, error) {
 // stops the node before it is applied.
 const (
 	FirstVersion  = store.FirstVersion
-	NewestVersion = 6
+	NewestVersion = 7
 )
+
+// OldestServed is the oldest version at which a node serves its APIs: that of the release before this one, with which it
+// can share a cluster. At an older version it only applies its log, until an operator finalizes the upgrade.
+const OldestServed = NewestVersion - 1
 
 func (m *Machine) add(module Module) error {
 	for _, h := range module.Commands {

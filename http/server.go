@@ -56,7 +56,7 @@ func New(o Options) (*Server, error) {
 	s.sandbox = api.Settings(o.Services, func(v *store.View) bool { return settings.Sandbox.Of(v) })
 	chosen := api.Settings(o.Services, func(v *store.View) []string { return settings.Surfaces.Of(v) })
 	strict := api.Settings(o.Services, func(v *store.View) bool { return settings.StrictRequests.Of(v) })
-	notNull := api.Settings(o.Services, func(v *store.View) bool { return settings.AmountsAreNotNull.On(v) })
+	notNull := api.Settings(o.Services, func(v *store.View) bool { return !settings.WasBelowLevel(v, 6 /* AmountsAreNotNull */) })
 	var able []api.Surface
 	for i := range s.surfaces {
 		surface := &s.surfaces[i]

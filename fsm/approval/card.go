@@ -65,7 +65,7 @@ func (w *Wish) end(ctx *fsm.Context) {
 // such an approval going through. Other requests are bound only while settings.ApprovalsBind is on.
 func (w *Wish) Binds(r store.Reader) bool {
 	isOfConsole := len(w.Act.Roles) > 0 && w.Act.Request == ""
-	return isOfConsole || settings.ApprovalsBind.On(r)
+	return isOfConsole || !settings.WasBelowLevel(r, 5 /* ApprovalsBind */)
 }
 
 // CarryOut calls act, which performs the action of a pending request. If the request Binds and has turned out to be stale,

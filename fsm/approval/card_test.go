@@ -39,6 +39,6 @@ func TestRepeatingAStaleCommandAsksAnew(t *testing.T) {
 
 func TestAtGuardLevel4AnOperatorStillApprovesAStaleRequest(t *testing.T) {
 	o, stale := staleFee(bank.New(t, fsmtest.Options{}))
-	o.changeTogether(settings.GuardLevel.Name, "4")
+	o.changeTogether(settings.LegacyGuardLevel.Name, "4")
 	o.Equal(fsmtest.Must(o.Machine, approval.ApproveDanger, approval.Decide{ID: stale}).Status, approval.Approved)
 }

@@ -22,7 +22,7 @@ func secondOperator(ctx *fsm.Context, act fsm.Danger) error {
 	if !settings.DualControl.Of(ctx) && !strict {
 		return nil
 	}
-	if act.OfMembers && !settings.MembersTakeTwo.On(ctx) {
+	if act.OfMembers && settings.WasBelowLevel(ctx, 5 /* MembersTakeTwo */) {
 		return nil
 	}
 	ctx.Announce(act.Command, act.Payload)

@@ -114,7 +114,7 @@ func TestDangerousActsOfOperatorsNeedTwo(t *testing.T) {
 func TestACustomersAccountAndLimitsTakeTwoOnlyUnderTheStrictGuard(t *testing.T) {
 	for _, strict := range []string{"0", "1"} {
 		b := bank.New(t, fsmtest.Options{})
-		b.Set(settings.StrictDualControl.Name, strict)
+		b.Set(settings.LegacyStrictDualControl.Name, strict)
 		o := control(b)
 		customer := identity.Subject{Tenant: identity.AEVION, User: store.ID(o.customer.ID)}
 		errReset, errVerify := bank.Submit(b, identity.OfferReset, customer), bank.Submit(b, identity.VerifyEmail, customer)
@@ -131,7 +131,7 @@ func TestACustomersAccountAndLimitsTakeTwoOnlyUnderTheStrictGuard(t *testing.T) 
 // listed and never came.
 func TestOneOperatorCannotTakeAnInvitedAccountByAReset(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{})
-	b.Set(settings.StrictDualControl.Name, "0")
+	b.Set(settings.LegacyStrictDualControl.Name, "0")
 	o := control(b)
 	invitee := fsmtest.Must(o.Machine, identity.OpenAccount, identity.Invitee{Tenant: identity.AEVION, User: identity.Register{Email: "cfo"}, Role: identity.Auditor})
 	o.wants(identity.OfferReset.Name, func() error {
@@ -142,7 +142,7 @@ func TestOneOperatorCannotTakeAnInvitedAccountByAReset(t *testing.T) {
 func TestVerifyingAnAddressIsNoWayToARole(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{})
 	b.Set("AEVION_REQUIRE_VERIFIED_EMAIL", "1")
-	b.Set(settings.StrictDualControl.Name, "0")
+	b.Set(settings.LegacyStrictDualControl.Name, "0")
 	o := control(b)
 	for user, dangerous := range map[string]bool{o.first.ID: true, o.customer.ID: false} {
 		err := bank.Submit(b, identity.VerifyEmail, identity.Subject{Tenant: identity.AEVION, User: store.ID(user)})

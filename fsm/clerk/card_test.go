@@ -167,7 +167,7 @@ func TestOnlyStaffEndAFreezeByStaff(t *testing.T) {
 	_ = fsmtest.Rejects(o.Machine, book.Post, forced("bob"), ledger.ErrFrozen)
 	fsmtest.Must(o.Machine, book.Post, forced("cash"))
 
-	o.Set(settings.GuardLevel.Name, "4")
+	o.Set(settings.LegacyGuardLevel.Name, "4")
 	fsmtest.Must(o.Machine, book.Post, forced("bob"))
 	atLevel4 := fsmtest.Must(o.Machine, book.ChangeAccount, status("ann", 0))
 	o.Equal(book.StatusOf(&atLevel4.State), "open")

@@ -203,7 +203,7 @@ func TestThawingReopensNoAccountThatWasClosedMeanwhile(t *testing.T) {
 	o := open(bank.New(t, fsmtest.Options{}), identity.Treasurer)
 	bank.By(o.Bank, o.first, clerk.Do, freezing("bob", ledger.Frozen))
 	wish := bank.By(o.Bank, o.first, clerk.Do, freezing("bob", 0)).Wish
-	o.Set(settings.GuardLevel.Name, "4") // At level 5 a key cannot close it.
+	o.Set(settings.LegacyGuardLevel.Name, "4") // At level 5 a key cannot close it.
 	bank.By(o.Bank, o.program, book.ChangeAccount, book.Change{Name: "bob", SetStatus: true, Status: ledger.Closed})
 	o.As(o.second)
 	_ = fsmtest.Rejects(o.Machine, approval.ApproveWish, approval.Decide{ID: wish}, clerk.ErrAccountState)
@@ -214,7 +214,7 @@ func TestARequestToThawLiftsNoNewerFreeze(t *testing.T) {
 	thaw := book.Change{Name: "bob", SetStatus: true}
 	for name, freezeAgain := range map[string]func(*office){
 		"by staff after a thaw": func(o *office) {
-			o.Set(settings.GuardLevel.Name, "4") // At level 5 a key cannot thaw it.
+			o.Set(settings.LegacyGuardLevel.Name, "4") // At level 5 a key cannot thaw it.
 			bank.By(o.Bank, o.program, book.ChangeAccount, thaw)
 			bank.By(o.Bank, o.second, clerk.Do, freezing("bob", ledger.Frozen))
 		},

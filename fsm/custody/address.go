@@ -74,7 +74,7 @@ func allocate(ctx *fsm.Context, c Allocation) (Allocated, error) {
 	if a, ok := byOwner.Get(ctx, store.PairOf(user, store.Text(n.Name))); ok {
 		return Allocated{Address: a}, nil
 	}
-	if settings.RequireAccountKey.Of(ctx) && address.CheckDepth(key) != nil {
+	if !settings.WasOff(ctx, settings.LegacyRequireAccountKey) && address.CheckDepth(key) != nil {
 		return Allocated{}, unconfigured
 	}
 	w := watchIn(ctx, n, c.Epoch)

@@ -35,7 +35,7 @@ func (d *desk) newAddress(name string) custody.Address {
 func (d *desk) alarms() (list []string) {
 	d.Read(func(v *store.View) {
 		for _, a := range modules.Alarms(v) {
-			if a.Kind == modules.WrongKeyDepth || a.Node == settings.BranchAfterRestore.Name {
+			if a.Kind == modules.WrongKeyDepth || a.Node == settings.LegacyBranchAfterRestore.Name {
 				list = append(list, a.Kind+" "+a.Node)
 			}
 		}
@@ -93,13 +93,13 @@ func TestAnUpgradedLedgerBranchesOnceItIsAskedTo(t *testing.T) {
 	d.Equal(d.newAddress("bob").Index, uint32(1001))
 	bank.By(d.Bank, olga, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
 	d.Equal(d.newAddress("carol").Index, uint32(1002))
-	d.Set(settings.BranchAfterRestore.Name, "1")
+	d.Set(settings.LegacyBranchAfterRestore.Name, "1")
 	a := d.newAddress("eve")
 	d.Equal([]any{a.Branch > 1, a.Index}, []any{true, uint32(0)})
 
 	d.Set("AEVION_ENV", "production")
 	d.Equal(d.alarms(), []string(nil))
-	d.Set(settings.BranchAfterRestore.Name, "0")
+	d.Set(settings.LegacyBranchAfterRestore.Name, "0")
 	d.Equal(d.alarms(), []string{"guard_off VIRTUOZ_BRANCH_AFTER_RESTORE"})
 }
 
@@ -144,6 +144,6 @@ func TestAnUpgradedLedgerKeepsAKeyOfAnotherDepth(t *testing.T) {
 	bank.By(d.Bank, olga, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
 	d.Equal(d.newAddress("bob").Index, uint32(1))
 	d.Equal(d.alarms(), []string{"wrong_key_depth VIRTUOZ_XPUB_BITCOIN"})
-	d.Set(settings.RequireAccountKey.Name, "0")
+	d.Set(settings.LegacyRequireAccountKey.Name, "0")
 	d.Equal(d.alarms(), []string(nil))
 }

@@ -21,7 +21,7 @@ func (w *Withdrawal) held(r store.Reader) bool {
 
 // screenAgain holds an unsigned withdrawal from the command that changes its Travel Rule record until the names are checked.
 func (w *Withdrawal) screenAgain(ctx *fsm.Context) {
-	if w.Status.State() == Requested && settings.TravelRuleScreened.On(ctx) {
+	if w.Status.State() == Requested && !settings.WasBelowLevel(ctx, 5 /* TravelRuleScreened */) {
 		screening.Ask(ctx, w.Ref())
 	}
 }
@@ -29,7 +29,7 @@ func (w *Withdrawal) screenAgain(ctx *fsm.Context) {
 // ScreenRecord asks for a check of a Travel Rule record that has changed, unless an unsigned withdrawal waits for that check.
 // The customer of its deposit or withdrawal is stopped meanwhile.
 func ScreenRecord(ctx *fsm.Context, transfer, withdrawal store.ID) {
-	if !screening.On(ctx) || !settings.TravelRuleScreened.On(ctx) {
+	if !screening.On(ctx) || settings.WasBelowLevel(ctx, 5 /* TravelRuleScreened */) {
 		return
 	}
 	w, found := withdrawals.Get(ctx, withdrawal)

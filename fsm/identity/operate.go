@@ -152,8 +152,8 @@ func verifyEmail(ctx *fsm.Context, c Subject) (Standing, error) {
 	}
 	proved := u
 	proved.VerifiedAt = ctx.Now
-	gainsRole := len(RolesOf(ctx, proved)) > len(RolesOf(ctx, u))            // a list in the settings names the address
-	gainsPayments := u.VerifiedAt == 0 && settings.StrictDualControl.Of(ctx) // those that are sent to the address
+	gainsRole := len(RolesOf(ctx, proved)) > len(RolesOf(ctx, u))                                 // a list in the settings names the address
+	gainsPayments := u.VerifiedAt == 0 && !settings.WasOff(ctx, settings.LegacyStrictDualControl) // those that are sent to the address
 	if gainsRole || gainsPayments {
 		if err := VerifyEmail.Agreed(ctx, c); err != nil {
 			return Standing{}, err
@@ -180,7 +180,7 @@ func offerReset(ctx *fsm.Context, c Subject) (Standing, error) {
 	if err != nil {
 		return Standing{}, err
 	}
-	if len(RolesOf(ctx, u)) > 0 || awaitsOwner(ctx, u) || settings.StrictDualControl.Of(ctx) { // whoever has the link has the roles, and the money
+	if len(RolesOf(ctx, u)) > 0 || awaitsOwner(ctx, u) || !settings.WasOff(ctx, settings.LegacyStrictDualControl) { // whoever has the link has the roles, and the money
 		if err := OfferReset.Agreed(ctx, c); err != nil {
 			return Standing{}, err
 		}

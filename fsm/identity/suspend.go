@@ -58,7 +58,7 @@ func resumeUser(ctx *fsm.Context, c Subject) (Standing, error) {
 	if err != nil || u.SuspendedAt == 0 || u.Status == UserBanned {
 		return StandingOf(ctx, u), err
 	}
-	if settings.StrictDualControl.Of(ctx) {
+	if !settings.WasOff(ctx, settings.LegacyStrictDualControl) {
 		if err := ResumeUser.Agreed(ctx, c); err != nil {
 			return Standing{}, err
 		}

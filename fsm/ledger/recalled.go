@@ -8,7 +8,7 @@ import (
 
 // WithholdsRecalls reports whether the settings keep an account from spending credits that the bank has recalled.
 func WithholdsRecalls(r store.Reader) bool {
-	return settings.RecallsWithhold.On(r) && settings.CheckPayouts.Of(r)
+	return !settings.WasBelowLevel(r, 5 /* RecallsWithhold */) && !settings.WasOff(r, settings.LegacyCheckPayouts)
 }
 
 // Withheld returns how much of the account's Free amount can be neither spent nor put on hold, because the bank has

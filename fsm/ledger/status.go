@@ -99,5 +99,5 @@ func SetStopped(ctx *fsm.Context, id store.ID, stopped bool) {
 // that the bank has taken from that account, because that raises no liability.
 func (p *Poster) paysCustomerFrom(from *leg) bool {
 	gains := func(l leg) bool { return l.account.Kind == Liability && l.net > 0 }
-	return from.account.Signed(from.net) < 0 && slices.ContainsFunc(p.legs, gains) && settings.StaffFreezesHold.On(p.ctx)
+	return from.account.Signed(from.net) < 0 && slices.ContainsFunc(p.legs, gains) && !settings.WasBelowLevel(p.ctx, 5 /* StaffFreezesHold */)
 }

@@ -9,7 +9,6 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/product/aevion/risk"
-	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/screening"
@@ -99,13 +98,9 @@ var AlarmKinds = []AlarmKind{
 		Meaning: "A currency is in use, but has no exchange rate with which its amounts can be checked against limits. AEVION then counts one minor unit as one tiyin (1/100 KZT), and VirtuOZ counts every amount as above all limits.",
 		Remedy:  "Add a rate for the currency to the setting that the alarm names. Print the present rates with `coffer settings get NAME`, then save the extended list with `coffer settings set NAME VALUE`.",
 	}, {
-		Name: access.GuardOff, Page: "operate/upgrading.md#settings-that-raise-guard_off",
-		Meaning: "A setting that protects against a known risk is off in production, usually because the installation was upgraded from a release without it.",
-		Remedy:  "Check in docs/release-notes.md whether your applications need a change first. If an upgrade is not finalized yet, finalize it first. Then change the setting with the command that the alarm names.",
-	}, {
 		Name: WrongKeyDepth, Page: "payment-apis/virtuoz-custody.md",
 		Meaning: "The extended public key from which VirtuOZ derives deposit addresses is not an account-level key (depth 3, hardened, such as m/84'/0'/0').",
-		Remedy:  "Export the account-level extended public key from your wallet, and run `coffer settings set SUBJECT KEY`. Customers keep their existing addresses. If you use another derivation path on purpose, run `coffer settings set VIRTUOZ_REQUIRE_ACCOUNT_KEY 0`.",
+		Remedy:  "Export the account-level extended public key from your wallet, and run `coffer settings set SUBJECT KEY`. Customers keep their existing addresses.",
 	}, {
 		Name: ExportsPaused, Page: "operate/disaster-recovery.md#6-catch-up-with-the-bank",
 		Meaning: "Payout exports are paused after a restore or a recovery. The bank may have received payout files that the restored data does not know, and those payouts would be paid twice.",

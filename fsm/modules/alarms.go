@@ -5,20 +5,17 @@ import (
 	"coffer/fsm/ledger/webhook"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/product/aevion/risk"
-	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/screening"
 	"coffer/store"
 )
 
-// standing lists the functions that derive alarms from the current state, such as the alarm about a guard that is switched
-// off. A derived alarm is not stored. It blocks no write, cannot be disarmed, and ends when its cause does. Its field
+// standing lists the functions that derive alarms from the current state, such as the alarm about paused payout
+// exports. A derived alarm is not stored. It blocks no write, cannot be disarmed, and ends when its cause does. Its field
 // Raised is the time at which the cause arose, or zero if the state does not record that time.
 var standing = []func(store.Reader) []fsm.Alarm{
-	rateAlarms, entryAlarms, keyAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms, recallAlarms,
-	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,
-	disagreementAlarms, overduePayoutAlarms, payoutGuardAlarms, strictAlarms,
-	factorAlarms, screening.Alarms, link.Alarms, risk.Alarms, plannedAlarms, openEntryAlarms, webhook.Alarms,
+	rateAlarms, exportAlarms, leftOutAlarms, payoutAlarms, recallAlarms, addressAlarms, withdrawnAlarms, overdueAlarms,
+	disagreementAlarms, overduePayoutAlarms, screening.Alarms, link.Alarms, risk.Alarms, plannedAlarms, webhook.Alarms,
 	hotwallet.Alarms,
 }
 

@@ -67,7 +67,7 @@ func TestEveryCommandIsClassifiedByItsDanger(t *testing.T) {
 
 func TestEverySettingIsClassifiedByItsDanger(t *testing.T) {
 	for _, s := range settings.All() {
-		isGuarded := s.Danger() != "" || s.StrictDanger() != ""
+		isGuarded := s.Danger() != ""
 		if isGuarded == slices.Contains(strings.Fields(harmlessSettings), s.Name) {
 			t.Errorf("%s must either have a danger or stand in harmlessSettings", s.Name)
 		}

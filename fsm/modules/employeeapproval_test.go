@@ -177,7 +177,7 @@ func TestWhomOneAdministratorHadLetInPaysAloneOnlyOnceAnotherConfirmsThem(t *tes
 		return bank.By(e.Bank, key.Actor(), treasury.Pay, firm.Order("5")).Transaction.State == custody.Requested
 	}
 	e.Equal(isWaiting(), false)
-	e.Set(settings.GuardLevel.Name, "6")
+	e.Set(settings.LegacyGuardLevel.Name, "6")
 	e.Equal(isWaiting(), true)
 	bank.By(e.Bank, bank.Root, identity.RevokeRole, identity.RoleChange{Subject: identity.Subject{Tenant: ada.Tenant, User: store.ID(ada.ID)}, Role: identity.Admin})
 	e.Equal(isWaiting(), true)

@@ -90,7 +90,7 @@ func hire(t *testing.T, name, level string) *employee {
 	e.disguises = c.accountsOf(name)
 	c.EnterProduction()
 	c.Set(settings.StaffTasks.Name, "1")
-	c.Set(settings.GuardLevel.Name, level)
+	c.Set(settings.LegacyGuardLevel.Name, level)
 	c.before = c.accounts()
 	return e
 }

@@ -3,8 +3,6 @@ package modules
 import (
 	"coffer/fsm"
 	"coffer/fsm/payment"
-	"coffer/fsm/product/mypayverse/access"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -12,11 +10,9 @@ import (
 // after a restore. The alarm is derived from the state.
 const ExportsPaused = "exports_paused"
 
-// exportAlarms returns an alarm for each ledger or payment API whose exports are paused. It also warns if PauseExports is off in a
-// production ledger with a bank account, because payouts could then be sent twice after a restore.
+// exportAlarms returns an alarm for each ledger or payment API whose exports are paused.
 func exportAlarms(r store.Reader) (alarms []fsm.Alarm) {
-	tenants := payment.BankTenants(r)
-	for _, tenant := range tenants {
+	for _, tenant := range payment.BankTenants(r) {
 		name := payment.LedgerOf(tenant)
 		hasAlarm := len(alarms) > 0 && alarms[len(alarms)-1].Node == name
 		if !hasAlarm && payment.Paused(r, tenant) {
@@ -24,12 +20,5 @@ func exportAlarms(r store.Reader) (alarms []fsm.Alarm) {
 				Reason: "payout exports are paused, because the bank may have payout files that were sent after the restored backup; run coffer payment resume --ledger " + name})
 		}
 	}
-	if len(tenants) == 0 || settings.PauseExports.Of(r) || settings.Mode.Of(r) != settings.Production {
-		return alarms
-	}
-	reason := "after a restore, payouts that the bank has already received would be exported again; run coffer settings set " + settings.PauseExports.Name + " 1"
-	if store.VersionOf(r) < 2 {
-		reason += ", once the upgrade is finalized with coffer cluster finalize-upgrade"
-	}
-	return append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: settings.PauseExports.Name, Reason: reason})
+	return alarms
 }

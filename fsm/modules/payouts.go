@@ -2,12 +2,9 @@ package modules
 
 import (
 	"fmt"
-	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/payment"
-	"coffer/fsm/product/mypayverse/access"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -68,28 +65,6 @@ func overduePayoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 				"no statement shows the debit of payout %s of batch %d yet; run coffer payment waiting --ledger %s, and ask the bank whether it has paid", p.ID, p.Out.Batch, tenant)})
 			break
 		}
-	}
-	return alarms
-}
-
-// payoutGuardAlarms warns if a production ledger that has used a bank account has lenient payout settings, as it does after
-// an upgrade: CheckPayouts is off, or PayoutsWithoutAddress is on without an operator having chosen that.
-func payoutGuardAlarms(r store.Reader) (alarms []fsm.Alarm) {
-	check, lenient := settings.CheckPayouts, settings.PayoutsWithoutAddress
-	if store.VersionOf(r) < check.Since() || settings.Mode.Of(r) != settings.Production {
-		return nil
-	}
-	if !check.Of(r) {
-		alarms = append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: check.Name,
-			Reason: "a payout could spend money that the bank has recalled, or be debited from the customer twice; run coffer settings set " + check.Name + " 1"})
-	}
-	if lenient.Of(r) && !lenient.IsSet(r) {
-		alarms = append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: lenient.Name,
-			Reason: "payouts are sent without the postal addresses that banks require; once your applications send addresses, run coffer settings set " + lenient.Name +
-				" 0, or set it to 1 to accept the risk"})
-	}
-	if len(alarms) == 0 || !slices.ContainsFunc(payment.BankTenants(r), func(tenant string) bool { return payment.HasUsedBank(r, tenant) }) {
-		return nil
 	}
 	return alarms
 }

@@ -39,7 +39,7 @@ func TestAnUpgradedLedgerHearsOfEachStrictGuardThatConcernsIt(t *testing.T) {
 	bank.By(b, bank.Root, book.IssueKey, book.KeyOrder{Ledger: "shop", Key: identity.NewKey{Prefix: "key", Scopes: []string{book.BookLines}, Hash: "lines"}})
 	b.ImportList()
 	b.SwitchDualControlOn()
-	guards := []string{settings.StrictDualControl.Name, settings.StrictScopes.Name, settings.StrictScreening.Name}
+	guards := []string{settings.LegacyStrictDualControl.Name, settings.LegacyStrictScopes.Name, settings.LegacyStrictScreening.Name}
 	b.Equal(strictAlarmsOf(b), guards)
 
 	update := settings.Update{By: "operator"}

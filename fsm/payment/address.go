@@ -28,7 +28,7 @@ var SupplyAddress = fsm.Command[Addressed, Payment]{
 		Group:        "money",
 	},
 	Guard: fsm.Guard[Addressed]{
-		Operators: func(r store.Reader, _ Addressed) bool { return settings.AddressesTakeTwo.On(r) },
+		Operators: func(r store.Reader, _ Addressed) bool { return !settings.WasBelowLevel(r, 5 /* AddressesTakeTwo */) },
 		Roles:     []string{identity.Treasurer},
 		Staff:     addressRule,
 	},

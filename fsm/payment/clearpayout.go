@@ -36,7 +36,7 @@ func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, f
 	wasEndedByOtherLine := hasLine && endedBy != u.External
 	wasEndedByHand := hasEnded && !wasEndedByOtherLine
 	hasAttachedLine := u.Debit && p.Out.SettledBy == ByLine || !u.Debit && p.Out.RefundedBy == ByLine
-	if hasAttachedLine && settings.PayoutsCountOnce.On(r) {
+	if hasAttachedLine && !settings.WasBelowLevel(r, 5 /* PayoutsCountOnce */) {
 		return p, charge, false
 	}
 	mayEndPayout := isOpen && charge >= 0

@@ -18,9 +18,9 @@ func (u *Unmatched) CheckNotPayout(ctx *fsm.Context, bearer store.ID, amount led
 	l, _ := LineOf(ctx, u.Tenant, u.External)
 	isRecall := u.Debit && l.Reversal
 	switch {
-	case amount <= 0 || bearer == "" || isRecall || !settings.CheckPayouts.Of(ctx):
+	case amount <= 0 || bearer == "" || isRecall || settings.WasOff(ctx, settings.LegacyCheckPayouts):
 		return nil
-	case !settings.PayoutsCountOnce.On(ctx):
+	case settings.WasBelowLevel(ctx, 5 /* PayoutsCountOnce */):
 		return u.checkNotPayoutAtLevel4(ctx, bearer, amount)
 	}
 	named, _ := payments.Get(ctx, u.Payment)
@@ -181,7 +181,7 @@ func checkNotDebitOf(r store.Reader, taken ledger.Amount, payouts []Payment) err
 
 // awaitedInItsBatch returns the sum of the payouts in p's batch and currency whose debit is still expected.
 func (p *Payment) awaitedInItsBatch(r store.Reader) (sum ledger.Amount) {
-	countsEnded := settings.PayoutsCountOnce.On(r)
+	countsEnded := !settings.WasBelowLevel(r, 5 /* PayoutsCountOnce */)
 	for _, other := range InBatch(r, p.holder(), p.Out.Batch) {
 		isAwaited := other.Status == Submitted || countsEnded && other.AwaitsDebit(r)
 		if isAwaited && other.Currency == p.Currency {

@@ -250,7 +250,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		like, _ := LineAt(ctx, l.Tenant, l.Like)
 		p, _, _ := booked(ctx, externalOf(l.Tenant, Bank, like.External))
 		named, namesPayout := PayoutByDigits(ctx, l.Tenant, r.Payout)
-		if namesPayout && l.Doubt == Doubtful && settings.PayoutsCountOnce.On(ctx) {
+		if namesPayout && l.Doubt == Doubtful && !settings.WasBelowLevel(ctx, 5 /* PayoutsCountOnce */) {
 			p = named
 		}
 		credit = Credit{Payment: p.ID, Reason: l.Doubt}

@@ -38,7 +38,7 @@ var ReopenLine = fsm.Command[Reopening, Unmatched]{
 		Group:        "money",
 	},
 	Guard: fsm.Guard[Reopening]{
-		Operators: func(r store.Reader, _ Reopening) bool { return settings.StrictDualControl.Of(r) },
+		Operators: func(r store.Reader, _ Reopening) bool { return !settings.WasOff(r, settings.LegacyStrictDualControl) },
 		Roles:     []string{identity.Treasurer},
 		Staff:     reopeningRule,
 	},

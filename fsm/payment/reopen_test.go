@@ -72,7 +72,7 @@ func TestReopeningTakesTwoOperatorsWhereADismissalDoes(t *testing.T) {
 	for strict, takesTwo := range map[string]bool{"0": false, "1": true} {
 		d := openClearing(bank.New(t, fsmtest.Options{}), identity.AEVION)
 		line := d.dismissed("L1", 700)
-		d.Set(settings.StrictDualControl.Name, strict)
+		d.Set(settings.LegacyStrictDualControl.Name, strict)
 		d.SwitchDualControlOn()
 		d.As(bank.FirstOperator)
 		if takesTwo {
@@ -111,7 +111,7 @@ func TestTheDismissedRestOfARecalledCreditIsNotReopened(t *testing.T) {
 	bank.By(d.Bank, d.second, approval.ApproveWish, approval.Decide{ID: wish.ID})
 	rest := d.line("L1+2").ID
 	bank.By(d.Bank, bank.Root, payment.EndUnmatched, payment.Ending{ID: rest, Reason: "sealed"})
-	d.Set(settings.GuardLevel.Name, "4") // At level 5 the recall of a booked part cannot be dismissed.
+	d.Set(settings.LegacyGuardLevel.Name, "4") // At level 5 the recall of a booked part cannot be dismissed.
 	d.dismissed("R1", -700)
 	_ = fsmtest.Rejects(d.Machine, payment.ReopenLine, payment.Reopening{ID: rest}, payment.ErrRecallEnded)
 }

@@ -102,7 +102,7 @@ func (r Restore) FirstNumber() uint64 { return uint64(int64(r.Time) / store.Seco
 
 // Paused reports whether the tenant must run ResumeExports before it can make a new batch. It is always false at version 1.
 func Paused(r store.Reader, tenant string) bool {
-	return settings.PauseExports.Of(r) && RestoreOf(r, tenant).Open()
+	return !settings.WasOff(r, settings.LegacyPauseExports) && RestoreOf(r, tenant).Open()
 }
 
 // BankTenants lists the tenants whose bank account is set: the payment APIs, and then the bank accounts of the ledgers.

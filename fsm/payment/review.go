@@ -149,7 +149,7 @@ func (p *Payment) ownerWaits(r store.Reader) bool {
 	}
 	if p.Out.AskedBy != "" {
 		isScreened := ledger.IsSystem(p.Wallet) && screening.StopsCustomer(r, p.Tenant, p.Owner) // An account of suspense names no owner.
-		return isScreened || wallet.IsFrozen(r, p.Wallet) && settings.FreezesHoldUnclaimed.On(r)
+		return isScreened || wallet.IsFrozen(r, p.Wallet) && !settings.WasBelowLevel(r, 5 /* FreezesHoldUnclaimed */)
 	}
 	if p.OfLedger() {
 		return p.accountWaits(r)

@@ -34,7 +34,7 @@ func RevivedPayout(r store.Reader, id store.ID) (p Payment, tenant string, isRev
 // markRevived runs after a restore, and holds back all approved bank payouts. Any of them may have been cancelled and
 // replaced after the backup was made, so sending it could pay the payee twice.
 func markRevived(ctx *fsm.Context, _ fsm.Nothing) error {
-	if !settings.RevivedPayoutsWait.On(ctx) {
+	if settings.WasBelowLevel(ctx, 5 /* RevivedPayoutsWait */) {
 		return nil
 	}
 	var approved []Payment

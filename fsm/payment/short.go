@@ -23,7 +23,7 @@ func AddDebtorCheck(owes func(r store.Reader, p *Payment) bool) {
 // that returns a credit is short if the bank has recalled that credit. No payout is short while settings.CheckPayouts is
 // off.
 func Short(r store.Reader, tenant string) func(*Payment) bool {
-	if !settings.CheckPayouts.Of(r) {
+	if settings.WasOff(r, settings.LegacyCheckPayouts) {
 		return func(*Payment) bool { return false }
 	}
 	recalls := sync.OnceValue(func() recalled { return waitingRecalls(r, tenant) })

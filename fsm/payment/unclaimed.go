@@ -55,11 +55,11 @@ func payUnclaimed(ctx *fsm.Context, c Claim) (Payment, error) {
 	if !w.Abandoned(ctx) || amount <= 0 {
 		return Payment{}, ErrNotUnclaimed
 	}
-	if wallet.IsFrozen(ctx, w.ID) && settings.FreezesHoldUnclaimed.On(ctx) {
+	if wallet.IsFrozen(ctx, w.ID) && !settings.WasBelowLevel(ctx, 5 /* FreezesHoldUnclaimed */) {
 		return Payment{}, wallet.ErrInactive
 	}
 	p := c.draft(ctx, rail, amount)
-	if rail == Bank && settings.RestoresHoldUnclaimed.On(ctx) {
+	if rail == Bank && !settings.WasBelowLevel(ctx, 5 /* RestoresHoldUnclaimed */) {
 		if err := HoldAfterRestore(ctx, p.Tenant, p.Currency, ctx.Now).Err(); err != nil {
 			return Payment{}, err
 		}

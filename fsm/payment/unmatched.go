@@ -160,7 +160,7 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 	if err := u.checkDismissal(ctx); err != nil {
 		return Unmatched{}, err
 	}
-	if settings.StrictDualControl.Of(ctx) { // A recall that is dismissed no longer holds payouts back.
+	if !settings.WasOff(ctx, settings.LegacyStrictDualControl) { // A recall that is dismissed no longer holds payouts back.
 		if err := EndUnmatched.Agreed(ctx, c); err != nil {
 			return Unmatched{}, err
 		}

@@ -168,7 +168,7 @@ func (in Import) agree(ctx *fsm.Context, l *List, before *Version) error {
 	isRewritten := 100*(v.Removed+v.Weakened) > maxLost*before.Entries
 	endsStops := before.Effect == Stop && v.Effect != Stop
 	weakens := v.Shrinks(before) || isRewritten || endsStops || in.Older
-	if settings.WantsTwoStrictly(ctx) && !weakens {
+	if (settings.DualControl.Of(ctx) && !settings.WasOff(ctx, settings.LegacyStrictDualControl)) && !weakens {
 		l.addLosses(before, v)
 		weakens = l.Lost.exceeds(l.Agreed)
 		if !weakens {

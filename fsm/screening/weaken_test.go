@@ -23,7 +23,7 @@ func TestWhatOneOperatorTakesFromAListAddsUp(t *testing.T) {
 			t.Run(name+", strict "+strict, func(t *testing.T) {
 				b := bank.New(t, fsmtest.Options{})
 				b.ImportList()
-				b.Set(settings.StrictDualControl.Name, strict)
+				b.Set(settings.LegacyStrictDualControl.Name, strict)
 				b.SwitchDualControlOn()
 				next := func(change step) screening.Import {
 					in := b.NextVersion("own", screening.Stop)

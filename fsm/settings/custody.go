@@ -17,15 +17,6 @@ var (
 	TravelRuleUSD  = integer("VIRTUOZ_TRAVEL_RULE_USD", 1000, 0, maxDollars, "amount in whole USD from which the Travel Rule applies; 0 means every transfer")
 )
 
-// Guards of addresses that release b52b99c lacks. An upgraded ledger keeps them off, with an alarm:
-// its signer may not know of branches, and its key may be of another depth.
-var (
-	BranchAfterRestore = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("VIRTUOZ_BRANCH_AFTER_RESTORE", false, false,
-		"prevents a deposit address from being issued twice: after a restore, new addresses come from a new branch of the key's derivation path; your signer (the machine with the private keys) must watch that branch")))
-	RequireAccountKey = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("VIRTUOZ_REQUIRE_ACCOUNT_KEY", false, false,
-		"deposit addresses come only from an account-level extended public key (depth 3, hardened)")))
-)
-
 // Values of the MyPayVerse surface and its chains (contract, section 9).
 var (
 	MyPayVerseAdmins   = addressList("MYPAYVERSE_ADMIN_EMAILS", "e-mail addresses of the MyPayVerse administrators, who get the role once they have verified the address; empty means nobody")
@@ -33,12 +24,10 @@ var (
 	MyPayVerseWait     = duration("MYPAYVERSE_SYNC_WAIT", "10s", "how long the response to a payout waits for the blockchain")
 	MyPayVerseRequests = integer("MYPAYVERSE_RATE_LIMIT_PER_MIN", 60, 0, maxCount, "requests per minute for each client; 0 is no limit, for API keys too")
 
-	// MyPayVerseMFA and MyPayVerseIndependent close holes of release b52b99c. An upgraded ledger
-	// keeps them off, with an alarm, until its operator switches them on.
-	MyPayVerseMFA = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_REQUIRE_MFA", false, false,
-		"administrators, and those who manage or approve for a customer, need a login with a second factor")))
-	MyPayVerseIndependent = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_INDEPENDENT_APPROVAL", false, false,
-		"prevents self-approval through a second account: two users cannot approve each other's requests if one of them alone gave the other their role")))
+	MyPayVerseMFA = legacyOnlyIfBegunAt(2, DefaultSince(7, "0", "1", Since(2, boolean("MYPAYVERSE_REQUIRE_MFA", false, false,
+		"administrators, and those who manage or approve for a customer, need a login with a second factor"))))
+	MyPayVerseIndependent = legacyOnlyIfBegunAt(2, DefaultSince(7, "0", "1", Since(2, boolean("MYPAYVERSE_INDEPENDENT_APPROVAL", false, false,
+		"prevents self-approval through a second account: two users cannot approve each other's requests if one of them alone gave the other their role"))))
 
 	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations that a blockchain transaction needs to count as final, by chain id, such as 56:300; other blockchains keep their defaults", byChain)
 	ChainPoll          = duration("COFFER_CHAIN_POLL", "3s", "how often a blockchain is polled")
@@ -61,7 +50,7 @@ func accountKey(name, network string) Parsed[string] {
 // refusal would keep the node from leading. It gives out no address, and raises an alarm.
 func checkDepth(ctx *fsm.Context, s *Setting, c Change, all []Change) error {
 	isKey := s == BitcoinKey.Setting || s == EthereumKey.Setting || s == TronKey.Setting
-	if !isKey || ctx.Actor.Kind != fsm.Operator || !c.differs(ctx) || RequireAccountKey.TextAfter(ctx, all) != "1" || ctx.Version < 2 {
+	if !isKey || ctx.Actor.Kind != fsm.Operator || !c.differs(ctx) || legacyTakesAnyDepth(ctx, all) {
 		return nil
 	}
 	return address.CheckDepth(c.Text)

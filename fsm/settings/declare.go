@@ -58,13 +58,14 @@ func wholeNumber(low, high int64) func(text string) error {
 
 // boolean declares a switch with its defaults in development and production.
 func boolean(name string, development, production bool, doc string) Bool {
-	return Bool{declare(Setting{Name: name, Doc: doc, development: digit(development), production: digit(production),
-		check: func(text string) error {
-			if text != "0" && text != "1" {
-				return errors.New("is neither 0 nor 1")
-			}
-			return nil
-		}})}
+	return Bool{declare(Setting{Name: name, Doc: doc, development: digit(development), production: digit(production), check: zeroOrOne})}
+}
+
+func zeroOrOne(text string) error {
+	if text != "0" && text != "1" {
+		return errors.New("is neither 0 nor 1")
+	}
+	return nil
 }
 
 func digit(on bool) string {

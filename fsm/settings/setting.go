@@ -51,7 +51,7 @@ func (s *Setting) checkIn(version uint32, text string) error {
 	if len(text) > longest {
 		return fmt.Errorf("is longer than %d bytes", longest)
 	}
-	if version < s.widenedIn && s.checkFirst != nil {
+	if legacyTakesFewerValues(version, s) {
 		return s.checkFirst(text)
 	}
 	return s.check(text)

@@ -78,7 +78,10 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 	dangerous := false
 	for _, change := range c.Changes {
 		setting, known := Find(change.Name)
-		if !known || setting.since > ctx.Version { // as the release before has answered
+		if !known {
+			setting, known = legacyFind(ctx, change.Name)
+		}
+		if !known || legacyLacks(ctx, setting) {
 			return Updated{}, ErrUnknown.With(fsm.Text("name", change.Name))
 		}
 		if err := cmp.Or(setting.checkIn(ctx.Version, change.Text), checkDepth(ctx, setting, change, c.Changes)); err != nil && !change.Reset {
@@ -97,7 +100,7 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 			return Updated{}, fsm.ErrUnknownOperator // nobody could switch it off again
 		}
 		news = append(news, change)
-		if differs && setting.DangerIn(ctx) != "" && setting.weakenedBy(ctx, c.Changes) {
+		if differs && setting.DangerIn(ctx) != "" && !legacyRaisesLevel(ctx, setting, c.Changes) {
 			dangerous = true
 		}
 	}
@@ -118,7 +121,7 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 		}
 	}
 	// The machine itself puts only the requests of operators on the record.
-	if ctx.Version >= 3 && ctx.Actor.Kind == fsm.Node && updated.Count > 0 {
+	if ctx.Actor.Kind == fsm.Node && updated.Count > 0 && !legacyOmitsNodesChanges(ctx) {
 		fsm.Record(ctx, fsm.AuditRecord{Actor: ctx.Actor, Command: UpdateSettings.Name, Input: store.Encode(&made)})
 	}
 	return updated, nil

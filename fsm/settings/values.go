@@ -45,10 +45,6 @@ var FourEyes = boolean("AEVION_FOUR_EYES", false, true, "dual control for staff:
 // DualControl lets no operator do alone what could put money or its guards in one hand.
 var DualControl = boolean("COFFER_DUAL_CONTROL", false, false, "dual control for operators: a second operator must approve dangerous commands")
 
-// DualControlKeys closes a hole of release 55a99afe, as PauseExports does.
-var DualControlKeys = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("COFFER_DUAL_CONTROL_KEYS", false, false,
-	"under dual control, a second operator must approve each new API key that can write to a ledger")))
-
 // SSOSession bounds how long somebody keeps roles that the identity provider has taken away.
 var SSOSession = Since(2, parsed("COFFER_OIDC_SESSION", "1h", "", "how long a session of single sign-on lasts, from 1m to 12h",
 	func(text string) (int64, error) {
@@ -59,10 +55,6 @@ var SSOSession = Since(2, parsed("COFFER_OIDC_SESSION", "1h", "", "how long a se
 		return life, err
 	}))
 
-// SSOTwoFactors closes a hole of release 55a99afe, as PauseExports does.
-var SSOTwoFactors = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("COFFER_OIDC_TWO_FACTORS", false, false,
-	"at single sign-on, a one-time code or a hardware key alone does not count as two factors")))
-
 // StrictRequests refuses what would otherwise be ignored in the body of a request.
 var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false,
 	"three stricter checks of input: (1) a request with an unknown JSON field is refused, whereas otherwise the field is ignored and named in the header Coffer-Ignored; "+
@@ -72,33 +64,13 @@ var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false,
 // RequirePayeeName refuses a payout to a bank account while no name of its payee is known.
 var RequirePayeeName = Since(2, boolean("COFFER_REQUIRE_PAYEE_NAME", false, false, "a payout to a bank account needs the name of its payee; otherwise a missing name is sent to the bank as NOTPROVIDED"))
 
-// PauseExports closes a hole of release b52b99c. An upgraded ledger keeps it off, with an alarm,
-// until its operator switches it on.
-var PauseExports = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("COFFER_PAUSE_EXPORTS", false, false,
-	"after a restore or a recovery, no payout is exported until an operator runs coffer payment resume; otherwise the export only warns")))
+// StripeLiveOnly keeps payments with test cards out of real wallets.
+var StripeLiveOnly = legacyOnlyIfBegunAt(2, DefaultSince(7, "0", "1", Since(2, boolean("QPAYNET_STRIPE_LIVE_ONLY", false, false,
+	"payments in Stripe's test mode are not credited to wallets, unless COFFER_SANDBOX is on"))))
 
-// StripeLiveOnly closes a hole of release b52b99c, as PauseExports does.
-var StripeLiveOnly = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("QPAYNET_STRIPE_LIVE_ONLY", false, false,
-	"payments in Stripe's test mode are not credited to wallets, unless COFFER_SANDBOX is on")))
-
-// PrivateLedger closes what AEVION's public routes tell of payments. An upgraded ledger keeps
-// them open, with an alarm until its operator has chosen.
-var PrivateLedger = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("AEVION_PRIVATE_LEDGER", false, false,
-	"only the parties to a payment and staff with a financial role can read its amount and time; otherwise everybody can, with the parties hidden")))
-
-// QashCheckEntries closes a hole of release 55a99afe, as PauseExports does.
-var QashCheckEntries = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("QASH_CHECK_ENTRIES", false, false,
-	"a manual entry for a partner is refused if a bank statement has booked the same amount for that partner in the last three days, or seven days for a funding")))
-
-// CheckPayouts closes three holes of release 38a5aa41, as PauseExports does.
-var CheckPayouts = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_CHECK_PAYOUTS", false, false,
-	"three safeguards for payouts: (1) a payout is delayed while its account lacks money because the bank has recalled (taken back) an incoming payment; "+
-		"(2) a statement line that looks like a customer's payout cannot be booked to that customer a second time; "+
-		"(3) after a restore, a payout of crypto tokens cannot be rejected until Coffer has read the blockchain, because it may already be paid")))
-
-// PayoutsWithoutAddress keeps the clients of release 55a99afe working, which have no field for an address.
-var PayoutsWithoutAddress = DefaultForNewLedgers(3, "0", "0", Since(4, boolean("COFFER_PAYOUTS_WITHOUT_ADDRESS", true, true,
-	"what happens to payouts that lack a required postal address or the payee's bank: if on, they are exported in a separate batch; if off, they are left out of the payout file")))
+// PrivateLedger closes what AEVION's public routes tell of payments.
+var PrivateLedger = legacyOnlyIfBegunAt(2, DefaultSince(7, "0", "1", Since(2, boolean("AEVION_PRIVATE_LEDGER", false, false,
+	"only the parties to a payment and staff with a financial role can read its amount and time; otherwise everybody can, with the parties hidden"))))
 
 // ScreeningThreshold is the lowest score that is a hit on a sanctions list.
 var ScreeningThreshold = Since(3, integer("COFFER_SCREENING_THRESHOLD", 85, 50, 100,
@@ -143,9 +115,9 @@ func (s Served) Has(surface string) bool { return len(s) == 0 || slices.Contains
 // Registration lets strangers open accounts at AEVION.
 var Registration = Since(4, boolean("AEVION_REGISTRATION", true, true, "anybody can open an account; otherwise an operator must invite each user with coffer user invite"))
 
-// StaffEntries closes a hole of release 38a5aa41, as PauseExports does.
-var StaffEntries = DefaultForNewLedgers(4, "0", "1", Since(4, boolean("AEVION_STAFF_ENTRIES", false, false,
-	"only a ledger-admin or the service key can append external entries to the hash chain; otherwise every user can")))
+// StaffEntries keeps customers from writing entries that look like deposits.
+var StaffEntries = legacyOnlyIfBegunAt(4, DefaultSince(7, "0", "1", Since(4, boolean("AEVION_STAFF_ENTRIES", false, false,
+	"only a ledger-admin or the service key can append external entries to the hash chain; otherwise every user can"))))
 
 // StaffTasks gives roles of earlier releases their powers over money in the console. It is opt-in, and coffer setup switches it on.
 var StaffTasks = Since(4, boolean("COFFER_STAFF_TASKS", true, false,
@@ -233,7 +205,7 @@ var (
 	DayOffset     = parsed("VAULTSPAY_TIMEZONE", "UTC", "", "time zone in which a day begins for daily limits and settlement: a zone without summer time, or an offset such as +04:00", parseOffset)
 	CardsPerUser  = integer("VAULTSPAY_MAX_CARDS_PER_USER", 10, 1, 1000, "highest number of cards per user, not counting closed and expired ones")
 	AppRequests   = integer("VAULTSPAY_RATE_LIMIT_RPM", 600, 0, maxCount, "requests per minute for each app; 0 is no limit")
-	StrangerKeys  = DefaultForNewLedgers(2, "30", "30", Since(2, integer("VAULTSPAY_RATE_LIMIT_NO_TOKEN", 0, 0, 1_000_000, "overload protection: how many session keys per minute a node decrypts for an IP address that sends no valid token; with 0, only VAULTSPAY_RATE_LIMIT_RPM applies")))
+	StrangerKeys  = legacyOnlyIfBegunAt(2, DefaultSince(7, "30", "30", Since(2, integer("VAULTSPAY_RATE_LIMIT_NO_TOKEN", 0, 0, 1_000_000, "overload protection: how many session keys per minute a node decrypts for an IP address that sends no valid token; with 0, only VAULTSPAY_RATE_LIMIT_RPM applies"))))
 	FrameOrigins  = wordList("VAULTSPAY_FRAME_ORIGINS", "", "web origins that may embed the card page in a frame")
 	Tiers         = parsed("VAULTSPAY_TIERS", "", "", "card tiers, as JSON; empty means the three standard ones", parseTiers)
 	Limits        = parsed("VAULTSPAY_LIMITS", "", "", "limits of cards and transfers, as JSON; empty means the standard limits", parseLimits)
@@ -263,18 +235,12 @@ var dangers = []struct {
 	why     string
 }{
 	{DualControl.Setting, "an operator who switches it off can act alone from then on"},
-	{GuardLevel.Setting, "a lower number turns safety checks of newer releases off; raising the number needs no approval"},
-	{DualControlKeys.Setting, "one operator alone could create an API key and book anything with it"},
-	{StrictDualControl.Setting, "one operator alone could credit money with a made-up bank file, or take over a customer's account"},
-	{StrictScopes.Setting, "an API key that is only meant to book statement lines could move any amount between any accounts"},
-	{StrictScreening.Setting, "a party on sanctions hold could draw money from its loan account"},
 	{ScreeningThreshold.Setting, "a higher score lets misspelt names of sanctioned parties pass"},
 	{Mode.Setting, "development mode turns off the strict defaults of all other settings"},
 	{Sandbox.Setting, "payments settle without any money"},
 	{FourEyes.Setting, "one administrator alone could move other people's money"},
 	{RequireVerified.Setting, "anybody who registers with an administrator's e-mail address would become an administrator"},
 	{RequireFactor.Setting, "a stolen password would be enough to use a staff role"},
-	{SSOTwoFactors.Setting, "a stolen one-time code would be enough to use a staff role"},
 	{MoneyAdmins.Setting, "the users that it lists can decide on other people's money"},
 	{ZTideAdmins.Setting, "the users that it lists can change reputation scores"},
 	{QChainGovAdmins.Setting, "the users that it lists can decide on proposals"},
@@ -282,15 +248,12 @@ var dangers = []struct {
 	{AutoVerify.Setting, "identity documents would be accepted without review"},
 	{StubDeposit.Setting, "customers could deposit money without paying it"},
 	{BankAccount.Setting, "customers send their deposits to this bank account, so a wrong value diverts their money"},
-	{PauseExports.Setting, "after a restore the bank would get payouts a second time"},
 	{StripeLiveOnly.Setting, "payments with test cards would be credited as real money"},
 	{PrivateLedger.Setting, "everybody could read the amount and time of each payment"},
 	{StaffEntries.Setting, "any user could write entries that look like deposits into the hash chain"},
 	{Registration.Setting, "strangers could open accounts"},
 	{StaffTasks.Setting, "accountants could move money, and screening officers could remove entries from sanctions lists"},
 	{QashBankAccount.Setting, "partners send their deposits to this bank account, so a wrong value diverts their money"},
-	{QashCheckEntries.Setting, "a manual entry could credit money that a bank statement has already credited"},
-	{CheckPayouts.Setting, "a payout could spend money that the bank has recalled, or be debited from the customer twice"},
 	{QashRate.Setting, "money is exchanged at this rate, so a wrong value causes losses"},
 	{QashSpread.Setting, "this spread is charged on every exchange"},
 	{QashPosition.Setting, "it limits the loss from a wrong exchange rate"},
@@ -319,7 +282,6 @@ var dangers = []struct {
 	{TravelRuleUSD.Setting, "below this amount nobody has to identify the payee"},
 	{MyPayVerseAdmins.Setting, "the users that it lists can decide on the money of all customers"},
 	{MyPayVerseMFA.Setting, "a stolen password would be enough to empty a hot wallet"},
-	{BranchAfterRestore.Setting, "after a restore a customer could get another's deposit address"},
 	{MyPayVerseIndependent.Setting, "one person with two accounts could approve their own payouts"},
 	{ChainConfirmations.Setting, "deposits would be credited while the blockchain can still reverse them"},
 	{ChainMaxGas.Setting, "it limits the gas fees that a dishonest RPC node can cause"},
@@ -332,6 +294,28 @@ var dangers = []struct {
 	{Witnesses.Setting, "without witnesses (outside parties that cosign the hash chain) nobody else would notice if history were rewritten"},
 	{CheckpointEvery.Setting, "history that no signed checkpoint covers could be rewritten unnoticed"},
 	{Retention.Setting, "a shorter time would destroy customer data that auditors still need"},
+	{DailyDepositCap.Setting, "it limits what unverified customers can deposit"},
+	{MaxTransfer.Setting, "it limits what unverified customers can send"},
+	{KYCThreshold.Setting, "customers can send up to this sum each month without an identity check"},
+	{VerifiedFactor.Setting, "it limits the loss from a stolen account"},
+	{CapRates.Setting, "a rate that is too low lets large amounts pass every limit"},
+	{MerchantCharges.Setting, "any merchant could charge a new wallet"},
+	{StripeReconcileEvery.Setting, "refunds and disputes at Stripe would go unnoticed"},
+	{StripeReconcileFrom.Setting, "wallet balances are corrected from Stripe's records back to the day that is set here"},
+	{RateStrict.Setting, "passwords and codes could be guessed"},
+	{VirtuOZRateStrict.Setting, "passwords and codes could be guessed"},
+	{TokenLifetime.Setting, "a stolen session would last longer"},
+	{SSOSession.Setting, "staff would keep roles that the identity provider has taken away"},
+	{RequestKeep.Setting, "a retried request could make the same payment twice"},
+	{RequirePayeeName.Setting, "a payee without a name is not screened by name"},
+	{StatementDays.Setting, "nobody would notice that statements are missing"},
+	{ChainScan.Setting, "damage to the hash chain would go unnoticed"},
+	{Banks.Setting, "it decides which bank a transfer goes to"},
+	{Limits.Setting, "it limits the loss from a stolen card"},
+	{Tiers.Setting, "the card tiers set the limits and fees of cards"},
+	{HomeCountry.Setting, "it decides which payments count as foreign for a card's spending controls"},
+	{FirstApp.Setting, "it decides which VaultsPay app counts as your company's own"},
+	{Audience.Setting, "requests that were signed for another installation would be accepted"},
 }
 
 // Danger says why DualControl guards a setting; it is empty for all others.
@@ -341,5 +325,16 @@ func (s *Setting) Danger() string {
 			return d.why
 		}
 	}
-	return ""
+	return legacyDanger(s)
 }
+
+// DangerIn says why a change of the setting takes two operators if DualControl is on. It is empty if one is enough.
+func (s *Setting) DangerIn(r store.Reader) string {
+	if legacyChangedAlone(r, s) {
+		return ""
+	}
+	return s.Danger()
+}
+
+// InProduction is false in development mode, where one developer plays all roles.
+func InProduction(r store.Reader) bool { return Mode.Of(r) != Development }

@@ -26,20 +26,12 @@ func Since[S typed](version uint32, s S) S {
 type laterDefault struct {
 	version                 uint32
 	development, production string
-	newLedgers              bool // only for ledgers that began at that version or later
+	newLedgers              bool // see legacyOnlyIfBegunAt
 }
 
 // DefaultSince gives a setting other defaults from a version on, in every ledger.
 func DefaultSince[S typed](version uint32, development, production string, s S) S {
 	s.setting().addDefault(laterDefault{version: version, development: development, production: production})
-	return s
-}
-
-// DefaultForNewLedgers gives a setting other defaults in ledgers that are created at the given version or later. An
-// upgraded ledger keeps the old defaults, so that a stricter check breaks none of its clients. Do not add a setting for a
-// new check of that kind: declare a Guard, which GuardLevel turns on.
-func DefaultForNewLedgers[S typed](version uint32, development, production string, s S) S {
-	s.setting().addDefault(laterDefault{version: version, development: development, production: production, newLedgers: true})
 	return s
 }
 
@@ -59,21 +51,33 @@ func (s *Setting) Since() uint32 { return max(s.since, fsm.FirstVersion) }
 // DefaultIn returns the value that the setting has in this ledger and the given mode while nobody has set it.
 func (s *Setting) DefaultIn(r store.Reader, mode string) string {
 	for _, d := range slices.Backward(s.defaults) {
-		switch {
-		case d.version > store.VersionOf(r), d.newLedgers && d.version > fsm.BeganAt(r):
-		case mode == Production:
-			return d.production
-		default:
-			return d.development
+		if !legacyLacksDefault(r, d) {
+			return d.in(mode)
 		}
 	}
 	return s.Default(mode)
 }
 
+func (d laterDefault) in(mode string) string {
+	if mode == Production {
+		return d.production
+	}
+	return d.development
+}
+
+// NewestDefault returns the default in the given mode once the newest version is in force. It is the same in every ledger.
+func (s *Setting) NewestDefault(mode string) string {
+	if len(s.defaults) == 0 {
+		return s.Default(mode)
+	}
+	return s.defaults[len(s.defaults)-1].in(mode)
+}
+
 // DefaultWillChange reports whether finalizing an upgrade will give the setting another default.
 // Whoever wants to keep the present one has to set it.
 func (s *Setting) DefaultWillChange(r store.Reader) bool {
-	return slices.ContainsFunc(s.defaults, func(d laterDefault) bool { return !d.newLedgers && d.version > store.VersionOf(r) })
+	changesIn := func(mode string) bool { return s.DefaultIn(r, mode) != s.NewestDefault(mode) }
+	return changesIn(Development) || changesIn(Production)
 }
 
 // Since returns the first version that accepts the change. That is the version that adds the setting, or a later one if

@@ -29,22 +29,20 @@ func updateOf(name, text string) settings.Update {
 
 func TestANewDefaultCountsFromItsVersion(t *testing.T) {
 	redeclared(t, settings.MaxTransfer.Setting)
-	redeclared(t, settings.DualControl.Setting)
 	limit := settings.DefaultSince(2, "14", "30", settings.MaxTransfer)
-	strict := settings.DefaultForNewLedgers(2, "1", "1", settings.DualControl)
 	upgraded, fresh := ledgerAt(t, 1), ledgerAt(t, 2)
 	want := func(m *fsmtest.Machine, values ...any) {
 		t.Helper()
-		m.Read(func(v *store.View) { m.Equal([]any{limit.Of(v), limit.DefaultWillChange(v), strict.Of(v)}, values) })
+		m.Read(func(v *store.View) { m.Equal([]any{limit.Of(v), limit.DefaultWillChange(v)}, values) })
 	}
-	want(fresh, int64(14), false, true)
-	want(upgraded, int64(100_000), true, false)
+	want(fresh, int64(14), false)
+	want(upgraded, int64(100_000), true)
 	fsmtest.Must(upgraded, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
-	want(upgraded, int64(14), false, false)
+	want(upgraded, int64(14), false)
 	fsmtest.Must(upgraded, settings.UpdateSettings, updateOf(settings.Mode.Name, settings.Production))
-	want(upgraded, int64(30), false, false)
+	want(upgraded, int64(30), false)
 	fsmtest.Must(upgraded, settings.UpdateSettings, updateOf(limit.Name, "7"))
-	want(upgraded, int64(7), false, false)
+	want(upgraded, int64(7), false)
 }
 
 func TestANewSettingIsNotSetBeforeItsVersion(t *testing.T) {

@@ -173,7 +173,7 @@ func ownerDeleted(ctx *fsm.Context, owner store.ID) error {
 		if w.Status == Active {
 			count(ctx, w.Tenant, Stats{Active: -1, Frozen: 1})
 		}
-		if w.Status == Active || !settings.FreezesHoldUnclaimed.On(ctx) {
+		if w.Status == Active || settings.WasBelowLevel(ctx, 5 /* FreezesHoldUnclaimed */) {
 			w.Status, w.FrozenReason = Frozen, frozenAtDeletion
 		}
 		save(ctx, w)

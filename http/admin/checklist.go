@@ -1,10 +1,7 @@
 package admin
 
 import (
-	"fmt"
 	"slices"
-
-	"github.com/dustin/go-humanize/english"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
@@ -39,11 +36,6 @@ func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
 	lacks(settings.Mode.Of(r) != settings.Production, "production", "docs/operate/deploy.md", "Development mode is not safe for real money. Run coffer serve instead.")
 	lacks(settings.Sandbox.Of(r), "sandbox", "docs/operate/deploy.md#production-checklist", "Set COFFER_SANDBOX to 0: payments now settle without real money.")
 	lacks(!settings.RequireFactor.Of(r), "second-factor", "docs/operate/access.md", "Require two-factor sign-in for staff: coffer settings set COFFER_REQUIRE_MFA 1.")
-	lacks(settings.GuardLevel.Of(r) < settings.MaxGuardLevel, "guard-level", "docs/reference/guard-levels.md", guardLevelAdvice(r, settings.Guards()))
-	for _, guard := range settings.Guards() {
-		isOpen := guard.StaffOf != "" && settings.Serves(r, guard.StaffOf) && !guard.On(r)
-		lacks(isOpen, "one-employee", "docs/SECURITY.md#one-of-the-staff", fmt.Sprintf("Below guard level %d, %s.", guard.Level, guard.Hole))
-	}
 	lacks(!node.HasTLS, "tls", "docs/operate/configuration.md#ports", "Encrypt API traffic: set COFFER_TLS_CERT, or put the API behind a TLS proxy.")
 	lacks(voters < 3, "three-voters", "docs/operate/high-availability.md", "Run three voting nodes, to survive the loss of a machine.")
 	lacks(node.Offsite == nil && node.Backups == nil, "backups", "docs/operate/backups.md", "Set COFFER_OFFSITE or COFFER_BACKUP_DIR: no backups are being made.")
@@ -70,25 +62,6 @@ func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
 func sharesLogin(r store.Reader) bool {
 	hasHost := settings.MyPayVerseHosts.IsSet(r) && len(settings.MyPayVerseHosts.Of(r)) > 0
 	return !hasHost && settings.Serves(r, identity.AEVION) && settings.Serves(r, identity.MyPayVerse)
-}
-
-// guardLevelAdvice says how to reach the highest guard level, and how many guards that would add. The manual lists them.
-func guardLevelAdvice(r store.Reader, guards []settings.Guard) string {
-	verb := "Set"
-	if store.VersionOf(r) < settings.MaxGuardLevel {
-		verb = "After finalizing the upgrade, set"
-	}
-	advice := fmt.Sprintf("%s %s to %d", verb, settings.GuardLevel.Name, settings.MaxGuardLevel)
-	off := 0
-	for _, guard := range guards {
-		if !guard.On(r) {
-			off++
-		}
-	}
-	if off == 0 {
-		return advice + ". In this release, that adds no safety check."
-	}
-	return advice + ", to switch on " + english.Plural(off, "more safety check", "") + "."
 }
 
 // administrators are the roles that can be the second person in a decision about money.

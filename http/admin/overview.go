@@ -129,7 +129,7 @@ func (a *area) overview(c *api.Call, _ api.Empty) (Overview, error) {
 		out.Lists = listAges(v)
 		out.Todo = append(todo, checklist(v, own, members)...)
 		out.Well = out.Serves() && len(findings) == 0
-		out.Tolerated = out.Serves() && !out.Well && !settings.StatusFails.On(v)
+		out.Tolerated = out.Serves() && !out.Well && settings.WasBelowLevel(v, 5 /* StatusFails */)
 		return nil
 	})
 	return out, err

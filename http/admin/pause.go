@@ -115,6 +115,6 @@ func restoreWarning(v *store.View, tenant string, batch []bankfile.Payout) strin
 		describeRestore(restore),
 		fmt.Sprintf("The bank may have received %d of these payouts before that restore or recovery.", len(older)),
 		"Before you send this file, compare it with all files sent since the backup, and remove the payouts that are already in them.",
-		"To pause exports after a restore instead, set " + settings.NeutralName(settings.PauseExports.Name) + " to 1.",
+		"To pause exports after a restore instead, set " + settings.NeutralName(settings.LegacyPauseExports.Name) + " to 1.",
 	}, " ")
 }

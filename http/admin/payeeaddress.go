@@ -72,8 +72,8 @@ func (a *area) checkNotStranded(c *api.Call, version uint32) error {
 		if version <= store.VersionOf(v) {
 			return nil
 		}
-		lenient := settings.PayoutsWithoutAddress.Of(v)
-		if text, configured := own.Text(settings.PayoutsWithoutAddress.Name); configured {
+		lenient := settings.WasOff(v, settings.LegacyPayoutsWithoutAddress)
+		if text, configured := own.Text(settings.LegacyPayoutsWithoutAddress.Name); configured {
 			lenient = text == "1" // This node's configured value takes effect when the upgrade is finalized.
 		}
 		stranded := bankexport.Stranded(v, a.Personal, version, lenient)

@@ -84,11 +84,7 @@ func showSetting(v *Visit) (Content, error) {
 	}
 	label := "An operator runs this on a node"
 	if s.Setting.DangerIn(v.View) != "" && settings.DualControl.Of(v.View) {
-		approved := "the change"
-		if s.Setting == settings.GuardLevel.Setting {
-			approved = "the change if it lowers the level"
-		}
-		label += ", and a second operator must approve " + approved
+		label += ", and a second operator must approve the change"
 	}
 	content.Blocks = []Block{facts, history, Titled("Change it", Code{Label: label, Text: "coffer settings set " + shown + " VALUE"})}
 	return content, nil

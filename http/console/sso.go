@@ -142,7 +142,7 @@ func (c *Console) countsAsTwoFactors(call *api.Call, who oidc.Identity) (counts 
 		return who.Factor, nil
 	}
 	err = c.Reader.Read(call, fsm.Linearizable, func(view *store.View) error {
-		counts = !settings.SSOTwoFactors.Of(view)
+		counts = settings.WasOff(view, settings.LegacySSOTwoFactors)
 		return nil
 	})
 	return counts, err

@@ -48,12 +48,12 @@ func TestStrictRequestsLeaveAloneWhatWasAcceptedBefore(t *testing.T) {
 
 func TestGuardLevel6RefusesANullRefundUnlessItWasAcceptedBefore(t *testing.T) {
 	t.Parallel()
-	refusesOnlyNewRequests(t, settings.GuardLevel.Name, "6")
+	refusesOnlyNewRequests(t, settings.LegacyGuardLevel.Name, "6")
 }
 
 func refusesOnlyNewRequests(t *testing.T, setting, value string) {
 	dir := t.TempDir()
-	n := startAPIIn(t, dir, map[string]string{"AEVION_FOUR_EYES": "1", "QPAYNET_ADMIN_EMAILS": "admin@example.org,second@example.org", settings.GuardLevel.Name: "5"})
+	n := startAPIIn(t, dir, map[string]string{"AEVION_FOUR_EYES": "1", "QPAYNET_ADMIN_EMAILS": "admin@example.org,second@example.org", settings.LegacyGuardLevel.Name: "5"})
 	c := newClient(n.URL())
 	t.Cleanup(c.close)
 	ann, admin, second := signUp(t, n, "ann"), account(t, n, "aevion", "admin"), account(t, n, "aevion", "second")

@@ -162,7 +162,7 @@ type eventList struct {
 
 func (a *area) events(c *api.Call, in eventsRequest) (out eventList, err error) {
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
-		if settings.EventIDsExist.On(v) {
+		if !settings.WasBelowLevel(v, 5 /* EventIDsExist */) {
 			if err := checkEventExists(c, v, l, in.at); err != nil {
 				return err
 			}

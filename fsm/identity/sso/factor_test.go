@@ -17,8 +17,8 @@ type twoFactors struct{ On, Alarm bool }
 
 func twoFactorsOf(b *bank.Bank) (state twoFactors) {
 	b.Read(func(v *store.View) {
-		state.On = settings.SSOTwoFactors.Of(v)
-		state.Alarm = slices.ContainsFunc(modules.Alarms(v), func(a fsm.Alarm) bool { return a.Node == settings.SSOTwoFactors.Name })
+		state.On = !settings.WasOff(v, settings.LegacySSOTwoFactors)
+		state.Alarm = slices.ContainsFunc(modules.Alarms(v), func(a fsm.Alarm) bool { return a.Node == settings.LegacySSOTwoFactors.Name })
 	})
 	return state
 }
@@ -27,7 +27,7 @@ func TestANewLedgerWantsTwoFactorsAndWarnsOnlyIfItUsesSingleSignOn(t *testing.T)
 	b := bank.New(t, fsmtest.Options{})
 	b.Set(settings.Mode.Name, settings.Production)
 	b.Equal(twoFactorsOf(b), twoFactors{On: true})
-	b.Set(settings.SSOTwoFactors.Name, "0")
+	b.Set(settings.LegacySSOTwoFactors.Name, "0")
 	b.Equal(twoFactorsOf(b), twoFactors{})
 	signIn(b, arrival(b, "dana", everywhere...))
 	b.Equal(twoFactorsOf(b), twoFactors{Alarm: true})
@@ -40,6 +40,6 @@ func TestAnUpgradedLedgerHasAnAlarmUntilItWantsTwoFactors(t *testing.T) {
 	b.Equal(twoFactorsOf(b), twoFactors{})
 	bank.By(b, fsm.Actor{Kind: fsm.Operator}, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 3})
 	b.Equal(twoFactorsOf(b), twoFactors{Alarm: true})
-	b.Set(settings.SSOTwoFactors.Name, "1")
+	b.Set(settings.LegacySSOTwoFactors.Name, "1")
 	b.Equal(twoFactorsOf(b), twoFactors{On: true})
 }

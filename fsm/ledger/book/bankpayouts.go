@@ -168,5 +168,5 @@ func (w *waitingLine) endsPayout(ctx *fsm.Context, p *payment.Payment, postings 
 // could refund the money twice: once by the postings, and again if the payout later fails.
 func (w *waitingLine) returnsUndebited(r store.Reader, p *payment.Payment) bool {
 	isReturn := !w.row.Debit && w.line.Reversal && w.line.MayReturn(r, p)
-	return isReturn && p.Status == payment.Submitted && settings.CheckPayouts.Of(r)
+	return isReturn && p.Status == payment.Submitted && !settings.WasOff(r, settings.LegacyCheckPayouts)
 }

@@ -28,7 +28,7 @@ func HasKeyForLinesOnly(r store.Reader, name string) bool {
 // deposit. The check applies only under settings.StrictScopes.
 func (w *waitingLine) checkWithinLine(ctx *fsm.Context, postings []Posting, ended []payment.Payment) error {
 	key, _ := identity.FindKey(ctx, store.ID(ctx.Actor.ID))
-	if !settings.StrictScopes.Of(ctx) || slices.Contains(key.Scopes, Write) {
+	if settings.WasOff(ctx, settings.LegacyStrictScopes) || slices.Contains(key.Scopes, Write) {
 		return nil
 	}
 	forAll := w.allowedAmounts(ended)

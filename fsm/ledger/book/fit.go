@@ -57,7 +57,7 @@ func (c *postingContext) fitAmounts(asked []Posting, forced bool) (amounts []led
 		return nil, nil, c.lackOfFunds(firstFull)
 	}
 	lowersExchange := firstShort != nil && len(currencies) > 1
-	if lowersExchange && settings.ExchangesAreWhole.On(c.ctx) {
+	if lowersExchange && !settings.WasBelowLevel(c.ctx, 6 /* ExchangesAreWhole */) {
 		return nil, nil, c.lackOfFunds(firstShort).With(fsm.Text("cause", "exchange"))
 	}
 	return amounts, left, nil

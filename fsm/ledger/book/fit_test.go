@@ -39,7 +39,7 @@ func TestUpToDoesNotLowerOneSideOfAnExchange(t *testing.T) {
 func TestBelowGuardLevel6UpToLowersOneSideOfAnExchange(t *testing.T) {
 	unfinalized := exchangeOffice(t, fsmtest.Options{Version: 5})
 	lowered := exchangeOffice(t, fsmtest.Options{})
-	lowered.Set(settings.GuardLevel.Name, "5")
+	lowered.Set(settings.LegacyGuardLevel.Name, "5")
 	for _, s := range []*shop{unfinalized, lowered} {
 		s.Equal(fsmtest.Must(s.Machine, book.Post, selling("ann", 701)).Amounts, []ledger.Amount{108, 700})
 	}

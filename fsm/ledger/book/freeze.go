@@ -62,7 +62,7 @@ func (c *Change) setStatus(ctx *fsm.Context, a *ledger.Account) error {
 		a.Flags = a.Flags&^statuses | c.Status&statuses
 	case isStaff:
 		a.Flags &^= ledger.FrozenByStaff
-	case !settings.StaffFreezesHold.On(ctx):
+	case settings.WasBelowLevel(ctx, 5 /* StaffFreezesHold */):
 		a.Flags = a.Flags&^ledger.Freezes | c.Status&statuses
 	case endsOwnFreeze:
 		a.Flags &^= ledger.Frozen

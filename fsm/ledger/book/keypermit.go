@@ -61,7 +61,7 @@ func allowKey(ctx *fsm.Context, c WantedKey) (fsm.Nothing, error) {
 // call it before they write.
 func requireKeyApproval(ctx *fsm.Context, wanted WantedKey) error {
 	writes := slices.ContainsFunc(wanted.Scopes, func(scope string) bool { return scope != Read && scope != Close })
-	if !settings.DualControlKeys.Of(ctx) || !writes {
+	if settings.WasOff(ctx, settings.LegacyDualControlKeys) || !writes {
 		return nil
 	}
 	name := nameIn(wanted.Ledger, ctx.Actor.Person())

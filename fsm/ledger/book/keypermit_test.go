@@ -96,7 +96,7 @@ func TestAnUpgradedLedgerGuardsKeysOnceItIsToldTo(t *testing.T) {
 	controlled(b)
 	alarmed := func() (up bool) {
 		b.Read(func(v *store.View) {
-			up = slices.ContainsFunc(modules.Alarms(v), func(a fsm.Alarm) bool { return a.Node == settings.DualControlKeys.Name })
+			up = slices.ContainsFunc(modules.Alarms(v), func(a fsm.Alarm) bool { return a.Node == settings.LegacyDualControlKeys.Name })
 		})
 		return up
 	}
@@ -104,7 +104,7 @@ func TestAnUpgradedLedgerGuardsKeysOnceItIsToldTo(t *testing.T) {
 	fsmtest.Must(b.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 3})
 	fsmtest.Must(b.Machine, book.IssueKey, drawn("h", book.Write))
 	b.Equal(alarmed(), true)
-	getApproval(b, settings.UpdateSettings, switchOn(settings.DualControlKeys.Name))
+	getApproval(b, settings.UpdateSettings, switchOn(settings.LegacyDualControlKeys.Name))
 	b.Equal(alarmed(), false)
 	_ = fsmtest.Rejects(b.Machine, book.IssueKey, drawn("h", book.Write), fsm.ErrSecondOperator)
 }

@@ -119,7 +119,7 @@ func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 	}
 	p.Wallet = debit.ID
 	p.Currency = debit.Currency
-	needsApproval := settings.OwnMoneyCoversPayouts.On(ctx) && Uncovered(ctx, &p) > 0
+	needsApproval := !settings.WasBelowLevel(ctx, 6 /* OwnMoneyCoversPayouts */) && Uncovered(ctx, &p) > 0
 	if !needsApproval && bound.useLimit(ctx, c.Offset.today(ctx), c.Amount) {
 		p.Status = payment.Approved
 	}

@@ -307,7 +307,7 @@ func (c *postingContext) checkStop(a *ledger.Account, side ledger.Amount) error 
 // loan does. That is so only under settings.StrictScreening. It is never so for an account bound to the bank, where a
 // debit only records money that has arrived.
 func (c *postingContext) debitIsLoan(a *ledger.Account) bool {
-	return !MirrorsBank(c.ctx, c.ledger, a.ID) && settings.StrictScreening.Of(c.ctx)
+	return !MirrorsBank(c.ctx, c.ledger, a.ID) && !settings.WasOff(c.ctx, settings.LegacyStrictScreening)
 }
 
 // splitsOf converts postings to splits, which identify each account by the index of its leg. Legs are in the order in

@@ -81,7 +81,7 @@ func unclaimedPayout(v *console.Visit, customer string, amount ledger.Amount, cu
 		Request: console.Post("/api/v1/assetsTransaction/WithdrawAsset", body{"customerId": customer, "userId": wire.ID(store.ID(v.Actor().ID))}),
 		Button:  "Request the payout", Done: "<b>Requested the payout.</b>", Refused: "Not requested",
 	}
-	if settings.UnclaimedTokensTakeTwo.On(v.View) {
+	if !settings.WasBelowLevel(v.View, 5 /* UnclaimedTokensTakeTwo */) {
 		ask.Question = "The customer has not ordered this payout. It needs approval, whatever its amount."
 	}
 	return ask

@@ -56,12 +56,5 @@ func TestTheReferenceOfSettingsIsCurrent(t *testing.T) {
 			p.row(code(shownName(s)), s.Danger())
 		}
 	}
-	p.printf("\nWhile `COFFER_DUAL_CONTROL_STRICT` is 1, so do these.\n")
-	p.table("setting", "why")
-	for _, s := range all {
-		if s.StrictDanger() != "" {
-			p.row(code(shownName(s)), s.StrictDanger())
-		}
-	}
 	p.expectIn(t, "settings.md")
 }

@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/settings"
 	"coffer/http/admin"
 )
 
@@ -119,7 +118,7 @@ func (w *world) finalize() {
 	}
 	w.set("COFFER_PAYOUTS_WITHOUT_ADDRESS", "0")
 	w.set("VAULTSPAY_RATE_LIMIT_NO_TOKEN", "30")
-	w.set("COFFER_GUARD_LEVEL", strconv.Itoa(settings.MaxGuardLevel))
+	w.set("COFFER_GUARD_LEVEL", strconv.Itoa(6))
 	w.hasGuards = true
 	w.meetings.noteOnAllOpen(upgrades)
 	w.withShop((*shop).awaitLegacyWebhooks)

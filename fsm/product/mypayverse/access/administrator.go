@@ -14,7 +14,7 @@ import (
 // administrator counts too: they are recognized by having let somebody in without ever having had a role in the customer.
 func administratorBehind(r store.Reader, customer, user store.ID) store.ID {
 	line := lineOf(r, customer, user)
-	if len(line) == 0 || !settings.AdministratorsTakeTwo.InProduction(r) {
+	if len(line) == 0 || !(settings.InProduction(r) && !settings.WasBelowLevel(r, 6 /* AdministratorsTakeTwo */)) {
 		return ""
 	}
 	first := line[len(line)-1]

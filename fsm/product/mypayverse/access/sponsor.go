@@ -96,26 +96,3 @@ func mayAdmitTogether(r store.Reader, customer, one, other store.ID) bool {
 	}
 	return !identity.SamePerson(r, one, other) && (administers(r, one) || administers(r, other) || independent(r, customer, one, other))
 }
-
-// GuardOff is the kind of the alarms of GuardsOff.
-const GuardOff = "guard_off"
-
-// GuardsOff raises a standing alarm for each guard that is off in a production ledger with customers.
-func GuardsOff(r store.Reader) (alarms []fsm.Alarm) {
-	used, _ := store.Collect(identity.Partners(r, identity.MyPayVerse, nil), 1)
-	if len(used) == 0 || settings.Mode.Of(r) != settings.Production {
-		return nil
-	}
-	note := func(on bool, name, danger string) {
-		remedy := "; run coffer settings set " + name + " 1"
-		if store.VersionOf(r) < 2 {
-			remedy += ", once the upgrade is finalized with coffer cluster finalize-upgrade"
-		}
-		if !on {
-			alarms = append(alarms, fsm.Alarm{Kind: GuardOff, Node: name, Reason: danger + remedy})
-		}
-	}
-	note(settings.MyPayVerseMFA.Of(r), settings.MyPayVerseMFA.Name, "a password without a second factor is enough to pay out of the hot wallets of MyPayVerse")
-	note(settings.MyPayVerseIndependent.Of(r), settings.MyPayVerseIndependent.Name, "the owner of a MyPayVerse customer can approve their own payouts by using a second account")
-	return alarms
-}

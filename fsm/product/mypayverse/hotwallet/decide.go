@@ -55,7 +55,7 @@ func Decide(ctx *fsm.Context, d Decision) (Transaction, error) {
 // mayHavePaidUnseen reports whether a transaction that the books have forgotten may have paid an unsigned payout.
 // Nobody may reject a payout then, just as nobody may cancel one, because its remark could not warn them yet.
 func (c Customer) mayHavePaidUnseen(r store.Reader) bool {
-	return c.Pause.Unread && settings.CheckPayouts.Of(r)
+	return c.Pause.Unread && !settings.WasOff(r, settings.LegacyCheckPayouts)
 }
 
 // Cancel ends an unsigned payout. For a signed one it asks for a filler, and a block decides.

@@ -141,7 +141,7 @@ func (c Update) approveCredit(ctx *fsm.Context, a *Account) error {
 	ctx.NoteObject(fsm.Object{Kind: fsm.AccountKind, ID: string(a.Wallet), Fields: []fsm.Field{
 		{Name: "credit limit", Before: money.Text(before, a.Currency), Value: money.Text(c.CreditLimit, a.Currency), Changes: true},
 	}})
-	if c.CreditLimit <= before || !settings.CredentialsTakeTwo.InProduction(ctx) {
+	if c.CreditLimit <= before || !(settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* CredentialsTakeTwo */)) {
 		return nil
 	}
 	return UpdateAccount.AgreedByStaff(ctx, c, fmt.Sprint("account ", c.Account, " ", c.CreditLimit, " ", c.Status))

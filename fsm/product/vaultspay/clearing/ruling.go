@@ -87,7 +87,7 @@ func decideDispute(ctx *fsm.Context, c Ruling) (Dispute, error) {
 // requireSecondPerson asks for an approver among staff, or else for another credential than the one that opened the dispute.
 func (c Ruling) requireSecondPerson(ctx *fsm.Context, d *Dispute) error {
 	switch {
-	case settings.CredentialsTakeTwo.InProduction(ctx):
+	case (settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* CredentialsTakeTwo */)):
 		return DecideDispute.AgreedByStaff(ctx, c, fmt.Sprint("dispute ", c.Dispute, " ", c.Status))
 	case ctx.Actor.ID == d.OpenedBy:
 		return identity.ErrSecondPerson

@@ -38,7 +38,7 @@ func needsApprover(ctx *fsm.Context, scopes []string) bool {
 
 // approveCredential asks for the approver of a new credential.
 func approveCredential(ctx *fsm.Context, wanted identity.WantedKey) error {
-	if !settings.CredentialsTakeTwo.InProduction(ctx) {
+	if !(settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* CredentialsTakeTwo */)) {
 		return nil
 	}
 	return identity.RequireKeyApproval(ctx, wanted)
@@ -60,7 +60,7 @@ var ErrFirstCredential = identity.ErrScopeMissing.With(fsm.Text("field", "scope"
 // RefuseFirst returns ErrFirstCredential if the first credential acts. Each command that lets money leave an account, hands
 // out a card or its data, or books a message of the card network calls it first.
 func RefuseFirst(ctx *fsm.Context) error {
-	if settings.CredentialsTakeTwo.InProduction(ctx) && store.ID(ctx.Actor.ID) == Founded(ctx).Key {
+	if (settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* CredentialsTakeTwo */)) && store.ID(ctx.Actor.ID) == Founded(ctx).Key {
 		return ErrFirstCredential
 	}
 	return nil

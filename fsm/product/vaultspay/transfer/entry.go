@@ -132,7 +132,7 @@ func decideEntry(ctx *fsm.Context, c Decision) (Entry, error) {
 	if !ok || ctx.Actor.Kind != fsm.Key {
 		return Entry{}, ErrNoEntry
 	}
-	if c.Approve && settings.CredentialsTakeTwo.InProduction(ctx) {
+	if c.Approve && (settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* CredentialsTakeTwo */)) {
 		if err := DecideEntry.AgreedByStaff(ctx, c, fmt.Sprint("entry ", c.Entry)); err != nil {
 			return Entry{}, err
 		}

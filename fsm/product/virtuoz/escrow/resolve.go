@@ -123,7 +123,7 @@ func (c *Contract) Proposed() (r Resolution, waits bool) {
 // settings.DisputesTakeTwo, because an officer could be a party under another address.
 func (c *Contract) Deciders(r store.Reader) int {
 	people := asset.People(r, c.Terms.Amount, c.Terms.Currency)
-	if settings.DisputesTakeTwo.InProduction(r) {
+	if settings.InProduction(r) && !settings.WasBelowLevel(r, 6 /* DisputesTakeTwo */) {
 		return max(people, 2)
 	}
 	return people

@@ -35,7 +35,7 @@ func (t *Transaction) Staleness(r store.Reader) Staleness {
 }
 
 func (t *Transaction) isStale(r store.Reader) bool {
-	return t.Staleness(r) != "" && settings.ApprovalsBind.On(r)
+	return t.Staleness(r) != "" && !settings.WasBelowLevel(r, 5 /* ApprovalsBind */)
 }
 
 // markTwins tells the waiting manual entries of a customer that a deposit or a reversal has done what they would do.
@@ -73,7 +73,7 @@ func isDebitedByHand(r store.Reader, line *payment.Unmatched) bool {
 	if !found {
 		entry, _ = byExternal.Get(r, store.Text(line.BanksID()))
 	}
-	return entry.Type == ManualDebit && entry.Status == Posted && settings.ApprovalsBind.On(r)
+	return entry.Type == ManualDebit && entry.Status == Posted && !settings.WasBelowLevel(r, 5 /* ApprovalsBind */)
 }
 
 // TryApproval returns what the approval of a pending manual entry would do now, and keeps nothing of it.

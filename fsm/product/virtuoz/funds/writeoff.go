@@ -14,7 +14,9 @@ import (
 // Under settings.WriteOffsTakeTwo, two members of staff must send the same request for either.
 
 // WriteOffTakesTwo reports whether a reversal, or a match that settles a payout, needs two members of staff.
-func WriteOffTakesTwo(r store.Reader) bool { return settings.WriteOffsTakeTwo.InProduction(r) }
+func WriteOffTakesTwo(r store.Reader) bool {
+	return (settings.InProduction(r) && !settings.WasBelowLevel(r, 6 /* WriteOffsTakeTwo */))
+}
 
 // agreeOnWriteOff counts the actor for a write-off, and reports whether it may happen now. The caller stores the transaction.
 func (t *Transaction) agreeOnWriteOff(ctx *fsm.Context, what string, needed *rbac.Permission) (isAgreed bool, err error) {

@@ -20,7 +20,7 @@ const unaddressedVersion = 4
 // that only lack details come last, in a batch of their own, so that a bank which refuses that holds up no other payout.
 func choose(v *store.View, trial *bankfile.Batch, format string) (unfit []bankfile.Unfit) {
 	var lacking []bankfile.Payout
-	if trial.Version >= unaddressedVersion && settings.PayoutsWithoutAddress.Of(v) {
+	if trial.Version >= unaddressedVersion && settings.WasOff(v, settings.LegacyPayoutsWithoutAddress) {
 		trial.Payouts = slices.DeleteFunc(trial.Payouts, func(p bankfile.Payout) bool {
 			lacks := trial.LacksDetails(format, &p)
 			if lacks {

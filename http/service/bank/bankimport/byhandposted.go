@@ -31,7 +31,7 @@ type postedDeposits struct {
 }
 
 func (p *planner) doubtPostedDeposits(d *newDeposits) {
-	if !settings.EntriesCountOnce.On(p.view) {
+	if settings.WasBelowLevel(p.view, 6 /* EntriesCountOnce */) {
 		return
 	}
 	amounts := map[string]map[ledger.Amount]bool{} // by currency
@@ -203,7 +203,7 @@ func (p *planner) unstatedNear(currency string, day payment.Day) (found []book.U
 // creditsNamedAccount reports whether a transaction has brought money from the bank to the account that a credit names.
 // A line that also names that transaction is probably its money, even with another amount.
 func (f *transactionFinder) creditsNamedAccount(height uint64, it *item) bool {
-	if it.named == nil || it.amount() <= 0 || !settings.EntriesCountOnce.On(f.view) {
+	if it.named == nil || it.amount() <= 0 || settings.WasBelowLevel(f.view, 6 /* EntriesCountOnce */) {
 		return false
 	}
 	account := payment.HolderOfReference(f.view, f.bank.Tenant, it.named.reference)

@@ -24,8 +24,8 @@ func (j *job) askPermit() error {
 	err := j.view(func(v *store.View) error {
 		var isAsked bool
 		wanted.Plan, isAsked = payment.PlanOf(v, wanted, v.Applied().Time)
-		needsTwo = settings.WantsTwoStrictly(v)
-		needsPlan = wanted.Plan != "" || !isAsked && settings.ApprovalsBind.On(v)
+		needsTwo = (settings.DualControl.Of(v) && !settings.WasOff(v, settings.LegacyStrictDualControl))
+		needsPlan = wanted.Plan != "" || !isAsked && !settings.WasBelowLevel(v, 5 /* ApprovalsBind */)
 		return nil
 	})
 	if err != nil || !needsTwo {

@@ -25,7 +25,7 @@ type importRules struct {
 }
 
 func importRulesOf(r store.Reader, l *list.List, before *screening.Version) importRules {
-	rules := importRules{countsNarrowed: store.VersionOf(r) >= 4, refusesOlder: settings.StrictScreening.Of(r)}
+	rules := importRules{countsNarrowed: store.VersionOf(r) >= 4, refusesOlder: !settings.WasOff(r, settings.LegacyStrictScreening)}
 	hash := l.SHA256()
 	for number := uint64(1); number < before.Number && l.Format != list.Own; number++ {
 		if earlier, _ := screening.VersionOf(r, before.List, number); earlier.SHA256 == hash {

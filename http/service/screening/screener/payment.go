@@ -29,7 +29,7 @@ func (r *reading) addPayment(s *subject) {
 		s.add(r.payeeName(s, to.Name, to.Birth))
 		s.add(Name{Field: "provider", Name: to.Provider, Type: list.Company})
 		s.add(Name{Field: textField, Name: r.text(w.Terms.Note)})
-		if w.Transfer != "" && settings.TravelRuleScreened.On(r.view) {
+		if w.Transfer != "" && !settings.WasBelowLevel(r.view, 5 /* TravelRuleScreened */) {
 			r.addRecord(s, w.Transfer)
 		}
 		return
