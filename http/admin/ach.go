@@ -24,7 +24,7 @@ func (a *area) achRoutes() []api.Route {
 			Summary: "How the bank knows the sender of NACHA files", Auth: auth, Rejections: holder.And(errNoACHProfile), Words: achCodes,
 		}),
 		api.Post("/payments/ach", a.setACHProfile, api.Spec{
-			Summary: "Set how the bank knows the sender of NACHA files", Auth: auth, Version: payment.SetACH.Since,
+			Summary: "Set how the bank knows the sender of NACHA files", Auth: auth,
 			Rejections: payment.SetACH.Rejects.And(holder...), Words: achCodes,
 		}),
 	}

@@ -55,10 +55,10 @@ func (a *area) approvalRoutes() []api.Route {
 		api.Post("/approvals/reject", a.decider(approval.RejectDanger), api.Spec{Summary: "End the wish of another operator", Auth: auth, Rejections: decisions}),
 		api.Get("/approvals/{id}", a.showApproval, api.Spec{Summary: "One request, with each line of its bank file", Auth: auth, Rejections: fsm.Rejections{approval.ErrNotFound}}),
 		api.Post("/approvals/withdraw", a.decider(approval.WithdrawWish), api.Spec{
-			Summary: "End one's own request", Auth: auth, Version: approval.CardVersion, Rejections: approval.WithdrawWish.Rejects,
+			Summary: "End one's own request", Auth: auth, Rejections: approval.WithdrawWish.Rejects,
 		}),
 		api.Post("/approvals/renew", a.decider(approval.RenewWish), api.Spec{
-			Summary: "Ask anew for a stale request", Auth: auth, Version: approval.CardVersion, Rejections: approval.RenewWish.Rejects, Acts: acts, Words: wordsFor(acts),
+			Summary: "Ask anew for a stale request", Auth: auth, Rejections: approval.RenewWish.Rejects, Acts: acts, Words: wordsFor(acts),
 		}),
 		api.Post("/approvals/alone", a.alone, api.Spec{
 			Summary: "Raise an alarm, and decide alone an hour later", Auth: auth, Rejections: approval.PrepareAlone.Rejects.And(errNoReason),

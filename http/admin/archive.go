@@ -35,7 +35,7 @@ var archiveCodes = api.Codes{
 
 func (a *area) archiveRoutes() []api.Route {
 	spec := func(summary string, rejections ...*fsm.Rejection) api.Spec {
-		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 2, Rejections: rejections}
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Rejections: rejections}
 	}
 	run := spec("Archive what is permitted, and tell each step in a line of JSON", errNoArchiveDir)
 	run.Media, run.NoDryRun = []string{linesMedia}, true

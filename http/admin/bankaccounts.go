@@ -48,10 +48,10 @@ func (a *area) bankAccountRoutes() []api.Route {
 		// It reads the node's local state, so that a command reports the lack of a leader for its own request.
 		api.Get("/payments/accounts", bankAccounts, api.Spec{Summary: "The bank accounts of a ledger", Auth: api.Require(operator), Read: fsm.Stale}),
 		api.Post("/payments/retire", a.retire, api.Spec{
-			Summary: "End the payouts from a bank account", Auth: api.Require(operator), Version: book.Retire.Since, Rejections: book.Retire.Rejects,
+			Summary: "End the payouts from a bank account", Auth: api.Require(operator), Rejections: book.Retire.Rejects,
 		}),
 		api.Post("/payments/unbind", a.unbind, api.Spec{
-			Summary: "Remove a bank account that was never used", Auth: api.Require(operator), Version: book.Unbind.Since, Rejections: book.Unbind.Rejects,
+			Summary: "Remove a bank account that was never used", Auth: api.Require(operator), Rejections: book.Unbind.Rejects,
 		}),
 	}
 }

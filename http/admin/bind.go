@@ -20,7 +20,7 @@ import (
 
 func (a *area) bindRoute() api.Route {
 	return api.Post("/payments/bind", a.bind, api.Spec{
-		Summary: "Give a ledger a bank account, or change its terms", Auth: api.Require(operator), Version: book.BankVersion, Rejections: book.Bind.Rejects,
+		Summary: "Give a ledger a bank account, or change its terms", Auth: api.Require(operator), Rejections: book.Bind.Rejects,
 	})
 }
 

@@ -18,7 +18,7 @@ import (
 func (a *area) bookRoutes() []api.Route {
 	prover := &books.Prover{Services: a.Services}
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
-		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 2, Follows: true, Rejections: rejections.And(book.ErrNoLedger)}
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Follows: true, Rejections: rejections.And(book.ErrNoLedger)}
 	}
 	report := spec("A report of the books as a file", books.Rejections.And(book.ErrNoAccount, books.ErrUnsuitable))
 	report.Media = []string{"text/plain", "application/json", "text/csv", "application/xml", "application/pdf"}

@@ -39,7 +39,7 @@ func (a *area) exportRoutes() []api.Route {
 			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten, link.ErrBatchState, payment.ErrRequeued),
 		}),
 		api.Post("/payouts/requeue", a.requeueBatch, api.Spec{
-			Summary: "Return the payouts of a file that the bank has refused to the queue", Auth: auth, Version: payment.RequeueVersion,
+			Summary: "Return the payouts of a file that the bank has refused to the queue", Auth: auth,
 			Rejections: payment.RequeueBatch.Rejects.And(holder...),
 		}),
 		api.Get("/payouts/trial", a.trialFile, api.Spec{
@@ -49,10 +49,10 @@ func (a *area) exportRoutes() []api.Route {
 			Summary: "The payouts that the last export could not write, with the causes", Auth: auth, Rejections: holder,
 		}),
 		api.Post("/payouts/fail", a.failLeftOut, api.Spec{
-			Summary: "Give back the money of a payout that was left out", Auth: auth, Version: 3, Rejections: payment.FailLeftOut.Rejects.And(holder...),
+			Summary: "Give back the money of a payout that was left out", Auth: auth, Rejections: payment.FailLeftOut.Rejects.And(holder...),
 		}),
 		api.Post("/payouts/address", a.supplyAddress, api.Spec{
-			Summary: "Give the payee of a payout an address", Auth: auth, Version: payment.SupplyAddress.Since,
+			Summary: "Give the payee of a payout an address", Auth: auth,
 			Rejections: payment.SupplyAddress.Rejects.And(holder...), Words: addressCodes,
 		}),
 		api.Get("/payouts/pause", a.pause, api.Spec{

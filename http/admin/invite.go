@@ -23,7 +23,7 @@ type Invitation struct {
 
 func (a *area) inviteRoute() api.Route {
 	return api.Post("/user/invite", a.invite, api.Spec{
-		Summary: "Open an account with a role, and make the link at which its owner chooses a password", Auth: api.Require(operator), Version: 4,
+		Summary: "Open an account with a role, and make the link at which its owner chooses a password", Auth: api.Require(operator),
 		Rejections: identity.Invite.Rejects.And(identity.ErrEmailTaken),
 	})
 }

@@ -10,7 +10,7 @@ import (
 
 func (a *area) currencyRoute() api.Route {
 	return api.Post("/ledgers/{name}/currencies", a.defineCurrency, api.Spec{
-		Summary: "Define a currency of a ledger's own", Auth: api.Require(operator), Version: 3, Status: http.StatusCreated, Rejections: book.DefineCurrencyIn.Rejects,
+		Summary: "Define a currency of a ledger's own", Auth: api.Require(operator), Status: http.StatusCreated, Rejections: book.DefineCurrencyIn.Rejects,
 	})
 }
 

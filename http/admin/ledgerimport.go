@@ -19,7 +19,7 @@ var importCodes = api.Codes{
 
 func (a *area) importRoutes() []api.Route {
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
-		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 2, Rejections: rejections}
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Rejections: rejections}
 	}
 	step := spec("Take a step of an import, or try it with dryRun", book.ImportStep.Rejects)
 	step.BodyLimit = api.MaxCommand

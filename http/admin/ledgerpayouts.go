@@ -19,18 +19,18 @@ import (
 
 func (a *area) ledgerPayoutRoutes() []api.Route {
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
-		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: book.BankVersion, Rejections: rejections.And(payment.ErrPaused, payment.ErrNoRestore), Words: decisionCodes}
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Rejections: rejections.And(payment.ErrPaused, payment.ErrNoRestore), Words: decisionCodes}
 	}
 	return []api.Route{
 		api.Post("/payouts/approve", a.decidePayout(book.ApprovePayout), spec("Let a ledger's payout above the daily limit, or a revived payout, go to the bank", book.ApprovePayout.Rejects)),
 		api.Post("/payouts/reject", a.decidePayout(book.RejectPayout), spec("Cancel a ledger's payout that is in no batch yet, or a revived payout", book.RejectPayout.Rejects)),
 		api.Post("/payouts/approve-restored", a.confirmAllRevived, api.Spec{
 			Summary: "Let the payouts that a restore has revived go to the bank", Auth: api.Require(operator),
-			Version: payment.DecideRevived.Since, Rejections: payment.DecideRevived.Rejects, Words: revivalCodes,
+			Rejections: payment.DecideRevived.Rejects, Words: revivalCodes,
 		}),
 		api.Post("/payments/reference", a.enterReference, api.Spec{
 			Summary: "Enter a pay-in reference again that a restore has lost", Auth: api.Require(operator),
-			Version: payment.EnterReference.Since, Rejections: payment.EnterReference.Rejects, Words: referenceCodes,
+			Rejections: payment.EnterReference.Rejects, Words: referenceCodes,
 		}),
 	}
 }

@@ -26,7 +26,7 @@ var ledgerCodes = api.Codes{
 
 func (a *area) ledgerRoutes() []api.Route {
 	spec := func(summary string, status int, rejections fsm.Rejections) api.Spec {
-		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 2, Status: status, Rejections: rejections}
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Status: status, Rejections: rejections}
 	}
 	return []api.Route{
 		api.Post("/ledgers", a.createLedger, spec("Create a ledger with a key that reads, writes and closes", http.StatusCreated, book.Create.Rejects)),

@@ -34,12 +34,10 @@ var linkCodes = api.Codes{
 
 func (a *area) linkRoutes() []api.Route {
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
-		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 3, Rejections: rejections.And(holderRejections...).And(link.ErrNoLink)}
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Rejections: rejections.And(holderRejections...).And(link.ErrNoLink)}
 	}
 	set := spec("Replace all values of the link to a bank", link.Set.Rejects.And(errLinkNotReady))
 	set.BodyLimit = 4 * link.MaxBankKey
-	dismiss := spec("End the wait of a file that is held or refused", link.Dismiss.Rejects)
-	dismiss.Version = link.Dismiss.Since
 	return []api.Route{
 		api.Get("/link", a.linkStatus, spec("The state of the link to a bank, its batches and its files", nil)),
 		api.Post("/link/set", a.setLink, set),
@@ -48,7 +46,7 @@ func (a *area) linkRoutes() []api.Route {
 		api.Post("/link/run", a.runLink, spec("Ask the leader to send and fetch now", link.Run.Rejects)),
 		api.Get("/link/run", a.linkRun, spec("Whether the leader has done that", fsm.Rejections{link.ErrStopped, errLinkDown})),
 		api.Post("/link/accept", a.acceptFile, spec("Allow the import of a file that is held", link.Accept.Rejects)),
-		api.Post("/link/dismiss", a.dismissFile, dismiss),
+		api.Post("/link/dismiss", a.dismissFile, spec("End the wait of a file that is held or refused", link.Dismiss.Rejects)),
 		api.Post("/link/resend", a.resendBatch, spec("Send a batch once more", link.Resend.Rejects)),
 	}
 }

@@ -23,7 +23,7 @@ var reopeningCodes = api.Codes{
 func (a *area) reopenRoute() api.Route {
 	return api.Post("/payments/reopen", a.reopenLine, api.Spec{
 		Summary: "Let a dismissed line wait again; no balance changes", Auth: api.Require(operator),
-		Version: payment.ReopenLine.Since, Rejections: payment.ReopenLine.Rejects.And(payment.ErrNoUnmatched, errLineWaits, errLineAmbiguous), Words: reopeningCodes,
+		Rejections: payment.ReopenLine.Rejects.And(payment.ErrNoUnmatched, errLineWaits, errLineAmbiguous), Words: reopeningCodes,
 	})
 }
 

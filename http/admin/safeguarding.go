@@ -12,7 +12,7 @@ import (
 
 func (a *area) safeguardingRoute() api.Route {
 	return api.Get("/books/safeguarding", a.safeguarding, api.Spec{
-		Summary: "The banks' balances against what is owed, as a file", Auth: api.Require(operator), Version: 2,
+		Summary: "The banks' balances against what is owed, as a file", Auth: api.Require(operator),
 		Rejections: books.Rejections, Media: []string{"text/plain", "application/json", "text/csv"},
 	})
 }

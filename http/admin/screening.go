@@ -35,7 +35,7 @@ var screeningCodes = api.Codes{
 
 func (a *area) screeningRoutes() []api.Route {
 	spec := func(summary string, rejections ...*fsm.Rejection) api.Spec {
-		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: screening.Since, Rejections: rejections}
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Rejections: rejections}
 	}
 	importing := spec("Import the files of a sanctions list", screener.ImportRejections...)
 	importing.BodyLimit = api.MaxBodyLimit

@@ -18,9 +18,9 @@ func (a *area) tokenRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/tokens", a.token, api.Spec{Summary: "Let one more node join", Auth: auth, Rejections: fsm.CreateToken.Rejects.And(ErrNoPort)}),
 		api.Get("/tokens", a.openTokens, api.Spec{Summary: "The join tokens that no node has used", Auth: auth}),
-		api.Post("/tokens/revoke", a.revokeToken, api.Spec{Summary: "End a join token", Auth: auth, Version: 5, Rejections: fsm.RevokeToken.Rejects}),
+		api.Post("/tokens/revoke", a.revokeToken, api.Spec{Summary: "End a join token", Auth: auth, Rejections: fsm.RevokeToken.Rejects}),
 		api.Post("/cluster/add", a.addMembers, api.Spec{
-			Summary: "Plan nodes that join and get their votes by themselves", Auth: auth, Version: 5, Rejections: fsm.AddMembers.Rejects,
+			Summary: "Plan nodes that join and get their votes by themselves", Auth: auth, Rejections: fsm.AddMembers.Rejects,
 		}),
 	}
 }

@@ -1,18 +1,9 @@
 package contract
 
 import (
-	"archive/tar"
-	"bytes"
-	"compress/gzip"
-	"errors"
-	"io"
 	"net/http"
-	"os"
-	"path/filepath"
-	"strings"
 	"testing"
 
-	"coffer/fsm"
 	"coffer/fsm/product/mypayverse/access"
 	"coffer/http/api"
 )
@@ -38,27 +29,6 @@ func walkPersonFactors(t *testing.T, c *apiContract) {
 	}
 }
 
-// walkUnfinalized sends every route of a later version to a ledger that b52b99c has written.
-func walkUnfinalized(t *testing.T, c *apiContract) {
-	const release = "../../testdata/releases/b52b99c/"
-	lines, err := os.ReadFile(release + "environment.txt")
-	dir, environment := t.TempDir(), map[string]string{"AEVION_ENV": "production"}
-	if err := errors.Join(err, untar(release+"stopped.tar.gz", dir)); err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(string(lines)) {
-		name, value, _ := strings.Cut(strings.TrimSpace(line), "=")
-		environment[name] = value
-	}
-	r := &apiRoad{t: t, contract: c, node: startAPIIn(t, dir, environment)}
-	for _, e := range c.reached() {
-		if e.route.Spec.Version > fsm.FirstVersion {
-			request, body := r.requestOf(e, "")
-			r.refused(e, request, body, api.CodeNotFinalized)
-		}
-	}
-}
-
 // requestOf is the success of an endpoint with another credential. It signs nobody up.
 func (r *apiRoad) requestOf(e *endpoint, authorization string) (*http.Request, string) {
 	sent := r.contract.good[e]
@@ -69,32 +39,4 @@ func (r *apiRoad) requestOf(e *endpoint, authorization string) (*http.Request, s
 	request.Header, request.Host = sent.header.Clone(), sent.header.Get("Host")
 	request.Header.Set("Authorization", authorization)
 	return request, sent.body
-}
-
-func untar(path, dir string) error {
-	packed, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
-	plain, err := gzip.NewReader(bytes.NewReader(packed))
-	if err != nil {
-		return err
-	}
-	for archive := tar.NewReader(plain); ; {
-		header, err := archive.Next()
-		if errors.Is(err, io.EOF) {
-			return nil
-		} else if err != nil {
-			return err
-		}
-		content, err := io.ReadAll(archive)
-		if name := filepath.Join(dir, header.Name); header.Typeflag == tar.TypeDir {
-			err = errors.Join(err, os.MkdirAll(name, 0o700))
-		} else {
-			err = errors.Join(err, os.WriteFile(name, content, 0o600))
-		}
-		if err != nil {
-			return err
-		}
-	}
 }

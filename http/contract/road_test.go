@@ -25,7 +25,6 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"roles":       walkRoles,
 		"permissions": walkPermissions,
 		"factors":     walkPersonFactors,
-		"unfinalized": walkUnfinalized,
 		"inputs":      walkMemberInputs,
 		"filters":     walkFilters,
 		"bodies":      walkBodies,

@@ -31,14 +31,14 @@ func (a *area) bankRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/accounts/{name}/bank-reference", a.bankReference, api.Spec{
 			Summary: "Tell where and with which reference to pay into an account", Operation: "getBankReference", Description: referenceDescription,
-			Scope: book.BookLines, Version: book.BankVersion, Rejections: book.GiveReference.Rejects,
+			Scope: book.BookLines, Rejections: book.GiveReference.Rejects,
 		}),
 		api.Get("/bank/reconciliation", a.reconciliation, api.Spec{
 			Summary: "Compare the bank's balance with the books at the end of a day", Operation: "getReconciliation",
 			Description: "bank = books + unmatched + inTransit + difference, and books = owed + own.\n\n" +
 				"If the ledger has several bank accounts, bankAccounts lists them. The figures are then the sums over those that hold " +
 				"customers' money, and owed is the ledger's. Differences can cancel out in a sum, so check the difference of each bank account.",
-			Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, ledger.ErrNotReady},
+			Rejections: fsm.Rejections{book.ErrNoBank, ledger.ErrNotReady},
 		}),
 	}
 }

@@ -15,7 +15,6 @@ func (a *area) bankAccountRoutes() []api.Route {
 		Summary: "List the ledger's bank accounts, the oldest first", Operation: "listBankAccounts",
 		Description: "An operator adds a bank account with coffer payment bind, and retires it with coffer payment retire. The list has no " +
 			"pages, and is empty if the ledger has no bank account.",
-		Version: payment.BankAccountsVersion,
 	})}
 }
 

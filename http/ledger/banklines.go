@@ -67,15 +67,15 @@ func (a *area) lineRoutes() []api.Route {
 	return []api.Route{
 		api.Get("/bank/lines", a.bankLines, api.Spec{
 			Summary: "List the lines of the bank's statements in the order of their import", Operation: "listBankLines", Description: linesDescription,
-			Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrUnknownBank},
+			Rejections: fsm.Rejections{book.ErrNoBank, book.ErrUnknownBank},
 		}),
 		api.Get("/bank/lines/{id}", a.bankLine, api.Spec{
-			Summary: "Show a line of a statement", Operation: "getBankLine", Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrNoLine},
+			Summary: "Show a line of a statement", Operation: "getBankLine", Rejections: fsm.Rejections{book.ErrNoBank, book.ErrNoLine},
 		}),
 		api.Post("/bank/lines/{id}/book", a.bookLine, api.Spec{
 			Summary: "Book an unmatched line, or match it with a transaction", Operation: "bookBankLine",
 			Description: bookLineDescription,
-			Scope:       book.BookLines, Version: book.BankVersion, Rejections: bookingRejections,
+			Scope:       book.BookLines, Rejections: bookingRejections,
 		}),
 	}
 }

@@ -27,7 +27,7 @@ func (a *area) holdRoutes() []api.Route {
 		}),
 		api.Post("/holds/{id}/adjust", a.adjustHold, api.Spec{
 			Summary: "Change the amount or the expiry of a hold", Operation: "adjustHold", Description: "A raise is judged like a new hold of the difference.",
-			Version: 3, Rejections: book.AdjustHold.Rejects,
+			Rejections: book.AdjustHold.Rejects,
 		}),
 		api.Post("/holds/{id}/release", a.releaseHold, api.Spec{Summary: "Free what remains of a hold", Operation: "releaseHold", Rejections: book.ReleaseHold.Rejects}),
 		api.Get("/holds/{id}", a.hold, api.Spec{Summary: "Show a hold", Operation: "getHold", Rejections: fsm.Rejections{ledger.ErrNoHold}}),

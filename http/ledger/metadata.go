@@ -20,14 +20,14 @@ const mergeDescription = "The body has the pairs that change, and null removes o
 func (a *area) accountMetadataRoute() api.Route {
 	return api.Patch("/accounts/{name}/metadata", a.annotateAccount, api.Spec{
 		Summary: "Merge pairs into the metadata of an account", Operation: "mergeAccountMetadata", Description: mergeDescription,
-		Version: 3, Pairs: true, Rejections: fsm.Rejections{book.ErrReadOnly, book.ErrNoAccount, book.ErrInvalid},
+		Pairs: true, Rejections: fsm.Rejections{book.ErrReadOnly, book.ErrNoAccount, book.ErrInvalid},
 	})
 }
 
 func (a *area) transactionMetadataRoute() api.Route {
 	return api.Patch("/transactions/{id}/metadata", a.annotateTransaction, api.Spec{
 		Summary: "Merge pairs into the metadata of a transaction", Operation: "mergeTransactionMetadata", Description: mergeDescription,
-		Version: 3, Pairs: true, Rejections: fsm.Rejections{book.ErrReadOnly, book.ErrNoTransaction, book.ErrInvalid},
+		Pairs: true, Rejections: fsm.Rejections{book.ErrReadOnly, book.ErrNoTransaction, book.ErrInvalid},
 	})
 }
 

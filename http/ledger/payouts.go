@@ -31,17 +31,17 @@ func (a *area) payoutRoutes() []api.Route {
 				"Its debit stays unmatched as payout_lost until it has been ordered again. If the amount or the payee's account differs " +
 				"from the XML file that was sent, the order gets reference_conflict. Until coffer payment resume has run, do not use an old reference for a new " +
 				"payout. No payout can be cancelled during that time.",
-			Scope: book.Pay, Version: book.BankVersion, Status: http.StatusCreated, Repeats: true, Rejections: book.OrderPayout.Rejects.And(payment.ErrPayeeCorrected),
+			Scope: book.Pay, Status: http.StatusCreated, Repeats: true, Rejections: book.OrderPayout.Rejects.And(payment.ErrPayeeCorrected),
 		}),
 		api.Post("/payouts/{id}/cancel", a.cancelPayout, api.Spec{
-			Summary: "Take back a payout that is in no batch yet", Operation: "cancelPayout", Scope: book.Pay, Version: book.BankVersion, Rejections: book.CancelPayout.Rejects,
+			Summary: "Take back a payout that is in no batch yet", Operation: "cancelPayout", Scope: book.Pay, Rejections: book.CancelPayout.Rejects,
 		}),
 		api.Get("/payouts/{id}", a.payout, api.Spec{
-			Summary: "Show a payout", Operation: "getPayout", Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, payment.ErrNoPayout},
+			Summary: "Show a payout", Operation: "getPayout", Rejections: fsm.Rejections{book.ErrNoBank, payment.ErrNoPayout},
 		}),
 		api.Get("/payouts", a.payouts, api.Spec{
 			Summary: "List payouts, the oldest first", Operation: "listPayouts", Description: "metadata.NAME=value chooses by metadata.",
-			Prefixed: metadataPrefix, Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrNoAccount, book.ErrUnknownBank},
+			Prefixed: metadataPrefix, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrNoAccount, book.ErrUnknownBank},
 		}),
 	}
 }

@@ -17,11 +17,9 @@ import (
 	"coffer/store"
 )
 
-// screeningSpec adds to a route's spec what all screening routes need: the scope screening, and the first state-machine version
-// that has screening.
+// screeningSpec adds to a route's spec the scope that all screening routes need.
 func screeningSpec(spec api.Spec) api.Spec {
 	spec.Scope = book.Screen
-	spec.Version = screening.Since
 	return spec
 }
 

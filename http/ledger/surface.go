@@ -122,7 +122,6 @@ func part(tag string, routes ...[]api.Route) api.Area {
 	for i := range a.Routes {
 		spec := &a.Routes[i].Spec
 		spec.Auth = api.Require(scheme).Refusing(identity.KeyRejections...)
-		spec.Version = max(spec.Version, 2)
 		if first, _, _ := strings.Cut(a.Routes[i].Pattern[1:], "/"); spec.NotFound == nil && strings.Contains(a.Routes[i].Pattern, "{") {
 			spec.NotFound = unknownInPath[first]
 		}

@@ -70,7 +70,7 @@ func (a *area) testRoutes() []api.Route {
 			Summary: "Move money between two of the ledger's bank accounts, and show the statement lines", Operation: "makeTestTransfer",
 			Description: "Each line names the other bank account as its party. To test money in transit, send the transfer twice with only: " +
 				"first for its debit, and later for its credit.",
-			Scope: book.BookLines, Status: http.StatusCreated, Version: payment.BankAccountsVersion, Rejections: ofBank.And(book.ErrUnknownBank),
+			Scope: book.BookLines, Status: http.StatusCreated, Rejections: ofBank.And(book.ErrUnknownBank),
 		}),
 		api.Post("/test/deposits/{id}/recall", a.recallDeposit, api.Spec{
 			Summary: "Have the bank take a deposit back, and show the line of that debit", Operation: "recallTestDeposit",

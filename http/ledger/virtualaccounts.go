@@ -25,16 +25,16 @@ func (a *area) virtualAccountRoutes() []api.Route {
 	return []api.Route{
 		api.Put(path, a.setVirtualAccount, api.Spec{
 			Summary: "Give an account a virtual account number", Operation: "setVirtualAccount", Description: virtualAccountDescription,
-			Scope: book.BookLines, Version: payment.BankAccountsVersion, Rejections: book.SetVirtualAccount.Rejects,
+			Scope: book.BookLines, Rejections: book.SetVirtualAccount.Rejects,
 		}),
 		api.Get(path, a.virtualAccount, api.Spec{
-			Summary: "Show the virtual account number of an account", Operation: "getVirtualAccount", Version: payment.BankAccountsVersion,
+			Summary: "Show the virtual account number of an account", Operation: "getVirtualAccount",
 			Rejections: fsm.Rejections{book.ErrNoBank, book.ErrUnknownBank, book.ErrNoAccount, book.ErrNoVirtual},
 		}),
 		api.Delete(path, a.removeVirtualAccount, api.Spec{
 			Summary: "Take a virtual account number from its account", Operation: "removeVirtualAccount",
 			Description: "Later credits to the number stay unmatched, unless they have a deposit reference. Another account can then get the number.",
-			Scope:       book.BookLines, Version: payment.BankAccountsVersion, Status: http.StatusNoContent, Rejections: book.RemoveVirtualAccount.Rejects,
+			Scope:       book.BookLines, Status: http.StatusNoContent, Rejections: book.RemoveVirtualAccount.Rejects,
 		}),
 	}
 }

@@ -18,17 +18,17 @@ func (a *area) webhookChangeRoutes() []api.Route {
 	unknown := fsm.Rejections{outbox.ErrNoSubscription}
 	return []api.Route{
 		api.Patch("/webhooks/{id}", a.changeWebhook, api.Spec{
-			Summary: "Change the URL or the types of a webhook", Operation: "changeWebhook", Version: webhook.Since, Rejections: unknown,
+			Summary: "Change the URL or the types of a webhook", Operation: "changeWebhook", Rejections: unknown,
 			Description: "The change also applies to the events that have not arrived yet, which are tried again at once. " +
 				"Events that the old types have skipped are sent only by resend." + scopes,
 		}),
 		api.Post("/webhooks/{id}/secret", a.rotateSecret, api.Spec{
-			Summary: "Replace the secret of a webhook", Operation: "rotateWebhookSecret", Version: webhook.Since, Rejections: unknown,
+			Summary: "Replace the secret of a webhook", Operation: "rotateWebhookSecret", Rejections: unknown,
 			Description: "During the overlap, each delivery is signed with the new secret and with the one before it. " +
 				"Replacing the secret again ends that overlap." + scopes,
 		}),
 		api.Post("/webhooks/{id}/resend", a.resendEvents, api.Spec{
-			Summary: "Send events to a webhook again", Operation: "resendEvents", Version: webhook.Since, Status: http.StatusNoContent,
+			Summary: "Send events to a webhook again", Operation: "resendEvents", Status: http.StatusNoContent,
 			Description: "The events keep their ids. Without from, the events that have failed are tried again at once." + scopes,
 			Rejections:  fsm.Rejections{outbox.ErrNoSubscription, book.ErrDiverged},
 		}),

@@ -6,7 +6,6 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/product/aevion/mask"
-	"coffer/fsm/product/aevion/risk"
 	"coffer/http/api"
 	"coffer/store"
 )
@@ -17,7 +16,7 @@ func (a *Area) reportRoutes() []api.Route {
 			Summary: "Report a charge as fraud",
 			Description: "By the owner of the mask, within 120 days. It moves no money and leaves the mask in force. A repeat returns the first report. " +
 				"An owner can report 200 charges in 180 days. If an owner reports the same merchant again within 180 days, only the first report counts against that merchant.",
-			Auth: api.Bearer, Version: risk.Since, NotFound: mask.ErrNoCharge,
+			Auth: api.Bearer, NotFound: mask.ErrNoCharge,
 			Rejections: fsm.Rejections{identity.ErrAuthRequired, mask.ErrNoCharge, mask.ErrTooOld, mask.ErrTooManyReports},
 			Words:      api.Codes{mask.ErrNoCharge.Code: {Status: http.StatusNotFound, Message: "None of your masks (virtual cards) has a charge with this id."}},
 		}),
@@ -25,7 +24,7 @@ func (a *Area) reportRoutes() []api.Route {
 			Summary: "Dismiss a report of fraud",
 			Description: "The charge then counts as a good one again, for its merchant and for training. " +
 				"Nobody can dismiss a report about a charge of their own.",
-			Auth: api.Bearer, Roles: []string{identity.MoneyAdmin}, Version: risk.Since,
+			Auth: api.Bearer, Roles: []string{identity.MoneyAdmin},
 			Rejections: mask.DismissReport.Rejects, NotFound: mask.ErrNoReport,
 		}),
 	}

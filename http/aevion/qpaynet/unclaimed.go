@@ -18,7 +18,7 @@ func (a *Area) unclaimedRoutes() []api.Route {
 			Description: "The wallet is closed and its owner has no other in that currency, or the owner is deleted.",
 		}),
 		api.Post("/admin/unclaimed/{walletId}/payout", a.payUnclaimed, api.Spec{
-			Summary: "Request a payout of all that such a wallet holds", Auth: api.Bearer, Roles: administrators, Status: http.StatusCreated, Version: 2,
+			Summary: "Request a payout of all that such a wallet holds", Auth: api.Bearer, Roles: administrators, Status: http.StatusCreated,
 			Description: "It costs no fee, and waits for approval like any payout; under dual control, by another administrator.",
 			Rejections:  payment.PayUnclaimed.Rejects, NotFound: payment.ErrNotUnclaimed,
 		}),

@@ -16,7 +16,7 @@ func closingAreas(c *console.Console) []api.Area {
 		return nil
 	}
 	spec := api.Spec{
-		Auth: api.Bearer, Roles: accountants, Hidden: true, NoDryRun: true, Follows: true, Version: book.ClosePeriod.Since,
+		Auth: api.Bearer, Roles: accountants, Hidden: true, NoDryRun: true, Follows: true,
 		Rejections: book.ClosePeriod.Rejects,
 	}
 	closePeriod := func(call *api.Call, in closingRequest) (books.PeriodView, error) {

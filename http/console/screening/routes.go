@@ -32,7 +32,7 @@ var codes = api.Codes{
 }
 
 func areas(c *console.Console) []api.Area {
-	base := api.Spec{Auth: api.Bearer, Roles: officersOf(c), Hidden: true, NoDryRun: true, Version: screening.Since}
+	base := api.Spec{Auth: api.Bearer, Roles: officersOf(c), Hidden: true, NoDryRun: true}
 	if base.Roles == nil {
 		return nil
 	}

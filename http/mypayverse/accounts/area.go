@@ -21,9 +21,6 @@ type area struct {
 func New(s api.Services, tokens *auth.Tokens) api.Area {
 	a := &area{s, tokens, auth.NewDoor(s)}
 	factor := a.door.FactorRoutes("/second-factor", "MyPayVerse", wire.Bearer)
-	for i := range factor {
-		factor[i].Spec.Version = 2 // the release before could not sign in somebody who has one
-	}
 	return wire.Accounts(a.registerRoutes(), a.otpRoutes(), a.loginRoutes(), factor)
 }
 

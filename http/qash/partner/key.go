@@ -10,7 +10,7 @@ import (
 
 func (a *area) keyRoutes() []api.Route {
 	return []api.Route{api.Post("/key/replace", a.replaceKey, api.Spec{
-		Summary: "Replace the calling key pair by one whose secret only the partner knows", Auth: wire.Partner, Status: http.StatusCreated, Version: 6,
+		Summary: "Replace the calling key pair by one whose secret only the partner knows", Auth: wire.Partner, Status: http.StatusCreated,
 		Description: "The operator who issues a key pair sees its secret, so call this before you pay money in. The calling pair stops working at once. " +
 			"If the response is lost, ask the operator for another pair.",
 	})}

@@ -44,7 +44,7 @@ func New(s api.Services) []api.Area {
 		}),
 		api.Get("/admin/compliance/reports", a.allReports, api.Spec{Summary: "List the reports of all jurisdictions", Permission: rbac.ReadCompliance}),
 		api.Get("/admin/compliance/reports/{report_id}/export", a.exportReport, api.Spec{
-			Summary: "Export a report with its evidence", Permission: rbac.ReadCompliance, Version: 4, Media: []string{mediaJSON, "text/csv"},
+			Summary: "Export a report with its evidence", Permission: rbac.ReadCompliance, Media: []string{mediaJSON, "text/csv"},
 			Description: exportDescription,
 			Rejections:  fsm.Rejections{compliance.ErrNoReport, ledger.ErrNotReady}, NotFound: compliance.ErrNoReport,
 		}),

@@ -33,7 +33,7 @@ func UnclaimedArea(c *console.Console) api.Area {
 		custody.ErrAsset, custody.ErrAddress, custody.ErrAmount, payment.ErrNotUnclaimed, funds.ErrInsufficient, wallet.ErrInactive, identity.ErrSecondPerson,
 	}
 	return c.Area("/unclaimed-coins", unclaimedWords, api.Post("/withdraw", area{c.Services}.requestUnclaimed, api.Spec{
-		Auth: api.Bearer, Roles: rbac.EnterTransaction.Roles, Permission: rbac.EnterTransaction, Hidden: true, NoDryRun: true, Version: 5,
+		Auth: api.Bearer, Roles: rbac.EnterTransaction.Roles, Permission: rbac.EnterTransaction, Hidden: true, NoDryRun: true,
 		Rejections: rejections.And(rbac.Rejections...),
 	}))
 }

@@ -55,7 +55,7 @@ func New(s api.Services) []api.Area {
 		api.Post(one+"/own-money", a.enterOwn, api.Spec{
 			Summary: "Enter a bank deposit in suspense as interest or capital", Permission: rbac.EnterTransaction, Status: http.StatusCreated, Rate: api.RateMoney,
 			Description: "The entry takes all that the deposit has in suspense, and waits for a second person. Reversing the entry puts the money back into suspense.",
-			Version:     funds.EnterOwn.Since, Rejections: funds.EnterOwn.Rejects,
+			Rejections:  funds.EnterOwn.Rejects,
 		}),
 		api.Post(one+"/reconcile", a.reconcile, api.Spec{
 			Summary: "Compare a transaction with a line of a statement", Permission: rbac.ReconcileTransaction, Rejections: funds.Reconcile.Rejects,
