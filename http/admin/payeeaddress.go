@@ -64,19 +64,11 @@ var errStranded = fsm.Reject(fsm.Conflict, "payouts_stranded")
 // checkNotStranded rejects finalizing an upgrade to version if some payouts can be exported now, but could no longer be
 // exported under the rules of that version.
 func (a *area) checkNotStranded(c *api.Call, version uint32) error {
-	own, err := a.Configuration(c)
-	if err != nil {
-		return err
-	}
 	return c.Read(func(v *store.View) error {
 		if version <= store.VersionOf(v) {
 			return nil
 		}
-		lenient := settings.WasOff(v, settings.LegacyPayoutsWithoutAddress)
-		if text, configured := own.Text(settings.LegacyPayoutsWithoutAddress.Name); configured {
-			lenient = text == "1" // This node's configured value takes effect when the upgrade is finalized.
-		}
-		stranded := bankexport.Stranded(v, a.Personal, version, lenient)
+		stranded := bankexport.Stranded(v, a.Personal)
 		if len(stranded) == 0 {
 			return nil
 		}

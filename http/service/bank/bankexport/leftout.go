@@ -36,11 +36,8 @@ func Causes(unfit []bankfile.Unfit) string {
 }
 
 // omissionsAfter returns what is left out once an export has judged some payouts and found some of them
-// unfit. Those that it has not judged stay listed. It is nil if nothing changes, and before version 3.
+// unfit. Those that it has not judged stay listed. It is nil if nothing changes.
 func omissionsAfter(v *store.View, tenant string, judged []payment.Payment, unfit []bankfile.Unfit) *payment.Omissions {
-	if store.VersionOf(v) < payment.LeaveOut.Since {
-		return nil
-	}
 	isJudged := map[store.ID]bool{}
 	for _, p := range judged {
 		isJudged[p.ID] = true
@@ -57,9 +54,7 @@ func omissionsAfter(v *store.View, tenant string, judged []payment.Payment, unfi
 	return &payment.Omissions{Tenant: tenant, Payouts: after}
 }
 
-func checksRoutingNumbers(v *store.View) bool {
-	return store.VersionOf(v) >= 5 && settings.StrictRequests.Of(v)
-}
+func checksRoutingNumbers(v *store.View) bool { return settings.StrictRequests.Of(v) }
 
 // dropUnroutable takes the payouts with a wrong routing number out of a trial batch, in every format, and returns them.
 func dropUnroutable(v *store.View, trial *bankfile.Batch) (unfit []bankfile.Unfit) {

@@ -41,9 +41,7 @@ type Plan struct {
 	byFormat bool // a payout was left for the format to judge
 }
 
-// Plan chooses the payouts of a new batch and tries its file, because a batch cannot be taken back. At
-// version 1 it sets no new member of the command unless it has to, so that a batch of all payouts needs
-// no finalized upgrade.
+// Plan chooses the payouts of a new batch and tries its file, because a batch cannot be taken back.
 //
 // If the oldest payouts fill a batch, it reads no others, so that many batches take no longer each than one.
 func (o Order) Plan(v *store.View, keys *personal.Keys, now store.Time) (Plan, error) {
@@ -59,8 +57,7 @@ func (o Order) Plan(v *store.View, keys *personal.Keys, now store.Time) (Plan, e
 
 // leavesOut reports whether the export judges each payout. Otherwise it takes the newest, and fails for an unfit one.
 func (o Order) leavesOut(v *store.View) bool {
-	isSelectivePacs := o.Format == bankfile.Pacs008 && store.VersionOf(v) >= 3
-	isSelective := bankfile.IsPain(o.Format) || o.Format == bankfile.NACHA || isSelectivePacs
+	isSelective := bankfile.IsPain(o.Format) || o.Format == bankfile.NACHA || o.Format == bankfile.Pacs008
 	return isSelective || checksRoutingNumbers(v) || payment.HasCorrections(v, o.Tenant)
 }
 
@@ -86,15 +83,13 @@ func (o Order) planOf(v *store.View, keys *personal.Keys, now store.Time, c cand
 	}
 	plan.Payouts = trial.Payouts
 	plan.Left = c.all - len(trial.Payouts)
-	finalized := trial.Version >= 2
 	selective := o.leavesOut(v) || o.Currency != "" || o.ApprovedBy != 0 || o.Payout != "" || o.Instant
-	mayListPayouts := finalized || plan.Left > 0
-	if selective && mayListPayouts {
+	if selective {
 		for _, p := range trial.Payouts {
 			plan.Export.Only = append(plan.Export.Only, store.ID(p.ID))
 		}
 	}
-	if plan.Export.Date == 0 && finalized {
+	if plan.Export.Date == 0 {
 		plan.Export.Date = bankfile.BankingDay(cmp.Or(o.Today, now), trial.Payouts, o.IsClosed)
 	}
 	return plan, nil
@@ -133,6 +128,15 @@ func (o Order) fill(v *store.View, keys *personal.Keys, c candidates, trial *ban
 	}
 	plan.Omissions = omissionsAfter(v, o.Tenant, slices.Concat(c.held, c.ready), plan.Unfit)
 	return nil
+}
+
+// choose leaves the payouts of one file in a trial batch, and returns the unfit ones.
+func choose(v *store.View, trial *bankfile.Batch, format string) (unfit []bankfile.Unfit) {
+	if legacyExportsUnaddressed(v) {
+		return legacyChooseUnaddressedLast(trial, format)
+	}
+	trial.Payouts, unfit = trial.Choose(format)
+	return unfit
 }
 
 // candidates are the payouts of an order that may go to the bank now, and those that no format may take, each the oldest first.

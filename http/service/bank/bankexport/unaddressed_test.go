@@ -70,10 +70,11 @@ func (d *desk) pay(to payment.BankAccount) store.ID {
 	return fsmtest.Must(d.Machine, payment.OrderPayout, order).ID
 }
 
-func (d *desk) finalize() {
-	bank.By(d.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
-	d.Set("QASH_HOLDER_ADDRESS", ";;;Bonn;DE")
+func (d *desk) finalize(version uint32) {
+	bank.By(d.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: version})
 }
+
+func (d *desk) setHolderAddress() { d.Set("QASH_HOLDER_ADDRESS", ";;;Bonn;DE") }
 
 // export makes the next pain.001, and returns its batch with the payouts in it and those that are left out.
 func (d *desk) export() (b payment.Batch, file string, chosen, unfit []store.ID) {
@@ -98,9 +99,10 @@ func (d *desk) export() (b payment.Batch, file string, chosen, unfit []store.ID)
 
 var leeds = money.Address{Town: "Leeds", Country: "GB"}
 
-func TestAPayoutWithoutAddressLeavesAnOldLedgerInABatchOfItsOwn(t *testing.T) {
+func TestAPayoutWithoutAddressLeavesAnOldLedgerInABatchOfItsOwnInVersion6(t *testing.T) {
 	d := newDesk(t, 2)
-	d.finalize()
+	d.finalize(6)
+	d.setHolderAddress()
 	bare, whole := d.pay(payment.BankAccount{Number: london}), d.pay(payment.BankAccount{Number: london, Address: leeds})
 	b, _, chosen, unfit := d.export()
 	d.Equal([]any{b.Unaddressed, chosen, len(unfit)}, []any{false, []store.ID{whole}, 0})
@@ -108,30 +110,15 @@ func TestAPayoutWithoutAddressLeavesAnOldLedgerInABatchOfItsOwn(t *testing.T) {
 	d.Equal([]any{b.Unaddressed, chosen, strings.Contains(file, london)}, []any{true, []store.ID{bare}, true})
 }
 
-func TestAPayoutWithoutAddressLeavesANewLedgerOnceStaffSupplyIt(t *testing.T) {
-	d := newDesk(t, 3)
-	d.finalize()
+func TestAPayoutWithoutAddressLeavesOnlyOnceStaffSupplyIt(t *testing.T) {
+	d := newDesk(t, 6)
+	d.Set("COFFER_PAYOUTS_WITHOUT_ADDRESS", "1")
+	d.finalize(fsm.NewestVersion)
+	d.setHolderAddress()
 	bare := d.pay(payment.BankAccount{Number: london})
 	_, _, _, unfit := d.export()
 	d.Equal(unfit, []store.ID{bare})
 	bank.By(d.Bank, bank.Root, payment.SupplyAddress, payment.Addressed{Tenant: identity.Qash, Payout: bare, Address: personal.SealValue(d.key, leeds)})
 	b, file, _, _ := d.export()
 	d.Equal([]bool{b.Unaddressed, strings.Contains(file, "<TwnNm>Leeds<")}, []bool{false, true})
-}
-
-func TestFinalizingStrandsOnlyWhatNoBatchTakesAfterwards(t *testing.T) {
-	d := newDesk(t, 2)
-	d.pay(payment.BankAccount{Number: "no number"})
-	bare, swiss := d.pay(payment.BankAccount{Number: london}), d.pay(payment.BankAccount{Number: qrIBAN})
-	stranded := func(version uint32, lenient bool) (ids []store.ID) {
-		d.Read(func(v *store.View) {
-			for _, u := range bankexport.Stranded(v, d.keys, version, lenient) {
-				ids = append(ids, store.ID(u.Payout))
-			}
-		})
-		return ids
-	}
-	d.Equal(stranded(4, true), []store.ID{swiss})
-	d.Equal(stranded(4, false), []store.ID{swiss, bare})
-	d.Equal(stranded(3, true), []store.ID{swiss, bare})
 }
