@@ -60,6 +60,7 @@ func recordData(t *testing.T, folder string) {
 	tour.await(regexp.MustCompile(`(The console): `))
 	// The tour's link has absolute paths. A copy of the directory must not look for files there.
 	p.run("payment", "link", "stop", "--tenant", "tour")
+	issueBackEndCredential(tour)
 	tour.stop()
 
 	provider, singleSignOn := startProvider(t)
@@ -70,6 +71,7 @@ func recordData(t *testing.T, folder string) {
 	s.await(regexp.MustCompile(`(base proven)`))
 	p.run("archive") // This uploads the files that are older than the store.
 	s.kept["MARKET"] = market
+	s.kept["BACK_END"], s.kept["BACK_END_SECRET"] = tour.kept["BACK_END"], tour.kept["BACK_END_SECRET"]
 	signInStaff(s, provider)
 	for _, token := range regexp.MustCompile(`(?m)^(ANN|BOB)=(\S+)$`).FindAllSubmatch(read(t, tour.output), -1) {
 		s.kept[string(token[1])] = string(token[2])
@@ -263,10 +265,19 @@ func fillQash(p program, s *server) []call {
 	}
 }
 
+// issueBackEndCredential makes a credential of VaultsPay that may work with cards. In production that would need an approver.
+func issueBackEndCredential(s *server) {
+	s.send(call{
+		"POST /as/api/v1/credentials", s.enterVaultsPay("operator", vaultsPaySecret),
+		`{"name":"back end","scopes":["read","issuing","transfer","kyc","treasury","network"]}`,
+		map[string]string{"BACK_END": "data.clientId", "BACK_END_SECRET": "data.clientSecret"},
+	})
+}
+
 func fillVaultsPay(_ program, s *server) []call {
 	device := map[string]string{"X-Device-Os": "SAAS", "X-Device-Id": "17", "X-Enable-Encryption": "false", "X-Forwarded-Proto": "https"}
 	app := merged(device, bearer("APP"))
-	signIn := call{"POST /as/api/v1/saas-login", device, `{"clientId":"operator","clientSecret":"` + vaultsPaySecret + `"}`, keep("APP", "data.accessToken")}
+	signIn := call{"POST /as/api/v1/saas-login", device, `{"clientId":"$BACK_END","clientSecret":"$BACK_END_SECRET"}`, keep("APP", "data.accessToken")}
 	for _, c := range []call{
 		signIn,
 		{"POST /as/api/v1/users", app, `{"firstName":"Lina","lastName":"Example","status":"ACTIVE","email":"lina@example.org"}`, keep("LINA", "data.id")},
@@ -316,18 +327,22 @@ func fillVirtuOZ(p program, s *server) []call {
 }
 
 func fillMyPayVerse(p program, s *server) []call {
-	const account = `"email":"ada@example.org","password":"a long way to the chain"`
-	s.send(call{Request: "POST /api/auth/register", Body: `{` + account + `,"country":"India","mobile":"+919876543210"}`})
-	p.run("user", "verify", "--tenant", "mypayverse", "ada@example.org")
-	p.run("user", "grant", "--tenant", "mypayverse", "ada@example.org", "admin")
+	for _, name := range []string{"ada", "abe"} {
+		account := `"email":"` + name + `@example.org","password":"a long way to the chain"`
+		s.send(call{Request: "POST /api/auth/register", Body: `{` + account + `,"country":"India","mobile":"+919876543210"}`})
+		p.run("user", "verify", "--tenant", "mypayverse", name+"@example.org")
+		p.run("user", "grant", "--tenant", "mypayverse", name+"@example.org", "admin")
+		s.send(call{"POST /api/auth/login", nil, `{` + account + `}`, keep(strings.ToUpper(name), "token")})
+	}
 	ada, payer := bearer("ADA"), bearer("PAYER")
 	payout := call{
 		Request: "POST /api/v1/assetsTransaction/WithdrawAsset", Header: merged(payer, map[string]string{"Idempotency-Key": "order-0001"}),
 		Body: `{"userId":"ann","walletAddress":"0x1234567890abcdef1234567890abcdef12345678","amount":"50"}`,
 	}
-	s.send(call{"POST /api/auth/login", nil, `{` + account + `}`, keep("ADA", "token")})
 	s.send(call{"POST /api/v1/customers/create", ada, `{"name":"Shop","rpcUrl":"https://chain.invalid/"}`, keep("SHOP", "result.customerId")})
-	s.send(call{"POST /api/v1/customers/$SHOP/access", ada, `{"name":"back end","role":"payer"}`, keep("PAYER", "result.token")})
+	// A key that pays takes two administrators. The second one gets its secret.
+	s.send(call{"POST /api/v1/customers/$SHOP/access", ada, `{"name":"back end","role":"payer"}`, nil})
+	s.send(call{"POST /api/v1/customers/$SHOP/access", bearer("ABE"), `{"name":"back end","role":"payer"}`, keep("PAYER", "result.token")})
 	s.send(call{"POST /api/v1/customers/wallet", payer, `{"userId":"ann"}`, nil})
 	payout.Keep = keep("PAYOUT", "result._id")
 	s.send(payout)
