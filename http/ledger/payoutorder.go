@@ -214,9 +214,6 @@ type orderedPayout struct {
 
 func (a *area) orderPayout(c *api.Call, in payoutRequest) (orderedPayout, error) {
 	to := in.destination()
-	if err := cmp.Or(payee.CheckPayerVersion(c, to), payee.CheckBirthVersion(c, in.Payee.Birth), payee.CheckHolderVersion(c, in.Payee.HolderType)); err != nil {
-		return orderedPayout{}, err
-	}
 	offset, errZone := a.offset(c)
 	key, errKey := a.Personal.Of(c, "")
 	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.facts()...)

@@ -144,9 +144,6 @@ type payoutCommand struct {
 }
 
 func (a *Area) submitPayout(c *api.Call, key *secret.Key, in *payoutCommand) (payment.PaidOut, error) {
-	if err := cmp.Or(payee.CheckBirthVersion(c, in.details.PayeeBirth), payee.CheckHolderVersion(c, in.details.PayeeHolderType)); err != nil {
-		return payment.PaidOut{}, err
-	}
 	destination, err := readDestination(in.destination)
 	if err != nil {
 		return payment.PaidOut{}, err

@@ -7,7 +7,6 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 
@@ -58,9 +57,6 @@ type claimRequest struct {
 }
 
 func (a *Area) payUnclaimed(c *api.Call, in claimRequest) (payoutView, error) {
-	if err := payee.CheckBirthVersion(c, in.PayeeBirth); err != nil {
-		return payoutView{}, err
-	}
 	key, err := a.Personal.Of(c, "")
 	if err != nil {
 		return payoutView{}, err

@@ -115,9 +115,6 @@ func checkPayee(name, account, bic string) *api.Violation {
 
 // clearLine encrypts under the appliance's key, as a line's own texts are: they outlive who asks.
 func (c clearer) clearLine(call *api.Call, in clearRequest) (tasks.Answer, error) {
-	if err := payee.CheckVersion(call, in.Address != nil); err != nil {
-		return tasks.Answer{}, err
-	}
 	o, err := c.newOrder(call, &in)
 	if err != nil {
 		return tasks.Answer{}, err

@@ -10,7 +10,6 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/personal"
 	"coffer/http/qash/wire"
-	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
 
@@ -41,12 +40,6 @@ type payoutResponse struct {
 }
 
 func (a *area) payout(c *api.Call, in payoutRequest) (payoutResponse, error) {
-	if err := payee.CheckBirthVersion(c, in.Destination.Birth); err != nil {
-		return payoutResponse{}, err
-	}
-	if err := payee.CheckVersion(c, in.Destination.Address != nil || in.Destination.BIC != ""); err != nil {
-		return payoutResponse{}, err
-	}
 	key, err := a.Personal.Of(c, self(c))
 	if err != nil {
 		return payoutResponse{}, err

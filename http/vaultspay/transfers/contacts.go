@@ -60,12 +60,6 @@ func (a *area) hashIBAN(ctx context.Context, tenant, number string) (string, err
 }
 
 func (a *area) addContact(c *api.Call, in contactRequest) (paymentContact, error) {
-	if err := payee.CheckBirthVersion(c, in.Birth); err != nil {
-		return paymentContact{}, err
-	}
-	if err := payee.CheckVersion(c, in.Address != nil || in.BIC != ""); err != nil {
-		return paymentContact{}, err
-	}
 	var to payment.BankAccount
 	var key *secret.Key
 	err := c.Read(func(v *store.View) (err error) {

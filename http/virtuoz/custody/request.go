@@ -8,7 +8,6 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
-	"coffer/http/service/bank/payee"
 	"coffer/http/virtuoz/compliance"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
@@ -48,9 +47,6 @@ func (a area) request(c *api.Call, in order) (Withdrawal, error) {
 func (a area) sealOrder(c *api.Call, in *order, key *secret.Key, owner store.ID) (o custody.Order, err error) {
 	o = custody.Order{Terms: custody.Terms{Asset: in.Asset, Network: in.Network, Amount: in.minor, To: in.To, Note: key.Seal(in.Note)}}
 	if in.Beneficiary != nil {
-		if err := payee.CheckBirthVersion(c, in.Beneficiary.Birth); err != nil {
-			return o, err
-		}
 		o.Terms.Beneficiary = personal.SealValue(key, in.Beneficiary)
 		o.Parties, err = a.parties(c, owner, in.Beneficiary, in.To)
 	}

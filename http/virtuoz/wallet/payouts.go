@@ -89,12 +89,6 @@ func showPayout(t *funds.Transaction, to payment.BankAccount, bank payee.BankSta
 }
 
 func (a *area) requestPayout(c *api.Call, in payoutRequest) (payout, error) {
-	if err := payee.CheckBirthVersion(c, in.Birth); err != nil {
-		return payout{}, err
-	}
-	if err := cmp.Or(payee.CheckVersion(c, in.Address != nil), payee.CheckHolderVersion(c, in.HolderType)); err != nil {
-		return payout{}, err
-	}
 	key, err := a.Personal.Of(c, store.ID(c.Actor().ID))
 	if err != nil {
 		return payout{}, err
