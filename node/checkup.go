@@ -88,7 +88,7 @@ func (c *checkup) ask(ctx context.Context, m admin.Member) (report findings.Repo
 	if m.ID == c.node.dir.Identity.NodeID {
 		return c.report(ctx)
 	}
-	if !m.Reachable || m.Release == fsm.ReleaseOf(4) {
+	if !m.Reachable {
 		return report
 	}
 	ctx, cancel := context.WithTimeout(ctx, reportTimeout+time.Second)

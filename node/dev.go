@@ -43,7 +43,6 @@ func tourHost(n *Node) dev.Host {
 		TLS:        n.config.TLSCert != "",
 		Surfaces:   n.server.api.On(),
 		Latest:     n.db.Latest,
-		Version:    n.machine.Version,
 		AwaitMails: n.awaitMails,
 		Node:       n,
 		Testbed:    n.testbed,

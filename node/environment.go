@@ -23,8 +23,11 @@ type environment struct {
 	recorded atomic.Bool   // the state has a copy of the configuration
 }
 
-// configurationsSince is the version from which the state keeps the configurations of nodes.
-const configurationsSince = 3
+// isBehind reports whether the node must apply settings before it is ready: after its start, and once data that was not
+// served has been finalized. A cluster that was serving stays ready while it is finalized.
+func (e *environment) isBehind(inForce uint32) bool {
+	return e.applied.Load() < max(fsm.FirstVersion, min(inForce, fsm.OldestServed))
+}
 
 // followEnvironment applies this node's settings and records its configuration in the state, as soon as the cluster can
 // accept them. It returns when nothing is left to do, or when the node stops.
@@ -35,9 +38,10 @@ func (n *Node) followEnvironment() {
 	defer ticker.Stop()
 	for n.environment.applied.Load() < fsm.NewestVersion || !n.environment.recorded.Load() {
 		// Wait until the cluster is founded: the founding node applies its settings itself, between two other steps of
-		// leaderLoop. Also wait after a planned move, because the state is that of the superseded site until the new epoch
-		// begins.
-		if n.caughtUp.Load() && n.isFounded() && n.environmentIsDue() && !n.site.IsSuperseded() {
+		// leaderLoop. So does a restored node, once it has finalized its upgrade. Also wait after a planned move, because the
+		// state is that of the superseded site until the new leader has ended its alarm.
+		hasBegun := n.caughtUp.Load() && n.isFounded() && n.isEpochRecorded()
+		if hasBegun && n.environmentIsDue() && !n.site.IsSuperseded() {
 			n.retryStep(ctx, "the configured settings cannot be applied yet", n.applyEnvironment)
 		}
 		select {
@@ -53,7 +57,7 @@ func (n *Node) environmentIsDue() bool {
 }
 
 func (n *Node) mustRecordEnvironment() bool {
-	return !n.environment.recorded.Load() && n.machine.Version() >= configurationsSince && n.votes()
+	return !n.environment.recorded.Load() && n.barrier.IsOpen() && n.votes()
 }
 
 // applyEnvironment records this node's configuration and applies the settings that are due. It does nothing if none are due.

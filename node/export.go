@@ -96,7 +96,7 @@ func (n *Node) exportOf(v *store.View, signed checkpoint.Signed) (e *audit.Expor
 		Created: n.Now(), Term: v.Applied().Term, Index: v.Index(), Signed: signed.Note,
 		Checkpoint: ledgerchain.Checkpoint{Origin: signed.Origin, Size: signed.Size, Root: signed.Root},
 		Balances:   ledger.Balances(v), BalancesAt: ledgerchain.Size(v), Rows: n.visitRows,
-		Stated: book.Stated(v), RecordsErasures: store.VersionOf(v) >= 5,
+		Stated: book.Stated(v), RecordsErasures: true,
 	}
 	if e.Signer, err = n.keys.SnapshotSigner(v); err != nil {
 		return nil, noSnapshot(err.Error())

@@ -26,10 +26,11 @@ func (n *Node) Reasons(role coffer.Role) []string {
 }
 
 // blockingReasons are the reasons that end by themselves or never. An alarm is ended
-// by an operator, who needs a running node for it, and so are a wrong clock and some disputes.
+// by an operator, who needs a running node for it, and so are a wrong clock, some disputes and an upgrade.
 func (n *Node) blockingReasons() []string {
 	v := n.readiness()
 	v.clock = 0
+	v.unserved = ""
 	if errors.Is(v.broken, repair.ErrDisputed) {
 		v.broken = nil
 	}

@@ -22,8 +22,9 @@ func (n *Node) leaderLoop(ctx context.Context) {
 	}
 	endInheritedAlarms := func(ctx context.Context) error { return n.site.EndInheritedAlarms(ctx, n.beginEpoch) }
 	endLostHistory := func(ctx context.Context) error { return n.history.EndEarlier(ctx, n.beginEpoch) }
+	prepareEpoch := func(ctx context.Context) error { return prepareEpoch(ctx, n) }
 	steps := []func(context.Context) error{
-		n.exclusion.StopIfLeftBehind, endInheritedAlarms, endLostHistory, n.members.BeginLedger, n.keys.BeginDataKey, n.applyFirstSettings, n.applyEnvironment, n.foundCluster, n.beginEpoch,
+		n.exclusion.StopIfLeftBehind, prepareEpoch, endInheritedAlarms, endLostHistory, n.members.BeginLedger, n.keys.BeginDataKey, n.applyFirstSettings, n.applyEnvironment, n.foundCluster, n.beginEpoch,
 		n.members.PlanMembers, n.members.AdmitSelf, n.members.FinalizeAlone, n.keys.BeginOrigin,
 	}
 	for _, step := range steps {
@@ -38,11 +39,15 @@ func (n *Node) leaderLoop(ctx context.Context) {
 	var watching sync.WaitGroup
 	defer watching.Wait()
 	watching.Go(func() { n.runTasks(ctx, true) })
+	if !n.barrier.Await(ctx) || !n.retryStep(ctx, "the configured settings cannot be applied yet", n.applyEnvironment) {
+		return
+	}
 	n.site.WhileCallsMayLeave(ctx, func(ctx context.Context) { n.runTasks(ctx, false) })
 }
 
-// watchingTasks name the leader's work that goes on after a take-over, and while the offsite store stalls.
-var watchingTasks = []string{"alerts", "members"}
+// watchingTasks name the leader's work that goes on after a take-over, while the offsite store stalls, and on data that
+// is not served.
+var watchingTasks = []string{"alerts", "members", "finalize"}
 
 // runTasks runs the watching tasks, or all others, until the context ends.
 func (n *Node) runTasks(ctx context.Context, watching bool) {

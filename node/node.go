@@ -36,6 +36,7 @@ import (
 	"coffer/node/membership"
 	"coffer/node/offsite/site"
 	"coffer/node/repair"
+	"coffer/node/unserved"
 	"coffer/snapshot"
 	"coffer/store"
 )
@@ -84,6 +85,7 @@ type Node struct {
 	history   history.Keeper
 	exclusion membership.ExclusionWatch
 	checkup   *checkup
+	barrier   *unserved.Barrier
 
 	invitation *console.Invitation // of a developer; nil in production
 	testbed    *dev.Testbed        // nil except under coffer dev
@@ -123,7 +125,8 @@ type Node struct {
 }
 
 // Start opens the files, joins the cluster and serves. When it returns without
-// an error, the node is ready.
+// an error, a node without peers is ready, unless its data is too old to be served
+// before an operator finalizes the upgrade.
 func Start(ctx context.Context, c Config) (*Node, error) {
 	if err := c.validate(); err != nil {
 		return nil, err
@@ -221,7 +224,17 @@ func (n *Node) start(ctx context.Context) error {
 	return nil
 }
 
+// logReady says that the node is ready. On data that is not served it says why not, and waits in the background.
 func (n *Node) logReady() {
+	if reason := n.barrier.Reason(); reason != "" {
+		n.logger.Warn("this node serves nothing yet: "+reason, "url", n.URL(), "dataDir", n.config.DataDir)
+		n.beside(func(ctx context.Context) {
+			if n.barrier.Await(ctx) && n.awaitReady(ctx, 0) == nil {
+				n.logReady()
+			}
+		})
+		return
+	}
 	for _, alarm := range n.alarms() {
 		if n.testbed != nil && alarm.Kind == screening.Waiting { // The sample company has an open case on purpose.
 			continue

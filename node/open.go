@@ -95,6 +95,7 @@ func (n *Node) openCluster() error {
 	if n.snaps, err = n.exchange(); err != nil {
 		return errors.Join(err, stream.Close())
 	}
+	n.barrier = newBarrier(n)
 	n.wireJudge()
 	n.wireHistory()
 	n.wireBackups()

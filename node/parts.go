@@ -20,6 +20,7 @@ import (
 	"coffer/node/membership"
 	"coffer/node/offsite/site"
 	"coffer/node/repair"
+	"coffer/node/unserved"
 	"coffer/store"
 )
 
@@ -55,9 +56,7 @@ func (n *Node) wireArchive() {
 			return n.site.ArchiveUploader(ctx)
 		},
 		Alarms:      n.raiser,
-		Alert:       n.alert,
 		HasCaughtUp: n.caughtUp.Load,
-		Leads:       n.leads,
 		Fatal:       n.fatal,
 		Logger:      n.logger,
 	})
@@ -93,11 +92,12 @@ func (n *Node) wireKeys() (err error) {
 
 func (n *Node) admitter() *membership.Admitter {
 	return &membership.Admitter{
-		Dir:       n.dir,
-		Keys:      n.keys,
-		Reader:    n,
-		Proposer:  n,
-		HasOpened: n.hasOpened,
+		Dir:      n.dir,
+		Keys:     n.keys,
+		Reader:   n,
+		Proposer: n,
+		// A restored cluster admits nobody while it removes its former members and finalizes its upgrade.
+		MayAdmit: func(ctx context.Context) bool { return n.hasOpened(ctx) && n.isEpochRecorded() },
 		AddNonvoter: func(ctx context.Context, previous uint64, id, address string) (uint64, error) {
 			return n.cluster.AddNonvoter(ctx, previous, id, address)
 		},
@@ -120,6 +120,14 @@ func (n *Node) certifier() *membership.Certifier {
 		Expiry:      func() time.Time { return n.port.Expiry() },
 		ReloadEvery: reloadEvery,
 		Logger:      n.logger,
+	}
+}
+
+func newBarrier(n *Node) *unserved.Barrier {
+	return &unserved.Barrier{
+		Machine: n.machine,
+		Latest:  n.db.Latest,
+		CatchUp: func(ctx context.Context) error { return n.catchUp(ctx, fsm.Linearizable) },
 	}
 }
 
@@ -182,7 +190,6 @@ func (n *Node) wireSite() {
 		Backups:    n.config.Backups,
 		Rehearsal:  n.gate.Rehearsal,
 		HasPeers:   n.port != nil,
-		Finalizes:  n.config.Finalize,
 		ClusterID:  n.dir.Identity.ClusterID,
 		Keys:       n.given,
 		Salt:       n.config.Secrets.Salt,

@@ -24,7 +24,8 @@ const (
 type readiness struct {
 	node      string
 	draining  bool
-	broken    error // why this node serves nothing any more
+	broken    error  // why this node serves nothing any more
+	unserved  string // why its data is not served before the upgrade is finalized
 	leads     bool
 	prepared  bool // its term has begun
 	leader    string
@@ -54,7 +55,8 @@ func (n *Node) readiness() readiness {
 		commit = max(commit, o.commit)
 	}
 	v.probed = v.probed || v.leads || n.port == nil
-	v.starting = !n.caughtUp.Load() || n.environment.applied.Load() == 0
+	v.starting = !n.caughtUp.Load() || n.environment.isBehind(n.machine.Version())
+	v.unserved = n.barrier.Reason()
 	v.behind = commit - min(commit, s.Applied)
 	return v
 }
@@ -70,6 +72,7 @@ func (v readiness) reasons(role coffer.Role) []string {
 	}
 	add(v.draining, "draining")
 	add(v.broken != nil, "stopped: %v", v.broken)
+	add(v.unserved != "", "%s", v.unserved)
 	add(role == coffer.RoleLeader && !v.leads, "this node is not the leader")
 	if role != coffer.RoleStaleRead {
 		add(v.leader == "", "no leader")

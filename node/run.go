@@ -43,7 +43,7 @@ func Run(ctx context.Context, c Config, serving func(ctx context.Context, n *Nod
 		return err
 	}
 	if serving != nil {
-		err = serving(ctx, n)
+		err = whenServed(ctx, n, serving)
 	}
 	if ctx.Err() != nil {
 		err = nil // what was cut short was told to end
@@ -59,6 +59,22 @@ func Run(ctx context.Context, c Config, serving func(ctx context.Context, n *Nod
 	stopping, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
 	defer cancel()
 	return errors.Join(err, n.Stop(stopping))
+}
+
+// whenServed calls serving, on data that is not served only once the upgrade is finalized.
+func whenServed(ctx context.Context, n *Node, serving func(ctx context.Context, n *Node) error) error {
+	applied, stop := n.machine.Watch()
+	defer stop()
+	for n.barrier.Reason() != "" {
+		select {
+		case <-applied:
+		case err := <-n.ended:
+			return err
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return serving(ctx, n)
 }
 
 // exitAtSecondSignal counts signals until it is cancelled. It does not leave the

@@ -23,7 +23,6 @@ type reporter struct {
 	*Service
 	resumed bool // the scan has heard of an alarm from before this start
 	logged  int  // how many files could not be read at the last step
-	alerted bool // the alert URL was told, while there could be no alarm
 }
 
 // Watch scans the archive and keeps the alarm archive_unreadable true to it, until the context ends.
@@ -49,9 +48,7 @@ func (r *reporter) step(ctx context.Context) {
 		return
 	}
 	err := r.update(ctx)
-	isPremature := errors.Is(err, fsm.ErrNotFinalized)
-	r.alert(isPremature)
-	if err != nil && !isPremature && !errors.Is(err, fsm.ErrNoVote) && ctx.Err() == nil {
+	if err != nil && !errors.Is(err, fsm.ErrNoVote) && ctx.Err() == nil {
 		r.config.Logger.Warn("an alarm is not changed", "kind", fsm.ArchiveUnreadable, "err", err)
 	}
 }
@@ -66,16 +63,6 @@ func (r *reporter) log(problems []*store.ArchiveError) {
 			"files", len(problems), "file", problems[0].File, "err", problems[0].Err)
 	}
 	r.logged = len(problems)
-}
-
-// alert stands in for the alarm until the upgrade is finalized. Only a leader calls the alert URL.
-func (r *reporter) alert(lacksAlarm bool) {
-	problems := r.Problems()
-	due := lacksAlarm && len(problems) > 0 && r.config.Leads()
-	if due && !r.alerted {
-		r.config.Alert("node " + r.config.Alarms.NodeID + " cannot read " + problems[0].Error())
-	}
-	r.alerted = due
 }
 
 // update lets the alarm name the same file for as long as that has a problem, and then the next one.

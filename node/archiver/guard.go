@@ -72,11 +72,6 @@ func (r *Run) endKeeping(ctx context.Context) error {
 }
 
 func (r *Run) noteKept(ctx context.Context, kept bool) error {
-	var version uint32
-	err := r.read(ctx, func(v *store.View) { version = store.VersionOf(v) })
-	if err != nil || version < archive.Keep.Since {
-		return err
-	}
-	_, err = archive.Keep.Submit(r.Caller(ctx), r.Proposer, archive.Keeping{Kept: kept})
+	_, err := archive.Keep.Submit(r.Caller(ctx), r.Proposer, archive.Keeping{Kept: kept})
 	return err
 }

@@ -93,26 +93,24 @@ func TestNoRowLeavesWhenTheDiskGoesAwayDuringARun(t *testing.T) {
 }
 
 func TestAfterKeepOnlyTheFilesThatCouldBeCopiedAreReleased(t *testing.T) {
-	for _, version := range []uint32{2, 3} {
-		s := openShop(t, 600, fsmtest.Options{Version: version})
-		s.Equal(s.run(256, true, nil), nil)
-		copied := s.files("*")
-		s.endDay(300)
-		err := s.run(0, false, func(step archiver.Step) error {
-			if step.What == archiver.Released {
-				return errKilled
-			}
-			return nil
-		})
-		s.Equal([]any{errors.Is(err, errKilled), s.progress()}, []any{true, [2]uint64{256, 0}})
-		s.Reopen(false)
-		s.Equal(s.told(archiver.Left), []archiver.Step{
-			{What: archiver.Left, File: "ledgerchain.entries", Rows: 256}, {What: archiver.Left, File: "book.details", Rows: 256},
-		})
-		s.Equal([]any{s.progress(), s.files("*")}, []any{[2]uint64{512, 512}, copied})
-		s.archive(false)
-		s.Equal(s.progress(), [2]uint64{768, 768})
-	}
+	s := openShop(t, 600, fsmtest.Options{})
+	s.Equal(s.run(256, true, nil), nil)
+	copied := s.files("*")
+	s.endDay(300)
+	err := s.run(0, false, func(step archiver.Step) error {
+		if step.What == archiver.Released {
+			return errKilled
+		}
+		return nil
+	})
+	s.Equal([]any{errors.Is(err, errKilled), s.progress()}, []any{true, [2]uint64{256, 0}})
+	s.Reopen(false)
+	s.Equal(s.told(archiver.Left), []archiver.Step{
+		{What: archiver.Left, File: "ledgerchain.entries", Rows: 256}, {What: archiver.Left, File: "book.details", Rows: 256},
+	})
+	s.Equal([]any{s.progress(), s.files("*")}, []any{[2]uint64{512, 512}, copied})
+	s.archive(false)
+	s.Equal(s.progress(), [2]uint64{768, 768})
 }
 
 func TestAKeepThatHadNothingToWriteLimitsTheNextRunToo(t *testing.T) {

@@ -31,10 +31,8 @@ type Config struct {
 	Uploader Uploader
 
 	Alarms *alarm.Raiser
-	Alert  func(text string, about ...any)
 	// HasCaughtUp reports whether the node has applied what was committed when it started.
 	HasCaughtUp func() bool
-	Leads       func() bool
 	// Fatal ends the node when its state is damaged.
 	Fatal  func(error)
 	Logger *slog.Logger

@@ -192,6 +192,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 		visible.Eprintf("warning: the node will not start yet, because %s. Find that key; the restore need not be repeated.\n", report.MissingDataKey)
 	}
 	_, _ = visible.WriteLines(os.Stderr, b.whomItCalls()+"\n")
+	explainUpgrade(b.DataDir)
 	if folder != nil && !b.Rehearsal {
 		printSteps(os.Stderr, b.finishWith(folder, from, false, false))
 	} else {

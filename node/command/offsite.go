@@ -275,6 +275,7 @@ func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources
 		visible.Eprintln("  Without --archive-dir the archive was not fetched, so old history cannot be read.")
 	}
 	_, _ = visible.WriteLines(os.Stderr, b.whatItIs(&report)+"\n")
+	explainUpgrade(b.DataDir)
 	if folder != nil && b.TakeOver {
 		printSteps(os.Stderr, b.finishWith(folder, from, true, report.Complete))
 	} else {

@@ -62,6 +62,7 @@ func (r *recoverCommand) Run(ctx context.Context, from *sources) error {
 		visible.Eprintln(dryRunNotice)
 		return nil
 	}
+	explainUpgrade(r.DataDir)
 	flags := from.nodeFlags(r.DataDir)
 	printSteps(os.Stderr, []string{
 		"Start the node, and do what it then reports:\n  coffer serve" + flags + "\n  coffer status" + flags,

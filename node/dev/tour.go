@@ -26,7 +26,6 @@ type Host struct {
 	TLS        bool
 	Surfaces   []*api.Surface // those that are switched on
 	Latest     func() *store.View
-	Version    func() uint32 // of the state machine
 	AwaitMails func(context.Context)
 	Node       fsm.Reader // whose clock the played bank follows; may be nil
 	Testbed    *Testbed   // which shares that bank; may be nil
@@ -106,12 +105,8 @@ func (t *tour) visit(h Host, surface *api.Surface) error {
 	v := h.Latest()
 	_, exists := book.Find(v, tourLedger)
 	v.Close()
-	switch dir := h.DataDir; {
-	case h.Version() < 2:
-		t.say("The tour skips the ledger API, which needs a finalized upgrade. Run: coffer cluster finalize-upgrade --data-dir %s", dir)
-		return nil
-	case exists:
-		t.say("The ledger %s already exists. For another key, run: coffer ledger key create %[1]s --scope read --scope write --data-dir %s", tourLedger, dir)
+	if exists {
+		t.say("The ledger %s already exists. For another key, run: coffer ledger key create %[1]s --scope read --scope write --data-dir %s", tourLedger, h.DataDir)
 		return nil
 	}
 	made, err := createLedger(t.ctx, h.DataDir, tourLedger, "UTC")

@@ -33,8 +33,8 @@ type Admitter struct {
 	Keys     Keys
 	Reader   fsm.Reader
 	Proposer fsm.Proposer
-	// HasOpened waits for the cluster. It returns false if there will be none, or not in time.
-	HasOpened   func(context.Context) bool
+	// MayAdmit waits for the cluster. It returns false if there will be none, or if it takes no nodes yet.
+	MayAdmit    func(context.Context) bool
 	AddNonvoter func(ctx context.Context, previous uint64, id, address string) (uint64, error)
 	Remove      func(ctx context.Context, previous uint64, id string) (uint64, error)
 	Members     func() []cluster.Member
@@ -53,7 +53,7 @@ func (a *Admitter) Admit(ctx context.Context, r cluster.JoinRequest) (reply clus
 		return reply, err
 	}
 	defer func() { done(errors.Is(err, errTokenInvalid)) }()
-	if !a.HasOpened(ctx) {
+	if !a.MayAdmit(ctx) {
 		return reply, errNotNow
 	}
 	admission := fsm.Admission{Node: r.NodeID, Address: r.Address, Token: store.ID(a.Keys.TokenHash(r.Secret)), Key: keyOf(r)}
@@ -93,14 +93,13 @@ func (a *Admitter) holderOf(r cluster.JoinRequest) string {
 }
 
 // checkToken looks a token up as the cluster knows it now, and returns the member that its node is planned to replace.
-// It takes the key out of an admission in which release 0.4 would have none.
 func (a *Admitter) checkToken(ctx context.Context, admission *fsm.Admission) (replaces string, err error) {
 	var refusal error
 	err = a.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
 		member, _ := fsm.MemberOf(v, admission.Node)
 		if member.HasToken(admission.Token) {
 			replaces = member.Planned.Replaces
-		} else if store.VersionOf(v) < 5 {
+		} else if legacyAdmitsWithoutKey(v) {
 			admission.Key = ""
 		}
 		switch {

@@ -129,7 +129,7 @@ func (m *Manager) letDemote(by requester, nodes []string, previous uint64) (uint
 	var isGuarded bool
 	leaving := slices.Clone(nodes)
 	err := m.Reader.Read(by, fsm.Linearizable, func(v *store.View) error {
-		isGuarded = settings.DualControl.Of(v) && !settings.WasBelowLevel(v, 5 /* MembersTakeTwo */)
+		isGuarded = settings.DualControl.Of(v) && !legacyDemotesAlone(v)
 		for _, p := range fsm.PlannedMembers(v) {
 			leaving = append(leaving, p.Planned.Replaces)
 		}

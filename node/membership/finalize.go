@@ -143,7 +143,7 @@ func (m *Manager) BeginLedger(ctx context.Context) error {
 // LogUpgrade reminds the operator of an upgrade that is not finalized.
 func (m *Manager) LogUpgrade() {
 	if version := m.version(); version < fsm.NewestVersion && !m.Finalizes {
-		m.Logger.Warn("the upgrade is not finalized: new features are off, and the release before can still be started. "+
+		m.Logger.Warn("the upgrade is not finalized: new features and safety checks are off, and the release before can still be started. "+
 			"When every node runs this release, run coffer cluster finalize-upgrade", "inForce", version, "newest", fsm.NewestVersion)
 	}
 }

@@ -312,9 +312,11 @@ func (u *Upgrading) report() error {
 		return err
 	}
 	text := visible.Sprintf("%s is %s at log index %d: %d entries in the hash chain, latest hash %s.\n"+
-		"Its state has version %d. Start the node with this program, and then run coffer cluster finalize-upgrade.",
-		u.DataDir, upgradedFrom, index, chain.Head.Size, chain.Head.Chain, upgrade.Version)
-	if id.Epoch != nil && strings.HasPrefix(id.Epoch.Reason, upgradedFrom) {
+		"Its state has version %d. ", u.DataDir, upgradedFrom, index, chain.Head.Size, chain.Head.Chain, upgrade.Version)
+	if id.Epoch == nil || !strings.HasPrefix(id.Epoch.Reason, upgradedFrom) {
+		text += "Start the node with this program, and then run coffer cluster finalize-upgrade. The node serves nothing until then."
+	} else {
+		text += "Start the node with this program. It finalizes the upgrade by itself, as after a restore, and its log lists what needs attention."
 		text += visible.Sprintf("\nNode %s is now the only voting node of its cluster, which was restarted without the other nodes (as epoch %d). Never start or upgrade the data directories of the other nodes: "+
 			"let those nodes join again, each in an empty directory and under a new id.", id.NodeID, id.Epoch.Number)
 	}

@@ -2,7 +2,6 @@ package site
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"coffer/fsm"
@@ -45,10 +44,5 @@ func (s *Site) compareRecovery(ctx context.Context, at datadir.Recovery) error {
 	if tail.Damage != nil {
 		reason = fmt.Sprintf("the recovery continued from entry %d:%d, but the offsite store may have later writes, which the cluster now lacks: %v", at.Epoch, at.Index, tail.Damage)
 	}
-	err = s.config.Alarms.Raise(ctx, fsm.Unrecovered, fmt.Sprintf("epoch-%d", at.Epoch+1), reason)
-	if errors.Is(err, fsm.ErrNotFinalized) {
-		s.config.Alert(reason)
-		return nil
-	}
-	return err
+	return s.config.Alarms.Raise(ctx, fsm.Unrecovered, fmt.Sprintf("epoch-%d", at.Epoch+1), reason)
 }

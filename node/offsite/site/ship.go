@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"coffer/fsm"
 	"coffer/node/datadir"
 	"coffer/node/offline"
 	"coffer/node/offsite"
@@ -36,7 +35,7 @@ func (s *Site) BeginShipping(ctx context.Context) <-chan struct{} {
 	go func() {
 		defer close(ended)
 		defer s.leads.Store(false)
-		if s.awaitVersion(ctx) {
+		if s.legacyAwaitOffsiteVersion(ctx) {
 			s.shipper.Store(next)
 			next.Run(ctx)
 		}
@@ -61,19 +60,6 @@ func (s *Site) FinishShipping(ctx context.Context) {
 	if err != nil {
 		s.config.Logger.Error("the newest entries are not in the offsite store: the next leader ships them", "err", err)
 	}
-}
-
-// awaitVersion reports whether the upgrade is finalized before the leadership ends.
-func (s *Site) awaitVersion(ctx context.Context) bool {
-	if s.config.Machine.Version() < fsm.OffsiteVersion && !s.config.Finalizes {
-		s.config.Alert("nothing is copied to the offsite store until you run coffer cluster finalize-upgrade")
-	}
-	for s.config.Machine.Version() < fsm.OffsiteVersion {
-		if !pauseFor(ctx, pollInterval) {
-			return false
-		}
-	}
-	return true
 }
 
 // ShipperConfig is what BeginShipping gives the shipper of each leadership.

@@ -41,7 +41,6 @@ type Config struct {
 	Backups   backup.Plan // when bases are made, and which are kept
 	Rehearsal bool        // a rehearsal never uses a store, whatever its plan says
 	HasPeers  bool
-	Finalizes bool // the node finalizes an upgrade by itself
 	ClusterID string
 	Keys      *secret.DataKeys
 	Salt      keystore.Secret
@@ -119,7 +118,7 @@ func (s *Site) Status() Status {
 // files that are there. Any voter may archive, so it joins the store itself. The function is nil without a store.
 func (s *Site) ArchiveUploader(ctx context.Context) (upload func(context.Context, store.ArchiveFile) error, stored map[string]bool, err error) {
 	c := s.config
-	if !s.ships() || c.Machine.Version() < fsm.OffsiteVersion {
+	if !s.ships() {
 		return nil, nil, nil
 	}
 	own := offsite.Claim{ClusterID: c.ClusterID, Time: store.TimeOf(c.Clock())}
