@@ -52,18 +52,10 @@ func (r *Raiser) IsRaised(kind, about string) bool {
 // Raise returns fsm.ErrNoVote on a node without a vote, and fsm.ErrNotFinalized for a kind of a
 // version that is not in force.
 func (r *Raiser) Raise(ctx context.Context, kind, about, reason string) error {
-	present, raised := r.Find(kind, about)
-	if raised && r.isCurrent(present, reason) {
-		return nil
-	}
-	if raised && r.mustRaiseAnew(kind) {
-		if err := r.End(ctx, kind, about); err != nil {
-			return err
-		}
-	} else if raised {
+	if r.IsRaised(kind, about) {
 		return r.Restate(ctx, kind, about, reason)
 	}
-	if r.version() < fsm.AlarmVersion(kind) {
+	if legacyLacksAlarm(r.version(), kind) {
 		return fmt.Errorf("raise the alarm %s: %w", kind, fsm.ErrNotFinalized)
 	}
 	err := r.submit(ctx, fsm.RaiseAlarm, r.change(kind, about, reason))
@@ -76,7 +68,7 @@ func (r *Raiser) Raise(ctx context.Context, kind, about, reason string) error {
 
 func (r *Raiser) change(kind, about, reason string) fsm.AlarmChange {
 	change := fsm.AlarmChange{Kind: kind, Node: about, Reason: reason}
-	if kind == fsm.NoSpace && r.Voters != nil && r.version() >= 6 {
+	if kind == fsm.NoSpace && r.Voters != nil && !legacyCountsNoVoters(r.version()) {
 		change.Voters = int64(r.Voters())
 	}
 	return change
@@ -86,18 +78,10 @@ func (r *Raiser) isCurrent(present fsm.Alarm, reason string) bool {
 	return present.Reason == reason && present.Voters == r.change(present.Kind, present.Node, reason).Voters
 }
 
-// mustRaiseAnew reports whether an alarm gets a new reason by being ended and raised again, which loses its start.
-// That is the only way until version 4 is in force. It is safe only for kinds that merely inform. The others keep
-// their reason until then, because ending one would, for example, unfreeze writes or let the log be truncated.
-func (r *Raiser) mustRaiseAnew(kind string) bool {
-	onlyInforms := kind == fsm.Safeguarding || kind == fsm.ArchiveUnreadable
-	return onlyInforms && r.version() < fsm.RestateAlarm.Since
-}
-
-// Restate gives a raised alarm a new reason, and never raises one. It does nothing until version 4 is in force.
+// Restate gives a raised alarm a new reason, and never raises one.
 func (r *Raiser) Restate(ctx context.Context, kind, about, reason string) error {
 	present, raised := r.Find(kind, about)
-	if !raised || r.isCurrent(present, reason) || r.version() < fsm.RestateAlarm.Since {
+	if !raised || r.isCurrent(present, reason) || legacyKeepsReason(r.version()) {
 		return nil
 	}
 	err := r.submit(ctx, fsm.RestateAlarm, r.change(kind, about, reason))

@@ -49,14 +49,14 @@ func TestRestatingNeverRaisesADisarmedAlarm(t *testing.T) {
 	m.Equal(len(alarms.Stored()), 0)
 }
 
-func TestBeforeVersion4OnlyAnAlarmWithoutEffectsIsRaisedAnew(t *testing.T) {
+func TestBeforeVersion4AnAlarmKeepsItsReason(t *testing.T) {
 	m := fsmtest.New(t, fsmtest.Options{Modules: modules.All(), Version: 3})
 	alarms := alarmtest.Raiser(m, "a", "a")
-	for kind, want := range map[string]string{fsm.Safeguarding: "second", fsm.OffsiteBehind: "first", fsm.NoSpace: "first"} {
+	for _, kind := range []string{fsm.ArchiveUnreadable, fsm.OffsiteBehind, fsm.NoSpace} {
 		m.Equal(alarms.Raise(t.Context(), kind, "a", "first"), nil)
 		m.Equal(alarms.Raise(t.Context(), kind, "a", "second"), nil)
 		got, _ := alarms.Find(kind, "a")
-		m.Equal(got.Reason, want)
+		m.Equal(got.Reason, "first")
 	}
 }
 

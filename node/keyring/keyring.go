@@ -42,7 +42,7 @@ func (k *Keyring) TokenHash(secret []byte) string {
 
 // ForJoiner returns what a node that was admitted needs to know of the keys. In production it
 // gets only the ids of the salt and the data key, and must bring those secrets itself. Without the
-// data key it cannot read the signing keys either, once no node of release 0.4 can join any more.
+// data key it cannot read the signing keys either.
 func (k *Keyring) ForJoiner() (keystore.JoinSecrets, error) {
 	shared := keystore.JoinSecrets{
 		LedgerID:    k.Dir.Identity.LedgerID,
@@ -56,11 +56,6 @@ func (k *Keyring) ForJoiner() (keystore.JoinSecrets, error) {
 		shared.JWT = string(keystore.AsGiven(k.Secrets.JWT))
 		shared.Salt = string(keystore.AsGiven(k.Secrets.Salt))
 		shared.Data = string(keystore.AsGiven(k.Secrets.Data))
-		return shared, nil
-	}
-	v := k.DB.Latest()
-	defer v.Close()
-	if store.VersionOf(v) < 5 {
 		return shared, nil
 	}
 	err := shared.SealSigningKeys(k.Given)

@@ -30,6 +30,6 @@ func Indexes(logger *slog.Logger) Task {
 // Lines enters the history of an upgraded ledger into the index of lines, in the same way.
 func Lines() Task {
 	return while("lines", func(r store.Reader, _ store.Time) bool {
-		return store.VersionOf(r) >= 2 && !ledger.Indexed(r) || ledger.LacksBackdated(r)
+		return !ledger.Indexed(r) || ledger.LacksBackdated(r)
 	}, ledger.IndexLines, betweenFills)
 }

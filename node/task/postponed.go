@@ -87,7 +87,7 @@ func (g *gathering) nextOrPostpone(d *outbox.Dispatch) error {
 	at, written := d.To, len(d.Letters)
 	err := g.next(d)
 	needsArchive := errors.Is(err, errArchivedEntry) || lacksArchive(err)
-	if !g.postpones || !needsArchive {
+	if !needsArchive {
 		return err
 	}
 	d.Letters = d.Letters[:written]

@@ -39,7 +39,6 @@ type lane struct {
 	secrets      []string
 	parcels      []parcel
 	gone         bool // nobody is there to hear of it any more
-	jitters      bool // the state-machine version in force takes a jitter
 }
 
 // parcel is one delivery, ready to go.
@@ -52,7 +51,7 @@ type parcel struct {
 
 // load reads what is due to a subscription. Without a surface that is on it waits.
 func (d *delivering) load(v *store.View, s outbox.Subscription, now store.Time, most int) (l lane, err error) {
-	l = lane{subscription: s, jitters: store.VersionOf(v) >= 2}
+	l = lane{subscription: s}
 	var on bool
 	if l.surface, on = d.surface(s.Surface); !on {
 		return l, nil
@@ -105,7 +104,7 @@ func (l *lane) send(ctx context.Context, d *sender) {
 					begun := time.Now()
 					r.Error, r.Silent = l.post(ctx, d.clientFor(l), p, clock.Real(d.lead))
 					r.Answer, r.DurationMillis = int64(p.answer), time.Since(begun).Milliseconds()
-					if r.Error != "" && l.jitters {
+					if r.Error != "" {
 						r.JitterPermille = rand.Int64N(outbox.MaxJitterPermille + 1)
 					}
 					if r.slow = r.Silent || time.Since(begun) > promptly; r.slow {

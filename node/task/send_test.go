@@ -50,19 +50,17 @@ func TestASlowAnswerEndsTheLane(t *testing.T) {
 	}
 }
 
-func TestOnlyAVersionThatTakesItGetsAJitter(t *testing.T) {
-	for _, jitters := range []bool{false, true} {
-		d := &sender{Courier: &Courier{Attempted: func(Sent) {}}, reports: make(chan report, laneLength)}
-		l := lane{surface: &api.Surface{}, url: "://no address", parcels: make([]parcel, laneLength), jitters: jitters}
-		l.send(t.Context(), d)
-		close(d.reports)
-		drawn := map[int64]bool{}
-		for r := range d.reports {
-			drawn[r.JitterPermille] = true
-		}
-		if jitters && len(drawn) < 2 || !jitters && (len(drawn) != 1 || !drawn[0]) {
-			t.Errorf("jitters %v: drawn are %v", jitters, drawn)
-		}
+func TestFailedDeliveriesGetDifferentJitters(t *testing.T) {
+	d := &sender{Courier: &Courier{Attempted: func(Sent) {}}, reports: make(chan report, laneLength)}
+	l := lane{surface: &api.Surface{}, url: "://no address", parcels: make([]parcel, laneLength)}
+	l.send(t.Context(), d)
+	close(d.reports)
+	drawn := map[int64]bool{}
+	for r := range d.reports {
+		drawn[r.JitterPermille] = true
+	}
+	if len(drawn) < 2 {
+		t.Errorf("drawn are %v", drawn)
 	}
 }
 

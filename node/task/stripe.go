@@ -1,7 +1,6 @@
 package task
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -46,8 +45,6 @@ type reconciler struct {
 func (r *reconciler) next(v store.Reader, now store.Time) (store.Time, bool) {
 	check, every := payment.ProviderCheckOf(v, identity.AEVION), settings.StripeReconcileEvery.Of(v)
 	switch {
-	case store.VersionOf(v) < 2:
-		return 0, false
 	case check.Cursor.After != "":
 		return now, true
 	case check.CheckedAt != 0:
@@ -136,10 +133,8 @@ func cursor(ctx context.Context, lead Lead) (at payment.ProviderCursor, err erro
 	for first := true; err == nil && (first || after != nil); first = false {
 		err = lead.Read(ctx, fsm.Stale, func(v *store.View) error {
 			stored := payment.ProviderCheckOf(v, identity.AEVION).Cursor
-			if fsm.BeganAt(v) < 2 {
-				if from := min(cmp.Or(settings.StripeReconcileFrom.Of(v), now), now); stored.Since == 0 || from < stored.From {
-					stored = payment.ProviderCursor{Since: from, From: from}
-				}
+			if legacyMayHaveManualCorrections(v) {
+				stored = legacyCursor(v, stored, now)
 			}
 			if stored.Since != 0 {
 				at, after = stored, nil

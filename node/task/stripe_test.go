@@ -104,7 +104,7 @@ func TestAnUpgradedLedgerReconcilesThePastOnlyOnRequest(t *testing.T) {
 	u := newUnheard(t, fsmtest.Options{Version: 1})
 	_, page := u.open(5000)
 	u.do(page)
-	bank.By(u.Bank, fsm.Actor{Kind: fsm.Operator, ID: "root"}, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
+	bank.By(u.Bank, fsm.Actor{Kind: fsm.Operator, ID: "root"}, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
 	for range 2 {
 		check, _ := u.reconcile()
 		u.Equal([]any{check.Entries, check.CheckedAt != 0, u.Balance(u.wallet)}, []any{int64(0), true, ledger.Amount(0)})

@@ -55,7 +55,7 @@ func (c *telling) nextEvent(r store.Reader, now store.Time) (store.Time, bool) {
 // to find out the same.
 func (c *telling) behindSeal(r store.Reader) bool {
 	told := outbox.Told(r, c.lane)
-	if store.VersionOf(r) < 3 || told.Event >= c.lane.Length(r) {
+	if told.Event >= c.lane.Length(r) {
 		return false
 	}
 	latest, sealed := ledger.LatestSeal(r)
@@ -112,7 +112,7 @@ func (c *telling) gather(v *store.View, most int) (outbox.Dispatch, int, error) 
 		d.To = outbox.Position{Event: length}
 		return d, 0, nil
 	}
-	g := gathering{Courier: c.Courier, view: v, listeners: map[store.ID]listener{}, postpones: store.VersionOf(v) >= 3}
+	g := gathering{Courier: c.Courier, view: v, listeners: map[store.ID]listener{}}
 	for range readAtOnce {
 		if d.To.Event >= length || g.copies >= most || g.bytes >= toldBytes {
 			break
@@ -131,7 +131,6 @@ type gathering struct {
 	listeners map[store.ID]listener
 	copies    int
 	bytes     int
-	postpones bool // what needs the archive is left to TellPostponed
 }
 
 // listener is somebody who may hear of events.
@@ -159,7 +158,7 @@ func (g *gathering) next(d *outbox.Dispatch) (err error) {
 	if len(targets) == 0 && !g.concerns(&e) {
 		return nil
 	}
-	if g.postpones && e.Count > 0 && ledger.ArchivedAt(g.view, e.First) {
+	if e.Count > 0 && ledger.ArchivedAt(g.view, e.First) {
 		return errArchivedEntry
 	}
 	d.To = behind
