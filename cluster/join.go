@@ -29,7 +29,10 @@ const (
 	endOfName   = 0 // behind the cluster's name, before further authorities
 )
 
-// protocolJoinExtra is protocolJoin with JoinRequest.Extra, which a node of release 0.4 would refuse to read.
+// JoinProtocols returns the names under which a cluster port takes requests to join. Both mean the same. Release 0.6 needs
+// both: its port answers only a node that offers protocolJoin, and it sends JoinRequest.Extra only under the first name.
+func JoinProtocols() []string { return []string{protocolJoinExtra, protocolJoin} }
+
 const protocolJoinExtra = "coffer-join/2"
 
 // Token lets one node join. It carries what the node must know before it may say anything: whom to believe.
@@ -125,7 +128,7 @@ func joinConfig(mine *Credentials) *tls.Config {
 	chain.Certificate = [][]byte{mine.own.Leaf.Raw, mine.authority.Raw}
 	return &tls.Config{
 		MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{chain}, SessionTicketsDisabled: true,
-		NextProtos: []string{protocolJoinExtra, protocolJoin},
+		NextProtos: JoinProtocols(),
 	}
 }
 
@@ -187,15 +190,12 @@ func Join(ctx context.Context, token Token, peer, nodeID, advertise string, key 
 	defer raw.Close()
 	defer context.AfterFunc(ctx, func() { raw.Close() })()
 	conn := tls.Client(raw, &tls.Config{
-		MinVersion: tls.VersionTLS13, NextProtos: []string{protocolJoinExtra, protocolJoin},
+		MinVersion: tls.VersionTLS13, NextProtos: JoinProtocols(),
 		InsecureSkipVerify: true, // VerifyConnection does it, with the token's authority
 		VerifyConnection:   token.recognise,
 	})
 	if err := conn.HandshakeContext(ctx); err != nil {
 		return JoinReply{}, fmt.Errorf("join at %s: %w", peer, err)
-	}
-	if conn.ConnectionState().NegotiatedProtocol != protocolJoinExtra {
-		extra = nil
 	}
 	if err := writeJoin(conn, JoinRequest{Secret: token.Secret, NodeID: nodeID, Address: advertise, Request: request, Extra: extra}); err != nil {
 		return JoinReply{}, fmt.Errorf("join at %s: %w", peer, err)

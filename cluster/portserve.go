@@ -149,7 +149,7 @@ func (p *Port) serverConfig(ctx context.Context, peer *string) *tls.Config {
 		},
 	}
 	mutual.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-		if p.cfg.Join == nil || !offers(hello, protocolJoin) {
+		if p.cfg.Join == nil || !offers(hello, protocolJoinExtra) && !offers(hello, protocolJoin) {
 			return mutual, nil
 		}
 		return joinConfig(mine), nil

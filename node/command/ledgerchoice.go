@@ -9,10 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/fsm/identity"
 	"coffer/http/admin"
-	"coffer/http/api"
-	"coffer/node/adminsocket"
 	"coffer/node/command/operator"
 	"coffer/node/exit"
 	"coffer/store/visible"
@@ -103,23 +100,7 @@ func (l *inLedger) ledgerToBind(ctx context.Context) (string, error) {
 }
 
 func (l *inLedger) choice(ctx context.Context) (admin.LedgerChoice, error) {
-	choice, err := operator.Get[admin.LedgerChoice](ctx, l.operator(), "/admin/v1/ledger-choice")
-	if adminsocket.HasCode(err, api.CodeNotFound) {
-		return l.choiceOfOlderNode(ctx), nil
-	}
-	return choice, err
-}
-
-// choiceOfOlderNode keeps the former default for a node of an earlier release, which runs on while its package is upgraded.
-func (l *inLedger) choiceOfOlderNode(ctx context.Context) admin.LedgerChoice {
-	choice := admin.LedgerChoice{Default: identity.AEVION}
-	all, _ := l.operator().Ledgers(ctx) // The first releases have no ledgers, and no such route.
-	for _, ledger := range all.Items {
-		if !ledger.BuiltIn {
-			choice.Created = append(choice.Created, ledger.Name)
-		}
-	}
-	return choice
+	return operator.Get[admin.LedgerChoice](ctx, l.operator(), "/admin/v1/ledger-choice")
 }
 
 func describeDefault(choice admin.LedgerChoice) string {

@@ -56,7 +56,7 @@ func (r *Report) Say(name, text string) {
 	r.Findings = append(r.Findings, admin.Finding{Name: name, Text: text})
 }
 
-// Answer is a member with its report. The report is empty if the member is silent, or runs release 0.4.
+// Answer is a member with its report. The report is empty if the member is silent.
 type Answer struct {
 	admin.Member
 	Report

@@ -57,11 +57,6 @@ func Join(ctx context.Context, d *datadir.DataDir, j Joiner) error {
 	if err := json.Unmarshal(reply.Extra, &shared); err != nil {
 		return fmt.Errorf("read the reply of %s: %w", j.Peer, err)
 	}
-	if misfit := brought.Misfit(shared); misfit != "" { // A member of release 0.4 has not compared them.
-		reason := fmt.Sprintf("%v: %s. The join token is used up, and the cluster already lists this node: run coffer cluster remove %s on a voting node, "+
-			"then join with the cluster's secrets, a new token and another node id", ErrOtherSecrets, misfit, d.Identity.NodeID)
-		return &exit.RefusedError{Reason: reason, Cause: ErrOtherSecrets}
-	}
 	if err := keystore.KeepSecrets(d, shared); err != nil {
 		return err
 	}

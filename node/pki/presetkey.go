@@ -64,13 +64,10 @@ func NewAuthorityWithKey(id datadir.Identity, keyPEM []byte, now time.Time) (f C
 // ErrOtherAuthority says that a node answers, whose cluster's authority has another key.
 var ErrOtherAuthority = errors.New("the node at this address belongs to another cluster")
 
-// joinProtocol is the name under which a cluster port takes requests to join. It never changes, since every release uses it.
-const joinProtocol = "coffer-join/1"
-
 // TokenFor makes a join token of a secret, for the cluster of the node at an address. It sends nothing, and refuses
 // a cluster whose authority lacks the key with the given fingerprint. The node's own proof follows in cluster.Join.
 func TokenFor(ctx context.Context, address, fingerprint string, secret []byte) (cluster.Token, error) {
-	dialer := tls.Dialer{Config: &tls.Config{MinVersion: tls.VersionTLS13, NextProtos: []string{joinProtocol}, InsecureSkipVerify: true}} //nolint:gosec // It is checked below.
+	dialer := tls.Dialer{Config: &tls.Config{MinVersion: tls.VersionTLS13, NextProtos: cluster.JoinProtocols(), InsecureSkipVerify: true}} //nolint:gosec // It is checked below.
 	conn, err := dialer.DialContext(ctx, "tcp", address)
 	if err != nil {
 		return cluster.Token{}, err

@@ -16,12 +16,10 @@ import (
 	"github.com/dustin/go-humanize"
 	"github.com/dustin/go-humanize/english"
 
-	"coffer/fsm"
 	"coffer/fsm/settings"
 	"coffer/http/admin"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/node/adminsocket"
 	"coffer/node/command/help"
 	"coffer/node/datadir"
 	"coffer/node/display"
@@ -34,27 +32,11 @@ import (
 // Overview returns one look at the cluster. If no node answers in a directory that is still joining, the error says so.
 func (o *Operator) Overview(ctx context.Context, dataDir string) (all admin.Overview, err error) {
 	err = o.Call(ctx, http.MethodGet, "/admin/v1/overview", nil, &all)
-	if adminsocket.HasCode(err, api.CodeNotFound) {
-		all, err = o.olderOverview(ctx)
-	}
-	all.Node.Release = fsm.ReleaseOf(all.Node.NewestMachineVersion) // A node of release 0.4 does not name it.
 	d := datadir.DataDir{Path: dataDir}
 	if errors.Is(err, exit.ErrUnreachable) && d.Has(datadir.AttemptFile) {
 		return all, fmt.Errorf("%w: %s has not joined its cluster yet. For the reason, see the log of coffer serve", exit.ErrUnreachable, dataDir)
 	}
 	return all, err
-}
-
-// olderOverview puts together what a node before release 0.4 can tell, which runs on while its package is upgraded.
-func (o *Operator) olderOverview(ctx context.Context) (all admin.Overview, err error) {
-	members, noMembers := o.Members(ctx)
-	alarms, noAlarms := o.Alarms(ctx)
-	err = o.Call(ctx, http.MethodGet, "/admin/v1/status", nil, &all.Node)
-	all.Members = members.Members
-	all.Alarms = alarms.Alarms
-	all.Findings = []admin.Finding{{Name: findings.Unknown, Node: all.Node.NodeID, Text: "The node runs an older release than this command, and cannot report more details. Restart the node to upgrade it."}}
-	all.Tolerated = all.Serves()
-	return all, cmp.Or(err, noMembers, noAlarms)
 }
 
 // These keep the overview to one screen.
@@ -91,10 +73,8 @@ func PrintOverview(out io.Writer, o *admin.Overview, advice help.Completer) erro
 	}
 	s.alarms(o.Alarms)
 	s.findings(o.Findings)
-	if !o.Time.IsZero() { // An older node tells no facts.
-		s.text.WriteString("\n")
-		s.facts(o)
-	}
+	s.text.WriteString("\n")
+	s.facts(o)
 	if len(o.Todo) > 0 {
 		s.text.WriteString("\nTo do before production (with the page in docs/):\n")
 	}
@@ -106,7 +86,6 @@ func PrintOverview(out io.Writer, o *admin.Overview, advice help.Completer) erro
 }
 
 func verdict(o *admin.Overview) string {
-	isSilent := func(m admin.Member) bool { return !m.Reachable }
 	switch {
 	case o.Salvaged:
 		return "This is a salvaged copy of a damaged state, so rows may be missing or old."
@@ -114,8 +93,6 @@ func verdict(o *admin.Overview) string {
 		return "This node was removed, and the cluster goes on without it."
 	case slices.ContainsFunc(o.Node.Reasons, saysForked):
 		return "Nodes were rolled back, and this node has writes that the leader lacks. See docs/operate/disaster-recovery.md#virtual-machines-were-rolled-back."
-	case o.Well && slices.ContainsFunc(o.Members, isSilent): // So says a node of release 0.4.
-		return "The cluster serves, but a node without a vote does not answer."
 	case o.Well:
 		return "All is well."
 	case o.Serves():

@@ -173,9 +173,7 @@ func (c *nameChecker) flush(ctx context.Context) error {
 		if line.Reason == "" {
 			line.Hits = checked.Hits[next]
 			line.Result = resultOf(line.Hits)
-			if next < len(checked.ClearedByBirth) { // A node of release 0.3 sends none.
-				line.ClearedByBirth = checked.ClearedByBirth[next]
-			}
+			line.ClearedByBirth = checked.ClearedByBirth[next]
 			next++
 		} else {
 			c.invalid++

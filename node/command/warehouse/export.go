@@ -118,7 +118,6 @@ type reader struct {
 	isDone   bool
 
 	isCatchingUp bool // only the included tables have rows left to get
-	isOldServer  bool // a node has refused to include them
 	keepsErased  bool // an erasure has come for which the directory may have the texts
 
 	pages       int
@@ -145,11 +144,6 @@ func (r *reader) next(ctx context.Context) (changes.Page, error) {
 	began := time.Now()
 	query := r.query()
 	page, err := r.Source(ctx, query)
-	if errors.Is(err, errNoInclude) && !r.isOldServer {
-		r.isOldServer = true
-		r.isCatchingUp = false
-		return r.next(ctx)
-	}
 	if errors.Is(err, errDiverged) {
 		return page, r.explainDivergence(ctx)
 	}
@@ -183,7 +177,7 @@ func (r *reader) query() changes.Query {
 	switch {
 	case r.isCatchingUp:
 		return changes.Query{After: r.state.IncludedCursor, NoTexts: r.NoTexts, Include: changes.IncludeAll, CatchUpTo: r.state.Cursor}
-	case r.isOldServer, r.state.includedLag():
+	case r.state.includedLag():
 		return changes.Query{After: r.state.Cursor, NoTexts: r.NoTexts}
 	}
 	return changes.Query{After: r.state.Cursor, NoTexts: r.NoTexts, Include: changes.IncludeAll}
@@ -205,7 +199,7 @@ func (r *reader) advance(query changes.Query, page *changes.Page) {
 	}
 	r.state.Cursor = page.Cursor
 	if !page.HasMore || page.Height > r.goal {
-		r.isCatchingUp = r.state.includedLag() && !r.isOldServer
+		r.isCatchingUp = r.state.includedLag()
 		r.isDone = !r.isCatchingUp
 	}
 }
@@ -223,13 +217,9 @@ func (r *reader) noteErasures(page *changes.Page) {
 	}
 }
 
-// warn says what the tables lack, and what they should no longer have. A warning that cannot be printed fails no run.
+// warn says what the tables should no longer have. A warning that cannot be printed fails no run.
 func (r *reader) warn() {
 	out := cmp.Or(r.Progress, io.Discard)
-	if r.isOldServer {
-		_, _ = visible.Fprintf(out, "warning: the server is an earlier release, which lists no holds, limits or erasures. "+
-			"The first export after the server is upgraded adds them.\n")
-	}
 	if r.keepsErased {
 		_, _ = visible.Fprintf(out, "warning: descriptions or metadata were erased from the ledger, but earlier files in %s may still contain them. "+
 			"Export into a new directory, and delete this one (docs/back-office/import-export.md#personal-data).\n", r.Dir)

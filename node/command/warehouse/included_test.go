@@ -2,6 +2,7 @@ package warehouse
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"os"
 	"path/filepath"
@@ -27,12 +28,21 @@ func (s *script) including(ctx context.Context, q changes.Query) (changes.Page, 
 	return page, err
 }
 
-// released answers as release 0.4 does.
-func (s *script) released(ctx context.Context, q changes.Query) (changes.Page, error) {
-	if q.Include != "" {
-		return changes.Page{}, errNoInclude
+// exportAsRelease04 leaves a directory as that release did, which knew no holds, limits or erasures.
+func exportAsRelease04(t *testing.T, e Export, s *script) {
+	t.Helper()
+	e.Source = s.page
+	run(t, e)
+	d := &directory{path: e.Dir}
+	check(t, d.readState())
+	d.state.Format = formatPlain
+	d.state.IncludedCursor = ""
+	text, err := json.Marshal(d.state)
+	check(t, err)
+	check(t, os.WriteFile(filepath.Join(e.Dir, stateName), text, 0o600))
+	for _, table := range []string{holdsTable, limitsTable, erasuresTable} {
+		check(t, os.RemoveAll(filepath.Join(e.Dir, table)))
 	}
-	return s.page(ctx, q)
 }
 
 func warningsOf(t *testing.T, e Export) string {
@@ -43,52 +53,28 @@ func warningsOf(t *testing.T, e Export) string {
 	return said.String()
 }
 
-func TestAnEarlierServerLeavesADirectoryThatItsOwnReleaseReads(t *testing.T) {
-	e, s := newExport(t, 3)
-	e.Source = s.released
-	for range 2 {
-		if said := warningsOf(t, e); !strings.Contains(said, "the server is an earlier release") {
-			t.Errorf("the run says %q", said)
-		}
-	}
-	expectRows(t, e.Dir, 3)
-	d := &directory{path: e.Dir}
-	check(t, d.readState())
-	if _, err := os.Stat(filepath.Join(e.Dir, holdsTable)); err == nil || d.state.Format != formatPlain {
-		t.Errorf("the format is %d, and there is a table of holds: %v", d.state.Format, err == nil)
-	}
-
-	e.Source = s.page // The upgraded server has nothing to include.
-	run(t, e)
-	_, err := os.Stat(filepath.Join(e.Dir, holdsTable, fileName(3)))
-	check(t, err)
-}
-
 func TestTheIncludedTablesCatchUpWhereverARunIsCut(t *testing.T) {
-	for _, cut := range []error{context.Canceled, errNoInclude} {
-		for cutAt := range 7 {
-			e, s := newExport(t, 3)
-			e.Source = s.released
-			run(t, e)
-			s.transactions = 5
-			pages := 0
-			e.Source = func(ctx context.Context, q changes.Query) (changes.Page, error) {
-				pages++
-				if pages == cutAt+1 {
-					return changes.Page{}, cut
-				}
-				return s.including(ctx, q)
+	for cutAt := range 7 {
+		e, s := newExport(t, 3)
+		exportAsRelease04(t, e, s)
+		s.transactions = 5
+		pages := 0
+		e.Source = func(ctx context.Context, q changes.Query) (changes.Page, error) {
+			pages++
+			if pages == cutAt+1 {
+				return changes.Page{}, context.Canceled
 			}
-			if _, err := e.Run(t.Context()); !errors.Is(err, context.Canceled) {
-				check(t, err)
-			}
-			for _, source := range []Source{s.including, s.including, s.released, s.including} {
-				s.transactions++
-				e.Source = source
-				run(t, e)
-			}
-			expectRows(t, e.Dir, 9, holdsTable, limitsTable, erasuresTable)
+			return s.including(ctx, q)
 		}
+		if _, err := e.Run(t.Context()); !errors.Is(err, context.Canceled) {
+			check(t, err)
+		}
+		e.Source = s.including
+		for range 2 {
+			s.transactions++
+			run(t, e)
+		}
+		expectRows(t, e.Dir, 7, holdsTable, limitsTable, erasuresTable)
 	}
 }
 

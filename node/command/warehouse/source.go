@@ -23,14 +23,6 @@ type Source func(context.Context, changes.Query) (changes.Page, error)
 // errDiverged is how a Source reports changes.ErrDiverged.
 var errDiverged = errors.New("the ledger does not have the cursor's change")
 
-// errNoInclude is how a Source reports a server of release 0.4, which refuses the parameters include and catchUpTo.
-var errNoInclude = errors.New("the server lists no holds, limits or erasures")
-
-// refusesParameter recognizes the words of release 0.4, which has no code of its own for an unknown parameter.
-func refusesParameter(err error) bool {
-	return err != nil && strings.Contains(err.Error(), "is no parameter here")
-}
-
 func pathOf(q changes.Query) string {
 	query := url.Values{"noTexts": {strconv.FormatBool(q.NoTexts)}}
 	for name, value := range map[string]string{"after": q.After, "include": q.Include, "catchUpTo": q.CatchUpTo} {
@@ -47,9 +39,6 @@ func FromSocket(call func(ctx context.Context, method, path string, in, out any)
 		err = call(ctx, http.MethodGet, "/admin/v1/ledgers/"+url.PathEscape(ledger)+pathOf(q), nil, &page)
 		if err != nil && strings.HasSuffix(err.Error(), "("+changes.ErrDiverged.Code+")") {
 			err = errDiverged
-		}
-		if refusesParameter(err) {
-			err = errNoInclude
 		}
 		return page, err
 	}
@@ -94,8 +83,6 @@ func classify(err error) error {
 		return err
 	case failure.Code == changes.ErrDiverged.Code:
 		return errDiverged
-	case refusesParameter(err):
-		return errNoInclude
 	case failure.Code == api.CodeNotFound:
 		return exit.Refused("the server has no list of changes to export from: it does not serve the ledger API, or is an earlier release. Check --url")
 	case failure.Status == http.StatusUnauthorized, failure.Status == http.StatusForbidden:
