@@ -116,18 +116,13 @@ previous: ## Build the previous release from the history of git, for the mixed c
 geth provider typescript ivms101 previous:
 	@.ci/install $@
 
-# The rest are parts of the targets above, and former names. Tests start the program with the switches of the tag rig.
+# The rest are parts of the targets above. Tests start the program with the switches of the tag rig.
 program:
 	$(GO) build -o bin/ ./node/tools/testreport
 	GOGC=400 $(GO) build -tags $(TAGS),rig -ldflags=-w -o bin/test/coffer .
 format:
 	@files=$$("$$($(GO) env GOROOT)/bin/gofmt" -l .) && test -z "$$files" || { echo "$$files"; echo "gofmt these files"; exit 1; }
-vet:
-	GOGC=400 $(GO) vet ./...
-vet-others:
-	GOGC=400 $(GO) run ./node/tools/vet -after "$$($(GO) env GOOS)/$$($(GO) env GOARCH),$(TAGS)" $(PLATFORMS)
 test-packages:        program; @.ci/test $@
-test-releases:        program; @.ci/test $@
 test-smoke:           program; @.ci/test $@
 test-system-packages: program; @.ci/test $@
 test-slow:            program; @.ci/test $@
@@ -135,8 +130,3 @@ test-new-year:        program; @.ci/test $@
 test-summer-time:     program; @.ci/test $@
 test-mixed-releases:  program; @.ci/test $@
 test-other-faults:    program; @.ci/test $@
-tests: program
-	@$(EACH) TESTFLAGS=-count=1 test-packages test-system test-race
-check-faults:
-	@.ci/faults check
-soak: faults

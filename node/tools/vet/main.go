@@ -1,7 +1,6 @@
 // Command vet runs the analyzers of go vet from source, for each target OS/ARCH[,TAG...].
 // It compiles nothing. Every target has the whole module type-checked; a package is
-// analyzed once for each set of files that it has. With -after TARGET, it leaves out
-// what go vet has already seen for that target.
+// analyzed once for each set of files that it has.
 package main
 
 import (
@@ -20,12 +19,11 @@ import (
 
 func main() {
 	log.SetFlags(0)
-	after := flag.String("after", "", "the target that go vet has checked")
 	flag.Parse()
 	if flag.NArg() == 0 {
-		log.Fatal("usage: vet [-after TARGET] OS/ARCH[,TAG...] ...")
+		log.Fatal("usage: vet OS/ARCH[,TAG...] ...")
 	}
-	if err := run(".", *after, flag.Args()...); err != nil {
+	if err := run(".", flag.Args()...); err != nil {
 		log.Fatal(err)
 	}
 }
@@ -38,21 +36,9 @@ type module struct {
 	analyzed map[string]bool // lists of files
 }
 
-func run(dir, after string, targets ...string) error {
+func run(dir string, targets ...string) error {
 	m := &module{dir: dir, set: token.NewFileSet(), analyzed: map[string]bool{}}
-	if after != "" {
-		vetted, err := m.list(after)
-		if err != nil {
-			return fmt.Errorf("%s:\n%w", after, err)
-		}
-		for _, p := range vetted {
-			m.analyzed[strings.Join(p.GoFiles, " ")] = true
-		}
-	}
 	for _, target := range targets {
-		if target == after {
-			continue
-		}
 		if err := m.vet(target); err != nil {
 			return fmt.Errorf("%s:\n%w", target, err)
 		}

@@ -19,21 +19,7 @@ func TestEveryTargetIsVetted(t *testing.T) {
 		{"b/b.go", `package b; import "a"; func f() { a.OnLinux() }`, "undefined: a.OnLinux"},
 		{"b_windows.go", `package a; import _ "a/missing"`, "a/missing"},
 	} {
-		err := run(moduleWith(t, c.file, c.source), "", "linux/amd64", "windows/amd64,other,rig")
-		if (err == nil) != (c.finding == "") || err != nil && !strings.Contains(err.Error(), c.finding) {
-			t.Errorf("%s with %q: %v, want %q", c.file, c.source, err, c.finding)
-		}
-	}
-}
-
-func TestWhatGoVetHasSeenIsOnlyTypeChecked(t *testing.T) {
-	const mistake = "package b; func f(n int) { n = n }"
-	for _, c := range []struct{ file, source, finding string }{
-		{"b/b.go", mistake, ""},
-		{"b/b_windows.go", mistake, "self-assignment"},
-		{"b/b.go", `package b; import "a"; func f() { a.OnLinux() }`, "undefined: a.OnLinux"},
-	} {
-		err := run(moduleWith(t, c.file, c.source), "linux/amd64", "linux/amd64", "windows/amd64")
+		err := run(moduleWith(t, c.file, c.source), "linux/amd64", "windows/amd64,other,rig")
 		if (err == nil) != (c.finding == "") || err != nil && !strings.Contains(err.Error(), c.finding) {
 			t.Errorf("%s with %q: %v, want %q", c.file, c.source, err, c.finding)
 		}
