@@ -14,7 +14,6 @@ type Spec struct {
 	Description string
 	Operation   string // operationId of OpenAPI; made of method and path when empty
 	Version     uint32 // of the state machine that it needs; before that it answers CodeNotFinalized
-	Deprecated  bool
 
 	Auth  Auth     // must be given
 	Roles []string // a user needs one of them; the names are those of Options.Authorise

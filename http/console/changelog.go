@@ -29,10 +29,7 @@ var firstReleases = sync.OnceValue(func() map[string]string {
 
 func changeOf(s *api.Surface, area *api.Area, route api.Route) string {
 	release, isReleased := firstReleases()[s.Name+" "+routeName(area, route)]
-	switch {
-	case route.Spec.Deprecated:
-		return "Deprecated"
-	case isReleased:
+	if isReleased {
 		return "Added in " + release
 	}
 	return "Added in this version"
@@ -40,7 +37,7 @@ func changeOf(s *api.Surface, area *api.Area, route api.Route) string {
 
 func changelog(v *Visit) (Content, error) {
 	return v.bySurface(Content{
-		Headline: "This node runs Coffer " + programName(fsm.ReleaseOf(fsm.NewestVersion), v.console.Version), Lead: "This page shows which release added each API route. A deprecated route keeps working.",
+		Headline: "This node runs Coffer " + programName(fsm.ReleaseOf(fsm.NewestVersion), v.console.Version), Lead: "This page shows which release added each API route.",
 	}, func(s *api.Surface) ([]Block, error) {
 		routes := map[[2]string][]string{}
 		for area, route := range published(s) {

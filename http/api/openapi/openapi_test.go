@@ -141,7 +141,7 @@ func testSurface() api.Surface {
 			Routes: []api.Route{
 				api.Post("", handle[loginForm, wallet], api.Spec{Summary: "Sign in", Auth: api.Public}),
 				api.Post("/events", handle[transferRequest, wallet], api.Spec{
-					Summary: "Event", Auth: api.Require("serviceKey", "bearerAuth"), Deprecated: true, Operation: "postEvent", Codes: []string{"metadata_too_large"},
+					Summary: "Event", Auth: api.Require("serviceKey", "bearerAuth"), Operation: "postEvent", Codes: []string{"metadata_too_large"},
 				}),
 			},
 		}},
@@ -255,7 +255,6 @@ func TestOperations(t *testing.T) {
 		{"security", []any{"paths", "/api/money/transfer", "post", "security"}, `[{"bearerAuth":[]}]`},
 		{"alternatives", []any{"paths", "/api/login/events", "post", "security"}, `[{"serviceKey":[]},{"bearerAuth":[]}]`},
 		{"public", []any{"paths", "/api/login", "post", "security"}, `[]`},
-		{"deprecated", []any{"paths", "/api/login/events", "post", "deprecated"}, `true`},
 		{"role", []any{"paths", "/api/money/admin/wallets", "get", "x-roles"}, `["money.admin"]`},
 		{"tag", []any{"paths", "/api/money/transfer", "post", "tags"}, `["Money"]`},
 		{"tags", []any{"tags"}, `[{"name":"Money","description":"Wallets and transfers"},{"name":"Login"}]`},

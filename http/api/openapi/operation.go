@@ -36,9 +36,6 @@ func (d *document) add(area *api.Area, route api.Route, path string) error {
 	if description := explain(route); description != "" {
 		o.WithDescription(description)
 	}
-	if route.Spec.Deprecated {
-		o.WithDeprecated(true)
-	}
 	if area.Tag != "" {
 		o.WithTags(area.Tag)
 		d.tags = append(d.tags, area.Tag)
