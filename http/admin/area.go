@@ -160,7 +160,7 @@ type Setting struct {
 	Doc     string   `json:"doc"`
 	Danger  string   `json:"danger,omitempty" doc:"Why dual control guards it"`
 	Alias   string   `json:"alias,omitempty" doc:"A neutral name that is accepted too"`
-	Unused  bool     `json:"unused,omitempty" doc:"It is a former name, or only an API that is switched off reads it and nobody has set it"`
+	Unused  bool     `json:"unused,omitempty" doc:"Only an API that is switched off reads it and nobody has set it"`
 }
 
 // Settings is the answer of the list.
@@ -176,17 +176,11 @@ func (a *area) list(c *api.Call, _ api.Empty) (out Settings, err error) {
 			if s.Shown != "" {
 				value = people.Text(s.Shown)
 			}
-			shown := Setting{
+			out.Settings = append(out.Settings, Setting{
 				Name: s.Setting.Name, Value: value, Default: s.Setting.DefaultIn(v, mode), Origin: s.Origin,
 				SetAt: api.Time(s.At), Doc: s.Setting.Doc, Danger: s.Setting.DangerIn(v),
 				Alias: s.Setting.Alias(), Unused: !s.Setting.IsRelevant(v),
-			}
-			out.Settings = append(out.Settings, shown)
-			if s.Setting.Former != "" { // older programs look for a setting in this list
-				shown.Name, shown.Doc = s.Setting.Former, "the former name of "+s.Setting.Name
-				shown.Alias, shown.Unused = "", true
-				out.Settings = append(out.Settings, shown)
-			}
+			})
 		}
 		return nil
 	})

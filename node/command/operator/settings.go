@@ -59,7 +59,7 @@ func GetSetting(ctx context.Context, dataDir, name string, out io.Writer) error 
 		return err
 	}
 	for _, s := range all.Settings {
-		if s.Name == name || s.Alias != "" && s.Alias == name {
+		if s.Name == settings.PresentName(name) {
 			_, err := visible.Fprintln(out, s.Value)
 			return err
 		}
