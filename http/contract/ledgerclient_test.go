@@ -108,7 +108,7 @@ func (silentNetwork) RoundTrip(r *http.Request) (*http.Response, error) {
 	return nil, r.Context().Err()
 }
 
-func TestTheGoClientTakesItsRetryTimeoutUnderBothNames(t *testing.T) {
+func TestTheGoClientTriesUntilItsRetryTimeout(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		for _, test := range []struct {
@@ -116,10 +116,8 @@ func TestTheGoClientTakesItsRetryTimeoutUnderBothNames(t *testing.T) {
 			config ledger.Config
 			want   time.Duration
 		}{
-			{"neither name", ledger.Config{}, time.Minute},
-			{"the new name", ledger.Config{RetryTimeout: 2 * time.Second}, 2 * time.Second},
-			{"the former name", ledger.Config{Patience: 3 * time.Second}, 3 * time.Second},
-			{"both names", ledger.Config{RetryTimeout: 2 * time.Second, Patience: 3 * time.Second}, 2 * time.Second},
+			{"no timeout", ledger.Config{}, time.Minute},
+			{"a timeout", ledger.Config{RetryTimeout: 2 * time.Second}, 2 * time.Second},
 		} {
 			test.config.URLs = []string{"http://node.invalid"}
 			test.config.Key = "ck_none"

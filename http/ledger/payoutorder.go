@@ -22,7 +22,7 @@ import (
 	"coffer/store"
 )
 
-// payoutPayee is a payee in a response. The field iban is always present, because older clients rely on it.
+// payoutPayee is a payee in a response. The field iban is always present, as the OpenAPI document promises.
 type payoutPayee struct {
 	payeeDetails
 	IBAN string `json:"iban" validate:"max=64" doc:"Empty if the payee has accountNumber"`

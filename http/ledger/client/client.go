@@ -48,8 +48,6 @@ type Config struct {
 	URLs []string
 	// Key is an API key of the ledger.
 	Key string
-	// Patience is the former name of RetryTimeout. It applies only if RetryTimeout is zero.
-	Patience time.Duration
 	// Transport sends the requests, and may be nil.
 	Transport http.RoundTripper
 	// RetryTimeout is how long a call is tried, unless its context ends earlier. The default is a minute.
@@ -75,7 +73,7 @@ func New(c Config) (*Client, error) {
 	if len(c.URLs) == 0 || c.Key == "" || !isVisibleASCII(strings.TrimSpace(c.Key)) {
 		return nil, errors.New("coffer: a client needs URLs and a Key")
 	}
-	client := &Client{authorization: "Bearer " + strings.TrimSpace(c.Key), retryTimeout: cmp.Or(c.RetryTimeout, c.Patience, time.Minute)}
+	client := &Client{authorization: "Bearer " + strings.TrimSpace(c.Key), retryTimeout: cmp.Or(c.RetryTimeout, time.Minute)}
 	for i, address := range c.URLs {
 		u, err := url.Parse(address)
 		isHTTP := err == nil && slices.Contains([]string{"http", "https"}, u.Scheme)

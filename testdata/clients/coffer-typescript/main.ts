@@ -16,7 +16,7 @@ async function codeOf(call: Promise<unknown>): Promise<string> {
 }
 
 // attemptsWith counts the attempts of a call that always fails. Each attempt takes a minute on a simulated clock.
-async function attemptsWith(timeouts: { retryTimeoutMs?: number; patienceMs?: number }): Promise<number> {
+async function attemptsWith(timeouts: { retryTimeoutMs?: number }): Promise<number> {
   const realFetch = globalThis.fetch;
   const realNow = performance.now;
   let attempts = 0;
@@ -75,8 +75,6 @@ check((await codeOf(nowhere.account("ann"))) === "unavailable", "a read without 
 
 check((await attemptsWith({})) === 1, "the default retry timeout is over a minute");
 check((await attemptsWith({ retryTimeoutMs: 90_000 })) === 2, "retryTimeoutMs has no effect");
-check((await attemptsWith({ patienceMs: 150_000 })) === 3, "patienceMs has no effect");
-check((await attemptsWith({ retryTimeoutMs: 90_000, patienceMs: 150_000 })) === 2, "retryTimeoutMs does not win over patienceMs");
 
 const hook = JSON.parse(process.env.WEBHOOK) as { secret: string; headers: Record<string, string>; body: string };
 const realNow = Date.now;

@@ -25,8 +25,6 @@ export interface Config {
   key: string;
   /** How long a call is tried, in milliseconds. The default is a minute. */
   retryTimeoutMs?: number;
-  /** The former name of retryTimeoutMs. It applies only if retryTimeoutMs is not given. */
-  patienceMs?: number;
   /** The certificate of a private authority as PEM text, which is then trusted instead of the usual authorities. It needs Node.js. */
   ca?: string | undefined;
 }
@@ -59,7 +57,7 @@ export class Ledger {
     if (config.ca && !config.ca.includes("-----BEGIN CERTIFICATE-----")) {
       throw new TypeError("ca must be the text of a certificate, which begins with -----BEGIN CERTIFICATE-----");
     }
-    this.#nodes = new Nodes(urls, key, config.retryTimeoutMs ?? config.patienceMs ?? 60_000, config.ca ? trusting(config.ca) : byFetch);
+    this.#nodes = new Nodes(urls, key, config.retryTimeoutMs ?? 60_000, config.ca ? trusting(config.ca) : byFetch);
   }
 
   /** Returns the test clock and the test bank of coffer dev. */

@@ -31,6 +31,7 @@ from .models import (
     NewBatch,
     NewHold,
     NewTransaction,
+    Options,
     Query,
     Reversal,
     SecretRotation,
@@ -40,7 +41,6 @@ from .models import (
     WebhookDetails,
     WebhookWithSecret,
 )
-from .models import Options as Options  # Programs may import it from this module too.
 from .reports import BalanceSheet, IncomeStatement, Sum, TrialBalance
 from .screening import Case, NewParty, NewScreening, Party, Screening, Standing
 from .testbed import Testbed

@@ -24,7 +24,7 @@ class Ledger {
         if (config.ca && !config.ca.includes("-----BEGIN CERTIFICATE-----")) {
             throw new TypeError("ca must be the text of a certificate, which begins with -----BEGIN CERTIFICATE-----");
         }
-        this.#nodes = new retry_js_1.Nodes(urls, key, config.retryTimeoutMs ?? config.patienceMs ?? 60_000, config.ca ? (0, transport_js_1.trusting)(config.ca) : transport_js_1.byFetch);
+        this.#nodes = new retry_js_1.Nodes(urls, key, config.retryTimeoutMs ?? 60_000, config.ca ? (0, transport_js_1.trusting)(config.ca) : transport_js_1.byFetch);
     }
     test() {
         return new testbed_js_1.Testbed(this);

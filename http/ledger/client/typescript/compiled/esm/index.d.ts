@@ -16,8 +16,6 @@ export interface Config {
     key: string;
     /** How long a call is tried, in milliseconds. The default is a minute. */
     retryTimeoutMs?: number;
-    /** The former name of retryTimeoutMs. It applies only if retryTimeoutMs is not given. */
-    patienceMs?: number;
     /** The certificate of a private authority as PEM text, which is then trusted instead of the usual authorities. It needs Node.js. */
     ca?: string | undefined;
 }

@@ -24,7 +24,7 @@ export class Ledger {
         if (config.ca && !config.ca.includes("-----BEGIN CERTIFICATE-----")) {
             throw new TypeError("ca must be the text of a certificate, which begins with -----BEGIN CERTIFICATE-----");
         }
-        this.#nodes = new Nodes(urls, key, config.retryTimeoutMs ?? config.patienceMs ?? 60_000, config.ca ? trusting(config.ca) : byFetch);
+        this.#nodes = new Nodes(urls, key, config.retryTimeoutMs ?? 60_000, config.ca ? trusting(config.ca) : byFetch);
     }
     /** Returns the test clock and the test bank of coffer dev. */
     test() {
