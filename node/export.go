@@ -43,7 +43,6 @@ func (n *Node) exporter() api.Exporter {
 		if err != nil {
 			return err
 		}
-		export.UsesTileNames = options.ForRelease04
 		return export.WriteArchive(to)
 	}
 }

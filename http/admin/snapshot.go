@@ -12,13 +12,7 @@ func (a *area) snapshotRoute() api.Route {
 	})
 }
 
-type snapshotQuery struct {
-	api.ExportQuery
-	// Format begins with an underscore, so that a node of release 0.4 passes over it.
-	Format int `query:"_format" doc:"The newest version whose files the caller unpacks"`
-}
-
-func (a *area) snapshot(c *api.Call, in snapshotQuery) (api.Archive, error) {
+func (a *area) snapshot(c *api.Call, in api.ExportQuery) (api.Archive, error) {
 	a.note(c, "export", "snapshot of the ledger", nil)
-	return api.Archive{Export: a.Export, Options: api.ExportOptions{Witnesses: in.Witnesses, ForRelease04: in.Format < 5}}, nil
+	return api.Archive{Export: a.Export, Options: api.ExportOptions{Witnesses: in.Witnesses}}, nil
 }

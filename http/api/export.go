@@ -21,8 +21,6 @@ type Exporter func(ctx context.Context, options ExportOptions, to io.Writer) err
 // ExportOptions say which snapshot is wanted.
 type ExportOptions struct {
 	Witnesses int // who must have cosigned its checkpoint
-	// ForRelease04 asks for file names that coffer audit export of that release unpacks.
-	ForRelease04 bool
 }
 
 // ExportQuery asks for a snapshot.

@@ -26,9 +26,7 @@ type Export struct {
 	Stated     rules.Stated
 	// RecordsErasures says that version 5 is in force, so that an entry must name each erasure.
 	RecordsErasures bool
-	// UsesTileNames lets coffer audit export of release 0.4 unpack the archive.
-	UsesTileNames bool
-	Signer        note.Signer // the snapshot key
+	Signer          note.Signer // the snapshot key
 	// Rows visits entries in order. Nothing is sent meanwhile, so a slow reader holds no view open.
 	Rows func(from, to uint64, visit func(ledgerchain.Row)) error
 }

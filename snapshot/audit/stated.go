@@ -12,14 +12,13 @@ import (
 	"coffer/ledgerchain/rules"
 )
 
-// statedFiles hold a rules.Stated as lines of JSON. The manifest lists all or none of them. The verifier of
-// release 0.4 compares their hashes, and reads no further.
+// statedFiles hold a rules.Stated as lines of JSON. The manifest lists all or none of them.
 type statedFiles struct{ accounts, calendar, closings string }
 
 var (
 	plainNames = statedFiles{accountsFile, calendarFile, closingsFile}
-	// tileNames are for coffer audit export of release 0.4, which unpacks no further file unless its name is
-	// that of a tile. No tree reaches these tiles.
+	// tileNames are only read. They stand in the snapshots that coffer audit export of release 0.4 took from a node
+	// of 0.5 or 0.6. No tree reaches these tiles.
 	tileNames = statedFiles{"tile/7/001", "tile/7/002", "tile/7/003"}
 )
 
@@ -44,11 +43,7 @@ func (x *exporter) writeStated() error {
 			titles = append(titles, &a.Title)
 		}
 	}
-	names := plainNames
-	if x.UsesTileNames {
-		names = tileNames
-	}
-	return errors.Join(listLines(x, names.accounts, titles), listLines(x, names.calendar, x.Stated.Calendar), listLines(x, names.closings, x.Stated.Closings))
+	return errors.Join(listLines(x, accountsFile, titles), listLines(x, calendarFile, x.Stated.Calendar), listLines(x, closingsFile, x.Stated.Closings))
 }
 
 func listLines[T any](x *exporter, path string, values []T) error {

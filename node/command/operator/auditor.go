@@ -21,6 +21,7 @@ func ExportSnapshot(ctx context.Context, dataDir, dir string, witnesses int, ter
 	if _, err := os.Lstat(dir); !errors.Is(err, os.ErrNotExist) {
 		return errors.Join(exit.Refused("%s exists: a snapshot is never overwritten, so name a new directory", dir), err)
 	}
+	// Without _format, a node of release 0.6 gives three files the names of tiles. Later nodes ignore the parameter.
 	response, err := NewOperator(dataDir).stream(ctx, http.MethodGet, fmt.Sprint("/admin/v1/snapshot?_format=5&witnesses=", witnesses), nil)
 	if err != nil {
 		return err
