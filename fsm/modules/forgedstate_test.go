@@ -125,7 +125,7 @@ func TestRightAfterASealWhoOwnsHowMuchIsCovered(t *testing.T) {
 	fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("diego", "carla", 1)})
 	b.Seal()
 	report = must(forgeable(b, policy).verify(t))
-	for table, words := range map[string]string{"ledger.holds": "differ from the seal", "ledgerchain.entries": "after the signed checkpoint", "wallet.wallets": "taken back"} {
+	for table, words := range map[string]string{"ledger.holds": "no longer match", "ledgerchain.entries": "after the signed checkpoint", "wallet.wallets": "has undone"} {
 		if !slices.ContainsFunc(report.NotCovered, func(g rules.Gap) bool { return slices.Contains(g.Tables, table) && strings.Contains(g.What, words) }) {
 			t.Errorf("%s is not named with %q", table, words)
 		}

@@ -85,7 +85,7 @@ func (v *verifier) archiveFiles(done *Check) error {
 		}
 	}
 	if files > 0 {
-		done.addNote(fmt.Sprintf("%d archive files have their SHA-256", files))
+		done.addNote(fmt.Sprintf("%d archive files match their SHA-256 checksums", files))
 	}
 	return v.ctx.Err()
 }

@@ -330,7 +330,7 @@ func (v *verifier) log(done *Check) error {
 	case err != nil:
 		return err
 	case held.Torn:
-		done.Note = "the last write never finished"
+		done.Note = "the last write to the log was interrupted, as by a power cut; the next start discards it"
 	case held.Last > applied.Index:
 		done.Note = fmt.Sprintf("%d entries are newer than the state that is verified; the next start applies those that are committed", held.Last-applied.Index)
 	}

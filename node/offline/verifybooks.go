@@ -31,7 +31,8 @@ func (v *verifier) balances(done *Check) error {
 		return finding{err}
 	}
 	if s, isTrusted := p.replay.Books.TrustedSeal(); isTrusted {
-		done.Note = fmt.Sprintf("replayed from the seal at entry %d, which is taken on trust", s.Index)
+		done.Note = fmt.Sprintf("only the earlier history is skipped, and nothing failed: later balances were recomputed from those that "+
+			"coffer audit seal recorded at entry %d, which are taken on trust", s.Index)
 		done.Skipped = true
 	}
 	return nil

@@ -17,7 +17,7 @@ const SegmentSize = 64 << 10
 // whether the last one is the end that is stored.
 func (v *verifier) chain(done *Check) error {
 	if v.salts == nil {
-		done.Note = "keyed check not done: no salt given"
+		done.Note = "keyed check not done: no HMAC key was given (COFFER_HMAC_KEY or --salt-file)"
 		done.Skipped = true
 	}
 	if err := v.archiveFiles(done); err != nil {
@@ -28,7 +28,7 @@ func (v *verifier) chain(done *Check) error {
 		return err
 	}
 	if n := run.Erased(); n > 0 {
-		done.addNote(fmt.Sprintf("%d openings are erased and were not checked", n))
+		done.addNote(fmt.Sprintf("%d entries have erased content, which could not be checked", n))
 	}
 	fault := run.Fault()
 	if fault == nil {
@@ -79,7 +79,7 @@ func (v *verifier) tree(done *Check) error {
 	case fault.Reason == ledgerchain.RootMismatch:
 		done.addFault(fault)
 	default:
-		done.Note = fmt.Sprintf("the root was not compared: the chain is broken at entry %d", fault.Index)
+		done.Note = fmt.Sprintf("the Merkle root was not compared: the chain is broken at entry %d", fault.Index)
 		done.Skipped = true
 	}
 	if v.firstEntry() > 0 {

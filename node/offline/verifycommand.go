@@ -101,7 +101,7 @@ func (r *VerifyReport) print(out io.Writer, verbose bool) error {
 		visible.Fprintf(&text, adviceOnFailure, r.DataDir)
 	}
 	for _, c := range r.Checks {
-		line := visible.Sprintf("%-11s %-7s %12d rows %9.2f s  %s", c.Name, audit.Verdict(c.OK, c.Skipped), c.Rows, c.Seconds, plainWords.Replace(c.Note))
+		line := visible.Sprintf("%-11s %-7s %12d rows %9.2f s  %s", c.Name, audit.Verdict(c.OK, c.Skipped), c.Rows, c.Seconds, c.Note)
 		visible.Fprintln(&text, strings.TrimRight(line, " "))
 		for _, problem := range c.Problems {
 			visible.Fprintf(&text, "            %s\n", problem)

@@ -64,18 +64,19 @@ func (c *coverage) addChain() {
 	case c.given.Policy == nil:
 		c.add("who has written this history, which only a verification with --policy checks")
 	case unsigned > 0:
-		c.add(fmt.Sprintf("the entries after the signed checkpoint (%d), and all that they have moved or erased", unsigned), ledgerchain.Journal())
+		c.add(fmt.Sprintf("the entries after the signed checkpoint (%d), and every balance change or erasure that those entries made", unsigned), ledgerchain.Journal())
 	}
-	c.add("a rollback: an older copy verifies too")
+	c.add("a rollback to older data, because an older copy would pass this verification too")
 	if c.salts == nil {
-		c.add("keyed hashes, because no salt was given")
+		c.add("the entries' keyed hashes, because no HMAC key was given (COFFER_HMAC_KEY or --salt-file)")
 	}
 	c.gaps = append(c.gaps, c.books.Gaps()...)
 	if len(c.books.Erased) > 0 {
-		c.add("in whose history an erased entry stood", ledger.OwnersTable())
+		c.add("which account owners the erased entries belonged to", ledger.OwnersTable())
 	}
 	if !ledger.Indexed(c.view) {
-		c.add("the lines of the built-in ledgers, which are being indexed", ledger.LineTables()...)
+		c.add("the index tables for account statements, which the node has not finished building "+
+			"(this is no failure; to check them, verify again after the node has run for a while)", ledger.LineTables()...)
 	}
 	if ledger.LacksBackdated(c.view) {
 		c.add("the index of back-dated transactions, which is being built", ledger.BackdatedTable())
@@ -84,10 +85,11 @@ func (c *coverage) addChain() {
 
 func (c *coverage) addAuditLog() {
 	if records, _ := fsm.AuditLength(c.view); c.seal.AuditHash == "" {
-		c.add("the audit log, because no signed seal commits to it", fsm.AuditTables()...)
+		c.add("the audit log, because its hash is not in any signed seal (an entry that coffer audit seal writes)", fsm.AuditTables()...)
 	} else {
 		// Also without later records, since the last ones can be cut off.
-		c.add(fmt.Sprintf("the audit log after record %d of %d, which is the last that a seal commits to", c.seal.AuditRecords, records), fsm.AuditTables()...)
+		c.add(fmt.Sprintf("the audit log after record %d of %d, because later records are not hashed into a seal (an entry that coffer audit seal writes)",
+			c.seal.AuditRecords, records), fsm.AuditTables()...)
 	}
 }
 
@@ -115,7 +117,7 @@ func (c *coverage) addTables() {
 		}
 		unbound = slices.DeleteFunc(unbound, func(s store.Shape) bool { return slices.Contains(declared.Derived, s) })
 	}
-	c.add("tables to which nothing signed commits", unbound...)
+	c.add("tables that no signature protects, so changes to them cannot be detected", unbound...)
 }
 
 // isSealed reports whether a bound table has the rows that it had at the seal.
@@ -130,42 +132,17 @@ func (c *coverage) isSealed(table store.Shape) bool {
 // addSealed takes a table that is as at the seal. If entries follow that, a forger may have taken its later changes back.
 func (c *coverage) addSealed(table store.Shape) {
 	if c.report.Entries > c.seal.Size+1 {
-		c.add(fmt.Sprintf("changes that were taken back from tables which are exactly as at the seal at entry %d", c.seal.Index), table)
+		c.add(fmt.Sprintf("whether somebody has undone later changes to these tables, which still match the hashes that coffer audit seal recorded at entry %d",
+			c.seal.Index), table)
 	}
 }
 
 func (c *coverage) whyUnsealed() string {
 	if c.seal.AuditHash == "" {
-		return "tables that a seal would commit to (coffer audit seal, from version 5 on)"
+		return "tables whose hashes coffer audit seal has not recorded yet (possible from data version 5 on)"
 	}
-	return fmt.Sprintf("tables that differ from the seal at entry %d, by later business or by tampering", c.seal.Index)
+	return fmt.Sprintf("tables that no longer match the hashes that coffer audit seal recorded at entry %d, because of either normal later activity or tampering", c.seal.Index)
 }
-
-// plainWords rewords gaps and notes for people. The JSON reports keep the original words, which programs may compare.
-var plainWords = strings.NewReplacer(
-	"a rollback: an older copy verifies too", "a rollback to older data, because an older copy would pass this verification too",
-	"keyed hashes, because no salt was given", "the entries' keyed hashes, because no HMAC key was given (COFFER_HMAC_KEY or --salt-file)",
-	"no salt given", "no HMAC key was given (COFFER_HMAC_KEY or --salt-file)",
-	"openings are erased and were not checked", "entries have erased content, which could not be checked",
-	"archive files have their SHA-256", "archive files match their SHA-256 checksums",
-	"the last write never finished", "the last write to the log was interrupted, as by a power cut; the next start discards it",
-	"the root was not compared", "the Merkle root was not compared",
-	"in whose history an erased entry stood", "which account owners the erased entries belonged to",
-	"and all that they have moved or erased", "and every balance change or erasure that those entries made",
-	"the lines of the built-in ledgers, which are being indexed", "the index tables for account statements, which the node has not finished building (this is no failure; to check them, verify again after the node has run for a while)",
-	"the lines of the built-in ledgers", "the account statement lines of the built-in ledgers",
-	"no signed seal commits to it", "its hash is not in any signed seal (an entry that coffer audit seal writes)",
-	"which is the last that a seal commits to", "because later records are not hashed into a seal (an entry that coffer audit seal writes)",
-	"tables to which nothing signed commits", "tables that no signature protects, so changes to them cannot be detected",
-	"tables that a seal would commit to (coffer audit seal, from version 5 on)", "tables whose hashes coffer audit seal has not recorded yet (possible from data version 5 on)",
-	"changes that were taken back from tables which are exactly as at the seal", "whether somebody has undone later changes to these tables, which still match the hashes that coffer audit seal recorded",
-	"tables that differ from the seal", "tables that no longer match the hashes that coffer audit seal recorded",
-	"by later business or by tampering", "because of either normal later activity or tampering",
-	"replayed from the seal", "only the earlier history is skipped, and nothing failed: later balances were recomputed from those that coffer audit seal recorded",
-	"which is taken on trust", "which are taken on trust",
-	"the balances up to the seal", "the balances that coffer audit seal recorded",
-	"had no balance at a seal", "had no balance whenever coffer audit seal ran",
-)
 
 // GapLines words what a verification has not covered. Unless verbose is set, it sums up in one line the gaps that only concern
 // tables, and keeps a line for each gap that concerns the history itself.
@@ -177,7 +154,7 @@ func GapLines(gaps []rules.Gap, verbose bool) (lines []string) {
 	for _, gap := range gaps {
 		isOfHistory := len(gap.Tables) == 0 || slices.Contains(gap.Tables, store.NameOf(ledgerchain.Journal())) || gap.What == withoutArchive
 		if isOfHistory {
-			lines = append(lines, "not covered: "+plainWords.Replace(gap.What))
+			lines = append(lines, "not covered: "+gap.What)
 			continue
 		}
 		for _, table := range gap.Tables {
@@ -210,10 +187,10 @@ func describeGaps(gaps []rules.Gap) (lines []string) {
 			names = append(names, name)
 		}
 		if len(names) == 0 {
-			lines = append(lines, "not covered: "+plainWords.Replace(gap.What))
+			lines = append(lines, "not covered: "+gap.What)
 			continue
 		}
-		lines = append(lines, "not covered: "+plainWords.Replace(gap.What)+":")
+		lines = append(lines, "not covered: "+gap.What+":")
 		for line := range strings.Lines(display.Wrap(strings.Join(slices.Compact(names), " "), 120, 4, 4)) {
 			lines = append(lines, strings.TrimSuffix(line, "\n"))
 		}

@@ -6,6 +6,14 @@ import (
 	"coffer/ledgerchain/rules"
 )
 
+const (
+	gapOfPin = "whether the company rewrote its history before this export, because no pin file of an earlier audit was compared. " +
+		"That is normal only for a first audit; from then on, give the same file to --pin"
+	gapOfOwners   = "whether a wallet has had another owner, unless it had a balance at a seal. The company has signed only who owns it now"
+	gapOfSnapshot = "whether everything was recorded, and was true. An export also has no holds, limits, parties, descriptions or audit log. " +
+		"A backup has those, and coffer backup verify checks it"
+)
+
 // gaps says what the verdict on a snapshot leaves open.
 func (v *verification) gaps() []rules.Gap {
 	gaps := v.books.Gaps()

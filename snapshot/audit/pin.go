@@ -46,7 +46,7 @@ func (v *verification) checkPin() (string, *Finding) {
 	case v.pinnedRoot() != v.pinned.Root:
 		return "", found(ExitPin, "fork", describeTree(v.pinned.Size, v.pinned.Root), v.pinnedRoot()).advise(v.adviceOnPin())
 	case v.pinned.Size == v.manifest.size:
-		note += ": these files have nothing that is newer than your pin"
+		note = fmt.Sprintf("stays at %d: these files have nothing that is newer than your pin", v.pinned.Size)
 	}
 	if err := osfile.Replace(v.Pin, v.signed); err != nil {
 		return "", failedIO(err)

@@ -65,6 +65,9 @@ func (v *verification) checkClosings() (string, *Finding) {
 	if !hasKeys && v.books.RecordsErasures {
 		return "", unlisted(accountsFile)
 	}
+	if len(v.books.Closings) == 0 {
+		return "the entries show no closed period", nil
+	}
 	derived := 0
 	for _, c := range v.books.Closings {
 		if hasKeys && !c.HasKey {

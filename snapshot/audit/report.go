@@ -175,17 +175,6 @@ var explanations = map[string]string{
 	"screening":  "A set is a numbered combination of versions of the sanctions lists.",
 }
 
-// shownNote rewords the notes that make no sense to a person when there was nothing to do.
-func (r *Report) shownNote(c Check) string {
-	if rest, ok := strings.CutPrefix(c.Note, fmt.Sprintf("moved from %d to %d:", r.Entries, r.Entries)); ok {
-		return fmt.Sprintf("stays at %d:%s", r.Entries, rest)
-	}
-	if strings.HasPrefix(c.Note, "0 of 0 recomputed") {
-		return "the entries show no closed period"
-	}
-	return c.Note
-}
-
 // Print writes the summary of a snapshot, a line for each check with its explanation, the entry of a receipt, and the verdict.
 func (r *Report) Print(out io.Writer) error {
 	var text strings.Builder

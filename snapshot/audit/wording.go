@@ -1,35 +1,22 @@
 package audit
 
 import (
-	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
 	"time"
 )
 
-// This file words a report for people. The terminal and the PDF both show these texts. The notes and gaps in the JSON keep
-// their wording, because programs read them.
+// This file words a report for people. The terminal and the PDF both show these texts.
 
-// Notes and gaps that are reworded or left out for people.
+// The JSON has these notes and this gap, which people see in another form or not at all.
 const (
 	noteWithoutKey = "keyed check not done"
 	noteWithoutPin = "none given: a rollback would not be seen"
 	noteOfNewPin   = "none yet: set to "
 
-	gapOfKey      = "keyed hashes, which only the company can recompute"
-	gapOfPin      = "a rollback or another history, because no pin was compared"
-	gapOfOwners   = "the owners of wallets that had no balance at a seal: the manifest signs them, but no entry does"
-	gapOfSnapshot = "what no snapshot has: holds, limits, parties, descriptions and the audit log; see coffer backup verify"
+	gapOfKey = "keyed hashes, which only the company can recompute"
 )
-
-var plainGaps = map[string]string{
-	gapOfPin: "whether the company rewrote its history before this export, because no pin file of an earlier audit was compared. " +
-		"That is normal only for a first audit; from then on, give the same file to --pin",
-	gapOfOwners: "whether a wallet has had another owner, unless it had a balance at a seal. The company has signed only who owns it now",
-	gapOfSnapshot: "whether everything was recorded, and was true. An export also has no holds, limits, parties, descriptions or audit log. " +
-		"A backup has those, and coffer backup verify checks it",
-}
 
 // ShownCheck is a Check as people read it.
 type ShownCheck struct{ Name, Result, Note, Explanation string }
@@ -41,7 +28,7 @@ func (r *Report) ShownChecks() (shown []ShownCheck) {
 		if c.Skipped && (c.Note == noteWithoutKey || c.Note == noteWithoutPin) {
 			continue
 		}
-		s := ShownCheck{Name: c.Name, Result: Verdict(c.OK, c.Skipped), Note: r.shownNote(c)}
+		s := ShownCheck{Name: c.Name, Result: Verdict(c.OK, c.Skipped), Note: c.Note}
 		if c.OK {
 			s.Explanation = explanations[c.Name]
 		}
@@ -58,7 +45,7 @@ func (r *Report) ShownChecks() (shown []ShownCheck) {
 func (r *Report) ShownGaps() (gaps []string) {
 	for _, gap := range r.NotCovered {
 		if gap.What != gapOfKey {
-			gaps = append(gaps, cmp.Or(plainGaps[gap.What], gap.What))
+			gaps = append(gaps, gap.What)
 		}
 	}
 	return gaps

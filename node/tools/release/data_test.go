@@ -221,7 +221,7 @@ func TestOfflineCommandsReportWhatTheReleaseReported(t *testing.T) {
 	eachWithData(t, func(t *testing.T, folder string) {
 		today := reports(t, folder)
 		for name, released := range decode[map[string]answer](t, read(t, filepath.Join(folder, "reports.json.gz"))) {
-			for _, change := range released.withTablesByName().changedIn(today[name].withTablesByName()) {
+			for _, change := range released.withTablesByName().withoutWording().changedIn(today[name].withTablesByName().withoutWording()) {
 				t.Errorf("%s: %s", name, change)
 			}
 		}
