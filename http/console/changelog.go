@@ -13,7 +13,7 @@ import (
 )
 
 // releasedRoutes has one line for each released route: the first release that offered the route, the name of its API, its
-// method and its path. A test in http/contract generates the file from the OpenAPI documents that the releases have served.
+// method and its path. The recorder of a release, in node/tools/release, appends that release's new routes.
 //
 //go:embed releasedroutes.txt
 var releasedRoutes string

@@ -23,10 +23,6 @@ import (
 	"coffer/node/tools/testenv"
 )
 
-// programsFixture has a release's programs of testdata/clients that use its clients, and the sources of
-// its client for Go, under their paths in the repository. Releases before 38a5aa41 have none.
-const programsFixture = "programs.tar.gz"
-
 // builder is a program of a release with today's client, and a ledger of its own on today's node.
 type builder struct {
 	*server
@@ -54,35 +50,50 @@ func TestScriptsOfReleasesRunWithTodaysClients(t *testing.T) {
 
 func runReleasedPrograms(t *testing.T, languages ...rig.Language) {
 	t.Parallel()
-	eachFixture(t, programsFixture, func(t *testing.T, path string) {
-		sources := filepath.Join(unpack(t, path), "testdata", "clients")
-		programs, err := os.ReadDir(sources)
-		check(t, err)
-		dir := filepath.Join(shortDir(t), "data")
-		p := boundProgram(t, filepath.Dir(path), dir).with("AEVION_WEBHOOK_ALLOW_PRIVATE=1")
-		node := p.start("serve", dir)
-		for _, entry := range programs {
-			name := entry.Name()
-			at := slices.IndexFunc(languages, func(l rig.Language) bool { return strings.Contains(name, "-"+l.Name) })
-			if at < 0 {
-				continue
+	sources := filepath.Join(unpack(t, filepath.Join(pinned, programsFixture)), "testdata", "clients")
+	programs, err := os.ReadDir(sources)
+	check(t, err)
+	dropUnshownChecks(t, sources)
+	dir := filepath.Join(shortDir(t), "data")
+	p := boundProgram(t, pinned, dir).with("AEVION_WEBHOOK_ALLOW_PRIVATE=1")
+	node := p.start("serve", dir)
+	for _, entry := range programs {
+		name := entry.Name()
+		at := slices.IndexFunc(languages, func(l rig.Language) bool { return strings.Contains(name, "-"+l.Name) })
+		if at < 0 {
+			continue
+		}
+		t.Run(name, func(t *testing.T) {
+			b := &builder{
+				server:   &server{t: t, url: node.url, kept: map[string]string{}},
+				program:  program{t: t}.with(p.environment...),
+				language: languages[at],
+				ledger:   name,
 			}
-			t.Run(name, func(t *testing.T) {
-				b := &builder{
-					server:   &server{t: t, url: node.url, kept: map[string]string{}},
-					program:  program{t: t}.with(p.environment...),
-					language: languages[at],
-					ledger:   name,
-				}
-				judge := judges[strings.Replace(name, "-"+b.language.Name, "", 1)]
-				if judge == nil {
-					t.Fatal("the program has no judge")
-				}
-				b.prepare(filepath.Join(sources, name))
-				judge(b)
+			judge := judges[strings.Replace(name, "-"+b.language.Name, "", 1)]
+			if judge == nil {
+				t.Fatal("the program has no judge")
+			}
+			b.prepare(filepath.Join(sources, name))
+			judge(b)
+		})
+	}
+}
+
+// dropUnshownChecks removes the lines in which the pinned program for TypeScript checks an option that the manual does not show.
+func dropUnshownChecks(t *testing.T, sources string) {
+	path := filepath.Join(sources, "coffer-typescript", "main.ts")
+	lines := readLines(t, path)
+	m := pinnedManual(t)
+	for _, exported := range readLines(t, filepath.Join(pinned, clientsFixture)) {
+		if strings.HasPrefix(exported, "typescript ") && !m.showsExported(exported) {
+			name := optionOrFunction.FindStringSubmatch(exported)[1]
+			lines = slices.DeleteFunc(lines, func(line string) bool {
+				return strings.HasPrefix(line, "check(") && slices.Contains(tsWord.FindAllString(line, -1), name)
 			})
 		}
-	})
+	}
+	writeLines(t, path, lines)
 }
 
 // prepare compiles the program, and creates its ledger.
@@ -177,11 +188,9 @@ func (b *builder) expectPrinted(want string) {
 // A release's programs make only some calls. This test makes all of them, with fields that are nil, empty and set.
 func TestGoCallsMakeTheRequestsThatTheyMade(t *testing.T) {
 	t.Parallel()
-	eachFixture(t, programsFixture, func(t *testing.T, path string) {
-		sources := t.TempDir()
-		check(t, os.CopyFS(sources, os.DirFS(root+"/testdata/clients/compare-go")))
-		check(t, os.CopyFS(filepath.Join(sources, "released"), os.DirFS(unpack(t, path)+"/http/ledger/client")))
-		printed := rig.InstallProgram(t, rig.Go, sources).Shell(t, rig.Go.Run)
-		expectOnly(t, requestDifferences[releaseOf(path)], slices.Collect(strings.Lines(printed)))
-	})
+	sources, released := t.TempDir(), unpack(t, filepath.Join(pinned, programsFixture))
+	check(t, os.CopyFS(sources, os.DirFS(root+"/testdata/clients/compare-go")))
+	check(t, os.CopyFS(filepath.Join(sources, "released"), os.DirFS(released+"/http/ledger/client")))
+	printed := rig.InstallProgram(t, rig.Go, sources).Shell(t, rig.Go.Run)
+	expectOnly(t, requestDifferences, slices.Collect(strings.Lines(printed)))
 }

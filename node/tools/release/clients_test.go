@@ -3,15 +3,13 @@ package release
 import (
 	"io/fs"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
 )
-
-// clientsFixture lists what the clients of the ledger API export. Releases before 38a5aa41 have none.
-const clientsFixture = "clients.txt"
 
 // clientSources holds the client for Go, and below it those for TypeScript and Python.
 var clientSources = os.DirFS(root + "/http/ledger/client")
@@ -27,15 +25,30 @@ func exported(t *testing.T, sources fs.FS) inventory {
 	return in
 }
 
-func TestWhatTheClientsExportedIsStillExported(t *testing.T) {
+func TestWhatTheManualShowedOfTheClientsIsStillExported(t *testing.T) {
 	t.Parallel()
-	eachFixture(t, clientsFixture, func(t *testing.T, path string) {
-		released := readLines(t, path)
-		for i, line := range released {
-			released[i] = movedInClients.Replace(line)
-		}
-		expectOnly(t, clientDifferences[releaseOf(path)], exported(t, clientSources).breaks(released))
-	})
+	promised := linesWhere(readLines(t, filepath.Join(pinned, clientsFixture)), pinnedManual(t).showsExported)
+	expectOnly(t, clientDifferences, exported(t, clientSources).breaks(promised))
+}
+
+func TestOnlyWhatTheManualShowsMustStayExported(t *testing.T) {
+	t.Parallel()
+	released := readLines(t, filepath.Join(pinned, clientsFixture))
+	promised := linesWhere(released, pinnedManual(t).showsExported)
+	shown := []string{
+		"go field Config.RetryTimeout time.Duration",
+		"go field Posting.Debit string",
+		"go func (*Client) PlaceHold(context.Context, NewHold, ...Option) (Hold, error)",
+		"go func VerifyWebhook(string, http.Header, []byte) (Event, error)",
+		"python models.Options: dry_run: bool",
+		"typescript member of Config: retryTimeoutMs?: number",
+	}
+	unshown := []string{"go field Config.Transport http.RoundTripper"}
+	today := inventory{}
+	for _, line := range released {
+		today[line] = true
+	}
+	expectBreaksOnlyFor(t, shown, unshown, today, func() []string { return today.breaks(promised) })
 }
 
 var sampleClients = map[string]string{

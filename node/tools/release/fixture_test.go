@@ -1,5 +1,5 @@
-// Package release tests today's code against what earlier releases stored and
-// offered. It has only tests. testdata/releases/README.md describes the fixtures.
+// Package release tests today's code against what every release has stored, and against what the
+// manual of the last release shows. It has only tests. testdata/releases/README.md describes the fixtures.
 package release
 
 import (
@@ -11,6 +11,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -21,6 +22,19 @@ const (
 	// releases has one folder for each release, named after its commit.
 	releases = root + "/testdata/releases"
 )
+
+// commits names the releases. The index of each is its state-machine version.
+var commits = []string{"8e3049b", "b52b99c", "55a99afe", "38a5aa41", "a5479d73", "6d008242", "0c8e5bb7"}
+
+// versionOf returns the state-machine version of the release in a folder.
+func versionOf(t *testing.T, folder string) uint32 {
+	t.Helper()
+	version := slices.Index(commits, filepath.Base(folder))
+	if version < 0 {
+		t.Fatalf("%s is no release: add its name to the list commits", folder)
+	}
+	return uint32(version)
+}
 
 // eachFixture runs a parallel subtest for every file of every release that matches
 // the pattern. It fails if there is none, so that no test passes without a fixture.
@@ -108,6 +122,9 @@ func unpack(t testing.TB, path string) string {
 			return dir
 		}
 		check(t, err)
+		if header.Typeflag == tar.TypeXGlobalHeader { // git archive names its commit there.
+			continue
+		}
 		name := filepath.Join(dir, header.Name)
 		if header.Typeflag == tar.TypeDir {
 			check(t, os.MkdirAll(name, 0o700))

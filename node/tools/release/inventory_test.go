@@ -20,9 +20,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"coffer/fsm/settings"
-	coffer "coffer/http"
 	"coffer/http/admin"
-	"coffer/http/api"
 	"coffer/http/api/openapi"
 	"coffer/http/service/stripe"
 	"coffer/node"
@@ -37,7 +35,7 @@ import (
 
 // inventory is a set of facts about a program, each one line of text. The same code
 // lists them when a release is recorded and when today's code is compared with it,
-// so the form of a line must never change.
+// so the form of a line can change only when a new release is pinned.
 type inventory map[string]bool
 
 func (in inventory) add(format string, values ...any) { in[fmt.Sprintf(format, values...)] = true }
@@ -48,7 +46,6 @@ func (in inventory) lines() []string { return slices.Sorted(maps.Keys(in)) }
 // defaults of settings as they are at a state-machine version.
 func offered(t *testing.T, version uint32) inventory {
 	in := inventory{}
-	in.add("version %d", version)
 	grammar, err := command.Grammar()
 	check(t, err)
 	for _, child := range grammar.Children {
@@ -234,7 +231,7 @@ func documents(t *testing.T) map[string][]byte {
 	check(t, err)
 	all := map[string][]byte{adminDocument: generated}
 	n := startNode(t, func(string) (string, bool) { return "", false })
-	for _, surface := range coffer.Surfaces(api.Services{Secret: func(string) string { return strings.Repeat("0123456789abcdef", 4) }}) {
+	for _, surface := range surfaces() {
 		for _, document := range surface.Documents {
 			response, err := http.Get(n.URL() + document.Path)
 			check(t, err)

@@ -3,27 +3,15 @@ package release
 import (
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/alecthomas/kong"
 	"github.com/google/go-cmp/cmp"
-)
 
-// versionOf returns the state-machine version that a release ran.
-func versionOf(t *testing.T, folder string) uint32 {
-	t.Helper()
-	for _, line := range readLines(t, filepath.Join(folder, "offered.txt")) {
-		if text, found := strings.CutPrefix(line, "version "); found {
-			version, err := strconv.ParseUint(text, 10, 32)
-			check(t, err)
-			return uint32(version)
-		}
-	}
-	t.Fatalf("%s names no version", folder)
-	return 0
-}
+	"coffer/fsm"
+	"coffer/fsm/modules"
+)
 
 // breaks lists what a release offered and today's inventory lacks, and what a command
 // of that release requires today and did not then.
@@ -42,12 +30,76 @@ func (in inventory) breaks(released []string) (breaks []string) {
 	return breaks
 }
 
-func TestWhatAReleaseOfferedIsStillOffered(t *testing.T) {
+// offeredBreaks is like breaks, for the lines that the manual shows and for its alarms.
+func (m *manual) offeredBreaks(released []string, today inventory) []string {
+	// The lines of required flags promise nothing. They tell which requirements are not new.
+	promised := linesWhere(released, func(line string) bool { return m.showsOffered(line) || strings.HasSuffix(line, required) })
+	for _, name := range m.alarms {
+		promised = append(promised, "alarm "+name)
+	}
+	return today.breaks(promised)
+}
+
+func TestWhatTheManualOfferedIsStillOffered(t *testing.T) {
 	t.Parallel()
-	eachFixture(t, "offered.txt", func(t *testing.T, path string) {
-		today := offered(t, versionOf(t, filepath.Dir(path)))
-		expectOnly(t, offeredDifferences[releaseOf(path)], today.breaks(readLines(t, path)))
-	})
+	m, released := pinnedManual(t), readLines(t, filepath.Join(pinned, offeredFixture))
+	breaksAt := func(version uint32) []string {
+		today := offered(t, version)
+		for _, kind := range modules.AlarmKinds {
+			today.add("alarm %s", kind.Name)
+		}
+		return m.offeredBreaks(released, today)
+	}
+	breaks := breaksAt(versionOf(t, pinned))
+	for _, line := range breaksAt(fsm.NewestVersion) { // The defaults of settings depend on the version in force.
+		if !slices.Contains(breaks, line) {
+			breaks = append(breaks, "after finalizing, "+line)
+		}
+	}
+	expectOnly(t, offeredDifferences, breaks)
+}
+
+func TestOnlyWhatTheManualShowsMustStayOffered(t *testing.T) {
+	t.Parallel()
+	m, released := pinnedManual(t), readLines(t, filepath.Join(pinned, offeredFixture))
+	shown := []string{
+		"alarm no_space",
+		"command backup restore",
+		"command serve: --data-dir reads COFFER_DATA_DIR",
+		"command serve: --no-access-log",
+		"exit refused: 3",
+		"make test",
+		"metric coffer_alerts_total",
+		`setting COFFER_TIMEZONE in production defaults to "UTC"`,
+		"variable COFFER_DATA_KEY_FILE",
+	}
+	unshown := []string{"command dev: --attached is a switch", "make program", "make test-smoke"}
+	today := inventory{}
+	for _, line := range released {
+		today[line] = true
+	}
+	for _, name := range m.alarms {
+		today.add("alarm %s", name)
+	}
+	expectBreaksOnlyFor(t, shown, unshown, today, func() []string { return m.offeredBreaks(released, today) })
+}
+
+// expectBreaksOnlyFor takes lines out of a complete inventory. Those that are shown must be reported, and no others.
+func expectBreaksOnlyFor(t *testing.T, shown, unshown []string, today inventory, breaks func() []string) {
+	t.Helper()
+	for _, line := range slices.Concat(shown, unshown) {
+		if !today[line] {
+			t.Errorf("the pinned release lacks %q: choose another example", line)
+		}
+		delete(today, line)
+	}
+	var got []string
+	for _, line := range breaks() {
+		got = append(got, strings.TrimPrefix(line, "gone or changed: "))
+	}
+	if diff := cmp.Diff(slices.Sorted(slices.Values(shown)), slices.Sorted(slices.Values(got))); diff != "" {
+		t.Errorf("(-shown +reported):\n%s", diff)
+	}
 }
 
 func TestABrokenCommandLineIsNoticed(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -45,21 +46,54 @@ func compact(t *testing.T, text []byte) []byte {
 	return dense.Bytes()
 }
 
+func pinnedDocuments(t *testing.T) map[string]json.RawMessage {
+	return decode[map[string]json.RawMessage](t, read(t, filepath.Join(pinned, documentsFixture)))
+}
+
+// apiBreaks lists the breaking changes of a document that concern what the manual shows.
+func (m *manual) apiBreaks(t *testing.T, document string, released, today []byte) []string {
+	if today == nil {
+		return []string{document + " is gone"}
+	}
+	before, now := compact(t, released), compact(t, today)
+	if bytes.Equal(before, now) {
+		return nil
+	}
+	return linesWhere(breakingChanges(t, before, now), func(line string) bool { return m.showsChange(document, line) })
+}
+
 func TestTheAPIsOfAReleaseStillHold(t *testing.T) {
 	t.Parallel()
-	today := documents(t)
-	eachFixture(t, "openapi.json.gz", func(t *testing.T, path string) {
-		var breaks []string
-		released := decode[map[string]json.RawMessage](t, read(t, path))
-		for _, name := range slices.Sorted(maps.Keys(released)) {
-			if today[name] == nil {
-				breaks = append(breaks, name+" is gone")
-			} else if before, now := compact(t, released[name]), compact(t, today[name]); !bytes.Equal(before, now) {
-				breaks = append(breaks, breakingChanges(t, before, now)...)
-			}
+	m, released, today := pinnedManual(t), pinnedDocuments(t), documents(t)
+	var breaks []string
+	for _, name := range slices.Sorted(maps.Keys(released)) {
+		breaks = append(breaks, m.apiBreaks(t, name, released[name], today[name])...)
+	}
+	expectOnly(t, apiDifferences, breaks)
+}
+
+func TestOnlyWhatTheManualShowsOfTheAdminAPIMustHold(t *testing.T) {
+	t.Parallel()
+	const released = `{"openapi":"3.1.0","info":{"title":"t","version":"1"},"paths":{"/users":{"get":{
+		"responses":{"200":{"description":"OK","content":{"application/json":{"schema":{"type":"object","properties":{
+			"users":{"type":"array","items":{"type":"object","properties":{"roles":{"type":"integer"},"unshown":{"type":"boolean"}}}}}}}}}}}}}}`
+	m := pinnedManual(t)
+	for _, c := range []struct {
+		document, old, new string
+		isBreak            bool
+	}{
+		{adminDocument, `"roles"`, `"other"`, true},
+		{adminDocument, `"integer"`, `"string"`, true},
+		{adminDocument, `"unshown"`, `"other"`, false},
+		{adminDocument, `"/users"`, `"/other"`, false},
+		{"/ledger/v1/openapi.json", `"unshown"`, `"other"`, true},
+		{"/ledger/v1/openapi.json", `"/users"`, `"/other"`, true},
+	} {
+		breaks := m.apiBreaks(t, c.document, []byte(released), []byte(strings.Replace(released, c.old, c.new, 1)))
+		if (len(breaks) > 0) != c.isBreak {
+			t.Errorf("%s in place of %s in %s gives %q", c.new, c.old, c.document, breaks)
 		}
-		expectOnly(t, apiDifferences[releaseOf(path)], breaks)
-	})
+	}
 }
 
 func TestABrokenAPIIsNoticed(t *testing.T) {

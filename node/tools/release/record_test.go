@@ -36,7 +36,7 @@ func TestRecord(t *testing.T) {
 		t.Skip("RECORD names no directory")
 	}
 	check(t, os.Mkdir(folder, 0o755))
-	writeLines(t, filepath.Join(folder, "offered.txt"), offered(t, fsm.NewestVersion).lines())
+	writeLines(t, filepath.Join(folder, offeredFixture), offered(t, fsm.NewestVersion).lines())
 	writeLines(t, filepath.Join(folder, "stored.txt.gz"), slices.Sorted(maps.Keys(stored(t))))
 	writeLines(t, filepath.Join(folder, clientsFixture), exported(t, clientSources).lines())
 	recordDocuments(t, folder)
@@ -46,16 +46,18 @@ func TestRecord(t *testing.T) {
 	recordData(t, folder)
 	recordBound(t, folder)
 	recordSite(t, folder)
-	recordPrograms(t, folder)
+	recordCommitted(t, filepath.Join(folder, programsFixture), "testdata/clients/coffer-*", "testdata/clients/calls-*", "http/ledger/client/*.go")
+	recordCommitted(t, filepath.Join(folder, manualFixture), "README.md", "docs", ":!docs/pictures", ":!docs/release-notes.md")
+	writeLines(t, releasedRoutes, withNewRoutes(readLines(t, releasedRoutes), fsm.ReleaseOf(fsm.NewestVersion)))
 }
 
-// recordPrograms keeps the committed programs that use the clients, and the client for Go.
-func recordPrograms(t *testing.T, folder string) {
-	git := exec.Command("git", "archive", "HEAD", "testdata/clients/coffer-*", "testdata/clients/calls-*", "http/ledger/client/*.go")
+// recordCommitted keeps the files of the last commit that some pathspecs of git select.
+func recordCommitted(t *testing.T, path string, pathspecs ...string) {
+	git := exec.Command("git", append([]string{"archive", "HEAD"}, pathspecs...)...)
 	git.Dir = root
 	archive, err := git.Output()
 	check(t, err)
-	write(t, filepath.Join(folder, programsFixture), archive)
+	write(t, path, archive)
 }
 
 func recordDocuments(t *testing.T, folder string) {
@@ -63,7 +65,7 @@ func recordDocuments(t *testing.T, folder string) {
 	for path, document := range documents(t) {
 		all[path] = document
 	}
-	writeJSON(t, filepath.Join(folder, "openapi.json.gz"), all)
+	writeJSON(t, filepath.Join(folder, documentsFixture), all)
 }
 
 // recordInputs copies the wire form of every command from the goldens of this tree.

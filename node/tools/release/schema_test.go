@@ -18,7 +18,7 @@ import (
 )
 
 // schema lists what a program puts into its log, its state and its backups, each
-// fact with the state-machine version that declares it. As in an inventory, the form
+// fact with the state-machine version that declares it. Releases have recorded these lines, so the form
 // of a line must never change.
 type schema map[string]uint32
 
@@ -29,6 +29,14 @@ func (s schema) add(since uint32, format string, values ...any) {
 // handlers returns today's commands by name.
 func handlers(t *testing.T) map[string]fsm.Handler {
 	return fsmtest.New(t, fsmtest.Options{Modules: modules.All(), Unchecked: true}).Machine().Handlers()
+}
+
+// retiredSettings stand in old logs and states, although nobody can set them today.
+var retiredSettings = []*settings.Setting{
+	settings.LegacyGuardLevel.Setting, settings.LegacyPauseExports.Setting, settings.LegacyBranchAfterRestore.Setting,
+	settings.LegacyRequireAccountKey.Setting, settings.LegacyDualControlKeys.Setting, settings.LegacySSOTwoFactors.Setting,
+	settings.LegacyQashCheckEntries.Setting, settings.LegacyCheckPayouts.Setting, settings.LegacyStrictDualControl.Setting,
+	settings.LegacyStrictScopes.Setting, settings.LegacyStrictScreening.Setting, settings.LegacyPayoutsWithoutAddress.Setting,
 }
 
 // stored lists today's schema.
@@ -57,7 +65,7 @@ func stored(t *testing.T) schema {
 			s.addTable(table)
 		}
 	}
-	for _, setting := range settings.All() {
+	for _, setting := range slices.Concat(settings.All(), retiredSettings) {
 		s.add(setting.Since(), "setting %s", setting.Name)
 	}
 	return s
