@@ -25,10 +25,8 @@ func CompleteFiling(c *api.Call, keys *personal.Keys, f *screening.Filing) error
 	err := c.Read(func(v *store.View) error {
 		found, _ := screening.CaseOf(v, f.Case)
 		draft = found.ReportOf(v)
-		if store.VersionOf(v) >= 5 {
-			f.Transactions = TransactionsOf(v, &draft)
-			draft.Filing.Transactions = f.Transactions
-		}
+		f.Transactions = TransactionsOf(v, &draft)
+		draft.Filing.Transactions = f.Transactions
 		return nil
 	})
 	if err != nil {

@@ -54,18 +54,16 @@ func reportDeposits(b *bank.Bank, count int) screening.Case {
 }
 
 func TestAReportCountsTheTransactionBeyondThoseThatItLists(t *testing.T) {
-	for version, omitted := range map[uint32]int{5: 0, 6: 1} {
-		b := bank.New(t, fsmtest.Options{Version: version})
-		c := reportDeposits(b, maxTransactions+1)
-		given, err := secret.NewDataKeys("the-data-key-of-the-report-tests!!")
-		b.Equal(err, nil)
-		keys, err := personal.New(personal.Options{Given: given, Reader: bankReader{b}})
-		b.Equal(err, nil)
-		b.Read(func(v *store.View) {
-			draft := c.ReportOf(v)
-			draft.Filing.Subject = "" // The names of a test's customer are not encrypted.
-			b.Equal(len(TransactionsOf(v, &draft)), maxTransactions)
-			b.Equal(PeopleOf(v, keys, &draft, b.Clock).OmittedTransactions, omitted)
-		})
-	}
+	b := bank.New(t, fsmtest.Options{})
+	c := reportDeposits(b, maxTransactions+1)
+	given, err := secret.NewDataKeys("the-data-key-of-the-report-tests!!")
+	b.Equal(err, nil)
+	keys, err := personal.New(personal.Options{Given: given, Reader: bankReader{b}})
+	b.Equal(err, nil)
+	b.Read(func(v *store.View) {
+		draft := c.ReportOf(v)
+		draft.Filing.Subject = "" // The names of a test's customer are not encrypted.
+		b.Equal(len(TransactionsOf(v, &draft)), maxTransactions)
+		b.Equal(PeopleOf(v, keys, &draft, b.Clock).OmittedTransactions, 1)
+	})
 }

@@ -30,7 +30,7 @@ type People struct {
 	OfCase Counterparty `json:"of_case,omitzero"`
 	// OmittedFrom is the first height of the chain that the filing of a periodic report has not read.
 	OmittedFrom uint64 `json:"omitted_from,omitempty"`
-	// OmittedTransactions is how many transactions the report's case names beyond those that the report lists. It is zero before version 6.
+	// OmittedTransactions is how many transactions the report's case names beyond those that the report lists. It is zero in a report from before version 6.
 	OmittedTransactions int `json:"omitted_transactions,omitempty"`
 
 	periodBytes int
@@ -41,9 +41,7 @@ func PeopleOf(v *store.View, keys *personal.Keys, r *regulatory.Report, now stor
 	finder := newFinder(v, keys, r.Filing.Subject)
 	all := People{Subject: subjectOf(v, keys, r.Filing.Subject, now), Counterparties: map[store.ID]Counterparty{}}
 	all.OfCase = finder.ofCase(r).known()
-	if store.VersionOf(v) >= 6 {
-		_, all.OmittedTransactions = listTransactions(v, r)
-	}
+	_, all.OmittedTransactions = listTransactions(v, r)
 	for _, id := range r.Filing.Transactions {
 		party := finder.ofTransaction(id).known()
 		if party != (Counterparty{}) {
@@ -59,7 +57,7 @@ func (p *People) InPeriod(transaction store.ID, height uint64) (party Counterpar
 	return party, !isKept && p.OmittedFrom != 0 && height >= p.OmittedFrom
 }
 
-// SealPeople returns the value of regulatory.Filing.Identity for a report. It is empty before version 4.
+// SealPeople returns the value of regulatory.Filing.Identity for a report.
 func SealPeople(c *api.Call, keys *personal.Keys, r *regulatory.Report) (string, error) {
 	key, err := keys.Of(c, "")
 	if err != nil {
@@ -68,9 +66,6 @@ func SealPeople(c *api.Call, keys *personal.Keys, r *regulatory.Report) (string,
 	var named People
 	period := new(Period)
 	err = c.Read(func(v *store.View) error {
-		if store.VersionOf(v) < 4 {
-			return nil
-		}
 		named = PeopleOf(v, keys, r, store.TimeOf(c.Time()))
 		if !isPeriodic(&r.Filing) {
 			return nil

@@ -151,9 +151,9 @@ func (p passage) runsOnToForm() bool {
 // careOf stands between a party and its agent, or between two names of one party.
 var careOf = regexp.MustCompile(`(?i)(?:^|[^\pL\pN/])(?:c ?/ ?o|c/-|care of|p/a|t/a|d/b/a|dba|trading as|on behalf of|attn)(?:[^\pL\pN]|$)|℅`)
 
-// CareOf returns what follows each "c/o", or a mark like it, in a postal address. IsLegacy is as in a Query.
-func CareOf(address string, isLegacy bool) []string {
-	return careOf.Split(address, mostParts(isLegacy))[1:]
+// CareOf returns what follows each "c/o", or a mark like it, in a postal address.
+func CareOf(address string) []string {
+	return careOf.Split(address, -1)[1:]
 }
 
 // parties returns a query for each name around a "c/o". Only the first has the type and the birth, because nothing says who the others are.
@@ -161,12 +161,12 @@ func (q *Query) parties() (all []Query) {
 	if q.IsText {
 		return nil
 	}
-	parts := careOf.Split(q.bounded(), mostParts(q.IsLegacy))
+	parts := careOf.Split(q.bounded(), -1)
 	if len(parts) < 2 {
 		return nil
 	}
 	for _, part := range parts {
-		all = append(all, Query{Name: part, Type: list.Any, IsLegacy: q.IsLegacy})
+		all = append(all, Query{Name: part, Type: list.Any})
 	}
 	all[0].Type = q.Type
 	all[0].Birth = q.Birth

@@ -7,22 +7,22 @@ import (
 	"coffer/http/service/screening/list"
 )
 
-// beyondLegacyCaps has queries with one part, or one repetition, more than LegacyVersion looks at.
-var beyondLegacyCaps = map[string]struct {
+// crowdedQueries hide a listed name behind many other parts, or behind many repetitions of its words.
+var crowdedQueries = map[string]struct {
 	query Query
 	want  string
 }{
 	"the seventh holder": {
-		Query{Name: strings.Repeat("Annika Lindqvist & ", maxHolders) + "Temur Vorlane"}, "vorlane: exact joint",
+		Query{Name: strings.Repeat("Annika Lindqvist & ", 6) + "Temur Vorlane"}, "vorlane: exact joint",
 	},
 	"the seventh holder, who shares the surname": {
-		Query{Name: strings.Repeat("Annika & ", maxHolders) + "Temur & Gustav Olof Vorlane"}, "vorlane: exact joint",
+		Query{Name: strings.Repeat("Annika & ", 6) + "Temur & Gustav Olof Vorlane"}, "vorlane: exact joint",
 	},
 	"the seventh holder before a place": {
-		Query{Name: strings.Repeat("Annika Lindqvist & ", maxHolders) + "Temur Vorlane, Ghent, Belgium"}, "vorlane: address joint",
+		Query{Name: strings.Repeat("Annika Lindqvist & ", 6) + "Temur Vorlane, Ghent, Belgium"}, "vorlane: address joint",
 	},
 	"the seventh party around c/o": {
-		Query{Name: strings.Repeat("Annika Lindqvist dba ", maxHolders) + "Temur Vorlane"}, "vorlane: extra_word",
+		Query{Name: strings.Repeat("Annika Lindqvist dba ", 6) + "Temur Vorlane"}, "vorlane: extra_word",
 	},
 	"the seventeenth surname of a text": {
 		Query{Name: strings.Repeat("Vorlane ", maxRepetitions) + "paid this invoice for Temur Vorlane", IsText: true}, "vorlane: in_text",
@@ -37,16 +37,8 @@ var beyondLegacyCaps = map[string]struct {
 
 func TestANameIsFoundBehindAnyNumberOfHoldersOrRepetitions(t *testing.T) {
 	x := companies()
-	for kind, c := range beyondLegacyCaps {
+	for kind, c := range crowdedQueries {
 		t.Run(kind, func(t *testing.T) { expect(t, x, c.query, c.want) })
-	}
-}
-
-func TestALegacyQueryMissesWhatItsReleaseMissed(t *testing.T) {
-	x := companies()
-	for kind, c := range beyondLegacyCaps {
-		c.query.IsLegacy = true
-		t.Run(kind, func(t *testing.T) { expect(t, x, c.query, "") })
 	}
 }
 

@@ -12,9 +12,6 @@ import (
 // Version rises whenever the same name and lists can give another score. All customers are then screened again.
 const Version = 4
 
-// LegacyVersion is the Version of release 0.5. A query with IsLegacy gets its scores.
-const LegacyVersion = 3
-
 // Source is one list of an index.
 type Source struct {
 	Name    string

@@ -11,21 +11,9 @@ import (
 // conjunction stands between the holders of a joint account.
 var conjunction = regexp.MustCompile(`(?i)\s(?:and/or|c/o|and|or|und|oder|u\.|et|ou|y|e|en|и)\s|[&+;/]`)
 
-// maxHolders is into how many parts LegacyVersion divides a name. Later versions match every part, and MaxName bounds their work.
-const maxHolders = 6
-
 // maxSurnameWords is how many words of a shared surname count. Each holder repeats them, so without it the work
 // would grow with the square of a name's length.
 const maxSurnameWords = 8
-
-// mostParts returns the count for Regexp.Split.
-func mostParts(isLegacy bool) int {
-	const all = -1
-	if isLegacy {
-		return maxHolders
-	}
-	return all
-}
 
 // holders returns a query for each person in the name of a joint account. A lone given name, as in "Ann & Bob Example" or
 // "Example, Ann & Bob", gets the surname. None has the birth, because nothing says whose that is.
@@ -33,14 +21,11 @@ func (q *Query) holders() (all []Query) {
 	if q.IsText || strings.HasPrefix(q.Name, "1/") {
 		return nil
 	}
-	parts := conjunction.Split(q.bounded(), mostParts(q.IsLegacy))
+	parts := conjunction.Split(q.bounded(), -1) // MaxName bounds the number of parts.
 	if len(parts) < 2 {
 		return nil
 	}
-	surname := sharedSurname(parts)
-	if !q.IsLegacy {
-		surname = shortened(surname)
-	}
+	surname := shortened(sharedSurname(parts))
 	if len(parts) > 2 && isCountryCode(parts[len(parts)-1]) { // As in "Ann Example/Ghent/BE".
 		parts = parts[:len(parts)-1]
 	}
@@ -48,7 +33,7 @@ func (q *Query) holders() (all []Query) {
 		if len(strings.Fields(part)) == 1 {
 			part += " " + surname
 		}
-		all = append(all, Query{Name: part, Type: q.Type, IsLegacy: q.IsLegacy})
+		all = append(all, Query{Name: part, Type: q.Type})
 	}
 	return all
 }

@@ -125,7 +125,7 @@ func (q *Query) heads() (all []head) {
 	for at := max(minNameWords, len(pieces)-maxPlaceWords); at <= country && at < len(pieces); at++ {
 		doubt, mayEnd := doubtBefore(pieces[at:country], pieces[country:])
 		if mayEnd {
-			all = append(all, head{Query{Name: line[:pieces[at-1].end], Type: q.Type, Birth: q.Birth, IsLegacy: q.IsLegacy}, doubt})
+			all = append(all, head{Query{Name: line[:pieces[at-1].end], Type: q.Type, Birth: q.Birth}, doubt})
 		}
 	}
 	return all

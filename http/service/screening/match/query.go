@@ -22,7 +22,6 @@ type Query struct {
 	Birth       list.Birth
 	IsText      bool // Name is a free text, in which a listed name may stand anywhere
 	Identifiers []list.Identifier
-	IsLegacy    bool // it is matched as LegacyVersion did, which stops at maxHolders and maxRepetitions
 }
 
 func (q *Query) bounded() string {
@@ -87,7 +86,7 @@ func (x *Index) readingsOf(q *Query) []reading {
 	if isStructured {
 		text = swiftLine.ReplaceAllStringFunc(text, func(mark string) string { return strings.ReplaceAll(mark, "1/", "") })
 	}
-	words := q.countedWords(text)
+	words := countedWords(text)
 	r := reader{Index: x, query: q, mayEnd: !q.IsText && (length == cutAt || length == cutAt-1), known: map[word][]likeness{}}
 	r.hasLines = isStructured && swiftLine.MatchString(text)
 	if r.mayEnd && (r.hasLines || postcode.MatchString(text)) { // A cut has then shortened the address, and not the name.

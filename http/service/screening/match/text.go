@@ -1,37 +1,21 @@
 package match
 
 import (
-	"slices"
 	"strings"
 )
 
 // maxRepetitions is how often the blessing counts in a query. Without it a name of that repeated ligature takes seconds.
-// LegacyVersion counts no word more often.
 const maxRepetitions = 16
 
 // blessing is one character that stands for four Arabic words, each of which is like many listed names. It names nobody.
 const blessing = "ﷺ"
 
 // countedWords returns the words of a query's text. A word counts however often it has come before, since it may be a part of a name this time.
-func (q *Query) countedWords(text string) []word {
-	if q.IsLegacy {
-		return withoutRepetitions(split(text))
-	}
+func countedWords(text string) []word {
 	parts := strings.SplitAfterN(text, blessing, maxRepetitions+1)
 	last := len(parts) - 1
 	parts[last] = strings.ReplaceAll(parts[last], blessing, " ")
 	return split(strings.Join(parts, ""))
-}
-
-func withoutRepetitions(words []word) []word {
-	if len(words) <= maxRepetitions {
-		return words
-	}
-	seen := map[string]int{}
-	return slices.DeleteFunc(words, func(w word) bool {
-		seen[w.plain]++
-		return seen[w.plain] > maxRepetitions
-	})
 }
 
 // maxBetween is how many other words may stand among those of a name in a text.

@@ -13,8 +13,8 @@ import (
 	"coffer/store"
 )
 
-func openLedgerAt(t *testing.T, version uint32) *bank.Bank {
-	b := bank.New(t, fsmtest.Options{Unchecked: true, Version: version})
+func openShopWithAnn(t *testing.T) *bank.Bank {
+	b := bank.New(t, fsmtest.Options{Unchecked: true})
 	b.CreateLedger("shop")
 	b.OpenAccounts(ledger.Asset, "KZT", book.Unlimited, outside)
 	b.OpenAccounts(ledger.Liability, "KZT", book.Unlimited, "ann")
@@ -34,30 +34,28 @@ func firedRules(b *bank.Bank, j *Judge) (rules []screening.Rule) {
 }
 
 func TestARuleThatMissesOneEntrySaysSoOnceADay(t *testing.T) {
-	notice := screening.Rule{Name: screening.TooManyEntries, Count: MaxPayments, Hours: threeBelow.Hours}
-	for version, want := range map[uint32][]screening.Rule{5: nil, 6: {notice}} {
-		b := openLedgerAt(t, version)
-		rule := threeBelow
-		rule.Count = 10
-		j := NewJudge(rulesOf(rule, large1000), 0)
-		payAnn(b, MaxPayments-1, 1)
-		payAnn(b, 1, 950)
-		b.Equal(len(firedRules(b, j)), 0)
+	want := []screening.Rule{{Name: screening.TooManyEntries, Count: MaxPayments, Hours: threeBelow.Hours}}
+	b := openShopWithAnn(t)
+	rule := threeBelow
+	rule.Count = 10
+	j := NewJudge(rulesOf(rule, large1000), 0)
+	payAnn(b, MaxPayments-1, 1)
+	payAnn(b, 1, 950)
+	b.Equal(len(firedRules(b, j)), 0)
 
-		payAnn(b, 1, 950)
-		b.Equal(firedRules(b, j), want)
-		b.Equal(firedRules(b, NewJudge(rulesOf(rule), sizeOf(b)-1)), want)
-		payAnn(b, 3, 950)
-		b.Equal(len(firedRules(b, j)), 0)
+	payAnn(b, 1, 950)
+	b.Equal(firedRules(b, j), want)
+	b.Equal(firedRules(b, NewJudge(rulesOf(rule), sizeOf(b)-1)), want)
+	payAnn(b, 3, 950)
+	b.Equal(len(firedRules(b, j)), 0)
 
-		b.Advance(day + hour)
-		payAnn(b, 1, 950)
-		b.Equal(firedRules(b, j), want)
-	}
+	b.Advance(day + hour)
+	payAnn(b, 1, 950)
+	b.Equal(firedRules(b, j), want)
 }
 
 func TestABusyCustomerGetsNoNoticeFromARuleThatMissesNothing(t *testing.T) {
-	b := openLedgerAt(t, 6)
+	b := openShopWithAnn(t)
 	payAnn(b, MaxPayments+1, 1)
 	b.Advance((threeBelow.Hours + 1) * hour)
 	payAnn(b, 1, 950)
@@ -67,7 +65,7 @@ func TestABusyCustomerGetsNoNoticeFromARuleThatMissesNothing(t *testing.T) {
 }
 
 func TestARuleThatCannotTellWhetherACustomerWasSilentSaysSo(t *testing.T) {
-	b := openLedgerAt(t, 6)
+	b := openShopWithAnn(t)
 	b.OpenAccounts(ledger.Revenue, "KZT", book.Unlimited, "fees")
 	b.Advance(silentAMonth.Days * day)
 	bookEach(b, slices.Repeat([]book.Posting{bank.Move("ann", "fees", 1)}, MaxPayments))
@@ -78,7 +76,7 @@ func TestARuleThatCannotTellWhetherACustomerWasSilentSaysSo(t *testing.T) {
 
 func TestEveryCustomerOfAnEntryWithMoreThanMaxAlertsGetsACase(t *testing.T) {
 	const customers = MaxAlerts + 1
-	b := openLedgerAt(t, 6)
+	b := openShopWithAnn(t)
 	accounts := openMany(b, MaxAlerts/book.MaxParties+1)
 	b.ImportList()
 	for i := range customers {
@@ -112,15 +110,4 @@ func TestEveryCustomerOfAnEntryWithMoreThanMaxAlertsGetsACase(t *testing.T) {
 		b.Equal(open, customers)
 	})
 	b.Equal(backtestOf(b, large1000, 0, 0).Customers, int64(customers))
-}
-
-func TestVersion5RaisesOnlyMaxAlertsForAnEntry(t *testing.T) {
-	b := openLedgerAt(t, 5)
-	var postings []book.Posting
-	for _, name := range openMany(b, 89) {
-		postings = append(postings, bank.Move(outside, name, 1000))
-	}
-	b.Book(postings...)
-	rules := slices.Repeat([]screening.Rule{large1000}, 9)
-	b.Equal(len(firedRules(b, NewJudge(rulesOf(rules...), 0))), MaxAlerts)
 }

@@ -12,7 +12,7 @@ import (
 const (
 	// MaxTransactions is how many transactions an alert names: the latest of those that it is about.
 	MaxTransactions = 20
-	// MaxAlerts is how many alerts of one entry a step returns. The next steps return the others. Before version 6 those are dropped.
+	// MaxAlerts is how many alerts of one entry a step returns. The next steps return the others.
 	MaxAlerts = 800
 	// Enough is the number of alerts from which a step judges no further entry.
 	Enough = 128
@@ -97,9 +97,6 @@ func (j *Judge) next(r *reader) (out judged) {
 		j.judge(r, &f, c, &out)
 	}
 	slices.SortStableFunc(out.alerts, func(a, b alert) int { return a.rule - b.rule })
-	if store.VersionOf(r.view) < 6 {
-		out.alerts = out.alerts[:min(len(out.alerts), MaxAlerts)]
-	}
 	j.height++
 	return out
 }

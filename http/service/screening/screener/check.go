@@ -24,8 +24,6 @@ type subject struct {
 	// only tells a payment without an account from all others, so that its name is not cleared for everybody.
 	only    string
 	wayBack *payment.BankAccount
-	// isLegacy says that its addresses are divided as match.LegacyVersion did.
-	isLegacy bool
 }
 
 // add leaves out what is empty or known.
@@ -58,8 +56,6 @@ type checker struct {
 	basis  screening.Basis
 	key    *secret.Key
 	hashes *secret.Tokens
-	// version is that of the state machine.
-	version uint32
 }
 
 func (s *Screener) checker(ctx context.Context, level fsm.Level) (c checker, err error) {
@@ -69,12 +65,6 @@ func (s *Screener) checker(ctx context.Context, level fsm.Level) (c checker, err
 	}
 	if err == nil {
 		c.hashes, err = s.Personal.Hashes(ctx)
-	}
-	if err == nil {
-		err = s.Reader.Read(ctx, fsm.Stale, func(v *store.View) error {
-			c.version = store.VersionOf(v)
-			return nil
-		})
 	}
 	return c, err
 }
@@ -97,9 +87,7 @@ func (c *checker) check(s *subject, among func(list, id string) bool) screening.
 			version := c.versions[h.List]
 			found := Finding{Hit: hitOf(&h), Version: version.Number, Effect: version.Effect, Checked: *n, Listed: listedOf(h.Entry)}
 			f := screening.Finding{Pair: pair, Stops: version.Effect == screening.Stop, Sealed: personal.SealValue(c.key, found)}
-			if c.version >= 4 {
-				f.Listed = c.listed.since(h.List, h.Entry.ID)
-			}
+			f.Listed = c.listed.since(h.List, h.Entry.ID)
 			if f.Stops {
 				stopping = append(stopping, f)
 			} else {
@@ -108,7 +96,7 @@ func (c *checker) check(s *subject, among func(list, id string) bool) screening.
 		}
 	}
 	all := slices.Concat(stopping, others)
-	if len(all) > maxFindings && c.version >= 6 {
+	if len(all) > maxFindings {
 		all[maxFindings-1] = c.combine(all[maxFindings-1:])
 	}
 	made := screening.Check{Ref: s.ref, Asked: s.asked, Findings: all[:min(len(all), maxFindings)]}

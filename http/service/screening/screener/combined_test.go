@@ -15,7 +15,7 @@ import (
 )
 
 // checkNamesakes checks a name against a list that has it so many times. It returns the findings, and the last one as officers see it.
-func checkNamesakes(t *testing.T, key *secret.Key, version uint32, count int) ([]screening.Finding, Finding) {
+func checkNamesakes(t *testing.T, key *secret.Key, count int) ([]screening.Finding, Finding) {
 	t.Helper()
 	var rows []string
 	for i := range count {
@@ -25,7 +25,7 @@ func checkNamesakes(t *testing.T, key *secret.Key, version uint32, count int) ([
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := checker{key: key, hashes: hashes, version: version, basis: screening.Basis{Threshold: 85}, lists: &lists{
+	c := checker{key: key, hashes: hashes, basis: screening.Basis{Threshold: 85}, lists: &lists{
 		versions: map[string]screening.Version{"own": {Effect: screening.Stop}},
 		indexes:  []*match.Index{match.New(match.Source{Name: "own", Entries: ownList(t, strings.Join(rows, "\n"))})},
 	}}
@@ -38,19 +38,18 @@ func TestHitsBeyondTheHundredthAreNamedAndNeedADecision(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	hundred, _ := checkNamesakes(t, key, 6, 100)
-	legacy, _ := checkNamesakes(t, key, 5, 101)
-	findings, last := checkNamesakes(t, key, 6, 101)
+	hundred, _ := checkNamesakes(t, key, 100)
+	findings, last := checkNamesakes(t, key, 101)
 	isCleared := func(f screening.Finding) bool {
 		return slices.ContainsFunc(hundred, func(cleared screening.Finding) bool { return cleared.Pair == f.Pair })
 	}
-	got := []any{len(findings), findings[99].Stops, isCleared(findings[99]), isCleared(legacy[99]), last.Why[len(last.Why)-1]}
-	want := []any{100, true, false, true, "also matches own no. 0101: Temur Vorlane, score 100"}
+	got := []any{len(findings), findings[99].Stops, isCleared(findings[99]), last.Why[len(last.Why)-1]}
+	want := []any{100, true, false, "also matches own no. 0101: Temur Vorlane, score 100"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("-want +got:\n%s", diff)
 	}
 
-	_, last = checkNamesakes(t, key, 6, 800)
+	_, last = checkNamesakes(t, key, 800)
 	counted := last.Why[len(last.Why)-1]
 	if !strings.HasPrefix(counted, "58 more list entries match and are not shown") {
 		t.Errorf("the last reason is %q", counted)

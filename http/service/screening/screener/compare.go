@@ -8,7 +8,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/screening"
-	"coffer/fsm/settings"
 	"coffer/http/service/screening/list"
 	"coffer/store"
 )
@@ -18,14 +17,13 @@ var ErrOlder = fsm.Reject(fsm.Conflict, "list_older")
 
 // importRules is what the state says of how to compare new files with a list.
 type importRules struct {
-	countsNarrowed bool
-	refusesOlder   bool
+	refusesOlder bool
 	// repeats is the number of an earlier version of an authority's list that had the same files, or zero.
 	repeats uint64
 }
 
 func importRulesOf(r store.Reader, l *list.List, before *screening.Version) importRules {
-	rules := importRules{countsNarrowed: store.VersionOf(r) >= 4, refusesOlder: !settings.WasOff(r, settings.LegacyStrictScreening)}
+	rules := importRules{refusesOlder: !legacyImportsOlderFiles(r)}
 	hash := l.SHA256()
 	for number := uint64(1); number < before.Number && l.Format != list.Own; number++ {
 		if earlier, _ := screening.VersionOf(r, before.List, number); earlier.SHA256 == hash {

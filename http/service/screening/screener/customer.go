@@ -87,8 +87,6 @@ func (r *reading) excludedTypes(u *identity.User, who *Identity) []list.Type {
 	isMailbox := mayBeMadeUp && payment.Names{State: r.view, Open: r.text}.Real(u.Tenant, u.ID, name) == ""
 	isPartOfLegal := who.Birth != "" && slices.ContainsFunc(strings.Fields(who.LegalName), func(word string) bool { return strings.EqualFold(word, name) })
 	switch {
-	case store.VersionOf(r.view) < widerSince:
-		return nil
 	case isMailbox || isPartOfLegal:
 		return []list.Type{list.Company, list.Vessel}
 	case !strings.ContainsFunc(name, func(letter rune) bool { return !unicode.IsLetter(letter) }):

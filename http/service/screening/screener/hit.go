@@ -88,7 +88,7 @@ func hitOf(h *match.Hit) Hit {
 // match looks at all of a name, however long it is: one beyond the matcher's limit is read as a text, in overlapping parts.
 func (l *lists) match(n *Name, basis screening.Basis, among func(list, id string) bool) (hits []match.Hit) {
 	const overlap = 200 // characters, which hold any usual name
-	q := match.Query{Type: cmp.Or(n.Type, list.Any), Identifiers: n.Identifiers, IsLegacy: basis.Matcher == match.LegacyVersion}
+	q := match.Query{Type: cmp.Or(n.Type, list.Any), Identifiers: n.Identifiers}
 	q.Birth, _ = list.ParseBirth(n.Birth) // An unknown one lowers no score.
 	rest := []rune(n.Name)
 	q.IsText = n.Field == textField || len(rest) > match.MaxName
@@ -97,7 +97,7 @@ func (l *lists) match(n *Name, basis screening.Basis, among func(list, id string
 		found := l.lookUp(q, int(basis.Threshold), among)
 		if n.isClaimed && n.Birth != "" {
 			const exact = 100
-			found = append(found, l.lookUp(match.Query{Name: q.Name, Type: q.Type, IsText: q.IsText, IsLegacy: q.IsLegacy}, exact, among)...)
+			found = append(found, l.lookUp(match.Query{Name: q.Name, Type: q.Type, IsText: q.IsText}, exact, among)...)
 		}
 		for _, h := range found {
 			isKnown := slices.ContainsFunc(hits, func(known match.Hit) bool { return known.Entry == h.Entry })

@@ -20,10 +20,6 @@ type Identity struct {
 	Numbers     []string // of the person and their documents; some may be empty
 }
 
-// widerSince is the version of the state machine from which screening reads the birth in an IIN and the name in a
-// card holder's personal data, and knows that some names of accounts stand for no company or ship.
-const widerSince = 4
-
 // identityDetails has the members in which the APIs keep a date of birth and the number of a document.
 type identityDetails struct {
 	QashBirth    string `json:"birthDate"`
@@ -52,9 +48,6 @@ func IdentityOf(r store.Reader, open func(stored string) string, u *identity.Use
 	}
 	for _, d := range k.Documents {
 		who.Numbers = append(who.Numbers, personal.Parse[identityDetails](open(d.Details)).Number)
-	}
-	if store.VersionOf(r) < widerSince {
-		return who
 	}
 	who.ProfileName = strings.TrimSpace(stated("firstName") + " " + stated("lastName"))
 	if u.Tenant == identity.AEVION {

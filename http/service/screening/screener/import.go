@@ -21,7 +21,7 @@ type Import struct {
 	Effect screening.Effect // if it is empty, the one that the list has; a new list stops
 	Shrink bool             // the operator expects the list to lose much
 	Older  bool             // the operator wants the files even if they are older than the list
-	// ChecksAge refuses older files, unless Older is set, whatever the settings say.
+	// ChecksAge refuses older files, unless Older is set, even where legacyImportsOlderFiles would take them.
 	ChecksAge bool
 }
 
@@ -141,9 +141,6 @@ func (s *Screener) compareAndStore(ctx context.Context, p fsm.Proposer, in *Impo
 		return err
 	}
 	compare(old.Entries, l.Entries, next)
-	if !rules.countsNarrowed {
-		next.Narrowed = 0
-	}
 	if next.Shrinks(before) && !in.Shrink {
 		return screening.ErrShrinks.With(fsm.Text("reason", fmt.Sprintf("%s would lose %d of %d entries, %d of %d aliases and %d of %d crypto addresses",
 			next.List, next.Removed, before.Entries, next.LostAliases, before.Aliases, next.LostAddresses, before.Addresses)))

@@ -9,7 +9,6 @@ import (
 	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
-	"coffer/fsm/settings"
 	"coffer/http/api/personal"
 	"coffer/http/service/screening/list"
 	"coffer/store"
@@ -29,7 +28,7 @@ func (r *reading) addPayment(s *subject) {
 		s.add(r.payeeName(s, to.Name, to.Birth))
 		s.add(Name{Field: "provider", Name: to.Provider, Type: list.Company})
 		s.add(Name{Field: textField, Name: r.text(w.Terms.Note)})
-		if w.Transfer != "" && !settings.WasBelowLevel(r.view, 5 /* TravelRuleScreened */) {
+		if w.Transfer != "" && !legacySkipsTravelRuleRecords(r.view) {
 			r.addRecord(s, w.Transfer)
 		}
 		return

@@ -19,7 +19,6 @@ const customerField = "customer"
 // addRecord adds all names and numbers of a Travel Rule record. It leaves out the name of the owner's identity check,
 // which is screened with the customer, so that a false alarm there does not come again with every payment.
 func (r *reading) addRecord(s *subject, transfer store.ID) {
-	s.isLegacy = matcherOf(r.view) == match.LegacyVersion
 	record := travelrule.Read(r.view, r.text, transfer)
 	s.account = cmp.Or(record.OnChain(r.view).Address, record.Theirs.Account)
 	s.addSide(record.Role(), &record.Theirs)
@@ -78,7 +77,7 @@ func (s *subject) addPerson(field string, p *ivms101.Person) {
 // addCareOf adds whom an address names behind a "c/o". Such a name may end at the next comma or anywhere else, so all
 // that follows is also searched as a text. Other addresses are left out, because streets are named after people.
 func (s *subject) addCareOf(field, address string) {
-	for _, rest := range match.CareOf(address, s.isLegacy) {
+	for _, rest := range match.CareOf(address) {
 		parts := strings.FieldsFunc(rest, func(r rune) bool { return r == ',' })
 		parts = slices.DeleteFunc(parts, func(part string) bool { return strings.TrimSpace(part) == "" })
 		if len(parts) == 0 {

@@ -16,6 +16,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/http/api/clock"
+	"coffer/http/service/screening/match"
 	"coffer/store"
 )
 
@@ -50,8 +51,7 @@ func bankStages() []stage {
 func sentStages() []stage {
 	return ofBankAccounts(func(tenant string) stage {
 		return func(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, screening.Ref] {
-			isKnown := store.VersionOf(r) >= 4
-			return refs(payment.ByStatus(r, tenant, payment.Out, payment.Submitted, after), func(p *payment.Payment) (screening.Ref, bool) { return p.Ref(), isKnown })
+			return refs(payment.ByStatus(r, tenant, payment.Out, payment.Submitted, after), func(p *payment.Payment) (screening.Ref, bool) { return p.Ref(), true })
 		}
 	})
 }
@@ -201,7 +201,7 @@ func NextRound(r store.Reader, now store.Time) (due store.Time, ok bool) {
 	if !screening.On(r) {
 		return 0, false
 	}
-	_, due = screening.NextRound(r, matcherOf(r), now)
+	_, due = screening.NextRound(r, match.Version, now)
 	return due, true
 }
 
@@ -216,7 +216,7 @@ func (s *Screener) CheckRound(ctx context.Context) (screening.Checks, error) {
 	var among func(list, id string) bool
 	now := store.TimeOf(clock.Now(s.Reader))
 	err = s.read(ctx, func(r *reading) {
-		round, _ := screening.NextRound(r.view, matcherOf(r.view), now)
+		round, _ := screening.NextRound(r.view, match.Version, now)
 		step = screening.Step{Since: round.Since, From: round.Place}
 		rows, step.To = r.from(round.Place)
 		among = c.listed.freshSince(round.Since)

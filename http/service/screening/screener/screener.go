@@ -36,22 +36,13 @@ type lists struct {
 	listed  listings
 }
 
-// matcherOf returns the version of the matcher that is in force. It stays that of release 0.5 until the upgrade is finalized,
-// so that all nodes of a mixed cluster find the same, and a change of the leader begins no round anew.
-func matcherOf(r store.Reader) int64 {
-	if store.VersionOf(r) < 6 {
-		return match.LegacyVersion
-	}
-	return match.Version
-}
-
 // current returns the lists of the set that counts, and the basis of a check with them. It
 // answers screening.ErrNoList while screening is off.
 func (s *Screener) current(ctx context.Context, level fsm.Level) (*lists, screening.Basis, error) {
 	var basis screening.Basis
 	var versions []screening.Version
 	err := s.Reader.Read(ctx, level, func(v *store.View) error {
-		basis = screening.BasisOf(v, matcherOf(v))
+		basis = screening.BasisOf(v, match.Version)
 		for _, version := range screening.Lists(v) {
 			version.Fresh = nil
 			versions = append(versions, version)
