@@ -125,7 +125,7 @@ func TestADisputeThatTheLedgerRefusesStopsNoRound(t *testing.T) {
 		for i := range 100 {
 			won := payment.Taken{Rail: payment.Stripe, External: "pi_2", Currency: "KZT", Dispute: payment.Dispute{ID: fmt.Sprint("won_", i), Amount: 1, Reinstated: true}}
 			lead := leadOver{b: u.Bank}
-			_, _, err := asStripe(u.Context(), lead).Record(lead, 2, stripe.Event{Taken: &won})
+			_, _, err := asStripe(u.Context(), lead).Record(lead, stripe.Event{Taken: &won})
 			u.Equal(err, nil)
 		}
 	})

@@ -7,7 +7,6 @@ import (
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/service/stripe"
-	"coffer/store"
 )
 
 func (a *Area) cardRoutes() []api.Route {
@@ -60,10 +59,7 @@ func (a *Area) cardEvent(c *api.Call, _ api.Empty) (eventResponse, error) {
 	case err != nil:
 		return eventResponse{}, &api.Problem{Kind: fsm.Invalid, Code: codeSignature, Cause: err}
 	}
-	v := a.Latest()
-	version := store.VersionOf(v)
-	v.Close()
-	done, credited, err := stripe.Provider{Caller: c, Tenant: c.Actor().Tenant}.Record(a.Proposer, version, event)
+	done, credited, err := stripe.Provider{Caller: c, Tenant: c.Actor().Tenant}.Record(a.Proposer, event)
 	if err != nil {
 		return eventResponse{}, err
 	}

@@ -31,7 +31,6 @@ type books struct {
 
 	hasUnsigned bool // a payout or a sweep waits for its signature
 
-	version          uint32 // of the state machine
 	poll, stuckAfter time.Duration
 	maxPrice         *big.Int
 }
@@ -43,7 +42,7 @@ func (p *pass) load(ctx context.Context) error {
 			return hotwallet.ErrNoCustomer
 		}
 		p.books = books{
-			Customer: c, slots: hotwallet.OpenSlots(v, c.ID), lacksKeys: p.rail.Lacks(v, c.ID), version: store.VersionOf(v),
+			Customer: c, slots: hotwallet.OpenSlots(v, c.ID), lacksKeys: p.rail.Lacks(v, c.ID),
 			carried: map[store.ID]hotwallet.Transaction{}, wallets: map[string]hotwallet.Wallet{},
 			drained:    slices.DeleteFunc(slices.Clone(c.Retired), func(address string) bool { return !c.Drained(v, address) }),
 			poll:       max(time.Duration(settings.ChainPoll.Of(v))*time.Microsecond, beat),

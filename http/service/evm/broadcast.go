@@ -91,7 +91,7 @@ func (p *pass) noteAnswer(slot hotwallet.Slot, a attempt) (taken bool) {
 	if lasts {
 		p.found[hotwallet.BroadcastRefused] = true
 	}
-	if t := p.carried[slot.Transaction]; (taken || lasts) && t.ID != "" && t.Code != a.refusal && p.version >= 2 {
+	if t := p.carried[slot.Transaction]; (taken || lasts) && t.ID != "" && t.Code != a.refusal {
 		p.refusals = append(p.refusals, hotwallet.Wait{Transaction: t.ID, Code: a.refusal})
 	}
 	return taken

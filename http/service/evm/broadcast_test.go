@@ -23,7 +23,7 @@ func (s *shop) signedThenDear() hotwallet.Transaction {
 }
 
 func TestAPayoutThatIsRefusedForItsCostSaysSoAndGetsNoHigherFee(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		id := s.signedThenDear().ID
 		s.shows(id, hotwallet.Pending, hotwallet.InsufficientGas)
 		s.has(hotwallet.BroadcastRefused)
@@ -44,20 +44,8 @@ func TestAPayoutThatIsRefusedForItsCostSaysSoAndGetsNoHigherFee(t *testing.T) {
 	})
 }
 
-func TestBeforeTheUpgradeARefusalIsLoggedAndRaisesNoFee(t *testing.T) {
-	inShop(t, 1, func(s *shop) {
-		id := s.signedThenDear().ID
-		s.work(3 * time.Minute)
-		s.Equal([]any{s.chain.Variants(), strings.Count(s.log.String(), "WARN")}, []any{1, 1})
-		s.has()
-		s.upgrade()
-		s.work(0)
-		s.shows(id, hotwallet.Pending, hotwallet.InsufficientGas)
-	})
-}
-
 func TestAPayoutThatIsRefusedAsTooCheapSaysSoUntilItsFeeHasRisen(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		s.chain.MinTip = 1100
 		id := s.pay("50")
 		s.work(10 * time.Second)
@@ -69,7 +57,7 @@ func TestAPayoutThatIsRefusedAsTooCheapSaysSoUntilItsFeeHasRisen(t *testing.T) {
 }
 
 func TestOnlyARefusalThatLastsIsAProblem(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		s.chain.PoolFull = true
 		id := s.pay("50")
 		s.work(0)
@@ -80,7 +68,7 @@ func TestOnlyARefusalThatLastsIsAProblem(t *testing.T) {
 }
 
 func TestTheFeeOfARollupIsSetAsideAndBooked(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		s.deposit("20")
 		s.finalize()
 		fsmtest.Must(s.Machine, sweepCommand, fsm.Nothing{})
@@ -98,7 +86,7 @@ func TestTheFeeOfARollupIsSetAsideAndBooked(t *testing.T) {
 }
 
 func TestATokenThatTakesAFeeIsPaidOnceAndSwept(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		s.chain.TokenFee = 10
 		id := s.pay("50")
 		s.work(0)

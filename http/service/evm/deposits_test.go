@@ -6,7 +6,7 @@ import (
 )
 
 func TestTransfersBeyondThoseOfOneReportComeWithTheNext(t *testing.T) {
-	inShop(t, 6, func(s *shop) {
+	inShop(t, func(s *shop) {
 		for range maxLogs + 2 { // The report ends with the block of the first transfer that is too many.
 			s.chain.Give(hotAddress, "1")
 		}

@@ -50,7 +50,7 @@ func (c client) newestFinal(ctx context.Context, chain hotwallet.Chain, head hea
 // that has once named a finalized block knows the tag, whatever it says after a restart.
 // Development chains make no blocks while idle, so their finalized block would never come.
 func (p *pass) askFinality(ctx context.Context) finality {
-	if p.version < 2 || custody.Confirmations(p.Chain.ID) == 1 {
+	if custody.Confirmations(p.Chain.ID) == 1 {
 		return finality{}
 	}
 	h, err := ask[header](ctx, p.node, "eth_getBlockByNumber", "finalized", false)

@@ -14,7 +14,7 @@ func failure(code int, message string) *gethtest.Answer {
 }
 
 func TestADepositIsFinalAtTheFinalizedBlockAndNoSooner(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		id := s.deposit("5")
 		block := s.chain.Head()
 		s.chain.Mine(200)
@@ -32,7 +32,7 @@ func TestADepositIsFinalAtTheFinalizedBlockAndNoSooner(t *testing.T) {
 }
 
 func TestAPayoutIsHeldUntilItsBlockIsFinalized(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		id, fork := s.pay("50"), s.chain.Head()
 		s.work(0)
 		s.chain.Mine(40)
@@ -56,7 +56,7 @@ func TestConfirmationsServeANodeWithoutTheTag(t *testing.T) {
 		"reth":           new(gethtest.Result(nil)),
 	} {
 		t.Run(client, func(t *testing.T) {
-			inShop(t, 2, func(s *shop) {
+			inShop(t, func(s *shop) {
 				id := s.deposit("5")
 				s.chain.Mine(13)
 				s.work(0)
@@ -71,7 +71,7 @@ func TestConfirmationsServeANodeWithoutTheTag(t *testing.T) {
 }
 
 func TestAPassingErrorOfTheTagMakesNothingFinal(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		id := s.deposit("5")
 		s.finalize()
 		s.shows(id, hotwallet.Pending, "")
@@ -84,7 +84,7 @@ func TestAPassingErrorOfTheTagMakesNothingFinal(t *testing.T) {
 }
 
 func TestANodeThatHasKnownTheTagIsWaitedForUntilItIsReplaced(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		s.chain.NoFinal = failure(-32000, "finalized block not found")
 		s.lead()
 		id := s.deposit("5")
@@ -101,7 +101,7 @@ func TestANodeThatHasKnownTheTagIsWaitedForUntilItIsReplaced(t *testing.T) {
 }
 
 func TestAFinalizedBlockThatGrowsOldIsAProblem(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		time.Sleep(maxUnfinal + time.Minute)
 		s.deposit("5")
 		s.has(hotwallet.FinalityStalled)
@@ -109,7 +109,7 @@ func TestAFinalizedBlockThatGrowsOldIsAProblem(t *testing.T) {
 }
 
 func TestConfirmationsThatAnOperatorHasSetAreNeededToo(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		s.Set("COFFER_CHAIN_CONFIRMATIONS", "56:20")
 		id := s.deposit("5")
 		s.finalize()
@@ -120,26 +120,11 @@ func TestConfirmationsThatAnOperatorHasSetAreNeededToo(t *testing.T) {
 }
 
 func TestADevelopmentChainNeedsOneBlock(t *testing.T) {
-	inShop(t, 2, func(s *shop) { s.shows(s.deposit("5"), hotwallet.Completed, "") }, func(m *gethtest.Model) { m.ChainID = 1337 })
-}
-
-func TestTheTagCountsOnceTheUpgradeIsFinalized(t *testing.T) {
-	inShop(t, 1, func(s *shop) {
-		counted := s.deposit("5")
-		s.chain.Mine(14)
-		open := s.deposit("6")
-		s.shows(counted, hotwallet.Completed, "")
-		s.upgrade()
-		s.chain.Mine(20)
-		s.work(0)
-		s.shows(open, hotwallet.Pending, "")
-		s.finalize()
-		s.shows(open, hotwallet.Completed, "")
-	})
+	inShop(t, func(s *shop) { s.shows(s.deposit("5"), hotwallet.Completed, "") }, func(m *gethtest.Model) { m.ChainID = 1337 })
 }
 
 func TestOneAnswerWithoutTheTagMakesNothingFinal(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		id := s.deposit("5")
 		s.chain.Mine(200)
 		s.work(0)

@@ -29,14 +29,13 @@ func (s *shop) becomesFinalAt(id store.ID, confirmations int) {
 	s.shows(id, hotwallet.Completed, "")
 }
 
-func TestWithoutTheTagBNBSmartChainNeedsFifteenTurnsFromVersionSixOn(t *testing.T) {
+func TestWithoutTheTagBNBSmartChainNeedsFifteenTurns(t *testing.T) {
 	for _, c := range []struct {
-		version       uint32
 		chainID       uint64
 		confirmations int
-	}{{5, 56, 15}, {5, 97, 15}, {6, 56, 240}, {6, 97, 240}, {6, 137, 128}, {6, 1, 32}} {
-		t.Run(fmt.Sprintf("chain %d in version %d", c.chainID, c.version), func(t *testing.T) {
-			inShop(t, c.version, func(s *shop) {
+	}{{56, 240}, {97, 240}, {137, 128}, {1, 32}} {
+		t.Run(fmt.Sprint("chain ", c.chainID), func(t *testing.T) {
+			inShop(t, func(s *shop) {
 				s.becomesFinalAt(s.deposit("5"), c.confirmations)
 			}, withoutTag, func(m *gethtest.Model) { m.ChainID = c.chainID })
 		})
@@ -44,7 +43,7 @@ func TestWithoutTheTagBNBSmartChainNeedsFifteenTurnsFromVersionSixOn(t *testing.
 }
 
 func TestWithTheTagBNBSmartChainWaitsForNoTurns(t *testing.T) {
-	inShop(t, 6, func(s *shop) {
+	inShop(t, func(s *shop) {
 		id := s.deposit("5")
 		s.chain.Finalized = s.chain.Head()
 		s.work(0)
@@ -53,14 +52,15 @@ func TestWithTheTagBNBSmartChainWaitsForNoTurns(t *testing.T) {
 }
 
 func TestAnOperatorsCountReplacesTheTurns(t *testing.T) {
-	inShop(t, 6, func(s *shop) {
+	inShop(t, func(s *shop) {
 		s.Set("COFFER_CHAIN_CONFIRMATIONS", "56:120")
 		s.becomesFinalAt(s.deposit("5"), 120)
 	}, withoutTag)
 }
 
+// Before version 6, fifteen confirmations made a deposit final.
 func TestTheUpgradeToTurnsLeavesFinalDepositsFinal(t *testing.T) {
-	inShop(t, 5, func(s *shop) {
+	inShopAt(t, 5, func(s *shop) {
 		final := s.deposit("5")
 		s.mineAndRead(14)
 		open := s.deposit("6")
@@ -74,7 +74,7 @@ func TestTheUpgradeToTurnsLeavesFinalDepositsFinal(t *testing.T) {
 
 // The checkpoints must reach further back than finality, or the books could not find where the chain has forked.
 func TestAPayoutSurvivesAReorganisationJustShortOfFifteenTurns(t *testing.T) {
-	inShop(t, 6, func(s *shop) {
+	inShop(t, func(s *shop) {
 		for range 6 { // Old checkpoints are dropped meanwhile.
 			s.mineAndRead(100)
 		}

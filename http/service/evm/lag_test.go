@@ -9,7 +9,7 @@ import (
 )
 
 func TestAStaleHeadPausesNobody(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		s.chain.Mine(2000)
 		s.work(time.Second)
 		for _, behind := range []uint64{1, 33, 1500} { // the last one is older than all checkpoints
@@ -33,7 +33,7 @@ func TestAnotherChainPauses(t *testing.T) {
 		"no block of ours":      func(s *shop) { s.chain.Reorganise(0) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			inShop(t, 2, func(s *shop) {
+			inShop(t, func(s *shop) {
 				s.chain.Mine(2000)
 				s.work(time.Second)
 				change(s)
@@ -61,7 +61,7 @@ func (s *shop) workOnAPublicEndpoint(span time.Duration) (deposits int) {
 }
 
 func TestASlowEndpointWithoutLogsKeepsUp(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		s.chain.Mine(100)
 		s.pay("50")
 		deposits := s.workOnAPublicEndpoint(40 * time.Second)
@@ -73,7 +73,7 @@ func TestASlowEndpointWithoutLogsKeepsUp(t *testing.T) {
 }
 
 func TestAnEndpointThatIsTooSlowIsAProblemAndLosesNothing(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		s.chain.Mine(400)
 		s.chain.Give(userAddress, "1")
 		s.chain.NoLogs, s.chain.Delay = true, time.Second
@@ -88,7 +88,7 @@ func TestAnEndpointThatIsTooSlowIsAProblemAndLosesNothing(t *testing.T) {
 }
 
 func TestAnEndpointThatLimitsItsCallersIsReadStepByStep(t *testing.T) {
-	inShop(t, 2, func(s *shop) {
+	inShop(t, func(s *shop) {
 		s.chain.Mine(100)
 		s.chain.Give(userAddress, "1")
 		s.work(time.Minute)

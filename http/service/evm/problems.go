@@ -25,7 +25,7 @@ func (p *pass) conclude(ctx context.Context, failure error) {
 	for _, code := range slices.Sorted(maps.Keys(p.found)) {
 		// A pause that could be ended already has to hear that the chain is wrong again.
 		known := p.Has(code) && (code != hotwallet.ChainChanged || p.Pause.Unread)
-		if p.found[code] && !known && code.Since() <= p.version {
+		if p.found[code] && !known {
 			trouble.Raise = append(trouble.Raise, code)
 		} else if !p.found[code] && known {
 			trouble.Clear = append(trouble.Clear, code)

@@ -59,7 +59,12 @@ type shop struct {
 }
 
 // inShop runs a test on a clock that skips all waiting. The chain is as the manners leave it from the first contact on.
-func inShop(t *testing.T, version uint32, test func(s *shop), manners ...func(*gethtest.Model)) {
+func inShop(t *testing.T, test func(s *shop), manners ...func(*gethtest.Model)) {
+	inShopAt(t, fsm.NewestVersion, test, manners...)
+}
+
+// inShopAt is inShop for a ledger that begins at a version.
+func inShopAt(t *testing.T, version uint32, test func(s *shop), manners ...func(*gethtest.Model)) {
 	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(time.Until(timeOf(fsmtest.Start)))
 		s := &shop{Bank: bank.New(t, fsmtest.Options{Version: version}, desk), chain: gethtest.NewModel()}
@@ -163,9 +168,4 @@ func (s *shop) has(want ...hotwallet.Code) {
 		got = append(got, p.Code)
 	}
 	s.Equal(got, want)
-}
-
-func (s *shop) upgrade() {
-	bank.By(s.Bank, fsm.Actor{Kind: fsm.Operator, ID: "olga"}, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
-	s.As(fsm.Actor{Kind: fsm.Node, ID: "node-1"})
 }

@@ -18,20 +18,14 @@ func (p Provider) Origin() fsm.Origin {
 	return o
 }
 
-// Record submits what an event says to the log, as far as the state-machine version in force supports
-// it. Credited tells that the event has credited a wallet.
-func (p Provider) Record(log fsm.Proposer, version uint32, e Event) (done payment.Credit, credited bool, err error) {
-	failure := e.Taken != nil && len(e.Taken.Failed) > 0
-	isKnownToVersion := version >= 2 || !failure
+// Record submits what an event says to the log. Credited tells that the event has credited a wallet.
+func (p Provider) Record(log fsm.Proposer, e Event) (done payment.Credit, credited bool, err error) {
 	switch {
-	case e.Taken != nil && isKnownToVersion:
+	case e.Taken != nil:
 		taken := *e.Taken
 		taken.Tenant = p.Tenant
-		if version < 2 {
-			taken.At = 0
-		}
 		done, err = payment.TakeBack.Submit(p, log, taken)
-		moneyCameBack := taken.Dispute.Reinstated || failure
+		moneyCameBack := taken.Dispute.Reinstated || len(taken.Failed) > 0
 		return done, done.Transaction != "" && moneyCameBack, err
 	case e.Received != nil:
 		credits, err := p.Credit(log, *e.Received)
