@@ -53,7 +53,7 @@ func accept(v *Visit) (api.Responder, error) {
 	case i.guestOf(v.Param("token")) != nil:
 		return v.admit(i.guestOf(v.Param("token"))), nil
 	case secret.Equal(v.Param("token"), i.token) && !i.used.Swap(true):
-	case len(v.roles) == len(v.rolesInForce()):
+	case len(v.roles) == len(identity.RoleNames(mainTenant)):
 		return Redirect(Prefix), nil
 	default:
 		return v.Done(Path("sign-in"), "<b>This link was used already, or is from an earlier start.</b> For a new link, restart coffer dev."), nil
@@ -74,13 +74,6 @@ func accept(v *Visit) (api.Responder, error) {
 	return v.enterAll(sessions, sessionLife, Prefix), nil
 }
 
-// rolesInForce leaves out the roles that nobody can hold before an upgrade is finalized.
-func (v *Visit) rolesInForce() []string {
-	latest := v.console.Latest()
-	defer latest.Close()
-	return identity.RoleNamesAt(mainTenant, store.VersionOf(latest))
-}
-
 const developerAddress = "developer@console.invalid"
 
 // developerPassword is one that nobody is told.
@@ -93,7 +86,7 @@ func (v *Visit) signInDeveloper() (done loggedIn, err error) {
 	if err != nil && refusalOf(err).Problem.Code == identity.ErrEmailTaken.Code {
 		err = v.Send(Post("/api/auth/login", account), &done)
 	}
-	for _, role := range v.rolesInForce() {
+	for _, role := range identity.RoleNames(mainTenant) {
 		if err == nil {
 			err = v.console.Invitation.grant(v.Call, identity.Subject{Tenant: mainTenant, User: store.ID(done.User.ID)}, role)
 		}

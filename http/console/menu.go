@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 )
 
 type menuGroup struct {
@@ -91,7 +92,7 @@ func (v *Visit) accounts() (all []whoLine) {
 	last := ""
 	for _, o := range v.offices() {
 		a := whoLine{Roles: v.roleList(o.roles)}
-		if o.console.main() && len(o.roles) == len(v.rolesInForce()) {
+		if o.console.main() && len(o.roles) == len(identity.RoleNames(mainTenant)) {
 			a.Roles = "Administrator"
 		}
 		if len(v.offices()) > 1 && !o.console.main() {

@@ -46,7 +46,7 @@ func TestAScanOfSeveralTenantsReadsEachRowOnce(t *testing.T) {
 	}
 }
 
-func TestAnAmountIsFoundBeforeAnUpgradeIsFinalized(t *testing.T) {
+func TestAnAmountIsFoundBeforeOldHistoryIsIndexed(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{Version: 1})
 	b.Register("ann@example.org")
 	b.Open("KZT", "", 12_50)

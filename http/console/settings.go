@@ -90,7 +90,11 @@ func showSetting(v *Visit) (Content, error) {
 	return content, nil
 }
 
+// settingLink leads to the page of a setting. The history also names retired settings, which have no page.
 func (v *Visit) settingLink(name string) HTML {
+	if _, known := settings.Find(name); !known {
+		return Plain(name)
+	}
 	name = settings.NameIn(v.View, name)
 	return Link(Path("settings", name), name)
 }

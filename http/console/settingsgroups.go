@@ -17,12 +17,12 @@ type settingTopic struct {
 }
 
 var settingTopics = []settingTopic{
-	{"Approvals and staff", []string{"DUAL_CONTROL", "FOUR_EYES", "STAFF", "ADMIN", "GUARD"}},
+	{"Approvals and staff", []string{"DUAL_CONTROL", "FOUR_EYES", "STAFF", "ADMIN"}},
 	{"Sign-in", []string{"JWT", "OIDC", "MFA", "EMAIL"}},
-	{"Payments and bank files", []string{"PAYOUT", "PAYEE", "EXPORTS", "STATEMENT", "SANDBOX"}},
+	{"Payments and bank files", []string{"PAYOUT", "PAYEE", "STATEMENT", "SANDBOX"}},
 	{"Sanctions screening", []string{"SCREENING"}},
 	{"Audit and history", []string{"CHECKPOINT", "SEAL", "VERIFY", "WITNESS", "COFFER_RETENTION", "PRIVATE_LEDGER"}},
-	{"API requests and webhooks", []string{"WEBHOOK", "REQUEST", "SCOPES", "RATE", "CORS"}},
+	{"API requests and webhooks", []string{"WEBHOOK", "REQUEST", "RATE", "CORS"}},
 }
 
 const otherSettings = "General"

@@ -135,14 +135,13 @@ func finishSSO(v *Visit) (api.Responder, error) {
 }
 
 // countsAsTwoFactors reports whether a sign-in at the identity provider counts as two factors. A one-time code or a hardware
-// key alone also counts while settings.SSOTwoFactors is off, as it is in an upgraded installation until the operator switches
-// it on.
+// key alone does not.
 func (c *Console) countsAsTwoFactors(call *api.Call, who oidc.Identity) (counts bool, err error) {
 	if who.Factor || !who.CodeOrKey {
 		return who.Factor, nil
 	}
 	err = c.Reader.Read(call, fsm.Linearizable, func(view *store.View) error {
-		counts = settings.WasOff(view, settings.LegacySSOTwoFactors)
+		counts = legacyCountsCodeAsTwoFactors(view)
 		return nil
 	})
 	return counts, err

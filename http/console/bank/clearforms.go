@@ -44,8 +44,7 @@ func fillLine(v *console.Visit, u payment.Unmatched, c *console.Card, options fo
 	if _, isRisk := v.WhyUnmatched(&u); !isRisk {
 		c.Facts = append(c.Facts, console.F("What to do", console.OrdinaryRemedy(u.Reason)))
 	}
-	version := store.VersionOf(v.View)
-	mayReturn := u.MayGoBack(v.View) && (!f.ofLedger || version >= 5)
+	mayReturn := u.MayGoBack(v.View)
 	if mayReturn && payment.IsRetired(v.View, u.Tenant) && !u.ReturnWasSent(v.View) {
 		mayReturn = false
 		c.Facts = append(c.Facts, retiredFact(v, &u))
@@ -57,8 +56,6 @@ func fillLine(v *console.Visit, u payment.Unmatched, c *console.Card, options fo
 		c.Unusual = []console.HTML{"This money may not be credited to an account. It can only be returned to its payer"}
 		c.Acts = []console.Ask{f.ask(payment.AsReturn, "Return…", payerFields(v, u)...)}
 	case u.Rail != payment.Bank:
-	case version < payment.ClearLine.Since:
-		c.Note = console.Text("You can resolve this line here once an operator has finished the software upgrade with %v. Until then, an operator can dismiss the line with %v.", console.Mono("coffer cluster finalize-upgrade"), console.Mono("coffer payment dismiss "+u.ID))
 	case len(f.others) > 0:
 		c.Acts = []console.Ask{f.match()}
 	default:
@@ -68,21 +65,15 @@ func fillLine(v *console.Visit, u payment.Unmatched, c *console.Card, options fo
 }
 
 func (f *lineForms) all(suggested string, mayReturn bool) (acts []console.Ask) {
-	version := store.VersionOf(f.v.View)
-	if version >= payment.PayoutVersion {
-		acts = append(acts, f.match())
-	}
-	if f.ofLedger || !f.u.Debit || version >= payment.DebitVersion && f.u.MayBeTaken(f.v.View) {
+	acts = append(acts, f.match())
+	if f.ofLedger || !f.u.Debit || f.u.MayBeTaken(f.v.View) {
 		acts = append(acts, f.assign(suggested))
 	}
 	if mayReturn {
 		acts = append(acts, f.ask(payment.AsReturn, "Return…", payerFields(f.v, f.u)...))
 	}
 	if !f.ofLedger { // A ledger has accounts of its own for these.
-		acts = append(acts, f.ask(payment.AsCharge, "Book as charge…"), f.ask(payment.AsInterest, "Book as interest…"))
-	}
-	if !f.ofLedger && version >= payment.CapitalVersion {
-		acts = append(acts, f.ask(payment.AsCapital, "Book as capital…"))
+		acts = append(acts, f.ask(payment.AsCharge, "Book as charge…"), f.ask(payment.AsInterest, "Book as interest…"), f.ask(payment.AsCapital, "Book as capital…"))
 	}
 	if f.browse || !rulesOf(f.v.Console(), f.u.Tenant).Dismisses {
 		acts = append(acts, f.ask(payment.AsDismissed, "Dismiss…"))
@@ -112,7 +103,7 @@ func (f *lineForms) ask(as payment.ClearAs, open string, fields ...console.Field
 	case assigns && f.ofLedger:
 		words = book.BookLine.Words
 	}
-	if assigns && (f.ofLedger || store.VersionOf(f.v.View) >= 5) || as == asMatch && f.ofLedger {
+	if assigns || as == asMatch && f.ofLedger {
 		noPayout := console.NoPayoutField
 		if f.u.Payment != "" { // The line names a payout, which a booking would end without any refusal.
 			noPayout.After = ""

@@ -6,7 +6,6 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/console"
-	"coffer/store"
 )
 
 // proposal is what the list of unmatched lines shows beside one line.
@@ -43,7 +42,7 @@ func (f *lineForms) propose() proposal {
 		return proposal{what: console.Quiet("Pending approval")}
 	case u.Held(v.View, payment.AsCredit):
 		return proposal{what: console.Quiet("Sanctions screening has not cleared this line")}
-	case u.Rail != payment.Bank || store.VersionOf(v.View) < payment.PayoutVersion:
+	case u.Rail != payment.Bank:
 		return proposal{what: console.Quiet(why)}
 	case u.Undone && isRisk:
 		return proposal{what: console.Quiet(undoneWords), warning: why}

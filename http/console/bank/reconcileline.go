@@ -29,7 +29,7 @@ func chosenLines(v *console.Visit, tenant string) (chosen []payment.Unmatched) {
 
 // goTogether reports whether two lines can be matched with one transaction.
 func goTogether(v *console.Visit, a, b *payment.Unmatched) bool {
-	return a.Debit == b.Debit && a.Currency == b.Currency && store.VersionOf(v.View) >= 5 && payment.IsBound(v.View, a.Tenant)
+	return a.Debit == b.Debit && a.Currency == b.Currency && payment.IsBound(v.View, a.Tenant)
 }
 
 func idsOf(lines []payment.Unmatched) (ids []store.ID) {

@@ -146,10 +146,6 @@ func checkUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 }
 
 func offerExit(v *console.Visit, m *unclaimed.Money, c *console.Card) {
-	if store.VersionOf(v.View) < unclaimed.Since {
-		c.Note = "You can pay out or return this money here once an operator has finished the software upgrade with coffer cluster finalize-upgrade."
-		return
-	}
 	switch m.Exit {
 	case unclaimed.ToBank:
 		c.Acts = []console.Ask{payoutForm(v, m)}

@@ -50,9 +50,6 @@ func returnForm(v *console.Visit, m *unclaimed.Money, open string) console.Ask {
 
 // offerDebits adds a form for each of the largest debits that the money covers, so one that has paid all of it comes first.
 func offerDebits(v *console.Visit, m *unclaimed.Money, c *console.Card) {
-	if store.VersionOf(v.View) < unclaimed.Since {
-		return
-	}
 	debits := slices.DeleteFunc(m.LostDebits(v.View), func(u payment.Unmatched) bool { return m.AmountOf(&u) > m.Free })
 	slices.SortStableFunc(debits, func(a, b payment.Unmatched) int { return cmp.Compare(b.Amount, a.Amount) })
 	for _, u := range debits[:min(len(debits), console.PageRows)] {

@@ -22,7 +22,6 @@ import (
 	"coffer/http/service/bank/bankimport"
 	"coffer/http/service/bank/statement"
 	"coffer/http/service/screening/screener"
-	"coffer/store"
 )
 
 // maxPackedBytes bounds an upload once it is compressed, because every node stores it until a second person has decided.
@@ -119,11 +118,9 @@ func tryUpload(v *console.Visit, file *payment.WantedFile, packed []byte) (found
 	if err != nil {
 		return found, err
 	}
-	latest := v.Console().Latest()
-	if store.VersionOf(latest) >= approval.CardVersion && v.Holds(treasurers...) {
+	if v.Holds(treasurers...) {
 		request.Planned = new(bankimport.Plan)
 	}
-	latest.Close()
 	found, err = dryRun(v, request)
 	if err == nil && request.Planned != nil {
 		found.file.Plan, err = importerOf(v.Console()).Keep(v.Request.Context(), v.AsOperator(), *request.Planned)

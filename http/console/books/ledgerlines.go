@@ -167,9 +167,6 @@ func (v ledgerVisit) lineDecisions(l *payment.Line) []console.Block {
 
 // reopening offers to let a dismissed line wait again, and shows the request for that if one waits.
 func (v ledgerVisit) reopening(u *payment.Unmatched) []console.Block {
-	if store.VersionOf(v.View) < payment.ReopenLine.Since {
-		return nil
-	}
 	var acts []console.Ask
 	if tasks.May(v.Visit, payment.ReopenLine) {
 		task := clerk.TaskOf(u.Tenant, payment.ReopenLine, payment.Reopening{ID: u.ID})

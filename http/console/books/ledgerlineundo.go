@@ -17,7 +17,7 @@ import (
 
 // undoing offers to undo a booked line, or shows the request for that, or says why the line is final.
 func (v ledgerVisit) undoing(l *book.ListedLine, stated *payment.Line) []console.Block {
-	if l.State.Status != payment.LineBooked || store.VersionOf(v.View) < book.UndoLine.Since {
+	if l.State.Status != payment.LineBooked {
 		return nil
 	}
 	subject := book.UndoingSubject(l.State.Transaction)
@@ -34,7 +34,7 @@ func (v ledgerVisit) undoing(l *book.ListedLine, stated *payment.Line) []console
 func showUndoing(v ledgerVisit) (console.Content, error) {
 	id := store.ID(v.Param("id"))
 	l, err := book.FindLine(v.View, v.books.Name, id)
-	if err != nil || store.VersionOf(v.View) < book.UndoLine.Since {
+	if err != nil {
 		return console.Content{}, console.ErrNotFound
 	}
 	stated := l.Stated(v.View)

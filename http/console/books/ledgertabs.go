@@ -8,7 +8,6 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/store"
 )
 
 // withTabs puts the links to the ledger's other pages above a page.
@@ -45,7 +44,7 @@ func (v ledgerVisit) tabs() (tabs console.Tabs) {
 }
 
 func (v ledgerVisit) mayOpenAccounts() bool {
-	return !v.books.BuiltIn() && store.VersionOf(v.View) >= book.StaffOpeningVersion && tasks.May(v.Visit, book.OpenAccount)
+	return !v.books.BuiltIn() && tasks.May(v.Visit, book.OpenAccount)
 }
 
 func hasLedgerPayouts(v *console.Visit) bool {

@@ -29,7 +29,7 @@ func showNewAccount(v ledgerVisit) (console.Content, error) {
 	}
 	page := console.Content{Headline: "New account in " + v.books.Name}
 	if !v.mayOpenAccounts() {
-		page.Blocks = []console.Block{console.Paragraph("Only an accountant can open an account, and only after an operator has set COFFER_STAFF_TASKS to 1 and finished any software upgrade.")}
+		page.Blocks = []console.Block{console.Paragraph("Only an accountant can open an account, and only after an operator has set COFFER_STAFF_TASKS to 1.")}
 		return page, nil
 	}
 	t := clerk.TaskOf(v.books.Name, book.OpenAccount, book.Opening{})

@@ -6,12 +6,11 @@ import (
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
-	"coffer/store"
 )
 
 // requeueAsks offers to requeue the batch of a payout, unless the bank's answers about that payout rule it out.
 func requeueAsks(v *console.Visit, p *payment.Payment) []console.Ask {
-	if store.VersionOf(v.View) < payment.RequeueVersion || !p.MayBeRefused() {
+	if !p.MayBeRefused() {
 		return nil
 	}
 	t := clerk.TaskOf(p.Tenant, payment.RequeueBatch, payment.Requeuing{Tenant: p.Tenant, Number: p.Out.Batch})

@@ -181,7 +181,7 @@ func AddEffects(v *console.Visit, w *approval.Wish, c *console.Card) *fsm.Effect
 			c.OwnActs = append(c.OwnActs, console.Ask{Button: "Request again", Request: call("/renew")})
 		}
 	}
-	if string(w.AskedBy) == v.Actor().ID && store.VersionOf(v.View) >= approval.CardVersion {
+	if string(w.AskedBy) == v.Actor().ID {
 		c.OwnActs = append(c.OwnActs, console.Ask{Button: "Withdraw the request", Request: call("/withdraw"), Done: "<b>Withdrew the request.</b>"})
 	}
 	return &review.Asked

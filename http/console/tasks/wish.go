@@ -65,7 +65,7 @@ func stakeIn(v *console.Visit, w *approval.Wish) console.Stake {
 	case order.Tenant == identity.AEVION:
 		payee, _ := wallet.Get(v.View, order.Tenant, order.To)
 		return v.StakeIn(*w, payee.Owner)
-	case order.Tenant == identity.VirtuOZ && store.VersionOf(v.View) >= 3:
+	case order.Tenant == identity.VirtuOZ:
 		return console.Stake{Asker: identity.SamePerson(v.View, w.AskedBy, order.To), Reader: v.Is(order.To)}
 	}
 	return console.Stake{}

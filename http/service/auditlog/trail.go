@@ -23,11 +23,6 @@ type trailWalk struct {
 	unreadable error
 }
 
-// MayHaveOlderActs reports whether the log may have acts from before version 3, which have no record.
-func MayHaveOlderActs(v *store.View) bool {
-	return fsm.BeganAt(v) < fsm.StaffAuditVersion && identity.AuditLength(v) > 0
-}
-
 func (s *search) walkTrail(below uint64) trailWalk {
 	w := trailWalk{search: s, below: min(below, identity.AuditLength(s.View)+1), until: cmp.Or(s.Until, math.MaxInt64)}
 	if start, recorded := fsm.StaffAuditStart(s.View); recorded {

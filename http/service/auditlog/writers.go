@@ -286,7 +286,11 @@ func writeChanges(s *sentence, path string) {
 		if i > 0 {
 			s.plain(", ")
 		}
-		s.object("setting", usable(c.Name), settings.NameIn(s.View, c.Name))
+		if legacyWasSetting(c.Name) { // It has no page to link to.
+			s.plain(c.Name)
+		} else {
+			s.object("setting", usable(c.Name), settings.NameIn(s.View, c.Name))
+		}
 		if c.Reset {
 			s.plain(" to its default")
 			continue
@@ -302,6 +306,8 @@ func SettingText(name, text string) string {
 	switch {
 	case text == "":
 		return "empty"
+	case legacyWasSetting(name):
+		return text
 	case !known:
 		return "not shown"
 	case s.Personal():

@@ -18,7 +18,7 @@
 //
 //   - Its amr has mfa.
 //   - Its amr has methods of two kinds. The kinds are known (pwd, pin), owned (otp, hwk, swk, sc, sms, tel) and biometric (fpt,
-//     face, iris, retina, vbm). While COFFER_OIDC_TWO_FACTORS is 0, otp or hwk alone is enough.
+//     face, iris, retina, vbm).
 //   - Its acr is one of COFFER_OIDC_MFA_ACR. Coffer also asks for those values in acr_values.
 //   - That variable is empty, and its acr is mfa, phr, phrh, urn:okta:loa:2fa:any, https://refeds.org/profile/mfa, or
 //     http://schemas.openid.net/pape/policies/2007/06/multi-factor with or without the ending -physical.

@@ -22,11 +22,3 @@ func TestACodeOrAKeyAloneOpensNoConsole(t *testing.T) {
 		b.enters(saying(dana, said{"amr": []string{"pwd", method}}), identity.StaffTenants...)
 	}
 }
-
-func TestACodeOrAKeyAloneCountsWhileTheGuardIsOff(t *testing.T) {
-	b, dana := openBank(t, append([]string{"COFFER_OIDC_TWO_FACTORS", "0"}, factorsEverywhere...)...), employee("dana", everyGroup...)
-	for _, method := range []string{"otp", "hwk"} {
-		b.enters(saying(dana, said{"amr": []string{method}}), identity.StaffTenants...)
-	}
-	b.refuses(saying(dana, said{"amr": []string{"sms"}}), http.StatusForbidden, "Your roles need a second factor")
-}
