@@ -56,7 +56,7 @@ func New(o Options) (*Server, error) {
 	s.sandbox = api.Settings(o.Services, func(v *store.View) bool { return settings.Sandbox.Of(v) })
 	chosen := api.Settings(o.Services, func(v *store.View) []string { return settings.Surfaces.Of(v) })
 	strict := api.Settings(o.Services, func(v *store.View) bool { return settings.StrictRequests.Of(v) })
-	notNull := api.Settings(o.Services, func(v *store.View) bool { return !settings.WasBelowLevel(v, 6 /* AmountsAreNotNull */) })
+	takesNull := api.Settings(o.Services, legacyTakesNullAmounts)
 	var able []api.Surface
 	for i := range s.surfaces {
 		surface := &s.surfaces[i]
@@ -72,7 +72,7 @@ func New(o Options) (*Server, error) {
 		Surfaces: append(able, s.console()), Reader: o.Reader, Proposer: o.Proposer, Authorise: authoriser(o.Reader), BodyHash: o.BodyHash, From: o.Personal.From, Reason: o.Personal.Reason, Epoch: o.Epoch,
 		Proxies: api.Proxies{LastHop: o.TrustProxy}, Hosts: o.Hosts, Logger: o.Access, Observe: o.Observe, Fatal: o.Fatal, Strict: o.Strict, Legacy: o.Legacy,
 		StrictRequests: func() bool { return *strict() }, Retention: settings.RequestKeep.Of, BodyBudget: o.BodyBudget, KeyView: o.KeyView,
-		AmountsAreNotNull: func() bool { return *notNull() },
+		LegacyTakesNullAmounts: func() bool { return *takesNull() },
 	})
 	if err != nil {
 		return nil, fmt.Errorf("routes: %w", err)

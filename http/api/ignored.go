@@ -9,13 +9,12 @@ import (
 // shared JSON decoding sets it, so that no route that moves money can omit it by mistake.
 const HeaderIgnored = "Coffer-Ignored"
 
-// strictness reports which of the stricter settings apply to this call: strict for Options.StrictRequests, and guardsMoney
-// for Options.AmountsAreNotNull, which matters only if the body has a null amount. Both are false for a call that
-// mayBeRefused exempts.
+// strictness reports which of the stricter rules apply to this call: strict for Options.StrictRequests, and guardsMoney
+// if the body has a null amount, which would take all the money. Both are false for a call that mayBeRefused exempts.
 func (c *Call) strictness(hasNullAmount bool) (strict, guardsMoney bool, err error) {
 	o := &c.mux.options
 	strict = o.StrictRequests != nil && o.StrictRequests()
-	guardsMoney = hasNullAmount && o.AmountsAreNotNull != nil && o.AmountsAreNotNull()
+	guardsMoney = hasNullAmount && (o.LegacyTakesNullAmounts == nil || !o.LegacyTakesNullAmounts())
 	if !strict && !guardsMoney {
 		return false, false, nil
 	}
@@ -23,8 +22,8 @@ func (c *Call) strictness(hasNullAmount bool) (strict, guardsMoney bool, err err
 	return strict && refuses, guardsMoney && refuses, err
 }
 
-// mayBeRefused reports whether a stricter setting may refuse this call. A request that was accepted before the setting
-// changed must stay accepted. This covers a request that runs again after its approval, and a retry whose idempotency key
+// mayBeRefused reports whether a stricter rule may refuse this call. A request that was accepted before the rule
+// applied must stay accepted. This covers a request that runs again after its approval, and a retry whose idempotency key
 // is still remembered. Refusing such a retry would tell the client that money has not moved when in fact it has. The
 // console's own calls are exempt too.
 func (c *Call) mayBeRefused() (refuses bool, err error) {

@@ -46,8 +46,8 @@ type Options struct {
 	// remembers idempotency keys, in microseconds.
 	StrictRequests func() bool
 	Retention      func(store.Reader) int64
-	// AmountsAreNotNull is StrictRequests for only the nulls that would take all the money; nil for never.
-	AmountsAreNotNull func() bool
+	// LegacyTakesNullAmounts reports whether a null that would take all the money passes without StrictRequests; nil for never.
+	LegacyTakesNullAmounts func() bool
 	// From encrypts where a user asks from; nil keeps it out of the log.
 	From func(ctx context.Context, user store.ID, address, program string) string
 	// Reason encrypts why an operator asks; nil takes it as it is.

@@ -96,15 +96,16 @@ func walkPaths(t *testing.T, c *apiContract) {
 }
 
 // walkTransport calls VaultsPay in production, where a proxy ends TLS: past it, and through
-// it without encryption. At guard level 5 the test's credentials need no approver.
+// it without encryption. It calls with the first credential, because others need an approver in production.
 func walkTransport(t *testing.T, c *apiContract) {
-	n := startAPI(t, map[string]string{"AEVION_ENV": "production", "AEVION_TRUST_PROXY": "1", "COFFER_GUARD_LEVEL": "5"})
+	n := startAPI(t, map[string]string{"AEVION_ENV": "production", "AEVION_TRUST_PROXY": "1"})
 	r := bareRoad(t, c, n)
 	for _, e := range c.reached() {
 		if !e.ofApps() {
 			continue
 		}
-		request, body := r.request(e)
+		request, body := r.requestOf(e, "")
+		maps.Copy(request.Header, r.user(e.surface.Name, "app").Header)
 		r.refused(e, request, body, "https_required")
 		switch request.Header.Set("X-Forwarded-Proto", "https"); {
 		case e.area.Prefix == wire.Simulator:

@@ -43,17 +43,8 @@ func walkIgnored(t *testing.T, c *apiContract) {
 // what was accepted before it was switched on.
 func TestStrictRequestsLeaveAloneWhatWasAcceptedBefore(t *testing.T) {
 	t.Parallel()
-	refusesOnlyNewRequests(t, settings.StrictRequests.Name, "1")
-}
-
-func TestGuardLevel6RefusesANullRefundUnlessItWasAcceptedBefore(t *testing.T) {
-	t.Parallel()
-	refusesOnlyNewRequests(t, settings.LegacyGuardLevel.Name, "6")
-}
-
-func refusesOnlyNewRequests(t *testing.T, setting, value string) {
 	dir := t.TempDir()
-	n := startAPIIn(t, dir, map[string]string{"AEVION_FOUR_EYES": "1", "QPAYNET_ADMIN_EMAILS": "admin@example.org,second@example.org", settings.LegacyGuardLevel.Name: "5"})
+	n := startAPIIn(t, dir, map[string]string{"AEVION_FOUR_EYES": "1", "QPAYNET_ADMIN_EMAILS": "admin@example.org,second@example.org"})
 	c := newClient(n.URL())
 	t.Cleanup(c.close)
 	ann, admin, second := signUp(t, n, "ann"), account(t, n, "aevion", "admin"), account(t, n, "aevion", "second")
@@ -76,20 +67,17 @@ func refusesOnlyNewRequests(t *testing.T, setting, value string) {
 	}
 	asAnn, deposit := ann.inScripts("ann").Header, fmt.Sprintf(`{"walletId":%q,"amount":5000,"capture":false}`, wallet)
 	made := post(asAnn, "/deposit", "first", deposit, http.StatusOK, "capture")
-	refund := fmt.Sprintf(`{"txId":%q,"reason":"a mistake","notify":false,"amount":null}`, made.TransactionID)
+	refund := fmt.Sprintf(`{"txId":%q,"reason":"a mistake","notify":false}`, made.TransactionID)
 	ask := fmt.Sprintf(`{"toWalletId":%q,"amount":100,"expiresAt":null}`, wallet)
 	post(asAnn, "/requests", "ask", ask, http.StatusCreated, "")
+	post(admin.Header, "/admin/refund", "null", fmt.Sprintf(`{"txId":%q,"reason":"a mistake","amount":null}`, made.TransactionID), http.StatusBadRequest, "")
 	wish := post(admin.Header, "/admin/refund", "refund", refund, http.StatusAccepted, "notify")
 
-	if _, err := operator.NewOperator(dir).Change(t.Context(), setting, &value); err != nil {
+	if _, err := operator.NewOperator(dir).Change(t.Context(), settings.StrictRequests.Name, new("1")); err != nil {
 		t.Fatal(err)
 	}
-	if setting == settings.StrictRequests.Name {
-		post(asAnn, "/deposit", "second", deposit, http.StatusBadRequest, "")
-		post(asAnn, "/requests", "ask-anew", ask, http.StatusBadRequest, "")
-	} else {
-		post(asAnn, "/requests", "ask-anew", ask, http.StatusCreated, "")
-	}
+	post(asAnn, "/deposit", "second", deposit, http.StatusBadRequest, "")
+	post(asAnn, "/requests", "ask-anew", ask, http.StatusBadRequest, "")
 	if again := post(asAnn, "/deposit", "first", deposit, http.StatusOK, "capture"); again != made || c.balance(t, ann.token, wallet) != 5000 {
 		t.Errorf("the repetition answers %v, the first request %v", again, made)
 	}

@@ -91,22 +91,20 @@ func TestNoChangeOfAWebhookBringsAKeyWhatItMayNotRead(t *testing.T) {
 	}
 }
 
-func TestReadersOfEventsAreToldOfARestoreAtEitherGuardLevel(t *testing.T) {
+func TestReadersOfEventsAreToldOfARestore(t *testing.T) {
 	t.Parallel()
-	for level, status := range map[string]int{"4": 200, "5": 409} {
-		b, shop := openShopBooksWith(t, map[string]string{"COFFER_GUARD_LEVEL": level}), newReceiver(t)
-		must[any](t, b.client, "POST", "/webhooks", b.key, `{"url":"`+shop.URL+`/ok","types":["hold.expired"]}`)
-		kept := b.eventsBy("types=transaction.created")[0].ID
-		rival := ledgerKey(t, b.node, "rival")
-		must[any](t, b.client, "POST", "/accounts", rival, `{"name":"bank","type":"asset","currency":"EUR"}`)
-		unknown := must[struct{ Items []letter }](t, b.client, "GET", "/events", rival, "").Items[0].ID
-		submit(t, b.node, fsm.Actor{Kind: fsm.Node, ID: "test"}, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored"})
-		b.topUp()
+	b, shop := openShopBooks(t), newReceiver(t)
+	must[any](t, b.client, "POST", "/webhooks", b.key, `{"url":"`+shop.URL+`/ok","types":["hold.expired"]}`)
+	kept := b.eventsBy("types=transaction.created")[0].ID
+	rival := ledgerKey(t, b.node, "rival")
+	must[any](t, b.client, "POST", "/accounts", rival, `{"name":"bank","type":"asset","currency":"EUR"}`)
+	unknown := must[struct{ Items []letter }](t, b.client, "GET", "/events", rival, "").Items[0].ID
+	submit(t, b.node, fsm.Actor{Kind: fsm.Node, ID: "test"}, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored"})
+	b.topUp()
 
-		b.responds(b.key, "GET /events?after="+unknown, "", status, `"lastEventId":"`+kept)
-		eventually(t, "the webhook hears", func() bool { return len(shop.at("/ok")) > 0 })
-		if got := shop.at("/ok")[0]; got.Type != "ledger.restored" || got.Data["lastEventId"] != kept {
-			t.Errorf("the webhook gets %s", got.raw)
-		}
+	b.responds(b.key, "GET /events?after="+unknown, "", 409, `"lastEventId":"`+kept)
+	eventually(t, "the webhook hears", func() bool { return len(shop.at("/ok")) > 0 })
+	if got := shop.at("/ok")[0]; got.Type != "ledger.restored" || got.Data["lastEventId"] != kept {
+		t.Errorf("the webhook gets %s", got.raw)
 	}
 }

@@ -9,14 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm"
-	"coffer/fsm/fsmtest"
-	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/modules"
 	"coffer/fsm/settings"
 	"coffer/node"
-	"coffer/store"
 )
 
 // paidLedger is a production ledger with a deposit, a transfer and two donations.
@@ -174,30 +169,6 @@ func TestPartiesAndStaffReadAPrivateLedger(t *testing.T) {
 		}
 		must[any](t, l.client, "POST", "/api/auth/logout", who.token, "{}")
 		l.expect(http.StatusForbidden, chain+"stats", who.token)
-	}
-}
-
-func TestAnUpgradedProductionLedgerStaysPublicWithAnAlarmUntilItsOperatorHasChosen(t *testing.T) {
-	t.Parallel()
-	for _, choice := range []string{"0", "1"} {
-		b := bank.New(t, fsmtest.Options{Version: 1})
-		expect := func(private, alarmed bool) {
-			t.Helper()
-			b.Read(func(v *store.View) {
-				b.Equal(settings.PrivateLedger.Of(v), private)
-				b.Equal(slices.ContainsFunc(modules.Alarms(v), func(a fsm.Alarm) bool { return a.Node == settings.PrivateLedger.Name }), alarmed)
-				b.Equal(settings.Backend(v), "")
-			})
-		}
-		b.Register("ann@example.org")
-		b.Open("KZT", "", 1000)
-		expect(false, false)
-		b.Set("AEVION_ENV", "production")
-		expect(false, true)
-		bank.By(b, fsm.Actor{Kind: fsm.Operator, ID: "root"}, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
-		expect(false, true)
-		b.Set(settings.PrivateLedger.Name, choice)
-		expect(choice == "1", false)
 	}
 }
 

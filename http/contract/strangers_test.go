@@ -3,19 +3,12 @@ package contract
 import (
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 	"testing"
 
-	"coffer/fsm"
-	"coffer/fsm/fsmtest"
-	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/modules"
-	apps "coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/settings"
 	"coffer/http/api/clock/clocktest"
 	"coffer/http/vaultspay/access"
-	"coffer/store"
 )
 
 func TestCallersWithoutATokenHaveASmallAllowanceOfRSA(t *testing.T) {
@@ -67,22 +60,4 @@ func TestCallersWithoutATokenHaveASmallAllowanceOfRSA(t *testing.T) {
 	}
 	expect("visitor", login, 100, "", 429)
 	expect("visitor", login, 1, "", 422) // A partner has called from there.
-}
-
-func TestAnUpgradedProductionLedgerHasAnAlarmUntilStrangersHaveAnAllowance(t *testing.T) {
-	t.Parallel()
-	b := bank.New(t, fsmtest.Options{Version: 1})
-	alarmed := func() (is bool) {
-		b.Read(func(v *store.View) {
-			is = slices.ContainsFunc(modules.Alarms(v), func(a fsm.Alarm) bool { return a.Node == settings.StrangerKeys.Name })
-		})
-		return is
-	}
-	b.Set("AEVION_ENV", "production")
-	b.Equal(alarmed(), false)
-	bank.By(b, someNode, apps.UseKeyPair, apps.KeyPair{Public: "public", Private: "sealed"})
-	bank.By(b, fsm.Actor{Kind: fsm.Operator, ID: "root"}, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
-	b.Equal(alarmed(), true)
-	b.Set(settings.StrangerKeys.Name, "30")
-	b.Equal(alarmed(), false)
 }

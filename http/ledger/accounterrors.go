@@ -17,7 +17,7 @@ import (
 // changed since. The command cannot find that out, because only the node can decrypt the account's first metadata.
 func (a *area) isOutdatedRepeat(v *store.View, l book.Ledger, wanted book.Opening, wantedTexts texts) bool {
 	found, exists := ledger.Named(v, l.Name, wanted.Name)
-	if !exists || !hasKindAndCurrency(&found, wanted) || store.VersionOf(v) < book.RepeatVersion {
+	if !exists || !hasKindAndCurrency(&found, wanted) {
 		return false
 	}
 	open := a.textsIn(v)

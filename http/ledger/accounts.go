@@ -28,7 +28,7 @@ func (a *area) accountRoutes() []api.Route {
 		}),
 		api.Get("/accounts/{name}", a.account, api.Spec{
 			Summary: "Show an account, today, at a value date or at an instant", Operation: "getAccount",
-			Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady, fsm.ErrNotFinalized},
+			Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady},
 		}),
 		api.Patch("/accounts/{name}", a.changeAccount, api.Spec{
 			Summary: "Change status, overdraft, ceiling or metadata", Operation: "changeAccount",
@@ -54,7 +54,7 @@ type accountView struct {
 	AsOf      string         `json:"balanceAsOf,omitempty" doc:"The date or the instant that was asked for. If it is present, held and available are still today's"`
 	Held      ledger.Amount  `json:"held" doc:"Today, whatever date is asked for"`
 	Available ledger.Amount  `json:"available" doc:"Today's balance less held"`
-	Recalled  ledger.Amount  `json:"recalled,omitzero" doc:"What the bank has taken back by lines that wait. At guard level 5, so much of available cannot be spent"`
+	Recalled  ledger.Amount  `json:"recalled,omitzero" doc:"What the bank has taken back by lines that wait. So much of available cannot be spent"`
 	Spendable *ledger.Amount `json:"spendable,omitempty" doc:"When an account with recalled is read: what of available can be spent. A refusal reports this amount"`
 	Metadata  api.JSON       `json:"metadata" validate:"object" values:"string"`
 	CreatedAt api.Time       `json:"createdAt" nullable:"true" doc:"Null in a built-in ledger"`

@@ -16,7 +16,7 @@ import (
 
 const referenceDescription = "An account always gets the same deposit reference, unless the request names a lost one. The reference works at " +
 	"each of the ledger's bank accounts.\n\n" +
-	"A statement line with this reference credits the account, so do not post such a deposit yourself. At guard level 6, Coffer notices a " +
+	"A statement line with this reference credits the account, so do not post such a deposit yourself. Coffer notices a " +
 	"transaction without a line that has credited the account from the asset account that mirrors the bank. It then leaves these lines " +
 	"unmatched, with the reason maybe_repeat:\n\n" +
 	"* the line with the transaction's exact amount;\n" +

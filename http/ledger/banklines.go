@@ -42,7 +42,7 @@ const linesDescription = "Unless a line may repeat another one, the import appli
 	"Unless you give a line's transaction a description, it is described by the line's party and text."
 
 const bookLineDescription = "The postings, or the transaction, must change the asset account that mirrors the bank by the line's amount. Postings take the bank's " +
-	"booking day, or the nearest open day. While COFFER_STRICT_SCOPES is 1, a key without the scope write can book no more than the amount " +
+	"booking day, or the nearest open day. A key without the scope write can book no more than the amount " +
 	"of the line, or of the payouts that the line settles or returns.\n\n" +
 	"With payoutIds, the line settles or returns those payouts, whatever it names. Book the line of a payout as follows:\n\n" +
 	"* **The debit of one or several payouts, without their ids:** payoutIds alone. A line with a sum is dismissed with the reason split, " +

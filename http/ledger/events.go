@@ -10,7 +10,6 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
-	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/api/personal"
@@ -162,7 +161,7 @@ type eventList struct {
 
 func (a *area) events(c *api.Call, in eventsRequest) (out eventList, err error) {
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
-		if !settings.WasBelowLevel(v, 5 /* EventIDsExist */) {
+		if !legacyListsAfterLostEvents(v) {
 			if err := checkEventExists(c, v, l, in.at); err != nil {
 				return err
 			}

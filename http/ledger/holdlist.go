@@ -3,7 +3,6 @@ package ledger
 import (
 	"cmp"
 
-	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
@@ -29,8 +28,6 @@ func (r *holdsRequest) creditIn(v *store.View, l book.Ledger) (store.ID, error) 
 	switch {
 	case err != nil:
 		return "", err
-	case store.VersionOf(v) < ledger.CreditHoldsVersion:
-		return "", fsm.ErrNotFinalized.With(fsm.Number("version", ledger.CreditHoldsVersion))
 	case !ledger.ListsHoldsByCredit(v):
 		return "", ledger.ErrNotReady
 	}

@@ -19,7 +19,7 @@ func (a *area) partyRoutes() []api.Route {
 			Summary: "Say who stands behind accounts, and have them screened", Operation: "putParty", Follows: true,
 			Description: "It replaces all that is known of the party. While the party is not clear its accounts act as frozen, and it keeps those that are left out. " +
 				"Those accounts cannot be closed, and no posting may lower their balances, not even with force, a reversal or a capture. No event account.updated reports that. " +
-				"While COFFER_STRICT_SCREENING is 1, the balances of its asset and expense accounts cannot be raised either, so a loan can be neither drawn nor repaid. " +
+				"The balances of its asset and expense accounts cannot be raised either, so a loan can be neither drawn nor repaid. " +
 				"Meanwhile, book a repayment to a liability account of the party, and interest to an asset account without a party. Move both to the loan when the hold has ended. " +
 				"An account that mirrors the bank account still accepts incoming money. " +
 				"The event party.updated follows each check that you request, each new hit and each decision, and screening.updated does the same for a screening.",

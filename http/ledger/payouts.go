@@ -22,8 +22,8 @@ func (a *area) payoutRoutes() []api.Route {
 		api.Post("/payouts", a.orderPayout, api.Spec{
 			Summary: "Hold money, and have the bank pay it", Operation: "orderPayout",
 			Description: "A repeat with the same reference and the same content returns 200 with the first payout. A payout needs a person's approval if it " +
-				"takes the day's automatically approved payouts above the daily limit. Cancelled payouts count towards that limit too. At guard level 6 " +
-				"a payout also needs approval if it overdraws a revenue or equity account, because it might spend your customers' money.\n\n" +
+				"takes the day's automatically approved payouts above the daily limit. Cancelled payouts count towards that limit too. " +
+				"A payout also needs approval if it overdraws a revenue or equity account, because it might spend your customers' money.\n\n" +
 				"A reference is unique across all of the ledger's bank accounts. A repeat may leave bankAccount out, also after the default has changed. " +
 				"It gets reference_conflict if it names another bank account than the first request did, or than the payout has if that request named none.\n\n" +
 				"After a restore, order each lost payout again with its old reference. It gets its old id, so it is not sent again if coffer payment resume has " +

@@ -40,7 +40,7 @@ type posting struct {
 	Debit  string         `json:"debit" required:"true"`
 	Credit string         `json:"credit" required:"true"`
 	Amount *ledger.Amount `json:"amount" required:"true" nullable:"false" doc:"Minor units, up to 2^53-1. In a list of postings, one with 0 is left out, provided that another one moves money"`
-	UpTo   bool           `json:"upTo,omitzero" doc:"In a new transaction: books as much of the amount as both accounts allow after the earlier postings. If they allow nothing, the posting is left out. If all postings are left out, the error is insufficient_funds, even if the cause is a ceiling or a freeze. With force it can take from a frozen account, but no more than without the freeze. At guard level 6 it lowers no posting of a transaction with several currencies, which gets insufficient_funds with the cause exchange instead"`
+	UpTo   bool           `json:"upTo,omitzero" doc:"In a new transaction: books as much of the amount as both accounts allow after the earlier postings. If they allow nothing, the posting is left out. If all postings are left out, the error is insufficient_funds, even if the cause is a ceiling or a freeze. With force it can take from a frozen account, but no more than without the freeze. It lowers no posting of a transaction with several currencies, which gets insufficient_funds with the cause exchange instead"`
 }
 
 // Check requires two different account names and an amount in range. It does not use the validator's

@@ -60,22 +60,18 @@ func TestTwoAdministratorsPayOutAllTokensOfACustomerWithoutPeople(t *testing.T) 
 	f.hasUnclaimed(0)
 }
 
-func TestASmallPayoutOfUnclaimedTokensWaitsAtGuardLevel5(t *testing.T) {
-	for level, want := range map[string]string{"4": "COMPLETED", "5": "WAITING_APPROVAL"} {
-		t.Run(level, func(t *testing.T) {
-			f := open(t, builtIn, "COFFER_GUARD_LEVEL", level)
-			access, payer := "/customers/"+f.id+"/access", body{"email": f.joins("pat", "").Email, "role": "payer"}
-			f.call(http.MethodDelete, access+"/"+f.post(access, payer, "_id"), body{}, "")
-			f.hasUnclaimed(granted)
-			order := body{"customerId": f.id, "userId": pagetest.Hostile, "walletAddress": address("1"), "amount": "5"}
-			if got := f.post("/assetsTransaction/WithdrawAsset", order, "transacionStatus"); got != want {
-				t.Errorf("the payout is %s, want %s", got, want)
-			}
-			key := f.post(access, body{"name": "shop", "role": "payer"}, "_id")
-			f.hasUnclaimed(0) // Its program goes on without people.
-			f.call(http.MethodDelete, access+"/"+key, body{}, "")
-			f.post(access, payer, "")
-			f.hasUnclaimed(0)
-		})
+func TestASmallPayoutOfUnclaimedTokensWaits(t *testing.T) {
+	f := open(t, builtIn)
+	access, payer := "/customers/"+f.id+"/access", body{"email": f.joins("pat", "").Email, "role": "payer"}
+	f.call(http.MethodDelete, access+"/"+f.post(access, payer, "_id"), body{}, "")
+	f.hasUnclaimed(granted)
+	order := body{"customerId": f.id, "userId": pagetest.Hostile, "walletAddress": address("1"), "amount": "5"}
+	if got := f.post("/assetsTransaction/WithdrawAsset", order, "transacionStatus"); got != "WAITING_APPROVAL" {
+		t.Errorf("the payout is %s", got)
 	}
+	key := f.post(access, body{"name": "shop", "role": "payer"}, "_id")
+	f.hasUnclaimed(0) // Its program goes on without people.
+	f.call(http.MethodDelete, access+"/"+key, body{}, "")
+	f.post(access, payer, "")
+	f.hasUnclaimed(0)
 }

@@ -32,7 +32,7 @@ func (d *payeeDetails) account() payment.BankAccount {
 	return payee.WithTypes(to.Electronic(), d.PayeeAccountType, d.PayeeHolderType)
 }
 
-// seal is empty if the request has given none of them, so that it needs no finalized upgrade.
+// seal is empty if the request has given none of them.
 func (d *payeeDetails) seal(key *secret.Key) string {
 	if d.account() == (payment.BankAccount{}) {
 		return ""

@@ -12,7 +12,6 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/api/personal"
 	"coffer/http/console"
-	"coffer/store"
 )
 
 // payoutQueue is the payouts that nobody has approved yet.
@@ -65,7 +64,7 @@ func destination(v *console.Visit, p *payment.Payment) string {
 
 // payee is the name that the bank gets, or would get if the payout were approved now.
 func payee(v *console.Visit, p payment.Payment) string {
-	if p.Status == payment.Requested && store.VersionOf(v.View) >= 2 {
+	if p.Status == payment.Requested {
 		p.Out.Name = p.NameOnApproval(v.View, "")
 	}
 	return payment.Names{State: v.View, Open: v.People.Text}.Payee(&p)
@@ -97,7 +96,7 @@ func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
 		Request: decision("payouts", p.ID, "approve", nil), Refused: "Not sent",
 		Done: console.Text("<b>Approved %v to %v.</b> %v", sum, v.Name(p.Tenant, p.Owner), entryOf(p.Transaction, "See the entry")),
 	}, rejectPayout(v, &p)}
-	if p.NameOnApproval(v.View, "") == "" && store.VersionOf(v.View) >= 2 {
+	if p.NameOnApproval(v.View, "") == "" {
 		c.Acts[0].Fields = []console.Field{{Name: "payeeName", Label: "Name of the payee", Optional: true, Hint: "The account holder’s name as the bank has it, if you know it."}}
 	}
 	c.Lapsed(p.Lapse(v.View))
@@ -125,8 +124,8 @@ func fillSent(v *console.Visit, p payment.Payment, c *console.Card) {
 	}
 }
 
-// offerForUnclaimed leads to the API's own route where the common form cannot serve: until the upgrade is finalized, and
-// where one administrator may pay out an abandoned wallet.
+// offerForUnclaimed leads to the API's own route where one administrator may pay out an abandoned wallet, which the common
+// form does not allow.
 func offerForUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	w, isWallet := wallet.Get(v.View, m.Tenant, m.Account)
 	if !isWallet || !w.Abandoned(v.View) {
@@ -136,7 +135,7 @@ func offerForUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 	if m.Cause == unclaimed.AccountClosed {
 		c.Note = "If the owner opens a wallet in this currency, the money moves there automatically."
 	}
-	if store.VersionOf(v.View) >= unclaimed.Since && settings.FourEyes.Of(v.View) {
+	if settings.FourEyes.Of(v.View) {
 		return
 	}
 	c.Acts = []console.Ask{{

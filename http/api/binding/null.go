@@ -11,7 +11,7 @@ import (
 //
 //	null:"strict"              an absent member means "all" or "no limit", so strict requests refuse null
 //	null:"strict,unless=a b"   the same, but null passes if a or b has a value, which then sets the limit
-//	null:"money"               an absent member means "all the money", so guard level 6 refuses null too; it also takes unless
+//	null:"money"               an absent member means "all the money", so every new request with null is refused; it also takes unless
 //	null:"refused"             null is always refused
 type nullRule struct {
 	always  bool

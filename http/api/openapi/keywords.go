@@ -87,10 +87,7 @@ func withNullRule(doc, rule string) string {
 	}
 	kind, others, hasOthers := strings.Cut(rule, ",unless=")
 	refusal := "A request with null here is refused"
-	switch kind {
-	case "money":
-		refusal += " at guard level 6, or while COFFER_STRICT_REQUESTS is 1"
-	case "strict":
+	if kind == "strict" {
 		refusal += " while COFFER_STRICT_REQUESTS is 1"
 	}
 	if hasOthers {

@@ -8,5 +8,5 @@ const destinationRules = "A payout gets 400 if it goes to one of the customer's 
 // approvalRules says in the OpenAPI document who can decide a payout, and when.
 const approvalRules = "In production, and while `COFFER_FOUR_EYES` is on, the approver must not be the person who requested the payout or made its key. An " +
 	"approval gets 403 while that person is suspended, or while screening holds the payout.\n\n" +
-	"After a restore, and while `COFFER_CHECK_PAYOUTS` is on, nobody can reject a payout until Coffer has read the blockchain up to its " +
+	"After a restore, nobody can reject a payout until Coffer has read the blockchain up to its " +
 	"head. Read the `remark` first, because the payout may have been paid."

@@ -10,7 +10,6 @@ import (
 	"coffer/fsm/payment/unclaimed"
 	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/product/mypayverse/treasury"
-	"coffer/fsm/settings"
 	"coffer/http/console"
 	"coffer/http/mypayverse/wire"
 	"coffer/store"
@@ -73,7 +72,7 @@ func fillUnclaimed(v *console.Visit, t unclaimedTokens, card *console.Card) {
 // unclaimedPayout names its asker as the user, so that it counts in the totals of none of the customer's users.
 func unclaimedPayout(v *console.Visit, customer string, amount ledger.Amount, currency string) console.Ask {
 	ask := console.Ask{
-		Open: "Pay out…", Question: "The customer has not ordered this payout. If it is within the customer’s limits, it is sent immediately.",
+		Open: "Pay out…", Question: "The customer has not ordered this payout. It needs approval, whatever its amount.",
 		Fields: []console.Field{
 			{Name: "amount", Label: "Amount in tokens", Value: money.Editable(amount, currency), Currency: currency, Decimal: true},
 			{Name: "walletAddress", Label: "Address"},
@@ -81,8 +80,8 @@ func unclaimedPayout(v *console.Visit, customer string, amount ledger.Amount, cu
 		Request: console.Post("/api/v1/assetsTransaction/WithdrawAsset", body{"customerId": customer, "userId": wire.ID(store.ID(v.Actor().ID))}),
 		Button:  "Request the payout", Done: "<b>Requested the payout.</b>", Refused: "Not requested",
 	}
-	if !settings.WasBelowLevel(v.View, 5 /* UnclaimedTokensTakeTwo */) {
-		ask.Question = "The customer has not ordered this payout. It needs approval, whatever its amount."
+	if legacySendsUnclaimedTokensAlone(v.View) {
+		ask.Question = "The customer has not ordered this payout. If it is within the customer’s limits, it is sent immediately."
 	}
 	return ask
 }

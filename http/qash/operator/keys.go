@@ -13,7 +13,7 @@ func (a *area) keyRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/partners/{partnerId}/keys", a.issueKey, api.Spec{
 			Summary: "Issue a key pair", Auth: wire.Operator, Status: http.StatusCreated,
-			Description: "In production at guard level 6, a key needs a second person, unless it is the first key of a partner that has no money. " +
+			Description: "In production, a key needs a second person, unless it is the first key of a partner that has no money. " +
 				"The request then gets 403 and stays pending for seven days. A colleague sends the same request with their own token, and gets the key.",
 			Rejections: identity.IssuePartnerKey.Rejects, NotFound: identity.ErrNoPartner,
 		}),

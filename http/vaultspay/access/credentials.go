@@ -12,7 +12,7 @@ func (d *Door) credentialRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/credentials", d.createCredential, api.Spec{
 			Summary: "Create a credential", Scope: wire.Admin, Rejections: client.CreateCredential.Rejects,
-			Description: "In production at guard level 6, the operator's staff approve a credential with the scope network, and one of the first app that can " +
+			Description: "In production, the operator's staff approve a credential with the scope network, and one of the first app that can " +
 				"send money or work with cards. The request gets the code 1205 until then. Send the same request again within seven days of the approval.",
 		}),
 		api.Get("/credentials", d.listCredentials, api.Spec{Summary: "List credentials", Scope: wire.Admin}),

@@ -18,7 +18,7 @@ func (a *area) entryRoutes() []api.Route {
 		api.Post("/bank-entries", a.reportEntry, api.Spec{
 			Summary: "Report what the bank says", Scope: wire.Treasury, Rejections: transfer.ReportEntry.Rejects,
 			Description: "It counts once a second credential approves it, or an imported statement says the same. " +
-				"In production at guard level 6, any credential's approval only asks the operator's staff, and gets the code 1205 with the id of that request. " +
+				"In production, any credential's approval only asks the operator's staff, and gets the code 1205 with the id of that request. " +
 				"Give the entry the reference that the bank's statement will have. Otherwise its line stays unmatched as maybe_repeat, and staff must dismiss it. " +
 				"A credit is refused if a statement line of the last seven days has credited the same amount to that customer or partner. " +
 				"A pending entry becomes stale when its line arrives under another reference. Its approval then gets the code 1202, and it can only be rejected.",

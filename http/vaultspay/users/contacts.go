@@ -54,8 +54,8 @@ func (a *area) seal(c *api.Call, key *secret.Key, number uint64, in contacts) (e
 	return email, phone, cmp.Or(failed[:]...)
 }
 
-// phoneHash is the hash under which a number is unique. Version 1 stores that of the number as
-// typed, later versions that of its first spelling. If a holder has the number in any spelling,
+// phoneHash is the hash under which a number is unique. It is that of the number's first spelling,
+// but version 1 stored that of the number as typed. If a holder has the number in any spelling,
 // it is that holder's hash, so that the command refuses everybody else. The holder's own hash
 // comes first, since two may have got one number under version 1.
 func (a *area) phoneHash(c *api.Call, number uint64, in contacts) (chosen string, err error) {
@@ -67,9 +67,7 @@ func (a *area) phoneHash(c *api.Call, number uint64, in contacts) (chosen string
 		return "", err
 	}
 	err = c.Read(func(v *store.View) error {
-		if chosen = hashes[0]; store.VersionOf(v) < 2 {
-			chosen = hashes[len(hashes)-1]
-		}
+		chosen = hashes[0]
 		for _, hash := range hashes {
 			if h, taken := holder.WithPhone(v, c.Actor().Tenant, hash); taken {
 				if chosen = hash; h.Number == number {

@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"coffer/fsm"
 	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/product/virtuoz/compliance"
 	"coffer/http/api"
@@ -59,11 +58,6 @@ func (r *exchangeRequest) seal(key *secret.Key) compliance.Exchange {
 }
 
 func (r *exchangeRequest) imports() bool { return len(r.IVMS101) > 0 && r.IVMS101.Kind() != 'n' }
-
-// needsVersion4 reports whether the request has what a node of release 0.3 would drop.
-func (r *exchangeRequest) needsVersion4() bool {
-	return r.imports() || r.Originator.hasIVMS101Fields() || r.Beneficiary.hasIVMS101Fields()
-}
 
 // sealParties gives an exchange the parties that the request names. What an officer types wins over an imported message.
 func (r *exchangeRequest) sealParties(key *secret.Key, old parties, e *compliance.Exchange) (now parties, err error) {
@@ -121,9 +115,6 @@ func (a area) saveTransfer(c *api.Call, in exchangeRequest) (savedTransfer, erro
 	}
 	var chain compliance.OnChain
 	err = c.Read(func(v *store.View) error {
-		if in.needsVersion4() && store.VersionOf(v) < 4 {
-			return fsm.ErrNotFinalized.With(fsm.Number("version", 4))
-		}
 		known, _ := e.Named(v)
 		chain = known.OnChain(v)
 		known.Facts.Direction = cmp.Or(known.Facts.Direction, in.Direction)
@@ -132,7 +123,7 @@ func (a area) saveTransfer(c *api.Call, in exchangeRequest) (savedTransfer, erro
 		if err != nil {
 			return err
 		}
-		if known.HasLeft(v) && now.extends(&old) && store.VersionOf(v) >= 4 {
+		if known.HasLeft(v) && now.extends(&old) {
 			e.Extends = known.Version
 		}
 		if in.Amount == nil {

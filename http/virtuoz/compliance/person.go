@@ -74,11 +74,6 @@ func (p *Person) dividesItsName() bool {
 	return !slices.ContainsFunc(words(p.FamilyName+" "+p.GivenName), func(word string) bool { return !slices.Contains(whole, word) })
 }
 
-// hasIVMS101Fields reports whether a person has a field that version 4 has added.
-func (p *Person) hasIVMS101Fields() bool {
-	return p != nil && p.Type+p.FamilyName+p.GivenName+p.Town+p.Country != ""
-}
-
 // typedOver returns a side that an officer has typed. What was imported stays while the name does.
 func (p *Person) typedOver(old side) side {
 	s := side{Person: *p, Stated: old.Stated, StatedPersons: old.StatedPersons, Intermediaries: old.Intermediaries}

@@ -25,6 +25,4 @@ const ingestDescription = "Reports may come again and in any order: of two that 
 	"after the restore that began it.\n\n" +
 	"Without `address_branch` and `address_index`, Coffer recognizes only the 1,000 addresses that follow the last address in the backup, " +
 	"and answers `address_invalid` for others. Coins on an address that a restore has lost are flagged and booked to suspense, never to " +
-	"another customer.\n\n" +
-	"While `VIRTUOZ_BRANCH_AFTER_RESTORE` is off, a restore only skips 1,000 addresses. An address then gets a second owner if more were " +
-	"given out since the backup, or if one backup is restored twice. Switching the setting on after a restore begins a branch at once."
+	"another customer."

@@ -116,10 +116,10 @@ func (a area) ingest(c *api.Call, in observation) (ingested, error) {
 	if in.Finalized != nil {
 		o.Finalize(*in.Finalized)
 	}
+	if in.Index.Set {
+		o.Path = custody.Path{Branch: uint32(in.Branch.Value), Index: uint32(in.Index.Value)}
+	}
 	err = c.Read(func(v *store.View) error {
-		if in.Index.Set && store.VersionOf(v) >= 2 { // a signer that always sends it is heard before the upgrade too
-			o.Path = custody.Path{Branch: uint32(in.Branch.Value), Index: uint32(in.Index.Value)}
-		}
 		if o.Epoch = fsm.RestoredEpoch(v); in.Type == custody.TransferIn {
 			to, _ := custody.FindAddress(v, in.Network, in.Address)
 			o.Parties = custody.Parties{Beneficiary: a.sealCustomer(v, key, to.Owner, store.TimeOf(c.Time())), TxID: key.Seal(in.TxID)}

@@ -17,7 +17,7 @@ func (c custodian) newcomersAddress(name string) string {
 }
 
 func TestARestoredBackupLosesNoFactOfTheChain(t *testing.T) {
-	c := openCustodian(t, append(pagetest.Secrets(), "VIRTUOZ_BRANCH_AFTER_RESTORE", "0")...)
+	c := openCustodian(t, pagetest.Secrets()...)
 	c.receives(1, 3)
 	unsigned := c.withdraws("0.01")
 	backup := c.BacksUp()
@@ -25,9 +25,8 @@ func TestARestoredBackupLosesNoFactOfTheChain(t *testing.T) {
 	c.address = c.newcomersAddress("bolat")
 
 	c.Bank = c.Restored(backup)
-	want, err := address.Derive(address.Bitcoin, accountKey, 1001)
-	if got := c.newcomersAddress("erlan"); got != want || err != nil {
-		t.Errorf("the next address is %s, want %s: %v", got, want, err)
+	if c.newcomersAddress("erlan") == c.address {
+		t.Errorf("%s has a second owner", c.address)
 	}
 	c.receives(2, 3)
 	c.hears("transfer_out", body{"withdrawal_id": forgotten, "txid": txID(3), "confirmations": 3})

@@ -73,10 +73,8 @@ func showReport(v *console.Visit) (console.Content, error) {
 			console.F("Transactions", named), console.F("Supersedes", linkTo("reports", f.Supersedes)), console.F("Superseded by", linkTo("reports", r.SupersededBy)),
 		}, trace(v, "report", r.ID)...),
 	}
-	if store.VersionOf(v.View) >= 4 {
-		formats := []console.HTML{console.Link(path("reports", r.ID, "json"), "JSON"), console.Link(path("reports", r.ID, "csv"), "CSV")}
-		page.Aside = append(page.Aside, console.F("Export with evidence", console.Dotted(formats)))
-	}
+	formats := []console.HTML{console.Link(path("reports", r.ID, "json"), "JSON"), console.Link(path("reports", r.ID, "csv"), "CSV")}
+	page.Aside = append(page.Aside, console.F("Export with evidence", console.Dotted(formats)))
 	if r.Case != "" {
 		page.Lead = console.Text("%v. Created for a decision on a screening case %v.", reportState(v, &r), v.When(r.CreatedAt))
 	}

@@ -101,7 +101,7 @@ func suspenseActs(v *console.Visit, t *funds.Transaction, suggested store.ID) []
 }
 
 func ownMoneyActs(v *console.Visit, t *funds.Transaction) []console.Ask {
-	if !t.MayBeOwn(v.View) || store.VersionOf(v.View) < funds.EnterOwn.Since {
+	if !t.MayBeOwn(v.View) {
 		return nil
 	}
 	return offer(v, rbac.EnterTransaction, console.Ask{

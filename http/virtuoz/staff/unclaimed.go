@@ -10,7 +10,6 @@ import (
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/console"
-	"coffer/store"
 )
 
 // offerUnclaimed adds the ways out that only VirtuOZ has to the card of unclaimed money.
@@ -24,7 +23,7 @@ func offerUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card) {
 		fillContract(v, contract, c)
 		c.Note = "Resolve the contract first. The money then moves to a wallet, where it is listed as unclaimed. " + console.Link(path("contracts", contract.ID), "Open the contract")
 	}
-	if m.Exit == unclaimed.ToChain && store.VersionOf(v.View) >= unclaimed.Since {
+	if m.Exit == unclaimed.ToChain {
 		c.Acts = offer(v, rbac.EnterTransaction, unclaimedWithdrawal(m))
 	}
 }

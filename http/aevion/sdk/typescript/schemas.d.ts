@@ -522,11 +522,11 @@ export type QgoodDecidedResponse = {
 };
 
 export type QgoodDonateRequest = {
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amountCents has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amountCents has a value */
   amount?: number;
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amount has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amount has a value */
   amountCents?: number;
-  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountCents or amount has a value */
+  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused, unless amountCents or amount has a value */
   amountKzt?: number;
   /** Only false shows your name */
   anonymous?: null | boolean;
@@ -652,11 +652,11 @@ export type QgoodStatsResponse = {
 };
 
 export type QmaskcardChargeRequest = {
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amountCents has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amountCents has a value */
   amount?: number;
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amount has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amount has a value */
   amountCents?: number;
-  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountCents or amount has a value */
+  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused, unless amountCents or amount has a value */
   amountKzt?: number;
   /** ISO 4217. A new mask is in USD without it */
   currency?: string;
@@ -779,11 +779,11 @@ export type QmaskcardMasksResponse = {
 };
 
 export type QmaskcardRefundRequest = {
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amountCents has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amountCents has a value */
   amount?: number;
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amount has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amount has a value */
   amountCents?: number;
-  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountCents or amount has a value */
+  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused, unless amountCents or amount has a value */
   amountKzt?: number;
 };
 
@@ -845,11 +845,11 @@ export type QpaynetAllowedView = {
 };
 
 export type QpaynetAskRequest = {
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amountCents has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amountCents has a value */
   amount?: number;
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amount has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amount has a value */
   amountCents?: number;
-  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountCents or amount has a value */
+  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused, unless amountCents or amount has a value */
   amountKzt?: number;
   /** The same as memo */
   description?: string;
@@ -892,11 +892,11 @@ export type QpaynetBankView = {
 };
 
 export type QpaynetChargeRefundRequest = {
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amountCents has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amountCents has a value */
   amount?: number;
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amount has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amount has a value */
   amountCents?: number;
-  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountCents or amount has a value */
+  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused, unless amountCents or amount has a value */
   amountKzt?: number;
   /** Instead: its paymentRef */
   paymentRef?: string;
@@ -916,11 +916,11 @@ export type QpaynetChargeRefundResponse = {
 };
 
 export type QpaynetChargeRequest = {
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amountCents has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amountCents has a value */
   amount?: number;
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amount has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amount has a value */
   amountCents?: number;
-  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountCents or amount has a value */
+  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused, unless amountCents or amount has a value */
   amountKzt?: number;
   /** Wallet to debit */
   customerWalletId: string;
@@ -968,11 +968,11 @@ export type QpaynetChargesResponse = {
 };
 
 export type QpaynetCheckoutRequest = {
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amountCents has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amountCents has a value */
   amount?: number;
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amount has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amount has a value */
   amountCents?: number;
-  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountCents or amount has a value */
+  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused, unless amountCents or amount has a value */
   amountKzt?: number;
   /** Default: the first one offered */
   provider?: "stripe" | "bank" | "stub";
@@ -1182,11 +1182,11 @@ export type QpaynetPayResponse = {
 };
 
 export type QpaynetPaymentRequest = {
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amountCents has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amountCents has a value */
   amount?: number;
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amount has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amount has a value */
   amountCents?: number;
-  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountCents or amount has a value */
+  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused, unless amountCents or amount has a value */
   amountKzt?: number;
   /** The same as memo */
   description?: string;
@@ -1213,11 +1213,11 @@ export type QpaynetPaymentResponse = {
 };
 
 export type QpaynetPayoutRequest = {
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amountCents has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amountCents has a value */
   amount?: number;
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amount has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amount has a value */
   amountCents?: number;
-  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountCents or amount has a value */
+  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused, unless amountCents or amount has a value */
   amountKzt?: number;
   /** The same as memo */
   description?: string;
@@ -1421,11 +1421,11 @@ export type QpaynetTransactionView = {
 };
 
 export type QpaynetTransferRequest = {
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amountCents has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amountCents has a value */
   amount?: number;
-  /** Minor units of any currency. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountKzt or amount has a value */
+  /** Minor units of any currency. A request with null here is refused, unless amountKzt or amount has a value */
   amountCents?: number;
-  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused at guard level 6, or while COFFER_STRICT_REQUESTS is 1, unless amountCents or amount has a value */
+  /** Minor units (tiyin) of a KZT wallet. A request with null here is refused, unless amountCents or amount has a value */
   amountKzt?: number;
   /** The same as memo */
   description?: string;
