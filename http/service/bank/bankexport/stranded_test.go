@@ -20,10 +20,9 @@ func (d *desk) stranded() (all []bankfile.Unfit) {
 
 func TestFinalizingStrandsWhatOnlyTheOldReleaseCanExport(t *testing.T) {
 	payees := map[string]payment.BankAccount{
-		"within SEPA": {Number: "FR1420041010050500013M02606"},
-		"no address":  {Number: london},
-		"a QR-IBAN":   {Number: qrIBAN},
-		"no account":  {Number: "no number"}, // Only pacs.008 has ever taken such a text.
+		"no address": {Number: london},
+		"a QR-IBAN":  {Number: qrIBAN},
+		"no account": {Number: "no number"}, // Only pacs.008 has ever taken such a text.
 	}
 	for _, c := range []struct {
 		began, version uint32

@@ -186,7 +186,7 @@ func (b *Batch) innerBatch(payouts []Payout, before int) (ach.Batcher, error) {
 // offset returns the debit that balances the inner batch which ends with a payout. So many inner batches come before it.
 func (b *Batch) offset(last *Payout, sum ledger.Amount, before int) *ach.EntryDetail {
 	sequence := last.ACH.Sequence() + 1
-	if b.Version < payment.AscendingTracesVersion {
+	if b.legacyNumbersOffsetsLast() {
 		sequence = b.ACH.LastTrace + 1 + int64(before)
 	}
 	own := payment.BankAccount{Number: b.Debtor.Number, BankCode: b.ACH.Profile.Routing, Owner: b.Debtor.Name}

@@ -87,7 +87,7 @@ func writePacs(b *Batch) ([]byte, error) {
 		return nil, errNoBIC
 	}
 	day := b.day()
-	if b.legacy() {
+	if b.legacySettlesOnDayOfExport() {
 		day = b.At
 	}
 	message := pacs{Header: header{
@@ -105,7 +105,7 @@ func writePacs(b *Batch) ([]byte, error) {
 			p.To.Note = p.routeFrom(b.Debtor).spell(p.To.Note)
 		}
 		t.Payer = p.ultimateDebtor(p.routeFrom(b.Debtor))
-		if note := oneLine(p.To.Note); !b.legacy() && !strings.HasSuffix(t.Remittance[0], note) {
+		if note := oneLine(p.To.Note); !b.legacyOmitsReferences() && !strings.HasSuffix(t.Remittance[0], note) {
 			t.Remittance = textLines(note) // the digits give way, and stay in EndToEndId
 		}
 		message.Transfers = append(message.Transfers, t)

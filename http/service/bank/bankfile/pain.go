@@ -101,18 +101,6 @@ func writePain(b *Batch, version string) ([]byte, error) {
 	})
 }
 
-// legacyInstruction is the PmtInf of a batch that was made before version 3.
-func (b *Batch) legacyInstruction(version string) instruction {
-	sepa := b.Payouts[0].isSEPA(b.Debtor)
-	order := b.instruction(version, sepa)
-	for _, p := range b.Payouts {
-		t := p.painTransfer(version, sepa)
-		t.Payer = p.ultimateDebtor(p.routeFrom(b.Debtor))
-		order.Transfers = append(order.Transfers, t)
-	}
-	return order
-}
-
 // instruction is the PmtInf of a batch without its transfers.
 func (b *Batch) instruction(version string, sepa bool) instruction {
 	order := instruction{

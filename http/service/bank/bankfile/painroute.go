@@ -11,7 +11,7 @@ func (b *Batch) routedInstruction(version string) instruction {
 	if !r.sepa {
 		order.ChargeBearer = r.chargeBearer()
 	}
-	if b.Version >= 5 && b.Payouts[0].isACH(r) {
+	if b.Payouts[0].isACH(r) && !b.legacyOmitsACHLevel() {
 		order.Level = given(nonUrgent)
 	}
 	onlyBIC := r.sepa && !isSwiss(r.from)

@@ -36,13 +36,8 @@ type Batch struct {
 	Payouts []Payout
 }
 
-// legacy tells that the batch was made at version 1. Its CSV and pacs.008 keep the layout of
-// that version, because the bank may have had them.
-func (b *Batch) legacy() bool { return b.Version < 2 }
-
-// routed tells that the batch was made at version 3 or later, so that its files follow the rules of
-// each payout's route. Those of an older batch keep their bytes, and an Unaddressed one is laid out like them.
-func (b *Batch) routed() bool { return b.Version >= 3 && !b.Unaddressed }
+// routed tells that the batch's files follow the rules of each payout's route.
+func (b *Batch) routed() bool { return !b.legacyIgnoresRoutes() }
 
 // Payout is one transfer, in the clear.
 type Payout struct {
@@ -111,7 +106,7 @@ func writeCSV(b *Batch) ([]byte, error) {
 	rows := [][]string{{
 		"batch", "payout_id", "amount_minor", "currency", "method", "destination", "name", "account_type", "bank", "document_type", "document_number",
 	}}
-	if !b.legacy() {
+	if !b.legacyOmitsReferences() {
 		rows[0] = append(rows[0], "reference")
 	}
 	addressed := slices.ContainsFunc(b.Payouts, func(p Payout) bool { return p.To.Address != money.Address{} })
@@ -138,7 +133,7 @@ func writeCSV(b *Batch) ([]byte, error) {
 		for _, text := range []string{p.To.Number, p.To.Owner, p.accountType(), cmp.Or(p.To.BankCode, p.To.BankName, p.To.BIC), p.To.DocumentType, p.To.DocumentNumber} {
 			row = append(row, escapeFormula(oneLine(text)))
 		}
-		if !b.legacy() {
+		if !b.legacyOmitsReferences() {
 			row = append(row, escapeFormula(oneLine(p.To.Note)))
 		}
 		if addressed {
