@@ -6,12 +6,8 @@ import (
 	"coffer/http/api"
 )
 
-const (
-	// birthVersion is that of the state machine from which a payee may have a birth.
-	birthVersion = 4
-	// firstYear is the earliest in which a payee can be born.
-	firstYear = 1900
-)
+// firstYear is the earliest in which a payee can be born.
+const firstYear = 1900
 
 // CheckBirth refuses a member that is neither empty, nor a date, nor a year.
 func CheckBirth(field, text string) *api.Violation {
@@ -25,12 +21,4 @@ func CheckBirth(field, text string) *api.Violation {
 		}
 	}
 	return &api.Violation{Field: field, Reason: "must be a date such as 1980-02-01, or a year, from 1900 on"}
-}
-
-// CheckBirthVersion refuses a request that has given a birth while a node that would ignore it may still lead.
-func CheckBirthVersion(c *api.Call, birth string) error {
-	if birth == "" {
-		return nil
-	}
-	return requireVersion(c, birthVersion)
 }

@@ -5,10 +5,8 @@ package payee
 import (
 	"github.com/go-playground/validator/v10"
 
-	"coffer/fsm"
 	"coffer/fsm/money"
 	"coffer/http/api"
-	"coffer/store"
 )
 
 // Address is a postal address as a request gives it.
@@ -51,27 +49,6 @@ func CheckBIC(field, text string) *api.Violation {
 		return &api.Violation{Field: field, Reason: "must be a BIC of 8 or 11 letters and digits"}
 	}
 	return nil
-}
-
-// version is that of the state machine from which files carry these members.
-const version = 3
-
-// CheckVersion refuses a request that has given any of these members before their version is in force.
-// A command cannot do that where they are part of an encrypted text.
-func CheckVersion(c *api.Call, given bool) error {
-	if !given {
-		return nil
-	}
-	return requireVersion(c, version)
-}
-
-func requireVersion(c *api.Call, needed uint32) error {
-	return c.Read(func(v *store.View) error {
-		if store.VersionOf(v) < needed {
-			return fsm.ErrNotFinalized.With(fsm.Number("version", int64(needed)))
-		}
-		return nil
-	})
 }
 
 // IsCountry reports whether ISO 3166 has a code of two capital letters.

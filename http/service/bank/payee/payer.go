@@ -8,10 +8,6 @@ import (
 	"coffer/http/api"
 )
 
-// payerVersion is that of the state machine from which a ledger's payout may have a payer, and its payee a street, a
-// postcode and a state.
-const payerVersion = 6
-
 // Payer is the party on whose behalf a payout is made, as requests and responses have it.
 type Payer struct {
 	Name       string `json:"name" mod:"trim" validate:"required,max=70"`
@@ -42,13 +38,4 @@ func (p *Payer) Stored() payment.Payer {
 		return payment.Payer{}
 	}
 	return payment.Payer{Name: p.Name, Birth: p.Birth, Business: p.HolderType == business}
-}
-
-// CheckPayerVersion refuses a ledger's payout with a payer, a street, a postcode or a state before their version is in force.
-// A node of an older release would neither screen the payer nor write the same file.
-func CheckPayerVersion(c *api.Call, to payment.BankAccount) error {
-	if to.Payer.Name+to.Address.Street+to.Address.Postcode+to.Address.State == "" {
-		return nil
-	}
-	return requireVersion(c, payerVersion)
 }

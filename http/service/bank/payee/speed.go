@@ -3,7 +3,6 @@ package payee
 import (
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
-	"coffer/http/api"
 )
 
 // The words of the APIs for a payout's speed, and for the account and its holder. The first of each is the default.
@@ -52,12 +51,4 @@ func TypesOf(to payment.BankAccount) (accountType, holderType string) {
 		holderType = business
 	}
 	return accountType, holderType
-}
-
-// CheckHolderVersion refuses a business as a payee before version 5, because a node of an older release would drop that.
-func CheckHolderVersion(c *api.Call, holderType string) error {
-	if holderType != business {
-		return nil
-	}
-	return requireVersion(c, 5)
 }
