@@ -14,12 +14,10 @@ import (
 // listed until it is judged anew, even if this node has no copy. The others stay until the attempt is complete.
 func (f *fetcher) publish(ctx context.Context, complete bool) error {
 	var listed []link.File
-	var canDismiss bool
 	files := slices.Clone(f.waiting)
 	err := f.view(ctx, func(v *store.View) error {
 		listed = inClear(f.Personal.In(v), link.Waiting(v, f.ref.Tenant))
 		files = slices.DeleteFunc(files, func(w link.File) bool { return link.StatusOf(v, w.Tenant, w.SHA256).IsFinal() })
-		canDismiss = store.VersionOf(v) >= link.Dismiss.Since
 		return nil
 	})
 	if err != nil {
@@ -27,7 +25,7 @@ func (f *fetcher) publish(ctx context.Context, complete bool) error {
 	}
 	for _, old := range listed {
 		stays := !complete && !slices.ContainsFunc(files, func(w link.File) bool { return w.Name == old.Name })
-		if canDismiss && old.SHA256 != "" {
+		if old.SHA256 != "" {
 			stays = !f.judged[old.SHA256]
 		}
 		if stays {

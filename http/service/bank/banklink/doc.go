@@ -43,7 +43,6 @@
 // # Cut-offs, stops and restores
 //
 // At a cut-off, the link makes as many batches as the approved payouts need. A payout that is stopped before the first upload
-// of its batch is taken out of the batch, and is approved again. Every restore or recovery stops the link, whatever
-// COFFER_PAUSE_EXPORTS says. While sent/ holds a batch that the ledger does not know, the link stops, and both its start and an
-// export are refused with unknown_batch.
+// of its batch is taken out of the batch, and is approved again. Every restore or recovery stops the link. While sent/
+// holds a batch that the ledger does not know, the link stops, and both its start and an export are refused with unknown_batch.
 package banklink

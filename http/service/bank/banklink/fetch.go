@@ -13,7 +13,6 @@ import (
 	"coffer/fsm/payment/link"
 	"coffer/http/service/bank/bankfile"
 	"coffer/http/service/bank/banklink/folder"
-	"coffer/store"
 )
 
 // stampPrecision is how coarse the time of a file may be. A file can change within it, and keep its size and time.
@@ -79,7 +78,7 @@ func (f *fetcher) fetch(ctx context.Context, why occasion) (err error) {
 	if endsAttempt(ctx, failed) {
 		return failed
 	}
-	gone, err := f.listGone(ctx)
+	gone, err := f.listGone()
 	if err == nil {
 		err = f.attendAll(ctx, gone, why)
 	}
@@ -115,17 +114,8 @@ func (f *fetcher) attendAll(ctx context.Context, originals []*original, why occa
 	return failed
 }
 
-// listGone returns the files of inbox/ that the bank's folder no longer has, the oldest first. Until
-// the upgrade is finalized nobody could dismiss them, so they are only kept.
-func (f *fetcher) listGone(ctx context.Context) (gone []*original, err error) {
-	canDismiss := false
-	err = f.view(ctx, func(v *store.View) error {
-		canDismiss = store.VersionOf(v) >= link.Dismiss.Since
-		return nil
-	})
-	if err != nil || !canDismiss {
-		return nil, err
-	}
+// listGone returns the files of inbox/ that the bank's folder no longer has, the oldest first.
+func (f *fetcher) listGone() (gone []*original, err error) {
 	arrivals, err := f.copies.arrivals()
 	if err != nil {
 		return nil, err

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/approval"
 	"coffer/fsm/payment/link"
 	"coffer/http/service/bank/bankimport"
 	"coffer/store"
@@ -14,33 +13,25 @@ import (
 // planLifetime is how long a held file keeps its plan without another dry run, which also keeps the stored plan from expiring.
 const planLifetime = 24 * time.Hour
 
-// preview adds to a held file what it would book, for whoever decides on it at another node, as far as the version can store that.
+// preview adds to a held file what it would book, for whoever decides on it at another node.
 // The file keeps its earlier plan unless it would now book more, so that a request to accept it does not go stale without cause.
 // Only with prolong is such a plan stored again, so a new leader writes nothing for it.
 func (f *fetcher) preview(ctx context.Context, held *link.File, prolong bool) error {
-	var version uint32
 	var earlier, plan bankimport.Plan
 	err := f.view(ctx, func(v *store.View) error {
-		version = store.VersionOf(v)
 		listed := link.WaitingFile(v, link.Acceptance{Tenant: held.Tenant, Hash: held.SHA256})
 		held.Plan = listed.Plan
 		earlier, _, _ = bankimport.ReadPlan(v, f.Personal, listed.Plan, 0, bankimport.WholePlan) // A new one replaces one that is gone.
 		return nil
 	})
-	if err != nil || version < link.Dismiss.Since {
+	if err != nil {
 		return err
 	}
-	trial := bankimport.Request{Origin: fsm.Origin{DryRun: true}, SumsOutcomes: true}
-	if version >= approval.CardVersion {
-		trial.Planned = &plan
-	}
+	trial := bankimport.Request{Origin: fsm.Origin{DryRun: true}, SumsOutcomes: true, Planned: &plan}
 	would, err := f.importFile(ctx, f.copies.path(heldDir, string(held.SHA256)), trial)
 	held.Preview = clip(would.Summary())
 	if err != nil {
 		held.Preview = "a dry run of its import has failed" // The import itself will say why.
-	}
-	if trial.Planned == nil {
-		return nil
 	}
 	if earlier != nil && earlier.Allows(plan) {
 		if !prolong {

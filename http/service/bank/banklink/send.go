@@ -19,9 +19,8 @@ func (w *worker) sending() *duty { return &duty{worker: w, direction: link.Send,
 // sender is one attempt to send.
 type sender struct {
 	*worker
-	bank    *folder.Folder
-	keys    keys
-	version uint32 // of the state machine
+	bank *folder.Folder
+	keys keys
 }
 
 // send finishes the batches that are on their way, and makes new ones: of instant payouts always, and of
@@ -50,7 +49,6 @@ func (w *worker) send(ctx context.Context, why occasion) error {
 	order.IsClosed = days.isClosed
 	err = w.view(ctx, func(v *store.View) error {
 		outgoing = link.Outgoing(v, w.ref.Tenant)
-		s.version = store.VersionOf(v)
 		order.ApprovedBy = v.Applied().Time
 		return nil
 	})

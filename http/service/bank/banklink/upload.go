@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"strings"
 
-	"coffer/fsm"
 	"coffer/fsm/payment/link"
 )
 
@@ -18,10 +17,7 @@ func (s *sender) prepareUpload(b link.Batch, message string, content []byte) (u 
 	file, err = s.wrap(content)
 	u = link.Upload{
 		Link: s.ref, Number: b.Number, Resends: b.Resends, SHA256: hashOf(content), Part: partPrefix(message) + rand.Text() + partEnding,
-		Name: nameAtBank(&s.config, message, content),
-	}
-	if s.version >= link.BeginUpload.Since {
-		u.Count = b.Count
+		Name: nameAtBank(&s.config, message, content), Count: b.Count,
 	}
 	return u, file, err
 }
@@ -35,11 +31,7 @@ func (s *sender) upload(ctx context.Context, b link.Batch, message string, conte
 		return b, err
 	}
 	earlier, _ := s.bank.List() // A bank need not show this folder.
-	write := s.writeRecorded
-	if s.version < link.BeginUpload.Since {
-		write = s.writeUnrecorded
-	}
-	b, err = write(ctx, u, file)
+	b, err = s.writeRecorded(ctx, u, file)
 	if err != nil {
 		return b, err
 	}
@@ -68,19 +60,6 @@ func (s *sender) writeRecorded(ctx context.Context, u link.Upload, file []byte) 
 	}
 	if err != nil && isCreated {
 		_, _ = s.withdraw(ctx, u.Number, u.Part) // If this fails too, the next attempt does it.
-	}
-	return b, err
-}
-
-// writeUnrecorded is for a cluster whose upgrade is not finalized. If the answer is lost the upload
-// stays, because it may be the committed one.
-func (s *sender) writeUnrecorded(ctx context.Context, u link.Upload, file []byte) (link.Batch, error) {
-	if err := s.bank.Write(u.Part, file); err != nil {
-		return link.Batch{}, err
-	}
-	b, err := submit(ctx, s.Engine, link.BeginSending, u)
-	if _, refused := fsm.AsRejection(err); refused {
-		_ = s.bank.Remove(u.Part) // If it stays, nobody renames it.
 	}
 	return b, err
 }

@@ -34,20 +34,6 @@ func (f *Folder) Read(name string) (io.ReadCloser, error) {
 	return &reader{ReadCloser: file, folder: f, missing: info.Size()}, nil
 }
 
-// Write is Upload without a step before the first byte. After a failure it removes what it has written,
-// if the folder can still be reached.
-func (f *Folder) Write(name string, content []byte) error {
-	isCreated := false
-	err := f.Upload(name, content, func() error {
-		isCreated = true
-		return nil
-	})
-	if err != nil && isCreated {
-		_ = f.files.remove(f.pathOf(name)) // The first error says more.
-	}
-	return err
-}
-
 // Upload makes a new file, syncs it where the server can, and checks its size. It returns fs.ErrExist if the
 // name is taken. It calls created while the file exists and is still empty, and writes only if that succeeds.
 // After a failure the file stays. A file that is gone once it is closed counts as written, because a

@@ -45,6 +45,10 @@ func wantFailure(t *testing.T, err error, words string) {
 
 func errorOf[T any](_ T, err error) error { return err }
 
+func put(f *Folder, name string, content []byte) error {
+	return f.Upload(name, content, func() error { return nil })
+}
+
 func accessTo(t *testing.T, s *linktest.Server) Access {
 	return Access{HostKey: linktest.PublicKey(t, s.HostKey), PrivateKey: s.ClientKey, Dial: new(net.Dialer).DialContext}
 }
@@ -83,11 +87,11 @@ func everywhere(t *testing.T, test func(*testing.T, site)) {
 func TestAFileIsRenamedOnceAndNeverReplaced(t *testing.T) {
 	everywhere(t, func(t *testing.T, s site) {
 		f := s.open(t)
-		check(t, f.Write(".part", large))
+		check(t, put(f, ".part", large))
 		check(t, f.Rename(".part", name))
 		wantIs(t, f.Rename(".part", "second"), fs.ErrNotExist)
-		wantIs(t, f.Write(name, []byte("other")), fs.ErrExist)
-		check(t, f.Write("empty", nil))
+		wantIs(t, put(f, name, []byte("other")), fs.ErrExist)
+		check(t, put(f, "empty", nil))
 		wantIs(t, f.Rename("empty", name), fs.ErrExist)
 
 		file, err := f.Read(name)
@@ -123,7 +127,7 @@ func TestOnlyRegularFilesWithPlainNamesCount(t *testing.T) {
 		wantFailure(t, errorOf(f.Read("link")), "not a regular file")
 		wantFailure(t, f.Remove("archive"), "not a regular file")
 		for _, name := range []string{"", ".", "..", "archive/a", "archive/../a"} {
-			wantIs(t, f.Write(name, nil), errName)
+			wantIs(t, put(f, name, nil), errName)
 			wantIs(t, f.Rename(name, "c"), errName)
 			wantIs(t, f.Rename("a", name), errName)
 		}
@@ -136,7 +140,7 @@ func TestAMissingFolderIsNoMissingFile(t *testing.T) {
 		check(t, os.Remove(s.dir))
 		wantFailure(t, errorOf(f.Stat(name)), "does not exist")
 		wantFailure(t, f.Rename(name, "other"), "does not exist")
-		wantFailure(t, f.Write(name, nil), "does not exist")
+		wantFailure(t, put(f, name, nil), "does not exist")
 		wantFailure(t, errorOf(f.List()), "list the folder")
 		wantFailure(t, errorOf(Open(t.Context(), s.address, s.access)), "does not exist")
 	})
@@ -147,7 +151,7 @@ func TestNothingIsRenamedAfterTheContextHasEnded(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		f, err := Open(ctx, s.address, s.access)
 		check(t, err)
-		check(t, f.Write(name, nil))
+		check(t, put(f, name, nil))
 		cancel()
 		wantIs(t, f.Rename(name, "other"), context.Canceled)
 		check(t, f.Close())

@@ -52,22 +52,26 @@ func TestAUselessPrivateKeyIsNamed(t *testing.T) {
 func TestAForbiddenStepIsNoMissingFile(t *testing.T) {
 	t.Parallel()
 	f := behindServer(t, "remove", "rename", "posix-rename").open(t)
-	check(t, f.Write(name, nil))
+	check(t, put(f, name, nil))
 	wantIs(t, f.Remove(name), fs.ErrPermission)
 	wantFailure(t, f.Rename(name, "other"), "permission denied")
 }
 
-func TestAFailedUploadLeavesNothing(t *testing.T) {
+func TestAnUploadThatMayNotWriteFailsAndLeavesItsEmptyFile(t *testing.T) {
 	t.Parallel()
 	s := behindServer(t, "write")
-	wantFailure(t, s.open(t).Write(name, large), "permission denied")
-	wantIs(t, errorOf(os.Stat(filepath.Join(s.dir, name))), fs.ErrNotExist)
+	wantFailure(t, put(s.open(t), name, large), "permission denied")
+	left, err := os.ReadFile(filepath.Join(s.dir, name))
+	check(t, err)
+	if len(left) > 0 {
+		t.Errorf("the file has %d bytes, want none", len(left))
+	}
 }
 
 func TestALostConnectionIsNeitherAShortFileNorAMissingOne(t *testing.T) {
 	t.Parallel()
 	f := behindServer(t).open(t)
-	check(t, f.Write(name, large))
+	check(t, put(f, name, large))
 	file, err := f.Read(name)
 	check(t, err)
 	check(t, errorOf(file.Read(make([]byte, 10))))
