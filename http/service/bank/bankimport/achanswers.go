@@ -68,9 +68,6 @@ func (j *job) rowsOf(file *statement.ACHFile) (rows []achRow, err error) {
 		return nil, err
 	}
 	err = j.view(func(v *store.View) error {
-		if store.VersionOf(v) < payment.RecordACHAnswers.Since {
-			return refuse(file.Place, "a NACHA file can be imported only after the upgrade is finalized: run coffer cluster finalize-upgrade")
-		}
 		m := achMatcher{job: j, view: v, people: j.Personal.In(v), hasher: hasher{hashes}, file: returnFileOf(v, hasher{hashes}, file)}
 		m.people.Auditor = true // The owner may have left since.
 		m.addSiblings()
@@ -178,7 +175,7 @@ func (m *achMatcher) answerOf(e *statement.ACHEntry) (a payment.ACHAnswer, isMat
 		a.Amount = ledger.Amount(e.Amount)
 		a.Reason = cmp.Or(key.Seal(strings.TrimSpace(e.Code+" "+e.Words)), e.Code)
 		a.File = m.file
-		a.HasNoReference = store.VersionOf(m.view) >= payment.NoReferenceVersion && hasNoReference(m.view, m.people, &p)
+		a.HasNoReference = hasNoReference(m.view, m.people, &p)
 		return a, true, nil
 	}
 	old := bankexport.PayeeOf(m.view, m.people, &p)

@@ -49,9 +49,6 @@ func payoutsOf(v *store.View, b payment.Batch) (payouts []payment.Payment) {
 // splitBatches gives each debit that has the id and the sum of a batch one part for each payout, as if
 // the bank had listed them. So each payout has a line of its own, which other files may state again.
 func (j *job) splitBatches(v *store.View, s *statement.Statement) {
-	if store.VersionOf(v) < payment.RecordVerdicts.Since {
-		return
-	}
 	loaded := map[uint64][]payment.Payment{}
 	for i := range s.Entries {
 		e := &s.Entries[i]

@@ -40,10 +40,6 @@ func TestAPostedDepositIsNotCreditedAgainByItsLine(t *testing.T) {
 			s.Bank.Book(bank.Move("cash", "ann", 500), bank.Move("cash", "bob", 20))
 		}, []string{payment.Doubtful}, 1070},
 		"the third line names a transaction of another amount": {func(s shop) { s.post(0, "C", bank.Move("cash", "ann", 71)) }, []string{payment.Doubtful}, 1071},
-		"the guard level is 5": {func(s shop) {
-			s.Set("COFFER_GUARD_LEVEL", "5")
-			s.post(0, "portal", bank.Move("cash", "ann", 500))
-		}, nil, 1570},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newShop(t)
@@ -160,8 +156,8 @@ func (d depositDesk) reasonsOf(references ...string) (reasons []string) {
 	return reasons
 }
 
-func virtuOZDesk(t *testing.T) depositDesk {
-	d := depositDesk{books: newBooks(t, fsmtest.Options{}), tenant: identity.VirtuOZ, currency: "EUR"}
+func virtuOZDesk(t *testing.T, o fsmtest.Options) depositDesk {
+	d := depositDesk{books: newBooks(t, o), tenant: identity.VirtuOZ, currency: "EUR"}
 	d.Set("VIRTUOZ_BANK_ACCOUNT", "Example AG;GB29NWBK60161331926819;NWBKGB2L")
 	d.Set("AEVION_FOUR_EYES", "1")
 	customer := store.ID(d.Customer("ann").ID)
@@ -178,8 +174,8 @@ func virtuOZDesk(t *testing.T) depositDesk {
 	return d
 }
 
-func vaultsPayDesk(t *testing.T) depositDesk {
-	d := depositDesk{books: newBooks(t, fsmtest.Options{}), tenant: identity.VaultsPay, currency: "AED"}
+func vaultsPayDesk(t *testing.T, o fsmtest.Options) depositDesk {
+	d := depositDesk{books: newBooks(t, o), tenant: identity.VaultsPay, currency: "AED"}
 	app := d.NewApp()
 	d.Set("VAULTSPAY_BANK_ACCOUNT", "Issuer;0012345678;TESTAEAD")
 	ann := app.Account(app.VerifiedHolder("Ann").Number, "AED")
@@ -195,12 +191,12 @@ func vaultsPayDesk(t *testing.T) depositDesk {
 	return d
 }
 
-var depositDesks = map[string]func(*testing.T) depositDesk{"VirtuOZ": virtuOZDesk, "VaultsPay": vaultsPayDesk}
+var depositDesks = map[string]func(*testing.T, fsmtest.Options) depositDesk{"VirtuOZ": virtuOZDesk, "VaultsPay": vaultsPayDesk}
 
 func TestAManualCreditIsNotCreditedAgainUnderAnotherReference(t *testing.T) {
 	for name, open := range depositDesks {
 		t.Run(name, func(t *testing.T) {
-			d := open(t)
+			d := open(t, fsmtest.Options{})
 			d.must(d.enter("B-1"))
 			d.must(d.enter("PORTAL-77"))
 			d.Equal(d.reasonsOf("B-1", "B-2", "B-3"), []string{payment.Doubtful})
@@ -211,11 +207,9 @@ func TestAManualCreditIsNotCreditedAgainUnderAnotherReference(t *testing.T) {
 func TestALineThatIsBookedIsNotCreditedAgainByHand(t *testing.T) {
 	for name, open := range depositDesks {
 		t.Run(name, func(t *testing.T) {
-			d := open(t)
+			d := open(t, fsmtest.Options{})
 			d.Equal(d.reasonsOf("B-1"), []string(nil))
 			d.Equal(payment.ErrStatedBefore.Is(d.enter("PORTAL-77")), true)
-			d.Set("COFFER_GUARD_LEVEL", "5")
-			d.must(d.enter("PORTAL-77"))
 		})
 	}
 }
@@ -223,22 +217,19 @@ func TestALineThatIsBookedIsNotCreditedAgainByHand(t *testing.T) {
 func TestADebitWithTheReferenceAndAmountOfACreditWithholdsIt(t *testing.T) {
 	for name, c := range map[string]struct {
 		files    []string
-		level    string
 		withheld ledger.Amount
 	}{
-		"a later CSV has it":                {[]string{csv("A,500,COP,PAYIN"), csv("B,-500,COP,Back PAYIN")}, "6", 500},
-		"one CSV has the newest row first":  {[]string{csv("B,-500,COP,Back PAYIN", "A,500,COP,PAYIN")}, "6", 500},
-		"its file is imported first":        {[]string{csv("B,-500,COP,Back PAYIN"), csv("A,500,COP,PAYIN")}, "6", 500},
-		"a camt.053 lacks the mark":         {[]string{statementOf(1, 0, topUp(2, 500, "A"), topUp(3, -500, "B"))}, "6", 500},
-		"it is a charge that quotes a text": {[]string{csv("A,500,COP,PAYIN", "B,-5,COP,Charge for PAYIN")}, "6", 0},
-		"it takes a part back":              {[]string{csv("A,500,COP,PAYIN"), csv("B,-300,COP,Back PAYIN")}, "6", 300},
-		"it has charges on top":             {[]string{csv("A,500,COP,PAYIN"), csv("B,-503,COP,Back PAYIN")}, "6", 500},
-		"it has no reference":               {[]string{csv("A,500,COP,PAYIN", "B,-500,COP,Rent")}, "6", 0},
-		"the guard level is 5":              {[]string{csv("A,500,COP,PAYIN", "B,-500,COP,Back PAYIN")}, "5", 0},
+		"a later CSV has it":                {[]string{csv("A,500,COP,PAYIN"), csv("B,-500,COP,Back PAYIN")}, 500},
+		"one CSV has the newest row first":  {[]string{csv("B,-500,COP,Back PAYIN", "A,500,COP,PAYIN")}, 500},
+		"its file is imported first":        {[]string{csv("B,-500,COP,Back PAYIN"), csv("A,500,COP,PAYIN")}, 500},
+		"a camt.053 lacks the mark":         {[]string{statementOf(1, 0, topUp(2, 500, "A"), topUp(3, -500, "B"))}, 500},
+		"it is a charge that quotes a text": {[]string{csv("A,500,COP,PAYIN", "B,-5,COP,Charge for PAYIN")}, 0},
+		"it takes a part back":              {[]string{csv("A,500,COP,PAYIN"), csv("B,-300,COP,Back PAYIN")}, 300},
+		"it has charges on top":             {[]string{csv("A,500,COP,PAYIN"), csv("B,-503,COP,Back PAYIN")}, 500},
+		"it has no reference":               {[]string{csv("A,500,COP,PAYIN", "B,-500,COP,Rent")}, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newShop(t)
-			s.Set("COFFER_GUARD_LEVEL", c.level)
 			for _, file := range c.files {
 				s.state(file)
 			}

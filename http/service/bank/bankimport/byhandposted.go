@@ -8,7 +8,6 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -31,7 +30,7 @@ type postedDeposits struct {
 }
 
 func (p *planner) doubtPostedDeposits(d *newDeposits) {
-	if settings.WasBelowLevel(p.view, 6 /* EntriesCountOnce */) {
+	if legacyIgnoresPostedDeposits(p.view) {
 		return
 	}
 	amounts := map[string]map[ledger.Amount]bool{} // by currency
@@ -203,7 +202,7 @@ func (p *planner) unstatedNear(currency string, day payment.Day) (found []book.U
 // creditsNamedAccount reports whether a transaction has brought money from the bank to the account that a credit names.
 // A line that also names that transaction is probably its money, even with another amount.
 func (f *transactionFinder) creditsNamedAccount(height uint64, it *item) bool {
-	if it.named == nil || it.amount() <= 0 || settings.WasBelowLevel(f.view, 6 /* EntriesCountOnce */) {
+	if it.named == nil || it.amount() <= 0 || legacyIgnoresPostedDeposits(f.view) {
 		return false
 	}
 	account := payment.HolderOfReference(f.view, f.bank.Tenant, it.named.reference)

@@ -19,10 +19,6 @@ func (s *source) caveats(chain []payment.Statement, today payment.Day) []string 
 	if s.Correction {
 		notes = append(notes, "The file corrects an earlier one. Its new or changed lines are left unmatched: compare the two files, and see coffer payment waiting.")
 	}
-	if s.takesBack() && s.version < withdrawalVersion {
-		notes = append(notes, "This file withdraws or replaces earlier entries, but they stay booked for now. "+
-			"Run coffer cluster finalize-upgrade, and import this file again to find the withdrawn entries.")
-	}
 	if s.Failed > len(s.Cancelled) {
 		notes = append(notes, fmt.Sprintf("Rows that the file marks as failed, and that could not be compared with earlier files: %d. Check that no earlier import has booked them.", s.Failed-len(s.Cancelled)))
 	}

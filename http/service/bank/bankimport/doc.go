@@ -66,7 +66,7 @@
 //     accounts for that entry.
 //   - It names a customer whom staff have credited by hand in that time, or by a row that they have typed into a CSV file.
 //   - It names an account of a ledger that a transaction without a line has credited from the bound account,
-//     at most 31 days before the file's first day. This needs guard level 6.
+//     at most 31 days before the file's first day.
 //   - It may be a payout's return that was entered by hand or as an outcome. If the credit came
 //     first, the outcome is refused for seven days.
 //

@@ -140,17 +140,6 @@ func TestACreditWaitsIfStaffHaveChargedTheDebitToTheCustomer(t *testing.T) {
 	s.Equal(s.state(fill(files[2])), []string{payment.OtherState})
 }
 
-func TestGrossLinesThatWaitedInVersion5AreMatchedByTheNextImport(t *testing.T) {
-	b := newSentBatch(t, fsmtest.Options{Version: 5}, 1)
-	file := statementOf(1, 5000, debitOfFirst("D"), returnOfFirst("R"))
-	b.answer(grossFiles()[0], file)
-	b.Equal(b.standing().Waiting, waits{payment.OtherState: 0})
-	bank.By(b.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 6})
-	b.AsNode(func() { fsmtest.Must(b.Machine, fsm.FillIndexes, fsm.Nothing{}) })
-	b.answer(file)
-	b.Equal(b.standing().Waiting, waits(nil))
-}
-
 func TestAnApprovedStatementIsMatchedIfTheRejectionOvertakesIt(t *testing.T) {
 	s, fill := rejectingShop(t)
 	file := fill(statementOf(1, 500, debitOfFirst("D"), returnOfFirst("R")))

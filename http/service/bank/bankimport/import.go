@@ -39,7 +39,7 @@ type Request struct {
 	Described func(payment.WantedFile)
 	// Agreed says that two members of staff have agreed on this very file, so no operator is asked.
 	Agreed bool
-	// Planned gets a row for each line of a dry run. It may be nil, and must be before version 5.
+	// Planned gets a row for each line of a dry run. It may be nil.
 	Planned *Plan
 	// Follows is the plan on which two people have agreed. A line that would book anything else waits. It may be empty.
 	Follows payment.PlanID

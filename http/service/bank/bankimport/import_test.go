@@ -172,28 +172,6 @@ func TestAnImportComparesAgainWhenAnotherHasComeBetween(t *testing.T) {
 	b.Equal(b.standing(), partnerMoney{2 * (bankimport.StepLines + 10), waits{payment.NoPartner: 7}})
 }
 
-func TestWhatVersion1HasTakenStaysKnownAndWhatItLostIsFound(t *testing.T) {
-	b := newBooks(t, fsmtest.Options{Version: 1})
-	batch := entry{day: 2, amount: 300, ref: "C", parts: []entry{topUp(2, 100, ""), topUp(2, 200, "P2")}}
-	files := []string{
-		statementOf(1, 0, topUp(2, 150, "SO"), batch, entry{day: 2, amount: -3, ref: "SO"}, entry{day: 2, amount: 9, ref: "U"}),
-		statementOf(2, 456, topUp(3, 150, "SO")),
-	}
-	b.take(files[0])
-	b.Equal(strings.Contains(b.take(files[1]).Notes[0], "not finalized"), true)
-	stray := waits{payment.NoPayout: -3, payment.NoPartner: 9}
-	b.Equal(b.standing(), partnerMoney{450, stray})
-	_, err := b.importer.Import(b.Context(), b.request(notice("N", topUp(2, 1, ""))))
-	b.Equal(bankimport.ErrFile.Is(err), true)
-
-	bank.By(b.Bank, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
-	b.Equal(b.take(files[0]).New, int64(0))
-	b.Equal(b.take(files[1]).New, int64(1))
-	b.Equal(b.standing(), partnerMoney{600, stray})
-	_, details := b.line("C#1")
-	b.Equal(details.Text, "Top-up "+b.payIn)
-}
-
 func TestWhatAPersonHasBookedIsKnownToTheStatement(t *testing.T) {
 	b := newBooks(t, fsmtest.Options{})
 	for _, reference := range []string{"A", "B", "C"} {
@@ -232,23 +210,6 @@ func TestTheSameBytesReadByOtherColumnsBringNoMoney(t *testing.T) {
 		b.must(err)
 	}
 	b.Equal(b.standing(), partnerMoney{100, waits{payment.Doubtful: 100}})
-}
-
-func TestWhatVersion1HasSetAsideOrSplitCountsOnce(t *testing.T) {
-	b := newBooks(t, fsmtest.Options{Version: 1})
-	batch := func(first, second string) entry {
-		return entry{day: 2, amount: 30, ref: "C", parts: []entry{topUp(2, 10, first), topUp(2, 20, second)}}
-	}
-	orders := []string{statementOf(1, 0, topUp(2, 100, "SO")), statementOf(2, 100, topUp(9, 200, "SO"))}
-	for _, file := range append(orders, notice("N", batch("P1", "P2"))) {
-		b.take(file)
-	}
-	b.Equal(b.standing(), partnerMoney{130, waits{payment.OtherFacts: 200}})
-	bank.By(b.Bank, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
-	for _, file := range append(orders, report("R", batch("", ""))) {
-		b.take(file)
-	}
-	b.Equal(b.standing(), partnerMoney{330, waits{payment.Doubtful: 30}})
 }
 
 func TestADismissedTwinWaitsAgainWhenTheStatementHasBoth(t *testing.T) {

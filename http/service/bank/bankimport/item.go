@@ -112,7 +112,7 @@ func (it *item) recallID() string {
 	return fmt.Sprintf("%s\n%d", id, max(amount, -amount))
 }
 
-// former is the id under which version 1 books the item. It is empty if the bank gives none.
+// former is the id under which version 1 booked the item. It is empty if the bank gives none.
 func (it *item) former() string {
 	if it.withdraws != nil {
 		return it.withdraws.External + withdrawalMark
@@ -140,9 +140,7 @@ type source struct {
 	// succession orders the statements of chain. Few imports need it, so the first call computes it.
 	succession        func() *succession
 	hasBothDirections bool // it has balances, a credit and a debit
-	// version is the state machine's, which says whether a line may wait for a reason of version 3.
-	version uint32
-	numbers ledgerNumbers
+	numbers           ledgerNumbers
 }
 
 // hasher hides texts from whoever lacks the data key. Equal texts have equal hashes on all nodes.
@@ -169,7 +167,7 @@ func newSource(v *store.View, tenant string, h hasher, s *statement.Statement) *
 	for i := range s.Entries {
 		count += len(s.Entries[i].Parts)
 	}
-	src := &source{Statement: s, version: store.VersionOf(v), items: make([]item, 0, count)} // never grows: parts point to their entry
+	src := &source{Statement: s, items: make([]item, 0, count)} // never grows: parts point to their entry
 	src.numbers = ledgerNumbersOf(v, tenant)
 	for _, reversals := range []bool{false, true} {
 		for i := range s.Entries {
@@ -212,7 +210,7 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 		d := it.detail()
 		it.day = payment.Day(day)
 		it.uetr = h.of(d.UETR)
-		if s.version >= 4 && !isCounter(d.TxID) {
+		if !isCounter(d.TxID) {
 			it.txID = h.of(d.TxID)
 		}
 		it.text = h.of(words(d))
@@ -239,9 +237,7 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 			it.named = &n
 			it.names = h.of(n.key(tenant))
 		}
-		if s.version >= 5 {
-			it.endToEnd = h.of(it.recallID())
-		}
+		it.endToEnd = h.of(it.recallID())
 		s.items = append(s.items, it)
 		return &s.items[len(s.items)-1]
 	}
@@ -293,7 +289,7 @@ func (s *source) line(it *item) payment.Line {
 		l.Doubt = payment.Doubtful
 	} else if b := cmp.Or(s.Closing, s.Opening); b != nil && b.Currency != l.Currency {
 		l.Doubt = payment.OtherCurrency // the file does not say what the account has got
-	} else if it.hasSeveralPayees() && s.version >= 3 {
+	} else if it.hasSeveralPayees() {
 		l.Doubt = payment.SeveralPayees
 	}
 	return l
@@ -308,7 +304,7 @@ func (s *source) balances(account string) (payment.Statement, bool) {
 		Account: account, Currency: s.Closing.Currency, Source: s.id, Format: string(s.Format), Sequence: s.Sequence,
 		Closing: payment.Balance{Day: payment.Day(s.Closing.Day), Amount: ledger.Amount(s.Closing.Amount)},
 		Entries: int64(len(s.Entries)), Interim: s.Format == statement.Camt052,
-		Reissued: s.version >= 6 && (s.Copy || s.Correction),
+		Reissued: s.Copy || s.Correction,
 	}
 	if s.Opening != nil {
 		b.Opening = payment.Balance{Day: payment.Day(s.Opening.Day), Amount: ledger.Amount(s.Opening.Amount)}

@@ -17,9 +17,11 @@ import (
 // shop is a ledger with a bank account in pesos. PAYIN in its files stands for Ann's reference.
 type shop struct{ *books }
 
-func newShop(t *testing.T) shop {
+func newShop(t *testing.T) shop { return newShopWith(t, fsmtest.Options{}) }
+
+func newShopWith(t *testing.T, o fsmtest.Options) shop {
 	t.Helper()
-	s := shop{newBooks(t, fsmtest.Options{})}
+	s := shop{newBooks(t, o)}
 	s.Set("QASH_BANK_ACCOUNT", "Qash SAS;GB29NWBK60161331926819;NWBKGB2L")
 	s.CreateLedger("shop")
 	s.OpenAccounts(ledger.Asset, "COP", book.Unlimited, "cash")

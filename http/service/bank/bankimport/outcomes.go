@@ -13,16 +13,12 @@ import (
 	"coffer/store"
 )
 
-// outcomes books what a CSV file says of payouts.
+// outcomes books what a CSV file says of payouts, all of it or nothing.
 func (j *job) outcomes() error {
-	if len(j.file.Outcomes) > payment.MaxBatch {
-		return refuse(j.file.Outcomes[payment.MaxBatch].Place, "the file has more than %d payout outcomes, which is the limit: split it into smaller files", payment.MaxBatch)
+	outcomes := j.file.Outcomes
+	if len(outcomes) > payment.MaxBatch {
+		return refuse(outcomes[payment.MaxBatch].Place, "the file has more than %d payout outcomes, which is the limit: split it into smaller files", payment.MaxBatch)
 	}
-	return j.conclude(j.file.Outcomes)
-}
-
-// conclude books outcomes, all or none.
-func (j *job) conclude(outcomes []statement.Outcome) error {
 	if len(outcomes) == 0 {
 		return nil
 	}
@@ -62,7 +58,7 @@ func (j *job) conclude(outcomes []statement.Outcome) error {
 
 // refuseReturnOfDeposit refuses a return whose money a statement may have booked as a deposit already.
 func refuseReturnOfDeposit(v *store.View, o statement.Outcome, p *payment.Payment) error {
-	if !o.Returned || store.VersionOf(v) < 3 {
+	if !o.Returned {
 		return nil
 	}
 	l, found := payment.DepositLike(v, p, payment.DayOf(v.Applied().Time))

@@ -10,22 +10,23 @@ import (
 	"coffer/store"
 )
 
-// askPermit refuses a file that a person brings until a second operator has agreed, if settings want that. It ties the
+// askPermit refuses a file that a person brings until a second operator has agreed, while dual control is on. It ties the
 // import to the plan of that request. A link has its own rules for which files it trusts.
 func (j *job) askPermit() error {
 	if j.Origin.DryRun {
 		return nil
 	}
 	if j.Unattended || j.Agreed {
-		return j.nameAllowedFile()
+		j.nameAllowedFile()
+		return nil
 	}
 	var needsTwo, needsPlan bool
 	wanted := j.wanted()
 	err := j.view(func(v *store.View) error {
 		var isAsked bool
 		wanted.Plan, isAsked = payment.PlanOf(v, wanted, v.Applied().Time)
-		needsTwo = (settings.DualControl.Of(v) && !settings.WasOff(v, settings.LegacyStrictDualControl))
-		needsPlan = wanted.Plan != "" || !isAsked && !settings.WasBelowLevel(v, 5 /* ApprovalsBind */)
+		needsTwo = settings.DualControl.Of(v) && !legacyImportsAlone(v)
+		needsPlan = wanted.Plan != "" || !isAsked && !legacyApprovesWithoutPlan(v)
 		return nil
 	})
 	if err != nil || !needsTwo {
@@ -42,18 +43,12 @@ func (j *job) askPermit() error {
 	if err != nil {
 		return err
 	}
-	return j.nameAllowedFile()
+	j.nameAllowedFile()
+	return nil
 }
 
 // nameAllowedFile makes the steps name their file, so that their entries name the people who have allowed it, if any have.
-func (j *job) nameAllowedFile() error {
-	return j.view(func(v *store.View) error {
-		if store.VersionOf(v) >= payment.FileAuthorsVersion {
-			j.allowed = hex.EncodeToString([]byte(j.digest))
-		}
-		return nil
-	})
-}
+func (j *job) nameAllowedFile() { j.allowed = hex.EncodeToString([]byte(j.digest)) }
 
 // planAnew returns the earlier plan, if there is one and the file would still book nothing else. Another plan makes another request.
 func (j *job) planAnew(earlier payment.PlanID) (payment.PlanID, error) {

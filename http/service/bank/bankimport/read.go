@@ -15,10 +15,6 @@ import (
 	"coffer/store"
 )
 
-// strictCSVVersion is the version of the state machine from which a new ledger refuses a CSV file
-// that leaves a doubt. An older ledger has programs that rely on such files being read.
-const strictCSVVersion = 3
-
 // loadAccount reads what is set up for the job's bank account.
 func (j *job) loadAccount(v *store.View) error {
 	bank, err := payment.BankOf(v, j.Tenant)
@@ -61,10 +57,8 @@ func (j *job) layouts(v *store.View) (all []layout) {
 // readAndFindAccounts reads the whole file, and returns the tenants for which it is to be imported.
 func (j *job) readAndFindAccounts(from io.Reader) (tenants []string, err error) {
 	var layouts []layout
-	var isLegacy bool
 	err = j.view(func(v *store.View) error {
 		layouts = j.layouts(v)
-		isLegacy = fsm.BeganAt(v) < strictCSVVersion
 		return j.loadAccount(v)
 	})
 	if err != nil {
@@ -76,21 +70,21 @@ func (j *job) readAndFindAccounts(from io.Reader) (tenants []string, err error) 
 		}
 	}
 	if len(layouts) == 1 {
-		return j.readWith(from, statement.Options{Columns: layouts[0].columns, Legacy: isLegacy})
+		return j.readWith(from, statement.Options{Columns: layouts[0].columns})
 	}
 	content, err := io.ReadAll(io.LimitReader(from, statement.MaxBytes+1)) // That is enough to be refused as too large.
 	if err != nil {
 		return nil, err
 	}
-	return j.readWithAny(content, layouts, isLegacy)
+	return j.readWithAny(content, layouts)
 }
 
 // readWithAny tries each layout. Only a CSV statement depends on the layout, and it must have been read with that of the bank
 // account for which it turns out to be.
-func (j *job) readWithAny(content []byte, layouts []layout, isLegacy bool) ([]string, error) {
+func (j *job) readWithAny(content []byte, layouts []layout) ([]string, error) {
 	var refusal error
 	for _, l := range layouts {
-		tenants, err := j.readWith(bytes.NewReader(content), statement.Options{Columns: l.columns, Legacy: isLegacy})
+		tenants, err := j.readWith(bytes.NewReader(content), statement.Options{Columns: l.columns})
 		isRead := j.file != nil
 		if isRead && (err != nil || !j.hasCSVStatement() || slices.Contains(l.tenants, tenants[0])) {
 			return tenants, err

@@ -42,18 +42,10 @@ func (j *job) statements() error {
 	if err != nil {
 		return err
 	}
-	var finalized bool
-	if err := j.view(func(v *store.View) error {
-		finalized = store.VersionOf(v) >= payment.RecordLines.Since
-		return r.plan(v, hasher{hashes})
-	}); err != nil {
+	if err := j.view(func(v *store.View) error { return r.plan(v, hasher{hashes}) }); err != nil {
 		return err
 	}
-	if finalized {
-		err = r.record()
-	} else {
-		err = r.recordInVersion1()
-	}
+	err = r.record()
 	for _, text := range r.caveats { // they come last, because a result has room for only so many notes
 		j.result.note("%s", text)
 	}
@@ -101,14 +93,8 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	r.triesACH = ach != nil && r.Origin.DryRun
 	for i := range r.file.Statements {
 		dropPostdatedBalances(&r.file.Statements[i], payment.DayOf(v.Applied().Time))
-		if r.file.Statements[i].Format == statement.BAI2SameDay && store.VersionOf(v) < 3 {
-			r.file.Statements[i].Format = statement.BAI2
-		}
 		s := newSource(v, r.Tenant, h, &r.file.Statements[i])
 		ach.mark(s, h)
-		if s.Deletion && len(s.Cancelled) > 0 && s.version < withdrawalVersion {
-			return refuse(s.Place, "the group deletes entries of an earlier file. Such a BAI2 file can be imported only after you have run coffer cluster finalize-upgrade")
-		}
 		if b, ok := s.balances(r.account); ok && !r.recorded[s.id] && !ours[s.id] {
 			b.At = v.Applied().Time + store.Time(i+1)
 			chain = append(chain, b)
@@ -132,7 +118,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	order := sync.OnceValue(func() *succession { return newSuccession(chain) })
 	hash := h.of("file " + r.digest)
 	seen := payment.HasFile(v, r.Tenant, hash)
-	withdraws := store.VersionOf(v) >= withdrawalVersion && slices.ContainsFunc(r.sources, (*source).takesBack)
+	withdraws := slices.ContainsFunc(r.sources, (*source).takesBack)
 	for i, s := range r.sources {
 		s.chain = bySource
 		s.succession = order
@@ -260,13 +246,13 @@ func (r *recorder) add(s *source, it *item) error {
 	}
 	if it.send {
 		stated := payment.Stated{Line: s.line(it), Receipt: r.receipt(it), Known: it.same != nil, Certain: it.certain, Closes: it.closes}
-		stated.ByHand = it.byHand && stated.Known && it.same.waits != nil && s.version >= 4
+		stated.ByHand = it.byHand && stated.Known && it.same.waits != nil
 		stated.Line.Account = r.account
-		if s.version >= payment.TraceVersion && (!stated.Known || it.isFirstFinal) {
+		if !stated.Known || it.isFirstFinal {
 			stated.Line.ReportedIn = r.nameOf(s)
 		}
 		stated.Line.Details = personal.SealValue(r.key, r.detailsOf(it))
-		if s.version >= 6 && it.named == nil {
+		if it.named == nil {
 			r.hasher.describeLikeness(&stated.Line, it.detail())
 		}
 		r.screen(&stated, it)

@@ -2,18 +2,14 @@ package bankimport_test
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
-	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/fsm/modules"
 	"coffer/fsm/payment"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -74,12 +70,6 @@ func TestWhatMayCountAlreadyOrIsNotForOneCustomerWaits(t *testing.T) {
 			b.Equal(b.standing(), partnerMoney{c.credited, c.waiting})
 		})
 	}
-}
-
-func TestTwoReferencesWaitForAnOldReasonInVersion2(t *testing.T) {
-	b := newBooks(t, fsmtest.Options{Version: 2})
-	b.take(notice("N", entry{day: 2, amount: 100, ref: "A", text: "PAYIN " + payment.PayInReference(identity.Tenant{Number: 123456789})}))
-	b.Equal(b.standing(), partnerMoney{0, waits{payment.NoPartner: 100}})
 }
 
 // onDay moves the entries of 2 March to a day that is so many days from today.
@@ -174,24 +164,4 @@ func TestAManualEntryThatMayRepeatALineIsRefused(t *testing.T) {
 	b.Book(payment.Funded, 100, "WAITS")
 	b.Book(payment.Funded, 70, "LATER")
 	b.Equal(b.standing(), partnerMoney{Credited: 349})
-}
-
-func TestAnUpgradedLedgerChecksManualEntriesOnceItIsToldTo(t *testing.T) {
-	b := newBooks(t, fsmtest.Options{Version: 2})
-	b.take(b.onDay(0, notice("N", topUp(2, 100, "A"))))
-	bank.By(b.Bank, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 3})
-	b.Book(payment.Funded, 100, "FIRST")
-	b.Set(settings.Mode.Name, settings.Production)
-	alarmed := func() (up bool) {
-		b.Read(func(v *store.View) {
-			up = slices.ContainsFunc(modules.Alarms(v), func(a fsm.Alarm) bool { return a.Node == "QASH_CHECK_ENTRIES" })
-		})
-		return up
-	}
-	b.Equal(alarmed(), true)
-	b.Set("QASH_CHECK_ENTRIES", "1")
-	b.Equal(alarmed(), false)
-	b.As(bank.Ana)
-	second := payment.Manual{Kind: payment.Funded, Partner: b.Tenant.ID, Amount: 100, Currency: "COP", External: "SECOND"}
-	_ = fsmtest.Rejects(b.Machine, payment.BookByHand, second, payment.ErrStatedBefore)
 }

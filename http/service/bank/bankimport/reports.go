@@ -15,7 +15,6 @@ type verdict struct {
 	payment.Verdict
 	owner    store.ID
 	batch    uint64
-	before   payment.Status
 	status   statement.Status
 	place    statement.Place
 	isListed bool // the report names the payout, and not only its file
@@ -36,11 +35,8 @@ func (j *job) reports() error {
 		return nil
 	}
 	var others, rejections []verdict
-	record, notes := j.recordVerdicts, len(j.result.Notes)
+	notes := len(j.result.Notes)
 	err := j.view(func(v *store.View) error {
-		if store.VersionOf(v) < payment.RecordVerdicts.Since {
-			record = j.recordVerdictsInVersion2
-		}
 		for i := range j.file.Reports {
 			for _, found := range j.verdictsOf(v, &j.file.Reports[i]) {
 				if found.Finding.Fails() {
@@ -56,7 +52,7 @@ func (j *job) reports() error {
 		return err
 	}
 	for some := range slices.Chunk(append(others, rejections...), StepLines) {
-		if err := record(some); err != nil {
+		if err := j.recordVerdicts(some); err != nil {
 			return err
 		}
 	}
@@ -70,10 +66,7 @@ func (j *job) reports() error {
 func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdicts []verdict) {
 	listed := map[store.ID]bool{}
 	add := func(p *payment.Payment, s statement.Status, read payment.Verdict) {
-		found := verdict{Verdict: read, owner: p.Owner, batch: p.Out.Batch, before: p.Status, status: s, place: report.Place, isListed: listed[p.ID]}
-		if store.VersionOf(v) < 5 {
-			found.Verdict = payment.Verdict{Finding: j.findingInVersion4(v, &found)}
-		}
+		found := verdict{Verdict: read, owner: p.Owner, batch: p.Out.Batch, status: s, place: report.Place, isListed: listed[p.ID]}
 		found.Payout = p.ID
 		if found.Refused == 0 {
 			found.Finding = j.afterDeposit(v, p, found.Finding)
@@ -128,7 +121,6 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 // reportContext is what the rest of a report, and the state of its batches, add to the status of one payout.
 type reportContext struct {
 	report       *statement.StatusReport
-	version      uint32
 	hintsAtCopy  bool // the words for some payout may mean a duplicate
 	hasCopy      bool // some payout is rejected as a duplicate
 	payoutsIn    map[uint64][]payment.Payment
@@ -136,7 +128,7 @@ type reportContext struct {
 }
 
 func newReportContext(v *store.View, report *statement.StatusReport, batches []payment.Batch) *reportContext {
-	c := &reportContext{report: report, version: store.VersionOf(v), payoutsIn: map[uint64][]payment.Payment{}, isPartlyPaid: map[uint64]bool{}}
+	c := &reportContext{report: report, payoutsIn: map[uint64][]payment.Payment{}, isPartlyPaid: map[uint64]bool{}}
 	c.hintsAtCopy = slices.ContainsFunc(report.Payments, func(s statement.Status) bool { return s.Duplicate })
 	c.hasCopy = slices.ContainsFunc(report.Payments, func(s statement.Status) bool { return rejectionOf(s) == payment.Duplicate })
 	for _, b := range batches {
@@ -152,11 +144,11 @@ func (c *reportContext) readListed(own, whole statement.Status, batch uint64) pa
 	read := readStatus(c.report, s, whole)
 	isSingledOut := own.Code != "" || len(c.payoutsIn[batch]) == 1
 	isWithheld := isSingledOut && !c.hintsAtCopy && slices.Contains(withheldReasons, s.Code)
-	if isWithheld && c.version >= payment.WithheldCauseVersion {
+	if isWithheld {
 		read = readWithheldCause(c.report, s, whole)
 	}
 	switch {
-	case read.Finding == payment.Rejected && read.OfFile && c.isPartlyPaid[batch] && c.version >= 5:
+	case read.Finding == payment.Rejected && read.OfFile && c.isPartlyPaid[batch]:
 		read.Finding = payment.Contradicted
 	case read.Finding == payment.Rejected && c.hasCopy:
 		read.Finding = payment.Duplicate

@@ -157,12 +157,6 @@ func TestADebitAfterTheRefundRaisesAnAlarm(t *testing.T) {
 	b.wants(modules.PayoutPaidTwice, refunded)
 }
 
-func TestVersion2FailsOnlyWhatIsCertain(t *testing.T) {
-	b := newSentBatch(t, fsmtest.Options{Version: 2}, 2)
-	b.answer(ofFile("RJCT", because("NARR", "Duplicate File")), ofFirst("RJCT", because("AC04", "")))
-	b.wants("", refunded, underWay)
-}
-
 func TestATransactionCodeMarksAReturn(t *testing.T) {
 	code := element("BkTxCd", element("Domn", element("Cd", "PMNT")+element("Fmly", element("Cd", "ICDT")+element("SubFmlyCd", "RRTN"))))
 	for _, before := range []string{"<NtryDtls>", "<RmtInf>"} {

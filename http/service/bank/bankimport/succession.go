@@ -110,7 +110,7 @@ func (s *source) positionsInRun(other uint64) (own, theirs position, sharesRun b
 	positions := s.succession().positions
 	own, hasOwn := positions[s.id]
 	theirs, hasTheirs := positions[other]
-	// Before version 6 is in force, only the file itself says that it is a copy.
+	// A statement that was stored before version 6 lacks the mark Reissued, so only its file says that it is a copy.
 	isOriginal := !s.Copy && !s.Correction
 	return own, theirs, isOriginal && hasOwn && hasTheirs && own.run == theirs.run && own.index != theirs.index
 }

@@ -161,15 +161,6 @@ func TestAPayoutThatIsDebitedAgainFromAnEqualBalanceRaisesAnAlarm(t *testing.T) 
 	b.wants(modules.PayoutPaidTwice, paid)
 }
 
-func TestASecondEqualDepositIsBookedBeforeTheUpgradeIsFinalized(t *testing.T) {
-	b := newBooks(t, fsmtest.Options{Version: 5})
-	b.take(markedAsDuplicate(statementOf(9, 500, topUp(3, 7, "C"))))
-	b.take(statementOf(1, 0, topUp(2, 100, "A")))
-	b.take(statementOf(2, 100, entry{day: 2, amount: -100, ref: "S"}))
-	b.take(statementOf(3, 0, topUp(2, 100, "B")))
-	b.Equal(b.standing().Credited, ledger.Amount(207))
-}
-
 // The bank states each booking of a day at once, and the balance keeps returning to a few values.
 // In whatever order the statements come, each deposit is booked or waits, and a second import books the rest.
 func TestEachDepositOfABusyDayIsBookedOrWaits(t *testing.T) {

@@ -62,12 +62,6 @@ func TestTheStatementReplacesTheNotificationThatHasBookedItsLine(t *testing.T) {
 	b.Equal(b.Traces(), []string{"settlement IN"})
 }
 
-func TestANodeTracesTheLinesOfVersion5(t *testing.T) {
-	b := newSentBatch(t, fsmtest.Options{Version: 5}, 1)
-	b.answer(statementOf(7, 0, topUp(2, 500, "IN"), entry{day: 3, amount: -400, ref: "OUT", endToEnd: b.digits[0]}))
-	b.Equal(b.bankColumns(), []string{"no. 7 of 2026-03-03,IN,2026-03-02", "no. 7 of 2026-03-03,OUT,2026-03-03"})
-}
-
 func TestAStepSharesEntriesForItsTracesAndNoPostingHasTheBanksReference(t *testing.T) {
 	b := newBooks(t, fsmtest.Options{})
 	long := strings.Repeat(`"`, 90)

@@ -15,9 +15,8 @@ import (
 const Withdrawn = "withdrawn"
 
 const (
-	withdrawalVersion = 3            // of the state machine, from which withdrawals are recorded
-	withdrawalFormat  = "withdrawal" // of its only mention; it is stored, and the alarm of fsm/modules goes by it
-	withdrawalMark    = "#withdrawn" // follows the id of the withdrawn line in that of its withdrawal
+	withdrawalFormat = "withdrawal" // of its only mention; it is stored, and the alarm of fsm/modules goes by it
+	withdrawalMark   = "#withdrawn" // follows the id of the withdrawn line in that of its withdrawal
 )
 
 func isWithdrawal(l *payment.Line) bool {

@@ -209,14 +209,6 @@ func TestACreditThatTheBankHasReversedIsNotWithdrawnToo(t *testing.T) {
 	b.wantsNoAlarm()
 }
 
-func TestNothingIsWithdrawnUnderVersion2(t *testing.T) {
-	b := newBooks(t, fsmtest.Options{Version: 2})
-	b.takeWithStatuses(groupOfCredits("1", 2, "A"), exportWithStatus(topUpRow("A", "Reverted")), deletionWithoutAccounts)
-	_, err := b.importer.Import(b.Context(), b.request(groupOfCredits("2", 2, "A")))
-	b.Equal(bankimport.ErrFile.Is(err), true)
-	b.Equal(b.standing(), partnerMoney{Credited: 100})
-}
-
 func TestAWithdrawnDebitRaisesAnAlarmWithoutAShortfall(t *testing.T) {
 	b := newBooks(t, fsmtest.Options{})
 	b.takeWithStatuses(exportWithStatus("2026-03-02;F;-1.00;Fee;Booked"), exportWithStatus("2026-03-02;F;-1.00;Fee;Cancelled"))

@@ -75,8 +75,7 @@ func TestMS03FailsNothingThatMayHaveACopy(t *testing.T) {
 	resent := newLinkedBatch(t, fsmtest.Options{}, 1)
 	bank.By(resent.Bank, bank.Root, link.Resend, link.Resending{Tenant: identity.Qash, Number: 1})
 	carried := newSentBatch(t, fsmtest.Options{}, 1)
-	notFinalized := newLinkedBatch(t, fsmtest.Options{Version: 5}, 1)
-	for _, b := range []*sentBatch{resent, carried, notFinalized} {
+	for _, b := range []*sentBatch{resent, carried} {
 		b.Equal(strings.Contains(b.answer(ofFirst("RJCT", because("MS03", ""))), "without a clear reason"), true)
 		b.wants(modules.PayoutInDoubt, underWay)
 	}

@@ -51,8 +51,6 @@ type csvLayout struct {
 
 	noStatus    bool                 // no column holds a status, whatever its header says
 	statusWords map[string]rowStatus // the bank's own, as headerKey writes them
-
-	legacy bool // as in Options
 }
 
 type namedColumn struct {
@@ -108,11 +106,6 @@ func parseColumns(text string) (l csvLayout, err error) {
 
 func (l *csvLayout) has(key columnKey) bool {
 	return slices.ContainsFunc(l.names, func(c namedColumn) bool { return c.key == key })
-}
-
-// explainsStatuses reports whether the operator has said anything about the statuses.
-func (l *csvLayout) explainsStatuses() bool {
-	return l.noStatus || l.has(keyStatus) || len(l.statusWords) > 0
 }
 
 func (l *csvLayout) setStatusWord(word string, status rowStatus) error {

@@ -22,11 +22,11 @@ type csvEntries struct {
 	directions     directionSigns   // of the column that gives the direction
 	unnamed        []directionSigns // of every column, if the amount alone gives the direction
 	statuses       statusColumns
-	skipping       bool     // the last row of a payment was left out, and so are the rows that continue it
-	lastReference  string   // of the last row with an amount
-	parts          partRows // of the last entry
-	assumed        assumptions
-	failed         *failedRows // nil until a row has failed
+	skipping       bool                   // the last row of a payment was left out, and so are the rows that continue it
+	lastReference  string                 // of the last row with an amount
+	partRows       int                    // that continue the last entry with an amount of their own
+	addresses      map[int]*addressColumn // by position
+	failed         *failedRows            // nil until a row has failed
 }
 
 type rowValues struct{ day, valueDay, amount readings }
@@ -52,7 +52,7 @@ func (t *csvTable) readEntries(lines *textLines, layout csvLayout, b *budget, in
 	if err != nil {
 		return err
 	}
-	if err := c.checkAssumedStatuses(); err != nil {
+	if err := c.checkAddresses(); err != nil {
 		return err
 	}
 	if layout.own && len(c.values)+c.statement.Pending+c.statement.Failed == 0 {
@@ -64,7 +64,7 @@ func (t *csvTable) readEntries(lines *textLines, layout csvLayout, b *budget, in
 	if c.failed != nil {
 		c.statement.Cancelled = c.failed.entries(&c)
 	}
-	c.statement.Caveats = c.caveats()
+	c.statement.Caveats = c.caveatsOfSums()
 	into.Statements = append(into.Statements, c.statement)
 	return cmp.Or(c.checkDirections(), c.checkDistinct())
 }
@@ -82,7 +82,7 @@ func (c *csvEntries) add(row csvRow) error {
 // read appends the entry of a row, whose booking date is read by the function that is given.
 func (c *csvEntries) read(row csvRow, day func(csvRow, columnKey) (readings, error)) (err error) {
 	c.skipping = false
-	c.parts = partRows{}
+	c.partRows = 0
 	e := Entry{Line: row.line, Currency: c.layout.currency}
 	e.Name = field(c.cell(row, keyName))
 	e.Account = field(Compact(c.cell(row, keyAccount)))

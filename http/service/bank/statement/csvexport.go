@@ -22,7 +22,6 @@ func readExport(lines *textLines, head []textLine, o Options, b *budget, into *F
 	if err != nil {
 		return refuse(1, "%v", err)
 	}
-	layout.legacy = o.Legacy
 	for _, line := range head {
 		for _, separator := range []byte(csvSeparators) {
 			t := &csvTable{separator: separator, first: splitLine(line, separator)}

@@ -75,7 +75,7 @@ func (c *csvEntries) skip(row csvRow, status rowStatus) error {
 		c.statement.Pending++
 	}
 	c.noteUnbooked(row)
-	err := c.checkSkippedWidth(row, status)
+	err := c.checkWidth(row)
 	if err != nil {
 		return err
 	}
@@ -99,12 +99,9 @@ func (c *csvEntries) continueEntry(row csvRow) {
 	}
 	last := &c.statement.Entries[len(c.values)-1]
 	last.Text = c.text(row, last.Text)
-	if !c.addPart(row, last.Currency) {
-		return
-	}
-	c.parts.rows++
-	if c.parts.rows > 1 {
-		c.markBatch()
+	if c.hasUnnamedAmount(row) {
+		c.partRows++
+		last.Batch = c.partRows > 1
 	}
 }
 

@@ -40,9 +40,9 @@ func ownTable(line textLine, columns map[string]columnKey) *csvTable {
 func ownLayout(o Options) csvLayout {
 	given, err := parseColumns(o.Columns)
 	if err != nil || len(given.names) > 0 {
-		return csvLayout{own: true, legacy: o.Legacy}
+		return csvLayout{own: true}
 	}
-	return csvLayout{own: true, legacy: o.Legacy, noStatus: given.noStatus, statusWords: given.statusWords}
+	return csvLayout{own: true, noStatus: given.noStatus, statusWords: given.statusWords}
 }
 
 // reference returns the bank's id in a row, or nothing where it has none.

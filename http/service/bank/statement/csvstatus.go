@@ -139,10 +139,11 @@ func (c *csvEntries) checkBooked(row csvRow) error {
 			continue
 		}
 		cell := statusCell{line: row.line, column: at, word: shownStatus(row.at(at))}
-		if !c.mayAssumeBooked(row, at) {
+		address := c.addressAt(at)
+		if address == nil {
 			return c.unknownStatus(cell)
 		}
-		c.seenIn(at).assume(cell)
+		address.firstUnknown = cmp.Or(address.firstUnknown, &cell) // checkAddresses may still refuse it.
 	}
 	if c.status(row) == statusBooked {
 		return nil

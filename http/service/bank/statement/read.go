@@ -11,9 +11,6 @@ import (
 // Options say what a CSV file cannot say of itself. No other format heeds them.
 type Options struct {
 	Columns string // which column holds what, where the header does not tell
-	// Legacy reads the files that release 55a99afe has read rightly, although they leave a doubt for
-	// which they are refused otherwise. Statement.Caveats then say what was assumed.
-	Legacy bool
 }
 
 // Read recognises the format of a file by its content and reads all of it. It keeps the entries,

@@ -18,11 +18,9 @@
 // counts as part of an address, unless it holds a pending or failed status. A column of statuses that
 // is named as the direction needs no booked= for its values.
 //
-// A ledger that began before release 0.3 reads a CSV file leniently, and the notes of the import say what was assumed. It
-// needs no status=none, and it books rows with an unknown or empty status, which booked=WORD and booked=(empty) make explicit.
-// If several rows with figures continue an entry and do not add up to it, such a ledger takes the entry for one payment. A
-// newer ledger takes it for a sum of several payments, which stays unmatched, unless the column of the figures is named as
-// text. No ledger books a row that is known to be pending or failed.
+// A file with an unknown or empty status is refused, unless booked=WORD, booked=(empty) or status=none explains it. If several
+// rows with figures continue an entry, the entry counts as a sum of several payments and stays unmatched, unless the column of
+// the figures is named as text.
 package statement
 
 import (
