@@ -13,7 +13,7 @@ import (
 )
 
 // bankLinesOf returns the statement lines that have booked an entry or are matched with it. A line that was cleared before
-// payment.TraceVersion has no trace, and is found through its transaction or its payment.
+// version 6 has no trace, and is found through its transaction or its payment.
 func bankLinesOf(r store.Reader, f *ledger.Fact) (described []ledgerchain.BankLine) {
 	height := f.Entry.Index + 1
 	lines := payment.TracedLines(r, height)

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/http/service/books"
@@ -79,7 +78,7 @@ func (a *account) add(r store.Reader, api string) {
 	a.ledger = ledgerOf(r, api)
 	a.imported = a.imported || payment.IntakeOf(r, api).Steps > 0
 	a.lastLine[api] = payment.IntakeOf(r, api).Lines
-	if fsm.BeganAt(r) < 2 {
+	if legacyMayLackLines(r) {
 		a.linesSince[api] = cmp.Or(payment.IntakeOf(r, api).Since, never)
 	}
 	for _, s := range payment.Statements(r, api) {

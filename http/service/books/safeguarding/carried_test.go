@@ -212,8 +212,8 @@ func TestACarriedBalanceShowsThatAConfirmedDepositWasNotAtTheBank(t *testing.T) 
 	d.Equal(*d.item(sunday).Shortfall, ledger.Amount(100))
 }
 
-func TestEachFormatSaysThatABalanceIsCarriedOverWhileVersion5IsInForce(t *testing.T) {
-	d := aevion(t, fsmtest.Options{Version: 5}, 0)
+func TestEachFormatSaysThatABalanceIsCarriedOver(t *testing.T) {
+	d := aevion(t, fsmtest.Options{}, 0)
 	d.on(monday)
 	d.take(d.api, onFriday, onMonday)
 	from := d.day(friday).String()

@@ -38,7 +38,7 @@ const (
 const uncoveredReason = "uncovered: customers are owed money in this currency that no bank statement or blockchain shows; run coffer books safeguarding"
 
 // NeedsCover reports whether what the payment APIs owe is checked even though no statement was ever imported.
-func NeedsCover(r store.Reader) bool { return store.VersionOf(r) >= 5 && !settings.Sandbox.Of(r) }
+func NeedsCover(r store.Reader) bool { return !settings.Sandbox.Of(r) }
 
 // balance is what is owed in one currency apart from blockchains, and what is held for it.
 type balance struct {

@@ -36,7 +36,7 @@ func TestTheNextStatementConfirmsACorrectionThatAddsACredit(t *testing.T) {
 	w.wantsAllSettled()
 }
 
-func TestTwoIssuesOfAStatementRaiseNoAlarmWhileVersion2IsInForce(t *testing.T) {
+func TestTwoIssuesOfAStatementFromVersion2RaiseAnAlarm(t *testing.T) {
 	d := aevion(t, fsmtest.Options{Version: 2}, 0)
 	d.books(1, 10_000, payment.Receipt{External: "in", Reference: d.reference})
 	d.state(0)
@@ -47,12 +47,8 @@ func TestTwoIssuesOfAStatementRaiseNoAlarmWhileVersion2IsInForce(t *testing.T) {
 		d.Bank.Read(func(v *store.View) { step.After = payment.IntakeOf(v, d.api).Steps })
 		bank.By(d.Bank, bank.Root, payment.RecordLines, step)
 	}
-	raised := func() int {
-		alarms, err := d.open().Alarms()
-		d.must(err)
-		return len(alarms)
-	}
-	d.Equal(raised(), 0)
-	bank.By(d.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 3})
-	d.Equal(raised(), 1)
+	bank.By(d.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
+	alarms, err := d.open().Alarms()
+	d.must(err)
+	d.Equal(len(alarms), 1)
 }

@@ -94,7 +94,6 @@ type Comparison struct {
 	accounts   []*account
 	moment     store.Time
 	calendar   ledger.Calendar
-	version    uint32
 	notCovered []string
 	needsCover bool
 }
@@ -123,7 +122,7 @@ func Open(ctx context.Context, v *store.View, reader fsm.Reader) (*Comparison, e
 
 // OpenFor is Open for some tenants, which share their bank accounts with no others. A ledger's name stands for all its bank accounts.
 func OpenFor(ctx context.Context, v *store.View, reader fsm.Reader, tenants ...string) (c *Comparison, err error) {
-	c = &Comparison{accounts: accountsOf(v, tenants), moment: v.Applied().Time, calendar: ledger.CalendarOf(v), version: store.VersionOf(v)}
+	c = &Comparison{accounts: accountsOf(v, tenants), moment: v.Applied().Time, calendar: ledger.CalendarOf(v)}
 	c.needsCover = NeedsCover(v)
 	for _, a := range c.accounts {
 		if a.books, err = books.OpenGroup(ctx, v, reader, a.apis...); err != nil {
@@ -291,9 +290,6 @@ func (all surveys) reasons() (map[string]string, error) {
 			reasons[currency] = reason
 		}
 	}
-	if all.version < shortfallVersion {
-		return reasons, nil
-	}
 	covers, err := all.covers()
 	if err != nil && !errors.Is(err, ledger.ErrOverflow) {
 		return nil, err
@@ -323,7 +319,7 @@ func (s *survey) statementReason(currency string) string {
 	switch {
 	case item.Differs() || s.err != nil:
 		return "the balance on the bank's statement differs from the books; run coffer books safeguarding --date " + s.day.String()
-	case s.version >= shortfallVersion && s.account.hasLowerIssue(closing{currency, s.day}):
+	case s.account.hasLowerIssue(closing{currency, s.day}):
 		return "the bank has issued its statement of " + s.day.String() + " with two different closing balances, and the lower one may be right; ask the bank, or import its next statement"
 	}
 	return ""

@@ -212,7 +212,7 @@ func TestWhatVersion1HasImportedIsAtTheBank(t *testing.T) {
 	open := d.payout()
 	d.As(bank.Root)
 	_ = fsmtest.Rejects(d.Machine, fsm.RaiseAlarm, fsm.AlarmChange{Kind: fsm.Safeguarding}, fsm.ErrUnknownAlarm)
-	fsmtest.Must(d.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
+	fsmtest.Must(d.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
 	d.AsNode(func() {
 		for ready := false; !ready; d.Bank.Read(func(v *store.View) { ready = ledger.Ready(v) }) {
 			fsmtest.Must(d.Machine, fsm.FillIndexes, fsm.Nothing{})

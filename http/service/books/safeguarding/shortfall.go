@@ -9,9 +9,6 @@ import (
 	"coffer/store"
 )
 
-// shortfallVersion is the state-machine version from which a shortfall raises the alarm.
-const shortfallVersion = 3
-
 // surveys are those of one bank account, by day. Each is made when it is first needed.
 type surveys struct {
 	*Comparison

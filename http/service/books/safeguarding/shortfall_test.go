@@ -206,14 +206,13 @@ func TestADebitThatIsTakenFromAPartnerCountsOnce(t *testing.T) {
 	d.lacks(0)
 }
 
-func TestAShortfallRaisesNoAlarmWhileVersion2IsInForce(t *testing.T) {
+func TestAShortfallFromVersion2RaisesAnAlarm(t *testing.T) {
 	d := aevion(t, fsmtest.Options{Version: 2}, 0)
 	d.books(1, 10_000, payment.Receipt{External: "in", Reference: d.reference})
 	d.books(1, -30, payment.Receipt{External: "fee"})
 	d.state(1)
-	d.Equal([]any{*d.item(1).ShortfallNow, d.shortfallAlarmIsUp()}, []any{ledger.Amount(30), false})
-	bank.By(d.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 3})
-	d.Equal(d.shortfallAlarmIsUp(), true)
+	bank.By(d.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
+	d.Equal([]any{*d.item(1).ShortfallNow, d.shortfallAlarmIsUp()}, []any{ledger.Amount(30), true})
 }
 
 func TestTheReportNamesTheLedgersThatItDoesNotCover(t *testing.T) {
