@@ -29,6 +29,7 @@ type platform struct {
 	post     *smtptest.Server
 	client   *client
 	ada, bob string // tokens: she administers the platform, he owns each customer
+	amy      string // the token of a second administrator, who confirms him
 }
 
 func newPlatform(t *testing.T, chain *gethtest.Chain, nodes int, variables ...string) *platform {
@@ -41,8 +42,8 @@ func newPlatform(t *testing.T, chain *gethtest.Chain, nodes int, variables ...st
 		"AUTH_JWT_SECRET=token-key-of-the-platform-of-payouts", "VEILNETX_SALT=chain-salt-of-the-platform-of-payouts",
 		"COFFER_DATA_KEY=data-key-of-the-platform-of-payouts", "COFFER_CHAIN_KEY=" + chainKey, "COFFER_PROBATION=100ms",
 		"SMTP_HOST=" + mailHost, "SMTP_PORT=" + mailPort, "SMTP_FROM=no-reply@example.org", "AEVION_WEBHOOK_ALLOW_PRIVATE=1",
-		"MYPAYVERSE_ADMIN_EMAILS=ada@example.org", "MYPAYVERSE_RATE_LIMIT_PER_MIN=0", "MYPAYVERSE_SYNC_WAIT=0", "COFFER_CHAIN_POLL=100ms",
-		"MYPAYVERSE_REQUIRE_MFA=0", "MYPAYVERSE_INDEPENDENT_APPROVAL=0", "COFFER_GUARD_LEVEL=5", // its two people have passwords alone, and she lets him in
+		"MYPAYVERSE_ADMIN_EMAILS=ada@example.org,amy@example.org", "MYPAYVERSE_RATE_LIMIT_PER_MIN=0", "MYPAYVERSE_SYNC_WAIT=0", "COFFER_CHAIN_POLL=100ms",
+		"MYPAYVERSE_REQUIRE_MFA=0", "MYPAYVERSE_INDEPENDENT_APPROVAL=0", // its people have passwords alone
 	}, variables...)...)
 	mustRun(t, "init", "--data-dir", filepath.Join(p.dir, "n1"))
 	p.production = true
@@ -56,7 +57,7 @@ func newPlatform(t *testing.T, chain *gethtest.Chain, nodes int, variables ...st
 	if joined != nil {
 		p.Promote(joined...)
 	}
-	p.ada, p.bob = p.signUp("ada@example.org"), p.signUp("bob@example.org")
+	p.ada, p.amy, p.bob = p.signUp("ada@example.org"), p.signUp("amy@example.org"), p.signUp("bob@example.org")
 	return p
 }
 

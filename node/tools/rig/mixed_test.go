@@ -16,10 +16,10 @@ import (
 )
 
 // previousRelease is the commit that make previous builds.
-const previousRelease = "6d008242"
+const previousRelease = "0c8e5bb7"
 
 // previousVersion is the state-machine version of that release.
-const previousVersion = 5
+const previousVersion = 6
 
 // release is one of the two programs of a mixed cluster.
 type release struct {
@@ -83,6 +83,7 @@ func mixReleases(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int
 	l.height = l.Head(c.Leader()).Height // the filler's transfers are not those of the load
 
 	m.exchangeStates(t, f, m.previous, m.current)
+	m.weakenGuards()
 	m.exchangeStates(t, f, m.current, m.previous)
 	m.upgradeAndReturn(count)
 	m.agree()
@@ -93,6 +94,24 @@ func mixReleases(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int
 	m.agree()
 	m.joinTooOld()
 	m.startOutdated(outdated)
+}
+
+// weakenGuards lets a node of the previous release lower the guard level and turn the switches off. The new program knows
+// none of these settings, but must apply the changes and what follows from them in the same way.
+func (m *mixed) weakenGuards() {
+	n := m.Nodes[slices.IndexFunc(m.Nodes, func(n *Node) bool { return m.releaseOf(n) == m.previous })]
+	set := func(name, value string) {
+		mustRunProgram(m.t, n.program, "settings", "set", "--data-dir", n.Dir, name, value)
+	}
+	set("COFFER_GUARD_LEVEL", "4")
+	set("COFFER_PAYOUTS_WITHOUT_ADDRESS", "1")
+	for _, name := range []string{
+		"COFFER_PAUSE_EXPORTS", "COFFER_CHECK_PAYOUTS", "COFFER_DUAL_CONTROL_STRICT", "COFFER_DUAL_CONTROL_KEYS", "COFFER_STRICT_SCOPES",
+		"COFFER_STRICT_SCREENING", "COFFER_OIDC_TWO_FACTORS", "QASH_CHECK_ENTRIES", "VIRTUOZ_BRANCH_AFTER_RESTORE", "VIRTUOZ_REQUIRE_ACCOUNT_KEY",
+	} {
+		set(name, "0")
+	}
+	m.agree()
 }
 
 // upgradeAndReturn changes the release of random nodes, count times in each direction.

@@ -89,7 +89,7 @@ func (m *mixed) countInstall(n *Node, held uint64, from release) {
 }
 
 // restore takes a backup of a node under load. The other release verifies and restores it,
-// and serves the same chain.
+// and serves the same chain. The new program finalizes the upgrade when it starts, after which only it reads the directory.
 func (m *mixed) restore(source *Node, by release) {
 	path := filepath.Join(m.dir, "backup")
 	m.gracefully(func() { mustRunProgram(m.t, source.program, "backup", "create", "--data-dir", source.Dir, path) })
@@ -97,12 +97,16 @@ func (m *mixed) restore(source *Node, by release) {
 	n := &Node{ID: "restored", Dir: filepath.Join(m.dir, "r"), HTTP: m.address(249), t: m.t, verb: "serve", env: m.env, program: by.program}
 	defer n.Kill()
 	mustRunProgram(m.t, by.program, "backup", "restore", "--data-dir", n.Dir, path)
+	m.verifyWithBoth(n)
 	n.Start()
+	if status := statusOf(m.t, n); status.MachineVersion != status.NewestMachineVersion {
+		m.t.Errorf("seed %d: %s serves a restored backup at version %d", m.load.Seed, by.name, status.MachineVersion)
+	}
 	if head := m.load.Head(n); !report.Verified || head.Height != report.Entries || head.Hash != report.Head {
 		m.t.Errorf("seed %d: %s has restored a chain that ends with %+v from the backup %+v", m.load.Seed, by.name, head, report)
 	}
 	n.Stop()
-	m.verifyWithBoth(n)
+	mustRunProgram(m.t, by.program, "verify", "--data-dir", n.Dir)
 	check(m.t, errors.Join(os.RemoveAll(n.Dir), os.Remove(path)))
 	m.load.Tally("backups of "+m.releaseOf(source).name+" restored by "+by.name, 1)
 }

@@ -200,14 +200,13 @@ func TestAJoinTokenAloneYieldsNoSigningKeyAndOutlastsAFailedJoin(t *testing.T) {
 	}
 }
 
-func TestAFindingChangesTheExitCodeOnlyAtGuardLevel5AndNeverReadiness(t *testing.T) {
+func TestAFindingChangesTheExitCodeAndNeverReadiness(t *testing.T) {
 	t.Parallel()
 	a := newInstallation(t, "a", false).up().machines[0]
 	check(t, os.WriteFile(a.home+"/etc/data", []byte(datadir.RandomHex(32)), 0o600))
 	a.expect(1, "PROBLEM a: The node would fail to restart", "status")
 	a.call("/readyz", "", "")
-	a.must("settings", "set", "COFFER_GUARD_LEVEL", "4")
-	a.expect(0, `"well": false`, "status", "--json")
+	a.expect(1, `"well": false`, "status", "--json")
 	a.install(a.dir + "/site/a")
 	check(t, os.Truncate(a.home+"/etc/api.crt", int64(len(a.read(a.home+"/etc/api.crt"))-200)))
 	Eventually(t, "the certificate is refused", func() bool { return bytes.Contains(a.read(a.home+"/log"), []byte("cut off or damaged")) })
@@ -217,7 +216,7 @@ func TestAFindingChangesTheExitCodeOnlyAtGuardLevel5AndNeverReadiness(t *testing
 	check(t, os.RemoveAll(a.home+"/backups"))
 	a.restart()
 	a.await("Fix the scheduled backups")
-	a.expect(0, "The node's scheduled backups have a problem", "status")
+	a.expect(1, "The node's scheduled backups have a problem", "status")
 	check(t, os.Mkdir(a.home+"/backups", 0o700))
 	a.awaitWell()
 
