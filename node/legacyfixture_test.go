@@ -21,6 +21,9 @@ import (
 	"testing"
 	"time"
 
+	"coffer/fsm"
+	coffer "coffer/http"
+	"coffer/http/admin"
 	"coffer/node/command/operator"
 	"coffer/node/offline"
 )
@@ -155,12 +158,23 @@ func (l *legacyNode) upgrade(t testing.TB, dir string, change ...func(*offline.U
 	return said.String(), err
 }
 
-// start starts a node in that environment. All its settings are those of the state.
+// start starts a node in that environment, and waits until it is ready. All its settings are those of the state. A node
+// that begins an epoch has finalized the upgrade by itself. Any other must serve nothing until its operator does so.
 func (l *legacyNode) start(t testing.TB, dir string) (*hosted, *client) {
 	t.Helper()
 	h := mustHost(t, dir, func(c *Config) { succeed(t, c.Complete(l.mode, l.lookup)) })
 	c := newClient(h.URL())
 	t.Cleanup(c.close)
+	if h.dir.Identity.Epoch == nil {
+		if r, err := c.do("GET", "/api/veilnetx-ledger/chain/head", "", "", nil); err != nil || r.status != http.StatusServiceUnavailable {
+			t.Errorf("before finalizing, the API answers %d %s: %v", r.status, r.body, err)
+		}
+		succeed(t, operator.NewOperator(dir).FinalizeUpgrade(t.Context(), admin.Finalize{Version: fsm.NewestVersion}))
+	}
+	if version := h.machine.Version(); version != fsm.NewestVersion {
+		t.Fatalf("version %d is in force", version)
+	}
+	eventually(t, "the node is ready", func() bool { return len(h.Reasons(coffer.RoleAny)) == 0 })
 	return h, c
 }
 

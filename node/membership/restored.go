@@ -50,6 +50,7 @@ func (m *Manager) FinalizeRestored(ctx context.Context, before func(*store.View)
 	if err != nil {
 		return fmt.Errorf("finalize the upgrade of the restored data: %w", err)
 	}
+	m.Logger.Info("the upgrade of the restored data is finalized", "version", fsm.NewestVersion)
 	return nil
 }
 

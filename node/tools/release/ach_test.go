@@ -42,7 +42,7 @@ func TestACHPayoutsGoOnAfterAnUpgrade(t *testing.T) {
 	eachSiteFromVersion5(t, func(t *testing.T, folder string) {
 		n := serveSite(t, folder)
 		sent := string(read(t, filepath.Join(folder, siteACHFixture)))
-		n.program.run("cluster", "finalize-upgrade")
+		n.finalize()
 
 		next := string(n.program.run("payment", "export", "--tenant", "pay", "--format", "nacha"))
 		if got, want := profileOf(next), profileOf(sent); got != want {

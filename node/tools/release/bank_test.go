@@ -17,7 +17,7 @@ func TestStatementsThatAReleaseImportedCountOnce(t *testing.T) {
 		folder := filepath.Dir(path)
 		dir := unpack(t, filepath.Join(folder, "stopped.tar.gz"))
 		p := programFor(t, folder).with("COFFER_DATA_DIR=" + dir)
-		s := p.start("serve", dir)
+		s := p.serveRelease(folder, dir)
 		defer s.stop()
 		books := func() string {
 			waiting := p.run("payment", "waiting", "--tenant", "qash")
@@ -33,8 +33,10 @@ func TestStatementsThatAReleaseImportedCountOnce(t *testing.T) {
 				t.Errorf("%s a second import changes the books:\n%s", when, diff)
 			}
 		}
-		importAgain("before finalizing")
-		p.run("cluster", "finalize-upgrade")
+		if isServed(t, folder) {
+			importAgain("before finalizing")
+			p.finalize(s, dir)
+		}
 		importAgain("after finalizing")
 	})
 }
@@ -46,9 +48,9 @@ func TestStaffOfSingleSignOnKeepNameAndRoles(t *testing.T) {
 		folder := filepath.Dir(path)
 		dir := unpack(t, filepath.Join(folder, "stopped.tar.gz"))
 		p := programFor(t, folder).with("COFFER_DATA_DIR=" + dir)
-		s := p.start("serve", dir)
+		s := p.serveRelease(folder, dir)
 		defer s.stop()
-		p.run("cluster", "finalize-upgrade")
+		p.finalize(s, dir)
 		for tenant, role := range map[string]string{"aevion": "qpaynet-admin", "virtuoz": "admin"} {
 			users := string(p.run("user", "list", "--tenant", tenant))
 			listed := false

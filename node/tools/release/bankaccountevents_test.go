@@ -25,12 +25,8 @@ func TestEventsNameABankAccountOnlyFromTheUpgradeOn(t *testing.T) {
 	orderAtMain := func(reference string) call {
 		return ledgerCall("POST", "/payouts", strings.Replace(payoutOrder(reference, 1), `"payee"`, named+`,"payee"`, 1))
 	}
-	expect(orderAtMain("before"), http.StatusConflict, `"code":"upgrade_not_finalized"`, 1)
-	expect(ledgerCall("POST", "/payouts", payoutOrder("before", 1)), http.StatusCreated, named, 1)
-	expect(events, http.StatusOK, named, 0)
-
-	n.program.run("cluster", "finalize-upgrade")
-	expect(orderAtMain("before"), http.StatusOK, named, 1)
+	recorded := ledgerCall("POST", "/payouts", strings.Replace(payoutOrder("submitted", 200), `"payee"`, named+`,"payee"`, 1))
+	expect(recorded, http.StatusOK, named, 1)
 	expect(events, http.StatusOK, named, 0)
 	expect(orderAtMain("after"), http.StatusCreated, named, 1)
 	expect(events, http.StatusOK, named, 1)

@@ -89,8 +89,10 @@ func TestTheHistoryOfEachReleaseIsReportedAndClosed(t *testing.T) {
 		t.Run(release, func(t *testing.T) {
 			t.Parallel()
 			p, dir := prepare(t)
-			s := p.with("COFFER_TIMEZONE=Asia/Almaty", "COFFER_CHECKPOINT_INTERVAL=10ms").start("serve", dir)
-			if p.run("cluster", "finalize-upgrade"); release == "8e3049b" { // It has signed no checkpoints.
+			s := p.with("COFFER_TIMEZONE=Asia/Almaty", "COFFER_CHECKPOINT_INTERVAL=10ms").startUnserved(dir)
+			s.expectNothingServed()
+			p.finalize(s, dir)
+			if release == "8e3049b" { // It has signed no checkpoints.
 				p.run("audit", "make-keys")
 			}
 			s.await(regexp.MustCompile(`settings changed to the environment's.*(COFFER_TIMEZONE)`))

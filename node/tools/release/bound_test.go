@@ -45,23 +45,40 @@ type boundNode struct {
 	exchanges   []exchange
 }
 
+// serveBound returns a ready node. The upgrade is finalized only if the release's data is not served otherwise.
 func serveBound(t *testing.T, path string) *boundNode {
+	n := unpackBound(t, path)
+	n.runOn(n.program.serveRelease(n.folder, n.dir))
+	return n
+}
+
+// unpackBound returns a node that is not started yet.
+func unpackBound(t *testing.T, path string) *boundNode {
 	n := &boundNode{folder: filepath.Dir(path), dir: unpack(t, path)}
 	recorded := decode[boundAnswers](t, read(t, filepath.Join(n.folder, boundAnswersFixture)))
 	n.program = boundProgram(t, n.folder, n.dir)
-	n.server = n.program.start("serve", n.dir)
-	n.kept = recorded.Kept
+	n.server = &server{t: t, kept: recorded.Kept}
 	n.exchanges = recorded.Exchanges
 	return n
 }
 
-// aroundFinalizing runs a step before and after the upgrade is finalized. Each time the ledger
-// must then answer as it did under the release.
+// runOn makes further calls go to another process, with the members that earlier calls have kept.
+func (n *boundNode) runOn(s *server) {
+	s.kept = n.kept
+	n.server = s
+}
+
+func (n *boundNode) finalize() { n.program.finalize(n.server, n.dir) }
+
+// aroundFinalizing runs a step after the upgrade is finalized, and also before if the release's data is served then.
+// Each time the ledger must then answer as it did under the release.
 func (n *boundNode) aroundFinalizing(step func()) {
-	step()
-	n.compare(n.exchanges)
-	n.t.Log("the upgrade is finalized now")
-	n.program.run("cluster", "finalize-upgrade")
+	if isServed(n.t, n.folder) {
+		step()
+		n.compare(n.exchanges)
+		n.t.Log("the upgrade is finalized now")
+		n.finalize()
+	}
 	step()
 	n.compare(n.exchanges)
 }

@@ -36,17 +36,26 @@ func (s *server) ask(c call) answer {
 // serveAndCompare starts coffer serve on a directory, repeats the calls that the
 // release has answered, and verifies the directory afterwards. The calls read from
 // all five APIs with old credentials, repeat an idempotency key, and make a new transfer.
-// Further steps run on the started node, before the calls.
 func (p program) serveAndCompare(folder, dir string) {
 	p.t.Helper()
-	s := p.start("serve", dir)
+	p.compareAndVerify(p.serveRelease(folder, dir), folder, dir)
+}
+
+// compareAndVerify is serveAndCompare for a node that is ready.
+func (p program) compareAndVerify(s *server, folder, dir string) {
+	p.t.Helper()
 	s.compare(answersOf(p.t, folder))
 	s.stop()
 	p.run("verify", "--data-dir", dir)
 }
 
+// answersOf returns what a node must answer that serves the data of a release.
 func answersOf(t *testing.T, folder string) []exchange {
-	return decode[[]exchange](t, read(t, filepath.Join(folder, "answers.json.gz")))
+	answers := decode[[]exchange](t, read(t, filepath.Join(folder, "answers.json.gz")))
+	if version := versionOf(t, folder); version >= 2 && version < 5 { // Their fixtures have an erased payment.
+		expectErasureEntry(t, answers)
+	}
+	return answers
 }
 
 // compare repeats calls, and fails for each member of their answers that is gone or changed.
@@ -105,22 +114,13 @@ func TestAKilledDirectoryHasEverything(t *testing.T) {
 func TestAFinalizedDirectoryHasEverything(t *testing.T) {
 	eachWithData(t, func(t *testing.T, folder string) {
 		dir := unpack(t, filepath.Join(folder, "stopped.tar.gz"))
-		p := programFor(t, folder)
-		operator := p.with("COFFER_DATA_DIR="+dir, "COFFER_REASON=all-nodes-are-upgraded")
-		s := p.start("serve", dir)
-		answers := answersOf(t, folder)
-		if versionOf(t, folder) < fsm.NewestVersion {
-			operator.run("cluster", "finalize-upgrade")
-			if record := operator.run("audit", "list"); !finalized.Match(record) {
-				t.Errorf("the record of operators has no upgrade with its reason:\n%s", record)
-			}
+		p := programFor(t, folder).with("COFFER_DATA_DIR="+dir, "COFFER_REASON=all-nodes-are-upgraded")
+		s := p.serveRelease(folder, dir)
+		p.finalize(s, dir)
+		if record := p.run("audit", "list"); versionOf(t, folder) < fsm.NewestVersion && !finalized.Match(record) {
+			t.Errorf("the record of operators has no upgrade with its reason:\n%s", record)
 		}
-		if version := versionOf(t, folder); version >= 2 && version < 5 { // Their fixtures have an erased payment.
-			expectErasureEntry(t, answers)
-		}
-		s.compare(answers)
-		s.stop()
-		p.run("verify", "--data-dir", dir)
+		p.compareAndVerify(s, folder, dir)
 	})
 }
 
@@ -157,7 +157,7 @@ func TestARestoredBackupHasEverything(t *testing.T) {
 		dir := filepath.Join(shortDir(t), "restored")
 		p := programFor(t, folder)
 		p.run("backup", "restore", unpackBackup(t, folder), "--data-dir", dir)
-		p.serveAndCompare(folder, dir)
+		p.compareAndVerify(p.startRestored(dir), folder, dir)
 	})
 }
 

@@ -74,9 +74,8 @@ func TestAnExportGivesTheBooksOfItsNode(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(releases, "b52b99c")
 	p, dir := stoppedNode(t)
-	s := p.start("serve", dir)
+	s := p.serveRelease(folder, dir)
 	defer s.stop()
-	p.run("cluster", "finalize-upgrade")
 	awaitBooks := func() {
 		for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); {
 			if _, err := p.try("books", "trial-balance"); err == nil { // Each try waits a second for the index.

@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -42,7 +41,7 @@ func stoppedNode(t *testing.T) (p program, dir string) {
 func TestServeLeavesFinalizingToTheOperator(t *testing.T) {
 	t.Parallel()
 	p, dir := stoppedNode(t)
-	s := p.start("serve", dir)
+	s := p.startUnserved(dir)
 	// A sole node that logged a version which it cannot run would never start again.
 	if code, text := p.refusal("cluster", "finalize-upgrade", strconv.Itoa(fsm.NewestVersion+1)); code != exit.ExitRefused || !strings.Contains(text, "Leave the number out") ||
 		!strings.Contains(text, "member_too_old") {
@@ -51,7 +50,7 @@ func TestServeLeavesFinalizingToTheOperator(t *testing.T) {
 	if code, text := p.refusal("cluster", "finalize-upgrade", "0"); code != exit.ExitUsage {
 		t.Errorf("version 0 ends with %d: %s", code, text)
 	}
-	if status := string(p.run("cluster", "status")); !strings.Contains(status, "version 1 is in force") || !strings.Contains(status, "coffer cluster finalize-upgrade") {
+	if status := string(p.run("cluster", "status")); !strings.Contains(status, "version 1 is in force") || !strings.Contains(status, finalizeCommand) {
 		t.Errorf("the status does not remind the operator:\n%s", status)
 	}
 	for _, want := range []string{"is in force\n", "is in force already\n"} {
@@ -62,22 +61,17 @@ func TestServeLeavesFinalizingToTheOperator(t *testing.T) {
 	s.stop()
 }
 
-func TestTheVariableOfANewSettingTakesEffectAtFinalizing(t *testing.T) {
+func TestTheVariableOfANewSettingTakesEffectBeforeTheNodeIsReady(t *testing.T) {
 	t.Parallel()
-	const given, other = "MYPAYVERSE_REQUIRE_MFA", "MYPAYVERSE_INDEPENDENT_APPROVAL"
+	const name = "COFFER_TIMEZONE"
 	p, dir := stoppedNode(t)
-	s := p.with(given+"=1").start("serve", dir)
-	alarms := func() string {
-		out, _ := p.try("alarm", "list") // The output counts, whatever the exit code.
-		return string(out)
+	s := p.with(name + "=Asia/Almaty").startUnserved(dir)
+	if got := string(p.run("settings", "get", name)); strings.Contains(got, "Almaty") {
+		t.Errorf("before finalizing, the setting is %s", got)
 	}
-	if got := alarms(); !strings.Contains(got, given) || !strings.Contains(got, other) {
-		t.Errorf("before finalizing both guards are off, but the alarms are:\n%s", got)
-	}
-	p.run("cluster", "finalize-upgrade")
-	s.await(regexp.MustCompile(`settings changed to the environment's.*(` + given + `)`))
-	if got := alarms(); strings.Contains(got, given) || !strings.Contains(got, other) {
-		t.Errorf("only %s is still off, but the alarms are:\n%s", other, got)
+	p.finalize(s, dir)
+	if got := string(p.run("settings", "get", name)); !strings.Contains(got, "Almaty") {
+		t.Errorf("after finalizing, the setting is %s", got)
 	}
 	s.stop()
 }

@@ -23,8 +23,23 @@ func TestATakeOverFromAnOffsiteStoreHasEverything(t *testing.T) {
 		// The archive begins empty, so its files must come from the store too.
 		p := programFor(t, folder).with("COFFER_ARCHIVE_DIR=" + shortDir(t))
 		p.run("backup", "restore", "file://"+unpack(t, path), "--data-dir", dir, "--take-over")
-		p.serveAndCompare(folder, dir)
+		p.compareAndVerify(p.startRestored(dir), folder, dir)
 	})
+}
+
+func TestACompleteMoveLeavesFinalizingToTheOperator(t *testing.T) {
+	t.Parallel()
+	folder := filepath.Join(releases, "6d008242")
+	store := "file://" + unpack(t, filepath.Join(folder, offsiteFixture))
+	p := programFor(t, folder)
+	old := p.startUnserved(unpack(t, filepath.Join(folder, "stopped.tar.gz")), "--offsite", store)
+	dir := filepath.Join(shortDir(t), "moved")
+	report, said := p.tell("backup", "restore", store, "--data-dir", dir, "--take-over")
+	if member(t, report, "complete") != "true" || !strings.Contains(said, finalizeCommand) {
+		t.Fatalf("the move reports %s, and says:\n%s", report, said)
+	}
+	old.stop()
+	p.serveAndCompare(folder, dir)
 }
 
 func TestAnUpgradedNodeGoesOnWithItsOffsiteStore(t *testing.T) {
@@ -34,8 +49,8 @@ func TestAnUpgradedNodeGoesOnWithItsOffsiteStore(t *testing.T) {
 		store := "file://" + unpack(t, path)
 		dir := unpack(t, filepath.Join(folder, "stopped.tar.gz"))
 		p := programFor(t, folder)
-		s := p.start("serve", dir, "--offsite", store)
-		p.run("cluster", "finalize-upgrade", "--data-dir", dir)
+		s := p.serveRelease(folder, dir, "--offsite", store)
+		p.finalize(s, dir)
 		s.kept["KEY"] = strings.TrimSpace(string(p.run("ledger", "create", "shop", "--data-dir", dir)))
 		_, header := s.send(call{Request: "POST /ledger/v1/accounts", Header: bearer("KEY"), Body: `{"name":"bank","type":"asset","currency":"EUR"}`})
 		written := header.Get("Coffer-Index")

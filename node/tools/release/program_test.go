@@ -89,6 +89,19 @@ func (p program) run(arguments ...string) []byte {
 	return out
 }
 
+// tell runs a command that must exit with 0. It returns its standard output, and what it tells its operator as one line.
+func (p program) tell(arguments ...string) (out []byte, said string) {
+	p.t.Helper()
+	var messages bytes.Buffer
+	command := p.command(arguments)
+	command.Stderr = &messages
+	out, err := command.Output()
+	if err != nil {
+		p.t.Fatalf("coffer %v: %v\n%s", arguments, err, &messages)
+	}
+	return out, strings.Join(strings.Fields(messages.String()), " ")
+}
+
 // server is a running node.
 type server struct {
 	t       *testing.T
@@ -106,6 +119,14 @@ var readyLine = regexp.MustCompile(`"msg":"ready","url":"([^"]+)"`)
 // start runs serve or dev on a directory and waits until the node is ready.
 func (p program) start(verb, dir string, flags ...string) *server {
 	p.t.Helper()
+	s := p.launch(verb, dir, flags...)
+	s.url = s.await(readyLine)
+	return s
+}
+
+// launch is start without the wait.
+func (p program) launch(verb, dir string, flags ...string) *server {
+	p.t.Helper()
 	s := &server{t: p.t, output: filepath.Join(p.t.TempDir(), "output"), ended: make(chan struct{}), kept: map[string]string{}}
 	output, err := os.Create(s.output)
 	check(p.t, err)
@@ -118,7 +139,6 @@ func (p program) start(verb, dir string, flags ...string) *server {
 		close(s.ended)
 	}()
 	p.t.Cleanup(s.kill)
-	s.url = s.await(readyLine)
 	return s
 }
 

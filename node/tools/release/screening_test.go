@@ -57,10 +57,8 @@ func (n *boundNode) expectNewHit() {
 // clearOpenCase starts the stopped node in development mode, where one operator can decide.
 // The decision must lift the stop of its own party, and no other.
 func (n *boundNode) clearOpenCase() {
-	kept := n.kept
-	n.server = n.program.with("AEVION_ENV=development").start("dev", n.dir)
-	n.kept = kept
-	n.program.with("COFFER_REASON=It is another person").run("screening", "case", "decide", kept["CASE_open"], "clear")
+	n.runOn(n.program.with("AEVION_ENV=development").start("dev", n.dir))
+	n.program.with("COFFER_REASON=It is another person").run("screening", "case", "decide", n.kept["CASE_open"], "clear")
 	n.send(forcedDebit("customers:open"))
 	n.expectStop("customers:blocked")
 	n.stop()

@@ -10,6 +10,7 @@ import (
 	"net/http/cookiejar"
 	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
 	"time"
 )
@@ -44,9 +45,13 @@ func siteProgram(t *testing.T, home string) program {
 	)
 }
 
+// startedLine is what a node says once it is ready, or knows that it does not serve its data.
+var startedLine = regexp.MustCompile(`"msg":"(?:ready|this node serves nothing yet[^"]*)","url":"([^"]+)"`)
+
 // startSite runs the node with a clock that begins at an instant, because requests and certificates expire.
 func startSite(p program, home string, at time.Time) *server {
-	s := p.with("COFFER_TEST_CLOCK_OFFSET="+time.Until(at).String()).start("serve", filepath.Join(home, "data"))
+	s := p.with("COFFER_TEST_CLOCK_OFFSET="+time.Until(at).String()).launch("serve", filepath.Join(home, "data"))
+	s.url = s.await(startedLine)
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(read(p.t, filepath.Join(home, "site", "ca.pem")))
 	jar, err := cookiejar.New(nil)
@@ -56,8 +61,18 @@ func startSite(p program, home string, at time.Time) *server {
 	return s
 }
 
-// serveSite starts today's program on a copy of a release's site, a minute after its recording.
+// serveSite returns a ready node on a release's site. The upgrade is finalized only if its data is not served otherwise.
 func serveSite(t *testing.T, folder string) *boundNode {
+	n := launchSite(t, folder)
+	if !isServed(t, folder) {
+		n.expectNothingServed()
+		n.finalize()
+	}
+	return n
+}
+
+// launchSite starts today's program on a copy of a release's site, a minute after its recording.
+func launchSite(t *testing.T, folder string) *boundNode {
 	home := shortDir(t)
 	n := &boundNode{folder: folder, dir: filepath.Join(home, "data"), program: siteProgram(t, home)}
 	check(t, os.Rename(unpack(t, filepath.Join(folder, siteDataFixture)), n.dir))

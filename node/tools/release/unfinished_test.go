@@ -46,15 +46,19 @@ func TestUnfinishedWorkGoesOnAfterAnUpgrade(t *testing.T) {
 	})
 }
 
-func TestASecondOperatorApprovesAfterAnUpgrade(t *testing.T) {
-	t.Parallel()
+func skipUnlessOperatorsCanLogIn(t *testing.T) {
 	_, err := program{t: t}.loggedIn(1).try("version")
 	if err != nil {
 		t.Skip("only root can log in as two operators")
 	}
+}
+
+func TestASecondOperatorApprovesAfterAnUpgrade(t *testing.T) {
+	t.Parallel()
+	skipUnlessOperatorsCanLogIn(t)
 	eachFixture(t, siteDataFixture, func(t *testing.T, path string) {
 		n := serveSite(t, filepath.Dir(path))
-		n.program.run("cluster", "finalize-upgrade")
+		n.finalize()
 		n.program.loggedIn(1).refusal("approval", "approve", n.kept["APPROVAL"])
 		n.program.loggedIn(2).run("approval", "approve", n.kept["APPROVAL"])
 		n.expectSaid("777", "settings", "get", "QPAYNET_FEE_PPM")
