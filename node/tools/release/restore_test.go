@@ -44,8 +44,8 @@ func unpackWeakest(t *testing.T, further ...string) *boundNode {
 func (p program) startRestored(dir string, flags ...string) *server {
 	p.t.Helper()
 	s := p.start("serve", dir, flags...)
-	if plan := p.run("cluster", "finalize-upgrade", "--dry-run", "--json", "--data-dir", dir); member(p.t, plan, "inForce") != strconv.Itoa(fsm.NewestVersion) {
-		p.t.Errorf("the restored node has not finalized its upgrade: %s", plan)
+	if said := string(p.run("cluster", "finalize-upgrade", "--data-dir", dir)); !strings.HasSuffix(said, "is in force already\n") {
+		p.t.Errorf("the restored node had not finalized its upgrade: %s", said)
 	}
 	return s
 }
