@@ -25,8 +25,13 @@ func payCall(method, path, body string) call {
 	return call{Request: method + " /ledger/v1" + path, Header: bearer("PAY"), Body: body}
 }
 
-// importBAI2 imports a file with one entry for the ledger pay. Its day is written as YYMMDD.
+// importBAI2 imports a file of bai2File.
 func importBAI2(p program, day, typeCode string, cents int, reference, text string) {
+	p.run("payment", "import", "--tenant", "pay", bai2File(p.t, day, typeCode, cents, reference, text))
+}
+
+// bai2File writes a file with one entry for the ledger pay, and returns its path. Its day is written as YYMMDD.
+func bai2File(t *testing.T, day, typeCode string, cents int, reference, text string) string {
 	file := strings.Join([]string{
 		"01," + achRouting + ",PAY," + day + ",0600,1,,,2/",
 		"02,PAY," + achRouting + ",1," + day + ",,USD,2/",
@@ -34,7 +39,7 @@ func importBAI2(p program, day, typeCode string, cents int, reference, text stri
 		fmt.Sprintf("16,%s,%d,Z,%s,,%s", typeCode, cents, reference, text),
 		fmt.Sprintf("49,%d,3/\n98,%[1]d,1,5/\n99,%[1]d,1,7/\n", cents),
 	}, "\n")
-	p.run("payment", "import", "--tenant", "pay", tempFile(p.t, "bank.bai", file))
+	return tempFile(t, "bank.bai", file)
 }
 
 func TestACHPayoutsGoOnAfterAnUpgrade(t *testing.T) {
@@ -52,7 +57,7 @@ func TestACHPayoutsGoOnAfterAnUpgrade(t *testing.T) {
 			t.Errorf("the trace number %s does not follow %s", firstTrace(next), firstTrace(sent))
 		}
 
-		importBAI2(n.program, effectiveDay(sent), "466", 2500, "OUT-1", "ACH SETTLEMENT")
+		n.program.importAsTwo("pay", bai2File(t, effectiveDay(sent), "466", 2500, "OUT-1", "ACH SETTLEMENT"))
 		n.compare([]exchange{
 			{call: payCall("GET", "/payouts/$ACH_SENT", ""), Answer: answer{"status": "settled", "traceNumber": firstTrace(sent)}},
 			{call: payCall("GET", "/payouts/$ACH_NEXT", ""), Answer: answer{"status": "submitted", "traceNumber": firstTrace(next)}},

@@ -114,9 +114,14 @@ func payoutOrder(reference string, amountMinor int) string {
 		reference, amountMinor, payeeIBAN)
 }
 
+// boundStatement returns an MT940 file of the bound ledger's bank account with these lines.
+func (s *server) boundStatement(lines ...string) string {
+	return s.expand(":20:RENT\n:25:" + boundIBAN + "\n" + strings.Join(lines, "\n") + "\n-\n")
+}
+
 // importBoundStatement imports an MT940 file with these lines, and returns its text.
 func importBoundStatement(p program, s *server, lines ...string) string {
-	text := s.expand(":20:RENT\n:25:" + boundIBAN + "\n" + strings.Join(lines, "\n") + "\n-\n")
+	text := s.boundStatement(lines...)
 	p.run("payment", "import", "--tenant", "rent", tempFile(p.t, "bank.sta", text))
 	return text
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/node/tools/rig"
 )
 
 // exchange is a call with what the release answered to it. The answer lacks the
@@ -38,22 +39,36 @@ func (s *server) ask(c call) answer {
 // all five APIs with old credentials, repeat an idempotency key, and make a new transfer.
 func (p program) serveAndCompare(folder, dir string) {
 	p.t.Helper()
-	p.compareAndVerify(p.serveRelease(folder, dir), folder, dir)
+	p.compareAndVerify(p.serveRelease(folder, dir), dir, answersOf(p.t, folder, true))
 }
 
-// compareAndVerify is serveAndCompare for a node that is ready.
-func (p program) compareAndVerify(s *server, folder, dir string) {
+// serveRestoredAndCompare is serveAndCompare after a restore. Such a node signs no checkpoint until an operator begins a new origin.
+func (p program) serveRestoredAndCompare(folder, dir string) {
 	p.t.Helper()
-	s.compare(answersOf(p.t, folder))
+	p.compareAndVerify(p.startRestored(dir), dir, answersOf(p.t, folder, false))
+}
+
+// compareAndVerify first waits for the work that an upgrade leaves to the background: new indexes, and the next checkpoint.
+func (p program) compareAndVerify(s *server, dir string, answers []exchange) {
+	p.t.Helper()
+	rig.Eventually(p.t, "the new indexes are filled", func() bool {
+		return !strings.Contains(string(p.run("cluster", "status", "--data-dir", dir)), "being built")
+	})
+	for _, e := range answers {
+		if size, isSigned := e.Answer["checkpointSize"]; isSigned {
+			rig.Eventually(p.t, "the checkpoint has the size "+size, func() bool { return s.ask(e.call)["checkpointSize"] == size })
+		}
+	}
+	s.compare(answers)
 	s.stop()
 	p.run("verify", "--data-dir", dir)
 }
 
-// answersOf returns what a node must answer that serves the data of a release.
-func answersOf(t *testing.T, folder string) []exchange {
+// answersOf returns what a node must answer that serves the data of a release, and may sign checkpoints or not.
+func answersOf(t *testing.T, folder string, signs bool) []exchange {
 	answers := decode[[]exchange](t, read(t, filepath.Join(folder, "answers.json.gz")))
 	if version := versionOf(t, folder); version >= 2 && version < 5 { // Their fixtures have an erased payment.
-		expectErasureEntry(t, answers)
+		expectErasureEntry(t, answers, signs)
 	}
 	return answers
 }
@@ -120,17 +135,20 @@ func TestAFinalizedDirectoryHasEverything(t *testing.T) {
 		if record := p.run("audit", "list"); versionOf(t, folder) < fsm.NewestVersion && !finalized.Match(record) {
 			t.Errorf("the record of operators has no upgrade with its reason:\n%s", record)
 		}
-		p.compareAndVerify(s, folder, dir)
+		p.compareAndVerify(s, dir, answersOf(t, folder, true))
 	})
 }
 
 // expectErasureEntry moves the chain's head in a release's answers by the one entry in which version 5 records earlier erasures.
-func expectErasureEntry(t *testing.T, answers []exchange) {
+func expectErasureEntry(t *testing.T, answers []exchange, signs bool) {
 	for _, e := range answers {
 		if !strings.HasPrefix(e.Request, "GET /api/veilnetx-ledger/chain/") {
 			continue
 		}
 		for name, value := range e.Answer {
+			if name == "checkpointSize" && !signs {
+				continue
+			}
 			switch name {
 			case "hash", "headHash", "rootHash":
 				delete(e.Answer, name)
@@ -157,7 +175,7 @@ func TestARestoredBackupHasEverything(t *testing.T) {
 		dir := filepath.Join(shortDir(t), "restored")
 		p := programFor(t, folder)
 		p.run("backup", "restore", unpackBackup(t, folder), "--data-dir", dir)
-		p.compareAndVerify(p.startRestored(dir), folder, dir)
+		p.serveRestoredAndCompare(folder, dir)
 	})
 }
 

@@ -60,7 +60,8 @@ func bookOnLedgerAPI(p program, s *server) {
 	}
 }
 
-// payTokensOut repeats the release's payout of MyPayVerse as a new one.
+// payTokensOut repeats the release's payout of MyPayVerse as a new one. Version 1 did not note that two
+// administrators have issued the key, so this payout waits for an approval, and no token leaves the hot wallet.
 func payTokensOut(t *testing.T, s *server, folder string) {
 	for _, e := range decode[[]exchange](t, read(t, filepath.Join(folder, "answers.json.gz"))) {
 		if strings.HasSuffix(e.Request, "/WithdrawAsset") {
@@ -112,7 +113,7 @@ func TestAnExportGivesTheBooksOfItsNode(t *testing.T) {
 			tokens[account] = row[6]
 		}
 	}
-	if diff := cmp.Diff(map[string]string{"settlement:TOKEN:hot": "0.000000", "settlement:TEST:hot": "-999900.000000"}, tokens); diff != "" || len(ledgers) != 6 {
+	if diff := cmp.Diff(map[string]string{"settlement:TOKEN:hot": "0.000000", "settlement:TEST:hot": "-999950.000000"}, tokens); diff != "" || len(ledgers) != 6 {
 		t.Errorf("the ledgers are %v, want one of each API; the tokens:\n%s", ledgers, diff)
 	}
 }

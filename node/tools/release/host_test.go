@@ -18,6 +18,7 @@ func (p program) host(dir string) (running *node.Node, stop func()) {
 		DataDir: dir, HTTPAddr: "127.0.0.1:0", Isolated: true, Version: "test", FlushBytes: 1 << 20, LogBudget: 1 << 30,
 		Logger: slog.New(slog.DiscardHandler),
 	}
+	_, config.TrustProxy = p.lookup("AEVION_TRUST_PROXY") // The command line reads this variable, as that of a flag.
 	check(p.t, config.Complete(settings.Production, p.lookup))
 	running, err := node.Start(p.t.Context(), config)
 	check(p.t, err)

@@ -23,7 +23,7 @@ func TestATakeOverFromAnOffsiteStoreHasEverything(t *testing.T) {
 		// The archive begins empty, so its files must come from the store too.
 		p := programFor(t, folder).with("COFFER_ARCHIVE_DIR=" + shortDir(t))
 		p.run("backup", "restore", "file://"+unpack(t, path), "--data-dir", dir, "--take-over")
-		p.compareAndVerify(p.startRestored(dir), folder, dir)
+		p.serveRestoredAndCompare(folder, dir)
 	})
 }
 

@@ -39,6 +39,10 @@ const archiveFixture = "archive.tar.gz"
 // and with a copy of its archive.
 func programFor(t *testing.T, folder string) program {
 	p := program{t: t, environment: readLines(t, filepath.Join(folder, "environment.txt"))}
+	if filepath.Base(folder) == "b52b99c" {
+		// Its answers show strangers the neighbors of an entry and the newest entry. From version 7 on, an operator must choose that.
+		p = p.with("COFFER_PRIVATE_LEDGER=0")
+	}
 	archive := filepath.Join(folder, archiveFixture)
 	if _, err := os.Stat(archive); err != nil {
 		return p

@@ -30,7 +30,7 @@ func unpackWeakest(t *testing.T, further ...string) *boundNode {
 	n := unpackBound(t, filepath.Join(releases, "0c8e5bb7", boundFixture))
 	running, stop := n.program.host(n.dir)
 	defer stop()
-	operator := fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "root"}}
+	operator := fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "root", From: "ann@bank"}}
 	for _, setting := range slices.Concat(weakestSettings, further) {
 		name, text, _ := strings.Cut(setting, "=")
 		update := settings.Update{By: "root", Changes: []settings.Change{{Name: name, Text: text}}}

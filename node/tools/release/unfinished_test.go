@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/http"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -39,8 +40,8 @@ func TestUnfinishedWorkGoesOnAfterAnUpgrade(t *testing.T) {
 			n.expectSaid(n.kept["APPROVAL"], "approval", "list")
 		})
 		n.approveAsStaff()
-		n.settleDoubtedPayout()
 		n.openBackupWithRecoveryFolder()
+		n.settleDoubtedPayout()
 		n.stop()
 		n.program.run("verify", "--data-dir", n.dir)
 	})
@@ -52,6 +53,16 @@ func skipUnlessOperatorsCanLogIn(t *testing.T) {
 		t.Skip("only root can log in as two operators")
 	}
 }
+
+// importAsTwo imports a statement at a site. Its release let one operator do so despite dual control, which version 7 does not.
+func (p program) importAsTwo(ledger, path string) {
+	p.t.Helper()
+	skipUnlessOperatorsCanLogIn(p.t)
+	_, said := p.loggedIn(1).refusal("payment", "import", "--ledger", ledger, path)
+	p.loggedIn(2).run("approval", "approve", approvalID.FindString(said))
+}
+
+var approvalID = regexp.MustCompile(`apr_\w+`)
 
 func TestASecondOperatorApprovesAfterAnUpgrade(t *testing.T) {
 	t.Parallel()
@@ -102,7 +113,10 @@ func (n *boundNode) approveAsStaff() {
 	credit.Header = n.enterVaultsPay("operator", vaultsPaySecret)
 	n.expectRefused(credit)
 	credit.Header = n.enterVaultsPay("$CLIENT", "$CLIENT_SECRET")
-	n.compare([]exchange{{call: credit, Answer: answer{"data.status": "APPROVED"}}})
+	// The first credential has issued the second one, so since version 7 they count as one, and staff must decide.
+	if status, body, _ := n.try(credit); status != http.StatusConflict || member(n.t, body, "type") != "SECOND_PERSON_REQUIRED" {
+		n.t.Errorf("the second credential's approval answers %d: %s", status, body)
+	}
 
 	n.expect("/accounts/customers:blocked", answer{"balance": "10090"})
 	n.enterConsole("abe")
@@ -112,9 +126,10 @@ func (n *boundNode) approveAsStaff() {
 
 // settleDoubtedPayout lets the bank pay what it had called a duplicate.
 func (n *boundNode) settleDoubtedPayout() {
-	importBoundStatement(n.program, n.server, ":28C:2", ":60F:C251201EUR300,00",
+	statement := n.boundStatement(":28C:2", ":60F:C251201EUR300,00",
 		":61:251202D5,00NTRFNONREF//OUT-1", ":86:EREF+$PAYOUT",
 		":62F:C251202EUR295,00")
+	n.program.importAsTwo("rent", tempFile(n.t, "bank.sta", statement))
 	n.expect("/payouts/po_$PAYOUT", answer{"status": "settled"})
 	n.expect("/accounts/customers:ann", answer{"balance": "9500", "held": "0"})
 	rig.Eventually(n.t, "the doubt ends", func() bool { return !strings.Contains(n.said("alarm", "list"), "payout_in_doubt") })
