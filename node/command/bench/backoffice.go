@@ -78,7 +78,7 @@ func (b *bank) fillBackOffice(ctx context.Context) error {
 // enrolCustomers uses VaultsPay, whose customers have names but no passwords to hash. The newest one also gets a card.
 func (b *bank) enrolCustomers(ctx context.Context, count int) error {
 	app := &issuer{bank: b}
-	if err := app.errands(ctx, 1, func(e *errand, _ int) { app.logIn(e) }); err != nil {
+	if err := app.errands(ctx, 1, func(e *errand, _ int) { app.logIn(e, firstCredential) }); err != nil {
 		return err
 	}
 	err := app.errands(ctx, count, func(e *errand, i int) {

@@ -83,8 +83,7 @@
 //   - Single postings without reference, description or metadata.
 //   - The processor time of the goroutine that applies the log, from a profile of the node under batches.
 //   - Card authorizations with TLS: 2,000 a second beside as many transfers, and then 500 of each. A latency counts from when
-//     its request was due, so a p50 of seconds means that the machine cannot keep the rate. From here on the guard level
-//     is 5, which needs no staff to approve the credential for cards.
+//     its request was due, so a p50 of seconds means that the machine cannot keep the rate.
 //   - The time until the node is ready after kill -9. It is the median of --kills kills, each after a random 10 to 30 % of
 //     --duration under batches. It ends when /readyz succeeds, the chain is long enough for all acknowledged postings, and a new
 //     posting is booked. The files stay in the system's cache.

@@ -64,10 +64,27 @@ func (app *issuer) errands(ctx context.Context, times int, do func(e *errand, i 
 	})
 }
 
-func newIssuer(ctx context.Context, b *bank) (*issuer, error) {
+// credential is what an app logs in with.
+type credential struct{ ClientID, ClientSecret string }
+
+// firstCredential may do everything in development mode only.
+var firstCredential = credential{clientID, clientSecret}
+
+// newCredential lets the first credential create one for all the work of an issuer. In production, staff would have to approve it.
+func newCredential(ctx context.Context, b *bank) (created credential, err error) {
+	app := &issuer{bank: b}
+	err = app.errands(ctx, 1, func(e *errand, _ int) {
+		app.logIn(e, firstCredential)
+		e.token = app.token
+		e.call("POST", "/as/api/v1/credentials", object{"name": "bench", "scopes": []string{"issuing", "reveal", "kyc", "treasury", "network"}}, &created)
+	})
+	return created, err
+}
+
+func newIssuer(ctx context.Context, b *bank, as credential) (*issuer, error) {
 	users := max(1, b.Wallets/cardsPerUser)
 	app := &issuer{bank: b, cards: make([]issuedCard, users*cardsPerUser)}
-	if err := app.errands(ctx, 1, func(e *errand, _ int) { app.logIn(e) }); err != nil {
+	if err := app.errands(ctx, 1, func(e *errand, _ int) { app.logIn(e, as) }); err != nil {
 		return nil, err
 	}
 	return app, app.errands(ctx, users, func(e *errand, i int) {
@@ -80,13 +97,13 @@ func newIssuer(ctx context.Context, b *bank) (*issuer, error) {
 	})
 }
 
-func (app *issuer) logIn(e *errand) {
+func (app *issuer) logIn(e *errand, as credential) {
 	var told struct {
 		AccessToken string
 		PublicKey   []byte
 	}
 	e.call("GET", "/as/api/v1/encryption-key", nil, &told)
-	e.call("POST", "/as/api/v1/saas-login", object{"clientId": clientID, "clientSecret": clientSecret}, &told)
+	e.call("POST", "/as/api/v1/saas-login", object{"clientId": as.ClientID, "clientSecret": as.ClientSecret}, &told)
 	key, err := x509.ParsePKIXPublicKey(told.PublicKey)
 	if e.err = cmp.Or(e.err, err); e.err == nil {
 		app.token, app.publicKey = told.AccessToken, key.(*rsa.PublicKey)

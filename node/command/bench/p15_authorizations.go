@@ -21,7 +21,7 @@ import (
 // hold is durable before the answer. Targets: 3,000/s alone; p99 of 100 ms at 500/s beside
 // as many transfers; 250 us more for an encrypted call, or 10 ms if its key needs RSA.
 var authorizations = benchmark{id: "P15", environment: issuerEnvironment, measure: func(ctx context.Context, b *bank) ([]figure, error) {
-	app, err := newIssuer(ctx, b)
+	app, err := newIssuer(ctx, b, firstCredential)
 	if err != nil {
 		return nil, err
 	}

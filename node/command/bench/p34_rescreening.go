@@ -58,7 +58,7 @@ func (b *bank) rescreenWithout(ctx context.Context, leader *node, checked int) (
 // enrolNamed uses VaultsPay, whose customers have names but no passwords to hash.
 func (b *bank) enrolNamed(ctx context.Context, count int) error {
 	app := &issuer{bank: b}
-	if err := app.errands(ctx, 1, func(e *errand, _ int) { app.logIn(e) }); err != nil {
+	if err := app.errands(ctx, 1, func(e *errand, _ int) { app.logIn(e, firstCredential) }); err != nil {
 		return err
 	}
 	return app.errands(ctx, count, func(e *errand, i int) {
