@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import { promisify } from 'node:util';
 import { Client, pinBlock, seal, signed } from './client.mjs';
 import { app, cards, colleague, has, network, pay, production, purchase, receive, refused, reveal, until, visitor } from './partner.mjs';
+import * as staff from './staff.mjs';
 
 const inbox = await receive({}, () => ({}));
 const bureau = await colleague('fulfilment');
@@ -42,9 +43,8 @@ async function customer() {
 async function funding() {
   if (production) {
     const { id } = await app.post('/be/api/v1/bank-entries', { type: 'CREDIT', accountId, amount: 100000, currencyCode: 'AED', bankReference: 'line-1' });
-    const approve = who => who.post(`/be/api/v1/bank-entries/${id}/decision`, { status: 'APPROVED' });
-    await refused(1205, approve(app));
-    await approve(await colleague('treasury'));
+    await refused(1205, app.post(`/be/api/v1/bank-entries/${id}/decision`, { status: 'APPROVED' }));
+    await staff.approve();
   }
   const simulated = app.post('/sim/api/v1/account-funding', { accountId, amount: 100000, reference: 'line-1' });
   await (production ? refused(1004, simulated) : simulated);

@@ -10,6 +10,7 @@ import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 import { Client, signed } from './client.mjs';
+import * as staff from './staff.mjs';
 
 const { env } = process;
 export const production = env.URL.startsWith('https:');
@@ -21,11 +22,25 @@ function witness(path, answer) {
 
 const plain = new Client({ url: env.URL, app: 17, witness });
 export const visitor = production ? await plain.encrypted() : plain;
-export const app = await visitor.login({ clientId: env.VAULTSPAY_CLIENT_ID, clientSecret: env.VAULTSPAY_CLIENT_SECRET });
-export const colleague = async scope => visitor.login(await app.post('/as/api/v1/credentials', { name: scope, scopes: [scope] }));
+export const refused = (code, call) => assert.rejects(call, { code });
+
+// The first credential only creates the others. In production, staff approve each one that can move money.
+const first = await visitor.login({ clientId: env.VAULTSPAY_CLIENT_ID, clientSecret: env.VAULTSPAY_CLIENT_SECRET });
+const spending = ['issuing', 'transfer', 'reveal', 'cardpage', 'fulfilment', 'network'];
+if (production) await staff.invite();
+
+export async function colleague(...scopes) {
+  const create = () => first.post('/as/api/v1/credentials', { name: scopes[0], scopes });
+  if (production && scopes.some(scope => spending.includes(scope))) {
+    await refused(1205, create());
+    await staff.approve();
+  }
+  return visitor.login(await create());
+}
+
+export const app = await colleague('issuing', 'transfer', 'reveal', 'cardpage', 'treasury', 'admin');
 export const network = await colleague('network');
 
-export const refused = (code, call) => assert.rejects(call, { code });
 export const has = (object, members) => assert.deepEqual(object, { ...object, ...members });
 
 export async function until(holds) {
