@@ -84,6 +84,7 @@ type Config struct {
 	EagerRuns   bool              `kong:"-"` // for tests: even a small ledger has sorted runs
 	File        string            `kong:"-"` // path of the configuration file; empty for none
 	Warnings    []string          `kong:"-"` // about the file and the variables, for the log
+	Strays      []string          `kong:"-"` // what is wrong with each unknown variable; only Reread sets it
 	// IsBackupRateGiven says that BackupRate is the operator's choice and not the default.
 	IsBackupRateGiven bool `kong:"-"`
 	// Clock decides every date and expiry (see package clock), and peers compare theirs with it; time.Now when nil.

@@ -31,6 +31,9 @@ func (c *checkup) examineNextStart(ctx context.Context, r *findings.Report) *Con
 	if next.Reread != nil {
 		next, err = next.Reread()
 	}
+	for _, stray := range next.Strays {
+		r.Say(findings.Variable, "The node ignores a variable. "+stray)
+	}
 	if err == nil {
 		err = predictStart(ctx, n, &next)
 	}

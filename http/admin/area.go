@@ -129,6 +129,7 @@ func codes() api.Codes {
 		"not_permitted":        {Status: http.StatusForbidden, Message: "Only operators may do this."},
 	}
 	maps.Copy(all, clusterCodes)
+	maps.Copy(all, finalizeCodes)
 	maps.Copy(all, sealCodes)
 	maps.Copy(all, userCodes)
 	maps.Copy(all, signerCodes)
@@ -209,8 +210,11 @@ func (a *area) hidden(ctx context.Context, wanted Change) (settings.Change, erro
 	given := wanted.Name
 	wanted.Name = settings.PresentName(given)
 	s, known := settings.Find(wanted.Name)
-	if wanted.Value == nil || !known {
-		return settings.Change{Name: wanted.Name, Reset: wanted.Value == nil}, nil // the command refuses unknown names
+	if !known { // The command knows more names than these while it must apply the log as the release before did.
+		return settings.Change{}, settings.ErrUnknown.With(fsm.Text("name", wanted.Name))
+	}
+	if wanted.Value == nil {
+		return settings.Change{Name: wanted.Name, Reset: true}, nil
 	}
 	text, err := a.Canonical(s, *wanted.Value)
 	if err = cmp.Or(err, s.CheckNew(text)); err != nil {

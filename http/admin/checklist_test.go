@@ -35,22 +35,3 @@ func TestTheChecklistAsksForAHostNameWhileTwoAPIsShareTheLogin(t *testing.T) {
 		})
 	}
 }
-
-func TestTheChecklistNamesHowOneEmployeeOfAServedAPICanTakeMoney(t *testing.T) {
-	b := bank.New(t, fsmtest.Options{})
-	b.Set(settings.Surfaces.Name, "ledger,qash")
-	holes := func() (texts []string) {
-		b.Read(func(v *store.View) {
-			for _, todo := range checklist(v, NodeOverview{}, nil) {
-				if todo.Name == "one-employee" {
-					texts = append(texts, todo.Text)
-				}
-			}
-		})
-		return texts
-	}
-	b.Set(settings.LegacyGuardLevel.Name, "5")
-	b.Equal(holes(), []string{"Below guard level 6, one member of Qash's staff can issue a key for a partner, and pay out its users' money with that key."})
-	b.Set(settings.LegacyGuardLevel.Name, "6")
-	b.Equal(holes(), []string(nil))
-}

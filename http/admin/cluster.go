@@ -72,8 +72,9 @@ func (a *area) clusterRoutes() []api.Route {
 		change("demote", "Take a node's vote away"),
 		change("remove", "Remove a node for good"),
 		api.Post("/cluster/transfer", a.transfer, api.Spec{Summary: "Let another voter lead", Auth: auth, Rejections: changeRejections}),
+		api.Get("/cluster/upgrade", a.planUpgrade, api.Spec{Summary: "What finalizing the upgrade would change", Auth: auth}),
 		api.Post("/cluster/finalize-upgrade", a.finalize, api.Spec{
-			Summary: "Put a state-machine version in force for good", Auth: auth, Rejections: fsm.FinalizeUpgrade.Rejects.And(errStranded),
+			Summary: "Put a state-machine version in force for good", Auth: auth, Rejections: fsm.FinalizeUpgrade.Rejects.And(errStranded, errLockout),
 		}),
 		api.Get("/alarms", a.alarms, api.Spec{Summary: "What is raised", Auth: auth, Read: fsm.Stale}),
 		api.Post("/alarms/disarm", a.disarm, api.Spec{
@@ -173,21 +174,6 @@ func (a *area) transfer(c *api.Call, in Transfer) (api.Empty, error) {
 	err := a.Cluster.Transfer(c, in.Node)
 	a.note(c, "transfer", in.Node, err)
 	return api.Empty{}, err
-}
-
-// Finalize names a state-machine version.
-type Finalize struct {
-	Version int64 `json:"version" validate:"min=1,max=4294967295"`
-	Strand  bool  `json:"strand,omitzero" doc:"Finalizes even if no pain.001 takes some payouts afterwards"`
-}
-
-func (a *area) finalize(c *api.Call, in Finalize) (api.Empty, error) {
-	if !in.Strand {
-		if err := a.checkNotStranded(c, uint32(in.Version)); err != nil {
-			return api.Empty{}, err
-		}
-	}
-	return api.Empty{}, a.Cluster.Finalize(c, uint32(in.Version))
 }
 
 // Alarm is one alarm as it stands.

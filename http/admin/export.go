@@ -25,7 +25,6 @@ var exportCodes = api.Codes{
 	payment.ErrMayBeDebited.Code: {Message: "The payout was not failed, because its money may have left."},
 	payment.ErrNotRequeued.Code:  {Message: "The batch was not requeued:"},
 	payment.ErrRequeued.Code:     {Message: "This batch cannot be written again, because its payouts were requeued and leave in another batch. To make a new batch, export without --batch."},
-	errStranded.Code:             {Message: "The upgrade was not finalized, because some payouts could no longer be exported as pain.001 afterwards. Export or reject them first, or add --strand-payouts to finalize anyway."},
 	errSent.Code:                 {Status: http.StatusUnprocessableEntity, Message: "Payout exports were not resumed:"},
 }
 

@@ -4,7 +4,6 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/settings"
-	"coffer/store"
 )
 
 // legacyCheck is a safety check that could be off before version 7.
@@ -71,7 +70,7 @@ var legacyChecks = []legacyCheck{
 func (u upgrade) waitingChecks() []SafetyCheck {
 	checks := []SafetyCheck{}
 	for _, check := range legacyChecks {
-		isServed := check.api == "" || settings.Serves(u.view, check.api)
+		isServed := check.api == "" || u.serves(check.api)
 		if isServed && check.waits(u) {
 			checks = append(checks, SafetyCheck{API: check.api, Text: check.text})
 		}
@@ -101,17 +100,18 @@ func staffActAlone(u upgrade) bool {
 // newDefault stands for a setting that is 0 only because its safe default does not apply yet. A value that an operator has
 // chosen stays.
 func newDefault(s *settings.Setting) func(upgrade) bool {
-	return func(u upgrade) bool { return s.Text(u.view) == "0" && u.valueAfter(s) != "0" }
+	return func(u upgrade) bool { return !s.IsSet(u.view) && s.Text(u.view) == "0" && u.valueAfter(s) != "0" }
 }
 
 // valueAfter returns the value that a setting has once the upgrade is finalized.
 func (u upgrade) valueAfter(s *settings.Setting) string {
+	text, isConfigured := u.configured.Text(s.Name)
+	isGuarded := settings.DualControl.Of(u.view) && s.Danger() != "" // No variable changes such a setting.
+	if isConfigured && !isGuarded {
+		return text
+	}
 	if s.IsSet(u.view) {
 		return s.Text(u.view)
-	}
-	text, isConfigured := u.configured.Text(s.Name)
-	if isConfigured && s.Since() > store.VersionOf(u.view) {
-		return text
 	}
 	return s.NewestDefault(settings.Mode.Of(u.view))
 }

@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 
@@ -221,11 +220,6 @@ func (a *area) takeFromLink(c *api.Call, b link.Batch, epoch uint32) (warning st
 		}
 	case b.Number != 0 && !b.WrittenOut:
 		_, err = link.NoteCopy.Submit(c.Aside(), a.Proposer, numbered)
-		// The note only keeps a batch from counting as sent exactly once. No batch from before version 5 counts as that, so
-		// nothing is lost if the command is not available yet.
-		if errors.Is(err, fsm.ErrNotFinalized) {
-			err = nil
-		}
 	}
 	switch {
 	case err != nil || b.Number == 0:

@@ -7,7 +7,6 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/screening"
-	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/store"
 )
@@ -15,7 +14,7 @@ import (
 // Overview summarizes the health of a cluster, as one of its nodes sees it. Its lists are never null in JSON.
 type Overview struct {
 	Well      bool        `json:"well" doc:"No alarm is raised, a node leads, and there are no findings"`
-	Tolerated bool        `json:"tolerated,omitzero" doc:"Not all is well, but coffer status exits with 0 below guard level 5"`
+	Tolerated bool        `json:"tolerated,omitzero" doc:"Not all is well, but coffer status exits with 0 while the upgrade is not finalized"`
 	Time      api.Time    `json:"time" doc:"By the clock of the node"`
 	Node      Status      `json:"node"`
 	Members   []Member    `json:"members"`
@@ -128,11 +127,30 @@ func (a *area) overview(c *api.Call, _ api.Empty) (Overview, error) {
 		out.Links = linksIn(v)
 		out.Lists = listAges(v)
 		out.Todo = append(todo, checklist(v, own, members)...)
-		out.Well = out.Serves() && len(findings) == 0
-		out.Tolerated = out.Serves() && !out.Well && settings.WasBelowLevel(v, 5 /* StatusFails */)
+		out.judge(v)
 		return nil
 	})
 	return out, err
+}
+
+// judge adds what waits for an upgrade to the findings, and gives the verdict. Checks that wait are tolerated while the cluster
+// serves, so that a script can ask coffer status between the restarts of a rolling upgrade.
+func (o *Overview) judge(v *store.View) {
+	hasOtherFindings := len(o.Findings) > 0
+	if !o.IsOfRemovedNode() {
+		o.Findings = append(upgradeFindings(v), o.Findings...)
+	}
+	serves := o.Serves() && store.VersionOf(v) >= fsm.OldestServed
+	o.Well = serves && len(o.Findings) == 0
+	o.Tolerated = serves && !o.Well && (!hasOtherFindings || legacyToleratesFindings(v))
+}
+
+// RemovedFinding is the name of the finding that the cluster goes on without the node that was asked.
+const RemovedFinding = "removed"
+
+// IsOfRemovedNode reports whether the node that was asked has left the cluster, so that all else that it knows is old.
+func (o *Overview) IsOfRemovedNode() bool {
+	return len(o.Findings) == 1 && o.Findings[0].Name == RemovedFinding
 }
 
 func linksIn(r store.Reader) []LinkState {

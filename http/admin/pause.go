@@ -10,7 +10,6 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/product/virtuoz/funds"
-	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/service/bank/bankfile"
 	"coffer/store"
@@ -93,8 +92,8 @@ func checkPause(v *store.View, tenant string) error {
 }
 
 // restoreWarning returns a warning that the bank may have received payouts of a batch before a restore. It matters where
-// exports do not pause after a restore. Until exports are resumed, the first batch after the restore gets the warning, and so
-// does each later batch that has a payout from the backup.
+// a batch was made without a pause, as was possible before version 7. Until exports are resumed, the first batch after the
+// restore gets the warning, and so does each later batch that has a payout from the backup.
 func restoreWarning(v *store.View, tenant string, batch []bankfile.Payout) string {
 	restore := payment.RestoreOf(v, tenant)
 	if restore.Epoch == 0 || restore.Resumed {
@@ -111,10 +110,13 @@ func restoreWarning(v *store.View, tenant string, batch []bankfile.Payout) strin
 	if len(older) == 0 && restore.Exported {
 		return ""
 	}
-	return strings.Join([]string{
+	sentences := []string{
 		describeRestore(restore),
 		fmt.Sprintf("The bank may have received %d of these payouts before that restore or recovery.", len(older)),
 		"Before you send this file, compare it with all files sent since the backup, and remove the payouts that are already in them.",
-		"To pause exports after a restore instead, set " + settings.NeutralName(settings.LegacyPauseExports.Name) + " to 1.",
-	}, " ")
+	}
+	if legacyExportsAfterRestore(v) {
+		sentences = append(sentences, "Once the upgrade is finalized with coffer cluster finalize-upgrade, exports pause after a restore instead.")
+	}
+	return strings.Join(sentences, " ")
 }

@@ -1,14 +1,10 @@
 package admin
 
 import (
-	"fmt"
-
-	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/api/personal"
-	"coffer/http/service/bank/bankexport"
 	"coffer/http/service/bank/payee"
 	"coffer/store"
 )
@@ -57,21 +53,4 @@ func (a *area) supplyAddress(c *api.Call, in addressRequest) (LeftOutPayout, err
 	}
 	p, err := payment.SupplyAddress.Submit(c, a.Proposer, command)
 	return LeftOutPayout{ID: p.ID, Amount: p.Amount, Currency: p.Currency}, err
-}
-
-var errStranded = fsm.Reject(fsm.Conflict, "payouts_stranded")
-
-// checkNotStranded rejects finalizing an upgrade to version if some payouts can be exported now, but could no longer be
-// exported under the rules of that version.
-func (a *area) checkNotStranded(c *api.Call, version uint32) error {
-	return c.Read(func(v *store.View) error {
-		if version <= store.VersionOf(v) {
-			return nil
-		}
-		stranded := bankexport.Stranded(v, a.Personal)
-		if len(stranded) == 0 {
-			return nil
-		}
-		return errStranded.With(fsm.Text("reason", fmt.Sprintf("%s (%d in all)", bankexport.Causes(stranded), len(stranded))))
-	})
 }

@@ -1,11 +1,9 @@
 package admin
 
 import (
-	"errors"
 	"strings"
 	"unicode"
 
-	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/store"
@@ -35,12 +33,8 @@ func (a *area) requeueBatch(c *api.Call, in requeueRequest) (Batch, error) {
 	return Batch{Number: command.Number, Count: done.Count}, err
 }
 
-// noteRewrite records that an operator gets the file of a batch once more. No batch from before the command's version can be
-// requeued, so nothing is lost if the command is not available yet.
+// noteRewrite records that an operator gets the file of a batch once more.
 func (a *area) noteRewrite(c *api.Call, tenant string, number uint64) error {
 	_, err := payment.NoteRewrite.Submit(c.Aside(), a.Proposer, payment.BatchNumber{Tenant: tenant, Number: number})
-	if errors.Is(err, fsm.ErrNotFinalized) {
-		return nil
-	}
 	return err
 }

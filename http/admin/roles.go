@@ -21,9 +21,7 @@ func withRoleNames(c *api.Call, tenant string, err error) error {
 	unread := c.Read(func(v *store.View) error {
 		serves := settings.Served(settings.Surfaces.Of(v)).Has
 		for _, role := range identity.RelevantRoles(serves, identity.RoleNames(tenant)) {
-			if identity.RoleSince(role) <= store.VersionOf(v) {
-				names = append(names, identity.RoleNameIn(serves, role))
-			}
+			names = append(names, identity.RoleNameIn(serves, role))
 		}
 		return nil
 	})

@@ -37,7 +37,7 @@ func withOwn(recorded []settings.Configuration, own settings.Configuration) []se
 
 func undoneBy(v *store.View, configurations []settings.Configuration, changes []settings.Change) (warnings []string) {
 	for _, change := range changes {
-		s, _ := settings.Find(change.Name) // The command has already rejected unknown names.
+		s, _ := settings.Find(change.Name) // Unknown names have been refused already.
 		var nodes []string
 		for _, c := range configurations {
 			if c.Undoes(v, s) {

@@ -47,5 +47,15 @@ type upgrade struct {
 
 func (u upgrade) plan() UpgradePlan {
 	plan := UpgradePlan{InForce: store.VersionOf(u.view), Newest: fsm.NewestVersion, Checks: u.waitingChecks(), Obstacles: []Notice{}, Attention: []Notice{}}
+	if plan.InForce == plan.Newest {
+		return plan
+	}
+	for _, notice := range u.notices() {
+		if notice.Flag == "" {
+			plan.Attention = append(plan.Attention, notice)
+		} else {
+			plan.Obstacles = append(plan.Obstacles, notice)
+		}
+	}
 	return plan
 }

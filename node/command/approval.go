@@ -26,10 +26,8 @@ func (approvalCommand) Help() string {
 	return `The commands that need a second operator are listed in docs/operate/dual-control.md. The second operator may work on any
 voting node.
 
-Some commands need a second operator only while COFFER_DUAL_CONTROL_STRICT is 1, as it is in a new installation. These
-are payment import, payment dismiss, payment reopen and user resume. The same holds for user reset-password if the user
-has no role, and for user verify if the address is on no list of administrators. Verifying any address is dangerous
-because a verified address receives the payments that are sent to it.`
+They include payment import, payment dismiss, payment reopen, user resume, user reset-password and user verify.
+Verifying an address is dangerous because a verified address receives the payments that are sent to it.`
 }
 
 type approvalListCommand struct{}

@@ -61,8 +61,8 @@ accepts any certificate that fits its key.
 The alarm expiring is raised 30 days before a certificate or its issuer expires. For an API certificate that is valid
 for less than 120 days, it is raised when a quarter of that time is left. So a tool that renews it when a third is left
 causes no alarm. An OpenPGP key is watched only while a bank connection that uses it is running. A node logs an error
-instead of the alarm if it is a non-voting node, if no node leads, or if the upgrade that brought this alarm is not
-finalized. The metric coffer_cert_expiry_seconds shows the time that is left for both certificates.`
+instead of the alarm if it is a non-voting node, or if no node leads. The metric coffer_cert_expiry_seconds shows the time
+that is left for both certificates.`
 }
 
 func (r *certRenewCommand) Run(ctx context.Context, c *certCommand) error {

@@ -6,6 +6,8 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"coffer/fsm"
+	"coffer/http/admin"
 	"coffer/node/command/operator"
 	"coffer/node/display"
 	"coffer/store/visible"
@@ -27,7 +29,7 @@ type clusterCommand struct {
 	Demote   clusterChangeCommand   `cmd:"" help:"Make a voting node a non-voting node."`
 	Remove   clusterChangeCommand   `cmd:"" help:"Remove a node permanently. Its id cannot be used again."`
 	Transfer clusterTransferCommand `cmd:"" help:"Transfer leadership to another voting node."`
-	Finalize clusterFinalizeCommand `cmd:"" name:"finalize-upgrade" help:"Finish an upgrade by switching the cluster to the new state-machine version. This cannot be undone."`
+	Finalize clusterFinalizeCommand `cmd:"" name:"finalize-upgrade" help:"Finish an upgrade by switching the cluster to the new state-machine version, and list the safety checks that this switches on. It cannot be undone."`
 }
 
 type clusterStatusCommand struct {
@@ -87,10 +89,27 @@ func (t *clusterTransferCommand) Run(ctx context.Context, c *clusterCommand) err
 }
 
 type clusterFinalizeCommand struct {
-	Version *int64 `arg:"" optional:"" help:"State-machine version to switch to. Default: the newest that this program knows."`
-	Strand  bool   `name:"strand-payouts" help:"Finish the upgrade even if some queued payouts can no longer be exported in a pain.001 file afterwards."`
+	Version        *int64 `arg:"" optional:"" help:"State-machine version to switch to. Default: the newest that this program knows."`
+	DryRun         bool   `name:"dry-run" help:"Only list the safety checks, what needs attention and the obstacles. Change nothing."`
+	Strand         bool   `name:"strand-payouts" help:"Finish the upgrade even if some queued payouts can no longer be exported in a pain.001 file afterwards."`
+	AcceptLockouts bool   `name:"accept-lockouts" help:"Finish the upgrade even if staff or a program may be locked out afterwards. Give it once you have checked what the obstacle names."`
+	JSON           bool   `name:"json" help:"Print the lists checks, attention and obstacles as JSON."`
+}
+
+func (clusterFinalizeCommand) Help() string {
+	return `The list has the safety checks that were off in this installation, without those of APIs that COFFER_SURFACES leaves out.
+What needs attention changes how people or programs work, and stops nothing. An obstacle would strand a payout or could
+lock somebody out. The command then changes nothing, says what to do first, and exits with 3. So does --dry-run.
+
+The command also refuses while a node runs the old program or does not respond. A dry run does not check that, but
+coffer cluster status shows it. See docs/operate/upgrading.md.`
 }
 
 func (f *clusterFinalizeCommand) Run(ctx context.Context, c *clusterCommand) error {
-	return operator.FinalizeUpgrade(ctx, c.DataDir, f.Version, f.Strand, os.Stdout)
+	wanted := operator.Finalization{DryRun: f.DryRun, JSON: f.JSON}
+	wanted.Finalize = admin.Finalize{Version: fsm.NewestVersion, Strand: f.Strand, AcceptLockouts: f.AcceptLockouts}
+	if f.Version != nil {
+		wanted.Version = *f.Version
+	}
+	return operator.FinalizeUpgrade(ctx, c.DataDir, wanted, os.Stdout)
 }

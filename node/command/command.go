@@ -33,7 +33,7 @@ type program struct {
 	Serve  serveCommand  `cmd:"" topic:"Start a node" summary:"Run a node in production" help:"Run a node in production mode."`
 	Config configCommand `cmd:"" topic:"Start a node" summary:"Check a configuration" help:"Check the configuration of a node before it starts."`
 
-	Status statusCommand `cmd:"" topic:"Watch it" summary:"Show whether all is well" help:"Show on one screen whether all is well, and what production still lacks. The exit code is 1 if an alarm is raised or a voting node is missing (with the setting COFFER_GUARD_LEVEL at 5 or higher, for any problem), and 4 if the node is not running."`
+	Status statusCommand `cmd:"" topic:"Watch it" summary:"Show whether all is well" help:"Show on one screen whether all is well, and what production still lacks. The exit code is 1 for an alarm or any other problem, and 4 if the node is not running."`
 	Alarm  alarmCommand  `cmd:"" topic:"Watch it" summary:"List and clear alarms" help:"List and clear alarms."`
 	Watch  watchCommand  `cmd:"" topic:"Watch it" summary:"Show health and response times from outside" help:"Show health and response times of each API of running servers."`
 	Smoke  smokeCommand  `cmd:"" topic:"Watch it" summary:"Smoke-test each API of a running server" help:"Run a smoke test of each API of a running server."`

@@ -79,7 +79,7 @@ type ledgerKeyCreateCommand struct {
 func (ledgerKeyCreateCommand) Help() string {
 	return `A key with the scope bank can credit or debit any account, also with force, up to the amount of a statement line or of
 the payouts that the line ends. The accounts of customers other than those payouts' own move by the line's amount at
-most. While COFFER_STRICT_SCOPES is 1, a larger booking also needs the scope write.
+most. A larger booking also needs the scope write.
 
 Operators cannot create keys for the payment APIs.`
 }

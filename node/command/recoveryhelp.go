@@ -185,7 +185,7 @@ In a cluster, stop and compact one node at a time.`
 
 // Help says what a resumption records, and what is refused before it.
 func (paymentResumeCommand) Help() string {
-	return `Run this for each ledger with a bank account before you export, even if COFFER_PAUSE_EXPORTS is off. Leave out files that you never sent.
+	return `Run this for each ledger with a bank account before you export. Leave out files that you never sent.
 You can repeat the command with further files until the next export. See step 6 of docs/operate/disaster-recovery.md.
 
 If the ledger has several bank accounts, give the files of all of them. No bank account exports until all are resumed, because a payout that one

@@ -97,6 +97,7 @@ func (r *rereader) read() (node.Config, error) {
 		value, isSet := values[name]
 		return value, isSet
 	}
+	var written []string // every NAME=value, also those that a start skips
 	if r.path != "" {
 		file, err := variables.Read(r.path)
 		if r.wasUnreadable || r.bySystemd && errors.Is(err, fs.ErrPermission) {
@@ -107,6 +108,9 @@ func (r *rereader) read() (node.Config, error) {
 		}
 		if r.bySystemd {
 			file.Mistakes = append(file.Mistakes, file.SystemdDifferences()...)
+		}
+		for _, e := range file.Entries {
+			written = append(written, e.Name+"="+e.Value)
 		}
 		file.Resolve(r.names, lookup)
 		if len(file.Mistakes) > 0 {
@@ -120,6 +124,10 @@ func (r *rereader) read() (node.Config, error) {
 	if err == nil {
 		err = config.Complete(r.mode, lookup)
 	}
+	for name, value := range r.inherited {
+		written = append(written, name+"="+value)
+	}
+	config.Strays = slices.Compact(r.names.Strays(written))
 	return config, err
 }
 

@@ -48,12 +48,12 @@ func (screeningImportCommand) Help() string {
 Further rows with the same id add names, dates of birth and identifiers to that entry.
 
 OFAC's files have no date. They count as older, and need --older, if they repeat an earlier version or lack
-the list's highest entry. The setting COFFER_STRICT_SCREENING switches the check for older files on.
+the list's highest entry.
 
 Under dual control, a second operator must approve an import that needs --shrink or --older, or that changes the
 effect from stop to review. The same holds if more than 5 % of the entries are removed or lose their main name or an identifier.
 
-While COFFER_DUAL_CONTROL_STRICT is 1, an entry also counts as lost if a changed date of birth or type lets fewer
+An entry also counts as lost if a changed date of birth or type lets fewer
 names hit it, and the losses of successive imports add up. Once they exceed 5 % of the size that the list had when
 the count began, an import needs two operators. Their approval starts a new count.`
 }

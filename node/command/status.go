@@ -35,6 +35,9 @@ shown as PROBLEM. Such a finding raises no alarm and does not change /readyz. In
   - offsite: the node cannot use the offsite store, or the store is ten seconds behind or has no restore-tested backup.
   - removed: the cluster has gone on without this node.
   - former-node: a node from before a recovery is running.
+  - variable: the node's environment or configuration file has an unknown name that was probably meant for Coffer.
+  - upgrade: safety checks are off, or nothing is served, until coffer cluster finalize-upgrade has run. If the cluster
+    serves and this is the only finding, the exit code is 0, so that a rolling upgrade can go on.
   - unknown: the node has not responded within eight seconds, cannot read its configuration file, or has not verified
     state.db since its start.
 

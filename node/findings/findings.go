@@ -16,7 +16,7 @@ import (
 
 // The names of findings. Scripts rely on them, and the help of coffer status lists them.
 const (
-	Removed      = "removed"
+	Removed      = admin.RemovedFinding
 	Restart      = "restart"
 	Changed      = "changed"
 	Voters       = "voters"
@@ -28,6 +28,8 @@ const (
 	Credentials  = "credentials"
 	FormerNode   = "former-node"
 	Unknown      = "unknown"
+	Variable     = "variable"
+	Upgrade      = admin.UpgradeFinding
 )
 
 // Report is what a node has found out about itself. It holds no secret.

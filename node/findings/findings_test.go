@@ -25,7 +25,7 @@ func TestReportsAreCompared(t *testing.T) {
 		want   string
 	}{
 		"a sound cluster":       {func(*Answer) {}, "[]"},
-		"a peer of release 0.4": {func(c *Answer) { c.Report = Report{} }, "[]"},
+		"an empty report":       {func(c *Answer) { c.Report = Report{} }, "[]"},
 		"another secret":        {func(c *Answer) { c.Shared["KEY"] = "two" }, "[{disagreement  The nodes differ in KEY: a and b versus c."},
 		"two voters":            {func(c *Answer) { c.Voter = false }, "[{voters  The cluster has 2 voting nodes"},
 		"a silent node":         {func(c *Answer) { c.Reachable = false }, "[{silent c The node does not respond"},

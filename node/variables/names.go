@@ -86,11 +86,15 @@ func (n Names) unknown(name string) string {
 	return shown(name) + " is unknown to Coffer: correct the name, or remove the variable"
 }
 
+// maxSlips is the most changes by which a name can be a misspelling. A name that is further away means something else, and its
+// value could do harm under the suggested name, as a 0 would in COFFER_DUAL_CONTROL.
+const maxSlips = 4
+
 // Nearest returns the known name that is most like a name, or nothing if more than half
-// of it would have to change. A forgotten prefix counts as one change.
+// of it, or more than maxSlips characters, would have to change. A forgotten prefix counts as one change.
 func (n Names) Nearest(name string) (nearest string) {
 	name = strings.ToUpper(strings.ReplaceAll(strings.TrimLeft(name, "-"), "-", "_"))
-	least := len(name)/2 + 1
+	least := min(len(name)/2, maxSlips) + 1
 	for _, known := range slices.Sorted(maps.Keys(n)) {
 		_, bare, _ := strings.Cut(known, "_")
 		if d := min(distance(name, known), distance(name, bare)+1); d < least {

@@ -16,6 +16,7 @@ import (
 	"github.com/dustin/go-humanize"
 	"github.com/dustin/go-humanize/english"
 
+	"coffer/fsm"
 	"coffer/fsm/settings"
 	"coffer/http/admin"
 	"coffer/http/api"
@@ -61,7 +62,7 @@ func PrintOverview(out io.Writer, o *admin.Overview, advice help.Completer) erro
 	s := screen{width: cmp.Or(display.Width(out), 100), now: o.Time.Store().Std(), advice: advice}
 	headline := fmt.Sprintf("%s Cluster name %s, program version %s, asked at node %s. It runs release %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID, o.Node.Release)
 	s.text.WriteString(display.Wrap(headline, s.width, 0, 2))
-	if isRemoved(o) { // All else that it knows is old, and its silent peers would look lost.
+	if o.IsOfRemovedNode() { // All else that it knows is old, and its silent peers would look lost.
 		s.findings(o.Findings)
 		_, err := visible.WriteLines(out, s.text.String())
 		return err
@@ -86,15 +87,20 @@ func PrintOverview(out io.Writer, o *admin.Overview, advice help.Completer) erro
 }
 
 func verdict(o *admin.Overview) string {
+	awaitsUpgrade := len(o.Findings) > 0 && o.Findings[0].Name == findings.Upgrade
 	switch {
 	case o.Salvaged:
 		return "This is a salvaged copy of a damaged state, so rows may be missing or old."
-	case isRemoved(o):
+	case o.IsOfRemovedNode():
 		return "This node was removed, and the cluster goes on without it."
 	case slices.ContainsFunc(o.Node.Reasons, saysForked):
 		return "Nodes were rolled back, and this node has writes that the leader lacks. See docs/operate/disaster-recovery.md#virtual-machines-were-rolled-back."
 	case o.Well:
 		return "All is well."
+	case awaitsUpgrade && o.Node.MachineVersion < fsm.OldestServed:
+		return "Nothing is served until the upgrade is finalized."
+	case o.Serves() && awaitsUpgrade && len(o.Findings) == 1:
+		return "The cluster serves, but some safety checks are off until the upgrade is finalized."
 	case o.Serves():
 		return "The cluster serves, but has " + english.Plural(len(o.Findings), "problem", "") + "."
 	case o.Node.Leader == "" && slices.ContainsFunc(o.Members, func(m admin.Member) bool { return m.State == "Leader" }):
@@ -110,10 +116,6 @@ func verdict(o *admin.Overview) string {
 }
 
 func saysForked(reason string) bool { return strings.Contains(reason, history.ErrForked.Error()) }
-
-func isRemoved(o *admin.Overview) bool {
-	return len(o.Findings) == 1 && o.Findings[0].Name == findings.Removed
-}
 
 func printMembers(out io.Writer, o *admin.Overview) error {
 	var newest uint64
@@ -231,7 +233,7 @@ func (s *screen) facts(o *admin.Overview) {
 		s.fact("Expires", name+" on "+o.Expiring.At.Store().Std().UTC().Format(time.DateOnly)+", "+s.age(o.Expiring.At))
 	}
 	if o.Node.MachineVersion < o.Node.NewestMachineVersion {
-		s.fact("Upgrade", "not finalized, so new features are off: see coffer cluster status")
+		s.fact("Upgrade", "not finalized, so new features are off: when every node runs this release, run coffer cluster finalize-upgrade")
 	}
 	if o.Node.Rehearsal {
 		s.fact("Rehearsal", "this node is a test restore: it contacts no outside service, and never becomes a live node")

@@ -13,6 +13,21 @@ import (
 	"coffer/store"
 )
 
+func TestTheVerdictSaysWhatWaitsForAnUpgrade(t *testing.T) {
+	for version, want := range map[uint32]string{
+		5: "Nothing is served until the upgrade is finalized.",
+		6: "The cluster serves, but some safety checks are off until the upgrade is finalized.",
+	} {
+		overview := admin.Overview{
+			Node: admin.Status{Leader: "a", MachineVersion: version}, Members: []admin.Member{{Voter: true, Reachable: true}},
+			Findings: []admin.Finding{{Name: admin.UpgradeFinding}},
+		}
+		if got := verdict(&overview); got != want {
+			t.Errorf("at version %d the verdict is %q, want %q", version, got, want)
+		}
+	}
+}
+
 func TestStatusSaysThatNeitherFileIsScrubbedYet(t *testing.T) {
 	var sent, screen bytes.Buffer
 	var received admin.Overview

@@ -74,7 +74,7 @@ func (o *Operator) resume(ctx context.Context, senders, paths []string, preview 
 			return done, err
 		}
 		withTerms = append(withTerms, file)
-		file.Terms = nil // Only a ledger needs them, and a node of an older release refuses them.
+		file.Terms = nil // Only a ledger needs them, and the first response says whether this is one.
 		resume.Files = append(resume.Files, file)
 	}
 	err = o.Call(ctx, http.MethodPost, resumePath, resume, &done)

@@ -62,8 +62,8 @@ func (o *Operator) ReadyToAdd(ctx context.Context) (self string, members []admin
 		return "", nil, exit.Refused("this node is a test restore (--rehearsal), so no nodes can be added to it")
 	case status.Leader == "":
 		return "", nil, fmt.Errorf("%w: this node knows no leader. To see why, run coffer status", exit.ErrUnreachable)
-	case status.MachineVersion < fsm.AddMembers.Since:
-		return "", nil, exit.Refused("this command works only after the upgrade is finalized with coffer cluster finalize-upgrade. Until then, add a node with coffer token create and coffer join")
+	case status.MachineVersion < fsm.OldestServed:
+		return "", nil, exit.Refused("this command works only after the upgrade is finalized with coffer cluster finalize-upgrade")
 	}
 	all, err := o.Members(ctx)
 	at := slices.IndexFunc(all.Members, func(m admin.Member) bool { return m.ID == status.NodeID })
