@@ -112,7 +112,7 @@ func (c *telling) gather(v *store.View, most int) (outbox.Dispatch, int, error) 
 		d.To = outbox.Position{Event: length}
 		return d, 0, nil
 	}
-	g := gathering{Courier: c.Courier, view: v, listeners: map[store.ID]listener{}}
+	g := gathering{Courier: c.Courier, view: v, listeners: map[store.ID]listener{}, postpones: true}
 	for range readAtOnce {
 		if d.To.Event >= length || g.copies >= most || g.bytes >= toldBytes {
 			break
@@ -131,6 +131,7 @@ type gathering struct {
 	listeners map[store.ID]listener
 	copies    int
 	bytes     int
+	postpones bool // what needs the archive is left to TellPostponed
 }
 
 // listener is somebody who may hear of events.
@@ -158,7 +159,7 @@ func (g *gathering) next(d *outbox.Dispatch) (err error) {
 	if len(targets) == 0 && !g.concerns(&e) {
 		return nil
 	}
-	if e.Count > 0 && ledger.ArchivedAt(g.view, e.First) {
+	if g.postpones && e.Count > 0 && ledger.ArchivedAt(g.view, e.First) {
 		return errArchivedEntry
 	}
 	d.To = behind
