@@ -138,6 +138,8 @@ func readLegacyNode(t testing.TB, name string) *legacyNode {
 	succeed(t, json.Unmarshal(gunzipLegacy(t, name+".json.gz"), l))
 	if name == "serve" {
 		l.mode, l.Environment["COFFER_DATA_KEY"] = operator.Production, legacyDataKey
+		// Its answers show strangers the entries. From version 7 on, an operator must choose that in production.
+		l.Environment["COFFER_PRIVATE_LEDGER"] = "0"
 	}
 	return l
 }

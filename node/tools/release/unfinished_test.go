@@ -58,8 +58,10 @@ func skipUnlessOperatorsCanLogIn(t *testing.T) {
 func (p program) importAsTwo(ledger, path string) {
 	p.t.Helper()
 	skipUnlessOperatorsCanLogIn(p.t)
-	_, said := p.loggedIn(1).refusal("payment", "import", "--ledger", ledger, path)
+	command := []string{"payment", "import", "--ledger", ledger, path}
+	_, said := p.loggedIn(1).refusal(command...)
 	p.loggedIn(2).run("approval", "approve", approvalID.FindString(said))
+	p.loggedIn(1).run(command...)
 }
 
 var approvalID = regexp.MustCompile(`apr_\w+`)
