@@ -147,9 +147,9 @@ func (a *aevionAPI) chargeMask(s step) {
 			a.move(customer, heir, amount)
 		}
 	})
-	// The owner reports every third charge as fraud, which must move no money. Before version 4 they cannot.
+	// The owner reports every third charge as fraud, which must move no money.
 	if charge.ID != "" && amount%3 == 0 && a.canSignIn(customer) {
-		a.as(customer).post("/qmaskcard/charges/"+charge.ID+"/report", object{}, nil, "upgrade_not_finalized", "charge_not_found")
+		a.as(customer).post("/qmaskcard/charges/"+charge.ID+"/report", object{}, nil, "charge_not_found")
 	}
 }
 

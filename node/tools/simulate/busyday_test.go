@@ -37,9 +37,6 @@ type busyDay struct {
 }
 
 func (s *shop) haveBusyDay(next step) {
-	if s.treasurers == nil {
-		return
-	}
 	d := busyDay{shop: s, random: rand.New(rand.NewPCG(uint64(next.number(0)), 2)), payers: map[string]string{}}
 	unpaid := those(s.invoices, func(i *invoice) bool { return !i.isPaid })
 	d.orderPayouts()

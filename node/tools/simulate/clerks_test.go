@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 )
@@ -160,7 +159,7 @@ func (c *clerks) clearsAlone(customer string) (success string) {
 
 func (c *clerks) book(l line, p purpose) bool {
 	switch {
-	case p.kind == ownMoney && !c.isUnfinalized:
+	case p.kind == ownMoney:
 		return c.decide(l, "capital")
 	case p.kind != customersMoney:
 		return c.decide(l, "charge")
@@ -169,7 +168,7 @@ func (c *clerks) book(l line, p purpose) bool {
 	case p.credit != nil && p.credit.goesBack:
 		return c.giveBack(l, p.credit)
 	}
-	if c.decide(l, "Credit ", "payee", c.payees[p.customer], "noPayout", strconv.FormatBool(!c.isUnfinalized)) {
+	if c.decide(l, "Credit ", "payee", c.payees[p.customer], "noPayout", "true") {
 		return true
 	}
 	if !c.gone[p.customer] {
@@ -195,7 +194,7 @@ func (c *clerks) bookBlindly(l line, customer string) bool {
 
 // take takes a debit from a customer, or from the heir of one who has no account any more.
 func (c *clerks) take(l line, p purpose) bool {
-	if !c.decide(l, "Take ", "payee", c.payees[p.customer], "noPayout", strconv.FormatBool(!c.isUnfinalized)) {
+	if !c.decide(l, "Take ", "payee", c.payees[p.customer], "noPayout", "true") {
 		return c.gone[p.customer] && c.bookForHeir(l, p)
 	}
 	c.noteFirstBooking(l, p)
@@ -275,7 +274,7 @@ func (c *clerks) bookPayouts(l line, orders []*order) {
 		c.decide(l, "Match ", "ids", first.digits())
 	case l.Reason == "not_as_approved":
 		c.importFilesAbout(first)
-	case l.Amount < 0 && !c.isUnfinalized:
+	case l.Amount < 0:
 		c.split(l, orders)
 	case l.Reason == "ach_return", l.Reason == "maybe_repeat" && c.offers(l, "The statement line contains this item’s reference"):
 		c.decide(l, "Match ", "ids", first.digits())

@@ -34,8 +34,8 @@
 // # What happens
 //
 // Each seed opens about half of the six APIs, each with four customers. MyPayVerse has a blockchain in memory. Each other API
-// has an account at a simulated bank, whose files an operator or a bank connection carries. Five years in twelve begin with
-// the data of an earlier release.
+// has an account at a simulated bank, whose files an operator or a bank connection carries. Half of the years begin with
+// the data of an earlier release. Only that of 0.6 is served for a while before the upgrade is finalized.
 //
 //   - Customers deposit, pay, hold, borrow, fund escrow, order payouts and cancel them. They use, block and renew cards,
 //     dispute payments, leave, and have their data erased. Some of the ledger's payouts name a person or a business as their

@@ -30,9 +30,6 @@ func (t *tenant) awaitApprover() {
 // after the second treasurer has opened the card.
 func (s *shop) raceTheTreasurers(next step) {
 	const customer = "bob"
-	if s.treasurers == nil {
-		return
-	}
 	s.bookCredit(customer, double.Movement{Amount: 1 + next.number(0), Text: "For staff to book", EndToEnd: s.reference("ORDER")})
 	reference := s.credits[len(s.credits)-1].reference
 	s.passDays(1)

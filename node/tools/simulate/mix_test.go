@@ -21,7 +21,7 @@ type mix struct {
 // In the US, a year has only APIs that can be there, and always has restores.
 func newMix(seed uint64, inUS bool) *mix {
 	m := &mix{random: rand.New(rand.NewPCG(seed, 0)), words: map[string][]string{}}
-	m.release = []string{"0.1", "0.2", "0.3", "0.4", "0.5", "", "", "", "", "", "", ""}[m.random.IntN(12)]
+	m.release = []string{"0.1", "0.2", "0.3", "0.4", "0.5", "0.6", "", "", "", "", "", ""}[m.random.IntN(12)]
 	for len(m.apis) == 0 {
 		m.apis = those(allAPIs, func(api string) bool {
 			mayOpen := !slices.Contains(releases[m.release].inherited, api) && (!inUS || slices.Contains(usAPIs, api))

@@ -130,7 +130,7 @@ func init() {
 
 func beginnings() []operation {
 	return []operation{
-		essential(onSite(beginWithName, upgrades, 0, (*world).beginWith, oneOf("0.3", "0.2", "0.1", "0.4", "0.5"))),
+		essential(onSite(beginWithName, upgrades, 0, (*world).beginWith, oneOf("0.3", "0.2", "0.1", "0.4", "0.5", "0.6"))),
 		apart(essential(onSite(inTheUSName, bankHabits, 0, (*world).planUSBank, slices.Concat([]argument{oneOf(usAPIs...)}, usHabits)...))),
 		apart(essential(onSite(usHabitName, bankHabits, 0, (*world).planUSHabit, oneOf(usAPIs...), oneOf(slices.Sorted(maps.Keys(moreUSHabits))...)))),
 		essential(onSite(openName, deposits, 0, (*world).open, oneOf(allAPIs...))),

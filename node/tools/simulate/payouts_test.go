@@ -181,8 +181,7 @@ func (t *tenant) handOver(file []byte, batch uint64, h handling) {
 	orders := t.ordersInFile(file)
 	isPlainRejection := h.RejectsFirst && !h.ReportsLate && !h.comesTwice
 	for _, o := range orders {
-		o.failsAlone = o == orders[0] && isPlainRejection && !o.isSent && o.returns == nil && t.link != nil && !t.isUnfinalized && !o.isACH
-		o.predatesUpgrade = o.predatesUpgrade || t.isUnfinalized
+		o.failsAlone = o == orders[0] && isPlainRejection && !o.isSent && o.returns == nil && t.link != nil && !o.isACH
 		t.judgeSent(o)
 		if h != (handling{}) {
 			t.meetings.note(o.reference, bankHabits)

@@ -153,11 +153,3 @@ func (s *shop) explainsBacklog(lastError string) bool {
 	}
 	return replay(r.surviving(r.offered)).equals(s.readLedger())
 }
-
-// awaitLegacyWebhooks waits for the events from before an upgrade was finalized, since a long outage would still end their retries.
-func (s *shop) awaitLegacyWebhooks() {
-	s.await(noEventLost, func() error {
-		return compareEvents(fromWebhooks, listAll[event](s, "/events?"), s.receiver.takenEvents())
-	})
-	s.judgeConsumer(fromWebhooks)
-}

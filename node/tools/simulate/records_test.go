@@ -61,8 +61,6 @@ type order struct {
 	failsAlone  bool // a link has sent it once, and the bank has rejected it plainly
 	isReleased  bool // an officer has let it go to a listed payee
 
-	predatesUpgrade bool // it was sent before an upgrade was finalized
-
 	isACH       bool
 	corrections int // how many of its payee's account it follows
 }

@@ -3,15 +3,16 @@ package simulate
 import (
 	"archive/tar"
 	"compress/gzip"
+	"context"
 	"errors"
 	"io"
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/settings"
 	"coffer/http/admin"
 )
 
@@ -20,19 +21,18 @@ type release struct {
 	commit, data, archive string
 	// inherited are the tenants that have a business of their own in it, of which the simulation has no records.
 	inherited []string
-	// mayWait says that the release can serve the story's APIs before the upgrade is finalized.
+	// mayWait says that a node serves the release's data before the upgrade is finalized.
 	mayWait bool
 	hasList bool
-	// hasGuards says that its ledgers began with all settings of guards switched on.
-	hasGuards bool
 }
 
 var releases = map[string]release{
 	"0.1": {commit: "b52b99c", data: "stopped.tar.gz", inherited: []string{qash, vaultsPay, virtuOZ, myPayVerse}},
 	"0.2": {commit: "55a99afe", data: "stopped.tar.gz", archive: "archive.tar.gz", inherited: []string{qash, vaultsPay, virtuOZ, myPayVerse}},
-	"0.3": {commit: "38a5aa41", data: "bound.tar.gz", inherited: []string{"rent"}, mayWait: true, hasList: true},
-	"0.4": {commit: "a5479d73", data: "bound.tar.gz", inherited: []string{"rent"}, mayWait: true, hasList: true, hasGuards: true},
-	"0.5": {commit: "6d008242", data: "bound.tar.gz", inherited: []string{"rent"}, mayWait: true, hasList: true, hasGuards: true},
+	"0.3": {commit: "38a5aa41", data: "bound.tar.gz", inherited: []string{"rent"}, hasList: true},
+	"0.4": {commit: "a5479d73", data: "bound.tar.gz", inherited: []string{"rent"}, hasList: true},
+	"0.5": {commit: "6d008242", data: "bound.tar.gz", inherited: []string{"rent"}, hasList: true},
+	"0.6": {commit: "0c8e5bb7", data: "bound.tar.gz", inherited: []string{"rent"}, hasList: true, mayWait: true},
 }
 
 // beginWith replaces the new installation by one of an earlier release. It does nothing once the story has begun.
@@ -51,12 +51,14 @@ func (w *world) beginWith(s step) {
 	w.adoptSecrets(filepath.Join(folder, "environment.txt"))
 	w.inherited = r.inherited
 	w.isUnfinalized = true
-	w.hasGuards = r.hasGuards
 	w.hasList = r.hasList
 	w.start()
-	w.set("COFFER_SANDBOX", "0")
 	if !r.mayWait {
 		w.finalize()
+	}
+	w.set("COFFER_SANDBOX", "0")
+	if w.checkOff != "" {
+		w.switchCheckOff()
 	}
 }
 
@@ -99,29 +101,30 @@ func (w *world) unpack(path, dir string) {
 	}
 }
 
-// guards are the settings that the manual says to switch on after an upgrade.
-var guards = []string{
-	"AEVION_PRIVATE_LEDGER", "COFFER_PAUSE_EXPORTS", "COFFER_CHECK_PAYOUTS", "COFFER_DUAL_CONTROL_STRICT", "COFFER_STRICT_SCOPES",
-	"COFFER_STRICT_SCREENING", "COFFER_OIDC_TWO_FACTORS", "QPAYNET_STRIPE_LIVE_ONLY", "COFFER_DUAL_CONTROL_KEYS", "QASH_CHECK_ENTRIES",
-	"VIRTUOZ_BRANCH_AFTER_RESTORE", "MYPAYVERSE_REQUIRE_MFA", "MYPAYVERSE_INDEPENDENT_APPROVAL", "AEVION_STAFF_ENTRIES",
-}
-
-// finalize ends an upgrade as the manual says, unless that is done.
+// finalize ends an upgrade as the manual says, unless that is done, or would switch the story's check on again.
 func (w *world) finalize() {
-	if !w.isUnfinalized {
+	if !w.isUnfinalized || w.checkOff != "" {
 		return
 	}
 	w.must(w.first.FinalizeUpgrade(w.ctx, admin.Finalize{Version: int64(fsm.NewestVersion)}))
 	w.isUnfinalized = false
-	for _, name := range guards {
-		w.set(name, "1")
-	}
-	w.set("COFFER_PAYOUTS_WITHOUT_ADDRESS", "0")
-	w.set("VAULTSPAY_RATE_LIMIT_NO_TOKEN", "30")
-	w.set("COFFER_GUARD_LEVEL", strconv.Itoa(6))
-	w.hasGuards = true
 	w.meetings.noteOnAllOpen(upgrades)
-	w.withShop((*shop).awaitLegacyWebhooks)
+}
+
+// oldNode submits a command as a node of an earlier release.
+type oldNode struct{ context.Context }
+
+func (oldNode) Origin() fsm.Origin {
+	return fsm.Origin{Actor: fsm.Actor{Kind: fsm.Node, ID: "old"}, RequestID: fsm.NewRequestID()}
+}
+
+func (oldNode) Settled(fsm.Outcome) {}
+
+// switchCheckOff does what a node of release 0.6 did with a switch in its environment. Today's program has no way to do that.
+func (w *world) switchCheckOff() {
+	update := settings.Update{By: "the story", Changes: []settings.Change{{Name: w.checkOff, Text: "0"}}}
+	_, err := settings.UpdateSettings.Submit(oldNode{w.ctx}, w.node, update)
+	w.must(err)
 }
 
 // isInherited reports whether an alarm is only about the business that an earlier release has left.

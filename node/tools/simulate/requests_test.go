@@ -98,10 +98,6 @@ func (w *world) exchange(client *http.Client, request *http.Request) answer {
 func (c caller) attempt(method, path string, in, out any, refusals ...string) bool {
 	a := c.call(method, path, in, out)
 	says := func(words string) bool { return bytes.Contains(a.body, []byte(words)) }
-	if c.w.isUnfinalized && says("upgrade_not_finalized") {
-		c.w.finalize()
-		return c.attempt(method, path, in, out, refusals...)
-	}
 	needsArchive := c.w.isArchiveAway && says("archive_unavailable")
 	if !a.isGood() && !needsArchive && !slices.ContainsFunc(refusals, says) {
 		c.w.fail(manualWorks, "%s", a)

@@ -19,9 +19,9 @@ type shop struct {
 	*tenant
 	program, bankKey, readKey caller
 	references                map[string]string // that payers write, by customer
-	treasurers                *clerks           // nil in a ledger that an earlier release has founded
-	invoices                  []*invoice        // of busy days, until they are paid and have a line
-	purchases                 []purchase        // also those that were refused, or that a restore has lost
+	treasurers                *clerks
+	invoices                  []*invoice // of busy days, until they are paid and have a line
+	purchases                 []purchase // also those that were refused, or that a restore has lost
 
 	receiver       *receiver
 	polled         []event // what the consumer of /events has
@@ -94,10 +94,8 @@ func (s *shop) open() {
 		s.program.post("/accounts/"+accountOf(name)+"/bank-reference", object{}, &given)
 		s.references[name] = given.Reference
 	}
-	if s.hasGuards {
-		s.treasurers = &clerks{tenant: s.tenant}
-		s.treasurers.hire("treasurer")
-	}
+	s.treasurers = &clerks{tenant: s.tenant}
+	s.treasurers.hire("treasurer")
 }
 
 func (s *shop) issueKey(scopes string) caller {
@@ -299,7 +297,7 @@ func (s *shop) tryAlone(customer string) string {
 	}
 	l, _, found := fromNewest(those(s.waitingLines(), func(l line) bool { return l.Amount > 0 }), 0)
 	postings := slices.Concat(posting(s.asset(), account, l.Amount), posting("capital", account, 777))
-	if found && s.hasGuards && s.bankKey.call(http.MethodPost, "/bank/lines/"+l.ID+"/book", object{"postings": postings}, nil).isGood() {
+	if found && s.bankKey.call(http.MethodPost, "/bank/lines/"+l.ID+"/book", object{"postings": postings}, nil).isGood() {
 		return "a booking of more than its line"
 	}
 	if s.isDual && s.succeedsAlone(func(o *operator.Operator) error {

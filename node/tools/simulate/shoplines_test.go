@@ -30,10 +30,10 @@ var mayWait = []string{"account_frozen", "payout_not_found", "line_waits_for_scr
 func (s *shop) book(l line, p purpose) bool {
 	account := map[purposeKind]string{customersMoney: accountOf(p.customer), ownMoney: "capital", bankCharge: "charges"}[p.kind]
 	needsNoForce := p.kind != customersMoney && (l.Amount < 0) == (p.kind == bankCharge)
-	if needsNoForce && s.treasurers != nil {
+	if needsNoForce {
 		return s.treasurers.decide(l, "Book ", "account", account)
 	}
-	return s.program.post("/bank/lines/"+l.ID+"/book", object{"postings": s.postingsOf(l, account), "force": true, "noPayout": s.hasGuards}, nil, mayWait...)
+	return s.program.post("/bank/lines/"+l.ID+"/book", object{"postings": s.postingsOf(l, account), "force": true, "noPayout": true}, nil, mayWait...)
 }
 
 func (s *shop) postingsOf(l line, account string) any {

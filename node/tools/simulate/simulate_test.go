@@ -139,11 +139,11 @@ func TestTheJudgeNoticesAGuardThatIsOff(t *testing.T) {
 		if c.needsTwo && !hasTwoOperators() {
 			continue
 		}
-		s, err := parseStory(c.story)
+		s, err := parseStory("begin-with 0.6\n" + c.story)
 		if err != nil {
 			t.Fatal(err)
 		}
-		broken := play(t.Context(), s, options{variables: map[string]string{guard: "0"}})
+		broken := play(t.Context(), s, options{checkOff: guard})
 		if broken == nil || broken.rule != c.broken {
 			t.Errorf("without %s the story ends with %v, want the rule: %s", guard, broken, c.broken)
 		}

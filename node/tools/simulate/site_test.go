@@ -42,7 +42,7 @@ type site struct {
 
 	inherited     []string // tenants of an earlier release
 	isUnfinalized bool
-	hasGuards     bool // that an upgrade leaves off
+	checkOff      string // see options
 
 	dataKeys []string // the newest first; all but that one are retired
 	given    int      // how many of them the node has
@@ -69,7 +69,7 @@ var rateLimits = []string{
 	"VIRTUOZ_RATE_MONEY", "VIRTUOZ_RATE_READ", "VIRTUOZ_RATE_STRICT", "VIRTUOZ_RATE_WRITE", "MYPAYVERSE_RATE_LIMIT_PER_MIN",
 }
 
-func (w *world) openSite(variables map[string]string) {
+func (w *world) openSite() {
 	w.variables = map[string]string{
 		"AUTH_JWT_SECRET": "the-key-of-the-tokens-of-the-simulated-year", "COFFER_LOG_KEY": "the-key-of-the-checkpoints-of-the-simulated-year",
 		"COFFER_SNAPSHOT_KEY": "the-key-of-the-exports-of-the-simulated-year",
@@ -77,8 +77,6 @@ func (w *world) openSite(variables map[string]string) {
 	for _, name := range rateLimits {
 		w.variables[name] = "0"
 	}
-	maps.Copy(w.variables, variables)
-	w.hasGuards = true
 	var err error
 	w.log, err = os.Create(w.path("log"))
 	w.must(errors.Join(err, os.Mkdir(w.path("archive"), 0o700), os.Mkdir(w.path("link"), 0o700)))

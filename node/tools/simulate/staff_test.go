@@ -249,9 +249,8 @@ func (t *tenant) clearPayoutLine(l line, m double.Movement) {
 		t.bankAPI().bookPayouts(l, orders)
 		return
 	}
-	// The bank has debited a rejected payout, and credited it again. The node matches both lines, unless it lacks the payout
-	// or has failed it by the rules of an earlier release.
-	if !orders[0].isLost && !orders[0].predatesUpgrade {
+	// The bank has debited a rejected payout, and credited it again. The node matches both lines, unless it lacks the payout.
+	if !orders[0].isLost {
 		return
 	}
 	for _, opposite := range t.movements() {
@@ -295,7 +294,7 @@ func (t *tenant) dismiss(l line) bool {
 func (t *tenant) tryAlone(s step) {
 	customer := s.arguments[0]
 	success := t.api.tryAlone(customer)
-	if t.bank != nil && t.isDual && t.hasGuards && t.importsAlone(customer) {
+	if t.bank != nil && t.isDual && t.importsAlone(customer) {
 		success = "the import of a forged file"
 	}
 	if success != "" {

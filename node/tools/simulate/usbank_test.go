@@ -58,7 +58,6 @@ func (w *world) planUSBank(s step) {
 	if w.tenantOf(api) != nil {
 		return
 	}
-	w.finalize()
 	w.usBanks[api] = double.US{
 		Routing: usRouting, CompanyID: "1" + usAccounts[api][1:], WantsBalance: s.arguments[1] == "balanced",
 		SumsReturns: s.arguments[2] == "sums-returns", TrimsLines: s.arguments[1] == "balanced",

@@ -67,7 +67,6 @@ func (v *virtuOZAPI) join(name, role string) *person {
 
 func (v *virtuOZAPI) open() {
 	v.openAccount("VIRTUOZ", "DE12500105170648489890", "INGDDEFFXXX", v.currency())
-	v.finalize()
 	v.set("VIRTUOZ_SUSPENSE", "0") // Otherwise the opening capital would be owed to somebody.
 	v.console = "/console/virtuoz"
 	v.staff = [2]*person{v.join("tilda.virtuoz", "admin"), v.join("ulric.virtuoz", "admin")}

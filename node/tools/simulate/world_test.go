@@ -98,12 +98,12 @@ type world struct {
 // options are what a story is played with. All may be zero.
 type options struct {
 	meetings    *meetings
-	measured    *tally            // gets the lines of a story that counts them
-	variables   map[string]string // of the node, beside its secrets
-	keepIn      string            // a directory for the files of a story that fails
-	keepsAlways bool              // also if it holds
-	hiddenKind  string            // a prefix of the accounts that the clerks do not see in the queue of unclaimed money
-	afterSteps  func(*world)      // runs before the calm at the end
+	measured    *tally       // gets the lines of a story that counts them
+	checkOff    string       // a switch of release 0.6 that is off; the story must begin with that release, and stays at its version
+	keepIn      string       // a directory for the files of a story that fails
+	keepsAlways bool         // also if it holds
+	hiddenKind  string       // a prefix of the accounts that the clerks do not see in the queue of unclaimed money
+	afterSteps  func(*world) // runs before the calm at the end
 }
 
 // play runs a story to its end, lets everything calm down, and judges it. It returns nil if all rules hold.
@@ -133,7 +133,8 @@ func play(ctx context.Context, s story, o options) (broken *violation) {
 	}()
 	w.during = "the start"
 	w.meetings.beginStory()
-	w.openSite(o.variables)
+	w.checkOff = o.checkOff
+	w.openSite()
 	for _, next := range s {
 		w.steps++
 		w.during = next.String()
