@@ -157,7 +157,7 @@ func (b *builder) judgeTour() {
 	b.openAccounts(map[string]string{"seller": "liability", "fees": "revenue"})
 	order := fmt.Sprintf(`{"urls":[%q],"key":%q,"ca":"","tour":true,"timeoutMs":60000}`, b.url, b.kept["RENT"])
 	printed := b.project.Shell(b.t, "echo '"+order+"' | "+b.language.Run)
-	const want = `["invalid_request",true,201,"insufficient_funds",450,4,1507,57,1000,"whsec_",1,0,2,true,"%PDF"]`
+	const want = `["invalid_request",true,201,"insufficient_funds",450,4,1507,57,1000,"whsec_",1,0,2,true,"%PDF",[34,0,33,33],true,466,416]`
 	if member(b.t, []byte(printed), "message") != want {
 		b.t.Errorf("the calls give %s, want %s", printed, want)
 	}
@@ -169,7 +169,7 @@ func (b *builder) judgeBank() {
 	statement := ":20:SHOP\n:25:" + boundIBAN + "\n:28C:1\n:60F:C260105EUR0,00\n:61:260105C0,70NTRFNONREF//B-70\n" +
 		":86:166?00GUTSCHRIFT?20SVWZ+Thanks?32Bob Example\n:62F:C260105EUR0,70\n-\n"
 	b.program.run("payment", "import", "--tenant", b.ledger, tempFile(b.t, "bank.sta", statement))
-	b.expectPrinted(boundIBAN + "\nbooked line_ended\nBob Example\n70 null\napproved cancelled\npay-17\nB-70\nAnn Example\n")
+	b.expectPrinted(boundIBAN + "\nbooked line_ended\nBob Example\n70 null\napproved cancelled\npay-17\nB-70\nAnn Example 1 Rue Haute Acme Ltd\n")
 }
 
 func (b *builder) judgeScreening() {
