@@ -15,7 +15,7 @@ func Module() fsm.Module {
 			Derived: append(ledgerchain.DerivedTables(), owners, debtors, seals, stretches, dayBlocks, journals, turnovers, locks, backdated),
 			Unbound: []store.Shape{scans, counts, kindSums, backfills, backdatedFills, watches, watchFilters},
 			Underived: map[store.Shape]string{
-				accounts:  "the limits, freezes and reserved amounts of accounts, and the owners of those that had no balance at a seal",
+				accounts:  "the limits, freezes and reserved amounts of accounts, and the owners of those that had no balance whenever coffer audit seal ran",
 				chart:     "the times at which accounts were opened",
 				erasures:  "the ids and single amounts that are kept of erased entries",
 				supplies:  "which currencies without money have a row",

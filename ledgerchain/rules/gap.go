@@ -30,7 +30,7 @@ func (b *Books) Gaps() (gaps []Gap) {
 		gaps = append(gaps, Gapf("that the company has erased them: before version 5, whoever had the files could empty an entry of a payment API"))
 	}
 	if s, isTrusted := b.TrustedSeal(); isTrusted {
-		gaps = append(gaps, Gapf("the balances up to the seal at entry %d, because earlier entries are erased or archived", s.Index))
+		gaps = append(gaps, Gapf("the balances that coffer audit seal recorded at entry %d, because earlier entries are erased or archived", s.Index))
 	}
 	var underived []Closing
 	for _, c := range b.Closings {

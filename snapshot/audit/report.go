@@ -159,7 +159,7 @@ func (r *Report) signers() string {
 	return "signed by " + r.Origin + ", cosigned by " + strings.Join(r.Witnesses, ", ")
 }
 
-// explanations say on a terminal what the checks are about. The notes cannot, because programs read them in the JSON.
+// explanations say on a terminal what the checks are about.
 var explanations = map[string]string{
 	"manifest":   "The manifest is the signed list of the snapshot's files.",
 	"checkpoint": "This is the company's signed hash of all entries. Witnesses are outside parties that cosign it.",
