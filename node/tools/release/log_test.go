@@ -36,6 +36,7 @@ func TestAReplayNoticesALostEntry(t *testing.T) {
 var onlyRefused = map[string]string{
 	"b52b99c system.finalize_upgrade/1": "it knows no version after the first",
 	"b52b99c ledger.expire_hold/1":      "none of its commands makes a hold that expires",
+	"0c8e5bb7 identity.allow_key/1":     "only the approval of a request runs it",
 }
 
 func TestEveryCommandSucceedsInTheLog(t *testing.T) {

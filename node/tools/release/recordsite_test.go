@@ -136,8 +136,6 @@ func askAsVaultsPayKey(s *server) {
 
 // askAsOperator switches dual control on, and leaves a change of a setting that is not yet Agreed.
 func askAsOperator(p program, s *server) {
-	// Tests that cannot log in must still be able to import a statement.
-	p.run("settings", "set", "COFFER_DUAL_CONTROL_STRICT", "0")
 	first := p.loggedIn(1)
 	first.run("settings", "set", "COFFER_DUAL_CONTROL", "1")
 	_, said := first.refusal("settings", "set", "QPAYNET_FEE_PPM", "777")
