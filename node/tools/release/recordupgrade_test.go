@@ -20,14 +20,7 @@ import (
 func recordUpgradeLog(t *testing.T, folder string) {
 	b := bank.New(t, fsmtest.Options{Version: fsm.FirstVersion, Unchecked: true})
 	bank.By(b, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
-	b.AsNode(func() {
-		ready := false
-		for !ready {
-			fsmtest.Must(b.Machine, fsm.FillIndexes, fsm.Nothing{})
-			fsmtest.Must(b.Machine, ledger.IndexLines, fsm.Nothing{})
-			b.Read(func(v *store.View) { ready = ledger.Ready(v) })
-		}
-	})
+	buildIndexes(b)
 
 	b.CreateLedger("shop")
 	bank.By(b, bank.Root, book.AllowKey, book.WantedKey{Ledger: "shop", Scopes: []string{book.Write}})
@@ -46,6 +39,18 @@ func recordUpgradeLog(t *testing.T, folder string) {
 	b.Seal()
 	archiveFirstEntries(b)
 	writeLog(t, filepath.Join(folder, "upgrade.log.gz"), b)
+}
+
+// buildIndexes does what the leader does after an upgrade has been finalized.
+func buildIndexes(b *bank.Bank) {
+	b.AsNode(func() {
+		ready := false
+		for !ready {
+			fsmtest.Must(b.Machine, fsm.FillIndexes, fsm.Nothing{})
+			fsmtest.Must(b.Machine, ledger.IndexLines, fsm.Nothing{})
+			b.Read(func(v *store.View) { ready = ledger.Ready(v) })
+		}
+	})
 }
 
 // archiveFirstEntries lets the oldest unit of the chain leave the state. Applying reads no file, so none is written.
