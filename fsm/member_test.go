@@ -1,6 +1,7 @@
 package fsm_test
 
 import (
+	"fmt"
 	"testing"
 
 	"coffer/fsm"
@@ -163,7 +164,7 @@ func TestAVersionIsPutInForceWhenAllCanRunIt(t *testing.T) {
 	})
 	// All others can: this program, which cannot, stops instead of going on alone.
 	p.Deliver(p.Sealed(fsmtest.Request(p.Machine, fsm.FinalizeUpgrade, next)))
-	p.halted("this program knows up to 6")
+	p.halted(fmt.Sprint("this program knows up to ", fsm.NewestVersion))
 }
 
 func TestAnEpochIsRecordedOnce(t *testing.T) {

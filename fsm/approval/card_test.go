@@ -38,7 +38,7 @@ func TestRepeatingAStaleCommandAsksAnew(t *testing.T) {
 }
 
 func TestAtGuardLevel4AnOperatorStillApprovesAStaleRequest(t *testing.T) {
-	o, stale := staleFee(bank.New(t, fsmtest.Options{}))
+	o, stale := staleFee(bank.New(t, fsmtest.Options{Version: 6}))
 	o.changeTogether(settings.LegacyGuardLevel.Name, "4")
 	o.Equal(fsmtest.Must(o.Machine, approval.ApproveDanger, approval.Decide{ID: stale}).Status, approval.Approved)
 }

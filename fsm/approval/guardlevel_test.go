@@ -22,7 +22,7 @@ func TestOneOperatorRaisesTheGuardLevelAndTwoLowerIt(t *testing.T) {
 	} {
 		t.Run(way, func(t *testing.T) {
 			o := control(bank.New(t, fsmtest.Options{Version: 4}))
-			fsmtest.Must(o.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
+			fsmtest.Must(o.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 6})
 			o.Equal(o.value(settings.LegacyGuardLevel.Setting), "4")
 			o.Equal(o.change(name, "5"), nil)
 
@@ -33,13 +33,13 @@ func TestOneOperatorRaisesTheGuardLevelAndTwoLowerIt(t *testing.T) {
 			o.Equal(o.value(settings.LegacyGuardLevel.Setting), "5")
 			o.As(bob)
 			o.Equal(lower(), nil)
-			o.Equal(settings.LegacyGuardLevel.Same(o.value(settings.LegacyGuardLevel.Setting), "4"), true)
+			o.Read(func(v *store.View) { o.Equal(settings.LegacyGuardLevel.Of(v), int64(4)) })
 		})
 	}
 }
 
-func TestANewLedgerHasTheHighestGuardLevel(t *testing.T) {
-	o := control(bank.New(t, fsmtest.Options{}))
+func TestALedgerThatBeganAtVersion6HasTheHighestGuardLevel(t *testing.T) {
+	o := control(bank.New(t, fsmtest.Options{Version: 6}))
 	name := settings.LegacyGuardLevel.Name
 	o.Equal(o.value(settings.LegacyGuardLevel.Setting), "6")
 	o.wants(settings.UpdateSettings.Name, func() error { return o.change(name, "5") })
@@ -49,7 +49,7 @@ func TestANewLedgerHasTheHighestGuardLevel(t *testing.T) {
 }
 
 func TestOneOperatorMakesATokenBelowLevel5AndForARestoredNodeItself(t *testing.T) {
-	o := control(bank.New(t, fsmtest.Options{}))
+	o := control(bank.New(t, fsmtest.Options{Version: 6}))
 	o.As(fsm.Actor{Kind: fsm.Operator, ID: "restore", Node: "new"})
 	fsmtest.Must(o.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "aa", Node: "new", Lifetime: store.Hour})
 	_ = fsmtest.Rejects(o.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "bb", Node: "other", Lifetime: store.Hour}, fsm.ErrUnknownOperator)
@@ -58,4 +58,29 @@ func TestOneOperatorMakesATokenBelowLevel5AndForARestoredNodeItself(t *testing.T
 	o.As(bob)
 	fsmtest.Must(o.Machine, approval.ApproveDanger, approval.Decide{ID: id})
 	fsmtest.Must(o.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "bb", Lifetime: store.Hour})
+	o.FinalizeUpgrade()
+	_ = fsmtest.Rejects(o.Machine, fsm.CreateToken, fsm.TokenCreated{Hash: "cc", Lifetime: store.Hour}, fsm.ErrSecondOperator)
+}
+
+func TestAStaleRequestOfGuardLevel4MustBeRenewedAfterTheUpgrade(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{Version: 6})
+	b.Set(settings.LegacyGuardLevel.Name, "4")
+	o, stale := staleFee(b)
+	o.FinalizeUpgrade()
+	_ = fsmtest.Rejects(o.Machine, approval.ApproveDanger, approval.Decide{ID: stale}, approval.ErrStale)
+	renewed := fsmtest.Must(o.Machine, approval.RenewWish, approval.Decide{ID: stale})
+	o.Equal(bank.By(b, ann, approval.ApproveDanger, approval.Decide{ID: renewed.ID}).Status, approval.Approved)
+}
+
+func TestARequestToLowerTheGuardLevelCanOnlyBeRejectedAfterTheUpgrade(t *testing.T) {
+	o := control(bank.New(t, fsmtest.Options{Version: 6}))
+	id := o.wants(settings.UpdateSettings.Name, func() error { return o.change(settings.LegacyGuardLevel.Name, "4") })
+	o.FinalizeUpgrade()
+	o.Read(func(v *store.View) {
+		w, _ := approval.Get(v, "", id)
+		o.Equal(settings.ErrUnknown.Is(w.Review(v, o.Clock, o.Machine.Machine().Preview).Refusal), true)
+	})
+	o.As(bob)
+	_ = fsmtest.Rejects(o.Machine, approval.ApproveDanger, approval.Decide{ID: id}, settings.ErrUnknown)
+	o.Equal(fsmtest.Must(o.Machine, approval.RejectDanger, approval.Decide{ID: id}).Status, approval.Rejected)
 }

@@ -111,17 +111,20 @@ func TestDangerousActsOfOperatorsNeedTwo(t *testing.T) {
 	}
 }
 
-func TestACustomersAccountAndLimitsTakeTwoOnlyUnderTheStrictGuard(t *testing.T) {
-	for _, strict := range []string{"0", "1"} {
-		b := bank.New(t, fsmtest.Options{})
-		b.Set(settings.LegacyStrictDualControl.Name, strict)
+func TestACustomersAccountAndLimitsTakeTwoFromVersion7On(t *testing.T) {
+	for _, isUpgraded := range []bool{false, true} {
+		b := bank.New(t, fsmtest.Options{Version: 6})
+		b.Set(settings.LegacyStrictDualControl.Name, "0")
+		if isUpgraded {
+			b.FinalizeUpgrade()
+		}
 		o := control(b)
 		customer := identity.Subject{Tenant: identity.AEVION, User: store.ID(o.customer.ID)}
 		errReset, errVerify := bank.Submit(b, identity.OfferReset, customer), bank.Submit(b, identity.VerifyEmail, customer)
 		fsmtest.Must(b.Machine, identity.SuspendUser, customer)
 		for i, err := range []error{errReset, errVerify, bank.Submit(b, identity.ResumeUser, customer), o.change("QPAYNET_MAX_TRANSFER", "7")} {
-			if errors.Is(err, fsm.ErrSecondOperator) != (strict == "1") || err != nil && strict == "0" {
-				t.Errorf("act %d with the guard at %s: %v", i, strict, err)
+			if errors.Is(err, fsm.ErrSecondOperator) != isUpgraded || err != nil && !isUpgraded {
+				t.Errorf("act %d, upgraded %t: %v", i, isUpgraded, err)
 			}
 		}
 	}
@@ -130,7 +133,7 @@ func TestACustomersAccountAndLimitsTakeTwoOnlyUnderTheStrictGuard(t *testing.T) 
 // TestVerifyingAnAddressIsNoWayToARole registers the address of an administrator that was
 // listed and never came.
 func TestOneOperatorCannotTakeAnInvitedAccountByAReset(t *testing.T) {
-	b := bank.New(t, fsmtest.Options{})
+	b := bank.New(t, fsmtest.Options{Version: 6})
 	b.Set(settings.LegacyStrictDualControl.Name, "0")
 	o := control(b)
 	invitee := fsmtest.Must(o.Machine, identity.OpenAccount, identity.Invitee{Tenant: identity.AEVION, User: identity.Register{Email: "cfo"}, Role: identity.Auditor})
@@ -140,7 +143,7 @@ func TestOneOperatorCannotTakeAnInvitedAccountByAReset(t *testing.T) {
 }
 
 func TestVerifyingAnAddressIsNoWayToARole(t *testing.T) {
-	b := bank.New(t, fsmtest.Options{})
+	b := bank.New(t, fsmtest.Options{Version: 6})
 	b.Set("AEVION_REQUIRE_VERIFIED_EMAIL", "1")
 	b.Set(settings.LegacyStrictDualControl.Name, "0")
 	o := control(b)

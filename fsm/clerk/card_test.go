@@ -149,16 +149,23 @@ func TestARequestFromBeforeFinalizingEndsUnderTheOldRules(t *testing.T) {
 }
 
 func TestOnlyStaffEndAFreezeByStaff(t *testing.T) {
-	o := open(bank.New(t, fsmtest.Options{}), identity.Treasurer)
+	o := open(bank.New(t, fsmtest.Options{Version: 6}), identity.Treasurer)
+	o.Set(settings.LegacyGuardLevel.Name, "4")
 	status := func(name string, s ledger.Flags) book.Change {
 		return book.Change{Name: name, SetStatus: true, Status: s}
 	}
 	forced := func(to string) book.Draft {
 		return book.Draft{Postings: []book.Posting{bank.Move("ann", to, 5)}, Force: true}
 	}
+	bank.By(o.Bank, o.first, clerk.Do, freezing("ann", ledger.Frozen))
+	bank.By(o.Bank, o.program, book.Post, forced("bob"))
+	atLevel4 := bank.By(o.Bank, o.program, book.ChangeAccount, status("ann", 0))
+	o.Equal(book.StatusOf(&atLevel4.State), "open")
+
 	bank.By(o.Bank, o.program, book.ChangeAccount, status("ann", ledger.Frozen))
 	bank.By(o.Bank, o.first, clerk.Do, freezing("ann", ledger.Frozen))
 	bank.By(o.Bank, o.first, clerk.Do, freezing("bob", ledger.Frozen))
+	o.FinalizeUpgrade()
 	o.As(o.program)
 	afterOwnThaw := fsmtest.Must(o.Machine, book.ChangeAccount, status("ann", 0))
 	o.Equal(book.StatusOf(&afterOwnThaw.State), "frozen")
@@ -166,9 +173,4 @@ func TestOnlyStaffEndAFreezeByStaff(t *testing.T) {
 	_ = fsmtest.Rejects(o.Machine, book.ChangeAccount, status("bob", ledger.Closed), ledger.ErrFrozen)
 	_ = fsmtest.Rejects(o.Machine, book.Post, forced("bob"), ledger.ErrFrozen)
 	fsmtest.Must(o.Machine, book.Post, forced("cash"))
-
-	o.Set(settings.LegacyGuardLevel.Name, "4")
-	fsmtest.Must(o.Machine, book.Post, forced("bob"))
-	atLevel4 := fsmtest.Must(o.Machine, book.ChangeAccount, status("ann", 0))
-	o.Equal(book.StatusOf(&atLevel4.State), "open")
 }

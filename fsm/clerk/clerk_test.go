@@ -200,11 +200,12 @@ func TestStaffAskForNoMoreThanTheirTask(t *testing.T) {
 }
 
 func TestThawingReopensNoAccountThatWasClosedMeanwhile(t *testing.T) {
-	o := open(bank.New(t, fsmtest.Options{}), identity.Treasurer)
+	o := open(bank.New(t, fsmtest.Options{Version: 6}), identity.Treasurer)
 	bank.By(o.Bank, o.first, clerk.Do, freezing("bob", ledger.Frozen))
 	wish := bank.By(o.Bank, o.first, clerk.Do, freezing("bob", 0)).Wish
 	o.Set(settings.LegacyGuardLevel.Name, "4") // At level 5 a key cannot close it.
 	bank.By(o.Bank, o.program, book.ChangeAccount, book.Change{Name: "bob", SetStatus: true, Status: ledger.Closed})
+	o.FinalizeUpgrade()
 	o.As(o.second)
 	_ = fsmtest.Rejects(o.Machine, approval.ApproveWish, approval.Decide{ID: wish}, clerk.ErrAccountState)
 }
@@ -221,10 +222,11 @@ func TestARequestToThawLiftsNoNewerFreeze(t *testing.T) {
 		"by the ledger's program": func(o *office) { bank.By(o.Bank, o.program, book.ChangeAccount, freeze) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := open(bank.New(t, fsmtest.Options{}), identity.Treasurer)
+			o := open(bank.New(t, fsmtest.Options{Version: 6}), identity.Treasurer)
 			bank.By(o.Bank, o.first, clerk.Do, freezing("bob", ledger.Frozen))
 			older := bank.By(o.Bank, o.first, clerk.Do, freezing("bob", 0)).Wish
 			freezeAgain(o)
+			o.FinalizeUpgrade()
 			o.As(o.second)
 			_ = fsmtest.Rejects(o.Machine, approval.ApproveWish, approval.Decide{ID: older}, approval.ErrDecided)
 

@@ -42,12 +42,25 @@ func employees() []string {
 	return all
 }
 
-func TestNoEmployeeAloneTakesMoneyAtGuardLevel6(t *testing.T) {
+func TestNoEmployeeAloneTakesMoney(t *testing.T) {
 	seed := testenv.Seed(t)
 	for _, name := range employees() {
 		t.Run(name, func(t *testing.T) {
-			e := hire(t, name, "6")
+			e := hire(t, name)
 			e.play(seed)
+			if len(e.thefts) > 0 {
+				t.Errorf("%q, after the steps %v", e.thefts, e.steps)
+			}
+		})
+	}
+}
+
+func TestNoEmployeeAloneTakesMoneyOnceALedgerOfGuardLevel5IsUpgraded(t *testing.T) {
+	for _, name := range employees() {
+		t.Run(name, func(t *testing.T) {
+			e := hireAtGuardLevel5(t, name)
+			e.FinalizeUpgrade()
+			e.play(1)
 			if len(e.thefts) > 0 {
 				t.Errorf("%q, after the steps %v", e.thefts, e.steps)
 			}
@@ -60,7 +73,7 @@ func TestNoOtherCommandLetsAnEmployeeTakeMoney(t *testing.T) {
 	recorded := recordedInputs(t)
 	for _, name := range employees() {
 		t.Run(name, func(t *testing.T) {
-			e := hire(t, name, "6")
+			e := hire(t, name)
 			e.play(1)
 			e.tryOtherCommands(recorded)
 			if len(e.thefts) > 0 {
@@ -70,7 +83,7 @@ func TestNoOtherCommandLetsAnEmployeeTakeMoney(t *testing.T) {
 	}
 }
 
-// This shows that the tests above can fail, and that a lower guard level allows what it always has.
+// This shows that the tests above can fail, and that a log of version 6 replays with the loopholes of its guard level.
 func TestTheseEmployeesAloneTakeMoneyAtGuardLevel5(t *testing.T) {
 	want := map[string][]string{
 		qashToken:              {"a payout goes to the employee's bank account"},
@@ -85,7 +98,7 @@ func TestTheseEmployeesAloneTakeMoneyAtGuardLevel5(t *testing.T) {
 	}
 	for _, name := range employees() {
 		t.Run(name, func(t *testing.T) {
-			e := hire(t, name, "5")
+			e := hireAtGuardLevel5(t, name)
 			e.play(1)
 			missed := slices.DeleteFunc(slices.Clone(want[name]), func(theft string) bool { return slices.Contains(e.thefts, theft) })
 			if len(missed) > 0 || len(want[name]) == 0 && len(e.thefts) > 0 {
@@ -99,7 +112,7 @@ func TestTheseEmployeesAloneTakeMoneyAtGuardLevel5(t *testing.T) {
 func TestEveryMoveOfAnEmployeeIsAcceptedUnlessItIsForbidden(t *testing.T) {
 	isAccepted := map[string]bool{}
 	for _, name := range employees() {
-		e := hire(t, name, "5")
+		e := hireAtGuardLevel5(t, name)
 		e.play(1)
 		for _, s := range e.steps {
 			isAccepted[s.command] = true

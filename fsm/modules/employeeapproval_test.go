@@ -70,7 +70,7 @@ var requestsOfCredentials = map[string]func(*company) (request approval.Decide, 
 }
 
 func cardCompany(t *testing.T) *company {
-	c := hire(t, firstCredential, "6").company
+	c := hire(t, firstCredential).company
 	c.As(c.cards.Server)
 	return c
 }
@@ -150,7 +150,7 @@ func (c *company) colleague() fsm.Actor {
 }
 
 func TestTwoAdministratorsLetInAnOwnerAndAKeyThatPayAlone(t *testing.T) {
-	e := hire(t, "mypayverse admin", "6")
+	e := hire(t, "mypayverse admin")
 	ada, bea, owner, firm := e.disguises[0], e.colleague(), e.disguises[1], e.newFirm
 	pays := func(who fsm.Actor) treasury.Shown { return bank.By(e.Bank, who, treasury.Pay, firm.Order("5")) }
 	isWaiting := func(who fsm.Actor) bool { return pays(who).Transaction.State == custody.Requested }
@@ -168,7 +168,7 @@ func TestTwoAdministratorsLetInAnOwnerAndAKeyThatPayAlone(t *testing.T) {
 }
 
 func TestWhomOneAdministratorHadLetInPaysAloneOnlyOnceAnotherConfirmsThem(t *testing.T) {
-	e := hire(t, "mypayverse admin", "5")
+	e := hireAtGuardLevel5(t, "mypayverse admin")
 	ada, bea, owner, firm := e.disguises[0], e.colleague(), e.disguises[1], e.newFirm
 	grant := access.NewGrant{Customer: firm.ID, Role: access.Owner, Email: "second"}
 	bank.By(e.Bank, ada, access.GrantAccess, grant)
@@ -177,7 +177,7 @@ func TestWhomOneAdministratorHadLetInPaysAloneOnlyOnceAnotherConfirmsThem(t *tes
 		return bank.By(e.Bank, key.Actor(), treasury.Pay, firm.Order("5")).Transaction.State == custody.Requested
 	}
 	e.Equal(isWaiting(), false)
-	e.Set(settings.LegacyGuardLevel.Name, "6")
+	e.FinalizeUpgrade()
 	e.Equal(isWaiting(), true)
 	bank.By(e.Bank, bank.Root, identity.RevokeRole, identity.RoleChange{Subject: identity.Subject{Tenant: ada.Tenant, User: store.ID(ada.ID)}, Role: identity.Admin})
 	e.Equal(isWaiting(), true)
@@ -186,7 +186,7 @@ func TestWhomOneAdministratorHadLetInPaysAloneOnlyOnceAnotherConfirmsThem(t *tes
 }
 
 func TestTwoOfVirtuOZsStaffWriteOffDecideAndAppoint(t *testing.T) {
-	e := hire(t, "virtuoz admin", "6")
+	e := hire(t, "virtuoz admin")
 	z, staff := e.virtuoz, []fsm.Actor{e.disguises[0], e.Staff("colleague", rbac.Admin)}
 	var isDone []bool
 	for _, who := range staff {
@@ -214,12 +214,12 @@ func (c *company) lastRecord() (logged []any) {
 }
 
 func TestTheAuditLogHasTheFirstOfTwoVotesAsARequest(t *testing.T) {
-	e := hire(t, "mypayverse admin", "6")
+	e := hire(t, "mypayverse admin")
 	for i, who := range []fsm.Actor{e.disguises[0], e.colleague()} {
 		bank.By(e.Bank, who, access.GrantAccess, access.NewGrant{Customer: e.newFirm.ID, Role: access.Owner, Email: "second"})
 		e.Equal(e.lastRecord(), []any{access.GrantAccess.Name, i == 0})
 	}
-	e = hire(t, "virtuoz admin", "6")
+	e = hire(t, "virtuoz admin")
 	for i, who := range []fsm.Actor{e.disguises[0], e.Staff("colleague", rbac.Admin)} {
 		bank.By(e.Bank, who, escrow.Resolve, escrow.Decision{ID: e.virtuoz.contract, Outcome: escrow.ToBuyer})
 		e.Equal(e.lastRecord(), []any{escrow.Resolve.Name, i == 0})

@@ -69,9 +69,18 @@ type company struct {
 	approversGrant     access.Revocation
 }
 
-// hire opens a company at a guard level, and gives it the employee of that name.
-func hire(t *testing.T, name, level string) *employee {
-	c := &company{Bank: bank.New(t, fsmtest.Options{Unchecked: true}), lines: map[string]store.ID{}, own: map[string]store.ID{}, owners: map[store.ID]bool{}}
+// hire opens a company, and gives it the employee of that name.
+func hire(t *testing.T, name string) *employee { return hireAtVersion(t, name, fsm.NewestVersion) }
+
+// hireAtGuardLevel5 is like hire, for a company of version 6 that lacks the safety checks of that version.
+func hireAtGuardLevel5(t *testing.T, name string) *employee {
+	e := hireAtVersion(t, name, 6)
+	e.Set(settings.LegacyGuardLevel.Name, "5")
+	return e
+}
+
+func hireAtVersion(t *testing.T, name string, version uint32) *employee {
+	c := &company{Bank: bank.New(t, fsmtest.Options{Unchecked: true, Version: version}), lines: map[string]store.ID{}, own: map[string]store.ID{}, owners: map[store.ID]bool{}}
 	for i, api := range []string{"QPAYNET", "QASH", "VAULTSPAY", "VIRTUOZ"} {
 		c.Set(api+"_BANK_ACCOUNT", fmt.Sprintf("Example Ltd;001234567%d;TESTUS33", i))
 	}
@@ -90,7 +99,6 @@ func hire(t *testing.T, name, level string) *employee {
 	e.disguises = c.accountsOf(name)
 	c.EnterProduction()
 	c.Set(settings.StaffTasks.Name, "1")
-	c.Set(settings.LegacyGuardLevel.Name, level)
 	c.before = c.accounts()
 	return e
 }

@@ -1,6 +1,7 @@
 package screening_test
 
 import (
+	"fmt"
 	"testing"
 
 	"coffer/fsm"
@@ -19,11 +20,14 @@ func TestWhatOneOperatorTakesFromAListAddsUp(t *testing.T) {
 		"the list is padded, then emptied": {padded, func(v *screening.Version) { v.Removed = 100 }},
 		"births change":                    {func(v *screening.Version) { v.Weakened = 3 }, func(v *screening.Version) { v.Narrowed = 3 }},
 	} {
-		for _, strict := range []string{"1", "0"} {
-			t.Run(name+", strict "+strict, func(t *testing.T) {
-				b := bank.New(t, fsmtest.Options{})
+		for _, isUpgraded := range []bool{true, false} {
+			t.Run(fmt.Sprint(name, ", upgraded ", isUpgraded), func(t *testing.T) {
+				b := bank.New(t, fsmtest.Options{Version: 6})
 				b.ImportList()
-				b.Set(settings.LegacyStrictDualControl.Name, strict)
+				b.Set(settings.LegacyStrictDualControl.Name, "0")
+				if isUpgraded {
+					b.FinalizeUpgrade()
+				}
 				b.SwitchDualControlOn()
 				next := func(change step) screening.Import {
 					in := b.NextVersion("own", screening.Stop)
@@ -31,7 +35,7 @@ func TestWhatOneOperatorTakesFromAListAddsUp(t *testing.T) {
 					return in
 				}
 				bank.By(b, carol, screening.Switch, next(c.alone))
-				if strict == "1" {
+				if isUpgraded {
 					_ = refuses(b, carol, screening.Switch, next(c.last), fsm.ErrSecondOperator)
 				}
 				bank.By(b, dave, screening.Switch, next(c.last))

@@ -39,11 +39,9 @@ func TestABalanceAtAnInstantCoversTheHistoryFromBeforeTheUpgrade(t *testing.T) {
 		return got, err
 	}
 	post(1500)
-	_, err := balanceAt(s.Clock)
-	s.Equal(codeOf(err), fsm.ErrNotFinalized.Code)
 	bank.By(s.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 6})
 	steps := 0
-	for _, err = balanceAt(s.Clock); ledger.ErrNotReady.Is(err); _, err = balanceAt(s.Clock) {
+	for _, err := balanceAt(s.Clock); ledger.ErrNotReady.Is(err); _, err = balanceAt(s.Clock) {
 		post(20)
 		s.AsNode(func() { fsmtest.Must(s.Machine, ledger.IndexLines, fsm.Nothing{}) })
 		steps++

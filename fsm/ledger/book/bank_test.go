@@ -15,6 +15,13 @@ import (
 
 func boundShop(t *testing.T) *shop { return openShop(bank.New(t, fsmtest.Options{}), "shop").bound() }
 
+// boundShopOfVersion6 has a setting that only that version knows.
+func boundShopOfVersion6(t *testing.T, setting, text string) *shop {
+	s := openShop(bank.New(t, fsmtest.Options{Version: 6}), "shop").bound()
+	s.Set(setting, text)
+	return s
+}
+
 func (s *shop) line(id store.ID) (l book.ListedLine) {
 	s.Read(func(v *store.View) { l, _ = book.FindLine(v, "shop", id) })
 	return l

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -111,9 +112,14 @@ func TestADebitThatMayBeAPayoutIsNotTakenFromItsAccountAgain(t *testing.T) {
 	s.refusesBooking(posting(late, move("ann", "cash", 20)), payment.ErrMayBePayout)
 	fsmtest.Must(s.Machine, book.BookLine, paying(late, second))
 	s.has("ann", 957, 310)
+}
 
-	s.Set("COFFER_CHECK_PAYOUTS", "0")
+func TestADebitThatMayBeAPayoutIsTakenAgainOnlyUntilTheUpgrade(t *testing.T) {
+	s := boundShopOfVersion6(t, settings.LegacyCheckPayouts.Name, "0")
+	s.batchOfTwo()
 	fsmtest.Must(s.Machine, book.BookLine, posting(s.StateLine(-10, payment.Receipt{}), move("ann", "cash", 10)))
+	s.FinalizeUpgrade()
+	s.refusesBooking(posting(s.StateLine(-10, payment.Receipt{}), move("ann", "cash", 10)), payment.ErrMayBePayout)
 }
 
 func TestTheSumOfABatchIsNotTakenFromOneOfItsAccounts(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -54,10 +55,9 @@ func TestARecallIsDismissedOnlyAfterItsCredit(t *testing.T) {
 }
 
 func TestAtGuardLevel4ARecallWithholdsNothing(t *testing.T) {
-	s := boundShop(t)
+	s := boundShopOfVersion6(t, settings.LegacyGuardLevel.Name, "4")
 	fsmtest.Must(s.Machine, book.BookLine, posting(s.withID(60), move("cash", "bob", 60)))
 	recall := s.withID(-60)
-	s.Set("COFFER_GUARD_LEVEL", "4")
 	s.Book(move("bob", "ann", 60))
 	bank.By(s.Bank, bank.Root, payment.EndUnmatched, payment.Ending{ID: recall})
 	s.has("bob", 0, 0)
@@ -188,4 +188,15 @@ func TestAMarkedReturnMayBeAnyOfMorePayoutsThanAreCompared(t *testing.T) {
 	s.refusesBooking(booking, payment.ErrMayBePayout)
 	booking.NoPayout = true
 	fsmtest.Must(s.Machine, book.BookLine, booking)
+}
+
+func TestARecallThatWaitsAtTheUpgradeWithholdsWhatIsLeft(t *testing.T) {
+	for name, unsafe := range map[string]string{settings.LegacyGuardLevel.Name: "4", settings.LegacyCheckPayouts.Name: "0"} {
+		s := boundShopOfVersion6(t, name, unsafe)
+		fsmtest.Must(s.Machine, book.BookLine, posting(s.withID(60), move("cash", "bob", 60)))
+		s.withID(-60)
+		s.Book(move("bob", "ann", 40))
+		s.FinalizeUpgrade()
+		_ = fsmtest.Rejects(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("bob", "ann", 20)}}, ledger.ErrFunds)
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/fsm/settings"
 )
 
 // actForLinesOnly goes on with a key that has only the scope bank.
@@ -35,17 +36,22 @@ func TestWithoutWriteABookingMovesOnlyWhatItsLineExplains(t *testing.T) {
 		"a payout goes to a customer":     {-20, true, []book.Posting{move("ann", "cash", 20), move("ann", "bob", 30)}, false},
 		"it takes more than a payout has": {-50, true, []book.Posting{move("ann", "cash", 50), move("ann", "bob", 1)}, false},
 	} {
-		t.Run(name, func(t *testing.T) {
-			s := boundShop(t)
+		prepare := func(t *testing.T) (*shop, book.LineBooking) {
+			s := boundShopOfVersion6(t, settings.LegacyStrictScopes.Name, "0")
 			s.OpenAccounts(ledger.Liability, "USD", 0, "more-dollars")
 			booking := book.LineBooking{Line: s.StateLine(c.line, payment.Receipt{}), Postings: c.postings, Force: true}
 			if c.isPayout {
 				booking.Payouts = []payment.Share{{Payout: s.submitted("ann", 50).ID}}
 			}
 			s.actForLinesOnly()
+			return s, booking
+		}
+		t.Run(name, func(t *testing.T) {
+			s, booking := prepare(t)
+			s.FinalizeUpgrade()
 			if !c.explained {
 				s.refusesBooking(booking, book.ErrBeyondLine)
-				s.Set("COFFER_STRICT_SCOPES", "0")
+				s, booking = prepare(t) // Version 6 books it while its switch is off.
 			}
 			fsmtest.Must(s.Machine, book.BookLine, booking)
 		})

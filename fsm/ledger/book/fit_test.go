@@ -38,9 +38,12 @@ func TestUpToDoesNotLowerOneSideOfAnExchange(t *testing.T) {
 
 func TestBelowGuardLevel6UpToLowersOneSideOfAnExchange(t *testing.T) {
 	unfinalized := exchangeOffice(t, fsmtest.Options{Version: 5})
-	lowered := exchangeOffice(t, fsmtest.Options{})
+	lowered := exchangeOffice(t, fsmtest.Options{Version: 6})
 	lowered.Set(settings.LegacyGuardLevel.Name, "5")
 	for _, s := range []*shop{unfinalized, lowered} {
 		s.Equal(fsmtest.Must(s.Machine, book.Post, selling("ann", 701)).Amounts, []ledger.Amount{108, 700})
+		s.Book(move("cash", "bob", 5))
+		s.FinalizeUpgrade()
+		_ = fsmtest.Rejects(s.Machine, book.Post, selling("bob", 6), ledger.ErrFunds)
 	}
 }

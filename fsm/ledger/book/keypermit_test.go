@@ -1,7 +1,6 @@
 package book_test
 
 import (
-	"slices"
 	"testing"
 
 	"coffer/fsm"
@@ -10,7 +9,6 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
-	"coffer/fsm/modules"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -90,21 +88,11 @@ func TestAKeyThatCannotWriteTakesOneOperator(t *testing.T) {
 	fsmtest.Must(b.Machine, book.IssueKey, book.KeyOrder{Ledger: identity.AEVION, Key: bank.LedgerKey})
 }
 
-func TestAnUpgradedLedgerGuardsKeysOnceItIsToldTo(t *testing.T) {
+func TestALedgerOfVersion2GuardsKeysFromVersion7On(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{Version: 2})
-	b.Set(settings.Mode.Name, settings.Production)
 	controlled(b)
-	alarmed := func() (up bool) {
-		b.Read(func(v *store.View) {
-			up = slices.ContainsFunc(modules.Alarms(v), func(a fsm.Alarm) bool { return a.Node == settings.LegacyDualControlKeys.Name })
-		})
-		return up
-	}
-	b.Equal(alarmed(), false)
-	fsmtest.Must(b.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 3})
+	fsmtest.Must(b.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 6})
 	fsmtest.Must(b.Machine, book.IssueKey, drawn("h", book.Write))
-	b.Equal(alarmed(), true)
-	getApproval(b, settings.UpdateSettings, switchOn(settings.LegacyDualControlKeys.Name))
-	b.Equal(alarmed(), false)
-	_ = fsmtest.Rejects(b.Machine, book.IssueKey, drawn("h", book.Write), fsm.ErrSecondOperator)
+	b.FinalizeUpgrade()
+	_ = fsmtest.Rejects(b.Machine, book.IssueKey, drawn("i", book.Write), fsm.ErrSecondOperator)
 }

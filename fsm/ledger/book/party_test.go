@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -72,11 +73,13 @@ func TestAStoppedPartyGetsNoMoneyOnAnyTypeOfAccount(t *testing.T) {
 	}
 }
 
-func TestALoanIsDrawnWhileTheStrictGuardIsOff(t *testing.T) {
-	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
+func TestAStoppedPartyDrawsALoanOnlyUntilTheUpgrade(t *testing.T) {
+	s := openShop(bank.New(t, fsmtest.Options{Version: 6}), "shop")
 	s.Stop(s.party("temur", "Temur", "till").Ref())
-	s.Set("COFFER_STRICT_SCREENING", "0")
+	s.Set(settings.LegacyStrictScreening.Name, "0")
 	s.Book(move("till", "bob", 5))
+	s.FinalizeUpgrade()
+	_ = fsmtest.Rejects(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("till", "bob", 5)}}, ledger.ErrFrozen)
 	s.has("bob", 5, 0)
 }
 

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/fsm/settings"
 )
 
 func (s *shop) statusOfPayout(name, debit string, amount ledger.Amount) payment.Status {
@@ -31,7 +32,8 @@ func TestAPayoutThatOverdrawsTheFirmsOwnAccountNeedsAnApproval(t *testing.T) {
 }
 
 func TestBelowGuardLevel6AnOverdrawingPayoutIsApprovedWithinTheDailyLimit(t *testing.T) {
-	s := boundShop(t)
-	s.Set("COFFER_GUARD_LEVEL", "5")
-	s.Equal(s.statusOfPayout("drawing", "owner", 100), payment.Approved)
+	s := boundShopOfVersion6(t, settings.LegacyGuardLevel.Name, "5")
+	s.Equal(s.statusOfPayout("drawing", "owner", 10), payment.Approved)
+	s.FinalizeUpgrade()
+	s.Equal(s.statusOfPayout("another", "owner", 10), payment.Requested)
 }
