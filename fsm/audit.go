@@ -71,7 +71,7 @@ func record(ctx *Context, r *Request, refusal *Rejection) {
 // Record adds a row to the record of operators. It sets entry, time and the hash before.
 func Record(ctx *Context, row AuditRecord) {
 	end, _ := auditEnds.Get(ctx, "end")
-	if store.VersionOf(ctx) >= StaffAuditVersion {
+	if !LegacyAuditsOnlyOperators(ctx) {
 		mustFollow(Recording.Fire(ctx, &row))
 		indexRecord(ctx, end.Length+1, &row)
 	}

@@ -36,7 +36,7 @@ var (
 // ActsAsStaff marks the current command as an action of staff who hold the given roles, so that it goes into the audit log
 // if it succeeds. Once a call has set roles, later calls have no effect.
 func (ctx *Context) ActsAsStaff(roles []string) {
-	if ctx.Version >= StaffAuditVersion && len(ctx.staffRoles) == 0 {
+	if !LegacyAuditsOnlyOperators(ctx) && len(ctx.staffRoles) == 0 {
 		ctx.staffRoles = roles
 	}
 }

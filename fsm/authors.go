@@ -55,7 +55,7 @@ func (ctx *Context) AttributeToBank() {
 // The following chain entries name asker as Maker and the sender as Approver. If both are the same person, Approver stays
 // empty.
 func (ctx *Context) Approves(asker Actor, isSamePerson bool) {
-	isOfStaff := asker.Kind != Key || ctx.Version >= CredentialAuditVersion
+	isOfStaff := asker.Kind != Key || !LegacyTreatsKeysAsPrograms(ctx)
 	ctx.authors = Authors{Source: sourceOf(asker, isOfStaff), Maker: asker.ChainID(ctx.Salt)}
 	if !isSamePerson {
 		ctx.authors.Approver = ctx.sender.ChainID(ctx.Salt)

@@ -14,11 +14,10 @@ const HistoryLost = "history_lost"
 const epochPrefix = "epoch-"
 
 // HistoryAlarm returns the kind and the subject with which to raise an alarm about lost history. The subject names the
-// view's epoch. Until version 6 is in force the kind is Diverged, because nodes of the previous release do not know
-// HistoryLost, and Diverged also stops writes.
+// view's epoch. While the version in force lacks HistoryLost the kind is Diverged, which also stops writes.
 func HistoryAlarm(v *store.View) (kind, about string) {
 	about = fmt.Sprint(epochPrefix, max(v.Applied().Epoch, 1))
-	if store.VersionOf(v) < AlarmVersion(HistoryLost) {
+	if LegacyLacksAlarm(v, HistoryLost) {
 		return Diverged, about
 	}
 	return HistoryLost, about

@@ -148,7 +148,7 @@ func removeMember(ctx *Context, c Removal) (Nothing, error) {
 // endNoSpace ends the alarm of a node that is removed, which would otherwise count as a voter without room.
 func endNoSpace(ctx *Context, node string) {
 	key := store.PairOf(store.ID(NoSpace), store.ID(node))
-	if ctx.Version >= 6 && alarms.Has(ctx, key) {
+	if !legacyKeepsRemovedNodesAlarm(ctx) && alarms.Has(ctx, key) {
 		alarms.Delete(ctx, key)
 		countAlarms(ctx, -1)
 	}
@@ -222,7 +222,7 @@ func finalizeUpgrade(ctx *Context, c Upgrade) (Nothing, error) {
 		return Nothing{}, ErrMemberTooOld.With(Text("node", m.ID), Number("newest", int64(m.Seen.Newest)))
 	}
 	before := ctx.Version
-	if err := ctx.activate(c.Version); err != nil || c.Version < 4 {
+	if err := ctx.activate(c.Version); err != nil || legacyFinalizesWithoutListeners(c) {
 		return Nothing{}, err
 	}
 	return Nothing{}, Finalized.Fire(ctx, before)

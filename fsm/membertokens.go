@@ -59,9 +59,9 @@ func revokeToken(ctx *Context, c Revocation) (Nothing, error) {
 }
 
 // spendToken marks a join token as used by binding it to the joining node's id and key, so that only this machine can retry
-// an interrupted join. Before version 5, or if the admission has no key, it deletes the token instead.
+// an interrupted join. If the admission has no key, it deletes the token instead.
 func spendToken(ctx *Context, t joinToken, by Admission) {
-	if ctx.Version < 5 || by.Key == "" {
+	if legacyDeletesSpentTokens(ctx) || by.Key == "" {
 		tokens.Delete(ctx, t.Hash)
 		return
 	}

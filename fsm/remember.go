@@ -34,7 +34,7 @@ var (
 
 // remember stores the outcome of a request in the form of the version in force.
 func remember(w store.Writer, r *Request, at store.Time, outcome Outcome) {
-	if store.VersionOf(w) < 2 {
+	if legacyKeepsOutcomesWithIDs(w) {
 		requests.Put(w, at, requestRow{ID: r.RequestID, BodyHash: r.BodyHash, At: at, Outcome: outcome})
 		return
 	}

@@ -7,7 +7,7 @@ type Danger struct {
 	Command string
 	Payload []byte
 	Strict  bool // it takes two outside development, whatever the settings say
-	// OfMembers marks an act that takes two only with the guard settings.MembersTakeTwo.
+	// OfMembers marks an act that adds a node or takes its vote, which one operator may have done alone in an older log.
 	OfMembers bool
 	// Unchecked says that the handler has not run yet, so it may still refuse the act.
 	Unchecked bool
@@ -54,8 +54,8 @@ func (c Command[In, Out]) agreedIfGuarded(ctx *Context, in In) error {
 var ErrApproverRequired = Reject(Conflict, "approver_required")
 
 // AgreedByStaff is like Agreed for an operator or an administrative API key of a payment API. Unless somebody has approved
-// the command, it becomes a request for the staff of that API, and is refused with ErrApproverRequired. The caller asks the
-// guard level first. Requests of one command with the same subject are the same request, whatever their encrypted notes.
+// the command, it becomes a request for the staff of that API, and is refused with ErrApproverRequired. Requests of one
+// command with the same subject are the same request, whatever their encrypted notes.
 func (c Command[In, Out]) AgreedByStaff(ctx *Context, in In, subject string) error {
 	if ctx.Approver != "" {
 		return nil

@@ -106,7 +106,7 @@ func raiseAlarm(ctx *Context, c AlarmChange) (Nothing, error) {
 	if ctx.Actor.Kind != Node && ctx.Actor.Kind != Operator {
 		return Nothing{}, ErrNotPermitted
 	}
-	if _, known := freezing[c.Kind]; !known || ctx.Version < AlarmVersion(c.Kind) {
+	if _, known := freezing[c.Kind]; !known || LegacyLacksAlarm(ctx, c.Kind) {
 		return Nothing{}, ErrUnknownAlarm
 	}
 	Raise(ctx, Alarm{Kind: c.Kind, Node: c.Node, Reason: c.Reason, Voters: c.Voters})

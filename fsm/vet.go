@@ -30,7 +30,7 @@ func (m *Machine) Vet(encoded []byte, node string, votes func() bool) ([]byte, e
 	if refusal := m.Premature(&r, m.Version()); refusal != nil {
 		return nil, refusal
 	}
-	if len(r.Archived) > 0 && m.Version() < 2 {
+	if len(r.Archived) > 0 && legacyLacksArchive(m) {
 		return nil, notFinalized(2)
 	}
 	switch r.Actor.Kind {
