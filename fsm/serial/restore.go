@@ -15,7 +15,7 @@ const perSecond = 100
 // averaged more than 100 a second since its own restore.
 func (k Kind) NextUnused(ctx *fsm.Context) uint64 {
 	next, epochs := k.Next(ctx), fsm.Restores(ctx)
-	if ctx.Version < 2 || len(epochs) == 0 {
+	if legacyRepeatsLostNumbers(ctx) || len(epochs) == 0 {
 		return next
 	}
 	if least := uint64(int64(epochs[len(epochs)-1].Time) / (store.Second / perSecond)); next < least {
