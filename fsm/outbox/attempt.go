@@ -62,7 +62,7 @@ func recordAttempts(ctx *fsm.Context, c Attempts) (done Recorded, err error) {
 		switch {
 		case a.Gone:
 			remove(ctx, d)
-		case a.Answer == statusGone && ctx.Version >= 2:
+		case a.Answer == statusGone && !legacyRetriesGoneTargets(ctx):
 			d.try(a, ctx.Now, nil)
 			put(ctx, d)
 		default:
