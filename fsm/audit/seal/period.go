@@ -32,9 +32,6 @@ func PeriodOf(v *store.View, key [32]byte, modules []fsm.Module) Period {
 	}
 	s, owners := ledger.SealOf(v, key)
 	p := Period{Size: s.Size, Balances: s.Balances, Root: s.Root, Key: s.Key}
-	if store.VersionOf(v) < 5 {
-		return p
-	}
 	var hashes []ledger.Member
 	for _, table := range fsm.SealedTables(modules) {
 		hashes = append(hashes, ledger.Text(store.NameOf(table), ledgerchain.Hash(v.HashRows(table)).String()))
@@ -46,7 +43,7 @@ func PeriodOf(v *store.View, key [32]byte, modules []fsm.Module) Period {
 
 // commitments are the private members of a seal's entry.
 func (p Period) commitments(ctx *fsm.Context) []ledger.Member {
-	if ctx.Version < 5 {
+	if legacySealsOnlyBalances(ctx) {
 		return nil
 	}
 	records, last := fsm.AuditLength(ctx)

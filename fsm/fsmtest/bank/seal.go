@@ -12,9 +12,12 @@ import (
 // NextSalt is a salt to which every bank may rotate.
 var NextSalt, _ = ledgerchain.NewSalt([]byte("the-second-salt-of-all-test-banks"))
 
-// Period is what a seal would commit to now.
+// Period is what a seal would commit to now, without the fields that the version in force lacks.
 func (b *Bank) Period() (p seal.Period) {
-	b.Read(func(v *store.View) { p = seal.PeriodOf(v, [32]byte{byte(v.Index())}, modules.All()) })
+	b.Read(func(v *store.View) {
+		p = seal.PeriodOf(v, [32]byte{byte(v.Index())}, modules.All())
+		store.Trim(&p, store.VersionOf(v))
+	})
 	return p
 }
 
