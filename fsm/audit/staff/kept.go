@@ -13,7 +13,7 @@ import (
 // A command without a line keeps none. List only ids, codes, amounts, and notes that are encrypted:
 // never a credential, a hash of personal data, or a text that grows.
 //
-// The lines decide on stored bytes. Once a version is released, they change only behind ctx.Version.
+// The lines decide on stored bytes. Once a version is released, a change must keep its old lines in legacy.go.
 var kept = map[string]string{
 	"access.grant/1":              "Customer Role",
 	"access.revoke/1":             "Customer Grant",
@@ -127,9 +127,9 @@ func waits(ctx *fsm.Context, h fsm.Handler, encoded []byte) bool {
 	result := h.Result()
 	switch h.Name() {
 	case "access.grant/1":
-		return ctx.Version >= 6 && store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Waiting").Bool()
+		return !legacyRecordsWaitingAsDone(ctx) && store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Waiting").Bool()
 	case "escrow.resolve/1":
-		return ctx.Version >= 6 && store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Contract.Resolution.At").IsZero()
+		return !legacyRecordsWaitingAsDone(ctx) && store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Contract.Resolution.At").IsZero()
 	case "member.appoint/1":
 		return store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Approvals").Interface().(approval.Count).Waits()
 	case "funds.resolve/1", "funds.reconcile/1":
