@@ -47,7 +47,7 @@ const Provider = "identity-provider"
 
 // recordProvider records in the audit log that the identity provider has granted or revoked a role.
 func recordProvider(ctx *fsm.Context, command string, u User, role string) {
-	if ctx.Version < fsm.StaffAuditVersion {
+	if fsm.LegacyAuditsOnlyOperators(ctx) {
 		return
 	}
 	provider := fsm.Actor{Kind: fsm.Service, ID: Provider, Tenant: u.Tenant}
@@ -84,12 +84,12 @@ func RoleHolder(r store.Reader, tenant string, id store.ID) (User, bool) {
 }
 
 // PersonSuspended reports whether the user is suspended. A linked user (see Person) also counts as suspended if the same
-// person's user in another tenant is. Before version 3 only the user's own suspension counts.
+// person's user in another tenant is.
 func (u *User) PersonSuspended(r store.Reader) bool {
 	if u.SuspendedAt != 0 {
 		return true
 	}
-	if u.Person() == "" || store.VersionOf(r) < 3 {
+	if u.Person() == "" || legacySuspendsInOneTenant(r) {
 		return false
 	}
 	return slices.ContainsFunc(u.Person().Users(r), func(other User) bool { return other.SuspendedAt != 0 })

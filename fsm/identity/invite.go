@@ -83,5 +83,5 @@ func invite(ctx *fsm.Context, c RoleChange) (Standing, error) {
 // address, and gets any role that is later given to the address.
 func awaitsOwner(ctx *fsm.Context, u User) bool {
 	credential, isLocal := CredentialOf(ctx, u)
-	return ctx.Version >= 4 && isLocal && credential.Hash == ""
+	return !legacyIgnoresMissingOwner(ctx) && isLocal && credential.Hash == ""
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -152,8 +151,8 @@ func verifyEmail(ctx *fsm.Context, c Subject) (Standing, error) {
 	}
 	proved := u
 	proved.VerifiedAt = ctx.Now
-	gainsRole := len(RolesOf(ctx, proved)) > len(RolesOf(ctx, u))                                 // a list in the settings names the address
-	gainsPayments := u.VerifiedAt == 0 && !settings.WasOff(ctx, settings.LegacyStrictDualControl) // those that are sent to the address
+	gainsRole := len(RolesOf(ctx, proved)) > len(RolesOf(ctx, u))           // a list in the settings names the address
+	gainsPayments := u.VerifiedAt == 0 && !legacyChangesCustomersAlone(ctx) // those that are sent to the address
 	if gainsRole || gainsPayments {
 		if err := VerifyEmail.Agreed(ctx, c); err != nil {
 			return Standing{}, err
@@ -180,7 +179,7 @@ func offerReset(ctx *fsm.Context, c Subject) (Standing, error) {
 	if err != nil {
 		return Standing{}, err
 	}
-	if len(RolesOf(ctx, u)) > 0 || awaitsOwner(ctx, u) || !settings.WasOff(ctx, settings.LegacyStrictDualControl) { // whoever has the link has the roles, and the money
+	if len(RolesOf(ctx, u)) > 0 || awaitsOwner(ctx, u) || !legacyChangesCustomersAlone(ctx) { // whoever has the link has the roles, and the money
 		if err := OfferReset.Agreed(ctx, c); err != nil {
 			return Standing{}, err
 		}

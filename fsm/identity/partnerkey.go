@@ -13,7 +13,7 @@ var IssuingFirstKey = fsm.NewHook[WantedKey]("identity.issuing_first_key")
 // approvePartnerKey asks for an approver of a partner's key. The first key of a partner without money needs none: it can move
 // nobody's money, and the partner can replace it before paying in.
 func approvePartnerKey(ctx *fsm.Context, wanted WantedKey) error {
-	if !(settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* PartnerKeysTakeTwo */)) {
+	if !settings.InProduction(ctx) || legacyIssuesPartnerKeysAlone(ctx) {
 		return nil
 	}
 	earlier, _ := store.Collect(Keys(ctx, string(wanted.Partner), ""), 1)

@@ -154,7 +154,7 @@ func RoleSince(name string) uint32 {
 
 // RoleNamesAt is RoleNames without the roles of later versions.
 func RoleNamesAt(tenant string, version uint32) []string {
-	return slices.DeleteFunc(RoleNames(tenant), func(name string) bool { return RoleSince(name) > version })
+	return slices.DeleteFunc(RoleNames(tenant), func(name string) bool { return legacyLacksRole(version, name) })
 }
 
 // FactorShownAt is when the session of an actor has last seen a code of a second factor,

@@ -7,10 +7,6 @@ import (
 	"coffer/store"
 )
 
-// legacyMaxAddresses is how many e-mail addresses are kept for one linked user before version 6. At that limit, a new
-// address replaces the oldest.
-const legacyMaxAddresses = 16
-
 // linkedAddresses holds the e-mail addresses that the identity provider has reported for a linked user. Earlier addresses
 // are kept, so that SamePerson still recognizes somebody who has changed their address.
 type linkedAddresses struct {
@@ -66,7 +62,7 @@ func noteAddress(ctx *fsm.Context, user store.ID, hash string) {
 		return
 	}
 	hashes := append(slices.Clone(known.Hashes), hash)
-	if ctx.Version < 6 {
+	if legacyForgetsOldAddresses(ctx) {
 		hashes = hashes[max(0, len(hashes)-legacyMaxAddresses):]
 	}
 	addresses.Put(ctx, linkedAddresses{User: user, Hashes: hashes})

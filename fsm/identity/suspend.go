@@ -2,7 +2,6 @@ package identity
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -58,7 +57,7 @@ func resumeUser(ctx *fsm.Context, c Subject) (Standing, error) {
 	if err != nil || u.SuspendedAt == 0 || u.Status == UserBanned {
 		return StandingOf(ctx, u), err
 	}
-	if !settings.WasOff(ctx, settings.LegacyStrictDualControl) {
+	if !legacyChangesCustomersAlone(ctx) {
 		if err := ResumeUser.Agreed(ctx, c); err != nil {
 			return Standing{}, err
 		}
