@@ -43,7 +43,7 @@ func decideSubmission(ctx *fsm.Context, c Decide) (fsm.Nothing, error) {
 	k := Of(ctx, ctx.Actor.Tenant, c.User)
 	seen := c.SubmittedAt == 0 || c.SubmittedAt == k.SubmittedAt-k.SubmittedAt%store.Time(store.Millisecond)
 	_, present := identity.Active(ctx, k.Tenant, k.User)
-	withdraws := k.Status == Verified && present && !c.Verify && c.SubmittedAt == 0 && ctx.Version >= 2
+	withdraws := k.Status == Verified && present && !c.Verify && c.SubmittedAt == 0 && !legacyCannotWithdrawVerification(ctx)
 	if k.Status != Pending && !withdraws || !seen {
 		return fsm.Nothing{}, ErrNotPending
 	}
