@@ -163,12 +163,12 @@ func (s *Subject) addFindings(ctx *fsm.Context, fresh []Finding, wayBack string)
 }
 
 // findingsToKeep returns how many findings to keep when there are more than maxKept. They must be sorted with the stopping
-// hits first. From version 6 on, the case of a payment keeps all stopping hits, because a decision releases the payment at
-// once. The case of a customer stays limited, because a customer can add hits without end by changing their name. Such a
-// customer is checked again after the decision instead.
+// hits first. The case of a payment keeps all stopping hits, because a decision releases the payment at once. The case of a
+// customer stays limited, because a customer can add hits without end by changing their name. Such a customer is checked
+// again after the decision instead.
 func (c *Case) findingsToKeep(ctx *fsm.Context) int {
 	kept := maxKept
-	if ctx.Version < 6 || !c.Subject.Kind.IsPayment() {
+	if legacyLosesExcessHits(ctx) || !c.Subject.Kind.IsPayment() {
 		return kept
 	}
 	for kept < len(c.Findings) && c.Findings[kept].Stops {

@@ -17,10 +17,6 @@ type clearance struct {
 // clearedFor is how long a clearance lasts.
 const clearedFor = 365 * store.Day
 
-// narrowVersion is the version from which only the clearance of a false alarm applies to other subjects too. Before that
-// version, every clearance does.
-const narrowVersion = 4
-
 var clearances = store.NewTable("screening.clearances", func(c *clearance) store.Text { return store.Text(c.Pair) }).Since(Since)
 
 func (f *Finding) pairOf(subject store.ID) string { return f.Pair + " " + string(subject) }
@@ -39,35 +35,10 @@ func isCovered(r store.Reader, subject store.ID, f *Finding, now store.Time) boo
 func (c *Case) remember(ctx *fsm.Context) {
 	for _, f := range c.Findings {
 		made := clearance{Pair: f.Pair, Until: ctx.Now.Add(clearedFor)}
-		if c.Status != WasCleared && ctx.Version >= narrowVersion {
+		if c.Status != WasCleared && !legacyClearsEverySubject(ctx) {
 			made.Pair = f.pairOf(c.Subject.ID)
 			made.Set = StateOf(ctx).Set
 		}
 		clearances.Put(ctx, made)
 	}
-}
-
-// narrowClearances runs when an upgrade to narrowVersion or later is finalized. Before that version, the verdicts Release
-// and Report left clearances that apply to every subject. It restricts each of them to the subject of its case.
-func narrowClearances(ctx *fsm.Context, before uint32) error {
-	if before >= narrowVersion {
-		return nil
-	}
-	var ended []Case
-	for _, status := range [...]Status{WasReleased, WasReported} {
-		for _, c := range Cases(ctx, status, nil) {
-			ended = append(ended, c)
-		}
-	}
-	for _, c := range ended {
-		until := c.Decisions[len(c.Decisions)-1].At.Add(clearedFor)
-		for _, f := range c.Findings {
-			wide, _ := clearances.Get(ctx, store.Text(f.Pair))
-			if wide.Until == until { // Otherwise a later decision has cleared the pair, and that clearance stays.
-				clearances.Delete(ctx, store.Text(f.Pair))
-			}
-			clearances.Put(ctx, clearance{Pair: f.pairOf(c.Subject.ID), Until: until, Set: c.Set})
-		}
-	}
-	return nil
 }

@@ -180,7 +180,7 @@ func (c *Case) tellSubject(ctx *fsm.Context) error {
 	if c.Subject.Kind == Alert {
 		return nil
 	}
-	if ctx.Version >= 6 && c.standing() == Clear && c.mayLackStop() {
+	if !legacyLosesExcessHits(ctx) && c.standing() == Clear && c.mayLackStop() {
 		Ask(ctx, c.Subject) // The subject stays stopped until this check has opened a case for the dropped hits.
 	}
 	s, _ := subjects.Get(ctx, c.Subject.ID)

@@ -46,7 +46,7 @@ func addChunk(ctx *fsm.Context, c Chunk) (fsm.Nothing, error) {
 	}
 	if known, found := chunks.Get(ctx, numberIn(c.Hash, c.Number)); !found || known.Until != 0 {
 		c.Until = ctx.Now.Add(2 * approval.OperatorLifetime)
-		if ctx.Version >= 5 { // The chunk must outlast a request by staff to import its list.
+		if !legacyKeepsChunksBriefly(ctx) { // The chunk must outlast a request by staff to import its list.
 			c.Until = c.Until.Add(approval.Lifetime)
 		}
 		chunks.Put(ctx, c)
@@ -67,8 +67,8 @@ type Import struct {
 // same effect again creates no version, and only updates List.ImportedAt.
 //
 // Under dual control, an import needs two operators if it weakens the list: it removes or weakens more than maxLost percent
-// of the list, its files are older than the current ones, or it ends the effect Stop. While settings.WantsTwoStrictly is
-// true, the losses of successive imports are added up for this test.
+// of the list, its files are older than the current ones, or it ends the effect Stop. The losses of successive imports
+// are added up for this test.
 var Switch = fsm.Command[Import, Version]{
 	Name: "screening.switch/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOtherImport, ErrShrinks, ErrTooManyLists, ledger.ErrUnfounded},
 	Words: fsm.Words{
@@ -168,7 +168,7 @@ func (in Import) agree(ctx *fsm.Context, l *List, before *Version) error {
 	isRewritten := 100*(v.Removed+v.Weakened) > maxLost*before.Entries
 	endsStops := before.Effect == Stop && v.Effect != Stop
 	weakens := v.Shrinks(before) || isRewritten || endsStops || in.Older
-	if (settings.DualControl.Of(ctx) && !settings.WasOff(ctx, settings.LegacyStrictDualControl)) && !weakens {
+	if settings.DualControl.Of(ctx) && !legacyJudgesEachImportAlone(ctx) && !weakens {
 		l.addLosses(before, v)
 		weakens = l.Lost.exceeds(l.Agreed)
 		if !weakens {

@@ -40,7 +40,7 @@ func isNotice(r Raised) bool { return r.Rule.Name == TooManyEntries }
 // suppression for a notice that it keeps. The argument room is how many more alerts the case can hold. A notice that does
 // not fit into the case starts no suppression, so that it is recorded the next time it is raised.
 func withoutKnownNotices(ctx *fsm.Context, alerts []Raised, room int) (fresh []Raised) {
-	if ctx.Version < NoticesSince {
+	if legacyRepeatsNotices(ctx) {
 		return alerts
 	}
 	for _, a := range alerts {

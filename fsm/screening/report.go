@@ -88,7 +88,7 @@ func fileReport(ctx *fsm.Context, f Filing) (Case, error) {
 	filed.ID = ctx.NewID("rpt")
 	filed.Status = regulatory.Filed
 	filed.CreatedAt = ctx.Now
-	if ctx.Version >= 4 {
+	if !legacyOmitsWhoFiled(ctx) {
 		filed.CreatedBy = store.ID(nameOfActor(ctx))
 	}
 	filed.Filing.Filed = true
