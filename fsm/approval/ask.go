@@ -58,7 +58,7 @@ func askFor(ctx *fsm.Context, c Act) (Asked, error) {
 func Keep(ctx *fsm.Context, c Act) (w Wish, err error) {
 	w = newWish(ctx, c)
 	var effects fsm.Effects
-	if ctx.Version >= CardVersion {
+	if !LegacyLacksCards(ctx) {
 		effects, err = w.try(ctx)
 		if err != nil {
 			return Wish{}, err

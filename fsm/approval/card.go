@@ -3,7 +3,6 @@ package approval
 import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -45,7 +44,7 @@ func (w *Wish) try(ctx *fsm.Context) (fsm.Effects, error) {
 func (w *Wish) begin(ctx *fsm.Context, effects fsm.Effects, knownTwins ...string) {
 	wishes.Put(ctx, *w)
 	ctx.AnnounceRequest()
-	if ctx.Version >= CardVersion {
+	if !LegacyLacksCards(ctx) {
 		cards.Put(ctx, card{Wish: w.ID, Effects: effects, Known: knownTwins})
 		ledger.Watch(ctx, w.ID, effects.Postings, effects.Evidence())
 	}
@@ -60,13 +59,8 @@ func (w *Wish) end(ctx *fsm.Context) {
 	}
 }
 
-// Binds reports whether the approval of this request is refused once the request is stale. That is always so for a request
-// that staff made in the console, which is recognized by having roles but no API request body. No client program depends on
-// such an approval going through. Other requests are bound only while settings.ApprovalsBind is on.
-func (w *Wish) Binds(r store.Reader) bool {
-	isOfConsole := len(w.Act.Roles) > 0 && w.Act.Request == ""
-	return isOfConsole || !settings.WasBelowLevel(r, 5 /* ApprovalsBind */)
-}
+// Binds reports whether the approval of this request is refused once the request is stale. From version 7 on it always is.
+func (w *Wish) Binds(r store.Reader) bool { return !w.legacyIsApprovedWhenStale(r) }
 
 // CarryOut calls act, which performs the action of a pending request. If the request Binds and has turned out to be stale,
 // CarryOut returns ErrStale. The caller must then reject its command, so that the writes of act are undone.
@@ -75,7 +69,7 @@ func (w *Wish) CarryOut(ctx *fsm.Context, act func() error) (err error) {
 	if !hasCard {
 		return act()
 	}
-	binds := w.Binds(ctx) // This is read first, because the action may lower the guard level.
+	binds := w.Binds(ctx) // This is read first, because the action of an older log may change the answer.
 	ctx.Evidence = review.Asked.Evidence()
 	review.Now, err = ctx.EffectsOf(act)
 	if err == nil && binds && review.IsStale() {

@@ -15,9 +15,7 @@
 // Once a statement line is imported, staff should book that line and make no entry by hand. A second payment of the same amount
 // is credited by its own statement line.
 //
-// Requests from the console's own forms are always compared with their card. Those of operators and of the payment APIs' routes
-// are compared from guard level 5 on. Below that level their preview still says that they are stale, and the console does not
-// offer to approve them.
+// Every request is compared with its card, whether it comes from the console, from an operator or from a payment API's route.
 //
 // The APIs show a withdrawn or renewed request as expired.
 //

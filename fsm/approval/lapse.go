@@ -33,9 +33,9 @@ func (l Lapse) Err() error {
 }
 
 // LapseOf checks that the author of a request is not suspended, and still holds one of the given roles. If no roles are
-// given, only a suspension matters. Nothing lapses before version 3, or if the author is an API key or a token.
+// given, only a suspension matters. Nothing lapses if the author is an API key or a token.
 func LapseOf(r store.Reader, asker store.ID, roles ...string) Lapse {
-	if asker == "" || store.VersionOf(r) < 3 {
+	if asker == "" || legacyNeverLapses(r) {
 		return ""
 	}
 	u, isUser := identity.Get(r, identity.TenantOf(r, asker), asker)
@@ -55,7 +55,7 @@ func LapseOf(r store.Reader, asker store.ID, roles ...string) Lapse {
 // in which the user requested it, so that session must still satisfy the second-factor requirement of the role.
 func (w *Wish) Lapse(r store.Reader) Lapse {
 	switch {
-	case w.Tenant == "" || store.VersionOf(r) < 3:
+	case w.Tenant == "" || legacyNeverLapses(r):
 		return ""
 	case w.KeyOf != "":
 		return w.lapseOfKey(r)

@@ -22,14 +22,14 @@ func secondOperator(ctx *fsm.Context, act fsm.Danger) error {
 	if !settings.DualControl.Of(ctx) && !strict {
 		return nil
 	}
-	if act.OfMembers && settings.WasBelowLevel(ctx, 5 /* MembersTakeTwo */) {
+	if act.OfMembers && legacyChangesMembersAlone(ctx) {
 		return nil
 	}
 	ctx.Announce(act.Command, act.Payload)
 	who := fsm.Actor{Kind: fsm.Operator, From: ctx.Actor.From}
 	w := WishOf(who, Act{Kind: "operator", Request: ctx.Reason, Command: act.Command, Payload: act.Payload}, ctx.Now)
 	var effects fsm.Effects
-	if act.Unchecked || ctx.Version >= CardVersion {
+	if act.Unchecked || !LegacyLacksCards(ctx) {
 		var err error
 		effects, err = w.try(ctx)
 		if err != nil {
