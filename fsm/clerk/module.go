@@ -7,7 +7,7 @@
 // Set both Roles and Staff in the command's fsm.Guard. Roles says who may ask and approve. Staff gets the state, the ledger's name
 // and the input, and returns an fsm.Rule. The input comes from the browser, so Staff must refuse an object of another ledger, and
 // return fsm.ErrNoTask for anything else that staff may not ask for. It must not read archived history. If a release has the
-// command without this task, also return fsm.ErrNoTask until store.VersionOf reaches the new version.
+// command without this task, also return fsm.ErrNoTask while its version is in force, by a function in your legacy.go.
 //
 // On the console's page of the object, check tasks.May, and offer a button like this:
 //

@@ -12,9 +12,6 @@ import (
 
 // RolesFor lists the roles that may ask for a guarded command now, or approve it. It is empty for one that is no task of staff.
 func RolesFor(r store.Reader, guard *fsm.UntypedGuard) []string {
-	if store.VersionOf(r) < Since {
-		return nil
-	}
 	needsSetting := func(role string) bool { return role == identity.Accountant || role == identity.ScreeningOfficer }
 	roles := slices.Clone(guard.Roles)
 	if settings.StaffTasks.Of(r) {

@@ -178,7 +178,7 @@ func withdrawThaw(ctx *fsm.Context, account store.ID) error {
 	if !waits {
 		return nil
 	}
-	if ctx.Version >= approval.CardVersion {
+	if !approval.LegacyLacksCards(ctx) {
 		thaw.Ending = approval.Overtaken
 	}
 	thaw.Expire(ctx)
