@@ -66,7 +66,7 @@ const (
 	Capped Flags = 32
 	// Stopped marks a named account of a party that screening stops. It is like Frozen, and nothing forces it.
 	Stopped Flags = 64
-	// FrozenByStaff is like Frozen, and stands beside it. See settings.StaffFreezesHold.
+	// FrozenByStaff is like Frozen, and stands beside it. A ledger's API key cannot end it.
 	FrozenByStaff Flags = 128
 
 	// Freezes are both kinds of freeze.

@@ -35,7 +35,7 @@ var backdated = store.NewTable("ledger.backdated", func(s *backdatedStretch) num
 // indexIfBackdated stores the row for a stretch that is about to begin at the given position, if that stretch is
 // back-dated. It must be called while the previous stretch is still the account's newest.
 func (a *Account) indexIfBackdated(ctx *fsm.Context, at Position) {
-	if ctx.Version < BackdatedVersion || a.Code != Own {
+	if legacyLacksBackdatedIndex(ctx) || a.Code != Own {
 		return
 	}
 	// A stretch that is in order has the account's latest date. So one that follows it, and has no earlier date, is in order too.
@@ -114,7 +114,7 @@ var backdatedFills = store.NewTable("ledger.backdated_fill", func(*backdatedFill
 // BackdatedIndexed reports whether all back-dated stretches are indexed. After an upgrade it is false until the leader has
 // indexed the earlier ones, which needs no archive.
 func BackdatedIndexed(r store.Reader) bool {
-	if fsm.BeganAt(r) >= BackdatedVersion {
+	if !legacyBeganWithoutBackdatedIndex(r) {
 		return true
 	}
 	fill, _ := backdatedFills.Get(r, backfillKey)
@@ -123,7 +123,7 @@ func BackdatedIndexed(r store.Reader) bool {
 
 // LacksBackdated reports whether the leader has still to index back-dated stretches from before the upgrade.
 func LacksBackdated(r store.Reader) bool {
-	return store.VersionOf(r) >= BackdatedVersion && !BackdatedIndexed(r)
+	return !legacyLacksBackdatedIndex(r) && !BackdatedIndexed(r)
 }
 
 // fillBackdated does up to backfillStep units of work, each of which is an account or a stretch.

@@ -32,7 +32,7 @@ func Indexed(r store.Reader) bool {
 	if b, begun := backfills.Get(r, backfillKey); begun {
 		return b.Done
 	}
-	return fsm.BeganAt(r) >= 2
+	return !legacyBeganWithoutLines(r)
 }
 
 // Listed reports whether the indexes that list accounts and holds are built. For a ledger of named accounts this is

@@ -1,7 +1,6 @@
 package ledger
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -41,9 +40,12 @@ func Erase(ctx *fsm.Context, index uint64) {
 const recordedAtOnce = 256
 
 // RecordErasure puts on the chain which entries have lost their openings, and which only the texts beside them.
-// It writes at least one entry, and none before version 5.
+// It writes at least one entry.
 func RecordErasure(ctx *fsm.Context, openings, texts []uint64) error {
-	for more := ctx.Version >= 5; more; more = len(openings)+len(texts) > 0 {
+	if LegacyErasesSilently(ctx) {
+		return nil
+	}
+	for more := true; more; more = len(openings)+len(texts) > 0 {
 		members := []Member{Value(ledgerchain.ErasedMember, cutIndexes(&openings)), Value("texts", cutIndexes(&texts))}
 		_, err := Post(ctx, &Transaction{Module: AuditModule, Kind: ledgerchain.KindErasure, Private: members})
 		if err != nil {
@@ -61,20 +63,6 @@ func cutIndexes(indexes *[]uint64) string {
 	}
 	*indexes = (*indexes)[len(numbers):]
 	return "[" + strings.Join(numbers, ",") + "]"
-}
-
-// recordEarlierErasures also records that there were none, so that nobody can empty an entry under an old seal.
-func recordEarlierErasures(ctx *fsm.Context, before uint32) error {
-	if _, isSealed := LatestSeal(ctx); !isSealed || before >= 5 {
-		return nil
-	}
-	var indexes []uint64
-	for _, e := range erasures.Scan(ctx, store.All{}, nil) {
-		indexes = append(indexes, e.Index)
-	}
-	slices.Reverse(indexes)
-	defer ctx.Attribute(fsm.Authors{Source: fsm.SourceSystem})() // Who finalizes has not erased them.
-	return RecordErasure(ctx, indexes, nil)
 }
 
 // BookedAt is FactAt for reports: an erased entry has its legs and its TransactionID, unless version 1 has erased it.

@@ -58,7 +58,7 @@ func appendExternal(ctx *fsm.Context, c External) (Appended, error) {
 // checkAppender admits the service key, and the users whom AEVION_STAFF_ENTRIES allows.
 func checkAppender(ctx *fsm.Context) error {
 	switch {
-	case ctx.Actor.Kind == fsm.Service && ctx.Version >= 4:
+	case ctx.Actor.Kind == fsm.Service && !legacyRefusesServiceEntries(ctx):
 		return nil
 	case ctx.Actor.Kind != fsm.User:
 		return identity.ErrAuthRequired

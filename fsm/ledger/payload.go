@@ -63,7 +63,7 @@ func (p *Poster) private(t *Transaction) []Member {
 	if t.Day != 0 {
 		members = insert(members, Text(dateMember, p.dateOf(t.Day)))
 	}
-	if p.ctx.Version >= 5 {
+	if !legacyOmitsAuthors(p.ctx) {
 		members = withAuthors(members, p.ctx.Authors(), t.Actor)
 	}
 	p.members = members

@@ -2,20 +2,14 @@ package ledger
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
-
-// WithholdsRecalls reports whether the settings keep an account from spending credits that the bank has recalled.
-func WithholdsRecalls(r store.Reader) bool {
-	return !settings.WasBelowLevel(r, 5 /* RecallsWithhold */) && !settings.WasOff(r, settings.LegacyCheckPayouts)
-}
 
 // Withheld returns how much of the account's Free amount can be neither spent nor put on hold, because the bank has
 // recalled it. Unlike a hold, this amount may exceed the balance. It does not block a transaction that is forced, that
 // spends money which was already on hold, or that records a movement which has already happened outside the ledger.
 func (a *Account) Withheld(r store.Reader) Amount {
-	if a.Recalled == 0 || !WithholdsRecalls(r) {
+	if a.Recalled == 0 || LegacyAllowsSpendingRecalls(r) {
 		return 0
 	}
 	return a.Recalled
@@ -51,3 +45,6 @@ func NamingRecall(refusal *fsm.Rejection, withheld Amount) *fsm.Rejection {
 	}
 	return refusal.With(fsm.Text("cause", "credit_recalled"))
 }
+
+// WithholdsRecalls reports whether an account is kept from spending credits that the bank has recalled.
+func WithholdsRecalls(r store.Reader) bool { return !LegacyAllowsSpendingRecalls(r) }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -94,10 +93,10 @@ func SetStopped(ctx *fsm.Context, id store.ID, stopped bool) {
 }
 
 // paysCustomerFrom reports whether the transaction being prepared lowers the account of the leg from and raises a
-// liability, which is money owed to a customer. It is always false unless settings.StaffFreezesHold is on. Prepare does
-// not let such a transaction be forced on an account that staff have frozen. A forced transaction can still book money
-// that the bank has taken from that account, because that raises no liability.
+// liability, which is money owed to a customer. Prepare does not let such a transaction be forced on an account that
+// staff have frozen. A forced transaction can still book money that the bank has taken from that account, because that
+// raises no liability.
 func (p *Poster) paysCustomerFrom(from *leg) bool {
 	gains := func(l leg) bool { return l.account.Kind == Liability && l.net > 0 }
-	return from.account.Signed(from.net) < 0 && slices.ContainsFunc(p.legs, gains) && !settings.WasBelowLevel(p.ctx, 5 /* StaffFreezesHold */)
+	return from.account.Signed(from.net) < 0 && slices.ContainsFunc(p.legs, gains) && !LegacyKeysOverrideStaffFreezes(p.ctx)
 }
