@@ -195,7 +195,7 @@ func OpeningSubject(name, account string) string { return "opening " + name + " 
 // openingRule lets staff open an account that does not exist yet, with the usual limits of its type.
 func openingRule(r store.Reader, name string, c Opening) (fsm.Rule, error) {
 	hasUsualLimits := c.Overdraft == UsualOverdraft(c.Kind) && c.Ceiling == nil && !c.Frozen
-	if store.VersionOf(r) < StaffOpeningVersion || !hasUsualLimits {
+	if legacyStaffOpenNoAccounts(r) || !hasUsualLimits {
 		return fsm.Rule{}, fsm.ErrNoTask
 	}
 	if _, exists := ledger.Named(r, name, c.Name); exists {
@@ -241,7 +241,7 @@ func openIn(ctx *fsm.Context, name string, c Opening) (Account, error) {
 	}})
 	opened := Account{State: a, Name: c.Name, Texts: c.Texts.Sealed, CreatedAt: ctx.Now}
 	recordAccount(ctx, AccountCreated, &opened)
-	if ctx.IsRecording() && ctx.Version >= StaffOpeningVersion {
+	if ctx.IsRecording() && !legacyPreviewOmitsNewAccounts(ctx) {
 		ctx.NoteObject(fsm.Object{Kind: "new account", ID: c.Name, Fields: []fsm.Field{
 			{Name: "type", Value: KindNames[c.Kind], Changes: true},
 			{Name: "currency", Value: c.Currency, Changes: true},

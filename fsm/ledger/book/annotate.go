@@ -132,11 +132,11 @@ func annotateTransaction(ctx *fsm.Context, c Annotation) (Transaction, error) {
 	return annotated(ctx, &f), nil
 }
 
-// annotated returns the result of AnnotateTransaction. From version 5 on, a result holds no texts (see resultOf).
-// Instead, its field TextsAt is a time at which the current texts applied, by which AnnotatedTexts finds them later.
+// annotated returns the result of AnnotateTransaction. A result holds no texts (see resultOf). Instead, its field TextsAt
+// is a time at which the current texts applied, by which AnnotatedTexts finds them later.
 func annotated(ctx *fsm.Context, f *ledger.Fact) Transaction {
 	t := resultOf(ctx, f)
-	if ctx.Version < 5 {
+	if legacyKeepsTextsInResults(ctx) {
 		return t
 	}
 	t.TextsAt = t.At

@@ -3,7 +3,6 @@ package book
 import (
 	"slices"
 
-	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/store"
 )
@@ -16,8 +15,6 @@ func BalanceAsBooked(r store.Reader, a *ledger.Account, at store.Time) (ledger.A
 	switch {
 	case a.Code != ledger.Own: // A built-in ledger books each entry on the day of its time.
 		return a.Signed(a.BalanceAt(r, ledger.Position{Day: ledger.CalendarOf(r).DayAt(at), Height: height})), nil
-	case store.VersionOf(r) < ledger.BackdatedVersion:
-		return 0, fsm.ErrNotFinalized.With(fsm.Number("version", ledger.BackdatedVersion))
 	case !ledger.BackdatedIndexed(r):
 		return 0, ledger.ErrNotReady
 	}

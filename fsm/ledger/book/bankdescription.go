@@ -1,7 +1,6 @@
 package book
 
 import (
-	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/store"
 )
@@ -30,18 +29,11 @@ var (
 	hiddenParties = store.NewTable("book.hidden_parties", func(h *hiddenParty) store.Uint64 { return store.Uint64(h.Height) }).Since(describedVersion)
 )
 
-func noteUndescribedHistory(ctx *fsm.Context, _ uint32) error {
-	if fsm.BeganAt(ctx) < describedVersion && ctx.Version >= describedVersion && !undescribed.Has(ctx, undescribedKey) {
-		undescribed.Put(ctx, undescribedHistory{Through: ledger.Size(ctx)})
-	}
-	return nil
-}
-
 // IsDescribed reports whether the ledger API describes an entry by its statement line or its payout. Account statements
 // describe the older entries too.
 func IsDescribed(r store.Reader, f *ledger.Fact) bool {
 	history, _ := undescribed.Get(r, undescribedKey)
-	return store.VersionOf(r) >= describedVersion && f.Entry.Index >= history.Through
+	return !legacyDescribesNoBankEntries(r) && f.Entry.Index >= history.Through
 }
 
 // HidesParty reports whether an entry of a statement line or a payout has been erased.

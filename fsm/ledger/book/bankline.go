@@ -109,13 +109,13 @@ func onLineTouched(ctx *fsm.Context, stated *payment.Line) error {
 		Tenant: stated.Tenant, Number: stated.Number, Day: stated.Day, State: stateOf(ctx, stated, wasListed), PostedOn: before.PostedOn,
 		Amount: stated.Amount, Currency: stated.Currency, At: stated.At,
 	}
-	if ctx.Version >= 6 {
+	if !legacyOmitsRecallTargets(ctx) {
 		l.Recall = cmp.Or(stated.RecallTarget(ctx), before.Recall)
 	}
 	if l.State.Status == "" || l == before {
 		return nil
 	}
-	if before.State.Status == payment.LineBooked && l.State.Status == payment.LineWaiting && ctx.Version >= 6 { // See UndoLine.
+	if before.State.Status == payment.LineBooked && l.State.Status == payment.LineWaiting && !legacyKeepsDayOfUndoneBooking(ctx) { // See UndoLine.
 		l.PostedOn = 0
 	}
 	if l.State.Transaction != "" && l.PostedOn == 0 {

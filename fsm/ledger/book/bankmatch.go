@@ -65,9 +65,9 @@ func (b *Bank) isMirrorOfOther(r store.Reader, account store.ID) bool {
 // findNamedTransaction returns the transaction whose reference a line quotes, if that transaction has the line's amount
 // and no line yet. It skips a reversed transaction, because the books no longer hold its money.
 //
-// Payers choose their own ids, so two payers may use the same one. From version 4 on, it therefore reports a conflict
-// if a second transaction matches. It also reports one if the line quotes the standing reference of an account, and the
-// transaction does not credit that account.
+// Payers choose their own ids, so two payers may use the same one. It therefore reports a conflict if a second
+// transaction matches. It also reports one if the line quotes the standing reference of an account, and the transaction
+// does not credit that account.
 func (b *Bank) findNamedTransaction(ctx *fsm.Context, o *payment.Offer) (transaction string, conflicts bool) {
 	for _, reference := range o.References {
 		height, found := ByReference(ctx, b.Ledger(), reference)
@@ -78,7 +78,7 @@ func (b *Bank) findNamedTransaction(ctx *fsm.Context, o *payment.Offer) (transac
 		if !b.Moves(f.Legs, o.Line.Amount, o.Line.Currency) {
 			continue
 		}
-		if ctx.Version < 4 {
+		if legacyTakesFirstNamedTransaction(ctx) {
 			return f.TransactionID(), false
 		}
 		credits := func(leg ledger.Leg) bool { return leg.Account == o.Account && leg.Net > 0 }

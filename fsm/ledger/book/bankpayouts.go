@@ -6,7 +6,6 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -73,7 +72,7 @@ func (w *waitingLine) checkMayEnd(r store.Reader, p *payment.Payment, c *LineBoo
 	switch {
 	case p.Currency != w.line.Currency && !hasPostings:
 		return wrongPayouts("names %s, which is in %s", p.ID, p.Currency)
-	case !w.row.Debit && !hasPostings && p.AwaitsReturn(r) && store.VersionOf(r) >= 5:
+	case !w.row.Debit && !hasPostings && p.AwaitsReturn(r) && !legacyReturnsOnlySettledPayouts(r):
 		return nil
 	case !w.row.Debit && p.Status != payment.Settled:
 		return wrongPayouts("names %s, which is %s; only a settled payout can be returned", p.ID, described.Status())
@@ -152,11 +151,9 @@ func (w *waitingLine) endsPayout(ctx *fsm.Context, p *payment.Payment, postings 
 	if w.row.Debit {
 		return p.Status == payment.Submitted && taken >= p.Amount
 	}
-	if ctx.Version >= 4 {
-		isReturn := w.line.Reversal && w.line.MayReturn(ctx, p)
-		if !isReturn {
-			return false
-		}
+	isReturn := legacyTakesAnyCreditForReturn(ctx) || w.line.Reversal && w.line.MayReturn(ctx, p)
+	if !isReturn {
+		return false
 	}
 	creditsAccount := taken < 0
 	accountIsClosed := w.row.Reason == payment.WalletClosed
@@ -168,5 +165,5 @@ func (w *waitingLine) endsPayout(ctx *fsm.Context, p *payment.Payment, postings 
 // could refund the money twice: once by the postings, and again if the payout later fails.
 func (w *waitingLine) returnsUndebited(r store.Reader, p *payment.Payment) bool {
 	isReturn := !w.row.Debit && w.line.Reversal && w.line.MayReturn(r, p)
-	return isReturn && p.Status == payment.Submitted && !settings.WasOff(r, settings.LegacyCheckPayouts)
+	return isReturn && p.Status == payment.Submitted && !legacyBooksUndebitedReturns(r)
 }

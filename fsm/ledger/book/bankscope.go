@@ -7,7 +7,6 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -15,20 +14,12 @@ import (
 // only to keys without the scope Write.
 var ErrBeyondLine = fsm.Reject(fsm.Forbidden, "booking_exceeds_line")
 
-// HasKeyForLinesOnly reports whether a ledger has an active key with the scope BookLines and without the scope Write.
-func HasKeyForLinesOnly(r store.Reader, name string) bool {
-	l, _ := Find(r, name)
-	return slices.ContainsFunc(Keys(r, l), func(k identity.Key) bool {
-		return k.RevokedAt == 0 && slices.Contains(k.Scopes, BookLines) && !slices.Contains(k.Scopes, Write)
-	})
-}
-
 // checkWithinLine checks that a key without the scope Write moves no more than the amount of the line, or of the
 // payouts that the booking ends. It counts the net change of each account, so a second posting may take a fee out of a
-// deposit. The check applies only under settings.StrictScopes.
+// deposit.
 func (w *waitingLine) checkWithinLine(ctx *fsm.Context, postings []Posting, ended []payment.Payment) error {
 	key, _ := identity.FindKey(ctx, store.ID(ctx.Actor.ID))
-	if settings.WasOff(ctx, settings.LegacyStrictScopes) || slices.Contains(key.Scopes, Write) {
+	if legacyBooksBeyondLine(ctx) || slices.Contains(key.Scopes, Write) {
 		return nil
 	}
 	forAll := w.allowedAmounts(ended)

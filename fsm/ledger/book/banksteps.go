@@ -35,7 +35,7 @@ func (l *ListedLine) Steps(r store.Reader) (steps []LineStep) {
 // recordStep adds a step if the line's status differs from the one before, unless a bank's file has changed it.
 func (l *ListedLine) recordStep(ctx *fsm.Context, before payment.LineState) {
 	isNewAndWaits := before.Status == "" && l.State.Status == payment.LineWaiting
-	if ctx.Version < 6 || l.State.Status == before.Status || isNewAndWaits {
+	if legacyRecordsNoLineSteps(ctx) || l.State.Status == before.Status || isNewAndWaits {
 		return
 	}
 	by := ctx.Authors()

@@ -24,7 +24,7 @@ var ErrTransferBooked = fsm.Reject(fsm.Conflict, "transfer_already_booked")
 // Refusing a different transfer loses nothing, because its own lines will come. A forced transaction is not checked, and it
 // becomes the latest transfer, so the application's later ones pass again.
 func (c *postingContext) checkTransferNotBooked(t *ledger.Transaction) error {
-	if c.ctx.Version < payment.BankAccountsVersion || t.Overdraft || c.hasLineAt != nil {
+	if legacyRepeatsBookedTransfers(c.ctx) || t.Overdraft || c.hasLineAt != nil {
 		return nil
 	}
 	all := c.bankAccounts()

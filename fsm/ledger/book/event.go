@@ -99,7 +99,7 @@ func record(ctx *fsm.Context, e Event) {
 // been lost. This must be the ledger's first event after the restore, because clients are told that the event before it
 // is the last one that survived.
 func onRestored(ctx *fsm.Context, _ fsm.Nothing) error {
-	if ctx.Version < 5 {
+	if legacyRestoresSilently(ctx) {
 		return nil
 	}
 	for _, l := range slices.Collect(All(ctx)) {
@@ -112,9 +112,9 @@ func onRestored(ctx *fsm.Context, _ fsm.Nothing) error {
 }
 
 // RecordErasure records a TransactionErased event for the entry at the given index, so that clients learn that its texts
-// are gone. It does so for built-in ledgers too. It does nothing before version 5, or for an entry without legs.
+// are gone. It does so for built-in ledgers too. It does nothing for an entry without legs.
 func RecordErasure(ctx *fsm.Context, index uint64) {
-	if ctx.Version < 5 {
+	if ledger.LegacyErasesSilently(ctx) {
 		return
 	}
 	f := ledger.BookedAt(ctx, index)

@@ -5,7 +5,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -15,8 +14,8 @@ func isUpTo(p Posting) bool { return p.UpTo }
 // amounts of all postings, and the postings whose amount is not zero. With forced, money may leave a frozen account, but
 // the limits still apply: a request for "whatever is there" must not create a debt.
 //
-// Under settings.ExchangesAreWhole it rejects the draft instead of lowering a posting if the postings are in several
-// currencies. Such a draft is an exchange, and lowering one side would change the exchange rate.
+// It rejects the draft instead of lowering a posting if the postings are in several currencies. Such a draft is an
+// exchange, and lowering one side would change the exchange rate.
 func (c *postingContext) fitAmounts(asked []Posting, forced bool) (amounts []ledger.Amount, left []Posting, err error) {
 	changes := map[store.ID]ledger.Amount{} // positive if the account's balance grows
 	var firstFull, firstShort *ledger.Account
@@ -57,7 +56,7 @@ func (c *postingContext) fitAmounts(asked []Posting, forced bool) (amounts []led
 		return nil, nil, c.lackOfFunds(firstFull)
 	}
 	lowersExchange := firstShort != nil && len(currencies) > 1
-	if lowersExchange && !settings.WasBelowLevel(c.ctx, 6 /* ExchangesAreWhole */) {
+	if lowersExchange && !legacyLowersOneSideOfExchange(c.ctx) {
 		return nil, nil, c.lackOfFunds(firstShort).With(fsm.Text("cause", "exchange"))
 	}
 	return amounts, left, nil

@@ -3,7 +3,6 @@ package book
 import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -14,10 +13,9 @@ var ErrAccountState = fsm.Reject(fsm.Conflict, "account_in_other_state")
 // AccountSubject returns the subject (see fsm.Rule) under which staff freeze an account, or request approval to thaw it.
 func AccountSubject(id store.ID) string { return "account " + string(id) }
 
-// StaffFreeze returns the flag that a freeze by staff sets. Before version 5 staff have no flag of their own, and use
-// ledger.Frozen, which the ledger's keys set too.
+// StaffFreeze returns the flag that a freeze by staff sets.
 func StaffFreeze(r store.Reader) ledger.Flags {
-	if store.VersionOf(r) < 5 {
+	if legacyStaffFreezeLikeKeys(r) {
 		return ledger.Frozen
 	}
 	return ledger.FrozenByStaff
@@ -48,8 +46,7 @@ func freezeRule(r store.Reader, name string, c Change) (fsm.Rule, error) {
 }
 
 // setStatus applies the status of the change to an account. An account can be frozen both by a key and by staff. If it
-// is, a thaw ends only the freeze of the actor's own side. Without settings.StaffFreezesHold, however, a key's thaw ends
-// both. Staff can also end a key's freeze if it is the only one.
+// is, a thaw ends only the freeze of the actor's own side. Staff can also end a key's freeze if it is the only one.
 func (c *Change) setStatus(ctx *fsm.Context, a *ledger.Account) error {
 	const statuses = ledger.Frozen | ledger.Closed
 	isStaff := isByStaff(ctx)
@@ -62,7 +59,7 @@ func (c *Change) setStatus(ctx *fsm.Context, a *ledger.Account) error {
 		a.Flags = a.Flags&^statuses | c.Status&statuses
 	case isStaff:
 		a.Flags &^= ledger.FrozenByStaff
-	case settings.WasBelowLevel(ctx, 5 /* StaffFreezesHold */):
+	case ledger.LegacyKeysOverrideStaffFreezes(ctx):
 		a.Flags = a.Flags&^ledger.Freezes | c.Status&statuses
 	case endsOwnFreeze:
 		a.Flags &^= ledger.Frozen

@@ -6,7 +6,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -61,7 +60,7 @@ func allowKey(ctx *fsm.Context, c WantedKey) (fsm.Nothing, error) {
 // call it before they write.
 func requireKeyApproval(ctx *fsm.Context, wanted WantedKey) error {
 	writes := slices.ContainsFunc(wanted.Scopes, func(scope string) bool { return scope != Read && scope != Close })
-	if settings.WasOff(ctx, settings.LegacyDualControlKeys) || !writes {
+	if legacyIssuesKeysAlone(ctx) || !writes {
 		return nil
 	}
 	name := nameIn(wanted.Ledger, ctx.Actor.Person())

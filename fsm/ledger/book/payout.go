@@ -9,7 +9,6 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -119,7 +118,7 @@ func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 	}
 	p.Wallet = debit.ID
 	p.Currency = debit.Currency
-	needsApproval := !settings.WasBelowLevel(ctx, 6 /* OwnMoneyCoversPayouts */) && Uncovered(ctx, &p) > 0
+	needsApproval := !legacyApprovesUncoveredPayouts(ctx) && Uncovered(ctx, &p) > 0
 	if !needsApproval && bound.useLimit(ctx, c.Offset.today(ctx), c.Amount) {
 		p.Status = payment.Approved
 	}

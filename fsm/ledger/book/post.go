@@ -10,7 +10,6 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/screening"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -304,10 +303,9 @@ func (c *postingContext) checkStop(a *ledger.Account, side ledger.Amount) error 
 }
 
 // debitIsLoan reports whether a debit that raises a stopped account counts as giving money to its party, as drawing a
-// loan does. That is so only under settings.StrictScreening. It is never so for an account bound to the bank, where a
-// debit only records money that has arrived.
+// loan does. It is never so for an account bound to the bank, where a debit only records money that has arrived.
 func (c *postingContext) debitIsLoan(a *ledger.Account) bool {
-	return !MirrorsBank(c.ctx, c.ledger, a.ID) && !settings.WasOff(c.ctx, settings.LegacyStrictScreening)
+	return !MirrorsBank(c.ctx, c.ledger, a.ID) && !legacyLendsToStoppedParties(c.ctx)
 }
 
 // splitsOf converts postings to splits, which identify each account by the index of its leg. Legs are in the order in

@@ -54,7 +54,7 @@ func reversalRule(r store.Reader, name string, c Reversal) (fsm.Rule, error) {
 
 func reverse(ctx *fsm.Context, r Reversal) (reversal Transaction, err error) {
 	var done Booked
-	r.Draft.Force = r.Force && ctx.Version >= 3
+	r.Draft.Force = r.Force && !legacyOmitsForceOfReversals(ctx)
 	err = withPostingContext(ctx, func(c *postingContext) error {
 		done, err = c.reverse(&r)
 		return err

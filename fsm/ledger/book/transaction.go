@@ -161,11 +161,11 @@ func TransactionOf(r store.Reader, f *ledger.Fact) Transaction {
 	return t
 }
 
-// resultOf returns the transaction of an entry for use in a command's result. From version 5 on it leaves out the texts.
+// resultOf returns the transaction of an entry for use in a command's result. It leaves out the texts.
 // Results are stored in order to respond to repeated requests, and an erasure would not reach the texts there.
 func resultOf(ctx *fsm.Context, f *ledger.Fact) Transaction {
 	t := TransactionOf(ctx, f)
-	if ctx.Version >= 5 {
+	if !legacyKeepsTextsInResults(ctx) {
 		t.Texts = ""
 	}
 	return t

@@ -53,7 +53,7 @@ var (
 // indexUnstated adds the transaction that was posted last to the index, for each bound account that it has moved. A
 // transaction that was posted for a statement line is not added at that line's bank, but may still start the account's index.
 func (c *postingContext) indexUnstated() {
-	if c.ctx.Version < 6 {
+	if legacyLacksUnstatedIndex(c.ctx) {
 		return
 	}
 	all := c.bankAccounts()
