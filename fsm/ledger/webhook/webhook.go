@@ -8,7 +8,6 @@ package webhook
 
 import (
 	"iter"
-	"slices"
 	"strconv"
 
 	"coffer/fsm"
@@ -78,7 +77,7 @@ func Wants(s *outbox.Subscription, t book.EventType) bool {
 }
 
 func onEndpointChanged(ctx *fsm.Context, s *outbox.Subscription) error {
-	if ctx.Version < Since || s.Surface != book.Platform {
+	if legacyDeliversThroughOutbox(ctx) || s.Surface != book.Platform {
 		return nil
 	}
 	p, exists := progress.Get(ctx, s.ID)
@@ -93,21 +92,6 @@ func onEndpointChanged(ctx *fsm.Context, s *outbox.Subscription) error {
 		progress.Put(ctx, p)
 	default:
 		begin(ctx, s)
-	}
-	return nil
-}
-
-// onFinalized lets the webhooks of an upgraded cluster go on from here. The outbox delivers all earlier events.
-func onFinalized(ctx *fsm.Context, before uint32) error {
-	if before >= Since || ctx.Version < Since {
-		return nil
-	}
-	for _, l := range slices.Collect(book.All(ctx)) {
-		for _, s := range outbox.Endpoints(ctx, l.Name) {
-			if s.Surface == book.Platform {
-				begin(ctx, &s)
-			}
-		}
 	}
 	return nil
 }
