@@ -10,3 +10,7 @@ import (
 func legacyIssuesFromAnyKey(r store.Reader) bool {
 	return settings.WasOff(r, settings.LegacyRequireAccountKey)
 }
+
+// legacyExpectsNoStatements reports whether no statement is ever overdue, neither for a line nor for a payout. That was so
+// before version 3.
+func legacyExpectsNoStatements(r store.Reader) bool { return store.VersionOf(r) < 3 }

@@ -19,7 +19,7 @@ const StatementOverdue = "statement_overdue"
 func overdueAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	v, isView := r.(*store.View)
 	days := int64(settings.StatementDays.Of(r))
-	if !isView || days == 0 || store.VersionOf(r) < 3 {
+	if !isView || days == 0 || legacyExpectsNoStatements(r) {
 		return nil
 	}
 	for _, tenant := range payment.BankTenants(r) {

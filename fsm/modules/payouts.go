@@ -56,7 +56,7 @@ func payoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 // names the oldest such payout.
 func overduePayoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	v, isView := r.(*store.View)
-	if !isView || store.VersionOf(r) < 3 {
+	if !isView || legacyExpectsNoStatements(r) {
 		return nil
 	}
 	for _, tenant := range payment.BankTenants(r) {

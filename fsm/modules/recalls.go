@@ -16,7 +16,7 @@ const RecallWaits = "recall_waits"
 // recallAlarms returns an alarm for each bank account with an open recall. The alarm names only one recall, so the check
 // stays cheap however many there are.
 func recallAlarms(r store.Reader) (alarms []fsm.Alarm) {
-	if !ledger.WithholdsRecalls(r) {
+	if ledger.LegacyAllowsSpendingRecalls(r) {
 		return nil
 	}
 	for _, tenant := range payment.BankTenants(r) {
