@@ -16,16 +16,13 @@ type verdict struct {
 	owner    store.ID
 	batch    uint64
 	status   statement.Status
-	place    statement.Place
 	isListed bool // the report names the payout, and not only its file
 }
 
-func (v *verdict) digits() string { return statement.FindPayout(string(v.Payout)) }
-
-// outcome is the failure of the payout. No statement will ever show it, so its reference is made up.
-func (v *verdict) outcome() statement.Outcome {
-	reason := cmp.Or(strings.TrimSpace(v.status.Code+" "+v.status.Words), payment.ReturnedByBank)
-	return statement.Outcome{Place: v.place, Payout: v.digits(), Returned: true, Reference: rejects + " " + v.digits(), Reason: reason}
+// failure returns the reference and the reason with which the payout fails. No statement will ever show that, so the reference is made up.
+func (v *verdict) failure() (reference, reason string) {
+	reason = cmp.Or(strings.TrimSpace(v.status.Code+" "+v.status.Words), payment.ReturnedByBank)
+	return rejects + " " + statement.FindPayout(string(v.Payout)), reason
 }
 
 // reports records the status reports of the file. Rejections come last, so that they meet all that
@@ -66,7 +63,7 @@ func (j *job) reports() error {
 func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdicts []verdict) {
 	listed := map[store.ID]bool{}
 	add := func(p *payment.Payment, s statement.Status, read payment.Verdict) {
-		found := verdict{Verdict: read, owner: p.Owner, batch: p.Out.Batch, status: s, place: report.Place, isListed: listed[p.ID]}
+		found := verdict{Verdict: read, owner: p.Owner, batch: p.Out.Batch, status: s, isListed: listed[p.ID]}
 		found.Payout = p.ID
 		if found.Refused == 0 {
 			found.Finding = j.afterDeposit(v, p, found.Finding)
@@ -250,9 +247,9 @@ func (j *job) recordVerdicts(verdicts []verdict) error {
 				rows[i].Report.Name = key.Seal(found.status.Words)
 				continue
 			}
-			failure := found.outcome()
-			rows[i].External = failure.Reference
-			rows[i].Reason = key.Seal(failure.Reason)
+			reference, reason := found.failure()
+			rows[i].External = reference
+			rows[i].Reason = key.Seal(reason)
 		}
 		return nil
 	})
