@@ -58,7 +58,7 @@ func TestConfirmationsServeANodeWithoutTheTag(t *testing.T) {
 		t.Run(client, func(t *testing.T) {
 			inShop(t, func(s *shop) {
 				id := s.deposit("5")
-				s.chain.Mine(13)
+				s.chain.Mine(30)
 				s.work(0)
 				s.shows(id, hotwallet.Pending, "")
 				s.chain.Mine(1)
@@ -110,7 +110,7 @@ func TestAFinalizedBlockThatGrowsOldIsAProblem(t *testing.T) {
 
 func TestConfirmationsThatAnOperatorHasSetAreNeededToo(t *testing.T) {
 	inShop(t, func(s *shop) {
-		s.Set("COFFER_CHAIN_CONFIRMATIONS", "56:20")
+		s.Set("COFFER_CHAIN_CONFIRMATIONS", "1:40")
 		id := s.deposit("5")
 		s.finalize()
 		s.shows(id, hotwallet.Pending, "")

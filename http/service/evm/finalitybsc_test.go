@@ -35,7 +35,7 @@ func TestWithoutTheTagBNBSmartChainNeedsFifteenTurns(t *testing.T) {
 		confirmations int
 	}{{56, 240}, {97, 240}, {137, 128}, {1, 32}} {
 		t.Run(fmt.Sprint("chain ", c.chainID), func(t *testing.T) {
-			inShop(t, func(s *shop) {
+			inShopAt(t, fsm.NewestVersion, func(s *shop) {
 				s.becomesFinalAt(s.deposit("5"), c.confirmations)
 			}, withoutTag, func(m *gethtest.Model) { m.ChainID = c.chainID })
 		})
@@ -43,7 +43,7 @@ func TestWithoutTheTagBNBSmartChainNeedsFifteenTurns(t *testing.T) {
 }
 
 func TestWithTheTagBNBSmartChainWaitsForNoTurns(t *testing.T) {
-	inShop(t, func(s *shop) {
+	inShopAt(t, fsm.NewestVersion, func(s *shop) {
 		id := s.deposit("5")
 		s.chain.Finalized = s.chain.Head()
 		s.work(0)
@@ -52,7 +52,7 @@ func TestWithTheTagBNBSmartChainWaitsForNoTurns(t *testing.T) {
 }
 
 func TestAnOperatorsCountReplacesTheTurns(t *testing.T) {
-	inShop(t, func(s *shop) {
+	inShopAt(t, fsm.NewestVersion, func(s *shop) {
 		s.Set("COFFER_CHAIN_CONFIRMATIONS", "56:120")
 		s.becomesFinalAt(s.deposit("5"), 120)
 	}, withoutTag)
@@ -74,7 +74,7 @@ func TestTheUpgradeToTurnsLeavesFinalDepositsFinal(t *testing.T) {
 
 // The checkpoints must reach further back than finality, or the books could not find where the chain has forked.
 func TestAPayoutSurvivesAReorganisationJustShortOfFifteenTurns(t *testing.T) {
-	inShop(t, func(s *shop) {
+	inShopAt(t, fsm.NewestVersion, func(s *shop) {
 		for range 6 { // Old checkpoints are dropped meanwhile.
 			s.mineAndRead(100)
 		}

@@ -60,10 +60,11 @@ type shop struct {
 
 // inShop runs a test on a clock that skips all waiting. The chain is as the manners leave it from the first contact on.
 func inShop(t *testing.T, test func(s *shop), manners ...func(*gethtest.Model)) {
-	inShopAt(t, fsm.NewestVersion, test, manners...)
+	ethereum := func(m *gethtest.Model) { m.ChainID = 1 } // Its 32 confirmations keep the tests short.
+	inShopAt(t, fsm.NewestVersion, test, slices.Insert(manners, 0, ethereum)...)
 }
 
-// inShopAt is inShop for a ledger that begins at a version.
+// inShopAt is inShop for a ledger that begins at a version. Its chain is BNB Smart Chain, unless the manners choose another.
 func inShopAt(t *testing.T, version uint32, test func(s *shop), manners ...func(*gethtest.Model)) {
 	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(time.Until(timeOf(fsmtest.Start)))
@@ -112,9 +113,9 @@ func (s *shop) work(span time.Duration) {
 	}
 }
 
-// finalize mines the pool and enough blocks for every rule, and has them read.
+// finalize mines the pool and enough blocks for every rule of Ethereum, and has them read.
 func (s *shop) finalize() {
-	s.chain.Mine(15)
+	s.chain.Mine(32)
 	s.chain.Finalized = s.chain.Head()
 	s.work(0)
 }
