@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/settings"
+	"coffer/http/api"
 	"coffer/store"
 )
 
@@ -29,7 +30,7 @@ func TestTheHistoryOfSettingsShowsARetiredOneWithoutALink(t *testing.T) {
 	b.Set(settings.LegacyGuardLevel.Name, "4")
 	bank.By(b, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 7})
 	b.Read(func(view *store.View) {
-		v := &Visit{View: view, zone: time.UTC, console: &Console{}}
+		v := &Visit{Call: new(api.Call), View: view, zone: time.UTC, console: &Console{}}
 		row := v.settingChanges(settings.History(view, 1)).Rows[0]
 		if row[0] != "COFFER_GUARD_LEVEL" || row[2] != "4" {
 			t.Errorf("the row is %q", row)

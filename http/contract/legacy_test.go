@@ -25,15 +25,16 @@ func startAtGuardLevel4(t *testing.T) (*node.Node, *operator.Operator) {
 	t.Helper()
 	const release = "../../testdata/releases/0c8e5bb7/"
 	lines, err := os.ReadFile(release + "environment.txt")
-	dir, environment := t.TempDir(), map[string]string{"AEVION_ENV": "production"}
-	if err := errors.Join(err, untar(release+"stopped.tar.gz", dir)); err != nil {
+	dir, archive := t.TempDir(), t.TempDir()
+	environment := map[string]string{"AEVION_ENV": "production"}
+	if err := errors.Join(err, untar(release+"stopped.tar.gz", dir), untar(release+"archive.tar.gz", archive)); err != nil {
 		t.Fatal(err)
 	}
 	for line := range strings.Lines(string(lines)) {
 		name, value, _ := strings.Cut(strings.TrimSpace(line), "=")
 		environment[name] = value
 	}
-	n := startAPIIn(t, dir, environment)
+	n := startAPIIn(t, dir, environment, func(c *node.Config) { c.ArchiveDir = archive })
 	lowest := settings.Change{Name: settings.LegacyGuardLevel.Name, Text: "4"}
 	submit(t, n, bank.Root, settings.UpdateSettings, settings.Update{By: "root", Changes: []settings.Change{lowest}})
 	return n, operator.NewOperator(dir)
@@ -63,9 +64,10 @@ func TestFinalizingRefusesNullAmountsAndTellsReadersOfLostEvents(t *testing.T) {
 	t.Cleanup(b.close)
 	must[any](t, b.client, "POST", "/accounts", b.key, `{"name":"bank","type":"asset","currency":"EUR"}`)
 	must[any](t, b.client, "POST", "/accounts", b.key, `{"name":"ann","type":"liability","currency":"EUR"}`)
+	must[any](t, b.client, "POST", "/transactions", b.key, `{"postings":[{"debit":"bank","credit":"ann","amount":1000}]}`)
 	captureNull := func(status int) {
 		t.Helper()
-		hold := must[struct{ ID string }](t, b.client, "POST", "/holds", b.key, `{"debit":"bank","credit":"ann","amount":100}`)
+		hold := must[struct{ ID string }](t, b.client, "POST", "/holds", b.key, `{"debit":"ann","credit":"bank","amount":100}`)
 		b.responds(b.key, fmt.Sprintf("POST /holds/%s/capture", hold.ID), `{"postings":null}`, status, "")
 	}
 	rival := createLedger("rival")
@@ -73,7 +75,7 @@ func TestFinalizingRefusesNullAmountsAndTellsReadersOfLostEvents(t *testing.T) {
 	unknown := must[struct{ Items []letter }](t, b.client, "GET", "/events", rival, "").Items[0].ID
 	submit(t, n, someNode, fsm.BeginEpoch, fsm.EpochReason{Epoch: 100, Reason: "restored"})
 
-	captureNull(http.StatusCreated)
+	captureNull(http.StatusOK)
 	b.responds(b.key, "GET /events?after="+unknown, "", http.StatusOK, `"items"`)
 	finalize(t, n)
 	captureNull(http.StatusBadRequest)
