@@ -24,12 +24,12 @@ func TestReportsAreCompared(t *testing.T) {
 		change func(c *Answer)
 		want   string
 	}{
-		"a sound cluster":       {func(*Answer) {}, "[]"},
-		"an empty report":       {func(c *Answer) { c.Report = Report{} }, "[]"},
-		"another secret":        {func(c *Answer) { c.Shared["KEY"] = "two" }, "[{disagreement  The nodes differ in KEY: a and b versus c."},
-		"two voters":            {func(c *Answer) { c.Voter = false }, "[{voters  The cluster has 2 voting nodes"},
-		"a silent node":         {func(c *Answer) { c.Reachable = false }, "[{silent c The node does not respond"},
-		"one broken link":       {func(c *Answer) { c.Silent = []string{"b"} }, "[{silent c The node gets no response from node b"},
+		"a sound cluster": {func(*Answer) {}, "[]"},
+		"an empty report": {func(c *Answer) { c.Report = Report{} }, "[]"},
+		"another secret":  {func(c *Answer) { c.Shared["KEY"] = "two" }, "[{disagreement  The nodes differ in KEY: a and b versus c."},
+		"two voters":      {func(c *Answer) { c.Voter = false }, "[{voters  The cluster has 2 voting nodes"},
+		"a silent node":   {func(c *Answer) { c.Reachable = false }, "[{silent c The node does not respond"},
+		"one broken link": {func(c *Answer) { c.Silent = []string{"b"} }, "[{silent c The node gets no response from node b"},
 	} {
 		nodes := soundNodes()
 		c.change(&nodes[2])
