@@ -10,8 +10,8 @@ import (
 // An API that reads one of these itself would have a check of its own beside identity.Admit.
 func TestOneCheckDecidesOnTheSecondFactor(t *testing.T) {
 	guarded := list("RequireFactor StaffMFA MyPayVerseMFA")
-	// The second raises the alarm, the third tells operators what is still to do, and the fourth sets them for tests.
-	readers := list("fsm/identity/admit.go fsm/product/mypayverse/access/sponsor.go http/admin/checklist.go fsm/fsmtest/bank/production.go")
+	// The files of http/admin only tell operators what is still to do or what an upgrade changes, and the last sets them for tests.
+	readers := list("fsm/identity/admit.go http/admin/checklist.go http/admin/legacychecks.go http/admin/legacynotices.go fsm/fsmtest/bank/production.go")
 	for _, s := range sources(t) {
 		if s.test || slices.Contains(readers, filepath.ToSlash(s.path)) {
 			continue
