@@ -38,9 +38,10 @@ func (s *story) openCustody() {
 }
 
 func signAfterRecordHasChanged(s *story) func() {
+	named := s.seal(map[string]string{"name": "Fay Example"})
 	w := bank.By(s.Bank, s.fay, custody.Request, custody.Order{
-		Terms:   custody.Terms{Asset: "BTC", Network: address.Bitcoin, Amount: 25_000_000, To: "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", Beneficiary: "sealed"},
-		Parties: custody.Parties{Originator: "sealed", Beneficiary: "sealed"},
+		Terms:   custody.Terms{Asset: "BTC", Network: address.Bitcoin, Amount: 25_000_000, To: "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", Beneficiary: named},
+		Parties: custody.Parties{Originator: named, Beneficiary: named},
 	})
 	bank.By(s.Bank, s.officer, compliance.SaveTransfer, compliance.Exchange{Transfer: w.Transfer, Status: compliance.Accepted})
 	s.PassChecks()

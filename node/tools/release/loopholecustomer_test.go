@@ -33,7 +33,8 @@ func (s *story) openWallet(amount ledger.Amount) store.ID {
 
 func (s *story) payUnclaimed(id store.ID) {
 	s.Helper()
-	claim := payment.Claim{Wallet: id, Method: "bank_transfer", Destination: "sealed", Payee: "sealed", Booking: bank.Withdrawals}
+	claim := payment.Claim{Wallet: id, Method: "bank_transfer", Booking: bank.Withdrawals}
+	claim.Destination, claim.Payee = s.key.Seal("DE89370400440532013000"), s.key.Seal("Ann Example")
 	bank.By(s.Bank, s.Admin(), payment.PayUnclaimed, claim)
 }
 

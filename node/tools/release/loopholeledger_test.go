@@ -25,7 +25,7 @@ const restoredEpoch = 2
 
 func exportRevivedPayout(s *story) func() {
 	s.openLedger("revived")
-	s.PayOut("in the backup", "ann", 50)
+	s.payOut("in the backup", "ann", 50)
 	return func() {
 		s.AsNode(func() {
 			fsmtest.Must(s.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: restoredEpoch, Reason: "restored", Node: "node-1"})
@@ -37,7 +37,7 @@ func exportRevivedPayout(s *story) func() {
 
 func exportWithoutResuming(s *story) func() {
 	s.As(s.pausedKey)
-	s.PayOut("after the restore", "ann", 50)
+	s.payOut("after the restore", "ann", 50)
 	return s.export
 }
 
@@ -69,7 +69,7 @@ func (s *story) openResumedLedger(name string) {
 
 func debitPayoutTwice(s *story) func() {
 	s.openResumedLedger("debited")
-	s.PayOut("sent", "ann", 50)
+	s.payOut("sent", "ann", 50)
 	s.export()
 	debit := s.StateLine(-50, payment.Receipt{})
 	return func() { s.bookLine(debit, bank.Move("ann", "cash", 50)) }
@@ -77,7 +77,7 @@ func debitPayoutTwice(s *story) func() {
 
 func refundPayoutTwice(s *story) func() {
 	s.openResumedLedger("refunded")
-	payout := s.PayOut("sent", "ann", 50)
+	payout := s.payOut("sent", "ann", 50)
 	s.export()
 	for _, outcome := range []payment.Outcome{{Payout: payout.ID, External: "out"}, {Payout: payout.ID, External: "back", Returned: true}} {
 		bank.By(s.Bank, bank.Root, payment.ImportOutcomes, payment.Outcomes{Tenant: "refunded", Rows: []payment.Outcome{outcome}})
@@ -116,7 +116,7 @@ func spendCreditWithUnmarkedRecall(s *story) func() {
 func overdrawEquityByPayout(s *story) func() {
 	s.openResumedLedger("overdrawn")
 	return func() {
-		s.PayOut("drawing", "owner", 100)
+		s.payOut("drawing", "owner", 100)
 		s.export()
 	}
 }
@@ -158,7 +158,7 @@ func captureWithNullAmount(s *story) func() {
 
 func exportWithoutAddress(s *story) func() {
 	s.openResumedLedger("unaddressed")
-	payout := s.PayOut("abroad", "ann", 50)
+	payout := s.payOut("abroad", "ann", 50)
 	return func() {
 		bank.By(s.Bank, bank.Root, payment.ExportPayouts, payment.Export{Tenant: "unaddressed", Only: []store.ID{payout.ID}, Unaddressed: true})
 	}

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -29,18 +30,20 @@ func drawLoanOfListedParty(s *story) func() {
 	s.openLedger("screened")
 	s.OpenAccounts(ledger.Asset, "EUR", 0, "loan")
 	s.ImportList()
-	party := fsmtest.Must(s.Machine, book.PutParty, book.Naming{Name: "temur", Who: book.Who{Sealed: "sealed", Facts: "Temur"}, Accounts: []string{"loan"}})
-	s.Stop(party.Ref())
+	who := book.Who{Sealed: s.seal(map[string]string{"type": "person", "name": "Temur Vorlane"}), Facts: "Temur"}
+	party := fsmtest.Must(s.Machine, book.PutParty, book.Naming{Name: "temur", Who: who, Accounts: []string{"loan"}})
+	s.Check(party.Ref(), screening.Finding{Pair: "Temur and his entry", Stops: true, Sealed: s.seal(struct{}{})})
 	s.PassChecks()
 	return func() { s.Book(bank.Move("loan", "bob", 500)) }
 }
 
 func replaceAddressAlone(s *story) func() {
 	s.openLedger("addressed")
-	payout := s.PayOut("abroad", "ann", 50)
+	payout := s.payOut("abroad", "ann", 50)
 	s.SwitchDualControlOn()
+	address := s.seal(map[string]string{"town": "Berlin", "country": "DE"})
 	return func() {
-		bank.By(s.Bank, bank.FirstOperator, payment.SupplyAddress, payment.Addressed{Tenant: "addressed", Payout: payout.ID, Address: "sealed"})
+		bank.By(s.Bank, bank.FirstOperator, payment.SupplyAddress, payment.Addressed{Tenant: "addressed", Payout: payout.ID, Address: address})
 	}
 }
 

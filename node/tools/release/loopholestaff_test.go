@@ -65,7 +65,7 @@ type firm struct {
 func (s *story) openPlatforms() {
 	s.confirm(s.Admin())
 	s.app = s.NewApp()
-	s.account = s.app.Account(s.VerifiedHolder("Lina").Number, "AED").Number
+	s.account = s.app.Account(s.Holder("Lina").Number, "AED").Number
 	s.partner = s.NewPartner()
 	s.owned, s.deserted, s.unprotected, s.twinned = s.openFirm("olga"), s.openFirm("dora"), s.openFirm("ulla"), s.openFirm("tina")
 	for _, who := range []fsm.Actor{s.owned.administrator, s.twinned.owner} {
@@ -74,7 +74,9 @@ func (s *story) openPlatforms() {
 	}
 	s.Set("VIRTUOZ_OPENING_BALANCE", "")
 	s.operator, s.officer, s.fay = s.Staff("Otto", rbac.Operator), s.Staff("Cora", rbac.Compliance), s.confirm(s.Customer("Fay"))
-	fsmtest.Must(s.Machine, compliance.SubmitKYC, s.Application(s.fay, "Fay"))
+	application := s.Application(s.fay, "Fay")
+	application.Details = s.seal(map[string]string{"country": "DE"})
+	fsmtest.Must(s.Machine, compliance.SubmitKYC, application)
 	bank.By(s.Bank, s.officer, compliance.DecideKYC, compliance.Decision{User: store.ID(s.fay.ID), Status: kyc.Verified})
 	s.openCustody()
 }

@@ -34,6 +34,8 @@ type story struct {
 	*bank.Bank
 	// pausedKey is the key of a ledger that is older than the restore, and whose exports nobody resumes.
 	pausedKey fsm.Actor
+	// key is the installation's own key for personal data.
+	key *secret.Key
 	platforms
 }
 
@@ -90,7 +92,13 @@ func (s *story) beginDataKey() {
 	first, err := keys.First()
 	check(s.TB, err)
 	s.AsNode(func() { fsmtest.Must(s.Machine, identity.UseKeyVersion, first) })
+	s.key, err = keys.Of(s.Context(), "")
+	check(s.TB, err)
 }
+
+// seal encrypts a record of personal data. The bank's placeholders will not do for a record, because a node that has
+// restored the story reads records, and takes one that is not JSON for a bug.
+func (s *story) seal(record any) string { return personal.SealValue(s.key, record) }
 
 func (s *story) use(l loophole) {
 	use := l.prepare(s)
@@ -114,6 +122,14 @@ func (s *story) openLedger(name string) {
 	binding := bank.Binding(name)
 	binding.Bank.Number = dev.TestIBAN(name)
 	bank.By(s.Bank, bank.Root, book.Bind, binding)
+}
+
+// payOut orders a payout in the acting key's ledger, to a payee without an address.
+func (s *story) payOut(reference, debit string, amount ledger.Amount) book.OfPayout {
+	s.Helper()
+	order := bank.PayoutOrder(reference, debit, amount)
+	order.Payee = s.seal(payment.BankAccount{Owner: "Ann Example", Number: "DE89370400440532013000"})
+	return book.OfPayout{ID: fsmtest.Must(s.Machine, book.OrderPayout, order).State.ID}
 }
 
 // export puts the approved payouts of the acting key's ledger into a batch for the bank.
