@@ -12,6 +12,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/node/exit"
+	"coffer/node/tools/testenv"
 )
 
 const finalizeCommand = "coffer cluster finalize-upgrade"
@@ -98,6 +99,29 @@ func TestOnOldDataAnOperatorCanOnlyPrepareTheUpgrade(t *testing.T) {
 	p.finalize(s, dir)
 	p.run("ledger", "create", "shop")
 	s.stop()
+}
+
+func TestEveryNodeServesOnceOneOfThemHasFinalized(t *testing.T) {
+	t.Parallel()
+	n := unpackBound(t, filepath.Join(releases, "6d008242", boundFixture))
+	address, joinersAddress := testenv.Address(t), testenv.Address(t)
+	n.program.run("init")
+	n.runOn(n.program.startUnserved(n.dir, "--cluster-addr", address))
+
+	dir := filepath.Join(shortDir(t), "joined")
+	p := boundProgram(t, n.folder, dir)
+	token := tempFile(t, "token", string(n.program.run("token", "create")))
+	p.run("join", "--token-file", token, "--node-id", "b", "--peer", address, "--cluster-addr", joinersAddress)
+	joined := p.startUnserved(dir, "--cluster-addr", joinersAddress)
+	joined.kept = n.kept
+	joined.expectNothingServed()
+
+	n.program.run("cluster", "finalize-upgrade")
+	for _, s := range []*server{joined, n.server} {
+		s.expect("/payouts/po_$PAYOUT_submitted", answer{"status": "submitted"})
+		s.await(readyLine)
+		s.stop()
+	}
 }
 
 func TestOnOldDataASecondOperatorApprovesASetting(t *testing.T) {

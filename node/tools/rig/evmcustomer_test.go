@@ -63,9 +63,9 @@ func (p *platform) registerAt(t *testing.T, chain *gethtest.Chain, rpc *gethtest
 	b := &business{T: t, platform: p, chain: chain.For(t), rpc: rpc}
 	url := strings.Replace(b.rpc.URL, "127.0.0.1", "localhost", 1)
 	b.id = resultOf[struct{ CustomerID string }](t, b.ask(p.ada, "POST customers/create", object{"name": "Arcade", "rpcUrl": url, "tokenAddress": chain.Token})).CustomerID
-	for _, administrator := range []string{p.ada, p.amy} {
-		b.says(b.ask(administrator, "POST customers/{id}/access", object{"email": "bob@example.org", "role": "owner"}), "SUCCESS")
-	}
+	owner := object{"email": "bob@example.org", "role": "owner"}
+	b.says(b.ask(p.ada, "POST customers/{id}/access", owner), "Waiting for a second person")
+	b.says(b.ask(p.amy, "POST customers/{id}/access", owner), "SUCCESS")
 	b.key = resultOf[struct{ Token string }](t, b.ask(p.bob, "POST customers/{id}/access", object{"name": "server", "role": "payer"})).Token
 	b.hot, b.wallet = b.settings().HotwalletAddress, b.provision("ann")
 	return b

@@ -29,7 +29,7 @@ type platform struct {
 	post     *smtptest.Server
 	client   *client
 	ada, bob string // tokens: she administers the platform, he owns each customer
-	amy      string // the token of a second administrator, who confirms him
+	amy      string // the token of a second administrator, without whom she cannot let him in
 }
 
 func newPlatform(t *testing.T, chain *gethtest.Chain, nodes int, variables ...string) *platform {
