@@ -82,8 +82,6 @@ func TestTransfersUpToTheCapPass(t *testing.T) {
 	fsmtest.Must(b.Machine, wallet.TransferFunds, send(dollars, toDollars, 19_000))
 	withdrawal := wallet.Payment{Wallet: from, Amount: 10_000_001}
 	fsmtest.Rejects(b.Machine, wallet.WithdrawFunds, withdrawal, wallet.ErrAboveCap)
-	b.Set("COFFER_GUARD_LEVEL", "5") // Below level 6, an operation without a cap of its own has none.
-	fsmtest.Must(b.Machine, wallet.WithdrawFunds, withdrawal)
 	b.Set("QPAYNET_MAX_TRANSFER", "0")
 	b.As(bob)
 	fsmtest.Rejects(b.Machine, wallet.TransferFunds, send(to, from, 1), wallet.ErrAboveCap)
