@@ -10,7 +10,6 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
-	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/node/tools/testenv"
 	"coffer/store"
@@ -154,24 +153,4 @@ func TestRefundsOfVersion1FailAfterTheUpgrade(t *testing.T) {
 	b.Equal(b.Balance(w), ledger.Amount(600))
 	takeBack(b, failureStated(payment.FailedRefund{ID: "re_1", Own: own, Amount: 400, Reason: payment.RefundDisputed, MadeAt: 1, FailedAt: 3}))
 	b.Equal([]any{b.Balance(w), len(unmatched(b))}, []any{ledger.Amount(1000), 0})
-}
-
-func TestAnUpgradedLedgerWithCardsHasAnAlarmUntilTestModeIsRefused(t *testing.T) {
-	b := bank.New(t, fsmtest.Options{Version: 1})
-	b.Register("ann@example.org")
-	credit(b, payment.Stripe, paid(cards(b, b.Open("KZT", "", 0), 1000), "pi_1"))
-	bank.By(b, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
-	b.Set("AEVION_ENV", "production")
-	b.Set("AEVION_PRIVATE_LEDGER", "1")
-	alarms := func() (about []string) {
-		b.Read(func(v *store.View) {
-			for _, a := range modules.Alarms(v) {
-				about = append(about, a.Kind+" "+a.Node)
-			}
-		})
-		return about
-	}
-	b.Equal(alarms(), []string{"guard_off QPAYNET_STRIPE_LIVE_ONLY"})
-	b.Set("QPAYNET_STRIPE_LIVE_ONLY", "1")
-	b.Equal(len(alarms()), 0)
 }

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
+	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -87,14 +88,15 @@ func TestAPayoutThatAnotherFileHasTakenIsLeftOutNoMore(t *testing.T) {
 }
 
 func TestAPayoutFromBeforeARestoreFailsOnlyOnceItIsKnownWhatTheBankHas(t *testing.T) {
-	c := open(bank.New(t, fsmtest.Options{}), true)
-	c.Set("COFFER_PAUSE_EXPORTS", "0")
+	c := open(switchedOff(t, settings.LegacyPauseExports), true)
 	left := c.leftOut(100)
 	c.restored(2)
 	c.Advance(store.Hour)
 	other := c.approved(200)
 	c.As(operator)
 	fsmtest.Must(c.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.AEVION, Only: []store.ID{other}})
+	_ = fsmtest.Rejects(c.Machine, payment.FailLeftOut, left, payment.ErrPaused)
+	finalize(c.Bank)
 	_ = fsmtest.Rejects(c.Machine, payment.FailLeftOut, left, payment.ErrPaused)
 	fsmtest.Must(c.Machine, payment.ResumeExports, payment.Resume{Tenant: identity.AEVION, Epoch: 2})
 	c.Equal(fsmtest.Must(c.Machine, payment.FailLeftOut, left).Status, payment.Failed)

@@ -69,10 +69,12 @@ func TestALineThatAManualEntryExplainsIsNotReopened(t *testing.T) {
 }
 
 func TestReopeningTakesTwoOperatorsWhereADismissalDoes(t *testing.T) {
-	for strict, takesTwo := range map[string]bool{"0": false, "1": true} {
-		d := openClearing(bank.New(t, fsmtest.Options{}), identity.AEVION)
+	for _, takesTwo := range []bool{false, true} {
+		d := openClearing(switchedOff(t, settings.LegacyStrictDualControl), identity.AEVION)
 		line := d.dismissed("L1", 700)
-		d.Set(settings.LegacyStrictDualControl.Name, strict)
+		if takesTwo {
+			finalize(d.Bank)
+		}
 		d.SwitchDualControlOn()
 		d.As(bank.FirstOperator)
 		if takesTwo {
@@ -103,7 +105,7 @@ func TestAReopenedCreditIsScreenedUnderTheNewLists(t *testing.T) {
 }
 
 func TestTheDismissedRestOfARecalledCreditIsNotReopened(t *testing.T) {
-	d := openClearing(bank.New(t, fsmtest.Options{}), identity.AEVION)
+	d := openClearing(atLevel4(t), identity.AEVION) // Only there can the recall of a booked part be dismissed.
 	credit := d.dismissed("L1", 700)
 	fsmtest.Must(d.Machine, payment.ReopenLine, credit)
 	part := payment.Clear{Tenant: d.tenant, ID: credit.ID, As: payment.AsCredit, Portions: []payment.Portion{{Account: d.to, Amount: 200}}}
@@ -111,7 +113,7 @@ func TestTheDismissedRestOfARecalledCreditIsNotReopened(t *testing.T) {
 	bank.By(d.Bank, d.second, approval.ApproveWish, approval.Decide{ID: wish.ID})
 	rest := d.line("L1+2").ID
 	bank.By(d.Bank, bank.Root, payment.EndUnmatched, payment.Ending{ID: rest, Reason: "sealed"})
-	d.Set(settings.LegacyGuardLevel.Name, "4") // At level 5 the recall of a booked part cannot be dismissed.
 	d.dismissed("R1", -700)
+	finalize(d.Bank)
 	_ = fsmtest.Rejects(d.Machine, payment.ReopenLine, payment.Reopening{ID: rest}, payment.ErrRecallEnded)
 }

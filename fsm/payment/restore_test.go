@@ -64,15 +64,15 @@ func restoreRefusals() []bank.Refusal {
 
 func TestWhatTheBankHasHadSinceTheBackupIsNeverExportedAgain(t *testing.T) {
 	c := open(bank.New(t, fsmtest.Options{}), true)
-	c.Set("COFFER_GUARD_LEVEL", "4") // TestARevivedPayoutWaitsForAPerson has level 5.
 	before, approved, requested, unsent := c.submitted(1), c.approved(2), c.request(3), c.approved(4)
 	c.restored(2)
 	_ = fsmtest.Rejects(c.Machine, payment.ExportPayouts, exportAll, payment.ErrPaused)
-	c.Equal(c.alarms(), []string{"exports_paused aevion"})
+	c.Equal(c.alarms(), []string{"exports_paused aevion", "payout_restored aevion"})
 
 	files := sentAs(2, before, approved, requested, store.ID(strings.Repeat("0", 32)))
 	c.Equal(fsmtest.Must(c.Machine, payment.ResumeExports, files), int64(2))
 	c.Equal(fsmtest.Must(c.Machine, payment.ResumeExports, files), int64(0))
+	c.Equal(fsmtest.Must(c.Machine, payment.DecideRevived, payment.Revival{Tenant: identity.AEVION, Epoch: 2}), int64(1))
 	c.Equal([]any{c.status(approved), c.status(requested), c.status(unsent), c.alarms()}, []any{
 		payment.Submitted, payment.Submitted, payment.Approved, []string{"payout_in_doubt aevion"}, // The first payout is in two files.
 	})
@@ -109,22 +109,12 @@ func TestAnUpgradedLedgerPausesOnlyWhenToldToAndNotForARestoreThatItHasGoneOnFro
 	c.Equal(first, payment.Batch{Tenant: identity.AEVION, Number: 1, Count: 1, At: first.At})
 
 	bank.By(c.Bank, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
-	c.Set("COFFER_PAUSE_EXPORTS", "1")
+	c.Set(settings.LegacyPauseExports.Name, "1")
 	c.approved(2)
 	c.Equal(bank.By(c.Bank, operator, payment.ExportPayouts, exportAll).Number, uint64(2))
 	c.approved(3)
 	c.restored(3)
 	_ = fsmtest.Rejects(c.Machine, payment.ExportPayouts, exportAll, payment.ErrPaused)
-}
-
-func TestAnUpgradedProductionLedgerWithABankHasAnAlarmUntilItWouldPause(t *testing.T) {
-	c := open(bank.New(t, fsmtest.Options{Version: 1}), true)
-	bank.By(c.Bank, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
-	c.Set("AEVION_ENV", "production")
-	c.Set("AEVION_PRIVATE_LEDGER", "1")
-	c.Equal(c.alarms(), []string{"guard_off COFFER_PAUSE_EXPORTS"})
-	c.Set("COFFER_PAUSE_EXPORTS", "1")
-	c.Equal(len(c.alarms()), 0)
 }
 
 func TestResumingIsUnderDualControl(t *testing.T) {

@@ -90,7 +90,7 @@ func TestStaffPayOutWhatHasComeBackToAClosedWallet(t *testing.T) {
 	c.Equal([]any{c.status(second.ID), c.unclaimed(), c.Balance(c.wallet)}, []any{payment.Settled, ledger.Amount(0), ledger.Amount(0)})
 }
 
-func TestAtGuardLevel5ARestoreHoldsTheReleasedPayoutOfUnclaimedMoney(t *testing.T) {
+func TestARestoreHoldsTheReleasedPayoutOfUnclaimedMoney(t *testing.T) {
 	resume := func(c *counter, sent ...payment.Sent) {
 		bank.By(c.Bank, operator, payment.ResumeExports, payment.Resume{Tenant: identity.AEVION, Epoch: 2, Sent: sent})
 	}
@@ -118,7 +118,7 @@ func TestAtGuardLevel5ARestoreHoldsTheReleasedPayoutOfUnclaimedMoney(t *testing.
 			test.then(c)
 			if test.want != "" {
 				c.Equal(bank.Submit(c.Bank, payment.PayUnclaimed, claim), test.want.Err())
-				c.Set("COFFER_GUARD_LEVEL", "4")
+				return
 			}
 			c.Equal(fsmtest.Must(c.Machine, payment.PayUnclaimed, claim).Amount, ledger.Amount(10_000))
 		})

@@ -65,8 +65,8 @@ func TestABatchWithAPayoutThatWasGivenBackNeverLeaves(t *testing.T) {
 }
 
 func TestARestoreStopsTheLinkAndItsBatchesLeaveOnlyByResend(t *testing.T) {
-	l := open(bank.New(t, fsmtest.Options{}))
-	l.Set("COFFER_PAUSE_EXPORTS", "0")
+	l := open(bank.New(t, fsmtest.Options{Version: 6}))
+	l.Set(settings.LegacyPauseExports.Name, "0") // The link stops even where exports do not pause.
 	l.restore()
 	l.Equal(l.alarms(), link.BankLink)
 	l.refuses(l.upload("a"), link.ErrChanged)
