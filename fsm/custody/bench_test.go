@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/product/virtuoz/rbac"
+	"coffer/fsm/settings"
 )
 
 // BenchmarkObservation is P18: the time to credit a deposit, by the number of watched addresses.
@@ -16,7 +17,7 @@ import (
 func BenchmarkObservation(b *testing.B) {
 	for _, watched := range []uint32{1_000, 10_000, 1_000_000} {
 		b.Run(fmt.Sprint(watched, "_addresses"), func(b *testing.B) {
-			m := bank.New(b, fsmtest.Options{Unchecked: true})
+			m := bank.New(b, fsmtest.Options{Unchecked: true, Version: 6})
 			owned := watchAddresses(m, watched)
 			m.Reopen(true) // they are read from the file
 			for i := 0; b.Loop(); i++ {
@@ -36,11 +37,12 @@ func BenchmarkObservation(b *testing.B) {
 // 1,000 for each epoch, as after a restore.
 func watchAddresses(m *bank.Bank, watched uint32) (owned []string) {
 	const customers, perEpoch = 1_000, 1_000
-	m.Set("VIRTUOZ_BRANCH_AFTER_RESTORE", "0")
+	m.Set(settings.LegacyBranchAfterRestore.Name, "0") // All addresses come from the first branch.
 	operator := m.Staff("operator", rbac.Operator)
 	for i := range uint32(customers) {
 		order := custody.Allocation{User: m.Join(fmt.Sprint("customer ", i)), Asset: "BTC", Network: address.Bitcoin, Epoch: min(i+1, watched/perEpoch)}
 		owned = append(owned, bank.By(m, operator, custody.Allocate, order).Address.Text)
 	}
+	finalize(m)
 	return owned
 }

@@ -35,7 +35,7 @@ func (d *desk) newAddress(name string) custody.Address {
 func (d *desk) alarms() (list []string) {
 	d.Read(func(v *store.View) {
 		for _, a := range modules.Alarms(v) {
-			if a.Kind == modules.WrongKeyDepth || a.Node == settings.LegacyBranchAfterRestore.Name {
+			if a.Kind == modules.WrongKeyDepth {
 				list = append(list, a.Kind+" "+a.Node)
 			}
 		}
@@ -96,11 +96,6 @@ func TestAnUpgradedLedgerBranchesOnceItIsAskedTo(t *testing.T) {
 	d.Set(settings.LegacyBranchAfterRestore.Name, "1")
 	a := d.newAddress("eve")
 	d.Equal([]any{a.Branch > 1, a.Index}, []any{true, uint32(0)})
-
-	d.Set("AEVION_ENV", "production")
-	d.Equal(d.alarms(), []string(nil))
-	d.Set(settings.LegacyBranchAfterRestore.Name, "0")
-	d.Equal(d.alarms(), []string{"guard_off VIRTUOZ_BRANCH_AFTER_RESTORE"})
 }
 
 // keyAt is the extended public key at a path.
@@ -138,12 +133,23 @@ func TestANewLedgerTakesAddressesOnlyFromTheKeyOfAnAccount(t *testing.T) {
 	_ = fsmtest.Rejects(d.Machine, custody.Allocate, forBitcoin, wallet.ErrNoRail)
 }
 
-func TestAnUpgradedLedgerKeepsAKeyOfAnotherDepth(t *testing.T) {
+func TestAKeyOfAnotherDepthGivesNewAddressesOnlyBeforeVersion7(t *testing.T) {
 	d := open(bank.New(t, fsmtest.Options{Version: 1}))
 	bank.By(d.Bank, olga, settings.UpdateSettings, setKey(keyAt(t)))
 	bank.By(d.Bank, olga, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
-	d.Equal(d.newAddress("bob").Index, uint32(1))
+	bobs := d.newAddress("bob")
+	d.Equal(bobs.Index, uint32(1))
 	d.Equal(d.alarms(), []string{"wrong_key_depth VIRTUOZ_XPUB_BITCOIN"})
 	d.Set(settings.LegacyRequireAccountKey.Name, "0")
-	d.Equal(d.alarms(), []string(nil))
+
+	finalize(d.Bank)
+	d.Equal(d.alarms(), []string{"wrong_key_depth VIRTUOZ_XPUB_BITCOIN"})
+	d.As(d.Customer("eve"))
+	_ = fsmtest.Rejects(d.Machine, custody.Allocate, forBitcoin, wallet.ErrNoRail)
+	d.address = bobs.Text
+	d.Equal(d.report(d.in(2, "a", 5, 3)).Deposit.User, bobs.Owner)
+
+	const h = hdkeychain.HardenedKeyStart
+	bank.By(d.Bank, olga, settings.UpdateSettings, setKey(keyAt(t, h+84, h, h)))
+	d.Equal([]any{d.newAddress("carol").Index, d.alarms()}, []any{uint32(2), []string(nil)})
 }

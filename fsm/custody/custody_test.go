@@ -14,6 +14,7 @@ import (
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/fsm/product/virtuoz/rbac"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -143,8 +144,8 @@ func TestAnAccountClosesOnlyWithoutIncomingCoins(t *testing.T) {
 }
 
 func TestARestoreSkipsAddressesOnce(t *testing.T) {
-	d, early := start(t), forBitcoin
-	d.Set("VIRTUOZ_BRANCH_AFTER_RESTORE", "0")
+	d, early := open(bank.New(t, fsmtest.Options{Version: 6})), forBitcoin
+	d.Set(settings.LegacyBranchAfterRestore.Name, "0")
 	early.Epoch = 2
 	d.Equal(bank.By(d.Bank, d.Customer("bob"), custody.Allocate, early).Address.Index, uint32(1001))
 	d.AsNode(func() { fsmtest.Must(d.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2}) })

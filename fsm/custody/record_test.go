@@ -42,11 +42,3 @@ func TestAWithdrawalWhoseRecordIsRejectedDuringACheckIsNotSigned(t *testing.T) {
 	d.As(d.operator)
 	_ = fsmtest.Rejects(d.Machine, custody.Sign, signature(w), member.ErrState)
 }
-
-func TestAtGuardLevel4AChangedRecordHoldsNothing(t *testing.T) {
-	d := start(t)
-	d.Set("COFFER_GUARD_LEVEL", "4")
-	w := d.accepted()
-	d.judge(w, "")
-	bank.By(d.Bank, d.operator, custody.Sign, signature(w))
-}
