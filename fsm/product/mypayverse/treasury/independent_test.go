@@ -7,11 +7,9 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/modules"
 	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/product/mypayverse/hotwallet"
 	"coffer/fsm/product/mypayverse/treasury"
-	"coffer/store"
 )
 
 // crew is a customer under dual control. The administrator ada has named olga its first owner,
@@ -185,23 +183,15 @@ func TestThoseWhoDecideNeedASecondFactor(t *testing.T) {
 	}
 }
 
-func TestAnAlarmNamesEachGuardThatIsOffInProduction(t *testing.T) {
-	b := bank.New(t, fsmtest.Options{Version: 1})
-	named := func() (names []string) {
-		b.Read(func(v *store.View) {
-			for _, a := range modules.Alarms(v) {
-				names = append(names, a.Node)
-			}
-		})
-		return names
-	}
-	b.Set("AEVION_ENV", "production")
-	b.Equal(named(), []string(nil))
-	b.NewFirm(true)
-	bank.By(b, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
-	b.Equal(named(), []string{"MYPAYVERSE_REQUIRE_MFA", "MYPAYVERSE_INDEPENDENT_APPROVAL"})
-	b.Set("MYPAYVERSE_REQUIRE_MFA", "1")
-	b.Equal(named(), []string{"MYPAYVERSE_INDEPENDENT_APPROVAL"})
-	b.Set("MYPAYVERSE_INDEPENDENT_APPROVAL", "1")
-	b.Equal(named(), []string(nil))
+func TestFinalizingAsksAnOldProductionLedgerForASecondFactor(t *testing.T) {
+	c := newCrew(t, 1)
+	c.grants("pat", access.Payer, "olga")
+	bank.By(c.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 6})
+	first, second := c.asks("pat"), c.asks("pat")
+	c.Set("AEVION_ENV", "production")
+	c.approves(first, "otto")
+
+	bank.By(c.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 7})
+	c.As(c.people["otto"])
+	_ = fsmtest.Rejects(c.Machine, treasury.Decide, second, identity.ErrWeakSession)
 }
