@@ -6,7 +6,6 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -123,7 +122,7 @@ func unfreeze(ctx *fsm.Context, c Freeze) (fsm.Nothing, error) {
 		return fsm.Nothing{}, err
 	}
 	w.Status, w.FrozenReason = Active, ""
-	w.Suspended = w.Suspended || ctx.Version >= 2 && w.Abandoned(ctx) // nobody pays into the wallet of a deleted user
+	w.Suspended = w.Suspended || !legacyReopensAbandoned(ctx) && w.Abandoned(ctx) // nobody pays into the wallet of a deleted user
 	if _, has := Primary(ctx, w.Owner, w.Currency); !has {
 		w.Primary = true
 	}
@@ -173,7 +172,7 @@ func ownerDeleted(ctx *fsm.Context, owner store.ID) error {
 		if w.Status == Active {
 			count(ctx, w.Tenant, Stats{Active: -1, Frozen: 1})
 		}
-		if w.Status == Active || settings.WasBelowLevel(ctx, 5 /* FreezesHoldUnclaimed */) {
+		if w.Status == Active || LegacyIgnoresFreezeOfUnclaimed(ctx) {
 			w.Status, w.FrozenReason = Frozen, frozenAtDeletion
 		}
 		save(ctx, w)

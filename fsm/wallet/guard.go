@@ -37,11 +37,8 @@ func IsFrozen(r store.Reader, id store.ID) bool {
 // Stopped reports whether money must not leave a wallet now. That is so if the wallet is frozen or closed, if its owner is
 // suspended or stopped by screening, or if a check registered with AddGuard says so. Move, Hold and the payouts of all APIs
 // call this function, so that the rule exists only once.
-//
-// Stopped is always false in state-machine version 1. There each command makes only its own checks, so that an older log
-// replays to the same state.
 func Stopped(r store.Reader, id store.ID) bool {
-	if store.VersionOf(r) < 2 {
+	if legacyStopsNothing(r) {
 		return false
 	}
 	a, _ := ledger.Get(r, id)
@@ -61,9 +58,9 @@ func Hold(ctx *fsm.Context, hold, id store.ID, amount ledger.Amount) error {
 }
 
 // check returns the side's error if the wallet does not exist, or if it is inactive and the side requires an active one.
-// From version 2 on, a side that is marked as Fact accepts an inactive wallet. The tenant's own accounts always pass.
+// A side that is marked as Fact accepts an inactive wallet. The tenant's own accounts always pass.
 func (s *Side) check(ctx *fsm.Context, a *ledger.Account) error {
-	passesAsFact := s.Fact && ctx.Version >= 2
+	passesAsFact := s.Fact && !legacyRefusesFacts(ctx)
 	switch {
 	case s.System != "":
 		return nil

@@ -157,7 +157,7 @@ func (m *mover) capped(c *Transfer) error {
 // cappedByDefault is capped for a counted movement whose operation has no Cap. Whatever counts for the monthly sum
 // of a paying customer meets the cap of one payment too, so that a new operation cannot miss it.
 func (m *mover) cappedByDefault(c *Transfer) error {
-	if m.op.Cap != nil || m.from.Owner == "" || settings.WasBelowLevel(m.ctx, 6 /* CapBoundsAllPayments */) {
+	if m.op.Cap != nil || m.from.Owner == "" || legacyHasNoDefaultCap(m.ctx) {
 		return nil
 	}
 	return m.caps.single(m.ctx, ErrAboveCap, c.Amount, m.from.Currency)

@@ -15,7 +15,7 @@ type Operation struct {
 	Payer  Side
 	Payee  Side
 	Fee    bool                     // the payer bears one on top of the amount
-	Cap    *fsm.Rejection           // answers more than one movement may carry; nil is ErrAboveCap at guard level 6, and no cap below
+	Cap    *fsm.Rejection           // answers more than one movement may carry; nil is ErrAboveCap
 	Daily  *fsm.Rejection           // answers more than a payee may get from outside in a day; nil without a cap
 	Allow  func(*fsm.Context) error // comes ahead of all checks but that of a used reference and the cap; may be nil
 	// FeeTo is the tenant's account that takes the fee, ledger.Fees when empty. Back is

@@ -170,7 +170,7 @@ func giveBack(ctx *fsm.Context, op Operation, m *ledger.Movement, c Transfer) (R
 // freeAllowance lets who has paid a charge or a transfer send the refunded amount again in the
 // month of the payment. Cards and donations do that in their own domains.
 func freeAllowance(ctx *fsm.Context, m *ledger.Movement, back *Transfer) {
-	if ctx.Version < 2 || back.Booking.Exempt || m.Kind != transferring.Kind && m.Kind != charging.Kind {
+	if legacyCountsRefundedPayments(ctx) || back.Booking.Exempt || m.Kind != transferring.Kind && m.Kind != charging.Kind {
 		return
 	}
 	if payer, ok := wallets.Get(ctx, m.Legs[0].Account); ok {

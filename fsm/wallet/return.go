@@ -23,7 +23,7 @@ var (
 )
 
 // NotReturned forgets a refund that its rail has refused. The caller brings the money
-// back into the wallet, and an administrator may try again. From version 3 on it reads
+// back into the wallet, and an administrator may try again. It reads
 // no entry, so that a rail's answer about an old deposit needs no archive.
 func NotReturned(ctx *fsm.Context, r Return, currency string) {
 	f, ok := refunds.Get(ctx, r.Refund)
@@ -31,12 +31,8 @@ func NotReturned(ctx *fsm.Context, r Return, currency string) {
 		return
 	}
 	height := ledger.HeightOf(r.Deposit)
-	if ctx.Version < 3 {
-		m, _ := ledger.Find(ctx, string(r.Refund))
-		deposit, _ := ledger.Find(ctx, OriginalOf(&m))
-		height = deposit.Height
-		r.Amount = ledger.Amount(m.Amount)
-		currency = m.Currency
+	if legacyReadsRefundFromChain(ctx) {
+		height, r.Amount, currency = legacyRefundInChain(ctx, r.Refund)
 	}
 	sum, _ := givenBacks.Get(ctx, store.Uint64(height))
 	sum.Amount -= r.Amount

@@ -71,7 +71,7 @@ var forwarding = Operation{
 // the balance there. Otherwise it lists the wallet as unclaimed. It removes an empty wallet from that list.
 func rescue(ctx *fsm.Context, module string, id store.ID) error {
 	w, ok := wallets.Get(ctx, id)
-	if ctx.Version < 2 || !ok || !w.Abandoned(ctx) {
+	if legacyStrandsMoney(ctx) || !ok || !w.Abandoned(ctx) {
 		return nil
 	}
 	platform := identity.PlatformOf(ctx, w.Tenant)
@@ -99,7 +99,7 @@ func rescue(ctx *fsm.Context, module string, id store.ID) error {
 // done. The periodic rounds of screening skip deleted customers without money, so this owner's last check may be old.
 func (w *Wallet) screenDeletedOwner(ctx *fsm.Context) {
 	_, present := identity.Active(ctx, w.Tenant, w.Owner)
-	if ctx.Version >= 4 && !present {
+	if !legacySkipsDeletedOwners(ctx) && !present {
 		screening.Ask(ctx, screening.Ref{ID: w.Owner, Kind: screening.Customer, Tenant: w.Tenant, Owner: w.Owner})
 	}
 }

@@ -40,7 +40,7 @@ func passOn(ctx *fsm.Context, w *Wallet) error {
 	op := passingOn
 	op.By, op.Payer.Rail = w.Owner, string(w.Owner)
 	module := cardModule
-	if ctx.Version < 3 || !ledger.ArchivedAt(ctx, from.Last) {
+	if legacyReadsArchivedModule(ctx) || !ledger.ArchivedAt(ctx, from.Last) {
 		module = ledger.FactAt(ctx, from.Last-1).Module
 	}
 	_, err := Move(ctx, &op, &Transfer{To: w.ID, Amount: min(from.Balance(), ledger.MaxAmount), Booking: Booking{Module: module}})
