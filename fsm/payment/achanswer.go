@@ -144,8 +144,7 @@ func (a *ACHAnswer) keepForLost(ctx *fsm.Context, tenant string) (ACHResult, err
 		return "", ErrNoPayout
 	}
 	isKept := slices.ContainsFunc(lost.Answers, func(kept ACHAnswer) bool { return kept.mark() == a.mark() })
-	hasRoom := ctx.Version >= 6 || len(lost.Answers) < maxAnswers
-	if !isKept && hasRoom {
+	if !isKept && !legacyKeepsNoMoreAnswers(ctx, &lost) {
 		lost.Answers = append(slices.Clip(lost.Answers), *a)
 		lostPayouts.Put(ctx, lost)
 	}
@@ -168,7 +167,7 @@ func (p *Payment) takeACHAnswer(ctx *fsm.Context, a *ACHAnswer) (ACHResult, erro
 	if result := p.takeFormerACHAnswer(ctx, a); result != "" {
 		return result, nil
 	}
-	if a.IsReject() && ctx.Version >= 6 {
+	if a.IsReject() && !legacyTakesRejectAsReturn(ctx) {
 		return p.takeACHReject(ctx, a), nil
 	}
 	taken := strings.Fields(p.Out.ACH.Codes)
@@ -222,7 +221,7 @@ func (p *Payment) takeACHAnswer(ctx *fsm.Context, a *ACHAnswer) (ACHResult, erro
 // file, the payout can take its credit, also out of a net debit.
 func (p *Payment) noteFileOfUnclearReturn(ctx *fsm.Context, a *ACHAnswer) {
 	isReturn := !a.IsChange() && !a.IsDisputed() && a.Amount == p.Amount
-	if ctx.Version >= 6 && isReturn && p.Out.ACH.ReturnedIn.ID == 0 && p.AwaitsReturn(ctx) {
+	if !legacyIgnoresRepeatedReturn(ctx) && isReturn && p.Out.ACH.ReturnedIn.ID == 0 && p.AwaitsReturn(ctx) {
 		p.Out.ACH.ReturnedIn = a.File
 		p.save(ctx)
 	}

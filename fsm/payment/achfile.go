@@ -31,10 +31,6 @@ const (
 	maxTrace    = 9_999_999
 )
 
-// AscendingTracesVersion is the version from which trace numbers ascend through a whole file. Before it, they follow the
-// age of the payouts, and so ascend only within each inner batch.
-const AscendingTracesVersion = 6
-
 // ACHGroup identifies an inner batch of a NACHA file. A file has one inner batch for each combination of entry class,
 // effective day and company name that its payouts use.
 type ACHGroup struct {
@@ -184,7 +180,7 @@ func (o *Originator) NumberFile(c *ACHExport, version uint32, payouts []ACHPayou
 	for i := range entries {
 		traced[i] = &entries[i]
 	}
-	if version >= AscendingTracesVersion {
+	if !legacyTracesFollowAge(version) {
 		slices.SortStableFunc(traced, func(a, b *ACHEntry) int { return a.Group.Compare(b.Group) })
 		if o.Profile.Balanced {
 			traced = withOffsets(traced)

@@ -8,14 +8,11 @@ import (
 	"coffer/store"
 )
 
-// nettedVersion is the state-machine version from which staff can match a debit that is net of ACH returns.
-const nettedVersion = 6
-
 // NettedReturns returns the ACH returns that explain why a debit is less than its payouts by an amount, or else nil. These
 // are all returns without a credit through the debit's day, those of one file of returns, or the oldest one of that amount.
 // Only returns that the bank has reported within NearDays count, so staff cannot make up a credit.
 func (l *Line) NettedReturns(r store.Reader, amount ledger.Amount) []Payment {
-	if l.Amount >= 0 || amount < 1 || store.VersionOf(r) < nettedVersion || !awaitedSingly.Ready(r) {
+	if l.Amount >= 0 || amount < 1 || legacyNetsNoReturns(r) || !awaitedSingly.Ready(r) {
 		return nil
 	}
 	var near []Payment

@@ -151,9 +151,9 @@ func (c *ACHSetting) fault(ctx *fsm.Context) string {
 	account, _ := BankOf(ctx, c.Tenant) // The first case below handles a tenant without a bank account.
 	_, isIBAN := money.ParseIBAN(account.Number)
 	bic, isBIC := money.ReadBIC(account.BIC)
-	headerFault := c.Profile.legacyHeaderFault()
-	if ctx.Version >= achHeadersVersion {
-		headerFault = c.Profile.headerFault()
+	headerFault := c.Profile.headerFault()
+	if legacyRefusesZerosInHeaders(ctx) {
+		headerFault = c.Profile.legacyHeaderFault()
 	}
 	switch p := &c.Profile; {
 	case !slices.Contains(tenants, c.Tenant):
@@ -178,17 +178,6 @@ func (c *ACHSetting) fault(ctx *fsm.Context) string {
 			return "--discretionary-data must name this ledger's own account, and this value is already used by " + tenant
 		}
 		return "this company id at this bank is that of " + tenant
-	}
-	return ""
-}
-
-// legacyHeaderFault is headerFault as version 5 has it.
-func (p *ACHProfile) legacyHeaderFault() string {
-	switch {
-	case !companyIDForm.MatchString(p.CompanyID) || isZeros(p.CompanyID):
-		return "--company-id must be up to ten capital letters and digits, and not only zeros"
-	case !originForm.MatchString(p.Origin) || isZeros(p.Origin):
-		return "--origin, which is the company id by default, must be nine or ten capital letters and digits, and not only zeros"
 	}
 	return ""
 }

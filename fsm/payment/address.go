@@ -5,7 +5,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -28,7 +27,7 @@ var SupplyAddress = fsm.Command[Addressed, Payment]{
 		Group:        "money",
 	},
 	Guard: fsm.Guard[Addressed]{
-		Operators: func(r store.Reader, _ Addressed) bool { return !settings.WasBelowLevel(r, 5 /* AddressesTakeTwo */) },
+		Operators: func(r store.Reader, _ Addressed) bool { return !legacyReaddressesAlone(r) },
 		Roles:     []string{identity.Treasurer},
 		Staff:     addressRule,
 	},

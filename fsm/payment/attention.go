@@ -146,7 +146,7 @@ var Updated = fsm.NewHook[*Payment]("payment.updated")
 // announce fires the hook or emits the event that reports a change of a payout which has just been stored. Except for a
 // ledger's payouts, it does not report that a payout has ended, because each payment API has its own events for that.
 func (p *Payment) announce(ctx *fsm.Context, before *Payment) {
-	hasNews := ctx.Version >= 5 && p.BankState() != before.BankState()
+	hasNews := !legacyHidesBankState(ctx) && p.BankState() != before.BankState()
 	isAnsweredLate := p.Status == before.Status && p.Out.ACH.Codes != before.Out.ACH.Codes
 	switch {
 	case p.OfLedger() && (hasNews || p.Status != before.Status):

@@ -160,7 +160,7 @@ func (c Clear) Act() approval.Act {
 // concernsStaff reports whether c.To is a customer who is the same person as the requester or the approver. It applies only
 // to platforms where To names a customer. At AEVION, To names a wallet, and creditTo and takeFromWallet check its owner.
 func (c *Clear) concernsStaff(ctx *fsm.Context) bool {
-	named := ctx.Version >= 3 && platformOf(c.Tenant).payee == aCustomer && c.To != ""
+	named := !legacyClearsToOneself(ctx) && platformOf(c.Tenant).payee == aCustomer && c.To != ""
 	return named && identity.AmongPeople(ctx, c.To, store.ID(ctx.Actor.ID), ctx.Approver)
 }
 
@@ -236,7 +236,7 @@ func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 		return Payment{}, ErrLineUnfit
 	case len(c.Portions) > 0:
 		return Payment{}, c.share(ctx, u)
-	case c.As == AsCapital && ctx.Version < CapitalVersion:
+	case legacyCannotClearAs(ctx, c.As):
 		return Payment{}, ErrLineUnfit
 	case c.As.IsOwn():
 		return Payment{}, u.bookOwn(ctx, c.As)
@@ -245,15 +245,15 @@ func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 			return Payment{}, err
 		}
 		return u.creditTo(ctx, c.To)
-	case c.As == AsDebit && ctx.Version >= DebitVersion && u.MayBeTaken(ctx):
+	case c.As == AsDebit && u.MayBeTaken(ctx):
 		return u.takeFrom(ctx, c)
-	case c.As == AsPayout && ctx.Version >= PayoutVersion:
-		if len(c.Payouts) == 1 && u.Payment == "" && ctx.Version >= 5 {
+	case c.As == AsPayout:
+		if len(c.Payouts) == 1 && u.Payment == "" && !legacyIgnoresChosenPayout(ctx) {
 			chosen, _ := Get(ctx, u.Tenant, c.Payouts[0].Payout)
 			u.Payment = chosen.ID
 		}
 		return u.endPayout(ctx)
-	case c.As == AsSplit && ctx.Version >= PayoutVersion:
+	case c.As == AsSplit:
 		return Payment{}, u.split(ctx, c)
 	case c.As == AsReturn && u.MayGoBack(ctx) && c.Payer != "":
 		return u.sendBack(ctx, c.Payer)

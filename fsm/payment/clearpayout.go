@@ -5,7 +5,6 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -17,9 +16,9 @@ const PayoutVersion = 4
 func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, fits bool) {
 	p, _ = payments.Get(r, u.Payment)
 	l, stated := LineOf(r, u.Tenant, u.External)
-	// A payout accepts only one debit and one return, so it cannot be booked twice. From version 5 on, staff may therefore
+	// A payout accepts only one debit and one return, so it cannot be booked twice. Staff may therefore
 	// match it even with a line that is suspected of being a duplicate.
-	isUndoubted := stated && (l.Doubt == "" || l.Doubt == Doubtful && store.VersionOf(r) >= 5)
+	isUndoubted := stated && (l.Doubt == "" || l.Doubt == Doubtful && !legacyBarsDoubtfulFromPayouts(r))
 	namesPayoutInCurrency := p.Direction == Out && p.Currency == u.Currency
 	reversesCredit := u.Debit && l.Reversal
 	if !isUndoubted || !namesPayoutInCurrency || u.Reason == ReturnFailed || reversesCredit {
@@ -36,7 +35,7 @@ func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, f
 	wasEndedByOtherLine := hasLine && endedBy != u.External
 	wasEndedByHand := hasEnded && !wasEndedByOtherLine
 	hasAttachedLine := u.Debit && p.Out.SettledBy == ByLine || !u.Debit && p.Out.RefundedBy == ByLine
-	if hasAttachedLine && !settings.WasBelowLevel(r, 5 /* PayoutsCountOnce */) {
+	if hasAttachedLine && !legacyTakesSecondLine(r) {
 		return p, charge, false
 	}
 	mayEndPayout := isOpen && charge >= 0
@@ -84,7 +83,7 @@ func (u *Unmatched) endPayout(ctx *fsm.Context) (Payment, error) {
 		l = parts[0]
 		p.passIDToPart(ctx, &l)
 	}
-	if ctx.Version < 5 {
+	if legacyAttachesWithoutRules(ctx) {
 		return p, l.endPayout(ctx, &p)
 	}
 	return p, l.Attach(ctx, p.ID)

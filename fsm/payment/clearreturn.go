@@ -9,7 +9,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -67,9 +66,9 @@ func (u *Unmatched) ReturnWasSent(r store.Reader) bool {
 }
 
 // MustGoBack reports whether a credit must not be booked because ReturnWasSent, which means that the payer already has the
-// money back. Every way of booking a credit checks it. It is false while settings.PayoutsCountOnce is off.
+// money back. Every way of booking a credit checks it.
 func (u *Unmatched) MustGoBack(r store.Reader) bool {
-	return u.Rail == Bank && !settings.WasBelowLevel(r, 5 /* PayoutsCountOnce */) && len(fsm.Restores(r)) > 0 && u.ReturnWasSent(r)
+	return u.Rail == Bank && !legacyBooksReturnedCredit(r) && len(fsm.Restores(r)) > 0 && u.ReturnWasSent(r)
 }
 
 func (l *Line) mustGoBack(r store.Reader) bool {

@@ -19,10 +19,10 @@ var (
 )
 
 // MayBeSplit reports whether the line can be split into several payments. It must be a debit that is not a reversal, and it
-// must name no payout. From version 5 on it may name one if the line is Doubtful.
+// must name no payout, unless the line is Doubtful.
 func (u *Unmatched) MayBeSplit(r store.Reader) bool {
 	l, stated := LineOf(r, u.Tenant, u.External)
-	namesNone := u.Payment == "" || l.Doubt == Doubtful && store.VersionOf(r) >= 5
+	namesNone := u.Payment == "" || l.Doubt == Doubtful && !legacyBarsDoubtfulFromPayouts(r)
 	return stated && u.Debit && !l.Reversal && namesNone
 }
 
@@ -72,7 +72,7 @@ func (u *Unmatched) furtherParts(r store.Reader, c *Clear) (debits []ledger.Amou
 			continue
 		}
 		_, sendsACH := OriginatorOf(r, u.Tenant)
-		if !sendsACH || store.VersionOf(r) < nettedVersion || amount < -ledger.MaxAmount {
+		if !sendsACH || legacyNetsNoReturns(r) || amount < -ledger.MaxAmount {
 			return nil, 0, ErrPartsMisfitted
 		}
 		returned = returned.PlusCapped(-amount)

@@ -4,7 +4,6 @@ import (
 	"math"
 
 	"coffer/fsm/ledger"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -40,7 +39,7 @@ func (c *CreditByHand) BookedLine(r store.Reader, today Day, days int) (Line, bo
 // Check returns ErrStatedBefore if a line of the last NearDays days may be the same money. A mistaken rejection loses
 // nothing: if there really was a second payment, its own statement line credits it.
 func (c *CreditByHand) Check(r store.Reader, today Day) error {
-	if settings.WasBelowLevel(r, 6 /* EntriesCountOnce */) {
+	if legacyCreditsStatedMoneyAgain(r) {
 		return nil
 	}
 	if _, isBooked := c.BookedLine(r, today, NearDays); isBooked {

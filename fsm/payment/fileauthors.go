@@ -23,7 +23,7 @@ var allowedFiles = store.NewTable("payment.allowed_files", func(f *allowedFile) 
 // KeepFileAuthors makes the authors of the current command those of everything that the import of a file books. One person
 // who repeats the command does not replace two who have agreed.
 func KeepFileAuthors(ctx *fsm.Context, tenant, sha256 string) {
-	if ctx.Version < FileAuthorsVersion {
+	if legacyOmitsFileAuthors(ctx) {
 		return
 	}
 	authors := ctx.Authors()

@@ -9,18 +9,15 @@ import (
 // customer has the money back before the two lines arrive. The lines then cancel each other, and nothing is posted. Only the
 // credit proves that the money is back, so a debit alone stays unmatched and PaidTwice reports it.
 
-// grossVersion is the state-machine version from which a payout that has failed at the bank takes such lines.
-const grossVersion = 6
-
 // debitsOfPayment indexes the debits that name a payment and were set aside, oldest first, whether or not they still wait.
 var debitsOfPayment = store.AddIndex(unmatched, "debits_of_payment", func(u *Unmatched) (store.Pair[store.ID, store.Time], bool) {
 	return store.PairOf(u.Payment, u.At), u.Rail == Bank && u.Debit && u.Payment != ""
-}).Since(grossVersion)
+}).Since(6)
 
 // failedWithoutLines reports whether the payout has gone to the bank and failed there, and no statement line is linked to it.
 func (p *Payment) failedWithoutLines(r store.Reader) bool {
 	failedAtBank := p.Status == Failed && p.Rail == Bank && p.Out.Batch != 0
-	if store.VersionOf(r) < grossVersion || !failedAtBank || p.hasLeft() {
+	if legacyFailedTakesNoLines(r) || !failedAtBank || p.hasLeft() {
 		return false
 	}
 	_, hasLine := LineOf(r, p.holder(), p.Out.ReturnedBy)
@@ -84,14 +81,14 @@ func (p *Payment) takeGrossLines(ctx *fsm.Context, credit *Line) {
 
 // hadFailedUnder reports whether an id may be the one under which the payout had failed before takeGrossLines replaced it.
 func (p *Payment) hadFailedUnder(r store.Reader, external string) bool {
-	tookCredit := store.VersionOf(r) >= grossVersion && p.Out.Bounced && p.Out.RefundedBy == ByLine
+	tookCredit := !legacyFailedTakesNoLines(r) && p.Out.Bounced && p.Out.RefundedBy == ByLine
 	return tookCredit && aliases.Has(r, externalOf(p.holder(), Bank, external))
 }
 
 // undoesGrossDebit returns the failed payout whose unmatched debit a credit reverses, if the credit names no payout but has
 // the debit's UETR or reference. Banks reuse references, so the result is zero if several recent debits have that id.
 func (r *Receipt) undoesGrossDebit(ctx *fsm.Context, tenant string) Payment {
-	if ctx.Version < grossVersion || r.Debit || !r.Reversal || r.Payout != "" {
+	if legacyFailedTakesNoLines(ctx) || r.Debit || !r.Reversal || r.Payout != "" {
 		return Payment{}
 	}
 	credit, _ := LineOf(ctx, tenant, r.External)

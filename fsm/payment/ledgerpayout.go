@@ -120,12 +120,7 @@ func LostTerms(r store.Reader, id store.ID) Terms {
 
 // maxLostLines is how many lines are kept for a lost payout: its debit, perhaps a return, and charges that name it.
 // A further line is matched when its statement is imported again.
-func maxLostLines(ctx *fsm.Context) int {
-	if ctx.Version < 5 {
-		return 4
-	}
-	return 100
-}
+const maxLostLines = 100
 
 // matchLost returns the result for a ledger's line that names no stored payout. If the line names a payout that a restore
 // has lost, it is kept so that Enter can book it.
@@ -138,7 +133,7 @@ func matchLost(ctx *fsm.Context, tenant string, r *Receipt) Credit {
 		return Credit{Payment: lost.ID, Reason: OtherBank}
 	}
 	isKept := slices.ContainsFunc(lost.Lines, func(kept Receipt) bool { return kept.External == r.External })
-	if !isKept && len(lost.Lines) < maxLostLines(ctx) {
+	if !isKept && len(lost.Lines) < maxLostLines && !legacyKeepsNoMoreLines(ctx, &lost) {
 		lost.Lines = append(slices.Clip(lost.Lines), *r)
 		lostPayouts.Put(ctx, lost)
 	}

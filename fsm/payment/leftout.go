@@ -60,15 +60,12 @@ func leaveOut(ctx *fsm.Context, c Omissions) (fsm.Nothing, error) {
 		return fsm.Nothing{}, fsm.ErrNotPermitted
 	}
 	c.Payouts = c.Payouts[:min(len(c.Payouts), MaxBatch)]
-	if ctx.Version >= AttentionVersion {
+	if !legacyLeavesOmissionsUnmarked(ctx) {
 		c.markPayouts(ctx)
 	}
 	omissions.Put(ctx, c)
 	return fsm.Nothing{}, nil
 }
-
-// AttentionVersion is the state-machine version from which a payout itself says that exports leave it out.
-const AttentionVersion = 6
 
 // markPayouts stores the cause in each payout of the new list, and removes it from those that only the old list has. Saving
 // a payout announces the change to its owner.
@@ -86,10 +83,10 @@ func (c *Omissions) markPayouts(ctx *fsm.Context) {
 	}
 }
 
-// IsMarked reports whether the payout itself shows this omission. That is not so if it was left out before AttentionVersion.
+// IsMarked reports whether the payout itself shows this omission. That is not so if it was left out before version 6.
 func (o Omission) IsMarked(r store.Reader, tenant string) bool {
 	p, _ := Get(r, tenant, o.Payout)
-	return store.VersionOf(r) < AttentionVersion || p.Out.Omission == o.Cause
+	return p.Out.Omission == o.Cause
 }
 
 // Omitted is the input of FailLeftOut.

@@ -8,8 +8,8 @@ import (
 	"coffer/store"
 )
 
-// This file holds the code that is needed only for log entries up to version 4, and for installations at guard level 4. What
-// this code writes must not change, because old logs have to replay to the same state.
+// This file holds the code that is needed only for log entries and rows up to version 4. What this code writes must not
+// change, because old logs have to replay to the same state. The other files named legacy say when older behaviour applies.
 
 func (p *Payment) takeVerdictInVersion4(ctx *fsm.Context, v Verdict) (Heeded, error) {
 	v.Finding = p.weigh(v.Finding)
@@ -23,26 +23,6 @@ func (l *Line) attachInVersion4(ctx *fsm.Context, payout store.ID) error {
 	}
 	whole, _ := LineAt(ctx, l.Tenant, l.Entry)
 	return l.payShare(ctx, payout, whole.External)
-}
-
-// checkNotPayoutAtLevel4 is CheckNotPayout at guard level 4. It checks only debits. It compares them with Submitted payouts,
-// and only in a bound ledger also with settled payouts whose debit is still expected.
-func (u *Unmatched) checkNotPayoutAtLevel4(ctx *fsm.Context, bearer store.ID, amount ledger.Amount) error {
-	if !u.Debit || u.Payment != "" && !IsBound(ctx, u.Tenant) {
-		return nil
-	}
-	awaited := u.submittedPayoutsOf(ctx, bearer)
-	if settledByOutcome.Ready(ctx) {
-		for _, p := range settledByOutcome.Scan(ctx, bearer, nil) {
-			if p.EndedAt < ctx.Now.Add(-debitDays*store.Day) {
-				break
-			}
-			if p.AwaitsDebit(ctx) {
-				awaited = append(awaited, p)
-			}
-		}
-	}
-	return checkNotDebitOf(ctx, amount, awaited)
 }
 
 // weigh replaces a rejection with a finding that puts the payout in doubt, if earlier reports suggest that another copy of
@@ -84,12 +64,6 @@ func (p *Payment) heed(ctx *fsm.Context, v Verdict) error {
 	payments.Put(ctx, *p)
 	return nil
 }
-
-// settledByOutcome indexes, by account, the payouts of ledgers that were settled without a statement line. It holds few
-// rows, because most payouts are settled by their lines.
-var settledByOutcome = store.AddIndex(payments, "settled_by_outcome", func(p *Payment) (store.Pair[store.ID, store.Newest], bool) {
-	return store.PairOf(p.Wallet, store.Newest(p.EndedAt)), p.OfLedger() && p.Out.SettledBy == ByOutcome
-}).Since(4)
 
 func (l *Line) payInLedger(ctx *fsm.Context, payout store.ID) error {
 	p, _ := payments.Get(ctx, payout)

@@ -6,7 +6,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -18,10 +17,10 @@ func (u *Unmatched) CheckNotPayout(ctx *fsm.Context, bearer store.ID, amount led
 	l, _ := LineOf(ctx, u.Tenant, u.External)
 	isRecall := u.Debit && l.Reversal
 	switch {
-	case amount <= 0 || bearer == "" || isRecall || settings.WasOff(ctx, settings.LegacyCheckPayouts):
+	case amount <= 0 || bearer == "" || isRecall || legacySkipsPayoutCheck(ctx):
 		return nil
-	case settings.WasBelowLevel(ctx, 5 /* PayoutsCountOnce */):
-		return u.checkNotPayoutAtLevel4(ctx, bearer, amount)
+	case legacyChecksOnlyDebits(ctx):
+		return u.legacyCheckNotPayout(ctx, bearer, amount)
 	}
 	named, _ := payments.Get(ctx, u.Payment)
 	if named.Direction == Out && named.bearer() == bearer && u.mayRepeat(ctx, &l, &named, amount) {
@@ -181,7 +180,7 @@ func checkNotDebitOf(r store.Reader, taken ledger.Amount, payouts []Payment) err
 
 // awaitedInItsBatch returns the sum of the payouts in p's batch and currency whose debit is still expected.
 func (p *Payment) awaitedInItsBatch(r store.Reader) (sum ledger.Amount) {
-	countsEnded := !settings.WasBelowLevel(r, 5 /* PayoutsCountOnce */)
+	countsEnded := !legacyAwaitsOnlySubmitted(r)
 	for _, other := range InBatch(r, p.holder(), p.Out.Batch) {
 		isAwaited := other.Status == Submitted || countsEnded && other.AwaitsDebit(r)
 		if isAwaited && other.Currency == p.Currency {

@@ -74,7 +74,7 @@ func (l *Line) Pay(ctx *fsm.Context, shares []Share, further ...ledger.Amount) e
 // Attach books a line that has a payout's amount as if the line had named that payout, so the OutcomeRules decide what
 // happens. If the rules do not accept the line in the payout's current state, the line is left unmatched.
 func (l *Line) Attach(ctx *fsm.Context, payout store.ID) error {
-	if ctx.Version < 5 {
+	if legacyAttachesWithoutRules(ctx) {
 		return l.attachInVersion4(ctx, payout)
 	}
 	p, _ := payments.Get(ctx, payout)

@@ -94,10 +94,10 @@ func (c *Manual) ofPartner(ctx *fsm.Context) error {
 		return wallet.ErrInactive
 	case c.Kind == Withdrawn && !c.mayWithdraw(ctx):
 		return settlement.ErrUncovered
-	case !settings.WasOff(ctx, settings.LegacyQashCheckEntries) && c.mayRepeatLine(ctx, partner.Platform):
+	case !legacySkipsPartnerEntryCheck(ctx) && c.mayRepeatLine(ctx, partner.Platform):
 		return ErrStatedBefore
 	}
-	if c.Kind == Funded && !settings.WasOff(ctx, settings.LegacyQashCheckEntries) {
+	if c.Kind == Funded && !legacySkipsPartnerEntryCheck(ctx) {
 		credit := CreditByHand{Holder: partner.Platform, To: c.Partner, Amount: c.Amount, Currency: c.Currency, External: c.External}
 		if err := credit.Check(ctx, DayOf(ctx.Now)); err != nil {
 			return err
@@ -150,7 +150,7 @@ func (c *Manual) ofPayout(ctx *fsm.Context) error {
 	case c.Kind == PayoutSettled && p.Unpaid(ctx, c.External), c.Kind == PayoutReturned && p.Held(ctx):
 		return wallet.ErrInactive
 	}
-	if c.Kind == PayoutReturned && !settings.WasOff(ctx, settings.LegacyQashCheckEntries) {
+	if c.Kind == PayoutReturned && !legacySkipsPartnerEntryCheck(ctx) {
 		_, deposited := DepositLike(ctx, &p, DayOf(ctx.Now))
 		if deposited {
 			return ErrStatedBefore

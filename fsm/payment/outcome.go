@@ -23,7 +23,7 @@ func (p *Payment) conclude(ctx *fsm.Context, o *Outcome) (known bool, err error)
 		a.Finding = cameBack
 	}
 	var l Line
-	if ctx.Version >= 5 && !p.mayLeave() {
+	if !legacyOutcomesTakeNoLines(ctx) && !p.mayLeave() {
 		l, a.isAwaitedLine = p.awaitedLine(ctx, o)
 		a.isGrossCredit = o.Returned && p.isGrossCredit(ctx, &l)
 		a.isFormerReturn = o.Returned && p.hadFailedUnder(ctx, o.External)
@@ -124,7 +124,7 @@ func (p *Payment) release(ctx *fsm.Context, reason, external string) error {
 	if p.Carried() {
 		return p.comesBack(ctx, reason, external)
 	}
-	if w, _ := wallet.Get(ctx, p.Tenant, p.Wallet); w.Status == wallet.Closed && ctx.Version < 2 {
+	if w, _ := wallet.Get(ctx, p.Tenant, p.Wallet); w.Status == wallet.Closed && legacyRefusesClosedWallets(ctx) {
 		return ErrWalletClosed
 	}
 	if p.taken(ctx, external) {

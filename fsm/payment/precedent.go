@@ -65,7 +65,7 @@ func (l *Line) asPrecedent() Precedent {
 // that bears it follows from the payment that it takes back.
 func (l *Line) SetPrecedent(ctx *fsm.Context, as ClearAs, account store.ID) {
 	isRecognizable := l.Party != 0 || l.PartyName != 0 || l.Wording != 0
-	if ctx.Version < 6 || l.Reversal || !isRecognizable {
+	if legacySetsNoPrecedents(ctx) || l.Reversal || !isRecognizable {
 		return
 	}
 	p := l.asPrecedent()

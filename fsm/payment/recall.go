@@ -25,7 +25,7 @@ func (l *Line) match(ctx *fsm.Context, r *Receipt, former string) (Credit, error
 }
 
 // maxUndone is how many lines may share a reference before it counts as ambiguous, and no longer identifies the payment that
-// a reversal undoes. Before version 6 it also limits the searches for the credit that a recall takes back.
+// a reversal undoes.
 const maxUndone = 100
 
 // undoes returns the payment that a reversal takes back, which it finds by a shared UETR or reference. Banks reuse
@@ -104,7 +104,7 @@ func (l *Line) waitingOpposite(r store.Reader) (Line, Unmatched, bool) {
 				return other, u, true
 			}
 			seen++
-			if seen == maxUndone && store.VersionOf(r) < 6 {
+			if seen == maxUndone && legacyCutsRecallSearch(r) {
 				break
 			}
 		}

@@ -19,7 +19,7 @@ type Portion struct {
 // NoteCredited records which accounts a ledger's transaction has credited for this line, so that a later recall can find
 // them without reading the archive. Call it before Posted, which stores the row.
 func (u *Unmatched) NoteCredited(ctx *fsm.Context, transaction string) {
-	if u.Debit || ctx.Version < 5 {
+	if u.Debit || legacyTracksNoRecalls(ctx) {
 		return
 	}
 	for _, leg := range ledger.FactAt(ctx, ledger.HeightOf(transaction)-1).Legs {
@@ -32,7 +32,7 @@ func (u *Unmatched) NoteCredited(ctx *fsm.Context, transaction string) {
 // NoteAssigned records that staff have moved money of a deposit from suspense to a wallet, or back to suspense if the amount
 // is negative. A recall of the deposit uses this record to withhold the money in the right wallet.
 func (p Payment) NoteAssigned(ctx *fsm.Context, wallet store.ID, amount ledger.Amount) {
-	if p.Direction != In || ctx.Version < 5 {
+	if p.Direction != In || legacyTracksNoRecalls(ctx) {
 		return
 	}
 	var assigned []Portion
@@ -77,32 +77,28 @@ var linesByEndToEnd = store.AddIndex(lines, "end_to_end", func(l *Line) (numbere
 	return lineAt(l.Tenant, l.EndToEnd), l.EndToEnd != 0
 }).Since(5)
 
-// legacyMaxRecalled is the largest number of candidate credits for which one recall withholds money before version 6.
-const legacyMaxRecalled = 8
-
 // findCredits returns the ids of the credits that a recall may take back. There may be several, because banks and payers
 // reuse ids, and a wrong guess would let the recalled money be spent. The result isSpare reports that earlier recalls have
 // already taken back everything that was credited under the recall's id.
 func (l *Line) findCredits(r store.Reader) (credits []string, isSpare bool) {
-	isLegacy := store.VersionOf(r) < 6
 	for _, kin := range l.linesWithItsIDs(r) {
 		fitting := slices.DeleteFunc(slices.Clone(kin), func(c Line) bool { return !l.mayRecall(&c) })
 		if len(fitting) == 0 {
 			continue
 		}
-		mayBeCut := isLegacy && len(kin) >= maxUndone
+		mayBeCut := legacyCutsRecallSearch(r) && len(kin) >= maxUndone
 		if !mayBeCut && l.leftBefore(r, kin) <= 0 {
 			return nil, true
 		}
 		fitting = prefer(fitting, func(c Line) bool { return l.Names != 0 && c.Names == l.Names })
-		if !isLegacy {
+		if !legacyIgnoresTxIDAmongCredits(r) {
 			fitting = prefer(fitting, func(c Line) bool { return l.TxID != 0 && c.TxID == l.TxID })
 		}
 		fitting = prefer(fitting, func(c Line) bool { return l.EndToEnd != 0 && c.EndToEnd == l.EndToEnd })
 		fitting = prefer(fitting, func(c Line) bool { return l.Party != 0 && c.Party == l.Party })
 		fitting = prefer(fitting, func(c Line) bool { return c.Amount == -l.Amount })
 		slices.SortFunc(fitting, func(a, b Line) int { return cmp.Compare(b.Number, a.Number) })
-		if isLegacy {
+		if legacyCutsRecallSearch(r) {
 			fitting = fitting[:min(len(fitting), legacyMaxRecalled)]
 		}
 		for _, credit := range fitting {
@@ -176,7 +172,7 @@ func (l *Line) isUndone(r store.Reader) bool {
 // linesWithItsIDs returns, for each id of the line, all lines that share that id. The most reliable id comes first: the
 // UETR, then the bank's references, the TxID and the end-to-end id.
 func (l *Line) linesWithItsIDs(r store.Reader) (byID [][]Line) {
-	if store.VersionOf(r) < 6 {
+	if legacyCutsRecallSearch(r) {
 		return l.legacyLinesWithItsIDs(r)
 	}
 	for _, c := range l.opposites() {
@@ -204,23 +200,4 @@ func allLines(rows iter.Seq2[store.Cursor, Line]) (all []Line) {
 		all = append(all, l)
 	}
 	return all
-}
-
-// legacyLinesWithItsIDs returns up to maxUndone lines for each id, as the versions before 6 do.
-func (l *Line) legacyLinesWithItsIDs(r store.Reader) (byID [][]Line) {
-	for _, c := range l.opposites() {
-		index := c.indexOfID()
-		kin, more := store.Collect(index.Scan(r, c.key().First, nil), maxUndone)
-		if more != nil { // The bank uses this id for many lines, so narrow the search by amount.
-			kin, _ = store.Collect(index.ScanIn(store.Descending, r, c.key(), nil), maxUndone)
-		}
-		byID = append(byID, kin)
-	}
-	kin, _ := store.Collect(LinesOfTxID(r, l.Tenant, l.TxID), maxUndone)
-	byID = append(byID, kin)
-	if linesByEndToEnd.Ready(r) {
-		kin, _ = store.Collect(linesByEndToEnd.ScanIn(store.Descending, r, lineAt(l.Tenant, l.EndToEnd), nil), maxUndone)
-		byID = append(byID, kin)
-	}
-	return byID
 }

@@ -33,7 +33,7 @@ var openRecalls = store.NewTable("payment.open_recalls", func(o *openRecall) lin
 // openRecall creates the openRecall row for an unmatched debit that is, or may be, a recall. Afterwards findRecalledCredits
 // looks for its credit and withholds the money.
 func (l *Line) openRecall(ctx *fsm.Context) {
-	if l.Amount >= 0 || ctx.Version < 5 {
+	if l.Amount >= 0 || legacyTracksNoRecalls(ctx) {
 		return
 	}
 	o, isOpen := openRecalls.Get(ctx, lineNamed(l.Tenant, l.External))
@@ -92,7 +92,7 @@ func (o openRecall) follow(ctx *fsm.Context) {
 		return
 	}
 	claims := o.claims(ctx, &u)
-	if ctx.Version >= 6 && len(o.Credits)+len(claims) > 0 {
+	if !legacyHidesRecallTarget(ctx) && len(o.Credits)+len(claims) > 0 {
 		defer touchLine(ctx, o.Tenant, o.External) // The ledger's program learns of the RecallTarget by an event.
 	}
 	if slices.Equal(claims, o.Withheld) {

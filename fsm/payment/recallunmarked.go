@@ -2,7 +2,6 @@ package payment
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -16,7 +15,7 @@ func (l *Line) mayBeUnmarkedRecall(ctx *fsm.Context) bool {
 	// A debit with a partner's reference is usually the partner's withdrawal. Withholding the money would keep staff from
 	// entering that withdrawal.
 	holdsPartnersMoney := len(Currencies(l.Tenant)) > 0
-	if l.Names == 0 || l.IsOwnTransfer() || holdsPartnersMoney || settings.WasBelowLevel(ctx, 6 /* UnmarkedRecallsWithhold */) {
+	if l.Names == 0 || l.IsOwnTransfer() || holdsPartnersMoney || legacyIgnoresUnmarkedRecalls(ctx) {
 		return false
 	}
 	u, _ := FindUnmatched(ctx, l.Tenant, Bank, l.External)

@@ -8,7 +8,6 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/screening"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -250,7 +249,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		like, _ := LineAt(ctx, l.Tenant, l.Like)
 		p, _, _ := booked(ctx, externalOf(l.Tenant, Bank, like.External))
 		named, namesPayout := PayoutByDigits(ctx, l.Tenant, r.Payout)
-		if namesPayout && l.Doubt == Doubtful && !settings.WasBelowLevel(ctx, 5 /* PayoutsCountOnce */) {
+		if namesPayout && l.Doubt == Doubtful && !legacyIgnoresNamedPayout(ctx) {
 			p = named
 		}
 		credit = Credit{Payment: p.ID, Reason: l.Doubt}
@@ -282,7 +281,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	doubtEnds := u.Reason == Doubtful && credit.Reason != Doubtful
 	isDoubtfulOrConflicting := credit.Reason == Doubtful || credit.Reason == Conflicting
 	concernsOtherBank := credit.Reason == OwnTransfer || credit.Reason == MaybeOwnTransfer || credit.Reason == OtherBank
-	learnsReason := ctx.Version >= 4 && (isDoubtfulOrConflicting || concernsOtherBank)
+	learnsReason := !legacyKeepsStaleReason(ctx) && (isDoubtfulOrConflicting || concernsOtherBank)
 	learnsPayment := u.Payment == "" && credit.Payment != ""
 	switch {
 	case credit.Reason == "":

@@ -67,7 +67,7 @@ func (p *Payment) takeFormerVerdict(ctx *fsm.Context, v *Verdict) Heeded {
 // hardenDoubt keeps a sign that the bank may pay a payout which is in doubt only for lack of a cause, so that RequeueBatch sees it.
 func (p *Payment) hardenDoubt(ctx *fsm.Context, v *Verdict) {
 	switch {
-	case ctx.Version < RequeueVersion || p.Out.Doubt != Unexplained:
+	case legacyKeepsFirstDoubt(ctx) || p.Out.Doubt != Unexplained:
 	case v.Finding == Duplicate || v.HintsAtCopy:
 		p.Out.Doubt = Duplicate
 	case v.Finding == Contradicted:

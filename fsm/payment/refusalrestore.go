@@ -23,7 +23,7 @@ func (s *Sent) IsRefused(r store.Reader, tenant string) bool {
 // result reports whether the payout has moved into the given batch.
 func (p *Payment) followLostRequeue(ctx *fsm.Context, file *Batch, entry ACHEntry) (hasMoved bool) {
 	mayBeRequeued := p.Status == Submitted && p.Out.Batch != file.Number && !p.Out.Taken.Accepts()
-	if ctx.Version < RequeueVersion || !mayBeRequeued || p.WasIn(ctx, file.Number) {
+	if legacyIgnoresSecondFile(ctx) || !mayBeRequeued || p.WasIn(ctx, file.Number) {
 		return false
 	}
 	own, _ := BatchOf(ctx, file.Tenant, p.Out.Batch)

@@ -6,7 +6,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -38,7 +37,7 @@ var ReopenLine = fsm.Command[Reopening, Unmatched]{
 		Group:        "money",
 	},
 	Guard: fsm.Guard[Reopening]{
-		Operators: func(r store.Reader, _ Reopening) bool { return !settings.WasOff(r, settings.LegacyStrictDualControl) },
+		Operators: func(r store.Reader, _ Reopening) bool { return !legacyDismissesAlone(r) },
 		Roles:     []string{identity.Treasurer},
 		Staff:     reopeningRule,
 	},

@@ -157,7 +157,7 @@ func (b *Batch) whyNotSentOnce(ctx *fsm.Context) string {
 		return "the bank connection has yet to send it"
 	case b.Rewritten, copies.Rewritten:
 		return "its file was written again with --batch, so the bank may have two copies and pay one; " + endByOutcomes
-	case b.Version < RequeueVersion && !copies.SentOnce:
+	case legacyHidesRewrites(b) && !copies.SentOnce:
 		return "it was made before the upgrade was finalized, so it is unknown how often it was written; " + endByOutcomes
 	}
 	return ""

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -100,9 +99,9 @@ func (r Restore) Open() bool { return r.Epoch != 0 && !r.Resumed && !r.Exported 
 // FirstNumber is the lowest number that a new batch gets after the restore. See nextNumber.
 func (r Restore) FirstNumber() uint64 { return uint64(int64(r.Time) / store.Second) }
 
-// Paused reports whether the tenant must run ResumeExports before it can make a new batch. It is always false at version 1.
+// Paused reports whether the tenant must run ResumeExports before it can make a new batch.
 func Paused(r store.Reader, tenant string) bool {
-	return !settings.WasOff(r, settings.LegacyPauseExports) && RestoreOf(r, tenant).Open()
+	return !legacyExportsWithoutResuming(r) && RestoreOf(r, tenant).Open()
 }
 
 // BankTenants lists the tenants whose bank account is set: the payment APIs, and then the bank accounts of the ledgers.
@@ -120,7 +119,7 @@ func BankTenants(r store.Reader) (tenants []string) {
 // twice.
 func nextNumber(ctx *fsm.Context, tenant string) uint64 {
 	next := lastBatch(ctx, tenant).Number + 1
-	if restore := RestoreOf(ctx, tenant); ctx.Version >= 2 && !restore.Exported {
+	if restore := RestoreOf(ctx, tenant); !legacyReusesBatchNumbers(ctx) && !restore.Exported {
 		return max(next, restore.FirstNumber())
 	}
 	return next
@@ -280,7 +279,7 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 	}
 	if marked > 0 || !taken {
 		b.Count += marked
-		if ctx.Version >= 4 {
+		if !legacyOmitsCountInFile(ctx) {
 			b.InFile = int64(len(s.Payouts))
 		}
 		b.Message = cmp.Or(b.Message, s.Message)

@@ -161,13 +161,13 @@ func (r *Reversal) learn(c *Taken) bool {
 func (p Payment) followReversal(ctx *fsm.Context) (_ Payment, transaction string, err error) {
 	r := p.reversal(ctx)
 	owed := r.owed()
-	if ctx.Version >= 2 { // version 1 has credited some currencies in the rail's unit
+	if !legacyTakesBackMoreThanCredited(ctx) { // version 1 has credited some currencies in the rail's unit
 		owed -= max(max(r.refunded(), r.Ordered)-p.Amount, 0)
 	}
 	switch change := owed - p.In.TakenBack; {
 	case change > 0:
 		transaction, err = p.move(ctx, reversing(p.Rail), wallet.Transfer{From: p.Wallet, Amount: change}, "refund_issued")
-	case change < 0 && ctx.Version < 2 && closed(ctx, &p) && wallet.Balance(ctx, p.Wallet) > change:
+	case change < 0 && legacyRefusesClosedWallets(ctx) && closed(ctx, &p) && wallet.Balance(ctx, p.Wallet) > change:
 		r := Receipt{External: p.External, Amount: -change, Currency: p.Currency}
 		setAside(ctx, p.Tenant, p.Rail, &r, Credit{Payment: p.ID, Reason: WalletClosed})
 		return p, "", nil

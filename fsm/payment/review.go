@@ -10,7 +10,6 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment/settlement"
 	"coffer/fsm/screening"
-	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -149,13 +148,13 @@ func (p *Payment) ownerWaits(r store.Reader) bool {
 	}
 	if p.Out.AskedBy != "" {
 		isScreened := ledger.IsSystem(p.Wallet) && screening.StopsCustomer(r, p.Tenant, p.Owner) // An account of suspense names no owner.
-		return isScreened || wallet.IsFrozen(r, p.Wallet) && !settings.WasBelowLevel(r, 5 /* FreezesHoldUnclaimed */)
+		return isScreened || wallet.IsFrozen(r, p.Wallet) && !wallet.LegacyIgnoresFreezeOfUnclaimed(r)
 	}
 	if p.OfLedger() {
 		return p.accountWaits(r)
 	}
 	owner, _ := identity.Get(r, p.Tenant, p.Owner)
-	return wallet.Stopped(r, p.Wallet) || owner.Status == identity.UserPending && store.VersionOf(r) >= 2
+	return wallet.Stopped(r, p.Wallet) || owner.Status == identity.UserPending && !legacyPaysPendingOwners(r)
 }
 
 // Unpaid tells that nobody may mark the payout as paid, because it waits. A statement's line
@@ -170,11 +169,11 @@ func (p *Payment) stopped(r store.Reader) bool {
 	return p.Out.Claims > 0 || p.Waits(r) || p.uncovered(r)
 }
 
-// uncovered is the part of stopped that depends on a partner's money. In version 1 it is a frozen wallet too.
+// uncovered is the part of stopped that depends on a partner's money.
 func (p *Payment) uncovered(r store.Reader) bool {
 	if p.holder() != p.Tenant {
 		return !p.Carried() && p.Rail != Sandbox && !settlement.Covered(r, p.Tenant)
 	}
 	a, _ := ledger.Get(r, p.Wallet)
-	return a.Flags&ledger.Inactive != 0 && store.VersionOf(r) < 2
+	return a.Flags&ledger.Inactive != 0 && legacyCountsFrozenAsUncovered(r)
 }

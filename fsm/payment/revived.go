@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"coffer/fsm"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -34,7 +33,7 @@ func RevivedPayout(r store.Reader, id store.ID) (p Payment, tenant string, isRev
 // markRevived runs after a restore, and holds back all approved bank payouts. Any of them may have been cancelled and
 // replaced after the backup was made, so sending it could pay the payee twice.
 func markRevived(ctx *fsm.Context, _ fsm.Nothing) error {
-	if settings.WasBelowLevel(ctx, 5 /* RevivedPayoutsWait */) {
+	if legacySendsRevivedPayouts(ctx) {
 		return nil
 	}
 	var approved []Payment

@@ -4,7 +4,6 @@ import (
 	"sync"
 
 	"coffer/fsm/ledger"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -20,10 +19,9 @@ func AddDebtorCheck(owes func(r store.Reader, p *Payment) bool) {
 
 // Short returns a function that reports whether a payout of the tenant is no longer covered by funds. That is so if a recall
 // or another forced debit has taken the payout's account beyond its limit, or if an unmatched recall would do so. A payout
-// that returns a credit is short if the bank has recalled that credit. No payout is short while settings.CheckPayouts is
-// off.
+// that returns a credit is short if the bank has recalled that credit.
 func Short(r store.Reader, tenant string) func(*Payment) bool {
-	if settings.WasOff(r, settings.LegacyCheckPayouts) {
+	if legacyExportsShortPayouts(r) {
 		return func(*Payment) bool { return false }
 	}
 	recalls := sync.OnceValue(func() recalled { return waitingRecalls(r, tenant) })

@@ -38,7 +38,7 @@ func (p *Payment) AwaitsDebit(r store.Reader) bool {
 		return false
 	case p.OfLedger() && p.Transaction != "":
 		return lacksLine(r, p.Tenant, p.Transaction)
-	case p.Out.Batch == 0 && store.VersionOf(r) < 5:
+	case p.Out.Batch == 0 && legacyAwaitsDebitOnlyInBatch(r):
 		return false
 	}
 	return (p.Status == Submitted || p.hasLeft()) && p.Out.SettledBy != ByLine && !p.hasLineUnder(r, p.External)
@@ -73,7 +73,7 @@ func (p *Payment) hasLineUnder(r store.Reader, external string) bool {
 // expectDebit must be called before a payout is ended by hand. If the payout is being settled, it marks it as ByOutcome, so
 // that CheckNotPayout finds the payout until its statement line arrives.
 func (p *Payment) expectDebit(ctx *fsm.Context, settles bool) {
-	if ctx.Version >= 5 && settles && p.Rail == Bank && p.mayLeave() {
+	if !legacyExpectsNoDebit(ctx) && settles && p.Rail == Bank && p.mayLeave() {
 		p.Out.SettledBy = ByOutcome
 	}
 }

@@ -37,7 +37,7 @@
 //
 // # A payout counts once
 //
-// While COFFER_CHECK_PAYOUTS is on, [Unmatched.CheckNotPayout] refuses to book these lines to a payout's customer:
+// [Unmatched.CheckNotPayout] refuses to book these lines to a payout's customer:
 //
 //   - A debit of 90 to 150 % of a payout that awaits its debit, or of its batch. Staff split it into its payouts.
 //   - A further debit or return that names the payout. Staff dismiss it if the bank has only stated a booking again.
@@ -47,10 +47,4 @@
 //
 // A payout that people have ended awaits its line for 31 days. A line is compared with at most 500 ended payouts of its
 // customer. With more, it counts as one of theirs.
-//
-// # Guard level 4
-//
-// At guard level 4, only the first of those checks applies, and in a payment API only to payouts that are not settled yet. A
-// recall withholds nothing, and only holds back payouts. A credit whose return a restore has lost does not stay unmatched as
-// return_sent, but is booked if it names a customer.
 package payment

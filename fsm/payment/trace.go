@@ -38,7 +38,7 @@ type tracing struct {
 }
 
 func (t tracing) postpone(ctx *fsm.Context) {
-	if ctx.Version >= TraceVersion && t.external != "" {
+	if !legacyLeavesNoTraces(ctx) && t.external != "" {
 		ctx.Postpone(t)
 	}
 }
@@ -55,7 +55,7 @@ func (l *Line) Untrace(ctx *fsm.Context, height uint64) {
 
 // retrace writes the line's traces to the chain again, because a later file has told more about the line.
 func (l *Line) retrace(ctx *fsm.Context) {
-	if ctx.Version < TraceVersion {
+	if legacyLeavesNoTraces(ctx) {
 		return
 	}
 	for _, t := range tracesOfLine.Scan(ctx, lineAt(l.Tenant, l.Number), nil) {
@@ -89,7 +89,7 @@ func firstPostingAfter(r store.Reader, size uint64) uint64 {
 // keepPosting must be called after a payment is saved. It remembers the first posting since the chain had the given size as
 // that of the payment, or of its return, because the statement line may come days later.
 func (p *Payment) keepPosting(ctx *fsm.Context, size uint64, isReturn bool) {
-	if ctx.Version < TraceVersion || p.Rail != Bank || p.OfLedger() {
+	if legacyLeavesNoTraces(ctx) || p.Rail != Bank || p.OfLedger() {
 		return
 	}
 	height := firstPostingAfter(ctx, size)

@@ -32,8 +32,6 @@ const (
 	// transitDays is how many days after Stripe a bank may book a payout. Because of time zones, the bank's date may also be
 	// one day before Stripe's.
 	transitDays = 14
-	// legacyMaxCandidates is how many lines of the same amount a Stripe payout is compared with before version 6.
-	legacyMaxCandidates = 1000
 )
 
 // AsProviderPayout marks a line that is a payout from Stripe. Staff cannot choose it in a Clear.
@@ -49,7 +47,7 @@ func (e *ProviderEntry) await(ctx *fsm.Context) error {
 	seen := 0
 	for l := range Lines(ctx, t.clue(), t.Day.Plus(-1), t.Day.Plus(transitDays)) {
 		seen++
-		if seen > legacyMaxCandidates && ctx.Version < 6 {
+		if legacyStopsSeekingArrival(ctx, seen) {
 			break
 		}
 		if u, ok := unmatched.Get(ctx, externalOf(l.Tenant, Bank, l.External)); ok && l.mayBePayout(&u) {

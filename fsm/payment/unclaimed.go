@@ -9,7 +9,6 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment/settlement"
-	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -55,11 +54,11 @@ func payUnclaimed(ctx *fsm.Context, c Claim) (Payment, error) {
 	if !w.Abandoned(ctx) || amount <= 0 {
 		return Payment{}, ErrNotUnclaimed
 	}
-	if wallet.IsFrozen(ctx, w.ID) && !settings.WasBelowLevel(ctx, 5 /* FreezesHoldUnclaimed */) {
+	if wallet.IsFrozen(ctx, w.ID) && !wallet.LegacyIgnoresFreezeOfUnclaimed(ctx) {
 		return Payment{}, wallet.ErrInactive
 	}
 	p := c.draft(ctx, rail, amount)
-	if rail == Bank && !settings.WasBelowLevel(ctx, 5 /* RestoresHoldUnclaimed */) {
+	if rail == Bank && !legacyPaysUnclaimedAfterRestore(ctx) {
 		if err := HoldAfterRestore(ctx, p.Tenant, p.Currency, ctx.Now).Err(); err != nil {
 			return Payment{}, err
 		}

@@ -48,9 +48,6 @@ func HoldAfterRestore(r store.Reader, platform, currency string, now store.Time)
 	return ""
 }
 
-// legacyMaxLinesExamined is how many unmatched lines LostDebits reads before version 6.
-const legacyMaxLinesExamined = 5000
-
 // LostDebits returns the unmatched debits that may have paid out unclaimed money before a restore, newest first. A debit of
 // any amount counts, because it may be the sum of a batch.
 func LostDebits(r store.Reader, platform, currency string) (debits []Unmatched) {
@@ -63,7 +60,7 @@ func LostDebits(r store.Reader, platform, currency string) (debits []Unmatched) 
 			debits = append(debits, u)
 		}
 		examined++
-		if examined == legacyMaxLinesExamined && store.VersionOf(r) < 6 {
+		if legacyStopsSeekingLostDebits(r, examined) {
 			break
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/screening"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -160,7 +159,7 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 	if err := u.checkDismissal(ctx); err != nil {
 		return Unmatched{}, err
 	}
-	if !settings.WasOff(ctx, settings.LegacyStrictDualControl) { // A recall that is dismissed no longer holds payouts back.
+	if !legacyDismissesAlone(ctx) { // A recall that is dismissed no longer holds payouts back.
 		if err := EndUnmatched.Agreed(ctx, c); err != nil {
 			return Unmatched{}, err
 		}

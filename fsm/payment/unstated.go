@@ -82,7 +82,7 @@ func DepositLike(r store.Reader, p *Payment, today Day) (Line, bool) {
 
 // depositLike is DepositLike without the lines that are known to be no return.
 func depositLike(r store.Reader, p *Payment, today Day, isNoReturn func(*Line) bool) (Line, bool) {
-	isUnderWay := p.Status == Submitted && store.VersionOf(r) >= 4
+	isUnderWay := p.Status == Submitted && !legacyReturnsOnlySettled(r)
 	if p.Status != Settled && !isUnderWay {
 		return Line{}, false
 	}

@@ -143,7 +143,7 @@ type Copies struct {
 var CopiesAsked = fsm.NewHook[*Copies]("payment.copies_asked")
 
 func (p *Payment) takeVerdict(ctx *fsm.Context, v Verdict) (Heeded, error) {
-	if ctx.Version < 5 {
+	if legacyWeighsVerdicts(ctx) {
 		return p.takeVerdictInVersion4(ctx, v)
 	}
 	if p.WasIn(ctx, v.Refused) {

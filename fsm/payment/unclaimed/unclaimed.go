@@ -27,8 +27,7 @@
 // # After a restore
 //
 // A restore forgets the payouts since its backup, so their money is listed again. Coffer holds back payouts through the bank,
-// but not those of coins or tokens. From guard level 5 on, AEVION's route is held like the console, and answers
-// unclaimed_money_held.
+// but not those of coins or tokens. AEVION's route is held like the console, and answers unclaimed_money_held.
 //
 //   - Nothing is paid out until an operator has resumed the exports.
 //   - If a file has a lost payout, the money is held until a statement closes after the day of the resumption, or else for
