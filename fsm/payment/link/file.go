@@ -177,7 +177,7 @@ func accept(ctx *fsm.Context, c Acceptance) (Link, error) {
 	}
 	accepted := File{Tenant: c.Tenant, SHA256: c.Hash, Status: Accepted}
 	byTwo := ctx.Approver != "" || settings.DualControl.Of(ctx)
-	if byTwo && !settings.WasBelowLevel(ctx, 5 /* ApprovalsBind */) {
+	if byTwo && !legacyAcceptsAnyPlan(ctx) {
 		accepted.Plan = waiting[at].Plan
 	}
 	// An operator who repeats an acceptance does not free the file from its plan.

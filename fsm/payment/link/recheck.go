@@ -51,9 +51,9 @@ func (b *Batch) MayChange(r store.Reader) bool {
 	return b.Status == Made && b.SHA256 == "" && b.Resends == 0 && b.Epoch == Epoch(r)
 }
 
-// Stops returns what keeps the batch from leaving. There is nothing before Recheck exists.
+// Stops returns what keeps the batch from leaving.
 func (b *Batch) Stops(r store.Reader) payment.Stops {
-	if store.VersionOf(r) < Recheck.Since {
+	if legacyUploadsUnchecked(r) {
 		return payment.Stops{}
 	}
 	return payment.StopsOf(r, b.Tenant, b.Number)

@@ -101,7 +101,7 @@ func countCopies(ctx *fsm.Context, c *payment.Copies) error {
 	made, _ := payment.BatchOf(ctx, c.Tenant, c.Batch)
 	c.Resent = b.Resends > 0
 	c.MayHaveLostResend = MayHaveLostResend(ctx, c.Tenant, c.Batch)
-	onlyLinkHadIt := b.SHA256 != "" && b.Status != Exported && !b.WrittenOut && made.Version >= 5
+	onlyLinkHadIt := b.SHA256 != "" && b.Status != Exported && !b.WrittenOut && !legacyHidesCopies(made.Version)
 	c.SentOnce = onlyLinkHadIt && !c.Resent && !c.MayHaveLostResend
 	c.AwaitsUpload = b.outgoing(ctx)
 	c.Rewritten = b.WrittenOut || b.Status == Exported && b.SHA256 != ""
@@ -161,7 +161,7 @@ func noteCopy(ctx *fsm.Context, c Numbered) (fsm.Nothing, error) {
 }
 
 func (b *Batch) noteCopy(ctx *fsm.Context) {
-	if ctx.Version >= 5 && b.Number != 0 {
+	if !legacyHidesCopies(ctx.Version) && b.Number != 0 {
 		b.WrittenOut = true
 		batches.Put(ctx, *b)
 	}
