@@ -8,7 +8,6 @@ import (
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/product/virtuoz/member"
 	"coffer/fsm/product/virtuoz/rbac"
-	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -74,7 +73,7 @@ func allocate(ctx *fsm.Context, c Allocation) (Allocated, error) {
 	if a, ok := byOwner.Get(ctx, store.PairOf(user, store.Text(n.Name))); ok {
 		return Allocated{Address: a}, nil
 	}
-	if !settings.WasOff(ctx, settings.LegacyRequireAccountKey) && address.CheckDepth(key) != nil {
+	if !legacyDerivesFromAnyKey(ctx) && address.CheckDepth(key) != nil {
 		return Allocated{}, unconfigured
 	}
 	w := watchIn(ctx, n, c.Epoch)

@@ -63,7 +63,7 @@ func (w *Withdrawal) Signable(r store.Reader, now store.Time) bool {
 // Misdirected reports whether a withdrawal may not be signed because of its destination, which was
 // allowed when the withdrawal was requested.
 func (w *Withdrawal) Misdirected(r store.Reader) bool {
-	return store.VersionOf(r) >= DestinationVersion && w.destination(r).Fault() != ""
+	return !LegacyPaysDeadEnds(r) && w.destination(r).Fault() != ""
 }
 
 // Rollback is the input of RollBack.

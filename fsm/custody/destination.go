@@ -8,10 +8,6 @@ import (
 	"coffer/fsm/product/virtuoz/asset"
 )
 
-// DestinationVersion is the version from which every signer obeys Destination, both when a
-// withdrawal is requested and when it is signed.
-const DestinationVersion = 4
-
 // Destination is the address that a withdrawal pays, with what only its sender knows of it.
 type Destination struct {
 	Network string // address.Ethereum stands for every chain of the EVM
@@ -42,15 +38,6 @@ const (
 	malformedAddress = "must be an address of the network, with its checksum"
 	ownAddress       = "must not be one of ours"
 )
-
-// legacyFault is Fault as the external signer's withdrawals know it before DestinationVersion.
-func (d Destination) legacyFault() string {
-	fault := d.Fault()
-	if fault != malformedAddress && fault != ownAddress {
-		return ""
-	}
-	return fault
-}
 
 func isContract(network, canonical string) bool {
 	return slices.ContainsFunc(asset.Contracts, func(c asset.Contract) bool { return c.Network == network && c.Address == canonical })

@@ -75,7 +75,7 @@ func watchIn(ctx *fsm.Context, n asset.Network, epoch uint32) Watch {
 		}
 		w.Epoch = epoch
 	}
-	if !settings.WasOff(ctx, settings.LegacyBranchAfterRestore) {
+	if !legacyKeepsBranchAfterRestore(ctx) {
 		w.branchOff(ctx.Now)
 	}
 	return w

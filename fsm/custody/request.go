@@ -74,7 +74,7 @@ func (w *Withdrawal) checkTerms(r store.Reader) error {
 		return err
 	}
 	fault := w.destination(r).Fault()
-	if store.VersionOf(r) < DestinationVersion {
+	if LegacyPaysDeadEnds(r) {
 		fault = w.destination(r).legacyFault()
 	}
 	switch {

@@ -5,7 +5,6 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/virtuoz/funds"
 	"coffer/fsm/screening"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -21,7 +20,7 @@ func (w *Withdrawal) held(r store.Reader) bool {
 
 // screenAgain holds an unsigned withdrawal from the command that changes its Travel Rule record until the names are checked.
 func (w *Withdrawal) screenAgain(ctx *fsm.Context) {
-	if w.Status.State() == Requested && !settings.WasBelowLevel(ctx, 5 /* TravelRuleScreened */) {
+	if w.Status.State() == Requested && !legacySkipsTravelRuleScreening(ctx) {
 		screening.Ask(ctx, w.Ref())
 	}
 }
@@ -29,7 +28,7 @@ func (w *Withdrawal) screenAgain(ctx *fsm.Context) {
 // ScreenRecord asks for a check of a Travel Rule record that has changed, unless an unsigned withdrawal waits for that check.
 // The customer of its deposit or withdrawal is stopped meanwhile.
 func ScreenRecord(ctx *fsm.Context, transfer, withdrawal store.ID) {
-	if !screening.On(ctx) || settings.WasBelowLevel(ctx, 5 /* TravelRuleScreened */) {
+	if !screening.On(ctx) || legacySkipsTravelRuleScreening(ctx) {
 		return
 	}
 	w, found := withdrawals.Get(ctx, withdrawal)

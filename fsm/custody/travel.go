@@ -56,7 +56,7 @@ func (w *Withdrawal) Clear(ctx *fsm.Context, accepted bool) {
 
 // Decline rolls back an unsigned withdrawal whose transfer is rejected. Its owner does not learn why.
 func (w *Withdrawal) Decline(ctx *fsm.Context) error {
-	if w.held(ctx) && !settings.WasBelowLevel(ctx, 5 /* TravelRuleScreened */) { // It must not become signable when screening lets it go.
+	if w.held(ctx) && !legacySkipsTravelRuleScreening(ctx) { // It must not become signable when screening lets it go.
 		w.Clear(ctx, false)
 	}
 	if w.Status.State() != Requested || w.held(ctx) {

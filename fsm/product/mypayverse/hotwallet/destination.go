@@ -14,7 +14,7 @@ const zeroAddress = "0x0000000000000000000000000000000000000000"
 // mayPay reports whether the rules for destinations and the customer's own list allow a payout to an address.
 func (b *books) mayPay(to string) bool {
 	listed := len(b.Settings.Destinations) == 0 || slices.Contains(b.Settings.Destinations, to)
-	if b.ctx.Version < custody.DestinationVersion {
+	if custody.LegacyPaysDeadEnds(b.ctx) {
 		d := b.destination(to)
 		return listed && to != zeroAddress && !d.Own && to != d.Token
 	}
@@ -24,7 +24,7 @@ func (b *books) mayPay(to string) bool {
 // misdirected reports whether a payout may not be signed because of its destination, which was
 // allowed when the payout was approved. Such a payout waits until it is cancelled or expires.
 func (c Customer) misdirected(r store.Reader, t Transaction) bool {
-	return t.Kind == Withdraw && store.VersionOf(r) >= custody.DestinationVersion && c.refuses(t.To)
+	return t.Kind == Withdraw && !custody.LegacyPaysDeadEnds(r) && c.refuses(t.To)
 }
 
 // refuses applies the rules for destinations. The built-in chain loses nothing, so it takes the addresses with which
