@@ -2,11 +2,7 @@
 // same for every signer; rows and commands are those of the external one, which has the keys.
 package custody
 
-import (
-	"slices"
-
-	"coffer/fsm"
-)
+import "slices"
 
 // State says what is certain of a withdrawal.
 type State string
@@ -51,16 +47,9 @@ const (
 
 // Confirmations is how many blocks make a transaction final on an EVM chain whose node names no
 // finalized block, unless a setting says otherwise. Its own block is the first.
-// It is the rule of the newest version. A command calls ConfirmationsAt instead.
-func Confirmations(chainID uint64) uint64 { return ConfirmationsAt(fsm.NewestVersion, chainID) }
-
-// ConfirmationsAt is Confirmations while a version of the state machine is in force.
-func ConfirmationsAt(version uint32, chainID uint64) uint64 {
+func Confirmations(chainID uint64) uint64 {
 	switch chainID {
 	case 56, 97: // BNB Smart Chain
-		if version < 6 { // These versions take every block for a turn.
-			return 15
-		}
 		return bscSafeTurns * bscTurnBlocks
 	case 137: // Polygon
 		return 128

@@ -17,7 +17,7 @@ func (c Customer) Currency() string { return cmp.Or(c.TokenCode, money.Token) }
 // nameToken gives the token a currency of its own, in the first command of version 2 that knows the
 // token. That happens once, because neither chain nor contract of a customer ever changes.
 func (b *books) nameToken() {
-	if b.ctx.Version < 2 || b.TokenCode != "" || !b.Chain.TokenKnown {
+	if legacyHasNoTokenCurrency(b.ctx) || b.TokenCode != "" || !b.Chain.TokenKnown {
 		return
 	}
 	b.TokenCode = money.SandboxToken

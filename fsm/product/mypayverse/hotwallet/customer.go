@@ -107,7 +107,10 @@ func (c Customer) Finality(r store.Reader) uint64 {
 	if c.Unfinal != 0 {
 		return 1
 	}
-	return custody.ConfirmationsAt(store.VersionOf(r), c.Chain.ID)
+	if legacyTakesBlocksForTurns(r, c.Chain.ID) {
+		return legacyBSCConfirmations
+	}
+	return custody.Confirmations(c.Chain.ID)
 }
 
 // AwaitsFinality tells that the node names a finalized block, and that a block lies above it.

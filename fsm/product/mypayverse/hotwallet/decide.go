@@ -8,7 +8,6 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/screening"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -55,7 +54,7 @@ func Decide(ctx *fsm.Context, d Decision) (Transaction, error) {
 // mayHavePaidUnseen reports whether a transaction that the books have forgotten may have paid an unsigned payout.
 // Nobody may reject a payout then, just as nobody may cancel one, because its remark could not warn them yet.
 func (c Customer) mayHavePaidUnseen(r store.Reader) bool {
-	return c.Pause.Unread && !settings.WasOff(r, settings.LegacyCheckPayouts)
+	return c.Pause.Unread && !legacyRejectsBeforeReading(r)
 }
 
 // Cancel ends an unsigned payout. For a signed one it asks for a filler, and a block decides.
@@ -111,7 +110,7 @@ func (b *books) askAgain(t *Transaction) {
 	case !screening.IsBlocked(b.ctx, t.ID):
 		t.Request.Automatic = false
 		b.enter(t, custody.Requested, "")
-	case b.ctx.Version >= 4:
+	case !legacyBlockedKeepApproval(b.ctx):
 		b.save(t)
 	}
 }

@@ -54,7 +54,7 @@ func (b *books) bookLogs(logs []Log, byHash map[string][]Log) {
 		}
 		b.bookArrival(l)
 		if t, fresh := b.bookDeparture(l, byHash[l.Hash]); fresh {
-			left[t.twin()], left[store.Text(t.To)] = true, b.ctx.Version >= 2
+			left[t.twin()], left[store.Text(t.To)] = true, !legacyIgnoresTokenFees(b.ctx)
 		}
 	}
 	if len(left) == 0 {

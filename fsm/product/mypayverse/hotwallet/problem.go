@@ -80,7 +80,7 @@ func SetPaused(ctx *fsm.Context, customer string, paused bool) (Customer, error)
 }
 
 func note(ctx *fsm.Context, in Trouble) (fsm.Nothing, error) {
-	known := func(code Code) bool { return problemTexts[code] != "" && code.Since() <= ctx.Version }
+	known := func(code Code) bool { return problemTexts[code] != "" && !legacyLacksCode(ctx, code) }
 	reasoned := func(w Wait) bool { return w.Code == "" || w.Code == WouldRevert || known(w.Code) }
 	refusal := func(w Wait) bool {
 		return slices.Contains([]Code{"", InsufficientGas, FeeTooLow, BroadcastRefused}, w.Code)

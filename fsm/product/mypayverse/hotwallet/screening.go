@@ -133,7 +133,7 @@ func (b *books) followCase(t *Transaction, c *screening.Change) {
 		b.enter(t, custody.Approved, "")
 	case c.Unblocks() && !t.Request.Automatic && t.Request.DecidedBy == "":
 		b.enter(t, custody.Requested, "")
-	case c.Unblocks() && t.Remark != "" && b.ctx.Version >= 4: // Its approval may be older than the remark.
+	case c.Unblocks() && t.Remark != "" && !legacyBlockedKeepApproval(b.ctx): // Its approval may be older than the remark.
 		t.Request.Automatic = false
 		b.enter(t, custody.Requested, "")
 	case t.State == custody.Approved:

@@ -13,11 +13,11 @@ import (
 // Decide does not approve them again until the suspension has ended.
 func askerSuspended(ctx *fsm.Context, s identity.Suspension) error {
 	asker := askerBehind(ctx, s.User)
-	if _, ours := identity.Active(ctx, identity.MyPayVerse, asker); !ours || !s.Suspended || ctx.Version < 2 {
+	if _, ours := identity.Active(ctx, identity.MyPayVerse, asker); !ours || !s.Suspended || legacyPaysForSuspended(ctx) {
 		return nil
 	}
 	for _, t := range rows(queue.Scan(ctx, store.All{}, nil)) {
-		if t.Kind != Withdraw || t.Request.By != asker || ctx.Version < 4 && screening.IsBlocked(ctx, t.ID) {
+		if t.Kind != Withdraw || t.Request.By != asker || legacyBlockedKeepApproval(ctx) && screening.IsBlocked(ctx, t.ID) {
 			continue
 		}
 		_, err := changeOne(ctx, t.ID, func(b *books, t Transaction) (Transaction, error) {
@@ -36,7 +36,7 @@ func askerSuspended(ctx *fsm.Context, s identity.Suspension) error {
 // API suspends only the linked user there, while an operator suspends each of the person's users in turn.
 func askerBehind(ctx *fsm.Context, suspended store.ID) store.ID {
 	u, _ := identity.Get(ctx, identity.TenantOf(ctx, suspended), suspended)
-	if ctx.Version < 3 || u.Person() == "" || ctx.Actor.Kind == fsm.Operator {
+	if legacyIgnoresLinkedUsers(ctx) || u.Person() == "" || ctx.Actor.Kind == fsm.Operator {
 		return suspended
 	}
 	return u.Person().In(identity.MyPayVerse)
@@ -45,5 +45,5 @@ func askerBehind(ctx *fsm.Context, suspended store.ID) store.ID {
 // stopped reports whether the person who has asked for a payout is suspended.
 func (t Transaction) stopped(ctx *fsm.Context) bool {
 	u, _ := identity.Active(ctx, identity.MyPayVerse, t.Request.By)
-	return u.PersonSuspended(ctx) && ctx.Version >= 2
+	return u.PersonSuspended(ctx) && !legacyPaysForSuspended(ctx)
 }

@@ -16,9 +16,6 @@ var debitsTo = store.AddIndex(transactions, "recipient", func(t *Transaction) (d
 	return t.in(path(t.Customer, t.To)), t.Kind == Debit && t.Remark == ""
 }).Since(2)
 
-// legacyMaxCompared is with how many of the newest debits to its recipient a payout is compared before version 6.
-const legacyMaxCompared = 100
-
 // mayArriveAs reports whether an amount may be what a token's fee has left of a transaction, if the fee is at most a tenth.
 func (t Transaction) mayArriveAs(arrived custody.Native) bool {
 	tenFees := new(big.Int).Mul(t.Amount.Minus(arrived).Big(), big.NewInt(10))
@@ -27,13 +24,13 @@ func (t Transaction) mayArriveAs(arrived custody.Native) bool {
 
 // debitLessFee returns the newest debit within doubtSpan that may be a payout less the token's fee.
 func (b *books) debitLessFee(t Transaction) (Transaction, bool) {
-	if b.ctx.Version < 2 || !debitsTo.Ready(b.ctx) {
+	if legacyIgnoresTokenFees(b.ctx) || !debitsTo.Ready(b.ctx) {
 		return Transaction{}, false
 	}
 	compared := 0
 	for _, debit := range debitsTo.Scan(b.ctx, path(t.Customer, t.To), nil) {
 		isTooOld := b.ctx.Now > debit.CreatedAt.Add(doubtSpan)
-		if isTooOld || compared == legacyMaxCompared && b.ctx.Version < 6 {
+		if isTooOld || legacyStopsComparingDebits(b.ctx, compared) {
 			break
 		}
 		if t.mayArriveAs(debit.Amount) {
@@ -60,7 +57,7 @@ func takenFrom(address string, logs []Log) (total custody.Native) {
 func (b *books) paymentIn(u Use, s Slot, t Transaction) int {
 	arrives := func(l Log) bool { return l.From == t.From && l.To == t.To && l.Amount != "" }
 	at := slices.IndexFunc(u.Logs, func(l Log) bool { return arrives(l) && l.Amount == t.Amount })
-	if _, known := s.Variant(u.Hash); at < 0 && b.ctx.Version >= 2 {
+	if _, known := s.Variant(u.Hash); at < 0 && !legacyIgnoresTokenFees(b.ctx) {
 		amountFits := func(l Log) bool { return known || t.mayArriveAs(l.Amount) }
 		return slices.IndexFunc(u.Logs, func(l Log) bool { return arrives(l) && amountFits(l) })
 	}
@@ -93,7 +90,7 @@ func (b *books) bookTokenFee(t *Transaction, arrived Log, together []Log) {
 func (b *books) isTokenFee(l Log, together []Log) bool {
 	taken := takenFrom(l.From, together)
 	covers := func(t Transaction) bool { return t.Moved && t.From == l.From && taken.Compare(t.Amount) <= 0 }
-	return b.ctx.Version >= 2 && slices.ContainsFunc(together, func(other Log) bool {
+	return !legacyIgnoresTokenFees(b.ctx) && slices.ContainsFunc(together, func(other Log) bool {
 		if other.From != l.From {
 			return false
 		}

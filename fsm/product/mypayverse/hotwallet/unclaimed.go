@@ -4,7 +4,6 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/mypayverse/access"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -31,7 +30,7 @@ const UnclaimedRemark = "The tokens are unclaimed: the customer has nobody left 
 // unclaimedRemark is empty unless every payout waits for a second person. That includes the payouts
 // of keys, because an administrator can make a key alone.
 func (b *books) unclaimedRemark() string {
-	if settings.WasBelowLevel(b.ctx, 5 /* UnclaimedTokensTakeTwo */) {
+	if legacyPaysUnclaimedAlone(b.ctx) {
 		return ""
 	}
 	if _, isDeserted := access.Deserted(b.ctx, store.ID(b.ID)); !isDeserted {
