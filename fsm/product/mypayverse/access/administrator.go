@@ -6,15 +6,19 @@ import (
 	"coffer/store"
 )
 
-// An administrator is an owner of every customer, but the tokens are not theirs. Under settings.AdministratorsTakeTwo, an
+// An administrator is an owner of every customer, but the tokens are not theirs. Outside development mode, an
 // administrator needs a second person to pay out and to let anybody in who may pay or decide. The same goes for every account
 // and key that the administrator has let in alone, however many steps lie between them.
+
+func administratorsTakeTwo(r store.Reader) bool {
+	return settings.InProduction(r) && !legacyAdministratorActsAlone(r)
+}
 
 // administratorBehind returns the administrator who may be acting through a person's account, or an empty id. A former
 // administrator counts too: they are recognized by having let somebody in without ever having had a role in the customer.
 func administratorBehind(r store.Reader, customer, user store.ID) store.ID {
 	line := lineOf(r, customer, user)
-	if len(line) == 0 || !(settings.InProduction(r) && !settings.WasBelowLevel(r, 6 /* AdministratorsTakeTwo */)) {
+	if len(line) == 0 || !administratorsTakeTwo(r) {
 		return ""
 	}
 	first := line[len(line)-1]
@@ -26,8 +30,8 @@ func administratorBehind(r store.Reader, customer, user store.ID) store.ID {
 	return first
 }
 
-// ActsForAdministrator reports whether one administrator alone may be behind an actor in a customer. It is false while
-// settings.AdministratorsTakeTwo is off.
+// ActsForAdministrator reports whether one administrator alone may be behind an actor in a customer. It is false in
+// development mode.
 func ActsForAdministrator(r store.Reader, who fsm.Actor, customer store.ID) bool {
 	g, _ := grants.Get(r, store.PairOf(store.ID(who.ID), customer))
 	return !g.IsKeyOfTwo && administratorBehind(r, customer, Person(r, who)) != ""

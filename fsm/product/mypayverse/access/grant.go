@@ -6,7 +6,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -103,7 +102,7 @@ func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
 			return Granted{}, ErrFull
 		}
 		g.Holder, g.ID = done.Key.ID, done.Key.ID[len(c.Key.Prefix)+1:][:identity.ShortDigits] // so payouts name it alike
-		g.IsKeyOfTwo = byTwo && (settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* AdministratorsTakeTwo */))
+		g.IsKeyOfTwo = byTwo && administratorsTakeTwo(ctx)
 	} else {
 		noteSponsor(ctx, c.Customer, g.Holder, c.Role, byTwo)
 	}

@@ -50,7 +50,7 @@ func noteSponsor(ctx *fsm.Context, customer, holder store.ID, role Role, byTwo b
 // Nobody confirms themselves, or somebody through whom they were let in.
 func confirm(ctx *fsm.Context, g Grant) {
 	actor, by := store.ID(ctx.Actor.ID), sponsorOf(ctx, g.Customer, g.Holder)
-	if ctx.Version < 2 || by == "" || identity.AmongPeople(ctx, g.Holder, lineOf(ctx, g.Customer, actor)...) {
+	if legacyConfirmsNobody(ctx) || by == "" || identity.AmongPeople(ctx, g.Holder, lineOf(ctx, g.Customer, actor)...) {
 		return
 	}
 	if mayAdmitTogether(ctx, g.Customer, actor, by) {
@@ -88,8 +88,8 @@ func independent(r store.Reader, customer, one, other store.ID) bool {
 }
 
 // mayAdmitTogether is the rule for letting somebody in. An administrator counts as a second person
-// even for those they have let in, or a customer with one owner could never get another. That ends with
-// settings.AdministratorsTakeTwo, under which two administrators let the first owner in.
+// even for those they have let in, or a customer with one owner could never get another. That holds only in
+// development mode. Otherwise two administrators let the first owner in.
 func mayAdmitTogether(r store.Reader, customer, one, other store.ID) bool {
 	if shareAdministrator(r, customer, one, other) {
 		return false

@@ -1,0 +1,15 @@
+package access
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// legacyConfirmsNobody reports whether a second owner's grant of the same role did not free a person of their sponsor. That
+// was so in version 1.
+func legacyConfirmsNobody(ctx *fsm.Context) bool { return ctx.Version < 2 }
+
+// legacyAdministratorActsAlone reports whether one administrator could pay out a customer's tokens, alone or through
+// accounts and keys that they had let in. Before version 7, that was so below guard level 6.
+func legacyAdministratorActsAlone(r store.Reader) bool { return settings.WasBelowLevel(r, 6) }
