@@ -76,7 +76,7 @@ func (a *attempt) ruleFacts(ctx *fsm.Context) RuleFacts {
 func (a *attempt) assess(ctx *fsm.Context) {
 	c := &a.charge
 	c.Risk, c.Fired = a.ruleFacts(ctx).Score()
-	if ctx.Version < risk.Since {
+	if legacyScoresByRulesOnly(ctx) {
 		return
 	}
 	a.assessment = risk.Assess(ctx, c.Owner, a.merchant, c.Currency, int64(c.Amount))
