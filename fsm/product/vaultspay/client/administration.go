@@ -10,7 +10,7 @@ import (
 )
 
 // All credentials descend from the first one, which the nodes' secrets make, and whoever issues a credential sees its secret.
-// So one person may hold any two credentials. Under settings.CredentialsTakeTwo, the second person for a credential is
+// So one person may hold any two credentials. Outside development mode, the second person for a credential is
 // therefore a member of staff in the console.
 
 const (
@@ -36,9 +36,14 @@ func needsApprover(ctx *fsm.Context, scopes []string) bool {
 	return slices.Contains(scopes, network)
 }
 
+// CredentialsTakeTwo reports whether a member of staff must approve what lets a credential create or spend money.
+func CredentialsTakeTwo(r store.Reader) bool {
+	return settings.InProduction(r) && !legacyCredentialActsAlone(r)
+}
+
 // approveCredential asks for the approver of a new credential.
 func approveCredential(ctx *fsm.Context, wanted identity.WantedKey) error {
-	if !(settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* CredentialsTakeTwo */)) {
+	if !CredentialsTakeTwo(ctx) {
 		return nil
 	}
 	return identity.RequireKeyApproval(ctx, wanted)
@@ -47,7 +52,7 @@ func approveCredential(ctx *fsm.Context, wanted identity.WantedKey) error {
 // ActsAsStaff marks the command as one that a person does by hand, with a credential of the given scope. The audit log then
 // records the command, and the hash chain gives its postings the source of staff.
 func ActsAsStaff(ctx *fsm.Context, scope string) {
-	if ctx.Version >= fsm.CredentialAuditVersion && ctx.Approver == "" {
+	if !legacyHidesStaffActs(ctx) && ctx.Approver == "" {
 		ctx.ActsAsStaff([]string{scope})
 	}
 }
@@ -60,7 +65,7 @@ var ErrFirstCredential = identity.ErrScopeMissing.With(fsm.Text("field", "scope"
 // RefuseFirst returns ErrFirstCredential if the first credential acts. Each command that lets money leave an account, hands
 // out a card or its data, or books a message of the card network calls it first.
 func RefuseFirst(ctx *fsm.Context) error {
-	if (settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* CredentialsTakeTwo */)) && store.ID(ctx.Actor.ID) == Founded(ctx).Key {
+	if CredentialsTakeTwo(ctx) && store.ID(ctx.Actor.ID) == Founded(ctx).Key {
 		return ErrFirstCredential
 	}
 	return nil
