@@ -43,7 +43,7 @@ func AllClosed(r store.Reader, tenant string) iter.Seq2[store.Cursor, Account] {
 // forward sends what has come back to a closed account on to an active one of its holder in
 // that currency. Without one the money stays, and the app can reopen the account.
 func (a *Account) forward(ctx *fsm.Context, amount ledger.Amount) error {
-	if a.Status != Closed || ctx.Version < 2 {
+	if a.Status != Closed || legacyStrandsMoney(ctx) {
 		return nil
 	}
 	amount = min(amount, a.Funds(ctx).Available)

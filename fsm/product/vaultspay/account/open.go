@@ -12,7 +12,6 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/product/vaultspay/holder"
-	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -141,7 +140,7 @@ func (c Update) approveCredit(ctx *fsm.Context, a *Account) error {
 	ctx.NoteObject(fsm.Object{Kind: fsm.AccountKind, ID: string(a.Wallet), Fields: []fsm.Field{
 		{Name: "credit limit", Before: money.Text(before, a.Currency), Value: money.Text(c.CreditLimit, a.Currency), Changes: true},
 	}})
-	if c.CreditLimit <= before || !(settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* CredentialsTakeTwo */)) {
+	if c.CreditLimit <= before || !client.CredentialsTakeTwo(ctx) {
 		return nil
 	}
 	return UpdateAccount.AgreedByStaff(ctx, c, fmt.Sprint("account ", c.Account, " ", c.CreditLimit, " ", c.Status))

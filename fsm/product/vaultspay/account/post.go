@@ -155,7 +155,7 @@ func (t *Transaction) force(ctx *fsm.Context, a *Account, p Posting) error {
 		return nil
 	}
 	how := movements[p.Movement]
-	if p.OtherApp && ctx.Version >= 2 {
+	if p.OtherApp && !legacyBooksOtherAppsAsOutside(ctx) {
 		how.opposite = ledger.BetweenApps
 	}
 	if p.Blocked {
