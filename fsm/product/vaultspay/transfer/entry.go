@@ -11,7 +11,6 @@ import (
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/vaultspay/client"
 	"coffer/fsm/serial"
-	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -132,7 +131,7 @@ func decideEntry(ctx *fsm.Context, c Decision) (Entry, error) {
 	if !ok || ctx.Actor.Kind != fsm.Key {
 		return Entry{}, ErrNoEntry
 	}
-	if c.Approve && (settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* CredentialsTakeTwo */)) {
+	if c.Approve && client.CredentialsTakeTwo(ctx) {
 		if err := DecideEntry.AgreedByStaff(ctx, c, fmt.Sprint("entry ", c.Entry)); err != nil {
 			return Entry{}, err
 		}

@@ -100,7 +100,7 @@ func (o *Order) route(ctx *fsm.Context) (way route, err error) {
 func takesOver(ctx *fsm.Context, to *account.Account) bool {
 	own, _ := holder.Own(ctx, ctx.Actor.Tenant)
 	_, err := identity.AuthorizeKey(ctx, ctx.Actor, "treasury", ctx.Now)
-	return ctx.Version >= 2 && err == nil && to.Tenant == own.Tenant && to.Holder == own.Number
+	return !legacyHasNoTakeover(ctx) && err == nil && to.Tenant == own.Tenant && to.Holder == own.Number
 }
 
 // payee returns the account of ours that gets the money; it is zero for another bank.
