@@ -81,7 +81,7 @@ func (t transition) run(ctx *fsm.Context, c *Card, in Subject) error {
 
 // stop freezes or blocks a number, which a renewal that is not activated yet may name too.
 func (t transition) stop(ctx *fsm.Context, c *Card, in Subject) error {
-	if ctx.Version < numberVersion {
+	if legacyIssuesStandAlone(ctx) {
 		return t.run(ctx, c, in)
 	}
 	allowed := slices.ContainsFunc(c.issues(ctx), func(issue *Card) bool { return t.allows(issue) == nil })

@@ -8,10 +8,6 @@ import (
 	"coffer/store"
 )
 
-// numberVersion is the version from which a stop, the account, the PIN and the enrolment belong to
-// the card number. Before it each issue has its own, so stored issues may disagree.
-const numberVersion = 4
-
 // stopping has the transition by which an issue follows each stop of its number.
 var stopping = map[Status]transition{Frozen: followingFreeze, Blocked: followingBlock}
 
@@ -32,10 +28,10 @@ func (c Card) ForPayment(r store.Reader) Card {
 }
 
 // issues lists all issues of the card's number, the oldest first. The card itself is among them, so
-// the caller sees what is changed through the list. Before numberVersion it stands alone.
+// the caller sees what is changed through the list.
 func (c *Card) issues(r store.Reader) []*Card {
 	neverRenewed := c.Issue == 0 && c.Successor == 0
-	if neverRenewed || store.VersionOf(r) < numberVersion {
+	if neverRenewed || legacyIssuesStandAlone(r) {
 		return []*Card{c}
 	}
 	var list []*Card
@@ -81,7 +77,7 @@ func stopOf(issues []*Card) (stop Status) {
 
 // spreadStop passes what stops one issue on to every open issue of the number.
 func (c *Card) spreadStop(ctx *fsm.Context) error {
-	if ctx.Version < numberVersion {
+	if legacyIssuesStandAlone(ctx) {
 		return nil
 	}
 	stop := stopOf(c.issues(ctx))
