@@ -1,8 +1,6 @@
 package clearing
 
 import (
-	"cmp"
-
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/vaultspay/account"
@@ -35,21 +33,14 @@ func clearPayment(ctx *fsm.Context, m *Message, p *payment) (Posting, error) {
 		}
 		p.answered(ctx)
 	}
-	if ctx.Version >= 2 {
-		record, err := m.record(ctx, p)
-		if err != nil {
-			return Posting{}, err
-		}
-		return record.applyClearing(ctx, m)
+	if legacyKeepsNoTotals(ctx) {
+		return legacyClear(ctx, m, p)
 	}
-	if p == nil || !p.stage().takes(cleared) {
-		return clearAlone(ctx, m, p)
-	}
-	part, err := p.claimed(ctx, m)
+	record, err := m.record(ctx, p)
 	if err != nil {
 		return Posting{}, err
 	}
-	return p.capture(ctx, m, part)
+	return record.applyClearing(ctx, m)
 }
 
 // record returns where a clearing is posted. The first one without an approved authorization
@@ -75,18 +66,9 @@ func (m *Message) record(ctx *fsm.Context, original *payment) (*payment, error) 
 	return p, nil
 }
 
-// clearAlone is how version 1 posts a clearing without an approved authorization.
-func clearAlone(ctx *fsm.Context, m *Message, unapproved *payment) (Posting, error) {
-	p, err := m.forced(ctx, unapproved)
-	if err != nil {
-		return Posting{}, err
-	}
-	return p.capture(ctx, m, p.Card.Asked)
-}
-
 // forced begins a record of its own: an authorization that held nothing stays what it was.
 func (m *Message) forced(ctx *fsm.Context, unapproved *payment) (*payment, error) {
-	if ctx.Version >= 2 && unapproved != nil && unapproved.listed() && m.Money.Amount > 0 {
+	if !legacyForcesWithoutTerms(ctx) && unapproved != nil && unapproved.listed() && m.Money.Amount > 0 {
 		p, terms := begin(ctx, &unapproved.card, unapproved.Account, unapproved.Type), &unapproved.Card
 		p.Reference, p.Card = m.Reference, account.CardPayment{
 			Number: terms.Number, Merchant: m.Merchant.Sealed, Original: terms.Original, Asked: terms.Asked, Refunded: terms.Refunded,
@@ -104,19 +86,6 @@ func (m *Message) forced(ctx *fsm.Context, unapproved *payment) (*payment, error
 	}
 	p.Card.Foreign = p.Card.Foreign || unapproved != nil && unapproved.Card.Foreign
 	return p, nil
-}
-
-// claimed is the part that a message means. One without an amount is given all that is open.
-func (p *payment) claimed(ctx *fsm.Context, m *Message) (account.Part, error) {
-	open := p.Card.Open
-	switch {
-	case m.Money.Amount > 0:
-		return p.price(ctx, m)
-	case open.Billed == 0:
-		return open, errNoAmount
-	}
-	m.Money, open.Billed = p.original(open), cmp.Or(m.Billed, open.Billed)
-	return open, nil
 }
 
 // capture posts approved cash, and a clearing of version 1. Charges are those of all that is cleared, so a fixed one is paid once.

@@ -12,7 +12,7 @@ import (
 // Bounds of what is remembered for an authorization that has not come.
 const (
 	awaitedFor      = 30 * store.Day // at least
-	maxEarly        = 16             // reversals, and before version 6 as many refunds
+	maxEarly        = 16             // reversals
 	forgottenAtOnce = 2              // for each row that is written, so the table shrinks without a task
 )
 
@@ -70,7 +70,7 @@ func (e *early) keep(ctx *fsm.Context) {
 
 // overtakes reports whether the message names, by its reference alone, an authorization that may still come.
 func (m *Message) overtakes(ctx *fsm.Context) bool {
-	if ctx.Version < 2 || m.Follows == "" || m.Follows == m.Reference || m.Authorization != 0 {
+	if legacyForgetsEarlyMessages(ctx) || m.Follows == "" || m.Follows == m.Reference || m.Authorization != 0 {
 		return false
 	}
 	_, used := receipts.Find(ctx, ctx.Actor.Tenant, m.Follows)
@@ -102,7 +102,7 @@ func (m *Message) awaitCurrency(ctx *fsm.Context) {
 // awaitRefund remembers the record of a refund, so that it counts for its payment later.
 func (m *Message) awaitRefund(ctx *fsm.Context, record uint64) {
 	e := earlyFor(ctx, m.Follows)
-	if ctx.Version >= 6 || len(e.Refunds) < maxEarly {
+	if !legacyKeepsNoMoreRefunds(ctx, &e) {
 		e.Refunds = append(slices.Clip(e.Refunds), record)
 		e.keep(ctx)
 	}

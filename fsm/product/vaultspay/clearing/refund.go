@@ -60,7 +60,7 @@ func (p *payment) beginRefund(ctx *fsm.Context, m *Message) (*payment, error) {
 
 // countRefund adds a refund to its payment, and takes back what a dispute has credited for the same money.
 func (p *payment) countRefund(ctx *fsm.Context, part account.Part, atRate bool) error {
-	if ctx.Version >= 2 {
+	if !legacyKeepsNoTotals(ctx) {
 		if t := p.totals(ctx); atRate {
 			t.RefundedAtRate = t.RefundedAtRate.Plus(part)
 		}
@@ -74,7 +74,7 @@ func (p *payment) countRefund(ctx *fsm.Context, part account.Part, atRate bool) 
 
 // refundPrice rounds the sum of the refunds and not each of them, so that they add up to the whole.
 func (p *payment) refundPrice(ctx *fsm.Context, m *Message) (account.Part, error) {
-	if ctx.Version < 2 || !p.billsAtRate(m) {
+	if legacyKeepsNoTotals(ctx) || !p.billsAtRate(m) {
 		return p.price(ctx, m)
 	}
 	earlier := p.totals(ctx).RefundedAtRate

@@ -28,36 +28,12 @@ func reverseOrWait(ctx *fsm.Context, m Message) (Answer, error) {
 	return kept.answer(ctx, tenant), nil
 }
 
-func reverse(ctx *fsm.Context, m *Message, p *payment) (_ Posting, err error) {
-	if p != nil && ctx.Version >= 2 {
-		return Posting{}, p.applyReversal(ctx, m.Reference, m.Money.Amount)
-	}
-	if p == nil || !p.stage().holds() {
+func reverse(ctx *fsm.Context, m *Message, p *payment) (Posting, error) {
+	switch {
+	case p == nil:
 		return Posting{}, nil
+	case legacyKeepsNoTotals(ctx):
+		return Posting{}, p.legacyReverse(ctx, m)
 	}
-	part := p.Card.Open
-	if m.Money.Amount < part.Original {
-		if part, err = p.claimed(ctx, m); err != nil {
-			return Posting{}, err
-		}
-	}
-	return Posting{}, p.release(ctx, part)
-}
-
-// release is the reversal of version 1.
-func (p *payment) release(ctx *fsm.Context, part account.Part) (err error) {
-	open, held := p.Card.Open, p.Held
-	stays := p.take(part)
-	if !stays && p.stage() == Deciding { // the network has stopped waiting
-		return p.settle(ctx, ByTimeout, false)
-	}
-	part = open.Less(p.Card.Open)
-	p.Card.Reversed += part.Billed
-	if stays {
-		err = p.advance(ctx, partlyReversed)
-	} else {
-		err = p.end(ctx, reversed)
-	}
-	p.publish(ctx, ReversedEvent, Step{p.original(part), part.Billed, max(0, held-p.Held-part.Billed)})
-	return err
+	return Posting{}, p.applyReversal(ctx, m.Reference, m.Money.Amount)
 }

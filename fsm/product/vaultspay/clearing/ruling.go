@@ -8,7 +8,6 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/vaultspay/account"
 	"coffer/fsm/product/vaultspay/client"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -87,7 +86,7 @@ func decideDispute(ctx *fsm.Context, c Ruling) (Dispute, error) {
 // requireSecondPerson asks for an approver among staff, or else for another credential than the one that opened the dispute.
 func (c Ruling) requireSecondPerson(ctx *fsm.Context, d *Dispute) error {
 	switch {
-	case (settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* CredentialsTakeTwo */)):
+	case client.CredentialsTakeTwo(ctx):
 		return DecideDispute.AgreedByStaff(ctx, c, fmt.Sprint("dispute ", c.Dispute, " ", c.Status))
 	case ctx.Actor.ID == d.OpenedBy:
 		return identity.ErrSecondPerson
@@ -134,7 +133,7 @@ func (d *Dispute) resize(ctx *fsm.Context, amount ledger.Amount) error {
 // adjustDispute keeps what a dispute has credited within what the merchant still has, whichever came first.
 func (p *payment) adjustDispute(ctx *fsm.Context) error {
 	d, _ := byPayment.Get(ctx, store.Uint64(p.Number))
-	if ctx.Version < 2 || !d.Status.favoursHolder() || d.owed(&p.Transaction) == d.Amount {
+	if legacyKeepsDisputeAmount(ctx) || !d.Status.favoursHolder() || d.owed(&p.Transaction) == d.Amount {
 		return nil
 	}
 	err := d.resize(ctx, d.owed(&p.Transaction))
