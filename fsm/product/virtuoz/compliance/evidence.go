@@ -31,7 +31,7 @@ func EvidenceOf(r store.Reader, f *regulatory.Filing) *regulatory.Evidence {
 }
 
 func freeze(ctx *fsm.Context, r *regulatory.Report) error {
-	if ctx.Version >= 4 {
+	if !legacyFreezesNoEvidence(ctx) {
 		r.Frozen = EvidenceOf(ctx, &r.Filing)
 	}
 	return nil

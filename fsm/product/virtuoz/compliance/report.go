@@ -39,7 +39,7 @@ func addReport(ctx *fsm.Context, c regulatory.Filing) (regulatory.Report, error)
 	if c.Filed {
 		r.Status = regulatory.Filed
 	}
-	if ctx.Version >= 4 {
+	if !legacyHasNoDeadlines(ctx) {
 		r.Due = c.DueAt(ctx)
 	}
 	if c.Filed {
