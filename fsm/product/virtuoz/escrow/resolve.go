@@ -119,11 +119,11 @@ func (c *Contract) Proposed() (r Resolution, waits bool) {
 	return Resolution{Outcome: Outcome(words[0]), Buyer: ledger.Amount(buyer), Seller: c.Terms.Amount - ledger.Amount(buyer)}, true
 }
 
-// Deciders returns how many members of staff must agree on who gets the contract's money. One is not enough under
-// settings.DisputesTakeTwo, because an officer could be a party under another address.
+// Deciders returns how many members of staff must agree on who gets the contract's money. One is not enough outside
+// development mode, because an officer could be a party under another address.
 func (c *Contract) Deciders(r store.Reader) int {
 	people := asset.People(r, c.Terms.Amount, c.Terms.Currency)
-	if settings.InProduction(r) && !settings.WasBelowLevel(r, 6 /* DisputesTakeTwo */) {
+	if settings.InProduction(r) && !legacyResolvesAlone(r) {
 		return max(people, 2)
 	}
 	return people
