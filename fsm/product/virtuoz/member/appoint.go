@@ -101,10 +101,11 @@ func (c *Appointment) second(ctx *fsm.Context) (count approval.Count, err error)
 	return n.Approvals(), nil
 }
 
-// needsSecondAdmin reports whether the actor may not give a staff role alone. Without settings.StaffRolesTakeTwo, the only
-// administrator may. With it, an operator grants the roles until there are two administrators.
+// needsSecondAdmin reports whether the actor may not give a staff role alone. In development mode, the only
+// administrator may. Otherwise an operator grants the roles until there are two administrators.
 func needsSecondAdmin(ctx *fsm.Context, concerned store.ID) bool {
-	return (settings.InProduction(ctx) && !settings.WasBelowLevel(ctx, 6 /* StaffRolesTakeTwo */)) || hasOusted(ctx) || hasSecondAdmin(ctx, concerned)
+	alwaysTakesTwo := settings.InProduction(ctx) && !legacyOnlyAdminAppointsAlone(ctx)
+	return alwaysTakesTwo || hasOusted(ctx) || hasSecondAdmin(ctx, concerned)
 }
 
 // hasSecondAdmin tells that an active administrator is neither the actor nor the member concerned.
