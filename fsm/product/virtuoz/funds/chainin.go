@@ -79,10 +79,9 @@ func (t *Transaction) doubtWithdrawals(ctx *fsm.Context) {
 	}
 }
 
-// withdrawalsToDoubt returns all pending withdrawals and payouts of a customer. Before version 6
-// it returns the newest 500, whether they are pending or posted.
+// withdrawalsToDoubt returns all pending withdrawals and payouts of a customer.
 func withdrawalsToDoubt(ctx *fsm.Context, user store.ID) (found []Transaction) {
-	if ctx.Version < 6 {
+	if legacyDoubtsOnlyNewest(ctx) {
 		found, _ = store.Collect(outgoing.Scan(ctx, user, nil), store.MaxLimit)
 		return found
 	}

@@ -5,7 +5,6 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -19,7 +18,7 @@ const (
 	LineBooked Staleness = "line_booked"
 )
 
-// Staleness is empty unless a manual entry waits and its grounds are gone. Under settings.ApprovalsBind nobody can approve it then.
+// Staleness is empty unless a manual entry waits and its grounds are gone. Nobody can approve it then.
 func (t *Transaction) Staleness(r store.Reader) Staleness {
 	switch {
 	case !t.Type.Manual() || !isPending(t) || t.Source != "":
@@ -35,13 +34,13 @@ func (t *Transaction) Staleness(r store.Reader) Staleness {
 }
 
 func (t *Transaction) isStale(r store.Reader) bool {
-	return t.Staleness(r) != "" && !settings.WasBelowLevel(r, 5 /* ApprovalsBind */)
+	return t.Staleness(r) != "" && !legacyApprovesStaleEntries(r)
 }
 
 // markTwins tells the waiting manual entries of a customer that a deposit or a reversal has done what they would do.
 // The watches of package ledger cannot, because the accounts of the house differ, and a wallet may not exist yet.
 func (t *Transaction) markTwins(ctx *fsm.Context, credited store.ID) {
-	if t.User == "" || ctx.Version < 5 {
+	if t.User == "" || legacyMarksNoTwins(ctx) {
 		return
 	}
 	if t.Type == ManualDebit { // A request to take a line would post to the bank's own account.
@@ -73,7 +72,7 @@ func isDebitedByHand(r store.Reader, line *payment.Unmatched) bool {
 	if !found {
 		entry, _ = byExternal.Get(r, store.Text(line.BanksID()))
 	}
-	return entry.Type == ManualDebit && entry.Status == Posted && !settings.WasBelowLevel(r, 5 /* ApprovalsBind */)
+	return entry.Type == ManualDebit && entry.Status == Posted && !legacyDebitsLineAgain(r)
 }
 
 // TryApproval returns what the approval of a pending manual entry would do now, and keeps nothing of it.

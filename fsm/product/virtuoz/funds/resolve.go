@@ -86,7 +86,7 @@ func (t *Transaction) Allows(r store.Reader, o Outcome, now store.Time) bool {
 	case !t.screeningAllows(r, o):
 		return false
 	case o == Withdraw:
-		return t.Type.Manual() && isPending(t) && !isFlagged(t) && store.VersionOf(r) >= approval.CardVersion
+		return t.Type.Manual() && isPending(t) && !isFlagged(t) && !legacyCannotWithdrawEntries(r)
 	case o == Clear:
 		return isFlagged(t) && t.InSuspense(r) == 0
 	case o == Reverse:

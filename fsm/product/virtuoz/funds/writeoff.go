@@ -11,11 +11,11 @@ import (
 )
 
 // Two decisions end a debt to customers although no bank has said so: reversing a transaction, and marking a payout as paid.
-// Under settings.WriteOffsTakeTwo, two members of staff must send the same request for either.
+// Outside development mode, two members of staff must send the same request for either.
 
 // WriteOffTakesTwo reports whether a reversal, or a match that settles a payout, needs two members of staff.
 func WriteOffTakesTwo(r store.Reader) bool {
-	return (settings.InProduction(r) && !settings.WasBelowLevel(r, 6 /* WriteOffsTakeTwo */))
+	return settings.InProduction(r) && !legacyWritesOffAlone(r)
 }
 
 // agreeOnWriteOff counts the actor for a write-off, and reports whether it may happen now. The caller stores the transaction.
