@@ -45,6 +45,3 @@ func NamingRecall(refusal *fsm.Rejection, withheld Amount) *fsm.Rejection {
 	}
 	return refusal.With(fsm.Text("cause", "credit_recalled"))
 }
-
-// WithholdsRecalls reports whether an account is kept from spending credits that the bank has recalled.
-func WithholdsRecalls(r store.Reader) bool { return !LegacyAllowsSpendingRecalls(r) }

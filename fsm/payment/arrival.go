@@ -40,7 +40,7 @@ func (p *Payment) matchRecall(ctx *fsm.Context, r *Receipt) (Credit, error) {
 		return Credit{Payment: p.ID, Reason: OtherAmount}, nil
 	case p.Status != Credited:
 		return Credit{Payment: p.ID, Reason: OtherState}, nil
-	case len(p.In.Assigned) > 0 && ledger.WithholdsRecalls(ctx): // Suspense no longer has the money, so staff take it from the customer.
+	case len(p.In.Assigned) > 0 && !ledger.LegacyAllowsSpendingRecalls(ctx): // Suspense no longer has the money, so staff take it from the customer.
 		return Credit{Payment: p.ID, Reason: NoPayout}, nil
 	}
 	return Credit{Payment: p.ID}, p.recall(ctx, r.External)

@@ -113,7 +113,7 @@ func (l *Line) findCredits(r store.Reader) (credits []string, isSpare bool) {
 // already taken back everything that was credited under its id. Without this check, the partner's reference alone would get
 // the line debited from that partner.
 func (l *Line) overdrawsFunding(r store.Reader) bool {
-	if l.Amount >= 0 || len(Currencies(l.Tenant)) == 0 || !ledger.WithholdsRecalls(r) {
+	if l.Amount >= 0 || len(Currencies(l.Tenant)) == 0 || ledger.LegacyAllowsSpendingRecalls(r) {
 		return false
 	}
 	_, isSpare := l.findCredits(r)

@@ -180,7 +180,7 @@ func addTakenBack(ctx *fsm.Context, tenant, external string, amount ledger.Amoun
 // returned, unless this only records a return that a restore has lost, which sends nothing. A credit for ACH returns may
 // never be returned: it has no payer, and its money goes back to the customers.
 func (u *Unmatched) MayGoBack(r store.Reader) bool {
-	isBack := u.TakenBack > 0 && ledger.WithholdsRecalls(r)
+	isBack := u.TakenBack > 0 && !ledger.LegacyAllowsSpendingRecalls(r)
 	return !u.Debit && u.Reason != ACHReturn && (!isBack || u.ReturnWasSent(r))
 }
 
@@ -248,22 +248,21 @@ func (u *Unmatched) checkDismissal(r store.Reader) error {
 	})
 	mayBeSpent := len(o.Withheld) > 0 || creditIsOpen
 	l, _ := LineOf(r, u.Tenant, u.External)
-	if u.Rail == Bank && !o.IsUnmarked && mayBeSpent && ledger.WithholdsRecalls(r) && !l.isUndone(r) {
+	if u.Rail == Bank && !o.IsUnmarked && mayBeSpent && !ledger.LegacyAllowsSpendingRecalls(r) && !l.isUndone(r) {
 		return ErrRecallOpen
 	}
 	return nil
 }
 
-// IsRecalled reports whether a credit has an open or a booked recall, which blocks the credit's return to the payer. It is
-// false unless ledger.WithholdsRecalls.
+// IsRecalled reports whether a credit has an open or a booked recall, which blocks the credit's return to the payer.
 func IsRecalled(r store.Reader, tenant, credit string) bool {
 	for _, o := range openRecalls.Scan(r, store.Text(tenant), nil) {
 		if slices.Contains(withPieces(r, tenant, o.Credits), credit) {
-			return ledger.WithholdsRecalls(r)
+			return !ledger.LegacyAllowsSpendingRecalls(r)
 		}
 	}
 	u, _ := FindUnmatched(r, tenant, Bank, credit)
-	return u.TakenBack > 0 && ledger.WithholdsRecalls(r)
+	return u.TakenBack > 0 && !ledger.LegacyAllowsSpendingRecalls(r)
 }
 
 // RecallKind is the Kind of the fsm.Object with which NoteRecall reports that the bank is recalling the credit being

@@ -52,7 +52,7 @@ func approveCredential(ctx *fsm.Context, wanted identity.WantedKey) error {
 // ActsAsStaff marks the command as one that a person does by hand, with a credential of the given scope. The audit log then
 // records the command, and the hash chain gives its postings the source of staff.
 func ActsAsStaff(ctx *fsm.Context, scope string) {
-	if !legacyHidesStaffActs(ctx) && ctx.Approver == "" {
+	if !fsm.LegacyTreatsKeysAsPrograms(ctx) && ctx.Approver == "" {
 		ctx.ActsAsStaff([]string{scope})
 	}
 }

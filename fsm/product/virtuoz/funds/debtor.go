@@ -29,7 +29,7 @@ func hasFlaggedReversal(r store.Reader, owner store.ID) bool {
 // withheldForDebt is how much must stay in the wallet until that review, so that it cannot leave through another customer.
 func (p *position) withheldForDebt(r store.Reader) ledger.Amount {
 	debt := -available(r, house(ledger.Receivable, p.Currency, string(p.User)))
-	if debt <= 0 || !ledger.WithholdsRecalls(r) || !hasFlaggedReversal(r, p.User) {
+	if debt <= 0 || ledger.LegacyAllowsSpendingRecalls(r) || !hasFlaggedReversal(r, p.User) {
 		return 0
 	}
 	return debt
