@@ -45,9 +45,6 @@ type ACHAnswer struct {
 	HasNoReference bool `cbor:"10,keyasint,omitempty" since:"6"`
 }
 
-// NoReferenceVersion is the first version that takes ACHAnswer.HasNoReference.
-const NoReferenceVersion = 6
-
 // IsChange reports whether the code is that of a notification of change.
 func (a *ACHAnswer) IsChange() bool { return strings.HasPrefix(a.Code, "C") }
 

@@ -74,7 +74,7 @@ type ACHFile struct {
 	OfDay   int64      `cbor:"3,keyasint,omitempty"` // the file's position among the files of that day, from 1
 	SameDay store.Time `cbor:"4,keyasint,omitempty"` // start of the day of the same-day payouts; zero if that is Batch.Date
 	// LastTrace is the sequence number in the trace number of the file's last payout. The balancing debit of an inner
-	// batch has the number after that batch's last payout. Before AscendingTracesVersion, all of them follow LastTrace.
+	// batch has the number after that batch's last payout. Before version 6, all of them follow LastTrace.
 	LastTrace int64    `cbor:"5,keyasint,omitempty"`
 	Sums      []ACHSum `cbor:"6,keyasint,omitempty"`
 }

@@ -8,12 +8,12 @@ import (
 	"coffer/store"
 )
 
-// DebitVersion is the state-machine version since which a line can be cleared AsDebit.
-const DebitVersion = 3
+// debitVersion is the state-machine version since which a line can be cleared AsDebit.
+const debitVersion = 3
 
 // VersionNeeded keeps AsDebit, AsPayout and AsSplit out of the log until every node knows them.
 func (c Clear) VersionNeeded() uint32 {
-	return map[ClearAs]uint32{AsDebit: DebitVersion, AsPayout: PayoutVersion, AsSplit: PayoutVersion}[c.As]
+	return map[ClearAs]uint32{AsDebit: debitVersion, AsPayout: payoutVersion, AsSplit: payoutVersion}[c.As]
 }
 
 // Taking is the argument of DebitTaken: an unmatched debit that staff charge to a customer whose wallet belongs to another
@@ -63,7 +63,7 @@ func (u *Unmatched) takeFrom(ctx *fsm.Context, c *Clear) (Payment, error) {
 }
 
 // takeFromWallet charges a debit to a wallet of AEVION. While settings.FourEyes is on, it rejects a wallet of the requester
-// or the approver. Clear.book reaches it only from DebitVersion on.
+// or the approver.
 func (u *Unmatched) takeFromWallet(ctx *fsm.Context, id store.ID) (Payment, error) {
 	w, found := wallet.Get(ctx, u.Tenant, id)
 	if !found {

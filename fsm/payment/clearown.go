@@ -16,9 +16,6 @@ const (
 // unmatchedID is the name of the field in which a chain entry or an audit row records the id of an Unmatched row.
 const unmatchedID = "unmatchedId"
 
-// CapitalVersion is the state-machine version from which a line can be cleared AsCapital.
-const CapitalVersion = 5
-
 // ownEntries has the kind of chain entry for each way of booking a line as the company's own money.
 var ownEntries = map[ClearAs]string{AsCharge: chargeEntry, AsInterest: interestEntry, AsCapital: capitalEntry}
 

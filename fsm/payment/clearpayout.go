@@ -8,8 +8,8 @@ import (
 	"coffer/store"
 )
 
-// PayoutVersion is the state-machine version since which a line can be cleared AsPayout or AsSplit.
-const PayoutVersion = 4
+// payoutVersion is the state-machine version since which a line can be cleared AsPayout or AsSplit.
+const payoutVersion = 4
 
 // AsPayout reports whether an unmatched line can be cleared as the debit or the return of the payout that it names. It also
 // returns that payout, and the difference between the two amounts, which counts as the banks' charge.

@@ -5,8 +5,8 @@ import (
 	"coffer/store"
 )
 
-// FileAuthorsVersion is the state-machine version from which the entries of an import name who has allowed its file.
-const FileAuthorsVersion = 6
+// fileAuthorsVersion is the state-machine version from which the entries of an import name who has allowed its file.
+const fileAuthorsVersion = 6
 
 // allowedFile says who has asked for the import of a bank's file, and who has approved that. The row outlasts the permit,
 // because staff may finish an import on a later day, and a bank connection may import a file again.
@@ -18,7 +18,7 @@ type allowedFile struct {
 
 var allowedFiles = store.NewTable("payment.allowed_files", func(f *allowedFile) fileKey {
 	return store.PairOf(store.Text(f.Tenant), store.Text(f.SHA256))
-}).Since(FileAuthorsVersion)
+}).Since(fileAuthorsVersion)
 
 // KeepFileAuthors makes the authors of the current command those of everything that the import of a file books. One person
 // who repeats the command does not replace two who have agreed.

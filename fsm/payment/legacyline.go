@@ -20,11 +20,11 @@ func legacyClearsToOneself(ctx *fsm.Context) bool { return ctx.Version < 3 }
 func legacyCannotClearAs(ctx *fsm.Context, as ClearAs) bool {
 	switch as {
 	case AsDebit:
-		return ctx.Version < DebitVersion
+		return ctx.Version < debitVersion
 	case AsPayout, AsSplit:
-		return ctx.Version < PayoutVersion
+		return ctx.Version < payoutVersion
 	case AsCapital:
-		return ctx.Version < CapitalVersion
+		return ctx.Version < 5
 	default:
 		return false
 	}

@@ -69,12 +69,9 @@ func legacyTakesRejectAsReturn(ctx *fsm.Context) bool { return ctx.Version < 6 }
 // returns. That was so before version 6.
 func legacyIgnoresRepeatedReturn(ctx *fsm.Context) bool { return ctx.Version < 6 }
 
-// AscendingTracesVersion is the version from which trace numbers ascend through a whole file.
-const AscendingTracesVersion = 6
-
 // legacyTracesFollowAge reports whether the trace numbers of a NACHA file followed the age of the payouts, and so ascended
 // only within each inner batch. That is so in the batches from before version 6.
-func legacyTracesFollowAge(version uint32) bool { return version < AscendingTracesVersion }
+func legacyTracesFollowAge(version uint32) bool { return version < 6 }
 
 // legacyRefusesZerosInHeaders reports whether an ACH profile could not have zeros as its origin or its company id. That was
 // so before version 6.

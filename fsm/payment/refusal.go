@@ -45,10 +45,10 @@ type FormerEntry struct {
 type formerKey = store.Pair[store.ID, store.Uint64]
 
 var (
-	refusals      = store.NewTable("payment.refusals", func(f *Refusal) numbered { return batchAt(f.Tenant, f.Number) }).Since(RequeueVersion)
+	refusals      = store.NewTable("payment.refusals", func(f *Refusal) numbered { return batchAt(f.Tenant, f.Number) }).Since(requeueVersion)
 	formerEntries = store.NewTable("payment.former_entries", func(e *FormerEntry) formerKey {
 		return store.PairOf(e.Payout, store.Uint64(e.Batch))
-	}).Since(RequeueVersion)
+	}).Since(requeueVersion)
 	formerByBatch = store.AddIndex(formerEntries, "batch", func(e *FormerEntry) (inBatch, bool) {
 		return store.PairOf(store.PairOf(store.Text(e.Tenant), store.Uint64(e.Batch)), e.Payout), true
 	})

@@ -11,8 +11,8 @@ import (
 	"coffer/store"
 )
 
-// RequeueVersion is the state-machine version from which the payouts of a refused file can return to the queue.
-const RequeueVersion = 6
+// requeueVersion is the state-machine version from which the payouts of a refused file can return to the queue.
+const requeueVersion = 6
 
 // MaxRefusalReference is how many bytes the bank's reference of a refusal may have. That is enough for 100 characters.
 const MaxRefusalReference = 400
@@ -44,7 +44,7 @@ var BatchRequeued = fsm.NewHook[Requeuing]("payment.batch_requeued")
 // their ids and their held money, and are screened again. Nothing in the state proves a refusal, so in production the command
 // needs two people even without dual control. It is rejected if anything suggests that the bank may pay the file.
 var RequeueBatch = fsm.Command[Requeuing, Requeued]{
-	Name: "payment.requeue_batch/1", Since: RequeueVersion, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotRequeued},
+	Name: "payment.requeue_batch/1", Since: requeueVersion, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotRequeued},
 	Words: fsm.Words{
 		RequestTitle: "Requeuing of a refused payout file",
 		Act:          "requeue batch {Number} of {Tenant}, which the bank has refused under the reference {Reference}",
@@ -222,7 +222,7 @@ type BatchNumber struct {
 // NoteRewrite comes before an operator gets the file of a batch a second time, so that RequeueBatch no longer counts the batch
 // as sent once. It works while writes are frozen, because people may need the file most then.
 var NoteRewrite = fsm.Command[BatchNumber, fsm.Nothing]{
-	Name: "payment.note_rewrite/1", Since: RequeueVersion, System: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrRequeued},
+	Name: "payment.note_rewrite/1", Since: requeueVersion, System: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrRequeued},
 	Words: fsm.Words{Act: "write the file of batch {Number} of {Tenant} again", Group: "money"},
 }
 

@@ -11,8 +11,8 @@ import (
 // table, and an auditor reads them from entries of the kind ledgerchain.KindBankLines. Both are written when a command
 // finishes, so a step of an import adds one or two entries to the chain, and not one for each line.
 
-// TraceVersion is the state-machine version from which traces are recorded.
-const TraceVersion = 6
+// traceVersion is the state-machine version from which traces are recorded.
+const traceVersion = 6
 
 type trace struct {
 	Height uint64 `cbor:"1,keyasint"` // of the posting's entry
@@ -25,7 +25,7 @@ type traceKey = store.Pair[store.Uint64, store.Uint64]
 func (t *trace) key() traceKey { return store.PairOf(store.Uint64(t.Height), store.Uint64(t.Line)) }
 
 var (
-	traces       = store.NewTable("payment.traces", (*trace).key).Since(TraceVersion)
+	traces       = store.NewTable("payment.traces", (*trace).key).Since(traceVersion)
 	tracesOfLine = store.AddIndex(traces, "line", func(t *trace) (numbered, bool) { return lineAt(t.Tenant, t.Line), true })
 )
 

@@ -10,7 +10,7 @@ import (
 )
 
 // TracedLines returns the statement lines that have booked the entry at a height or are matched with it, in the order of
-// their import. It knows those that were cleared from TraceVersion on.
+// their import. It knows those that were cleared from version 6 on.
 func TracedLines(r store.Reader, height uint64) (traced []Line) {
 	for _, t := range traces.Scan(r, store.Uint64(height), nil) {
 		l, _ := LineAt(r, t.Tenant, t.Line)
@@ -28,7 +28,7 @@ func (l *Line) BankLine(r store.Reader, height uint64) ledgerchain.BankLine {
 	return line
 }
 
-// statementName names the statement that has reported the line. A line from before TraceVersion does not have the
+// statementName names the statement that has reported the line. A line from before version 6 does not have the
 // bank's id of it, so the name is then made of the statement's number and closing day, if a statement with balances is known.
 func (l *Line) statementName(r store.Reader) string {
 	if l.ReportedIn != "" {
@@ -61,7 +61,7 @@ var recordLookups []RecordLookup
 // AddRecordLookup must be called while the program starts, by each domain whose payments are Carried. This package cannot import them.
 func AddRecordLookup(lookup RecordLookup) { recordLookups = append(recordLookups, lookup) }
 
-// UntracedLine returns the line of a payment API's entry that has no trace because the line was cleared before TraceVersion.
+// UntracedLine returns the line of a payment API's entry that has no trace because the line was cleared before version 6.
 // It goes by what the entry names.
 func UntracedLine(r store.Reader, f *ledger.Fact) (Line, bool) {
 	movement := bankMovement(f)

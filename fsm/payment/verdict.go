@@ -60,9 +60,6 @@ type Verdict struct {
 	Refused uint64 `cbor:"11,keyasint,omitempty" since:"6"`
 }
 
-// WithheldCauseVersion is the state-machine version from which a Verdict may have WithholdsCause.
-const WithheldCauseVersion = 6
-
 // Verdicts is the input of RecordVerdicts.
 type Verdicts struct {
 	Tenant string    `cbor:"1,keyasint"`

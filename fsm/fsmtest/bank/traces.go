@@ -13,7 +13,7 @@ import (
 
 // Traces lists the kind of each entry that has statement lines, with the bank's references of those lines, as in "deposit B1".
 // The test fails unless an auditor reads the same from the hash chain, and unless a payment API's entry also leads to its
-// line in the way that a node uses for lines from before payment.TraceVersion.
+// line in the way that a node uses for lines from before version 6.
 func (b *Bank) Traces() (traces []string) {
 	b.Helper()
 	b.Read(func(v *store.View) {
