@@ -344,3 +344,20 @@ func TestALedgersRecallNamesACreditThatArrivesLaterFromVersion6On(t *testing.T) 
 		})
 	}
 }
+
+func TestFinalizingHoldsThePayoutsOfARestoreThatIsStillOpen(t *testing.T) {
+	for _, b := range []*bank.Bank{bank.New(t, fsmtest.Options{Version: 1}), atLevel4(t)} {
+		c := open(b, true)
+		ofBackup := c.approved(1)
+		c.restored(2)
+		later := c.approved(2)
+		finalize(b)
+		c.As(operator)
+		fsmtest.Must(c.Machine, payment.ResumeExports, payment.Resume{Tenant: identity.AEVION, Epoch: 2})
+		fsmtest.Must(c.Machine, payment.ExportPayouts, exportAll)
+		c.Equal([]payment.Status{c.status(ofBackup), c.status(later)}, []payment.Status{payment.Approved, payment.Submitted})
+
+		fsmtest.Must(c.Machine, payment.DecideRevived, payment.Revival{Tenant: identity.AEVION, Epoch: 2, Payout: ofBackup})
+		c.Equal(fsmtest.Must(c.Machine, payment.ExportPayouts, exportAll).Count, int64(1))
+	}
+}

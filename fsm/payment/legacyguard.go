@@ -101,6 +101,32 @@ func legacyExportsWithoutResuming(r store.Reader) bool {
 // confirmed. Before version 7, that was so below guard level 5.
 func legacySendsRevivedPayouts(r store.Reader) bool { return settings.WasBelowLevel(r, 5) }
 
+// markRevivedLate runs when version 7 is put in force. It holds back the payouts that markRevived has passed over because
+// of legacySendsRevivedPayouts, if their restore is still open. Nobody can have confirmed them then, because DecideRevived
+// comes after ResumeExports.
+func markRevivedLate(ctx *fsm.Context, before uint32) error {
+	if before >= 7 || ctx.Version < 7 {
+		return nil
+	}
+	var passedOver []Payment
+	for _, tenant := range BankTenants(ctx) {
+		restore := RestoreOf(ctx, tenant)
+		if !restore.Open() {
+			continue
+		}
+		for _, p := range ByStatus(ctx, tenant, Out, Approved, nil) {
+			if p.Rail == Bank && !p.Out.Revived && p.ApprovedAt <= restore.Time {
+				passedOver = append(passedOver, p)
+			}
+		}
+	}
+	for _, p := range passedOver {
+		p.Out.Revived = true
+		p.save(ctx)
+	}
+	return nil
+}
+
 // legacyPaysUnclaimedAfterRestore reports whether PayUnclaimed paid out money that may have been paid in the history that a
 // restore has lost. Before version 7, that was so below guard level 5.
 func legacyPaysUnclaimedAfterRestore(r store.Reader) bool { return settings.WasBelowLevel(r, 5) }

@@ -39,6 +39,7 @@ func Module() fsm.Module {
 		},
 		Listens: []fsm.Listener{identity.AccountDeleted.Listen(ownerDeleted), wallet.Closing.Listen(walletCloses),
 			wallet.Returning.Listen(returns), wallet.Returned.Listen(returned), screening.Changed.Listen(screened), fsm.StateRestored.Listen(markRevived),
+			fsm.Finalized.Listen(markRevivedLate),
 			fsm.Finishing.Listen(recordTraces)},
 		Invariants: []fsm.Invariant{
 			{Name: "what is on its way out is the sum of open payouts", Check: leavingAddsUp},
