@@ -10,10 +10,6 @@ import (
 // identity provider.
 const StaffAuditVersion = 3
 
-// CredentialAuditVersion is the first state-machine version in which what people do by hand with an administrative API key
-// counts as an action of staff, in the audit log and in the hash chain.
-const CredentialAuditVersion = 6
-
 // StaffAct is a command that a member of staff has carried out.
 type StaffAct struct {
 	Actor   Actor

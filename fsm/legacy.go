@@ -8,7 +8,7 @@ func LegacyAuditsOnlyOperators(r store.Reader) bool { return store.VersionOf(r) 
 
 // LegacyTreatsKeysAsPrograms reports whether what people do by hand with an administrative API key counts as the work of a
 // program, in the audit log and in the hash chain. That was so before version 6.
-func LegacyTreatsKeysAsPrograms(ctx *Context) bool { return ctx.Version < CredentialAuditVersion }
+func LegacyTreatsKeysAsPrograms(ctx *Context) bool { return ctx.Version < 6 }
 
 // LegacyLacksAlarm reports whether a kind of alarm is unknown. That was so before its AlarmVersion.
 func LegacyLacksAlarm(r store.Reader, kind string) bool {

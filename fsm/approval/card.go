@@ -6,9 +6,9 @@ import (
 	"coffer/store"
 )
 
-// CardVersion is the state-machine version from which an approval request (a Wish) is stored with a card, and so is bound
+// cardVersion is the state-machine version from which an approval request (a Wish) is stored with a card, and so is bound
 // to the effects that it had when it was made. An older request has no card, and is decided without that comparison.
-const CardVersion = 5
+const cardVersion = 5
 
 // card records what a pending request would have done if it had been approved at the moment it was made. Cards have a table
 // of their own, so that listing the requests of a queue does not have to read them.
@@ -18,14 +18,14 @@ type card struct {
 	Known   []string    `cbor:"3,keyasint,omitempty"` // see Review
 }
 
-var cards = store.NewTable("approval.cards", func(c *card) store.ID { return c.Wish }).Since(CardVersion)
+var cards = store.NewTable("approval.cards", func(c *card) store.ID { return c.Wish }).Since(cardVersion)
 
 // ErrStale refuses the approval of a request that would no longer have the effects on its card. The request stays pending,
 // so that people can see what has changed, until it is renewed or ends in another way.
 var ErrStale = fsm.Reject(fsm.Conflict, "approval_stale")
 
 // EffectsOf returns the effects on the card of a pending request. It returns false for a request that has ended or was made
-// before CardVersion.
+// before cardVersion.
 func EffectsOf(r store.Reader, wish store.ID) (fsm.Effects, bool) {
 	c, found := cards.Get(r, wish)
 	return c.Effects, found

@@ -7,7 +7,7 @@ import (
 
 // LegacyLacksCards reports whether a request is stored without a card, and without an Ending when it ends early. That was so
 // before version 5.
-func LegacyLacksCards(r store.Reader) bool { return store.VersionOf(r) < CardVersion }
+func LegacyLacksCards(r store.Reader) bool { return store.VersionOf(r) < cardVersion }
 
 // legacyIsApprovedWhenStale reports whether the request can be approved although it is stale. Before version 7, that was so
 // below guard level 5, except for a request that staff made in the console. Such a request has roles but no API request body.

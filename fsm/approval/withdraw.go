@@ -30,7 +30,7 @@ var (
 
 // WithdrawWish lets the author of a pending request end it without a second person. It also works while writes are frozen.
 var WithdrawWish = fsm.Command[Decide, Wish]{
-	Name: "approval.withdraw/1", Since: CardVersion, System: true, Rejects: fsm.Rejections{ErrNotFound, ErrDecided, ErrNotAuthor},
+	Name: "approval.withdraw/1", Since: cardVersion, System: true, Rejects: fsm.Rejections{ErrNotFound, ErrDecided, ErrNotAuthor},
 	Words: fsm.Words{Title: "Withdrawal of a request", Act: "withdraw request {ID}", Group: "other"},
 }
 
@@ -63,7 +63,7 @@ func authorOf(who fsm.Actor) store.ID {
 // action may renew the request, and becomes its author, so two people still see the changed effects. The result is the new
 // request.
 var RenewWish = fsm.Command[Decide, Wish]{
-	Name: "approval.renew/1", Since: CardVersion, System: true, Performs: true, Rejects: fsm.Rejections{ErrNotFound, ErrDecided, ErrNotStale},
+	Name: "approval.renew/1", Since: cardVersion, System: true, Performs: true, Rejects: fsm.Rejections{ErrNotFound, ErrDecided, ErrNotStale},
 	Words: fsm.Words{Title: "New request", Act: "ask anew for the stale request {ID}", Group: "other"},
 }
 

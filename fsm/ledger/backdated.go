@@ -15,8 +15,8 @@ import (
 // already had a line with a later value date. Only these get a row in the table backdated, so an ordinary posting writes
 // nothing for it.
 
-// BackdatedVersion is the state-machine version from which back-dated stretches are indexed.
-const BackdatedVersion = 6
+// backdatedVersion is the state-machine version from which back-dated stretches are indexed.
+const backdatedVersion = 6
 
 // backdatedStretch records a back-dated stretch of a named account.
 type backdatedStretch struct {
@@ -30,7 +30,7 @@ func backdatedKey(account store.ID, first uint64) numberOf {
 	return store.PairOf(account, store.Uint64(first))
 }
 
-var backdated = store.NewTable("ledger.backdated", func(s *backdatedStretch) numberOf { return backdatedKey(s.Account, s.First) }).Since(BackdatedVersion)
+var backdated = store.NewTable("ledger.backdated", func(s *backdatedStretch) numberOf { return backdatedKey(s.Account, s.First) }).Since(backdatedVersion)
 
 // indexIfBackdated stores the row for a stretch that is about to begin at the given position, if that stretch is
 // back-dated. It must be called while the previous stretch is still the account's newest.
@@ -98,7 +98,7 @@ func (a *Account) lastStretchOn(r store.Reader, day Day, height uint64) Stretch 
 	return Stretch{}
 }
 
-// backdatedFill records the progress of indexing the back-dated stretches from before BackdatedVersion. It visits each
+// backdatedFill records the progress of indexing the back-dated stretches from before backdatedVersion. It visits each
 // account's days from the latest to the earliest, because the rows of one day depend on those of the later days.
 type backdatedFill struct {
 	After []byte `cbor:"1,keyasint,omitempty"` // cursor of the last account that is complete
@@ -109,7 +109,7 @@ type backdatedFill struct {
 	Below   uint64   `cbor:"5,keyasint,omitempty"`
 }
 
-var backdatedFills = store.NewTable("ledger.backdated_fill", func(*backdatedFill) store.ID { return backfillKey }).Since(BackdatedVersion)
+var backdatedFills = store.NewTable("ledger.backdated_fill", func(*backdatedFill) store.ID { return backfillKey }).Since(backdatedVersion)
 
 // BackdatedIndexed reports whether all back-dated stretches are indexed. After an upgrade it is false until the leader has
 // indexed the earlier ones, which needs no archive.

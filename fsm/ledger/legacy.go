@@ -61,11 +61,11 @@ func LegacyHeight(r store.Reader) uint64 {
 func legacyBeganWithoutLines(r store.Reader) bool { return fsm.BeganAt(r) < 2 }
 
 // legacyLacksBackdatedIndex reports whether back-dated stretches are not indexed at all. That was so before version 6.
-func legacyLacksBackdatedIndex(r store.Reader) bool { return store.VersionOf(r) < BackdatedVersion }
+func legacyLacksBackdatedIndex(r store.Reader) bool { return store.VersionOf(r) < backdatedVersion }
 
 // legacyBeganWithoutBackdatedIndex reports whether some back-dated stretches may have been posted without being indexed. That
 // is so for a ledger that began before version 6.
-func legacyBeganWithoutBackdatedIndex(r store.Reader) bool { return fsm.BeganAt(r) < BackdatedVersion }
+func legacyBeganWithoutBackdatedIndex(r store.Reader) bool { return fsm.BeganAt(r) < backdatedVersion }
 
 // legacyRefusesServiceEntries reports whether only users can append an external entry, and the service key cannot. That was
 // so before version 4.

@@ -16,14 +16,14 @@ var (
 	}).Since(2)
 	holdsOfCredit = store.AddIndex(holds, "credit", func(h *Hold) (store.Pair[store.ID, store.Time], bool) {
 		return store.PairOf(h.Credit, h.CreatedAt), h.Credit != ""
-	}).Since(CreditHoldsVersion)
+	}).Since(creditHoldsVersion)
 	openHoldsOfCredit = store.AddIndex(holds, "open_credit", func(h *Hold) (store.Pair[store.ID, store.Time], bool) {
 		return store.PairOf(h.Credit, h.CreatedAt), h.Credit != "" && h.Status == Held
-	}).Since(CreditHoldsVersion)
+	}).Since(creditHoldsVersion)
 )
 
-// CreditHoldsVersion is the state-machine version from which holds can be listed by the account that they pay to.
-const CreditHoldsVersion = 6
+// creditHoldsVersion is the state-machine version from which holds can be listed by the account that they pay to.
+const creditHoldsVersion = 6
 
 // ListsHoldsByCredit reports whether HoldsPaying can be used. After an upgrade it is false until the older holds are indexed.
 func ListsHoldsByCredit(r store.Reader) bool {

@@ -22,7 +22,7 @@ func legacyJudgesEachImportAlone(r store.Reader) bool {
 
 // legacyRepeatsNotices reports whether a notice is an alert like any other, and is never suppressed. That was so before
 // version 6.
-func legacyRepeatsNotices(ctx *fsm.Context) bool { return ctx.Version < NoticesSince }
+func legacyRepeatsNotices(ctx *fsm.Context) bool { return ctx.Version < noticesSince }
 
 // legacyOmitsWhoFiled reports whether a filed report does not name who has filed it. That was so before version 4.
 func legacyOmitsWhoFiled(ctx *fsm.Context) bool { return ctx.Version < 4 }

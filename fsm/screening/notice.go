@@ -11,8 +11,8 @@ import (
 // all of a customer's entries, because the customer has more than Rule.Count of them within the rule's Hours or Days.
 const TooManyEntries = "too_many_entries_to_check"
 
-// NoticesSince is the state-machine version that adds notices.
-const NoticesSince = 6
+// noticesSince is the state-machine version that adds notices.
+const noticesSince = 6
 
 // noticedFor is how long further notices about a customer are suppressed after one was recorded. A busy merchant would
 // otherwise have a new case as soon as the last one is decided.
@@ -24,12 +24,12 @@ type noticed struct {
 	Until    store.Time `cbor:"2,keyasint"`
 }
 
-var notices = store.NewTable("screening.notices", func(n *noticed) store.ID { return n.Customer }).Since(NoticesSince)
+var notices = store.NewTable("screening.notices", func(n *noticed) store.ID { return n.Customer }).Since(noticesSince)
 
 // VersionNeeded implements fsm.Versioned.
 func (a Alerts) VersionNeeded() uint32 {
 	if slices.ContainsFunc(a.Raised, isNotice) {
-		return NoticesSince
+		return noticesSince
 	}
 	return 0
 }

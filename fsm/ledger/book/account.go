@@ -154,9 +154,6 @@ type Opening struct {
 	IsRepeat bool `cbor:"8,keyasint,omitempty" since:"6"`
 }
 
-// RepeatVersion is the state-machine version from which an Opening can have IsRepeat.
-const RepeatVersion = 6
-
 func (o *Opening) ceiling() ledger.Amount {
 	if o.Ceiling == nil {
 		return Unlimited
@@ -186,8 +183,8 @@ var OpenAccount = fsm.Command[Opening, Account]{
 	},
 }
 
-// StaffOpeningVersion is the state-machine version from which staff can open accounts.
-const StaffOpeningVersion = 6
+// staffOpeningVersion is the state-machine version from which staff can open accounts.
+const staffOpeningVersion = 6
 
 // OpeningSubject returns the subject (see fsm.Rule) of the request by which staff open an account.
 func OpeningSubject(name, account string) string { return "opening " + name + " " + account }

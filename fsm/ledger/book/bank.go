@@ -11,8 +11,8 @@ import (
 	"coffer/store"
 )
 
-// BankVersion is the first state-machine version in which a ledger can have a bank account.
-const BankVersion = 3
+// bankVersion is the first state-machine version in which a ledger can have a bank account.
+const bankVersion = 3
 
 // Bank links a ledger's accounts to one of its bank accounts. Package payment stores the bank account itself.
 type Bank struct {
@@ -38,7 +38,7 @@ type BoundAccount struct {
 	TakesDefault bool `cbor:"4,keyasint,omitempty" since:"6"`
 }
 
-var banks = store.NewTable("book.banks", func(b *Bank) store.Text { return store.Text(b.Tenant) }).Since(BankVersion).Popular()
+var banks = store.NewTable("book.banks", func(b *Bank) store.Text { return store.Text(b.Tenant) }).Since(bankVersion).Popular()
 
 // ErrNoBank means that the ledger has no bank account, or no bound account in the currency that the request needs.
 var ErrNoBank = fsm.Reject(fsm.Conflict, "no_bank_account")

@@ -51,7 +51,7 @@ type DailyLimit struct {
 // and the safeguarded prefixes also stay unchanged unless the input has new ones. A retired bank account is put back in use
 // if the input names accounts or makes it a default.
 var Bind = fsm.Command[Binding, Bank]{
-	Name: "book.bind/1", Since: BankVersion, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly, payment.ErrUnbindable},
+	Name: "book.bind/1", Since: bankVersion, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly, payment.ErrUnbindable},
 	Words: fsm.Words{
 		RequestTitle: "Bank account of a ledger",
 		Act:          "give the ledger {ledger:Ledger} the bank account {Bank.Number}{dailyLimits:Limits}{bankAccountTerms:BankAccount}",

@@ -45,7 +45,7 @@ type LineBooking struct {
 // BookLine resolves an unmatched statement line. It posts a new transaction for the line, or matches the line to a
 // transaction that has no line yet, or to the payouts that the line pays.
 var BookLine = fsm.Command[LineBooking, ListedLine]{
-	Name: "book.book_line/1", Since: BankVersion, Rejects: fsm.Rejections{
+	Name: "book.book_line/1", Since: bankVersion, Rejects: fsm.Rejections{
 		ErrReadOnly, ErrNoBank, ErrNoLine, ErrLineEnded, payment.ErrLineScreened, ErrLineMismatch, ErrNoTransaction, ErrHasLine,
 		payment.ErrNoPayout, payment.ErrMayBePayout, ErrBeyondLine, ErrLineUndone, payment.ErrRetired,
 		ErrNoAccount, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,

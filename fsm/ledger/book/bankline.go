@@ -35,7 +35,7 @@ func lineIn(tenant string, number uint64) lineKey {
 }
 
 var (
-	listedLines   = store.NewTable("book.lines", func(l *ListedLine) lineKey { return lineIn(l.Tenant, l.Number) }).Since(BankVersion)
+	listedLines   = store.NewTable("book.lines", func(l *ListedLine) lineKey { return lineIn(l.Tenant, l.Number) }).Since(bankVersion)
 	linesByStatus = store.AddIndex(listedLines, "status", func(l *ListedLine) (nameKey, bool) {
 		return nameIn(l.Tenant, string(l.State.Status)), true
 	})

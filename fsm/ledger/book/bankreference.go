@@ -22,7 +22,7 @@ type OfAccount struct {
 // GiveReference returns the details that payers put on a bank transfer so that the money reaches an account. The first
 // call for an account generates its reference.
 var GiveReference = fsm.Command[OfAccount, payment.PayIn]{
-	Name: "book.give_reference/1", Since: BankVersion, Rejects: fsm.Rejections{ErrReadOnly, ErrNoBank, ErrUnknownBank, ErrNoAccount, ErrInvalid, payment.ErrReferenceRefused, payment.ErrRetired},
+	Name: "book.give_reference/1", Since: bankVersion, Rejects: fsm.Rejections{ErrReadOnly, ErrNoBank, ErrUnknownBank, ErrNoAccount, ErrInvalid, payment.ErrReferenceRefused, payment.ErrRetired},
 	Words: fsm.Words{Title: "New deposit reference"},
 }
 

@@ -79,7 +79,7 @@ func (o KeyOrder) VersionNeeded() uint32 {
 		return screening.Since
 	}
 	if slices.Contains(o.Key.Scopes, BookLines) || slices.Contains(o.Key.Scopes, Pay) {
-		return BankVersion
+		return bankVersion
 	}
 	return 0
 }

@@ -33,11 +33,11 @@ func legacyKeepsTextsInResults(ctx *fsm.Context) bool { return ctx.Version < 5 }
 func legacyOmitsForceOfReversals(ctx *fsm.Context) bool { return ctx.Version < 3 }
 
 // legacyStaffOpenNoAccounts reports whether opening an account is no task of staff. That was so before version 6.
-func legacyStaffOpenNoAccounts(r store.Reader) bool { return store.VersionOf(r) < StaffOpeningVersion }
+func legacyStaffOpenNoAccounts(r store.Reader) bool { return store.VersionOf(r) < staffOpeningVersion }
 
 // legacyPreviewOmitsNewAccounts reports whether the effects of a command leave out the accounts that it opens. That was so
 // before version 6.
-func legacyPreviewOmitsNewAccounts(ctx *fsm.Context) bool { return ctx.Version < StaffOpeningVersion }
+func legacyPreviewOmitsNewAccounts(ctx *fsm.Context) bool { return ctx.Version < staffOpeningVersion }
 
 // legacyStaffFreezeLikeKeys reports whether staff have no flag of their own, and freeze with ledger.Frozen as the ledger's
 // keys do. That was so before version 5.

@@ -77,7 +77,7 @@ type PayoutOrder struct {
 // OrderPayout creates a payout, and holds its money until the bank has paid it. A repeated request returns the original
 // payout in its current state.
 var OrderPayout = fsm.Command[PayoutOrder, Payout]{
-	Name: "book.order_payout/1", Since: BankVersion, Rejects: fsm.Rejections{
+	Name: "book.order_payout/1", Since: bankVersion, Rejects: fsm.Rejections{
 		ErrReadOnly, ErrNoBank, ErrReference, ErrNoAccount, ErrInvalid, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
 		ledger.ErrCurrency, identity.ErrScopeMissing, ErrUnknownBank, payment.ErrRetired,
 	},
@@ -158,7 +158,7 @@ type approvedSum struct {
 	Sum     ledger.Amount `cbor:"3,keyasint"`
 }
 
-var approvedSums = store.NewTable("book.approved_sums", func(s *approvedSum) store.ID { return s.Account }).Since(BankVersion)
+var approvedSums = store.NewTable("book.approved_sums", func(s *approvedSum) store.ID { return s.Account }).Since(bankVersion)
 
 // useLimit reports whether an amount fits within the daily limit, and if so adds it to the day's sum. A payout that
 // later fails still counts against the limit.

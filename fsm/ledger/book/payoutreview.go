@@ -18,7 +18,7 @@ var decisionRejections = fsm.Rejections{payment.ErrNoPayout, payment.ErrPayoutSt
 // ApprovePayout lets a payout go to the bank that was not approved automatically, because it exceeds the daily limit or
 // is Uncovered. Only operators may call it. Under dual control it needs a second operator.
 var ApprovePayout = fsm.Command[OfPayout, Payout]{
-	Name: "book.approve_payout/1", Since: BankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted),
+	Name: "book.approve_payout/1", Since: bankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted),
 	Words: fsm.Words{
 		RequestTitle: "Approval of a payout",
 		Act:          "approve {ledgerPayout:ID}",
@@ -59,7 +59,7 @@ func approvePayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
 
 // RejectPayout is like CancelPayout, but an operator calls it. It needs no second operator.
 var RejectPayout = fsm.Command[OfPayout, Payout]{
-	Name: "book.reject_payout/1", Since: BankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted),
+	Name: "book.reject_payout/1", Since: bankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted),
 	Words: fsm.Words{
 		RequestTitle: "Rejection of a payout",
 		Act:          "reject {ledgerPayout:ID}",
@@ -87,7 +87,7 @@ func rejectPayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
 
 // CancelPayout cancels a payout and releases its money. It refuses if the bank may already have received the payout.
 var CancelPayout = fsm.Command[OfPayout, Payout]{
-	Name: "book.cancel_payout/1", Since: BankVersion, Rejects: decisionRejections.And(ErrReadOnly, ErrNoBank),
+	Name: "book.cancel_payout/1", Since: bankVersion, Rejects: decisionRejections.And(ErrReadOnly, ErrNoBank),
 }
 
 func cancelPayout(ctx *fsm.Context, c OfPayout) (Payout, error) {

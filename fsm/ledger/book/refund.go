@@ -13,8 +13,8 @@ import (
 // reversesMember and a row in the table reversals. The bank's statements treat the two differently: a reversal cancels its
 // original, so neither awaits a statement line, whereas a refund and its original each await their own.
 
-// RefundVersion is the state-machine version from which a transaction can be refunded in parts.
-const RefundVersion = 6
+// refundVersion is the state-machine version from which a transaction can be refunded in parts.
+const refundVersion = 6
 
 // MaxRefunds is how many refunds of one transaction may leave something of it. It bounds the list in the transaction.
 const MaxRefunds = 1000
@@ -38,7 +38,7 @@ func keyOfRefund(height, number uint64) refundKey {
 	return store.PairOf(store.Uint64(height), store.Uint64(number))
 }
 
-var refunds = store.NewTable("book.refunds", func(r *refund) refundKey { return keyOfRefund(r.Height, r.Number) }).Since(RefundVersion)
+var refunds = store.NewTable("book.refunds", func(r *refund) refundKey { return keyOfRefund(r.Height, r.Number) }).Since(refundVersion)
 
 // isRefunded reports whether the transaction at the given height has a refund. Most have none, and this costs less than a scan.
 func isRefunded(r store.Reader, height uint64) bool { return refunds.Has(r, keyOfRefund(height, 1)) }
