@@ -28,14 +28,6 @@ const remembered = store.Hour
 // forgottenAtOnce bounds how many old tokens make room for a new one.
 const forgottenAtOnce = 16
 
-// Used reports whether the identity provider has ever signed somebody in or out. The newest token is never forgotten.
-func Used(r store.Reader) bool {
-	for range tokens.Scan(r, store.All{}, nil) {
-		return true
-	}
-	return false
-}
-
 // keep notes a token until its sessions have ended, and forgets old ones.
 func (t token) keep(ctx *fsm.Context) {
 	oldest, _ := store.Collect(byEnd.Scan(ctx, store.All{}, nil), forgottenAtOnce)
