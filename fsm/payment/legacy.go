@@ -128,7 +128,7 @@ type recalled struct {
 }
 
 // waitingRecalls collects the unmatched recalls of a bank account. Unlike the table openRecalls, it includes those imported
-// before version 5, for which no money is withheld.
+// before version 5, for which no money is withheld until version 7 is in force.
 func waitingRecalls(r store.Reader, tenant string) recalled {
 	all := recalled{from: map[store.ID]ledger.Amount{}, lines: map[string]bool{}}
 	for _, u := range AllUnmatched(r, tenant, true, nil) {
