@@ -8,6 +8,8 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/product/virtuoz/compliance"
+	"coffer/fsm/product/virtuoz/member"
+	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -69,4 +71,50 @@ func TestAtLevel4ARejectedRecordLeavesAHeldWithdrawalCleared(t *testing.T) {
 		d.Read(func(v *store.View) { w, _ = custody.GetWithdrawal(v, w.ID) })
 		d.Equal(w.TravelOpen, isFinalized)
 	}
+}
+
+func TestFinalizingBarsAWithdrawalWhoseRecordWasRejectedWhileItWasHeld(t *testing.T) {
+	for _, isStillHeld := range []bool{true, false} {
+		d := open(bank.New(t, fsmtest.Options{Version: 6}))
+		d.Set(settings.LegacyGuardLevel.Name, "4")
+		w := d.accepted()
+		d.Stop(w.Ref())
+		d.judge(w, compliance.Rejected)
+		if isStillHeld {
+			finalize(d.Bank)
+			d.Decide(w.ID, screening.FalseAlarm)
+		} else {
+			d.Decide(w.ID, screening.FalseAlarm)
+			finalize(d.Bank)
+		}
+		d.PassChecks()
+		d.As(d.operator)
+		_ = fsmtest.Rejects(d.Machine, custody.Sign, signature(w), member.ErrState)
+		d.wait(2 * store.Day)
+		d.keeps(coin, 0, 0)
+	}
+}
+
+func TestFinalizingHasTheRecordsOfUnsignedWithdrawalsScreened(t *testing.T) {
+	for _, version := range []uint32{3, 4, 5} {
+		d := open(bank.New(t, fsmtest.Options{Version: version}))
+		w, withoutRecord := d.accepted(), d.request(500)
+		d.PassChecks()
+		bank.By(d.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 6})
+		d.Equal(d.Subject(w.ID).Due, uint64(0))
+
+		finalize(d.Bank)
+		d.isHeld(w)
+		d.Equal(d.Subject(withoutRecord.ID).Due, uint64(0))
+		d.PassChecks()
+		bank.By(d.Bank, d.operator, custody.Sign, signature(w))
+	}
+}
+
+func TestFinalizingLeavesAnAcceptedWithdrawalOfVersion1Signable(t *testing.T) {
+	d := open(bank.New(t, fsmtest.Options{Version: 1}))
+	w := d.request(large)
+	d.judge(w, compliance.Accepted)
+	finalize(d.Bank)
+	bank.By(d.Bank, d.operator, custody.Sign, signature(w))
 }

@@ -23,7 +23,8 @@ func Module() fsm.Module {
 			fsm.Handle(SubmitKYC, submitKYC), fsm.Handle(DecideKYC, decideKYC), fsm.Handle(ViewKYC, viewKYC),
 			fsm.Handle(AddReport, addReport), fsm.Handle(ExportReport, exportReport), fsm.Handle(SaveTransfer, saveTransfer),
 		},
-		Listens: []fsm.Listener{kyc.Stepped.Listen(recordStep), custody.Travelling.Listen(travelling), regulatory.Freezing.Listen(freeze)},
+		Listens: []fsm.Listener{kyc.Stepped.Listen(recordStep), custody.Travelling.Listen(travelling), regulatory.Freezing.Listen(freeze),
+			fsm.Finalized.Listen(governLate)},
 		Invariants: []fsm.Invariant{
 			{Name: "Travel Rule transfers are complete, with an event for each version", Check: transfersRecorded},
 		},
