@@ -205,14 +205,16 @@ type Upgrade struct {
 }
 
 // FinalizeUpgrade puts a state-machine version in force once every member has
-// said that its program can run it. There is no way back.
+// said that its program can run it. There is no way back. An operator submits
+// it, or a restored node before it submits BeginEpoch.
 var FinalizeUpgrade = Command[Upgrade, Nothing]{
 	Name: "system.finalize_upgrade/1", System: true, Rejects: Rejections{ErrNotPermitted, ErrNotNewer, ErrMemberTooOld},
 	Words: Words{Act: "finalize the upgrade to version {Version}", Group: "cluster"},
 }
 
 func finalizeUpgrade(ctx *Context, c Upgrade) (Nothing, error) {
-	if ctx.Actor.Kind != Operator {
+	isRestore := ctx.Actor.Kind == Node && !legacyOnlyOperatorsFinalize(c)
+	if ctx.Actor.Kind != Operator && !isRestore {
 		return Nothing{}, ErrNotPermitted
 	}
 	if c.Version <= ctx.Version {
@@ -225,11 +227,17 @@ func finalizeUpgrade(ctx *Context, c Upgrade) (Nothing, error) {
 	if err := ctx.activate(c.Version); err != nil || legacyFinalizesWithoutListeners(c) {
 		return Nothing{}, err
 	}
-	return Nothing{}, Finalized.Fire(ctx, before)
+	if isRestore { // The machine itself puts only the requests of operators on the record.
+		Record(ctx, AuditRecord{Actor: ctx.Actor, Command: FinalizeUpgrade.Name, Input: store.Encode(&c)})
+	}
+	if err := Finalized.Fire(ctx, before); err != nil {
+		return Nothing{}, err
+	}
+	return Nothing{}, switchChecksOn(ctx, before, isRestore)
 }
 
 // Finalized is fired once an upgrade has put version 4 or a later one in force, with the version before.
-// Its listeners bring old rows up to date, and refuse nothing.
+// Its listeners bring old rows up to date. They refuse nothing, and record no event of a ledger (see ChecksSwitchedOn).
 var Finalized = NewHook[uint32]("system.finalized")
 
 // EpochReason is the input of BeginEpoch.
@@ -261,7 +269,10 @@ func beginEpoch(ctx *Context, c EpochReason) (Nothing, error) {
 	if err := HistoryCut.Fire(ctx, Nothing{}); err != nil {
 		return Nothing{}, err
 	}
-	return Nothing{}, StateRestored.Fire(ctx, Nothing{})
+	if err := StateRestored.Fire(ctx, Nothing{}); err != nil {
+		return Nothing{}, err
+	}
+	return Nothing{}, fireDueChecks(ctx)
 }
 
 // HistoryCut is fired just before StateRestored, so that its listeners can mark where the restored history ends

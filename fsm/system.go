@@ -122,7 +122,7 @@ func WithSystem(modules []Module) []Module {
 		Tables: Tables{
 			Bound:   []store.Shape{audit},
 			Derived: []store.Shape{auditEnds},
-			Unbound: []store.Shape{clusters, terms, alarms, freezes, requests, requestIDs, outcomes, members, tokens, epochs, auditStarts, mentions, beginnings},
+			Unbound: []store.Shape{clusters, terms, alarms, freezes, requests, requestIDs, outcomes, members, tokens, epochs, auditStarts, mentions, beginnings, dueChecks},
 		},
 		Commands: []Handler{
 			Handle(Found, found), Handle(BeginTerm, beginTerm), Handle(Assert, assert),

@@ -104,10 +104,7 @@ func legacySendsRevivedPayouts(r store.Reader) bool { return settings.WasBelowLe
 // markRevivedLate runs when version 7 is put in force. It holds back the payouts that markRevived has passed over because
 // of legacySendsRevivedPayouts, if their restore is still open. Nobody can have confirmed them then, because DecideRevived
 // comes after ResumeExports.
-func markRevivedLate(ctx *fsm.Context, before uint32) error {
-	if before >= 7 || ctx.Version < 7 {
-		return nil
-	}
+func markRevivedLate(ctx *fsm.Context, _ fsm.Nothing) error {
 	var passedOver []Payment
 	for _, tenant := range BankTenants(ctx) {
 		restore := RestoreOf(ctx, tenant)

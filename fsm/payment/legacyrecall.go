@@ -1,30 +1,11 @@
 package payment
 
-import (
-	"slices"
-
-	"coffer/fsm"
-)
-
-// lateRecalls is the postponed item that makes openRecallsLate run.
-type lateRecalls struct{}
-
-// postponeLateRecalls has openRecallsLate run when version 7 is put in force, but after all other listeners of fsm.Finalized.
-// A webhook from before version 5 gets its position in the feed from one of them, and would miss the events of the recalls.
-func postponeLateRecalls(ctx *fsm.Context, before uint32) error {
-	if before < 7 && ctx.Version >= 7 {
-		ctx.Postpone(lateRecalls{})
-	}
-	return nil
-}
+import "coffer/fsm"
 
 // openRecallsLate withholds the money of the unmatched recalls that their imports have passed over because of
 // legacyTracksNoRecalls or legacyIgnoresUnmarkedRecalls. If the search for a credit needs an index that is still being
 // filled, the next import finds that credit.
-func openRecallsLate(ctx *fsm.Context, items []any) error {
-	if !slices.ContainsFunc(items, func(item any) bool { return item == lateRecalls{} }) {
-		return nil
-	}
+func openRecallsLate(ctx *fsm.Context, _ fsm.Nothing) error {
 	for _, tenant := range BankTenants(ctx) {
 		var debits []Line
 		for _, u := range AllUnmatched(ctx, tenant, true, nil) {

@@ -39,8 +39,8 @@ func Module() fsm.Module {
 		},
 		Listens: []fsm.Listener{identity.AccountDeleted.Listen(ownerDeleted), wallet.Closing.Listen(walletCloses),
 			wallet.Returning.Listen(returns), wallet.Returned.Listen(returned), screening.Changed.Listen(screened), fsm.StateRestored.Listen(markRevived),
-			fsm.Finalized.Listen(markRevivedLate), fsm.Finalized.Listen(postponeLateRecalls),
-			fsm.Finishing.Listen(recordTraces), fsm.Finishing.Listen(openRecallsLate)},
+			fsm.ChecksSwitchedOn.Listen(markRevivedLate), fsm.ChecksSwitchedOn.Listen(openRecallsLate),
+			fsm.Finishing.Listen(recordTraces)},
 		Invariants: []fsm.Invariant{
 			{Name: "what is on its way out is the sum of open payouts", Check: leavingAddsUp},
 			{Name: "each line of a statement is booked, waits or was dealt with", Check: linesAddUp},

@@ -26,8 +26,8 @@ func (m *Manager) RemoveFormer(ctx context.Context) error {
 	return nil
 }
 
-// FinalizeRestored puts the newest version in force in a restored or recovered cluster, whose only member is this node. It
-// acts for the operator who ran the restore. If there is an upgrade to finalize, it first calls before with the old state.
+// FinalizeRestored puts the newest version in force in a restored or recovered cluster, whose only member is this node.
+// If there is an upgrade to finalize, it first calls before with the old state.
 func (m *Manager) FinalizeRestored(ctx context.Context, before func(*store.View) error) error {
 	var isFinalized bool
 	var own fsm.Member
@@ -45,8 +45,7 @@ func (m *Manager) FinalizeRestored(ctx context.Context, before func(*store.View)
 	if err := m.announceProgram(ctx, own); err != nil {
 		return err
 	}
-	restorer := fsm.NewCaller(ctx, fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "restore"}})
-	_, err = fsm.FinalizeUpgrade.Submit(restorer, m.Proposer, fsm.Upgrade{Version: fsm.NewestVersion})
+	_, err = fsm.FinalizeUpgrade.Submit(fsm.AsNode(ctx, m.Dir.Identity.NodeID), m.Proposer, fsm.Upgrade{Version: fsm.NewestVersion})
 	if err != nil {
 		return fmt.Errorf("finalize the upgrade of the restored data: %w", err)
 	}

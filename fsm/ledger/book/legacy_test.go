@@ -85,3 +85,27 @@ func TestAPayoutThatWasReturnedByHandTakesItsLineFromVersion5On(t *testing.T) {
 	fsmtest.Must(s.Machine, book.BookLine, paying(credit, p))
 	s.has("ann", 1000, 300)
 }
+
+// Clients undo the events between the one before ledger.restored and that event, so finalizing may add none before it.
+func TestARestoreThatFinalizesRecordsItsOwnEventFirst(t *testing.T) {
+	s := boundShopAt(t, 4)
+	s.PayOut("rent", "ann", 1)
+	s.AsNode(func() { fsmtest.Must(s.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored"}) })
+	today := payment.DayOf(s.Clock)
+	s.ImportLine(payment.Line{Day: today, Amount: 60, Currency: "EUR", UETR: 7}, payment.Receipt{})
+	s.ImportLine(payment.Line{Day: today, Amount: -60, Currency: "EUR", UETR: 7, Reversal: true}, payment.Receipt{})
+	last := fsmtest.Must(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("ann", "bob", 1)}})
+	s.AsNode(func() {
+		fsmtest.Rejects(s.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 6}, fsm.ErrNotPermitted)
+		fsmtest.Must(s.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
+		fsmtest.Must(s.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 3, Reason: "restored"})
+	})
+	var types []book.EventType
+	s.Read(func(v *store.View) {
+		l, _ := book.Find(v, "shop")
+		for e := range eventsAfter(v, l, last.At) {
+			types = append(types, e.Type)
+		}
+	})
+	s.Equal(types, []book.EventType{book.LedgerRestored, book.PayoutUpdated, book.LineUpdated})
+}

@@ -15,10 +15,7 @@ func legacyHasNoDeadlines(ctx *fsm.Context) bool { return ctx.Version < 4 }
 // while screening held it, and the names in its record were not screened. So each unsigned withdrawal now follows its record,
 // and is screened again, because the state does not tell what its last check has covered. One whose record is rejected is
 // not rolled back here: it can no longer be signed, and expires.
-func governLate(ctx *fsm.Context, before uint32) error {
-	if before >= 7 || ctx.Version < 7 {
-		return nil
-	}
+func governLate(ctx *fsm.Context, _ fsm.Nothing) error {
 	var unsigned []custody.Withdrawal
 	for _, status := range [...]custody.Status{custody.AwaitingTravelRule, custody.AwaitingSignatures} {
 		for _, w := range custody.Withdrawals(ctx, custody.Filter{Status: status}, nil) {

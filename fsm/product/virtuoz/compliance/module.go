@@ -24,7 +24,7 @@ func Module() fsm.Module {
 			fsm.Handle(AddReport, addReport), fsm.Handle(ExportReport, exportReport), fsm.Handle(SaveTransfer, saveTransfer),
 		},
 		Listens: []fsm.Listener{kyc.Stepped.Listen(recordStep), custody.Travelling.Listen(travelling), regulatory.Freezing.Listen(freeze),
-			fsm.Finalized.Listen(governLate)},
+			fsm.ChecksSwitchedOn.Listen(governLate)},
 		Invariants: []fsm.Invariant{
 			{Name: "Travel Rule transfers are complete, with an event for each version", Check: transfersRecorded},
 		},
