@@ -66,7 +66,7 @@ func FinalizeUpgrade(ctx context.Context, dataDir string, wanted Finalization, o
 }
 
 // planFor returns the plan of the upgrade to a version. It refuses a version that the node cannot run. Only the newest version
-// switches checks on, so the plan for an earlier one is empty.
+// switches checks on, so the plan for an earlier one has only the obstacles for which the node refuses that version too.
 func (o *Operator) planFor(ctx context.Context, version int64) (admin.UpgradePlan, error) {
 	s, err := o.Status(ctx)
 	switch {
@@ -79,11 +79,17 @@ func (o *Operator) planFor(ctx context.Context, version int64) (admin.UpgradePla
 		// A sole node of the first release would log such a request, and stop at it.
 		newest := max(s.NewestMachineVersion, fsm.FirstVersion)
 		return admin.UpgradePlan{}, exit.Refused("%s (%s)", RunsRelease(s.NodeID, s.Version, newest), fsm.ErrMemberTooOld.Code)
-	case version < fsm.NewestVersion:
-		none := []admin.Notice{}
-		return admin.UpgradePlan{InForce: s.MachineVersion, Newest: s.NewestMachineVersion, Checks: []admin.SafetyCheck{}, Obstacles: none, Attention: none}, nil
 	}
-	return Get[admin.UpgradePlan](ctx, o, "/admin/v1/cluster/upgrade")
+	plan := admin.UpgradePlan{InForce: s.MachineVersion, Newest: s.NewestMachineVersion}
+	if s.NewestMachineVersion >= fsm.NewestVersion { // A node of the release before has no plan.
+		plan, err = Get[admin.UpgradePlan](ctx, o, "/admin/v1/cluster/upgrade")
+	}
+	if version < fsm.NewestVersion {
+		plan.Obstacles = append([]admin.Notice{}, admin.Finalize{Version: version}.Unaccepted(plan)...)
+		plan.Checks = []admin.SafetyCheck{}
+		plan.Attention = []admin.Notice{}
+	}
+	return plan, err
 }
 
 // printPlan prints the checks, and below them what the operator has to act on, so that it stays on the screen.
