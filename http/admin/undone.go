@@ -27,7 +27,7 @@ func (a *area) undoneLater(c *api.Call, changes []settings.Change) (warnings []s
 	return warnings
 }
 
-// withOwn adds this node's configuration to the recorded ones if it is missing, as it is until an upgrade is finalized.
+// withOwn adds this node's configuration to the recorded ones if it is missing, as it is on data that is not served.
 func withOwn(recorded []settings.Configuration, own settings.Configuration) []settings.Configuration {
 	if slices.ContainsFunc(recorded, func(c settings.Configuration) bool { return c.Node == own.Node }) {
 		return recorded

@@ -46,7 +46,8 @@ type Options struct {
 	// remembers idempotency keys, in microseconds.
 	StrictRequests func() bool
 	Retention      func(store.Reader) int64
-	// LegacyTakesNullAmounts reports whether a null that would take all the money passes without StrictRequests; nil for never.
+	// LegacyTakesNullAmounts reports whether a null that would take all the money passes without StrictRequests.
+	// If it is nil, such a null is refused.
 	LegacyTakesNullAmounts func() bool
 	// From encrypts where a user asks from; nil keeps it out of the log.
 	From func(ctx context.Context, user store.ID, address, program string) string

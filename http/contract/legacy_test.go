@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"compress/gzip"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
 	"os"
@@ -65,20 +64,27 @@ func TestFinalizingRefusesNullAmountsAndTellsReadersOfLostEvents(t *testing.T) {
 	must[any](t, b.client, "POST", "/accounts", b.key, `{"name":"bank","type":"asset","currency":"EUR"}`)
 	must[any](t, b.client, "POST", "/accounts", b.key, `{"name":"ann","type":"liability","currency":"EUR"}`)
 	must[any](t, b.client, "POST", "/transactions", b.key, `{"postings":[{"debit":"bank","credit":"ann","amount":1000}]}`)
-	captureNull := func(status int) {
+	captureNull := func(hold, idempotencyKey string, status int) {
 		t.Helper()
-		hold := must[struct{ ID string }](t, b.client, "POST", "/holds", b.key, `{"debit":"ann","credit":"bank","amount":100}`)
-		b.responds(b.key, fmt.Sprintf("POST /holds/%s/capture", hold.ID), `{"postings":null}`, status, "")
+		r, err := b.do("POST", "/holds/"+hold+"/capture", b.key, idempotencyKey, []byte(`{"postings":null}`))
+		if err != nil || r.status != status {
+			t.Errorf("the capture %s: got %d %s (%v), want %d", idempotencyKey, r.status, r.body, err, status)
+		}
 	}
+	hold := func() string {
+		return must[struct{ ID string }](t, b.client, "POST", "/holds", b.key, `{"debit":"ann","credit":"bank","amount":100}`).ID
+	}
+	first := hold()
 	rival := createLedger("rival")
 	must[any](t, b.client, "POST", "/accounts", rival, `{"name":"bank","type":"asset","currency":"EUR"}`)
 	unknown := must[struct{ Items []letter }](t, b.client, "GET", "/events", rival, "").Items[0].ID
 	submit(t, n, someNode, fsm.BeginEpoch, fsm.EpochReason{Epoch: 100, Reason: "restored"})
 
-	captureNull(http.StatusOK)
+	captureNull(first, "first", http.StatusOK)
 	b.responds(b.key, "GET /events?after="+unknown, "", http.StatusOK, `"items"`)
 	finalize(t, n)
-	captureNull(http.StatusBadRequest)
+	captureNull(hold(), "second", http.StatusBadRequest)
+	captureNull(first, "first", http.StatusOK) // A refusal of this retry would say that no money has moved.
 	b.responds(b.key, "GET /events?after="+unknown, "", http.StatusConflict, `"lastEventId"`)
 }
 

@@ -48,7 +48,8 @@ func (r *reporter) step(ctx context.Context) {
 		return
 	}
 	err := r.update(ctx)
-	if err != nil && !errors.Is(err, fsm.ErrNoVote) && ctx.Err() == nil {
+	mayNotRaise := errors.Is(err, fsm.ErrNoVote) || errors.Is(err, fsm.ErrNotFinalized) // The oldest data has no such alarm.
+	if err != nil && !mayNotRaise && ctx.Err() == nil {
 		r.config.Logger.Warn("an alarm is not changed", "kind", fsm.ArchiveUnreadable, "err", err)
 	}
 }
