@@ -127,3 +127,11 @@ func markRevivedLate(ctx *fsm.Context, _ fsm.Nothing) error {
 // legacyPaysUnclaimedAfterRestore reports whether PayUnclaimed paid out money that may have been paid in the history that a
 // restore has lost. Before version 7, that was so below guard level 5.
 func legacyPaysUnclaimedAfterRestore(r store.Reader) bool { return settings.WasBelowLevel(r, 5) }
+
+// LegacyWithdrawApproval makes an Approved payout of a ledger Requested again. Only an upgrade does that, for a payout that an
+// older version has approved by itself against today's rule.
+func (p *Payment) LegacyWithdrawApproval(ctx *fsm.Context) {
+	p.Status = Requested
+	p.ApprovedAt = 0
+	p.save(ctx)
+}

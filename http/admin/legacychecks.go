@@ -34,7 +34,7 @@ var legacyChecks = []legacyCheck{
 	{"", belowLevel(5), "Under dual control, it takes two operators to replace the address of a payee."},
 	{"", belowLevel(5), "coffer status exits with 1 for every problem, also for one that raises no alarm."},
 
-	{book.Platform, belowLevel(6), "A payout that overdraws a revenue or equity account needs an approval."},
+	{book.Platform, belowLevel(6), "A payout that overdraws a revenue or equity account needs an approval, also if it is queued already."},
 	{book.Platform, belowLevel(6), "The field upTo cannot reduce one side of a currency exchange while the other side is booked in full."},
 	{book.Platform, belowLevel(5), "An API key cannot unfreeze an account that staff have frozen."},
 	{book.Platform, belowLevel(5), "Listing the events after one that a restore has lost returns an error, so that the application notices the loss."},

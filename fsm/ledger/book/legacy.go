@@ -4,6 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -62,6 +63,27 @@ func legacyLendsToStoppedParties(r store.Reader) bool {
 // legacyApprovesUncoveredPayouts reports whether a payout that overdraws a revenue or equity account can pass without an
 // approval. Before version 7, that was so below guard level 6.
 func legacyApprovesUncoveredPayouts(r store.Reader) bool { return settings.WasBelowLevel(r, 6) }
+
+// reviewUncoveredLate runs when version 7 is put in force. A payout that the daily limit has approved because of
+// legacyApprovesUncoveredPayouts needs an approver now, unless it has been in a batch, or waits for a decision after a restore.
+func reviewUncoveredLate(ctx *fsm.Context, _ fsm.Nothing) error {
+	if settings.LegacyGuardLevel.Of(ctx) >= 6 {
+		return nil
+	}
+	var uncovered []payment.Payment
+	for _, tenant := range payment.BankTenants(ctx) {
+		for _, p := range payment.ByStatus(ctx, tenant, payment.Out, payment.Approved, nil) {
+			isApprovedByLimit := p.OfLedger() && p.ApprovedAt == p.CreatedAt
+			if isApprovedByLimit && p.Out.RefusedIn == 0 && !p.Out.Revived && Uncovered(ctx, &p) > 0 {
+				uncovered = append(uncovered, p)
+			}
+		}
+	}
+	for _, p := range uncovered {
+		p.LegacyWithdrawApproval(ctx)
+	}
+	return nil
+}
 
 // legacyBooksBeyondLine reports whether a key without the scope Write can move any amount when it books a line. Before
 // version 7, that was so with COFFER_STRICT_SCOPES off.

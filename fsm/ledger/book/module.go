@@ -56,6 +56,7 @@ func Module() fsm.Module {
 			ledger.HoldExpired.Listen(onHoldExpired), screening.Changed.Listen(onScreeningChanged), payment.ReferenceEntered.Listen(onReferenceEntered),
 			payment.Offered.Listen(onLineOffered), payment.LineTouched.Listen(onLineTouched), payment.Advanced.Listen(onPayoutAdvanced), payment.Concluded.Listen(onPaymentConcluded),
 			payment.Moved.Listen(onPayoutMoved), fsm.HistoryCut.Listen(onRestored), fsm.Finalized.Listen(noteUndescribedHistory),
+			fsm.ChecksSwitchedOn.Listen(reviewUncoveredLate),
 		},
 		Invariants: append([]fsm.Invariant{
 			{Name: "an account is stopped while one of its parties is not clear", Check: checkStoppedAccounts},

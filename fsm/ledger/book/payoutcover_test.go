@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
+	"coffer/store"
 )
 
 func (s *shop) statusOfPayout(name, debit string, amount ledger.Amount) payment.Status {
@@ -36,4 +37,21 @@ func TestBelowGuardLevel6AnOverdrawingPayoutIsApprovedWithinTheDailyLimit(t *tes
 	s.Equal(s.statusOfPayout("drawing", "owner", 10), payment.Approved)
 	s.FinalizeUpgrade()
 	s.Equal(s.statusOfPayout("another", "owner", 10), payment.Requested)
+}
+
+func TestFinalizingAsksForTheApprovalOfAnOverdrawingPayoutThatNobodyHasApproved(t *testing.T) {
+	s := boundShopOfVersion6(t, settings.LegacyGuardLevel.Name, "5")
+	drawing, covered := s.PayOut("drawing", "owner", 10), s.PayOut("rent", "ann", 10)
+	large := s.PayOut("above the daily limit", "owner", 1000)
+	bank.By(s.Bank, bank.Root, book.ApprovePayout, large)
+	s.FinalizeUpgrade()
+	var statuses []payment.Status
+	s.Read(func(v *store.View) {
+		for _, ordered := range []book.OfPayout{drawing, covered, large} {
+			p, _ := payment.LedgerPayout(v, ordered.ID)
+			statuses = append(statuses, p.Status)
+		}
+	})
+	s.Equal(statuses, []payment.Status{payment.Requested, payment.Approved, payment.Approved})
+	s.Equal(bank.By(s.Bank, bank.Root, book.ApprovePayout, drawing).State.Status, payment.Approved)
 }
