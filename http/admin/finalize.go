@@ -103,7 +103,7 @@ func upgradeFindings(v *store.View) []Finding {
 	const preview = " To see what changes, add --dry-run."
 	switch {
 	case store.VersionOf(v) < fsm.OldestServed:
-		return []Finding{{Name: UpgradeFinding, Text: "Nothing is served until the upgrade is finalized, which also switches on " + checks +
+		return []Finding{{Name: UpgradeFinding, Text: "This node serves nothing until the upgrade is finalized, which also switches on " + checks +
 			". Start this release on every node, and run coffer cluster finalize-upgrade." + preview}}
 	case waiting > 0:
 		return []Finding{{Name: UpgradeFinding, Text: "The upgrade is not finalized, which leaves " + checks +

@@ -150,7 +150,7 @@ func TestStatusIsNotWellWhileChecksWait(t *testing.T) {
 		"and there is a problem":   {version: 6, level: "5", others: backups, want: verdict{Upgrade: waits}},
 		"at the lowest level":      {version: 6, level: "4", others: backups, want: verdict{Tolerated: true, Upgrade: strings.Replace(waits, "12", "25", 1)}},
 		"at a removed node":        {version: 6, level: "5", others: []Finding{{Name: RemovedFinding}}},
-		"not served":               {version: 5, want: verdict{Upgrade: "Nothing is served until the upgrade is finalized, which also switches on 12 safety checks"}},
+		"not served":               {version: 5, want: verdict{Upgrade: "This node serves nothing until the upgrade is finalized, which also switches on 12 safety checks"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := bank.New(t, fsmtest.Options{Version: c.version})

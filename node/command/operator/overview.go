@@ -98,7 +98,7 @@ func verdict(o *admin.Overview) string {
 	case o.Well:
 		return "All is well."
 	case awaitsUpgrade && o.Node.MachineVersion < fsm.OldestServed:
-		return "Nothing is served until the upgrade is finalized."
+		return "This node serves nothing until the upgrade is finalized."
 	case o.Serves() && awaitsUpgrade && len(o.Findings) == 1:
 		return "The cluster serves, but some safety checks are off until the upgrade is finalized."
 	case o.Serves():

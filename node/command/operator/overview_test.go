@@ -15,7 +15,7 @@ import (
 
 func TestTheVerdictSaysWhatWaitsForAnUpgrade(t *testing.T) {
 	for version, want := range map[uint32]string{
-		5: "Nothing is served until the upgrade is finalized.",
+		5: "This node serves nothing until the upgrade is finalized.",
 		6: "The cluster serves, but some safety checks are off until the upgrade is finalized.",
 	} {
 		overview := admin.Overview{
