@@ -68,7 +68,7 @@ func TestTheGuardLevelAndTheSwitchesAreUnknownToday(t *testing.T) {
 		changes[s.Name] = unsafe
 	}
 	for name, text := range changes {
-		fsmtest.Rejects(m, settings.UpdateSettings, updateOf(name, text), settings.ErrUnknown)
+		_ = fsmtest.Rejects(m, settings.UpdateSettings, updateOf(name, text), settings.ErrUnknown)
 		if _, known := settings.Find(name); known {
 			t.Errorf("%s is listed", name)
 		}

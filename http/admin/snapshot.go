@@ -14,5 +14,5 @@ func (a *area) snapshotRoute() api.Route {
 
 func (a *area) snapshot(c *api.Call, in api.ExportQuery) (api.Archive, error) {
 	a.note(c, "export", "snapshot of the ledger", nil)
-	return api.Archive{Export: a.Export, Options: api.ExportOptions{Witnesses: in.Witnesses}}, nil
+	return api.Archive{Export: a.Export, Options: api.ExportOptions(in)}, nil
 }

@@ -96,7 +96,7 @@ func TestARestoreThatFinalizesRecordsItsOwnEventFirst(t *testing.T) {
 	s.ImportLine(payment.Line{Day: today, Amount: -60, Currency: "EUR", UETR: 7, Reversal: true}, payment.Receipt{})
 	last := fsmtest.Must(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("ann", "bob", 1)}})
 	s.AsNode(func() {
-		fsmtest.Rejects(s.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 6}, fsm.ErrNotPermitted)
+		_ = fsmtest.Rejects(s.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 6}, fsm.ErrNotPermitted)
 		fsmtest.Must(s.Machine, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
 		fsmtest.Must(s.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 3, Reason: "restored"})
 	})

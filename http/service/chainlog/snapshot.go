@@ -13,7 +13,7 @@ import (
 func SnapshotRoute(export api.Exporter, credential api.Auth) api.Route {
 	snapshot := func(c *api.Call, in api.ExportQuery) (api.Archive, error) {
 		err := c.Read(func(*store.View) error { return nil }) // This checks session and role in the newest state.
-		return api.Archive{Export: export, Options: api.ExportOptions{Witnesses: in.Witnesses}}, err
+		return api.Archive{Export: export, Options: api.ExportOptions(in)}, err
 	}
 	return api.Get("/snapshot", snapshot, api.Spec{
 		Summary:     "The whole ledger as files",
