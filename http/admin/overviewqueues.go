@@ -29,7 +29,7 @@ type Queue struct {
 // own queue, such as identity checks.
 func queuesIn(r store.Reader) []Queue {
 	var requests, payouts int
-	var lines, ledgerPayouts, files pending
+	var lines, ledgerPayouts, restored, files pending
 	platforms := slices.Concat(identity.StaffTenants, []string{identity.Qash, identity.VaultsPay})
 	for _, tenant := range slices.Concat(platforms, payment.BoundTenants(r)) {
 		requests += countUpTo(approval.In(r, tenant, approval.Waiting, nil), MaxCounted-requests)
@@ -41,6 +41,9 @@ func queuesIn(r store.Reader) []Queue {
 			ledgerPayouts.add(tenant, countUpTo(requested, ledgerPayouts.room()))
 		}
 	}
+	for _, tenant := range payment.BankTenants(r) {
+		restored.add(tenant, countUpTo(payment.RevivedPayouts(r, tenant), restored.room()))
+	}
 	for _, l := range link.All(r) {
 		files.add(l.Config.Tenant, len(link.Waiting(r, l.Config.Tenant)))
 	}
@@ -49,6 +52,7 @@ func queuesIn(r store.Reader) []Queue {
 		{"requests for a second member of staff", requests, "the console"},
 		{"payouts to approve", payouts, "the console"},
 		{"payouts of ledgers to approve", ledgerPayouts.count, "the console, or " + ledgerPayouts.commands("coffer payment waiting")},
+		{"payouts from a restored backup", restored.count, restored.commands("coffer payment waiting")},
 		{"statement lines", lines.count, lines.commands("coffer payment waiting")},
 		{"bank files", files.count, files.commands("coffer payment link status")},
 		{"screening cases", countUpTo(screening.Cases(r, screening.Open, nil), MaxCounted), "coffer screening case list"},
