@@ -46,7 +46,7 @@ func initAs(f InitFlags, nodeID string) (datadir.Identity, error) {
 		return datadir.Identity{}, err
 	}
 	if datadir.IsRehearsal(d.Identity.ClusterID) {
-		return d.Identity, errors.Join(exit.Refused("%s holds a test restore, which cannot be part of a cluster; for a real cluster, restore the backup without --rehearsal", f.DataDir), d.Close())
+		return d.Identity, errors.Join(exit.Refused("%s holds a test restore, which cannot be part of a cluster; for a real cluster, restore the original backup with --take-over", f.DataDir), d.Close())
 	}
 	if nodeID != "" && !d.Identity.Started {
 		d.Identity.NodeID = nodeID

@@ -144,21 +144,25 @@ type backupRestoreCommand struct {
 	verifiable
 	DataDir     string  `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory to create."`
 	Rehearsal   bool    `help:"Make a test restore, which can never become a live node. Its node accepts payments, but contacts no outside service except single sign-on, and writes to no offsite store, backup directory or archive."`
-	TakeOver    bool    `name:"take-over" help:"With a URL: fail over to this site. The restored node goes live, and the old site is permanently locked out of the offsite store."`
+	TakeOver    bool    `name:"take-over" help:"Go live in place of the old cluster: the restored node sends webhooks, mails and payouts. With a URL, the old site is permanently locked out of the offsite store."`
 	Until       *string `placeholder:"POINT" help:"With a URL: restore up to this log entry, such as 1:812, or up to this time (RFC 3339). Default: the latest entry."`
-	NoOrigin    bool    `name:"no-origin" help:"With --take-over and a configuration bundle: do not resume signing checkpoints automatically. You then run coffer audit begin-origin yourself, and can give it a later checkpoint that an auditor holds."`
+	NoOrigin    bool    `name:"no-origin" help:"With a URL, --take-over and a configuration bundle: do not resume signing checkpoints automatically. You then run coffer audit begin-origin yourself, and can give it a later checkpoint that an auditor holds."`
 	SameCluster bool    `name:"same-cluster" help:"Keep the identity of the backup's cluster. None of its old nodes may ever start again."`
 	Epoch       uint32  `help:"With --same-cluster: the new epoch (the cluster's generation number), which must be higher than that of every old node."`
 	Advertise   string  `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, for a node that will have peers."`
-	DiskReserve int64   `name:"disk-reserve" env:"COFFER_DISK_RESERVE" type:"size" default:"64MiB" help:"With --take-over: the disk space that the new node keeps in reserve. The failover happens only if five times as much is free."`
+	DiskReserve int64   `name:"disk-reserve" env:"COFFER_DISK_RESERVE" type:"size" default:"64MiB" help:"With a URL and --take-over: the disk space that the new node keeps in reserve. The failover happens only if five times as much is free."`
 }
 
 func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
+	if b.Rehearsal == b.TakeOver {
+		return exit.Usage{Err: errors.New("a restore needs exactly one of --rehearsal (a test, whose node contacts no outside service) " +
+			"and --take-over (the node goes live in place of the old cluster, which must never run again)")}
+	}
 	if place.IsURL(b.File) {
 		return b.restoreOffsite(ctx, from)
 	}
-	if b.TakeOver || b.Until != nil {
-		return exit.Usage{Err: errors.New("--take-over and --until are for the URL of an offsite store, and not for a backup file")}
+	if b.Until != nil {
+		return exit.Usage{Err: errors.New("--until is for the URL of an offsite store, and not for a backup file")}
 	}
 	secrets, salt, err := b.read()
 	if err != nil {

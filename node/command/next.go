@@ -66,7 +66,7 @@ func (b *backupRestoreCommand) whomItCalls() string {
 		return "This is a test restore and can never go live: the node contacts no outside service except single sign-on."
 	}
 	return "This is a live node: once started it will send webhooks, mails and alerts, and contact\n" +
-		"Stripe, blockchains and witnesses. For a test, restore into another directory with --rehearsal."
+		"Stripe, blockchains and witnesses."
 }
 
 // stepsAfterRehearsal returns the steps that start a node restored with --rehearsal. The node gets its own signing

@@ -286,8 +286,6 @@ func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources
 
 func (b *backupRestoreCommand) checkOffsiteFlags() (offsite.Point, error) {
 	switch {
-	case b.Rehearsal == b.TakeOver:
-		return offsite.Point{}, errors.New("a restore from an offsite store needs exactly one of --rehearsal (a test restore, which only reads the store) and --take-over (a site failover, which locks the old site out permanently)")
 	case b.SameCluster || b.Epoch > 0:
 		return offsite.Point{}, errors.New("--same-cluster and --epoch are for a backup file: leave them out when you restore from an offsite store")
 	case b.Until == nil:

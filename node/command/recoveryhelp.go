@@ -51,7 +51,7 @@ The first check that fails decides the exit code:
 
 // Help says what to do when a restore fails, and how to restore without a recovery folder.
 func (backupRestoreCommand) Help() string {
-	return `The restored node gets a new name, and is live unless you give --rehearsal. Follow docs/operate/disaster-recovery.md.
+	return `Give --rehearsal for a test, or --take-over to go live as docs/operate/disaster-recovery.md describes. The restored node gets a new name.
 The node begins a new cluster, unless you give --same-cluster. The data directory must be empty at first, and needs room for a whole state.db,
 however small the backup is. If root runs the command, the new files go to the directory's owner.
 In the JSON report, sha256 leaves out the file's last frame, so it differs from the checksum of the whole file.

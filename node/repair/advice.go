@@ -23,7 +23,7 @@ func (r *repair) advice() error {
 	add(hasLog && r.hasLogSinceRestore(), "the backup that this node was restored from also works for coffer repair --from")
 	add(len(r.voters) > 0, "if most voting nodes are damaged but one is intact, run coffer recover on the intact node to continue with its data")
 	add(r.Dir.Has(datadir.StateFile), "coffer backup salvage FILE --data-dir %s makes a backup of state.db if that file is intact, and otherwise copies what is still readable", dir)
-	const restore = "coffer backup restore BACKUP --data-dir NEW_DIR creates a new node, but loses every log entry written after the backup"
+	const restore = "coffer backup restore BACKUP --take-over --data-dir NEW_DIR creates a new node, but loses every log entry written after the backup"
 	add(hasLog, restore+", up to entry %d", r.log.Last)
 	add(!hasLog, restore)
 	return visible.ErrorOfLines(ways...)

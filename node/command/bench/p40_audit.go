@@ -26,7 +26,7 @@ var wholeAudit = benchmark{id: "P40", verb: "ledger", empty: true, served: true,
 		arguments []string
 	}{
 		{"verify", []string{"verify", "--data-dir", b.nodes[0].dir}},
-		{"restore", []string{"backup", "restore", b.file("backup"), "--data-dir", b.file("restored")}},
+		{"restore", []string{"backup", "restore", b.file("backup"), "--take-over", "--data-dir", b.file("restored")}},
 		{"verify snapshot", []string{"verify", "snapshot", "--policy", b.file("policy"), b.file("snapshot")}},
 	} {
 		costs, err := b.costsOfCommand(ctx, command.what, command.arguments)

@@ -174,7 +174,7 @@ func TestARestoredBackupHasEverything(t *testing.T) {
 	eachWithData(t, func(t *testing.T, folder string) {
 		dir := filepath.Join(shortDir(t), "restored")
 		p := programFor(t, folder)
-		p.run("backup", "restore", unpackBackup(t, folder), "--data-dir", dir)
+		p.run("backup", "restore", unpackBackup(t, folder), "--data-dir", dir, "--take-over")
 		p.serveRestoredAndCompare(folder, dir)
 	})
 }

@@ -64,7 +64,7 @@ func (n *boundNode) restoreFrom(backup string, serveFlags ...string) (said strin
 	n.stop()
 	n.dir = filepath.Join(shortDir(n.t), "restored")
 	n.program = boundProgram(n.t, n.folder, n.dir)
-	report, said := n.program.tell("backup", "restore", backup)
+	report, said := n.program.tell("backup", "restore", backup, "--take-over")
 	if version := member(n.t, report, "version"); version != strconv.Itoa(int(versionOf(n.t, n.folder))) {
 		n.t.Fatalf("the backup has version %s", version)
 	}

@@ -94,7 +94,7 @@ func (c *Cluster) restored(l *Load, path string, r offline.BackupReport) {
 func (c *Cluster) restoreInto(dir, path string) *Node {
 	c.t.Helper()
 	n := &Node{ID: "restored", Dir: filepath.Join(c.dir, dir), HTTP: c.address(249), t: c.t, env: c.env}
-	mustRun(c.t, "backup", "restore", "--data-dir", n.Dir, path)
+	mustRun(c.t, "backup", "restore", "--take-over", "--data-dir", n.Dir, path)
 	check(c.t, os.MkdirAll(n.File("secrets"), 0o700))
 	for _, name := range []string{"chain.salt", "jwt.key", "data.key"} { // what an operator has kept apart
 		copyFile(c.t, filepath.Join(c.Nodes[0].File("secrets"), name), filepath.Join(n.File("secrets"), name))

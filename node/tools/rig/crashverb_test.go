@@ -66,7 +66,7 @@ var verbs = []verb{
 			b.same(t)
 			mustRun(t, "verify", "--data-dir", b.dir)
 		}},
-	{name: "backup restore", arguments: func(b *verbBench) []string { return []string{"backup", "restore", "--data-dir", b.dir, b.backup} },
+	{name: "backup restore", arguments: func(b *verbBench) []string { return []string{"backup", "restore", "--take-over", "--data-dir", b.dir, b.backup} },
 		after: func(t *testing.T, b *verbBench) {
 			b.restoreAgain(t)
 			mustRun(t, "check", "--data-dir", b.dir)
@@ -318,7 +318,7 @@ func (b *verbBench) restoreAgain(t *testing.T) {
 			t.Errorf("a start: exit code %d\n%s", code, out)
 		}
 	}
-	mustRun(t, "backup", "restore", "--data-dir", b.dir, b.backup)
+	mustRun(t, "backup", "restore", "--take-over", "--data-dir", b.dir, b.backup)
 }
 
 // same checks that a directory holds what it held before.

@@ -65,7 +65,7 @@ func restoreBackup(b *business, round int) {
 
 	n.Kill()
 	check(b, os.RemoveAll(n.Dir))
-	mustRun(b, "backup", "restore", "--data-dir", n.Dir, path)
+	mustRun(b, "backup", "restore", "--take-over", "--data-dir", n.Dir, path)
 	n.Port, n.known = "", ""
 	n.Start()
 	repeated := resultOf[chainTransaction](b.T, b.withdraw(forgotten.To, "3", ""))

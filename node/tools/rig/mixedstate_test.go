@@ -96,7 +96,11 @@ func (m *mixed) restore(source *Node, by release) {
 	report := reportOf(m.t, mustRunProgram(m.t, by.program, "backup", "verify", path))
 	n := &Node{ID: "restored", Dir: filepath.Join(m.dir, "r"), HTTP: m.address(249), t: m.t, verb: "serve", env: m.env, program: by.program}
 	defer n.Kill()
-	mustRunProgram(m.t, by.program, "backup", "restore", "--data-dir", n.Dir, path)
+	restore := []string{"backup", "restore", "--data-dir", n.Dir, path}
+	if by == m.current { // Release 0.6 refuses this flag for a file.
+		restore = append(restore, "--take-over")
+	}
+	mustRunProgram(m.t, by.program, restore...)
 	m.verifyWithBoth(n)
 	n.Start()
 	if status := statusOf(m.t, n); status.MachineVersion != status.NewestMachineVersion {

@@ -158,7 +158,7 @@ func TestT28ASoundStateIsSalvagedWithoutItsLogAndRepairsTheRestoredNode(t *testi
 	check(t, os.Remove(s.File(datadir.LogFile)))
 	backup := filepath.Join(t.TempDir(), "backup")
 	s.command("backup", "salvage", backup)
-	s.restore(backup)
+	s.restore(backup, "--take-over")
 	pay(s.load)
 	s.stopDamaged()
 	s.expectEnd(exit.ExitRefused, "that this node was restored from")
@@ -179,7 +179,7 @@ func TestT28ADamagedStateIsSalvagedOnlyForARehearsal(t *testing.T) {
 	}
 	expect(offline.VerifyDamaged, "ledgerchain.entries", "backup", "salvage", backup, "--data-dir", s.Dir)
 	expect(offline.VerifyDamaged, "salvaged copy", "backup", "verify", backup)
-	expect(exit.ExitRefused, "only as a test restore, with --rehearsal", "backup", "restore", backup, "--data-dir", t.TempDir())
+	expect(exit.ExitRefused, "only as a test restore, with --rehearsal", "backup", "restore", backup, "--take-over", "--data-dir", t.TempDir())
 	s.restore(backup, "--rehearsal")
 	expect(exit.ExitFailed, "salvaged copy", "status", "--data-dir", s.Dir)
 	if !s.load.read(t.Context(), randomOf(s.load.Seed), s.Node, s.load.client) {
