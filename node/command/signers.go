@@ -42,8 +42,8 @@ type beginOriginCommand struct {
 func (*beginOriginCommand) Help() string {
 	return `A restored node cannot know what was signed after its backup. It takes payments, but signs nothing until it has the
 signing keys and a new origin. Begin the origin before customers come back. The first origin is the cluster name, and
-this command appends the epoch to it: /e2, /e3 and so on. An entry of the kind epoch records the restored state's last
-checkpoint. Coffer takes the file of --last on trust.
+this command appends the epoch and a random tag, as in /e2-3f9a1c07b2de, so that no two restores share an origin.
+An entry of the kind epoch records the restored state's last checkpoint. Coffer takes the file of --last on trust.
 
 After a site failover with the recovery folder, the node begins the origin by itself. It leaves that to an operator under
 dual control, with witnesses, with other signing keys, and after --until or --no-origin. The alarm not_signing then says

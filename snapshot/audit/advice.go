@@ -3,7 +3,6 @@ package audit
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -104,10 +103,3 @@ func namesOfSigners(unknown []note.Signature) string {
 	}
 	return strings.Join(names, ", ")
 }
-
-// ledgerIDOf is an origin without its epoch.
-func ledgerIDOf(origin string) string {
-	return epochSuffix.ReplaceAllString(origin, "")
-}
-
-var epochSuffix = regexp.MustCompile(`/e[0-9]+$`)

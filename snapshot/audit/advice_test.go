@@ -29,6 +29,7 @@ func TestAnOldPolicyIsNamedAsACauseAndTheFileStaysRefused(t *testing.T) {
 	for _, c := range []struct{ name, origin, policy, advice string }{
 		{"after a restore", ledgerID + "/e3", logLine(ledgerID) + "quorum none\n", afterRestore},
 		{"after a second restore", ledgerID + "/e3", logLine(ledgerID+"/e2") + "quorum none\n", afterRestore},
+		{"after a second restore of one backup", ledgerID + "/e2-000000000000", logLine(taggedOrigin) + "quorum none\n", "Your policy has no key for the origin " + ledgerID + "/e2-000000000000."},
 		{"after a restore that a witness follows", ledgerID + "/e3", policyText, afterRestore},
 		{"after a rotation", ledgerID, rotated, "Your policy has another key for " + ledgerID + ". After a key rotation, older files, including your pin file from the last audit, need the old key"},
 		{"a stranger's signature has no honest cause", "stranger.example", policyText, ""},

@@ -27,7 +27,7 @@ var (
 	salt       = must(ledgerchain.NewSalt([]byte(saltSecret)))
 	otherSalt  = must(ledgerchain.NewSalt([]byte("another " + saltSecret)))
 	sealKey    = [32]byte{7}
-	logLines   = logLine(ledgerID) + logLine(ledgerID+"/e2") + logLine(ledgerID+"/snapshot") + logLine("other")
+	logLines   = logLine(ledgerID) + logLine(ledgerID+"/e2") + logLine(taggedOrigin) + logLine(ledgerID+"/snapshot") + logLine("other")
 	policyText = logLines + witnessLine("w1") + "quorum w1\n"
 	policy     = must(ParsePolicy([]byte(policyText)))
 )

@@ -3,9 +3,7 @@ package audit
 import (
 	"encoding/base64"
 	"errors"
-	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"golang.org/x/mod/sumdb/note"
@@ -107,10 +105,4 @@ func (p *Policy) cosigners(opened *note.Note) (names []string, met bool) {
 		}
 	}
 	return names, votes[p.quorum] == 1
-}
-
-// isOriginOf knows the origins of a ledger: its id, then id/e2, id/e3 and so on.
-func isOriginOf(ledgerID, origin string) bool {
-	epoch, _ := strconv.Atoi(strings.TrimPrefix(origin, ledgerID+"/e"))
-	return origin == ledgerID || epoch >= 2 && origin == fmt.Sprintf("%s/e%d", ledgerID, epoch)
 }

@@ -157,5 +157,5 @@ on far backup restore "file://$WORK/store" --take-over >out 2>&1 || fail 'the ta
 start far
 await on far status
 api 10.0.0.9 accounts/ann | grep -q '"balance":2500' || fail 'the posting'
-api 10.0.0.9 'checkpoint?wait=true' | grep -q '^bank.example/main/e2$' || fail 'the checkpoint'
+api 10.0.0.9 'checkpoint?wait=true' | grep -q '^bank.example/main/e2-[0-9a-f]*$' || fail 'the checkpoint'
 echo '== all holds'

@@ -1,6 +1,7 @@
 package checkpoint
 
 import (
+	"fmt"
 	"strings"
 
 	"coffer/fsm"
@@ -21,7 +22,7 @@ type Beginning struct {
 	Last string `cbor:"2,keyasint,omitempty"`
 }
 
-// BeginOrigin lets a restored or recovered ledger sign again, under the origin of its epoch.
+// BeginOrigin lets a restored or recovered ledger sign again, under an origin that no other restore has.
 // It writes the entry that names the last known checkpoint.
 var BeginOrigin = fsm.Command[Beginning, Signer]{
 	Name: "checkpoint.begin_origin/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrSameEpoch, ErrBadNote},
@@ -43,10 +44,21 @@ func beginOrigin(ctx *fsm.Context, c Beginning) (Signer, error) {
 	if err := BeginOrigin.Agreed(ctx, c); err != nil {
 		return Signer{}, err
 	}
+	if !legacyOriginHasNoTag(ctx) {
+		next.Tag = next.fitTag(fmt.Sprintf("%012x", ctx.Draw(1<<48)))
+	}
 	if _, err := ledger.AppendEpoch(ctx, next.Origin(), last); err != nil {
 		return Signer{}, err
 	}
 	return putInForce(ctx, next), nil
+}
+
+// fitTag cuts a tag so that the origin stays a valid name. Only a ledger id of over 180 bytes leaves too little room.
+func (s Signer) fitTag(tag string) string {
+	for tag != "" && ledgerchain.CheckLedgerID(s.untaggedOrigin()+"-"+tag) != nil {
+		tag = tag[:len(tag)-1]
+	}
+	return tag
 }
 
 // lastKnown is the given checkpoint, which must be of this ledger and no older than the

@@ -23,6 +23,9 @@ type Signer struct {
 	Keys     Keys       `cbor:"4,keyasint"`
 	From     uint64     `cbor:"5,keyasint,omitempty"` // the smallest size that it signs
 	Since    store.Time `cbor:"6,keyasint"`
+
+	// Tag is the random end of the origin. It tells apart two restores that have got the same epoch.
+	Tag string `cbor:"7,keyasint,omitempty" since:"7"`
 }
 
 const firstEpoch = 1
@@ -31,6 +34,13 @@ var signers = store.NewTable("checkpoint.signers", func(s *Signer) store.Uint64 
 
 // Origin is the first line of its checkpoints.
 func (s Signer) Origin() string {
+	if s.Tag == "" {
+		return s.untaggedOrigin()
+	}
+	return s.untaggedOrigin() + "-" + s.Tag
+}
+
+func (s Signer) untaggedOrigin() string {
 	if s.Epoch == firstEpoch {
 		return s.LedgerID
 	}
@@ -86,10 +96,11 @@ func SignerFor(r store.Reader, keys Keys) (Signer, error) {
 	return s, nil
 }
 
+// nextSigner has the tag of the signer in force, which only beginOrigin replaces.
 func nextSigner(r store.Reader, keys Keys) Signer {
 	last, _ := InForce(r)
 	cluster, _ := fsm.ClusterOf(r)
-	return Signer{Number: last.Number + 1, LedgerID: cluster.LedgerID, Epoch: epochOf(r), Keys: keys}
+	return Signer{Number: last.Number + 1, LedgerID: cluster.LedgerID, Epoch: epochOf(r), Keys: keys, Tag: last.Tag}
 }
 
 func epochOf(r store.Reader) uint32 {
@@ -116,10 +127,11 @@ func (s Signer) open(note []byte) (Signed, error) {
 
 func signatureLine(name, value string) string { return "— " + name + " " + value + "\n" }
 
-// Show is what a second person sees of it.
+// Show is what a second person sees of it. It leaves out the tag, which is drawn anew when a request is approved and
+// would make the request stale.
 func (s *Signer) Show() fsm.Object {
 	return fsm.Object{Kind: "signer", ID: fmt.Sprint(s.Number), Fields: []fsm.Field{
-		{Name: "origin", Value: s.Origin()},
+		{Name: "origin", Value: s.untaggedOrigin()},
 		{Name: "key for checkpoints", Value: hex.EncodeToString(s.Keys.Log[:])},
 		{Name: "key for snapshots", Value: hex.EncodeToString(s.Keys.Snapshot[:])},
 	}}

@@ -1,0 +1,21 @@
+package audit
+
+import (
+	"regexp"
+	"strings"
+)
+
+// epochSuffix is what a restore or a recovery appends to the ledger id: the epoch, which is at least 2, and a random tag.
+// Origins that began before release 0.7 have no tag.
+var epochSuffix = regexp.MustCompile(`/e(?:[2-9]|[1-9][0-9]+)(?:-[0-9a-f]{1,12})?$`)
+
+// isOriginOf knows the origins of a ledger: its id, and after a restore one such as id/e2-3f9a1c07b2de.
+func isOriginOf(ledgerID, origin string) bool {
+	suffix, hasID := strings.CutPrefix(origin, ledgerID)
+	return hasID && epochSuffix.FindString(suffix) == suffix
+}
+
+// ledgerIDOf is an origin without its epoch and tag.
+func ledgerIDOf(origin string) string {
+	return epochSuffix.ReplaceAllString(origin, "")
+}
