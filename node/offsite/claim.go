@@ -10,6 +10,7 @@ import (
 
 	"coffer/http/api/secret"
 	"coffer/node/offsite/place"
+	"coffer/snapshot"
 	"coffer/store"
 )
 
@@ -60,10 +61,36 @@ func (s *Store) CheckClaim(ctx context.Context, epoch uint32, clusterID string) 
 		return fmt.Errorf("nothing has been written to the offsite store %s yet", s.Location)
 	}
 	held, err := s.readClaim(ctx, epoch)
-	if err == nil && held.ClusterID != clusterID {
+	if err == nil && held.ClusterID == clusterID {
+		return nil
+	}
+	if foreign := s.CheckOwner(ctx, epoch, clusterID); errors.Is(foreign, ErrForeign) {
+		return foreign
+	}
+	if err == nil {
 		return fmt.Errorf("%s: %w", s.Location, ErrForeign)
 	}
 	return err
+}
+
+// CheckOwner returns ErrForeign if only other clusters have claimed epochs of the store. The epoch is the cluster's present one.
+func (s *Store) CheckOwner(ctx context.Context, epoch uint32, clusterID string) error {
+	newest, newestOwn, err := s.newestClaims(ctx, clusterID)
+	if err == nil && newest > 0 && newestOwn == 0 {
+		return s.foreign(epoch)
+	}
+	return err
+}
+
+// foreign refuses a cluster that has never claimed an epoch of the store, although its data key opens the store. If it is
+// past its first epoch, it was restored from a backup file of the cluster that has.
+func (s *Store) foreign(epoch uint32) error {
+	if epoch > snapshot.FirstEpoch {
+		return refused(ErrForeign, "the offsite store %s belongs to the old cluster, and a restore from a backup file has begun a new cluster. "+
+			"Prepare a new store with coffer backup init URL, and set COFFER_OFFSITE to it", s.Location)
+	}
+	return refused(ErrForeign, "the offsite store %s belongs to another cluster. If this node should be part of that cluster, stop the node, because its data directory is the wrong one "+
+		"or is not mounted. If this is a separate installation, give it a new offsite store", s.Location)
 }
 
 // errClaimDenied says that a claim is not stored, and will not appear later either.
@@ -197,17 +224,15 @@ func (s *Store) own(ctx context.Context, epoch uint32, own Claim) error {
 	if err != nil {
 		return err
 	}
-	foreign := refused(ErrForeign, "the offsite store %s belongs to another cluster. If this node should be part of that cluster, stop the node, because its data directory is the wrong one "+
-		"or is not mounted. If this is a separate installation, or was restored from a backup file, give it a new offsite store", s.Location)
 	switch {
 	case newest > 0 && newestOwn == 0:
-		return foreign
+		return s.foreign(epoch)
 	case newest != newestOwn || newest > epoch:
 		return &SupersededError{Epoch: newest}
 	}
 	won, err := s.claim(ctx, epoch, own)
 	if err == nil && !won {
-		return foreign
+		return refused(ErrForeign, "the offsite store %s belongs to another cluster, which has just claimed it", s.Location)
 	}
 	return err
 }

@@ -21,6 +21,9 @@ func (s *Site) Look(ctx context.Context) (Status, error) {
 	if err != nil {
 		return status, err
 	}
+	if err := opened.CheckOwner(ctx, s.epoch(), s.config.ClusterID); errors.Is(err, offsite.ErrForeign) {
+		return status, err // The tests of its base backups say nothing about this cluster.
+	}
 	if !status.Leads {
 		status.Lag, err = s.lagOf(ctx, opened)
 	}
