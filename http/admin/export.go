@@ -15,7 +15,10 @@ import (
 	"coffer/store"
 )
 
-var errForgotten = fsm.Reject(fsm.Conflict, "batch_forgotten")
+var (
+	errForgotten   = fsm.Reject(fsm.Conflict, "batch_forgotten")
+	errTestRestore = fsm.Reject(fsm.Conflict, "test_restore")
+)
 
 var exportCodes = api.Codes{
 	payment.ErrPaused.Code:       {Message: "Payout exports are paused, because the bank may have received payouts that a restore or a recovery has lost."},
@@ -25,6 +28,7 @@ var exportCodes = api.Codes{
 	payment.ErrMayBeDebited.Code: {Message: "The payout was not failed, because its money may have left."},
 	payment.ErrNotRequeued.Code:  {Message: "The batch was not requeued:"},
 	payment.ErrRequeued.Code:     {Message: "This batch cannot be written again, because its payouts were requeued and leave in another batch. To make a new batch, export without --batch."},
+	errTestRestore.Code:          {Message: "This node is a test restore, so it writes no payout file, which a bank would pay. For a file without payouts, run coffer payment export --trial --format pain.001."},
 	errSent.Code:                 {Status: http.StatusUnprocessableEntity, Message: "Payout exports were not resumed:"},
 }
 
@@ -32,10 +36,10 @@ func (a *area) exportRoutes() []api.Route {
 	auth, holder := api.Require(operator), holderRejections
 	return append(a.achRoutes(),
 		api.Post("/payouts/export", a.exportPayouts, api.Spec{
-			Summary: "Put approved payouts into a new batch for the bank", Auth: auth, Rejections: payment.ExportPayouts.Rejects.And(holder...).And(errFormat, errLinkNotReady, errUnknownBatch),
+			Summary: "Put approved payouts into a new batch for the bank", Auth: auth, Rejections: payment.ExportPayouts.Rejects.And(holder...).And(errFormat, errLinkNotReady, errUnknownBatch, errTestRestore),
 		}),
 		api.Get("/payouts/batch", a.payoutBatch, api.Spec{
-			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten, link.ErrBatchState, payment.ErrRequeued),
+			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten, link.ErrBatchState, payment.ErrRequeued, errTestRestore),
 		}),
 		api.Post("/payouts/requeue", a.requeueBatch, api.Spec{
 			Summary: "Return the payouts of a file that the bank has refused to the queue", Auth: auth,
@@ -88,6 +92,9 @@ type exportRequest struct {
 // exportPayouts tries the file first, because a batch cannot be taken back. Should
 // something change in between, CSV can still say it.
 func (a *area) exportPayouts(c *api.Call, in exportRequest) (out Batch, err error) {
+	if a.Status().Rehearsal {
+		return out, errTestRestore
+	}
 	if err := a.checkCopies(c, in.Tenant); err != nil {
 		return out, err
 	}
@@ -145,6 +152,9 @@ type batchRequest struct {
 }
 
 func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) {
+	if a.Status().Rehearsal {
+		return out, errTestRestore
+	}
 	if err := a.recheckMadeBatch(c, in.Tenant, uint64(in.Number)); err != nil {
 		return Batch{}, err
 	}
