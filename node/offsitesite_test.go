@@ -175,7 +175,8 @@ func (s *shippingSite) restores(until offsite.Point, deposits int64) {
 	noError(s.t, err)
 	h := s.host(dir)
 	defer h.end(s.t)
-	got := newClient(h.URL()).balances(s.t, s.ann.token)[s.ann.purses[0].id]
+	c := newClient(h.URL())
+	got := c.balances(s.t, c.signIn(s.t, s.ann))[s.ann.purses[0].id]
 	if got != 100*deposits {
 		s.t.Errorf("the restored balance is %d, want %d", got, 100*deposits)
 	}

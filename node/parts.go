@@ -64,7 +64,7 @@ func (n *Node) wireArchive() {
 }
 
 func (n *Node) wireKeys() (err error) {
-	n.personal, err = personal.New(personal.Options{Given: n.given, Reader: n})
+	n.personal, err = personal.New(personal.Options{Given: n.given, Reader: n, RehearsalID: n.rehearsalID()})
 	if err != nil {
 		return err
 	}

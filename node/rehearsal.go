@@ -29,6 +29,14 @@ func (n *Node) setGate() error {
 	return nil
 }
 
+// rehearsalID returns the cluster id of a rehearsal, and "" on a live node.
+func (n *Node) rehearsalID() string {
+	if id := n.dir.Identity.ClusterID; datadir.IsRehearsal(id) {
+		return id
+	}
+	return ""
+}
+
 // withinGate returns the tasks that this node can run. On a rehearsal node it removes the callingTasks.
 func (n *Node) withinGate(all []task.Task) []task.Task {
 	if n.gate.Check() == nil {

@@ -97,7 +97,7 @@ func newSurroundings(t *testing.T) *surroundings {
 	c := newClient(h.URL())
 	defer c.close()
 	s.customer = c.register(t, "ann@example.org", 1, "KZT")
-	s.pay(t, c)
+	s.pay(t, c, s.customer.token)
 	s.openHotWallet(t, h, c)
 	must[any](t, c, "POST", "/api/qpaynet/webhook-subs", s.customer.token, fmt.Sprintf(`{"url":%q}`, s.callees["webhook"].url()))
 	awaitState(t, h, "a checkpoint for the witness", func(v *store.View) bool {
@@ -136,14 +136,20 @@ func awaitState(t *testing.T, h *hosted, what string, holds func(*store.View) bo
 	})
 }
 
-func (s *surroundings) pay(t *testing.T, c *client) {
+// signIn returns a new token. A rehearsal accepts none that the live cluster has issued.
+func (c *client) signIn(t *testing.T, who *customer) string {
 	t.Helper()
-	must[any](t, c, "POST", "/api/qpaynet/deposit", s.customer.token, fmt.Sprintf(`{"walletId":%q,"amountKzt":1000}`, s.customer.purses[0].id))
+	return must[struct{ Token string }](t, c, "POST", "/api/auth/login", "", fmt.Sprintf(`{"email":%q,"password":%q}`, who.email, password)).Token
 }
 
-func (s *surroundings) topUpByCard(t *testing.T, c *client) reply {
+func (s *surroundings) pay(t *testing.T, c *client, token string) {
 	t.Helper()
-	answer, err := c.do("POST", "/api/qpaynet/deposit/checkout", s.customer.token, "",
+	must[any](t, c, "POST", "/api/qpaynet/deposit", token, fmt.Sprintf(`{"walletId":%q,"amountKzt":1000}`, s.customer.purses[0].id))
+}
+
+func (s *surroundings) topUpByCard(t *testing.T, c *client, token string) reply {
+	t.Helper()
+	answer, err := c.do("POST", "/api/qpaynet/deposit/checkout", token, "",
 		fmt.Appendf(nil, `{"walletId":%q,"amountKzt":500000,"provider":"stripe"}`, s.customer.purses[0].id))
 	if err != nil {
 		t.Fatal(err)
@@ -213,12 +219,13 @@ func (s *surroundings) rehearse(t *testing.T) {
 	h := s.restore(t, true, func(c *Config) { c.Cluster, c.Peers = "127.0.0.1:0", []string{s.peer.address} })
 	c := newClient(h.URL())
 	defer c.close()
-	s.pay(t, c)
+	token := c.signIn(t, s.customer)
+	s.pay(t, c, token)
 	awaitState(t, h, "a webhook and a mail that wait", func(v *store.View) bool {
 		return outbox.CountsOf(v, identity.AEVION).Waiting > 0 && outbox.MailsWaiting(v) > 0
 	})
 	h.alert("the test needs a person")
-	if answer := s.topUpByCard(t, c); answer.status != http.StatusUnprocessableEntity || !strings.Contains(string(answer.body), `"reason":"rehearsal"`) {
+	if answer := s.topUpByCard(t, c, token); answer.status != http.StatusUnprocessableEntity || !strings.Contains(string(answer.body), `"reason":"rehearsal"`) {
 		t.Errorf("a top-up by card gets %d %s", answer.status, answer.body)
 	}
 	s.tryEveryWayOut(t, h)
@@ -264,9 +271,9 @@ func (s *surroundings) goLive(t *testing.T) {
 	defer h.end(t)
 	c := newClient(h.URL())
 	defer c.close()
-	s.pay(t, c)
+	s.pay(t, c, s.customer.token)
 	h.alert("the test needs a person")
-	s.topUpByCard(t, c)
+	s.topUpByCard(t, c, s.customer.token)
 	for name, o := range s.callees {
 		eventually(t, "a call of the "+name, func() bool { return o.calls(t) > 0 })
 	}

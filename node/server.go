@@ -179,6 +179,9 @@ func (n *Node) signOnEgress() *http.Client {
 
 // secret is one of those that surfaces ask for by their names.
 func (n *Node) secret(name string) string {
+	if own, isReplaced := n.keys.RehearsalSecret(name); isReplaced {
+		return string(own)
+	}
 	text, err := n.config.Secrets.Named(name)
 	if err != nil {
 		n.logger.Error("a secret cannot be read", "err", err)

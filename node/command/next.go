@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"os"
 	"regexp"
 	"strings"
 
-	"coffer/node/keystore"
 	"coffer/store/visible"
 )
 
@@ -69,18 +67,11 @@ func (b *backupRestoreCommand) whomItCalls() string {
 		"Stripe, blockchains and witnesses."
 }
 
-// stepsAfterRehearsal returns the steps that start a node restored with --rehearsal. The node gets its own signing
-// keys, because a checkpoint signed with the production keys would contradict the checkpoints signed after a real
-// restore.
+// stepsAfterRehearsal returns the steps that start a node restored with --rehearsal.
 func stepsAfterRehearsal(dir string) []string {
-	keys := "Make new signing keys. Do not give this node the keys of production:\n  coffer audit make-keys" + dir
-	if os.Getenv(keystore.LogKey.Variable+"_FILE") != "" {
-		keys = "Set COFFER_LOG_KEY_FILE and COFFER_SNAPSHOT_KEY_FILE to empty values for this node.\n" + keys
-	}
 	return []string{
-		keys,
 		"Start it with the old AUTH_JWT_SECRET, COFFER_HMAC_KEY and COFFER_DATA_KEY:\n  coffer serve" + dir,
-		"Never send a payout file from this node to a bank. Delete the data directory when you are done.",
+		"Delete the data directory when you are done, because it holds personal data.",
 	}
 }
 

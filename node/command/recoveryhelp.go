@@ -55,7 +55,6 @@ func (backupRestoreCommand) Help() string {
 The node begins a new cluster, unless you give --same-cluster. The data directory must be empty at first, and needs room for a whole state.db,
 however small the backup is. If root runs the command, the new files go to the directory's owner.
 In the JSON report, sha256 leaves out the file's last frame, so it differs from the checksum of the whole file.
-Two restores from the same epoch get the same new epoch, so let only one of them sign checkpoints, or choose a higher epoch with --same-cluster and --epoch.
 
 If the command is interrupted or exits with 4, run it again. A restore from an offsite store resumes where it was, but loads
 a partly loaded base backup again. While it prints "waiting",
@@ -81,7 +80,7 @@ coffer cert renew --host NAME. If you use a node's configuration bundle at a new
 If the archive is missing, the command checks only the entries that are not archived, and compares the balances with the seals among them.
 From an offsite store it verifies the base backup, but not the writes that it replays. The report names the rest as not covered.
 
-A test node has no peers, and writes nothing to a bank connection's directory. A backup of it cannot go live either, so restore the
+A test node signs with keys of its own, writes no payout file, has no peers, and writes nothing to a bank connection's directory. A backup of it cannot go live either, so restore the
 original backup for that. A test restore fetches the archive only into an --archive-dir that is empty, or that only test restores have filled.
 It may read the directory of another cluster, and warns if that lacks a file.`
 }

@@ -58,6 +58,9 @@ func (k *Keyring) keyForJoiner(key keystore.AuditKey) string {
 
 // PrivateKey reads a key anew, so that a replaced file needs no restart. Its seed is the SHA-256 of its text.
 func (k *Keyring) PrivateKey(key keystore.AuditKey) (ed25519.PrivateKey, error) {
+	if own, isRehearsal := k.RehearsalSecret(key.Variable); isRehearsal {
+		return privateKeyOf(own), nil
+	}
 	text, err := k.Secrets.Named(key.Variable)
 	if err == nil && text == "" {
 		text, err = keystore.PrivateSecret(k.Dir.File(pki.SecretFile(key.File)))
@@ -73,8 +76,12 @@ func (k *Keyring) PrivateKey(key keystore.AuditKey) (ed25519.PrivateKey, error) 
 	if len(text) < keystore.ShortestSecret {
 		return nil, fmt.Errorf("%s is shorter than %d characters", key.Variable, keystore.ShortestSecret)
 	}
+	return privateKeyOf(text), nil
+}
+
+func privateKeyOf(text keystore.Secret) ed25519.PrivateKey {
 	seed := sha256.Sum256([]byte(text))
-	return ed25519.NewKeyFromSeed(seed[:]), nil
+	return ed25519.NewKeyFromSeed(seed[:])
 }
 
 func (k *Keyring) auditKeys() (keys keystore.AuditKeys, err error) {

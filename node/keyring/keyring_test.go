@@ -78,3 +78,21 @@ func TestOnlyTheKeysInForceSignACheckpoint(t *testing.T) {
 	_, err = sign(other)
 	m.Equal(errors.Is(err, checkpoint.ErrOtherKeys), true)
 }
+
+func TestATestRestoreHasSecretsOfItsOwn(t *testing.T) {
+	m := newMachine(t)
+	secretIn := func(clusterID, variable string) keystore.Secret {
+		keys := newKeyring(m, settings.Production, "a")
+		keys.Dir.Identity.ClusterID = clusterID
+		secret, _ := keys.RehearsalSecret(variable)
+		return secret
+	}
+	first, second := datadir.NewRehearsalID(), datadir.NewRehearsalID()
+	seen := map[keystore.Secret]bool{}
+	for _, variable := range []string{"COFFER_LOG_KEY", "COFFER_SNAPSHOT_KEY", "AUTH_JWT_SECRET", "VIRTUOZ_SERVICE_KEY"} {
+		m.Equal(secretIn("live", variable) == "", true)
+		seen[secretIn(first, variable)], seen[secretIn(second, variable)] = true, true
+	}
+	m.Equal(len(seen), 8)
+	m.Equal(secretIn(first, "COFFER_DATA_KEY") == "", true)
+}

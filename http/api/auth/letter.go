@@ -59,7 +59,11 @@ func (d *Door) Reset(c *api.Call, address, token, code string) (in identity.Rese
 		return in, err
 	}
 	c.SetFrom(a.key.Seal)
-	until := readToken(a.hashes, identity.ResetPassword, a.user, a.credential.Version, token)
+	hashes, err := d.services.Personal.TokenHashes(c)
+	if err != nil {
+		return in, err
+	}
+	until := readToken(hashes, identity.ResetPassword, a.user, a.credential.Version, token)
 	switch {
 	case until == 0:
 		return in, d.failToken(c, &a, "password.reset.failed")
@@ -76,7 +80,11 @@ func (d *Door) ProveAddress(c *api.Call, token string) (in identity.Verification
 	if err != nil {
 		return in, err
 	}
-	if in.Until = readToken(a.hashes, identity.VerifyAddress, a.user, 0, token); in.Until == 0 {
+	hashes, err := d.services.Personal.TokenHashes(c)
+	if err != nil {
+		return in, err
+	}
+	if in.Until = readToken(hashes, identity.VerifyAddress, a.user, 0, token); in.Until == 0 {
 		return in, d.failToken(c, &a, "email.verify.failed")
 	}
 	return in, nil

@@ -20,6 +20,8 @@ import (
 type Options struct {
 	Given  *secret.DataKeys // which wrap those in state
 	Reader fsm.Reader
+
+	RehearsalID string // the cluster id of a test restore, and empty on a live node
 }
 
 // Keys are the data keys of everybody. They are safe for concurrent use.

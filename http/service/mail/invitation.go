@@ -18,7 +18,7 @@ const invitationLifetime = 3 * store.Day
 // InvitationLink leads to the page of the console at which a user chooses their first password. Like
 // the link for a forgotten password, it ends when the password is set.
 func (o *Office) InvitationLink(ctx context.Context, s identity.Subject) (link string, err error) {
-	hashes, err := o.Personal.Hashes(ctx)
+	hashes, err := o.Personal.TokenHashes(ctx)
 	if err != nil {
 		return "", err
 	}

@@ -95,7 +95,7 @@ func (o *Office) link(ctx context.Context, v *store.View, kind string, u identit
 	if drafts[kind].link == nil {
 		return "", nil
 	}
-	hashes, err := o.Personal.Hashes(ctx)
+	hashes, err := o.Personal.TokenHashes(ctx)
 	if err != nil {
 		return "", err
 	}

@@ -40,7 +40,7 @@ type tokens struct {
 // signIn submits a command about a user, and answers its session with tokens and cookies.
 // Keys are fetched first: once a refresh token is replaced, nothing may lose the new one.
 func signIn[In any](a *area, c *api.Call, user store.ID, command fsm.Command[In, member.SignedIn], in In) (out tokens, err error) {
-	hashes, err := a.Personal.Hashes(c)
+	hashes, err := a.Personal.TokenHashes(c)
 	if err != nil {
 		return out, err
 	}
@@ -124,7 +124,7 @@ func (a *area) readRefresh(c *api.Call, text string) (t identity.RefreshToken, u
 
 // readTicket answers a forged token like one that has ended.
 func (a *area) readTicket(c *api.Call, kind auth.Ticket, text string) (store.ID, uint64, error) {
-	hashes, err := a.Personal.Hashes(c)
+	hashes, err := a.Personal.TokenHashes(c)
 	if err != nil {
 		return "", 0, err
 	}

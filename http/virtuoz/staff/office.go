@@ -95,7 +95,7 @@ func renew(v *console.Visit, services api.Services) error {
 			return err
 		}
 	}
-	hashes, err := services.Personal.Hashes(v.Call)
+	hashes, err := services.Personal.TokenHashes(v.Call)
 	if err != nil {
 		return err
 	}

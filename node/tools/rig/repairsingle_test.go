@@ -182,6 +182,8 @@ func TestT28ADamagedStateIsSalvagedOnlyForARehearsal(t *testing.T) {
 	expect(exit.ExitRefused, "only as a test restore, with --rehearsal", "backup", "restore", backup, "--take-over", "--data-dir", t.TempDir())
 	s.restore(backup, "--rehearsal")
 	expect(exit.ExitFailed, "salvaged copy", "status", "--data-dir", s.Dir)
+	s.load.token = must[struct{ Token string }](t, s.load.client, s.Node, call{method: "POST", path: "/api/auth/login", // A rehearsal accepts no earlier token.
+		body: fmt.Appendf(nil, `{"email":"customer%d@example.org","password":%q}`, s.load.Seed, password)}).Token
 	if !s.load.read(t.Context(), randomOf(s.load.Seed), s.Node, s.load.client) {
 		t.Errorf("the rehearsal shows no balance\n%s", s.Log())
 	}
