@@ -163,8 +163,8 @@ func TestTheGoClientHoldsReversesAndPages(t *testing.T) {
 	captured, _ := c.CaptureHold(ctx, hold.ID, ledger.Capture{Amount: new(int64(120)), Final: new(false)})
 	hold, err = c.ReleaseHold(ctx, hold.ID)
 	note([]any{hold.Amount, hold.Captured, hold.Status}, err)
-	_, _ = c.Reverse(ctx, captured.TransactionID, ledger.Reversal{}, ledger.DryRun())
-	back, err := c.Reverse(ctx, captured.TransactionID, ledger.Reversal{})
+	_, _ = c.Reverse(ctx, captured.TransactionID, ledger.Reversal{All: true}, ledger.DryRun())
+	back, err := c.Reverse(ctx, captured.TransactionID, ledger.Reversal{All: true})
 	note(back.Balances, err)
 	for line, err := range c.Statement(ctx, "ann", url.Values{"order": {"desc"}, "limit": {"1"}}) {
 		note([]int64{line.Amount, line.Balance}, err)

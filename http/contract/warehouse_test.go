@@ -83,10 +83,10 @@ func (b *randomBooks) doBusiness() {
 	results, err := b.books.PostBatch(ctx, batch)
 	b.check(err)
 	for _, at := range b.random.Perm(len(results))[:10] {
-		_, errReverse := b.books.Reverse(ctx, results[at].ID, ledgerclient.Reversal{})
+		_, errReverse := b.books.Reverse(ctx, results[at].ID, ledgerclient.Reversal{All: true})
 		errMerge := b.books.Do(ctx, "PATCH", "/transactions/"+results[at].ID+"/metadata", map[string]string{"state": "refunded"}, nil)
 		hold, errHold := b.books.PlaceHold(ctx, ledgerclient.NewHold{Debit: "liability:EUR", Credit: "revenue:EUR", Amount: 500})
-		_, errCapture := b.books.CaptureHold(ctx, hold.ID, ledgerclient.Capture{Also: []ledgerclient.Posting{b.posting()}})
+		_, errCapture := b.books.CaptureHold(ctx, hold.ID, ledgerclient.Capture{All: true, Also: []ledgerclient.Posting{b.posting()}})
 		b.check(errors.Join(errReverse, errMerge, errHold, errCapture))
 	}
 	open, err := b.books.PlaceHold(ctx, ledgerclient.NewHold{Debit: "liability:JPY", Credit: "revenue:JPY", Amount: 900, Description: b.text()})

@@ -91,6 +91,9 @@ func (g generator) method(module Module, method Method) string {
 			members = append(members, "merchantKey: secret")
 		case name == "body":
 			kind = "api." + g.typeOf(operation.RequestBody.Value.Content.Get("application/json").Schema)
+			if argument == "body?" && strings.HasSuffix(path, "/refund") { // A body that was passed as undefined must not refund all.
+				name = "body: arguments.length > 1 ? (body ?? null) : undefined"
+			}
 			members = append(members, name)
 		case name == "query":
 			kind = "api." + g.queryType(words[0], operation)

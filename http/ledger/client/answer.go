@@ -56,7 +56,7 @@ func (r *request) decode(body []byte, isJSON bool) error {
 	switch {
 	case len(body) == 0 && !isJSON:
 	case isDecoded:
-		return json.Unmarshal(body, r.out)
+		return unmarshalExactly(body, r.out)
 	case isJSON && !json.Valid(body):
 		return json.Unmarshal(body, new(any))
 	}

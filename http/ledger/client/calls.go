@@ -71,9 +71,6 @@ func (c *Client) AdjustHold(ctx context.Context, id string, a Adjustment, option
 
 // CaptureHold posts some or all of a hold.
 func (c *Client) CaptureHold(ctx context.Context, id string, capture Capture, options ...Option) (Hold, error) {
-	if capture.Amount != nil && len(capture.Postings) == 0 {
-		capture.Postings = nil // The amount says what to take, and a node refuses an empty list.
-	}
 	return call[Hold](ctx, c, http.MethodPost, pathOf("/holds", id, "/capture"), capture, options)
 }
 
@@ -83,7 +80,7 @@ func (c *Client) ReleaseHold(ctx context.Context, id string, options ...Option) 
 }
 
 // Accounts lists accounts in the order of their names. Here and in the other lists, query holds the
-// API's query parameters, and may be nil.
+// API's query parameters, and may be nil. A parameter without a value is refused.
 func (c *Client) Accounts(ctx context.Context, query url.Values) iter.Seq2[Account, error] {
 	return List[Account](ctx, c, "/accounts", query)
 }
@@ -139,7 +136,15 @@ func withQuery(path string, query url.Values) string {
 	if err != nil {
 		return path + "?" + own // The API says what is wrong with it.
 	}
-	maps.Copy(all, query)
+	for name, values := range query {
+		all[name] = values
+		if len(values) == 0 {
+			all.Set(name, "") // Encode would drop it, and checkQuery has to see it.
+		}
+		if isPaging(name) && all.Get(name) == "" {
+			all.Del(name)
+		}
+	}
 	if len(all) == 0 {
 		return path
 	}

@@ -149,6 +149,9 @@ func (c *Client) newRequest(method, path string, in, out any, options []Option) 
 	if !isVisibleASCII(r.key) {
 		return nil, &Error{Code: "invalid_request", Detail: "an idempotency key must be visible ASCII characters"}
 	}
+	if err := cmp.Or(checkQuery(path), checkBody(in)); err != nil {
+		return nil, err
+	}
 	r.wasInDoubt = r.isWrite() && c.doubts.has(r.key)
 	if r.key == "" && method != http.MethodGet {
 		var random [16]byte
@@ -164,6 +167,7 @@ func (c *Client) newRequest(method, path string, in, out any, options []Option) 
 // Do makes any call of the API, with the same retries as the other methods. The path is relative to
 // /ledger/v1, and may have a query. Do sends in as JSON unless it is nil. It decodes the JSON response
 // into out, which may be nil too. If out is a *[]byte, it receives the raw body, in whatever format.
+// If the response has an integer that a float64 would round, all numbers that go into an any are a json.Number.
 func (c *Client) Do(ctx context.Context, method, path string, in, out any, options ...Option) error {
 	r, err := c.newRequest(method, path, in, out, options)
 	if err != nil {

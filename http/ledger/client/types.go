@@ -112,16 +112,17 @@ type BatchResult struct {
 	Available *int64 `json:"available"`
 }
 
-// Reversal gives back all that is left of a transaction, unless it has postings. An empty list of postings is refused. A
-// nil list counts as not given, so begin a refund with []Posting{}.
+// Reversal gives back a transaction, or a part of it. It needs either All or Postings.
 type Reversal struct {
+	All bool `json:"-"` // gives back all that is left of the transaction
+
 	Reference   string            `json:"reference,omitempty"`
 	Date        string            `json:"date,omitempty"`
 	Description string            `json:"description,omitempty"`
 	Metadata    map[string]string `json:"metadata,omitempty"`
 	Force       bool              `json:"force,omitempty"`
 	// Postings refund only a part. Each has the debit and the credit of a posting of the original, swapped.
-	Postings        []Posting `json:"postings,omitzero"`
+	Postings        []Posting `json:"postings,omitempty"`
 	InheritMetadata bool      `json:"inheritMetadata,omitempty"` // copies the metadata of the original
 }
 
@@ -175,11 +176,12 @@ type Adjustment struct {
 	ExpiresAt *time.Time `json:"expiresAt,omitempty"`
 }
 
-// Capture takes all that remains of a hold, unless it has an amount or postings. An amount of 0 is refused, and so is
-// an empty list of postings without an amount. A nil list counts as not given, so begin a split with []Posting{}.
+// Capture takes money from a hold. It needs exactly one of All, Amount and Postings. An amount of 0 is refused.
 type Capture struct {
+	All bool `json:"-"` // takes all that remains of the hold
+
 	Amount      *int64            `json:"amount,omitempty"`
-	Postings    []Posting         `json:"postings,omitzero"`
+	Postings    []Posting         `json:"postings,omitempty"`
 	Final       *bool             `json:"final,omitempty"` // nil or true releases the rest of the hold
 	Reference   string            `json:"reference,omitempty"`
 	Date        string            `json:"date,omitempty"`

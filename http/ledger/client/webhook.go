@@ -18,6 +18,8 @@ type Webhook struct {
 	URL       string    `json:"url"`
 	Secret    string    `json:"secret"` // only the call that has made it returns it
 	CreatedAt time.Time `json:"createdAt"`
+	KeyID     string    `json:"keyId"`   // the key with which it stops; empty for a webhook from before release 0.7
+	Stopped   bool      `json:"stopped"` // its key is revoked, and its events wait for TakeOverWebhook
 }
 
 // WebhookDetails is a webhook with its filter and the state of its deliveries.
@@ -63,7 +65,8 @@ type EventRange struct {
 	Through string `json:"through,omitempty"` // empty for all later events
 }
 
-// AddWebhook has all later events sent to an address. Keep the secret of the result for [VerifyWebhook].
+// AddWebhook has all later events sent to an address, until this client's key is revoked.
+// Keep the secret of the result for [VerifyWebhook].
 func (c *Client) AddWebhook(ctx context.Context, address string, options ...Option) (Webhook, error) {
 	return call[Webhook](ctx, c, http.MethodPost, "/webhooks", map[string]string{"url": address}, options)
 }
@@ -84,6 +87,11 @@ func (c *Client) Webhook(ctx context.Context, id string) (WebhookDetails, error)
 // ChangeWebhook sets the address or the types of a webhook, also for the events that wait.
 func (c *Client) ChangeWebhook(ctx context.Context, id string, change WebhookChange, options ...Option) (WebhookDetails, error) {
 	return call[WebhookDetails](ctx, c, http.MethodPatch, pathOf("/webhooks", id, ""), change, options)
+}
+
+// TakeOverWebhook makes a webhook belong to this client's key. A stopped webhook then delivers the events that have waited.
+func (c *Client) TakeOverWebhook(ctx context.Context, id string, options ...Option) (WebhookDetails, error) {
+	return call[WebhookDetails](ctx, c, http.MethodPost, pathOf("/webhooks", id, "/take-over"), struct{}{}, options)
 }
 
 // RotateWebhookSecret returns a webhook with its new secret. During the overlap, [VerifyWebhook] works with either secret.

@@ -44,7 +44,7 @@ func (r Release) ForTypeScript() Files {
 // ForAEVION returns AEVION's SDK in the form of ForTypeScript, with the files by which that client sends and retries.
 func (r Release) ForAEVION() Files {
 	files := r.forNpm(sdk.Sources, "typescript")
-	for _, module := range []string{"answer", "error", "retry", "transport"} {
+	for _, module := range []string{"answer", "error", "json", "retry", "transport"} {
 		files.addCompiled(ledger.ClientSources, ledgerTypeScript, module)
 	}
 	for _, dir := range []string{"", "cjs"} {

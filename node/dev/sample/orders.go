@@ -109,7 +109,7 @@ func (c *company) refund(date) error {
 	}
 	c.sales = nil
 	return together(refunds, func(o *order) error {
-		reversal := client.Reversal{Reference: fmt.Sprint("refund-", o.number), Description: fmt.Sprint("Refund of order ", o.number)}
+		reversal := client.Reversal{All: true, Reference: fmt.Sprint("refund-", o.number), Description: fmt.Sprint("Refund of order ", o.number)}
 		_, err := c.ledger.Reverse(c.ctx, o.id, reversal)
 		return err
 	})

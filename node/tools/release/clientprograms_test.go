@@ -54,6 +54,7 @@ func runReleasedPrograms(t *testing.T, languages ...rig.Language) {
 	programs, err := os.ReadDir(sources)
 	check(t, err)
 	dropUnshownChecks(t, sources)
+	sayAllInWords(t, sources)
 	dir := filepath.Join(shortDir(t), "data")
 	p := boundProgram(t, pinned, dir).with("AEVION_WEBHOOK_ALLOW_PRIVATE=1")
 	node := p.start("serve", dir)
@@ -94,6 +95,17 @@ func dropUnshownChecks(t *testing.T, sources string) {
 		}
 	}
 	writeLines(t, path, lines)
+}
+
+// sayAllInWords takes the upgrade step of the release notes for the pinned programs in Go that capture a whole hold.
+func sayAllInWords(t *testing.T, sources string) {
+	step := strings.NewReplacer("client.Capture{}", "client.Capture{All: true}", "client.Capture{Also:", "client.Capture{All: true, Also:")
+	for _, name := range []string{"coffer-go", "calls-go"} {
+		path := filepath.Join(sources, name, "main.go")
+		text, err := os.ReadFile(path)
+		check(t, err)
+		write(t, path, []byte(step.Replace(string(text))))
+	}
 }
 
 // prepare compiles the program, and creates its ledger.

@@ -57,10 +57,15 @@ var offeredDifferences = []difference{
 }
 
 // clientDifferences concern what the clients export.
-var clientDifferences []difference
+var clientDifferences = []difference{
+	{`python ledger\.Ledger: def (capture_hold|reverse)\(`, "None in place of a capture or a reversal took all the money, and is refused now"},
+}
 
 // requestDifferences are the calls of the released client for Go that make another request today.
-var requestDifferences []difference
+var requestDifferences = []difference{
+	{`^(CaptureHold|Reverse) sent .*, and now sends nothing\s*$`, "without an amount or postings they took all the money, and now need All for that"},
+	{`^\w+ sent GET \S+, and now sends nothing\s*$`, "a filter without a value listed everybody's rows, and is refused now"},
+}
 
 // apiDifferences concern the OpenAPI documents.
 var apiDifferences []difference

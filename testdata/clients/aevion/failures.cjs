@@ -100,10 +100,17 @@ test("request joins the query of its path, its input and its options", async () 
   };
   const [client] = meeting(note, note);
   const { id, balanceKzt } = await wallet();
-  await client.request("GET", "/api/qpaynet/transactions?limit=1", { since: new Date(0), type: undefined }, { query: { type: "deposit", until: null } });
+  await client.request("GET", "/api/qpaynet/transactions?limit=1", { since: new Date(0), cursor: undefined }, { query: { type: "deposit", offset: null } });
   await client.request("POST", "/api/qpaynet/deposit", { walletId: id, amountKzt: 700 }, { query: { a: "b&c", d: true }, dryRun: true });
   assert.deepEqual(queries, ["?limit=1&type=deposit&since=1970-01-01T00%3A00%3A00.000Z", "?dryRun=true&a=b%26c&d=1"]);
   assert.equal((await wallet()).balanceKzt, balanceKzt);
+});
+
+test("a large integer is sent and read exactly", async () => {
+  const headers = { "Coffer-Index": "1:1", "Content-Type": "application/json" };
+  const [client] = meeting(async (_, init) => new Response(init.body, { headers }));
+  const body = { amountKzt: 9007199254740993n, amount: undefined, matchRatio: 0.5 };
+  assert.deepEqual(await client.qpaynet.transfer(body), { amountKzt: 9007199254740993n, matchRatio: 0.5 });
 });
 
 test("a mistaken call is not sent", async () => {
@@ -114,6 +121,14 @@ test("a mistaken call is not sent", async () => {
     [() => client.qpaynet.transfer({}, { idempotencyKey: "" }), /1 to 255/],
     [() => client.qpaynet.transfer({ dryRun: true }), /dryRun belongs in the options/],
     [() => client.qpaynet.transfer({ amountKzt: NaN }), /amountKzt must be a finite/],
+    [() => client.qpaynet.transfer({ amountKzt: 2 ** 53 }), /at most 2\^53-1/],
+    [() => client.qpaynet.merchantRefund("qpn_live_1", { amountKzt: undefined }), /amountKzt is undefined/],
+    [() => client.qmaskcard.refundCharge("c", { amountCents: null }), /amountCents is null/],
+    [() => client.qmaskcard.refundCharge("c", undefined), /body must be an object/],
+    [() => client.qpaynet.mintMerchantKey({ scopes: undefined }), /scopes is undefined/],
+    [() => client.qpaynet.updateWallet("w", { allowedMerchants: [{ walletId: "m", monthlyLimitKzt: undefined }] }), /monthlyLimitKzt is undefined/],
+    [() => client.qpaynet.listTransactions({ walletId: undefined }), /walletId is undefined/],
+    [() => client.request("GET", "/api/qpaynet/payouts", { status: "" }), /status is empty/],
     [() => client.qpaynet.merchantCharge(undefined, {}), /merchant's key is missing/],
     [() => client.qgood.getCampaign(".."), /needs an id/],
     [() => client.request("POST", "/api/auth/logout", {}, { idempotencyKey: "1" }), /not known to honour/],

@@ -43,7 +43,7 @@ func must[T any](value T, err error) T {
 func tour(ctx context.Context, ledger *client.Client) []any {
 	hold := must(ledger.PlaceHold(ctx, client.NewHold{Debit: "ann", Credit: "seller", Amount: 500}))
 	_, empty := ledger.CaptureHold(ctx, hold.ID, client.Capture{Postings: []client.Posting{}})
-	captured := must(ledger.CaptureHold(ctx, hold.ID, client.Capture{Also: []client.Posting{{Debit: "seller", Credit: "fees", Amount: 50}}}))
+	captured := must(ledger.CaptureHold(ctx, hold.ID, client.Capture{All: true, Also: []client.Posting{{Debit: "seller", Credit: "fees", Amount: 50}}}))
 	var batch client.NewBatch
 	for _, amount := range []int64{7, 1e6} {
 		batch.Transactions = append(batch.Transactions, client.NewTransaction{Postings: []client.Posting{{Debit: "ann", Credit: "fees", Amount: amount}}})

@@ -38,7 +38,7 @@ func main() {
 				fmt.Println(must(ledger.Post(ctx, client.NewTransaction{Postings: []client.Posting{{Debit: "bank", Credit: "ann", Amount: 100}}})).ID)
 				if round%10 == 0 {
 					hold := must(ledger.PlaceHold(ctx, client.NewHold{Debit: "ann", Credit: "bank", Amount: 30}))
-					fmt.Println(must(ledger.CaptureHold(ctx, hold.ID, client.Capture{})).TransactionID)
+					fmt.Println(must(ledger.CaptureHold(ctx, hold.ID, client.Capture{All: true})).TransactionID)
 				}
 				time.Sleep(20 * time.Millisecond)
 			}

@@ -7,7 +7,7 @@ export interface Options {
   signal?: AbortSignal | undefined;
 }
 
-/** The parameters of a query. One that is undefined or null is left out, and a boolean is sent as 0 or 1. */
+/** The parameters of a query. A filter that is undefined, null or empty is refused, and a boolean is sent as 0 or 1. */
 export type Query = Record<string, string | number | bigint | boolean | Date | null | undefined>;
 
 /** The last argument of request. */
@@ -25,7 +25,8 @@ export interface Operation {
   /** Fills the gap of the path. */
   id?: string;
   query?: object;
-  body?: object;
+  /** Null is refused. It stands for an undefined that was passed where no body means all the money. */
+  body?: object | null;
   merchantKey?: string;
   takesServiceKey?: boolean;
 }

@@ -8,6 +8,7 @@ import { byFetch, through } from "./transport.js";
 import { aevionWebhookHeaders } from "./webhook.js";
 
 export type { Options, Query, RequestOptions } from "./call.js";
+export { parseJSON } from "./json.js";
 export type { Auth, QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
 export { SDKError } from "./refusal.js";
 export type * from "./schemas.js";

@@ -1,10 +1,21 @@
 import type { Operation, Options, RequestOptions } from "./call.js";
+import { lacksValue, stringifyBody, withoutValue } from "./json.js";
 import { keyedRoutes } from "./modules.js";
 import type { Call } from "./retry.js";
 
 const gaps = /\{\w+\}/g;
 const keyed = new RegExp(`^(${keyedRoutes.join("|").replace(gaps, "[^/?]+")})(\\?|$)`);
 const optionNames = ["idempotencyKey", "dryRun", "signal"];
+
+/** These parameters narrow no list, so they are left out if they have no value. */
+const paging = ["cursor", "before", "offset", "limit", "includeRevoked", "excel", "witnesses"];
+
+const decisive = {
+  amount: ["amountKzt", "amountCents"], amountKzt: ["amount", "amountCents"], amountCents: ["amount", "amountKzt"],
+  monthlyLimitKzt: ["monthlyLimitCents"], monthlyLimitCents: ["monthlyLimitKzt"], spendLimitCents: [], limitPeriod: [], maxMatchPerDonationCents: [],
+  allowedMerchants: [], lockedToMerchant: [], lockedToCategory: [], scopes: [], requireSignature: [], events: [],
+  expiresAt: [], ttlHours: [], votesCloseAt: [], documentExpiresOn: [],
+};
 
 /** Turns the arguments of request into an operation, and the options that every method has. */
 export function operationOf(method: Operation["method"], path: string, input: object | undefined, options: RequestOptions): [Operation, Options] {
@@ -15,8 +26,8 @@ export function operationOf(method: Operation["method"], path: string, input: ob
   const operation: Operation = { method, path, query, body: input };
   if (method === "GET") {
     checkMembers("the query", input ?? {});
-    const given = Object.entries(input ?? {}).filter(([, value]) => isGiven(value));
-    const repeated = given.find(([name]) => Object.hasOwn(query, name) && isGiven(query[name]));
+    const given = Object.entries(input ?? {}).filter(isSent);
+    const repeated = given.find(([name]) => Object.hasOwn(query, name) && isSent([name, query[name]]));
     if (repeated !== undefined) {
       throw new TypeError(`the query has ${repeated[0]} twice`);
     }
@@ -31,6 +42,9 @@ export function operationOf(method: Operation["method"], path: string, input: ob
 
 /** Returns the call for an operation, without credentials. It has an idempotency key only if its route honours one. */
 export function callOf(operation: Operation, options: Options): Call {
+  if (operation.body === null) {
+    throw new TypeError("the body must be an object, and {} if you mean everything");
+  }
   checkOptions(options, operation.body ?? {}, operation.query ?? {});
   const { method, body } = operation;
   if (!["GET", "POST", "PUT", "PATCH", "DELETE"].includes(method) || !/^\/[^#]*$/.test(operation.path)) {
@@ -42,7 +56,7 @@ export function callOf(operation: Operation, options: Options): Call {
     return { method, path, body: undefined, key: undefined, dryRun, signal: options.signal };
   }
   const key = keyOf(`${method} ${path}`, options.idempotencyKey);
-  return { method, path, body: JSON.stringify(body, requireFinite), key, dryRun, signal: options.signal };
+  return { method, path, body: stringifyBody(body, { decisive, faultOf, refuse }), key, dryRun, signal: options.signal };
 }
 
 function keyOf(route: string, given: string | undefined): string | undefined {
@@ -58,7 +72,7 @@ function keyOf(route: string, given: string | undefined): string | undefined {
   return given;
 }
 
-/** Refuses an option that is misspelt or stands in the body, where the API ignores it. A dry run would pay, or a repeat pay twice. */
+/** Refuses an option that is misspelt or stands in the body, where it is no option. A dry run would pay, or a repeat pay twice. */
 function checkOptions(options: Options, body: object, query: object): void {
   if (typeof options !== "object" || typeof body !== "object") {
     throw new TypeError("the body and the options of a call must be objects");
@@ -88,18 +102,20 @@ function checkMembers(name: string, value: unknown): void {
   }
 }
 
-function isGiven(value: unknown): boolean {
-  return value !== undefined && value !== null;
+/** Tells whether a parameter goes into the query. It refuses a filter without a value, which would list everything. */
+function isSent([name, value]: [string, unknown]): boolean {
+  const isEmpty = lacksValue(value) || value === "";
+  if (isEmpty && !paging.includes(name)) {
+    throw new TypeError(withoutValue(name, value));
+  }
+  return !isEmpty;
 }
 
 function targetOf(operation: Operation, dryRun: boolean): string {
   const path = operation.path.replace(gaps, () => segmentOf(operation.id));
   const inPath = new URLSearchParams(/\?(.*)/s.exec(path)?.[1]);
   const query = new URLSearchParams(dryRun ? { dryRun: "true" } : {});
-  for (const [name, value] of Object.entries(operation.query ?? {})) {
-    if (!isGiven(value)) {
-      continue;
-    }
+  for (const [name, value] of Object.entries(operation.query ?? {}).filter(isSent)) {
     if (inPath.has(name)) {
       throw new TypeError(`the query has ${name} twice`);
     }
@@ -115,7 +131,11 @@ function parameterOf(name: string, value: unknown): string {
   if (!["string", "number", "bigint", "boolean"].includes(typeof value)) {
     throw new TypeError(`${name} must be a text, a number, a boolean or a valid Date`);
   }
-  return String(typeof value === "boolean" ? Number(value) : requireFinite(name, value));
+  const fault = typeof value === "number" ? faultOf(name, value) : undefined;
+  if (fault !== undefined) {
+    throw new TypeError(fault);
+  }
+  return String(typeof value === "boolean" ? Number(value) : value);
 }
 
 /** An empty id or one of dots would lead to another route. */
@@ -126,10 +146,11 @@ function segmentOf(id: unknown): string {
   return encodeURIComponent(id);
 }
 
-/** JSON would send NaN as null, and a refund without an amount gives everything back. */
-function requireFinite(field: string, value: unknown): unknown {
-  if (typeof value === "number" && !Number.isFinite(value)) {
-    throw new TypeError(`${field} must be a finite number`);
-  }
-  return value;
+/** JSON would send NaN as null, and a number beyond 2^53-1 may have been rounded already. */
+function faultOf(field: string, value: number): string | undefined {
+  return Math.abs(value) <= Number.MAX_SAFE_INTEGER ? undefined : `${field} must be a finite number of at most 2^53-1, or a bigint`;
+}
+
+function refuse(_: string, detail: string): TypeError {
+  return new TypeError(detail);
 }

@@ -1,4 +1,5 @@
 import type { Problem } from "./error.js";
+import { parseJSON } from "./json.js";
 
 /** Names the entry of the cluster's log that a response reflects. */
 const indexHeader = "Coffer-Index";
@@ -40,7 +41,7 @@ export async function read(response: Response, readRefusal: RefusalReader = refu
   }
   const media = response.headers.get("Content-Type") ?? "";
   if (media.startsWith("application/json")) {
-    return { bytes, value: JSON.parse(textOf(bytes)) };
+    return { bytes, value: parseJSON(textOf(bytes)) };
   }
   const isText = bytes.length === 0 || /^text\/|xml/.test(media);
   return { bytes, value: isText ? textOf(bytes) : bytes };
@@ -53,7 +54,7 @@ function textOf(bytes: Uint8Array): string {
 /** Returns the members of a JSON object, and none for any other body. */
 function objectOf(bytes: Uint8Array): Record<string, unknown> {
   try {
-    return { ...JSON.parse(textOf(bytes)) };
+    return { ...(parseJSON(textOf(bytes)) as object) };
   } catch {
     return {};
   }

@@ -1,6 +1,7 @@
 import { LedgerError } from "./error.js";
 import type { EventFilter, EventRange, LedgerEvent, SecretRotation, Webhook, WebhookChange, WebhookDetails } from "./events.js";
 import type { BalanceSheet, IncomeStatement, Sum, TrialBalance, TrialRow } from "./reports.js";
+import { encodeBody, withQuery } from "./request.js";
 import { Nodes } from "./retry.js";
 import { Testbed } from "./testbed.js";
 import { byFetch, trusting } from "./transport.js";
@@ -100,7 +101,7 @@ export class Ledger {
 
   /** Refunds a part of a transaction, or gives back all that is left of it. Returns the new transaction. */
   reverse(id: string, reversal: Reversal = {}, options?: Options): Promise<Transaction> {
-    return this.request("POST", pathOf("/transactions", id, "/reverse"), reversal, options);
+    return this.request("POST", pathOf("/transactions", id, "/reverse"), asPassed(arguments, reversal), options);
   }
 
   placeHold(hold: NewHold, options?: Options): Promise<Hold> {
@@ -116,7 +117,7 @@ export class Ledger {
   }
 
   captureHold(id: string, capture: Capture = {}, options?: Options): Promise<Hold> {
-    return this.request("POST", pathOf("/holds", id, "/capture"), capture, options);
+    return this.request("POST", pathOf("/holds", id, "/capture"), asPassed(arguments, capture), options);
   }
 
   releaseHold(id: string, options?: Options): Promise<Hold> {
@@ -270,6 +271,11 @@ export class Ledger {
     return this.request("PATCH", pathOf("/webhooks", id), change, options);
   }
 
+  /** Makes a webhook belong to this client's key. A stopped webhook then delivers the events that have waited. */
+  takeOverWebhook(id: string, options?: Options): Promise<WebhookDetails> {
+    return this.request("POST", pathOf("/webhooks", id, "/take-over"), {}, options);
+  }
+
   /** Returns a webhook with its new secret. During the overlap, verifyWebhook works with either secret. */
   rotateWebhookSecret(id: string, rotation: SecretRotation = {}, options?: Options): Promise<WebhookDetails & { secret: string }> {
     return this.request("POST", pathOf("/webhooks", id, "/secret"), rotation, options);
@@ -300,7 +306,7 @@ export class Ledger {
    */
   async trialBalance(query?: Query, options?: Options): Promise<TrialBalance> {
     const whole: TrialBalance = { items: [], totals: [] };
-    for await (const page of this.#pages<TrialRow, TrialBalance["totals"]>("/trial-balance", { limit: 1000, ...query }, options)) {
+    for await (const page of this.#pages<TrialRow, TrialBalance["totals"]>("/trial-balance?limit=1000", query ?? {}, options)) {
       whole.items.push(...page.items);
       whole.totals = page.totals;
     }
@@ -353,7 +359,7 @@ export class Ledger {
     }
     const dryRun = key !== undefined && options.dryRun === true;
     const target = dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path;
-    const text = body === undefined || method === "GET" ? undefined : JSON.stringify(body, requireIntegers);
+    const text = body === undefined || method === "GET" ? undefined : encodeBody(path, body);
     return (await this.#nodes.send({ method, path: target, body: text, key, dryRun, signal: options.signal })).value as Answer;
   }
 }
@@ -379,33 +385,13 @@ function requireTypes(types: EventFilter): EventFilter {
   return types;
 }
 
-/**
- * Refuses numbers that are not safe integers. JSON would send NaN as null, which the API reads as "no limit given". A bigint is
- * sent as a number if it fits into one.
- */
-function requireIntegers(field: string, given: unknown): unknown {
-  const value = typeof given === "bigint" ? Number(given) : given;
-  if (typeof value === "number" && !Number.isSafeInteger(value)) {
-    const units = field === "amount" ? ", in minor units: 10050 is 100.50 in a currency with two decimals" : "";
-    throw new LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1${units}` });
-  }
-  return value;
-}
-
-/** Adds parameters to a path. They replace those of the same names that the path has. */
-function withQuery(path: string, query: Query = {}): string {
-  const [bare = "", ...own] = path.split("?");
-  const all = new URLSearchParams(own.join("?"));
-  for (const [name, value] of Object.entries(query)) {
-    if (value !== undefined) {
-      all.set(name, String(value));
-    }
-  }
-  return String(all) ? `${bare}?${all}` : bare;
+/** Returns a method's second argument. An undefined that was passed becomes null, which request refuses, and not the default. */
+function asPassed(given: IArguments, body: object): object {
+  return given.length > 1 ? (given[1] ?? null) : body;
 }
 
 function virtualAccountPath(name: string, bankAccount?: string): string {
-  return withQuery(pathOf("/accounts", name, "/virtual-account"), { bankAccount });
+  return withQuery(pathOf("/accounts", name, "/virtual-account"), bankAccount === undefined ? {} : { bankAccount });
 }
 
 function pathOf(list: string, id: string, action = ""): string {

@@ -1,11 +1,14 @@
-/** Minor units, such as cents. A number is exact up to 2^53-1, which is also the most that one posting moves. */
+/**
+ * Minor units, such as cents. One posting moves at most 2^53-1. A balance or a sum beyond that arrives as a bigint, so that it
+ * is exact. If yours can grow so large, calculate with BigInt(amount), which takes both.
+ */
 export type Amount = number;
 export type Limit = Amount | "unlimited";
 export type Metadata = Record<string, string>;
 export type AccountType = "asset" | "liability" | "equity" | "revenue" | "expense";
 export type AccountStatus = "open" | "frozen" | "closed";
 
-/** The parameters of a read, as the API names them. */
+/** The parameters of a read, as the API names them. A filter that is undefined or empty is refused. */
 export type Query = Record<string, string | number | boolean | undefined>;
 
 export interface Options {
@@ -65,7 +68,7 @@ export interface Details {
   metadata?: Metadata;
 }
 
-/** A reversal gives back all that is left of a transaction, unless it has postings. */
+/** A reversal gives back all that is left of a transaction, unless it has postings. Postings that are undefined are refused. */
 export interface Reversal extends Details {
   /** Overrides overdraft limits, ceilings and freezes. */
   force?: boolean;
@@ -153,7 +156,7 @@ export interface Adjustment {
   expiresAt?: string | null;
 }
 
-/** A capture takes all that remains of a hold, unless it has an amount or postings. */
+/** A capture takes all that remains of a hold, unless it has an amount or postings. An amount that is undefined is refused. */
 export interface Capture extends Details {
   amount?: Amount;
   postings?: Posting[];

@@ -1,5 +1,6 @@
 import { LedgerError } from "./error.js";
 import type { LedgerEvent } from "./events.js";
+import { parseJSON } from "./json.js";
 
 /** How far the timestamp of a webhook may be from this machine's clock. It keeps an attacker from replaying an old webhook. */
 const toleranceSeconds = 300;
@@ -30,7 +31,7 @@ export async function verifyWebhook(secret: string, headers: WebhookHeaders, bod
   const key = await crypto.subtle.importKey("raw", secretBytes, { name: "HMAC", hash: "SHA-256" }, false, ["verify"]);
   for (const signature of headerOf(headers, "webhook-signature").split(" ")) {
     if (signature.startsWith("v1,") && (await crypto.subtle.verify("HMAC", key, fromBase64(signature.slice(3)), signed))) {
-      return JSON.parse(text) as LedgerEvent;
+      return parseJSON(text) as LedgerEvent;
     }
   }
   throw refuse("no signature fits the body");

@@ -12,6 +12,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any, Literal, cast
 from urllib.parse import parse_qsl, quote, urlencode
 
+from ._absent import PAGING, check_body, refusal
 from ._retry import Call, Cluster
 from ._transport import Node
 from .bank import BankAccount, BankLine, BankReference, LineBooking, NewPayout, NewVirtualAccount, Payout, Reconciliation, VirtualAccount
@@ -51,6 +52,8 @@ if TYPE_CHECKING:
 _PREFIX = "/ledger/v1"
 _VISIBLE = re.compile(r"[!-~]+")
 _ADDRESS = re.compile(r"https?://[^\s/?@][^\s?@]*")
+_WHOLE_HOLD: Capture = {}
+_WHOLE_TRANSACTION: Reversal = {}
 
 
 class Ledger:
@@ -130,9 +133,9 @@ class Ledger:
         """Returns a transaction by its id."""
         return cast(Transaction, self.request("GET", _path("/transactions", id), **options))
 
-    def reverse(self, id: str, reversal: Reversal | None = None, **options: Unpack[Options]) -> Transaction:
+    def reverse(self, id: str, reversal: Reversal = _WHOLE_TRANSACTION, **options: Unpack[Options]) -> Transaction:
         """Refunds a part of a transaction, or gives back all that is left of it. Returns the new transaction."""
-        body = {} if reversal is None else reversal  # An empty list of postings by mistake must not give back everything.
+        body = _require("the reversal", reversal)
         return cast(Transaction, self.request("POST", _path("/transactions", id, "/reverse"), body, **options))
 
     def transactions(self, query: Query | None = None, **options: Unpack[Options]) -> Iterator[Transaction]:
@@ -151,9 +154,9 @@ class Ledger:
         """Changes the amount or the expiry of a hold."""
         return cast(Hold, self.request("POST", _path("/holds", id, "/adjust"), adjustment, **options))
 
-    def capture_hold(self, id: str, capture: Capture | None = None, **options: Unpack[Options]) -> Hold:
+    def capture_hold(self, id: str, capture: Capture = _WHOLE_HOLD, **options: Unpack[Options]) -> Hold:
         """Posts some or all of a hold."""
-        body = {} if capture is None else capture  # An empty list or an amount of 0 by mistake must not capture everything.
+        body = _require("the capture", capture)
         return cast(Hold, self.request("POST", _path("/holds", id, "/capture"), body, **options))
 
     def release_hold(self, id: str, **options: Unpack[Options]) -> Hold:
@@ -231,7 +234,8 @@ class Ledger:
 
     def reconciliation(self, date: str | None = None, **options: Unpack[Options]) -> Reconciliation:
         """Returns the reconciliation for a date such as 2026-11-30, or else for the last day that the bank's statements cover."""
-        return cast(Reconciliation, self.request("GET", _with_query("/bank/reconciliation", {"date": date}), **options))
+        query = None if date is None else {"date": date}
+        return cast(Reconciliation, self.request("GET", _with_query("/bank/reconciliation", query), **options))
 
     def order_payout(self, payout: NewPayout, **options: Unpack[Options]) -> Payout:
         """Orders a payout, and holds its money until the bank has paid it. It needs the scope payout."""
@@ -272,6 +276,10 @@ class Ledger:
     def change_webhook(self, id: str, change: WebhookChange, **options: Unpack[Options]) -> WebhookDetails:
         """Sets the address or the types of a webhook, also for the events that wait."""
         return cast(WebhookDetails, self.request("PATCH", _path("/webhooks", id), change, **options))
+
+    def take_over_webhook(self, id: str, **options: Unpack[Options]) -> WebhookDetails:
+        """Makes a webhook belong to this client's key. A stopped webhook then delivers the events that have waited."""
+        return cast(WebhookDetails, self.request("POST", _path("/webhooks", id, "/take-over"), {}, **options))
 
     def rotate_webhook_secret(self, id: str, rotation: SecretRotation | None = None, **options: Unpack[Options]) -> WebhookWithSecret:
         """Returns a webhook with its new secret. During the overlap, verify_webhook works with either secret."""
@@ -359,7 +367,15 @@ class Ledger:
             raise LedgerError({"code": "invalid_request", "detail": "an idempotency key must be visible ASCII characters"})
         if dry_run:
             path = _with_query(path, {"dryRun": True})
-        return Call(method, path, seconds, _encode(body), key, dry_run)
+        encoded = _encode(body)
+        check_body(path, body)
+        return Call(method, path, seconds, encoded, key, dry_run)
+
+
+def _require(name: str, body: Mapping[str, object] | None) -> Mapping[str, object]:
+    if body is None:
+        raise refusal(name, "is None")
+    return body
 
 
 def _require_types(types: Sequence[str]) -> Sequence[str]:
@@ -384,13 +400,15 @@ def _with_query(path: str, query: Query | None) -> str:
     bare, _, own = path.partition("?")
     parameters = dict(parse_qsl(own, keep_blank_values=True))
     for name, value in (query or {}).items():
-        if value is not None:
+        if value is not None and value != "":
             parameters[name] = str(value).lower() if isinstance(value, bool) else str(value)
+        elif name not in PAGING:
+            raise refusal(name, "is None" if value is None else "is empty")
     return f"{bare}?{urlencode(parameters)}" if parameters else bare
 
 
 def _virtual_account_path(name: str, bank_account: str | None) -> str:
-    return _with_query(_path("/accounts", name, "/virtual-account"), {"bankAccount": bank_account})
+    return _with_query(_path("/accounts", name, "/virtual-account"), None if bank_account is None else {"bankAccount": bank_account})
 
 
 def _path(collection: str, id: str, action: str = "") -> str:

@@ -10,7 +10,7 @@ Limit = int | Literal["unlimited"]
 Metadata = dict[str, str]
 AccountType = Literal["asset", "liability", "equity", "revenue", "expense"]
 AccountStatus = Literal["open", "frozen", "closed"]
-# The parameters of a read, as the API names them. A value of None is left out.
+# The parameters of a read, as the API names them. A filter that is None or empty is refused.
 Query = Mapping[str, str | int | bool | None]
 
 
@@ -246,6 +246,8 @@ class Webhook(TypedDict):
     id: str
     url: str
     createdAt: str
+    keyId: "NotRequired[str]"  # the key with which it stops; absent for a webhook from before release 0.7
+    stopped: "NotRequired[bool]"  # its key is revoked, and its events wait for take_over_webhook
 
 
 class AddedWebhook(Webhook):

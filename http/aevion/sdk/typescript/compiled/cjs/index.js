@@ -14,7 +14,7 @@ var __exportStar = (this && this.__exportStar) || function(m, exports) {
     for (var p in m) if (p !== "default" && !Object.prototype.hasOwnProperty.call(exports, p)) __createBinding(exports, m, p);
 };
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.FintechClient = exports.SDKError = void 0;
+exports.FintechClient = exports.SDKError = exports.parseJSON = void 0;
 const call_js_1 = require("./call.js");
 const error_js_1 = require("./error.js");
 const modules_js_1 = require("./modules.js");
@@ -23,6 +23,8 @@ const request_js_1 = require("./request.js");
 const retry_js_1 = require("./retry.js");
 const transport_js_1 = require("./transport.js");
 const webhook_js_1 = require("./webhook.js");
+var json_js_1 = require("./json.js");
+Object.defineProperty(exports, "parseJSON", { enumerable: true, get: function () { return json_js_1.parseJSON; } });
 var refusal_js_2 = require("./refusal.js");
 Object.defineProperty(exports, "SDKError", { enumerable: true, get: function () { return refusal_js_2.SDKError; } });
 __exportStar(require("./webhook.js"), exports);

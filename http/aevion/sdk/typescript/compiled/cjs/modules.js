@@ -156,7 +156,7 @@ class QMaskCard {
         return this.#send({ method: "GET", path: "/api/qmaskcard/charges", query }, options);
     }
     refundCharge(id, body, options) {
-        return this.#send({ method: "POST", path: "/api/qmaskcard/charges/{id}/refund", id: id, body }, options);
+        return this.#send({ method: "POST", path: "/api/qmaskcard/charges/{id}/refund", id: id, body: arguments.length > 1 ? (body ?? null) : undefined }, options);
     }
     health(options) {
         return this.#send({ method: "GET", path: "/api/qmaskcard/health" }, options);

@@ -2,10 +2,18 @@
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.operationOf = operationOf;
 exports.callOf = callOf;
+const json_js_1 = require("./json.js");
 const modules_js_1 = require("./modules.js");
 const gaps = /\{\w+\}/g;
 const keyed = new RegExp(`^(${modules_js_1.keyedRoutes.join("|").replace(gaps, "[^/?]+")})(\\?|$)`);
 const optionNames = ["idempotencyKey", "dryRun", "signal"];
+const paging = ["cursor", "before", "offset", "limit", "includeRevoked", "excel", "witnesses"];
+const decisive = {
+    amount: ["amountKzt", "amountCents"], amountKzt: ["amount", "amountCents"], amountCents: ["amount", "amountKzt"],
+    monthlyLimitKzt: ["monthlyLimitCents"], monthlyLimitCents: ["monthlyLimitKzt"], spendLimitCents: [], limitPeriod: [], maxMatchPerDonationCents: [],
+    allowedMerchants: [], lockedToMerchant: [], lockedToCategory: [], scopes: [], requireSignature: [], events: [],
+    expiresAt: [], ttlHours: [], votesCloseAt: [], documentExpiresOn: [],
+};
 function operationOf(method, path, input, options) {
     checkMembers("the options", options);
     const { query = {}, merchantKey, ...common } = options;
@@ -14,8 +22,8 @@ function operationOf(method, path, input, options) {
     const operation = { method, path, query, body: input };
     if (method === "GET") {
         checkMembers("the query", input ?? {});
-        const given = Object.entries(input ?? {}).filter(([, value]) => isGiven(value));
-        const repeated = given.find(([name]) => Object.hasOwn(query, name) && isGiven(query[name]));
+        const given = Object.entries(input ?? {}).filter(isSent);
+        const repeated = given.find(([name]) => Object.hasOwn(query, name) && isSent([name, query[name]]));
         if (repeated !== undefined) {
             throw new TypeError(`the query has ${repeated[0]} twice`);
         }
@@ -28,6 +36,9 @@ function operationOf(method, path, input, options) {
     return [operation, common];
 }
 function callOf(operation, options) {
+    if (operation.body === null) {
+        throw new TypeError("the body must be an object, and {} if you mean everything");
+    }
     checkOptions(options, operation.body ?? {}, operation.query ?? {});
     const { method, body } = operation;
     if (!["GET", "POST", "PUT", "PATCH", "DELETE"].includes(method) || !/^\/[^#]*$/.test(operation.path)) {
@@ -39,7 +50,7 @@ function callOf(operation, options) {
         return { method, path, body: undefined, key: undefined, dryRun, signal: options.signal };
     }
     const key = keyOf(`${method} ${path}`, options.idempotencyKey);
-    return { method, path, body: JSON.stringify(body, requireFinite), key, dryRun, signal: options.signal };
+    return { method, path, body: (0, json_js_1.stringifyBody)(body, { decisive, faultOf, refuse }), key, dryRun, signal: options.signal };
 }
 function keyOf(route, given) {
     if (given === undefined) {
@@ -78,17 +89,18 @@ function checkMembers(name, value) {
         throw new TypeError(`${name} must be a plain object`);
     }
 }
-function isGiven(value) {
-    return value !== undefined && value !== null;
+function isSent([name, value]) {
+    const isEmpty = (0, json_js_1.lacksValue)(value) || value === "";
+    if (isEmpty && !paging.includes(name)) {
+        throw new TypeError((0, json_js_1.withoutValue)(name, value));
+    }
+    return !isEmpty;
 }
 function targetOf(operation, dryRun) {
     const path = operation.path.replace(gaps, () => segmentOf(operation.id));
     const inPath = new URLSearchParams(/\?(.*)/s.exec(path)?.[1]);
     const query = new URLSearchParams(dryRun ? { dryRun: "true" } : {});
-    for (const [name, value] of Object.entries(operation.query ?? {})) {
-        if (!isGiven(value)) {
-            continue;
-        }
+    for (const [name, value] of Object.entries(operation.query ?? {}).filter(isSent)) {
         if (inPath.has(name)) {
             throw new TypeError(`the query has ${name} twice`);
         }
@@ -103,7 +115,11 @@ function parameterOf(name, value) {
     if (!["string", "number", "bigint", "boolean"].includes(typeof value)) {
         throw new TypeError(`${name} must be a text, a number, a boolean or a valid Date`);
     }
-    return String(typeof value === "boolean" ? Number(value) : requireFinite(name, value));
+    const fault = typeof value === "number" ? faultOf(name, value) : undefined;
+    if (fault !== undefined) {
+        throw new TypeError(fault);
+    }
+    return String(typeof value === "boolean" ? Number(value) : value);
 }
 function segmentOf(id) {
     if (typeof id !== "string" || /^\.{0,2}$/.test(id)) {
@@ -111,9 +127,9 @@ function segmentOf(id) {
     }
     return encodeURIComponent(id);
 }
-function requireFinite(field, value) {
-    if (typeof value === "number" && !Number.isFinite(value)) {
-        throw new TypeError(`${field} must be a finite number`);
-    }
-    return value;
+function faultOf(field, value) {
+    return Math.abs(value) <= Number.MAX_SAFE_INTEGER ? undefined : `${field} must be a finite number of at most 2^53-1, or a bigint`;
+}
+function refuse(_, detail) {
+    return new TypeError(detail);
 }

@@ -1,6 +1,7 @@
 import { type Operation, type RequestOptions } from "./call.js";
 import { Auth, QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
 export type { Options, Query, RequestOptions } from "./call.js";
+export { parseJSON } from "./json.js";
 export type { Auth, QChainGov, QGood, QMaskCard, QPayNet, VeilNetXLedger, ZTide } from "./modules.js";
 export { SDKError } from "./refusal.js";
 export type * from "./schemas.js";

@@ -6,6 +6,7 @@ import { callOf, operationOf } from "./request.js";
 import { Nodes } from "./retry.js";
 import { byFetch, through } from "./transport.js";
 import { aevionWebhookHeaders } from "./webhook.js";
+export { parseJSON } from "./json.js";
 export { SDKError } from "./refusal.js";
 export * from "./webhook.js";
 /** A timer with a longer delay would fire at once. */

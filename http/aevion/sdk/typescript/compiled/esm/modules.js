@@ -197,7 +197,7 @@ export class QMaskCard {
     }
     /** Give money of a charge back */
     refundCharge(id, body, options) {
-        return this.#send({ method: "POST", path: "/api/qmaskcard/charges/{id}/refund", id: id, body }, options);
+        return this.#send({ method: "POST", path: "/api/qmaskcard/charges/{id}/refund", id: id, body: arguments.length > 1 ? (body ?? null) : undefined }, options);
     }
     /** Liveness */
     health(options) {

@@ -1,7 +1,16 @@
+import { lacksValue, stringifyBody, withoutValue } from "./json.js";
 import { keyedRoutes } from "./modules.js";
 const gaps = /\{\w+\}/g;
 const keyed = new RegExp(`^(${keyedRoutes.join("|").replace(gaps, "[^/?]+")})(\\?|$)`);
 const optionNames = ["idempotencyKey", "dryRun", "signal"];
+/** These parameters narrow no list, so they are left out if they have no value. */
+const paging = ["cursor", "before", "offset", "limit", "includeRevoked", "excel", "witnesses"];
+const decisive = {
+    amount: ["amountKzt", "amountCents"], amountKzt: ["amount", "amountCents"], amountCents: ["amount", "amountKzt"],
+    monthlyLimitKzt: ["monthlyLimitCents"], monthlyLimitCents: ["monthlyLimitKzt"], spendLimitCents: [], limitPeriod: [], maxMatchPerDonationCents: [],
+    allowedMerchants: [], lockedToMerchant: [], lockedToCategory: [], scopes: [], requireSignature: [], events: [],
+    expiresAt: [], ttlHours: [], votesCloseAt: [], documentExpiresOn: [],
+};
 /** Turns the arguments of request into an operation, and the options that every method has. */
 export function operationOf(method, path, input, options) {
     checkMembers("the options", options);
@@ -11,8 +20,8 @@ export function operationOf(method, path, input, options) {
     const operation = { method, path, query, body: input };
     if (method === "GET") {
         checkMembers("the query", input ?? {});
-        const given = Object.entries(input ?? {}).filter(([, value]) => isGiven(value));
-        const repeated = given.find(([name]) => Object.hasOwn(query, name) && isGiven(query[name]));
+        const given = Object.entries(input ?? {}).filter(isSent);
+        const repeated = given.find(([name]) => Object.hasOwn(query, name) && isSent([name, query[name]]));
         if (repeated !== undefined) {
             throw new TypeError(`the query has ${repeated[0]} twice`);
         }
@@ -26,6 +35,9 @@ export function operationOf(method, path, input, options) {
 }
 /** Returns the call for an operation, without credentials. It has an idempotency key only if its route honours one. */
 export function callOf(operation, options) {
+    if (operation.body === null) {
+        throw new TypeError("the body must be an object, and {} if you mean everything");
+    }
     checkOptions(options, operation.body ?? {}, operation.query ?? {});
     const { method, body } = operation;
     if (!["GET", "POST", "PUT", "PATCH", "DELETE"].includes(method) || !/^\/[^#]*$/.test(operation.path)) {
@@ -37,7 +49,7 @@ export function callOf(operation, options) {
         return { method, path, body: undefined, key: undefined, dryRun, signal: options.signal };
     }
     const key = keyOf(`${method} ${path}`, options.idempotencyKey);
-    return { method, path, body: JSON.stringify(body, requireFinite), key, dryRun, signal: options.signal };
+    return { method, path, body: stringifyBody(body, { decisive, faultOf, refuse }), key, dryRun, signal: options.signal };
 }
 function keyOf(route, given) {
     if (given === undefined) {
@@ -51,7 +63,7 @@ function keyOf(route, given) {
     }
     return given;
 }
-/** Refuses an option that is misspelt or stands in the body, where the API ignores it. A dry run would pay, or a repeat pay twice. */
+/** Refuses an option that is misspelt or stands in the body, where it is no option. A dry run would pay, or a repeat pay twice. */
 function checkOptions(options, body, query) {
     if (typeof options !== "object" || typeof body !== "object") {
         throw new TypeError("the body and the options of a call must be objects");
@@ -78,17 +90,19 @@ function checkMembers(name, value) {
         throw new TypeError(`${name} must be a plain object`);
     }
 }
-function isGiven(value) {
-    return value !== undefined && value !== null;
+/** Tells whether a parameter goes into the query. It refuses a filter without a value, which would list everything. */
+function isSent([name, value]) {
+    const isEmpty = lacksValue(value) || value === "";
+    if (isEmpty && !paging.includes(name)) {
+        throw new TypeError(withoutValue(name, value));
+    }
+    return !isEmpty;
 }
 function targetOf(operation, dryRun) {
     const path = operation.path.replace(gaps, () => segmentOf(operation.id));
     const inPath = new URLSearchParams(/\?(.*)/s.exec(path)?.[1]);
     const query = new URLSearchParams(dryRun ? { dryRun: "true" } : {});
-    for (const [name, value] of Object.entries(operation.query ?? {})) {
-        if (!isGiven(value)) {
-            continue;
-        }
+    for (const [name, value] of Object.entries(operation.query ?? {}).filter(isSent)) {
         if (inPath.has(name)) {
             throw new TypeError(`the query has ${name} twice`);
         }
@@ -103,7 +117,11 @@ function parameterOf(name, value) {
     if (!["string", "number", "bigint", "boolean"].includes(typeof value)) {
         throw new TypeError(`${name} must be a text, a number, a boolean or a valid Date`);
     }
-    return String(typeof value === "boolean" ? Number(value) : requireFinite(name, value));
+    const fault = typeof value === "number" ? faultOf(name, value) : undefined;
+    if (fault !== undefined) {
+        throw new TypeError(fault);
+    }
+    return String(typeof value === "boolean" ? Number(value) : value);
 }
 /** An empty id or one of dots would lead to another route. */
 function segmentOf(id) {
@@ -112,10 +130,10 @@ function segmentOf(id) {
     }
     return encodeURIComponent(id);
 }
-/** JSON would send NaN as null, and a refund without an amount gives everything back. */
-function requireFinite(field, value) {
-    if (typeof value === "number" && !Number.isFinite(value)) {
-        throw new TypeError(`${field} must be a finite number`);
-    }
-    return value;
+/** JSON would send NaN as null, and a number beyond 2^53-1 may have been rounded already. */
+function faultOf(field, value) {
+    return Math.abs(value) <= Number.MAX_SAFE_INTEGER ? undefined : `${field} must be a finite number of at most 2^53-1, or a bigint`;
+}
+function refuse(_, detail) {
+    return new TypeError(detail);
 }

@@ -4,6 +4,7 @@ exports.read = read;
 exports.isFinal = isFinal;
 exports.foreign = foreign;
 exports.unanswered = unanswered;
+const json_js_1 = require("./json.js");
 const indexHeader = "Coffer-Index";
 async function read(response, readRefusal = refusal) {
     const bytes = new Uint8Array(await response.arrayBuffer());
@@ -17,7 +18,7 @@ async function read(response, readRefusal = refusal) {
     }
     const media = response.headers.get("Content-Type") ?? "";
     if (media.startsWith("application/json")) {
-        return { bytes, value: JSON.parse(textOf(bytes)) };
+        return { bytes, value: (0, json_js_1.parseJSON)(textOf(bytes)) };
     }
     const isText = bytes.length === 0 || /^text\/|xml/.test(media);
     return { bytes, value: isText ? textOf(bytes) : bytes };
@@ -27,7 +28,7 @@ function textOf(bytes) {
 }
 function objectOf(bytes) {
     try {
-        return { ...JSON.parse(textOf(bytes)) };
+        return { ...(0, json_js_1.parseJSON)(textOf(bytes)) };
     }
     catch {
         return {};

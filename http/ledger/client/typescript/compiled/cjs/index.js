@@ -2,6 +2,7 @@
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.Ledger = exports.verifyWebhook = exports.split = exports.LedgerError = void 0;
 const error_js_1 = require("./error.js");
+const request_js_1 = require("./request.js");
 const retry_js_1 = require("./retry.js");
 const testbed_js_1 = require("./testbed.js");
 const transport_js_1 = require("./transport.js");
@@ -36,7 +37,7 @@ class Ledger {
         return this.request("GET", pathOf("/accounts", name), undefined, options);
     }
     async balanceAt(name, at, options) {
-        const path = withQuery(pathOf("/accounts", name), { at: at instanceof Date ? at.toISOString() : String(at) });
+        const path = (0, request_js_1.withQuery)(pathOf("/accounts", name), { at: at instanceof Date ? at.toISOString() : String(at) });
         return (await this.request("GET", path, undefined, options)).balance;
     }
     changeAccount(name, change, options) {
@@ -52,7 +53,7 @@ class Ledger {
         return this.request("GET", pathOf("/transactions", id), undefined, options);
     }
     reverse(id, reversal = {}, options) {
-        return this.request("POST", pathOf("/transactions", id, "/reverse"), reversal, options);
+        return this.request("POST", pathOf("/transactions", id, "/reverse"), asPassed(arguments, reversal), options);
     }
     placeHold(hold, options) {
         return this.request("POST", "/holds", hold, options);
@@ -64,7 +65,7 @@ class Ledger {
         return this.request("POST", pathOf("/holds", id, "/adjust"), adjustment, options);
     }
     captureHold(id, capture = {}, options) {
-        return this.request("POST", pathOf("/holds", id, "/capture"), capture, options);
+        return this.request("POST", pathOf("/holds", id, "/capture"), asPassed(arguments, capture), options);
     }
     releaseHold(id, options) {
         return this.request("POST", pathOf("/holds", id, "/release"), {}, options);
@@ -163,6 +164,9 @@ class Ledger {
     changeWebhook(id, change, options) {
         return this.request("PATCH", pathOf("/webhooks", id), change, options);
     }
+    takeOverWebhook(id, options) {
+        return this.request("POST", pathOf("/webhooks", id, "/take-over"), {}, options);
+    }
     rotateWebhookSecret(id, rotation = {}, options) {
         return this.request("POST", pathOf("/webhooks", id, "/secret"), rotation, options);
     }
@@ -176,24 +180,24 @@ class Ledger {
         await this.request("DELETE", pathOf("/webhooks", id), undefined, options);
     }
     async balances(query, options) {
-        return (await this.request("GET", withQuery("/balances", query), undefined, options)).items;
+        return (await this.request("GET", (0, request_js_1.withQuery)("/balances", query), undefined, options)).items;
     }
     async trialBalance(query, options) {
         const whole = { items: [], totals: [] };
-        for await (const page of this.#pages("/trial-balance", { limit: 1000, ...query }, options)) {
+        for await (const page of this.#pages("/trial-balance?limit=1000", query ?? {}, options)) {
             whole.items.push(...page.items);
             whole.totals = page.totals;
         }
         return whole;
     }
     incomeStatement(query, options) {
-        return this.request("GET", withQuery("/income-statement", query), undefined, options);
+        return this.request("GET", (0, request_js_1.withQuery)("/income-statement", query), undefined, options);
     }
     balanceSheet(query, options) {
-        return this.request("GET", withQuery("/balance-sheet", query), undefined, options);
+        return this.request("GET", (0, request_js_1.withQuery)("/balance-sheet", query), undefined, options);
     }
     async download(path, query, options) {
-        const call = { method: "GET", path: withQuery(path, query), body: undefined, key: undefined, dryRun: false, signal: options?.signal };
+        const call = { method: "GET", path: (0, request_js_1.withQuery)(path, query), body: undefined, key: undefined, dryRun: false, signal: options?.signal };
         return (await this.#nodes.send(call)).bytes;
     }
     async *list(path, query = {}, options) {
@@ -203,7 +207,7 @@ class Ledger {
     }
     async *#pages(path, query, options) {
         for (let asked = query;;) {
-            const page = await this.request("GET", withQuery(path, asked), undefined, options);
+            const page = await this.request("GET", (0, request_js_1.withQuery)(path, asked), undefined, options);
             yield page;
             if (!page.nextCursor) {
                 return;
@@ -219,7 +223,7 @@ class Ledger {
         }
         const dryRun = key !== undefined && options.dryRun === true;
         const target = dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path;
-        const text = body === undefined || method === "GET" ? undefined : JSON.stringify(body, requireIntegers);
+        const text = body === undefined || method === "GET" ? undefined : (0, request_js_1.encodeBody)(path, body);
         return (await this.#nodes.send({ method, path: target, body: text, key, dryRun, signal: options.signal })).value;
     }
 }
@@ -241,26 +245,11 @@ function requireTypes(types) {
     }
     return types;
 }
-function requireIntegers(field, given) {
-    const value = typeof given === "bigint" ? Number(given) : given;
-    if (typeof value === "number" && !Number.isSafeInteger(value)) {
-        const units = field === "amount" ? ", in minor units: 10050 is 100.50 in a currency with two decimals" : "";
-        throw new error_js_1.LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1${units}` });
-    }
-    return value;
-}
-function withQuery(path, query = {}) {
-    const [bare = "", ...own] = path.split("?");
-    const all = new URLSearchParams(own.join("?"));
-    for (const [name, value] of Object.entries(query)) {
-        if (value !== undefined) {
-            all.set(name, String(value));
-        }
-    }
-    return String(all) ? `${bare}?${all}` : bare;
+function asPassed(given, body) {
+    return given.length > 1 ? (given[1] ?? null) : body;
 }
 function virtualAccountPath(name, bankAccount) {
-    return withQuery(pathOf("/accounts", name, "/virtual-account"), { bankAccount });
+    return (0, request_js_1.withQuery)(pathOf("/accounts", name, "/virtual-account"), bankAccount === undefined ? {} : { bankAccount });
 }
 function pathOf(list, id, action = "") {
     return `${list}/${encodeURIComponent(id)}${action}`;

@@ -2,6 +2,7 @@
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.verifyWebhook = verifyWebhook;
 const error_js_1 = require("./error.js");
+const json_js_1 = require("./json.js");
 const toleranceSeconds = 300;
 async function verifyWebhook(secret, headers, body) {
     const refuse = (detail) => new error_js_1.LedgerError({ code: "invalid_signature", detail });
@@ -21,7 +22,7 @@ async function verifyWebhook(secret, headers, body) {
     const key = await crypto.subtle.importKey("raw", secretBytes, { name: "HMAC", hash: "SHA-256" }, false, ["verify"]);
     for (const signature of headerOf(headers, "webhook-signature").split(" ")) {
         if (signature.startsWith("v1,") && (await crypto.subtle.verify("HMAC", key, fromBase64(signature.slice(3)), signed))) {
-            return JSON.parse(text);
+            return (0, json_js_1.parseJSON)(text);
         }
     }
     throw refuse("no signature fits the body");

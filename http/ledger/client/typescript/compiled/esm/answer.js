@@ -1,3 +1,4 @@
+import { parseJSON } from "./json.js";
 /** Names the entry of the cluster's log that a response reflects. */
 const indexHeader = "Coffer-Index";
 /** Reads the response to an attempt. It throws if the body is cut off. */
@@ -13,7 +14,7 @@ export async function read(response, readRefusal = refusal) {
     }
     const media = response.headers.get("Content-Type") ?? "";
     if (media.startsWith("application/json")) {
-        return { bytes, value: JSON.parse(textOf(bytes)) };
+        return { bytes, value: parseJSON(textOf(bytes)) };
     }
     const isText = bytes.length === 0 || /^text\/|xml/.test(media);
     return { bytes, value: isText ? textOf(bytes) : bytes };
@@ -24,7 +25,7 @@ function textOf(bytes) {
 /** Returns the members of a JSON object, and none for any other body. */
 function objectOf(bytes) {
     try {
-        return { ...JSON.parse(textOf(bytes)) };
+        return { ...parseJSON(textOf(bytes)) };
     }
     catch {
         return {};

@@ -4,6 +4,10 @@ export interface Webhook {
     id: string;
     url: string;
     createdAt: string;
+    /** The key with which it stops. A webhook from before release 0.7 has none. */
+    keyId?: string;
+    /** Its key is revoked, and its events wait for takeOverWebhook. */
+    stopped?: boolean;
 }
 /** A webhook with its filter and the state of its deliveries. */
 export interface WebhookDetails extends Webhook {

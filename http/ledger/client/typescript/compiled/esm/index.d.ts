@@ -105,6 +105,8 @@ export declare class Ledger {
     webhook(id: string, options?: Options): Promise<WebhookDetails>;
     /** Sets the address or the types of a webhook, also for the events that wait. */
     changeWebhook(id: string, change: WebhookChange, options?: Options): Promise<WebhookDetails>;
+    /** Makes a webhook belong to this client's key. A stopped webhook then delivers the events that have waited. */
+    takeOverWebhook(id: string, options?: Options): Promise<WebhookDetails>;
     /** Returns a webhook with its new secret. During the overlap, verifyWebhook works with either secret. */
     rotateWebhookSecret(id: string, rotation?: SecretRotation, options?: Options): Promise<WebhookDetails & {
         secret: string;

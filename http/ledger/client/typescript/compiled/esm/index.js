@@ -1,4 +1,5 @@
 import { LedgerError } from "./error.js";
+import { encodeBody, withQuery } from "./request.js";
 import { Nodes } from "./retry.js";
 import { Testbed } from "./testbed.js";
 import { byFetch, trusting } from "./transport.js";
@@ -58,7 +59,7 @@ export class Ledger {
     }
     /** Refunds a part of a transaction, or gives back all that is left of it. Returns the new transaction. */
     reverse(id, reversal = {}, options) {
-        return this.request("POST", pathOf("/transactions", id, "/reverse"), reversal, options);
+        return this.request("POST", pathOf("/transactions", id, "/reverse"), asPassed(arguments, reversal), options);
     }
     placeHold(hold, options) {
         return this.request("POST", "/holds", hold, options);
@@ -70,7 +71,7 @@ export class Ledger {
         return this.request("POST", pathOf("/holds", id, "/adjust"), adjustment, options);
     }
     captureHold(id, capture = {}, options) {
-        return this.request("POST", pathOf("/holds", id, "/capture"), capture, options);
+        return this.request("POST", pathOf("/holds", id, "/capture"), asPassed(arguments, capture), options);
     }
     releaseHold(id, options) {
         return this.request("POST", pathOf("/holds", id, "/release"), {}, options);
@@ -191,6 +192,10 @@ export class Ledger {
     changeWebhook(id, change, options) {
         return this.request("PATCH", pathOf("/webhooks", id), change, options);
     }
+    /** Makes a webhook belong to this client's key. A stopped webhook then delivers the events that have waited. */
+    takeOverWebhook(id, options) {
+        return this.request("POST", pathOf("/webhooks", id, "/take-over"), {}, options);
+    }
     /** Returns a webhook with its new secret. During the overlap, verifyWebhook works with either secret. */
     rotateWebhookSecret(id, rotation = {}, options) {
         return this.request("POST", pathOf("/webhooks", id, "/secret"), rotation, options);
@@ -216,7 +221,7 @@ export class Ledger {
      */
     async trialBalance(query, options) {
         const whole = { items: [], totals: [] };
-        for await (const page of this.#pages("/trial-balance", { limit: 1000, ...query }, options)) {
+        for await (const page of this.#pages("/trial-balance?limit=1000", query ?? {}, options)) {
             whole.items.push(...page.items);
             whole.totals = page.totals;
         }
@@ -263,7 +268,7 @@ export class Ledger {
         }
         const dryRun = key !== undefined && options.dryRun === true;
         const target = dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path;
-        const text = body === undefined || method === "GET" ? undefined : JSON.stringify(body, requireIntegers);
+        const text = body === undefined || method === "GET" ? undefined : encodeBody(path, body);
         return (await this.#nodes.send({ method, path: target, body: text, key, dryRun, signal: options.signal })).value;
     }
 }
@@ -286,31 +291,12 @@ function requireTypes(types) {
     }
     return types;
 }
-/**
- * Refuses numbers that are not safe integers. JSON would send NaN as null, which the API reads as "no limit given". A bigint is
- * sent as a number if it fits into one.
- */
-function requireIntegers(field, given) {
-    const value = typeof given === "bigint" ? Number(given) : given;
-    if (typeof value === "number" && !Number.isSafeInteger(value)) {
-        const units = field === "amount" ? ", in minor units: 10050 is 100.50 in a currency with two decimals" : "";
-        throw new LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1${units}` });
-    }
-    return value;
-}
-/** Adds parameters to a path. They replace those of the same names that the path has. */
-function withQuery(path, query = {}) {
-    const [bare = "", ...own] = path.split("?");
-    const all = new URLSearchParams(own.join("?"));
-    for (const [name, value] of Object.entries(query)) {
-        if (value !== undefined) {
-            all.set(name, String(value));
-        }
-    }
-    return String(all) ? `${bare}?${all}` : bare;
+/** Returns a method's second argument. An undefined that was passed becomes null, which request refuses, and not the default. */
+function asPassed(given, body) {
+    return given.length > 1 ? (given[1] ?? null) : body;
 }
 function virtualAccountPath(name, bankAccount) {
-    return withQuery(pathOf("/accounts", name, "/virtual-account"), { bankAccount });
+    return withQuery(pathOf("/accounts", name, "/virtual-account"), bankAccount === undefined ? {} : { bankAccount });
 }
 function pathOf(list, id, action = "") {
     return `${list}/${encodeURIComponent(id)}${action}`;

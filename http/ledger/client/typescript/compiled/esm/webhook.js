@@ -1,4 +1,5 @@
 import { LedgerError } from "./error.js";
+import { parseJSON } from "./json.js";
 /** How far the timestamp of a webhook may be from this machine's clock. It keeps an attacker from replaying an old webhook. */
 const toleranceSeconds = 300;
 /**
@@ -24,7 +25,7 @@ export async function verifyWebhook(secret, headers, body) {
     const key = await crypto.subtle.importKey("raw", secretBytes, { name: "HMAC", hash: "SHA-256" }, false, ["verify"]);
     for (const signature of headerOf(headers, "webhook-signature").split(" ")) {
         if (signature.startsWith("v1,") && (await crypto.subtle.verify("HMAC", key, fromBase64(signature.slice(3)), signed))) {
-            return JSON.parse(text);
+            return parseJSON(text);
         }
     }
     throw refuse("no signature fits the body");

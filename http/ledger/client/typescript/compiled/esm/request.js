@@ -1,0 +1,45 @@
+import { LedgerError } from "./error.js";
+import { lacksValue, stringifyBody, withoutValue } from "./json.js";
+const decisive = {
+    amount: ["postings"], postings: ["amount", "payoutIds", "transactionId"], balance: ["atLeast", "atMost"], atLeast: ["balance"], atMost: ["balance"],
+    overdraft: [], ceiling: [], expiresAt: [], assert: [], screening: [], types: [], from: [], through: [], overlapSeconds: [],
+};
+/** These parameters only say where a list goes on, or in which form. Without a value they are left out. */
+const paging = ["cursor", "after", "limit", "order", "format", "depth", "balanceDays"];
+function refuse(field, detail) {
+    return new LedgerError({ code: "invalid_request", field, detail });
+}
+/** Refuses numbers that are not safe integers. A larger one may have been rounded already, and JSON would send NaN as null. */
+function faultOf(field, value) {
+    const units = field === "amount" ? ", in minor units: 10050 is 100.50 in a currency with two decimals" : "";
+    return Number.isSafeInteger(value) ? undefined : `${field} must be a whole number of at most 2^53-1${units}`;
+}
+/** Refuses a collection such as a Map or URLSearchParams, whose content would be lost because it is not in its members. */
+function checkMembers(name, value) {
+    if (typeof value !== "object" || value === null || Symbol.iterator in value) {
+        throw refuse(name, `the ${name} must be a plain object, and {} if you mean everything`);
+    }
+}
+/** Returns the JSON of a request. */
+export function encodeBody(path, body) {
+    checkMembers("body", body);
+    const [route = ""] = path.split("?");
+    const nullable = route.endsWith("/adjust") ? "expiresAt" : undefined;
+    return stringifyBody(body, { decisive: route.endsWith("/metadata") ? {} : decisive, nullable, faultOf, refuse });
+}
+/** Adds parameters to a path. They replace those of the same names that the path has. A filter without a value is refused. */
+export function withQuery(path, query = {}) {
+    checkMembers("query", query);
+    const [bare = "", ...own] = path.split("?");
+    const all = new URLSearchParams(own.join("?"));
+    for (const [name, value] of Object.entries(query)) {
+        const isEmpty = lacksValue(value) || String(value) === "";
+        if (isEmpty && !paging.includes(name)) {
+            throw refuse(name, withoutValue(name, lacksValue(value) ? value : ""));
+        }
+        if (!isEmpty) {
+            all.set(name, String(value));
+        }
+    }
+    return String(all) ? `${bare}?${all}` : bare;
+}

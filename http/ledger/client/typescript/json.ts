@@ -1,0 +1,63 @@
+/** The parts of JSON that give access to the digits of a number. */
+interface ExactJSON {
+  parse(text: string, reviver: (name: string, value: unknown, context: { source?: string }) => unknown): unknown;
+  rawJSON(text: string): unknown;
+}
+
+const exact = JSON as unknown as ExactJSON;
+
+/**
+ * Is JSON.parse, but returns an integer beyond 2^53-1 as a bigint. An error would hide that a write has succeeded, whereas
+ * a bigint prints and compares exactly, and throws only where it meets a number in arithmetic.
+ */
+export function parseJSON(text: string): unknown {
+  if (!/\d{16}/.test(text)) {
+    return JSON.parse(text);
+  }
+  return exact.parse(text, (_, value, context) => {
+    const mayBeRounded = typeof value === "number" && Math.abs(value) > Number.MAX_SAFE_INTEGER;
+    return mayBeRounded && /^-?\d+$/.test(context.source ?? "") ? BigInt(context.source ?? "") : value;
+  });
+}
+
+/** What an API demands of the bodies of its requests. */
+export interface BodyRules {
+  /** The members whose absence means everything or no limit. Each may lack a value only beside one that says it instead. */
+  decisive: Readonly<Record<string, readonly string[]>>;
+  /** A decisive member for which null has a meaning of its own. */
+  nullable?: string | undefined;
+  /** Returns what is wrong with a number, if anything. */
+  faultOf(field: string, value: number): string | undefined;
+  refuse(field: string, detail: string): Error;
+}
+
+/** Is JSON.stringify, but sends a bigint exactly, and throws where JSON would drop or change what decides about money. */
+export function stringifyBody(body: unknown, rules: BodyRules): string {
+  const ownNames = new Set<unknown>();
+  return JSON.stringify(body, function (this: Record<string, unknown>, field: string, value: unknown): unknown {
+    if (field === "metadata" || field === "meta" || ownNames.has(this)) {
+      ownNames.add(value);
+    }
+    const instead = Object.hasOwn(rules.decisive, field) && !ownNames.has(this) ? rules.decisive[field] : undefined;
+    const isMeant = value === null && this[field] === null && field === rules.nullable;
+    if (instead && lacksValue(value) && !isMeant && instead.every((other) => lacksValue(this[other]))) {
+      throw rules.refuse(field, withoutValue(field, value));
+    }
+    const fault = typeof value === "number" ? rules.faultOf(field, value) : undefined;
+    if (fault !== undefined) {
+      throw rules.refuse(field, fault);
+    }
+    return typeof value === "bigint" ? exact.rawJSON(String(value)) : value;
+  });
+}
+
+/** Tells whether JSON would send nothing or null for a value. */
+export function lacksValue(value: unknown): boolean {
+  return value === undefined || value === null || typeof value === "function" || typeof value === "symbol";
+}
+
+/** Returns the message for a member or a filter that has no value. */
+export function withoutValue(field: string, value: unknown): string {
+  const state = value === "" ? "empty" : value === undefined || value === null ? String(value) : `a ${typeof value}`;
+  return `${field} is ${state}: give it a value, or leave it out if you mean everything or no limit`;
+}
